@@ -16,12 +16,12 @@ jobs:
     container: node:22-bookworm
     timeout-minutes: 120
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       # The browser tests expect only the built-in lessons and scenarios, and not the course of a fork.
       - run: rm -f course/*.json course/title.txt
         shell: bash
       # .ci/install gets Redis 8.8 and Valkey 9.1 from conda-forge.
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       - run: bash .ci/install --full

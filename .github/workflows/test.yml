@@ -1,4 +1,4 @@
-# Tests each pull request. pages.yml calls this workflow for each push to main.
+# Tests each pull request. pages.yml calls this workflow for a push to main that changes more than the course.
 name: Test
 
 on:
@@ -25,11 +25,11 @@ jobs:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       # The browser tests expect only the built-in lessons and scenarios, and not the course of a fork.
       - run: rm -f course/*.json course/title.txt
         shell: bash
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v7
         with:
           node-version: ${{ matrix.node }}
           cache: npm
@@ -41,12 +41,12 @@ jobs:
     container: node:22-bookworm
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       # The browser tests expect only the built-in lessons and scenarios, and not the course of a fork.
       - run: rm -f course/*.json course/title.txt
         shell: bash
       # .ci/install gets Redis 8.8 and Valkey 9.1 from conda-forge.
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       - run: bash .ci/run --no-skips
