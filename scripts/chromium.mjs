@@ -1,5 +1,5 @@
 import { accessSync, constants, existsSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
+import { delimiter, join, win32 } from 'node:path';
 import { run, runTool } from './run.mjs';
 
 /**
@@ -47,18 +47,44 @@ const NAMES = [
 ];
 
 /**
- * Finds an installed Chromium: first CHROMIUM_PATH, then PATH, then Playwright's own download.
+ * The paths at which the installers for Windows and macOS put a browser. They do not add it to PATH.
+ *
+ * @param {NodeJS.Platform} platform
+ * @param {NodeJS.ProcessEnv} env
+ * @returns {string[]}
+ */
+export function installerPaths(platform, env) {
+  if (platform === 'darwin')
+    return ['', env['HOME'] ?? ''].flatMap((home) =>
+      ['Chromium', 'Google Chrome'].map(
+        (name) => `${home}/Applications/${name}.app/Contents/MacOS/${name}`,
+      ),
+    );
+  if (platform !== 'win32') return [];
+  return ['LOCALAPPDATA', 'PROGRAMFILES', 'PROGRAMFILES(X86)']
+    .flatMap((name) => env[name] ?? [])
+    .flatMap((folder) =>
+      ['Chromium', 'Google/Chrome'].map((name) =>
+        win32.join(folder, name, 'Application/chrome.exe'),
+      ),
+    );
+}
+
+/**
+ * Finds an installed Chromium: first CHROMIUM_PATH, then PATH, then the installers' folders, then
+ * Playwright's own download.
  *
  * @returns {Promise<string | undefined>}
  */
 export async function findChromium() {
   const named = process.env['CHROMIUM_PATH'];
   if (named) return isExecutable(named) ? named : undefined;
-  const onPath = (process.env['PATH'] ?? '')
+  const installed = (process.env['PATH'] ?? '')
     .split(delimiter)
     .flatMap((folder) => NAMES.map((name) => join(folder, name)))
+    .concat(installerPaths(process.platform, process.env))
     .find(isExecutable);
-  if (onPath) return onPath;
+  if (installed) return installed;
   const { chromium } = await import('@playwright/test');
   return existsSync(chromium.executablePath()) ? chromium.executablePath() : undefined;
 }

@@ -4,12 +4,13 @@
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { ensurePageIsBuilt } from './buildPage.mjs';
-import { bundlePackage } from './bundleNode.mjs';
 import { ROOT } from './run.mjs';
 
-// Skip the build if the development dependencies are not installed.
+// Skip the build if the development dependencies are not installed. The build scripts import those
+// dependencies, so they are loaded only after this check.
 if (existsSync(join(ROOT, 'node_modules/vite'))) {
+  const { ensurePageIsBuilt } = await import('./buildPage.mjs');
+  const { bundlePackage } = await import('./bundleNode.mjs');
   if (!(await ensurePageIsBuilt())) process.exit(1);
   await bundlePackage();
 }

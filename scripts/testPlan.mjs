@@ -84,11 +84,25 @@ function filesNamed(word, files) {
  *
  * @param {string} file
  * @param {string} [name]
+ * @param {NodeJS.Platform} [platform]
  */
-export function repeatCommand(file, name) {
+export function repeatCommand(file, name, platform = process.platform) {
+  if (platform === 'win32') return repeatOnWindows(file, name);
   return name === undefined
     ? `npm test -- ${file}`
     : `npm test -- ${file} ${name.startsWith('-') ? '--test=' : '-t '}${quoted(name)}`;
+}
+
+/**
+ * Both cmd.exe and PowerShell accept double quotes, but they have no escape in common. If the name
+ * would need one, the command reruns the whole file.
+ *
+ * @param {string} file
+ * @param {string} [name]
+ */
+function repeatOnWindows(file, name) {
+  const isQuotable = name !== undefined && !/["“”„%$`!^&|<>\\]/.test(name);
+  return `npm test -- ${file}${isQuotable ? ` "--test=${name}"` : ''}`;
 }
 
 /**

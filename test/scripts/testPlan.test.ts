@@ -117,7 +117,7 @@ describe('the command that repeats a test', () => {
     const name = 'it\'s "$HOME" \\ `a` 5 % of | all';
     const [, , , ...args] = spawnSync(
       'sh',
-      ['-c', `printf '%s\\n' ${repeatCommand('test/e2e/kill.test.ts', name)}`],
+      ['-c', `printf '%s\\n' ${repeatCommand('test/e2e/kill.test.ts', name, 'linux')}`],
       { encoding: 'utf8' },
     )
       .stdout.trim()
@@ -130,4 +130,11 @@ describe('the command that repeats a test', () => {
       allowsSkips: true,
     });
   });
+});
+
+it.each([
+  ["a node's card", `npm test -- a.test.ts "--test=a node's card"`],
+  ['100% of "writes"', 'npm test -- a.test.ts'],
+])('on Windows, the test %s is repeated with %s', (name, command) => {
+  expect(repeatCommand('a.test.ts', name, 'win32')).toBe(command);
 });
