@@ -111,7 +111,10 @@ const GATE_TESTS = [
   'test/analysis/experiments/ManyRuns.test.ts',
   'test/conformance/bridge/control.test.ts',
   'test/conformance/bridge/page.test.ts',
+  'test/conformance/hosting/',
   'test/conformance/library/',
+  'test/e2e/hosting.test.ts',
+  'test/e2e/offline.test.ts',
   'test/e2e/package.test.ts',
   'test/e2e/released.test.ts',
   // The same history on every platform, and the same replies as each real server.

@@ -19,7 +19,7 @@ export function LinkNotice() {
     return (
       <div className={styles.notice} role="alert">
         <span>
-          {t(error.code === 'laterVersion' ? 'app.linkLater' : 'app.linkBad')}{' '}
+          {describeLinkError(error.code, t)}{' '}
           <span className={styles.detail}>{t('app.linkDetails', { text: error.text })}</span>
         </span>
         <Button onClick={() => runStore.setState({ linkError: null })}>{t('app.dismiss')}</Button>
@@ -36,6 +36,11 @@ export function LinkNotice() {
       </Button>
     </div>
   );
+}
+
+function describeLinkError(code: string, t: T): string {
+  if (code === 'noLesson') return t('app.linkNoLesson');
+  return t(code === 'laterVersion' ? 'app.linkLater' : 'app.linkBad');
 }
 
 function useSharedTexts(): readonly string[] {

@@ -95,7 +95,8 @@ function useFocusAcrossPanes(
 ): (event: { readonly target: EventTarget }) => void {
   const clicked = useRef<EventTarget | null>(null);
   useEffect(() => {
-    const isHidden = clicked.current instanceof Element && !clicked.current.checkVisibility();
+    const isHidden =
+      clicked.current instanceof Element && clicked.current.getClientRects().length === 0;
     clicked.current = null;
     const wanted = isInspecting ? '[data-back]' : 'nav [aria-pressed="true"], nav input';
     if (isHidden) panel.current?.querySelector<HTMLElement>(wanted)?.focus();

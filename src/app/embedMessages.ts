@@ -26,7 +26,11 @@ export interface Surroundings {
 /** Returns the parent page's origin, or null if there is no parent or its origin is unknown. */
 export function parentOrigin(search: string, referrer: string): string | null {
   const named = new URLSearchParams(search).get('origin') ?? referrer;
-  return URL.canParse(named) ? new URL(named).origin : null;
+  try {
+    return new URL(named).origin;
+  } catch {
+    return null;
+  }
 }
 
 /**

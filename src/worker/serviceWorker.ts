@@ -1,18 +1,24 @@
 /**
  * Caches the built page, so that after one visit it opens offline, under any path.
  *
- * A build's files are cached atomically and each is verified against its SHA-256, so a server that
- * is being updated cannot produce a mix of builds. The page is served from the latest complete
- * build. Its files have content-hashed names, so pages from two builds can be open at once. The
- * older build is deleted when its last page closes.
+ * A build's files are cached atomically and each is verified, so a server that is being updated
+ * cannot produce a mix of builds. The page itself comes from the host whenever the host answers,
+ * because a new link may need the newest build. Its files have content-hashed names, so pages from
+ * two builds can be open at once. The older build is deleted when its last page closes.
  */
 declare const self: ServiceWorkerGlobalScope;
 
-/**
- * Maps each file of this build, by its path within the scope, to its hex SHA-256. Written by
- * `scripts/offlineFiles.mjs`.
- */
-const FILES = JSON.parse('{"OFFLINE_FILES":""}') as Readonly<Record<string, string>>;
+/** Written by `scripts/offlineFiles.mjs`. */
+const BUILD = JSON.parse('{"OFFLINE_FILES":""}') as {
+  /** The page contains this ID. */
+  readonly id: string;
+  /** The hex SHA-256 of each other file, by its path within the scope. */
+  readonly hashes: Readonly<Record<string, string>>;
+};
+/** How long a visit waits for the host before it uses the cached page. */
+const VISIT_TIMEOUT_MS = 1_500;
+/** A reload waits longer, because the page reloads itself when it needs a newer build. */
+const RELOAD_TIMEOUT_MS = 10_000;
 const PAGE = 'index.html';
 
 /**
@@ -20,17 +26,20 @@ const PAGE = 'index.html';
  * paths on the same host.
  */
 const CACHE_PREFIX = `slotscope ${self.registration.scope} `;
-const CACHE_NAME = CACHE_PREFIX + (FILES[PAGE] ?? '');
+const CACHE_NAME = CACHE_PREFIX + BUILD.id;
 
 self.addEventListener('install', (event) => event.waitUntil(cacheAll()));
-self.addEventListener('activate', (event) => event.waitUntil(forgetOthers()));
+// The tab of the first visit also needs the cache, if the host goes offline or replaces the build.
+self.addEventListener('activate', (event) =>
+  event.waitUntil(Promise.all([forgetOthers(), self.clients.claim()])),
+);
 self.addEventListener('fetch', (event) => {
   const { request } = event;
   const url = new URL(request.url);
   if (request.method !== 'GET' || !url.href.startsWith(self.registration.scope)) return;
   const path = url.pathname.slice(new URL(self.registration.scope).pathname.length);
   if (request.mode === 'navigate') {
-    if (path === '' || path === PAGE) event.respondWith(openPage(event));
+    if (path === '' || path === PAGE) event.respondWith(openPage(request));
   } else if (path !== '') {
     event.respondWith(cachedOr(path, () => fetch(request)));
   }
@@ -39,8 +48,7 @@ self.addEventListener('fetch', (event) => {
 async function cacheAll(): Promise<void> {
   const kept = await caches.open(CACHE_NAME);
   try {
-    const others = Object.keys(FILES).filter((path) => path !== PAGE);
-    await Promise.all(others.map((path) => cacheFile(kept, path)));
+    await Promise.all(Object.keys(BUILD.hashes).map((path) => cacheFile(kept, path)));
     // Cache the page last, so that its presence means that the build is complete.
     await cacheFile(kept, PAGE);
   } catch (problem) {
@@ -53,8 +61,11 @@ async function cacheFile(kept: Cache, path: string): Promise<void> {
   const address = new URL(path, self.registration.scope);
   const response = await fetch(address, { cache: 'no-cache' });
   const bytes = await response.clone().arrayBuffer();
-  if (!response.ok || (await sumOf(bytes)) !== FILES[path])
-    throw new Error(`${address.href} is not of the same build`);
+  const isSameBuild =
+    path === PAGE
+      ? (await response.text()).includes(BUILD.id)
+      : (await sumOf(bytes)) === BUILD.hashes[path];
+  if (!response.ok || !isSameBuild) throw new Error(`${address.href} is not of the same build`);
   // Store a new Response, because a redirected response cannot be used for a navigation.
   await kept.put(address, new Response(bytes, { headers: response.headers }));
 }
@@ -79,21 +90,34 @@ async function cachedOr(path: string, load: () => Promise<Response>): Promise<Re
   return load();
 }
 
-function openPage(event: FetchEvent): Promise<Response> {
-  event.waitUntil(leaveToOthers(event));
-  return cachedOr(PAGE, () => fetch(event.request));
+async function openPage(request: Request): Promise<Response> {
+  const isReload = request.cache === 'no-cache' || request.cache === 'reload';
+  const timeout = new Promise<null>((resolve) =>
+    setTimeout(() => resolve(null), isReload ? RELOAD_TIMEOUT_MS : VISIT_TIMEOUT_MS),
+  );
+  const current = await Promise.race([fetchCurrentPage(request).catch(() => null), timeout]);
+  return current ?? cachedOr(PAGE, () => fetch(request));
 }
 
-/**
- * Unregisters this service worker if another application is now served at this URL, as often
- * happens on localhost.
- */
-async function leaveToOthers(event: FetchEvent): Promise<void> {
-  const answer = await fetch(self.registration.scope, { cache: 'no-cache' }).catch(() => null);
-  if (answer === null || !answer.ok || isOurs(await answer.text())) return;
-  await self.registration.unregister();
-  const client = await self.clients.get(event.resultingClientId);
-  if (client instanceof WindowClient) await client.navigate(client.url);
+/** @returns null if the host reports an error, or is in the middle of a deployment */
+async function fetchCurrentPage(request: Request): Promise<Response | null> {
+  const response = await fetch(request, { cache: 'no-cache' });
+  if (response.type === 'opaqueredirect') return response;
+  if (!response.ok) return null;
+  const html = await response.clone().text();
+  // Another application may now be served at this URL, as often happens on localhost.
+  if (!isOurs(html)) await self.registration.unregister();
+  else if (!html.includes(BUILD.id) && !(await hasLinkedFiles(html))) return null;
+  return response;
+}
+
+/** Whether the host has the scripts and styles that a page needs to start. */
+async function hasLinkedFiles(html: string): Promise<boolean> {
+  const paths = html.match(/\.\/assets\/[\w.-]+/g) ?? [];
+  const responses = await Promise.all(
+    paths.map((path) => fetch(path, { method: 'HEAD', cache: 'no-store' })),
+  );
+  return responses.every(({ ok }) => ok);
 }
 
 /**
@@ -101,5 +125,5 @@ async function leaveToOthers(event: FetchEvent): Promise<void> {
  * count, because it works only while attached to that server's simulation.
  */
 function isOurs(html: string): boolean {
-  return html.includes('<title>Slotscope</title>') && !html.includes('name="slotscope-live"');
+  return html.includes('slotscope-build') && !html.includes('name="slotscope-live"');
 }

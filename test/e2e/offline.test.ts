@@ -1,96 +1,125 @@
-/**
- * One visit is enough to open the page offline, and a newer build replaces an older one completely.
- */
-import { cpSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { createHash } from 'node:crypto';
+/** One visit is enough to open the page offline, and a returning visitor gets the newest build. */
+import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, test, type Page } from '@playwright/test';
+import { expect, test as base, type Page } from '@playwright/test';
 import { DIST } from '../../scripts/buildPage.mjs';
+import { SERVICE_WORKER, writeOfflineList } from '../../scripts/offlineFiles.mjs';
 import { startStaticServer } from '../../scripts/staticServer.mjs';
-import { openPage } from './controls.ts';
+import { command } from './controls.ts';
 import { t } from './strings.ts';
 
-// Requests fail here on purpose, so errors are not collected.
-test.use({ serviceWorkers: 'allow' });
+/** Only the new build has this lesson. */
+const LESSON = 'how-many';
 
-async function isKept(page: Page): Promise<void> {
-  await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
+/** Deploys the playground with script names of its own, on a host that edits HTML. */
+function deploy(folder: string, version: 'old' | 'new'): void {
+  rmSync(folder, { recursive: true });
+  mkdirSync(join(folder, 'assets'), { recursive: true });
+  const assets = readdirSync(join(DIST, 'assets')).flatMap((name) =>
+    name.endsWith('.map') ? [] : `assets/${name}`,
+  );
+  const rename = (text: string): string =>
+    text.replaceAll(/(-[\w-]{8})\.js\b/g, `$1-${version}.js`);
+  for (const path of [
+    'index.html',
+    'icon.svg',
+    'manifest.webmanifest',
+    SERVICE_WORKER,
+    ...assets,
+  ]) {
+    const text = rename(readFileSync(join(DIST, path), 'latin1'))
+      .replaceAll(LESSON, version === 'new' ? LESSON : 'another-lesson')
+      .replace(/<meta name="slotscope-build".*/, '')
+      .replace(/\{"id":"\w+","hashes":.*?\}\}/, '{"OFFLINE_FILES":""}');
+    writeFileSync(join(folder, rename(path)), text, 'latin1');
+  }
+  writeOfflineList(folder);
+  const index = join(folder, 'index.html');
+  writeFileSync(index, readFileSync(index, 'utf8').replace('<html', `$& data-build="${version}"`));
 }
 
-test('the page opens with the network off after one visit', async ({ page, context }) => {
-  await openPage(page);
-  await isKept(page);
-  await context.setOffline(true);
-  await openPage(page);
-
-  await expect(page.getByText(t('headline.intro'))).toBeVisible();
+// Requests fail here on purpose, so errors are not collected.
+const test = base.extend<{ site: { folder: string; url: string; close: () => Promise<void> } }>({
+  serviceWorkers: 'allow',
+  // Each test begins after a first visit to the old build.
+  site: async ({ page, serviceWorkers }, run) => {
+    const folder = mkdtempSync(join(tmpdir(), 'slotscope-'));
+    deploy(folder, 'old');
+    const host = await startStaticServer({ folder, basePath: '/deep er/', compresses: false });
+    await page.goto(`${host.url}#${LESSON}`);
+    await expect(page.getByRole('alert')).toContainText(t('app.linkNoLesson'));
+    await page.waitForFunction(() => performance.getEntriesByName('prefetched').length > 0);
+    if (serviceWorkers === 'allow')
+      await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+    await run({ folder, ...host });
+    await host.close();
+    rmSync(folder, { recursive: true });
+  },
 });
 
-/**
- * Checks for a new build and returns its service worker's state. `installed` and `activated` mean
- * that it is fully cached.
- */
-async function stateOfNext(): Promise<string | undefined> {
-  const registration = await navigator.serviceWorker.getRegistration();
-  await registration?.update();
-  const next = registration?.installing ?? registration?.waiting;
-  while (next?.state === 'installing')
-    await new Promise((resolve) => next.addEventListener('statechange', resolve, { once: true }));
-  return next?.state;
+async function visit(page: Page, url: string): Promise<void> {
+  await page.goto('about:blank');
+  await page.goto(url);
 }
 
-/** Copies the build with a version in its title, to simulate a later deployment. */
-function deploy(folder: string, version: string): void {
-  rmSync(folder, { recursive: true, force: true });
-  cpSync(DIST, folder, { recursive: true });
-  const index = join(folder, 'index.html');
-  const before = readFileSync(index, 'utf8');
-  const after = before.replace('<html lang="en"', `<html lang="en" data-build="${version}"`);
-  writeFileSync(index, after);
-  const [old, young] = [before, after].map((text) =>
-    createHash('sha256').update(text).digest('hex'),
-  );
-  const worker = join(folder, 'serviceWorker.js');
-  writeFileSync(worker, readFileSync(worker, 'utf8').replace(old ?? '', young ?? ''));
+async function expectBuild(page: Page, version: string): Promise<void> {
+  await expect(page.locator('html')).toHaveAttribute('data-build', version);
+  await expect(page.getByTestId('picture').first()).toBeVisible();
 }
 
-test.describe('a new deployment', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'slotscope-'));
-  test.afterAll(() => rmSync(folder, { recursive: true, force: true }));
-  const buildOf = (page: Page): Promise<string | null> =>
-    page.locator('html').getAttribute('data-build');
+test('the page opens after one visit, if the host is down or does not answer', async ({
+  page,
+  site,
+}) => {
+  await site.close();
+  await visit(page, site.url);
+  await expectBuild(page, 'old');
 
-  test('appears on the second visit after it, and the old one works until then', async ({
+  const silent = createServer(() => {}).listen(Number(new URL(site.url).port), '127.0.0.1');
+  try {
+    await visit(page, site.url);
+    await expectBuild(page, 'old');
+  } finally {
+    silent.close().closeAllConnections();
+  }
+});
+
+test('the old build works during a deployment, and a new link opens right after it', async ({
+  page,
+  site: { folder, url },
+}) => {
+  deploy(folder, 'new');
+  const script = readdirSync(join(folder, 'assets')).find((name) => /^index-.*\.js$/.test(name));
+  rmSync(join(folder, `assets/${script}`));
+  await command(page, t('topbar.compare'));
+  await expect(page).toHaveURL(/#vs\d/);
+  await visit(page, url);
+  await expectBuild(page, 'old');
+
+  deploy(folder, 'new');
+  await visit(page, `${url}#${LESSON}`);
+
+  await expect(page.getByTestId('step-text')).toBeVisible();
+  await expectBuild(page, 'new');
+});
+
+test.describe('without a service worker, as over plain HTTP', () => {
+  test.use({ serviceWorkers: 'block' });
+
+  test('an outdated tab offers a reload for a missing part, and opens a new link', async ({
     page,
+    site,
   }) => {
-    deploy(folder, 'old');
-    const host = await startStaticServer({ folder, basePath: '/deep/er/' });
-    try {
-      await page.goto(host.url);
-      await isKept(page);
-      deploy(folder, 'new');
-      // Simulate a partial deployment, in which a listed file is still missing.
-      const assets = join(folder, 'assets');
-      const missing = readdirSync(assets).find((name) => name.endsWith('.css')) ?? '';
-      rmSync(join(assets, missing));
-      await page.goto(host.url);
-      expect(await page.evaluate(stateOfNext)).toBe('redundant');
-      await page.goto(host.url);
-      expect(await buildOf(page)).toBe('old');
-      await expect(page.getByRole('button', { name: /^Kill A/ }).first()).toBeVisible();
+    deploy(site.folder, 'new');
+    await command(page, t('topbar.compare'));
+    await expect(page.getByRole('button', { name: t('app.reloadPage') })).toBeVisible();
+    await expect(page.getByText('TypeError')).toHaveCount(0);
 
-      deploy(folder, 'new');
-      await page.goto(host.url);
-      // The browser may have checked for updates before this visit, in which case it already shows
-      // the new build.
-      if ((await buildOf(page)) === 'old')
-        expect(await page.evaluate(stateOfNext)).toBe('installed');
-      await page.goto(host.url);
-      expect(await buildOf(page)).toBe('new');
-      await expect(page.getByRole('button', { name: /^Kill A/ }).first()).toBeVisible();
-    } finally {
-      await host.close();
-    }
+    await page.goto(`${site.url}#${LESSON}/2`);
+
+    await expect(page.getByTestId('step-text')).toBeVisible();
+    await expectBuild(page, 'new');
   });
 });

@@ -9,6 +9,7 @@ import { askHost } from '../../store/link/link.ts';
 import { notify } from '../../store/notices.ts';
 import { runStore, type RunState } from '../../store/run.ts';
 import { saveOpenVisit } from '../../store/visits.ts';
+import { reloadIfOutdated, wasReloaded } from '../newerBuild.ts';
 import { BEFORE_LOAD, decideNavigation, type NavigationEvent } from './decideNavigation.ts';
 import { openDestination } from './openDestination.ts';
 import { overlayOf, readShown } from './readShown.ts';
@@ -40,10 +41,18 @@ export async function keepAddressBar(): Promise<void> {
   const enter = (): Promise<void> =>
     dispatch({ type: 'entry.entered', address: location.hash.slice(1), state: history.state });
   // Browsers also fire `popstate` when the user enters another URL fragment.
-  addEventListener('popstate', () => void enter());
+  addEventListener('popstate', () => {
+    // A new link may name a lesson, or use a format, that was published after this tab was opened.
+    if (history.state === null) void reloadIfOutdated();
+    void enter();
+  });
   addEventListener('pagehide', saveRun);
   document.addEventListener('visibilitychange', saveRun);
   await enter();
+  // A cache may have supplied an older page, which rejects a new link or lacks an assigned exercise.
+  const mayNeedNewerBuild =
+    state.entry.status === 'rejected' || layoutStore.getState().dialog === 'assignment';
+  if (mayNeedNewerBuild && !wasReloaded()) void reloadIfOutdated();
 }
 
 function writeEntry(type: 'push' | 'replace', screen: Screen): void {

@@ -53,9 +53,8 @@ function isShown(content: View): boolean {
 async function open(view: View): Promise<boolean> {
   try {
     return await openView(view);
-  } catch (thrown) {
-    // The view's code could not be downloaded.
-    notify('problem', 'bad', { text: String(thrown) });
+  } catch {
+    notify('notLoaded', 'bad');
     return false;
   }
 }

@@ -21,6 +21,8 @@ export const english = {
   lostText: 'The browser terminated the web worker that runs the simulation, or could not load it.',
   linkBad:
     'This link could not be opened because it is damaged or is not a Slotscope link. It is still in the address bar.',
+  linkNoLesson:
+    'This link names a lesson that was not found. Check the address. If the lesson is new, reload the page while you are online.',
   linkLater:
     'This link was created by a newer version of Slotscope and cannot be opened here. It is still in the address bar.',
   othersGoOn: 'The rest of the simulation continues. Share this run to reproduce the error.',
@@ -34,6 +36,8 @@ export const english = {
   shared_acked: '{{found}} acknowledged writes instead of {{expected}}',
   shared_lost: '{{found}} lost writes instead of {{expected}}',
   linkDetails: 'Details: {{text}}',
+  outdated: 'A newer version of this site was published. Reload the page to use all of its parts.',
+  reloadPage: 'Reload page',
   partsMissing:
     'Some panels or dialogs could not be loaded, but the rest of the page works. If trying again does not help, reload the page.',
   partFailed: 'This part of the page failed because of an internal error.',

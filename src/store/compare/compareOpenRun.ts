@@ -8,6 +8,6 @@ export function compareOpenRun(settings?: string): void {
   const run = { setup, inputs: inputsOfBranch() };
   import('./editPair.ts').then(
     ({ openVariant }) => openVariant(run, settings),
-    (reason: unknown) => notify('problem', 'bad', { text: String(reason) }),
+    () => notify('notLoaded', 'bad'),
   );
 }

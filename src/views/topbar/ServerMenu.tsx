@@ -73,6 +73,6 @@ export function ServerMenu() {
 function choose(server: ServerName): void {
   import('../../store/switchServer.ts').then(
     ({ switchServer }) => switchServer(server),
-    () => notify('problem', 'bad', { text: SERVER_LABELS[server] }),
+    () => notify('notLoaded', 'bad'),
   );
 }

@@ -1,0 +1,56 @@
+/** The page under the conditions that docs/hosting.md and docs/embedding.md describe. */
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { expect, test as base } from '@playwright/test';
+import { DIST } from '../../scripts/buildPage.mjs';
+import { readText } from '../support/tidy/SourceFile.ts';
+import { openCluster, rowOf } from './controls.ts';
+import { test } from './fixtures.ts';
+
+test.describe('without the functions that Safari 16 lacks', () => {
+  test.beforeEach(({ page }) =>
+    page.addInitScript(
+      'delete URL.canParse; delete URL.parse; delete Element.prototype.checkVisibility',
+    ),
+  );
+
+  test('a lesson accepts a typed command in the documented sandbox', async ({
+    page,
+    complaints,
+  }) => {
+    const sandbox = /must include `(.*?)`/.exec(readText('docs/embedding.md'))?.[1];
+    const body = `<iframe sandbox="${sandbox}" src="./?embed#one-server" width="1200" height="700"></iframe>`;
+    await page.route('**/deck.html', (route) => route.fulfill({ contentType: 'text/html', body }));
+    await page.goto('./deck.html');
+    const frame = page.frameLocator('iframe');
+
+    await frame.getByRole('textbox').fill('SET name Ada');
+    await frame.getByRole('textbox').press('Enter');
+
+    await expect(frame.getByTestId('stored-key')).toHaveText('name Ada');
+    // Chromium warns because this test's deck has the same origin as the page.
+    expect(complaints.splice(0)).toEqual([expect.stringContaining('can escape its sandboxing')]);
+  });
+
+  test('the focus returns from the inspector to the node list', async ({ page }) => {
+    await openCluster(page);
+    await rowOf(page, 'B').click();
+    await page.locator('[data-back]').click();
+
+    await expect(page.locator('#node-panel nav :focus')).toBeVisible();
+  });
+});
+
+base(
+  'the page explains that it needs a web server, only if its files do not load',
+  async ({ page }) => {
+    const explanation = page.getByText('Slotscope needs a web server');
+    await page.goto(pathToFileURL(join(DIST, 'index.html')).href);
+    await expect(explanation).toBeVisible();
+
+    // Without its scripts, the page stays as it is while they are being fetched.
+    await page.route('**/*.js', (route) => route.abort());
+    await page.goto('./');
+    await expect(explanation).toBeHidden();
+  },
+);
