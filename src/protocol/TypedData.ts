@@ -22,15 +22,15 @@ export interface TypedKey {
    */
   readonly state?: 'only' | 'behind' | 'lost';
   readonly lostValue?: string;
-  /** The value in the node's data file, including the part that is only in the kernel's page cache. */
+  /** The value that a restart loads after a crash, which the kernel's page cache survives. */
   readonly cached?: string | null;
-  /** The value in the part of the file that survives a power failure. */
+  /** The value that a restart loads after a power failure. */
   readonly saved?: string | null;
 }
 
 export interface TypedNode {
   readonly node: NodeIndex;
-  /** The node's data file. If it has both kinds, the values are those of the AOF. */
+  /** The kind of file from which a restart loads `keys`. */
   readonly file: 'aof' | 'rdb' | 'none';
   readonly keys: readonly TypedKey[];
 }

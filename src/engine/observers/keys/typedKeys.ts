@@ -7,7 +7,7 @@ import { EntryFlag } from '../../ledger/WriteLog.ts';
 import type { WriteStatus } from '../../../protocol/Writes.ts';
 import { everyNode } from '../../topology/identity.ts';
 import { dataShardOf, positionOf } from '../lastWrites/shardHistories.ts';
-import { SavedKeys } from './SavedKeys.ts';
+import { Restarts } from './Restarts.ts';
 import { keysOf, readable, valueIn, writtenValue } from './valueText.ts';
 
 /** The last acknowledged write of a key that was typed in redis-cli. */
@@ -27,6 +27,8 @@ export function typedKeys(
   const writes = lastTypedWrites(world);
   const servers = everyNode(world).filter((node) => holdsData(world.processes[node]));
   const shards = servers.map((node) => dataShardOf(world, node));
+  const afterCrash = new Restarts(world, 'crash');
+  const afterPowerCut = new Restarts(world, 'powerCut');
   return servers.map((node, at) => {
     const members = servers.filter((_, other) => shards[other] === shards[at]);
     const ofShard = named.filter(
@@ -35,16 +37,18 @@ export function typedKeys(
         members.some((member) => valueOn(world, member, key) !== null),
     );
     const latest = [...new Set(ofShard.toReversed())].slice(0, TYPED_KEYS_MAX);
-    const files = new SavedKeys(world, node);
-    const keys = [...new Set(ofShard)]
-      .filter((key) => latest.includes(key))
-      .map((key): TypedKey => ({
-        key: readable(key),
-        value: valueOn(world, node, key),
-        ...stateOf(world, node, members, writes.get(key)),
-        ...files.valuesOf(key),
-      }));
-    return { node, file: files.file, keys };
+    const shown = [...new Set(ofShard)].filter((key) => latest.includes(key));
+    const cached = afterCrash.load(node, shown);
+    const saved = afterPowerCut.load(node, shown);
+    const hasPower = world.hosts[world.processes[node]?.host ?? -1]?.isUp !== false;
+    const keys = shown.map((key, place): TypedKey => ({
+      key: readable(key),
+      value: valueOn(world, node, key),
+      ...stateOf(world, node, members, writes.get(key)),
+      cached: hasPower ? (cached.values[place] ?? null) : null,
+      saved: saved.values[place] ?? null,
+    }));
+    return { node, file: cached.file, keys };
   });
 }
 
