@@ -20,9 +20,9 @@ export interface NodeData extends UnsafeCounts {
   readonly keys: readonly StoredKey[] | null;
   /**
    * For a node that is not running, whether its data files have all the acknowledged writes that it
-   * had when it stopped, lack some of them, or do not exist. Null for a running node.
+   * had when it stopped, lack some of them, have no keys, or do not exist. Null for a running node.
    */
-  readonly files: 'complete' | 'older' | 'none' | null;
+  readonly files: 'complete' | 'older' | 'empty' | 'none' | null;
   /** The configured size of the replication backlog and its oldest offset, if the node has one. */
   readonly backlog?: { readonly bytes: number; readonly firstByte: number };
 }

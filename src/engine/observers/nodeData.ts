@@ -2,15 +2,16 @@
 import { holdsData } from '../../protocol/deployment.ts';
 import { FEW_NODES_MAX } from '../../protocol/Frame.ts';
 import { FEW_KEYS_MAX, type NodeData, type StoredKey } from '../../protocol/NodeData.ts';
-import { pathOf } from '../disk/Disk.ts';
+import type { Inode } from '../disk/Disk.ts';
 import type { World } from '../kernel/World.ts';
 import { countIfAny } from '../ledger/countWrites.ts';
-import { isOfRedis } from '../persistence/aof/aofText.ts';
 import { keyCount } from '../persistence/dataset.ts';
 import { fileProvenance } from '../persistence/fileProvenance.ts';
+import type { RdbContent } from '../persistence/PersistenceState.ts';
 import { configNumber } from '../server/config.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { everyNode } from '../topology/identity.ts';
+import { dataFilesOf } from './keys/dataFilesOf.ts';
 import { entryText, readable } from './keys/valueText.ts';
 import { countUnsafe } from './lastWrites/lastWrites.ts';
 import { dataShardOf, followedShard, hasOwnWrites } from './lastWrites/shardHistories.ts';
@@ -55,13 +56,17 @@ function fewKeysOf(server: ServerState): readonly StoredKey[] | null {
   return found.toSorted((a, b) => (a.key < b.key ? -1 : 1));
 }
 
-function filesOf({ disks, ledger, processes }: World, node: number): NodeData['files'] {
-  const positions: number[] = [];
-  disks[processes[node]?.host ?? -1]?.names.forEach((inode, path) => {
-    if (path.startsWith(pathOf(node, '')) && isOfRedis(path, inode))
-      positions.push(fileProvenance(inode).position);
-  });
-  if (positions.length === 0) return 'none';
-  const last = ledger.terms.exitPositions[node] ?? 0;
-  return positions.some((saved) => !hasOwnWrites(ledger.log, last, saved)) ? 'complete' : 'older';
+function filesOf(world: World, node: number): NodeData['files'] {
+  const files = dataFilesOf(world, node);
+  if (files.length === 0) return 'none';
+  const { log, terms } = world.ledger;
+  const last = terms.exitPositions[node] ?? 0;
+  if (files.some((file) => !hasOwnWrites(log, last, fileProvenance(file).position)))
+    return 'complete';
+  return files.every(isEmpty) ? 'empty' : 'older';
+}
+
+function isEmpty({ cached, tail }: Inode): boolean {
+  const keys = (cached.shared as Partial<RdbContent> | null)?.dataset?.keys;
+  return (keys === 0 || cached.bytes === 0) && (tail?.count ?? 0) === 0;
 }

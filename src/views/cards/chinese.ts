@@ -50,6 +50,7 @@ export const chinese: Translated<typeof english> = {
   unreplicated_other: '{{many}} 次写入尚未到达副本 | {{many}} 次未复制',
   files_complete: '数据保存在磁盘上 | 数据在磁盘',
   files_older: '磁盘上只有较旧的数据 | 仅有旧数据',
+  files_empty: '磁盘上的快照是空的 | 没有数据',
   files_none: '没有数据文件，数据已消失 | 数据已消失',
   refuses: '拒绝写入（{{error}}） | 拒绝写入',
   stillClaims: '仍声称拥有槽 {{slots}} | 仍声称拥有旧槽',

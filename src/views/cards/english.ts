@@ -55,6 +55,7 @@ export const english = {
   unreplicated_other: '{{many}} writes are not on a replica yet | {{many}} not replicated',
   files_complete: 'Its data is on its disk | Data on disk | On disk',
   files_older: 'Only older data is on its disk | Older data on disk | Old files',
+  files_empty: 'The snapshot on its disk is empty | Empty snapshot | No data',
   files_none: 'It has no data file, so its data is gone | Data is gone | No data',
   refuses: 'Rejects writes ({{error}}) | Rejects writes | Rejecting',
   stillClaims: 'Still claims slots {{slots}} | Claims old slots',

@@ -91,6 +91,7 @@ test.each(SEEDS)('the cards and bands of random run %i agree with its servers', 
 
 test.each([
   ['kill A', [], 'It has no data file, so its data is gone', 0],
+  ['kill A', ['1 A> SAVE'], 'The snapshot on its disk is empty', 0],
   ['kill A', ['3 A> SAVE'], 'Only older data is on its disk', 1],
   ['kill A', ['5 A> SAVE'], 'Its data is on its disk', 2],
   [

@@ -150,6 +150,7 @@ export const DATA_CHECKS: Checks<CardClaim> = {
   'cards.behind': isBehind,
   'cards.files_complete': hasFiles((had, saved) => saved === had),
   'cards.files_older': hasFiles((had, saved) => saved < had),
+  'cards.files_empty': hasFiles((_, saved) => saved === 0),
   'cards.files_none': hasFiles((_, saved) => saved === 0),
   'cards.refuses': ({ now, node, params }) =>
     differs(params['error'], now.writeOwn(node), 'its reply to a write'),
