@@ -1,77 +1,105 @@
-/** The latest console replies of one branch, so that its commands can be listed at any earlier time. */
+/** The console replies of one branch, so that its commands can be listed at any earlier time. */
 import { shorten } from '../base/shorten.ts';
 import type { NumberedReply } from '../engine/Engine.ts';
 import type { TypedCommand } from '../protocol/TypedData.ts';
 import type { TimedInput } from '../protocol/WorldInput.ts';
 
+/** The limit for one command, such as SUBSCRIBE or MONITOR. */
 const REPLIES_MAX = 200;
 const COMMANDS_MAX = 20;
 const REPLY_CHARS_MAX = 200;
 /** Enough for the whole text of MISCONF. */
 const ERROR_CHARS_MAX = 400;
 
-interface Listed extends TypedCommand {
-  readonly replies: TypedCommand['replies'][number][];
+interface Answer {
+  /** The sequence number of the reply that completed the command, or Infinity. */
+  endSeq: number;
+  readonly replies: (TypedCommand['replies'][number] & { readonly seq: number })[];
 }
 
 export class ConsoleLog {
-  #replies: NumberedReply[] = [];
+  /** The replies to each command, by the command's index among the branch's inputs. */
+  readonly #answers = new Map<number, Answer>();
   /** The sequence number of the first reply that has not been noted. */
   #nextSeq = 0;
 
-  /** @param count the number of replies that the simulation has produced so far */
-  note(emitted: readonly NumberedReply[], count: number): void {
+  /**
+   * @param count the number of replies that the simulation has produced so far
+   * @param applied how many of `inputs` have been applied
+   */
+  note(
+    emitted: readonly NumberedReply[],
+    count: number,
+    inputs: readonly TimedInput[],
+    applied: number,
+  ): void {
     if (count <= this.#nextSeq) return;
-    for (const { seq, atUs, reply } of emitted.slice(this.#nextSeq - count)) {
+    for (const one of emitted.slice(this.#nextSeq - count)) {
       // A redis-cli job prints thousands of lines.
-      if (seq < this.#nextSeq || reply.kind === 'output') continue;
-      const charsMax = reply.kind === 'error' ? ERROR_CHARS_MAX : REPLY_CHARS_MAX;
-      const text = shorten(reply.text.trimEnd(), charsMax);
-      this.#replies.push({ seq, atUs, reply: { ...reply, text } });
+      if (one.seq < this.#nextSeq || one.reply.kind === 'output') continue;
+      const command = this.#findCommand(one, inputs, applied);
+      if (command !== null) this.#add(command, one);
     }
-    this.#replies.splice(0, this.#replies.length - REPLIES_MAX);
     this.#nextSeq = count;
   }
 
   forkBefore(seq: number): ConsoleLog {
     const fork = new ConsoleLog();
-    fork.#replies = this.#replies.filter((one) => one.seq < seq);
+    for (const [command, { endSeq, replies }] of this.#answers)
+      fork.#answers.set(command, {
+        endSeq: endSeq < seq ? endSeq : Infinity,
+        replies: replies.filter((one) => one.seq < seq),
+      });
     fork.#nextSeq = seq;
     return fork;
   }
 
   /**
-   * Lists the latest commands with their replies. A console answers its commands in order, so a reply
-   * belongs to its oldest unanswered command, or else to its last one.
+   * Lists the latest commands with their replies.
    *
    * @param inputs the inputs that have been applied
    * @param count the number of replies that the simulation has produced so far
    */
   commands(inputs: readonly TimedInput[], count: number): readonly TypedCommand[] {
-    const replies = this.#replies.filter(({ seq }) => seq < count);
-    const fromUs = this.#replies.length < REPLIES_MAX ? 0 : (this.#replies[0]?.atUs ?? 0);
-    const listed: Listed[] = [];
-    const [waiting, last] = [new Map<number, Listed[]>(), new Map<number, Listed>()];
-    const answerBefore = (atUs: number): void => {
-      for (let next = replies[0]; next !== undefined && next.atUs < atUs; next = replies[0]) {
-        const { console, kind, text } = next.reply;
-        const queue = waiting.get(console) ?? [];
-        const command = (kind === 'redirect' ? queue[0] : queue.shift()) ?? last.get(console);
-        const isError = kind === 'error' || kind === 'connection';
-        if (kind !== 'ended') command?.replies.push({ text, isError });
-        replies.shift();
-      }
-    };
-    for (const { atUs, input } of inputs.filter((one) => one.atUs >= fromUs)) {
-      answerBefore(atUs);
-      if (input.type === 'console.interrupt') waiting.delete(input.console);
+    return inputs
+      .flatMap(({ input }, at) => (input.type === 'console.command' ? [{ input, at }] : []))
+      .slice(-COMMANDS_MAX)
+      .map(({ input: { node, argv }, at }) => {
+        const printed = this.#answers.get(at)?.replies.filter(({ seq }) => seq < count) ?? [];
+        return { node, argv, replies: printed.map(({ text, isError }) => ({ text, isError })) };
+      });
+  }
+
+  /**
+   * A console answers its commands in order, so a reply belongs to its oldest unanswered command
+   * since the last interrupt, or else to its last command.
+   */
+  #findCommand(
+    { atUs, reply }: NumberedReply,
+    inputs: readonly TimedInput[],
+    applied: number,
+  ): number | null {
+    let oldest: number | null = null;
+    let isInterrupted = false;
+    for (let at = applied - 1; at >= 0; at--) {
+      const { input, atUs: typedUs } = inputs[at] as TimedInput;
+      if (typedUs > atUs || !('console' in input) || input.console !== reply.console) continue;
+      if (input.type === 'console.interrupt') isInterrupted = true;
       if (input.type !== 'console.command') continue;
-      const command: Listed = { node: input.node, argv: input.argv, replies: [] };
-      listed.push(command);
-      last.set(input.console, command);
-      waiting.set(input.console, [...(waiting.get(input.console) ?? []), command]);
+      if (isInterrupted || Number.isFinite(this.#answers.get(at)?.endSeq)) return oldest ?? at;
+      oldest = at;
     }
-    answerBefore(Infinity);
-    return listed.slice(-COMMANDS_MAX);
+    return oldest;
+  }
+
+  #add(command: number, { seq, reply: { kind, text } }: NumberedReply): void {
+    const answer = this.#answers.get(command) ?? { endSeq: Infinity, replies: [] };
+    this.#answers.set(command, answer);
+    if (kind !== 'redirect') answer.endSeq = Math.min(answer.endSeq, seq);
+    if (kind === 'ended') return;
+    const charsMax = kind === 'error' ? ERROR_CHARS_MAX : REPLY_CHARS_MAX;
+    const isError = kind === 'error' || kind === 'connection';
+    answer.replies.push({ seq, text: shorten(text.trimEnd(), charsMax), isError });
+    if (answer.replies.length > REPLIES_MAX) answer.replies.shift();
   }
 }

@@ -121,7 +121,7 @@ export class Cursor {
       branch.trace.append(sink.events);
       sink.events = [];
     }
-    branch.console.note(sink.replies, this.world.replySeq);
+    branch.console.note(sink.replies, this.world.replySeq, branch.inputs, this.inputs);
     if (!isBefore(this.moment, branch.head)) {
       branch.head = this.moment;
       const { engine, world } = this;
