@@ -141,7 +141,7 @@ export const chinese: Translated<typeof english> = {
   caseNoFault: '没有故障',
 
   figure_outage: '最长中断时间（秒）',
-  figure_replaced: '误切换次数',
+  figure_replaced: '被替换的存活主节点',
   figure_lost: '丢失的已确认写入',
   figure_atRisk: '有风险的已确认写入',
   figure_unwritten: '失败或被阻塞的写入',
@@ -223,7 +223,7 @@ export const chinese: Translated<typeof english> = {
   runSeed: '种子 {{seed}}',
   runOutage: '中断 {{outage}}',
   runNotBack: '模拟在 {{at}} 结束时，客户端仍在报错',
-  runReplaced: '发生一次误切换',
+  runReplaced: '一个存活的主节点被替换',
   runLost: '丢失 {{lost}} 次写入（{{reason}}）',
   runAtRisk: '有风险的写入：{{atRisk}}',
   runUnwritten: '{{unwritten}} 次写入失败或被阻塞',

@@ -146,7 +146,7 @@ export const english = {
   caseNoFault: 'there is no fault',
 
   figure_outage: 'Longest outage (s)',
-  figure_replaced: 'Unnecessary failovers',
+  figure_replaced: 'Running masters replaced',
   figure_lost: 'Acknowledged writes lost',
   figure_atRisk: 'Acknowledged writes at risk',
   figure_unwritten: 'Failed or blocked writes',
@@ -241,7 +241,7 @@ export const english = {
   runSeed: 'Seed {{seed}}',
   runOutage: 'outage of {{outage}}',
   runNotBack: 'clients were still failing when the run ended at {{at}}',
-  runReplaced: 'an unnecessary failover',
+  runReplaced: 'a failover of a running master',
   runLost: 'writes lost: {{lost}} ({{reason}})',
   runAtRisk: 'writes at risk: {{atRisk}}',
   runUnwritten: 'failed or blocked: {{unwritten}}',

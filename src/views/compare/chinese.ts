@@ -91,7 +91,7 @@ export const chinese: Translated<typeof english> = {
   atRisk: '有丢失风险的写入',
   acked: '已确认的写入',
   promotions: '故障转移次数',
-  unnecessary: '误切换次数',
+  unnecessary: '被替换的存活主节点',
   failoverTime: '故障转移耗时',
   latestFailover: '最近一次故障转移',
   newMaster: '新的主节点',

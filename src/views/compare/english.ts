@@ -98,7 +98,7 @@ export const english = {
   atRisk: 'Writes at risk',
   acked: 'Acknowledged writes',
   promotions: 'Failovers',
-  unnecessary: 'Unnecessary failovers',
+  unnecessary: 'Running masters replaced',
   failoverTime: 'Failover time',
   latestFailover: 'Latest failover',
   newMaster: 'New master',

@@ -2,7 +2,7 @@
 import { mapBoth } from '../../analysis/compare/both.ts';
 import { lengthUs } from '../../analysis/outcome.ts';
 import { shownMs } from '../../charts/phases/failoverPhases.ts';
-import { originOf, type EpisodePhase } from '../../charts/failover/Episode.ts';
+import { originOf } from '../../charts/failover/Episode.ts';
 import { groupDigits } from '../../charts/time/formatTime.ts';
 import type { T } from '../../i18n/useT.ts';
 import { nameAt } from '../../protocol/deployment.ts';
@@ -44,11 +44,8 @@ export function outcomeRows(t: T, sides: Both<Side>): readonly OutcomeRow[] {
   };
   const unlessZero = (title: string, read: (side: Side) => number): readonly OutcomeRow[] =>
     sides.some((side) => read(side) > 0) ? [row(title, 'plain', (side) => amount(read(side)))] : [];
-  const phases = new Map(
-    sides.flatMap(
-      ({ episode }) =>
-        episode?.phases.map((one) => [phaseName(t, one, episode), one.name] as const) ?? [],
-    ),
+  const phases = new Set(
+    sides.flatMap(({ episode }) => episode?.phases.map((one) => phaseName(t, one, episode)) ?? []),
   );
   const hasSeveral = sides.some(({ episodes }) => episodes.length > 1);
   // Totals are comparable only if both runs have the same length.
@@ -65,7 +62,7 @@ export function outcomeRows(t: T, sides: Both<Side>): readonly OutcomeRow[] {
     row(t(hasSeveral ? 'compare.latestFailover' : 'compare.failoverTime'), 'main', (side) =>
       failoverCell(t, side),
     ),
-    ...[...phases].map(([title, name]) => row(title, 'phase', (side) => phaseCell(t, side, name))),
+    ...[...phases].map((title) => row(title, 'phase', (side) => phaseCell(t, side, title))),
     row(t('compare.newMaster'), 'plain', successorCell),
   ];
 }
@@ -84,8 +81,8 @@ function failoverCell(t: T, side: Side): Cell {
   return { text: t(side.episode?.isReplaced ? 'compare.ongoing' : 'compare.noFailover') };
 }
 
-function phaseCell(t: T, { episode }: Side, name: EpisodePhase['name']): Cell {
-  const phase = episode?.phases.find((one) => one.name === name);
+function phaseCell(t: T, { episode }: Side, title: string): Cell {
+  const phase = episode?.phases.find((one) => phaseName(t, one, episode) === title);
   if (phase?.state === 'blocked') return { text: t('failover.isBlocked') };
   if (phase?.state === 'running') return { text: t('compare.ongoing') };
   if (episode === null || phase?.state !== 'done') return { text: NONE };

@@ -3,7 +3,7 @@ import type { Episode, EpisodePhase } from '../../charts/failover/Episode.ts';
 import { TICK_US } from '../../charts/phases/phase.ts';
 import type { T } from '../../i18n/useT.ts';
 import { respaced } from '../../sentences/respaced.ts';
-import { CLIENT_REASONS } from '../../protocol/Availability.ts';
+import { CLIENT_REASONS, type OutagePhase } from '../../protocol/Availability.ts';
 import { DEFAULT_NODE_TIMEOUT_MS } from '../../protocol/deployment.ts';
 import type { ClusterFailover, FailoverPhases, SentinelFailover } from '../../protocol/Summary.ts';
 import { causeTranslator, describeCause } from '../../sentences/diagnosis/describeCause.ts';
@@ -28,7 +28,22 @@ const SETTINGS = { cluster: 'cluster-node-timeout', sentinels: 'down-after-milli
  */
 const PROMPT_US = 1_000_000;
 
-export function phaseName(t: T, { name }: EpisodePhase, { source }: Episode): string {
+/** After any promotion, the other nodes can reject commands until their next cron tick. */
+const SETTLING_US = 2 * TICK_US;
+
+/** Returns why the shard stayed unavailable after a promotion, unless only its clients were late. */
+function findServerCause({ startUs }: EpisodePhase, { outage }: Episode): OutagePhase | null {
+  if (outage === undefined || startUs < 0) return null;
+  const cause = mainPhase(outage, startUs);
+  if (cause === undefined || CLIENT_REASONS.includes(cause.reason)) return null;
+  return outage.toUs - Math.max(startUs, cause.fromUs) > SETTLING_US ? cause : null;
+}
+
+export function phaseName(t: T, phase: EpisodePhase, episode: Episode): string {
+  const { name } = phase;
+  const { source } = episode;
+  const cause = name === 'write' ? findServerCause(phase, episode) : null;
+  if (cause !== null) return reasonLabel(t, cause).replace(/^./, (first) => first.toUpperCase());
   if (name === 'operator' || name === 'pause' || name === 'offsets')
     return t(`failover.name_${name}`);
   if (name === 'shutdown' || name === 'earlier' || name === 'restart')

@@ -44,7 +44,7 @@ export const chinese: Translated<typeof english> = {
   hintDelayScaled:
     '从标记 FAIL 到请求投票。如果所有副本都已将主节点标记为 FAIL，最优副本无需等待；否则等待 1 到 2 个单位，排名每靠后一位加 2 个单位，每有一个排在前面的故障分片加 1 个单位。这里一个单位是 {{unit}} ms。等待 cron 执行最多还需 200 ms。',
   hintVote: '从请求投票到副本当选。选举的超时时间为 max(2 × cluster-node-timeout, 2 s)。',
-  hintWrite: '从副本当选到首次写入成功。客户端需要找到新的主节点。',
+  hintWrite: '从副本当选到首次写入成功。客户端需要找到新的主节点，该节点也必须接受写入。',
   hintSpread:
     '从副本当选到所有运行中的节点通过直接通知或 gossip 得知新的主节点。无法连通的节点要等网络恢复后才能得知。此阶段不计入合计。',
   phaseElect: '领导者选举',

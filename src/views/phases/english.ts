@@ -46,7 +46,7 @@ export const english = {
   hintVote:
     'From the vote request until the replica wins. The election times out after max(2 × cluster-node-timeout, 2 s).',
   hintWrite:
-    'From the election win to the first successful write. Clients must find the new master.',
+    'From the election win to the first successful write. Clients must find the new master, and it must accept writes.',
   hintSpread:
     'From the election win until every running node has learned of the new master, directly or by gossip. An unreachable node learns of it after the partition heals. This phase is not part of the total.',
   phaseElect: 'Leader election',
