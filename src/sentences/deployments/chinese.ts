@@ -103,9 +103,8 @@ export const chinese: Translated<typeof english> = {
     '网络策略 {{policy}} 隔离了 {{name}} 的 Pod，而文件中没有规则允许它们通过端口 {{port}} 互相连接。被阻断的连接未被模拟。',
   unknownNetworkPolicy_fix: '请允许这些 Pod 之间访问该端口，或提供允许该端口的策略。',
   unknownSharedConf:
-    '{{first}} 与 {{name}} 会重写同一个文件 {{path}}。Sentinel 把自己的 ID 保存在该文件中，而 ID 相同的 Sentinel 会互相忽略。这种情况未被模拟。',
-  unknownSharedConf_fix:
-    '请为每个 Sentinel 提供独立的文件，例如在 Sentinel 启动前把该文件复制到容器内。',
+    '{{first}} 与 {{name}} 会重写同一个文件 {{path}}。哨兵把自己的 ID 保存在该文件中，而 ID 相同的哨兵会互相忽略。这种情况未被模拟。',
+  unknownSharedConf_fix: '请为每个哨兵提供独立的文件，例如在哨兵启动前把该文件复制到容器内。',
   unknownClusterNodes:
     '创建集群的命令列出了 {{listed}} 个节点，但其中只有 {{servers}} 个能与 {{name}} 对应，因此模拟不完整。',
   unknownClusterNodes_fix: '请改为检查正在运行的集群。',
@@ -124,7 +123,7 @@ export const chinese: Translated<typeof english> = {
     '请渲染该 chart 并检查结果。先替换命令中的大写单词（例如把 CHART 换成 chart 的路径或引用），再运行：{{command}}',
   unknownApiVersion:
     '{{kind}} {{name}} 使用 {{version}}，因此未作检查。目前只支持以下 API 版本：{{versions}}。',
-  unknownApiVersion_fix: '请传入一个 Sentinel 或集群节点的地址，以检查正在运行的服务器。',
+  unknownApiVersion_fix: '请传入一个哨兵或集群节点的地址，以检查正在运行的服务器。',
   unknownProbe: '无法理解 {{name}} 的 {{part}} 探针，因此依赖该探针的重启测试结果未知。',
   unknownProbe_fix:
     '请提供探针运行的脚本。能够理解的探针包括：连接服务器端口，或发送 PING、ROLE、INFO、CLUSTER INFO。',
@@ -133,7 +132,7 @@ export const chinese: Translated<typeof english> = {
     '请提供钩子运行的脚本。能够理解的操作包括：等待、保存数据、暂停客户端和请求故障转移。',
   unknownStart: '无法理解 {{name}} 的启动脚本如何选择角色，因此重启测试结果未知。',
   unknownStart_fix:
-    '请在真实部署上测试重启。能够理解的脚本包括：直接使用主节点的主机名而不先解析它，或向 Sentinel 查询主节点。',
+    '请在真实部署上测试重启。能够理解的脚本包括：直接使用主节点的主机名而不先解析它，或向哨兵查询主节点。',
   unknownRestartExit:
     '一旦存在上次运行留下的文件（如 nodes.conf 或 dump.rdb），{{name}} 的启动脚本就不会启动服务器。重启很可能陷入崩溃循环，因此所有重启测试都不会通过。',
   unknownRestartExit_fix:
@@ -145,9 +144,9 @@ export const chinese: Translated<typeof english> = {
     '存在上次运行留下的文件时，{{name}} 的启动脚本行为会不同。模拟不包含这一差异，因此重启测试结果未知。',
   unknownRestartScript_fix: '请在真实部署上测试重启。',
   unknownOwnReplica:
-    '{{name}} 的启动脚本会跟随 Sentinel 给出的主节点，但未发现它检查该地址是否是自己。在故障转移之前重启的主节点可能成为自己的副本，因此重启测试结果未知。',
+    '{{name}} 的启动脚本会跟随哨兵给出的主节点，但未发现它检查该地址是否是自己。在故障转移之前重启的主节点可能成为自己的副本，因此重启测试结果未知。',
   unknownOwnReplica_fix:
-    '请把 Sentinel 的回答与 Pod 自己的地址比较，相同时不要设置 replicaof。仅当服务器重启后仍保留数据时才这样做。',
+    '请把哨兵的回答与 Pod 自己的地址比较，相同时不要设置 replicaof。仅当服务器重启后仍保留数据时才这样做。',
   noMasterUser:
     '{{name}} 没有设置 {{directive}}，而主节点已禁用 default 用户，因此无法登录主节点。',
   noMasterUser_fix: '请把 {{directive}} 和 {{password}} 设为一个已启用的 ACL 用户的名称和密码。',
@@ -204,8 +203,8 @@ export const chinese: Translated<typeof english> = {
     '{{name}} 把主节点称为 {{own}}，而 {{first}} 称之为 {{usual}}，因此它们不会一起投票。',
   sentinelNames_fix: '请在每一行 sentinel monitor 中使用同一个名称。',
   sentinelSameId:
-    '{{count}} 个 Sentinel 使用了相同的 ID（sentinel myid {{id}}），因此它们会互相忽略，投票时只算一个。',
-  sentinelSameId_fix: '请从每个文件中删除 sentinel myid 这一行。Sentinel 首次启动时会自行生成 ID。',
+    '{{count}} 个哨兵使用了相同的 ID（sentinel myid {{id}}），因此它们会互相忽略，投票时只算一个。',
+  sentinelSameId_fix: '请从每个文件中删除 sentinel myid 这一行。哨兵首次启动时会自行生成 ID。',
   scriptSyntax: '{{name}} 运行的脚本（{{script}}）有语法错误。',
   scriptSyntax_fix: '请用 sh -n 检查它。',
   noInstances: '{{name}} 的实例数为 0，不会运行服务器，因此没有检查。',
@@ -260,11 +259,11 @@ export const chinese: Translated<typeof english> = {
   assumeChartVersion:
     '文件没有固定 {{product}} 的确切版本，因此重启测试假定使用以下版本之一：{{versions}}。',
   assumeOtherSentinel:
-    '假定新 Pod 能连接到其他 Pod 中的 Sentinel。如果没有就绪探针，Service 可能把查询发回新 Pod 自身，该 Pod 随后会作为第二个主节点启动，并可能丢失少量写入。',
+    '假定新 Pod 能连接到其他 Pod 中的哨兵。如果没有就绪探针，Service 可能把查询发回新 Pod 自身，该 Pod 随后会作为第二个主节点启动，并可能丢失少量写入。',
   assumeHookRace:
-    '假定客户端会跟随 Sentinel 切换主节点。删除主节点的 Pod 时，如果该 Pod 中的 Sentinel 先退出，其他客户端可能被阻塞约 20 秒。',
+    '假定客户端会跟随哨兵切换主节点。删除主节点的 Pod 时，如果该 Pod 中的哨兵先退出，其他客户端可能被阻塞约 20 秒。',
   assumeRedisHaScripts:
-    '如果 Sentinel 没有 preStop 钩子，它会在主节点的钩子完成故障转移之前退出。假定 split-brain-fix 边车容器会让每次删除 Pod 都推迟一个完整的检查间隔。没有模拟它的修复操作，真实的主节点 Pod 可能比模拟结果晚约 70 秒重新加入。',
+    '如果哨兵没有 preStop 钩子，它会在主节点的钩子完成故障转移之前退出。假定 split-brain-fix 边车容器会让每次删除 Pod 都推迟一个完整的检查间隔。没有模拟它的修复操作，真实的主节点 Pod 可能比模拟结果晚约 70 秒重新加入。',
   assumeOtherServerUp: '{{name}} 的探针还会查询另一台服务器；假定该服务器在重启期间也能响应。',
   assumeUnusedKey: '使用这些 values 时，chart 不会用到 {{key}}。',
   assumeNoSentinelChart: '该 chart 不能部署哨兵，因此自动故障转移需要换用其他 chart。',

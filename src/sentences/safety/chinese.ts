@@ -96,7 +96,7 @@ export const chinese: Translated<typeof english> = {
   cause_restartLosesWrites: '{{name}} 重启时丢失了已确认的写入，且无法用复制延迟解释。',
   remedy_appendOnly: '设置 appendonly yes。',
   remedy_volume: '在数据目录挂载持久卷。',
-  remedy_askSentinels: '为每个节点分配固定的地址或主机名，并让它每次启动时向 Sentinel 查询主节点。',
+  remedy_askSentinels: '为每个节点分配固定的地址或主机名，并让它每次启动时向哨兵查询主节点。',
   remedy_failoverHook: '使用 preStop 钩子：先暂停主节点的写入，再请求故障转移并等待其完成。',
   remedy_syncReadiness: '使用仅在副本完成同步后才通过的就绪探针。',
   remedy_tolerantProbes: '移除启动探针，并让存活探针接受 PING 的任何回复。',
@@ -116,7 +116,7 @@ export const chinese: Translated<typeof english> = {
   step_failover: '将每个主节点切换到已升级的副本。',
   stepPaused: '期间写入处于暂停状态，请事先准备好所有命令，并在暂停到期前完成。',
   step_masters: '逐个升级原主节点。',
-  step_sentinels: '逐个升级 Sentinel。',
+  step_sentinels: '逐个升级哨兵。',
   manner_process: '用 SIGTERM 停止节点，再用新程序启动。',
   manner_kubernetes: '将更新策略设为 OnDelete 并换用新镜像后，删除各个 Pod。',
   manner_docker: '用新镜像重新创建各个容器。',
@@ -134,7 +134,7 @@ export const chinese: Translated<typeof english> = {
   converged_replication: '待每个副本都显示 master_link_status:up {{seconds}} 秒后再继续。',
   action_restart: '重启 {{nodes}}',
   wait_caughtUp: '等待各副本的 master_repl_offset 追上 {{node}}',
-  wait_switched: '等待每个 Sentinel 的 SENTINEL GET-MASTER-ADDR-BY-NAME 都返回新主节点',
+  wait_switched: '等待每个哨兵的 SENTINEL GET-MASTER-ADDR-BY-NAME 都返回新主节点',
   wait_demoted: '等待 {{node}} 显示 role:slave',
   wait_converged: '等待已升级的副本完成同步，再等待 {{seconds}} 秒',
   crash_during: '如果主节点 {{master}} 在重启期间崩溃：{{effect}}',
@@ -146,8 +146,7 @@ export const chinese: Translated<typeof english> = {
     '按相同顺序用旧服务器重启已升级的节点。先删除它们的 RDB 和 AOF 文件，并从配置中移除旧服务器不接受的内容。',
   rollbackNeedsReplica:
     '若已完成故障转移，请先切回各原主节点，它们必须显示 master_link_status:up。',
-  rollbackPriority:
-    '为使 Sentinel 选中它，请提前 11 秒在其他副本上设置 replica-priority 0，事后再恢复。',
+  rollbackPriority: '为使哨兵选中它，请提前 11 秒在其他副本上设置 replica-priority 0，事后再恢复。',
   rollbackFails: '第 {{step}} 步之后回滚会失败，请在该步骤之前备份。',
   rollbackUnknown: '无法确定第 {{step}} 步之后能否回滚，请在该步骤之前备份。',
   caveatData:

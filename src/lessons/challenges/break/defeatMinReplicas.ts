@@ -16,7 +16,7 @@ export const DEFEAT_MIN_REPLICAS: Lesson = {
     {
       text: {
         en: 'The clients always write to A. With min-replicas-to-write 1, A rejects writes soon after it is isolated. Create a lasting partition in which A keeps accepting writes after the Sentinels have replaced it.',
-        zh: '客户端始终向 A 写入。在 min-replicas-to-write 1 下，A 被隔离后很快就会拒绝写入。请制造一个持续的网络分区，让 A 在被 Sentinel 替换之后仍然接受写入。',
+        zh: '客户端始终向 A 写入。在 min-replicas-to-write 1 下，A 被隔离后很快就会拒绝写入。请制造一个持续的网络分区，让 A 在被哨兵替换之后仍然接受写入。',
       },
     },
   ],
@@ -29,7 +29,7 @@ export const DEFEAT_MIN_REPLICAS: Lesson = {
       {
         text: {
           en: 'The Sentinels replace a master that is still running',
-          zh: 'Sentinel 替换了一个仍在运行的主节点',
+          zh: '哨兵替换了一个仍在运行的主节点',
         },
         isTrue: { metric: 'unnecessaryFailovers', atLeast: 1 },
       },
@@ -55,7 +55,7 @@ export const DEFEAT_MIN_REPLICAS: Lesson = {
       },
       {
         en: 'A needs one replica on its side of the partition. The other side needs two Sentinels, and a replica that they can promote.',
-        zh: 'A 所在的一侧需要一个副本。分区的另一侧需要两个 Sentinel，以及一个可供它们提升的副本。',
+        zh: 'A 所在的一侧需要一个副本。分区的另一侧需要两个哨兵，以及一个可供它们提升的副本。',
       },
       {
         en: 'Select A and A/1, and isolate them together. Leave the partition in place.',

@@ -23,7 +23,7 @@ export const WIPE_THE_REPLICAS: Lesson = {
     {
       text: {
         en: 'A has no persistence, but two replicas hold its data and three Sentinels monitor it. Destroy the data without killing a replica.',
-        zh: 'A 没有开启持久化，但有两个副本保存着它的数据，还有三个 Sentinel 在监控它。请在不终止副本的前提下毁掉这些数据。',
+        zh: 'A 没有开启持久化，但有两个副本保存着它的数据，还有三个哨兵在监控它。请在不终止副本的前提下毁掉这些数据。',
       },
     },
   ],
@@ -66,7 +66,7 @@ export const WIPE_THE_REPLICAS: Lesson = {
       },
       {
         en: 'The Sentinels start a failover only after A has been silent for 5 s. What if A returns sooner?',
-        zh: 'A 沉默 5 秒后，Sentinel 才会开始故障转移。如果 A 提前恢复呢？',
+        zh: 'A 沉默 5 秒后，哨兵才会开始故障转移。如果 A 提前恢复呢？',
       },
       {
         en: 'Pause the simulation, kill A, and restart A at once.',

@@ -3,14 +3,14 @@ import { WRITES } from '../commonParts.ts';
 
 export const TUNE_THE_SENTINELS: Lesson = {
   name: 'tune-the-sentinels',
-  title: { en: 'Tune the Sentinels', zh: '调整 Sentinel' },
+  title: { en: 'Tune the Sentinels', zh: '调整哨兵' },
   world: { kind: 'sentinel', replicas: 1, workload: { ...WRITES, clients: 1, ratePerSecond: 2 } },
   opensAtS: 8,
   steps: [
     {
       text: {
         en: 'Three Sentinels monitor A. Choose a timeout and a quorum that replace a crashed master quickly, but never replace a healthy one.',
-        zh: '三个 Sentinel 监控着 A。请选择超时和 quorum，既能迅速替换宕机的主节点，又不会替换健康的主节点。',
+        zh: '三个哨兵监控着 A。请选择超时和 quorum，既能迅速替换宕机的主节点，又不会替换健康的主节点。',
       },
     },
   ],
@@ -25,7 +25,7 @@ export const TUNE_THE_SENTINELS: Lesson = {
         ),
       },
       {
-        text: { en: 'Sentinels that must agree', zh: '必须达成一致的 Sentinel 数量' },
+        text: { en: 'Sentinels that must agree', zh: '必须达成一致的哨兵数量' },
         options: ['quorum 1', 'quorum 2', 'quorum 3'],
       },
     ],
@@ -62,7 +62,7 @@ export const TUNE_THE_SENTINELS: Lesson = {
       },
       {
         en: 'The quorum must be too high for one Sentinel alone, and low enough for the Sentinels that survive a crash.',
-        zh: 'quorum 既要高于单个 Sentinel 的票数，又要让宕机后剩下的 Sentinel 能够达到。',
+        zh: 'quorum 既要高于单个哨兵的票数，又要让宕机后剩下的哨兵能够达到。',
       },
       {
         en: 'Choose down-after-milliseconds 5000 and quorum 2.',
@@ -72,6 +72,6 @@ export const TUNE_THE_SENTINELS: Lesson = {
   },
   knows: {
     en: 'The timeout must be longer than the longest harmless freeze, and shorter than the outage that you can accept. A quorum of two out of three tolerates one Sentinel that is mistaken or down.',
-    zh: '超时必须长于最长的无害冻结，并短于可接受的中断时长。三个 Sentinel 中 quorum 取 2，可以容忍一个 Sentinel 误判或宕机。',
+    zh: '超时必须长于最长的无害冻结，并短于可接受的中断时长。三个哨兵中 quorum 取 2，可以容忍一个哨兵误判或宕机。',
   },
 };

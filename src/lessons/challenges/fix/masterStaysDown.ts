@@ -44,7 +44,7 @@ export const MASTER_STAYS_DOWN: Lesson = {
     {
       text: {
         en: 'A has crashed. Both replicas and all three Sentinels are running, but no failover has happened. Restore service without losing data, and make sure that the next failover works.',
-        zh: 'A 已宕机。两个副本和三个 Sentinel 都在运行，但没有发生故障转移。请在不丢失数据的前提下恢复服务，并确保下一次故障转移能够成功。',
+        zh: 'A 已宕机。两个副本和三个哨兵都在运行，但没有发生故障转移。请在不丢失数据的前提下恢复服务，并确保下一次故障转移能够成功。',
       },
     },
   ],
@@ -74,7 +74,7 @@ export const MASTER_STAYS_DOWN: Lesson = {
       {
         text: {
           en: 'All three Sentinels monitor the master, and a false alarm starts no failover',
-          zh: '三个 Sentinel 都在监控主节点，且误报不会触发故障转移',
+          zh: '三个哨兵都在监控主节点，且误报不会触发故障转移',
         },
         // A Sentinel that is isolated reports the master as down, but must not reach the quorum.
         faults: [
@@ -95,14 +95,14 @@ export const MASTER_STAYS_DOWN: Lesson = {
         },
         missed: {
           en: 'A safeguard is off. Each Sentinel must run and monitor the master, with quorum 2, down-after-milliseconds from 1000 to 5000 (originally 2000), and failover-timeout from 5000 to 180000.',
-          zh: '有一项保护措施被关闭。每个 Sentinel 都必须在运行并监控主节点，quorum 为 2，down-after-milliseconds 在 1000 到 5000 之间（原为 2000），failover-timeout 在 5000 到 180000 之间。',
+          zh: '有一项保护措施被关闭。每个哨兵都必须在运行并监控主节点，quorum 为 2，down-after-milliseconds 在 1000 到 5000 之间（原为 2000），failover-timeout 在 5000 到 180000 之间。',
         },
       },
     ],
     hints: [
       {
         en: 'Read the Sentinels’ logs to see why each failover is aborted. Before you restart A, consider that it has no data files.',
-        zh: '阅读 Sentinel 的日志，看看每次故障转移为什么中止。重启 A 之前请注意，它没有数据文件。',
+        zh: '阅读哨兵的日志，看看每次故障转移为什么中止。重启 A 之前请注意，它没有数据文件。',
       },
       {
         en: 'Run INFO replication on both replicas. Compare slave_priority and slave_repl_offset.',
@@ -116,6 +116,6 @@ export const MASTER_STAYS_DOWN: Lesson = {
   },
   knows: {
     en: 'Both replicas had replica-priority 0, which forbids Sentinel to promote them. A/1 was also missing the last writes, and A had no persistence. Compare the replication offsets before you choose a new master.',
-    zh: '两个副本的 replica-priority 都是 0，这会禁止 Sentinel 提升它们。此外，A/1 缺少最后的写入，A 也没有持久化。选择新主节点之前，请先比较复制偏移量。',
+    zh: '两个副本的 replica-priority 都是 0，这会禁止哨兵提升它们。此外，A/1 缺少最后的写入，A 也没有持久化。选择新主节点之前，请先比较复制偏移量。',
   },
 };
