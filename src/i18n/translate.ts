@@ -3,7 +3,7 @@
  *
  * Placeholders such as `{{node}}` are interpolated with bidirectional isolation, so a value cannot
  * change the sentence's direction. With a `count`, the language's plural rules select `nodes_one`
- * or `nodes_other`, or `nodes_zero` for 0.
+ * or `nodes_other`, or `nodes_zero` for 0 and `nodes_two` for 2 if those exist.
  */
 
 import { bidiIsolate } from '../base/bidiIsolate.ts';
@@ -11,8 +11,11 @@ import { bidiIsolate } from '../base/bidiIsolate.ts';
 /** The types of all UI strings. Each table of English strings extends this interface. */
 export interface PageWords {}
 
-/** The key of a UI string without its plural suffix (`_zero`, `_one` or `_other`). */
-type Stem<Name extends string, All> = Name extends `${infer Start}_${'zero' | 'one' | 'other'}`
+/** The key of a UI string without its plural suffix (`_zero`, `_one`, `_two` or `_other`). */
+type Stem<
+  Name extends string,
+  All,
+> = Name extends `${infer Start}_${'zero' | 'one' | 'two' | 'other'}`
   ? `${Start}_one` extends All
     ? Start
     : Name
@@ -92,5 +95,6 @@ function find(name: string, key: string, { count }: Params): string | undefined 
   const stem = key.slice(dot + 1);
   if (typeof count !== 'number') return part[stem];
   const none = count === 0 ? part[`${stem}_zero`] : undefined;
-  return none ?? part[`${stem}_${language.grammar.select(count)}`] ?? part[stem];
+  const both = count === 2 ? part[`${stem}_two`] : undefined;
+  return none ?? both ?? part[`${stem}_${language.grammar.select(count)}`] ?? part[stem];
 }

@@ -10,8 +10,8 @@ test('both languages have the same panels', () => {
 });
 
 test.each(Object.keys(EN))('%s: every sentence exists in both languages', (panel) => {
-  // Chinese has no plural forms, so it needs no `_one` keys.
-  const wanted = Object.keys(EN[panel] ?? {}).filter((key) => !key.endsWith('_one'));
+  // Chinese has no plural forms, so it needs no `_one` or `_two` keys.
+  const wanted = Object.keys(EN[panel] ?? {}).filter((key) => !/_(?:one|two)$/.test(key));
   expect(Object.keys(ZH[panel] ?? {}).toSorted()).toEqual(wanted.toSorted());
 });
 

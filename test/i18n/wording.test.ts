@@ -1,7 +1,8 @@
 /** Conventions that hold for every string table, lesson, scenario and figure. */
 import { expect, test } from 'vitest';
-import { loadChinese } from '../../src/app/words.ts';
+import { english, loadChinese } from '../../src/app/words.ts';
 import { FIGURES } from '../../src/guide/chapters.ts';
+import { addStrings, translate } from '../../src/i18n/translate.ts';
 import { COURSES } from '../../src/lessons/courses.ts';
 import { SCENARIO_GROUPS } from '../../src/scenarios/scenarioGroups.ts';
 import { pairsIn } from '../support/sameMeaning.ts';
@@ -23,4 +24,18 @@ const CHINESE = [
 
 test('Chinese calls a Sentinel 哨兵, and gives the English name only to introduce the term', () => {
   expect(CHINESE.filter((text) => /(?<!哨兵（)\bSentinels?\b/.test(text))).toEqual([]);
+});
+
+test('no string says “all 2”', () => {
+  addStrings('en', english);
+  // A number of slots after "all" is that of the whole cluster.
+  const counted = listStrings(english).filter(([, text]) =>
+    /\ball (?:the |its )?\{\{\w+\}\}(?! slots)/i.test(text),
+  );
+  const twos = new Proxy({}, { get: () => 2 });
+
+  const texts = counted.map(([key]) => translate('en', key.replace(/_other$/, ''), twos));
+
+  expect(texts).toContain('Cut power to both nodes');
+  expect(texts.filter((text) => !/\bboth\b/i.test(text ?? ''))).toEqual([]);
 });

@@ -118,7 +118,7 @@ export const english = {
   forecastDecided:
     'The verdict is decided after {{seeds}} of {{plannedSeeds}} seeds. With {{confidence}} % confidence, the remaining seeds would not change which choices meet the requirements.',
   forecastUndecided:
-    'The verdict can still change. Forecast for all {{plannedSeeds}} seeds, based on {{seeds}} so far, with {{confidence}} % confidence:',
+    'The verdict can still change. Forecast for {{plannedSeeds}} seeds, based on {{seeds}} so far, with {{confidence}} % confidence:',
   forecastNoRequirements:
     'These results cover {{seeds}} of {{plannedSeeds}} seeds and can still change. Only an experiment with requirements can finish early.',
   forecast_met: '{{choice}}: will meet every requirement.',

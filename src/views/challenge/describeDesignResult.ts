@@ -16,7 +16,7 @@ export function describeDesignResult(t: T, many: ManyRuns, goal: number): string
   if (!result || !worst) return '';
   const { runs } = result.spread;
   const missed = runs - result.within;
-  if (result.holds) return t('design.metIn', { runs });
+  if (result.holds) return t('design.metIn', { count: runs });
   if (missed === 0) return t('design.invalid');
   const sentences = [...describeHarm(t, result, worst), t('design.missedIn', { missed, runs })];
   return sentences.join(' ').replaceAll('。 ', '。');

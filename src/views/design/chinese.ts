@@ -20,7 +20,7 @@ export const chinese: Translated<typeof english> = {
   back: '返回我的设计',
   play: '播放最差的一次',
   playAgain: '再播放一次',
-  metIn: '{{runs}} 次运行全部达标。',
+  metIn: '{{count}} 次运行全部达标。',
   missedIn: '{{runs}} 次运行中有 {{missed}} 次未达标。',
   invalid: '这个设计的测试无效，因此该目标算作未达成。',
   neverBack: '直到运行结束，服务都没有恢复。',

@@ -39,6 +39,7 @@ export const english = {
     'promote {{name}}. It would be missing {{count}} writes, while {{master}} would be missing {{own}}.',
   darkOwn: '{{master}} would have the most data and would be missing {{own}} writes.',
   cut_one: 'Cut power',
+  cut_two: 'Cut power to both nodes',
   cut_other: 'Cut power to all {{count}} nodes',
   files: 'Files on {{name}}',
   getDump: 'Download dump.rdb',

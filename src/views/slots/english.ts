@@ -60,6 +60,7 @@ export const english = {
   isEven: 'The slots are already balanced, so redis-cli would not move any',
   isBusy: 'Another redis-cli command is running. Wait for it to finish, or kill it',
   evenOut: 'Rebalance',
+  evenOutAll_two: 'Rebalance both masters',
   evenOutAll: 'Rebalance all {{count}} masters',
   evenOutHint: 'Runs redis-cli --cluster rebalance to give every master the same number of slots',
   trying: 'Running a what-if simulation…',
@@ -133,6 +134,7 @@ export const english = {
     'No master is migrating this slot. Clients go to its owner and cannot reach keys on other nodes.',
   whatFixDoes: 'What fix would do',
   runFix: 'Run fix',
+  fixesAll_two: 'The fix closes both open slots.',
   fixesAll: 'The fix closes all {{count}} open slots.',
   fixElects:
     'Several nodes have keys in this slot. {{owner}} has the most, so it becomes the owner.',

@@ -56,6 +56,7 @@ export const english = {
     'This browser does not allow the page to store runs. Save any that you need as files.',
   noPreview: 'no preview available',
   openNow: 'currently open',
+  allYours_two: 'Both',
   allYours: 'All {{count}}',
   moreOf: 'Rename, save or delete: {{title}}',
   giveName: 'Rename…',
