@@ -7,6 +7,7 @@
  */
 
 import { bidiIsolate } from '../base/bidiIsolate.ts';
+import { formatParam } from './formatParam.ts';
 
 /** The types of all UI strings. Each table of English strings extends this interface. */
 export interface PageWords {}
@@ -82,7 +83,7 @@ export function translate(name: string, key: string, params: Params): string | n
   const text = find(name, key, params) ?? find(FALLBACK, key, params);
   return (
     text?.replaceAll(/\{\{(\w+)\}\}/g, (_, param: string) =>
-      bidiIsolate(String(params[param] ?? '')),
+      bidiIsolate(formatParam(param, params[param] ?? '')),
     ) ?? null
   );
 }

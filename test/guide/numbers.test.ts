@@ -11,7 +11,7 @@ import { OUTCOMES } from './outcomes.table.ts';
 import { STATEMENTS } from './statements.table.ts';
 
 /** A number, unless it is part of a name such as A/1, S2 or user:1. */
-const DIGITS = /(?<![\w/:.,])\d+(?:[.,]\d+)*/g;
+const DIGITS = /(?<![\w/:.,])\d+(?:[.,\u202f]\d+)*/g;
 const SPELLED =
   /\b(?:two|three|four|five|six|seven|eight|nine|ten|half|both|single|(?:a|one) second)\b/gi;
 

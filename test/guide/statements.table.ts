@@ -86,7 +86,7 @@ export const STATEMENTS: Record<
   'full-sync': [
     ['waits five seconds', setting('repl-diskless-sync-delay'), '5'],
     [
-      'about 20,000 keys',
+      'about 20\u202f000 keys',
       (steps) => JSON.stringify(steps[0]?.model.cards[0]),
       expect.stringMatching(/"count":20\d{3}\b/),
     ],

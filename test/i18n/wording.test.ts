@@ -39,3 +39,31 @@ test('no string says “all 2”', () => {
   expect(texts).toContain('Cut power to both nodes');
   expect(texts.filter((text) => !/\bboth\b/i.test(text ?? ''))).toEqual([]);
 });
+
+/** Commands, directive values, slot numbers and the formula of a slot are written as in Redis. */
+const AS_IN_REDIS =
+  /“[^”]*”|WAIT 1 \d+|(?:slot|槽|mod|modulo|模|对) \d+|failover-timeout.*|15000 ms/gi;
+
+test('long numbers in strings are grouped with narrow spaces', () => {
+  const texts = [
+    ...CHINESE,
+    ...listStrings(english).map(([, text]) => text),
+    ...PAIRS.map(({ en }) => en),
+  ];
+  const untranslated = new Set(PAIRS.filter(({ en, zh }) => en === zh).map(({ en }) => en));
+
+  const others = texts.filter((text) =>
+    (untranslated.has(text) ? /\d,\d{3}\b/ : /\d{5}|\d[, ]\d{3}\b/).test(
+      text.replaceAll(AS_IN_REDIS, ''),
+    ),
+  );
+
+  expect(others).toEqual([]);
+});
+
+test('an inserted quantity is grouped, but a slot number is not', () => {
+  addStrings('en', english);
+
+  expect(translate('en', 'overview.perSecond', { rate: 100_000 })).toBe('100\u202f000/s');
+  expect(translate('en', 'slots.formula', { crc: 1, slot: 10_778 })).toMatch(/slot 10778$/);
+});

@@ -84,7 +84,7 @@ describe('slot migration', () => {
       );
     };
     const [early, late] = [writes('1', 11), writes('1', 16)];
-    const spread = writes('10,000', 11);
+    const spread = writes('10\u202f000', 11);
 
     expect(early.filter((calls) => calls > 0)).toHaveLength(1);
     expect(late.filter((calls) => calls > 5_000)).toHaveLength(2);

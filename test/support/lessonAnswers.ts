@@ -38,7 +38,7 @@ export const ANSWERS: Readonly<Record<string, readonly [answer: string, telltale
   'library/1': ['writes are rejected', /rejects|OOM/i],
   'log/2': ['a power failure', /wiped/i],
   'myths/2': ['false', /redirect/i],
-  'myths/4': ['false', /16384/i],
+  'myths/4': ['false', /16\s384/i],
   'myths/6': ['true', /READONLY/i],
   'myths/8': ['false', /operator/i],
   'myths/10': ['false', /only at|at startup/i],

@@ -65,7 +65,7 @@ function parametersIn(text: string): readonly string[] {
 }
 
 function withoutParameters(text: string): string {
-  return text.replaceAll(/\{\{?\w+\}?\}/g, ' ').replaceAll(/(?<=\d)[, ](?=\d{3})/g, '');
+  return text.replaceAll(/\{\{?\w+\}?\}/g, ' ').replaceAll(/(?<=\d)[, \u202f](?=\d{3})/g, '');
 }
 
 const ENGLISH_NUMBERS = 'zero one two three four five six seven eight nine ten eleven twelve'.split(

@@ -2,6 +2,7 @@
  * Formats times and durations the same way in every language, with digits, a decimal point and SI
  * units. `stepUs` is the finest resolution to show.
  */
+import { groupDigits } from '../../base/groupDigits.ts';
 import { SECOND_US } from '../../base/timeUnits.ts';
 
 /** Formats virtual time as `00:12.480`, with hours only when needed. */
@@ -64,16 +65,6 @@ export function formatRange(minUs: number, maxUs: number): string {
     isLong ? String(Number((us / SECOND_US).toFixed(1))) : groupDigits(us / 1_000);
   const unit = isLong ? 's' : 'ms';
   return minUs === 0 ? `≤ ${text(maxUs)} ${unit}` : `${text(minUs)}–${text(maxUs)} ${unit}`;
-}
-
-/**
- * Groups digits with narrow no-break spaces, which suit both English and Chinese: `16384` → `16
- * 384`. Short numbers are not grouped.
- */
-export function groupDigits(value: number): string {
-  const text = String(Math.round(Math.abs(value)));
-  const sign = value < 0 ? '−' : '';
-  return sign + (text.length < 5 ? text : text.replace(/\B(?=(\d{3})+$)/g, '\u202f'));
 }
 
 function longDuration(us: number): string {

@@ -64,8 +64,8 @@ const FULL_SYNC: Lesson = {
     },
     {
       text: both(
-        'A has about 20,000 keys. Its replica is stopped, and will start with no data.',
-        'A 约有 20,000 个键。它的副本已停止，启动时将没有任何数据。',
+        'A has about 20\u202f000 keys. Its replica is stopped, and will start with no data.',
+        'A 约有 20\u202f000 个键。它的副本已停止，启动时将没有任何数据。',
       ),
       ...button('Start A/1', '启动 A/1', 'restart A/1 without files'),
     },

@@ -9,8 +9,8 @@ export const TAKEOVER: Lesson = {
     {
       shows: ['slots', 'clients'],
       text: {
-        en: 'Keys are grouped into 16384 slots, divided among three masters. Each has a replica.',
-        zh: '所有键分布在 16384 个槽中，由三个主节点分管，各配一个副本。',
+        en: 'Keys are grouped into 16\u202f384 slots, divided among three masters. Each has a replica.',
+        zh: '所有键分布在 16\u202f384 个槽中，由三个主节点分管，各配一个副本。',
       },
       prediction: {
         question: {

@@ -52,8 +52,8 @@ const MYTHS: readonly Myth[] = [
     waitsS: 1,
     isTrue: { metric: 'slotsPerMaster', atLeast: 700, atMost: 900 },
     after: {
-      en: 'There are 16384 slots, {slotsPerMaster} per master here. It takes 20 masters to get about 800 each.',
-      zh: '16384 个槽，每个主节点 {slotsPerMaster} 个；20 个主节点才约 800。',
+      en: 'There are 16\u202f384 slots, {slotsPerMaster} per master here. It takes 20 masters to get about 800 each.',
+      zh: '16\u202f384 个槽，每个主节点 {slotsPerMaster} 个；20 个主节点才约 800。',
     },
     feedback: {
       true: {

@@ -16,7 +16,7 @@ export const NEWCOMER: Lesson = {
     {
       shows: ['clients', 'keys', 'lag'],
       text: {
-        en: 'A holds 300,000 keys. Its replica A/1 will start with no data.',
+        en: 'A holds 300\u202f000 keys. Its replica A/1 will start with no data.',
         zh: 'A 有 30 万个键。副本 A/1 启动时将没有任何数据。',
       },
       prediction: {

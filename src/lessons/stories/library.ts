@@ -22,7 +22,7 @@ export const LIBRARY: Lesson = {
     {
       shows: ['clients', 'keys', 'memory'],
       text: {
-        en: 'You have 2,000 film records of 3 kB each and one 4 MB server.',
+        en: 'You have 2000 film records of 3 kB each and one 4 MB server.',
         zh: '两千条影片记录，每条 3 kB，服务器只有 4 MB 内存。',
       },
       prediction: {

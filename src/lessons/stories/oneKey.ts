@@ -57,7 +57,10 @@ export const ONE_KEY: Lesson = {
     },
     {
       again: [],
-      text: { en: 'Exceed 200,000 commands a second.', zh: '请把吞吐量提高到每秒 20 万条以上。' },
+      text: {
+        en: 'Exceed 200\u202f000 commands a second.',
+        zh: '请把吞吐量提高到每秒 20 万条以上。',
+      },
       actions: [
         {
           text: { en: 'twice as many clients', zh: '客户端加倍' },

@@ -111,7 +111,7 @@ export const HOT_SLOT = operation(
   { en: 'Keys', zh: '键' },
   [
     { label: '1', keySpace: 1 },
-    { label: '10,000', keySpace: 10_000 },
+    { label: '10\u202f000', keySpace: 10_000 },
   ].map(({ label, keySpace }) => [
     label,
     { workload: { keySpace, ratePerSecond: 2_000, readPercent: 0 } },

@@ -3,7 +3,7 @@ import { mapBoth } from '../../analysis/compare/both.ts';
 import { lengthUs } from '../../analysis/outcome.ts';
 import { shownMs } from '../../charts/phases/failoverPhases.ts';
 import { originOf } from '../../charts/failover/Episode.ts';
-import { groupDigits } from '../../charts/time/formatTime.ts';
+import { groupDigits } from '../../base/groupDigits.ts';
 import type { T } from '../../i18n/useT.ts';
 import { nameAt } from '../../protocol/deployment.ts';
 import type { Both } from '../../protocol/RunPair.ts';

@@ -1,7 +1,7 @@
 /** Writes the headline's text as one element for each sentence, so that whole sentences can be hidden. */
 
 /** A number with the unit or the word that follows it. */
-const QUANTITY = /(\d(?:[\d,.–]| (?=\d{3}))* (?:[A-Za-zµ%]+|\p{Script=Han}))/u;
+const QUANTITY = /(\d(?:[\d,.–\u202f]| (?=\d{3}))* (?:[A-Za-zµ%]+|\p{Script=Han}))/u;
 
 export function splitSentences(text: string): readonly string[] {
   return text.split(/(?<=[.?] |[。？](?![）”]))/).filter((sentence) => sentence !== '');

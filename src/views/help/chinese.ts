@@ -23,7 +23,7 @@ export const chinese: Translated<typeof english> = {
   ringMarks: '环形图',
   ringWhere:
     '环形图位于“故障检测”标签页。查看单个节点的视角，或节点太多、放不下卡片时，也会显示环形图。',
-  mark_master: '实心圆：主节点。弧长表示它在 16384 个槽中的占比',
+  mark_master: '实心圆：主节点。弧长表示它在 16\u202f384 个槽中的占比',
   mark_replica: '圆环：副本，与主节点相连。连线上较粗的部分表示复制延迟',
   mark_belief:
     '节点周围的刻度：该节点眼中其他各节点的状态。灰色短线为正常，橙色为 PFAIL，红色长线为 FAIL',
@@ -39,7 +39,7 @@ export const chinese: Translated<typeof english> = {
   mark_wall: '斜线带：网络分区。点击其上的叉号即可修复',
   words: '术语',
   word_slot: '槽',
-  meaning_slot: '所有键分布在 16384 个哈希槽中，键的 CRC16 决定它属于哪个槽。',
+  meaning_slot: '所有键分布在 16\u202f384 个哈希槽中，键的 CRC16 决定它属于哪个槽。',
   word_gossip: 'gossip',
   meaning_gossip: '每个 PING 和 PONG 都会附带发送方所知的其他几个节点的状态。',
   word_pfail: 'PFAIL',

@@ -23,7 +23,7 @@ export const english = {
   ringMarks: 'Ring drawing',
   ringWhere:
     'This drawing is in the Failure detection tab. It also shows one node’s view, and deployments that are too large for cards.',
-  mark_master: 'Disc: a master. The arc shows its share of the 16384 slots',
+  mark_master: 'Disc: a master. The arc shows its share of the 16\u202f384 slots',
   mark_replica:
     'Ring: a replica, linked to its master. The thick part of the link shows its replication lag',
   mark_belief:
@@ -44,7 +44,8 @@ export const english = {
   mark_wall: 'Hatched line: a network partition. Click its cross to heal it',
   words: 'Glossary',
   word_slot: 'slot',
-  meaning_slot: 'Keys are divided among 16384 hash slots. The CRC16 of a key determines its slot.',
+  meaning_slot:
+    'Keys are divided among 16\u202f384 hash slots. The CRC16 of a key determines its slot.',
   word_gossip: 'gossip',
   meaning_gossip: 'Each PING and PONG also carries the sender’s view of a few other nodes.',
   word_pfail: 'PFAIL',

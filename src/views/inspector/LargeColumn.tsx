@@ -4,7 +4,7 @@ import type { LargeCluster } from '../../charts/large/groupLargeCluster.ts';
 import { slotShares } from '../../charts/large/slotShares.ts';
 import { NodeMark, type ClusterStatus } from '../../charts/large/ClusterStatus.ts';
 import { formatInteger } from '../../charts/formatQuantity.ts';
-import { groupDigits } from '../../charts/time/formatTime.ts';
+import { groupDigits } from '../../base/groupDigits.ts';
 import { useT } from '../../i18n/useT.ts';
 import { onFrame } from '../../store/link/frameLoop.ts';
 import { EmptyState } from '../../ui/EmptyState.tsx';

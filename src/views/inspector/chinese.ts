@@ -56,7 +56,7 @@ export const chinese: Translated<typeof english> = {
   perSecond: '{{count}} 次/秒（上一秒）',
   election: '选举',
   takenOver: '无：已被接管',
-  hintSlots: '该节点负责的哈希槽数量（共 16384 个）。每个键都属于一个槽。',
+  hintSlots: '该节点负责的哈希槽数量（共 16\u202f384 个）。每个键都属于一个槽。',
   hintCluster:
     'ok 表示节点正常处理命令。fail 表示它发现有槽没有可用的主节点，或它无法连通多数主节点。',
   hintBelieves:

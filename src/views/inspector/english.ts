@@ -57,7 +57,7 @@ export const english = {
   election: 'Election',
   takenOver: 'none (taken over)',
   hintSlots:
-    'The number of hash slots that this node serves, out of 16384. Every key belongs to one slot.',
+    'The number of hash slots that this node serves, out of 16\u202f384. Every key belongs to one slot.',
   hintCluster:
     'The state is ok when the node serves commands. It is fail when the node sees a slot with no working master, or cannot reach a majority of masters.',
   hintBelieves:

@@ -116,7 +116,7 @@ export const chinese: Translated<typeof english> = {
   problem_tooLate: '时间戳比首行晚 30 天以上',
   problem_empty: '其中没有任何命令',
   problem_tooLarge: '超过 8 MiB',
-  problem_tooMany: '超过 100 000 条命令',
+  problem_tooMany: '超过 100\u202f000 条命令',
   problem_timeBack: '时间戳早于上一行',
   range: '{{min}} 到 {{max}}',
   cold: '冷启动：所有节点同时启动并建立连接，相当于断电后恢复',

@@ -123,7 +123,7 @@ export const english = {
   problem_tooLate: 'its timestamp is more than 30 days after the first line’s',
   problem_empty: 'the input contains no commands',
   problem_tooLarge: 'larger than 8 MiB',
-  problem_tooMany: 'more than 100 000 commands',
+  problem_tooMany: 'more than 100\u202f000 commands',
   problem_timeBack: 'its timestamp is earlier than the previous line’s',
   range: '{{min}} to {{max}}',
   more: 'Seed and startup',

@@ -8,7 +8,7 @@ export const chinese: Translated<typeof english> = {
   noCluster: '此部署没有使用 Redis 集群，因此没有哈希槽。',
   seenBy: '视图',
   everyone: '实际状态',
-  map: '16384 个哈希槽的分布图；用方向键逐槽移动',
+  map: '16\u202f384 个哈希槽的分布图；用方向键逐槽移动',
   mapHelp:
     '每行 128 个槽。方向键每次移动一个槽或一行，翻页键每次移动八行；按住 Shift 可选择要迁移的槽。Enter 迁移所选的槽，Escape 取消选择。',
   noOwner: '未分配',

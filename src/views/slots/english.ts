@@ -5,7 +5,7 @@ export const english = {
   noCluster: 'This deployment does not use Redis Cluster, so it has no hash slots.',
   seenBy: 'View',
   everyone: 'actual state',
-  map: 'Map of the 16384 hash slots; arrow keys move from slot to slot',
+  map: 'Map of the 16\u202f384 hash slots; arrow keys move from slot to slot',
   mapHelp:
     'Rows of 128 slots. Arrow keys move by one slot or one row, page keys by eight rows; with Shift they select slots to migrate. Enter migrates the selection, and Escape clears it.',
   noOwner: 'unassigned',

@@ -1,5 +1,5 @@
 import { SECOND_US } from '../../base/timeUnits.ts';
-import { groupDigits } from '../../charts/time/formatTime.ts';
+import { groupDigits } from '../../base/groupDigits.ts';
 import { spanUs } from '../../charts/time/TimeView.ts';
 import { useT } from '../../i18n/useT.ts';
 import { SAMPLE_US } from '../../protocol/ClientsSummary.ts';

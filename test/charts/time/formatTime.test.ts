@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { groupDigits } from '../../../src/base/groupDigits.ts';
 import {
   formatClock,
   formatDelta,
@@ -6,7 +7,6 @@ import {
   formatShortTime,
   formatMs,
   formatRange,
-  groupDigits,
 } from '../../../src/charts/time/formatTime.ts';
 import { tickStepUs, timeTicks } from '../../../src/charts/time/timeTicks.ts';
 

@@ -7,7 +7,7 @@ import { suggestedSettings } from '../../../src/analysis/compare/suggestedSettin
 import { defaultCases } from '../../../src/analysis/experiments/defaultCases.ts';
 import { lengthUs, outcomeOf } from '../../../src/analysis/outcome.ts';
 import { createRandomStreams, randomStream } from '../../../src/base/random.ts';
-import { groupDigits } from '../../../src/charts/time/formatTime.ts';
+import { groupDigits } from '../../../src/base/groupDigits.ts';
 import { engineApi } from '../../../src/engine/engineApi.ts';
 import { reading, unwrapOrThrow } from '../../../src/formats/InputError.ts';
 import { readPairLink, writePairLink } from '../../../src/formats/runs/pairLink.ts';

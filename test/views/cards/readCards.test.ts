@@ -59,7 +59,7 @@ describe('a failover in a cluster', () => {
     expect(stacksOf(model)).toEqual(['A .A/1 | B .B/1 | C .C/1']);
     expect(linksOf(model, 'client')).toEqual(['clients>A up', 'clients>B up', 'clients>C up']);
     expect(ownersOf(model)).toEqual(['A', 'B', 'C']);
-    expect(textOf(model.bar.verdict)).toBe('All 16384 slots are served');
+    expect(textOf(model.bar.verdict)).toBe('All 16\u202f384 slots are served');
     expect(saidBy(model, 'B/1')).toContain('Suspects no other node');
   });
 
