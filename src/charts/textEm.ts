@@ -1,6 +1,6 @@
 /** Upper bounds on the widths of Inter's characters in em, in the regular and the bold weight. */
 const WIDTHS: readonly (readonly [characters: string, regular: number, bold: number])[] = [
-  [' ,.:;Iijl', 0.29, 0.29],
+  [' \u202f,.:;Iijl', 0.29, 0.29],
   ["!'’·/()[]ftr", 0.38, 0.4],
   ['aksvxyz–?_“”', 0.56, 0.59],
   ['bcdeghnopquµEFJL', 0.62, 0.64],

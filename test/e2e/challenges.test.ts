@@ -21,5 +21,5 @@ test('Design it: the worst run plays inside the challenge', async ({ page }) => 
   await page.getByRole('button', { name: t('design.back') }).click();
   await page.getByRole('radio', { name: 'quorum of 2' }).check();
 
-  await expect(await check(page, true)).toContainText(t('design.metIn', { runs: 20 }));
+  await expect(await check(page, true)).toContainText(t('design.metIn', { count: 20 }));
 });

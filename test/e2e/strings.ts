@@ -6,13 +6,14 @@ import { readdirSync } from 'node:fs';
 import { english as cause } from '../../src/i18n/causeWords.ts';
 import { english as fault } from '../../src/i18n/faultWords.ts';
 import type { Lesson } from '../../src/formats/lessons/Lesson.ts';
+import { formatParam } from '../../src/i18n/formatParam.ts';
 import { addStrings, translatorFor, type StringKey } from '../../src/i18n/translate.ts';
 
 type Strings = Readonly<Record<string, string>>;
 type Values = Readonly<Record<string, string | number | RegExp>>;
 
 const SOURCES = new URL('../../src/', import.meta.url);
-const PLURAL_SUFFIXES = ['', '_zero', '_one', '_other'] as const;
+const PLURAL_SUFFIXES = ['', '_zero', '_one', '_two', '_other'] as const;
 
 /** A string's key, optionally with the suffix of one plural form. */
 type FormKey = `${StringKey}${(typeof PLURAL_SUFFIXES)[number]}`;
@@ -80,9 +81,13 @@ function sourceOf(text: string, placeholder: RegExp, values: Values): string {
   return text
     .trim()
     .split(placeholder)
-    .map((piece, index) => (index % 2 === 0 ? escape(piece) : valueSource(values[piece])))
+    .map((piece, index) => (index % 2 === 0 ? escape(piece) : paramSource(piece, values[piece])))
     .join('')
     .replaceAll(ADJACENT_WILDCARDS, (run) => `.{0,${100 * run.split(String.raw`\s`).length}}`);
+}
+
+function paramSource(name: string, value: Values[string] | undefined): string {
+  return valueSource(typeof value === 'number' ? formatParam(name, value) : value);
 }
 
 function valueSource(value: Values[string] | undefined): string {

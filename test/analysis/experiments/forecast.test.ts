@@ -153,7 +153,7 @@ test('an unfinished experiment states its uncertainty and the time left', () => 
   expect(shard(20_000)).toBe('20 of 50 runs, about 30 s left');
   const forecast = forecastOf(many);
   expect(forecast && describeForecast(englishWords(), many.question, forecast)).toEqual([
-    'The verdict can still change. Forecast for all 100 seeds, based on 10 so far, with 99 % confidence:',
+    'The verdict can still change. Forecast for 100 seeds, based on 10 so far, with 99 % confidence:',
     expect.stringMatching(/^hz 10: undecided\. .* 0 to 51 runs .* The requirement allows 5\.$/),
     'hz 20: will fail a requirement.',
   ]);
