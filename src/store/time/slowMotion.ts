@@ -9,6 +9,7 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import {
   planSlowSegments,
+  shortened,
   stillOf,
   type SlowSegment,
   type SlowSegmentName,
@@ -79,6 +80,8 @@ const PROPAGATION_US = 100_000;
  * event that has its own slow-motion segment.
  */
 const REST_S = 2;
+/** The most screen time, in seconds, for a slow motion that the user has not asked for. */
+const FIRST_S_MAX = 12;
 
 /**
  * Sequence number of the latest request to simulate ahead for a failover. The results of earlier
@@ -160,7 +163,9 @@ async function slowDown(): Promise<void> {
   const { nowUs } = run.transport;
   const latencyUs = run.setup?.network.latencyUs ?? 0;
   const { events } = ahead.value;
-  const beats = planSlowSegments({ fromUs: nowUs, untilUs: endUs, events, latencyUs }, REST_S);
+  const planned = planSlowSegments({ fromUs: nowUs, untilUs: endUs, events, latencyUs }, REST_S);
+  const isFirst = slowMotionStore.getState().slows === 'first';
+  const beats = isFirst ? shortened(planned, FIRST_S_MAX) : planned;
   if (isMotionReduced()) return showKeyFrames(nowUs, beats);
   slowMotionStore.setState({ segments: beats, keyFrames: [] });
   await askHost('transport.glide', { legs: beats, stops: false });

@@ -8,6 +8,14 @@ import { slowMotionStore, watchForFailovers } from '../../../src/store/time/slow
 import { applyTrace } from '../../../src/store/trace.ts';
 import type { WorkerPort } from '../../../src/store/link/WorkerLink.ts';
 
+const FAILOVER = [
+  'node.pfail',
+  'node.fail',
+  'failover.started',
+  'failover.voted',
+  'failover.won',
+].map((kind, at) => ({ kind, atUs: 8_000_000 + at * 250_000, facts: {} }));
+
 let asked: string[];
 let answerLookAhead: () => void;
 let stop: (() => void) | undefined;
@@ -20,7 +28,7 @@ beforeEach(() => {
     postMessage: (message: ToHost) => {
       asked.push(message.name);
       if (message.name !== 'run.ahead') return;
-      const answer = { ok: true, value: { foundUs: [9_000_000], events: [] } };
+      const answer = { ok: true, value: { foundUs: [9_000_000], events: FAILOVER } };
       const data = { kind: 'answer', id: (message as { id: number }).id, answer };
       answerLookAhead = () => port.onmessage?.({ data } as never);
     },
@@ -74,4 +82,18 @@ test.each([
   await setImmediate();
 
   expect(asked).toEqual(['run.ahead', request]);
+});
+
+test.each([
+  ['first', 12],
+  ['always', 21],
+] as const)('with the setting %s, a failover plays for %i s', async (slows, seconds) => {
+  slowMotionStore.setState({ slows });
+  breakAt(5_800_000);
+  stop = watchForFailovers();
+  answerLookAhead();
+  await setImmediate();
+
+  const { segments } = slowMotionStore.getState();
+  expect(segments.reduce((sum, one) => sum + one.seconds, 0)).toBeCloseTo(seconds);
 });
