@@ -27,7 +27,12 @@ const PADDING_EM = 0.9;
 const SWATCH_EM = 1.7;
 const DETAILS = [Detail.explanation, Detail.length, Detail.name] as const;
 
-/** @param widthEm the width of the row, in em of the labels' font */
+/**
+ * The labels always read in the order of the phases, so a label moves after the bars only together
+ * with all later ones.
+ *
+ * @param widthEm the width of the row, in em of the labels' font
+ */
 export function placePhaseLabels(
   boxes: readonly PhaseBox[],
   widthEm: number,
@@ -39,10 +44,13 @@ export function placePhaseLabels(
   let freeEm = widthEm - Math.max(0, ...boxes.map(({ rightEm }) => rightEm));
   const moveBeside = (at: number, most: number): void => {
     const [box, label] = [boxes[at] as PhaseBox, labels[at] as PhaseLabel];
-    const roomEm = freeEm + (label.isBeside ? labelEm(box, label.detail) : -SWATCH_EM);
+    const later = labelsInsideAfter(at, boxes, labels);
+    const laterEm = later.reduce((sum, one) => sum + SWATCH_EM + labelEm(one.box, one.detail), 0);
+    const roomEm = freeEm - laterEm + (label.isBeside ? labelEm(box, label.detail) : -SWATCH_EM);
     const detail = detailFor(box, roomEm, most);
     if (labelEm(box, detail) <= labelEm(box, label.detail)) return;
     labels[at] = { detail, isBeside: true };
+    for (const one of later) labels[one.at] = { detail: one.detail, isBeside: true };
     freeEm = roomEm - labelEm(box, detail);
   };
   const visible = [...boxes.keys()].filter((at) => isVisible(boxes[at] as PhaseBox, widthEm));
@@ -53,6 +61,19 @@ export function placePhaseLabels(
   for (const at of unnamed.toReversed()) moveBeside(at, Detail.length);
   for (const at of preferred) moveBeside(at, Detail.explanation);
   return labels;
+}
+
+/** Returns the later labels that are inside their bars, with the detail that each must keep. */
+function labelsInsideAfter(
+  first: number,
+  boxes: readonly PhaseBox[],
+  labels: readonly PhaseLabel[],
+): readonly { at: number; box: PhaseBox; detail: number }[] {
+  return boxes.flatMap((box, at) => {
+    const { detail, isBeside } = labels[at] as PhaseLabel;
+    if (at <= first || isBeside || detail === Detail.none) return [];
+    return { at, box, detail: box.isPreferred ? detail : Math.min(detail, Detail.length) };
+  });
 }
 
 function isVisible({ leftEm, rightEm }: PhaseBox, widthEm: number): boolean {

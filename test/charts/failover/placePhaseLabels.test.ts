@@ -42,3 +42,24 @@ test('a phase outside the visible range is not named', () => {
     { detail: Detail.none, isBeside: false },
   ]);
 });
+
+test('the labels read in the order of the phases, whatever the widths of the bars', () => {
+  const widths = [0.5, 7, 12, 30];
+  const rows = widths.flatMap((a) =>
+    widths.flatMap((b) => widths.map((c) => [a, a + b, a + b + c] as const)),
+  );
+  for (const [a, b, c] of rows)
+    for (const freeEm of [0, 12, 25, 60])
+      for (const preferred of [-1, 0, 1, 2]) {
+        const boxes = [
+          box('Detection', 0, a, preferred === 0),
+          box('Agreement', a, b, preferred === 1),
+          box('Election', b, c, preferred === 2),
+        ];
+        const places = placePhaseLabels(boxes, c + freeEm)
+          .filter(({ detail }) => detail !== Detail.none)
+          .map(({ isBeside }) => Number(isBeside));
+
+        expect(places).toEqual(places.toSorted((x, y) => x - y));
+      }
+});
