@@ -11,12 +11,13 @@ interface DropMenuProps {
   /** The button's accessible name, if its content does not describe it. */
   readonly label?: string;
   /** Makes the trigger look like a `Button`. */
-  readonly look?: 'plain' | 'quiet';
+  readonly look?: 'plain' | 'quiet' | 'strong';
   readonly trigger: ReactNode;
   readonly className?: string | undefined;
   readonly align?: 'start' | 'center' | 'end';
   /** A muted heading above the items. */
   readonly head?: string;
+  readonly onOpenChange?: (isOpen: boolean) => void;
   readonly children: ReactNode;
 }
 
@@ -28,10 +29,11 @@ export function DropMenu({
   className,
   align = 'end',
   head,
+  onOpenChange,
   children,
 }: DropMenuProps) {
   return (
-    <DropdownMenu.Root>
+    <DropdownMenu.Root {...(onOpenChange && { onOpenChange })}>
       <DropdownMenu.Trigger className={className} aria-label={label} asChild={look !== undefined}>
         {look === undefined ? trigger : <Button look={look}>{trigger}</Button>}
       </DropdownMenu.Trigger>

@@ -2,6 +2,7 @@ import { expect, type Page } from '@playwright/test';
 import { Cluster, Redis } from 'ioredis';
 import { freePorts, RunningBridge } from '../conformance/bridge/RunningBridge.ts';
 import {
+  chooseHeadlineAction,
   chooseMore,
   clickNode,
   clockOf,
@@ -163,7 +164,8 @@ test('a client that uses only one node gets advice, and one that breaks a settin
   const single = new Redis(bridge.portOf(0), '127.0.0.1');
   const asking = setInterval(() => void single.set('foo', 'x').catch(() => {}), 100);
   try {
-    await headlineBarOf(page).getByRole('button', { name: 'Why?', exact: true }).click();
+    await chooseHeadlineAction(page, 'Why?');
+    await page.mouse.move(0, 0);
     const diagnosis = page.getByRole('region', { name: 'Diagnosis', exact: true });
     await expect(diagnosis).toContainText(/A client in cluster mode\s*300 of 300 succeeded/);
     await diagnosis.getByRole('combobox', { name: 'Client library' }).selectOption('ioredis');

@@ -180,9 +180,25 @@ export function headlineOf(page: Page): Locator {
   return page.getByTestId('headline');
 }
 
-/** The bar that holds the headline, its buttons and their predictions, and the run's status. */
+/** The bar that holds the headline, its buttons and the run's status. */
 export function headlineBarOf(page: Page): Locator {
   return page.getByTestId('headline-bar');
+}
+
+/** The button that opens the menu of the headline's other actions. */
+export function headlineMenuOf(page: Page): Locator {
+  return page.getByRole('button', { name: t('diagnosis.otherActions') });
+}
+
+/** Chooses one of the headline's actions, whether it has a button or is in the menu. */
+export async function chooseHeadlineAction(page: Page, name: string): Promise<void> {
+  const button = page.getByTestId('headline-actions').getByRole('button', { name });
+  const control = button.or(headlineMenuOf(page)).first();
+  // The buttons do not change under the pointer.
+  await control.hover();
+  const isMenu = (await control.getAttribute('aria-haspopup')) !== null;
+  await control.click();
+  if (isMenu) await page.getByRole('menuitem', { name }).click();
 }
 
 /** Chooses an item of one of the fault menus. */

@@ -1,6 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 import { axeOf } from './axeOf.ts';
 import {
+  headlineMenuOf,
   headlineBarOf,
   headlineOf,
   kill,
@@ -82,11 +83,12 @@ test('when the obvious remedy would lose every key, another is offered and the l
   await kill(page, 'A');
   await play(page);
   await expect(headlineBarOf(page).getByRole('button', { name: /^Promote A\/[12]/ })).toBeVisible();
-  await expect(
-    headlineBarOf(page).getByRole('button', { name: /^Restart A/ }),
-  ).toHaveAccessibleDescription(/loses \d+ writes/);
+  await headlineMenuOf(page).click();
+  await expect(page.getByRole('menuitem', { name: /^Restart A/ })).toContainText(
+    /loses \d+ writes/,
+  );
 
-  await headlineBarOf(page).getByRole('button', { name: 'Why?', exact: true }).click();
+  await page.getByRole('menuitem', { name: 'Why?' }).click();
   const restart = page.getByRole('listitem').filter({ hasText: 'Restart A' });
   await restart.getByRole('button', { name: t('diagnosis.doItAsking') }).click();
   const asking = page.getByRole('dialog', { name: 'This loses data' });

@@ -51,8 +51,8 @@ test('a scripted scenario plays by itself while the status line describes it', a
   // continue playing.
   await expect(headlineBarOf(page).getByRole('button')).toHaveText([
     /at risk/,
-    /^Play/,
     'Replay failover',
+    /^Play/,
   ]);
   await runUntil(page, 'lost write');
   await expect(

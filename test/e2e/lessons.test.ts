@@ -4,7 +4,7 @@ import { axeOf } from './axeOf.ts';
 import { HOW_MANY } from '../../src/lessons/failover/howMany.ts';
 import { TAKEOVER } from '../../src/lessons/failover/takeover.ts';
 import { advanceUntil } from './advanceUntil.ts';
-import { dropFile } from './controls.ts';
+import { chooseHeadlineAction, dropFile } from './controls.ts';
 import { test } from './fixtures.ts';
 import { joined, like, likeStep, t } from './strings.ts';
 
@@ -173,7 +173,7 @@ test('without a mouse: an answer, a puzzle, and the way out of the lesson', asyn
   await expect(page.getByRole('navigation', { name: 'Nodes' })).toBeVisible();
   await expect(page).toHaveURL(/#s\d\./);
 
-  await page.getByRole('button', { name: t('lesson.toLesson') }).press('Enter');
+  await chooseHeadlineAction(page, t('lesson.toLesson'));
   await expect(bar).toContainText(HOW_MANY.title.en);
   await expect(page).toHaveURL(/#how-many\/6$/);
 });

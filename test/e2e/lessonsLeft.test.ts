@@ -5,7 +5,16 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { TAKEOVER } from '../../src/lessons/failover/takeover.ts';
 import { advanceUntil } from './advanceUntil.ts';
-import { headlineOf, kill, nodeOf, openPaused, rowOf, share, waitForClock } from './controls.ts';
+import {
+  chooseHeadlineAction,
+  headlineOf,
+  kill,
+  nodeOf,
+  openPaused,
+  rowOf,
+  share,
+  waitForClock,
+} from './controls.ts';
 import { test } from './fixtures.ts';
 import { like, likeStep, t } from './strings.ts';
 
@@ -35,7 +44,7 @@ test('leaving a lesson cancels its scripted inputs, and the user can return to t
     like('headline.wait_noMajority', { names: 'A and B' }),
   );
 
-  await page.getByRole('button', { name: t('lesson.toLesson') }).click();
+  await chooseHeadlineAction(page, t('lesson.toLesson'));
   await expectStep(barOf(page), 3);
   await expect(nodeOf(page, 'B')).toHaveText(/up/);
 });

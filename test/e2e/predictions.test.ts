@@ -1,13 +1,12 @@
 /** The layout of the headline's bar: its buttons stay in place, and both sentences are visible. */
 import { expect, type Locator, type Page } from '@playwright/test';
-import { clockOf, headlineBarOf, headlineOf, openPage } from './controls.ts';
+import { clockOf, headlineBarOf, headlineMenuOf, headlineOf, openPage } from './controls.ts';
 import { test } from './fixtures.ts';
 import { linkTo } from './linkTo.ts';
-import { t } from './strings.ts';
 
 const SCREENS = [
   { name: 'a desktop', width: 1440, height: 900, isPresenting: false },
-  { name: 'a laptop', width: 1280, height: 720, isPresenting: false },
+  { name: 'a laptop', width: 1366, height: 650, isPresenting: false },
   { name: 'a projector', width: 1280, height: 720, isPresenting: true },
   { name: 'a phone', width: 390, height: 844, isPresenting: false },
 ] as const;
@@ -23,14 +22,13 @@ const LONGEST = [
 
 /** Returns how far the headline extends beyond its bar when it has this text, in pixels. */
 function overflowOf(page: Page, sentences: readonly string[]): Promise<number> {
-  return headlineOf(page).evaluate(async (text, [lead = '', support = '']) => {
+  return headlineOf(page).evaluate((text, [lead = '', support = '']) => {
     text.replaceChildren(
       Object.assign(document.createElement('b'), { textContent: lead }),
       Object.assign(document.createElement('span'), { textContent: support }),
     );
-    // The bar fits the new text in a microtask.
-    await Promise.resolve();
-    return Math.max(0, text.scrollHeight - (text.closest('section')?.clientHeight ?? 0));
+    const bar = text.closest('section')?.getBoundingClientRect();
+    return Math.max(0, text.getBoundingClientRect().bottom - (bar?.bottom ?? 0));
   }, sentences);
 }
 
@@ -39,7 +37,7 @@ function buttonOf(page: Page, name: RegExp): Locator {
 }
 
 for (const { name, width, height, isPresenting } of SCREENS)
-  test(`on ${name}, a prediction moves no button, and the longest headline fits`, async ({
+  test(`on ${name}, the button under the pointer stays, and each action has its own consequence`, async ({
     page,
   }) => {
     const inputs = [{ atUs: 8_000_000, input: { type: 'node.kill', node: 0 } }] as const;
@@ -48,21 +46,31 @@ for (const { name, width, height, isPresenting } of SCREENS)
     await expect.poll(() => clockOf(page)).toBe(8.5);
     if (isPresenting) await page.keyboard.press('z');
     await expect(page.locator('[data-room]')).toHaveCount(Number(isPresenting));
-    const [restart, why] = [buttonOf(page, /^Restart A( R)?$/), buttonOf(page, /^Why\?$/)];
-    await expect(restart).toHaveAccessibleDescription(
-      t('diagnosis.notYetTested', { action: 'Restart A' }),
-    );
+    const restart = buttonOf(page, /^Restart A( R)?$/);
+    await expect(restart).toHaveAccessibleDescription('');
     await page.evaluate(() => document.fonts.ready);
-    const before = [await restart.boundingBox(), await headlineBarOf(page).boundingBox()];
+    await restart.hover();
+    const before = await restart.boundingBox();
 
     await page.keyboard.press('Space');
-    const whyBefore = await why.boundingBox();
-    await expect(restart).toHaveAccessibleDescription(/^Restart A: loses \d+ writes \(tested at /);
-    await expect(
-      buttonOf(page, /^Promote A\/[12]/).and(page.locator('[aria-describedby]')),
-    ).toHaveAccessibleDescription(/restores service/);
+    await expect(restart).toHaveAccessibleDescription(/^loses \d+ writes \(tested\sat/i);
+    await expect(restart).toContainText(/loses \d+ writes/);
+    await expect(headlineMenuOf(page)).toBeVisible();
+    expect(await restart.boundingBox()).toEqual(before);
 
-    expect([await restart.boundingBox(), await headlineBarOf(page).boundingBox()]).toEqual(before);
-    expect(await why.boundingBox()).toEqual(whyBefore);
+    await page.mouse.move(0, 0);
+    const buttons = page.getByTestId('headline-actions').getByRole('button');
+    await expect(buttons).toHaveText([/^Promote A\/[12].*restores service/, '']);
+    await headlineMenuOf(page).click();
+    await expect(page.getByRole('menuitem')).toHaveText([/^Restart A.*loses \d+ writes/, 'Why?']);
     for (const sentences of LONGEST) expect(await overflowOf(page, sentences)).toBe(0);
   });
+
+test('a series of clicks on Kill A does not restart A', async ({ page }) => {
+  await openPage(page, linkTo({ scenario: 'plain' }, 8));
+  await expect.poll(() => clockOf(page)).toBe(8);
+  await buttonOf(page, /^Kill A/).click({ clickCount: 8, delay: 200 });
+
+  await expect(buttonOf(page, /^Restart A/)).toBeEnabled();
+  await expect(page.locator('[data-card="0"]')).toContainText('killed');
+});

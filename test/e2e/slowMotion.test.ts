@@ -1,7 +1,15 @@
 /** The first failover of a visit is shown in slow motion, which the user can skip. */
 import { expect } from '@playwright/test';
 import { advanceUntil } from './advanceUntil.ts';
-import { command, headlineBarOf, headlineOf, openRunning, playButton, rowOf } from './controls.ts';
+import {
+  chooseHeadlineAction,
+  command,
+  headlineBarOf,
+  headlineOf,
+  openRunning,
+  playButton,
+  rowOf,
+} from './controls.ts';
 import { test } from './fixtures.ts';
 import { A_REPLACED, joined, like, t } from './strings.ts';
 
@@ -30,7 +38,8 @@ test('a 2 ms vote is slowed down, and a presentation remote steps through the fa
   await expect(rowOf(page, 'A/1')).toContainText('master');
 
   // The replay runs at real speed to convey the duration. Then the run continues where it was.
-  await headlineBarOf(page).getByRole('button', { name: 'Replay failover' }).click();
+  await chooseHeadlineAction(page, 'Replay failover');
+  await page.mouse.move(0, 0);
   await expect(headline).toContainText(like('headline.wait_timeoutDown', { master: 'A' }));
   await expect(page.getByTestId('clock')).toContainText(t('topbar.lookingBack'));
   await page.keyboard.press('PageDown');

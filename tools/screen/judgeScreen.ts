@@ -118,13 +118,7 @@ function textsOfBar({ headline, summary }: ShownHeadline, buttons: readonly Repa
       const { prediction } = button;
       return prediction === null
         ? []
-        : [
-            t('diagnosis.predicted', {
-              action: labelOf(button),
-              effect: describeBriefly(prediction, t),
-            }),
-            describeOutcome(prediction, t),
-          ];
+        : [describeBriefly(prediction, t), describeOutcome(prediction, t)];
     }),
   };
 }

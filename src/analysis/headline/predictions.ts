@@ -6,7 +6,7 @@ import type { Situation } from './Situation.ts';
 /**
  * Returns a fingerprint of the state on which a prediction depends. The number of writes at risk
  * is left out, because it grows with each write to a stale master, and no simulation would finish
- * in time. The page therefore shows each prediction with the time at which it was tested.
+ * in time. The page therefore shows predicted harm with the time at which it was tested.
  */
 export function situationKeyOf({ summary, nodes }: Situation): string {
   const { availability, faults, nodeFaults, sentinels, ledger } = summary;

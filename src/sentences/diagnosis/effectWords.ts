@@ -1,6 +1,7 @@
 /** Describes what a remedy changes, compared with doing nothing. */
+import { isHarmful } from '../../analysis/headline/predictions.ts';
 import { formatInteger } from '../../charts/formatQuantity.ts';
-import { formatDuration } from '../../charts/time/formatTime.ts';
+import { formatClock, formatDuration } from '../../charts/time/formatTime.ts';
 import type { T } from '../../i18n/translate.ts';
 import { STALL_US } from '../../protocol/Availability.ts';
 import type { RemedyResult } from '../../protocol/Diagnosis.ts';
@@ -79,6 +80,17 @@ export function describeBriefly(trial: RemedyResult, t: T): string {
       ? t('diagnosis.briefAtOnce')
       : t('diagnosis.briefRestores', { length: formatDuration(servedAfterUs) });
   return t(trial.lost > 0 ? 'diagnosis.briefNoMore' : 'diagnosis.briefKeeps');
+}
+
+/**
+ * Returns the text inside a remedy's button, which is empty until the remedy has been tested. Harm
+ * can grow while the run plays, so it is stated with the time of the test.
+ */
+export function describeConsequence(trial: RemedyResult | null, testedAtUs: number, t: T): string {
+  if (trial === null) return '';
+  const effect = describeBriefly(trial, t);
+  const at = formatClock(testedAtUs, 100_000);
+  return isHarmful(trial.effect) ? t('diagnosis.predictedAt', { effect, at }) : effect;
 }
 
 export function countOf(count: number): { readonly count: number; readonly many: string } {

@@ -1,4 +1,3 @@
-import { Play } from 'lucide-react';
 import { useContext } from 'react';
 import { translateCode, useT } from '../../i18n/useT.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
@@ -15,13 +14,12 @@ import { isClusterRun, useRun } from '../../store/run.ts';
 import { warningOf } from '../../analysis/headline/findings.ts';
 import { isRepair } from '../../analysis/headline/repairs.ts';
 import { useSlowMotion } from '../../store/time/slowMotion.ts';
-import { Button } from '../../ui/Button.tsx';
-import { useMedia } from '../../ui/useMedia.ts';
+import { useIsNarrow, useMedia } from '../../ui/useMedia.ts';
 import { lazyComponent } from '../../ui/lazy.tsx';
-import { Kbd } from '../../ui/Kbd.tsx';
 import { useLasts } from '../../ui/useLasts.ts';
 import { useIsPresenting } from '../runData/useIsPresenting.ts';
 import { BySize } from '../large/BySize.tsx';
+import { Action } from './Action.ts';
 import { SuggestionButton, useAim } from './SuggestionButton.tsx';
 import styles from './HeadlineBar.module.css';
 import { upcomingFault, useHeadline, type PageHeadline } from './useHeadline.ts';
@@ -33,14 +31,9 @@ import { serverOfRun } from '../../store/chosenServer.ts';
 import { DEFAULT_SERVER, SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
 
 const LearnOffer = lazyComponent(() => import('./LearnOffer.tsx').then((part) => part.LearnOffer));
-const ProposedRepairs = lazyComponent(() =>
-  import('./Repairs.tsx').then((part) => part.ProposedRepairs),
-);
-const DiagnosisButtons = lazyComponent(() =>
-  import('./Repairs.tsx').then((part) => part.DiagnosisButtons),
-);
-const Predictions = lazyComponent(() =>
-  import('./Predictions.tsx').then((part) => part.Predictions),
+const Repairs = lazyComponent(() => import('./Repairs.tsx').then((part) => part.Repairs));
+const RemedySearch = lazyComponent(() =>
+  import('./RemedySearch.tsx').then((part) => part.RemedySearch),
 );
 const VersionAdvice = lazyComponent(() =>
   import('./VersionAdvice.tsx').then((part) => part.VersionAdvice),
@@ -79,7 +72,11 @@ export function HeadlineBar() {
     >
       {isDrawingPartition && (
         <HeadlineRow text={`${t('stage.drawHint')} ${isTouched ? '' : t('stage.drawEnd')}`.trim()}>
-          <Button onClick={() => setDrawingPartition(false)}>{t('headline.cancel')}</Button>
+          <Action
+            rank="main"
+            label={t('headline.cancel')}
+            onSelect={() => setDrawingPartition(false)}
+          />
         </HeadlineRow>
       )}
       {!isDrawingPartition && seenBy !== ACTUAL_STATE && <Eyes node={seenBy} />}
@@ -103,7 +100,11 @@ function Eyes({ node }: { readonly node: number }) {
   const name = useNameOf()(node);
   return (
     <HeadlineRow text={t('stage.seenBy', { name })}>
-      <Button onClick={() => showViewOf(ACTUAL_STATE)}>{t('inspector.lookNormally')}</Button>
+      <Action
+        rank="main"
+        label={t('inspector.lookNormally')}
+        onSelect={() => showViewOf(ACTUAL_STATE)}
+      />
     </HeadlineRow>
   );
 }
@@ -154,7 +155,7 @@ function HeadlineSentence() {
     );
   const notes = (
     <>
-      {hasRepairs && <Predictions headline={headline} />}
+      {isDiagnosed && <RemedySearch />}
       {isUpcoming && <UpcomingFault />}
     </>
   );
@@ -163,18 +164,15 @@ function HeadlineSentence() {
       {plainOffers.map((offer) => (
         <SuggestionButton key={`${offer.action}/${offer.node}`} offer={offer} />
       ))}
-      {hasRepairs && <ProposedRepairs headline={headline} />}
+      {hasRepairs && <Repairs headline={headline} isDiagnosed={isDiagnosed} />}
       {plainOffers.length === 0 && <ContinueButton />}
       {rollout && <RolloutButtons rollout={rollout} />}
       {!rollout && failover?.outcome === 'won' && <Replay failover={failover} />}
       {((isFirst && !isPresenting) || isLeft) && <LearnOffer />}
       {versionWarning && !isInLesson && <VersionAdvice warning={versionWarning} />}
       {!versionWarning && hasEarlyWarning(headline) && (
-        <Button data-optional onClick={showTimelineDetails}>
-          {t('headline.advice')}
-        </Button>
+        <Action rank="extra" label={t('headline.advice')} onSelect={showTimelineDetails} />
       )}
-      {isDiagnosed && <DiagnosisButtons headline={headline} />}
     </HeadlineRow>
   );
 }
@@ -187,12 +185,13 @@ function Replay({ failover }: { readonly failover: FailoverPhases }) {
   const t = useT();
   const isLive = useRun((run) => run.isLive);
   const isInLesson = useLesson(isLessonOpen);
-  if (isLive || isInLesson) return null;
+  if (useIsNarrow() || isLive || isInLesson) return null;
   return (
-    <Button data-optional className={styles.replay} onClick={() => void replayFailover(failover)}>
-      <Play size={14} aria-hidden />
-      {t('headline.replay')}
-    </Button>
+    <Action
+      rank="extra"
+      label={t('headline.replay')}
+      onSelect={() => void replayFailover(failover)}
+    />
   );
 }
 
@@ -222,12 +221,7 @@ function ContinueButton() {
   // A presentation has its own Play button beside the headline.
   const isPresenting = useIsPresenting();
   if (!useLasts(isStill, STILL_MS) || isPresenting) return null;
-  return (
-    <Button data-optional onClick={togglePlaying}>
-      {t('topbar.play')}
-      <Kbd keys="Space" />
-    </Button>
-  );
+  return <Action rank="spare" label={t('topbar.play')} keys="Space" onSelect={togglePlaying} />;
 }
 
 /** Returns the run's introduction, or null once something has happened. */

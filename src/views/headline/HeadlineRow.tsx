@@ -12,7 +12,7 @@ import { runStore } from '../../store/run.ts';
 import { useIsPresenting } from '../runData/useIsPresenting.ts';
 import { RunStatus } from './RunStatus.tsx';
 import styles from './HeadlineBar.module.css';
-import { useFittedHeadline } from './useFittedHeadline.ts';
+import { ActionButtons } from './ActionButtons.tsx';
 import { writeSentences } from './writeSentences.ts';
 
 /**
@@ -32,39 +32,29 @@ export interface HeadlineText {
 }
 
 interface HeadlineRowProps extends HeadlineText {
-  /** The predictions of the buttons and other short notes, the most important one first. */
+  /** Short notes that follow the sentences. */
   readonly notes?: ReactNode;
-  /**
-   * The buttons, with the primary button first. They are laid out from the right, so adding a button
-   * at the end does not move the others.
-   */
+  /** The `Action`s that the headline offers. */
   readonly children?: ReactNode;
 }
 
 /**
  * The status headline: the lead sentence in large type, and the supporting sentence below it. Beside
- * it are the run's status, the buttons, and a line that is reserved for their predictions.
+ * it are the run's status and the buttons.
  */
 export function HeadlineRow({ text, running, notes, children }: HeadlineRowProps) {
   const slot = useContext(ActionsSlot);
   // A presentation has the run's status among its controls.
   const isPresenting = useIsPresenting();
-  const row = useRef<HTMLDivElement>(null);
-  useFittedHeadline(row);
   const offers = (
     <div className={styles.offers}>
-      <div className={styles.actions} data-part="actions">
-        {children}
-      </div>
-      <p className={styles.notes} data-part="notes" data-testid="predictions">
-        {notes}
-      </p>
+      <ActionButtons>{children}</ActionButtons>
     </div>
   );
   return (
-    <div ref={row} className={styles.row}>
-      <div className={styles.words} data-part="words">
-        <Sentences text={text} read={running?.read} />
+    <div className={styles.row}>
+      <div className={styles.words}>
+        <Sentences text={text} read={running?.read} /> <p className={styles.notes}>{notes}</p>
       </div>
       <Announcement text={running ? text : ''} stage={running?.stage ?? ''} />
       {!isPresenting && <RunStatus />}
@@ -93,7 +83,6 @@ function Sentences({ text, read }: SentencesProps) {
       ref={element}
       className={styles.text}
       data-testid="headline"
-      data-part="text"
       aria-live={read ? 'off' : 'polite'}
     />
   );

@@ -9,8 +9,8 @@ import { formatRecoveryAction, formatMassFailure } from '../large/formatMassFail
 import { faultsApplied, useHeadline } from './useHeadline.ts';
 import { HeadlineRow } from './HeadlineRow.tsx';
 import { headlineText } from './headlineText.ts';
-import { Predictions } from './Predictions.tsx';
-import { DiagnosisButtons, ProposedRepairs } from './Repairs.tsx';
+import { RemedySearch } from './RemedySearch.tsx';
+import { Repairs } from './Repairs.tsx';
 
 /**
  * The headline for a mass failure: one sentence with counts, and one button. Smaller failures use
@@ -85,9 +85,8 @@ function Sentence({ text, turn, action: wanted, label }: SentenceProps) {
   const stage = [turn, current.lead?.kind === 'outage', current.support?.kind === 'lost'].join();
   const words = { text: own.text, running: { read: own.running?.read ?? (() => own.text), stage } };
   return (
-    <HeadlineRow {...words} notes={<Predictions {...repairs} />}>
-      <ProposedRepairs {...repairs} />
-      <DiagnosisButtons {...repairs} />
+    <HeadlineRow {...words} notes={<RemedySearch />}>
+      <Repairs {...repairs} isDiagnosed />
     </HeadlineRow>
   );
 }

@@ -1,7 +1,7 @@
 import { useT } from '../../i18n/useT.ts';
 import { useLesson } from '../../store/lesson/lesson.ts';
 import { openLesson, returnToLesson } from '../../store/lesson/playLesson.ts';
-import { Button } from '../../ui/Button.tsx';
+import { Action } from './Action.ts';
 
 /** A button that starts the lessons or resumes the last one. */
 export function LearnOffer() {
@@ -10,11 +10,10 @@ export function LearnOffer() {
   const wasChallenge = useLesson(({ left }) => left?.state.lesson.challenge !== undefined);
   const back = wasChallenge ? 'challenge.back' : 'lesson.toLesson';
   return (
-    <Button
-      data-optional={!hasLeft || undefined}
-      onClick={() => void (hasLeft ? returnToLesson() : openLesson('one-server'))}
-    >
-      {t(hasLeft ? back : 'lesson.learn')}
-    </Button>
+    <Action
+      rank={hasLeft ? 'control' : 'extra'}
+      label={t(hasLeft ? back : 'lesson.learn')}
+      onSelect={() => void (hasLeft ? returnToLesson() : openLesson('one-server'))}
+    />
   );
 }

@@ -1,28 +1,25 @@
-/**
- * The headline's buttons that undo a fault or apply a remedy. A prediction may change the colour of
- * a button, but never its label or its size.
- */
-import { useEffect, useRef, type RefObject } from 'react';
+/** The headline's actions that undo a fault or apply a remedy. */
+import { useEffect } from 'react';
 import { isLasting, needsRemedy } from '../../analysis/headline/findings.ts';
 import { isHarmful } from '../../analysis/headline/predictions.ts';
-import type { RemedySteps } from '../../analysis/headline/repairButtons.ts';
-import type { Repair } from '../../analysis/headline/repairs.ts';
 import { useT } from '../../i18n/useT.ts';
+import { describeConsequence } from '../../sentences/diagnosis/effectWords.ts';
 import { applyRemedy } from '../../store/headline/applyRemedy.ts';
 import { setHealOffered } from '../../store/headline/healOffer.ts';
 import { coverSide } from '../../store/layout.ts';
 import { useRun } from '../../store/run.ts';
 import { runFault } from '../../store/runFault.ts';
-import { Button } from '../../ui/Button.tsx';
-import { Kbd } from '../../ui/Kbd.tsx';
-import { RemedyButton } from '../whatIf/RemedyButton.tsx';
-import { SHORTCUTS, useAim, useIsAimed } from './SuggestionButton.tsx';
+import { useConfirmation } from '../whatIf/RemedyButton.tsx';
+import { Action } from './Action.ts';
+import { useAim, useShortcut } from './SuggestionButton.tsx';
 import { useRepairButtons, type LabelledButton, type RepairsProps } from './useRepairButtons.ts';
 
-/** The repairs that the headline proposes. They are offered at once, tested or not. */
-export function ProposedRepairs(props: RepairsProps) {
-  const buttons = useRepairButtons(props);
-  const hasRemedy = buttons.some(({ does, isRecommended }) => isRecommended || 'remedy' in does);
+/** The proposed repairs are offered at once. The diagnosis adds its remedy and its explanation. */
+export function Repairs({
+  isDiagnosed,
+  ...props
+}: RepairsProps & { readonly isDiagnosed: boolean }) {
+  const buttons = useRepairButtons(props).filter(({ does }) => isDiagnosed || 'action' in does);
   useAim(
     buttons.flatMap((button) =>
       'action' in button.does && button.does.nodes.length === 1 && !isWarned(button)
@@ -37,16 +34,13 @@ export function ProposedRepairs(props: RepairsProps) {
     setHealOffered(hasHeal);
     return () => setHealOffered(false);
   }, [hasHeal]);
-  return buttons.map(
-    (button) =>
-      'action' in button.does && (
-        <ProposedRepair
-          key={`${button.does.action}/${button.does.nodes.join()}`}
-          button={button}
-          repair={button.does}
-          isPrimary={hasRemedy ? button.isRecommended : button.prediction?.helps === true}
-        />
-      ),
+  return (
+    <>
+      {buttons.map((button) => (
+        <RepairAction key={`${'action' in button.does}/${button.label}`} button={button} />
+      ))}
+      {isDiagnosed && <WhyAction />}
+    </>
   );
 }
 
@@ -54,38 +48,36 @@ function isWarned({ prediction }: LabelledButton): boolean {
   return prediction !== null && isHarmful(prediction.effect);
 }
 
-interface ProposedRepairProps {
-  readonly button: LabelledButton;
-  readonly repair: Repair;
-  readonly isPrimary: boolean;
-}
-
-function ProposedRepair({ button, repair: { action, nodes }, isPrimary }: ProposedRepairProps) {
-  const keys = nodes.length > 1 ? undefined : SHORTCUTS[action];
-  const isAimed = useIsAimed({ action, node: nodes[0] ?? -1 }) && !isWarned(button);
+function RepairAction({ button }: { readonly button: LabelledButton }) {
+  const t = useT();
+  const { does, label, prediction, isRecommended } = button;
+  const testedAtUs = useRun(({ diagnosis }) => diagnosis?.atUs ?? 0);
+  const { request, dialog } = useConfirmation(label, prediction, () => {
+    if ('remedy' in does) void applyRemedy(does);
+    else void runFault(does.action, does.nodes.length === 0 ? undefined : does.nodes);
+  });
+  const single =
+    'action' in does && does.nodes.length <= 1
+      ? { action: does.action, node: does.nodes[0] ?? -1 }
+      : null;
+  const keys = useShortcut(isWarned(button) ? null : single);
+  const isHelpful = !isWarned(button) && (prediction?.helps ?? 'remedy' in does);
   return (
-    <RemedyButton
-      ref={useEnter(button.isRecommended)}
-      action={button.label}
-      prediction={button.prediction}
-      aria-describedby={button.predictionId}
-      look={isPrimary ? 'strong' : 'plain'}
-      data-hides-shortcut={!isAimed || undefined}
-      onApply={() => void runFault(action, nodes.length === 0 ? undefined : nodes)}
-    >
-      {button.label}
-      {keys !== undefined && <Kbd keys={keys} />}
-    </RemedyButton>
+    <>
+      <Action
+        {...{ label, keys }}
+        rank={isRecommended ? 'recommended' : isHelpful ? 'helpful' : 'repair'}
+        look={isWarned(button) ? 'danger' : isHelpful && prediction ? 'strong' : 'plain'}
+        consequence={describeConsequence(prediction, testedAtUs, t)}
+        onSelect={request}
+      />
+      {dialog}
+    </>
   );
 }
 
-/**
- * The buttons that arrive with the diagnosis, in the order in which they arrive. They must be the
- * last in their row, so that they move no other button.
- */
-export function DiagnosisButtons(props: RepairsProps) {
+function WhyAction() {
   const t = useT();
-  const added = useRepairButtons(props).at(-1);
   // If writes were lost, the run's status has its own link to the reason.
   const isExplained = useRun(
     ({ diagnosis, summary }) =>
@@ -93,50 +85,12 @@ export function DiagnosisButtons(props: RepairsProps) {
       (isLasting(diagnosis) && diagnosis?.cause !== null && summary?.ledger.lost === 0),
   );
   return (
-    <>
-      {isExplained && <Button onClick={() => coverSide('diagnosis')}>{t('diagnosis.why')}</Button>}
-      {added !== undefined && 'remedy' in added.does && (
-        <FoundRemedy key={added.label} button={added} steps={added.does} />
-      )}
-    </>
+    isExplained && (
+      <Action
+        rank="explanation"
+        label={t('diagnosis.why')}
+        onSelect={() => coverSide('diagnosis')}
+      />
+    )
   );
-}
-
-/** A label with more characters than this is set in smaller type, on two lines. */
-const LABEL_LENGTH_MAX = 28;
-
-function FoundRemedy({ button, steps }: { button: LabelledButton; steps: RemedySteps }) {
-  return (
-    <RemedyButton
-      ref={useEnter(true)}
-      action={button.label}
-      prediction={button.prediction}
-      aria-describedby={button.predictionId}
-      look="strong"
-      data-long={button.label.length > LABEL_LENGTH_MAX || undefined}
-      onApply={() => void applyRemedy(steps)}
-    >
-      {button.label}
-      <Kbd keys="↵" />
-    </RemedyButton>
-  );
-}
-
-/** Makes Enter press a button, unless another control has the focus. */
-function useEnter(isEnabled: boolean): RefObject<HTMLButtonElement | null> {
-  const button = useRef<HTMLButtonElement>(null);
-  useEffect(() => {
-    if (!isEnabled) return undefined;
-    const onKeyDown = (event: KeyboardEvent): void => {
-      const isOurs =
-        event.target === document.body || event.target === button.current?.closest('section');
-      const isHidden = button.current?.hasAttribute('data-hidden') === true;
-      if (event.key !== 'Enter' || event.repeat || !isOurs || isHidden) return;
-      event.preventDefault();
-      button.current?.click();
-    };
-    addEventListener('keydown', onKeyDown);
-    return () => removeEventListener('keydown', onKeyDown);
-  }, [isEnabled]);
-  return button;
 }

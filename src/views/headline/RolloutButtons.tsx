@@ -9,7 +9,7 @@ import { openPair } from '../../store/compare/compare.ts';
 import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
 import { inputsOfBranch, runStore, useRun, type RunState } from '../../store/run.ts';
 import { runFault } from '../../store/runFault.ts';
-import { Button } from '../../ui/Button.tsx';
+import { Action } from './Action.ts';
 
 /** The headline's buttons that compare a rollout with the other kind, and that pause or resume it. */
 export function RolloutButtons({ rollout }: { readonly rollout: RolloutReport }) {
@@ -21,12 +21,18 @@ export function RolloutButtons({ rollout }: { readonly rollout: RolloutReport })
   return (
     <>
       {state !== 'done' && (
-        <Button onClick={() => void runFault(action)}>{t(`fault.name_${action}`)}</Button>
+        <Action
+          rank="control"
+          label={t(`fault.name_${action}`)}
+          onSelect={() => void runFault(action)}
+        />
       )}
       {isComparable && (
-        <Button data-optional onClick={() => compare(startedAtUs)}>
-          {t(failsOver ? 'headline.compareWithoutFailover' : 'headline.compareWithFailover')}
-        </Button>
+        <Action
+          rank="extra"
+          label={t(failsOver ? 'headline.compareWithoutFailover' : 'headline.compareWithFailover')}
+          onSelect={() => compare(startedAtUs)}
+        />
       )}
     </>
   );

@@ -9,8 +9,7 @@ import {
   useSlowMotion,
   watchForFailovers,
 } from '../../store/time/slowMotion.ts';
-import { Button } from '../../ui/Button.tsx';
-import { Kbd } from '../../ui/Kbd.tsx';
+import { Action } from './Action.ts';
 import styles from './SlowMotion.module.css';
 
 /**
@@ -32,11 +31,20 @@ export function SlowMotion() {
   const isReal = useSlowMotion(isReplaying);
   return (
     <>
-      <Button look="strong" onClick={() => void nextSegment()}>
-        {t('headline.next')}
-        <Kbd keys="PgDn" />
-      </Button>
-      {!isReal && <Button onClick={() => void endSlowMotion()}>{t('headline.realSpeed')}</Button>}
+      <Action
+        rank="main"
+        look="strong"
+        label={t('headline.next')}
+        keys="PgDn"
+        onSelect={() => void nextSegment()}
+      />
+      {!isReal && (
+        <Action
+          rank="control"
+          label={t('headline.realSpeed')}
+          onSelect={() => void endSlowMotion()}
+        />
+      )}
       <Ruler />
     </>
   );

@@ -9,10 +9,9 @@ import { showLoss } from '../../store/showLoss.ts';
 import { FORM_STEPS, type FormStep } from '../../analysis/headline/formCommands.ts';
 import { formCluster } from '../../store/headline/formCluster.ts';
 import type { Suggestion } from '../../analysis/headline/suggestions.ts';
-import { Button } from '../../ui/Button.tsx';
-import { Kbd } from '../../ui/Kbd.tsx';
 import { formatSuggestion } from '../../sentences/headline/headlineWords.ts';
 import { nameOf } from '../../store/nodeNames.ts';
+import { Action } from './Action.ts';
 
 /**
  * While no node is selected, makes the keyboard shortcut for a fault (such as K for kill) act on
@@ -33,20 +32,22 @@ function isFormStep(action: Suggestion['action']): action is FormStep {
   return FORM_STEPS.some((step) => step === action);
 }
 
-export const SHORTCUTS: Partial<Record<Suggestion['action'], string>> = {
+const SHORTCUTS: Partial<Record<Suggestion['action'], string>> = {
   kill: 'K',
   restart: 'R',
   heal: 'H',
 };
 
 /**
- * Whether the action's keyboard shortcut would do the same as its button. A shortcut acts on the
- * selected nodes.
+ * Returns the action's keyboard shortcut if it would do the same as its button. A shortcut acts on
+ * the selected nodes.
  */
-export function useIsAimed({ action, node }: Suggestion): boolean {
+export function useShortcut(offer: Suggestion | null): string | undefined {
   return useSelection((selection) => {
-    const [first, ...others] = targetsOf(selection, SHORTCUTS[action] ?? '');
-    return node < 0 || (first === node && others.length === 0);
+    if (offer === null) return undefined;
+    const keys = SHORTCUTS[offer.action];
+    const [first, ...others] = targetsOf(selection, keys ?? '');
+    return offer.node < 0 || (first === offer.node && others.length === 0) ? keys : undefined;
   });
 }
 
@@ -54,7 +55,7 @@ export function SuggestionButton({ offer }: { readonly offer: Suggestion }) {
   const t = useT();
   const { action, node } = offer;
   const lost = useRun((run) => run.summary?.ledger.lost ?? 0);
-  const keys = useIsAimed(offer) ? SHORTCUTS[action] : undefined;
+  const keys = useShortcut(offer);
   const label = formatSuggestion(offer, lost, { nameOf }, t);
   const act = (): void => {
     if (action === 'why') showLoss();
@@ -62,18 +63,6 @@ export function SuggestionButton({ offer }: { readonly offer: Suggestion }) {
     else if (isFormStep(action)) void formCluster(action);
     else void runFault(action, node < 0 ? undefined : [node]);
   };
-  return (
-    <Button
-      look={action === 'kill' || action === 'isolate' ? 'danger' : 'strong'}
-      onClick={({ currentTarget }) => {
-        // This button may disappear after the click, so move the focus to the enclosing section,
-        // where a keyboard user can continue.
-        currentTarget.closest('section')?.focus();
-        act();
-      }}
-    >
-      {label}
-      {keys !== undefined && <Kbd keys={keys} />}
-    </Button>
-  );
+  const look = action === 'kill' || action === 'isolate' ? 'danger' : 'strong';
+  return <Action rank="suggested" {...{ label, look, keys }} onSelect={act} />;
 }

@@ -5,8 +5,8 @@ import {
   describeVersionFix,
   describeVersionWarning,
 } from '../../sentences/headline/versionWords.ts';
-import { Button } from '../../ui/Button.tsx';
 import { Modal } from '../../ui/Modal.tsx';
+import { Action } from './Action.ts';
 import { currentCast } from './cast.ts';
 
 /** A button that shows the advice for a problem of mixed server versions. */
@@ -16,9 +16,7 @@ export function VersionAdvice({ warning }: { readonly warning: VersionWarning })
   const cast = currentCast();
   return (
     <>
-      <Button data-optional onClick={() => setOpen(true)}>
-        {t('headline.advice')}
-      </Button>
+      <Action rank="explanation" label={t('headline.advice')} onSelect={() => setOpen(true)} />
       <Modal
         open={isOpen}
         onClose={() => setOpen(false)}

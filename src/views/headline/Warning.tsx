@@ -4,8 +4,8 @@ import { coverSide } from '../../store/layout.ts';
 import { nameOf } from '../../store/nodeNames.ts';
 import { useRun } from '../../store/run.ts';
 import { warningOf } from '../../analysis/headline/findings.ts';
-import { Button } from '../../ui/Button.tsx';
 import { describeLoss, describeWarning } from '../../sentences/safety/resilienceWords.ts';
+import { Action } from './Action.ts';
 import { HeadlineRow } from './HeadlineRow.tsx';
 
 /**
@@ -19,10 +19,13 @@ export function Warning() {
   if (risk === null || report === null || report === 'asked') return null;
   return (
     <HeadlineRow text={describeWarning(risk, report.masters, nameOf, t)}>
-      <Button look="danger" onClick={() => void giveTogether(risk.inputs)}>
-        {describeLoss(risk.place, nameOf, t)}
-      </Button>
-      <Button onClick={() => coverSide('safety')}>{t('safety.all')}</Button>
+      <Action
+        rank="suggested"
+        look="danger"
+        label={describeLoss(risk.place, nameOf, t)}
+        onSelect={() => void giveTogether(risk.inputs)}
+      />
+      <Action rank="explanation" label={t('safety.all')} onSelect={() => coverSide('safety')} />
     </HeadlineRow>
   );
 }

@@ -17,8 +17,6 @@ export interface RepairsProps {
 
 export interface LabelledButton extends RepairButton {
   readonly label: string;
-  /** The ID of the element that has the button's prediction. */
-  readonly predictionId: string;
 }
 
 /** Returns the open run's repair buttons. A lesson has none, because it names its own actions. */
@@ -35,9 +33,8 @@ export function useRepairButtons({ headline, mass }: RepairsProps): readonly Lab
       : mass && does.nodes.length > 1
         ? mass.label
         : formatSuggestion({ action: does.action, node: does.nodes[0] ?? -1 }, 0, { nameOf }, t);
-  return repairButtons(headline, situation, diagnosis, mass && [mass.repair]).map((button, at) => ({
+  return repairButtons(headline, situation, diagnosis, mass && [mass.repair]).map((button) => ({
     ...button,
     label: labelOf(button),
-    predictionId: `headline-prediction-${at}`,
   }));
 }

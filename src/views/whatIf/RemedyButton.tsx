@@ -1,4 +1,4 @@
-import { useState, type ComponentProps } from 'react';
+import { useState, type ReactNode } from 'react';
 import { isHarmful } from '../../analysis/headline/predictions.ts';
 import { formatClock } from '../../charts/time/formatTime.ts';
 import { useT } from '../../i18n/useT.ts';
@@ -9,16 +9,42 @@ import { Button } from '../../ui/Button.tsx';
 import { Modal } from '../../ui/Modal.tsx';
 import styles from './Tried.module.css';
 
-interface Props extends Omit<ComponentProps<typeof Button>, 'onClick'> {
+interface Props {
   /** The name of the action. */
   readonly action: string;
   /** The action's what-if simulation, or null if it has not been tested in the present state. */
   readonly prediction: RemedyResult | null;
   readonly onApply: () => void;
+  readonly children: ReactNode;
 }
 
 /** A button that applies a remedy. It first asks for confirmation if harm is predicted. */
-export function RemedyButton({ action, prediction, onApply, look = 'plain', ...rest }: Props) {
+export function RemedyButton({ action, prediction, onApply, children }: Props) {
+  const { request, dialog } = useConfirmation(action, prediction, onApply);
+  return (
+    <>
+      <Button
+        look={prediction !== null && isHarmful(prediction.effect) ? 'danger' : 'plain'}
+        onClick={({ currentTarget }) => {
+          // This button may disappear after the click, so move the focus to the enclosing section,
+          // where a keyboard user can continue.
+          currentTarget.closest('section')?.focus();
+          request();
+        }}
+      >
+        {children}
+      </Button>
+      {dialog}
+    </>
+  );
+}
+
+/** `request` applies a remedy or, if harm is predicted, opens `dialog`, which the caller renders. */
+export function useConfirmation(
+  action: string,
+  prediction: RemedyResult | null,
+  onApply: () => void,
+): { readonly request: () => void; readonly dialog: ReactNode } {
   const t = useT();
   const [isAsking, setAsking] = useState(false);
   const isWarned = prediction !== null && isHarmful(prediction.effect);
@@ -27,39 +53,27 @@ export function RemedyButton({ action, prediction, onApply, look = 'plain', ...r
     onApply();
   };
   const outcome = prediction === null ? t('diagnosis.changed') : describeOutcome(prediction, t);
-  return (
-    <>
-      <Button
-        {...rest}
-        look={isWarned ? 'danger' : look}
-        onClick={({ currentTarget }) => {
-          // This button may disappear after the click, so move the focus to the enclosing section,
-          // where a keyboard user can continue.
-          currentTarget.closest('section')?.focus();
-          if (isWarned) setAsking(true);
-          else apply();
-        }}
-      />
-      <Modal
-        open={isAsking}
-        onClose={() => setAsking(false)}
-        title={t(isWarned ? titleOf(prediction.effect) : 'diagnosis.confirmTitle')}
-        intro={t('diagnosis.outcomeOf', { remedy: action, outcome })}
-        closeLabel={t('diagnosis.close')}
-        width={440}
-      >
-        {prediction !== null && <TestedAt />}
-        <div className={styles.choice}>
-          <Button data-autofocus onClick={() => setAsking(false)}>
-            {t('diagnosis.loseNo')}
-          </Button>
-          <Button look="danger" onClick={apply}>
-            {t('diagnosis.loseYes')}
-          </Button>
-        </div>
-      </Modal>
-    </>
+  const dialog = (
+    <Modal
+      open={isAsking}
+      onClose={() => setAsking(false)}
+      title={t(isWarned ? titleOf(prediction.effect) : 'diagnosis.confirmTitle')}
+      intro={t('diagnosis.outcomeOf', { remedy: action, outcome })}
+      closeLabel={t('diagnosis.close')}
+      width={440}
+    >
+      {prediction !== null && <TestedAt />}
+      <div className={styles.choice}>
+        <Button data-autofocus onClick={() => setAsking(false)}>
+          {t('diagnosis.loseNo')}
+        </Button>
+        <Button look="danger" onClick={apply}>
+          {t('diagnosis.loseYes')}
+        </Button>
+      </div>
+    </Modal>
   );
+  return { request: isWarned ? () => setAsking(true) : apply, dialog };
 }
 
 function titleOf({ lostWrites, lostKeys }: Effect): 'diagnosis.loseTitle' | 'diagnosis.riskTitle' {

@@ -1,7 +1,11 @@
 import { beforeAll, expect, test } from 'vitest';
 import { translatorFor, type T } from '../../../src/i18n/translate.ts';
 import type { Effect, RemedyResult } from '../../../src/protocol/Diagnosis.ts';
-import { describeBriefly, describeOutcome } from '../../../src/sentences/diagnosis/effectWords.ts';
+import {
+  describeBriefly,
+  describeConsequence,
+  describeOutcome,
+} from '../../../src/sentences/diagnosis/effectWords.ts';
 import { startWords } from '../../support/startWords.ts';
 
 beforeAll(startWords);
@@ -96,4 +100,12 @@ test.each(CASES)('a remedy with %j and the effect %j %s', (figures, effect, brie
   const trial = { ...RESTART, ...figures, effect: { ...NO_EFFECT, ...effect } };
 
   expect([describeBriefly(trial, t), describeOutcome(trial, t)]).toEqual([brief, whole]);
+});
+
+test('a button promises nothing before its test, and states harm with the time of the test', () => {
+  const harmful = { ...RESTART, effect: { ...NO_EFFECT, lostWrites: 440 } };
+
+  expect(describeConsequence(null, 0, t)).toBe('');
+  expect(describeConsequence(RESTART, 0, t)).toBe('loses no writes');
+  expect(describeConsequence(harmful, 27_700_000, t)).toMatch(/^loses 440 writes .*00:27\.7\)$/);
 });
