@@ -37,8 +37,8 @@ export interface CardsShape {
   readonly focus: number;
   readonly hasBar: boolean;
   readonly hasClients: boolean;
-  /** The node whose card a phone shows in full, or -1. */
-  readonly expanded: number;
+  /** The card that a phone shows in full, with the lines that its content and buttons need. */
+  readonly expanded: Pick<StackedCard, 'node' | 'lines'> | null;
 }
 
 export interface PlacedCard extends Box {
@@ -78,8 +78,6 @@ const LINE_HEIGHT = 1.9;
 const BODY_PADDING = 0.5;
 /** A narrower card has no room for a name and a state. */
 export const CARD_WIDTH_MIN = 6.4;
-/** The height of the buttons that a card offers, with their margins. */
-export const ACTIONS_HEIGHT = 2.5;
 
 export function cardHeight(lines: number): number {
   return HEADER_HEIGHT + (lines > 0 ? BODY_PADDING + lines * LINE_HEIGHT : 0);

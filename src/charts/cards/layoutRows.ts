@@ -3,7 +3,6 @@
  * and partitions with too many sides for columns.
  */
 import {
-  ACTIONS_HEIGHT,
   CARD_WIDTH_MIN,
   cardHeight,
   type Area,
@@ -80,6 +79,9 @@ export function layoutPhone(shape: CardsShape, area: Area): CardsLayout {
     const layout = widestThatFits(shape, area, across(grid), GAPS.slice(0, -1));
     if (layout !== null) return layout;
   }
+  // The selected card stays small if it would push other cards out of view.
+  const small = shape.expanded && layoutPhone({ ...shape, expanded: null }, area);
+  if (small && small.height <= area.height) return small;
   return stackBands(shape, area, across(longest > 1 ? apart(1) : packed(1, most)), PHONE_GAP);
 }
 
@@ -89,15 +91,16 @@ function mostAcross({ width }: Lanes): number {
 
 function arrange(shape: CardsShape, across: Omit<Arrangement, 'place'>, grid: Grid): Arrangement {
   const { lanes, gapX } = across;
+  const { expanded } = shape;
   const width = (lanes.width - (grid.perRow - 1) * gapX) / grid.perRow;
   const place = (band: BandShape, gap: number): readonly PlacedCard[] => {
     let y = 0;
-    return rowsOf(band, grid, shape.expanded).flatMap((row) => {
-      const isExpanded = row[0]?.node === shape.expanded;
+    return rowsOf(band, grid, expanded?.node ?? -1).flatMap((row) => {
+      const isExpanded = expanded !== null && row[0]?.node === expanded.node;
       const wanted = Math.max(...row.map((card) => card.lines));
-      const lines = isExpanded ? wanted + 1 : Math.min(grid.lines, wanted);
+      const lines = isExpanded ? expanded.lines : Math.min(grid.lines, wanted);
       const size = { lines, y, width: isExpanded ? lanes.width : width, height: cardHeight(lines) };
-      y += size.height + (isExpanded ? Math.max(gap, ACTIONS_HEIGHT + 0.2) : gap);
+      y += size.height + gap;
       return row.map(({ node }, at) => ({ ...size, node, x: lanes.left + at * (width + gapX) }));
     });
   };

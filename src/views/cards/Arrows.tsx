@@ -1,18 +1,16 @@
-import type { Box } from '../../charts/cards/Box.ts';
 import type { CardsLayout } from '../../charts/cards/CardsLayout.ts';
-import { freePlaceOn, headOf, pathOf, pointAlong, type Route } from '../../charts/cards/route.ts';
+import { headOf, pathOf, pointAlong, type Route } from '../../charts/cards/route.ts';
 import type { Router } from '../../charts/cards/Router.ts';
 import { CLIENT_END } from '../../protocol/Frame.ts';
 import { selectLink, useSelection } from '../../store/selection.ts';
 import styles from './Arrows.module.css';
 import type { CardsModel, Link } from './CardsModel.ts';
-import { wordingsOf } from './Phrase.ts';
+import { placeLabels } from './placeLabels.ts';
 import { styleOf } from './styleOf.ts';
-import { useFit, type Fit } from './useFit.ts';
+import { useFit } from './useFit.ts';
 
 const HEAD_SIZE = 0.55;
 const CROSS_SIZE = 0.35;
-const LABEL = { padding: 1.2, height: 1.5 };
 
 interface ArrowsProps {
   readonly layout: CardsLayout;
@@ -51,7 +49,7 @@ export function Arrows({ layout, router, model, isInteractive }: ArrowsProps) {
           />
         ))}
       </svg>
-      {labelsOf(links, layout, router, fit).map(({ link, text, box }) => (
+      {placeLabels(links, layout, router, fit).map(({ link, text, box }) => (
         <p
           key={`${link.from} ${link.to}`}
           className={styles.label}
@@ -115,30 +113,4 @@ function peerLinks(
   return [...peers.map((peer) => [node, peer] as const), ...(chosen ? [chosen] : [])]
     .filter((ends) => ends[0] !== ends[1] && !links.some((link) => joins(link, ends)))
     .map(([from, to]) => ({ from, to, kind: 'peer', state: 'up' }));
-}
-
-interface Label {
-  readonly link: Link;
-  readonly text: string;
-  readonly box: Box;
-}
-
-/** Gives each label its longest wording that has room on its arrow. */
-function labelsOf(
-  links: readonly Routed[],
-  layout: CardsLayout,
-  router: Router,
-  fit: Fit,
-): Label[] {
-  const labels: Label[] = [];
-  for (const link of links)
-    for (const text of link.label ? wordingsOf(fit.t, link.label) : []) {
-      const size = { width: fit.measure(text, true) + LABEL.padding, height: LABEL.height };
-      const taken = [...router.obstacles, ...labels.map((label) => label.box)];
-      const box = freePlaceOn(link.route, link.kind === 'vote' ? 0.4 : 0.5, size, taken, layout);
-      if (box === null) continue;
-      labels.push({ link, text, box });
-      break;
-    }
-  return labels;
 }

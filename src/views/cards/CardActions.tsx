@@ -1,17 +1,14 @@
-import { bottomOf, overlaps, rightOf, type Box } from '../../charts/cards/Box.ts';
-import {
-  ACTIONS_HEIGHT,
-  obstaclesOf,
-  type CardsLayout,
-  type PlacedCard,
-} from '../../charts/cards/CardsLayout.ts';
+import { Ellipsis } from 'lucide-react';
+import { useRef, useState, type MouseEvent } from 'react';
 import { Reachability } from '../../charts/cards/Reachability.ts';
 import { useAllows } from '../../store/challenge/rules.ts';
 import { decideFault } from '../../store/faultActions.ts';
 import { useFactsOf } from '../../store/nodeFacts.ts';
 import { runStore, useRun } from '../../store/run.ts';
 import { faultContext, runFault } from '../../store/runFault.ts';
+import { useCanReplace, usePointedButton } from '../../ui/usePointedButton.ts';
 import type { Card } from './CardsModel.ts';
+import { MENU_BUTTON_WIDTH, type CardButtons } from './fitCard.ts';
 import styles from './NodeCard.module.css';
 import { useFit } from './useFit.ts';
 
@@ -28,55 +25,51 @@ const ACTIONS = [
 type Action = (typeof ACTIONS)[number];
 
 /** The padding and the margin of a button. */
-const BUTTON_PADDING = 1.6;
+const BUTTON_PADDING = 1.5;
 
 interface CardActionsProps {
   readonly card: Card;
-  readonly place: PlacedCard;
-  readonly layout: CardsLayout;
-  readonly isSelected: boolean;
+  readonly form: CardButtons;
+  /** The width of the card's content. */
+  readonly width: number;
 }
 
-/**
- * The faults that apply to a node now. The buttons are below or above its card. If they would cover
- * other text there, they appear only on the selected card, while the user points at it or is on it
- * with the keyboard.
- */
-export function CardActions({ card, place, layout, isSelected }: CardActionsProps) {
+/** A card's buttons: the faults that apply to its node and fit in its last line, and its menu. */
+export function CardActions({ card, form, width }: CardActionsProps) {
   const { t, measure } = useFit();
   useAllows();
   useFactsOf(card.node);
   useRun(({ summary }) => summary?.faults);
   useRun(({ summary }) => summary?.nodeFaults);
-  const actions = actionsFor(card);
-  const width = actions.reduce(
-    (sum, action) => sum + measure(t(`cards.action_${action}`), true) + BUTTON_PADDING,
-    0,
+  const toolbar = useRef<HTMLDivElement>(null);
+  const offered = actionsFor(card);
+  const actions = useHeldActions(offered, usePointedButton(toolbar) !== null);
+  const widthOf = (some: readonly Action[]): number =>
+    some.reduce(
+      (sum, one) => sum + measure(t(`cards.action_${one}`)) + BUTTON_PADDING,
+      MENU_BUTTON_WIDTH,
+    );
+  const fitting = actions.filter(
+    (_, at) => form === 'row' && widthOf(actions.slice(0, at + 1)) <= width,
   );
-  const x = Math.max(0.2, rightOf(place) - width);
-  const boxes = [bottomOf(place), place.y - ACTIONS_HEIGHT]
-    .map((y): Box => ({ x, y, width, height: ACTIONS_HEIGHT }))
-    .filter((box) => box.y >= 0 && bottomOf(box) <= layout.height);
-  const free = boxes.find((box) => !obstaclesOf(layout).some((one) => overlaps(box, one, -0.05)));
-  const box = free ?? (isSelected ? boxes[0] : undefined);
-  if (actions.length === 0 || box === undefined) return null;
   return (
     <div
+      ref={toolbar}
       className={styles.actions}
-      style={{ left: `${x - place.x}em`, top: `${box.y - place.y}em`, width: `${width}em` }}
       role="toolbar"
       aria-label={t('cards.actions', { name: card.name })}
-      data-covers={free === undefined || undefined}
-      data-arrow-label
     >
-      {actions.map((action) => (
+      {fitting.map((action) => (
         <button
           key={action}
           type="button"
           data-action={action}
           aria-label={t('cards.action', { action: t(`cards.action_${action}`), name: card.name })}
           title={t(`fault.signal_${action}`)}
+          aria-disabled={!offered.includes(action) || undefined}
           onClick={({ currentTarget, detail }) => {
+            // The first click of a double click may have selected the card and shown this button.
+            if (detail > 1 || !offered.includes(action)) return;
             // The button may disappear with its action, so the keyboard returns to the card.
             if (detail === 0) currentTarget.closest('li')?.querySelector('button')?.focus();
             void runFault(action, [card.node]);
@@ -85,8 +78,31 @@ export function CardActions({ card, place, layout, isSelected }: CardActionsProp
           {t(`cards.action_${action}`)}
         </button>
       ))}
+      <button
+        type="button"
+        aria-haspopup="menu"
+        aria-label={t('cards.actions', { name: card.name })}
+        onClick={openMenu}
+      >
+        <Ellipsis size="1.1em" aria-hidden />
+      </button>
     </div>
   );
+}
+
+/** Keeps the buttons in place under the pointer, so that a second click on Kill is not a Restart. */
+function useHeldActions(offered: readonly Action[], isPointed: boolean): readonly Action[] {
+  const [shown, setShown] = useState(offered);
+  const canReplace = useCanReplace(isPointed && shown.some((one) => !offered.includes(one)));
+  if (shown.join() !== offered.join() && (canReplace || !isPointed)) setShown(offered);
+  return shown;
+}
+
+/** Opens the card's context menu below the button. */
+function openMenu({ currentTarget }: MouseEvent): void {
+  const { left, bottom } = currentTarget.getBoundingClientRect();
+  const options = { bubbles: true, cancelable: true, clientX: left, clientY: bottom };
+  currentTarget.dispatchEvent(new PointerEvent('contextmenu', options));
 }
 
 function actionsFor({ node, look }: Card): readonly Action[] {

@@ -71,7 +71,7 @@ export function CardSurface(props: SurfaceProps) {
         {model.cards.map((card) => (
           <NodeCard
             key={card.node}
-            {...{ card, layout, sampler, isInteractive, isMain }}
+            {...{ card, sampler, isInteractive, isMain }}
             place={places.get(card.node)}
             site={hasPlaceBands ? null : (model.placeNames[card.node] ?? null)}
             offset={

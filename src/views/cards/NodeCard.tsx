@@ -1,5 +1,5 @@
 import { memo, type CSSProperties, type MouseEvent } from 'react';
-import type { CardsLayout, PlacedCard } from '../../charts/cards/CardsLayout.ts';
+import type { PlacedCard } from '../../charts/cards/CardsLayout.ts';
 import type { Point } from '../../charts/stage/stagePick.ts';
 import { useT } from '../../i18n/useT.ts';
 import { sentinelStateOf } from '../../store/headline/sentinelState.ts';
@@ -13,7 +13,7 @@ import { selectClicked } from '../stage/gestures.ts';
 import { CardLines } from './CardLines.tsx';
 import type { Card } from './CardsModel.ts';
 import type { CardsSampler } from './CardsSampler.ts';
-import { fitCard, paddingOf } from './fitCard.ts';
+import { chooseButtons, fitCard, paddingOf } from './fitCard.ts';
 import styles from './NodeCard.module.css';
 import type { Phrase } from './Phrase.ts';
 import { styleOf } from './styleOf.ts';
@@ -26,7 +26,6 @@ const CardActions = lazyComponent(() =>
 interface NodeCardProps {
   readonly card: Card;
   readonly place: PlacedCard | undefined;
-  readonly layout: CardsLayout;
   readonly site: Phrase | null;
   /** How far the user has dragged the card. */
   readonly offset: Point | null;
@@ -38,15 +37,18 @@ interface NodeCardProps {
 
 /** One node: its name, role and badges in the header, its data below, and its opinion last. */
 export const NodeCard = memo(function NodeCard(props: NodeCardProps) {
-  const { card, place, layout, site, offset, sampler, isInteractive, isMain } = props;
+  const { card, place, site, offset, sampler, isInteractive, isMain } = props;
   const { node } = card;
   const fit = useFit();
   const isSelected = useSelection(({ group }) => isInteractive && group.includes(node));
   const isOnly = useSelection(({ group }) => isSelected && group.length === 1);
   const isHovered = useSelection((selection) => isInteractive && selection.hoverNode === node);
   if (place === undefined) return null;
-  const { name, role, badges, lines } = fitCard(card, place, site, fit);
+  const hasButtons = (isOnly || isHovered) && offset === null;
+  const buttons = hasButtons ? chooseButtons(card, place) : 'none';
+  const { name, role, badges, lines } = fitCard(card, place, site, fit, buttons);
   const padding = paddingOf(place.width);
+  const width = place.width - 2 * padding - 0.2;
   const moved = { ...place, x: place.x + (offset?.x ?? 0), y: place.y + (offset?.y ?? 0) };
   return (
     <li
@@ -61,6 +63,7 @@ export const NodeCard = memo(function NodeCard(props: NodeCardProps) {
       data-testid="node-card"
       data-card={node}
       data-look={card.look}
+      data-buttons={buttons}
       data-selected={isSelected || undefined}
       data-dragged={offset !== null || undefined}
       onPointerEnter={({ pointerType }) =>
@@ -88,13 +91,11 @@ export const NodeCard = memo(function NodeCard(props: NodeCardProps) {
           <CardLines
             {...{ card, lines, sampler, isInteractive }}
             isSelected={isOnly}
-            width={place.width - 2 * padding - 0.2}
+            width={width}
           />
         )}
       </div>
-      {(isOnly || isHovered) && offset === null && (
-        <CardActions {...{ card, place, layout }} isSelected={isOnly} />
-      )}
+      {hasButtons && <CardActions card={card} form={buttons} width={width} />}
     </li>
   );
 });

@@ -83,7 +83,6 @@ export function Picture(props: PictureProps) {
       className={styles.picture}
       data-testid="picture"
       data-form={isReady ? form : undefined}
-      data-compact={isCompact || undefined}
       aria-busy={!isReady}
     >
       {isReady && arranged && (

@@ -10,6 +10,7 @@ import {
 } from '../../charts/cards/layoutCards.ts';
 import { CLIENT_END } from '../../protocol/Frame.ts';
 import type { Band, CardsModel } from './CardsModel.ts';
+import { countLines } from './fitCard.ts';
 import { isBold, longestOf, say } from './Phrase.ts';
 import type { Fit } from './useFit.ts';
 
@@ -35,6 +36,7 @@ export function shapesOf(model: CardsModel, fit: Fit, expanded: number, hasBar =
       (sum, one) => sum + fit.measure(longestOf(fit.t, one), isBold(one)) + SEPARATOR_WIDTH,
       0,
     );
+  const lines = countLines(model.cards.find(({ node }) => node === expanded)?.lines ?? []);
   const shapeOf = (bands: readonly Band[], dividerWidth: number): CardsShape => ({
     bands: bands.map((band) => ({ stacks: band.stacks, headingWidth: Math.ceil(widthOf(band)) })),
     dividerWidth,
@@ -42,7 +44,7 @@ export function shapesOf(model: CardsModel, fit: Fit, expanded: number, hasBar =
     focus: model.focus,
     hasBar: model.staging?.hasBar ?? hasBar,
     hasClients: model.clients.length > 0,
-    expanded,
+    expanded: lines > 0 ? { node: expanded, lines: lines + 1 } : null,
   });
   const label = fit.measure(longestOf(fit.t, say('cards.partition')), true);
   return {

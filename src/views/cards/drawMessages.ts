@@ -16,6 +16,7 @@ import { colourOfKind, isHollow, tracePacket } from '../stage/packetStyle.ts';
 import { packetName } from '../stage/packetWords.ts';
 import type { Scene } from '../stage/Scene.ts';
 import type { Link } from './CardsModel.ts';
+import { placeLabels } from './placeLabels.ts';
 import { rateOf } from './readLinks.ts';
 import type { Fit } from './useFit.ts';
 
@@ -55,9 +56,22 @@ export function drawMessages(c: CanvasRenderingContext2D, traffic: Traffic): voi
   const messages = messagesOf(traffic);
   for (const message of messages) drawPacket(c, traffic, message);
   const labelled = messages.filter(({ says }) => says !== '');
-  const taken = [...traffic.router.obstacles];
-  for (const message of labelled.length > LABELS_MAX ? [] : labelled)
-    drawLabel(c, traffic, message, taken);
+  if (labelled.length > 0 && labelled.length <= LABELS_MAX) drawLabels(c, traffic, labelled);
+}
+
+/** The messages' labels avoid those of the arrows. A vote whose arrow has a label gets no second one. */
+function drawLabels(
+  c: CanvasRenderingContext2D,
+  traffic: Traffic,
+  messages: readonly Message[],
+): void {
+  const { links, layout, router, fit } = traffic;
+  const labels = placeLabels(links, layout, router, fit);
+  const taken = [...router.obstacles, ...labels.map(({ box }) => box)];
+  const isLabelled = ({ kind, from, to }: Message): boolean =>
+    (kind === PacketKind.vote || kind === PacketKind.sentinelVote) &&
+    labels.some(({ link }) => link.kind === 'vote' && link.from === from && link.to === to);
+  for (const message of messages) if (!isLabelled(message)) drawLabel(c, traffic, message, taken);
 }
 
 function drawDots(c: CanvasRenderingContext2D, traffic: Traffic, timeMs: number): void {
@@ -84,6 +98,8 @@ function drawDots(c: CanvasRenderingContext2D, traffic: Traffic, timeMs: number)
 }
 
 interface Message {
+  readonly from: number;
+  readonly to: number;
   readonly route: Route;
   readonly kind: number;
   readonly progress: number;
@@ -110,7 +126,18 @@ function messagesOf(traffic: Traffic): readonly Message[] {
     const [route, progress] = [router.route(from, to), read(PacketField.progress)];
     const isReport = read(PacketField.flagged) === 1;
     const colour = colourOfKind(palette(), kind, isReport);
-    if (route) messages.push({ route, kind, progress, colour, isReport, isNews, says: says ?? '' });
+    if (route)
+      messages.push({
+        from,
+        to,
+        route,
+        kind,
+        progress,
+        colour,
+        isReport,
+        isNews,
+        says: says ?? '',
+      });
   }
   return messages;
 }

@@ -10,6 +10,34 @@ const BADGE_PADDING = 1.1;
 /** More badges than this cannot be read at a glance. */
 const BADGES_MAX = 2;
 
+export const MENU_BUTTON_WIDTH = 2;
+/** A narrower card has no room for two buttons beside its menu button. */
+const BUTTON_ROW_WIDTH_MIN = 13;
+
+interface CardSize {
+  readonly width: number;
+  readonly lines: number;
+}
+
+/** A card has a row of buttons as its last line, or one menu button in its header. */
+export type CardButtons = 'row' | 'menu' | 'none';
+
+/** The row of buttons takes a free or a routine line, so that it hides no fault, loss or lag. */
+export function chooseButtons(card: Card, size: CardSize): CardButtons {
+  const kept = card.lines.filter(({ rank }) => rank < Rank.routine);
+  const hasRoom = size.width >= BUTTON_ROW_WIDTH_MIN && size.lines > Math.max(1, countLines(kept));
+  return hasRoom ? 'row' : 'menu';
+}
+
+/** Returns the height of a card's content in lines. A list of keys takes several. */
+export function countLines(lines: readonly CardLine[]): number {
+  return lines.reduce(
+    (sum, line) =>
+      sum + (line.kind === 'keys' ? line.keys.length + Number(line.file !== undefined) : 1),
+    0,
+  );
+}
+
 /** The padding at each side of a card's content. A narrow card needs the room for its text. */
 export function paddingOf(width: number): number {
   return width < 12 ? 0.45 : 0.8;
@@ -32,12 +60,13 @@ export interface FittedCard {
 /** @param site the node's site, if no band shows it */
 export function fitCard(
   card: Card,
-  { width, lines: count }: { readonly width: number; readonly lines: number },
+  { width, lines: count }: CardSize,
   site: Phrase | null,
   { t, measure }: Fit,
+  buttons: CardButtons = 'none',
 ): FittedCard {
-  const inner = width - 2 * paddingOf(width) - 0.2;
-  const lines = chooseLines(card.lines, count);
+  const inner = width - 2 * paddingOf(width) - 0.2 - (buttons === 'menu' ? MENU_BUTTON_WIDTH : 0);
+  const lines = chooseLines(card.lines, buttons === 'row' ? count - 1 : count);
   const others = asBadges(card.lines.filter((line) => !lines.includes(line)));
   const place = site === null ? [] : [{ ...site, tone: 'plain' as const, rank: Rank.opinion }];
   const wanted = [...card.badges, ...others, ...place].toSorted(byRank).slice(0, BADGES_MAX);
@@ -81,7 +110,7 @@ function chooseLines(lines: readonly CardLine[], count: number): readonly CardLi
   let left = count;
   for (const line of lines.toSorted(byRank)) {
     if (left === 0) break;
-    const needed = line.kind === 'keys' ? line.keys.length + Number(line.file !== undefined) : 1;
+    const needed = countLines([line]);
     const isCounted = line.kind === 'keys' && needed > left;
     chosen.set(line, isCounted ? { kind: 'text', rank: line.rank, phrase: line.phrase } : line);
     left -= isCounted ? 1 : needed;

@@ -25,7 +25,7 @@ export interface FittedWrites {
 }
 
 export function cellLabel(number: number): string {
-  return number < 10_000 ? `#${number}` : `’${String(number).slice(-3)}`;
+  return `#${number}`;
 }
 
 export function fitWrites(

@@ -34,7 +34,7 @@ function shapeOf(sides: readonly (readonly number[])[], focus = 0): CardsShape {
     focus,
     hasBar: true,
     hasClients: true,
-    expanded: -1,
+    expanded: null,
   };
 }
 
@@ -139,11 +139,25 @@ test('a phone has a row for each shard, and gives the selected card the whole wi
     [0, 0],
   ]);
   const { cards = [] } = layoutCards(shape, phone) ?? {};
-  const expanded = layoutCards({ ...shape, expanded: 2 }, phone)?.cards.find(
+  const expanded = layoutCards({ ...shape, expanded: { node: 2, lines: 4 } }, phone)?.cards.find(
     ({ node }) => node === 2,
   );
 
   expect(new Set(cards.map(({ y }) => y)).size).toBe(3);
   expect(expanded?.width).toBeGreaterThan(2 * (cards[2]?.width ?? 0));
   expect(expanded?.lines).toBeGreaterThan(cards[2]?.lines ?? 0);
+});
+
+test('on a phone, selecting a card pushes no other card out of view', () => {
+  const shape = shapeOf([
+    [0, 0],
+    [0, 0],
+    [0, 0],
+  ]);
+  for (let heightPx = 240; heightPx < 420; heightPx += 20) {
+    const room = { widthPx: 390, heightPx, basePx: 14, leastPx: 12 };
+    const layout = layoutCards({ ...shape, expanded: { node: 2, lines: 4 } }, room);
+
+    expect(layout && layout.height * layout.fontPx).toBeCloseTo(heightPx);
+  }
 });

@@ -2,8 +2,8 @@ import { beforeAll, expect, test } from 'vitest';
 import { widthOfCells } from '../../../src/charts/cards/chooseCells.ts';
 import { translatorFor } from '../../../src/i18n/translate.ts';
 import type { Card } from '../../../src/views/cards/CardsModel.ts';
-import { fitCard } from '../../../src/views/cards/fitCard.ts';
-import { fitWrites } from '../../../src/views/cards/fitWrites.ts';
+import { chooseButtons, fitCard } from '../../../src/views/cards/fitCard.ts';
+import { cellLabel, fitWrites } from '../../../src/views/cards/fitWrites.ts';
 import { say, wordingsOf } from '../../../src/views/cards/Phrase.ts';
 import { cardNamed, fitIn, modelOf, scriptedRun } from '../../support/cardsOf.ts';
 import { startWords } from '../../support/startWords.ts';
@@ -74,4 +74,19 @@ test('a name that contains the separator of wordings stays whole', () => {
   const phrase = say('cards.role_replicaOf', 'plain', { name: 'a | b' });
 
   expect(wordingsOf(translatorFor('en'), phrase)).toEqual(['Replica of a | b', 'Replica']);
+});
+
+test('buttons take a free or a routine line, and never hide a loss', () => {
+  const healthy = cardNamed(modelOf(scriptedRun('', [], 3)), 'A');
+  const killed = cardNamed(modelOf(scriptedRun('', KILL, 5)), 'A');
+
+  expect(chooseButtons(healthy, { width: 25, lines: 4 })).toBe('row');
+  expect(chooseButtons(healthy, { width: 25, lines: 1 })).toBe('menu');
+  expect(chooseButtons(healthy, { width: 25, lines: 2 })).toBe('row');
+  expect(chooseButtons(healthy, { width: 9, lines: 4 })).toBe('menu');
+  expect(chooseButtons(killed, { width: 25, lines: 3 })).toBe('menu');
+});
+
+test('a large write number is written in full', () => {
+  expect(cellLabel(12_410)).toBe('#12410');
 });
