@@ -3,7 +3,11 @@ import { Group, Panel, Separator, useDefaultLayout, usePanelRef } from 'react-re
 import { useT } from '../i18n/useT.ts';
 import { useLayout } from '../store/layout.ts';
 import { Timeline } from '../views/timeline/panel.tsx';
-import { defaultHeightPx, wantedHeightPx } from '../views/timeline/timelineHeight.ts';
+import {
+  COLLAPSING_WINDOW_PX,
+  defaultHeightPx,
+  wantedHeightPx,
+} from '../views/timeline/timelineHeight.ts';
 import { Boundary } from './Boundary.tsx';
 import { Centre, useCentreTab } from './Centre.tsx';
 import styles from './DesktopLayout.module.css';
@@ -14,15 +18,18 @@ import { useMedia } from '../ui/useMedia.ts';
 /**
  * The desktop layout, with the selected view above the timeline. Outside the Overview the timeline
  * is a strip, unless the user expands it or a covering panel draws its what-if simulations on it.
+ * In a short window it is always collapsed until the user expands it.
  */
 export function DesktopLayout() {
   const isPresenting = useLayout((layout) => layout.isPresenting);
   const isExpanded = useLayout((layout) => layout.isTimelineExpanded);
   const isCovered = useLayout((layout) => layout.cover !== null);
-  const canCollapse = (useCentreTab() !== 'overview' || isPresenting) && !isCovered;
+  const isOverview = useCentreTab() === 'overview';
+  const lacksRoom = useMedia(`(max-height: ${COLLAPSING_WINDOW_PX}px)`);
+  const canCollapse = lacksRoom || ((!isOverview || isPresenting) && !isCovered);
   const isStrip = canCollapse && !isExpanded;
   const [rolloutRows, setRolloutRows] = useState(0);
-  const strip = isPresenting ? 'presented' : 'strip';
+  const strip = isPresenting ? 'presented' : isOverview ? 'short' : 'strip';
   const timeline = (
     <Boundary>
       <Timeline

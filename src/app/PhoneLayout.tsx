@@ -1,10 +1,12 @@
-import { ChevronDown, ChevronLeft } from 'lucide-react';
+import { ChevronDown, ChevronLeft, SlidersHorizontal } from 'lucide-react';
 import { useState } from 'react';
 import { useT } from '../i18n/useT.ts';
 import { showSheetTab, useLayout } from '../store/layout.ts';
+import { challengeOf, useLesson } from '../store/lesson/lesson.ts';
 import { Button } from '../ui/Button.tsx';
 import { DropItem, DropMenu } from '../ui/DropMenu.tsx';
 import { FaultPalette } from '../views/faults/FaultPalette.tsx';
+import { Sliders } from '../views/overview/lazySliders.ts';
 import { panel as overview } from '../views/overview/panel.tsx';
 import type { Panel } from '../views/panels/Panel.ts';
 import { RunPicture } from '../views/cards/Picture.tsx';
@@ -20,9 +22,12 @@ import { StatusBar } from './StatusBar.tsx';
 
 /**
  * The phone layout. It is a single column with the headline, then the Overview or
- * another view. All action buttons are at the bottom.
+ * another view. All action buttons are at the bottom, and one of them shows the sliders.
  */
 export function PhoneLayout() {
+  const t = useT();
+  const [showsSliders, setShowsSliders] = useState(false);
+  const hasSliders = useLesson(challengeOf) === undefined;
   const wanted = useLayout((layout) => layout.sheetTab);
   const isThere = useIsShown();
   const [slot, setSlot] = useState<HTMLElement | null>(null);
@@ -49,6 +54,13 @@ export function PhoneLayout() {
       ) : (
         <OtherView panel={shown} />
       )}
+      {hasSliders && showsSliders && (
+        <div className={styles.sliders}>
+          <Boundary>
+            <Sliders />
+          </Boundary>
+        </div>
+      )}
       <div className={styles.foot}>
         <div ref={setSlot} className={styles.actions} />
         <div className={styles.menus}>
@@ -56,6 +68,16 @@ export function PhoneLayout() {
             <FaultPalette />
           </Boundary>
           <ViewsMenu panels={panels} shown={shown} />
+          {hasSliders && (
+            <Button
+              className={styles.toggle}
+              aria-label={t('overview.sliders')}
+              aria-pressed={showsSliders}
+              onClick={() => setShowsSliders(!showsSliders)}
+            >
+              <SlidersHorizontal size={16} aria-hidden />
+            </Button>
+          )}
         </div>
       </div>
     </div>

@@ -28,7 +28,7 @@ function bandsOf(page: Page): Locator {
 
 async function actionsOf(page: Page, name: string): Promise<Locator> {
   await cardOf(page, name).hover({ position: { x: 20, y: 12 } });
-  return cardOf(page, name).getByRole('toolbar').getByRole('button');
+  return cardOf(page, name).getByRole('toolbar').locator('[data-action]');
 }
 
 async function drag(page: Page, name: string, to: () => Promise<Point>): Promise<void> {
@@ -170,6 +170,28 @@ test('the replica of a plain master that is down can be promoted from the bar', 
   await expect(cardOf(page, 'A')).toContainText('Replaced master');
 });
 
+test('a small card has one button, which opens its menu', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 480 });
+  await openCluster(page);
+  await expect(await actionsOf(page, 'C/1')).toHaveCount(0);
+  await cardOf(page, 'C/1').getByRole('toolbar').getByRole('button').click();
+  await page.getByRole('menuitem', { name: /^Kill/ }).click();
+
+  await expect(cardOf(page, 'C/1')).toContainText('killed');
+});
+
+test('in a short window the timeline collapses, and still has the phases', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await openPage(page, linkTo({ scenario: 'three', inputs: KILL_A }, 10));
+  await expect(page.getByTestId('phases')).toBeInViewport();
+  expect((await page.getByTestId('picture').boundingBox())?.height).toBeGreaterThan(360);
+  // The killed master's writes are faded.
+  await expect(cardOf(page, 'A').getByRole('option').first()).toHaveCSS('border-style', 'dotted');
+
+  await page.locator('[data-bar]').first().click();
+  await expect(page.getByRole('heading', { name: 'Failover timeline' })).toBeVisible();
+});
+
 test('thirty nodes are a ring, beside the cards of the shard in trouble', async ({ page }) => {
   const inputs = [{ atUs: 4_000_000, input: { type: 'node.kill', node: 7 } }] as const;
   await openPage(page, linkTo({ scenario: 'ten', inputs }, 5));
@@ -193,10 +215,18 @@ test('an embedded run has the picture, with or without the panel `overview`', as
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('a tap expands a card, whose kill moves no control', async ({ page }) => {
+  test('the sliders are collapsed until the user asks for them', async ({ page }) => {
     await openCluster(page);
     const slider = page.getByRole('slider', { name: 'Write rate' });
-    const [small, place] = [await cardOf(page, 'A').boundingBox(), await slider.boundingBox()];
+    await expect(slider).toBeHidden();
+    await page.getByRole('button', { name: 'Sliders' }).tap();
+    await expect(slider).toBeInViewport({ ratio: 1 });
+  });
+
+  test('a tap expands a card, whose kill moves no control', async ({ page }) => {
+    await openCluster(page);
+    const menu = page.getByRole('button', { name: 'Views' });
+    const [small, place] = [await cardOf(page, 'A').boundingBox(), await menu.boundingBox()];
 
     await cardOf(page, 'A').tap({ position: { x: 20, y: 12 } });
     await expect
@@ -206,7 +236,7 @@ test.describe('on a phone', () => {
     await runUntil(page, 'promotion');
 
     await expect(cardOf(page, 'A')).toContainText('killed');
-    expect(await slider.boundingBox()).toEqual(place);
+    expect(await menu.boundingBox()).toEqual(place);
     expect((await axeOf(page).analyze()).violations).toEqual([]);
   });
 });

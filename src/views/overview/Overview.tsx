@@ -6,19 +6,19 @@ import { FaultPalette } from '../faults/FaultPalette.tsx';
 import { Sliders } from './lazySliders.ts';
 import styles from './Overview.module.css';
 
-/** The default view: the picture, above the fault buttons and the sliders. */
+/** The default view: the picture, above the fault buttons and the sliders. A phone has its own. */
 export function Overview() {
   const isNarrow = useIsNarrow();
-  const isPresenting = useLayout((layout) => layout.isPresenting) && !isNarrow;
+  const isPresenting = useLayout((layout) => layout.isPresenting);
   const isInChallenge = useLesson(challengeOf) !== undefined;
   return (
     <div className={styles.overview}>
       <div className={styles.picture}>
         <RunPicture />
       </div>
-      {!isPresenting && !(isNarrow && isInChallenge) && (
+      {!isPresenting && !isNarrow && (
         <div className={styles.foot}>
-          {!isNarrow && <FaultPalette />}
+          <FaultPalette />
           {!isInChallenge && <Sliders />}
         </div>
       )}

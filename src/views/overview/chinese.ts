@@ -3,6 +3,7 @@ import type { english } from './english.ts';
 
 export const chinese: Translated<typeof english> = {
   tab: '总览',
+  sliders: '调节参数',
   nodeTimeout: '节点超时',
   nodeTimeoutHelp: '设置所有节点的 cluster-node-timeout。',
   downAfter: '哨兵超时',

@@ -1,5 +1,6 @@
 export const english = {
   tab: 'Overview',
+  sliders: 'Sliders',
   nodeTimeout: 'Node timeout',
   nodeTimeoutHelp: 'Sets cluster-node-timeout on every node.',
   downAfter: 'Sentinel timeout',

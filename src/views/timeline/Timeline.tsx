@@ -12,7 +12,7 @@ import { IconButton } from '../../ui/IconButton.tsx';
 import { lazyComponent } from '../../ui/lazy.tsx';
 import { useIsNarrow } from '../../ui/useMedia.ts';
 import { Plot } from './Plot.tsx';
-import type { TimelineData, TimelineLook } from './readTimeline.ts';
+import { isCollapsed, type TimelineData, type TimelineLook } from './readTimeline.ts';
 import styles from './Timeline.module.css';
 import { Legend, RolloutLegend, TimelineControls } from './TimelineControls.tsx';
 import { onTimelineKey } from './timelineKeys.ts';
@@ -52,13 +52,13 @@ export function Timeline(props: TimelineProps) {
     return <TitledTimeline {...{ data, look, plot, canCollapse }} />;
   return (
     <section
-      className={look === 'strip' ? styles.strip : styles.timeline}
+      className={isCollapsed(look) ? styles.strip : styles.timeline}
       data-look={look}
       data-testid="failover-timeline"
       aria-label={t('failover.title')}
     >
       <Plot data={data} look={look} plot={plot} />
-      {look === 'strip' && (
+      {isCollapsed(look) && (
         <IconButton
           icon={<ChevronUp size={16} />}
           label={t('timeline.expand')}

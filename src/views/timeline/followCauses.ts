@@ -13,6 +13,7 @@ import { seek } from '../../store/time/seek.ts';
 import { selectEvent, selectionStore, selectNode } from '../../store/selection.ts';
 import { traceStore } from '../../store/trace.ts';
 import { holdRange } from './camera.ts';
+import { COLLAPSING_WINDOW_PX } from './timelineHeight.ts';
 
 /** The ID of the selected bar: a phase's name, or a `barId`. */
 const barStore = createStore<string | null>()(() => null);
@@ -34,7 +35,9 @@ export function selectBar(id: string | null, seq = -1): void {
   barStore.setState(id);
   selectEvent(traceStore.getState().list.bySeq(seq)?.seq ?? null);
   const { isPresenting, isTimelineExpanded } = layoutStore.getState();
-  if (id !== null && (!isPresenting || isTimelineExpanded)) showTrack('details', true);
+  if (id === null || (isPresenting && !isTimelineExpanded)) return;
+  showTrack('details', true);
+  if (innerHeight <= COLLAPSING_WINDOW_PX) layoutStore.setState({ isTimelineExpanded: true });
 }
 
 export function chooseEvent(event: TraceEvent): void {

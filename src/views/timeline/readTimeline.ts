@@ -45,9 +45,15 @@ import { resolveChoice } from './resolveChoice.ts';
 
 /**
  * A `lesson` shows only the failover's phases and their effect on writes, without controls. A `strip`
- * is one row with the writes to all shards. A `presented` timeline has only the default rows.
+ * is one row with the writes to all shards, and a `short` timeline adds the phases to it. A
+ * `presented` timeline has only the default rows.
  */
-export type TimelineLook = 'full' | 'lesson' | 'strip' | 'presented';
+export type TimelineLook = 'full' | 'lesson' | 'strip' | 'short' | 'presented';
+
+/** Whether the timeline has one row for all shards, and a button that expands it. */
+export function isCollapsed(look: TimelineLook): boolean {
+  return look === 'strip' || look === 'short';
+}
 
 export interface Framed {
   /** The start of the first phase or of the rollout, from which the axis counts. */
@@ -186,7 +192,7 @@ function rolloutRows(
   episodes: readonly Episode[],
   look: TimelineLook,
 ): TimelineRows {
-  const all = look === 'strip' ? [] : [...rolloutNodeRows(facts, part), ...networkRows(facts)];
+  const all = isCollapsed(look) ? [] : [...rolloutNodeRows(facts, part), ...networkRows(facts)];
   const nodes = look === 'presented' ? latestSteps(facts, part) : all;
   const hasRoom = look === 'full' && nodes.length + facts.summary.shards.length <= ROLLOUT_ROWS_MAX;
   const requests = rolloutWriteRows(facts, episodes, !hasRoom);
@@ -234,7 +240,7 @@ function defaultRows(
   tracks: readonly TrackName[],
 ): TimelineRows {
   const none = { nodes: [], added: [], replicas: [] };
-  if (look === 'strip') return { ...none, requests: [allShardsRow(facts)] };
+  if (isCollapsed(look)) return { ...none, requests: [allShardsRow(facts)] };
   if (look === 'lesson') return { ...none, requests: requestRows(facts).slice(0, 1) };
   const [requests, causes] = [requestRows(facts), [...networkRows(facts), ...fullSyncRows(facts)]];
   if (tracks.includes('roles') || tracks.includes('nodes'))

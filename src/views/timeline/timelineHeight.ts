@@ -11,6 +11,8 @@ interface Needs {
   readonly hasWhatIfs: boolean;
 }
 
+/** In a window of at most this height, the timeline collapses so that the picture keeps its room. */
+export const COLLAPSING_WINDOW_PX = 700;
 /** The height of a row once tracks are added. */
 const ROW_PX = 20.5;
 /** The number of rows that each track typically needs. */
