@@ -50,6 +50,10 @@ const BREAKAGES: readonly (readonly [css: string, fault: RegExp])[] = [
   [`${CARD(0)} { position: fixed; top: 890px }`, /the card of A is out of view/],
   [`${CARD(0)} { display: none }`, /^A has 0 cards/m],
   ['[data-testid="failover-timeline"] { translate: 0 100px }', /the timeline is out of view/],
+  [`${HEADLINE} b { font-size: 16px }`, /the headline's type is 16 px/],
+  [`${HEADLINE}::after { content: ''; position: absolute; inset: 0 }`, /“Kill A.*” is below/],
+  [`${HEADLINE} [data-main] { position: absolute; inset: 0 }`, /“Kill A.*” covers “/],
+  [`${CARD(0)} > button { translate: 0 -20px }`, /is outside its card/],
 ];
 
 test('the check reports a layout that is broken on purpose', async ({ page }) => {

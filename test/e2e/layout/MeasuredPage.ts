@@ -27,6 +27,8 @@ export interface Line extends Placement {
   readonly frame: Box | null;
   readonly card: Box | null;
   readonly isArrowLabel: boolean;
+  /** The index in `buttons` of the button that contains the text, or -1. */
+  readonly button: number;
   /** The nearest test ID or landmark, for the failure message. */
   readonly part: string;
   /** The test IDs of all ancestors. */
@@ -43,7 +45,17 @@ export interface Part extends Placement {
   readonly box: Box;
 }
 
+export interface MeasuredButton extends Part {
+  /** Describes the element that would receive a click on the button's centre, if it is another one. */
+  readonly coveredBy: string | null;
+  /** Whether the button draws nothing, and only makes its card clickable. */
+  readonly isOverlay: boolean;
+  readonly card: Box | null;
+}
+
 export interface MeasuredPage {
+  readonly buttons: readonly MeasuredButton[];
+  readonly headline: { readonly sizePx: number; readonly buttons: number } | null;
   readonly lines: readonly Line[];
   readonly arrows: readonly Arrow[];
   /** The name of a card is its node's index. */

@@ -1,6 +1,7 @@
 /** The rules that the page's layout must meet on each screen. */
 import { smallTextIn, textFaultsIn } from '../textFaults.ts';
 import { contains, overlap } from './boxes.ts';
+import { buttonFaultsIn } from './buttonFaults.ts';
 import type { MeasuredPage, Part } from './MeasuredPage.ts';
 
 export interface Screen {
@@ -20,6 +21,11 @@ export const DESKTOP: Screen = {
   size: { width: 1440, height: 900 },
   kind: 'desktop',
 };
+export const LAPTOP: Screen = {
+  name: '1366x650',
+  size: { width: 1366, height: 650 },
+  kind: 'desktop',
+};
 export const PHONE: Screen = { name: '390x844', size: { width: 390, height: 844 }, kind: 'phone' };
 export const PRESENTING: Screen = {
   name: '1280x720-presenting',
@@ -30,6 +36,7 @@ export const PRESENTING: Screen = {
 export const SCREENS: readonly Screen[] = [
   PHONE,
   DESKTOP,
+  LAPTOP,
   { name: '1280x720', size: { width: 1280, height: 720 }, kind: 'desktop' },
   PRESENTING,
 ];
@@ -38,6 +45,11 @@ export const TYPE_MIN_PX: Readonly<Record<Screen['kind'], number>> = {
   desktop: 12,
   presenting: 18,
   phone: 12,
+};
+const HEADLINE_PX: Readonly<Record<Screen['kind'], number>> = {
+  desktop: 22,
+  presenting: 27,
+  phone: 16,
 };
 /** A deployment of at most this size must be shown as cards on every screen. */
 const ALWAYS_CARDS = { nodes: 9, shards: 3 };
@@ -55,6 +67,17 @@ export function layoutFaultsIn(
       ? []
       : ['the timeline is out of view']),
     ...legibilityFaultsIn(page, screen),
+    ...buttonFaultsIn(page),
+    ...headlineFaultsIn(page, screen),
+  ];
+}
+
+function headlineFaultsIn({ headline }: MeasuredPage, { kind }: Screen): readonly string[] {
+  if (headline === null) return ['the page has no headline'];
+  const { sizePx, buttons } = headline;
+  return [
+    ...(sizePx === HEADLINE_PX[kind] ? [] : [`the headline's type is ${sizePx} px`]),
+    ...(buttons <= 2 ? [] : [`the headline has ${buttons} buttons`]),
   ];
 }
 

@@ -1,4 +1,4 @@
-/** Runs in the page, and measures its text, arrows and cards. Text on a canvas is not measured. */
+/** Runs in the page, and measures its text, arrows, cards and buttons. Text on a canvas is not measured. */
 import {
   boxOf,
   frameOf,
@@ -9,7 +9,7 @@ import {
   scaleOf,
   styleOf,
 } from './elementGeometry.ts';
-import type { Arrow, Line, MeasuredPage, Part } from './MeasuredPage.ts';
+import type { Arrow, Line, MeasuredButton, MeasuredPage, Part } from './MeasuredPage.ts';
 
 const ARROW_STEP_PX = 2;
 
@@ -18,7 +18,7 @@ const testIdsOf = (element: Element | null): string[] => {
   return marked ? [marked.dataset['testid'] ?? '', ...testIdsOf(marked.parentElement)] : [];
 };
 
-const linesOf = (node: Node): Line[] => {
+const linesOf = (node: Node, buttons: readonly Element[]): Line[] => {
   const [parent, whole] = [node.parentElement, node.textContent ?? ''];
   const text = whole.trim();
   if (text === '' || !parent || !isShown(parent) || isForReaders(parent)) return [];
@@ -32,6 +32,7 @@ const linesOf = (node: Node): Line[] => {
     frame: frameOf(parent),
     card: card && boxOf(card),
     isArrowLabel: parent.closest('[data-arrow-label]') !== null,
+    button: buttons.findIndex((button) => button.contains(parent)),
     part: part?.getAttribute('data-testid') ?? part?.localName ?? 'page',
     testIds: testIdsOf(parent),
   };
@@ -70,15 +71,45 @@ const partOf = (element: HTMLElement): Part => ({
   box: boxOf(element),
 });
 
+const labelOf = (element: Element): string =>
+  (element.ariaLabel ?? element.textContent).trim().slice(0, 40) || element.localName;
+
+const buttonOf = (button: HTMLElement): MeasuredButton => {
+  const part = partOf(button);
+  const { box, visible } = part;
+  const x = (box.left + box.right) / 2;
+  const y = (box.top + box.bottom) / 2;
+  const isInView =
+    x > visible.left && x < visible.right && y > visible.top + 1 && y < visible.bottom - 1;
+  const topmost = isInView ? document.elementFromPoint(x, y) : null;
+  const card = button.closest('[data-testid="node-card"]');
+  const isOverlay = card !== null && button.parentElement === card;
+  // A click on a card's content selects the card, as its overlay does.
+  const isOwn =
+    button.contains(topmost) ||
+    (isOverlay && card.contains(topmost) && !topmost?.closest('button'));
+  const coveredBy = topmost === null || isOwn ? null : labelOf(topmost);
+  return { ...part, name: labelOf(button), coveredBy, isOverlay, card: card && boxOf(card) };
+};
+
 const shown = <T extends Element>(selector: string): T[] =>
   [...document.querySelectorAll<T>(selector)].filter((element) => isShown(element));
 
 export function readPage(): MeasuredPage {
+  const buttons = shown<HTMLElement>('button').filter((button) => !isForReaders(button));
+  const [lead] = shown('[data-testid="headline"] > b');
   const lines: Line[] = [];
   const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
-  while (walker.nextNode()) lines.push(...linesOf(walker.currentNode));
+  while (walker.nextNode()) lines.push(...linesOf(walker.currentNode, buttons));
   return {
     lines,
+    buttons: buttons.map(buttonOf),
+    headline: lead
+      ? {
+          sizePx: parseFloat(styleOf(lead).fontSize),
+          buttons: shown('[data-testid="headline-actions"] button').length,
+        }
+      : null,
     arrows: shown<SVGPathElement>('path[data-arrow]').map(arrowOf),
     cards: shown<HTMLElement>('[data-testid="node-card"]').map(partOf),
     timeline: shown<HTMLElement>('[data-testid="failover-timeline"]').map(partOf)[0] ?? null,

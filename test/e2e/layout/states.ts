@@ -44,6 +44,13 @@ const WRITTEN: Readonly<Record<string, Script>> = {
     faults: ['4 cut A, S1 from A/1, A/2, S2, S3'],
     atS: 12,
   },
+  harmfulRestart: {
+    settings: '',
+    faults: ['3 pause A/1', '4 kill A', '10 isolate B', '16 resume A/1'],
+    atS: 24.003,
+  },
+  pausedMaster: { settings: 'masters 3; replicas 2', faults: ['4 pause C'], atS: 10.001 },
+  killedSentinel: { settings: 'mode sentinel', faults: ['4 isolate A', '9 kill S1'], atS: 12.003 },
 };
 
 /** Each listed scenario shortly after its first fault. In a scenario without faults, A is killed. */

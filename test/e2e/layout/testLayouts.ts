@@ -5,7 +5,15 @@
 import { writeFileSync } from 'node:fs';
 import { expect, test, type Page } from '@playwright/test';
 import { clockOf } from '../controls.ts';
-import { layoutFaultsIn, SCREENS, type Deployment, type Screen } from './layoutFaults.ts';
+import {
+  LAPTOP,
+  layoutFaultsIn,
+  PHONE,
+  PRESENTING,
+  SCREENS,
+  type Deployment,
+  type Screen,
+} from './layoutFaults.ts';
 import { measurePage } from './measurePage.ts';
 import { CONFIRMING_FRAMES, PageViews } from './PageViews.ts';
 import { isSelected, scenarioStates, scriptedStates, simulate, type State } from './states.ts';
@@ -25,7 +33,7 @@ class LayoutCheck {
     this.views = new PageViews(page);
   }
 
-  /** Goes through the screens in one language, and back in the other. */
+  /** Goes through the screens in one language, and back in the other. Then selects a card. */
   async check(state: State): Promise<void> {
     const { link, ...deployment } = simulate(state);
     const { faults } = this.views;
@@ -34,8 +42,28 @@ class LayoutCheck {
     for (const screen of SCREENS) await this.#checkScreen(state, deployment, screen);
     await this.views.switchLanguage();
     for (const screen of SCREENS.toReversed()) await this.#checkScreen(state, deployment, screen);
+    await this.#checkSelected(state, deployment);
     if (faults.length > before)
       faults.splice(before, 0, `STATE ${state.name} ${state.description}`);
+  }
+
+  /** Clicks a card, which shows its buttons and, on a desktop, opens the side panel. */
+  async #checkSelected(state: State, deployment: Deployment): Promise<void> {
+    const page = this.#page;
+    await this.views.show(LAPTOP);
+    const { cards } = await measurePage(page);
+    // The state's time serves as a random number that is the same in every test run.
+    const card = page.getByTestId('node-card').nth(Math.floor(state.atUs / 1_000) % cards.length);
+    await card.click({ position: { x: 12, y: 12 } });
+    await page.mouse.move(0, 0);
+    await expect(page.locator('[data-card][data-selected]').getByRole('toolbar')).toBeVisible();
+    const sidePanel = page.getByRole('button', { name: /^(Nodes|节点)$/, pressed: true });
+    await expect(sidePanel).toBeVisible();
+    const selected = { ...state, name: `${state.name}-selected` };
+    await this.#checkScreen(selected, deployment, LAPTOP);
+    await sidePanel.click();
+    await page.mouse.move(0, 0);
+    for (const screen of [PRESENTING, PHONE]) await this.#checkScreen(selected, deployment, screen);
   }
 
   async #open(link: string, atUs: number): Promise<void> {
@@ -72,7 +100,7 @@ export function testLayouts(share: 'sample' | 'others'): void {
     test(`${group} are legible on each screen, in both languages`, async ({ page }, info) => {
       const states = statesOf().filter(isOwn);
       test.skip(states.length === 0, 'SLOTSCOPE_LAYOUT selects no state of this test');
-      test.setTimeout(300_000 + states.length * 15_000);
+      test.setTimeout(300_000 + states.length * 25_000);
       const layout = new LayoutCheck(page);
 
       for (const state of states) await layout.check(state);
