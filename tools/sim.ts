@@ -15,7 +15,8 @@
  *   nodes.
  * - `--words` checks that the page's status headlines are true in random runs.
  * - `--screen` compares the headline, cards, timeline and buttons with the servers' own answers.
- *   `--sentences FILE` also writes the distinct sentences of those runs to a file.
+ *   `--sentences FILE` also writes the distinct sentences of those runs to a file, and
+ *   `--generator 1` draws the simpler runs that some regression seeds need.
  * - `--writes` compares the engine's record of lost writes with a test application's own record.
  * - `--availability` compares the availability observer with new clients that try every shard.
  * - `--supervised` adds a supervisor, its faults and rollouts to `--writes` or `--availability`.
@@ -32,7 +33,8 @@
  *   `npm run paths` also takes `--server` and `--versions`.
  * - Where a run chooses its own servers, seeds from 10,000,000 on choose among all six. Lower seeds
  *   use Redis 7.0, Redis 8.8 and Valkey 9.1, so that regression seeds keep their runs. Without
- *   `--server`, the seeds of `--availability` use the servers in turn.
+ *   `--server`, the seeds of `--availability` use the servers in turn. `--screen` uses all six
+ *   for any seed.
  * - With `--disks`, the writes that the fsync policy guarantees must survive.
  * - With `--settled`, some runs have faults in their first millisecond. One cluster in ten is
  *   large, and may lose a whole data centre.
@@ -45,6 +47,7 @@
  */
 import { availableParallelism } from 'node:os';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
+import type { RunGenerator } from './screen/drawScreenRun.ts';
 import { drawMoved, drawOperated } from './simulation/drawOperated.ts';
 import { drawSwarm, type Swarm } from './simulation/drawSwarm.ts';
 import { drawSentinels } from './simulation/drawSentinels.ts';
@@ -91,6 +94,7 @@ const SPECS: Readonly<Record<string, OptionSpec>> = {
   disks: { kind: 'flag' },
   words: { kind: 'flag' },
   screen: { kind: 'flag' },
+  generator: { kind: 'number', min: 1, max: 2 },
   sentences: { kind: 'text' },
   writes: { kind: 'flag' },
   remedies: { kind: 'flag' },
@@ -120,6 +124,7 @@ const NAMES: readonly Sort[] = [...(Object.keys(SORTS) as (keyof typeof SORTS)[]
 interface Kind extends Extras {
   readonly sort: Sort;
   readonly server: ServerName | undefined;
+  readonly generator: RunGenerator | undefined;
   readonly sentencesFile: string | undefined;
 }
 
@@ -140,14 +145,15 @@ function main(words: readonly string[]): void {
     options['versions'] === true,
   ];
   const sentencesFile = options['sentences'] as string | undefined;
-  const kind = { sort, server, isSupervised, changesVersions, sentencesFile };
+  const generator = options['generator'] as RunGenerator | undefined;
+  const kind = { sort, server, generator, isSupervised, changesVersions, sentencesFile };
   if ((isSupervised || changesVersions) && sort !== 'writes' && sort !== 'availability') {
     console.error('--supervised and --versions need --writes or --availability');
     process.exitCode = 2;
     return;
   }
-  if (sentencesFile !== undefined && sort !== 'screen') {
-    console.error('--sentences needs --screen');
+  if ((sentencesFile ?? generator) !== undefined && sort !== 'screen') {
+    console.error('--sentences and --generator need --screen');
     process.exitCode = 2;
     return;
   }
@@ -187,10 +193,11 @@ type Result =
   | AvailabilityResult;
 
 function tallyOf(kind: Kind): Tally<Result> {
-  const { sort, server, isSupervised, changesVersions, sentencesFile } = kind;
+  const { sort, server, generator, isSupervised, changesVersions, sentencesFile } = kind;
   const flags =
     (sort === 'operated' ? '' : ` --${sort}`) +
     (server ? ` --server ${server}` : '') +
+    (generator ? ` --generator ${generator}` : '') +
     (isSupervised ? ' --supervised' : '') +
     (changesVersions ? ' --versions' : '');
   if (sort === 'availability') return new AvailabilityTally(flags);
@@ -242,12 +249,12 @@ function drawSort(sort: keyof typeof SORTS, seed: number, server: ServerName | u
 
 function runOne(
   seed: number,
-  { sort, server, ...extras }: Kind,
+  { sort, server, generator, ...extras }: Kind,
   log?: (line: string) => void,
 ): Result {
   if (sort === 'availability') return checkAvailability(seed, server, extras);
   if (sort === 'words') return checkWords(seed, { server });
-  if (sort === 'screen') return checkScreen(seed, { server, log });
+  if (sort === 'screen') return checkScreen(seed, { server, generator, log });
   if (sort === 'remedies') return checkRemedy(seed, server, log);
   if (sort === 'writes') return checkWrites(seed, log, server, extras);
   return sort === 'disks'

@@ -2,8 +2,10 @@
  * Plays a random run with several faults, and checks its page at each pause.
  *
  * Each seed draws a small deployment of any mode and server, with two to five faults, and pauses
- * six times. Each claim is compared with this evidence:
+ * six times. Its nodes may share machines, or share one address as in the bridge, and its faults
+ * include open slots. Each claim is compared with this evidence:
  *
+ * - Bands, arrows and partitions: a packet between each pair of processes, in a copy of the run.
  * - Roles, slots, flags and votes: ROLE, INFO, CLUSTER NODES, CLUSTER INFO, the Sentinels' replies
  *   and the log events, in a copy of the run.
  * - Outages and their lengths: a probing write at the start, in each phase and at the end, in a
@@ -31,7 +33,7 @@ import { randomSourceOf } from '../simulation/drawFaults.ts';
 import { chance, pick } from '../simulation/RandomSource.ts';
 import { diagnosisOf } from './diagnosisOf.ts';
 import { drawFault } from './drawFault.ts';
-import { drawScreenRun, type ScreenRun } from './drawScreenRun.ts';
+import { drawScreenRun, type RunGenerator, type ScreenRun } from './drawScreenRun.ts';
 import { RecordedRun } from './evidence/RecordedRun.ts';
 import { seconds, type Judgement } from './Judgement.ts';
 import { judgeScreen, type Screen, type Sentence, type Viewing } from './judgeScreen.ts';
@@ -48,6 +50,7 @@ export interface ScreenResult {
 
 export interface ScreenOptions {
   readonly server?: ServerName | undefined;
+  readonly generator?: RunGenerator | undefined;
   readonly log?: ((line: string) => void) | undefined;
 }
 
@@ -57,15 +60,15 @@ const DIAGNOSED_PERCENT = 8;
 /** With the short timeouts of these runs, this covers detection, an election and its retry. */
 const AHEAD_US = 12 * SECOND_US;
 
-export function checkScreen(seed: number, { server, log }: ScreenOptions = {}): ScreenResult {
-  const plan = drawScreenRun(seed, server);
+export function checkScreen(seed: number, { server, generator, log }: ScreenOptions = {}): ScreenResult {
+  const plan = drawScreenRun(seed, server, generator);
   const random = randomSourceOf({ seed }, 'choices');
   const { mode, setup } = plan;
   log?.(
     JSON.stringify({
       ...setup,
       hosts: undefined,
-      processes: setup.processes.map(({ name }) => name).join(),
+      processes: setup.processes.map(({ name, host }) => `${name}@${host}`).join(),
     }),
   );
   const checked: Record<string, number> = {};
@@ -121,7 +124,7 @@ function hasRepair({ now }: RecordedRun): boolean {
 
 /** Plays the run, and yields it at each pause. */
 function* pausesOf(plan: ScreenRun, log?: ScreenOptions['log']): Generator<RecordedRun> {
-  const { mode, setup, faults, pausesUs, replicationDelayUs } = plan;
+  const { setup, faults, pausesUs, replicationDelayUs } = plan;
   const random = randomSourceOf(setup, 'faults');
   const run = new RecordedRun(setup, AHEAD_US);
   const give = (input: WorldInput): void => {
@@ -137,7 +140,7 @@ function* pausesOf(plan: ScreenRun, log?: ScreenOptions['log']): Generator<Recor
     run.runTo(nowUs);
     undos.get(nowUs)?.forEach(give);
     for (const { undoAtUs } of faults.filter(({ atUs }) => atUs === nowUs)) {
-      const { inputs, undo } = drawFault(random, mode, run.now);
+      const { inputs, undo } = drawFault(random, plan, run.now);
       inputs.forEach(give);
       undos.set(undoAtUs, undo);
     }

@@ -1,8 +1,11 @@
 /** Draws one of the faults that a visitor can cause in the page, with the inputs that undo it. */
 import type { Mode } from '../../src/protocol/deployment.ts';
 import type { WorldInput } from '../../src/protocol/WorldInput.ts';
-import { chance, pick, type RandomSource } from '../simulation/RandomSource.ts';
+import { reshardLine } from '../../src/store/console/operatorLines.ts';
+import { chance, pick, below, type RandomSource } from '../simulation/RandomSource.ts';
+import type { ScreenRun } from './drawScreenRun.ts';
 import type { Deployment } from './evidence/Deployment.ts';
+import type { ListedNode } from './evidence/replies.ts';
 
 export interface Fault {
   readonly inputs: readonly WorldInput[];
@@ -121,12 +124,56 @@ const BY_MODE: Readonly<Record<Mode, readonly Draw[]>> = {
   ],
 };
 
-export function drawFault(random: RandomSource, mode: Mode, now: Deployment): Fault {
+const cutLink: Draw = ({ random, now, node }) => {
+  const to = [pick(random, now.all.filter((one) => one !== node))];
+  const ways = pick(random, ['both', 'both', 'one'] as const);
+  return { inputs: [{ type: 'link.cut', from: [node], to, ways, clients: false }], undo: [HEAL] };
+};
+
+/** Draws a fault between two running masters with slots, or does nothing if there are fewer. */
+const migration =
+  (draw: (aim: Aim, source: ListedNode, target: ListedNode) => Fault): Draw =>
+  (aim) => {
+    const { random, now } = aim;
+    const masters = now.owners().filter((node) => now.isRunning(node)).flatMap((node) => now.myself(node) ?? []);
+    if (masters.length < 2) return once();
+    const source = pick(random, masters);
+    return draw(aim, source, pick(random, masters.filter((one) => one !== source)));
+  };
+
+/** If the target does not import the slot, writes of new keys to that slot fail. */
+const openSlot = migration(({ random, now }, source, target) => {
+  const { first, last } = pick(random, source.slots);
+  const setSlot = `CLUSTER SETSLOT ${first + below(random, last - first + 1)}`;
+  const importing = typed(now, target.node, `${setSlot} IMPORTING ${source.id}`);
+  const migrating = typed(now, source.node, `${setSlot} MIGRATING ${target.id}`);
+  return {
+    inputs: chance(random, 60) ? [importing, migrating] : [migrating],
+    undo: [source, target].map(({ node }) => typed(now, node, `${setSlot} STABLE`)),
+  };
+});
+
+const reshard = migration(({ random, now }, { node, id }, target) => {
+  const ip = now.world.hosts[now.hostOf(node)]?.ip ?? '';
+  const port = now.world.processes[node]?.port ?? 0;
+  const argv = reshardLine({ ip, port, id }, target, pick(random, [20, 300]));
+  return once(typed(now, node, argv.join(' ')));
+});
+
+/** The faults that generator 1 lacks. */
+const ADDED: Readonly<Record<Mode, readonly Draw[]>> = {
+  replication: [cutLink],
+  sentinel: [cutLink],
+  cluster: [cutLink, openSlot, openSlot, openSlot, reshard],
+};
+
+export function drawFault(random: RandomSource, { mode, generator }: ScreenRun, now: Deployment): Fault {
   const alive = now.all.filter((node) => !now.isDead(node));
   const pickAmong = (...lists: readonly (readonly number[])[]): number =>
     pick(random, lists.find(({ length }) => length > 0) ?? now.dataNodes);
   const masters = alive.filter((node) => now.isMaster(node) && now.isCurrentMaster(node));
   const node = chance(random, 60) ? pickAmong(masters, alive) : pickAmong(alive);
   const replica = pickAmong(alive.filter((one) => now.isRunning(one) && now.masterOf(one) >= 0));
-  return pick(random, [...ANYWHERE, ...BY_MODE[mode]])({ random, now, node, replica });
+  const draws = [...ANYWHERE, ...BY_MODE[mode], ...(generator === 1 ? [] : ADDED[mode])];
+  return pick(random, draws)({ random, now, node, replica });
 }

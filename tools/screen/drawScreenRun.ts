@@ -6,14 +6,22 @@ import { withServer } from '../../src/formats/setup/withServer.ts';
 import type { TopologySetup } from '../../src/protocol/CountedSetup.ts';
 import type { Mode } from '../../src/protocol/deployment.ts';
 import { NO_WORKLOAD, type RunSetup, type WorkloadSetup } from '../../src/protocol/RunSetup.ts';
-import type { ServerName } from '../../src/protocol/servers/serverNames.ts';
+import { SERVER_NAMES, type ServerName } from '../../src/protocol/servers/serverNames.ts';
 import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
 import { SENTINEL_SETUP, STANDALONE_SETUP } from '../../src/scenarios/watched.ts';
 import { randomSourceOf } from '../simulation/drawFaults.ts';
 import { below, chance, pick, type RandomSource } from '../simulation/RandomSource.ts';
 import { drawServer } from '../simulation/drawServer.ts';
+import { onSharedMachines } from '../simulation/onSharedMachines.ts';
+
+/**
+ * Generator 1 gives each node its own machine and address, cuts no single link, and migrates no
+ * slot. It reproduces the regression seeds that were found with it.
+ */
+export type RunGenerator = 1 | 2;
 
 export interface ScreenRun {
+  readonly generator: RunGenerator;
   readonly mode: Mode;
   readonly setup: RunSetup;
   readonly replicationDelayUs: number;
@@ -29,6 +37,10 @@ export interface PlannedFault {
 }
 
 const MODES: readonly Mode[] = ['cluster', 'cluster', 'sentinel', 'sentinel', 'replication'];
+/** The bridge's nodes have their own machines, but share one IP address. */
+const PLACEMENTS = ['own', 'own', 'shared', 'shared', 'bridge'] as const;
+type Placement = (typeof PLACEMENTS)[number];
+const BRIDGE = { ip: '127.0.0.1', firstPort: 30_001, startWallUs: 1.8e15 };
 const BASES = { cluster: DEFAULT_SETUP, sentinel: SENTINEL_SETUP, replication: STANDALONE_SETUP };
 /** By this time, every process has started, and can be asked. */
 const BOOTED_US = SECOND_US / 5;
@@ -38,11 +50,13 @@ const READY_US = 4 * SECOND_US;
 const AFTERMATH_US = 15 * SECOND_US;
 const PAUSES = 6;
 
-export function drawScreenRun(seed: number, server?: ServerName): ScreenRun {
+export function drawScreenRun(seed: number, server?: ServerName, generator: RunGenerator = 2): ScreenRun {
   const random = randomSourceOf({ seed }, 'screen');
-  const [mode, drawnServer] = [pick(random, MODES), drawServer(random)];
+  const mode = pick(random, MODES);
+  const drawnServer = generator === 1 ? drawServer(random) : pick(random, SERVER_NAMES);
+  const placement = generator === 1 ? 'own' : pick(random, PLACEMENTS);
   const timeoutMs = pick(random, [1_000, 1_000, 2_000]);
-  const setup = withServer(drawSetup(random, mode, seed, timeoutMs), server ?? drawnServer);
+  const setup = withServer(drawSetup(random, mode, placement, timeoutMs), server ?? drawnServer);
   const failoverUs = 2_000 * timeoutMs + SECOND_US;
   const drawGapUs = (): number => 1 + below(random, failoverUs * pick(random, [0.1, 1, 1, 2]));
   let atUs = READY_US;
@@ -58,17 +72,19 @@ export function drawScreenRun(seed: number, server?: ServerName): ScreenRun {
     lastUs + 1 + below(random, AFTERMATH_US),
   ].toSorted((a, b) => a - b);
   const replicationDelayUs = pick(random, [0, 0, 0, 200_000]);
-  return { mode, setup, replicationDelayUs, faults, pausesUs };
+  return { generator, mode, setup, replicationDelayUs, faults, pausesUs };
 }
 
-function drawSetup(random: RandomSource, mode: Mode, seed: number, timeoutMs: number): RunSetup {
+function drawSetup(random: RandomSource, mode: Mode, placement: Placement, timeoutMs: number): RunSetup {
   const base = BASES[mode];
   const setup = expandSetup({
     ...base,
-    seed,
+    seed: random.streams.seed,
+    ...(placement === 'bridge' && { live: BRIDGE }),
     topology: { ...base.topology, ...drawTopology(random, mode, timeoutMs) },
     config: {
       ...base.config,
+      ...(placement === 'bridge' && { 'protected-mode': 'no' }),
       ...pick(random, [{}, {}, { save: '' }, { appendonly: 'yes' }]),
       ...(chance(random, 10) && { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '2' }),
       ...(mode === 'cluster' && {
@@ -78,7 +94,8 @@ function drawSetup(random: RandomSource, mode: Mode, seed: number, timeoutMs: nu
     },
     workload: chance(random, 10) ? NO_WORKLOAD : drawWorkload(random, base.workload),
   });
-  const placed = overSites(setup, pick(random, [1, 1, 1, 1, 2, 3]), 5_000);
+  const hosted = placement === 'shared' ? onSharedMachines(random, setup, pick(random, [3, 4, 6])) : setup;
+  const placed = overSites(hosted, pick(random, [1, 1, 1, 1, 2, 3]), 5_000);
   const supervisor = pick(random, ['kubernetes', 'docker', 'systemd'] as const);
   return chance(random, 20) ? { ...placed, supervision: { supervisor } } : placed;
 }

@@ -2,7 +2,8 @@
 import { liveSetup, type LiveOptions } from '../../src/host/live/liveSetup.ts';
 import { holdsData } from '../../src/protocol/deployment.ts';
 import { NO_WORKLOAD, type RunSetup } from '../../src/protocol/RunSetup.ts';
-import { below, chance, pick, type RandomSource } from '../simulation/RandomSource.ts';
+import { chance, pick, type RandomSource } from '../simulation/RandomSource.ts';
+import { onSharedMachines } from '../simulation/onSharedMachines.ts';
 
 export interface Deployment {
   readonly mode: LiveOptions['mode'];
@@ -50,7 +51,7 @@ export function drawDeployment(random: RandomSource, seed: number): Deployment {
   if (!made.ok) throw new Error(made.error.text);
   const latencyUs = pick(random, [25, 1_000, 20_000]);
   const setup: RunSetup = {
-    ...(chance(random, 30) ? onSharedMachines(random, made.value) : made.value),
+    ...(chance(random, 30) ? onSharedMachines(random, made.value, 3) : made.value),
     network: { ...made.value.network, latencyUs },
     workload: chance(random, 50) ? WORKLOAD : NO_WORKLOAD,
   };
@@ -73,10 +74,4 @@ function drawConfig(
     'repl-ping-replica-period': '1',
     'repl-timeout': '5',
   };
-}
-
-function onSharedMachines(random: RandomSource, setup: RunSetup): RunSetup {
-  const machines = Math.min(3, setup.hosts.length);
-  const processes = setup.processes.map((one) => ({ ...one, host: below(random, machines) }));
-  return { ...setup, processes };
 }

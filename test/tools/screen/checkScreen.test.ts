@@ -14,14 +14,14 @@ test.each([
   [1007, 'a range of slots without an owner had a question mark as its owner'],
   [1060, 'a candidate was shown with the epoch of a rival’s election'],
 ])('the page says nothing false, seed %i: %s', (seed) => {
-  const { wrong, checked } = checkScreen(seed);
+  const { wrong, checked } = checkScreen(seed, { generator: 1 });
 
   expect(wrong).toEqual([]);
   expect(Object.keys(checked).length).toBeGreaterThan(30);
 });
 
 test('the predictions of a run with plain replication come true', () => {
-  const { wrong, checked } = checkScreen(169);
+  const { wrong, checked } = checkScreen(169, { generator: 1 });
 
   expect(wrong).toEqual([]);
   expect(checked['prediction']).toBeGreaterThan(0);

@@ -54,5 +54,5 @@ test.each([
   [6_800_047, 'a master that had come back was said to wait for a failover'],
   [6_800_158, 'a FAIL message about a replica started a failover after its promotion'],
 ])('the page says nothing false, seed %i: %s', (seed) => {
-  expect(checkScreen(seed).wrong).toEqual([]);
+  expect(checkScreen(seed, { generator: 1 }).wrong).toEqual([]);
 });

@@ -2,7 +2,7 @@
 import { writeOf } from '../../../src/engine/keyspace/workloadValues.ts';
 import { CLIENT_END } from '../../../src/protocol/Frame.ts';
 import type { WriteCell, WriteRow } from '../../../src/protocol/LastWrites.ts';
-import type { Band, Card, CardsModel, Link } from '../../../src/views/cards/CardsModel.ts';
+import type { Card, CardsModel, Link } from '../../../src/views/cards/CardsModel.ts';
 import type { Phrase } from '../../../src/views/cards/Phrase.ts';
 import type { Deployment } from '../evidence/Deployment.ts';
 import { lastLogged } from '../evidence/elections.ts';
@@ -48,7 +48,7 @@ export function judgeCards(model: CardsModel, run: RecordedRun): readonly Judgem
     {
       kind: 'cards.bands',
       claim: model.bands.map(({ nodes }) => nodes).join(' | '),
-      why: judgeSides(model.bands, now),
+      why: judgeSides(model, now),
     },
     ...model.links.map((link) => ({
       kind: `cards.link.${link.kind}`,
@@ -136,12 +136,28 @@ function judgeRow({ node, kind, shared, cells }: WriteRow, run: RecordedRun): Ve
   return firstOf([...shared, ...cells].map(judgeCell));
 }
 
-/** No packet may pass between two bands. */
-function judgeSides(bands: readonly Band[], now: Deployment): Verdict {
-  const bandOf = (node: number): number => bands.findIndex(({ nodes }) => nodes.includes(node));
-  const leaks = (a: number): boolean =>
-    now.all.some((b) => bandOf(a) !== bandOf(b) && !now.drops(a, b));
-  return unless(!now.all.some(leaks), 'packets pass between two bands');
+/**
+ * No packet may pass between two bands, and packets must connect all the nodes of one band. If
+ * packets are dropped within a band, the card of the sender or the receiver must say so.
+ */
+function judgeSides({ bands, cards }: CardsModel, now: Deployment): Verdict {
+  const isMarked = (node: number): boolean =>
+    cards[node]?.badges.some(({ key }) => key.endsWith('Cut')) === true;
+  return firstOf(
+    bands.map(({ nodes }) => {
+      const reached = new Set(nodes.slice(0, 1));
+      for (const a of reached)
+        for (const b of now.all) if (!now.drops(a, b) || !now.drops(b, a)) reached.add(b);
+      const unmarked = nodes.filter((node) => !isMarked(node));
+      return (
+        differs(nodes, now.all.filter((node) => reached.has(node)), 'the side that packets connect') ??
+        unless(
+          unmarked.every((a) => unmarked.every((b) => !now.drops(a, b))),
+          'packets are dropped between two cards that show no fault',
+        )
+      );
+    }),
+  );
 }
 
 const LINK_CHECKS: Checks<Link & { readonly run: RecordedRun; readonly now: Deployment }> = {
@@ -161,6 +177,23 @@ const LINK_CHECKS: Checks<Link & { readonly run: RecordedRun; readonly now: Depl
   },
   peer: ({ now, from, to, state }) =>
     differs(state === 'broken', now.drops(from, to), '"packets are dropped"'),
+  migration: ({ run, now, from, to }) =>
+    unless(
+      now.latest(from).myself(from)?.open.some(({ slot }) => now.targetOf(from, slot) === to) === true ||
+        run.inputs.some(({ input }) => {
+          if (input.type !== 'console.command' || !input.argv.includes('reshard')) return false;
+          const named = input.argv.map((word) => now.nodeWithId(word));
+          return String(named.filter((node) => node >= 0)) === String([from, to]);
+        }),
+      'no slot is migrating between them',
+    ),
+  redirect: ({ now }) =>
+    unless(
+      now.dataNodes.some((node) =>
+        Object.keys(now.latest(node).info(node, 'errorstats')).some((name) => /_(ASK|MOVED)$/.test(name)),
+      ),
+      'no node has redirected a client',
+    ),
   vote: ({ run, from, to }) =>
     differs(
       to,

@@ -173,6 +173,12 @@ export const PICTURE_CHECKS: Checks<PictureClaim> = {
   'cards.side_plain': isLabel,
   'cards.site': ({ now, members, params }) =>
     differs(members, nodesBySite(now.setup)[Number(params['number']) - 1], 'its list of nodes'),
+  'cards.machine': ({ now, members }) =>
+    differs(
+      members,
+      now.all.filter((node) => now.isOnHostOf(members.slice(0, 1), node)),
+      'its list of nodes',
+    ),
   'cards.masters': countsVoters(false),
   'cards.sentinels': countsVoters(false),
   'cards.mastersRunning': countsVoters(true),
@@ -189,6 +195,7 @@ export const PICTURE_CHECKS: Checks<PictureClaim> = {
   'cards.sideView': hasView,
   'cards.clients': ({ now, params }) =>
     differs(params['count'], now.setup.workload.clients, 'their number'),
+  'cards.connections': ({ params }) => differs(params['count'], 0, 'the number of real clients'),
   'cards.rate': hasRate,
   'cards.searching': ({ now }) =>
     unless(

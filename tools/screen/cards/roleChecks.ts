@@ -2,7 +2,7 @@
 import { SECOND_US } from '../../../src/base/timeUnits.ts';
 import type { LinkFault } from '../../../src/protocol/WorldInput.ts';
 import { lastLogged, wasPromoted } from '../evidence/elections.ts';
-import { hasFlag } from '../evidence/replies.ts';
+import { hasFlag, type OpenSlot } from '../evidence/replies.ts';
 import { isReady, isStopping, startsAfterUs, STARTUP_SCRIPT_US } from '../evidence/supervisor.ts';
 import { differs, parseDuration, unless, type Checks, type Verdict } from '../Judgement.ts';
 import type { CardClaim } from './CardClaim.ts';
@@ -51,10 +51,25 @@ const hasFault =
   (claim: CardClaim): Verdict =>
     unless(
       claim.now.faults.some(
-        (fault) => [...fault.from, ...fault.to].includes(claim.node) && isMeant(fault, claim),
+        (fault) => claim.now.isOnHostOf([...fault.from, ...fault.to], claim.node) && isMeant(fault, claim),
       ),
       'no such fault applies to it',
     );
+
+const hasOpenSlot =
+  (state: OpenSlot['state']) =>
+  ({ now, node, params }: CardClaim): Verdict =>
+    differs(
+      state,
+      now.myself(node)?.open.find(({ slot }) => slot === params['slot'])?.state,
+      'its state in CLUSTER NODES',
+    );
+
+const losesPackets = ({ now, node }: CardClaim): Verdict =>
+  unless(
+    now.isCutFromClients(node) || now.all.some((other) => !now.areConnected(node, other)),
+    'all its packets pass',
+  );
 
 /** The countdown is rounded up to whole seconds. */
 function restartsIn({ run, node, params }: CardClaim): Verdict {
@@ -136,6 +151,8 @@ export const ROLE_CHECKS: Checks<CardClaim> = {
       lastLogged(run, node, 'fault.replicaSlow', 'fault.replicaRestored')?.kind,
       'its last fault',
     ),
-  'cards.oneWayCut': hasFault(({ kind, ways }) => kind === 'cut' && ways === 'one'),
-  'cards.partialCut': hasFault(({ kind }) => kind === 'cut'),
+  'cards.oneWayCut': (claim) => losesPackets(claim) ?? hasFault(({ ways }) => ways === 'one')(claim),
+  'cards.partialCut': losesPackets,
+  'cards.migrating': hasOpenSlot('migrating'),
+  'cards.importing': hasOpenSlot('importing'),
 };

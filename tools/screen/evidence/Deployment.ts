@@ -68,7 +68,10 @@ export class Deployment extends Servers {
         .flatMap((node) => this.latest(node).myself(node) ?? [])
         .filter(({ flags }) => flags.includes('master'))
         .toSorted((a, b) => b.epoch - a.epoch);
-      const edges = own.flatMap(({ slots }) => slots.flatMap((one) => [one.first, one.last + 1]));
+      const edges = own.flatMap(({ slots, open }) => [
+        ...slots.flatMap((one) => [one.first, one.last + 1]),
+        ...open.flatMap(({ slot }) => [slot, slot + 1]),
+      ]);
       const ofShards = this.world.availability.segments.map(({ first }) => first);
       const starts = [...new Set([0, ...edges, ...ofShards, SLOT_COUNT])].toSorted((a, b) => a - b);
       return starts.slice(0, -1).map((first, at) => {
@@ -196,9 +199,18 @@ export class Deployment extends Servers {
     return this.once(`exit ${node}`, () => this.beforeExit(node, this.nowUs));
   }
 
-  /** The reply to a write of one of the slots that the node claims. */
+  /** The reply to a write of one of the slots that the node claims, if possible not an open one. */
   writeOwn(node: number): string {
-    return this.write(node, this.myself(node)?.slots[0]?.first ?? 0);
+    const { slots = [], open = [] } = this.myself(node) ?? {};
+    const ends = slots.flatMap(({ first, last }) => [first, last]);
+    const closed = ends.find((end) => open.every(({ slot }) => slot !== end));
+    return this.write(node, closed ?? ends[0] ?? 0);
+  }
+
+  /** The node to which a master migrates a slot, or -1. */
+  targetOf(node: number, slot: number): number {
+    const open = this.latest(node).myself(node)?.open.find((one) => one.slot === slot);
+    return open?.state === 'migrating' ? this.nodeWithId(open.otherId) : -1;
   }
 
   /** The nodes to which a new client would send a write of this range's first slot. */
@@ -240,9 +252,10 @@ export class Deployment extends Servers {
       ? this.claims().map(({ claimants, first }) => ({ nodes: claimants, first }))
       : this.shards.map((shard) => ({ nodes: this.serversOf(shard), first: 0 }));
     return groups.flatMap(({ nodes, first }) => {
-      const accepting = nodes.filter(
-        (node) => this.isRunning(node) && this.isMaster(node) && this.write(node, first) === 'OK',
-      );
+      // The source of a migration redirects new keys, and does not accept them itself.
+      const accepting = nodes
+        .filter((node) => this.isRunning(node) && this.isMaster(node))
+        .filter((node) => this.write(node, first) === 'OK' && this.targetOf(node, first) < 0);
       return accepting.length > 1 ? accepting : [];
     });
   }

@@ -1,10 +1,11 @@
 /**
  * Sends commands to the servers in a private copy of a simulation. No time passes, so all replies
  * describe the same instant. A paused or partitioned process answers too, as it would in a debugger.
- * Only the process table and the network's rules are read directly, as `ps` and `iptables` show them.
+ * The process table and the list of faults are read directly, and packets test who can reach whom.
  */
 import { keyOfSlot, linkFaults, type World } from '../../../src/engine/index.ts';
 import { listenerAt, wallMs } from '../../../src/engine/kernel/Host.ts';
+import { CLIENTS } from '../../../src/engine/kernel/Process.ts';
 import { resolveName } from '../../../src/engine/network/names.ts';
 import { createClient } from '../../../src/engine/server/Client.ts';
 import { commandBytes } from '../../../src/engine/server/Command.ts';
@@ -13,6 +14,7 @@ import { isError, type Reply } from '../../../src/engine/server/Reply.ts';
 import { hasSlots, holdsData, isSentinel } from '../../../src/protocol/deployment.ts';
 import type { RunSetup } from '../../../src/protocol/RunSetup.ts';
 import type { LinkFault } from '../../../src/protocol/WorldInput.ts';
+import { deliversPacket } from './deliversPacket.ts';
 import {
   itemsOf,
   parseClusterNodes,
@@ -103,19 +105,10 @@ export class Servers {
     return this.stateOf(node) === 'dead';
   }
 
-  /** The network faults that apply to the packets from one node to another. */
-  faultsOn(sender: number, receiver: number): readonly LinkFault[] {
-    const joins = ({ from, to }: LinkFault, a: number, b: number): boolean =>
-      this.isOnHostOf(from, a) && this.isOnHostOf(to, b);
-    if (this.hostOf(sender) === this.hostOf(receiver)) return [];
-    return this.faults.filter(
-      (fault) =>
-        joins(fault, sender, receiver) || (fault.ways === 'both' && joins(fault, receiver, sender)),
-    );
-  }
-
   drops(sender: number, receiver: number): boolean {
-    return this.faultsOn(sender, receiver).some(({ kind }) => kind === 'cut');
+    const isLost = (): boolean => !deliversPacket(this.world, sender, receiver, 'data');
+    // Some checks ask about node -1, which does not exist.
+    return sender !== -1 && receiver !== -1 && this.once(`drops ${sender} ${receiver}`, isLost);
   }
 
   /** Whether packets pass in both directions, which a TCP connection needs. */
@@ -124,10 +117,7 @@ export class Servers {
   }
 
   isCutFromClients(node: number): boolean {
-    return this.faults.some(
-      ({ kind, clients, plane, from }) =>
-        kind === 'cut' && clients && plane !== 'bus' && this.isOnHostOf(from, node),
-    );
+    return !this.areConnected(CLIENTS, node);
   }
 
   answersClients(node: number): boolean {
@@ -136,14 +126,19 @@ export class Servers {
 
   /** Returns undefined if the node has no process, or if it blocks the client. */
   ask(node: number, ...argv: readonly string[]): Reply | undefined {
+    return this.askInTurn(node, [argv]);
+  }
+
+  /** Sends commands on one connection, and returns the reply to the last one. */
+  private askInTurn(node: number, commands: readonly (readonly string[])[]): Reply | undefined {
     const server = this.world.servers[node];
     if (!server) return undefined;
     // The command is the first of a new iteration of the event loop, which reads the clock.
     Object.assign(server, { loopStartUs: this.nowUs, cpuUs: 0 });
     // A server keeps replies only for a client that has a socket. Nothing is ever sent on it.
     const client = createClient(0, 0, this.nowUs);
-    runCommand(this.world, server, client, { argv, bytes: commandBytes(argv) });
-    return client.output[0];
+    for (const argv of commands) runCommand(this.world, server, client, { argv, bytes: commandBytes(argv) });
+    return client.output[commands.length - 1];
   }
 
   /** The fields of one section of INFO. */
@@ -226,13 +221,22 @@ export class Servers {
   /**
    * Returns `OK`, the first word of the error, or an empty string if the write gets no reply. The
    * key does not exist and the command has XX, so it passes every check of a write but stores nothing.
+   * The client follows one ASK redirect, and the result is `ASK` if the target does not accept the write.
    */
   write(node: number, slot: number): string {
     return this.once(`write ${node} ${slot}`, () => {
       if (this.rejectsLogin(node)) return 'NOAUTH';
-      const reply = this.ask(node, 'SET', keyOfSlot(slot, 0), 'x', 'XX');
+      const set = ['SET', keyOfSlot(slot, 0), 'x', 'XX'];
+      const reply = this.ask(node, ...set);
       if (reply === undefined) return '';
-      return isError(reply) ? (reply.error.split(' ', 1)[0] as string) : 'OK';
+      if (!isError(reply)) return 'OK';
+      const [error = '', , host, port] = reply.error.split(/[ :]/);
+      if (error !== 'ASK') return error;
+      const target = this.nodeAt(host, port);
+      const second = this.answersClients(target)
+        ? this.askInTurn(target, [['ASKING'], set])
+        : undefined;
+      return second === undefined || isError(second) ? error : 'OK';
     });
   }
 
@@ -247,7 +251,7 @@ export class Servers {
     return this.known.get(question) as T;
   }
 
-  private isOnHostOf(group: readonly number[], node: number): boolean {
+  isOnHostOf(group: readonly number[], node: number): boolean {
     return group.some((other) => this.hostOf(other) === this.hostOf(node));
   }
 }

@@ -66,6 +66,11 @@ export function wrongReason(run: RecordedRun, { shard, reason, node, atUs }: Rea
         ranges.some(({ claimants }) => claimants.length === 0),
         'every slot has an owner',
       );
+    case 'stuckMigration':
+      return unless(
+        ranges.some(({ first }) => then.write(node, first) === 'ASK'),
+        'no write fails after an ASK redirect',
+      );
     case 'notMaster':
       return unless(!then.isMaster(node), 'ROLE says master');
     case 'unknownMaster':

@@ -18,6 +18,14 @@ export interface ListedNode {
   readonly pingSentMs: number;
   readonly epoch: number;
   readonly slots: readonly Slots[];
+  /** The slots in migration, which a node lists only on its own line. */
+  readonly open: readonly OpenSlot[];
+}
+
+export interface OpenSlot {
+  readonly slot: number;
+  readonly state: 'migrating' | 'importing';
+  readonly otherId: string;
 }
 
 export function textOf(reply: Reply | undefined): string {
@@ -58,6 +66,11 @@ export function parseClusterNodes(
       pingSentMs: Number(pingSent),
       epoch: Number(epoch),
       slots: slots.filter((one) => /^\d/.test(one)).map(parseSlots),
+      open: [...line.matchAll(/\[(\d+)-([<>])-(\w+)\]/g)].map(([, slot, arrow, otherId = '']) => ({
+        slot: Number(slot),
+        state: arrow === '>' ? 'migrating' : 'importing',
+        otherId,
+      })),
     };
   });
 }

@@ -29,6 +29,11 @@ const OFFER_CHECKS: Checks<Evidence & Suggestion> = {
   resume: ({ now, node }) => differs('paused', now.stateOf(node), 'it'),
   powerOn: ({ now, node }) => unless(!now.hasPower(node), 'it has power'),
   heal: ({ now }) => unless(now.faults.length > 0, 'there is no network fault'),
+  openSlot: ({ now }) =>
+    unless(
+      now.dataNodes.some((node) => now.latest(node).myself(node)?.open.length),
+      'no slot is open',
+    ),
   why: ({ summary, countWrites }) =>
     outside(summary.ledger.lost, countWrites('lost'), 'the number of lost writes'),
 };
