@@ -5,6 +5,7 @@ import type { Symptom, SymptomKind } from '../protocol/Diagnosis.ts';
 import type { RunSetup } from '../protocol/RunSetup.ts';
 import type { RunSummary } from '../protocol/Summary.ts';
 import type { NodeIndex } from '../protocol/WorldInput.ts';
+import { hasPartition } from '../protocol/network/Reachability.ts';
 import { outcomeOf, type Outcome } from './outcome.ts';
 import { instabilityIn, type Instability } from './instability.ts';
 import { serviceOf, type Service } from './serviceOf.ts';
@@ -47,10 +48,10 @@ export function measureImpact(setup: RunSetup, at: Snapshot, summary = at.summar
 
 /** Sentinels are expected to disagree during a network partition, so none are reported then. */
 function rivalMasters(
-  { sentinels, faults }: RunSummary,
+  { sentinels, reachability }: RunSummary,
   { masters, states }: ServiceStatus,
 ): readonly NodeIndex[] {
-  if (faults.some(({ kind }) => kind === 'cut')) return [];
+  if (hasPartition(reachability)) return [];
   const views = sentinels.filter(({ node }) => states[node] === 'up');
   const groups = [...new Set(views.map(({ name }) => name))].map((wanted) =>
     masters.filter((node) =>

@@ -227,7 +227,8 @@ export class Publisher {
    */
   private publishTransport(nowMs: number, transport: TransportState): void {
     const { nowUs, headUs, pace: _pace, ...state } = transport;
-    const text = JSON.stringify(state);
+    // With an outdated clock, the page would take a new input for one that is still scheduled.
+    const text = JSON.stringify([state, this.run.branch.inputs.length]);
     const isStateSame = text === this.sentTransport;
     this.isClockDue = nowUs !== this.sentNowUs || headUs !== this.sentHeadUs;
     if (isStateSame && (!this.isClockDue || nowMs - this.clockMs < CLOCK_MS)) return;

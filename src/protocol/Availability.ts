@@ -83,6 +83,8 @@ export interface Outage {
   readonly isOver: boolean;
   /** The phases in time order. There is at least one. */
   readonly phases: readonly OutagePhase[];
+  /** Present if the outage is ongoing, and affects only `slots` of `all` the shard's slots now. */
+  readonly extent?: { readonly slots: number; readonly all: number };
 }
 
 export interface Availability {
@@ -90,6 +92,8 @@ export interface Availability {
   readonly writes: readonly UnavailableShard[];
   /** The shards that would not answer a read now. */
   readonly reads: readonly UnavailableShard[];
+  /** The migrating slots in which writes of new keys fail. Absent if there are none. */
+  readonly stuckSlots?: readonly number[];
   /** The commands that decide about outages now: reads only if the workload has no writes. */
   readonly judgedBy: Access;
   /** The outages of all shards, in the order in which they began. */

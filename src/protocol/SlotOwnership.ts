@@ -29,9 +29,6 @@ export interface SlotOwnership {
    * keeps its slots until a master with a higher epoch claims them, or no running node lists it as an owner.
    */
   readonly ranges: readonly ClaimedRange[];
-  /**
-   * One node's slot table from each side of the most recent network partition. Empty if there is no
-   * partition.
-   */
+  /** One node's slot table from each side of a network partition, or none without a partition. */
   readonly sides: readonly SideView[];
 }

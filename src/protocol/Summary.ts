@@ -8,7 +8,6 @@ import type { LinkFault, NodeFault, NodeIndex } from './WorldInput.ts';
 import type { LedgerSummary, UnsafeGroup, UnsafeTimes } from './Writes.ts';
 import type {
   FailoverCause,
-  PredictableCause,
   HandoverCause,
   PromotionCause,
   NeedlessFailoverCause,
@@ -18,6 +17,8 @@ import type {
 } from './causes/causes.table.ts';
 import type { EarlyWarning } from './causes/CauseRow.ts';
 import type { NodeKind } from './deployment.ts';
+import type { ExposedMaster } from './failover/ExposedMaster.ts';
+import type { Reachability } from './network/Reachability.ts';
 import type { StreamView } from './replication/StreamView.ts';
 import type { SentinelView } from './sentinel/SentinelView.ts';
 import type { FailoverBlock } from './Trace.ts';
@@ -40,6 +41,8 @@ export interface NodeSummary {
   readonly name: string;
   /** The current 40-character node ID. It changes after a restart with no persisted data. */
   readonly id: string;
+  /** The number of the node's machine. The bridge's machines all have the same IP address. */
+  readonly machine: number;
   readonly ip: string;
   readonly port: number;
   /** The node's shard, or -1 for a Sentinel. */
@@ -316,29 +319,6 @@ export interface Merger {
   readonly winners: readonly NodeIndex[];
 }
 
-/** A reason why some running masters could not be failed over if they went down now. */
-export interface ExposedMaster {
-  readonly id: PredictableCause;
-  /** The affected masters. The other fields describe the first master in this list. */
-  readonly masters: readonly NodeIndex[];
-  /**
-   * The replica that could not be promoted, or a missing Sentinel; -1 if there is no specific node.
-   */
-  readonly node: NodeIndex;
-  /**
-   * The Sentinel that is most likely to complete a failover, and its name for the master. These are
-   * -1 and empty if there is no such Sentinel.
-   */
-  readonly sentinel: NodeIndex;
-  readonly name: string;
-  /** How many nodes could agree on the failure or vote (`have`), and how many must (`need`). */
-  readonly have: number;
-  readonly need: number;
-  /** The replica's key count and the age of its data (-1 if the age is irrelevant). */
-  readonly keys: number;
-  readonly ageUs: number;
-}
-
 export interface BusTraffic {
   /** Total PINGs and PONGs sent, counted for each node since its last start. */
   readonly heartbeats: number;
@@ -350,7 +330,9 @@ export interface RunSummary extends HazardSummary, PictureData {
   readonly nowUs: number;
   readonly nodes: readonly NodeSummary[];
   readonly shards: readonly ShardSummary[];
+  /** The network faults as they were requested. `reachability` has their effect. */
   readonly faults: readonly LinkFault[];
+  readonly reachability: Reachability;
   /** The active faults on individual machines. */
   readonly nodeFaults: readonly NodeFault[];
   readonly failovers: readonly FailoverPhases[];

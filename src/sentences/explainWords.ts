@@ -27,7 +27,7 @@ import {
 } from './diagnosis/diagnosisWords.ts';
 import { describeOutcome } from './diagnosis/effectWords.ts';
 import { factsOfCause } from './diagnosis/factsOfCause.ts';
-import { obstacleOf } from './headline/failoverWords.ts';
+import { findFailoverCause } from './headline/failoverWords.ts';
 import { describeRestart } from './headline/activityWords.ts';
 import { castOf, type Cast } from './headline/Cast.ts';
 import { formatNames } from './headline/formatNames.ts';
@@ -165,7 +165,7 @@ function describeWaitingFailover(
     voteless.length === 0 ? '' : t('headline.noVote', about),
     isClusterDown ? t('headline.clusterDownShort') : '',
   ]);
-  const obstacle = obstacleOf(failover, cast.nameOf);
+  const obstacle = findFailoverCause(failover, cast.nameOf);
   const fix = obstacle === null ? '' : adviceFor(t, obstacle.id, obstacle.facts);
   return { title, detail: '', fix };
 }

@@ -136,6 +136,6 @@ test('a pasted cluster with two masters on one machine is warned of it, and the 
   await expectAccessible(page, 'Resilience check');
 
   await headlineBarOf(page).getByRole('button', { name: 'Power off 10.0.0.22' }).click();
-  await expect(headline).toContainText(like('headline.wait_noMajority'));
+  await expect(headline).toContainText(like('headline.obstacle_noMajority'));
   await expect(safety).toBeHidden();
 });

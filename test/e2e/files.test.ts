@@ -120,7 +120,7 @@ test('CLUSTER NODES output opens as that cluster, and the page explains why a ma
 
   await expect(page.locator('[data-node]')).toHaveCount(2);
   await expect(headlineOf(page)).toContainText(
-    t('headline.wait_noReplica', { names: 'B', count: 1 }),
+    t('headline.obstacle_noReplica', { names: 'B', count: 1 }),
   );
   await type(page, 'CLUSTER MYID');
   await expect(replies(page)).toContainText(id('a'));

@@ -75,8 +75,8 @@ test('with a site partitioned and a master killed, the page names the shard that
   await search.press('Enter');
   await page.keyboard.press('k');
   await expect(headlineOf(page)).toContainText(t('large.stuck', { names: 'B' }));
-  await expect(list.getByRole('button', { name: 'B replicas partitioned' })).toBeVisible();
-  await expect(detail).toContainText(t('large.why_apart'));
+  await expect(list.getByRole('button', { name: 'B no replica reaches a majority' })).toBeVisible();
+  await expect(detail).toContainText(t('headline.brief_apart'));
   const axe = axeOf(page).include('main').include('nav');
   expect((await axe.analyze()).violations.map(({ id }) => id)).toEqual([]);
 

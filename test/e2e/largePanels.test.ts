@@ -38,7 +38,9 @@ test('panels count by site, name the exceptions and zoom in on one shard', async
   await page.goto(`./#${linkAfterFailures()}`);
   const failover = regionOf(page, t('timeline.track_details'));
   await expect(failover).toContainText('4 masters');
-  await expect(failover).toContainText(`B ${t('phases.stays_noReplica')}`);
+  await expect(failover).toContainText(
+    `B ${t('phases.stays', { brief: t('headline.brief_noReplica') })}`,
+  );
   await expect(regionOf(page, 'Cluster')).toContainText(t('many.slots_stuck', { slots: 497 }));
   await expect(regionOf(page, 'Cluster')).toContainText('2000 ms');
 

@@ -41,7 +41,7 @@ test('leaving a lesson cancels its scripted inputs, and the user can return to t
   await waitForClock(page, 18);
   await expect(rowOf(page, 'A')).toContainText('killed');
   await expect(headlineOf(page)).toContainText(
-    like('headline.wait_noMajority', { names: 'A and B' }),
+    like('headline.obstacle_noMajority', { names: 'A and B' }),
   );
 
   await chooseHeadlineAction(page, t('lesson.toLesson'));
@@ -56,7 +56,9 @@ test('the page answers what happens if two nodes fail, and one key returns to th
   await expectStep(barOf(page), 3);
   await nodeOf(page, 'B').focus();
   await page.keyboard.press('k');
-  await expect(barOf(page)).toContainText(like('headline.wait_noMajority', { names: 'A and B' }));
+  await expect(barOf(page)).toContainText(
+    like('headline.obstacle_noMajority', { names: 'A and B' }),
+  );
   await expect(barOf(page).getByRole('button', { name: t('lesson.toLesson') })).toBeVisible();
   await page.keyboard.press('PageDown');
   await expectStep(barOf(page), 3);

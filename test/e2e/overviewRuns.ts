@@ -75,7 +75,7 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
       {
         atS: 16,
         shows: {
-          'failover-timeline': like('failover.block_noMajority', { need: 2 }),
+          'failover-timeline': like('headline.obstacle_noMajority', { votes: '2 votes' }),
         },
       },
     ],

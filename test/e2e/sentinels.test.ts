@@ -102,7 +102,7 @@ test.describe('a student on a phone, in Chinese', () => {
     for (const name of ['S1', 'S2', 'A']) await killByTap(page, name);
 
     await expect(
-      page.getByText(likeChinese('headline.wait_barred', { master: 'A' })).first(),
+      page.getByText(likeChinese('headline.obstacle_fewSentinels', { master: 'A' })).first(),
     ).toBeVisible();
   });
 });

@@ -11,6 +11,7 @@ import { NodeField, NodeRole, ProcessState } from '../../src/protocol/Frame.ts';
 import type { RunSetup } from '../../src/protocol/RunSetup.ts';
 import { overSites } from '../../src/formats/setup/sites.ts';
 import type { RunSummary } from '../../src/protocol/Summary.ts';
+import { computeReachability } from '../../src/protocol/network/computeReachability.ts';
 import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
 import { emptySummary } from './emptySummary.ts';
 
@@ -31,7 +32,16 @@ export class FakeLargeCluster {
     });
     this.setup = overSites(plain, sites, 1_000);
     const nodes = plain.processes.map(({ kind, name, shard, port, host }, index) => {
-      return { index, kind, name, shard, port, id: '', ip: plain.hosts[host]?.ip ?? '' };
+      return {
+        index,
+        kind,
+        name,
+        shard,
+        port,
+        id: '',
+        machine: host,
+        ip: plain.hosts[host]?.ip ?? '',
+      };
     });
     const shards = nodes
       .filter(({ name, shard }) => shard >= 0 && !name.includes('/'))
@@ -90,7 +100,12 @@ export class FakeLargeCluster {
     const to = nodes.map(({ index }) => index).filter((node) => !from.includes(node));
     const cut = { kind: 'cut', ways: 'both', clients: false, amount: 0 } as const;
     const fault = { ...cut, id: faults.length, from, to, sinceUs };
-    this.summary = { ...this.summary, faults: [...faults, fault] };
+    const all = [...faults, fault];
+    const reachability = computeReachability(
+      nodes.map(({ machine }) => machine),
+      all,
+    );
+    this.summary = { ...this.summary, faults: all, reachability };
     return this;
   }
 

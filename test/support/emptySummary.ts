@@ -1,5 +1,6 @@
 import type { Availability } from '../../src/protocol/Availability.ts';
 import type { RunSummary } from '../../src/protocol/Summary.ts';
+import { ALL_REACHABLE } from '../../src/protocol/network/Reachability.ts';
 
 export const ALL_AVAILABLE: Availability = {
   writes: [],
@@ -16,6 +17,7 @@ export const emptySummary: RunSummary = {
   nodes: [],
   shards: [],
   faults: [],
+  reachability: ALL_REACHABLE,
   nodeFaults: [],
   failovers: [],
   unsafeGroups: [],

@@ -29,6 +29,7 @@ export function sentinelScene({ sentinels, killed = [], clients, nowUs = 0 }: Wa
     kind: 'sentinel' as const,
     name: `S${index - 2}`,
     id: '',
+    machine: index,
     ip: '127.0.0.1',
     port: 26_379 + index,
     shard: -1,

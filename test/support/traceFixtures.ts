@@ -38,6 +38,7 @@ export function fakeRun(masters: number, replicas: number): Pick<RunSummary, 'no
       kind: 'server',
       name,
       id,
+      machine: index,
       ip: '127.0.0.1',
       port: 7_000 + index,
       shard,

@@ -11,6 +11,9 @@ export interface HeadlineFacts {
     RunSummary,
     | 'failovers'
     | 'faults'
+    | 'reachability'
+    | 'nodeFaults'
+    | 'unreplicated'
     | 'ledger'
     | 'causes'
     | 'handovers'

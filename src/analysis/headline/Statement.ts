@@ -5,15 +5,16 @@
  */
 import type { Access, OutageReason } from '../../protocol/Availability.ts';
 import type { Hazard, LaggingReplica } from '../../protocol/Hazard.ts';
+import type { ExposedMaster } from '../../protocol/failover/ExposedMaster.ts';
+import type { Obstacle } from '../../protocol/failover/Obstacle.ts';
 import type { ServerName } from '../../protocol/servers/serverNames.ts';
 import type {
   ActiveCause,
-  ExposedMaster,
   FailoverPhases,
   Merger,
   SentinelFailover,
 } from '../../protocol/Summary.ts';
-import type { LinkFault, NodeIndex } from '../../protocol/WorldInput.ts';
+import type { LinkFault, NodeIndex, NodeFault } from '../../protocol/WorldInput.ts';
 import type { WriteLossReason } from '../../protocol/Writes.ts';
 import type { FormStep } from './formCommands.ts';
 import type { LongFullSync } from './longFullSync.ts';
@@ -54,6 +55,8 @@ export type OutageStatement =
       readonly lengthUs: number | null;
       /** The other shards that are in an outage or unavailable. */
       readonly otherShards: readonly number[];
+      /** The shards whose master is down or paused. */
+      readonly masterless: readonly number[];
       /** If true, no slot can be used, and at least one master replies CLUSTERDOWN. */
       readonly isClusterDown: boolean;
     };
@@ -67,6 +70,7 @@ export function isTimeoutStep(step: WaitStep): step is TimeoutStep {
 
 export type WaitStep =
   | TimeoutStep
+  | Obstacle
   // The steps of a Cluster failover, as in `FailoverWait`.
   | 'agreement'
   | 'agreementBusy'
@@ -74,21 +78,10 @@ export type WaitStep =
   | 'delay'
   | 'votes'
   | 'votesRefused'
-  | 'blocked'
-  | 'neverSynced'
-  | 'noMajority'
-  | 'apart'
-  | 'noReplica'
-  | 'alone'
   // The steps of a Sentinel failover, as in `SentinelWait`.
   | 'quorum'
   | 'electing'
   | 'promoting'
-  | 'retrying'
-  | 'oneRetrying'
-  | 'emptyReplica'
-  | 'barred'
-  | 'noEligibleReplica'
   | 'wronglyDown';
 
 /** The step at which a pending failover is waiting. Its figures are in `failover.waitingFor`. */
@@ -96,7 +89,7 @@ export interface WaitStatement {
   readonly kind: 'wait';
   readonly step: WaitStep;
   readonly failover: FailoverPhases;
-  /** The failover's master. For `noMajority` and `noReplica`, all the masters in that state. */
+  /** The failover's master. For a step without a candidate, it may list all masters at that step. */
   readonly masters: readonly NodeIndex[];
   /** Whether the outage predates the master's failure, so that the timeout's length would mislead. */
   readonly isOutageOlder?: boolean;
@@ -144,6 +137,8 @@ export type SplitStatement =
       readonly rivals: readonly NodeIndex[];
       /** Whether `master` replaced the only rival in a failover. */
       readonly isAfterFailover: boolean;
+      /** The blocked failover that explains an outage, which the split brain does not. */
+      readonly blocked?: WaitStatement & { readonly step: Obstacle };
     }
   /** The event that will end the split brain. `atRisk` is the run's total. */
   | {
@@ -177,7 +172,7 @@ export type OutcomeStatement =
   | { readonly kind: 'emptied'; readonly node: NodeIndex }
   /** Every shard is available again after an outage. */
   | { readonly kind: 'recovered'; readonly access: Access; readonly outageUs: number }
-  /** Every node is running, and there is no network fault. */
+  /** Every node is running, and there is no fault of the network or of a machine. */
   | { readonly kind: 'allUp' }
   | {
       readonly kind: 'out';
@@ -189,6 +184,7 @@ export type OutcomeStatement =
   /** Every shard is available. */
   | { readonly kind: 'available'; readonly shards: number }
   | { readonly kind: 'link'; readonly fault: LinkFault }
+  | { readonly kind: 'nodeFault'; readonly fault: NodeFault }
   | { readonly kind: 'merged'; readonly merger: Merger };
 
 /** The status of the acknowledged writes. */
@@ -225,7 +221,7 @@ export type ActivityStatement =
   /** A full sync that is running. */
   | { readonly kind: 'fullSync'; readonly sync: LongFullSync };
 
-/** A problem that lasts until it is repaired. Only EXPLAIN uses `exposed`, `lag` and `noRollback`. */
+/** A problem that lasts until it is repaired. Only EXPLAIN uses `lag` and `noRollback`. */
 export type WarningStatement =
   | { readonly kind: 'cause'; readonly cause: ActiveCause; readonly isOfOldMaster?: true }
   | { readonly kind: 'hazard'; readonly hazard: Hazard }
@@ -233,6 +229,12 @@ export type WarningStatement =
   /** A running master in a cluster owns no slots. */
   | { readonly kind: 'slotless'; readonly node: NodeIndex }
   | { readonly kind: 'exposed'; readonly exposed: ExposedMaster }
+  /** `count` writes in the run are only on their master. Nothing could replace the `exposed` masters. */
+  | {
+      readonly kind: 'unreplicated';
+      readonly count: number;
+      readonly exposed: readonly NodeIndex[];
+    }
   | { readonly kind: 'lag'; readonly lag: LaggingReplica }
   | { readonly kind: 'noRollback'; readonly server: ServerName };
 

@@ -3,7 +3,7 @@ import { CLIENT_REASONS, STALL_US } from '../../protocol/Availability.ts';
 import { nodesAtRisk } from '../../protocol/servers/nodesAtRisk.ts';
 import type { FailoverPhases } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
-import { firstWriteAtUs, lengthUs } from '../outcome.ts';
+import { firstWriteAtUs } from '../outcome.ts';
 import { isClusterDown, type Downtime } from './downtime.ts';
 import { hasAutomaticFailover, type HeadlineFacts } from './HeadlineFacts.ts';
 import { isMasterUp, isOut, isPaused, replicaOf, syncedReplicaOf } from './headlineNodes.ts';
@@ -31,21 +31,14 @@ export function explainOutage(facts: HeadlineFacts, downtime: Downtime): Stateme
   );
 }
 
-/** A master that is down is flagged within two cron ticks after the timeout. */
-const DETECTION_SLACK_US = 200_000;
-
 /** An outage can be older than the timeout, as when a master shuts down slowly or fails during it. */
 function waitDuring(
   facts: HeadlineFacts,
   failover: FailoverPhases,
   { outage }: Downtime,
 ): Statement {
-  const wait = waitStatement(facts, failover);
-  const timeoutMs = failover.by === 'cluster' ? failover.nodeTimeoutMs : failover.downAfterMs;
-  const isOutageOlder =
-    failover.faultAtUs > (outage?.fromUs ?? Infinity) + STALL_US ||
-    (wait.step === 'timeoutDown' && lengthUs(outage) >= timeoutMs * 1_000 + DETECTION_SLACK_US);
-  return { ...wait, isOutageOlder };
+  const isOutageOlder = failover.faultAtUs > (outage?.fromUs ?? Infinity) + STALL_US;
+  return { ...waitStatement(facts, failover), isOutageOlder };
 }
 
 /** Another shard's failover explains an outage only if the whole cluster is down. */

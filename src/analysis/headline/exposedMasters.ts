@@ -1,4 +1,5 @@
-import type { ExposedMaster, RunSummary } from '../../protocol/Summary.ts';
+import type { RunSummary } from '../../protocol/Summary.ts';
+import type { ExposedMaster } from '../../protocol/failover/ExposedMaster.ts';
 
 /**
  * Returns the masters that could not be failed over. A replaced master that still claims its slots

@@ -7,12 +7,20 @@ import { restartNoteOf } from './restartNotes.ts';
 import type { Statement } from './Statement.ts';
 
 export function faultIncidents(facts: HeadlineFacts): readonly Incident[] {
-  const { faults, shards } = facts.summary;
+  const { reachability, nodeFaults, shards } = facts.summary;
   const detail: Statement = { kind: 'available', shards: shards.length };
   return [
     ...stoppedNode(facts, detail),
-    ...faults.toReversed().map((fault): Incident => ({
-      lead: { kind: 'link', fault },
+    ...reachability.faults
+      .toSorted((a, b) => b.id - a.id)
+      .map((fault): Incident => ({
+        lead: { kind: 'link', fault },
+        atUs: fault.sinceUs,
+        sinceUs: fault.sinceUs,
+        detail,
+      })),
+    ...nodeFaults.map((fault): Incident => ({
+      lead: { kind: 'nodeFault', fault },
       atUs: fault.sinceUs,
       sinceUs: fault.sinceUs,
       detail,

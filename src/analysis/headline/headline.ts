@@ -5,6 +5,7 @@
 import type { OutageReason } from '../../protocol/Availability.ts';
 import type { Hazard } from '../../protocol/Hazard.ts';
 import type { FailoverPhases } from '../../protocol/Summary.ts';
+import { isObstacle } from '../../protocol/failover/Obstacle.ts';
 import { failoverToReport } from './currentFailover.ts';
 import { downtimeOf, type Downtime } from './downtime.ts';
 import { explainOutage } from './explainOutage.ts';
@@ -88,7 +89,7 @@ function describeOutage(
   split: StatementPair | null,
 ): StatementPair {
   const lead = outageStatement(facts, downtime);
-  const support = split?.lead ?? explainOutage(facts, downtime);
+  const support = withSplitBrain(explainOutage(facts, downtime), split?.lead);
   // Neither a master's own limit nor an undetected failure can explain CLUSTERDOWN.
   const isUnrelated =
     OWN_LIMITS.has(downtime.reason) || (support.kind === 'wait' && isTimeoutStep(support.step));
@@ -96,6 +97,13 @@ function describeOutage(
     lead: isUnrelated && lead.kind === 'outage' ? { ...lead, isClusterDown: false } : lead,
     support,
   };
+}
+
+/** A split brain replaces the explanation of an outage, but must not hide a blocked failover. */
+function withSplitBrain(explanation: Statement, split: Statement | undefined): Statement {
+  if (split?.kind !== 'splitBrain') return explanation;
+  if (explanation.kind !== 'wait' || !isObstacle(explanation.step)) return split;
+  return { ...split, blocked: { ...explanation, step: explanation.step } };
 }
 
 /** The sentence about wiped replicas already says that their master restarted empty. */

@@ -8,7 +8,13 @@ import { isUp } from './headlineNodes.ts';
 import type { Incident } from './Incident.ts';
 import { longFullSync } from './longFullSync.ts';
 import { operationIncidents } from './operationIncidents.ts';
-import { activeProblem, dataWarning, failedHandover, slotlessMaster } from './problems.ts';
+import {
+  activeProblem,
+  dataWarning,
+  failedHandover,
+  slotlessMaster,
+  greatestDanger,
+} from './problems.ts';
 import type { Statement, StatementPair } from './Statement.ts';
 import { hasUnsafeState } from './toneOf.ts';
 import { noLossStatement, unsafeWritesStatement } from './writesStatement.ts';
@@ -29,10 +35,14 @@ export function describeLatestIncident(facts: HeadlineFacts): StatementPair | nu
     return unsafeWrites && { lead: unsafeWrites, support: null };
   }
   const { lead, support, detail } = incident;
-  const candidates = [support, unsafeWrites, problem, dataWarning(facts), detail];
+  const candidates = [support, unsafeWrites, problem, dataWarning(facts)];
   const isNew = (one: Statement | null | undefined): boolean =>
     Boolean(one) && one?.kind !== lead.kind;
-  return { lead, support: candidates.find(isNew) ?? null };
+  const urgent = candidates.find(isNew);
+  // The fault has caused no outage yet, so what a further failure would cause matters more.
+  const danger = !urgent && detail?.kind === 'available' ? greatestDanger(facts) : null;
+  if (danger !== null) return { lead: danger, support: lead };
+  return { lead, support: urgent ?? [detail].find(isNew) ?? null };
 }
 
 /** If several incidents have the same time, the first in the list is chosen. */
@@ -84,5 +94,6 @@ function allUp(facts: HeadlineFacts): Statement | null {
 }
 
 function isWhole({ nodes, summary }: HeadlineFacts): boolean {
-  return nodes.every(({ state }) => isUp(state)) && summary.faults.length === 0;
+  const faults = summary.reachability.faults.length + summary.nodeFaults.length;
+  return faults === 0 && nodes.every(({ state }) => isUp(state));
 }

@@ -1,5 +1,6 @@
 /** Chooses the actions that the headline suggests. */
 import { ProcessState } from '../../protocol/Frame.ts';
+import { hasPartition } from '../../protocol/network/Reachability.ts';
 import { nodesAtRisk } from '../../protocol/servers/nodesAtRisk.ts';
 import type { FailoverPhases } from '../../protocol/Summary.ts';
 import { ongoingOutage } from './downtime.ts';
@@ -87,8 +88,7 @@ function repair(
   failover: FailoverPhases | null,
 ): Suggestion | null {
   const isSplit = summary.hazards?.some(({ id }) => id === 'rivalMasters') === true;
-  if (isSplit && summary.faults.some(({ kind }) => kind === 'cut'))
-    return { action: 'heal', node: -1 };
+  if (isSplit && hasPartition(summary.reachability)) return { action: 'heal', node: -1 };
   const isMasterOut = isOut(nodes[failover?.master ?? -1]?.state ?? ProcessState.up);
   const node = isMasterOut
     ? (failover?.master ?? -1)

@@ -20,6 +20,7 @@ const DELAYS: ReadonlySet<OutageReason> = new Set([
   'clientsPaused',
   'slowReplies',
 ]);
+const NO_MASTER: ReadonlySet<OutageReason> = new Set(['down', 'frozen']);
 
 export function outageStatement(facts: HeadlineFacts, downtime: Downtime): OutageStatement {
   const { availability, clients } = facts.summary;
@@ -31,6 +32,7 @@ export function outageStatement(facts: HeadlineFacts, downtime: Downtime): Outag
     effect: isBlocked ? 'blocked' : clients.clients > 0 ? 'failing' : 'unavailable',
     lengthUs: lengthUs(outage) || null,
     otherShards,
+    masterless: availability[access].flatMap((one) => (NO_MASTER.has(one.reason) ? one.shard : [])),
     isClusterDown: isClusterDown(availability),
   };
 }

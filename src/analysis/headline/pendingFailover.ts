@@ -6,6 +6,8 @@ import type {
   RunSummary,
   SentinelFailover,
 } from '../../protocol/Summary.ts';
+import { obstacleOf } from '../../protocol/failover/Obstacle.ts';
+import { isPartitioned } from '../../protocol/network/Reachability.ts';
 import { isFullyAvailable } from './downtime.ts';
 import type { HeadlineFacts } from './HeadlineFacts.ts';
 import { isMasterUp, isPaused, isUp, type HeadlineNode } from './headlineNodes.ts';
@@ -19,8 +21,8 @@ export function pendingFailovers({
 }
 
 /** Whether a pending failover will not succeed soon by itself. */
-export function isBlocked({ outcome, waitingFor }: FailoverPhases): boolean {
-  return outcome === 'noFailover' || waitingFor?.kind === 'blocked' || waitingFor?.kind === 'retry';
+export function isBlocked(failover: FailoverPhases): boolean {
+  return obstacleOf(failover) !== null;
 }
 
 /** Describes a failover that is pending although there is no outage, as behind a network partition. */
@@ -30,10 +32,9 @@ export function describePendingFailover(facts: HeadlineFacts): StatementPair | n
   if (failover === undefined) return null;
   const { master } = failover;
   const wait = waitStatement(facts, failover);
-  const isPartitioned = summary.faults.some(
-    ({ kind, from, to }) => kind === 'cut' && (from.includes(master) || to.includes(master)),
-  );
-  return isPartitioned && isMasterUp(nodes[master]) && isFullyAvailable(summary.availability)
+  return isPartitioned(summary.reachability, master) &&
+    isMasterUp(nodes[master]) &&
+    isFullyAvailable(summary.availability)
     ? { lead: { kind: 'partitionedMaster', master }, support: wait }
     : { lead: wait, support: unsafeWritesStatement(facts, failover.faultAtUs) };
 }
@@ -42,17 +43,23 @@ export function waitStatement(
   { summary, nodes }: HeadlineFacts,
   failover: FailoverPhases,
 ): WaitStatement {
-  const stepOf = (one: FailoverPhases): WaitStep =>
-    one.by === 'cluster'
-      ? clusterStep(one, nodes[one.master])
-      : sentinelStep(one, nodes[one.master]);
+  const stepOf = (one: FailoverPhases): WaitStep => currentStep(one, nodes[one.master]);
   const step = stepOf(failover);
   const isAlike = (one: FailoverPhases): boolean =>
     stepOf(one) === step && one.waitingFor?.have === failover.waitingFor?.have;
-  const isShared = step === 'noMajority' || step === 'noReplica';
+  const isShared = step === 'noMajority' || step === 'noReplica' || step === 'timeoutDown';
   const alike = isShared ? pendingFailovers(summary).filter(isAlike) : [failover];
   const masters = [...new Set(alike.map(({ master }) => master))].toSorted((a, b) => a - b);
   return { kind: 'wait', step, failover, masters };
+}
+
+function currentStep(failover: FailoverPhases, master: HeadlineNode | undefined): WaitStep {
+  if (failover.waitingFor?.block === 'noAuthPass' && isUp(master?.state ?? -1))
+    return 'wronglyDown';
+  return (
+    obstacleOf(failover) ??
+    (failover.by === 'cluster' ? clusterStep(failover, master) : sentinelStep(failover, master))
+  );
 }
 
 /** The master's present state counts, because a later fault may have followed the first one. */
@@ -66,22 +73,17 @@ function clusterStep(
   master: HeadlineNode | undefined,
 ): WaitStep {
   if (waitingFor === null || waitingFor.kind === 'pfail') return timeoutStep(master);
-  const { kind, denial, syncProblem } = waitingFor;
+  const { kind, denial } = waitingFor;
   if (kind === 'agreement' && faultKind === 'node.busy' && isUp(master?.state ?? -1))
     return 'agreementBusy';
-  if (kind === 'votes' && denial !== null) return 'votesRefused';
-  return kind === 'blocked' && syncProblem !== null ? 'neverSynced' : kind;
+  return kind === 'votes' && denial !== null ? 'votesRefused' : kind;
 }
 
 function sentinelStep(
   { waitingFor, isForced }: SentinelFailover,
   master: HeadlineNode | undefined,
 ): WaitStep {
-  if (waitingFor?.block === 'emptyReplica') return 'emptyReplica';
   switch (waitingFor?.kind) {
-    case undefined:
-    case 'sdown':
-      return timeoutStep(master);
     case 'odown':
       return 'quorum';
     case 'votes':
@@ -90,10 +92,7 @@ function sentinelStep(
     case 'choice':
     case 'promotion':
       return 'promoting';
-    case 'retry':
-      return waitingFor.canPeerStart ? 'oneRetrying' : 'retrying';
-    case 'blocked':
-      if (waitingFor.block === 'noAuthPass' && isUp(master?.state ?? -1)) return 'wronglyDown';
-      return waitingFor.block === 'noGoodReplica' ? 'noEligibleReplica' : 'barred';
+    default:
+      return timeoutStep(master);
   }
 }

@@ -1,6 +1,7 @@
 /** Finds the lasting problems that the headline states if there is no outage and no recent incident. */
 import type { ActiveCause } from '../../protocol/Summary.ts';
 import type { HeadlineFacts } from './HeadlineFacts.ts';
+import { exposedMasters } from './exposedMasters.ts';
 import { isMasterUp } from './headlineNodes.ts';
 import { migrationStatement } from './moveHeadline.ts';
 import { restartNotes } from './restartNotes.ts';
@@ -48,6 +49,17 @@ export function dataWarning(facts: HeadlineFacts): Statement | null {
   if (warning !== undefined) return { kind: 'version', warning };
   const note = restartNotes(facts).find(({ state }) => state === 'stray');
   return note === undefined ? null : { kind: 'restart', note };
+}
+
+/** Returns the worst result that the failure of a master would have now, or null if none is known. */
+export function greatestDanger({ summary }: HeadlineFacts): Statement | null {
+  // A shard that was built without a replica is not a result of any fault.
+  const hasSiblings = (node: number): boolean =>
+    (summary.shards[summary.nodes[node]?.shard ?? -1]?.nodes.length ?? 0) > 1;
+  const exposed = exposedMasters(summary).find(({ masters }) => masters.some(hasSiblings));
+  const count = summary.unreplicated - summary.ledger.atRisk;
+  if (count > 0) return { kind: 'unreplicated', count, exposed: exposed?.masters ?? [] };
+  return exposed === undefined ? null : { kind: 'exposed', exposed };
 }
 
 /** Reports a master that joined a running cluster and has no slots yet. */

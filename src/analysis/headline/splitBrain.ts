@@ -1,6 +1,7 @@
 /** Describes several running masters that accept writes for the same keys. */
 import type { FailoverPhases } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
+import { areConnected } from '../../protocol/network/Reachability.ts';
 import { isClusterOkAt, type HeadlineFacts } from './HeadlineFacts.ts';
 import { isMasterUp, isUp } from './headlineNodes.ts';
 import { isBlocked, pendingFailovers, waitStatement } from './pendingFailover.ts';
@@ -86,9 +87,5 @@ function awaitedEnd(
 }
 
 function isCut({ summary }: HeadlineFacts, one: NodeIndex, other: NodeIndex): boolean {
-  return summary.faults.some(
-    ({ kind, from, to }) =>
-      kind === 'cut' &&
-      ((from.includes(one) && to.includes(other)) || (from.includes(other) && to.includes(one))),
-  );
+  return !areConnected(summary.reachability, one, other, 'data');
 }

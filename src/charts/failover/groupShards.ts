@@ -1,4 +1,5 @@
 /** Decides which shards may share a row of the timeline. */
+import { SECOND_US } from '../../base/timeUnits.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import { spanUs, type TimeView } from '../time/TimeView.ts';
 import { isIn, type Period } from './laneSpans.ts';
@@ -86,12 +87,15 @@ function merged(
 }
 
 function areAlike(a: readonly Trouble[], b: readonly Trouble[], toleranceUs: number): boolean {
-  const isNear = (x: number, y: number): boolean => x === y || Math.abs(x - y) <= toleranceUs;
   return (
     a.length === b.length &&
     a.every((one, at) => {
       const { kind, reasons, fromUs, toUs } = b[at] as Trouble;
       const isSame = one.kind === kind && one.reasons === reasons;
+      const shorterUs = Math.min(toUs - fromUs, one.toUs - one.fromUs);
+      // In a long range, the tolerance alone would let a short period pass for a much longer one.
+      const limitUs = Math.min(toleranceUs, Math.max(SECOND_US, shorterUs / 2));
+      const isNear = (x: number, y: number): boolean => x === y || Math.abs(x - y) <= limitUs;
       return isSame && isNear(one.fromUs, fromUs) && isNear(one.toUs, toUs);
     })
   );

@@ -121,8 +121,9 @@ export class LargeClusterHistory {
     if (!this.isStale) return;
     this.isStale = false;
     this.version++;
-    const { fields, cuts } = this.traced;
-    const status = clusterStatusOf(this.cluster, fields, { faults: cuts, failovers: [], nowUs: 0 });
+    const { fields, network } = this.traced;
+    const { reachability } = network;
+    const status = clusterStatusOf(this.cluster, fields, { reachability, failovers: [], nowUs: 0 });
     const waiting = status.shards.filter((shard) => shard.availability === 'waits');
     const stuck = status.shards.filter((shard) => shard.availability === 'stuck');
     this.countSites(status);

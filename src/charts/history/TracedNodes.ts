@@ -5,22 +5,16 @@
  */
 import { nodesOf } from '../../base/nodesOf.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
+import { LASTING_BLOCKS } from '../../protocol/failover/Obstacle.ts';
 import { FAULT_BY_TRACE } from '../../protocol/faults/faults.table.ts';
 import { NodeField, NodeRole, ProcessState } from '../../protocol/Frame.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { NodeSummary } from '../../protocol/Summary.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
-import type { CutPlane, LinkFault } from '../../protocol/WorldInput.ts';
+import type { LinkFault } from '../../protocol/WorldInput.ts';
+import { TracedNetwork } from '../../protocol/network/TracedNetwork.ts';
 import type { LargeCluster } from '../large/groupLargeCluster.ts';
 import { numberFact } from '../timeline/beliefs.ts';
-
-/** Reasons for not starting an election that do not go away with time. */
-const LASTING: ReadonlySet<string> = new Set([
-  'noReplicaFailover',
-  'masterTakenForReplica',
-  'neverInSync',
-  'dataTooOld',
-]);
 
 export type TracedSetup = Pick<RunSetup, 'processes' | 'settled'>;
 
@@ -38,11 +32,12 @@ const NO_NODE = -1;
 export class TracedNodes {
   /** The state of every node, as a flat array in the format of `FrameView.nodes`. */
   readonly fields: Float64Array;
-  cuts: readonly LinkFault[] = [];
+  network: TracedNetwork;
   private readonly isCluster: boolean;
 
   constructor(setup: TracedSetup, cluster: LargeCluster) {
     this.fields = new Float64Array(cluster.cards.length * NodeField.size);
+    this.network = new TracedNetwork(cluster.cards.map(({ machine }) => machine));
     this.isCluster = cluster.isCluster;
     for (const card of cluster.cards) this.begin(card, setup, cluster);
   }
@@ -53,7 +48,7 @@ export class TracedNodes {
    */
   resume({ fields, cuts, replaced }: Present): void {
     this.fields.set(fields.subarray(0, this.fields.length));
-    this.cuts = cuts;
+    this.network = new TracedNetwork(this.network.machineOf, cuts);
     for (const node of replaced) this.write(node, NodeField.slots, 0);
   }
 
@@ -83,7 +78,9 @@ export class TracedNodes {
       case 'failover.scheduled':
         return this.write(node, NodeField.isBarred, 0);
       case 'failover.blocked':
-        return LASTING.has(String(facts['reason'])) && this.write(node, NodeField.isBarred, 1);
+        return (
+          LASTING_BLOCKS.has(String(facts['reason'])) && this.write(node, NodeField.isBarred, 1)
+        );
       default:
         return event.kind.startsWith('fault.') && this.takeFault(event);
     }
@@ -115,11 +112,8 @@ export class TracedNodes {
         if (facts['files'] === 'lost' && this.isCluster) this.forget(node);
         return this.write(node, NodeField.state, ProcessState.up);
       default:
+        return this.network.take(event);
     }
-    const id = numberFact(event, 'fault');
-    if (kind === 'fault.cut') this.cuts = [...this.cuts, cutOf(event)];
-    if (kind === 'fault.heal') this.cuts = this.cuts.filter((cut) => id >= 0 && cut.id !== id);
-    return kind === 'fault.cut' || kind === 'fault.heal';
   }
 
   private stop(node: number, state: number): boolean {
@@ -154,20 +148,4 @@ export class TracedNodes {
     this.fields[at] = value;
     return hasChanged;
   }
-}
-
-function cutOf(event: TraceEvent): LinkFault {
-  const { facts, atUs } = event;
-  const side = (name: string): readonly number[] => String(facts[name]).split(',').map(Number);
-  return {
-    id: numberFact(event, 'fault'),
-    kind: 'cut',
-    from: side('from'),
-    to: side('to'),
-    ways: facts['ways'] === 'one' ? 'one' : 'both',
-    clients: false,
-    amount: 0,
-    sinceUs: atUs,
-    ...(facts['plane'] === undefined ? {} : { plane: facts['plane'] as CutPlane }),
-  };
 }

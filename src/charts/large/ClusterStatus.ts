@@ -2,6 +2,7 @@
  * The status of a large cluster at one time: each node's role in its shard, and each shard's
  * availability to clients.
  */
+import type { Obstacle } from '../../protocol/failover/Obstacle.ts';
 
 export const NodeMark = {
   serves: 0,
@@ -33,10 +34,7 @@ export const NodeMark = {
 } as const;
 
 export type StuckReason =
-  | 'noReplica' // No replica is running.
-  | 'apart' // The master's replicas are partitioned from the majority.
-  | 'noMajority' // No node can reach a majority of the voting masters or Sentinels.
-  | 'ineligible' // The master's replicas have no data, have stale data or are not allowed to fail over.
+  | Obstacle
   | 'unwatched' // The deployment uses neither Cluster nor Sentinel.
   | 'forgotten'; // The master restarted without its files, and no node claims its slots.
 

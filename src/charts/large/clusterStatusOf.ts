@@ -27,14 +27,19 @@ const MASTER_MARKS = {
 export function clusterStatusOf(
   cluster: LargeCluster,
   fields: Float64Array,
-  summary: Pick<RunSummary, 'faults' | 'failovers' | 'nowUs'>,
+  summary: Pick<RunSummary, 'reachability' | 'failovers' | 'nowUs'>,
   unavailable: readonly UnavailableShard[] = [],
 ): ClusterStatus {
   const nodes = new NodeFields(fields, cluster.cards.length);
   const voters = cluster.isCluster
     ? ownersOf(cluster, nodes, summary.failovers)
     : nodes.all.filter((node) => nodes.isSentinel(node));
-  const majority = majorityOf(nodes, voters, summary.faults);
+  const majority = majorityOf(
+    nodes,
+    voters,
+    summary.reachability,
+    cluster.isCluster ? 'bus' : 'data',
+  );
   const failovers = new Map(summary.failovers.map((one) => [one.master, one]));
   const followers = nodes.followers();
   const refusing = new Set(unavailable.map(({ node }) => node));

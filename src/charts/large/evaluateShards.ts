@@ -5,6 +5,8 @@
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { NodeField } from '../../protocol/Frame.ts';
 import type { FailoverPhases } from '../../protocol/Summary.ts';
+import { lastingObstacleOf } from '../../protocol/failover/Obstacle.ts';
+import { judgeElection } from '../../protocol/failover/judgeElection.ts';
 import type { NodeFields } from './NodeFields.ts';
 import type { LargeCluster } from './groupLargeCluster.ts';
 import type { Majority } from './majorityOf.ts';
@@ -61,7 +63,11 @@ function evaluateShard(facts: ShardFacts, master: number): ShardStatus {
   const replicas = facts.followers.get(master) ?? [];
   const shard = { master, replicas, slots: nodes.slots(master), reason: null };
   if (nodes.isOut(master) || (isWatched && majority.cutOff[master] === 1)) {
-    const reason = whyStuck(facts, master, replicas);
+    const failover = facts.failovers.get(master);
+    const obstacle = failover?.waitingFor
+      ? lastingObstacleOf(failover)
+      : unreportedObstacle(facts, master);
+    const reason = obstacle ?? barredObstacle(facts, replicas);
     return { ...shard, reason, availability: reason === null ? 'waits' : 'stuck' };
   }
   const isOk = !cluster.isCluster || nodes.read(master, NodeField.clusterOk) === 1;
@@ -71,22 +77,32 @@ function evaluateShard(facts: ShardFacts, master: number): ShardStatus {
   };
 }
 
-function whyStuck(
-  { nodes, majority, isWatched, failovers }: ShardFacts,
+/** The engine reports only the present and its latest failovers, so its rule is applied to the rest. */
+function unreportedObstacle(
+  { cluster, nodes, majority, isWatched, followers }: ShardFacts,
   master: number,
+): StuckReason | null {
+  const { obstacle } = judgeElection(
+    {
+      electorate: majority.electorate,
+      followers,
+      isRunning: (node) => !nodes.isOut(node),
+      votesNeededBy: () => majority.need,
+    },
+    master,
+  );
+  if (obstacle !== 'noMajority' || cluster.isCluster) return obstacle;
+  return isWatched ? 'fewSentinels' : 'unwatched';
+}
+
+/** The engine marks a replica that cannot start an election, even before its master is marked FAIL. */
+function barredObstacle(
+  { cluster, nodes, majority: { electorate, need } }: ShardFacts,
   replicas: readonly number[],
 ): StuckReason | null {
-  if (isWatched && majority.have < majority.need) return 'noMajority';
-  if (replicas.length === 0) return 'noReplica';
-  if (!isWatched) return 'unwatched';
-  const reachable = replicas.filter((node) => majority.reaches(node));
-  if (reachable.length === 0) return 'apart';
-  const failover = failovers.get(master);
-  const wait = failover?.waitingFor;
-  if (failover?.by === 'sentinels') return wait?.kind === 'blocked' ? 'ineligible' : null;
-  const isViewWrong = wait?.kind === 'blocked' && wait.block === 'masterTakenForReplica';
-  const isBarred = reachable.every((node) => nodes.read(node, NodeField.isBarred) === 1);
-  return isViewWrong || isBarred ? 'ineligible' : null;
+  const electable = replicas.filter((node) => electorate.votersSeenBy(node) >= need);
+  const isBarred = electable.every((node) => nodes.read(node, NodeField.isBarred) === 1);
+  return cluster.isCluster && electable.length > 0 && isBarred ? 'blocked' : null;
 }
 
 /**

@@ -1,20 +1,16 @@
-/**
- * Determines which nodes can reach a majority of the voting masters or Sentinels, and which nodes
- * are partitioned from the rest.
- */
-import type { LinkFault } from '../../protocol/WorldInput.ts';
+/** Finds the best-connected side of a large cluster, and the nodes that are partitioned from it. */
+import { Electorate } from '../../protocol/failover/Electorate.ts';
+import type { Reachability } from '../../protocol/network/Reachability.ts';
+import type { CutPlane } from '../../protocol/WorldInput.ts';
 import type { NodeFields } from './NodeFields.ts';
-import { sidesOf } from './sidesOf.ts';
 
 export interface Majority {
-  /**
-   * The largest number of running voters (masters with slots, or Sentinels) that any side of a
-   * partition can reach.
-   */
+  /** The running voters: masters with slots, or Sentinels. */
+  readonly electorate: Electorate;
+  /** The largest number of them that any node can reach. */
   readonly have: number;
   readonly need: number;
   readonly cutOff: Uint8Array;
-  reaches(node: number): boolean;
 }
 
 /**
@@ -24,24 +20,22 @@ export interface Majority {
 export function majorityOf(
   nodes: NodeFields,
   voters: readonly number[],
-  faults: readonly LinkFault[],
+  network: Reachability,
+  plane: CutPlane,
 ): Majority {
-  const { count, sideOf, canTalk } = sidesOf(nodes.all.length, faults);
-  const reachableBy = (who: readonly number[]): readonly number[] => {
-    const own = Array.from({ length: count }, () => 0);
-    for (const node of who) own[sideOf[node] ?? 0] = (own[sideOf[node] ?? 0] ?? 0) + 1;
-    return own.map((_, side) => own.reduce((sum, n, to) => sum + (canTalk(side, to) ? n : 0), 0));
-  };
-  const running = reachableBy(voters.filter((node) => !nodes.isOut(node)));
-  const totals = reachableBy(nodes.all);
-  const worth = running.map((have, side) => have * (nodes.all.length + 1) + (totals[side] ?? 0));
+  const electorate = new Electorate(
+    network,
+    plane,
+    voters.filter((node) => !nodes.isOut(node)),
+  );
+  const everyNode = new Electorate(network, plane, nodes.all);
+  const worth = nodes.all.map(
+    (node) => electorate.votersSeenBy(node) * (nodes.all.length + 1) + everyNode.votersSeenBy(node),
+  );
   const best = worth.indexOf(Math.max(...worth));
   const need = Math.floor(voters.length / 2) + 1;
-  const isApart = running.map((have, side) => have < need && !canTalk(side, best));
-  return {
-    have: running[best] ?? 0,
-    need,
-    cutOff: Uint8Array.from(sideOf, (side) => (isApart[side] === true ? 1 : 0)),
-    reaches: (node) => (running[sideOf[node] ?? 0] ?? 0) >= need,
-  };
+  const cutOff = Uint8Array.from(nodes.all, (node) =>
+    Number(electorate.votersSeenBy(node) < need && !electorate.canTalk(node, best)),
+  );
+  return { electorate, have: electorate.votersSeenBy(best), need, cutOff };
 }

@@ -34,10 +34,7 @@ export interface MassFailure {
    */
   readonly waiting: number;
   readonly stuck: readonly number[];
-  /**
-   * The number of reachable voters (masters with slots, or Sentinels) and the number needed for a
-   * majority, or null if a majority is reachable.
-   */
+  /** The number of masters that can vote and the number needed, or null if there are enough. */
   readonly minority: { readonly have: number; readonly need: number } | null;
   readonly action: RecoveryAction | null;
 }

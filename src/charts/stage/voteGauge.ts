@@ -28,12 +28,3 @@ export function voteGauge(voters: readonly Segment[], needed: number): VoteGauge
   const segments = [...voters, ...missing].toSorted((a, b) => ORDER.indexOf(a) - ORDER.indexOf(b));
   return { segments, needed };
 }
-
-function countOf({ segments }: VoteGauge, wanted: Segment): number {
-  return segments.filter((one) => one === wanted).length;
-}
-
-/** Whether the required number of votes can still be reached if all undecided voters vote yes. */
-export function canReach(gauge: VoteGauge): boolean {
-  return countOf(gauge, 'yes') + countOf(gauge, 'open') >= gauge.needed;
-}

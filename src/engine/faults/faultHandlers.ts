@@ -282,7 +282,14 @@ export function addLinkFault(world: World, fault: Omit<LinkFault, 'id' | 'sinceU
     amount,
     ...(plane === undefined ? {} : { plane }),
   });
-  const facts = { fault: id, ways, from: from.join(','), to: to.join(','), amount };
+  const facts = {
+    fault: id,
+    ways,
+    from: from.join(','),
+    to: to.join(','),
+    amount,
+    ...(plane && { plane }),
+  };
   noteFault(world, [...from, ...to], emit(world, NO_NODE, `fault.${kind}`, facts));
   return ok(null);
 }

@@ -6,17 +6,21 @@
  */
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
+import { Electorate } from '../../protocol/failover/Electorate.ts';
+import type { ElectionFacts } from '../../protocol/failover/judgeElection.ts';
 import type { ClusterState } from '../cluster/ClusterState.ts';
+import { quorum } from '../cluster/failure.ts';
 import type { World } from '../kernel/World.ts';
-import { passesBothWays } from '../network/faults.ts';
 import { clusterAt, everyNode, isAlive, isVoter, masterNodeOf } from '../topology/identity.ts';
 import { slotOwners } from '../topology/slotOwners.ts';
+import { reachabilityOf } from './reachability.ts';
 
-export class ClusterSnapshot {
+export class ClusterSnapshot implements ElectionFacts {
   readonly world: World;
   /** The running nodes that can detect failures, vote or take over. */
   readonly running: readonly NodeIndex[];
   readonly voters: ReadonlySet<NodeIndex>;
+  readonly electorate: Electorate;
   /** Each node's cluster state, or null if it is not in a cluster or has exited. */
   readonly clusters: readonly (ClusterState | null)[];
   /** For each node timeout in ms, the number of running nodes that use it. */
@@ -27,15 +31,6 @@ export class ClusterSnapshot {
    * Running nodes, grouped by the master that they are configured to replicate from (-1 for none).
    */
   readonly followers = new Map<NodeIndex, NodeIndex[]>();
-  /**
-   * The side of the network partition that each node is on. Two nodes are on the same side if every
-   * active partition affects them in the same way. A side is identified by the index of its first
-   * node.
-   */
-  private readonly sideOf: readonly NodeIndex[];
-  private readonly votersOfSide = new Map<NodeIndex, number>();
-  private readonly reached = new Map<NodeIndex, number>();
-  private readonly talks = new Map<number, boolean>();
   private knownOwners: ReadonlySet<NodeIndex> | undefined;
 
   constructor(world: World) {
@@ -44,7 +39,7 @@ export class ClusterSnapshot {
       (node) => isAlive(world, node) && !isSentinel(world.processes[node]),
     );
     this.voters = new Set(this.running.filter((node) => isVoter(world, node)));
-    this.sideOf = sidesOf(world);
+    this.electorate = new Electorate(reachabilityOf(world), 'bus', this.voters);
     this.clusters = everyNode(world).map((node) => clusterAt(world, node));
     this.suspicious = this.running.filter((node) => {
       const cluster = this.clusters[node];
@@ -56,7 +51,6 @@ export class ClusterSnapshot {
       const master = masterNodeOf(world, node);
       if (this.followers.get(master)?.push(node) === undefined) this.followers.set(master, [node]);
     }
-    for (const voter of this.voters) countUp(this.votersOfSide, this.sideOf[voter] as number);
   }
 
   /**
@@ -69,59 +63,15 @@ export class ClusterSnapshot {
     ));
   }
 
-  /** Whether the cluster bus works in both directions between two nodes. */
-  canTalk(a: NodeIndex, b: NodeIndex): boolean {
-    const { world, sideOf, talks } = this;
-    const [one, other] = [sideOf[a] as number, sideOf[b] as number];
-    const pair = one * sideOf.length + other;
-    let isOpen = talks.get(pair);
-    if (isOpen === undefined) {
-      const [from, to] = [hostOf(world, one), hostOf(world, other)];
-      isOpen = passesBothWays(world, from, to, 'bus');
-      talks.set(pair, isOpen);
-    }
-    return isOpen;
+  isRunning(node: NodeIndex): boolean {
+    return isAlive(this.world, node);
   }
 
-  /**
-   * Number of masters with slots that a running node can reach, including itself but excluding
-   * `without`.
-   */
-  votersSeenBy(from: NodeIndex, without: NodeIndex): number {
-    const own = this.sideOf[from] as number;
-    let count = this.reached.get(own);
-    if (count === undefined) {
-      count = 0;
-      for (const [side, voters] of this.votersOfSide) if (this.canTalk(own, side)) count += voters;
-      this.reached.set(own, count);
-    }
-    return count - (this.voters.has(without) && this.canTalk(from, without) ? 1 : 0);
+  votesNeededBy(candidate: NodeIndex): number {
+    return quorum(this.clusters[candidate]?.size ?? 1);
   }
 }
 
 function countUp(counts: Map<number, number>, key: number): void {
   counts.set(key, (counts.get(key) ?? 0) + 1);
-}
-
-function hostOf({ processes }: World, node: NodeIndex): number {
-  return processes[node]?.host ?? -1;
-}
-
-function sidesOf(world: World): readonly NodeIndex[] {
-  const cuts = world.net.faults
-    .filter(({ kind }) => kind === 'cut')
-    .map(({ fromHosts, toHosts }) => [new Set(fromHosts), new Set(toHosts)] as const);
-  const firsts = new Map<string, NodeIndex>();
-  return everyNode(world).map((node) => {
-    const host = hostOf(world, node);
-    let key = world.hosts[host]?.isUp === false ? 'down' : '';
-    for (const [from, to] of cuts) {
-      // A host can be listed on both sides of a partition. It is then cut off from every other such
-      // host, although it can still reach itself, so it must be put in a group of its own.
-      if (from.has(host) && to.has(host)) key += `(${host})`;
-      else key += from.has(host) ? 'f' : to.has(host) ? 't' : '-';
-    }
-    if (!firsts.has(key)) firsts.set(key, node);
-    return firsts.get(key) as number;
-  });
 }

@@ -4,7 +4,7 @@
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { ClaimedRange, SideView, SlotOwnership } from '../../protocol/SlotOwnership.ts';
-import type { LinkFault } from '../../protocol/WorldInput.ts';
+import type { Reachability } from '../../protocol/network/Reachability.ts';
 import { runningJobs } from '../cluster/atomic/MigrationState.ts';
 import { slotsIn } from '../cluster/atomic/slotRanges.ts';
 import type { World } from '../kernel/World.ts';
@@ -14,12 +14,14 @@ import { slotClaims, slotOwners, strongestClaims } from '../topology/slotOwners.
 import { SlotMap } from '../topology/SlotMap.ts';
 
 const NONE = -1;
+/** Each view reads a whole slot table, and the picture has no room for more sides. */
+const VIEWS_MAX = 6;
 
-export function slotOwnership(world: World, faults: readonly LinkFault[]): SlotOwnership {
+export function slotOwnership(world: World, network: Reachability): SlotOwnership {
   const owners = slotOwners(world, NONE);
-  const cut = faults.findLast(({ kind }) => kind === 'cut');
-  const sides = cut === undefined ? [] : [cut.from, cut.to].flatMap((side) => viewOf(world, side));
-  return { ranges: rangesOf(owners, weakestClaims(world)), sides: sides.length === 2 ? sides : [] };
+  const sides =
+    network.sides.length > VIEWS_MAX ? [] : network.sides.flatMap((side) => viewOf(world, side));
+  return { ranges: rangesOf(owners, weakestClaims(world)), sides: sides.length > 1 ? sides : [] };
 }
 
 /** For each slot, the running master with the lowest epoch that claims it. */

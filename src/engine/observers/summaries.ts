@@ -12,6 +12,7 @@ export function nodeSummaries(world: World): readonly NodeSummary[] {
       kind,
       name: process?.name ?? '',
       id: nodeId(world, columnAt(world, index)),
+      machine: process?.host ?? -1,
       ip: world.hosts[process?.host ?? -1]?.ip ?? '',
       port: process?.port ?? 0,
       shard,

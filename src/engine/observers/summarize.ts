@@ -19,6 +19,7 @@ import { linkFaults } from '../network/faults.ts';
 import type { World } from '../kernel/World.ts';
 import { atomicMigrations } from './atomicMigrations.ts';
 import { busTraffic } from './busTraffic.ts';
+import { listMachines, reachabilityOf } from './reachability.ts';
 import { nodeSummaries, shardSummaries } from './summaries.ts';
 import type { BySeq } from './failover/chainOf.ts';
 import { exposedMasters } from './failover/exposedMasters.ts';
@@ -88,8 +89,8 @@ export function summarize(
   const isWatched = world.processes.some(isSentinel);
   const sentinels = isWatched ? sentinelViews(world) : [];
   const roll = new ClusterSnapshot(world);
-  const faults = linkFaults(world);
-  const slots = hasSlots(world.shared.setup) ? slotOwnership(world, faults) : undefined;
+  const reachability = reachabilityOf(world);
+  const slots = hasSlots(world.shared.setup) ? slotOwnership(world, reachability) : undefined;
   const unannounced = unannouncedMasters(world);
   const writes = countIfAny(world, unannounced);
   const handovers = listManualFailovers(world, past);
@@ -100,7 +101,8 @@ export function summarize(
     nowUs: world.nowUs,
     nodes: nodeSummaries(world),
     shards: shardSummaries(world),
-    faults,
+    faults: linkFaults(world),
+    reachability,
     nodeFaults: world.nodeFaults,
     failovers: allFailovers(world, past, roll, sentinels),
     causes: ongoingCauses(world, { commandOf, sentinels, handovers, past }),
@@ -162,7 +164,7 @@ function casesOf(world: World, past: TracePast): FailoverCases {
   const begin = (): FailoverCases => {
     const nodes = [...processes.keys()];
     return new FailoverCases(
-      processes.map(({ shard }) => shard),
+      { shardOf: processes.map(({ shard }) => shard), machineOf: listMachines(world) },
       nodes.filter((node) => ownsFirstSlots(processes[node])),
       (seq) => past.bySeq(seq),
       nodes.slice(setup.processes.length),

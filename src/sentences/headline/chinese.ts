@@ -1,5 +1,6 @@
 import type { english } from './english.ts';
 import type { Translated } from '../../i18n/Translated.ts';
+import { obstacleChinese } from './obstacleChinese.ts';
 import { outageChinese } from './outageChinese.ts';
 import { outcomeChinese } from './outcomeChinese.ts';
 import { warningChinese } from './warningChinese.ts';
@@ -7,6 +8,7 @@ import { supervisorChinese } from './supervisorChinese.ts';
 import { versionChinese } from './versionChinese.ts';
 
 export const chinese: Translated<typeof english> = {
+  ...obstacleChinese,
   ...outageChinese,
   ...outcomeChinese,
   ...warningChinese,

@@ -1,3 +1,4 @@
+import { obstacleEnglish } from './obstacleEnglish.ts';
 import { outageEnglish } from './outageEnglish.ts';
 import { outcomeEnglish } from './outcomeEnglish.ts';
 import { warningEnglish } from './warningEnglish.ts';
@@ -9,6 +10,7 @@ import { versionEnglish } from './versionEnglish.ts';
  * is one sentence. Its variant with the suffix `Short` is used if the headline would be too long.
  */
 export const english = {
+  ...obstacleEnglish,
   ...outageEnglish,
   ...outcomeEnglish,
   ...warningEnglish,

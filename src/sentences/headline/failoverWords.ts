@@ -20,13 +20,13 @@ type NameOf = (node: number) => string;
  * Returns why a failover is blocked, as a clause for the end of a sentence, or an empty string if
  * it is not blocked.
  */
-export function describeObstacle(failover: FailoverPhases, nameOf: NameOf, t: T): string {
-  const obstacle = obstacleOf(failover, nameOf);
-  if (obstacle === null) return '';
-  const reason = describeCause(causeTranslator(t), obstacle.id, obstacle.facts);
+export function describeFailoverCause(failover: FailoverPhases, nameOf: NameOf, t: T): string {
+  const cause = findFailoverCause(failover, nameOf);
+  if (cause === null) return '';
+  const reason = describeCause(causeTranslator(t), cause.id, cause.facts);
   const isOfReplica =
     failover.by === 'sentinels' && failover.waitingFor?.ineligible[0] !== undefined;
-  return isOfReplica ? t('headline.ineligible', { node: obstacle.facts.node, reason }) : reason;
+  return isOfReplica ? t('headline.ineligible', { node: cause.facts.node, reason }) : reason;
 }
 
 /** Says why a manual failover timed out, or returns an empty string if it has not. */
@@ -39,30 +39,25 @@ export function describeTimeout(handover: ManualFailover, nameOf: NameOf, t: T):
   });
 }
 
-/** Whether a failover is blocked by the replica that the leading Sentinel has selected. */
-export function isAfterSelection({ waitingFor }: FailoverPhases): boolean {
-  return waitingFor?.block === 'chosenGone' || waitingFor?.block === 'orderRefused';
-}
-
 export function formatTimeout(ms: number): string {
   return `${Number((ms / 1_000).toPrecision(3))} s`;
 }
 
 /** The cause that a sentence about a failover names, with the values for its texts. */
-export interface Obstacle {
+export interface NamedCause {
   readonly id: CauseId;
   readonly facts: CauseFacts;
 }
 
 /** Returns why a failover is blocked or was unnecessary, or null if it is neither. */
-export function obstacleOf(failover: FailoverPhases, nameOf: NameOf): Obstacle | null {
+export function findFailoverCause(failover: FailoverPhases, nameOf: NameOf): NamedCause | null {
   return failover.by === 'cluster'
-    ? clusterObstacle(failover, nameOf)
-    : sentinelObstacle(failover, nameOf);
+    ? clusterCause(failover, nameOf)
+    : sentinelCause(failover, nameOf);
 }
 
 /** If no replica is eligible, one reason is given, of a running replica if possible. The panel lists them all. */
-function sentinelObstacle(failover: SentinelFailover, nameOf: NameOf): Obstacle | null {
+function sentinelCause(failover: SentinelFailover, nameOf: NameOf): NamedCause | null {
   const { waitingFor, needlessCause } = failover;
   if (waitingFor === null)
     return needlessCause && { id: needlessCause, facts: factsOfNeedlessFailover(failover, nameOf) };
@@ -75,7 +70,7 @@ function sentinelObstacle(failover: SentinelFailover, nameOf: NameOf): Obstacle 
 }
 
 /** If the candidate replica never synced, the reason for the failed sync is reported instead. */
-function clusterObstacle({ waitingFor, master }: ClusterFailover, nameOf: NameOf): Obstacle | null {
+function clusterCause({ waitingFor, master }: ClusterFailover, nameOf: NameOf): NamedCause | null {
   if (waitingFor === null) return null;
   const { kind, candidate, keys, ageUs, block, denial, syncProblem } = waitingFor;
   const age = formatDuration(Math.max(0, ageUs));

@@ -17,12 +17,18 @@ export const outageEnglish = {
   effect_unavailable: '{{what}} have been unavailable for {{length}}',
   effect_unmeasured: '{{what}} would fail now',
   outageOfTwo: '{{clause}}, and shard {{other}} is affected too.',
-  outageOfTwoShort: '{{clause}}.',
+  outageOfTwoShort: 'Shards {{shard}} and {{other}} have an outage.',
   outageOfMany: '{{clause}}, and {{count}} other shards are affected too.',
   outageOfManyShort: '{{clause}}.',
   clusterDown: 'The cluster is down (CLUSTERDOWN), and {{clause}}.',
   clusterDownShort: 'The cluster is down (CLUSTERDOWN).',
-  wait_timeoutDown:
+  clusterDownFew: 'The cluster is down (CLUSTERDOWN): shards {{shards}} have no working master.',
+  clusterDownFewShort: 'Shards {{shards}} have an outage (CLUSTERDOWN).',
+  clusterDownMany: 'The cluster is down (CLUSTERDOWN): {{count}} shards have no working master.',
+  clusterDownManyShort: 'The cluster is down (CLUSTERDOWN).',
+  wait_timeoutDown_other:
+    '{{names}} are down, and the other nodes are waiting for their {{timeout}} timeout to expire.',
+  wait_timeoutDown_one:
     '{{master}} is down, and the other nodes are waiting for their {{timeout}} timeout to expire.',
   wait_timeoutPaused:
     '{{master}} is paused (SIGSTOP), and will be marked PFAIL once a ping goes unanswered for {{timeout}}.',
@@ -57,45 +63,12 @@ export const outageEnglish = {
     '{{candidate}} is waiting for votes, but {{denier}} refused because {{reason}}.',
   wait_votesRefusedShort:
     '{{candidate}} is waiting for votes, but {{denier}} refused to vote for it.',
-  wait_blocked: 'Replica {{candidate}} cannot replace master {{master}}, because {{reason}}.',
-  wait_blockedShort: 'Replica {{candidate}} cannot start an election to replace master {{master}}.',
-  wait_neverSynced:
-    'Replica {{candidate}} cannot replace master {{master}}, because its sync has not finished: {{reason}}.',
-  wait_neverSyncedShort:
-    'Replica {{candidate}} cannot replace master {{master}}, because its sync has not finished.',
-  wait_noMajority: '{{names}} cannot fail over: an election needs {{votes}}, and {{voters}}.',
-  votes_one: 'one vote',
-  votes_other: '{{count}} votes',
-  voters_zero: 'no master can vote',
-  voters_one: 'only one master can vote',
-  voters_other: 'only {{count}} masters can vote',
-  wait_apart:
-    'Replica {{candidate}} cannot replace master {{master}} until it can reach a majority of the masters.',
-  wait_noReplica_one:
-    'Master {{names}} has no running replica, so the cluster is waiting for {{names}} to rejoin.',
-  wait_noReplica_other:
-    '{{names}} have no running replicas, so the cluster is waiting for these masters to rejoin.',
-  wait_alone:
-    'No other node is running, so none can detect the failure of {{master}} or replace it.',
   wait_quorum:
     '{{sentinel}} has marked {{master}} as down (SDOWN), but {{need}} Sentinels must agree (ODOWN) before a failover can start.',
   wait_electing:
     '{{sentinel}} has started a failover of {{master}}, and needs more votes to become the leader.',
   wait_promoting:
     'Sentinel {{sentinel}} is running a failover to replace {{master}} with a replica.',
-  wait_retrying:
-    'The Sentinels must wait 2 × failover-timeout before they can retry the failover of {{master}}.',
-  wait_oneRetrying:
-    '{{sentinel}} must wait 2 × failover-timeout, and no other Sentinel has started a new failover of {{master}} yet.',
-  wait_emptyReplica:
-    'The failover of {{master}} is blocked, and forcing it would promote {{candidate}}, which has not synced since it started.',
-  wait_barred: 'The Sentinels cannot replace {{master}}: {{reason}}.',
-  wait_barredShort: 'The Sentinels cannot replace {{master}}.',
-  wait_unfinished: 'The Sentinels cannot finish the failover: {{reason}}.',
-  wait_noEligibleReplica:
-    'The Sentinels have no replica to promote: replica {{ineligible}} is ineligible because {{reason}}.',
-  wait_noEligibleReplicaShort:
-    'The Sentinels find no replica that is eligible to replace {{master}}.',
   wait_wronglyDown:
     'The Sentinels have marked {{master}} as down, although it is running: {{reason}}.',
   wait_wronglyDownShort:

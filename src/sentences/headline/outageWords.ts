@@ -9,15 +9,22 @@ import {
 } from '../../analysis/headline/Statement.ts';
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import type { T } from '../../i18n/translate.ts';
+import { isObstacle } from '../../protocol/failover/Obstacle.ts';
 import { causeTranslator, describeCause } from '../diagnosis/describeCause.ts';
 import type { Cast } from './Cast.ts';
-import { formatTimeout, isAfterSelection, obstacleOf } from './failoverWords.ts';
-import { formatNames } from './formatNames.ts';
+import { formatTimeout, findFailoverCause } from './failoverWords.ts';
+import { formatNames, NAMES_MAX } from './formatNames.ts';
+import { describeObstacle, nameObstacle } from './obstacleWords.ts';
 import { withWritesAtRisk } from './withClause.ts';
 
 export function describeOutage(statement: OutageStatement, cast: Cast, t: T): string {
   if (statement.kind === 'starting') return t(`headline.starting_${statement.access}`);
-  const { affected, effect, lengthUs, otherShards, isClusterDown } = statement;
+  const { affected, effect, lengthUs, otherShards, masterless, isClusterDown } = statement;
+  if (isClusterDown && masterless.length > 1) {
+    const key =
+      masterless.length > NAMES_MAX ? 'headline.clusterDownMany' : 'headline.clusterDownFew';
+    return t(key, { count: masterless.length, shards: formatNames(masterless, cast.letterOf, t) });
+  }
   // If the cluster is down, so are all the slots of the shard.
   const scope = isClusterDown && affected.scope === 'slots' ? 'shard' : affected.scope;
   const what = describeAffected({ ...affected, scope }, cast, t);
@@ -35,6 +42,7 @@ export function describeOutage(statement: OutageStatement, cast: Cast, t: T): st
   return t(count === 0 ? 'headline.sentence' : key, {
     clause: clause.charAt(0).toUpperCase() + clause.slice(1),
     count,
+    shard: cast.letterOf(affected.shard),
     other: cast.letterOf(otherShards[0] ?? -1),
   });
 }
@@ -47,8 +55,9 @@ function describeAffected({ access, scope, shard, slots }: Affected, cast: Cast,
 export function describeWait(statement: WaitStatement, cast: Cast, t: T): string {
   const { step, failover, masters, isOutageOlder } = statement;
   const { nameOf } = cast;
-  const { candidate = -1, have = 0, need = 0 } = failover.waitingFor ?? {};
-  const obstacle = obstacleOf(failover, nameOf);
+  if (isObstacle(step)) return describeObstacle(failover, nameOf, t, masters);
+  const { candidate = -1, need = 0 } = failover.waitingFor ?? {};
+  const cause = findFailoverCause(failover, nameOf);
   const params = {
     master: nameOf(failover.master),
     names: formatNames(masters, nameOf, t),
@@ -56,10 +65,7 @@ export function describeWait(statement: WaitStatement, cast: Cast, t: T): string
     candidate: nameOf(candidate),
     command: failover.command,
     need,
-    votes: t('headline.votes', { count: need }),
-    voters: t('headline.voters', { count: have }),
-    ineligible: obstacle?.facts.node,
-    reason: obstacle && describeCause(causeTranslator(t), obstacle.id, obstacle.facts),
+    reason: cause && describeCause(causeTranslator(t), cause.id, cause.facts),
   };
   if (isTimeoutStep(step) && isOutageOlder === true)
     return t(`headline.${failover.by === 'cluster' ? 'wait' : 'sentinels'}Late_${step}`, params);
@@ -72,13 +78,8 @@ export function describeWait(statement: WaitStatement, cast: Cast, t: T): string
     const timeout = formatTimeout(failover.downAfterMs);
     return t(`headline.sentinels_${step}`, { ...params, timeout });
   }
-  const { sentinel = -1, ineligible = [] } = failover.waitingFor ?? {};
-  if (isAfterSelection(failover)) return t('headline.wait_unfinished', params);
-  const isUnspecific = step === 'noEligibleReplica' && ineligible.length === 0;
-  const key = isUnspecific
-    ? 'headline.wait_noEligibleReplicaShort'
-    : (`headline.wait_${step}` as const);
-  return t(key, { ...params, sentinel: nameOf(sentinel) });
+  const sentinel = nameOf(failover.waitingFor?.sentinel ?? -1);
+  return t(`headline.wait_${step}`, { ...params, sentinel });
 }
 
 export function describeExplanation(statement: Explanation, { nameOf }: Cast, t: T): string {
@@ -117,6 +118,15 @@ export function describeSplit(statement: SplitStatement, { nameOf }: Cast, t: T)
   const about = { names: formatNames(rivals, nameOf, t), count: rivals.length };
   if (statement.kind === 'splitUntil')
     return withWritesAtRisk(t(`headline.until_${statement.until}`, about), statement.atRisk, t);
+  if (statement.blocked !== undefined) {
+    const { failover, step } = statement.blocked;
+    const masters = [statement.master, ...rivals].filter((node) => node >= 0);
+    return t('headline.blockedAndSplit', {
+      master: nameOf(failover.master),
+      brief: nameObstacle(step, t),
+      names: formatNames(masters, nameOf, t),
+    });
+  }
   if (statement.master < 0) return t('headline.splitBrain', about);
   const key = statement.isAfterFailover ? 'headline.splitAfterFailover' : 'headline.splitBeside';
   return t(key, { ...about, master: nameOf(statement.master) });

@@ -5,8 +5,9 @@ import { formatDuration, formatShortTime } from '../../charts/time/formatTime.ts
 import type { T } from '../../i18n/translate.ts';
 import type { LinkFault, NodeIndex } from '../../protocol/WorldInput.ts';
 import type { Cast } from './Cast.ts';
-import { describeObstacle } from './failoverWords.ts';
+import { describeFailoverCause } from './failoverWords.ts';
 import { formatNames, NAMES_MAX } from './formatNames.ts';
+import { nodeFaultWords } from './nodeFaultWords.ts';
 import { withReason, withWritesAtRisk } from './withClause.ts';
 
 export function describeOutcome(statement: OutcomeStatement, { nameOf }: Cast, t: T): string {
@@ -21,7 +22,7 @@ export function describeOutcome(statement: OutcomeStatement, { nameOf }: Cast, t
       return t(`headline.${key}${after}`, { ...names, length });
     }
     case 'needless': {
-      const reason = describeObstacle(statement.failover, nameOf, t);
+      const reason = describeFailoverCause(statement.failover, nameOf, t);
       return t('headline.needless', { master: nameOf(statement.failover.master), reason });
     }
     case 'oldMasterRejects':
@@ -43,6 +44,10 @@ export function describeOutcome(statement: OutcomeStatement, { nameOf }: Cast, t
       return t('headline.available', { count: statement.shards });
     case 'link':
       return describeLink(statement.fault, nameOf, t);
+    case 'nodeFault': {
+      const { id, amount } = nodeFaultWords(statement.fault);
+      return t(`headline.fault_${id}`, { name: nameOf(statement.fault.node), amount });
+    }
     case 'merged': {
       const { losers, winners } = statement.merger;
       const [from, to] = [losers, winners].map((nodes) => formatNames(nodes, nameOf, t));

@@ -7,7 +7,13 @@ import { describeExplanation, describeOutage, describeSplit, describeWait } from
 import { describeOutcome, describeWrites } from './outcomeWords.ts';
 import { describeActivity } from './activityWords.ts';
 import { describeVersionWarning } from './versionWords.ts';
-import { describeExposed, describeHazard, describeLag, describeProblem } from './warningWords.ts';
+import {
+  describeExposed,
+  describeHazard,
+  describeLag,
+  describeProblem,
+  describeUnreplicated,
+} from './warningWords.ts';
 
 export function formatStatement(statement: Statement, cast: Cast, t: T): string {
   switch (statement.kind) {
@@ -50,6 +56,8 @@ export function formatStatement(statement: Statement, cast: Cast, t: T): string 
       return t('headline.slotless', { name: cast.nameOf(statement.node) });
     case 'exposed':
       return describeExposed(statement.exposed, cast, t);
+    case 'unreplicated':
+      return describeUnreplicated(statement.count, statement.exposed, cast, t);
     case 'lag':
       return describeLag(statement.lag, cast, t);
     case 'noRollback':

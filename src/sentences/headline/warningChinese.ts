@@ -53,6 +53,10 @@ export const warningChinese: Translated<typeof warningEnglish> = {
   exposedAlone_other: '如果 {{names}} 现在宕机，没有副本可以接替。',
   exposed_other: '如果 {{names}} 现在宕机，将无法故障转移：{{reason}}。',
   exposedReplica: '如果 {{master}} 现在宕机，{{node}} 无法接替它：{{reason}}。',
+  exposedShort: '如果 {{master}} 现在宕机，将无法故障转移。',
+  exposedReplicaShort: '如果 {{master}} 现在宕机，将无法故障转移。',
+  unreplicated_other: '{{many}} 次写入不在任何副本上',
+  andExposed: '{{clause}}，且 {{names}} 现在无法故障转移。',
   noVote_other: '{{names}} 没有槽，因此没有投票权。',
   lag: '{{node}} 落后 {{master}} {{time}}（{{bytes}}）。',
   fix_rivalMasters:

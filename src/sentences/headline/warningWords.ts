@@ -1,10 +1,11 @@
 /** The sentences about lasting problems and unsafe states, which the headline and EXPLAIN share. */
-import { formatBytes } from '../../charts/formatQuantity.ts';
+import { formatBytes, formatInteger } from '../../charts/formatQuantity.ts';
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import { translateOptional, type T } from '../../i18n/translate.ts';
 import { CAUSE_ROWS } from '../../protocol/causes/causes.table.ts';
 import type { Hazard, LaggingReplica } from '../../protocol/Hazard.ts';
-import type { ActiveCause, ExposedMaster } from '../../protocol/Summary.ts';
+import type { ActiveCause } from '../../protocol/Summary.ts';
+import type { ExposedMaster } from '../../protocol/failover/ExposedMaster.ts';
 import { causeTranslator, describeCause, type CauseFacts } from '../diagnosis/describeCause.ts';
 import { factsOfCause } from '../diagnosis/factsOfCause.ts';
 import type { Cast } from './Cast.ts';
@@ -96,6 +97,17 @@ export function describeExposed(
   const isOfReplica = stops === 'election' || stops === 'promotion';
   const key = isOfReplica ? 'headline.exposedReplica' : 'headline.exposed';
   return t(key, { ...about, node: facts.node, master: facts.master, reason });
+}
+
+export function describeUnreplicated(
+  count: number,
+  exposed: readonly number[],
+  { nameOf }: Cast,
+  t: T,
+): string {
+  const clause = t('headline.unreplicated', { count, many: formatInteger(count) });
+  if (exposed.length === 0) return t('headline.sentence', { clause });
+  return t('headline.andExposed', { clause, names: formatNames(exposed, nameOf, t) });
 }
 
 export function describeLag(lag: LaggingReplica, { nameOf }: Cast, t: T): string {

@@ -1,7 +1,7 @@
 import { X } from 'lucide-react';
 import type { Box } from '../../charts/cards/Box.ts';
 import type { CardsLayout } from '../../charts/cards/CardsLayout.ts';
-import { Reachability } from '../../charts/cards/Reachability.ts';
+import { cutsBetween } from '../../protocol/network/Reachability.ts';
 import { giveTogether } from '../../store/actions.ts';
 import { runStore } from '../../store/run.ts';
 import { SEPARATOR_WIDTH } from './arrangeCards.ts';
@@ -71,8 +71,11 @@ export function Bands({ layout, bands, names, canHeal }: BandsProps) {
 function heal(sides: readonly Band[]): void {
   const { summary } = runStore.getState();
   if (summary === null) return;
-  const faults = new Reachability(summary).partitionsBetween(sides.map(({ nodes }) => nodes));
-  void giveTogether(faults.map(({ id }) => ({ type: 'link.heal', fault: id })));
+  const faults = cutsBetween(
+    summary.reachability,
+    sides.map(({ nodes }) => nodes),
+  );
+  void giveTogether(faults.map((fault) => ({ type: 'link.heal', fault })));
 }
 
 export interface ClientsProps {

@@ -1,6 +1,6 @@
 import { Ellipsis } from 'lucide-react';
 import { useRef, useState, type MouseEvent } from 'react';
-import { Reachability } from '../../charts/cards/Reachability.ts';
+import { drops } from '../../protocol/network/Reachability.ts';
 import { useAllows } from '../../store/challenge/rules.ts';
 import { decideFault } from '../../store/faultActions.ts';
 import { useFactsOf } from '../../store/nodeFacts.ts';
@@ -108,9 +108,9 @@ function openMenu({ currentTarget }: MouseEvent): void {
 function actionsFor({ node, look }: Card): readonly Action[] {
   const context = faultContext([node]);
   const { summary } = runStore.getState();
-  const network = summary && new Reachability(summary);
   const isIsolated = summary?.nodes.every(
-    ({ index, ip }) => ip === summary.nodes[node]?.ip || network?.drops(node, index, 'data'),
+    ({ index, machine }) =>
+      machine === summary.nodes[node]?.machine || drops(summary.reachability, node, index, 'data'),
   );
   const needsProcess = (action: Action): boolean =>
     action === 'isolate' || action === 'slowReplica';

@@ -1,7 +1,6 @@
 /** One moment of a run, with the questions that several parts of the picture ask about it. */
 import { isOut } from '../../analysis/headline/headlineNodes.ts';
 import { readFacts, type NodeFacts } from '../../analysis/headline/readFacts.ts';
-import { Reachability } from '../../charts/cards/Reachability.ts';
 import { hasPart, type Part, type Shown } from '../../formats/lessons/stepParts.ts';
 import type { Withheld } from '../../lessons/withheld.ts';
 import { nameAt } from '../../protocol/deployment.ts';
@@ -14,6 +13,7 @@ import {
 } from '../../protocol/Frame.ts';
 import type { NodeData } from '../../protocol/NodeData.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
+import type { Reachability } from '../../protocol/network/Reachability.ts';
 import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import type { TraceList } from '../../store/trace.ts';
@@ -53,7 +53,7 @@ export class Moment {
     this.nowUs = frame.header[FrameHeader.nowUs] ?? 0;
     this.isCluster = summary.slots !== undefined;
     this.facts = summary.nodes.map(({ index }) => readFacts(frame.nodes, index));
-    this.network = new Reachability(summary);
+    this.network = summary.reachability;
     this.owners = new Set(summary.slots?.ranges.flatMap(({ owner }) => (owner < 0 ? [] : owner)));
     this.sentinels = summary.sentinels.filter(({ node }) => this.isRunning(node));
     this.#data = new Map(summary.nodeData?.map((data) => [data.node, data]));

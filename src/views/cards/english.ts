@@ -29,10 +29,9 @@ export const english = {
   server: '{{server}} | {{version}}',
   epoch: 'epoch {{epoch}}',
   electionIn: 'election in {{time}} | candidate',
-  candidate:
-    'candidate: {{have}} of {{need}} votes | {{have}} of {{need}} votes | {{have}}/{{need}}',
-  noMajority:
-    'no majority: {{have}} of {{need}} votes | {{have}} of {{need}} votes | {{have}}/{{need}}',
+  candidate_one: 'candidate: 1 vote ({{need}} needed) | 1 vote ({{need}} needed) | 1 vote',
+  candidate_other:
+    'candidate: {{count}} votes ({{need}} needed) | {{count}} votes ({{need}} needed) | {{count}} votes',
   votedFor: 'voted for {{name}} | voted',
   leader: 'leader',
   keys_zero: 'Empty: it has no keys | Empty',
@@ -108,7 +107,7 @@ export const english = {
   namesNone: 'Knows no master | No master',
   seesUp: 'Sees {{name}} as up | {{name}}: up',
   sdown:
-    'Sees {{name}} as down (SDOWN), {{have}} of quorum {{need}} | Sees {{name}} as down (SDOWN) | {{name}}: SDOWN | SDOWN',
+    'Sees {{name}} as down (SDOWN), with {{have}} agreeing ({{need}} needed) | Sees {{name}} as down (SDOWN) | {{name}}: SDOWN | SDOWN',
   odown:
     'Quorum sees {{name}} as down (ODOWN) | {{name}} is down (ODOWN) | {{name}}: ODOWN | ODOWN',
   tilt: 'TILT mode: takes no action | TILT',
@@ -118,6 +117,11 @@ export const english = {
   chosen: 'chosen for promotion | chosen',
   eligible: 'Eligible: priority {{priority}}, offset {{offset}} | Eligible',
   slowed: 'slowed',
+  diskFull: 'disk full',
+  diskSlow: 'slow disk (+{{amount}}) | slow disk',
+  clockAhead: 'clock +{{amount}} | clock',
+  clockBehind: 'clock −{{amount}} | clock',
+  nameLost: 'hostname does not resolve | no DNS',
   latency: '+{{amount}} ms latency | +{{amount}} ms',
   packetLoss: '{{amount}} % packet loss | {{amount}} % loss',
   partialCut: 'some links cut | links cut | cut',
@@ -129,8 +133,8 @@ export const english = {
     'Last writes on {{name}}. The arrow keys choose a write, and Enter goes to its acknowledgement.',
   added_other: '{{many}} new writes | {{many}} new | {{many}}',
   added_one: '1 new write | 1 new',
-  ownLost: '{{many}} writes lost | {{many}} lost | {{many}}',
-  ownAtRisk: '{{many}} writes at risk | {{many}} at risk | {{many}}',
+  ownLost: 'lost writes | lost',
+  ownAtRisk: 'writes at risk | at risk',
   noCommand: '(the command is no longer recorded)',
   cell_held: '{{command}} (write {{number}})',
   cell_missing: '{{command}} (write {{number}}, not on {{name}})',
@@ -152,6 +156,12 @@ export const english = {
   failAll_reads: 'all reads fail',
   failOne_writes: 'writes to shard {{name}} fail | some writes fail',
   failOne_reads: 'reads from shard {{name}} fail | some reads fail',
+  failSlots_writes:
+    'writes to {{slots}} of {{all}} slots of shard {{name}} fail | {{slots}} of {{all}} slots unwritable | some writes fail',
+  failSlots_reads:
+    'reads from {{slots}} of {{all}} slots of shard {{name}} fail | {{slots}} of {{all}} slots unreadable | some reads fail',
+  failSome_writes: 'some writes fail',
+  failSome_reads: 'some reads fail',
   failMany_writes: 'writes to {{many}} shards fail | some writes fail',
   failMany_reads: 'reads from {{many}} shards fail | some reads fail',
   vote: 'vote',
@@ -182,6 +192,9 @@ export const english = {
   rangeShort: '{{slots}}',
   owner_served: '{{name}}',
   owner_moved: '{{name}}, taken from {{other}} | {{name}}',
+  owner_stuck_one: '{{name}}, 1 slot stuck in migration | {{name}}, 1 slot stuck | {{name}}',
+  owner_stuck_other:
+    '{{name}}, {{count}} slots stuck in migration | {{name}}, {{count}} stuck | {{name}}',
   owner_down: '{{name}} is down | {{name}}',
   owner_paused: '{{name}} is paused | {{name}}',
   owner_unassigned: 'no owner',
@@ -196,7 +209,8 @@ export const english = {
   contested_other: 'Two masters claim {{count}} slots',
   finding_down: 'Master down: {{names}} ({{slots}})',
   finding_unassigned: 'No owner: {{slots}}',
-  finding_contested: 'Two masters claim {{slots}}: {{names}}',
+  finding_contested: '{{rival}} and {{owner}} both claim {{slots}}',
+  finding_manyContested: '{{count}} pairs of masters claim the same slots ({{slots}})',
   finding_rejected: 'Rejecting writes: {{names}}',
   finding_moved: 'Moved from {{from}} to {{to}}: {{slots}}',
   shares_one: 'One master owns all {{each}} slots',

@@ -3,6 +3,7 @@ import { formatCountdown } from '../../charts/time/formatTime.ts';
 import { ProcessState } from '../../protocol/Frame.ts';
 import { SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
 import type { LinkFault } from '../../protocol/WorldInput.ts';
+import { nodeFaultWords } from '../../sentences/headline/nodeFaultWords.ts';
 import { serverOfNode, shownServer } from '../../store/nodeServers.ts';
 import { Rank } from './CardsModel.ts';
 import type { Moment } from './Moment.ts';
@@ -18,14 +19,18 @@ export function commonBadges(
   node: number,
   faults: readonly LinkFault[],
 ): readonly Ranked[] {
-  const isSlowed = moment.summary.nodeFaults.some(
-    (fault) => fault.type === 'replica.slow' && fault.node === node,
-  );
+  const own = moment.summary.nodeFaults.filter((fault) => fault.node === node);
+  // In a challenge, finding the fault of a machine is the learner's task.
+  const shown = own.filter(({ type }) => type === 'replica.slow' || !moment.run.hidesCause);
   return [
     ...ranked(Rank.fact, describeProcess(moment, node)),
     ...ranked(Rank.election, describeRestart(moment, node)),
-    ...ranked(Rank.election, describeFault(node, faults)),
-    ...ranked(Rank.warning, isSlowed ? say('cards.slowed', 'warning') : null),
+    ...describeFaults(node, faults).flatMap((phrase) => ranked(Rank.election, phrase)),
+    ...shown
+      .map(nodeFaultWords)
+      .flatMap(({ id, amount }) =>
+        ranked(Rank.election, say(`cards.${id}`, 'warning', { amount })),
+      ),
     ...ranked(Rank.data, describeServer(moment, node)),
   ];
 }
@@ -63,13 +68,15 @@ function describeRestart(moment: Moment, node: number): Phrase | null {
   return next?.nodes.includes(node) ? say('cards.nextToRestart', 'warning') : null;
 }
 
-/** The nodes at the smaller end of a network fault name it. */
-function describeFault(node: number, faults: readonly LinkFault[]): Phrase | null {
-  const fault = faults.findLast(({ from, to }) =>
-    (from.length <= to.length ? from : to).includes(node),
+/** The nodes at the smaller end of a network fault name it. Of each kind, the latest is named. */
+function describeFaults(node: number, faults: readonly LinkFault[]): readonly Phrase[] {
+  const own = faults.filter(({ from, to }) =>
+    (to.length === 0 || from.length <= to.length ? from : to).includes(node),
   );
-  if (fault === undefined) return null;
-  const { kind, amount, ways } = fault;
+  return [...new Map(own.map((fault) => [fault.kind, describeFault(fault)])).values()];
+}
+
+function describeFault({ kind, amount, ways }: LinkFault): Phrase {
   if (kind === 'slow') return say('cards.latency', 'warning', { amount: amount / 1_000 });
   if (kind === 'lossy') return say('cards.packetLoss', 'warning', { amount: amount / 10 });
   return say(ways === 'one' ? 'cards.oneWayCut' : 'cards.partialCut', 'warning');

@@ -1,9 +1,9 @@
 /** Sorts the nodes into bands, columns and trees of replicas. */
 import type { StackedCard } from '../../charts/cards/CardsLayout.ts';
-import type { Side } from '../../charts/cards/Reachability.ts';
 import { formatSlots } from '../../charts/slots/slotSegments.ts';
 import { nodesBySite } from '../../formats/setup/sites.ts';
 import { FEW_KEYS_MAX } from '../../protocol/NodeData.ts';
+import { sidesAmong, type Side } from '../../protocol/network/Reachability.ts';
 import type { Band, CardsModel } from './CardsModel.ts';
 import type { Moment } from './Moment.ts';
 import { say, type Phrase } from './Phrase.ts';
@@ -40,7 +40,7 @@ export function readBands(moment: Moment, nodes: Side): Bands {
     view: describeView(moment, members),
   });
   const isWhole = nodes.length === moment.facts.length;
-  const sides = orderSides(moment, moment.network.sides(nodes));
+  const sides = orderSides(moment, sidesAmong(moment.network, nodes));
   const places = placesOf(moment);
   const hasPlaces = isWhole && sides.length === 1 && places.length <= PLACES_MAX;
   return {
@@ -90,7 +90,7 @@ function linesOf(moment: Moment, node: number): number {
 /** The sides that the clients reach are next to them, and the smaller one comes first. */
 function orderSides({ network }: Moment, sides: readonly Side[]): readonly Side[] {
   const isClosed = (side: Side): number =>
-    Number(side.every((node) => network.isCutFromClients(node)));
+    Number(side.every((node) => network.cutFromClients.includes(node)));
   return sides.toSorted(
     (a, b) => isClosed(a) - isClosed(b) || a.length - b.length || (a[0] ?? 0) - (b[0] ?? 0),
   );
@@ -114,7 +114,7 @@ function describeSide(
     voters.filter((node) => one.includes(node) && moment.isRunning(node)).length * 2 >
     voters.length;
   const verdict = hasMajority(side) ? 'majority' : sides.some(hasMajority) ? 'minority' : 'none';
-  const isClosed = side.every((node) => moment.network.isCutFromClients(node));
+  const isClosed = side.every((node) => moment.network.cutFromClients.includes(node));
   return [
     say(`cards.side_${voters.length > 0 ? verdict : 'plain'}`, 'strong', { number: at + 1 }),
     ...(isWhole ? describeVoters(moment, side) : []),
@@ -162,8 +162,9 @@ interface Place {
 /** The sites or, if some nodes share a machine, the machines. There are none or at least two. */
 function placesOf({ run, summary }: Moment): readonly Place[] {
   const sites = nodesBySite(run.setup, summary.nodes.length);
-  const machines = new Map<string, number[]>();
-  for (const { ip, index } of summary.nodes) machines.set(ip, [...(machines.get(ip) ?? []), index]);
+  const machines = new Map<number, number[]>();
+  for (const { machine, index } of summary.nodes)
+    machines.set(machine, [...(machines.get(machine) ?? []), index]);
   const shared = machines.size < summary.nodes.length ? [...machines.values()] : [];
   const key = sites.length > 1 ? 'cards.site' : 'cards.machine';
   const places = (sites.length > 1 ? sites : shared)

@@ -64,10 +64,15 @@ function writableOwners(moment: Moment): (owner: number) => boolean {
     !named.has(owner) && (slotsOf.get(moment.shardOf(owner)) ?? -1) < moment.factsOf(owner).slots;
 }
 
-function describeOwner(moment: Moment, { state, owner, rival, previous }: SlotSegment): Phrase {
+function describeOwner(moment: Moment, segment: SlotSegment): Phrase {
+  const { state, owner, rival, previous, first, last } = segment;
   const names = { name: moment.nameOf(owner), other: moment.nameOf(rival < 0 ? previous : rival) };
   const error = state === 'rejected' ? refusalOf(moment, owner) : '';
   if (error !== '') return say('cards.owner_refuses', 'failed', { ...names, error });
+  const { stuckSlots = [] } = moment.summary.availability;
+  const count = stuckSlots.filter((slot) => slot >= first && slot <= last).length;
+  if (state === 'served' && count > 0)
+    return say('cards.owner_stuck', 'strong', { ...names, count });
   if (state === 'served' && previous >= 0) return say('cards.owner_moved', 'strong', names);
   const isPaused = state === 'down' && moment.factsOf(owner).state === ProcessState.paused;
   const tone = state === 'served' || state === 'contested' ? 'strong' : 'failed';

@@ -2,7 +2,9 @@
 import { stalledClients } from '../../charts/failover/stalledClients.ts';
 import { CARD_NODES_MAX } from '../../charts/cards/layoutCards.ts';
 import { serviceNow } from '../../charts/failover/serviceNow.ts';
+import { formatInteger } from '../../charts/formatQuantity.ts';
 import { CLIENT_END } from '../../protocol/Frame.ts';
+import { faultsBesides } from '../../protocol/network/Reachability.ts';
 import { Rank, type Card, type CardsModel } from './CardsModel.ts';
 import { Moment, type RunAtMoment } from './Moment.ts';
 import { say, sayCount, type Phrase } from './Phrase.ts';
@@ -23,8 +25,10 @@ export function readCards(run: RunAtMoment): CardsModel {
   const isOneShard = wanted.length > CARD_NODES_MAX;
   const nodes = isOneShard ? followedNodes(moment) : wanted;
   const bands = readBands(moment, nodes);
-  const inBands = network.partitionsBetween(bands.bands.map((band) => band.nodes));
-  const faults = summary.faults.filter((fault) => !inBands.includes(fault));
+  const faults = faultsBesides(
+    network,
+    bands.bands.map((band) => band.nodes),
+  );
   const votes: Votes = moment.shows('opinions') ? readVotes(moment) : new Map();
   const cardOf = (node: number): Card => {
     const own = (moment.factsOf(node).isSentinel ? readSentinel : readServer)(moment, node);
@@ -77,10 +81,23 @@ function describeClients(moment: Moment): readonly Phrase[] {
 }
 
 function describeFailure({ summary }: Moment): Phrase | null {
-  const { judgedBy } = summary.availability;
+  const { judgedBy, outages } = summary.availability;
   const services = serviceNow(summary);
   const failing = services.flatMap((service, shard) => (service === 'failing' ? shard : []));
   if (failing.length === 0) return null;
+  const { extent, shard: partial = -1 } = outages.find((one) => one.extent !== undefined) ?? {};
+  if (extent !== undefined) {
+    const about = {
+      name: summary.shards[partial]?.letter,
+      slots: formatInteger(extent.slots),
+      all: formatInteger(extent.all),
+    };
+    return say(
+      `cards.${failing.length > 1 ? 'failSome' : 'failSlots'}_${judgedBy}`,
+      'failed',
+      about,
+    );
+  }
   if (services.length === 1) return say(`cards.fail_${judgedBy}`, 'failed');
   if (!services.includes('served')) return say(`cards.failAll_${judgedBy}`, 'failed');
   const letters = failing.map((shard) => summary.shards[shard]?.letter);

@@ -3,6 +3,7 @@ import { usedShards } from '../../charts/failover/serviceNow.ts';
 import { countSlots, remainingTransfers } from '../../charts/slots/slotSegments.ts';
 import { Belief, CLIENT_END, FlowField, PacketKind, type FrameView } from '../../protocol/Frame.ts';
 import type { LinkFault } from '../../protocol/WorldInput.ts';
+import { drops, faultsOn } from '../../protocol/network/Reachability.ts';
 import type { Link } from './CardsModel.ts';
 import type { Moment } from './Moment.ts';
 import { say, type Phrase } from './Phrase.ts';
@@ -39,7 +40,7 @@ export function readLinks(
 function replicationLink(moment: Moment, node: number): readonly Link[] {
   const { master } = moment.factsOf(node);
   if (master < 0 || master === node) return [];
-  const isImpaired = moment.network.faultsOn(master, node).length > 0;
+  const isImpaired = faultsOn(moment.network, master, node).length > 0;
   const link = linkOf(moment, node);
   const working = isImpaired ? 'impaired' : 'up';
   const state = link === 'down' ? 'broken' : link === 'connecting' ? link : working;
@@ -64,7 +65,7 @@ function clientLinks(moment: Moment, nodes: readonly number[]): readonly Link[] 
     from: CLIENT_END,
     to,
     kind: 'client',
-    state: moment.hasEnded(to) || network.isCutFromClients(to) ? 'broken' : 'up',
+    state: moment.hasEnded(to) || network.cutFromClients.includes(to) ? 'broken' : 'up',
   }));
 }
 
@@ -91,7 +92,7 @@ function reportLinks(moment: Moment, nodes: readonly number[]): readonly Link[] 
     .filter(suspects)
     .flatMap((from) =>
       voters
-        .filter((to) => to !== from && !network.drops(from, to, isCluster ? 'bus' : 'data'))
+        .filter((to) => to !== from && !drops(network, from, to, isCluster ? 'bus' : 'data'))
         .map((to): Link => ({ from, to, kind: 'report', state: 'up' })),
     );
   return links.length > REPORTS_MAX ? [] : links;
@@ -112,9 +113,9 @@ function faultLinks(
   const alive = faults.length === 0 ? [] : nodes.filter((node) => !moment.hasEnded(node));
   const links = alive.flatMap((from) =>
     alive.flatMap((to): readonly Link[] => {
-      const here = network.faultsOn(from, to).filter((fault) => faults.includes(fault));
+      const here = faultsOn({ faults }, from, to);
       if (here.length === 0 || !isConnected(from, to)) return [];
-      const isCut = here.some(({ kind }) => kind === 'cut');
+      const isCut = drops(network, from, to, 'bus') || drops(network, from, to, 'data');
       return [{ from, to, kind: 'peer', state: isCut ? 'broken' : 'impaired' }];
     }),
   );

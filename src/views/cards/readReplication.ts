@@ -1,6 +1,7 @@
 /** The state of a replica's link, and what the cards of the replica and its master say about it. */
 import { formatShortTime } from '../../charts/time/formatTime.ts';
 import { NodeField, ProcessState, ReplLink } from '../../protocol/Frame.ts';
+import { drops } from '../../protocol/network/Reachability.ts';
 import { Rank, type CardLine } from './CardsModel.ts';
 import type { Moment } from './Moment.ts';
 import { say, sayCount, type Phrase } from './Phrase.ts';
@@ -15,7 +16,7 @@ const NOTICEABLE_US = 10_000;
 export function linkOf(moment: Moment, replica: number): ReplicaLink {
   const { master, replLink } = moment.factsOf(replica);
   const isGone = master < 0 || moment.hasEnded(master) || moment.hasEnded(replica);
-  if (isGone || moment.network.drops(master, replica, 'data')) return 'down';
+  if (isGone || drops(moment.network, master, replica, 'data')) return 'down';
   if (replLink === ReplLink.sync) return 'fullSync';
   if (replLink !== ReplLink.connected) return cannotSync(moment, replica) ? 'down' : 'connecting';
   return moment.factsOf(master).state === ProcessState.paused ? 'masterPaused' : 'connected';
@@ -26,7 +27,7 @@ function cannotSync(moment: Moment, replica: number): boolean {
   const { master } = moment.factsOf(replica);
   return (
     !moment.isRunning(master) ||
-    moment.network.drops(replica, master, 'data') ||
+    drops(moment.network, replica, master, 'data') ||
     moment.summary.causes.some(({ stops, nodes }) => stops === 'sync' && nodes.includes(replica))
   );
 }

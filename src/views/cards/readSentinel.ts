@@ -1,6 +1,5 @@
 /** The card of a Sentinel. If it monitors several masters, the card is about the most urgent one. */
-import { majorityGauge, mostUrgentView } from '../../charts/stage/sentinelWatch.ts';
-import { canReach } from '../../charts/stage/voteGauge.ts';
+import { mostUrgentView } from '../../charts/stage/sentinelWatch.ts';
 import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
 import { Rank, type Card } from './CardsModel.ts';
 import type { Moment } from './Moment.ts';
@@ -47,7 +46,5 @@ function describeElection(moment: Moment, view: SentinelView): Phrase | null {
       one.by === 'sentinels' && one.isForced && one.leader === view.node && one.waitingFor !== null,
   );
   if (view.step !== 'wait_start' || isForced) return say('cards.leader', 'vote');
-  const canWin = canReach(majorityGauge(view, (node) => moment.hasEnded(node)));
-  const tally = { have: view.votes, need: view.votesNeeded };
-  return say(canWin ? 'cards.candidate' : 'cards.noMajority', 'vote', tally);
+  return say('cards.candidate', 'vote', { count: view.votes, need: view.votesNeeded });
 }

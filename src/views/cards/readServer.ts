@@ -60,12 +60,14 @@ function masterRole(moment: Moment, node: number): Phrase {
   const last = summary.failovers.findLast(
     ({ outcome, master, winner }) => outcome === 'won' && (master === node || winner === node),
   );
-  if (moment.isReplaced(node) && (hasEnded || claims)) {
+  // The frame gives no slots to a paused master whose slots another node has taken.
+  const isStopped = hasEnded || (!claims && !moment.isRunning(node));
+  if (moment.isReplaced(node) && (isStopped || claims)) {
     // A replica becomes a master before the Sentinels name it, and they may never do so.
     if (moment.sentinels.some(({ promoted }) => promoted === node))
       return say('cards.role_promoted');
     if (summary.sentinels.length > 0 && last?.master !== node) return say('cards.role_unnamed');
-    return say(hasEnded ? 'cards.role_replacedMaster' : 'cards.role_oldMaster');
+    return say(isStopped ? 'cards.role_replacedMaster' : 'cards.role_oldMaster');
   }
   if (!claims) return say('cards.role_noSlots');
   if (hasEnded && owners.size > 1)
@@ -80,7 +82,7 @@ function electionBadges(moment: Moment, node: number, role: Phrase): readonly Ra
     const time = leftUs === 0 ? '0 ms' : formatDuration(leftUs);
     return ranked(Rank.election, say('cards.electionIn', 'vote', { time }));
   }
-  const tally = { have: votes, need: votesNeeded };
+  const tally = { count: votes, need: votesNeeded };
   if (election === ElectionPhase.votes)
     return ranked(Rank.masterRole, say('cards.candidate', 'vote', tally));
   if (moment.sentinels.some(({ promoted }) => promoted === node) && !moment.factsOf(node).isMaster)

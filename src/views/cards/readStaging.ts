@@ -70,6 +70,6 @@ export function typedKeysLine(moment: Moment, node: number): (CardLine & { kind:
 export function consoleLink(moment: Moment, nodes: readonly number[]): Link {
   const last = moment.summary.typed?.commands.findLast(({ node }) => nodes.includes(node));
   const to = last?.node ?? nodes[0] ?? 0;
-  const isBroken = moment.hasEnded(to) || moment.network.isCutFromClients(to);
+  const isBroken = moment.hasEnded(to) || moment.network.cutFromClients.includes(to);
   return { from: CLIENT_END, to, kind: 'client', state: isBroken ? 'broken' : 'up' };
 }

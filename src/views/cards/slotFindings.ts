@@ -24,17 +24,37 @@ export function findingsOf(
   segments: readonly SlotSegment[],
   nameOf: NameOf,
 ): readonly Finding[] {
-  const troubles = SLOT_STATES.flatMap((tone) => {
+  const troubles = SLOT_STATES.flatMap((tone): readonly Finding[] => {
     const group = segments.filter(({ state }) => state === tone);
     if (tone === 'served' || group.length === 0) return [];
-    const nodes = new Set(
-      group.flatMap(({ owner, rival }) => (tone === 'contested' ? [rival, owner] : owner)),
-    );
+    if (tone === 'contested') return describeContested(t, group, nameOf);
+    const nodes = new Set(group.map(({ owner }) => owner));
     const about = { slots: describeSlots(t, group), names: firstNames(t, [...nodes], nameOf) };
     return [{ tone, text: t(`cards.finding_${tone}`, about) }];
   });
   const found = [...troubles, ...describeMoved(t, segments, nameOf)];
   return found.length > 0 ? found : [describeShares(t, segments)];
+}
+
+/** The line has no room to name more pairs of masters than this. */
+const PAIRS_MAX = 3;
+
+function describeContested(
+  t: T,
+  segments: readonly SlotSegment[],
+  nameOf: NameOf,
+): readonly Finding[] {
+  const pairs = [...new Map(segments.map((one) => [`${one.rival} ${one.owner}`, one])).values()];
+  const tone = 'contested';
+  if (pairs.length > PAIRS_MAX) {
+    const about = { count: pairs.length, slots: describeSlots(t, segments) };
+    return [{ tone, text: t('cards.finding_manyContested', about) }];
+  }
+  return pairs.map(({ rival, owner }) => {
+    const own = segments.filter((one) => one.rival === rival && one.owner === owner);
+    const about = { rival: nameOf(rival), owner: nameOf(owner), slots: describeSlots(t, own) };
+    return { tone, text: t('cards.finding_contested', about) };
+  });
 }
 
 function describeMoved(t: T, segments: readonly SlotSegment[], nameOf: NameOf): readonly Finding[] {

@@ -5,7 +5,7 @@
 import { useRef, useState, type DOMAttributes, type KeyboardEvent, type MouseEvent } from 'react';
 import { bottomOf, centreOf, type Box } from '../../charts/cards/Box.ts';
 import type { CardsLayout } from '../../charts/cards/CardsLayout.ts';
-import { Reachability } from '../../charts/cards/Reachability.ts';
+import { moveToSide } from '../../charts/cards/moveToSide.ts';
 import {
   DIRECTIONS,
   DRAG_MIN_PX,
@@ -100,7 +100,7 @@ function moveNodes(sides: readonly Band[], nodes: readonly number[], target: num
   const { summary } = runStore.getState();
   if (summary === null || target === null) return;
   const members = sides.map((side) => side.nodes);
-  const inputs = new Reachability(summary).moveTo(members, nodes, target);
+  const inputs = moveToSide(summary, members, nodes, target);
   if (inputs.length > 0) void giveTogether(inputs);
 }
 

@@ -72,7 +72,7 @@ export function paintSide(
       events: () => host.trace.until(frame.header[FrameHeader.nowUs] ?? 0),
       nodeCount: Math.floor(frame.nodes.length / NodeField.size),
       palette: palette(),
-      partitionLines: later?.partitionLinesOf(layout, summary.faults) ?? [],
+      partitionLines: later?.partitionLinesOf(layout, summary.reachability.faults) ?? [],
       timeMs,
       isPlaying,
       isMotionReduced: isMotionReduced(),

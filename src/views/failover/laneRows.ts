@@ -15,6 +15,7 @@ import { nameAt } from '../../protocol/deployment.ts';
 import type { ClientSecond } from '../../protocol/messages.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import type { TraceEvent, TraceKind } from '../../protocol/Trace.ts';
+import { reachabilityUnder } from '../../protocol/network/TracedNetwork.ts';
 import type { TraceList } from '../../store/trace.ts';
 import type { Brief } from '../labels/serviceWords.ts';
 
@@ -154,16 +155,14 @@ export function networkRows(facts: LaneFacts): readonly LaneRow[] {
   return spans.length === 0 ? [] : [{ title: t('failover.network'), spans }];
 }
 
-/** Names the smaller side of a partition, if that side is cut off from all other nodes. */
-function describeCut(
-  { t, summary: { nodes } }: LaneFacts,
-  { facts }: TraceEvent,
-): readonly string[] {
-  const [side = [], other = []] = [facts['from'], facts['to']]
-    .map((list) => String(list).split(',').map(Number))
-    .toSorted((a, b) => a.length - b.length);
-  const isComplete = facts['ways'] !== 'one' && facts['plane'] === undefined;
-  if (!isComplete || side.length + other.length < nodes.length) return [];
+/** Names the smaller side of a partition, if it has exactly two sides. */
+function describeCut({ t, summary: { nodes } }: LaneFacts, cut: TraceEvent): readonly string[] {
+  const { sides } = reachabilityUnder(
+    nodes.map(({ machine }) => machine),
+    cut,
+  );
+  const [side] = sides.toSorted((a, b) => a.length - b.length);
+  if (side === undefined || sides.length > 2) return [];
   const names =
     side.length > NAMES_MAX
       ? t('failover.nodes', { count: side.length })

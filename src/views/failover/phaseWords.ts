@@ -2,19 +2,14 @@
 import type { Episode, EpisodePhase } from '../../charts/failover/Episode.ts';
 import { TICK_US } from '../../charts/phases/phase.ts';
 import type { T } from '../../i18n/useT.ts';
+import { describeObstacle } from '../../sentences/headline/obstacleWords.ts';
 import { respaced } from '../../sentences/respaced.ts';
 import { CLIENT_REASONS, type OutagePhase } from '../../protocol/Availability.ts';
 import { DEFAULT_NODE_TIMEOUT_MS } from '../../protocol/deployment.ts';
 import type { ClusterFailover, FailoverPhases, SentinelFailover } from '../../protocol/Summary.ts';
-import { causeTranslator, describeCause } from '../../sentences/diagnosis/describeCause.ts';
 import { PHASE_WORDS } from '../labels/phaseWords.ts';
 import { mainPhase, reasonLabel } from '../labels/serviceWords.ts';
-import {
-  describeTimeout,
-  formatTimeout,
-  isAfterSelection,
-  obstacleOf,
-} from '../../sentences/headline/failoverWords.ts';
+import { describeTimeout, formatTimeout } from '../../sentences/headline/failoverWords.ts';
 import { hidesCause } from '../../store/challenge/rules.ts';
 
 type NameOf = (node: number) => string;
@@ -250,32 +245,10 @@ function describeBlocker(
   failover: FailoverPhases,
   nameOf: NameOf,
 ): string {
-  const { waitingFor } = failover;
   if (hidesCause()) return t('failover.block_hidden');
-  const about = { master: nameOf(failover.master), have: waitingFor?.have, need: waitingFor?.need };
-  const kind = waitingFor?.kind;
-  const isPlain =
-    kind === 'noMajority' || kind === 'apart' || kind === 'noReplica' || kind === 'alone';
-  if (isPlain) return t(`failover.block_${kind}`, about);
+  const obstacle = describeObstacle(failover, nameOf, t);
   const isTimedOut = failover.by === 'sentinels' && failover.lastAbort === 'slave-timeout';
-  if (failover.by === 'sentinels' && failover.waitingFor?.canPeerStart)
-    return t('headline.wait_oneRetrying', {
-      ...about,
-      sentinel: nameOf(failover.waitingFor.sentinel),
-    });
-  if (kind === 'retry')
-    return t(
-      name === 'promote' && isTimedOut ? 'failover.block_promotion' : 'failover.block_retry',
-    );
-  const obstacle = obstacleOf(failover, nameOf);
-  if (obstacle === null) return '';
-  const reason = describeCause(causeTranslator(t), obstacle.id, obstacle.facts);
-  if (isAfterSelection(failover)) return t('failover.block_unfinished', { reason });
-  const isOfReplica =
-    failover.by === 'sentinels' && failover.waitingFor?.ineligible[0] !== undefined;
-  return t(`failover.block_${isOfReplica ? 'ineligible' : failover.by}`, {
-    ...about,
-    node: obstacle.facts.node,
-    reason,
-  });
+  return name === 'promote' && isTimedOut && failover.waitingFor?.kind === 'retry'
+    ? t('failover.block_promotion', { obstacle })
+    : obstacle;
 }

@@ -152,7 +152,10 @@ function atCursor({ outage, ...span }: ServiceSpan, cursorUs = Infinity): Servic
 function outageAt(outage: Outage, cursorUs: number): Outage | undefined {
   if (outage.isOver || outage.toUs <= cursorUs) return outage;
   const phases = outage.phases.filter(({ fromUs }) => fromUs <= cursorUs);
-  return phases.length === 0 ? undefined : { ...outage, toUs: cursorUs, phases };
+  // The extent is that of the last phase.
+  const { extent: _extent, ...earlier } = outage;
+  const known = phases.length === outage.phases.length ? outage : earlier;
+  return phases.length === 0 ? undefined : { ...known, toUs: cursorUs, phases };
 }
 
 /** Returns the spans of shards that share a row, with outage labels that are true of each shard. */

@@ -1,5 +1,6 @@
 import { X } from 'lucide-react';
 import { useT } from '../../i18n/useT.ts';
+import { faultsOn } from '../../protocol/network/Reachability.ts';
 import { offers, useAllows } from '../../store/challenge/rules.ts';
 import { giveInput, giveTogether } from '../../store/actions.ts';
 import { isAllowedIn, LINK_ACTIONS, linkFault } from '../../store/faultActions.ts';
@@ -17,13 +18,12 @@ interface LinkPaletteProps {
 export function LinkPalette({ link }: LinkPaletteProps) {
   const t = useT();
   const cards = useRun((run) => run.summary?.nodes) ?? [];
-  const faults = useRun((run) => run.summary?.faults) ?? [];
+  const faults = useRun((run) => run.summary?.reachability.faults) ?? [];
   const allows = useAllows();
   const [a, b] = link;
   const name = t('stage.link', { from: cards[a]?.name ?? '', to: cards[b]?.name ?? '' });
-  const here = faults.filter(
-    ({ from, to }) => (from.includes(a) && to.includes(b)) || (from.includes(b) && to.includes(a)),
-  );
+  const both = [...faultsOn({ faults }, a, b), ...faultsOn({ faults }, b, a)];
+  const here = [...new Map(both.map((fault) => [fault.id, fault])).values()];
   return (
     <div role="toolbar" aria-label={name} className={styles.palette}>
       <strong>{name}</strong>

@@ -166,7 +166,7 @@ function InCluster({ node }: { readonly node: number }) {
       </FactRow>
       {facts.election !== ElectionPhase.none && (
         <FactRow name={t('inspector.election')}>
-          {t('stage.votes', { have: facts.votes, need: facts.votesNeeded })}
+          {t('stage.votes', { count: facts.votes, need: facts.votesNeeded })}
         </FactRow>
       )}
     </>

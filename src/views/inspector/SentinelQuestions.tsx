@@ -68,7 +68,7 @@ export function SentinelQuestions({ view, isGone }: SentinelQuestionsProps) {
           </td>
           <td>
             <VoteBar gauge={voted} colour="vote" />
-            <b>{t('sentinels.haveVotes', { have: view.votes, need: votesNeeded })}</b>
+            <b>{t('stage.votes', { count: view.votes, need: votesNeeded })}</b>
             <small>{t('sentinels.ofKnown', { count: known })}</small>
           </td>
         </tr>

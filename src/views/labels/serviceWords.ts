@@ -1,6 +1,7 @@
 /** The labels of the spans that show a shard's service over time. */
 import { lengthUs, longestOutage } from '../../analysis/outcome.ts';
 import type { ServiceSpan } from '../../charts/failover/serviceSpans.ts';
+import { formatInteger } from '../../charts/formatQuantity.ts';
 import { textEm } from '../../charts/textEm.ts';
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import type { T } from '../../i18n/useT.ts';
@@ -68,7 +69,9 @@ export function outageLabels(t: T, outages: readonly Outage[], brief: Brief): re
   const [ended, ongoing] = isEqual
     ? (['failover.failed', 'failover.ongoing'] as const)
     : (['failover.longestFailed', 'failover.longestOngoing'] as const);
-  const what = t(outage.isOver ? ended : ongoing, { length: longest });
+  const whole = t(outage.isOver ? ended : ongoing, { length: longest });
+  const slots = outages.length === 1 ? describeExtent(t, outage) : null;
+  const what = slots === null ? whole : t('failover.partly', { slots, what: whole });
   const all = reasonsOf(t, outage);
   if (outages.some((one) => reasonsOf(t, one).join() !== all.join())) return [what, length];
   const main = reasonLabel(t, mainPhase(outage) as OutagePhase);
@@ -81,9 +84,21 @@ export function outageLabels(t: T, outages: readonly Outage[], brief: Brief): re
     t('failover.because', { what, reasons }),
     t('failover.because', { what, reasons: reason }),
     ...(hasOneReason ? [t('failover.reasonFor', { reason, length }), reason] : [what]),
-    length,
+    slots ?? length,
   ];
   return [...new Set(labels)].toSorted((a, b) => textEm(b, true) - textEm(a, true));
+}
+
+/** Names the slots that an outage affects, or returns null if it affects the whole shard. */
+function describeExtent(t: T, outage: Outage): string | null {
+  const { extent } = outage;
+  if (extent !== undefined)
+    return t('failover.slotsOf', {
+      slots: formatInteger(extent.slots),
+      all: formatInteger(extent.all),
+    });
+  // The number of slots is not recorded for the past.
+  return mainPhase(outage)?.reason === 'stuckMigration' ? t('failover.someSlots') : null;
 }
 
 /** Names the different reasons for an outage, in time order. An ongoing one ends with its current reason. */

@@ -10,6 +10,8 @@ import type {
 import type { LargeCluster } from '../../charts/large/groupLargeCluster.ts';
 import type { T } from '../../i18n/useT.ts';
 import { nameAt } from '../../protocol/deployment.ts';
+import { formatNames } from '../../sentences/headline/formatNames.ts';
+import { describeVotes } from '../../sentences/headline/obstacleWords.ts';
 import { siteOfGroup } from './describeSite.ts';
 import { siteName } from './siteName.ts';
 
@@ -60,7 +62,14 @@ function describeStuck(
   const [first, second] = stuck.map((node) => nameAt(cards, node));
   const many = stuck.length > 2 ? t('large.masters', { count: stuck.length }) : null;
   const names = many ?? (second === undefined ? first : t('large.either', { first, second }));
-  return t(minority === null ? 'large.stuck' : 'large.minority', { names, ...minority });
+  if (minority === null) return t('large.stuck', { names });
+  const subject = many ?? formatNames(stuck, (node) => nameAt(cards, node), t);
+  const sentence = t('headline.obstacle_noMajority', {
+    names: subject,
+    ...describeVotes(minority, t),
+  });
+  // The enclosing sentence has its own full stop.
+  return sentence.slice(0, -1);
 }
 
 /**

@@ -50,7 +50,7 @@ export function clusterStatusNow(): ClusterStatus | null {
   const isOpen = summary.failovers.some(({ outcome }) => outcome === 'running');
   const second = isOpen && Math.floor(summary.nowUs / 1_000_000);
   const { writes } = summary.availability;
-  const keys = [cluster, summary.faults, summary.failovers, writes, factsOfNow(), second];
+  const keys = [cluster, summary.reachability, summary.failovers, writes, factsOfNow(), second];
   return memoizeStatus(keys, () => clusterStatusOf(cluster, fields, summary, writes));
 }
 

@@ -113,11 +113,6 @@ export const english = {
     '{{fault}} No node has marked {{master}} as PFAIL yet. That happens after the node timeout ({{timeout}}) passes without a reply.',
   waitAgreement:
     '{{fault}} {{master}} is suspected (PFAIL) by {{have}} of the {{masters}} masters. It is marked FAIL once one node has received {{need}} such reports by gossip.',
-  waitNoMajority:
-    '{{fault}} No replica can be promoted: {{reason}}. The failover cannot proceed until more masters are back.',
-  waitApart: '{{fault}} No replica can be promoted until the partition heals: {{reason}}.',
-  waitAlone: '{{fault}} No other node is running to detect the failure.',
-  waitNoReplica: '{{fault}} {{master}} has no running replica, so no node can replace it.',
   waitSchedule:
     '{{failed}} Its replica will schedule an election at its next cron tick, within 100 ms.',
   waitScheduleAtOnce: '{{failed}} Its replica will schedule an election when it receives the FAIL.',
@@ -125,11 +120,9 @@ export const english = {
     '{{failed}} {{candidate}} (rank #{{rank}}) waits another {{left}} before it asks for votes.',
   waitTick:
     '{{failed}} {{candidate}}’s election delay is over, and it will ask for votes at its next cron tick.',
-  waitVotes:
-    '{{candidate}} asked for votes in epoch {{epoch}} and has {{have}} of the {{need}} it needs.',
+  waitVotes: '{{candidate}} asked for votes in epoch {{epoch}} and has {{have}} ({{need}} needed).',
   waitRefused:
-    '{{candidate}} asked for votes in epoch {{epoch}} and has {{have}} of the {{need}} it needs. {{denier}} denied its vote: {{reason}}.',
-  waitBlocked: '{{fault}} {{candidate}} cannot start an election: {{reason}}.',
+    '{{candidate}} asked for votes in epoch {{epoch}} and has {{have}} ({{need}} needed). {{denier}} denied its vote: {{reason}}.',
   sentinelWon:
     '{{fault}} After {{odown}}, {{agreed}} Sentinels agreed that {{master}} was down ({{quorum}} needed). {{leader}} won {{votes}} votes ({{votesNeeded}} needed) and promoted {{winner}}.',
   sentinelOrdered:
@@ -148,13 +141,11 @@ export const english = {
   waitOdown:
     '{{master}} is marked as down (+sdown) by {{have}} of the {{need}} Sentinels that must agree. The Sentinels poll each other once a second.',
   waitSentinelVotes:
-    '{{sentinel}} is asking for votes to lead the failover of {{master}}. It has {{have}} of the {{need}} votes it needs and gives up in {{left}}.',
+    '{{sentinel}} is asking for votes to lead the failover of {{master}}. It has {{have}} ({{need}} needed), and gives up in {{left}}.',
   waitChoice:
     '{{sentinel}} was elected to lead the failover of {{master}} and is selecting a replica.',
   waitPromotion:
     '{{sentinel}} is promoting {{candidate}} (SLAVEOF NO ONE), and checks its INFO every second to confirm the new role.',
-  waitRetry: 'The next attempt is in {{left}}, because {{reason}}.',
-  waitBarred: '{{fault}} {{master}} cannot be replaced: {{reason}}.',
   ineligible: '{{node}} is not eligible: {{reason}}.',
   nextTry: 'The next attempt is in {{left}}.',
   abortNotElected: 'No leader was elected.',
@@ -186,15 +177,11 @@ export const english = {
     'The shortest and longest time from a master’s first PFAIL until it was marked FAIL.',
   waveReplaceHint:
     'Each master votes once per epoch, so replicas that ask at the same time can split the vote and have to retry.',
-  stays_noReplica:
-    'cannot fail over because no replica is running. Restart one of the shard’s nodes.',
-  stays_apart:
-    'cannot fail over because the replicas are partitioned. Restart the master, or heal the partition.',
-  stays_noMajority:
-    'cannot fail over because too few masters can vote. Bring more masters back online.',
-  stays_ineligible: 'cannot fail over because no replica is eligible. Select the shard to see why.',
-  stays_unwatched: 'cannot fail over without a monitoring Sentinel. Promote a replica manually.',
-  stays_forgotten: 'restarted with no persisted data, so no node claims the slots.',
+  stays: 'cannot fail over, because {{brief}}.',
+  repair_noReplica: 'Restart one of the shard’s nodes.',
+  repair_apart: 'Restart the master, or heal the partition.',
+  repair_noMajority: 'Bring more masters back online.',
+  repair_unwatched: 'Promote a replica manually.',
   waveRetry_one: '{{count}} replica got too few votes and will retry in {{seconds}} s.',
   waveRetry_other: '{{count}} replicas got too few votes. The first will retry in {{seconds}} s.',
   inParallel: 'In parallel, not part of the total:',

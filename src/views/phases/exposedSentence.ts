@@ -3,7 +3,7 @@
  * and the setting or action that fixes it.
  */
 import type { T } from '../../i18n/useT.ts';
-import type { ExposedMaster } from '../../protocol/Summary.ts';
+import type { ExposedMaster } from '../../protocol/failover/ExposedMaster.ts';
 import { preventionFor } from '../../sentences/diagnosis/causeAdvice.ts';
 import { describeExposed, factsOfExposed } from '../../sentences/headline/warningWords.ts';
 import { joinSentences } from '../../sentences/joinSentences.ts';

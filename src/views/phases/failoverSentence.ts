@@ -2,7 +2,6 @@
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import { shownMs } from '../../charts/phases/failoverPhases.ts';
 import type { T } from '../../i18n/useT.ts';
-import type { CauseId } from '../../protocol/causes/causes.table.ts';
 import type { ClusterFailover, FailoverWait } from '../../protocol/Summary.ts';
 import { adviceFor } from '../../sentences/diagnosis/causeAdvice.ts';
 import {
@@ -10,6 +9,7 @@ import {
   describeCause,
   type CauseFacts,
 } from '../../sentences/diagnosis/describeCause.ts';
+import { describeObstacle } from '../../sentences/headline/obstacleWords.ts';
 import {
   faultKey,
   translateKey,
@@ -63,37 +63,15 @@ function waitSentence(wait: FailoverWait, facts: Facts, shared: Params, t: T): s
       );
     case 'agreement':
       return translateKey(t, 'waitAgreement', { ...params, have: wait.suspecting ?? wait.have });
-    case 'noMajority':
-      return translateKey(t, 'waitNoMajority', {
-        ...params,
-        reason: majorityMissing('tooFewMasters', wait, facts, t),
-      });
-    case 'apart':
-      return translateKey(t, 'waitApart', {
-        ...params,
-        reason: majorityMissing('mastersApart', wait, facts, t),
-      });
-    case 'alone':
-      return translateKey(t, 'waitAlone', params);
-    case 'noReplica':
-      return translateKey(t, 'waitNoReplica', params);
     case 'schedule':
       return translateKey(t, isScaled ? 'waitScheduleAtOnce' : 'waitSchedule', params);
     case 'delay':
       return translateKey(t, leftUs > 0 ? 'waitDelay' : 'waitTick', params);
     case 'votes':
       return votesSentence(wait, facts, params, t);
-    case 'blocked':
+    default:
       return blockedSentence(wait, facts, params, t);
   }
-}
-
-function majorityMissing(id: CauseId, wait: FailoverWait, facts: Facts, t: T): string {
-  return describeCause(causeTranslator(t), id, {
-    ...causeFacts(wait, facts),
-    have: wait.have,
-    need: wait.need,
-  });
 }
 
 function votesSentence(wait: FailoverWait, facts: Facts, params: Params, t: T): string {
@@ -102,23 +80,12 @@ function votesSentence(wait: FailoverWait, facts: Facts, params: Params, t: T): 
   return translateKey(t, 'waitRefused', { ...params, denier: facts.nameOf(wait.denier), reason });
 }
 
-/**
- * Explains why a failover is blocked. If the candidate replica never synced, the sentence explains
- * why the sync failed, which is more useful.
- */
 function blockedSentence(wait: FailoverWait, facts: Facts, params: Params, t: T): string {
-  if (wait.block === 'none') return translateKey(t, 'whyNone', params);
-  const about = causeFacts(wait, facts);
-  const reason = describeCause(causeTranslator(t), wait.block, about);
-  const sentences = [translateKey(t, 'waitBlocked', { ...params, reason })];
-  if (wait.syncProblem !== null) {
-    const syncProblem = describeCause(causeTranslator(t), wait.syncProblem, about);
-    sentences.push(
-      translateKey(t, 'causeSync', { ...params, node: about.node, reason: syncProblem }),
-    );
-  }
-  sentences.push(adviceFor(causeTranslator(t), wait.block, about));
-  return joinSentences(sentences);
+  return joinSentences([
+    String(params['fault']),
+    describeObstacle(facts.failover, facts.nameOf, t),
+    wait.block === 'none' ? '' : adviceFor(causeTranslator(t), wait.block, causeFacts(wait, facts)),
+  ]);
 }
 
 function causeFacts(

@@ -4,10 +4,12 @@
  */
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import type { T } from '../../i18n/useT.ts';
-import type { SentinelFailover, SentinelWait } from '../../protocol/Summary.ts';
+import type { SentinelFailover, SentinelWait, IneligibleReplica } from '../../protocol/Summary.ts';
 import { adviceFor } from '../../sentences/diagnosis/causeAdvice.ts';
 import { causeTranslator, describeCause } from '../../sentences/diagnosis/describeCause.ts';
 import { factsOfNeedlessFailover, factsOfWait } from '../../sentences/diagnosis/factsOfWait.ts';
+import { findFailoverCause } from '../../sentences/headline/failoverWords.ts';
+import { describeObstacle } from '../../sentences/headline/obstacleWords.ts';
 import { joinSentences } from '../../sentences/joinSentences.ts';
 import { translateKey, describeFault, type Params, type SentenceFacts } from './sentenceWords.ts';
 import { recoveryUs } from '../../analysis/outcome.ts';
@@ -73,23 +75,23 @@ function blockedSentence(wait: SentinelWait, facts: Facts, params: Params, t: T)
   if (block === 'none') return translateKey(t, 'whyNone', params);
   const words = causeTranslator(t);
   const about = factsOfWait(wait, failover, nameOf);
-  const key = kind === 'retry' ? 'waitRetry' : 'waitBarred';
   const parts = [
-    ...(kind === 'retry' ? [String(params['fault']), String(params['abort'])] : []),
-    wait.canPeerStart
-      ? t('headline.wait_oneRetrying', params)
-      : translateKey(t, key, { ...params, reason: describeCause(words, block, about) }),
+    String(params['fault']),
+    kind === 'retry' ? String(params['abort']) : '',
+    describeObstacle(failover, nameOf, t),
   ];
-  for (const { node, reason } of ineligible) {
-    const own = { ...about, node: nameOf(node) };
-    const reasonText = describeCause(words, reason, own);
-    parts.push(
-      translateKey(t, 'ineligible', { node: own.node, reason: reasonText }),
-      adviceFor(words, reason, own),
-    );
+  // The obstacle's sentence already gives the reason of one replica, so its advice comes first.
+  const named = findFailoverCause(failover, nameOf)?.facts.node;
+  const isNamed = ({ node }: IneligibleReplica): boolean => nameOf(node) === named;
+  for (const one of ineligible.toSorted((a, b) => Number(isNamed(b)) - Number(isNamed(a)))) {
+    const own = { ...about, node: nameOf(one.node) };
+    const reason = describeCause(words, one.reason, own);
+    if (!isNamed(one)) parts.push(translateKey(t, 'ineligible', { node: own.node, reason }));
+    parts.push(adviceFor(words, one.reason, own));
   }
   parts.push(adviceFor(words, block, about));
-  const isLater = block === 'noGoodReplica' && untilUs > nowUs;
+  const isLater =
+    (block === 'noGoodReplica' || (kind === 'retry' && !wait.canPeerStart)) && untilUs > nowUs;
   if (isLater) parts.push(translateKey(t, 'nextTry', params));
   return joinSentences(parts);
 }

@@ -6,8 +6,11 @@ import { isCounted } from '../../charts/large/isCounted.ts';
 import type { ClusterStatus } from '../../charts/large/ClusterStatus.ts';
 import type { Step, WaveStats } from '../../charts/history/waveStats.ts';
 import { formatDuration, formatRange } from '../../charts/time/formatTime.ts';
+import { translateOptional } from '../../i18n/translate.ts';
 import type { T } from '../../i18n/useT.ts';
 import type { FailoverPhases } from '../../protocol/Summary.ts';
+import { nameObstacle } from '../../sentences/headline/obstacleWords.ts';
+import { joinSentences } from '../../sentences/joinSentences.ts';
 import { firstNames } from '../large/firstNames.ts';
 import { PHASE_WORDS } from '../labels/phaseWords.ts';
 
@@ -102,6 +105,10 @@ export function stayWords(
   const reasons = new Set(shards.flatMap(({ reason }) => reason ?? []));
   return [...reasons].map((reason) => {
     const masters = shards.filter((shard) => shard.reason === reason).map(({ master }) => master);
-    return { names: firstNames(t, masters, nameOf), why: t(`phases.stays_${reason}`) };
+    const why = joinSentences([
+      t('phases.stays', { brief: nameObstacle(reason, t) }),
+      translateOptional(t, `phases.repair_${reason}`),
+    ]);
+    return { names: firstNames(t, masters, nameOf), why };
   });
 }

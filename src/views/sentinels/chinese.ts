@@ -40,7 +40,6 @@ export const chinese: Translated<typeof english> = {
   haveQuorum: '{{have}} 个，法定人数 {{quorum}}',
   reached: '已达到：ODOWN',
   notReached: '未达到',
-  haveVotes: '{{have}}/{{need}} 票',
   ofKnown: '已知 {{count}} 个哨兵，含已下线的',
   noMonitoredMaster: '该哨兵还没有监控任何主节点。',
   sends: '把客户端指向',

@@ -37,7 +37,6 @@ export const english = {
   haveQuorum: '{{have}}, quorum {{quorum}}',
   reached: 'reached: ODOWN',
   notReached: 'not reached',
-  haveVotes: '{{have}} of {{need}} votes',
   ofKnown: 'of {{count}} known Sentinels, including any that are down',
   noMonitoredMaster: 'This Sentinel is not monitoring any master yet.',
   sends: 'Directs clients to',

@@ -6,6 +6,7 @@ import { NodeMark, type ClusterStatus } from '../../charts/large/ClusterStatus.t
 import { useT } from '../../i18n/useT.ts';
 import { ElectionPhase, ProcessState } from '../../protocol/Frame.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
+import { nameObstacle } from '../../sentences/headline/obstacleWords.ts';
 import { onTick } from '../../store/link/frameLoop.ts';
 import { roleOf, useNodeFacts } from '../../store/nodeFacts.ts';
 import { runStore, useRun } from '../../store/run.ts';
@@ -35,7 +36,7 @@ export function NeedsAttention({ cluster, status }: Now) {
   const reasons = new Map(
     status.shards.flatMap(({ master, reason }) => (reason === null ? [] : [[master, reason]])),
   );
-  const noteOf = (node: number): string => t(`large.short_${reasons.get(node) ?? 'noReplica'}`);
+  const noteOf = (node: number): string => nameObstacle(reasons.get(node) ?? 'noReplica', t);
   return (
     <Section title={t('large.needsYou')} count={reasons.size} tone="failed">
       {reasons.size === 0 && <p className={styles.none}>{t('large.noneNeedsAttention')}</p>}
@@ -54,7 +55,7 @@ export function Candidates({ cluster, status }: Now) {
   const noteOf = (node: number): string => {
     const { election, votes: have, votesNeeded: need } = facts[node] ?? {};
     return election === ElectionPhase.votes
-      ? t('large.votes', { have, need })
+      ? t('stage.votes', { count: have, need })
       : t('large.candidate');
   };
   return (

@@ -13,6 +13,6 @@ export function packetsOf(
   const leastUs = speed > 0 ? SEEN_MS * 1_000 * speed : Infinity;
   return {
     hasSinglePackets: showsSinglePackets({ speed, latencyUs, isPlaying }),
-    isSlow: slowLinks(summary?.faults ?? [], leastUs),
+    isSlow: slowLinks(summary?.reachability.faults ?? [], leastUs),
   };
 }

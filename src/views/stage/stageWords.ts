@@ -52,7 +52,7 @@ export function stageWords(t: T): StageWords {
     slots: memoizeByCount((count) => t('headline.slots', { count })),
     asksNow: t('stage.asksNow'),
     electionIn: (time) => t('stage.electionIn', { time }),
-    votes: (have, need) => t('stage.votes', { have, need }),
+    votes: (have, need) => t('stage.votes', { count: have, need }),
     side: (masters, all, isMajority) =>
       t(isMajority ? 'stage.sideMajority' : 'stage.side', { masters, all }),
     packet: (kind, about) => packetName(t, kind, about),

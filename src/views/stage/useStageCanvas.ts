@@ -159,8 +159,8 @@ function readState(
     seenBy,
     slotsSeen: hasView && frame.slots.length > 0 ? countSlots(frame.slots, nodeCount) : null,
     partitionLines:
-      painter?.partitionLinesOf(summary.faults) ??
-      later?.partitionLinesOf(layout, summary.faults) ??
+      painter?.partitionLinesOf(summary.reachability.faults) ??
+      later?.partitionLinesOf(layout, summary.reachability.faults) ??
       [],
     hoveredFault,
     hoveredLink,

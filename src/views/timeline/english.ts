@@ -77,7 +77,7 @@ export const english = {
   sentinelEvent: '{{words}} ({{event}})',
   sentinelScript: '{{node}} calls {{path}} {{words}}',
   nodeReported:
-    '{{reporter}} reports to {{node}} that {{subject}} may be failing ({{reports}} of {{needed}} reports)',
+    '{{reporter}} reports to {{node}} that {{subject}} may be failing (reports: {{reports}}, needed: {{needed}})',
   nodeFail: '{{node}} marks {{subject}} as FAIL',
   nodeFailCleared: '{{node}} clears the FAIL flag of {{subject}}',
   clusterStateOk: '{{node}}: cluster_state ok',
@@ -90,7 +90,7 @@ export const english = {
   failoverStarted: '{{node}} asks for votes in epoch {{epoch}}; it needs {{needed}}',
   failoverVoted: '{{node}} votes for {{candidate}} in epoch {{epoch}}',
   failoverDenied: '{{node}} does not vote for {{candidate}}: {{reason}}',
-  failoverVoteCounted: '{{node}} has {{votes}} of the {{needed}} votes that it needs',
+  failoverVoteCounted: 'Votes for {{node}}: {{votes}} ({{needed}} needed)',
   failoverExpired: '{{node}}’s election times out',
   failoverOrdered:
     '{{node}} starts a manual failover to take over from {{master}} (CLUSTER FAILOVER, {{how}})',

@@ -92,7 +92,9 @@ describe('the outcome of a failover', () => {
 
   test('gives way to a later fault, and returns when that is repaired', () => {
     const run = new ObservedRun().to(5_000).kill(0).to(11_000).kill(4).to(11_500);
-    expect(textOf(run)).toBe('Replica B/1 is down. Every shard is still available.');
+    expect(textOf(run)).toMatch(
+      /^\d+ writes are not on any replica, and B and A\/1 could not fail over now\. Replica B\/1 is down\.$/,
+    );
 
     expect(textOf(run.give(restart(4)).to(19_000))).toMatch(/^A\/1 replaced A as master/);
   });
@@ -206,7 +208,7 @@ test('the latest of two faults is reported, and a slow link has its latency', ()
 
   expect(headlineTextIn(situationIn(run), 'zh-CN')).toMatch(/^从 A\/1 到其他 5 个节点的网络延迟/);
 
-  expect(textOf(run.give({ type: 'node.pause', node: 3 }).to(7_000))).toBe(
-    'Replica A/1 is paused (SIGSTOP). Every shard is still available.',
+  expect(textOf(run.give({ type: 'node.pause', node: 3 }).to(7_000))).toMatch(
+    / A could not fail over now\. Replica A\/1 is paused \(SIGSTOP\)\.$/,
   );
 });

@@ -39,7 +39,7 @@ describe('a rollout', () => {
     );
     expect(headlineOf(run).offers).toEqual([]);
 
-    expect(textOf(run.wait(13.5))).toMatch(/^Writes to shard C .* failing .* C is now down, and/);
+    expect(textOf(run.wait(13.5))).toMatch(/^Writes to shard C .* failing .* C is down, and/);
     expect(stateOf(run)).toContain('3 of 6 pods completed.');
     expect(textOf(run.finish())).toMatch(
       /^Rolling restart completed for 6 pods\. There were 3 outages, lasting [\d.]+ s in total, because C, B and A were stopped while they were masters\.$/,

@@ -47,7 +47,7 @@ test('a replica is a candidate until its votes are counted, and again when it sc
 
 test('a shard whose replica is ineligible is known to be stuck as soon as its master fails', () => {
   const run = new ObservedRun().to(3_000).type(3, 'CONFIG SET cluster-replica-no-failover yes');
-  expect(tally(statusOf(run.to(3_100).kill(0)))).toEqual({ served: 2, ineligible: 1 });
+  expect(tally(statusOf(run.to(3_100).kill(0)))).toEqual({ served: 2, blocked: 1 });
 });
 
 test('behind a partition, masters wait and are then replaced without knowing, and replicas cannot take over', () => {
@@ -64,7 +64,7 @@ test('behind a partition, masters wait and are then replaced without knowing, an
 test('without a majority no master is replaced', () => {
   const made = cluster();
   const { status } = made.kill(...made.site(2), ...made.site(3));
-  expect(tally(status)).toEqual({ served: 20, noMajority: 40 });
+  expect(tally(status)).toEqual({ served: 20, noMajority: 20, noReplica: 20 });
   expect([status.voters, status.votersNeeded]).toEqual([20, 31]);
 });
 
@@ -82,7 +82,7 @@ test('a standalone master is replaced only if there are Sentinels', () => {
     sentinels: { count: 3, quorum: 2, downAfterMs: 2_000 },
   });
   expect(tally(made.kill(0).status)).toEqual({ served: 39, waits: 1 });
-  expect(tally(made.kill(80, 81).status)).toEqual({ served: 39, noMajority: 1 });
+  expect(tally(made.kill(80, 81).status)).toEqual({ served: 39, fewSentinels: 1 });
   expect(made.elect(made.node('A/1')).status.replaced).toEqual([0]);
 });
 

@@ -9,6 +9,7 @@ const card = (index: number, name: string, kind: NodeSummary['kind']): NodeSumma
   name,
   kind,
   id: '',
+  machine: index,
   ip: '10.0.0.1',
   port: 7_000 + index,
   shard: kind === 'server' ? 0 : -1,

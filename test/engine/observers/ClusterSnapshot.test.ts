@@ -19,7 +19,7 @@ test('counting by partition sides equals checking each pair, for any partitions'
       const seen = (from: number): number =>
         [...roll.voters].filter((to) => to !== 0 && leads(from, to) && leads(to, from)).length;
 
-      expect(roll.running.map((node) => roll.votersSeenBy(node, 0))).toEqual(
+      expect(roll.running.map((node) => roll.electorate.votersSeenBy(node, 0))).toEqual(
         roll.running.map(seen),
       );
     }),

@@ -12,7 +12,11 @@ function events(...rows: readonly (readonly [TraceEvent['kind'], number, TraceEv
 }
 
 test("a replica's votes count for its current master, not for one whose election it ran earlier", () => {
-  const cases = new FailoverCases([0, 1, 2, 1], [0, 1, 2], (seq) => trace[seq]);
+  const cases = new FailoverCases(
+    { shardOf: [0, 1, 2, 1], machineOf: [0, 1, 2, 3] },
+    [0, 1, 2],
+    (seq) => trace[seq],
+  );
   const trace = events(
     ['fault.kill', B, {}],
     ['failover.scheduled', B1, { master: B, delayMs: 600, rank: 0 }],

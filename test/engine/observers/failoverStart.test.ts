@@ -55,7 +55,11 @@ describe('a master that is busy for longer than the node timeout', () => {
 });
 
 test('an unexplained failover starts at the last reply, not at the FAIL', () => {
-  const cases = new FailoverCases([0, 1, 2], [0, 1, 2], (seq) => trace.events[seq]);
+  const cases = new FailoverCases(
+    { shardOf: [0, 1, 2], machineOf: [0, 1, 2] },
+    [0, 1, 2],
+    (seq) => trace.events[seq],
+  );
   const pfail = { subject: 0, silentMs: 2_010, timeoutMs: 2_000 };
   const trace = new TraceWriter();
   trace.add(10_000_000, 'node.pfail', 1, pfail);

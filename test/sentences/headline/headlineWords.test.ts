@@ -7,6 +7,7 @@ import { CAUSE_IDS, CAUSE_ROWS } from '../../../src/protocol/causes/causes.table
 import type { ActiveCause, FailoverPhases } from '../../../src/protocol/Summary.ts';
 import type { LinkFault } from '../../../src/protocol/WorldInput.ts';
 import { WRITE_LOSS_REASONS } from '../../../src/protocol/Writes.ts';
+import { isObstacle, obstacleOf } from '../../../src/protocol/failover/Obstacle.ts';
 import { countWords, formatHeadline } from '../../../src/sentences/headline/headlineWords.ts';
 import { splitSentences } from '../../../src/views/headline/writeSentences.ts';
 import { startWords } from '../../support/startWords.ts';
@@ -52,17 +53,12 @@ const WAITS = [
     'apart',
     'noReplica',
     'alone',
-  ].flatMap((step) => wait(step as WaitStep, inCluster())),
-  ...[
-    ...TIMEOUTS,
-    'quorum',
-    'electing',
-    'promoting',
-    'retrying',
-    'oneRetrying',
-    'emptyReplica',
-    'noEligibleReplica',
-  ].flatMap((step) => wait(step as WaitStep, bySentinels())),
+  ].flatMap((step) => wait(step as WaitStep, inCluster({ kind: step }))),
+  ...[...TIMEOUTS, 'quorum', 'electing', 'promoting'].flatMap((step) =>
+    wait(step as WaitStep, bySentinels()),
+  ),
+  ...wait('retrying', bySentinels({ kind: 'retry' })),
+  ...wait('oneRetrying', bySentinels({ kind: 'retry', canPeerStart: true })),
   ...causesThatStop('election').flatMap((block) => wait('blocked', inCluster({ block }))),
   ...causesThatStop('vote').flatMap((denial) =>
     wait('votesRefused', inCluster({ kind: 'votes', denial })),
@@ -72,7 +68,10 @@ const WAITS = [
   ),
   ...causesThatStop('failover').flatMap((block) => wait('barred', bySentinels({ block }))),
   ...causesThatStop('promotion').flatMap((reason) =>
-    wait('noEligibleReplica', bySentinels({ ineligible: [{ node: 1, reason }] })),
+    wait(
+      'noEligibleReplica',
+      bySentinels({ block: 'noGoodReplica', ineligible: [{ node: 1, reason }] }),
+    ),
   ),
   ...wait('wronglyDown', bySentinels({ block: 'noAuthPass' })),
 ];
@@ -179,7 +178,7 @@ const LOSSES = WRITE_LOSS_REASONS.flatMap((reason) =>
 
 const OUTAGES = (['shard', 'newConnections'] as const).flatMap((scope) =>
   [[], [1], [1, 2]].flatMap((otherShards) =>
-    [true, false].map((isClusterDown): Statement => {
+    [true, false, true].map((isClusterDown, at): Statement => {
       const affected = { access: 'writes', scope, shard: 0, slots: 9 } as const;
       return {
         kind: 'outage',
@@ -187,6 +186,7 @@ const OUTAGES = (['shard', 'newConnections'] as const).flatMap((scope) =>
         effect: 'unavailable',
         lengthUs: 1_250_000,
         otherShards,
+        masterless: at === 2 ? [0, ...otherShards] : [0],
         isClusterDown,
       };
     }),
@@ -200,6 +200,19 @@ const SPLITS = GROUPS.flatMap((rivals) =>
     rivals,
     isAfterFailover: rivals.length === 1,
   })),
+);
+const BLOCKED_SPLITS = WAITS.flatMap((one): readonly Statement[] =>
+  one.kind === 'wait' && isObstacle(one.step)
+    ? [
+        {
+          kind: 'splitBrain',
+          master: -1,
+          rivals: [0, 1, 2],
+          isAfterFailover: false,
+          blocked: { ...one, step: obstacleOf(one.failover) ?? one.step },
+        },
+      ]
+    : [],
 );
 const SPLIT_ENDS = GROUPS.flatMap((rivals) =>
   (['heal', 'sentinel', 'gossip', 'operator'] as const).map((until): Statement => ({
@@ -226,9 +239,13 @@ const OUTCOMES: readonly Statement[] = [
 ];
 
 const PAIRS = {
-  outages: [OUTAGES, [...WAITS, ...PROBLEMS, ...REASONS, ...OPERATOR, ...RESTARTS, ...SPLITS]],
+  outages: [
+    OUTAGES,
+    [...WAITS, ...PROBLEMS, ...REASONS, ...OPERATOR, ...RESTARTS, ...SPLITS, ...BLOCKED_SPLITS],
+  ],
   'split brains': [SPLITS, [...SPLIT_ENDS, ...WAITS]],
   'partitioned masters': [[{ kind: 'partitionedMaster', master: 0 }], WAITS],
+  dangers: [[{ kind: 'unreplicated', count: 12_345, exposed: [0, 1, 2] }], OUTCOMES],
   outcomes: [OUTCOMES, [...LOSSES, ...PROBLEMS, ...WARNINGS]],
   problems: [[...PROBLEMS, ...WARNINGS, ...WAITS], LOSSES.slice(0, 2)],
 } as const;

@@ -112,6 +112,7 @@ export class FakeWorld {
         kind: 'server',
         name: place === 0 ? letter : `${letter}/${place}`,
         id: index.toString(16).padStart(40, 'c0ffee'),
+        machine: index,
         ip: `10.0.0.${index + 1}`,
         port: 7000,
         shard,

@@ -1,4 +1,5 @@
 /** Frames and summaries of the fake world. */
+import { computeReachability } from '../../../src/protocol/network/computeReachability.ts';
 import { ALL_AVAILABLE, emptySummary } from '../emptySummary.ts';
 import {
   CLIENT_END,
@@ -137,6 +138,7 @@ export function fakeSummary(world: FakeWorld): RunSummary {
     nodes: world.cards,
     shards: world.shards,
     faults: world.faults,
+    reachability: computeReachability([...world.nodes.keys()], world.faults),
     nodeFaults: [],
     failovers: world.failovers,
     causes: [],

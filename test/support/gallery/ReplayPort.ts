@@ -1,7 +1,7 @@
 /**
  * A host that replays a fixed trace over the real worker protocol, for viewing and testing charts.
  */
-import { ALL_AVAILABLE, emptySummary } from '../emptySummary.ts';
+import { emptySummary } from '../emptySummary.ts';
 import {
   Belief,
   BELIEF_LINKED,
@@ -165,26 +165,10 @@ export class ReplayPort implements WorkerPort {
       3;
     const acked = Math.floor(nowUs / 4_000);
     return {
+      ...emptySummary,
       nowUs,
       ...this.#run,
-      faults: [],
-      nodeFaults: [],
       failovers: this.#replay.failovers(nowUs),
-      causes: [],
-      exposed: [],
-      handovers: [],
-      mergers: [],
-      recent: emptySummary.recent,
-      sentinels: [],
-      streams: [],
-      unsafeGroups: [],
-      unsafeTimes: { periods: [], completeFromUs: 0 },
-      unreplicated: 0,
-      settings: { timeoutMs: 2_000, replicationDelayUs: 0, writesPerSecond: 150 },
-      availability: ALL_AVAILABLE,
-      operators: [],
-      openSlots: [],
-      programs: [],
       ledger: {
         acked,
         safe: acked - lost,

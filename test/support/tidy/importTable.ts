@@ -209,7 +209,7 @@ const TIMELINE_PARTS: ReadonlySet<string | undefined> = new Set(['failover', 'ph
  * wherever types and constants may.
  */
 const QUESTIONS =
-  /^src\/protocol\/(deployment|Beliefs|beliefLists|isUserFault|hasExcessiveGossip)\.ts$/;
+  /^src\/protocol\/(deployment|Beliefs|beliefLists|isUserFault|hasExcessiveGossip|(network|failover)\/\w+)\.ts$/;
 /** The only module of `i18n` that imports React. */
 const TRANSLATION_HOOK = 'src/i18n/useT.ts';
 /** The parser of command lines, which the bridge shares with the other programs. */

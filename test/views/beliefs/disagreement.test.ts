@@ -32,7 +32,7 @@ function believing(
   );
   return disagreementOf(
     made.cluster,
-    made.summary.faults,
+    made.summary.reachability,
     packed,
     all.filter((node) => node !== dead),
   );

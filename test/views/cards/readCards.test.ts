@@ -237,7 +237,7 @@ describe('Sentinel and plain replication', () => {
 
     const alone = at(16, ['12 kill A', '12 kill S2', '12 kill S3'], SENTINEL);
 
-    expect(saidBy(alone, 'S1').at(-1)).toBe('Sees A as down (SDOWN), 1 of quorum 2');
+    expect(saidBy(alone, 'S1').at(-1)).toBe('Sees A as down (SDOWN), with 1 agreeing (2 needed)');
     expect(saidBy(alone, 'S2')).toEqual(['Sentinel', '× killed']);
   });
 

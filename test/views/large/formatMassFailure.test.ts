@@ -73,7 +73,7 @@ test('without a majority it reports how many masters are missing', () => {
   made.kill(...made.site(2), ...made.site(3));
   for (const node of made.site(1)) made.set(node, { clusterOk: 0 });
   expect(sentenceOf(made)).toBe(
-    'Site 2 and Site 3 are down; no replica can replace 40 masters: only 20 of the 31 required voters are available. [Restart 40 nodes]',
+    'Site 2 and Site 3 are down; 40 masters cannot fail over: an election needs 31 votes, and only 20 masters can vote. [Restart 40 nodes]',
   );
 });
 

@@ -66,23 +66,17 @@ describe('the sentence of a failover', () => {
       { kind: 'agreement', have: 1, need: 2 },
       /B is suspected \(PFAIL\) by 1 of the 3 masters\. .* 2 such reports/,
     ],
-    [
-      { kind: 'noMajority', have: 1, need: 2 },
-      /needs a majority of the masters.*2 must vote, but only 1 can\./,
-    ],
+    [{ kind: 'noMajority', have: 1, need: 2 }, /needs 2 votes, and only one master can vote\./],
     [
       { kind: 'apart', have: 0, need: 2 },
-      /B\/1 is partitioned from other masters and can reach only 0 of the 2 whose votes/,
+      /B\/1 cannot replace master B until it can reach a majority of the masters/,
     ],
     [{ kind: 'noReplica' }, /B has no running replica/],
     [{ kind: 'alone' }, /No other node is running/],
     [{ kind: 'delay', untilUs: KILLED_AT_US }, /B\/1’s election delay is over.*next cron tick/],
     [{ kind: 'schedule' }, /next cron tick/],
-    [
-      { kind: 'votes', have: 1, need: 2 },
-      /B\/1 asked for votes in epoch 4 and has 1 of the 2 it needs/,
-    ],
-    [{ kind: 'blocked', block: 'dataTooOld' }, /B\/1 cannot start an election.*validity-factor/],
+    [{ kind: 'votes', have: 1, need: 2 }, /B\/1 asked for votes in epoch 4 and has 1 \(2 needed\)/],
+    [{ kind: 'blocked', block: 'dataTooOld' }, /B\/1 cannot replace master B.*validity-factor/],
     [{ kind: 'blocked', block: 'noReplicaFailover' }, /cluster-replica-no-failover/],
   ] as const)('names the blocker %j', (wait, pattern) => {
     expect(sentenceOf(waiting(wait))).toMatch(pattern);

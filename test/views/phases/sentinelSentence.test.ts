@@ -49,7 +49,7 @@ describe('the sentence of a failover by Sentinels', () => {
     ] as const;
     const sentence = sentenceOf(waiting({ kind: 'blocked', block: 'noGoodReplica', ineligible }));
 
-    expect(sentence).toContain('A/1 is not eligible: its replica-priority is 0');
+    expect(sentence).toContain('A/1 is ineligible because its replica-priority is 0');
     expect(sentence).toContain('Run CONFIG SET replica-priority 100 on A/1.');
     expect(sentence).toContain('A/2 is not eligible: it is down.');
   });

@@ -16,7 +16,7 @@ describe.each([
     'two of three masters are down',
     () => healthy().kill(A).kill(B),
     'agree',
-    'Masters that can vote: 1 (2 needed)',
+    'needs 2 votes, and only one master can vote',
   ],
   [
     'the only replica is down',
@@ -28,7 +28,7 @@ describe.each([
     'the whole shard is isolated',
     () => healthy().give(partition([A, A1])),
     'delay',
-    'No replica of A can reach a majority',
+    'until it can reach a majority',
   ],
   [
     'two of three Sentinels are down',
@@ -40,7 +40,7 @@ describe.each([
     'the Sentinels have no replica',
     () => healthy(GUARDED).kill(1).kill(2).kill(A),
     'choose',
-    'No replica can be promoted',
+    'no replica to promote',
   ],
   [
     'one Sentinel has a quorum but no majority',

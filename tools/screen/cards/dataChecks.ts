@@ -22,7 +22,7 @@ import {
   type Verdict,
 } from '../Judgement.ts';
 import { replyUs } from '../evidence/replyUs.ts';
-import { successorOf } from '../evidence/successorOf.ts';
+import { wrongExposure } from '../faultChecks.ts';
 import { HAZARD_CHECKS } from '../headline/activityChecks.ts';
 import type { CardClaim } from './CardClaim.ts';
 
@@ -81,7 +81,10 @@ function isBehind(claim: CardClaim): Verdict {
   const master = now.masterOf(node);
   const others = (): readonly (readonly Acknowledgement[])[] => [
     missingOn(claim, master, now.beforeLastExit(master) ?? now),
-    ...now.dataNodes.filter((one) => now.isCurrentMaster(one)).map((one) => missingOn(claim, one)),
+    // A promoted replica has the shard's newest data before the Sentinels name it.
+    ...now.dataNodes
+      .filter((one) => now.isCurrentMaster(one) || now.isMaster(one))
+      .map((one) => missingOn(claim, one)),
   ];
   const verdicts = [
     missingOn(claim),
@@ -126,10 +129,7 @@ function stillClaims({ now, node, params }: CardClaim): Verdict {
   );
 }
 
-function isIrreplaceable({ run, now, node }: CardClaim): Verdict {
-  const successor = successorOf(run.later(0, { type: 'node.kill', node }), node);
-  return unless(successor < 0, `if it is killed, ${now.nameOf(successor)} replaces it`);
-}
+const isIrreplaceable = ({ run, node }: CardClaim): Verdict => wrongExposure(run, node);
 
 export const DATA_CHECKS: Checks<CardClaim> = {
   'cards.keys': ({ now, node, params }) =>

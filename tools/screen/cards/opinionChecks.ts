@@ -98,7 +98,7 @@ function isCandidate({ run, now, node, params }: CardClaim): Verdict {
   const election = (now.isCluster ? clusterElection : sentinelElection)(run, node);
   if (election === null) return 'it is not collecting votes';
   const { have, need } = election;
-  return differs([params['have'], params['need']], [have, need], 'votes and votes needed');
+  return differs([params['count'], params['need']], [have, need], 'votes and votes needed');
 }
 
 function startsElection({ run, node, params }: CardClaim): Verdict {
@@ -135,7 +135,6 @@ export const OPINION_CHECKS: Checks<CardClaim> = {
     differs(params['epoch'], now.myself(node)?.epoch, 'its config epoch'),
   'cards.electionIn': startsElection,
   'cards.candidate': isCandidate,
-  'cards.noMajority': isCandidate,
   'cards.votedFor': ({ run, now, node, params }) => {
     const vote = lastLogged(run, node, 'failover.voted', '+vote-for-leader');
     return differs(params['name'], now.nameOf(Number(vote?.facts['candidate'])), 'its last vote');

@@ -4,7 +4,7 @@ import { SECOND_US } from '../../../src/base/timeUnits.ts';
 import { nodesBySite } from '../../../src/formats/setup/sites.ts';
 import { votersOf } from '../evidence/elections.ts';
 import { isInterrupted } from '../evidence/isInterrupted.ts';
-import { wrongStall } from '../evidence/outages.ts';
+import { wrongStall, wrongExtent } from '../evidence/outages.ts';
 import { countSlots, overlap, parseSlots, type Slots } from '../evidence/replies.ts';
 import {
   differs,
@@ -79,6 +79,9 @@ function failingShards({ run, now }: PictureClaim): readonly number[] {
 const failOn =
   (count: (claim: PictureClaim) => number) =>
   (claim: PictureClaim): Verdict => {
+    const isPartial = (shard: number): boolean =>
+      ![0, claim.now.rangesOf(shard).length].includes(claim.now.unwritableRanges(shard).length);
+    if (claim.now.shards.some(isPartial)) return 'only some slots of a shard fail';
     const least = claim.now.shards.filter((shard) => !claim.now.isWritable(shard)).length;
     return outside(
       count(claim),
@@ -141,6 +144,14 @@ export const PICTURE_CHECKS: Checks<PictureClaim> = {
       'it took no slots from that node',
     ),
   ),
+  'cards.owner_stuck': owns(null, ({ now, slots, params }) => {
+    const unwritable = now.shards.flatMap((shard) => now.unwritableRanges(shard));
+    return differs(
+      params['count'],
+      countSlots(unwritable.filter((one) => overlap(one, slots))),
+      'their number',
+    );
+  }),
   'cards.owner_down': ownerIs('dead'),
   'cards.owner_paused': ownerIs('paused'),
   'cards.owner_unassigned': owns(false),
@@ -206,6 +217,9 @@ export const PICTURE_CHECKS: Checks<PictureClaim> = {
   'cards.failAll_writes': failOn(({ now }) => now.shards.length),
   'cards.failMany_writes': failOn(({ params }) => Number(params['many'])),
   'cards.failOne_writes': failsOnOne,
+  'cards.failSlots_writes': ({ now, named, params }) => wrongExtent(now, now.homeOf(named), params),
+  'cards.failSome_writes': ({ now }) =>
+    outside(now.unwritableSlots(), { least: 1, most: SLOT_COUNT - 1 }, 'the range for some slots'),
   'cards.stalled': (claim) =>
     failsOnOne(claim) ?? wrongStall(claim.now, claim.now.homeOf(claim.named)),
 };

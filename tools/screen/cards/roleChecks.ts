@@ -5,6 +5,7 @@ import { lastLogged, wasPromoted } from '../evidence/elections.ts';
 import { hasFlag, type OpenSlot } from '../evidence/replies.ts';
 import { isReady, isStopping, startsAfterUs, STARTUP_SCRIPT_US } from '../evidence/supervisor.ts';
 import { differs, parseDuration, unless, type Checks, type Verdict } from '../Judgement.ts';
+import { wrongNodeFault } from '../faultChecks.ts';
 import type { CardClaim } from './CardClaim.ts';
 
 const isMaster = ({ now, node }: CardClaim): Verdict =>
@@ -51,7 +52,8 @@ const hasFault =
   (claim: CardClaim): Verdict =>
     unless(
       claim.now.faults.some(
-        (fault) => claim.now.isOnHostOf([...fault.from, ...fault.to], claim.node) && isMeant(fault, claim),
+        (fault) =>
+          claim.now.isOnHostOf([...fault.from, ...fault.to], claim.node) && isMeant(fault, claim),
       ),
       'no such fault applies to it',
     );
@@ -145,13 +147,9 @@ export const ROLE_CHECKS: Checks<CardClaim> = {
     const version = valkey ?? redis ?? '';
     return unless(version.startsWith(String(params['version'])), `INFO says ${version}`);
   },
-  'cards.slowed': ({ run, node }) =>
-    differs(
-      'fault.replicaSlow',
-      lastLogged(run, node, 'fault.replicaSlow', 'fault.replicaRestored')?.kind,
-      'its last fault',
-    ),
-  'cards.oneWayCut': (claim) => losesPackets(claim) ?? hasFault(({ ways }) => ways === 'one')(claim),
+  'cards.slowed': ({ run, node }) => wrongNodeFault(run, { type: 'replica.slow', node }),
+  'cards.oneWayCut': (claim) =>
+    losesPackets(claim) ?? hasFault(({ ways }) => ways === 'one')(claim),
   'cards.partialCut': losesPackets,
   'cards.migrating': hasOpenSlot('migrating'),
   'cards.importing': hasOpenSlot('importing'),

@@ -209,7 +209,9 @@ export class Deployment extends Servers {
 
   /** The node to which a master migrates a slot, or -1. */
   targetOf(node: number, slot: number): number {
-    const open = this.latest(node).myself(node)?.open.find((one) => one.slot === slot);
+    const open = this.latest(node)
+      .myself(node)
+      ?.open.find((one) => one.slot === slot);
     return open?.state === 'migrating' ? this.nodeWithId(open.otherId) : -1;
   }
 
@@ -223,10 +225,17 @@ export class Deployment extends Servers {
 
   /** The nodes that would acknowledge a new client's write to a range. */
   writers(shard: number, range: ClaimedSlots): readonly number[] {
-    return this.targets(shard, range).filter(
-      (node) =>
-        this.answersClients(node) && this.isMaster(node) && this.write(node, range.first) === 'OK',
-    );
+    // The source of a migration must still accept writes of the keys that have not moved.
+    const servesOldKeys = (node: number): boolean =>
+      !this.isCluster || this.targetOf(node, range.first) < 0 || this.writeOwn(node) === 'OK';
+    return this.targets(shard, range)
+      .filter(servesOldKeys)
+      .filter(
+        (node) =>
+          this.answersClients(node) &&
+          this.isMaster(node) &&
+          this.write(node, range.first) === 'OK',
+      );
   }
 
   rangesOf(shard: number): readonly ClaimedSlots[] {

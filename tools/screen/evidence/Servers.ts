@@ -13,7 +13,7 @@ import { runCommand } from '../../../src/engine/server/dispatch.ts';
 import { isError, type Reply } from '../../../src/engine/server/Reply.ts';
 import { hasSlots, holdsData, isSentinel } from '../../../src/protocol/deployment.ts';
 import type { RunSetup } from '../../../src/protocol/RunSetup.ts';
-import type { LinkFault } from '../../../src/protocol/WorldInput.ts';
+import type { LinkFault, CutPlane } from '../../../src/protocol/WorldInput.ts';
 import { deliversPacket } from './deliversPacket.ts';
 import {
   itemsOf,
@@ -105,10 +105,12 @@ export class Servers {
     return this.stateOf(node) === 'dead';
   }
 
-  drops(sender: number, receiver: number): boolean {
-    const isLost = (): boolean => !deliversPacket(this.world, sender, receiver, 'data');
+  drops(sender: number, receiver: number, plane: CutPlane = 'data'): boolean {
+    const isLost = (): boolean => !deliversPacket(this.world, sender, receiver, plane);
     // Some checks ask about node -1, which does not exist.
-    return sender !== -1 && receiver !== -1 && this.once(`drops ${sender} ${receiver}`, isLost);
+    return (
+      sender !== -1 && receiver !== -1 && this.once(`drops ${sender} ${receiver} ${plane}`, isLost)
+    );
   }
 
   /** Whether packets pass in both directions, which a TCP connection needs. */
@@ -137,7 +139,8 @@ export class Servers {
     Object.assign(server, { loopStartUs: this.nowUs, cpuUs: 0 });
     // A server keeps replies only for a client that has a socket. Nothing is ever sent on it.
     const client = createClient(0, 0, this.nowUs);
-    for (const argv of commands) runCommand(this.world, server, client, { argv, bytes: commandBytes(argv) });
+    for (const argv of commands)
+      runCommand(this.world, server, client, { argv, bytes: commandBytes(argv) });
     return client.output[commands.length - 1];
   }
 

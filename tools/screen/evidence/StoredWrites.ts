@@ -2,6 +2,7 @@
  * Finds each acknowledged write of the workload in the nodes' memory and files, and derives the
  * statuses that the page may report for it. docs/outcomes.md defines safe, at risk and lost.
  */
+import { SECOND_US } from '../../../src/base/timeUnits.ts';
 import { keySlotOf, type World } from '../../../src/engine/index.ts';
 import { segmentOf } from '../../../src/engine/clients/AvailabilityState.ts';
 import { writeOf } from '../../../src/engine/keyspace/workloadValues.ts';
@@ -93,6 +94,20 @@ export class StoredWrites {
       .map((one) => this.statusesOf(one))
       .filter((one) => one.includes(status));
     return { least: possible.filter(({ length }) => length === 1).length, most: possible.length };
+  }
+
+  /** The writes that only a master has. Those of the last second may be ordinary replication lag. */
+  countUnreplicated(): Bounds {
+    const { now } = this;
+    const isOnlyOnMaster = (write: Acknowledgement): boolean => {
+      const holders = now.dataNodes.filter((node) => this.isOn(node, write));
+      return holders.length === 1 && holders.every((node) => now.isMaster(node));
+    };
+    const open = this.all.filter((write) => this.isOverwritten(write) || isOnlyOnMaster(write));
+    const old = open.filter(
+      (write) => !this.isOverwritten(write) && now.nowUs - write.atUs > SECOND_US,
+    );
+    return { least: old.length, most: open.length };
   }
 
   private classify(write: Acknowledgement): readonly WriteStatus[] {

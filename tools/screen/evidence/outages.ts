@@ -1,5 +1,6 @@
 /** Confirms a reported outage by trying writes just inside and outside its ends, and in each phase. */
 import { keySlotOf } from '../../../src/engine/index.ts';
+import type { Params } from '../../../src/i18n/translate.ts';
 import {
   UNAVAILABLE_ERRORS,
   type Outage,
@@ -9,6 +10,7 @@ import { differs, firstOf, seconds, unless, type Verdict } from '../Judgement.ts
 import type { Deployment } from './Deployment.ts';
 import { isInterrupted } from './isInterrupted.ts';
 import type { RecordedRun } from './RecordedRun.ts';
+import { countSlots } from './replies.ts';
 
 /** The distance from an edge at which the servers are asked. No figure on the page is more precise. */
 export const EDGE_US = 200;
@@ -101,4 +103,11 @@ export function wrongStall(then: Deployment, shard: number): Verdict {
     length * 2 > setup.clients,
     `${length} of ${setup.clients} clients wait for it at ${seconds(then.nowUs)}`,
   );
+}
+
+/** Checks a claim that only `slots` of `all` the slots of a shard cannot be written. */
+export function wrongExtent(now: Deployment, shard: number, { slots, all }: Params): Verdict {
+  const shown = [slots, all].map((count) => String(count).replaceAll(/\D/g, ''));
+  const actual = [now.unwritableRanges(shard), now.rangesOf(shard)].map(countSlots);
+  return differs(shown, actual, 'the count of slots');
 }

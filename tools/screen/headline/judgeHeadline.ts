@@ -56,7 +56,7 @@ export function judgeHeadline(
     length: wrongLength(text),
     saysOutage: unless(failing === undefined || saysOutage, `writes to shard ${failing} fail`),
     saysSplitBrain: unless(
-      rival === undefined || text.includes('Split brain'),
+      rival === undefined || /split brain/i.test(text),
       `${now.nameOf(rival ?? -1)} and another master accept the same writes`,
     ),
     rounding: unless(

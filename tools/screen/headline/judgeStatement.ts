@@ -38,6 +38,7 @@ export function evidenceOf(run: RecordedRun, summary: RunSummary): Evidence {
     now,
     summary,
     countWrites: (status, atUs = run.nowUs) => run.writesAt(atUs).count(status),
+    countUnreplicated: () => run.writes.countUnreplicated(),
     isServed: (shard) => now.isWritable(shard),
     isFailing: (shard) => isInterrupted(run, shard, run.nowUs),
   };

@@ -50,6 +50,14 @@ function wrongOutage(statement: StatementOf<'outage'>, evidence: Evidence): Verd
       lengthUs === null || lengthUs === now.nowUs - (own?.fromUs ?? NaN),
       `the outage began at ${seconds(own?.fromUs ?? NaN)}`,
     ) ??
+    unless(
+      statement.masterless.every((shard) =>
+        now
+          .rangesOf(shard)
+          .some((range) => now.targets(shard, range).some((node) => !now.isRunning(node))),
+      ),
+      'one of those shards has a running master',
+    ) ??
     unless(!isClusterDown || isDown, 'some slots are served') ??
     (affected.scope === 'slots' && slots > 0
       ? differs(affected.slots, slots, 'the number of slots')
@@ -198,7 +206,9 @@ export const OUTAGE_CHECKS: StatementChecks<Kinds> = {
           .some(({ claimants }) => claimants.length === 0),
       'a replica takes the slots without an operator',
     ),
-  splitBrain: isSplit,
+  splitBrain: (statement, evidence) =>
+    isSplit(statement, evidence) ??
+    (statement.blocked ? wrongWait(statement.blocked, evidence) : null),
   splitUntil: lastsUntil,
   partitionedMaster: ({ master }, { now }) =>
     unless(

@@ -1,6 +1,7 @@
 /** Checks for the statements about the outcome of an incident, and about acknowledged writes. */
 import type { WriteLossReason } from '../../../src/protocol/Writes.ts';
 import { differs, firstOf, outside, seconds, unless, type Verdict } from '../Judgement.ts';
+import { wrongExposure, wrongLinkFault, wrongNodeFault } from '../faultChecks.ts';
 import { wrongAtRisk, wrongSuccession } from './outageChecks.ts';
 import type { Evidence, StatementChecks, StatementOf } from './StatementClaim.ts';
 import { hasObstacle } from './waitChecks.ts';
@@ -17,6 +18,9 @@ type Kinds =
   | 'out'
   | 'available'
   | 'link'
+  | 'nodeFault'
+  | 'exposed'
+  | 'unreplicated'
   | 'merged'
   | 'lost'
   | 'atRisk'
@@ -126,7 +130,13 @@ export const OUTCOME_CHECKS: StatementChecks<Kinds> = {
     const stopped = now.all.find((node) => !now.isRunning(node));
     return (
       unless(stopped === undefined, `${now.nameOf(stopped ?? -1)} is not running`) ??
-      unless(now.faults.length === 0, 'a link has a fault') ??
+      unless(
+        now.faults.every(
+          ({ from, to, clients }) =>
+            !clients && new Set([...from, ...to].map((node) => now.hostOf(node))).size === 1,
+        ),
+        'a link between two machines has a fault',
+      ) ??
       everyShardServes(evidence)
     );
   },
@@ -145,11 +155,12 @@ export const OUTCOME_CHECKS: StatementChecks<Kinds> = {
       }),
     ),
   available: (_, evidence) => everyShardServes(evidence),
-  link: ({ fault }, { now }) =>
-    unless(
-      now.faults.some((one) => JSON.stringify(one) === JSON.stringify(fault)),
-      'no such fault is active',
-    ),
+  link: ({ fault }, { now }) => wrongLinkFault(now, fault),
+  nodeFault: ({ fault }, { run }) => wrongNodeFault(run, fault),
+  exposed: ({ exposed }, { run }) => firstOf(exposed.masters.map((one) => wrongExposure(run, one))),
+  unreplicated: ({ count, exposed }, { run, countUnreplicated }) =>
+    outside(count, countUnreplicated(), 'the number of writes that no replica has') ??
+    firstOf(exposed.map((one) => wrongExposure(run, one))),
   merged: ({ merger }, { now }) =>
     unless(!merger.losers.some((node) => now.owners().includes(node)), 'a losing master has slots'),
   lost: wrongLoss,

@@ -1,7 +1,7 @@
 /** Checks for the statements about what a pending failover is waiting for. */
 import type { WaitStatement, WaitStep } from '../../../src/analysis/headline/Statement.ts';
 import { SECOND_US } from '../../../src/base/timeUnits.ts';
-import { obstacleOf } from '../../../src/sentences/headline/failoverWords.ts';
+import { findFailoverCause } from '../../../src/sentences/headline/failoverWords.ts';
 import { wrongCause } from '../causeChecks.ts';
 import { clusterElection, isForced, lastLogged, sentinelElection } from '../evidence/elections.ts';
 import { hasFlag } from '../evidence/replies.ts';
@@ -34,8 +34,8 @@ const all =
 
 const masterIs =
   (state: string): Check =>
-  ({ now, master }) =>
-    differs(state, now.stateOf(master), now.nameOf(master));
+  ({ now, masters }) =>
+    firstOf(masters.map((master) => differs(state, now.stateOf(master), now.nameOf(master))));
 
 /** A node that had flagged the master before this fault, because it is isolated itself, does not count. */
 const isUnnoticed: Check = ({ run, now, master, failover }) => {
@@ -78,7 +78,7 @@ export const hasObstacle = ({
   now,
   failover,
 }: Pick<WaitClaim, 'run' | 'now' | 'failover'>): Verdict => {
-  const obstacle = obstacleOf(failover, (node) => now.nameOf(node));
+  const obstacle = findFailoverCause(failover, (node) => now.nameOf(node));
   return obstacle === null
     ? 'it has no reason'
     : wrongCause(run, obstacle.id, { ...obstacle.facts });
@@ -184,6 +184,8 @@ const CHECKS: Readonly<Record<WaitStep, Check>> = {
   retrying: mustWait,
   oneRetrying: ({ run, sentinel, shard }) => waitsAlone(run, sentinel, shard),
   emptyReplica: all(hasObstacle, isNeverReplaced),
+  fewSentinels: all(hasObstacle, isNeverReplaced),
+  unfinished: all(hasObstacle, isNeverReplaced),
   barred: all(hasObstacle, isNeverReplaced),
   noEligibleReplica: all(hasObstacle, isNeverReplaced),
   wronglyDown: all(masterIs('running'), isFlagged('suspected'), hasObstacle),

@@ -5,7 +5,7 @@ import type { WriteStatus } from '../../../src/protocol/Writes.ts';
 import type { Deployment } from '../evidence/Deployment.ts';
 import { replyUs } from '../evidence/replyUs.ts';
 import { isInterrupted } from '../evidence/isInterrupted.ts';
-import { wrongStall } from '../evidence/outages.ts';
+import { wrongStall, wrongExtent } from '../evidence/outages.ts';
 import {
   differs,
   firstOf,
@@ -248,6 +248,12 @@ export const LABEL_CHECKS: Checks<TimelineClaim> = {
   ),
   text: wrongText,
   'failover.because': ({ params, inner }) => inner(params['what']) ?? inner(params['reasons']),
+  'failover.partly': ({ params, inner }) => inner(params['slots']) ?? inner(params['what']),
+  'failover.slotsOf': ({ now, shards, params }) => {
+    const verdicts = shards.map((shard) => wrongExtent(now, shard, params));
+    return verdicts.includes(null) ? null : firstOf(verdicts);
+  },
+  'failover.someSlots': hasPhase((reason) => reason === 'stuckMigration'),
   'failover.failed': (claim) => wrongLength(claim, claim.params['length'], true),
   'failover.ongoing': (claim) => wrongLength(claim, claim.params['length'], false),
   'failover.afterOutage': followsOutage,

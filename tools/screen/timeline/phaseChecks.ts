@@ -1,6 +1,7 @@
 /** Checks for the phases of a failover, and for the sentences that explain them. */
 import type { EpisodePhase } from '../../../src/charts/failover/Episode.ts';
 import type { TraceEvent } from '../../../src/protocol/Trace.ts';
+import { obstacleOf } from '../../../src/protocol/failover/Obstacle.ts';
 import {
   agreeing,
   clusterElection,
@@ -10,15 +11,7 @@ import {
   wasPromoted,
 } from '../evidence/elections.ts';
 import { isInterrupted } from '../evidence/isInterrupted.ts';
-import { successorOf } from '../evidence/successorOf.ts';
-import {
-  canReachMajority,
-  hasRunningReplica,
-  isAlone,
-  lacksMajority,
-  waitsAlone,
-  wrongTimeout,
-} from '../failoverChecks.ts';
+import { wrongTimeout } from '../failoverChecks.ts';
 import {
   differs,
   isLabel,
@@ -28,6 +21,8 @@ import {
   type Checks,
   type Verdict,
 } from '../Judgement.ts';
+import { evidenceOf } from '../headline/judgeStatement.ts';
+import { wrongWait } from '../headline/waitChecks.ts';
 import type { TimelineClaim } from './TimelineClaim.ts';
 
 type Check = (claim: TimelineClaim) => Verdict;
@@ -218,18 +213,16 @@ const isWritableAtEnd: Check = (claim) =>
     `a write fails at ${seconds(claim.toUs)}`,
   );
 
-/** A wait for a retry or for a FAIL message does not claim that no failover follows. */
-const blockedBy =
-  (check: Check): Check =>
-  (claim) => {
-    const { source } = claim.episode ?? {};
-    const wait = source?.kind === 'automatic' ? source.failover.waitingFor : null;
-    const isTimed = (wait?.untilUs ?? -1) >= 0 || wait?.block === 'masterNotFail';
-    const why = check(claim);
-    if (why !== null || isTimed) return why;
-    const successor = successorOf(claim.run, masterOf(claim));
-    return unless(successor < 0, `${claim.now.nameOf(successor)} replaces it without any action`);
-  };
+/** The timeline has the headline's sentence about an obstacle, so the same check applies. */
+const isBlocked: Check = ({ run, summary, episode }) => {
+  const failover = episode?.source.kind === 'automatic' ? episode.source.failover : null;
+  const step = failover && obstacleOf(failover);
+  if (failover === null || step === null) return 'no failover is blocked';
+  return wrongWait(
+    { kind: 'wait', step, failover, masters: [failover.master] },
+    evidenceOf(run, summary),
+  );
+};
 
 const isUnmonitored: Check = ({ now }) =>
   unless(votersOf(now).length === 0, 'the deployment has automatic failover');
@@ -331,35 +324,10 @@ export const PHASE_CHECKS: Checks<TimelineClaim> = {
   'failover.handedOver': promoted,
   'failover.timedOut': (claim) => wasOrdered(claim),
   'headline.timedOut': hasReason,
-  'failover.block_cluster': blockedBy(hasReason),
-  'failover.block_sentinels': blockedBy(hasReason),
-  'failover.block_unfinished': blockedBy(hasReason),
-  'failover.block_ineligible': blockedBy(hasReason),
-  'failover.block_retry': (claim) =>
-    unless(
-      claim.run.logged('+vote-for-leader', '+try-failover').length > 0,
-      'there was no attempt',
-    ),
-  'headline.wait_oneRetrying': (claim) =>
-    waitsAlone(claim.run, namedIn(claim, 'sentinel'), claim.now.homeOf(masterOf(claim))),
+  'headline.obstacle': isBlocked,
   'failover.block_promotion': (claim) =>
     unless(
       loggedSinceFault(claim, '-failover-abort-slave-timeout').length > 0,
       'no promotion timed out',
-    ),
-  'failover.block_noMajority': blockedBy((claim) =>
-    lacksMajority(claim.now, masterOf(claim), claim.params),
-  ),
-  'failover.block_apart': blockedBy((claim) =>
-    unless(
-      !claim.now
-        .replicasOf(masterOf(claim))
-        .some((one) => canReachMajority(claim.now, one, masterOf(claim))),
-      'a replica reaches a majority',
-    ),
-  ),
-  'failover.block_noReplica': blockedBy((claim) =>
-    unless(!hasRunningReplica(claim.now, masterOf(claim)), 'it has a running replica'),
-  ),
-  'failover.block_alone': blockedBy((claim) => isAlone(claim.now, masterOf(claim))),
+    ) ?? isBlocked(claim),
 };

@@ -1,31 +1,66 @@
 /** Reports the current availability of each shard and the run's outages. Has no side effects. */
-import type { Access, Availability, UnavailableShard } from '../../../protocol/Availability.ts';
+import type {
+  Access,
+  Availability,
+  UnavailableShard,
+  Outage,
+} from '../../../protocol/Availability.ts';
 import { accessOf, type Period } from '../../clients/AvailabilityState.ts';
 import { unfinishedInterruptions } from '../../clients/interruptions.ts';
 import { joinPeriods } from '../../clients/outages.ts';
 import type { World } from '../../kernel/World.ts';
 import { everyNode } from '../../topology/identity.ts';
 import { refusalOf } from './refusalOf.ts';
-import { unavailableShards } from './unavailableShards.ts';
+import { unavailableShards, stuckSlots, type Refusals } from './unavailableShards.ts';
 
 export function availabilityOf(world: World): Availability {
   const { ended, shards, completeFromUs } = world.availability;
   const ongoing = shards.flatMap(({ open }, shard): Period[] =>
     open === null ? [] : [{ ...open, shard, toUs: Infinity }],
   );
+  const writeRefusals = currentRefusals(world, 'writes');
+  const unavailable = {
+    writes: unavailableNow(world, 'writes', writeRefusals),
+    reads: unavailableNow(world, 'reads', currentRefusals(world, 'reads')),
+  };
+  const stuck = [...stuckSlots(world, 'writes', writeRefusals).keys()];
+  const judgedBy = accessOf(world.clients.load.setup);
+  const periods = [...ended, ...ongoing, ...unfinishedInterruptions(world)];
   return {
-    writes: unavailableNow(world, 'writes'),
-    reads: unavailableNow(world, 'reads'),
-    judgedBy: accessOf(world.clients.load.setup),
-    outages: joinPeriods([...ended, ...ongoing, ...unfinishedInterruptions(world)], world.nowUs),
+    ...unavailable,
+    ...(stuck.length > 0 && { stuckSlots: stuck }),
+    judgedBy,
+    outages: withExtents(world, joinPeriods(periods, world.nowUs), unavailable[judgedBy]),
     startupEndUs: shards.map(({ startupEndUs }) => startupEndUs),
     completeFromUs,
   };
 }
 
-function unavailableNow(world: World, access: Access): readonly UnavailableShard[] {
+function withExtents(
+  world: World,
+  outages: readonly Outage[],
+  unavailable: readonly UnavailableShard[],
+): readonly Outage[] {
+  const slotsOf = new Map(unavailable.map(({ shard, slots }) => [shard, slots]));
+  return outages.map((outage) => {
+    const slots = outage.isOver ? undefined : slotsOf.get(outage.shard);
+    if (slots === undefined) return outage;
+    const all = slotCountOf(world, outage.shard);
+    return slots < all ? { ...outage, extent: { slots, all } } : outage;
+  });
+}
+
+function currentRefusals(world: World, access: Access): Refusals {
   const refusals = everyNode(world).map((node) => refusalOf(world, node, access, world.nowUs));
-  const found = unavailableShards(world, access, (node) => refusals[node] ?? null);
+  return (node) => refusals[node] ?? null;
+}
+
+function unavailableNow(
+  world: World,
+  access: Access,
+  refusals: Refusals,
+): readonly UnavailableShard[] {
+  const found = unavailableShards(world, access, refusals);
   return [...found.values()].toSorted((a, b) => a.shard - b.shard);
 }
 

@@ -105,7 +105,11 @@ function readsReplicas({ clients }: World, access: Access): boolean {
  * Lists the migrating slots for which every node that would answer redirects the missing keys to a
  * node that would not serve them. A replica may know of its master's migration and redirect too.
  */
-function stuckSlots(world: World, access: Access, refusals: Refusals): ReadonlyMap<number, number> {
+export function stuckSlots(
+  world: World,
+  access: Access,
+  refusals: Refusals,
+): ReadonlyMap<number, number> {
   const { segments, nodes } = world.availability;
   const stuck = new Map<number, number>();
   const isServing = (node: number): boolean => refusals(node) === null;

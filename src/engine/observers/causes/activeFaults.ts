@@ -4,6 +4,15 @@
  */
 import type { TraceEvent } from '../../../protocol/Trace.ts';
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
+import { Electorate } from '../../../protocol/failover/Electorate.ts';
+import { isPartitioned } from '../../../protocol/network/Reachability.ts';
+import { reachabilityUnder, type TracedNetwork } from '../../../protocol/network/TracedNetwork.ts';
+
+/** The shard and the machine of each node. A Sentinel's shard is negative. */
+export interface Placement {
+  readonly shardOf: readonly number[];
+  readonly machineOf: readonly number[];
+}
 
 export interface ActiveFaults {
   /** Each node's shard. It is negative for a Sentinel, which does not track slot owners. */
@@ -22,101 +31,41 @@ export interface ActiveFaults {
   readonly disks: Map<NodeIndex, TraceEvent>;
   /** The latest command that blocked each node. */
   readonly busy: Map<NodeIndex, TraceEvent>;
+  readonly network: TracedNetwork;
   /**
-   * Cached number of masters on each side of a network fault. The cache must be cleared when
-   * `masters` changes.
+   * The masters' reach under one link fault or, for the key null, under all active cuts. It is
+   * needed for every PFAIL event, and must be cleared when `masters` or `network` changes.
    */
-  readonly mastersOfSides: Map<TraceEvent, readonly number[]>;
+  readonly electorates: Map<TraceEvent | null, Electorate>;
 }
 
-/** Whether a single partition separates a master from most masters. */
+function electorateUnder(scene: ActiveFaults, fault: TraceEvent | null): Electorate {
+  const { network, masters, electorates } = scene;
+  const known = electorates.get(fault);
+  if (known !== undefined) return known;
+  const reach = fault === null ? network.reachability : reachabilityUnder(network.machineOf, fault);
+  const electorate = new Electorate(reach, 'bus', masters);
+  electorates.set(fault, electorate);
+  return electorate;
+}
+
 export function isPartitionedFromMajority(scene: ActiveFaults, master: NodeIndex): boolean {
-  return isKeptFromMost(scene.linkFaults.values(), master, scene.masters.size, (fault, side) =>
-    mastersOn(scene, fault, side),
-  );
+  return electorateUnder(scene, null).isCutOff(master);
 }
 
-/** Whether a single partition separates a node both from a master and from most masters. */
+/** Whether the network separates a node both from a master and from most masters. */
 export function isIsolatedFrom(scene: ActiveFaults, node: NodeIndex, master: NodeIndex): boolean {
-  const between = [...scene.linkFaults.values()].filter(
-    (fault) => sideOf(fault, master) === 1 - sideOf(fault, node),
-  );
-  return isKeptFromMost(between, node, scene.masters.size, (fault, side) =>
-    mastersOn(scene, fault, side),
-  );
+  const electorate = electorateUnder(scene, null);
+  return !electorate.canTalk(node, master) && electorate.isCutOff(node);
 }
 
-/**
- * Whether a single partition separates a node from more than half of the voters, which may include
- * the node itself.
- */
-export function isApart(
-  linkFaults: Iterable<TraceEvent>,
-  voters: ReadonlySet<NodeIndex>,
-  node: NodeIndex,
-): boolean {
-  return isKeptFromMost(linkFaults, node, voters.size, (fault, side) =>
-    votersOn(voters, fault, side),
-  );
-}
-
-function isKeptFromMost(
-  linkFaults: Iterable<TraceEvent>,
-  node: NodeIndex,
-  voters: number,
-  countOn: (fault: TraceEvent, side: number) => number,
-): boolean {
-  return [...linkFaults].some((fault) => {
-    const side = fault.kind === 'fault.cut' ? sideOf(fault, node) : -1;
-    return side >= 0 && countOn(fault, 1 - side) * 2 > voters;
-  });
-}
-
-/**
- * Whether the node is on the side of a network fault that has fewer masters. If both sides have the
- * same number of masters, the result is true for a node on either side.
- */
+/** Whether a link fault affects a node, and at most half of the masters are at that node's end. */
 function isLostBy(scene: ActiveFaults, fault: TraceEvent, subject: NodeIndex): boolean {
-  const side = sideOf(fault, subject);
-  return side >= 0 && mastersOn(scene, fault, side) * 2 <= scene.masters.size;
-}
-
-function mastersOn(
-  { masters, mastersOfSides }: ActiveFaults,
-  fault: TraceEvent,
-  side: number,
-): number {
-  const counts = mastersOfSides.get(fault) ?? [0, 1].map((one) => votersOn(masters, fault, one));
-  mastersOfSides.set(fault, counts);
-  return counts[side] ?? 0;
-}
-
-function votersOn(voters: ReadonlySet<NodeIndex>, fault: TraceEvent, side: number): number {
-  return [...(sidesOf(fault)[side] ?? [])].filter((node) => voters.has(node)).length;
-}
-
-/**
- * Which side of a network fault the node is on: 0 for the fault's `from` list, 1 for its `to` list,
- * or -1 for neither.
- */
-function sideOf(fault: TraceEvent, node: NodeIndex): number {
-  return sidesOf(fault).findIndex((side) => side.has(node));
-}
-
-/**
- * Cache of the parsed node lists of each network fault. They are looked up for every PFAIL event,
- * and parsing is slow because a list may be a string of hundreds of numbers.
- */
-const knownSides = new WeakMap<TraceEvent, readonly ReadonlySet<NodeIndex>[]>();
-
-function sidesOf(fault: TraceEvent): readonly ReadonlySet<NodeIndex>[] {
-  let sides = knownSides.get(fault);
-  if (sides === undefined)
-    knownSides.set(
-      fault,
-      (sides = [new Set(groupOf(fault, 'from')), new Set(groupOf(fault, 'to'))]),
-    );
-  return sides;
+  const electorate = electorateUnder(scene, fault);
+  return (
+    isPartitioned(electorate.network, subject) &&
+    electorate.votersBeside(subject) * 2 <= scene.masters.size
+  );
 }
 
 /**
@@ -140,8 +89,8 @@ export function linkFaultBehind(
  * exceeds half of the node timeout.
  */
 function isLongEnough(fault: TraceEvent, suspicion: TraceEvent): boolean {
-  const thereAndBackMs = (2 * num(fault, 'amount')) / 1_000;
-  return fault.kind !== 'fault.slow' || thereAndBackMs > num(suspicion, 'timeoutMs') / 2;
+  const roundTripMs = (2 * num(fault, 'amount')) / 1_000;
+  return fault.kind !== 'fault.slow' || roundTripMs > num(suspicion, 'timeoutMs') / 2;
 }
 
 /** The slow-disk fault that keeps a node from replying, or undefined if there is none. */
@@ -211,9 +160,4 @@ export function outSinceUs(fault: TraceEvent, firstPfail: TraceEvent | null): nu
 export function num(event: TraceEvent, name: string): number {
   const fact = event.facts[name];
   return typeof fact === 'number' ? fact : -1;
-}
-
-function groupOf(fault: TraceEvent, name: string): readonly NodeIndex[] {
-  const text = fault.facts[name];
-  return typeof text === 'string' && text !== '' ? text.split(',').map(Number) : [];
 }

@@ -1,5 +1,5 @@
-import type { ExposedMaster } from '../../../protocol/Summary.ts';
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
+import type { ExposedMaster } from '../../../protocol/failover/ExposedMaster.ts';
 
 /**
  * The reason why a running master could not be failed over if it failed now, with the values that

@@ -7,12 +7,14 @@
  * Sentinels mark the master as down. It collects the Sentinels' events about that master until all
  * of them report its successor.
  */
+import { Electorate } from '../../../protocol/failover/Electorate.ts';
 import { FAULT_BY_TRACE } from '../../../protocol/faults/faults.table.ts';
+import { TracedNetwork } from '../../../protocol/network/TracedNetwork.ts';
 import type { SentinelEvent } from '../../../protocol/sentinel/events.table.ts';
 import type { TraceEvent } from '../../../protocol/Trace.ts';
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
 import type { BySeq } from './chainOf.ts';
-import { isApart, noteFree, num } from '../causes/activeFaults.ts';
+import { noteFree, num, type Placement } from '../causes/activeFaults.ts';
 import { ABORTS, type SentinelCase, type SentinelAttempt } from './SentinelCase.ts';
 
 export class SentinelCases {
@@ -20,7 +22,7 @@ export class SentinelCases {
   /** For each master name, the failover record in which no replica has been promoted yet. */
   private readonly open = new Map<string, SentinelCase>();
   private readonly down = new Set<NodeIndex>();
-  private readonly cuts = new Map<number, TraceEvent>();
+  private readonly network: TracedNetwork;
   private readonly busy = new Map<NodeIndex, TraceEvent>();
   /**
    * The active full-disk and slow-disk faults, by node. A master that cannot write replies to PING
@@ -45,12 +47,11 @@ export class SentinelCases {
 
   /**
    * @param watched the node that each monitored master name refers to before the first event
-   * @param shardOf each node's shard, which is negative for a Sentinel
    * @param atStart the number of nodes at the start of the run
    */
   constructor(
     watched: Map<string, NodeIndex>,
-    shardOf: readonly number[],
+    { shardOf, machineOf }: Placement,
     bySeq: BySeq,
     atStart: number,
   ) {
@@ -59,6 +60,7 @@ export class SentinelCases {
       [...shardOf.keys()].filter((node) => node < atStart && Number(shardOf[node]) < 0),
     );
     this.shardOf = shardOf;
+    this.network = new TracedNetwork(machineOf);
     this.bySeq = bySeq;
   }
 
@@ -110,18 +112,16 @@ export class SentinelCases {
   }
 
   private onCut(event: TraceEvent): void {
-    this.cuts.set(num(event, 'fault'), event);
+    this.network.take(event);
     for (const [name, master] of this.watched) if (this.isCutOff(master)) this.begin(name, event);
   }
 
   private isCutOff(master: NodeIndex): boolean {
-    return isApart(this.cuts.values(), this.sentinels, master);
+    return new Electorate(this.network.reachability, 'data', this.sentinels).isCutOff(master);
   }
 
   private onHeal(event: TraceEvent): void {
-    const fault = num(event, 'fault');
-    if (fault < 0) this.cuts.clear();
-    else this.cuts.delete(fault);
+    this.network.take(event);
     for (const one of this.open.values())
       if (!this.down.has(one.master) && !this.isCutOff(one.master)) this.endUnnoticed(one, event);
   }

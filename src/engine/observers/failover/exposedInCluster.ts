@@ -41,7 +41,10 @@ function exposureOf(
   const left = voters.size - 1;
   if (left < need && hasOrphans && voters.size >= need) return null;
   if (left < need) return { ...facts(master), id: 'tooFewMasters', have: left, need };
-  const reach = replicas.map((node) => ({ node, have: roll.votersSeenBy(node, master) }));
+  const reach = replicas.map((node) => ({
+    node,
+    have: roll.electorate.votersSeenBy(node, master),
+  }));
   const [best] = reach.toSorted((a, b) => b.have - a.have);
   if (best === undefined) return { ...facts(master), id: 'noReplica' };
   if (best.have >= need) return noEligibleReplica(world, master, replicas);
@@ -55,13 +58,13 @@ function canGetReplica(roll: ClusterSnapshot, master: NodeIndex, need: number): 
   const column = columnAt(world, master);
   const canMigrate = (node: NodeIndex, siblings: readonly NodeIndex[]): boolean => {
     const server = world.servers[node] as ServerState;
-    const working = siblings.filter((one) => roll.canTalk(node, one)).length;
+    const working = siblings.filter((one) => roll.electorate.canTalk(node, one)).length;
     return (
       working > Math.max(1, configNumber(server, 'cluster-migration-barrier')) &&
       configBool(server, 'cluster-allow-replica-migration') &&
       ((world.bus.flags[cellOf(world.bus, node, column)] ?? 0) & NodeFlag.migrateTo) !== 0 &&
-      roll.canTalk(node, master) &&
-      roll.votersSeenBy(node, master) >= need
+      roll.electorate.canTalk(node, master) &&
+      roll.electorate.votersSeenBy(node, master) >= need
     );
   };
   return [...followers].some(

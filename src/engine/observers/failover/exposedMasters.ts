@@ -2,8 +2,8 @@
  * Finds running masters that could not be replaced if they failed now. It checks in advance for the
  * conditions that would block a failover, and ignores those that are about to resolve themselves.
  */
-import type { ExposedMaster } from '../../../protocol/Summary.ts';
 import { isSentinel } from '../../../protocol/deployment.ts';
+import type { ExposedMaster } from '../../../protocol/failover/ExposedMaster.ts';
 import type { SentinelView } from '../../../protocol/sentinel/SentinelView.ts';
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
 import { exposedInCluster } from './exposedInCluster.ts';

@@ -9,6 +9,8 @@ import { newMasterWriteAtUs } from './newMasterWrite.ts';
 
 export function withExternalWrite(world: World, failover: FailoverPhases): FailoverPhases {
   if (world.outside === null || failover.outcome !== 'won') return failover;
+  // The write log does not tell a workload's writes from those of real clients.
+  if (failover.winnerWriteAtUs !== undefined) return failover;
   const externalWriteAtUs = newMasterWriteAtUs(world, failover);
   return externalWriteAtUs === undefined ? failover : { ...failover, externalWriteAtUs };
 }

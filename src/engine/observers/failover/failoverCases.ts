@@ -9,6 +9,7 @@
 import { FAULT_BY_TRACE } from '../../../protocol/faults/faults.table.ts';
 import type { TraceEvent } from '../../../protocol/Trace.ts';
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
+import { TracedNetwork } from '../../../protocol/network/TracedNetwork.ts';
 import type { BySeq } from './chainOf.ts';
 import { ElectionAttempts } from './ElectionAttempts.ts';
 import { PendingPfails } from './PendingPfails.ts';
@@ -23,6 +24,7 @@ import {
   linkFaultBehind,
   num,
   type ActiveFaults,
+  type Placement,
 } from '../causes/activeFaults.ts';
 
 /** The timeout of a manual failover (CLUSTER_MF_TIMEOUT in Redis). */
@@ -49,7 +51,7 @@ export class FailoverCases {
    *   after they have started
    */
   constructor(
-    shardOf: readonly number[],
+    { shardOf, machineOf }: Placement,
     initialMasters: Iterable<NodeIndex>,
     bySeq: BySeq,
     newcomers: Iterable<NodeIndex> = [],
@@ -65,7 +67,8 @@ export class FailoverCases {
       linkHistory: new Map(),
       disks: new Map(),
       busy: new Map(),
-      mastersOfSides: new Map(),
+      network: new TracedNetwork(machineOf),
+      electorates: new Map(),
     };
   }
 
@@ -113,11 +116,11 @@ export class FailoverCases {
   }
 
   private setMaster(node: NodeIndex, isMaster: boolean): void {
-    const { masters, mastersOfSides } = this.scene;
+    const { masters, electorates } = this.scene;
     if (masters.has(node) === isMaster) return;
     if (isMaster) masters.add(node);
     else masters.delete(node);
-    mastersOfSides.clear();
+    electorates.clear();
   }
 
   private takeConsequence(event: TraceEvent): void {
@@ -170,6 +173,7 @@ export class FailoverCases {
   /** Opens a failover record for each master that the partition separates from the majority. */
   private onCut(event: TraceEvent): void {
     this.noteLinkFault(event);
+    if (this.scene.network.take(event)) this.scene.electorates.clear();
     for (const master of this.scene.masters)
       if (!this.open.has(master) && isPartitionedFromMajority(this.scene, master))
         this.begin(master, event);
@@ -184,6 +188,7 @@ export class FailoverCases {
     const fault = num(event, 'fault');
     if (fault < 0) this.scene.linkFaults.clear();
     else this.scene.linkFaults.delete(fault);
+    if (this.scene.network.take(event)) this.scene.electorates.clear();
     for (const master of this.open.keys())
       if (!isPartitionedFromMajority(this.scene, master) && !this.scene.down.has(master))
         this.endUnnoticed(master, event);

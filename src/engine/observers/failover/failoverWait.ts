@@ -2,6 +2,7 @@
  * Determines what is blocking a failover, temporarily or permanently. It checks the conditions in
  * the same order as Redis and reports the first that fails.
  */
+import { judgeElection } from '../../../protocol/failover/judgeElection.ts';
 import { keyCount } from '../../persistence/dataset.ts';
 import { cellOf, NEAR, Near, NodeFlag } from '../../cluster/BusTable.ts';
 import type { ClusterState } from '../../cluster/ClusterState.ts';
@@ -33,24 +34,11 @@ const NONE = -1;
 const FAIL_PROPAGATION_US = 1_000_000;
 
 export function failoverWait(snapshot: ClusterSnapshot, one: FailoverCase): FailoverWait {
-  const { world } = snapshot;
   // Detecting the failure needs at least one other running member.
   if (snapshot.running.every((node) => node === one.master)) return wait('alone');
-  const best = bestCandidate(snapshot, one.master);
-  if (best === null) return wait('noReplica');
-  const { candidate, have, need } = best;
-  // The failover is blocked unless electing the replicas of other failed masters would add enough
-  // voters. Without a network fault that cannot happen, because every replica reaches the same
-  // voters and is equally short of a majority.
-  if (
-    have < need &&
-    (world.net.faults.length === 0 ||
-      have + electableReplicasSeenBy(snapshot, candidate, one.master) < need)
-  ) {
-    const kind = hasMajorityElsewhere(snapshot, one.master, need) ? 'apart' : 'noMajority';
-    return wait(kind, { candidate, have, need });
-  }
-  if (one.fail === null) return detection(snapshot, one, need);
+  const { obstacle, ...candidacy } = judgeElection(snapshot, one.master);
+  if (obstacle !== null) return wait(obstacle, candidacy);
+  if (one.fail === null) return detection(snapshot, one, candidacy.need);
   return election(snapshot, one);
 }
 
@@ -76,49 +64,6 @@ function candidatesOf({ followers }: ClusterSnapshot, master: NodeIndex): readon
   return followers.get(master) ?? [];
 }
 
-interface Voters {
-  readonly candidate: NodeIndex;
-  /**
-   * Number of masters with slots that the candidate can reach, and the number of votes that it
-   * needs.
-   */
-  readonly have: number;
-  readonly need: number;
-}
-
-/** The replica that can reach the most voters, or null if there is no replica. */
-function bestCandidate(snapshot: ClusterSnapshot, master: NodeIndex): Voters | null {
-  const all = candidatesOf(snapshot, master).map((candidate) => {
-    const need = quorum(clusterAt(snapshot.world, candidate)?.size ?? 1);
-    return { candidate, have: snapshot.votersSeenBy(candidate, master), need };
-  });
-  return all.toSorted((a, b) => b.have - b.need - (a.have - a.need))[0] ?? null;
-}
-
-/**
- * Counts the other failed masters that have an electable replica. Each such replica will become a
- * voter once it is elected.
- */
-function electableReplicasSeenBy(
-  snapshot: ClusterSnapshot,
-  from: NodeIndex,
-  master: NodeIndex,
-): number {
-  return [...snapshot.followers.keys()].filter((other) => {
-    if (other === NONE || other === master || isAlive(snapshot.world, other)) return false;
-    const best = bestCandidate(snapshot, other);
-    return best !== null && best.have >= best.need && snapshot.canTalk(from, best.candidate);
-  }).length;
-}
-
-/**
- * Whether a majority of masters can reach each other, although no replica of this master can reach
- * them.
- */
-function hasMajorityElsewhere(snapshot: ClusterSnapshot, master: NodeIndex, need: number): boolean {
-  return [...snapshot.voters].some((node) => snapshot.votersSeenBy(node, master) >= need);
-}
-
 /**
  * Running nodes that currently flag the master as PFAIL or FAIL. Dead and paused nodes are
  * excluded, because they send no reports.
@@ -141,7 +86,7 @@ export function isCleared(
   { master, firstPfail }: FailoverCase,
 ): boolean {
   if (firstPfail === null || !isAlive(snapshot.world, master)) return false;
-  const isReachable = snapshot.running.every((node) => snapshot.canTalk(master, node));
+  const isReachable = snapshot.running.every((node) => snapshot.electorate.canTalk(master, node));
   if (!isReachable || nodesFlagging(snapshot, master).length > 0) return false;
   return !hasAbandonedSlots(snapshot, master);
 }

@@ -11,6 +11,7 @@ import type { TracePast } from '../../../protocol/TracePast.ts';
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
 import { nodeAt } from '../../connections/endpoints.ts';
 import type { World } from '../../kernel/World.ts';
+import { listMachines } from '../reachability.ts';
 import { chainOf, type BySeq } from './chainOf.ts';
 import { GRADUAL_FAULTS, num } from '../causes/activeFaults.ts';
 import { newMasterWriteAtUs, recoveredAtUs, winnerWriteOf } from './newMasterWrite.ts';
@@ -35,8 +36,11 @@ export function sentinelFailovers(
   const { processes, setup } = world.shared;
   const watched = initialMasters(world, past, views);
   const begin = (): SentinelCases => {
-    const shards = processes.map(({ shard }) => shard);
-    return new SentinelCases(new Map(watched), shards, bySeq, setup.processes.length);
+    const placement = {
+      shardOf: processes.map(({ shard }) => shard),
+      machineOf: listMachines(world),
+    };
+    return new SentinelCases(new Map(watched), placement, bySeq, setup.processes.length);
   };
   const key = `${processes.length} ${JSON.stringify([...watched])}`;
   const cases = readTrace(past, 'sentinelFailovers', world.traceSeq, key, begin);

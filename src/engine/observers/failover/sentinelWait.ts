@@ -100,11 +100,13 @@ function unsyncedCandidate(world: World, { replicas }: SentinelView): Partial<Se
     return server ? [server] : [];
   });
   const [first] = candidates;
-  // A promotion resets the record of the last sync, but leaves a second replication ID.
-  const isPromoted = candidates.some(
-    ({ isReplica, replication }) => !isReplica && replication.secondReplOffset >= 0,
+  // A promotion resets the record of the last sync, but leaves a second replication ID. An old
+  // master has never synced either, but its replicas have synced from it.
+  const hasMaster = candidates.some(
+    ({ isReplica, replication, stats }) =>
+      !isReplica && (replication.secondReplOffset >= 0 || stats.syncFull > 0),
   );
-  if (first === undefined || isPromoted || candidates.some(wasEverInSync)) return {};
+  if (first === undefined || hasMaster || candidates.some(wasEverInSync)) return {};
   return { block: 'emptyReplica', candidate: first.process, keys: keyCount(first) };
 }
 

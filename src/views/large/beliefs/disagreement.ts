@@ -12,9 +12,8 @@ import { groupObservers, type ObserverGroup } from '../../../charts/beliefs/grou
 import { orderBands, type DescribedGroup } from '../../../charts/beliefs/layoutAreas.ts';
 import { statementsOf } from '../../../charts/beliefs/statementsOf.ts';
 import type { LargeCluster } from '../../../charts/large/groupLargeCluster.ts';
-import { sidesOf } from '../../../charts/large/sidesOf.ts';
 import { NodeField, type FrameView } from '../../../protocol/Frame.ts';
-import type { LinkFault } from '../../../protocol/WorldInput.ts';
+import { ALL_REACHABLE, type Reachability } from '../../../protocol/network/Reachability.ts';
 import { onFrame } from '../../../store/link/frameLoop.ts';
 import { subscribeToSections } from '../../../store/link/subscriptions.ts';
 import { runStore } from '../../../store/run.ts';
@@ -22,7 +21,7 @@ import { largeClusterNow } from '../largeClusterNow.ts';
 
 export interface Disagreement {
   readonly cluster: LargeCluster;
-  readonly faults: readonly LinkFault[];
+  readonly network: Reachability;
   readonly beliefs: Beliefs;
   /** The running nodes. */
   readonly observers: readonly number[];
@@ -55,7 +54,8 @@ export function useDisagreement(): Disagreement | null {
 function sample(frame: FrameView | null, timeMs: number): void {
   if (timeMs - lastMs < PERIOD_MS) return;
   lastMs = timeMs;
-  const [cluster, faults] = [largeClusterNow(), runStore.getState().summary?.faults ?? []];
+  const cluster = largeClusterNow();
+  const network = runStore.getState().summary?.reachability ?? ALL_REACHABLE;
   const { now } = store.getState();
   const fits = cluster !== null && frame?.nodes.length === cluster.cards.length * NodeField.size;
   if (!fits || frame.beliefs.length === 0) {
@@ -65,20 +65,21 @@ function sample(frame: FrameView | null, timeMs: number): void {
   const observers = [...cluster.cards.keys()].filter((node) => isObserving(frame.nodes, node));
   const isKnown =
     now?.cluster === cluster &&
-    now.faults === faults &&
+    now.network === network &&
     isSame(now.observers, observers) &&
     isSame(now.beliefs, frame.beliefs);
   if (!isKnown)
-    store.setState({ now: disagreementOf(cluster, faults, frame.beliefs.slice(), observers) });
+    store.setState({ now: disagreementOf(cluster, network, frame.beliefs.slice(), observers) });
 }
 
 export function disagreementOf(
   cluster: LargeCluster,
-  faults: readonly LinkFault[],
+  network: Reachability,
   beliefs: Beliefs,
   observers: readonly number[],
 ): Disagreement {
-  const { count, sideOf } = sidesOf(cluster.cards.length, faults);
+  const count = network.dropped.length;
+  const sideOf = Uint16Array.from(cluster.cards, ({ index }) => network.groupOf[index] ?? 0);
   const sides = Array.from({ length: count }, (_, side) =>
     cluster.sites.map(({ nodes }) => nodes.filter((node) => sideOf[node] === side)),
   ).toSorted((a, b) => b.flat().length - a.flat().length);
@@ -89,7 +90,7 @@ export function disagreementOf(
     sides.flat().filter(({ length }) => length > 0),
     groups,
   );
-  return { cluster, faults, beliefs, observers, groups, bands, version: ++version };
+  return { cluster, network, beliefs, observers, groups, bands, version: ++version };
 }
 
 export function withStatements(group: ObserverGroup, cluster: LargeCluster): DescribedGroup {

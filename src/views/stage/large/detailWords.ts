@@ -7,6 +7,7 @@ import { shardOfNode } from '../../../charts/large/shardMembers.ts';
 import type { ClusterStatus } from '../../../charts/large/ClusterStatus.ts';
 import type { T } from '../../../i18n/useT.ts';
 import { nameAt } from '../../../protocol/deployment.ts';
+import { nameObstacle } from '../../../sentences/headline/obstacleWords.ts';
 import { siteOfGroup } from '../../large/describeSite.ts';
 import { siteName } from '../../large/siteName.ts';
 
@@ -32,13 +33,12 @@ export function describeShard(
     t('large.copies', { count: replicas.length }),
     cluster.by === 'none' || site === undefined ? '' : siteName(t, cluster, site),
   ];
-  const votes = { have: status.voters, need: status.votersNeeded };
   return {
     head: t(`large.detail_${shard.availability}`, { name: nameAt(cluster.cards, master) }),
     why:
       reason === null
         ? facts.filter(Boolean).join(' · ')
-        : [t(`large.why_${reason}`, votes), facts[0]].filter(Boolean).join(' · '),
+        : [nameObstacle(reason, t), facts[0]].filter(Boolean).join(' · '),
     isRed: reason !== null,
   };
 }

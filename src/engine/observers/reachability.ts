@@ -1,0 +1,24 @@
+/** Reports which nodes can reach each other now. Has no side effects on the simulation. */
+import { computeReachability } from '../../protocol/network/computeReachability.ts';
+import { ALL_REACHABLE, type Reachability } from '../../protocol/network/Reachability.ts';
+import type { World } from '../kernel/World.ts';
+import { linkFaults } from '../network/faults.ts';
+
+/** A heal replaces the list of faults, and a new fault or node changes `size`. */
+const cache = new WeakMap<object, { readonly size: number; readonly value: Reachability }>();
+
+export function reachabilityOf(world: World): Reachability {
+  const { faults } = world.net;
+  if (faults.length === 0) return ALL_REACHABLE;
+  const size = faults.length + world.processes.length;
+  const known = cache.get(faults);
+  if (known?.size === size) return known.value;
+  const value = computeReachability(listMachines(world), linkFaults(world));
+  cache.set(faults, { size, value });
+  return value;
+}
+
+/** The machine of each node. */
+export function listMachines({ processes }: World): readonly number[] {
+  return processes.map(({ host }) => host);
+}

@@ -1,0 +1,41 @@
+/** Checks for the active faults and their risks, which both the headline and the cards state. */
+import { FAULT_ROWS } from '../../src/protocol/faults/faults.table.ts';
+import type { LinkFault, NodeFault } from '../../src/protocol/WorldInput.ts';
+import type { Deployment } from './evidence/Deployment.ts';
+import { lastLogged } from './evidence/elections.ts';
+import type { RecordedRun } from './evidence/RecordedRun.ts';
+import { successorOf } from './evidence/successorOf.ts';
+import { differs, unless, type Verdict } from './Judgement.ts';
+
+export function wrongNodeFault(
+  run: RecordedRun,
+  { type, node }: Pick<NodeFault, 'type' | 'node'>,
+): Verdict {
+  const { trace, undoneBy = type } = FAULT_ROWS[type];
+  return differs(
+    trace,
+    lastLogged(run, node, trace, FAULT_ROWS[undoneBy].trace)?.kind,
+    'its last fault',
+  );
+}
+
+export function wrongLinkFault(now: Deployment, shown: LinkFault): Verdict {
+  const { id, kind, amount, ways, plane, from, to } = shown;
+  const given = now.faults.find(
+    (one) => one.id === id && one.kind === kind && one.amount === amount,
+  );
+  if (given === undefined) return 'no such fault is active';
+  const isAffected = (a: number, b: number): boolean =>
+    kind === 'cut'
+      ? now.drops(a, b, plane) && (ways === 'one' || now.drops(b, a, plane))
+      : now.isOnHostOf(given.from, a) && now.isOnHostOf(given.to, b);
+  return unless(
+    from.every((a) => to.every((b) => isAffected(a, b))),
+    'packets between those nodes are not affected',
+  );
+}
+
+export function wrongExposure(run: RecordedRun, node: number): Verdict {
+  const successor = successorOf(run.later(0, { type: 'node.kill', node }), node);
+  return unless(successor < 0, `if it is killed, ${run.now.nameOf(successor)} replaces it`);
+}
