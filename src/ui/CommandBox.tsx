@@ -37,6 +37,8 @@ export function CommandBox({ open, ...choice }: CommandBoxProps) {
       open={open}
       onOpenChange={(isOpen) => !isOpen && choice.onClose()}
       label={choice.label}
+      // cmdk's own filter also matches scattered letters, and ranks those above whole words.
+      shouldFilter={false}
       overlayClassName={styles.veil ?? ''}
       contentClassName={styles.box ?? ''}
       aria-describedby={undefined}
@@ -53,6 +55,7 @@ function Choice(props: Omit<CommandBoxProps, 'open'>) {
   const many = rows.filter((row) => row.isOneOfMany);
   const isAsked = few.length === 0 || typed.trim() !== '';
   const { best, more } = bestMatches(isAsked ? many : [], typed, MANY_SHOWN_MAX);
+  const listed = bestMatches([...few, ...best], typed, Infinity).best;
   return (
     <>
       <Command.Input
@@ -64,15 +67,10 @@ function Choice(props: Omit<CommandBoxProps, 'open'>) {
       />
       <Command.List className={styles.list} label={label}>
         <Command.Empty className={styles.empty}>{emptyText}</Command.Empty>
-        {few.map((row, at) => (
-          <Item key={at} row={row} value={`${row.name} ${at}`} onClose={onClose} />
-        ))}
-        {best.map((row) => (
-          // The search text is part of the React key, so that the rows are remounted for each
-          // search. Otherwise cmdk would keep equally ranked rows in the order of the previous
-          // search.
-          <Item key={`${typed}/${row.name}`} row={row} value={row.name} onClose={onClose} />
-        ))}
+        {listed.map((row) => {
+          const id = `${row.name} ${rows.indexOf(row)}`;
+          return <Item key={id} row={row} value={id} onClose={onClose} />;
+        })}
       </Command.List>
       {more > 0 && <p className={styles.more}>{moreText(more)}</p>}
     </>

@@ -2,15 +2,15 @@
 
 export interface Matches<Row> {
   /**
-   * The best matches. Whole-word matches come first, so `A` finds A before AB; otherwise the list's
-   * order is kept.
+   * The best matches: the exact name, then whole words (so `A` finds A before AB), and among equal
+   * matches the enabled rows first. Otherwise the list's order is kept.
    */
   readonly best: readonly Row[];
   /** Number of additional matches. */
   readonly more: number;
 }
 
-export function bestMatches<Row extends { readonly name: string }>(
+export function bestMatches<Row extends { readonly name: string; readonly whyNot?: string | null }>(
   rows: readonly Row[],
   typed: string,
   max: number,
@@ -19,9 +19,13 @@ export function bestMatches<Row extends { readonly name: string }>(
   const found = rows.flatMap((row) => {
     const name = row.name.toLowerCase();
     if (!words.every((word) => name.includes(word))) return [];
-    const parts = name.split(/[\s:]+/);
-    return [{ row, whole: words.filter((word) => parts.includes(word)).length }];
+    const parts = name.split(/[\s:,()…?：，（）]+/);
+    const whole = words.filter((word) => parts.includes(word)).length;
+    const isDemoted = words.length > 0 && Boolean(row.whyNot);
+    return [{ row, score: whole + Number(name === words.join(' ')), isDemoted }];
   });
-  const best = found.toSorted((a, b) => b.whole - a.whole).slice(0, max);
+  const best = found
+    .toSorted((a, b) => b.score - a.score || Number(a.isDemoted) - Number(b.isDemoted))
+    .slice(0, max);
   return { best: best.map(({ row }) => row), more: found.length - best.length };
 }

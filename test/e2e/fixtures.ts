@@ -101,7 +101,8 @@ export const test = base.extend<{ complaints: string[] } & Options>({
  * requests if a test leaves the page before they have finished.
  */
 function isAbandoned(request: Request): boolean {
-  const isBackground = /\/icon\.svg$|\/assets\//.test(request.url());
+  const isUpdateCheck = request.resourceType() === 'fetch' && /\/(\?|$)/.test(request.url());
+  const isBackground = isUpdateCheck || /\/icon\.svg$|\/assets\//.test(request.url());
   return isBackground && request.failure()?.errorText === 'net::ERR_ABORTED';
 }
 

@@ -54,3 +54,20 @@ base(
     await expect(explanation).toBeHidden();
   },
 );
+
+test('the command palette opens the guide and the manual under a subpath', async ({
+  page,
+  context,
+}) => {
+  await openCluster(page);
+  for (const name of ['guide', 'manual']) {
+    await page.keyboard.press('Control+k');
+    await page.getByRole('combobox', { name: 'Commands' }).fill(name);
+    const [opened] = await Promise.all([
+      context.waitForEvent('page'),
+      page.keyboard.press('Enter'),
+    ]);
+    await opened.waitForURL(`**/slotscope/${name}/index.html`);
+    await page.bringToFront();
+  }
+});

@@ -22,3 +22,19 @@ test('every word must be there, and what is not listed is counted', () => {
   expect(find('', 3)).toEqual([['AB', 'BA/1', 'A/1'], 1]);
   expect(find('z')).toEqual([[], 0]);
 });
+
+test('commands are ranked by exact name, whole words and availability', () => {
+  const rows = [
+    { name: 'Pause and drop data' },
+    { name: 'Restart with a new address' },
+    { name: 'Add a Sentinel', whyNot: 'This is a cluster.' },
+    { name: 'Add a server…' },
+    { name: 'Manual failover' },
+    { name: 'Manual' },
+  ];
+  const names = (typed: string) => bestMatches(rows, typed, 9).best.map(({ name }) => name);
+
+  expect(names('add')).toEqual(['Add a server…', 'Add a Sentinel', 'Restart with a new address']);
+  expect(names('manual')).toEqual(['Manual', 'Manual failover']);
+  expect(bestMatches(rows, '', 9).best).toEqual(rows);
+});

@@ -1,5 +1,4 @@
 import { useT } from '../../i18n/useT.ts';
-import { GUIDE_FOLDERS } from '../../protocol/guideFolders.ts';
 import { openDialog, useLayout } from '../../store/layout.ts';
 import { useRun } from '../../store/run.ts';
 import {
@@ -11,9 +10,9 @@ import {
 } from '../../store/settings.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Modal } from '../../ui/Modal.tsx';
-import { useLanguage } from '../labels/useLocalized.ts';
 import type { Panel } from '../panels/Panel.ts';
 import styles from './HelpDialog.module.css';
+import { useDocuments } from './useDocuments.ts';
 import { KeyList } from './KeyList.tsx';
 import { CARD_MARKS, CardSample } from './CardSample.tsx';
 import { MarkSample, type MarkName } from './MarkSample.tsx';
@@ -101,18 +100,12 @@ export function HelpDialog({ panels }: { readonly panels: readonly Panel[] }) {
 
 /** The links open another tab, so that the run continues. */
 function Reading() {
-  const t = useT();
-  const guide = GUIDE_FOLDERS[useLanguage()];
-  const pages = {
-    guide: `${guide}/index.html`,
-    errors: `${guide}/errors.html`,
-    manual: 'manual/index.html',
-  };
+  const documents = useDocuments();
   return (
     <p className={styles.reading}>
-      {(['guide', 'errors', 'manual'] as const).map((name) => (
-        <a key={name} href={pages[name]} target="_blank">
-          {t(`help.${name}`)}
+      {documents.map(({ name, href }) => (
+        <a key={href} href={href} target="_blank">
+          {name}
         </a>
       ))}
     </p>
