@@ -44,7 +44,7 @@ test("a closed tab's run is kept, and can be named, saved, deleted, restored and
   const rows = yours.getByRole('listitem');
   await expect(rows).toHaveText([
     /3 masters, 3 replicas.*currently open/,
-    /2 replicas each.*yesterday/,
+    /3 masters, 6 replicas.*yesterday/,
   ]);
 
   await choose(rows.last(), 'Rename…');
@@ -52,7 +52,7 @@ test("a closed tab's run is kept, and can be named, saved, deleted, restored and
   await expect(name).toBeFocused();
   await name.fill('forget it');
   await name.press('Escape');
-  await expect(rows.last()).toContainText('2 replicas each');
+  await expect(rows.last()).toContainText('3 masters, 6 replicas');
   await choose(rows.last(), 'Rename…');
   await name.fill('<b>B</b> dies');
   await name.press('Enter');

@@ -97,7 +97,7 @@ test("the event list shows a new run's latest events, wherever it was scrolled",
   await newest.hover();
   await page.mouse.wheel(0, -10_000);
   await expect(page.locator('[aria-posinset="1"]')).toBeInViewport();
-  await command(page, 'Scenario: 10 masters');
+  await command(page, 'Scenario: Cluster: 10 masters');
 
   // Both attributes are read at once, because the list keeps growing.
   const position = (): Promise<number> =>

@@ -152,7 +152,7 @@ test('a chosen file is replayed as a dropped one is', async ({ page }) => {
 
 test('with many nodes, the selected one scrolls into view in the shard list', async ({ page }) => {
   await openRunning(page);
-  await command(page, 'Scenario: 10 masters');
+  await command(page, 'Scenario: Cluster: 10 masters');
   await clickNode(page, 'J');
   await leaveInspector(page);
   await expect(rowOf(page, 'J')).toBeInViewport();

@@ -194,7 +194,7 @@ test.describe('on a phone', () => {
     await expect(sheet).toBeHidden();
 
     await chooseMore(page, 'Scenarios');
-    await sheet.getByRole('button', { name: /^3 masters without replicas/ }).tap();
+    await sheet.getByRole('button', { name: /^Cluster: 3 masters, no replicas/ }).tap();
     await expect(page.locator('[data-node]').filter({ hasText: /^[A-C]/ })).toHaveCount(3);
   });
 });
