@@ -118,7 +118,7 @@ export class LessonPlayer {
     else if (state.phase === 'missed' || (state.first !== null && state.phase === 'told'))
       await this.goTo(state.at);
     else if (state.phase === 'there') await this.arrive(true);
-    else if (state.phase === 'told') await this.leave(true);
+    else if (state.phase === 'told') await (this.step?.pauses ? this.goOn() : this.leave(true));
   }
 
   /** Rewinds to an earlier step. Later actions are kept as a branch of the run's history. */
@@ -337,9 +337,10 @@ export class LessonPlayer {
 
   /**
    * Keeps the simulation playing while the learner reads the current step. The run stays paused if
-   * the step needs an answer, or if the next step would rewind to the start of the lesson.
+   * the step `pauses` or needs an answer, or if the next step would rewind to the lesson's start.
    */
   private async setOut(state: LessonState): Promise<void> {
+    if (this.step?.pauses) return;
     const next = state.lesson.steps[nextStepIndex(state)];
     if (!isAsked(state) && next !== undefined && next.again === undefined) await this.leave(true);
   }

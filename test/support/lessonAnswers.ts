@@ -22,7 +22,7 @@ export const ANSWERS: Readonly<Record<string, readonly [answer: string, telltale
   'strangers/1': ['yes', /gossip/i],
   'ranks/1': ['A/1', /longer|elected/i],
   'split-vote/2': ['neither', /split|neither/i],
-  'moving/1': ['none', /succeeded/i],
+  'moving/1': ['no commands fail', /succeeded/i],
   'hurry/1': ['all its data', /empty|erase/i],
   'snapshot/2': ['neither', /snapshot/i],
   'switch/1': ['that second’s writes', /are lost/i],

@@ -101,6 +101,11 @@ export interface Step {
    */
   readonly quickly?: true;
   /**
+   * If set, the run stays paused until the learner continues, because the text describes a state that
+   * lasts only a moment. Otherwise the run plays towards the next step while the learner reads.
+   */
+  readonly pauses?: true;
+  /**
    * If set, the step shares the previous step's number, so that inserting it does not change the
    * URLs of later steps.
    */

@@ -11,6 +11,7 @@ const PRESENTATION = new Set([
   'shows',
   'look',
   'quickly',
+  'pauses',
   'joins',
   'compare',
   'hints',

@@ -31,9 +31,12 @@ export const MOVING: Lesson = {
           zh: '迁移槽时，客户端的命令会失败吗？',
         },
         options: [
-          { text: { en: 'none', zh: '都不会失败' }, isTrue: { not: { event: 'client.failing' } } },
           {
-            text: { en: 'some', zh: '部分失败' },
+            text: { en: 'no commands fail', zh: '没有命令失败' },
+            isTrue: { not: { event: 'client.failing' } },
+          },
+          {
+            text: { en: 'some commands fail', zh: '部分命令失败' },
             isTrue: { event: 'client.failing' },
             feedback: {
               en: 'A command on a single key always finds it: MOVED or ASK names the right node, and the client retries there.',
@@ -53,6 +56,7 @@ export const MOVING: Lesson = {
     },
     {
       waits: { event: 'client.redirected', facts: { kind: 'moved' } },
+      pauses: true,
       text: {
         en: 'A client got a MOVED redirect: D now owns this slot, so the client asks D from now on.',
         zh: '有客户端收到 MOVED 重定向：这个槽已属于 D，以后直接访问 D。',

@@ -41,6 +41,7 @@ export const RANKS: Lesson = {
     {
       shows: ['A', 'A/1', 'A/2', 'keys', 'opinions'],
       waits: { event: 'failover.scheduled', node: 'A/2' },
+      pauses: true,
       text: {
         en: 'The replicas compare their offsets (how much data each has), then ask for votes in turn.',
         zh: '各副本比较复制偏移量（各自有多少数据），再依次请求投票。',

@@ -72,6 +72,7 @@ export const WHO_DECIDES: Lesson = {
     },
     {
       waits: { event: 'sentinel.event', facts: { event: '+elected-leader' } },
+      pauses: true,
       text: {
         en: 'The elected leader picks the replica with the best priority or, in a tie, the most data.',
         zh: '选出的领导者挑选优先级最高的副本；优先级相同，就选数据最全的。',

@@ -145,7 +145,7 @@ export const chinese: Translated<typeof english> = {
   failMany_writes: '{{many}} 个分片的写入失败 | 部分写入失败',
   failMany_reads: '{{many}} 个分片的读取失败 | 部分读取失败',
   vote: '投票',
-  redirect: 'MOVED 或 ASK | MOVED',
+  redirect: '{{error}}：槽 {{slot}} | {{error}} {{slot}} | {{error}}',
   slotsMoved: '已迁移 {{done}}/{{all}} 个槽 | {{done}}/{{all}} 个槽',
   keysMoved: '已迁移 {{done}}/{{all}} 个键 | {{done}}/{{all}} 个键',
   keysOfSlot: '槽 {{slot}}：已迁移 {{done}}/{{all}} 个键 | {{done}}/{{all}} 个键',

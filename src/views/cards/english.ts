@@ -165,7 +165,7 @@ export const english = {
   failMany_writes: 'writes to {{many}} shards fail | some writes fail',
   failMany_reads: 'reads from {{many}} shards fail | some reads fail',
   vote: 'vote',
-  redirect: 'MOVED or ASK | MOVED',
+  redirect: '{{error}}: slot {{slot}} | {{error}} {{slot}} | {{error}}',
   slotsMoved: '{{done}} of {{all}} slots moved | {{done}}/{{all}} slots',
   keysMoved: '{{done}} of {{all}} keys moved | {{done}}/{{all}} keys',
   keysOfSlot: 'slot {{slot}}: {{done}} of {{all}} keys moved | {{done}}/{{all}} keys',

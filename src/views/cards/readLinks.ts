@@ -8,6 +8,7 @@ import type { Link } from './CardsModel.ts';
 import type { Moment } from './Moment.ts';
 import { say, type Phrase } from './Phrase.ts';
 import { flaggedBy } from './readOpinion.ts';
+import { readRedirect } from './readRedirect.ts';
 import { linkOf } from './readReplication.ts';
 import type { Votes } from './readVotes.ts';
 
@@ -127,8 +128,8 @@ function faultLinks(
   return links.filter((link) => weight(link) === heaviest).slice(0, FAULT_LINKS_MAX);
 }
 
-function migrationLinks({ summary }: Moment): readonly Link[] {
-  const { operators, openSlots, atomicMigrations = [], clients } = summary;
+function migrationLinks(moment: Moment): readonly Link[] {
+  const { operators, openSlots, atomicMigrations = [] } = moment.summary;
   const job = operators.findLast(({ state }) => state !== 'ended');
   const [next] = remainingTransfers(job?.transfers ?? [], job?.done ?? 0);
   const link = (from: number, to: number, label: Phrase): Link => ({
@@ -158,8 +159,5 @@ function migrationLinks({ summary }: Moment): readonly Link[] {
     ? [link(next.source, next.target, say('cards.slotsMoved', 'strong', slots))]
     : [];
   const links = [atomic, open, planned].find(({ length }) => length > 0) ?? [];
-  const from = clients.redirectsPerSecond > 0 ? links[0]?.from : undefined;
-  const label = say('cards.redirect', 'plain');
-  if (from === undefined) return links;
-  return [...links, { from, to: CLIENT_END, kind: 'redirect', state: 'up', label }];
+  return links.length === 0 ? [] : [...links, ...readRedirect(moment)];
 }

@@ -95,7 +95,7 @@ function sentenceAt({ lesson, at, isElse }: LessonState): LocalizedText {
   return sentence;
 }
 
-function wallOf({ bench }: LessonBench, { facts }: LessonState): Wall {
+export function wallOf({ bench }: LessonBench, { facts }: LessonState): Wall {
   const cursor = bench.host.session?.run.cursor;
   if (cursor === undefined) throw new Error('no run is open');
   const { world, branch } = cursor;

@@ -1,0 +1,55 @@
+/** A step that describes a brief state keeps that state in the picture while the learner reads. */
+import { beforeAll, expect, test } from 'vitest';
+import type { Lesson } from '../../src/formats/lessons/Lesson.ts';
+import { shownAt } from '../../src/formats/lessons/stepParts.ts';
+import { MOVING } from '../../src/lessons/cluster/moving.ts';
+import { RANKS } from '../../src/lessons/cluster/ranks.ts';
+import { WHO_DECIDES } from '../../src/lessons/sentinel/whoDecides.ts';
+import { withheldAt } from '../../src/lessons/withheld.ts';
+import { TraceList } from '../../src/store/trace.ts';
+import { readCards } from '../../src/views/cards/readCards.ts';
+import { saidBy, textOf } from '../support/cardsOf.ts';
+import { LessonBench } from '../support/LessonBench.ts';
+import { wallOf } from '../support/lessonWalk/walkLesson.ts';
+import { startWords } from '../support/startWords.ts';
+
+beforeAll(startWords);
+
+async function openStep(lesson: Lesson, words: string) {
+  const at = lesson.steps.findIndex(({ text }) => text.en.includes(words));
+  const bench = new LessonBench();
+  await bench.player.open(lesson, at, 42);
+  const { state } = bench.player;
+  if (state?.at !== at) throw new Error('the step was not reached');
+  const { frame, run } = wallOf(bench, state);
+  const trace = new TraceList();
+  trace.append(run.events);
+  const staging = { shown: shownAt(lesson, at), withheld: withheldAt(state), hidesCause: false };
+  const model = readCards({ ...run, ...staging, frame, trace, previousOwners: [] });
+  return { player: bench.player, at, model, summary: run.summary };
+}
+
+test('the step about MOVED shows the redirect, with a slot that D now owns', async () => {
+  const { model, summary } = await openStep(MOVING, 'got a MOVED redirect');
+  const label = model.links.find(({ kind }) => kind === 'redirect')?.label;
+  const slot = Number(/^MOVED: slot (\d+)$/.exec(label ? textOf(label) : '')?.[1]);
+
+  const range = summary.slots?.ranges.find(({ first, last }) => first <= slot && slot <= last);
+  expect(summary.nodes[range?.owner ?? -1]?.name).toBe('D');
+});
+
+test('the step about choosing a replica shows priorities and offsets, until one press continues', async () => {
+  const { model, player, at } = await openStep(WHO_DECIDES, 'best priority');
+  for (const name of ['A/1', 'A/2'])
+    expect(saidBy(model, name).join()).toMatch(/priority 100, offset \d/);
+
+  await player.next();
+
+  expect(player.state?.at).toBe(at + 1);
+});
+
+test('the step about comparing offsets shows both replicas before the election', async () => {
+  const { model } = await openStep(RANKS, 'compare their offsets');
+
+  for (const name of ['A/1', 'A/2']) expect(saidBy(model, name)[0]).toBe('Replica of A');
+});
