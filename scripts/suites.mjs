@@ -135,6 +135,7 @@ const GATE_TESTS = [
   'test/lessons/LessonPlayer.test.ts',
   'test/lessons/lessons.test.ts',
   'test/e2e/lessonLayout.test.ts',
+  'test/e2e/lessonsPresented.test.ts',
   'test/e2e/design.test.ts',
   // Random seeds that have found a bug, and input that could hang the page.
   'test/conformance/readingTime.test.ts',

@@ -104,6 +104,9 @@ test.describe(() => {
       // This seek would take far longer than the test's timeout.
       const answered = ask(page, 'transport.seek', { atUs: RUN_US_MAX });
       await expect(seek.getByRole('progressbar')).toHaveAttribute('value', /^[1-9]/);
+      expect((await seek.boundingBox())?.y).toBeGreaterThan(
+        (await page.getByTestId('picture').boundingBox())?.y ?? Infinity,
+      );
       await cancel();
       await answered;
       await expect(seek).toBeHidden();

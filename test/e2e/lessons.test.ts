@@ -111,7 +111,7 @@ test('a beginner types commands until the goal is reached, and sees their answer
   await advanceUntil(page.locator('body'), 'Your predictions');
   await card.getByText('Your predictions: 0 of 1 correct').click();
   await expect(card).toContainText(
-    /A replica keeps.*Wrong yes, automatically Result: no\.A replica only keeps/,
+    /A replica keeps.*Wrong yes, automatically Answer: no\.A replica only keeps/,
   );
   await expectAccessible(page);
 });
@@ -163,11 +163,11 @@ test('without a mouse: an answer, a puzzle, and the way out of the lesson', asyn
   const bar = await openLesson(page, 'how-many/5');
   await expect(bar).toContainText(likeStep(HOW_MANY, 5));
   await page.keyboard.press('1');
-  await advanceUntil(bar, `two replicas each: ${t('lesson.unsolved')}`);
+  await advanceUntil(bar, t('lesson.unsolved', { action: 'two replicas each' }));
   await bar.getByRole('button', { name: 'Try again' }).press('Enter');
   await expect(bar).toContainText(likeStep(HOW_MANY, 5));
   await page.keyboard.press('2');
-  await advanceUntil(bar, `five masters: ${t('lesson.solved')}`);
+  await advanceUntil(bar, t('lesson.solved', { action: 'five masters' }));
   await bar.getByRole('button', { name: 'Leave the lesson' }).press('Enter');
 
   await expect(page.getByRole('navigation', { name: 'Nodes' })).toBeVisible();

@@ -39,17 +39,18 @@ test('a QR code links to each step if others can open the page', async ({ page, 
   expect(invitation?.x).toBeGreaterThanOrEqual((cards?.x ?? 0) + (cards?.width ?? Infinity));
 });
 
-test('where phones cannot open the page or the lesson, the presentation says so', async ({
+test('where phones cannot open the page or the lesson, the presenter can ask why', async ({
   page,
 }) => {
   await present(page, './#takeover');
   const notice = page.getByText(t('lesson.qrOnlyHere'));
+  const why = page.getByRole('button', { name: t('lesson.qrMissing') });
+  await expect(why).toBeVisible();
+  await expect(notice).toBeHidden();
+  await why.click();
   await expect(notice).toBeVisible();
   await expect(page.getByRole('figure')).toBeHidden();
-  // The notice is above the lesson bar, away from the picture, and is shown only once.
   const bar = page.getByRole('region', { name: 'Lesson', exact: true });
-  const [above, below] = [await notice.boundingBox(), await bar.getByRole('heading').boundingBox()];
-  expect((above?.y ?? Infinity) + (above?.height ?? 0)).toBeLessThanOrEqual((below?.y ?? 0) + 1);
   await page.evaluate(() => {
     location.hash = 'takeover/3';
   });
@@ -57,6 +58,8 @@ test('where phones cannot open the page or the lesson, the presentation says so'
   await expect(notice).toBeHidden();
   const lesson = { name: 'mine', title: 'Mine', opensAtS: 5, steps: [{ says: 'My own.' }] };
   await dropFile(page, JSON.stringify({ ...lesson, goal: { event: 'node.pfail' } }));
+  await expect(page.getByText('My own.')).toBeVisible();
+  await why.click();
   await expect(page.getByText(t('lesson.qrOwnFile'))).toBeVisible();
   // The lesson has no address, so it is stored in the browser's history entry.
   await expect(page).toHaveURL(/slotscope\/$/);
@@ -67,9 +70,29 @@ test('where phones cannot open the page or the lesson, the presentation says so'
 test('a show of hands runs while the question is displayed', async ({ page }) => {
   await present(page, './#takeover');
   const answers = page.getByRole('region', { name: 'Lesson', exact: true }).getByRole('group');
-  await page.getByRole('button', { name: 'Show of hands' }).click();
+  const button = page.getByRole('button', { name: 'Show of hands' });
+  const questionPx = (): Promise<number> =>
+    answers.locator('legend').evaluate((one) => Number.parseFloat(getComputedStyle(one).fontSize));
+  await expect(button).toBeVisible();
+  const before = await questionPx();
+  await button.click();
+  await expect.poll(questionPx).toBeGreaterThan(1.5 * before);
   await expect(page.getByRole('button', { name: 'Kill A' })).toBeVisible();
   await expect(answers).toBeVisible();
   await page.keyboard.press('PageDown');
   await expect(answers).toBeHidden();
+});
+
+test('a lesson shows that it is simulating until the worker answers', async ({ page }) => {
+  await present(page, './#takeover');
+  await page.keyboard.press('1');
+  const bar = page.getByRole('region', { name: 'Lesson', exact: true });
+  await expect(bar).toHaveAttribute('data-state', 'waiting');
+  await page.evaluate('Worker.prototype.postMessage = () => {}; undefined');
+
+  await bar.getByRole('button', { name: 'Kill A' }).click();
+
+  await expect(bar.getByRole('progressbar')).toBeVisible();
+  await expect(bar.getByRole('button', { name: t('lesson.working') })).toBeVisible();
+  await expect(bar).not.toContainText(t('lesson.still'));
 });

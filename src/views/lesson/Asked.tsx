@@ -1,5 +1,6 @@
 import { useT } from '../../i18n/useT.ts';
 import type { LessonAction, Prediction } from '../../formats/lessons/Lesson.ts';
+import { UNSURE } from '../../formats/lessons/Moves.ts';
 import {
   exampleOf,
   isAsked,
@@ -9,8 +10,11 @@ import {
 } from '../../lessons/LessonState.ts';
 import { predictionBefore } from '../../lessons/predictions.ts';
 import { isQuestionOpen } from '../../lessons/withheld.ts';
+import { useLayout } from '../../store/layout.ts';
 import { chooseOption, performLessonAction } from '../../store/lesson/playLesson.ts';
 import { Button } from '../../ui/Button.tsx';
+import { Kbd } from '../../ui/Kbd.tsx';
+import { describeAttempts } from './describeProgress.ts';
 import { Extras } from './Extras.tsx';
 import styles from './LessonBar.module.css';
 import { Reached, Task } from './Task.tsx';
@@ -25,7 +29,7 @@ export function Asked({ state }: { readonly state: LessonState }) {
   const { lesson, at } = state;
   const step = lesson.steps[at];
   if (step?.prediction !== undefined && isQuestionOpen(state))
-    return <Question prediction={step.prediction} />;
+    return <Question prediction={step.prediction} isUndecided={state.predictions[at] === UNSURE} />;
   if (isAsked(state) && offersChoice(step)) return <Choice actions={step?.actions ?? []} />;
   if (isAsked(state) && step?.task !== undefined)
     return <Task key={at} state={state} goal={step.task} />;
@@ -38,13 +42,21 @@ export function Asked({ state }: { readonly state: LessonState }) {
   );
 }
 
-function Question({ prediction }: { readonly prediction: Prediction }) {
+interface QuestionProps {
+  readonly prediction: Prediction;
+  /** Whether the user continued without an answer. While presenting, that starts a show of hands. */
+  readonly isUndecided: boolean;
+}
+
+function Question({ prediction, isUndecided }: QuestionProps) {
+  const isVote = useLayout((layout) => layout.isPresenting) && isUndecided;
   const localize = useLocalized();
   return (
-    <fieldset className={styles.asked}>
+    <fieldset className={styles.asked} data-vote={isVote || undefined}>
       <legend className={styles.question}>{localize(prediction.question)}</legend>
       {prediction.options.map(({ text }, option) => (
         <Button key={text.en} className={styles.option} onClick={() => void chooseOption(option)}>
+          {isVote && <Kbd keys={String(option + 1)} />}
           {localize(text)}
         </Button>
       ))}
@@ -88,15 +100,9 @@ function Remembered({ state }: { readonly state: LessonState }) {
       <p className={styles.quiet}>{t('lesson.example', { action: localize(example.text) })}</p>
     );
   if (tries.length === 0) return null;
-  // Only the lesson's last choice is judged, so the attempts at an earlier one have no result.
-  const listed = tries.filter((one) => one.isSolved !== null || one === tries.at(-1));
-  const results = listed.map(({ text, isSolved }) => {
-    const verdict = isSolved ? 'lesson.solved' : 'lesson.unsolved';
-    return `${localize(text)}: ${t(isSolved === null ? 'lesson.trying' : verdict)}`;
-  });
   return (
     <p className={styles.quiet} data-attempts>
-      {t('lesson.tries')}: {results.join(' · ')}
+      {describeAttempts(t, localize, tries)}
     </p>
   );
 }

@@ -1,9 +1,11 @@
-import { useEffect, useState } from 'react';
+import { QrCode as QrIcon } from 'lucide-react';
+import { useState } from 'react';
 import { renderSVG } from 'uqr';
 import { useT } from '../../i18n/useT.ts';
 import { useLayout } from '../../store/layout.ts';
 import { useLesson } from '../../store/lesson/lesson.ts';
 import { writeLessonAddress } from '../../store/lesson/lessonAddress.ts';
+import { IconButton } from '../../ui/IconButton.tsx';
 import styles from './Invitation.module.css';
 
 /** The reasons why the audience cannot open a lesson, as keys of the lesson's strings. */
@@ -33,20 +35,25 @@ export function Invitation() {
   );
 }
 
-/** The notices that have been shown since the page was loaded. */
-const explained = new Set<Obstacle>();
-
-/** Explains why the audience cannot open the lesson, on the first presented step only. */
-export function InvitationNotice() {
-  const { link, obstacle } = usePresentedStep();
-  return obstacle && <NoticeOnce key={`${obstacle} ${link}`} obstacle={obstacle} />;
-}
-
-function NoticeOnce({ obstacle }: { readonly obstacle: Obstacle }) {
+/** If the audience cannot open the lesson, this button tells the presenter why. */
+export function InvitationHelp() {
   const t = useT();
-  const [isFirst] = useState(!explained.has(obstacle));
-  useEffect(() => void explained.add(obstacle), [obstacle]);
-  return isFirst && <p className={styles.notice}>{t(`lesson.${obstacle}`)}</p>;
+  const { link, obstacle } = usePresentedStep();
+  // The explanation closes at the next step.
+  const [openAt, setOpenAt] = useState<string | null>(null);
+  if (obstacle === null) return null;
+  const isOpen = openAt === link;
+  return (
+    <span className={styles.help}>
+      <IconButton
+        label={t('lesson.qrMissing')}
+        icon={<QrIcon size={16} />}
+        pressed={isOpen}
+        onClick={() => setOpenAt(isOpen ? null : link)}
+      />
+      <output className={styles.notice}>{isOpen && t(`lesson.${obstacle}`)}</output>
+    </span>
+  );
 }
 
 /** Whether a host name is a loopback address, which would not work from another device. */

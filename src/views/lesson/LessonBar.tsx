@@ -23,7 +23,7 @@ import { useIsWorking } from '../../store/lesson/working.ts';
 import { IconButton } from '../../ui/IconButton.tsx';
 import { Phrases } from '../../ui/Phrases.tsx';
 import { Asked } from './Asked.tsx';
-import { InvitationNotice } from './Invitation.tsx';
+import { InvitationHelp } from './Invitation.tsx';
 import styles from './LessonBar.module.css';
 import { listenForClicker } from './listenForClicker.ts';
 import { MainButton } from './MainButton.tsx';
@@ -50,25 +50,22 @@ export function LessonBar({ headline }: { readonly headline: ReactNode }) {
   useEffect(() => listenForClicker(), []);
   if (state === null) return <Coming />;
   return (
-    <>
-      <InvitationNotice />
-      <section
-        className={styles.bar}
-        aria-label={t('lesson.label')}
-        data-step={state.at}
-        data-state={activityOf(state, isBusy)}
-      >
-        <div className={styles.top}>
-          <Head state={state} />
-          {isAside ? <div className={styles.headline}>{headline}</div> : <Sentence state={state} />}
-        </div>
-        <div className={styles.bottom}>
-          {!isAside && <Asked state={state} />}
-          {!isAside && <Feedback state={state} />}
-          <MainButton state={state} />
-        </div>
-      </section>
-    </>
+    <section
+      className={styles.bar}
+      aria-label={t('lesson.label')}
+      data-step={state.at}
+      data-state={activityOf(state, isBusy)}
+    >
+      <div className={styles.top}>
+        <Head state={state} />
+        {isAside ? <div className={styles.headline}>{headline}</div> : <Sentence state={state} />}
+      </div>
+      <div className={styles.bottom}>
+        {!isAside && <Asked state={state} />}
+        {!isAside && <Feedback state={state} />}
+        <MainButton state={state} />
+      </div>
+    </section>
   );
 }
 
@@ -136,6 +133,7 @@ function Head({ state }: { readonly state: LessonState }) {
         />
       )}
       <span className={styles.room}>
+        <InvitationHelp />
         {canOpenStart() && (
           <IconButton
             label={t('topbar.start')}

@@ -1,4 +1,3 @@
-import { isLargeCluster } from '../../charts/large/isLargeCluster.ts';
 import { useT } from '../../i18n/useT.ts';
 import {
   hasFailed,
@@ -12,13 +11,13 @@ import { canAskAgain, hasPuzzle } from '../../lessons/secondRound.ts';
 import { useLayout } from '../../store/layout.ts';
 import { useLesson } from '../../store/lesson/lesson.ts';
 import { askMissed, goOn, goToStep, openNext } from '../../store/lesson/playLesson.ts';
-import { useIsWorking } from '../../store/lesson/working.ts';
 import { isMotionReduced } from '../../store/settings.ts';
 import { isReplaying, useSlowMotion } from '../../store/time/slowMotion.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Kbd } from '../../ui/Kbd.tsx';
 import { useNextExercise } from '../handIn/useNextExercise.ts';
 import styles from './LessonBar.module.css';
+import { useIsSimulating } from './useIsSimulating.ts';
 import { useLocalized } from '../labels/useLocalized.ts';
 
 /** The lesson's primary button, which performs the next action of the current step. */
@@ -26,14 +25,14 @@ export function MainButton({ state }: { readonly state: LessonState }) {
   const { at, phase } = state;
   const isAway = useLesson(({ own }) => own === 'aside') || phase === 'missed';
   const hasEnded = isAtEnd(state);
-  // Show a progress label only for a large cluster. For a small cluster, the simulation finishes
-  // before the label could be read.
-  const isSlow = useIsWorking() && isLargeCluster(state.facts.summary.nodes.length);
+  const t = useT();
+  const isSimulating = useIsSimulating();
   return (
     <div className={styles.main}>
+      {isSimulating && <progress className={styles.progress} aria-label={t('lesson.working')} />}
       {isAway && <ToLesson at={at} />}
       {!isAway && hasEnded && <AtTheEnd state={state} />}
-      {!isAway && !hasEnded && <Onwards state={state} isWorking={isSlow && phase !== 'moving'} />}
+      {!isAway && !hasEnded && <Onwards state={state} isWorking={isSimulating} />}
     </div>
   );
 }

@@ -3,6 +3,7 @@ import type { Step } from '../../formats/lessons/Lesson.ts';
 import { ownAnswer, correctOptionOf, type LessonState } from '../../lessons/LessonState.ts';
 import { formatStep } from '../../lessons/formatStep.ts';
 import type { RunFacts } from '../../protocol/claims/RunFacts.ts';
+import { describeAnswer } from './describeProgress.ts';
 import styles from './LessonBar.module.css';
 import { formatMetric, useLocalized } from '../labels/useLocalized.ts';
 import { Verdict } from './Verdict.tsx';
@@ -24,7 +25,7 @@ export function PredictionResult({ state }: { readonly state: LessonState }) {
     <p className={styles.quiet}>
       {own !== undefined && <Verdict isCorrect={own === option} />}{' '}
       {own === undefined
-        ? t('lesson.itWas', { result: correct })
+        ? describeAnswer(t, localize, lesson, at, option)
         : t(key, { said: localize(own.text), result: correct })}{' '}
       {metric !== null &&
         t(metric.isTime ? 'lesson.elsewhereTook' : 'lesson.elsewhere', {
