@@ -115,7 +115,7 @@ export const english = {
   promotes: 'Promoting {{name}}',
   repoints: 'Pointing the replicas to {{name}} | Reconfiguring',
   chosen: 'chosen for promotion | chosen',
-  eligible: 'Eligible: priority {{priority}}, offset {{offset}} | Eligible',
+  eligible: 'Eligible: priority {{priority}}, offset {{offset}} | Priority {{priority}} | Eligible',
   slowed: 'slowed',
   diskFull: 'disk full',
   diskSlow: 'slow disk (+{{amount}}) | slow disk',

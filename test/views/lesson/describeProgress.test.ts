@@ -9,7 +9,6 @@ import { startWords } from '../../support/startWords.ts';
 
 beforeAll(startWords);
 
-const t = translatorFor('en');
 const localize = ({ en }: LocalizedText): string => en;
 
 test.each<[string, Lesson, number]>([
@@ -19,7 +18,9 @@ test.each<[string, Lesson, number]>([
   const at = lesson.steps.findIndex(({ reveals }) => reveals);
   const correct = lesson.steps.flatMap(({ prediction }) => prediction?.options ?? [])[option];
 
-  expect(correct && describeAnswer(t, localize, lesson, at, correct)).toBe(sentence);
+  expect(correct && describeAnswer(translatorFor('en'), localize, lesson, at, correct)).toBe(
+    sentence,
+  );
 });
 
 test('each attempt is a sentence', () => {
@@ -28,7 +29,7 @@ test('each attempt is a sentence', () => {
     isSolved,
   }));
 
-  expect(describeAttempts(t, localize, tries)).toBe(
+  expect(describeAttempts(translatorFor('en'), localize, tries)).toBe(
     '“1 s” missed the goal. “2 s” worked. Trying “3 s”…',
   );
 });
