@@ -370,6 +370,8 @@ export interface RunSummary extends HazardSummary, PictureData {
   readonly externalConnections?: number;
   /** External clients that are failing, waiting or subscribed, most affected first. */
   readonly programs: readonly ExternalClientGroup[];
+  /** Present if a typed command waits for a node that the clients cannot reach. */
+  readonly hasUndeliveredCommand?: true;
   readonly operators: readonly OperatorView[];
   /** The slots that are in migration, in ascending order. A very long list is truncated. */
   readonly openSlots: readonly OpenSlot[];

@@ -40,7 +40,9 @@ test('a 2 ms vote is slowed down, and a presentation remote steps through the fa
   // The replay runs at real speed to convey the duration. Then the run continues where it was.
   await chooseHeadlineAction(page, 'Replay failover');
   await page.mouse.move(0, 0);
-  await expect(headline).toContainText(like('headline.wait_timeoutDown', { master: 'A' }));
+  await expect(headline).toContainText(
+    like('headline.wait_timeoutDown', { master: 'A', count: 1 }),
+  );
   await expect(page.getByTestId('clock')).toContainText(t('topbar.lookingBack'));
   await page.keyboard.press('PageDown');
   await expect(headline).toContainText(A_REPLACED);

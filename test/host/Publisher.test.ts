@@ -68,3 +68,18 @@ test('summaries go on while the page returns no frames, as in a hidden tab', () 
 
   expect(bench.events('summary').at(-1)?.nowUs).toBeGreaterThan(1_800_000);
 });
+
+test('the page never sees a live input that is later than its clock', () => {
+  const bench = new HostBench(engineApi);
+  bench.get('run.open', { setup: DEFAULT_RUN, inputs: [], atUs: 0 });
+  bench.get('transport.play', null);
+  bench.wait(1_000);
+  for (const node of [0, 1, 2, 3, 4, 5]) {
+    bench.wait(37);
+    bench.get('input.give', { type: 'node.kill', node });
+    bench.wait(20);
+    const input = bench.events('branches').at(-1)?.[0]?.inputs[node];
+
+    expect(input?.atUs).toBeLessThanOrEqual(bench.events('transport.state').at(-1)?.nowUs ?? -1);
+  }
+});

@@ -149,7 +149,7 @@ function busyEvidenceOf(run: RecordedRun, summary: RunSummary): Evidence {
       least: atUs === undefined ? summary.ledger[status] : 0,
       most: atUs === undefined ? summary.ledger[status] : Infinity,
     }),
-    countUnreplicated: () => ({ least: 0, most: summary.ledger.acked }),
+    countUnreplicated: () => summary.ledger.acked,
     isServed: (shard) => evidence.isServed(shard) || !fails(shard),
     isFailing: (shard) => evidence.isFailing(shard) || fails(shard),
   };

@@ -85,9 +85,11 @@ function inIsolation(world: World, act: (copy: World) => void): readonly (Server
     const to = nodes.filter((other) => copy.processes[other]?.host !== copy.processes[node]?.host);
     giveInput(copy, { type: 'link.cut', from: [node], to, ways: 'both', clients: true });
   }
+  // A resumed node can execute the commands that it has received, and then exit on a pending SIGTERM.
+  const before = [...copy.servers];
   act(copy);
   runEvents(copy, copy.nowUs + LOAD_US, Infinity);
-  return copy.servers;
+  return copy.servers.map((server, node) => server ?? before[node] ?? null);
 }
 
 /** The supervisor would restart processes and delete their files while the copy is examined. */

@@ -229,7 +229,7 @@ export type WarningStatement =
   /** A running master in a cluster owns no slots. */
   | { readonly kind: 'slotless'; readonly node: NodeIndex }
   | { readonly kind: 'exposed'; readonly exposed: ExposedMaster }
-  /** `count` writes in the run are only on their master. Nothing could replace the `exposed` masters. */
+  /** At least `count` writes are only on their master. Nothing could replace the `exposed` masters. */
   | {
       readonly kind: 'unreplicated';
       readonly count: number;

@@ -19,6 +19,8 @@ export function situationKeyOf({ summary, nodes }: Situation): string {
     sentinels.map(({ node, address }) => [node, address]),
     ledger.lost,
     ledger.atRisk > 0,
+    // After a heal, the command arrives with TCP's next retry, so its effect depends on the moment.
+    summary.hasUndeliveredCommand && summary.nowUs,
   ]);
 }
 

@@ -22,3 +22,10 @@ export function reachabilityOf(world: World): Reachability {
 export function listMachines({ processes }: World): readonly number[] {
   return processes.map(({ host }) => host);
 }
+
+export function hasUndeliveredCommand(world: World): boolean {
+  const { cutFromClients } = reachabilityOf(world);
+  return world.clients.consoles.some(({ queue }) =>
+    queue.some(({ node }) => cutFromClients.includes(node)),
+  );
+}

@@ -19,7 +19,7 @@ import { linkFaults } from '../network/faults.ts';
 import type { World } from '../kernel/World.ts';
 import { atomicMigrations } from './atomicMigrations.ts';
 import { busTraffic } from './busTraffic.ts';
-import { listMachines, reachabilityOf } from './reachability.ts';
+import { listMachines, reachabilityOf, hasUndeliveredCommand } from './reachability.ts';
 import { nodeSummaries, shardSummaries } from './summaries.ts';
 import type { BySeq } from './failover/chainOf.ts';
 import { exposedMasters } from './failover/exposedMasters.ts';
@@ -126,6 +126,7 @@ export function summarize(
     ...(world.outside !== null && { externalConnections: world.outside.conns.size }),
     programs: programGroups(world, sentinels, cases.list.length > 0 || isWatched),
     operators: operatorViews(world),
+    ...(hasUndeliveredCommand(world) && { hasUndeliveredCommand: true }),
     openSlots: openSlots(world),
     ...atomicMigrations(world),
     ...(supervisor !== undefined && { supervisor }),

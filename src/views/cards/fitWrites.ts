@@ -71,7 +71,8 @@ function summaryOf({ cells, added, missing }: WriteRow): readonly Phrase[] {
   const [status, other] = new Set(cells.map((cell) => cell.status));
   if (added === 0 || other !== undefined || (missing > 0 && status !== 'safe')) return [];
   if (status === 'safe') return [sayCount('cards.added', 'strong', added)];
-  return [sayCount(status === 'lost' ? 'cards.ownLost' : 'cards.ownAtRisk', 'lost', added)];
+  // The card counts all its unsafe writes in another line, and some of them may precede the fork.
+  return [say(status === 'lost' ? 'cards.ownLost' : 'cards.ownAtRisk', 'lost')];
 }
 
 function firstOf({ cells }: WriteRow): WriteCell {

@@ -63,7 +63,7 @@ test('unreplicated writes come before the replica that is down', () => {
     .to(12_000);
 
   expect(textOf(run)).toBe(
-    `${run.summary.unreplicated} writes are not on any replica. Replica A/1 is down.`,
+    `At least ${run.summary.unreplicated} writes are not on any replica. Replica A/1 is down.`,
   );
 });
 

@@ -93,7 +93,7 @@ describe('the outcome of a failover', () => {
   test('gives way to a later fault, and returns when that is repaired', () => {
     const run = new ObservedRun().to(5_000).kill(0).to(11_000).kill(4).to(11_500);
     expect(textOf(run)).toMatch(
-      /^\d+ writes are not on any replica, and B and A\/1 could not fail over now\. Replica B\/1 is down\.$/,
+      /^At least \d+ writes are not on any replica, and B and A\/1 could not fail over now\. Replica B\/1 is down\.$/,
     );
 
     expect(textOf(run.give(restart(4)).to(19_000))).toMatch(/^A\/1 replaced A as master/);

@@ -53,6 +53,11 @@ test.each([
   [6_700_078, 'the lag of a replica was counted from its full sync'],
   [6_800_047, 'a master that had come back was said to wait for a failover'],
   [6_800_158, 'a FAIL message about a replica started a failover after its promotion'],
+  [6_600_492, 'a prediction stayed although its result depended on an undelivered command'],
+  [6_930_046, 'the check missed the writes in the socket of a paused node with a pending SIGTERM'],
+  [6_940_038, 'the check took a write for lost while its master’s last packets were in flight'],
+  [8_810_057, 'shards with outages of different lengths shared a row of the timeline'],
+  [8_810_077, 'the check dated replication lag by a key that was written twice'],
 ])('the page says nothing false, seed %i: %s', (seed) => {
   expect(checkScreen(seed, { generator: 1 }).wrong).toEqual([]);
 });

@@ -100,7 +100,7 @@ function hasLag(claim: CardClaim): Verdict {
   if (!now.isLinkUp(node)) return 'INFO says that its link is down';
   const master = now.masterOf(node);
   const { least, most } = parseDuration(params['time']);
-  const [oldest] = missingOn(claim);
+  const oldest = missingOn(claim).find((write) => !run.writes.isOverwritten(write));
   const ageUs = oldest === undefined ? 0 : now.nowUs - oldest.atUs;
   if (ageUs > most + replyUs(run))
     return `it lacks a write that was acknowledged ${seconds(ageUs)} ago`;

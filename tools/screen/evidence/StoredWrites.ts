@@ -2,7 +2,6 @@
  * Finds each acknowledged write of the workload in the nodes' memory and files, and derives the
  * statuses that the page may report for it. docs/outcomes.md defines safe, at risk and lost.
  */
-import { SECOND_US } from '../../../src/base/timeUnits.ts';
 import { keySlotOf, type World } from '../../../src/engine/index.ts';
 import { segmentOf } from '../../../src/engine/clients/AvailabilityState.ts';
 import { writeOf } from '../../../src/engine/keyspace/workloadValues.ts';
@@ -10,6 +9,7 @@ import type { ServerState } from '../../../src/engine/server/ServerState.ts';
 import type { WriteStatus } from '../../../src/protocol/Writes.ts';
 import { allDataSets, hasTrace } from '../../writes/findWrites.ts';
 import type { Deployment } from './Deployment.ts';
+import { replyUs } from './replyUs.ts';
 
 export interface Acknowledgement {
   readonly atUs: number;
@@ -96,18 +96,14 @@ export class StoredWrites {
     return { least: possible.filter(({ length }) => length === 1).length, most: possible.length };
   }
 
-  /** The writes that only a master has. Those of the last second may be ordinary replication lag. */
-  countUnreplicated(): Bounds {
+  /** The greatest possible number of writes that only a master has. */
+  countUnreplicated(): number {
     const { now } = this;
     const isOnlyOnMaster = (write: Acknowledgement): boolean => {
       const holders = now.dataNodes.filter((node) => this.isOn(node, write));
       return holders.length === 1 && holders.every((node) => now.isMaster(node));
     };
-    const open = this.all.filter((write) => this.isOverwritten(write) || isOnlyOnMaster(write));
-    const old = open.filter(
-      (write) => !this.isOverwritten(write) && now.nowUs - write.atUs > SECOND_US,
-    );
-    return { least: old.length, most: open.length };
+    return this.all.filter((write) => this.isOverwritten(write) || isOnlyOnMaster(write)).length;
   }
 
   private classify(write: Acknowledgement): readonly WriteStatus[] {
@@ -127,8 +123,22 @@ export class StoredWrites {
     if ((this.lostAtUs.get(write) ?? Infinity) <= now.nowUs) return ['lost'];
     this.dataSets ??= allDataSets(this.copyWorld(), { servers: now.dataNodes });
     if (this.dataSets.some((server) => holds(server, write))) return ['atRisk'];
+    if (this.mayBeInFlight(write)) return ['atRisk', 'lost'];
     this.lostAtUs.set(write, now.nowUs);
     return ['lost'];
+  }
+
+  /** A write is at risk until the last packets of the node that had it can have arrived. */
+  private mayBeInFlight(write: Acknowledgement): boolean {
+    const { now } = this;
+    return now.dataNodes.some((node) => {
+      const then = now.beforeLastExit(node);
+      return (
+        then !== null &&
+        now.nowUs - then.nowUs <= replyUs(now) &&
+        holds(then.world.servers[node], write)
+      );
+    });
   }
 
   /** The groups of nodes that must each have a safe write. A disputed shard has two. */

@@ -14,7 +14,8 @@ export interface Evidence {
   readonly summary: RunSummary;
   /** Counts the acknowledged writes that had a status at an instant. The default is the present. */
   readonly countWrites: (status: WriteStatus, atUs?: number) => Bounds;
-  readonly countUnreplicated: () => Bounds;
+  /** The greatest possible number of writes that no replica has. */
+  readonly countUnreplicated: () => number;
   /** Whether a new client is served by a shard now, and whether clients may be failing on it. */
   readonly isServed: (shard: number) => boolean;
   readonly isFailing: (shard: number) => boolean;

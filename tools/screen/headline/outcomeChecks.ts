@@ -159,8 +159,11 @@ export const OUTCOME_CHECKS: StatementChecks<Kinds> = {
   nodeFault: ({ fault }, { run }) => wrongNodeFault(run, fault),
   exposed: ({ exposed }, { run }) => firstOf(exposed.masters.map((one) => wrongExposure(run, one))),
   unreplicated: ({ count, exposed }, { run, countUnreplicated }) =>
-    outside(count, countUnreplicated(), 'the number of writes that no replica has') ??
-    firstOf(exposed.map((one) => wrongExposure(run, one))),
+    outside(
+      count,
+      { least: 1, most: countUnreplicated() },
+      'the number of writes that no replica has',
+    ) ?? firstOf(exposed.map((one) => wrongExposure(run, one))),
   merged: ({ merger }, { now }) =>
     unless(!merger.losers.some((node) => now.owners().includes(node)), 'a losing master has slots'),
   lost: wrongLoss,
