@@ -35,7 +35,7 @@ const site = join(project, 'dist');
 let requests: RawRequest[] = [];
 
 beforeAll(async () => {
-  expect(await ensurePageIsBuilt()).toBe(true);
+  if (!(await ensurePageIsBuilt())) throw new Error('the page does not build');
   await bundlePackage();
   for (const path of ['scripts', 'dist', '.build/node/package', '.build/page.fingerprint'])
     cpSync(join(ROOT, path), join(project, path), { recursive: true });
