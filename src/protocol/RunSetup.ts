@@ -9,7 +9,7 @@ import type { ServerName } from './servers/serverNames.ts';
 import type { GuessedPart, SupervisionSetup } from './supervisor/Supervision.ts';
 
 /** Incremented whenever the same seed and inputs would produce a different history. */
-export const ENGINE_VERSION = 6;
+export const ENGINE_VERSION = 7;
 
 /** A machine. Its processes share its address, disk and power supply. */
 export interface HostSetup {

@@ -154,11 +154,12 @@ function learnMaster(world: World, server: ServerState, { sender, heading }: Hea
   if (!isKnown(world, server, master) || before === master) return;
   if (before !== NONE) nodeRemoveReplica(world, server, sender);
   nodeAddReplica(world, server, sender, master);
-  updateShardId(world, server, sender, shardIdOf(world, server, master));
   const { myself, todo } = clusterOf(server);
   todo.saveConfig = true;
   const isSubReplica = masterOf(world, server, myself) === sender && master !== myself;
   if (isSubReplica && rulesOf(server).followsOwnShard) follow(world, server, master);
+  // This also moves the sender's replicas, so it comes after `follow` has compared the shards.
+  updateShardId(world, server, sender, shardIdOf(world, server, master));
 }
 
 function learnSlots(world: World, server: ServerState, message: Header): void {

@@ -115,7 +115,7 @@ function replicate(call: Call): Reply {
   }
   const isUnchanged = masterOf(world, server, cluster.myself) === column;
   if (isUnchanged && rulesOf(server).replicateNoOne) return OK;
-  clusterSetMaster(world, server, column);
+  clusterSetMaster(world, server, column, false);
   cluster.todo.updateState = cluster.todo.saveConfig = true;
   return OK;
 }

@@ -140,7 +140,7 @@ export function handleReplicaMigration(world: World, server: ServerState): void 
     server,
     `Migrating to orphaned ${profileOf(server).words.master} ${nameInLog(world, server, target)}`,
   );
-  clusterSetMaster(world, server, target);
+  clusterSetMaster(world, server, target, false);
   noteOrphans(world, server);
 }
 

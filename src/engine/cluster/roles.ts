@@ -96,8 +96,15 @@ export function setNodeAsMaster(world: World, server: ServerState, column: numbe
 /**
  * Makes this node a replica of `master`: changes the role, closes open slots and starts
  * replication. This node must own no slots. Source: cluster.c, clusterSetMaster.
+ *
+ * @param sharesHistory whether this node's offset is taken to be valid for `master` (rule EL13)
  */
-export function clusterSetMaster(world: World, server: ServerState, master: number): void {
+export function clusterSetMaster(
+  world: World,
+  server: ServerState,
+  master: number,
+  sharesHistory = areInSameShard(world, server, clusterOf(server).myself, master),
+): void {
   const cluster = clusterOf(server);
   const { bus } = world;
   const me = cellOf(bus, server.process, cluster.myself);
@@ -122,7 +129,7 @@ export function clusterSetMaster(world: World, server: ServerState, master: numb
   forgetElection(server);
   announceChange(server);
   world.cause = emit(world, server.process, 'role.replica', { master: processOf(world, master) });
-  attachMaster(world, server, master);
+  attachMaster(world, server, master, sharesHistory || !rulesOf(server).discardsOffsetOfOldShard);
   if (rulesOf(server).leavesOldShardChannels) leaveOtherShardChannels(server, master);
 }
 
@@ -140,10 +147,15 @@ export function announceChange(server: ServerState): void {
 }
 
 /** Starts replicating from a known node, at its recorded address. */
-export function attachMaster(world: World, server: ServerState, master: number): void {
+export function attachMaster(
+  world: World,
+  server: ServerState,
+  master: number,
+  keepsOffset = true,
+): void {
   markActive(server);
   const { ip, port } = addressOf(world.bus, server.process, master);
-  replicationSetMaster(world, server, ip, port);
+  replicationSetMaster(world, server, ip, port, keepsOffset);
 }
 
 /** Makes this node a master, after a won election or a reset. */

@@ -156,7 +156,7 @@ function assignSlot(world: World, server: ServerState, slot: number, column: num
       server,
       `${cause}. Reconfiguring myself as a replica of ${nameInLog(world, server, column)}`,
     );
-    clusterSetMaster(world, server, column);
+    clusterSetMaster(world, server, column, false);
     todo.fsync = true;
   }
   if (column !== master || !importingFrom.delete(slot) || column !== myself) return;

@@ -17,6 +17,7 @@ import { machineProfile } from '../server/MachineProfile.ts';
 import { isPaused } from '../server/pause.ts';
 import { propagateNow } from '../server/propagation.ts';
 import { serverNowUs, type ServerState } from '../server/ServerState.ts';
+import { firstVisibleKeys, hiddenKeyTest, visibleKeyCount, type KeyTest } from './hiddenSlots.ts';
 import { database } from './keyspaceSlice.ts';
 import { signalModifiedKey } from './lookup.ts';
 import { noteLazyFree } from './lazyFree.ts';
@@ -89,7 +90,7 @@ export function excessBytes(server: ServerState): number {
 }
 
 /** Whether a master would fail to free enough memory for a write. Has no side effects. */
-export function isOutOfMemory(server: ServerState): boolean {
+export function isOutOfMemory(world: World, server: ServerState): boolean {
   if (server.eviction.limitBytes === 0 || !isSafeToPerformEvictions(server)) return false;
   const excess = excessBytes(server);
   if (excess <= 0) return false;
@@ -98,7 +99,10 @@ export function isOutOfMemory(server: ServerState): boolean {
   // The size of the keys with a TTL is not tracked, so they are taken to be of average size.
   let evictableBytes = 0;
   for (const db of server.keyspace.databases) {
-    const candidates = keysOf(db, policy.startsWith('allkeys')).size;
+    const candidates = Math.min(
+      keysOf(db, policy.startsWith('allkeys')).size,
+      visibleKeyCount(world, server, db),
+    );
     if (candidates > 0) evictableBytes += (db.memoryBytes * candidates) / db.keys.size;
   }
   return evictableBytes < excess;
@@ -185,12 +189,14 @@ interface Choice {
 function choose(world: World, server: ServerState, policy: string): Choice | null {
   const isOfAll = policy.startsWith('allkeys');
   const below: Below = (bound) => nextBelow(world.random, server.random, bound);
-  if (policy.endsWith('random')) return chooseAny(server, isOfAll, below);
+  const isHidden = hiddenKeyTest(world, server);
+  if (policy.endsWith('random')) return chooseAny(server, isOfAll, below, isHidden);
   const { databases } = server.keyspace;
-  if (!databases.some((db) => keysOf(db, isOfAll).size > 0)) return null;
   for (;;) {
-    for (const db of databases) addSamples(server, db, policy, below);
-    const choice = takeBest(server, isOfAll);
+    let sampled = 0;
+    for (const db of databases) sampled += addSamples(server, db, policy, below, isHidden);
+    if (sampled === 0) return null;
+    const choice = takeBest(server, isOfAll, isHidden);
     if (choice !== null) return choice;
   }
 }
@@ -199,26 +205,57 @@ function keysOf(db: Database, isOfAll: boolean): ChunkedMap<unknown> {
   return isOfAll ? db.keys : db.expires;
 }
 
+/**
+ * Removes the keys that are being imported from a sample (rule AM14 in cluster/SPEC.md). If it has no
+ * others, the table is searched, so an empty result means that no key of the table can be evicted.
+ */
+function withoutHidden(
+  sample: string[],
+  map: ChunkedMap<unknown>,
+  isHidden: KeyTest | null,
+): string[] {
+  if (isHidden === null) return sample;
+  const visible = sample.filter((key) => !isHidden(key));
+  return visible.length > 0 ? visible : firstVisibleKeys(map, isHidden, sample.length);
+}
+
 /** Picks a random key, visiting the databases round-robin. */
-function chooseAny(server: ServerState, isOfAll: boolean, below: Below): Choice | null {
+function chooseAny(
+  server: ServerState,
+  isOfAll: boolean,
+  below: Below,
+  isHidden: KeyTest | null,
+): Choice | null {
   const { eviction, keyspace } = server;
   const { databases } = keyspace;
   for (let tries = databases.length; tries > 0; tries--) {
     eviction.lastDatabase = (eviction.lastDatabase + 1) % databases.length;
     const db = database(server, eviction.lastDatabase);
     const map = keysOf(db, isOfAll);
-    if (map.size > 0) return { db, key: randomKey(map, below) };
+    if (map.size === 0) continue;
+    const [key] = withoutHidden([randomKey(map, below)], map, isHidden);
+    if (key !== undefined) return { db, key };
   }
   return null;
 }
 
-function addSamples(server: ServerState, db: Database, policy: string, below: Below): void {
+/** Offers a sample of a database's keys to the eviction pool, and returns the size of the sample. */
+function addSamples(
+  server: ServerState,
+  db: Database,
+  policy: string,
+  below: Below,
+  isHidden: KeyTest | null,
+): number {
   const map = keysOf(db, policy.startsWith('allkeys'));
-  if (map.size === 0) return;
-  for (const key of sampleKeys(map, configNumber(server, 'maxmemory-samples'), below)) {
+  if (map.size === 0) return 0;
+  const sample = sampleKeys(map, configNumber(server, 'maxmemory-samples'), below);
+  const keys = withoutHidden(sample, map, isHidden);
+  for (const key of keys) {
     const worth = evictionScore(server, db, key, policy);
     addCandidate(server.eviction.pool, { key, db: db.index, worth });
   }
+  return keys.length;
 }
 
 /** A key's eviction score, based on its idle time, access frequency or expiry time. */
@@ -234,11 +271,11 @@ function evictionScore(server: ServerState, db: Database, key: string, policy: s
  * Takes the best eviction candidate whose key still exists. Better candidates whose keys are gone
  * are discarded.
  */
-function takeBest(server: ServerState, isOfAll: boolean): Choice | null {
+function takeBest(server: ServerState, isOfAll: boolean, isHidden: KeyTest | null): Choice | null {
   const { pool } = server.eviction;
   for (let best = pool.pop(); best !== undefined; best = pool.pop()) {
     const db = database(server, best.db);
-    if (keysOf(db, isOfAll).has(best.key)) return { db, key: best.key };
+    if (keysOf(db, isOfAll).has(best.key) && !isHidden?.(best.key)) return { db, key: best.key };
   }
   return null;
 }

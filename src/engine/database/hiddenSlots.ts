@@ -1,13 +1,16 @@
 /**
  * Keys that an atomic slot migration has imported are hidden until the node owns their slot. They
- * are not listed or counted, and they do not expire.
+ * are not listed or counted, and they are neither expired nor evicted.
  */
+import type { ChunkedMap } from '../../base/ChunkedMap.ts';
 import type { World } from '../kernel/World.ts';
 import type { Database } from '../keyspace/Database.ts';
 import { keySlot } from '../keyspace/keySlot.ts';
 import type { ServerState } from '../server/ServerState.ts';
 
 export type SlotTest = (slot: number) => boolean;
+
+export type KeyTest = (key: string) => boolean;
 
 type Finder = (world: World, server: ServerState) => SlotTest | null;
 
@@ -19,10 +22,7 @@ export function findHiddenSlotsWith(find: Finder): void {
 }
 
 /** Returns a test for hidden keys, or null if the server has no hidden slots. */
-export function hiddenKeyTest(
-  world: World,
-  server: ServerState,
-): ((key: string) => boolean) | null {
+export function hiddenKeyTest(world: World, server: ServerState): KeyTest | null {
   const isHidden = finder.find(world, server);
   return isHidden === null ? null : (key) => isHidden(keySlot(key));
 }
@@ -35,4 +35,15 @@ export function visibleKeyCount(world: World, server: ServerState, db: Database)
     (sum, keys, slot) => (keys > 0 && !isHidden(slot) ? sum + keys : sum),
     0,
   );
+}
+
+/** The first keys of a table that are not hidden, at most `count` of them. */
+export function firstVisibleKeys(
+  map: ChunkedMap<unknown>,
+  isHidden: KeyTest,
+  count: number,
+): string[] {
+  const found: string[] = [];
+  for (const [key] of map.entries()) if (!isHidden(key) && found.push(key) >= count) break;
+  return found;
 }

@@ -72,12 +72,19 @@ export function loseMaster(world: World, server: ServerState, reason: string): v
 /**
  * Hook that runs when the master's client is closed for any reason. Source: replication.c,
  * replicationCacheMaster, replicationHandleMasterDisconnection.
+ *
+ * @param keepsOffset whether the replication ID and offset are kept for a partial resync
  */
-export function onMasterClosed(world: World, server: ServerState, client: Client): void {
+export function onMasterClosed(
+  world: World,
+  server: ServerState,
+  client: Client,
+  keepsOffset = true,
+): void {
   const { replication } = server;
   if (replication.master !== client) return;
   log(world, server, routineLevel(server), `Connection with ${wordsOf(server).master} lost.`);
-  if (client.blocked === null) {
+  if (keepsOffset && client.blocked === null) {
     log(world, server, 'notice', `Caching the disconnected ${wordsOf(server).master} state.`);
     replication.cachedMaster = {
       replId: replication.masterId,

@@ -12,7 +12,7 @@ import { Errors } from '../server/errors.ts';
 import { kitOf } from '../server/kit.ts';
 import { rulesOf } from '../server/profile.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { cacheMasterUsingMyself, discardCachedMaster } from './cachedMaster.ts';
+import { cacheMasterUsingMyself, discardCachedMaster, onMasterClosed } from './cachedMaster.ts';
 import { shiftReplicationId } from './identity.ts';
 import { announceAndConnect, cancelReplicationHandshake } from './masterAttempt.ts';
 import { masterProcess } from './masterProcess.ts';
@@ -25,17 +25,23 @@ import type { LinkState } from './ReplicationState.ts';
  * replicationSetMaster.
  *
  * @param host IP address of a simulated host, `127.0.0.1` or `localhost`
+ * @param keepsOffset if false, a master or a connected replica offers nothing (cluster rule EL13)
  */
 export function replicationSetMaster(
   world: World,
   server: ServerState,
   host: string,
   port: number,
+  keepsOffset = true,
 ): void {
   const { replication } = server;
   const wasMaster = replication.masterHost === null;
   replication.masterHost = null;
-  if (replication.master !== null) closeClient(world, server, replication.master);
+  const { master } = replication;
+  if (master !== null) {
+    if (!keepsOffset) onMasterClosed(world, server, master, false);
+    closeClient(world, server, master);
+  }
   unblockAll(world, server);
   replication.masterHost = host;
   replication.masterPort = port;
@@ -48,7 +54,7 @@ export function replicationSetMaster(
   cancelReplicationHandshake(world, server, false);
   if (wasMaster) {
     discardCachedMaster(world, server);
-    cacheMasterUsingMyself(world, server);
+    if (keepsOffset) cacheMasterUsingMyself(world, server);
     for (const extension of kitOf(server).extensions) extension.onRoleChanged?.(world, server);
   }
   replication.link = 'connect';

@@ -19,6 +19,8 @@ export const CLUSTER_RULES = {
   requestsVotesAtOnce: { valkey: '8.1' },
   /** An attempt is forgotten when it is won, overtaken or replaced by a manual one (EL6, EL7). */
   resetsElections: { valkey: '8.0..8.1' },
+  /** A node that joins another shard discards its replication ID and offset (EL13). */
+  discardsOffsetOfOldShard: { valkey: '8.0' },
   /** A master may vote about the same failed master again in the next epoch (EL8). */
   votesWithoutPause: { valkey: '8.1' },
   /** A master does not vote while it waits to rejoin the cluster after its start (EL9). */

@@ -1,14 +1,14 @@
 /**
  * The target's side of a migration: it executes the source's commands and then claims the slots.
  * Source: redis 8.6.3, cluster_asm.c, asmImportTakeover; valkey 9.1.2, cluster_migrateslots.c,
- * performSlotImportJobFailover. Rules AM3-AM5 in cluster/SPEC.md.
+ * performSlotImportJobFailover. Rules AM3-AM5 and AM14 in cluster/SPEC.md.
  */
 import { performEvictions } from '../../database/evict.ts';
 import { emit } from '../../kernel/trace.ts';
 import type { World } from '../../kernel/World.ts';
 import { createClient, type Client } from '../../server/Client.ts';
 import { updateClock } from '../../server/clock.ts';
-import type { Call } from '../../server/CommandSpec.ts';
+import { hasFlag, type Call } from '../../server/CommandSpec.ts';
 import { chargeCommand, commandOf } from '../../server/dispatch.ts';
 import { kit } from '../../server/kit.ts';
 import { rulesOf } from '../../server/profile.ts';
@@ -59,16 +59,24 @@ function importAll(
   isSnapshot: boolean,
 ): void {
   if (isSnapshot) enterPhase(world, server, job, 'snapshot');
-  const hasLimit = server.eviction.limitBytes > 0 && rulesOf(server).sourceStartsMigration;
-  if (hasLimit && performEvictions(world, server) === 'failed')
-    return endJob(world, server, job, 'failed', 'Ran out of memory (OOM) during slot import');
   const client = createClient(-1, -1, serverNowUs(server));
   for (const item of items) {
+    if (!makeRoom(world, server, item))
+      return endJob(world, server, job, 'failed', 'Ran out of memory (OOM) during slot import');
     const key = isSnapshot ? (item.argv[1] as string) : null;
     if (!execute(world, server, client, item, key)) return failJob(world, server, job, 'command');
     if (!isSnapshot) job.appliedBytes += item.bytes;
   }
   updateClock(world, server);
+}
+
+/** Evicts keys before an imported command. Returns false if maxmemory forbids the command. */
+function makeRoom(world: World, server: ServerState, { argv }: ImportCommand): boolean {
+  if (server.eviction.limitBytes === 0 || !rulesOf(server).sourceStartsMigration) return true;
+  updateClock(world, server);
+  if (performEvictions(world, server) !== 'failed') return true;
+  const spec = commandOf(server, argv);
+  return 'error' in spec || !hasFlag(spec, 'denyoom');
 }
 
 /**

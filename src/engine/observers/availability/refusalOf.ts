@@ -56,7 +56,7 @@ export function refusalOf(
     return server.cronLoops === 0 ? 'loading' : 'busy';
   const refusal = connectionRefusal(world, server, access);
   if (refusal !== null || isSentinel(server)) return refusal;
-  return access === 'writes' ? writeRefusal(server) : readRefusal(server);
+  return access === 'writes' ? writeRefusal(world, server) : readRefusal(server);
 }
 
 /** Work of unknown length, such as a script, counts once it has lasted for `STALL_US`. */
@@ -99,11 +99,11 @@ function isFull(world: World, server: ServerState): boolean {
   return free <= 2 * world.bus.stride && free <= ownLinks(world, server).connections;
 }
 
-function writeRefusal(server: ServerState): UnavailableReason | null {
+function writeRefusal(world: World, server: ServerState): UnavailableReason | null {
   // A writable replica acknowledges a write, but the write is not part of the shard's data.
   if (server.isReplica) return 'notMaster';
   if (server.cluster !== null && server.cluster.state !== 'ok') return 'clusterDown';
-  if (isOutOfMemory(server)) return 'outOfMemory';
+  if (isOutOfMemory(world, server)) return 'outOfMemory';
   if (isMisconfigured(server) || isAofStuck(server)) return 'diskError';
   if (lacksGoodReplicas(server)) return 'tooFewReplicas';
   return server.pauseKind === 'none' ? null : 'clientsPaused';

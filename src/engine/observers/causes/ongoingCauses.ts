@@ -222,7 +222,7 @@ function masterNow(world: World, server: ServerState, command: string | undefine
     cluster,
     hasForgottenOwners: cluster === 'uncovered' && hasForgottenOwners(world, server),
     havePeersMoved: cluster === 'minority' && havePeersMoved(world, server),
-    isOutOfMemory: isUp && isOutOfMemory(server),
+    isOutOfMemory: isUp && isOutOfMemory(world, server),
     isMisconfigured: isUp && isMisconfigured(server),
     isAofStuck: isUp && isAofStuck(server),
     lacksReplicas: isUp && lacksGoodReplicas(server),
