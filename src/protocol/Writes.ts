@@ -19,7 +19,7 @@ export const WRITE_LOSS_REASONS = [
   'promotedByHand', // The old master accepted the write after a replica ran REPLICAOF NO ONE.
   'replacedMaster', // A replaced master accepted the write before it was reconfigured.
   'resumedMaster', // A master was paused and failed over, then resumed and accepted the write.
-  'isolatedRestart', // The old master restarted after it had been replaced, and accepted the write.
+  'isolatedRestart', // The old master restarted and accepted the write; its successor never resynced.
   'emptyRestart', // The master restarted without its data.
   'notOnDisk', // The master's append-only file lacked the newest writes.
   'notPersisted', // The write was never persisted, and the last node that had it is down.

@@ -17,7 +17,7 @@ const WHY: Readonly<Record<WriteLossReason | 'atRisk', string>> = {
   promotedByHand: 'its master accepted it after REPLICAOF NO ONE had promoted another node',
   replacedMaster: 'its master accepted it after another node had been promoted',
   resumedMaster: 'its master accepted it after a pause during which it had been replaced',
-  isolatedRestart: 'its master accepted it after a restart, unaware that it had been replaced',
+  isolatedRestart: 'its master accepted it after a restart, and the new master never received it',
   emptyRestart: 'its master restarted without it, and no replica has it any more',
   notOnDisk: 'it had not reached the append-only file on disk when its master stopped',
   notPersisted: 'the last node that held it is down, and no file has it',

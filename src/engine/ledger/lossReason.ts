@@ -6,7 +6,7 @@ import { WRITE_LOSS_REASONS, type WriteLossReason } from '../../protocol/Writes.
 import type { World } from '../kernel/World.ts';
 import { provenanceOf } from '../server/provenance.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import type { ExecutedWrite, RoleTerm } from './roleTerms.ts';
+import { isUnreplicatedRestart, type ExecutedWrite, type RoleTerm } from './roleTerms.ts';
 import { isMasterToSentinels, sentinelLossReason } from './sentinelLossReason.ts';
 import { hasSkipped } from './skippedWrites.ts';
 import type { WriteClassifier } from './WriteClassifier.ts';
@@ -95,6 +95,7 @@ function reasonWithMaster(
   if (term.ended === 'died' && successor.began === 'boot' && !write.isCut)
     return restartReason(master);
   const wasReplaced = successor.startMs <= write.atMs;
+  if (!wasReplaced && !write.isCut && isUnreplicatedRestart(world, term)) return 'isolatedRestart';
   // Without Cluster or Sentinel, only an operator can replace a master.
   if (master.cluster === null) return wasReplaced ? 'promotedByHand' : 'asyncReplication';
   return clusterReason(world, write, term, successor);

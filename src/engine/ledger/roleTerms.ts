@@ -30,6 +30,8 @@ export interface RoleTerm {
    * master or was not promoted.
    */
   readonly promotedFrom: number;
+  /** When the node last completed a sync with `promotedFrom`. */
+  readonly syncedMs: number;
   /** Whether the node was promoted after it had failed to load its master's snapshot. */
   readonly hasRejectedSnapshot: boolean;
   readonly startMs: number;
@@ -112,6 +114,7 @@ export function beginTerm(
     isMaster,
     isStale,
     promotedFrom: began === 'promoted' ? server.replication.syncedWith : -1,
+    syncedMs: began === 'promoted' ? server.replication.syncedMs : -1,
     hasRejectedSnapshot: began === 'promoted' && server.replication.rejection !== null,
     startMs,
     cause: world.cause,
@@ -133,6 +136,17 @@ export function endTerm(world: World, process: number, ended: RoleTerm['ended'])
   if (term === undefined || term.ended !== 'no') return;
   term.endMs = nowMs(world);
   term.ended = ended;
+}
+
+/**
+ * Whether a master restarted, and was replaced by a replica that had not synced with it since. That
+ * replica received none of the term's writes, whatever its replication lag was.
+ */
+export function isUnreplicatedRestart({ ledger }: World, term: RoleTerm): boolean {
+  if (term.began !== 'boot') return false;
+  for (const { number, promotedFrom, syncedMs } of ledger.terms.known.values())
+    if (number > term.number && promotedFrom === term.process) return syncedMs < term.startMs;
+  return false;
 }
 
 export function notePausedProcesses(world: World): void {

@@ -6,7 +6,7 @@ import type { WriteLossReason } from '../../protocol/Writes.ts';
 import type { World } from '../kernel/World.ts';
 import { nodeAt, type Address } from '../sentinel/addresses.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import type { ExecutedWrite, RoleTerm } from './roleTerms.ts';
+import { isUnreplicatedRestart, type ExecutedWrite, type RoleTerm } from './roleTerms.ts';
 import { shardOf } from '../topology/identity.ts';
 
 /** Whether a running Sentinel reports this server as the master, or is promoting it. */
@@ -33,7 +33,9 @@ export function sentinelLossReason(
   // If the master was partitioned when it executed the write, the loss reason is `minorityMaster`,
   // unless the master died before it was replaced.
   if (isCut && (successor !== undefined || term.ended !== 'died')) return 'minorityMaster';
-  if (successor === undefined) return owner.began === 'boot' ? 'emptyRestart' : 'asyncReplication';
+  if (successor === undefined && owner.began === 'boot') return 'emptyRestart';
+  if (isUnreplicatedRestart(world, term)) return 'isolatedRestart';
+  if (successor === undefined) return 'asyncReplication';
   if (term.began === 'boot' && successor.startMs <= term.startMs) return 'isolatedRestart';
   const pausedMs = world.ledger.terms.pausedMs[term.process] as number;
   return pausedMs >= successor.startMs ? 'resumedMaster' : 'replacedMaster';

@@ -41,6 +41,7 @@ export function createMasterClient(
   replication.outbox = [];
   replication.link = 'connected';
   replication.syncedWith = processOf(world, client);
+  replication.syncedMs = Math.floor(world.nowUs / 1000);
   replication.syncProblem = null;
   replication.downUnix = 0;
   const { totals } = replication;

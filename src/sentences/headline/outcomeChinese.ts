@@ -50,7 +50,7 @@ export const outcomeChinese: Translated<typeof outcomeEnglish> = {
   loss_promotedByHand: '手动提升副本后客户端仍向原主节点写入',
   loss_replacedMaster: '原主节点被接替后客户端仍向它写入',
   loss_resumedMaster: '故障转移后原主节点恢复运行并接受了写入',
-  loss_isolatedRestart: '故障转移后原主节点重启并接受了写入',
+  loss_isolatedRestart: '原主节点重启后，客户端仍向它写入',
   loss_emptyRestart: '保存这些写入的主节点重启后没有数据',
   loss_notOnDisk: '主节点重启时加载的 AOF 不完整',
   loss_notPersisted: '运行中的节点和文件都没有这些数据',

@@ -56,7 +56,7 @@ export const outcomeEnglish = {
   loss_promotedByHand: 'clients kept writing to the old master after a manual promotion',
   loss_replacedMaster: 'clients kept writing to the old master after it was replaced',
   loss_resumedMaster: 'the old master resumed after the failover and accepted writes',
-  loss_isolatedRestart: 'the old master restarted after the failover and accepted writes',
+  loss_isolatedRestart: 'clients wrote to the old master after it restarted',
   loss_emptyRestart: 'the master that held them restarted without its data',
   loss_notOnDisk: 'the master that held them restarted from an incomplete AOF',
   loss_notPersisted: 'no running node and no file has that data',

@@ -135,7 +135,7 @@ export const english = {
   lossReplacedMaster:
     'accepted by the old master after the Sentinels had promoted a replica, but before they demoted it',
   lossResumedMaster: 'accepted by a paused master that resumed after it had been replaced',
-  lossIsolatedRestart: 'accepted by a restarted master that had already been replaced',
+  lossIsolatedRestart: 'accepted by the old master after it restarted',
   lossEmptyRestart: 'the master restarted without its data',
   lossNotOnDisk: 'the master stopped before the writes were flushed to disk',
   lossNotPersisted: 'the last node that held the writes is down, and no file contains them',
@@ -189,7 +189,7 @@ export const english = {
   because_resumedMaster:
     'the master resumed after a pause and was replaced by a node that never received the data',
   because_isolatedRestart:
-    'the restarted master had already been replaced, and the new master never received the data',
+    'the old master had restarted, and the new master never received the data',
   because_emptyRestart: 'the master restarted without the data',
   because_notOnDisk:
     'the master restarted from an append-only file that did not contain the data yet',

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import type { WorldInput } from '../../../src/protocol/WorldInput.ts';
 import { SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
+import { scriptedRun } from '../../support/cardsOf.ts';
 import { cleanWorkload } from '../../support/engine/workloads.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 
@@ -85,4 +86,22 @@ test('a master restarts empty before it is marked down', () => {
       [15.3, { type: 'node.restart', node: MASTER, files: 'lost' }],
     ]),
   ).toEqual({ emptyRestart: true });
+});
+
+test.each([
+  ['just before the promotion', ['12 kill A', '14.2 restart A'], 'isolatedRestart'],
+  [
+    'and resynced its replicas long before it failed',
+    ['5 restart A', '13 delay replication by 500 ms', '16 kill A', '22 restart A'],
+    'asyncReplication',
+  ],
+])('the master restarted %s', (_, faults, reason) => {
+  const settings = 'mode sentinel; rate 50; appendonly yes';
+  const slowLinks = '11 slow A/2 to A, A/1, S1, S2, S3 by 200 ms';
+  const lines = [slowLinks, ...faults].toSorted((a, b) => parseFloat(a) - parseFloat(b));
+  const run = scriptedRun(settings, lines, 42);
+  const starts = [...run.world.ledger.terms.known.values()].map(({ began }) => began);
+
+  expect(starts.indexOf('boot')).toBeLessThan(starts.indexOf('promoted'));
+  expect(Object.keys(run.summary.ledger.lostByReason)).toEqual([reason]);
 });
