@@ -105,10 +105,13 @@ test.each(RELEASES)(
       (name) => !EXERCISES.some((one) => contentIdOf(one) === exerciseIds[name]),
     );
     const [header = '', row = ''] = kept.csv.split('\r\n');
-    const lines = csvLinesOf(table);
+    const lines = csvLinesOf({
+      ...table,
+      rows: table.rows.map((one) => ({ ...one, remarks: [] })),
+    });
 
     expect(findResults(kept.result)).toMatchObject([{ format }]);
-    // The released row ends with an empty `remarks` column.
+    // The released row has no remarks, and later releases may append columns.
     expect([lines[0]?.slice(0, header.length), lines[1]?.slice(0, row.length)]).toEqual([
       header,
       row,

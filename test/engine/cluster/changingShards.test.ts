@@ -51,7 +51,7 @@ describe.each(SERVER_NAMES)('%s', (server) => {
     c.run(100);
 
     for (const name of ['B', 'B/1'])
-      expect(replicationOffset(c.node(name).server) === 0, name).toBe(isValkey);
+      expect(replicationOffset(c.node(name).server) === 0).toBe(isValkey);
     expect(survivesFailover(c)).toBe(isValkey);
     expect(c.node('C').ownerOf(0)).toBe(c.id(isValkey ? 'A/1' : 'B/1'));
   });
