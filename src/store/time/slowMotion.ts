@@ -233,9 +233,16 @@ function follow(run: RunState, previous: RunState): void {
   const { segments, keyFrames } = slowMotionStore.getState();
   if (segments.length === 0) return;
   const isOther = branchKeyOf(run) !== plannedAt;
-  const isPlayed = previous.transport.legsLeft > 0 && run.transport.legsLeft === 0;
   const isSkipping = isPassing || run.transport.seeking || previous.transport.seeking;
   const isReal = isReplaying({ segments });
+  const { legsLeft, playing, nowUs } = run.transport;
+  // On a busy computer, the run may pass the whole failover before its segments reach the worker.
+  const isMissed =
+    !isReal &&
+    playing &&
+    keyFrames.length === 0 &&
+    segments.every(({ untilUs }) => untilUs < nowUs);
+  const isPlayed = legsLeft === 0 && (previous.transport.legsLeft > 0 || isMissed);
   const isLeft = isMotionReduced() && !isReal && keyFrames.length === 0 && run.transport.playing;
   if (!isOther && !isLeft && (!isPlayed || isSkipping)) return;
   if (isReal && !isOther) return void endSlowMotion();

@@ -97,3 +97,14 @@ test.each([
   const { segments } = slowMotionStore.getState();
   expect(segments.reduce((sum, one) => sum + one.seconds, 0)).toBeCloseTo(seconds);
 });
+
+test('slow motion ends if the run has passed the failover before it could begin', async () => {
+  breakAt(5_800_000);
+  stop = watchForFailovers();
+  answerLookAhead();
+  await setImmediate();
+  expect(slowMotionStore.getState().segments).not.toEqual([]);
+  runStore.setState({ transport: { ...runStore.getState().transport, nowUs: 10_000_000 } });
+
+  expect(slowMotionStore.getState().segments).toEqual([]);
+});
