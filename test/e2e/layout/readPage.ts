@@ -96,7 +96,10 @@ const shown = <T extends Element>(selector: string): T[] =>
   [...document.querySelectorAll<T>(selector)].filter((element) => isShown(element));
 
 export function readPage(): MeasuredPage {
-  const buttons = shown<HTMLElement>('button').filter((button) => !isForReaders(button));
+  // The nodes on a canvas have invisible buttons, which are only for the keyboard.
+  const buttons = shown<HTMLElement>('button').filter(
+    (button) => !isForReaders(button) && styleOf(button).pointerEvents !== 'none',
+  );
   const [lead] = shown('[data-testid="headline"] > b');
   const lines: Line[] = [];
   const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
