@@ -1,7 +1,7 @@
 /** Hooks for a group of buttons that must not change while the user is about to click one. */
 import { useEffect, useState, type RefObject } from 'react';
 
-/** Returns the button of a group that is under the pointer, or null. */
+/** Returns the button of a group that is under the pointer, the group between two buttons, or null. */
 export function usePointedButton(group: RefObject<HTMLElement | null>): HTMLElement | null {
   const [pointed, setPointed] = useState<HTMLElement | null>(null);
   useEffect(() => {
@@ -9,7 +9,7 @@ export function usePointedButton(group: RefObject<HTMLElement | null>): HTMLElem
     const update = ({ type, target, relatedTarget }: PointerEvent): void => {
       const element = type === 'pointerover' ? target : relatedTarget;
       const isInside = element instanceof Element && group.current?.contains(element) === true;
-      setPointed(isInside ? element.closest('button') : null);
+      setPointed(isInside ? (element.closest('button') ?? group.current) : null);
     };
     const listeners = new AbortController();
     addEventListener('pointerover', update, { signal: listeners.signal });

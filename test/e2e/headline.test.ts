@@ -26,8 +26,10 @@ test('following the suggestions kills a master, restores it and demonstrates los
   await playFast(page);
   await expect(headline).toContainText(A_REPLACED);
   await headlineBarOf(page).getByRole('button', { name: 'Restart A' }).click();
+  await page.mouse.move(0, 0);
   await expect(headline).toContainText(t('headline.rejoined', { name: 'A', master: 'A/1' }));
   await headlineBarOf(page).getByRole('button', { name: 'Isolate B' }).click();
+  await page.mouse.move(0, 0);
   await expect(headline).toContainText(t('headline.oldMasterRejects', { name: 'B' }));
   const heal = headlineBarOf(page).getByRole('button', { name: 'Heal the network' });
   await expect(heal).toHaveAccessibleDescription(/loses \d+ writes/);

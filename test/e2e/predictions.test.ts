@@ -1,6 +1,6 @@
 /** The layout of the headline's bar: its buttons stay in place, and both sentences are visible. */
 import { expect, type Locator, type Page } from '@playwright/test';
-import { clockOf, headlineBarOf, headlineMenuOf, headlineOf, openPage } from './controls.ts';
+import { clockOf, headlineMenuOf, headlineOf, openPage } from './controls.ts';
 import { test } from './fixtures.ts';
 import { linkTo } from './linkTo.ts';
 
@@ -56,6 +56,11 @@ for (const { name, width, height, isPresenting } of SCREENS)
     await expect(restart).toHaveAccessibleDescription(/^loses \d+ writes \(tested\sat/i);
     await expect(restart).toContainText(/loses \d+ writes/);
     await expect(headlineMenuOf(page)).toBeVisible();
+    expect(await restart.boundingBox()).toEqual(before);
+
+    // The pointer crosses the gap on its way to the menu.
+    await page.mouse.move((before?.x ?? 0) - 3, (before?.y ?? 0) + 20);
+    await headlineMenuOf(page).hover();
     expect(await restart.boundingBox()).toEqual(before);
 
     await page.mouse.move(0, 0);

@@ -12,15 +12,16 @@ import { MENU_BUTTON_WIDTH, type CardButtons } from './fitCard.ts';
 import styles from './NodeCard.module.css';
 import { useFit } from './useFit.ts';
 
+/** A narrow card leaves the last ones to its menu, so those that end a fault come before them. */
 const ACTIONS = [
   'kill',
   'pause',
   'resume',
   'restart',
   'powerOn',
+  'restoreReplica',
   'isolate',
   'slowReplica',
-  'restoreReplica',
 ] as const;
 type Action = (typeof ACTIONS)[number];
 

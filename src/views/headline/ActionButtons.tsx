@@ -77,7 +77,7 @@ function ActionButton({ action, isMain }: ActionButtonProps) {
     <Button
       ref={useEnter(rank === 'recommended')}
       className={styles.action}
-      look={isMain ? look : 'plain'}
+      look={isMain || consequence ? look : 'plain'}
       data-main={isMain || undefined}
       aria-disabled={onSelect === null || undefined}
       aria-describedby={consequence ? id : undefined}

@@ -50,8 +50,12 @@ export function holdActions(
   if (shown.main === null) return arrangeActions(offered);
   const main = refreshAction(shown.main, offered);
   const others = sortActions(offered).filter(({ label }) => label !== main.label);
-  if (isOnMain && shown.form !== 'menuAfter')
-    return { main, others, form: chooseForm(others, 'menuBefore') };
+  if (isOnMain && shown.form !== 'menuAfter') {
+    // A pointer that rests on a minor action must not hide the only repair in a menu.
+    const isOnlyRepair =
+      main.consequence === undefined && others.length === 1 && others[0]?.consequence !== undefined;
+    return { main, others, form: isOnlyRepair ? 'button' : chooseForm(others, 'menuBefore') };
+  }
   if (shown.form !== 'button' && others.length > 0) return { ...shown, main, others };
   return { ...shown, main, others: shown.others.map((one) => refreshAction(one, offered)) };
 }

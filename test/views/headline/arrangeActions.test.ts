@@ -48,3 +48,11 @@ test('an action that ends under the pointer is disabled, and loses its promise',
 
   expect(main).toMatchObject({ label: 'Promote A/1', consequence: '', onSelect: null });
 });
+
+test('a repair appears beside a minor action that is under the pointer', () => {
+  expect(holdActions(arrangeActions([WHY]), [WHY, RESTART], true)).toEqual({
+    main: WHY,
+    others: [RESTART],
+    form: 'button',
+  });
+});
