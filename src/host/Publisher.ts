@@ -228,7 +228,7 @@ export class Publisher {
   private publishTransport(nowMs: number, transport: TransportState): void {
     const { nowUs, headUs, pace: _pace, ...state } = transport;
     // With an outdated clock, the page would take a new input for one that is still scheduled.
-    const text = JSON.stringify([state, this.run.branch.inputs.length]);
+    const text = JSON.stringify([state, this.run.branches.map((one) => one.inputs.length)]);
     const isStateSame = text === this.sentTransport;
     this.isClockDue = nowUs !== this.sentNowUs || headUs !== this.sentHeadUs;
     if (isStateSame && (!this.isClockDue || nowMs - this.clockMs < CLOCK_MS)) return;
