@@ -11,6 +11,7 @@ import {
   wasPromoted,
 } from '../evidence/elections.ts';
 import { isInterrupted } from '../evidence/isInterrupted.ts';
+import { hasFlag } from '../evidence/replies.ts';
 import { wrongTimeout } from '../failoverChecks.ts';
 import {
   differs,
@@ -83,6 +84,16 @@ export function wrongPhase(claim: TimelineClaim, { name, state, endUs }: Episode
   const last = loggedSinceFault(claim, '+try-failover', '+elected-leader').findLast(
     ({ node }) => now.isRunning(node) && now.areConnected(node, own),
   );
+  // If too few Sentinels can act, the next election is blocked. `isBlocked` checks that obstacle.
+  const failover = source?.kind === 'automatic' ? source.failover : null;
+  const lacksVoters =
+    failover !== null &&
+    (obstacleOf(failover) === 'fewSentinels' || failover.waitingFor?.block === 'inTilt');
+  if (
+    lacksVoters &&
+    !hasFlag(now.sentinel(last?.node ?? -1)?.master.fields, 'failover_in_progress')
+  )
+    return null;
   if (name === 'elect' && state === 'blocked' && last?.facts['event'] === '+elected-leader')
     return `the log of ${now.nameOf(last.node)} has +elected-leader`;
   return null;

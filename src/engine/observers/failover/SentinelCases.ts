@@ -329,6 +329,10 @@ export class SentinelCases {
   private begin(name: string, fault: TraceEvent): SentinelCase {
     const known = this.open.get(name);
     if (known !== undefined) return known;
+    // The Sentinels can time out on a master that has already returned, which is the same failure.
+    const last = this.list.findLast((each) => each.name === name);
+    if (last?.fault.seq === fault.seq && last.won === null && last.sdown === null)
+      this.list.splice(this.list.indexOf(last), 1);
     const one: SentinelCase = {
       name,
       master: this.watched.get(name) ?? -1,
