@@ -66,7 +66,7 @@ export { inspectNode } from './observers/inspector/inspectNode.ts';
 export { inspectSlot } from './observers/inspector/inspectSlot.ts';
 export { dryRunOutcome } from './observers/dryRunOutcome.ts';
 export { lastWrites } from './observers/lastWrites/lastWrites.ts';
-export { typedKeys } from './observers/keys/typedKeys.ts';
+export { typedKeys } from './typedKeys.ts';
 export { nodeData } from './observers/nodeData.ts';
 export { countLostKeys } from './observers/countLostKeys.ts';
 export { openSlots } from './observers/openSlots.ts';

@@ -60,7 +60,10 @@ const DIAGNOSED_PERCENT = 8;
 /** With the short timeouts of these runs, this covers detection, an election and its retry. */
 const AHEAD_US = 12 * SECOND_US;
 
-export function checkScreen(seed: number, { server, generator, log }: ScreenOptions = {}): ScreenResult {
+export function checkScreen(
+  seed: number,
+  { server, generator, log }: ScreenOptions = {},
+): ScreenResult {
   const plan = drawScreenRun(seed, server, generator);
   const random = randomSourceOf({ seed }, 'choices');
   const { mode, setup } = plan;

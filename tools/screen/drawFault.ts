@@ -125,7 +125,12 @@ const BY_MODE: Readonly<Record<Mode, readonly Draw[]>> = {
 };
 
 const cutLink: Draw = ({ random, now, node }) => {
-  const to = [pick(random, now.all.filter((one) => one !== node))];
+  const to = [
+    pick(
+      random,
+      now.all.filter((one) => one !== node),
+    ),
+  ];
   const ways = pick(random, ['both', 'both', 'one'] as const);
   return { inputs: [{ type: 'link.cut', from: [node], to, ways, clients: false }], undo: [HEAL] };
 };
@@ -135,10 +140,20 @@ const migration =
   (draw: (aim: Aim, source: ListedNode, target: ListedNode) => Fault): Draw =>
   (aim) => {
     const { random, now } = aim;
-    const masters = now.owners().filter((node) => now.isRunning(node)).flatMap((node) => now.myself(node) ?? []);
+    const masters = now
+      .owners()
+      .filter((node) => now.isRunning(node))
+      .flatMap((node) => now.myself(node) ?? []);
     if (masters.length < 2) return once();
     const source = pick(random, masters);
-    return draw(aim, source, pick(random, masters.filter((one) => one !== source)));
+    return draw(
+      aim,
+      source,
+      pick(
+        random,
+        masters.filter((one) => one !== source),
+      ),
+    );
   };
 
 /** If the target does not import the slot, writes of new keys to that slot fail. */
@@ -167,7 +182,11 @@ const ADDED: Readonly<Record<Mode, readonly Draw[]>> = {
   cluster: [cutLink, openSlot, openSlot, openSlot, reshard],
 };
 
-export function drawFault(random: RandomSource, { mode, generator }: ScreenRun, now: Deployment): Fault {
+export function drawFault(
+  random: RandomSource,
+  { mode, generator }: ScreenRun,
+  now: Deployment,
+): Fault {
   const alive = now.all.filter((node) => !now.isDead(node));
   const pickAmong = (...lists: readonly (readonly number[])[]): number =>
     pick(random, lists.find(({ length }) => length > 0) ?? now.dataNodes);

@@ -50,7 +50,11 @@ const READY_US = 4 * SECOND_US;
 const AFTERMATH_US = 15 * SECOND_US;
 const PAUSES = 6;
 
-export function drawScreenRun(seed: number, server?: ServerName, generator: RunGenerator = 2): ScreenRun {
+export function drawScreenRun(
+  seed: number,
+  server?: ServerName,
+  generator: RunGenerator = 2,
+): ScreenRun {
   const random = randomSourceOf({ seed }, 'screen');
   const mode = pick(random, MODES);
   const drawnServer = generator === 1 ? drawServer(random) : pick(random, SERVER_NAMES);
@@ -75,7 +79,12 @@ export function drawScreenRun(seed: number, server?: ServerName, generator: RunG
   return { generator, mode, setup, replicationDelayUs, faults, pausesUs };
 }
 
-function drawSetup(random: RandomSource, mode: Mode, placement: Placement, timeoutMs: number): RunSetup {
+function drawSetup(
+  random: RandomSource,
+  mode: Mode,
+  placement: Placement,
+  timeoutMs: number,
+): RunSetup {
   const base = BASES[mode];
   const setup = expandSetup({
     ...base,
@@ -94,7 +103,8 @@ function drawSetup(random: RandomSource, mode: Mode, placement: Placement, timeo
     },
     workload: chance(random, 10) ? NO_WORKLOAD : drawWorkload(random, base.workload),
   });
-  const hosted = placement === 'shared' ? onSharedMachines(random, setup, pick(random, [3, 4, 6])) : setup;
+  const hosted =
+    placement === 'shared' ? onSharedMachines(random, setup, pick(random, [3, 4, 6])) : setup;
   const placed = overSites(hosted, pick(random, [1, 1, 1, 1, 2, 3]), 5_000);
   const supervisor = pick(random, ['kubernetes', 'docker', 'systemd'] as const);
   return chance(random, 20) ? { ...placed, supervision: { supervisor } } : placed;

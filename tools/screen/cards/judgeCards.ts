@@ -150,7 +150,11 @@ function judgeSides({ bands, cards }: CardsModel, now: Deployment): Verdict {
         for (const b of now.all) if (!now.drops(a, b) || !now.drops(b, a)) reached.add(b);
       const unmarked = nodes.filter((node) => !isMarked(node));
       return (
-        differs(nodes, now.all.filter((node) => reached.has(node)), 'the side that packets connect') ??
+        differs(
+          nodes,
+          now.all.filter((node) => reached.has(node)),
+          'the side that packets connect',
+        ) ??
         unless(
           unmarked.every((a) => unmarked.every((b) => !now.drops(a, b))),
           'packets are dropped between two cards that show no fault',
@@ -179,7 +183,10 @@ const LINK_CHECKS: Checks<Link & { readonly run: RecordedRun; readonly now: Depl
     differs(state === 'broken', now.drops(from, to), '"packets are dropped"'),
   migration: ({ run, now, from, to }) =>
     unless(
-      now.latest(from).myself(from)?.open.some(({ slot }) => now.targetOf(from, slot) === to) === true ||
+      now
+        .latest(from)
+        .myself(from)
+        ?.open.some(({ slot }) => now.targetOf(from, slot) === to) === true ||
         run.inputs.some(({ input }) => {
           if (input.type !== 'console.command' || !input.argv.includes('reshard')) return false;
           const named = input.argv.map((word) => now.nodeWithId(word));
@@ -190,7 +197,9 @@ const LINK_CHECKS: Checks<Link & { readonly run: RecordedRun; readonly now: Depl
   redirect: ({ now }) =>
     unless(
       now.dataNodes.some((node) =>
-        Object.keys(now.latest(node).info(node, 'errorstats')).some((name) => /_(ASK|MOVED)$/.test(name)),
+        Object.keys(now.latest(node).info(node, 'errorstats')).some((name) =>
+          /_(ASK|MOVED)$/.test(name),
+        ),
       ),
       'no node has redirected a client',
     ),

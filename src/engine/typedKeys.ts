@@ -1,14 +1,14 @@
 /** Finds the keys that typed commands name, in the memory and in the files of each node. */
-import { holdsData } from '../../../protocol/deployment.ts';
-import { TYPED_KEYS_MAX, type TypedKey, type TypedNode } from '../../../protocol/TypedData.ts';
-import type { World } from '../../kernel/World.ts';
-import { countIfAny } from '../../ledger/countWrites.ts';
-import { EntryFlag } from '../../ledger/WriteLog.ts';
-import type { WriteStatus } from '../../../protocol/Writes.ts';
-import { everyNode } from '../../topology/identity.ts';
-import { dataShardOf, positionOf } from '../lastWrites/shardHistories.ts';
+import { holdsData } from '../protocol/deployment.ts';
+import { TYPED_KEYS_MAX, type TypedKey, type TypedNode } from '../protocol/TypedData.ts';
+import type { World } from './kernel/World.ts';
+import { countIfAny } from './ledger/countWrites.ts';
+import { EntryFlag } from './ledger/WriteLog.ts';
+import type { WriteStatus } from '../protocol/Writes.ts';
+import { everyNode } from './topology/identity.ts';
+import { dataShardOf, positionOf } from './observers/lastWrites/shardHistories.ts';
 import { Restarts } from './Restarts.ts';
-import { keysOf, readable, valueIn, writtenValue } from './valueText.ts';
+import { keysOf, readable, valueIn, writtenValue } from './observers/keys/valueText.ts';
 
 /** The last acknowledged write of a key that was typed in redis-cli. */
 interface TypedWrite {

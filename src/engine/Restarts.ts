@@ -2,22 +2,22 @@
  * Finds what a node loads from its files, by restarting the node in a copy of the simulation. Only
  * the server's own loader knows which file it reads, and what the commands of an AOF add up to.
  */
-import type { TypedNode } from '../../../protocol/TypedData.ts';
-import { copyWorld } from '../../copyWorld.ts';
-import { losePower } from '../../disk/durable.ts';
-import type { Process } from '../../kernel/Process.ts';
-import { createTraceSink } from '../../kernel/TraceSink.ts';
-import type { World } from '../../kernel/World.ts';
-import { continueReplay } from '../../persistence/aof/loadAof.ts';
-import { continueLoading } from '../../persistence/loading.ts';
-import { serverMs } from '../../server/clock.ts';
-import { configBool } from '../../server/config.ts';
-import { killServer } from '../../server/process.ts';
-import type { ServerState } from '../../server/ServerState.ts';
-import { start } from '../../setup/start.ts';
-import { dataFilesOf } from './dataFilesOf.ts';
-import { dropUnrelatedSets } from './dropUnrelatedSets.ts';
-import { entryText } from './valueText.ts';
+import type { TypedNode } from '../protocol/TypedData.ts';
+import { copyWorld } from './copyWorld.ts';
+import { losePower } from './disk/durable.ts';
+import type { Process } from './kernel/Process.ts';
+import { createTraceSink } from './kernel/TraceSink.ts';
+import type { World } from './kernel/World.ts';
+import { continueReplay } from './persistence/aof/loadAof.ts';
+import { continueLoading } from './persistence/loading.ts';
+import { serverMs } from './server/clock.ts';
+import { configBool } from './server/config.ts';
+import { killServer } from './server/process.ts';
+import type { ServerState } from './server/ServerState.ts';
+import { start } from './setup/start.ts';
+import { dataFilesOf } from './observers/keys/dataFilesOf.ts';
+import { dropUnrelatedSets } from './observers/keys/dropUnrelatedSets.ts';
+import { entryText } from './observers/keys/valueText.ts';
 
 interface Loaded {
   readonly file: TypedNode['file'];

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { createRandomStreams, nextBelow, randomStream } from '../../../src/base/random.ts';
-import { hashWorld, typedKeys } from '../../../src/engine/index.ts';
-import { HALF_MIGRATED_SLOT } from '../../../src/guide/halfMigratedSlot.ts';
-import { scriptedRun } from '../../support/cardsOf.ts';
+import { createRandomStreams, nextBelow, randomStream } from '../../src/base/random.ts';
+import { hashWorld, typedKeys } from '../../src/engine/index.ts';
+import { HALF_MIGRATED_SLOT } from '../../src/guide/halfMigratedSlot.ts';
+import { scriptedRun } from '../support/cardsOf.ts';
 
 const KEYS = ['a', 'b', 'c'];
 const COMMANDS = [
