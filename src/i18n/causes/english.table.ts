@@ -513,7 +513,7 @@ export const ENGLISH_CAUSES = {
     beforehand: 'Restore the connection between {{node}} and {{master}}.',
   },
   notKnown: {
-    why: 'the Sentinels have not discovered it, because they ask {{master}} for its replicas only every 10 s',
+    why: 'the Sentinels have not discovered it (they ask {{master}} for its replicas only every 10 s)',
     advice: {
       do: 'Restart {{master}}. Alternatively, run REPLICAOF NO ONE on {{node}} to promote it manually.',
       loses: 'Writes that {{master}} had not replicated to {{node}} are then lost.',

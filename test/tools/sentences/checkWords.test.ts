@@ -25,6 +25,7 @@ const SEEDS_WITH_FALSE_HEADLINES: readonly (readonly [number, string])[] = [
     127,
     'the partition also separated a master from its clients, but they were reported as writing to it',
   ],
+  [7_300_010, 'a master was called irreplaceable although another Sentinel knew its replicas'],
   [194, 'a master had recovered, but the SDOWN flag of a dead Sentinel was still reported'],
   [
     203,

@@ -9,7 +9,7 @@ import type { NodeIndex } from '../../../protocol/WorldInput.ts';
 import type { World } from '../../kernel/World.ts';
 import type { Exposure } from './Exposure.ts';
 import { isAlive, isMasterNode, everyNode } from '../../topology/identity.ts';
-import { bestOf, quorumMissing, deadSentinel } from './sentinelWait.ts';
+import { bestOf, quorumMissing, deadSentinel, possibleLeaders } from './sentinelWait.ts';
 import { ineligibleReplicas } from './ineligibleReplicas.ts';
 
 const NONE = -1;
@@ -57,6 +57,10 @@ function exposureOf(
   // seconds as long as the master is reachable.
   if (obstacle !== null && obstacle.block !== 'sentinelsStrange')
     return { ...about, ...consentOf(obstacle) };
+  // Each Sentinel discovers the replicas by itself, and any of them may become the leader.
+  const knowsCandidate = (other: SentinelView): boolean =>
+    other.replicas.length > 0 && !ineligibleReplicas(world, master, other).hasNoCandidate;
+  if (possibleLeaders(world, there).some(knowsCandidate)) return null;
   const { ineligible, hasNoCandidate } = ineligibleReplicas(world, master, view);
   if (ineligible.length === 0 && view.replicas.length === 0) return { ...about, id: 'noReplica' };
   const [first] = ineligible.toSorted((a, b) => a.node - b.node);

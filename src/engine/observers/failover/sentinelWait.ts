@@ -173,6 +173,16 @@ function nearTo(world: World, from: NodeIndex, there: readonly SentinelView[]): 
   return there.filter(({ node }) => canTalk(world, from, node)).length;
 }
 
+/** The Sentinels that reach enough others to be elected. */
+export function possibleLeaders(
+  world: World,
+  there: readonly SentinelView[],
+): readonly SentinelView[] {
+  return reachesOf(world, there).flatMap((reach) =>
+    quorumMissing(world, there, reach) === null ? reach.view : [],
+  );
+}
+
 /**
  * Reports that no replica can be promoted, taking all possible leaders into account. Until a leader
  * is elected, any Sentinel that reaches enough others may become the leader, so the failover is
@@ -184,10 +194,9 @@ function missingToAll(
   first: SentinelView,
   there: readonly SentinelView[],
 ): SentinelWait | null {
-  const able = reachesOf(world, there).filter(
-    (reach) => quorumMissing(world, there, reach) === null,
+  const isKnown = possibleLeaders(world, there).some(
+    (view) => replicasMissing(world, one, view) === null,
   );
-  const isKnown = able.some(({ view }) => replicasMissing(world, one, view) === null);
   return isKnown ? null : replicasMissing(world, one, first);
 }
 
