@@ -19,6 +19,8 @@ test('a 2 ms vote is slowed down, and a presentation remote steps through the fa
   page,
 }) => {
   await openRunning(page);
+  // On a busy computer, loading the rest of the page can take longer than the failover.
+  await page.waitForFunction(() => performance.getEntriesByName('prefetched').length > 0);
   await page.keyboard.press('k');
   const headline = headlineOf(page);
   await expect(headlineBarOf(page)).toContainText(like('headline.ruler'));
