@@ -18,7 +18,10 @@ export interface WriteCell {
   readonly status: WriteStatus;
   /** Whether the command was typed in redis-cli. */
   readonly isTyped: boolean;
-  /** Whether the row's node has the write or, if it is down, had it when it exited. */
+  /**
+   * Whether the row's node has applied the write or, if it is down, had when it exited. A later write
+   * or a slot migration may have removed the value.
+   */
   readonly isHeld: boolean;
   /** Whether acknowledged writes are left out between the previous cell and this one. */
   readonly followsGap: boolean;

@@ -24,6 +24,6 @@ export function addSpan(spans: WriteSpan[], later: WriteSpan): void {
     (span) => span.history === history && span.shard === shard && span.reason === reason,
   );
   if (known === undefined) return void spans.push({ ...later });
-  known.last = later.last;
+  known.last = Math.max(known.last, later.last);
   known.writes += later.writes;
 }

@@ -8,6 +8,7 @@ import type { WriteCounts } from './countWrites.ts';
 import { skippedEntries } from './skippedWrites.ts';
 import type { WriteClassifier } from './WriteClassifier.ts';
 import { addSpan, type WriteSpan } from './WriteSpan.ts';
+import { reportedShardOf } from './unsafeTimes.ts';
 
 /**
  * Maximum number of groups of lost writes that are reported to the UI. The same limit applies to
@@ -22,7 +23,9 @@ const GROUPS_MAX = 3;
 export function unsafeGroups(world: World, counts: WriteCounts | null): readonly UnsafeGroup[] {
   if (counts === null) return [];
   const spans: WriteSpan[] = [];
-  for (const chunk of counts.chunks) for (const span of chunk.spans) addSpan(spans, span);
+  for (const chunk of counts.chunks)
+    for (const span of chunk.spans)
+      addSpan(spans, { ...span, shard: reportedShardOf(world, span) });
   spans.sort((a, b) => b.writes - a.writes);
   return [
     ...spans.filter(({ reason }) => reason !== null).slice(0, GROUPS_MAX),

@@ -3,6 +3,7 @@ import { hasSlots } from '../../protocol/deployment.ts';
 import type { UnsafePeriod, UnsafeTimes } from '../../protocol/Writes.ts';
 import { currentShardOf } from '../clients/AvailabilityState.ts';
 import type { World } from '../kernel/World.ts';
+import type { WriteSpan } from './WriteSpan.ts';
 import type { WriteCounts } from './countWrites.ts';
 import { EntryKind } from './WriteLog.ts';
 
@@ -10,13 +11,9 @@ export function unsafeTimes(world: World, counts: WriteCounts | null): UnsafeTim
   if (counts === null || counts.total.lost + counts.total.atRisk === 0)
     return { periods: [], completeFromUs: 0 };
   const { log } = world.ledger;
-  const isCluster = hasSlots(world.shared.setup);
   const periods = new Map<string, UnsafePeriod>();
   for (const span of counts.chunks.flatMap(({ spans }) => spans)) {
-    // In a cluster, a slot may have moved away from its initial shard.
-    const shard = isCluster
-      ? currentShardOf(world.availability, log.history(span.history).process)
-      : span.shard;
+    const shard = reportedShardOf(world, span);
     const status = span.reason === null ? 'atRisk' : 'lost';
     const key = `${span.history}/${shard}/${status}`;
     const known = periods.get(key);
@@ -25,6 +22,13 @@ export function unsafeTimes(world: World, counts: WriteCounts | null): UnsafeTim
     periods.set(key, { shard, status, fromUs, toUs });
   }
   return { periods: [...periods.values()], completeFromUs: loggedFromUs(world) };
+}
+
+/** In a cluster, a slot may have moved away from its initial shard, so the writer's shard counts. */
+export function reportedShardOf(world: World, { history, shard }: WriteSpan): number {
+  return hasSlots(world.shared.setup)
+    ? currentShardOf(world.availability, world.ledger.log.history(history).process)
+    : shard;
 }
 
 /** The time since which the write log has every write. */

@@ -103,9 +103,14 @@ function spansOf(
   const { t, summary, view, model } = facts;
   const unused: ServiceSpan = { look: 'unknown', fromUs: 0, toUs: usedFromUs };
   const all = overlaid([unused, ...serviceSpans(summary, shards)]);
+  // A loss event names the slot's initial shard, whose row it must not mark after a migration.
+  const { periods, completeFromUs } = summary.unsafeTimes;
+  const mayHaveLost =
+    completeFromUs > 0 ||
+    periods.some(({ shard, status }) => status === 'lost' && shards.has(shard));
   const losses = model.shards
     .flatMap(({ shard, lost }) => (shards.has(shard) ? marksIn(lost, view, grainOf(view)) : []))
-    .filter(({ fromUs }) => isLossShown(summary, fromUs))
+    .filter(({ fromUs }) => isLossShown(summary, fromUs) && (mayHaveLost || fromUs > summary.nowUs))
     .map((mark): LaneSpan => ({ ...mark, look: 'loss', labels: [] }));
   const visible = all.filter((span) => isIn(span, view));
   const spans = thinned(visible, grainOf(view), ({ look }) => SERVICE_LOOKS.indexOf(look)).map(

@@ -311,6 +311,16 @@ function wordsOf(id: CauseId): string {
   return ENGLISH_CAUSES[id].why.replace(/^\{\{\w+\}\} /, '').split(/ ?\{\{/)[0] ?? '';
 }
 
+/** While these causes block a failover, the page uses the obstacle's sentence. */
+const OBSTACLE_WORDS: Partial<Record<string, string>> = {
+  neverInSync: 'because its sync has not finished',
+  tooFewMasters: 'an election needs 2 votes, and only one master can vote',
+  mastersApart: 'until it can reach a majority of the masters',
+  emptyReplica: 'which has not synced since it started',
+  waitingRetry: 'must wait 2 × failover-timeout',
+  noGoodReplica: 'The Sentinels have no replica to promote',
+};
+
 describe('the page names', () => {
   test.each(Object.entries(SITUATIONS))('%s', (id, happen) => {
     const shown = pageTextsOf(happen());
@@ -318,7 +328,7 @@ describe('the page names', () => {
     // The master closes the connection and the replica reconnects within milliseconds, so only the
     // event list can show it.
     const text = id === 'outputOverflow' ? shown.events : `${shown.headline}\n${shown.panel}`;
-    expect(text).toContain(wordsOf(id as CauseId));
+    expect(text).toContain(OBSTACLE_WORDS[id] ?? wordsOf(id as CauseId));
     expect(`${shown.headline}${shown.panel}${shown.events}`).not.toMatch(/\{\{|undefined/);
   });
 });

@@ -236,9 +236,10 @@ export class Servers {
       const [error = '', , host, port] = reply.error.split(/[ :]/);
       if (error !== 'ASK') return error;
       const target = this.nodeAt(host, port);
-      const second = this.answersClients(target)
-        ? this.askInTurn(target, [['ASKING'], set])
-        : undefined;
+      const second =
+        this.answersClients(target) && !this.rejectsLogin(target)
+          ? this.askInTurn(target, [['ASKING'], set])
+          : undefined;
       return second === undefined || isError(second) ? error : 'OK';
     });
   }
