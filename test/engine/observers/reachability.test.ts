@@ -130,3 +130,15 @@ test('a partition between nodes that share the bridge’s address has bands and 
     'up',
   ]);
 });
+
+test('a master whose vote is about to elect another voter is not called irreplaceable', () => {
+  const run = isolate(runOn(CLUSTER, NODES).to(4_000), 1).to(6_000);
+  const hasVoted = () =>
+    run.sink.events.some(({ kind, node }) => kind === 'failover.voted' && node === 0);
+  const exposed = () => run.summary.exposed.flatMap(({ masters }) => masters);
+  expect(exposed()).toContain(0);
+  for (let ms = 6_000; ms < 12_000 && !hasVoted(); ms += 0.125) run.to(ms);
+
+  expect(run.summary.failovers[0]?.outcome).toBe('running');
+  expect(exposed()).not.toContain(0);
+});

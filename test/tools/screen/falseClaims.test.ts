@@ -111,7 +111,7 @@ describe('half a second after a master is killed', () => {
     [say('cards.lost', 'lost', { count: 3 }), 'the number of its writes that are lost is 0'],
     [say('cards.refuses', 'failed', { error: 'CLUSTERDOWN' }), 'its reply to a write is OK'],
     [say('cards.irreplaceable'), ''],
-    [say('cards.importing'), NO_CHECK],
+    [say('cards.dropNew'), NO_CHECK],
   ])('the card of another master is checked: %j', (phrase, why) => {
     const model = readCards(openPage(run));
     const cards = model.cards.map((card) =>

@@ -65,7 +65,7 @@ describe('events in words', () => {
       'B/1 loses the link to its master',
     );
     expect(sentences).toContain('A suspects B (PFAIL)');
-    expect(sentences).toContain('A reports to C that B may be failing (1 of 2 reports)');
+    expect(sentences).toContain('A reports to C that B may be failing (reports: 1, needed: 2)');
     expect(sentences).toContain('B/1 schedules an election in 935 ms (rank #0, offset 51233)');
     expect(sentences).toContain('C votes for B/1 in epoch 4');
     expect(sentences).toContain('B/1 wins the election in epoch 4 with 2 votes and replaces B');

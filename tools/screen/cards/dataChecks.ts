@@ -36,10 +36,12 @@ function missingOn(
   return run.acknowledged.filter((write) => holds(source, write) && !run.writes.isOn(node, write));
 }
 
-/** Counts some writes. Each write whose key was written twice may be missing from the list, or wrongly in it. */
+/** Counts some writes. Each write whose key was written twice or has migrated may be missing from the list, or wrongly in it. */
 function about(some: readonly Acknowledgement[], writes: StoredWrites): Bounds {
-  const least = some.filter((write) => !writes.isOverwritten(write)).length;
-  return { least, most: least + writes.all.filter((write) => writes.isOverwritten(write)).length };
+  const isUncertain = (write: Acknowledgement): boolean =>
+    writes.isOverwritten(write) || writes.hasMigrated(write);
+  const least = some.filter((write) => !isUncertain(write)).length;
+  return { least, most: least + writes.all.filter(isUncertain).length };
 }
 
 const countsOwn =
@@ -100,7 +102,9 @@ function hasLag(claim: CardClaim): Verdict {
   if (!now.isLinkUp(node)) return 'INFO says that its link is down';
   const master = now.masterOf(node);
   const { least, most } = parseDuration(params['time']);
-  const oldest = missingOn(claim).find((write) => !run.writes.isOverwritten(write));
+  const oldest = missingOn(claim).find(
+    (write) => !run.writes.isOverwritten(write) && !run.writes.hasMigrated(write),
+  );
   const ageUs = oldest === undefined ? 0 : now.nowUs - oldest.atUs;
   if (ageUs > most + replyUs(run))
     return `it lacks a write that was acknowledged ${seconds(ageUs)} ago`;

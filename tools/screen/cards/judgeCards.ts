@@ -1,5 +1,4 @@
 /** Lists every claim of the card picture, and compares each with the servers' answers. */
-import { keySlotOf } from '../../../src/engine/index.ts';
 import { writeOf } from '../../../src/engine/keyspace/workloadValues.ts';
 import { CLIENT_END } from '../../../src/protocol/Frame.ts';
 import type { WriteCell, WriteRow } from '../../../src/protocol/LastWrites.ts';
@@ -130,15 +129,7 @@ function judgeRow({ node, kind, shared, cells }: WriteRow, run: RecordedRun): Ve
     const statuses = run.writes.statusesOf(write);
     if (!statuses.includes(status))
       return `key:${key} is ${statuses.join(' or ')}, and not ${status}`;
-    const { now } = run;
-    const isElsewhere = (other: number): boolean =>
-      now.homeOf(other) !== now.homeOf(write.node) &&
-      holds(now.latest(other).world.servers[other], write);
-    // A migration moves the key of a write that the node has applied.
-    const hasMigrated =
-      run.logged('keys.migrating').length > 0 &&
-      (now.shardOfSlot(keySlotOf(write.key)) !== write.shard || now.dataNodes.some(isElsewhere));
-    return kind === 'discarded' || hasMigrated
+    return kind === 'discarded' || run.writes.hasMigrated(write)
       ? null
       : differs(isHeld, holds(server, write), `"the node has key:${key}"`);
   };

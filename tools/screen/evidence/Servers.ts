@@ -5,12 +5,13 @@
  */
 import { keyOfSlot, linkFaults, type World } from '../../../src/engine/index.ts';
 import { listenerAt, wallMs } from '../../../src/engine/kernel/Host.ts';
-import { CLIENTS } from '../../../src/engine/kernel/Process.ts';
+import { CLIENTS, IN_CALL } from '../../../src/engine/kernel/Process.ts';
 import { resolveName } from '../../../src/engine/network/names.ts';
 import { createClient } from '../../../src/engine/server/Client.ts';
 import { commandBytes } from '../../../src/engine/server/Command.ts';
 import { runCommand } from '../../../src/engine/server/dispatch.ts';
 import { isError, type Reply } from '../../../src/engine/server/Reply.ts';
+import { STALL_US } from '../../../src/protocol/Availability.ts';
 import { hasSlots, holdsData, isSentinel } from '../../../src/protocol/deployment.ts';
 import type { RunSetup } from '../../../src/protocol/RunSetup.ts';
 import type { LinkFault, CutPlane } from '../../../src/protocol/WorldInput.ts';
@@ -49,6 +50,8 @@ export class Servers {
   readonly dataNodes: readonly number[];
   readonly sentinels: readonly number[];
   readonly faults: readonly LinkFault[];
+  /** The nodes that have waited for so long in a blocking call, such as MIGRATE, that clients notice. */
+  private readonly stalled: readonly number[];
   private readonly known = new Map<string, unknown>();
 
   /** @param world a copy that is never run again, because the commands change its statistics */
@@ -61,6 +64,10 @@ export class Servers {
     this.dataNodes = this.all.filter((node) => holdsData(world.processes[node]));
     this.sentinels = this.all.filter((node) => isSentinel(world.processes[node]));
     this.faults = linkFaults(world);
+    this.stalled = this.all.filter(
+      (node) =>
+        this.isInCall(node) && this.nowUs - (world.servers[node]?.loopStartUs ?? 0) >= STALL_US,
+    );
   }
 
   nameOf(node: number): string {
@@ -101,6 +108,10 @@ export class Servers {
     return (this.world.processes[node]?.busyUntilUs ?? 0) > this.nowUs;
   }
 
+  isInCall(node: number): boolean {
+    return this.world.processes[node]?.busyUntilUs === IN_CALL;
+  }
+
   isDead(node: number): boolean {
     return this.stateOf(node) === 'dead';
   }
@@ -123,7 +134,7 @@ export class Servers {
   }
 
   answersClients(node: number): boolean {
-    return this.isRunning(node) && !this.isCutFromClients(node);
+    return this.isRunning(node) && !this.isCutFromClients(node) && !this.stalled.includes(node);
   }
 
   /** Returns undefined if the node has no process, or if it blocks the client. */

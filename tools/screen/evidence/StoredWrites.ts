@@ -19,6 +19,8 @@ export interface Acknowledgement {
   /** The master that had the write when its reply arrived, or -1 if that master had just exited. */
   readonly node: number;
   readonly shard: number;
+  /** The shard of `node`, which differs from the slot's shard after an ASK redirect. */
+  readonly acceptedIn: number;
   /** The number of commands that had failed by then. */
   readonly errors: number;
 }
@@ -31,8 +33,13 @@ export interface Bounds {
 
 export function acknowledgement(world: World, write: number, key: number): Acknowledgement {
   const node = world.servers.findIndex((one) => !one?.isReplica && holds(one, { write, key }));
-  const { shard } = segmentOf(world.availability.segments, keySlotOf(key));
-  return { atUs: world.nowUs, write, key, node, shard, errors: world.clients.metrics.errors };
+  const { segments } = world.availability;
+  const { shard, nodes } = segmentOf(segments, keySlotOf(key));
+  const target = nodes.includes(node)
+    ? undefined
+    : segments.find((one) => one.nodes.includes(node));
+  const { errors } = world.clients.metrics;
+  return { atUs: world.nowUs, write, key, node, shard, acceptedIn: target?.shard ?? shard, errors };
 }
 
 /** A later write to the same key counts too, because an overwritten write is not lost. */
@@ -79,6 +86,14 @@ export class StoredWrites {
     return this.repeated.has(key);
   }
 
+  /** Whether a slot migration has moved a write's key, so that its value does not show which nodes applied it. */
+  hasMigrated(write: Acknowledgement): boolean {
+    const { now } = this;
+    const slot = keySlotOf(write.key);
+    const isOpen = (node: number): boolean => now.targetOf(node, slot) >= 0;
+    return now.isCluster && (now.shardOfSlot(slot) !== write.shard || now.dataNodes.some(isOpen));
+  }
+
   isOn(node: number, write: Acknowledgement): boolean {
     return holds(this.now.world.servers[node], write);
   }
@@ -103,7 +118,9 @@ export class StoredWrites {
       const holders = now.dataNodes.filter((node) => this.isOn(node, write));
       return holders.length === 1 && holders.every((node) => now.isMaster(node));
     };
-    return this.all.filter((write) => this.isOverwritten(write) || isOnlyOnMaster(write)).length;
+    return this.all.filter(
+      (write) => this.isOverwritten(write) || this.hasMigrated(write) || isOnlyOnMaster(write),
+    ).length;
   }
 
   private classify(write: Acknowledgement): readonly WriteStatus[] {

@@ -14,5 +14,12 @@ export function isInterrupted(run: RecordedRun, shard: number, atUs: number): bo
   const gapUs = (next?.atUs ?? run.nowUs) - (last?.atUs ?? 0);
   const hasFailed = (next?.errors ?? run.world.clients.metrics.errors) > (last?.errors ?? 0);
   const hasClients = run.world.clients.load.setup.clients > 0;
-  return (hasClients && (hasFailed || gapUs >= STALL_US)) || !run.at(atUs).isWritable(shard);
+  if (hasClients && (hasFailed || gapUs >= STALL_US)) return true;
+  const then = run.at(atUs);
+  // The outage of a master in a blocking call is dated from the start of that call.
+  return (
+    !then.isWritable(shard) ||
+    (then.currentMasters(shard).some((node) => then.isInCall(node)) &&
+      !run.at(atUs + STALL_US).isWritable(shard))
+  );
 }

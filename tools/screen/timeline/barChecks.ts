@@ -42,7 +42,7 @@ const throughout =
 
 function writesOf({ run, shards }: TimelineClaim, fromUs = 0, toUs = Infinity) {
   return run.acknowledged.filter(
-    (one) => one.atUs >= fromUs && one.atUs <= toUs && shards.includes(one.shard),
+    (one) => one.atUs >= fromUs && one.atUs <= toUs && shards.includes(one.acceptedIn),
   );
 }
 

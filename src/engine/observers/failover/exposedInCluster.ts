@@ -21,7 +21,31 @@ export function exposedInCluster(roll: ClusterSnapshot): readonly Exposure[] {
   const hasOrphans = [...roll.followers.keys()].some(
     (master) => master !== NONE && !isAlive(roll.world, master),
   );
-  return [...roll.voters].flatMap((master) => exposureOf(roll, master, hasOrphans) ?? []);
+  const epochs = winnableEpochs(roll);
+  return [...roll.voters].flatMap((master) => {
+    const exposure = exposureOf(roll, master, hasOrphans);
+    // A vote that the master has already sent can still elect the one voter that is missing.
+    const hasVoted = epochs.has(roll.clusters[master]?.lastVoteEpoch ?? NONE);
+    return exposure === null || (hasVoted && exposure.have + 1 === exposure.need) ? [] : exposure;
+  });
+}
+
+/** The epochs in which a replica that reaches a majority has requested votes to replace a lost master. */
+function winnableEpochs(roll: ClusterSnapshot): ReadonlySet<number> {
+  const { followers, clusters, electorate } = roll;
+  const epochs = new Set<number>();
+  for (const [master, replicas] of followers)
+    for (const node of master === NONE ? [] : replicas) {
+      const election = clusters[node]?.election;
+      if (
+        election?.authSent !== true ||
+        (roll.isRunning(master) && electorate.canTalk(node, master))
+      )
+        continue;
+      if (electorate.votersSeenBy(node, master) >= roll.votesNeededBy(node))
+        epochs.add(election.authEpoch);
+    }
+  return epochs;
 }
 
 /**
