@@ -41,8 +41,8 @@ test('the simulated servers keep their rules and commands', () => {
       "redis-7.2: rules 39 487926727fa9, commands 370 dc4b8948fbb2",
       "redis-7.4: rules 57 1545b506b12d, commands 379 55a5f6053b0b",
       "redis-8.8: rules 83 e82053fbb0f5, commands 432 b49a23cece3a",
-      "valkey-8.1: rules 92 e13d8cade3fd, commands 379 4aa63058a798",
-      "valkey-9.1: rules 122 cf8f6ef2fe25, commands 399 1497c624107f",
+      "valkey-8.1: rules 93 04c6efcf5528, commands 379 4aa63058a798",
+      "valkey-9.1: rules 123 0c0cd75b473a, commands 399 1497c624107f",
     ]
   `);
 });
