@@ -347,6 +347,8 @@ export interface RunSummary extends HazardSummary, PictureData {
   readonly sentinels: readonly SentinelView[];
   /** The masters whose promotion only stopped processes know of. Absent if there are none. */
   readonly unannouncedMasters?: readonly NodeIndex[];
+  /** The masters in the newest configuration files of stopped Sentinels. Absent if there are none. */
+  readonly savedMasters?: readonly NodeIndex[];
   /**
    * The replication streams of masters that have replicas. Only the first forty are included, plus
    * those of the shard that the UI requests in `streamsOf`.

@@ -21,16 +21,31 @@ interface SavedMaster {
 }
 
 export function unannouncedMasters(world: World): readonly number[] {
-  const stopped = world.processes.filter(({ index }) => world.servers[index] === null);
-  const saved = stopped.filter(isSentinel).flatMap((process) => savedMasters(world, process));
-  const newest = saved.filter(
+  const newest = newestSavedMasters(world).filter((saved) => isUnknownToSentinels(world, saved));
+  const winners = stoppedProcesses(world)
+    .map(({ index }) => index)
+    .filter((node) => isUnknownWinner(world, node));
+  return [...new Set([...newest.map(({ node }) => node), ...winners])];
+}
+
+/** The masters that the stopped Sentinels will name when they restart. */
+export function mastersOfStoppedSentinels(world: World): readonly number[] {
+  return [...new Set(newestSavedMasters(world).map(({ node }) => node))];
+}
+
+function stoppedProcesses({ processes, servers }: World): readonly Process[] {
+  return processes.filter(({ index }) => servers[index] === null);
+}
+
+function newestSavedMasters(world: World): readonly SavedMaster[] {
+  const saved = stoppedProcesses(world)
+    .filter(isSentinel)
+    .flatMap((process) => savedMasters(world, process));
+  return saved.filter(
     ({ name, epoch, node }) =>
       saved.every((other) => other.name !== name || other.epoch <= epoch) &&
-      isUnknownToSentinels(world, { name, epoch, node }) &&
       wasLastMaster(world, node),
   );
-  const winners = stopped.map(({ index }) => index).filter((node) => isUnknownWinner(world, node));
-  return [...new Set([...newest.map(({ node }) => node), ...winners])];
 }
 
 /** The masters in a stopped Sentinel's configuration file. */

@@ -10,7 +10,7 @@ import type { RunSummary } from '../../protocol/Summary.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import { pastOf, type TracePast } from '../../protocol/TracePast.ts';
 import { countIfAny, summarizeLedger } from '../ledger/countWrites.ts';
-import { unannouncedMasters } from '../ledger/unannouncedMasters.ts';
+import { mastersOfStoppedSentinels, unannouncedMasters } from '../ledger/unannouncedMasters.ts';
 import { unsafeGroups } from '../ledger/unsafeGroups.ts';
 import { unsafeTimes } from '../ledger/unsafeTimes.ts';
 import { servedSinceUs } from '../clients/interruptions.ts';
@@ -92,6 +92,7 @@ export function summarize(
   const reachability = reachabilityOf(world);
   const slots = hasSlots(world.shared.setup) ? slotOwnership(world, reachability) : undefined;
   const unannounced = unannouncedMasters(world);
+  const savedMasters = mastersOfStoppedSentinels(world);
   const writes = countIfAny(world, unannounced);
   const handovers = listManualFailovers(world, past);
   const supervisor = supervisorView(world);
@@ -112,6 +113,7 @@ export function summarize(
     exposed: exposedMasters(roll, sentinels),
     sentinels,
     ...(unannounced.length > 0 && { unannouncedMasters: unannounced }),
+    ...(savedMasters.length > 0 && { savedMasters }),
     streams: streamViews(world, past, streamsOf),
     ledger: summarizeLedger(world, writes),
     unsafeGroups: unsafeGroups(world, writes),

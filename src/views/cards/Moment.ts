@@ -123,6 +123,9 @@ export class Moment {
       .filter(({ address }) => address >= 0 && this.shardOf(address) === this.shardOf(node))
       .toSorted((a, b) => b.configEpoch - a.configEpoch);
     if (newest !== undefined) return newest.address !== node;
+    const saved = this.summary.savedMasters ?? [];
+    if (saved.includes(node)) return false;
+    if (rivals.some((one) => saved.includes(one))) return true;
     return this.hasEnded(node) && rivals.some((one) => this.isRunning(one));
   }
 }

@@ -66,7 +66,8 @@ function masterRole(moment: Moment, node: number): Phrase {
     // A replica becomes a master before the Sentinels name it, and they may never do so.
     if (moment.sentinels.some(({ promoted }) => promoted === node))
       return say('cards.role_promoted');
-    if (summary.sentinels.length > 0 && last?.master !== node) return say('cards.role_unnamed');
+    const isMonitored = summary.sentinels.length > 0 || summary.savedMasters !== undefined;
+    if (isMonitored && last?.master !== node) return say('cards.role_unnamed');
     return say(isStopped ? 'cards.role_replacedMaster' : 'cards.role_oldMaster');
   }
   if (!claims) return say('cards.role_noSlots');

@@ -33,6 +33,7 @@ test.each([
   [20_000_009, 'a partition between the bridge’s nodes had no bands'],
   [20_000_092, 'one fault had two failover records'],
   [31_000_069, 'a write to a migrated slot was counted in the slot’s former shard'],
+  [52_000_089, 'a master was called replaced although the stopped Sentinels still named it'],
   [20_000_044, 'the workload’s writes were shown as those of real clients'],
 ])('with shared machines, one address or open slots, seed %i: %s', (seed) => {
   expect(checkScreen(seed).wrong).toEqual([]);

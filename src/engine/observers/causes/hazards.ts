@@ -9,6 +9,7 @@ import { currentShardOf } from '../../clients/AvailabilityState.ts';
 import { hasOtherServers } from '../../kernel/Installation.ts';
 import type { World } from '../../kernel/World.ts';
 import { lacksWritesOfMaster } from '../../ledger/skippedWrites.ts';
+import { mastersOfStoppedSentinels } from '../../ledger/unannouncedMasters.ts';
 import { lastMasterOf } from '../../replication/lastMaster.ts';
 import { processOf } from '../../replication/masterProcess.ts';
 import { replicaOf } from '../../replication/ReplicaOfUs.ts';
@@ -117,8 +118,9 @@ function followersOfOldMaster(
     const old = masterNodeOf(world, node);
     if (old < 0 || isAlive(world, old)) continue;
     if (!isMasterNode(world, old) || lastMasterOf(world, old) !== undefined) continue;
-    // Where Sentinels are running, a promotion counts only once they have announced it.
+    // With Sentinel, a promotion counts only once a Sentinel has announced it.
     const named = namedMaster(world, views, old);
+    if (named === undefined && mastersOfStoppedSentinels(world).includes(old)) continue;
     const successor = masters.find((one) =>
       named === undefined
         ? currentShardOf(world.availability, one) === currentShardOf(world.availability, old)
