@@ -120,8 +120,9 @@ export function firstWriteAtUs({ writeOkAtUs, externalWriteAtUs = -1 }: Failover
 /** Like `firstWriteAtUs`, but a write that the old master acknowledged does not count. */
 export function firstWriteOnWinnerAtUs(failover: FailoverPhases): number {
   const atUs = firstWriteAtUs(failover);
-  const { winnerWriteAtUs = atUs } = failover;
-  return atUs < 0 || winnerWriteAtUs < 0 ? -1 : Math.max(atUs, winnerWriteAtUs);
+  const { winnerWriteAtUs = atUs, winnerEndedAtUs = Infinity } = failover;
+  if (atUs < 0 || winnerWriteAtUs < 0) return -1;
+  return winnerEndedAtUs < atUs ? winnerWriteAtUs : Math.max(atUs, winnerWriteAtUs);
 }
 
 function isUnnecessary({ outcome, isForced, hasMasterEnded }: FailoverPhases): boolean {

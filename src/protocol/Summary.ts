@@ -84,6 +84,8 @@ interface Failover {
   readonly writeOkAtUs: number;
   /** With a write workload, the new master's first acknowledged write, or -1. */
   readonly winnerWriteAtUs?: number;
+  /** With a write workload, when the new master stopped being a master. Absent if it still is one. */
+  readonly winnerEndedAtUs?: number;
   /** With real clients, the new master's first acknowledged write, to the millisecond. */
   readonly externalWriteAtUs?: number;
   readonly votes: number;

@@ -56,10 +56,14 @@ function replicatedUpTo(world: World): ReadonlyMap<number, number> {
     if (!isReplica && provenance.history !== 0 && stats.syncFull + stats.syncPartialOk > 0)
       newest.set(provenance.history, 0);
   for (const { process, provenance } of running.filter((one) => !lacksWritesOfMaster(world, one))) {
-    const history = log.historyOf(provenance.position);
-    const known = newest.get(history);
-    if (known !== undefined && log.history(history).process !== process)
-      newest.set(history, Math.max(known, provenance.position));
+    // After a failover, a server also holds the entries of the earlier masters, which may still run.
+    for (let position = provenance.position; log.historyOf(position) !== 0;) {
+      const history = log.historyOf(position);
+      const { process: author, parent } = log.history(history);
+      const known = newest.get(history);
+      if (known !== undefined && author !== process) newest.set(history, Math.max(known, position));
+      position = parent;
+    }
   }
   return newest;
 }

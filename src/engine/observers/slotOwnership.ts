@@ -9,7 +9,7 @@ import { runningJobs } from '../cluster/atomic/MigrationState.ts';
 import { slotsIn } from '../cluster/atomic/slotRanges.ts';
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { clusterAt, isAlive, isVoter } from '../topology/identity.ts';
+import { clusterAt, columnAt, isAlive, isVoter } from '../topology/identity.ts';
 import { slotClaims, slotOwners, strongestClaims } from '../topology/slotOwners.ts';
 import { SlotMap } from '../topology/SlotMap.ts';
 
@@ -21,11 +21,14 @@ export function slotOwnership(world: World, network: Reachability): SlotOwnershi
   const owners = slotOwners(world, NONE);
   const sides =
     network.sides.length > VIEWS_MAX ? [] : network.sides.flatMap((side) => viewOf(world, side));
-  return { ranges: rangesOf(owners, weakestClaims(world)), sides: sides.length > 1 ? sides : [] };
+  return {
+    ranges: rangesOf(owners, weakestClaims(world, owners)),
+    sides: sides.length > 1 ? sides : [],
+  };
 }
 
 /** For each slot, the running master with the lowest epoch that claims it. */
-function weakestClaims(world: World): SlotMap {
+function weakestClaims(world: World, owners: SlotMap): SlotMap {
   const running = slotClaims(world).filter(({ node }) => isAlive(world, node));
   // Negate the epochs, so that `strongestClaims` finds the lowest epoch. That function breaks
   // ties by node number, so add a fraction of the node number to reverse the tie-break as well.
@@ -34,9 +37,9 @@ function weakestClaims(world: World): SlotMap {
   // Ignore slots in migration: the target claims a slot shortly before the source releases it,
   // which is not a conflict.
   const moving = running.flatMap(({ node }) =>
-    leavingSlots(world.servers[node] as ServerState).filter(
-      (slot) => weakest.ownerOf(slot) === node,
-    ),
+    leavingSlots(world.servers[node] as ServerState, (slot) =>
+      columnAt(world, owners.ownerOf(slot)),
+    ).filter((slot) => weakest.ownerOf(slot) === node),
   );
   return new SlotMap([
     ...weakest.ranges,
@@ -44,10 +47,16 @@ function weakestClaims(world: World): SlotMap {
   ]);
 }
 
-function leavingSlots(server: ServerState): readonly number[] {
+/** The slots that a server is handing over to their new owners. */
+function leavingSlots(
+  server: ServerState,
+  ownerColumn: (slot: number) => number,
+): readonly number[] {
   const handoffs = runningJobs(server).filter(({ phase }) => phase === 'granted');
   return [
-    ...(server.cluster?.migratingTo.keys() ?? []),
+    ...[...(server.cluster?.migratingTo ?? [])].flatMap(([slot, target]) =>
+      target === ownerColumn(slot) ? slot : [],
+    ),
     ...handoffs.flatMap(({ ranges }) => slotsIn(ranges)),
   ];
 }

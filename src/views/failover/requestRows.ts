@@ -220,7 +220,8 @@ function fullerLabels(
 /** Whether an outage may have ended because a node other than the new master accepted writes again. */
 function mayBeOldMaster({ source }: Episode, endUs: number): boolean {
   if (source.kind !== 'automatic') return false;
-  const { winnerWriteAtUs = endUs, hasMasterEnded } = source.failover;
+  const { winnerWriteAtUs = endUs, winnerEndedAtUs = Infinity, hasMasterEnded } = source.failover;
+  if (winnerEndedAtUs < endUs) return true;
   return winnerWriteAtUs < 0 || (!hasMasterEnded && winnerWriteAtUs > endUs);
 }
 

@@ -34,6 +34,13 @@ test.each([
   [20_000_092, 'one fault had two failover records'],
   [31_000_069, 'a write to a migrated slot was counted in the slot’s former shard'],
   [52_000_089, 'a master was called replaced although the stopped Sentinels still named it'],
+  [
+    52_000_238,
+    'an elected replica was called the master although the old master had a higher epoch',
+  ],
+  [52_000_248, 'the replicated writes of a master that was shutting down were called unreplicated'],
+  [52_000_268, 'the replicated writes of a paused and replaced master were called unreplicated'],
+  [52_000_411, 'a replaced master’s migrating slot was left out of the slots with two claims'],
   [20_000_044, 'the workload’s writes were shown as those of real clients'],
 ])('with shared machines, one address or open slots, seed %i: %s', (seed) => {
   expect(checkScreen(seed).wrong).toEqual([]);

@@ -23,3 +23,8 @@ export interface TimelineClaim {
   /** Judges a value that is itself a phrase. */
   readonly inner: (text: unknown) => Verdict;
 }
+
+/** The write log rounds its times down to the millisecond, so such a time also stands for its end. */
+export function instantsOf(atUs: number, nowUs: number): readonly number[] {
+  return atUs % 1_000 === 0 ? [atUs, Math.min(nowUs, atUs + 999)] : [atUs];
+}

@@ -12,7 +12,7 @@ import {
 import type { TraceEvent } from '../../../src/protocol/Trace.ts';
 import { promotionsOf } from '../evidence/elections.ts';
 import { hasTimeout } from './phaseChecks.ts';
-import type { TimelineClaim } from './TimelineClaim.ts';
+import { instantsOf, type TimelineClaim } from './TimelineClaim.ts';
 
 type Check = (claim: TimelineClaim) => Verdict;
 
@@ -85,7 +85,9 @@ const isFirstWrite: Check = ({ run, now, params, fromUs }) => {
   const promotedUs = promotionsOf(run, node).findLast(({ atUs }) => atUs <= fromUs)?.atUs ?? 0;
   const first = run.acknowledged.find((one) => one.node === node && one.atUs >= promotedUs);
   // Without a workload, and for clients that had nothing to write, the mark is the first possible write.
-  const isPossible = (first?.atUs ?? Infinity) >= fromUs && run.at(fromUs).writeOwn(node) === 'OK';
+  const isPossible =
+    (first?.atUs ?? Infinity) >= fromUs &&
+    instantsOf(fromUs, run.nowUs).some((us) => run.at(us).writeOwn(node) === 'OK');
   return unless(isPossible, `its first acknowledged write is at ${seconds(first?.atUs ?? NaN)}`);
 };
 

@@ -24,7 +24,7 @@ import {
 } from '../Judgement.ts';
 import { evidenceOf } from '../headline/judgeStatement.ts';
 import { wrongWait } from '../headline/waitChecks.ts';
-import type { TimelineClaim } from './TimelineClaim.ts';
+import { instantsOf, type TimelineClaim } from './TimelineClaim.ts';
 
 type Check = (claim: TimelineClaim) => Verdict;
 
@@ -220,7 +220,9 @@ const isInterruptedNow: Check = (claim) =>
 
 const isWritableAtEnd: Check = (claim) =>
   unless(
-    claim.run.at(claim.toUs).isWritable(shardOf(claim)),
+    instantsOf(claim.toUs, claim.run.nowUs).some((us) =>
+      claim.run.at(us).isWritable(shardOf(claim)),
+    ),
     `a write fails at ${seconds(claim.toUs)}`,
   );
 

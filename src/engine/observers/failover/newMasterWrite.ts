@@ -6,7 +6,7 @@ import { EntryFlag, EntryKind, type WriteLog } from '../../ledger/WriteLog.ts';
 import { num } from '../causes/activeFaults.ts';
 
 type Promotion = Pick<FailoverPhases, 'winner' | 'wonAtUs'>;
-type WinnerWrite = Pick<FailoverPhases, 'winnerWriteAtUs'>;
+type WinnerWrite = Pick<FailoverPhases, 'winnerWriteAtUs' | 'winnerEndedAtUs'>;
 
 /** Each server stamps its writes with its own CPU time, so the log's times are only nearly sorted. */
 const DISORDER_MS = 100;
@@ -44,7 +44,17 @@ export function newMasterWriteAtUs({ ledger }: World, promotion: Promotion): num
 export function winnerWriteOf(world: World, winner: number, wonAtUs: number): WinnerWrite {
   const { clients, readPercent } = world.clients.load.setup;
   if (wonAtUs < 0 || clients === 0 || readPercent === 100) return {};
-  return { winnerWriteAtUs: newMasterWriteAtUs(world, { winner, wonAtUs }) ?? -1 };
+  const ended = [...world.ledger.terms.known.values()].find(
+    (term) =>
+      term.process === winner &&
+      term.isMaster &&
+      term.ended !== 'no' &&
+      term.endMs * 1_000 > wonAtUs,
+  );
+  return {
+    winnerWriteAtUs: newMasterWriteAtUs(world, { winner, wonAtUs }) ?? -1,
+    ...(ended && { winnerEndedAtUs: ended.endMs * 1_000 }),
+  };
 }
 
 /**
