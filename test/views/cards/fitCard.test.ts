@@ -61,11 +61,11 @@ test.each([8, 11, 14, 20, 28, 40])(
   },
 );
 
-test('the many writes after a fork are one block with their count', () => {
+test('the many writes after a fork are one block, which gives no second count of the loss', () => {
   const run = scriptedRun('', KILL, 14);
   const [old, promoted] = ['A', 'A/1'].map((name) => writesOf(cardNamed(modelOf(run), name), 28));
 
-  expect(old?.block?.text).toBe(`${run.summary.ledger.lost} writes lost`);
+  expect(old?.block?.text).toBe('lost writes');
   expect(promoted?.block?.text).toMatch(/^\d+ new writes$/);
   expect(old?.shared).toEqual(promoted?.shared);
 });
