@@ -41,6 +41,7 @@ test.each([
   [52_000_248, 'the replicated writes of a master that was shutting down were called unreplicated'],
   [52_000_268, 'the replicated writes of a paused and replaced master were called unreplicated'],
   [52_000_411, 'a replaced master’s migrating slot was left out of the slots with two claims'],
+  [63_000_428, 'the check did not follow an ASK redirect to the node that had a write'],
   [20_000_044, 'the workload’s writes were shown as those of real clients'],
 ])('with shared machines, one address or open slots, seed %i: %s', (seed) => {
   expect(checkScreen(seed).wrong).toEqual([]);

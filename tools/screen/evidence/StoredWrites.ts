@@ -127,8 +127,14 @@ export class StoredWrites {
     const { now } = this;
     const shard = now.shardOfSlot(keySlotOf(write.key));
     if (this.isOverwritten(write)) return ['safe', 'atRisk', 'lost'];
+    // While a slot is open, its owner redirects to the target (ASK) for a key that it does not have.
+    const targetsOf = (node: number): readonly number[] => {
+      const target = now.isCluster ? now.targetOf(node, keySlotOf(write.key)) : -1;
+      return target < 0 ? [] : this.standIns(target, 0);
+    };
+    const hasWrite = (node: number): boolean => this.isOn(node, write);
     const isServed = (nodes: readonly number[]): boolean =>
-      nodes.some((node) => this.isOn(node, write));
+      nodes.some(hasWrite) || nodes.flatMap(targetsOf).some(hasWrite);
     if (this.servingNodes(shard).every(isServed))
       // With two current masters, the servers' replies do not say which of them will be kept.
       return now.currentMasters(shard).length > 1 ? ['safe', 'atRisk'] : ['safe'];
