@@ -21,7 +21,14 @@ test('a master that the Sentinels still name is not an old master', () => {
   const promoted = (run: ObservedRun) => run.type(1, 'REPLICAOF NO ONE').to(3_100).summary.hazards;
 
   expect(promoted(failed())).toBeUndefined();
-  expect(promoted(failed().kill(3).kill(4).kill(5))).toContainEqual({
+  // Stopped Sentinels will name it again when they restart from their files.
+  expect(promoted(failed().kill(3).kill(4).kill(5))).toMatchObject([{ id: 'noSentinelReachable' }]);
+});
+
+test('without Sentinels, a promotion makes the dead master an old master', () => {
+  const inputs = [at(8, { type: 'node.kill', node: 0 }), at(9, typed(1, 'REPLICAOF NO ONE'))];
+
+  expect(play(withLoad(plain(2), IDLE), 10, ...inputs).sandbox.summarize().hazards).toContainEqual({
     id: 'followsOldMaster',
     nodes: [2],
     master: 0,
