@@ -104,7 +104,7 @@ for (const { release, database } of KEPT_BROWSERS) {
 
     await expect(yours.getByRole('listitem')).toHaveText([
       /currently open/,
-      /Sentinels/,
+      /^Sentinel: 1 master, 2 replicas/,
       /Failover of A/,
     ]);
     await expect(yours).not.toContainText('no preview');
