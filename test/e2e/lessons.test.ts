@@ -69,7 +69,7 @@ test.describe('on a phone', () => {
     await expect(bar).toContainText(/错误.*网络分区不会发出通知/);
 
     await bar.getByRole('button', { name: '每次都这样吗？' }).tap();
-    await expect(bar).toContainText(/结果相同：先接受一阵。 用时 [\d.]+ s，第一次 [\d.]+ s。/);
+    await expect(bar).toContainText(/答案相同：先接受一阵。 用时 [\d.]+ s，第一次 [\d.]+ s。/);
     await expectAccessible(page);
     await bar.getByRole('button', { name: '回到第一次模拟' }).tap();
     await expect(bar).toContainText(/你的预测：立即拒绝。.*其他几次 [\d.]+ s。/);

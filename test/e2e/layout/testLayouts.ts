@@ -86,7 +86,7 @@ class LayoutCheck {
 
 const GROUPS = { 'listed scenarios': scenarioStates, 'random states': scriptedStates };
 /** The gate has time for one state in this many. */
-const SAMPLE = 6;
+const SAMPLE = 12;
 
 /** Declares the tests of the gate's sample of the states, or of all the others. */
 export function testLayouts(share: 'sample' | 'others'): void {
