@@ -1,0 +1,74 @@
+/**
+ * Plays every listed lesson with the keys of a presentation remote, and checks that each step is
+ * legible and that its parts are in view. `SLOTSCOPE_LAYOUT=log,hurry` selects lessons by name.
+ */
+import { expect, test, type Page } from '@playwright/test';
+import type { Lesson } from '../../../src/formats/lessons/Lesson.ts';
+import { coursePositionOf, LESSONS } from '../../../src/lessons/courses.ts';
+import { PHONE, PRESENTING } from './layoutFaults.ts';
+import { PageViews } from './PageViews.ts';
+import { stepFaultsIn } from './stepFaults.ts';
+
+const SELECTED = process.env['SLOTSCOPE_LAYOUT']?.split(',');
+const LISTED = LESSONS.filter((lesson) => coursePositionOf(lesson) !== null);
+/** The gate has time for one lesson in this many. */
+const SAMPLE = 3;
+
+/** Skips all playback, and returns the step at which the lesson then waits for the learner. */
+async function nextStop(page: Page) {
+  const stop = await page.waitForFunction(() => {
+    const { step, state } = document.querySelector<HTMLElement>('[data-step]')?.dataset ?? {};
+    // A real key could arrive after the playback has ended, and would then skip a step.
+    if (state === 'moving') dispatchEvent(new KeyboardEvent('keydown', { key: 'PageDown' }));
+    return state && state !== 'moving' && state !== 'working' && { at: Number(step), state };
+  });
+  return (await stop.jsonValue()) as { readonly at: number; readonly state: string };
+}
+
+/** Checks a step on both screens in one language, and then in the other. */
+async function checkStep(views: PageViews, lesson: Lesson, at: number): Promise<void> {
+  const screens = views.screen === PHONE ? [PHONE, PRESENTING] : [PRESENTING, PHONE];
+  const place = `${lesson.name}-${at + 1}`;
+  for (const screen of screens) await views.check(place, screen, stepFaultsIn(lesson, at));
+  await views.switchLanguage();
+  for (const screen of screens.toReversed())
+    await views.check(place, screen, stepFaultsIn(lesson, at));
+}
+
+function testLesson(lesson: Lesson): void {
+  test(`every step of ${lesson.name} is legible on a projector and on a phone`, async ({
+    page,
+  }) => {
+    test.setTimeout(600_000);
+    const views = new PageViews(page);
+    await page.goto(`./#${lesson.name}`);
+    await nextStop(page);
+    await views.show(PRESENTING);
+    const checked = new Set<number>();
+
+    for (let { at, state } = await nextStop(page); ; { at, state } = await nextStop(page)) {
+      if (!checked.has(at)) {
+        await checkStep(views, lesson, at);
+        checked.add(at);
+      }
+      if (state === 'end') break;
+      // The first option is often wrong, so this also shows the feedback on wrong answers.
+      await page.keyboard.press(state === 'question' ? '1' : 'PageDown');
+      await page.evaluate(() => new Promise(requestAnimationFrame));
+    }
+
+    expect(views.faults.join('\n')).toBe('');
+    expect([...checked]).toEqual([...lesson.steps.keys()]);
+  });
+}
+
+/** Declares the tests of the gate's sample of the lessons, or of all the others. */
+export function testLessonLayouts(share: 'sample' | 'others'): void {
+  // The shared fixture is not used, because its low frame rate would slow down every measurement.
+  test.use({ reducedMotion: 'reduce', trace: 'off', screenshot: 'off', actionTimeout: 240_000 });
+  test.describe.configure({ mode: 'parallel' });
+
+  for (const [at, lesson] of LISTED.entries())
+    if (SELECTED?.includes(lesson.name) ?? (at % SAMPLE === 0) === (share === 'sample'))
+      testLesson(lesson);
+}

@@ -1,0 +1,4 @@
+/** Checks the layout of the lessons that the gate leaves out. */
+import { testLessonLayouts } from './layout/testLessonLayouts.ts';
+
+testLessonLayouts('others');
