@@ -45,7 +45,10 @@ function downtimeOf({ outages }: Measured): number {
   return outages.reduce((sum, [fromUs, toUs]) => sum + toUs - fromUs, 0);
 }
 
-/** Marks a remedy that loses no more than waiting does, if another one loses nothing. */
+/**
+ * Sets `isLossAvoidable` if a remedy loses writes that waiting also loses, but another tested remedy
+ * helps without losing any. Compared only with waiting, the first remedy would appear harmless.
+ */
 export function withAvoidableLoss(own: RemedyResult, all: readonly RemedyResult[]): RemedyResult {
   const isAvoidable =
     own.effect.lostAnyway > 0 && all.some(({ helps, newlyLost }) => helps && newlyLost === 0);

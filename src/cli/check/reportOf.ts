@@ -121,7 +121,10 @@ function namesOf({ twin }: OpenTwin, nodes: readonly number[]): readonly string[
   return nodes.map((node) => twin.setup.processes[node]?.name ?? '');
 }
 
-/** The twin always starts, so it must not report a failover for files that have an error. */
+/**
+ * Lists the failures of nodes, machines and sites, worst first. If the files have an error, the
+ * failures that the twin survives are omitted, because the real deployment may not even start.
+ */
 function failuresOf(deployment: DeploymentResult, words: DeploymentWords): readonly Failure[] {
   const { risks = [], counted = [] } = deployment.tested?.report ?? {};
   return [...risks, ...counted]

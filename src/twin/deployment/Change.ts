@@ -1,4 +1,5 @@
 /** A fix, as edits of the user's files. */
+import { diffArrays } from 'diff/lib/diff/array.js';
 import { REDACTED } from '../../formats/redact.ts';
 import { hideSpans } from '../secrets/secretSpans.ts';
 
@@ -50,7 +51,7 @@ function shownLine(line: string, other = ''): string {
   const [own = [], others = []] = [line, other].map((text) =>
     text.split(/(?<=[\s,[{:])(?!\s)|(?=\\n)/),
   );
-  const parts = hunksOf(own, others, 0, 0).flatMap(({ oldStart, removed, added }) => {
+  const parts = findHunks(own, others).flatMap(({ oldStart, removed, added }) => {
     const changed = removed.join('').trim();
     if (changed === '') return [];
     // A fix adds only `masterauth` with a password, and the values that it replaces are single words.
@@ -64,20 +65,11 @@ function shownLine(line: string, other = ''): string {
   return `${/^\s*/.exec(line)?.[0]}${['', ...parts, ''].join(' … ').trim()}`;
 }
 
-/** Returns the numbers of equal items at the start and at the end of two lists. */
-function commonEnds(a: readonly string[], b: readonly string[]): readonly [number, number] {
-  const shorter = Math.min(a.length, b.length);
-  let [head, tail] = [0, 0];
-  while (head < shorter && a[head] === b[head]) head++;
-  while (head + tail < shorter && a.at(-1 - tail) === b.at(-1 - tail)) tail++;
-  return [head, tail];
-}
-
 /** Returns a unified diff without context lines and without passwords. */
 export function diffOf(file: string, before: string, after: string): string {
   // A password may be on another line than its option, so the whole file is searched.
   const [old = [], edited = []] = [before, after].map((text) => hideSpans(text).split('\n'));
-  const lines = hunksOf(old, edited, 0, 0).flatMap((hunk) => {
+  const lines = findHunks(old, edited).flatMap((hunk) => {
     const range = (start: number, { length }: readonly string[]) =>
       `${start + Number(length > 0)},${length}`;
     return [
@@ -96,24 +88,19 @@ interface Hunk {
   readonly added: readonly string[];
 }
 
-/** Skips the common lines at both ends, and splits the rest at a line that each side has once. */
-function hunksOf(
-  a: readonly string[],
-  b: readonly string[],
-  oldAt: number,
-  newAt: number,
-): readonly Hunk[] {
-  const [head, tail] = commonEnds(a, b);
-  const [removed, added] = [a.slice(head, a.length - tail), b.slice(head, b.length - tail)];
-  const [oldStart, newStart] = [oldAt + head, newAt + head];
-  const isOnce = (lines: readonly string[], line: string): boolean =>
-    lines.includes(line) && lines.indexOf(line) === lines.lastIndexOf(line);
-  const anchor = removed.find((line) => isOnce(removed, line) && isOnce(added, line));
-  if (anchor === undefined)
-    return removed.length + added.length === 0 ? [] : [{ oldStart, newStart, removed, added }];
-  const [i, j] = [removed.indexOf(anchor), added.indexOf(anchor)];
-  return [
-    ...hunksOf(removed.slice(0, i), added.slice(0, j), oldStart, newStart),
-    ...hunksOf(removed.slice(i), added.slice(j), oldStart + i, newStart + j),
-  ];
+/** Returns each run of items that differ between two lists of lines or words. */
+function findHunks(before: string[], after: string[]): readonly Hunk[] {
+  const hunks: Hunk[] = [];
+  let hunk: Hunk = { oldStart: 0, newStart: 0, removed: [], added: [] };
+  for (const { added, removed, value } of diffArrays(before, after)) {
+    if (added) hunk = { ...hunk, added: hunk.added.concat(value) };
+    else if (removed) hunk = { ...hunk, removed: hunk.removed.concat(value) };
+    else {
+      hunks.push(hunk);
+      const oldStart = hunk.oldStart + hunk.removed.length + value.length;
+      const newStart = hunk.newStart + hunk.added.length + value.length;
+      hunk = { oldStart, newStart, removed: [], added: [] };
+    }
+  }
+  return [...hunks, hunk].filter(({ removed, added }) => removed.length + added.length > 0);
 }

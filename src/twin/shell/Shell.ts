@@ -10,8 +10,8 @@ import type { Cause, Progress, Unread } from './Progress.ts';
 import { ScriptLimit, type Steps } from './Steps.ts';
 import { digestOf, hasUnknownOutput, type Unknowns } from './Unknowns.ts';
 
-/** An exit status, or a question whose answer is yes if the command failed. */
-export type Status = number | string;
+/** A command's exit status. If that is unknown, a string names the condition under which it fails. */
+export type ExitStatus = number | string;
 
 export interface Streams {
   /** A program consumes what it reads. */
@@ -28,7 +28,7 @@ export interface Call extends Streams {
   readonly shell: Shell;
 }
 
-export type Program = (call: Call) => Status;
+export type Program = (call: Call) => ExitStatus;
 
 export type Runnable = ParsedScript | CompoundList | AndOr | PipelineNode;
 
@@ -52,7 +52,7 @@ export interface Machine {
   /** Whether `sh` is dash, whose `echo` expands escapes without `-e`. */
   readonly hasDash: boolean;
   /** Statements, words and commands contain each other, so each reaches the others through this. */
-  readonly run: (shell: Shell, node: Runnable, streams: Streams) => Status;
+  readonly run: (shell: Shell, node: Runnable, streams: Streams) => ExitStatus;
   readonly programOf: (name: string) => Program | undefined;
   /** Decides a condition that depends on an unknown. The same question gets the same answer. */
   readonly ask: (question: string, fullText?: string) => boolean;
@@ -81,10 +81,10 @@ export class Shell {
   options = new Set<Option>();
   isBash = true;
   folder: string;
-  status: Status = 0;
+  status: ExitStatus = 0;
   jump: 'exit' | 'return' | 'break' | 'continue' | null = null;
   /** The status of `exit` or `return`. */
-  jumpStatus: Status = 0;
+  jumpStatus: ExitStatus = 0;
   /** The number of running loops, and of those that `break` or `continue` has yet to leave. */
   loops = 0;
   loopsToLeave = 0;
@@ -184,7 +184,7 @@ export class Shell {
     this.machine.onUnread({ cause, name, at: this.at });
   }
 
-  leave(kind: 'exit' | 'return', status: Status): Status {
+  leave(kind: 'exit' | 'return', status: ExitStatus): ExitStatus {
     if (this.jump !== 'exit') [this.jump, this.jumpStatus] = [kind, status];
     return status;
   }
@@ -194,7 +194,7 @@ export class Shell {
     return joinPath(this.folder, path);
   }
 
-  isSuccess(status: Status): boolean {
+  isSuccess(status: ExitStatus): boolean {
     return typeof status === 'number' ? status === 0 : !this.ask(status);
   }
 
@@ -204,7 +204,7 @@ export class Shell {
   }
 
   /** Runs a function, a program or a script one level deeper. */
-  nested(run: () => Status): Status {
+  nested(run: () => ExitStatus): ExitStatus {
     if (++this.depth > DEPTH_MAX) throw new ScriptLimit('depth');
     const status = run();
     this.depth--;

@@ -1,12 +1,15 @@
 /** Assigns variables, directly or with `export`, `local`, `declare` and `readonly`. */
 import type { Assignment, Command } from 'unbash';
 import { calculateText } from './calculate.ts';
-import type { Shell, Status, Words } from './Shell.ts';
+import type { Shell, ExitStatus, Words } from './Shell.ts';
 
 export const DECLARATION = /^(?:export|local|declare|readonly|typeset)$/;
 
 /** Expands an assignment, and returns the function that applies it. */
-export function prepare(words: Words, { name, value, append, index }: Assignment): () => void {
+export function expandAssignment(
+  words: Words,
+  { name, value, append, index }: Assignment,
+): () => void {
   const { shell } = words;
   const old = (): readonly string[] => shell.variables.get(name) ?? [];
   if (value.type === 'ArrayValue') {
@@ -38,7 +41,7 @@ export function makeOpaque(shell: Shell, name: string): void {
 }
 
 /** As for any command, all arguments are expanded before the first takes effect. */
-export function declare(words: Words, keyword: string, args: Command['args']): Status {
+export function declare(words: Words, keyword: string, args: Command['args']): ExitStatus {
   const { shell } = words;
   const items = args.flatMap((arg) => {
     // Unlike a plain assignment, an argument undergoes brace expansion.
@@ -48,7 +51,7 @@ export function declare(words: Words, keyword: string, args: Command['args']): S
       arg.value.parts?.some(({ type }) => type === 'BraceExpansion')
     )
       shell.report('unsupported', keyword);
-    if (arg.type === 'Assignment') return [{ name: arg.name, apply: prepare(words, arg) }];
+    if (arg.type === 'Assignment') return [{ name: arg.name, apply: expandAssignment(words, arg) }];
     return words.fields(arg).map((text) => {
       const [, name = text, value] = /^(\w+)=(.*)$/s.exec(text) ?? [];
       return { name, apply: value === undefined ? null : () => shell.set(name, [value]) };

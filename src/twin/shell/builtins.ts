@@ -6,7 +6,7 @@ import { optionOf, withOptions, type Options } from './options.ts';
 import { checkFolder } from './redirects.ts';
 import { consume, failure, succeeding, unknownResult, unsupported } from './results.ts';
 import { runArguments, runFile, runProgram, runScript } from './runCommand.ts';
-import type { Call, Option, Program, Shell, Status } from './Shell.ts';
+import type { Call, Option, Program, Shell, ExitStatus } from './Shell.ts';
 import { hasUnknown, hasUnknownOutput, mayBeEmpty } from './Unknowns.ts';
 
 const NOT_MODELLED =
@@ -35,7 +35,7 @@ function setOptions(shell: Shell, args: readonly string[], own = ''): readonly s
   return args.slice(at);
 }
 
-function set(call: Call): Status {
+function set(call: Call): ExitStatus {
   const { shell, args } = call;
   const rest = args.length === 0 ? null : setOptions(shell, args);
   if (rest === null || /^-(?!-$)/.test(rest[0] ?? '')) return unsupported(call);
@@ -44,7 +44,7 @@ function set(call: Call): Status {
   return 0;
 }
 
-function startShell(call: Call): Status {
+function startShell(call: Call): ExitStatus {
   const { shell, name } = call;
   // Without operands, a shell reads its script from the input even without `-s`.
   const given = call.args.join() === '-s' ? [] : call.args;
@@ -82,7 +82,7 @@ function jump(kind: 'exit' | 'return'): Program {
   };
 }
 
-function source(call: Call): Status {
+function source(call: Call): ExitStatus {
   const { shell, args } = call;
   const { parameters, canReturn } = shell;
   shell.canReturn = true;
@@ -94,7 +94,7 @@ function source(call: Call): Status {
   return status;
 }
 
-function read(call: Call, options: Options): Status {
+function read(call: Call, options: Options): ExitStatus {
   const { shell, input } = call;
   const array = optionOf(options, 'a');
   const names = array === undefined ? options.operands : [array];
@@ -133,7 +133,7 @@ function restOf(shell: Shell, line: string, taken: readonly string[]): string {
   return line.slice(from, to);
 }
 
-function unset({ shell }: Call, { given, operands }: Options): Status {
+function unset({ shell }: Call, { given, operands }: Options): ExitStatus {
   for (const operand of operands) {
     const [name = ''] = operand.split('[');
     if (given.has('f')) shell.functions.delete(name);
@@ -147,7 +147,7 @@ function unset({ shell }: Call, { given, operands }: Options): Status {
   return 0;
 }
 
-function shift(call: Call): Status {
+function shift(call: Call): ExitStatus {
   const { shell, args } = call;
   const count = Number(args[0] ?? 1);
   if (!/^\d+$/.test(args[0] ?? '1') || shell.listIn(shell.parameters.slice(1, count + 1)))
@@ -158,7 +158,7 @@ function shift(call: Call): Status {
   return 0;
 }
 
-function cd(call: Call, { operands: [folder = '-', more] }: Options): Status {
+function cd(call: Call, { operands: [folder = '-', more] }: Options): ExitStatus {
   const { shell } = call;
   if (folder === '-' || more !== undefined) return unsupported(call);
   if (shell.machine.files.find(shell.pathOf(folder)) !== null) return failure(call);
@@ -167,13 +167,13 @@ function cd(call: Call, { operands: [folder = '-', more] }: Options): Status {
   return 0;
 }
 
-function test(call: Call, args: readonly string[]): Status {
+function test(call: Call, args: readonly string[]): ExitStatus {
   const result = testArguments(call.shell, args);
   return result === null ? failure(call, 2) : Number(!result);
 }
 
 /** `command -v` and `which`. The name of a server or its client stands for its path, because it runs the same program. */
-export function locate(call: Call, name = ''): Status {
+export function locate(call: Call, name = ''): ExitStatus {
   if (/^(?:redis|valkey)-(?:server|sentinel|cli)$/.test(name)) {
     call.write(`${name}\n`);
     return 0;

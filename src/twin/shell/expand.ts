@@ -3,7 +3,7 @@ import type { ParsedScript, Word, WordPart } from 'unbash';
 import { calculate } from './calculate.ts';
 import { matchingFiles, patternOf, splitFields, textOf, type Piece } from './fields.ts';
 import { expandParameter, plainParameter } from './parameters.ts';
-import type { Shell, Status, Streams, Words } from './Shell.ts';
+import type { Shell, ExitStatus, Streams, Words } from './Shell.ts';
 
 /** A `single` word, such as the value of an assignment, is not split, although it is not in quotes. */
 type Context = 'fields' | 'single' | 'quoted';
@@ -13,7 +13,7 @@ const BREAK: Piece = { kind: 'break', text: ' ' };
 export class Expander implements Words {
   readonly shell: Shell;
   /** The status of the last command substitution, or null if there was none. */
-  status: Status | null = null;
+  status: ExitStatus | null = null;
   readonly #streams: Streams;
 
   constructor(shell: Shell, streams: Streams) {

@@ -3,7 +3,7 @@ import { withOptions, type Options } from './options.ts';
 import { baseName, folderOf, joinPath } from './paths.ts';
 import { checkFolder } from './redirects.ts';
 import { consume, failure, unknownResult, unsupported } from './results.ts';
-import type { Call, Program, Status } from './Shell.ts';
+import type { Call, Program, ExitStatus } from './Shell.ts';
 
 /** Returns the content of a file, or the input for `-`. */
 export function contentOf(call: Call, operand: string): string {
@@ -16,7 +16,7 @@ export function contentOf(call: Call, operand: string): string {
 }
 
 /** A program succeeds if its files exist. Of a file that is not known, that is not known either. */
-export function statusOf({ shell, name }: Call, operands: readonly string[]): Status {
+export function statusOf({ shell, name }: Call, operands: readonly string[]): ExitStatus {
   const { files } = shell.machine;
   const open = operands.find(
     (one) =>
@@ -26,13 +26,13 @@ export function statusOf({ shell, name }: Call, operands: readonly string[]): St
   return open === undefined ? 0 : `${name} cannot read ${open}`;
 }
 
-function cat(call: Call, { operands }: Options): Status {
+function cat(call: Call, { operands }: Options): ExitStatus {
   for (const operand of operands.length > 0 ? operands : ['-'])
     call.write(contentOf(call, operand));
   return statusOf(call, operands);
 }
 
-function copy(call: Call, options: Options): Status {
+function copy(call: Call, options: Options): ExitStatus {
   const { shell } = call;
   const { files } = shell.machine;
   const [sources, last = ''] = [options.operands.slice(0, -1), options.operands.at(-1)];
@@ -60,7 +60,7 @@ function copy(call: Call, options: Options): Status {
   return statuses.find((status) => status !== 0) ?? 0;
 }
 
-function copyOne(call: Call, { given }: Options, from: string, to: string): Status {
+function copyOne(call: Call, { given }: Options, from: string, to: string): ExitStatus {
   const { files } = call.shell.machine;
   const name = baseName(call.name);
   if (from === to) return failure(call);
@@ -83,7 +83,7 @@ function copyOne(call: Call, { given }: Options, from: string, to: string): Stat
   return status;
 }
 
-function tee(call: Call, { given, operands }: Options): Status {
+function tee(call: Call, { given, operands }: Options): ExitStatus {
   const { shell } = call;
   const { files } = shell.machine;
   const text = consume(call);

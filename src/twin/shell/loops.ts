@@ -3,7 +3,7 @@ import type { CommandNode } from 'unbash';
 import { calculate } from './calculate.ts';
 import { Expander } from './expand.ts';
 import { isEmpty } from './parameters.ts';
-import type { Shell, Status, Streams } from './Shell.ts';
+import type { Shell, ExitStatus, Streams } from './Shell.ts';
 
 type Loop = Extract<CommandNode, { type: 'For' | 'ArithmeticFor' | 'While' }>;
 
@@ -12,10 +12,15 @@ const ITERATIONS_MAX = 2_048;
 const WAITS_MAX = 2;
 
 /** @param passes runs a `while` loop's condition */
-export function runLoop(shell: Shell, loop: Loop, streams: Streams, passes: () => boolean): Status {
+export function runLoop(
+  shell: Shell,
+  loop: Loop,
+  streams: Streams,
+  passes: () => boolean,
+): ExitStatus {
   const next =
     loop.type === 'For' ? nextWord(shell, loop, streams) : nextRound(shell, loop, streams, passes);
-  let status: Status = 0;
+  let status: ExitStatus = 0;
   shell.loops++;
   for (let at = 0; !shell.isStopped && next(at); at++) {
     shell.machine.steps.spend(5);
@@ -29,7 +34,7 @@ export function runLoop(shell: Shell, loop: Loop, streams: Streams, passes: () =
 }
 
 /** Nothing runs after a command that never ends, unless it is in the background. */
-export function neverEnd(shell: Shell, { isBackground }: Streams): Status {
+export function neverEnd(shell: Shell, { isBackground }: Streams): ExitStatus {
   if (isBackground) return shell.leave('exit', 0);
   shell.report('endless', '');
   shell.machine.progress.isBlocked = true;

@@ -1,5 +1,5 @@
 /** Parses a program's options. Each program lists those that are modelled, and no other one is accepted. */
-import type { Call, Program, Status } from './Shell.ts';
+import type { Call, Program, ExitStatus } from './Shell.ts';
 
 export interface Options {
   /** The values of each option that was given, by its first name. A flag has an empty value. */
@@ -15,7 +15,7 @@ export interface Options {
 export function withOptions(
   supported: string,
   otherwise: Program,
-  run: (call: Call, options: Options) => Status,
+  run: (call: Call, options: Options) => ExitStatus,
 ): Program {
   const specs = new Map(
     (supported.match(/[^\s+]+/g) ?? []).flatMap((spec) => {

@@ -29,7 +29,10 @@ function unset(shell: Shell, name: string): readonly string[] {
   return [''];
 }
 
-/** Returns the values, or the word that takes their place. */
+/**
+ * Expands `${…}` to the parameter's values. If a form such as `${name:-word}` selects its word
+ * instead, returns that word for the caller to expand.
+ */
 export function expandParameter(
   words: Words,
   part: ParameterExpansionPart,

@@ -1,10 +1,10 @@
 /** `echo` and `printf`. An escape or a conversion that is not supported prints an unknown. */
 import { unknownResult, unsupported } from './results.ts';
-import type { Call, Shell, Status } from './Shell.ts';
+import type { Call, Shell, ExitStatus } from './Shell.ts';
 
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', '\\': '\\' };
 
-export function print({ shell, write }: Call, text: string): Status {
+export function print({ shell, write }: Call, text: string): ExitStatus {
   shell.machine.steps.spend(text.length / 8);
   if (text.includes(' ')) shell.machine.origins.note(text, shell.at);
   write(text);
@@ -19,7 +19,7 @@ function unescaped(shell: Shell, text: string): string {
 }
 
 /** Scripts for Debian images rely on dash's echo, which expands `\n` without `-e`. */
-export function echo(call: Call): Status {
+export function echo(call: Call): ExitStatus {
   const { shell, args } = call;
   const count = [...args, ''].findIndex((arg) => !/^-[neE]+$/.test(arg));
   const flags = args.slice(0, count).join('');
@@ -28,7 +28,7 @@ export function echo(call: Call): Status {
   return print(call, (expands ? unescaped(shell, text) : text) + (flags.includes('n') ? '' : '\n'));
 }
 
-export function printf(call: Call): Status {
+export function printf(call: Call): ExitStatus {
   const { shell, args } = call;
   if (args[0] === '-v') return unsupported(call);
   const [format, ...values] = args.slice(Number(args[0] === '--'));

@@ -9,7 +9,7 @@ import { baseName, folderOf } from './paths.ts';
 import { echo, print, printf } from './printing.ts';
 import { consume, succeeding, unknownResult } from './results.ts';
 import { sed } from './sed.ts';
-import type { Call, Program, Status } from './Shell.ts';
+import type { Call, Program, ExitStatus } from './Shell.ts';
 import { hasUnknown } from './Unknowns.ts';
 import { WRAPPERS } from './wrappers.ts';
 
@@ -43,7 +43,7 @@ function printing(
   };
 }
 
-function envsubst(call: Call): Status {
+function envsubst(call: Call): ExitStatus {
   const { shell, args, write } = call;
   const { origins, steps } = shell.machine;
   const variable = /\$(?:\{([A-Za-z_]\w*)\}|([A-Za-z_]\w*))/g;
@@ -64,7 +64,7 @@ function envsubst(call: Call): Status {
   return 0;
 }
 
-function expr(call: Call): Status {
+function expr(call: Call): ExitStatus {
   const [a = '', operator = '', b = '', more] = call.args;
   const isListed = more === undefined && /^(?:[-+*/%<>]|[<>!]=)$/.test(operator);
   const result = Number(OPERATORS.get(operator)?.(Number(a), Number(b)));

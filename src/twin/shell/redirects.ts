@@ -1,7 +1,7 @@
 /** Connects a command's input and output to files and here-documents. */
 import type { HereDoc, Redirect, Redirection } from 'unbash';
 import { folderOf } from './paths.ts';
-import type { Shell, Status, Streams, Words } from './Shell.ts';
+import type { Shell, ExitStatus, Streams, Words } from './Shell.ts';
 
 type Write = Streams['write'];
 
@@ -11,8 +11,8 @@ export function withRedirects(
   words: Words,
   redirects: readonly Redirection[],
   outer: Streams,
-  run: (streams: Streams) => Status,
-): Status {
+  run: (streams: Streams) => ExitStatus,
+): ExitStatus {
   let streams: Streams | null = outer;
   for (const redirect of redirects) streams &&= redirected(words, redirect, streams);
   return streams === null ? 1 : run(streams);

@@ -1,6 +1,6 @@
 /** The results of commands that are not modelled, or that fail. */
 import { baseName } from './paths.ts';
-import type { Call, Program, Status } from './Shell.ts';
+import type { Call, Program, ExitStatus } from './Shell.ts';
 import { digestOf } from './Unknowns.ts';
 
 const SERVER = /(?:^|[\s/])(?:redis|valkey)-(?:server|sentinel|stack-server)(?:\s|$)/;
@@ -17,7 +17,7 @@ export function succeeding(act: (call: Call) => unknown): Program {
 }
 
 /** Prints an unknown output, and fails or succeeds. */
-export function unknownResult({ shell, name, args, input, write, writeError }: Call): Status {
+export function unknownResult({ shell, name, args, input, write, writeError }: Call): ExitStatus {
   const identity = digestOf(shell.machine.steps.text([name, ...args, input.text].join(' ')));
   const output = `${shell.unknown(baseName(name), identity)}\n`;
   // The program may have consumed any part of its input.
@@ -28,13 +28,13 @@ export function unknownResult({ shell, name, args, input, write, writeError }: C
 }
 
 /** Reports a command that may change variables or files in a way that is not modelled. */
-export function unsupported(call: Call): Status {
+export function unsupported(call: Call): ExitStatus {
   call.shell.report('unsupported', baseName(call.name));
   return unknownResult(call);
 }
 
 /** A program that is not modelled may start a server, or create or change a file, that it was given. */
-export function runUnknown(call: Call): Status {
+export function runUnknown(call: Call): ExitStatus {
   const { shell, name, args } = call;
   const { files } = shell.machine;
   if (

@@ -1,12 +1,12 @@
 /** Runs one simple command: its assignments, and a function, a program or a script. */
 import { parse, type Command } from 'unbash';
 import { isStackOverflow } from '../../base/isStackOverflow.ts';
-import { DECLARATION, declare, prepare } from './assignments.ts';
+import { DECLARATION, declare, expandAssignment } from './assignments.ts';
 import { Expander } from './expand.ts';
 import { baseName } from './paths.ts';
 import { withRedirects } from './redirects.ts';
 import { runUnknown, unknownResult } from './results.ts';
-import type { Call, Shell, Status, Streams } from './Shell.ts';
+import type { Call, Shell, ExitStatus, Streams } from './Shell.ts';
 import { ScriptLimit } from './Steps.ts';
 import { hasUnknown } from './Unknowns.ts';
 
@@ -16,7 +16,7 @@ const COMMAND_STEPS = 10;
 const NESTING_MAX = 100;
 
 /** Runs the first command of a container. A script that exceeds a limit is stopped and reported. */
-export function runLimited(shell: Shell, argv: readonly string[], streams: Streams): Status {
+export function runLimited(shell: Shell, argv: readonly string[], streams: Streams): ExitStatus {
   const { progress } = shell.machine;
   Object.assign(progress, { isBlocked: false, shell });
   try {
@@ -28,13 +28,13 @@ export function runLimited(shell: Shell, argv: readonly string[], streams: Strea
   }
 }
 
-export function runCommand(shell: Shell, command: Command, streams: Streams): Status {
+export function runCommand(shell: Shell, command: Command, streams: Streams): ExitStatus {
   const words = new Expander(shell, streams);
   const assignments = command.prefix.filter((one) => one.type === 'Assignment');
   const { name, args, redirects } = command;
   if (name === undefined) {
     // The status of an assignment is that of its last substitution. `$(< file)` prints the file.
-    for (const assignment of assignments) prepare(words, assignment)();
+    for (const assignment of assignments) expandAssignment(words, assignment)();
     return withRedirects(words, redirects, streams, ({ input, write }) => {
       if (input !== streams.input && assignments.length === 0) write(input.text);
       return words.status ?? 0;
@@ -55,7 +55,7 @@ export function runCommand(shell: Shell, command: Command, streams: Streams): St
     if (argv.join() === 'exec') return keepRedirects(shell, streams, inner);
     const before = assignments.map((one) => [one.name, shell.save(one.name)] as const);
     for (const assignment of assignments) {
-      prepare(words, assignment)();
+      expandAssignment(words, assignment)();
       shell.exported.add(assignment.name);
     }
     const status = runArguments(shell, argv, inner);
@@ -65,7 +65,7 @@ export function runCommand(shell: Shell, command: Command, streams: Streams): St
 }
 
 /** After `exec > file`, the old and the new destination of the output both have unknown content. */
-function keepRedirects(shell: Shell, outer: Streams, inner: Streams): Status {
+function keepRedirects(shell: Shell, outer: Streams, inner: Streams): ExitStatus {
   outer.input.text = inner.input.text;
   const changed = [
     ...(inner.write === outer.write ? [] : [outer.write, inner.write]),
@@ -75,7 +75,7 @@ function keepRedirects(shell: Shell, outer: Streams, inner: Streams): Status {
   return 0;
 }
 
-export function runArguments(shell: Shell, argv: readonly string[], streams: Streams): Status {
+export function runArguments(shell: Shell, argv: readonly string[], streams: Streams): ExitStatus {
   const { steps, progress } = shell.machine;
   const [name, ...args] = argv;
   if (name === undefined || shell.isStopped) return 0;
@@ -85,7 +85,7 @@ export function runArguments(shell: Shell, argv: readonly string[], streams: Str
   return shell.nested(() => (shell.functions.has(name) ? runFunction(call) : runProgram(call)));
 }
 
-function runFunction({ shell, name, args, ...streams }: Call): Status {
+function runFunction({ shell, name, args, ...streams }: Call): ExitStatus {
   const { parameters, hidden, source, offset, loops, canReturn } = shell;
   const { body, source: own } = shell.functions.get(name) ?? {};
   Object.assign(shell, {
@@ -101,7 +101,7 @@ function runFunction({ shell, name, args, ...streams }: Call): Status {
   return status;
 }
 
-export function runProgram(call: Call): Status {
+export function runProgram(call: Call): ExitStatus {
   const { shell, name, args } = call;
   const { files, programOf, unknowns } = shell.machine;
   const paths = name.includes('/')
@@ -118,7 +118,7 @@ export function runProgram(call: Call): Status {
 }
 
 /** @param isExecuted whether the file's first line chooses the shell */
-export function runFile(shell: Shell, path: string, call: Call, isExecuted = false): Status {
+export function runFile(shell: Shell, path: string, call: Call, isExecuted = false): ExitStatus {
   const { files, unknowns } = shell.machine;
   const text = files.read(shell.pathOf(path));
   const isMissing = text.trim().length === 1 && hasUnknown(text);
@@ -131,7 +131,12 @@ export function runFile(shell: Shell, path: string, call: Call, isExecuted = fal
 }
 
 /** @param name names the script if it has a syntax error */
-export function runScript(shell: Shell, source: string, name: string, streams: Streams): Status {
+export function runScript(
+  shell: Shell,
+  source: string,
+  name: string,
+  streams: Streams,
+): ExitStatus {
   const { scripts, steps, run } = shell.machine;
   // The parsed script is kept, so the price also covers its memory.
   steps.spend(source.length / (name === 'eval' ? 0.25 : 8));

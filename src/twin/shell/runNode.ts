@@ -6,18 +6,18 @@ import { Expander } from './expand.ts';
 import { runLoop } from './loops.ts';
 import { withRedirects } from './redirects.ts';
 import { runCommand } from './runCommand.ts';
-import type { Runnable, Shell, Status, Streams } from './Shell.ts';
+import type { Runnable, Shell, ExitStatus, Streams } from './Shell.ts';
 
 const CAN_FAIL = /^(?:\w*Command|Pipeline|Subshell)$/;
 
-export function runNode(shell: Shell, node: Runnable, streams: Streams): Status {
+export function runNode(shell: Shell, node: Runnable, streams: Streams): ExitStatus {
   shell.machine.steps.spend(2);
   const status = evaluate(shell, node, streams);
   return shell.jump === 'exit' || shell.jump === 'return' ? shell.jumpStatus : status;
 }
 
-function runList(shell: Shell, list: Pick<CompoundList, 'commands'>, streams: Streams): Status {
-  let status: Status = 0;
+function runList(shell: Shell, list: Pick<CompoundList, 'commands'>, streams: Streams): ExitStatus {
+  let status: ExitStatus = 0;
   for (const { command, background, pos } of list.commands) {
     if (shell.isStopped) break;
     shell.offset = pos;
@@ -29,7 +29,7 @@ function runList(shell: Shell, list: Pick<CompoundList, 'commands'>, streams: St
 }
 
 /** Applies `set -e`. A command whose result is unknown is taken to succeed. */
-function runOrExit(shell: Shell, node: Runnable, streams: Streams): Status {
+function runOrExit(shell: Shell, node: Runnable, streams: Streams): ExitStatus {
   const status = runNode(shell, node, streams);
   const { type } = node.type === 'Redirected' ? node.command : node;
   if (shell.options.has('errexit') && !shell.isInCondition && !shell.jump && CAN_FAIL.test(type)) {
@@ -39,7 +39,7 @@ function runOrExit(shell: Shell, node: Runnable, streams: Streams): Status {
   return status;
 }
 
-function runCondition(shell: Shell, node: Runnable, streams: Streams): Status {
+function runCondition(shell: Shell, node: Runnable, streams: Streams): ExitStatus {
   const { isInCondition } = shell;
   shell.isInCondition = true;
   const status = runNode(shell, node, streams);
@@ -47,7 +47,7 @@ function runCondition(shell: Shell, node: Runnable, streams: Streams): Status {
   return status;
 }
 
-function evaluate(shell: Shell, node: Runnable, streams: Streams): Status {
+function evaluate(shell: Shell, node: Runnable, streams: Streams): ExitStatus {
   const passes = (condition: Runnable): boolean =>
     shell.isSuccess(runCondition(shell, condition, streams));
   switch (node.type) {
@@ -101,8 +101,8 @@ function evaluate(shell: Shell, node: Runnable, streams: Streams): Status {
   }
 }
 
-function runAndOr(shell: Shell, { commands, operators }: AndOr, streams: Streams): Status {
-  let status: Status = 0;
+function runAndOr(shell: Shell, { commands, operators }: AndOr, streams: Streams): ExitStatus {
+  let status: ExitStatus = 0;
   for (const [at, command] of commands.entries()) {
     if (shell.isStopped) break;
     if (at > 0 && shell.isSuccess(status) !== (operators[at - 1] === '&&')) continue;
@@ -113,9 +113,13 @@ function runAndOr(shell: Shell, { commands, operators }: AndOr, streams: Streams
   return status;
 }
 
-function runPipeline(shell: Shell, { commands, operators }: Pipeline, streams: Streams): Status {
+function runPipeline(
+  shell: Shell,
+  { commands, operators }: Pipeline,
+  streams: Streams,
+): ExitStatus {
   let { input } = streams;
-  let status: Status = 0;
+  let status: ExitStatus = 0;
   for (const [at, command] of commands.entries()) {
     const output = { text: '' };
     const write = (text: string): void => void (output.text += shell.machine.steps.text(text));
@@ -131,10 +135,10 @@ function runPipeline(shell: Shell, { commands, operators }: Pipeline, streams: S
   return status;
 }
 
-function runCase(shell: Shell, { word, items }: Case, streams: Streams): Status {
+function runCase(shell: Shell, { word, items }: Case, streams: Streams): ExitStatus {
   const words = new Expander(shell, streams);
   const text = words.text(word);
-  let [status, fallsThrough]: [Status, boolean] = [0, false];
+  let [status, fallsThrough]: [ExitStatus, boolean] = [0, false];
   for (const { pattern, body, terminator = ';;' } of items) {
     if (!fallsThrough && !pattern.some((one) => matches(shell, text, words.pattern(one)))) continue;
     status = runList(shell, body, streams);

@@ -4,7 +4,7 @@ import { linesOf } from './filters.ts';
 import { withOptions, type Options } from './options.ts';
 import { Pattern } from './Pattern.ts';
 import { unknownResult, unsupported } from './results.ts';
-import type { Call, Status } from './Shell.ts';
+import type { Call, ExitStatus } from './Shell.ts';
 import type { Steps } from './Steps.ts';
 import { hasUnknown, hasUnknownOutput } from './Unknowns.ts';
 
@@ -29,18 +29,19 @@ const INSERTION =
   /^([aic])[ \t]*(?![ \t])(?:\\\n[ \t]*(?![ \t])|\\(?![nt\\]))?((?:[^\\\n]|\\[nt])+)(?=\n|$)/;
 const SCRIPT_MAX = 20_000;
 
-export function sed(call: Call): Status {
+export function sed(call: Call): ExitStatus {
   const suffix = call.args.map((arg) => /^-[Enr]*i(.+)/.exec(arg)?.[1]).find(Boolean);
   const args = call.args.map((arg) => arg.replace(/^(-[Enr]*i).+/, '$1'));
   const isInPlace = args.some((arg) => /^-[a-z]*i|^--in-place/i.test(arg));
   const otherwise = isInPlace ? unsupported : unknownResult;
   const supported = 'n|quiet E|r|regexp-extended i|in-place e|expression=';
-  const run = (_: Call, options: Options): Status => edit(call, options, suffix) ?? otherwise(call);
+  const run = (_: Call, options: Options): ExitStatus =>
+    edit(call, options, suffix) ?? otherwise(call);
   return withOptions(supported, otherwise, run)({ ...call, args });
 }
 
 /** Returns null if the script is not supported. */
-function edit(call: Call, { given, operands }: Options, suffix?: string): Status | null {
+function edit(call: Call, { given, operands }: Options, suffix?: string): ExitStatus | null {
   const { shell } = call;
   const { files, steps } = shell.machine;
   const script = given.get('e')?.join('\n') ?? operands[0];

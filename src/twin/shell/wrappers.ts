@@ -2,7 +2,7 @@
 import { withOptions, type Options } from './options.ts';
 import { runUnknown } from './results.ts';
 import { runArguments } from './runCommand.ts';
-import type { Call, Program, Status } from './Shell.ts';
+import type { Call, Program, ExitStatus } from './Shell.ts';
 import { hasUnknown } from './Unknowns.ts';
 
 /** @param operand matches the argument between the options and the command, if there is one */
@@ -17,7 +17,7 @@ function wrapper(supported: string, operand?: RegExp): Program {
 }
 
 /** @param isCleared whether the command gets none of the exported variables */
-function withVariables(call: Call, { given, operands }: Options, isCleared: boolean): Status {
+function withVariables(call: Call, { given, operands }: Options, isCleared: boolean): ExitStatus {
   const child = call.shell.child([]);
   const start = operands.findIndex((arg) => !/^\w+=/.test(arg));
   if (start < 0) return runUnknown(call);

@@ -26,7 +26,7 @@ const IMPORT_TABLE: Readonly<Record<string, FolderRule>> = {
   // This folder reads deployments, and judges their simulated twins.
   twin: {
     folders: ['base', 'protocol', 'engine', 'scenarios', 'formats', 'analysis'],
-    packages: ['yaml', 're2js', 'unbash'],
+    packages: ['yaml', 're2js', 'unbash', 'semver', 'diff'],
   },
   // This folder has the lesson data and the player. The page and the tests supply the host.
   lessons: { folders: ['base', 'protocol', 'scenarios', 'formats', 'analysis'], packages: [] },

@@ -12,8 +12,12 @@ const DIRECTIONS = [
   { type: 'Egress', rules: 'spec.egress', peers: 'to' },
 ] as const;
 
-/** @param policies those of the workload's namespace */
-export function policyFacts(
+/**
+ * Returns a warning for each direction in which a policy closes a port between the workload's pods.
+ *
+ * @param policies the NetworkPolicies of the workload's namespace
+ */
+export function findBlockingPolicies(
   name: string,
   [pod, other]: readonly Pod[],
   policies: readonly Tree[],

@@ -17,7 +17,7 @@ import {
   type Resolved,
 } from '../Workload.ts';
 import type { Tree } from '../yaml/Tree.ts';
-import { policyFacts } from './networkPolicies.ts';
+import { findBlockingPolicies } from './networkPolicies.ts';
 import { podContainers } from './podContainers.ts';
 import { podPlacement } from './podPlacement.ts';
 import { proxyFacts } from './proxyFacts.ts';
@@ -226,7 +226,7 @@ function readWorkload(
     facts: [
       ...started.flatMap(({ facts }) => facts),
       ...factsOf(name, instances, resources),
-      ...policyFacts(name, pods, resources.ofKind('NetworkPolicy', owner)),
+      ...findBlockingPolicies(name, pods, resources.ofKind('NetworkPolicy', owner)),
     ],
   };
   return { workloads: [workload], calls: started.flatMap(({ calls }) => calls) };

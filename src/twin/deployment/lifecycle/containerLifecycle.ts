@@ -13,7 +13,7 @@ import { restartContainer, type Outcome, type PodStart } from '../container/runC
 import { joinLifecycles, type Lifecycle, type Process } from '../Workload.ts';
 import type { Tree } from '../yaml/Tree.ts';
 import type { Target } from './execute.ts';
-import { asksSentinel, mayFollowItself, restartProblem } from './laterStarts.ts';
+import { asksSentinel, mayRestartAsOwnReplica, restartProblem } from './laterStarts.ts';
 import { readHook } from './readHook.ts';
 import { readProbe } from './readProbe.ts';
 
@@ -77,7 +77,7 @@ function laterStartOf(
   const shared = earlier[PODS_RESTARTED - 1];
   if (shared !== undefined) return shared;
   const code =
-    startRole === 'sentinel' && !isSentinel(process) && mayFollowItself(pod, outcomes)
+    startRole === 'sentinel' && !isSentinel(process) && mayRestartAsOwnReplica(pod, outcomes)
       ? 'unknownOwnReplica'
       : restartProblem(container, pod, outcomes);
   const guesses = code === null ? [] : [{ part: 'startRole', at: process.at, code } as const];

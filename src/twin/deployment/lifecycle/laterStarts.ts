@@ -68,10 +68,15 @@ function settingsOf(launch: Launch, hasRole: boolean): string {
 }
 
 /**
+ * Whether a start-up script can configure a restarted master as its own replica.
+ *
  * The Sentinels still name a master that restarts before a failover. A script that does not compare
  * their answer with its own address then starts that server as a replica of itself.
  */
-export function mayFollowItself({ hostname }: PodStart, outcomes: readonly Outcome[]): boolean {
+export function mayRestartAsOwnReplica(
+  { hostname }: PodStart,
+  outcomes: readonly Outcome[],
+): boolean {
   const asking = outcomes.filter((one) => asksSentinel(one) && one.launches.length > 0);
   const isReplica = ({ launches }: Outcome): boolean =>
     launches.some(({ lines }) => replicaofIn(lines) !== undefined);

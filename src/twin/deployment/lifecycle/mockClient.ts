@@ -1,7 +1,7 @@
 /** A redis-cli that answers a probe or a hook as a server in a given state would. */
 import { ipOfHost } from '../../shell/programs.ts';
 import { unknownResult } from '../../shell/results.ts';
-import type { Call, Status } from '../../shell/Shell.ts';
+import type { Call, ExitStatus } from '../../shell/Shell.ts';
 import { hasUnknown } from '../../shell/Unknowns.ts';
 
 /** A `syncing` replica receives a full sync, and an `unlinked` one cannot reach its master. */
@@ -48,7 +48,7 @@ export function requestOf({ args, shell }: Call): Request {
 }
 
 /** As in redis-cli, an error reply fails the call only with `-e`. */
-export function answer(call: Call, state: ServerState): Status {
+export function answer(call: Call, state: ServerState): ExitStatus {
   if (state === 'down') return 1;
   const reply = replyTo(requestOf(call).command, state);
   if (reply === null) return unknownResult(call);
@@ -57,7 +57,7 @@ export function answer(call: Call, state: ServerState): Status {
 }
 
 /** Answers SENTINEL MASTERS. Only the first field is known, because the others depend on the master's state. */
-export function describeMaster(call: Call): Status {
+export function describeMaster(call: Call): ExitStatus {
   call.write(`name\n${call.shell.machine.unknowns.value('the other fields')}\n`);
   return 0;
 }

@@ -19,8 +19,8 @@ import type {
 import type { Tree } from '../yaml/Tree.ts';
 import type { ChartRow } from './charts.table.ts';
 import {
-  isBefore,
-  matchOf,
+  isChartOlderThan,
+  compareWithExamined,
   rangesText,
   type ChartVersion,
   type VersionRanges,
@@ -87,7 +87,7 @@ export class Product {
 
   /** Whether the chart's scripts are those that `lifecycles.table.ts` describes. */
   get isExamined(): boolean {
-    return matchOf(this.release.version, this.#versions) !== 'outside';
+    return compareWithExamined(this.release.version, this.#versions) !== 'outside';
   }
 
   get #versions(): VersionRanges {
@@ -205,7 +205,9 @@ export class Product {
     const name = /valkey/.test(key.ignore().get('repository').peek) ? 'valkey' : fallback;
     const { version } = this.release;
     const tags = name === fallback ? Object.entries(this.#chart?.row.tags ?? {}) : [];
-    const own = tags.findLast(([first]) => version?.allowed && !isBefore(version, first))?.[1];
+    const own = tags.findLast(
+      ([first]) => version?.allowed && !isChartOlderThan(version, first),
+    )?.[1];
     const fromChart = key.get('digest').peek === '' ? own : undefined;
     const tag = key.get('tag').peek || (fromChart ?? UNKNOWN_TAG);
     if (tag === UNKNOWN_TAG) this.facts.push(fact('assumeChartImage', { product: this.label }));
@@ -283,7 +285,7 @@ export class Product {
       version: version?.text ?? '',
       versions: rangesText(this.#versions),
     };
-    const match = matchOf(version, this.#versions);
+    const match = compareWithExamined(version, this.#versions);
     return [
       version !== undefined && match === 'outside'
         ? problemAt('warning', 'unknownChartVersion', name, version.at, params)

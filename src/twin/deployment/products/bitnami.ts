@@ -12,7 +12,7 @@ import {
   IRRELEVANT,
 } from './bitnamiPods.ts';
 import { CHARTS, WITH_SENTINEL } from './charts.table.ts';
-import { chartVersionOf, isBefore } from './chartVersion.ts';
+import { chartVersionOf, isChartOlderThan } from './chartVersion.ts';
 import { LIFECYCLES, type LifecycleRow } from './lifecycles.table.ts';
 import { claimUnlessOff, withLifecycle } from './productLifecycle.ts';
 import { ignoreIfOff, isLeftOn, isRemoved, Product, type PodSet, type Release } from './Product.ts';
@@ -39,7 +39,7 @@ function keysOf({ values, version }: Release, chart: Keys['chart']): Keys {
     values.has('cluster.slaveCount', 'cluster.enabled', 'slave') &&
     !values.has('architecture', 'replica');
   const master = chart === 'redis' ? 'master' : 'primary';
-  return chart === 'redis' && (version?.allowed ? isBefore(version, '14') : hasOldKeys)
+  return chart === 'redis' && (version?.allowed ? isChartOlderThan(version, '14') : hasOldKeys)
     ? {
         chart,
         master,
@@ -158,7 +158,8 @@ function podSet(
   const { release } = product;
   const image = product.image(release.values.get('image'), keys.chart);
   const hasPresets =
-    keys.replica !== 'slave' && (keys.chart === 'valkey' || !isBefore(release.version, '19'));
+    keys.replica !== 'slave' &&
+    (keys.chart === 'valkey' || !isChartOlderThan(release.version, '19'));
   const server = supervise({
     ...product.process('server', image, lines, bitnamiMemory(product, block, hasPresets)),
     storage: claimUnlessOff(block.get('persistence.enabled')),

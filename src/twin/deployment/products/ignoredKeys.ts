@@ -4,7 +4,7 @@ import type { Fact } from '../../texts/TextReading.ts';
 import { problemAt } from '../Refusal.ts';
 import { pathTo, type Tree } from '../yaml/Tree.ts';
 import type { ChartRow } from './charts.table.ts';
-import { matchOf, type ChartVersion } from './chartVersion.ts';
+import { compareWithExamined, type ChartVersion } from './chartVersion.ts';
 
 interface ReleaseValues {
   readonly name: string;
@@ -28,7 +28,7 @@ export function ignoredKeys(
   if (keys === undefined) return [];
   const unread = new Set(values.unread());
   const doubt = isNamed ? [] : [problemAt('warning', 'unknownChart', name, values.at, { product })];
-  if (matchOf(version, versions) === 'outside')
+  if (compareWithExamined(version, versions) === 'outside')
     return values.children.some((one) => unread.has(one)) ? doubt : [];
   const keysOf = (block: string): readonly string[] => keys[block]?.split(/\s+/) ?? [];
   const pathOf = (block: string, key: string): string => pathTo(values.path, pathTo(block, key));

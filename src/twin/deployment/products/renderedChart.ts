@@ -6,7 +6,7 @@ import type { Fact } from '../../texts/TextReading.ts';
 import { problemAt } from '../Refusal.ts';
 import type { Tree } from '../yaml/Tree.ts';
 import { WITH_SENTINEL } from './charts.table.ts';
-import { chartVersionOf, matchOf, rangesText } from './chartVersion.ts';
+import { chartVersionOf, compareWithExamined, rangesText } from './chartVersion.ts';
 
 /** Returns a warning if the workload comes from a version of those charts that was not examined. */
 export function unexaminedChart(name: string, owner: Tree, spec: Tree): Fact | null {
@@ -19,7 +19,7 @@ export function unexaminedChart(name: string, owner: Tree, spec: Tree): Fact | n
   if (!isNode || (chart !== 'redis' && chart !== 'valkey')) return null;
   // Helm writes the plus sign of a version as an underscore in a label.
   const pinned = chartVersionOf(version.replace('_', '+'), label.at);
-  if (matchOf(pinned, WITH_SENTINEL[chart]) !== 'outside') return null;
+  if (compareWithExamined(pinned, WITH_SENTINEL[chart]) !== 'outside') return null;
   const params = {
     product: `bitnami/${chart}`,
     version,
