@@ -1,4 +1,9 @@
-/** Upper bounds on the widths of Inter's characters in em, in the regular and the bold weight. */
+import { LETTER_WIDTHS } from './letterWidths.table.ts';
+
+/**
+ * Upper bounds on the widths of Inter's characters in em, in the regular and the bold weight. The
+ * layouts depend on the exact values for ASCII and punctuation, so those rows are not generated.
+ */
 const WIDTHS: readonly (readonly [characters: string, regular: number, bold: number])[] = [
   [' \u202f,.:;Iijl', 0.29, 0.29],
   ["!'’·/()[]ftr", 0.38, 0.4],
@@ -7,6 +12,7 @@ const WIDTHS: readonly (readonly [characters: string, regular: number, bold: num
   ['0123456789+-−×<=>#BPRSTZ', 0.66, 0.68],
   ['ACDGHKNOQUVXY', 0.76, 0.78],
   ['mwM', 0.9, 0.92],
+  ...LETTER_WIDTHS,
 ];
 /** The width of any other character, such as a Chinese one. */
 const WIDE_EM = 1.02;

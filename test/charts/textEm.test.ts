@@ -1,0 +1,14 @@
+import { expect, test } from 'vitest';
+import { textEm } from '../../src/charts/textEm.ts';
+import { generateLetterWidths } from '../../tools/build/letterWidths.ts';
+
+test('the table of letter widths matches the font', async () => {
+  await expect(generateLetterWidths()).toMatchFileSnapshot(
+    '../../src/charts/letterWidths.table.ts',
+  );
+});
+
+test('accented and Cyrillic letters are narrower than Chinese characters', () => {
+  expect(textEm('é')).toBeCloseTo(textEm('e'), 1);
+  expect(textEm('узел')).toBeLessThan(0.7 * textEm('主从节点'));
+});
