@@ -98,8 +98,8 @@ const SLOW_UNIT_TESTS = [
   'test/tools/screen/checkScreen.test.ts',
   'test/tools/screen/regressionSeeds.test.ts',
   'test/tools/sentences/checkWords.test.ts',
-  'test/views/accuracy/comparison.test.ts',
-  'test/views/compare/describeOutcome.test.ts',
+  'test/views/dialogs/accuracy/comparison.test.ts',
+  'test/views/whatIf/compare/describeOutcome.test.ts',
 ];
 
 /** The browser tests that `npm test` runs: a failover in Chromium. */

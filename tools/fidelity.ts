@@ -78,7 +78,7 @@ import '../src/engine/lua.ts';
 
 const RECORDED = 'test/fidelity/recorded';
 const LARGE_CLUSTERS = 'test/fidelity/large.jsonl';
-const COMPARISON = 'src/views/accuracy/comparison.json';
+const COMPARISON = 'src/views/dialogs/accuracy/comparison.json';
 /** The numbers of masters and replicas that the Sentinels monitored in the recorded experiments. */
 const WATCHED = { masters: 1, replicas: 2 };
 

@@ -6,7 +6,7 @@ import { challengeOf, hasLessonLayout, useLesson } from '../store/lesson/lesson.
 import { useRun } from '../store/run.ts';
 import { fetchLazyParts, lazyComponent } from '../ui/lazy.tsx';
 import { useIsNarrow } from '../ui/useMedia.ts';
-import { useIsPresenting } from '../views/runData/useIsPresenting.ts';
+import { useIsPresenting } from '../views/shared/runData/useIsPresenting.ts';
 import { TopBar } from '../views/topbar/TopBar.tsx';
 import styles from './App.module.css';
 import { Boundary, OverlayBoundary } from './Boundary.tsx';

@@ -5,7 +5,7 @@ import { setDialogLink, useLayout } from '../store/layout.ts';
 
 /** Unlike a `lazyComponent`, this view is not fetched until it is opened. */
 const ComparePage = lazy(() =>
-  import('../views/compare/ComparePage.tsx').then((part) => ({ default: part.ComparePage })),
+  import('../views/whatIf/compare/ComparePage.tsx').then((part) => ({ default: part.ComparePage })),
 );
 
 /** Browsers limit how often the address can change, so it is not updated during a drag. */

@@ -6,7 +6,7 @@ import { openDialog } from '../store/layout.ts';
 import { useNameOf } from '../store/nodeNames.ts';
 import { useRun } from '../store/run.ts';
 import { Button } from '../ui/Button.tsx';
-import { crashWords } from '../views/labels/crashWords.ts';
+import { crashWords } from '../views/shared/labels/crashWords.ts';
 import styles from './LinkNotice.module.css';
 
 /**

@@ -3,11 +3,11 @@ import type { Lesson } from '../formats/lessons/Lesson.ts';
 import { firstDesign, isDesignOf } from '../lessons/challenges/challengeRuns.ts';
 import { useAttempt } from '../store/challenge/playChallenge.ts';
 import { usePlayedGoal } from '../store/challenge/playDesign.ts';
-import { RunPicture } from '../views/cards/Picture.tsx';
-import { Decisions } from '../views/design/Decisions.tsx';
-import styles from '../views/design/Design.module.css';
-import { SiteBoard } from '../views/design/SiteBoard.tsx';
-import { TestRunBar } from '../views/design/TestRunBar.tsx';
+import { RunPicture } from '../views/picture/cards/Picture.tsx';
+import { Decisions } from '../views/learn/design/Decisions.tsx';
+import styles from '../views/learn/design/Design.module.css';
+import { SiteBoard } from '../views/learn/design/SiteBoard.tsx';
+import { TestRunBar } from '../views/learn/design/TestRunBar.tsx';
 import { HeadlineBar } from '../views/headline/HeadlineBar.tsx';
 
 interface DesignAreaProps {

@@ -7,7 +7,7 @@ import { Group, Panel, Separator, useDefaultLayout } from 'react-resizable-panel
 import { useT } from '../i18n/useT.ts';
 import { openNodePanel, useLayout, type DockName } from '../store/layout.ts';
 import { onNodeClick } from '../store/selection.ts';
-import type { Panel as PanelSpec } from '../views/panels/Panel.ts';
+import type { Panel as PanelSpec } from '../views/shared/panels/Panel.ts';
 import styles from './DesktopLayout.module.css';
 import { NodePanel } from './NodePanel.tsx';
 import { PanelPane } from './PanelPane.tsx';

@@ -6,7 +6,7 @@ import { isLessonOpen, lessonStore } from '../store/lesson/lesson.ts';
 import { EMBEDDING } from '../store/embedding.ts';
 import { Button } from '../ui/Button.tsx';
 import { HeadlineBar } from '../views/headline/HeadlineBar.tsx';
-import { RunPicture } from '../views/cards/Picture.tsx';
+import { RunPicture } from '../views/picture/cards/Picture.tsx';
 import { Timeline } from '../views/timeline/panel.tsx';
 import { Boundary } from './Boundary.tsx';
 import styles from './EmbedFrame.module.css';

@@ -6,19 +6,19 @@ import { OverlayBoundary } from './Boundary.tsx';
 import { PANELS } from './panels.ts';
 
 const PartitionDialog = lazyDialog('partition', () =>
-  import('../views/faults/PartitionDialog.tsx').then((part) => part.PartitionDialog),
+  import('../views/picture/faults/PartitionDialog.tsx').then((part) => part.PartitionDialog),
 );
 const UpgradeDialog = lazyDialog('upgrade', () =>
-  import('../views/faults/UpgradeDialog.tsx').then((part) => part.UpgradeDialog),
+  import('../views/picture/faults/UpgradeDialog.tsx').then((part) => part.UpgradeDialog),
 );
 const SetupDialog = lazyDialog('setup', () =>
-  import('../views/setup/SetupDialog.tsx').then((part) => part.SetupDialog),
+  import('../views/dialogs/setup/SetupDialog.tsx').then((part) => part.SetupDialog),
 );
 const ShareDialog = lazyDialog('share', () =>
-  import('../views/share/ShareDialog.tsx').then((part) => part.ShareDialog),
+  import('../views/dialogs/share/ShareDialog.tsx').then((part) => part.ShareDialog),
 );
 const HelpDialog = lazyDialog('help', () =>
-  import('../views/help/HelpDialog.tsx').then((part) => part.HelpDialog),
+  import('../views/dialogs/help/HelpDialog.tsx').then((part) => part.HelpDialog),
 );
 const Start = lazyComponent(
   () => import('./Start.tsx').then((part) => part.Start),
@@ -29,20 +29,20 @@ const Start = lazyComponent(
   },
 );
 const RunsPage = lazyDialog('runs', () =>
-  import('../views/runs/RunsPage.tsx').then((part) => part.RunsPage),
+  import('../views/whatIf/manyRuns/RunsPage.tsx').then((part) => part.RunsPage),
 );
 const Compare = lazyDialog('compare', () => import('./Compare.tsx').then((part) => part.Compare));
 const AssignmentForm = lazyDialog('assignmentForm', () =>
-  import('../views/homework/AssignmentForm.tsx').then((part) => part.AssignmentForm),
+  import('../views/learn/homework/AssignmentForm.tsx').then((part) => part.AssignmentForm),
 );
 const AssignmentPage = lazyDialog('assignment', () =>
-  import('../views/homework/AssignmentPage.tsx').then((part) => part.AssignmentPage),
+  import('../views/learn/homework/AssignmentPage.tsx').then((part) => part.AssignmentPage),
 );
 const ClassPage = lazyDialog('classTable', () =>
-  import('../views/homework/ClassPage.tsx').then((part) => part.ClassPage),
+  import('../views/learn/homework/ClassPage.tsx').then((part) => part.ClassPage),
 );
 const FidelityDialog = lazyDialog('accuracy', () =>
-  import('../views/accuracy/FidelityDialog.tsx').then((part) => part.FidelityDialog),
+  import('../views/dialogs/accuracy/FidelityDialog.tsx').then((part) => part.FidelityDialog),
 );
 const Palette = lazyDialog('palette', () => import('./Palette.tsx').then((part) => part.Palette));
 const ImpactMonitor = lazyComponent(() =>

@@ -1,9 +1,9 @@
 import type { T } from '../i18n/useT.ts';
 import { openDialog } from '../store/layout.ts';
 import type { CommandRow } from '../ui/CommandBox.tsx';
-import { PaletteDialog } from '../views/help/PaletteDialog.tsx';
+import { PaletteDialog } from '../views/dialogs/help/PaletteDialog.tsx';
 import { commands } from './commands.ts';
-import { saveChartAs } from '../views/chart/saveChartAs.ts';
+import { saveChartAs } from '../views/shared/chart/saveChartAs.ts';
 
 export function Palette() {
   return <PaletteDialog commands={allCommands} />;

@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import type { T } from '../i18n/useT.ts';
 import { subscribeToSections } from '../store/link/subscriptions.ts';
-import type { Panel } from '../views/panels/Panel.ts';
+import type { Panel } from '../views/shared/panels/Panel.ts';
 import { Boundary } from './Boundary.tsx';
 
 /**

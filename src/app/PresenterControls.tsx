@@ -6,9 +6,9 @@ import { setPresenting, setTimelineExpanded, showCentreTab, useLayout } from '..
 import { challengeOf, useLesson } from '../store/lesson/lesson.ts';
 import { Button } from '../ui/Button.tsx';
 import { Kbd } from '../ui/Kbd.tsx';
-import { FaultPalette } from '../views/faults/FaultPalette.tsx';
+import { FaultPalette } from '../views/picture/faults/FaultPalette.tsx';
 import { RunStatus } from '../views/headline/RunStatus.tsx';
-import { Sliders } from '../views/overview/lazySliders.ts';
+import { Sliders } from '../views/tabs/overview/lazySliders.ts';
 import { Clock } from '../views/topbar/Clock.tsx';
 import { SpeedMenu } from '../views/topbar/SpeedMenu.tsx';
 import { Transport } from '../views/topbar/Transport.tsx';

@@ -2,7 +2,7 @@ import { useT } from '../i18n/useT.ts';
 import { holdsData } from '../protocol/deployment.ts';
 import { ACTUAL_STATE, showViewOf, useLayout } from '../store/layout.ts';
 import { isClusterRun, useRun } from '../store/run.ts';
-import { NodeSelect } from '../views/controls/NodeSelect.tsx';
+import { NodeSelect } from '../views/shared/controls/NodeSelect.tsx';
 import styles from './SeenBy.module.css';
 
 /** Selects the viewpoint: the actual state, or the cluster as one node sees it. */

@@ -11,8 +11,8 @@ import type { Choice } from '../scenarios/Scenario.ts';
 import { TAUGHT_BY } from '../scenarios/taughtBy.ts';
 import { openScenario } from '../store/chosenServer.ts';
 import { notify } from '../store/notices.ts';
-import { scenarioTitle } from '../views/labels/scenarioTitle.ts';
-import type { BuiltInRun } from '../views/start/BuiltInRun.ts';
+import { scenarioTitle } from '../views/shared/labels/scenarioTitle.ts';
+import type { BuiltInRun } from '../views/dialogs/start/BuiltInRun.ts';
 import { OWN_RUNS, type OwnRun } from './ownRuns.ts';
 
 const THUMBNAILS = pictureLines

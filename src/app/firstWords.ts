@@ -5,10 +5,10 @@
 import { english as app } from '../i18n/app/english.ts';
 import { english as live } from '../i18n/live/english.ts';
 import { english as notices } from '../i18n/notices/english.ts';
-import { english as cards } from '../views/cards/english.ts';
-import { english as faults } from '../views/faults/english.ts';
-import { english as shards } from '../views/shards/english.ts';
-import { english as stage } from '../views/stage/english.ts';
+import { english as cards } from '../views/picture/cards/english.ts';
+import { english as faults } from '../views/picture/faults/english.ts';
+import { english as shards } from '../views/sidePanel/nodes/english.ts';
+import { english as stage } from '../views/picture/ring/english.ts';
 import { english as headline } from '../sentences/headline/english.ts';
 import { english as topbar } from '../views/topbar/english.ts';
 import { english as fault } from '../i18n/faultWords.ts';

@@ -3,7 +3,7 @@
  * shortcut, command palette entry, help and data subscriptions are all derived from its
  * `panel.tsx`.
  */
-import type { Panel, PanelName } from '../views/panels/Panel.ts';
+import type { Panel, PanelName } from '../views/shared/panels/Panel.ts';
 
 /**
  * The order of the panels, both as tabs on a phone and as adjacent docked panels on a desktop.

@@ -1,5 +1,5 @@
 import { runStore, useRun, type RunState } from '../store/run.ts';
-import type { Panel } from '../views/panels/Panel.ts';
+import type { Panel } from '../views/shared/panels/Panel.ts';
 import { PANELS } from './panels.ts';
 
 /** Whether a panel applies to the open run. If not, it has no tab, shortcut or command. */

@@ -9,7 +9,7 @@ import {
 import { openDialog } from '../store/layout.ts';
 import { notify } from '../store/notices.ts';
 import { runStore } from '../store/run.ts';
-import { manyRunsStore, openQuestion } from '../store/runs/manyRuns.ts';
+import { manyRunsStore, openQuestion } from '../store/manyRuns/manyRuns.ts';
 import { download } from './download.ts';
 
 /** Ends the link of an experiment that has not been started. Such a link only fills in the form. */

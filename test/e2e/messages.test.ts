@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { axeOf } from './axeOf.ts';
 import type { TimedInput } from '../../src/protocol/WorldInput.ts';
-import { chinese } from '../../src/views/messages/chinese.ts';
+import { chinese } from '../../src/views/tabs/messages/chinese.ts';
 import { chooseMore, clockOf, openPage, playButton, showView } from './controls.ts';
 import { test } from './fixtures.ts';
 import { linkTo } from './linkTo.ts';

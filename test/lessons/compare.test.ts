@@ -5,7 +5,7 @@ import { CUT_OFF } from '../../src/lessons/failover/cutOff.ts';
 import { NODE_TIMEOUT } from '../../src/lessons/failover/nodeTimeout.ts';
 import { SAME_FAILURE } from '../../src/lessons/servers/sameFailure.ts';
 import { PAYMENT } from '../../src/lessons/stories/payment.ts';
-import { describeOutcome } from '../../src/views/compare/describeOutcome.ts';
+import { describeOutcome } from '../../src/views/whatIf/compare/describeOutcome.ts';
 import { LessonBench } from '../support/LessonBench.ts';
 import { pairOf, sidesOf } from '../support/pairs/pairBench.ts';
 import { startWords } from '../support/startWords.ts';

@@ -7,7 +7,7 @@ import { RANKS } from '../../src/lessons/cluster/ranks.ts';
 import { WHO_DECIDES } from '../../src/lessons/sentinel/whoDecides.ts';
 import { withheldAt } from '../../src/lessons/withheld.ts';
 import { TraceList } from '../../src/store/trace.ts';
-import { readCards } from '../../src/views/cards/readCards.ts';
+import { readCards } from '../../src/views/picture/cards/readCards.ts';
 import { saidBy, textOf } from '../support/cardsOf.ts';
 import { LessonBench } from '../support/LessonBench.ts';
 import { wallOf } from '../support/lessonWalk/walkLesson.ts';

@@ -6,14 +6,14 @@ import { commandText, replyText } from '../../src/formats/lessons/readableText.t
 import { readLesson } from '../../src/formats/lessons/readLesson.ts';
 import { hasPart, shownAt, type Part } from '../../src/formats/lessons/stepParts.ts';
 import { toBytes } from '../../src/formats/toBytes.ts';
-import { english as lessonWords } from '../../src/views/lesson/english.ts';
+import { english as lessonWords } from '../../src/views/learn/lesson/english.ts';
 import { addStrings, translatorFor } from '../../src/i18n/translate.ts';
 import { coursePositionOf, LESSONS } from '../../src/lessons/courses.ts';
 import { ONE_SERVER } from '../../src/lessons/failover/oneServer.ts';
 import { formatStep } from '../../src/lessons/formatStep.ts';
 import { LAST_WRITES } from '../../src/lessons/replication/lastWrites.ts';
-import { splitLead } from '../../src/views/lesson/splitLead.ts';
-import { whyNotDone } from '../../src/views/lesson/whyNotDone.ts';
+import { splitLead } from '../../src/views/learn/lesson/splitLead.ts';
+import { whyNotDone } from '../../src/views/learn/lesson/whyNotDone.ts';
 import { LessonBench } from '../support/LessonBench.ts';
 
 addStrings('en', { lesson: lessonWords });

@@ -2,8 +2,8 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { runJobs } from '../../src/analysis/experiments/Workers.ts';
 import { provideBackgroundHost } from '../../src/store/link/backgroundHost.ts';
 import { runStore } from '../../src/store/run.ts';
-import { acquirePool, keepPoolWarm, releasePool } from '../../src/store/runs/experimentPool.ts';
-import { manyRunsStore, playFullSeeds, stopPlaying } from '../../src/store/runs/manyRuns.ts';
+import { acquirePool, keepPoolWarm, releasePool } from '../../src/store/manyRuns/experimentPool.ts';
+import { manyRunsStore, playFullSeeds, stopPlaying } from '../../src/store/manyRuns/manyRuns.ts';
 import { answered } from '../support/manyRuns.ts';
 
 let workers = { started: 0, ended: 0 };

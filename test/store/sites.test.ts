@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { countSetup } from '../../src/formats/setup/countSetup.ts';
 import { readSettings } from '../../src/formats/settings/readSettings.ts';
-import { formOf, isOnlyWorkloadChanged, runOf } from '../../src/views/setup/setupForm.ts';
+import { formOf, isOnlyWorkloadChanged, runOf } from '../../src/views/dialogs/setup/setupForm.ts';
 import { DEFAULT_CLUSTER } from '../support/manyRuns.ts';
 
 const PLACED = countSetup(

@@ -13,7 +13,7 @@ import {
   type TimelineOptions,
 } from '../../src/views/timeline/readTimeline.ts';
 import { AUTOMATIC, type TimelineChoice } from '../../src/views/timeline/camera.ts';
-import { phaseRows, type PhaseRow } from '../../src/views/failover/phaseRows.ts';
+import { phaseRows, type PhaseRow } from '../../src/views/timeline/failover/phaseRows.ts';
 import { situationIn } from './headlineOf.ts';
 import type { ObservedRun } from './observedRun.ts';
 

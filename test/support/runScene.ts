@@ -1,11 +1,11 @@
-import { layoutWithSentinels } from '../../src/charts/stage/sentinelLayout.ts';
+import { layoutWithSentinels } from '../../src/charts/ring/sentinelLayout.ts';
 import { fillFrame } from '../../src/engine/index.ts';
 import { translatorFor } from '../../src/i18n/translate.ts';
 import { NodeField, readFrame, type FrameView } from '../../src/protocol/Frame.ts';
-import { field, type Scene } from '../../src/views/stage/Scene.ts';
-import { StageMotion } from '../../src/views/stage/StageMotion.ts';
-import { stageWords } from '../../src/views/stage/stageWords.ts';
-import { parseShape, shapeOf } from '../../src/views/stage/StageView.tsx';
+import { field, type Scene } from '../../src/views/picture/ring/Scene.ts';
+import { StageMotion } from '../../src/views/picture/ring/StageMotion.ts';
+import { stageWords } from '../../src/views/picture/ring/stageWords.ts';
+import { parseShape, shapeOf } from '../../src/views/picture/ring/StageView.tsx';
 import { DrawingLog } from './DrawingLog.ts';
 import type { ObservedRun } from './observedRun.ts';
 

@@ -1,10 +1,10 @@
 import { english } from '../../src/app/words.ts';
-import { layoutWithSentinels } from '../../src/charts/stage/sentinelLayout.ts';
+import { layoutWithSentinels } from '../../src/charts/ring/sentinelLayout.ts';
 import { FrameHeader, NodeField, ProcessState, type FrameView } from '../../src/protocol/Frame.ts';
 import type { SentinelView } from '../../src/protocol/sentinel/SentinelView.ts';
 import type { ClientsSummary } from '../../src/protocol/ClientsSummary.ts';
-import type { Scene } from '../../src/views/stage/Scene.ts';
-import { stageWords } from '../../src/views/stage/stageWords.ts';
+import type { Scene } from '../../src/views/picture/ring/Scene.ts';
+import { stageWords } from '../../src/views/picture/ring/stageWords.ts';
 import { emptySummary } from './emptySummary.ts';
 import { fakeRun } from './traceFixtures.ts';
 import { addStrings, translatorFor } from '../../src/i18n/translate.ts';

@@ -8,9 +8,9 @@ import { describeRemedy } from '../../src/sentences/diagnosis/diagnosisWords.ts'
 import { describeBriefly, describeOutcome } from '../../src/sentences/diagnosis/effectWords.ts';
 import { castOf } from '../../src/sentences/headline/Cast.ts';
 import { formatHeadline, formatSuggestion } from '../../src/sentences/headline/headlineWords.ts';
-import type { CardsModel } from '../../src/views/cards/CardsModel.ts';
-import { wordingsOf } from '../../src/views/cards/Phrase.ts';
-import { readCards } from '../../src/views/cards/readCards.ts';
+import type { CardsModel } from '../../src/views/picture/cards/CardsModel.ts';
+import { wordingsOf } from '../../src/views/picture/cards/Phrase.ts';
+import { readCards } from '../../src/views/picture/cards/readCards.ts';
 import { judgeCards, phrasesOfCard, placedPhrases } from './cards/judgeCards.ts';
 import type { RecordedRun } from './evidence/RecordedRun.ts';
 import { judgeHeadline } from './headline/judgeHeadline.ts';

@@ -5,7 +5,7 @@ import { readFrame } from '../../src/protocol/Frame.ts';
 import { applyClientSeconds } from '../../src/store/clientSeconds.ts';
 import { runStore } from '../../src/store/run.ts';
 import { applyTrace, traceStore } from '../../src/store/trace.ts';
-import type { RunAtMoment } from '../../src/views/cards/Moment.ts';
+import type { RunAtMoment } from '../../src/views/picture/cards/Moment.ts';
 import type { RecordedRun } from './evidence/RecordedRun.ts';
 
 /** The views cache by this number. It starts far above those that tests use. */

@@ -2,8 +2,8 @@
  * The zoom camera for a large cluster. As it zooms in, dots become full node symbols, then gain
  * names, then status text.
  */
-import { labelPx, type NodePosition, type StageLayout } from '../stage/stageLayout.ts';
-import type { Point } from '../stage/stagePick.ts';
+import { labelPx, type NodePosition, type StageLayout } from '../ring/stageLayout.ts';
+import type { Point } from '../ring/stagePick.ts';
 import type { Column, LargeLayout } from './largeLayout.ts';
 
 export interface Camera {

@@ -4,9 +4,9 @@
  * trees, as in a small cluster, if there is enough space, and in rows otherwise.
  */
 import { isSentinel } from '../../protocol/deployment.ts';
-import type { NodePosition } from '../stage/stageLayout.ts';
-import type { Point } from '../stage/stagePick.ts';
-import { layoutWithSentinels } from '../stage/sentinelLayout.ts';
+import type { NodePosition } from '../ring/stageLayout.ts';
+import type { Point } from '../ring/stagePick.ts';
+import { layoutWithSentinels } from '../ring/sentinelLayout.ts';
 import { hasShardColours, type LargeCluster } from './groupLargeCluster.ts';
 
 export interface Column {

@@ -5,8 +5,8 @@
  */
 import { polygonHull } from 'd3-polygon';
 import type { LinkFault } from '../../protocol/WorldInput.ts';
-import type { Point } from '../stage/stagePick.ts';
-import { layoutPartitionLine, type PartitionLine } from '../stage/partitionLines.ts';
+import type { Point } from '../ring/stagePick.ts';
+import { layoutPartitionLine, type PartitionLine } from '../ring/partitionLines.ts';
 import type { LargeView } from './camera.ts';
 import type { LargeCluster } from './groupLargeCluster.ts';
 

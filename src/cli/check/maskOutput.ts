@@ -3,7 +3,7 @@ import { inflateRawSync } from 'node:zlib';
 import { english as check } from '../../sentences/check/checkStrings.ts';
 import { english as diagnosis } from '../../sentences/diagnosis/english.ts';
 import { english as headline } from '../../sentences/headline/english.ts';
-import { english as safety } from '../../sentences/safety/english.ts';
+import { english as safety } from '../../sentences/resilience/english.ts';
 import { english as texts } from '../../sentences/texts/english.ts';
 import { mapTexts } from '../../twin/secrets/mapTexts.ts';
 import type { Secrets } from '../../twin/secrets/Secrets.ts';

@@ -1,7 +1,7 @@
 /** Formats the report for a terminal. The findings come first, and `--verbose` adds the rest. */
 import { bidiIsolate } from '../../base/bidiIsolate.ts';
 import { SECOND_US } from '../../base/timeUnits.ts';
-import { formatOutage } from '../../sentences/safety/resilienceWords.ts';
+import { formatOutage } from '../../sentences/resilience/resilienceWords.ts';
 import type { Mode } from '../../protocol/deployment.ts';
 import { SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
 import type { ExplainedRemedy } from '../../sentences/explainWords.ts';

@@ -6,7 +6,7 @@ import {
   describeUpgradeVerdict,
   upgradeWordsOf,
 } from '../../sentences/check/upgradeFindingWords.ts';
-import { lastRollbackStep, type UpgradeWords } from '../../sentences/safety/UpgradeWords.ts';
+import { lastRollbackStep, type UpgradeWords } from '../../sentences/resilience/UpgradeWords.ts';
 import type { DeploymentResult } from '../../twin/check/CheckResult.ts';
 import type { UpgradeResult } from '../../twin/check/checkUpgrade.ts';
 import { describeFact } from '../../sentences/texts/textWords.ts';

@@ -12,23 +12,23 @@ import { runsPlayed, type Experiment } from '../../analysis/experiments/Experime
 import { CONFIDENCE_PERCENT, forecastOf } from '../../analysis/experiments/forecast.ts';
 import { checkRequirements } from '../../analysis/experiments/requirements.ts';
 import type { Losses, WorstSearch } from '../../analysis/experiments/WorstSearch.ts';
-import { english } from '../../sentences/runs/english.ts';
-import { metricRows } from '../../sentences/runs/metricRows.ts';
+import { english } from '../../sentences/manyRuns/english.ts';
+import { metricRows } from '../../sentences/manyRuns/metricRows.ts';
 import {
   describeAnswer,
   describeInvalid,
   describeWarnings,
-} from '../../sentences/runs/describeAnswer.ts';
-import { describeBasis } from '../../sentences/runs/describeBasis.ts';
-import { describeForecast } from '../../sentences/runs/describeForecast.ts';
+} from '../../sentences/manyRuns/describeAnswer.ts';
+import { describeBasis } from '../../sentences/manyRuns/describeBasis.ts';
+import { describeForecast } from '../../sentences/manyRuns/describeForecast.ts';
 import {
   captionOf,
   describeChoice,
   describeSequence,
   formatDistributionInline,
   withRange,
-} from '../../sentences/runs/describeQuestion.ts';
-import { withTypedSettings } from '../../sentences/runs/describeSettings.ts';
+} from '../../sentences/manyRuns/describeQuestion.ts';
+import { withTypedSettings } from '../../sentences/manyRuns/describeSettings.ts';
 import { textTable } from '../textTable.ts';
 
 export function englishWords(): T {

@@ -1,6 +1,6 @@
 import type { Experiment } from '../../analysis/experiments/Experiment.ts';
 import type { Share } from '../../analysis/experiments/ManyRuns.ts';
-import { describeProgress } from '../../sentences/runs/describeProgress.ts';
+import { describeProgress } from '../../sentences/manyRuns/describeProgress.ts';
 import { englishWords } from './answerText.ts';
 
 /** Returns a function that describes the progress of an experiment that is about to start. */

@@ -32,14 +32,14 @@ import {
   describeWarning,
   formatOutage,
   listNodes,
-} from '../safety/resilienceWords.ts';
+} from '../resilience/resilienceWords.ts';
 import {
   describeRemedies,
   describeRestart,
   describeRestartCause,
   describeRestartEffect,
   describeRestartVerdict,
-} from '../safety/restartWords.ts';
+} from '../resilience/restartWords.ts';
 import { describeAdvice, describeFact } from '../texts/textWords.ts';
 import { describeStated, paragraphOf, wordsOf } from './findingWords.ts';
 import { describeUpgradeFinding } from './upgradeFindingWords.ts';

@@ -1,6 +1,6 @@
 import { addStrings, translatorFor, type T } from '../../i18n/translate.ts';
 import { nodeEnglish } from '../nodeEnglish.ts';
-import { english as safety } from '../safety/english.ts';
+import { english as safety } from '../resilience/english.ts';
 import { english as texts } from '../texts/english.ts';
 import { english as check } from './checkStrings.ts';
 import { SIMULATED_WRITES } from './simulatedWrites.ts';

@@ -5,7 +5,7 @@ import type { TestedFix } from '../../twin/check/TestedFix.ts';
 import type { Evidence } from '../../twin/check/TwinFinding.ts';
 import type { Fact } from '../../twin/texts/TextReading.ts';
 import type { ProblemWords } from '../explainWords.ts';
-import { formatOutage } from '../safety/resilienceWords.ts';
+import { formatOutage } from '../resilience/resilienceWords.ts';
 import { describeAdvice, describeDetail, describeFact } from '../texts/textWords.ts';
 
 export function wordsOf(title: string, detail = '', fix = ''): ProblemWords {

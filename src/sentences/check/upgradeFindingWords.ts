@@ -5,8 +5,8 @@ import type { DeploymentResult } from '../../twin/check/CheckResult.ts';
 import type { UpgradeResult } from '../../twin/check/checkUpgrade.ts';
 import type { Evidence } from '../../twin/check/TwinFinding.ts';
 import type { ProblemWords } from '../explainWords.ts';
-import { formatOutage } from '../safety/resilienceWords.ts';
-import { UpgradeWords } from '../safety/UpgradeWords.ts';
+import { formatOutage } from '../resilience/resilienceWords.ts';
+import { UpgradeWords } from '../resilience/UpgradeWords.ts';
 import { describeFact } from '../texts/textWords.ts';
 import { paragraphOf, wordsOf } from './findingWords.ts';
 

@@ -1,12 +1,12 @@
 import { useMemo, type ReactNode } from 'react';
 import type { Room } from '../../charts/cards/layoutCards.ts';
-import { shapesOf } from '../../views/cards/arrangeCards.ts';
-import { arrangeStaged } from '../../views/cards/arrangeStaged.ts';
-import { CardSurface, type SurfaceProps } from '../../views/cards/CardSurface.tsx';
-import { ConsoleCard } from '../../views/cards/ConsoleCard.tsx';
-import styles from '../../views/cards/Picture.module.css';
-import { useArranged } from '../../views/cards/useArranged.ts';
-import { useFit } from '../../views/cards/useFit.ts';
+import { shapesOf } from '../../views/picture/cards/arrangeCards.ts';
+import { arrangeStaged } from '../../views/picture/cards/arrangeStaged.ts';
+import { CardSurface, type SurfaceProps } from '../../views/picture/cards/CardSurface.tsx';
+import { ConsoleCard } from '../../views/picture/cards/ConsoleCard.tsx';
+import styles from '../../views/picture/cards/Picture.module.css';
+import { useArranged } from '../../views/picture/cards/useArranged.ts';
+import { useFit } from '../../views/picture/cards/useFit.ts';
 
 /**
  * The rooms for which a figure's cards are laid out, on a wide screen and on a phone. The picture is

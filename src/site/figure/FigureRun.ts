@@ -15,8 +15,8 @@ import type { TransportState } from '../../protocol/messages.ts';
 import { LESSON_SEED } from '../../store/lesson/lesson.ts';
 import { RemoteRun } from '../../store/link/RemoteRun.ts';
 import { WorkerLink, type EventSink, type WorkerPort } from '../../store/link/WorkerLink.ts';
-import type { PictureSource } from '../../views/cards/PictureSource.ts';
-import { remoteReader } from '../../views/cards/remoteReader.ts';
+import type { PictureSource } from '../../views/picture/cards/PictureSource.ts';
+import { remoteReader } from '../../views/picture/cards/remoteReader.ts';
 
 /** `asking` waits for the step's button, and `over` is the last step. */
 export type FigureStatus = 'opening' | 'asking' | 'playing' | 'paused' | 'over' | 'failed';

@@ -2,7 +2,7 @@
 import { formatStep, stepText, type FormatMetric } from '../../lessons/formatStep.ts';
 import type { LessonState } from '../../lessons/LessonState.ts';
 import type { RunFacts } from '../../protocol/claims/RunFacts.ts';
-import { formatMetric } from '../../views/labels/useLocalized.ts';
+import { formatMetric } from '../../views/shared/labels/useLocalized.ts';
 import type { SiteLanguage } from '../words.ts';
 
 /** A number stays on one line with its unit. */

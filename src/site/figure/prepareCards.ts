@@ -1,8 +1,8 @@
 import { addStrings } from '../../i18n/translate.ts';
 import { setCurrentLanguage } from '../../i18n/useT.ts';
 import { prefetchLazyParts } from '../../ui/lazy.tsx';
-import { chinese } from '../../views/cards/chinese.ts';
-import { english } from '../../views/cards/english.ts';
+import { chinese } from '../../views/picture/cards/chinese.ts';
+import { english } from '../../views/picture/cards/english.ts';
 import { LANGUAGE_TAGS, type SiteLanguage } from '../words.ts';
 
 /** Loads the strings and the parts of the picture, so that its first render is complete. */

@@ -29,7 +29,7 @@ import { closeLesson } from '../lesson/playLesson.ts';
 import { askHost, isReplacingRun } from '../link/link.ts';
 import { factsOfNow } from '../nodeFacts.ts';
 import { historyKeyOf, inputsOfBranch, runStore } from '../run.ts';
-import { WorkerPool } from '../runs/WorkerPool.ts';
+import { WorkerPool } from '../manyRuns/WorkerPool.ts';
 import { selectNode } from '../selection.ts';
 import { challengeRecord, recordCheck, recordProgress } from './challengeRecords.ts';
 import { migrateSiteDraft } from './migrateSiteDraft.ts';

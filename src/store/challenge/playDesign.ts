@@ -7,7 +7,7 @@ import { worstRunOf, type WorstRun } from '../../lessons/challenges/designResult
 import { resultsOf } from '../../lessons/challenges/judge.ts';
 import type { PlaybackSegment } from '../../protocol/messages.ts';
 import { askHost } from '../link/link.ts';
-import { opensAtUs } from '../runs/manyRuns.ts';
+import { opensAtUs } from '../manyRuns/manyRuns.ts';
 import { attemptStore, showTestRun, useAttempt } from './playChallenge.ts';
 
 /** The real time that the part of a run after its first fault may take. A longer run is sped up. */

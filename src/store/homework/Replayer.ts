@@ -2,7 +2,7 @@
 import { fail } from '../../base/Result.ts';
 import { keyOf, replay, type Attempt, type Replay } from '../../lessons/homework/replay.ts';
 import type { Answer } from '../../protocol/messages.ts';
-import { WorkerPool } from '../runs/WorkerPool.ts';
+import { WorkerPool } from '../manyRuns/WorkerPool.ts';
 
 /**
  * The longest time for one replay. The largest built-in lesson needs a fraction of it, but an

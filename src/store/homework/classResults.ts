@@ -19,7 +19,7 @@ import { RELEASED_VERSIONS } from '../../lessons/released/releasedVersions.table
 import { openRun } from '../actions.ts';
 import { openDialog } from '../layout.ts';
 import { notify } from '../notices.ts';
-import { openQuestion } from '../runs/manyRuns.ts';
+import { openQuestion } from '../manyRuns/manyRuns.ts';
 import { Replayer } from './Replayer.ts';
 
 interface ClassResults {

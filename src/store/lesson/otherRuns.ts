@@ -7,7 +7,7 @@ import { createStore } from 'zustand/vanilla';
 import type { SuspendedLesson } from '../../lessons/LessonPlayer.ts';
 import { playOtherSeeds, type OtherRun } from '../../lessons/otherSeeds.ts';
 import type { RequestError } from '../../protocol/messages.ts';
-import { WorkerPool } from '../runs/WorkerPool.ts';
+import { WorkerPool } from '../manyRuns/WorkerPool.ts';
 import { lessonStore } from './lesson.ts';
 
 export interface OtherRuns {

@@ -9,7 +9,7 @@ import {
 } from 'react';
 import { createPortal } from 'react-dom';
 import { runStore } from '../../store/run.ts';
-import { useIsPresenting } from '../runData/useIsPresenting.ts';
+import { useIsPresenting } from '../shared/runData/useIsPresenting.ts';
 import { RunStatus } from './RunStatus.tsx';
 import styles from './HeadlineBar.module.css';
 import { ActionButtons } from './ActionButtons.tsx';

@@ -4,8 +4,11 @@ import { useT } from '../../i18n/useT.ts';
 import { frames } from '../../store/link/link.ts';
 import { useRun, type RunState } from '../../store/run.ts';
 import { isFullyAvailable } from '../../analysis/headline/downtime.ts';
-import { useLargeCluster, useClusterStatus } from '../large/largeClusterNow.ts';
-import { formatRecoveryAction, formatMassFailure } from '../large/formatMassFailure.ts';
+import { useLargeCluster, useClusterStatus } from '../shared/largeCluster/largeClusterNow.ts';
+import {
+  formatRecoveryAction,
+  formatMassFailure,
+} from '../shared/largeCluster/formatMassFailure.ts';
 import { faultsApplied, useHeadline } from './useHeadline.ts';
 import { HeadlineRow } from './HeadlineRow.tsx';
 import { headlineText } from './headlineText.ts';

@@ -4,7 +4,7 @@ import { coverSide } from '../../store/layout.ts';
 import { nameOf } from '../../store/nodeNames.ts';
 import { useRun } from '../../store/run.ts';
 import { warningOf } from '../../analysis/headline/findings.ts';
-import { describeLoss, describeWarning } from '../../sentences/safety/resilienceWords.ts';
+import { describeLoss, describeWarning } from '../../sentences/resilience/resilienceWords.ts';
 import { Action } from './Action.ts';
 import { HeadlineRow } from './HeadlineRow.tsx';
 

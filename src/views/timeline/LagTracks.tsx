@@ -8,7 +8,7 @@ import { onTick } from '../../store/link/frameLoop.ts';
 import { frames } from '../../store/link/link.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { LiveText } from '../../ui/LiveText.tsx';
-import { lagUsAt } from '../runData/lagSamples.ts';
+import { lagUsAt } from '../shared/runData/lagSamples.ts';
 import { drawSamples, SeriesTrack } from './SeriesTrack.tsx';
 import styles from './Timeline.module.css';
 

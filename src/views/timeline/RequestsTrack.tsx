@@ -5,7 +5,7 @@ import { useT } from '../../i18n/useT.ts';
 import { SAMPLE_US } from '../../protocol/ClientsSummary.ts';
 import type { ClientSecond } from '../../protocol/messages.ts';
 import { knownSeconds } from '../../store/clientSeconds.ts';
-import type { LaneSpan } from '../failover/laneRows.ts';
+import type { LaneSpan } from './failover/laneRows.ts';
 import { drawSamples, SeriesTrack, type Samples } from './SeriesTrack.tsx';
 
 const SAMPLES_PER_SECOND = SECOND_US / SAMPLE_US;

@@ -5,8 +5,8 @@ import { runClock } from '../../store/time/runClock.ts';
 import { LiveCanvas, type Surface } from '../../ui/LiveCanvas.tsx';
 import { LiveText } from '../../ui/LiveText.tsx';
 import { withAlpha } from '../../ui/withAlpha.ts';
-import type { LaneRow } from '../failover/laneRows.ts';
-import { Lane } from '../failover/Rows.tsx';
+import type { LaneRow } from './failover/laneRows.ts';
+import { Lane } from './failover/Rows.tsx';
 import { currentView, knownUs } from './camera.ts';
 import styles from './Timeline.module.css';
 

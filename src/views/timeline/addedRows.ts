@@ -13,17 +13,17 @@ import type { TrackName } from '../../store/layout.ts';
 import { runStore } from '../../store/run.ts';
 import type { ShownFuture } from '../../store/time/future.ts';
 import { TraceList } from '../../store/trace.ts';
-import { fullSyncRows } from '../failover/fullSyncRows.ts';
+import { fullSyncRows } from './failover/fullSyncRows.ts';
 import {
   grainOf,
   nodeRow,
   type LaneFacts,
   type LaneRow,
   type LaneSpan,
-} from '../failover/laneRows.ts';
-import { shardRow } from '../failover/requestRows.ts';
-import { serviceLabels } from '../labels/serviceWords.ts';
-import { emptyModel, FollowedModel } from '../runData/FollowedModel.ts';
+} from './failover/laneRows.ts';
+import { shardRow } from './failover/requestRows.ts';
+import { serviceLabels } from '../shared/labels/serviceWords.ts';
+import { emptyModel, FollowedModel } from '../shared/runData/FollowedModel.ts';
 import { electionSpans, flagRows } from './nodeActivity.ts';
 import type { TimelineRows } from './readTimeline.ts';
 import type { RunWords } from './useRunWords.ts';

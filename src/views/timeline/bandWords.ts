@@ -11,8 +11,8 @@ import {
 import type { SpanTrack } from '../../charts/timeline/SpanTrack.ts';
 import type { T } from '../../i18n/useT.ts';
 import { nameAt } from '../../protocol/deployment.ts';
-import { firstNames, NAMES_MAX } from '../large/firstNames.ts';
-import { siteName } from '../large/siteName.ts';
+import { firstNames, NAMES_MAX } from '../shared/largeCluster/firstNames.ts';
+import { siteName } from '../shared/largeCluster/siteName.ts';
 
 export interface BandMoment {
   readonly history: LargeClusterHistory;

@@ -20,7 +20,7 @@ import { shareUnchanged } from '../../store/shareUnchanged.ts';
 import { futureStore } from '../../store/time/future.ts';
 import { runClock } from '../../store/time/runClock.ts';
 import { isPast, resumeFromNow } from '../../store/time/toNow.ts';
-import { latestSummary } from '../runData/latestSummary.ts';
+import { latestSummary } from '../shared/runData/latestSummary.ts';
 
 export type TimelineMode = 'rollout' | 'failover' | 'whole' | 'live';
 

@@ -9,7 +9,7 @@ import { formatDuration } from '../../charts/time/formatTime.ts';
 import { translateCode, type T } from '../../i18n/useT.ts';
 import type { TraceEvent, TraceKind } from '../../protocol/Trace.ts';
 import type { TraceList } from '../../store/trace.ts';
-import { describeGroup, describeNodes } from '../large/describeGroup.ts';
+import { describeGroup, describeNodes } from '../shared/largeCluster/describeGroup.ts';
 
 /**
  * The kinds of trace event that have a dedicated sentence for a group of similar events. For other

@@ -2,7 +2,7 @@
 import { marksIn, spansIn, thinned, type TrackPeriod } from '../../charts/failover/laneSpans.ts';
 import type { SpanTrack } from '../../charts/timeline/SpanTrack.ts';
 import { ElectionSpan, VoteMark, type NodeLane } from '../../charts/timeline/TimelineModel.ts';
-import { grainOf, type LaneFacts, type LaneRow, type LaneSpan } from '../failover/laneRows.ts';
+import { grainOf, type LaneFacts, type LaneRow, type LaneSpan } from './failover/laneRows.ts';
 
 function periodsOf({ view }: LaneFacts, track: SpanTrack): readonly TrackPeriod[] {
   return thinned(spansIn(track, view), grainOf(view), ({ value }) => value);

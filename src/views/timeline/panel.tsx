@@ -1,5 +1,5 @@
 import { lazyComponent } from '../../ui/lazy.tsx';
-import type { Panel } from '../panels/Panel.ts';
+import type { Panel } from '../shared/panels/Panel.ts';
 
 /** The timeline's code is loaded right after the first paint. */
 export const Timeline = lazyComponent(() => import('./Timeline.tsx').then((part) => part.Timeline));

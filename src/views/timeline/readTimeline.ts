@@ -16,17 +16,17 @@ import { knownSeconds } from '../../store/clientSeconds.ts';
 import type { TrackName } from '../../store/layout.ts';
 import { nameOf } from '../../store/nodeNames.ts';
 import { traceStore } from '../../store/trace.ts';
-import { isLossShown } from '../failover/isLossShown.ts';
-import { dropSpans } from '../failover/dropSpans.ts';
-import { fullSyncNote, fullSyncRows } from '../failover/fullSyncRows.ts';
+import { isLossShown } from './failover/isLossShown.ts';
+import { dropSpans } from './failover/dropSpans.ts';
+import { fullSyncNote, fullSyncRows } from './failover/fullSyncRows.ts';
 import {
   networkRows,
   nodeRows,
   type LaneFacts,
   type LaneRow,
   type LaneSpan,
-} from '../failover/laneRows.ts';
-import { listEpisodes } from '../failover/listEpisodes.ts';
+} from './failover/laneRows.ts';
+import { listEpisodes } from './failover/listEpisodes.ts';
 import {
   endMark,
   leadInMarks,
@@ -34,12 +34,12 @@ import {
   phaseTracks,
   startMark,
   type PhaseRow,
-} from '../failover/phaseRows.ts';
-import { timeoutOf } from '../failover/phaseWords.ts';
-import { allShardsRow, requestRows } from '../failover/requestRows.ts';
-import { rolloutNodeRows, rolloutNote, rolloutWriteRows } from '../failover/rolloutRows.ts';
-import { memoizeLast } from '../large/largeClusterNow.ts';
-import { FollowedModel } from '../runData/FollowedModel.ts';
+} from './failover/phaseRows.ts';
+import { timeoutOf } from './failover/phaseWords.ts';
+import { allShardsRow, requestRows } from './failover/requestRows.ts';
+import { rolloutNodeRows, rolloutNote, rolloutWriteRows } from './failover/rolloutRows.ts';
+import { memoizeLast } from '../shared/largeCluster/largeClusterNow.ts';
+import { FollowedModel } from '../shared/runData/FollowedModel.ts';
 import { rowsRange, viewOf, type Framing, type TimelineChoice, type Zoom } from './camera.ts';
 import { resolveChoice } from './resolveChoice.ts';
 

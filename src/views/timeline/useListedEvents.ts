@@ -3,9 +3,9 @@ import { EventSums } from '../../charts/history/EventSums.ts';
 import { eventSeverity, Severity } from '../../charts/timeline/eventSeverity.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import { useTrace } from '../../store/trace.ts';
-import { useLargeCluster } from '../large/largeClusterNow.ts';
-import { useIsLargeCluster } from '../large/useIsLargeCluster.ts';
-import { usePicked } from '../runData/usePicked.ts';
+import { useLargeCluster } from '../shared/largeCluster/largeClusterNow.ts';
+import { useIsLargeCluster } from '../shared/largeCluster/useIsLargeCluster.ts';
+import { usePicked } from '../shared/runData/usePicked.ts';
 import type { RunWords } from './useRunWords.ts';
 
 interface ListedEvents {

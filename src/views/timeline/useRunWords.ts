@@ -7,11 +7,11 @@ import type { TraceEvent } from '../../protocol/Trace.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { useRun } from '../../store/run.ts';
 import { traceStore } from '../../store/trace.ts';
-import { largeClusterNow } from '../large/largeClusterNow.ts';
-import { describeGroup } from '../large/describeGroup.ts';
+import { largeClusterNow } from '../shared/largeCluster/largeClusterNow.ts';
+import { describeGroup } from '../shared/largeCluster/describeGroup.ts';
 import { actionsLabel, sumText } from './largeEventText.ts';
-import { eventText, faultLabel } from '../labels/eventText.ts';
-import { hasNamedShards } from '../labels/shardNamer.ts';
+import { eventText, faultLabel } from '../shared/labels/eventText.ts';
+import { hasNamedShards } from '../shared/labels/shardNamer.ts';
 
 export interface RunWords {
   readonly nameOf: (node: number) => string;

@@ -4,7 +4,7 @@ import type { ScenarioGroup } from '../../scenarios/scenarioGroups.ts';
 import { useRun } from '../../store/run.ts';
 import { useSettings } from '../../store/settings.ts';
 import { Button } from '../../ui/Button.tsx';
-import { scenarioOf } from '../labels/scenarioTitle.ts';
+import { scenarioOf } from '../shared/labels/scenarioTitle.ts';
 import styles from './ScenarioLine.module.css';
 import { openScenario, serverOfRun } from '../../store/chosenServer.ts';
 import { DEFAULT_SERVER, SERVER_LABELS } from '../../protocol/servers/serverNames.ts';

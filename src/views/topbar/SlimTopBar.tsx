@@ -13,7 +13,7 @@ import { useShownTest } from '../../store/challenge/shownTest.ts';
 import { challengeOf, useLesson } from '../../store/lesson/lesson.ts';
 import { Button } from '../../ui/Button.tsx';
 import { useIsNarrow } from '../../ui/useMedia.ts';
-import { useIsPresenting } from '../runData/useIsPresenting.ts';
+import { useIsPresenting } from '../shared/runData/useIsPresenting.ts';
 import { Clock } from './Clock.tsx';
 import { MoreMenu } from './MoreMenu.tsx';
 import { SpeedMenu } from './SpeedMenu.tsx';

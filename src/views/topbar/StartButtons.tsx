@@ -3,7 +3,7 @@ import { useT } from '../../i18n/useT.ts';
 import { openDialog, openStart, useLayout, type StartPart } from '../../store/layout.ts';
 import { useRun } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
-import { scenarioTitle } from '../labels/scenarioTitle.ts';
+import { scenarioTitle } from '../shared/labels/scenarioTitle.ts';
 import styles from './TopBar.module.css';
 import { ServerMenu } from './ServerMenu.tsx';
 

@@ -4,7 +4,7 @@ import { compareOpenRun } from '../../store/compare/compareOpenRun.ts';
 import { showSafety } from '../../store/headline/showSafety.ts';
 import { openDialog } from '../../store/layout.ts';
 import { useRun } from '../../store/run.ts';
-import { useManyRuns } from '../../store/runs/manyRuns.ts';
+import { useManyRuns } from '../../store/manyRuns/manyRuns.ts';
 import { DropItem } from '../../ui/DropMenu.tsx';
 import { hidesCause } from '../../store/challenge/rules.ts';
 import { useLesson } from '../../store/lesson/lesson.ts';

@@ -14,9 +14,9 @@ import { RECORDED_OUTAGES } from '../../../src/analysis/experiments/recordedOuta
 import { experimentRows, runRows } from '../../../src/analysis/experiments/runRows.ts';
 import { builtInQuestion } from '../../../src/analysis/experiments/builtInQuestions.ts';
 import type { Workers } from '../../../src/analysis/experiments/Workers.ts';
-import { english } from '../../../src/sentences/runs/english.ts';
-import { describeAnswer } from '../../../src/sentences/runs/describeAnswer.ts';
-import { formatDistribution } from '../../../src/sentences/runs/describeQuestion.ts';
+import { english } from '../../../src/sentences/manyRuns/english.ts';
+import { describeAnswer } from '../../../src/sentences/manyRuns/describeAnswer.ts';
+import { formatDistribution } from '../../../src/sentences/manyRuns/describeQuestion.ts';
 import {
   answered,
   caseOf,

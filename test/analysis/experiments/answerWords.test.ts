@@ -14,12 +14,12 @@ import { readFaults } from '../../../src/formats/faults/readFaults.ts';
 import { readSettings } from '../../../src/formats/settings/readSettings.ts';
 import { builtInQuestion } from '../../../src/analysis/experiments/builtInQuestions.ts';
 import { runStore } from '../../../src/store/run.ts';
-import { chooseSeeds, chooseTopic, manyRunsStore } from '../../../src/store/runs/manyRuns.ts';
-import { chinese } from '../../../src/sentences/runs/chinese.ts';
-import { english } from '../../../src/sentences/runs/english.ts';
-import { describeAnswer } from '../../../src/sentences/runs/describeAnswer.ts';
-import { describeBasis, describeUnwritten } from '../../../src/sentences/runs/describeBasis.ts';
-import { captionOf, describeSequence } from '../../../src/sentences/runs/describeQuestion.ts';
+import { chooseSeeds, chooseTopic, manyRunsStore } from '../../../src/store/manyRuns/manyRuns.ts';
+import { chinese } from '../../../src/sentences/manyRuns/chinese.ts';
+import { english } from '../../../src/sentences/manyRuns/english.ts';
+import { describeAnswer } from '../../../src/sentences/manyRuns/describeAnswer.ts';
+import { describeBasis, describeUnwritten } from '../../../src/sentences/manyRuns/describeBasis.ts';
+import { captionOf, describeSequence } from '../../../src/sentences/manyRuns/describeQuestion.ts';
 import { answered, questionOf, DEFAULT_CLUSTER, valueOf } from '../../support/manyRuns.ts';
 
 function words(language: 'en' | 'zh' = 'en') {

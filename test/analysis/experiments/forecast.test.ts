@@ -11,7 +11,7 @@ import { answerJson, englishWords } from '../../../src/cli/try/answerText.ts';
 import { progressLine } from '../../../src/cli/try/progressLine.ts';
 import type { Question } from '../../../src/formats/questions/Question.ts';
 import type { RunMetrics } from '../../../src/protocol/Measuring.ts';
-import { describeForecast } from '../../../src/sentences/runs/describeForecast.ts';
+import { describeForecast } from '../../../src/sentences/manyRuns/describeForecast.ts';
 import { answered, caseOf, questionOf, valueOf } from '../../support/manyRuns.ts';
 
 type MetricsOf = (seed: number) => Partial<RunMetrics>;

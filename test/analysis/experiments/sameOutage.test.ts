@@ -9,7 +9,7 @@ import { engineApi } from '../../../src/engine/engineApi.ts';
 import { unwrapOrThrow } from '../../../src/formats/InputError.ts';
 import { translatorFor } from '../../../src/i18n/translate.ts';
 import type { ResilienceReport } from '../../../src/protocol/ResilienceReport.ts';
-import { describeRisk } from '../../../src/sentences/safety/resilienceWords.ts';
+import { describeRisk } from '../../../src/sentences/resilience/resilienceWords.ts';
 import type { ObservedRun } from '../../support/observedRun.ts';
 import { textOf as headlineOf } from '../../support/headlineOf.ts';
 import { timelineOf } from '../../support/overviewOf.ts';

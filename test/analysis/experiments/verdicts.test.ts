@@ -5,8 +5,8 @@ import { experimentRows } from '../../../src/analysis/experiments/runRows.ts';
 import { answerJson, answerText } from '../../../src/cli/try/answerText.ts';
 import type { Question } from '../../../src/formats/questions/Question.ts';
 import { addStrings, translatorFor } from '../../../src/i18n/translate.ts';
-import { chinese } from '../../../src/sentences/runs/chinese.ts';
-import { describeAnswer } from '../../../src/sentences/runs/describeAnswer.ts';
+import { chinese } from '../../../src/sentences/manyRuns/chinese.ts';
+import { describeAnswer } from '../../../src/sentences/manyRuns/describeAnswer.ts';
 import { answered, caseOf } from '../../support/manyRuns.ts';
 
 const NO_LOSS = { figure: 'lost', atMost: 0, percent: 100, case: null } as const;

@@ -2,8 +2,8 @@
 import { beforeAll, expect, test } from 'vitest';
 import { translatorFor } from '../../../src/i18n/translate.ts';
 import { FAULT_ROWS } from '../../../src/protocol/faults/faults.table.ts';
-import { findingsOf } from '../../../src/views/cards/slotFindings.ts';
-import { outageLabels } from '../../../src/views/labels/serviceWords.ts';
+import { findingsOf } from '../../../src/views/picture/cards/slotFindings.ts';
+import { outageLabels } from '../../../src/views/shared/labels/serviceWords.ts';
 import { modelOf, saidBy, scriptedRun, textOf as wordingOf } from '../../support/cardsOf.ts';
 import { textOf } from '../../support/headlineOf.ts';
 import { SENTINEL } from '../../support/headlineRuns.ts';

@@ -13,7 +13,10 @@ import { translatorFor } from '../../../src/i18n/translate.ts';
 import type { ResilienceReport } from '../../../src/protocol/ResilienceReport.ts';
 import type { RunSetup } from '../../../src/protocol/RunSetup.ts';
 import type { TimedInput } from '../../../src/protocol/WorldInput.ts';
-import { describeFix, describeObstacles } from '../../../src/sentences/safety/resilienceWords.ts';
+import {
+  describeFix,
+  describeObstacles,
+} from '../../../src/sentences/resilience/resilienceWords.ts';
 import { startWords } from '../../support/startWords.ts';
 import { at, cluster, plain, watched } from '../diagnosis/incidents.ts';
 

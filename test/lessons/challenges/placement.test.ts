@@ -9,7 +9,7 @@ import {
   withMove,
 } from '../../../src/lessons/challenges/challengeRuns.ts';
 import { decidedGoals } from '../../../src/lessons/challenges/designResults.ts';
-import { describeDesignResult } from '../../../src/views/challenge/describeDesignResult.ts';
+import { describeDesignResult } from '../../../src/views/learn/challenge/describeDesignResult.ts';
 import { addStrings, translatorFor } from '../../../src/i18n/translate.ts';
 import { english } from '../../../src/app/words.ts';
 import { challengeNamed, playDesign } from '../../support/playChallenge.ts';

@@ -8,8 +8,8 @@ import { setPresenting } from '../../../src/store/layout.ts';
 import { lessonStore } from '../../../src/store/lesson/lesson.ts';
 import { leaveLesson, openLesson } from '../../../src/store/lesson/playLesson.ts';
 import { workingStore } from '../../../src/store/lesson/working.ts';
-import { listenForClicker as listenInChallenge } from '../../../src/views/challenge/listenForClicker.ts';
-import { listenForClicker as listenInLesson } from '../../../src/views/lesson/listenForClicker.ts';
+import { listenForClicker as listenInChallenge } from '../../../src/views/learn/challenge/listenForClicker.ts';
+import { listenForClicker as listenInLesson } from '../../../src/views/learn/lesson/listenForClicker.ts';
 import { stubStorage } from '../../support/homework.ts';
 import { QuickHost } from '../../support/quickHost.ts';
 

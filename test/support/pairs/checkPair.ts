@@ -16,12 +16,12 @@ import type { Both, PairedRun, RunPair } from '../../../src/protocol/RunPair.ts'
 import { SERVER_NAMES } from '../../../src/protocol/servers/serverNames.ts';
 import { runStore } from '../../../src/store/run.ts';
 import { applyTrace } from '../../../src/store/trace.ts';
-import { english as phases } from '../../../src/views/phases/english.ts';
-import { english as compare } from '../../../src/views/compare/english.ts';
-import { outcomeRows } from '../../../src/views/compare/outcomeRows.ts';
-import type { Side } from '../../../src/views/compare/readSide.ts';
-import { english as failover } from '../../../src/views/failover/english.ts';
-import { formatLength, phaseRows } from '../../../src/views/failover/phaseRows.ts';
+import { english as phases } from '../../../src/views/timeline/phases/english.ts';
+import { english as compare } from '../../../src/views/whatIf/compare/english.ts';
+import { outcomeRows } from '../../../src/views/whatIf/compare/outcomeRows.ts';
+import type { Side } from '../../../src/views/whatIf/compare/readSide.ts';
+import { english as failover } from '../../../src/views/timeline/failover/english.ts';
+import { formatLength, phaseRows } from '../../../src/views/timeline/failover/phaseRows.ts';
 import { episodeOf, readTimeline } from '../../../src/views/timeline/readTimeline.ts';
 import { AUTOMATIC } from '../../../src/views/timeline/camera.ts';
 import { nodeEnglish } from '../../../src/sentences/nodeEnglish.ts';

@@ -10,7 +10,7 @@ import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
 import { SideHost } from '../../../src/store/compare/SideHost.ts';
 import { simulatePair } from '../../../src/store/compare/simulatePair.ts';
 import { provideBackgroundHost } from '../../../src/store/link/backgroundHost.ts';
-import { readSide, type Side } from '../../../src/views/compare/readSide.ts';
+import { readSide, type Side } from '../../../src/views/whatIf/compare/readSide.ts';
 import { QuickHost } from '../quickHost.ts';
 
 export function runOf(

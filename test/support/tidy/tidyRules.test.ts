@@ -41,7 +41,7 @@ describe('the import table', () => {
     ['src/protocol/Frame.ts', `import { micros } from '../base/units.ts';`],
     ['src/views/stage/Stage.tsx', `import { a } from '../slots/Slots.tsx';`],
     ['src/views/stage/Stage.tsx', `import { a } from '../../protocol/Frame.ts';`],
-    ['src/views/panels/Panel.ts', `import type { A } from '../stage/Stage.tsx';`],
+    ['src/views/shared/panels/Panel.ts', `import type { A } from '../stage/Stage.tsx';`],
     ['src/app/main.tsx', `await import('../engine/index.ts');`],
     ['src/charts/x.ts', `import * as d3 from 'd3-array';`],
     ['src/charts/x.ts', `import { a } from './y';`],

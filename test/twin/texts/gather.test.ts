@@ -9,8 +9,8 @@ import {
   type Gathered,
 } from '../../../src/twin/texts/gather.ts';
 import { readTexts } from '../../../src/twin/texts/readTexts.ts';
-import { formOf, runOf } from '../../../src/views/setup/setupForm.ts';
-import { withTexts } from '../../../src/views/setup/withTexts.ts';
+import { formOf, runOf } from '../../../src/views/dialogs/setup/setupForm.ts';
+import { withTexts } from '../../../src/views/dialogs/setup/withTexts.ts';
 import { connectReadingHost } from '../../support/readingHost.ts';
 import { engineChecks } from '../../../src/files/engineChecks.ts';
 

@@ -3,8 +3,8 @@ import { engineChecks } from '../../../src/files/engineChecks.ts';
 import { gather, NOTHING } from '../../../src/twin/texts/gather.ts';
 import { readTexts } from '../../../src/twin/texts/readTexts.ts';
 import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
-import { formOf, setupOf } from '../../../src/views/setup/setupForm.ts';
-import { withTexts } from '../../../src/views/setup/withTexts.ts';
+import { formOf, setupOf } from '../../../src/views/dialogs/setup/setupForm.ts';
+import { withTexts } from '../../../src/views/dialogs/setup/withTexts.ts';
 import { connectReadingHost } from '../../support/readingHost.ts';
 
 beforeEach(connectReadingHost);

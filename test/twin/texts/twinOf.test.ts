@@ -6,8 +6,8 @@ import { problemsOf } from '../../../src/twin/texts/problemsOf.ts';
 import { twinOf } from '../../../src/twin/plan/twinOf.ts';
 import { checkSetup } from '../../../src/formats/validation/checkSetup.ts';
 import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
-import { formOf, runOf } from '../../../src/views/setup/setupForm.ts';
-import { withTexts } from '../../../src/views/setup/withTexts.ts';
+import { formOf, runOf } from '../../../src/views/dialogs/setup/setupForm.ts';
+import { withTexts } from '../../../src/views/dialogs/setup/withTexts.ts';
 import { gatherTexts, readAsFiles } from '../../support/gatherTexts.ts';
 
 /** Builds a twin, and checks that it is valid and that the page's form gives the same nodes. */

@@ -11,7 +11,7 @@ import {
 import { stepEvent, toCause, toEffect } from '../../../src/views/timeline/followCauses.ts';
 import { originMoment } from '../../../src/views/timeline/origin.ts';
 import { onTimelineKey } from '../../../src/views/timeline/timelineKeys.ts';
-import { FollowedModel } from '../../../src/views/runData/FollowedModel.ts';
+import { FollowedModel } from '../../../src/views/shared/runData/FollowedModel.ts';
 import { DEFAULT_RUN } from '../../support/defaultRun.ts';
 import { fakeRun, KILLED_AT_US, NODES, recordedFailover } from '../../support/traceFixtures.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isLossShown } from '../../../src/views/failover/isLossShown.ts';
+import { isLossShown } from '../../../src/views/timeline/failover/isLossShown.ts';
 
 test('a past loss is marked only while writes are lost, and a loss after a rewind always', () => {
   expect(isLossShown({ nowUs: 10, ledger: { lost: 3 } }, 5)).toBe(true);

@@ -5,7 +5,7 @@ import { FigureControls } from '../../../src/site/figure/FigureControls.tsx';
 import { FigurePicture } from '../../../src/site/figure/FigurePicture.tsx';
 import { captionOf } from '../../../src/site/figure/figureText.ts';
 import { WORDS, type SiteLanguage } from '../../../src/site/words.ts';
-import { CardsSampler } from '../../../src/views/cards/CardsSampler.ts';
+import { CardsSampler } from '../../../src/views/picture/cards/CardsSampler.ts';
 import { chooseRooms } from './chooseRooms.ts';
 import type { PlayedFigure, PlayedStep } from './playFigure.ts';
 

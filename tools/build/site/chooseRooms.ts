@@ -4,10 +4,10 @@ import { hasAllLines } from '../../../src/charts/cards/layoutStaged.ts';
 import { translatorFor } from '../../../src/i18n/translate.ts';
 import type { FigureRooms } from '../../../src/site/figure/FigurePicture.tsx';
 import { LANGUAGE_TAGS, type SiteLanguage } from '../../../src/site/words.ts';
-import { shapesOf } from '../../../src/views/cards/arrangeCards.ts';
-import { arrangeStaged } from '../../../src/views/cards/arrangeStaged.ts';
-import type { CardsModel } from '../../../src/views/cards/CardsModel.ts';
-import { fitWith } from '../../../src/views/cards/useFit.ts';
+import { shapesOf } from '../../../src/views/picture/cards/arrangeCards.ts';
+import { arrangeStaged } from '../../../src/views/picture/cards/arrangeStaged.ts';
+import type { CardsModel } from '../../../src/views/picture/cards/CardsModel.ts';
+import { fitWith } from '../../../src/views/picture/cards/useFit.ts';
 
 /** The width of a figure on a desktop and on a phone, and the least font size of its cards there. */
 const SCREENS = {

@@ -3,8 +3,8 @@ import type { Lesson } from '../../../src/formats/lessons/Lesson.ts';
 import type { LessonState } from '../../../src/lessons/LessonState.ts';
 import type { RunFacts } from '../../../src/protocol/claims/RunFacts.ts';
 import { FigureRun, type FigureState } from '../../../src/site/figure/FigureRun.ts';
-import type { CardsModel } from '../../../src/views/cards/CardsModel.ts';
-import { readCards } from '../../../src/views/cards/readCards.ts';
+import type { CardsModel } from '../../../src/views/picture/cards/CardsModel.ts';
+import { readCards } from '../../../src/views/picture/cards/readCards.ts';
 import { LocalHost } from './LocalHost.ts';
 
 export interface PlayedStep {

@@ -2,8 +2,8 @@
 import { writeOf } from '../../../src/engine/keyspace/workloadValues.ts';
 import { CLIENT_END } from '../../../src/protocol/Frame.ts';
 import type { WriteCell, WriteRow } from '../../../src/protocol/LastWrites.ts';
-import type { Card, CardsModel, Link } from '../../../src/views/cards/CardsModel.ts';
-import type { Phrase } from '../../../src/views/cards/Phrase.ts';
+import type { Card, CardsModel, Link } from '../../../src/views/picture/cards/CardsModel.ts';
+import type { Phrase } from '../../../src/views/picture/cards/Phrase.ts';
 import type { Deployment } from '../evidence/Deployment.ts';
 import { lastLogged } from '../evidence/elections.ts';
 import type { RecordedRun } from '../evidence/RecordedRun.ts';

@@ -3,7 +3,7 @@ import type { Episode } from '../../../src/charts/failover/Episode.ts';
 import type { T } from '../../../src/i18n/translate.ts';
 import type { RunSummary } from '../../../src/protocol/Summary.ts';
 import { nameOf } from '../../../src/store/nodeNames.ts';
-import { phaseRows, type PhaseRow } from '../../../src/views/failover/phaseRows.ts';
+import { phaseRows, type PhaseRow } from '../../../src/views/timeline/failover/phaseRows.ts';
 import { AUTOMATIC, rowsRange, viewOf } from '../../../src/views/timeline/camera.ts';
 import {
   episodeOf,

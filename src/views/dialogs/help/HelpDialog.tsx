@@ -1,0 +1,143 @@
+import { useT } from '../../../i18n/useT.ts';
+import { openDialog, useLayout } from '../../../store/layout.ts';
+import { useRun } from '../../../store/run.ts';
+import {
+  MOTIONS,
+  setLetterKeys,
+  setMotion,
+  useSettings,
+  type Motion,
+} from '../../../store/settings.ts';
+import { Button } from '../../../ui/Button.tsx';
+import { Modal } from '../../../ui/Modal.tsx';
+import type { Panel } from '../../shared/panels/Panel.ts';
+import styles from './HelpDialog.module.css';
+import { useDocuments } from './useDocuments.ts';
+import { KeyList } from './KeyList.tsx';
+import { CARD_MARKS, CardSample } from './CardSample.tsx';
+import { MarkSample, type MarkName } from './MarkSample.tsx';
+import { serversInUse } from '../../../store/nodeServers.ts';
+import { serverVersion } from '../../../formats/settings/serverFacts.ts';
+
+const RING_MARKS: readonly MarkName[] = [
+  'master',
+  'replica',
+  'belief',
+  'timeout',
+  'messages',
+  'ballots',
+  'down',
+  'election',
+  'sentinel',
+  'quorum',
+  'wall',
+];
+
+const WORDS = ['slot', 'gossip', 'pfail', 'fail', 'epoch', 'offset', 'acked'] as const;
+
+/**
+ * The help dialog. It explains the page's symbols, terms and keyboard shortcuts, and the ways in
+ * which the simulation simplifies Redis.
+ */
+export function HelpDialog({ panels }: { readonly panels: readonly Panel[] }) {
+  const t = useT();
+  const isOpen = useLayout((layout) => layout.dialog === 'help');
+  const server = useRun((run) => serversInUse(run).map(serverVersion).join(' / '));
+  return (
+    <Modal
+      open={isOpen}
+      onClose={() => openDialog(null)}
+      title={t('help.title')}
+      intro={t('help.what', { server })}
+      closeLabel={t('app.close')}
+      width={880}
+    >
+      <Reading />
+      <div className={styles.columns}>
+        <section>
+          <h3 className={styles.title}>{t('help.marks')}</h3>
+          <ul>
+            {CARD_MARKS.map((mark) => (
+              <li key={mark} className={styles.mark}>
+                <CardSample mark={mark} />
+                {t(`help.card_${mark}`)}
+              </li>
+            ))}
+          </ul>
+          <h3 className={styles.title}>{t('help.ringMarks')}</h3>
+          <p className={styles.quiet}>{t('help.ringWhere')}</p>
+          <ul>
+            {RING_MARKS.map((mark) => (
+              <li key={mark} className={styles.mark}>
+                <MarkSample mark={mark} />
+                {t(`help.mark_${mark}`)}
+              </li>
+            ))}
+          </ul>
+          <h3 className={styles.title}>{t('help.words')}</h3>
+          <dl>
+            {WORDS.map((word) => (
+              <div key={word} className={styles.word}>
+                <dt>{t(`help.word_${word}`)}</dt>
+                <dd>{t(`help.meaning_${word}`)}</dd>
+              </div>
+            ))}
+          </dl>
+          <h3 className={styles.title}>{t('help.simplified')}</h3>
+          <p className={styles.quiet}>{t('help.simplifiedText')}</p>
+          <Button className={styles.accuracy} onClick={() => openDialog('accuracy')}>
+            {t('accuracy.title')}
+          </Button>
+        </section>
+        <section>
+          <KeyList panels={panels} />
+          <Preferences />
+        </section>
+      </div>
+    </Modal>
+  );
+}
+
+/** The links open another tab, so that the run continues. */
+function Reading() {
+  const documents = useDocuments();
+  return (
+    <p className={styles.reading}>
+      {documents.map(({ name, href }) => (
+        <a key={href} href={href} target="_blank">
+          {name}
+        </a>
+      ))}
+    </p>
+  );
+}
+
+function Preferences() {
+  const t = useT();
+  const motion = useSettings((settings) => settings.motion);
+  const hasLetterKeys = useSettings((settings) => settings.hasLetterKeys);
+  const version = useRun((run) => run.engineVersion);
+  return (
+    <div className={styles.preferences}>
+      <label>
+        <input
+          type="checkbox"
+          checked={hasLetterKeys}
+          onChange={(event) => setLetterKeys(event.target.checked)}
+        />
+        {t('help.keysOn')}
+      </label>
+      <label>
+        {t('help.motion')}
+        <select value={motion} onChange={(event) => setMotion(event.target.value as Motion)}>
+          {MOTIONS.map((one) => (
+            <option key={one} value={one}>
+              {t(`help.motion_${one}`)}
+            </option>
+          ))}
+        </select>
+      </label>
+      <p className={styles.quiet}>{t('help.engine', { version })}</p>
+    </div>
+  );
+}

@@ -1,0 +1,117 @@
+export const english = {
+  title: 'Help',
+  what: 'Slotscope simulates {{server}} replication, Sentinel and Cluster in this browser tab. Each node knows only what it has learned from messages, so the outcome of a fault follows from the protocol.',
+  guide: 'Guide: how Redis survives failure',
+  errors: 'Errors and log messages',
+  manual: 'Manual',
+  marks: 'Legend',
+  card_master: 'Card with a solid header: a master. Each shard has a colour and a column',
+  card_replica: 'Card with a light header: a replica, with its replication lag',
+  card_stopped: 'Card with a dashed outline: a node that is not running',
+  card_fact:
+    'Black badge (white in the dark theme): a fact that the other nodes cannot see, such as killed or paused',
+  card_opinion:
+    'Last line of a card: this node’s opinion of its peers, such as PFAIL or SDOWN. The opinion can be wrong',
+  card_missing:
+    'Cells: the shard’s last acknowledged writes. An empty, dashed cell is a write that has not reached this node',
+  card_harm: 'Red cells: a hatched write is at risk, and a struck-out write is lost',
+  card_fork: 'Vertical bar: the histories fork here. The writes after it are on one side only',
+  card_arrows:
+    'Arrows: green is replication, grey is client traffic, and violet is a vote. Amber is a failure report, or a link with latency or packet loss. A dotted arrow with a cross carries nothing',
+  card_partition:
+    'Dashed red line: a network partition. Drag a card across the line to move the node, or click the label to heal the partition',
+  ringMarks: 'Ring drawing',
+  ringWhere:
+    'This drawing is in the Failure detection tab. It also shows one node’s view, and deployments that are too large for cards.',
+  mark_master: 'Disc: a master. The arc shows its share of the 16\u202f384 slots',
+  mark_replica:
+    'Ring: a replica, linked to its master. The thick part of the link shows its replication lag',
+  mark_belief:
+    'Ticks around a node: its view of each other node. A short grey tick is a healthy peer, an amber tick is PFAIL, and a long red tick is FAIL',
+  mark_timeout:
+    'Shrinking outer arc: the node is waiting for a reply. When the timeout runs out, it marks that peer PFAIL or SDOWN',
+  mark_messages:
+    'Messages: grey is a heartbeat, amber reports a failure, a red diamond is FAIL, green is the replication stream, and dark is client traffic. Select a node to see its routine heartbeats',
+  mark_ballots:
+    'Violet triangle: a vote request (hollow) or a vote (filled). It points in the direction of travel',
+  mark_down:
+    'A cross means killed or exited, two bars mean paused, and a broken outline means powered off',
+  mark_election:
+    'Violet clock hand: the election delay. Violet ring: one segment per voter, with a notch that marks the majority',
+  mark_sentinel: 'Square: a Sentinel. Its ring shows which nodes it has marked as down',
+  mark_quorum:
+    'Ring around a master: the Sentinels that see it as down, with a notch at the quorum. It is amber during SDOWN and red at ODOWN. Dotted segments are Sentinels that are down; they count toward the total but cannot vote',
+  mark_wall: 'Hatched line: a network partition. Click its cross to heal it',
+  words: 'Glossary',
+  word_slot: 'slot',
+  meaning_slot:
+    'Keys are divided among 16\u202f384 hash slots. The CRC16 of a key determines its slot.',
+  word_gossip: 'gossip',
+  meaning_gossip: 'Each PING and PONG also carries the sender’s view of a few other nodes.',
+  word_pfail: 'PFAIL',
+  meaning_pfail:
+    'Possible failure. A node sets this flag on a peer that has not replied within cluster-node-timeout.',
+  word_fail: 'FAIL',
+  meaning_fail:
+    'Confirmed failure. A majority of masters have reported the node as failing, and this flag is broadcast to all nodes.',
+  word_epoch: 'epoch',
+  meaning_epoch:
+    'A counter that increases with each election. If two masters claim a slot, the one with the higher epoch wins.',
+  word_offset: 'offset, lag',
+  meaning_offset:
+    'The offset is a position in the replication stream, in bytes. Replication lag is how far a replica is behind its master, as a time or in bytes.',
+  word_acked: 'acknowledged, lost',
+  meaning_acked:
+    'A write is acknowledged when the client receives OK. Replication is asynchronous, so an acknowledged write can still be lost.',
+  keys: 'Keyboard shortcuts',
+  timelineKeys: 'Shortcuts in the timeline',
+  key_cursor: 'Move through time; hold Shift to move faster',
+  key_zoom: 'Zoom in, zoom out',
+  key_pan: 'Pan left or right',
+  key_event: 'Previous or next event',
+  key_cause: 'Go to the selected event’s cause or effect',
+  key_seek: 'Go to the selected event',
+  keysOn: 'Enable single-key shortcuts',
+  key_space: 'Play or pause, regardless of focus',
+  key_enter: 'Press the focused button',
+  key_step: 'Step by one message / cron tick / event',
+  key_again: 'Repeat the last step, or step back',
+  key_tabs: 'Switch tabs',
+  key_node: 'Move between nodes',
+  key_side: 'Move a node across a network partition',
+  key_interrupt: 'Interrupt the command in redis-cli',
+  key_console: 'Open redis-cli',
+  key_wall: 'Draw a partition',
+  key_menu: 'Open the node’s menu',
+  key_escape: 'Cancel a seek, exit presentation mode, or clear the selection',
+  key_palette: 'Open the command palette',
+  key_speed: 'Slower, faster',
+  simplified: 'Simplifications',
+  simplifiedText:
+    'CPU, disk and network costs were measured on one machine. Modules, TLS and threads are not simulated.',
+  motion: 'Motion',
+  motion_system: 'System default',
+  motion_reduced: 'Reduced',
+  motion_full: 'Full',
+  paletteTitle: 'Commands',
+  paletteInput: 'Search commands',
+  paletteEmpty: 'No command matches.',
+  paletteSelect: 'Select {{name}}',
+  paletteSetup_config: 'Setup: Redis configuration (redis.conf, persistence, timeouts)…',
+  paletteSetup_restarts:
+    'Setup: restarts (supervisor, Kubernetes, Docker, systemd, volume, readiness probe)…',
+  paletteSetup_network: 'Setup: network (latency, bandwidth, disk)…',
+  paletteSetup_workload: 'Setup: workload (clients, library, rate, keys)…',
+  paletteShow: 'Show {{name}}',
+  crashTest: 'Test the crash screen by crashing the simulation',
+  engine: 'Engine version {{version}}',
+  whatIf_compare: 'See this run beside one with another server or setting',
+  whatIf_runs: 'Repeat a failure with many seeds to choose a setting',
+  whatIf_safety: 'Find this deployment’s single points of failure',
+} as const;
+
+declare module '../../../i18n/translate.ts' {
+  interface PageWords {
+    readonly help: typeof english;
+  }
+}

@@ -1,0 +1,172 @@
+import { useEffect, useState } from 'react';
+import { useT } from '../../../i18n/useT.ts';
+import type { RequestError } from '../../../protocol/messages.ts';
+import { copyText } from '../../../store/clipboard.ts';
+import { openDialog, useLayout } from '../../../store/layout.ts';
+import { useRun } from '../../../store/run.ts';
+import { saveRunFile } from '../../../files/sharedRuns.ts';
+import { Button } from '../../../ui/Button.tsx';
+import { Modal } from '../../../ui/Modal.tsx';
+import styles from './ShareDialog.module.css';
+import {
+  resumeAfterSharing,
+  startTimeOf,
+  shareFrom,
+  pauseForSharing,
+  STARTS,
+  type Shared,
+  type Start,
+} from './shareFrom.ts';
+
+/**
+ * The dialog for sharing the run as a link. The run is paused while the dialog is open, so that the
+ * link, the displayed hash and the screen all refer to the same moment.
+ */
+export function ShareDialog() {
+  const t = useT();
+  const isOpen = useLayout((layout) => layout.dialog === 'share');
+  return (
+    <Modal
+      open={isOpen}
+      onClose={() => openDialog(null)}
+      title={t('share.title')}
+      intro={t('share.intro')}
+      closeLabel={t('app.close')}
+    >
+      <ShareBody />
+    </Modal>
+  );
+}
+
+function ShareBody() {
+  const t = useT();
+  const [shared, setShared] = useState<Shared | null>(null);
+  const [start, setStart] = useState<Start | null>(null);
+  const [title, setTitle] = useState('');
+  const [nowUs, setNowUs] = useState(0);
+  useEffect(() => {
+    void pauseForSharing().then((pausedAtUs) => {
+      setNowUs(pausedAtUs);
+      setStart(startTimeOf('fault', pausedAtUs) === null ? 'now' : 'fault');
+    });
+    return resumeAfterSharing;
+  }, []);
+  useEffect(() => {
+    if (start === null) return;
+    let isStale = false;
+    const isWanted = (): boolean => !isStale;
+    void shareFrom(start, nowUs, isWanted).then((made) => made && isWanted() && setShared(made));
+    return () => {
+      isStale = true;
+    };
+  }, [start, nowUs]);
+  if (shared === null || start === null)
+    return <p className={styles.quiet}>{t('share.waiting')}</p>;
+  if (shared.error !== null) return <NoLink error={shared.error} />;
+  const name = title.trim();
+  const link = name === '' ? shared.link : `${shared.link}?title=${encodeURIComponent(name)}`;
+  // Check that the link was made for the selected start time, so that an outdated link is never
+  // shown, even briefly.
+  const isMade = shared.start === start;
+  return (
+    <>
+      <label className={styles.label} htmlFor="share-title">
+        {t('share.name')}
+      </label>
+      <input
+        id="share-title"
+        className={styles.name}
+        maxLength={80}
+        placeholder={t('share.nameHint')}
+        value={title}
+        onChange={(event) => setTitle(event.target.value)}
+      />
+      <Starts start={start} onChange={setStart} nowUs={nowUs} />
+      <Link link={isMade ? link : ''} hash={isMade ? shared.hash : ''} />
+    </>
+  );
+}
+
+interface StartsProps {
+  readonly start: Start;
+  readonly onChange: (start: Start) => void;
+  readonly nowUs: number;
+}
+
+/** Selects the time at which the shared run opens. */
+function Starts({ start, onChange, nowUs }: StartsProps) {
+  const t = useT();
+  return (
+    <fieldset className={styles.starts}>
+      <legend className={styles.label}>{t('share.start')}</legend>
+      {STARTS.map((one) => (
+        <label key={one}>
+          <input
+            type="radio"
+            name="share-start"
+            checked={start === one}
+            disabled={startTimeOf(one, nowUs) === null}
+            onChange={() => onChange(one)}
+          />
+          {t(`share.start_${one}`)}
+        </label>
+      ))}
+    </fieldset>
+  );
+}
+
+function Link({ link, hash }: { readonly link: string; readonly hash: string }) {
+  const t = useT();
+  const branch = useRun((run) => run.branches.find((one) => one.id === run.transport.branch));
+  return (
+    <>
+      <label className={styles.label} htmlFor="share-link">
+        {t('share.link')}
+      </label>
+      <textarea
+        id="share-link"
+        className={styles.link}
+        readOnly
+        rows={4}
+        value={link}
+        onFocus={(event) => event.target.select()}
+      />
+      <dl className={styles.facts}>
+        <dt>{t('share.hash')}</dt>
+        <dd>
+          <code>{hash}</code>
+        </dd>
+      </dl>
+      <div className={styles.foot}>
+        <span className={styles.quiet}>
+          {t('share.actions', { count: branch?.inputs.length ?? 0, length: link.length })}{' '}
+          {t('share.paused')}
+        </span>
+        <Button disabled={link === ''} onClick={() => void saveRunFile()}>
+          {t('share.save')}
+        </Button>
+        <Button look="strong" disabled={link === ''} onClick={() => void copyText(link)}>
+          {t('share.copy')}
+        </Button>
+      </div>
+    </>
+  );
+}
+
+/**
+ * Shown when no link could be created. If the run is too long for a link, it offers a file download
+ * instead.
+ */
+function NoLink({ error }: { readonly error: RequestError }) {
+  const t = useT();
+  if (error.code !== 'linkTooLong')
+    return <p role="alert">{t('share.failed', { text: error.text })}</p>;
+  return (
+    <div className={styles.foot}>
+      <span>{t('share.tooLong')}</span>
+      <Button look="strong" onClick={() => void saveRunFile()}>
+        {t('share.save')}
+      </Button>
+    </div>
+  );
+}

@@ -1,0 +1,28 @@
+export const english = {
+  title: 'Share this run',
+  intro:
+    'The link contains the seed, the settings and every action, so anyone who opens it sees the same run.',
+  save: 'Save as a file',
+  tooLong:
+    'This run is too large to share as a link. Save it as a file, then drop the file on this page to open it.',
+  name: 'Title',
+  nameHint: 'What this run shows',
+  start: 'Opens',
+  start_fault: 'right before the first fault',
+  start_now: 'at this moment',
+  start_beginning: 'at the beginning',
+  link: 'Link',
+  hash: 'State hash at this moment',
+  actions_one: '{{count}} action, {{length}} characters.',
+  actions_other: '{{count}} actions, {{length}} characters.',
+  copy: 'Copy link',
+  paused: 'The run is paused until you close this dialog.',
+  waiting: 'Creating the link…',
+  failed: 'The link could not be created: {{text}}',
+} as const;
+
+declare module '../../../i18n/translate.ts' {
+  interface PageWords {
+    readonly share: typeof english;
+  }
+}

@@ -1,0 +1,85 @@
+import { HardDrive, Hourglass, Pause, Power, RotateCw, Unplug, X } from 'lucide-react';
+import { useMemo, type CSSProperties } from 'react';
+import { shardMark } from '../../../charts/shardMark.ts';
+import { isStopped, type Actor } from '../../../formats/lessons/castOf.ts';
+import type { Lesson } from '../../../formats/lessons/Lesson.ts';
+import { useT } from '../../../i18n/useT.ts';
+import styles from './LessonThumbnail.module.css';
+import { sketchOf } from './sketchOf.ts';
+
+const ICONS = {
+  killed: X,
+  poweredOff: Power,
+  paused: Pause,
+  restarted: RotateCw,
+  cut: Unplug,
+  delayed: Hourglass,
+} as const;
+
+/** Small cards that show the situation about which a lesson asks, but never its outcome. */
+export function LessonThumbnail({ lesson }: { readonly lesson: Lesson }) {
+  const t = useT();
+  const sketch = useMemo(() => sketchOf(lesson), [lesson]);
+  const { rows, crowd, questions } = sketch;
+  return (
+    <span className={styles.sketch} data-testid="lesson-thumbnail" aria-hidden>
+      <span className={styles.nodes} data-crowd={crowd !== null || undefined}>
+        {sketch.slotOwners > 0 && (
+          <span className={styles.slots}>
+            {rows[0]?.slice(0, sketch.slotOwners).map((actor, at) => (
+              <i key={at} style={hueOf(actor)} />
+            ))}
+          </span>
+        )}
+        {rows.map((row, at) => (
+          <span key={at} className={styles.row} data-site={sketch.hasSites || undefined}>
+            {row.map((actor, column) => (
+              <SmallCard key={column} actor={actor} isNamed={crowd === null} />
+            ))}
+          </span>
+        ))}
+      </span>
+      <span className={styles.topic}>
+        {sketch.tools.map((fate) => {
+          const Icon = ICONS[fate];
+          return <Icon key={fate} size="1.2em" />;
+        })}
+        {sketch.showsDisk && <HardDrive size="1.2em" />}
+        {sketch.code !== '' && <code>{sketch.code}</code>}
+        {questions !== null
+          ? t('start.questions', { many: questions })
+          : crowd !== null && t('start.nodes', { many: crowd })}
+      </span>
+    </span>
+  );
+}
+
+function SmallCard({
+  actor,
+  isNamed,
+}: {
+  readonly actor: Actor | null;
+  readonly isNamed: boolean;
+}) {
+  if (actor === null) return <span className={styles.card} data-look="absent" />;
+  const { name, shard, isMaster, fate } = actor;
+  const role = shard < 0 ? 'sentinel' : isMaster ? 'master' : 'replica';
+  const Icon = fate === null ? null : ICONS[fate];
+  return (
+    <span
+      className={styles.card}
+      style={hueOf(actor)}
+      data-look={isStopped(fate) ? 'stopped' : role}
+      data-cut={fate === 'cut' || undefined}
+    >
+      {isNamed && name}
+      {isNamed && Icon && <Icon size="1em" strokeWidth={3} />}
+    </span>
+  );
+}
+
+function hueOf(actor: Actor | null): CSSProperties {
+  const shard = actor?.shard ?? -1;
+  const hue = shard < 0 ? 'var(--ink-2)' : `var(--shard-${shardMark(shard).hue})`;
+  return { '--hue': hue } as CSSProperties;
+}

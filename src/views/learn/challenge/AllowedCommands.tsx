@@ -1,0 +1,21 @@
+import type { ActionChallenge } from '../../../formats/lessons/Challenge.ts';
+import { useT } from '../../../i18n/useT.ts';
+import { FAULT_TYPES } from '../../../protocol/faults/faults.table.ts';
+import { appliesTo } from '../../../store/console/offeredCommands.ts';
+import { useRun } from '../../../store/run.ts';
+import styles from './Challenge.module.css';
+
+/** Lists the commands that the challenge allows and that apply to its deployment. */
+export function AllowedCommands({ challenge }: { readonly challenge: ActionChallenge }) {
+  const t = useT();
+  const setup = useRun((run) => run.setup);
+  const commands = challenge.allows.filter(
+    (one) => !FAULT_TYPES.some((type) => type === one) && setup !== null && appliesTo(setup, one),
+  );
+  if (commands.length === 0) return null;
+  return (
+    <p className={styles.allowed} data-testid="allowed-commands">
+      {t('challenge.allowed', { commands: commands.join(t('runs.comma')) })}
+    </p>
+  );
+}

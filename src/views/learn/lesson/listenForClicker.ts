@@ -1,0 +1,82 @@
+/**
+ * The keyboard shortcuts in a lesson: the keys that presentation remotes send, and digits for
+ * answers. Escape does nothing, because some remotes send it to end a slide show.
+ */
+import { canRepeat, failedOverSince } from '../../../lessons/LessonState.ts';
+import { isQuestionOpen } from '../../../lessons/withheld.ts';
+import { lessonStore } from '../../../store/lesson/lesson.ts';
+import {
+  chooseOption,
+  performLessonAction,
+  goBack,
+  goOn,
+  repeatStep,
+  replayFailover,
+} from '../../../store/lesson/playLesson.ts';
+import { settingsStore } from '../../../store/settings.ts';
+import { isComparing } from '../../../store/compare/compare.ts';
+
+const KEYS: Readonly<Record<string, () => unknown>> = {
+  PageDown: goOn,
+  ArrowRight: goOn,
+  ' ': goOn,
+  PageUp: goBack,
+  ArrowLeft: goBack,
+  '.': darken,
+  b: darken,
+  Escape: () => {},
+  '1': () => choose(0),
+  '2': () => choose(1),
+  '3': () => choose(2),
+  '4': () => choose(3),
+  '5': () => choose(4),
+};
+
+/**
+ * Returns the handler for `a` (repeat the step) or `r` (replay the failover) if the current lesson
+ * step offers that action. Otherwise it returns undefined, and the key works as a global shortcut.
+ */
+function offeredBy(key: string): (() => unknown) | undefined {
+  const { state } = lessonStore.getState();
+  if (state === null || !settingsStore.getState().hasLetterKeys) return undefined;
+  if (key === 'a' && canRepeat(state)) return repeatStep;
+  return key === 'r' && failedOverSince(state) !== null ? replayFailover : undefined;
+}
+
+const TYPED = 'input, textarea, select, [role="menu"], [role="dialog"], [role="tab"]';
+
+/** @returns a function that removes the listener */
+export function listenForClicker(): () => void {
+  // Listen in the capture phase, before the global shortcuts get the event.
+  addEventListener('keydown', onKey, true);
+  return () => removeEventListener('keydown', onKey, true);
+}
+
+function onKey(event: KeyboardEvent): void {
+  if (isComparing()) return;
+  const { key, target } = event;
+  const handle = KEYS[key] ?? offeredBy(key);
+  const isOther = event.ctrlKey || event.metaKey || event.altKey;
+  if (handle === undefined || isOther || (target instanceof Element && target.closest(TYPED)))
+    return;
+  // Ignore arrow keys while a node in the topology diagram has the focus, because they then move
+  // between nodes.
+  if (key.startsWith('Arrow') && target instanceof Element && target.closest('[data-node]')) return;
+  event.preventDefault();
+  event.stopPropagation();
+  if (!event.repeat) handle();
+}
+
+function darken(): void {
+  lessonStore.setState(({ isDark }) => ({ isDark: !isDark }));
+}
+
+function choose(place: number): void {
+  const { state } = lessonStore.getState();
+  const step = state?.lesson.steps[state.at];
+  if (state === null || step === undefined) return;
+  const action = step.actions?.[place];
+  if (isQuestionOpen(state)) {
+    if (step.prediction?.options[place] !== undefined) void chooseOption(place);
+  } else if (action !== undefined) void performLessonAction(action);
+}

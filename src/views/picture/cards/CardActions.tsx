@@ -1,0 +1,124 @@
+import { Ellipsis } from 'lucide-react';
+import { useRef, useState, type MouseEvent } from 'react';
+import { drops } from '../../../protocol/network/Reachability.ts';
+import { useAllows } from '../../../store/challenge/rules.ts';
+import { decideFault } from '../../../store/faultActions.ts';
+import { useFactsOf } from '../../../store/nodeFacts.ts';
+import { runStore, useRun } from '../../../store/run.ts';
+import { faultContext, runFault } from '../../../store/runFault.ts';
+import { useCanReplace, usePointedButton } from '../../../ui/usePointedButton.ts';
+import type { Card } from './CardsModel.ts';
+import { MENU_BUTTON_WIDTH, type CardButtons } from './fitCard.ts';
+import styles from './NodeCard.module.css';
+import { useFit } from './useFit.ts';
+
+/** A narrow card leaves the last ones to its menu, so those that end a fault come before them. */
+const ACTIONS = [
+  'kill',
+  'pause',
+  'resume',
+  'restart',
+  'powerOn',
+  'restoreReplica',
+  'isolate',
+  'slowReplica',
+] as const;
+type Action = (typeof ACTIONS)[number];
+
+/** The padding and the margin of a button. */
+const BUTTON_PADDING = 1.5;
+
+interface CardActionsProps {
+  readonly card: Card;
+  readonly form: CardButtons;
+  /** The width of the card's content. */
+  readonly width: number;
+}
+
+/** A card's buttons: the faults that apply to its node and fit in its last line, and its menu. */
+export function CardActions({ card, form, width }: CardActionsProps) {
+  const { t, measure } = useFit();
+  useAllows();
+  useFactsOf(card.node);
+  useRun(({ summary }) => summary?.faults);
+  useRun(({ summary }) => summary?.nodeFaults);
+  const toolbar = useRef<HTMLDivElement>(null);
+  const offered = actionsFor(card);
+  const actions = useHeldActions(offered, usePointedButton(toolbar) !== null);
+  const widthOf = (some: readonly Action[]): number =>
+    some.reduce(
+      (sum, one) => sum + measure(t(`cards.action_${one}`)) + BUTTON_PADDING,
+      MENU_BUTTON_WIDTH,
+    );
+  const fitting = actions.filter(
+    (_, at) => form === 'row' && widthOf(actions.slice(0, at + 1)) <= width,
+  );
+  return (
+    <div
+      ref={toolbar}
+      className={styles.actions}
+      role="toolbar"
+      aria-label={t('cards.actions', { name: card.name })}
+    >
+      {fitting.map((action) => (
+        <button
+          key={action}
+          type="button"
+          data-action={action}
+          aria-label={t('cards.action', { action: t(`cards.action_${action}`), name: card.name })}
+          title={t(`fault.signal_${action}`)}
+          aria-disabled={!offered.includes(action) || undefined}
+          onClick={({ currentTarget, detail }) => {
+            // The first click of a double click may have selected the card and shown this button.
+            if (detail > 1 || !offered.includes(action)) return;
+            // The button may disappear with its action, so the keyboard returns to the card.
+            if (detail === 0) currentTarget.closest('li')?.querySelector('button')?.focus();
+            void runFault(action, [card.node]);
+          }}
+        >
+          {t(`cards.action_${action}`)}
+        </button>
+      ))}
+      <button
+        type="button"
+        aria-haspopup="menu"
+        aria-label={t('cards.actions', { name: card.name })}
+        onClick={openMenu}
+      >
+        <Ellipsis size="1.1em" aria-hidden />
+      </button>
+    </div>
+  );
+}
+
+/** Keeps the buttons in place under the pointer, so that a second click on Kill is not a Restart. */
+function useHeldActions(offered: readonly Action[], isPointed: boolean): readonly Action[] {
+  const [shown, setShown] = useState(offered);
+  const canReplace = useCanReplace(isPointed && shown.some((one) => !offered.includes(one)));
+  if (shown.join() !== offered.join() && (canReplace || !isPointed)) setShown(offered);
+  return shown;
+}
+
+/** Opens the card's context menu below the button. */
+function openMenu({ currentTarget }: MouseEvent): void {
+  const { left, bottom } = currentTarget.getBoundingClientRect();
+  const options = { bubbles: true, cancelable: true, clientX: left, clientY: bottom };
+  currentTarget.dispatchEvent(new PointerEvent('contextmenu', options));
+}
+
+function actionsFor({ node, look }: Card): readonly Action[] {
+  const context = faultContext([node]);
+  const { summary } = runStore.getState();
+  const isIsolated = summary?.nodes.every(
+    ({ index, machine }) =>
+      machine === summary.nodes[node]?.machine || drops(summary.reachability, node, index, 'data'),
+  );
+  const needsProcess = (action: Action): boolean =>
+    action === 'isolate' || action === 'slowReplica';
+  return ACTIONS.filter(
+    (action) =>
+      decideFault(action, context).canAct &&
+      !(action === 'isolate' && isIsolated) &&
+      !(needsProcess(action) && look === 'stopped'),
+  );
+}

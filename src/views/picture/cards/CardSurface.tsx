@@ -1,0 +1,102 @@
+import { useState, type ComponentType } from 'react';
+import type { CardsLayout } from '../../../charts/cards/CardsLayout.ts';
+import { useT } from '../../../i18n/useT.ts';
+import { offers, useAllows } from '../../../store/challenge/rules.ts';
+import { useLayout } from '../../../store/layout.ts';
+import { lazyComponent } from '../../../ui/lazy.tsx';
+import { NextPacket } from '../ring/NextPacket.tsx';
+import { StageMenu, type MenuTarget } from '../StageMenu.tsx';
+import type { Arranged } from './arrangeCards.ts';
+import { Bands, Clients, type ClientsProps } from './Bands.tsx';
+import { Bar } from './Bar.tsx';
+import type { CardsModel } from './CardsModel.ts';
+import type { CardsSampler } from './CardsSampler.ts';
+import { GestureMarks } from './GestureMarks.tsx';
+import { NodeCard } from './NodeCard.tsx';
+import styles from './Picture.module.css';
+import type { PictureSource } from './PictureSource.ts';
+import { styleOf } from './styleOf.ts';
+import { menuTargetOf, useGestures } from './useGestures.ts';
+
+const Links = lazyComponent(() => import('./Links.tsx').then((part) => part.Links));
+
+export interface SurfaceProps {
+  readonly source: PictureSource;
+  readonly sampler: CardsSampler;
+  readonly model: CardsModel;
+  readonly arranged: Arranged;
+  /** Set for the cards beside a drawing, which has the keyboard's list of nodes and the gestures. */
+  readonly isAside?: boolean;
+  /** Takes the place of the clients if a lesson step shows the learner's commands. */
+  readonly Console?: ComponentType<ClientsProps> | undefined;
+}
+
+/** The cards at their places, with the bands behind them and the arrows between them. */
+export function CardSurface(props: SurfaceProps) {
+  const { source, sampler, model, arranged, isAside = false, Console = Clients } = props;
+  const ClientsBox = model.staging?.hasConsole ? Console : Clients;
+  const t = useT();
+  const { layout, hasPlaceBands } = arranged;
+  const { isInteractive } = source;
+  const isMain = isInteractive && !isAside;
+  const allows = useAllows();
+  const motion = useMotion(layout);
+  const { gesture, handlers } = useGestures(layout, model.bands);
+  const isDrawing = useLayout((state) => state.isDrawingPartition) && isMain;
+  const [target, setTarget] = useState<MenuTarget>({ fault: null, link: null });
+  const places = new Map(layout.cards.map((place) => [place.node, place]));
+  const surface = (
+    <div
+      className={styles.surface}
+      style={{ fontSize: layout.fontPx, height: Math.floor(layout.height * layout.fontPx) }}
+      data-moving={motion.isMoving || undefined}
+      data-drawing={isDrawing || undefined}
+      onContextMenu={isInteractive ? (event) => setTarget(menuTargetOf(event)) : undefined}
+      {...(isMain && !model.staging?.isCloseUp && handlers)}
+    >
+      <Bands
+        layout={layout}
+        bands={hasPlaceBands ? model.places : model.bands}
+        names={model.names}
+        canHeal={isMain && offers(allows, 'link.heal')}
+      />
+      <Links {...{ source, model, layout, isMain }} motionKey={motion.key} />
+      {layout.bar && (
+        <div className={styles.placed} style={styleOf(layout.bar)}>
+          <Bar bar={model.bar} names={model.names} width={layout.bar.width} canAct={isMain} />
+        </div>
+      )}
+      {layout.clients && <ClientsBox box={layout.clients} model={model} />}
+      <ul aria-label={t(isMain ? 'cards.list' : 'cards.listPlain')}>
+        {model.cards.map((card) => (
+          <NodeCard
+            key={card.node}
+            {...{ card, sampler, isInteractive, isMain }}
+            place={places.get(card.node)}
+            site={hasPlaceBands ? null : (model.placeNames[card.node] ?? null)}
+            offset={
+              gesture?.kind === 'drag' && gesture.nodes.includes(card.node) ? gesture.offset : null
+            }
+          />
+        ))}
+      </ul>
+      {gesture && <GestureMarks gesture={gesture} layout={layout} />}
+      {isMain && <NextPacket />}
+    </div>
+  );
+  return isInteractive ? <StageMenu target={target}>{surface}</StageMenu> : surface;
+}
+
+/**
+ * Cards glide to their new places if the run has changed, and jump there if the window has.
+ * `key` changes whenever a card moves.
+ */
+function useMotion(layout: CardsLayout): { readonly isMoving: boolean; readonly key: string } {
+  const key = JSON.stringify(layout.cards);
+  const size = Math.round(layout.width * layout.fontPx);
+  const [seen, setSeen] = useState({ key, size, isMoving: false });
+  if (seen.key === key) return seen;
+  const next = { key, size, isMoving: seen.size === size };
+  setSeen(next);
+  return next;
+}

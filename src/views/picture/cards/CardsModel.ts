@@ -1,0 +1,127 @@
+/** Everything that the picture says about one moment of a run, as plain data. */
+import type { StackedCard, Staging } from '../../../charts/cards/CardsLayout.ts';
+import type { SlotSegment } from '../../../charts/slots/slotSegments.ts';
+import type { WriteCell, WriteRow } from '../../../protocol/LastWrites.ts';
+import type { TypedCommand, TypedKey, TypedNode } from '../../../protocol/TypedData.ts';
+import type { Phrase, Ranked } from './Phrase.ts';
+
+/** The order in which statements get room on a card. */
+export const Rank = {
+  fact: 0,
+  unsafeWrites: 1,
+  loss: 2,
+  masterRole: 3,
+  trouble: 4,
+  election: 5,
+  role: 6,
+  data: 7,
+  lag: 8,
+  opinion: 9,
+  warning: 10,
+  detail: 11,
+  routine: 12,
+  filler: 13,
+} as const;
+
+/** A line that does not fit becomes a badge in the header if its rank is at most this. */
+export const BADGE_RANK_MAX = Rank.warning;
+
+export type CardLine =
+  | { readonly kind: 'text' | 'opinion'; readonly rank: number; readonly phrase: Phrase }
+  | {
+      readonly kind: 'lag';
+      readonly rank: number;
+      readonly phrase: Phrase;
+      readonly detail: Phrase | null;
+    }
+  | {
+      readonly kind: 'writes';
+      readonly rank: number;
+      readonly row: WriteRow;
+      /** The same writes as each node of the shard has them. */
+      readonly alike: readonly (readonly WriteCell[])[];
+    }
+  | {
+      readonly kind: 'keys';
+      readonly rank: number;
+      readonly keys: readonly TypedKey[];
+      /** The node's data file, if the values in it are shown beside those in memory. */
+      readonly file?: TypedNode['file'];
+      /** The number of keys, for a card without room for them. */
+      readonly phrase: Phrase;
+    };
+
+export interface Card {
+  readonly node: number;
+  readonly name: string;
+  /** The shard that gives the card its colour, or -1 for a Sentinel. */
+  readonly shard: number;
+  readonly look: 'master' | 'replica' | 'sentinel' | 'stopped';
+  readonly role: Ranked;
+  readonly badges: readonly Ranked[];
+  /** From top to bottom. */
+  readonly lines: readonly CardLine[];
+}
+
+export interface Band {
+  readonly nodes: readonly number[];
+  readonly stacks: readonly (readonly StackedCard[])[];
+  /** The band's name, followed by what it has. Empty if the picture has only this band. */
+  readonly heading: readonly Phrase[];
+  /** The slot owners according to one node on this side of a partition, if they are known. */
+  readonly view: Phrase | null;
+}
+
+export interface Link {
+  /** A node, or `CLIENT_END`. */
+  readonly from: number;
+  readonly to: number;
+  readonly kind: 'client' | 'replication' | 'vote' | 'report' | 'migration' | 'redirect' | 'peer';
+  /** `connecting` and `broken` carry nothing, and `impaired` has added latency or packet loss. */
+  readonly state: 'up' | 'impaired' | 'connecting' | 'broken';
+  readonly label?: Phrase;
+}
+
+export interface SlotsBar {
+  readonly kind: 'slots';
+  readonly segments: readonly (SlotSegment & { readonly shard: number; readonly says: Phrase })[];
+  /** The slots that a migration has yet to move, with the shard of their target. */
+  readonly moving: readonly {
+    readonly first: number;
+    readonly last: number;
+    readonly shard: number;
+  }[];
+  readonly verdict: Phrase;
+}
+
+/** Outside Cluster, the bar says how the master is chosen. */
+export interface MasterBar {
+  readonly kind: 'master';
+  readonly verdict: Phrase;
+  /** The replica that the user may promote, or -1. */
+  readonly successor: number;
+}
+
+export interface CardsModel {
+  readonly names: readonly string[];
+  readonly cards: readonly Card[];
+  /** The sides of the network partition, or a single band. */
+  readonly bands: readonly Band[];
+  /** One band for each site or machine. Empty if there are none, and during a partition. */
+  readonly places: readonly Band[];
+  /** Each node's site or machine, for when they have no bands. */
+  readonly placeNames: readonly (Phrase | null)[];
+  readonly hasSentinels: boolean;
+  /** The column of the shard whose last writes are shown. */
+  readonly focus: number;
+  readonly links: readonly Link[];
+  /** The number of clients and how they fare. Empty if there are none. */
+  readonly clients: readonly Phrase[];
+  /** The learner's commands, if a lesson step shows them. */
+  readonly commands: readonly TypedCommand[];
+  readonly bar: SlotsBar | MasterBar;
+  /** Whether there are too many nodes for cards, so that the model has only those of one shard. */
+  readonly isOneShard: boolean;
+  /** Set if a lesson step has chosen the parts of the picture. */
+  readonly staging: (Staging & { readonly hasBar: boolean }) | null;
+}

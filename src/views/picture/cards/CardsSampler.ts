@@ -1,0 +1,97 @@
+/**
+ * Keeps the model that a picture shows. While the run plays at real speed or faster, figures stay
+ * for long enough to be read. Any other change, such as a new role or badge, is shown at once.
+ */
+import { NodeField } from '../../../protocol/Frame.ts';
+import type { LastWrites } from '../../../protocol/LastWrites.ts';
+import { onTick } from '../../../store/link/frameLoop.ts';
+import { shareUnchanged } from '../../../store/shareUnchanged.ts';
+import type { CardsModel } from './CardsModel.ts';
+import type { PictureSource } from './PictureSource.ts';
+import { readCards } from './readCards.ts';
+
+const HOLD_MS = 500;
+/** The fields of the model that change with almost every write. */
+const FIGURES: ReadonlySet<string> = new Set([
+  'params',
+  'row',
+  'alike',
+  'label',
+  'detail',
+  'moving',
+  'first',
+  'last',
+]);
+
+export class CardsSampler {
+  readonly #source: PictureSource;
+  #holdsWrites = false;
+  #model: CardsModel | null = null;
+  #outline = '';
+  #takenMs = -Infinity;
+  #writes: LastWrites | undefined;
+
+  constructor(source: PictureSource) {
+    this.#source = source;
+    this.sample(performance.now());
+  }
+
+  readonly model = (): CardsModel | null => this.#model;
+
+  readonly subscribe = (listener: () => void): (() => void) => {
+    const { frames, playback, subscribe } = this.#source;
+    let serial = -1;
+    const update = (): void => {
+      serial = frames.serial;
+      if (this.sample(performance.now())) listener();
+    };
+    const stops = [
+      subscribe(update),
+      // A frame arrives after its summary if the worker had no free buffer.
+      onTick(() => {
+        if (serial !== frames.serial && (this.#model === null || !playback().isPlaying)) update();
+      }),
+    ];
+    update();
+    return () => stops.forEach((stop) => stop());
+  };
+
+  /** While the user points at the last writes of a playing run, they stand still. */
+  holdWrites(isHeld: boolean): void {
+    this.#holdsWrites = isHeld;
+  }
+
+  /** @returns whether the model has changed */
+  sample(nowMs: number): boolean {
+    const run = this.#source.read();
+    // The node counts differ briefly when another run is opened or a node is added.
+    if (run === null || run.frame.nodes.length !== run.summary.nodes.length * NodeField.size)
+      return false;
+    const { isPlaying, speed } = this.#source.playback();
+    const { lastWrites } = run.summary;
+    const isHeld =
+      isPlaying && this.#holdsWrites && statesOf(lastWrites) === statesOf(this.#writes);
+    if (!isHeld) this.#writes = lastWrites;
+    const summary = { ...run.summary, ...(this.#writes && { lastWrites: this.#writes }) };
+    const next = readCards({ ...run, summary });
+    const outline =
+      statesOf(lastWrites) +
+      JSON.stringify(next, (key, value: unknown) => (FIGURES.has(key) ? 0 : value));
+    const isFast = isPlaying && (speed === 0 || speed >= 1);
+    if (isFast && outline === this.#outline && nowMs - this.#takenMs < HOLD_MS) return false;
+    const before = this.#model;
+    [this.#model, this.#outline, this.#takenMs] = [shareUnchanged(before, next), outline, nowMs];
+    return this.#model !== before;
+  }
+}
+
+/** Changes with the role of a row, with the status of its writes, and with each typed write. */
+function statesOf(writes: LastWrites | undefined): string {
+  const rows = writes?.rows.map(({ node, kind, atRisk, lost }) => [
+    node,
+    kind,
+    atRisk > 0,
+    lost > 0,
+  ]);
+  return [writes?.typed?.serial, rows].join();
+}

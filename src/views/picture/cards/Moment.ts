@@ -1,0 +1,131 @@
+/** One moment of a run, with the questions that several parts of the picture ask about it. */
+import { isOut } from '../../../analysis/headline/headlineNodes.ts';
+import { readFacts, type NodeFacts } from '../../../analysis/headline/readFacts.ts';
+import { hasPart, type Part, type Shown } from '../../../formats/lessons/stepParts.ts';
+import type { Withheld } from '../../../lessons/withheld.ts';
+import { nameAt } from '../../../protocol/deployment.ts';
+import {
+  ENDED,
+  FrameHeader,
+  NodeField,
+  ProcessState,
+  type FrameView,
+} from '../../../protocol/Frame.ts';
+import type { NodeData } from '../../../protocol/NodeData.ts';
+import type { RunSetup } from '../../../protocol/RunSetup.ts';
+import type { Reachability } from '../../../protocol/network/Reachability.ts';
+import type { SentinelView } from '../../../protocol/sentinel/SentinelView.ts';
+import type { RunSummary } from '../../../protocol/Summary.ts';
+import type { TraceList } from '../../../store/trace.ts';
+
+export interface RunAtMoment {
+  readonly setup: RunSetup;
+  readonly summary: RunSummary;
+  readonly frame: FrameView;
+  readonly trace: TraceList;
+  /** The previous owner of each slot, or -1. */
+  readonly previousOwners: ArrayLike<number>;
+  /** The parts of the page that an open prediction hides. */
+  readonly withheld: Withheld;
+  /** Whether a challenge hides the cause of the problem. */
+  readonly hidesCause: boolean;
+  /** The nodes and parts that a lesson step shows. Without them, the picture is complete. */
+  readonly shown?: Shown | null;
+}
+
+export class Moment {
+  readonly run: RunAtMoment;
+  readonly summary: RunSummary;
+  readonly nowUs: number;
+  readonly isCluster: boolean;
+  readonly facts: readonly NodeFacts[];
+  readonly network: Reachability;
+  /** The masters whose claim to some slots has the highest epoch, whether or not they run. */
+  readonly owners: ReadonlySet<number>;
+  /** The views of the Sentinels that would answer a question. */
+  readonly sentinels: readonly SentinelView[];
+  readonly #data: ReadonlyMap<number, NodeData>;
+
+  constructor(run: RunAtMoment) {
+    const { summary, frame } = run;
+    this.run = run;
+    this.summary = summary;
+    this.nowUs = frame.header[FrameHeader.nowUs] ?? 0;
+    this.isCluster = summary.slots !== undefined;
+    this.facts = summary.nodes.map(({ index }) => readFacts(frame.nodes, index));
+    this.network = summary.reachability;
+    this.owners = new Set(summary.slots?.ranges.flatMap(({ owner }) => (owner < 0 ? [] : owner)));
+    this.sentinels = summary.sentinels.filter(({ node }) => this.isRunning(node));
+    this.#data = new Map(summary.nodeData?.map((data) => [data.node, data]));
+  }
+
+  /** Whether a lesson step has chosen what the picture shows. */
+  get isStaged(): boolean {
+    return Boolean(this.run.shown);
+  }
+
+  shows(part: Part): boolean {
+    return hasPart(this.run.shown ?? null, part);
+  }
+
+  field(node: number, which: number): number {
+    return this.run.frame.nodes[node * NodeField.size + which] ?? 0;
+  }
+
+  factsOf(node: number): NodeFacts {
+    return this.facts[node] as NodeFacts;
+  }
+
+  dataOf(node: number): NodeData | undefined {
+    return this.#data.get(node);
+  }
+
+  nameOf(node: number): string {
+    return nameAt(this.summary.nodes, node, '?');
+  }
+
+  /** The shard whose data a node holds now. */
+  shardOf(node: number): number {
+    const first = this.summary.nodes[node]?.shard ?? -1;
+    const current = this.dataOf(node)?.shard ?? -1;
+    return current < 0 ? first : current;
+  }
+
+  /** Whether the node has a process that is not paused. */
+  isRunning(node: number): boolean {
+    const state = this.facts[node]?.state ?? ProcessState.starting;
+    return !isOut(state) && state !== ProcessState.starting;
+  }
+
+  hasEnded(node: number): boolean {
+    return ENDED.includes(this.facts[node]?.state);
+  }
+
+  /** The other masters that hold the same shard's data. */
+  rivalsOf(node: number): readonly number[] {
+    return [...this.#data.keys()].filter(
+      (other) =>
+        other !== node &&
+        this.factsOf(other).isMaster &&
+        this.shardOf(other) === this.shardOf(node),
+    );
+  }
+
+  /**
+   * Whether another master has taken this one's place: it owns the shard's slots, the newest
+   * configuration of the Sentinels names it or, in plain replication, it runs and this one does not.
+   */
+  isReplaced(node: number): boolean {
+    const rivals = this.rivalsOf(node);
+    if (this.isCluster) return !this.owners.has(node) && rivals.some((one) => this.owners.has(one));
+    // The node that the Sentinels name may have become a replica or stopped since.
+    const [newest] = this.summary.sentinels
+      .filter(({ address }) => address >= 0 && this.shardOf(address) === this.shardOf(node))
+      .toSorted((a, b) => b.configEpoch - a.configEpoch);
+    if (newest !== undefined) return newest.address !== node;
+    const saved = this.summary.savedMasters ?? [];
+    if (saved.includes(node)) return false;
+    if (rivals.some((one) => saved.includes(one))) return true;
+    return this.hasEnded(node) && rivals.some((one) => this.isRunning(one));
+  }
+}

@@ -1,0 +1,132 @@
+import { memo, type CSSProperties, type MouseEvent } from 'react';
+import type { PlacedCard } from '../../../charts/cards/CardsLayout.ts';
+import type { Point } from '../../../charts/ring/stagePick.ts';
+import { useT } from '../../../i18n/useT.ts';
+import { sentinelStateOf } from '../../../store/headline/sentinelState.ts';
+import { useFactsOf } from '../../../store/nodeFacts.ts';
+import { useRun } from '../../../store/run.ts';
+import { hoverNode, selectNode, useSelection } from '../../../store/selection.ts';
+import { lazyComponent } from '../../../ui/lazy.tsx';
+import { hueOfShard } from '../../shared/chart/hueOf.ts';
+import { describeNode } from '../describeNode.ts';
+import { selectClicked } from '../gestures.ts';
+import { CardLines } from './CardLines.tsx';
+import type { Card } from './CardsModel.ts';
+import type { CardsSampler } from './CardsSampler.ts';
+import { chooseButtons, fitCard, paddingOf } from './fitCard.ts';
+import styles from './NodeCard.module.css';
+import type { Phrase } from './Phrase.ts';
+import { styleOf } from './styleOf.ts';
+import { useFit } from './useFit.ts';
+
+const CardActions = lazyComponent(() =>
+  import('./CardActions.tsx').then((part) => part.CardActions),
+);
+
+interface NodeCardProps {
+  readonly card: Card;
+  readonly place: PlacedCard | undefined;
+  readonly site: Phrase | null;
+  /** How far the user has dragged the card. */
+  readonly offset: Point | null;
+  readonly sampler: CardsSampler;
+  readonly isInteractive: boolean;
+  /** Whether the card belongs to the keyboard's list of nodes. */
+  readonly isMain: boolean;
+}
+
+/** One node: its name, role and badges in the header, its data below, and its opinion last. */
+export const NodeCard = memo(function NodeCard(props: NodeCardProps) {
+  const { card, place, site, offset, sampler, isInteractive, isMain } = props;
+  const { node } = card;
+  const fit = useFit();
+  const isSelected = useSelection(({ group }) => isInteractive && group.includes(node));
+  const isOnly = useSelection(({ group }) => isSelected && group.length === 1);
+  const isHovered = useSelection((selection) => isInteractive && selection.hoverNode === node);
+  if (place === undefined) return null;
+  const hasButtons = (isOnly || isHovered) && offset === null;
+  const buttons = hasButtons ? chooseButtons(card, place) : 'none';
+  const { name, role, badges, lines } = fitCard(card, place, site, fit, buttons);
+  const padding = paddingOf(place.width);
+  const width = place.width - 2 * padding - 0.2;
+  const moved = { ...place, x: place.x + (offset?.x ?? 0), y: place.y + (offset?.y ?? 0) };
+  return (
+    <li
+      className={styles.card}
+      style={
+        {
+          ...styleOf(moved),
+          ...hueOfShard(card.shard),
+          '--padding': `${padding}em`,
+        } as CSSProperties
+      }
+      data-testid="node-card"
+      data-card={node}
+      data-look={card.look}
+      data-buttons={buttons}
+      data-selected={isSelected || undefined}
+      data-dragged={offset !== null || undefined}
+      onPointerEnter={({ pointerType }) =>
+        isInteractive && pointerType !== 'touch' && hoverNode(node)
+      }
+      onPointerLeave={() => isInteractive && hoverNode(null)}
+    >
+      {isInteractive && <SelectButton {...{ node, isSelected, isMain }} />}
+      <div className={styles.face}>
+        <p className={styles.header}>
+          <b className={styles.name}>{name}</b> <span className={styles.role}>{role}</span>
+          {badges.map(({ text, tone, isLag }, at) => (
+            <span
+              key={at}
+              className={styles.badge}
+              data-tone={tone}
+              data-testid={isLag ? 'replication-lag' : undefined}
+            >
+              {' '}
+              {text}
+            </span>
+          ))}
+        </p>
+        {place.lines > 0 && (
+          <CardLines
+            {...{ card, lines, sampler, isInteractive }}
+            isSelected={isOnly}
+            width={width}
+          />
+        )}
+      </div>
+      {hasButtons && <CardActions card={card} form={buttons} width={width} />}
+    </li>
+  );
+});
+
+interface SelectButtonProps {
+  readonly node: number;
+  readonly isSelected: boolean;
+  readonly isMain: boolean;
+}
+
+/** Covers the card. The nodes are one tab stop, and the arrow keys move between them. */
+function SelectButton({ node, isSelected, isMain }: SelectButtonProps) {
+  const t = useT();
+  const nodes = useRun((run) => run.summary?.nodes) ?? [];
+  const facts = useFactsOf(node);
+  const isCurrent = useSelection((selection) => (selection.node ?? 0) === node);
+  // A Sentinel's description includes its view of its master.
+  useRun((run) => sentinelStateOf(run, node)?.verdict);
+  return (
+    <button
+      type="button"
+      className={styles.select}
+      data-node={isMain ? node : undefined}
+      tabIndex={isCurrent || !isMain ? 0 : -1}
+      aria-pressed={isSelected}
+      onFocus={({ currentTarget }) => {
+        if (!isSelected && currentTarget.matches(':focus-visible')) selectNode(node);
+      }}
+      onClick={({ shiftKey }: MouseEvent) => selectClicked(node, shiftKey)}
+    >
+      <span className="visually-hidden">{describeNode(t, node, facts, nodes)}</span>
+    </button>
+  );
+}

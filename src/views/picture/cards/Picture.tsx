@@ -1,0 +1,110 @@
+import { useEffect, useMemo, useRef, useSyncExternalStore, type ReactNode } from 'react';
+import { isPhoneRoom, type Room } from '../../../charts/cards/layoutCards.ts';
+import { isLargeCluster } from '../../../charts/large/isLargeCluster.ts';
+import { useLayout } from '../../../store/layout.ts';
+import { subscribeToSections } from '../../../store/link/subscriptions.ts';
+import { useRun } from '../../../store/run.ts';
+import { useSelection } from '../../../store/selection.ts';
+import { lazyComponent } from '../../../ui/lazy.tsx';
+import { arrangeAll, shapesOf, withoutClients } from './arrangeCards.ts';
+import type { CardsModel } from './CardsModel.ts';
+import { CardsSampler } from './CardsSampler.ts';
+import { CardSurface, type SurfaceProps } from './CardSurface.tsx';
+import { followShard } from './followShard.ts';
+import styles from './Picture.module.css';
+import { OPEN_RUN, type PictureSource } from './PictureSource.ts';
+import { useArranged } from './useArranged.ts';
+import { useFit } from './useFit.ts';
+import { useRoom } from './useRoom.ts';
+
+const Topology = lazyComponent(() => import('../Topology.tsx').then((part) => part.Topology));
+const WithDrawing = lazyComponent(() =>
+  import('./WithDrawing.tsx').then((part) => part.WithDrawing),
+);
+
+/** The parts that only a lesson needs, which the first screen does not load. */
+interface Staged extends Pick<SurfaceProps, 'Console'> {
+  readonly arrange: typeof arrangeAll;
+  /** Whether the ring drawing takes the place of the cards. */
+  readonly isRing: boolean;
+}
+
+/** The picture of the open run. It fills its parent. */
+export function RunPicture(props: Pick<PictureProps, 'isCompact' | 'staged'>) {
+  const generation = useRun((run) => run.generation);
+  const isLarge = useRun(({ summary }) => isLargeCluster(summary?.nodes.length ?? 0));
+  const isNodeView = useLayout(({ seenBy }) => seenBy >= 0);
+  useEffect(followShard, [generation]);
+  // The large-cluster view requests these only while it draws them.
+  useEffect(
+    () => (isLarge ? undefined : subscribeToSections({ beliefs: true, packets: true })),
+    [isLarge],
+  );
+  return (
+    <Picture
+      key={generation}
+      source={OPEN_RUN}
+      drawing={<Topology />}
+      isNodeView={isNodeView || props.staged?.isRing === true}
+      {...props}
+    />
+  );
+}
+
+interface PictureProps {
+  readonly source: PictureSource;
+  /** Shown in place of the cards if they do not fit. */
+  readonly drawing: ReactNode;
+  /** Whether the drawing shows what one node sees. The cards always show the actual state. */
+  readonly isNodeView?: boolean;
+  /** Whether to show only the cards, without the slot bar and the clients. */
+  readonly isCompact?: boolean;
+  readonly staged?: Staged;
+}
+
+/** Shows the nodes as cards or, if they do not fit, as a drawing beside the cards of one shard. */
+export function Picture(props: PictureProps) {
+  const { source, drawing, isNodeView = false, isCompact = false, staged } = props;
+  const frame = useRef<HTMLDivElement>(null);
+  const room = useRoom(frame);
+  const sampler = useMemo(() => new CardsSampler(source), [source]);
+  const whole = useSyncExternalStore(sampler.subscribe, sampler.model);
+  const model = useMemo(
+    () => (isCompact && whole ? withoutClients(whole) : whole),
+    [isCompact, whole],
+  );
+  const arranged = useAllCards(isNodeView ? null : model, room, props);
+  const isDrawingOnly = isNodeView || Boolean(model?.staging);
+  const isReady = model !== null && room !== null;
+  const form = arranged ? 'cards' : isLargeCluster(model?.names.length ?? 0) ? 'large' : 'ring';
+  return (
+    <div
+      ref={frame}
+      className={styles.picture}
+      data-testid="picture"
+      data-form={isReady ? form : undefined}
+      aria-busy={!isReady}
+    >
+      {isReady && arranged && (
+        <CardSurface {...{ source, sampler, model, arranged }} Console={staged?.Console} />
+      )}
+      {isReady && !arranged && isDrawingOnly && drawing}
+      {isReady && !arranged && !isDrawingOnly && (
+        <WithDrawing {...{ source, sampler, model, room, drawing }} />
+      )}
+    </div>
+  );
+}
+
+function useAllCards(
+  model: CardsModel | null,
+  room: Room | null,
+  { source, isCompact = false, staged }: PictureProps,
+) {
+  const fit = useFit();
+  const canExpand = source.isInteractive && !isCompact && room !== null && isPhoneRoom(room);
+  const expanded = useSelection(({ group }) => (canExpand && group.length === 1 ? group[0] : -1));
+  const isWhole = model !== null && !model.isOneShard;
+  const shapes = isWhole ? shapesOf(model, fit, expanded ?? -1, !isCompact) : null;
+  return useArranged(shapes, room, staged?.arrange ?? arrangeAll);
+}

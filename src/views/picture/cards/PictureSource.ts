@@ -1,0 +1,70 @@
+/** Where a picture gets its run from: the open run, or one side of a comparison. */
+import { PreviousOwners } from '../../../charts/slots/PreviousOwners.ts';
+import type { SlowSegmentName } from '../../../lessons/slowSegments.ts';
+import { withheldAt } from '../../../lessons/withheld.ts';
+import { hidesCause } from '../../../store/challenge/rules.ts';
+import { lessonStore, shownParts } from '../../../store/lesson/lesson.ts';
+import type { FrameBuffer } from '../../../store/link/FrameBuffer.ts';
+import { frames } from '../../../store/link/link.ts';
+import { runStore } from '../../../store/run.ts';
+import { slowSegmentNow } from '../../../store/time/slowMotion.ts';
+import { traceStore } from '../../../store/trace.ts';
+import type { RunAtMoment } from './Moment.ts';
+
+export interface Playback {
+  readonly isPlaying: boolean;
+  /** Virtual seconds per real second, or 0 for as fast as possible. */
+  readonly speed: number;
+  readonly slowSegment: SlowSegmentName | null;
+}
+
+export interface PictureSource {
+  readonly frames: FrameBuffer;
+  /** Whether the user can select and act on the nodes, which is true of the open run only. */
+  readonly isInteractive: boolean;
+  /** Returns null until the run has reported its state. */
+  readonly read: () => RunAtMoment | null;
+  readonly playback: () => Playback;
+  /** Calls the listener when a new summary has arrived. Returns a function that unsubscribes. */
+  readonly subscribe: (listener: () => void) => () => void;
+}
+
+const previous = new PreviousOwners();
+let readFor = '';
+
+export const OPEN_RUN: PictureSource = {
+  frames,
+  isInteractive: true,
+  read: () => {
+    const { setup, summary, generation } = runStore.getState();
+    const [{ list: trace, epoch }, lesson] = [traceStore.getState(), lessonStore.getState()];
+    if (setup === null || summary === null || frames.latest === null) return null;
+    if (readFor !== `${generation}/${epoch}`) previous.reset();
+    readFor = `${generation}/${epoch}`;
+    previous.readUntil(trace.events, summary.nowUs);
+    return {
+      setup,
+      summary,
+      frame: frames.latest,
+      trace,
+      previousOwners: previous.owners,
+      withheld: lesson.state === null ? 'nothing' : withheldAt(lesson.state),
+      hidesCause: hidesCause(lesson),
+      shown: shownParts(lesson),
+    };
+  },
+  playback: () => {
+    const { playing, speed } = runStore.getState().transport;
+    return { isPlaying: playing, speed, slowSegment: slowSegmentNow() };
+  },
+  subscribe: (listener) => {
+    const stops = [
+      runStore.subscribe(({ summary, setup, transport }, before) => {
+        const isToggled = transport.playing !== before.transport.playing;
+        if (summary !== before.summary || setup !== before.setup || isToggled) listener();
+      }),
+      lessonStore.subscribe(listener),
+    ];
+    return () => stops.forEach((stop) => stop());
+  },
+};

@@ -1,0 +1,50 @@
+import { useMemo, useRef, type ReactNode } from 'react';
+import { isPhoneRoom, type Room } from '../../../charts/cards/layoutCards.ts';
+import { arrangeShard, oneShardOf, shapesOf } from './arrangeCards.ts';
+import { Bar } from './Bar.tsx';
+import { CardSurface, type SurfaceProps } from './CardSurface.tsx';
+import { longestOf } from './Phrase.ts';
+import styles from './Picture.module.css';
+import { findingsOf } from './slotFindings.ts';
+import { useArranged } from './useArranged.ts';
+import { useFit } from './useFit.ts';
+import { useRoom } from './useRoom.ts';
+
+type ShardProps = Omit<SurfaceProps, 'arranged'>;
+
+interface WithDrawingProps extends ShardProps {
+  readonly room: Room;
+  readonly drawing: ReactNode;
+}
+
+/** The picture of a deployment that is too large for cards: a drawing, and the cards of one shard. */
+export function WithDrawing({ room, drawing, ...shard }: WithDrawingProps) {
+  const fit = useFit();
+  const { bar, names } = shard.model;
+  const width = room.widthPx / room.basePx - 2;
+  const findings =
+    bar.kind === 'slots' ? findingsOf(fit.t, bar.segments, (at) => names[at] ?? '') : [];
+  const [finding] = [...findings.map(({ text }) => text), longestOf(fit.t, bar.verdict)].filter(
+    (text) => fit.measure(text) <= width,
+  );
+  return (
+    <div className={styles.withDrawing} data-phone={isPhoneRoom(room) || undefined}>
+      <Bar bar={bar} names={names} width={width} canAct={shard.source.isInteractive}>
+        {bar.kind === 'slots' && <p className={styles.finding}>{finding}</p>}
+      </Bar>
+      <div className={styles.drawing}>{drawing}</div>
+      <OneShard {...shard} />
+    </div>
+  );
+}
+
+function OneShard({ model: whole, ...rest }: ShardProps) {
+  const frame = useRef<HTMLDivElement>(null);
+  const model = useMemo(() => oneShardOf(whole), [whole]);
+  const arranged = useArranged(shapesOf(model, useFit(), -1), useRoom(frame), arrangeShard);
+  return (
+    <div ref={frame} className={styles.shard}>
+      {arranged && <CardSurface {...rest} model={model} arranged={arranged} isAside />}
+    </div>
+  );
+}

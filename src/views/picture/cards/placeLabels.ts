@@ -1,0 +1,37 @@
+import type { Box } from '../../../charts/cards/Box.ts';
+import type { CardsLayout } from '../../../charts/cards/CardsLayout.ts';
+import { freePlaceOn } from '../../../charts/cards/route.ts';
+import type { Router } from '../../../charts/cards/Router.ts';
+import type { Link } from './CardsModel.ts';
+import { wordingsOf } from './Phrase.ts';
+import type { Fit } from './useFit.ts';
+
+const LABEL = { padding: 1.2, height: 1.5 };
+
+interface Label {
+  readonly link: Link;
+  readonly text: string;
+  readonly box: Box;
+}
+
+/** Gives each label its longest wording that has room on its arrow. */
+export function placeLabels(
+  links: readonly Link[],
+  layout: CardsLayout,
+  router: Router,
+  fit: Fit,
+): Label[] {
+  const labels: Label[] = [];
+  for (const link of links)
+    for (const text of link.label ? wordingsOf(fit.t, link.label) : []) {
+      const size = { width: fit.measure(text, true) + LABEL.padding, height: LABEL.height };
+      const taken = [...router.obstacles, ...labels.map((label) => label.box)];
+      const route = router.route(link.from, link.to);
+      const box =
+        route && freePlaceOn(route, link.kind === 'vote' ? 0.4 : 0.5, size, taken, layout);
+      if (box === null) continue;
+      labels.push({ link, text, box });
+      break;
+    }
+  return labels;
+}

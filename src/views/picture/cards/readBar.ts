@@ -1,0 +1,124 @@
+/** The bar at the top of the picture: who owns the slots or, outside Cluster, who names the master. */
+import { isMasterUp, syncedReplicaOf } from '../../../analysis/headline/headlineNodes.ts';
+import { SLOT_COUNT } from '../../../base/slotCount.ts';
+import {
+  countSlots,
+  remainingTransfers,
+  slotSegments,
+  type SlotSegment,
+} from '../../../charts/slots/slotSegments.ts';
+import { mostUrgentView } from '../../../charts/ring/sentinelWatch.ts';
+import { ProcessState } from '../../../protocol/Frame.ts';
+import type { MasterBar, SlotsBar } from './CardsModel.ts';
+import type { Moment } from './Moment.ts';
+import { say, sayCount, type Phrase } from './Phrase.ts';
+import { refusalOf } from './readServer.ts';
+
+export const PROMOTE = 'REPLICAOF NO ONE';
+
+export function readBar(moment: Moment): SlotsBar | MasterBar {
+  if (moment.isCluster) return readSlots(moment);
+  return moment.facts.some(({ isSentinel }) => isSentinel) ? readNamed(moment) : readPlain(moment);
+}
+
+function readSlots(moment: Moment): SlotsBar {
+  const { slots, operators, atomicMigrations = [] } = moment.summary;
+  const segments = slotSegments(slots?.ranges ?? [], {
+    isRunning: (node) => moment.isRunning(node),
+    isWritable: writableOwners(moment),
+    previousOwners: moment.run.previousOwners,
+  });
+  const job = operators.findLast(({ state }) => state !== 'ended');
+  const moving = [
+    ...remainingTransfers(job?.transfers ?? [], job?.done ?? 0),
+    ...atomicMigrations.flatMap(({ transfers, cancel }) => (cancel === null ? [] : transfers)),
+  ];
+  return {
+    kind: 'slots',
+    segments: segments.map((segment) => ({
+      ...segment,
+      shard: moment.shardOf(segment.owner),
+      says: describeOwner(moment, segment),
+    })),
+    moving: moving.map(({ first, last, target }) => ({
+      first,
+      last,
+      shard: moment.shardOf(target),
+    })),
+    verdict: describeSlots(moment, segments),
+  };
+}
+
+/**
+ * Returns a predicate for whether a master's slots can be written. The summary names only one node
+ * for each unavailable shard, so a master also counts if that shard has as many unwritable slots as
+ * the master owns.
+ */
+function writableOwners(moment: Moment): (owner: number) => boolean {
+  const { writes } = moment.summary.availability;
+  const named = new Set(
+    writes.map(({ node, reason }) => (reason === 'stuckMigration' ? -1 : node)),
+  );
+  const slotsOf = new Map(writes.map(({ shard, slots }) => [shard, slots]));
+  return (owner) =>
+    !named.has(owner) && (slotsOf.get(moment.shardOf(owner)) ?? -1) < moment.factsOf(owner).slots;
+}
+
+function describeOwner(moment: Moment, segment: SlotSegment): Phrase {
+  const { state, owner, rival, previous, first, last } = segment;
+  const names = { name: moment.nameOf(owner), other: moment.nameOf(rival < 0 ? previous : rival) };
+  const error = state === 'rejected' ? refusalOf(moment, owner) : '';
+  if (error !== '') return say('cards.owner_refuses', 'failed', { ...names, error });
+  const { stuckSlots = [] } = moment.summary.availability;
+  const count = stuckSlots.filter((slot) => slot >= first && slot <= last).length;
+  if (state === 'served' && count > 0)
+    return say('cards.owner_stuck', 'strong', { ...names, count });
+  if (state === 'served' && previous >= 0) return say('cards.owner_moved', 'strong', names);
+  const isPaused = state === 'down' && moment.factsOf(owner).state === ProcessState.paused;
+  const tone = state === 'served' || state === 'contested' ? 'strong' : 'failed';
+  return say(`cards.owner_${isPaused ? 'paused' : state}`, tone, names);
+}
+
+function describeSlots({ summary }: Moment, segments: readonly SlotSegment[]): Phrase {
+  const count = summary.availability.writes.reduce((sum, { slots }) => sum + slots, 0);
+  const contested = countSlots(segments.filter(({ rival }) => rival >= 0));
+  if (count === SLOT_COUNT) return say('cards.noneWritable', 'failed');
+  if (count === 0 && contested > 0) return say('cards.contested', 'failed', { count: contested });
+  return say('cards.unwritable', count > 0 ? 'failed' : 'quiet', { count, all: SLOT_COUNT });
+}
+
+function readNamed(moment: Moment): MasterBar {
+  const { sentinels, summary } = moment;
+  const followed = sentinels.find(
+    ({ master }) => moment.shardOf(master) === summary.lastWrites?.shard,
+  );
+  const group = (followed ?? mostUrgentView(sentinels, sentinels[0]?.node ?? -1))?.name;
+  const [master, other] = new Set(
+    sentinels.flatMap(({ name, address }) => (name === group && address >= 0 ? address : [])),
+  );
+  const verdict =
+    master === undefined
+      ? say('cards.noneNamed', 'warning')
+      : other === undefined
+        ? say('cards.agreed', 'plain', { group, name: moment.nameOf(master) })
+        : say('cards.disputed', 'warning', { group });
+  return { kind: 'master', verdict, successor: -1 };
+}
+
+function readPlain(moment: Moment): MasterBar {
+  const { facts, run } = moment;
+  const failed = facts.findIndex(
+    (one, node) =>
+      one.isMaster &&
+      ![node, ...moment.rivalsOf(node)].some((master) => isMasterUp(facts[master])) &&
+      syncedReplicaOf(facts, node) >= 0,
+  );
+  const canAdvise = run.withheld === 'nothing' && facts.length > 1;
+  return {
+    kind: 'master',
+    verdict: canAdvise
+      ? say('cards.noAutomaticFailover', 'quiet', { command: PROMOTE })
+      : sayCount('cards.servers', 'quiet', facts.length),
+    successor: canAdvise && failed >= 0 ? syncedReplicaOf(facts, failed) : -1,
+  };
+}

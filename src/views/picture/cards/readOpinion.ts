@@ -1,0 +1,88 @@
+/** The last line of a card, which is what that node believes about the others. */
+import { beliefAt } from '../../../protocol/Beliefs.ts';
+import {
+  clusterCountdown,
+  sentinelCountdown,
+  type Countdown,
+} from '../../../charts/ring/countdown.ts';
+import { Belief, BELIEF_MASK } from '../../../protocol/Frame.ts';
+import type { SentinelView } from '../../../protocol/sentinel/SentinelView.ts';
+import { Rank, type CardLine } from './CardsModel.ts';
+import type { Moment } from './Moment.ts';
+import { say, sayCount, type Phrase, type Tone } from './Phrase.ts';
+
+/** More nodes than this are counted instead of named. */
+const NAMES_MAX = 2;
+
+/** The peers that a Cluster node has flagged. The list is empty if its view was not requested. */
+export function flaggedBy({ run, facts }: Moment, node: number, belief: number): readonly number[] {
+  const { beliefs } = run.frame;
+  if (beliefs.length === 0) return [];
+  return [...facts.keys()].filter(
+    (peer) => (beliefAt(beliefs, facts.length, node, peer) & BELIEF_MASK) === belief,
+  );
+}
+
+/** An opinion about a master that owns slots comes before one about any other node. */
+export function clusterOpinion(moment: Moment, node: number): CardLine {
+  if (moment.isStaged && moment.owners.size === 0) return news(describeKnown(moment, node));
+  const { failSeen, pfailSeen } = moment.factsOf(node);
+  const [failed, suspects] = [
+    flaggedBy(moment, node, Belief.fail),
+    flaggedBy(moment, node, Belief.pfail),
+  ];
+  const isOwner = (peer: number): boolean => moment.owners.has(peer);
+  const wait = clusterCountdown(moment.run.frame, node);
+  const flag = (key: 'seesFail' | 'suspects', tone: Tone, peers: readonly number[]): Phrase => {
+    const count = key === 'seesFail' ? failSeen : pfailSeen;
+    if (peers.length === 0 || peers.length > NAMES_MAX)
+      return sayCount(`cards.${key}Many`, tone, count);
+    return say(`cards.${key}`, tone, { names: peers.map((one) => moment.nameOf(one)).join(', ') });
+  };
+  if (failed.some(isOwner)) return news(flag('seesFail', 'warning', failed.filter(isOwner)));
+  if (suspects.some(isOwner)) return news(flag('suspects', 'warning', suspects.filter(isOwner)));
+  if (pfailSeen > 0) return routine(flag('suspects', 'warning', suspects));
+  if (wait !== null) return (isOwner(wait.peer) ? news : routine)(describeWait(moment, wait));
+  return routine(
+    failSeen > 0 ? flag('seesFail', 'quiet', failed) : say('cards.suspectsNone', 'quiet'),
+  );
+}
+
+/** Before any slots are assigned, a lesson is about which nodes have met. */
+function describeKnown(moment: Moment, node: number): Phrase {
+  const known = [Belief.fine, Belief.pfail, Belief.fail]
+    .flatMap((belief) => flaggedBy(moment, node, belief))
+    .filter((peer) => peer !== node);
+  const names = known.map((peer) => moment.nameOf(peer)).join(', ');
+  return say('cards.knows', 'plain', { count: known.length, names });
+}
+
+export function sentinelOpinion(moment: Moment, view: SentinelView): CardLine {
+  const name = moment.nameOf(view.master);
+  const promoted = { name: moment.nameOf(view.promoted) };
+  const wait = sentinelCountdown(moment.run.frame, view);
+  if (view.tiltUntilUs >= 0) return news(say('cards.tilt', 'warning'));
+  if (view.step === 'select_slave') return news(say('cards.selects', 'vote'));
+  if (view.step === 'reconf_slaves' || view.step === 'update_config')
+    return news(say('cards.repoints', 'vote', promoted));
+  if (view.promoted >= 0) return news(say('cards.promotes', 'vote', promoted));
+  if (view.isOdown) return news(say('cards.odown', 'warning', { name }));
+  if (view.isSdown)
+    return news(say('cards.sdown', 'warning', { name, have: view.agreed, need: view.quorum }));
+  if (wait !== null) return news(describeWait(moment, wait));
+  return routine(say('cards.seesUp', 'quiet', { name }));
+}
+
+function describeWait(moment: Moment, { peer, timeoutUs, leftUs }: Countdown): Phrase {
+  const past = ((timeoutUs - leftUs) / 1_000_000).toFixed(1);
+  const all = timeoutUs / 1_000_000;
+  return say('cards.waits', 'warning', { name: moment.nameOf(peer), past, all });
+}
+
+function news(phrase: Phrase): CardLine {
+  return { kind: 'opinion', rank: Rank.opinion, phrase };
+}
+
+function routine(phrase: Phrase): CardLine {
+  return { kind: 'opinion', rank: Rank.routine, phrase };
+}

@@ -1,0 +1,139 @@
+/** The card of a master or a replica. */
+import { formatInteger } from '../../../charts/formatQuantity.ts';
+import { formatSlots } from '../../../charts/slots/slotSegments.ts';
+import { formatDuration } from '../../../charts/time/formatTime.ts';
+import { UNAVAILABLE_ERRORS } from '../../../protocol/Availability.ts';
+import { ElectionPhase, NodeField, ProcessState } from '../../../protocol/Frame.ts';
+import { Rank, type Card, type CardLine } from './CardsModel.ts';
+import type { Moment } from './Moment.ts';
+import { say, type Phrase, type Ranked } from './Phrase.ts';
+import { ranked } from './readBadges.ts';
+import { dataLines, textLine } from './readData.ts';
+import { clusterOpinion } from './readOpinion.ts';
+import { masterLines, replicaLines } from './readReplication.ts';
+import { describeSizes } from './readStaging.ts';
+import { warningLines } from './readWarnings.ts';
+
+export function readServer(moment: Moment, node: number): Omit<Card, 'node' | 'name'> {
+  const { isMaster, isRemoved } = moment.factsOf(node);
+  const isRunning = moment.isRunning(node);
+  const role = roleOf(moment, node);
+  const hasProcess = isRunning || moment.factsOf(node).state === ProcessState.paused;
+  const hasOpinions = isRunning && moment.shows('opinions');
+  const isServing = isRunning && isMaster && !isRemoved;
+  return {
+    shard: moment.shardOf(node),
+    look: !isRunning ? 'stopped' : isServing ? 'master' : 'replica',
+    role: { ...role, rank: isMaster ? Rank.masterRole : Rank.role },
+    badges: hasOpinions ? electionBadges(moment, node, role) : [],
+    lines: [
+      ...dataLines(moment, node),
+      ...(hasProcess && !isMaster && moment.shows('lag') ? replicaLines(moment, node) : []),
+      ...(isRunning ? describeSizes(moment, node) : []).map((one) => textLine(Rank.data, one)),
+      ...(isServing ? serviceLines(moment, node) : []),
+      ...warningLines(moment, node),
+      ...(hasOpinions ? eligibilityLines(moment, node) : []),
+      ...(hasOpinions && moment.isCluster && !isRemoved ? [clusterOpinion(moment, node)] : []),
+    ],
+  };
+}
+
+function roleOf(moment: Moment, node: number): Phrase {
+  const { state, isMaster } = moment.factsOf(node);
+  // A Cluster node learns its role from nodes.conf, which it has not read before its first start.
+  if (state === ProcessState.starting && moment.isCluster) return say('cards.role_node');
+  return isMaster ? masterRole(moment, node) : replicaRole(moment, node);
+}
+
+function replicaRole(moment: Moment, node: number): Phrase {
+  const { master } = moment.factsOf(node);
+  if (master < 0) return say('cards.role_replica');
+  return say('cards.role_replicaOf', 'plain', { name: moment.nameOf(master) });
+}
+
+function masterRole(moment: Moment, node: number): Phrase {
+  const { isCluster, owners, summary } = moment;
+  const hasEnded = moment.hasEnded(node);
+  if (moment.factsOf(node).isRemoved) return say('cards.role_removed');
+  if (isCluster && summary.unannouncedMasters?.includes(node)) return say('cards.role_master');
+  const claims = !isCluster || moment.factsOf(node).slots > 0;
+  const last = summary.failovers.findLast(
+    ({ outcome, master, winner }) => outcome === 'won' && (master === node || winner === node),
+  );
+  // The frame gives no slots to a paused master whose slots another node has taken.
+  const isStopped = hasEnded || (!claims && !moment.isRunning(node));
+  if (moment.isReplaced(node) && (isStopped || claims)) {
+    // A replica becomes a master before the Sentinels name it, and they may never do so.
+    if (moment.sentinels.some(({ promoted }) => promoted === node))
+      return say('cards.role_promoted');
+    const isMonitored = summary.sentinels.length > 0 || summary.savedMasters !== undefined;
+    if (isMonitored && last?.master !== node) return say('cards.role_unnamed');
+    return say(isStopped ? 'cards.role_replacedMaster' : 'cards.role_oldMaster');
+  }
+  if (!claims) return say('cards.role_noSlots');
+  if (hasEnded && owners.size > 1)
+    return say('cards.role_stoppedMaster', 'plain', { all: owners.size });
+  return say(last?.winner === node && !hasEnded ? 'cards.role_newMaster' : 'cards.role_master');
+}
+
+function electionBadges(moment: Moment, node: number, role: Phrase): readonly Ranked[] {
+  const { election, votes, votesNeeded, configEpoch } = moment.factsOf(node);
+  if (election === ElectionPhase.delay && moment.field(node, NodeField.isBarred) === 0) {
+    const leftUs = Math.max(0, moment.field(node, NodeField.electionStartsAtUs) - moment.nowUs);
+    const time = leftUs === 0 ? '0 ms' : formatDuration(leftUs);
+    return ranked(Rank.election, say('cards.electionIn', 'vote', { time }));
+  }
+  const tally = { count: votes, need: votesNeeded };
+  if (election === ElectionPhase.votes)
+    return ranked(Rank.masterRole, say('cards.candidate', 'vote', tally));
+  if (moment.sentinels.some(({ promoted }) => promoted === node) && !moment.factsOf(node).isMaster)
+    return ranked(Rank.masterRole, say('cards.chosen', 'vote'));
+  const isDisputed = role.key === 'cards.role_newMaster' || role.key === 'cards.role_oldMaster';
+  if (!moment.isCluster || !isDisputed) return [];
+  return ranked(Rank.detail, say('cards.epoch', 'plain', { epoch: configEpoch }));
+}
+
+/** The first word of the error with which a running master rejects writes, or an empty string. */
+export function refusalOf(moment: Moment, node: number): string {
+  if (moment.isCluster && !moment.factsOf(node).isClusterOk) return 'CLUSTERDOWN';
+  const reason = moment.summary.availability.writes.find((one) => one.node === node)?.reason;
+  return reason === undefined || reason === 'stuckMigration' ? '' : UNAVAILABLE_ERRORS[reason];
+}
+
+function serviceLines(moment: Moment, node: number): readonly CardLine[] {
+  const { slots, openSlots } = moment.summary;
+  const hasKeys = !moment.isCluster || moment.factsOf(node).slots > 0;
+  const error = hasKeys ? refusalOf(moment, node) : '';
+  const claimed = slots?.ranges.filter(({ rival }) => rival === node) ?? [];
+  const open = openSlots.flatMap(({ slot, sides }) =>
+    sides.flatMap(({ node: side, state }) =>
+      side === node && state !== 'closed' ? say(`cards.${state}`, 'warning', { slot }) : [],
+    ),
+  );
+  const isMoving = moment.summary.operators.some(({ state }) => state === 'running');
+  const claim = say('cards.stillClaims', 'warning', { slots: claimed.map(formatSlots).join(', ') });
+  return [
+    ...(error === '' ? [] : [textLine(Rank.trouble, say('cards.refuses', 'failed', { error }))]),
+    ...(claimed.length > 0 ? [textLine(Rank.detail, claim)] : []),
+    // While redis-cli is moving slots, the arrow between the masters shows the open slot.
+    ...(isMoving ? [] : open.slice(0, 1).map((phrase) => textLine(Rank.warning, phrase))),
+    ...(hasKeys && !moment.isReplaced(node) && moment.shows('lag')
+      ? masterLines(moment, node)
+      : []),
+  ];
+}
+
+/** While the Sentinels look for a new master, each replica shows how they rate it. */
+function eligibilityLines({ sentinels, run }: Moment, node: number): readonly CardLine[] {
+  const views = sentinels.filter(({ isOdown, promoted }) => isOdown && promoted < 0);
+  const view = views.find(({ step }) => step !== 'none') ?? views[0];
+  const replica = view?.replicas.find((one) => one.node === node);
+  const isChosen = sentinels.some(({ name, promoted }) => name === view?.name && promoted >= 0);
+  if (replica === undefined || isChosen || run.hidesCause || run.withheld !== 'nothing') return [];
+  const { ineligible, priority, offset } = replica;
+  const phrase =
+    ineligible === null
+      ? say('cards.eligible', 'quiet', { priority, offset: formatInteger(offset) })
+      : say(`sentinels.ineligible_${ineligible}`, 'warning');
+  return [textLine(Rank.opinion, phrase)];
+}

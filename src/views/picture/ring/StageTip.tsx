@@ -1,0 +1,87 @@
+import { formatBytes } from '../../../charts/formatQuantity.ts';
+import { formatDuration } from '../../../charts/time/formatTime.ts';
+import { useT } from '../../../i18n/useT.ts';
+import { ENDED, NodeField } from '../../../protocol/Frame.ts';
+import { onTick } from '../../../store/link/frameLoop.ts';
+import { frames } from '../../../store/link/link.ts';
+import { useNodeFacts, type NodeFacts } from '../../../store/nodeFacts.ts';
+import { isClusterRun, useRun } from '../../../store/run.ts';
+import { LiveText } from '../../../ui/LiveText.tsx';
+import { describeBytes } from '../../shared/labels/describeBytes.ts';
+import { describeNode } from '../describeNode.ts';
+import { packetName } from './packetWords.ts';
+import { field } from './Scene.ts';
+import styles from './StageTip.module.css';
+import type { StageTipAt } from './useStagePointer.ts';
+
+/**
+ * A tooltip for the item under the pointer. The inspector has the same information for users
+ * without a pointer.
+ */
+export function StageTip({
+  tip,
+  width,
+}: {
+  readonly tip: StageTipAt | null;
+  readonly width: number;
+}) {
+  const t = useT();
+  const facts = useNodeFacts();
+  const isCluster = useRun(isClusterRun);
+  const cards = useRun((run) => run.summary?.nodes) ?? [];
+  if (!tip) return null;
+  const isRight = tip.x > width - 240;
+  const side = isRight ? { right: width - tip.x + 14 } : { left: tip.x + 14 };
+  return (
+    <div className={styles.tip} style={{ top: tip.y + 14, ...side }} aria-hidden>
+      {tip.node !== null && (
+        <>
+          <span>{describeNode(t, tip.node, facts[tip.node] ?? null, cards)}</span>
+          {hasLag(facts, tip.node) && <LagLine node={tip.node} />}
+          <span className={styles.quiet}>
+            {isCluster && t('stage.hover_epoch', { epoch: facts[tip.node]?.configEpoch ?? 0 })}
+            {isCluster && ' · '}
+            {cards[tip.node]?.ip}:{cards[tip.node]?.port}
+          </span>
+        </>
+      )}
+      {tip.link && (
+        <>
+          <span>
+            {t('stage.link', {
+              from: cards[tip.link[0]]?.name ?? '',
+              to: cards[tip.link[1]]?.name ?? '',
+            })}
+          </span>
+          <span className={styles.quiet}>{t('stage.linkHint')}</span>
+        </>
+      )}
+      {tip.packet && (
+        <span>
+          {packetName(t, tip.packet.kind, cards[tip.packet.about]?.name ?? null)}{' '}
+          {cards[tip.packet.from]?.name ?? t('stage.clients')} →{' '}
+          {cards[tip.packet.to]?.name ?? t('stage.clients')}, {formatBytes(tip.packet.bytes)}
+        </span>
+      )}
+    </div>
+  );
+}
+
+/** A replica's lag is defined only while both the replica and its master have a process. */
+function hasLag(facts: readonly NodeFacts[], node: number): boolean {
+  const own = facts[node];
+  const master = facts[own?.master ?? -1];
+  return master !== undefined && !ENDED.includes(own?.state) && !ENDED.includes(master.state);
+}
+
+function LagLine({ node }: { readonly node: number }) {
+  const t = useT();
+  const read = (): string => {
+    const frame = frames.latest;
+    if (frame === null) return '';
+    const time = formatDuration(field({ frame }, node, NodeField.lagUs));
+    const bytes = describeBytes(t, field({ frame }, node, NodeField.lagBytes));
+    return t('stage.hover_lag', { time, bytes });
+  };
+  return <LiveText subscribe={onTick} read={read} />;
+}

@@ -1,0 +1,21 @@
+import { useEffect } from 'react';
+import type { RefObject } from 'react';
+import { formatClock } from '../../../charts/time/formatTime.ts';
+import { onFrame } from '../../../store/link/frameLoop.ts';
+import { runClock } from '../../../store/time/runClock.ts';
+
+/** Reports the cursor's position to assistive technology without rendering on every frame. */
+export function useAnnouncedCursor(slider: RefObject<HTMLInputElement | null>): void {
+  useEffect(() => {
+    let announced = '';
+    return onFrame(() => {
+      const { cursorUs, headUs } = runClock();
+      const key = `${Math.floor(cursorUs / 100_000)}/${Math.floor(headUs / 100_000)}`;
+      if (key === announced || slider.current === null) return;
+      announced = key;
+      slider.current.max = String(Math.round(headUs / 1_000));
+      slider.current.value = String(Math.round(cursorUs / 1_000));
+      slider.current.setAttribute('aria-valuetext', formatClock(cursorUs));
+    });
+  }, [slider]);
+}

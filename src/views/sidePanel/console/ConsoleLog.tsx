@@ -1,0 +1,65 @@
+import { useEffect, useRef } from 'react';
+import { formatDuration } from '../../../charts/time/formatTime.ts';
+import { bidiIsolate } from '../../../base/bidiIsolate.ts';
+import { useT } from '../../../i18n/useT.ts';
+import { useConsole } from '../../../store/console/consoleLog.ts';
+import { isClusterRun, useRun } from '../../../store/run.ts';
+import styles from './ConsoleLog.module.css';
+import { listServers } from '../../shared/labels/listServers.ts';
+import { allowedNow } from '../../../store/challenge/rules.ts';
+
+/** The commands and their replies, in a live region that screen readers announce. */
+export function ConsoleLog() {
+  const t = useT();
+  const element = useRef<HTMLDivElement>(null);
+  const isCluster = useRun(isClusterRun);
+  const endpoint = useRun(({ summary }) => {
+    const first = summary?.nodes[0];
+    return `${first?.ip}:${first?.port}`;
+  });
+  const entries = useConsole((log) => log.entries);
+  useEffect(() => {
+    const box = element.current;
+    if (box === null) return undefined;
+    const toEnd = (): void => void (box.scrollTop = box.scrollHeight);
+    // The completions below the input take their room from the log.
+    const observer = new ResizeObserver(toEnd);
+    observer.observe(box);
+    toEnd();
+    return () => observer.disconnect();
+  }, [entries]);
+  return (
+    // The log is focusable so that keyboard users can scroll it.
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
+    <div ref={element} className={styles.log} role="log" aria-label={t('console.log')} tabIndex={0}>
+      {entries.length === 0 && (
+        <p className={styles.welcome}>
+          {allowedNow() !== undefined
+            ? t('console.welcomeChallenge')
+            : isCluster
+              ? t('console.welcome', { endpoint })
+              : t('console.welcomeAlone')}
+        </p>
+      )}
+      {(entries[0]?.id ?? 1) > 1 && <p className={styles.welcome}>{t('console.dropped')}</p>}
+      {entries.map((entry) => (
+        <pre key={entry.id} className={styles.entry} data-kind={entry.kind}>
+          {entry.kind === 'prompt' && <span className={styles.prompt}>{entry.prompt}</span>}
+          {/* INFO ends with a carriage return, which a terminal does not show. */}
+          {entry.kind === 'late'
+            ? t('console.late', { time: formatDuration(Number(entry.text)) })
+            : bidiIsolate(entry.text.replace(/\r$/, ''))}
+          {entry.kind === 'silence' && t('console.silence')}
+          {entry.hint && (
+            <span className={styles.hint}>
+              {t('console.hint', {
+                subject: entry.hint.subject,
+                servers: listServers(t, entry.hint.servers),
+              })}
+            </span>
+          )}
+        </pre>
+      ))}
+    </div>
+  );
+}

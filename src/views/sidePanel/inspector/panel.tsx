@@ -1,0 +1,13 @@
+import { lazyComponent } from '../../../ui/lazy.tsx';
+import type { Panel } from '../../shared/panels/Panel.ts';
+
+const InspectorView = lazyComponent(() =>
+  import('./InspectorView.tsx').then((part) => part.InspectorView),
+);
+
+export const panel: Panel = {
+  name: 'inspector',
+  tab: 'Inspector',
+  place: { at: 'right', dock: 'nodes', size: { minSize: 200 } },
+  render: () => <InspectorView />,
+};

@@ -1,0 +1,90 @@
+import { CircleCheck, CircleDashed, CircleX } from 'lucide-react';
+import { serviceNow, type ShardService } from '../../../charts/failover/serviceNow.ts';
+import { formatInteger } from '../../../charts/formatQuantity.ts';
+import { shardMark } from '../../../charts/shardMark.ts';
+import { useT } from '../../../i18n/useT.ts';
+import { useRun } from '../../../store/run.ts';
+import { lazyComponent } from '../../../ui/lazy.tsx';
+import { ShardSwatch } from '../../../ui/ShardSwatch.tsx';
+import { useIsLargeCluster } from '../../shared/largeCluster/useIsLargeCluster.ts';
+import styles from './Counters.module.css';
+
+const LargeOutcomes = lazyComponent(() =>
+  import('./LargeOutcomes.tsx').then((part) => part.LargeOutcomes),
+);
+
+/** Shows totals since the start, and whether each shard serves clients now. */
+export function Counters() {
+  const t = useT();
+  const summary = useRun((run) => run.summary);
+  const isLarge = useIsLargeCluster();
+  if (summary === null) return null;
+  const { clients } = summary;
+  const services = serviceNow(summary);
+  const rows = [
+    [t('clients.countOk'), clients.ok],
+    [t('clients.countErrors'), clients.errors],
+    [t('clients.countTimeouts'), clients.timeouts],
+    [t('clients.countMoved'), clients.moved],
+    [t('clients.countAsk'), clients.ask],
+  ] as const;
+  return (
+    <section className={styles.counters}>
+      <div>
+        <h2 className={styles.title}>{t('clients.counters')}</h2>
+        <dl>
+          {rows.map(([word, value]) => (
+            <div key={word} className={styles.row}>
+              <dt>{word}</dt>
+              <dd>{formatInteger(value)}</dd>
+            </div>
+          ))}
+        </dl>
+      </div>
+      {isLarge ? <LargeOutcomes services={services} /> : <Shards services={services} />}
+    </section>
+  );
+}
+
+function Shards({ services }: { readonly services: readonly ShardService[] }) {
+  const t = useT();
+  const shards = useRun((run) => run.summary?.shards) ?? [];
+  return (
+    <div>
+      <h2 className={styles.title}>{t('clients.shards')}</h2>
+      <ul className={styles.shards}>
+        {shards.map(({ letter }, shard) => (
+          <li key={letter} className={styles.shard}>
+            <ShardSwatch {...shardMark(shard)} />
+            {letter}
+            <ShardOutcome service={services[shard] ?? 'unused'} />
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+function ShardOutcome({ service }: { readonly service: ShardService }) {
+  const t = useT();
+  if (service === 'served') {
+    return (
+      <span className={styles.ok}>
+        <CircleCheck size={14} aria-hidden /> {t('clients.shardOk')}
+      </span>
+    );
+  }
+  if (service === 'failing') {
+    return (
+      <span className={styles.failed}>
+        <CircleX size={14} aria-hidden /> {t('clients.shardFailed')}
+      </span>
+    );
+  }
+  return (
+    <span className={styles.none}>
+      <CircleDashed size={14} aria-hidden />{' '}
+      {t(service === 'starting' ? 'clients.starting' : 'clients.shardNone')}
+    </span>
+  );
+}

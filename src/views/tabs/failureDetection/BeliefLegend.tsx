@@ -1,0 +1,52 @@
+import { useT } from '../../../i18n/useT.ts';
+import { Belief } from '../../../protocol/Frame.ts';
+import { onFrame } from '../../../store/link/frameLoop.ts';
+import { LiveCanvas } from '../../../ui/LiveCanvas.tsx';
+import styles from './BeliefLegend.module.css';
+import { drawBeliefSign } from './drawBeliefSign.ts';
+import { drawGoneSign } from './drawGoneSign.ts';
+import { beliefWord } from './useBeliefWords.ts';
+
+const SIGNS = [
+  Belief.fine,
+  Belief.pfail,
+  Belief.fail,
+  Belief.handshake,
+  Belief.noaddr,
+  Belief.unknown,
+];
+
+/** The legend for the symbols in the failure detection matrix. */
+export function BeliefLegend() {
+  const t = useT();
+  return (
+    <ul className={styles.legend}>
+      {SIGNS.map((belief) => (
+        <li key={belief} className={styles.item}>
+          <LiveCanvas
+            className={styles.sign}
+            subscribe={onFrame}
+            stamp={() => String(belief)}
+            draw={({ context, palette }) =>
+              drawBeliefSign(context, palette, belief, { x: 8, y: 8, size: 22 })
+            }
+          />
+          {beliefWord(belief, t)}
+        </li>
+      ))}
+      <li className={styles.item}>
+        <LiveCanvas
+          className={styles.sign}
+          subscribe={onFrame}
+          stamp={() => ''}
+          draw={({ context, palette }) => drawGoneSign(context, palette, 8, 8)}
+        />
+        {t('beliefs.gone')}
+      </li>
+      <li className={styles.item}>
+        <span className={styles.corner} aria-hidden />
+        {t('beliefs.noLink')}
+      </li>
+    </ul>
+  );
+}

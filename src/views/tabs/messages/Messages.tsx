@@ -1,0 +1,88 @@
+import { useMemo, useRef, useState } from 'react';
+import { useT, type T } from '../../../i18n/useT.ts';
+import { MESSAGE_GROUPS, type Capture, type MessageGroup } from '../../../protocol/Capture.ts';
+import type { RunSummary } from '../../../protocol/Summary.ts';
+import { useRun } from '../../../store/run.ts';
+import { DiagramTools, GroupFilter, PeriodSelect } from './Controls.tsx';
+import { Diagram } from './Diagram.tsx';
+import { MessageDetails } from './MessageDetails.tsx';
+import styles from './Messages.module.css';
+import { buildSequence } from './Sequence.ts';
+import { useCapture, type CaptureState } from './useCapture.ts';
+import { useMessageSelection } from './useMessageSelection.ts';
+import { usePeriod } from './usePeriod.ts';
+
+const WITHOUT_HEARTBEATS = MESSAGE_GROUPS.filter((group) => group !== 'heartbeats');
+
+/** The Messages tab: a sequence diagram, and the details of the selected message. */
+export function Messages() {
+  const summary = useRun((run) => run.summary);
+  const generation = useRun((run) => run.generation);
+  return summary && <RunMessages key={generation} summary={summary} />;
+}
+
+function RunMessages({ summary }: { readonly summary: RunSummary }) {
+  const t = useT();
+  const choice = usePeriod(summary);
+  const [chosenGroups, setGroups] = useState<readonly MessageGroup[] | null>(null);
+  const [trail, setTrail] = useState<readonly string[]>([]);
+  const [zoom, setZoom] = useState(1);
+  const picture = useRef<HTMLDivElement>(null);
+  const isLive = useRun((run) => run.isLive);
+  // A bridge cannot be paused, so the diagram stops following it while a message is selected.
+  const heldId = isLive ? trail.at(-1) : undefined;
+  const { answer, isCurrent } = useCapture(choice.query, choice.period.key, heldId);
+  const capture = answer?.ok === true ? answer.value : null;
+  const groups = chosenGroups ?? defaultGroups(capture);
+  const { nodes } = summary;
+  const sequence = useMemo(
+    () => capture && buildSequence(capture, nodes, groups, t),
+    [capture, nodes, groups, t],
+  );
+  const selection = useMessageSelection(sequence, trail, setTrail);
+  const hasArrows = sequence !== null && sequence.arrows.length > 0;
+  const count = groups.reduce((sum, group) => sum + (capture?.omitted[group] ?? 0), 0);
+  return (
+    <section
+      className={styles.messages}
+      aria-label={t('messages.title')}
+      aria-busy={!isCurrent}
+      data-testid="sequence-diagram"
+    >
+      <div className={styles.controls}>
+        <PeriodSelect choice={choice} cards={nodes} />
+        <GroupFilter groups={groups} onChange={setGroups} />
+        {hasArrows && (
+          <DiagramTools sequence={sequence} picture={picture} zoom={zoom} onZoom={setZoom} />
+        )}
+      </div>
+      <div className={styles.body}>
+        {hasArrows ? (
+          <Diagram sequence={sequence} selection={selection} zoom={zoom} picture={picture} />
+        ) : (
+          <p className={styles.note}>{emptyText(answer, t)}</p>
+        )}
+        <MessageDetails selection={selection} />
+      </div>
+      {isLive && capture !== null && capture.fromUs > choice.period.fromUs && (
+        <p className={styles.note}>{t('messages.forgotten')}</p>
+      )}
+      {count > 0 && <p className={styles.note}>{t('messages.omitted', { count })}</p>}
+      {hasArrows && selection.message === undefined && (
+        <p className={styles.note}>{t('messages.hint')}</p>
+      )}
+    </section>
+  );
+}
+
+/** Routine heartbeats are hidden, unless the period has no other messages. */
+function defaultGroups(capture: Capture | null): readonly MessageGroup[] {
+  return capture?.messages.every(({ group }) => group === 'heartbeats')
+    ? MESSAGE_GROUPS
+    : WITHOUT_HEARTBEATS;
+}
+
+function emptyText(answer: CaptureState['answer'], t: T): string {
+  if (answer === null) return t('messages.loading');
+  return answer.ok ? t('messages.none') : t('messages.failed', { why: answer.error.text });
+}

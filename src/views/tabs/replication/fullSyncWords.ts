@@ -1,0 +1,33 @@
+/** Says how far a full sync has come, and what it costs the master. */
+import { formatBytes } from '../../../charts/formatQuantity.ts';
+import { formatDuration } from '../../../charts/time/formatTime.ts';
+import type { T } from '../../../i18n/useT.ts';
+import type { FullSyncView } from '../../../protocol/replication/StreamView.ts';
+import { joinSentences } from '../../../sentences/joinSentences.ts';
+
+interface FullSyncFacts {
+  readonly master: string;
+  readonly name: string;
+  readonly forkUs: number;
+  /** The size of the master's output buffer for the replica. */
+  readonly outputBytes: number;
+}
+
+export function fullSyncWords(sync: FullSyncView, facts: FullSyncFacts, t: T): string {
+  const about = {
+    master: facts.master,
+    name: facts.name,
+    fork: formatDuration(facts.forkUs),
+    bytes: formatBytes(sync.receivedBytes),
+    total: formatBytes(Math.max(sync.bytes, sync.receivedBytes)),
+    kept: formatBytes(facts.outputBytes),
+  };
+  if (sync.forkedAtUs < 0) return t('replication.copyWaiting', about);
+  const unsized = sync.receivedBytes === 0 ? 'replication.copyUnsent' : 'replication.copyUnsized';
+  return joinSentences([
+    t('replication.copyFork', about),
+    t(sync.isDiskless ? 'replication.copyDiskless' : 'replication.copyDisk'),
+    t(sync.bytes > 0 ? 'replication.copySent' : unsized, about),
+    ...(sync.onlineAtUs < 0 ? [t('replication.copyKept', about)] : []),
+  ]);
+}

@@ -1,0 +1,19 @@
+import { factsOfNow } from '../../../store/nodeFacts.ts';
+import { lazyComponent } from '../../../ui/lazy.tsx';
+import type { Panel } from '../../shared/panels/Panel.ts';
+import { hasReplicas } from '../../shared/runData/hasReplicas.ts';
+import { startLagSampling } from '../../shared/runData/lagSamples.ts';
+
+const Replication = lazyComponent(() =>
+  import('./Replication.tsx').then((part) => part.Replication),
+);
+
+export const panel: Panel = {
+  name: 'replication',
+  tab: 'Replication',
+  place: { at: 'centre', key: '3' },
+  isTall: true,
+  isFor: ({ summary }) => hasReplicas(summary, factsOfNow()),
+  render: () => <Replication />,
+  startSampling: startLagSampling,
+};

@@ -1,0 +1,40 @@
+/** Says when a replica sent PSYNC, and why it got a partial resync or a full sync. */
+import { formatBytes, formatInteger } from '../../../charts/formatQuantity.ts';
+import { formatClock } from '../../../charts/time/formatTime.ts';
+import type { T } from '../../../i18n/useT.ts';
+import type { SyncVerdict } from '../../../protocol/replication/StreamView.ts';
+
+const ID_LENGTH = 8;
+
+export function verdictWords(verdict: SyncVerdict, replica: string, master: string, t: T): string {
+  const { askedByte, firstByte, newestByte, secondOffset } = verdict;
+  const about = {
+    at: formatClock(verdict.atUs),
+    replica,
+    master,
+    asked: formatInteger(askedByte),
+    first: formatInteger(firstByte),
+    newest: formatInteger(newestByte),
+    second: formatInteger(secondOffset),
+    missed: formatBytes(newestByte + 1 - askedByte),
+    gone: formatBytes(firstByte - askedByte),
+    askedId: `${verdict.askedId.slice(0, ID_LENGTH)}…`,
+    ownId: `${verdict.replId.slice(0, ID_LENGTH)}…`,
+  };
+  switch (verdict.fullReason) {
+    case null:
+      return t('replication.goesOn', about);
+    case 'noHistory':
+      return t('replication.fullNoHistory', about);
+    case 'otherId':
+      return t('replication.fullOtherId', about);
+    case 'aheadOfId2':
+      return t('replication.fullAheadOfId2', about);
+    case 'beforeBacklog':
+      return t('replication.fullBeforeBacklog', about);
+    case 'beyondBacklog':
+      return t('replication.fullBeyondBacklog', about);
+    case 'noBacklog':
+      return t('replication.fullNoBacklog', about);
+  }
+}

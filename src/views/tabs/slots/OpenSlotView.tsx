@@ -1,0 +1,61 @@
+import { useT } from '../../../i18n/useT.ts';
+import type { OpenSlot } from '../../../protocol/SlotMigration.ts';
+import { FixPlan } from './FixPlan.tsx';
+import styles from './OpenSlotView.module.css';
+import { SlotSides } from './SlotSides.tsx';
+import type { Moves } from './useMoves.ts';
+import { WayOfAsk } from './WayOfAsk.tsx';
+
+/**
+ * A detail view of one open (migrating) slot: its keys on the source and target nodes, and the
+ * effect on clients.
+ */
+export function OpenSlotView({ moves, open }: { readonly moves: Moves; readonly open: OpenSlot }) {
+  const t = useT();
+  const isLeft = !moves.isAtWork;
+  const count = open.sides.reduce((sum, side) => sum + side.keyCount, 0);
+  return (
+    <section
+      className={styles.glass}
+      data-left={isLeft || undefined}
+      aria-label={t('slots.openSlot', { slot: open.slot })}
+    >
+      <h2>
+        {t('slots.openSlot', { slot: open.slot })}
+        <span className={styles.state}>
+          {isLeft ? t('slots.leftOpen') : t('slots.keysOnTheWay', { count })}
+        </span>
+      </h2>
+      <SlotSides open={open} />
+      {isLeft ? <FixPlan open={open} all={moves.open.length} /> : <WayOfAsk open={open} />}
+      {moves.isAtWork && moves.operator !== null && <Answers moves={moves} />}
+    </section>
+  );
+}
+
+function Answers({ moves: { operator } }: { readonly moves: Moves }) {
+  const t = useT();
+  if (operator === null || operator.answers.ok === 0) return null;
+  const { ok, ask, moved, errors } = operator.answers;
+  return (
+    <table className={styles.answers}>
+      <caption>{t('slots.answersSince')}</caption>
+      <thead>
+        <tr>
+          <th scope="col">{t('slots.answerValue')}</th>
+          <th scope="col">ASK</th>
+          <th scope="col">MOVED</th>
+          <th scope="col">{t('slots.answerErrors')}</th>
+        </tr>
+      </thead>
+      <tbody>
+        <tr>
+          <td>{ok}</td>
+          <td>{ask}</td>
+          <td>{moved}</td>
+          <td>{errors}</td>
+        </tr>
+      </tbody>
+    </table>
+  );
+}

@@ -1,0 +1,45 @@
+/**
+ * Describes the cause of a current problem and its fix, such as why replicas could not take over or
+ * why masters reject writes.
+ */
+import type { StringKey, T } from '../../../i18n/translate.ts';
+import type { ActiveCause } from '../../../protocol/Summary.ts';
+import { factsOfCause } from '../../../sentences/diagnosis/factsOfCause.ts';
+import { adviceFor } from '../../../sentences/diagnosis/causeAdvice.ts';
+import { describeCause, type TranslateCause } from '../../../sentences/diagnosis/describeCause.ts';
+import { formatCause } from '../../../sentences/headline/warningWords.ts';
+import { joinSentences } from '../../../sentences/joinSentences.ts';
+
+/** Maximum number of additional affected nodes that the sentence lists by name. */
+const NAMED_MAX = 5;
+
+/** The other causes are described by their headline. */
+const KEYS: Partial<Record<ActiveCause['stops'], StringKey>> = {
+  write: 'phases.causeWrite',
+  sync: 'phases.causeSync',
+  program: 'phases.causeProgram',
+  redirect: 'phases.causeRedirect',
+  trust: 'phases.causeTrust',
+};
+
+export function activeCauseSentence(
+  cause: ActiveCause,
+  nameOf: (node: number) => string,
+  t: T,
+): string {
+  const { id, stops, nodes } = cause;
+  const translate: TranslateCause = (key, params) => t(key, params);
+  const others = nodes.slice(1);
+  const about = factsOfCause(cause, nameOf);
+  const key = KEYS[stops];
+  const advice = adviceFor(translate, id, about);
+  if (key === undefined) return joinSentences([formatCause(cause, nameOf, t), advice]);
+  const opening = t(key, { ...about, reason: describeCause(translate, id, about) });
+  const names = others.slice(0, NAMED_MAX).map(nameOf).join(t('failover.comma'));
+  const more = others.length > NAMED_MAX ? `${names}, …` : names;
+  const sentence =
+    others.length === 0 || stops === 'trust'
+      ? opening
+      : t('phases.causeMore', { sentence: opening, names: more });
+  return joinSentences([sentence, advice]);
+}

@@ -1,0 +1,55 @@
+import { useMemo } from 'react';
+import { useStore } from 'zustand';
+import { faultKindIn, isBreaking } from '../../../analysis/headline/faultKindIn.ts';
+import { chooseHeadline } from '../../../analysis/headline/headline.ts';
+import { useT, type T } from '../../../i18n/useT.ts';
+import { hasSlots } from '../../../protocol/deployment.ts';
+import { castOf } from '../../../sentences/headline/Cast.ts';
+import { formatHeadline } from '../../../sentences/headline/headlineWords.ts';
+import type { SideMoment } from '../../../store/compare/SideHost.ts';
+import { Picture } from '../../picture/cards/Picture.tsx';
+import styles from './Compare.module.css';
+import type { Side } from './readSide.ts';
+import { SideRing } from './SideRing.tsx';
+import { sideSource } from './sideSource.ts';
+
+/** Runs with more nodes than these need more height for their cards. */
+const SMALL_NODES = 6;
+const MEDIUM_NODES = 12;
+
+/** The Overview's status headline and picture for one run at the playhead. */
+export function SideState({ side }: { readonly side: Side }) {
+  const t = useT();
+  const moment = useStore(side.host.moment);
+  const source = useMemo(() => sideSource(side), [side]);
+  if (moment === null) return null;
+  const { length } = side.summary.nodes;
+  const isMedium = length > SMALL_NODES || !hasSlots(side.setup);
+  return (
+    <>
+      <p className={styles.status}>{statusOf(t, side, moment)}</p>
+      <div
+        className={styles.picture}
+        data-size={length > MEDIUM_NODES ? 'large' : isMedium ? 'medium' : 'small'}
+      >
+        <Picture source={source} drawing={<SideRing side={side} />} />
+      </div>
+    </>
+  );
+}
+
+function statusOf(t: T, { setup, inputs }: Side, { summary, nodes }: SideMoment): string {
+  const faults = inputs.flatMap(({ atUs, input }) =>
+    atUs <= summary.nowUs && isBreaking(input) ? input.type : [],
+  );
+  const headline = chooseHeadline({
+    summary,
+    nodes,
+    selected: null,
+    isCluster: hasSlots(setup),
+    isScripted: true,
+    formation: null,
+    ...faultKindIn(faults, summary),
+  });
+  return formatHeadline(headline, castOf(summary), t);
+}

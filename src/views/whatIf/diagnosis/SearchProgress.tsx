@@ -1,0 +1,38 @@
+import { formatClock } from '../../../charts/time/formatTime.ts';
+import { useT } from '../../../i18n/useT.ts';
+import type { Diagnosis } from '../../../protocol/Diagnosis.ts';
+import { ENDED, ProcessState } from '../../../protocol/Frame.ts';
+import { useNodeFacts } from '../../../store/nodeFacts.ts';
+import { nameOf } from '../../../store/nodeNames.ts';
+import { useRun } from '../../../store/run.ts';
+import { describeNodes } from '../../../sentences/diagnosis/diagnosisWords.ts';
+import { TriedNote, TriedTitle } from '../WhatIfColumn.tsx';
+
+/**
+ * Shows the partial findings and the progress of the diagnosis while its what-if simulations are
+ * running.
+ */
+export function SearchProgress({ diagnosis }: { readonly diagnosis: Diagnosis }) {
+  const t = useT();
+  const facts = useNodeFacts();
+  const faults = useRun((run) => run.summary?.faults.length ?? 0);
+  const namesIn = (states: readonly unknown[]): string =>
+    describeNodes(
+      facts.flatMap(({ state }, node) => (states.includes(state) ? [node] : [])),
+      nameOf,
+      t,
+    );
+  const [down, paused] = [namesIn(ENDED), namesIn([ProcessState.paused])];
+  return (
+    <>
+      <TriedTitle>{t('diagnosis.known')}</TriedTitle>
+      <p>{t('diagnosis.knownLasting', { at: formatClock(diagnosis.atUs, 100_000) })}</p>
+      {down !== '' && <p>{t('diagnosis.knownDown', { nodes: down })}</p>}
+      {paused !== '' && <p>{t('diagnosis.knownPaused', { nodes: paused })}</p>}
+      {faults > 0 && <p>{t('diagnosis.knownFaults', { faults })}</p>}
+      <TriedNote>
+        {t(diagnosis.toTry === 0 ? 'diagnosis.stepCause' : 'diagnosis.stepRemedies')}
+      </TriedNote>
+    </>
+  );
+}

@@ -1,0 +1,16 @@
+import { isLasting } from '../../../analysis/headline/findings.ts';
+import { lazyComponent } from '../../../ui/lazy.tsx';
+import type { Panel } from '../../shared/panels/Panel.ts';
+
+const DiagnosisView = lazyComponent(() =>
+  import('./DiagnosisView.tsx').then((part) => part.DiagnosisView),
+);
+
+export const panel: Panel = {
+  name: 'diagnosis',
+  tab: 'Diagnosis',
+  place: { at: 'cover' },
+  isFor: ({ diagnosis }) => isLasting(diagnosis),
+  hasControls: true,
+  render: () => <DiagnosisView />,
+};

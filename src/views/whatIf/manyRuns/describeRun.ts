@@ -1,0 +1,39 @@
+/** Describes the outcome of one run. */
+import { formatInteger } from '../../../charts/formatQuantity.ts';
+import { formatClock, formatDuration } from '../../../charts/time/formatTime.ts';
+import type { Question } from '../../../formats/questions/Question.ts';
+import { passwordsOf } from '../../../formats/questions/redactQuestion.ts';
+import { redact } from '../../../formats/redact.ts';
+import type { T } from '../../../i18n/translate.ts';
+import { translateCode } from '../../../i18n/useT.ts';
+import type { RunMetrics } from '../../../protocol/Measuring.ts';
+import type { RequestError } from '../../../protocol/messages.ts';
+import { describeInputError } from '../../shared/labels/describeInputError.ts';
+
+export function describeRun(t: T, figures: RunMetrics): string {
+  const { isBack, outageUs, endUs, replaced, lost, atRisk, unwritten } = figures;
+  const parts = [
+    !isBack && t('runs.runNotBack', { at: formatClock(endUs, 1e6) }),
+    isBack && outageUs > 0 && t('runs.runOutage', { outage: formatDuration(outageUs) }),
+    replaced > 0 && t('runs.runReplaced'),
+    lost > 0 &&
+      t('runs.runLost', { lost: formatInteger(lost), reason: describeLossReason(figures) }),
+    atRisk > 0 && t('runs.runAtRisk', { atRisk: formatInteger(atRisk) }),
+    unwritten > 0 && t('runs.runUnwritten', { unwritten: formatInteger(unwritten) }),
+  ].filter((part) => part !== false);
+  return parts.length === 0 ? t('runs.runHarmless') : parts.join(' · ');
+}
+
+/** Describes why a run lost writes, using the same text as the Clients panel. */
+export function describeLossReason({ reason }: RunMetrics): string {
+  if (reason === null) return '';
+  return translateCode(
+    `clients.loss${reason.charAt(0).toUpperCase()}${reason.slice(1)}`,
+    {},
+    reason,
+  );
+}
+
+export function describeError(error: RequestError, question: Question): string {
+  return redact(describeInputError(error), passwordsOf(question));
+}

@@ -1,0 +1,20 @@
+import { lazyComponent } from '../../../ui/lazy.tsx';
+import type { Panel } from '../../shared/panels/Panel.ts';
+import { showSafety } from '../../../store/headline/showSafety.ts';
+
+const Safety = lazyComponent(() => import('./Safety.tsx').then((part) => part.Safety));
+
+export const panel: Panel = {
+  name: 'safety',
+  tab: 'Resilience check',
+  place: { at: 'cover' },
+  isFor: ({ resilience }) => resilience !== null,
+  hasControls: true,
+  render: () => <Safety />,
+  commands: (t) => [
+    {
+      name: t('safety.ask'),
+      run: showSafety,
+    },
+  ],
+};

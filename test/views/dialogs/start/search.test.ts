@@ -1,0 +1,108 @@
+/** Tests typical search queries against the built-in lessons and scenarios. */
+import { expect, test } from 'vitest';
+import { isBuiltInRun, builtInRuns } from '../../../../src/app/builtInRuns.ts';
+import { english } from '../../../../src/app/words.ts';
+import { addStrings } from '../../../../src/i18n/translate.ts';
+import { COURSES, withRepeats } from '../../../../src/lessons/courses.ts';
+import { FIRST_RUN } from '../../../../src/scenarios/firstRun.ts';
+import { SCENARIO_GROUPS } from '../../../../src/scenarios/scenarioGroups.ts';
+import { TAUGHT_BY } from '../../../../src/scenarios/taughtBy.ts';
+import { findableLesson, findableRun } from '../../../../src/views/dialogs/start/findable.ts';
+import { formatWhen } from '../../../../src/views/dialogs/start/formatWhen.ts';
+import { search } from '../../../../src/views/dialogs/start/search.ts';
+
+addStrings('en', english);
+const RUNS = builtInRuns();
+const LESSONS = COURSES.flatMap((course) =>
+  withRepeats(course).map((lesson) => ({ lesson, course })),
+);
+
+const runsFor = (query: string) => search(query, RUNS, findableRun).map(({ name }) => name);
+const lessonsFor = (query: string) =>
+  search(query, LESSONS, (one) => findableLesson(one.lesson, one.course, RUNS)).map(
+    ({ lesson }) => lesson.name,
+  );
+
+test.each([
+  ['lost writes', 'cut-off', 'minority'],
+  ['why do I lose writes?', 'cut-off', 'minority'],
+  ['写入丢失', 'cut-off', 'minority'],
+  ['cut-off master loses writes', 'cut-off', 'minority'],
+  ['appendfsync', 'log', 'powerAndFsync'],
+  ['appendfs', 'log', 'powerAndFsync'],
+  ['CROSSSLOT', 'slots', 'severalKeys'],
+  ['crossslot', 'slots', 'severalKeys'],
+  ['min-replicas-to-write', 'cut-off', 'askTheCopies'],
+  ['quorum', 'quorum', 'quorum'],
+])('"%s" has the lesson %s and the run %s among its first three', (query, lesson, run) => {
+  expect(lessonsFor(query).slice(0, 3)).toContain(lesson);
+  expect(runsFor(query).slice(0, 3)).toContain(run);
+});
+
+test('an error name matches runs that produced that error, not text that merely contains the word', () => {
+  expect(lessonsFor('MOVED')).toContain('slots');
+  expect(runsFor('MOVED')).toContain('hotSlot');
+  expect(runsFor('moved')).toContain('sourceDies');
+  expect(runsFor('MOVED')).not.toContain('sourceDies');
+});
+
+test.each(Object.entries(TAUGHT_BY))(
+  'the titles of its scenarios find the lesson %s',
+  (lesson, names) => {
+    const titles = RUNS.filter(({ name }) => names.includes(name)).map(({ title }) => title);
+
+    expect(titles).toHaveLength(names.length);
+    for (const title of titles) expect(lessonsFor(title)).toContain(lesson);
+  },
+);
+
+test('a lesson that is not on the path is found', () => {
+  expect(lessonsFor('ticket')).toEqual(['tickets']);
+});
+
+test('the name of a file or a setting is one word', () => {
+  expect(lessonsFor('redis.conf')).toEqual([]);
+});
+
+test('an unknown word matches nothing, and symbols are not treated as a pattern', () => {
+  expect(runsFor('xylophone')).toEqual([]);
+  expect(runsFor('(.*[')).toHaveLength(RUNS.length);
+});
+
+test('every scenario has a card, and is found by its title', () => {
+  const scenarios = SCENARIO_GROUPS.flatMap((group) => group.scenarios);
+
+  expect(RUNS.map(({ name }) => name).toSorted()).toEqual(
+    scenarios.map(({ name }) => name).toSorted(),
+  );
+  expect(RUNS.filter(({ name, title }) => !runsFor(title).includes(name))).toEqual([]);
+  expect(RUNS.find(({ name }) => name === 'minority')?.picture?.miniature.outcome.lost).toBe(110);
+  expect(RUNS.find(({ name }) => name === 'three')?.picture).toBeNull();
+});
+
+test.each([
+  ['three', 42, 0, true],
+  ['three', 7, 0, true],
+  ['three', 42, 1, false],
+  ['minority', 42, 2, true],
+  ['minority', 42, 3, false],
+  ['lesson-takeover', 42, 0, true],
+  ['lesson-takeover', 42, 1, false],
+  ['custom', 42, 0, false],
+])('%s with seed %i and %i inputs need not be saved: %s', (scenario, seed, inputs, expected) => {
+  expect(isBuiltInRun({ ...FIRST_RUN.setup, scenario, seed }, inputs)).toBe(expected);
+});
+
+test('a saved run is labelled with a natural name for its day', () => {
+  const at = (day: number, hour: number): number => new Date(2026, 2, day, hour, 5).getTime();
+  const format = (day: number, hour: number, language = 'en') =>
+    formatWhen(at(day, hour), at(20, 0), language);
+
+  expect([
+    format(20, 0),
+    format(19, 23),
+    format(16, 9),
+    format(2, 9),
+    format(19, 9, 'zh-CN'),
+  ]).toEqual(['today 00:05', 'yesterday 23:05', 'Monday 09:05', 'Mar 2, 2026', '昨天 09:05']);
+});
