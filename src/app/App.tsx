@@ -9,35 +9,39 @@ import { useIsNarrow } from '../ui/useMedia.ts';
 import { useIsPresenting } from '../views/shared/runData/useIsPresenting.ts';
 import { TopBar } from '../views/topbar/TopBar.tsx';
 import styles from './App.module.css';
-import { Boundary, OverlayBoundary } from './Boundary.tsx';
-import { CrashScreen } from './CrashScreen.tsx';
-import { DesktopLayout } from './DesktopLayout.tsx';
+import { Boundary, OverlayBoundary } from './notices/Boundary.tsx';
+import { CrashScreen } from './notices/CrashScreen.tsx';
+import { DesktopLayout } from './layouts/DesktopLayout.tsx';
 import { LaterParts } from './LaterParts.tsx';
-import { LoadingScreen } from './LoadingScreen.tsx';
-import { MissingParts } from './MissingParts.tsx';
-import { PhoneLayout } from './PhoneLayout.tsx';
+import { LoadingScreen } from './notices/LoadingScreen.tsx';
+import { MissingParts } from './notices/MissingParts.tsx';
+import { PhoneLayout } from './layouts/PhoneLayout.tsx';
 import { listenForDrops } from './drops.ts';
-import { listenForKeys } from './shortcuts.ts';
+import { listenForKeys } from './keyboard/shortcuts.ts';
 
 const CrashNotice = lazyComponent(() =>
-  import('./CrashNotice.tsx').then((part) => part.CrashNotice),
+  import('./notices/CrashNotice.tsx').then((part) => part.CrashNotice),
 );
-const LinkNotice = lazyComponent(() => import('./LinkNotice.tsx').then((part) => part.LinkNotice));
-const EmbedFrame = lazyComponent(() => import('./EmbedFrame.tsx').then((part) => part.EmbedFrame));
+const LinkNotice = lazyComponent(() =>
+  import('./notices/LinkNotice.tsx').then((part) => part.LinkNotice),
+);
+const EmbedFrame = lazyComponent(() =>
+  import('./embed/EmbedFrame.tsx').then((part) => part.EmbedFrame),
+);
 const EmbeddedRun = lazyComponent(() =>
-  import('./EmbedFrame.tsx').then((part) => part.EmbeddedRun),
+  import('./embed/EmbedFrame.tsx').then((part) => part.EmbeddedRun),
 );
 const LessonLayout = lazyComponent(() =>
-  import('./LessonLayout.tsx').then((part) => part.LessonLayout),
+  import('./layouts/LessonLayout.tsx').then((part) => part.LessonLayout),
 );
 const ChallengeLayout = lazyComponent(() =>
-  import('./ChallengeLayout.tsx').then((part) => part.ChallengeLayout),
+  import('./layouts/ChallengeLayout.tsx').then((part) => part.ChallengeLayout),
 );
 const ChallengeTopBar = lazyComponent(() =>
-  import('./ChallengeLayout.tsx').then((part) => part.ChallengeTopBar),
+  import('./layouts/ChallengeLayout.tsx').then((part) => part.ChallengeTopBar),
 );
 const ScenarioLine = lazyComponent(() =>
-  import('./ScenarioLine.tsx').then((part) => part.ScenarioLine),
+  import('./scenarios/ScenarioLine.tsx').then((part) => part.ScenarioLine),
 );
 
 /**

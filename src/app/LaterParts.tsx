@@ -2,8 +2,8 @@ import type { ComponentType } from 'react';
 import { useLayout, type DialogName } from '../store/layout.ts';
 import { useRun } from '../store/run.ts';
 import { lazyComponent } from '../ui/lazy.tsx';
-import { OverlayBoundary } from './Boundary.tsx';
-import { PANELS } from './panels.ts';
+import { OverlayBoundary } from './notices/Boundary.tsx';
+import { PANELS } from './panels/panels.ts';
 
 const PartitionDialog = lazyDialog('partition', () =>
   import('../views/picture/faults/PartitionDialog.tsx').then((part) => part.PartitionDialog),
@@ -21,7 +21,7 @@ const HelpDialog = lazyDialog('help', () =>
   import('../views/dialogs/help/HelpDialog.tsx').then((part) => part.HelpDialog),
 );
 const Start = lazyComponent(
-  () => import('./Start.tsx').then((part) => part.Start),
+  () => import('./scenarios/Start.tsx').then((part) => part.Start),
   // This component also saves the run, so it is needed as soon as the user has changed the run.
   function useIsNeeded() {
     const isOpen = useLayout((layout) => layout.dialog === 'start');
@@ -44,14 +44,16 @@ const ClassPage = lazyDialog('classTable', () =>
 const FidelityDialog = lazyDialog('accuracy', () =>
   import('../views/dialogs/accuracy/FidelityDialog.tsx').then((part) => part.FidelityDialog),
 );
-const Palette = lazyDialog('palette', () => import('./Palette.tsx').then((part) => part.Palette));
+const Palette = lazyDialog('palette', () =>
+  import('./keyboard/Palette.tsx').then((part) => part.Palette),
+);
 const ImpactMonitor = lazyComponent(() =>
   import('./ImpactMonitor.ts').then((part) => part.ImpactMonitor),
 );
 const SeekProgress = lazyComponent(() =>
-  import('./SeekProgress.tsx').then((part) => part.SeekProgress),
+  import('./notices/SeekProgress.tsx').then((part) => part.SeekProgress),
 );
-const Notices = lazyComponent(() => import('./Notices.tsx').then((part) => part.Notices));
+const Notices = lazyComponent(() => import('./notices/Notices.tsx').then((part) => part.Notices));
 
 /** Creates a dialog that is fetched when it opens, unless it has been prefetched by then. */
 function lazyDialog<Props extends object>(

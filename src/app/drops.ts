@@ -3,7 +3,7 @@
  * descriptions) and stops the browser from opening them. A paste outside an input field is treated
  * as a file.
  */
-import { isTypedInto } from './isTypedInto.ts';
+import { isTypedInto } from './keyboard/isTypedInto.ts';
 
 /** @returns a function that removes the listeners */
 export function listenForDrops(): () => void {

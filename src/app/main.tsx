@@ -5,9 +5,9 @@
 import { provideBackgroundHost } from '../store/link/backgroundHost.ts';
 import { OpeningPort } from '../store/link/opening/OpeningPort.ts';
 import { SocketPort } from '../store/link/SocketPort.ts';
-import { LIVE_META, makeWorker, takeWorker } from './firstWorker.ts';
-import { forgetOffline, keepForOffline } from './offline.ts';
-import { startPage } from './startPage.tsx';
+import { LIVE_META, makeWorker, takeWorker } from './startup/firstWorker.ts';
+import { forgetOffline, keepForOffline } from './startup/offline.ts';
+import { startPage } from './startup/startPage.tsx';
 
 const live = liveAddress();
 if (live === null) {

@@ -1,7 +1,7 @@
 /**
  * The entry point of the Web Worker that runs the simulation. The first message, whatever it
  * contains, makes the worker fetch the engine. The page can therefore start the worker early, and
- * still download its own script first (`app/firstWorker.ts`).
+ * still download its own script first (`app/startup/firstWorker.ts`).
  */
 const queued: MessageEvent<unknown>[] = [];
 

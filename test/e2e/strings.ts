@@ -18,7 +18,7 @@ const PLURAL_SUFFIXES = ['', '_zero', '_one', '_two', '_other'] as const;
 /** A string's key, optionally with the suffix of one plural form. */
 type FormKey = `${StringKey}${(typeof PLURAL_SUFFIXES)[number]}`;
 
-/** Loads the files that `src/app/words.ts` collects with a Vite feature that Playwright lacks. */
+/** Loads the files that `src/app/strings/words.ts` collects with a Vite feature that Playwright lacks. */
 async function loadStrings(language: 'english' | 'chinese'): Promise<Record<string, Strings>> {
   const sections: Record<string, Strings> = {};
   for (const file of readdirSync(SOURCES, { recursive: true, encoding: 'utf8' })) {

@@ -1,6 +1,6 @@
 /** Checks that lessons, scenarios and all other strings of the page agree in both languages. */
 import { expect, test } from 'vitest';
-import { english, loadChinese } from '../../src/app/words.ts';
+import { english, loadChinese } from '../../src/app/strings/words.ts';
 import { COURSES, withRepeats } from '../../src/lessons/courses.ts';
 import { SCENARIO_GROUPS } from '../../src/scenarios/scenarioGroups.ts';
 import { differences, pairsIn, sharedBy, type Pair } from '../support/sameMeaning.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { english, loadChinese } from '../../src/app/words.ts';
+import { english, loadChinese } from '../../src/app/strings/words.ts';
 
 type Panel = Readonly<Record<string, string>>;
 const EN: Readonly<Record<string, Panel>> = english;

@@ -1,6 +1,6 @@
 /** Conventions that hold for every string table, lesson, scenario and figure. */
 import { expect, test } from 'vitest';
-import { english, loadChinese } from '../../src/app/words.ts';
+import { english, loadChinese } from '../../src/app/strings/words.ts';
 import { FIGURES } from '../../src/guide/chapters.ts';
 import { addStrings, translate } from '../../src/i18n/translate.ts';
 import { COURSES } from '../../src/lessons/courses.ts';

@@ -1,7 +1,7 @@
 /** The panel names of earlier releases still work in embed links and in stored panel sizes. */
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { PANELS } from '../../src/app/panels.ts';
-import { panelStorage } from '../../src/app/panelStorage.ts';
+import { PANELS } from '../../src/app/panels/panels.ts';
+import { panelStorage } from '../../src/app/panels/panelStorage.ts';
 import { readEmbedding } from '../../src/store/embedding.ts';
 import { tracksOfPanels } from '../../src/store/layout.ts';
 import { KEPT_SETTINGS } from './keptRuns.ts';

@@ -1,4 +1,4 @@
-import { english } from '../../src/app/words.ts';
+import { english } from '../../src/app/strings/words.ts';
 import { layoutWithSentinels } from '../../src/charts/ring/sentinelLayout.ts';
 import { FrameHeader, NodeField, ProcessState, type FrameView } from '../../src/protocol/Frame.ts';
 import type { SentinelView } from '../../src/protocol/sentinel/SentinelView.ts';

@@ -1,7 +1,7 @@
 /**
  * Loads all of the page's strings in both languages, as the page does shortly after first paint.
  */
-import { english, loadChinese } from '../../src/app/words.ts';
+import { english, loadChinese } from '../../src/app/strings/words.ts';
 import { addStrings } from '../../src/i18n/translate.ts';
 
 export async function startWords(): Promise<void> {

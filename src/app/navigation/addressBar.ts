@@ -9,7 +9,7 @@ import { askHost } from '../../store/link/link.ts';
 import { notify } from '../../store/notices.ts';
 import { runStore, type RunState } from '../../store/run.ts';
 import { saveOpenVisit } from '../../store/visits.ts';
-import { reloadIfOutdated, wasReloaded } from '../newerBuild.ts';
+import { reloadIfOutdated, wasReloaded } from '../startup/newerBuild.ts';
 import { BEFORE_LOAD, decideNavigation, type NavigationEvent } from './decideNavigation.ts';
 import { openDestination } from './openDestination.ts';
 import { overlayOf, readShown } from './readShown.ts';

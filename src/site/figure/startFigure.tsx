@@ -2,7 +2,7 @@
 import { useMemo, useRef, useSyncExternalStore, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
-import { trustOwnScripts } from '../../app/trustOwnScripts.ts';
+import { trustOwnScripts } from '../../app/startup/trustOwnScripts.ts';
 import { figureNamed } from '../../guide/chapters.ts';
 import type { WorkerPort } from '../../store/link/WorkerLink.ts';
 import { isMotionReduced } from '../../store/settings.ts';

@@ -11,7 +11,7 @@ import {
 import { decidedGoals } from '../../../src/lessons/challenges/designResults.ts';
 import { describeDesignResult } from '../../../src/views/learn/challenge/describeDesignResult.ts';
 import { addStrings, translatorFor } from '../../../src/i18n/translate.ts';
-import { english } from '../../../src/app/words.ts';
+import { english } from '../../../src/app/strings/words.ts';
 import { challengeNamed, playDesign } from '../../support/playChallenge.ts';
 
 addStrings('en', english);

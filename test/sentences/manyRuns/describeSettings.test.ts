@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { differencesOf } from '../../../src/analysis/compare/differences.ts';
 import { builtInQuestion } from '../../../src/analysis/experiments/builtInQuestions.ts';
-import { loadChinese } from '../../../src/app/words.ts';
+import { loadChinese } from '../../../src/app/strings/words.ts';
 import { readSettings } from '../../../src/formats/settings/readSettings.ts';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import { addStrings, translatorFor } from '../../../src/i18n/translate.ts';

@@ -5,9 +5,9 @@
 import { Tooltip } from 'radix-ui';
 import { createRoot } from 'react-dom/client';
 import '../../../src/app/theme.css';
-import { PanelPane } from '../../../src/app/PanelPane.tsx';
-import { PANELS } from '../../../src/app/panels.ts';
-import { initLanguage } from '../../../src/app/language.ts';
+import { PanelPane } from '../../../src/app/panels/PanelPane.tsx';
+import { PANELS } from '../../../src/app/panels/panels.ts';
+import { initLanguage } from '../../../src/app/strings/language.ts';
 import type { CountedSetup } from '../../../src/protocol/CountedSetup.ts';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import { openRun } from '../../../src/store/actions.ts';

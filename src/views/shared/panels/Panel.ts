@@ -26,7 +26,7 @@ export interface Panel {
   readonly name: PanelName;
   /**
    * The tab's label. It is repeated here because the panel's strings may be loaded later
-   * (`src/app/words.ts`).
+   * (`src/app/strings/words.ts`).
    */
   readonly tab: string;
   readonly place: PanelPlacement;

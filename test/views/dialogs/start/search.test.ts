@@ -1,7 +1,7 @@
 /** Tests typical search queries against the built-in lessons and scenarios. */
 import { expect, test } from 'vitest';
-import { isBuiltInRun, builtInRuns } from '../../../../src/app/builtInRuns.ts';
-import { english } from '../../../../src/app/words.ts';
+import { isBuiltInRun, builtInRuns } from '../../../../src/app/scenarios/builtInRuns.ts';
+import { english } from '../../../../src/app/strings/words.ts';
 import { addStrings } from '../../../../src/i18n/translate.ts';
 import { COURSES, withRepeats } from '../../../../src/lessons/courses.ts';
 import { FIRST_RUN } from '../../../../src/scenarios/firstRun.ts';

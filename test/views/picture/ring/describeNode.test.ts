@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
-import { english } from '../../../../src/app/words.ts';
+import { english } from '../../../../src/app/strings/words.ts';
 import { readFacts } from '../../../../src/store/nodeFacts.ts';
 import { runStore } from '../../../../src/store/run.ts';
 import { NodeField, NodeRole } from '../../../../src/protocol/Frame.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { english, loadChinese } from '../../../../src/app/words.ts';
+import { english, loadChinese } from '../../../../src/app/strings/words.ts';
 import { describeMassFailure } from '../../../../src/charts/large/massFailure.ts';
 import { addStrings, translatorFor } from '../../../../src/i18n/translate.ts';
 import { NodeRole, ProcessState } from '../../../../src/protocol/Frame.ts';

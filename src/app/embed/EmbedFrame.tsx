@@ -1,0 +1,94 @@
+import { Play } from 'lucide-react';
+import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { useT } from '../../i18n/useT.ts';
+import { requestOrNotify } from '../../store/actions.ts';
+import { isLessonOpen, lessonStore } from '../../store/lesson/lesson.ts';
+import { EMBEDDING } from '../../store/embedding.ts';
+import { Button } from '../../ui/Button.tsx';
+import { HeadlineBar } from '../../views/headline/HeadlineBar.tsx';
+import { RunPicture } from '../../views/picture/cards/Picture.tsx';
+import { Timeline } from '../../views/timeline/panel.tsx';
+import { Boundary } from '../notices/Boundary.tsx';
+import styles from './EmbedFrame.module.css';
+import { parentOrigin, talkToParent } from './embedMessages.ts';
+import { PanelPane } from '../panels/PanelPane.tsx';
+import { PANELS } from '../panels/panels.ts';
+import { compareStore } from '../../store/compare/compare.ts';
+
+/** These panel names share one timeline. `store/layout.ts` chooses the tracks for each. */
+const WITH_TIMELINE: ReadonlySet<string> = new Set(['overview', 'timeline', 'phases']);
+
+/**
+ * The wrapper around a page that is embedded in an iframe. Playback starts only after a click and
+ * pauses while the iframe is out of view.
+ */
+export function EmbedFrame({ children }: { readonly children: ReactNode }) {
+  const t = useT();
+  const frame = useRef<HTMLDivElement>(null);
+  const [hasStarted, start] = useState(false);
+  useEffect(() => talkToParent(parentOrigin(location.search, document.referrer)), []);
+  useEffect(() => {
+    if (!hasStarted) void requestOrNotify('transport.pause', null);
+  }, [hasStarted]);
+  useEffect(() => (frame.current ? pauseOutOfView(frame.current) : undefined), []);
+  const onStart = (): void => {
+    start(true);
+    if (!isLessonOpen(lessonStore.getState())) void requestOrNotify('transport.play', null);
+  };
+  return (
+    <div ref={frame} className={styles.frame}>
+      {children}
+      {!hasStarted && (
+        <div className={styles.veil}>
+          <Button look="strong" className={styles.start} onClick={onStart}>
+            <Play size={20} aria-hidden />
+            {t('topbar.play')}
+          </Button>
+        </div>
+      )}
+    </div>
+  );
+}
+
+function pauseOutOfView(element: HTMLElement): () => void {
+  const observer = new IntersectionObserver(([entry]) => {
+    if (entry?.isIntersecting !== false) return;
+    compareStore.setState({ isPlaying: false });
+    void requestOrNotify('transport.pause', null);
+  });
+  observer.observe(element);
+  return () => observer.disconnect();
+}
+
+/**
+ * Renders a run on an embedded page: the status headline, the picture and the panels that the
+ * embedding page requested.
+ */
+export function EmbeddedRun() {
+  const wanted = EMBEDDING?.panels ?? [];
+  const panels = PANELS.filter(({ name }) => !WITH_TIMELINE.has(name) && wanted.includes(name));
+  return (
+    <div className={styles.run}>
+      <Boundary>
+        <HeadlineBar />
+      </Boundary>
+      <div className={styles.stage}>
+        <Boundary>
+          <RunPicture />
+        </Boundary>
+      </div>
+      {wanted.some((name) => WITH_TIMELINE.has(name)) && (
+        <div className={styles.timeline}>
+          <Boundary>
+            <Timeline />
+          </Boundary>
+        </div>
+      )}
+      {panels.map((panel) => (
+        <div key={panel.name} className={styles.panel}>
+          <PanelPane panel={panel} />
+        </div>
+      ))}
+    </div>
+  );
+}

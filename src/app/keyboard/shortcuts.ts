@@ -1,0 +1,135 @@
+/**
+ * Global keyboard shortcuts. Single-letter shortcuts can be disabled (WCAG 2.1.4). They are ignored
+ * while the user is typing, while a dialog is open, or if a panel has already handled the key.
+ */
+import { allowedNow, offers } from '../../store/challenge/rules.ts';
+import { setSpeed, requestedSpeed } from '../../store/actions.ts';
+import {
+  canOpenStart,
+  layoutStore,
+  showViewOf,
+  ACTUAL_STATE,
+  openDialog,
+  openStart,
+  setDrawingPartition,
+  setPresenting,
+  showCentreTab,
+} from '../../store/layout.ts';
+import { actionOfKey, FAULT_KEYS } from '../../store/faultActions.ts';
+import { contextOfKey, runFault } from '../../store/runFault.ts';
+import { selectionStore, selectNode } from '../../store/selection.ts';
+import { canCancelSeek, cancelSeek } from '../../store/time/seek.ts';
+import { step, stepBy } from '../../store/time/step.ts';
+import { toNow } from '../../store/time/toNow.ts';
+import { settingsStore } from '../../store/settings.ts';
+import { positionOf, POSITION_MAX, speedAt } from '../../views/topbar/speedScale.ts';
+import { closeNodePanel } from '../panels/NodePanel.tsx';
+import { CENTRE_PANELS } from '../panels/panels.ts';
+import { isShown } from '../panels/shownPanels.ts';
+import { listenForSpace } from './spaceKey.ts';
+import { showConsole } from '../../store/console/openConsole.ts';
+
+/** @returns a function that removes the listeners */
+export function listenForKeys(): () => void {
+  const endSpace = listenForSpace();
+  addEventListener('keydown', onKeyDown);
+  return () => {
+    endSpace();
+    removeEventListener('keydown', onKeyDown);
+  };
+}
+
+function onKeyDown(event: KeyboardEvent): void {
+  const isMeta = event.ctrlKey || event.metaKey;
+  if (isMeta && event.key.toLowerCase() === 'k') {
+    event.preventDefault();
+    openDialog(layoutStore.getState().dialog === 'palette' ? null : 'palette');
+    return;
+  }
+  if (event.defaultPrevented || isMeta || event.altKey || isBusy(event)) return;
+  if (!settingsStore.getState().hasLetterKeys && event.key.length === 1) return;
+  const run = actionOf(event);
+  if (!run) return;
+  event.preventDefault();
+  run();
+}
+
+/**
+ * Whether global shortcuts must be ignored, because the user is typing, a dialog or menu is open,
+ * or the focused control handles keys itself.
+ */
+function isBusy({ target, key }: KeyboardEvent): boolean {
+  if (layoutStore.getState().dialog !== null) return true;
+  if (!(target instanceof HTMLElement)) return false;
+  if (target.closest('[role="menu"], [role="dialog"]')) return true;
+  // A slider or a radio button keeps the focus after a click. It needs the arrow keys, but no letters.
+  if (target.matches('input[type="range"], input[type="radio"]')) return key.length > 1;
+  return target.closest('input:not([type="checkbox"]), textarea, select') !== null;
+}
+
+function actionOf(event: KeyboardEvent): (() => void) | null {
+  const { target, key } = event;
+  if (
+    key === 'End' &&
+    !(target instanceof HTMLElement && target.closest('[role="slider"], [role="tab"]'))
+  )
+    return toNow;
+  if (key === 'Escape') return escape;
+  const tab = CENTRE_PANELS.find((one) => one.key === key && isShown(one.panel));
+  if (tab) return () => showCentreTab(tab.panel.name);
+  return (
+    LETTERS[
+      event.shiftKey && key.length === 1 ? `Shift+${key.toLowerCase()}` : key.toLowerCase()
+    ] ?? null
+  );
+}
+
+function escape(): void {
+  if (canCancelSeek()) cancelSeek();
+  else if (layoutStore.getState().isDrawingPartition) setDrawingPartition(false);
+  else if (layoutStore.getState().seenBy !== ACTUAL_STATE) showViewOf(ACTUAL_STATE);
+  else if (layoutStore.getState().isPresenting) setPresenting(false);
+  else {
+    // A selected link has a toolbar of its own, which closes first.
+    if (selectionStore.getState().link === null) closeNodePanel();
+    selectNode(null);
+  }
+}
+
+/**
+ * Maps each fault's keyboard shortcut to its handler, converting the fault table's notation (`Shift
+ * R`) to the notation used here (`Shift+r`).
+ */
+const FAULT_LETTERS = Object.fromEntries(
+  FAULT_KEYS.map((keys) => [
+    keys.replace(/(\w)$/, (letter) => letter.toLowerCase()).replace(' ', '+'),
+    () => void runFault(actionOfKey(keys, contextOfKey(keys))),
+  ]),
+);
+
+const LETTERS: Readonly<Record<string, () => void>> = {
+  ...FAULT_LETTERS,
+  d: () =>
+    setDrawingPartition(
+      !layoutStore.getState().isDrawingPartition && offers(allowedNow(), 'link.cut'),
+    ),
+  g: () => canOpenStart() && openStart('lessons'),
+  z: () => setPresenting(!layoutStore.getState().isPresenting),
+  '.': () => step(false),
+  ',': () => step(true),
+  m: () => stepBy('message'),
+  t: () => stepBy('tick'),
+  e: () => stepBy('event'),
+  '-': () => nudgeSpeed(-1),
+  '+': () => nudgeSpeed(1),
+  'Shift++': () => nudgeSpeed(1),
+  '=': () => nudgeSpeed(1),
+  '?': () => openDialog('help'),
+  'Shift+?': () => openDialog('help'),
+  '/': showConsole,
+};
+
+function nudgeSpeed(by: number): void {
+  const position = positionOf(requestedSpeed()) + by;
+  setSpeed(speedAt(Math.max(0, Math.min(POSITION_MAX, position))));
+}

@@ -1,0 +1,77 @@
+import type { ReactNode } from 'react';
+import { useT } from '../../i18n/useT.ts';
+import { showCentreTab, useLayout } from '../../store/layout.ts';
+import { lazyComponent } from '../../ui/lazy.tsx';
+import { TabPanes } from '../../ui/TabPanes.tsx';
+import { FaultPalette } from '../../views/picture/faults/FaultPalette.tsx';
+import type { PanelName } from '../../views/shared/panels/Panel.ts';
+import { Boundary } from '../notices/Boundary.tsx';
+import styles from './DesktopLayout.module.css';
+import { DockButtons } from '../panels/DockButtons.tsx';
+import { asTab } from '../panels/PanelPane.tsx';
+import { CENTRE_PANELS } from '../panels/panels.ts';
+import { useIsShown } from '../panels/shownPanels.ts';
+import { StatusBar } from './StatusBar.tsx';
+
+const PresenterControls = lazyComponent(() =>
+  import('./PresenterControls.tsx').then((part) => part.PresenterControls),
+);
+
+/** Returns the name of the selected view. One that does not apply to the run gives way to the Overview. */
+export function useCentreTab(): PanelName {
+  const wanted = useLayout((layout) => layout.centreTab);
+  const isThere = useIsShown();
+  return (
+    CENTRE_PANELS.find(({ panel }) => panel.name === wanted && isThere(panel))?.panel.name ??
+    'overview'
+  );
+}
+
+/**
+ * The centre of the page, beside the side panel: the tabs, the status headline and the selected
+ * view.
+ */
+export function Centre() {
+  const t = useT();
+  const isThere = useIsShown();
+  const panes = CENTRE_PANELS.flatMap(({ panel }) => (isThere(panel) ? [asTab(panel, t)] : []));
+  const tab = useCentreTab();
+  const isPresenting = useLayout((layout) => layout.isPresenting);
+  const around = (pane: ReactNode): ReactNode => (
+    <>
+      {pane}
+      {/* Omit the fault toolbar on the Overview, which has its own toolbar below the picture. */}
+      {tab !== 'overview' && !isPresenting && (
+        <div className={styles.faults}>
+          <Boundary>
+            <FaultPalette />
+          </Boundary>
+        </div>
+      )}
+    </>
+  );
+  return (
+    <TabPanes
+      label={t('app.centre')}
+      value={tab}
+      onChange={showCentreTab}
+      panes={panes}
+      extra={<DockButtons />}
+      top={
+        <div className={styles.status}>
+          <div>
+            <Boundary>
+              <StatusBar />
+            </Boundary>
+          </div>
+          {isPresenting && (
+            <Boundary>
+              <PresenterControls panes={panes} tab={tab} />
+            </Boundary>
+          )}
+        </div>
+      }
+      around={around}
+    />
+  );
+}

@@ -1,0 +1,87 @@
+import { hasPart } from '../../formats/lessons/stepParts.ts';
+import { useT } from '../../i18n/useT.ts';
+import { useLayout } from '../../store/layout.ts';
+import { shownParts, useLesson } from '../../store/lesson/lesson.ts';
+import { useWithheld } from '../../store/lesson/useWithheld.ts';
+import { EndCard } from '../../views/learn/lesson/EndCard.tsx';
+import { Invitation } from '../../views/learn/lesson/Invitation.tsx';
+import { LessonBar } from '../../views/learn/lesson/LessonBar.tsx';
+import { OtherRuns } from '../../views/learn/lesson/OtherRuns.tsx';
+import { TimeoutSlider } from '../../views/learn/lesson/TimeoutSlider.tsx';
+import { LessonPicture } from '../../views/picture/cards/LessonPicture.tsx';
+import { HeadlineBar } from '../../views/headline/HeadlineBar.tsx';
+import { Timeline } from '../../views/timeline/panel.tsx';
+import { Boundary } from '../notices/Boundary.tsx';
+import styles from './LessonLayout.module.css';
+import { PanelPane } from '../panels/PanelPane.tsx';
+import { PANELS } from '../panels/panels.ts';
+
+/**
+ * The page layout during a lesson: the step's text, its picture, and below them what the learner
+ * can do.
+ */
+export function LessonLayout() {
+  const t = useT();
+  const withheld = useWithheld();
+  const isPresenting = useLayout((layout) => layout.isPresenting);
+  const isDark = useLesson((lesson) => lesson.isDark);
+  const look = useLesson(({ state }) => state?.lesson.steps[state.at]?.look);
+  const shown = useLesson(shownParts);
+  const panel = PANELS.find(({ name }) => name === look);
+  // The Persistence panel consists of forecasts: the writes that a kill or a power cut would lose.
+  const isPanelHidden =
+    look === 'disk' ? withheld !== 'nothing' : withheld === 'charts' && look !== 'console';
+  const invitation = (
+    <Boundary>
+      <Invitation />
+    </Boundary>
+  );
+  return (
+    <div className={styles.lesson} data-room={isPresenting || undefined}>
+      <Boundary>
+        <LessonBar
+          headline={
+            <Boundary>
+              <HeadlineBar />
+            </Boundary>
+          }
+        />
+      </Boundary>
+      <Boundary>
+        <OtherRuns />
+      </Boundary>
+      <div className={styles.middle}>
+        <div className={styles.stage}>
+          <Boundary>
+            <LessonPicture shown={shown} />
+          </Boundary>
+        </div>
+        {panel === undefined && invitation}
+        <Boundary>
+          <TimeoutSlider />
+        </Boundary>
+        {panel !== undefined && (
+          <aside className={styles.side}>
+            {invitation}
+            {isPanelHidden ? (
+              <p className={styles.withheld}>{t('lesson.withheld')}</p>
+            ) : (
+              <PanelPane panel={panel} />
+            )}
+          </aside>
+        )}
+      </div>
+      {hasPart(shown, 'timeline') && (
+        <div className={styles.timeline}>
+          <Boundary>
+            <Timeline look="lesson" />
+          </Boundary>
+        </div>
+      )}
+      <Boundary>
+        <EndCard />
+      </Boundary>
+      {isDark && <div className={styles.dark} />}
+    </div>
+  );
+}

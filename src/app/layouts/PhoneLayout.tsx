@@ -1,0 +1,144 @@
+import { ChevronDown, ChevronLeft, SlidersHorizontal } from 'lucide-react';
+import { useState } from 'react';
+import { useT } from '../../i18n/useT.ts';
+import { showSheetTab, useLayout } from '../../store/layout.ts';
+import { challengeOf, useLesson } from '../../store/lesson/lesson.ts';
+import { Button } from '../../ui/Button.tsx';
+import { DropItem, DropMenu } from '../../ui/DropMenu.tsx';
+import { FaultPalette } from '../../views/picture/faults/FaultPalette.tsx';
+import { Sliders } from '../../views/tabs/overview/lazySliders.ts';
+import { panel as overview } from '../../views/tabs/overview/panel.tsx';
+import type { Panel } from '../../views/shared/panels/Panel.ts';
+import { RunPicture } from '../../views/picture/cards/Picture.tsx';
+import { ActionsSlot } from '../../views/headline/HeadlineRow.tsx';
+import { WhatIfGroup } from '../../views/topbar/WhatIfMenu.tsx';
+import { Timeline } from '../../views/timeline/panel.tsx';
+import { Boundary } from '../notices/Boundary.tsx';
+import { PanelPane } from '../panels/PanelPane.tsx';
+import { PANELS } from '../panels/panels.ts';
+import styles from './PhoneLayout.module.css';
+import { useIsShown } from '../panels/shownPanels.ts';
+import { StatusBar } from './StatusBar.tsx';
+
+/**
+ * The phone layout. It is a single column with the headline, then the Overview or
+ * another view. All action buttons are at the bottom, and one of them shows the sliders.
+ */
+export function PhoneLayout() {
+  const t = useT();
+  const [showsSliders, setShowsSliders] = useState(false);
+  const hasSliders = useLesson(challengeOf) === undefined;
+  const wanted = useLayout((layout) => layout.sheetTab);
+  const isThere = useIsShown();
+  const [slot, setSlot] = useState<HTMLElement | null>(null);
+  const panels = PANELS.filter(isThere);
+  const shown = panels.find((panel) => panel.name === wanted) ?? overview;
+  return (
+    <div className={styles.phone}>
+      <ActionsSlot value={slot}>
+        <Boundary>
+          <StatusBar />
+        </Boundary>
+      </ActionsSlot>
+      {shown === overview ? (
+        <div className={styles.overview}>
+          <div className={styles.view}>
+            <PanelPane panel={overview} />
+          </div>
+          <div className={styles.timeline}>
+            <Boundary>
+              <Timeline />
+            </Boundary>
+          </div>
+        </div>
+      ) : (
+        <OtherView panel={shown} />
+      )}
+      {hasSliders && showsSliders && (
+        <div className={styles.sliders}>
+          <Boundary>
+            <Sliders />
+          </Boundary>
+        </div>
+      )}
+      <div className={styles.foot}>
+        <div ref={setSlot} className={styles.actions} />
+        <div className={styles.menus}>
+          <Boundary>
+            <FaultPalette />
+          </Boundary>
+          <ViewsMenu panels={panels} shown={shown} />
+          {hasSliders && (
+            <Button
+              className={styles.toggle}
+              aria-label={t('overview.sliders')}
+              aria-pressed={showsSliders}
+              onClick={() => setShowsSliders(!showsSliders)}
+            >
+              <SlidersHorizontal size={16} aria-hidden />
+            </Button>
+          )}
+        </div>
+      </div>
+    </div>
+  );
+}
+
+function OtherView({ panel }: { readonly panel: Panel }) {
+  const t = useT();
+  const title = t(`${panel.name}.tab`);
+  return (
+    <div className={styles.other}>
+      {panel.isTall !== true && (
+        <div className={styles.picture}>
+          <Boundary>
+            <RunPicture />
+          </Boundary>
+        </div>
+      )}
+      <div className={styles.head}>
+        <Button look="quiet" onClick={() => showSheetTab('overview')}>
+          <ChevronLeft size={16} aria-hidden />
+          {t('overview.tab')}
+        </Button>
+        <h2>{title}</h2>
+      </div>
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it may scroll and hold no control */}
+      <div className={styles.pane} tabIndex={0}>
+        <PanelPane panel={panel} />
+      </div>
+    </div>
+  );
+}
+
+function ViewsMenu({
+  panels,
+  shown,
+}: {
+  readonly panels: readonly Panel[];
+  readonly shown: Panel;
+}) {
+  const t = useT();
+  const trigger = (
+    <>
+      {t('app.centre')}
+      <ChevronDown size={14} aria-hidden />
+    </>
+  );
+  return (
+    <DropMenu look="plain" className={styles.views} trigger={trigger}>
+      {panels
+        .filter(({ name }) => name !== 'safety')
+        .map((panel) => (
+          <DropItem
+            key={panel.name}
+            isChosen={panel === shown}
+            onSelect={() => showSheetTab(panel.name)}
+          >
+            {t(`${panel.name}.tab`)}
+          </DropItem>
+        ))}
+      <WhatIfGroup />
+    </DropMenu>
+  );
+}

@@ -1,0 +1,110 @@
+import { Ellipsis } from 'lucide-react';
+import { Popover } from 'radix-ui';
+import { useState, type MouseEvent } from 'react';
+import { useT } from '../../i18n/useT.ts';
+import {
+  setPresenting,
+  setTimelineExpanded,
+  showCentreTab,
+  useLayout,
+} from '../../store/layout.ts';
+import { challengeOf, useLesson } from '../../store/lesson/lesson.ts';
+import { Button } from '../../ui/Button.tsx';
+import { Kbd } from '../../ui/Kbd.tsx';
+import { FaultPalette } from '../../views/picture/faults/FaultPalette.tsx';
+import { RunStatus } from '../../views/headline/RunStatus.tsx';
+import { Sliders } from '../../views/tabs/overview/lazySliders.ts';
+import { Clock } from '../../views/topbar/Clock.tsx';
+import { SpeedMenu } from '../../views/topbar/SpeedMenu.tsx';
+import { Transport } from '../../views/topbar/Transport.tsx';
+import { WhatIfMenu } from '../../views/topbar/WhatIfMenu.tsx';
+import styles from './PresenterControls.module.css';
+import { ScenarioLine } from '../scenarios/ScenarioLine.tsx';
+
+interface ViewsProps {
+  readonly panes: readonly { readonly name: string; readonly label: string }[];
+  /** The name of the selected view. */
+  readonly tab: string;
+}
+
+/** A click on one of these finishes a task, so the panel closes and the audience sees the result. */
+const FINISHING = ':is(button, [role^="menuitem"]):not([aria-haspopup])';
+
+/** The panel is not a dialog, because a dialog would turn the page's keys off. */
+const NO_ROLE = { role: undefined };
+
+/** The controls of a presentation: play, step, and one button that opens all others. */
+export function PresenterControls(views: ViewsProps) {
+  const t = useT();
+  // A challenge keeps its top bar, which has the playback controls.
+  const isInChallenge = useLesson(challengeOf) !== undefined;
+  const [isOpen, setOpen] = useState(false);
+  const onClick = ({ target }: MouseEvent): void => {
+    if ((target as Element).closest(FINISHING) === null) return;
+    setOpen(false);
+    // If the button kept the focus, Space would reopen the panel instead of pausing the run.
+    requestAnimationFrame(() => {
+      if (document.querySelector('[role="dialog"]') === null)
+        document.getElementById('main')?.focus();
+    });
+  };
+  return (
+    <div className={styles.controls}>
+      <h1 className="visually-hidden">Slotscope</h1>
+      {!isInChallenge && <Transport steps="forward" />}
+      <Popover.Root open={isOpen} onOpenChange={setOpen}>
+        <Popover.Trigger asChild aria-haspopup={undefined}>
+          <Button look="quiet" aria-label={t('topbar.presenterMenu')}>
+            <Ellipsis aria-hidden />
+          </Button>
+        </Popover.Trigger>
+        <Popover.Content asChild {...NO_ROLE} align="end" sideOffset={8} onClick={onClick}>
+          <section className={styles.panel} aria-label={t('topbar.presenterMenu')}>
+            <Panel {...views} />
+          </section>
+        </Popover.Content>
+      </Popover.Root>
+    </div>
+  );
+}
+
+function Panel({ panes, tab }: ViewsProps) {
+  const t = useT();
+  const isInChallenge = useLesson(challengeOf) !== undefined;
+  const isExpanded = useLayout((layout) => layout.isTimelineExpanded);
+  return (
+    <>
+      <FaultPalette />
+      {!isInChallenge && <Sliders />}
+      <fieldset className={styles.buttons} aria-label={t('app.centre')}>
+        {panes.map(({ name, label }) => (
+          <Button
+            key={name}
+            look="quiet"
+            aria-pressed={name === tab}
+            onClick={() => showCentreTab(name)}
+          >
+            {label}
+          </Button>
+        ))}
+        <WhatIfMenu />
+      </fieldset>
+      <ScenarioLine />
+      {!isInChallenge && <RunStatus />}
+      <div className={styles.buttons}>
+        <Clock />
+        <SpeedMenu />
+        <Button
+          look="quiet"
+          className={styles.end}
+          onClick={() => setTimelineExpanded(!isExpanded)}
+        >
+          {t(isExpanded ? 'timeline.collapse' : 'timeline.expand')}
+        </Button>
+        <Button onClick={() => setPresenting(false)}>
+          {t('topbar.presentEnd')} <Kbd keys="Z" />
+        </Button>
+      </div>
+    </>
+  );
+}

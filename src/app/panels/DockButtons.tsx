@@ -1,0 +1,45 @@
+import { PanelRight, Terminal } from 'lucide-react';
+import { useT } from '../../i18n/useT.ts';
+import { showConsole } from '../../store/console/openConsole.ts';
+import { coverSide, openNodePanel, setDockOpen, useLayout } from '../../store/layout.ts';
+import { Button } from '../../ui/Button.tsx';
+import { WhatIfMenu } from '../../views/topbar/WhatIfMenu.tsx';
+import styles from '../layouts/DesktopLayout.module.css';
+import { useCover } from './Docks.tsx';
+import { NODES_BUTTON_ID } from './NodePanel.tsx';
+
+/** The end of the tab bar: the What if menu, and the buttons that toggle the docked panels. */
+export function DockButtons() {
+  const t = useT();
+  const open = useLayout((layout) => layout.openDocks);
+  const isCovered = useCover() !== undefined;
+  const hasConsole = open.includes('console') && !isCovered;
+  const hasNodes = open.includes('nodes') && !isCovered;
+  const showNodes = (): void => {
+    coverSide(null);
+    openNodePanel('list');
+  };
+  return (
+    <div className={styles.dockButtons}>
+      <WhatIfMenu />
+      <Button
+        look="quiet"
+        aria-pressed={hasConsole}
+        aria-keyshortcuts="/"
+        onClick={() => (hasConsole ? setDockOpen('console', false) : showConsole())}
+      >
+        <Terminal size={15} aria-hidden />
+        <span>redis-cli</span>
+      </Button>
+      <Button
+        look="quiet"
+        id={NODES_BUTTON_ID}
+        aria-pressed={hasNodes}
+        onClick={() => (hasNodes ? setDockOpen('nodes', false) : showNodes())}
+      >
+        <PanelRight size={15} aria-hidden />
+        <span>{t('shards.tab')}</span>
+      </Button>
+    </div>
+  );
+}

@@ -1,0 +1,105 @@
+import { ChevronLeft, X } from 'lucide-react';
+import { Activity, useEffect, useRef, type RefObject } from 'react';
+import { useT } from '../../i18n/useT.ts';
+import { openNodePanel, setDockOpen, useLayout } from '../../store/layout.ts';
+import { isClusterRun, useRun } from '../../store/run.ts';
+import { useSelection } from '../../store/selection.ts';
+import { Button } from '../../ui/Button.tsx';
+import { IconButton } from '../../ui/IconButton.tsx';
+import { LargeColumn } from '../../views/sidePanel/inspector/lazyColumn.ts';
+import { panel as inspector } from '../../views/sidePanel/inspector/panel.tsx';
+import { useIsLargeCluster } from '../../views/shared/largeCluster/useIsLargeCluster.ts';
+import { panel as shards } from '../../views/sidePanel/nodes/panel.tsx';
+import { Boundary, OverlayBoundary } from '../notices/Boundary.tsx';
+import styles from './NodePanel.module.css';
+import { PanelPane } from './PanelPane.tsx';
+import { SeenBy } from '../layouts/SeenBy.tsx';
+
+const PANEL_ID = 'node-panel';
+/** The ID of the button that opens the panel, which takes the focus when the panel closes. */
+export const NODES_BUTTON_ID = 'nodes-button';
+
+/** Closes the panel if it is on screen. */
+export function closeNodePanel(): void {
+  const panel = document.getElementById(PANEL_ID);
+  if (panel === null) return;
+  if (panel.contains(document.activeElement)) document.getElementById(NODES_BUTTON_ID)?.focus();
+  setDockOpen('nodes', false);
+}
+
+/** The desktop's panel for nodes. It shows either the node list or the selected node's inspector. */
+export function NodePanel() {
+  const t = useT();
+  const hasNode = useSelection((selection) => selection.node !== null);
+  const isInspecting = useLayout((layout) => layout.nodePane === 'inspector') && hasNode;
+  const [isLarge, isCluster] = [useIsLargeCluster(), useRun(isClusterRun)];
+  const panel = useRef<HTMLDivElement>(null);
+  const noteFocus = useFocusAcrossPanes(panel, isInspecting);
+  return (
+    <div ref={panel} id={PANEL_ID} className={styles.panel} onClickCapture={noteFocus}>
+      <div className={styles.bar}>
+        {isInspecting ? (
+          <Button
+            look="quiet"
+            className={styles.back}
+            data-back
+            onClick={() => openNodePanel('list')}
+          >
+            <ChevronLeft size={16} aria-hidden />
+            {t('app.allNodes')}
+          </Button>
+        ) : (
+          <h2 className={styles.title}>{t('shards.tab')}</h2>
+        )}
+        <OverlayBoundary>
+          <SeenBy />
+        </OverlayBoundary>
+        <IconButton
+          label={t('app.closePanel')}
+          keys="Esc"
+          icon={<X size={16} />}
+          onClick={closeNodePanel}
+        />
+      </div>
+      {/* The hidden list keeps its search text, and does no work. */}
+      <Activity mode={isInspecting ? 'hidden' : 'visible'}>
+        <div className={styles.list} data-large={isLarge || undefined}>
+          <nav aria-label={t('shards.tab')}>
+            <PanelPane panel={shards} />
+          </nav>
+          {isLarge && isCluster && (
+            <Boundary>
+              <LargeColumn />
+            </Boundary>
+          )}
+        </div>
+      </Activity>
+      {isInspecting && (
+        <div className={styles.inspector}>
+          <PanelPane panel={inspector} />
+        </div>
+      )}
+    </div>
+  );
+}
+
+/**
+ * A row of the list and the back button both hide themselves. After a click on either, this hook
+ * moves the focus to the control that leads back.
+ *
+ * @returns the handler for clicks in the panel
+ */
+function useFocusAcrossPanes(
+  panel: RefObject<HTMLElement | null>,
+  isInspecting: boolean,
+): (event: { readonly target: EventTarget }) => void {
+  const clicked = useRef<EventTarget | null>(null);
+  useEffect(() => {
+    const isHidden =
+      clicked.current instanceof Element && clicked.current.getClientRects().length === 0;
+    clicked.current = null;
+    const wanted = isInspecting ? '[data-back]' : 'nav [aria-pressed="true"], nav input';
+    if (isHidden) panel.current?.querySelector<HTMLElement>(wanted)?.focus();
+  }, [panel, isInspecting]);
+  return ({ target }) => void (clicked.current = target);
+}

@@ -1,0 +1,34 @@
+import { useEffect } from 'react';
+import type { T } from '../../i18n/useT.ts';
+import { subscribeToSections } from '../../store/link/subscriptions.ts';
+import type { Panel } from '../../views/shared/panels/Panel.ts';
+import { Boundary } from '../notices/Boundary.tsx';
+
+/**
+ * Renders a panel. While the panel is visible, this component also asks the simulation worker to
+ * send the optional data that the panel needs.
+ */
+export function PanelPane({ panel }: { readonly panel: Panel }) {
+  const { wants } = panel;
+  useEffect(() => (wants ? subscribeToSections(wants) : undefined), [wants]);
+  return (
+    <Boundary key={panel.name}>
+      <PanelContent panel={panel} />
+    </Boundary>
+  );
+}
+
+/** A separate component, so that `render` runs inside the error boundary. */
+function PanelContent({ panel }: { readonly panel: Panel }) {
+  return panel.render();
+}
+
+/** Converts a panel's description to a tab for `TabPanes`. */
+export function asTab(panel: Panel, t: T) {
+  return {
+    name: panel.name,
+    label: t(`${panel.name}.tab`),
+    render: () => <PanelPane panel={panel} />,
+    hasControls: panel.hasControls === true,
+  };
+}

@@ -1,0 +1,12 @@
+import type { BuiltInRun } from '../../views/dialogs/start/BuiltInRun.ts';
+
+export interface OwnRun extends Pick<BuiltInRun, 'name' | 'title' | 'picture' | 'nodes'> {
+  /** Fetches the run file when the user opens it. */
+  readonly load: () => Promise<{ readonly text: string }>;
+}
+
+/**
+ * Additional saved runs for a custom build of the page. `scripts/ownCourse.mjs` regenerates this
+ * module from a folder of run files.
+ */
+export const OWN_RUNS: readonly OwnRun[] = [];

@@ -1,0 +1,75 @@
+import { afterEach, expect, test } from 'vitest';
+import { commands } from '../../../src/app/keyboard/commands.ts';
+import { english } from '../../../src/app/strings/words.ts';
+import { layoutStore } from '../../../src/store/layout.ts';
+import { nodeFactsStore } from '../../../src/store/nodeFacts.ts';
+import { runStore } from '../../../src/store/run.ts';
+import { clearSelection, selectGroup, selectNode } from '../../../src/store/selection.ts';
+import { emptySummary } from '../../support/emptySummary.ts';
+import { fakeRun } from '../../support/traceFixtures.ts';
+import { addStrings, translatorFor } from '../../../src/i18n/translate.ts';
+
+addStrings('en', english);
+
+function names(): readonly string[] {
+  return commands(translatorFor('en')).map((command) => command.name);
+}
+
+afterEach(() => {
+  runStore.setState(runStore.getInitialState(), true);
+  clearSelection();
+});
+
+test('fault commands in the palette name their target, so all names are unique', () => {
+  runStore.setState({ summary: { ...emptySummary, ...fakeRun(3, 1) } });
+  selectNode(2);
+  expect(names()).toContain('Kill: B');
+  expect(names()).toContain('Pause: B');
+  selectGroup([0, 1]);
+  expect(names()).toContain('Kill: on 2 nodes');
+  selectNode(null);
+  expect(names()).toContain('Kill: …');
+  expect(new Set(names()).size).toBe(names().length);
+});
+
+test('the Sentinel view and adding a Sentinel are offered only in runs with Sentinels', () => {
+  const { nodes, ...run } = fakeRun(1, 1);
+  const summary = { ...emptySummary, ...run, nodes };
+  runStore.setState({ summary });
+  expect(names()).not.toContain('Show Sentinels');
+  expect(names()).not.toContain('Add a Sentinel');
+
+  const sentinel = { ...nodes[0], kind: 'sentinel', name: 'S1' };
+  runStore.setState({ summary: { ...summary, nodes: [...nodes, sentinel] } as never });
+  expect(names()).toContain('Show Sentinels');
+  expect(names()).toContain('Add a Sentinel');
+});
+
+test('views of replicas and clients are offered only if the run has them', () => {
+  const views = (): readonly string[] =>
+    names().filter((name) => /^Show (Replication|Clients)$/.test(name));
+  runStore.setState({ summary: { ...emptySummary, ...fakeRun(3, 0) } });
+  expect(views()).toEqual([]);
+
+  // A master that was made a replica by a command.
+  nodeFactsStore.setState({ facts: [{ isMaster: false, isSentinel: false }] as never });
+  expect(views()).toEqual(['Show Replication']);
+  nodeFactsStore.setState({ facts: [] });
+
+  const clients = { ...emptySummary.clients, clients: 1 };
+  runStore.setState({ summary: { ...emptySummary, ...fakeRun(3, 1), clients } });
+  expect(views()).toEqual(['Show Replication', 'Show Clients']);
+});
+
+test.each(['supervisor', 'kubern'])(
+  'searching for "%s" leads to the section on restarts',
+  (word) => {
+    const [found, ...others] = commands(translatorFor('en')).filter(({ name }) =>
+      name.toLowerCase().includes(word),
+    );
+    found?.run();
+
+    expect(others).toEqual([]);
+    expect(layoutStore.getState()).toMatchObject({ dialog: 'setup', setupSection: 'restarts' });
+  },
+);

@@ -1,0 +1,46 @@
+import { afterEach, expect, test, vi } from 'vitest';
+import { CENTRE_PANELS, PANELS } from '../../../src/app/panels/panels.ts';
+import { layoutStore } from '../../../src/store/layout.ts';
+import { english } from '../../../src/app/strings/words.ts';
+import { openConsole } from '../../../src/store/console/openConsole.ts';
+import { showLoss } from '../../../src/store/showLoss.ts';
+import { listFiles } from '../../support/tidy/SourceFile.ts';
+
+const names = PANELS.map((panel): string => panel.name);
+
+afterEach(() => {
+  layoutStore.setState(layoutStore.getInitialState(), true);
+  vi.unstubAllGlobals();
+});
+
+// The saved view name `stage` is from an earlier version. Like any unknown name, it opens the first
+// panel.
+test('a selected view saved by an earlier version maps to a current panel', () => {
+  expect(CENTRE_PANELS[0]?.panel.name).toBe('overview');
+  const kept = ['slots', 'replication', 'beliefs', 'clients'];
+  expect(CENTRE_PANELS.map(({ panel }) => panel.name)).toEqual(expect.arrayContaining(kept));
+});
+
+test('a panel is named after its folder, and its tab label comes from its strings', () => {
+  const folders = listFiles(['src/views']).flatMap((path) => {
+    const [, , folder = '', file] = path.split('/');
+    return file === 'panel.tsx' ? [folder] : [];
+  });
+
+  expect(names.toSorted()).toEqual(folders.toSorted());
+  expect(PANELS.map(({ tab }) => tab)).toEqual(PANELS.map(({ name }) => english[name].tab));
+});
+
+test('no two panels share a name or a key', () => {
+  const keys = CENTRE_PANELS.map((one) => one.key);
+  expect(new Set(names).size).toBe(names.length);
+  expect(new Set(keys).size).toBe(keys.length);
+});
+
+test('the panels that the store opens exist', () => {
+  vi.stubGlobal('requestAnimationFrame', () => 0);
+  openConsole(0);
+  expect(names).toContain(layoutStore.getState().sheetTab);
+  showLoss();
+  expect(names).toContain(layoutStore.getState().centreTab);
+});
