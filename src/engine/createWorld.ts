@@ -10,7 +10,7 @@ import { configureSearches } from './clients/sentinel/configureSearches.ts';
 import { loginsOf } from './clients/logins.ts';
 import { createExternalClients } from './clients/externalClients.ts';
 import { setWorkload } from './clients/Workload.ts';
-import { createBusTable } from './cluster/BusTable.ts';
+import { createBusTable } from './cluster/nodeTable/BusTable.ts';
 import { createSocketlessLinks } from './cluster/socketless/SocketlessLinks.ts';
 import { createDisks } from './disk/Disk.ts';
 import { emptyScratch } from './kernel/failure.ts';

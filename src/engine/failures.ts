@@ -24,8 +24,8 @@ import { emit } from './kernel/trace.ts';
 import type { World } from './kernel/World.ts';
 import { SOCKET_FIELDS, SocketField } from './network/Network.ts';
 import { redactedArgumentsOn } from './commands/monitoring/redactedArguments.ts';
-import { crashServer } from './server/crashServer.ts';
-import { currentCommand } from './server/propagation.ts';
+import { crashServer } from './server/lifecycle/crashServer.ts';
+import { currentCommand } from './server/propagation/propagation.ts';
 import type { ServerState } from './server/ServerState.ts';
 
 export interface Failure {

@@ -81,11 +81,11 @@ export { isHandingOver, whyUnsettled } from './observers/settled/whyUnsettled.ts
 export { estimateWorldSize } from './observers/weigh.ts';
 
 // RESP encoding and parsing for byte streams, which the control port also uses.
-export { encodeReply } from './server/encodeReply.ts';
-export { parseCommand } from './server/parseCommand.ts';
-export { createQueryBuffer, feed, unparsedBytes } from './server/QueryBuffer.ts';
-export { quoteBytes } from './server/quoteBytes.ts';
-export type { Reply } from './server/Reply.ts';
+export { encodeReply } from './server/resp/encodeReply.ts';
+export { parseCommand } from './server/resp/parseCommand.ts';
+export { createQueryBuffer, feed, unparsedBytes } from './server/buffers/QueryBuffer.ts';
+export { quoteBytes } from './server/resp/quoteBytes.ts';
+export type { Reply } from './server/resp/Reply.ts';
 
 /** The command table, for autocompletion in the console. */
 export function commandHelp(...which: Parameters<typeof tableHelp>): ReturnType<typeof tableHelp> {

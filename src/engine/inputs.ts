@@ -34,8 +34,8 @@ import {
   onOperatorLine,
   stopOperator,
 } from './operator/operators.ts';
-import { activityOf, markActive } from './server/activity.ts';
-import { canBeForced } from './server/forcedErrors.ts';
+import { activityOf, markActive } from './server/eventLoop/activity.ts';
+import { canBeForced } from './server/dispatch/forcedErrors.ts';
 import { addProcess } from './setup/addProcess.ts';
 import { ensureSupervisor, superviseNewProcesses } from './supervisor/createSupervisor.ts';
 

@@ -1,11 +1,11 @@
 /**
  * The fast path for the workload's GET and SET, on a master and on its replicas. It has the same
- * effects as `executePlain` in `server/dispatch.ts` with the handlers and hooks of these commands,
+ * effects as `executePlain` in `server/dispatch/dispatch.ts` with the handlers and hooks of these commands,
  * but works on the numbers of the key and the write, so it builds no arguments and stores no string.
  * Anything unusual takes the general path, and a test compares the two.
  */
 import { KeyCommand, NO_WRITE } from './clients/keys.ts';
-import { servesWithoutChecks } from './cluster/redirect.ts';
+import { servesWithoutChecks } from './cluster/slots/redirect.ts';
 import { noteKey } from './commands/monitoring/recentKeys.ts';
 import type { World } from './kernel/World.ts';
 import { lruClock } from './keyspace/access.ts';
@@ -16,15 +16,15 @@ import type { KeyRecord } from './keyspace/KeyRecord.ts';
 import { NUMBERED_KEYS } from './keyspace/workloadKeys.ts';
 import { recordWorkloadWrite } from './ledger/recordChanges.ts';
 import { noteWriteOffset } from './replication/wait.ts';
-import type { Client } from './server/Client.ts';
-import { updateClock } from './server/clock.ts';
-import type { Command } from './server/Command.ts';
-import type { CommandSpec } from './server/CommandSpec.ts';
-import { countCall } from './server/countCalls.ts';
-import { chargeCommand, countCommand, findCommand } from './server/dispatch.ts';
-import { addReply } from './server/output.ts';
-import { feed, takeStamp } from './server/propagation.ts';
-import { OK } from './server/Reply.ts';
+import type { Client } from './server/clients/Client.ts';
+import { updateClock } from './server/eventLoop/clock.ts';
+import type { Command } from './server/dispatch/Command.ts';
+import type { CommandSpec } from './server/dispatch/CommandSpec.ts';
+import { countCall } from './server/statistics/countCalls.ts';
+import { chargeCommand, countCommand, findCommand } from './server/dispatch/dispatch.ts';
+import { addReply } from './server/clients/output.ts';
+import { feed, takeStamp } from './server/propagation/propagation.ts';
+import { OK } from './server/resp/Reply.ts';
 import type { ServerState } from './server/ServerState.ts';
 import { tablesOf } from './server/tables.ts';
 

@@ -15,11 +15,11 @@ import { captureRdb } from '../../src/engine/persistence/rdbImage.ts';
 import { giveInput } from '../../src/engine/inputs.ts';
 import { savedFiles } from '../../src/engine/observers/inspector/savedFiles.ts';
 import type { UploadedFile } from '../../src/protocol/WorldInput.ts';
-import { setOutput } from '../../src/engine/server/buffers.ts';
-import { createClient, type Client } from '../../src/engine/server/Client.ts';
-import { commandBytes } from '../../src/engine/server/Command.ts';
-import { runCommand } from '../../src/engine/server/dispatch.ts';
-import { encodeReply } from '../../src/engine/server/encodeReply.ts';
+import { setOutput } from '../../src/engine/server/buffers/buffers.ts';
+import { createClient, type Client } from '../../src/engine/server/clients/Client.ts';
+import { commandBytes } from '../../src/engine/server/dispatch/Command.ts';
+import { runCommand } from '../../src/engine/server/dispatch/dispatch.ts';
+import { encodeReply } from '../../src/engine/server/resp/encodeReply.ts';
 import { kit } from '../../src/engine/server/kit.ts';
 import { tablesOf } from '../../src/engine/server/tables.ts';
 import type { ServerState } from '../../src/engine/server/ServerState.ts';
@@ -32,7 +32,7 @@ import type { Propagated } from './RealReplica.ts';
 import { plainReply } from './replies.ts';
 import type { Rules } from '../../src/protocol/servers/profiles.ts';
 import { rulesOf } from '../../src/engine/server/profile.ts';
-import { ANY_DATABASE } from '../../src/engine/server/propagation.ts';
+import { ANY_DATABASE } from '../../src/engine/server/propagation/propagation.ts';
 
 /**
  * The socket number of the temporary client in `runAside`. Like those of the other clients here, it

@@ -4,7 +4,7 @@
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { latencyGraph } from '../../src/engine/commands/latency/latencyGraph.ts';
-import type { LatencySample } from '../../src/engine/server/latency.ts';
+import type { LatencySample } from '../../src/engine/server/statistics/latency.ts';
 import { RealServer, type RealClient } from './RealServer.ts';
 import { plainReply } from './replies.ts';
 import { SimulatedServer } from './SimulatedServer.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { lengthUs, outcomeOf } from '../../src/analysis/outcome.ts';
-import { messagesOf, Traffic } from '../../src/engine/cluster/BusTable.ts';
-import { MessageType } from '../../src/engine/cluster/message.ts';
+import { messagesOf, Traffic } from '../../src/engine/cluster/nodeTable/BusTable.ts';
+import { MessageType } from '../../src/engine/cluster/bus/message.ts';
 import {
   copyWorld,
   createTraceSink,

@@ -8,7 +8,7 @@
 import { expect, onTestFinished } from 'vitest';
 import { EventWheel } from '../../src/base/EventWheel.ts';
 import { assembleEngine, SERVER_EXTENSIONS } from '../../src/engine/assemble.ts';
-import { nodeId } from '../../src/engine/cluster/BusTable.ts';
+import { nodeId } from '../../src/engine/cluster/nodeTable/BusTable.ts';
 import { clusterOf } from '../../src/engine/cluster/ClusterState.ts';
 import {
   clusterStateAt,

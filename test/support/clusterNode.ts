@@ -1,15 +1,18 @@
 /** One node of a `TestCluster`: its process state, its console and its view of the cluster. */
-import { messagesOf, NONE, Traffic } from '../../src/engine/cluster/BusTable.ts';
+import { messagesOf, NONE, Traffic } from '../../src/engine/cluster/nodeTable/BusTable.ts';
 import { clusterOf, type ClusterState } from '../../src/engine/cluster/ClusterState.ts';
-import { clusterInfoText } from '../../src/engine/cluster/clusterInfo.ts';
-import { genNodesDescription, representNodeFlags } from '../../src/engine/cluster/describe.ts';
-import { MESSAGE_NAMES } from '../../src/engine/cluster/message.ts';
+import { clusterInfoText } from '../../src/engine/cluster/commands/clusterInfo.ts';
+import {
+  genNodesDescription,
+  representNodeFlags,
+} from '../../src/engine/cluster/commands/describe.ts';
+import { MESSAGE_NAMES } from '../../src/engine/cluster/bus/message.ts';
 import type { Process } from '../../src/engine/kernel/Process.ts';
-import { createClient } from '../../src/engine/server/Client.ts';
-import { asCommand } from '../../src/engine/server/Command.ts';
-import { findCommand } from '../../src/engine/server/dispatch.ts';
+import { createClient } from '../../src/engine/server/clients/Client.ts';
+import { asCommand } from '../../src/engine/server/dispatch/Command.ts';
+import { findCommand } from '../../src/engine/server/dispatch/dispatch.ts';
 import { tablesOf } from '../../src/engine/server/tables.ts';
-import type { NoReply, Reply } from '../../src/engine/server/Reply.ts';
+import type { NoReply, Reply } from '../../src/engine/server/resp/Reply.ts';
 import type { ServerState } from '../../src/engine/server/ServerState.ts';
 import type { ConsoleReply } from '../../src/protocol/messages.ts';
 import type { TestCluster } from './cluster.ts';

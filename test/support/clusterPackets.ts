@@ -3,17 +3,17 @@
  */
 import type { QueuedMessages } from '../../src/engine/cluster/ClusterState.ts';
 import { SOCKET_FIELDS, SocketField } from '../../src/engine/network/Network.ts';
-import { NodeFlag } from '../../src/engine/cluster/BusTable.ts';
+import { NodeFlag } from '../../src/engine/cluster/nodeTable/BusTable.ts';
 import {
   ENTRY_COLUMN,
   HEADER_BYTES,
   MessageType,
   type BusMessage,
   type SenderHeader,
-} from '../../src/engine/cluster/message.ts';
-import { processPacket } from '../../src/engine/cluster/packets.ts';
-import { buildHeartbeat, buildMessage } from '../../src/engine/cluster/send.ts';
-import { internSet } from '../../src/engine/cluster/slotSets.ts';
+} from '../../src/engine/cluster/bus/message.ts';
+import { processPacket } from '../../src/engine/cluster/bus/packets.ts';
+import { buildHeartbeat, buildMessage } from '../../src/engine/cluster/bus/send.ts';
+import { internSet } from '../../src/engine/cluster/slots/slotSets.ts';
 import type { TestCluster } from './cluster.ts';
 import type { TestNode } from './clusterNode.ts';
 

@@ -6,8 +6,8 @@ import { driveProcesses, type Process } from '../../src/engine/kernel/Process.ts
 import type { World } from '../../src/engine/kernel/World.ts';
 import { listen, readSegments, takeEvents } from '../../src/engine/network/sockets.ts';
 import { send } from '../../src/engine/network/transmit.ts';
-import type { RequestPayload } from '../../src/engine/server/clients.ts';
-import type { Reply } from '../../src/engine/server/Reply.ts';
+import type { RequestPayload } from '../../src/engine/server/clients/clients.ts';
+import type { Reply } from '../../src/engine/server/resp/Reply.ts';
 import type { Servers } from './replicationPair.ts';
 
 /**

@@ -41,21 +41,21 @@ import {
 import { replicationExtension } from '../../src/engine/replication/replicationExtension.ts';
 import { replicationLines } from '../../src/engine/replication/replicationInfo.ts';
 import { inSentinelMode } from '../../src/engine/sentinel/sentinelExtension.ts';
-import { blockingExtension } from '../../src/engine/server/blocked.ts';
-import { commandBytes, type Command } from '../../src/engine/server/Command.ts';
-import { clientsExtension } from '../../src/engine/server/clientsExtension.ts';
+import { blockingExtension } from '../../src/engine/server/clients/blocked.ts';
+import { commandBytes, type Command } from '../../src/engine/server/dispatch/Command.ts';
+import { clientsExtension } from '../../src/engine/server/clients/clientsExtension.ts';
 import { assembleServer, kit } from '../../src/engine/server/kit.ts';
-import { onServerTimer, runServerLoop } from '../../src/engine/server/loop.ts';
-import { pauseExtension } from '../../src/engine/server/pause.ts';
+import { onServerTimer, runServerLoop } from '../../src/engine/server/eventLoop/loop.ts';
+import { pauseExtension } from '../../src/engine/server/clients/pause.ts';
 import {
   killServer,
   pauseServer,
   resumeServer,
   startServer,
-} from '../../src/engine/server/process.ts';
-import type { Reply } from '../../src/engine/server/Reply.ts';
+} from '../../src/engine/server/lifecycle/process.ts';
+import type { Reply } from '../../src/engine/server/resp/Reply.ts';
 import type { ServerState } from '../../src/engine/server/ServerState.ts';
-import { onAwaited, onCallOver } from '../../src/engine/server/systemCall.ts';
+import { onAwaited, onCallOver } from '../../src/engine/server/eventLoop/systemCall.ts';
 import type { MachineName, NetworkSetup } from '../../src/protocol/RunSetup.ts';
 import type { ServerName } from '../../src/protocol/servers/serverNames.ts';
 import type { TraceEvent } from '../../src/protocol/Trace.ts';

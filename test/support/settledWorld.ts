@@ -3,8 +3,8 @@
  * cluster bus links are always simulated.
  */
 import { outSocket } from '../../src/engine/cluster/socketless/createSockets.ts';
-import { NEAR, Near, NodeFlag } from '../../src/engine/cluster/BusTable.ts';
-import { failureReportsCount } from '../../src/engine/cluster/failure.ts';
+import { NEAR, Near, NodeFlag } from '../../src/engine/cluster/nodeTable/BusTable.ts';
+import { failureReportsCount } from '../../src/engine/cluster/failureDetection/failure.ts';
 import {
   createTraceSink,
   createWorld,

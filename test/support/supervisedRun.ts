@@ -3,7 +3,7 @@ import { longestOutage, lengthUs } from '../../src/analysis/outcome.ts';
 import { splitWords } from '../../src/base/splitWords.ts';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import type { World } from '../../src/engine/kernel/World.ts';
-import { loggedBefore } from '../../src/engine/server/logFile.ts';
+import { loggedBefore } from '../../src/engine/server/lifecycle/logFile.ts';
 import { NodeDirectory } from '../../src/formats/faults/NodeDirectory.ts';
 import { readAction } from '../../src/formats/faults/readFaults.ts';
 import { DEFAULT_DEPLOYMENTS } from '../../src/formats/settings/defaultDeployments.ts';

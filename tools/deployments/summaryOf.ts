@@ -2,7 +2,7 @@
 import { ENGINE_KNOWLEDGE } from '../../src/cli/check/engineKnowledge.ts';
 import { InputFolders } from '../../src/cli/check/InputFolders.ts';
 import { readPath, readReferenced } from '../../src/cli/check/readFiles.ts';
-import { findConfig } from '../../src/engine/server/config.ts';
+import { findConfig } from '../../src/engine/server/config/config.ts';
 import { tablesNamed } from '../../src/engine/server/tables.ts';
 import { membersIn } from '../../src/twin/deployment/assemble/Deployment.ts';
 import { crowdOf } from '../../src/twin/deployment/assemble/machines.ts';

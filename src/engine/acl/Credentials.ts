@@ -5,7 +5,7 @@
 import { sha256 } from '../../base/sha256.ts';
 import { splitWords } from '../../base/splitWords.ts';
 import type { NodeKind } from '../../protocol/deployment.ts';
-import { findCommand } from '../server/dispatch.ts';
+import { findCommand } from '../server/dispatch/dispatch.ts';
 import type { ServerType } from '../server/profile.ts';
 import { tablesOf } from '../server/tables.ts';
 import { DEFAULT_NAME, mayDoAll, type AclUser } from './AclUser.ts';

@@ -5,10 +5,10 @@
  */
 import { cString } from '../../base/cString.ts';
 import { nextHex, randomStream } from '../../base/random.ts';
-import type { Call, CommandSpec } from '../server/CommandSpec.ts';
-import { configText } from '../server/config.ts';
-import { printableArgument } from '../server/errors.ts';
-import { error, OK, type Reply, type ErrorReply } from '../server/Reply.ts';
+import type { Call, CommandSpec } from '../server/dispatch/CommandSpec.ts';
+import { configText } from '../server/config/config.ts';
+import { printableArgument } from '../server/resp/errors.ts';
+import { error, OK, type Reply, type ErrorReply } from '../server/resp/Reply.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
 import { optionOf, readInteger } from '../server/table/arguments.ts';
 import { subcommandSyntaxError } from '../server/table/subcommandSyntaxError.ts';

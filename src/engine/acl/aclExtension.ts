@@ -1,7 +1,7 @@
 /** The server extension for ACL users and permissions. */
 import type { World } from '../kernel/World.ts';
-import { configText } from '../server/config.ts';
-import { choice, FIXED, long, text } from '../server/configRows.ts';
+import { configText } from '../server/config/config.ts';
+import { choice, FIXED, long, text } from '../server/config/configRows.ts';
 import type { ServerExtension } from '../server/Extension.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { aclRows } from './aclCommand.ts';

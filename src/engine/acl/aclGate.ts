@@ -4,10 +4,10 @@
  * Source: redis 7.0.15, server.c, processCommand; multi.c, execCommand.
  */
 import { must } from '../../base/assert.ts';
-import { AOF_CLIENT_ID, type Client } from '../server/Client.ts';
-import type { Call, CommandSpec } from '../server/CommandSpec.ts';
+import { AOF_CLIENT_ID, type Client } from '../server/clients/Client.ts';
+import type { Call, CommandSpec } from '../server/dispatch/CommandSpec.ts';
 import { GateOrder, type OrderedGate } from '../server/Extension.ts';
-import { error, type ErrorReply } from '../server/Reply.ts';
+import { error, type ErrorReply } from '../server/resp/Reply.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { addAclLogEntry } from './aclLog.ts';
 import { mayDoAll, type AclUser } from './AclUser.ts';

@@ -3,10 +3,10 @@
  *
  * Source: redis 7.0.15, acl.c, addACLLogEntry, ACLLogMatchEntry.
  */
-import { catClientInfoString } from '../server/clientLine.ts';
-import { serverMs } from '../server/clock.ts';
-import type { Call } from '../server/CommandSpec.ts';
-import { configNumber } from '../server/config.ts';
+import { catClientInfoString } from '../server/clients/clientLine.ts';
+import { serverMs } from '../server/eventLoop/clock.ts';
+import type { Call } from '../server/dispatch/CommandSpec.ts';
+import { configNumber } from '../server/config/config.ts';
 import type { LogEntry } from './AclState.ts';
 import { rulesOf } from '../server/profile.ts';
 

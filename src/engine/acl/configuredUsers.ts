@@ -7,8 +7,8 @@
  */
 import { fail, type Result } from '../../base/Result.ts';
 import type { World } from '../kernel/World.ts';
-import { configText } from '../server/config.ts';
-import { exitFatally } from '../server/fatalExit.ts';
+import { configText } from '../server/config/config.ts';
+import { exitFatally } from '../server/lifecycle/fatalExit.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
 import { splitWords } from '../../base/splitWords.ts';
 import { loadAclFile, provideAclFile } from './aclFile.ts';

@@ -4,10 +4,10 @@
  * It supports every command of the real server, including those that are not simulated. Source: redis
  * 7.0.15, acl.c, aclCommand.
  */
-import type { Call, CommandSpec } from '../server/CommandSpec.ts';
-import { arityFits, commandOf } from '../server/dispatch.ts';
-import { printableArgument, wrongArity } from '../server/errors.ts';
-import { error, OK, type Reply } from '../server/Reply.ts';
+import type { Call, CommandSpec } from '../server/dispatch/CommandSpec.ts';
+import { arityFits, commandOf } from '../server/dispatch/dispatch.ts';
+import { printableArgument, wrongArity } from '../server/resp/errors.ts';
+import { error, OK, type Reply } from '../server/resp/Reply.ts';
 import { commandRow } from '../server/table/commandRow.ts';
 import { aclTable, findAclCommand } from './commandTable.ts';
 import { checkAllUserCommandPerm } from './permissions.ts';

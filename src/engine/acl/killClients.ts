@@ -4,9 +4,9 @@
  * Source: redis 7.0.15, acl.c, ACLFreeUserAndKillClients, ACLKillPubsubClientsIfNeeded.
  */
 import type { World } from '../kernel/World.ts';
-import type { Client } from '../server/Client.ts';
-import { closeClient } from '../server/clients.ts';
-import { closeSoon } from '../server/output.ts';
+import type { Client } from '../server/clients/Client.ts';
+import { closeClient } from '../server/clients/clients.ts';
+import { closeSoon } from '../server/clients/output.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { DEFAULT_NAME, type AclUser } from './AclUser.ts';
 import { mayAccessChannel } from './permissions.ts';

@@ -5,9 +5,9 @@
  * ACLUpdateDefaultUserPassword.
  */
 import { sha256 } from '../../base/sha256.ts';
-import type { Call } from '../server/CommandSpec.ts';
-import { configText } from '../server/config.ts';
-import { error, type ErrorReply } from '../server/Reply.ts';
+import type { Call } from '../server/dispatch/CommandSpec.ts';
+import { configText } from '../server/config/config.ts';
+import { error, type ErrorReply } from '../server/resp/Reply.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { addAclLogEntry } from './aclLog.ts';
 import { defaultUser, setUser } from './AclState.ts';

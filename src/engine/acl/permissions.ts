@@ -7,7 +7,7 @@
  */
 import type { ServerType } from '../server/profile.ts';
 import { matchGlob } from '../keyspace/glob.ts';
-import { hasFlag, type CommandSpec } from '../server/CommandSpec.ts';
+import { hasFlag, type CommandSpec } from '../server/dispatch/CommandSpec.ts';
 import { hasKeys, keyUses } from '../server/table/keyUses.ts';
 import type { SpecKey } from '../server/table/movableKeys.ts';
 import type { AclUser, KeyPattern, Selector } from './AclUser.ts';

@@ -1,4 +1,4 @@
-import { configText } from '../server/config.ts';
+import { configText } from '../server/config/config.ts';
 import { rulesOf, type ServerType } from '../server/profile.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { aclTable } from './commandTable.ts';

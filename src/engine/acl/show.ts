@@ -5,9 +5,9 @@
  */
 import { rulesOf, type ServerType } from '../server/profile.ts';
 import { printDouble } from '../keyspace/doubleText.ts';
-import { serverMs } from '../server/clock.ts';
-import type { Call } from '../server/CommandSpec.ts';
-import { fieldMap, OK, type Reply } from '../server/Reply.ts';
+import { serverMs } from '../server/eventLoop/clock.ts';
+import type { Call } from '../server/dispatch/CommandSpec.ts';
+import { fieldMap, OK, type Reply } from '../server/resp/Reply.ts';
 import { isOption, readInteger } from '../server/table/arguments.ts';
 import { subcommandSyntaxError } from '../server/table/subcommandSyntaxError.ts';
 import type { LogEntry } from './AclState.ts';

@@ -4,8 +4,8 @@
  *
  * Source: redis 7.0.15, acl.c, ACLUserCheckCmdWithUnrestrictedKeyAccess.
  */
-import type { Call } from '../server/CommandSpec.ts';
-import { commandOf } from '../server/dispatch.ts';
+import type { Call } from '../server/dispatch/CommandSpec.ts';
+import { commandOf } from '../server/dispatch/dispatch.ts';
 import { userToCheck } from './aclGate.ts';
 import { mayReadAllKeys } from './permissions.ts';
 

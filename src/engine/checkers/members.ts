@@ -2,7 +2,7 @@
  * Collects each cluster node's own view of the cluster for the invariant checkers, without
  * modifying the simulation.
  */
-import { cellOf, NONE, processOf } from '../cluster/BusTable.ts';
+import { cellOf, NONE, processOf } from '../cluster/nodeTable/BusTable.ts';
 import type { ClusterState } from '../cluster/ClusterState.ts';
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';

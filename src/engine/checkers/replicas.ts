@@ -4,7 +4,7 @@
  *
  * TTLs are compared too, but access times (LRU) are local to each server.
  */
-import { addressOf } from '../cluster/BusTable.ts';
+import { addressOf } from '../cluster/nodeTable/BusTable.ts';
 import { nameOf } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import type { Database } from '../keyspace/Database.ts';

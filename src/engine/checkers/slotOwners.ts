@@ -5,7 +5,7 @@
  * It guarantees that every slot conflict is resolved, because the greater epoch wins. Claims with
  * different epochs may overlap until the update has propagated.
  */
-import { cellOf, nodeId } from '../cluster/BusTable.ts';
+import { cellOf, nodeId } from '../cluster/nodeTable/BusTable.ts';
 import type { World } from '../kernel/World.ts';
 import { broken, excepted, type Finding } from './Finding.ts';
 import { members, nameOf, type Member } from './members.ts';

@@ -6,10 +6,10 @@
  * replacement. If it could not, the state is reported as a known limitation rather than a
  * violation.
  */
-import { cellOf, NodeFlag, processOf } from '../cluster/BusTable.ts';
+import { cellOf, NodeFlag, processOf } from '../cluster/nodeTable/BusTable.ts';
 import type { World } from '../kernel/World.ts';
 import { secondsSinceMasterInteraction } from '../replication/role.ts';
-import { configBool, configNumber } from '../server/config.ts';
+import { configBool, configNumber } from '../server/config/config.ts';
 import { broken, excepted, type ExceptionName, type Finding } from './Finding.ts';
 import { isAlive, members, nameOf, type Member } from './members.ts';
 

@@ -7,7 +7,7 @@
  */
 import { EventKind } from '../kernel/EventKind.ts';
 import type { World } from '../kernel/World.ts';
-import type { Reply } from '../server/Reply.ts';
+import type { Reply } from '../server/resp/Reply.ts';
 import { ConnUse, type Connection } from '../connections/Connection.ts';
 import { flushConnections, queueOn, serveConnections } from '../connections/connections.ts';
 import { keySlotOf } from '../keyspace/workloadKeys.ts';

@@ -12,8 +12,8 @@ import { onTimer, timerSlot, TimerKind } from '../connections/timers.ts';
 import { EventKind } from '../kernel/EventKind.ts';
 import type { World } from '../kernel/World.ts';
 import { keySlot } from '../keyspace/keySlot.ts';
-import { asCommand } from '../server/Command.ts';
-import type { Reply } from '../server/Reply.ts';
+import { asCommand } from '../server/dispatch/Command.ts';
+import type { Reply } from '../server/resp/Reply.ts';
 import { ASKING } from './keys.ts';
 import { connectClient } from './logins.ts';
 

@@ -7,7 +7,7 @@
 import { nextBelow, randomStream } from '../../base/random.ts';
 import { EventKind } from '../kernel/EventKind.ts';
 import type { World } from '../kernel/World.ts';
-import type { Reply } from '../server/Reply.ts';
+import type { Reply } from '../server/resp/Reply.ts';
 import { ConnUse, type Connection } from '../connections/Connection.ts';
 import { redirectedTo } from '../connections/endpoints.ts';
 import {

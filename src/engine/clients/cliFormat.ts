@@ -7,8 +7,8 @@
  * Source: redis 7.0.15, redis-cli.c, cliFormatReplyTTY, cliFormatReplyRaw, cliSendCommand
  * (output_raw).
  */
-import { quoteBytes } from '../server/quoteBytes.ts';
-import type { Reply } from '../server/Reply.ts';
+import { quoteBytes } from '../server/resp/quoteBytes.ts';
+import type { Reply } from '../server/resp/Reply.ts';
 
 /** Whether redis-cli prints this command's reply raw even to a terminal. */
 export function isRawOutput(argv: readonly string[]): boolean {

@@ -13,8 +13,8 @@ import type { ConsoleReply } from '../../protocol/messages.ts';
 import type { ConsoleCommand } from '../../protocol/WorldInput.ts';
 import { emitReply } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
-import { commandBytes } from '../server/Command.ts';
-import type { Reply } from '../server/Reply.ts';
+import { commandBytes } from '../server/dispatch/Command.ts';
+import type { Reply } from '../server/resp/Reply.ts';
 import { ConnUse, type Connection } from '../connections/Connection.ts';
 import { endpointAt, nodeAt, redirectedTo } from '../connections/endpoints.ts';
 import { formatReply } from './cliFormat.ts';
@@ -29,7 +29,7 @@ import {
 import { ASKING } from './keys.ts';
 import { writeObserver } from './writeObserver.ts';
 import { connectClient } from './logins.ts';
-import { hintForRejection } from '../server/serverHints.ts';
+import { hintForRejection } from '../server/dispatch/serverHints.ts';
 
 const SERVER_CLOSED = 'Error: Server closed the connection';
 const NOT_SENT = { hasFailed: true } as const;

@@ -5,9 +5,9 @@
 import { must } from '../../base/assert.ts';
 import { usedMemory } from '../database/snapshot.ts';
 import type { World } from '../kernel/World.ts';
-import { createClient } from '../server/Client.ts';
-import { commandBytes, type Command } from '../server/Command.ts';
-import { runCommand } from '../server/dispatch.ts';
+import { createClient } from '../server/clients/Client.ts';
+import { commandBytes, type Command } from '../server/dispatch/Command.ts';
+import { runCommand } from '../server/dispatch/dispatch.ts';
 
 export interface DirectClient {
   /** Builds a command that can be run any number of times. */

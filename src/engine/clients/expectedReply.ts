@@ -9,7 +9,7 @@ import { SOCKET_FIELDS, SocketField } from '../network/Network.ts';
 import { acknowledgeRead, generationOf, isOpen } from '../network/sockets.ts';
 import { freeSegment } from '../network/table.ts';
 import { noteReceived, onNetArrive } from '../network/transmit.ts';
-import type { ReplyPayload } from '../server/clients.ts';
+import type { ReplyPayload } from '../server/clients/clients.ts';
 import { flushConnections, takeReplies } from '../connections/connections.ts';
 import { isClear } from '../network/unobstructed.ts';
 

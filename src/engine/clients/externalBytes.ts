@@ -11,10 +11,10 @@ import type { RdbContent, RdbImage } from '../persistence/PersistenceState.ts';
 import { rdbFilePieces } from '../persistence/rdbFile.ts';
 import { isLastPart, type BulkPart, type BulkPayload } from '../replication/wire.ts';
 import type { NewlinePayload, StreamPayload } from '../replication/wire.ts';
-import type { ReplyPayload } from '../server/clients.ts';
-import { createWire, putReply, type Wire } from '../server/encodeReply.ts';
-import type { PiecesPayload } from '../server/ExternalBuffers.ts';
-import type { Reply } from '../server/Reply.ts';
+import type { ReplyPayload } from '../server/clients/clients.ts';
+import { createWire, putReply, type Wire } from '../server/resp/encodeReply.ts';
+import type { PiecesPayload } from '../server/buffers/ExternalBuffers.ts';
+import type { Reply } from '../server/resp/Reply.ts';
 
 type ExternalPayload = PiecesPayload | ReplyPayload | StreamPayload | BulkPayload | NewlinePayload;
 

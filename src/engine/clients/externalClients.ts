@@ -26,8 +26,8 @@ import {
   takeSegmentUnread,
 } from '../network/sockets.ts';
 import { canSend, send } from '../network/transmit.ts';
-import { READ_BYTES } from '../server/clients.ts';
-import type { BytesPayload } from '../server/ExternalBuffers.ts';
+import { READ_BYTES } from '../server/clients/clients.ts';
+import type { BytesPayload } from '../server/buffers/ExternalBuffers.ts';
 import { externalBytes } from './externalBytes.ts';
 import { writeObserver } from './writeObserver.ts';
 

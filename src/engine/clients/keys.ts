@@ -1,7 +1,7 @@
 /** The workload's commands. */
 import { keyLength, keySlotOf, keyText, NUMBERED_KEYS } from '../keyspace/workloadKeys.ts';
 import { valueOf } from '../keyspace/workloadValues.ts';
-import { bulkBytes, recallCommandsWith, type Command } from '../server/Command.ts';
+import { bulkBytes, recallCommandsWith, type Command } from '../server/dispatch/Command.ts';
 
 /** Placeholder for the write sequence number in read commands. */
 export const NO_WRITE = -1;

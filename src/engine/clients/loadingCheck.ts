@@ -11,8 +11,8 @@ import { nodeAt } from '../connections/endpoints.ts';
 import { onTimer, timerSlot, TimerKind } from '../connections/timers.ts';
 import { EventKind } from '../kernel/EventKind.ts';
 import type { World } from '../kernel/World.ts';
-import { asCommand } from '../server/Command.ts';
-import { bulkText, type Reply } from '../server/Reply.ts';
+import { asCommand } from '../server/dispatch/Command.ts';
+import { bulkText, type Reply } from '../server/resp/Reply.ts';
 
 const INFO = asCommand(['INFO']);
 /** Bounds of the retry delay: the shortest Node.js timer and the option `maxLoadingRetryTime`. */

@@ -13,7 +13,7 @@ import type { Connection } from '../connections/Connection.ts';
 import { openConnection, queueLogin } from '../connections/connections.ts';
 import { nodeAt } from '../connections/endpoints.ts';
 import type { World } from '../kernel/World.ts';
-import { asCommand } from '../server/Command.ts';
+import { asCommand } from '../server/dispatch/Command.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { serverType } from '../server/profile.ts';
 

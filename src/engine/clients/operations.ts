@@ -8,8 +8,8 @@
 import { nextBelow } from '../../base/random.ts';
 import { EventKind } from '../kernel/EventKind.ts';
 import type { World } from '../kernel/World.ts';
-import type { Command } from '../server/Command.ts';
-import type { Reply } from '../server/Reply.ts';
+import type { Command } from '../server/dispatch/Command.ts';
+import type { Reply } from '../server/resp/Reply.ts';
 import { anyEndpoint } from './ClientsState.ts';
 import { clientOf } from './clientOf.ts';
 import { clientTimeoutUs, policyOf } from './policyOf.ts';

@@ -6,8 +6,8 @@
  */
 import { EventKind } from '../kernel/EventKind.ts';
 import type { World } from '../kernel/World.ts';
-import type { Command } from '../server/Command.ts';
-import type { Reply } from '../server/Reply.ts';
+import type { Command } from '../server/dispatch/Command.ts';
+import type { Reply } from '../server/resp/Reply.ts';
 import { ConnUse } from '../connections/Connection.ts';
 import { queueOn, releaseConnection, serveConnections } from '../connections/connections.ts';
 import { onSlotsLearnt, requestRefresh } from './slotCache.ts';

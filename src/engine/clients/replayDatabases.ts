@@ -5,7 +5,7 @@
  */
 import type { ReplayCommand } from '../../protocol/RunSetup.ts';
 import type { World } from '../kernel/World.ts';
-import { commandBytes, type Command } from '../server/Command.ts';
+import { commandBytes, type Command } from '../server/dispatch/Command.ts';
 
 /**
  * The selected databases of a replayed client. Only clients that have selected a database other

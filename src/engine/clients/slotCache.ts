@@ -8,8 +8,8 @@
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { EventKind } from '../kernel/EventKind.ts';
 import type { World } from '../kernel/World.ts';
-import type { Command } from '../server/Command.ts';
-import type { Reply } from '../server/Reply.ts';
+import type { Command } from '../server/dispatch/Command.ts';
+import type { Reply } from '../server/resp/Reply.ts';
 import { anyEndpoint } from './ClientsState.ts';
 import { policyOf } from './policyOf.ts';
 import { ConnUse, type Connection } from '../connections/Connection.ts';

@@ -4,7 +4,7 @@
  */
 import type { Connection } from '../connections/Connection.ts';
 import { NO_TAG } from '../connections/connections.ts';
-import { commandBytes, type Command } from '../server/Command.ts';
+import { commandBytes, type Command } from '../server/dispatch/Command.ts';
 
 export function waitCommand(waitMs: number): Command {
   const argv = ['WAIT', '1', String(waitMs)];

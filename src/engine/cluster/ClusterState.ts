@@ -7,14 +7,14 @@ import { share } from '../../base/copyOnWrite.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { withCopyLayout } from '../../base/stateCopy.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { NO_ADDRESS } from './addresses.ts';
-import { ColumnMap } from './ColumnMap.ts';
+import { NO_ADDRESS } from './membership/addresses.ts';
+import { ColumnMap } from './nodeTable/ColumnMap.ts';
 import {
   NO_ELECTION,
   NO_MANUAL_FAILOVER,
   type Election,
   type ManualFailover,
-} from './FailoverState.ts';
+} from './failover/FailoverState.ts';
 import {
   EMPTY_SENDER_HEADER,
   NONE_FORGOTTEN,
@@ -22,9 +22,9 @@ import {
   type ForgottenNode,
   type SenderHeader,
   type Suspects,
-} from './message.ts';
-import type { GossipSample } from './gossipSample.ts';
-import type { ReportLog } from './ReportLog.ts';
+} from './bus/message.ts';
+import type { GossipSample } from './gossip/gossipSample.ts';
+import type { ReportLog } from './failureDetection/ReportLog.ts';
 import type { HeartbeatTemplate } from './socketless/HeartbeatRows.ts';
 
 /** A node that is known only by its address, because its ID has not been received yet. */

@@ -9,8 +9,8 @@ import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { hasUnread, listen, raise, closeSocket } from '../network/sockets.ts';
 import { provideClusterView } from '../replication/clusterView.ts';
-import type { Call, CommandSpec } from '../server/CommandSpec.ts';
-import { configBool, configNumber, type ConfigSpec } from '../server/config.ts';
+import type { Call, CommandSpec } from '../server/dispatch/CommandSpec.ts';
+import { configBool, configNumber, type ConfigSpec } from '../server/config/config.ts';
 import {
   CronOrder,
   GateOrder,
@@ -19,36 +19,36 @@ import {
   type OwnLinks,
   type ServerExtension,
 } from '../server/Extension.ts';
-import { UINT64_MAX } from '../server/memoryValue.ts';
+import { UINT64_MAX } from '../server/config/memoryValue.ts';
 import { serverNowUs, type ServerState } from '../server/ServerState.ts';
 import { bootAsReplica } from '../replication/role.ts';
-import { listenAddressOf } from './addresses.ts';
-import { cellOf, NONE, NodeFlag, clearRow } from './BusTable.ts';
+import { listenAddressOf } from './membership/addresses.ts';
+import { cellOf, NONE, NodeFlag, clearRow } from './nodeTable/BusTable.ts';
 import { clusterOf, createClusterState, type ClusterState } from './ClusterState.ts';
 import { clusterView } from './clusterView.ts';
-import { verifyConfigWithData } from './verifyConfigWithData.ts';
-import { updateOwnAddress } from './nodeAddress.ts';
+import { verifyConfigWithData } from './slots/verifyConfigWithData.ts';
+import { updateOwnAddress } from './membership/nodeAddress.ts';
 import { updateClusterState } from './clusterStatus.ts';
 import { clusterCron, touchAllPeers } from './cron.ts';
-import { debugCluster } from './debugCluster.ts';
-import { handleReplicaFailover } from './election.ts';
-import { nodeCommands } from './nodeCommands.ts';
-import { onBusSocket } from './packets.ts';
-import { propagatePublish } from './publish.ts';
-import { queryCommands } from './queryCommands.ts';
-import { handleManualFailover } from './manualFailover.ts';
-import { TIMEOUT_MS } from './manualState.ts';
-import { redirectGate } from './redirect.ts';
-import { redirectAtDemotion, redirectBlockedClients } from './redirectBlocked.ts';
-import { noteOrphans } from './replicaMigration.ts';
+import { debugCluster } from './commands/debugCluster.ts';
+import { handleReplicaFailover } from './failover/election.ts';
+import { nodeCommands } from './commands/nodeCommands.ts';
+import { onBusSocket } from './bus/packets.ts';
+import { propagatePublish } from './bus/publish.ts';
+import { queryCommands } from './commands/queryCommands.ts';
+import { handleManualFailover } from './failover/manualFailover.ts';
+import { TIMEOUT_MS } from './failover/manualState.ts';
+import { redirectGate } from './slots/redirect.ts';
+import { redirectAtDemotion, redirectBlockedClients } from './slots/redirectBlocked.ts';
+import { noteOrphans } from './membership/replicaMigration.ts';
 import { releaseAllLinks } from './socketless/close.ts';
 import { onHeartbeatRowReady } from './socketless/receiveHeartbeatRow.ts';
 import { isLink } from './socketless/Link.ts';
 import { noteNetChange } from './socketless/unanswered.ts';
-import { isMaster } from './roles.ts';
+import { isMaster } from './membership/roles.ts';
 import { captureConfig, loadOrCreate, saveConfigOrDie } from './savedConfig.ts';
-import { broadcastPong, flushOutbox } from './send.ts';
-import { slotCommands } from './slotCommands.ts';
+import { broadcastPong, flushOutbox } from './bus/send.ts';
+import { slotCommands } from './commands/slotCommands.ts';
 
 /** Source: redis 7.0.15, config.c, isValidAnnouncedHostname. */
 function checkHostname(value: string): Result<string> {

@@ -2,7 +2,7 @@
 import type { World } from '../kernel/World.ts';
 import { rulesOf } from '../server/profile.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
-import { addressOf, nodeId } from './BusTable.ts';
+import { addressOf, nodeId } from './nodeTable/BusTable.ts';
 
 /** Logs an ordinary cluster event. Redis 7.0 logs these as warnings, and newer servers as notices. */
 export function logEvent(world: World, server: ServerState, text: string): void {

@@ -7,16 +7,16 @@
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
-import { configBool, configNumber } from '../server/config.ts';
-import { serverMs } from '../server/clock.ts';
+import { configBool, configNumber } from '../server/config/config.ts';
+import { serverMs } from '../server/eventLoop/clock.ts';
 import { rulesOf } from '../server/profile.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
-import { censusOf } from './census.ts';
+import { censusOf } from './nodeTable/census.ts';
 import { logEvent } from './clusterLog.ts';
 import { clusterOf } from './ClusterState.ts';
-import { quorum } from './failure.ts';
-import { forgetKnownHeaders } from './knownHeaders.ts';
-import { isMaster } from './roles.ts';
+import { quorum } from './failureDetection/failure.ts';
+import { forgetKnownHeaders } from './fastPaths/knownHeaders.ts';
+import { isMaster } from './membership/roles.ts';
 
 /**
  * After startup, a master stays in state fail at least this long, so that other nodes can correct

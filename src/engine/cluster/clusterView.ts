@@ -4,9 +4,9 @@ import { rulesOf } from '../server/profile.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import type { JobIdentity } from './atomic/MigrationState.ts';
 import { importsForRdb, restoreImports } from './atomic/replicaNotices.ts';
-import { NONE, cellOf, nodeId } from './BusTable.ts';
+import { NONE, cellOf, nodeId } from './nodeTable/BusTable.ts';
 import { clusterOf } from './ClusterState.ts';
-import { knownColumn } from './commandArgs.ts';
+import { knownColumn } from './commands/commandArgs.ts';
 
 export const clusterView: ClusterView = {
   ownId: (world, server) => nodeId(world, clusterOf(server).myself),

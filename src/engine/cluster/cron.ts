@@ -8,8 +8,8 @@
  * Source: redis 7.0.15, cluster.c, clusterCron. Rules CR1-CR8, FD1-FD3, LK4 in cluster/SPEC.md.
  */
 import type { World } from '../kernel/World.ts';
-import { serverMs } from '../server/clock.ts';
-import { isPeriod } from '../server/loop.ts';
+import { serverMs } from '../server/eventLoop/clock.ts';
+import { isPeriod } from '../server/eventLoop/loop.ts';
 import { machineProfile } from '../server/MachineProfile.ts';
 import { serverNowUs, type ServerState } from '../server/ServerState.ts';
 import { masterLinkState } from '../replication/role.ts';
@@ -23,25 +23,25 @@ import {
   PENDING_MIN,
   NEAR,
   Near,
-} from './BusTable.ts';
-import { pongMsOf, touchDue } from './peerTimes.ts';
-import { censusOf } from './census.ts';
+} from './nodeTable/BusTable.ts';
+import { pongMsOf, touchDue } from './failureDetection/peerTimes.ts';
+import { censusOf } from './nodeTable/census.ts';
 import { clusterOf, isLarge, type ClusterState } from './ClusterState.ts';
 import { updateClusterState } from './clusterStatus.ts';
-import { drawNode } from './dict.ts';
-import { handleReplicaFailover } from './election.ts';
-import { markPfail } from './failure.ts';
-import { expireHandshakes } from './handshake.ts';
-import { freeLinksOnBufferLimitReached, freeOutLink } from './links.ts';
-import { handleManualFailover, manualFailoverCheckTimeout } from './manualFailover.ts';
-import { isQuiet } from './quietNode.ts';
-import { handleReplicaMigration } from './replicaMigration.ts';
+import { drawNode } from './nodeTable/dict.ts';
+import { handleReplicaFailover } from './failover/election.ts';
+import { markPfail } from './failureDetection/failure.ts';
+import { expireHandshakes } from './membership/handshake.ts';
+import { freeLinksOnBufferLimitReached, freeOutLink } from './bus/links.ts';
+import { handleManualFailover, manualFailoverCheckTimeout } from './failover/manualFailover.ts';
+import { isQuiet } from './fastPaths/quietNode.ts';
+import { handleReplicaMigration } from './membership/replicaMigration.ts';
 import { isLink, linkedUsOf } from './socketless/Link.ts';
-import { reconnect } from './reconnect.ts';
-import { expireForgotten } from './forget.ts';
-import { attachMaster, isMaster } from './roles.ts';
-import { sendPing } from './send.ts';
-import { trimHeartbeats } from './heartbeats.ts';
+import { reconnect } from './bus/reconnect.ts';
+import { expireForgotten } from './membership/forget.ts';
+import { attachMaster, isMaster } from './membership/roles.ts';
+import { sendPing } from './bus/send.ts';
+import { trimHeartbeats } from './fastPaths/heartbeats.ts';
 
 /**
  * The period of clusterCron, regardless of how often serverCron runs. Source: redis 7.0.15,

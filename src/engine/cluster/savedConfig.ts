@@ -14,14 +14,14 @@ import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { diskOf } from '../disk/Disk.ts';
 import { emit } from '../kernel/trace.ts';
 import { hostOfServer } from '../persistence/aof/AofState.ts';
-import { forgetKnownHeaders } from './knownHeaders.ts';
+import { forgetKnownHeaders } from './fastPaths/knownHeaders.ts';
 import type { World } from '../kernel/World.ts';
-import { serverMs } from '../server/clock.ts';
-import { exitFatally } from '../server/fatalExit.ts';
+import { serverMs } from '../server/eventLoop/clock.ts';
+import { exitFatally } from '../server/lifecycle/fatalExit.ts';
 import { machineProfile } from '../server/MachineProfile.ts';
 import { rulesOf } from '../server/profile.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
-import { NO_ADDRESS } from './addresses.ts';
+import { NO_ADDRESS } from './membership/addresses.ts';
 import {
   cellOf,
   firstCellOf,
@@ -33,17 +33,17 @@ import {
   refreshGossipEligibility,
   NEAR,
   Near,
-} from './BusTable.ts';
-import { pongMsOf, pongSecondOf } from './peerTimes.ts';
+} from './nodeTable/BusTable.ts';
+import { pongMsOf, pongSecondOf } from './failureDetection/peerTimes.ts';
 import { clusterOf } from './ClusterState.ts';
-import { genNodesDescription } from './describe.ts';
-import { isMisread } from './foreignPeers.ts';
-import { addNode } from './handshake.ts';
-import { updateOwnAddress } from './nodeAddress.ts';
-import { nodeAddReplica } from './roles.ts';
-import { recordShardId, shardIdOf } from './shardIds.ts';
-import { slotSetOf } from './slots.ts';
-import { EMPTY_SET, hasSlot, spanOf } from './slotSets.ts';
+import { genNodesDescription } from './commands/describe.ts';
+import { isMisread } from './bus/foreignPeers.ts';
+import { addNode } from './membership/handshake.ts';
+import { updateOwnAddress } from './membership/nodeAddress.ts';
+import { nodeAddReplica } from './membership/roles.ts';
+import { recordShardId, shardIdOf } from './membership/shardIds.ts';
+import { slotSetOf } from './slots/slots.ts';
+import { EMPTY_SET, hasSlot, spanOf } from './slots/slotSets.ts';
 
 const SAVED_FLAGS =
   NodeFlag.master |

@@ -1,5 +1,5 @@
 /** An entry of the connection table, and the kinds of client that can own a connection. */
-import type { Command } from '../server/Command.ts';
+import type { Command } from '../server/dispatch/Command.ts';
 
 /**
  * The kind of client that owns a connection. It selects the handlers that are called when a reply

@@ -18,16 +18,16 @@ import {
   noteServed,
   noteServedChange,
   unblockClient,
-} from '../server/blocked.ts';
-import type { Client } from '../server/Client.ts';
-import type { Command } from '../server/Command.ts';
-import type { Call } from '../server/CommandSpec.ts';
-import { serverMs, updateClock } from '../server/clock.ts';
+} from '../server/clients/blocked.ts';
+import type { Client } from '../server/clients/Client.ts';
+import type { Command } from '../server/dispatch/Command.ts';
+import type { Call } from '../server/dispatch/CommandSpec.ts';
+import { serverMs, updateClock } from '../server/eventLoop/clock.ts';
 import { machineProfile } from '../server/MachineProfile.ts';
-import { beginUnit, effectCount, endUnit } from '../server/propagation.ts';
-import { error, isError, NO_REPLY } from '../server/Reply.ts';
-import type { ErrorReply, NoReply, Reply } from '../server/Reply.ts';
-import { isInsideYieldingLongCommand } from '../server/scriptClient.ts';
+import { beginUnit, effectCount, endUnit } from '../server/propagation/propagation.ts';
+import { error, isError, NO_REPLY } from '../server/resp/Reply.ts';
+import type { ErrorReply, NoReply, Reply } from '../server/resp/Reply.ts';
+import { isInsideYieldingLongCommand } from '../server/clients/scriptClient.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { serveAsCurrent } from '../server/tracking/aroundCommand.ts';
 import { lookupQuietly } from './lookup.ts';

@@ -1,7 +1,7 @@
 /** In-place modification of collections. */
 import type { Entry } from '../keyspace/Entry.ts';
 import type { Collection } from '../keyspace/Collection.ts';
-import type { Call } from '../server/CommandSpec.ts';
+import type { Call } from '../server/dispatch/CommandSpec.ts';
 import { selected } from './keyspaceSlice.ts';
 
 /**

@@ -10,12 +10,12 @@ import type { World } from '../kernel/World.ts';
 import { frequencyOf, idleSeconds } from '../keyspace/access.ts';
 import type { Database } from '../keyspace/Database.ts';
 import { randomKey, type Below } from '../keyspace/randomKey.ts';
-import { uncountedBytes } from '../server/buffers.ts';
-import { configBool, configNumber, configText } from '../server/config.ts';
-import { latencyAddSampleIfNeeded } from '../server/latency.ts';
+import { uncountedBytes } from '../server/buffers/buffers.ts';
+import { configBool, configNumber, configText } from '../server/config/config.ts';
+import { latencyAddSampleIfNeeded } from '../server/statistics/latency.ts';
 import { machineProfile } from '../server/MachineProfile.ts';
-import { isPaused } from '../server/pause.ts';
-import { propagateNow } from '../server/propagation.ts';
+import { isPaused } from '../server/clients/pause.ts';
+import { propagateNow } from '../server/propagation/propagation.ts';
 import { serverNowUs, type ServerState } from '../server/ServerState.ts';
 import { firstVisibleKeys, hiddenKeyTest, visibleKeyCount, type KeyTest } from './hiddenSlots.ts';
 import { database } from './keyspaceSlice.ts';
@@ -24,7 +24,7 @@ import { noteLazyFree } from './lazyFree.ts';
 import { notifyKeyspaceEvent, NotifyClass } from './notify.ts';
 import { usedMemory } from './snapshot.ts';
 import { dbDelete } from './waitingKeys.ts';
-import type { ClientUsage } from '../server/evictClients.ts';
+import type { ClientUsage } from '../server/buffers/evictClients.ts';
 import { addCandidate, sampleKeys, type Candidate } from './evictionPool.ts';
 
 export interface EvictionSlice {

@@ -4,8 +4,8 @@
  */
 import { wakeProcess, type Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
-import type { Call, CommandSpec } from '../server/CommandSpec.ts';
-import { configNumber } from '../server/config.ts';
+import type { Call, CommandSpec } from '../server/dispatch/CommandSpec.ts';
+import { configNumber } from '../server/config/config.ts';
 import {
   CronOrder,
   GateOrder,
@@ -14,10 +14,10 @@ import {
   type Held,
   type ServerExtension,
 } from '../server/Extension.ts';
-import { error, type ErrorReply } from '../server/Reply.ts';
-import { isInsideYieldingLongCommand } from '../server/scriptClient.ts';
+import { error, type ErrorReply } from '../server/resp/Reply.ts';
+import { isInsideYieldingLongCommand } from '../server/clients/scriptClient.ts';
 import { log, serverNowUs, type ServerState } from '../server/ServerState.ts';
-import { callHasFlag } from '../server/transaction.ts';
+import { callHasFlag } from '../server/clients/transaction.ts';
 import { selected } from './keyspaceSlice.ts';
 import { usedMemory } from './snapshot.ts';
 import { performEvictions, excessBytes } from './evict.ts';
@@ -26,7 +26,7 @@ import {
   forgetUsage,
   measureAllClients,
   updateClientEvictionConfig,
-} from '../server/evictClients.ts';
+} from '../server/buffers/evictClients.ts';
 
 export const OUT_OF_MEMORY = error("OOM command not allowed when used memory > 'maxmemory'.");
 

@@ -5,8 +5,8 @@
  */
 import { assert } from '../../base/assert.ts';
 import { Database } from '../keyspace/Database.ts';
-import type { Call } from '../server/CommandSpec.ts';
-import { configBool, configNumber, configText } from '../server/config.ts';
+import type { Call } from '../server/dispatch/CommandSpec.ts';
+import { configBool, configNumber, configText } from '../server/config/config.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import type { SortedSet } from '../keyspace/SortedSet.ts';
 import { rulesOf } from '../server/profile.ts';

@@ -8,8 +8,8 @@
  */
 import type { World } from '../kernel/World.ts';
 import { NO_EXPIRE } from '../keyspace/Entry.ts';
-import type { Call } from '../server/CommandSpec.ts';
-import { serverMs } from '../server/clock.ts';
+import type { Call } from '../server/dispatch/CommandSpec.ts';
+import { serverMs } from '../server/eventLoop/clock.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { deleteExpired } from './lookup.ts';
 

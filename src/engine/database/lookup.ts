@@ -9,16 +9,20 @@
 import type { Database } from '../keyspace/Database.ts';
 import { NO_EXPIRE, type Entry, type Value } from '../keyspace/Entry.ts';
 import type { World } from '../kernel/World.ts';
-import type { Call } from '../server/CommandSpec.ts';
-import { configBool } from '../server/config.ts';
-import { isPaused } from '../server/pause.ts';
-import { alsoPropagate, propagateAs } from '../server/propagation.ts';
+import type { Call } from '../server/dispatch/CommandSpec.ts';
+import { configBool } from '../server/config/config.ts';
+import { isPaused } from '../server/clients/pause.ts';
+import { alsoPropagate, propagateAs } from '../server/propagation/propagation.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import {
   trackingInvalidateKey,
   trackingInvalidateKeysOnFlush,
 } from '../server/tracking/invalidate.ts';
-import { touchWatchedDatabase, touchWatchedKey, type WatchedKeyState } from '../server/watch.ts';
+import {
+  touchWatchedDatabase,
+  touchWatchedKey,
+  type WatchedKeyState,
+} from '../server/clients/watch.ts';
 import { freshAccess, keptAccess, nextAccess } from './access.ts';
 import { database, selected } from './keyspaceSlice.ts';
 import { noteLazyFree } from './lazyFree.ts';

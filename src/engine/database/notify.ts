@@ -6,11 +6,11 @@
 import { fail, ok, type Result } from '../../base/Result.ts';
 import { RULES } from '../../protocol/servers/profiles.ts';
 import type { World } from '../kernel/World.ts';
-import { printableArgument } from '../server/errors.ts';
+import { printableArgument } from '../server/resp/errors.ts';
 import { kitOf } from '../server/kit.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import type { ConfigChange, ConfigSpec } from '../server/config.ts';
-import { text } from '../server/configRows.ts';
+import type { ConfigChange, ConfigSpec } from '../server/config/config.ts';
+import { text } from '../server/config/configRows.ts';
 
 /** A bit for each event class of notify-keyspace-events. */
 export const NotifyClass = {

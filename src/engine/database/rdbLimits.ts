@@ -1,6 +1,6 @@
 /** The directives that determine the encodings of loaded values and the bytes of saved ones. */
 import type { RdbLimits } from '../keyspace/rdbDecode.ts';
-import { configNumber } from '../server/config.ts';
+import { configNumber } from '../server/config/config.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { rulesOf } from '../server/profile.ts';
 import type { SetLimits } from '../keyspace/SetValue.ts';

@@ -5,7 +5,7 @@
  * Source: redis 7.0.15, cluster.c, clusterCommand, countKeysInSlot, delKeysInSlot.
  */
 import type { ServerState } from '../server/ServerState.ts';
-import { touchWatchedKey } from '../server/watch.ts';
+import { touchWatchedKey } from '../server/clients/watch.ts';
 import { database } from './keyspaceSlice.ts';
 import { dbDelete } from './waitingKeys.ts';
 

@@ -7,10 +7,10 @@
 import type { Database } from '../keyspace/Database.ts';
 import type { RdbOptions } from '../keyspace/rdbEntry.ts';
 import { rdbDatabaseBytes } from '../keyspace/rdbSize.ts';
-import { bufferBytes } from '../server/buffers.ts';
-import { configText } from '../server/config.ts';
+import { bufferBytes } from '../server/buffers/buffers.ts';
+import { configText } from '../server/config/config.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { touchWatchedDatabase } from '../server/watch.ts';
+import { touchWatchedDatabase } from '../server/clients/watch.ts';
 import { keyStatesIn, GONE } from './lookup.ts';
 import { rdbLimits, rdbFormat } from './rdbLimits.ts';
 import { reencodeAll } from './reencodeAll.ts';

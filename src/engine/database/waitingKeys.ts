@@ -10,7 +10,7 @@
 import type { Database } from '../keyspace/Database.ts';
 import { typeName, type Value } from '../keyspace/Entry.ts';
 import { Stream } from '../keyspace/stream/Stream.ts';
-import type { Client } from '../server/Client.ts';
+import type { Client } from '../server/clients/Client.ts';
 import type { ServerState } from '../server/ServerState.ts';
 
 export interface WaitingKeys {

@@ -36,7 +36,7 @@ import {
 } from '../supervisor/supervisorInputs.ts';
 import { addFault, healFault } from '../network/faults.ts';
 import { nodeState } from '../observers/liveNodes.ts';
-import { killServer, pauseServer, resumeServer } from '../server/process.ts';
+import { killServer, pauseServer, resumeServer } from '../server/lifecycle/process.ts';
 
 type Outcome = Result<null, RequestError>;
 

@@ -18,9 +18,9 @@ import { getAofManifestAsString, loadManifestFromFile } from '../persistence/aof
 import { whyNotLoaded } from '../persistence/aof/whyNotLoaded.ts';
 import type { RdbImage } from '../persistence/PersistenceState.ts';
 import { readRdbFile } from '../persistence/readRdbFile.ts';
-import { saveConfig } from '../server/configFile.ts';
-import { configBool, configText } from '../server/config.ts';
-import { killServer } from '../server/process.ts';
+import { saveConfig } from '../server/config/configFile.ts';
+import { configBool, configText } from '../server/config/config.ts';
+import { killServer } from '../server/lifecycle/process.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { start } from '../setup/start.ts';
 import { hasRdbSignature, rdbVersionOf } from '../keyspace/rdbVersions.ts';

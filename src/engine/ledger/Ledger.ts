@@ -4,7 +4,7 @@
  *
  * Servers report each write that changes a dataset (`recordChanges.ts`), and clients report the
  * replies that they get (`acknowledgements.ts`). Every dataset, in memory or in a file, records its
- * position in the log of those writes (`server/provenance.ts`). The status of a write can be
+ * position in the log of those writes (`server/propagation/provenance.ts`). The status of a write can be
  * derived from these positions at any time (`WriteClassifier.ts`).
  *
  * The ledger never changes what servers or clients do.

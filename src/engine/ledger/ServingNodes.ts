@@ -4,7 +4,7 @@
  * does not count, and neither do its replicas.
  */
 import { holdsData } from '../../protocol/deployment.ts';
-import { cellOf, NodeFlag, processOf } from '../cluster/BusTable.ts';
+import { cellOf, NodeFlag, processOf } from '../cluster/nodeTable/BusTable.ts';
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { clusterAt, columnAt, isAlive, masterNodeOf, shardOf } from '../topology/identity.ts';

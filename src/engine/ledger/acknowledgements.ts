@@ -6,7 +6,7 @@ import type { ReplayEnd, WriteObserver } from '../clients/writeObserver.ts';
 import { ConnUse } from '../connections/Connection.ts';
 import type { World } from '../kernel/World.ts';
 import { SOCKET_FIELDS, SocketField } from '../network/Network.ts';
-import type { Call } from '../server/CommandSpec.ts';
+import type { Call } from '../server/dispatch/CommandSpec.ts';
 import { KeyField } from './LedgerKeys.ts';
 import { watchForLateAck } from './reportLosses.ts';
 import { checkRead } from './staleReads.ts';

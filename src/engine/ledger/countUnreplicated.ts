@@ -4,7 +4,7 @@
  * interactive lessons use this count to show the risk before a failover loses the writes.
  */
 import type { World } from '../kernel/World.ts';
-import { provenanceOf, type Provenance } from '../server/provenance.ts';
+import { provenanceOf, type Provenance } from '../server/propagation/provenance.ts';
 import { countIfAny } from './countWrites.ts';
 import { nowMs } from './roleTerms.ts';
 import { hasSkipped, lacksWritesOfMaster } from './skippedWrites.ts';

@@ -14,12 +14,12 @@ import {
 import { peerSocket, hasUnread } from '../network/sockets.ts';
 import { isOfRedis } from '../persistence/aof/aofText.ts';
 import { fileProvenance } from '../persistence/fileProvenance.ts';
-import { provenanceOf, type Provenance } from '../server/provenance.ts';
+import { provenanceOf, type Provenance } from '../server/propagation/provenance.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import type { Command } from '../server/Command.ts';
+import type { Command } from '../server/dispatch/Command.ts';
 import type { StreamPayload } from '../replication/wire.ts';
 import type { Disk } from '../disk/Disk.ts';
-import type { StreamEntries } from '../server/StreamEntries.ts';
+import type { StreamEntries } from '../server/propagation/StreamEntries.ts';
 
 export interface DataCopy extends Provenance {
   /** The process whose memory or directory holds the copy. */

@@ -1,7 +1,7 @@
 /** Stores each write's number and command in the write log, for the chart of the last writes. */
 import { currentShardOf } from '../clients/AvailabilityState.ts';
 import type { World } from '../kernel/World.ts';
-import type { Call, CommandSpec } from '../server/CommandSpec.ts';
+import type { Call, CommandSpec } from '../server/dispatch/CommandSpec.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { redactedArguments } from '../commands/monitoring/redactedArguments.ts';
 import { isConsoleSender } from './acknowledgements.ts';

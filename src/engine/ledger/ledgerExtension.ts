@@ -4,7 +4,7 @@
  */
 import { observeWrites } from '../clients/writeObserver.ts';
 import { onEveryTick } from '../connections/connections.ts';
-import type { Call, CommandSpec } from '../server/CommandSpec.ts';
+import type { Call, CommandSpec } from '../server/dispatch/CommandSpec.ts';
 import type { ServerExtension } from '../server/Extension.ts';
 import { replyRecorder } from './acknowledgements.ts';
 import { changeRecorder, noteRestoreTarget, recordScript } from './recordChanges.ts';

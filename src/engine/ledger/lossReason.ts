@@ -4,7 +4,7 @@
  */
 import { WRITE_LOSS_REASONS, type WriteLossReason } from '../../protocol/Writes.ts';
 import type { World } from '../kernel/World.ts';
-import { provenanceOf } from '../server/provenance.ts';
+import { provenanceOf } from '../server/propagation/provenance.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { isUnreplicatedRestart, type ExecutedWrite, type RoleTerm } from './roleTerms.ts';
 import { isMasterToSentinels, sentinelLossReason } from './sentinelLossReason.ts';

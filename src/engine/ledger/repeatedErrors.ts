@@ -12,8 +12,8 @@ import { ConnUse } from '../connections/Connection.ts';
 import { keySlot } from '../keyspace/keySlot.ts';
 import type { World } from '../kernel/World.ts';
 import { SOCKET_FIELDS, SocketField } from '../network/Network.ts';
-import type { Call, CommandSpec } from '../server/CommandSpec.ts';
-import { keyPositions } from '../server/commandKeys.ts';
+import type { Call, CommandSpec } from '../server/dispatch/CommandSpec.ts';
+import { keyPositions } from '../server/dispatch/commandKeys.ts';
 import { nowMs } from './roleTerms.ts';
 
 /**

@@ -9,7 +9,7 @@ import { isSentinel } from '../../protocol/deployment.ts';
 import type { World } from '../kernel/World.ts';
 import type { NetworkFault } from '../network/Network.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { cellOf } from '../cluster/BusTable.ts';
+import { cellOf } from '../cluster/nodeTable/BusTable.ts';
 
 export interface RoleTerm {
   readonly number: number;

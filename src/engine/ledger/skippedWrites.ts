@@ -3,9 +3,9 @@
  * replica skips a command that it rejects, for example because its version does not have the command.
  */
 import type { World } from '../kernel/World.ts';
-import type { Command } from '../server/Command.ts';
-import type { Call } from '../server/CommandSpec.ts';
-import { oldestFirst, type Provenance, type Skip } from '../server/provenance.ts';
+import type { Command } from '../server/dispatch/Command.ts';
+import type { Call } from '../server/dispatch/CommandSpec.ts';
+import { oldestFirst, type Provenance, type Skip } from '../server/propagation/provenance.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { keyId } from './keyIds.ts';
 import { EntryFlag, EntryKind, type WriteLog } from './WriteLog.ts';

@@ -3,12 +3,12 @@
  * restarts and has no effect otherwise, so a write is safe only if it survives both cases.
  */
 import { isSentinel } from '../../protocol/deployment.ts';
-import { cellOf, NodeFlag } from '../cluster/BusTable.ts';
+import { cellOf, NodeFlag } from '../cluster/nodeTable/BusTable.ts';
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { isIp } from '../network/ip.ts';
 import { nodeAt } from '../sentinel/addresses.ts';
-import { rewrittenDirectives } from '../server/configFile.ts';
+import { rewrittenDirectives } from '../server/config/configFile.ts';
 import { columnAt, ownCell } from '../topology/identity.ts';
 import { isRecognised } from '../topology/slotOwners.ts';
 

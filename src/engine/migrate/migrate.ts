@@ -24,12 +24,12 @@ import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
 import type { Database } from '../keyspace/Database.ts';
 import { NO_EXPIRE } from '../keyspace/Entry.ts';
-import { blockClient, unblockClient } from '../server/blocked.ts';
-import { asCommand, withStamp } from '../server/Command.ts';
-import type { Call } from '../server/CommandSpec.ts';
-import { serverMs } from '../server/clock.ts';
-import { configBool } from '../server/config.ts';
-import { propagateNow } from '../server/propagation.ts';
+import { blockClient, unblockClient } from '../server/clients/blocked.ts';
+import { asCommand, withStamp } from '../server/dispatch/Command.ts';
+import type { Call } from '../server/dispatch/CommandSpec.ts';
+import { serverMs } from '../server/eventLoop/clock.ts';
+import { configBool } from '../server/config/config.ts';
+import { propagateNow } from '../server/propagation/propagation.ts';
 import {
   error,
   isError,
@@ -38,10 +38,10 @@ import {
   type ErrorReply,
   type NoReply,
   type Reply,
-} from '../server/Reply.ts';
+} from '../server/resp/Reply.ts';
 import { SocketRole } from '../server/Extension.ts';
 import { serverNowUs, type ServerState } from '../server/ServerState.ts';
-import { awaitSocket, registerContinuation } from '../server/systemCall.ts';
+import { awaitSocket, registerContinuation } from '../server/eventLoop/systemCall.ts';
 import type { Migration } from './MigrateState.ts';
 import { readMigrate } from './readMigrate.ts';
 import { migrateCloseSocket, connectionOf, migrateGetSocket } from './targets.ts';

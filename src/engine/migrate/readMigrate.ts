@@ -3,9 +3,9 @@
  * Rule MG1 in migrate/SPEC.md.
  */
 import { resolveName } from '../network/names.ts';
-import type { Call } from '../server/CommandSpec.ts';
-import { Errors } from '../server/errors.ts';
-import { error, type ErrorReply } from '../server/Reply.ts';
+import type { Call } from '../server/dispatch/CommandSpec.ts';
+import { Errors } from '../server/resp/errors.ts';
+import { error, type ErrorReply } from '../server/resp/Reply.ts';
 import { atoi } from '../../base/atoi.ts';
 import { isOption, readInteger } from '../server/table/arguments.ts';
 

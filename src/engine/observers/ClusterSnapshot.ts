@@ -9,7 +9,7 @@ import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { Electorate } from '../../protocol/failover/Electorate.ts';
 import type { ElectionFacts } from '../../protocol/failover/judgeElection.ts';
 import type { ClusterState } from '../cluster/ClusterState.ts';
-import { quorum } from '../cluster/failure.ts';
+import { quorum } from '../cluster/failureDetection/failure.ts';
 import type { World } from '../kernel/World.ts';
 import { clusterAt, everyNode, isAlive, isVoter, masterNodeOf } from '../topology/identity.ts';
 import { slotOwners } from '../topology/slotOwners.ts';

@@ -4,10 +4,10 @@ import type { AtomicMigrationView } from '../../protocol/SlotMigration.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import { isFinished, type MigrationJob } from '../cluster/atomic/MigrationState.ts';
 import { countKeysInRanges } from '../cluster/atomic/slotRanges.ts';
-import { NONE, processOf } from '../cluster/BusTable.ts';
+import { NONE, processOf } from '../cluster/nodeTable/BusTable.ts';
 import { serverOf } from '../kernel/Installation.ts';
 import type { World } from '../kernel/World.ts';
-import { serverMs } from '../server/clock.ts';
+import { serverMs } from '../server/eventLoop/clock.ts';
 
 /** How long a migration stays in the list after it has ended. */
 const RECENT_MS = 20_000;

@@ -1,7 +1,7 @@
 /** The volume of cluster bus traffic, from the counters that CLUSTER INFO shows. */
 import type { BusTraffic } from '../../protocol/Summary.ts';
-import { gossipEntriesWanted } from '../cluster/gossip.ts';
-import { GOSSIP_ENTRY_BYTES, HEADER_BYTES, MessageType } from '../cluster/message.ts';
+import { gossipEntriesWanted } from '../cluster/gossip/gossip.ts';
+import { GOSSIP_ENTRY_BYTES, HEADER_BYTES, MessageType } from '../cluster/bus/message.ts';
 import type { World } from '../kernel/World.ts';
 import { messagesSent } from './clusterViews.ts';
 

@@ -13,7 +13,7 @@ import {
   NodeFlag,
   processOf,
   Traffic,
-} from '../cluster/BusTable.ts';
+} from '../cluster/nodeTable/BusTable.ts';
 import { clusterAt, nodeCountOf } from '../topology/identity.ts';
 
 /** A node's `cluster_state`, or null if it is dead or paused. */

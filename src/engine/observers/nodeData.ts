@@ -8,7 +8,7 @@ import { countIfAny } from '../ledger/countWrites.ts';
 import { keyCount } from '../persistence/dataset.ts';
 import { fileProvenance } from '../persistence/fileProvenance.ts';
 import type { RdbContent } from '../persistence/PersistenceState.ts';
-import { configNumber } from '../server/config.ts';
+import { configNumber } from '../server/config/config.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { everyNode } from '../topology/identity.ts';
 import { dataFilesOf } from './keys/dataFilesOf.ts';

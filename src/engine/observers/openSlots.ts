@@ -3,7 +3,7 @@
  * every involved master. Has no side effects.
  */
 import type { OpenSlot, SlotSide } from '../../protocol/SlotMigration.ts';
-import { processOf } from '../cluster/BusTable.ts';
+import { processOf } from '../cluster/nodeTable/BusTable.ts';
 import { countKeysInSlot, keysInSlot } from '../database/slotKeys.ts';
 import type { World } from '../kernel/World.ts';
 import { clusterAt, isMasterNode, everyNode } from '../topology/identity.ts';

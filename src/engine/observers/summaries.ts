@@ -1,6 +1,6 @@
 /** Summaries of nodes and shards, with their names. */
 import type { NodeSummary, ShardSummary } from '../../protocol/Summary.ts';
-import { nodeId } from '../cluster/BusTable.ts';
+import { nodeId } from '../cluster/nodeTable/BusTable.ts';
 import type { World } from '../kernel/World.ts';
 import { columnAt } from '../topology/identity.ts';
 

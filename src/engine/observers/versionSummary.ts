@@ -7,7 +7,7 @@ import type {
   VersionRisk,
   VersionSummary,
 } from '../../protocol/servers/VersionSummary.ts';
-import { isMisread } from '../cluster/foreignPeers.ts';
+import { isMisread } from '../cluster/bus/foreignPeers.ts';
 import { diskOf, pathOf } from '../disk/Disk.ts';
 import { firstServerOf, hasOtherServers, serverOf } from '../kernel/Installation.ts';
 import type { Process } from '../kernel/Process.ts';
@@ -15,7 +15,7 @@ import type { World } from '../kernel/World.ts';
 import type { RdbContent } from '../persistence/PersistenceState.ts';
 import { formatOf, knowsSignature, snapshotRefusal } from '../persistence/snapshotVersions.ts';
 import { flushesFirst, forecastSync } from '../replication/syncVersions.ts';
-import { configOf } from '../server/configFile.ts';
+import { configOf } from '../server/config/configFile.ts';
 import { rulesOf } from '../server/profile.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { readerOf } from '../server/snapshotReader.ts';

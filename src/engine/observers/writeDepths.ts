@@ -13,10 +13,10 @@ import type { World } from '../kernel/World.ts';
 import type { AofState } from '../persistence/aof/AofState.ts';
 import { aofPath } from '../persistence/aof/aofFiles.ts';
 import type { RdbContent } from '../persistence/PersistenceState.ts';
-import type { Command } from '../server/Command.ts';
-import { configText } from '../server/config.ts';
+import type { Command } from '../server/dispatch/Command.ts';
+import { configText } from '../server/config/config.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import type { StreamEntries } from '../server/StreamEntries.ts';
+import type { StreamEntries } from '../server/propagation/StreamEntries.ts';
 import { masterNodeOf, virtualUs } from '../topology/identity.ts';
 import { replicationLag } from './replicationLag.ts';
 

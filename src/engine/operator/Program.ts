@@ -3,7 +3,7 @@
  * sleeps and reads input only by yielding steps, so the same step results always lead to the same
  * state.
  */
-import { bulkText, type Reply } from '../server/Reply.ts';
+import { bulkText, type Reply } from '../server/resp/Reply.ts';
 import type { Member } from './Member.ts';
 
 export type Step =

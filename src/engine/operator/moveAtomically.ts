@@ -3,7 +3,7 @@
  * until it has ended. Source: valkey 9.1.2, valkey-cli.c, clusterManagerMoveSlotRangesASM.
  */
 import { joinRanges, slotRangesText, type SlotRanges } from '../cluster/atomic/slotRanges.ts';
-import type { MapReply, Reply } from '../server/Reply.ts';
+import type { MapReply, Reply } from '../server/resp/Reply.ts';
 import { placeOf, type Member } from './Member.ts';
 import {
   print,

@@ -4,7 +4,7 @@
  *
  * Source: redis 7.0.15, redis-cli.c, clusterManagerMoveSlot, clusterManagerMigrateKeysInSlot.
  */
-import type { Reply } from '../server/Reply.ts';
+import type { Reply } from '../server/resp/Reply.ts';
 import { placeOf, type Member } from './Member.ts';
 import { errorIn, isFine, listIn, print, textIn, type Answer, type Program } from './Program.ts';
 import { ask, mastersOf, printNodeError, type Session } from './Session.ts';

@@ -27,7 +27,7 @@ import { onTimer, timerSlot, TimerKind } from '../connections/timers.ts';
 import { EventKind } from '../kernel/EventKind.ts';
 import { emitReply } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
-import { commandBytes } from '../server/Command.ts';
+import { commandBytes } from '../server/dispatch/Command.ts';
 import { runMoveSlots } from './moveChosen.ts';
 import { createOperator, forgetOperator, operatorOf, type Operator } from './Operator.ts';
 import type { Answer, Program, Step } from './Program.ts';

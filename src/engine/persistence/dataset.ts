@@ -12,14 +12,14 @@ import {
   rdbLibraries,
   restoreLibraries,
 } from '../scripting/libraries.ts';
-import { serverMs } from '../server/clock.ts';
+import { serverMs } from '../server/eventLoop/clock.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import {
   NO_PROVENANCE,
   provenanceOf,
   replaceProvenance,
   type Provenance,
-} from '../server/provenance.ts';
+} from '../server/propagation/provenance.ts';
 
 /** An immutable copy of every database and of the function libraries. */
 export interface DatasetSnapshot {

@@ -5,9 +5,9 @@
  * redis 7.0.15, debug.c, debugCommand.
  */
 import { restoreLibraries } from '../scripting/libraries.ts';
-import type { DebugCommand } from '../server/DebugCommand.ts';
-import type { Call } from '../server/CommandSpec.ts';
-import { error, OK, type Reply } from '../server/Reply.ts';
+import type { DebugCommand } from '../server/dispatch/DebugCommand.ts';
+import type { Call } from '../server/dispatch/CommandSpec.ts';
+import { error, OK, type Reply } from '../server/resp/Reply.ts';
 import { log } from '../server/ServerState.ts';
 import { clearDataset, dropExpired, loadDataset, mergeDataset } from './dataset.ts';
 import { savedImage } from './loading.ts';

@@ -4,8 +4,8 @@
  */
 import { diskOf, writeFile, type Inode } from '../disk/Disk.ts';
 import type { World } from '../kernel/World.ts';
-import { NO_PROVENANCE, type Provenance } from '../server/provenance.ts';
-import type { StreamEntries } from '../server/StreamEntries.ts';
+import { NO_PROVENANCE, type Provenance } from '../server/propagation/provenance.ts';
+import type { StreamEntries } from '../server/propagation/StreamEntries.ts';
 import { isRaw, type RawFile, type StampAt } from './aof/aofFiles.ts';
 import type { RdbContent } from './PersistenceState.ts';
 

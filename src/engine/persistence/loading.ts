@@ -8,7 +8,7 @@
 import { pathOf, readFile } from '../disk/Disk.ts';
 import { wakeProcess, type Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
-import { configBool, configNumber, configText } from '../server/config.ts';
+import { configBool, configNumber, configText } from '../server/config/config.ts';
 import { log, serverNowUs, type ServerState } from '../server/ServerState.ts';
 import { delHistoryFiles, type RawFile } from './aof/aofFiles.ts';
 import { loadAppendOnlyFiles } from './aof/loadAof.ts';
@@ -22,7 +22,7 @@ import { loadWorkUs } from './rdbImage.ts';
 import { logHeader, logLoaded } from './rdbLog.ts';
 import { formatOf, notLoadedLine, snapshotRefusal } from './snapshotVersions.ts';
 import { rulesOf } from '../server/profile.ts';
-import { logReady } from '../server/startLog.ts';
+import { logReady } from '../server/lifecycle/startLog.ts';
 import { readerOf } from '../server/snapshotReader.ts';
 
 /**

@@ -9,7 +9,7 @@ import { wakeProcess, type Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { kitOf } from '../server/kit.ts';
 import { serverNowUs, type ServerState } from '../server/ServerState.ts';
-import { logReady } from '../server/startLog.ts';
+import { logReady } from '../server/lifecycle/startLog.ts';
 
 /** A cron deadline that is never reached, used to suspend timers while loading. */
 const NEVER_US = Number.MAX_SAFE_INTEGER;

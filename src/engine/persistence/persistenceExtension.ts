@@ -7,10 +7,10 @@ import { EventKind } from '../kernel/EventKind.ts';
 import { handleEvents } from '../kernel/dispatch.ts';
 import type { World } from '../kernel/World.ts';
 import { onDiskDone } from '../disk/durable.ts';
-import { configBool, type ConfigSpec } from '../server/config.ts';
-import { inCInt, readCLong } from '../server/cLong.ts';
-import { int, yesNo } from '../server/configRows.ts';
-import { splitAtSpaces } from '../server/configValue.ts';
+import { configBool, type ConfigSpec } from '../server/config/config.ts';
+import { inCInt, readCLong } from '../server/resp/cLong.ts';
+import { int, yesNo } from '../server/config/configRows.ts';
+import { splitAtSpaces } from '../server/config/configValue.ts';
 import {
   CronOrder,
   GateOrder,
@@ -19,7 +19,7 @@ import {
   type ServerExtension,
   type ServerStep,
 } from '../server/Extension.ts';
-import { appendWith } from '../server/propagation.ts';
+import { appendWith } from '../server/propagation/propagation.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { startOrReapRewrite, aofCron } from './aof/aofCron.ts';
 import { feedAppendOnlyFile } from './aof/feedAppendOnlyFile.ts';
@@ -43,7 +43,7 @@ import {
   startScheduledSave,
 } from './save.ts';
 import { bgsaveCommand, lastsaveCommand, saveCommand } from './saveCommands.ts';
-import { choice } from '../server/configRows.ts';
+import { choice } from '../server/config/configRows.ts';
 
 /** Whether the AOF has no buffered data and no pending work. */
 const isAofIdle = ({ aof }: ServerState): boolean => aof === null || !aof.hasWork;

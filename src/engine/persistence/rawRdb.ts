@@ -1,6 +1,6 @@
 /** Parses an uploaded or corrupted RDB file when a server opens it. */
 import type { World } from '../kernel/World.ts';
-import { exitFatally } from '../server/fatalExit.ts';
+import { exitFatally } from '../server/lifecycle/fatalExit.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
 import type { RawFile } from './aof/aofFiles.ts';
 import type { RdbImage } from './PersistenceState.ts';

@@ -3,7 +3,7 @@
  * fields and size. It is converted to bytes only when the actual bytes are needed, such as for an
  * export (`rdbFile.ts`). Source: redis 7.0.15, rdb.c, rdbSaveRio, rdbSaveInfoAuxFields.
  */
-import { configNumber, configText } from '../server/config.ts';
+import { configNumber, configText } from '../server/config/config.ts';
 import { machineProfile } from '../server/MachineProfile.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { memoryBytes, takeSnapshot } from './dataset.ts';

@@ -16,7 +16,7 @@ import { isClusterMode } from '../database/keyspaceSlice.ts';
 import { rdbLimits } from '../database/rdbLimits.ts';
 import { snapshotOf } from '../database/snapshot.ts';
 import { LIBRARY_OPCODE, refuseLibraries } from '../scripting/libraries.ts';
-import { configNumber } from '../server/config.ts';
+import { configNumber } from '../server/config/config.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { datasetOf, duplicatedKey } from './dataset.ts';
 import type { RdbContent, RdbImage, ReplicationAux } from './PersistenceState.ts';

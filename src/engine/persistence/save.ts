@@ -4,12 +4,12 @@
  */
 import { isFlush } from '../commands/keys/flush.ts';
 import type { World } from '../kernel/World.ts';
-import { configBool } from '../server/config.ts';
-import type { Call, CommandSpec } from '../server/CommandSpec.ts';
-import { error, type ErrorReply } from '../server/Reply.ts';
+import { configBool } from '../server/config/config.ts';
+import type { Call, CommandSpec } from '../server/dispatch/CommandSpec.ts';
+import { error, type ErrorReply } from '../server/resp/Reply.ts';
 import { HELD, type Held } from '../server/Extension.ts';
-import { panic } from '../server/fatalExit.ts';
-import { callHasFlag } from '../server/transaction.ts';
+import { panic } from '../server/lifecycle/fatalExit.ts';
+import { callHasFlag } from '../server/clients/transaction.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
 import { addedSaveUs, forkRdbChild, killRdbChild, checkChildrenDone, saveImage } from './child.ts';
 import { captureRdb, savePointsOf, saveWorkUs } from './rdbImage.ts';

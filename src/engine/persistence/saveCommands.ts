@@ -1,7 +1,7 @@
 /** SAVE, BGSAVE, LASTSAVE. Source: redis 7.0.15, rdb.c, saveCommand, bgsaveCommand. */
-import type { Call } from '../server/CommandSpec.ts';
-import { Errors } from '../server/errors.ts';
-import { error, OK, type Reply } from '../server/Reply.ts';
+import type { Call } from '../server/dispatch/CommandSpec.ts';
+import { Errors } from '../server/resp/errors.ts';
+import { error, OK, type Reply } from '../server/resp/Reply.ts';
 import { isOption } from '../server/table/arguments.ts';
 import { rdbSaveBackground, rdbSave } from './save.ts';
 

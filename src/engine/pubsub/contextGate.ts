@@ -4,8 +4,8 @@
  *
  * Source: redis 7.0.15, server.c, processCommand.
  */
-import type { Call, CommandSpec } from '../server/CommandSpec.ts';
-import { error, type ErrorReply } from '../server/Reply.ts';
+import type { Call, CommandSpec } from '../server/dispatch/CommandSpec.ts';
+import { error, type ErrorReply } from '../server/resp/Reply.ts';
 
 const ALLOWED: ReadonlySet<string> = new Set([
   'ping',

@@ -5,9 +5,9 @@
  * Source: redis 7.0.15, pubsub.c, pubsubPublishMessageInternal, addReplyPubsubMessage.
  */
 import { matchGlob } from '../keyspace/glob.ts';
-import { addPush } from '../server/output.ts';
+import { addPush } from '../server/clients/output.ts';
 import { machineProfile } from '../server/MachineProfile.ts';
-import type { PushReply } from '../server/Reply.ts';
+import type { PushReply } from '../server/resp/Reply.ts';
 import type { ServerState } from '../server/ServerState.ts';
 
 /** The cost of delivering a message to one client, relative to a command. */

@@ -6,10 +6,10 @@
  */
 import { commandRow } from '../server/table/commandRow.ts';
 import { isClusterMode } from '../database/keyspaceSlice.ts';
-import type { Call, CommandSpec } from '../server/CommandSpec.ts';
+import type { Call, CommandSpec } from '../server/dispatch/CommandSpec.ts';
 import { kitOf } from '../server/kit.ts';
-import { forcePropagation } from '../server/propagation.ts';
-import type { Reply } from '../server/Reply.ts';
+import { forcePropagation } from '../server/propagation/propagation.ts';
+import type { Reply } from '../server/resp/Reply.ts';
 import { deliver, deliverToShard } from './deliver.ts';
 
 function publish(call: Call, isShard: boolean): Reply {

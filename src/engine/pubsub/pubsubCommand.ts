@@ -6,9 +6,9 @@
 import { subcommandSyntaxError } from '../server/table/subcommandSyntaxError.ts';
 import { commandRow, containerRow, helpRow } from '../server/table/commandRow.ts';
 import { matchGlob } from '../keyspace/glob.ts';
-import type { Call, CommandSpec } from '../server/CommandSpec.ts';
-import type { Reply } from '../server/Reply.ts';
-import type { SubscriptionKind } from '../server/subscriptions.ts';
+import type { Call, CommandSpec } from '../server/dispatch/CommandSpec.ts';
+import type { Reply } from '../server/resp/Reply.ts';
+import type { SubscriptionKind } from '../server/clients/subscriptions.ts';
 
 function channels(call: Call, kind: SubscriptionKind): Reply {
   const { argv, server } = call;

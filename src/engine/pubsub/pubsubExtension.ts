@@ -1,6 +1,6 @@
 /** The server extension for pub/sub: SUBSCRIBE, PUBLISH, PUBSUB and keyspace notifications. */
 import { GateOrder, type ServerExtension } from '../server/Extension.ts';
-import { unsubscribeFromAll } from '../server/subscriptions.ts';
+import { unsubscribeFromAll } from '../server/clients/subscriptions.ts';
 import { contextGate } from './contextGate.ts';
 import { publishEvent } from './notifications.ts';
 import { publishRows } from './publish.ts';

@@ -5,17 +5,17 @@
  * Source: redis 7.0.15, pubsub.c, subscribeCommand, pubsubUnsubscribeAllChannelsInternal.
  */
 import { commandRow } from '../server/table/commandRow.ts';
-import type { Client } from '../server/Client.ts';
-import { addPush } from '../server/output.ts';
-import type { Call, CommandSpec } from '../server/CommandSpec.ts';
-import { error, NO_REPLY, type ErrorReply, type NoReply } from '../server/Reply.ts';
+import type { Client } from '../server/clients/Client.ts';
+import { addPush } from '../server/clients/output.ts';
+import type { Call, CommandSpec } from '../server/dispatch/CommandSpec.ts';
+import { error, NO_REPLY, type ErrorReply, type NoReply } from '../server/resp/Reply.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import {
   subscribe,
   subscriptionCount,
   unsubscribe,
   type SubscriptionKind,
-} from '../server/subscriptions.ts';
+} from '../server/clients/subscriptions.ts';
 
 /** The prefix of the command and message names for each kind of subscription. */
 const LETTER: Readonly<Record<SubscriptionKind, string>> = {

@@ -2,7 +2,7 @@
 import { withCopyLayout } from '../../base/stateCopy.ts';
 import type { SyncVerdict } from '../../protocol/replication/StreamView.ts';
 import type { RdbImage } from '../persistence/PersistenceState.ts';
-import type { Client } from '../server/Client.ts';
+import type { Client } from '../server/clients/Client.ts';
 
 /**
  * The state of a replica as its master sees it (SLAVE_STATE_* in Redis). `none` means that the
@@ -99,7 +99,7 @@ export interface ReplicaOfUs {
   delayed?: DelayedStream | undefined;
 }
 
-declare module '../server/Client.ts' {
+declare module '../server/clients/Client.ts' {
   interface Client {
     replica?: ReplicaOfUs;
   }

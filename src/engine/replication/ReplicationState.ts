@@ -6,13 +6,13 @@
 import { nextHex } from '../../base/random.ts';
 import type { SyncCause } from '../../protocol/causes/causes.table.ts';
 import type { World } from '../kernel/World.ts';
-import type { Client } from '../server/Client.ts';
-import type { Command } from '../server/Command.ts';
+import type { Client } from '../server/clients/Client.ts';
+import type { Command } from '../server/dispatch/Command.ts';
 import { rulesOf } from '../server/profile.ts';
-import type { Reply } from '../server/Reply.ts';
+import type { Reply } from '../server/resp/Reply.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import type { RdbImage } from '../persistence/PersistenceState.ts';
-import type { StreamEntries } from '../server/StreamEntries.ts';
+import type { StreamEntries } from '../server/propagation/StreamEntries.ts';
 import type { Backlog } from './backlog.ts';
 import type { StreamPayload } from './wire.ts';
 

@@ -5,9 +5,9 @@
 import { send } from '../network/transmit.ts';
 import type { World } from '../kernel/World.ts';
 import { fsyncedOffset } from '../persistence/aof/fsyncedOffset.ts';
-import type { Client } from '../server/Client.ts';
-import type { RequestPayload } from '../server/clients.ts';
-import { queueWrite } from '../server/output.ts';
+import type { Client } from '../server/clients/Client.ts';
+import type { RequestPayload } from '../server/clients/clients.ts';
+import { queueWrite } from '../server/clients/output.ts';
 import { machineProfile } from '../server/MachineProfile.ts';
 import { rulesOf } from '../server/profile.ts';
 import { serverNowUs, type ServerState } from '../server/ServerState.ts';

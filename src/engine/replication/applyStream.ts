@@ -7,17 +7,17 @@
  */
 import type { World } from '../kernel/World.ts';
 import { readSegments } from '../network/sockets.ts';
-import type { Client } from '../server/Client.ts';
-import { dropFirst, READ_BYTES } from '../server/clients.ts';
-import type { Command } from '../server/Command.ts';
-import { runCommand } from '../server/dispatch.ts';
+import type { Client } from '../server/clients/Client.ts';
+import { dropFirst, READ_BYTES } from '../server/clients/clients.ts';
+import type { Command } from '../server/dispatch/Command.ts';
+import { runCommand } from '../server/dispatch/dispatch.ts';
 import { machineProfile } from '../server/MachineProfile.ts';
 import { wordsOf } from '../server/profile.ts';
 import { log, serverNowUs, type ServerState } from '../server/ServerState.ts';
 import { discardCachedMaster, loseMaster } from './cachedMaster.ts';
 import { appendToStream } from './feed.ts';
 import type { LinkPayload, StreamPayload } from './wire.ts';
-import { panicIfConfigured } from '../server/propagationError.ts';
+import { panicIfConfigured } from '../server/propagation/propagationError.ts';
 
 /** Reads once from the master's socket and executes the commands. */
 export function readStream(world: World, server: ServerState): void {

@@ -9,8 +9,8 @@
  * feedReplicationBuffer, incrementalTrimReplicationBacklog.
  */
 import { withCopyLayout } from '../../base/stateCopy.ts';
-import type { Command } from '../server/Command.ts';
-import { StreamEntries } from '../server/StreamEntries.ts';
+import type { Command } from '../server/dispatch/Command.ts';
+import { StreamEntries } from '../server/propagation/StreamEntries.ts';
 
 export interface Block {
   readonly id: number;

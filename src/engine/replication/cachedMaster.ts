@@ -6,10 +6,10 @@
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
 import { SocketBit, SOCKET_FIELDS, SocketField } from '../network/Network.ts';
-import { closeClient } from '../server/clients.ts';
-import { createClient, type Client } from '../server/Client.ts';
+import { closeClient } from '../server/clients/clients.ts';
+import { createClient, type Client } from '../server/clients/Client.ts';
 import { wordsOf } from '../server/profile.ts';
-import { discardTransaction } from '../server/transaction.ts';
+import { discardTransaction } from '../server/clients/transaction.ts';
 import { log, serverNowUs, type ServerState } from '../server/ServerState.ts';
 import { syncCause } from './linkNow.ts';
 import { routineLevel } from './routineLevel.ts';

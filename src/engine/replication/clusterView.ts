@@ -1,6 +1,6 @@
 /** The cluster state that replication reads. The cluster subsystem implements this interface. */
 import type { World } from '../kernel/World.ts';
-import { configBool } from '../server/config.ts';
+import { configBool } from '../server/config/config.ts';
 import type { ServerState } from '../server/ServerState.ts';
 
 export interface ClusterView {

@@ -4,11 +4,11 @@
  * Source: redis 7.0.15, debug.c, debugCommand; server.c, restartServer.
  */
 import { readInteger } from '../server/table/arguments.ts';
-import type { DebugCommand } from '../server/DebugCommand.ts';
+import type { DebugCommand } from '../server/dispatch/DebugCommand.ts';
 import { EventKind } from '../kernel/EventKind.ts';
 import type { Process } from '../kernel/Process.ts';
-import type { Call } from '../server/CommandSpec.ts';
-import { error, NO_REPLY, OK, type NoReply, type Reply } from '../server/Reply.ts';
+import type { Call } from '../server/dispatch/CommandSpec.ts';
+import { error, NO_REPLY, OK, type NoReply, type Reply } from '../server/resp/Reply.ts';
 import { serverNowUs } from '../server/ServerState.ts';
 import { changeReplicationId, clearReplicationId2 } from './identity.ts';
 import { finishShutdown } from './shutdown.ts';

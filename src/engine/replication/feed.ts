@@ -8,11 +8,11 @@
  */
 import type { World } from '../kernel/World.ts';
 import { canSend, send } from '../network/transmit.ts';
-import type { Client } from '../server/Client.ts';
-import { queueWrite } from '../server/output.ts';
-import type { Command } from '../server/Command.ts';
-import { configNumber } from '../server/config.ts';
-import { encodeReply } from '../server/encodeReply.ts';
+import type { Client } from '../server/clients/Client.ts';
+import { queueWrite } from '../server/clients/output.ts';
+import type { Command } from '../server/dispatch/Command.ts';
+import { configNumber } from '../server/config/config.ts';
+import { encodeReply } from '../server/resp/encodeReply.ts';
 import { machineProfile } from '../server/MachineProfile.ts';
 import { rulesOf } from '../server/profile.ts';
 import { serverNowUs, type ServerState } from '../server/ServerState.ts';
@@ -29,7 +29,7 @@ import { closeClientOnOutputBufferLimitReached } from './outputLimits.ts';
 import type { ReplicaOfUs } from './ReplicaOfUs.ts';
 import { mayBeDelayed, releaseDue } from './streamDelay.ts';
 import { selectCommand, type StreamPayload } from './wire.ts';
-import { ANY_DATABASE } from '../server/propagation.ts';
+import { ANY_DATABASE } from '../server/propagation/propagation.ts';
 
 /**
  * Maximum number of backlog blocks that are trimmed each time before the event loop sleeps: ten

@@ -7,7 +7,7 @@ import { wakeProcess, type Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { canSend } from '../network/transmit.ts';
 import type { RdbImage } from '../persistence/PersistenceState.ts';
-import type { Client } from '../server/Client.ts';
+import type { Client } from '../server/clients/Client.ts';
 import { log, serverNowUs, type ServerState } from '../server/ServerState.ts';
 import {
   endRdbOnly,

@@ -2,12 +2,12 @@
  * Pre-command checks that depend on replication, in Redis's order. Commands from our master are
  * exempt. Source: redis 7.0.15, server.c, processCommand.
  */
-import type { Call, CommandSpec } from '../server/CommandSpec.ts';
-import { configBool } from '../server/config.ts';
-import { Errors } from '../server/errors.ts';
-import { error, type ErrorReply } from '../server/Reply.ts';
+import type { Call, CommandSpec } from '../server/dispatch/CommandSpec.ts';
+import { configBool } from '../server/config/config.ts';
+import { Errors } from '../server/resp/errors.ts';
+import { error, type ErrorReply } from '../server/resp/Reply.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { callHasFlag, callLacksFlag } from '../server/transaction.ts';
+import { callHasFlag, callLacksFlag } from '../server/clients/transaction.ts';
 import { lacksGoodReplicas } from './replicas.ts';
 
 /** Rejects writes if there are fewer good replicas than min-replicas-to-write requires. */

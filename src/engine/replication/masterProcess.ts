@@ -9,7 +9,7 @@ import { addressNamed } from '../network/names.ts';
 import { SOCKET_FIELDS, SocketField } from '../network/Network.ts';
 import { isLoopback } from '../network/routes.ts';
 import { peerSocket } from '../network/sockets.ts';
-import type { Client } from '../server/Client.ts';
+import type { Client } from '../server/clients/Client.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import type { ReplicationState } from './ReplicationState.ts';
 

@@ -4,9 +4,9 @@
  * Differs from Redis: the index over the blocks is not counted. Source: redis 7.0.15, networking.c,
  * getClientOutputBufferMemoryUsage; evict.c, freeMemoryGetNotCountedMemory.
  */
-import type { BufferCounts } from '../server/buffers.ts';
-import type { Client } from '../server/Client.ts';
-import { configNumber } from '../server/config.ts';
+import type { BufferCounts } from '../server/buffers/buffers.ts';
+import type { Client } from '../server/clients/Client.ts';
+import { configNumber } from '../server/config/config.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { backlogBytes, uncountedBytes, unsentBlocks } from './backlog.ts';
 

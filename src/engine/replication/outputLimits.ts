@@ -3,10 +3,10 @@
  * Source: redis 7.0.15, networking.c, checkClientOutputBufferLimits.
  */
 import type { World } from '../kernel/World.ts';
-import type { Client } from '../server/Client.ts';
-import { catClientInfoString } from '../server/clientLine.ts';
-import { configNumber } from '../server/config.ts';
-import { outputLimit } from '../server/outputLimits.ts';
+import type { Client } from '../server/clients/Client.ts';
+import { catClientInfoString } from '../server/clients/clientLine.ts';
+import { configNumber } from '../server/config/config.ts';
+import { outputLimit } from '../server/buffers/outputLimits.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
 import { outputBytes } from './backlog.ts';
 import { processOf } from './masterProcess.ts';

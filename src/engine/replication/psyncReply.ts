@@ -5,7 +5,7 @@
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
 import { wordsOf } from '../server/profile.ts';
-import { isError, type Reply } from '../server/Reply.ts';
+import { isError, type Reply } from '../server/resp/Reply.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
 import { createMasterClient } from './cachedMaster.ts';
 import { ensureBacklog } from './identity.ts';

@@ -8,12 +8,12 @@
  * replicationSetupSlaveForFullResync. Rules RP66-RP70 in replication/SPEC.md.
  */
 import type { World } from '../kernel/World.ts';
-import type { Client } from '../server/Client.ts';
-import type { Call } from '../server/CommandSpec.ts';
-import { configBool, type ConfigSpec } from '../server/config.ts';
-import { printableArgument } from '../server/errors.ts';
+import type { Client } from '../server/clients/Client.ts';
+import type { Call } from '../server/dispatch/CommandSpec.ts';
+import { configBool, type ConfigSpec } from '../server/config/config.ts';
+import { printableArgument } from '../server/resp/errors.ts';
 import { rulesOf } from '../server/profile.ts';
-import { error, type ErrorReply } from '../server/Reply.ts';
+import { error, type ErrorReply } from '../server/resp/Reply.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
 import { nextSeqOf } from './backlog.ts';
 import { processOf } from './masterProcess.ts';

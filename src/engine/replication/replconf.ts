@@ -4,9 +4,16 @@
  */
 import { rulesOf } from '../server/profile.ts';
 import { isOption, optionOf, readInteger } from '../server/table/arguments.ts';
-import type { Call } from '../server/CommandSpec.ts';
-import { Errors, printableArgument } from '../server/errors.ts';
-import { error, NO_REPLY, OK, type ErrorReply, type NoReply, type Reply } from '../server/Reply.ts';
+import type { Call } from '../server/dispatch/CommandSpec.ts';
+import { Errors, printableArgument } from '../server/resp/errors.ts';
+import {
+  error,
+  NO_REPLY,
+  OK,
+  type ErrorReply,
+  type NoReply,
+  type Reply,
+} from '../server/resp/Reply.ts';
 import { splitWords } from '../../base/splitWords.ts';
 import { sendAck } from './acks.ts';
 import { clusterViewOf } from './clusterView.ts';

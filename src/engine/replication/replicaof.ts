@@ -1,11 +1,11 @@
 /** REPLICAOF and SLAVEOF. Source: redis 7.0.15, replication.c, replicaofCommand. */
 import { wordsOf } from '../server/profile.ts';
 import { isOption, readInteger } from '../server/table/arguments.ts';
-import type { Client } from '../server/Client.ts';
-import { catClientInfoString } from '../server/clientLine.ts';
-import type { Call } from '../server/CommandSpec.ts';
-import { configBool } from '../server/config.ts';
-import { error, OK, type Reply } from '../server/Reply.ts';
+import type { Client } from '../server/clients/Client.ts';
+import { catClientInfoString } from '../server/clients/clientLine.ts';
+import type { Call } from '../server/dispatch/CommandSpec.ts';
+import { configBool } from '../server/config/config.ts';
+import { error, OK, type Reply } from '../server/resp/Reply.ts';
 import { log } from '../server/ServerState.ts';
 import { followTraced, replicationUnsetMaster, tracePromotion } from './role.ts';
 

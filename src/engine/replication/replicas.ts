@@ -2,14 +2,14 @@
  * The list of our replicas: attaching, detaching, and counting the good ones. Source: redis 7.0.15,
  * replication.c, replicaPutOnline, refreshGoodSlavesCount, disconnectSlaves.
  */
-import { clientAddress } from '../server/clientLine.ts';
+import { clientAddress } from '../server/clients/clientLine.ts';
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
 import { send } from '../network/transmit.ts';
-import type { Client } from '../server/Client.ts';
-import { closeClient } from '../server/clients.ts';
-import { queueWrite } from '../server/output.ts';
-import { configNumber } from '../server/config.ts';
+import type { Client } from '../server/clients/Client.ts';
+import { closeClient } from '../server/clients/clients.ts';
+import { queueWrite } from '../server/clients/output.ts';
+import { configNumber } from '../server/config/config.ts';
 import { machineProfile } from '../server/MachineProfile.ts';
 import { log, serverNowUs, type ServerState } from '../server/ServerState.ts';
 import { killRdbChild } from '../persistence/child.ts';

@@ -7,12 +7,12 @@ import {
   blockedClients,
   registerTimeoutReply,
   unblockClient,
-} from '../server/blocked.ts';
-import type { Blocked } from '../server/Client.ts';
-import type { Command } from '../server/Command.ts';
-import type { Call } from '../server/CommandSpec.ts';
-import { Errors } from '../server/errors.ts';
-import { isPaused } from '../server/pause.ts';
+} from '../server/clients/blocked.ts';
+import type { Blocked } from '../server/clients/Client.ts';
+import type { Command } from '../server/dispatch/Command.ts';
+import type { Call } from '../server/dispatch/CommandSpec.ts';
+import { Errors } from '../server/resp/errors.ts';
+import { isPaused } from '../server/clients/pause.ts';
 import { serverNowUs, type ServerState } from '../server/ServerState.ts';
 import { feedReplicas } from './feed.ts';
 import { replicasIn } from './fullSync.ts';

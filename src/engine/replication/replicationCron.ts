@@ -4,13 +4,13 @@
  */
 import type { World } from '../kernel/World.ts';
 import { canSend, send } from '../network/transmit.ts';
-import type { Client } from '../server/Client.ts';
-import { closeClient } from '../server/clients.ts';
-import { configNumber } from '../server/config.ts';
-import { isPaused } from '../server/pause.ts';
+import type { Client } from '../server/clients/Client.ts';
+import { closeClient } from '../server/clients/clients.ts';
+import { configNumber } from '../server/config/config.ts';
+import { isPaused } from '../server/clients/pause.ts';
 import { profileOf, wordsOf } from '../server/profile.ts';
 import { log, serverNowUs, type ServerState } from '../server/ServerState.ts';
-import { isPeriod } from '../server/loop.ts';
+import { isPeriod } from '../server/eventLoop/loop.ts';
 import { sendAck } from './acks.ts';
 import { loseMaster } from './cachedMaster.ts';
 import { updateFailoverStatus } from './failover.ts';

@@ -2,15 +2,15 @@
  * The server extension for replication: commands, directives, pre-command checks, periodic tasks
  * and hooks.
  */
-import { writableConfig, writableNumbers } from '../server/config.ts';
+import { writableConfig, writableNumbers } from '../server/config/config.ts';
 import { ok, fail, type Result } from '../../base/Result.ts';
 import { commandRow } from '../server/table/commandRow.ts';
-import { registerQueueRunner } from '../server/blocked.ts';
-import { countBuffers } from '../server/buffers.ts';
-import { writeStreamsWith } from '../server/clients.ts';
-import { readCLong } from '../server/cLong.ts';
-import type { ConfigSpec } from '../server/config.ts';
-import { splitAtSpaces } from '../server/configValue.ts';
+import { registerQueueRunner } from '../server/clients/blocked.ts';
+import { countBuffers } from '../server/buffers/buffers.ts';
+import { writeStreamsWith } from '../server/clients/clients.ts';
+import { readCLong } from '../server/resp/cLong.ts';
+import type { ConfigSpec } from '../server/config/config.ts';
+import { splitAtSpaces } from '../server/config/configValue.ts';
 import {
   CronOrder,
   GateOrder,
@@ -80,7 +80,7 @@ import {
   waitaofCommand,
 } from './wait.ts';
 import { noteLastMaster } from './lastMaster.ts';
-import { choice } from '../server/configRows.ts';
+import { choice } from '../server/config/configRows.ts';
 
 const bool = (name: string, initial: 'yes' | 'no', alias?: string): ConfigSpec => ({
   name,

@@ -1,16 +1,16 @@
 /** ROLE and INFO replication, in Redis's order. Source: redis 7.0.15, replication.c, roleCommand;
  * server.c, genRedisInfoString. */
 import type { World } from '../kernel/World.ts';
-import type { Client } from '../server/Client.ts';
-import type { Call } from '../server/CommandSpec.ts';
-import { configBool, configNumber } from '../server/config.ts';
+import type { Client } from '../server/clients/Client.ts';
+import type { Call } from '../server/dispatch/CommandSpec.ts';
+import { configBool, configNumber } from '../server/config/config.ts';
 import { rulesOf } from '../server/profile.ts';
-import type { Reply } from '../server/Reply.ts';
+import type { Reply } from '../server/resp/Reply.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { isMinReplicasOn, replicaIp } from './replicas.ts';
 import { replicaOf, isRdbChannel, type ReplicaState } from './ReplicaOfUs.ts';
 import type { LinkState } from './ReplicationState.ts';
-import { serverMs } from '../server/clock.ts';
+import { serverMs } from '../server/eventLoop/clock.ts';
 
 /** A replica's state as INFO and the log name it. */
 const STATE_NAMES = {

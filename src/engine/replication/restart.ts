@@ -3,7 +3,7 @@
  * 7.0.15, server.c, loadDataFromDisk; rdb.c, rdbPopulateSaveInfo.
  */
 import type { World } from '../kernel/World.ts';
-import { configText } from '../server/config.ts';
+import { configText } from '../server/config/config.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
 import type { RdbImage, ReplicationAux } from '../persistence/PersistenceState.ts';
 import { cacheMasterUsingMyself } from './cachedMaster.ts';

@@ -3,12 +3,17 @@
  * becoming a master. Source: redis 7.0.15, replication.c, replicationSetMaster,
  * replicationUnsetMaster.
  */
-import { writableConfig } from '../server/config.ts';
+import { writableConfig } from '../server/config/config.ts';
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
-import { blockedClients, isWaitingToRead, noteServed, unblockClient } from '../server/blocked.ts';
-import { closeClient } from '../server/clients.ts';
-import { Errors } from '../server/errors.ts';
+import {
+  blockedClients,
+  isWaitingToRead,
+  noteServed,
+  unblockClient,
+} from '../server/clients/blocked.ts';
+import { closeClient } from '../server/clients/clients.ts';
+import { Errors } from '../server/resp/errors.ts';
 import { kitOf } from '../server/kit.ts';
 import { rulesOf } from '../server/profile.ts';
 import type { ServerState } from '../server/ServerState.ts';

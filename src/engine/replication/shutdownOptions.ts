@@ -1,7 +1,7 @@
 /** The options of SHUTDOWN. Source: redis 7.0.15, db.c, shutdownCommand. */
-import type { Call } from '../server/CommandSpec.ts';
+import type { Call } from '../server/dispatch/CommandSpec.ts';
 import { rulesOf } from '../server/profile.ts';
-import { CLUSTER_SHUTDOWN_OPTIONS, SHUTDOWN_OPTIONS } from '../server/signalConfigs.ts';
+import { CLUSTER_SHUTDOWN_OPTIONS, SHUTDOWN_OPTIONS } from '../server/config/signalConfigs.ts';
 import { optionOf } from '../server/table/arguments.ts';
 
 /** Parses the options of SHUTDOWN, or returns null if they are unknown or contradictory. */

@@ -8,7 +8,7 @@
 import { EventKind } from '../kernel/EventKind.ts';
 import type { World } from '../kernel/World.ts';
 import { generationOf } from '../network/sockets.ts';
-import type { Client } from '../server/Client.ts';
+import type { Client } from '../server/clients/Client.ts';
 import { serverNowUs, type ServerState } from '../server/ServerState.ts';
 import { processOf } from './masterProcess.ts';
 import { replicaOf, type DelayedStream, type ReplicaOfUs } from './ReplicaOfUs.ts';

@@ -8,7 +8,7 @@
 import { pathOf, removeFile } from '../disk/Disk.ts';
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
-import { configBool, configText } from '../server/config.ts';
+import { configBool, configText } from '../server/config/config.ts';
 import { wordsOf } from '../server/profile.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
 import type { ReplicaState } from './ReplicaOfUs.ts';

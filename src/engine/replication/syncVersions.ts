@@ -8,7 +8,7 @@ import {
   type SnapshotFormat,
   type SnapshotRefusal,
 } from '../persistence/snapshotVersions.ts';
-import { configText } from '../server/config.ts';
+import { configText } from '../server/config/config.ts';
 import { rulesOf } from '../server/profile.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { readerOf, type SnapshotReader } from '../server/snapshotReader.ts';

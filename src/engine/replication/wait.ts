@@ -6,7 +6,7 @@
 import { wakeProcess, type Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { fsyncedOffset } from '../persistence/aof/fsyncedOffset.ts';
-import { configBool } from '../server/config.ts';
+import { configBool } from '../server/config/config.ts';
 import { rulesOf } from '../server/profile.ts';
 import { readInteger } from '../server/table/arguments.ts';
 import {
@@ -14,10 +14,16 @@ import {
   blockClient,
   blockedClients,
   unblockClient,
-} from '../server/blocked.ts';
-import type { Call, CommandSpec } from '../server/CommandSpec.ts';
-import { error, NO_REPLY, type NoReply, type Reply, type ErrorReply } from '../server/Reply.ts';
-import { isPaused } from '../server/pause.ts';
+} from '../server/clients/blocked.ts';
+import type { Call, CommandSpec } from '../server/dispatch/CommandSpec.ts';
+import {
+  error,
+  NO_REPLY,
+  type NoReply,
+  type Reply,
+  type ErrorReply,
+} from '../server/resp/Reply.ts';
+import { isPaused } from '../server/clients/pause.ts';
 import { serverNowUs, type ServerState } from '../server/ServerState.ts';
 import { feedOwn } from './feed.ts';
 import { countAcksByOffset } from './replicas.ts';

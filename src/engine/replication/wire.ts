@@ -5,8 +5,8 @@
  * The replica receives handshake replies, keep-alive newlines, parts of an RDB, and the command
  * stream. The master receives commands, and newlines while the replica loads.
  */
-import { commandBytes, type Command } from '../server/Command.ts';
-import type { ReplyPayload, RequestPayload } from '../server/clients.ts';
+import { commandBytes, type Command } from '../server/dispatch/Command.ts';
+import type { ReplyPayload, RequestPayload } from '../server/clients/clients.ts';
 import type { RdbImage } from '../persistence/PersistenceState.ts';
 
 /** An immutable segment of the stream, shared by all replicas at the same offset. */

@@ -5,8 +5,8 @@
 import { must } from '../../base/assert.ts';
 import type { Result } from '../../base/Result.ts';
 import type { World } from '../kernel/World.ts';
-import type { Call } from '../server/CommandSpec.ts';
-import type { NoReply, Reply } from '../server/Reply.ts';
+import type { Call } from '../server/dispatch/CommandSpec.ts';
+import type { NoReply, Reply } from '../server/resp/Reply.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import type { Library } from './ScriptingState.ts';
 

@@ -1,9 +1,9 @@
 /** A server's state for scripts and functions. */
 import type { ScriptRecord } from '../../protocol/ScriptView.ts';
-import type { Command } from '../server/Command.ts';
-import type { Effects } from '../server/propagation.ts';
-import type { Reply } from '../server/Reply.ts';
-import type { ScriptClient } from '../server/scriptClient.ts';
+import type { Command } from '../server/dispatch/Command.ts';
+import type { Effects } from '../server/propagation/propagation.ts';
+import type { Reply } from '../server/resp/Reply.ts';
+import type { ScriptClient } from '../server/clients/scriptClient.ts';
 import type { LuaState } from './lua/LuaState.ts';
 import type { Proto } from './lua/values.ts';
 

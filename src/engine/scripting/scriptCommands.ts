@@ -1,8 +1,8 @@
 /**
  * The parts of EVAL, EVALSHA, FCALL and SCRIPT that do not need Lua. Source: redis 7.0.15, eval.c.
  */
-import type { Call, CommandSpec } from '../server/CommandSpec.ts';
-import { error, OK, type ErrorReply, type Reply } from '../server/Reply.ts';
+import type { Call, CommandSpec } from '../server/dispatch/CommandSpec.ts';
+import { error, OK, type ErrorReply, type Reply } from '../server/resp/Reply.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { optionOf } from '../server/table/arguments.ts';
 import { commandRow, containerRow, helpRow } from '../server/table/commandRow.ts';

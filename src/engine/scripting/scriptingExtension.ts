@@ -1,10 +1,10 @@
 /** The server extension for scripts and functions. */
 import { atoi } from '../../base/atoi.ts';
 import { OWN_WORK } from '../kernel/Process.ts';
-import type { Call } from '../server/CommandSpec.ts';
+import type { Call } from '../server/dispatch/CommandSpec.ts';
 import { GateOrder, type ServerExtension } from '../server/Extension.ts';
-import { OK, type Reply } from '../server/Reply.ts';
-import { registerContinuation } from '../server/systemCall.ts';
+import { OK, type Reply } from '../server/resp/Reply.ts';
+import { registerContinuation } from '../server/eventLoop/systemCall.ts';
 import { busyGate, noteScriptOver } from './busy.ts';
 import { functionRows } from './functionCommands.ts';
 import { scriptRows } from './scriptCommands.ts';

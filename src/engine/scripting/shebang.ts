@@ -2,8 +2,8 @@
 import { cString } from '../../base/cString.ts';
 import { fail, ok, type Result } from '../../base/Result.ts';
 import { splitWords } from '../../base/splitWords.ts';
-import type { CommandFlag } from '../server/Command.ts';
-import type { CommandSpec } from '../server/CommandSpec.ts';
+import type { CommandFlag } from '../server/dispatch/Command.ts';
+import type { CommandSpec } from '../server/dispatch/CommandSpec.ts';
 import { SCRIPT_FLAGS, type ScriptFlag, type ScriptFlags } from './ScriptingState.ts';
 
 export function isScriptFlag(word: string): word is ScriptFlag {

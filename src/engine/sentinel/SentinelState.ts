@@ -8,7 +8,7 @@ import { randomStream } from '../../base/random.ts';
 import type { FailoverStep } from '../../protocol/sentinel/SentinelView.ts';
 import { createConnectionTable, type ConnectionTable } from '../connections/ConnectionTable.ts';
 import type { World } from '../kernel/World.ts';
-import { serverMs } from '../server/clock.ts';
+import { serverMs } from '../server/eventLoop/clock.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { PERIODS, type Periods } from './periods.ts';
 import type { ScriptJob } from './scripts.ts';

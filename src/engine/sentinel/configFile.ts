@@ -7,10 +7,10 @@
  * line is the name; see `directives.ts`. Source: redis 7.0.15, sentinel.c,
  * rewriteConfigSentinelOption, sentinelFlushConfig. Rule SP1 in sentinel/SPEC.md.
  */
-import { writableConfig } from '../server/config.ts';
+import { writableConfig } from '../server/config/config.ts';
 import { diskOf } from '../disk/Disk.ts';
 import type { Process } from '../kernel/Process.ts';
-import { saveConfig } from '../server/configFile.ts';
+import { saveConfig } from '../server/config/configFile.ts';
 import { machineProfile } from '../server/MachineProfile.ts';
 import { log } from '../server/ServerState.ts';
 import { announceAddress, getCurrentMasterAddress, addressOrHostnameEqual } from './addresses.ts';

@@ -7,8 +7,8 @@
  * SN4, SN5 in sentinel/SPEC.md.
  */
 import { routineLevel } from '../replication/routineLevel.ts';
-import { asCommand } from '../server/Command.ts';
-import type { Reply } from '../server/Reply.ts';
+import { asCommand } from '../server/dispatch/Command.ts';
+import type { Reply } from '../server/resp/Reply.ts';
 import { log } from '../server/ServerState.ts';
 import { announceAddress, nodeAt } from './addresses.ts';
 import { instanceText, sentinelEvent } from './events.ts';

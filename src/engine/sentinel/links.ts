@@ -11,8 +11,8 @@ import { HELLO_CHANNEL } from './helloChannel.ts';
 import { ConnUse } from '../connections/Connection.ts';
 import { openConnection, queueOn, releaseConnection } from '../connections/connections.ts';
 import { endpointAt } from '../connections/endpoints.ts';
-import { asCommand, type Command } from '../server/Command.ts';
-import { configText } from '../server/config.ts';
+import { asCommand, type Command } from '../server/dispatch/Command.ts';
+import { configText } from '../server/config/config.ts';
 import { serverNowUs } from '../server/ServerState.ts';
 import {
   masterOf,

@@ -9,7 +9,7 @@ import { isHandingOver } from './coordinatedFailover.ts';
 import { HELLO_CHANNEL } from './helloChannel.ts';
 import { hostOf } from '../kernel/Host.ts';
 import type { Process } from '../kernel/Process.ts';
-import { asCommand } from '../server/Command.ts';
+import { asCommand } from '../server/dispatch/Command.ts';
 import { ask, instanceMapCommand, sendPing, Tag } from './links.ts';
 import { announceAddress, getCurrentMasterAddress } from './addresses.ts';
 import {

@@ -8,8 +8,8 @@
  */
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
-import { serverMs } from '../server/clock.ts';
-import type { Reply } from '../server/Reply.ts';
+import { serverMs } from '../server/eventLoop/clock.ts';
+import type { Reply } from '../server/resp/Reply.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
 
 export interface ScriptJob {

@@ -5,7 +5,7 @@
  * The replies are ignored, and the Sentinel sees the result in the next INFO. Source: redis 7.0.15,
  * sentinel.c, sentinelSendSlaveOf. Rule SF4 in sentinel/SPEC.md.
  */
-import { asCommand } from '../server/Command.ts';
+import { asCommand } from '../server/dispatch/Command.ts';
 import { announceAddress, type Address } from './addresses.ts';
 import { ask, instanceMapCommand, Tag } from './links.ts';
 import type { Node, Sentinel } from './SentinelState.ts';

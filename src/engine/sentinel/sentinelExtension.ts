@@ -9,7 +9,7 @@ import { nextHex } from '../../base/random.ts';
 import { flushConnections, onConnectionSocket } from '../connections/connections.ts';
 import type { World } from '../kernel/World.ts';
 import { routineLevel } from '../replication/routineLevel.ts';
-import type { ConfigSpec } from '../server/config.ts';
+import type { ConfigSpec } from '../server/config/config.ts';
 import {
   CronOrder,
   SleepOrder,
@@ -17,7 +17,7 @@ import {
   type InfoSection,
   type ServerExtension,
 } from '../server/Extension.ts';
-import { exitFatally } from '../server/fatalExit.ts';
+import { exitFatally } from '../server/lifecycle/fatalExit.ts';
 import { machineProfile } from '../server/MachineProfile.ts';
 import { log, serverNowUs, type ServerState } from '../server/ServerState.ts';
 import { announceAddress } from './addresses.ts';

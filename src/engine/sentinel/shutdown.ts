@@ -4,11 +4,11 @@ import type { World } from '../kernel/World.ts';
 import { routineLevel } from '../replication/routineLevel.ts';
 import { NEEDS_CLUSTER, NONE_IN_PROGRESS } from '../replication/shutdown.ts';
 import { shutdownOptions } from '../replication/shutdownOptions.ts';
-import { writePending } from '../server/clients.ts';
-import type { Call } from '../server/CommandSpec.ts';
-import { Errors } from '../server/errors.ts';
-import { exitCleanly } from '../server/process.ts';
-import { NO_REPLY, type NoReply, type Reply } from '../server/Reply.ts';
+import { writePending } from '../server/clients/clients.ts';
+import type { Call } from '../server/dispatch/CommandSpec.ts';
+import { Errors } from '../server/resp/errors.ts';
+import { exitCleanly } from '../server/lifecycle/process.ts';
+import { NO_REPLY, type NoReply, type Reply } from '../server/resp/Reply.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
 import { sentinelTimer } from './timer.ts';
 

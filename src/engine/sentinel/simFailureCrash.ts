@@ -2,7 +2,7 @@
  * SENTINEL SIMULATE-FAILURE: crashes the process at the requested stage of a failover. Source:
  * sentinelSimFailureCrash. Rule SF13 in sentinel/SPEC.md.
  */
-import { exitFatally } from '../server/fatalExit.ts';
+import { exitFatally } from '../server/lifecycle/fatalExit.ts';
 import type { Sentinel } from './SentinelState.ts';
 
 /**

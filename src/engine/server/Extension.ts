@@ -7,13 +7,13 @@
  * the order of that list (a test checks the order).
  */
 import type { World } from '../kernel/World.ts';
-import type { Client } from './Client.ts';
-import type { Command } from './Command.ts';
-import type { Call, CommandSpec } from './CommandSpec.ts';
-import type { ConfigChange, ConfigSpec } from './config.ts';
-import type { DebugCommand } from './DebugCommand.ts';
-import type { ErrorReply } from './Reply.ts';
-import type { DataListener } from './DataListener.ts';
+import type { Client } from './clients/Client.ts';
+import type { Command } from './dispatch/Command.ts';
+import type { Call, CommandSpec } from './dispatch/CommandSpec.ts';
+import type { ConfigChange, ConfigSpec } from './config/config.ts';
+import type { DebugCommand } from './dispatch/DebugCommand.ts';
+import type { ErrorReply } from './resp/Reply.ts';
+import type { DataListener } from './propagation/DataListener.ts';
 import type { ServerState } from './ServerState.ts';
 
 /**

@@ -9,10 +9,10 @@ import type { NodeKind } from '../../protocol/deployment.ts';
 import { clockErrorUs } from '../kernel/Host.ts';
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
-import type { CallStats } from './CallStats.ts';
-import type { Client } from './Client.ts';
-import type { Renamed } from './renamed.ts';
-import type { ServerProvenance } from './provenance.ts';
+import type { CallStats } from './statistics/CallStats.ts';
+import type { Client } from './clients/Client.ts';
+import type { Renamed } from './dispatch/renamed.ts';
+import type { ServerProvenance } from './propagation/provenance.ts';
 
 /**
  * The subsystems' parts of the server state. Each subsystem adds its own field by declaration

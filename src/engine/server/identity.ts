@@ -4,7 +4,7 @@
  * Source: valkey 9.1, networking.c, helloCommand; server.c, genValkeyInfoString. Rule CS1 in
  * server/SPEC.md.
  */
-import { configBool } from './config.ts';
+import { configBool } from './config/config.ts';
 import { profileOf } from './profile.ts';
 import type { ServerState } from './ServerState.ts';
 

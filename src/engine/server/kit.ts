@@ -6,9 +6,9 @@
  */
 import type { NodeKind } from '../../protocol/deployment.ts';
 import { PROFILES } from '../../protocol/servers/profiles.ts';
-import type { CommandSpec } from './CommandSpec.ts';
-import type { ConfigTable } from './config.ts';
-import type { DebugCommand } from './DebugCommand.ts';
+import type { CommandSpec } from './dispatch/CommandSpec.ts';
+import type { ConfigTable } from './config/config.ts';
+import type { DebugCommand } from './dispatch/DebugCommand.ts';
 import type {
   CronStep,
   InfoSection,
@@ -17,8 +17,8 @@ import type {
   ServerExtension,
   ServerStep,
 } from './Extension.ts';
-import { fewGates, gateRow, type FewGates, type GateRow } from './gateRow.ts';
-import { NO_DATA_LISTENER, type DataListener } from './DataListener.ts';
+import { fewGates, gateRow, type FewGates, type GateRow } from './dispatch/gateRow.ts';
+import { NO_DATA_LISTENER, type DataListener } from './propagation/DataListener.ts';
 import type { ServerState } from './ServerState.ts';
 import {
   fewSteps,
@@ -28,10 +28,10 @@ import {
   type FewSteps,
   type LastSteps,
   type StepRow,
-} from './stepRow.ts';
+} from './eventLoop/stepRow.ts';
 import type { World } from '../kernel/World.ts';
-import type { Client } from './Client.ts';
-import type { Command } from './Command.ts';
+import type { Client } from './clients/Client.ts';
+import type { Command } from './dispatch/Command.ts';
 
 /** A command and, if it is a container command, its subcommands. */
 export interface Lookup {

@@ -3,7 +3,7 @@
  * redisAsciiArt.
  */
 import { isSentinel } from '../../protocol/deployment.ts';
-import { configBool } from './config.ts';
+import { configBool } from './config/config.ts';
 import type { ServerState } from './ServerState.ts';
 
 export function modeOf(server: ServerState): 'sentinel' | 'cluster' | 'standalone' {

@@ -8,8 +8,13 @@ import { hasDirective } from '../../protocol/servers/directives.ts';
 import type { ServerProfile } from '../../protocol/servers/profiles.ts';
 import { rowsInRelease, type Release } from '../../protocol/servers/releases.ts';
 import type { ServerName } from '../../protocol/servers/serverNames.ts';
-import type { CommandSpec } from './CommandSpec.ts';
-import { createConfigTable, defineConfigs, type ConfigSpec, type ConfigTable } from './config.ts';
+import type { CommandSpec } from './dispatch/CommandSpec.ts';
+import {
+  createConfigTable,
+  defineConfigs,
+  type ConfigSpec,
+  type ConfigTable,
+} from './config/config.ts';
 import type { ServerExtension } from './Extension.ts';
 import { kitOf, type ServerTables } from './kit.ts';
 import { profileOf, serverType, type ServerType } from './profile.ts';

@@ -8,7 +8,7 @@ import { isSentinel } from '../../protocol/deployment.ts';
 import type { RequestError } from '../../protocol/messages.ts';
 import type { ProcessAddInput } from '../../protocol/WorldInput.ts';
 import { admitToLedger } from '../ledger/Ledger.ts';
-import { addRow } from '../cluster/BusTable.ts';
+import { addRow } from '../cluster/nodeTable/BusTable.ts';
 import { diskOf } from '../disk/Disk.ts';
 import { EventKind } from '../kernel/EventKind.ts';
 import { listenerAt } from '../kernel/Host.ts';

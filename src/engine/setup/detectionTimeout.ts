@@ -1,7 +1,7 @@
 /** Sets the failure detection timeout of a whole deployment. */
 import type { World } from '../kernel/World.ts';
 import { setDownAfter } from '../sentinel/SentinelState.ts';
-import { findConfig, storeConfig, type ConfigSpec } from '../server/config.ts';
+import { findConfig, storeConfig, type ConfigSpec } from '../server/config/config.ts';
 import { kitOf } from '../server/kit.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { tablesOf } from '../server/tables.ts';

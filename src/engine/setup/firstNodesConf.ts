@@ -7,10 +7,10 @@ import { nextHex, randomStream } from '../../base/random.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { MemberSetup, ProcessSetup, SlotRange } from '../../protocol/RunSetup.ts';
 import { profileNamed } from '../../protocol/servers/profiles.ts';
-import { NO_ADDRESS } from '../cluster/addresses.ts';
-import { columnFor, NONE, NodeFlag, type Identity } from '../cluster/BusTable.ts';
+import { NO_ADDRESS } from '../cluster/membership/addresses.ts';
+import { columnFor, NONE, NodeFlag, type Identity } from '../cluster/nodeTable/BusTable.ts';
 import type { SavedNode } from '../cluster/savedConfig.ts';
-import { EMPTY_SET, internSet } from '../cluster/slotSets.ts';
+import { EMPTY_SET, internSet } from '../cluster/slots/slotSets.ts';
 import { serverOf } from '../kernel/Installation.ts';
 import type { World } from '../kernel/World.ts';
 

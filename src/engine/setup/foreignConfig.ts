@@ -7,14 +7,14 @@ import type { Directives } from '../../protocol/Directives.ts';
 import { profileNamed, type ServerProfile } from '../../protocol/servers/profiles.ts';
 import type { UnreadableFile } from '../../protocol/servers/VersionSummary.ts';
 import { ALL_DATABASES } from '../acl/AclUser.ts';
-import { nodeId } from '../cluster/BusTable.ts';
-import { busSecretOf } from '../cluster/foreignPeers.ts';
+import { nodeId } from '../cluster/nodeTable/BusTable.ts';
+import { busSecretOf } from '../cluster/bus/foreignPeers.ts';
 import { hasOtherServers, install, serverOf } from '../kernel/Installation.ts';
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { lineRefusal, NO_SUCH_DIRECTIVE } from '../observers/inspector/tableHelp.ts';
 import { isSentinelDirective } from '../sentinel/directiveName.ts';
-import { amendSavedConfig, configOf, renamedDirectives } from '../server/configFile.ts';
+import { amendSavedConfig, configOf, renamedDirectives } from '../server/config/configFile.ts';
 import { directivesOf } from './directives.ts';
 
 interface StartRefusal {

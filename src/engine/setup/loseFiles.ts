@@ -2,8 +2,8 @@
 import { pathOf, wipeFiles } from '../disk/Disk.ts';
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
-import { CONFIG_FILE } from '../server/configFile.ts';
-import { removeLog } from '../server/logFile.ts';
+import { CONFIG_FILE } from '../server/config/configFile.ts';
+import { removeLog } from '../server/lifecycle/logFile.ts';
 
 /** `data` stands for the snapshots, the AOFs and the log. */
 export function loseFiles(

@@ -5,14 +5,14 @@
 import { nextBelow, randomStream } from '../../base/random.ts';
 import { HOUR_US } from '../../base/timeUnits.ts';
 import type { MemberSetup, RunSetup } from '../../protocol/RunSetup.ts';
-import { SMALL_NODES_MAX } from '../cluster/gossip.ts';
-import { settleBus } from '../cluster/settleBus.ts';
+import { SMALL_NODES_MAX } from '../cluster/gossip/gossip.ts';
+import { settleBus } from '../cluster/fastPaths/settleBus.ts';
 import { EventKind } from '../kernel/EventKind.ts';
 import { serverOf } from '../kernel/Installation.ts';
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { settleReplica } from '../replication/settleReplica.ts';
-import { startServer } from '../server/process.ts';
+import { startServer } from '../server/lifecycle/process.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { directivesOf } from './directives.ts';
 

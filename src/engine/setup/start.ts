@@ -2,8 +2,8 @@
 import { serverOf } from '../kernel/Installation.ts';
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
-import { failToStart } from '../server/fatalExit.ts';
-import { startServer } from '../server/process.ts';
+import { failToStart } from '../server/lifecycle/fatalExit.ts';
+import { startServer } from '../server/lifecycle/process.ts';
 import { acceptedDirectivesOf, configurationRefusal } from './foreignConfig.ts';
 import { loseNodesConf } from './loseFiles.ts';
 import { applyDetectionTimeout, NODE_TIMEOUT } from './detectionTimeout.ts';

@@ -4,7 +4,7 @@ import { hostOf } from '../kernel/Host.ts';
 import type { Container } from '../kernel/SupervisorState.ts';
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
-import { amendSavedConfig } from '../server/configFile.ts';
+import { amendSavedConfig } from '../server/config/configFile.ts';
 import { start } from '../setup/start.ts';
 import { masterNamesOf } from './masterNames.ts';
 import { enterPhase, memberOf, processOf, sentinelsFor, setTimer } from './phases.ts';

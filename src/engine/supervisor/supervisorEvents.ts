@@ -6,7 +6,7 @@ import { FIRST_AGENT, type Process } from '../kernel/Process.ts';
 import { SupervisorTimer, type Container } from '../kernel/SupervisorState.ts';
 import type { World } from '../kernel/World.ts';
 import type { Answer } from '../operator/Program.ts';
-import { OK } from '../server/Reply.ts';
+import { OK } from '../server/resp/Reply.ts';
 import { launch, onStartDue } from './launch.ts';
 import { onReconcileDue, onReconcileResult } from './operator.ts';
 import { containerOf } from './phases.ts';

@@ -6,7 +6,7 @@ import type { Process } from '../kernel/Process.ts';
 import { openRollout, type Container, type Rollout } from '../kernel/SupervisorState.ts';
 import type { World } from '../kernel/World.ts';
 import { isNotShuttingDown } from '../replication/shutdown.ts';
-import { readStartArguments } from '../server/startArguments.ts';
+import { readStartArguments } from '../server/config/startArguments.ts';
 import { start } from '../setup/start.ts';
 import { ensureSupervisor } from './createSupervisor.ts';
 import { containerOf, enterPhase, processOf } from './phases.ts';

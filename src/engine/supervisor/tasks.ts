@@ -25,7 +25,7 @@ import { SupervisorTimer, type SupervisorState } from '../kernel/SupervisorState
 import type { World } from '../kernel/World.ts';
 import { addressNamed } from '../network/names.ts';
 import type { Answer } from '../operator/Program.ts';
-import { asCommand } from '../server/Command.ts';
+import { asCommand } from '../server/dispatch/Command.ts';
 import { findMasters, type FindMastersJob } from './scripts/findMasters.ts';
 import {
   awaitFailover,

@@ -13,7 +13,7 @@ import type { Container } from '../kernel/SupervisorState.ts';
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
 import { onSigterm } from '../replication/shutdown.ts';
-import { killServer } from '../server/process.ts';
+import { killServer } from '../server/lifecycle/process.ts';
 import { masterNamesOf } from './masterNames.ts';
 import { containersOf, enterPhase, memberOf, processOf, sentinelsFor, setTimer } from './phases.ts';
 import type { HandOverJob } from './scripts/handOver.ts';

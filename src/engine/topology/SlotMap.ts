@@ -1,5 +1,5 @@
 import { SLOT_COUNT } from '../../base/slotCount.ts';
-import type { OwnedRange } from '../cluster/ownedRanges.ts';
+import type { OwnedRange } from '../cluster/slots/ownedRanges.ts';
 
 export const NO_OWNER = -1;
 

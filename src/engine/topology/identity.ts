@@ -5,7 +5,7 @@
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { World } from '../kernel/World.ts';
 import { passesBothWays } from '../network/faults.ts';
-import { cellOf, NONE, NodeFlag, processOf } from '../cluster/BusTable.ts';
+import { cellOf, NONE, NodeFlag, processOf } from '../cluster/nodeTable/BusTable.ts';
 import type { ClusterState } from '../cluster/ClusterState.ts';
 import { masterIndex } from '../replication/role.ts';
 import type { ServerState } from '../server/ServerState.ts';

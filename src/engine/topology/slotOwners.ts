@@ -7,10 +7,10 @@
  * that, it keeps only the slots that no other node claims.
  */
 import type { World } from '../kernel/World.ts';
-import { cellOf, NONE, processOf } from '../cluster/BusTable.ts';
-import { rangesOfSet } from '../cluster/slotSets.ts';
+import { cellOf, NONE, processOf } from '../cluster/nodeTable/BusTable.ts';
+import { rangesOfSet } from '../cluster/slots/slotSets.ts';
 import { columnAt, nodeCountOf, ownCell } from './identity.ts';
-import { ownedRanges, type OwnedRange } from '../cluster/ownedRanges.ts';
+import { ownedRanges, type OwnedRange } from '../cluster/slots/ownedRanges.ts';
 import { NO_OWNER, SlotMap } from './SlotMap.ts';
 
 /**

@@ -1,6 +1,6 @@
 /** The server extension for transactions. */
 import type { ServerExtension } from '../server/Extension.ts';
-import { unwatchAllKeys } from '../server/watch.ts';
+import { unwatchAllKeys } from '../server/clients/watch.ts';
 import { transactionRows } from './transactionCommands.ts';
 
 export const transactionsExtension: ServerExtension = {

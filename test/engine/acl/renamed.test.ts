@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { renameError } from '../../../src/engine/server/renamed.ts';
+import { renameError } from '../../../src/engine/server/dispatch/renamed.ts';
 import { oneServer } from '../../support/oneServer.ts';
 
 const config = { 'rename-command FLUSHALL': '""', 'rename-command config': 'CFG' };

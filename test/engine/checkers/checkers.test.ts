@@ -2,13 +2,13 @@
  * Tests the invariant checkers: a healthy world passes, and each kind of corruption is detected.
  */
 import { describe, expect, test, vi } from 'vitest';
-import { setOwner } from '../../../src/engine/cluster/slots.ts';
+import { setOwner } from '../../../src/engine/cluster/slots/slots.ts';
 import {
   checkInvariants,
   checkConvergedInvariants,
 } from '../../../src/engine/checkers/invariants.ts';
 import { KeyField } from '../../../src/engine/ledger/LedgerKeys.ts';
-import { NodeFlag } from '../../../src/engine/cluster/BusTable.ts';
+import { NodeFlag } from '../../../src/engine/cluster/nodeTable/BusTable.ts';
 import { clusterOf, type ClusterState } from '../../../src/engine/cluster/ClusterState.ts';
 import { copyWorld } from '../../../src/engine/index.ts';
 import type { World } from '../../../src/engine/kernel/World.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { formatReply, isRawOutput } from '../../../src/engine/clients/cliFormat.ts';
-import type { Reply } from '../../../src/engine/server/Reply.ts';
+import type { Reply } from '../../../src/engine/server/resp/Reply.ts';
 
 /** Expected texts were taken from redis-cli 7.0.15 on a terminal. */
 const text = (reply: Reply, command = 'X', resp: 2 | 3 = 2): string =>

@@ -11,7 +11,7 @@ import { observeWrites, writeObserver } from '../../../src/engine/clients/writeO
 import type { ClientLibrary, WorkloadSetup } from '../../../src/protocol/RunSetup.ts';
 import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
 import { processAt, type Process } from '../../../src/engine/kernel/Process.ts';
-import { killServer, startServer } from '../../../src/engine/server/process.ts';
+import { killServer, startServer } from '../../../src/engine/server/lifecycle/process.ts';
 import { medianOf, outageOf, type FaultSequence } from '../../support/engine/outage.ts';
 import { runWorld, type RunningWorld } from '../../support/engine/runWorld.ts';
 import { tinyWorld } from '../../support/engine/TinyWorld.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { decodeUtf8, onConsoleCommand } from '../../../src/engine/clients/console.ts';
 import { flushConnections } from '../../../src/engine/connections/connections.ts';
 import { keySlotOf } from '../../../src/engine/keyspace/workloadKeys.ts';
-import { killServer, startServer } from '../../../src/engine/server/process.ts';
+import { killServer, startServer } from '../../../src/engine/server/lifecycle/process.ts';
 import { healthyCluster, strangers } from '../../support/cluster.ts';
 import { tinyWorld, type TinyWorld } from '../../support/engine/TinyWorld.ts';
 import { splitSlots } from '../../support/engine/workloads.ts';

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { externalBytes } from '../../../src/engine/clients/externalBytes.ts';
 import { rdbFilePieces } from '../../../src/engine/persistence/rdbFile.ts';
 import { isLastPart, type BulkPart } from '../../../src/engine/replication/wire.ts';
-import { commandBytes } from '../../../src/engine/server/Command.ts';
+import { commandBytes } from '../../../src/engine/server/dispatch/Command.ts';
 import { Servers, type Talker } from '../../support/replicationPair.ts';
 
 const binary = fc.string({

@@ -8,7 +8,7 @@ import {
   writeOf,
 } from '../../../src/engine/keyspace/workloadValues.ts';
 import { keySlot } from '../../../src/engine/keyspace/keySlot.ts';
-import { commandBytes } from '../../../src/engine/server/Command.ts';
+import { commandBytes } from '../../../src/engine/server/dispatch/Command.ts';
 
 test('a value has the requested length and identifies its write, even when lengths alternate', () => {
   for (const write of [0, 1, 46_655, 46_656, 1_234_567, 36 ** 6 - 1])

@@ -2,7 +2,11 @@ import { expect, test } from 'vitest';
 import { addBoundClients, stopBoundClients } from '../../../src/engine/clients/BoundClients.ts';
 import { addPacedWriter, type PacedOutcome } from '../../../src/engine/clients/PacedWriter.ts';
 import { keySlotOf } from '../../../src/engine/keyspace/workloadKeys.ts';
-import { killServer, pauseServer, resumeServer } from '../../../src/engine/server/process.ts';
+import {
+  killServer,
+  pauseServer,
+  resumeServer,
+} from '../../../src/engine/server/lifecycle/process.ts';
 import { tinyWorld, type TinyWorld } from '../../support/engine/TinyWorld.ts';
 import { splitSlots } from '../../support/engine/workloads.ts';
 

@@ -4,7 +4,7 @@ import { tinyWorld } from '../../support/engine/TinyWorld.ts';
 import { keySlotOf } from '../../../src/engine/keyspace/workloadKeys.ts';
 import { summarizeClients } from '../../../src/engine/clients/metrics.ts';
 import { setWorkload } from '../../../src/engine/clients/Workload.ts';
-import { killServer, pauseServer } from '../../../src/engine/server/process.ts';
+import { killServer, pauseServer } from '../../../src/engine/server/lifecycle/process.ts';
 
 test('a standalone server is detected and serves every key', () => {
   const tiny = tinyWorld(1);

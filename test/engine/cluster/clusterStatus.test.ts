@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { NodeFlag } from '../../../src/engine/cluster/BusTable.ts';
-import { setHealth } from '../../../src/engine/cluster/census.ts';
+import { NodeFlag } from '../../../src/engine/cluster/nodeTable/BusTable.ts';
+import { setHealth } from '../../../src/engine/cluster/nodeTable/census.ts';
 import { updateClusterState } from '../../../src/engine/cluster/clusterStatus.ts';
 import {
   cluster,

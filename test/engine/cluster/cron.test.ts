@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { NONE, NEAR, Near } from '../../../src/engine/cluster/BusTable.ts';
-import { pongMsOf, markPending } from '../../../src/engine/cluster/peerTimes.ts';
+import { NONE, NEAR, Near } from '../../../src/engine/cluster/nodeTable/BusTable.ts';
+import { pongMsOf, markPending } from '../../../src/engine/cluster/failureDetection/peerTimes.ts';
 import { hashWorld } from '../../../src/engine/index.ts';
 import { cluster, healthyCluster, SEEDS, type TestCluster } from '../../support/cluster.ts';
 import { cellOf } from '../../support/clusterPackets.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { NodeFlag, NEAR, Near } from '../../../src/engine/cluster/BusTable.ts';
+import { NodeFlag, NEAR, Near } from '../../../src/engine/cluster/nodeTable/BusTable.ts';
 import { captureConfig } from '../../../src/engine/cluster/savedConfig.ts';
 import { savedNodesText } from '../../../src/engine/observers/inspector/savedNodesText.ts';
 import { cluster, healthyCluster, SEEDS, strangers } from '../../support/cluster.ts';

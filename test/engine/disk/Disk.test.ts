@@ -19,7 +19,7 @@ import { losePower, onDiskDone, syncFileLater } from '../../../src/engine/disk/d
 import { createProcess } from '../../../src/engine/kernel/Process.ts';
 import { createTraceSink } from '../../../src/engine/kernel/TraceSink.ts';
 import { createKernel, type World } from '../../../src/engine/kernel/World.ts';
-import { StreamEntries } from '../../../src/engine/server/StreamEntries.ts';
+import { StreamEntries } from '../../../src/engine/server/propagation/StreamEntries.ts';
 
 function oneHost(): World {
   const world = createKernel(1, createTraceSink());

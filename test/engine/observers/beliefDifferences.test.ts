@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { differencesIn, differencesOf, packBeliefs } from '../../../src/protocol/beliefLists.ts';
 import { beliefAt, TRUSTED, type Beliefs } from '../../../src/protocol/Beliefs.ts';
-import { markPfail } from '../../../src/engine/cluster/failure.ts';
+import { markPfail } from '../../../src/engine/cluster/failureDetection/failure.ts';
 import {
   createTraceSink,
   createWorld,

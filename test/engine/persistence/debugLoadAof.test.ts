@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { OK } from '../../../src/engine/server/Reply.ts';
+import { OK } from '../../../src/engine/server/resp/Reply.ts';
 import { alone, childEnds, count, info } from '../../support/oneDisk.ts';
 
 const DEBUG = { 'enable-debug-command': 'yes' };

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { encodeReply } from '../../../src/engine/server/encodeReply.ts';
-import { replyBytes } from '../../../src/engine/server/replyBytes.ts';
+import { encodeReply } from '../../../src/engine/server/resp/encodeReply.ts';
+import { replyBytes } from '../../../src/engine/server/resp/replyBytes.ts';
 import { oneServer, type OneServer } from '../../support/oneServer.ts';
 
 function received(server: OneServer, client: number, ...argv: string[]): unknown[] {

@@ -9,7 +9,7 @@ import {
   incrementalTrimBacklog,
 } from '../../../src/engine/replication/backlog.ts';
 import { hasNothingToTrim } from '../../../src/engine/replication/feed.ts';
-import type { Command } from '../../../src/engine/server/Command.ts';
+import type { Command } from '../../../src/engine/server/dispatch/Command.ts';
 import { commandOf } from '../../../src/engine/replication/wire.ts';
 import { SEEDS, Servers } from '../../support/replicationPair.ts';
 

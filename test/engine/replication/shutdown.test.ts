@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { summarizeLedger } from '../../../src/engine/ledger/countWrites.ts';
 import { onSigterm } from '../../../src/engine/replication/shutdown.ts';
-import { bulkText } from '../../../src/engine/server/Reply.ts';
+import { bulkText } from '../../../src/engine/server/resp/Reply.ts';
 import { SERVER_NAMES } from '../../../src/protocol/servers/serverNames.ts';
 import { healthyCluster, type ClusterOptions, type TestCluster } from '../../support/cluster.ts';
 import { Servers } from '../../support/replicationPair.ts';

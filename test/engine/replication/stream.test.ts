@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { openTransaction } from '../../../src/engine/server/transaction.ts';
+import { openTransaction } from '../../../src/engine/server/clients/transaction.ts';
 import { SEEDS, Servers } from '../../support/replicationPair.ts';
 
 const QUIET = { 'repl-ping-replica-period': '3600' };

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { directiveError } from '../../../src/engine/sentinel/directiveError.ts';
-import { encodeReply } from '../../../src/engine/server/encodeReply.ts';
+import { encodeReply } from '../../../src/engine/server/resp/encodeReply.ts';
 import { Servers } from '../../support/replicationPair.ts';
 
 const MASTER = 0;

@@ -1,6 +1,6 @@
 /** The behaviour that Redis 7.2, Redis 7.4 and Valkey 8.1 share with neither Redis 7.0 nor the newest servers. */
 import { describe, expect, test } from 'vitest';
-import { fixedDelayMs } from '../../../src/engine/cluster/electionDelay.ts';
+import { fixedDelayMs } from '../../../src/engine/cluster/failover/electionDelay.ts';
 import { lineRefusal } from '../../../src/engine/observers/inspector/tableHelp.ts';
 import { profileNamed } from '../../../src/protocol/servers/profiles.ts';
 import { SERVER_NAMES } from '../../../src/protocol/servers/serverNames.ts';

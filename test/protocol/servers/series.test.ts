@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { tablesNamed } from '../../../src/engine/server/tables.ts';
-import { findConfig } from '../../../src/engine/server/config.ts';
+import { findConfig } from '../../../src/engine/server/config/config.ts';
 import { assembleEngine } from '../../../src/engine/assemble.ts';
 import { defaultsInRelease } from '../../../src/protocol/servers/defaults.ts';
 import { DIRECTIVE_HISTORIES } from '../../../src/protocol/servers/directives.table.ts';

@@ -9,11 +9,16 @@
 import { copyState } from '../../../src/base/stateCopy.ts';
 import { assembleEngine } from '../../../src/engine/assemble.ts';
 import { onReplyArrive } from '../../../src/engine/clients/expectedReply.ts';
-import { CHUNK, NEAR, Near, type BusTable } from '../../../src/engine/cluster/BusTable.ts';
+import {
+  CHUNK,
+  NEAR,
+  Near,
+  type BusTable,
+} from '../../../src/engine/cluster/nodeTable/BusTable.ts';
 import type { ClusterState } from '../../../src/engine/cluster/ClusterState.ts';
 import { rate } from '../../../src/engine/commands/info/metrics.ts';
-import { onHeartbeatArrive } from '../../../src/engine/cluster/expectedHeartbeat.ts';
-import type { BusMessage } from '../../../src/engine/cluster/message.ts';
+import { onHeartbeatArrive } from '../../../src/engine/cluster/fastPaths/expectedHeartbeat.ts';
+import type { BusMessage } from '../../../src/engine/cluster/bus/message.ts';
 import type { World } from '../../../src/engine/index.ts';
 import { handleEvents } from '../../../src/engine/kernel/dispatch.ts';
 import { EventKind } from '../../../src/engine/kernel/EventKind.ts';
@@ -22,15 +27,15 @@ import { SOCKET_FIELDS, SocketField } from '../../../src/engine/network/Network.
 import { generationOf } from '../../../src/engine/network/sockets.ts';
 import { onNetArrive } from '../../../src/engine/network/transmit.ts';
 import { assembleServer, kit } from '../../../src/engine/server/kit.ts';
-import { runServerLoop } from '../../../src/engine/server/loop.ts';
+import { runServerLoop } from '../../../src/engine/server/eventLoop/loop.ts';
 
 export const FAST_PATHS = [
-  /** The fast path for predictable heartbeats, in `cluster/expectedHeartbeat.ts`. */
+  /** The fast path for predictable heartbeats, in `cluster/fastPaths/expectedHeartbeat.ts`. */
   'expectedHeartbeat',
   /** The fast path for predictable replies to simulated clients, in `clients/expectedReply.ts`. */
   'expectedReply',
   /**
-   * The fast path in `server/requests.ts`, and the pre-command checks that `canSkipGates` skips for
+   * The fast path in `server/dispatch/requests.ts`, and the pre-command checks that `canSkipGates` skips for
    * simple commands.
    */
   'skippedGates',
@@ -40,13 +45,13 @@ export const FAST_PATHS = [
    * Periodic server tasks that are skipped while `isIdle`, and cron ticks that have no other work.
    */
   'idleSteps',
-  /** The fast path for cluster nodes with no pending work, in `cluster/quietNode.ts`. */
+  /** The fast path for cluster nodes with no pending work, in `cluster/fastPaths/quietNode.ts`. */
   'quietNode',
-  /** The cache of received packet headers, in `cluster/knownHeaders.ts`. */
+  /** The cache of received packet headers, in `cluster/fastPaths/knownHeaders.ts`. */
   'knownHeaders',
   /**
-   * Processing only gossiped timestamps (`cluster/processGossipSection.ts`), and gossiping only
-   * changes (`cluster/wideGossip.ts`).
+   * Processing only gossiped timestamps (`cluster/gossip/processGossipSection.ts`), and gossiping only
+   * changes (`cluster/gossip/wideGossip.ts`).
    */
   'gossipOfNews',
   /**

@@ -59,7 +59,7 @@ function drawOnServer(seed: number, server: ServerName | undefined): MixedRun {
     ...drawTyping(draw, nodes),
     ...drawQuiet(draw, setup.workload),
   ].toSorted((a, b) => a.atUs - b.atUs);
-  // Large clusters have synchronized clocks (see `cluster/wideGossip.ts`).
+  // Large clusters have synchronized clocks (see `cluster/gossip/wideGossip.ts`).
   const spreadUs = nodes > 20 ? 1 : draw.pick([1, 1, 10_000, 2 * S]);
   const clocksUs = Array.from({ length: nodes }, () => draw.below(spreadUs));
   return { setup, inputs, clocksUs, endUs: END_US };
@@ -68,7 +68,7 @@ function drawOnServer(seed: number, server: ServerName | undefined): MixedRun {
 function mixSetup(draw: Draw, setup: CountedSetup): CountedSetup {
   const config = { ...setup.config, ...drawConfig(draw) };
   const workload = drawLoad(draw, setup.workload);
-  // Large clusters gossip only changes (`cluster/wideGossip.ts`).
+  // Large clusters gossip only changes (`cluster/gossip/wideGossip.ts`).
   if (draw.chance(8)) {
     const topology = { ...setup.topology, masters: 24, replicasPerMaster: 0 };
     return { ...setup, topology, config, workload: { ...workload, replay: null } };

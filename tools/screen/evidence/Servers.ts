@@ -7,10 +7,10 @@ import { keyOfSlot, linkFaults, type World } from '../../../src/engine/index.ts'
 import { listenerAt, wallMs } from '../../../src/engine/kernel/Host.ts';
 import { CLIENTS, IN_CALL } from '../../../src/engine/kernel/Process.ts';
 import { resolveName } from '../../../src/engine/network/names.ts';
-import { createClient } from '../../../src/engine/server/Client.ts';
-import { commandBytes } from '../../../src/engine/server/Command.ts';
-import { runCommand } from '../../../src/engine/server/dispatch.ts';
-import { isError, type Reply } from '../../../src/engine/server/Reply.ts';
+import { createClient } from '../../../src/engine/server/clients/Client.ts';
+import { commandBytes } from '../../../src/engine/server/dispatch/Command.ts';
+import { runCommand } from '../../../src/engine/server/dispatch/dispatch.ts';
+import { isError, type Reply } from '../../../src/engine/server/resp/Reply.ts';
 import { STALL_US } from '../../../src/protocol/Availability.ts';
 import { hasSlots, holdsData, isSentinel } from '../../../src/protocol/deployment.ts';
 import type { RunSetup } from '../../../src/protocol/RunSetup.ts';

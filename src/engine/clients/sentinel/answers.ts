@@ -1,7 +1,7 @@
 /** Builds the clients' queries to a Sentinel and parses the replies. */
 import type { Endpoint } from '../../connections/ConnectionTable.ts';
-import { asCommand, type Command } from '../../server/Command.ts';
-import { bulkText, isError, type Reply } from '../../server/Reply.ts';
+import { asCommand, type Command } from '../../server/dispatch/Command.ts';
+import { bulkText, isError, type Reply } from '../../server/resp/Reply.ts';
 import type { DiscoveryPolicy } from '../ClientPolicy.ts';
 
 export function queryOf(question: DiscoveryPolicy['question'], name: string): Command {

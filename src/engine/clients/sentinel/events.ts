@@ -12,8 +12,8 @@ import {
   serveConnections,
 } from '../../connections/connections.ts';
 import type { World } from '../../kernel/World.ts';
-import { asCommand, type Command } from '../../server/Command.ts';
-import type { Reply } from '../../server/Reply.ts';
+import { asCommand, type Command } from '../../server/dispatch/Command.ts';
+import type { Reply } from '../../server/resp/Reply.ts';
 import { discoveryPolicyOf } from '../policyOf.ts';
 import type { DiscoveryPolicy } from '../ClientPolicy.ts';
 import { textOf } from './answers.ts';

@@ -15,7 +15,7 @@ export interface ImportCommand {
   readonly slot: number;
   /** The source's clock when it ran the command. The target uses it to decide which keys have expired. */
   readonly atMs: number;
-  /** The source's position in the write log after the command; see `server/provenance.ts`. */
+  /** The source's position in the write log after the command; see `server/propagation/provenance.ts`. */
   readonly position: number;
 }
 

@@ -1,11 +1,11 @@
 /** The server extension for atomic slot migration. */
 import { fail, ok, type Result } from '../../../base/Result.ts';
 import { findHiddenSlotsWith } from '../../database/hiddenSlots.ts';
-import { long, memory, text } from '../../server/configRows.ts';
+import { long, memory, text } from '../../server/config/configRows.ts';
 import { CronOrder, SocketRole, type ServerExtension } from '../../server/Extension.ts';
-import { parseMemory } from '../../server/memoryValue.ts';
+import { parseMemory } from '../../server/config/memoryValue.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
-import { guarded } from '../commandArgs.ts';
+import { guarded } from '../commands/commandArgs.ts';
 import { hiddenSlotTest } from './cleanups.ts';
 import { hasNoMigrationWork, migrationCron, onMigrationSocket } from './migrationEvents.ts';
 import { acceptLink } from './migrationLink.ts';

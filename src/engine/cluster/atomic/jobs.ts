@@ -6,14 +6,14 @@
 import { emit } from '../../kernel/trace.ts';
 import type { World } from '../../kernel/World.ts';
 import { killRdbChild } from '../../persistence/child.ts';
-import { markActive } from '../../server/activity.ts';
-import { updateClock } from '../../server/clock.ts';
-import { configNumber } from '../../server/config.ts';
-import { unpauseClients } from '../../server/pause.ts';
+import { markActive } from '../../server/eventLoop/activity.ts';
+import { updateClock } from '../../server/eventLoop/clock.ts';
+import { configNumber } from '../../server/config/config.ts';
+import { unpauseClients } from '../../server/clients/pause.ts';
 import { rulesOf } from '../../server/profile.ts';
 import { log, type ServerState } from '../../server/ServerState.ts';
-import { NONE, nodeId, processOf } from '../BusTable.ts';
-import { knownColumn } from '../commandArgs.ts';
+import { NONE, nodeId, processOf } from '../nodeTable/BusTable.ts';
+import { knownColumn } from '../commands/commandArgs.ts';
 import { addCleanup } from './cleanups.ts';
 import {
   enterPhase,

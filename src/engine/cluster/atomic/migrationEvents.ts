@@ -2,11 +2,11 @@
 import type { World } from '../../kernel/World.ts';
 import { SocketBit } from '../../network/Network.ts';
 import { closeSocket, hasUnread, raise } from '../../network/sockets.ts';
-import { markActive } from '../../server/activity.ts';
-import { updateClock } from '../../server/clock.ts';
-import { isPeriod } from '../../server/loop.ts';
-import { isPaused } from '../../server/pause.ts';
-import { isInsideYieldingLongCommand } from '../../server/scriptClient.ts';
+import { markActive } from '../../server/eventLoop/activity.ts';
+import { updateClock } from '../../server/eventLoop/clock.ts';
+import { isPeriod } from '../../server/eventLoop/loop.ts';
+import { isPaused } from '../../server/clients/pause.ts';
+import { isInsideYieldingLongCommand } from '../../server/clients/scriptClient.ts';
 import { serverNowUs, type ServerState } from '../../server/ServerState.ts';
 import { runCleanups } from './cleanups.ts';
 import { checkJob, failJob } from './jobs.ts';

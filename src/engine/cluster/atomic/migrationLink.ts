@@ -10,11 +10,11 @@ import { connect } from '../../network/connect.ts';
 import { SOCKET_FIELDS, SocketField } from '../../network/Network.ts';
 import { closeSocket, hasUnread, peerSocket, readSegments } from '../../network/sockets.ts';
 import { send } from '../../network/transmit.ts';
-import { READ_BYTES } from '../../server/clients.ts';
+import { READ_BYTES } from '../../server/clients/clients.ts';
 import { SocketRole } from '../../server/Extension.ts';
 import { machineProfile } from '../../server/MachineProfile.ts';
 import { serverNowUs, type ServerState } from '../../server/ServerState.ts';
-import { addressOf } from '../BusTable.ts';
+import { addressOf } from '../nodeTable/BusTable.ts';
 import { enterPhase } from './jobTexts.ts';
 import type { MigrationJob, MigrationMessage } from './MigrationState.ts';
 

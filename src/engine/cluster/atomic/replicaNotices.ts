@@ -6,11 +6,11 @@
  */
 import type { MigrationPhase } from '../../../protocol/SlotMigration.ts';
 import type { World } from '../../kernel/World.ts';
-import { AOF_CLIENT_ID } from '../../server/Client.ts';
-import type { Call } from '../../server/CommandSpec.ts';
+import { AOF_CLIENT_ID } from '../../server/clients/Client.ts';
+import type { Call } from '../../server/dispatch/CommandSpec.ts';
 import { rulesOf } from '../../server/profile.ts';
-import { forcePropagation } from '../../server/propagation.ts';
-import { OK, error, type Reply } from '../../server/Reply.ts';
+import { forcePropagation } from '../../server/propagation/propagation.ts';
+import { OK, error, type Reply } from '../../server/resp/Reply.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { stateName } from './jobTexts.ts';
 import {

@@ -5,17 +5,17 @@
  */
 import { checkUserCredentials } from '../../acl/login.ts';
 import type { World } from '../../kernel/World.ts';
-import { configText } from '../../server/config.ts';
-import { Errors } from '../../server/errors.ts';
-import { isPaused } from '../../server/pause.ts';
+import { configText } from '../../server/config/config.ts';
+import { Errors } from '../../server/resp/errors.ts';
+import { isPaused } from '../../server/clients/pause.ts';
 import { rulesOf } from '../../server/profile.ts';
-import { error, type ErrorReply } from '../../server/Reply.ts';
-import { isInsideYieldingLongCommand } from '../../server/scriptClient.ts';
+import { error, type ErrorReply } from '../../server/resp/Reply.ts';
+import { isInsideYieldingLongCommand } from '../../server/clients/scriptClient.ts';
 import type { ServerState } from '../../server/ServerState.ts';
-import { NONE, nodeId } from '../BusTable.ts';
+import { NONE, nodeId } from '../nodeTable/BusTable.ts';
 import { clusterOf } from '../ClusterState.ts';
-import { knownColumn } from '../commandArgs.ts';
-import { isMaster } from '../roles.ts';
+import { knownColumn } from '../commands/commandArgs.ts';
+import { isMaster } from '../membership/roles.ts';
 import { beginAttempt, cancelJob } from './jobs.ts';
 import { enterPhase } from './jobTexts.ts';
 import { openLink, sendMessage } from './migrationLink.ts';

@@ -1,7 +1,7 @@
 /** Lists of inclusive slot ranges, as the commands of atomic migration take and print them. */
 import { countKeysInSlot } from '../../database/slotKeys.ts';
 import type { ServerState } from '../../server/ServerState.ts';
-import { NONE } from '../BusTable.ts';
+import { NONE } from '../nodeTable/BusTable.ts';
 import { clusterOf } from '../ClusterState.ts';
 
 export type SlotRange = readonly [first: number, last: number];

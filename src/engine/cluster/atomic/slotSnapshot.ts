@@ -15,7 +15,7 @@ import { generationOf } from '../../network/sockets.ts';
 import { canSend } from '../../network/transmit.ts';
 import { endChildAt, forkRdbChild, sampleExitUs } from '../../persistence/child.ts';
 import { saveKeysUs } from '../../persistence/rdbImage.ts';
-import { commandBytes } from '../../server/Command.ts';
+import { commandBytes } from '../../server/dispatch/Command.ts';
 import { rulesOf } from '../../server/profile.ts';
 import { serverNowUs, type ServerState } from '../../server/ServerState.ts';
 import { failJob, jobFacts } from './jobs.ts';

@@ -4,14 +4,14 @@
  */
 import { nextHex } from '../../../base/random.ts';
 import { isInteger64 } from '../../keyspace/integers.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { Errors, printableArgument } from '../../server/errors.ts';
-import { OK, error, fieldMap, type ErrorReply, type Reply } from '../../server/Reply.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { Errors, printableArgument } from '../../server/resp/errors.ts';
+import { OK, error, fieldMap, type ErrorReply, type Reply } from '../../server/resp/Reply.ts';
 import { isOption } from '../../server/table/arguments.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
-import { NONE, nodeId } from '../BusTable.ts';
+import { NONE, nodeId } from '../nodeTable/BusTable.ts';
 import { clusterOf } from '../ClusterState.ts';
-import { guarded, knownColumn, readSlot } from '../commandArgs.ts';
+import { guarded, knownColumn, readSlot } from '../commands/commandArgs.ts';
 import { beginAttempt, endJob } from './jobs.ts';
 import { stateName } from './jobTexts.ts';
 import { openLink } from './migrationLink.ts';

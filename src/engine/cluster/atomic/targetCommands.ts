@@ -4,17 +4,17 @@
  * cluster/SPEC.md.
  */
 import { nextHex } from '../../../base/random.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { wrongArity } from '../../server/errors.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { wrongArity } from '../../server/resp/errors.ts';
 import { rulesOf } from '../../server/profile.ts';
-import { forcePropagation } from '../../server/propagation.ts';
-import { OK, error, fieldMap, type ErrorReply, type Reply } from '../../server/Reply.ts';
+import { forcePropagation } from '../../server/propagation/propagation.ts';
+import { OK, error, fieldMap, type ErrorReply, type Reply } from '../../server/resp/Reply.ts';
 import { log, type ServerState } from '../../server/ServerState.ts';
 import { isOption, optionOf, readInteger } from '../../server/table/arguments.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
-import { nodeId } from '../BusTable.ts';
+import { nodeId } from '../nodeTable/BusTable.ts';
 import { clusterOf } from '../ClusterState.ts';
-import { guarded, readSlot } from '../commandArgs.ts';
+import { guarded, readSlot } from '../commands/commandArgs.ts';
 import { servesSlot, trimSlots } from './cleanups.ts';
 import { cancelJob } from './jobs.ts';
 import { jobLabel, stateName } from './jobTexts.ts';

@@ -8,8 +8,8 @@
  * partitioned.
  */
 import { sliceArray } from '../../../base/stateCopy.ts';
-import type { GossipSample } from '../gossipSample.ts';
-import type { BusMessage } from '../message.ts';
+import type { GossipSample } from '../gossip/gossipSample.ts';
+import type { BusMessage } from '../bus/message.ts';
 
 /**
  * The immutable content that all heartbeats of a node share until its header or its set of known

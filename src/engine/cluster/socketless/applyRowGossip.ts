@@ -4,16 +4,22 @@
  * (`writeHeartbeatRow.ts`).
  */
 import type { World } from '../../kernel/World.ts';
-import { serverWallUs } from '../../server/clock.ts';
+import { serverWallUs } from '../../server/eventLoop/clock.ts';
 import type { ServerState } from '../../server/ServerState.ts';
-import { cellOf, NONE } from '../BusTable.ts';
+import { cellOf, NONE } from '../nodeTable/BusTable.ts';
 import { holdsReports, type ClusterState } from '../ClusterState.ts';
-import { addReports, emptySets, keepsLog, SET_WORDS, withdrawReports } from '../manyReports.ts';
-import { bitOf, lowestColumn } from '../message.ts';
-import { entryOf } from '../gossipSample.ts';
-import { isReporter } from '../failure.ts';
-import { latestSecond, processGossipSection } from '../processGossipSection.ts';
-import { endQuiet } from '../quietNode.ts';
+import {
+  addReports,
+  emptySets,
+  keepsLog,
+  SET_WORDS,
+  withdrawReports,
+} from '../failureDetection/manyReports.ts';
+import { bitOf, lowestColumn } from '../bus/message.ts';
+import { entryOf } from '../gossip/gossipSample.ts';
+import { isReporter } from '../failureDetection/failure.ts';
+import { latestSecond, processGossipSection } from '../gossip/processGossipSection.ts';
+import { endQuiet } from '../fastPaths/quietNode.ts';
 import {
   Age,
   AGES,

@@ -9,7 +9,7 @@ import { sampleDelayUs } from '../../network/latency.ts';
 import { SocketBit } from '../../network/Network.ts';
 import { generationOf, isOpen, onNetEnd } from '../../network/sockets.ts';
 import { serverNowUs, type ServerState } from '../../server/ServerState.ts';
-import { cellOf, NONE, processOf } from '../BusTable.ts';
+import { cellOf, NONE, processOf } from '../nodeTable/BusTable.ts';
 import { clusterOf, endRefusal } from '../ClusterState.ts';
 import {
   HeartbeatField,

@@ -17,10 +17,16 @@ import { generationOf, resumeFin } from '../../network/sockets.ts';
 import { appendSegment, takeSegment } from '../../network/table.ts';
 import { SocketRole } from '../../server/Extension.ts';
 import { serverNowUs, type ServerState } from '../../server/ServerState.ts';
-import { addressOf, cellOf, NONE, processOf, refreshGossipEligibility } from '../BusTable.ts';
+import {
+  addressOf,
+  cellOf,
+  NONE,
+  processOf,
+  refreshGossipEligibility,
+} from '../nodeTable/BusTable.ts';
 import { clusterOf, endRefusal } from '../ClusterState.ts';
-import { takeNumbers, type Heartbeat } from '../heartbeats.ts';
-import { BLANK, MessageType } from '../message.ts';
+import { takeNumbers, type Heartbeat } from '../fastPaths/heartbeats.ts';
+import { BLANK, MessageType } from '../bus/message.ts';
 import { expandGossip } from './expandGossip.ts';
 import {
   HeartbeatField,

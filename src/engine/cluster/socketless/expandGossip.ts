@@ -4,9 +4,9 @@
  * the fast path does not handle, and for display.
  */
 import type { World } from '../../kernel/World.ts';
-import { NO_PONG, NONE, NodeFlag, processOf, WIRE_FLAGS } from '../BusTable.ts';
-import type { Writable } from '../heartbeats.ts';
-import type { BusMessage } from '../message.ts';
+import { NO_PONG, NONE, NodeFlag, processOf, WIRE_FLAGS } from '../nodeTable/BusTable.ts';
+import type { Writable } from '../fastPaths/heartbeats.ts';
+import type { BusMessage } from '../bus/message.ts';
 import {
   Age,
   AGES,

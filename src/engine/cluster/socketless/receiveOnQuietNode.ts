@@ -6,16 +6,16 @@
 import type { Host } from '../../kernel/Host.ts';
 import type { Process } from '../../kernel/Process.ts';
 import type { World } from '../../kernel/World.ts';
-import { QUIET } from '../../server/loop.ts';
+import { QUIET } from '../../server/eventLoop/loop.ts';
 import { machineProfile } from '../../server/MachineProfile.ts';
 import type { ServerState } from '../../server/ServerState.ts';
-import { cellOf, countMessage, NEAR, Near, NONE, Traffic } from '../BusTable.ts';
-import { notePacketReceived, notePong } from '../peerTimes.ts';
+import { cellOf, countMessage, NEAR, Near, NONE, Traffic } from '../nodeTable/BusTable.ts';
+import { notePacketReceived, notePong } from '../failureDetection/peerTimes.ts';
 import { clusterOf } from '../ClusterState.ts';
-import { headerNote } from '../knownHeaders.ts';
-import { MessageType } from '../message.ts';
-import { latestSecond } from '../processGossipSection.ts';
-import { isQuiet } from '../quietNode.ts';
+import { headerNote } from '../fastPaths/knownHeaders.ts';
+import { MessageType } from '../bus/message.ts';
+import { latestSecond } from '../gossip/processGossipSection.ts';
+import { isQuiet } from '../fastPaths/quietNode.ts';
 import {
   HeartbeatField,
   HEARTBEAT_TIMES,

@@ -9,7 +9,7 @@ import { SocketBit, Time, SocketField } from '../../network/Network.ts';
 import { generationOf, isOpen } from '../../network/sockets.ts';
 import { freeConnection } from '../../network/table.ts';
 import { DELAYED_ACK_US, isUnanswered } from '../../network/transmit.ts';
-import { cellOf, processOf } from '../BusTable.ts';
+import { cellOf, processOf } from '../nodeTable/BusTable.ts';
 import { Link } from './Link.ts';
 import { noteSent, sentKey } from './SocketlessLinks.ts';
 import { secondOf } from '../../network/segmentCounts.ts';

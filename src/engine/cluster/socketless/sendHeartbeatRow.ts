@@ -9,9 +9,9 @@ import { sampleDelayUs, medianDelayUs } from '../../network/latency.ts';
 import { DELAYED_ACK_US } from '../../network/transmit.ts';
 import { machineProfile } from '../../server/MachineProfile.ts';
 import type { ServerState } from '../../server/ServerState.ts';
-import { cellOf, countMessage, NONE, processOf, Traffic } from '../BusTable.ts';
+import { cellOf, countMessage, NONE, processOf, Traffic } from '../nodeTable/BusTable.ts';
 import type { ClusterState } from '../ClusterState.ts';
-import { MessageType } from '../message.ts';
+import { MessageType } from '../bus/message.ts';
 import { writeHeartbeatRow } from './writeHeartbeatRow.ts';
 import {
   HeartbeatField,

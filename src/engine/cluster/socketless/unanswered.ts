@@ -14,7 +14,13 @@ import { passesBothWays } from '../../network/faults.ts';
 import { nextAttempt } from '../../network/retransmission.ts';
 import { machineProfile } from '../../server/MachineProfile.ts';
 import { serverNowUs, type ServerState } from '../../server/ServerState.ts';
-import { addressOf, cellOf, firstCellOf, NONE, refreshGossipEligibility } from '../BusTable.ts';
+import {
+  addressOf,
+  cellOf,
+  firstCellOf,
+  NONE,
+  refreshGossipEligibility,
+} from '../nodeTable/BusTable.ts';
 import { clusterOf, endRefusal } from '../ClusterState.ts';
 import {
   HeartbeatField,

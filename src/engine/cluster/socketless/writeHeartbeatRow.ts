@@ -8,7 +8,7 @@ import { wallUs } from '../../kernel/Host.ts';
 import type { Process } from '../../kernel/Process.ts';
 import type { World } from '../../kernel/World.ts';
 import { replicationOffset } from '../../replication/role.ts';
-import { QUIET } from '../../server/loop.ts';
+import { QUIET } from '../../server/eventLoop/loop.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import {
   cellOf,
@@ -17,14 +17,14 @@ import {
   GOSSIP_SKIPPED,
   gossipExcludedFlags,
   type BusTable,
-} from '../BusTable.ts';
-import { censusOf } from '../census.ts';
+} from '../nodeTable/BusTable.ts';
+import { censusOf } from '../nodeTable/census.ts';
 import type { ClusterState } from '../ClusterState.ts';
-import { freshDict } from '../dict.ts';
-import { gossipEntriesWanted, takesSample } from '../gossip.ts';
-import { firstOfSample, layOutSample } from '../gossipSample.ts';
-import { headingOf } from '../knownHeaders.ts';
-import { GOSSIP_ENTRY_BYTES, HEADER_BYTES, MessageFlag } from '../message.ts';
+import { freshDict } from '../nodeTable/dict.ts';
+import { gossipEntriesWanted, takesSample } from '../gossip/gossip.ts';
+import { firstOfSample, layOutSample } from '../gossip/gossipSample.ts';
+import { headingOf } from '../fastPaths/knownHeaders.ts';
+import { GOSSIP_ENTRY_BYTES, HEADER_BYTES, MessageFlag } from '../bus/message.ts';
 import {
   Age,
   AGES,

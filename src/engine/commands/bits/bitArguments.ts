@@ -5,9 +5,9 @@
  */
 import { cString } from '../../../base/cString.ts';
 import { parseInteger64 } from '../../keyspace/integers.ts';
-import type { Call } from '../../server/CommandSpec.ts';
-import { configNumber } from '../../server/config.ts';
-import { error, type ErrorReply } from '../../server/Reply.ts';
+import type { Call } from '../../server/dispatch/CommandSpec.ts';
+import { configNumber } from '../../server/config/config.ts';
+import { error, type ErrorReply } from '../../server/resp/Reply.ts';
 import { rulesOf } from '../../server/profile.ts';
 
 const BAD_OFFSET = error('ERR bit offset is not an integer or out of range');

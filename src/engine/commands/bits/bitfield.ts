@@ -4,9 +4,9 @@
  * Source: redis 7.0.15, bitops.c, bitfieldGeneric.
  */
 import { parseInteger64 } from '../../keyspace/integers.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { Errors } from '../../server/errors.ts';
-import { error, type ErrorReply, type Reply } from '../../server/Reply.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { Errors } from '../../server/resp/errors.ts';
+import { error, type ErrorReply, type Reply } from '../../server/resp/Reply.ts';
 import { isOption, optionOf } from '../../server/table/arguments.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { lookupKeyRead } from '../../database/lookup.ts';

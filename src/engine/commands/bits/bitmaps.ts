@@ -5,12 +5,12 @@
  */
 import { ByteString } from '../../keyspace/ByteString.ts';
 import { isString, lengthOf, textOf, type Entry } from '../../keyspace/Entry.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { Errors } from '../../server/errors.ts';
-import { error, type ErrorReply, type Reply } from '../../server/Reply.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { Errors } from '../../server/resp/errors.ts';
+import { error, type ErrorReply, type Reply } from '../../server/resp/Reply.ts';
 import { isOption, readInteger } from '../../server/table/arguments.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
-import { chargeBytes } from '../../server/charge.ts';
+import { chargeBytes } from '../../server/dispatch/charge.ts';
 import { lookupKeyRead } from '../../database/lookup.ts';
 import { readBitOffset } from './bitArguments.ts';
 import { bitAt, countOnes, findBit, type Bits } from './bitSearch.ts';

@@ -5,10 +5,10 @@
  */
 import { ByteString, PIECE_BYTES, storedBytes } from '../../keyspace/ByteString.ts';
 import { bytesOf, isString, NO_EXPIRE } from '../../keyspace/Entry.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { Errors } from '../../server/errors.ts';
-import { error, type ErrorReply, type Reply } from '../../server/Reply.ts';
-import { chargeBytes } from '../../server/charge.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { Errors } from '../../server/resp/errors.ts';
+import { error, type ErrorReply, type Reply } from '../../server/resp/Reply.ts';
+import { chargeBytes } from '../../server/dispatch/charge.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { selected } from '../../database/keyspaceSlice.ts';
 import { deleteKey, lookupKeyRead, lookupKeyWrite, setKey } from '../../database/lookup.ts';

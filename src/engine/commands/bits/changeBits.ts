@@ -14,9 +14,9 @@ import {
   type Entry,
   type StringValue,
 } from '../../keyspace/Entry.ts';
-import type { Call } from '../../server/CommandSpec.ts';
-import { Errors } from '../../server/errors.ts';
-import type { ErrorReply } from '../../server/Reply.ts';
+import type { Call } from '../../server/dispatch/CommandSpec.ts';
+import { Errors } from '../../server/resp/errors.ts';
+import type { ErrorReply } from '../../server/resp/Reply.ts';
 import { freshAccess } from '../../database/access.ts';
 import { selected } from '../../database/keyspaceSlice.ts';
 import { keyAdded, signalModifiedKey, lookupKeyWrite } from '../../database/lookup.ts';

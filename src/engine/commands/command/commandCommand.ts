@@ -4,10 +4,10 @@
  * Source: redis 7.0.15, server.c, addReplyCommandInfo, commandListCommand.
  */
 import { matchGlob } from '../../keyspace/glob.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { Errors } from '../../server/errors.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { Errors } from '../../server/resp/errors.ts';
 import { tablesOf } from '../../server/tables.ts';
-import type { Reply } from '../../server/Reply.ts';
+import type { Reply } from '../../server/resp/Reply.ts';
 import { isOption, optionOf } from '../../server/table/arguments.ts';
 import { documentation, subcommandsOf, type CommandTable } from './commandDocs.ts';
 import { getKeysRows } from './commandGetKeys.ts';

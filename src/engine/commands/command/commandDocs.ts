@@ -4,8 +4,8 @@
  * Source: redis 7.0.15, server.c, commandDocsCommand, addReplyCommandDocs, addReplyCommandArgList.
  */
 import { must } from '../../../base/assert.ts';
-import type { CommandSpec } from '../../server/CommandSpec.ts';
-import type { Reply } from '../../server/Reply.ts';
+import type { CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import type { Reply } from '../../server/resp/Reply.ts';
 import { commandTextsOn } from '../../server/table/newerCommandTexts.table.ts';
 import type { ServerName } from '../../../protocol/servers/serverNames.ts';
 import { DOC_ROWS } from './commandDocs.table.ts';

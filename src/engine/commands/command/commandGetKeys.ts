@@ -3,9 +3,9 @@
  *
  * Source: redis 7.0.15, server.c, getKeysSubcommandImpl.
  */
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { arityFits, commandOf } from '../../server/dispatch.ts';
-import { error, type ErrorReply, type Reply } from '../../server/Reply.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { arityFits, commandOf } from '../../server/dispatch/dispatch.ts';
+import { error, type ErrorReply, type Reply } from '../../server/resp/Reply.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { hasKeys, keyUses } from '../../server/table/keyUses.ts';
 import type { SpecKey } from '../../server/table/movableKeys.ts';

@@ -1,7 +1,7 @@
 /** Directives of the append-only file. Source: redis 7.0.15, config.c, static_configs. */
 import { fail, ok, type Result } from '../../../base/Result.ts';
-import type { ConfigSpec } from '../../server/config.ts';
-import { choice, int, memory, text, yesNo } from '../../server/configRows.ts';
+import type { ConfigSpec } from '../../server/config/config.ts';
+import { choice, int, memory, text, yesNo } from '../../server/config/configRows.ts';
 
 /** Source: redis 7.0.15, config.c, isValidAOFfilename, isValidAOFdirname. */
 function aofName(name: string, initial: string, what: string): ConfigSpec {

@@ -5,7 +5,7 @@
  * configSetCommand, configGetCommand, configRewriteCommand.
  */
 import { matchGlob } from '../../keyspace/glob.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
 import {
   configName,
   configNames,
@@ -14,13 +14,13 @@ import {
   remarkOn,
   storeConfig,
   type ConfigSpec,
-} from '../../server/config.ts';
-import { saveConfig } from '../../server/configFile.ts';
-import { parseConfig } from '../../server/configValue.ts';
-import { Errors, printableArgument } from '../../server/errors.ts';
+} from '../../server/config/config.ts';
+import { saveConfig } from '../../server/config/configFile.ts';
+import { parseConfig } from '../../server/config/configValue.ts';
+import { Errors, printableArgument } from '../../server/resp/errors.ts';
 import { kitOf } from '../../server/kit.ts';
 import { tablesOf } from '../../server/tables.ts';
-import { error, OK, type ErrorReply, type Reply } from '../../server/Reply.ts';
+import { error, OK, type ErrorReply, type Reply } from '../../server/resp/Reply.ts';
 import { log } from '../../server/ServerState.ts';
 import { isAllowed } from '../connection/locality.ts';
 import { commandRow, containerRow, helpRow } from '../../server/table/commandRow.ts';

@@ -9,8 +9,8 @@
 import { fail, ok, type Result } from '../../../base/Result.ts';
 import type { History } from '../../../protocol/servers/releases.ts';
 import { newerEventClasses } from '../../database/notify.ts';
-import type { ConfigChange, ConfigSpec } from '../../server/config.ts';
-import { choice, FIXED, int, long, text, yesNo } from '../../server/configRows.ts';
+import type { ConfigChange, ConfigSpec } from '../../server/config/config.ts';
+import { choice, FIXED, int, long, text, yesNo } from '../../server/config/configRows.ts';
 import { HIDDEN, NOT_SIMULATED, remarked } from './noEffectConfigs.ts';
 
 const INT_MAX = 2_147_483_647;

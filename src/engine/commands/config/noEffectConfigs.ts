@@ -5,8 +5,8 @@
  * Source: redis 7.0.15, config.c, static_configs.
  */
 import { fail, ok, type Result } from '../../../base/Result.ts';
-import { readCLong } from '../../server/cLong.ts';
-import type { ConfigSpec } from '../../server/config.ts';
+import { readCLong } from '../../server/resp/cLong.ts';
+import type { ConfigSpec } from '../../server/config/config.ts';
 import {
   choice,
   FIXED,
@@ -16,8 +16,8 @@ import {
   text,
   yesNo,
   type ConfigMore,
-} from '../../server/configRows.ts';
-import { splitAtSpaces } from '../../server/configValue.ts';
+} from '../../server/config/configRows.ts';
+import { splitAtSpaces } from '../../server/config/configValue.ts';
 
 /** The reasons why a directive has no effect. */
 export const NOT_SIMULATED = {

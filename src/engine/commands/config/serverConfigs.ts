@@ -7,11 +7,11 @@
  */
 import { fail, ok, type Result } from '../../../base/Result.ts';
 import { parseDouble } from '../../keyspace/parseDouble.ts';
-import type { ConfigSpec } from '../../server/config.ts';
-import { splitAtSpaces } from '../../server/configValue.ts';
-import { choice, FIXED, int, long, memory, text, yesNo } from '../../server/configRows.ts';
-import { UINT64_MAX } from '../../server/memoryValue.ts';
-import { checkOutputLimits, OUTPUT_LIMITS_INITIAL } from '../../server/outputLimits.ts';
+import type { ConfigSpec } from '../../server/config/config.ts';
+import { splitAtSpaces } from '../../server/config/configValue.ts';
+import { choice, FIXED, int, long, memory, text, yesNo } from '../../server/config/configRows.ts';
+import { UINT64_MAX } from '../../server/config/memoryValue.ts';
+import { checkOutputLimits, OUTPUT_LIMITS_INITIAL } from '../../server/buffers/outputLimits.ts';
 import { notifyDirectives } from '../../database/notify.ts';
 
 const INT_MAX = 2_147_483_647;

@@ -3,16 +3,20 @@
  *
  * Source: redis 7.0.15, networking.c, clientCommand.
  */
-import { noteServed, timeOut, unblockClient } from '../../server/blocked.ts';
-import type { Client } from '../../server/Client.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { Errors, printableArgument } from '../../server/errors.ts';
-import { pauseClients, unpauseClients, type PauseKind } from '../../server/pause.ts';
-import { error, NO_REPLY, OK, type NoReply, type Reply } from '../../server/Reply.ts';
-import { changedSilence } from '../../server/silence.ts';
+import { noteServed, timeOut, unblockClient } from '../../server/clients/blocked.ts';
+import type { Client } from '../../server/clients/Client.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { Errors, printableArgument } from '../../server/resp/errors.ts';
+import { pauseClients, unpauseClients, type PauseKind } from '../../server/clients/pause.ts';
+import { error, NO_REPLY, OK, type NoReply, type Reply } from '../../server/resp/Reply.ts';
+import { changedSilence } from '../../server/clients/silence.ts';
 import { isOption, optionOf, readInteger } from '../../server/table/arguments.ts';
 import { subcommandSyntaxError } from '../../server/table/subcommandSyntaxError.ts';
-import { catClientInfoString, clientType, type ClientType } from '../../server/clientLine.ts';
+import {
+  catClientInfoString,
+  clientType,
+  type ClientType,
+} from '../../server/clients/clientLine.ts';
 import { commandRow, containerRow, helpRow } from '../../server/table/commandRow.ts';
 import { clientTrackingRows } from './clientTracking.ts';
 import { isOneWord, setName } from './connection.ts';

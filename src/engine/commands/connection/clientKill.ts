@@ -3,12 +3,12 @@
  *
  * Source: redis 7.0.15, networking.c, clientCommand.
  */
-import type { Client } from '../../server/Client.ts';
-import { closeClient } from '../../server/clients.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { Errors, printableArgument } from '../../server/errors.ts';
+import type { Client } from '../../server/clients/Client.ts';
+import { closeClient } from '../../server/clients/clients.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { Errors, printableArgument } from '../../server/resp/errors.ts';
 import type { ServerState } from '../../server/ServerState.ts';
-import { error, OK, type ErrorReply, type Reply } from '../../server/Reply.ts';
+import { error, OK, type ErrorReply, type Reply } from '../../server/resp/Reply.ts';
 import { isOption, optionOf, readInteger } from '../../server/table/arguments.ts';
 import {
   ageSeconds,
@@ -16,7 +16,7 @@ import {
   clientType,
   localAddress,
   type ClientType,
-} from '../../server/clientLine.ts';
+} from '../../server/clients/clientLine.ts';
 import { clientTypeByName } from './clientCommands.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { rulesOf } from '../../server/profile.ts';

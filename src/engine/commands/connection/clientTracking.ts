@@ -3,10 +3,10 @@
  *
  * Source: redis 7.0.15, networking.c, clientCommand; tracking.c, checkPrefixCollisionsOrReply.
  */
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { countError } from '../../server/countError.ts';
-import { Errors, printableArgument } from '../../server/errors.ts';
-import { error, OK, type ErrorReply, type Reply } from '../../server/Reply.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { countError } from '../../server/statistics/countError.ts';
+import { Errors, printableArgument } from '../../server/resp/errors.ts';
+import { error, OK, type ErrorReply, type Reply } from '../../server/resp/Reply.ts';
 import { isOption, optionOf, readInteger } from '../../server/table/arguments.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { disableTracking, enableTracking, trackerOf } from '../../server/tracking/trackers.ts';

@@ -3,14 +3,14 @@
  * tracking, and closing idle or slow clients.
  */
 import type { World } from '../../kernel/World.ts';
-import { closeClient } from '../../server/clients.ts';
-import { configNumber } from '../../server/config.ts';
+import { closeClient } from '../../server/clients/clients.ts';
+import { configNumber } from '../../server/config/config.ts';
 import { CronOrder, SleepOrder, type ServerExtension } from '../../server/Extension.ts';
-import { isPeriod } from '../../server/loop.ts';
+import { isPeriod } from '../../server/eventLoop/loop.ts';
 import {
   closeClientOnOutputBufferLimitReached,
   REPLY_BUFFER_BYTES_MIN,
-} from '../../server/outputLimits.ts';
+} from '../../server/buffers/outputLimits.ts';
 import { serverNowUs, type ServerState } from '../../server/ServerState.ts';
 import {
   trackingBroadcastInvalidationMessages,
@@ -19,7 +19,7 @@ import {
 import { disableTracking } from '../../server/tracking/trackers.ts';
 import { clientRows } from './clientCommands.ts';
 import { clientKillRows } from './clientKill.ts';
-import { clientType } from '../../server/clientLine.ts';
+import { clientType } from '../../server/clients/clientLine.ts';
 import { connectionRows } from './connection.ts';
 import { basicGates } from './gates.ts';
 import { rejectInProtectedMode } from './locality.ts';

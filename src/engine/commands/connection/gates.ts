@@ -4,11 +4,11 @@
  *
  * Source: redis 7.0.15, server.c, processCommand.
  */
-import { hasFlag, type Call, type CommandSpec } from '../../server/CommandSpec.ts';
-import { Errors } from '../../server/errors.ts';
+import { hasFlag, type Call, type CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { Errors } from '../../server/resp/errors.ts';
 import { GateOrder, type OrderedGate } from '../../server/Extension.ts';
-import { error, type ErrorReply } from '../../server/Reply.ts';
-import { callHasFlag, callLacksFlag } from '../../server/transaction.ts';
+import { error, type ErrorReply } from '../../server/resp/Reply.ts';
+import { callHasFlag, callLacksFlag } from '../../server/clients/transaction.ts';
 import { isAllowed } from './locality.ts';
 import { rulesOf } from '../../server/profile.ts';
 

@@ -12,9 +12,9 @@ import { SOCKET_FIELDS, SocketField } from '../../network/Network.ts';
 import { peerHost, peerSocket } from '../../network/sockets.ts';
 import { CLIENTS, FIRST_AGENT } from '../../kernel/Process.ts';
 import type { World } from '../../kernel/World.ts';
-import { rejectClient } from '../../server/clients.ts';
-import type { Call } from '../../server/CommandSpec.ts';
-import { configText } from '../../server/config.ts';
+import { rejectClient } from '../../server/clients/clients.ts';
+import type { Call } from '../../server/dispatch/CommandSpec.ts';
+import { configText } from '../../server/config/config.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 
 /** Whether the socket's peer is on the server's own machine. */

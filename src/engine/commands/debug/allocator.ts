@@ -5,10 +5,10 @@
  * supported, and all other names are reported as nonexistent. Source: redis 7.0.15, debug.c,
  * mallctl_int and mallctl_string.
  */
-import type { Call } from '../../server/CommandSpec.ts';
-import { error, type Reply } from '../../server/Reply.ts';
+import type { Call } from '../../server/dispatch/CommandSpec.ts';
+import { error, type Reply } from '../../server/resp/Reply.ts';
 import { readInteger } from '../../server/table/arguments.ts';
-import type { DebugCommand } from '../../server/DebugCommand.ts';
+import type { DebugCommand } from '../../server/dispatch/DebugCommand.ts';
 
 const NUMBERS: ReadonlyMap<string, number> = new Map([
   ['arenas.page', 4096],

@@ -3,8 +3,8 @@
  *
  * Source: redis 7.0.15, debug.c, debugCommand.
  */
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { OK, type NoReply, type Reply } from '../../server/Reply.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { OK, type NoReply, type Reply } from '../../server/resp/Reply.ts';
 import { kitOf } from '../../server/kit.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { helpReply } from '../../server/table/helpReply.ts';
@@ -14,9 +14,9 @@ import { debugKeys } from './debugKeys.ts';
 import { debugReplies } from './debugReplies.ts';
 import { debugServer } from './debugServer.ts';
 import { debugTables } from './tableStats.ts';
-import { unknownDebug } from '../../server/unknownDebug.ts';
+import { unknownDebug } from '../../server/dispatch/unknownDebug.ts';
 import { optionOf } from '../../server/table/arguments.ts';
-import type { DebugCommand } from '../../server/DebugCommand.ts';
+import type { DebugCommand } from '../../server/dispatch/DebugCommand.ts';
 
 /** Subcommands for features that are not simulated. They are accepted but have no effect. */
 const WITHOUT_EFFECT: readonly (readonly [name: string, min: number, max: number])[] = [

@@ -11,13 +11,13 @@ import { List } from '../../keyspace/List.ts';
 import { OBJECT_BYTES, sdsBytes, stringBytes } from '../../keyspace/memory.ts';
 import { LISTPACK_FRAME_BYTES, listpackEntryBytes } from '../../keyspace/listpack.ts';
 import { rdbValue } from '../../keyspace/rdbEncode.ts';
-import type { Call } from '../../server/CommandSpec.ts';
-import { configText } from '../../server/config.ts';
-import { Errors } from '../../server/errors.ts';
-import { error, verbatim, type Reply } from '../../server/Reply.ts';
+import type { Call } from '../../server/dispatch/CommandSpec.ts';
+import { configText } from '../../server/config/config.ts';
+import { Errors } from '../../server/resp/errors.ts';
+import { error, verbatim, type Reply } from '../../server/resp/Reply.ts';
 import { selected } from '../../database/keyspaceSlice.ts';
 import { encodingName, refcountOf } from '../keys/object.ts';
-import type { DebugCommand } from '../../server/DebugCommand.ts';
+import type { DebugCommand } from '../../server/dispatch/DebugCommand.ts';
 import { tableOf, tableStats } from './tableStats.ts';
 import { rulesOf } from '../../server/profile.ts';
 

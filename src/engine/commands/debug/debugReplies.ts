@@ -3,9 +3,9 @@
  *
  * Source: redis 7.0.15, debug.c, debugCommand.
  */
-import type { Call } from '../../server/CommandSpec.ts';
-import { error, type Reply } from '../../server/Reply.ts';
-import type { DebugCommand } from '../../server/DebugCommand.ts';
+import type { Call } from '../../server/dispatch/CommandSpec.ts';
+import { error, type Reply } from '../../server/resp/Reply.ts';
+import type { DebugCommand } from '../../server/dispatch/DebugCommand.ts';
 import { optionOf } from '../../server/table/arguments.ts';
 
 const BIG_NUMBER = '1234567999999999999999999999999999999';

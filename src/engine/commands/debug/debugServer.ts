@@ -9,12 +9,12 @@ import type { Process } from '../../kernel/Process.ts';
 import { emit } from '../../kernel/trace.ts';
 import { NO_EXPIRE } from '../../keyspace/Entry.ts';
 import { EMBEDDED_MAX } from '../../keyspace/memory.ts';
-import { PEAK_RESET_MS } from '../../server/buffers.ts';
-import type { Call } from '../../server/CommandSpec.ts';
-import { saveConfig } from '../../server/configFile.ts';
-import { parseMemory } from '../../server/memoryValue.ts';
-import { exitServer } from '../../server/process.ts';
-import { propagateNow } from '../../server/propagation.ts';
+import { PEAK_RESET_MS } from '../../server/buffers/buffers.ts';
+import type { Call } from '../../server/dispatch/CommandSpec.ts';
+import { saveConfig } from '../../server/config/configFile.ts';
+import { parseMemory } from '../../server/config/memoryValue.ts';
+import { exitServer } from '../../server/lifecycle/process.ts';
+import { propagateNow } from '../../server/propagation/propagation.ts';
 import {
   error,
   NO_REPLY,
@@ -22,13 +22,13 @@ import {
   type ErrorReply,
   type NoReply,
   type Reply,
-} from '../../server/Reply.ts';
+} from '../../server/resp/Reply.ts';
 import { log, serverNowUs } from '../../server/ServerState.ts';
 import { isOption, readInteger } from '../../server/table/arguments.ts';
-import { evictionBuckets } from '../../server/evictClients.ts';
+import { evictionBuckets } from '../../server/buffers/evictClients.ts';
 import { lookupKeyWrite, setKey } from '../../database/lookup.ts';
-import type { DebugCommand } from '../../server/DebugCommand.ts';
-import { unknownDebug } from '../../server/unknownDebug.ts';
+import type { DebugCommand } from '../../server/dispatch/DebugCommand.ts';
+import { unknownDebug } from '../../server/dispatch/unknownDebug.ts';
 
 /** Upper limit for DEBUG SLEEP, in seconds. It is longer than any simulation lasts. */
 const SLEEP_S_MAX = 1e8;

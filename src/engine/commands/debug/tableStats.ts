@@ -9,10 +9,10 @@ import type { Value } from '../../keyspace/Entry.ts';
 import { Hash } from '../../keyspace/Hash.ts';
 import { SetValue } from '../../keyspace/SetValue.ts';
 import { SortedSet } from '../../keyspace/SortedSet.ts';
-import type { Call } from '../../server/CommandSpec.ts';
-import { error, verbatim, type Reply } from '../../server/Reply.ts';
+import type { Call } from '../../server/dispatch/CommandSpec.ts';
+import { error, verbatim, type Reply } from '../../server/resp/Reply.ts';
 import { readInteger } from '../../server/table/arguments.ts';
-import type { DebugCommand } from '../../server/DebugCommand.ts';
+import type { DebugCommand } from '../../server/dispatch/DebugCommand.ts';
 import { databaseLimit } from '../../database/keyspaceSlice.ts';
 
 /** Chains of this length or longer are counted together (DICT_STATS_VECTLEN in Redis). */

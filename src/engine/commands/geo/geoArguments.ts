@@ -5,8 +5,8 @@
  * extractBoxOrReply; util.c, ld2string (LD_STR_HUMAN).
  */
 import { printFixed } from '../../keyspace/doubleText.ts';
-import { Errors } from '../../server/errors.ts';
-import { error, type DoubleReply, type ErrorReply } from '../../server/Reply.ts';
+import { Errors } from '../../server/resp/errors.ts';
+import { error, type DoubleReply, type ErrorReply } from '../../server/resp/Reply.ts';
 import { LATITUDE_MAX, LONGITUDE_MAX, type Point } from './geohash.ts';
 import { optionOf } from '../../server/table/arguments.ts';
 import { readDouble } from '../keys/readDouble.ts';

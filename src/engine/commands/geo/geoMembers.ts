@@ -4,10 +4,10 @@
  * Source: redis 7.0.15, geo.c, geoaddCommand, geoposCommand, geodistCommand, geohashCommand.
  */
 import { SortedSet } from '../../keyspace/SortedSet.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { Errors } from '../../server/errors.ts';
-import { propagateAs } from '../../server/propagation.ts';
-import { NULL_ARRAY, type Reply } from '../../server/Reply.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { Errors } from '../../server/resp/errors.ts';
+import { propagateAs } from '../../server/propagation/propagation.ts';
+import { NULL_ARRAY, type Reply } from '../../server/resp/Reply.ts';
 import { isOption } from '../../server/table/arguments.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { zaddWithArguments } from '../zsets/zadd.ts';

@@ -8,9 +8,9 @@
 import type { ServerExtension } from '../../server/Extension.ts';
 import { geoMemberRows } from './geoMembers.ts';
 import { SortedSet } from '../../keyspace/SortedSet.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import type { Reply } from '../../server/Reply.ts';
-import { chargeElements } from '../../server/charge.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import type { Reply } from '../../server/resp/Reply.ts';
+import { chargeElements } from '../../server/dispatch/charge.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { partialSort } from '../sorting/partialSort.ts';
 import { packedLimits, readZset, storeZset } from '../zsets/zsetKeys.ts';

@@ -4,14 +4,14 @@
  * Source: redis 7.0.15, geo.c, georadiusGeneric.
  */
 import type { SortedSet } from '../../keyspace/SortedSet.ts';
-import { Errors, printableArgument } from '../../server/errors.ts';
-import { error, type ErrorReply } from '../../server/Reply.ts';
+import { Errors, printableArgument } from '../../server/resp/errors.ts';
+import { error, type ErrorReply } from '../../server/resp/Reply.ts';
 import { optionOf, readInteger } from '../../server/table/arguments.ts';
 import { pointOf, type Point } from './geohash.ts';
 import { readBox, readPoint, readRadius, type Box, type Radius } from './geoArguments.ts';
 import { rulesOf } from '../../server/profile.ts';
 import type { ServerState } from '../../server/ServerState.ts';
-import type { Call } from '../../server/CommandSpec.ts';
+import type { Call } from '../../server/dispatch/CommandSpec.ts';
 
 /** Identifies the command variant. */
 export interface SearchForm {

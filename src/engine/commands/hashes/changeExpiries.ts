@@ -10,10 +10,10 @@ import { fieldDeletions, isFieldExpired } from '../../database/fieldExpiry.ts';
 import { isAlreadyExpired } from '../../database/lookup.ts';
 import { NO_EXPIRE, type Entry } from '../../keyspace/Entry.ts';
 import type { Hash } from '../../keyspace/Hash.ts';
-import { chargeElements } from '../../server/charge.ts';
-import type { Call } from '../../server/CommandSpec.ts';
+import { chargeElements } from '../../server/dispatch/charge.ts';
+import type { Call } from '../../server/dispatch/CommandSpec.ts';
 import { rulesOf } from '../../server/profile.ts';
-import { propagateAllAs } from '../../server/propagation.ts';
+import { propagateAllAs } from '../../server/propagation/propagation.ts';
 import { allows, type Conditions } from '../keys/expiry.ts';
 import { announceChange, hasField } from './hashKeys.ts';
 

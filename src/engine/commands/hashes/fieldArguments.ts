@@ -6,10 +6,10 @@
  * 9.1, t_hash.c, hexpireGenericCommand, hsetexCommand. Rule HF1 in SPEC.md.
  */
 import { INT64_MAX, parseInteger64 } from '../../keyspace/integers.ts';
-import type { Call } from '../../server/CommandSpec.ts';
-import { Errors, printableArgument, wrongArity } from '../../server/errors.ts';
+import type { Call } from '../../server/dispatch/CommandSpec.ts';
+import { Errors, printableArgument, wrongArity } from '../../server/resp/errors.ts';
 import { rulesOf } from '../../server/profile.ts';
-import { error, type ErrorReply } from '../../server/Reply.ts';
+import { error, type ErrorReply } from '../../server/resp/Reply.ts';
 import { isOption, optionOf, readInteger } from '../../server/table/arguments.ts';
 import { parseConditions, type Conditions } from '../keys/expiry.ts';
 import {

@@ -13,11 +13,11 @@ import {
   printLongDouble,
   readLongDouble,
 } from '../../keyspace/longDouble.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { Errors, wrongArity } from '../../server/errors.ts';
-import { propagateAllAs, propagateAs } from '../../server/propagation.ts';
-import { error, OK, type ErrorReply, type Reply } from '../../server/Reply.ts';
-import { chargeElements } from '../../server/charge.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { Errors, wrongArity } from '../../server/resp/errors.ts';
+import { propagateAllAs, propagateAs } from '../../server/propagation/propagation.ts';
+import { error, OK, type ErrorReply, type Reply } from '../../server/resp/Reply.ts';
+import { chargeElements } from '../../server/dispatch/charge.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { selected } from '../../database/keyspaceSlice.ts';
 import { lookupKeyWrite } from '../../database/lookup.ts';

@@ -9,10 +9,10 @@ import { isAlreadyExpired, lookupKeyRead, lookupKeyWrite } from '../../database/
 import { NO_EXPIRE, type Entry } from '../../keyspace/Entry.ts';
 import type { Hash } from '../../keyspace/Hash.ts';
 import { exactTime } from '../../keyspace/rdbTime.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
 import { rulesOf } from '../../server/profile.ts';
-import { propagateAs } from '../../server/propagation.ts';
-import type { Reply } from '../../server/Reply.ts';
+import { propagateAs } from '../../server/propagation/propagation.ts';
+import type { Reply } from '../../server/resp/Reply.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { changeExpiries, FieldReply, fieldsWith } from './changeExpiries.ts';
 import { readFieldExpiry, readOptionsAndFields, readPlainFields } from './fieldArguments.ts';

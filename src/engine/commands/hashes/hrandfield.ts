@@ -7,11 +7,11 @@
  */
 import { Hash } from '../../keyspace/Hash.ts';
 import { INT64_MAX } from '../../keyspace/integers.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { Errors } from '../../server/errors.ts';
-import { error, type Reply, type ErrorReply } from '../../server/Reply.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { Errors } from '../../server/resp/errors.ts';
+import { error, type Reply, type ErrorReply } from '../../server/resp/Reply.ts';
 import { isOption } from '../../server/table/arguments.ts';
-import { chargeElements } from '../../server/charge.ts';
+import { chargeElements } from '../../server/dispatch/charge.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import {
   chooseInOrder,

@@ -13,11 +13,15 @@ import { selected } from '../../database/keyspaceSlice.ts';
 import { isAlreadyExpired, lookupKeyWrite } from '../../database/lookup.ts';
 import { NO_EXPIRE, type Entry } from '../../keyspace/Entry.ts';
 import type { Hash } from '../../keyspace/Hash.ts';
-import { chargeElements } from '../../server/charge.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
+import { chargeElements } from '../../server/dispatch/charge.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
 import { rulesOf } from '../../server/profile.ts';
-import { alsoPropagate, propagateAllAs, propagateAs } from '../../server/propagation.ts';
-import type { Reply } from '../../server/Reply.ts';
+import {
+  alsoPropagate,
+  propagateAllAs,
+  propagateAs,
+} from '../../server/propagation/propagation.ts';
+import type { Reply } from '../../server/resp/Reply.ts';
 import { optionOf } from '../../server/table/arguments.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { withAbsoluteExpiry, type SetOptions } from '../strings/setOptions.ts';

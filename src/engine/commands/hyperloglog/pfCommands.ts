@@ -6,11 +6,11 @@
  */
 import { isString, NO_EXPIRE, textOf, type Entry } from '../../keyspace/Entry.ts';
 import { LongInteger } from '../../keyspace/LongInteger.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { configNumber } from '../../server/config.ts';
-import { Errors } from '../../server/errors.ts';
-import { error, OK, type ErrorReply, type Reply } from '../../server/Reply.ts';
-import { chargeBytes } from '../../server/charge.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { configNumber } from '../../server/config/config.ts';
+import { Errors } from '../../server/resp/errors.ts';
+import { error, OK, type ErrorReply, type Reply } from '../../server/resp/Reply.ts';
+import { chargeBytes } from '../../server/dispatch/charge.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { selected } from '../../database/keyspaceSlice.ts';
 import { lookupKeyRead, lookupKeyWrite, setKey } from '../../database/lookup.ts';

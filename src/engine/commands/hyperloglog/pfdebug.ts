@@ -4,9 +4,9 @@
  * Source: redis 7.0.15, hyperloglog.c, pfdebugCommand.
  */
 import type { Entry } from '../../keyspace/Entry.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { printableArgument } from '../../server/errors.ts';
-import { error, type Reply } from '../../server/Reply.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { printableArgument } from '../../server/resp/errors.ts';
+import { error, type Reply } from '../../server/resp/Reply.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { lookupKeyWrite } from '../../database/lookup.ts';
 import { CORRUPT, keepRaw, pfRows, readHyperLogLog, registersOf, toDense } from './pfCommands.ts';

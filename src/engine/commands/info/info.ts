@@ -5,10 +5,10 @@
  * Source: redis 7.0.15, server.c, infoCommand, genRedisInfoString.
  */
 import type { World } from '../../kernel/World.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
 import type { InfoSection } from '../../server/Extension.ts';
 import { kitOf } from '../../server/kit.ts';
-import type { Reply } from '../../server/Reply.ts';
+import type { Reply } from '../../server/resp/Reply.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { optionOf } from '../../server/table/arguments.ts';

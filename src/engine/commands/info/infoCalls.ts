@@ -5,10 +5,10 @@
  * Source: redis 7.0.15, server.c, genRedisInfoStringCommandStats, genRedisInfoStringLatencyStats.
  */
 import type { World } from '../../kernel/World.ts';
-import { durationsAt } from '../../server/countCalls.ts';
-import type { CallStats } from '../../server/CallStats.ts';
-import { configBool, configText } from '../../server/config.ts';
-import { splitAtSpaces } from '../../server/configValue.ts';
+import { durationsAt } from '../../server/statistics/countCalls.ts';
+import type { CallStats } from '../../server/statistics/CallStats.ts';
+import { configBool, configText } from '../../server/config/config.ts';
+import { splitAtSpaces } from '../../server/config/configValue.ts';
 import type { InfoSection } from '../../server/Extension.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 

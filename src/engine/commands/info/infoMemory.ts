@@ -5,11 +5,11 @@
  * Source: redis 7.0.15, server.c, genRedisInfoString; object.c, getMemoryOverheadData.
  */
 import type { World } from '../../kernel/World.ts';
-import { bufferBytes, bytesHeldBy, uncountedBytes } from '../../server/buffers.ts';
-import { configNumber, configText } from '../../server/config.ts';
-import { ownLinks } from '../../server/ownLinks.ts';
+import { bufferBytes, bytesHeldBy, uncountedBytes } from '../../server/buffers/buffers.ts';
+import { configNumber, configText } from '../../server/config/config.ts';
+import { ownLinks } from '../../server/clients/ownLinks.ts';
 import { serverNowUs, type ServerState } from '../../server/ServerState.ts';
-import { clientMemory } from '../../server/clientMemory.ts';
+import { clientMemory } from '../../server/buffers/clientMemory.ts';
 import { startupBytes, usedMemory } from '../../database/snapshot.ts';
 import { scriptMemory } from './scriptMemory.ts';
 

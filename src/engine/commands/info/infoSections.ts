@@ -6,16 +6,16 @@
  */
 import { isSentinel } from '../../../protocol/deployment.ts';
 import type { World } from '../../kernel/World.ts';
-import { recentBuffers } from '../../server/bufferCron.ts';
-import { configNumber } from '../../server/config.ts';
-import { hzOf } from '../../server/hz.ts';
+import { recentBuffers } from '../../server/buffers/bufferCron.ts';
+import { configNumber } from '../../server/config/config.ts';
+import { hzOf } from '../../server/eventLoop/hz.ts';
 import type { InfoSection } from '../../server/Extension.ts';
-import { serverMs } from '../../server/clock.ts';
-import { ownLinks } from '../../server/ownLinks.ts';
+import { serverMs } from '../../server/eventLoop/clock.ts';
+import { ownLinks } from '../../server/clients/ownLinks.ts';
 import { serverNowUs, type ServerState } from '../../server/ServerState.ts';
-import { serverWallUs } from '../../server/clock.ts';
+import { serverWallUs } from '../../server/eventLoop/clock.ts';
 import { modeOf } from '../../server/mode.ts';
-import { processId } from '../../server/startLog.ts';
+import { processId } from '../../server/lifecycle/startLog.ts';
 import { profileOf, rulesOf } from '../../server/profile.ts';
 import { exceededMs } from '../../database/evict.ts';
 import { callSections } from './infoCalls.ts';

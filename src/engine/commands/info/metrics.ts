@@ -4,7 +4,7 @@
  * Source: redis 7.0.15, server.c, trackInstantaneousMetric, getInstantaneousMetric.
  */
 import type { World } from '../../kernel/World.ts';
-import { COUNTED, isPeriod } from '../../server/loop.ts';
+import { COUNTED, isPeriod } from '../../server/eventLoop/loop.ts';
 import { serverNowUs, type ServerState, type ServerStats } from '../../server/ServerState.ts';
 
 const SAMPLES = 16;

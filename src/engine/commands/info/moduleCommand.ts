@@ -3,9 +3,9 @@
  *
  * Source: redis 7.0.15, module.c, moduleCommand, moduleLoad, parseLoadexArguments.
  */
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { printableArgument } from '../../server/errors.ts';
-import { error, type Reply } from '../../server/Reply.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { printableArgument } from '../../server/resp/errors.ts';
+import { error, type Reply } from '../../server/resp/Reply.ts';
 import { log, type ServerState } from '../../server/ServerState.ts';
 import { isOption } from '../../server/table/arguments.ts';
 import { commandRow, containerRow, helpRow } from '../../server/table/commandRow.ts';

@@ -7,11 +7,11 @@
  */
 import type { Rule } from '../../../protocol/servers/profiles.ts';
 import type { World } from '../../kernel/World.ts';
-import type { Client } from '../../server/Client.ts';
-import { clientType } from '../../server/clientLine.ts';
-import { serverMs } from '../../server/clock.ts';
-import { configText } from '../../server/config.ts';
-import { hzOf } from '../../server/hz.ts';
+import type { Client } from '../../server/clients/Client.ts';
+import { clientType } from '../../server/clients/clientLine.ts';
+import { serverMs } from '../../server/eventLoop/clock.ts';
+import { configText } from '../../server/config/config.ts';
+import { hzOf } from '../../server/eventLoop/hz.ts';
 import { FORKED_VERSION, posesAsRedis } from '../../server/identity.ts';
 import { modeOf } from '../../server/mode.ts';
 import { profileOf, rulesOf } from '../../server/profile.ts';

@@ -3,9 +3,9 @@
  *
  * Source: redis 7.0.15, server.c, timeCommand.
  */
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import type { Reply } from '../../server/Reply.ts';
-import { serverWallUs } from '../../server/clock.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import type { Reply } from '../../server/resp/Reply.ts';
+import { serverWallUs } from '../../server/eventLoop/clock.ts';
 import { isOption, readInteger } from '../../server/table/arguments.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { identityOf } from '../../server/identity.ts';

@@ -1,11 +1,11 @@
 /** The server extension for CONFIG, INFO, COMMAND, DEBUG and the server's directives. */
-import { writableConfig } from '../../server/config.ts';
+import { writableConfig } from '../../server/config/config.ts';
 import { CronOrder, type ServerExtension } from '../../server/Extension.ts';
 import { commandRows } from '../command/commandCommand.ts';
 import { configRows } from '../config/configCommand.ts';
 import { debugRows, debugSubcommands } from '../debug/debugCommands.ts';
 import { aofConfigs } from '../config/aofConfigs.ts';
-import { signalConfigs } from '../../server/signalConfigs.ts';
+import { signalConfigs } from '../../server/config/signalConfigs.ts';
 import { noEffectConfigs } from '../config/noEffectConfigs.ts';
 import { infoRows } from './info.ts';
 import { infoSections } from './infoSections.ts';

@@ -7,10 +7,10 @@
  */
 import { INT64_MAX, INT64_MIN, parseInteger64 } from '../../keyspace/integers.ts';
 import { NO_EXPIRE } from '../../keyspace/Entry.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { Errors, printableArgument } from '../../server/errors.ts';
-import { error, type ErrorReply, type Reply } from '../../server/Reply.ts';
-import { propagateAs } from '../../server/propagation.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { Errors, printableArgument } from '../../server/resp/errors.ts';
+import { error, type ErrorReply, type Reply } from '../../server/resp/Reply.ts';
+import { propagateAs } from '../../server/propagation/propagation.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { rememberReplicaKeyWithExpire } from '../../database/localExpiry.ts';
 import {

@@ -3,13 +3,13 @@
  *
  * Source: redis 7.0.15, db.c, flushdbCommand, flushallCommand.
  */
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { configBool } from '../../server/config.ts';
-import { Errors } from '../../server/errors.ts';
-import { OK, type Reply } from '../../server/Reply.ts';
-import { forcePropagation } from '../../server/propagation.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { configBool } from '../../server/config/config.ts';
+import { Errors } from '../../server/resp/errors.ts';
+import { OK, type Reply } from '../../server/resp/Reply.ts';
+import { forcePropagation } from '../../server/propagation/propagation.ts';
 import { isOption } from '../../server/table/arguments.ts';
-import { charge } from '../../server/charge.ts';
+import { charge } from '../../server/dispatch/charge.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { flushAll, flushDatabase } from '../../database/lookup.ts';
 

@@ -6,10 +6,10 @@
 import type { Database } from '../../keyspace/Database.ts';
 import type { Entry, Value } from '../../keyspace/Entry.ts';
 import { Stream } from '../../keyspace/stream/Stream.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { Errors } from '../../server/errors.ts';
-import { error, OK, type Reply } from '../../server/Reply.ts';
-import { touchWatchedDatabase } from '../../server/watch.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { Errors } from '../../server/resp/errors.ts';
+import { error, OK, type Reply } from '../../server/resp/Reply.ts';
+import { touchWatchedDatabase } from '../../server/clients/watch.ts';
 import { freshAccess } from '../../database/access.ts';
 import { isOption, readInt } from '../../server/table/arguments.ts';
 import { commandRow } from '../../server/table/commandRow.ts';

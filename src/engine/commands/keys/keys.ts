@@ -7,10 +7,10 @@ import { hiddenKeyTest, visibleKeyCount } from '../../database/hiddenSlots.ts';
 import { NO_EXPIRE, typeName, type Entry } from '../../keyspace/Entry.ts';
 import { passesPattern } from '../../keyspace/glob.ts';
 import { randomKey } from '../../keyspace/randomKey.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { configBool } from '../../server/config.ts';
-import type { Reply } from '../../server/Reply.ts';
-import { charge, chargeFreeing } from '../../server/charge.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { configBool } from '../../server/config/config.ts';
+import type { Reply } from '../../server/resp/Reply.ts';
+import { charge, chargeFreeing } from '../../server/dispatch/charge.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { noteLazyFree } from '../../database/lazyFree.ts';
 import {

@@ -1,5 +1,5 @@
 /** The server extension for databases, keys, strings and expiry. */
-import { configText } from '../../server/config.ts';
+import { configText } from '../../server/config/config.ts';
 import { CronOrder, SleepOrder, type ServerExtension } from '../../server/Extension.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { handleClientsBlockedOnKeys } from '../../database/blockedOnKeys.ts';

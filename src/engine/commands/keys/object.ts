@@ -6,9 +6,9 @@
 import { frequencyOf, idleSeconds } from '../../keyspace/access.ts';
 import { EMBEDDED_MAX } from '../../keyspace/memory.ts';
 import type { Entry } from '../../keyspace/Entry.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { configNumber, configText } from '../../server/config.ts';
-import { error, type Reply } from '../../server/Reply.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { configNumber, configText } from '../../server/config/config.ts';
+import { error, type Reply } from '../../server/resp/Reply.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { commandRow, containerRow, helpRow } from '../../server/table/commandRow.ts';
 import { lookupQuietly } from '../../database/lookup.ts';

@@ -7,9 +7,9 @@
 import { nextBelow } from '../../../base/random.ts';
 import { INT64_MIN, parseInteger64 } from '../../keyspace/integers.ts';
 import type { Below } from '../../keyspace/randomKey.ts';
-import type { Call } from '../../server/CommandSpec.ts';
-import { Errors } from '../../server/errors.ts';
-import type { ErrorReply } from '../../server/Reply.ts';
+import type { Call } from '../../server/dispatch/CommandSpec.ts';
+import { Errors } from '../../server/resp/errors.ts';
+import type { ErrorReply } from '../../server/resp/Reply.ts';
 
 /**
  * Maximum number of elements returned for a negative count. Differs from Redis: a real server has

@@ -7,9 +7,9 @@
 import { hiddenKeyTest } from '../../database/hiddenSlots.ts';
 import { typeName } from '../../keyspace/Entry.ts';
 import { passesPattern } from '../../keyspace/glob.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import type { Reply } from '../../server/Reply.ts';
-import { charge } from '../../server/charge.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import type { Reply } from '../../server/resp/Reply.ts';
+import { charge } from '../../server/dispatch/charge.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { expireIfNeeded, lookupReadNoTouch } from '../../database/lookup.ts';
 import { selected } from '../../database/keyspaceSlice.ts';

@@ -5,11 +5,11 @@
  */
 import type { ChunkedMap } from '../../../base/ChunkedMap.ts';
 import { walkBuckets } from '../../keyspace/buckets.ts';
-import { Errors } from '../../server/errors.ts';
-import { error, type ErrorReply } from '../../server/Reply.ts';
+import { Errors } from '../../server/resp/errors.ts';
+import { error, type ErrorReply } from '../../server/resp/Reply.ts';
 import { isOption, optionOf, readInteger } from '../../server/table/arguments.ts';
 import { rulesOf } from '../../server/profile.ts';
-import type { Call } from '../../server/CommandSpec.ts';
+import type { Call } from '../../server/dispatch/CommandSpec.ts';
 import { cString } from '../../../base/cString.ts';
 import { parseInteger64 } from '../../keyspace/integers.ts';
 

@@ -9,9 +9,9 @@ import type { ChunkedMap } from '../../../base/ChunkedMap.ts';
 import { bucketCount } from '../../keyspace/buckets.ts';
 import type { Value } from '../../keyspace/Entry.ts';
 import { passesPattern } from '../../keyspace/glob.ts';
-import type { Call } from '../../server/CommandSpec.ts';
-import { Errors } from '../../server/errors.ts';
-import type { Reply } from '../../server/Reply.ts';
+import type { Call } from '../../server/dispatch/CommandSpec.ts';
+import { Errors } from '../../server/resp/errors.ts';
+import type { Reply } from '../../server/resp/Reply.ts';
 import { lookupKeyRead } from '../../database/lookup.ts';
 import {
   INVALID_CURSOR,

@@ -2,8 +2,8 @@
  * The SELECT command, which clients use and which also begins every replication stream. Source:
  * redis 7.0.15, db.c, selectCommand.
  */
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { error, OK, type Reply } from '../../server/Reply.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { error, OK, type Reply } from '../../server/resp/Reply.ts';
 import { isClusterMode } from '../../database/keyspaceSlice.ts';
 import { readInt } from '../../server/table/arguments.ts';
 import { commandRow } from '../../server/table/commandRow.ts';

@@ -4,8 +4,8 @@
  * Source: redis 7.0.15, latency.c, latencyCommand.
  */
 import { cString } from '../../../base/cString.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { error, type Reply } from '../../server/Reply.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { error, type Reply } from '../../server/resp/Reply.ts';
 import { optionOf } from '../../server/table/arguments.ts';
 import { commandRow, containerRow, helpRow } from '../../server/table/commandRow.ts';
 import { createLatencyReport } from './latencyDoctor.ts';

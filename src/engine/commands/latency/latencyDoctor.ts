@@ -6,9 +6,9 @@
  * analyzeLatencyForEvent.
  */
 import { printFixed } from '../../keyspace/doubleText.ts';
-import { configNumber, configText } from '../../server/config.ts';
-import { hzOf } from '../../server/hz.ts';
-import type { LatencySeries } from '../../server/latency.ts';
+import { configNumber, configText } from '../../server/config/config.ts';
+import { hzOf } from '../../server/eventLoop/hz.ts';
+import type { LatencySeries } from '../../server/statistics/latency.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { ADVICE, VERDICTS } from './latencyDoctor.table.ts';
 

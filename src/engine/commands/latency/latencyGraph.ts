@@ -4,7 +4,7 @@
  *
  * Source: redis 7.0.15, latency.c, latencyCommandGenSparkeline; sparkline.c.
  */
-import type { LatencySample, LatencySeries } from '../../server/latency.ts';
+import type { LatencySample, LatencySeries } from '../../server/statistics/latency.ts';
 
 const COLUMNS = 80;
 const ROWS = 4;

@@ -3,11 +3,11 @@
  *
  * Source: redis 7.0.15, latency.c, fillCommandCDF; hdr_histogram.c, hdr_iter_log_init.
  */
-import type { CallStats } from '../../server/CallStats.ts';
-import type { Call } from '../../server/CommandSpec.ts';
-import { configBool } from '../../server/config.ts';
-import { bucketOf, durationCounts } from '../../server/countCalls.ts';
-import type { Reply } from '../../server/Reply.ts';
+import type { CallStats } from '../../server/statistics/CallStats.ts';
+import type { Call } from '../../server/dispatch/CommandSpec.ts';
+import { configBool } from '../../server/config/config.ts';
+import { bucketOf, durationCounts } from '../../server/statistics/countCalls.ts';
+import type { Reply } from '../../server/resp/Reply.ts';
 
 /** Upper bound of the first reported histogram range, in ns. */
 const FIRST_NS = 1024;

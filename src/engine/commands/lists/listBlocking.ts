@@ -9,9 +9,9 @@
  */
 import type { Entry } from '../../keyspace/Entry.ts';
 import type { List, ListEnd } from '../../keyspace/List.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { alsoPropagate, propagateAs } from '../../server/propagation.ts';
-import { isError, NULL_ARRAY, type NoReply, type Reply } from '../../server/Reply.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { alsoPropagate, propagateAs } from '../../server/propagation/propagation.ts';
+import { isError, NULL_ARRAY, type NoReply, type Reply } from '../../server/resp/Reply.ts';
 import { blockForKeys, mayBlock, readTimeout, serveWaiting } from '../../database/blockedOnKeys.ts';
 import { changeInPlace } from '../../database/collections.ts';
 import { commandRow } from '../../server/table/commandRow.ts';

@@ -5,10 +5,10 @@
  */
 import { NO_EXPIRE, type Entry } from '../../keyspace/Entry.ts';
 import { List, type ListEnd } from '../../keyspace/List.ts';
-import type { Call } from '../../server/CommandSpec.ts';
-import { configNumber } from '../../server/config.ts';
-import { Errors } from '../../server/errors.ts';
-import type { ErrorReply } from '../../server/Reply.ts';
+import type { Call } from '../../server/dispatch/CommandSpec.ts';
+import { configNumber } from '../../server/config/config.ts';
+import { Errors } from '../../server/resp/errors.ts';
+import type { ErrorReply } from '../../server/resp/Reply.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { isOption } from '../../server/table/arguments.ts';
 import { changeInPlace } from '../../database/collections.ts';

@@ -4,11 +4,11 @@
  * Source: redis 7.0.15, t_list.c, llenCommand, lindexCommand, lrangeCommand, lposCommand.
  */
 import type { List } from '../../keyspace/List.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { Errors } from '../../server/errors.ts';
-import { error, type ErrorReply, type Reply } from '../../server/Reply.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { Errors } from '../../server/resp/errors.ts';
+import { error, type ErrorReply, type Reply } from '../../server/resp/Reply.ts';
 import { isOption, optionOf, readInteger } from '../../server/table/arguments.ts';
-import { chargeElements } from '../../server/charge.ts';
+import { chargeElements } from '../../server/dispatch/charge.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { isRefusal, readList } from './listKeys.ts';
 import { rulesOf } from '../../server/profile.ts';

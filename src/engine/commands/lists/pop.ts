@@ -5,12 +5,12 @@
  */
 import type { Entry } from '../../keyspace/Entry.ts';
 import type { List, ListEnd } from '../../keyspace/List.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { Errors, wrongArity } from '../../server/errors.ts';
-import { propagateAs } from '../../server/propagation.ts';
-import { NULL_ARRAY, type ErrorReply, type Reply } from '../../server/Reply.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { Errors, wrongArity } from '../../server/resp/errors.ts';
+import { propagateAs } from '../../server/propagation/propagation.ts';
+import { NULL_ARRAY, type ErrorReply, type Reply } from '../../server/resp/Reply.ts';
 import { isOption, readInteger } from '../../server/table/arguments.ts';
-import { chargeElements } from '../../server/charge.ts';
+import { chargeElements } from '../../server/dispatch/charge.ts';
 import { changeInPlace } from '../../database/collections.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { finishPop, findList, isRefusal, popEvent, readEnd } from './listKeys.ts';

@@ -4,11 +4,11 @@
  * Source: redis 7.0.15, t_list.c, pushGenericCommand, linsertCommand, lsetCommand.
  */
 import type { List, ListEnd } from '../../keyspace/List.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { Errors } from '../../server/errors.ts';
-import { OK, type Reply } from '../../server/Reply.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { Errors } from '../../server/resp/errors.ts';
+import { OK, type Reply } from '../../server/resp/Reply.ts';
 import { isOption, readInteger } from '../../server/table/arguments.ts';
-import { chargeElements } from '../../server/charge.ts';
+import { chargeElements } from '../../server/dispatch/charge.ts';
 import { changeInPlace } from '../../database/collections.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { selected } from '../../database/keyspaceSlice.ts';

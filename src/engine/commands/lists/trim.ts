@@ -4,10 +4,10 @@
  * Source: redis 7.0.15, t_list.c, ltrimCommand, lremCommand.
  */
 import type { List } from '../../keyspace/List.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { OK, type Reply } from '../../server/Reply.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { OK, type Reply } from '../../server/resp/Reply.ts';
 import { readInteger } from '../../server/table/arguments.ts';
-import { chargeElements } from '../../server/charge.ts';
+import { chargeElements } from '../../server/dispatch/charge.ts';
 import { changeInPlace } from '../../database/collections.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { selected } from '../../database/keyspaceSlice.ts';
@@ -16,7 +16,7 @@ import { deleteIfEmpty, findList, isRefusal, notifyList } from './listKeys.ts';
 import { resolveRange } from './listReads.ts';
 import { rulesOf } from '../../server/profile.ts';
 import { INT64_MIN } from '../../keyspace/integers.ts';
-import { Errors } from '../../server/errors.ts';
+import { Errors } from '../../server/resp/errors.ts';
 
 function ltrim(call: Call): Reply {
   const { argv, server } = call;

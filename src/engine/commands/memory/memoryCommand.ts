@@ -5,10 +5,10 @@
  */
 import { selected } from '../../database/keyspaceSlice.ts';
 import { memoryUsage, DEFAULT_SAMPLES } from '../../keyspace/memoryUsage.ts';
-import { chargeElements } from '../../server/charge.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { Errors } from '../../server/errors.ts';
-import { OK, type Reply } from '../../server/Reply.ts';
+import { chargeElements } from '../../server/dispatch/charge.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { Errors } from '../../server/resp/errors.ts';
+import { OK, type Reply } from '../../server/resp/Reply.ts';
 import { isOption, readInteger } from '../../server/table/arguments.ts';
 import { commandRow, containerRow, helpRow } from '../../server/table/commandRow.ts';
 import { mallocStats, memoryDoctor, memoryStats } from './memoryStats.ts';

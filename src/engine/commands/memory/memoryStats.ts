@@ -9,8 +9,8 @@ import type { Database } from '../../keyspace/Database.ts';
 import { printDouble } from '../../keyspace/doubleText.ts';
 import { BUCKET_BYTES, OBJECT_BYTES } from '../../keyspace/memory.ts';
 import { DICT_ENTRY_BYTES, SLOT_LINK_BYTES } from '../../keyspace/memoryUsage.ts';
-import type { Call } from '../../server/CommandSpec.ts';
-import type { Reply } from '../../server/Reply.ts';
+import type { Call } from '../../server/dispatch/CommandSpec.ts';
+import type { Reply } from '../../server/resp/Reply.ts';
 import { memoryLines } from '../info/infoMemory.ts';
 import { ISSUES, VERDICTS } from './memoryDoctor.table.ts';
 

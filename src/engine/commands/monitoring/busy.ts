@@ -3,7 +3,7 @@
  * a command only after it has finished, but the UI must be able to show why a node is unresponsive
  * right now.
  */
-import { runsScript, type Call, type CommandSpec } from '../../server/CommandSpec.ts';
+import { runsScript, type Call, type CommandSpec } from '../../server/dispatch/CommandSpec.ts';
 import { emit } from '../../kernel/trace.ts';
 import { redactedArguments } from './redactedArguments.ts';
 

@@ -7,10 +7,10 @@
  * replicationFeedMonitors; server.c, call.
  */
 import { afterFailure } from '../../kernel/failure.ts';
-import type { Client } from '../../server/Client.ts';
-import { addPush } from '../../server/output.ts';
-import { hasFlag, type Call, type CommandSpec } from '../../server/CommandSpec.ts';
-import { quoteBytes } from '../../server/quoteBytes.ts';
+import type { Client } from '../../server/clients/Client.ts';
+import { addPush } from '../../server/clients/output.ts';
+import { hasFlag, type Call, type CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { quoteBytes } from '../../server/resp/quoteBytes.ts';
 import {
   error,
   NO_REPLY,
@@ -18,13 +18,13 @@ import {
   type ErrorReply,
   type NoReply,
   type Reply,
-} from '../../server/Reply.ts';
-import { isScriptClient } from '../../server/scriptClient.ts';
+} from '../../server/resp/Reply.ts';
+import { isScriptClient } from '../../server/clients/scriptClient.ts';
 import type { ServerState } from '../../server/ServerState.ts';
-import { isSilent } from '../../server/silence.ts';
-import { callHasFlag } from '../../server/transaction.ts';
-import { serverWallUs } from '../../server/clock.ts';
-import { clientAddress } from '../../server/clientLine.ts';
+import { isSilent } from '../../server/clients/silence.ts';
+import { callHasFlag } from '../../server/clients/transaction.ts';
+import { serverWallUs } from '../../server/eventLoop/clock.ts';
+import { clientAddress } from '../../server/clients/clientLine.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { redactedArguments } from './redactedArguments.ts';
 

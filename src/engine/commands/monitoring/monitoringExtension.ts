@@ -3,10 +3,10 @@
  * two comparisons and one assignment to each command.
  */
 import { Ring } from '../../../base/Ring.ts';
-import { hasFlag, type Call, type CommandSpec } from '../../server/CommandSpec.ts';
-import { configNumber } from '../../server/config.ts';
+import { hasFlag, type Call, type CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { configNumber } from '../../server/config/config.ts';
 import { GateOrder, type ServerExtension } from '../../server/Extension.ts';
-import { latencyAddSampleIfNeeded, latencyThresholdUs } from '../../server/latency.ts';
+import { latencyAddSampleIfNeeded, latencyThresholdUs } from '../../server/statistics/latency.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { latencyRows } from '../latency/latencyCommand.ts';
 import { BUSY_US, noteBusy } from './busy.ts';

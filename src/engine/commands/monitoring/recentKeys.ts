@@ -5,8 +5,8 @@
  * time.
  */
 import { ownCopy } from '../../../base/ownCopy.ts';
-import { keyPositions } from '../../server/commandKeys.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
+import { keyPositions } from '../../server/dispatch/commandKeys.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
 import type { MonitoringSlice } from './MonitoringState.ts';
 
 const COMMANDS_KEPT = 500;

@@ -8,7 +8,7 @@
  * networking.c, redactClientCommandArgument and its callers (authCommand, helloCommand,
  * migrateCommand, configSetCommand, aclCommand).
  */
-import { commandOf } from '../../server/dispatch.ts';
+import { commandOf } from '../../server/dispatch/dispatch.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { isOption } from '../../server/table/arguments.ts';
 

@@ -4,13 +4,13 @@
  * A blocked command (BLPOP) is logged when it is served, but not if it timed out. Source: redis
  * 7.0.15, slowlog.c; server.c, slowlogPushCurrentCommand.
  */
-import { configNumber } from '../../server/config.ts';
-import { hasFlag, type Call, type CommandSpec } from '../../server/CommandSpec.ts';
-import { OK, type Reply } from '../../server/Reply.ts';
+import { configNumber } from '../../server/config/config.ts';
+import { hasFlag, type Call, type CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { OK, type Reply } from '../../server/resp/Reply.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { readInteger } from '../../server/table/arguments.ts';
 import { subcommandSyntaxError } from '../../server/table/subcommandSyntaxError.ts';
-import { clientAddress } from '../../server/clientLine.ts';
+import { clientAddress } from '../../server/clients/clientLine.ts';
 import { commandRow, containerRow, helpRow } from '../../server/table/commandRow.ts';
 import type { SlowEntry } from './MonitoringState.ts';
 import { redactedArguments } from './redactedArguments.ts';

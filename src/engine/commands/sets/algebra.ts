@@ -6,11 +6,11 @@
  * 7.0.15, t_set.c, sinterGenericCommand, sunionDiffGenericCommand.
  */
 import { SetValue } from '../../keyspace/SetValue.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { Errors } from '../../server/errors.ts';
-import { error, type ErrorReply, type Reply } from '../../server/Reply.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { Errors } from '../../server/resp/errors.ts';
+import { error, type ErrorReply, type Reply } from '../../server/resp/Reply.ts';
 import { isOption, readInteger } from '../../server/table/arguments.ts';
-import { chargeElements } from '../../server/charge.ts';
+import { chargeElements } from '../../server/dispatch/charge.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { lookupKeyRead } from '../../database/lookup.ts';
 import { setOf, storeSet } from './setKeys.ts';

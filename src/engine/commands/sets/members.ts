@@ -8,16 +8,16 @@ import { algebraRows } from './algebra.ts';
 import { randomMemberRows } from './randomMembers.ts';
 import type { Entry } from '../../keyspace/Entry.ts';
 import { SetValue } from '../../keyspace/SetValue.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { Errors } from '../../server/errors.ts';
-import type { Reply } from '../../server/Reply.ts';
-import { chargeElements } from '../../server/charge.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { Errors } from '../../server/resp/errors.ts';
+import type { Reply } from '../../server/resp/Reply.ts';
+import { chargeElements } from '../../server/dispatch/charge.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { lookupKeyWrite } from '../../database/lookup.ts';
 import { notifyKeyspaceEvent, NotifyClass } from '../../database/notify.ts';
 import { scanCollection } from '../keys/scanCollection.ts';
 import { addMembers, readSet, removeMembers, setOf } from './setKeys.ts';
-import { long } from '../../server/configRows.ts';
+import { long } from '../../server/config/configRows.ts';
 
 function sadd(call: Call): Reply {
   const { world, server, client, argv } = call;

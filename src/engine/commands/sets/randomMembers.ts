@@ -7,11 +7,11 @@
 import type { Entry } from '../../keyspace/Entry.ts';
 import { parseInteger64 } from '../../keyspace/integers.ts';
 import { SetValue } from '../../keyspace/SetValue.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { Errors } from '../../server/errors.ts';
-import { propagateAllAs, propagateAs } from '../../server/propagation.ts';
-import { error, type Reply } from '../../server/Reply.ts';
-import { chargeElements } from '../../server/charge.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { Errors } from '../../server/resp/errors.ts';
+import { propagateAllAs, propagateAs } from '../../server/propagation/propagation.ts';
+import { error, type Reply } from '../../server/resp/Reply.ts';
+import { chargeElements } from '../../server/dispatch/charge.ts';
 import { changeInPlace } from '../../database/collections.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { selected } from '../../database/keyspaceSlice.ts';

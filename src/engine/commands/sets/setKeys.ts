@@ -5,9 +5,9 @@
  */
 import { NO_EXPIRE, type Entry } from '../../keyspace/Entry.ts';
 import { SetValue, type SetLimits } from '../../keyspace/SetValue.ts';
-import type { Call } from '../../server/CommandSpec.ts';
-import { Errors } from '../../server/errors.ts';
-import type { ErrorReply } from '../../server/Reply.ts';
+import type { Call } from '../../server/dispatch/CommandSpec.ts';
+import { Errors } from '../../server/resp/errors.ts';
+import type { ErrorReply } from '../../server/resp/Reply.ts';
 import { changeInPlace } from '../../database/collections.ts';
 import { selected } from '../../database/keyspaceSlice.ts';
 import {

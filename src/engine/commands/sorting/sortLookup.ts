@@ -7,7 +7,7 @@
 import { cString } from '../../../base/cString.ts';
 import { isString, textOf } from '../../keyspace/Entry.ts';
 import { Hash } from '../../keyspace/Hash.ts';
-import type { Call } from '../../server/CommandSpec.ts';
+import type { Call } from '../../server/dispatch/CommandSpec.ts';
 import { lookupKeyRead } from '../../database/lookup.ts';
 import { isConstant } from './sortOptions.ts';
 import { expireFieldsIfNeeded, liveValue } from '../../database/fieldExpiry.ts';

@@ -4,9 +4,9 @@
  * Source: redis 7.0.15, sort.c, sortCommandGeneric.
  */
 import { mayFollowPatterns } from '../../acl/unrestrictedKeys.ts';
-import type { Call } from '../../server/CommandSpec.ts';
-import { Errors } from '../../server/errors.ts';
-import { error, type ErrorReply } from '../../server/Reply.ts';
+import type { Call } from '../../server/dispatch/CommandSpec.ts';
+import { Errors } from '../../server/resp/errors.ts';
+import { error, type ErrorReply } from '../../server/resp/Reply.ts';
 import { optionOf, readInteger } from '../../server/table/arguments.ts';
 import { isClusterMode } from '../../database/keyspaceSlice.ts';
 import { rulesOf } from '../../server/profile.ts';

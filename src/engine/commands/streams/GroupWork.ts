@@ -9,9 +9,9 @@
 import type { ConsumerGroup, Delivery } from '../../keyspace/stream/ConsumerGroup.ts';
 import type { Stream } from '../../keyspace/stream/Stream.ts';
 import { idText, type StreamId } from '../../keyspace/stream/streamId.ts';
-import { charge } from '../../server/charge.ts';
-import { serverMs } from '../../server/clock.ts';
-import type { Call } from '../../server/CommandSpec.ts';
+import { charge } from '../../server/dispatch/charge.ts';
+import { serverMs } from '../../server/eventLoop/clock.ts';
+import type { Call } from '../../server/dispatch/CommandSpec.ts';
 import { changeGroup, notifyStream } from './streamKeys.ts';
 import { rulesOf } from '../../server/profile.ts';
 

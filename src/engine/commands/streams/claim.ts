@@ -5,7 +5,7 @@
  */
 import { plus, type Counter } from '../../keyspace/stream/Counter.ts';
 import { idText, type StreamId } from '../../keyspace/stream/streamId.ts';
-import type { Reply } from '../../server/Reply.ts';
+import type { Reply } from '../../server/resp/Reply.ts';
 import { assignPending, seeConsumer, streamPropagateXCLAIM, type GroupWork } from './GroupWork.ts';
 import { entryReply } from './streamKeys.ts';
 

@@ -8,7 +8,7 @@
 import { plus } from '../../keyspace/stream/Counter.ts';
 import { advanceGroup } from '../../keyspace/stream/lag.ts';
 import { ID_MAX, idText, streamIncrID, type StreamId } from '../../keyspace/stream/streamId.ts';
-import { NULL_ARRAY, type Reply } from '../../server/Reply.ts';
+import { NULL_ARRAY, type Reply } from '../../server/resp/Reply.ts';
 import { assignPending, seeConsumer, streamPropagateGroupID, type GroupWork } from './GroupWork.ts';
 import { entriesReply, entryReply } from './streamKeys.ts';
 import { rulesOf } from '../../server/profile.ts';

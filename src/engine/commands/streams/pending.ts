@@ -5,11 +5,11 @@
  */
 import type { ConsumerGroup } from '../../keyspace/stream/ConsumerGroup.ts';
 import { idText, type StreamId } from '../../keyspace/stream/streamId.ts';
-import { charge } from '../../server/charge.ts';
-import { serverMs } from '../../server/clock.ts';
-import type { Call } from '../../server/CommandSpec.ts';
-import { Errors } from '../../server/errors.ts';
-import { NULL_ARRAY, type ErrorReply, type Reply } from '../../server/Reply.ts';
+import { charge } from '../../server/dispatch/charge.ts';
+import { serverMs } from '../../server/eventLoop/clock.ts';
+import type { Call } from '../../server/dispatch/CommandSpec.ts';
+import { Errors } from '../../server/resp/errors.ts';
+import { NULL_ARRAY, type ErrorReply, type Reply } from '../../server/resp/Reply.ts';
 import { isOption, readInteger } from '../../server/table/arguments.ts';
 import { readEnd, readIds, readStart } from './readId.ts';
 import { changeGroup, counterReply, groupIn, readStream } from './streamKeys.ts';

@@ -1,10 +1,10 @@
 /** Parses the arguments of XREAD and XREADGROUP. Source: redis 7.0.15, t_stream.c, xreadCommand. */
 import { deadlineAfter } from '../../database/blockedOnKeys.ts';
 import { parseInteger } from '../../keyspace/integers.ts';
-import type { Call } from '../../server/CommandSpec.ts';
-import { Errors } from '../../server/errors.ts';
-import { error, type ErrorReply } from '../../server/Reply.ts';
-import { isScriptClient } from '../../server/scriptClient.ts';
+import type { Call } from '../../server/dispatch/CommandSpec.ts';
+import { Errors } from '../../server/resp/errors.ts';
+import { error, type ErrorReply } from '../../server/resp/Reply.ts';
+import { isScriptClient } from '../../server/clients/scriptClient.ts';
 import { optionOf, readInteger } from '../../server/table/arguments.ts';
 import { rulesOf } from '../../server/profile.ts';
 

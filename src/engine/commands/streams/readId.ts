@@ -17,8 +17,8 @@ import {
   type IdPart,
   type StreamId,
 } from '../../keyspace/stream/streamId.ts';
-import { Errors } from '../../server/errors.ts';
-import { error, type ErrorReply } from '../../server/Reply.ts';
+import { Errors } from '../../server/resp/errors.ts';
+import { error, type ErrorReply } from '../../server/resp/Reply.ts';
 
 const INVALID_ID = error('ERR Invalid stream ID specified as stream command argument');
 const WORD_BYTES_MAX = 127;

@@ -8,10 +8,10 @@ import type { ConsumerGroup } from '../../keyspace/stream/ConsumerGroup.ts';
 import type { Counter } from '../../keyspace/stream/Counter.ts';
 import { Stream, type StreamEntry } from '../../keyspace/stream/Stream.ts';
 import { idText } from '../../keyspace/stream/streamId.ts';
-import { charge } from '../../server/charge.ts';
-import type { Call } from '../../server/CommandSpec.ts';
-import { Errors, printableArgument } from '../../server/errors.ts';
-import { error, type ErrorReply, type Reply } from '../../server/Reply.ts';
+import { charge } from '../../server/dispatch/charge.ts';
+import type { Call } from '../../server/dispatch/CommandSpec.ts';
+import { Errors, printableArgument } from '../../server/resp/errors.ts';
+import { error, type ErrorReply, type Reply } from '../../server/resp/Reply.ts';
 
 /** The read-only result of a lookup; undefined if the key does not exist. */
 export type Found = Stream | undefined | ErrorReply;

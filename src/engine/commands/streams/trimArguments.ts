@@ -7,9 +7,9 @@
 import type { Stream } from '../../keyspace/stream/Stream.ts';
 import { ID_MAX, idText, type StreamId } from '../../keyspace/stream/streamId.ts';
 import type { Trim } from '../../keyspace/stream/streamTrim.ts';
-import type { Call } from '../../server/CommandSpec.ts';
-import { configNumber } from '../../server/config.ts';
-import { error, type ErrorReply } from '../../server/Reply.ts';
+import type { Call } from '../../server/dispatch/CommandSpec.ts';
+import { configNumber } from '../../server/config/config.ts';
+import { error, type ErrorReply } from '../../server/resp/Reply.ts';
 import { optionOf, readInteger } from '../../server/table/arguments.ts';
 import { readId } from './readId.ts';
 

@@ -20,13 +20,13 @@ import {
   streamNextID,
   type StreamId,
 } from '../../keyspace/stream/streamId.ts';
-import { charge } from '../../server/charge.ts';
-import { serverMs } from '../../server/clock.ts';
-import type { Call } from '../../server/CommandSpec.ts';
-import { configNumber } from '../../server/config.ts';
-import { wrongArity } from '../../server/errors.ts';
-import { propagateAs } from '../../server/propagation.ts';
-import { error, type ErrorReply, type Reply } from '../../server/Reply.ts';
+import { charge } from '../../server/dispatch/charge.ts';
+import { serverMs } from '../../server/eventLoop/clock.ts';
+import type { Call } from '../../server/dispatch/CommandSpec.ts';
+import { configNumber } from '../../server/config/config.ts';
+import { wrongArity } from '../../server/resp/errors.ts';
+import { propagateAs } from '../../server/propagation/propagation.ts';
+import { error, type ErrorReply, type Reply } from '../../server/resp/Reply.ts';
 import { readId } from './readId.ts';
 import { trimAndNotify } from './remove.ts';
 import { changeStream, createStream, findStream, notifyStream } from './streamKeys.ts';

@@ -5,10 +5,10 @@
  */
 import { parseInteger64 } from '../../keyspace/integers.ts';
 import { ID_MIN, idText, type StreamId } from '../../keyspace/stream/streamId.ts';
-import type { Call } from '../../server/CommandSpec.ts';
-import { Errors } from '../../server/errors.ts';
-import { propagateAllAs } from '../../server/propagation.ts';
-import { error, type ErrorReply, type Reply } from '../../server/Reply.ts';
+import type { Call } from '../../server/dispatch/CommandSpec.ts';
+import { Errors } from '../../server/resp/errors.ts';
+import { propagateAllAs } from '../../server/propagation/propagation.ts';
+import { error, type ErrorReply, type Reply } from '../../server/resp/Reply.ts';
 import { isOption, readInteger } from '../../server/table/arguments.ts';
 import { claim, plainClaim, type Claim } from './claim.ts';
 import { workInGroup, type Effects, type GroupWork, seeConsumer } from './GroupWork.ts';

@@ -3,11 +3,11 @@
  * Rule XS12 in streams/SPEC.md.
  */
 import { ID_MIN, type StreamId } from '../../keyspace/stream/streamId.ts';
-import { serverMs } from '../../server/clock.ts';
-import type { Call } from '../../server/CommandSpec.ts';
-import { printableArgument } from '../../server/errors.ts';
-import { propagateAllAs } from '../../server/propagation.ts';
-import { error, type ErrorReply, type Reply } from '../../server/Reply.ts';
+import { serverMs } from '../../server/eventLoop/clock.ts';
+import type { Call } from '../../server/dispatch/CommandSpec.ts';
+import { printableArgument } from '../../server/resp/errors.ts';
+import { propagateAllAs } from '../../server/propagation/propagation.ts';
+import { error, type ErrorReply, type Reply } from '../../server/resp/Reply.ts';
 import { optionOf, readInteger } from '../../server/table/arguments.ts';
 import { claim, plainClaim, type Claim } from './claim.ts';
 import {

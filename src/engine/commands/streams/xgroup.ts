@@ -10,8 +10,8 @@ import { ConsumerGroup, UNKNOWN_READ } from '../../keyspace/stream/ConsumerGroup
 import type { Counter } from '../../keyspace/stream/Counter.ts';
 import type { Stream } from '../../keyspace/stream/Stream.ts';
 import { ID_MIN } from '../../keyspace/stream/streamId.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { error, OK, type ErrorReply, type Reply } from '../../server/Reply.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { error, OK, type ErrorReply, type Reply } from '../../server/resp/Reply.ts';
 import { isOption } from '../../server/table/arguments.ts';
 import { subcommandSyntaxError } from '../../server/table/subcommandSyntaxError.ts';
 import { commandRow, containerRow, helpRow } from '../../server/table/commandRow.ts';

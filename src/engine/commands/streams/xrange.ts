@@ -2,9 +2,9 @@
  * XRANGE, XREVRANGE, XLEN. Source: redis 7.0.15, t_stream.c, xrangeGenericCommand. Rule XS1 in
  * streams/SPEC.md.
  */
-import type { Call } from '../../server/CommandSpec.ts';
-import { Errors } from '../../server/errors.ts';
-import { NULL_ARRAY, type Reply } from '../../server/Reply.ts';
+import type { Call } from '../../server/dispatch/CommandSpec.ts';
+import { Errors } from '../../server/resp/errors.ts';
+import { NULL_ARRAY, type Reply } from '../../server/resp/Reply.ts';
 import { isOption, readInteger } from '../../server/table/arguments.ts';
 import { readEnd, readStart } from './readId.ts';
 import { entriesReply, readStream } from './streamKeys.ts';

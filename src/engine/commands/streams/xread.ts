@@ -17,10 +17,10 @@ import {
   type StreamId,
   streamDecrID,
 } from '../../keyspace/stream/streamId.ts';
-import type { Call } from '../../server/CommandSpec.ts';
-import { alsoPropagate, propagateAllAs } from '../../server/propagation.ts';
-import { error, NO_REPLY, NULL_ARRAY } from '../../server/Reply.ts';
-import type { ErrorReply, NoReply, Reply } from '../../server/Reply.ts';
+import type { Call } from '../../server/dispatch/CommandSpec.ts';
+import { alsoPropagate, propagateAllAs } from '../../server/propagation/propagation.ts';
+import { error, NO_REPLY, NULL_ARRAY } from '../../server/resp/Reply.ts';
+import type { ErrorReply, NoReply, Reply } from '../../server/resp/Reply.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { deliver, UNDELIVERED, asReader } from './deliver.ts';
 import { workInGroup, type Effects } from './GroupWork.ts';
@@ -29,8 +29,8 @@ import { readReadWords, type Reader, type ReadArguments } from './readArguments.
 import { entriesReply, groupIn, readStream } from './streamKeys.ts';
 import { rulesOf } from '../../server/profile.ts';
 import { selected } from '../../database/keyspaceSlice.ts';
-import { Errors } from '../../server/errors.ts';
-import { isScriptClient } from '../../server/scriptClient.ts';
+import { Errors } from '../../server/resp/errors.ts';
+import { isScriptClient } from '../../server/clients/scriptClient.ts';
 
 /** A client's XREAD or XREADGROUP request, which is served immediately or after blocking. */
 type Wanted = Pick<ReadArguments, 'reader' | 'isNoAck' | 'count'> & {

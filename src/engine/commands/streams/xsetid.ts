@@ -4,9 +4,9 @@
  */
 import type { Counter } from '../../keyspace/stream/Counter.ts';
 import { ID_MIN, type StreamId } from '../../keyspace/stream/streamId.ts';
-import type { Call } from '../../server/CommandSpec.ts';
-import { Errors } from '../../server/errors.ts';
-import { error, OK, type ErrorReply, type Reply } from '../../server/Reply.ts';
+import type { Call } from '../../server/dispatch/CommandSpec.ts';
+import { Errors } from '../../server/resp/errors.ts';
+import { error, OK, type ErrorReply, type Reply } from '../../server/resp/Reply.ts';
 import { optionOf } from '../../server/table/arguments.ts';
 import { readCounter, readId } from './readId.ts';
 import { changeStream, findStream, notifyStream } from './streamKeys.ts';

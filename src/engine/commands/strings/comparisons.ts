@@ -4,7 +4,7 @@
  * Source: redis 8.6, t_string.c, setGenericCommand, stringDigest. Rule CW1 in SPEC.md.
  */
 import { xxh3Hex } from '../../../base/xxh3.ts';
-import { error, type ErrorReply } from '../../server/Reply.ts';
+import { error, type ErrorReply } from '../../server/resp/Reply.ts';
 
 export const COMPARISONS = ['IFEQ', 'IFNE', 'IFDEQ', 'IFDNE'] as const;
 

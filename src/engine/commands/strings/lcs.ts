@@ -5,12 +5,12 @@
  * the direction for backtracking. Source: redis 7.0.15, t_string.c, lcsCommand.
  */
 import { isString, textOf, type Entry } from '../../keyspace/Entry.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { configNumber } from '../../server/config.ts';
-import { Errors } from '../../server/errors.ts';
-import { error, type ErrorReply, type Reply } from '../../server/Reply.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { configNumber } from '../../server/config/config.ts';
+import { Errors } from '../../server/resp/errors.ts';
+import { error, type ErrorReply, type Reply } from '../../server/resp/Reply.ts';
 import { isOption, readInteger } from '../../server/table/arguments.ts';
-import { chargeBytes } from '../../server/charge.ts';
+import { chargeBytes } from '../../server/dispatch/charge.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { lookupKeyRead } from '../../database/lookup.ts';
 

@@ -6,10 +6,10 @@
  */
 import { INT64_MAX, parseInteger64 } from '../../keyspace/integers.ts';
 import { exactTime } from '../../keyspace/rdbTime.ts';
-import type { Call } from '../../server/CommandSpec.ts';
-import { Errors, printableArgument } from '../../server/errors.ts';
+import type { Call } from '../../server/dispatch/CommandSpec.ts';
+import { Errors, printableArgument } from '../../server/resp/errors.ts';
 import { rulesOf } from '../../server/profile.ts';
-import { error, type ErrorReply } from '../../server/Reply.ts';
+import { error, type ErrorReply } from '../../server/resp/Reply.ts';
 import { isComparison, type Comparison } from './comparisons.ts';
 
 export type ExpiryUnit = 'EX' | 'PX' | 'EXAT' | 'PXAT';

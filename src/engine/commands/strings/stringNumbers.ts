@@ -11,10 +11,10 @@ import {
   printLongDouble,
   readLongDouble,
 } from '../../keyspace/longDouble.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { Errors } from '../../server/errors.ts';
-import { error, type Reply } from '../../server/Reply.ts';
-import { propagateAs } from '../../server/propagation.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { Errors } from '../../server/resp/errors.ts';
+import { error, type Reply } from '../../server/resp/Reply.ts';
+import { propagateAs } from '../../server/propagation/propagation.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { lookupToOverwrite, lookupKeyWrite, setKey } from '../../database/lookup.ts';
 import { notifyKeyspaceEvent, NotifyClass } from '../../database/notify.ts';

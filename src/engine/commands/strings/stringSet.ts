@@ -7,11 +7,11 @@
  */
 import { storedValue } from '../../keyspace/storedValue.ts';
 import { isString, NO_EXPIRE, textOf, type Entry } from '../../keyspace/Entry.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { configBool } from '../../server/config.ts';
-import { Errors, wrongArity } from '../../server/errors.ts';
-import { OK, type ErrorReply, type Reply } from '../../server/Reply.ts';
-import { propagateAs } from '../../server/propagation.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { configBool } from '../../server/config/config.ts';
+import { Errors, wrongArity } from '../../server/resp/errors.ts';
+import { OK, type ErrorReply, type Reply } from '../../server/resp/Reply.ts';
+import { propagateAs } from '../../server/propagation/propagation.ts';
 import { isOption } from '../../server/table/arguments.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { selected } from '../../database/keyspaceSlice.ts';

@@ -6,7 +6,7 @@
  * genericZrangebyscoreCommand, genericZrangebylexCommand.
  */
 import type { SortedSet } from '../../keyspace/SortedSet.ts';
-import { error, type ErrorReply } from '../../server/Reply.ts';
+import { error, type ErrorReply } from '../../server/resp/Reply.ts';
 import { readInteger } from '../../server/table/arguments.ts';
 import { readBound } from '../keys/readDouble.ts';
 import type { ServerState } from '../../server/ServerState.ts';

@@ -4,8 +4,8 @@
  * Source: redis 7.0.15, networking.c, addReplyDouble; t_zset.c: pairs are flat in RESP2 and nested
  * in RESP3.
  */
-import type { Call } from '../../server/CommandSpec.ts';
-import type { DoubleReply, Reply } from '../../server/Reply.ts';
+import type { Call } from '../../server/dispatch/CommandSpec.ts';
+import type { DoubleReply, Reply } from '../../server/resp/Reply.ts';
 import { rulesOf } from '../../server/profile.ts';
 import { doubleText } from '../../keyspace/shortestDouble.ts';
 

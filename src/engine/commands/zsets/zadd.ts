@@ -5,10 +5,10 @@
  */
 import { NO_EXPIRE } from '../../keyspace/Entry.ts';
 import { SortedSet, type PackedLimits } from '../../keyspace/SortedSet.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { Errors } from '../../server/errors.ts';
-import { error, type ErrorReply, type Reply } from '../../server/Reply.ts';
-import { chargeElements } from '../../server/charge.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { Errors } from '../../server/resp/errors.ts';
+import { error, type ErrorReply, type Reply } from '../../server/resp/Reply.ts';
+import { chargeElements } from '../../server/dispatch/charge.ts';
 import { changeInPlace } from '../../database/collections.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { selected } from '../../database/keyspaceSlice.ts';

@@ -4,9 +4,9 @@
  * Source: redis 7.0.15, t_zset.c, zunionInterDiffGenericCommand.
  */
 import type { Entry } from '../../keyspace/Entry.ts';
-import type { Call } from '../../server/CommandSpec.ts';
-import { Errors } from '../../server/errors.ts';
-import { error, type ErrorReply } from '../../server/Reply.ts';
+import type { Call } from '../../server/dispatch/CommandSpec.ts';
+import { Errors } from '../../server/resp/errors.ts';
+import { error, type ErrorReply } from '../../server/resp/Reply.ts';
 import { isOption, optionOf, readInteger } from '../../server/table/arguments.ts';
 import { lookupKeyRead } from '../../database/lookup.ts';
 import { sourceOf, type Source } from './Source.ts';

@@ -6,10 +6,10 @@
  */
 import type { Entry } from '../../keyspace/Entry.ts';
 import { SortedSet } from '../../keyspace/SortedSet.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { Errors } from '../../server/errors.ts';
-import { propagateAs } from '../../server/propagation.ts';
-import { NULL_ARRAY, type ErrorReply, type Reply } from '../../server/Reply.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { Errors } from '../../server/resp/errors.ts';
+import { propagateAs } from '../../server/propagation/propagation.ts';
+import { NULL_ARRAY, type ErrorReply, type Reply } from '../../server/resp/Reply.ts';
 import { isOption, readInteger } from '../../server/table/arguments.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { lookupKeyWrite } from '../../database/lookup.ts';

@@ -5,11 +5,11 @@
  */
 import { SortedSet, type PackedLimits } from '../../keyspace/SortedSet.ts';
 import type { ScoredRange } from '../../keyspace/ScoreOrder.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { Errors } from '../../server/errors.ts';
-import { error, type ErrorReply, type Reply } from '../../server/Reply.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { Errors } from '../../server/resp/errors.ts';
+import { error, type ErrorReply, type Reply } from '../../server/resp/Reply.ts';
 import { isOption, readInteger } from '../../server/table/arguments.ts';
-import { chargeElements } from '../../server/charge.ts';
+import { chargeElements } from '../../server/dispatch/charge.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { byLex, byRank, byScore, type Range, type RangeKind, type Window } from './ranges.ts';
 import { pairsReply } from './scoreReply.ts';

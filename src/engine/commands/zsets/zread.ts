@@ -6,8 +6,8 @@
  */
 import { printDouble } from '../../keyspace/doubleText.ts';
 import { SortedSet } from '../../keyspace/SortedSet.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import { type Reply, NULL_ARRAY } from '../../server/Reply.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { type Reply, NULL_ARRAY } from '../../server/resp/Reply.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { scanCollection } from '../keys/scanCollection.ts';
 import { byLex, byScore, FULL_WINDOW, type RangeKind } from './ranges.ts';
@@ -15,7 +15,7 @@ import { scoreReply } from './scoreReply.ts';
 import { readZset } from './zsetKeys.ts';
 import { rulesOf } from '../../server/profile.ts';
 import { packedPairs } from '../../keyspace/rdbEncode.ts';
-import { Errors, wrongArity } from '../../server/errors.ts';
+import { Errors, wrongArity } from '../../server/resp/errors.ts';
 import { isOption } from '../../server/table/arguments.ts';
 
 /**

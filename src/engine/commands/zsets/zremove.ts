@@ -4,8 +4,8 @@
  * Source: redis 7.0.15, t_zset.c, zremCommand, zremrangeGenericCommand.
  */
 import { SortedSet } from '../../keyspace/SortedSet.ts';
-import type { Call, CommandSpec } from '../../server/CommandSpec.ts';
-import type { Reply } from '../../server/Reply.ts';
+import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import type { Reply } from '../../server/resp/Reply.ts';
 import { changeInPlace } from '../../database/collections.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { lookupKeyWrite } from '../../database/lookup.ts';

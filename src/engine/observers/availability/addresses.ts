@@ -1,11 +1,11 @@
 /** Checks the addresses that cluster nodes give to clients in CLUSTER SLOTS and in redirections. */
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
-import { addressOf, cellOf } from '../../cluster/BusTable.ts';
-import { preferredEndpoint } from '../../cluster/describe.ts';
-import { clientAddressOf, isMisread } from '../../cluster/foreignPeers.ts';
+import { addressOf, cellOf } from '../../cluster/nodeTable/BusTable.ts';
+import { preferredEndpoint } from '../../cluster/commands/describe.ts';
+import { clientAddressOf, isMisread } from '../../cluster/bus/foreignPeers.ts';
 import type { World } from '../../kernel/World.ts';
 import { resolveName } from '../../network/names.ts';
-import { configText } from '../../server/config.ts';
+import { configText } from '../../server/config/config.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { columnAt } from '../../topology/identity.ts';
 

@@ -15,9 +15,9 @@ import type { World } from '../../kernel/World.ts';
 import { passesBothWays } from '../../network/faults.ts';
 import { isAofStuck, isMisconfigured } from '../../persistence/save.ts';
 import { lacksGoodReplicas } from '../../replication/replicas.ts';
-import type { CommandSpec } from '../../server/CommandSpec.ts';
-import { configBool, configNumber } from '../../server/config.ts';
-import { ownLinks } from '../../server/ownLinks.ts';
+import type { CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { configBool, configNumber } from '../../server/config/config.ts';
+import { ownLinks } from '../../server/clients/ownLinks.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { tablesOf } from '../../server/tables.ts';
 

@@ -12,7 +12,7 @@ import {
   type NodeRecord,
   type Segment,
 } from '../../clients/AvailabilityState.ts';
-import { NONE } from '../../cluster/BusTable.ts';
+import { NONE } from '../../cluster/nodeTable/BusTable.ts';
 import { noteChange, reviewChanges } from '../../kernel/changes.ts';
 import { IN_CALL, type Process } from '../../kernel/Process.ts';
 import type { World } from '../../kernel/World.ts';

@@ -2,12 +2,12 @@
 import { STALL_US, type Access } from '../../../protocol/Availability.ts';
 import { isSentinel } from '../../../protocol/deployment.ts';
 import type { NodeRecord } from '../../clients/AvailabilityState.ts';
-import { cellOf, NONE } from '../../cluster/BusTable.ts';
+import { cellOf, NONE } from '../../cluster/nodeTable/BusTable.ts';
 import type { ClusterState } from '../../cluster/ClusterState.ts';
 import type { Process } from '../../kernel/Process.ts';
 import type { World } from '../../kernel/World.ts';
 import { masterIndex } from '../../replication/role.ts';
-import { configText } from '../../server/config.ts';
+import { configText } from '../../server/config/config.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { shardOf } from '../../topology/identity.ts';
 import { misdirects } from './addresses.ts';

@@ -1,9 +1,9 @@
 /** Divides the slots into segments, in each of which the same nodes claim every slot. */
 import { SLOT_COUNT } from '../../../base/slotCount.ts';
 import { segmentOf, type Segment } from '../../clients/AvailabilityState.ts';
-import { NONE } from '../../cluster/BusTable.ts';
+import { NONE } from '../../cluster/nodeTable/BusTable.ts';
 import type { ClusterState } from '../../cluster/ClusterState.ts';
-import { rangesOfSet } from '../../cluster/slotSets.ts';
+import { rangesOfSet } from '../../cluster/slots/slotSets.ts';
 import type { World } from '../../kernel/World.ts';
 import { ownCell } from '../../topology/identity.ts';
 

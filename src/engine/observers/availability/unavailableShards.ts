@@ -9,7 +9,7 @@ import type {
   UnavailableShard,
 } from '../../../protocol/Availability.ts';
 import { segmentOf, type NodeRecord, type Segment } from '../../clients/AvailabilityState.ts';
-import { NONE, processOf } from '../../cluster/BusTable.ts';
+import { NONE, processOf } from '../../cluster/nodeTable/BusTable.ts';
 import { nodeAt } from '../../connections/endpoints.ts';
 import { listenerAt } from '../../kernel/Host.ts';
 import type { World } from '../../kernel/World.ts';

@@ -1,6 +1,6 @@
 /** The messages of a capture: assigns their IDs and groups, and links replies to requests. */
 import type { CapturedMessage, MessageContent, MessageGroup } from '../../../protocol/Capture.ts';
-import type { Writable } from '../../cluster/heartbeats.ts';
+import type { Writable } from '../../cluster/fastPaths/heartbeats.ts';
 import type { Arrival } from './Arrival.ts';
 
 export type Entry = Writable<CapturedMessage>;

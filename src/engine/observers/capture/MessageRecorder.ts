@@ -12,7 +12,7 @@ import type {
 import { isSentinel } from '../../../protocol/deployment.ts';
 import { MESSAGE_WAIT_US } from '../../../protocol/faults/messageTypes.ts';
 import { CLIENT_END } from '../../../protocol/Frame.ts';
-import { isVoter } from '../../cluster/roles.ts';
+import { isVoter } from '../../cluster/membership/roles.ts';
 import type { World } from '../../kernel/World.ts';
 import { planeOf } from '../../network/faults.ts';
 import { NONE } from '../../network/Network.ts';

@@ -3,9 +3,9 @@ import type { MessageContent } from '../../../protocol/Capture.ts';
 import type { World } from '../../kernel/World.ts';
 import { keySlot } from '../../keyspace/keySlot.ts';
 import { redactedArgumentsOn } from '../../commands/monitoring/redactedArguments.ts';
-import type { ReplyPayload, RequestPayload } from '../../server/clients.ts';
-import type { Command } from '../../server/Command.ts';
-import { isError } from '../../server/Reply.ts';
+import type { ReplyPayload, RequestPayload } from '../../server/clients/clients.ts';
+import type { Command } from '../../server/dispatch/Command.ts';
+import { isError } from '../../server/resp/Reply.ts';
 import { payloadOf, type Arrival } from './Arrival.ts';
 import { wordText } from './respText.ts';
 

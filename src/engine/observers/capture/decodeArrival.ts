@@ -3,10 +3,10 @@ import type { MessageContent, MessageGroup } from '../../../protocol/Capture.ts'
 import { isSentinel } from '../../../protocol/deployment.ts';
 import type { NodeMessageType } from '../../../protocol/faults/messageTypes.ts';
 import { PacketKind } from '../../../protocol/Frame.ts';
-import type { BusMessage } from '../../cluster/message.ts';
+import type { BusMessage } from '../../cluster/bus/message.ts';
 import type { World } from '../../kernel/World.ts';
 import { isLastPart, type LinkPayload } from '../../replication/wire.ts';
-import type { RequestPayload } from '../../server/clients.ts';
+import type { RequestPayload } from '../../server/clients/clients.ts';
 import { ballotKind } from '../frame/ballots.ts';
 import { isReplication } from '../frame/packets.ts';
 import { payloadOf, type Arrival } from './Arrival.ts';

@@ -1,16 +1,16 @@
 /** Decodes a cluster bus message. The fields have the names of Redis's `clusterMsg`. */
 import type { MessageContent, MessageGroup } from '../../../protocol/Capture.ts';
 import type { NodeMessageType } from '../../../protocol/faults/messageTypes.ts';
-import { cellOf, NodeFlag, processOf } from '../../cluster/BusTable.ts';
-import { representNodeFlags } from '../../cluster/describe.ts';
+import { cellOf, NodeFlag, processOf } from '../../cluster/nodeTable/BusTable.ts';
+import { representNodeFlags } from '../../cluster/commands/describe.ts';
 import {
   bitOf,
   ENTRY_COLUMN,
   MessageFlag,
   MessageType,
   type BusMessage,
-} from '../../cluster/message.ts';
-import { rangesOfSet } from '../../cluster/slotSets.ts';
+} from '../../cluster/bus/message.ts';
+import { rangesOfSet } from '../../cluster/slots/slotSets.ts';
 import type { World } from '../../kernel/World.ts';
 import type { Arrival } from './Arrival.ts';
 

@@ -1,8 +1,8 @@
 /** Prints commands and replies for the sequence diagram, without passwords and stored values. */
 import { shorten } from '../../../base/shorten.ts';
 import { redactedArgumentsOn } from '../../commands/monitoring/redactedArguments.ts';
-import { quoteBytes } from '../../server/quoteBytes.ts';
-import { bulkText, type Reply } from '../../server/Reply.ts';
+import { quoteBytes } from '../../server/resp/quoteBytes.ts';
+import { bulkText, type Reply } from '../../server/resp/Reply.ts';
 
 /** Only these commands are printed with their arguments, because any other may be a renamed AUTH. */
 const PRINTED =

@@ -3,10 +3,10 @@
  * moments, so the state of the link at one point in time does not show the problem.
  */
 import type { ActiveCause } from '../../../protocol/Summary.ts';
-import { nodeId, processOf } from '../../cluster/BusTable.ts';
+import { nodeId, processOf } from '../../cluster/nodeTable/BusTable.ts';
 import { clockErrorUs } from '../../kernel/Host.ts';
 import type { World } from '../../kernel/World.ts';
-import { configNumber } from '../../server/config.ts';
+import { configNumber } from '../../server/config/config.ts';
 import type { LogLine, ServerState } from '../../server/ServerState.ts';
 import { masterNodeOf } from '../../topology/identity.ts';
 import { activeCause, mergedById, operatorCommand } from './activeCause.ts';

@@ -1,4 +1,4 @@
-import { cellOf, NONE } from '../../cluster/BusTable.ts';
+import { cellOf, NONE } from '../../cluster/nodeTable/BusTable.ts';
 import type { World } from '../../kernel/World.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { clusterAt, isAlive, everyNode, ownCell } from '../../topology/identity.ts';

@@ -1,4 +1,4 @@
-import { cellOf, NodeFlag } from '../../cluster/BusTable.ts';
+import { cellOf, NodeFlag } from '../../cluster/nodeTable/BusTable.ts';
 import { clusterOf } from '../../cluster/ClusterState.ts';
 import type { World } from '../../kernel/World.ts';
 import type { ServerState } from '../../server/ServerState.ts';

@@ -1,5 +1,5 @@
 import { clusterOf } from '../../cluster/ClusterState.ts';
-import { addressOf, firstCellOf, NodeFlag, processOf } from '../../cluster/BusTable.ts';
+import { addressOf, firstCellOf, NodeFlag, processOf } from '../../cluster/nodeTable/BusTable.ts';
 import { listenerAt } from '../../kernel/Host.ts';
 import type { World } from '../../kernel/World.ts';
 import type { ServerState } from '../../server/ServerState.ts';

@@ -12,7 +12,7 @@ import type { ActiveCause } from '../../../protocol/Summary.ts';
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
 import type { World } from '../../kernel/World.ts';
 import { addedLatencyUs } from '../../network/faults.ts';
-import { configNumber } from '../../server/config.ts';
+import { configNumber } from '../../server/config/config.ts';
 import { clusterAt, isAlive, isVoter, everyNode } from '../../topology/identity.ts';
 
 /**

@@ -10,7 +10,7 @@ import type { ActiveCause } from '../../../protocol/Summary.ts';
 import { BUSY_US } from '../../commands/monitoring/busy.ts';
 import type { SlowEntry } from '../../commands/monitoring/MonitoringState.ts';
 import type { World } from '../../kernel/World.ts';
-import { commandOf } from '../../server/dispatch.ts';
+import { commandOf } from '../../server/dispatch/dispatch.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { isAlive } from '../../topology/identity.ts';
 import { activeCause, mergedById, typedName } from './activeCause.ts';

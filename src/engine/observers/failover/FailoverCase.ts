@@ -1,7 +1,7 @@
 /** The trace events that belong to one failure of a master. */
 import type { TraceEvent } from '../../../protocol/Trace.ts';
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
-import type { Ranks } from '../../cluster/electionDelay.ts';
+import type { Ranks } from '../../cluster/failover/electionDelay.ts';
 import { num } from '../causes/activeFaults.ts';
 
 /** One replica's attempt to be elected. */

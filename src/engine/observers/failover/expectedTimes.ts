@@ -1,8 +1,13 @@
 /** The durations that the run's server and node timeout lead one to expect of a failover. */
 import type { Rules } from '../../../protocol/servers/profiles.ts';
 import type { ExpectedTimes } from '../../../protocol/Summary.ts';
-import { delayUnitMs, FIRST, fixedDelayMs, type Ranks } from '../../cluster/electionDelay.ts';
-import { reconnectPauseMs } from '../../cluster/reconnect.ts';
+import {
+  delayUnitMs,
+  FIRST,
+  fixedDelayMs,
+  type Ranks,
+} from '../../cluster/failover/electionDelay.ts';
+import { reconnectPauseMs } from '../../cluster/bus/reconnect.ts';
 import type { Attempt } from './FailoverCase.ts';
 
 /**

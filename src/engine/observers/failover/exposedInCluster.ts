@@ -3,13 +3,13 @@
  * replica would start an election.
  */
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
-import { cellOf, NodeFlag } from '../../cluster/BusTable.ts';
-import { ownBlock } from '../../cluster/electionPreconditions.ts';
-import { quorum } from '../../cluster/failure.ts';
+import { cellOf, NodeFlag } from '../../cluster/nodeTable/BusTable.ts';
+import { ownBlock } from '../../cluster/failover/electionPreconditions.ts';
+import { quorum } from '../../cluster/failureDetection/failure.ts';
 import type { World } from '../../kernel/World.ts';
 import { keyCount } from '../../persistence/dataset.ts';
 import { secondsSinceMasterInteraction } from '../../replication/role.ts';
-import { configBool, configNumber } from '../../server/config.ts';
+import { configBool, configNumber } from '../../server/config/config.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import type { Exposure } from './Exposure.ts';
 import { clusterAt, columnAt, isAlive } from '../../topology/identity.ts';

@@ -4,18 +4,18 @@
  */
 import { judgeElection } from '../../../protocol/failover/judgeElection.ts';
 import { keyCount } from '../../persistence/dataset.ts';
-import { cellOf, NEAR, Near, NodeFlag } from '../../cluster/BusTable.ts';
+import { cellOf, NEAR, Near, NodeFlag } from '../../cluster/nodeTable/BusTable.ts';
 import type { ClusterState } from '../../cluster/ClusterState.ts';
 import type { FailoverWait } from '../../../protocol/Summary.ts';
 import type { VoteDenial } from '../../../protocol/causes/causes.table.ts';
 import type { TraceEvent } from '../../../protocol/Trace.ts';
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
-import { authTimeoutMs } from '../../cluster/election.ts';
-import { electionBlock } from '../../cluster/electionPreconditions.ts';
-import { quorum, VALIDITY_TIMEOUTS } from '../../cluster/failure.ts';
+import { authTimeoutMs } from '../../cluster/failover/election.ts';
+import { electionBlock } from '../../cluster/failover/electionPreconditions.ts';
+import { quorum, VALIDITY_TIMEOUTS } from '../../cluster/failureDetection/failure.ts';
 import { wallMs } from '../../kernel/Host.ts';
 import type { World } from '../../kernel/World.ts';
-import { configNumber } from '../../server/config.ts';
+import { configNumber } from '../../server/config/config.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { wasEverInSync } from '../../replication/ReplicationState.ts';
 import { secondsSinceMasterInteraction } from '../../replication/role.ts';

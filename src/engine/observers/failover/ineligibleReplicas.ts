@@ -7,7 +7,7 @@ import type { IneligibleReplica } from '../../../protocol/Summary.ts';
 import type { PromotionCause } from '../../../protocol/causes/causes.table.ts';
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
 import type { World } from '../../kernel/World.ts';
-import { configNumber } from '../../server/config.ts';
+import { configNumber } from '../../server/config/config.ts';
 import { canTalk, isAlive, masterNodeOf, everyNode } from '../../topology/identity.ts';
 
 /**

@@ -3,7 +3,7 @@ import type { HandoverCause } from '../../../protocol/causes/causes.table.ts';
 import type { ActiveCause, ManualFailover } from '../../../protocol/Summary.ts';
 import type { TraceEvent, TraceKind } from '../../../protocol/Trace.ts';
 import type { TracePast } from '../../../protocol/TracePast.ts';
-import { manualTimeoutMs, TIMEOUT_MS } from '../../cluster/manualState.ts';
+import { manualTimeoutMs, TIMEOUT_MS } from '../../cluster/failover/manualState.ts';
 import type { World } from '../../kernel/World.ts';
 import { isMasterNode, isVoter, masterNodeOf } from '../../topology/identity.ts';
 import { activeCause, mergedById } from '../causes/activeCause.ts';

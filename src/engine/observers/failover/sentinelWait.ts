@@ -10,7 +10,7 @@ import type { NodeIndex } from '../../../protocol/WorldInput.ts';
 import type { World } from '../../kernel/World.ts';
 import { keyCount } from '../../persistence/dataset.ts';
 import { wasEverInSync } from '../../replication/ReplicationState.ts';
-import { configText } from '../../server/config.ts';
+import { configText } from '../../server/config/config.ts';
 import type { Master } from '../../sentinel/SentinelState.ts';
 import { canTalk, isAlive, isMasterNode, everyNode, virtualUs } from '../../topology/identity.ts';
 import { abortOf, type SentinelCase } from './SentinelCase.ts';

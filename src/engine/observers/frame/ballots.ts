@@ -6,8 +6,8 @@
  */
 import { PacketKind } from '../../../protocol/Frame.ts';
 import type { World } from '../../kernel/World.ts';
-import type { Command } from '../../server/Command.ts';
-import type { Reply } from '../../server/Reply.ts';
+import type { Command } from '../../server/dispatch/Command.ts';
+import type { Reply } from '../../server/resp/Reply.ts';
 
 /**
  * The candidate argument that a Sentinel sends when it only asks whether the master is down and

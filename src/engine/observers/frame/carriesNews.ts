@@ -2,10 +2,10 @@
  * Decides whether a heartbeat can tell its receiver something new. It compares the present state of
  * the two nodes, which takes constant time for a cluster heartbeat of any size.
  */
-import { cellOf, NodeFlag } from '../../cluster/BusTable.ts';
+import { cellOf, NodeFlag } from '../../cluster/nodeTable/BusTable.ts';
 import type { World } from '../../kernel/World.ts';
 import type { SentinelState } from '../../sentinel/SentinelState.ts';
-import type { Command } from '../../server/Command.ts';
+import type { Command } from '../../server/dispatch/Command.ts';
 import { clusterAt } from '../../topology/identity.ts';
 
 /** @param isFlagged whether the PING or PONG has a gossip entry that is flagged PFAIL or FAIL */

@@ -12,19 +12,19 @@ import {
   ReplLink,
 } from '../../../protocol/Frame.ts';
 import type { World } from '../../kernel/World.ts';
-import { cellOf, messagesOf, NodeFlag, Traffic } from '../../cluster/BusTable.ts';
+import { cellOf, messagesOf, NodeFlag, Traffic } from '../../cluster/nodeTable/BusTable.ts';
 import type { ClusterState } from '../../cluster/ClusterState.ts';
-import { authTimeoutMs } from '../../cluster/election.ts';
-import { ownBlock } from '../../cluster/electionPreconditions.ts';
-import { quorum } from '../../cluster/failure.ts';
-import { MessageType } from '../../cluster/message.ts';
+import { authTimeoutMs } from '../../cluster/failover/election.ts';
+import { ownBlock } from '../../cluster/failover/electionPreconditions.ts';
+import { quorum } from '../../cluster/failureDetection/failure.ts';
+import { MessageType } from '../../cluster/bus/message.ts';
 import { usedMemory } from '../../database/snapshot.ts';
 import { wallMs } from '../../kernel/Host.ts';
 import { wasEverInSync } from '../../replication/ReplicationState.ts';
 import { replicationOffset } from '../../replication/role.ts';
 import type { LinkState } from '../../replication/ReplicationState.ts';
 import { Flag, has } from '../../sentinel/SentinelState.ts';
-import { configNumber } from '../../server/config.ts';
+import { configNumber } from '../../server/config/config.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import {
   isAlive,

@@ -1,9 +1,14 @@
 /** Classifies a segment in flight for display. */
 import { PacketKind } from '../../../protocol/Frame.ts';
-import { NodeFlag, processOf } from '../../cluster/BusTable.ts';
-import { ENTRY_COLUMN, lowestColumn, MessageType, type BusMessage } from '../../cluster/message.ts';
+import { NodeFlag, processOf } from '../../cluster/nodeTable/BusTable.ts';
+import {
+  ENTRY_COLUMN,
+  lowestColumn,
+  MessageType,
+  type BusMessage,
+} from '../../cluster/bus/message.ts';
 import type { World } from '../../kernel/World.ts';
-import type { Reply } from '../../server/Reply.ts';
+import type { Reply } from '../../server/resp/Reply.ts';
 
 const BUS_KINDS: Readonly<Record<number, number>> = {
   [MessageType.ping]: PacketKind.ping,

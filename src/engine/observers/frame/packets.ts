@@ -2,8 +2,8 @@
 import { isSentinel } from '../../../protocol/deployment.ts';
 import { SOCKET_FIELDS, SocketField } from '../../network/Network.ts';
 import { CLIENT_END, PacketField, PacketKind } from '../../../protocol/Frame.ts';
-import { processOf } from '../../cluster/BusTable.ts';
-import { MessageType } from '../../cluster/message.ts';
+import { processOf } from '../../cluster/nodeTable/BusTable.ts';
+import { MessageType } from '../../cluster/bus/message.ts';
 import { firstFailedIn } from '../../cluster/socketless/expandGossip.ts';
 import {
   HeartbeatField,

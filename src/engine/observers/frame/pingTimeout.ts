@@ -8,7 +8,7 @@ import {
   NONE,
   PENDING_MIN,
   processOf,
-} from '../../cluster/BusTable.ts';
+} from '../../cluster/nodeTable/BusTable.ts';
 import type { ClusterState } from '../../cluster/ClusterState.ts';
 import type { World } from '../../kernel/World.ts';
 import { virtualUs } from '../../topology/identity.ts';

@@ -4,7 +4,7 @@ import { isOperatorLine } from '../../../protocol/isOperatorLine.ts';
 import type { ConsoleCommand } from '../../../protocol/WorldInput.ts';
 import { nodeAt } from '../../connections/endpoints.ts';
 import type { World } from '../../kernel/World.ts';
-import { commandOf, findCommand } from '../../server/dispatch.ts';
+import { commandOf, findCommand } from '../../server/dispatch/dispatch.ts';
 import { trackerOf } from '../../server/tracking/trackers.ts';
 
 /**

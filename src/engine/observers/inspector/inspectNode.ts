@@ -10,11 +10,11 @@ import type { InspectAnswer, InspectTopic } from '../../../protocol/Inspection.t
 import type { ScriptViews } from '../../../protocol/ScriptView.ts';
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
 import { unreachable } from '../../../base/assert.ts';
-import { genNodesDescription } from '../../cluster/describe.ts';
+import { genNodesDescription } from '../../cluster/commands/describe.ts';
 import { infoText } from '../../commands/info/info.ts';
 import type { World } from '../../kernel/World.ts';
 import { kitOf } from '../../server/kit.ts';
-import { loggedBefore } from '../../server/logFile.ts';
+import { loggedBefore } from '../../server/lifecycle/logFile.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { queueViews } from './queueViews.ts';
 import { savedFiles } from './savedFiles.ts';

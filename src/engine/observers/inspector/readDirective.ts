@@ -3,9 +3,9 @@
  * called.
  */
 import type { DirectiveVerdict } from '../../../protocol/Directives.ts';
-import { findConfig } from '../../server/config.ts';
-import { parseConfig } from '../../server/configValue.ts';
-import { isFileLine } from '../../server/fileLine.ts';
+import { findConfig } from '../../server/config/config.ts';
+import { parseConfig } from '../../server/config/configValue.ts';
+import { isFileLine } from '../../server/config/fileLine.ts';
 import { tablesNamed } from '../../server/tables.ts';
 import { lineRefusal } from './tableHelp.ts';
 import {

@@ -1,12 +1,12 @@
 /** The nodes.conf of a process that has exited, which it will load when it restarts. */
 import { SLOT_COUNT } from '../../../base/slotCount.ts';
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
-import type { Address } from '../../cluster/addresses.ts';
-import { NONE, NodeFlag, nodeId } from '../../cluster/BusTable.ts';
-import { addressText, representNodeFlags } from '../../cluster/describe.ts';
-import { busSecretOf } from '../../cluster/foreignPeers.ts';
+import type { Address } from '../../cluster/membership/addresses.ts';
+import { NONE, NodeFlag, nodeId } from '../../cluster/nodeTable/BusTable.ts';
+import { addressText, representNodeFlags } from '../../cluster/commands/describe.ts';
+import { busSecretOf } from '../../cluster/bus/foreignPeers.ts';
 import type { SavedConfig, SavedNode } from '../../cluster/savedConfig.ts';
-import { hasSlot } from '../../cluster/slotSets.ts';
+import { hasSlot } from '../../cluster/slots/slotSets.ts';
 import type { World } from '../../kernel/World.ts';
 
 export function savedNodesText(world: World, node: NodeIndex): string {

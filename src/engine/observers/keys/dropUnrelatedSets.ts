@@ -1,5 +1,5 @@
 import type { Inode } from '../../disk/Disk.ts';
-import { StreamEntries } from '../../server/StreamEntries.ts';
+import { StreamEntries } from '../../server/propagation/StreamEntries.ts';
 
 /**
  * Removes the SET commands that cannot affect `keys` from a copy of an AOF. A workload appends

@@ -3,8 +3,8 @@ import { shorten } from '../../../base/shorten.ts';
 import { decodeUtf8 } from '../../clients/console.ts';
 import type { Database } from '../../keyspace/Database.ts';
 import { isString, textOf, typeName, type Entry } from '../../keyspace/Entry.ts';
-import { keyPositions } from '../../server/commandKeys.ts';
-import { findCommand } from '../../server/dispatch.ts';
+import { keyPositions } from '../../server/dispatch/commandKeys.ts';
+import { findCommand } from '../../server/dispatch/dispatch.ts';
 
 const TEXT_CHARS_MAX = 48;
 /** Enough bytes for more than `TEXT_CHARS_MAX` characters of UTF-8. */

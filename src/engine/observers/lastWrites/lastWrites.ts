@@ -15,7 +15,7 @@ import { countIfAny, type WriteCounts } from '../../ledger/countWrites.ts';
 import { commonPosition, Lineage } from '../../ledger/Lineage.ts';
 import { nowMs } from '../../ledger/roleTerms.ts';
 import { skippedEntries } from '../../ledger/skippedWrites.ts';
-import { provenanceOf } from '../../server/provenance.ts';
+import { provenanceOf } from '../../server/propagation/provenance.ts';
 import { EntryFlag, type WriteLog } from '../../ledger/WriteLog.ts';
 import { addSpan, type WriteSpan } from '../../ledger/WriteSpan.ts';
 import { chooseWrites, type Choice, type ChosenWrite } from './chooseWrites.ts';

@@ -4,8 +4,8 @@
  */
 import { isAlive, members, type Member } from '../../checkers/members.ts';
 import { runningJobs } from '../../cluster/atomic/MigrationState.ts';
-import { cellOf, NONE, NodeFlag, processOf } from '../../cluster/BusTable.ts';
-import { announcedOffset } from '../../cluster/slotsReply.ts';
+import { cellOf, NONE, NodeFlag, processOf } from '../../cluster/nodeTable/BusTable.ts';
+import { announcedOffset } from '../../cluster/commands/slotsReply.ts';
 import { firstReason, type Side } from './Side.ts';
 
 export function whyClusterUnsettled(side: Side): string | null {

@@ -6,7 +6,7 @@
  * replaced them.
  */
 import { holdsData } from '../../../protocol/deployment.ts';
-import { processOf } from '../../cluster/BusTable.ts';
+import { processOf } from '../../cluster/nodeTable/BusTable.ts';
 import { openRollout } from '../../kernel/SupervisorState.ts';
 import type { World } from '../../kernel/World.ts';
 import { isStillLoading, syncCause } from '../../replication/linkNow.ts';

@@ -5,7 +5,7 @@
  */
 import type { World } from '../../kernel/World.ts';
 import type { Process } from '../../kernel/Process.ts';
-import type { Command } from '../../server/Command.ts';
+import type { Command } from '../../server/dispatch/Command.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { NO_FILES, type Manifest } from './manifest.ts';
 import type { Replay } from './Replay.ts';

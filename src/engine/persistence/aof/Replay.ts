@@ -1,5 +1,5 @@
 /** The progress of loading an AOF, as plain data that is kept between event loop iterations. */
-import type { Client } from '../../server/Client.ts';
+import type { Client } from '../../server/clients/Client.ts';
 import type { RdbImage } from '../PersistenceState.ts';
 import type { AofText } from './readAofText.ts';
 

@@ -1,6 +1,6 @@
 /** The tasks of serverCron for the append-only file. Source: redis 7.0.15, server.c, serverCron. */
 import type { World } from '../../kernel/World.ts';
-import { isPeriod } from '../../server/loop.ts';
+import { isPeriod } from '../../server/eventLoop/loop.ts';
 import { log, type ServerState } from '../../server/ServerState.ts';
 import { mayFork } from '../save.ts';
 import { aofOf } from './AofState.ts';

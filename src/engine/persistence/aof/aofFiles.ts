@@ -14,12 +14,12 @@ import {
   writeFile,
 } from '../../disk/Disk.ts';
 import type { World } from '../../kernel/World.ts';
-import { configBool, configText } from '../../server/config.ts';
+import { configBool, configText } from '../../server/config/config.ts';
 import { machineProfile } from '../../server/MachineProfile.ts';
 import { log, type ServerState } from '../../server/ServerState.ts';
 import { aofOf, hostOfServer } from './AofState.ts';
 import { getAofManifestAsString, type Manifest } from './manifest.ts';
-import type { Skip } from '../../server/provenance.ts';
+import type { Skip } from '../../server/propagation/provenance.ts';
 
 /** The operating system's message for ENOSPC (errno 28). */
 export const NO_SPACE = 'No space left on device';
@@ -40,7 +40,7 @@ export interface RawFile {
 /**
  * Records that the first `end` bytes of a file contain the client writes up to position `stamp` in
  * the write history. The simulation keeps that history to detect lost writes (see
- * `server/provenance.ts`).
+ * `server/propagation/provenance.ts`).
  */
 export interface StampAt {
   readonly end: number;

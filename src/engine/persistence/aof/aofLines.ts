@@ -1,5 +1,5 @@
 /** The AOF fields of INFO persistence. Source: redis 7.0.15, server.c, genRedisInfoString. */
-import { configBool } from '../../server/config.ts';
+import { configBool } from '../../server/config/config.ts';
 import { serverNowUs, type ServerState } from '../../server/ServerState.ts';
 import { createAof } from './AofState.ts';
 

@@ -5,8 +5,8 @@
  */
 import { diskOf, type FileValue, type Inode } from '../../disk/Disk.ts';
 import type { World } from '../../kernel/World.ts';
-import type { Command } from '../../server/Command.ts';
-import type { StreamEntries } from '../../server/StreamEntries.ts';
+import type { Command } from '../../server/dispatch/Command.ts';
+import type { StreamEntries } from '../../server/propagation/StreamEntries.ts';
 import type { RdbContent } from '../PersistenceState.ts';
 import { rdbFilePieces } from '../rdbFile.ts';
 import { isRaw } from './aofFiles.ts';

@@ -6,9 +6,9 @@
 import { appendToFile, openToAppend } from '../../disk/appending.ts';
 import { removeFile, renameFile, syncDirectory, syncFile, writeFile } from '../../disk/Disk.ts';
 import type { World } from '../../kernel/World.ts';
-import { configBool } from '../../server/config.ts';
+import { configBool } from '../../server/config/config.ts';
 import type { ServerState } from '../../server/ServerState.ts';
-import { StreamEntries } from '../../server/StreamEntries.ts';
+import { StreamEntries } from '../../server/propagation/StreamEntries.ts';
 import type { RdbImage } from '../PersistenceState.ts';
 import { hostOfServer } from './AofState.ts';
 import { aofPath } from './aofFiles.ts';

@@ -5,7 +5,7 @@
  * loadSingleAppendOnlyFile.
  */
 import type { Rules } from '../../../protocol/servers/profiles.ts';
-import type { ErrorReply } from '../../server/Reply.ts';
+import type { ErrorReply } from '../../server/resp/Reply.ts';
 import { fileSize } from '../../disk/appending.ts';
 import type { World } from '../../kernel/World.ts';
 import type { ServerState } from '../../server/ServerState.ts';

@@ -4,9 +4,9 @@
  * Differs from Redis: other clients wait during the load instead of getting LOADING. Source: redis
  * 7.0.15, debug.c, debugCommand.
  */
-import type { Call } from '../../server/CommandSpec.ts';
-import type { DebugCommand } from '../../server/DebugCommand.ts';
-import { NO_REPLY, OK, type NoReply, type Reply } from '../../server/Reply.ts';
+import type { Call } from '../../server/dispatch/CommandSpec.ts';
+import type { DebugCommand } from '../../server/dispatch/DebugCommand.ts';
+import { NO_REPLY, OK, type NoReply, type Reply } from '../../server/resp/Reply.ts';
 import { log } from '../../server/ServerState.ts';
 import { clearDataset } from '../dataset.ts';
 import { flushAppendOnlyFile } from './flushAppendOnlyFile.ts';

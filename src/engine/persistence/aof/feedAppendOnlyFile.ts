@@ -5,12 +5,12 @@
  * Source: redis 7.0.15, aof.c, feedAppendOnlyFile, genAofTimestampAnnotationIfNeeded.
  */
 import type { World } from '../../kernel/World.ts';
-import { markActive } from '../../server/activity.ts';
-import { asCommand, type Command } from '../../server/Command.ts';
-import { configBool } from '../../server/config.ts';
+import { markActive } from '../../server/eventLoop/activity.ts';
+import { asCommand, type Command } from '../../server/dispatch/Command.ts';
+import { configBool } from '../../server/config/config.ts';
 import { serverNowUs, type ServerState } from '../../server/ServerState.ts';
 import { aofOf, type AofState } from './AofState.ts';
-import { ANY_DATABASE } from '../../server/propagation.ts';
+import { ANY_DATABASE } from '../../server/propagation/propagation.ts';
 
 /** The prefix of an annotation line. No command starts with it. */
 export const ANNOTATION = '#';

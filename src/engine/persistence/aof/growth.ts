@@ -5,7 +5,7 @@
  * Source: redis 7.0.15, server.c, serverCron; aof.c, aofRewriteLimited.
  */
 import type { World } from '../../kernel/World.ts';
-import { configNumber } from '../../server/config.ts';
+import { configNumber } from '../../server/config/config.ts';
 import { log, type ServerState } from '../../server/ServerState.ts';
 import type { AofState } from './AofState.ts';
 

@@ -7,9 +7,9 @@
  * loadDataFromDisk.
  */
 import type { World } from '../../kernel/World.ts';
-import { AOF_CLIENT_ID, createClient, type Client } from '../../server/Client.ts';
-import { updateClock } from '../../server/clock.ts';
-import { configNumber } from '../../server/config.ts';
+import { AOF_CLIENT_ID, createClient, type Client } from '../../server/clients/Client.ts';
+import { updateClock } from '../../server/eventLoop/clock.ts';
+import { configNumber } from '../../server/config/config.ts';
 import { machineProfile } from '../../server/MachineProfile.ts';
 import { log, serverNowUs, type ServerState } from '../../server/ServerState.ts';
 import { firstInBoth, keyCount, loadDataset, mergeDataset } from '../dataset.ts';

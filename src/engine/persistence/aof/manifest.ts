@@ -4,7 +4,7 @@
  *
  * Source: redis 7.0.15, aof.c, aofLoadManifestFromFile, getAofManifestAsString.
  */
-import { quoteBytes } from '../../server/quoteBytes.ts';
+import { quoteBytes } from '../../server/resp/quoteBytes.ts';
 import { splitWords } from '../../../base/splitWords.ts';
 
 export interface AofFile {

@@ -6,7 +6,7 @@
  */
 import { pathOf, readFile, renameFile } from '../../disk/Disk.ts';
 import type { World } from '../../kernel/World.ts';
-import { configText } from '../../server/config.ts';
+import { configText } from '../../server/config/config.ts';
 import { log, type ServerState } from '../../server/ServerState.ts';
 import { exitWithLog } from '../rawRdb.ts';
 import { hostOfServer, type AofState } from './AofState.ts';

@@ -5,10 +5,10 @@
  */
 import { diskOf, readFile } from '../../disk/Disk.ts';
 import type { World } from '../../kernel/World.ts';
-import type { Command } from '../../server/Command.ts';
-import { configNumber } from '../../server/config.ts';
+import type { Command } from '../../server/dispatch/Command.ts';
+import { configNumber } from '../../server/config/config.ts';
 import { log, serverNowUs, type ServerState } from '../../server/ServerState.ts';
-import type { StreamEntries } from '../../server/StreamEntries.ts';
+import type { StreamEntries } from '../../server/propagation/StreamEntries.ts';
 import type { RdbImage } from '../PersistenceState.ts';
 import { exitWithLog } from '../rawRdb.ts';
 import { logHeader } from '../rdbLog.ts';

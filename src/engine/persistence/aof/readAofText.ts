@@ -3,7 +3,7 @@
  *
  * Source: redis 7.0.15, aof.c, loadSingleAppendOnlyFile.
  */
-import type { Command } from '../../server/Command.ts';
+import type { Command } from '../../server/dispatch/Command.ts';
 
 export interface AofText {
   readonly commands: readonly Command[];

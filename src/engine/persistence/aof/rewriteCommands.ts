@@ -10,7 +10,7 @@ import { List } from '../../keyspace/List.ts';
 import { SetValue } from '../../keyspace/SetValue.ts';
 import { SortedSet } from '../../keyspace/SortedSet.ts';
 import { Stream } from '../../keyspace/stream/Stream.ts';
-import { asCommand, type Command } from '../../server/Command.ts';
+import { asCommand, type Command } from '../../server/dispatch/Command.ts';
 import type { DatasetSnapshot } from '../dataset.ts';
 import { rewriteStreamObject } from './rewriteStreamObject.ts';
 import type { Rules } from '../../../protocol/servers/profiles.ts';

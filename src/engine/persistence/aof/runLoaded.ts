@@ -6,15 +6,15 @@
  */
 import type { Process } from '../../kernel/Process.ts';
 import type { World } from '../../kernel/World.ts';
-import type { Call } from '../../server/CommandSpec.ts';
-import type { Command } from '../../server/Command.ts';
-import { commandOf, noteError } from '../../server/dispatch.ts';
-import { beginUnit, endCommand, recordEffects } from '../../server/propagation.ts';
-import { panicIfConfigured } from '../../server/propagationError.ts';
-import { isError } from '../../server/Reply.ts';
+import type { Call } from '../../server/dispatch/CommandSpec.ts';
+import type { Command } from '../../server/dispatch/Command.ts';
+import { commandOf, noteError } from '../../server/dispatch/dispatch.ts';
+import { beginUnit, endCommand, recordEffects } from '../../server/propagation/propagation.ts';
+import { panicIfConfigured } from '../../server/propagation/propagationError.ts';
+import { isError } from '../../server/resp/Reply.ts';
 import { rulesOf } from '../../server/profile.ts';
 import type { ServerState } from '../../server/ServerState.ts';
-import { queueMultiCommand } from '../../server/transaction.ts';
+import { queueMultiCommand } from '../../server/clients/transaction.ts';
 import { exitWithLog } from '../rawRdb.ts';
 import { unknownWord } from './damage.ts';
 import { ANNOTATION } from './feedAppendOnlyFile.ts';

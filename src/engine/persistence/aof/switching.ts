@@ -8,8 +8,8 @@
  */
 import type { World } from '../../kernel/World.ts';
 import { noteChild } from '../../database/keyspaceSlice.ts';
-import { configBool } from '../../server/config.ts';
-import { exitFatally } from '../../server/fatalExit.ts';
+import { configBool } from '../../server/config/config.ts';
+import { exitFatally } from '../../server/lifecycle/fatalExit.ts';
 import { log, type ServerState } from '../../server/ServerState.ts';
 import { aofOf, type AofState } from './AofState.ts';
 import { delHistoryFiles } from './aofFiles.ts';

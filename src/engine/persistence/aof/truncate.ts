@@ -7,9 +7,9 @@
  */
 import { diskOf } from '../../disk/Disk.ts';
 import type { World } from '../../kernel/World.ts';
-import { configBool } from '../../server/config.ts';
+import { configBool } from '../../server/config/config.ts';
 import { log, serverNowUs, type ServerState } from '../../server/ServerState.ts';
-import { discardTransaction } from '../../server/transaction.ts';
+import { discardTransaction } from '../../server/clients/transaction.ts';
 import { exitWithLog } from '../rawRdb.ts';
 import { aofOf, hostOfServer } from './AofState.ts';
 import { aofPath } from './aofFiles.ts';
@@ -17,7 +17,7 @@ import { fileText } from './aofText.ts';
 import { cutShort, malformed, NOT_THE_LAST } from './damage.ts';
 import type { OpenFile, Replay } from './Replay.ts';
 import { fileProvenance, overwriteWithBytes } from '../fileProvenance.ts';
-import { NO_PROVENANCE } from '../../server/provenance.ts';
+import { NO_PROVENANCE } from '../../server/propagation/provenance.ts';
 
 /**
  * Handles the end of an AOF file that is being loaded.

@@ -1,7 +1,7 @@
 /** Checks whether a server could start from an AOF directory, without loading it. */
 import type { UploadedFile } from '../../../protocol/WorldInput.ts';
-import { configBool } from '../../server/config.ts';
-import { commandOf } from '../../server/dispatch.ts';
+import { configBool } from '../../server/config/config.ts';
+import { commandOf } from '../../server/dispatch/dispatch.ts';
 import { rulesOf } from '../../server/profile.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { cutShort, malformed, NOT_THE_LAST, unknownWord } from './damage.ts';

@@ -3,8 +3,8 @@
  * luaReplyToRedisReply, luaCallFunction.
  */
 import { cString } from '../../../base/cString.ts';
-import { asCounted } from '../../server/countError.ts';
-import { error, type ErrorReply, type Reply } from '../../server/Reply.ts';
+import { asCounted } from '../../server/statistics/countError.ts';
+import { error, type ErrorReply, type Reply } from '../../server/resp/Reply.ts';
 import { STACK_MAX } from '../lua/libraries/arguments.ts';
 import { plainText } from '../lua/libraries/base.ts';
 import { allocate, Bytes, counted, FatalError } from '../lua/meter.ts';

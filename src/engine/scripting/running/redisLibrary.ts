@@ -4,9 +4,9 @@
 import { must } from '../../../base/assert.ts';
 import { cString } from '../../../base/cString.ts';
 import { digestHex, sha1 } from '../../../base/sha1.ts';
-import { asCommand } from '../../server/Command.ts';
-import { commandOf } from '../../server/dispatch.ts';
-import { isError } from '../../server/Reply.ts';
+import { asCommand } from '../../server/dispatch/Command.ts';
+import { commandOf } from '../../server/dispatch/dispatch.ts';
+import { isError } from '../../server/resp/Reply.ts';
 import { log as logLine, logAt, serverNowUs } from '../../server/ServerState.ts';
 import { argumentError, intAt, type Members } from '../lua/libraries/arguments.ts';
 import { spend } from '../lua/meter.ts';

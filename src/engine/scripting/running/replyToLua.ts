@@ -3,7 +3,7 @@
  * redisProtocolToLuaType.
  */
 import { cString } from '../../../base/cString.ts';
-import type { Reply } from '../../server/Reply.ts';
+import type { Reply } from '../../server/resp/Reply.ts';
 import { counted } from '../lua/meter.ts';
 import { readNumber } from '../lua/numbers.ts';
 import { listOf, newTable, rawSet, recordOf } from '../lua/table.ts';

@@ -13,20 +13,25 @@ import { must } from '../../../base/assert.ts';
 import { usedMemory } from '../../database/snapshot.ts';
 import type { World } from '../../kernel/World.ts';
 import { SOCKET_FIELDS, SocketField } from '../../network/Network.ts';
-import { blockClient, noteServed, unblockClient } from '../../server/blocked.ts';
-import type { Call } from '../../server/CommandSpec.ts';
-import { configNumber } from '../../server/config.ts';
-import { countError } from '../../server/countError.ts';
+import { blockClient, noteServed, unblockClient } from '../../server/clients/blocked.ts';
+import type { Call } from '../../server/dispatch/CommandSpec.ts';
+import { configNumber } from '../../server/config/config.ts';
+import { countError } from '../../server/statistics/countError.ts';
 import { SocketRole } from '../../server/Extension.ts';
 import { kit } from '../../server/kit.ts';
 import { tablesOf } from '../../server/tables.ts';
-import { processEventsWhileBlocked } from '../../server/loop.ts';
+import { processEventsWhileBlocked } from '../../server/eventLoop/loop.ts';
 import { machineProfile } from '../../server/MachineProfile.ts';
-import { addReply } from '../../server/output.ts';
-import { beginUnit, endUnit, preventPropagation, swapEffects } from '../../server/propagation.ts';
-import { isError, NO_REPLY, type NoReply, type Reply } from '../../server/Reply.ts';
+import { addReply } from '../../server/clients/output.ts';
+import {
+  beginUnit,
+  endUnit,
+  preventPropagation,
+  swapEffects,
+} from '../../server/propagation/propagation.ts';
+import { isError, NO_REPLY, type NoReply, type Reply } from '../../server/resp/Reply.ts';
 import { log, serverNowUs, type ServerState } from '../../server/ServerState.ts';
-import { awaitOwnWork } from '../../server/systemCall.ts';
+import { awaitOwnWork } from '../../server/eventLoop/systemCall.ts';
 import { killCommandOf, noteScriptOver, noteScriptSlow, resumeExec } from '../busy.ts';
 import { LuaState } from '../lua/LuaState.ts';
 import { beyondLimit, meter } from '../lua/meter.ts';

@@ -1,4 +1,4 @@
-import { error, OK, type Reply } from '../../server/Reply.ts';
+import { error, OK, type Reply } from '../../server/resp/Reply.ts';
 import { flushConfig } from '../configFile.ts';
 import type { Sentinel } from '../SentinelState.ts';
 

@@ -4,7 +4,7 @@
  *
  * Source: redis 7.0.15, sentinel.c, addReplySentinelRedisInstance. Rule SC1 in sentinel/SPEC.md.
  */
-import type { Reply } from '../../server/Reply.ts';
+import type { Reply } from '../../server/resp/Reply.ts';
 import { announceAddress } from '../addresses.ts';
 import {
   Flag,

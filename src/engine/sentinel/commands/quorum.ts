@@ -6,8 +6,8 @@
  * in sentinel/SPEC.md.
  */
 import { parseInteger } from '../../keyspace/integers.ts';
-import { Errors } from '../../server/errors.ts';
-import { error, type Reply } from '../../server/Reply.ts';
+import { Errors } from '../../server/resp/errors.ts';
+import { error, type Reply } from '../../server/resp/Reply.ts';
 import { createAddress, addressOrHostnameEqual } from '../addresses.ts';
 import { Flag, has, type Master, type Sentinel } from '../SentinelState.ts';
 import { majorityOf, voteLeader } from '../votes.ts';

@@ -6,10 +6,10 @@
  */
 import { matchGlob } from '../../keyspace/glob.ts';
 import { parseInteger } from '../../keyspace/integers.ts';
-import { configText, writableConfig } from '../../server/config.ts';
-import { printableArgument } from '../../server/errors.ts';
+import { configText, writableConfig } from '../../server/config/config.ts';
+import { printableArgument } from '../../server/resp/errors.ts';
 import { rulesOf } from '../../server/profile.ts';
-import { error, type ErrorReply, type Reply } from '../../server/Reply.ts';
+import { error, type ErrorReply, type Reply } from '../../server/resp/Reply.ts';
 import { closeLink } from '../links.ts';
 import type { Sentinel } from '../SentinelState.ts';
 import { flushConfigAndReply } from './flushConfigAndReply.ts';

@@ -4,8 +4,8 @@
  *
  * Differs from Redis: COMMAND DOCS shows neither their complexity nor their arguments.
  */
-import type { CommandSpec } from '../../server/CommandSpec.ts';
-import { error } from '../../server/Reply.ts';
+import type { CommandSpec } from '../../server/dispatch/CommandSpec.ts';
+import { error } from '../../server/resp/Reply.ts';
 
 type SubcommandInfo = readonly [arity: number, since: string, summary: string, syntax: string];
 

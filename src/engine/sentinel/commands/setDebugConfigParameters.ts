@@ -4,8 +4,8 @@
  * Source: redis 7.0.15, sentinel.c, sentinelSetDebugConfigParameters. Rule SC9 in sentinel/SPEC.md.
  */
 import { parseInteger } from '../../keyspace/integers.ts';
-import { printableArgument } from '../../server/errors.ts';
-import { error, OK, type Reply } from '../../server/Reply.ts';
+import { printableArgument } from '../../server/resp/errors.ts';
+import { error, OK, type Reply } from '../../server/resp/Reply.ts';
 import type { Periods } from '../periods.ts';
 import type { Sentinel } from '../SentinelState.ts';
 

@@ -5,8 +5,8 @@
  * Source: redis 7.0.15, sentinel.c, sentinelSetCommand. Rule SC7 in sentinel/SPEC.md.
  */
 import { parseInteger } from '../../keyspace/integers.ts';
-import { printableArgument } from '../../server/errors.ts';
-import { error, type ErrorReply, type Reply } from '../../server/Reply.ts';
+import { printableArgument } from '../../server/resp/errors.ts';
+import { error, type ErrorReply, type Reply } from '../../server/resp/Reply.ts';
 import { flushConfig } from '../configFile.ts';
 import { instanceText, sentinelEvent } from '../events.ts';
 import { closeLink } from '../links.ts';

@@ -1,7 +1,7 @@
 /** Parses numbers and options from a command's arguments, with Redis's errors. */
 import { parseInteger } from '../../keyspace/integers.ts';
-import { Errors, printableArgument } from '../errors.ts';
-import { error, type ErrorReply } from '../Reply.ts';
+import { Errors, printableArgument } from '../resp/errors.ts';
+import { error, type ErrorReply } from '../resp/Reply.ts';
 
 /**
  * Parses an integer within inclusive bounds. Otherwise returns the error `text`, or Redis's default

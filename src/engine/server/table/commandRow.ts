@@ -4,9 +4,9 @@
  */
 import { must } from '../../../base/assert.ts';
 import type { ServerProfile } from '../../../protocol/servers/profiles.ts';
-import type { CommandFlag } from '../Command.ts';
-import type { CommandSpec } from '../CommandSpec.ts';
-import { error } from '../Reply.ts';
+import type { CommandFlag } from '../dispatch/Command.ts';
+import type { CommandSpec } from '../dispatch/CommandSpec.ts';
+import { error } from '../resp/Reply.ts';
 import { commandFacts, firstFacts, type CommandFacts } from './commandFacts.ts';
 import { helpReply } from './helpReply.ts';
 import { movableKeys } from './movableKeys.ts';

@@ -1,5 +1,5 @@
 /** The reply to `<command> HELP`, with one status reply per line. */
-import type { Reply } from '../Reply.ts';
+import type { Reply } from '../resp/Reply.ts';
 import { HELP_LINES } from './helpLines.table.ts';
 
 export function helpReply(command: string): Reply {

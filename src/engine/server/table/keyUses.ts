@@ -4,8 +4,8 @@
  * Source: redis 7.0.15, db.c, getKeysFromCommandWithSpecs, setGetKeys, bitfieldGetKeys,
  * sortGetKeys, georadiusGetKeys.
  */
-import { keyPositions } from '../commandKeys.ts';
-import type { CommandSpec } from '../CommandSpec.ts';
+import { keyPositions } from '../dispatch/commandKeys.ts';
+import type { CommandSpec } from '../dispatch/CommandSpec.ts';
 import { isOption } from './arguments.ts';
 import { keysBySpecs, type SpecKey } from './movableKeys.ts';
 

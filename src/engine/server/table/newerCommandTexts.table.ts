@@ -5,7 +5,7 @@
 import { profileNamed, PROFILES, RULES } from '../../../protocol/servers/profiles.ts';
 import { historyOf, rowsInRelease, type History } from '../../../protocol/servers/releases.ts';
 import type { ServerName } from '../../../protocol/servers/serverNames.ts';
-import type { CommandSpec } from '../CommandSpec.ts';
+import type { CommandSpec } from '../dispatch/CommandSpec.ts';
 import { commandTexts, type CommandTexts } from './commandTexts.table.ts';
 
 /** `since` is the version that COMMAND DOCS reports on each product. */

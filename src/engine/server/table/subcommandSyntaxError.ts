@@ -1,6 +1,6 @@
 /** The error for a subcommand whose arguments are invalid in a way that the arity check misses. */
-import { printableArgument } from '../errors.ts';
-import { error, type ErrorReply } from '../Reply.ts';
+import { printableArgument } from '../resp/errors.ts';
+import { error, type ErrorReply } from '../resp/Reply.ts';
 
 /** Source: redis 7.0.15, networking.c, addReplySubcommandSyntaxError. */
 export function subcommandSyntaxError(argv: readonly string[]): ErrorReply {

@@ -4,8 +4,8 @@
  * Source: redis 7.0.15, server.c, processCommand, afterCommand; networking.c, resetClient.
  */
 import type { World } from '../../kernel/World.ts';
-import { postponedCommand, type Client } from '../Client.ts';
-import { isScriptClient } from '../scriptClient.ts';
+import { postponedCommand, type Client } from '../clients/Client.ts';
+import { isScriptClient } from '../clients/scriptClient.ts';
 import type { ServerState } from '../ServerState.ts';
 import { trackingLimitUsedSlots } from './invalidate.ts';
 import { trackingHandlePendingKeyInvalidations } from './trackingMessage.ts';

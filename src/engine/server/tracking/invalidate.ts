@@ -8,8 +8,8 @@
 import { nextBelow, randomStream } from '../../../base/random.ts';
 import type { World } from '../../kernel/World.ts';
 import { randomKey } from '../../keyspace/randomKey.ts';
-import { configNumber } from '../config.ts';
-import { currentCommand } from '../propagation.ts';
+import { configNumber } from '../config/config.ts';
+import { currentCommand } from '../propagation/propagation.ts';
 import type { ServerState } from '../ServerState.ts';
 import { sendTrackingMessage, trackingHandlePendingKeyInvalidations } from './trackingMessage.ts';
 import { NO_CLIENT, type Invalidated, type Tracker, type TrackingSlice } from './TrackingState.ts';

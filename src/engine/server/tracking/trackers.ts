@@ -4,10 +4,10 @@
  * Source: redis 7.0.15, tracking.c, enableTracking, disableTracking, trackingRememberKeys.
  */
 import { ChunkedMap } from '../../../base/ChunkedMap.ts';
-import type { Client } from '../Client.ts';
-import { keyPositions } from '../commandKeys.ts';
-import { hasFlag, runsScript, type Call, type CommandSpec } from '../CommandSpec.ts';
-import { isScriptClient } from '../scriptClient.ts';
+import type { Client } from '../clients/Client.ts';
+import { keyPositions } from '../dispatch/commandKeys.ts';
+import { hasFlag, runsScript, type Call, type CommandSpec } from '../dispatch/CommandSpec.ts';
+import { isScriptClient } from '../clients/scriptClient.ts';
 import type { ServerState } from '../ServerState.ts';
 import { NO_CLIENT, type Tracker, type TrackingSlice } from './TrackingState.ts';
 

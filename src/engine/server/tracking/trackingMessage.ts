@@ -6,8 +6,8 @@
  * read it if the tracking client uses RESP3. Source: redis 7.0.15, tracking.c, sendTrackingMessage,
  * trackingHandlePendingKeyInvalidations.
  */
-import { charge } from '../charge.ts';
-import { addPush } from '../output.ts';
+import { charge } from '../dispatch/charge.ts';
+import { addPush } from '../clients/output.ts';
 import type { ServerState } from '../ServerState.ts';
 import type { Invalidated, Tracker, TrackingSlice } from './TrackingState.ts';
 

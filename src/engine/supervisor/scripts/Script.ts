@@ -4,7 +4,7 @@
  * the same replies always bring it to the same point.
  */
 import { listIn, textIn, type Answer } from '../../operator/Program.ts';
-import type { MapReply } from '../../server/Reply.ts';
+import type { MapReply } from '../../server/resp/Reply.ts';
 
 export interface Address {
   readonly host: string;

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { clusterOf } from '../../../../src/engine/cluster/ClusterState.ts';
-import { isQuiet } from '../../../../src/engine/cluster/quietNode.ts';
-import { ReportLog } from '../../../../src/engine/cluster/ReportLog.ts';
+import { isQuiet } from '../../../../src/engine/cluster/fastPaths/quietNode.ts';
+import { ReportLog } from '../../../../src/engine/cluster/failureDetection/ReportLog.ts';
 import type { World } from '../../../../src/engine/index.ts';
-import { serverMs } from '../../../../src/engine/server/clock.ts';
+import { serverMs } from '../../../../src/engine/server/eventLoop/clock.ts';
 import type { ServerState } from '../../../../src/engine/server/ServerState.ts';
 import { keepSockets, livedBy, runFor, settledWorld } from '../../../support/settledWorld.ts';
 

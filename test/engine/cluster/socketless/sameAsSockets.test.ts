@@ -3,7 +3,7 @@
  * so changes no time, count, node view or trace event.
  */
 import { describe, expect, test } from 'vitest';
-import { censusOf, takeCensus } from '../../../../src/engine/cluster/census.ts';
+import { censusOf, takeCensus } from '../../../../src/engine/cluster/nodeTable/census.ts';
 import {
   HeartbeatField,
   HEARTBEAT_FIELDS,

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { DOC_ROWS } from '../../../../src/engine/commands/command/commandDocs.table.ts';
 import { commandFacts } from '../../../../src/engine/server/table/commandFacts.ts';
-import type { Reply } from '../../../../src/engine/server/Reply.ts';
+import type { Reply } from '../../../../src/engine/server/resp/Reply.ts';
 import { tablesNamed } from '../../../../src/engine/server/tables.ts';
 import { strangers } from '../../../support/cluster.ts';
 import { oneServer } from '../../../support/oneServer.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { noEffectConfigs } from '../../../../src/engine/commands/config/noEffectConfigs.ts';
 import { tablesNamed } from '../../../../src/engine/server/tables.ts';
-import { configNames, type ConfigSpec } from '../../../../src/engine/server/config.ts';
-import { parseConfig } from '../../../../src/engine/server/configValue.ts';
+import { configNames, type ConfigSpec } from '../../../../src/engine/server/config/config.ts';
+import { parseConfig } from '../../../../src/engine/server/config/configValue.ts';
 import { cluster, strangers } from '../../../support/cluster.ts';
 import { oneServer, type OneServer } from '../../../support/oneServer.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { writableConfig, writableNumbers } from '../../../../src/engine/server/config.ts';
+import { writableConfig, writableNumbers } from '../../../../src/engine/server/config/config.ts';
 import { Servers } from '../../../support/replicationPair.ts';
 
 const DENIED =

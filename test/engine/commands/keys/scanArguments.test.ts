@@ -5,7 +5,7 @@ import {
   scanOptions,
   walkTable,
 } from '../../../../src/engine/commands/keys/scanArguments.ts';
-import type { Call } from '../../../../src/engine/server/CommandSpec.ts';
+import type { Call } from '../../../../src/engine/server/dispatch/CommandSpec.ts';
 
 /** Captured from 7.0.15 with HSCAN. */
 const CURSORS: readonly (readonly [word: string, cursor: number | null])[] = [

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { latencyGraph } from '../../../../src/engine/commands/latency/latencyGraph.ts';
 import { diskOf } from '../../../../src/engine/disk/Disk.ts';
 import { evictionExtension } from '../../../../src/engine/database/evictionExtension.ts';
-import { bulkText, type Reply } from '../../../../src/engine/server/Reply.ts';
+import { bulkText, type Reply } from '../../../../src/engine/server/resp/Reply.ts';
 import { oneServer } from '../../../support/oneServer.ts';
 import { Servers } from '../../../support/replicationPair.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { listsExtension } from '../../../../src/engine/commands/lists/listsExtension.ts';
-import { closeClient } from '../../../../src/engine/server/clients.ts';
-import { NULL_ARRAY } from '../../../../src/engine/server/Reply.ts';
+import { closeClient } from '../../../../src/engine/server/clients/clients.ts';
+import { NULL_ARRAY } from '../../../../src/engine/server/resp/Reply.ts';
 import { oneServer, type OneServer } from '../../../support/oneServer.ts';
 
 function listServer(): OneServer {

@@ -3,7 +3,7 @@
  * against a real server.
  */
 import { expect, test } from 'vitest';
-import { bulkText, type MapReply } from '../../../../src/engine/server/Reply.ts';
+import { bulkText, type MapReply } from '../../../../src/engine/server/resp/Reply.ts';
 import { oneServer } from '../../../support/oneServer.ts';
 
 test('a key takes its entry, its name and its value; in a cluster two pointers more', () => {

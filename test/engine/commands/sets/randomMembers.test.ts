@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { setsExtension } from '../../../../src/engine/commands/sets/members.ts';
-import type { Reply } from '../../../../src/engine/server/Reply.ts';
+import type { Reply } from '../../../../src/engine/server/resp/Reply.ts';
 import { oneServer, type OneServer } from '../../../support/oneServer.ts';
 
 function serverWith(members: readonly string[]): OneServer {

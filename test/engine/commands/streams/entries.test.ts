@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { asCommand } from '../../../../src/engine/server/Command.ts';
-import { runCommand } from '../../../../src/engine/server/dispatch.ts';
+import { asCommand } from '../../../../src/engine/server/dispatch/Command.ts';
+import { runCommand } from '../../../../src/engine/server/dispatch/dispatch.ts';
 import { entries, streamServer } from '../../../support/streamServer.ts';
 
 const MAX = '18446744073709551615';

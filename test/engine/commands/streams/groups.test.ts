@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { NULL_ARRAY } from '../../../../src/engine/server/Reply.ts';
+import { NULL_ARRAY } from '../../../../src/engine/server/resp/Reply.ts';
 import { entries, streamServer, type StreamServer } from '../../../support/streamServer.ts';
 
 /** A stream `s` with `count` entries that group `g` has not read yet. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { zsetsExtension } from '../../../../src/engine/commands/zsets/zsetsExtension.ts';
-import { NULL_ARRAY } from '../../../../src/engine/server/Reply.ts';
+import { NULL_ARRAY } from '../../../../src/engine/server/resp/Reply.ts';
 import { oneServer, type OneServer } from '../../../support/oneServer.ts';
 
 function zsetServer(): OneServer {

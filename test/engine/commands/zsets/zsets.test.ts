@@ -2,7 +2,7 @@ import { assert as check, array, constantFrom, nat, property, record } from 'fas
 import { describe, expect, test } from 'vitest';
 import { setsExtension } from '../../../../src/engine/commands/sets/members.ts';
 import { zsetsExtension } from '../../../../src/engine/commands/zsets/zsetsExtension.ts';
-import type { Reply } from '../../../../src/engine/server/Reply.ts';
+import type { Reply } from '../../../../src/engine/server/resp/Reply.ts';
 import { tableBytes } from '../../../../src/engine/keyspace/memory.ts';
 import { oneServer, type OneServer } from '../../../support/oneServer.ts';
 

@@ -3,8 +3,8 @@ import { copyState } from '../../../../src/base/stateCopy.ts';
 import { evictionExtension } from '../../../../src/engine/database/evictionExtension.ts';
 import { delKeysInSlot } from '../../../../src/engine/database/slotKeys.ts';
 import { keySlot } from '../../../../src/engine/keyspace/keySlot.ts';
-import { closeClient } from '../../../../src/engine/server/clients.ts';
-import { bulkText, OK, QUEUED } from '../../../../src/engine/server/Reply.ts';
+import { closeClient } from '../../../../src/engine/server/clients/clients.ts';
+import { bulkText, OK, QUEUED } from '../../../../src/engine/server/resp/Reply.ts';
 import { oneServer, type OneServer, type OneServerOptions } from '../../../support/oneServer.ts';
 import { Servers } from '../../../support/replicationPair.ts';
 

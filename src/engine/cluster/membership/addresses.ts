@@ -1,0 +1,80 @@
+/**
+ * Interned node addresses: each distinct address gets a numeric ID, so addresses can be stored and
+ * compared as numbers. They are immutable and are never freed, because a simulation has few of
+ * them.
+ *
+ * The address that a node records for a peer may be wrong. Only a connection attempt shows whether
+ * the intended node, or any node, listens there.
+ */
+import { BUS_PORT_OFFSET } from '../../../protocol/busPort.ts';
+import type { Process } from '../../kernel/Process.ts';
+import type { World } from '../../kernel/World.ts';
+
+export interface Address {
+  /**
+   * Empty if unknown (our own IP, or a NOADDR node). In a header, empty means the packet's source
+   * IP.
+   */
+  readonly ip: string;
+  readonly port: number;
+  readonly busPort: number;
+  /** The hostname that the node announces, or empty if there is none. */
+  readonly hostname: string;
+}
+
+export interface AddressBook {
+  rows: Address[];
+  numbers: Map<string, number>;
+}
+
+/** The interned address ID that means that there is no address. */
+export const NO_ADDRESS = 0;
+
+const PORT_MAX = 65_535;
+
+export function createAddressBook(): AddressBook {
+  const book: AddressBook = { rows: [], numbers: new Map() };
+  internAddress(book, { ip: '', port: 0, busPort: 0, hostname: '' });
+  return book;
+}
+
+export function internAddress(book: AddressBook, address: Address): number {
+  const { ip, port, busPort, hostname } = address;
+  const text = `${ip}:${port}@${busPort},${hostname}`;
+  const known = book.numbers.get(text);
+  if (known !== undefined) return known;
+  book.numbers.set(text, book.rows.length);
+  return book.rows.push({ ip, port, busPort, hostname }) - 1;
+}
+
+export function withoutHostname(book: AddressBook, number: number): number {
+  const address = book.rows[number] as Address;
+  return address.hostname === '' ? number : internAddress(book, { ...address, hostname: '' });
+}
+
+/** Whether two addresses have the same IP and ports, ignoring the hostname. */
+export function isSameEndpoint(one: Address, other: Address): boolean {
+  return one.port === other.port && one.busPort === other.busPort && one.ip === other.ip;
+}
+
+/**
+ * The bus port of a node whose client port is `port`. Differs from Redis: if `port` + 10000 is not
+ * a valid port, the bus uses `port` - 10000, whereas Redis refuses to start.
+ */
+function busPortOf(port: number): number {
+  return port + BUS_PORT_OFFSET <= PORT_MAX ? port + BUS_PORT_OFFSET : port - BUS_PORT_OFFSET;
+}
+
+/** A process's `cluster-port`, which is fixed at its first start; 0 if unset. */
+function clusterPortOf({ shared }: World, process: number): number {
+  const { setup, processes } = shared;
+  const own = processes[process]?.config?.['cluster-port'];
+  return Number(own ?? setup.config['cluster-port'] ?? 0);
+}
+
+/** The address on which a process actually listens. */
+export function listenAddressOf(world: World, process: number): Address {
+  const { host, port } = world.processes[process] as Process;
+  const busPort = clusterPortOf(world, process) || busPortOf(port);
+  return { ip: world.hosts[host]?.ip ?? '', port, busPort, hostname: '' };
+}

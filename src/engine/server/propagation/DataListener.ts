@@ -1,0 +1,77 @@
+import type { World } from '../../kernel/World.ts';
+import type { Command } from '../dispatch/Command.ts';
+import type { Call, CommandSpec } from '../dispatch/CommandSpec.ts';
+import type { ServerState } from '../ServerState.ts';
+
+/** A listener for changes to datasets. It never affects the server's behaviour. */
+export interface DataListener {
+  /**
+   * Called when a client's command has changed the dataset, before its reply is queued and its
+   * effects are propagated.
+   */
+  readonly onChange: (call: Call, spec: CommandSpec) => void;
+  /** Called when a command from the master or from the AOF has failed. */
+  readonly onSkipped: (call: Call) => void;
+  /** Called when such a command has run on a dataset that lacks a skipped write, or may come to. */
+  readonly onAppliedAfterSkip: (
+    world: World,
+    server: ServerState,
+    db: number,
+    command: Command,
+  ) => void;
+  /**
+   * Called when MIGRATE sends a key.
+   *
+   * @returns the `Command.stamp` for the RESTORE command, which is used to detect lost writes
+   */
+  readonly onKeySent: (world: World, server: ServerState, db: number, key: string) => number;
+  /** Called when MIGRATE has deleted a key that the target accepted. */
+  readonly onKeyRemoved: (world: World, server: ServerState, db: number, key: string) => void;
+  /**
+   * Called when another master takes over one of this server's slots without a loss of data,
+   * because the slot was being migrated or this server has no keys in it.
+   */
+  readonly onSlotReleased: (world: World, server: ServerState, slot: number) => void;
+  /** Called when the server deletes the keys of a slot that another master has taken. */
+  readonly onSlotDropped: (world: World, server: ServerState, slot: number) => void;
+  /**
+   * Called before the server deletes a slot's keys and propagates the deletion. `wereImported` is
+   * true for the keys of a failed atomic migration.
+   */
+  readonly onSlotTrimmed: (
+    world: World,
+    server: ServerState,
+    slot: number,
+    wereImported: boolean,
+  ) => void;
+  /** Called when the target of an atomic migration has executed a command of the source. */
+  readonly onImported: (world: World, server: ServerState, imported: Imported) => void;
+  /** Called for each slot when the target of an atomic migration has loaded the whole snapshot. */
+  readonly onSlotImported: (
+    world: World,
+    server: ServerState,
+    slot: number,
+    position: number,
+  ) => void;
+}
+
+export interface Imported {
+  readonly slot: number;
+  /** The key that the snapshot has created, or null for a write after the snapshot. */
+  readonly key: string | null;
+  /** The source's position in the write log. */
+  readonly position: number;
+}
+
+export const NO_DATA_LISTENER: DataListener = {
+  onChange: () => undefined,
+  onSkipped: () => undefined,
+  onAppliedAfterSkip: () => undefined,
+  onKeySent: () => 0,
+  onKeyRemoved: () => undefined,
+  onSlotReleased: () => undefined,
+  onSlotDropped: () => undefined,
+  onSlotTrimmed: () => undefined,
+  onImported: () => undefined,
+  onSlotImported: () => undefined,
+};
