@@ -22,7 +22,10 @@ const ROOT_PATTERN = fileURLToPath(new URL('.', import.meta.url))
  * other, so no module is loaded twice.
  */
 const NATIVE_SIMULATION = {
-  execArgv: ['--import', new URL('scripts/registerStripTypes.mjs', import.meta.url).href],
+  execArgv: [
+    '--import',
+    new URL('scripts/typescript/registerStripTypes.mjs', import.meta.url).href,
+  ],
   server: {
     deps: { external: [new RegExp(`${ROOT_PATTERN}/src/(?:${SIMULATION.join('|')})/.*[.]ts$`)] },
   },
@@ -33,7 +36,7 @@ const expect = { poll: { timeout: 30_000 } };
 
 const unhandledErrors: unknown[] = [];
 
-/** An error outside any test fails the run, but the JSON report omits it. `scripts/tally.mjs` reads this file to name it. */
+/** An error outside any test fails the run, but the JSON report omits it. `scripts/test/tally.mjs` reads this file to name it. */
 function saveUnhandledError(error: object): void {
   const path = process.env['SLOTSCOPE_UNHANDLED_ERRORS'];
   const { message, stack } = error as Error;

@@ -6,7 +6,7 @@
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { readCommandLine } from '../src/cli/arguments.mjs';
-import { runTool } from './run.mjs';
+import { runTool } from '../bin/run.mjs';
 
 const SPECS = /** @type {const} */ ({ url: { kind: 'text' }, course: { kind: 'text' } });
 

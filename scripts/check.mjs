@@ -3,7 +3,7 @@
  * failed checks at the end. `--static` leaves out the unit tests.
  */
 import { readOptions } from '../src/cli/arguments.mjs';
-import { runTool } from './run.mjs';
+import { runTool } from '../bin/run.mjs';
 
 const FOLDERS = ['src', 'test', 'scripts', 'tools'];
 const FILES = [...FOLDERS, 'vite.config.ts', 'vitest.config.ts', 'playwright.config.ts'];

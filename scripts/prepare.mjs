@@ -4,13 +4,13 @@
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { ROOT } from './run.mjs';
+import { ROOT } from '../bin/run.mjs';
 
 // Skip the build if the development dependencies are not installed. The build scripts import those
 // dependencies, so they are loaded only after this check.
 if (existsSync(join(ROOT, 'node_modules/vite'))) {
-  const { ensurePageIsBuilt } = await import('./buildPage.mjs');
-  const { bundlePackage } = await import('./bundleNode.mjs');
+  const { ensurePageIsBuilt } = await import('./build/buildPage.mjs');
+  const { bundlePackage } = await import('./build/bundleNode.mjs');
   if (!(await ensurePageIsBuilt())) process.exit(1);
   await bundlePackage();
 }

@@ -7,10 +7,10 @@
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { ensurePageIsBuilt } from './buildPage.mjs';
-import { bundleNode } from './bundleNode.mjs';
-import { endWithNpm } from './endWithNpm.mjs';
-import { ROOT, run } from './run.mjs';
+import { ensurePageIsBuilt } from './build/buildPage.mjs';
+import { bundleNode } from './build/bundleNode.mjs';
+import { endWithNpm } from '../bin/endWithNpm.mjs';
+import { ROOT, run } from '../bin/run.mjs';
 
 const args = process.argv.slice(2);
 const at = args.findIndex((argument) => !argument.startsWith('-'));

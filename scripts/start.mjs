@@ -2,9 +2,9 @@
  * `npm start`: builds the page if it is missing or stale, serves it and prints its URL. `-- --host`
  * also serves other devices.
  */
-import { DIST, ensurePageIsBuilt } from './buildPage.mjs';
-import { endWithNpm } from './endWithNpm.mjs';
-import { readServeOptions, servePage } from './servePage.mjs';
+import { DIST, ensurePageIsBuilt } from './build/buildPage.mjs';
+import { endWithNpm } from '../bin/endWithNpm.mjs';
+import { readServeOptions, servePage } from '../bin/servePage.mjs';
 
 endWithNpm();
 const options = readServeOptions(process.argv.slice(2));

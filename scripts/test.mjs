@@ -6,15 +6,15 @@
  * folders or parts of their names. `-t` selects one test by name.
  */
 import { spawnSync } from 'node:child_process';
-import { ensurePageIsBuilt } from './buildPage.mjs';
-import { ensureChromium } from './chromium.mjs';
-import { isInSuite, testFiles } from './suites.mjs';
-import { brokenStage, NO_TESTS, printTally, tallyPlaywright, tallyVitest } from './tally.mjs';
-import { planOf, stageOf, STAGES } from './testPlan.mjs';
+import { ensurePageIsBuilt } from './build/buildPage.mjs';
+import { ensureChromium } from './test/chromium.mjs';
+import { isInSuite, testFiles } from './test/suites.mjs';
+import { brokenStage, NO_TESTS, printTally, tallyPlaywright, tallyVitest } from './test/tally.mjs';
+import { planOf, stageOf, STAGES } from './test/testPlan.mjs';
 
 /**
- * @typedef {import('./tally.mjs').Choice} Choice
- * @typedef {import('./testPlan.mjs').Stage} Stage
+ * @typedef {import('./test/tally.mjs').Choice} Choice
+ * @typedef {import('./test/testPlan.mjs').Stage} Stage
  */
 
 const REDIS_VERSION = '7.0.15';
@@ -22,7 +22,7 @@ const REDIS_VERSION = '7.0.15';
 /**
  * @param {Stage} stage
  * @param {Choice} choice
- * @returns {Promise<import('./tally.mjs').Tally>}
+ * @returns {Promise<import('./test/tally.mjs').Tally>}
  */
 async function tallyStage(stage, choice) {
   if (stage !== 'e2e') return tallyVitest(stage, choice);
@@ -37,7 +37,7 @@ function hasRedis() {
 }
 
 /**
- * @param {import('./testPlan.mjs').Plan} plan
+ * @param {import('./test/testPlan.mjs').Plan} plan
  * @returns {[Stage, Choice][]}
  */
 function choicesOf({ stages, name, suite }) {

@@ -8,7 +8,7 @@
  */
 declare const self: ServiceWorkerGlobalScope;
 
-/** Written by `scripts/offlineFiles.mjs`. */
+/** Written by `tools/vite/offlineFiles.mjs`. */
 const BUILD = JSON.parse('{"OFFLINE_FILES":""}') as {
   /** The page contains this ID. */
   readonly id: string;

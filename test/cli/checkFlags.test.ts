@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { bundlePackage } from '../../scripts/bundleNode.mjs';
+import { bundlePackage } from '../../scripts/build/bundleNode.mjs';
 import type { CheckReport, ReportedFinding } from '../../src/cli/check/CheckReport.ts';
 import { reportText } from '../../src/cli/check/reportText.ts';
 import { runCheck } from '../../src/cli/check/runCheck.ts';

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { bundlePackage } from '../../scripts/bundleNode.mjs';
+import { bundlePackage } from '../../scripts/build/bundleNode.mjs';
 import type { CheckReport } from '../../src/cli/check/CheckReport.ts';
 import { runCheck } from '../../src/cli/check/runCheck.ts';
 import { folderOf } from '../support/folderOf.ts';

@@ -7,7 +7,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { DIST } from '../../scripts/buildPage.mjs';
+import { DIST } from '../../scripts/build/buildPage.mjs';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { DEFAULT_RUN } from '../support/defaultRun.ts';
 import { HostBench } from '../support/hostBench.ts';

@@ -2,8 +2,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from '@playwright/test';
-import { runTool } from '../../scripts/run.mjs';
-import { startStaticServer } from '../../scripts/staticServer.mjs';
+import { runTool } from '../../bin/run.mjs';
+import { startStaticServer } from '../../bin/staticServer.mjs';
 import { command, kill, openCluster, openSheet, rowOf } from './controls.ts';
 import { test } from './fixtures.ts';
 import { t } from './strings.ts';

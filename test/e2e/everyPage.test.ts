@@ -1,6 +1,6 @@
 /** Checks each page of the guide and the manual. The gate checks the chapters and the widest pages. */
 import { expect } from '@playwright/test';
-import { readDocuments } from '../../scripts/siteDocuments.mjs';
+import { readDocuments } from '../../tools/vite/siteDocuments.mjs';
 import { addressOf } from '../../tools/build/site/addresses.ts';
 import { axeOf } from './axeOf.ts';
 import { test } from './fixtures.ts';

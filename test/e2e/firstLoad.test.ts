@@ -3,7 +3,7 @@ import { gzipSync } from 'node:zlib';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, type Page } from '@playwright/test';
-import { DIST } from '../../scripts/buildPage.mjs';
+import { DIST } from '../../scripts/build/buildPage.mjs';
 import { clockOf, kill, nodeOf, openPage, waitForClock } from './controls.ts';
 import { t } from './strings.ts';
 

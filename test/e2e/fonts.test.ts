@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, type Page } from '@playwright/test';
-import { DIST } from '../../scripts/buildPage.mjs';
+import { DIST } from '../../scripts/build/buildPage.mjs';
 import { clockOf, openCluster } from './controls.ts';
 import { test } from './fixtures.ts';
 import { linkTo } from './linkTo.ts';

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test as base } from '@playwright/test';
-import { DIST } from '../../scripts/buildPage.mjs';
+import { DIST } from '../../scripts/build/buildPage.mjs';
 import { readText } from '../support/tidy/SourceFile.ts';
 import { openCluster, rowOf } from './controls.ts';
 import { test } from './fixtures.ts';

@@ -3,7 +3,7 @@
  * would for other devices on a network.
  */
 import { expect, type Page } from '@playwright/test';
-import { CHROMIUM_FLAGS, findChromium } from '../../scripts/chromium.mjs';
+import { CHROMIUM_FLAGS, findChromium } from '../../scripts/test/chromium.mjs';
 import { dropFile } from './controls.ts';
 import { test } from './fixtures.ts';
 import { like, t } from './strings.ts';

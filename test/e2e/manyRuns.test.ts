@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { axeOf } from './axeOf.ts';
-import { bundlePackage } from '../../scripts/bundleNode.mjs';
+import { bundlePackage } from '../../scripts/build/bundleNode.mjs';
 import {
   chooseWhatIf,
   clockOf,

@@ -4,9 +4,9 @@ import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test as base, type Page } from '@playwright/test';
-import { DIST } from '../../scripts/buildPage.mjs';
-import { SERVICE_WORKER, writeOfflineList } from '../../scripts/offlineFiles.mjs';
-import { startStaticServer } from '../../scripts/staticServer.mjs';
+import { DIST } from '../../scripts/build/buildPage.mjs';
+import { SERVICE_WORKER, writeOfflineList } from '../../tools/vite/offlineFiles.mjs';
+import { startStaticServer } from '../../bin/staticServer.mjs';
 import { command } from './controls.ts';
 import { t } from './strings.ts';
 

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, type Locator, type Page } from '@playwright/test';
-import { DIST } from '../../scripts/buildPage.mjs';
+import { DIST } from '../../scripts/build/buildPage.mjs';
 import { EXERCISES } from '../../src/lessons/courses.ts';
 import { readKept } from '../released/keptRuns.ts';
 import { axeOf } from './axeOf.ts';

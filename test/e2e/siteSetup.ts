@@ -1,5 +1,5 @@
-import { DIST, ensurePageIsBuilt } from '../../scripts/buildPage.mjs';
-import { startStaticServer } from '../../scripts/staticServer.mjs';
+import { DIST, ensurePageIsBuilt } from '../../scripts/build/buildPage.mjs';
+import { startStaticServer } from '../../bin/staticServer.mjs';
 
 /**
  * Serves the built page under a sub-path and returns a function that stops the server. Tests get

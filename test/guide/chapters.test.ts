@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { readDocuments } from '../../scripts/siteDocuments.mjs';
+import { readDocuments } from '../../tools/vite/siteDocuments.mjs';
 import { PERIODS } from '../../src/engine/sentinel/periods.ts';
 import { NodeDirectory } from '../../src/formats/faults/NodeDirectory.ts';
 import { readScript } from '../../src/formats/faults/readFaults.ts';

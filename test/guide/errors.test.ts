@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readDocuments } from '../../scripts/siteDocuments.mjs';
+import { readDocuments } from '../../tools/vite/siteDocuments.mjs';
 import { ERROR_RUNS } from '../../src/guide/errorRuns.table.ts';
 import { localRun } from '../../tools/build/site/localRun.ts';
 import { playErrorRuns } from '../../tools/build/site/playErrorRuns.ts';

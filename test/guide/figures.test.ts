@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { readDocuments } from '../../scripts/siteDocuments.mjs';
+import { readDocuments } from '../../tools/vite/siteDocuments.mjs';
 import { isTrue } from '../../src/analysis/claims/evaluateClaim.ts';
 import { readLesson } from '../../src/formats/lessons/readLesson.ts';
 import { FIGURES } from '../../src/guide/chapters.ts';

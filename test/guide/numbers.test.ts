@@ -3,7 +3,7 @@
  * figures.test.ts checks. The word "one" and ordinals are not recognised as numbers.
  */
 import { expect, test } from 'vitest';
-import { readDocuments } from '../../scripts/siteDocuments.mjs';
+import { readDocuments } from '../../tools/vite/siteDocuments.mjs';
 import type { Lesson } from '../../src/formats/lessons/Lesson.ts';
 import { CHAPTERS, FIGURES } from '../../src/guide/chapters.ts';
 import { firstStepOf } from '../../src/guide/figureSteps.ts';

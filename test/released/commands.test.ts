@@ -5,7 +5,7 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
-import { bundlePackage } from '../../scripts/bundleNode.mjs';
+import { bundlePackage } from '../../scripts/build/bundleNode.mjs';
 import { readKept } from './keptRuns.ts';
 
 interface Outcome {

@@ -1,7 +1,7 @@
 /** A course folder of release 91b1794d: a title, lesson files and a saved run. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { readCourse } from '../../scripts/readCourse.mjs';
+import { readCourse } from '../../tools/vite/readCourse.mjs';
 import { playCourse } from '../../tools/build/playCourse.ts';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { HostBench } from '../support/hostBench.ts';

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
-import { ROOT } from '../../scripts/run.mjs';
-import { startStaticServer } from '../../scripts/staticServer.mjs';
+import { ROOT } from '../../bin/run.mjs';
+import { startStaticServer } from '../../bin/staticServer.mjs';
 
 /** Serves the page of the release from which data is being collected. */
 export default async function setup(): Promise<() => Promise<void>> {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { installerPaths } from '../../scripts/chromium.mjs';
+import { installerPaths } from '../../scripts/test/chromium.mjs';
 
 test('an ordinary Chrome installation is searched for on macOS and Windows', () => {
   expect(installerPaths('darwin', {})).toContain(

@@ -3,7 +3,7 @@ import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { ROOT } from '../../scripts/run.mjs';
+import { ROOT } from '../../bin/run.mjs';
 
 test('the prepare script succeeds without the development dependencies', () => {
   const cwd = mkdtempSync(join(tmpdir(), 'slotscope-'));

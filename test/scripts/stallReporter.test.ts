@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import StallReporter from '../../scripts/stallReporter.mjs';
+import StallReporter from '../../scripts/test/stallReporter.mjs';
 
 const MINUTE = 60_000;
 

@@ -8,7 +8,7 @@ import {
   skippedUnits,
   summarize,
   unhandledFailures,
-} from '../../scripts/tally.mjs';
+} from '../../scripts/test/tally.mjs';
 
 const file = (status: string, tests: Record<string, string>) => ({
   name: join(process.cwd(), 'test/a.test.ts'),

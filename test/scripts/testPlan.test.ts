@@ -1,9 +1,9 @@
 import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { planOf, repeatCommand } from '../../scripts/testPlan.mjs';
+import { planOf, repeatCommand } from '../../scripts/test/testPlan.mjs';
 import { readText } from '../support/tidy/SourceFile.ts';
-import { isInSuite, LISTED_PATHS, testFiles } from '../../scripts/suites.mjs';
+import { isInSuite, LISTED_PATHS, testFiles } from '../../scripts/test/suites.mjs';
 
 const FILES = [
   'test/conformance/bridge/sentinel.test.ts',

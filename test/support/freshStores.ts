@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { StoreApi } from 'zustand/vanilla';
-import { ROOT } from '../../scripts/run.mjs';
+import { ROOT } from '../../bin/run.mjs';
 import { dropClockStep } from '../../src/store/link/applyTransport.ts';
 import { disconnectHost } from '../../src/store/link/link.ts';
 

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
-import { ROOT } from '../../scripts/run.mjs';
+import { ROOT } from '../../bin/run.mjs';
 
 export interface Checkout {
   readonly name: string;

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import type { CDPSession } from '@playwright/test';
-import { findChromium } from '../../scripts/chromium.mjs';
+import { findChromium } from '../../scripts/test/chromium.mjs';
 import type { Harness } from './Harness.ts';
 import { report } from './results.ts';
 

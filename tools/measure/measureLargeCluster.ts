@@ -7,7 +7,7 @@
  * `--page` may also name a build from before the Overview, whose controls have other names.
  */
 import type { Locator, Page } from '@playwright/test';
-import { launchChromiumWithProfile } from '../../scripts/chromium.mjs';
+import { launchChromiumWithProfile } from '../../scripts/test/chromium.mjs';
 import { UsageError } from '../../src/cli/arguments.mjs';
 import { FEW_NODES_MAX } from '../../src/protocol/Frame.ts';
 import { fillSetup, focusTimeCursor, SECONDS, waitForClock } from './drivePage.ts';

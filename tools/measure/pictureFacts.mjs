@@ -5,7 +5,7 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ROOT } from '../../scripts/run.mjs';
+import { ROOT } from '../../bin/run.mjs';
 
 /** @typedef {{ readonly name: string, readonly box: readonly number[] }} Part */
 

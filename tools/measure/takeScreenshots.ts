@@ -5,9 +5,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { ensurePageIsBuilt } from '../../scripts/buildPage.mjs';
-import { ensureChromium } from '../../scripts/chromium.mjs';
-import { ROOT } from '../../scripts/run.mjs';
+import { ensurePageIsBuilt } from '../../scripts/build/buildPage.mjs';
+import { ensureChromium } from '../../scripts/test/chromium.mjs';
+import { ROOT } from '../../bin/run.mjs';
 import { animatedPng, type Shot } from './animatedPng.ts';
 import { IS_FAILOVER_OVER, SECONDS, waitForClock, waitUntil } from './drivePage.ts';
 import type { Harness } from './Harness.ts';

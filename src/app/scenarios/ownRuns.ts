@@ -6,7 +6,7 @@ export interface OwnRun extends Pick<BuiltInRun, 'name' | 'title' | 'picture' | 
 }
 
 /**
- * Additional saved runs for a custom build of the page. `scripts/ownCourse.mjs` regenerates this
+ * Additional saved runs for a custom build of the page. `tools/vite/ownCourse.mjs` regenerates this
  * module from a folder of run files.
  */
 export const OWN_RUNS: readonly OwnRun[] = [];

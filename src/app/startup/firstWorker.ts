@@ -1,7 +1,7 @@
 /**
  * Starts the first simulation worker and decodes the recorded opening while the page's script is
  * still downloading. Both need several turns of the main thread, which is idle then but busy once
- * the page renders. The build makes this module a separate script (`scripts/earlyScript.mjs`), so
+ * the page renders. The build makes this module a separate script (`tools/vite/earlyScript.mjs`), so
  * its imports must stay small.
  */
 import type { Opening } from '../../protocol/Opening.ts';

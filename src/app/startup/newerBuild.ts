@@ -1,6 +1,6 @@
 /** Detects that the site was deployed again after this tab had loaded the page. */
 
-/** `scripts/offlineFiles.mjs` writes the build's ID into this element. */
+/** `tools/vite/offlineFiles.mjs` writes the build's ID into this element. */
 const BUILD_META = 'slotscope-build';
 
 /** @returns false also if the host cannot be reached */

@@ -18,9 +18,9 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { ensurePageIsBuilt } from '../../../scripts/buildPage.mjs';
-import { bundlePackage } from '../../../scripts/bundleNode.mjs';
-import { ROOT } from '../../../scripts/run.mjs';
+import { ensurePageIsBuilt } from '../../../scripts/build/buildPage.mjs';
+import { bundlePackage } from '../../../scripts/build/bundleNode.mjs';
+import { ROOT } from '../../../bin/run.mjs';
 import { freePorts, lineOf } from '../bridge/RunningBridge.ts';
 import { generateRequests, MARKER_FILE, type RawRequest } from './generatedRequests.ts';
 import { sendRaw } from './sendRaw.ts';
@@ -63,11 +63,10 @@ function get(path: string, headers = '', abort: RawRequest['abort'] = 'never'): 
 
 describe.each([
   ['npm start', (port: number) => `scripts/start.mjs --port ${port}`],
-  ['slotscope', (port: number) => `scripts/slotscope.mjs --port ${port}`],
+  ['slotscope', (port: number) => `bin/slotscope.mjs --port ${port}`],
   [
     'bridge --ui',
-    (port: number) =>
-      `scripts/slotscope.mjs bridge --mode standalone --ui ${port} --port ${port + 1}`,
+    (port: number) => `bin/slotscope.mjs bridge --mode standalone --ui ${port} --port ${port + 1}`,
   ],
 ])('%s', (name, command) => {
   let server: ChildProcess;

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
-import { bundlePackage } from '../../../scripts/bundleNode.mjs';
+import { bundlePackage } from '../../../scripts/build/bundleNode.mjs';
 import { plainClient } from './clients.ts';
 
 async function runScript(body: string) {

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { ROOT } from '../../../scripts/run.mjs';
+import { ROOT } from '../../../bin/run.mjs';
 import { lessonAfter } from '../../../src/lessons/courses.ts';
 import { setPresenting } from '../../../src/store/layout.ts';
 import { lessonStore } from '../../../src/store/lesson/lesson.ts';

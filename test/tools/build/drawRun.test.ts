@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { completePictures } from '../../../scripts/runPictures.mjs';
+import { completePictures } from '../../../tools/vite/runPictures.mjs';
 import { drawRun } from '../../../tools/build/drawRun.ts';
 import type { RunThumbnail } from '../../../src/protocol/Miniature.ts';
 import { thumbnailRuns } from '../../../src/scenarios/picturedRuns.ts';

@@ -56,7 +56,7 @@ async function runbookOf(
 ): Promise<CheckedUpgrade> {
   const address = `redis://127.0.0.1:${(real.sentinels[0] ?? real.nodes[0])?.client.port}`;
   const flags = ['--discover', '--upgrade-to', to, '--json', '--fail-on', 'never'];
-  const args = ['scripts/slotscope.mjs', 'check', address, ...flags];
+  const args = ['bin/slotscope.mjs', 'check', address, ...flags];
   const { stdout } = await promisify(execFile)(process.execPath, args);
   const [upgrade] = (JSON.parse(stdout) as CheckReport).upgrades;
   if (upgrade?.method !== method)

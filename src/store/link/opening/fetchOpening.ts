@@ -2,7 +2,7 @@ import type { Opening, OpeningJson, EventMessage } from '../../../protocol/Openi
 
 /**
  * The URL of the recording of the default run's first seconds, filled in by the build
- * (`scripts/openingFile.mjs`). Without the recording, nothing is shown until the engine has loaded.
+ * (`tools/vite/openingFile.mjs`). Without the recording, nothing is shown until the engine has loaded.
  */
 const ADDRESS = 'OPENING_FILE';
 

@@ -1,6 +1,6 @@
 import { createServer } from 'vite';
 import { expect, onTestFinished, test } from 'vitest';
-import { errorPages } from '../../scripts/errorPages.mjs';
+import { errorPages } from '../../../tools/vite/errorPages.mjs';
 
 test('the development server explains where the guide and the manual are', async () => {
   const server = await createServer({

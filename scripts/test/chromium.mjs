@@ -1,6 +1,6 @@
 import { accessSync, constants, existsSync } from 'node:fs';
 import { delimiter, join, win32 } from 'node:path';
-import { run, runTool } from './run.mjs';
+import { run, runTool } from '../../bin/run.mjs';
 
 /**
  * Chromium uses only the last `--disable-features` flag, so this list repeats Playwright's own. It

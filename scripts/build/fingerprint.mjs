@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { ROOT } from './run.mjs';
+import { ROOT } from '../../bin/run.mjs';
 
 /**
  * Hashes a set of sources, to detect whether a build is out of date.

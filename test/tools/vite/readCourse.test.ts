@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
-import { readCourse, titleOfRun } from '../../scripts/readCourse.mjs';
-import { playCourse } from '../../tools/build/playCourse.ts';
-import { renderDocument } from '../../tools/build/site/renderDocument.tsx';
-import { estimateMinutes } from '../../src/lessons/estimateMinutes.ts';
-import { EXERCISES, withOwnCourses } from '../../src/lessons/courses.ts';
+import { readCourse, titleOfRun } from '../../../tools/vite/readCourse.mjs';
+import { playCourse } from '../../../tools/build/playCourse.ts';
+import { renderDocument } from '../../../tools/build/site/renderDocument.tsx';
+import { estimateMinutes } from '../../../src/lessons/estimateMinutes.ts';
+import { EXERCISES, withOwnCourses } from '../../../src/lessons/courses.ts';
 
 const lesson = (name: string, more = {}): string =>
   JSON.stringify({
@@ -85,7 +85,7 @@ test('a run is named after its file', () => {
 });
 
 const textOf = (path: string): string =>
-  readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
+  readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
 
 test('the workflow builds with the address that Pages gives it, and publishes what was built', () => {
   const { steps } = parse(textOf('.github/workflows/pages.yml')).jobs.publish;

@@ -5,10 +5,10 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { readCourse, titleOfRun } from './readCourse.mjs';
-import { ROOT, run } from './run.mjs';
+import { ROOT, run } from '../../bin/run.mjs';
 
 /** @typedef {import('./readCourse.mjs').CourseFiles} CourseFiles */
-/** @typedef {import('../tools/build/playCourse.ts').PlayedRun} PlayedRun */
+/** @typedef {import('../build/playCourse.ts').PlayedRun} PlayedRun */
 
 const RUN = 'course-run-';
 

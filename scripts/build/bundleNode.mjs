@@ -8,17 +8,17 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, join } from 'node:path';
-import { CONSTANTS, constantFunctions } from './constantFunctions.mjs';
+import { CONSTANTS, constantFunctions } from '../../tools/vite/constantFunctions.mjs';
 import { fingerprintOf, readStamp, writeStamp } from './fingerprint.mjs';
-import { foldConstants } from './foldConstants.mjs';
-import { ROOT } from './run.mjs';
+import { foldConstants } from '../../tools/vite/foldConstants.mjs';
+import { ROOT } from '../../bin/run.mjs';
 
 const SOURCES = [
   'package-lock.json',
-  'scripts/bundleNode.mjs',
-  'scripts/constantFunctions.mjs',
-  'scripts/foldConstants.mjs',
-  'scripts/staticServer.mjs',
+  'scripts/build/bundleNode.mjs',
+  'tools/vite/constantFunctions.mjs',
+  'tools/vite/foldConstants.mjs',
+  'bin/staticServer.mjs',
   'src',
   'test/support',
   'test/conformance',
@@ -34,7 +34,7 @@ const PACKAGE_ENTRIES = {
   check: 'src/cli/check.ts',
   try: 'src/cli/try.ts',
   merge: 'src/cli/merge.ts',
-  serve: 'scripts/servePage.mjs',
+  serve: 'bin/servePage.mjs',
   index: 'src/bridge/library/index.ts',
   child: 'src/bridge/library/child.ts',
 };

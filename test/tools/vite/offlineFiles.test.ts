@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { SERVICE_WORKER, writeOfflineList } from '../../scripts/offlineFiles.mjs';
+import { SERVICE_WORKER, writeOfflineList } from '../../../tools/vite/offlineFiles.mjs';
 
 test('the offline list has no file that a host hides or edits', () => {
   const folder = mkdtempSync(join(tmpdir(), 'slotscope-'));

@@ -1,7 +1,7 @@
 /** Interprets the arguments of `npm test`. */
 import { relative, resolve } from 'node:path';
-import { parseCommandLine } from '../src/cli/arguments.mjs';
-import { ROOT } from './run.mjs';
+import { parseCommandLine } from '../../src/cli/arguments.mjs';
+import { ROOT } from '../../bin/run.mjs';
 
 /**
  * The tests to run. `stages` maps each selected test stage (unit, conformance or e2e) to its

@@ -1,9 +1,9 @@
 /** Tests link previews of lessons: each has a page with its question and its own image. */
 import { afterEach, expect, test, vi } from 'vitest';
-import { lessonPages } from '../../scripts/lessonPages.mjs';
-import { drawPreview } from '../../scripts/drawPreview.mjs';
-import { LESSONS } from '../../src/lessons/courses.ts';
-import type { Lesson } from '../../src/formats/lessons/Lesson.ts';
+import { lessonPages } from '../../../tools/vite/lessonPages.mjs';
+import { drawPreview } from '../../../tools/vite/drawPreview.mjs';
+import { LESSONS } from '../../../src/lessons/courses.ts';
+import type { Lesson } from '../../../src/formats/lessons/Lesson.ts';
 
 const SOME = LESSONS.filter(({ name }) => ['takeover', 'quorum', 'strangers'].includes(name));
 const WIDTH = 1_200;

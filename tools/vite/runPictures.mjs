@@ -5,7 +5,7 @@
  */
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { ROOT, run } from './run.mjs';
+import { ROOT, run } from '../../bin/run.mjs';
 
 const KEPT = join(ROOT, 'src/scenarios/pictures.jsonl');
 

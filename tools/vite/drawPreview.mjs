@@ -3,12 +3,12 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { Resvg } from '@resvg/resvg-js';
 import satori from 'satori';
-import { shardMark } from '../src/charts/shardMark.ts';
-import { castOf, isStopped, premiseOf } from '../src/formats/lessons/castOf.ts';
-import { ROOT } from './run.mjs';
+import { shardMark } from '../../src/charts/shardMark.ts';
+import { castOf, isStopped, premiseOf } from '../../src/formats/lessons/castOf.ts';
+import { ROOT } from '../../bin/run.mjs';
 
-/** @typedef {import('../src/formats/lessons/Lesson.ts').Lesson} Lesson */
-/** @typedef {import('../src/formats/lessons/castOf.ts').Actor} Actor */
+/** @typedef {import('../../src/formats/lessons/Lesson.ts').Lesson} Lesson */
+/** @typedef {import('../../src/formats/lessons/castOf.ts').Actor} Actor */
 /** @typedef {import('react').CSSProperties} Style */
 /** @typedef {{ type: string, props: { style: Style, children: Children | undefined } }} Box */
 /** @typedef {string | readonly Box[]} Children */

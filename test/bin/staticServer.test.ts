@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { brotliDecompressSync, gunzipSync } from 'node:zlib';
 import { afterAll, expect, test } from 'vitest';
-import { startStaticServer } from '../../scripts/staticServer.mjs';
+import { startStaticServer } from '../../bin/staticServer.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'slotscope-'));
 const TEXT = 'let a = 1;\n'.repeat(1_000);

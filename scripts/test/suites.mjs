@@ -8,7 +8,7 @@
  */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { ROOT } from './run.mjs';
+import { ROOT } from '../../bin/run.mjs';
 
 /** @typedef {'quick' | 'gate' | 'nightly'} Tier */
 

@@ -7,7 +7,7 @@ import { createServer, Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
-import { openAddresses, readServeOptions, serveFrom } from '../../scripts/servePage.mjs';
+import { openAddresses, readServeOptions, serveFrom } from '../../bin/servePage.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'slotscope-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -1,7 +1,7 @@
 /** The inputs of the guide and the manual. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ROOT } from './run.mjs';
+import { ROOT } from '../../bin/run.mjs';
 
 export const ROOT_DOCUMENTS = [
   'README.md',

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { fingerprintOf, readStamp, writeStamp } from './fingerprint.mjs';
-import { ROOT, runTool } from './run.mjs';
-import { ROOT_DOCUMENTS } from './siteDocuments.mjs';
+import { ROOT, runTool } from '../../bin/run.mjs';
+import { ROOT_DOCUMENTS } from '../../tools/vite/siteDocuments.mjs';
 
 /** The files and folders that the page is built from. */
 const SOURCES = [

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { build } from 'vite';
-import { CONSTANTS, constantFunctions } from '../../scripts/constantFunctions.mjs';
-import { foldConstants, readTables } from '../../scripts/foldConstants.mjs';
+import { CONSTANTS, constantFunctions } from '../../../tools/vite/constantFunctions.mjs';
+import { foldConstants, readTables } from '../../../tools/vite/foldConstants.mjs';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -45,7 +45,7 @@ import { printTally, tallyVitest } from './tally.mjs';
 
 const asked = process.argv.slice(2);
 if (asked.length > 0) {
-  const { run } = await import('./run.mjs');
+  const { run } = await import('../../bin/run.mjs');
   process.exitCode = await run(process.execPath, [
     'scripts/runNode.mjs',
     'test/conformance/cli.ts',

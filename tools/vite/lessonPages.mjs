@@ -6,7 +6,7 @@ import { siteUrl } from './siteDocuments.mjs';
  * page redirects visitors to the lesson. Preview images need an absolute URL, so they are generated
  * only when the build is given `--url`.
  *
- * @param {readonly import('../src/formats/lessons/Lesson.ts').Lesson[]} lessons
+ * @param {readonly import('../../src/formats/lessons/Lesson.ts').Lesson[]} lessons
  * @returns {import('vite').Plugin}
  */
 export function lessonPages(lessons) {
@@ -30,7 +30,7 @@ export function lessonPages(lessons) {
   };
 }
 
-/** @param {import('../src/formats/lessons/Lesson.ts').Lesson} lesson @param {string | null} url */
+/** @param {import('../../src/formats/lessons/Lesson.ts').Lesson} lesson @param {string | null} url */
 function pageOf({ name, title, steps }, url) {
   const [first] = steps;
   const question = escape(title.en);
@@ -61,8 +61,8 @@ function pageOf({ name, title, steps }, url) {
     <meta http-equiv="refresh" content="0; url=../#${name}" />
   </head>
   <body>
-    <a href="../#${name}">${question}</a>
-    <a href="../#${name}?lang=zh" lang="zh-CN">${escape(title.zh)}</a>
+    <a href="../../#${name}">${question}</a>
+    <a href="../../#${name}?lang=zh" lang="zh-CN">${escape(title.zh)}</a>
   </body>
 </html>
 `;

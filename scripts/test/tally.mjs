@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { ROOT, runTool } from './run.mjs';
+import { ROOT, runTool } from '../../bin/run.mjs';
 import { repeatCommand } from './testPlan.mjs';
 
 /**

@@ -9,7 +9,7 @@ import { pathToFileURL } from 'node:url';
 import react from '@vitejs/plugin-react';
 import { build } from 'vite';
 import { mergeLicenses } from './mergeLicenses.mjs';
-import { ROOT } from './run.mjs';
+import { ROOT } from '../../bin/run.mjs';
 import { readDocuments, siteUrl } from './siteDocuments.mjs';
 
 const COMMON = /** @type {const} */ ({
@@ -77,7 +77,7 @@ async function buildScript(dist) {
 /**
  * The renderer is bundled, because it imports the cards with their CSS modules.
  *
- * @returns {Promise<typeof import('../tools/build/site/renderSite.ts')>}
+ * @returns {Promise<typeof import('../build/site/renderSite.ts')>}
  */
 async function loadRenderer() {
   const outDir = join(ROOT, `.build/site.${process.pid}`);
