@@ -21,7 +21,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { readOptions } from '../src/cli/arguments.mjs';
-import { missingServer } from '../test/conformance/serverPrograms.ts';
+import { missingServer } from './realServers/serverPrograms.ts';
 import {
   CASES,
   differences,

@@ -18,7 +18,7 @@ import { loadavg } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { readOptions } from '../src/cli/arguments.mjs';
 import { DEFAULT_SERVER, type ServerName } from '../src/protocol/servers/serverNames.ts';
-import { missingServer } from '../test/conformance/serverPrograms.ts';
+import { missingServer } from './realServers/serverPrograms.ts';
 import type { RecordedRun } from './fidelity/Recorded.ts';
 import {
   serverRecordings,

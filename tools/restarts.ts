@@ -33,7 +33,7 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { readOptions } from '../src/cli/arguments.mjs';
-import { missingServer } from '../test/conformance/serverPrograms.ts';
+import { missingServer } from './realServers/serverPrograms.ts';
 import {
   CASES,
   differences,

@@ -74,7 +74,7 @@ import { checkAvailability, type AvailabilityResult } from './availability/check
 import { drawAvailabilityRun } from './availability/drawAvailabilityRun.ts';
 import { checkScreen, type ScreenResult } from './screen/checkScreen.ts';
 import { ScreenTally } from './screen/ScreenTally.ts';
-import { startWords } from '../test/support/startWords.ts';
+import { startWords } from './screen/startWords.ts';
 import '../src/engine/lua.ts';
 
 const SPECS: Readonly<Record<string, OptionSpec>> = {

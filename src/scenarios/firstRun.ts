@@ -1,6 +1,6 @@
 import { expandSetup } from '../formats/setup/expandSetup.ts';
 import type { Opening } from '../protocol/Opening.ts';
-import { DEFAULT_SETUP } from './defaultSetup.ts';
+import { DEFAULT_SETUP } from '../formats/setup/defaultSetup.ts';
 
 /**
  * The request that opens the default run. The build records the simulation worker's response, so

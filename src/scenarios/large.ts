@@ -7,7 +7,7 @@ import type { LocalizedText } from '../protocol/LocalizedText.ts';
 import type { RunSetup } from '../protocol/RunSetup.ts';
 import { nodesBySite, overSites } from '../formats/setup/sites.ts';
 import type { TimedInput } from '../protocol/WorldInput.ts';
-import { DEFAULT_SETUP } from './defaultSetup.ts';
+import { DEFAULT_SETUP } from '../formats/setup/defaultSetup.ts';
 import type { Choice, Scenario } from './Scenario.ts';
 import { at, cut, kill } from './sentinel/watch.ts';
 

@@ -45,7 +45,7 @@ import { SCRIPTED_SCENARIOS } from './scripted.ts';
 import { BY_HAND, MASTER_GONE, NEWER_DATA } from './sentinel/masters.ts';
 import { CHOSEN, PARALLEL_SYNCS, SPLIT_WRITERS } from './sentinel/replicas.ts';
 import { CLOCK_JUMP, QUORUM, SENTINELS_GONE } from './sentinel/watchers.ts';
-import { STANDALONE_SETUP, SENTINEL_SETUP } from './watched.ts';
+import { STANDALONE_SETUP, SENTINEL_SETUP } from '../formats/setup/sentinelSetup.ts';
 import { ROLLING_RESTART } from './operate/rollingRestart.ts';
 
 export interface ScenarioGroup {

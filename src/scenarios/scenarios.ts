@@ -3,7 +3,7 @@
  * UI strings (`topbar.scenario_<name>`).
  */
 import type { CountedSetup, TopologySetup } from '../protocol/CountedSetup.ts';
-import { DEFAULT_SETUP } from './defaultSetup.ts';
+import { DEFAULT_SETUP } from '../formats/setup/defaultSetup.ts';
 
 export const SCENARIOS: readonly CountedSetup[] = [
   DEFAULT_SETUP,

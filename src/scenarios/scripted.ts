@@ -9,7 +9,7 @@
 import { SECOND_US } from '../base/timeUnits.ts';
 import type { CountedSetup } from '../protocol/CountedSetup.ts';
 import type { TimedInput } from '../protocol/WorldInput.ts';
-import { DEFAULT_SETUP } from './defaultSetup.ts';
+import { DEFAULT_SETUP } from '../formats/setup/defaultSetup.ts';
 
 export interface ScriptedScenario {
   readonly setup: CountedSetup;

@@ -5,8 +5,8 @@ import { detectionMsOf } from '../../src/analysis/experiments/planRuns.ts';
 import { withTimeoutInSetup } from '../../src/analysis/withTimeoutInSetup.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import type { TimedInput } from '../../src/protocol/WorldInput.ts';
-import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
-import { SENTINEL_SETUP } from '../../src/scenarios/watched.ts';
+import { DEFAULT_SETUP } from '../../src/formats/setup/defaultSetup.ts';
+import { SENTINEL_SETUP } from '../../src/formats/setup/sentinelSetup.ts';
 
 const KILL: TimedInput = { atUs: 9_000_000, input: { type: 'node.kill', node: 0 } };
 const DELAY: TimedInput = {

@@ -10,7 +10,7 @@ import { setTimeout } from 'node:timers/promises';
 import { Cluster } from 'ioredis';
 import { startCluster } from '../../src/bridge/library/index.ts';
 import { runProgram } from '../conformance/bridge/runProgram.ts';
-import { freePorts } from '../conformance/cluster/freePorts.ts';
+import { freePorts } from '../../tools/realServers/freePorts.ts';
 import { RealNode } from '../conformance/cluster/RealNode.ts';
 import '../../src/engine/lua.ts';
 

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { InputError } from '../../src/cli/check/InputError.ts';
 import { reportText } from '../../src/cli/check/reportText.ts';
 import { runCheck } from '../../src/cli/check/runCheck.ts';
-import { clusterNodesText } from '../support/clusterNodesText.ts';
+import { clusterNodesText } from '../../tools/benchmarks/clusterNodesText.ts';
 import { folderOf } from '../support/folderOf.ts';
 
 const fileOf = (content: string | Uint8Array) => join(folderOf({ text: content }), 'text');

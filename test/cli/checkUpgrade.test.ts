@@ -7,7 +7,7 @@ import { runCheck } from '../../src/cli/check/runCheck.ts';
 import { folderOf } from '../support/folderOf.ts';
 import { masterInfo, replicaInfo } from '../support/infoTexts.ts';
 import { rehearsed } from '../support/rehearsed.ts';
-import { SupervisedRun, withSidecars } from '../support/supervisedRun.ts';
+import { SupervisedRun, withSidecars } from '../../tools/simulation/SupervisedRun.ts';
 
 const CLUSTER = 'cluster-node-timeout 1000';
 const SENTINEL = 'mode sentinel; down-after-milliseconds 1000';

@@ -4,7 +4,7 @@ import type { CheckReport } from '../../src/cli/check/CheckReport.ts';
 import { reportText } from '../../src/cli/check/reportText.ts';
 import { runCheck } from '../../src/cli/check/runCheck.ts';
 import { folderOf } from '../support/folderOf.ts';
-import { clusterNodesText } from '../support/clusterNodesText.ts';
+import { clusterNodesText } from '../../tools/benchmarks/clusterNodesText.ts';
 import { masterInfo } from '../support/infoTexts.ts';
 
 function check(text: string, flags: Record<string, string> = {}): Promise<CheckReport> {

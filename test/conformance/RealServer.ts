@@ -10,7 +10,7 @@ import { dirname, join } from 'node:path';
 import { DEFAULT_SERVER, type ServerName } from '../../src/protocol/servers/serverNames.ts';
 import type { Argv } from './Family.ts';
 import { replyEnd } from './replies.ts';
-import { missingServer, serverProgram } from './serverPrograms.ts';
+import { missingServer, serverProgram } from '../../tools/realServers/serverPrograms.ts';
 
 /** A TCP port that was free a moment ago. */
 export function freePort(): Promise<number> {

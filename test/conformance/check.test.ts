@@ -7,10 +7,10 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { CheckReport } from '../../src/cli/check/CheckReport.ts';
 import { runCheck } from '../../src/cli/check/runCheck.ts';
 import type { ServerName } from '../../src/protocol/servers/serverNames.ts';
-import { freePorts } from './cluster/freePorts.ts';
+import { freePorts } from '../../tools/realServers/freePorts.ts';
 import { RealClient } from './RealServer.ts';
-import { RealProcess } from './sentinel/RealProcess.ts';
-import { COMPARED_SERVERS, isServerMissing } from './serverPrograms.ts';
+import { RealProcess } from '../../tools/realServers/RealProcess.ts';
+import { COMPARED_SERVERS, isServerMissing } from '../../tools/realServers/serverPrograms.ts';
 
 const PASSWORD = 'hunter2';
 const LOGIN = [`requirepass ${PASSWORD}`, `masterauth ${PASSWORD}`, 'repl-diskless-sync-delay 0'];

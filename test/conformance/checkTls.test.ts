@@ -5,9 +5,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { runCheck } from '../../src/cli/check/runCheck.ts';
-import { freePorts } from './cluster/freePorts.ts';
-import { RealProcess } from './sentinel/RealProcess.ts';
-import { isServerMissing } from './serverPrograms.ts';
+import { freePorts } from '../../tools/realServers/freePorts.ts';
+import { RealProcess } from '../../tools/realServers/RealProcess.ts';
+import { isServerMissing } from '../../tools/realServers/serverPrograms.ts';
 
 describe.skipIf(isServerMissing('redis-7.0'))('over TLS', () => {
   let folder = '';

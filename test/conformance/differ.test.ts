@@ -3,7 +3,7 @@ import { SERVER_EXTENSIONS } from '../../src/engine/assemble.ts';
 import { describeDifference, differ } from './differ.ts';
 import { ELSEWHERE } from './elsewhere.ts';
 import { FAMILIES } from './families.ts';
-import { missingServer } from './serverPrograms.ts';
+import { missingServer } from '../../tools/realServers/serverPrograms.ts';
 import { commandFacts } from '../../src/engine/server/table/commandFacts.ts';
 
 const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];

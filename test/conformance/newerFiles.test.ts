@@ -10,7 +10,7 @@ import { RunningBridge } from './bridge/RunningBridge.ts';
 import type { Argv } from './Family.ts';
 import { freePort, RealClient, RealServer } from './RealServer.ts';
 import { plainReply } from './replies.ts';
-import { isServerMissing, NEWER_SERVERS } from './serverPrograms.ts';
+import { isServerMissing, NEWER_SERVERS } from '../../tools/realServers/serverPrograms.ts';
 import { SimulatedServer } from './SimulatedServer.ts';
 
 const FOLDER = 'appendonlydir';

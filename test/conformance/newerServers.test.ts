@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { commandFacts } from '../../src/engine/server/table/commandFacts.ts';
 import { describeDifference, differ, type DifferOptions, type Outcome } from './differ.ts';
 import { familiesOf } from './families.ts';
-import { isServerMissing, NEWER_SERVERS } from './serverPrograms.ts';
+import { isServerMissing, NEWER_SERVERS } from '../../tools/realServers/serverPrograms.ts';
 
 const NEW_COMMANDS = (
   'hexpire hpexpire hexpireat hpexpireat httl hpttl hexpiretime hpexpiretime hpersist hsetex ' +

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { RealServer, type RealClient } from './RealServer.ts';
 import { plainReply } from './replies.ts';
-import { isServerMissing, NEWER_SERVERS } from './serverPrograms.ts';
+import { isServerMissing, NEWER_SERVERS } from '../../tools/realServers/serverPrograms.ts';
 import { SimulatedServer } from './SimulatedServer.ts';
 
 /** Directives that the test sets differently on the two servers. */

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { describeDifference, differ } from './differ.ts';
 import { familiesNamed } from './families.ts';
-import { isServerMissing } from './serverPrograms.ts';
+import { isServerMissing } from '../../tools/realServers/serverPrograms.ts';
 
 /**
  * A short version of `differ.test.ts`. It uses different seeds, so running both covers more cases.

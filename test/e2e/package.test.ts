@@ -20,7 +20,7 @@ import { dirname, join, resolve } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { freePorts, lineOf } from '../conformance/bridge/RunningBridge.ts';
 import { runProgram } from '../conformance/bridge/runProgram.ts';
-import { clusterNodesText } from '../support/clusterNodesText.ts';
+import { clusterNodesText } from '../../tools/benchmarks/clusterNodesText.ts';
 import { findGo, findPython } from '../support/otherLanguages.ts';
 import { linksIn } from '../support/tidy/markdown.ts';
 import { expectFailover, nodeOf, openPage } from './controls.ts';

@@ -1,6 +1,6 @@
 /** Tests importing deployment descriptions as they appear in tickets and repositories. */
 import { expect } from '@playwright/test';
-import { clusterNodesText } from '../support/clusterNodesText.ts';
+import { clusterNodesText } from '../../tools/benchmarks/clusterNodesText.ts';
 import { dropAll, dropFile, openRunning, paste } from './controls.ts';
 import { test } from './fixtures.ts';
 import { like, t } from './strings.ts';

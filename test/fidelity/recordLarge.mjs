@@ -12,7 +12,7 @@
 import { randomBytes } from 'node:crypto';
 import { availableParallelism, loadavg } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { formedNodesConf } from './formedNodesConf.mjs';
+import { formedNodesConf } from '../../tools/realServers/formedNodesConf.mjs';
 import { sentBy, startServers } from './realServers.mjs';
 
 /** @typedef {Awaited<ReturnType<typeof startServers>>} Servers */

@@ -4,7 +4,7 @@ import { engineApi } from '../../src/engine/engineApi.ts';
 import { NodeDirectory } from '../../src/formats/faults/NodeDirectory.ts';
 import { readScript } from '../../src/formats/faults/readFaults.ts';
 import { HostBench } from '../support/hostBench.ts';
-import { supervisedSetup } from '../support/supervisedRun.ts';
+import { supervisedSetup } from '../../tools/simulation/SupervisedRun.ts';
 
 const base = supervisedSetup('mode replication; replicas 2; rate 5');
 const setup = {

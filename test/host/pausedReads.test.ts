@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
-import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
-import { SENTINEL_SETUP, STANDALONE_SETUP } from '../../src/scenarios/watched.ts';
+import { DEFAULT_SETUP } from '../../src/formats/setup/defaultSetup.ts';
+import { SENTINEL_SETUP, STANDALONE_SETUP } from '../../src/formats/setup/sentinelSetup.ts';
 import { HostBench } from '../support/hostBench.ts';
 
 const LIGHT = { ...DEFAULT_SETUP.workload, clients: 2, opsPerSecond: 20 };

@@ -8,7 +8,7 @@ import { PAYMENT } from '../../src/lessons/stories/payment.ts';
 import { describeOutcome } from '../../src/views/whatIf/compare/describeOutcome.ts';
 import { LessonBench } from '../support/LessonBench.ts';
 import { pairOf, sidesOf } from '../support/pairs/pairBench.ts';
-import { startWords } from '../support/startWords.ts';
+import { startWords } from '../../tools/screen/startWords.ts';
 
 beforeAll(startWords);
 

@@ -11,7 +11,7 @@ import { readCards } from '../../src/views/picture/cards/readCards.ts';
 import { saidBy, textOf } from '../support/cardsOf.ts';
 import { LessonBench } from '../support/LessonBench.ts';
 import { wallOf } from '../support/lessonWalk/walkLesson.ts';
-import { startWords } from '../support/startWords.ts';
+import { startWords } from '../../tools/screen/startWords.ts';
 
 beforeAll(startWords);
 

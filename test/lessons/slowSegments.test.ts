@@ -4,8 +4,8 @@ import { engineApi } from '../../src/engine/engineApi.ts';
 import { planSlowSegments, stillOf } from '../../src/lessons/slowSegments.ts';
 import type { CountedSetup } from '../../src/protocol/CountedSetup.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
-import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
-import { SENTINEL_SETUP } from '../../src/scenarios/watched.ts';
+import { DEFAULT_SETUP } from '../../src/formats/setup/defaultSetup.ts';
+import { SENTINEL_SETUP } from '../../src/formats/setup/sentinelSetup.ts';
 import { HostBench } from '../support/hostBench.ts';
 
 const FROM_US = 8_000_000;

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
-import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
-import { SENTINEL_SETUP as OFFERED } from '../../src/scenarios/watched.ts';
+import { DEFAULT_SETUP } from '../../src/formats/setup/defaultSetup.ts';
+import { SENTINEL_SETUP as OFFERED } from '../../src/formats/setup/sentinelSetup.ts';
 import { WATCHED } from '../support/sentinelSetup.ts';
 import { newSentinel, newServer } from '../../src/formats/setup/newProcess.ts';
 import type { RunSetup } from '../../src/protocol/RunSetup.ts';

@@ -9,7 +9,7 @@ import {
   type FaultContext,
 } from '../../src/store/faultActions.ts';
 import { menuFaults } from '../../src/store/menuFaults.ts';
-import { SupervisedRun } from '../support/supervisedRun.ts';
+import { SupervisedRun } from '../../tools/simulation/SupervisedRun.ts';
 
 const { up, killed, paused, powerCut, starting } = ProcessState;
 

@@ -4,7 +4,7 @@ import { NodeField } from '../../src/protocol/Frame.ts';
 import { newServer } from '../../src/formats/setup/newProcess.ts';
 import { masterToReplicate } from '../../src/store/masterToReplicate.ts';
 import { readFacts } from '../../src/store/nodeFacts.ts';
-import { STANDALONE_SETUP, SENTINEL_SETUP } from '../../src/scenarios/watched.ts';
+import { STANDALONE_SETUP, SENTINEL_SETUP } from '../../src/formats/setup/sentinelSetup.ts';
 import { ObservedRun } from '../support/observedRun.ts';
 
 const QUICK = { 'cluster-enabled': 'no', 'repl-diskless-sync-delay': '0' };

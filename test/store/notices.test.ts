@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from 'vitest';
-import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../src/formats/setup/defaultSetup.ts';
 import { openRun, switchBranch, togglePlaying } from '../../src/store/actions.ts';
 import { connectHost } from '../../src/store/link/link.ts';
 import { noticeStore, notify } from '../../src/store/notices.ts';

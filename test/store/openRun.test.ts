@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
-import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../src/formats/setup/defaultSetup.ts';
 import { openRun } from '../../src/store/actions.ts';
 import { noticeStore } from '../../src/store/notices.ts';
 import { runStore } from '../../src/store/run.ts';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../src/formats/setup/defaultSetup.ts';
 import { giveInput, openRun } from '../../src/store/actions.ts';
 import { openScenario } from '../../src/store/chosenServer.ts';
 import { noticeStore } from '../../src/store/notices.ts';

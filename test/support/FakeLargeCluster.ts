@@ -12,7 +12,7 @@ import type { RunSetup } from '../../src/protocol/RunSetup.ts';
 import { overSites } from '../../src/formats/setup/sites.ts';
 import type { RunSummary } from '../../src/protocol/Summary.ts';
 import { computeReachability } from '../../src/protocol/network/computeReachability.ts';
-import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../src/formats/setup/defaultSetup.ts';
 import { emptySummary } from './emptySummary.ts';
 
 type Field = keyof typeof NodeField;

@@ -2,7 +2,7 @@
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import { translatorFor } from '../../src/i18n/translate.ts';
 import { SCENARIO_GROUPS } from '../../src/scenarios/scenarioGroups.ts';
-import { SENTINEL_SETUP, STANDALONE_SETUP } from '../../src/scenarios/watched.ts';
+import { SENTINEL_SETUP, STANDALONE_SETUP } from '../../src/formats/setup/sentinelSetup.ts';
 import { explainWords } from '../../src/sentences/explainWords.ts';
 import { situationIn } from './headlineOf.ts';
 import { ObservedRun } from './observedRun.ts';

@@ -11,7 +11,7 @@ import {
 } from '../../src/analysis/experiments/Experiment.ts';
 import type { Case, Question } from '../../src/formats/questions/Question.ts';
 import type { Workers } from '../../src/analysis/experiments/Workers.ts';
-import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../src/formats/setup/defaultSetup.ts';
 
 export const DEFAULT_CLUSTER = expandSetup(DEFAULT_SETUP);
 

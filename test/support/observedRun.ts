@@ -14,7 +14,7 @@ import type { RunSetup, WorkloadSetup } from '../../src/protocol/RunSetup.ts';
 import type { ClusterFailover, RunSummary, SentinelFailover } from '../../src/protocol/Summary.ts';
 import type { WorldInput } from '../../src/protocol/WorldInput.ts';
 import type { ServerName } from '../../src/protocol/servers/serverNames.ts';
-import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../src/formats/setup/defaultSetup.ts';
 
 export interface ObservedOptions {
   /** The setup that the other options change. The default is the default cluster. */

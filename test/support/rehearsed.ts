@@ -2,7 +2,7 @@ import { analyzeUpgrade } from '../../src/analysis/resilience/upgrade/analyzeUpg
 import { finish } from '../../src/analysis/Sandbox.ts';
 import type { ServerName } from '../../src/protocol/servers/serverNames.ts';
 import type { UpgradeReport } from '../../src/protocol/UpgradeReport.ts';
-import { SupervisedRun } from './supervisedRun.ts';
+import { SupervisedRun } from '../../tools/simulation/SupervisedRun.ts';
 
 /** Rehearses the upgrade of the deployment that the settings describe. */
 export function rehearsed(settings: string, to: ServerName): UpgradeReport {

@@ -22,7 +22,7 @@ import {
 import type { ServerName } from '../../src/protocol/servers/serverNames.ts';
 import type { WorldInput } from '../../src/protocol/WorldInput.ts';
 import type { SupervisionSetup } from '../../src/protocol/supervisor/Supervision.ts';
-import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../src/formats/setup/defaultSetup.ts';
 
 export interface SettledOptions {
   readonly masters?: number;

@@ -1,7 +1,7 @@
 /** Times `slotscope check` as a whole command, including the start of its processes. */
 import { execFileSync, spawnSync } from 'node:child_process';
 import type { CheckReport } from '../../src/cli/check/CheckReport.ts';
-import { clusterNodesText } from '../../test/support/clusterNodesText.ts';
+import { clusterNodesText } from './clusterNodesText.ts';
 
 const BUNDLE = "await (await import('./scripts/bundleNode.mjs')).bundlePackage()";
 

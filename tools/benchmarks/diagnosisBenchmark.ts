@@ -7,7 +7,7 @@ import { diagnose } from '../../src/analysis/diagnosis/diagnose.ts';
 import { finish } from '../../src/analysis/Sandbox.ts';
 import type { WhatIfRun } from '../../src/analysis/WhatIfRun.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
-import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../src/formats/setup/defaultSetup.ts';
 import { SCENARIO_GROUPS } from '../../src/scenarios/scenarioGroups.ts';
 import type { Clock } from './measureSlices.ts';
 

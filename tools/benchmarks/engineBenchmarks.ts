@@ -15,7 +15,7 @@ import {
 import type { CountedSetup } from '../../src/protocol/CountedSetup.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import type { WorkloadSetup } from '../../src/protocol/RunSetup.ts';
-import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../src/formats/setup/defaultSetup.ts';
 import { measureSlices, type Clock, type SliceMetrics } from './measureSlices.ts';
 
 const QUIET: WorkloadSetup = { ...DEFAULT_SETUP.workload, clients: 0, ratePerSecond: 0 };

@@ -12,7 +12,7 @@ import {
 } from '../../src/engine/index.ts';
 import type { CountedSetup } from '../../src/protocol/CountedSetup.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
-import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../src/formats/setup/defaultSetup.ts';
 import type { Clock } from './measureSlices.ts';
 
 const KEYS = 100_000;

@@ -5,7 +5,7 @@
 import type { Answer } from '../../src/protocol/messages.ts';
 import type { CountedSetup } from '../../src/protocol/CountedSetup.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
-import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../src/formats/setup/defaultSetup.ts';
 import { copyWorld, createTraceSink, createWorld, runEvents } from '../../src/engine/index.ts';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { Host } from '../../src/host/Host.ts';

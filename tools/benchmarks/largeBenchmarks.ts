@@ -14,7 +14,7 @@ import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import { NO_WORKLOAD, type RunSetup } from '../../src/protocol/RunSetup.ts';
 import { nodesBySite, overSites } from '../../src/formats/setup/sites.ts';
 import type { WorldInput } from '../../src/protocol/WorldInput.ts';
-import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../src/formats/setup/defaultSetup.ts';
 import type { Clock } from './measureSlices.ts';
 
 const SITE_LATENCY_US = 500;

@@ -14,7 +14,7 @@ import type { ToPage } from '../../src/protocol/messages.ts';
 import type { RunSetup } from '../../src/protocol/RunSetup.ts';
 import { nodesBySite, overSites } from '../../src/formats/setup/sites.ts';
 import type { WorldInput } from '../../src/protocol/WorldInput.ts';
-import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../src/formats/setup/defaultSetup.ts';
 import type { Clock } from './measureSlices.ts';
 
 /**

@@ -4,7 +4,7 @@
  */
 import { SECOND_US } from '../../src/base/timeUnits.ts';
 import { copyWorld, giveInput, runEvents, type World } from '../../src/engine/index.ts';
-import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../src/formats/setup/defaultSetup.ts';
 import { benchWorld } from './engineBenchmarks.ts';
 import type { Clock } from './measureSlices.ts';
 

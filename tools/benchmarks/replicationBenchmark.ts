@@ -11,7 +11,7 @@ import {
 } from '../../src/engine/index.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import { NO_WORKLOAD, type WorkloadSetup } from '../../src/protocol/RunSetup.ts';
-import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../src/formats/setup/defaultSetup.ts';
 import type { Clock } from './measureSlices.ts';
 
 const SETTLED_US = 10_000_000;

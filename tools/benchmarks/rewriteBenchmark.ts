@@ -9,7 +9,7 @@ import {
 } from '../../src/engine/index.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import { NO_WORKLOAD } from '../../src/protocol/RunSetup.ts';
-import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../src/formats/setup/defaultSetup.ts';
 import type { Clock } from './measureSlices.ts';
 
 export interface RewriteMetrics {

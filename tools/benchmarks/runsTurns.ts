@@ -8,7 +8,7 @@ import { planRuns, readChoices } from '../../src/analysis/experiments/planRuns.t
 import { must } from '../../src/base/assert.ts';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
-import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../src/formats/setup/defaultSetup.ts';
 import { cpuMsOf, serveSteps } from './serveSteps.ts';
 
 const question = builtInQuestion('timeout', expandSetup(DEFAULT_SETUP), []);

@@ -6,7 +6,7 @@ import { createTraceSink, createWorld, runEvents, type World } from '../../src/e
 import type { TopologySetup } from '../../src/protocol/CountedSetup.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import { NO_WORKLOAD } from '../../src/protocol/RunSetup.ts';
-import { DEFAULT_SETUP } from '../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../src/formats/setup/defaultSetup.ts';
 import { measureSlices, type Clock, type SliceMetrics } from './measureSlices.ts';
 
 export interface SentinelDeploymentSize {

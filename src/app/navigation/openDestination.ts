@@ -1,7 +1,7 @@
 /** Shows what a history entry or an address asks for. If requests overlap, the last one wins. */
 import { unreachable } from '../../base/assert.ts';
 import { openLink } from '../../files/sharedRuns.ts';
-import { DEFAULT_SETUP } from '../../scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../formats/setup/defaultSetup.ts';
 import { applyOpenedRun } from '../../store/actions.ts';
 import { openScenario } from '../../store/chosenServer.ts';
 import { compareStore } from '../../store/compare/compare.ts';

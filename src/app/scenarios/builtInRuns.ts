@@ -4,7 +4,7 @@ import type { RunThumbnail } from '../../protocol/Miniature.ts';
 import { openRunFile } from '../../files/sharedRuns.ts';
 import { expandSetup } from '../../formats/setup/expandSetup.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
-import { DEFAULT_SETUP } from '../../scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../formats/setup/defaultSetup.ts';
 import { SCENARIO_GROUPS } from '../../scenarios/scenarioGroups.ts';
 import pictureLines from '../../scenarios/pictures.jsonl?raw';
 import type { Choice } from '../../scenarios/Scenario.ts';

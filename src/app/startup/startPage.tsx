@@ -5,7 +5,7 @@
 import { createRoot } from 'react-dom/client';
 import '../theme.css';
 import { initLanguage } from '../strings/language.ts';
-import { DEFAULT_SETUP } from '../../scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../formats/setup/defaultSetup.ts';
 import { attachRun } from '../../store/actions.ts';
 import { openScenario } from '../../store/chosenServer.ts';
 import { onFrame } from '../../store/link/frameLoop.ts';

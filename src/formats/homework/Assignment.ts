@@ -2,7 +2,7 @@
 import { fnv1a } from '../../base/fnv.ts';
 import { fail, ok } from '../../base/Result.ts';
 import type { Answer } from '../../protocol/messages.ts';
-import { DEFAULT_SETUP } from '../../scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../setup/defaultSetup.ts';
 import type { Lesson } from '../lessons/Lesson.ts';
 import { damaged, parseJson } from '../runs/link.ts';
 import { laterVersion } from '../runs/packedRun.ts';

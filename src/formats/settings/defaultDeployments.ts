@@ -1,7 +1,7 @@
 import type { CountedSetup } from '../../protocol/CountedSetup.ts';
 import type { Mode } from '../../protocol/deployment.ts';
-import { DEFAULT_SETUP } from '../../scenarios/defaultSetup.ts';
-import { STANDALONE_SETUP, SENTINEL_SETUP } from '../../scenarios/watched.ts';
+import { DEFAULT_SETUP } from '../setup/defaultSetup.ts';
+import { STANDALONE_SETUP, SENTINEL_SETUP } from '../setup/sentinelSetup.ts';
 
 /** The default deployment of an experiment or lesson in each mode. */
 export const DEFAULT_DEPLOYMENTS: Readonly<Record<Mode, CountedSetup>> = {

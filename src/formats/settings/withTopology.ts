@@ -5,7 +5,7 @@ import { hasSlots, isSentinel, MODES, type Mode } from '../../protocol/deploymen
 import { expandSetup } from '../setup/expandSetup.ts';
 import { MASTERS_MAX, SENTINELS_MAX } from '../../protocol/limits.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
-import { SENTINELS } from '../../scenarios/watched.ts';
+import { SENTINELS } from '../setup/sentinelSetup.ts';
 import { DEFAULT_DEPLOYMENTS } from './defaultDeployments.ts';
 import { COLD_MASTERS_MAX, modeNamed, REPLICAS_MAX, STARTS } from './defaults.ts';
 import { oneOf, findSetting, integerOf, type Setting } from './Setting.ts';

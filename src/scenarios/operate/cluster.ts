@@ -10,7 +10,7 @@ import { expandSetup, hostIp } from '../../formats/setup/expandSetup.ts';
 import type { LocalizedText } from '../../protocol/LocalizedText.ts';
 import type { ProcessSetup, RunSetup, WorkloadSetup } from '../../protocol/RunSetup.ts';
 import type { TimedInput, WorldInput } from '../../protocol/WorldInput.ts';
-import { DEFAULT_SETUP } from '../defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../formats/setup/defaultSetup.ts';
 import type { Choice, Scenario } from '../Scenario.ts';
 import type { ServerName } from '../../protocol/servers/serverNames.ts';
 

@@ -7,7 +7,7 @@ import type { LocalizedText } from '../../protocol/LocalizedText.ts';
 import type { NetworkSetup, RunSetup, WorkloadSetup } from '../../protocol/RunSetup.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
 import type { Choice, Scenario } from '../Scenario.ts';
-import { STANDALONE_SETUP } from '../watched.ts';
+import { STANDALONE_SETUP } from '../../formats/setup/sentinelSetup.ts';
 
 interface Deployment {
   readonly config?: RunSetup['config'];

@@ -8,7 +8,7 @@ import type { RunSetup, WorkloadSetup } from '../../protocol/RunSetup.ts';
 import type { SentinelCounts } from '../../protocol/CountedSetup.ts';
 import type { TimedInput, WorldInput } from '../../protocol/WorldInput.ts';
 import type { Choice, Scenario } from '../Scenario.ts';
-import { SENTINELS, SENTINEL_SETUP } from '../watched.ts';
+import { SENTINELS, SENTINEL_SETUP } from '../../formats/setup/sentinelSetup.ts';
 
 export const A = 0;
 export const A1 = 1;

@@ -1,6 +1,6 @@
 /** Builds the simulated twin of the deployment that the gathered texts describe. */
 import { lightened } from '../../analysis/resilience/lightened.ts';
-import { DEFAULT_SETUP } from '../../scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../formats/setup/defaultSetup.ts';
 import type { CountedSetup } from '../../protocol/CountedSetup.ts';
 import { holdsData } from '../../protocol/deployment.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';

@@ -2,8 +2,12 @@
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import type { RunSetup } from '../../../src/protocol/RunSetup.ts';
 import type { TimedInput, WorldInput } from '../../../src/protocol/WorldInput.ts';
-import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
-import { STANDALONE_SETUP, SENTINELS, SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
+import { DEFAULT_SETUP } from '../../../src/formats/setup/defaultSetup.ts';
+import {
+  STANDALONE_SETUP,
+  SENTINELS,
+  SENTINEL_SETUP,
+} from '../../../src/formats/setup/sentinelSetup.ts';
 
 export interface Incident {
   readonly setup: RunSetup;

@@ -2,7 +2,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { translatorFor } from '../../../src/i18n/translate.ts';
 import { describeRemedy } from '../../../src/sentences/diagnosis/diagnosisWords.ts';
-import { startWords } from '../../support/startWords.ts';
+import { startWords } from '../../../tools/screen/startWords.ts';
 import { helpful, last } from './diagnosed.ts';
 import { at, cluster, incident, type Incident } from './incidents.ts';
 

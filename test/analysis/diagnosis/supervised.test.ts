@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { NodeDirectory } from '../../../src/formats/faults/NodeDirectory.ts';
 import { readScript } from '../../../src/formats/faults/readFaults.ts';
-import { supervisedSetup } from '../../support/supervisedRun.ts';
+import { supervisedSetup } from '../../../tools/simulation/SupervisedRun.ts';
 import { last } from './diagnosed.ts';
 
 const K8S = 'supervisor kubernetes';

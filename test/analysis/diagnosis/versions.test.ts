@@ -3,7 +3,7 @@ import { repairButtons } from '../../../src/analysis/headline/repairButtons.ts';
 import { NodeDirectory } from '../../../src/formats/faults/NodeDirectory.ts';
 import { readScript } from '../../../src/formats/faults/readFaults.ts';
 import type { Diagnosis } from '../../../src/protocol/Diagnosis.ts';
-import { supervisedSetup } from '../../support/supervisedRun.ts';
+import { supervisedSetup } from '../../../tools/simulation/SupervisedRun.ts';
 import type { Incident } from './incidents.ts';
 import { helpful, last, situationAt } from './diagnosed.ts';
 

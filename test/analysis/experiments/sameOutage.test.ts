@@ -14,7 +14,7 @@ import type { ObservedRun } from '../../support/observedRun.ts';
 import { textOf as headlineOf } from '../../support/headlineOf.ts';
 import { timelineOf } from '../../support/overviewOf.ts';
 import { runOf, sidesOf } from '../../support/pairs/pairBench.ts';
-import { startWords } from '../../support/startWords.ts';
+import { startWords } from '../../../tools/screen/startWords.ts';
 
 beforeAll(startWords);
 

@@ -5,7 +5,7 @@ import {
   leavesSentinelLoginOpen,
   withSentinelLogin,
 } from '../../../src/analysis/experiments/withSentinelLogin.ts';
-import { SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
+import { SENTINEL_SETUP } from '../../../src/formats/setup/sentinelSetup.ts';
 
 function watched(config: RunSetup['config']): RunSetup {
   return expandSetup({ ...SENTINEL_SETUP, config: { ...SENTINEL_SETUP.config, ...config } });

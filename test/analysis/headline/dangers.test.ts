@@ -8,7 +8,7 @@ import { modelOf, saidBy, scriptedRun, textOf as wordingOf } from '../../support
 import { textOf } from '../../support/headlineOf.ts';
 import { SENTINEL } from '../../support/headlineRuns.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
-import { startWords } from '../../support/startWords.ts';
+import { startWords } from '../../../tools/screen/startWords.ts';
 
 beforeAll(startWords);
 

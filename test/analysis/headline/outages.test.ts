@@ -11,7 +11,7 @@ import { IDLE, PLAIN, SENTINEL, scenarioRun, titlesOf } from '../../support/head
 import { headlineIn, situationIn, textOf } from '../../support/headlineOf.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 import { partition } from '../../support/overviewOf.ts';
-import { startWords } from '../../support/startWords.ts';
+import { startWords } from '../../../tools/screen/startWords.ts';
 
 beforeAll(startWords);
 

@@ -8,7 +8,7 @@ import { headlineIn, headlineTextIn, situationIn, textOf } from '../../support/h
 import { IDLE, PLAIN, SENTINEL, titlesOf } from '../../support/headlineRuns.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 import { partition, restart } from '../../support/overviewOf.ts';
-import { startWords } from '../../support/startWords.ts';
+import { startWords } from '../../../tools/screen/startWords.ts';
 
 beforeAll(startWords);
 

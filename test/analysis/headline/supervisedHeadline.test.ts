@@ -5,8 +5,8 @@ import { situationOf } from '../../../src/analysis/headline/Situation.ts';
 import { translatorFor } from '../../../src/i18n/translate.ts';
 import { explainWords } from '../../../src/sentences/explainWords.ts';
 import { headlineIn, headlineTextIn } from '../../support/headlineOf.ts';
-import { startWords } from '../../support/startWords.ts';
-import { SupervisedRun } from '../../support/supervisedRun.ts';
+import { startWords } from '../../../tools/screen/startWords.ts';
+import { SupervisedRun } from '../../../tools/simulation/SupervisedRun.ts';
 
 beforeAll(startWords);
 

@@ -1,7 +1,7 @@
 /** The status line never reports that all is well while slots are not served, even if no client has failed yet. */
 import { beforeAll, expect, test } from 'vitest';
 import { headlineIn, situationIn, textOf } from '../../support/headlineOf.ts';
-import { startWords } from '../../support/startWords.ts';
+import { startWords } from '../../../tools/screen/startWords.ts';
 import { ObservedRun, type ObservedOptions } from '../../support/observedRun.ts';
 
 beforeAll(startWords);

@@ -5,7 +5,7 @@ import { toneOf } from '../../../src/analysis/headline/toneOf.ts';
 import { translatorFor } from '../../../src/i18n/translate.ts';
 import { explainWords } from '../../../src/sentences/explainWords.ts';
 import { UpgradeRun } from '../../support/mixed/UpgradeRun.ts';
-import { startWords } from '../../support/startWords.ts';
+import { startWords } from '../../../tools/screen/startWords.ts';
 
 beforeAll(startWords);
 

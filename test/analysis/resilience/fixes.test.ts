@@ -17,7 +17,7 @@ import {
   describeFix,
   describeObstacles,
 } from '../../../src/sentences/resilience/resilienceWords.ts';
-import { startWords } from '../../support/startWords.ts';
+import { startWords } from '../../../tools/screen/startWords.ts';
 import { at, cluster, plain, watched } from '../diagnosis/incidents.ts';
 
 beforeAll(startWords);

@@ -13,7 +13,7 @@ import type { ResilienceReport } from '../../../src/protocol/ResilienceReport.ts
 import type { Restart } from '../../../src/protocol/RestartReport.ts';
 import type { RunSetup } from '../../../src/protocol/RunSetup.ts';
 import type { GuessedPart } from '../../../src/protocol/supervisor/Supervision.ts';
-import { SupervisedRun } from '../../support/supervisedRun.ts';
+import { SupervisedRun } from '../../../tools/simulation/SupervisedRun.ts';
 
 const PODS = 'rate 20; supervisor kubernetes';
 const REPLICATION = `mode replication; ${PODS}`;

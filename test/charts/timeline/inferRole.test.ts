@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { appendTrace } from '../../../src/charts/timeline/appendTrace.ts';
 import { createTimelineModel, readRole } from '../../../src/charts/timeline/TimelineModel.ts';
-import { STANDALONE_SETUP } from '../../../src/scenarios/watched.ts';
+import { STANDALONE_SETUP } from '../../../src/formats/setup/sentinelSetup.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 import { restart } from '../../support/overviewOf.ts';
 import { GUARDED } from '../../support/sentinelSetup.ts';

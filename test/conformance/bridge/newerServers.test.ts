@@ -1,7 +1,7 @@
 /** The real programs of Valkey 9.1 and Redis 8.8 against the simulation of the same server. */
 import { expect, onTestFinished, test } from 'vitest';
 import { RealServer } from '../RealServer.ts';
-import { isServerMissing, serverProgram } from '../serverPrograms.ts';
+import { isServerMissing, serverProgram } from '../../../tools/realServers/serverPrograms.ts';
 import { RunningBridge } from './RunningBridge.ts';
 import { runProgram } from './runProgram.ts';
 

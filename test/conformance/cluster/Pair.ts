@@ -3,7 +3,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import type { Argv } from '../Family.ts';
 import { plainReply } from '../replies.ts';
 import { differenceOf, type Difference } from './Difference.ts';
-import { freePorts } from './freePorts.ts';
+import { freePorts } from '../../../tools/realServers/freePorts.ts';
 import { RealCluster } from './RealCluster.ts';
 import { replyText } from './replyText.ts';
 import { Convergence } from './Convergence.ts';

@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Argv } from '../Family.ts';
 import { RealClient } from '../RealServer.ts';
-import { serverProgram } from '../serverPrograms.ts';
+import { serverProgram } from '../../../tools/realServers/serverPrograms.ts';
 import type { Scene } from './Scene.ts';
 
 type NodeScene = Pick<Scene, 'server' | 'directives'>;

@@ -1,8 +1,8 @@
 import { stripVTControlCharacters } from 'node:util';
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { runProgram } from '../bridge/runProgram.ts';
-import { missingServer } from '../serverPrograms.ts';
-import { freePorts } from './freePorts.ts';
+import { missingServer } from '../../../tools/realServers/serverPrograms.ts';
+import { freePorts } from '../../../tools/realServers/freePorts.ts';
 import { myself, openMatters } from './openDisagreements.ts';
 import { RealCluster } from './RealCluster.ts';
 import type { Scene } from './Scene.ts';

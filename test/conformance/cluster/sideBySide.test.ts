@@ -1,5 +1,5 @@
 import { test, expect } from 'vitest';
-import { COMPARED_SERVERS, isServerMissing } from '../serverPrograms.ts';
+import { COMPARED_SERVERS, isServerMissing } from '../../../tools/realServers/serverPrograms.ts';
 import { compareSeed } from './compareSeed.ts';
 import { sceneOf } from './Scene.ts';
 

@@ -6,9 +6,9 @@ import { Cluster, Redis } from 'ioredis';
 import { expect, vi } from 'vitest';
 import { RunningBridge } from '../bridge/RunningBridge.ts';
 import { runProgram } from '../bridge/runProgram.ts';
-import { freePorts } from '../cluster/freePorts.ts';
+import { freePorts } from '../../../tools/realServers/freePorts.ts';
 import { realDeployment, simulatedDeployment } from '../sentinel/Deployment.ts';
-import { RealProcess } from '../sentinel/RealProcess.ts';
+import { RealProcess } from '../../../tools/realServers/RealProcess.ts';
 import { POLLING, type Client, type Site } from './Program.ts';
 
 export type Side = 'real' | 'simulated';

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { vi } from 'vitest';
 import { DEFAULT_SERVER, type ServerName } from '../../../src/protocol/servers/serverNames.ts';
 import type { Lab } from '../../support/mixed/Lab.ts';
-import { freePorts } from '../cluster/freePorts.ts';
-import { serverProgram } from '../serverPrograms.ts';
+import { freePorts } from '../../../tools/realServers/freePorts.ts';
+import { serverProgram } from '../../../tools/realServers/serverPrograms.ts';
 
 /** The first port of each open lab. Its ports look free while its servers are stopped. */
 const RESERVED = new Set<number>();

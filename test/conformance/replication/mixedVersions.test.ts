@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { EXPERIMENTS, type Experiment } from '../../support/mixed/experiments.ts';
 import { SERVER_NAMES } from '../../../src/protocol/servers/serverNames.ts';
-import { COMPARED_SERVERS, isServerMissing } from '../serverPrograms.ts';
+import { COMPARED_SERVERS, isServerMissing } from '../../../tools/realServers/serverPrograms.ts';
 import { RealLab } from './RealLab.ts';
 
 /** The experiments mostly wait for the servers' timers, so several run at once. */

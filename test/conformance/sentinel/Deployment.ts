@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePorts, RunningBridge } from '../bridge/RunningBridge.ts';
 import { RealClient } from '../RealServer.ts';
-import { RealProcess } from './RealProcess.ts';
+import { RealProcess } from '../../../tools/realServers/RealProcess.ts';
 
 export const NODES = 6;
 const FIRST_SENTINEL = 3;

@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePort, RealClient } from '../RealServer.ts';
-import { RealProcess } from './RealProcess.ts';
+import { RealProcess } from '../../../tools/realServers/RealProcess.ts';
 
 export class RealSentinel {
   readonly port: number;

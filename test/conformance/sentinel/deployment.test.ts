@@ -5,7 +5,7 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import type { Argv } from '../Family.ts';
 import { RealClient } from '../RealServer.ts';
-import { missingServer } from '../serverPrograms.ts';
+import { missingServer } from '../../../tools/realServers/serverPrograms.ts';
 import { comparable } from './comparable.ts';
 import { NODES, realDeployment, simulatedDeployment, type Deployment } from './Deployment.ts';
 

@@ -1,6 +1,6 @@
 import { beforeAll, expect, test } from 'vitest';
 import { directiveError } from '../../../src/engine/sentinel/directiveError.ts';
-import { missingServer } from '../serverPrograms.ts';
+import { missingServer } from '../../../tools/realServers/serverPrograms.ts';
 import { RealSentinel } from './RealSentinel.ts';
 
 const ID = 'a'.repeat(40);

@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from 'vitest';
-import { missingServer } from '../serverPrograms.ts';
+import { missingServer } from '../../../tools/realServers/serverPrograms.ts';
 import { compareSentinels } from './compareSentinels.ts';
 
 const COMMANDS = 1_000;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { checkSentinels } from '../../../src/engine/checkers/sentinels.ts';
 import { createTraceSink, createWorld, runEvents, type World } from '../../../src/engine/index.ts';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
-import { SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
+import { SENTINEL_SETUP } from '../../../src/formats/setup/sentinelSetup.ts';
 
 /** A master, two replicas and three Sentinels that know each other. */
 function watched(): World {

@@ -9,7 +9,7 @@ import { summarizeClients } from '../../../src/engine/clients/metrics.ts';
 import { setWorkload } from '../../../src/engine/clients/Workload.ts';
 import { observeWrites, writeObserver } from '../../../src/engine/clients/writeObserver.ts';
 import type { ClientLibrary, WorkloadSetup } from '../../../src/protocol/RunSetup.ts';
-import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../../src/formats/setup/defaultSetup.ts';
 import { processAt, type Process } from '../../../src/engine/kernel/Process.ts';
 import { killServer, startServer } from '../../../src/engine/server/lifecycle/process.ts';
 import { medianOf, outageOf, type FaultSequence } from '../../support/engine/outage.ts';

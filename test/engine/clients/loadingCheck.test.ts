@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { summarizeClients } from '../../../src/engine/clients/metrics.ts';
 import type { ClientLibrary } from '../../../src/protocol/RunSetup.ts';
-import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
-import { STANDALONE_SETUP, SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
+import { DEFAULT_SETUP } from '../../../src/formats/setup/defaultSetup.ts';
+import { STANDALONE_SETUP, SENTINEL_SETUP } from '../../../src/formats/setup/sentinelSetup.ts';
 import { ObservedRun, type ObservedOptions } from '../../support/observedRun.ts';
 
 /** Loading takes about 3 s, and the server answers between keys meanwhile. */

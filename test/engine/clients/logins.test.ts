@@ -3,8 +3,8 @@ import { sha256 } from '../../../src/base/sha256.ts';
 import { createTraceSink, createWorld, giveInput, runEvents } from '../../../src/engine/index.ts';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import { CLIENT_LIBRARIES, type RunSetup } from '../../../src/protocol/RunSetup.ts';
-import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
-import { STANDALONE_SETUP, SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
+import { DEFAULT_SETUP } from '../../../src/formats/setup/defaultSetup.ts';
+import { STANDALONE_SETUP, SENTINEL_SETUP } from '../../../src/formats/setup/sentinelSetup.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 
 type Directives = Readonly<Record<string, string>>;

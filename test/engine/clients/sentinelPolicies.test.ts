@@ -6,7 +6,7 @@
  */
 import { describe, expect, test, vi } from 'vitest';
 import type { ClientLibrary } from '../../../src/protocol/RunSetup.ts';
-import { SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
+import { SENTINEL_SETUP } from '../../../src/formats/setup/sentinelSetup.ts';
 import {
   medianOf,
   outageOf,

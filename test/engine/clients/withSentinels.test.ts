@@ -5,7 +5,7 @@
 import { describe, expect, test, vi } from 'vitest';
 import type { Database } from '../../../src/engine/keyspace/Database.ts';
 import type { WorkloadSetup } from '../../../src/protocol/RunSetup.ts';
-import { SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
+import { SENTINEL_SETUP } from '../../../src/formats/setup/sentinelSetup.ts';
 import { cleanWorkload } from '../../support/engine/workloads.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { inspectNode } from '../../../src/engine/index.ts';
-import { SENTINEL_SETUP, STANDALONE_SETUP } from '../../../src/scenarios/watched.ts';
+import { SENTINEL_SETUP, STANDALONE_SETUP } from '../../../src/formats/setup/sentinelSetup.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 
 function configuredMs({ world }: ObservedRun, node: number) {

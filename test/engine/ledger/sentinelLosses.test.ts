@@ -1,7 +1,7 @@
 /** Checks the reason recorded for each acknowledged write that a Sentinel deployment loses. */
 import { expect, test } from 'vitest';
 import type { WorldInput } from '../../../src/protocol/WorldInput.ts';
-import { SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
+import { SENTINEL_SETUP } from '../../../src/formats/setup/sentinelSetup.ts';
 import { scriptedRun } from '../../support/cardsOf.ts';
 import { cleanWorkload } from '../../support/engine/workloads.ts';
 import { ObservedRun } from '../../support/observedRun.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
+import { SENTINEL_SETUP } from '../../../src/formats/setup/sentinelSetup.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 
 const cut = (from: number[], to: number[]) =>

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { fillFrame, runEvents } from '../../../src/engine/index.ts';
 import { ballotKind } from '../../../src/engine/observers/frame/ballots.ts';
 import { PacketField, PacketKind, readFrame } from '../../../src/protocol/Frame.ts';
-import { SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
+import { SENTINEL_SETUP } from '../../../src/formats/setup/sentinelSetup.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 
 const MASTER = 0;

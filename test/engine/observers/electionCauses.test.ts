@@ -12,7 +12,7 @@ import {
 import { ENGLISH_CAUSES } from '../../../src/i18n/causes/english.table.ts';
 import { pageTextsOf } from '../../support/pageTextsOf.ts';
 import { ObservedRun, type ObservedOptions } from '../../support/observedRun.ts';
-import { startWords } from '../../support/startWords.ts';
+import { startWords } from '../../../tools/screen/startWords.ts';
 
 beforeAll(startWords);
 

@@ -7,7 +7,7 @@ import type { PredictableCause } from '../../../src/protocol/causes/causes.table
 import { pageTextsOf } from '../../support/pageTextsOf.ts';
 import { ObservedRun, type ObservedOptions } from '../../support/observedRun.ts';
 import { GUARDED } from '../../support/sentinelSetup.ts';
-import { startWords } from '../../support/startWords.ts';
+import { startWords } from '../../../tools/screen/startWords.ts';
 
 beforeAll(startWords);
 

@@ -1,6 +1,6 @@
 /** A failover starts at the fault that caused it, regardless of other active faults. */
 import { beforeAll, expect, test } from 'vitest';
-import { startWords } from '../../support/startWords.ts';
+import { startWords } from '../../../tools/screen/startWords.ts';
 import { pageTextsOf } from '../../support/pageTextsOf.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 import { GUARDED } from '../../support/sentinelSetup.ts';

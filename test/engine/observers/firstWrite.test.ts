@@ -1,7 +1,7 @@
 /** The first write to a new master is reported only if a client writes to it. */
 import { beforeAll, expect, test } from 'vitest';
 import type { WorkloadSetup } from '../../../src/protocol/RunSetup.ts';
-import { startWords } from '../../support/startWords.ts';
+import { startWords } from '../../../tools/screen/startWords.ts';
 import { pageTextsOf } from '../../support/pageTextsOf.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 import { GUARDED } from '../../support/sentinelSetup.ts';

@@ -4,8 +4,8 @@ import { database } from '../../../src/engine/database/keyspaceSlice.ts';
 import { giveInput, lastWrites, runEvents, unsafeWrites } from '../../../src/engine/index.ts';
 import { CELLS_PER_ROW, type WriteRow } from '../../../src/protocol/LastWrites.ts';
 import type { WorldInput } from '../../../src/protocol/WorldInput.ts';
-import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
-import { SENTINEL_SETUP, STANDALONE_SETUP } from '../../../src/scenarios/watched.ts';
+import { DEFAULT_SETUP } from '../../../src/formats/setup/defaultSetup.ts';
+import { SENTINEL_SETUP, STANDALONE_SETUP } from '../../../src/formats/setup/sentinelSetup.ts';
 import { below, pick } from '../../../tools/simulation/RandomSource.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 

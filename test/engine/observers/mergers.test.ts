@@ -2,7 +2,7 @@
 import { beforeAll, expect, test, vi } from 'vitest';
 import { summarize, type World } from '../../../src/engine/index.ts';
 import { LiveBench } from '../../support/liveWorld.ts';
-import { startWords } from '../../support/startWords.ts';
+import { startWords } from '../../../tools/screen/startWords.ts';
 import { headlineTextIn } from '../../support/headlineOf.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 

@@ -11,14 +11,14 @@ import { obstacleOf } from '../../../src/protocol/failover/Obstacle.ts';
 import { drops, faultsOn, sidesAmong } from '../../../src/protocol/network/Reachability.ts';
 import { TracedNetwork } from '../../../src/protocol/network/TracedNetwork.ts';
 import type { RunSetup } from '../../../src/protocol/RunSetup.ts';
-import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
-import { SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
+import { DEFAULT_SETUP } from '../../../src/formats/setup/defaultSetup.ts';
+import { SENTINEL_SETUP } from '../../../src/formats/setup/sentinelSetup.ts';
 import { deliversPacket } from '../../../tools/screen/evidence/deliversPacket.ts';
 import { modelOf } from '../../support/cardsOf.ts';
 import { textOf } from '../../support/headlineOf.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 import { frameOf } from '../../support/runScene.ts';
-import { startWords } from '../../support/startWords.ts';
+import { startWords } from '../../../tools/screen/startWords.ts';
 
 beforeAll(startWords);
 

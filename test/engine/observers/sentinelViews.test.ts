@@ -1,7 +1,7 @@
 /** Tests how a Sentinel's view of the deployment is reported to the page. */
 import { expect, test } from 'vitest';
 import type { SentinelView } from '../../../src/protocol/sentinel/SentinelView.ts';
-import { SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
+import { SENTINEL_SETUP } from '../../../src/formats/setup/sentinelSetup.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 
 const MASTER = 0;

@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from 'vitest';
-import { startWords } from '../../support/startWords.ts';
+import { startWords } from '../../../tools/screen/startWords.ts';
 import { pageTextsOf } from '../../support/pageTextsOf.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 

@@ -4,7 +4,7 @@ import { diskOf } from '../../../src/engine/disk/Disk.ts';
 import { writeDepths } from '../../../src/engine/observers/writeDepths.ts';
 import { DEPTH_FIELDS } from '../../../src/protocol/depthFields.ts';
 import { strangers, type TestCluster } from '../../support/cluster.ts';
-import { SupervisedRun } from '../../support/supervisedRun.ts';
+import { SupervisedRun } from '../../../tools/simulation/SupervisedRun.ts';
 
 const alone = (config: Record<string, string> = {}): TestCluster =>
   strangers(1, { config: { 'cluster-enabled': 'no', save: '', ...config } });

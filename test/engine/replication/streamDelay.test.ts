@@ -3,7 +3,7 @@ import { copyWorld, hashWorld, inspectNode, runEvents } from '../../../src/engin
 import { replicationLag } from '../../../src/engine/observers/replicationLag.ts';
 import type { ServerState } from '../../../src/engine/server/ServerState.ts';
 import { SERVER_NAMES } from '../../../src/protocol/servers/serverNames.ts';
-import { STANDALONE_SETUP } from '../../../src/scenarios/watched.ts';
+import { STANDALONE_SETUP } from '../../../src/formats/setup/sentinelSetup.ts';
 import { ObservedRun, type ObservedOptions } from '../../support/observedRun.ts';
 
 const [A, A1, A2] = [0, 1, 2];

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { hashState } from '../../../src/base/stateCopy.ts';
 import { copyWorld, hashWorld, runEvents, summarize } from '../../../src/engine/index.ts';
-import { SENTINELS } from '../../../src/scenarios/watched.ts';
+import { SENTINELS } from '../../../src/formats/setup/sentinelSetup.ts';
 import { healthyCluster, type TestCluster } from '../../support/cluster.ts';
 import { LiveBench } from '../../support/liveWorld.ts';
 import { bulk, followWrites, ScriptCaller } from '../../support/scriptCaller.ts';

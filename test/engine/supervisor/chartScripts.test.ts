@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { isSentinel } from '../../../src/protocol/deployment.ts';
 import type { RunSetup } from '../../../src/protocol/RunSetup.ts';
 import type { SupervisionSetup } from '../../../src/protocol/supervisor/Supervision.ts';
-import { SupervisedRun, withSidecars } from '../../support/supervisedRun.ts';
+import { SupervisedRun, withSidecars } from '../../../tools/simulation/SupervisedRun.ts';
 
 const SENTINEL = 'mode sentinel; rate 10; supervisor kubernetes';
 

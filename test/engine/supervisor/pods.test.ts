@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { resolveName } from '../../../src/engine/network/names.ts';
-import { SupervisedRun, withSidecars } from '../../support/supervisedRun.ts';
+import { SupervisedRun, withSidecars } from '../../../tools/simulation/SupervisedRun.ts';
 
 const K8S = 'supervisor kubernetes';
 const ipOf = (run: SupervisedRun, name: string): string => resolveName(run.world, name).ip;

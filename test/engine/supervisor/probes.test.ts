@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { SupervisedRun } from '../../support/supervisedRun.ts';
+import { SupervisedRun } from '../../../tools/simulation/SupervisedRun.ts';
 
 const PAIR = 'mode replication; replicas 1; supervisor kubernetes';
 const endings = (run: SupervisedRun, name?: string) =>

@@ -1,6 +1,6 @@
 /** Incidents from public bug reports, each with a remedy. The inputs are written from the descriptions. */
 import { describe, expect, test } from 'vitest';
-import { SupervisedRun, withSidecars } from '../../support/supervisedRun.ts';
+import { SupervisedRun, withSidecars } from '../../../tools/simulation/SupervisedRun.ts';
 
 /** A dataset whose snapshot takes about 35 s, as one of several gigabytes does. */
 const LARGE = 'keys 1000; reads 0; rdb-key-save-delay 40000; repl-timeout 120';

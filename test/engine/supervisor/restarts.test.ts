@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { SupervisedRun } from '../../support/supervisedRun.ts';
+import { SupervisedRun } from '../../../tools/simulation/SupervisedRun.ts';
 
 const ALONE = 'mode replication; replicas 0; rate 1';
 

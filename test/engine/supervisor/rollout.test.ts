@@ -5,7 +5,7 @@ import { unflattenState } from '../../../src/base/flatState.ts';
 import { sliceArray } from '../../../src/base/stateCopy.ts';
 import type { World } from '../../../src/engine/index.ts';
 import { SERVER_NAMES } from '../../../src/protocol/servers/serverNames.ts';
-import { SupervisedRun } from '../../support/supervisedRun.ts';
+import { SupervisedRun } from '../../../tools/simulation/SupervisedRun.ts';
 
 const K8S = 'supervisor kubernetes';
 const stopped = (run: SupervisedRun) =>

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { NodeDirectory } from '../../../src/formats/faults/NodeDirectory.ts';
 import { readAction } from '../../../src/formats/faults/readFaults.ts';
 import { writeFaults } from '../../../src/formats/faults/writeFaults.ts';
-import { supervisedSetup } from '../../support/supervisedRun.ts';
+import { supervisedSetup } from '../../../tools/simulation/SupervisedRun.ts';
 
 const SETUP = supervisedSetup('');
 const read = (line: string) => readAction(line, NodeDirectory.after(SETUP, []))[0]?.input;

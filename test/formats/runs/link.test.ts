@@ -9,7 +9,7 @@ import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import type { RequestError } from '../../../src/protocol/messages.ts';
 import { ENGINE_VERSION } from '../../../src/protocol/RunSetup.ts';
 import { overSites } from '../../../src/formats/setup/sites.ts';
-import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../../src/formats/setup/defaultSetup.ts';
 import { DEFAULT_RUN } from '../../support/defaultRun.ts';
 import { nodeCodec } from '../../support/hostBench.ts';
 import { FIFTY, sharedRun } from '../../support/sharedRun.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { packSetup, unpackSetup } from '../../../src/formats/runs/packedSetup.ts';
 import type { CountedSetup } from '../../../src/protocol/CountedSetup.ts';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
-import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../../src/formats/setup/defaultSetup.ts';
 import { SCENARIOS } from '../../../src/scenarios/scenarios.ts';
 import { DEFAULT_RUN } from '../../support/defaultRun.ts';
 

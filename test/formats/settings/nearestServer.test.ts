@@ -4,7 +4,7 @@ import { setupOf } from '../../../src/formats/lessons/setupOf.ts';
 import { nearestServer } from '../../../src/formats/settings/nearestServer.ts';
 import { readSettings } from '../../../src/formats/settings/readSettings.ts';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
-import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../../src/formats/setup/defaultSetup.ts';
 
 const BASE = expandSetup(DEFAULT_SETUP);
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { CountedSetup } from '../../../src/protocol/CountedSetup.ts';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
-import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../../src/formats/setup/defaultSetup.ts';
 import { SCENARIOS } from '../../../src/scenarios/scenarios.ts';
-import { SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
+import { SENTINEL_SETUP } from '../../../src/formats/setup/sentinelSetup.ts';
 import { countSetup } from '../../../src/formats/setup/countSetup.ts';
 
 const standalone = {

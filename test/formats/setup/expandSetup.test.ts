@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { CountedSetup } from '../../../src/protocol/CountedSetup.ts';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import type { RunSetup } from '../../../src/protocol/RunSetup.ts';
-import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../../src/formats/setup/defaultSetup.ts';
 
 function expanded(topology: Partial<CountedSetup['topology']>, live?: CountedSetup['live']) {
   const counted = { ...DEFAULT_SETUP, topology: { ...DEFAULT_SETUP.topology, ...topology } };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import { nodesBySite, overSites } from '../../../src/formats/setup/sites.ts';
-import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../../src/formats/setup/defaultSetup.ts';
 
 const plain = expandSetup(DEFAULT_SETUP);
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { checkInput } from '../../../src/formats/validation/checkInput.ts';
 import { NO_WORKLOAD } from '../../../src/protocol/RunSetup.ts';
 import { withWriteRate, writeRateOf } from '../../../src/formats/setup/writeRate.ts';
-import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../../src/formats/setup/defaultSetup.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 
 const { workload: usual } = DEFAULT_SETUP;

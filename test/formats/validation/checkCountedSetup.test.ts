@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { checkCountedSetup } from '../../../src/formats/validation/checkCountedSetup.ts';
 import { countSetup } from '../../../src/formats/setup/countSetup.ts';
-import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../../src/formats/setup/defaultSetup.ts';
 import { DEFAULT_RUN } from '../../support/defaultRun.ts';
 
 const accept = (): null => null;

@@ -7,7 +7,7 @@ import {
   describeFactor,
   describeRemedy,
 } from '../../../src/sentences/diagnosis/diagnosisWords.ts';
-import { startWords } from '../../support/startWords.ts';
+import { startWords } from '../../../tools/screen/startWords.ts';
 
 beforeAll(startWords);
 

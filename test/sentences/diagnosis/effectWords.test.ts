@@ -6,7 +6,7 @@ import {
   describeConsequence,
   describeOutcome,
 } from '../../../src/sentences/diagnosis/effectWords.ts';
-import { startWords } from '../../support/startWords.ts';
+import { startWords } from '../../../tools/screen/startWords.ts';
 
 beforeAll(startWords);
 

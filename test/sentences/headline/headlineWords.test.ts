@@ -10,7 +10,7 @@ import { WRITE_LOSS_REASONS } from '../../../src/protocol/Writes.ts';
 import { isObstacle, obstacleOf } from '../../../src/protocol/failover/Obstacle.ts';
 import { countWords, formatHeadline } from '../../../src/sentences/headline/headlineWords.ts';
 import { splitSentences } from '../../../src/views/headline/writeSentences.ts';
-import { startWords } from '../../support/startWords.ts';
+import { startWords } from '../../../tools/screen/startWords.ts';
 import {
   NO_SENTINEL_WAIT,
   NO_WAIT,

@@ -6,7 +6,7 @@ import { readSettings } from '../../../src/formats/settings/readSettings.ts';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import { addStrings, translatorFor } from '../../../src/i18n/translate.ts';
 import { NO_WORKLOAD, type RunSetup } from '../../../src/protocol/RunSetup.ts';
-import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../../src/formats/setup/defaultSetup.ts';
 import {
   describeChoice,
   describeChoices,
@@ -15,7 +15,7 @@ import {
   quoteChoice,
 } from '../../../src/sentences/manyRuns/describeQuestion.ts';
 import { hasWords, withTypedSettings } from '../../../src/sentences/manyRuns/describeSettings.ts';
-import { startWords } from '../../support/startWords.ts';
+import { startWords } from '../../../tools/screen/startWords.ts';
 
 beforeAll(async () => {
   await startWords();

@@ -5,7 +5,7 @@ import {
   describeRisk,
   describeVerdict,
 } from '../../../src/sentences/resilience/resilienceWords.ts';
-import { startWords } from '../../support/startWords.ts';
+import { startWords } from '../../../tools/screen/startWords.ts';
 
 beforeAll(startWords);
 

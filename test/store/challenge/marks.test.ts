@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { setupOf } from '../../../src/formats/lessons/setupOf.ts';
 import { WRITES_REJECTED as FIX } from '../../../src/lessons/challenges/fix/writesRejected.ts';
-import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../../src/formats/setup/defaultSetup.ts';
 import { openRun } from '../../../src/store/actions.ts';
 import {
   challengeRecord,

@@ -21,7 +21,7 @@ import { askHost } from '../../../src/store/link/link.ts';
 import { noticeStore } from '../../../src/store/notices.ts';
 import { inputsOfBranch, runStore } from '../../../src/store/run.ts';
 import { planFault } from '../../../src/store/runFault.ts';
-import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../../src/formats/setup/defaultSetup.ts';
 import { DESIGN_TEXT, FIX_TEXT, lessonIn } from '../../support/documentedChallenges.ts';
 import { SURVIVE_A_SITE } from '../../../src/lessons/challenges/design/surviveASite.ts';
 import { LESSON_SEED } from '../../../src/store/lesson/lesson.ts';

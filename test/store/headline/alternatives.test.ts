@@ -1,8 +1,8 @@
 import { afterEach, expect, test } from 'vitest';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import type { Requests } from '../../../src/protocol/messages.ts';
-import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
-import { SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
+import { DEFAULT_SETUP } from '../../../src/formats/setup/defaultSetup.ts';
+import { SENTINEL_SETUP } from '../../../src/formats/setup/sentinelSetup.ts';
 import { openRun } from '../../../src/store/actions.ts';
 import {
   changedDirectives,

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { ENGINE_VERSION } from '../../../src/protocol/RunSetup.ts';
-import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../../src/formats/setup/defaultSetup.ts';
 import { giveInput, openRun } from '../../../src/store/actions.ts';
 import { consoleStore } from '../../../src/store/console/consoleLog.ts';
 import { connectHost, frames } from '../../../src/store/link/link.ts';

@@ -10,7 +10,7 @@ import {
   type TraceSink,
   type World,
 } from '../../../src/engine/index.ts';
-import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../../src/formats/setup/defaultSetup.ts';
 import type { CountedSetup, TopologySetup } from '../../../src/protocol/CountedSetup.ts';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import type { WorkloadSetup } from '../../../src/protocol/RunSetup.ts';

@@ -1,6 +1,6 @@
 import type { RunSetup } from '../../../src/protocol/RunSetup.ts';
 import type { ServerName } from '../../../src/protocol/servers/serverNames.ts';
-import { SupervisedRun } from '../supervisedRun.ts';
+import { SupervisedRun } from '../../../tools/simulation/SupervisedRun.ts';
 import type { Lab } from './Lab.ts';
 
 export class SimulatedLab implements Lab {

@@ -1,5 +1,5 @@
 import type { VersionRisk } from '../../../src/protocol/servers/VersionSummary.ts';
-import { SupervisedRun } from '../supervisedRun.ts';
+import { SupervisedRun } from '../../../tools/simulation/SupervisedRun.ts';
 
 /** The settings of the rolling upgrades that were recorded on real servers. */
 const RECORDED = 'rate 30; reads 0; repl-diskless-sync-delay 0';

@@ -6,7 +6,7 @@ import { readScript } from '../../../src/formats/faults/readFaults.ts';
 import { readSettings } from '../../../src/formats/settings/readSettings.ts';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import type { Both, PairedRun, RunPair } from '../../../src/protocol/RunPair.ts';
-import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../../src/formats/setup/defaultSetup.ts';
 import { SideHost } from '../../../src/store/compare/SideHost.ts';
 import { simulatePair } from '../../../src/store/compare/simulatePair.ts';
 import { provideBackgroundHost } from '../../../src/store/link/backgroundHost.ts';

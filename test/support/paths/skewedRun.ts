@@ -5,7 +5,7 @@
 import { SECOND_US as S } from '../../../src/base/timeUnits.ts';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import type { TimedInput } from '../../../src/protocol/WorldInput.ts';
-import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../../src/formats/setup/defaultSetup.ts';
 import { Draw } from '../../conformance/Draw.ts';
 import type { MixedRun } from './mixedRun.ts';
 

@@ -1,7 +1,7 @@
 /** A few seeds of `npm run sim -- --screen`, and the seeds in which it has found a false claim. */
 import { beforeAll, expect, test } from 'vitest';
 import { checkScreen } from '../../../tools/screen/checkScreen.ts';
-import { startWords } from '../../support/startWords.ts';
+import { startWords } from '../../../tools/screen/startWords.ts';
 
 beforeAll(startWords);
 

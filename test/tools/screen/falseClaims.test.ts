@@ -6,8 +6,8 @@ import { SECOND_US } from '../../../src/base/timeUnits.ts';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import type { CountedSetup } from '../../../src/protocol/CountedSetup.ts';
 import type { FailoverPhases } from '../../../src/protocol/Summary.ts';
-import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
-import { SENTINEL_SETUP } from '../../../src/scenarios/watched.ts';
+import { DEFAULT_SETUP } from '../../../src/formats/setup/defaultSetup.ts';
+import { SENTINEL_SETUP } from '../../../src/formats/setup/sentinelSetup.ts';
 import { say, type Phrase } from '../../../src/views/picture/cards/Phrase.ts';
 import { readCards } from '../../../src/views/picture/cards/readCards.ts';
 import { judgeCards } from '../../../tools/screen/cards/judgeCards.ts';
@@ -26,7 +26,7 @@ import {
   type ShownTimeline,
 } from '../../../tools/screen/timeline/readShownTimeline.ts';
 import { partition, restart } from '../../support/overviewOf.ts';
-import { startWords } from '../../support/startWords.ts';
+import { startWords } from '../../../tools/screen/startWords.ts';
 
 const [A, A1, A2] = [0, 1, 2];
 

@@ -1,7 +1,7 @@
 /** More seeds in which `npm run sim -- --screen` has found a false claim. The gate has no time for them. */
 import { beforeAll, expect, test } from 'vitest';
 import { checkScreen } from '../../../tools/screen/checkScreen.ts';
-import { startWords } from '../../support/startWords.ts';
+import { startWords } from '../../../tools/screen/startWords.ts';
 
 beforeAll(startWords);
 

@@ -2,7 +2,7 @@ import { beforeEach, expect, test } from 'vitest';
 import { engineChecks } from '../../../src/files/engineChecks.ts';
 import { gather, NOTHING } from '../../../src/twin/texts/gather.ts';
 import { readTexts } from '../../../src/twin/texts/readTexts.ts';
-import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../../src/formats/setup/defaultSetup.ts';
 import { formOf, setupOf } from '../../../src/views/dialogs/setup/setupForm.ts';
 import { withTexts } from '../../../src/views/dialogs/setup/withTexts.ts';
 import { connectReadingHost } from '../../support/readingHost.ts';

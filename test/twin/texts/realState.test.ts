@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { problemsOf } from '../../../src/twin/texts/problemsOf.ts';
 import { unsyncedProcesses } from '../../../src/twin/plan/linkFaults.ts';
 import { twinOf } from '../../../src/twin/plan/twinOf.ts';
-import { clusterNodesText } from '../../support/clusterNodesText.ts';
+import { clusterNodesText } from '../../../tools/benchmarks/clusterNodesText.ts';
 import { gatherTexts } from '../../support/gatherTexts.ts';
 
 async function read(texts: Readonly<Record<string, string>>) {

@@ -5,7 +5,7 @@ import { NOTHING } from '../../../src/twin/texts/gather.ts';
 import { problemsOf } from '../../../src/twin/texts/problemsOf.ts';
 import { twinOf } from '../../../src/twin/plan/twinOf.ts';
 import { checkSetup } from '../../../src/formats/validation/checkSetup.ts';
-import { DEFAULT_SETUP } from '../../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../../src/formats/setup/defaultSetup.ts';
 import { formOf, runOf } from '../../../src/views/dialogs/setup/setupForm.ts';
 import { withTexts } from '../../../src/views/dialogs/setup/withTexts.ts';
 import { gatherTexts, readAsFiles } from '../../support/gatherTexts.ts';

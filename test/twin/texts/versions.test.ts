@@ -4,7 +4,7 @@ import { gather, NOTHING, type Gathered } from '../../../src/twin/texts/gather.t
 import { problemsOf } from '../../../src/twin/texts/problemsOf.ts';
 import { readTexts } from '../../../src/twin/texts/readTexts.ts';
 import { twinOf } from '../../../src/twin/plan/twinOf.ts';
-import { clusterNodesText } from '../../support/clusterNodesText.ts';
+import { clusterNodesText } from '../../../tools/benchmarks/clusterNodesText.ts';
 import { masterInfo, replicaInfo } from '../../support/infoTexts.ts';
 
 async function gathered(...texts: readonly string[]): Promise<Gathered> {

@@ -6,7 +6,7 @@ import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import { SCENARIO_GROUPS } from '../../../src/scenarios/scenarioGroups.ts';
 import { textOf as headlineOf } from '../../support/headlineOf.ts';
 import { timelineOf } from '../../support/overviewOf.ts';
-import { startWords } from '../../support/startWords.ts';
+import { startWords } from '../../../tools/screen/startWords.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 
 beforeAll(startWords);

@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { ObservedRun, type ObservedOptions } from '../../support/observedRun.ts';
 import { partition, timelineOf } from '../../support/overviewOf.ts';
 import { GUARDED } from '../../support/sentinelSetup.ts';
-import { startWords } from '../../support/startWords.ts';
+import { startWords } from '../../../tools/screen/startWords.ts';
 
 beforeAll(startWords);
 

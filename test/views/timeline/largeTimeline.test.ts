@@ -7,7 +7,7 @@ import { translatorFor } from '../../../src/i18n/translate.ts';
 import { TraceList } from '../../../src/store/trace.ts';
 import { describeBand } from '../../../src/views/timeline/bandWords.ts';
 import { actionsLabel, sumText } from '../../../src/views/timeline/largeEventText.ts';
-import { startWords } from '../../support/startWords.ts';
+import { startWords } from '../../../tools/screen/startWords.ts';
 import { S, TracedLargeCluster } from '../../support/TracedLargeCluster.ts';
 
 beforeAll(startWords);

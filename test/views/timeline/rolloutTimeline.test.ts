@@ -12,7 +12,7 @@ import { eventText } from '../../../src/views/shared/labels/eventText.ts';
 import { FollowedModel } from '../../../src/views/shared/runData/FollowedModel.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 import { timelineOf } from '../../support/overviewOf.ts';
-import { startWords } from '../../support/startWords.ts';
+import { startWords } from '../../../tools/screen/startWords.ts';
 
 beforeAll(startWords);
 

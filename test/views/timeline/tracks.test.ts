@@ -16,7 +16,7 @@ import { AUTOMATIC, rowsRange } from '../../../src/views/timeline/camera.ts';
 import { episodeOf } from '../../../src/views/timeline/readTimeline.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 import { partition, timelineOf } from '../../support/overviewOf.ts';
-import { startWords } from '../../support/startWords.ts';
+import { startWords } from '../../../tools/screen/startWords.ts';
 
 beforeAll(startWords);
 

@@ -4,7 +4,7 @@
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { serverProgram } from '../../../test/conformance/serverPrograms.ts';
+import { serverProgram } from '../../realServers/serverPrograms.ts';
 
 export const SERVER = 'redis-8.8';
 

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { evenSlots } from '../../../src/formats/setup/evenSlots.ts';
-import { freePorts } from '../../../test/conformance/cluster/freePorts.ts';
-import { RealProcess } from '../../../test/conformance/sentinel/RealProcess.ts';
+import { freePorts } from '../../realServers/freePorts.ts';
+import { RealProcess } from '../../realServers/RealProcess.ts';
 import { PREFERRED, type RestartCase } from './cases.ts';
 import { announcedPort, Client } from './Client.ts';
 

@@ -3,7 +3,7 @@ import { holdsKey } from '../../../src/engine/index.ts';
 import { engineApi } from '../../../src/engine/engineApi.ts';
 import { holdsData } from '../../../src/protocol/deployment.ts';
 import type { RunSetup } from '../../../src/protocol/RunSetup.ts';
-import { SupervisedRun } from '../../../test/support/supervisedRun.ts';
+import { SupervisedRun } from '../../simulation/SupervisedRun.ts';
 import {
   earlyKeys,
   hasSnapshots,

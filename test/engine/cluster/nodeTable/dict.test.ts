@@ -13,7 +13,7 @@ import { drawNode, freshDict, growDict } from '../../../../src/engine/cluster/no
 import { nextHex, randomStream } from '../../../../src/base/random.ts';
 import { createProcess } from '../../../../src/engine/kernel/Process.ts';
 import { expandSetup } from '../../../../src/formats/setup/expandSetup.ts';
-import { DEFAULT_SETUP } from '../../../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../../../src/formats/setup/defaultSetup.ts';
 import { createKernel, type World } from '../../../../src/engine/kernel/World.ts';
 import { createTraceSink } from '../../../../src/engine/kernel/TraceSink.ts';
 import { healthyCluster, strangers } from '../../../support/cluster.ts';

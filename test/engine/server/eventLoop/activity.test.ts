@@ -6,7 +6,7 @@ import { kit } from '../../../../src/engine/server/kit.ts';
 import type { CountedSetup } from '../../../../src/protocol/CountedSetup.ts';
 import { expandSetup } from '../../../../src/formats/setup/expandSetup.ts';
 import type { ReplayCommand } from '../../../../src/protocol/RunSetup.ts';
-import { DEFAULT_SETUP } from '../../../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../../../src/formats/setup/defaultSetup.ts';
 import { Draw } from '../../../conformance/Draw.ts';
 import { FAMILIES } from '../../../conformance/families.ts';
 import type { Argv } from '../../../conformance/Family.ts';

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { createTraceSink, createWorld, summarize } from '../../../../src/engine/index.ts';
 import { giveInput, runEvents } from '../../../../src/engine/index.ts';
 import { expandSetup } from '../../../../src/formats/setup/expandSetup.ts';
-import { DEFAULT_SETUP } from '../../../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../../../src/formats/setup/defaultSetup.ts';
 import { readNodes } from '../../../../src/twin/texts/clusterNodes/readNodes.ts';
 import { runOfNodes } from '../../../../src/twin/plan/runOfNodes.ts';
 import { isRedisConf } from '../../../../src/twin/texts/isRedisConf.ts';

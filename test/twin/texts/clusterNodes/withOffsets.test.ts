@@ -3,7 +3,7 @@ import { runOfNodes } from '../../../../src/twin/plan/runOfNodes.ts';
 import { gather, NOTHING } from '../../../../src/twin/texts/gather.ts';
 import { readTexts } from '../../../../src/twin/texts/readTexts.ts';
 import { checkSetup } from '../../../../src/formats/validation/checkSetup.ts';
-import { DEFAULT_SETUP } from '../../../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../../../src/formats/setup/defaultSetup.ts';
 import { engineChecks } from '../../../../src/files/engineChecks.ts';
 import { connectReadingHost } from '../../../support/readingHost.ts';
 

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { DEFAULT_SETUP } from '../../../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../../../src/formats/setup/defaultSetup.ts';
 import { countSetup } from '../../../../src/formats/setup/countSetup.ts';
 import { SCENARIOS } from '../../../../src/scenarios/scenarios.ts';
 import { WATCHED } from '../../../support/sentinelSetup.ts';
 import { expandSetup } from '../../../../src/formats/setup/expandSetup.ts';
 import { engineApi } from '../../../../src/engine/engineApi.ts';
-import { SENTINEL_SETUP as WATCHED_COUNTS } from '../../../../src/scenarios/watched.ts';
+import { SENTINEL_SETUP as WATCHED_COUNTS } from '../../../../src/formats/setup/sentinelSetup.ts';
 import { CONFIG_ROWS } from '../../../../src/views/dialogs/setup/configRows.ts';
 import {
   formOf,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { countSetup } from '../../../../src/formats/setup/countSetup.ts';
 import { expandSetup } from '../../../../src/formats/setup/expandSetup.ts';
-import { DEFAULT_SETUP } from '../../../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../../../src/formats/setup/defaultSetup.ts';
 import {
   isOnlyWorkloadChanged,
   runOf,

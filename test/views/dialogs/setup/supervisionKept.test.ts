@@ -7,7 +7,7 @@ import { readSettings } from '../../../../src/formats/settings/readSettings.ts';
 import { countSetup } from '../../../../src/formats/setup/countSetup.ts';
 import { expandSetup } from '../../../../src/formats/setup/expandSetup.ts';
 import type { RunSetup } from '../../../../src/protocol/RunSetup.ts';
-import { DEFAULT_SETUP } from '../../../../src/scenarios/defaultSetup.ts';
+import { DEFAULT_SETUP } from '../../../../src/formats/setup/defaultSetup.ts';
 import { formOf, runOf } from '../../../../src/views/dialogs/setup/setupForm.ts';
 import { HostBench } from '../../../support/hostBench.ts';
 

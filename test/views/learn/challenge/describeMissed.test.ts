@@ -6,7 +6,7 @@ import { CLAIM_METRIC_NAMES } from '../../../../src/protocol/claims/metricNames.
 import type { RunFacts } from '../../../../src/protocol/claims/RunFacts.ts';
 import { describeMissed } from '../../../../src/views/learn/challenge/missed/describeMissed.ts';
 import { challengeNamed, playActions } from '../../../support/playChallenge.ts';
-import { startWords } from '../../../support/startWords.ts';
+import { startWords } from '../../../../tools/screen/startWords.ts';
 
 const RUNS = {
   failover: ['stop-the-cluster', ['0 delay replication to A/1 by 1 s', '2 kill A']],

@@ -8,7 +8,7 @@ import {
   describeAnswer,
   describeAttempts,
 } from '../../../../src/views/learn/lesson/describeProgress.ts';
-import { startWords } from '../../../support/startWords.ts';
+import { startWords } from '../../../../tools/screen/startWords.ts';
 
 beforeAll(startWords);
 

@@ -6,7 +6,7 @@ import type { Link } from '../../../../src/views/picture/cards/CardsModel.ts';
 import { drawMessages } from '../../../../src/views/picture/cards/drawMessages.ts';
 import { fitIn, modelOf, scriptedRun } from '../../../support/cardsOf.ts';
 import { sceneOf } from '../../../support/runScene.ts';
-import { startWords } from '../../../support/startWords.ts';
+import { startWords } from '../../../../tools/screen/startWords.ts';
 
 beforeAll(startWords);
 afterEach(() => {

@@ -6,7 +6,7 @@ import { chooseButtons, fitCard } from '../../../../src/views/picture/cards/fitC
 import { cellLabel, fitWrites } from '../../../../src/views/picture/cards/fitWrites.ts';
 import { say, wordingsOf } from '../../../../src/views/picture/cards/Phrase.ts';
 import { cardNamed, fitIn, modelOf, scriptedRun } from '../../../support/cardsOf.ts';
-import { startWords } from '../../../support/startWords.ts';
+import { startWords } from '../../../../tools/screen/startWords.ts';
 
 beforeAll(startWords);
 

@@ -12,7 +12,7 @@ import {
   scriptedRun,
   textOf,
 } from '../../../support/cardsOf.ts';
-import { startWords } from '../../../support/startWords.ts';
+import { startWords } from '../../../../tools/screen/startWords.ts';
 
 beforeAll(startWords);
 

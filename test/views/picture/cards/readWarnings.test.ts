@@ -1,7 +1,7 @@
 /** Standing warnings are on the card of the node concerned. */
 import { beforeAll, expect, test } from 'vitest';
 import { modelOf, saidBy, scriptedRun } from '../../../support/cardsOf.ts';
-import { startWords } from '../../../support/startWords.ts';
+import { startWords } from '../../../../tools/screen/startWords.ts';
 
 beforeAll(startWords);
 

@@ -13,7 +13,7 @@ import {
   scriptedRun,
 } from '../../../support/cardsOf.ts';
 import type { ObservedRun } from '../../../support/observedRun.ts';
-import { startWords } from '../../../support/startWords.ts';
+import { startWords } from '../../../../tools/screen/startWords.ts';
 
 beforeAll(startWords);
 

@@ -6,7 +6,7 @@ import { field } from '../../../../src/views/picture/ring/Scene.ts';
 import { suspectLabels } from '../../../../src/views/picture/ring/suspectLabels.ts';
 import { ObservedRun } from '../../../support/observedRun.ts';
 import { frameOf, sceneOf } from '../../../support/runScene.ts';
-import { startWords } from '../../../support/startWords.ts';
+import { startWords } from '../../../../tools/screen/startWords.ts';
 
 beforeAll(startWords);
 

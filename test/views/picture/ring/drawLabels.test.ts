@@ -9,7 +9,7 @@ import { ObservedRun } from '../../../support/observedRun.ts';
 import { sceneOf } from '../../../support/runScene.ts';
 import { sentinelScene } from '../../../support/sentinelScene.ts';
 import { sentinelView } from '../../../support/sentinelView.ts';
-import { startWords } from '../../../support/startWords.ts';
+import { startWords } from '../../../../tools/screen/startWords.ts';
 
 beforeAll(startWords);
 

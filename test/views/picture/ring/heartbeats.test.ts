@@ -5,7 +5,7 @@ import { drawFlows } from '../../../../src/views/picture/ring/drawFlows.ts';
 import type { Scene } from '../../../../src/views/picture/ring/Scene.ts';
 import { ObservedRun } from '../../../support/observedRun.ts';
 import { frameOf, sceneOf } from '../../../support/runScene.ts';
-import { startWords } from '../../../support/startWords.ts';
+import { startWords } from '../../../../tools/screen/startWords.ts';
 
 beforeAll(startWords);
 

@@ -8,7 +8,7 @@ import { eventText, faultLabel } from '../../../../src/views/shared/labels/event
 import { shardNamer } from '../../../../src/views/shared/labels/shardNamer.ts';
 import { fakeRun, NODES, recordedFailover } from '../../../support/traceFixtures.ts';
 import { translatorFor } from '../../../../src/i18n/translate.ts';
-import { startWords } from '../../../support/startWords.ts';
+import { startWords } from '../../../../tools/screen/startWords.ts';
 import { limitError } from '../../../../src/base/simulationLimit.ts';
 
 const names = fakeRun(3, 1).nodes.map((node) => node.name);

@@ -6,7 +6,7 @@ import { SCENARIO_GROUPS } from '../../../../src/scenarios/scenarioGroups.ts';
 import { lossSentence } from '../../../../src/views/tabs/clients/lossSentence.ts';
 import { runWorld, type RunningWorld } from '../../../support/engine/runWorld.ts';
 import { PlayedScenario } from '../../../support/PlayedScenario.ts';
-import { startWords } from '../../../support/startWords.ts';
+import { startWords } from '../../../../tools/screen/startWords.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 beforeAll(startWords);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { expandSetup } from '../../../../src/formats/setup/expandSetup.ts';
-import { DEFAULT_SETUP } from '../../../../src/scenarios/defaultSetup.ts';
-import { SENTINEL_SETUP } from '../../../../src/scenarios/watched.ts';
+import { DEFAULT_SETUP } from '../../../../src/formats/setup/defaultSetup.ts';
+import { SENTINEL_SETUP } from '../../../../src/formats/setup/sentinelSetup.ts';
 import { remediesFor } from '../../../../src/views/tabs/clients/remedies.ts';
 import { replicasBeside } from '../../../../src/views/tabs/clients/replicasBeside.ts';
 

@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { translatorFor } from '../../../../src/i18n/translate.ts';
 import { fullSyncWords } from '../../../../src/views/tabs/replication/fullSyncWords.ts';
-import { startWords } from '../../../support/startWords.ts';
+import { startWords } from '../../../../tools/screen/startWords.ts';
 
 beforeAll(startWords);
 

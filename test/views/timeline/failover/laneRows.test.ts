@@ -1,11 +1,11 @@
 /** Tests the rows below the phases of the failover timeline, and the time range that shows them. */
 import { beforeAll, expect, test } from 'vitest';
-import { STANDALONE_SETUP } from '../../../../src/scenarios/watched.ts';
+import { STANDALONE_SETUP } from '../../../../src/formats/setup/sentinelSetup.ts';
 import { AUTOMATIC } from '../../../../src/views/timeline/camera.ts';
 import { ObservedRun, type ObservedOptions } from '../../../support/observedRun.ts';
 import { partition, timelineOf, type ShownTimeline } from '../../../support/overviewOf.ts';
 import { GUARDED } from '../../../support/sentinelSetup.ts';
-import { startWords } from '../../../support/startWords.ts';
+import { startWords } from '../../../../tools/screen/startWords.ts';
 
 beforeAll(startWords);
 

@@ -9,7 +9,7 @@ import {
   recordedPhases,
 } from '../../../support/traceFixtures.ts';
 import { translatorFor } from '../../../../src/i18n/translate.ts';
-import { startWords } from '../../../support/startWords.ts';
+import { startWords } from '../../../../tools/screen/startWords.ts';
 
 const names = fakeRun(3, 1).nodes.map((node) => node.name);
 

@@ -7,7 +7,7 @@ import {
   recordedBySentinels,
 } from '../../../support/traceFixtures.ts';
 import { translatorFor } from '../../../../src/i18n/translate.ts';
-import { startWords } from '../../../support/startWords.ts';
+import { startWords } from '../../../../tools/screen/startWords.ts';
 
 const NAMES = ['A', 'A/1', 'A/2', 'S1', 'S2', 'S3'];
 

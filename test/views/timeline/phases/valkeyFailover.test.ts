@@ -4,7 +4,7 @@ import { translatorFor } from '../../../../src/i18n/translate.ts';
 import { failoverSentence } from '../../../../src/views/timeline/phases/failoverSentence.ts';
 import { phaseHint } from '../../../../src/views/timeline/phases/phaseHint.ts';
 import { ObservedRun } from '../../../support/observedRun.ts';
-import { startWords } from '../../../support/startWords.ts';
+import { startWords } from '../../../../tools/screen/startWords.ts';
 
 const B = 1;
 

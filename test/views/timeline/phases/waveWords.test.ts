@@ -7,7 +7,7 @@ import {
   stayWords,
   waveRows,
 } from '../../../../src/views/timeline/phases/waveWords.ts';
-import { startWords } from '../../../support/startWords.ts';
+import { startWords } from '../../../../tools/screen/startWords.ts';
 import { S, TracedLargeCluster } from '../../../support/TracedLargeCluster.ts';
 
 beforeAll(startWords);

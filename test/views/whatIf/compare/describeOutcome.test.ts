@@ -13,7 +13,7 @@ import {
 import { outcomeRows } from '../../../../src/views/whatIf/compare/outcomeRows.ts';
 import { checkPair } from '../../../support/pairs/checkPair.ts';
 import { pairOf, runOf, sidesOf } from '../../../support/pairs/pairBench.ts';
-import { startWords } from '../../../support/startWords.ts';
+import { startWords } from '../../../../tools/screen/startWords.ts';
 
 beforeAll(startWords);
 const t = translatorFor('en');

@@ -2,7 +2,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { translatorFor } from '../../../../src/i18n/translate.ts';
 import { outcomeRows } from '../../../../src/views/whatIf/compare/outcomeRows.ts';
 import { pairOf, runOf, sidesOf } from '../../../support/pairs/pairBench.ts';
-import { startWords } from '../../../support/startWords.ts';
+import { startWords } from '../../../../tools/screen/startWords.ts';
 
 beforeAll(startWords);
 

@@ -4,7 +4,7 @@ import { randomInt } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { keyOfSlot } from '../../../../src/engine/index.ts';
-import { serverProgram } from '../../../../test/conformance/serverPrograms.ts';
+import { serverProgram } from '../../../realServers/serverPrograms.ts';
 import type { Phases } from '../../Recorded.ts';
 import { until } from '../../restarts/RealDeployment.ts';
 import {

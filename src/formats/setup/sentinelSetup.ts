@@ -1,5 +1,5 @@
 /** Standalone replication, monitored by three Sentinels. */
-import type { CountedSetup, SentinelCounts, TopologySetup } from '../protocol/CountedSetup.ts';
+import type { CountedSetup, SentinelCounts, TopologySetup } from '../../protocol/CountedSetup.ts';
 import { DEFAULT_SETUP } from './defaultSetup.ts';
 
 const REPLICATED: TopologySetup = {

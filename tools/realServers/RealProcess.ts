@@ -5,8 +5,8 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { DEFAULT_SERVER, type ServerName } from '../../../src/protocol/servers/serverNames.ts';
-import { serverProgram } from '../serverPrograms.ts';
+import { DEFAULT_SERVER, type ServerName } from '../../src/protocol/servers/serverNames.ts';
+import { serverProgram } from './serverPrograms.ts';
 
 export class RealProcess {
   /** The log of the process since it was last started. */

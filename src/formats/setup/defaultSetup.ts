@@ -2,8 +2,8 @@
  * The default run: three masters with one replica each, and timeouts that make a failover take
  * seconds.
  */
-import type { CountedSetup } from '../protocol/CountedSetup.ts';
-import { ENGINE_VERSION } from '../protocol/RunSetup.ts';
+import type { CountedSetup } from '../../protocol/CountedSetup.ts';
+import { ENGINE_VERSION } from '../../protocol/RunSetup.ts';
 
 export const DEFAULT_SETUP: CountedSetup = {
   engineVersion: ENGINE_VERSION,
