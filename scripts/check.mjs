@@ -5,7 +5,7 @@
 import { readOptions } from '../src/cli/arguments.mjs';
 import { runTool } from '../bin/run.mjs';
 
-const FOLDERS = ['src', 'test', 'scripts', 'tools'];
+const FOLDERS = ['src', 'test', 'bin', 'scripts', 'tools'];
 const FILES = [...FOLDERS, 'vite.config.ts', 'vitest.config.ts', 'playwright.config.ts'];
 const PROJECTS = [
   'tsconfig.json',

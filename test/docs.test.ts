@@ -98,7 +98,9 @@ describe('docs/reference documents', () => {
 });
 
 test('comments and rules cite only sources that a reader can open', () => {
-  const paths = listFiles(['src', 'test', 'scripts']).filter((path) => TEXT.test(path));
+  const paths = listFiles(['src', 'test', 'bin', 'scripts', 'tools/vite']).filter((path) =>
+    TEXT.test(path),
+  );
   const cited = [...DOCUMENTS, ...paths].flatMap((path) =>
     readText(path)
       .split('\n')

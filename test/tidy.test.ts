@@ -1,3 +1,4 @@
+import { posix } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { bannedWordsIn, DETERMINISTIC } from './support/tidy/bannedWords.ts';
 import { circlesIn } from './support/tidy/circles.ts';
@@ -7,7 +8,7 @@ import { listFiles, readSources, readText } from './support/tidy/SourceFile.ts';
 import { ruleIdsIn, testedIdsIn } from './support/tidy/specRules.ts';
 
 /** Checks the project's style rules that can be automated. Each failure names its location. */
-const sources = readSources(['src', 'test', 'scripts', 'tools']);
+const sources = readSources(['src', 'test', 'bin', 'scripts', 'tools']);
 const product = sources.filter((file) => file.path.startsWith('src/'));
 const tests = sources.filter((file) => /^test\/.*\.test\.tsx?$/.test(file.path));
 
@@ -21,6 +22,19 @@ describe('tidy', () => {
     );
 
     expect(broken).toEqual([]);
+  });
+
+  test('only tests import from test', () => {
+    const importing = sources.filter(
+      ({ path, imports }) =>
+        !path.startsWith('test/') &&
+        imports.some(
+          ({ specifier }) =>
+            specifier.startsWith('.') && posix.join(path, '..', specifier).startsWith('test/'),
+        ),
+    );
+
+    expect(importing.map(({ path }) => path)).toEqual([]);
   });
 
   test('there are no import cycles', () => {

@@ -182,7 +182,11 @@ async function workerBoundary(): Promise<Figures> {
 const FIELDS = Array.from({ length: 16 }, (_, i) => `field${i}`);
 
 /** The arguments with which Node runs `npm run measure`. */
-const MEASURE = ['--import', './scripts/registerStripTypes.mjs', 'tools/measure/measure.ts'];
+const MEASURE = [
+  '--import',
+  './scripts/typescript/registerStripTypes.mjs',
+  'tools/measure/measure.ts',
+];
 
 /** Measures the page's drawing time in a separate process, which drives a browser. */
 function drawing(): Figures {

@@ -26,7 +26,7 @@ import {
   type RecordedUpgrade,
 } from './fidelity/restarts/upgradeCases.ts';
 
-const BUNDLE = "await (await import('./scripts/bundleNode.mjs')).bundlePackage()";
+const BUNDLE = "await (await import('./scripts/build/bundleNode.mjs')).bundlePackage()";
 
 const options = readOptions(process.argv.slice(2), {
   only: { kind: 'text' },

@@ -16,6 +16,7 @@ const SOURCES = [
   'scripts',
   'src',
   'tools/build',
+  'tools/vite',
   'tsconfig.base.json',
   'tsconfig.json',
   'vite.config.ts',

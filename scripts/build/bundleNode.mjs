@@ -16,9 +16,7 @@ import { ROOT } from '../../bin/run.mjs';
 const SOURCES = [
   'package-lock.json',
   'scripts/build/bundleNode.mjs',
-  'tools/vite/constantFunctions.mjs',
-  'tools/vite/foldConstants.mjs',
-  'bin/staticServer.mjs',
+  'bin',
   'src',
   'test/support',
   'test/conformance',

@@ -52,7 +52,7 @@ export async function tallyVitest(project, choice = {}) {
     `--project=${project}`,
     '--reporter=dot',
     '--reporter=json',
-    '--reporter=./scripts/stallReporter.mjs',
+    '--reporter=./scripts/test/stallReporter.mjs',
     `--outputFile.json=${report}`,
     ...(name === undefined ? [] : ['-t', `^${literally(name)}$`]),
     ...files,

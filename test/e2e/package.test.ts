@@ -66,7 +66,7 @@ test.afterAll(() => {
 function slotscope(args: readonly string[], line: RegExp): Promise<string> {
   const program =
     process.platform === 'win32'
-      ? spawn(process.execPath, [join(installed, 'bin/slotscope.mjs'), ...args], {
+      ? spawn(process.execPath, [join(installed, 'scripts/slotscope.mjs'), ...args], {
           cwd: folder,
         })
       : spawn(join(folder, 'node_modules/.bin/slotscope'), args, { cwd: folder });
@@ -89,7 +89,7 @@ test('it answers a question', async () => {
 test('it merges shards into the answer of a single run', async () => {
   writeFileSync(join(folder, 'q.json'), '{ "question": 1, "cases": [{ "faults": ["0 kill A"] }] }');
   const run = (...args: string[]): Promise<string> =>
-    passed(folder, process.execPath, [join(installed, 'bin/slotscope.mjs'), ...args]);
+    passed(folder, process.execPath, [join(installed, 'scripts/slotscope.mjs'), ...args]);
   const question = ['try', 'q.json', '--seeds=2', '--workers=1'];
   for (const index of [1, 2])
     writeFileSync(join(folder, `${index}.json`), await run(...question, `--shard=${index}/2`));
@@ -101,7 +101,7 @@ test('it checks a deployment, and the link opens the twin', async ({ page }) => 
   const port = await freePorts(1);
   const served = await slotscope(['--port', String(port)], /http:\S+/);
   const check = (input: string, ...flags: string[]) =>
-    runProgram(process.execPath, [join(installed, 'bin/slotscope.mjs'), 'check', ...flags], {
+    runProgram(process.execPath, [join(installed, 'scripts/slotscope.mjs'), 'check', ...flags], {
       input,
     });
   const nodes = clusterNodesText(3, (node) => `10.0.0.${(node % 3) + 1}`);
@@ -139,7 +139,7 @@ test('its check caches the compiled code, and gives the same report with a damag
   const cache = join(installed, '.build/node/package/check.cjs.cache');
   const file = join(folder, 'compose.yml');
   writeFileSync(file, 'services:\n  cache:\n    image: redis:7.0\n');
-  const command = [join(installed, 'bin/slotscope.mjs'), 'check', file, '--fail-on', 'never'];
+  const command = [join(installed, 'scripts/slotscope.mjs'), 'check', file, '--fail-on', 'never'];
   const check = (): string => execFileSync(process.execPath, command, { encoding: 'utf8' });
 
   const [first, cached] = [check(), check()];

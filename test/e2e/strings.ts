@@ -7,6 +7,7 @@ import { english as cause } from '../../src/i18n/causeWords.ts';
 import { english as fault } from '../../src/i18n/faultWords.ts';
 import type { Lesson } from '../../src/formats/lessons/Lesson.ts';
 import { formatParam } from '../../src/i18n/formatParam.ts';
+import { keyPrefixForFile } from '../../src/i18n/keyPrefixForFile.ts';
 import { addStrings, translatorFor, type StringKey } from '../../src/i18n/translate.ts';
 
 type Strings = Readonly<Record<string, string>>;
@@ -25,7 +26,7 @@ async function loadStrings(language: 'english' | 'chinese'): Promise<Record<stri
     const path = file.split(/[\\/]/);
     if (path.at(-1) !== `${language}.ts`) continue;
     const module = (await import(new URL(path.join('/'), SOURCES).href)) as Record<string, Strings>;
-    sections[path.at(-2) ?? ''] = module[language] ?? {};
+    sections[keyPrefixForFile(file)] = module[language] ?? {};
   }
   return sections;
 }

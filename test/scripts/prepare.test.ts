@@ -8,7 +8,8 @@ import { ROOT } from '../../bin/run.mjs';
 test('the prepare script succeeds without the development dependencies', () => {
   const cwd = mkdtempSync(join(tmpdir(), 'slotscope-'));
   onTestFinished(() => rmSync(cwd, { recursive: true }));
-  cpSync(join(ROOT, 'scripts'), join(cwd, 'scripts'), { recursive: true });
+  for (const folder of ['bin', 'scripts'])
+    cpSync(join(ROOT, folder), join(cwd, folder), { recursive: true });
 
   const { status, stderr } = spawnSync(process.execPath, ['scripts/prepare.mjs'], { cwd });
 

@@ -3,7 +3,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import type { CheckReport } from '../../src/cli/check/CheckReport.ts';
 import { clusterNodesText } from './clusterNodesText.ts';
 
-const BUNDLE = "await (await import('./scripts/bundleNode.mjs')).bundlePackage()";
+const BUNDLE = "await (await import('./scripts/build/bundleNode.mjs')).bundlePackage()";
 
 /** Bitnami's default timeouts are the longest, and its default placement gives a fix to test. */
 const SENTINEL_VALUES = 'sentinel:\n  enabled: true\n';
@@ -24,7 +24,7 @@ export function measureCheck(masters: number, now: () => number): Record<string,
     ...(masters === 3 && { 'values with Sentinel': SENTINEL_VALUES }),
   };
   return Object.entries(inputs).map(([layout, input]) => {
-    const args = ['bin/slotscope.mjs', 'check', '-', '--json'];
+    const args = ['scripts/slotscope.mjs', 'check', '-', '--json'];
     const startMs = now();
     const { stdout } = spawnSync(process.execPath, args, { input, maxBuffer: Infinity });
     const seconds = (now() - startMs) / 1_000;

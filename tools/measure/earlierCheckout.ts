@@ -22,6 +22,7 @@ const HELPERS = ['src/base', 'src/cli/arguments.mjs'];
  * path, its path in an earlier release, and the exports to forward.
  */
 const MOVED_MODULES = [
+  ['scripts/build/bundleNode.mjs', 'scripts/bundleNode.mjs', '*'],
   [
     'src/analysis/experiments/builtInQuestions.ts',
     'src/questions/usualQuestions.ts',
@@ -32,6 +33,7 @@ const MOVED_MODULES = [
   ['src/engine/engineApi.ts', 'src/host/engineDoor.ts', '{ engineDoor as engineApi }'],
   // In earlier commits that have no `lua.ts`, the engine's main module exports the Lua code.
   ['src/engine/lua.ts', 'src/engine/index.ts', '*'],
+  ['src/formats/setup/defaultSetup.ts', 'src/scenarios/defaultSetup.ts', '*'],
   ['src/formats/setup/expandSetup.ts', 'src/protocol/expandSetup.ts', '*'],
   ['src/formats/setup/sites.ts', 'src/protocol/sites.ts', '*'],
   ['tools/bench.ts', 'src/cli/bench.ts', '*'],

@@ -61,8 +61,8 @@ function pageOf({ name, title, steps }, url) {
     <meta http-equiv="refresh" content="0; url=../#${name}" />
   </head>
   <body>
-    <a href="../../#${name}">${question}</a>
-    <a href="../../#${name}?lang=zh" lang="zh-CN">${escape(title.zh)}</a>
+    <a href="../#${name}">${question}</a>
+    <a href="../#${name}?lang=zh" lang="zh-CN">${escape(title.zh)}</a>
   </body>
 </html>
 `;

@@ -26,7 +26,7 @@ const ORDER: readonly PanelName[] = [
   'timeline',
 ];
 
-const found: Readonly<Record<string, Panel>> = import.meta.glob('../views/*/panel.tsx', {
+const found: Readonly<Record<string, Panel>> = import.meta.glob('../../views/**/panel.tsx', {
   eager: true,
   import: 'panel',
 });

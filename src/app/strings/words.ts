@@ -1,8 +1,9 @@
 /**
  * Collects all UI strings. Each part of the page has an `english.ts` and a `chinese.ts` in its
- * folder, and the folder name is the prefix of their keys. The strings are loaded right after the
+ * folder, which determines the prefix of their keys. The strings are loaded right after the
  * first paint, which needs only those in `firstWords.ts`.
  */
+import { keyPrefixForFile } from '../../i18n/keyPrefixForFile.ts';
 import type { PageWords } from '../../i18n/translate.ts';
 import type { Translated } from '../../i18n/Translated.ts';
 import { english as cause, loadChinese as loadChineseCauses } from '../../i18n/causeWords.ts';
@@ -12,19 +13,21 @@ type Strings = Readonly<Record<string, string>>;
 /** String modules, keyed by file path. */
 type Found<Part> = Readonly<Record<string, Part>>;
 
-const ENGLISH: Found<Strings> = import.meta.glob('../{views,sentences,i18n}/**/english.ts', {
+const ENGLISH: Found<Strings> = import.meta.glob('../../{views,sentences,i18n}/**/english.ts', {
   eager: true,
   import: 'english',
 });
 const CHINESE: Found<() => Promise<unknown>> = import.meta.glob(
-  '../{views,sentences,i18n}/**/chinese.ts',
+  '../../{views,sentences,i18n}/**/chinese.ts',
   { import: 'chinese' },
 );
 
 export const english = {
   cause,
   fault,
-  ...Object.fromEntries(Object.entries(ENGLISH).map(([path, words]) => [partAt(path), words])),
+  ...Object.fromEntries(
+    Object.entries(ENGLISH).map(([path, words]) => [keyPrefixForFile(path), words]),
+  ),
 } as Pick<PageWords, keyof PageWords>;
 
 type Chinese = { readonly [Part in keyof PageWords]: Translated<PageWords[Part]> };
@@ -37,15 +40,9 @@ export async function loadChinese(): Promise<Chinese> {
   const [{ chinese: causes }, { chinese: faults }, ...parts] = await Promise.all([
     loadChineseCauses(),
     loadChineseFaults(),
-    ...Object.entries(CHINESE).map(async ([path, load]) => [partAt(path), await load()] as const),
+    ...Object.entries(CHINESE).map(
+      async ([path, load]) => [keyPrefixForFile(path), await load()] as const,
+    ),
   ]);
   return { cause: causes, fault: faults, ...Object.fromEntries(parts) } as Chinese;
-}
-
-/**
- * Returns the name of the folder that contains a strings file, such as `texts` for
- * `../../sentences/texts/english.ts`.
- */
-function partAt(path: string): string {
-  return path.split('/').at(-2) ?? '';
 }

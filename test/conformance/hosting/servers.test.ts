@@ -37,7 +37,7 @@ let requests: RawRequest[] = [];
 beforeAll(async () => {
   if (!(await ensurePageIsBuilt())) throw new Error('the page does not build');
   await bundlePackage();
-  for (const path of ['scripts', 'dist', '.build/node/package', '.build/page.fingerprint'])
+  for (const path of ['bin', 'scripts', 'dist', '.build/node/package', '.build/page.fingerprint'])
     cpSync(join(ROOT, path), join(project, path), { recursive: true });
   const copied = new Set(readdirSync(project));
   for (const name of readdirSync(ROOT))

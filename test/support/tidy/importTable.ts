@@ -21,7 +21,7 @@ const IMPORT_TABLE: Readonly<Record<string, FolderRule>> = {
   'formats/setup': { folders: ['base', 'protocol'], packages: [] },
   engine: { folders: ['base', 'protocol', 'formats/setup'], packages: [] },
   scenarios: { folders: ['base', 'protocol', 'formats/setup'], packages: [] },
-  formats: { folders: ['base', 'protocol', 'scenarios'], packages: [] },
+  formats: { folders: ['base', 'protocol'], packages: [] },
   analysis: { folders: ['base', 'protocol', 'engine', 'scenarios', 'formats'], packages: [] },
   // This folder reads deployments, and judges their simulated twins.
   twin: {
@@ -182,27 +182,38 @@ const ENGINE_ORDER: readonly string[] = [
 const FORBIDDEN_ENGINE_IMPORTS: Readonly<Record<string, readonly string[]>> = {
   cluster: ['sentinel'],
 };
-/** Folders of src/views that every view may import. They must not import any other view. */
-const SHARED_VIEW_PARTS: ReadonlySet<string | undefined> = new Set([
-  'chart',
-  'controls',
-  'handIn',
-  'labels',
-  'large',
-  'marks',
-  'panels',
-  'runData',
+/** Folders of src/views whose subfolders are separate views. */
+const VIEW_GROUPS: ReadonlySet<string | undefined> = new Set([
+  'dialogs',
+  'learn',
+  'picture',
+  'shared',
+  'sidePanel',
+  'tabs',
+  'timeline',
   'whatIf',
 ]);
-/** Folders of src/views that have no panel of their own, which the Overview and Compare use. */
-const OVERVIEW_PARTS: ReadonlySet<string | undefined> = new Set([
-  'cards',
-  'stage',
-  'faults',
-  'failover',
-]);
-/** Folders of src/views that hold the timeline's rows and its details. */
-const TIMELINE_PARTS: ReadonlySet<string | undefined> = new Set(['failover', 'phases']);
+/** Folders of src/views that every view may import. They must not import any other view. */
+const SHARED_VIEW_PARTS = /^(shared\/\w+|learn\/(handIn|marks)|whatIf)$/;
+const OVERVIEW_PARTS = [
+  'picture',
+  'picture/cards',
+  'picture/ring',
+  'picture/faults',
+  'timeline/failover',
+];
+/** The further folders of src/views that a view may import. */
+const VIEW_IMPORTS: Readonly<Record<string, readonly string[]>> = {
+  picture: ['picture/ring', 'picture/large'],
+  'picture/cards': ['picture', 'picture/ring'],
+  'picture/large': ['picture', 'picture/ring'],
+  'picture/ring': ['picture'],
+  'tabs/failureDetection': ['picture/ring'],
+  'tabs/overview': OVERVIEW_PARTS,
+  timeline: ['timeline/failover', 'timeline/phases'],
+  'timeline/phases': ['timeline/failover'],
+  'whatIf/compare': [...OVERVIEW_PARTS, 'tabs/overview'],
+};
 
 /**
  * Modules of widely used queries on plain data. Although they export functions, they may be imported
@@ -257,25 +268,22 @@ function checkPackage(from: string, rule: FolderRule, fact: ImportFact): string 
 }
 
 function checkSibling(from: string, path: string, target: string): string | undefined {
+  if (from === 'views') return checkBetweenViews(viewFolder(path), viewFolder(target));
   const [inner, targetInner] = [path, target].map((each) => innerFolderOf(each));
-  if (from === 'views') return checkBetweenPanels(inner, targetInner);
   if (inner === targetInner || inner === undefined) return undefined;
   return from === 'engine' ? checkInsideEngine(inner, targetInner) : undefined;
 }
 
-function checkBetweenPanels(
-  inner: string | undefined,
-  target: string | undefined,
-): string | undefined {
-  const isOwnOrShared = target === inner || SHARED_VIEW_PARTS.has(target);
-  const isPart =
-    (inner === 'overview' || inner === 'compare') &&
-    (OVERVIEW_PARTS.has(target) || target === 'overview');
-  const isOfTimeline = TIMELINE_PARTS.has(target) && (inner === 'timeline' || inner === 'phases');
-  const isDrawing = target === 'stage' && (inner === 'cards' || inner === 'beliefs');
-  return isOwnOrShared || isPart || isOfTimeline || isDrawing
-    ? undefined
-    : `only the app may import a panel: ${target}`;
+function checkBetweenViews(view: string, target: string): string | undefined {
+  const isAllowed =
+    target === view || SHARED_VIEW_PARTS.test(target) || VIEW_IMPORTS[view]?.includes(target);
+  return isAllowed ? undefined : `only the app may import a panel: ${target}`;
+}
+
+/** `src/views/tabs/slots/Slots.tsx` → `tabs/slots`. */
+function viewFolder(path: string): string {
+  const folders = path.split('/').slice(2, -1);
+  return folders.slice(0, VIEW_GROUPS.has(folders[0]) ? 2 : 1).join('/');
 }
 
 function checkInsideEngine(inner: string, target: string | undefined): string | undefined {

@@ -21,12 +21,18 @@ describe('the import table', () => {
     ],
     ['src/host/Host.ts', `import { a } from '../engine/index.ts';`],
     ['src/protocol/Frame.ts', `import type { Micros } from '../base/units.ts';`],
-    ['src/views/stage/Stage.tsx', `import { a } from '../../charts/slots/layout.ts';`],
-    ['src/views/stage/Stage.tsx', `import { NodeField } from '../../protocol/Frame.ts';`],
-    ['src/views/stage/panel.tsx', `import type { Panel } from '../panels/Panel.ts';`],
+    ['src/views/picture/ring/RingView.tsx', `import { a } from '../../../charts/slots/layout.ts';`],
+    [
+      'src/views/picture/ring/RingView.tsx',
+      `import { NodeField } from '../../../protocol/Frame.ts';`,
+    ],
+    [
+      'src/views/tabs/slots/panel.tsx',
+      `import type { Panel } from '../../shared/panels/Panel.ts';`,
+    ],
     ['src/cli/try.ts', `import { a } from '../sentences/runs/describeAnswer.ts';`],
     ['src/cli/try.ts', `import { cpus } from 'node:os';`],
-    ['src/app/main.tsx', `import('../views/stage/Stage.tsx'); import './theme.css';`],
+    ['src/app/main.tsx', `import('../views/picture/ring/RingView.tsx'); import './theme.css';`],
   ])('allows %s: %s', (path, code) => {
     expect(checkImports(path, code).filter(Boolean)).toEqual([]);
   });
@@ -42,10 +48,15 @@ describe('the import table', () => {
     ['src/engine/kernel/Clock.ts', `import { a } from 'd3-array';`],
     ['src/host/Host.ts', `import { a } from '../engine/kernel/World.ts';`],
     ['src/protocol/Frame.ts', `import { micros } from '../base/units.ts';`],
-    ['src/views/stage/Stage.tsx', `import { a } from '../slots/Slots.tsx';`],
-    ['src/views/stage/Stage.tsx', `import { a } from '../../protocol/Frame.ts';`],
-    ['src/views/shared/panels/Panel.ts', `import type { A } from '../stage/Stage.tsx';`],
+    ['src/views/picture/ring/RingView.tsx', `import { a } from '../../tabs/slots/Slots.tsx';`],
+    ['src/views/picture/ring/RingView.tsx', `import { a } from '../../../protocol/Frame.ts';`],
+    [
+      'src/views/shared/panels/Panel.ts',
+      `import type { A } from '../../picture/ring/RingView.tsx';`,
+    ],
     ['src/app/main.tsx', `await import('../engine/index.ts');`],
+    ['src/views/tabs/slots/x.ts', `import { a } from '../clients/y.ts';`],
+    ['src/formats/lessons/x.ts', `import { a } from '../../scenarios/scenarios.ts';`],
     ['src/charts/x.ts', `import * as d3 from 'd3-array';`],
     ['src/charts/x.ts', `import { a } from './y';`],
     ['src/elsewhere/x.ts', `import { a } from './y.ts';`],

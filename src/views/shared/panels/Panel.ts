@@ -20,7 +20,7 @@ export type PanelName = {
  */
 export interface Panel {
   /**
-   * The panel's folder name. It prefixes the panel's string keys. Embed links and browser storage
+   * The panel's ID, which is the prefix of its string keys. Embed links and browser storage
    * contain it, so a renamed panel needs an entry in `store/currentPanelName.ts`.
    */
   readonly name: PanelName;
