@@ -68,7 +68,7 @@ export function App({ onRestart }: { readonly onRestart: () => void }) {
   }, [isInLesson, isInChallenge]);
   return (
     <Tooltip.Provider delayDuration={400} skipDelayDuration={200}>
-      <a className={styles.skip} href="#main" onClick={focusStage}>
+      <a className={styles.skip} href="#main" onClick={focusPicture}>
         {t('app.skip')}
       </a>
       <div className={styles.page}>
@@ -139,7 +139,7 @@ function Running({ isNarrow }: { readonly isNarrow: boolean }) {
  * Handles the accessibility skip link by moving the focus in code. Following the link would
  * overwrite the URL fragment, which encodes the open run.
  */
-function focusStage(event: { preventDefault: () => void }): void {
+function focusPicture(event: { preventDefault: () => void }): void {
   event.preventDefault();
   const node = document.querySelector<HTMLElement>('[data-node][tabindex="0"]');
   (node ?? document.getElementById('main'))?.focus();

@@ -3,9 +3,9 @@ import { fillFrame } from '../../src/engine/index.ts';
 import { translatorFor } from '../../src/i18n/translate.ts';
 import { NodeField, readFrame, type FrameView } from '../../src/protocol/Frame.ts';
 import { field, type Scene } from '../../src/views/picture/ring/Scene.ts';
-import { StageMotion } from '../../src/views/picture/ring/StageMotion.ts';
-import { stageWords } from '../../src/views/picture/ring/stageWords.ts';
-import { parseShape, shapeOf } from '../../src/views/picture/ring/StageView.tsx';
+import { NodeAnimation } from '../../src/views/picture/ring/NodeAnimation.ts';
+import { ringWords } from '../../src/views/picture/ring/ringWords.ts';
+import { parseShape, shapeOf } from '../../src/views/picture/ring/RingView.tsx';
 import { DrawingLog } from './DrawingLog.ts';
 import type { ObservedRun } from './observedRun.ts';
 
@@ -29,8 +29,8 @@ export function sceneOf(run: ObservedRun, changes: Partial<Scene> = {}): [Scene,
     events: () => run.sink.events,
     lagOf: (node) => field({ frame }, node, NodeField.lagBytes),
     lagUsOf: (node) => field({ frame }, node, NodeField.lagUs),
-    words: stageWords(translatorFor('en')),
-    motion: new StageMotion(),
+    words: ringWords(translatorFor('en')),
+    motion: new NodeAnimation(),
     selected: new Set(),
     link: null,
     hovered: null,

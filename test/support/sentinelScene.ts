@@ -4,7 +4,7 @@ import { FrameHeader, NodeField, ProcessState, type FrameView } from '../../src/
 import type { SentinelView } from '../../src/protocol/sentinel/SentinelView.ts';
 import type { ClientsSummary } from '../../src/protocol/ClientsSummary.ts';
 import type { Scene } from '../../src/views/picture/ring/Scene.ts';
-import { stageWords } from '../../src/views/picture/ring/stageWords.ts';
+import { ringWords } from '../../src/views/picture/ring/ringWords.ts';
 import { emptySummary } from './emptySummary.ts';
 import { fakeRun } from './traceFixtures.ts';
 import { addStrings, translatorFor } from '../../src/i18n/translate.ts';
@@ -53,7 +53,7 @@ export function sentinelScene({ sentinels, killed = [], clients, nowUs = 0 }: Wa
     lagOf: () => 0,
     lagUsOf: () => 0,
     frame: { nodes: fields, header } as FrameView,
-    words: stageWords(translatorFor('en')),
+    words: ringWords(translatorFor('en')),
   };
   return scene as Scene;
 }

@@ -11,14 +11,14 @@ export function Palette() {
 
 function allCommands(t: T): readonly CommandRow[] {
   const accuracy = { name: t('accuracy.title'), run: () => openDialog('accuracy') };
-  return [...commands(t), ...saveStageCommands(t), accuracy];
+  return [...commands(t), ...savePictureCommands(t), accuracy];
 }
 
 /**
  * Command palette entries that export the picture of the nodes as an image. The picture has no
  * toolbar that could hold an export button.
  */
-function saveStageCommands(t: T): CommandRow[] {
+function savePictureCommands(t: T): CommandRow[] {
   const canvas = document.getElementById('stage');
   const chart = { current: canvas?.closest<HTMLElement>('[data-form]') ?? canvas };
   return (['svg', 'png'] as const).map((form) => ({

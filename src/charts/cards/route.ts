@@ -1,5 +1,5 @@
 /** A link's course through the picture, as a list of points. */
-import type { Point } from '../ring/stagePick.ts';
+import type { Point } from '../ring/ringHitTest.ts';
 import { boxAround, overlaps, type Box } from './Box.ts';
 
 export type Route = readonly Point[];

@@ -2,8 +2,8 @@
  * The zoom camera for a large cluster. As it zooms in, dots become full node symbols, then gain
  * names, then status text.
  */
-import { labelPx, type NodePosition, type StageLayout } from '../ring/stageLayout.ts';
-import type { Point } from '../ring/stagePick.ts';
+import { labelPx, type NodePosition, type RingLayout } from '../ring/ringLayout.ts';
+import type { Point } from '../ring/ringHitTest.ts';
 import type { Column, LargeLayout } from './largeLayout.ts';
 
 export interface Camera {
@@ -20,7 +20,7 @@ export const WHOLE: Camera = { zoom: 1, x: 0, y: 0 };
  * The topology layout after zooming and panning. `places` also includes the positions of nodes that
  * are out of view.
  */
-export interface LargeView extends StageLayout {
+export interface LargeView extends RingLayout {
   readonly pitch: number;
   readonly columns: readonly Column[];
   readonly inView: readonly NodePosition[];

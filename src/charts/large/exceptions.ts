@@ -2,8 +2,8 @@
  * The abnormal node states of a large cluster, worst first. Keyboard navigation, touch and screen
  * readers give priority to nodes in these states.
  */
-import type { NodePosition } from '../ring/stageLayout.ts';
-import type { Point } from '../ring/stagePick.ts';
+import type { NodePosition } from '../ring/ringLayout.ts';
+import type { Point } from '../ring/ringHitTest.ts';
 import { NodeMark, type ClusterStatus } from './ClusterStatus.ts';
 
 const WORST_FIRST = [

@@ -4,8 +4,8 @@
  * trees, as in a small cluster, if there is enough space, and in rows otherwise.
  */
 import { isSentinel } from '../../protocol/deployment.ts';
-import type { NodePosition } from '../ring/stageLayout.ts';
-import type { Point } from '../ring/stagePick.ts';
+import type { NodePosition } from '../ring/ringLayout.ts';
+import type { Point } from '../ring/ringHitTest.ts';
 import { layoutWithSentinels } from '../ring/sentinelLayout.ts';
 import { hasShardColours, type LargeCluster } from './groupLargeCluster.ts';
 

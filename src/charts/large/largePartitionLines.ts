@@ -5,7 +5,7 @@
  */
 import { polygonHull } from 'd3-polygon';
 import type { LinkFault } from '../../protocol/WorldInput.ts';
-import type { Point } from '../ring/stagePick.ts';
+import type { Point } from '../ring/ringHitTest.ts';
 import { layoutPartitionLine, type PartitionLine } from '../ring/partitionLines.ts';
 import type { LargeView } from './camera.ts';
 import type { LargeCluster } from './groupLargeCluster.ts';

@@ -2,7 +2,7 @@
  * Bends the path between the clients and a node so that it does not appear to touch other nodes.
  * For example, a dead master often lies directly between the clients and its replica.
  */
-import { ringWidth, type StageLayout } from './stageLayout.ts';
+import { ringWidth, type RingLayout } from './ringLayout.ts';
 
 /**
  * Above this many nodes, client paths are not bent around other nodes, because every path would
@@ -14,7 +14,7 @@ const STEPS = 16;
 const SAMPLES = 20;
 const AIR_PX = 3;
 
-const known = new WeakMap<StageLayout, Map<number, number>>();
+const known = new WeakMap<RingLayout, Map<number, number>>();
 
 /**
  * Returns how far to bend the path from the clients to a node so that it avoids the other nodes.
@@ -23,7 +23,7 @@ const known = new WeakMap<StageLayout, Map<number, number>>();
  * @returns a sideways offset as a fraction of the path's length, positive to the right when facing
  *   from the clients to the node
  */
-export function clientDetour(layout: StageLayout, node: number, bendShare: number): number {
+export function clientDetour(layout: RingLayout, node: number, bendShare: number): number {
   const detours = known.get(layout) ?? new Map<number, number>();
   known.set(layout, detours);
   const found = detours.get(node) ?? findDetour(layout, node, bendShare);
@@ -31,7 +31,7 @@ export function clientDetour(layout: StageLayout, node: number, bendShare: numbe
   return found;
 }
 
-function findDetour(layout: StageLayout, node: number, bendShare: number): number {
+function findDetour(layout: RingLayout, node: number, bendShare: number): number {
   const place = layout.places[node];
   if (!place || layout.places.length > NODES_MAX) return 0;
   // Try bending upwards first, because labels are drawn below the nodes.
@@ -48,7 +48,7 @@ function findDetour(layout: StageLayout, node: number, bendShare: number): numbe
 }
 
 /** Whether the curve stays inside the drawing area and avoids every node except its target. */
-function isFree(layout: StageLayout, node: number, share: number, ringShare: number): boolean {
+function isFree(layout: RingLayout, node: number, share: number, ringShare: number): boolean {
   const { clients, places, width, height } = layout;
   const end = places[node] ?? clients;
   const [dx, dy] = [end.x - clients.x, end.y - clients.y];

@@ -2,7 +2,7 @@
  * Adapts a layout for presentation mode: nodes keep their positions, but names, labels and messages
  * are large enough to read from the back of a room.
  */
-import { ringWidth, type StageLayout } from './stageLayout.ts';
+import { ringWidth, type RingLayout } from './ringLayout.ts';
 
 /** The scale factor for text in presentation mode. */
 export const PRESENTING_SCALE = 1.75;
@@ -13,7 +13,7 @@ const LABEL_PX_MAX = 20;
  */
 const DISCS = 1.25;
 
-export function forPresentation(layout: StageLayout): StageLayout {
+export function forPresentation(layout: RingLayout): RingLayout {
   const growth = Math.max(1, Math.min(DISCS, roomToGrow(layout)));
   return {
     ...layout,
@@ -27,7 +27,7 @@ export function forPresentation(layout: StageLayout): StageLayout {
 }
 
 /** Returns the factor by which all nodes can grow before two of them touch. */
-function roomToGrow({ places }: StageLayout): number {
+function roomToGrow({ places }: RingLayout): number {
   let least = Infinity;
   for (const [at, one] of places.entries())
     for (const two of places.slice(at + 1)) {

@@ -2,9 +2,9 @@
  * Finds a free position for the label of a message in flight, beside the message or slightly along
  * its path, so that it covers no node and no other label.
  */
-import { ringWidth, type StageLayout } from './stageLayout.ts';
-import type { Point } from './stagePick.ts';
-import { pointOnRoute, type Route } from './stageRoutes.ts';
+import { ringWidth, type RingLayout } from './ringLayout.ts';
+import type { Point } from './ringHitTest.ts';
+import { pointOnRoute, type Route } from './ringRoutes.ts';
 
 export interface Box {
   /** The centre of the box. */
@@ -43,7 +43,7 @@ const NEARER = 0.8;
  * @returns null if there is no free position
  */
 export function freeSpot(
-  layout: StageLayout,
+  layout: RingLayout,
   words: MessageLabel,
   fixed: readonly Box[],
   moving: readonly Box[],
@@ -92,7 +92,7 @@ function boxAt({ route, halfX, halfY }: MessageLabel, side: Point, share: number
   return { x: at.x + side.x, y: at.y + side.y, halfX, halfY };
 }
 
-function isFree({ width, height, places }: StageLayout, box: Box, fixed: readonly Box[]): boolean {
+function isFree({ width, height, places }: RingLayout, box: Box, fixed: readonly Box[]): boolean {
   const { x, y, halfX, halfY } = box;
   if (x < halfX || y < halfY || x > width - halfX || y > height - halfY) return false;
   if (fixed.some((other) => touch(box, other))) return false;

@@ -3,8 +3,8 @@
  * line if one can separate the groups, and otherwise an outline around the smaller group.
  */
 import { polygonHull } from 'd3-polygon';
-import { ringWidth, type NodePosition, type StageLayout } from './stageLayout.ts';
-import type { Point } from './stagePick.ts';
+import { ringWidth, type NodePosition, type RingLayout } from './ringLayout.ts';
+import type { Point } from './ringHitTest.ts';
 
 export interface PartitionLine {
   readonly shape: 'line' | 'fence';
@@ -34,7 +34,7 @@ const ALL_AROUND: readonly Point[] = Array.from({ length: DIRECTIONS }, (_, k) =
  * @returns null if either group is empty or not drawn
  */
 export function layoutPartitionLine(
-  layout: StageLayout,
+  layout: RingLayout,
   from: readonly number[],
   to: readonly number[],
   directions = ALL_AROUND,
@@ -93,7 +93,7 @@ function reach(place: NodePosition): number {
  * the two groups.
  */
 function straightLine(
-  layout: StageLayout,
+  layout: RingLayout,
   gap: Gap,
   parted: readonly NodePosition[],
 ): PartitionLine {
@@ -116,7 +116,7 @@ function straightLine(
  * Chooses the position of a partition line's drag handle: the point on the line that is furthest
  * from the nodes and clients, avoiding the line's ends.
  */
-function handlePosition(layout: StageLayout, ends: readonly Point[]): Point {
+function handlePosition(layout: RingLayout, ends: readonly Point[]): Point {
   const [a, b] = ends;
   if (!a || !b) return { x: 0, y: 0 };
   const busy = [...layout.places, layout.clients];
@@ -152,7 +152,7 @@ function clip(base: Point, run: Point, width: number, height: number): readonly 
 }
 
 function enclosingLine(
-  layout: StageLayout,
+  layout: RingLayout,
   group: readonly NodePosition[],
   sign: number,
 ): PartitionLine {

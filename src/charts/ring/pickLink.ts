@@ -1,7 +1,7 @@
 /** Finds the link under a point. Links are the curves along which messages travel between nodes. */
-import type { StageLayout } from './stageLayout.ts';
-import type { Point } from './stagePick.ts';
-import { layoutRoute, pointOnRoute, type Route } from './stageRoutes.ts';
+import type { RingLayout } from './ringLayout.ts';
+import type { Point } from './ringHitTest.ts';
+import { layoutRoute, pointOnRoute, type Route } from './ringRoutes.ts';
 
 export type Link = readonly [a: number, b: number];
 
@@ -11,7 +11,7 @@ const SAMPLES = 24;
 const NODES_MAX = 24;
 
 /** @returns null if no link is nearby or there are too many nodes */
-export function pickLink(layout: StageLayout, at: Point): Link | null {
+export function pickLink(layout: RingLayout, at: Point): Link | null {
   const { places } = layout;
   if (places.length > NODES_MAX) return null;
   let best: Link | null = null;

@@ -1,5 +1,5 @@
-import { ringWidth, type NodePosition } from './stageLayout.ts';
-import type { Point } from './stagePick.ts';
+import { ringWidth, type NodePosition } from './ringLayout.ts';
+import type { Point } from './ringHitTest.ts';
 
 /** Returns the node nearest to the point within a touch tolerance, or null. */
 export function pickNode(places: readonly NodePosition[], at: Point, slackPx = 4): number | null {

@@ -2,12 +2,7 @@
  * Lays out the topology of a Sentinel deployment, with the Sentinels in a row above the monitored
  * nodes.
  */
-import {
-  layoutStage,
-  type NodePosition,
-  type StageLayout,
-  type StageShard,
-} from './stageLayout.ts';
+import { layoutRing, type NodePosition, type RingLayout, type RingShard } from './ringLayout.ts';
 
 /** Height of the Sentinel row, including its labels. */
 const ROW_SHARE = 0.29;
@@ -32,15 +27,15 @@ const READABLE = 22;
 const RADIUS_MIN = 6;
 
 export function layoutWithSentinels(
-  shards: readonly StageShard[],
+  shards: readonly RingShard[],
   sentinels: readonly number[],
   width: number,
   height: number,
-): StageLayout {
+): RingLayout {
   if (sentinels.length === 0 || shards.length === 0 || height < ROW_MIN_PX * 2)
-    return layoutStage([...shards, { shard: -1, nodes: sentinels }], width, height);
+    return layoutRing([...shards, { shard: -1, nodes: sentinels }], width, height);
   const rowPx = Math.max(ROW_MIN_PX, Math.min(ROW_MAX_PX, height * ROW_SHARE));
-  const below = layoutStage(shards, width, height - rowPx);
+  const below = layoutRing(shards, width, height - rowPx);
   const largest = Math.max(...below.places.map((place) => place.radius));
   const row = layoutRow(sentinels, width, rowPx, Math.max(READABLE, largest * BESIDE_MASTER));
   const moved = below.places.map((place) => ({ ...place, y: place.y + rowPx }));

@@ -1,12 +1,12 @@
 import { lazyComponent } from '../../ui/lazy.tsx';
 import { BySize } from '../shared/largeCluster/BySize.tsx';
-import { StageView } from './ring/StageView.tsx';
+import { RingView } from './ring/RingView.tsx';
 
-const LargeStage = lazyComponent(() =>
-  import('./large/LargeStage.tsx').then((part) => part.LargeStage),
+const LargePicture = lazyComponent(() =>
+  import('./large/LargePicture.tsx').then((part) => part.LargePicture),
 );
 
 /** The drawing of the nodes and their links. It fills its parent. */
 export function Topology() {
-  return <BySize few={<StageView />} cluster={<LargeStage />} />;
+  return <BySize few={<RingView />} cluster={<LargePicture />} />;
 }

@@ -4,7 +4,7 @@ import {
   sidesOfStroke,
   type NodePoint,
   type Point,
-} from '../../charts/ring/stagePick.ts';
+} from '../../charts/ring/ringHitTest.ts';
 import { giveInput } from '../../store/actions.ts';
 import { linkFault } from '../../store/faultActions.ts';
 import { setDrawingPartition } from '../../store/layout.ts';

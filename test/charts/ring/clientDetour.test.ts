@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { layoutStage, type NodePosition } from '../../../src/charts/ring/stageLayout.ts';
-import { layoutRoute, pointOnRoute } from '../../../src/charts/ring/stageRoutes.ts';
+import { layoutRing, type NodePosition } from '../../../src/charts/ring/ringLayout.ts';
+import { layoutRoute, pointOnRoute } from '../../../src/charts/ring/ringRoutes.ts';
 import { CLIENT_END } from '../../../src/protocol/Frame.ts';
 
 const SIZES = [
@@ -26,7 +26,7 @@ test.each(SIZES)(
   "at %i × %i the clients' route to each replica avoids its master",
   (width, height) => {
     const shards = [0, 1, 2].map((shard) => ({ shard, nodes: [shard, shard + 3] }));
-    const layout = layoutStage(shards, width, height);
+    const layout = layoutRing(shards, width, height);
 
     for (const { index } of layout.places) {
       expect(crossed(layout.places, layoutRoute(layout, CLIENT_END, index))).toEqual([]);

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { forPresentation } from '../../../src/charts/ring/forPresentation.ts';
-import { layoutStage, ringWidth } from '../../../src/charts/ring/stageLayout.ts';
+import { layoutRing, ringWidth } from '../../../src/charts/ring/ringLayout.ts';
 
 const SHARDS = [0, 1, 2].map((shard) => ({ shard, nodes: [shard, shard + 3] }));
 
 test('presentation mode keeps node positions and enlarges the text', () => {
-  const typical = layoutStage(SHARDS, 1280, 520);
+  const typical = layoutRing(SHARDS, 1280, 520);
   const room = forPresentation(typical);
   const at = ({ x, y }: { readonly x: number; readonly y: number }) => [x, y];
 
@@ -17,7 +17,7 @@ test('presentation mode keeps node positions and enlarges the text', () => {
 test('enlarged discs of adjacent nodes do not overlap', () => {
   // In a small topology view with two masters, the replicas are placed directly beside their
   // masters.
-  const { places } = forPresentation(layoutStage(SHARDS, 330, 300));
+  const { places } = forPresentation(layoutRing(SHARDS, 330, 300));
   const gaps = places.flatMap((one, at) =>
     places.slice(at + 1).map((two) => {
       const reach = one.radius + ringWidth(one.radius) + two.radius + ringWidth(two.radius);

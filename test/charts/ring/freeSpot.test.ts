@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { freeSpot, touch, type Box, type MessageLabel } from '../../../src/charts/ring/freeSpot.ts';
-import { layoutStage, ringWidth } from '../../../src/charts/ring/stageLayout.ts';
-import { layoutRoute } from '../../../src/charts/ring/stageRoutes.ts';
+import { layoutRing, ringWidth } from '../../../src/charts/ring/ringLayout.ts';
+import { layoutRoute } from '../../../src/charts/ring/ringRoutes.ts';
 
-const layout = layoutStage(
+const layout = layoutRing(
   [0, 1, 2].map((shard) => ({ shard, nodes: [shard * 2, shard * 2 + 1] })),
   900,
   600,

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { forPresentation } from '../../../src/charts/ring/forPresentation.ts';
-import { layoutStage } from '../../../src/charts/ring/stageLayout.ts';
+import { layoutRing } from '../../../src/charts/ring/ringLayout.ts';
 import {
   distanceToPartitionLine,
   layoutPartitionLine,
 } from '../../../src/charts/ring/partitionLines.ts';
 
 const layoutOf = (width: number, height: number) =>
-  layoutStage(
+  layoutRing(
     [0, 1, 2].map((shard) => ({ shard, nodes: [shard * 2, shard * 2 + 1] })),
     width,
     height,

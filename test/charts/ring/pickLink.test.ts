@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { pickLink } from '../../../src/charts/ring/pickLink.ts';
-import { layoutStage } from '../../../src/charts/ring/stageLayout.ts';
-import { layoutRoute, pointOnRoute } from '../../../src/charts/ring/stageRoutes.ts';
+import { layoutRing } from '../../../src/charts/ring/ringLayout.ts';
+import { layoutRoute, pointOnRoute } from '../../../src/charts/ring/ringRoutes.ts';
 
 const shards = (count: number) =>
   Array.from({ length: count }, (_, shard) => ({ shard, nodes: [shard * 2, shard * 2 + 1] }));
-const layout = layoutStage(shards(3), 900, 560);
+const layout = layoutRing(shards(3), 900, 560);
 
 function middleOf(a: number, b: number, bend?: number) {
   const route = layoutRoute(layout, a, b, bend);
@@ -21,7 +21,7 @@ test("a link can be picked on either curve and on a replica's straight line", ()
 });
 
 test('no link is picked on empty space or among many nodes', () => {
-  const many = layoutStage(shards(20), 900, 560);
+  const many = layoutRing(shards(20), 900, 560);
   const [a, b] = many.places;
 
   expect(pickLink(layout, { x: 4, y: 4 })).toBeNull();

@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest';
 import {
   ringWidth,
   type NodePosition,
-  type StageLayout,
-} from '../../../src/charts/ring/stageLayout.ts';
-import { layoutStage } from '../../../src/charts/ring/stageLayout.ts';
+  type RingLayout,
+} from '../../../src/charts/ring/ringLayout.ts';
+import { layoutRing } from '../../../src/charts/ring/ringLayout.ts';
 import { layoutWithSentinels } from '../../../src/charts/ring/sentinelLayout.ts';
 
 function watched(
@@ -36,7 +36,7 @@ const TOPOLOGIES = [
   [3, 2, 5],
 ] as const;
 
-function touching({ places }: StageLayout): readonly string[] {
+function touching({ places }: RingLayout): readonly string[] {
   const reach = ({ radius }: NodePosition): number => radius + ringWidth(radius);
   return places.flatMap((one, at) =>
     places
@@ -68,5 +68,5 @@ describe.each(SIZES)('in a topology view of %i × %i', (...size) => {
 
 test('the layout is unchanged without Sentinels', () => {
   const { shards, layout } = watched(3, 1, 0, [886, 500]);
-  expect(layout).toEqual(layoutStage(shards, 886, 500));
+  expect(layout).toEqual(layoutRing(shards, 886, 500));
 });

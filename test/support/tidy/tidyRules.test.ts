@@ -14,11 +14,8 @@ function checkImports(path: string, code: string): (string | undefined)[] {
 describe('the import table', () => {
   test.each([
     ['src/engine/kernel/Clock.ts', `import { a } from '../../base/units.ts';`],
-    ['src/engine/cluster/gossip/gossip.ts', `import { a } from '../server/Server.ts';`],
-    [
-      'src/engine/cluster/gossip/gossip.ts',
-      `declare module '../sentinel/x.ts' { interface World {} }`,
-    ],
+    ['src/engine/cluster/cron.ts', `import { a } from '../server/Server.ts';`],
+    ['src/engine/cluster/cron.ts', `declare module '../sentinel/x.ts' { interface World {} }`],
     ['src/host/Host.ts', `import { a } from '../engine/index.ts';`],
     ['src/protocol/Frame.ts', `import type { Micros } from '../base/units.ts';`],
     ['src/views/picture/ring/RingView.tsx', `import { a } from '../../../charts/slots/layout.ts';`],
@@ -42,7 +39,7 @@ describe('the import table', () => {
     ['src/engine/kernel/Clock.ts', `import type { S } from '../server/Server.ts';`],
     ['src/engine/kernel/Clock.ts', `type S = import('../server/Server.ts').S;`],
     ['src/engine/server/Server.ts', `export { a } from '../cluster/gossip.ts';`],
-    ['src/engine/cluster/gossip/gossip.ts', `import { a } from '../sentinel/vote.ts';`],
+    ['src/engine/cluster/cron.ts', `import { a } from '../sentinel/vote.ts';`],
     ['src/engine/sentinel/vote.ts', `import { a } from '../cluster/gossip.ts';`],
     ['src/engine/server/Server.ts', `import { a } from '../index.ts';`],
     ['src/engine/kernel/Clock.ts', `import { a } from 'd3-array';`],

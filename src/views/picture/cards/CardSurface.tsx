@@ -5,7 +5,7 @@ import { offers, useAllows } from '../../../store/challenge/rules.ts';
 import { useLayout } from '../../../store/layout.ts';
 import { lazyComponent } from '../../../ui/lazy.tsx';
 import { NextPacket } from '../ring/NextPacket.tsx';
-import { StageMenu, type MenuTarget } from '../StageMenu.tsx';
+import { PictureMenu, type MenuTarget } from '../PictureMenu.tsx';
 import type { Arranged } from './arrangeCards.ts';
 import { Bands, Clients, type ClientsProps } from './Bands.tsx';
 import { Bar } from './Bar.tsx';
@@ -84,7 +84,7 @@ export function CardSurface(props: SurfaceProps) {
       {isMain && <NextPacket />}
     </div>
   );
-  return isInteractive ? <StageMenu target={target}>{surface}</StageMenu> : surface;
+  return isInteractive ? <PictureMenu target={target}>{surface}</PictureMenu> : surface;
 }
 
 /**

@@ -1,6 +1,6 @@
 import { memo, type CSSProperties, type MouseEvent } from 'react';
 import type { PlacedCard } from '../../../charts/cards/CardsLayout.ts';
-import type { Point } from '../../../charts/ring/stagePick.ts';
+import type { Point } from '../../../charts/ring/ringHitTest.ts';
 import { useT } from '../../../i18n/useT.ts';
 import { sentinelStateOf } from '../../../store/headline/sentinelState.ts';
 import { useFactsOf } from '../../../store/nodeFacts.ts';

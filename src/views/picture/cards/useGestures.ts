@@ -12,14 +12,14 @@ import {
   neighbour,
   type NodePoint,
   type Point,
-} from '../../../charts/ring/stagePick.ts';
+} from '../../../charts/ring/ringHitTest.ts';
 import { allowedNow, offers } from '../../../store/challenge/rules.ts';
 import { giveTogether } from '../../../store/actions.ts';
 import { layoutStore } from '../../../store/layout.ts';
 import { runStore } from '../../../store/run.ts';
 import { selectionStore, selectNode } from '../../../store/selection.ts';
 import { endStroke, selectClicked, type Stroke } from '../gestures.ts';
-import type { MenuTarget } from '../StageMenu.tsx';
+import type { MenuTarget } from '../PictureMenu.tsx';
 import type { Band } from './CardsModel.ts';
 
 /** The target that makes a new side. */

@@ -1,7 +1,7 @@
 import type { KeyboardEvent } from 'react';
 import type { LargeView } from '../../../charts/large/camera.ts';
 import { exceptionsOf, nextException } from '../../../charts/large/exceptions.ts';
-import { DIRECTIONS, neighbour } from '../../../charts/ring/stagePick.ts';
+import { DIRECTIONS, neighbour } from '../../../charts/ring/ringHitTest.ts';
 import { useT, type T } from '../../../i18n/useT.ts';
 import { useSelection } from '../../../store/selection.ts';
 import { useClusterStatus } from '../../shared/largeCluster/largeClusterNow.ts';

@@ -2,7 +2,7 @@ import type { MouseEvent, PointerEvent } from 'react';
 import { panBy, zoomAt, type LargeView } from '../../../charts/large/camera.ts';
 import type { LargeLayout } from '../../../charts/large/largeLayout.ts';
 import { nearestNode, tappedNode } from '../../../charts/large/exceptions.ts';
-import { DRAG_MIN_PX, type Point } from '../../../charts/ring/stagePick.ts';
+import { DRAG_MIN_PX, type Point } from '../../../charts/ring/ringHitTest.ts';
 import { layoutStore } from '../../../store/layout.ts';
 import {
   hoverNode,
@@ -11,16 +11,16 @@ import {
   selectNode,
 } from '../../../store/selection.ts';
 import { clusterStatusNow } from '../../shared/largeCluster/largeClusterNow.ts';
-import type { MenuTarget } from '../StageMenu.tsx';
-import type { StageInteraction } from '../ring/StageInteraction.ts';
+import type { MenuTarget } from '../PictureMenu.tsx';
+import type { RingInteraction } from '../ring/RingInteraction.ts';
 import {
   continueDrag,
   endDrag,
   pickFault,
   pointOf,
   type Drag,
-  type StageTipAt,
-} from '../ring/useStagePointer.ts';
+  type TooltipTarget,
+} from '../ring/useRingPointer.ts';
 import { chooseNode } from './chooseNode.ts';
 import type { MoveCamera } from './useCamera.ts';
 
@@ -31,9 +31,9 @@ import type { MoveCamera } from './useCamera.ts';
 export interface GestureContext {
   readonly layout: LargeLayout;
   readonly view: LargeView;
-  readonly interaction: StageInteraction;
+  readonly interaction: RingInteraction;
   readonly move: MoveCamera;
-  readonly showTip: (tip: StageTipAt | null) => void;
+  readonly showTip: (tip: TooltipTarget | null) => void;
 }
 
 type Pointer = PointerEvent<HTMLElement>;
@@ -136,7 +136,7 @@ function nodeAt({ inView, pitch }: LargeView, at: Point): number | null {
  * directly on a dot targets the node instead.
  */
 function faultAt(
-  interaction: StageInteraction,
+  interaction: RingInteraction,
   { inView, pitch }: LargeView,
   at: Point,
 ): number | null {

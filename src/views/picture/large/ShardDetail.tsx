@@ -4,7 +4,7 @@ import { useT } from '../../../i18n/useT.ts';
 import { useLayout } from '../../../store/layout.ts';
 import { useSelection } from '../../../store/selection.ts';
 import { useClusterStatus } from '../../shared/largeCluster/largeClusterNow.ts';
-import styles from './LargeStage.module.css';
+import styles from './LargePicture.module.css';
 import { describeNodes, describeShard } from './detailWords.ts';
 import { useRun } from '../../../store/run.ts';
 import { currentFailover } from '../../../analysis/headline/currentFailover.ts';

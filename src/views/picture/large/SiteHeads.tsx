@@ -10,7 +10,7 @@ import { SMALL_TEXT_PX, useTextScale } from '../../../ui/textScale.ts';
 import { useClusterStatus } from '../../shared/largeCluster/largeClusterNow.ts';
 import { describeSite, siteOfGroup } from '../../shared/largeCluster/describeSite.ts';
 import { siteName } from '../../shared/largeCluster/siteName.ts';
-import styles from './LargeStage.module.css';
+import styles from './LargePicture.module.css';
 
 /** Minimum visible width of a site, in px, for its name to be shown. */
 const WIDTH_MIN_PX = 24;

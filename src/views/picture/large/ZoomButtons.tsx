@@ -4,7 +4,7 @@ import { useT } from '../../../i18n/useT.ts';
 import { selectionStore } from '../../../store/selection.ts';
 import { IconButton } from '../../../ui/IconButton.tsx';
 import type { GestureContext } from './LargeGestures.ts';
-import styles from './LargeStage.module.css';
+import styles from './LargePicture.module.css';
 
 const STEP = 2;
 

@@ -5,7 +5,7 @@
 import { tintOf } from '../../../charts/large/groupLargeCluster.ts';
 import { NodeMark } from '../../../charts/large/ClusterStatus.ts';
 import { shardMark } from '../../../charts/shardMark.ts';
-import type { NodePosition } from '../../../charts/ring/stageLayout.ts';
+import type { NodePosition } from '../../../charts/ring/ringLayout.ts';
 import { Belief, NodeField, ProcessState } from '../../../protocol/Frame.ts';
 import type { ColourName } from '../../../ui/palette.ts';
 import { beliefOf, isSeenByOther } from '../ring/pointOfView.ts';

@@ -6,7 +6,7 @@
 import { nodesMarked } from '../../../charts/large/exceptions.ts';
 import { NodeMark } from '../../../charts/large/ClusterStatus.ts';
 import { touch, type Box } from '../../../charts/ring/freeSpot.ts';
-import { LABEL_PX, type NodePosition } from '../../../charts/ring/stageLayout.ts';
+import { LABEL_PX, type NodePosition } from '../../../charts/ring/ringLayout.ts';
 import { nameAt } from '../../../protocol/deployment.ts';
 import { ElectionPhase, NodeField } from '../../../protocol/Frame.ts';
 import type { ColourName } from '../../../ui/palette.ts';

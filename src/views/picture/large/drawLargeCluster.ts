@@ -2,7 +2,7 @@
 import { tintOf } from '../../../charts/large/groupLargeCluster.ts';
 import { NodeMark } from '../../../charts/large/ClusterStatus.ts';
 import { shardMark } from '../../../charts/shardMark.ts';
-import { ringWidth, type NodePosition } from '../../../charts/ring/stageLayout.ts';
+import { ringWidth, type NodePosition } from '../../../charts/ring/ringLayout.ts';
 import { ENDED, NodeField } from '../../../protocol/Frame.ts';
 import { drawMessageLabels, drawMessages } from '../ring/drawSlowMotion.ts';
 import { drawClients } from '../ring/drawClients.ts';
@@ -14,7 +14,7 @@ import { drawReplication } from '../ring/drawReplication.ts';
 import { drawPartitionPreview } from '../ring/drawPartitionPreview.ts';
 import { drawHandles, drawStroke, drawPartitions } from '../ring/drawPartitions.ts';
 import { field, type Scene } from '../ring/Scene.ts';
-import { StageMotion } from '../ring/StageMotion.ts';
+import { NodeAnimation } from '../ring/NodeAnimation.ts';
 import { tinted, type LargeScene } from './LargeScene.ts';
 import { dotRadius, drawDots, PALE } from './drawDots.ts';
 import { drawFlags } from './drawFlags.ts';
@@ -132,9 +132,9 @@ function drawMarks(whole: LargeScene): void {
  * Treats faded nodes as unfilled circles when the text colour is chosen, so that their names stay
  * readable.
  */
-function paleAsHollow({ motion, lost }: Scene): StageMotion {
+function paleAsHollow({ motion, lost }: Scene): NodeAnimation {
   const fill = motion.fill.map((filled, node) => (lost.has(node) ? 0 : filled));
-  return Object.assign(new StageMotion(), motion, { fill });
+  return Object.assign(new NodeAnimation(), motion, { fill });
 }
 
 /**

@@ -1,5 +1,5 @@
 /** Draws nodes of a large cluster with full symbols instead of dots, when zoomed in. */
-import { ringWidth, type StageLayout } from '../../../charts/ring/stageLayout.ts';
+import { ringWidth, type RingLayout } from '../../../charts/ring/ringLayout.ts';
 import {
   CLIENT_END,
   ENDED,
@@ -100,7 +100,7 @@ export interface Traffic {
  * Returns a copy of the state snapshot that contains only the relevant messages between the
  * displayed nodes.
  */
-export function frameFor(scene: Scene, layout: StageLayout, traffic: Traffic): FrameView {
+export function frameFor(scene: Scene, layout: RingLayout, traffic: Traffic): FrameView {
   const { frame } = scene;
   const shown = new Set(layout.places.map(({ index }) => index));
   if (traffic.hasClients) shown.add(CLIENT_END);

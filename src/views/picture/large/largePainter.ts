@@ -4,7 +4,7 @@ import type { LargeCluster } from '../../../charts/large/groupLargeCluster.ts';
 import { selectionStore } from '../../../store/selection.ts';
 import { memoizeLast, clusterStatusNow } from '../../shared/largeCluster/largeClusterNow.ts';
 import type { DrawnPartition, Scene } from '../ring/Scene.ts';
-import type { StagePainter } from '../ring/useStageCanvas.ts';
+import type { RingPainter } from '../ring/useRingCanvas.ts';
 import { DotLayer } from './DotLayer.ts';
 import { drawLargeCluster } from './drawLargeCluster.ts';
 
@@ -26,7 +26,7 @@ function momentOf(scene: Scene, { isNear, inView, hasClients }: LargeView): unkn
  * Creates the painter that draws a large cluster for one camera position. Node dots are not
  * animated, so they are redrawn only when one of them changes.
  */
-export function largePainter(cluster: LargeCluster, layout: LargeView): StagePainter {
+export function largePainter(cluster: LargeCluster, layout: LargeView): RingPainter {
   const memoizePartitionLines = memoizeLast<readonly DrawnPartition[]>();
   const keepPicture = memoizeLast<void>();
   const dots = new DotLayer();

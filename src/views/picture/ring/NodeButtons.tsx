@@ -1,10 +1,6 @@
 import { useRef, type KeyboardEvent } from 'react';
-import {
-  ringWidth,
-  type NodePosition,
-  type StageLayout,
-} from '../../../charts/ring/stageLayout.ts';
-import { DIRECTIONS, neighbour } from '../../../charts/ring/stagePick.ts';
+import { ringWidth, type NodePosition, type RingLayout } from '../../../charts/ring/ringLayout.ts';
+import { DIRECTIONS, neighbour } from '../../../charts/ring/ringHitTest.ts';
 import { useT } from '../../../i18n/useT.ts';
 import { useFactsOf } from '../../../store/nodeFacts.ts';
 import { useRun } from '../../../store/run.ts';
@@ -17,7 +13,7 @@ import styles from './NodeButtons.module.css';
  * An accessible list of the nodes, overlaid on the canvas. It is one tab stop, arrow keys move
  * between nodes, and the focus is visible.
  */
-export function NodeButtons({ layout }: { readonly layout: StageLayout }) {
+export function NodeButtons({ layout }: { readonly layout: RingLayout }) {
   const t = useT();
   const list = useRef<HTMLUListElement>(null);
   const current = useSelection((selection) => selection.node) ?? layout.places[0]?.index;

@@ -1,6 +1,6 @@
 import { useT } from '../../../i18n/useT.ts';
 import styles from './RingDrawing.module.css';
-import { StageView } from './StageView.tsx';
+import { RingView } from './RingView.tsx';
 
 const MARKS = ['fine', 'timeout', 'pfail', 'fail', 'share'] as const;
 
@@ -12,7 +12,7 @@ export function RingDrawing() {
   const t = useT();
   return (
     <div className={styles.drawing}>
-      <StageView />
+      <RingView />
       <ul className={styles.key} aria-label={t('stage.key')}>
         {MARKS.map((mark) => (
           <li key={mark}>

@@ -1,7 +1,7 @@
 /** The data needed to draw the topology diagram, gathered once per animation frame. */
 import type { Box } from '../../../charts/ring/freeSpot.ts';
 import type { IsSlow } from '../../../charts/ring/slowLinks.ts';
-import type { StageLayout } from '../../../charts/ring/stageLayout.ts';
+import type { RingLayout } from '../../../charts/ring/ringLayout.ts';
 import type { PartitionLine } from '../../../charts/ring/partitionLines.ts';
 import type { SlowSegmentName } from '../../../lessons/slowSegments.ts';
 import { NodeField, type FrameView } from '../../../protocol/Frame.ts';
@@ -10,8 +10,8 @@ import type { LinkFault } from '../../../protocol/WorldInput.ts';
 import type { SelectionState } from '../../../store/selection.ts';
 import type { Palette } from '../../../ui/palette.ts';
 import type { Stroke } from '../gestures.ts';
-import type { StageMotion } from './StageMotion.ts';
-import type { StageWords } from './stageWords.ts';
+import type { NodeAnimation } from './NodeAnimation.ts';
+import type { RingWords } from './ringWords.ts';
 import type { TraceEvent } from '../../../protocol/Trace.ts';
 
 export interface DrawnPartition {
@@ -30,7 +30,7 @@ export interface Label {
 
 export interface Scene {
   readonly context: CanvasRenderingContext2D;
-  readonly layout: StageLayout;
+  readonly layout: RingLayout;
   readonly frame: FrameView;
   readonly nodeCount: number;
   readonly summary: RunSummary;
@@ -42,8 +42,8 @@ export interface Scene {
   /** Set if the topology does not respond to the pointer, so that no controls are drawn. */
   readonly isReadOnly?: boolean;
   readonly palette: Palette;
-  readonly words: StageWords;
-  readonly motion: StageMotion;
+  readonly words: RingWords;
+  readonly motion: NodeAnimation;
   readonly selected: ReadonlySet<number>;
   readonly link: SelectionState['link'];
   readonly hovered: number | null;

@@ -4,11 +4,11 @@ import {
   sentinelCountdown,
   type Countdown,
 } from '../../../charts/ring/countdown.ts';
-import { positionOf, ringWidth } from '../../../charts/ring/stageLayout.ts';
+import { positionOf, ringWidth } from '../../../charts/ring/ringLayout.ts';
 import { nameAt } from '../../../protocol/deployment.ts';
 import { isSeenByOther } from './pointOfView.ts';
 import type { Label, Scene } from './Scene.ts';
-import { watchOf } from './watch.ts';
+import { watchOf } from './sentinelState.ts';
 
 const TOP = -Math.PI / 2;
 

@@ -9,7 +9,7 @@ import {
   TICKS_MAX,
   type BeliefTick,
 } from '../../../charts/ring/beliefRing.ts';
-import { ringWidth, type NodePosition } from '../../../charts/ring/stageLayout.ts';
+import { ringWidth, type NodePosition } from '../../../charts/ring/ringLayout.ts';
 import { Belief, ENDED, NodeField } from '../../../protocol/Frame.ts';
 import { field, type Scene } from './Scene.ts';
 

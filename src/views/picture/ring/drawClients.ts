@@ -2,7 +2,7 @@
  * Draws one symbol that represents all the simulated clients. The symbol has a segment for each
  * shard that the clients use.
  */
-import { LABEL_PX } from '../../../charts/ring/stageLayout.ts';
+import { LABEL_PX } from '../../../charts/ring/ringLayout.ts';
 import { serviceNow, type ShardService } from '../../../charts/failover/serviceNow.ts';
 import { shardMark } from '../../../charts/shardMark.ts';
 import type { RunSummary } from '../../../protocol/Summary.ts';

@@ -3,7 +3,7 @@
  * with a notch at the majority.
  */
 import { electionGauge } from '../../../charts/ring/electionGauge.ts';
-import { ringWidth, type NodePosition } from '../../../charts/ring/stageLayout.ts';
+import { ringWidth, type NodePosition } from '../../../charts/ring/ringLayout.ts';
 import { ElectionPhase, FrameHeader, NodeField } from '../../../protocol/Frame.ts';
 import { drawGauge } from './drawGauge.ts';
 import { field, type Scene } from './Scene.ts';

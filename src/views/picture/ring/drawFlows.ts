@@ -6,7 +6,7 @@
  * they change slowly, so they are drawn into a separate layer a few times a second and copied in
  * between.
  */
-import { layoutRoute, pointOnRoute, type Route } from '../../../charts/ring/stageRoutes.ts';
+import { layoutRoute, pointOnRoute, type Route } from '../../../charts/ring/ringRoutes.ts';
 import { CLIENT_END, FlowField, PacketKind } from '../../../protocol/Frame.ts';
 import { carriesFailureReport, isHeartbeat, showsAllHeartbeats } from './heartbeats.ts';
 import { colourOfKind } from './packetStyle.ts';

@@ -3,7 +3,7 @@
  * layout reserves.
  */
 import { formatDuration } from '../../../charts/time/formatTime.ts';
-import { LABEL_PX, ringWidth, type NodePosition } from '../../../charts/ring/stageLayout.ts';
+import { LABEL_PX, ringWidth, type NodePosition } from '../../../charts/ring/ringLayout.ts';
 import {
   Belief,
   ElectionPhase,

@@ -4,7 +4,7 @@
  * arrival.
  */
 import { freeSpot } from '../../../charts/ring/freeSpot.ts';
-import { pointOnRoute, type Route } from '../../../charts/ring/stageRoutes.ts';
+import { pointOnRoute, type Route } from '../../../charts/ring/ringRoutes.ts';
 import { PacketField } from '../../../protocol/Frame.ts';
 import { nameAt } from '../../../protocol/deployment.ts';
 import { routeOf } from './drawPackets.ts';

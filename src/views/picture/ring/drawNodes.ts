@@ -3,7 +3,7 @@
  * colour alone.
  */
 import { shardMark } from '../../../charts/shardMark.ts';
-import { ringWidth, type NodePosition } from '../../../charts/ring/stageLayout.ts';
+import { ringWidth, type NodePosition } from '../../../charts/ring/ringLayout.ts';
 import { ENDED, NodeField, ProcessState } from '../../../protocol/Frame.ts';
 import { isSentinel } from '../../../protocol/deployment.ts';
 import { patternFill } from '../../../ui/patternFill.ts';

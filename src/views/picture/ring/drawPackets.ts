@@ -1,7 +1,7 @@
 /**
  * Draws individual packets in flight, batched by kind so that thousands need only a dozen paths.
  */
-import { layoutRoute, pointOnRoute, type Route } from '../../../charts/ring/stageRoutes.ts';
+import { layoutRoute, pointOnRoute, type Route } from '../../../charts/ring/ringRoutes.ts';
 import { PacketField, PacketKind } from '../../../protocol/Frame.ts';
 import { ALWAYS_NEWS, isHeartbeat, showsAllHeartbeats } from './heartbeats.ts';
 import { colourOfKind, isHollow, tracePacket } from './packetStyle.ts';

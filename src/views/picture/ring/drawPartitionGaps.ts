@@ -3,7 +3,7 @@
  * other and not from their clients, so an unbroken line across a client's route would be
  * misleading.
  */
-import { layoutRoute } from '../../../charts/ring/stageRoutes.ts';
+import { layoutRoute } from '../../../charts/ring/ringRoutes.ts';
 import { CLIENT_END, FlowField } from '../../../protocol/Frame.ts';
 import type { Scene } from './Scene.ts';
 

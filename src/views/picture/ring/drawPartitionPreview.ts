@@ -3,8 +3,8 @@
  * longer reach are faded. Each side is labelled with its number of masters, because a failover
  * needs a majority of the masters.
  */
-import { sidesOfStroke, type Point } from '../../../charts/ring/stagePick.ts';
-import type { StageLayout } from '../../../charts/ring/stageLayout.ts';
+import { sidesOfStroke, type Point } from '../../../charts/ring/ringHitTest.ts';
+import type { RingLayout } from '../../../charts/ring/ringLayout.ts';
 import { NodeField } from '../../../protocol/Frame.ts';
 import { field, type Scene } from './Scene.ts';
 
@@ -15,7 +15,7 @@ const NO_NODES: ReadonlySet<number> = new Set();
  * user is drawing. If nothing is selected, returns the nodes on the smaller side of the line.
  */
 export function nodesBeyondPartition(
-  layout: StageLayout,
+  layout: RingLayout,
   stroke: Scene['stroke'],
   selected: ReadonlySet<number>,
 ): ReadonlySet<number> {

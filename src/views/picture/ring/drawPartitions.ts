@@ -3,7 +3,7 @@
  * for other faults.
  */
 import { patternFill } from '../../../ui/patternFill.ts';
-import type { Point } from '../../../charts/ring/stagePick.ts';
+import type { Point } from '../../../charts/ring/ringHitTest.ts';
 import type { DrawnPartition, Scene } from './Scene.ts';
 
 const THICK = 9;

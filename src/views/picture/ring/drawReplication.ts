@@ -2,7 +2,7 @@
  * Draws the link between a replica and its master. A narrow bar along the line fills in proportion
  * to the replication lag; a plain thin line means that the replica is in sync.
  */
-import { positionOf, ringWidth } from '../../../charts/ring/stageLayout.ts';
+import { positionOf, ringWidth } from '../../../charts/ring/ringLayout.ts';
 import { ENDED, NodeField, ReplLink } from '../../../protocol/Frame.ts';
 import { dimming, isHealthyBystander } from './pointOfView.ts';
 import { field, type Scene } from './Scene.ts';

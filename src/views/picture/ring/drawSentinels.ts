@@ -3,14 +3,14 @@
  * leader election around the candidate Sentinel. Dashed lines lead to masters that do not reply.
  */
 import { majorityGauge, quorumGauge } from '../../../charts/ring/sentinelWatch.ts';
-import { positionOf, ringWidth, type NodePosition } from '../../../charts/ring/stageLayout.ts';
+import { positionOf, ringWidth, type NodePosition } from '../../../charts/ring/ringLayout.ts';
 import type { VoteGauge } from '../../../charts/ring/voteGauge.ts';
 import type { SentinelView } from '../../../protocol/sentinel/SentinelView.ts';
 import { sentinelCountdown } from '../../../charts/ring/countdown.ts';
 import { drawRing } from './drawBeliefs.ts';
 import { drawGauge, notchAngle, type GaugeGeometry } from './drawGauge.ts';
 import type { Scene } from './Scene.ts';
-import { goneIn, watchOf } from './watch.ts';
+import { goneIn, watchOf } from './sentinelState.ts';
 
 /**
  * Minimum drawing width at which a vote gauge's notch is labelled. On a phone, the labels below the

@@ -3,7 +3,7 @@
  * enlarged, with their routes and content. All other messages are faint.
  */
 import { freeSpot, type Box } from '../../../charts/ring/freeSpot.ts';
-import { pointOnRoute, type Route } from '../../../charts/ring/stageRoutes.ts';
+import { pointOnRoute, type Route } from '../../../charts/ring/ringRoutes.ts';
 import { PacketField, PacketKind } from '../../../protocol/Frame.ts';
 import { routeOf } from './drawPackets.ts';
 import { messageWords } from './messageWords.ts';

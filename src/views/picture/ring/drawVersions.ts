@@ -1,5 +1,5 @@
 /** Labels each node with its server, unless every node runs the run's own server. */
-import { LABEL_PX } from '../../../charts/ring/stageLayout.ts';
+import { LABEL_PX } from '../../../charts/ring/ringLayout.ts';
 import { SERVER_LABELS } from '../../../protocol/servers/serverNames.ts';
 import { serverOfRun } from '../../../store/chosenServer.ts';
 import { shownServer } from '../../../store/nodeServers.ts';

@@ -1,5 +1,5 @@
-import { ringWidth, type StageLayout } from '../../../charts/ring/stageLayout.ts';
-import type { Point } from '../../../charts/ring/stagePick.ts';
+import { ringWidth, type RingLayout } from '../../../charts/ring/ringLayout.ts';
+import type { Point } from '../../../charts/ring/ringHitTest.ts';
 import type { Label, Scene } from './Scene.ts';
 
 /** Labels within this vertical distance count as being on the same line. */
@@ -47,7 +47,7 @@ export function drawWords(
  * Returns the width available for a label, which is limited by the next label on the same line, by
  * other nodes and by the edge of the drawing.
  */
-function roomAt(layout: StageLayout, at: Point, top: number): number {
+function roomAt(layout: RingLayout, at: Point, top: number): number {
   const widths = layout.places.flatMap(({ x, y, radius }) => {
     if (x === at.x) return [];
     const distance = Math.abs(x - at.x);

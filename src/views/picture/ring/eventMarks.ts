@@ -6,8 +6,8 @@ import {
   distanceToPartitionLine,
   layoutPartitionLine,
 } from '../../../charts/ring/partitionLines.ts';
-import type { StageLayout } from '../../../charts/ring/stageLayout.ts';
-import type { Point } from '../../../charts/ring/stagePick.ts';
+import type { RingLayout } from '../../../charts/ring/ringLayout.ts';
+import type { Point } from '../../../charts/ring/ringHitTest.ts';
 import type { LinkFault } from '../../../protocol/WorldInput.ts';
 import { drawCountdowns } from './countdowns.ts';
 import { drawMessageLabels, drawMessages } from './drawSlowMotion.ts';
@@ -45,7 +45,7 @@ export function drawAboveAll(scene: Scene): void {
 }
 
 const cachedLines = new WeakMap<
-  StageLayout,
+  RingLayout,
   { readonly faults: readonly LinkFault[]; readonly lines: readonly DrawnPartition[] }
 >();
 
@@ -54,7 +54,7 @@ const cachedLines = new WeakMap<
  * layout.
  */
 export function partitionLinesOf(
-  layout: StageLayout,
+  layout: RingLayout,
   faults: readonly LinkFault[],
 ): readonly DrawnPartition[] {
   const cached = cachedLines.get(layout);

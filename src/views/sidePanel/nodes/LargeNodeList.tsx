@@ -14,8 +14,8 @@ import {
   Sites,
 } from './LargeSections.tsx';
 import { Found } from './Found.tsx';
-import { AddServer, ClusterLine, Sentinels } from './ShardsView.tsx';
-import list from './ShardsView.module.css';
+import { AddServer, ClusterLine, Sentinels } from './NodeList.tsx';
+import list from './NodeList.module.css';
 
 /** The node list of a large run: a search field, and a few rows of each kind of abnormal node. */
 export function LargeNodeList() {

@@ -13,7 +13,7 @@ import {
 } from '../../../store/selection.ts';
 import { ShardSwatch } from '../../../ui/ShardSwatch.tsx';
 import styles from './LargeNodeList.module.css';
-import list from './ShardsView.module.css';
+import list from './NodeList.module.css';
 
 export type Tone = 'failed' | 'vote' | 'suspect';
 

@@ -18,8 +18,8 @@ import { siteName } from '../../shared/largeCluster/siteName.ts';
 import { usePicked } from '../../shared/runData/usePicked.ts';
 import styles from './LargeNodeList.module.css';
 import { NodeRows, Section } from './LargeRows.tsx';
-import { liveFact } from './ShardsView.tsx';
-import list from './ShardsView.module.css';
+import { liveFact } from './NodeList.tsx';
+import list from './NodeList.module.css';
 import { stateText } from '../../shared/labels/stateText.ts';
 
 interface Now {

@@ -1,7 +1,7 @@
 import type { Panel } from '../../shared/panels/Panel.ts';
 import { lazyComponent } from '../../../ui/lazy.tsx';
 import { BySize } from '../../shared/largeCluster/BySize.tsx';
-import { ShardsView } from './ShardsView.tsx';
+import { NodeList } from './NodeList.tsx';
 
 const LargeNodeList = lazyComponent(() =>
   import('./LargeNodeList.tsx').then((part) => part.LargeNodeList),
@@ -11,5 +11,5 @@ export const panel: Panel = {
   name: 'shards',
   tab: 'Nodes',
   place: { at: 'inspector' },
-  render: () => <BySize few={<ShardsView />} cluster={<LargeNodeList />} />,
+  render: () => <BySize few={<NodeList />} cluster={<LargeNodeList />} />,
 };

@@ -2,7 +2,9 @@ import { isClusterRun } from '../../../store/run.ts';
 import { lazyComponent } from '../../../ui/lazy.tsx';
 import type { Panel } from '../../shared/panels/Panel.ts';
 
-const Beliefs = lazyComponent(() => import('./Beliefs.tsx').then((part) => part.Beliefs));
+const FailureDetection = lazyComponent(() =>
+  import('./FailureDetection.tsx').then((part) => part.FailureDetection),
+);
 
 export const panel: Panel = {
   name: 'beliefs',
@@ -10,6 +12,6 @@ export const panel: Panel = {
   place: { at: 'centre', key: '4' },
   isTall: true,
   isFor: isClusterRun,
-  render: () => <Beliefs />,
+  render: () => <FailureDetection />,
   wants: { beliefs: true },
 };

@@ -2,7 +2,7 @@ import { Download, Upload } from 'lucide-react';
 import { useT } from '../../../i18n/useT.ts';
 import { notify } from '../../../store/notices.ts';
 import { Button } from '../../../ui/Button.tsx';
-import styles from './Disk.module.css';
+import styles from './Persistence.module.css';
 import { chooseFilesFor, downloadDump, downloadFolder } from '../../../files/nodeFiles.ts';
 
 interface FileButtonsProps {

@@ -6,7 +6,7 @@ import { selectNode, useSelection } from '../../../store/selection.ts';
 import { ShardSwatch } from '../../../ui/ShardSwatch.tsx';
 import { markOf } from '../../shared/largeCluster/markOf.ts';
 import { axisPositionOf, type Durability } from './depths.ts';
-import styles from './Disk.module.css';
+import styles from './Persistence.module.css';
 
 interface NodeDepthProps {
   readonly depth: Durability;

@@ -3,7 +3,7 @@ import { offers, useAllows } from '../../../store/challenge/rules.ts';
 import { typeAt } from '../../../store/console/submitConsoleLine.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { POLICIES, type Durability } from './depths.ts';
-import styles from './Disk.module.css';
+import styles from './Persistence.module.css';
 
 /**
  * Buttons that set the appendfsync policy of these servers. The console shows the commands that are

@@ -3,7 +3,7 @@ import { formatBytes } from '../../../charts/formatQuantity.ts';
 import { useT } from '../../../i18n/useT.ts';
 import { askHost } from '../../../store/link/link.ts';
 import { useRun } from '../../../store/run.ts';
-import styles from './Disk.module.css';
+import styles from './Persistence.module.css';
 import { FileButtons } from './FileButtons.tsx';
 
 interface SavedFile {

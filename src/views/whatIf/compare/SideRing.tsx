@@ -4,7 +4,7 @@ import { layoutWithSentinels } from '../../../charts/ring/sentinelLayout.ts';
 import { useT } from '../../../i18n/useT.ts';
 import { useSize } from '../../../ui/useSize.ts';
 import { describeNode } from '../../picture/describeNode.ts';
-import { parseShape, shapeOf } from '../../picture/ring/StageView.tsx';
+import { parseShape, shapeOf } from '../../picture/ring/RingView.tsx';
 import styles from './Compare.module.css';
 import { paintSide } from './paintSide.ts';
 import type { Side } from './readSide.ts';

@@ -1,5 +1,5 @@
 /** Draws the ring of one compared run. */
-import type { StageLayout } from '../../../charts/ring/stageLayout.ts';
+import type { RingLayout } from '../../../charts/ring/ringLayout.ts';
 import type { T } from '../../../i18n/useT.ts';
 import { hasSlots } from '../../../protocol/deployment.ts';
 import { FrameHeader, NodeField } from '../../../protocol/Frame.ts';
@@ -10,13 +10,13 @@ import { isMotionReduced } from '../../../store/settings.ts';
 import { fitCanvas } from '../../../ui/fitCanvas.ts';
 import { palette } from '../../../ui/palette.ts';
 import { HeldLag } from '../../../charts/replication/HeldLag.ts';
-import { drawStage } from '../../picture/ring/drawStage.ts';
+import { drawRingScene } from '../../picture/ring/drawRingScene.ts';
 import { laterMarks } from '../../picture/ring/laterMarks.ts';
 import { packetsOf } from '../../picture/ring/packetsOf.ts';
 import type { Scene } from '../../picture/ring/Scene.ts';
-import { StageMotion } from '../../picture/ring/StageMotion.ts';
-import { stageWords } from '../../picture/ring/stageWords.ts';
-import { ease } from '../../picture/ring/useStageCanvas.ts';
+import { NodeAnimation } from '../../picture/ring/NodeAnimation.ts';
+import { ringWords } from '../../picture/ring/ringWords.ts';
+import { ease } from '../../picture/ring/useRingCanvas.ts';
 import type { Side } from './readSide.ts';
 
 const NO_INTERACTION = {
@@ -36,7 +36,7 @@ const NO_INTERACTION = {
 /** Redraws the canvas whenever its content changes. Returns a function that stops doing so. */
 export function paintSide(
   canvas: HTMLCanvasElement,
-  layout: StageLayout,
+  layout: RingLayout,
   { host, setup }: Side,
   t: T,
 ): () => void {
@@ -46,8 +46,8 @@ export function paintSide(
     layout,
     lagOf: (node: number) => lag.of(node),
     lagUsOf: (node: number) => lagTimes.of(node),
-    words: stageWords(t),
-    motion: new StageMotion(),
+    words: ringWords(t),
+    motion: new NodeAnimation(),
     isCluster: hasSlots(setup),
   };
   let drawn: readonly unknown[] = [];
@@ -79,7 +79,7 @@ export function paintSide(
       written: [],
     };
     const isMoving = ease(scene);
-    drawStage(scene);
+    drawRingScene(scene);
     drawn = isMoving ? [] : content;
   });
 }

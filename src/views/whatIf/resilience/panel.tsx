@@ -2,7 +2,7 @@ import { lazyComponent } from '../../../ui/lazy.tsx';
 import type { Panel } from '../../shared/panels/Panel.ts';
 import { showSafety } from '../../../store/headline/showSafety.ts';
 
-const Safety = lazyComponent(() => import('./Safety.tsx').then((part) => part.Safety));
+const Resilience = lazyComponent(() => import('./Resilience.tsx').then((part) => part.Resilience));
 
 export const panel: Panel = {
   name: 'safety',
@@ -10,7 +10,7 @@ export const panel: Panel = {
   place: { at: 'cover' },
   isFor: ({ resilience }) => resilience !== null,
   hasControls: true,
-  render: () => <Safety />,
+  render: () => <Resilience />,
   commands: (t) => [
     {
       name: t('safety.ask'),

@@ -13,7 +13,7 @@ import { DotLayer } from '../../../../src/views/picture/large/DotLayer.ts';
 import { drawDots, PALE } from '../../../../src/views/picture/large/drawDots.ts';
 import { drawLargeCluster } from '../../../../src/views/picture/large/drawLargeCluster.ts';
 import { frameFor } from '../../../../src/views/picture/large/drawNear.ts';
-import { StageMotion } from '../../../../src/views/picture/ring/StageMotion.ts';
+import { NodeAnimation } from '../../../../src/views/picture/ring/NodeAnimation.ts';
 import { DrawingLog } from '../../../support/DrawingLog.ts';
 import { FakeLargeCluster } from '../../../support/FakeLargeCluster.ts';
 import { sentinelScene } from '../../../support/sentinelScene.ts';
@@ -37,7 +37,7 @@ function sceneOf(
     nodeCount: largeCluster.cards.length,
     layout: viewOf(layoutLargeCluster(largeCluster, 886, 350), WHOLE),
     frame: { ...few.frame, nodes: fields, packets: none, flows: none },
-    motion: new StageMotion(),
+    motion: new NodeAnimation(),
     selected: NO_NODES,
     lost: NO_NODES,
     seenBy: -1,
@@ -167,7 +167,7 @@ test('zoomed in, a master that rejects writes has a dark label on its pale disc'
   const made = cluster().set(3, { clusterOk: 0 });
   const layout = layoutLargeCluster(made.cluster, 886, 350);
   const view = viewOf(layout, zoomAt(layout, WHOLE, { x: 0, y: 0 }, 6));
-  const motion = Object.assign(new StageMotion(), { fill: new Float32Array(1_000).fill(1) });
+  const motion = Object.assign(new NodeAnimation(), { fill: new Float32Array(1_000).fill(1) });
   const names = drawn(made, (scene) => {
     const colour = { ...scene.palette.colour, ink: 'ink', 'on-shard': 'on-shard' };
     return { ...scene, layout: view, motion, palette: { ...scene.palette, colour } };

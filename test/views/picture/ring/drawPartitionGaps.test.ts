@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { layoutStage } from '../../../../src/charts/ring/stageLayout.ts';
+import { layoutRing } from '../../../../src/charts/ring/ringLayout.ts';
 import { layoutPartitionLine } from '../../../../src/charts/ring/partitionLines.ts';
 import { CLIENT_END, PacketKind, type FrameView } from '../../../../src/protocol/Frame.ts';
 import type { LinkFault } from '../../../../src/protocol/WorldInput.ts';
@@ -8,7 +8,7 @@ import {
   type GapScene,
 } from '../../../../src/views/picture/ring/drawPartitionGaps.ts';
 
-const layout = layoutStage(
+const layout = layoutRing(
   [0, 1, 2].map((shard) => ({ shard, nodes: [shard] })),
   900,
   560,

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { layoutStage } from '../../../../src/charts/ring/stageLayout.ts';
+import { layoutRing } from '../../../../src/charts/ring/ringLayout.ts';
 import { nodesBeyondPartition } from '../../../../src/views/picture/ring/drawPartitionPreview.ts';
 
 /** A is at the top, with B and C below. */
-const layout = layoutStage(
+const layout = layoutRing(
   [0, 1, 2].map((shard) => ({ shard, nodes: [shard] })),
   900,
   560,

@@ -2,7 +2,7 @@
 import type { T } from '../../../i18n/useT.ts';
 import { packetName } from './packetWords.ts';
 
-export interface StageWords {
+export interface RingWords {
   /** Translates any string that has no field of its own in this interface. */
   readonly translate: T;
   readonly clients: string;
@@ -31,7 +31,7 @@ export interface StageWords {
   readonly partition: (kind: 'cut' | 'slow' | 'lossy', amount: number) => string;
 }
 
-export function stageWords(t: T): StageWords {
+export function ringWords(t: T): RingWords {
   return {
     translate: t,
     clients: t('stage.clients'),

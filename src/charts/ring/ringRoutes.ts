@@ -5,7 +5,7 @@
  */
 import { CLIENT_END } from '../../protocol/Frame.ts';
 import { clientDetour } from './clientDetour.ts';
-import { positionOf, ringWidth, type StageLayout } from './stageLayout.ts';
+import { positionOf, ringWidth, type RingLayout } from './ringLayout.ts';
 
 export interface Route {
   readonly x0: number;
@@ -26,7 +26,7 @@ const CLIENTS_RADIUS = 20;
  * @returns null if an endpoint is not drawn or both are the same
  */
 export function layoutRoute(
-  layout: StageLayout,
+  layout: RingLayout,
   from: number,
   to: number,
   bendShare = BEND,
@@ -60,7 +60,7 @@ export function layoutRoute(
   return { x0: start.x, y0: start.y, cx, cy, x1: stop.x, y1: stop.y };
 }
 
-function detourOf(layout: StageLayout, from: number, to: number): number {
+function detourOf(layout: RingLayout, from: number, to: number): number {
   if (from === CLIENT_END) return clientDetour(layout, to, BEND);
   return to === CLIENT_END ? -clientDetour(layout, from, BEND) : 0;
 }
@@ -76,7 +76,7 @@ function towards({ x, y, reach }: End, toX: number, toY: number) {
   return { x: x + ((toX - x) / length) * reach, y: y + ((toY - y) / length) * reach };
 }
 
-function end(layout: StageLayout, index: number): End | undefined {
+function end(layout: RingLayout, index: number): End | undefined {
   if (index === CLIENT_END) return { ...layout.clients, reach: CLIENTS_RADIUS };
   const place = positionOf(layout, index);
   return place && { x: place.x, y: place.y, reach: place.radius + ringWidth(place.radius) };

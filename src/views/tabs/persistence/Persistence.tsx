@@ -11,7 +11,7 @@ import { Button } from '../../../ui/Button.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { ServerChoice, useShownServer } from '../../shared/controls/ServerChoice.tsx';
 import { bestSurvivor, spanOf, type Durability } from './depths.ts';
-import styles from './Disk.module.css';
+import styles from './Persistence.module.css';
 import { FileButtons } from './FileButtons.tsx';
 import { NodeDepth } from './NodeDepth.tsx';
 import { Policies } from './Policies.tsx';
@@ -23,7 +23,7 @@ import { TimeAxis } from '../../shared/chart/TimeAxis.tsx';
  * Shows a master's writes on a time axis, and which of them each node has in memory, in the page
  * cache and on disk.
  */
-export function Disk() {
+export function Persistence() {
   const t = useT();
   const node = useShownServer();
   if (node === null) return <EmptyState>{t('disk.noServers')}</EmptyState>;

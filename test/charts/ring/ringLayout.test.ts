@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { layoutStage, ringWidth, type StageShard } from '../../../src/charts/ring/stageLayout.ts';
+import { layoutRing, ringWidth, type RingShard } from '../../../src/charts/ring/ringLayout.ts';
 
-function shards(masters: number, replicas: number): readonly StageShard[] {
+function shards(masters: number, replicas: number): readonly RingShard[] {
   return Array.from({ length: masters }, (_, shard) => ({
     shard,
     nodes: Array.from({ length: replicas + 1 }, (_, place) => shard * (replicas + 1) + place),
@@ -29,7 +29,7 @@ const TOPOLOGIES = [
 
 describe.each(SIZES)('in a topology view of %i × %i', (width, height) => {
   test.each(TOPOLOGIES)('%i masters with %i replicas', (masters, replicas) => {
-    const layout = layoutStage(shards(masters, replicas), width, height);
+    const layout = layoutRing(shards(masters, replicas), width, height);
     expect(layout.places.map((place) => place.index)).toEqual(
       Array.from({ length: masters * (replicas + 1) }, (_, index) => index),
     );
@@ -48,7 +48,7 @@ describe.each(SIZES)('in a topology view of %i × %i', (width, height) => {
 
   test('visible labels do not overlap', () => {
     for (const [masters, replicas] of TOPOLOGIES) {
-      const { places, detail } = layoutStage(shards(masters, replicas), width, height);
+      const { places, detail } = layoutRing(shards(masters, replicas), width, height);
       if (detail !== 'full') continue;
       const [wide, high] = [68, 19];
       for (const [at, one] of places.entries())
@@ -62,26 +62,26 @@ describe.each(SIZES)('in a topology view of %i × %i', (width, height) => {
 });
 
 test('a few shards form an ellipse around the clients, and many form a grid', () => {
-  const few = layoutStage(shards(3, 1), 888, 560);
+  const few = layoutRing(shards(3, 1), 888, 560);
   expect(few.arrangement).toBe('ellipse');
   expect(few.detail).toBe('full');
   expect(Math.abs(few.clients.x - 444)).toBeLessThan(60);
-  expect(layoutStage(shards(50, 3), 888, 560).arrangement).toBe('grid');
+  expect(layoutRing(shards(50, 3), 888, 560).arrangement).toBe('grid');
 });
 
 test('the same shards give the same picture', () => {
-  expect(layoutStage(shards(7, 2), 900, 600)).toEqual(layoutStage(shards(7, 2), 900, 600));
+  expect(layoutRing(shards(7, 2), 900, 600)).toEqual(layoutRing(shards(7, 2), 900, 600));
 });
 
 test('an empty cluster and a zero-sized view cause no division by zero', () => {
-  expect(layoutStage([], 800, 600).places).toEqual([]);
-  expect(layoutStage(shards(3, 1), 0, 0).places).toEqual([]);
-  expect(layoutStage(shards(50, 3), 60, 60).places).toHaveLength(200);
+  expect(layoutRing([], 800, 600).places).toEqual([]);
+  expect(layoutRing(shards(3, 1), 0, 0).places).toEqual([]);
+  expect(layoutRing(shards(50, 3), 60, 60).places).toHaveLength(200);
 });
 
 test('a large screen has larger discs than a laptop, and both have 15 px text', () => {
   const sizesOn = (width: number, height: number) => {
-    const { places, labelPx } = layoutStage(shards(3, 1), width, height);
+    const { places, labelPx } = layoutRing(shards(3, 1), width, height);
     return { disc: Math.max(...places.map((place) => place.radius)), words: labelPx };
   };
   expect(sizesOn(888, 560)).toEqual({ disc: 44, words: 15 });

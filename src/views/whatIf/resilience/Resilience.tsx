@@ -24,7 +24,7 @@ import { WhatIfColumn, TriedNote, TriedTitle } from '../WhatIfColumn.tsx';
 import { WhatIfRows, type WhatIfRow } from '../WhatIfRows.tsx';
 
 /** Shows the effect of losing each node, machine and site, worst first. */
-export function Safety() {
+export function Resilience() {
   const t = useT();
   const report = useRun((run) => run.resilience);
   if (report === null) return null;

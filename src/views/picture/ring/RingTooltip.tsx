@@ -11,18 +11,18 @@ import { describeBytes } from '../../shared/labels/describeBytes.ts';
 import { describeNode } from '../describeNode.ts';
 import { packetName } from './packetWords.ts';
 import { field } from './Scene.ts';
-import styles from './StageTip.module.css';
-import type { StageTipAt } from './useStagePointer.ts';
+import styles from './RingTooltip.module.css';
+import type { TooltipTarget } from './useRingPointer.ts';
 
 /**
  * A tooltip for the item under the pointer. The inspector has the same information for users
  * without a pointer.
  */
-export function StageTip({
+export function RingTooltip({
   tip,
   width,
 }: {
-  readonly tip: StageTipAt | null;
+  readonly tip: TooltipTarget | null;
   readonly width: number;
 }) {
   const t = useT();

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { forPresentation } from '../../../charts/ring/forPresentation.ts';
 import { layoutWithSentinels } from '../../../charts/ring/sentinelLayout.ts';
-import type { StageShard } from '../../../charts/ring/stageLayout.ts';
+import type { RingShard } from '../../../charts/ring/ringLayout.ts';
 import { useT } from '../../../i18n/useT.ts';
 import { isSentinel } from '../../../protocol/deployment.ts';
 import { useLayout } from '../../../store/layout.ts';
@@ -10,14 +10,14 @@ import { subscribeToSections } from '../../../store/link/subscriptions.ts';
 import { useSize } from '../../../ui/useSize.ts';
 import { NextPacket } from './NextPacket.tsx';
 import { NodeButtons } from './NodeButtons.tsx';
-import { StageMenu, type MenuTarget } from '../StageMenu.tsx';
-import { StageTip } from './StageTip.tsx';
-import { useStageCanvas } from './useStageCanvas.ts';
-import { useStagePointer } from './useStagePointer.ts';
-import styles from './StageView.module.css';
+import { PictureMenu, type MenuTarget } from '../PictureMenu.tsx';
+import { RingTooltip } from './RingTooltip.tsx';
+import { useRingCanvas } from './useRingCanvas.ts';
+import { useRingPointer } from './useRingPointer.ts';
+import styles from './RingView.module.css';
 
 /** The topology: a canvas, overlaid with a list of buttons for keyboard and screen reader users. */
-export function StageView() {
+export function RingView() {
   const t = useT();
   const frameElement = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
@@ -37,11 +37,11 @@ export function StageView() {
     () => subscribeToSections({ beliefs: true, packets: true, slots: isNodeView }),
     [isNodeView],
   );
-  const interaction = useStageCanvas(canvas, layout);
-  const pointer = useStagePointer(interaction, layout);
+  const interaction = useRingCanvas(canvas, layout);
+  const pointer = useRingPointer(interaction, layout);
 
   return (
-    <StageMenu target={target}>
+    <PictureMenu target={target}>
       <div
         ref={frameElement}
         className={styles.stage}
@@ -63,10 +63,10 @@ export function StageView() {
         />
         <NodeButtons layout={layout} />
         <NextPacket />
-        <StageTip tip={pointer.tip} width={width} />
+        <RingTooltip tip={pointer.tip} width={width} />
         {shape === '' && <p className={styles.empty}>{t('stage.empty')}</p>}
       </div>
-    </StageMenu>
+    </PictureMenu>
   );
 }
 
@@ -83,7 +83,7 @@ export function shapeOf({ summary }: Pick<RunState, 'summary'>): string {
  * Parses the lists of Sentinels and shards from a string. They are passed as a string so that the
  * layout is recomputed only when they change, not on every status update.
  */
-export function parseShape(shape: string): readonly [readonly StageShard[], readonly number[]] {
+export function parseShape(shape: string): readonly [readonly RingShard[], readonly number[]] {
   const [sentinels = '', ...groups] = shape.split(';');
   const shards = groups.map((one) => {
     const [shard = '0', nodes = ''] = one.split(':');

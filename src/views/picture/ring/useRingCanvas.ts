@@ -1,6 +1,6 @@
 import { useEffect, useState, type RefObject } from 'react';
 import { SLOT_COUNT } from '../../../base/slotCount.ts';
-import type { StageLayout } from '../../../charts/ring/stageLayout.ts';
+import type { RingLayout } from '../../../charts/ring/ringLayout.ts';
 import { useT } from '../../../i18n/useT.ts';
 import { FrameHeader, NodeField, ProcessState, type FrameView } from '../../../protocol/Frame.ts';
 import { onFrame } from '../../../store/link/frameLoop.ts';
@@ -12,14 +12,14 @@ import { slowMotionStore, slowSegmentNow } from '../../../store/time/slowMotion.
 import { fitCanvas } from '../../../ui/fitCanvas.ts';
 import { painters } from '../../../ui/painters.ts';
 import { onPaletteChange, palette } from '../../../ui/palette.ts';
-import { drawStage } from './drawStage.ts';
+import { drawRingScene } from './drawRingScene.ts';
 import { packetsOf } from './packetsOf.ts';
 import { countSlots, isSeenByOther } from './pointOfView.ts';
 import { laterMarks } from './laterMarks.ts';
 import { field, type Scene } from './Scene.ts';
-import { StageMotion } from './StageMotion.ts';
-import { StageInteraction } from './StageInteraction.ts';
-import { stageWords } from './stageWords.ts';
+import { NodeAnimation } from './NodeAnimation.ts';
+import { RingInteraction } from './RingInteraction.ts';
+import { ringWords } from './ringWords.ts';
 import { traceStore } from '../../../store/trace.ts';
 import { shownLag } from '../../shared/runData/lagSamples.ts';
 
@@ -27,24 +27,24 @@ import { shownLag } from '../../shared/runData/lagSamples.ts';
  * The nodes' animation state. It is kept at module level so that it survives while another tab
  * hides the topology.
  */
-const motion = new StageMotion();
+const motion = new NodeAnimation();
 
 /** A custom painter that replaces the default drawing of a small cluster. */
-export interface StagePainter {
+export interface RingPainter {
   readonly draw: (scene: Scene) => void;
   readonly partitionLinesOf: (faults: Scene['summary']['faults']) => Scene['partitionLines'];
 }
 
 /** Redraws the topology canvas for each new state snapshot and for each change of UI state. */
-export function useStageCanvas(
+export function useRingCanvas(
   canvas: RefObject<HTMLCanvasElement | null>,
-  layout: StageLayout,
-  painter?: StagePainter,
-): StageInteraction {
+  layout: RingLayout,
+  painter?: RingPainter,
+): RingInteraction {
   const t = useT();
-  const [interaction] = useState(() => new StageInteraction());
+  const [interaction] = useState(() => new RingInteraction());
   useEffect(() => {
-    const words = stageWords(t);
+    const words = ringWords(t);
     let lastSerial = -1;
     let lastMs = -Infinity;
     const invalidate = () => interaction.invalidate();
@@ -102,7 +102,7 @@ export function ease(scene: Scene): boolean {
 }
 
 /** Draws the scene, and registers a draw function so that an export can draw it again. */
-function drawOn(canvas: HTMLCanvasElement, scene: Scene, draw = drawStage): void {
+function drawOn(canvas: HTMLCanvasElement, scene: Scene, draw = drawRingScene): void {
   draw(scene);
   painters.set(canvas, (context) => draw({ ...scene, context, written: [] }));
 }
@@ -133,9 +133,9 @@ const NO_NODES: ReadonlySet<number> = new Set();
 function readState(
   frame: FrameView,
   summary: Scene['summary'],
-  layout: StageLayout,
-  { stroke, hoveredFault, hoveredLink }: StageInteraction,
-  painter: StagePainter | undefined,
+  layout: RingLayout,
+  { stroke, hoveredFault, hoveredLink }: RingInteraction,
+  painter: RingPainter | undefined,
 ): Read {
   const { group, link, hoverNode } = selectionStore.getState();
   const { seenBy } = layoutStore.getState();

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { StageMotion } from '../../../../src/views/picture/ring/StageMotion.ts';
+import { NodeAnimation } from '../../../../src/views/picture/ring/NodeAnimation.ts';
 
 test('nodes animate in once per run, not on every resize', () => {
-  const motion = new StageMotion();
+  const motion = new NodeAnimation();
   const appearAt = (run: number, timeMs: number): number | undefined => {
     motion.enter(run);
     motion.step(timeMs, false, 1, () => ({ fill: 1, share: 1 }));

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { pickNode } from '../../../src/charts/ring/pickNode.ts';
-import type { NodePosition } from '../../../src/charts/ring/stageLayout.ts';
+import type { NodePosition } from '../../../src/charts/ring/ringLayout.ts';
 import {
   insideLasso,
   neighbour,
   sidesOfLine,
   sidesOfStroke,
-} from '../../../src/charts/ring/stagePick.ts';
+} from '../../../src/charts/ring/ringHitTest.ts';
 
 /** Nodes 0 and 1 above nodes 2 and 3, in a square of 100 px. */
 const SQUARE: readonly NodePosition[] = [0, 1, 2, 3].map((index) => ({

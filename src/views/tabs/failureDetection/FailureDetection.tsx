@@ -10,13 +10,13 @@ import { RingDrawing } from '../../picture/ring/RingDrawing.tsx';
 import { BeliefLegend } from './BeliefLegend.tsx';
 import { BeliefMatrix } from './BeliefMatrix.tsx';
 import { beliefRows } from './beliefRows.ts';
-import styles from './Beliefs.module.css';
+import styles from './FailureDetection.module.css';
 import { forgetBeliefs, sampleBeliefs, useBeliefTable } from './beliefTable.ts';
 import { LargeClusterViews } from './LargeClusterViews.tsx';
 import { Disputes } from './Disputes.tsx';
 
 /** Shows each node's view of every other node, and where the views disagree. */
-export function Beliefs() {
+export function FailureDetection() {
   const t = useT();
   const isCluster = useRun(isClusterRun);
   const isLarge = useIsLargeCluster();

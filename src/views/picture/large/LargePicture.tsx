@@ -12,14 +12,14 @@ import { useSize } from '../../../ui/useSize.ts';
 import { useLargeCluster } from '../../shared/largeCluster/largeClusterNow.ts';
 import { siteName } from '../../shared/largeCluster/siteName.ts';
 import { NextPacket } from '../ring/NextPacket.tsx';
-import { StageMenu, type LinkEnd, type MenuTarget } from '../StageMenu.tsx';
-import { StageTip } from '../ring/StageTip.tsx';
-import stage from '../ring/StageView.module.css';
-import { useStageCanvas } from '../ring/useStageCanvas.ts';
-import type { StageTipAt } from '../ring/useStagePointer.ts';
+import { PictureMenu, type LinkEnd, type MenuTarget } from '../PictureMenu.tsx';
+import { RingTooltip } from '../ring/RingTooltip.tsx';
+import stage from '../ring/RingView.module.css';
+import { useRingCanvas } from '../ring/useRingCanvas.ts';
+import type { TooltipTarget } from '../ring/useRingPointer.ts';
 import { LargeGestures, menuTargetAt } from './LargeGestures.ts';
 import { largePainter } from './largePainter.ts';
-import styles from './LargeStage.module.css';
+import styles from './LargePicture.module.css';
 import { ExceptionButtons } from './ExceptionButtons.tsx';
 import { Legend } from './Legend.tsx';
 import { ShardDetail } from './ShardDetail.tsx';
@@ -33,7 +33,7 @@ const MATES_MAX = 12;
  * The topology of a large cluster. The nodes are drawn as dots grouped by site, with the legend and
  * the status of one shard below. Each run starts zoomed out.
  */
-export function LargeStage() {
+export function LargePicture() {
   const cluster = useLargeCluster();
   const generation = useRun((run) => run.generation);
   return cluster && <LargeField key={generation} cluster={cluster} />;
@@ -55,7 +55,7 @@ function LargeField({ cluster }: { readonly cluster: LargeCluster }) {
     [layout, camera, wordScale],
   );
   const painter = useMemo(() => largePainter(cluster, view), [cluster, view]);
-  const interaction = useStageCanvas(canvas, view, painter);
+  const interaction = useRingCanvas(canvas, view, painter);
   // When nodes are drawn as dots, only the basic per-node state is needed from the simulation, so
   // request the optional data only when it is drawn.
   const isNodeView = useLayout(({ seenBy }) => seenBy >= 0);
@@ -65,14 +65,14 @@ function LargeField({ cluster }: { readonly cluster: LargeCluster }) {
   );
   const isDrawingPartition = useLayout((state) => state.isDrawingPartition);
   const [target, setTarget] = useState<MenuTarget>({ fault: null, link: null });
-  const [tip, showTip] = useState<StageTipAt | null>(null);
+  const [tip, showTip] = useState<TooltipTarget | null>(null);
   const [hands] = useState(() => new LargeGestures());
   const ground = { layout, view, interaction, move, showTip };
 
   return (
     <div className={styles.large}>
       {cluster.by !== 'none' && <SiteHeads cluster={cluster} view={view} />}
-      <StageMenu target={target} endsOf={(group) => linkEnds(t, cluster, group)}>
+      <PictureMenu target={target} endsOf={(group) => linkEnds(t, cluster, group)}>
         <div
           ref={field}
           className={`${stage.stage} ${styles.field}`}
@@ -94,9 +94,9 @@ function LargeField({ cluster }: { readonly cluster: LargeCluster }) {
           />
           <ExceptionButtons view={view} />
           {view.hasClients && <NextPacket />}
-          <StageTip tip={tip && { ...tip, y: Math.min(tip.y, height - TIP_PX) }} width={width} />
+          <RingTooltip tip={tip && { ...tip, y: Math.min(tip.y, height - TIP_PX) }} width={width} />
         </div>
-      </StageMenu>
+      </PictureMenu>
       <div className={styles.foot}>
         <Legend cluster={cluster} isNear={view.isNear} />
         <ShardDetail cluster={cluster} />

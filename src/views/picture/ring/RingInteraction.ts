@@ -5,7 +5,7 @@ import type { Scene } from './Scene.ts';
  * drawn, the line that the user is dragging, and the hovered item. Every change requests a redraw,
  * even if the simulation has sent no new data.
  */
-export class StageInteraction {
+export class RingInteraction {
   scene: Scene | null = null;
   stroke: Scene['stroke'] = null;
   hoveredFault: number | null = null;

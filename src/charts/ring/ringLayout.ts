@@ -5,7 +5,7 @@
  *
  * It uses the largest node radius at which no two nodes touch, including their rings and labels.
  */
-export interface StageShard {
+export interface RingShard {
   readonly shard: number;
   /** Node indices, the initial master first. */
   readonly nodes: readonly number[];
@@ -20,7 +20,7 @@ export interface NodePosition {
   readonly radius: number;
 }
 
-export interface StageLayout {
+export interface RingLayout {
   readonly width: number;
   readonly height: number;
   /** The positions of the drawn nodes. Indexed by node unless `byNode` is present. */
@@ -63,10 +63,7 @@ const CLIENTS_MARGIN = 46;
  */
 const ELLIPSE_BONUS = 1.3;
 
-export function positionOf(
-  { places, byNode }: StageLayout,
-  node: number,
-): NodePosition | undefined {
+export function positionOf({ places, byNode }: RingLayout, node: number): NodePosition | undefined {
   return (byNode ?? places)[node];
 }
 
@@ -88,16 +85,16 @@ export function ringWidth(radius: number): number {
   return Math.max(3, Math.min(20, radius * 0.5));
 }
 
-function detailOf(radius: number): StageLayout['detail'] {
+function detailOf(radius: number): RingLayout['detail'] {
   if (radius >= 17) return 'full';
   return radius >= 11 ? 'names' : 'marks';
 }
 
-export function layoutStage(
-  shards: readonly StageShard[],
+export function layoutRing(
+  shards: readonly RingShard[],
   width: number,
   height: number,
-): StageLayout {
+): RingLayout {
   const groups = shards.filter((shard) => shard.nodes.length > 0);
   if (groups.length === 0 || width < 40 || height < 40)
     return {
@@ -143,7 +140,7 @@ interface Candidate {
 }
 
 function bestRadius(
-  groups: readonly StageShard[],
+  groups: readonly RingShard[],
   place: (radius: number) => readonly NodePosition[],
   width: number,
   height: number,
@@ -237,7 +234,7 @@ function fits(
  * layout is rotated so that they form pairs on the left and right.
  */
 function onEllipse(
-  groups: readonly StageShard[],
+  groups: readonly RingShard[],
   width: number,
   height: number,
   radius: number,
@@ -302,7 +299,7 @@ function memberGap(radius: number, isWide: boolean): number {
 }
 
 function placeGroup(
-  group: StageShard,
+  group: RingShard,
   x: number,
   y: number,
   radius: number,
@@ -327,7 +324,7 @@ function placeGroup(
   ];
 }
 
-function bestGrid(groups: readonly StageShard[], width: number, height: number): Candidate | null {
+function bestGrid(groups: readonly RingShard[], width: number, height: number): Candidate | null {
   const usable = height - CLIENTS_MARGIN;
   let best: Candidate | null = null;
   for (let columns = 1; columns <= groups.length; columns++)
@@ -343,7 +340,7 @@ function bestGrid(groups: readonly StageShard[], width: number, height: number):
 }
 
 function onGrid(
-  groups: readonly StageShard[],
+  groups: readonly RingShard[],
   width: number,
   height: number,
   radius: number,
@@ -364,7 +361,7 @@ function onGrid(
  * The layout for a window in which nothing fits: a plain grid of the smallest symbols, overlapping
  * if necessary.
  */
-function fallback(groups: readonly StageShard[], width: number, height: number): Candidate {
+function fallback(groups: readonly RingShard[], width: number, height: number): Candidate {
   const columns = Math.ceil(Math.sqrt(groups.length));
   return { radius: RADIUS_MIN, places: onGrid(groups, width, height, RADIUS_MIN, columns, false) };
 }

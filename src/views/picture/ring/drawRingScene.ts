@@ -8,9 +8,9 @@ import { drawPackets } from './drawPackets.ts';
 import { drawReplication } from './drawReplication.ts';
 import { laterMarks } from './laterMarks.ts';
 import type { Scene } from './Scene.ts';
-import { layoutRoute } from '../../../charts/ring/stageRoutes.ts';
+import { layoutRoute } from '../../../charts/ring/ringRoutes.ts';
 
-export function drawStage(scene: Scene): void {
+export function drawRingScene(scene: Scene): void {
   const { context, layout } = scene;
   const later = laterMarks.now();
   context.clearRect(0, 0, layout.width, layout.height);

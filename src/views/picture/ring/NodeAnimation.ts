@@ -6,7 +6,7 @@ const EASE_MS = 150;
 const APPEAR_MS = 260;
 const STAGGER_MS = 45;
 
-export class StageMotion {
+export class NodeAnimation {
   /** The fill of each node's circle: 1 for filled (a running master), 0 for hollow. */
   fill = new Float32Array(0);
   /** Each node's fraction of all slots, from 0 to 1. */

@@ -37,7 +37,7 @@ import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { LiveText } from '../../../ui/LiveText.tsx';
 import { scrollInto } from '../../../ui/scrollInto.ts';
 import { ShardSwatch } from '../../../ui/ShardSwatch.tsx';
-import styles from './ShardsView.module.css';
+import styles from './NodeList.module.css';
 import { describeBytes } from '../../shared/labels/describeBytes.ts';
 import { shownLag } from '../../shared/runData/lagSamples.ts';
 import { stateText } from '../../shared/labels/stateText.ts';
@@ -46,7 +46,7 @@ import { stateText } from '../../shared/labels/stateText.ts';
  * Lists every shard with all its nodes, including replicas and nodes that are down or have no
  * slots.
  */
-export function ShardsView() {
+export function NodeList() {
   const t = useT();
   const shards = useRun((run) => run.summary?.shards) ?? [];
   const nodes = useRun((run) => run.summary?.nodes) ?? [];

@@ -1,7 +1,7 @@
 import { useCallback, useMemo, useRef, useState, type PointerEvent, type MouseEvent } from 'react';
-import type { StageLayout } from '../../../charts/ring/stageLayout.ts';
+import type { RingLayout } from '../../../charts/ring/ringLayout.ts';
 import { pickLink, type Link } from '../../../charts/ring/pickLink.ts';
-import { DRAG_MIN_PX, sidesOfLine, type Point } from '../../../charts/ring/stagePick.ts';
+import { DRAG_MIN_PX, sidesOfLine, type Point } from '../../../charts/ring/ringHitTest.ts';
 import { pickNode } from '../../../charts/ring/pickNode.ts';
 import { PacketField } from '../../../protocol/Frame.ts';
 import { giveInput, giveTogether } from '../../../store/actions.ts';
@@ -10,10 +10,10 @@ import { hoverNode, selectionStore, selectLink, selectNode } from '../../../stor
 import { pickPacket } from './drawPackets.ts';
 import { endStroke, selectClicked } from '../gestures.ts';
 import { laterMarks } from './laterMarks.ts';
-import type { MenuTarget } from '../StageMenu.tsx';
-import type { StageInteraction } from './StageInteraction.ts';
+import type { MenuTarget } from '../PictureMenu.tsx';
+import type { RingInteraction } from './RingInteraction.ts';
 
-export interface StageTipAt {
+export interface TooltipTarget {
   readonly x: number;
   readonly y: number;
   readonly node: number | null;
@@ -34,9 +34,9 @@ export interface StageTipAt {
  * selection. A drag from empty space draws a lasso or, in partition mode, a partition line. The
  * line's close button heals the partition, and its handle moves the line.
  */
-export function useStagePointer(interaction: StageInteraction, layout: StageLayout) {
+export function useRingPointer(interaction: RingInteraction, layout: RingLayout) {
   const drag = useRef<Drag | null>(null);
-  const [tip, setTip] = useState<StageTipAt | null>(null);
+  const [tip, setTip] = useState<TooltipTarget | null>(null);
   const [isOverSomething, setOver] = useState(false);
 
   const hover = useCallback(
@@ -105,11 +105,11 @@ export function pointOf(event: MouseEvent<HTMLElement>): Point {
   return { x: event.clientX - box.left, y: event.clientY - box.top };
 }
 
-export function pickFault({ scene }: StageInteraction, at: Point): number | null {
+export function pickFault({ scene }: RingInteraction, at: Point): number | null {
   return laterMarks.now()?.faultAt(scene?.partitionLines ?? [], at) ?? null;
 }
 
-function packetTip(interaction: StageInteraction, at: Point): StageTipAt['packet'] {
+function packetTip(interaction: RingInteraction, at: Point): TooltipTarget['packet'] {
   const { scene } = interaction;
   if (!scene || scene.frame.packets.length === 0) return null;
   const offset = pickPacket(scene, at.x, at.y);
@@ -124,7 +124,7 @@ function packetTip(interaction: StageInteraction, at: Point): StageTipAt['packet
   };
 }
 
-function nextTip(previous: StageTipAt | null, next: StageTipAt): StageTipAt | null {
+function nextTip(previous: TooltipTarget | null, next: TooltipTarget): TooltipTarget | null {
   const { node, packet, link } = next;
   if (node === null && packet === null && link === null) return null;
   // Keep the tooltip in place while the pointer stays on the same node or link, which avoids a
@@ -133,7 +133,7 @@ function nextTip(previous: StageTipAt | null, next: StageTipAt): StageTipAt | nu
   return previous && (isSameLink || (node !== null && previous.node === node)) ? previous : next;
 }
 
-export function continueDrag(interaction: StageInteraction, drag: Drag, at: Point): void {
+export function continueDrag(interaction: RingInteraction, drag: Drag, at: Point): void {
   const isFar = Math.hypot(at.x - drag.start.x, at.y - drag.start.y) >= DRAG_MIN_PX;
   const isDrawing = layoutStore.getState().isDrawingPartition;
   if (!isFar || (drag.node !== null && !isDrawing)) return;
@@ -146,7 +146,7 @@ export function continueDrag(interaction: StageInteraction, drag: Drag, at: Poin
  * Previews a partition line that is being moved. The line keeps its direction and passes through
  * the pointer.
  */
-function movePartitionLine(interaction: StageInteraction, fault: number, at: Point): void {
+function movePartitionLine(interaction: RingInteraction, fault: number, at: Point): void {
   const drawn = interaction.scene?.partitionLines.find((one) => one.fault.id === fault);
   if (!drawn || drawn.line.shape !== 'line') return;
   const run = { x: -drawn.line.across.y * 2_000, y: drawn.line.across.x * 2_000 };
@@ -158,8 +158,8 @@ function movePartitionLine(interaction: StageInteraction, fault: number, at: Poi
 }
 
 export function endDrag(
-  interaction: StageInteraction,
-  layout: StageLayout,
+  interaction: RingInteraction,
+  layout: RingLayout,
   drag: Drag,
   at: Point,
   isAdding: boolean,
@@ -182,10 +182,10 @@ function click(target: number | Link | null, isAdding: boolean): void {
  * a new one.
  */
 function endOnPartitionLine(
-  interaction: StageInteraction,
-  layout: StageLayout,
+  interaction: RingInteraction,
+  layout: RingLayout,
   fault: number,
-  stroke: StageInteraction['stroke'],
+  stroke: RingInteraction['stroke'],
 ): void {
   const drawn = interaction.scene?.partitionLines.find((one) => one.fault.id === fault);
   const [a, b] = stroke?.points ?? [];
@@ -209,8 +209,8 @@ function endOnPartitionLine(
  * @returns the link or fault under the pointer
  */
 function menuTarget(
-  interaction: StageInteraction,
-  layout: StageLayout,
+  interaction: RingInteraction,
+  layout: RingLayout,
   event: MouseEvent<HTMLElement>,
 ): MenuTarget {
   const button = event.target instanceof Element ? event.target.closest('[data-node]') : null;

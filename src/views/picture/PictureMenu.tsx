@@ -49,13 +49,13 @@ interface Ends {
   readonly endsOf?: ((group: readonly number[]) => readonly LinkEnd[]) | undefined;
 }
 
-interface StageMenuProps extends Ends {
+interface PictureMenuProps extends Ends {
   readonly target: MenuTarget;
   readonly children: ReactNode;
 }
 
 /** The context menu for the node, selection, link or partition under the pointer or focus. */
-export function StageMenu({ target: { fault, link }, endsOf, children }: StageMenuProps) {
+export function PictureMenu({ target: { fault, link }, endsOf, children }: PictureMenuProps) {
   return (
     <PointMenu
       items={
