@@ -58,7 +58,11 @@ export default defineConfig({
           ...NATIVE_SIMULATION,
           expect,
           include: ['test/**/*.test.{ts,tsx}'],
-          exclude: [...SLOWER.map((folder) => `test/${folder}/**`), ...EXCLUDED],
+          exclude: [
+            '**/node_modules/**',
+            ...SLOWER.map((folder) => `test/${folder}/**`),
+            ...EXCLUDED,
+          ],
           // Test files share loaded and compiled modules, which halves the run time. Module state
           // is reset between files.
           isolate: false,

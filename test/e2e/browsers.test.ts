@@ -1,8 +1,8 @@
 /**
  * A smoke test in Firefox and WebKit: open the page, kill a master, watch the failover and rewind.
  *
- * Playwright drives only its own builds of these browsers, so each file in `browsers` sets up
- * another driver and lists its requirements.
+ * Playwright drives only its own builds of these browsers, so each file in `test/compat/browsers`
+ * sets up another driver.
  */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,15 +11,17 @@ import { DIST } from '../../scripts/build/buildPage.mjs';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { DEFAULT_RUN } from '../support/defaultRun.ts';
 import { HostBench } from '../support/hostBench.ts';
-import { findFirefox, startFirefox } from './browsers/firefox.ts';
+import { installCompat } from '../support/installCompat.ts';
+import { findFirefox, findWebKit } from './browsers/installedBrowsers.ts';
 import type { Visitor } from './browsers/Visitor.ts';
-import { findWebKit, startWebKit } from './browsers/webkit.ts';
 import '../../src/engine/lua.ts';
 import { t } from './strings.ts';
 
 test('a failover in Firefox', async () => {
   const firefox = findFirefox();
   test.skip(firefox === null, 'Firefox is not installed (Debian: firefox-esr)');
+  installCompat();
+  const { startFirefox } = await import('../compat/browsers/firefox.ts');
   await visit(await startFirefox(firefox ?? ''));
 });
 
@@ -27,6 +29,8 @@ test('a failover in WebKit', async () => {
   const webKit = findWebKit();
   const packages = 'webkit2gtk-driver and xvfb';
   test.skip(webKit === null, `WebKit is not installed (Debian: ${packages})`);
+  installCompat();
+  const { startWebKit } = await import('../compat/browsers/webkit.ts');
   await visit(await startWebKit(webKit ?? ''));
 });
 

@@ -21,6 +21,7 @@ import { expect, test } from '@playwright/test';
 import { freePorts, lineOf } from '../conformance/bridge/RunningBridge.ts';
 import { runProgram } from '../conformance/bridge/runProgram.ts';
 import { clusterNodesText } from '../../tools/benchmarks/clusterNodesText.ts';
+import { installCompat } from '../support/installCompat.ts';
 import { findGo, findPython } from '../support/otherLanguages.ts';
 import { linksIn } from '../support/tidy/markdown.ts';
 import { expectFailover, nodeOf, openPage } from './controls.ts';
@@ -190,7 +191,7 @@ test('its examples for vitest pass', async () => {
 
 test('its examples for Jest and node:test pass without flags', async () => {
   writeFileSync(join(project, 'package.json'), '{ "name": "app" }');
-  const jest = [resolve('node_modules/jest/bin/jest.js'), '--json', 'jest/'];
+  const jest = [join(installCompat(), 'jest/bin/jest.js'), '--json', 'jest/'];
 
   expect(JSON.parse(await passed(project, process.execPath, jest)).numPassedTests).toBe(1);
   expect(await passed(project, process.execPath, ['node-test/seeds.mjs'])).toContain('pass 1');
@@ -199,7 +200,7 @@ test('its examples for Jest and node:test pass without flags', async () => {
 test('publint and Are the Types Wrong find no problem', async () => {
   const packed = join(folder, readdirSync(folder).find((name) => name.endsWith('.tgz')) ?? '');
   const tool = (path: string, ...args: string[]) =>
-    passed(folder, process.execPath, [resolve('node_modules', path), ...args]);
+    passed(folder, process.execPath, [join(installCompat(), path), ...args]);
 
   await tool('publint/src/cli.js', '--strict', packed);
   expect(await tool('@arethetypeswrong/cli/dist/index.js', packed)).toContain('No problems found');

@@ -5,14 +5,19 @@
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { RealClient } from '../RealServer.ts';
-import { beeQueue } from './beeQueue.ts';
-import { ignoreUnawaitedCommands } from './ignoreUnawaitedCommands.ts';
-import { rateLimiterFlexible, rateLimitRedis } from './limiters.ts';
-import { redisSemaphore, redlock } from './locks.ts';
-import { TAG, type Client, type Program } from './Program.ts';
-import { bull, bullmq, nodeResque } from './queues.ts';
-import { clusterServers, sentinelServers, type Servers } from './Servers.ts';
-import { socketIo } from './socketIo.ts';
+import type { Servers } from '../../compat/programs/Servers.ts';
+import { TAG, type Client, type Program } from '../../compat/programs/Program.ts';
+import { installCompat } from '../../support/installCompat.ts';
+
+installCompat();
+const { beeQueue } = await import('../../compat/programs/beeQueue.ts');
+const { ignoreUnawaitedCommands } =
+  await import('../../compat/programs/ignoreUnawaitedCommands.ts');
+const { rateLimiterFlexible, rateLimitRedis } = await import('../../compat/programs/limiters.ts');
+const { redisSemaphore, redlock } = await import('../../compat/programs/locks.ts');
+const { bull, bullmq, nodeResque } = await import('../../compat/programs/queues.ts');
+const { clusterServers, sentinelServers } = await import('../../compat/programs/Servers.ts');
+const { socketIo } = await import('../../compat/programs/socketIo.ts');
 
 const PROGRAMS: readonly Program[] = [
   redlock,

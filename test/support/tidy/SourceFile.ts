@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import { parseSync } from 'vite';
 
 /** A syntax tree node as the rules see it: a type, a position and arbitrary children. */
@@ -39,13 +39,16 @@ export function readSources(folders: readonly string[]): SourceFile[] {
 export function listFiles(folders: readonly string[]): string[] {
   return folders
     .filter((folder) => existsSync(join(ROOT, folder)))
-    .flatMap((folder) =>
-      readdirSync(join(ROOT, folder), { recursive: true, withFileTypes: true })
-        .filter((entry) => entry.isFile())
-        .map((entry) => join(entry.parentPath, entry.name).slice(ROOT.length + 1)),
-    )
-    .map((path) => path.replaceAll('\\', '/'))
+    .flatMap(listFolder)
     .toSorted();
+}
+
+function listFolder(folder: string): string[] {
+  return readdirSync(join(ROOT, folder), { withFileTypes: true }).flatMap((entry) => {
+    const path = posix.join(folder, entry.name);
+    if (entry.isDirectory() && entry.name !== 'node_modules') return listFolder(path);
+    return entry.isFile() ? [path] : [];
+  });
 }
 
 export function readText(path: string): string {

@@ -5,30 +5,14 @@
  * This is the only use of Selenium. WebKitGTK supports only WebDriver, which Playwright does not.
  */
 import { spawn } from 'node:child_process';
-import { existsSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { Builder, Key } from 'selenium-webdriver';
 import { freePorts } from '../../conformance/bridge/RunningBridge.ts';
-import type { Visitor } from './Visitor.ts';
-
-const DRIVER = '/usr/bin/WebKitWebDriver';
-const DISPLAY = '/usr/bin/xvfb-run';
-/**
- * The paths of MiniBrowser in Debian's libwebkit2gtk-4.1-0. The folder name depends on the CPU
- * architecture.
- */
-const BROWSERS = ['x86_64', 'aarch64'].map(
-  (machine) => `/usr/lib/${machine}-linux-gnu/webkit2gtk-4.1/MiniBrowser`,
-);
+import { DISPLAY, DRIVER } from '../../e2e/browsers/installedBrowsers.ts';
+import type { Visitor } from '../../e2e/browsers/Visitor.ts';
 
 /** Maps Puppeteer's key names to WebDriver's. */
 const KEYS: Readonly<Record<string, string>> = { Home: Key.HOME, End: Key.END };
-
-/** Returns null if any required program is missing. */
-export function findWebKit(): string | null {
-  if (!existsSync(DRIVER) || !existsSync(DISPLAY)) return null;
-  return BROWSERS.find((path) => existsSync(path)) ?? null;
-}
 
 export async function startWebKit(binary: string): Promise<Visitor> {
   const port = await freePorts(1);

@@ -4,16 +4,8 @@
  * This is the only use of Puppeteer. Playwright also supports BiDi, but starts with
  * `emulation.setMediaFeaturesOverride`, which Debian's Firefox does not implement.
  */
-import { existsSync } from 'node:fs';
 import puppeteer, { type KeyInput } from 'puppeteer-core';
-import type { Visitor } from './Visitor.ts';
-
-const PLACES = ['/usr/bin/firefox-esr', '/usr/bin/firefox'];
-
-/** Returns null if Firefox is not installed. */
-export function findFirefox(): string | null {
-  return [process.env['FIREFOX_PATH'] ?? '', ...PLACES].find((path) => existsSync(path)) ?? null;
-}
+import type { Visitor } from '../../e2e/browsers/Visitor.ts';
 
 export async function startFirefox(executablePath: string): Promise<Visitor> {
   const browser = await puppeteer.launch({ browser: 'firefox', executablePath, headless: true });

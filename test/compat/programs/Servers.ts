@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Cluster, Redis } from 'ioredis';
 import { expect, vi } from 'vitest';
-import { RunningBridge } from '../bridge/RunningBridge.ts';
-import { runProgram } from '../bridge/runProgram.ts';
+import { RunningBridge } from '../../conformance/bridge/RunningBridge.ts';
+import { runProgram } from '../../conformance/bridge/runProgram.ts';
 import { freePorts } from '../../../tools/realServers/freePorts.ts';
-import { realDeployment, simulatedDeployment } from '../sentinel/Deployment.ts';
+import { realDeployment, simulatedDeployment } from '../../conformance/sentinel/Deployment.ts';
 import { RealProcess } from '../../../tools/realServers/RealProcess.ts';
 import { POLLING, type Client, type Site } from './Program.ts';
 
