@@ -138,19 +138,35 @@ for (const [reducedMotion, gliding] of [
     expect(await glides()).toEqual(gliding);
   });
 
-test('requests and writes travel while the run plays', async ({ page }) => {
+/** Runs in the page. Returns where the canvas has its first dot on an arrow, in percent of its length. */
+function findFirstDot(path: SVGPathElement): number | undefined {
+  const canvas = document.querySelector('#stage') as HTMLCanvasElement;
+  const box = canvas.getBoundingClientRect();
+  const copy = new OffscreenCanvas(box.width, box.height).getContext('2d', {
+    willReadFrequently: true,
+  });
+  copy?.drawImage(canvas, 0, 0, box.width, box.height);
+  return Array.from({ length: 100 }, (_, percent) => percent).find((percent) => {
+    const point = path.getPointAtLength((percent / 100) * path.getTotalLength());
+    const { x, y } = DOMPoint.fromPoint(point).matrixTransform(path.getScreenCTM() ?? undefined);
+    return copy?.getImageData(x - box.x, y - box.y, 1, 1).data[3] === 255;
+  });
+}
+
+test('requests and writes travel along their arrows while the run plays', async ({ page }) => {
   await openCluster(page);
   await play(page);
-  const drawn = new Set<string>();
 
-  await expect
-    .poll(async () => {
-      drawn.add(
-        await page.locator('#stage').evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL()),
-      );
-      return drawn.size;
-    })
-    .toBeGreaterThan(3);
+  for (const kind of ['client', 'replication']) {
+    const arrow = page.locator(`[data-arrow^="${kind} "]`).first();
+    const positions = new Set<number>();
+    const countPositions = async (): Promise<number> => {
+      const percent = await arrow.evaluate(findFirstDot);
+      if (percent !== undefined) positions.add(percent);
+      return positions.size;
+    };
+    await expect.poll(countPositions, { message: kind, intervals: [70] }).toBeGreaterThan(3);
+  }
 });
 
 test('the replica of a plain master that is down can be promoted from the bar', async ({

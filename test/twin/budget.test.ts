@@ -55,10 +55,11 @@ test.each([
 });
 
 test('a slow command is masked before it is cut', async () => {
-  const value = `${'x'.repeat(90)} password=Zq7wxyZq7wxyZq7wxyZq7wxy`;
+  const value = `${'x'.repeat(90)} password=Zq7wxyZq7wxyZq7wxyZq7wxy ${'y'.repeat(50)}`;
   const reply = `1) 1) (integer) 1\n   2) (integer) 2\n   3) (integer) 3\n   4) 1) "SET"\n      2) "${value}"`;
   const shown = JSON.stringify(await readTexts(reply, ENGINE_KNOWLEDGE));
-  expect(shown).toContain('password=***');
+  // The limit of 120 characters falls inside the password, so cutting first would leave no `y`.
+  expect(shown).toContain(`"SET ${'x'.repeat(90)} password=*** ${'y'.repeat(12)}"`);
   expect(shown).not.toContain('Zq7');
 });
 
