@@ -43,7 +43,7 @@
  * - `--versions` changes servers during crashes, and its clients send newer commands.
  * - `--remedies` uses small deployments of all three modes, with faults and wrong operator
  *   commands, and replays each remedy without the diagnosis. Add a failing seed to
- *   `test/tools/remedies/checkRemedy.test.ts`.
+ *   `test/tools/remedies/checkRemedy.slow.test.ts`.
  */
 import { availableParallelism } from 'node:os';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';

@@ -31,7 +31,7 @@
  *
  * - `test/conformance/replication` compares random promotions, manual failovers and link failures
  *   without Cluster.
- * - `test/conformance/newerFiles.test.ts` exchanges DUMP payloads, RDB files and append-only files
+ * - `test/conformance/newerFiles.slow.test.ts` exchanges DUMP payloads, RDB files and append-only files
  *   with each newer server, and attaches a real replica of each to a simulated master.
  * - `test/conformance/bridge` connects redis-cli, redis-benchmark, ioredis, node-redis and a real
  *   replica to simulated nodes.

@@ -1,5 +1,5 @@
 /**
- * Compares the whole command table with a real server's. `differ.test.ts` checks that each command
+ * Compares the whole command table with a real server's. `differ.slow.test.ts` checks that each command
  * is also run against the real server or tested elsewhere.
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';

@@ -53,7 +53,7 @@ export const ELSEWHERE: Readonly<Record<string, string>> = {
       'count-failure-reports',
     ].map((name) => [`cluster|${name}`, CLUSTER]),
   ),
-  'latency|graph': 'needs recorded latency events: test/conformance/latency.test.ts',
+  'latency|graph': 'needs recorded latency events: test/conformance/latency.slow.test.ts',
   ...Object.fromEntries(
     ['load', 'loadex', 'unload'].map((name) => [
       `module|${name}`,

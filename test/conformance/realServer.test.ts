@@ -4,7 +4,7 @@ import { familiesNamed } from './families.ts';
 import { isServerMissing } from '../../tools/realServers/serverPrograms.ts';
 
 /**
- * A short version of `differ.test.ts`. It uses different seeds, so running both covers more cases.
+ * A short version of `differ.slow.test.ts`. It uses different seeds, so running both covers more cases.
  */
 const COMMANDS = 1_000;
 const FAMILIES = familiesNamed(['lists', 'zsets', 'cluster']);

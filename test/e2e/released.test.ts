@@ -13,7 +13,7 @@ import { test } from './fixtures.ts';
 import { expectLinkOpens, isFirstOfRelease } from './keptLinks.ts';
 import { createDatabase } from './savedRuns.ts';
 
-// `everyKeptLink.test.ts` opens the other links.
+// `everyKeptLink.slow.test.ts` opens the other links.
 for (const run of KEPT_RUNS.filter(isFirstOfRelease))
   test(`a link of a released page opens completely: ${run.name}`, ({ page }) =>
     expectLinkOpens(page, run));

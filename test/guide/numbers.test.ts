@@ -1,6 +1,6 @@
 /**
  * A number in a caption, on a button or in a sentence that mentions a figure must be in words that
- * figures.test.ts checks. The word "one" and ordinals are not recognised as numbers.
+ * figures.long.test.ts checks. The word "one" and ordinals are not recognised as numbers.
  */
 import { expect, test } from 'vitest';
 import { readDocuments } from '../../tools/vite/siteDocuments.mjs';

@@ -23,7 +23,7 @@
  *
  * `--seed` prints the run's inputs and headlines. `--sentences` writes one sentence a line, in
  * English and Chinese, and sentences that differ only in figures and node names count as one. Add a
- * seed that has found a fault to `test/tools/screen/regressionSeeds.test.ts`.
+ * seed that has found a fault to `test/tools/screen/regressionSeeds.slow.test.ts`.
  */
 import { SECOND_US } from '../../src/base/timeUnits.ts';
 import type { Diagnosis } from '../../src/protocol/Diagnosis.ts';

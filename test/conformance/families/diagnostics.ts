@@ -1,5 +1,5 @@
 /**
- * Generates MEMORY, LATENCY and MODULE commands. test/conformance/memory.test.ts and
+ * Generates MEMORY, LATENCY and MODULE commands. test/conformance/memory.slow.test.ts and
  * latency.test.ts cover large values and slow events.
  */
 import type { Draw } from '../Draw.ts';

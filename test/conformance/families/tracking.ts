@@ -1,6 +1,6 @@
 /**
  * Generates the tracking subcommands of CLIENT. No key is read or changed while tracking is on, so
- * every command has one reply. test/conformance/tracking.test.ts covers messages and several
+ * every command has one reply. test/conformance/tracking.slow.test.ts covers messages and several
  * clients.
  */
 import type { Draw } from '../Draw.ts';

@@ -1,4 +1,4 @@
-/** `test/conformance/replication/mixedVersions.test.ts` records the same experiments on real servers. */
+/** `test/conformance/replication/mixedVersions.slow.test.ts` records the same experiments on real servers. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { EXPERIMENTS, type Experiment } from '../../support/mixed/experiments.ts';

@@ -1,5 +1,5 @@
 /**
- * The expected values come from redis-server 7.0.15. test/conformance/memory.test.ts compares
+ * The expected values come from redis-server 7.0.15. test/conformance/memory.slow.test.ts compares
  * against a real server.
  */
 import { expect, test } from 'vitest';

@@ -1,5 +1,5 @@
 /**
- * Runs a few dozen random clusters under random faults. `repaired.test.ts` runs every seed that has
+ * Runs a few dozen random clusters under random faults. `repaired.long.test.ts` runs every seed that has
  * ever failed.
  */
 import { expect, test } from 'vitest';

@@ -1,4 +1,4 @@
-/** Plays solutions and failing attempts of every built-in challenge. `seeds.test.ts` uses more seeds. */
+/** Plays solutions and failing attempts of every built-in challenge. `seeds.slow.test.ts` uses more seeds. */
 import { describe, expect, test } from 'vitest';
 import { CHALLENGES } from '../../../src/lessons/courses.ts';
 import {

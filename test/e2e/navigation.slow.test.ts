@@ -1,4 +1,4 @@
-/** Back, Forward and reload. `randomActions.test.ts` tests their combinations. */
+/** Back, Forward and reload. `randomActions.slow.test.ts` tests their combinations. */
 import { expect } from '@playwright/test';
 import {
   chooseWhatIf,
