@@ -11,12 +11,18 @@ export default defineConfig({
   testDir: 'test/e2e',
   outputDir: '.build/e2e',
   globalSetup: './test/e2e/siteSetup.ts',
+  // A file's suffix selects its project; see docs/developing.md.
+  projects: [
+    { name: 'e2e-smoke', testMatch: '*.smoke.test.*' },
+    { name: 'e2e', testIgnore: '*.{smoke,slow}.test.*' },
+    { name: 'e2e-slow', testMatch: '*.slow.test.*' },
+  ],
   workers: '100%',
   // The timeouts are generous because a loaded two-core machine simulates and renders slowly.
   timeout: 120_000,
   expect: { timeout: 30_000 },
   retries: 0,
-  forbidOnly: true,
+  forbidOnly: Boolean(process.env['CI']),
   reporter: 'list',
   use: {
     ...devices['Desktop Chrome'],

@@ -1,13 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { defineConfig } from 'vitest/config';
+import { stripVTControlCharacters } from 'node:util';
+import { defineConfig, type TestProjectConfiguration } from 'vitest/config';
 
-/**
- * The `unit` project runs in Node, with no real server and no browser. The other kinds of test have a folder each.
- */
-const SLOWER = ['e2e', 'sim-long', 'conformance', 'bench'];
-
-/** The files that the quick suite leaves out. Vitest's own `--exclude` does not apply to projects. */
+/** Unit test files to leave out. Vitest's own `--exclude` does not apply to projects. */
 const EXCLUDED = process.env['SLOTSCOPE_EXCLUDED_TESTS']?.split(',').filter(Boolean) ?? [];
 
 const SIMULATION = 'base protocol formats scenarios engine analysis lessons host'.split(' ');
@@ -44,6 +40,63 @@ function saveUnhandledError(error: object): void {
   if (path !== undefined) writeFileSync(path, JSON.stringify(unhandledErrors));
 }
 
+/** Vitest colours its output even in a file or a pipe, and decides so before it loads this file. */
+function removeColours(stream: NodeJS.WriteStream): void {
+  if (stream.isTTY || process.env['FORCE_COLOR']) return;
+  const write = stream.write.bind(stream);
+  stream.write = (chunk: string | Uint8Array, ...rest: never[]): boolean =>
+    write(typeof chunk === 'string' ? stripVTControlCharacters(chunk) : chunk, ...rest);
+}
+
+removeColours(process.stdout);
+removeColours(process.stderr);
+
+/** Unit tests run in Node, with no real server and no browser. */
+function unitProject(name: string, stem: string, exclude: string[] = []): TestProjectConfiguration {
+  return {
+    test: {
+      name,
+      ...NATIVE_SIMULATION,
+      expect,
+      include: [`test/**/${stem}.test.{ts,tsx}`],
+      exclude: ['**/node_modules/**', 'test/{e2e,conformance}/**', ...exclude, ...EXCLUDED],
+      // Test files share loaded and compiled modules, which halves the run time. Module state is
+      // reset between files.
+      isolate: false,
+      setupFiles: [
+        'src/engine/lua.ts',
+        'test/support/emptyTables.ts',
+        'test/support/freshStores.ts',
+      ],
+      pool: 'threads',
+      // Tests wait only for virtual time. This timeout allows for busy machines.
+      testTimeout: 180_000,
+    },
+  };
+}
+
+/** Conformance tests use real servers and clients in real time, so files run one at a time. */
+function conformanceProject(
+  name: string,
+  stem: string,
+  exclude: string[] = [],
+): TestProjectConfiguration {
+  return {
+    test: {
+      name,
+      ...NATIVE_SIMULATION,
+      expect,
+      include: [`test/conformance/**/${stem}.test.{ts,tsx}`],
+      exclude,
+      setupFiles: ['src/engine/lua.ts'],
+      pool: 'forks',
+      fileParallelism: false,
+      testTimeout: 180_000,
+      hookTimeout: 60_000,
+    },
+  };
+}
+
 export default defineConfig({
   test: {
     // Use every core. By default vitest leaves one unused.
@@ -51,46 +104,13 @@ export default defineConfig({
     // Cache transformed modules, so that types are stripped once per edit rather than once per run.
     experimental: { fsModuleCache: true, fsModuleCachePath: '.build/vitest' },
     onUnhandledError: saveUnhandledError,
+    // A file's suffix selects its project; see docs/developing.md.
     projects: [
-      {
-        test: {
-          name: 'unit',
-          ...NATIVE_SIMULATION,
-          expect,
-          include: ['test/**/*.test.{ts,tsx}'],
-          exclude: [
-            '**/node_modules/**',
-            ...SLOWER.map((folder) => `test/${folder}/**`),
-            ...EXCLUDED,
-          ],
-          // Test files share loaded and compiled modules, which halves the run time. Module state
-          // is reset between files.
-          isolate: false,
-          setupFiles: [
-            'src/engine/lua.ts',
-            'test/support/emptyTables.ts',
-            'test/support/freshStores.ts',
-          ],
-          pool: 'threads',
-          // Tests wait only for virtual time. This timeout allows for busy machines.
-          testTimeout: 180_000,
-        },
-      },
-      {
-        // These tests use real redis-server, redis-cli and clients in real time, so files run one
-        // at a time.
-        test: {
-          name: 'conformance',
-          ...NATIVE_SIMULATION,
-          expect,
-          include: ['test/conformance/**/*.test.ts'],
-          setupFiles: ['src/engine/lua.ts'],
-          pool: 'forks',
-          fileParallelism: false,
-          testTimeout: 180_000,
-          hookTimeout: 60_000,
-        },
-      },
+      unitProject('unit', '*', ['**/*.{long,slow}.test.*']),
+      unitProject('unit-long', '*.long'),
+      unitProject('unit-slow', '*.slow'),
+      conformanceProject('conformance', '*', ['**/*.slow.test.*']),
+      conformanceProject('conformance-slow', '*.slow'),
     ],
   },
 });

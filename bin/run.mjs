@@ -54,5 +54,8 @@ export function run(program, args, options = {}) {
  * @param {Manner} [options]
  */
 export function runTool(script, args, options) {
-  return run(process.execPath, [`node_modules/${script}`, ...args], options);
+  // Several tools would write colour codes to a file or a pipe too.
+  const hasColours = process.stdout.isTTY || process.env['FORCE_COLOR'];
+  const env = { ...(!hasColours && { NO_COLOR: '1' }), ...options?.env };
+  return run(process.execPath, [`node_modules/${script}`, ...args], { ...options, env });
 }

@@ -1,6 +1,7 @@
 /**
  * `npm run check`: runs every check that needs no browser, even after a failure, and lists the
- * failed checks at the end. `--static` leaves out the unit tests.
+ * failed checks at the end. `--static` leaves out the unit tests. `--types` and `--lint` select
+ * the checks of `npm run typecheck` and `npm run lint`.
  */
 import { readOptions } from '../src/cli/arguments.mjs';
 import { runTool } from '../bin/run.mjs';
@@ -14,23 +15,31 @@ const PROJECTS = [
   'tsconfig.node.json',
 ];
 
-/** @type {readonly (readonly [tool: string, args: readonly string[]])[]} */
-const STEPS = [
-  ...PROJECTS.map((project) => /** @type {const} */ (['typescript/bin/tsc', ['-p', project]])),
+/** @typedef {readonly [tool: string, args: readonly string[]]} Step */
+
+/** @type {readonly Step[]} */
+const TYPES = PROJECTS.map((project) => ['typescript/bin/tsc', ['-p', project]]);
+/** @type {readonly Step[]} */
+const LINT = [
   // Pass the folders explicitly, because oxlint would otherwise lint node_modules too.
   ['oxlint/bin/oxlint', ['--deny-warnings', ...FILES]],
   ['oxfmt/bin/oxfmt', ['--check', ...FILES, 'index.html']],
   ['knip/bin/knip.js', []],
 ];
+/** @type {Step} */
+const UNIT_TESTS = ['vitest/vitest.mjs', ['run', '--project=unit*', '--reporter=dot']];
 
-const UNIT_TESTS = /** @type {const} */ ([
-  'vitest/vitest.mjs',
-  ['run', '--project=unit', '--reporter=dot'],
-]);
-
-const options = readOptions(process.argv.slice(2), { static: { kind: 'flag' } });
+const options = readOptions(process.argv.slice(2), {
+  static: { kind: 'flag' },
+  types: { kind: 'flag' },
+  lint: { kind: 'flag' },
+});
+const chosen = [
+  ...(options['static'] || options['types'] ? TYPES : []),
+  ...(options['static'] || options['lint'] ? LINT : []),
+];
 const failed = [];
-for (const [tool, args] of options['static'] ? STEPS : [...STEPS, UNIT_TESTS]) {
+for (const [tool, args] of chosen.length > 0 ? chosen : [...TYPES, ...LINT, UNIT_TESTS]) {
   const label = [tool.split('/', 1)[0], ...args].join(' ');
   console.log(`\n> ${label}`);
   if ((await runTool(tool, args)) !== 0) failed.push(label);

@@ -1,4 +1,5 @@
-# Runs every test, including the long random searches, Firefox and WebKit. A skipped test fails this job.
+# Runs every test, including the files named *.slow.test.ts: the long random searches, Firefox and WebKit.
+# A skipped test fails this job.
 name: Nightly
 
 on:

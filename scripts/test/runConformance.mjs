@@ -52,5 +52,7 @@ if (asked.length > 0) {
     ...asked,
   ]);
 } else {
-  printTally([await tallyVitest('conformance')]);
+  printTally([
+    await tallyVitest('conformance', { projects: ['conformance*'], files: [], label: 'full' }),
+  ]);
 }

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { ROOT, runTool } from '../../bin/run.mjs';
+import { ROOT, run, runTool } from '../../bin/run.mjs';
 import { repeatCommand } from './testPlan.mjs';
 
 /**
@@ -14,14 +14,15 @@ import { repeatCommand } from './testPlan.mjs';
 
 /**
  * @typedef {object} Choice
- * @property {readonly string[]} [files] absent or empty: all files
- * @property {readonly string[]} [excluded] files to leave out
- * @property {string} [name] the one test to run
- * @property {boolean} [isTraced] browser tests keep a trace when they fail, which doubles their time
+ * @property {readonly string[]} projects
+ * @property {readonly string[]} files empty for all files of the projects
+ * @property {string | undefined} [name] the one test to run
+ * @property {string} label the start of the report's file name
  */
 
 /** @type {Tally} */
 export const NO_TESTS = { passed: 0, failures: [], skipped: [] };
+const REPORTS = join(ROOT, '.build/test-reports');
 const STACK_LINES = 4;
 
 /**
@@ -37,19 +38,19 @@ export function brokenStage(stage, error, tally = NO_TESTS) {
 }
 
 /**
- * Runs one project of vitest.config.ts, or some of its files, and counts the results.
+ * Runs projects of vitest.config.ts, or some of their files, and counts the results.
  *
- * @param {string} project
- * @param {Choice} [choice]
+ * @param {string} stage
+ * @param {Choice} choice
  * @returns {Promise<Tally>}
  */
-export async function tallyVitest(project, choice = {}) {
-  const { files = [], excluded = [], name } = choice;
-  const report = emptyReport(`vitest-${project}.json`);
-  const errors = emptyReport(`vitest-${project}-errors.json`);
+export async function tallyVitest(stage, { projects, files, name, label }) {
+  const report = emptyReport(`${label}-${stage}.json`);
+  const errors = emptyReport(`${label}-${stage}-errors.json`);
   const args = [
     'run',
-    `--project=${project}`,
+    ...projects.map((project) => `--project=${project}`),
+    '--allowOnly=false',
     '--reporter=dot',
     '--reporter=json',
     '--reporter=./scripts/test/stallReporter.mjs',
@@ -57,13 +58,13 @@ export async function tallyVitest(project, choice = {}) {
     ...(name === undefined ? [] : ['-t', `^${literally(name)}$`]),
     ...files,
   ];
-  const env = { SLOTSCOPE_UNHANDLED_ERRORS: errors, SLOTSCOPE_EXCLUDED_TESTS: excluded.join(',') };
+  const env = { SLOTSCOPE_UNHANDLED_ERRORS: errors };
   const code = await runTool('vitest/vitest.mjs', args, { env });
   const result = readReport(report);
-  const unhandled = unhandledFailures(project, readReport(errors) ?? []);
-  if (!result && unhandled.length === 0) return brokenStage(project, 'vitest wrote no report');
+  const unhandled = unhandledFailures(stage, readReport(errors) ?? []);
+  if (!result && unhandled.length === 0) return brokenStage(stage, 'vitest wrote no report');
   const results = result?.testResults ?? [];
-  return withExitCode(project, code, {
+  return checkStage(stage, code, {
     passed: result?.numPassedTests ?? 0,
     failures: [...failedUnits(results), ...unhandled],
     // Vitest also reports the tests that `-t` did not select as skipped.
@@ -115,28 +116,32 @@ export function skippedUnits(files) {
 /**
  * Runs the browser tests, or some of their files, against the built page, and counts the results.
  *
- * @param {string} chromiumPath
- * @param {Choice} [choice]
+ * @param {Choice} choice
  * @returns {Promise<Tally>}
  */
-export async function tallyPlaywright(chromiumPath, choice = {}) {
-  const { files = [], name } = choice;
-  const report = emptyReport('playwright.json');
+export async function tallyPlaywright({ projects, files, name, label }) {
+  const report = emptyReport(`${label}-e2e.json`);
   const args = [
     'test',
+    ...projects.map((project) => `--project=${project}`),
+    '--forbid-only',
     '--reporter=list,json',
-    ...(choice.isTraced ? ['--trace=retain-on-failure'] : []),
+    // Tracing doubles a test's time, so only selected files are traced.
+    ...(files.length > 0 ? ['--trace=retain-on-failure'] : []),
     ...(name === undefined ? [] : ['-g', ` ${literally(name)}$`]),
     ...files.map((file) => `/${literally(file)}$`),
   ];
-  const env = { CHROMIUM_PATH: chromiumPath, PLAYWRIGHT_JSON_OUTPUT_FILE: report };
-  const code = await runTool('@playwright/test/cli.js', args, { env });
+  const env = { PLAYWRIGHT_JSON_OUTPUT_FILE: report };
+  // Playwright removes colours itself, and its workers warn about the NO_COLOR that `runTool` sets.
+  const code = await run(process.execPath, ['node_modules/@playwright/test/cli.js', ...args], {
+    env,
+  });
   const result = readReport(report);
   if (!result) return brokenStage('e2e', 'Playwright wrote no report');
   // The outermost suite in Playwright's report is the test file.
   const testsThatAre = (/** @type {string} */ status) =>
     result.suites.flatMap((/** @type {Suite} */ file) => browserTests(file, status));
-  return withExitCode('e2e', code, {
+  return checkStage('e2e', code, {
     passed: result.stats.expected,
     failures: testsThatAre('unexpected'),
     skipped: testsThatAre('skipped'),
@@ -175,16 +180,17 @@ function literally(text) {
 }
 
 /**
- * Counts a non-zero exit code as a failure, even if no test failed.
+ * Counts a stage as a failure if it crashed or had no tests, even though no test failed.
  *
  * @param {string} stage
  * @param {number} code
  * @param {Tally} tally
  * @returns {Tally}
  */
-function withExitCode(stage, code, tally) {
-  const isUnexplained = code !== 0 && tally.failures.length === 0;
-  return isUnexplained ? brokenStage(stage, `exit code ${code}`, tally) : tally;
+export function checkStage(stage, code, tally) {
+  if (tally.failures.length > 0) return tally;
+  if (code !== 0) return brokenStage(stage, `exit code ${code}`, tally);
+  return tally.passed + tally.skipped.length > 0 ? tally : brokenStage(stage, 'no test ran');
 }
 
 /**
@@ -231,8 +237,8 @@ function titleOf({ file, name, error }) {
 
 /** @param {string} name */
 function emptyReport(name) {
-  mkdirSync(join(ROOT, '.build'), { recursive: true });
-  const path = join(ROOT, '.build', name);
+  mkdirSync(REPORTS, { recursive: true });
+  const path = join(REPORTS, name);
   rmSync(path, { force: true });
   return path;
 }

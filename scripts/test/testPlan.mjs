@@ -1,4 +1,5 @@
 /** Interprets the arguments of `npm test`. */
+import { readdirSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { parseCommandLine } from '../../src/cli/arguments.mjs';
 import { ROOT } from '../../bin/run.mjs';
@@ -16,6 +17,17 @@ import { ROOT } from '../../bin/run.mjs';
 
 /** @type {readonly Stage[]} */
 export const STAGES = ['unit', 'e2e', 'conformance'];
+/**
+ * The projects of vitest.config.ts and playwright.config.ts that each suite runs.
+ *
+ * @type {Readonly<Record<Suite, readonly string[]>>}
+ */
+export const SUITES = {
+  quick: ['unit', 'e2e-smoke'],
+  gate: ['unit-long', 'e2e', 'conformance'],
+  slow: ['unit-long', 'unit-slow', 'e2e', 'e2e-slow', 'conformance*'],
+  full: ['unit*', 'e2e*', 'conformance*'],
+};
 /** Maximum number of files that are listed in the error for an ambiguous name. */
 const CANDIDATES_SHOWN = 8;
 const OPTIONS = /** @type {const} */ ({
@@ -56,8 +68,22 @@ export function planOf(args, files) {
   return { stages, name, suite, allowsSkips: options['no-skips'] !== true };
 }
 
+/** @returns {string[]} the paths of all test files, relative to the project's root */
+export function listTestFiles(folder = 'test') {
+  return readdirSync(resolve(ROOT, folder), { withFileTypes: true }).flatMap((entry) => {
+    const path = `${folder}/${entry.name}`;
+    if (entry.isDirectory() && entry.name !== 'node_modules') return listTestFiles(path);
+    return /\.test\.tsx?$/.test(path) ? [path] : [];
+  });
+}
+
 /** @param {string} file */
-export function stageOf(file) {
+function withoutSuffix(file) {
+  return file.replace(/\.(smoke|long|slow)(?=\.test\.tsx?$)/, '');
+}
+
+/** @param {string} file */
+function stageOf(file) {
   return STAGES.find((stage) => file.startsWith(`test/${stage}/`)) ?? 'unit';
 }
 
@@ -69,8 +95,16 @@ function filesNamed(word, files) {
   const path = relative(ROOT, resolve(ROOT, word)).replaceAll('\\', '/');
   const exact = files.filter((file) => file === path || file.startsWith(`${path}/`));
   if (exact.length > 0) return exact;
-  const whole = files.filter((file) => /([^/]+)\.test\.tsx?$/.exec(file)?.[1] === word);
-  const found = whole.length > 0 ? whole : files.filter((file) => file.includes(word));
+  const suffixed = files.filter((file) => withoutSuffix(file) === path);
+  if (suffixed.length > 0) return suffixed;
+  const whole = files.filter(
+    (file) => /([^/]+)\.test\.tsx?$/.exec(withoutSuffix(file))?.[1] === word,
+  );
+  // A word such as `slow` must not match every file with that suffix.
+  const partial = files.filter((file) => withoutSuffix(file).includes(word));
+  const found =
+    [whole, partial].find(({ length }) => length > 0) ??
+    files.filter((file) => file.includes(word));
   if (found.length === 1) return found;
   if (found.length === 0)
     throw new Error(`no test file is called ${word}; there are also ${STAGES.join(', ')}`);

@@ -1,4 +1,5 @@
 import { DIST, ensurePageIsBuilt } from '../../scripts/build/buildPage.mjs';
+import { ensureChromium } from '../../scripts/test/chromium.mjs';
 import { startStaticServer } from '../../bin/staticServer.mjs';
 
 /**
@@ -6,6 +7,8 @@ import { startStaticServer } from '../../bin/staticServer.mjs';
  * the address as `baseURL`.
  */
 export default async function setup(): Promise<() => Promise<void>> {
+  // Each worker loads the configuration again, and so finds a browser that is installed here.
+  if (!(await ensureChromium())) throw new Error('no Chromium was found');
   if (!(await ensurePageIsBuilt())) throw new Error('the page does not build');
   // Compressing the page again for each test would take a tenth of the tests' CPU time.
   const server = await startStaticServer({

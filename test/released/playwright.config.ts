@@ -19,7 +19,7 @@ import base from '../../playwright.config.ts';
 export default defineConfig({
   ...base,
   testDir: '.',
-  testMatch: 'collect*.ts',
+  projects: [{ testMatch: 'collect*.ts' }],
   outputDir: '../../.build/released',
   globalSetup: './siteSetup.ts',
   timeout: 600_000,

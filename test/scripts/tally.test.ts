@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import {
   brokenStage,
   browserTests,
+  checkStage,
   failedUnits,
   NO_TESTS,
   skippedUnits,
@@ -75,6 +76,23 @@ describe('the summary of a run', () => {
 
     expect(lines).toContain('failed: test/a.test.ts › b › must not be skipped');
     expect([lines.at(-1), isPassed]).toEqual(['1 passed, 2 failed', false]);
+  });
+
+  it('is a failure if one stage crashed or was empty, although another passed', () => {
+    const { lines } = summarize(
+      [
+        checkStage('unit', 0, tally),
+        checkStage('e2e', 1, tally),
+        checkStage('conformance', 0, NO_TESTS),
+      ],
+      true,
+    );
+
+    expect(lines.filter((line) => line.includes('failed'))).toEqual([
+      'failed: e2e › exit code 1',
+      'failed: conformance › no test ran',
+      '2 passed, 2 failed',
+    ]);
   });
 
   it('is a failure if a stage did not finish, or if no test ran', () => {

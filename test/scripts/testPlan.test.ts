@@ -1,9 +1,8 @@
 import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { planOf, repeatCommand } from '../../scripts/test/testPlan.mjs';
+import { listTestFiles, planOf, repeatCommand } from '../../scripts/test/testPlan.mjs';
 import { readText } from '../support/tidy/SourceFile.ts';
-import { isInSuite, LISTED_PATHS, testFiles } from '../../scripts/test/suites.mjs';
 
 const FILES = [
   'test/conformance/bridge/sentinel.test.ts',
@@ -47,6 +46,23 @@ describe('npm test with arguments', () => {
     });
   });
 
+  it('finds a file with or without the suffix of its suite', () => {
+    const file = 'test/e2e/axe.slow.test.ts';
+    const words = [
+      file,
+      'test/e2e/axe.test.ts',
+      './test/e2e/axe.test.ts',
+      'axe',
+      'e2e/axe.test',
+      'axe.slow',
+    ];
+
+    for (const word of words)
+      expect(planOf([word], [file, 'test/axes.test.ts']).stages).toEqual(
+        new Map([['e2e', [file]]]),
+      );
+  });
+
   it('rejects an unknown or ambiguous name, and lists the choices', () => {
     expect(() => chosen('nonsense')).toThrow(
       'no test file is called nonsense; there are also unit',
@@ -69,23 +85,13 @@ describe('the suites', () => {
     expect(plans.map(({ allowsSkips }) => allowsSkips)).toEqual([true, true, false, true]);
   });
 
-  it('list only paths that exist', () => {
-    const files = testFiles();
-
-    expect(LISTED_PATHS.filter((path) => !files.some((file) => file.startsWith(path)))).toEqual([]);
-  });
-
-  it('put every test in the full suite, and those of the releases and of past bugs in the gate', () => {
-    const files = testFiles();
-    const promises = files.filter(
+  it('keep the tests of the releases and of past bugs in the gate', () => {
+    const promises = listTestFiles().filter(
       (file) => /released|\/package\./.test(file) || /regression (seed|run)\b/.test(readText(file)),
     );
 
-    expect(files.filter((file) => !isInSuite(file, 'full'))).toEqual([]);
     expect(promises.length).toBeGreaterThan(10);
-    expect(
-      promises.filter((file) => !isInSuite(file, 'quick') && !isInSuite(file, 'gate')),
-    ).toEqual([]);
+    expect(promises.filter((file) => file.includes('.slow.'))).toEqual([]);
   });
 
   it('leave other browsers, the memory test and random searches to the nightly job', () => {
@@ -94,21 +100,9 @@ describe('the suites', () => {
       'e2e/manyRunsMemory',
       'simulation/swarm',
       'conformance/differ',
-    ].map((name) => `test/${name}.test.ts`);
+    ].map((name) => `test/${name}.slow.test.ts`);
 
-    expect(testFiles()).toEqual(expect.arrayContaining(files));
-    expect(files.filter((file) => isInSuite(file, 'quick') || isInSuite(file, 'gate'))).toEqual([]);
-  });
-
-  it('leave real servers and other browsers to the slow one', () => {
-    const files = [...FILES, 'test/e2e/browsers.test.ts', 'test/e2e/package.test.ts'];
-
-    expect(files.filter((file) => isInSuite(file, 'slow'))).toEqual([
-      'test/conformance/bridge/sentinel.test.ts',
-      'test/e2e/link.test.ts',
-      'test/e2e/browsers.test.ts',
-      'test/e2e/package.test.ts',
-    ]);
+    expect(listTestFiles()).toEqual(expect.arrayContaining(files));
   });
 });
 

@@ -1,6 +1,6 @@
 /**
  * Generates MEMORY, LATENCY and MODULE commands. test/conformance/memory.slow.test.ts and
- * latency.test.ts cover large values and slow events.
+ * latency.slow.test.ts cover large values and slow events.
  */
 import type { Draw } from '../Draw.ts';
 import type { Argv, Family, Looking, Rule } from '../Family.ts';
