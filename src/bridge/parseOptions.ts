@@ -2,8 +2,8 @@
  * Parses and validates the command line of the real-time simulator (`npm run bridge`). Every error
  * message says which values are allowed.
  */
+import { toBytes } from '../base/utf8.ts';
 import { hidePasswords, parseCommandLine, UsageError, type OptionSpec } from '../cli/arguments.mjs';
-import { toBytes } from '../formats/toBytes.ts';
 import type { SentinelCounts } from '../protocol/CountedSetup.ts';
 import { DOWN_AFTER_MS_MAX, MASTERS_MAX, NODES_MAX, SENTINELS_MAX } from '../protocol/limits.ts';
 import { reading } from '../formats/InputError.ts';

@@ -1,8 +1,8 @@
 /** Parses the values of `--config`, which are either `name=value` or lines as in redis.conf. */
+import { toBytes } from '../base/utf8.ts';
 import { InputError, shortened } from '../formats/InputError.ts';
 import { directiveOf, readDirectives, type Directive } from '../formats/settings/directives.ts';
 import { splitSettings } from '../formats/settings/Setting.ts';
-import { toBytes } from '../formats/toBytes.ts';
 import type { Directives } from '../protocol/Directives.ts';
 
 /** Directives that `--config` cannot set, each with the flag to use instead. */

@@ -1,4 +1,4 @@
-import { RAW_BYTE } from './toBytes.ts';
+import { decodeUtf8Strictly, escapeRawBytes } from '../base/utf8.ts';
 
 /**
  * Decodes a text file in UTF-8, or in the UTF-16 that Windows PowerShell's `>` writes.
@@ -11,7 +11,7 @@ export function decodeText(bytes: Uint8Array): string {
   const encoding = encodingOf(bytes);
   // The decoder strips the byte-order mark.
   if (encoding !== 'utf-8') return new TextDecoder(encoding).decode(bytes);
-  return decodeUtf8(bytes) ?? decodeLines(bytes);
+  return decodeUtf8Strictly(bytes) ?? decodeLines(bytes);
 }
 
 /** Whether the text contains bytes that are not valid UTF-8, or replacement characters. */
@@ -39,29 +39,14 @@ function encodingOf(bytes: Uint8Array): string {
   return isZeroAt(0) ? 'utf-16be' : 'utf-8';
 }
 
-/** Returns null if the bytes are not valid UTF-8. */
-function decodeUtf8(bytes: Uint8Array): string | null {
-  try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-  } catch {
-    return null;
-  }
-}
-
 function decodeLines(bytes: Uint8Array): string {
   const lines: string[] = [];
   for (let from = 0; from < bytes.length;) {
     const end = bytes.indexOf(LINE_END, from);
     const next = end < 0 ? bytes.length : end + 1;
     const line = bytes.subarray(from, next);
-    lines.push(decodeUtf8(line) ?? keepBytes(line));
+    lines.push(decodeUtf8Strictly(line) ?? escapeRawBytes(line));
     from = next;
   }
   return lines.join('');
-}
-
-function keepBytes(line: Uint8Array): string {
-  return Array.from(line, (byte) => String.fromCharCode(byte < 0x80 ? byte : RAW_BYTE + byte)).join(
-    '',
-  );
 }

@@ -1,5 +1,5 @@
 /** Lexical rules that settings and faults share: quotes, comments, and characters that editors and input methods substitute. */
-import { toBytes } from './toBytes.ts';
+import { toBytes } from '../base/utf8.ts';
 
 /**
  * Quotes count only around a whole argument, so the apostrophe in `it's` does not open a string.

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { quoteArgument, splitWords } from '../../src/base/splitWords.ts';
-import { toBytes } from '../../src/formats/toBytes.ts';
+import { toBytes } from '../../src/base/utf8.ts';
 
 describe('splitWords follows sdssplitargs of redis 7.0.15', () => {
   test.each([

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { toBytes } from '../../src/base/utf8.ts';
 import { decodeText, hasInvalidUtf8 } from '../../src/formats/decodeText.ts';
-import { toBytes } from '../../src/formats/toBytes.ts';
 
 const TEXT = 'SET city Zürich\r\n';
 const utf16 = (text: string) =>

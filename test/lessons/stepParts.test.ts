@@ -1,11 +1,11 @@
 /** Tests what a lesson step shows: its parts, the learner's commands, and text that is not ASCII. */
 import { describe, expect, test } from 'vitest';
+import { toBytes } from '../../src/base/utf8.ts';
 import { contentIdOf } from '../../src/formats/lessons/contentIdOf.ts';
 import type { Lesson } from '../../src/formats/lessons/Lesson.ts';
 import { commandText, replyText } from '../../src/formats/lessons/readableText.ts';
 import { readLesson } from '../../src/formats/lessons/readLesson.ts';
 import { hasPart, shownAt, type Part } from '../../src/formats/lessons/stepParts.ts';
-import { toBytes } from '../../src/formats/toBytes.ts';
 import { english as lessonWords } from '../../src/views/learn/lesson/english.ts';
 import { addStrings, translatorFor } from '../../src/i18n/translate.ts';
 import { coursePositionOf, LESSONS } from '../../src/lessons/courses.ts';

@@ -6,6 +6,7 @@
  */
 import { crc16 } from '../../base/crc16.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
+import { toBytes } from '../../base/utf8.ts';
 
 export interface KeySlot {
   readonly slot: number;
@@ -24,7 +25,7 @@ export function keySlot(key: string): KeySlot {
   const close = open < 0 ? -1 : key.indexOf('}', open + 1);
   const hasTag = close > open + 1;
   const hashed = hasTag ? key.slice(open + 1, close) : key;
-  const crc = crc16(utf8(hashed));
+  const crc = crc16(toBytes(hashed, encodeSurrogate));
   return {
     slot: crc % SLOT_COUNT,
     crc,
@@ -35,26 +36,7 @@ export function keySlot(key: string): KeySlot {
   };
 }
 
-/**
- * Returns a string's UTF-8 bytes as a binary string. TextEncoder is not available to code in this
- * folder.
- */
-function utf8(text: string): string {
-  let bytes = '';
-  for (const character of text) {
-    const code = character.codePointAt(0) ?? 0;
-    if (code < 0x80) bytes += character;
-    else if (code < 0x800) bytes += byte(0xc0 | (code >> 6)) + tail(code, 0);
-    else if (code < 0x10000) bytes += byte(0xe0 | (code >> 12)) + tail(code, 6) + tail(code, 0);
-    else bytes += byte(0xf0 | (code >> 18)) + tail(code, 12) + tail(code, 6) + tail(code, 0);
-  }
-  return bytes;
-}
-
-function tail(code: number, shift: number): string {
-  return byte(0x80 | ((code >> shift) & 0x3f));
-}
-
-function byte(value: number): string {
-  return String.fromCharCode(value);
+/** Encodes a lone surrogate in three bytes, as WTF-8 does. */
+function encodeSurrogate(code: number): string {
+  return String.fromCharCode(0xed, 0x80 | ((code >> 6) & 0x3f), 0x80 | (code & 0x3f));
 }

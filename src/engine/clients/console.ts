@@ -9,6 +9,7 @@
  *
  * Source: redis 7.0.15, redis-cli.c, issueCommandRepeat, cliConnect, cliReadReply.
  */
+import { decodeUtf8 } from '../../base/utf8.ts';
 import type { ConsoleReply } from '../../protocol/messages.ts';
 import type { ConsoleCommand } from '../../protocol/WorldInput.ts';
 import { emitReply } from '../kernel/trace.ts';
@@ -255,39 +256,6 @@ function print(
 ): void {
   const node = nodeAt(world, session.endpoint);
   emitReply(world, { console: session.console, node, text: decodeUtf8(text), kind, ...more });
-}
-
-/**
- * Converts a binary string to text. Valid UTF-8 is decoded, and any other byte becomes one code
- * unit.
- */
-export function decodeUtf8(bytes: string): string {
-  let text = '';
-  for (let i = 0; i < bytes.length;) {
-    const [point, length] = codePointAt(bytes, i);
-    text += String.fromCodePoint(point);
-    i += length;
-  }
-  return text;
-}
-
-/**
- * Returns the code point at `at` and its length in bytes. An invalid lead byte is returned
- * unchanged.
- */
-function codePointAt(bytes: string, at: number): [number, number] {
-  const first = bytes.charCodeAt(at);
-  const length = first < 0xc2 ? 1 : first < 0xe0 ? 2 : first < 0xf0 ? 3 : first < 0xf5 ? 4 : 1;
-  if (length === 1) return [first, 1];
-  let point = first & (0xff >> (length + 1));
-  for (let i = 1; i < length; i++) {
-    const byte = bytes.charCodeAt(at + i);
-    if ((byte & 0xc0) !== 0x80) return [first, 1];
-    point = (point << 6) | (byte & 0x3f);
-  }
-  const isOverlong = (length === 3 && point < 0x800) || (length === 4 && point < 0x10000);
-  const isSurrogate = point >= 0xd800 && point <= 0xdfff;
-  return isOverlong || isSurrogate || point > 0x10ffff ? [first, 1] : [point, length];
 }
 
 // A console has no timeout of its own. If a connection attempt gets no response, the simulated TCP

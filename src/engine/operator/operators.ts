@@ -8,11 +8,12 @@
  */
 import { nextBelow, randomStream } from '../../base/random.ts';
 import { fail, ok, type Result } from '../../base/Result.ts';
+import { decodeUtf8 } from '../../base/utf8.ts';
 import { isOperatorLine, MOVE_SLOTS } from '../../protocol/isOperatorLine.ts';
 import type { RequestError } from '../../protocol/messages.ts';
 import { profileNamed } from '../../protocol/servers/profiles.ts';
 import type { ConsoleCommand } from '../../protocol/WorldInput.ts';
-import { connectError, decodeUtf8 } from '../clients/console.ts';
+import { connectError } from '../clients/console.ts';
 import { ConnUse, type Connection } from '../connections/Connection.ts';
 import {
   flushConnections,

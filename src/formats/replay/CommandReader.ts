@@ -2,9 +2,9 @@
  * Reads commands in three formats: one per line, a copied redis-cli session, or redis-cli calls in
  * a shell script. These have no timestamps, so the commands are spaced evenly.
  */
+import { toBytes } from '../../base/utf8.ts';
 import type { ReplayCommand } from '../../protocol/RunSetup.ts';
 import { splitWords } from '../../base/splitWords.ts';
-import { toBytes } from '../toBytes.ts';
 import { DatabaseTracker } from './DatabaseTracker.ts';
 import { PROMPT, SHELL } from './prompts.ts';
 import { readCall } from './readCall.ts';

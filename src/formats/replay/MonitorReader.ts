@@ -1,7 +1,7 @@
 /** Reads MONITOR output, preserving its timing and connections. */
+import { toBytes } from '../../base/utf8.ts';
 import type { ReplayCommand } from '../../protocol/RunSetup.ts';
 import { splitWords } from '../../base/splitWords.ts';
-import { toBytes } from '../toBytes.ts';
 import { DatabaseTracker } from './DatabaseTracker.ts';
 import { PROMPT } from './prompts.ts';
 import type { ReplayFault, ReplayReader, ReplayRemark } from './ReplayReader.ts';

@@ -1,5 +1,5 @@
 /** Parses a redis-cli call in a shell into the command that it sends and the target database. */
-import { toBytes } from '../toBytes.ts';
+import { toBytes } from '../../base/utf8.ts';
 import { splitShell } from './splitShell.ts';
 
 export interface CliCall {

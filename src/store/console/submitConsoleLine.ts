@@ -1,6 +1,7 @@
 /**
  * Handles Enter in the console: validates the line as redis-cli would, and sends it to the engine.
  */
+import { toBytes } from '../../base/utf8.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { giveInput } from '../actions.ts';
 import {
@@ -15,7 +16,6 @@ import { isOperatorLine } from '../../protocol/isOperatorLine.ts';
 import { COMMAND_BYTES_MAX } from '../../protocol/limits.ts';
 import { runStore } from '../run.ts';
 import { splitWords } from '../../base/splitWords.ts';
-import { toBytes } from '../../formats/toBytes.ts';
 import { answerWhilePaused } from './answerWhilePaused.ts';
 import { promptOf } from './promptOf.ts';
 import { brokenRule, type BrokenRule } from '../challenge/rules.ts';

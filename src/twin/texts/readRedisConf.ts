@@ -2,6 +2,7 @@
  * Reads a user's redis.conf to decide which settings a new run adopts and how the other lines are
  * treated.
  */
+import { toBytes } from '../../base/utf8.ts';
 import type { DirectiveVerdict } from '../../protocol/Directives.ts';
 import { trimLine } from './characters.ts';
 import type { SourceLine } from './InputText.ts';
@@ -10,7 +11,6 @@ import type { SentinelFile } from './sentinelConf/SentinelFile.ts';
 import { splitWords } from '../../base/splitWords.ts';
 import { accumulateValue, directiveOf, storedName } from '../../formats/settings/directives.ts';
 import { isSecretDirective } from '../../formats/redact.ts';
-import { toBytes } from '../../formats/toBytes.ts';
 import type { ServerKnowledge } from './ServerKnowledge.ts';
 import { datedParts, type DatedPart } from './versions/datedParts.ts';
 

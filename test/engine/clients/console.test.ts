@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { decodeUtf8, onConsoleCommand } from '../../../src/engine/clients/console.ts';
+import { decodeUtf8 } from '../../../src/base/utf8.ts';
+import { onConsoleCommand } from '../../../src/engine/clients/console.ts';
 import { flushConnections } from '../../../src/engine/connections/connections.ts';
 import { keySlotOf } from '../../../src/engine/keyspace/workloadKeys.ts';
 import { killServer, startServer } from '../../../src/engine/server/lifecycle/process.ts';

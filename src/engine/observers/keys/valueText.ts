@@ -1,6 +1,6 @@
 /** Turns keys, values and writes into the short texts that a card shows. */
 import { shorten } from '../../../base/shorten.ts';
-import { decodeUtf8 } from '../../clients/console.ts';
+import { decodeUtf8 } from '../../../base/utf8.ts';
 import type { Database } from '../../keyspace/Database.ts';
 import { isString, textOf, typeName, type Entry } from '../../keyspace/Entry.ts';
 import { keyPositions } from '../../server/dispatch/commandKeys.ts';

@@ -1,5 +1,5 @@
 import { quoteArgument } from '../../../base/splitWords.ts';
-import { decodeUtf8 } from '../../clients/console.ts';
+import { decodeUtf8 } from '../../../base/utf8.ts';
 import type { World } from '../../kernel/World.ts';
 import { keyText } from '../../keyspace/workloadKeys.ts';
 import { IDENTITY, valueOf } from '../../keyspace/workloadValues.ts';

@@ -1,4 +1,5 @@
 /** Plans the twin of a deployment, and reports the problems that its files have. */
+import { toBytes } from '../../../base/utf8.ts';
 import type { DeploymentPlan } from '../../plan/DeploymentPlan.ts';
 import { confProblems } from '../../texts/confProblems.ts';
 import { readConfLines } from '../../texts/readConf.ts';
@@ -11,7 +12,6 @@ import type {
   KnownServer,
   ServerGroup,
 } from '../../texts/topology/ServerGroup.ts';
-import { toBytes } from '../../../formats/toBytes.ts';
 import type { Line } from '../Workload.ts';
 import { announcedAddresses } from './announcedAddresses.ts';
 import { membersIn, serversIn, workloadsIn, type Deployment } from './Deployment.ts';

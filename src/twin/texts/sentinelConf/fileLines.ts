@@ -4,8 +4,8 @@
  * `known-replica`, the name is the whole line.
  */
 import { splitWords } from '../../../base/splitWords.ts';
+import { toBytes } from '../../../base/utf8.ts';
 import { sentinelDirective } from '../../../formats/settings/sentinelDirective.ts';
-import { toBytes } from '../../../formats/toBytes.ts';
 import type { SourceLine } from '../InputText.ts';
 
 export interface FileLine {

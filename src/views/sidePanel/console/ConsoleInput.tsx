@@ -1,3 +1,4 @@
+import { toBytes } from '../../../base/utf8.ts';
 import { COMMAND_BYTES_MAX } from '../../../protocol/limits.ts';
 import { useState, type KeyboardEvent } from 'react';
 import { useT } from '../../../i18n/useT.ts';
@@ -12,7 +13,6 @@ import {
 } from '../../../store/console/submitConsoleLine.ts';
 import { useRun } from '../../../store/run.ts';
 import { isPast } from '../../../store/time/toNow.ts';
-import { toBytes } from '../../../formats/toBytes.ts';
 import { useIsNarrow } from '../../../ui/useMedia.ts';
 import { Choices } from './Choices.tsx';
 import { useLineEditor } from './useLineEditor.ts';

@@ -1,5 +1,6 @@
 /** `cjson.decode`. Source: redis 7.0.15, deps/lua/src/lua_cjson.c. */
 import { cString } from '../../../../base/cString.ts';
+import { toBytes } from '../../../../base/utf8.ts';
 import { counted, spend } from '../meter.ts';
 import { readNumber } from '../numbers.ts';
 import { libraryError } from '../positions.ts';
@@ -48,12 +49,6 @@ const TOKEN_STEPS = 8;
  */
 const LIST_SLOTS = 2;
 const OBJECT_SLOTS = 3;
-
-function utf8Of(text: string): string {
-  return encodeURIComponent(text).replace(/%(..)/g, (_all, hex: string) =>
-    String.fromCharCode(Number.parseInt(hex, 16)),
-  );
-}
 
 export class JsonDecoder {
   private readonly m: Machine;
@@ -174,7 +169,7 @@ export class JsonDecoder {
         if (this.at === this.text.length) return 'unexpected end of string';
         return `invalid ${this.text[this.at + 1] === 'u' ? 'unicode ' : ''}escape code`;
       }
-      text += counted(utf8Of(JSON.parse(`"${escape}"`) as string)) + this.take(PLAIN_TEXT);
+      text += counted(toBytes(JSON.parse(`"${escape}"`) as string)) + this.take(PLAIN_TEXT);
     }
     this.at++;
     this.scalar = counted(text);

@@ -1,0 +1,92 @@
+/**
+ * Converts between text and UTF-8. Like the engine, this module keeps bytes in binary strings, which
+ * have one code unit for each byte.
+ */
+
+// Browsers and Node both have these classes, but the language's own library does not declare them.
+declare const TextEncoder: new () => { encode(text: string): Uint8Array };
+declare const TextDecoder: new (
+  encoding: 'utf-8',
+  options: { readonly fatal?: boolean; readonly ignoreBOM?: boolean },
+) => { decode(bytes: Uint8Array, options?: { readonly stream: boolean }): string };
+
+/** Text holds a byte that could not be decoded as a lone surrogate: this offset plus the byte. */
+const RAW_BYTE = 0xdc00;
+const NOT_ASCII = /[^\0-\x7F]/;
+const LONE_SURROGATE = /(\p{Surrogate})/u;
+/** A lead byte, with the number of continuation bytes that it announces. */
+const SEQUENCE = /[\xC2-\xDF][\x80-\xBF]|[\xE0-\xEF][\x80-\xBF]{2}|[\xF0-\xF4][\x80-\xBF]{3}/g;
+const REPLACEMENT_BYTES = '\xEF\xBF\xBD';
+
+/**
+ * Encodes text as UTF-8.
+ *
+ * @param encodeSurrogate encodes a lone surrogate. By default, one from `escapeRawBytes` becomes its
+ * original byte, and any other becomes U+FFFD.
+ */
+export function toBytes(
+  text: string,
+  encodeSurrogate: (code: number) => string = restoreRawByte,
+): string {
+  if (!NOT_ASCII.test(text)) return text;
+  const encoder = new TextEncoder();
+  return text
+    .split(LONE_SURROGATE)
+    .map((part, at) =>
+      at % 2 > 0 ? encodeSurrogate(part.charCodeAt(0)) : toBinaryString(encoder.encode(part)),
+    )
+    .join('');
+}
+
+/** Converts bytes of an unknown encoding to text from which `toBytes` restores them. */
+export function escapeRawBytes(bytes: Uint8Array): string {
+  return Array.from(bytes, (byte) =>
+    String.fromCharCode(byte < 0x80 ? byte : RAW_BYTE + byte),
+  ).join('');
+}
+
+function restoreRawByte(code: number): string {
+  const byte = code - RAW_BYTE;
+  return byte >= 0x80 && byte <= 0xff ? String.fromCharCode(byte) : REPLACEMENT_BYTES;
+}
+
+/** Decodes each valid sequence, including a byte-order mark, and leaves all other bytes unchanged. */
+export function decodeUtf8(bytes: string): string {
+  if (!NOT_ASCII.test(bytes)) return bytes;
+  const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
+  return bytes.replaceAll(SEQUENCE, (sequence) => {
+    const text = decoder.decode(toByteArray(sequence));
+    // The decoder replaces each byte of an invalid sequence, such as an overlong one, with U+FFFD.
+    return text.length === sequence.length ? sequence : text;
+  });
+}
+
+/** Returns null if the bytes are not valid UTF-8. A leading byte-order mark is removed. */
+export function decodeUtf8Strictly(bytes: string | Uint8Array): string | null {
+  const decoder = new TextDecoder('utf-8', { fatal: true });
+  try {
+    return decoder.decode(typeof bytes === 'string' ? toByteArray(bytes) : bytes);
+  } catch {
+    return null;
+  }
+}
+
+/**
+ * Decodes UTF-8, and replaces invalid bytes with U+FFFD.
+ *
+ * @param isTruncated whether to drop an incomplete character at the end
+ */
+export function decodeUtf8Lossily(bytes: string, isTruncated: boolean): string {
+  const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
+  return decoder.decode(toByteArray(bytes), { stream: isTruncated });
+}
+
+function toByteArray(bytes: string): Uint8Array {
+  const array = new Uint8Array(bytes.length);
+  for (let at = 0; at < bytes.length; at++) array[at] = bytes.charCodeAt(at);
+  return array;
+}
+
+function toBinaryString(bytes: Uint8Array): string {
+  return Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');
+}
