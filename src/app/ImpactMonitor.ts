@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { watchSymptoms } from '../store/headline/watchSymptoms.ts';
-import { watchSafety } from '../store/headline/watchSafety.ts';
+import { watchSafety } from '../store/headline/resilienceCheck.ts';
 
 /**
  * Renders nothing. While mounted, it starts a diagnosis when the simulated clients show symptoms,

@@ -14,7 +14,7 @@ import {
   WATCHDOG_WIPE,
 } from '../../src/scenarios/replication/masters.ts';
 import type { TraceEvent, TraceKind } from '../../src/protocol/Trace.ts';
-import { comparedOutcome } from '../../src/store/headline/alternatives.ts';
+import { comparedOutcome } from '../../src/store/compare/comparisonRunner.ts';
 import { backlogSizeForPartialResync } from '../../src/charts/replication/backlogSizeForPartialResync.ts';
 import { PlayedScenario } from '../support/PlayedScenario.ts';
 

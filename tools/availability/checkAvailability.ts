@@ -5,7 +5,7 @@ import { availabilityOf, type World } from '../../src/engine/index.ts';
 import type { Availability } from '../../src/protocol/Availability.ts';
 import { hasSlots, isSentinel } from '../../src/protocol/deployment.ts';
 import type { ServerName } from '../../src/protocol/servers/serverNames.ts';
-import { checkPresent } from '../sentences/presentChecks.ts';
+import { checkPresent } from '../screen/headline/presentChecks.ts';
 import { readHeadline, type ShownHeadline } from '../screen/headline/readHeadline.ts';
 import { haltSwarm, type Halt } from '../simulation/haltSwarm.ts';
 import type { Extras } from '../simulation/withVersions.ts';

@@ -10,7 +10,7 @@ import { chooseHeadline, type Headline } from './headline.ts';
 import type { HeadlineFacts } from './HeadlineFacts.ts';
 import { isMasterUp, isUp } from './headlineNodes.ts';
 import { waitStatement } from './pendingFailover.ts';
-import { clusterWideProblem } from './problems.ts';
+import { clusterWideProblem } from './problemStatements.ts';
 import { restartNotes, type RestartNote } from './restartNotes.ts';
 import type { RolloutReport } from './rolloutReport.ts';
 import type { Situation } from './Situation.ts';

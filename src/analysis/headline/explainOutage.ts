@@ -9,7 +9,7 @@ import { hasAutomaticFailover, type HeadlineFacts } from './HeadlineFacts.ts';
 import { isMasterUp, isOut, isPaused, replicaOf, syncedReplicaOf } from './headlineNodes.ts';
 import { longFullSync } from './longFullSync.ts';
 import { isBlocked, pendingFailovers, waitStatement } from './pendingFailover.ts';
-import { clusterWideProblem } from './problems.ts';
+import { clusterWideProblem } from './problemStatements.ts';
 import { restartNoteOf } from './restartNotes.ts';
 import type { Statement } from './Statement.ts';
 import { versionWarnings } from './versionWarnings.ts';

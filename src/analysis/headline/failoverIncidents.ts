@@ -5,7 +5,7 @@ import { lengthUs, outageDuringUs, outagesOf } from '../outcome.ts';
 import { hasAutomaticFailover, isClusterOkAt, type HeadlineFacts } from './HeadlineFacts.ts';
 import { isMasterUp, isOut, isUp } from './headlineNodes.ts';
 import { changedAtUs, type Incident } from './Incident.ts';
-import { failedHandover } from './problems.ts';
+import { failedHandover } from './problemStatements.ts';
 import { acceptsWrites } from './splitBrain.ts';
 import type { Statement } from './Statement.ts';
 import { noLossStatement } from './writesStatement.ts';

@@ -16,7 +16,7 @@ import { describeLatestIncident } from './latestIncident.ts';
 import { suggestionsOf } from './nextActions.ts';
 import { outageStatement } from './outageStatement.ts';
 import { describePendingFailover, pendingFailovers } from './pendingFailover.ts';
-import { clusterWideProblem } from './problems.ts';
+import { clusterWideProblem } from './problemStatements.ts';
 import { reportRollout, type RolloutReport } from './rolloutReport.ts';
 import { describeSplitBrain } from './splitBrain.ts';
 import { isTimeoutStep, type Statement, type StatementPair } from './Statement.ts';

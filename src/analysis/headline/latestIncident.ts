@@ -14,7 +14,7 @@ import {
   failedHandover,
   slotlessMaster,
   greatestDanger,
-} from './problems.ts';
+} from './problemStatements.ts';
 import type { Statement, StatementPair } from './Statement.ts';
 import { hasUnsafeState } from './toneOf.ts';
 import { noLossStatement, unsafeWritesStatement } from './writesStatement.ts';

@@ -10,7 +10,7 @@ import {
   comparisonStore,
   comparedOutcome,
   runAgain,
-} from '../../../src/store/headline/alternatives.ts';
+} from '../../../src/store/compare/comparisonRunner.ts';
 import { connectHost } from '../../../src/store/link/link.ts';
 import { runStore } from '../../../src/store/run.ts';
 import { changedOptions, sentinelOptions } from '../../../src/analysis/headline/sentinelOptions.ts';

@@ -8,7 +8,7 @@ import { forgetGathered, keepGathered, useGathered } from '../../../files/import
 import { openDialog, useLayout } from '../../../store/layout.ts';
 import { parseReplay } from '../../../formats/replay/parseReplay.ts';
 import { useRun } from '../../../store/run.ts';
-import { runAgain } from '../../../store/headline/alternatives.ts';
+import { runAgain } from '../../../store/compare/comparisonRunner.ts';
 import { NOTHING, type Gathered } from '../../../twin/texts/gather.ts';
 import { describesDeployment } from '../../../twin/plan/planOf.ts';
 import { Button } from '../../../ui/Button.tsx';

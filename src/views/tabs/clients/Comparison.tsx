@@ -9,7 +9,7 @@ import {
   type Comparison as Compared,
   type ComparedOutcome,
   type ComparedRun,
-} from '../../../store/headline/alternatives.ts';
+} from '../../../store/compare/comparisonRunner.ts';
 import { useRun } from '../../../store/run.ts';
 import styles from './Comparison.module.css';
 import { settingsText } from './settingsText.ts';

@@ -7,10 +7,10 @@ import {
   openChangeBeside,
   useComparison,
   type Change,
-} from '../../../store/headline/alternatives.ts';
+} from '../../../store/compare/comparisonRunner.ts';
 import { Button } from '../../../ui/Button.tsx';
 import styles from './Ledger.module.css';
-import { remediesFor } from './remedies.ts';
+import { remediesFor } from '../../../analysis/diagnosis/lostWriteRemedies.ts';
 import { replicasBeside } from './replicasBeside.ts';
 import { changeText } from './settingsText.ts';
 import { IconButton } from '../../../ui/IconButton.tsx';

@@ -5,7 +5,7 @@ import {
   changedDirectives,
   isSameSetup,
   type Change,
-} from '../../../store/headline/alternatives.ts';
+} from '../../../store/compare/comparisonRunner.ts';
 import { changedOptions } from '../../../analysis/headline/sentinelOptions.ts';
 import { LIBRARY_NAMES } from '../../shared/labels/libraryNames.ts';
 import { DEFAULT_SERVER, SERVER_LABELS } from '../../../protocol/servers/serverNames.ts';

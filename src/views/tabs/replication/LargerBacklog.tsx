@@ -6,7 +6,7 @@ import {
   isSameSetup,
   reopen,
   useComparison,
-} from '../../../store/headline/alternatives.ts';
+} from '../../../store/compare/comparisonRunner.ts';
 import { useRun } from '../../../store/run.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { backlogSizeForPartialResync } from '../../../charts/replication/backlogSizeForPartialResync.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { expandSetup } from '../../../../src/formats/setup/expandSetup.ts';
 import { DEFAULT_SETUP } from '../../../../src/formats/setup/defaultSetup.ts';
 import { SENTINEL_SETUP } from '../../../../src/formats/setup/sentinelSetup.ts';
-import { remediesFor } from '../../../../src/views/tabs/clients/remedies.ts';
+import { remediesFor } from '../../../../src/analysis/diagnosis/lostWriteRemedies.ts';
 import { replicasBeside } from '../../../../src/views/tabs/clients/replicasBeside.ts';
 
 const { workload } = DEFAULT_SETUP;

@@ -4,11 +4,11 @@
 import type { Statement } from '../../src/analysis/headline/Statement.ts';
 import type { RunSummary } from '../../src/protocol/Summary.ts';
 import { probeShards, type Probe } from '../availability/probeShards.ts';
-import { RecordedRun, SPARSE_CHECKPOINT_US } from '../screen/evidence/RecordedRun.ts';
-import { evidenceOf, kindOf, wrongStatement } from '../screen/headline/judgeStatement.ts';
-import { readHeadline, type ShownHeadline } from '../screen/headline/readHeadline.ts';
-import type { Evidence } from '../screen/headline/StatementClaim.ts';
-import type { Verdict } from '../screen/Judgement.ts';
+import { RecordedRun, SPARSE_CHECKPOINT_US } from './evidence/RecordedRun.ts';
+import { evidenceOf, kindOf, wrongStatement } from './headline/judgeStatement.ts';
+import { readHeadline, type ShownHeadline } from './headline/readHeadline.ts';
+import type { Evidence } from './headline/StatementClaim.ts';
+import type { Verdict } from './Judgement.ts';
 import { drawMoments } from '../simulation/haltSwarm.ts';
 import { withIds } from '../simulation/repairSlots.ts';
 import { withPasswords, withSlowNetwork } from '../simulation/drawFaults.ts';
@@ -18,7 +18,7 @@ import { drawStrain } from '../simulation/drawStrain.ts';
 import { drawSwarm, type Swarm } from '../simulation/drawSwarm.ts';
 import { drawTrees } from '../simulation/drawTrees.ts';
 import { checkDiagnosis, unservedSlots } from './checkDiagnosis.ts';
-import { checkPresent, pageHeadline } from './presentChecks.ts';
+import { checkPresent, pageHeadline } from './headline/presentChecks.ts';
 import type { ServerName } from '../../src/protocol/servers/serverNames.ts';
 import { onServer } from '../simulation/onServer.ts';
 

@@ -2,14 +2,14 @@
  * Checks that the headline and EXPLAIN begin with any outage, and never show health while a shard is
  * unavailable, an outage is ongoing, or writes are lost or at risk.
  */
-import { toneOf } from '../../src/analysis/headline/toneOf.ts';
-import { formatInteger } from '../../src/charts/formatQuantity.ts';
-import { explainWords } from '../../src/sentences/explainWords.ts';
-import { castOf } from '../../src/sentences/headline/Cast.ts';
-import { formatHeadline } from '../../src/sentences/headline/headlineWords.ts';
-import { nodeEnglish } from '../../src/sentences/nodeEnglish.ts';
-import { wrongLength } from '../screen/headline/judgeHeadline.ts';
-import type { ShownHeadline } from '../screen/headline/readHeadline.ts';
+import { toneOf } from '../../../src/analysis/headline/toneOf.ts';
+import { formatInteger } from '../../../src/charts/formatQuantity.ts';
+import { explainWords } from '../../../src/sentences/explainWords.ts';
+import { castOf } from '../../../src/sentences/headline/Cast.ts';
+import { formatHeadline } from '../../../src/sentences/headline/headlineWords.ts';
+import { nodeEnglish } from '../../../src/sentences/nodeEnglish.ts';
+import { wrongLength } from './judgeHeadline.ts';
+import type { ShownHeadline } from './readHeadline.ts';
 
 const HEALTHY = /network links are up|no outage|still serves|still available/;
 const UNAVAILABLE =

@@ -7,18 +7,15 @@
  * minority stops after a node timeout; with min-replicas-to-write it stops when no replica has
  * responded for max-lag.
  */
-import type { RunSetup } from '../../../protocol/RunSetup.ts';
+import type { RunSetup } from '../../protocol/RunSetup.ts';
 import {
   DEFAULT_NODE_TIMEOUT_MS,
   isSentinel,
   holdsData,
   hasSlots,
-} from '../../../protocol/deployment.ts';
-import type { Change } from '../../../store/headline/alternatives.ts';
-import {
-  sentinelOptions,
-  type SentinelOptions,
-} from '../../../analysis/headline/sentinelOptions.ts';
+} from '../../protocol/deployment.ts';
+import type { Change } from '../../store/compare/comparisonRunner.ts';
+import { sentinelOptions, type SentinelOptions } from '../headline/sentinelOptions.ts';
 
 /**
  * The shortest timeout to suggest. A shorter timeout would save few writes and cause unnecessary

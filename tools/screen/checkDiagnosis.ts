@@ -1,8 +1,8 @@
 /** Checks a diagnosis by applying its advice to the run and waiting as long as it predicts. */
 import { serviceOf } from '../../src/analysis/serviceOf.ts';
 import { engineApi } from '../../src/engine/engineApi.ts';
-import { diagnosisOf } from '../screen/diagnosisOf.ts';
-import type { RecordedRun } from '../screen/evidence/RecordedRun.ts';
+import { diagnosisOf } from './diagnosisOf.ts';
+import type { RecordedRun } from './evidence/RecordedRun.ts';
 
 /** Extra time that the recovery may take beyond what the diagnosis predicted. */
 const GRACE_US = 5_000_000;

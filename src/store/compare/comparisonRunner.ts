@@ -24,7 +24,7 @@ import {
 } from '../../analysis/headline/sentinelOptions.ts';
 import { outageDuringUs, outcomeOf } from '../../analysis/outcome.ts';
 import { adaptInputs } from '../../analysis/compare/adaptInputs.ts';
-import { openPair } from '../compare/compare.ts';
+import { openPair } from './compare.ts';
 
 /**
  * The settings that an alternative run changes. All other settings are the same as in the baseline
