@@ -48,6 +48,7 @@
 import { availableParallelism } from 'node:os';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
 import type { RunGenerator } from './screen/drawScreenRun.ts';
+import { drawHeadlineRun } from './simulation/drawHeadlineRun.ts';
 import { drawMoved, drawOperated } from './simulation/drawOperated.ts';
 import { drawSwarm, type Swarm } from './simulation/drawSwarm.ts';
 import { drawSentinels } from './simulation/drawSentinels.ts';
@@ -61,7 +62,7 @@ import type { Tally } from './simulation/Tally.ts';
 import { onServer } from './simulation/onServer.ts';
 import { SERVER_NAMES, type ServerName } from '../src/protocol/servers/serverNames.ts';
 import { readOptions, type OptionSpec } from '../src/cli/arguments.mjs';
-import { checkWords, drawHeadlineRun, type WordsResult } from './screen/checkWords.ts';
+import { checkWords, type WordsResult } from './screen/checkWords.ts';
 import { WordsTally } from './screen/WordsTally.ts';
 import { withNewerFeatures } from './simulation/withNewerFeatures.ts';
 import type { Extras } from './simulation/withVersions.ts';

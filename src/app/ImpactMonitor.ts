@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { watchSymptoms } from '../store/headline/watchSymptoms.ts';
-import { watchSafety } from '../store/headline/resilienceCheck.ts';
+import { watchResilience } from '../store/headline/resilienceCheck.ts';
 
 /**
  * Renders nothing. While mounted, it starts a diagnosis when the simulated clients show symptoms,
@@ -8,6 +8,6 @@ import { watchSafety } from '../store/headline/resilienceCheck.ts';
  */
 export function ImpactMonitor(): null {
   useEffect(watchSymptoms, []);
-  useEffect(watchSafety, []);
+  useEffect(watchResilience, []);
   return null;
 }

@@ -2,6 +2,7 @@
  * Puts a deployment's state, its causes and the tested remedies into words, for output outside the
  * page. The sentences are those of the page's headline and Diagnosis view.
  */
+import { hasOnlyLossyRemedies, recommendedRemedy } from '../analysis/headline/predictions.ts';
 import { unreachable } from '../base/assert.ts';
 import { formatDuration } from '../charts/time/formatTime.ts';
 import {
@@ -9,7 +10,6 @@ import {
   factsOfSituation,
   type CurrentProblem,
 } from '../analysis/headline/currentProblems.ts';
-import { hasOnlyLossyRemedies, recommendedRemedy } from '../analysis/headline/findings.ts';
 import { otherStatements } from '../analysis/headline/otherStatements.ts';
 import type { RolloutReport } from '../analysis/headline/rolloutReport.ts';
 import type { Statement } from '../analysis/headline/Statement.ts';

@@ -9,13 +9,13 @@ import type { WorkloadSetup } from '../../src/protocol/RunSetup.ts';
 import type { ServerName } from '../../src/protocol/servers/serverNames.ts';
 import type { TimedInput, WorldInput } from '../../src/protocol/WorldInput.ts';
 import { adding, randomSourceOf, withPasswords } from '../simulation/drawFaults.ts';
+import { drawInRotation, type SwarmGenerator } from '../simulation/drawInRotation.ts';
 import { drawMoved, drawOperated } from '../simulation/drawOperated.ts';
 import { drawSentinels } from '../simulation/drawSentinels.ts';
 import { drawStrain } from '../simulation/drawStrain.ts';
 import { drawSwarm, type Swarm } from '../simulation/drawSwarm.ts';
 import { drawTrees } from '../simulation/drawTrees.ts';
 import { drawMoments } from '../simulation/haltSwarm.ts';
-import { onServer } from '../simulation/onServer.ts';
 import { below, chance, pick, type RandomSource } from '../simulation/RandomSource.ts';
 import { withNewerFeatures } from '../simulation/withNewerFeatures.ts';
 import { withSupervisor } from '../simulation/withSupervisor.ts';
@@ -23,7 +23,7 @@ import { withVersions, type Extras } from '../simulation/withVersions.ts';
 import { serversOfSeed } from '../simulation/drawServer.ts';
 
 /** Their number is not a multiple of the number of servers, so that every pair occurs. */
-const GENERATORS: readonly ((seed: number, server?: ServerName) => Swarm)[] = [
+const GENERATORS: readonly SwarmGenerator[] = [
   drawOperated,
   drawSentinels,
   drawTrees,
@@ -78,8 +78,7 @@ export function drawAvailabilityRun(
 ): Swarm {
   const servers = serversOfSeed(seed);
   const server = wanted ?? servers[seed % servers.length];
-  const draw = GENERATORS[seed % GENERATORS.length] ?? drawOperated;
-  const plain = withNewerFeatures(onServer(draw(seed, server), server));
+  const plain = withNewerFeatures(drawInRotation(GENERATORS, seed, server));
   const watched = isSupervised ? withSupervisor(plain) : plain;
   const drawn = changesVersions ? withVersions(watched) : watched;
   const random = randomSourceOf(drawn, 'availability');

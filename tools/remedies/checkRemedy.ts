@@ -4,8 +4,11 @@
  * with the diagnosis, take none of its shortcuts, and last longer than its what-if simulations.
  */
 import { diagnose } from '../../src/analysis/diagnosis/diagnose.ts';
+import {
+  hasOnlyLossyRemedies,
+  recommendedRemedy,
+} from '../../src/analysis/headline/predictions.ts';
 import { finish, Sandbox } from '../../src/analysis/Sandbox.ts';
-import { hasOnlyLossyRemedies, recommendedRemedy } from '../../src/analysis/headline/findings.ts';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import type { Mode } from '../../src/protocol/deployment.ts';
 import type { Diagnosis, RemedyResult } from '../../src/protocol/Diagnosis.ts';

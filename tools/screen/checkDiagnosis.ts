@@ -16,7 +16,7 @@ export function checkDiagnosis(run: RecordedRun): string | null | undefined {
   if (symptom === null)
     return unservedSlots(run) > 0 ? `${unservedSlots(run)} slots are not served` : null;
   if (symptom.kind !== 'unserved') return undefined;
-  if (passesAfterUs >= 0) return leftAfter(run.later(passesAfterUs + GRACE_US), 'waiting');
+  if (passesAfterUs >= 0) return checkRecovery(run.later(passesAfterUs + GRACE_US), 'waiting');
   const [best] = trials;
   if (best?.helps !== true) return undefined;
   const { inputs, secondStep, servedAfterUs } = best;
@@ -26,10 +26,10 @@ export function checkDiagnosis(run: RecordedRun): string | null | undefined {
       : run
           .later(secondStep.afterUs, ...inputs)
           .later(Math.max(0, servedAfterUs - secondStep.afterUs) + GRACE_US, ...secondStep.inputs);
-  return leftAfter(after, JSON.stringify(best.remedy));
+  return checkRecovery(after, JSON.stringify(best.remedy));
 }
 
-function leftAfter(run: RecordedRun, remedy: string): string | null {
+function checkRecovery(run: RecordedRun, remedy: string): string | null {
   const left = unservedSlots(run);
   return left === 0 ? null : `after ${remedy}, ${left} slots are still not served`;
 }

@@ -4,6 +4,7 @@
 import type { Statement } from '../../src/analysis/headline/Statement.ts';
 import type { RunSummary } from '../../src/protocol/Summary.ts';
 import { probeShards, type Probe } from '../availability/probeShards.ts';
+import { drawHeadlineRun } from '../simulation/drawHeadlineRun.ts';
 import { RecordedRun, SPARSE_CHECKPOINT_US } from './evidence/RecordedRun.ts';
 import { evidenceOf, kindOf, wrongStatement } from './headline/judgeStatement.ts';
 import { readHeadline, type ShownHeadline } from './headline/readHeadline.ts';
@@ -11,16 +12,10 @@ import type { Evidence } from './headline/StatementClaim.ts';
 import type { Verdict } from './Judgement.ts';
 import { drawMoments } from '../simulation/haltSwarm.ts';
 import { withIds } from '../simulation/repairSlots.ts';
-import { withPasswords, withSlowNetwork } from '../simulation/drawFaults.ts';
-import { drawOperated } from '../simulation/drawOperated.ts';
-import { drawSentinels } from '../simulation/drawSentinels.ts';
-import { drawStrain } from '../simulation/drawStrain.ts';
-import { drawSwarm, type Swarm } from '../simulation/drawSwarm.ts';
-import { drawTrees } from '../simulation/drawTrees.ts';
+import type { Swarm } from '../simulation/drawSwarm.ts';
 import { checkDiagnosis, unservedSlots } from './checkDiagnosis.ts';
 import { checkPresent, pageHeadline } from './headline/presentChecks.ts';
 import type { ServerName } from '../../src/protocol/servers/serverNames.ts';
-import { onServer } from '../simulation/onServer.ts';
 
 export interface WordsResult {
   readonly seed: number;
@@ -52,30 +47,6 @@ const DIAGNOSIS = 'diagnosis';
  */
 const PROPAGATION_US = 500_000;
 
-/** The generators of random runs. The seed selects one of them, in round-robin order. */
-const GENERATORS: readonly ((seed: number, server?: ServerName) => Swarm)[] = [
-  drawOperated,
-  (seed) => drawSwarm(seed),
-  drawSentinels,
-  (seed) => drawSwarm(seed, true),
-  drawStrain,
-  drawTrees,
-];
-
-/** Out of every thirteen runs, two also get password faults and one gets a slow network. */
-const EXTRA_FAULTS_EVERY = 13;
-const EXTRA_FAULTS: Readonly<Record<number, (swarm: Swarm) => Swarm>> = {
-  0: withPasswords,
-  4: withPasswords,
-  11: withSlowNetwork,
-};
-
-export function drawHeadlineRun(seed: number, server?: ServerName): Swarm {
-  const draw = GENERATORS[seed % GENERATORS.length] ?? drawOperated;
-  const swarm = onServer(draw(seed, server), server);
-  return EXTRA_FAULTS[seed % EXTRA_FAULTS_EVERY]?.(swarm) ?? swarm;
-}
-
 interface WordsOptions {
   readonly halts?: number;
   /** Whether to also test the diagnosis's advice, which takes most of the time. */
@@ -91,7 +62,7 @@ export function checkWords(
   const result = { seed, checked: [] as string[], unchecked: [] as string[] };
   const wrong: WrongSentence[] = [];
   let isDiagnosed = !diagnoses;
-  for (const run of pausesOf(swarm, drawMoments(swarm, halts))) {
+  for (const run of runToEachMoment(swarm, drawMoments(swarm, halts))) {
     const shown = readHeadline(run);
     const note = (code: string, why: Verdict | undefined, sentence = pageHeadline(shown)): void => {
       if (typeof why === 'string') wrong.push({ atUs: run.nowUs, code, sentence, why });
@@ -114,7 +85,10 @@ export function checkWords(
   return { ...result, wrong };
 }
 
-function* pausesOf({ setup, inputs }: Swarm, moments: readonly number[]): Generator<RecordedRun> {
+function* runToEachMoment(
+  { setup, inputs }: Swarm,
+  moments: readonly number[],
+): Generator<RecordedRun> {
   const run = new RecordedRun(setup);
   const waiting = [...inputs];
   for (const momentUs of moments) {
@@ -132,6 +106,8 @@ function statementsOf({ headline }: ShownHeadline): readonly Statement[] {
 }
 
 /**
+ * Returns evidence that takes write counts from the ledger, and also probes each shard as a client.
+ *
  * These workloads overwrite their keys, so the stored keys do not show what became of a write, and
  * `--writes` checks the counts instead. The runs also have slow commands, passwords and open slots,
  * which only a client with a real connection meets.

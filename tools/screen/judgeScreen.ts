@@ -1,6 +1,5 @@
 /** Reads the page of a paused run in both languages, and judges all that it shows. */
-import { isRepair } from '../../src/analysis/headline/repairs.ts';
-import { repairButtons, type RepairButton } from '../../src/analysis/headline/repairButtons.ts';
+import { isRepair, repairButtons, type RepairButton } from '../../src/analysis/headline/repairs.ts';
 import type { T } from '../../src/i18n/translate.ts';
 import type { Diagnosis } from '../../src/protocol/Diagnosis.ts';
 import type { RunSummary } from '../../src/protocol/Summary.ts';

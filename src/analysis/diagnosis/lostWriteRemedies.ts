@@ -14,7 +14,7 @@ import {
   holdsData,
   hasSlots,
 } from '../../protocol/deployment.ts';
-import type { Change } from '../../store/compare/comparisonRunner.ts';
+import type { SetupChange } from '../compare/SetupChange.ts';
 import { sentinelOptions, type SentinelOptions } from '../headline/sentinelOptions.ts';
 
 /**
@@ -44,29 +44,30 @@ type Setup = Pick<RunSetup, 'config' | 'workload' | 'processes'>;
 
 /**
  * @param setup the current setup, whose existing settings are not suggested again
- * @param beside the number of replicas that stayed on the old master's side of a partition
+ * @param replicasWithMaster the number of replicas that stayed on the old master's side of a partition
  */
-export function remediesFor(
+export function lostWriteRemedies(
   reasons: readonly string[],
   setup: Setup,
-  beside = 0,
-): readonly Change[] {
+  replicasWithMaster = 0,
+): readonly SetupChange[] {
   // If no failover was involved and the server lost the writes itself, only persistence settings
   // can help.
-  if (reasons.length > 0 && reasons.every((reason) => reason === 'notOnDisk')) return byDisk(setup);
+  if (reasons.length > 0 && reasons.every((reason) => reason === 'notOnDisk'))
+    return suggestFsync(setup);
   if (reasons.length > 0 && reasons.every((reason) => reason === 'notPersisted'))
     return [{ config: { appendonly: 'yes', appendfsync: 'always' } }];
   const { workload } = setup;
   const isByFormer = reasons.some((reason) => BY_FORMER_MASTER.has(reason));
   const options = sentinelOptions(setup);
-  const remedies: Change[] = [
-    ...(isByFormer ? byReplicas(setup, beside) : []),
-    ...(options === null ? [] : bySentinels(options, setup)),
-    ...(isByFormer ? byNodes(setup) : []),
+  const remedies: SetupChange[] = [
+    ...(isByFormer ? suggestMinReplicas(setup, replicasWithMaster) : []),
+    ...(options === null ? [] : suggestSentinelOptions(options, setup)),
+    ...(isByFormer ? suggestNodeTimeout(setup) : []),
   ];
   // WAIT does not help if a replica is on the master's side of the partition, because that replica
   // acknowledges writes that are then lost on both nodes.
-  if (workload.waitMs === undefined && beside === 0)
+  if (workload.waitMs === undefined && replicasWithMaster === 0)
     remedies.push({ workload: { waitMs: WAIT_MS } });
   if (workload.timeoutMs === undefined)
     remedies.push({ workload: { timeoutMs: CLIENT_TIMEOUT_MS } });
@@ -77,15 +78,18 @@ export function remediesFor(
  * Suggests a min-replicas-to-write that is higher than the number of replicas on the partitioned
  * master's side.
  */
-function byReplicas({ config, processes }: Setup, beside: number): readonly Change[] {
-  const wanted = beside + 1;
+function suggestMinReplicas(
+  { config, processes }: Setup,
+  replicasWithMaster: number,
+): readonly SetupChange[] {
+  const wanted = replicasWithMaster + 1;
   const replicas = processes.filter((one) => holdsData(one) && one.shard === 0).length - 1;
   const isSet = Number(config['min-replicas-to-write'] ?? 0) >= wanted;
-  if (isSet || (beside > 0 && wanted > replicas)) return [];
+  if (isSet || (replicasWithMaster > 0 && wanted > replicas)) return [];
   return [{ config: { 'min-replicas-to-write': String(wanted), 'min-replicas-max-lag': '1' } }];
 }
 
-function byNodes(setup: Setup): readonly Change[] {
+function suggestNodeTimeout(setup: Setup): readonly SetupChange[] {
   const timeoutMs = Number(setup.config['cluster-node-timeout'] ?? DEFAULT_NODE_TIMEOUT_MS);
   if (!hasSlots(setup) || timeoutMs <= TIMEOUT_MIN_MS) return [];
   const shorterMs = Math.max(TIMEOUT_MIN_MS, Math.round(timeoutMs / 2));
@@ -93,7 +97,7 @@ function byNodes(setup: Setup): readonly Change[] {
 }
 
 /** Suggests `appendfsync always`, which makes each write durable before it is acknowledged. */
-function byDisk({ config }: Setup): readonly Change[] {
+function suggestFsync({ config }: Setup): readonly SetupChange[] {
   return config['appendfsync'] === 'always' ? [] : [{ config: { appendfsync: 'always' } }];
 }
 
@@ -101,10 +105,10 @@ function byDisk({ config }: Setup): readonly Change[] {
  * Suggests changes to the Sentinel settings down-after-milliseconds, quorum and parallel-syncs.
  * These settings also affect the length of the longest outage.
  */
-function bySentinels(
+function suggestSentinelOptions(
   options: Required<SentinelOptions>,
   { processes, workload }: Setup,
-): readonly Change[] {
+): readonly SetupChange[] {
   const count = processes.filter(isSentinel).length;
   const majority = Math.floor(count / 2) + 1;
   // Count the replicas that must resync after a failover, which excludes the promoted replica and
@@ -112,7 +116,7 @@ function bySentinels(
   const followers = processes.filter((one) => holdsData(one) && one.shard === 0).length - 2;
   const downAfterMs = options['down-after-milliseconds'];
   const shorterMs = Math.max(TIMEOUT_MIN_MS, Math.round(downAfterMs / 2));
-  const changes: Change[] = [];
+  const changes: SetupChange[] = [];
   if (workload.fixedAddress) changes.push({ asksSentinels: true });
   if (shorterMs < downAfterMs)
     changes.push({ sentinels: { 'down-after-milliseconds': shorterMs } });

@@ -5,11 +5,11 @@ import { downtimeOf, isClusterDown } from './downtime.ts';
 import { reasonStatement } from './explainOutage.ts';
 import { exposedMasters } from './exposedMasters.ts';
 import { faultKindIn } from './faultKindIn.ts';
-import { isLasting, needsRemedy } from './findings.ts';
 import { chooseHeadline, type Headline } from './headline.ts';
 import type { HeadlineFacts } from './HeadlineFacts.ts';
 import { isMasterUp, isUp } from './headlineNodes.ts';
 import { waitStatement } from './pendingFailover.ts';
+import { hasLastingSymptom, needsRemedy } from './predictions.ts';
 import { clusterWideProblem } from './problemStatements.ts';
 import { restartNotes, type RestartNote } from './restartNotes.ts';
 import type { RolloutReport } from './rolloutReport.ts';
@@ -72,7 +72,8 @@ export function factsOfSituation(situation: Situation): HeadlineFacts {
   return {
     ...situation,
     ...faultKindIn([], summary),
-    // The page introduces a run that has had no fault. Here it gets the sentence for its state.
+    // Before the first fault, the page's headline is an introduction. This flag skips it, because
+    // output outside the page must always describe the deployment's state.
     wasBroken: true,
     isCluster: summary.slots !== undefined,
     isScripted: false,
@@ -168,7 +169,7 @@ function problemOfCause(cause: ActiveCause, { versionWarnings }: Headline): Curr
 }
 
 function lastingSymptom(diagnosis: Diagnosis | null): readonly CurrentProblem[] {
-  if (diagnosis === null || !isLasting(diagnosis)) return [];
+  if (diagnosis === null || !hasLastingSymptom(diagnosis)) return [];
   const severity = needsRemedy(diagnosis) ? 'error' : 'warning';
   return [{ code: 'diagnosis', severity, kind: 'diagnosis', diagnosis }];
 }

@@ -13,14 +13,13 @@ import type { FormStep } from './formCommands.ts';
 import type { HeadlineFacts } from './HeadlineFacts.ts';
 import { isOut } from './headlineNodes.ts';
 import { describeLatestIncident } from './latestIncident.ts';
-import { suggestionsOf } from './nextActions.ts';
 import { outageStatement } from './outageStatement.ts';
 import { describePendingFailover, pendingFailovers } from './pendingFailover.ts';
 import { clusterWideProblem } from './problemStatements.ts';
 import { reportRollout, type RolloutReport } from './rolloutReport.ts';
-import { describeSplitBrain } from './splitBrain.ts';
+import { splitBrainStatements } from './splitBrain.ts';
 import { isTimeoutStep, type Statement, type StatementPair } from './Statement.ts';
-import type { Suggestion } from './suggestions.ts';
+import { chooseSuggestions, type Suggestion } from './suggestions.ts';
 import { versionWarnings, type VersionWarning } from './versionWarnings.ts';
 
 export interface Headline {
@@ -60,7 +59,7 @@ export function chooseHeadline(facts: HeadlineFacts): Headline {
   return {
     ...NO_HEADLINE,
     ...withoutRepeatedReason(chooseStatements(facts)),
-    offers: suggestionsOf(facts, failover),
+    offers: chooseSuggestions(facts, failover),
     failover,
     rollout: reportRollout(facts),
     hazards: summary.hazards ?? [],
@@ -70,7 +69,7 @@ export function chooseHeadline(facts: HeadlineFacts): Headline {
 
 function chooseStatements(facts: HeadlineFacts): StatementPair | null {
   const downtime = downtimeOf(facts.summary);
-  const split = describeSplitBrain(facts);
+  const split = splitBrainStatements(facts);
   if (downtime !== null && downtime.kind !== 'starting')
     return describeOutage(facts, downtime, split);
   const problem = clusterWideProblem(facts);

@@ -14,7 +14,10 @@ const CLUSTER_WIDE: ReadonlySet<ActiveCause['stops']> = new Set([
   'agreement',
 ]);
 
-/** A problem such as a timeout that is too short. It precedes failovers, because it explains them. */
+/**
+ * Returns a problem of the whole deployment, such as a timeout that is too short. The headline
+ * reports it in preference to a failover, because it explains the failover.
+ */
 export function clusterWideProblem({ summary }: HeadlineFacts): Statement | null {
   const cause = summary.causes.find(({ stops }) => CLUSTER_WIDE.has(stops));
   return cause === undefined ? null : { kind: 'cause', cause };
@@ -35,7 +38,7 @@ export function activeProblem(facts: HeadlineFacts): Statement | null {
   return warning === undefined ? { kind: 'cause', cause } : { kind: 'version', warning };
 }
 
-/** A manual failover that timed out, and after which the roles have not changed. */
+/** Reports a manual failover that timed out, and after which the roles have not changed. */
 export function failedHandover({ summary }: HeadlineFacts): Statement | null {
   const cause = summary.causes.find(({ stops }) => stops === 'handover');
   return cause === undefined ? null : { kind: 'cause', cause };
@@ -53,7 +56,7 @@ export function dataWarning(facts: HeadlineFacts): Statement | null {
 
 /** Returns the worst result that the failure of a master would have now, or null if none is known. */
 export function greatestDanger({ summary }: HeadlineFacts): Statement | null {
-  // A shard that was built without a replica is not a result of any fault.
+  // Skip shards that were deployed without a replica, because no fault caused their risk.
   const hasSiblings = (node: number): boolean =>
     (summary.shards[summary.nodes[node]?.shard ?? -1]?.nodes.length ?? 0) > 1;
   const exposed = exposedMasters(summary).find(({ masters }) => masters.some(hasSiblings));

@@ -8,7 +8,7 @@ import { isBlocked, pendingFailovers, waitStatement } from './pendingFailover.ts
 import type { Statement, StatementPair } from './Statement.ts';
 import { unsafeWritesStatement } from './writesStatement.ts';
 
-export function describeSplitBrain(facts: HeadlineFacts): StatementPair | null {
+export function splitBrainStatements(facts: HeadlineFacts): StatementPair | null {
   const { summary } = facts;
   const claimants = summary.hazards?.find(({ id }) => id === 'rivalMasters')?.nodes ?? [];
   const masters = claimants.filter((node) => acceptsWrites(facts, node));

@@ -1,9 +1,17 @@
-/** The actions that the UI's status headline can suggest as the user's next step. */
+/** Chooses the actions that the headline suggests as the user's next step. */
 import type { FaultAction } from '../../protocol/faults/faults.table.ts';
 import { ProcessState } from '../../protocol/Frame.ts';
+import { hasPartition } from '../../protocol/network/Reachability.ts';
+import { nodesAtRisk } from '../../protocol/servers/nodesAtRisk.ts';
+import type { FailoverPhases } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
+import { ongoingOutage } from './downtime.ts';
 import type { FormStep } from './formCommands.ts';
-import type { HeadlineNode } from './headlineNodes.ts';
+import type { HeadlineFacts } from './HeadlineFacts.ts';
+import { isMasterUp, isOut, isUp, type HeadlineNode } from './headlineNodes.ts';
+import { migrationStatement } from './moveHeadline.ts';
+import { reportRollout } from './rolloutReport.ts';
+import { hasUnsafeState } from './toneOf.ts';
 
 /** A suggested action: a fault, one or more commands, or opening an explanation. */
 export type SuggestedAction =
@@ -19,9 +27,129 @@ export interface Suggestion {
 }
 
 /** Suggests the action that gets a node running again. */
-export function bringBack(nodes: readonly HeadlineNode[], node: NodeIndex): Suggestion | null {
+function suggestRestoring(nodes: readonly HeadlineNode[], node: NodeIndex): Suggestion | null {
   const state = nodes[node]?.state;
   if (state === ProcessState.killed) return { action: 'restart', node };
   if (state === ProcessState.paused) return { action: 'resume', node };
   return state === ProcessState.powerCut ? { action: 'powerOn', node } : null;
+}
+
+/**
+ * Suggests the next fault to inject or undo. Commands and settings are not suggested here; they
+ * come from `analysis/diagnosis`. Nothing is suggested during a failover, so that the user can
+ * watch it.
+ */
+export function chooseSuggestions(
+  facts: HeadlineFacts,
+  failover: FailoverPhases | null,
+): readonly Suggestion[] {
+  const why: readonly Suggestion[] =
+    facts.summary.ledger.lost > 0 ? [{ action: 'why', node: -1 }] : [];
+  const isInProgress = failover?.outcome === 'running' && !isStuck(failover);
+  if (facts.isScripted || isInProgress) return why;
+  const move = migrationStatement(facts.summary.operators, facts.summary.openSlots);
+  // Suggest no fault during a slot migration, so that the user can watch it. For a slot that is
+  // stuck in migration, suggest opening the panel that repairs it.
+  if (move?.kind === 'moving') return why;
+  if (move !== null) return [...why, { action: 'openSlot', node: -1 }];
+  if (isViewWrong(facts)) return why;
+  const missing = suggestUnblockingFailover(facts, failover);
+  const next =
+    suggestRepair(facts, failover) ?? (isFailingOrUnsafe(facts) ? null : suggestNextFault(facts));
+  const offers = [missing, next].filter((offer) => offer !== null);
+  return [...why, ...offers.filter((offer) => isUseful(offer, facts))];
+}
+
+/**
+ * A restart is useless if a supervisor is about to do it, or if the node cannot read its files and
+ * would exit again. No fault is suggested while the headline reports a rollout.
+ */
+function isUseful({ action, node }: Suggestion, facts: HeadlineFacts): boolean {
+  const { supervisor, versions } = facts.summary;
+  if (action === 'kill' || action === 'isolate') return reportRollout(facts) === null;
+  if (action !== 'restart') return true;
+  const phase = supervisor?.containers[node]?.phase ?? 'stopped';
+  return phase === 'stopped' && !nodesAtRisk(versions, 'cannotStart').includes(node);
+}
+
+/**
+ * Whether nodes wrongly consider their peers down, because a timeout is too short or the peers'
+ * addresses are outdated. In these cases only the diagnosis can find a remedy.
+ */
+function isViewWrong({ summary }: HeadlineFacts): boolean {
+  return summary.causes.some(({ id, stops }) => stops === 'trust' || id === 'peersMoved');
+}
+
+/**
+ * Whether clients are failing or the deployment is unsafe, although its nodes are running.
+ * Suggesting another fault would not be useful then.
+ */
+function isFailingOrUnsafe({ summary }: HeadlineFacts): boolean {
+  return (
+    ongoingOutage(summary.availability) !== null ||
+    hasUnsafeState(summary) ||
+    summary.causes.some(
+      ({ id, stops }) => stops === 'program' || stops === 'redirect' || id === 'filesGone',
+    )
+  );
+}
+
+function isStuck({ waitingFor }: FailoverPhases): boolean {
+  return waitingFor?.kind === 'blocked' || waitingFor?.kind === 'retry';
+}
+
+/** Suggests restoring a Sentinel or replica whose absence blocks the Sentinel failover. */
+function suggestUnblockingFailover(
+  { nodes }: HeadlineFacts,
+  last: FailoverPhases | null,
+): Suggestion | null {
+  return last?.by === 'sentinels' ? suggestRestoring(nodes, last.waitingFor?.missing ?? -1) : null;
+}
+
+/**
+ * Suggests restoring nodes first, starting with the failed master, and then healing the network. A
+ * partition that keeps two masters apart comes before both.
+ */
+function suggestRepair(
+  { nodes, summary }: HeadlineFacts,
+  failover: FailoverPhases | null,
+): Suggestion | null {
+  const isSplit = summary.hazards?.some(({ id }) => id === 'rivalMasters') === true;
+  if (isSplit && hasPartition(summary.reachability)) return { action: 'heal', node: -1 };
+  const isMasterOut = isOut(nodes[failover?.master ?? -1]?.state ?? ProcessState.up);
+  const node = isMasterOut
+    ? (failover?.master ?? -1)
+    : nodes.findIndex(({ state }) => isOut(state));
+  const back = suggestRestoring(nodes, node);
+  if (back !== null) return back;
+  return summary.faults.length > 0 ? { action: 'heal', node: -1 } : null;
+}
+
+/**
+ * Suggests the next fault to try: first killing a master, and then partitioning a master to
+ * demonstrate lost writes.
+ */
+function suggestNextFault({
+  nodes,
+  selected,
+  wasBroken,
+  wasCut,
+  isCluster,
+}: HeadlineFacts): Suggestion | null {
+  if (nodes.some(({ state }) => state === ProcessState.starting)) return null;
+  if (!wasBroken) {
+    // Skip masters without slots, whose failure has no effect and triggers no failover.
+    const isServingMaster = (one: HeadlineNode | undefined): boolean =>
+      isMasterUp(one) && (!isCluster || (one?.slots ?? 0) > 0);
+    const node = isServingMaster(nodes[selected ?? -1])
+      ? (selected ?? -1)
+      : nodes.findIndex(isServingMaster);
+    return node < 0 ? null : { action: 'kill', node };
+  }
+  if (wasCut || !isCluster) return null;
+  const followed = nodes.findIndex(
+    (one, at) => isMasterUp(one) && nodes.some(({ master, state }) => master === at && isUp(state)),
+  );
+  const masters = nodes.filter(isMasterUp).length;
+  return followed < 0 || masters < 3 ? null : { action: 'isolate', node: followed };
 }

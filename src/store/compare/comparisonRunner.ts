@@ -8,9 +8,10 @@
  */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
+import { applySetupChange, type SetupChange } from '../../analysis/compare/SetupChange.ts';
 import type { CountedSetup } from '../../protocol/CountedSetup.ts';
 import { expandSetup } from '../../formats/setup/expandSetup.ts';
-import { withoutFixedAddress, type RunSetup, type WorkloadSetup } from '../../protocol/RunSetup.ts';
+import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { FailoverPhases, RunSummary } from '../../protocol/Summary.ts';
 import type { SyncVerdict } from '../../protocol/replication/StreamView.ts';
 import type { NodeIndex, TimedInput } from '../../protocol/WorldInput.ts';
@@ -18,26 +19,9 @@ import { openRun } from '../actions.ts';
 import { askHost } from '../link/link.ts';
 import { oneAtATime } from '../oneAtATime.ts';
 import { inputsOfBranch, runStore, useRun } from '../run.ts';
-import {
-  withSentinelOptions,
-  type SentinelOptions,
-} from '../../analysis/headline/sentinelOptions.ts';
 import { outageDuringUs, outcomeOf } from '../../analysis/outcome.ts';
 import { adaptInputs } from '../../analysis/compare/adaptInputs.ts';
 import { openPair } from './compare.ts';
-
-/**
- * The settings that an alternative run changes. All other settings are the same as in the baseline
- * run.
- */
-export interface Change {
-  readonly config?: Readonly<Record<string, string>>;
-  readonly workload?: Partial<WorkloadSetup>;
-  /** Options to change on all Sentinels. */
-  readonly sentinels?: SentinelOptions;
-  /** Makes clients with a fixed address discover the master through Sentinel instead. */
-  readonly asksSentinels?: true;
-}
 
 export interface ComparedOutcome {
   readonly acked: number;
@@ -108,9 +92,9 @@ function isOfOpenRun(comparison: Comparison | null): boolean {
 }
 
 /** Simulates an alternative with all of these changes applied to the baseline. */
-export function compareWith(change: Change): void {
-  const { setup } = baseline()?.tried[0] ?? {};
-  if (setup !== undefined) void compute(changed(setup, change));
+export function compareWith(change: SetupChange): void {
+  const { setup } = ensureComparison()?.tried[0] ?? {};
+  if (setup !== undefined) void simulateAndRecord(applySetupChange(setup, change));
 }
 
 /**
@@ -120,9 +104,9 @@ export function compareWith(change: Change): void {
  */
 export async function runAgain(wanted: RunSetup | CountedSetup): Promise<boolean> {
   const setup = 'topology' in wanted ? expandSetup(wanted) : wanted;
-  const comparison = baseline();
+  const comparison = ensureComparison();
   if (comparison === null || !(await reopen(comparison, setup))) return false;
-  void compute(setup);
+  void simulateAndRecord(setup);
   return true;
 }
 
@@ -135,12 +119,13 @@ export async function reopen(comparison: Comparison, setup: RunSetup): Promise<b
 }
 
 /** Shows the baseline side by side with the run that a suggested change produces. */
-export function openChangeBeside(change: Change): void {
+export function openChangeBeside(change: SetupChange): void {
   const { comparison } = comparisonStore.getState();
   const own = isOfOpenRun(comparison) ? comparison : null;
   const setup = own?.tried[0]?.setup ?? runStore.getState().setup;
   if (setup === null) return;
-  const [inputs, variant] = [own?.inputs ?? inputsOfBranch(), changed(setup, change)];
+  const inputs = own?.inputs ?? inputsOfBranch();
+  const variant = applySetupChange(setup, change);
   openPair([
     { setup, inputs },
     { setup: variant, inputs: adaptInputs(inputs, setup, variant) },
@@ -151,24 +136,11 @@ function inputsFor({ inputs, tried }: Comparison, setup: RunSetup): readonly Tim
   return adaptInputs(inputs, tried[0]?.setup ?? setup, setup);
 }
 
-function changed(setup: RunSetup, change: Change): RunSetup {
-  const { config, workload, sentinels, asksSentinels } = change;
-  return {
-    ...setup,
-    processes: sentinels ? withSentinelOptions(setup.processes, sentinels) : setup.processes,
-    config: { ...setup.config, ...config },
-    workload: {
-      ...(asksSentinels ? withoutFixedAddress(setup.workload) : setup.workload),
-      ...workload,
-    },
-  };
-}
-
 /**
  * Returns the current comparison. The open run becomes the new baseline if it is not part of the
  * comparison or has new inputs.
  */
-function baseline(): Comparison | null {
+function ensureComparison(): Comparison | null {
   const { setup, transport, generation } = runStore.getState();
   const { comparison } = comparisonStore.getState();
   if (isOfOpenRun(comparison) || setup === null) return comparison;
@@ -177,7 +149,7 @@ function baseline(): Comparison | null {
   const untilUs = Math.max(atUs, (inputs.at(-1)?.atUs ?? 0) + OBSERVED_US);
   const next = { inputs, atUs, untilUs, tried: [], generation, branch: transport.branch };
   comparisonStore.setState({ comparison: next });
-  void compute(setup);
+  void simulateAndRecord(setup);
   return comparisonStore.getState().comparison;
 }
 
@@ -189,7 +161,7 @@ function update(change: (comparison: Comparison) => Comparison): void {
 /** Alternatives are simulated one at a time, while the open run continues. */
 const inTurn = oneAtATime();
 
-async function compute(setup: RunSetup): Promise<void> {
+async function simulateAndRecord(setup: RunSetup): Promise<void> {
   const { comparison } = comparisonStore.getState();
   if (comparison === null || comparison.tried.some((one) => isSameSetup(one.setup, setup))) return;
   const { untilUs } = comparison;

@@ -1,17 +1,20 @@
-/**
- * Starts the resilience check automatically for deployments that may have a hidden single point of
- * failure, and discards the result after any action.
- */
+/** Runs the resilience check of the open run, automatically or when the user asks for it. */
 import type { RunSetup } from '../../protocol/RunSetup.ts';
+import { coverSide } from '../layout.ts';
 import { isLessonOpen, lessonStore } from '../lesson/lesson.ts';
-import { canRunWhatIfs } from '../link/requestWhatIfs.ts';
+import { canRunWhatIfs, requestWhatIfs } from '../link/requestWhatIfs.ts';
+import { notify } from '../notices.ts';
 import { historyKeyOf, inputsOfBranch, runStore, type RunState } from '../run.ts';
-import { requestResilienceReport } from './requestResilienceReport.ts';
 
-/** @returns a function that stops watching */
-export function watchSafety(): () => void {
+/**
+ * Starts the check automatically for deployments that may have a hidden single point of failure, and
+ * discards the result after any action.
+ *
+ * @returns a function that stops watching
+ */
+export function watchResilience(): () => void {
   let checkedAt = -1;
-  const look = (run: RunState, previous: RunState): void => {
+  const onRunChange = (run: RunState, previous: RunState): void => {
     if (run.resilience !== null && historyKeyOf(run) !== historyKeyOf(previous))
       runStore.setState({ resilience: null });
     if (run.generation === checkedAt || run.setup === null || run.branches.length === 0) return;
@@ -23,8 +26,8 @@ export function watchSafety(): () => void {
     if (isFree && isWanted && mayHaveSinglePointOfFailure(run.setup))
       void requestResilienceReport();
   };
-  look(runStore.getState(), runStore.getState());
-  return runStore.subscribe(look);
+  onRunChange(runStore.getState(), runStore.getState());
+  return runStore.subscribe(onRunChange);
 }
 
 /**
@@ -40,4 +43,26 @@ function mayHaveSinglePointOfFailure({ processes, network }: RunSetup): boolean 
     network.sites !== undefined ||
     new Set(processes.map(({ host }) => host)).size < processes.length
   );
+}
+
+/** Opens the resilience check panel, which analyses the current state of the run. */
+export function showResilienceCheck(): void {
+  void requestResilienceReport();
+  coverSide('safety');
+}
+
+/**
+ * Simulates the failure of each node, machine and site in copies of the open run. The result is
+ * valid until the next action.
+ */
+export async function requestResilienceReport(): Promise<void> {
+  const historyKey = historyKeyOf(runStore.getState());
+  const isCurrent = (): boolean => historyKeyOf(runStore.getState()) === historyKey;
+  runStore.setState({ resilience: 'asked' });
+  const answer = await requestWhatIfs('resilience', (report) => {
+    if (isCurrent()) runStore.setState({ resilience: report });
+  });
+  if (answer.ok || answer.error.code === 'replaced' || !isCurrent()) return;
+  runStore.setState({ resilience: null });
+  notify('problem', 'bad', { text: answer.error.text }, answer.error.text);
 }

@@ -1,4 +1,5 @@
 import { useContext } from 'react';
+import { worstSingleFailure } from '../../analysis/headline/predictions.ts';
 import { translateCode, useT } from '../../i18n/useT.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { togglePlaying } from '../../store/actions.ts';
@@ -11,7 +12,6 @@ import {
 } from '../../store/layout.ts';
 import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
 import { isClusterRun, useRun } from '../../store/run.ts';
-import { warningOf } from '../../analysis/headline/findings.ts';
 import { isRepair } from '../../analysis/headline/repairs.ts';
 import { useSlowMotion } from '../../store/time/slowMotion.ts';
 import { useIsNarrow, useMedia } from '../../ui/useMedia.ts';
@@ -137,7 +137,7 @@ function HeadlineSentence() {
   const isDiagnosed =
     useRun(({ diagnosis }) => diagnosis !== null) && headline.lead?.kind !== 'forming';
   const isInLesson = useLesson(isLessonOpen);
-  const hasRisk = useRun(({ resilience }) => warningOf(resilience) !== null);
+  const hasRisk = useRun(({ resilience }) => worstSingleFailure(resilience) !== null);
   const { offers, rollout, failover, versionWarnings } = headline;
   const [versionWarning] = versionWarnings;
   const isWarned = hasRisk && intro !== null;

@@ -2,7 +2,7 @@ import {
   hasOnlyLossyRemedies,
   needsRemedy,
   recommendedRemedy,
-} from '../../analysis/headline/findings.ts';
+} from '../../analysis/headline/predictions.ts';
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import { useT, type T } from '../../i18n/useT.ts';
 import type { Diagnosis } from '../../protocol/Diagnosis.ts';

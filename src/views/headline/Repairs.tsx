@@ -1,7 +1,6 @@
 /** The headline's actions that undo a fault or apply a remedy. */
 import { useEffect } from 'react';
-import { isLasting, needsRemedy } from '../../analysis/headline/findings.ts';
-import { isHarmful } from '../../analysis/headline/predictions.ts';
+import { isHarmful, hasLastingSymptom, needsRemedy } from '../../analysis/headline/predictions.ts';
 import { useT } from '../../i18n/useT.ts';
 import { describeConsequence } from '../../sentences/diagnosis/effectWords.ts';
 import { applyRemedy } from '../../store/headline/applyRemedy.ts';
@@ -82,7 +81,7 @@ function WhyAction() {
   const isExplained = useRun(
     ({ diagnosis, summary }) =>
       needsRemedy(diagnosis) ||
-      (isLasting(diagnosis) && diagnosis?.cause !== null && summary?.ledger.lost === 0),
+      (hasLastingSymptom(diagnosis) && diagnosis?.cause !== null && summary?.ledger.lost === 0),
   );
   return (
     isExplained && (

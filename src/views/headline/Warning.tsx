@@ -1,9 +1,9 @@
+import { worstSingleFailure } from '../../analysis/headline/predictions.ts';
 import { useT } from '../../i18n/useT.ts';
 import { giveTogether } from '../../store/actions.ts';
 import { coverSide } from '../../store/layout.ts';
 import { nameOf } from '../../store/nodeNames.ts';
 import { useRun } from '../../store/run.ts';
-import { warningOf } from '../../analysis/headline/findings.ts';
 import { describeLoss, describeWarning } from '../../sentences/resilience/resilienceWords.ts';
 import { Action } from './Action.ts';
 import { HeadlineRow } from './HeadlineRow.tsx';
@@ -15,7 +15,7 @@ import { HeadlineRow } from './HeadlineRow.tsx';
 export function Warning() {
   const t = useT();
   const report = useRun((run) => run.resilience);
-  const risk = warningOf(report);
+  const risk = worstSingleFailure(report);
   if (risk === null || report === null || report === 'asked') return null;
   return (
     <HeadlineRow text={describeWarning(risk, report.masters, nameOf, t)}>

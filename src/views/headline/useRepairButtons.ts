@@ -1,6 +1,5 @@
 import type { Headline } from '../../analysis/headline/headline.ts';
-import { repairButtons, type RepairButton } from '../../analysis/headline/repairButtons.ts';
-import type { Repair } from '../../analysis/headline/repairs.ts';
+import { repairButtons, type Repair, type RepairButton } from '../../analysis/headline/repairs.ts';
 import { useT } from '../../i18n/useT.ts';
 import { describeRemedy } from '../../sentences/diagnosis/diagnosisWords.ts';
 import { formatSuggestion } from '../../sentences/headline/headlineWords.ts';

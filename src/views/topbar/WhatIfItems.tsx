@@ -1,7 +1,7 @@
 import { runCount } from '../../formats/questions/Question.ts';
 import { useT } from '../../i18n/useT.ts';
 import { compareOpenRun } from '../../store/compare/compareOpenRun.ts';
-import { showSafety } from '../../store/headline/showSafety.ts';
+import { showResilienceCheck } from '../../store/headline/resilienceCheck.ts';
 import { openDialog } from '../../store/layout.ts';
 import { useRun } from '../../store/run.ts';
 import { useManyRuns } from '../../store/manyRuns/manyRuns.ts';
@@ -30,7 +30,11 @@ export function WhatIfItems() {
       >
         {t('runs.title')} <ExperimentProgress />
       </DropItem>
-      <DropItem description={t('help.whatIf_safety')} whyNot={hidden} onSelect={showSafety}>
+      <DropItem
+        description={t('help.whatIf_safety')}
+        whyNot={hidden}
+        onSelect={showResilienceCheck}
+      >
         {t('app.resilience')}
       </DropItem>
     </>

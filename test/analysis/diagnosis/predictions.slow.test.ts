@@ -1,7 +1,10 @@
 /** A repair is offered at once. Its prediction is a difference, and applies only to one state. */
 import { expect, test } from 'vitest';
-import { repairButtons, type RepairButton } from '../../../src/analysis/headline/repairButtons.ts';
-import type { Repair } from '../../../src/analysis/headline/repairs.ts';
+import {
+  repairButtons,
+  type Repair,
+  type RepairButton,
+} from '../../../src/analysis/headline/repairs.ts';
 import type { Diagnosis } from '../../../src/protocol/Diagnosis.ts';
 import { runOf } from '../../support/pairs/pairBench.ts';
 import { last, situationAt } from './diagnosed.ts';

@@ -1,10 +1,10 @@
 /** Incidents in which the obvious remedy loses data, is rejected, or needs a second step. */
 import { expect, test } from 'vitest';
-import { finish, Sandbox } from '../../../src/analysis/Sandbox.ts';
 import {
   hasOnlyLossyRemedies,
   recommendedRemedy,
-} from '../../../src/analysis/headline/findings.ts';
+} from '../../../src/analysis/headline/predictions.ts';
+import { finish, Sandbox } from '../../../src/analysis/Sandbox.ts';
 import { engineApi } from '../../../src/engine/engineApi.ts';
 import { withServer } from '../../../src/formats/setup/withServer.ts';
 import type { RemedyResult } from '../../../src/protocol/Diagnosis.ts';

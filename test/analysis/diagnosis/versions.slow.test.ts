@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { repairButtons } from '../../../src/analysis/headline/repairButtons.ts';
+import { repairButtons } from '../../../src/analysis/headline/repairs.ts';
 import { NodeDirectory } from '../../../src/formats/faults/NodeDirectory.ts';
 import { readScript } from '../../../src/formats/faults/readFaults.ts';
 import type { Diagnosis } from '../../../src/protocol/Diagnosis.ts';

@@ -1,6 +1,7 @@
 /** Checks that the headline's statements about random runs are true. */
 import { expect, test } from 'vitest';
-import { checkWords, drawHeadlineRun } from '../../../tools/screen/checkWords.ts';
+import { checkWords } from '../../../tools/screen/checkWords.ts';
+import { drawHeadlineRun } from '../../../tools/simulation/drawHeadlineRun.ts';
 
 /** Enough seeds for two runs of each kind. */
 const SEEDS = Array.from({ length: 12 }, (_, at) => 1 + at);

@@ -1,16 +1,16 @@
 import { Columns2 } from 'lucide-react';
 import { useState } from 'react';
+import type { SetupChange } from '../../../analysis/compare/SetupChange.ts';
 import { useT } from '../../../i18n/useT.ts';
 import { inputsOfBranch, runStore, useRun } from '../../../store/run.ts';
 import {
   compareWith,
   openChangeBeside,
   useComparison,
-  type Change,
 } from '../../../store/compare/comparisonRunner.ts';
 import { Button } from '../../../ui/Button.tsx';
 import styles from './Ledger.module.css';
-import { remediesFor } from '../../../analysis/diagnosis/lostWriteRemedies.ts';
+import { lostWriteRemedies } from '../../../analysis/diagnosis/lostWriteRemedies.ts';
 import { replicasBeside } from './replicasBeside.ts';
 import { changeText } from './settingsText.ts';
 import { IconButton } from '../../../ui/IconButton.tsx';
@@ -31,7 +31,7 @@ export function Remedies({ reasons }: { readonly reasons: readonly string[] }) {
   if (setup === null || isLive) return null;
   const failovers = runStore.getState().summary?.failovers ?? [];
   const beside = replicasBeside(failovers, inputsOfBranch(), setup.processes);
-  const remedies = remediesFor(reasons, setup, beside).map(
+  const remedies = lostWriteRemedies(reasons, setup, beside).map(
     (change) => [changeText(t, change), change] as const,
   );
   const wanted = remedies.filter(([words]) => chosen.includes(words)).map(([, change]) => change);
@@ -77,12 +77,12 @@ export function Remedies({ reasons }: { readonly reasons: readonly string[] }) {
 }
 
 /** Tests the selected changes together or, if none is selected, each change separately. */
-function compare(wanted: readonly Change[], all: readonly Change[]): void {
+function compare(wanted: readonly SetupChange[], all: readonly SetupChange[]): void {
   if (wanted.length === 0) for (const change of all) compareWith(change);
   else compareWith(together(wanted));
 }
 
-function together(changes: readonly Change[]): Change {
+function together(changes: readonly SetupChange[]): SetupChange {
   return {
     config: Object.assign({}, ...changes.map(({ config }) => config)) as Record<string, string>,
     workload: Object.assign({}, ...changes.map(({ workload }) => workload)) as object,

@@ -1,11 +1,8 @@
 /** Briefly describes the differences between two setups. */
+import type { SetupChange } from '../../../analysis/compare/SetupChange.ts';
 import type { T } from '../../../i18n/useT.ts';
 import type { RunSetup, WorkloadSetup } from '../../../protocol/RunSetup.ts';
-import {
-  changedDirectives,
-  isSameSetup,
-  type Change,
-} from '../../../store/compare/comparisonRunner.ts';
+import { changedDirectives, isSameSetup } from '../../../store/compare/comparisonRunner.ts';
 import { changedOptions } from '../../../analysis/headline/sentinelOptions.ts';
 import { LIBRARY_NAMES } from '../../shared/labels/libraryNames.ts';
 import { DEFAULT_SERVER, SERVER_LABELS } from '../../../protocol/servers/serverNames.ts';
@@ -24,7 +21,7 @@ export function settingsText(t: T, from: RunSetup, to: RunSetup): string {
   return t(isSameSetup(from, to) ? 'clients.sameSettings' : 'clients.otherSettings');
 }
 
-export function changeText(t: T, change: Change): string {
+export function changeText(t: T, change: SetupChange): string {
   const { config = {}, workload = {}, sentinels = {}, asksSentinels = false } = change;
   const settings = Object.entries({ ...config, ...sentinels });
   const asking = asksSentinels ? [t('clients.asking')] : [];

@@ -1,5 +1,4 @@
-import { hasOnlyLossyRemedies } from '../../../analysis/headline/findings.ts';
-import { isHarmful } from '../../../analysis/headline/predictions.ts';
+import { isHarmful, hasOnlyLossyRemedies } from '../../../analysis/headline/predictions.ts';
 import { useT, type T } from '../../../i18n/useT.ts';
 import { OBSERVATION_US, type Diagnosis, type RemedyResult } from '../../../protocol/Diagnosis.ts';
 import { applyRemedy } from '../../../store/headline/applyRemedy.ts';

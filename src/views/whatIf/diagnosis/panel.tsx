@@ -1,4 +1,4 @@
-import { isLasting } from '../../../analysis/headline/findings.ts';
+import { hasLastingSymptom } from '../../../analysis/headline/predictions.ts';
 import { lazyComponent } from '../../../ui/lazy.tsx';
 import type { Panel } from '../../shared/panels/Panel.ts';
 
@@ -10,7 +10,7 @@ export const panel: Panel = {
   name: 'diagnosis',
   tab: 'Diagnosis',
   place: { at: 'cover' },
-  isFor: ({ diagnosis }) => isLasting(diagnosis),
+  isFor: ({ diagnosis }) => hasLastingSymptom(diagnosis),
   hasControls: true,
   render: () => <DiagnosisView />,
 };

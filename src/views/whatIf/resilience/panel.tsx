@@ -1,6 +1,6 @@
+import { showResilienceCheck } from '../../../store/headline/resilienceCheck.ts';
 import { lazyComponent } from '../../../ui/lazy.tsx';
 import type { Panel } from '../../shared/panels/Panel.ts';
-import { showSafety } from '../../../store/headline/showSafety.ts';
 
 const Resilience = lazyComponent(() => import('./Resilience.tsx').then((part) => part.Resilience));
 
@@ -14,7 +14,7 @@ export const panel: Panel = {
   commands: (t) => [
     {
       name: t('safety.ask'),
-      run: showSafety,
+      run: showResilienceCheck,
     },
   ],
 };

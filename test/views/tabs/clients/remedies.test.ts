@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { expandSetup } from '../../../../src/formats/setup/expandSetup.ts';
 import { DEFAULT_SETUP } from '../../../../src/formats/setup/defaultSetup.ts';
 import { SENTINEL_SETUP } from '../../../../src/formats/setup/sentinelSetup.ts';
-import { remediesFor } from '../../../../src/analysis/diagnosis/lostWriteRemedies.ts';
+import { lostWriteRemedies } from '../../../../src/analysis/diagnosis/lostWriteRemedies.ts';
 import { replicasBeside } from '../../../../src/views/tabs/clients/replicasBeside.ts';
 
 const { workload } = DEFAULT_SETUP;
@@ -12,7 +12,7 @@ const BY_CLIENTS = [{ workload: { waitMs: 500 } }, { workload: { timeoutMs: 500 
 test('for writes to a stale master, the remedies make it stop sooner', () => {
   const config = { 'cluster-enabled': 'yes', 'cluster-node-timeout': '5000' };
 
-  expect(remediesFor(['minorityMaster'], { config, workload, processes })).toEqual([
+  expect(lostWriteRemedies(['minorityMaster'], { config, workload, processes })).toEqual([
     { config: { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '1' } },
     { config: { 'cluster-node-timeout': '2500' } },
     ...BY_CLIENTS,
@@ -23,8 +23,10 @@ test('a setting that is already applied or barely helps is not suggested', () =>
   const config = { 'cluster-node-timeout': '1000', 'min-replicas-to-write': '1' };
   const careful = { ...workload, waitMs: 100, timeoutMs: 300 };
 
-  expect(remediesFor(['minorityMaster'], { config, workload: careful, processes })).toEqual([]);
-  expect(remediesFor(['asyncReplication'], { config: {}, workload, processes })).toEqual(
+  expect(lostWriteRemedies(['minorityMaster'], { config, workload: careful, processes })).toEqual(
+    [],
+  );
+  expect(lostWriteRemedies(['asyncReplication'], { config: {}, workload, processes })).toEqual(
     BY_CLIENTS,
   );
 });
@@ -35,7 +37,7 @@ test('with Sentinels the remedies change their settings and make clients use the
   const fixed = { ...workload, fixedAddress: true } as const;
   const setup = expandSetup({ ...SENTINEL_SETUP, topology, workload: fixed });
 
-  expect(remediesFor(['minorityMaster'], setup)).toEqual([
+  expect(lostWriteRemedies(['minorityMaster'], setup)).toEqual([
     { config: { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '1' } },
     { asksSentinels: true },
     { sentinels: { 'down-after-milliseconds': 2_500 } },
@@ -46,7 +48,7 @@ test('with Sentinels the remedies change their settings and make clients use the
 });
 
 test('without a cluster no timeout of its nodes is offered', () => {
-  expect(remediesFor(['replacedMaster'], { config: {}, workload, processes })).toEqual([
+  expect(lostWriteRemedies(['replacedMaster'], { config: {}, workload, processes })).toEqual([
     { config: { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '1' } },
     ...BY_CLIENTS,
   ]);
@@ -62,7 +64,7 @@ test("a master partitioned with one replica needs a second replica's ACK, so WAI
   const beside = replicasBeside(failovers, inputs, setup.processes);
 
   expect(beside).toBe(1);
-  const offered = remediesFor(['minorityMaster'], setup, beside);
+  const offered = lostWriteRemedies(['minorityMaster'], setup, beside);
   expect(offered[0]).toEqual({
     config: { 'min-replicas-to-write': '2', 'min-replicas-max-lag': '1' },
   });
@@ -73,8 +75,10 @@ test('only fsync is suggested for writes that had not reached the disk', () => {
   const config = { appendonly: 'yes' };
   const always = { appendfsync: 'always' };
 
-  expect(remediesFor(['notOnDisk'], { config, workload, processes })).toEqual([{ config: always }]);
+  expect(lostWriteRemedies(['notOnDisk'], { config, workload, processes })).toEqual([
+    { config: always },
+  ]);
   expect(
-    remediesFor(['notOnDisk'], { config: { ...config, ...always }, workload, processes }),
+    lostWriteRemedies(['notOnDisk'], { config: { ...config, ...always }, workload, processes }),
   ).toEqual([]);
 });
