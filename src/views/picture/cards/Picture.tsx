@@ -18,8 +18,8 @@ import { useFit } from './useFit.ts';
 import { useRoom } from './useRoom.ts';
 
 const Topology = lazyComponent(() => import('../Topology.tsx').then((part) => part.Topology));
-const WithDrawing = lazyComponent(() =>
-  import('./WithDrawing.tsx').then((part) => part.WithDrawing),
+const LargeDeploymentPicture = lazyComponent(() =>
+  import('./LargeDeploymentPicture.tsx').then((part) => part.LargeDeploymentPicture),
 );
 
 /** The parts that only a lesson needs, which the first screen does not load. */
@@ -90,7 +90,7 @@ export function Picture(props: PictureProps) {
       )}
       {isReady && !arranged && isDrawingOnly && drawing}
       {isReady && !arranged && !isDrawingOnly && (
-        <WithDrawing {...{ source, sampler, model, room, drawing }} />
+        <LargeDeploymentPicture {...{ source, sampler, model, room, drawing }} />
       )}
     </div>
   );

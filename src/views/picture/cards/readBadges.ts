@@ -9,7 +9,8 @@ import { Rank } from './CardsModel.ts';
 import type { Moment } from './Moment.ts';
 import { say, type Phrase, type Ranked } from './Phrase.ts';
 
-export function ranked(rank: number, phrase: Phrase | null): readonly Ranked[] {
+/** Returns a list that contains the phrase with its rank, or an empty list if there is no phrase. */
+export function toRankedPhrases(rank: number, phrase: Phrase | null): readonly Ranked[] {
   return phrase === null ? [] : [{ ...phrase, rank }];
 }
 
@@ -23,15 +24,15 @@ export function commonBadges(
   // In a challenge, finding the fault of a machine is the learner's task.
   const shown = own.filter(({ type }) => type === 'replica.slow' || !moment.run.hidesCause);
   return [
-    ...ranked(Rank.fact, describeProcess(moment, node)),
-    ...ranked(Rank.election, describeRestart(moment, node)),
-    ...describeFaults(node, faults).flatMap((phrase) => ranked(Rank.election, phrase)),
+    ...toRankedPhrases(Rank.fact, describeProcess(moment, node)),
+    ...toRankedPhrases(Rank.election, describeRestart(moment, node)),
+    ...describeFaults(node, faults).flatMap((phrase) => toRankedPhrases(Rank.election, phrase)),
     ...shown
       .map(nodeFaultWords)
       .flatMap(({ id, amount }) =>
-        ranked(Rank.election, say(`cards.${id}`, 'warning', { amount })),
+        toRankedPhrases(Rank.election, say(`cards.${id}`, 'warning', { amount })),
       ),
-    ...ranked(Rank.data, describeServer(moment, node)),
+    ...toRankedPhrases(Rank.data, describeServer(moment, node)),
   ];
 }
 

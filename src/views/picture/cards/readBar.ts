@@ -50,9 +50,9 @@ function readSlots(moment: Moment): SlotsBar {
 }
 
 /**
- * Returns a predicate for whether a master's slots can be written. The summary names only one node
- * for each unavailable shard, so a master also counts if that shard has as many unwritable slots as
- * the master owns.
+ * Returns a predicate for whether a master's slots can be written. They cannot if the summary names
+ * that master as unavailable. The summary names only one node for each shard, so they also count as
+ * unwritable if the master's shard has at least as many unwritable slots as the master owns.
  */
 function writableOwners(moment: Moment): (owner: number) => boolean {
   const { writes } = moment.summary.availability;

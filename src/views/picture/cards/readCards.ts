@@ -8,7 +8,7 @@ import { faultsBesides } from '../../../protocol/network/Reachability.ts';
 import { Rank, type Card, type CardsModel } from './CardsModel.ts';
 import { Moment, type RunAtMoment } from './Moment.ts';
 import { say, sayCount, type Phrase } from './Phrase.ts';
-import { commonBadges, ranked } from './readBadges.ts';
+import { commonBadges, toRankedPhrases } from './readBadges.ts';
 import { readBands } from './readBands.ts';
 import { readBar } from './readBar.ts';
 import { readLinks } from './readLinks.ts';
@@ -37,7 +37,7 @@ export function readCards(run: RunAtMoment): CardsModel {
       candidate === undefined
         ? null
         : say('cards.votedFor', 'vote', { name: moment.nameOf(candidate) });
-    const badges = [...commonBadges(moment, node, faults), ...ranked(Rank.election, vote)];
+    const badges = [...commonBadges(moment, node, faults), ...toRankedPhrases(Rank.election, vote)];
     return { ...own, node, name: moment.nameOf(node), badges: [...badges, ...own.badges] };
   };
   const clients = !isOneShard && moment.shows('clients') ? describeClients(moment) : [];

@@ -4,7 +4,7 @@ import type { SentinelView } from '../../../protocol/sentinel/SentinelView.ts';
 import { Rank, type Card } from './CardsModel.ts';
 import type { Moment } from './Moment.ts';
 import { say, type Phrase } from './Phrase.ts';
-import { ranked } from './readBadges.ts';
+import { toRankedPhrases } from './readBadges.ts';
 import { textLine } from './readData.ts';
 import { sentinelOpinion } from './readOpinion.ts';
 import { warningLines } from './readWarnings.ts';
@@ -16,7 +16,10 @@ export function readSentinel(moment: Moment, node: number): Omit<Card, 'node' | 
   return {
     ...card,
     look: 'sentinel',
-    badges: ranked(Rank.election, view === undefined ? null : describeElection(moment, view)),
+    badges: toRankedPhrases(
+      Rank.election,
+      view === undefined ? null : describeElection(moment, view),
+    ),
     lines: [
       textLine(Rank.warning, describeAddress(moment, view)),
       ...warningLines(moment, node),

@@ -7,7 +7,7 @@ import { ElectionPhase, NodeField, ProcessState } from '../../../protocol/Frame.
 import { Rank, type Card, type CardLine } from './CardsModel.ts';
 import type { Moment } from './Moment.ts';
 import { say, type Phrase, type Ranked } from './Phrase.ts';
-import { ranked } from './readBadges.ts';
+import { toRankedPhrases } from './readBadges.ts';
 import { dataLines, textLine } from './readData.ts';
 import { clusterOpinion } from './readOpinion.ts';
 import { masterLines, replicaLines } from './readReplication.ts';
@@ -81,16 +81,16 @@ function electionBadges(moment: Moment, node: number, role: Phrase): readonly Ra
   if (election === ElectionPhase.delay && moment.field(node, NodeField.isBarred) === 0) {
     const leftUs = Math.max(0, moment.field(node, NodeField.electionStartsAtUs) - moment.nowUs);
     const time = leftUs === 0 ? '0 ms' : formatDuration(leftUs);
-    return ranked(Rank.election, say('cards.electionIn', 'vote', { time }));
+    return toRankedPhrases(Rank.election, say('cards.electionIn', 'vote', { time }));
   }
   const tally = { count: votes, need: votesNeeded };
   if (election === ElectionPhase.votes)
-    return ranked(Rank.masterRole, say('cards.candidate', 'vote', tally));
+    return toRankedPhrases(Rank.masterRole, say('cards.candidate', 'vote', tally));
   if (moment.sentinels.some(({ promoted }) => promoted === node) && !moment.factsOf(node).isMaster)
-    return ranked(Rank.masterRole, say('cards.chosen', 'vote'));
+    return toRankedPhrases(Rank.masterRole, say('cards.chosen', 'vote'));
   const isDisputed = role.key === 'cards.role_newMaster' || role.key === 'cards.role_oldMaster';
   if (!moment.isCluster || !isDisputed) return [];
-  return ranked(Rank.detail, say('cards.epoch', 'plain', { epoch: configEpoch }));
+  return toRankedPhrases(Rank.detail, say('cards.epoch', 'plain', { epoch: configEpoch }));
 }
 
 /** The first word of the error with which a running master rejects writes, or an empty string. */

@@ -12,13 +12,13 @@ import { useRoom } from './useRoom.ts';
 
 type ShardProps = Omit<SurfaceProps, 'arranged'>;
 
-interface WithDrawingProps extends ShardProps {
+interface LargeDeploymentPictureProps extends ShardProps {
   readonly room: Room;
   readonly drawing: ReactNode;
 }
 
 /** The picture of a deployment that is too large for cards: a drawing, and the cards of one shard. */
-export function WithDrawing({ room, drawing, ...shard }: WithDrawingProps) {
+export function LargeDeploymentPicture({ room, drawing, ...shard }: LargeDeploymentPictureProps) {
   const fit = useFit();
   const { bar, names } = shard.model;
   const width = room.widthPx / room.basePx - 2;
