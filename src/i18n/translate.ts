@@ -27,8 +27,10 @@ type KeysOf<
 > = `${Part}.${Stem<Name & string, Name>}`;
 export type StringKey = { [Part in keyof PageWords]: KeysOf<Part> }[keyof PageWords];
 
-/** Values to interpolate. Unused entries are ignored. */
-export type Params = Readonly<Record<string, string | number | boolean | null | undefined>>;
+/** Values to interpolate. An array is written as by `formatList`. Unused entries are ignored. */
+export type Params = Readonly<
+  Record<string, string | number | boolean | readonly string[] | null | undefined>
+>;
 export type T = (key: StringKey, params?: Params) => string;
 
 type Strings = Readonly<Record<string, Readonly<Record<string, string>>>>;
@@ -42,6 +44,8 @@ interface Language {
 /** The fallback language for strings that have no translation. */
 const FALLBACK = 'en';
 const languages = new Map<string, Language>();
+const translatorLanguages = new WeakMap<T, string>();
+const listFormats = new Map<string, Intl.ListFormat>();
 
 /**
  * Adds strings to a language. Each top-level section in `words` replaces any existing section with
@@ -49,10 +53,12 @@ const languages = new Map<string, Language>();
  */
 export function addStrings(name: string, words: Strings): void {
   const known = languages.get(name);
+  const t: T = (key, params = {}) => translate(name, key, params) ?? key;
+  translatorLanguages.set(t, name);
   languages.set(name, {
     words: { ...known?.words, ...words },
     grammar: known?.grammar ?? new Intl.PluralRules(name),
-    t: (key, params = {}) => translate(name, key, params) ?? key,
+    t,
   });
 }
 
@@ -82,10 +88,24 @@ export function translateOptional(t: T, key: string, params: Params = {}): strin
 export function translate(name: string, key: string, params: Params): string | null {
   const text = find(name, key, params) ?? find(FALLBACK, key, params);
   return (
-    text?.replaceAll(/\{\{(\w+)\}\}/g, (_, param: string) =>
-      bidiIsolate(formatParam(param, params[param] ?? '')),
-    ) ?? null
+    text?.replaceAll(/\{\{(\w+)\}\}/g, (_, param: string) => {
+      const value = params[param] ?? '';
+      return bidiIsolate(
+        typeof value === 'object' ? joinList(name, value) : formatParam(param, value),
+      );
+    }) ?? null
   );
+}
+
+/** Joins names in the language of a translator from `translatorFor`: `A, B, C` or `A、B、C`. */
+export function formatList(t: T, names: readonly string[]): string {
+  return joinList(translatorLanguages.get(t) ?? FALLBACK, names);
+}
+
+function joinList(language: string, names: readonly string[]): string {
+  const format = listFormats.get(language) ?? new Intl.ListFormat(language, { style: 'narrow' });
+  listFormats.set(language, format);
+  return format.format(names);
 }
 
 function find(name: string, key: string, { count }: Params): string | undefined {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { addStrings, translate } from '../../src/i18n/translate.ts';
+import { addStrings, translate, formatList, translatorFor } from '../../src/i18n/translate.ts';
 
 // These tests use languages that no other test uses, because the string tables are global.
 addStrings('en', { test: { only: 'only {{here}}' } });
@@ -46,4 +46,14 @@ test('adding strings later keeps the existing ones', () => {
   addStrings('fr', { later: { word: 'mot' } });
   expect(translate('fr', 'later.word', {})).toBe('mot');
   expect(french('nodes', { count: 2 })).toBe('2 nœuds');
+});
+
+test('names are joined with the separator of the language', () => {
+  addStrings('zh-SG', { test: { only: '仅 {{here}}' } });
+  const here = ['A', 'B/1', 'C'];
+
+  expect(translate('en', 'test.only', { here })).toBe('only A, B/1, C');
+  expect(translate('zh-SG', 'test.only', { here })).toBe('仅 A、B/1、C');
+  expect(formatList(translatorFor('en'), ['A', 'B'])).toBe('A, B');
+  expect(formatList(translatorFor('zh-SG'), ['A', 'B'])).toBe('A、B');
 });

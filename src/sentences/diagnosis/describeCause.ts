@@ -15,7 +15,7 @@ export interface CauseFacts {
   readonly node: string;
   readonly master: string;
   /** The names of other nodes that the cause involves, as a list. */
-  readonly others?: string;
+  readonly others?: readonly string[];
   readonly command?: string;
   readonly have?: number;
   readonly need?: number;

@@ -1,6 +1,6 @@
 /** Describes a diagnosis: what is wrong, why, and the result of each remedy. */
 import { formatClock, formatDuration } from '../../charts/time/formatTime.ts';
-import type { T } from '../../i18n/translate.ts';
+import { formatList, type T } from '../../i18n/translate.ts';
 import type {
   Cause,
   Diagnosis,
@@ -26,7 +26,7 @@ const NAMES_MAX = 4;
 
 export function describeNodes(nodes: readonly NodeIndex[], nameOf: NameOf, t: T): string {
   if (nodes.length > NAMES_MAX) return t('diagnosis.nodes', { count: nodes.length });
-  return nodes.map(nameOf).join(', ');
+  return formatList(t, nodes.map(nameOf));
 }
 
 function describeSymptom({ kind, amount, node }: Symptom, nameOf: NameOf, t: T): string {
@@ -103,7 +103,7 @@ export function describeFactor(element: CauseFactor, nameOf: NameOf, t: T): stri
         value: shownValue(element.name, element.value) || t('diagnosis.empty'),
       });
     case 'unlike':
-      return t('diagnosis.unlike', { names: element.names.join(', ') });
+      return t('diagnosis.unlike', { names: element.names });
     case 'shortTimeout': {
       const { setting, valueMs, answerMs } = element;
       const key = answerMs > valueMs ? 'diagnosis.tooShort' : 'diagnosis.tight';
@@ -225,7 +225,7 @@ function nameRemedy(remedy: Remedy, nameOf: NameOf, t: T): string {
         config: remedy.repairsConfig ? t('diagnosis.withRepair') : '',
       });
     case 'alike':
-      return t('diagnosis.alike', { names: remedy.names.join(', ') });
+      return t('diagnosis.alike', { names: remedy.names });
     case 'promote':
     case 'unite':
       return t(`diagnosis.${remedy.kind}`, { node: nameOf(remedy.node) });

@@ -13,7 +13,7 @@ export function factsOfCause(
   return {
     node: nameOf(nodes[0] ?? -1),
     master: nameOf(master),
-    others: others.map(nameOf).join(', '),
+    others: others.map(nameOf),
     isCluster: isCluster === true,
     command,
     have,

@@ -192,6 +192,6 @@ export function captionOf(t: T, question: Question): string {
   ]
     .filter((part) => part !== '')
     .join(' · ');
-  const servers = serversOf(question).map(serverVersion).join(', ');
+  const servers = serversOf(question).map(serverVersion);
   return t('runs.caption', { deployment, servers, first, last: first + seeds - 1 });
 }

@@ -78,7 +78,7 @@ export class UpgradeWords {
     const nameOf = this.#nameOf;
     const t = this.#t;
     if (action.type === 'restart')
-      return t('safety.action_restart', { nodes: action.nodes.map(nameOf).join(', ') });
+      return t('safety.action_restart', { nodes: action.nodes.map(nameOf) });
     const node = nameOf(action.node);
     if (action.type === 'command') return `${node}> ${action.argv.map(quoteArgument).join(' ')}`;
     const until = action.until === 'switched' && hasSlots(this.#setup) ? 'demoted' : action.until;

@@ -9,6 +9,7 @@ import {
   type LargeClusterHistory,
 } from '../../charts/history/LargeClusterHistory.ts';
 import type { SpanTrack } from '../../charts/timeline/SpanTrack.ts';
+import { formatList } from '../../i18n/translate.ts';
 import type { T } from '../../i18n/useT.ts';
 import { nameAt } from '../../protocol/deployment.ts';
 import { firstNames, NAMES_MAX } from '../shared/largeCluster/firstNames.ts';
@@ -75,7 +76,10 @@ function waitingWords({ history, atUs, t }: BandMoment): readonly string[] {
   );
   const isNamed = names.length === count;
   return [
-    t(isNamed ? 'timeline.bandWaitNamed' : 'timeline.bandWait', { count, names: names.join(', ') }),
+    t(isNamed ? 'timeline.bandWaitNamed' : 'timeline.bandWait', {
+      count,
+      names: formatList(t, names),
+    }),
   ];
 }
 

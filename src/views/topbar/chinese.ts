@@ -11,7 +11,6 @@ export const chinese: Translated<typeof english> = {
   serverAtStart: '用相同的故障重放，起始服务器为',
   serverMixed: '混合版本',
   serverOfBridge: '服务器由桥接程序的 --server 参数指定。',
-  serverComma: '、',
   serverAnd: ' 和 ',
   aboutRedis70: '集群中的副本先等待 0.5 到 1 秒，再发起选举。',
   aboutRedis72: '故障转移同 7.0。新增 WAITAOF，CLUSTER FORGET 经 gossip 传播。',

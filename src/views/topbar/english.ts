@@ -8,7 +8,6 @@ export const english = {
   serverAtStart: 'Replay this run with the same faults, starting on',
   serverMixed: 'Mixed versions',
   serverOfBridge: 'The bridge’s --server flag selects the server.',
-  serverComma: ', ',
   serverAnd: ' and ',
   aboutRedis70: 'In a cluster, a replica waits 0.5 to 1 s before its election.',
   aboutRedis72: 'Fails over like 7.0. Adds WAITAOF, and CLUSTER FORGET spreads by gossip.',

@@ -29,7 +29,7 @@ const flags =
   ({ now, node, params }: CardClaim): Verdict => {
     const flagged = now.flagged(node, flag).map((one) => now.nameOf(one));
     const isTrue = String(params['names'])
-      .split(', ')
+      .split(',')
       .every((name) => flagged.includes(name));
     return unless(isTrue, `its CLUSTER NODES has ${flag} for [${flagged.join()}]`);
   };

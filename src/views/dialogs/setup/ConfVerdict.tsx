@@ -1,3 +1,4 @@
+import { formatList } from '../../../i18n/translate.ts';
 import { useT } from '../../../i18n/useT.ts';
 import type { ConfDirective, ConfFile } from '../../../twin/texts/readRedisConf.ts';
 import { storedName } from '../../../formats/settings/directives.ts';
@@ -23,7 +24,11 @@ export function ConfVerdict({
   );
   const of = (kind: ConfDirective['kind']) =>
     conf.directives.filter((one) => one.kind === kind && !lacking.includes(one));
-  const names = (some: readonly ConfDirective[]) => some.map(({ name }) => name).join(', ');
+  const names = (some: readonly ConfDirective[]) =>
+    formatList(
+      t,
+      some.map(({ name }) => name),
+    );
   const taken = of('taken');
   // Show an empty value as `""`, except for Sentinel directives. Their whole line may be stored as
   // the directive's name, so a missing value is normal.

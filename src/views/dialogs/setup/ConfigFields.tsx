@@ -1,3 +1,4 @@
+import { formatList } from '../../../i18n/translate.ts';
 import { useT } from '../../../i18n/useT.ts';
 import { importFieldText } from '../../../files/importedTexts.ts';
 import { differencesOf, type NamedConf } from '../../../twin/texts/gather.ts';
@@ -26,7 +27,7 @@ interface AllConfigProps extends ConfigFieldsProps {
  */
 export function ConfigFields({ mode, server, config, confs, onChange }: AllConfigProps) {
   const t = useT();
-  const names = differencesOf(confs).join(', ');
+  const names = formatList(t, differencesOf(confs));
   return (
     <>
       <textarea

@@ -4,6 +4,7 @@ import { formatDuration } from '../../../charts/time/formatTime.ts';
 import { formatInteger } from '../../../charts/formatQuantity.ts';
 import type { Actions } from '../../../formats/lessons/Challenge.ts';
 import { redact } from '../../../formats/redact.ts';
+import { formatList } from '../../../i18n/translate.ts';
 import { useT, type T } from '../../../i18n/useT.ts';
 import { chronicleOf, type ChronicleEntry } from '../../../lessons/challenges/chronicle.ts';
 import type { RunFacts } from '../../../protocol/claims/RunFacts.ts';
@@ -104,7 +105,7 @@ function describeEntry(t: T, entry: ChronicleEntry, { summary }: RunFacts): stri
     });
   return t(outage.isOver ? 'challenge.outage' : 'challenge.outageOngoing', {
     count: entry.shards.length,
-    shards: entry.shards.map(letterOf).toSorted().join(t('runs.comma')),
+    shards: formatList(t, entry.shards.map(letterOf).toSorted()),
     length: entry.shards.length > 1 ? t('failover.upTo', { length }) : length,
     reasons,
   });

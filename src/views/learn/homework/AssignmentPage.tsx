@@ -102,7 +102,7 @@ function Progress({ assignment }: { readonly assignment: Assignment }) {
         <p>{t('homework.keptSeeds', { name: scope.seedName })}</p>
       )}
       {missing.length > 0 && (
-        <p className={shared.warning}>{t('homework.missing', { names: missing.join(', ') })}</p>
+        <p className={shared.warning}>{t('homework.missing', { names: missing })}</p>
       )}
       {next !== null && (
         <Button

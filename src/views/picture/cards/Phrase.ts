@@ -1,6 +1,12 @@
 /** The statements of the picture. They are data until a component translates them and fits them. */
 import { formatInteger } from '../../../charts/formatQuantity.ts';
-import { translateOptional, type Params, type StringKey, type T } from '../../../i18n/translate.ts';
+import {
+  translateOptional,
+  formatList,
+  type Params,
+  type StringKey,
+  type T,
+} from '../../../i18n/translate.ts';
 
 /** `fact` is what no node knows, such as "killed". `failed` and `lost` are the only red tones. */
 export type Tone = 'strong' | 'plain' | 'quiet' | 'fact' | 'warning' | 'failed' | 'lost' | 'vote';
@@ -29,10 +35,10 @@ const SEPARATOR = ' | ';
 /** The wordings of a phrase, longest first. The list is empty until its strings have loaded. */
 export function wordingsOf(t: T, { key, params }: Phrase): readonly string[] {
   // A name may contain the separator, so its spaces are replaced until the text has been split.
-  const safe = Object.entries(params).map(([name, value]) => [
-    name,
-    typeof value === 'string' ? value.replaceAll(' ', '\u00a0') : value,
-  ]);
+  const safe = Object.entries(params).map(([name, value]) => {
+    const shown = Array.isArray(value) ? formatList(t, value) : value;
+    return [name, typeof shown === 'string' ? shown.replaceAll(' ', '\u00a0') : shown];
+  });
   const text = translateOptional(t, key, Object.fromEntries(safe));
   return text === '' ? [] : text.split(SEPARATOR).map((one) => one.replaceAll('\u00a0', ' '));
 }

@@ -132,7 +132,7 @@ function describeVoters(moment: Moment, members: Side): readonly Phrase[] {
   // A replaced master has no vote, but its card still shows a master, so a count alone looks wrong.
   const replaced = members.filter((node) => isOldMaster(moment, node));
   if (replaced.length === 0) return counted;
-  const names = replaced.map((node) => moment.nameOf(node)).join(', ');
+  const names = replaced.map((node) => moment.nameOf(node));
   const params = { count: replaced.length, names };
   return [...(here.length > 0 ? counted : []), say('cards.replaced', 'plain', params)];
 }

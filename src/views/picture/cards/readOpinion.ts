@@ -37,7 +37,7 @@ export function clusterOpinion(moment: Moment, node: number): CardLine {
     const count = key === 'seesFail' ? failSeen : pfailSeen;
     if (peers.length === 0 || peers.length > NAMES_MAX)
       return sayCount(`cards.${key}Many`, tone, count);
-    return say(`cards.${key}`, tone, { names: peers.map((one) => moment.nameOf(one)).join(', ') });
+    return say(`cards.${key}`, tone, { names: peers.map((one) => moment.nameOf(one)) });
   };
   if (failed.some(isOwner)) return news(flag('seesFail', 'warning', failed.filter(isOwner)));
   if (suspects.some(isOwner)) return news(flag('suspects', 'warning', suspects.filter(isOwner)));
@@ -53,7 +53,7 @@ function describeKnown(moment: Moment, node: number): Phrase {
   const known = [Belief.fine, Belief.pfail, Belief.fail]
     .flatMap((belief) => flaggedBy(moment, node, belief))
     .filter((peer) => peer !== node);
-  const names = known.map((peer) => moment.nameOf(peer)).join(', ');
+  const names = known.map((peer) => moment.nameOf(peer));
   return say('cards.knows', 'plain', { count: known.length, names });
 }
 

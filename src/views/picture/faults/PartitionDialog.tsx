@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { byShard } from '../../../charts/byShard.ts';
+import { formatList } from '../../../i18n/translate.ts';
 import { useT } from '../../../i18n/useT.ts';
 import type { LinkFault } from '../../../protocol/WorldInput.ts';
 import { giveInput } from '../../../store/actions.ts';
@@ -124,7 +125,12 @@ function FaultRow({ fault }: { readonly fault: LinkFault }) {
   const cards = useRun((run) => run.summary?.nodes) ?? [];
   const isLarge = useIsLargeCluster();
   const describe = (group: readonly number[]) =>
-    isLarge ? describeSide(t, group) : group.map((node) => cards[node]?.name).join(', ');
+    isLarge
+      ? describeSide(t, group)
+      : formatList(
+          t,
+          group.map((node) => cards[node]?.name ?? ''),
+        );
   const sides = { from: describe(fault.from), to: describe(fault.to) };
   const word =
     fault.kind === 'slow'

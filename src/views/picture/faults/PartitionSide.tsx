@@ -4,6 +4,7 @@
  */
 import { useState } from 'react';
 import { resolveNodeList } from '../../../charts/large/findNodes.ts';
+import { formatList } from '../../../i18n/translate.ts';
 import { useT, type T } from '../../../i18n/useT.ts';
 import { nameOf } from '../../../store/nodeNames.ts';
 import { selectionStore } from '../../../store/selection.ts';
@@ -90,5 +91,5 @@ export function describeSide(t: T, group: readonly number[]): string {
   const site = cluster && siteOfGroup(cluster, group);
   if (cluster !== null && site !== null) return siteName(t, cluster, site);
   if (group.length > NAMES_MAX) return t('headline.nodes', { count: group.length });
-  return group.map(nameOf).join(', ');
+  return formatList(t, group.map(nameOf));
 }

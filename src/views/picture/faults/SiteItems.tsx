@@ -1,5 +1,6 @@
 import { Fragment } from 'react';
 import { shorten } from '../../../base/shorten.ts';
+import { formatList } from '../../../i18n/translate.ts';
 import { useT } from '../../../i18n/useT.ts';
 import { nameAt } from '../../../protocol/deployment.ts';
 import { useNodeFacts } from '../../../store/nodeFacts.ts';
@@ -21,7 +22,13 @@ export function SiteItems() {
         <DropItem
           key={action}
           leadsTo="main"
-          note={shorten(nodes.map((node) => nameAt(cards, node)).join(', '), NOTE_CHARS)}
+          note={shorten(
+            formatList(
+              t,
+              nodes.map((node) => nameAt(cards, node)),
+            ),
+            NOTE_CHARS,
+          )}
           onSelect={() => void runFault(action, nodes)}
         >
           {t(`runs.siteAction_${action}`, { site })}

@@ -2,6 +2,7 @@
  * Labels each cluster node with the peers that it has marked PFAIL or FAIL, or is waiting for. The
  * rings around the node show the same information graphically.
  */
+import { formatList } from '../../../i18n/translate.ts';
 import { beliefAt } from '../../../protocol/Beliefs.ts';
 import {
   Belief,
@@ -74,5 +75,8 @@ function saysOf(scene: Scene, node: number, missed: readonly number[]): Label | 
 
 function namesOf({ summary, words }: Scene, nodes: readonly number[]): string {
   if (nodes.length > NAMES_MAX) return words.translate('stage.manyNodes', { count: nodes.length });
-  return nodes.map((node) => nameAt(summary.nodes, node)).join(', ');
+  return formatList(
+    words.translate,
+    nodes.map((node) => nameAt(summary.nodes, node)),
+  );
 }

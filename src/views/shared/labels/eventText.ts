@@ -3,7 +3,7 @@
  * localized text and node names.
  */
 import { limitIn } from '../../../base/simulationLimit.ts';
-import type { StringKey } from '../../../i18n/translate.ts';
+import { formatList, type StringKey } from '../../../i18n/translate.ts';
 import type { T } from '../../../i18n/useT.ts';
 import { formatInteger } from '../../../charts/formatQuantity.ts';
 import { formatDelta, formatDuration } from '../../../charts/time/formatTime.ts';
@@ -96,7 +96,7 @@ export function eventText(
   nameOf: (node: number) => string,
   letterOf: ShardNamer,
   t: T,
-  describeNodes = (nodes: readonly number[]): string => nodes.map(nameOf).join(', '),
+  describeNodes = (nodes: readonly number[]): string => formatList(t, nodes.map(nameOf)),
 ): string {
   const params = factParams(event, nameOf, describeNodes, t);
   if (event.kind === 'sentinel.event') params['words'] = sentinelEventText(event, params, t);
@@ -213,7 +213,8 @@ function reasonOf({ facts }: TraceEvent, params: Params, t: T): string {
 /** Returns the short label of a fault's mark, such as `kill B` or `cut A, A/1`. */
 export function faultLabel(event: TraceEvent, nameOf: (node: number) => string, t: T): string {
   if (event.facts['by'] === 'supervisor') return eventText(event, nameOf, String, t);
-  const node = event.facts['from'] === undefined ? nameOf(event.node) : smallerSide(event, nameOf);
+  const node =
+    event.facts['from'] === undefined ? nameOf(event.node) : smallerSide(event, nameOf, t);
   const server = labelOfServer(event);
   if (server !== undefined)
     return t(event.kind === 'fault.rollout' ? 'timeline.markUpgrade' : 'timeline.markRestartAs', {
@@ -227,10 +228,15 @@ export function faultLabel(event: TraceEvent, nameOf: (node: number) => string, 
  * Returns the node names of the smaller of a link fault's two groups, or an empty string if there
  * are too many.
  */
-function smallerSide({ facts }: TraceEvent, nameOf: (node: number) => string): string {
+function smallerSide({ facts }: TraceEvent, nameOf: (node: number) => string, t: T): string {
   const [from = [], to = []] = [facts['from'], facts['to']].map((side) => String(side).split(','));
   const side = to.length < from.length ? to : from;
-  return side.length <= 3 ? side.map((node) => nameOf(Number(node))).join(', ') : '';
+  return side.length <= 3
+    ? formatList(
+        t,
+        side.map((node) => nameOf(Number(node))),
+      )
+    : '';
 }
 
 function worded(

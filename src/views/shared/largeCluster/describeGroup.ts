@@ -3,6 +3,7 @@
  * count.
  */
 import type { LargeCluster } from '../../../charts/large/groupLargeCluster.ts';
+import { formatList } from '../../../i18n/translate.ts';
 import type { T } from '../../../i18n/useT.ts';
 import { siteName } from './siteName.ts';
 
@@ -18,7 +19,7 @@ export function describeGroup(t: T, cluster: LargeCluster, nodes: Iterable<numbe
     (node) => !whole.some(({ index }) => cluster.siteOf[node] === index),
   );
   const parts = whole.map((site) => siteName(t, cluster, site));
-  return [...parts, ...(rest.length === 0 ? [] : [describeNodes(t, cluster, rest)])].join(', ');
+  return formatList(t, [...parts, ...(rest.length === 0 ? [] : [describeNodes(t, cluster, rest)])]);
 }
 
 /**
@@ -28,7 +29,11 @@ export function describeGroup(t: T, cluster: LargeCluster, nodes: Iterable<numbe
  */
 export function describeNodes(t: T, cluster: LargeCluster, nodes: readonly number[]): string {
   const count = nodes.length;
-  if (count <= NAMES_MAX) return nodes.map((node) => cluster.cards[node]?.name ?? '–').join(', ');
+  if (count <= NAMES_MAX)
+    return formatList(
+      t,
+      nodes.map((node) => cluster.cards[node]?.name ?? '–'),
+    );
   const site = cluster.sites[cluster.siteOf[nodes[0] ?? -1] ?? -1];
   const isOfOne =
     cluster.by !== 'none' && nodes.every((node) => cluster.siteOf[node] === site?.index);

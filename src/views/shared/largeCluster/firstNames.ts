@@ -1,3 +1,4 @@
+import { formatList } from '../../../i18n/translate.ts';
 import type { T } from '../../../i18n/useT.ts';
 
 /** Maximum number of names in a sentence. */
@@ -9,7 +10,7 @@ export function firstNames(
   nodes: readonly number[],
   nameOf: (node: number) => string,
 ): string {
-  const names = nodes.slice(0, NAMES_MAX).map(nameOf).join(', ');
+  const names = formatList(t, nodes.slice(0, NAMES_MAX).map(nameOf));
   const count = nodes.length - NAMES_MAX;
   return count > 0 ? t('many.andMore', { names, count }) : names;
 }

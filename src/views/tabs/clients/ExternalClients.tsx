@@ -49,7 +49,7 @@ function describeClientGroup(
   t: T,
 ): string {
   const connections = t('clients.connections', { count });
-  const names = [...callers, ...(count > callers.length ? ['…'] : [])].join(', ');
+  const names = [...callers, ...(count > callers.length ? ['…'] : [])];
   const who = state === 'behind' ? connections : t('clients.callers', { connections, names });
   const facts = {
     about,

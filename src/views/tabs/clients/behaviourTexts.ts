@@ -1,4 +1,5 @@
 /** Describes the clients' behaviour and how they find their master. */
+import { formatList } from '../../../i18n/translate.ts';
 import type { T } from '../../../i18n/useT.ts';
 import type { RunSummary } from '../../../protocol/Summary.ts';
 import type { ClientsSummary, MasterPath } from '../../../protocol/ClientsSummary.ts';
@@ -41,12 +42,18 @@ export function pathText(
   const found = masters.filter((master) => !isSought(master));
   const sentences = [...new Set(found.map(({ reportedBy }) => reportedBy))].map((sentinel) => {
     const theirs = found.filter(({ reportedBy }) => reportedBy === sentinel);
-    const node = theirs.map((master) => nameOf(master.node)).join(', ');
+    const node = formatList(
+      t,
+      theirs.map((master) => nameOf(master.node)),
+    );
     if (hasFixedAddress) return t('clients.pathFixed', { node });
     return t('clients.pathDirected', { node, sentinel: nameOf(sentinel) });
   });
   if (sought.length === 0) return sentences.join(' ');
-  const names = sought.map(({ name }) => name).join(', ');
+  const names = formatList(
+    t,
+    sought.map(({ name }) => name),
+  );
   const seeking =
     masters.length === 1 ? t('clients.pathSearched') : t('clients.pathSought', { names });
   return [...sentences, seeking].join(' ');

@@ -1,3 +1,4 @@
+import { formatList } from '../../../i18n/translate.ts';
 import { useT } from '../../../i18n/useT.ts';
 import { selectNode } from '../../../store/selection.ts';
 import { useBeliefTable } from './beliefTable.ts';
@@ -14,7 +15,7 @@ export function Disputes() {
   const { nameOf, countsText } = useBeliefWords();
   if (disputes === undefined) return null;
   if (disputes.length === 0) {
-    const names = failed.map(nameOf).join(', ');
+    const names = formatList(t, failed.map(nameOf));
     const text = names === '' ? t('beliefs.agree') : t('beliefs.agreeFailed', { names });
     return <p className={styles.agree}>{text}</p>;
   }

@@ -112,9 +112,7 @@ function outcomeText(preview: Preview, at: number, t: T): string {
     outageUs === 0 && isOutageOver
       ? t(hasClients ? 'messages.noOutage' : 'messages.noClients')
       : t(isOutageOver ? 'messages.outage' : 'messages.outageOngoing', { time }),
-    ...(promoted.length > 0
-      ? [t('messages.promoted', { nodes: promoted.map(nameOf).join(', ') })]
-      : []),
+    ...(promoted.length > 0 ? [t('messages.promoted', { nodes: promoted.map(nameOf) })] : []),
   ];
   const writes = [
     t('messages.lost', { count: lost }),

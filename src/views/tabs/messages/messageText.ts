@@ -1,5 +1,6 @@
 /** The labels of the diagram's arrows and notes. */
 import { formatDuration } from '../../../charts/time/formatTime.ts';
+import { formatList } from '../../../i18n/translate.ts';
 import type { T } from '../../../i18n/useT.ts';
 import type { CapturedMessage } from '../../../protocol/Capture.ts';
 import { CLIENT_END } from '../../../protocol/Frame.ts';
@@ -23,7 +24,7 @@ export function shortLabel(
   if (type === 'down-reply' || type === 'reply') return t('stage.packet_reply');
   if (type === 'hello') return 'hello';
   if (group !== 'fail') return name;
-  const about = suspects.slice(0, 2).map(nameOf).join(', ') + (suspects.length > 2 ? '…' : '');
+  const about = formatList(t, suspects.slice(0, 2).map(nameOf)) + (suspects.length > 2 ? '…' : '');
   return type === 'fail' ? `${name} ${about}` : t('messages.report', { name, about });
 }
 

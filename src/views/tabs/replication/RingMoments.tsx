@@ -29,7 +29,7 @@ export function RingMoments({ stream, past, nameOf }: RingMomentsProps) {
           </Button>
           <Button aria-pressed={isPast} onClick={() => setPast(true)}>
             {t('replication.momentAsked', {
-              names: past.stream.replicas.map(({ node }) => nameOf(node)).join(', '),
+              names: past.stream.replicas.map(({ node }) => nameOf(node)),
               at: formatClock(past.atUs, 1_000_000),
             })}
           </Button>

@@ -163,7 +163,6 @@ export const chinese: Translated<typeof english> = {
   minority: '拒绝写入：无法连通多数主节点',
   nodes: '{{count}} 个节点',
   cutOff_other: '与其他节点发生网络分区：{{names}}',
-  comma: '、',
   and: '{{first}} 和 {{last}}',
   all_writes: '写入',
   all_reads: '读取',

@@ -168,7 +168,6 @@ export const english = {
   nodes: '{{count}} nodes',
   cutOff_one: '{{names}} is partitioned from the other nodes',
   cutOff_other: '{{names}} are partitioned from the other nodes',
-  comma: ', ',
   and: '{{first}} and {{last}}',
   all_writes: 'Writes',
   all_reads: 'Reads',

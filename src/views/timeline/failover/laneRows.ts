@@ -10,6 +10,7 @@ import {
 import type { ServiceLook } from '../../../charts/failover/serviceSpans.ts';
 import { spanUs, type TimeView } from '../../../charts/time/TimeView.ts';
 import type { NodeLane, TimelineModel } from '../../../charts/timeline/TimelineModel.ts';
+import { formatList } from '../../../i18n/translate.ts';
 import type { T } from '../../../i18n/useT.ts';
 import { nameAt } from '../../../protocol/deployment.ts';
 import type { ClientSecond } from '../../../protocol/messages.ts';
@@ -175,6 +176,6 @@ function describeCut({ t, summary: { nodes } }: LaneFacts, cut: TraceEvent): rea
 
 /** Joins names as in `A, B and C`. */
 export function joinNames(t: T, names: readonly string[]): string {
-  const [first, last] = [names.slice(0, -1).join(t('failover.comma')), names.at(-1) ?? ''];
+  const [first, last] = [formatList(t, names.slice(0, -1)), names.at(-1) ?? ''];
   return first === '' ? last : t('failover.and', { first, last });
 }

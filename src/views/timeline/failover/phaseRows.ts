@@ -6,6 +6,7 @@ import { measurePhases, type MeasuredPhase } from '../../../charts/failover/meas
 import { groupDigits } from '../../../base/groupDigits.ts';
 import { formatDuration } from '../../../charts/time/formatTime.ts';
 import type { AxisTick } from '../../../charts/time/placeTicks.ts';
+import { formatList } from '../../../i18n/translate.ts';
 import type { T } from '../../../i18n/useT.ts';
 import type { Access } from '../../../protocol/Availability.ts';
 import { explainElection, explainPhase, phaseName } from './phaseWords.ts';
@@ -104,7 +105,7 @@ export function startMark(
   const names =
     masters.length > NAMES_MAX
       ? t('failover.masters', { count: masters.length })
-      : masters.map(nameOf).join(', ');
+      : formatList(t, masters.map(nameOf));
   return {
     value: startUs,
     label: t(`failover.start_${word}`, { names }),

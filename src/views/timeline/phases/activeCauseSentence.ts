@@ -2,7 +2,7 @@
  * Describes the cause of a current problem and its fix, such as why replicas could not take over or
  * why masters reject writes.
  */
-import type { StringKey, T } from '../../../i18n/translate.ts';
+import { formatList, type StringKey, type T } from '../../../i18n/translate.ts';
 import type { ActiveCause } from '../../../protocol/Summary.ts';
 import { factsOfCause } from '../../../sentences/diagnosis/factsOfCause.ts';
 import { adviceFor } from '../../../sentences/diagnosis/causeAdvice.ts';
@@ -35,8 +35,8 @@ export function activeCauseSentence(
   const advice = adviceFor(translate, id, about);
   if (key === undefined) return joinSentences([formatCause(cause, nameOf, t), advice]);
   const opening = t(key, { ...about, reason: describeCause(translate, id, about) });
-  const names = others.slice(0, NAMED_MAX).map(nameOf).join(t('failover.comma'));
-  const more = others.length > NAMED_MAX ? `${names}, …` : names;
+  const names = others.slice(0, NAMED_MAX).map(nameOf);
+  const more = formatList(t, others.length > NAMED_MAX ? [...names, '…'] : names);
   const sentence =
     others.length === 0 || stops === 'trust'
       ? opening

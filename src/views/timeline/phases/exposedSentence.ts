@@ -2,6 +2,7 @@
  * Builds the warning that a master could not be failed over if it went down now, with the reason
  * and the setting or action that fixes it.
  */
+import { formatList } from '../../../i18n/translate.ts';
 import type { T } from '../../../i18n/useT.ts';
 import type { ExposedMaster } from '../../../protocol/failover/ExposedMaster.ts';
 import { preventionFor } from '../../../sentences/diagnosis/causeAdvice.ts';
@@ -18,8 +19,8 @@ export function exposedSentence(
 ): string {
   const [first = -1, ...others] = exposed.masters;
   const opening = describeExposed({ ...exposed, masters: [first] }, { nameOf }, t);
-  const names = others.slice(0, NAMED_MAX).map(nameOf).join(t('failover.comma'));
-  const more = others.length > NAMED_MAX ? `${names}, …` : names;
+  const names = others.slice(0, NAMED_MAX).map(nameOf);
+  const more = formatList(t, others.length > NAMED_MAX ? [...names, '…'] : names);
   const sentence =
     others.length === 0 ? opening : t('phases.causeMore', { sentence: opening, names: more });
   return joinSentences([sentence, preventionFor(t, exposed.id, factsOfExposed(exposed, nameOf))]);

@@ -30,8 +30,7 @@ function falseClaims({ world, summary }: ObservedRun, card: Card): readonly stri
   const flagged = (flag: string): readonly string[] =>
     table.filter((line) => line.split(' ')[2]?.split(',').includes(flag));
   const hasFlag = (flag: string, names: unknown): boolean =>
-    String(names)
-      .split(', ')
+    (names as readonly string[])
       .map((name) => summary.nodes.find((node) => node.name === name))
       .every((node) => flagged(flag).some((line) => line.includes(`${node?.ip}:${node?.port}@`)));
   const unsafe = unsafeWrites(world).filter(({ node }) => node === card.node);

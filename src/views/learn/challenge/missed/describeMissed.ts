@@ -101,7 +101,7 @@ function describeShards(t: T, summary: RunSummary, isTooFew: boolean): readonly 
   return (namesAccepting ? (['accepts'] as const) : failing).map((service) => {
     if (letterOf === null) return t(`missed.${service}Unsharded`);
     const letters = shardsThat(service).map(letterOf);
-    return t(`missed.${service}`, { count: letters.length, shards: letters.join(t('runs.comma')) });
+    return t(`missed.${service}`, { count: letters.length, shards: letters });
   });
 }
 
@@ -113,7 +113,9 @@ function serviceOf({ availability: { writes, outages } }: RunSummary, shard: num
 
 function describeHazards(t: T, { hazards = [], nodes: all }: RunSummary): readonly string[] {
   return hazards.map(({ id, nodes }) =>
-    t(`missed.hazard_${id}`, { nodes: nodes.map((node) => all[node]?.name).join(t('runs.comma')) }),
+    t(`missed.hazard_${id}`, {
+      nodes: nodes.map((node) => all[node]?.name ?? ''),
+    }),
   );
 }
 
