@@ -19,15 +19,15 @@ const SEQUENCE = /[\xC2-\xDF][\x80-\xBF]|[\xE0-\xEF][\x80-\xBF]{2}|[\xF0-\xF4][\
 const REPLACEMENT_BYTES = '\xEF\xBF\xBD';
 
 /**
- * Encodes text as UTF-8.
- *
- * @param encodeSurrogate encodes a lone surrogate. By default, one from `escapeRawBytes` becomes its
- * original byte, and any other becomes U+FFFD.
+ * Encodes text as UTF-8. A lone surrogate from `escapeRawBytes` becomes its original byte, and any
+ * other becomes U+FFFD.
  */
-export function toBytes(
-  text: string,
-  encodeSurrogate: (code: number) => string = restoreRawByte,
-): string {
+export function toBytes(text: string): string {
+  return encodeUtf8(text, restoreRawByte);
+}
+
+/** @param encodeSurrogate returns the bytes for a lone surrogate, which UTF-8 cannot represent */
+export function encodeUtf8(text: string, encodeSurrogate: (code: number) => string): string {
   if (!NOT_ASCII.test(text)) return text;
   const encoder = new TextEncoder();
   return text

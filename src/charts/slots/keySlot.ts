@@ -6,7 +6,7 @@
  */
 import { crc16 } from '../../base/crc16.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
-import { toBytes } from '../../base/utf8.ts';
+import { encodeUtf8 } from '../../base/utf8.ts';
 
 export interface KeySlot {
   readonly slot: number;
@@ -25,7 +25,7 @@ export function keySlot(key: string): KeySlot {
   const close = open < 0 ? -1 : key.indexOf('}', open + 1);
   const hasTag = close > open + 1;
   const hashed = hasTag ? key.slice(open + 1, close) : key;
-  const crc = crc16(toBytes(hashed, encodeSurrogate));
+  const crc = crc16(encodeUtf8(hashed, encodeSurrogate));
   return {
     slot: crc % SLOT_COUNT,
     crc,

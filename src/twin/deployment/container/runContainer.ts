@@ -7,7 +7,13 @@ import { commonProgram } from '../../shell/programs.ts';
 import { unknownResult } from '../../shell/results.ts';
 import { runArguments, runLimited } from '../../shell/runCommand.ts';
 import { runNode } from '../../shell/runNode.ts';
-import { Shell, type Call, type Machine, type Program, type Status } from '../../shell/Shell.ts';
+import {
+  Shell,
+  type Call,
+  type Machine,
+  type Program,
+  type ExitStatus,
+} from '../../shell/Shell.ts';
 import { Steps } from '../../shell/Steps.ts';
 import type { Project } from '../Project.ts';
 import type { ClientCall, Line } from '../Workload.ts';
@@ -248,7 +254,7 @@ class Run {
     if (hook !== undefined) this.run(hook);
   }
 
-  run(words: readonly PlacedText[]): Status {
+  run(words: readonly PlacedText[]): ExitStatus {
     const { folder, at } = this.#container;
     for (const word of words) this.#machine.origins.add(word);
     return this.#evaluate(
@@ -258,7 +264,7 @@ class Run {
     );
   }
 
-  #evaluate(argv: readonly string[], folder: string, at: Place): Status {
+  #evaluate(argv: readonly string[], folder: string, at: Place): ExitStatus {
     const { files, steps } = this.#machine;
     const shell = this.#shell(folder, at);
     files.assumeFolder(folder);
