@@ -68,7 +68,7 @@ function shownLine(line: string, other = ''): string {
 /** Returns a unified diff without context lines and without passwords. */
 export function diffOf(file: string, before: string, after: string): string {
   // A password may be on another line than its option, so the whole file is searched.
-  const [old = [], edited = []] = [before, after].map((text) => hideSpans(text).split('\n'));
+  const [old = [], edited = []] = [before, after].map((text) => splitLines(hideSpans(text)));
   const lines = findHunks(old, edited).flatMap((hunk) => {
     const range = (start: number, { length }: readonly string[]) =>
       `${start + Number(length > 0)},${length}`;
@@ -79,6 +79,12 @@ export function diffOf(file: string, before: string, after: string): string {
     ];
   });
   return [`--- ${file}`, `+++ ${file}`, ...lines].join('\n');
+}
+
+/** A final line break starts no further line. A patch that counted one would not apply. */
+function splitLines(text: string): string[] {
+  const lines = text.split('\n');
+  return lines.at(-1) === '' ? lines.slice(0, -1) : lines;
 }
 
 interface Hunk {
