@@ -136,7 +136,7 @@ test('a damaged card loses its preview, and its run still opens', async ({ page 
 
   await expect(yours.getByRole('listitem')).toHaveText([
     /currently open/,
-    /Sentinels(?!.*no preview)/,
+    /^Sentinel: (?!.*no preview)/,
     /Failover of A.*no preview/,
     /no preview/,
   ]);

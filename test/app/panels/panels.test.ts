@@ -2,6 +2,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { CENTRE_PANELS, PANELS } from '../../../src/app/panels/panels.ts';
 import { layoutStore } from '../../../src/store/layout.ts';
 import { english } from '../../../src/app/strings/words.ts';
+import { keyPrefixForFile } from '../../../src/i18n/keyPrefixForFile.ts';
 import { openConsole } from '../../../src/store/console/openConsole.ts';
 import { showLoss } from '../../../src/store/showLoss.ts';
 import { listFiles } from '../../support/tidy/SourceFile.ts';
@@ -21,11 +22,10 @@ test('a selected view saved by an earlier version maps to a current panel', () =
   expect(CENTRE_PANELS.map(({ panel }) => panel.name)).toEqual(expect.arrayContaining(kept));
 });
 
-test('a panel is named after its folder, and its tab label comes from its strings', () => {
-  const folders = listFiles(['src/views']).flatMap((path) => {
-    const [, , folder = '', file] = path.split('/');
-    return file === 'panel.tsx' ? [folder] : [];
-  });
+test('a panel is named after the prefix of its strings, and its tab label comes from them', () => {
+  const folders = listFiles(['src/views'])
+    .filter((path) => path.endsWith('/panel.tsx'))
+    .map(keyPrefixForFile);
 
   expect(names.toSorted()).toEqual(folders.toSorted());
   expect(PANELS.map(({ tab }) => tab)).toEqual(PANELS.map(({ name }) => english[name].tab));
