@@ -109,3 +109,14 @@ test('comments and rules cite only sources that a reader can open', () => {
 
   expect(cited).toEqual([]);
 });
+
+test('the changelog begins with the current version, and each release has its upgrade steps', () => {
+  const { version } = JSON.parse(readText('package.json'));
+  const listed = (heading: RegExp) => readText('CHANGELOG.md').match(heading) ?? [];
+  const releases = listed(/(?<=^## )\S+/gm);
+  const archives = DOCUMENTS.flatMap((path) => readText(path).match(/slotscope-[\d.]+tgz/g) ?? []);
+
+  expect(releases[0]).toBe(version);
+  expect(listed(/(?<=^### Upgrading from )\S+/gm)).toEqual(releases.slice(1));
+  expect(new Set(archives)).toEqual(new Set([`slotscope-${version}.tgz`]));
+});

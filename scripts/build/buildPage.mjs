@@ -11,6 +11,7 @@ const SOURCES = [
   'docs',
   'guide',
   'index.html',
+  'package.json',
   'package-lock.json',
   'public',
   'scripts',

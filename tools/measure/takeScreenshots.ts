@@ -11,7 +11,6 @@ import { ROOT } from '../../bin/run.mjs';
 import { animatedPng, type Shot } from './animatedPng.ts';
 import { IS_FAILOVER_OVER, SECONDS, waitForClock, waitUntil } from './drivePage.ts';
 import type { Harness } from './Harness.ts';
-import { keepParts, partsOf } from './pictureFacts.mjs';
 
 const PICTURES = [
   ['light', 'docs/slotscope.png'],
@@ -71,7 +70,6 @@ export async function takeScreenshots(harness: Harness): Promise<void> {
     const page = await harness.newPage({ colorScheme });
     await page.addInitScript(() => localStorage.setItem('slotscope.slowMotion', '"never"'));
     await harness.openPage(2, page);
-    if (colorScheme === 'light') keepParts(await partsOf(page));
     await delayReplication(page);
     const shots = await record(page, failOver(page));
     await page.goto('about:blank');

@@ -239,6 +239,8 @@ export function checkImport(path: string, fact: ImportFact): string | undefined 
   if (!fact.specifier.startsWith('.')) return checkPackage(from, rule, fact);
   if (!/\.\w+$/.test(fact.specifier)) return `'${fact.specifier}' lacks its extension`;
   const target = posix.join(posix.dirname(path), fact.specifier);
+  // The help shows the package's version.
+  if (from === 'views' && target === 'package.json') return undefined;
   if (!target.startsWith('src/')) return `${target} is outside src`;
   if (target === TRANSLATION_HOOK && !['views', 'app', 'site'].includes(from))
     return `${from} may not import ${target}, which imports React`;

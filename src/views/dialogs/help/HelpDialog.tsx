@@ -1,3 +1,4 @@
+import { version } from '../../../../package.json';
 import { useT } from '../../../i18n/useT.ts';
 import { openDialog, useLayout } from '../../../store/layout.ts';
 import { useRun } from '../../../store/run.ts';
@@ -52,7 +53,7 @@ export function HelpDialog({ panels }: { readonly panels: readonly Panel[] }) {
       closeLabel={t('app.close')}
       width={880}
     >
-      <Reading />
+      <ManualLinks />
       <div className={styles.columns}>
         <section>
           <h3 className={styles.title}>{t('help.marks')}</h3>
@@ -99,8 +100,10 @@ export function HelpDialog({ panels }: { readonly panels: readonly Panel[] }) {
 }
 
 /** The links open another tab, so that the run continues. */
-function Reading() {
+function ManualLinks() {
+  const t = useT();
   const documents = useDocuments();
+  const engineVersion = useRun((run) => run.engineVersion);
   return (
     <p className={styles.reading}>
       {documents.map(({ name, href }) => (
@@ -108,6 +111,7 @@ function Reading() {
           {name}
         </a>
       ))}
+      <span className={styles.version}>{t('help.version', { version, engineVersion })}</span>
     </p>
   );
 }
@@ -116,7 +120,6 @@ function Preferences() {
   const t = useT();
   const motion = useSettings((settings) => settings.motion);
   const hasLetterKeys = useSettings((settings) => settings.hasLetterKeys);
-  const version = useRun((run) => run.engineVersion);
   return (
     <div className={styles.preferences}>
       <label>
@@ -137,7 +140,6 @@ function Preferences() {
           ))}
         </select>
       </label>
-      <p className={styles.quiet}>{t('help.engine', { version })}</p>
     </div>
   );
 }

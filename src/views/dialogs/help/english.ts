@@ -104,7 +104,7 @@ export const english = {
   paletteSetup_workload: 'Setup: workload (clients, library, rate, keys)…',
   paletteShow: 'Show {{name}}',
   crashTest: 'Test the crash screen by crashing the simulation',
-  engine: 'Engine version {{version}}',
+  version: 'Slotscope {{version}}, engine version {{engineVersion}}',
   whatIf_compare: 'See this run beside one with another server or setting',
   whatIf_runs: 'Repeat a failure with many seeds to choose a setting',
   whatIf_safety: 'Find this deployment’s single points of failure',
