@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { expandSetup } from '../../../../src/formats/setup/expandSetup.ts';
-import { DEFAULT_SETUP } from '../../../../src/formats/setup/defaultSetup.ts';
-import { SENTINEL_SETUP } from '../../../../src/formats/setup/sentinelSetup.ts';
-import { lostWriteRemedies } from '../../../../src/analysis/diagnosis/lostWriteRemedies.ts';
-import { replicasBeside } from '../../../../src/views/tabs/clients/replicasBeside.ts';
+import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
+import { DEFAULT_SETUP } from '../../../src/formats/setup/defaultSetup.ts';
+import { SENTINEL_SETUP } from '../../../src/formats/setup/sentinelSetup.ts';
+import { lostWriteRemedies } from '../../../src/analysis/diagnosis/lostWriteRemedies.ts';
+import { replicasBeside } from '../../../src/views/tabs/clients/replicasBeside.ts';
 
 const { workload } = DEFAULT_SETUP;
 const { processes } = expandSetup(DEFAULT_SETUP);
