@@ -102,7 +102,6 @@ function spreadingResult(
       (one.shard === shard || reason === 'clusterDown'),
   );
   if (failover === undefined || !isMasterUp(nodes[failover.winner])) return null;
-  if (isCluster && nodes[failover.winner]?.slots === 0) return null;
   // The old master keeps its slots if it has a higher epoch than the winner, as after a slot import.
   if (summary.slots?.ranges.every(({ owner }) => owner !== failover.winner)) return null;
   const about = { kind: 'spreading', master: failover.master, winner: failover.winner } as const;
