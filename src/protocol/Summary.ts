@@ -347,10 +347,13 @@ export interface RunSummary extends HazardSummary, PictureData {
   readonly recent: RecentEvents;
   /** Each running Sentinel's view of each master that it monitors. */
   readonly sentinels: readonly SentinelView[];
-  /** The masters whose promotion only stopped processes know of. Absent if there are none. */
+  /** The masters that only stopped processes name. Absent if there are none. */
   readonly unannouncedMasters?: readonly NodeIndex[];
-  /** The masters in the newest configuration files of stopped Sentinels. Absent if there are none. */
-  readonly savedMasters?: readonly NodeIndex[];
+  /**
+   * For each node, the master that the Sentinels name for its shard, or -1. While all Sentinels are
+   * stopped, their files decide. Absent without Sentinels.
+   */
+  readonly namedMasters?: readonly NodeIndex[];
   /**
    * The replication streams of masters that have replicas. Only the first forty are included, plus
    * those of the shard that the UI requests in `streamsOf`.

@@ -2,7 +2,7 @@
  * The single definition of a write's status:
  *
  * - *safe*: the write is held by a node that serves its key (`ServingNodes.ts`), and would still
- *   be if a promotion that only stopped processes know of took effect;
+ *   be if a master that only stopped processes name prevailed;
  * - *at risk*: the write is held only by a file, or by a node that is down, paused or replaced;
  * - *lost*: no process and no file holds the write.
  *

@@ -57,7 +57,7 @@ export function countIfAny(world: World, unannounced?: readonly number[]): Write
   return world.ledger.acked === 0 ? null : countWrites(world, unannounced);
 }
 
-/** @param unannounced the masters whose promotion only stopped processes know of */
+/** @param unannounced the masters that only stopped processes name */
 export function countWrites(world: World, unannounced = unannouncedMasters(world)): WriteCounts {
   const { log, retired } = world.ledger;
   const classifier = new WriteClassifier(world, unannounced);

@@ -22,7 +22,7 @@ export function replacedMasters(
   const replaced = new Set<number>();
   const monitored = new Set<number>();
   const named = new Set<number>();
-  for (const record of newestRecords(world)) {
+  for (const record of newestRecords(world).values()) {
     const current = currentMaster(world, record);
     if (current >= 0) named.add(current);
     for (const node of [record, ...record.replicas].map((one) => nodeAt(world, one))) {
@@ -47,7 +47,7 @@ export function replacedMasters(
  * Sentinels. A promotion counts only after the failover leader has seen and announced it, because
  * until then the failover can still be aborted.
  */
-function newestRecords(world: World): Iterable<Master> {
+export function newestRecords(world: World): ReadonlyMap<string, Master> {
   const newest = new Map<string, Master>();
   // Two failovers can end with the same epoch. In that case, prefer the record whose node really is
   // a master.
@@ -62,10 +62,10 @@ function newestRecords(world: World): Iterable<Master> {
       const known = newest.get(record.name);
       if (known === undefined || isNewer(record, known)) newest.set(record.name, record);
     }
-  return newest.values();
+  return newest;
 }
 
-function currentMaster(world: World, record: Master): number {
+export function currentMaster(world: World, record: Master): number {
   return nodeAt(world, getCurrentMasterAddress(record));
 }
 

@@ -1,6 +1,7 @@
 /**
- * Finds promotions that only stopped processes know of. Such a promotion takes effect if the process
- * restarts and has no effect otherwise, so a write is safe only if it survives both cases.
+ * Finds the masters that only stopped processes name: a promoted node that the running processes
+ * have not heard of, or the master in the Sentinels' files while all Sentinels are stopped. Such a
+ * master prevails only if those processes restart, so a safe write must survive both cases.
  */
 import { isSentinel } from '../../protocol/deployment.ts';
 import { cellOf, NodeFlag } from '../cluster/nodeTable/BusTable.ts';
@@ -14,30 +15,29 @@ import { isRecognised } from '../topology/slotOwners.ts';
 
 const MONITOR = 'sentinel monitor ';
 
-interface SavedMaster {
+export interface SavedMaster {
   readonly name: string;
   readonly epoch: number;
   readonly node: number;
 }
 
-export function unannouncedMasters(world: World): readonly number[] {
-  const newest = newestSavedMasters(world).filter((saved) => isUnknownToSentinels(world, saved));
+export function unannouncedMasters(
+  world: World,
+  saved: readonly SavedMaster[] = newestSavedMasters(world),
+): readonly number[] {
+  const newest = saved.filter((one) => isUnknownToSentinels(world, one));
   const winners = stoppedProcesses(world)
     .map(({ index }) => index)
     .filter((node) => isUnknownWinner(world, node));
   return [...new Set([...newest.map(({ node }) => node), ...winners])];
 }
 
-/** The masters that the stopped Sentinels will name when they restart. */
-export function mastersOfStoppedSentinels(world: World): readonly number[] {
-  return [...new Set(newestSavedMasters(world).map(({ node }) => node))];
-}
-
 function stoppedProcesses({ processes, servers }: World): readonly Process[] {
   return processes.filter(({ index }) => servers[index] === null);
 }
 
-function newestSavedMasters(world: World): readonly SavedMaster[] {
+/** The masters that the stopped Sentinels will name when they restart. */
+export function newestSavedMasters(world: World): readonly SavedMaster[] {
   const saved = stoppedProcesses(world)
     .filter(isSentinel)
     .flatMap((process) => savedMasters(world, process));
@@ -65,7 +65,7 @@ function savedMasters(world: World, sentinel: Process): readonly SavedMaster[] {
 
 function isUnknownToSentinels({ servers }: World, { name, epoch }: SavedMaster): boolean {
   const records = servers.flatMap((server) => server?.sentinel?.masters ?? []);
-  return epoch > 0 && records.every((one) => one.name !== name || one.configEpoch < epoch);
+  return records.every((one) => one.name !== name || one.configEpoch < epoch);
 }
 
 /** Once the running Sentinels have demoted the node, it has their master's data again. */

@@ -2,7 +2,6 @@
 import { shorten } from '../../base/shorten.ts';
 import { holdsData } from '../../protocol/deployment.ts';
 import type { ExternalClientGroup, ExternalClientState } from '../../protocol/ExternalClients.ts';
-import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { ongoingErrorSeries } from '../ledger/repeatedErrors.ts';
 import { BUSY_US } from '../commands/monitoring/busy.ts';
@@ -15,7 +14,6 @@ import { quoteBytes } from '../server/resp/quoteBytes.ts';
 import { serverNowUs, type ServerState } from '../server/ServerState.ts';
 import { everyNode, isAlive, isMasterNode, isVoter } from '../topology/identity.ts';
 import { globalSlotCounts } from '../topology/slotOwners.ts';
-import { namedMaster } from './failover/namedMaster.ts';
 
 /** A slow command, and a client's last command, remain visible for this many seconds. */
 const RECENT_S = 10;
@@ -39,11 +37,12 @@ const ORDER: readonly ExternalClientState[] = [
  * Groups the client connections that are not being served normally, such as blocked, paused or
  * rejected ones.
  *
+ * @param named for each node, the master that the Sentinels name; empty without Sentinels
  * @param mayBeReplaced false if no master has ever been flagged as failing
  */
 export function programGroups(
   world: World,
-  views: readonly SentinelView[],
+  named: readonly NodeIndex[],
   mayBeReplaced: boolean,
 ): readonly ExternalClientGroup[] {
   const refused = ongoingErrorSeries(world).map(({ node, error, times }): ExternalClientGroup => ({
@@ -54,7 +53,7 @@ export function programGroups(
     callers: [],
     lastedUs: 0,
   }));
-  const replaced = new Set(mayBeReplaced ? replacedMasters(world, views) : []);
+  const replaced = new Set(mayBeReplaced ? replacedMasters(world, named) : []);
   const hostsOfNodes = new Set(world.processes.map(({ host }) => host));
   const others = everyNode(world).flatMap((node) => {
     const server = world.servers[node];
@@ -89,13 +88,13 @@ function applicationClientsAt(
  * Nodes that still act as masters although a newer epoch owns their slots or the Sentinels report
  * another master.
  */
-function replacedMasters(world: World, views: readonly SentinelView[]): readonly NodeIndex[] {
+function replacedMasters(world: World, named: readonly NodeIndex[]): readonly NodeIndex[] {
   const masters = everyNode(world).filter((node) => isMasterNode(world, node));
-  if (views.length === 0) {
+  if (named.length === 0) {
     const slots = globalSlotCounts(world);
     return masters.filter((node) => isVoter(world, node) && slots[node] === 0);
   }
-  return masters.filter((node) => (namedMaster(world, views, node) ?? node) !== node);
+  return masters.filter((node) => named[node] !== -1 && named[node] !== node);
 }
 
 /** Quotes arguments as they would be typed into redis-cli. */

@@ -10,7 +10,7 @@ import type { RunSummary } from '../../protocol/Summary.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import { pastOf, type TracePast } from '../../protocol/TracePast.ts';
 import { countIfAny, summarizeLedger } from '../ledger/countWrites.ts';
-import { mastersOfStoppedSentinels, unannouncedMasters } from '../ledger/unannouncedMasters.ts';
+import { newestSavedMasters, unannouncedMasters } from '../ledger/unannouncedMasters.ts';
 import { unsafeGroups } from '../ledger/unsafeGroups.ts';
 import { unsafeTimes } from '../ledger/unsafeTimes.ts';
 import { servedSinceUs } from '../clients/interruptions.ts';
@@ -31,6 +31,7 @@ import { liveSettings } from './liveSettings.ts';
 import { listManualFailovers } from './failover/manualFailovers.ts';
 import { ownCell } from '../topology/identity.ts';
 import { lastMerger } from './causes/mergers.ts';
+import { namedMasters } from './failover/namedMasters.ts';
 import { programGroups } from './programGroups.ts';
 import { readTrace } from './readTrace.ts';
 import { recentEvents } from './recentEvents.ts';
@@ -91,8 +92,9 @@ export function summarize(
   const roll = new ClusterSnapshot(world);
   const reachability = reachabilityOf(world);
   const slots = hasSlots(world.shared.setup) ? slotOwnership(world, reachability) : undefined;
-  const unannounced = unannouncedMasters(world);
-  const savedMasters = mastersOfStoppedSentinels(world);
+  const saved = newestSavedMasters(world);
+  const unannounced = unannouncedMasters(world, saved);
+  const named = isWatched ? namedMasters(world, saved) : [];
   const writes = countIfAny(world, unannounced);
   const handovers = listManualFailovers(world, past);
   const supervisor = supervisorView(world);
@@ -113,7 +115,7 @@ export function summarize(
     exposed: exposedMasters(roll, sentinels),
     sentinels,
     ...(unannounced.length > 0 && { unannouncedMasters: unannounced }),
-    ...(savedMasters.length > 0 && { savedMasters }),
+    ...(isWatched && { namedMasters: named }),
     streams: streamViews(world, past, streamsOf),
     ledger: summarizeLedger(world, writes),
     unsafeGroups: unsafeGroups(world, writes),
@@ -124,9 +126,9 @@ export function summarize(
     clients: summarizeClients(world),
     availability: availabilityOf(world),
     ...(slots !== undefined && { bus: busTraffic(world), slots }),
-    ...hazardsOf(world, slots, sentinels),
+    ...hazardsOf(world, slots, named),
     ...(world.outside !== null && { externalConnections: world.outside.conns.size }),
-    programs: programGroups(world, sentinels, cases.list.length > 0 || isWatched),
+    programs: programGroups(world, named, cases.list.length > 0 || isWatched),
     operators: operatorViews(world),
     ...(hasUndeliveredCommand(world) && { hasUndeliveredCommand: true }),
     openSlots: openSlots(world),

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { unsafeWrites } from '../../../src/engine/ledger/countWrites.ts';
 import { SENTINEL_SETUP } from '../../../src/formats/setup/sentinelSetup.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 
@@ -47,4 +48,24 @@ test('writes are at risk while a stopped Cluster node has a takeover in its node
   expect(unannouncedMasters).toEqual([3]);
   expect(ledger.atRisk).toBeGreaterThan(0);
   expect(run.to(40_000).summary.ledger.lost).toBeGreaterThanOrEqual(ledger.atRisk);
+});
+
+function withStoppedSentinels(): ObservedRun {
+  return new ObservedRun({ base: SENTINEL_SETUP }).to(15_000).kill(3).kill(4).kill(5);
+}
+
+test('a write to a manually promoted replica is at risk while stopped Sentinels name its old master', () => {
+  const run = withStoppedSentinels().type(1, 'REPLICAOF NO ONE').to(15_100);
+  run.type(1, 'SET order 1').to(15_200);
+  const onPromoted = () => unsafeWrites(run.world).filter(({ node }) => node === 1);
+  const before = onPromoted();
+  for (const node of [3, 4, 5]) run.give({ type: 'node.restart', node, files: 'kept' });
+  run.to(60_000);
+
+  expect(onPromoted()).toMatchObject([{ reason: expect.any(String) }]);
+  expect(before).toMatchObject([{ reason: null }]);
+});
+
+test('stopping all Sentinels puts no write at risk', () => {
+  expect(withStoppedSentinels().to(16_000).summary.ledger.atRisk).toBe(0);
 });

@@ -2,14 +2,12 @@
 import { SECOND_US } from '../../../base/timeUnits.ts';
 import { holdsData, isSentinel } from '../../../protocol/deployment.ts';
 import type { Hazard, HazardSummary, LaggingReplica } from '../../../protocol/Hazard.ts';
-import type { SentinelView } from '../../../protocol/sentinel/SentinelView.ts';
 import type { SlotOwnership } from '../../../protocol/SlotOwnership.ts';
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
 import { currentShardOf } from '../../clients/AvailabilityState.ts';
 import { hasOtherServers } from '../../kernel/Installation.ts';
 import type { World } from '../../kernel/World.ts';
 import { lacksWritesOfMaster } from '../../ledger/skippedWrites.ts';
-import { mastersOfStoppedSentinels } from '../../ledger/unannouncedMasters.ts';
 import { lastMasterOf } from '../../replication/lastMaster.ts';
 import { processOf } from '../../replication/masterProcess.ts';
 import { replicaOf } from '../../replication/ReplicaOfUs.ts';
@@ -17,19 +15,18 @@ import { delayTo } from '../../replication/streamDelay.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { everyNode, isAlive, isMasterNode, masterNodeOf } from '../../topology/identity.ts';
 import { isAnswering, refusalOf } from '../availability/refusalOf.ts';
-import { namedMaster } from '../failover/namedMaster.ts';
 import { replicationLag } from '../replicationLag.ts';
 
 const NONE = -1;
 
 /**
  * @param slots the slot owners, if the deployment is a Cluster
- * @param views the current views of the running Sentinels
+ * @param namedMasters for each node, the master that the Sentinels name
  */
 export function hazardsOf(
   world: World,
   slots: SlotOwnership | undefined,
-  views: readonly SentinelView[],
+  namedMasters: readonly NodeIndex[],
 ): HazardSummary {
   const servers = everyNode(world).filter(
     (node) => isAlive(world, node) && holdsData(world.processes[node]),
@@ -41,7 +38,7 @@ export function hazardsOf(
     // With mixed servers, `versionSummary` reports these replicas.
     hasOtherServers(world) ? null : rejectingReplicas(world, servers),
     // A Cluster replica follows the new master as soon as it learns of the failover.
-    slots === undefined ? followersOfOldMaster(world, servers, masters, views) : null,
+    slots === undefined ? followersOfOldMaster(world, servers, masters, namedMasters) : null,
     unreachableSentinels(world),
   ].filter((found) => found !== null);
   const lagging = mostLagging(world);
@@ -112,17 +109,16 @@ function followersOfOldMaster(
   world: World,
   servers: readonly NodeIndex[],
   masters: readonly NodeIndex[],
-  views: readonly SentinelView[],
+  namedMasters: readonly NodeIndex[],
 ): Hazard | null {
   for (const node of servers) {
     const old = masterNodeOf(world, node);
     if (old < 0 || isAlive(world, old)) continue;
     if (!isMasterNode(world, old) || lastMasterOf(world, old) !== undefined) continue;
     // With Sentinel, a promotion counts only once a Sentinel has announced it.
-    const named = namedMaster(world, views, old);
-    if (named === undefined && mastersOfStoppedSentinels(world).includes(old)) continue;
+    const named = namedMasters[old] ?? NONE;
     const successor = masters.find((one) =>
-      named === undefined
+      named === NONE
         ? currentShardOf(world.availability, one) === currentShardOf(world.availability, old)
         : one === named,
     );

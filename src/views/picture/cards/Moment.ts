@@ -111,6 +111,11 @@ export class Moment {
     );
   }
 
+  /** The master that the Sentinels name for a node's shard, or -1. */
+  namedMasterOf(node: number): number {
+    return this.summary.namedMasters?.[node] ?? -1;
+  }
+
   /**
    * Whether another master has taken this one's place: it owns the shard's slots, the newest
    * configuration of the Sentinels names it or, in plain replication, it runs and this one does not.
@@ -118,14 +123,8 @@ export class Moment {
   isReplaced(node: number): boolean {
     const rivals = this.rivalsOf(node);
     if (this.isCluster) return !this.owners.has(node) && rivals.some((one) => this.owners.has(one));
-    // The node that the Sentinels name may have become a replica or stopped since.
-    const [newest] = this.summary.sentinels
-      .filter(({ address }) => address >= 0 && this.shardOf(address) === this.shardOf(node))
-      .toSorted((a, b) => b.configEpoch - a.configEpoch);
-    if (newest !== undefined) return newest.address !== node;
-    const saved = this.summary.savedMasters ?? [];
-    if (saved.includes(node)) return false;
-    if (rivals.some((one) => saved.includes(one))) return true;
+    const named = this.namedMasterOf(node);
+    if (named >= 0) return named !== node;
     return this.hasEnded(node) && rivals.some((one) => this.isRunning(one));
   }
 }

@@ -66,7 +66,7 @@ function masterRole(moment: Moment, node: number): Phrase {
     // A replica becomes a master before the Sentinels name it, and they may never do so.
     if (moment.sentinels.some(({ promoted }) => promoted === node))
       return say('cards.role_promoted');
-    const isMonitored = summary.sentinels.length > 0 || summary.savedMasters !== undefined;
+    const isMonitored = moment.namedMasterOf(node) >= 0;
     if (isMonitored && last?.master !== node) return say('cards.role_unnamed');
     return say(isStopped ? 'cards.role_replacedMaster' : 'cards.role_oldMaster');
   }
