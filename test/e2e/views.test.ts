@@ -1,0 +1,352 @@
+/**
+ * Opens every panel, inspector tab, dialog and full page, and checks what it says about a known run.
+ * Views share a page load where they can, to keep the gate short. The lessons, the challenges and the
+ * site have their own files in the gate.
+ */
+import { basename } from 'node:path';
+import { expect, type Locator, type Page } from '@playwright/test';
+import { engineApi } from '../../src/engine/engineApi.ts';
+import { SLOTS } from '../../src/lessons/cluster/slots.ts';
+import { INSPECTOR_TABS } from '../../src/store/layout.ts';
+import { HostBench } from '../support/hostBench.ts';
+import { runOf } from '../support/pairs/pairBench.ts';
+import { listFiles, readText } from '../support/tidy/SourceFile.ts';
+import {
+  chooseHeadlineAction,
+  clickNode,
+  clockOf,
+  command,
+  nodeOf,
+  openPage,
+  paste,
+  replies,
+  timelineOf,
+  type,
+} from './controls.ts';
+import { test } from './fixtures.ts';
+import { like, t } from './strings.ts';
+
+test.use({
+  openDocks: ['nodes', 'console'],
+  reducedMotion: 'reduce',
+  permissions: ['clipboard-read', 'clipboard-write'],
+});
+
+/** Opens a view from wherever the previous one left the page, and returns its element. */
+type Opener = (page: Page) => Locator | Promise<Locator>;
+
+/** A panel is named by its ID, and a dialog or full page by the file that renders it. */
+type ViewCheck = readonly [view: string, open: Opener, content: string | RegExp];
+
+const testedViews = new Set<string>();
+
+function testViews(
+  title: string,
+  load: (page: Page) => Promise<void>,
+  checks: readonly ViewCheck[],
+): void {
+  for (const [view] of checks) testedViews.add(view);
+  test(title, async ({ page }) => {
+    await load(page);
+    for (const [view, open, content] of checks)
+      await test.step(view, async () => {
+        const element = await open(page);
+        const readContent = async (): Promise<string> =>
+          (await element.innerText()).replaceAll(/\s+/g, ' ');
+        await expect.poll(readContent, { intervals: [100] }).toMatch(content);
+      });
+  });
+}
+
+function pausedRun(settings: string, faults: readonly string[], atS: number) {
+  return async (page: Page): Promise<void> => {
+    const bench = new HostBench(engineApi);
+    bench.get('run.open', { ...runOf(faults, settings), atUs: atS * 1_000_000 });
+    await openPage(page, bench.get('run.link', null));
+    await expect.poll(() => clockOf(page)).toBe(atS);
+  };
+}
+
+function tab(name: string): Opener {
+  return async (page) => {
+    await page.getByRole('tab', { name }).click();
+    return page.getByRole('tabpanel', { name });
+  };
+}
+
+function inspectorLink(name: RegExp): Opener {
+  return async (page) => {
+    const summary = await tab('Summary')(page);
+    await summary.getByRole('button', { name }).first().click();
+    return page.locator('#node-panel').getByRole('tabpanel');
+  };
+}
+
+/** Closes the open dialog, and opens another from the command palette. */
+function dialog(name: string): Opener {
+  return async (page) => {
+    await page.keyboard.press('Escape');
+    await expect(page.getByRole('dialog')).toBeHidden();
+    await command(page, name);
+    return page.getByRole('dialog');
+  };
+}
+
+function dialogOfButton(name: string | RegExp): Opener {
+  return async (page) => {
+    await page.getByRole('button', { name }).click();
+    return page.getByRole('dialog');
+  };
+}
+
+const FAILOVER = pausedRun('rate 20', ['3 B> XADD {c}orders 7-1 item tea', '5 kill A'], 12);
+
+testViews('the tabs and side panels show a Cluster failover', FAILOVER, [
+  ['overview', tab('Overview'), /0–5460 A\/1, taken from A.*A\/1 New master/],
+  ['timeline', timelineOf, /A killed.*Writes resume, \+3\.97 s.*Detection 2\.02 s/],
+  [
+    'shards',
+    (page) => page.getByRole('navigation', { name: 'Nodes' }),
+    /A was master killed A\/1 master.*B\/1 replica in sync/,
+  ],
+  [
+    'inspector',
+    async (page) => {
+      await clickNode(page, 'B');
+      return page.locator('#node-panel');
+    },
+    'B master',
+  ],
+  ['inspector/overview', tab('Summary'), /Address 10\.0\.0\.2:7001.*Slots 5462.*0 PFAIL, 1 FAIL/],
+  ['inspector/keys', inspectorLink(/hottest/), '{c}orders'],
+  ['inspector/streams', inspectorLink(/stream/i), /Entries 1 .*7-1 item tea/],
+  ['inspector/beliefs', tab('Cluster view'), '10.0.0.1:7000@17000 master,fail'],
+  [
+    'inspector/replication',
+    tab('Sync'),
+    'connected_slaves 1 slave0 ip=10.0.0.5,port=7004,state=online',
+  ],
+  ['inspector/info', tab('INFO'), /redis_mode:cluster.*tcp_port:7001/],
+  ['inspector/config', tab('Config'), 'cluster-node-timeout 2000'],
+  ['inspector/log', tab('Log'), 'Replica 10.0.0.5:7004 asks for synchronization'],
+  ['slots', tab('Slots'), 'A/1 5461 33.3 % 0-5460'],
+  [
+    'replication',
+    tab('Replication'),
+    /This shard has no replica now.*B at offset (\d+) B\/1 0 B .*connected B \1/,
+  ],
+  ['beliefs', tab('Failure detection'), 'All nodes have marked A as FAIL'],
+  ['clients', tab('Clients'), /errors 396 .*A served.*\+OK 81 /],
+  ['messages', tab('Messages'), /kill A.*PFAIL A.*election, epoch 7.*promoted/],
+  ['disk', tab('Persistence'), 'B has acknowledged 29 writes that are only in memory'],
+  [
+    'console',
+    async (page) => {
+      await page.getByRole('combobox', { name: 'Endpoint' }).selectOption({ index: 2 });
+      await type(page, 'CLUSTER KEYSLOT user:1');
+      return replies(page);
+    },
+    /\(integer\) 10778/,
+  ],
+]);
+
+async function openAssignment(page: Page): Promise<Locator> {
+  await page.getByRole('checkbox', { name: SLOTS.title.en }).check();
+  await page.getByRole('button', { name: t('runs.copyLink') }).click();
+  const readLink = (): Promise<string> => page.evaluate(() => navigator.clipboard.readText());
+  await expect.poll(readLink).toContain('#hw1.');
+  await page.goto(await readLink());
+  await page.getByRole('textbox', { name: t('handIn.name') }).fill('Ada');
+  await page.keyboard.press('Enter');
+  return page.getByRole('dialog');
+}
+
+testViews('the dialogs describe the open run', FAILOVER, [
+  [
+    'PaletteDialog',
+    async (page) => {
+      await page.keyboard.press('Control+k');
+      await page.getByRole('combobox', { name: 'Commands' }).fill('B/1');
+      return page.getByRole('dialog');
+    },
+    /^Commands .*Select B\/1/,
+  ],
+  [
+    'PartitionDialog',
+    dialog(t('faults.partitionNetwork')),
+    /A A\/1 B B\/1 C C\/1.*No network fault is active/,
+  ],
+  ['UpgradeDialog', dialog(`${t('faults.upgrade')}…`), 'Start rolling upgrade to Redis 8.8'],
+  [
+    'SetupDialog',
+    dialog(t('topbar.custom')),
+    'The other masters, by vote. Writes back in ~3 s (timeout 2 s)',
+  ],
+  ['ShareDialog', dialog(t('topbar.share')), /State hash at this moment [\da-f]{16} 2 actions/],
+  ['StartSheet', dialog(t('topbar.lessons')), /Start: What is a replica\? 0 of \d+ steps done/],
+  [
+    'HelpDialog',
+    dialog(t('topbar.help')),
+    /simulates Redis 7\.0\.15.*Card with a solid header: a master/,
+  ],
+  [
+    'FidelityDialog',
+    dialogOfButton(t('accuracy.title')),
+    /[1-9]\d+ real runs of \d+ experiments.*Matching: [1-9]\d+/,
+  ],
+  [
+    'ComparePage',
+    dialog(t('topbar.compare')),
+    /With Valkey 9\.1.*the longest outage is 803 ms shorter/,
+  ],
+  ['AssignmentForm', dialog(t('homework.make')), SLOTS.title.en],
+  ['AssignmentPage', openAssignment, `${SLOTS.title.en} Lesson Not started`],
+]);
+
+testViews(
+  'the headline and the diagnosis state the simulated consequence of each remedy',
+  pausedRun('mode replication; rate 20', ['5 kill A'], 9),
+  [
+    [
+      'headline button',
+      (page) => page.getByTestId('headline-actions'),
+      /Promote A\/1.*restores service in 3\.3 ms/i,
+    ],
+    [
+      'diagnosis',
+      async (page) => {
+        await chooseHeadlineAction(page, 'Why?');
+        return page.getByRole('region', { name: 'Diagnosis', exact: true });
+      },
+      /A was killed.*Promote A\/1.*No writes are lost.*Restart A.*loses 49 acknowledged writes/,
+    ],
+    [
+      'RemedyButton',
+      dialogOfButton(t('diagnosis.doItAsking')),
+      /Restart A.*loses 49 acknowledged writes/,
+    ],
+  ],
+);
+
+testViews(
+  'the views of a Sentinel deployment show its new master',
+  pausedRun('mode sentinel; replicas 1; rate 5', ['5 kill A'], 20),
+  [
+    ['sentinels', tab('Sentinels'), /S1 A\/1: healthy.*\+switch-master/],
+    [
+      'safety',
+      async (page) => {
+        await command(page, t('safety.ask'));
+        return page.getByRole('region', { name: t('safety.tab'), exact: true });
+      },
+      /A\/1 is a single point of failure.*Kill S1 no impact/,
+    ],
+  ],
+);
+
+testViews(
+  'a master that is newer than its replica gets advice',
+  pausedRun(
+    'mode replication; replicas 1; rate 5; appendonly yes',
+    ['7 kill A', '8 restart A as redis-8.8'],
+    18,
+  ),
+  [
+    [
+      'VersionAdvice',
+      async (page) => {
+        await chooseHeadlineAction(page, t('headline.advice'));
+        return page.getByRole('dialog');
+      },
+      /A\/1 is empty.*Restart A\/1 as Redis 8\.8/,
+    ],
+  ],
+);
+
+testViews('a large cluster is searched by address', pausedRun('masters 31; rate 5', [], 1), [
+  [
+    'NodeSearch',
+    async (page) => {
+      await page.locator('[aria-haspopup="dialog"]', { hasText: /:\d{4}/ }).click();
+      await page.getByRole('dialog').getByRole('combobox').fill('C/1');
+      return page.getByRole('dialog');
+    },
+    /^Endpoint C\/1 10\.0\.0\.34:7033/,
+  ],
+]);
+
+const QUESTION = {
+  question: 1,
+  given: 'sites 2; rate 60',
+  choices: ['', 'WAIT 1 500'],
+  cases: [{ faults: ['0 cut A from all', '6 heal'], figures: ['lost'] }],
+  seeds: 2,
+  must: [{ figure: 'lost', atMost: 0 }],
+};
+
+testViews(
+  'Many runs answers a question',
+  (page) => openPage(page, `ask.${Buffer.from(JSON.stringify(QUESTION)).toString('base64url')}`),
+  [
+    [
+      'RunsPage',
+      (page) => page.getByRole('dialog'),
+      like('runs.holds', { choices: 'WAIT 1 500', runs: 2 }),
+    ],
+  ],
+);
+
+testViews(
+  'a challenge warns before it reveals its diagnosis',
+  (page) => openPage(page, 'master-stays-down'),
+  [
+    [
+      'LeaveButton',
+      dialogOfButton(t('challenge.leave')),
+      'Leaving shows the diagnosis, which counts as using every hint',
+    ],
+  ],
+);
+
+async function handInChallenge(page: Page): Promise<Locator> {
+  await expect(page.getByTestId('challenge')).toBeVisible();
+  for (const name of ['A', 'B']) {
+    await clickNode(page, name);
+    await page.keyboard.press('k');
+    await expect(nodeOf(page, name)).toContainText('killed');
+  }
+  await page.getByRole('button', { name: t('challenge.test_break') }).click();
+  const handIn = await dialogOfButton(t('handIn.copy'))(page);
+  await handIn.getByRole('textbox', { name: t('handIn.name') }).fill('Ada');
+  await page.keyboard.press('Enter');
+  return handIn;
+}
+
+async function pasteResult(page: Page): Promise<Locator> {
+  const result = page.getByTestId('hand-in').getByRole('textbox');
+  await expect(result).toHaveValue(/SLOTSCOPE/);
+  await paste(page, await result.inputValue());
+  return page.getByTestId('class-table');
+}
+
+testViews(
+  'a solved challenge reaches the class table',
+  (page) => openPage(page, 'stop-the-cluster'),
+  [
+    ['HandInButton', handInChallenge, /Ada.*Solved: 1 of 1/],
+    ['ClassPage', pasteResult, 'Ada Solved within the target 2 actions'],
+  ],
+);
+
+test('this file checks every panel, inspector tab, dialog and full page', () => {
+  const files = listFiles(['src/app', 'src/views']).filter((path) => path.endsWith('.tsx'));
+  const panels = files
+    .filter((path) => basename(path) === 'panel.tsx')
+    .map((path) => /^ {2}name: '(\w+)'/m.exec(readText(path))?.[1] ?? path);
+  const dialogs = files
+    .filter((path) => /<(Modal|Sheet|WholePage|CommandBox)\b/.test(readText(path)))
+    .map((path) => basename(path, '.tsx'));
+  const views = [...panels, ...dialogs, ...INSPECTOR_TABS.map((name) => `inspector/${name}`)];
+
+  expect([...testedViews].toSorted()).toEqual([...views, 'headline button'].toSorted());
+});
