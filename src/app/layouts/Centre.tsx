@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { useT } from '../../i18n/useT.ts';
 import { showCentreTab, useLayout } from '../../store/layout.ts';
+import { challengeOf, useLesson } from '../../store/lesson/lesson.ts';
 import { lazyComponent } from '../../ui/lazy.tsx';
 import { TabPanes } from '../../ui/TabPanes.tsx';
 import { FaultPalette } from '../../views/picture/faults/FaultPalette.tsx';
@@ -37,6 +38,7 @@ export function Centre() {
   const panes = CENTRE_PANELS.flatMap(({ panel }) => (isThere(panel) ? [asTab(panel, t)] : []));
   const tab = useCentreTab();
   const isPresenting = useLayout((layout) => layout.isPresenting);
+  const isInChallenge = useLesson(challengeOf) !== undefined;
   const around = (pane: ReactNode): ReactNode => (
     <>
       {pane}
@@ -65,9 +67,11 @@ export function Centre() {
             </Boundary>
           </div>
           {isPresenting && (
-            <Boundary>
-              <PresenterControls panes={panes} tab={tab} />
-            </Boundary>
+            <div className={styles.presenter} data-menu-only={isInChallenge || undefined}>
+              <Boundary>
+                <PresenterControls panes={panes} tab={tab} />
+              </Boundary>
+            </div>
           )}
         </div>
       }
