@@ -1,5 +1,6 @@
 /** A step that describes a brief state keeps that state in the picture while the learner reads. */
 import { beforeAll, expect, test } from 'vitest';
+import { Router } from '../../src/charts/cards/Router.ts';
 import type { Lesson } from '../../src/formats/lessons/Lesson.ts';
 import { shownAt } from '../../src/formats/lessons/stepParts.ts';
 import { MOVING } from '../../src/lessons/cluster/moving.ts';
@@ -7,8 +8,13 @@ import { RANKS } from '../../src/lessons/cluster/ranks.ts';
 import { WHO_DECIDES } from '../../src/lessons/sentinel/whoDecides.ts';
 import { withheldAt } from '../../src/lessons/withheld.ts';
 import { TraceList } from '../../src/store/trace.ts';
+import { shapesOf } from '../../src/views/picture/cards/arrangeCards.ts';
+import { arrangeStaged } from '../../src/views/picture/cards/arrangeStaged.ts';
+import type { CardsModel } from '../../src/views/picture/cards/CardsModel.ts';
+import { fitCard, paddingOf } from '../../src/views/picture/cards/fitCard.ts';
+import { placeLabels } from '../../src/views/picture/cards/placeLabels.ts';
 import { readCards } from '../../src/views/picture/cards/readCards.ts';
-import { saidBy, textOf } from '../support/cardsOf.ts';
+import { cardNamed, fitIn, saidBy, textOf } from '../support/cardsOf.ts';
 import { LessonBench } from '../support/LessonBench.ts';
 import { wallOf } from '../support/lessonWalk/walkLesson.ts';
 import { startWords } from '../../tools/screen/startWords.ts';
@@ -52,4 +58,41 @@ test('the step about comparing offsets shows both replicas before the election',
   const { model } = await openStep(RANKS, 'compare their offsets');
 
   for (const name of ['A/1', 'A/2']) expect(saidBy(model, name)[0]).toBe('Replica of A');
+});
+
+/** The room of a lesson's picture in a window of 390×844. */
+const PHONE = { widthPx: 390, heightPx: 572, basePx: 14, leastPx: 12 };
+
+function layoutOnPhone(model: CardsModel, language: string) {
+  const fit = fitIn(language);
+  const layout = arrangeStaged(shapesOf(model, fit, -1), PHONE)?.layout;
+  if (layout === undefined) throw new Error('the cards do not fit');
+  return { fit, layout };
+}
+
+test.each(['en', 'zh-CN'])('on a phone, the MOVED redirect has a label in %s', async (language) => {
+  const { model } = await openStep(MOVING, 'got a MOVED redirect');
+  const { fit, layout } = layoutOnPhone(model, language);
+
+  const labels = placeLabels(model.links, layout, new Router(layout, new Map()), fit);
+
+  expect(labels.find(({ link }) => link.kind === 'redirect')?.text).toMatch(/^MOVED\D+\d+$/);
+});
+
+test.each([
+  ['en', /^Priority 100 Offset \d/],
+  ['zh-CN', /^优先级 100 偏移量 \d/],
+])('on a phone, each replica shows its priority and offset in %s', async (language, expected) => {
+  const { model } = await openStep(WHO_DECIDES, 'best priority');
+  const { fit, layout } = layoutOnPhone(model, language);
+
+  for (const name of ['A/1', 'A/2']) {
+    const card = cardNamed(model, name);
+    const place = layout.cards.find(({ node }) => node === card.node) ?? { width: 0, lines: 0 };
+    const width = place.width - 2 * paddingOf(place.width) - 0.2;
+    const texts = fitCard(card, place, null, fit).lines.flatMap((line) =>
+      line.kind === 'text' ? fit.all([line.phrase], width) : [],
+    );
+    expect(texts.join(' ')).toMatch(expected);
+  }
 });

@@ -28,12 +28,28 @@ export function layoutStaged(shape: CardsShape, staging: Staging, room: Room): C
     if (layout !== null) return layout;
   }
   const layouts = areas.flatMap((area) => layoutAll(shape, staging, area, isPhone) ?? []);
-  const fitting = layouts.filter(({ height, fontPx }) => height * fontPx <= room.heightPx + 0.5);
+  const fits = ({ height, fontPx }: CardsLayout): boolean => height * fontPx <= room.heightPx + 0.5;
+  const fitting = layouts.filter(fits);
   const complete = fitting.filter((layout) => hasAllLines(shape, layout));
   const roomy = complete.find(({ cards }) =>
     cards.every(({ width }) => width >= CARD_WIDTH_MIN[screen]),
   );
-  return roomy ?? complete.at(-1) ?? fitting.at(-1) ?? layouts.at(-1) ?? layoutCards(shape, room);
+  if (roomy !== undefined) return roomy;
+  // Under Sentinel, a narrow card needs two lines for a replica's priority and offset.
+  const taller = isPhone && shape.hasSentinels ? withTwoLines(shape) : null;
+  const wrapped = taller && layoutAll(taller, staging, areas.at(-1) as Area, isPhone);
+  if (wrapped && fits(wrapped) && hasAllLines(taller, wrapped)) return wrapped;
+  return complete.at(-1) ?? fitting.at(-1) ?? layouts.at(-1) ?? layoutCards(shape, room);
+}
+
+function withTwoLines(shape: CardsShape): CardsShape {
+  const bands = shape.bands.map((band) => ({
+    ...band,
+    stacks: band.stacks.map((stack) =>
+      stack.map((card) => ({ ...card, lines: Math.max(2, card.lines) })),
+    ),
+  }));
+  return { ...shape, bands };
 }
 
 export function hasAllLines({ bands }: CardsShape, { cards }: CardsLayout): boolean {

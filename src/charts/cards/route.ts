@@ -1,6 +1,6 @@
 /** A link's course through the picture, as a list of points. */
 import type { Point } from '../ring/ringHitTest.ts';
-import { boxAround, overlaps, type Box } from './Box.ts';
+import { boxAround, clamp, overlaps, type Box } from './Box.ts';
 
 export type Route = readonly Point[];
 
@@ -78,12 +78,37 @@ export function freePlaceOn(
   taken: readonly Box[],
   within: Pick<Box, 'width' | 'height'>,
 ): Box | null {
-  const isInside = ({ x, y, width, height }: Box): boolean =>
-    x >= 0 && y >= 0 && x + width <= within.width && y + height <= within.height;
   const places = LABEL_SHIFTS.map((shift) => progress + shift)
     .filter((at) => at >= 0 && at <= 1)
     .map((at) => boxAround(pointAlong(route, at), size.width, size.height));
-  return places.find((box) => isInside(box) && !taken.some((one) => overlaps(box, one))) ?? null;
+  return places.find((box) => isFree(box, taken, within)) ?? null;
+}
+
+/** Enough places along a route to find the gap between two rows of cards. */
+const EDGE_STEPS = 48;
+
+/**
+ * Finds a place for the label of a route that runs along the picture's left or right edge, where a
+ * centred label would be cut off. Routes share that lane, so the place nearest the start is taken.
+ */
+export function freePlaceAtEdge(
+  route: Route,
+  size: Pick<Box, 'width' | 'height'>,
+  taken: readonly Box[],
+  within: Pick<Box, 'width' | 'height'>,
+): Box | null {
+  for (let step = 1; step < EDGE_STEPS; step++) {
+    const centred = boxAround(pointAlong(route, step / EDGE_STEPS), size.width, size.height);
+    const box = { ...centred, x: clamp(centred.x, 0, within.width - size.width) };
+    if (box.x !== centred.x && isFree(box, taken, within)) return box;
+  }
+  return null;
+}
+
+function isFree(box: Box, taken: readonly Box[], within: Pick<Box, 'width' | 'height'>): boolean {
+  const { x, y, width, height } = box;
+  const isInside = x >= 0 && y >= 0 && x + width <= within.width && y + height <= within.height;
+  return isInside && !taken.some((one) => overlaps(box, one));
 }
 
 function between(from: Point, to: Point, share: number): Point {

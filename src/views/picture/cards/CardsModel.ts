@@ -27,7 +27,13 @@ export const Rank = {
 export const BADGE_RANK_MAX = Rank.warning;
 
 export type CardLine =
-  | { readonly kind: 'text' | 'opinion'; readonly rank: number; readonly phrase: Phrase }
+  | {
+      readonly kind: 'text' | 'opinion';
+      readonly rank: number;
+      readonly phrase: Phrase;
+      /** The same statement in several lines, for a card that is too narrow for the phrase. */
+      readonly wrapped?: readonly Phrase[];
+    }
   | {
       readonly kind: 'lag';
       readonly rank: number;

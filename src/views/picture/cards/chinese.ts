@@ -102,6 +102,8 @@ export const chinese: Translated<typeof english> = {
   repoints: '正在让副本改为复制 {{name}} | 重新配置中',
   chosen: '已被选中提升 | 已选中',
   eligible: '可提升：优先级 {{priority}}，偏移量 {{offset}} | 优先级 {{priority}} | 可提升',
+  priority: '优先级 {{priority}}',
+  offset: '偏移量 {{offset}}',
   slowed: '已减慢',
   diskFull: '磁盘已满',
   diskSlow: '磁盘慢（+{{amount}}） | 磁盘慢',

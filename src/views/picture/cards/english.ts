@@ -116,6 +116,8 @@ export const english = {
   repoints: 'Pointing the replicas to {{name}} | Reconfiguring',
   chosen: 'chosen for promotion | chosen',
   eligible: 'Eligible: priority {{priority}}, offset {{offset}} | Priority {{priority}} | Eligible',
+  priority: 'Priority {{priority}}',
+  offset: 'Offset {{offset}}',
   slowed: 'slowed',
   diskFull: 'disk full',
   diskSlow: 'slow disk (+{{amount}}) | slow disk',

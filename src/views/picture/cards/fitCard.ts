@@ -1,6 +1,14 @@
 /** Decides what a card shows at its size: which lines, which badges, and in which wording. */
 import { BADGE_RANK_MAX, Rank, type Card, type CardLine } from './CardsModel.ts';
-import { fitWordings, wordingsOf, type Phrase, type Ranked, type Tone } from './Phrase.ts';
+import {
+  fitWordings,
+  isBold,
+  longestOf,
+  wordingsOf,
+  type Phrase,
+  type Ranked,
+  type Tone,
+} from './Phrase.ts';
 import type { Fit } from './useFit.ts';
 
 /** These lengths are in em, and match NodeCard.module.css. */
@@ -65,9 +73,14 @@ export function fitCard(
   { t, measure }: Fit,
   buttons: CardButtons = 'none',
 ): FittedCard {
-  const inner = width - 2 * paddingOf(width) - 0.2 - (buttons === 'menu' ? MENU_BUTTON_WIDTH : 0);
-  const lines = chooseLines(card.lines, buttons === 'row' ? count - 1 : count);
-  const others = asBadges(card.lines.filter((line) => !lines.includes(line)));
+  const lineWidth = width - 2 * paddingOf(width) - 0.2;
+  const inner = lineWidth - (buttons === 'menu' ? MENU_BUTTON_WIDTH : 0);
+  const available = buttons === 'row' ? count - 1 : count;
+  const chosen = chooseLines(card.lines, available);
+  const fitsLine = (phrase: Phrase): boolean =>
+    measure(longestOf(t, phrase), isBold(phrase)) <= lineWidth;
+  const lines = wrapLines(chosen, available, fitsLine);
+  const others = asBadges(card.lines.filter((line) => !chosen.includes(line)));
   const place = site === null ? [] : [{ ...site, tone: 'plain' as const, rank: Rank.opinion }];
   const wanted = [...card.badges, ...others, ...place].toSorted(byRank).slice(0, BADGES_MAX);
   const items: readonly (Ranked & { readonly isLag?: boolean })[] = [card.role, ...wanted].toSorted(
@@ -116,6 +129,21 @@ function chooseLines(lines: readonly CardLine[], count: number): readonly CardLi
     left -= isCounted ? 1 : needed;
   }
   return lines.flatMap((line) => chosen.get(line) ?? []);
+}
+
+/** Wraps the statements that are too wide for one line, if the card has free or routine lines. */
+function wrapLines(
+  lines: readonly CardLine[],
+  count: number,
+  fits: (phrase: Phrase) => boolean,
+): readonly CardLine[] {
+  const wrapped = lines.flatMap((line): readonly CardLine[] =>
+    line.kind === 'text' && line.wrapped?.every(fits) && !fits(line.phrase)
+      ? line.wrapped.map((phrase) => ({ kind: 'text', rank: line.rank, phrase }))
+      : [line],
+  );
+  const kept = wrapped.filter(({ rank }) => rank < Rank.routine);
+  return countLines(kept) <= count ? chooseLines(wrapped, count) : lines;
 }
 
 /** Shortens a user's text, such as a key, until it fits. */

@@ -1,6 +1,6 @@
 import type { Box } from '../../../charts/cards/Box.ts';
 import type { CardsLayout } from '../../../charts/cards/CardsLayout.ts';
-import { freePlaceOn } from '../../../charts/cards/route.ts';
+import { freePlaceAtEdge, freePlaceOn } from '../../../charts/cards/route.ts';
 import type { Router } from '../../../charts/cards/Router.ts';
 import type { Link } from './CardsModel.ts';
 import { wordingsOf } from './Phrase.ts';
@@ -27,8 +27,10 @@ export function placeLabels(
       const size = { width: fit.measure(text, true) + LABEL.padding, height: LABEL.height };
       const taken = [...router.obstacles, ...labels.map((label) => label.box)];
       const route = router.route(link.from, link.to);
+      if (route === null) break;
       const box =
-        route && freePlaceOn(route, link.kind === 'vote' ? 0.4 : 0.5, size, taken, layout);
+        freePlaceOn(route, link.kind === 'vote' ? 0.4 : 0.5, size, taken, layout) ??
+        freePlaceAtEdge(route, size, taken, layout);
       if (box === null) continue;
       labels.push({ link, text, box });
       break;

@@ -131,9 +131,10 @@ function eligibilityLines({ sentinels, run }: Moment, node: number): readonly Ca
   const isChosen = sentinels.some(({ name, promoted }) => name === view?.name && promoted >= 0);
   if (replica === undefined || isChosen || run.hidesCause || run.withheld !== 'nothing') return [];
   const { ineligible, priority, offset } = replica;
-  const phrase =
-    ineligible === null
-      ? say('cards.eligible', 'quiet', { priority, offset: formatInteger(offset) })
-      : say(`sentinels.ineligible_${ineligible}`, 'warning');
-  return [textLine(Rank.opinion, phrase)];
+  if (ineligible !== null)
+    return [textLine(Rank.opinion, say(`sentinels.ineligible_${ineligible}`, 'warning'))];
+  const rating = { priority, offset: formatInteger(offset) };
+  const phrase = say('cards.eligible', 'quiet', rating);
+  const wrapped = [say('cards.priority', 'quiet', rating), say('cards.offset', 'quiet', rating)];
+  return [{ kind: 'text', rank: Rank.opinion, phrase, wrapped }];
 }
