@@ -20,6 +20,7 @@ import { t } from './strings.ts';
 test('a failover in Firefox', async () => {
   const firefox = findFirefox();
   test.skip(firefox === null, 'Firefox is not installed (Debian: firefox-esr)');
+  test.slow(true, 'test/compat may have to be installed');
   installCompat();
   const { startFirefox } = await import('../compat/browsers/firefox.ts');
   await visit(await startFirefox(firefox ?? ''));
@@ -29,6 +30,7 @@ test('a failover in WebKit', async () => {
   const webKit = findWebKit();
   const packages = 'webkit2gtk-driver and xvfb';
   test.skip(webKit === null, `WebKit is not installed (Debian: ${packages})`);
+  test.slow(true, 'test/compat may have to be installed');
   installCompat();
   const { startWebKit } = await import('../compat/browsers/webkit.ts');
   await visit(await startWebKit(webKit ?? ''));

@@ -190,6 +190,7 @@ test('its examples for vitest pass', async () => {
 });
 
 test('its examples for Jest and node:test pass without flags', async () => {
+  test.slow(true, 'test/compat may have to be installed');
   writeFileSync(join(project, 'package.json'), '{ "name": "app" }');
   const jest = [join(installCompat(), 'jest/bin/jest.js'), '--json', 'jest/'];
 
@@ -198,6 +199,7 @@ test('its examples for Jest and node:test pass without flags', async () => {
 });
 
 test('publint and Are the Types Wrong find no problem', async () => {
+  test.slow(true, 'test/compat may have to be installed');
   const packed = join(folder, readdirSync(folder).find((name) => name.endsWith('.tgz')) ?? '');
   const tool = (path: string, ...args: string[]) =>
     passed(folder, process.execPath, [join(installCompat(), path), ...args]);
