@@ -192,13 +192,15 @@ test('if the worker cannot start, a figure is a still picture that says so', asy
   expect(complaints.splice(0)).toEqual(['thrown: broken']);
 });
 
-test('the help leads to the manual, whose search finds an error, whose run shows it', async ({
+test('the help shows the version and leads to the manual, whose search finds an error, whose run shows it', async ({
   page,
   context,
 }) => {
   await page.goto('./');
   await expect(page.getByTestId('node-card').first()).toBeVisible();
   await page.keyboard.press('?');
+  const { version } = JSON.parse(readFileSync('package.json', 'utf8'));
+  await expect(page.getByText(`Slotscope ${version}, engine version`)).toBeInViewport();
   const opened = context.waitForEvent('page');
   await page.getByRole('link', { name: 'Manual' }).click();
   const site = await opened;
