@@ -50,6 +50,7 @@ export default defineConfig({
   build: {
     target: 'es2023',
     sourcemap: true,
+    reportCompressedSize: false,
     license: { fileName: 'licenses.md' },
     // Suppresses the size warning for users who only want to start the app.
     // test/e2e/firstLoad.test.ts enforces the sizes.

@@ -11,6 +11,6 @@ import { ROOT } from '../bin/run.mjs';
 if (existsSync(join(ROOT, 'node_modules/vite'))) {
   const { ensurePageIsBuilt } = await import('./build/buildPage.mjs');
   const { bundlePackage } = await import('./build/bundleNode.mjs');
-  if (!(await ensurePageIsBuilt())) process.exit(1);
-  await bundlePackage();
+  const [isPageBuilt] = await Promise.all([ensurePageIsBuilt(), bundlePackage()]);
+  if (!isPageBuilt) process.exit(1);
 }

@@ -3,14 +3,14 @@
  * so that it shares no chunk with the playground and cannot slow down its first load. The figures use
  * the playground's worker.
  */
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { once } from 'node:events';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { pathToFileURL } from 'node:url';
+import { Worker } from 'node:worker_threads';
 import react from '@vitejs/plugin-react';
 import { build } from 'vite';
 import { mergeLicenses } from './mergeLicenses.mjs';
 import { ROOT } from '../../bin/run.mjs';
-import { readDocuments, siteUrl } from './siteDocuments.mjs';
 
 const COMMON = /** @type {const} */ ({
   configFile: false,
@@ -20,28 +20,35 @@ const COMMON = /** @type {const} */ ({
   publicDir: false,
 });
 
+/**
+ * @typedef {import('../build/site/Page.tsx').PageProps['assets']} Assets
+ * @typedef {(assets: Assets) => Promise<ReadonlyMap<string, string | Uint8Array>>} FinishSite
+ */
+
 /** @returns {import('vite').Plugin} */
 export function sitePages() {
+  /** @type {FinishSite} */
+  let finishSite;
   return {
     name: 'slotscope:site-pages',
     apply: 'build',
+    buildStart: {
+      order: 'pre',
+      async handler() {
+        finishSite = await startRenderer();
+      },
+    },
     writeBundle: {
       sequential: true,
       async handler({ dir = 'dist' }, bundle) {
-        const [files, { renderSite }] = await Promise.all([buildScript(dir), loadRenderer()]);
+        const files = await buildScript(dir);
         const assets = {
           worker: only(Object.keys(bundle), /\/engine\.worker-.*\.js$/),
           script: only(files, /\/main-.*\.js$/),
           styles: only(files, /\.css$/),
           fonts: files.filter((file) => file.endsWith('.woff2')),
         };
-        const url = siteUrl();
-        const drawPreview = url === null ? null : (await import('./drawPreview.mjs')).drawPreview;
-        for (const [path, content] of await renderSite(readDocuments(), {
-          assets,
-          url,
-          drawPreview,
-        })) {
+        for (const [path, content] of await finishSite(assets)) {
           mkdirSync(dirname(join(dir, path)), { recursive: true });
           writeFileSync(join(dir, path), content);
         }
@@ -75,11 +82,11 @@ async function buildScript(dist) {
 }
 
 /**
- * The renderer is bundled, because it imports the cards with their CSS modules.
+ * Starts the renderer's thread. The renderer is bundled, because it imports the cards with their CSS modules.
  *
- * @returns {Promise<typeof import('../build/site/renderSite.ts')>}
+ * @returns {Promise<FinishSite>}
  */
-async function loadRenderer() {
+async function startRenderer() {
   const outDir = join(ROOT, `.build/site.${process.pid}`);
   await build({
     ...COMMON,
@@ -90,11 +97,16 @@ async function loadRenderer() {
       rolldownOptions: { output: { codeSplitting: false }, checks: { pluginTimings: false } },
     },
   });
-  try {
-    return await import(pathToFileURL(join(outDir, 'renderSite.js')).href);
-  } finally {
-    rmSync(outDir, { recursive: true });
-  }
+  const worker = new Worker(join(ROOT, 'tools/vite/sitePages.worker.mjs'), { workerData: outDir });
+  const rendered = once(worker, 'message');
+  // The build reports a failure of the thread when it asks for the files.
+  rendered.catch(() => {});
+  return async (assets) => {
+    worker.postMessage(assets);
+    const [files] = await rendered;
+    await worker.terminate();
+    return files;
+  };
 }
 
 /** @param {readonly string[]} files @param {RegExp} pattern */

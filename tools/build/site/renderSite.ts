@@ -19,7 +19,9 @@ import { playFigure, type PlayedFigure } from './playFigure.ts';
 import { renderDocument } from './renderDocument.tsx';
 import { sitemapOf } from './sitemapOf.ts';
 
-export interface SiteOptions extends Pick<PageProps, 'assets' | 'url'> {
+export interface SiteOptions extends Pick<PageProps, 'url'> {
+  /** The built scripts and styles, which are needed only after the figures have been simulated. */
+  readonly assets: Promise<PageProps['assets']>;
   /** Null without `url`, because a preview needs an absolute address. */
   readonly drawPreview: ((lesson: Lesson) => Promise<Uint8Array>) | null;
 }
@@ -39,10 +41,11 @@ export async function renderSite(
   documents: Documents,
   options: SiteOptions,
 ): Promise<ReadonlyMap<string, string | Uint8Array>> {
-  const { assets, url, drawPreview } = options;
+  const { url, drawPreview } = options;
   const figures = new Map<string, PlayedFigure>();
   for (const figure of FIGURES) figures.set(figure.name, await playFigure(figure));
   const simulated = { figures, errorLinks: await playErrorRuns() };
+  const assets = await options.assets;
   const files = new Map<string, string | Uint8Array>([['teaching.html', TEACHING_REDIRECT]]);
   const indexes = new Map<string, Section[]>();
   const navigations = navigationsOf(documents);
