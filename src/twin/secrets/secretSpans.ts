@@ -24,7 +24,7 @@ const RULES: readonly (readonly [before: RegExp, value: RegExp])[] = (
     [String.raw`^[ \t]{0,99}${DIRECTIVE}\s{1,9}(?=["'])`, WRAPPED],
     [String.raw`${DIRECTIVE}["']?[ \t\u00A0]{1,200}`, WORD],
     [String.raw`${DIRECTIVE}["']?\r?\n(?: {0,9}\d{1,4}\) )?(?=\S{1,999}\r?$)`, WORD],
-    [String.raw`(?:--${DIRECTIVE}|--[\w-]{0,30}pass(?:word)?)${NEXT_ARGUMENT}`, WORD],
+    [String.raw`(?:--${DIRECTIVE}|--[\w-]{0,30}${KEY})${NEXT_ARGUMENT}`, WORD],
     [String.raw`-a(?<=-cli[^]{0,300}[\s"',]-a)${NEXT_ARGUMENT}`, WORD],
     [String.raw`${KEY}["']?[ \t]{0,9}=[ \t]{0,9}`, WORD],
     [String.raw`${KEY}["']?:(?:[ \t]{1,99}|(?=["']))`, YAML_VALUE],
