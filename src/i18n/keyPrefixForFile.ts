@@ -10,6 +10,7 @@ const PREFIX_BY_FOLDER: Readonly<Record<string, string>> = {
   persistence: 'disk',
   resilience: 'safety',
   ring: 'stage',
+  scenarios: 'start',
 };
 
 /** Returns the prefix of a string table's keys, such as `slots` for `tabs/slots/english.ts`. */

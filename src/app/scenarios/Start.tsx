@@ -4,8 +4,8 @@
  */
 import { useEffect } from 'react';
 import { canOpenStart, useLayout } from '../../store/layout.ts';
-import { startAutosave } from '../../views/dialogs/start/saveOpenRun.ts';
-import { StartSheet } from '../../views/dialogs/start/StartSheet.tsx';
+import { startAutosave } from '../../views/dialogs/scenarios/saveOpenRun.ts';
+import { StartSheet } from '../../views/dialogs/scenarios/StartSheet.tsx';
 import { isBuiltInRun, builtInRuns } from './builtInRuns.ts';
 
 export function Start({ isNarrow }: { readonly isNarrow: boolean }) {

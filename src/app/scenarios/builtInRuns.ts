@@ -12,7 +12,7 @@ import { TAUGHT_BY } from '../../scenarios/taughtBy.ts';
 import { openScenario } from '../../store/chosenServer.ts';
 import { notify } from '../../store/notices.ts';
 import { scenarioTitle } from '../../views/shared/labels/scenarioTitle.ts';
-import type { BuiltInRun } from '../../views/dialogs/start/BuiltInRun.ts';
+import type { BuiltInRun } from '../../views/dialogs/scenarios/BuiltInRun.ts';
 import { OWN_RUNS, type OwnRun } from './ownRuns.ts';
 
 const THUMBNAILS = pictureLines

@@ -7,9 +7,9 @@ import { COURSES, withRepeats } from '../../../../src/lessons/courses.ts';
 import { FIRST_RUN } from '../../../../src/scenarios/firstRun.ts';
 import { SCENARIO_GROUPS } from '../../../../src/scenarios/scenarioGroups.ts';
 import { TAUGHT_BY } from '../../../../src/scenarios/taughtBy.ts';
-import { findableLesson, findableRun } from '../../../../src/views/dialogs/start/findable.ts';
-import { formatWhen } from '../../../../src/views/dialogs/start/formatWhen.ts';
-import { search } from '../../../../src/views/dialogs/start/search.ts';
+import { findableLesson, findableRun } from '../../../../src/views/dialogs/scenarios/findable.ts';
+import { formatWhen } from '../../../../src/views/dialogs/scenarios/formatWhen.ts';
+import { search } from '../../../../src/views/dialogs/scenarios/search.ts';
 
 addStrings('en', english);
 const RUNS = builtInRuns();

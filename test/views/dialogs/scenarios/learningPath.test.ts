@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { CHALLENGE_COURSES } from '../../../../src/lessons/challenges/challengeCourses.ts';
 import { COURSES, EXERCISES, lessonAfter, withRepeats } from '../../../../src/lessons/courses.ts';
-import { listedIn, nextOf } from '../../../../src/views/dialogs/start/learningPath.ts';
+import { listedIn, nextOf } from '../../../../src/views/dialogs/scenarios/learningPath.ts';
 
 const NEW = { done: [], begun: null };
 const PATH = COURSES.flatMap(({ lessons }) => lessons.map(({ name }) => name));
