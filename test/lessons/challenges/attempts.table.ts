@@ -221,9 +221,10 @@ export const ACTIONS: Readonly<Record<string, Attempts<readonly string[]>>> = {
       [[...PRIORITIES, '16 S2> SENTINEL SET mymaster failover-timeout 1000'], [4]],
       [[...PRIORITIES, '16 S2> SENTINEL SET mymaster quorum 4'], [4]],
       [[...PRIORITIES, ...onSentinels(15, 'rename-command SLAVEOF UNKNOWN')], [3]],
+      // The files of the stopped Sentinels still name A, so the writes remain at risk.
       [
         [...PROMOTE_A2, '2 kill S1, S2, S3'],
-        [0, 3, 4],
+        [0, 1, 3, 4],
       ],
     ],
   },
