@@ -55,7 +55,7 @@ export function showResilienceCheck(): void {
  * Simulates the failure of each node, machine and site in copies of the open run. The result is
  * valid until the next action.
  */
-export async function requestResilienceReport(): Promise<void> {
+async function requestResilienceReport(): Promise<void> {
   const historyKey = historyKeyOf(runStore.getState());
   const isCurrent = (): boolean => historyKeyOf(runStore.getState()) === historyKey;
   runStore.setState({ resilience: 'asked' });
