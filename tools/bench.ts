@@ -175,7 +175,8 @@ async function workerBoundary(): Promise<Figures> {
     cloned.push(now() - start);
   }
   await worker.terminate();
-  const [transferMs, cloneMs] = [median(transferred), median(cloned)];
+  const transferMs = median(transferred);
+  const cloneMs = median(cloned);
   return { transferMs, cloneMs, ratio: cloneMs / transferMs };
 }
 

@@ -289,10 +289,8 @@ function writeComparison(options: Options): number {
   let all = JSON.parse(readFileSync(COMPARISON, 'utf8')) as ComparedExperiment[];
   const runs = options['runs'] as number | undefined;
   const save = (name: string, own: readonly ComparedExperiment[]): void => {
-    const [before, after] = [
-      all.filter((one) => one.file < name),
-      all.filter((one) => one.file > name),
-    ];
+    const before = all.filter((one) => one.file < name);
+    const after = all.filter((one) => one.file > name);
     all = [...before, ...own, ...after];
     writeFileSync(COMPARISON, `[\n${all.map((one) => JSON.stringify(one)).join(',\n')}\n]\n`);
     console.log(`${name}: ${own.length} written to ${COMPARISON}`);

@@ -28,11 +28,14 @@ const options = readOptions(process.argv.slice(2), {
 const watchdog = new Worker(WATCHDOG, { eval: true });
 const first = Number(options['seed'] ?? options['from'] ?? 1);
 const end = Date.now() + ('seed' in options ? 0 : 1_000 * Number(options['seconds'] ?? 20));
-let [seed, failures, slowestS] = [first, 0, 0];
+let seed = first;
+let failures = 0;
+let slowestS = 0;
 if ('seed' in options) console.log(JSON.stringify(generateInput(seed), null, 2));
 do {
   watchdog.postMessage(seed);
-  const [start, isChecked] = [process.cpuUsage(), seed % CHECKED === 0];
+  const start = process.cpuUsage();
+  const isChecked = seed % CHECKED === 0;
   const fault = await outputsOf(generateInput(seed), isChecked).then(
     (output) => (PLANTED.test(output) ? `prints a password: ${excerptOf(output)}` : null),
     (thrown: unknown) => String((thrown as Error).stack).slice(0, 600),

@@ -130,7 +130,8 @@ if (!isInNamespace()) process.exit(await rerunInNamespace());
 process.on('exit', () => [...stalls.keys()].forEach((bed) => void bed.stop()));
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(1));
 watchStalls();
-const [runs, jobs] = [Number(options['runs'] ?? 20), Number(options['jobs'] ?? 32)];
+const runs = Number(options['runs'] ?? 20);
+const jobs = Number(options['jobs'] ?? 32);
 const heavy = chosen.filter(({ kind }) => kind === 'heavy');
 await recordAll(
   chosen.filter((one) => !heavy.includes(one)),

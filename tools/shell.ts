@@ -14,8 +14,10 @@ const options = readOptions(process.argv.slice(2), {
   seeds: { kind: 'number', min: 1 },
   from: { kind: 'number' },
 });
-const [seeds, from] = [Number(options['seeds'] ?? 1_000), Number(options['from'] ?? 1)];
-let [known, different] = [0, 0];
+const seeds = Number(options['seeds'] ?? 1_000);
+const from = Number(options['from'] ?? 1);
+let known = 0;
+let different = 0;
 for (let done = 0; done < seeds; done += BATCH) {
   const length = Math.min(BATCH, seeds - done);
   const result = compareWithBash(

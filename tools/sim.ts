@@ -141,10 +141,8 @@ function main(words: readonly string[]): void {
   const seed = options['seed'];
   const sort = NAMES.find((name) => options[name] === true) ?? 'operated';
   const server = options['server'] as ServerName | undefined;
-  const [isSupervised, changesVersions] = [
-    options['supervised'] === true,
-    options['versions'] === true,
-  ];
+  const isSupervised = options['supervised'] === true;
+  const changesVersions = options['versions'] === true;
   const sentencesFile = options['sentences'] as string | undefined;
   const generator = options['generator'] as RunGenerator | undefined;
   const kind = { sort, server, generator, isSupervised, changesVersions, sentencesFile };

@@ -96,7 +96,8 @@ function eventsToShow(events: readonly TraceEvent[], nodeCount: number): WhatIfO
 function unionSince(startUs: number, outages: readonly Outage[]): WhatIfOutcome['outages'] {
   const union: [number, number][] = [];
   for (const outage of outages) {
-    const [fromUs, toUs] = [Math.max(0, outage.fromUs - startUs), outage.toUs - startUs];
+    const fromUs = Math.max(0, outage.fromUs - startUs);
+    const toUs = outage.toUs - startUs;
     const last = union.at(-1);
     if (last !== undefined && fromUs <= last[1]) last[1] = Math.max(last[1], toUs);
     else union.push([fromUs, toUs]);

@@ -246,7 +246,8 @@ export class ChunkedMap<V> {
     const added = this.chunks.length;
     const from = added & (this.mask >>> 1);
     const { table } = this.chunkAt(from);
-    const [kept, moved] = [newChunk<V>(this.stamp), newChunk<V>(this.stamp)];
+    const kept = newChunk<V>(this.stamp);
+    const moved = newChunk<V>(this.stamp);
     this.chunks[from] = kept;
     this.chunks.push(moved);
     for (const [key, value] of table) {

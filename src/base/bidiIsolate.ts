@@ -13,7 +13,8 @@ const RIGHT_TO_LEFT = /[\u0590-\u08ff\u200f\ufb1d-\ufdff\ufe70-\ufefc]|[\ud802\u
 const HIDDEN =
   // oxlint-disable-next-line no-control-regex
   /\r(?!\n)|[\0-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u00ad\u200b\u202a-\u202e\u2060-\u2067\ufeff]/g;
-const [BEGIN, END] = ['\u2068', '\u2069'];
+const BEGIN = '\u2068';
+const END = '\u2069';
 
 /** @returns the text unchanged if it has no invisible or right-to-left characters */
 export function bidiIsolate(text: string): string {

@@ -21,7 +21,8 @@ export function nearestWord(word: string, known: readonly string[]): string | nu
 
 /** Edit distance, counting insertions, deletions, substitutions and transpositions. */
 function editDistance(a: string, b: string): number {
-  let [before, last] = [[] as number[], Array.from({ length: b.length + 1 }, (_, at) => at)];
+  let before = [] as number[];
+  let last = Array.from({ length: b.length + 1 }, (_, at) => at);
   for (let i = 1; i <= a.length; i++) {
     const row = [i];
     for (let j = 1; j <= b.length; j++) {

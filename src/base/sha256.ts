@@ -64,7 +64,8 @@ function rotate(word: number, by: number): number {
 function compress(state: Int32Array, schedule: Int32Array): void {
   const w = schedule as unknown as number[];
   for (let i = 16; i < ROUNDS; i++) {
-    const [early, late] = [w[i - 15] as number, w[i - 2] as number];
+    const early = w[i - 15] as number;
+    const late = w[i - 2] as number;
     const mixedEarly = rotate(early, 7) ^ rotate(early, 18) ^ (early >>> 3);
     const mixedLate = rotate(late, 17) ^ rotate(late, 19) ^ (late >>> 10);
     w[i] = (w[i - 16] as number) + mixedEarly + (w[i - 7] as number) + mixedLate;

@@ -81,7 +81,8 @@ function awaitReplies(
   const startUs = world.nowUs;
   const waiting = new Map(asked);
   const isWorking = (node: number): boolean => world.engine.isWorking(world.world, node);
-  let [seen, idleUs] = [0, 0];
+  let seen = 0;
+  let idleUs = 0;
   for (world.finishMicrosecond(); world.nowUs - startUs < BUSY_US_MAX;) {
     const { outside } = world.sink;
     for (const event of outside.slice(seen)) waiting.delete(event.conn);

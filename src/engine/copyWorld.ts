@@ -49,7 +49,8 @@ function mergeOwnerTables(servers: World['servers']): void {
 
 /** Compares two owner tables, two slots at a time. */
 function areEqual(one: Readonly<Int16Array>, other: Readonly<Int16Array>): boolean {
-  const [left, right] = [new Int32Array(one.buffer), new Int32Array(other.buffer)];
+  const left = new Int32Array(one.buffer);
+  const right = new Int32Array(other.buffer);
   for (let at = 0; at < left.length; at++) if (left[at] !== right[at]) return false;
   return true;
 }

@@ -45,7 +45,8 @@ export async function binaryKind(file: Blob): Promise<BinaryKind | null> {
  */
 function isText(bytes: Uint8Array): boolean {
   const zerosAt = (odd: number) => bytes.filter((byte, at) => at % 2 === odd && byte === 0).length;
-  const [even, odd] = [zerosAt(0), zerosAt(1)];
+  const even = zerosAt(0);
+  const odd = zerosAt(1);
   if (even + odd > 0 && even * odd === 0) return true;
   return bytes.filter((byte) => byte < 7 || (byte > 13 && byte < 27)).length * 10 <= bytes.length;
 }

@@ -70,7 +70,8 @@ function* capture(engine: Engine, run: Run, query: CaptureQuery): Steps<Answer<C
   // A bridge keeps only its recent history, and its future depends on real clients.
   const lastUs = run.setup.live === undefined ? RUN_US_MAX : run.branch.head.nowUs;
   const clamp = (atUs: number): number => Math.max(sandbox.nowUs, Math.min(atUs, lastUs));
-  const [fromUs, toUs] = [clamp(query.fromUs), clamp(query.toUs)];
+  const fromUs = clamp(query.fromUs);
+  const toUs = clamp(query.toUs);
   const { traceSeq } = sandbox.world;
   yield* sandbox.runTo(fromUs);
   recording = engine.recordMessages(sandbox.world, { ...query, fromUs, toUs });

@@ -78,7 +78,8 @@ function* factsOfRun(engine: Engine, history: History, sinceUs: number): Steps<A
   const { traceSeq } = sandbox.world;
   sandbox.takeReplies();
   yield* sandbox.runTo(momentUs);
-  const [events, replies] = [sandbox.eventsFrom(traceSeq), sandbox.takeReplies()];
+  const events = sandbox.eventsFrom(traceSeq);
+  const replies = sandbox.takeReplies();
   const { masters } = engine.observers.serviceStatusOf(sandbox.world);
   const rejectedInputs = sandbox.refusals().map(({ input }) => input);
   const summary = sandbox.summarize();

@@ -59,7 +59,8 @@ export function spreadIn(sentence: string, runs: readonly RunFacts[], format: Fo
     const { read, unit }: ClaimMetric = CLAIM_METRICS[metric];
     const values = runs.flatMap((facts) => read(facts) ?? []);
     if (values.length === 0) continue;
-    const [least, most] = [format(Math.min(...values), unit), format(Math.max(...values), unit)];
+    const least = format(Math.min(...values), unit);
+    const most = format(Math.max(...values), unit);
     if (least !== most) return { least, most, metric };
   }
   return null;

@@ -68,10 +68,8 @@ export function reviewPredictions({
 }: LessonState): readonly ResolvedPrediction[] {
   return lesson.steps.flatMap((step, place) => {
     const { prediction } = step;
-    const [predicted, correct] = [
-      prediction?.options[predictions[place] ?? -1],
-      correctOptions[place],
-    ];
+    const predicted = prediction?.options[predictions[place] ?? -1];
+    const correct = correctOptions[place];
     if (prediction === undefined || predicted === undefined || correct === undefined) return [];
     return [{ place, about: labelOfPrediction(lesson, step), predicted, correct }];
   });

@@ -8,7 +8,8 @@ import type { Scenario } from './Scenario.ts';
 import { at, cut, HEAL, kill } from './sentinel/watch.ts';
 
 /** Node indices of master B, which owns the slot of the key `jobs`, and of its replica. */
-const [B, B1] = [1, 4];
+const B = 1;
+const B1 = 4;
 const OTHERS = [0, 2, 3, 4, 5];
 
 const add = (job: number, to: string): string => `XADD jobs ${job} mail ${to}`;

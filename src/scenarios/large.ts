@@ -47,7 +47,8 @@ function choicesOf(
  * replica are in the first two sites. Master IQ is in the second site, and its replica is in the
  * third.
  */
-const [IP, IQ] = [249, 250];
+const IP = 249;
+const IQ = 250;
 
 function cutOffAndKill(label: LocalizedText, master: number): Run {
   return {

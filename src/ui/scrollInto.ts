@@ -5,10 +5,12 @@
  *   continues
  */
 export function scrollInto(list: HTMLElement, part: HTMLElement, asidePx: number = 0): void {
-  const [outer, inner] = [list.getBoundingClientRect(), part.getBoundingClientRect()];
+  const outer = list.getBoundingClientRect();
+  const inner = part.getBoundingClientRect();
   if (inner.top < outer.top) list.scrollTop -= outer.top - inner.top;
   else if (inner.bottom > outer.bottom) list.scrollTop += inner.bottom - outer.bottom;
-  const [left, right] = [inner.left - asidePx, inner.right + asidePx];
+  const left = inner.left - asidePx;
+  const right = inner.right + asidePx;
   if (left < outer.left) list.scrollLeft -= outer.left - left;
   else if (right > outer.right) list.scrollLeft += right - outer.right;
 }

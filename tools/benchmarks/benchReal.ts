@@ -26,7 +26,8 @@ const START_MS = 30_000;
 /** Measures redis-benchmark's commands per second, with and without pipelining. */
 export async function measureBridge(requests: number): Promise<Metrics[]> {
   return withPrograms(async (programs) => {
-    const [real, ours] = [await freePort(), await freePort()];
+    const real = await freePort();
+    const ours = await freePort();
     programs.push(startRedis(real, []));
     const options = ['--mode', 'standalone', '--cpu', 'free', '--port', String(ours)];
     programs.push(
@@ -83,7 +84,8 @@ export async function measureRealSentinels(cpuNow: Clock, firstPort: number): Pr
   const [row] = await withPrograms(async (programs) => {
     const ports = await freePorts(firstPort, 1 + size.replicas + size.sentinels);
     const [master = 0] = ports;
-    const [nodes, sentinels] = [ports.slice(0, 3), ports.slice(3)];
+    const nodes = ports.slice(0, 3);
+    const sentinels = ports.slice(3);
     programs.push(startRedis(master, []));
     for (const port of nodes.slice(1))
       programs.push(startRedis(port, ['--replicaof', '127.0.0.1', String(master)]));
@@ -111,7 +113,8 @@ export async function measureRealSentinels(cpuNow: Clock, firstPort: number): Pr
  */
 export async function measureRealLoad(requests: number, nowMs: Clock): Promise<Metrics[]> {
   return withPrograms(async (programs) => {
-    const [master, replica] = [await freePort(), await freePort()];
+    const master = await freePort();
+    const replica = await freePort();
     programs.push(startRedis(master, []));
     programs.push(startRedis(replica, ['--replicaof', '127.0.0.1', String(master)]));
     await Promise.all([answers(master), answers(replica)]);
@@ -255,7 +258,9 @@ async function measureIdleProcesses(
   programs: readonly ChildProcess[],
   count: () => Promise<number>,
 ): Promise<{ readonly realMs: number; readonly perSecond: number }> {
-  const [cpuMs, counted, startMs] = [cpuOf(programs), await count(), performance.now()];
+  const cpuMs = cpuOf(programs);
+  const counted = await count();
+  const startMs = performance.now();
   await pause(WINDOW_MS);
   const seconds = (performance.now() - startMs) / 1_000;
   const realMs = (cpuOf(programs) - cpuMs) / seconds;

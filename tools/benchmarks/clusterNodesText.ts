@@ -10,7 +10,8 @@ export function clusterNodesText(masters: number, ipOf: (node: number) => string
   const idOf = (node: number): string => createHash('sha1').update(String(node)).digest('hex');
   const slots = evenSlots(masters);
   const lines = Array.from({ length: 2 * masters }, (_, node) => {
-    const [shard, port] = [node % masters, 7_000 + node];
+    const shard = node % masters;
+    const port = 7_000 + node;
     const role = node < masters ? 'master -' : `slave ${idOf(shard)}`;
     const owned = node < masters ? ` ${slots[shard]?.join('-')}` : '';
     const flags = node === 0 ? 'myself,' : '';

@@ -152,7 +152,8 @@ export function measureExecution(nowMs: Clock, rounds: number): ExecutionMetrics
  * speed.
  */
 export function measureBareMap(nowMs: Clock, rounds: number): Omit<ExecutionMetrics, 'errors'>[] {
-  const [texts, counts] = [new Map<string, string>(), new Map<string, number>()];
+  const texts = new Map<string, string>();
+  const counts = new Map<string, number>();
   const numbers = picks(ROUND, KEYS);
   const asked = numbers.map(key);
   const counted = numbers.map((pick) => counters[pick] as string);
@@ -214,12 +215,11 @@ const GROWTH_COMMANDS = 10_000;
  * elements.
  */
 export function measureComplexity(nowMs: Clock, large: number): ComplexityMetrics[] {
-  const [small, big] = [measureGrowth(nowMs, 10_000), measureGrowth(nowMs, large)];
+  const small = measureGrowth(nowMs, 10_000);
+  const big = measureGrowth(nowMs, large);
   return GROWTH.map(({ name }, at) => {
-    const [{ us: smallUs, errors: few }, { us: largeUs, errors: many }] = [
-      small[at] as Timed,
-      big[at] as Timed,
-    ];
+    const { us: smallUs, errors: few } = small[at] as Timed;
+    const { us: largeUs, errors: many } = big[at] as Timed;
     return { command: name, smallUs, largeUs, ratio: largeUs / smallUs, errors: few + many };
   });
 }

@@ -42,7 +42,8 @@ export function largeSetup(masters: number): RunSetup {
 
 /** Returns the input that partitions the first `count` nodes from the others. */
 function cut(nodes: readonly number[], count: number): readonly WorldInput[] {
-  const [from, to] = [nodes.slice(0, count), nodes.slice(count)];
+  const from = nodes.slice(0, count);
+  const to = nodes.slice(count);
   return [{ type: 'link.cut', from, to, ways: 'both', clients: false }];
 }
 
@@ -106,7 +107,8 @@ function live(world: World, inputs: readonly WorldInput[], seconds: number, nowM
   const costs: number[] = [];
   let markMs = nowMs();
   for (const input of inputs) giveInput(world, input);
-  const [pings, fails] = [sent(world, PING), sent(world, FAIL)];
+  const pings = sent(world, PING);
+  const fails = sent(world, FAIL);
   while (costs.length < seconds) {
     runEvents(world, world.nowUs + 1e6, Infinity);
     const atMs = nowMs();

@@ -119,7 +119,9 @@ class TimedPage {
   }
 
   play(phase: string, seconds: number, input?: WorldInput): PhaseMetrics {
-    const [tally, startMs, start] = [(this.tally = emptyTally()), this.nowMs(), this.place()];
+    const tally = (this.tally = emptyTally());
+    const startMs = this.nowMs();
+    const start = this.place();
     if (input !== undefined) this.send('input.give', input);
     while (this.place().nowUs < start.nowUs + seconds * 1e6) {
       const [next, ...later] = this.turns.toSorted((a, b) => a.dueMs - b.dueMs);
@@ -169,7 +171,8 @@ class TimedPage {
     return {
       ...engineApi,
       runEvents: (world, untilUs, eventsMax) => {
-        const [slice, startMs] = [Math.floor(world.nowUs / SLICE_US), this.workMs()];
+        const slice = Math.floor(world.nowUs / SLICE_US);
+        const startMs = this.workMs();
         const handled = engineApi.runEvents(world, untilUs, eventsMax);
         const { slices } = this.tally;
         slices.set(slice, (slices.get(slice) ?? 0) + this.workMs() - startMs);

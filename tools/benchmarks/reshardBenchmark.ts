@@ -41,7 +41,8 @@ export function measureReshard(slots: number, keys: number, nowMs: Clock): Resha
     run(prepare('SET', keyOfSlot(key % slots, Math.floor(key / slots)), VALUE));
   const line = `reshard ${addressOf(world, 0)} --cluster-from ${idOf(world, 0)} \
 --cluster-to ${idOf(world, 1)} --cluster-slots ${slots} --cluster-yes`;
-  const [startUs, startMs] = [world.nowUs, nowMs()];
+  const startUs = world.nowUs;
+  const startMs = nowMs();
   runOperator(world, line, { console: 0, limitUs: LIMIT_US, advance });
   const cpuSeconds = (nowMs() - startMs) / 1000;
   const moved = nodeStatuses(world)[1]?.keys ?? 0;

@@ -29,7 +29,8 @@ const SHARE = 0.3;
  * Time from launching a process until it listens. It was 6 to 36 ms in all but two of the recorded
  * runs.
  */
-const [START_US, START_SPREAD_US] = [6_000, 30_000];
+const START_US = 6_000;
+const START_SPREAD_US = 30_000;
 const WRITING_US = 500_000;
 /** How long the run is observed, which is longer than any election takes. */
 const WATCHED_US = 6_000_000;

@@ -143,7 +143,8 @@ export function figureOf(verdict: Verdict, stalled: readonly RecordedRun[]): Com
 /** Picks evenly spaced values from each half of a sorted sample, which keeps its range and median. */
 export function thinned(sorted: readonly number[]): readonly number[] {
   if (sorted.length <= SHOWN_RUNS) return sorted;
-  const [last, half] = [sorted.length - 1, SHOWN_RUNS / 2];
+  const last = sorted.length - 1;
+  const half = SHOWN_RUNS / 2;
   const step = Math.floor(last / 2) / (half - 1);
   const lower = Array.from({ length: half }, (_, at) => Math.round(at * step));
   return [...lower, ...lower.toReversed().map((at) => last - at)].map((at) => sorted[at] as number);

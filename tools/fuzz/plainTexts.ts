@@ -1,5 +1,6 @@
 /** Replies, logs and wrapped texts for the fuzzer to damage. `¤` marks the place for a password. */
-const [A, B] = ['a'.repeat(40), 'b'.repeat(40)];
+const A = 'a'.repeat(40);
+const B = 'b'.repeat(40);
 const LOGGED = '1:X 01 Jan 2024 10:00:00.000 #';
 
 export const PLAIN_TEXTS: readonly string[] = [

@@ -72,7 +72,8 @@ export async function compareBenchmarks(
   const [names = ''] = [CURRENT, earlier].flatMap((one) =>
     linesOf(one, `${one.benchmarks}/${WORKER}`),
   );
-  let [rows, worse] = [0, 0];
+  let rows = 0;
+  let worse = 0;
   const show = (row: string, cells: readonly string[], isWorse: boolean): void => {
     rows++;
     if (isWorse) worse++;

@@ -13,7 +13,8 @@ export function compareScenario(scenario: 'heal' | 'runs', defaultSize: number) 
     const earlier = harness.startWorker(checkout, `${scenario}Turns.ts`, size);
     const current = harness.startWorker(CURRENT, `${scenario}Turns.ts`, size);
     const [turns] = await Promise.all([earlier.work('prepare'), current.work('prepare')]);
-    let [earlierMs, currentMs] = [0, 0];
+    let earlierMs = 0;
+    let currentMs = 0;
     for (let turn = 0; turn < turns; turn++) {
       earlierMs += await earlier.work('turn');
       currentMs += await current.work('turn');

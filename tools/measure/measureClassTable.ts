@@ -28,7 +28,8 @@ export async function measureClassTable(
   const seconds = Math.round((performance.now() - beganMs) / 100) / 10;
   const count = (status: string): Promise<number> =>
     table.locator(`[data-status="${status}"]`).count();
-  const [solved, unsolved] = [await count('solved'), await count('unsolved')];
+  const solved = await count('solved');
+  const unsolved = await count('unsolved');
   const cells = await table.locator('tbody td').count();
   report({
     students,

@@ -77,10 +77,8 @@ export function checkScreen(
   const checked: Record<string, number> = {};
   const wrong: ScreenResult['wrong'][number][] = [];
   const sentences: Sentence[] = [];
-  const [isDiagnosed, diagnosedUs] = [
-    chance(random, DIAGNOSED_PERCENT),
-    pick(random, plan.pausesUs),
-  ];
+  const isDiagnosed = chance(random, DIAGNOSED_PERCENT);
+  const diagnosedUs = pick(random, plan.pausesUs);
   let diagnosis: Diagnosis | null = null;
   for (const run of pausesOf(plan, log)) {
     if (isDiagnosed && diagnosis === null && run.nowUs >= diagnosedUs && hasRepair(run))

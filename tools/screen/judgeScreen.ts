@@ -45,7 +45,8 @@ const SENTENCE_WORDS_MIN = 4;
 export function judgeScreen(run: RecordedRun, { followed, hasRoles, diagnosis }: Viewing): Screen {
   const page = openPage(run, followed);
   const { summary } = page;
-  const [cards, shown] = [readCards(page), readHeadline(run, summary)];
+  const cards = readCards(page);
+  const shown = readHeadline(run, summary);
   const buttons = repairButtons(shown.headline, shown, diagnosis);
   const read = (book: PhraseBook) => {
     const others = { cards: textsOfCards(cards, book.t), ...textsOfBar(shown, buttons, book.t) };
@@ -57,7 +58,8 @@ export function judgeScreen(run: RecordedRun, { followed, hasRoles, diagnosis }:
       texts: { ...others, timeline: timeline ? textsOfTimeline(timeline) : [] },
     };
   };
-  const [english, chinese] = [read(new PhraseBook('en')), read(new PhraseBook('zh-CN'))];
+  const english = read(new PhraseBook('en'));
+  const chinese = read(new PhraseBook('zh-CN'));
   const judgements = [
     ...judgeHeadline(shown, english.texts.headline[0] ?? '', evidenceOf(run, summary)),
     ...buttons.flatMap((button) => judgeButton(button, run, diagnosis, english.book.t)),

@@ -19,7 +19,9 @@ export interface Evaluated {
 }
 
 export function evaluateScript(script: string): Evaluated {
-  const [origins, unknowns, steps] = [new Origins(), new Unknowns(), new Steps()];
+  const origins = new Origins();
+  const unknowns = new Unknowns();
+  const steps = new Steps();
   const storage = { written: new Map(), origins, unknowns, substitute: () => null };
   const unread: Cause[] = [];
   const machine: Machine = {

@@ -56,7 +56,8 @@ export class SupervisedRun {
 
   /** Sends commands over one new connection, and returns the last reply as redis-cli prints it. */
   ask(name: string, ...lines: readonly string[]): string {
-    const [node, console] = [this.node(name), ++this.#consoles];
+    const node = this.node(name);
+    const console = ++this.#consoles;
     let text = '';
     for (const line of lines) {
       const argv = splitWords(line) ?? [];

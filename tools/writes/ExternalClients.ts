@@ -96,7 +96,8 @@ function encode(argv: readonly string[]): string {
 function decode(text: string, from: number): { reply: Reply; end: number } | null {
   const lineEnd = text.indexOf('\r\n', from);
   if (lineEnd < 0) return null;
-  const [type, line] = [text[from], text.slice(from + 1, lineEnd)];
+  const type = text[from];
+  const line = text.slice(from + 1, lineEnd);
   let end = lineEnd + 2;
   if (type === '+') return { reply: line, end };
   if (type === '-') return { reply: new Error(line), end };

@@ -56,7 +56,8 @@ export function compareWithData(scene: Scene, depth: 'held' | 'readable'): reado
   const allowed = writes.map((write) => allowedFor(write, hasSteal));
   for (const status of STATUSES) {
     const possible = allowed.filter((one) => one.includes(status));
-    const [least, most] = [possible.filter(({ length }) => length === 1).length, possible.length];
+    const least = possible.filter(({ length }) => length === 1).length;
+    const most = possible.length;
     if (counts[status] < least || counts[status] > most)
       problems.push(
         `${at}: ${counts[status]} are ${status}, but the stored data implies ${least} to ${most}`,
@@ -88,7 +89,8 @@ function statusesByData(scene: Scene, depth: 'held' | 'readable'): Allowed {
   const keys = [...new Set(writes.flatMap(keysOf))];
   const masters = answeringMasters(live, clients, depth === 'readable' ? keys : []);
   const world = live.world as World;
-  const [anywhere, running] = [allDataSets(world, deployment), runningServers(world)];
+  const anywhere = allDataSets(world, deployment);
+  const running = runningServers(world);
   const workloadKeys = writes.filter(({ argv }) => argv.length === 0).flatMap(keysOf);
   return (write, mayBeStray) => {
     const [key = ''] = keysOf(write);

@@ -68,7 +68,8 @@ function namesIn(pairs: readonly string[]): readonly string[] {
 }
 
 function restoreConfig(node: NodeIndex, change: OperatorChange, now: Scene): readonly WorldInput[] {
-  const [had, has] = [configOf(node, change.before), configOf(node, now)];
+  const had = configOf(node, change.before);
+  const has = configOf(node, now);
   // The command may name a directive by an alias, such as `slave-priority` for `replica-priority`.
   const stem = (name: string): string => name.replace(/slave|replica|master|primary/, '');
   const names = namesIn(change.argv.slice(2)).flatMap((name) =>

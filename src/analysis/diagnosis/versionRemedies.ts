@@ -27,7 +27,8 @@ export function versionRemedies(scene: Scene): readonly Proposal[] {
 /** Restarts the running replicas that are at risk, or whose master is, as their master's server. */
 function likeTheirMasters(scene: Scene, versions: VersionSummary): readonly Restart[] {
   const { servers } = versions;
-  const [atRisk, skipping] = [nodesAtRisk(versions), nodesAtRisk(versions, 'skippedWrites')];
+  const atRisk = nodesAtRisk(versions);
+  const skipping = nodesAtRisk(versions, 'skippedWrites');
   const misreading = nodesAtRisk(versions, 'invalidAddresses');
   return SERVER_NAMES.map((server) => {
     const nodes = scene.servers.filter((node) => {

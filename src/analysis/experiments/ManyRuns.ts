@@ -103,7 +103,8 @@ export class ManyRuns {
 
   /** Records finished runs. Returns false if they were known already. */
   add({ choice, seed, runs }: Batch): boolean {
-    const [results, place] = [this.results[choice] ?? [], seed - this.question.firstSeed];
+    const results = this.results[choice] ?? [];
+    const place = seed - this.question.firstSeed;
     if (results[place] !== undefined) return false;
     results[place] = runs;
     this.done += runs.length;

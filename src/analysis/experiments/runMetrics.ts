@@ -48,6 +48,7 @@ function unwrittenOf({ setup }: RunPlan, { first, last }: ObservedRun): number {
   if (missing <= clients * pipeline) return failed;
   const share = 1 - readPercent / 100;
   const counted = due * share - (last.ledger.acked - first.ledger.acked);
-  const [least, most] = [Math.max(failed, missing * share), failed + (missing - failed) * share];
+  const least = Math.max(failed, missing * share);
+  const most = failed + (missing - failed) * share;
   return Math.round(Math.max(least, Math.min(most, counted)));
 }

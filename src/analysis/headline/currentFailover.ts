@@ -20,7 +20,8 @@ export function failoverToReport(
 ): FailoverPhases | null {
   const last = currentFailover(failovers);
   if (last?.outcome !== 'won' || last.waitingFor !== null) return last;
-  const [master, winner] = [nodes[last.master], nodes[last.winner]];
+  const master = nodes[last.master];
+  const winner = nodes[last.winner];
   const hasRejoined = master !== undefined && !master.isMaster && !isOut(master.state);
   return hasRejoined || winner === undefined || isMasterUp(winner) ? last : null;
 }

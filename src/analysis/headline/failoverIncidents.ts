@@ -120,7 +120,8 @@ function promotionsByHand(facts: HeadlineFacts): readonly Incident[] {
     const byTime = members.toSorted((a, b) => changedAtUs(facts, b) - changedAtUs(facts, a));
     const winner = byTime.find((node) => isMasterUp(nodes[node])) ?? -1;
     const master = byTime.find((node) => nodes[node]?.isMaster && isOut(nodes[node].state)) ?? -1;
-    const [sinceUs, atUs] = [changedAtUs(facts, master), changedAtUs(facts, winner)];
+    const sinceUs = changedAtUs(facts, master);
+    const atUs = changedAtUs(facts, winner);
     const isPromoted = summary.recent.changes.some((one) => one.node === winner && one.isPromotion);
     if (master < 0 || !isPromoted || atUs < sinceUs) return [];
     const outageUs = outageAround(facts, winner, atUs);

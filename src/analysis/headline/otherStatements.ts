@@ -17,7 +17,8 @@ export function otherStatements(facts: HeadlineFacts, headline: Headline): reado
   const { lead, support, hazards, versionWarnings, rollout } = headline;
   const isSplit = lead?.kind === 'splitBrain' || support?.kind === 'splitBrain';
   const isAvailable = downtimeOf(summary) === null;
-  const [sync, rollback] = [longFullSync(summary), summary.versions?.rollback];
+  const sync = longFullSync(summary);
+  const rollback = summary.versions?.rollback;
   const all: readonly (Statement | null)[] = [
     unsafeWritesStatement(facts, 0),
     ...stoppedNodes(facts),

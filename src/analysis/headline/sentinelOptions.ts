@@ -65,7 +65,8 @@ export function changedOptions(
   from: Processes,
   to: Processes,
 ): readonly (readonly [option: string, value: number])[] {
-  const [previous, present] = [sentinelOptions(from), sentinelOptions(to)];
+  const previous = sentinelOptions(from);
+  const present = sentinelOptions(to);
   if (previous === null || present === null) return [];
   return (['quorum', ...NAMES] as const)
     .filter((option) => previous[option] !== present[option])

@@ -77,7 +77,8 @@ function withNodeMoved(setup: RunSetup, node: NodeIndex): RunSetup {
   const before = setup.processes[node] as ProcessSetup;
   const grown = withHost(setup);
   const after = { ...before, host: setup.hosts.length };
-  const [from, to] = [addressOf(setup, before), addressOf(grown, after)];
+  const from = addressOf(setup, before);
+  const to = addressOf(grown, after);
   const renamed = (text: string): string =>
     ` ${text} `.replace(` ${from} `, ` ${to} `).slice(1, -1);
   const processes = setup.processes.with(node, after).map((process) => {

@@ -18,7 +18,8 @@ export function majorityOf(count: number): number {
 export function countSurvivors(layout: Layout, { place, inputs }: Loss): DomainFailure {
   const { shards, isCluster, needsFullCoverage } = layout;
   const lost = new Set(place.nodes);
-  const [have, need] = [shards.length - place.masters.length, majorityOf(shards.length)];
+  const have = shards.length - place.masters.length;
+  const need = majorityOf(shards.length);
   const obstacles: Obstacle[] =
     isCluster && have < need ? [{ kind: 'noMajority', have, need }] : [];
   let unserved = 0;

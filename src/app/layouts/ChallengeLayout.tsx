@@ -31,7 +31,8 @@ export function ChallengeTopBar() {
 export function ChallengeLayout() {
   const lesson = useLesson(({ state, isComing }) => (isComing ? undefined : state?.lesson));
   const showsCharts = useLayout((layout) => layout.showsCharts);
-  const [isNarrow, isPresenting] = [useIsNarrow(), useIsPresenting()];
+  const isNarrow = useIsNarrow();
+  const isPresenting = useIsPresenting();
   useEffect(() => listenForClicker(), []);
   const challenge = lesson?.challenge;
   if (lesson === undefined || challenge === undefined) return null;

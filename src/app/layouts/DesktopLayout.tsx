@@ -73,7 +73,8 @@ function Rows({ rolloutRows, children }: RowsProps) {
     storage: panelStorage,
     onlySaveAfterUserInteractions: true,
   });
-  const [isShort, tracks] = [useIsShort(), useLayout((layout) => layout.tracks)];
+  const isShort = useIsShort();
+  const tracks = useLayout((layout) => layout.tracks);
   const isCovered = useLayout((layout) => layout.cover !== null);
   const heightPx = wantedHeightPx(
     { isShort, tracks, rolloutRows, hasWhatIfs: isCovered },

@@ -99,7 +99,8 @@ function watchScreen(dispatch: Dispatch): () => Promise<void> {
     if (state?.at !== previous.state?.at || isComing !== previous.isComing) reportNow();
   });
   layoutStore.subscribe((layout, previous) => {
-    const [now, before] = [overlayOf(layout), overlayOf(previous)];
+    const now = overlayOf(layout);
+    const before = overlayOf(previous);
     if (now?.kind !== before?.kind || now?.link !== before?.link) reportNow();
   });
   return report;

@@ -35,7 +35,8 @@ export function placeNotices(toaster: HTMLElement, move: (spot: Rect) => void): 
     const controls = rectsOf(page.querySelectorAll(CONTROLS));
     if (spot !== null && coveredArea({ ...spot, width, height }, controls) === 0) return;
     const size = { width: innerWidth, height: innerHeight };
-    const [texts, charts] = [textsOf(page), rectsOf(page.querySelectorAll(CHARTS))];
+    const texts = textsOf(page);
+    const charts = rectsOf(page.querySelectorAll(CHARTS));
     spot = clearSpot({ width, height }, { window: size, controls, texts, charts });
     move(spot);
   };

@@ -32,7 +32,8 @@ export function NodePanel() {
   const t = useT();
   const hasNode = useSelection((selection) => selection.node !== null);
   const isInspecting = useLayout((layout) => layout.nodePane === 'inspector') && hasNode;
-  const [isLarge, isCluster] = [useIsLargeCluster(), useRun(isClusterRun)];
+  const isLarge = useIsLargeCluster();
+  const isCluster = useRun(isClusterRun);
   const panel = useRef<HTMLDivElement>(null);
   const noteFocus = useFocusAcrossPanes(panel, isInspecting);
   return (

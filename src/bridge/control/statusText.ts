@@ -22,7 +22,8 @@ export function statusText(world: LiveWorld): string {
     : [];
   const beliefsOf = ({ index }: NodeStatus): readonly string[] =>
     sentinels.filter(({ node }) => node === index).map((view) => `  ${beliefText(view, names)}`);
-  const [containers, rollout] = [containersOf(world), rolloutData(world)];
+  const containers = containersOf(world);
+  const rollout = rolloutData(world);
   const isMixed = statuses.some(({ server }) => server !== (world.setup.server ?? DEFAULT_SERVER));
   const lineOf = (node: NodeStatus): string =>
     [

@@ -41,7 +41,8 @@ export async function until(
   if (!(withinMs >= 0 && graceMs >= 0))
     throw new TypeError('slotscope: withinMs and graceMs must be non-negative numbers');
   const ask = (): Promise<Answer> => answerOf(isCondition ? wanted : () => wanted);
-  let [skippedMs, endMs] = [0, Infinity];
+  let skippedMs = 0;
+  let endMs = Infinity;
   let last: Answer | null = null;
   for (let question: Promise<Answer> | null = null; ;) {
     question ??= ask();

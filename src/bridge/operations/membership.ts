@@ -64,7 +64,8 @@ export async function addSentinel(operator: Operator): Promise<number> {
   const first = operator.context.act(({ setup }) => setup.processes.find(isSentinel));
   if (first === undefined) throw new Refusal('this deployment has no Sentinels');
   const node = await start(operator, (world) => {
-    const [cards, statuses] = [cardsOf(world), world.nodes()];
+    const cards = cardsOf(world);
+    const statuses = world.nodes();
     const masters = cards.filter(({ index }) => statuses[index]?.role === 'master');
     return newSentinel(cards, first.config ?? {}, world.sentinels(), masters);
   });

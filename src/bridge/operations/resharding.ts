@@ -33,7 +33,8 @@ export async function moveSlot(operator: Operator, move: SlotMove): Promise<void
   if (source < 0) throw new Refusal(`no node owns slot ${slot}`);
   if (source === target && isHalfway) throw new Refusal(`node ${port} already owns slot ${slot}`);
   if (source === target) return;
-  const [from, to] = [operator.cardOf(source).id, operator.cardOf(target).id];
+  const from = operator.cardOf(source).id;
+  const to = operator.cardOf(target).id;
   if (open?.to === target) await repairImport(operator, move, from);
   await operator.send(target, 'CLUSTER', 'SETSLOT', slot, 'IMPORTING', from);
   await operator.send(source, 'CLUSTER', 'SETSLOT', slot, 'MIGRATING', to);
@@ -102,7 +103,8 @@ export async function drain(operator: Operator, node: number): Promise<void> {
   for (const [at, { index }] of targets.entries()) {
     const count = Math.ceil(operator.statusOf(node).slots / (targets.length - at));
     if (count === 0) return;
-    const [from, to] = [operator.cardOf(node).id, operator.cardOf(index).id];
+    const from = operator.cardOf(node).id;
+    const to = operator.cardOf(index).id;
     const options = `--cluster-from ${from} --cluster-to ${to} --cluster-slots ${count} --cluster-yes`;
     await runRedisCli(operator, 'reshard', options.split(' '));
   }

@@ -85,7 +85,8 @@ export class ChannelGrid {
     for (const state of waiting) {
       waiting.delete(state);
       reach(state, state ^ 1, BEND_COST);
-      const [back, ahead] = [this.#step(state, -1), this.#step(state, 1)];
+      const back = this.#step(state, -1);
+      const ahead = this.#step(state, 1);
       if (this.#isOpen[state] === 1) reach(state, ahead, this.#lengthFrom(state));
       if (this.#isOpen[back] === 1) reach(state, back, this.#lengthFrom(back));
     }
@@ -101,18 +102,21 @@ export class ChannelGrid {
   }
 
   #lengthFrom(state: number): number {
-    const [from, to] = [this.#pointOf(state), this.#pointOf(this.#step(state, 1))];
+    const from = this.#pointOf(state);
+    const to = this.#pointOf(this.#step(state, 1));
     return to.x - from.x + to.y - from.y;
   }
 
   #pointOf(state: number): Point {
-    const [point, columns] = [state >> 1, this.#xs.length];
+    const point = state >> 1;
+    const columns = this.#xs.length;
     return { x: this.#xs[point % columns] ?? NaN, y: this.#ys[Math.floor(point / columns)] ?? NaN };
   }
 
   /** The grid points in front of the left, right, top and bottom sides. */
   #frontsOf(box: Box): readonly Point[] {
-    const [{ x, y }, channel] = [centreOf(box), this.#channel];
+    const { x, y } = centreOf(box);
+    const channel = this.#channel;
     return [
       { x: box.x - channel.x, y },
       { x: rightOf(box) + channel.x, y },
@@ -124,7 +128,8 @@ export class ChannelGrid {
   #portsOf(box: Box): readonly Port[] {
     const sides = [box.x, rightOf(box), box.y, bottomOf(box)];
     return this.#frontsOf(box).flatMap((front, side) => {
-      const [column, row] = [this.#xs.indexOf(front.x), this.#ys.indexOf(front.y)];
+      const column = this.#xs.indexOf(front.x);
+      const row = this.#ys.indexOf(front.y);
       const axis = side < 2 ? 'x' : 'y';
       const state = (row * this.#xs.length + column) * 2 + Axis[axis];
       return column < 0 || row < 0 ? [] : { edge: { ...front, [axis]: sides[side] }, state };

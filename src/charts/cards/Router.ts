@@ -49,7 +49,8 @@ export class Router {
   }
 
   #find(from: number, to: number, isTree: boolean): Route | null {
-    const [a, b] = [this.#boxOf(from), this.#boxOf(to)];
+    const a = this.#boxOf(from);
+    const b = this.#boxOf(to);
     if (!a || !b || a === b) return null;
     const candidates = [
       ...(isTree ? treeRoutes(a, b, this.#siblingsBelow(from, b)) : []),
@@ -156,7 +157,8 @@ function turned({ x, y, width, height }: Box): Box {
 
 /** An arc below two boxes of one row. */
 function beneath(a: Box, b: Box, depth: number): Route {
-  const [from, to] = [centreOf(a).x, centreOf(b).x];
+  const from = centreOf(a).x;
+  const to = centreOf(b).x;
   const y = Math.max(bottomOf(a), bottomOf(b)) + depth;
   return curve([
     { x: from, y: bottomOf(a) },

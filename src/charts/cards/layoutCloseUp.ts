@@ -88,7 +88,9 @@ function placeAcross(parts: Parts, area: Area): Placed | null {
 
 function placeDown(parts: Parts, area: Area): Placed | null {
   const { first, others, labelWidth, hasConsole, hasClients } = parts;
-  const [width, own, gap] = [area.width - 2 * MARGIN, cardHeight(first.lines), GAP - 1];
+  const width = area.width - 2 * MARGIN;
+  const own = cardHeight(first.lines);
+  const gap = GAP - 1;
   const least = hasConsole ? CONSOLE_HEIGHT.phone : hasClients ? CLIENTS.phoneHeight : -gap;
   const needed = least + gap + own + (others.length > 0 ? gap + own : 0);
   const spare = area.height - MARGIN - needed;

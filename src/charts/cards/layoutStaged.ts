@@ -92,7 +92,8 @@ function layoutAll(
 
 /** The client is as high as the cards, and higher if they leave too little room for its lines. */
 function consoleBeside(cards: readonly Box[], area: Area): Box {
-  const [top, bottom] = [Math.min(...cards.map(({ y }) => y)), Math.max(...cards.map(bottomOf))];
+  const top = Math.min(...cards.map(({ y }) => y));
+  const bottom = Math.max(...cards.map(bottomOf));
   const height = Math.min(area.height - MARGIN, Math.max(bottom - top, CONSOLE.height + 4));
   const y = Math.max(
     MARGIN / 2,

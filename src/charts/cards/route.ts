@@ -22,7 +22,8 @@ export function curve(controls: Route, steps = CURVE_STEPS): Route {
 
 export function withRoundCorners(corners: Route): Route {
   return corners.flatMap((corner, at) => {
-    const [before, after] = [corners[at - 1], corners[at + 1]];
+    const before = corners[at - 1];
+    const after = corners[at + 1];
     if (before === undefined || after === undefined) return [corner];
     const reach = Math.min(distance(before, corner), distance(corner, after)) / 2;
     const radius = Math.min(CORNER_RADIUS, reach);
@@ -44,7 +45,8 @@ export interface Heading extends Point {
 export function pointAlong(route: Route, progress: number): Heading {
   let left = lengthOf(route) * progress;
   for (let at = 1; ; at++) {
-    const [from, to] = [route[at - 1] as Point, route[at] as Point];
+    const from = route[at - 1] as Point;
+    const to = route[at] as Point;
     const length = distance(from, to);
     if (left < length || at === route.length - 1) {
       const angle = Math.atan2(to.y - from.y, to.x - from.x);

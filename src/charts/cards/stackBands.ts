@@ -117,7 +117,8 @@ function placeBands(
   const [cards, bands, dividers]: [PlacedCard[], PlacedBand[], Divider[]] = [[], [], []];
   const isBeside = lanes.headings > 0;
   const left = lanes.left - lanes.headings;
-  const [x, width] = [left - BAND_PADDING, lanes.headings + lanes.width + 2 * BAND_PADDING];
+  const x = left - BAND_PADDING;
+  const width = lanes.headings + lanes.width + 2 * BAND_PADDING;
   const [above, below] = isBeside
     ? [0.25, 0.25]
     : hasBands(shape)

@@ -74,7 +74,8 @@ export function dotsPath(dots: readonly Dot[]): string {
 
 /** @returns the index of the nearest dot, or -1 if there are no dots */
 export function nearestDot(dots: readonly Dot[], x: number, y: number): number {
-  let [nearest, least] = [-1, Infinity];
+  let nearest = -1;
+  let least = Infinity;
   for (const [at, dot] of dots.entries()) {
     const distance = (dot.x - x) ** 2 + (dot.y - y) ** 2;
     if (distance < least) [nearest, least] = [at, distance];

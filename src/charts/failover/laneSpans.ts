@@ -32,7 +32,8 @@ export function spansIn(track: SpanTrack, view: TimeView): readonly TrackPeriod[
   const { starts, ends, values, refs, count } = track;
   const spans: TrackPeriod[] = [];
   for (let at = track.firstEndingAfter(view.fromUs); at < count; at++) {
-    const [fromUs, toUs] = [starts[at] ?? 0, ends[at] ?? Infinity];
+    const fromUs = starts[at] ?? 0;
+    const toUs = ends[at] ?? Infinity;
     if (fromUs >= view.toUs) break;
     spans.push({ fromUs, toUs, value: values[at] ?? 0, seq: refs[at] ?? -1 });
   }
@@ -43,7 +44,8 @@ export function spansIn(track: SpanTrack, view: TimeView): readonly TrackPeriod[
 export function marksIn(track: MarkTrack, view: TimeView, grainUs: number): readonly TrackPeriod[] {
   const marks = new Map<number, TrackPeriod>();
   for (let at = track.firstFrom(view.fromUs), end = track.firstFrom(view.toUs); at < end; at++) {
-    const [atUs, value] = [track.times[at] ?? 0, track.values[at] ?? 0];
+    const atUs = track.times[at] ?? 0;
+    const value = track.values[at] ?? 0;
     const step = Math.floor(atUs / Math.max(1, grainUs));
     if (value > (marks.get(step)?.value ?? -Infinity))
       marks.set(step, { fromUs: atUs, toUs: atUs, value, seq: track.refs[at] ?? -1 });

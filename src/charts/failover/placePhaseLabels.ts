@@ -43,7 +43,8 @@ export function placePhaseLabels(
   }));
   let freeEm = widthEm - Math.max(0, ...boxes.map(({ rightEm }) => rightEm));
   const moveBeside = (at: number, most: number): void => {
-    const [box, label] = [boxes[at] as PhaseBox, labels[at] as PhaseLabel];
+    const box = boxes[at] as PhaseBox;
+    const label = labels[at] as PhaseLabel;
     const later = labelsInsideAfter(at, boxes, labels);
     const laterEm = later.reduce((sum, one) => sum + SWATCH_EM + labelEm(one.box, one.detail), 0);
     const roomEm = freeEm - laterEm + (label.isBeside ? labelEm(box, label.detail) : -SWATCH_EM);

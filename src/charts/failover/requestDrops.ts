@@ -29,7 +29,8 @@ export function requestDrops(
     const low = seconds
       .slice(indexAt(fromUs), indexAt(toUs) + 1)
       .filter(({ ok }) => ok < before.ok * DROP_SHARE);
-    const [first, last] = [low[0], low.at(-1)];
+    const first = low[0];
+    const last = low.at(-1);
     if (first === undefined || last === undefined) return [];
     // A drop can begin or end in a second whose total is still high.
     return {

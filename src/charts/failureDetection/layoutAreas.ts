@@ -122,7 +122,8 @@ function areasIn(group: DescribedGroup, band: readonly number[], box: Box): Area
     band.forEach((subject, at) => {
       const share = (group.counts[verdict][subject] ?? 0) / group.nodes.length;
       if (share === 0) return;
-      const [x, y] = [box.x + at * step, box.y + (above[at] ?? 0) * box.height];
+      const x = box.x + at * step;
+      const y = box.y + (above[at] ?? 0) * box.height;
       above[at] = (above[at] ?? 0) + share;
       const area = { verdict, isLine: false, x, y, width: step, height: share * box.height };
       const last = areas.at(-1);
@@ -140,7 +141,8 @@ function continues(last: Area, next: Area): boolean {
 }
 
 function lineOf(area: Area, box: Box): Area {
-  const [width, height] = [Math.max(THIN_PX, area.width), Math.max(THIN_PX, area.height)];
+  const width = Math.max(THIN_PX, area.width);
+  const height = Math.max(THIN_PX, area.height);
   const x = Math.max(box.x, Math.min(area.x, box.x + box.width - width));
   return {
     ...area,

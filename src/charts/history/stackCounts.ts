@@ -30,7 +30,8 @@ export function stackCounts(tracks: readonly SpanTrack[], space: StackSpace): Co
     const fromUs = atUs;
     const counts = tracks.map((track) => track.values[track.indexAt(fromUs)] ?? 0);
     atUs = Math.min(endUs, ...tracks.map((track) => nextChangeUs(track, fromUs)));
-    const [x0, x1] = [timeToPx(view, fromUs, widthPx), timeToPx(view, atUs, widthPx)];
+    const x0 = timeToPx(view, fromUs, widthPx);
+    const x1 = timeToPx(view, atUs, widthPx);
     const last = steps.at(-1);
     if (last === undefined || x1 - last.x0 > 1) steps.push({ x0, x1, counts });
     else {

@@ -56,7 +56,8 @@ export function waveStats(waves: readonly Wave[], nowUs: number): WaveStats | nu
     const tookUs = of
       .filter((loss) => loss[to] <= nowUs)
       .map((loss) => Math.max(0, loss[to] - loss[from]));
-    const [leastUs, mostUs] = [Math.min(...tookUs), Math.max(0, ...tookUs)];
+    const leastUs = Math.min(...tookUs);
+    const mostUs = Math.max(0, ...tookUs);
     return { count: tookUs.length, leastUs: Math.min(leastUs, mostUs), mostUs };
   };
   return {

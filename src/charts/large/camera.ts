@@ -75,7 +75,8 @@ export function panBy(layout: LargeLayout, camera: Camera, dx: number, dy: numbe
 export function bringIntoView(layout: LargeLayout, camera: Camera, node: number): Camera {
   const place = layout.places[node];
   if (place === undefined) return camera;
-  const [x, y] = [place.x * camera.zoom - camera.x, place.y * camera.zoom - camera.y];
+  const x = place.x * camera.zoom - camera.x;
+  const y = place.y * camera.zoom - camera.y;
   if (x >= 0 && y >= 0 && x <= layout.width && y <= layout.height) return camera;
   return panBy(layout, camera, layout.width / 2 - x, layout.height / 2 - y);
 }

@@ -29,7 +29,8 @@ export function findNodes(
   // 10.0.0.10.
   const isMachine = cards.some(({ ip }) => ip === wanted);
   const rankOf = ({ index, name, ip, port, id }: NodeSummary): number => {
-    const [lower, address] = [name.toLowerCase(), `${ip}:${port}`.toLowerCase()];
+    const lower = name.toLowerCase();
+    const address = `${ip}:${port}`.toLowerCase();
     if (index === owner) return 0;
     if ([lower, ip, address].includes(wanted)) return 1;
     if (lower.startsWith(`${wanted}/`) || String(port) === wanted) return 2;

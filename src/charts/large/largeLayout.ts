@@ -112,7 +112,9 @@ function layoutRows(cluster: LargeCluster, width: number, height: number) {
   const flow = (pitch: number) => {
     const room = (width - EDGE_PX * 2) / pitch;
     const cells: Spots = new Map();
-    let [x, y, widest] = [0, 0, 0];
+    let x = 0;
+    let y = 0;
+    let widest = 0;
     for (const word of words) {
       for (const [at, node] of word.entries()) {
         if (x > 0 && x + (at === 0 ? word.length : 1) > room) [x, y] = [0, y + 1];
@@ -125,7 +127,8 @@ function layoutRows(cluster: LargeCluster, width: number, height: number) {
   };
   const pitch = largestPitch((one) => flow(one).high <= height - EDGE_PX * 2);
   const { cells, wide, high } = flow(pitch);
-  const [left, top] = [(width - wide + pitch) / 2, (height - high + pitch) / 2];
+  const left = (width - wide + pitch) / 2;
+  const top = (height - high + pitch) / 2;
   const spots: Spots = new Map();
   for (const [node, { x, y }] of cells)
     spots.set(node, { x: left + x * pitch, y: top + y * pitch });

@@ -78,7 +78,8 @@ function betweenSites(
   view: LargeView,
   { from, to }: Ends,
 ): readonly PartitionLine[] {
-  const [near, far] = [new Set(from), new Set(to)];
+  const near = new Set(from);
+  const far = new Set(to);
   const sides = sites.map(({ nodes }) => {
     if (nodes.every((node) => near.has(node))) return -1;
     return nodes.every((node) => far.has(node)) ? 1 : 0;

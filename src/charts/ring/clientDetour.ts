@@ -51,7 +51,8 @@ function findDetour(layout: RingLayout, node: number, bendShare: number): number
 function isFree(layout: RingLayout, node: number, share: number, ringShare: number): boolean {
   const { clients, places, width, height } = layout;
   const end = places[node] ?? clients;
-  const [dx, dy] = [end.x - clients.x, end.y - clients.y];
+  const dx = end.x - clients.x;
+  const dy = end.y - clients.y;
   for (let at = 1; at < SAMPLES; at++) {
     const t = at / SAMPLES;
     const aside = 2 * t * (1 - t) * share;

@@ -16,7 +16,8 @@ export interface Countdown {
 
 export function clusterCountdown(frame: FrameView, node: number): Countdown | null {
   const read = (field: number): number => frame.nodes[node * NodeField.size + field] ?? 0;
-  const [peer, timeoutUs] = [read(NodeField.awaitedPeer), read(NodeField.awaitedTimeoutUs)];
+  const peer = read(NodeField.awaitedPeer);
+  const timeoutUs = read(NodeField.awaitedTimeoutUs);
   if (timeoutUs === 0) return null;
   return countdown(frame, { node, peer, timeoutUs }, read(NodeField.awaitedSinceUs));
 }

@@ -22,7 +22,8 @@ export function electionGauge({ nodes }: Pick<FrameView, 'nodes'>, candidate: nu
 }
 
 function countVoters(nodes: Float64Array): { readonly all: number; readonly dead: number } {
-  let [all, dead] = [0, 0];
+  let all = 0;
+  let dead = 0;
   for (let at = 0; at < nodes.length; at += NodeField.size) {
     const state = nodes[at + NodeField.state];
     if (nodes[at + NodeField.role] !== NodeRole.master || nodes[at + NodeField.slots] === 0)

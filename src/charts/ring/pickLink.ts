@@ -33,10 +33,8 @@ export function pickLink(layout: RingLayout, at: Point): Link | null {
 }
 
 function distanceToRoute(route: Route, at: Point): number {
-  const [from, to] = [
-    { x: route.x0, y: route.y0 },
-    { x: 0, y: 0 },
-  ];
+  const from = { x: route.x0, y: route.y0 };
+  const to = { x: 0, y: 0 };
   let least = Infinity;
   for (let step = 1; step <= SAMPLES; step++) {
     pointOnRoute(route, step / SAMPLES, to);
@@ -48,7 +46,8 @@ function distanceToRoute(route: Route, at: Point): number {
 }
 
 function distanceToSegment(a: Point, b: Point, at: Point): number {
-  const [dx, dy] = [b.x - a.x, b.y - a.y];
+  const dx = b.x - a.x;
+  const dy = b.y - a.y;
   const length2 = dx * dx + dy * dy;
   const along = length2 === 0 ? 0 : ((at.x - a.x) * dx + (at.y - a.y) * dy) / length2;
   const share = Math.max(0, Math.min(1, along));

@@ -162,7 +162,8 @@ function intervalsOf(spans: readonly Window[], window: Window): readonly Miniatu
   const intervals: [number, number][] = [];
   for (const { fromUs, toUs } of spans) {
     if (toUs <= window.fromUs || fromUs > window.toUs) continue;
-    const [from, to] = [placeOf(fromUs, window), placeOf(toUs, window)];
+    const from = placeOf(fromUs, window);
+    const to = placeOf(toUs, window);
     const last = intervals.at(-1);
     if (last !== undefined && from <= last[1] + 4) last[1] = Math.max(last[1], to);
     else intervals.push([from, to]);

@@ -31,7 +31,8 @@ const IRRELEVANT =
 
 /** As in valkey-cli, VALKEYCLI_AUTH comes first for a Valkey server. */
 function passwordInEnvironment(text: string): string {
-  const [redis, valkey] = [process.env['REDISCLI_AUTH'], process.env['VALKEYCLI_AUTH']];
+  const redis = process.env['REDISCLI_AUTH'];
+  const valkey = process.env['VALKEYCLI_AUTH'];
   return (/^valkey/i.test(text) ? valkey || redis : redis || valkey) ?? '';
 }
 

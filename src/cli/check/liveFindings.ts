@@ -79,7 +79,8 @@ function isOpen({ address }: ServerReplies): boolean {
 }
 
 function masterOf({ info }: ServerReplies): string | null {
-  const [host, port] = [info.get('master_host'), Number(info.get('master_port'))];
+  const host = info.get('master_host');
+  const port = Number(info.get('master_port'));
   return host === undefined ? null : formatAddress({ host, port });
 }
 

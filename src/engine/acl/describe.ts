@@ -126,7 +126,8 @@ function nearestCategory(
   found: readonly string[],
 ): string | null {
   let best: string | null = null;
-  let [fewestWrong, mostRight] = [Infinity, 0];
+  let fewestWrong = Infinity;
+  let mostRight = 0;
   for (const category of all) {
     if (found.includes(category)) continue;
     const members = commands.filter(({ categories }) => categories.includes(category));

@@ -25,7 +25,8 @@ export function checkHistories(world: World): Finding[] {
     // Skip stale links: after a master restarts, the replica considers its closed replication link
     // to be up for a short time.
     if (mine.masterId !== theirs.replId || !isFed(replica, master)) return;
-    const [offset, end] = [replicationOffset(replica), replicationOffset(master)];
+    const offset = replicationOffset(replica);
+    const end = replicationOffset(master);
     if (offset > end) findings.push(broken('histories', `${names}: ${offset} is beyond ${end}`));
   });
   return findings;
@@ -41,7 +42,8 @@ export function checkConvergedHistories(world: World): Finding[] {
   forEachLink(world, (replica, master, names) => {
     const mine = replica.replication;
     const theirs = master.replication;
-    const [offset, end] = [replicationOffset(replica), replicationOffset(master)];
+    const offset = replicationOffset(replica);
+    const end = replicationOffset(master);
     const isSecond = mine.masterId === theirs.replId2 && offset <= theirs.secondReplOffset;
     if (mine.masterId !== theirs.replId && !isSecond)
       findings.push(broken('histories', `${names}: another replication id`));
@@ -84,7 +86,8 @@ function forEachLink(
  * comparison runs backwards from the newest command.
  */
 function haveSameTail(one: ServerState, other: ServerState): boolean {
-  const [a, b] = [one.replication.backlog, other.replication.backlog];
+  const a = one.replication.backlog;
+  const b = other.replication.backlog;
   if (a === null || b === null) return true;
   if (one.replication.masterReplOffset !== other.replication.masterReplOffset) return true;
   const count = Math.min(a.entries.length, b.entries.length, COMPARED);

@@ -53,7 +53,8 @@ function isStillItsMaster(server: ServerState, master: ServerState): boolean {
 function firstDifference(master: ServerState, replica: ServerState): string | null {
   const databases = master.keyspace.databases;
   for (let index = 0; index < databases.length; index++) {
-    const [mine, theirs] = [databases[index], replica.keyspace.databases[index]];
+    const mine = databases[index];
+    const theirs = replica.keyspace.databases[index];
     if (mine === undefined || theirs === undefined) continue;
     const key =
       differenceOf(mine, theirs) ??

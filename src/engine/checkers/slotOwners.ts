@@ -52,7 +52,8 @@ function isCollisionKnown(world: World, one: Member, other: Member): boolean {
 
 /** The first slot that both masters claim, or -1 if there is none. */
 function sharedSlot(one: Member, other: Member): number {
-  const [mine, theirs] = [one.cluster.owner, other.cluster.owner];
+  const mine = one.cluster.owner;
+  const theirs = other.cluster.owner;
   for (let slot = 0; slot < mine.length; slot++) {
     if (mine[slot] === one.column && theirs[slot] === other.column) return slot;
   }

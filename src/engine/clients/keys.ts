@@ -60,7 +60,10 @@ export class KeyCommand implements Command {
 }
 
 recallCommandsWith((from, at) => {
-  const [bytes, key, write, valueBytes] = [from[at], from[at + 1], from[at + 2], from[at + 3]];
+  const bytes = from[at];
+  const key = from[at + 1];
+  const write = from[at + 2];
+  const valueBytes = from[at + 3];
   return new KeyCommand(
     key as number,
     write as number,

@@ -12,7 +12,8 @@ import { segmentOf } from './AvailabilityState.ts';
  */
 export function waitingClients({ clients: { load }, availability }: World): WaitingClients | null {
   if (availability.shards.every(({ open }) => open === null)) return null;
-  const [clients, shards] = [new Set<number>(), new Set<number>()];
+  const clients = new Set<number>();
+  const shards = new Set<number>();
   for (const [op, startedUs] of load.startedUs.entries()) {
     if (startedUs < 0) continue;
     const { shard } = segmentOf(availability.segments, keySlotOf(load.key[op] as number));

@@ -28,7 +28,8 @@ function compare(a: Integer, b: Integer): number {
     return b.startsWith('-') ? 1 : -1;
   }
   if (typeof b === 'number') return a.startsWith('-') ? -1 : 1;
-  const [x, y] = [BigInt(a), BigInt(b)];
+  const x = BigInt(a);
+  const y = BigInt(b);
   return x < y ? -1 : x > y ? 1 : 0;
 }
 

@@ -59,7 +59,8 @@ export function readExpiringFields(type: number, reader: RdbReader): ExpiringFie
   const fields: ExpiringField[] = [];
   while (fields.length < count) {
     const after = type === RdbType.hash2 ? 0 : reader.length();
-    const [field, value] = [reader.string(), reader.string()];
+    const field = reader.string();
+    const value = reader.string();
     const absoluteMs = type === RdbType.hash2 ? readRdbTime(reader) : NO_EXPIRE;
     if (after === null || field === null || value === null) return null;
     if (absoluteMs === null || absoluteMs < NO_EXPIRE) return null;

@@ -107,7 +107,9 @@ function grisu2(value: number): [digits: string, scale: number] {
  * lowers that digit towards the exact value. All three are fixed-point numbers in which `one` is 1.
  */
 function digitsBetween(lower: bigint, exact: bigint, upper: bigint, one: bigint): [bigint, number] {
-  let [top, width, excess] = [upper, upper - lower, upper - exact];
+  let top = upper;
+  let width = upper - lower;
+  let excess = upper - exact;
   let scale = 9;
   let unit = one * 10n ** 9n;
   while (scale < 0 ? top % unit >= width : top % unit > width) {

@@ -98,7 +98,8 @@ export class KeyMoves {
     const { log } = this;
     return (this.imports.get(slot) ?? []).flatMap((entries) => {
       // The source's position only advances during an import, so a binary search finds the entry.
-      let [low, high] = [0, entries.length];
+      let low = 0;
+      let high = entries.length;
       while (low < high) {
         const middle = (low + high) >> 1;
         if (log.holds(log.detail(entries[middle] as number), since)) high = middle;
@@ -115,7 +116,8 @@ export class KeyMoves {
   routeOf(serial: number): Route | null {
     const { log } = this;
     if (serial > log.lastMove) return null;
-    const [key, slot] = [log.key(serial), log.slot(serial)];
+    const key = log.key(serial);
+    const slot = log.slot(serial);
     if (!this.byKey.has(key) && !this.bySlot.has(slot) && !this.imports.has(slot)) return null;
     const stays: Stay[] = [{ since: serial, key, ends: [], unrestored: [] }];
     let isReleased = false;

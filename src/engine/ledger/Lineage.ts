@@ -25,7 +25,8 @@ const indexes = new WeakMap<WriteLog, Map<number, ChunkIndex>>();
 /** The newest entry that both datasets hold, or 0 if the log has none. */
 export function commonPosition(log: WriteLog, one: number, other: number): number {
   for (let [a, b] = [one, other]; ;) {
-    const [ofA, ofB] = [log.historyOf(a), log.historyOf(b)];
+    const ofA = log.historyOf(a);
+    const ofB = log.historyOf(b);
     if (ofA === ofB) return ofA === 0 ? 0 : Math.min(a, b);
     if (ofA > ofB) a = log.history(ofA).parent;
     else b = log.history(ofB).parent;
@@ -94,7 +95,8 @@ export class Lineage {
       last = parent;
     }
     for (const { history, first, last } of isForward ? ranges.toReversed() : ranges) {
-      const [low, high] = [chunkStart(first), chunkStart(last)];
+      const low = chunkStart(first);
+      const high = chunkStart(last);
       for (let step = 0; step <= high - low; step += CHUNK_ENTRIES) {
         const start = isForward ? low + step : high - step;
         const end = Math.min(last, start + CHUNK_ENTRIES - 1);

@@ -315,7 +315,8 @@ export class WriteLog {
     const at = (serial >> CHUNK_BITS) - this.firstChunk;
     let chunk = this.chunks[at] as Chunk;
     if (chunk.owner !== this.stamp) {
-      const [numbers, commands] = [chunk.numbers.slice(), chunk.commands?.slice() ?? null];
+      const numbers = chunk.numbers.slice();
+      const commands = chunk.commands?.slice() ?? null;
       chunk = { owner: this.stamp, numbers, version: chunk.version, commands };
       this.chunks[at] = chunk;
     }

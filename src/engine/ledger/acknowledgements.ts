@@ -84,7 +84,8 @@ function onBytesSent(world: World, conn: number, before: number, pieces: readonl
   const waiting = external.get(conn);
   if (waiting === undefined) return;
   let answered = 0;
-  let [piece, start] = [0, before];
+  let piece = 0;
+  let start = before;
   for (const { replyAt, serial, key, argv } of waiting) {
     while (piece < pieces.length && replyAt >= start + (pieces[piece] as string).length)
       start += (pieces[piece++] as string).length;

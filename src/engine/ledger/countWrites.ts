@@ -159,7 +159,8 @@ function countChunk(
 ): ChunkCounts {
   const { log } = world.ledger;
   const spans: WriteSpan[] = [];
-  const [end, version] = [endOfChunk(log, start), log.versionAt(start)];
+  const end = endOfChunk(log, start);
+  const version = log.versionAt(start);
   const counts = {
     atRisk: 0,
     lost: 0,

@@ -18,7 +18,8 @@ export function addFault(world: World, fault: Omit<LinkFault, 'id' | 'sinceUs'>)
   const id = world.net.nextFault++;
   const hostsOf = (nodes: readonly NodeIndex[]): number[] =>
     nodes.map((node) => world.processes[node]?.host ?? NONE);
-  const [fromHosts, toHosts] = [hostsOf(fault.from), hostsOf(fault.to)];
+  const fromHosts = hostsOf(fault.from);
+  const toHosts = hostsOf(fault.to);
   const sides = new Uint8Array(world.hosts.length);
   for (const host of fromHosts) sides[host] = Side.from;
   for (const host of toHosts) sides[host] = (sides[host] as number) | Side.to;

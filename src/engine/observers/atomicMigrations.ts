@@ -40,7 +40,8 @@ function viewOf(world: World, sides: Sides): AtomicMigrationView {
   const job = decidingJob(sides);
   const { name, ranges, phase, error } = job;
   const nodeOf = (id: string): number => processOf(world, world.bus.columnOfId.get(id) ?? NONE);
-  const [source, target] = [nodeOf(job.sourceId), nodeOf(job.targetId)];
+  const source = nodeOf(job.sourceId);
+  const target = nodeOf(job.targetId);
   const { rules } = profileNamed(serverOf(world, sides.source === undefined ? target : source));
   const keysOn = (node: number): number => {
     const server = world.servers[node];

@@ -29,7 +29,8 @@ export function replicationLag(world: World, server: ServerState): Lag {
   const master = world.servers[masterNodeOf(world, server.process)] ?? null;
   if (master === null) return NO_LAG;
   const bytes = Math.max(0, replicationOffset(master) - replicationOffset(server));
-  const [ahead, own] = [master.provenance.position, server.provenance.position];
+  const ahead = master.provenance.position;
+  const own = server.provenance.position;
   if (bytes === 0 && ahead === own) return NO_LAG;
   // The offsets of a replica that needs a full sync are not comparable, so the write log decides.
   const { log } = world.ledger;

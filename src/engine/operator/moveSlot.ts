@@ -192,7 +192,8 @@ function* compareValues(
   const digest = (reply: Reply | undefined): string =>
     typeof reply === 'object' && reply !== null && 'simple' in reply ? reply.simple : textIn(reply);
   return keys.filter((_, at) => {
-    const [one, other] = [digest(listIn(here)[at]), digest(listIn(there)[at])];
+    const one = digest(listIn(here)[at]);
+    const other = digest(listIn(there)[at]);
     return one !== other && one !== ABSENT && other !== ABSENT;
   });
 }

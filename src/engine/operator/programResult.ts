@@ -24,6 +24,7 @@ export function programResult(
  */
 function hasMovedSlot(world: World, { transfers: [transfer] }: Operator): boolean {
   if (transfer === undefined) return false;
-  const [source, target] = [clusterAt(world, transfer.source), clusterAt(world, transfer.target)];
+  const source = clusterAt(world, transfer.source);
+  const target = clusterAt(world, transfer.target);
   return source === null || target === null || target.owner[transfer.first] === target.myself;
 }

@@ -107,7 +107,8 @@ export function addressIn([ip = '', port]: readonly string[]): Endpoint | null {
 }
 
 function* add(session: Session, [added = '', known = '']: readonly string[]): Program<boolean> {
-  const [one, other] = [addressIn([added]), addressIn([known])];
+  const one = addressIn([added]);
+  const other = addressIn([known]);
   if (one !== null && other !== null) return yield* addNode(session, one, other);
   yield* print(INVALID);
   return false;

@@ -153,7 +153,8 @@ function readMark(reading: Reading, type: number): boolean | string {
       return code !== null && reading.libraries.push(code) > 0;
     }
     case Opcode.aux: {
-      const [name, value] = [reader.string(), reader.string()];
+      const name = reader.string();
+      const value = reader.string();
       if (name === null || value === null) return false;
       reading.aux.set(name.toLowerCase(), value);
       return true;

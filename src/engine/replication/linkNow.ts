@@ -102,7 +102,8 @@ function isBusy(world: World, { busyUntilUs }: Process): boolean {
  * loading flag before the simulated load time has elapsed.
  */
 export function isStillLoading(world: World, node: number): boolean {
-  const [server, process] = [world.servers[node] ?? null, world.processes[node]];
+  const server = world.servers[node] ?? null;
+  const process = world.processes[node];
   if (server === null || process === undefined) return false;
   return server.isLoading || (server.cronLoops === 0 && isBusy(world, process));
 }

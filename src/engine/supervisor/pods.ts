@@ -73,7 +73,8 @@ export function dropFiles(
   isLost: (volume: Volume) => boolean,
 ): void {
   const { volume, configVolume } = container.options;
-  const [data, config] = [isLost(volume), isLost(configVolume ?? volume)];
+  const data = isLost(volume);
+  const config = isLost(configVolume ?? volume);
   if (data || config) loseFiles(world, processOf(world, container), { data, config });
   container.hasLostFiles ||= data;
   container.needsRole ||= config;

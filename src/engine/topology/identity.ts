@@ -89,7 +89,8 @@ export function isVoter(world: World, node: number): boolean {
 
 /** Whether packets to the client port pass in both directions between two nodes. */
 export function canTalk(world: World, a: number, b: number): boolean {
-  const [from, to] = [world.processes[a]?.host ?? -1, world.processes[b]?.host ?? -1];
+  const from = world.processes[a]?.host ?? -1;
+  const to = world.processes[b]?.host ?? -1;
   return passesBothWays(world, from, to, 'data');
 }
 

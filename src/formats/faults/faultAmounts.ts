@@ -65,7 +65,9 @@ function scaled(field: NumberField, name: string, text: string, number: number):
   const unit = FIELD_UNITS[name] ?? 1;
   const value = Math.round(number * unit);
   if (value >= field.min && value <= field.max) return { [field.name]: value };
-  const [min, max, given] = [field.min / unit, field.max / unit, shortened(text)];
+  const min = field.min / unit;
+  const max = field.max / unit;
+  const given = shortened(text);
   const message = `${name} must be a number from ${min} to ${max}, not '${given}'.`;
   throw new InputError('badAmount', message, { name, min, max, given });
 }

@@ -88,7 +88,8 @@ function firstStep(line: string): { text: string; delayUs: number; next: string 
   for (const { 0: all, 1: later, 2: after, index } of maskQuoted(code).matchAll(STEP_SEPARATOR)) {
     const delay = later ?? after;
     if (isCommand && delay === undefined) continue;
-    const [text, next] = [code.slice(0, index).trim(), line.slice(index + all.length)];
+    const text = code.slice(0, index).trim();
+    const next = line.slice(index + all.length);
     return { text, delayUs: durationUs(delay ?? '0 s'), next: next.replace(/^[ ;]+/, '') };
   }
   return { text: code.trim(), delayUs: 0, next: '' };
@@ -97,7 +98,8 @@ function firstStep(line: string): { text: string; delayUs: number; next: string 
 function parseStep(typed: string, directory: NodeDirectory): readonly FaultStep[] {
   const command = splitCommandLine(typed);
   if (command !== null) {
-    const [argv, { follow }] = [commandArguments(command.command), command];
+    const argv = commandArguments(command.command);
+    const { follow } = command;
     const inputs = directory
       .group(normalizeTyped(command.target))
       .map((node): WorldInput => ({ type: 'console.command', console: 0, node, argv, follow }));
@@ -113,7 +115,8 @@ function parseStep(typed: string, directory: NodeDirectory): readonly FaultStep[
       ? (operatorSteps(text, directory) ?? faultSteps(text, directory))
       : restartSteps(text, directives, directory);
   if (steps !== null) return steps;
-  const [line, near] = [shortened(typed), examplesLike(typed).join(' · ')];
+  const line = shortened(typed);
+  const near = examplesLike(typed).join(' · ');
   throw new InputError('noFault', `"${line}" is not a valid fault. Try: ${near}`, {
     line,
     near,
@@ -172,7 +175,8 @@ function faultSteps(text: string, directory: NodeDirectory): readonly FaultStep[
   if (reversals.length > 0) return [start, { ...read, afterUs, inputs: reversals }];
   if (read.inputs.some((input) => 'node' in input || 'fault' in input || 'message' in input))
     return null;
-  const [line, fixed] = [shortened(text), `${shortened(fault)}, ${duration} later heal`];
+  const line = shortened(text);
+  const fixed = `${shortened(fault)}, ${duration} later heal`;
   const message = `"${line}" is ambiguous, because "heal" ends every network fault. If that is intended, write "${fixed}".`;
   throw new InputError('lastingLinkFault', message, { line, fixed });
 }

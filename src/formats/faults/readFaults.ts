@@ -54,7 +54,8 @@ export function readScript(
 ): readonly TimedInput[] {
   const timed = readLines(lines, directory).flatMap(({ fromUs, toUs, inputs }) => {
     if (toUs === fromUs) return inputs.map((input) => ({ atUs: fromUs, input }));
-    const [from, to] = [fromUs / SECOND_US, toUs / SECOND_US];
+    const from = fromUs / SECOND_US;
+    const to = toUs / SECOND_US;
     const text = `A lesson needs an exact time, such as "${from}", not the range "${from}..${to}".`;
     throw new InputError('rangeInLesson', text);
   });

@@ -42,7 +42,9 @@ function resultsIn(text: string): readonly FoundResult[] {
   const marks = [...text.matchAll(MARKS)];
   const endOf = (mark?: RegExpExecArray): number => (mark ? mark.index + mark[0].length : 0);
   return marks.flatMap((mark, at): FoundResult[] => {
-    const [previous, next, format] = [marks[at - 1], marks[at + 1], mark[1]];
+    const previous = marks[at - 1];
+    const next = marks[at + 1];
+    const format = mark[1];
     if (format === undefined) return previous?.[1] ? [] : [{ label: '', format: 0, data: null }];
     const before = text.slice(Math.max(endOf(previous), mark.index - LABEL_CHARS_MAX), mark.index);
     const label = (LABELLED.exec(before)?.[1] ?? '').replaceAll(/[\s>]+/g, ' ').trim();

@@ -77,6 +77,10 @@ export function distributionOf(values: readonly number[]): Distribution {
   const at = (percent: number): number =>
     sorted[Math.max(0, Math.ceil((sorted.length * percent) / 100) - 1)] ?? 0;
   const some = values.filter((value) => value > 0).length;
-  const [least, low, median, high, most] = [at(0), at(5), at(50), at(95), at(100)];
+  const least = at(0);
+  const low = at(5);
+  const median = at(50);
+  const high = at(95);
+  const most = at(100);
   return { runs: values.length, some, least, low, median, high, most };
 }

@@ -212,7 +212,8 @@ function isEmptyList(value: unknown): boolean {
 function knownFields(check: Checker, written: Fields, known: readonly string[]): Fields {
   const other = Object.keys(written).find((name) => !known.includes(ALIASES.standard(name)));
   if (other !== undefined) {
-    const [name, allowed] = [shortened(other), known.join(', ')];
+    const name = shortened(other);
+    const allowed = known.join(', ');
     const text = `Unknown field "${name}"; expected one of ${allowed}.`;
     check.refuse('noField', text, { name, allowed });
   }

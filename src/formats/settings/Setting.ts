@@ -167,7 +167,8 @@ export function integerOf(
 export function oneOf<T extends string>({ name, value }: Setting, known: readonly T[]): T {
   const found = known.find((one) => one.toLowerCase() === value.toLowerCase());
   if (found !== undefined) return found;
-  const [allowed, given] = [known.join(', '), shortened(value)];
+  const allowed = known.join(', ');
+  const given = shortened(value);
   const text = `${name} must be one of ${allowed}, not '${given}'.`;
   throw new InputError('notOneOf', text, { name, allowed, given });
 }

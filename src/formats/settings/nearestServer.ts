@@ -69,7 +69,8 @@ export function exactServer(text: string): ServerName | null {
 }
 
 function notAServer(text: string): InputError {
-  const [allowed, given] = [SERVER_NAMES.join(', '), shortened(text)];
+  const allowed = SERVER_NAMES.join(', ');
+  const given = shortened(text);
   const message = `server must be one of ${allowed}, not '${given}'.`;
   return new InputError('notOneOf', message, { name: 'server', allowed, given });
 }

@@ -31,7 +31,8 @@ export function plainValue(name: string, value: string): string {
   if (isMemory && /^\d*(?:[kmg]?b?|%)$/i.test(value)) return value;
   const number = parseInteger(value, isMemory ? BYTE_UNITS : { ...COUNT_UNITS, '%': 1 });
   if (Number.isSafeInteger(number)) return String(number);
-  const [given, example] = [shortened(value), `${name} ${isMemory ? '100mb' : initial}`];
+  const given = shortened(value);
+  const example = `${name} ${isMemory ? '100mb' : initial}`;
   const text = `${name} takes a whole number, as in "${example}", not '${given}'.`;
   throw new InputError('notInteger', text, { name, given, example });
 }
@@ -50,7 +51,8 @@ function plainNumbers(value: string): string {
 function duration(name: string, value: string, unit: string, initial: string): string {
   const number = parseInteger(value, TIME_UNITS, TIME_UNITS[unit]);
   if (Number.isSafeInteger(number)) return String(number);
-  const [given, example] = [shortened(value), `${name} ${initial}`];
+  const given = shortened(value);
+  const example = `${name} ${initial}`;
   const text = `${name} takes a whole number of ${unit}, as in "${example}", not '${given}'.`;
   throw new InputError('notDuration', text, { name, unit, given, example });
 }

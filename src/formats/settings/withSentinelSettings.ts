@@ -81,7 +81,8 @@ function withKnownMasters(
   const unknown = options.find(({ master }) => master !== null && !known.includes(master));
   if (unknown === undefined) return options;
   return inLine(unknown.line, () => {
-    const [name, names] = [shortened(unknown.master ?? ''), shortened(known.join(', '))];
+    const name = shortened(unknown.master ?? '');
+    const names = shortened(known.join(', '));
     const text = `The Sentinels have no master named ${name}; they monitor ${names}.`;
     throw new InputError('noMaster', text, { name, names });
   });

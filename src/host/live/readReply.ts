@@ -12,7 +12,8 @@ interface Read {
 export function readReply(bytes: string, at: number): Read | null {
   const lineEnd = bytes.indexOf('\r\n', at);
   if (lineEnd < 0) return null;
-  const [line, end] = [bytes.slice(at + 1, lineEnd), lineEnd + 2];
+  const line = bytes.slice(at + 1, lineEnd);
+  const end = lineEnd + 2;
   const number = Number(line);
   switch (bytes.charAt(at)) {
     case '+':

@@ -122,7 +122,8 @@ function withoutOuterZeros({
 }: TypedArray): readonly [number, number] {
   if (byteOffset % 4 !== 0 || byteLength % 4 !== 0) return [0, byteLength];
   const words = new Int32Array(buffer, byteOffset, byteLength / 4);
-  let [first, end] = [0, words.length];
+  let first = 0;
+  let end = words.length;
   while (first < end && words[first] === 0) first++;
   while (first < end && words[end - 1] === 0) end--;
   return [first * 4, end * 4];

@@ -7,7 +7,8 @@ const NODES = 1_000;
  * Thresholds, in heartbeats per second, between the answer options of the first prediction
  * question. They are twice and four times the rate in the lesson's first step.
  */
-const [TWICE, FOURFOLD] = [70_000, 140_000];
+const TWICE = 70_000;
+const FOURFOLD = 140_000;
 
 export const GOSSIP: Lesson = {
   name: 'gossip',

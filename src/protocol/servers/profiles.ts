@@ -54,7 +54,8 @@ export const PROFILES: readonly ServerProfile[] = SERVER_NAMES.map((name, index)
   const [product, series] = label.split(' ') as [Product, string];
   const { version } = seriesOfRelease({ product, version: series }) as Series;
   const release = { product, version };
-  const [rules, defaults] = [rulesInRelease(release), defaultsInRelease(release)];
+  const rules = rulesInRelease(release);
+  const defaults = defaultsInRelease(release);
   return { name, index, label, ...release, rules, defaults, words: WORDS[product] };
 });
 

@@ -14,7 +14,11 @@ import {
 } from './cluster.ts';
 import { fill, keyOf, migrate, migrateFirst, open } from './openSlot.ts';
 
-const [A, B, C, A1, B1] = [0, 1, 2, 3, 4];
+const A = 0;
+const B = 1;
+const C = 2;
+const A1 = 3;
+const B1 = 4;
 
 /** Two keys of the half-migrated slot: one that has been migrated, and one that has not. */
 const MOVED = keyOf(40);

@@ -12,7 +12,12 @@ import {
   clientCommand,
 } from './cluster.ts';
 
-const [A, B, C, D, E, F] = [0, 1, 2, 3, 4, 5];
+const A = 0;
+const B = 1;
+const C = 2;
+const D = 3;
+const E = 4;
+const F = 5;
 const NEWCOMERS = [D, E, F];
 
 /**

@@ -72,7 +72,8 @@ interface SettingProps {
 }
 
 function SettingControl({ name, setting, value, language, choose }: SettingProps): ReactNode {
-  const [label, values] = [setting.label[language], setting.values.map((one) => one[language])];
+  const label = setting.label[language];
+  const values = setting.values.map((one) => one[language]);
   if (values.length > RADIOS_MAX)
     return (
       <label className="setting">

@@ -81,7 +81,8 @@ export class FigureRun {
 
   /** The run's facts at the moment that the picture shows. */
   get facts(): RunFacts | null {
-    const [{ lesson, status }, { summary }] = [this.state, this.link];
+    const { lesson, status } = this.state;
+    const { summary } = this.link;
     return lesson && summary && status !== 'opening' ? { ...lesson.facts, summary } : null;
   }
 
@@ -98,7 +99,8 @@ export class FigureRun {
 
   /** Performs the step's action, pauses or continues. */
   press(): void {
-    const [player, { status }] = [this.#player, this.state];
+    const player = this.#player;
+    const { status } = this.state;
     const action = player?.step?.actions?.[0];
     if (status === 'playing') this.#set({ status: 'paused' });
     else if (status === 'paused') this.#set({ status: 'playing' });

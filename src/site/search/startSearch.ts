@@ -3,7 +3,8 @@ import { pageLanguage, WORDS } from '../words.ts';
 import { SearchIndex, type Found, type Section } from './SearchIndex.ts';
 
 export async function startSearch(search: HTMLElement): Promise<void> {
-  const [field, results] = [search.querySelector('input'), search.querySelector('output')];
+  const field = search.querySelector('input');
+  const results = search.querySelector('output');
   if (field === null || results === null) return;
   const { root = '' } = document.body.dataset;
   const language = pageLanguage();

@@ -66,7 +66,8 @@ export function skipTest(): void {
 
 /** Leaves the test, and reopens the learner's own run at the moment that was tested. */
 export async function returnFromTest(): Promise<void> {
-  const [mine, own] = [playback, playback?.own];
+  const mine = playback;
+  const own = playback?.own;
   if (!mine || !own || testStore.getState().phase !== 'ended') return;
   // A second press must not reopen the run again.
   mine.own = null;
@@ -99,7 +100,8 @@ async function playScenes(
 
 async function openScene(mine: Playback, scene: TestScene, atUs: number): Promise<boolean> {
   // The replies of the replayed commands may reach the console before the answer.
-  const [terminal, { node }] = [consoleStore.getState(), selectionStore.getState()];
+  const terminal = consoleStore.getState();
+  const { node } = selectionStore.getState();
   const answer = await askHost('run.open', { ...scene.run, atUs });
   if (playback !== mine || !answer.ok) return false;
   const { replaced, setup } = answer.value;

@@ -74,7 +74,8 @@ export class Comments {
 }
 
 function commentsIn(file: string, text: string, pattern: RegExp): readonly Comment[] {
-  let [line, counted] = [1, 0];
+  let line = 1;
+  let counted = 0;
   return [...text.matchAll(pattern)].flatMap(({ 1: values = '', index }) => {
     line += text.slice(counted, index).split('\n').length - 1;
     counted = index;

@@ -45,7 +45,8 @@ class Placeholders {
   }
 
   #inRule(rule: string): string {
-    const [sign, secret] = [rule.charAt(0), rule.slice(1)];
+    const sign = rule.charAt(0);
+    const secret = rule.slice(1);
     if (sign === '>' || sign === '<') return sign + this.#ofPassword(secret);
     return sign in PASSWORD_RULES ? PASSWORD_RULES[sign] + this.#ofHash(secret) : rule;
   }

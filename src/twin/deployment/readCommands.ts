@@ -80,7 +80,9 @@ function workloadOf(
 
 /** The script's working directory stands for the folder of its file. */
 function runScript({ name: file, text }: SourceFile, project: Project): StartedPod {
-  const [at, hostname, folder] = [{ file, line: 1 }, baseName(file), '/script'];
+  const at = { file, line: 1 };
+  const hostname = baseName(file);
+  const folder = '/script';
   const argv = ['sh', '-c', text.replaceAll('\r\n', '\n')].map((word) => ({ text: word, at }));
   const container = {
     name: '',

@@ -199,10 +199,10 @@ function resolve(documents: readonly Tree[], resources: Resources, project: Proj
   const others = documents.filter(
     (one) => one.isMap && !one.has('kind', 'releases') && !isKustomization(one),
   );
-  const [composed, charts] = [
-    others.filter(isCompose),
-    others.filter(({ at }) => /^(?:Chart|requirements)\.yaml$/.test(baseName(at.file))),
-  ];
+  const composed = others.filter(isCompose);
+  const charts = others.filter(({ at }) =>
+    /^(?:Chart|requirements)\.yaml$/.test(baseName(at.file)),
+  );
   const installed = resources.all.flatMap((resource) =>
     releasesOfResource(resource, resources, project),
   );

@@ -145,7 +145,8 @@ export function resize(editable: Editable, size: Size): Change | null {
     member?.workload.count && member.workload.count.unread().length === 0 && more > 0
       ? setKeys([[member.workload.count, member.workload.pods.length + more]])
       : null;
-  const [servers, sentinel] = [serversIn(deployment), deployment.sentinels.at(-1)?.member];
+  const servers = serversIn(deployment);
+  const sentinel = deployment.sentinels.at(-1)?.member;
   const more = size.masters * (1 + size.replicas) - servers.length;
   if (deployment.isCluster) {
     const { creation } = deployment;
@@ -192,7 +193,8 @@ function insertOption({ texts }: Editable, line: Line, text: string): Change | n
 export function enableAof(editable: Editable): Change | null {
   const changes = serversIn(editable.deployment).flatMap((server) => {
     const lines = editable.chosen.get(server) ?? [];
-    const [line, anchor] = [lineOf(lines, 'appendonly'), lineOf(lines, AOF_ANCHORS)];
+    const line = lineOf(lines, 'appendonly');
+    const anchor = lineOf(lines, AOF_ANCHORS);
     const { aofKey } = server.process;
     if (line !== undefined) return /yes$/i.test(line.text) ? [] : setValue(editable, line, 'yes');
     if (aofKey !== undefined) return setKeys([[aofKey, 'yes']]);

@@ -104,7 +104,8 @@ function withAuthPass(
   hasSentinelConf: boolean,
   assumed: Fact[],
 ): Monitor {
-  const [userKey, passKey] = [optionKey(monitor, 'auth-user'), optionKey(monitor, 'auth-pass')];
+  const userKey = optionKey(monitor, 'auth-user');
+  const passKey = optionKey(monitor, 'auth-pass');
   const lacksUser = isUndefinedUser(monitor.options[userKey], config);
   const password = config['requirepass'] || config['masterauth'];
   const lacksPassword = !hasSentinelConf && Boolean(password) && !(passKey in monitor.options);

@@ -140,7 +140,8 @@ class GroupBuilder {
   }
 
   #addMaster(known: KnownServer): Node {
-    const [shard, config] = [this.shards++, known.config ?? {}];
+    const shard = this.shards++;
+    const config = known.config ?? {};
     const own = Object.keys(config).length === 0 ? {} : { config };
     const process = { kind: 'server', name: shardLetter(shard), shard, ...own } as const;
     return this.#add(known, process, this.#machineOf(known));

@@ -77,7 +77,8 @@ export class Pattern {
     for (let at = 0; at <= text.length;) {
       this.#spend((text.length - at) * (1 + this.groupCount));
       if (!matcher.find(at)) return;
-      const [from, to] = [matcher.start(), matcher.end()];
+      const from = matcher.start();
+      const to = matcher.end();
       const groups = Array.from(
         { length: this.groupCount + 1 },
         (_, one) => matcher.group(one) ?? '',
@@ -88,7 +89,8 @@ export class Pattern {
   }
 
   replace(text: string, isGlobal: boolean, replacementOf: (match: Match) => string): string {
-    let [result, end] = ['', 0];
+    let result = '';
+    let end = 0;
     for (const match of this.matches(text)) {
       result += text.slice(end, match.from) + this.#steps.text(replacementOf(match));
       end = match.to;

@@ -240,7 +240,8 @@ export class Shell {
   }
 
   save(name: string): SavedVariable {
-    const [values, attribute] = [this.variables.get(name), this.attributes.get(name)];
+    const values = this.variables.get(name);
+    const attribute = this.attributes.get(name);
     return { values, attribute, isExported: this.exported.has(name) };
   }
 

@@ -60,7 +60,8 @@ export function mayBeEmpty(text: string): boolean {
 /** Shortens a text that only serves to tell two things apart, so that keeping it costs little memory. */
 export function digestOf(text: string): string {
   if (text.length <= 40) return text;
-  let [a, b] = [0, 0];
+  let a = 0;
+  let b = 0;
   for (let at = 0; at < text.length; at++) {
     a = Math.imul(a ^ text.charCodeAt(at), 0x01000193);
     b = (Math.imul(b, 31) + text.charCodeAt(at)) | 0;

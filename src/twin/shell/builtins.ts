@@ -122,7 +122,8 @@ function restOf(shell: Shell, line: string, taken: readonly string[]): string {
   const separators = shell.get('IFS') ?? ' \t\n';
   const isSpace = (at: number): boolean =>
     /[ \t\n]/.test(line.charAt(at)) && separators.includes(line.charAt(at));
-  let [from, to] = [0, line.length];
+  let from = 0;
+  let to = line.length;
   while (isSpace(from)) from++;
   for (const field of taken) {
     for (from += field.length; isSpace(from);) from++;

@@ -27,7 +27,8 @@ export function splitFields(shell: Shell, pieces: readonly Piece[]): readonly (r
   const separators = shell.get('IFS') ?? ' \t\n';
   if (hasUnknown(separators)) shell.report('unsupported', 'IFS');
   const fields: Piece[][] = [];
-  let [field, isAfterSpace] = [[] as Piece[], false];
+  let field = [] as Piece[];
+  let isAfterSpace = false;
   const end = (isSpace: boolean): void => {
     if (field.length > 0 || (!isSpace && !isAfterSpace)) fields.push(field);
     [field, isAfterSpace] = [[], isSpace && (isAfterSpace || field.length > 0)];

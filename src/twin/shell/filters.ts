@@ -57,7 +57,8 @@ function grep(syntax: string): Program {
     const has = (flag: string): boolean => options.given.has(flag) || flag === syntax;
     const sources = options.given.get('e') ?? options.operands.slice(0, 1);
     const patterns = sources.map((source) => patternOf(source, has, steps));
-    const [max, [pattern]] = [optionOf(options, 'm') ?? '999999999', patterns];
+    const max = optionOf(options, 'm') ?? '999999999';
+    const [pattern] = patterns;
     const isUnclear =
       (has('o') && (patterns.length > 1 || has('v') || has('w'))) ||
       ['E', 'F', 'P'].filter(has).length > 1;

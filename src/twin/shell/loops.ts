@@ -66,7 +66,8 @@ function nextRound(
   const words = new Expander(shell, streams);
   const { asked, fileTests } = progress;
   const isRetry = /\b(?:sleep|break)\b/.test(steps.text(shell.source.slice(loop.pos, loop.end)));
-  let [before, isUndecided] = ['', false];
+  let before = '';
+  let isUndecided = false;
   const holds = (at: number): boolean => {
     if (loop.type === 'While') return passes() === (loop.kind === 'while');
     calculate(words, at === 0 ? loop.initialize : loop.update);

@@ -34,7 +34,8 @@ function parse(
   specs: ReadonlyMap<string, { readonly key: string; readonly hasValue: boolean }>,
   endsAtOperand: boolean,
 ): Options | null {
-  const [given, operands] = [new Map<string, string[]>(), [] as string[]];
+  const given = new Map<string, string[]>();
+  const operands = [] as string[];
   const rest = args.toReversed();
   for (let arg = rest.pop(); arg !== undefined && arg !== '--'; arg = rest.pop()) {
     if (!/^-./s.test(arg)) {

@@ -125,9 +125,11 @@ function replaced(
   { operator, pattern: word, replacement }: Operation<'Replace'>,
   value: string,
 ): string | null {
-  const [glob, text] = [words.pattern(word), words.text(replacement)];
+  const glob = words.pattern(word);
+  const text = words.text(replacement);
   if (glob === '' && /^\/+$/.test(operator)) return value;
-  const [start, end] = [operator === '/#' ? '^' : '', operator === '/%' ? '$' : ''];
+  const start = operator === '/#' ? '^' : '';
+  const end = operator === '/%' ? '$' : '';
   const hasWildcard = /[*?[]/.test(glob.replaceAll(/\\./gs, ''));
   if (hasUnknown(glob) || (hasUnknown(value) && hasWildcard)) return null;
   const pattern = Pattern.glob(glob, words.shell.machine.steps, start, end);
@@ -165,7 +167,8 @@ function without(
   for (let step = 0; step <= value.length; step++) {
     const length = operator.length === 2 ? value.length - step : step;
     const cut = operator[0] === '#' ? length : value.length - length;
-    const [head, tail] = [value.slice(0, cut), value.slice(cut)];
+    const head = value.slice(0, cut);
+    const tail = value.slice(cut);
     if (pattern.test(operator[0] === '#' ? head : tail)) return operator[0] === '#' ? tail : head;
   }
   return value;

@@ -34,7 +34,9 @@ export function printf(call: Call): ExitStatus {
   const [format, ...values] = args.slice(Number(args[0] === '--'));
   if (format === undefined || (/^-./.test(format) && args[0] !== '--')) return unknownResult(call);
   const parts = format.split(/(%[^a-zA-Z%]{0,20}.?)/s);
-  let [text, used, isKnown] = ['', 0, true];
+  let text = '';
+  let used = 0;
+  let isKnown = true;
   do
     for (const [at, part] of parts.entries()) {
       const piece =

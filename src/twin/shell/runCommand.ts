@@ -159,7 +159,8 @@ export function runScript(
 }
 
 function nestingOf(source: string): number {
-  let [depth, deepest] = [0, 0];
+  let depth = 0;
+  let deepest = 0;
   for (const [sign] of source.matchAll(/[()]/g)) {
     depth = Math.max(0, depth + (sign === '(' ? 1 : -1));
     deepest = Math.max(deepest, depth);

@@ -53,7 +53,8 @@ function edit(call: Call, { given, operands }: Options, suffix?: string): ExitSt
   const status = statusOf(call, names);
   if (!given.has('i')) call.write(edited(names[0] ?? '-'));
   for (const name of given.has('i') ? names : []) {
-    const [path, isKnown] = [shell.pathOf(name), statusOf(call, [name]) === 0];
+    const path = shell.pathOf(name);
+    const isKnown = statusOf(call, [name]) === 0;
     if (suffix !== undefined) files.copy(path, path + suffix);
     if (!files.write(path, edited(name))) return 4;
     if (!isKnown) files.doubt(path);

@@ -88,7 +88,8 @@ function nameOf({ id, ip, port }: NodeLine): string {
 
 /** The twin may replace a failed master although the real cluster has not. */
 function failedNode(node: NodeLine): Fact {
-  const [address, hasSlots] = [nameOf(node), node.slots.length > 0];
+  const address = nameOf(node);
+  const hasSlots = node.slots.length > 0;
   const failing = hasSlots ? 'infoMasterFailing' : 'infoNodeFailing';
   const code = node.flags.has('noaddr') ? 'infoNoAddress' : failing;
   const params = { address, id: node.id };

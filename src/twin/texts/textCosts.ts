@@ -18,7 +18,8 @@ const LINE_END = /\r\n?|\n|(\\[nr])|$/g;
 
 /** Call this before a text is split, because the steps also bound the memory of its lines. */
 export function chargeLines(text: string, file: string, budget: Budget): void {
-  let [line, from] = [1, 0];
+  let line = 1;
+  let from = 0;
   for (const { index, 1: escaped } of text.matchAll(LINE_END)) {
     budget.spend(LINE_STEPS + (index - from) / CHARACTERS_PER_STEP, { file, line });
     from = index;

@@ -48,7 +48,10 @@ export class SvgPath {
     const given = [radii].flat();
     const radius = (at: number): number =>
       Math.max(0, Math.min(given[at % given.length] ?? 0, w / 2, h / 2));
-    const [a, b, c, d] = [radius(0), radius(1), radius(2), radius(3)];
+    const a = radius(0);
+    const b = radius(1);
+    const c = radius(2);
+    const d = radius(3);
     this.moveTo(x, y + a);
     this.arc(x + a, y + a, a, TURN / 2, TURN * 0.75);
     this.arc(x + w - b, y + b, b, TURN * 0.75, TURN);

@@ -62,7 +62,8 @@ async function usedSize(picture: Picture): Promise<{ width: number; height: numb
     context.canvas.width,
     context.canvas.height,
   );
-  let [right, bottom] = [0, 0];
+  let right = 0;
+  let bottom = 0;
   for (let pixel = 0; pixel < width * height; pixel++) {
     if (data[4 * pixel + 3] === 0) continue;
     right = Math.max(right, (pixel % width) + 1);

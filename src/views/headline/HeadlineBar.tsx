@@ -131,7 +131,8 @@ function HeadlineSentence() {
   const isSlow = useSlowMotion(({ segments }) => segments.length > 0);
   const intro = useIntro(headline);
   const isFirst = useRun((run) => run.setup?.scenario === 'three') && intro !== null;
-  const [isLeft, isPresenting] = [useLeftLesson(), useIsPresenting()];
+  const isLeft = useLeftLesson();
+  const isPresenting = useIsPresenting();
   const isUpcoming = useRun((run) => upcomingFault(run) !== null);
   // The steps that form a cluster are the remedy for its missing slots.
   const isDiagnosed =

@@ -21,7 +21,9 @@ import { Repairs } from './Repairs.tsx';
  */
 export function LargeHeadline({ children }: { readonly children: ReactNode }) {
   const t = useT();
-  const [cluster, status, fields] = [useLargeCluster(), useClusterStatus(), frames.latest?.nodes];
+  const cluster = useLargeCluster();
+  const status = useClusterStatus();
+  const fields = frames.latest?.nodes;
   const hasOtherEvent = useRun(hasOngoingEvent);
   const hasRollout = useHeadline().rollout !== null;
   const massFailure =

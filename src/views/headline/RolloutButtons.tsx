@@ -14,7 +14,8 @@ import { Action } from './Action.ts';
 /** The headline's buttons that compare a rollout with the other kind, and that pause or resume it. */
 export function RolloutButtons({ rollout }: { readonly rollout: RolloutReport }) {
   const t = useT();
-  const [isComparable, isInLesson] = [useRun(canCompare), useLesson(isLessonOpen)];
+  const isComparable = useRun(canCompare);
+  const isInLesson = useLesson(isLessonOpen);
   const { state, failsOver, startedAtUs } = rollout;
   const action = state === 'paused' ? 'resumeRollout' : 'pauseRollout';
   if (isInLesson) return null;

@@ -11,7 +11,8 @@ import { upcomingFault } from './useHeadline.ts';
  * lesson does not reveal its faults in advance.
  */
 export function UpcomingFault() {
-  const [t, nameOf] = [useT(), useNameOf()];
+  const t = useT();
+  const nameOf = useNameOf();
   const next = useRun((run) => (run.transport.playing ? null : upcomingFault(run)));
   const isInLesson = useLesson(isLessonOpen);
   if (next === null || isInLesson) return null;

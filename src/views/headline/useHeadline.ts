@@ -52,7 +52,8 @@ export function headlineNow(): PageHeadline {
   const run = runStore.getState();
   const { summary } = run;
   if (summary === null) return EMPTY_HEADLINE;
-  const [nodes, selected] = [factsOfNow(), selectionStore.getState().node];
+  const nodes = factsOfNow();
+  const selected = selectionStore.getState().node;
   const { given, hasMore } = faultsApplied(run);
   const formation = formingStateOf(run);
   const key = [summary, nodes, selected, given.length, hasMore, formation?.haveMet, run.setup];

@@ -81,9 +81,11 @@ function SelectedBar({ data, id }: { readonly data: TimelineData; readonly id: s
 
 /** Lists the selected event after its causes. */
 function Causes() {
-  const [t, words] = [useT(), useRunWords()];
+  const t = useT();
+  const words = useRunWords();
   const selected = useSelection((selection) => selection.event);
-  const [chain, fault] = [selected === null ? [] : chosenChain(), originFault()];
+  const chain = selected === null ? [] : chosenChain();
+  const fault = originFault();
   if (chain.length === 0) return null;
   return (
     <div className={styles.part}>

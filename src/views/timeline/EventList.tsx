@@ -28,7 +28,8 @@ const TWO_LINES_PX = 36;
 
 /** The run's events as a filterable text list. Only the visible rows are rendered. */
 export function EventList() {
-  const [t, words] = [useT(), useRunWords()];
+  const t = useT();
+  const words = useRunWords();
   const [filter, setFilter] = useState('');
   const [hasQuiet, setQuiet] = useState(false);
   const epoch = useTrace((trace) => trace.epoch);

@@ -81,7 +81,8 @@ function sideOf(
   const view = currentView();
   const placeOf = (atUs: number): number =>
     Math.min(widthEm, Math.max(0, timeToPx(view, atUs, widthEm)));
-  const [left, right] = [placeOf(startUs), placeOf(endUs < 0 ? knownUs() : endUs)];
+  const left = placeOf(startUs);
+  const right = placeOf(endUs < 0 ? knownUs() : endUs);
   const needEm = textEm(explanation) + GAPS_EM;
   if (widthEm - right >= needEm) return 'after';
   if (left >= needEm) return 'before';

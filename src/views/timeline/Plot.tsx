@@ -98,7 +98,8 @@ function Scrubber({ area, children }: ScrubberProps) {
 function revealSelectedEvents(): () => void {
   const show = (): void => {
     const chain = chosenChain();
-    const [root, last] = [chain[0], chain.at(-1)];
+    const root = chain[0];
+    const last = chain.at(-1);
     if (root !== undefined && last !== undefined) reveal(root.atUs, last.atUs);
   };
   show();
@@ -115,7 +116,9 @@ function useMovingView(plot: RefObject<HTMLElement | null>, data: TimelineData):
   useLayoutEffect(() => {
     let written = '';
     const write = (): void => {
-      const [view, endUs, { shown }] = [currentView(), knownUs(), futureStore.getState()];
+      const view = currentView();
+      const endUs = knownUs();
+      const { shown } = futureStore.getState();
       const times = {
         from: view.fromUs,
         span: spanUs(view),

@@ -82,7 +82,8 @@ export function drawSamples(
     step += stride
   ) {
     const x = Math.max(0, Math.round(timeToPx(view, step * stepUs, width)));
-    const [last, value] = [columns.at(-1), at(step)];
+    const last = columns.at(-1);
+    const value = at(step);
     if (last?.x !== x) columns.push({ x, value });
     else if (value > last.value || Number.isNaN(last.value)) last.value = value;
   }

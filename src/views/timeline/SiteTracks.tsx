@@ -55,7 +55,8 @@ export function SiteTracks() {
 }
 
 function drawBand(surface: Surface, view: TimeView, band: number): void {
-  const [history, { shown }] = [largeClusterHistory(), futureStore.getState()];
+  const history = largeClusterHistory();
+  const { shown } = futureStore.getState();
   if (history === null) return;
   const future = shown && futureOf(shown);
   // Both use one vertical scale, so that a band continues at the same height.

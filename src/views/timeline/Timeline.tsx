@@ -77,7 +77,9 @@ interface TitledTimelineProps {
 }
 
 function TitledTimeline({ data, look, plot, canCollapse }: TitledTimelineProps) {
-  const [t, isNarrow, isFull] = [useT(), useIsNarrow(), look === 'full'];
+  const t = useT();
+  const isNarrow = useIsNarrow();
+  const isFull = look === 'full';
   const added = useLayout((layout) => layout.tracks);
   const tracks = isFull ? added : [];
   const { mode, episode, episodes, rollouts, rolloutKind, newestUs } = data;

@@ -43,7 +43,9 @@ interface ControlsProps extends Ranges {
 export const TimelineControls = memo(Controls);
 
 function Controls({ plot, canCollapse, ...data }: ControlsProps) {
-  const [t, isNarrow, words] = [useT(), useIsNarrow(), useRunWords()];
+  const t = useT();
+  const isNarrow = useIsNarrow();
+  const words = useRunWords();
   const isFixed = useCamera(({ zoom }) => zoom?.isFollowing === false);
   const isBack = useRun(isPast);
   const isMissing = {
@@ -118,7 +120,8 @@ function Controls({ plot, canCollapse, ...data }: ControlsProps) {
 
 function TrackItems() {
   const t = useT();
-  const [shown, isCluster] = [useLayout((layout) => layout.tracks), useRun(isClusterRun)];
+  const shown = useLayout((layout) => layout.tracks);
+  const isCluster = useRun(isClusterRun);
   return TRACKS.filter((track) => isCluster || track !== 'migrations').map((track) => (
     <DropItem
       key={track}
@@ -192,7 +195,8 @@ function Stepper({ data }: { readonly data: Ranges }) {
   const words = STEP_WORDS[mode === 'rollout' ? mode : 'failover'];
   const place = episodes.indexOf(episode ?? '');
   if (place < 0 || episodes.length < 2) return null;
-  const [earlier, later] = [episodes[place - 1], episodes[place + 1]];
+  const earlier = episodes[place - 1];
+  const later = episodes[place + 1];
   return (
     <span className={styles.stepper}>
       <IconButton

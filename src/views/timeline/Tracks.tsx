@@ -32,7 +32,8 @@ export function Tracks({ data, look, widthEm }: TracksProps) {
   const t = useT();
   const list = useRef<HTMLUListElement>(null);
   const tracks = useLayout((layout) => layout.tracks);
-  const [isLarge, isFull] = [useIsLargeCluster(), look === 'full'];
+  const isLarge = useIsLargeCluster();
+  const isFull = look === 'full';
   const node = useSelection((selection) => selection.node);
   const below = useRowsBelow(list);
   const hasFuture = data.requests.some(({ future }) => future !== undefined);
@@ -71,7 +72,8 @@ export function Tracks({ data, look, widthEm }: TracksProps) {
 
 /** The phases in one row. Before the first failover the row is empty, unless other rows need its place. */
 function Phases({ data }: { readonly data: TimelineData }) {
-  const [t, selected] = [useT(), useSelectedBar()];
+  const t = useT();
+  const selected = useSelectedBar();
   const { phaseTracks, episodes, nodes, requests, mode } = data;
   const title = t('failover.phases');
   if (phaseTracks.length > 0)

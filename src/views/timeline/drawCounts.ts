@@ -39,7 +39,8 @@ export function drawCounts(
   const full = band < history.sites.length ? inSite : Math.max(FULL_MIN, masterless);
   const tracks = layers.map(({ track }) => track);
   for (const { x0, x1, counts } of stackCounts(tracks, space)) {
-    const [x, width] = [Math.round(x0), Math.max(1, Math.round(x1) - Math.round(x0))];
+    const x = Math.round(x0);
+    const width = Math.max(1, Math.round(x1) - Math.round(x0));
     c.fillStyle = palette.colour['line-2'];
     c.fillRect(x, height - 1, width, 1);
     let y = height;

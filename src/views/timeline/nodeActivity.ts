@@ -44,7 +44,8 @@ export function electionSpans(facts: LaneFacts, lane: NodeLane): readonly LaneSp
 /** Returns a row with the number of nodes that have flagged this one, if any has in the range. */
 export function flagRows(facts: LaneFacts, lane: NodeLane): readonly LaneRow[] {
   const { t, model } = facts;
-  const [sentinels, servers] = [model.sentinelCount, model.nodeCount - model.sentinelCount - 1];
+  const sentinels = model.sentinelCount;
+  const servers = model.nodeCount - model.sentinelCount - 1;
   const flags = [
     [lane.pfail, 'suspected', 'PFAIL', 'timeline.seenPfail', servers],
     [lane.sdown, 'suspected', 'SDOWN', 'timeline.seenSdown', sentinels],

@@ -242,7 +242,8 @@ function defaultRows(
   const none = { nodes: [], added: [], replicas: [] };
   if (isCollapsed(look)) return { ...none, requests: [allShardsRow(facts)] };
   if (look === 'lesson') return { ...none, requests: requestRows(facts).slice(0, 1) };
-  const [requests, causes] = [requestRows(facts), [...networkRows(facts), ...fullSyncRows(facts)]];
+  const requests = requestRows(facts);
+  const causes = [...networkRows(facts), ...fullSyncRows(facts)];
   if (tracks.includes('roles') || tracks.includes('nodes'))
     return { ...none, requests, nodes: [...nodeRows(facts), ...causes] };
   // Network faults and full syncs take the rows that the phases and the writes leave free.
@@ -281,7 +282,8 @@ function viewOfEpisode(
 }
 
 function framedOf(episode: Episode, view: TimeView): Framed {
-  const [startUs, { endUs }] = [originOf(episode), episode];
+  const startUs = originOf(episode);
+  const { endUs } = episode;
   return { startUs, endUs, view };
 }
 

@@ -27,7 +27,8 @@ export function useGestures(
     if (surface.current === null || area.current === null) return undefined;
     const gestures = new Gestures(area.current);
     const listening = new AbortController();
-    const [element, options] = [surface.current, { signal: listening.signal, passive: false }];
+    const element = surface.current;
+    const options = { signal: listening.signal, passive: false };
     element.addEventListener('pointerdown', (event) => gestures.onDown(event), options);
     element.addEventListener('pointermove', (event) => gestures.onMove(event), options);
     element.addEventListener('pointerup', (event) => gestures.onUp(event), options);

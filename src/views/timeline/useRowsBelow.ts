@@ -11,7 +11,8 @@ export function useRowsBelow(list: RefObject<HTMLElement | null>): number {
       const rows = [...element.children] as HTMLElement[];
       setCount(rows.filter((row) => row.offsetTop + row.offsetHeight / 2 > bottom).length);
     };
-    const [sizes, rows] = [new ResizeObserver(measure), new MutationObserver(measure)];
+    const sizes = new ResizeObserver(measure);
+    const rows = new MutationObserver(measure);
     sizes.observe(element);
     rows.observe(element, { childList: true });
     element.addEventListener('scroll', measure);

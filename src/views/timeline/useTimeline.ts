@@ -19,7 +19,10 @@ import { useRunWords } from './useRunWords.ts';
 const addedRows = lazyPart(() => import('./addedRows.ts').then((part) => part.withAddedRows));
 
 export function useTimeline(look: TimelineLook): TimelineData | null {
-  const [t, isNarrow, words, zoom] = [useT(), useIsNarrow(), useRunWords(), useSteppedZoom()];
+  const t = useT();
+  const isNarrow = useIsNarrow();
+  const words = useRunWords();
+  const zoom = useSteppedZoom();
   const choice = useCamera((camera) => (look === 'lesson' ? AUTOMATIC : camera.choice));
   const tracks = useLayout((layout) => layout.tracks);
   const focus = useSelection((selection) => selection.node);

@@ -17,7 +17,8 @@ export function useTooltip(
 ): void {
   const { textOf } = useRunWords();
   useEffect(() => {
-    const [element, box] = [surface.current, tip.current];
+    const element = surface.current;
+    const box = tip.current;
     if (element === null || box === null) return undefined;
     const onMove = ({ clientX, clientY, buttons }: PointerEvent): void => {
       const bars = document

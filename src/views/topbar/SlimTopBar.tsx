@@ -26,7 +26,8 @@ export function SlimTopBar({ leave }: { readonly leave: ReactNode }) {
   const level = useLesson(challengeOf)?.level;
   const isTesting = useShownTest(({ phase }) => phase === 'playing');
   const showsCharts = useLayout((layout) => layout.showsCharts);
-  const [isNarrow, isPresenting] = [useIsNarrow(), useIsPresenting()];
+  const isNarrow = useIsNarrow();
+  const isPresenting = useIsPresenting();
   return (
     <header
       className={styles.bar}

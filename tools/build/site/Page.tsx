@@ -130,7 +130,8 @@ function Head(props: PageProps): ReactNode {
 
 function Header({ address, language, translation }: PageProps): ReactNode {
   const root = rootOf(address);
-  const [isGuide, other] = [translation !== null, otherThan(language)];
+  const isGuide = translation !== null;
+  const other = otherThan(language);
   return (
     <header>
       <a className="skip" href="#text">

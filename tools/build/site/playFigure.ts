@@ -24,7 +24,8 @@ export async function playFigure(figure: Lesson, value?: number): Promise<Played
   const steps: PlayedStep[] = [];
   await run.start(value);
   for (;;) {
-    const [{ state, facts }, moment] = [run, run.source.read()];
+    const { state, facts } = run;
+    const moment = run.source.read();
     const { lesson, status } = state;
     if (status === 'failed' || !lesson || !facts || !moment)
       throw new Error(`the figure "${figure.name}" did not get past ${steps.length} steps`);

@@ -24,7 +24,8 @@ export function renderDocument(
   documents: ReadonlyMap<string, string>,
   simulated: Simulated,
 ): Rendered {
-  const [language, root] = [languageOf(source), rootOf(addressOf(source))];
+  const language = languageOf(source);
+  const root = rootOf(addressOf(source));
   const isGuide = source.startsWith('guide/');
   const named = <Value,>(all: ReadonlyMap<string, Value>, name: string): Value => {
     const found = all.get(name);

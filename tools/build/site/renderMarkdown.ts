@@ -53,7 +53,8 @@ export function renderMarkdown(markdown: string, context: MarkdownContext): Rend
 function rendererFor(context: MarkdownContext, ids: ReadonlyMap<Token, string>): Partial<Renderer> {
   return {
     heading(this: Renderer, token) {
-      const [id, html] = [ids.get(token), this.parser.parseInline(token.tokens)];
+      const id = ids.get(token);
+      const html = this.parser.parseInline(token.tokens);
       const text = token.depth === 1 ? html : `<a href="#${id}">${html}</a>`;
       return `<h${token.depth} id="${id}">${text}</h${token.depth}>\n`;
     },

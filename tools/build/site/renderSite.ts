@@ -50,8 +50,10 @@ export async function renderSite(
   const indexes = new Map<string, Section[]>();
   const navigations = navigationsOf(documents);
   for (const source of documents.keys()) {
-    const [address, language] = [addressOf(source), languageOf(source)];
-    const [isGuide, name] = [source.startsWith('guide/'), posix.basename(address, '.html')];
+    const address = addressOf(source);
+    const language = languageOf(source);
+    const isGuide = source.startsWith('guide/');
+    const name = posix.basename(address, '.html');
     if (isGuide) await prepareCards(language);
     const {
       title,

@@ -59,7 +59,8 @@ const FINE_US = 1_000;
 const HOLD_US = 7_000;
 const SERIES_MS = 250;
 
-const [SOURCE, TARGET] = [0, 1];
+const SOURCE = 0;
+const TARGET = 1;
 
 /**
  * A near-zero network latency, because redis-cli sends one command at a time and the round trip
@@ -123,7 +124,8 @@ function reshard(
   { slots, pipeline, slotMs }: ReshardOptions,
   before: number,
 ): { readonly rc: number; readonly moved: readonly (readonly [ms: number, slots: number])[] } {
-  const [from, to] = [idOf(world, SOURCE), idOf(world, TARGET)];
+  const from = idOf(world, SOURCE);
+  const to = idOf(world, TARGET);
   const line = `reshard ${addressOf(world, SOURCE)} --cluster-from ${from} --cluster-to ${to} \
 --cluster-slots ${slots} --cluster-pipeline ${pipeline} --cluster-yes`;
   const fromUs = world.nowUs;

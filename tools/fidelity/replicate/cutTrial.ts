@@ -10,7 +10,8 @@ import { advance, FAULT_PHASE_US, HEALING_US } from '../trialWorld.ts';
 import { createStandaloneTrial, loggedMs, pollMs, type } from './standaloneServers.ts';
 import type { WorkloadSetup } from '../../../src/protocol/RunSetup.ts';
 
-const [MASTER, REPLICA] = [0, 1];
+const MASTER = 0;
+const REPLICA = 1;
 /**
  * The write workload: SET commands of 98 bytes each, at the same rate as in the runs recorded on
  * real servers.

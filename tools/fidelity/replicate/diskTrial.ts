@@ -15,7 +15,8 @@ const NODE = 0;
  */
 const STARTED_US = 100_000;
 /** In the runs recorded on a real server, the clients wrote for 1.5 to 4 s. */
-const [SHORTEST_US, SPREAD_US] = [1_500_000, 2_500_000];
+const SHORTEST_US = 1_500_000;
+const SPREAD_US = 2_500_000;
 
 const CONFIGS: Readonly<Record<ScenarioOptions['kept'], Readonly<Record<string, string>>>> = {
   nothing: { save: '' },

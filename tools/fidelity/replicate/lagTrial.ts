@@ -9,11 +9,13 @@ import { median } from '../stats.ts';
 import { advance } from '../trialWorld.ts';
 import { createStandaloneTrial } from './standaloneServers.ts';
 
-const [MASTER, REPLICA] = [0, 1];
+const MASTER = 0;
+const REPLICA = 1;
 /** The write workload: SET commands of 80 bytes each. */
 const WRITES = { clients: 4, ratePerSecond: 2_000, keySpace: 9_000, valueBytes: 47 } as const;
 /** In the runs recorded on real servers, the master was polled ten times a second for 15 s. */
-const [EVERY_US, SAMPLES] = [100_000, 151];
+const EVERY_US = 100_000;
+const SAMPLES = 151;
 
 export function runLagTrial({
   seed,
@@ -28,7 +30,8 @@ export function runLagTrial({
   });
   const { world, below } = trial;
   advance(world, 1_000_000 + below(1_000_000));
-  const [fromUs, fromOffset] = [world.nowUs, offsets(world).master];
+  const fromUs = world.nowUs;
+  const fromOffset = offsets(world).master;
   const samples = Array.from({ length: SAMPLES }, () => {
     advance(world, EVERY_US);
     return offsets(world);

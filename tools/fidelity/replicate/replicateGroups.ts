@@ -54,7 +54,8 @@ function optionsOf(run: RecordedRun): Partial<ScenarioOptions> {
  * Writes per second in the real runs in which clients paused between writes. The first value is for
  * a master with replicas, and the second for a single server.
  */
-const [PACED_BESIDE_COPIES, PACED_ALONE] = [4_400, 4_100];
+const PACED_BESIDE_COPIES = 4_400;
+const PACED_ALONE = 4_100;
 
 const KEPT_WORDS: Readonly<Record<string, ScenarioOptions['kept']>> = {
   none: 'nothing',

@@ -5,7 +5,8 @@ import type { ScenarioOptions } from '../ScenarioOptions.ts';
 import { advance } from '../trialWorld.ts';
 import { createStandaloneTrial, loggedMs, pollMs, type } from './standaloneServers.ts';
 
-const [MASTER, REPLICA] = [0, 1];
+const MASTER = 0;
+const REPLICA = 1;
 
 export function runSyncTrial(
   options: Pick<ScenarioOptions, 'keys' | 'valueBytes' | 'sync'> & { readonly seed: number },

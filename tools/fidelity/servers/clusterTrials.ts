@@ -15,7 +15,8 @@ import { advance, FAULT_PHASE_US, pollUntil, stampMs, type Trial } from '../tria
 import { ask, eventsOf, kill, warmCluster, type ServerTrial } from './ServerTrial.ts';
 
 /** The first master and its replica in a cluster of three masters. */
-const [MASTER, REPLICA] = [0, 3];
+const MASTER = 0;
+const REPLICA = 3;
 
 /** Runs until `count` elections are won, and returns the time of the last one in ms, or null. */
 function promotedMs(trial: Trial, faultUs: number, limitUs: number, count = 1): number | null {

@@ -114,7 +114,8 @@ export function runMigrationCrashTrial(
   const { world } = trial;
   const keys = fill(trial, SLOT, KEYS);
   advance(world, S / 2);
-  const [sourceId, targetId] = [idOf(world, SOURCE), idOf(world, TARGET)];
+  const sourceId = idOf(world, SOURCE);
+  const targetId = idOf(world, TARGET);
   const commands =
     kind === 'atomic'
       ? [atomicCommand(run.server, targetId, SLOT, SLOT)]

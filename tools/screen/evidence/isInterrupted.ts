@@ -7,10 +7,8 @@ import type { RecordedRun } from './RecordedRun.ts';
  */
 export function isInterrupted(run: RecordedRun, shard: number, atUs: number): boolean {
   const own = run.acknowledged.filter((one) => one.shard === shard);
-  const [last, next] = [
-    own.findLast((one) => one.atUs < atUs),
-    own.find((one) => one.atUs >= atUs),
-  ];
+  const last = own.findLast((one) => one.atUs < atUs);
+  const next = own.find((one) => one.atUs >= atUs);
   const gapUs = (next?.atUs ?? run.nowUs) - (last?.atUs ?? 0);
   const hasFailed = (next?.errors ?? run.world.clients.metrics.errors) > (last?.errors ?? 0);
   const hasClients = run.world.clients.load.setup.clients > 0;

@@ -134,7 +134,8 @@ function wrongOutages(
 ): Verdict {
   const sinceUs = run.logged('fault.rollout', 'fault.drain').at(-1)?.atUs ?? 0;
   const own = summary.availability.outages.filter(({ toUs, isOver }) => isOver && toUs > sinceUs);
-  let [totalUs, endUs] = [0, 0];
+  let totalUs = 0;
+  let endUs = 0;
   for (const { fromUs, toUs } of own) {
     totalUs += Math.max(0, toUs - Math.max(fromUs, endUs));
     endUs = Math.max(endUs, toUs);

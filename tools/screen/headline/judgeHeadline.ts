@@ -95,7 +95,8 @@ function judgeCounts({ run, summary, countWrites }: Evidence): Judgement {
 }
 
 export function wrongLength(text: string): Verdict {
-  const [words, sentences] = [text.match(/\S+/g) ?? [], text.match(/[.?](?=\s|$)/g) ?? []];
+  const words = text.match(/\S+/g) ?? [];
+  const sentences = text.match(/[.?](?=\s|$)/g) ?? [];
   return unless(
     words.length <= WORDS_MAX && sentences.length <= SENTENCES_MAX,
     `it has ${words.length} words in ${sentences.length} sentences`,

@@ -27,7 +27,8 @@ function act(run: RecordedRun, { inputs, secondStep }: Prediction): RecordedRun 
 
 /** How many more writes have a status in one run than in the other. */
 function excess(status: WriteStatus, run: RecordedRun, other: RecordedRun): Bounds {
-  const [own, others] = [run.writes.count(status), other.writes.count(status)];
+  const own = run.writes.count(status);
+  const others = other.writes.count(status);
   return {
     least: Math.max(0, own.least - others.most),
     most: Math.max(0, own.most - others.least),
@@ -54,7 +55,8 @@ function wrongRecovery(run: RecordedRun, startUs: number, afterUs: number): Verd
 
 export function wrongPrediction(prediction: Prediction, run: RecordedRun): Verdict {
   const { effect, servedAfterUs, lost, atRisk } = prediction;
-  const [acted, waited] = [act(run, prediction), run.later(OBSERVATION_US)];
+  const acted = act(run, prediction);
+  const waited = run.later(OBSERVATION_US);
   const waitedUs = effect.recoveryByWaitingUs;
   const ofWaiting =
     waitedUs === null

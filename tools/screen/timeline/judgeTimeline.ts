@@ -97,14 +97,13 @@ function judgeRow(
   const node = row.node ?? whole.now.nodeNamed(params['replica']);
   const marginUs = (shown.view.toUs - shown.view.fromUs) * GRAIN + EDGE_US;
   return row.spans.flatMap(({ look, labels, ...span }) => {
-    const [fromUs, toUs] = [span.fromUs, Math.min(span.toUs, whole.toUs)];
+    const fromUs = span.fromUs;
+    const toUs = Math.min(span.toUs, whole.toUs);
     const place = { ...whole, fromUs, toUs, isOngoing: span.toUs > toUs, shards, node };
     // The part of a bar that lies outside the timeline's range is not drawn.
     const isAtPresent = place.isOngoing && toUs <= shown.view.toUs;
-    const [firstUs, lastUs] = [
-      Math.max(fromUs, shown.view.fromUs) + marginUs,
-      isAtPresent ? toUs : Math.min(toUs, shown.view.toUs) - marginUs,
-    ];
+    const firstUs = Math.max(fromUs, shown.view.fromUs) + marginUs;
+    const lastUs = isAtPresent ? toUs : Math.min(toUs, shown.view.toUs) - marginUs;
     const samplesUs = samplesWithin(firstUs, lastUs, isAtPresent);
     const isWorst = key.startsWith('failover.worst');
     const bar = { ...place, params: {}, inner: () => null, samplesUs, isWorst, marginUs };

@@ -41,7 +41,8 @@ export function* findRestartFix(
   failed: RestartResult,
 ): Steps<readonly RestartRemedy[]> {
   const tried = new Set<RestartRemedy>();
-  let [kept, { cause }] = [[] as readonly RestartRemedy[], failed];
+  let kept = [] as readonly RestartRemedy[];
+  let { cause } = failed;
   // A live simulation is replayed from a checkpoint, so its setup cannot be changed.
   while (cause !== null && tried.size < SIMULATIONS_MAX && run.since === undefined) {
     const next = REMEDIES[cause].find(

@@ -78,7 +78,8 @@ export function* simulateRestart(
   } = sandbox;
   const isApplied = restart.inputs.every((input) => sandbox.apply(input).ok);
   const { harms, isFinished } = yield* observe(setup, before, sandbox);
-  const [earlier, writes] = [observers.countWrites(before.world), observers.countWrites(world)];
+  const earlier = observers.countWrites(before.world);
+  const writes = observers.countWrites(world);
   const lostBy = (reason: string): number =>
     (writes.lostByReason[reason] ?? 0) - (earlier.lostByReason[reason] ?? 0);
   const { lost, atRisk, outageUs } = costSince(before, sandbox);
@@ -114,7 +115,8 @@ export function costSince(
   before: Snapshot,
   { engine: { observers }, world }: Snapshot,
 ): Pick<RestartResult, 'lost' | 'atRisk' | 'outageUs'> {
-  const [earlier, writes] = [observers.countWrites(before.world), observers.countWrites(world)];
+  const earlier = observers.countWrites(before.world);
+  const writes = observers.countWrites(world);
   const outages = observers.availability(world).outages.filter(({ toUs }) => toUs > before.nowUs);
   return {
     lost: writes.lost - earlier.lost,

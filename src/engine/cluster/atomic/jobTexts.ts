@@ -139,7 +139,8 @@ export function enterPhase(
 
 export function logJobEnd(world: World, server: ServerState, job: MigrationJob): void {
   const { phase, error, ranges, isImport } = job;
-  const [label, slots] = [jobLabel(server, job), slotRangesText(ranges)];
+  const label = jobLabel(server, job);
+  const slots = slotRangesText(ranges);
   if (rulesOf(server).sourceStartsMigration) {
     const text = `${label} finished. State: ${stateName(server, job)}, Message: ${error || 'none'}`;
     return log(world, server, phase === 'failed' ? 'warning' : 'notice', text);

@@ -64,7 +64,8 @@ export function startImport(world: World, server: ServerState, job: MigrationJob
 /** Sends the first message on a new connection. */
 export function sendRequest(world: World, server: ServerState, job: MigrationJob): void {
   const { name, ranges, sourceId, targetId } = job;
-  const [user, password] = [configText(server, 'masteruser'), configText(server, 'masterauth')];
+  const user = configText(server, 'masteruser');
+  const password = configText(server, 'masterauth');
   sendMessage(world, server, job.socket, {
     type: 'request',
     isFromTarget: job.isImport,

@@ -35,7 +35,8 @@ export function startSnapshot(world: World, server: ServerState, job: MigrationJ
   const keys = slotsIn(job.ranges).flatMap((slot) =>
     keysInSlot(server, slot, countKeysInSlot(server, slot)),
   );
-  const [atMs, { position }] = [server.commandMs, server.provenance];
+  const atMs = server.commandMs;
+  const { position } = server.provenance;
   const libraries = rulesOf(server).targetStartsMigration ? image.shared.dataset.libraries : [];
   const part = libraries.map((code) =>
     importCommand(['FUNCTION', 'LOAD', 'REPLACE', code], -1, atMs, 0),
@@ -86,7 +87,8 @@ function writePart(server: ServerState, snapshot: SlotSnapshot, db: Database): n
   const { keys, atMs, position } = snapshot;
   const parentUs = server.cpuUs;
   const part: ImportCommand[] = [];
-  let [bytes, workUs] = [0, 0];
+  let bytes = 0;
+  let workUs = 0;
   while (snapshot.sent < keys.shared.length && bytes < PART_BYTES && workUs < PART_US) {
     const key = keys.shared[snapshot.sent++] as string;
     const item = importCommand(

@@ -62,13 +62,15 @@ function importSlots({ world, server, argv }: Call): Reply {
     return error(`ERR overlapping import exists for slot range: ${overlap.join('-')}`);
   const problem = whyNotImportable(server, ranges);
   if (problem !== null) return error(`ERR ${problem}`);
-  const [source, { myself }] = [soleOwner(server, ranges), clusterOf(server)];
+  const source = soleOwner(server, ranges);
+  const { myself } = clusterOf(server);
   if (source === myself) return error('ERR this node is already the owner of the slot range');
   if (current !== undefined && current.phase !== 'failed')
     return error('ERR another ASM task is already in progress');
   if (current !== undefined) cancelJob(world, server, current, 'new import requested');
   const name = nextHex(world.random, server.random, 40);
-  const [sourceId, targetId] = [nodeId(world, source), nodeId(world, myself)];
+  const sourceId = nodeId(world, source);
+  const targetId = nodeId(world, myself);
   const job = addJob(server, { name, ranges, sourceId, targetId }, true);
   const facts = `src=${sourceId}, dest=${targetId}, slots=${slotRangesText(ranges)}`;
   log(world, server, 'notice', `${jobLabel(server, job)} created: ${facts}`);

@@ -128,7 +128,8 @@ function learnFailover(world: World, server: ServerState, { sender, heading }: H
     configEpoch[base + sender] as number,
     configEpoch[base + master] as number,
   );
-  const [from, to] = [nameInLog(world, server, sender), nameInLog(world, server, master)];
+  const from = nameInLog(world, server, sender);
+  const to = nameInLog(world, server, master);
   const shard = shardIdOf(world, server, sender);
   if (known > epoch) {
     const epochs = `gossip config epoch: ${epoch}, current config epoch: ${known}`;

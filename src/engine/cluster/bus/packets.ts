@@ -173,7 +173,8 @@ function getNodeFromLinkAndMsg({ net }: World, socket: number, message: BusMessa
 
 function ignoreUnknownSender(world: World, server: ServerState, message: BusMessage): void {
   if (message.type !== MessageType.fail) return;
-  const [sender, subject] = [nodeId(world, message.sender), nodeId(world, message.subject)];
+  const sender = nodeId(world, message.sender);
+  const subject = nodeId(world, message.subject);
   log(
     world,
     server,

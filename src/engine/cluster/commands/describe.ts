@@ -112,7 +112,8 @@ type SlotRanges = ReadonlyMap<number, readonly (readonly [number, number])[]>;
 export function slotRanges({ owner }: ClusterState): SlotRanges {
   const ranges = new Map<number, [number, number][]>();
   for (let slot = 0; slot < SLOT_COUNT; slot++) {
-    const [from, column] = [slot, owner[slot] as number];
+    const from = slot;
+    const column = owner[slot] as number;
     while (slot + 1 < SLOT_COUNT && owner[slot + 1] === column) slot++;
     if (ranges.get(column)?.push([from, slot]) === undefined) ranges.set(column, [[from, slot]]);
   }

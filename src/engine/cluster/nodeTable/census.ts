@@ -31,7 +31,12 @@ export function takeCensus({ bus }: World, server: ServerState): Census {
   const { flags, numSlots, slaveOf } = bus;
   const base = firstCellOf(bus, server.process);
   const master = slaveOf[base + myself] as number;
-  let [size, reachable, failedOwners, slots, addressless, siblings] = [0, 0, 0, 0, 0, 0];
+  let size = 0;
+  let reachable = 0;
+  let failedOwners = 0;
+  let slots = 0;
+  let addressless = 0;
+  let siblings = 0;
   for (let at = 0; at < known.length; at++) {
     const cell = base + (known[at] as number);
     const its = flags[cell] as number;

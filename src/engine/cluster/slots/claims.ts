@@ -286,7 +286,8 @@ export function correctStaleClaim(world: World, server: ServerState, message: He
   const { sender } = message;
   const owner = newerOwner(world.bus, server, message);
   if (owner === NONE) return;
-  const [stale, newer] = [nodeId(world, sender), nodeId(world, owner)];
+  const stale = nodeId(world, sender);
+  const newer = nodeId(world, owner);
   const what = 'has old slots configuration, sending an UPDATE message about';
   log(world, server, 'verbose', `Node ${stale} ${what} ${newer}`);
   sendUpdate(world, server, sender, owner);

@@ -87,7 +87,8 @@ function makeSockets(
   const cell = cellOf(bus, initiator, to);
   const socket = establish(net, initiator, acceptor, bus.linkedUs[cell] as number);
   const { words } = net;
-  const [out, back] = [socket * SOCKET_FIELDS, (socket + 1) * SOCKET_FIELDS];
+  const out = socket * SOCKET_FIELDS;
+  const back = (socket + 1) * SOCKET_FIELDS;
   words[out + SocketField.bits] = (isClosed ? 0 : SocketBit.open) | SocketBit.nagle;
   words[out + SocketField.role] = SocketRole.busOut;
   words[out + SocketField.ref] = to;
@@ -175,7 +176,8 @@ function setTimes({ net, socketless }: World, beat: number, out: number): void {
   const isPing = words[beat * HEARTBEAT_FIELDS + HeartbeatField.type] === MessageType.ping;
   if (isPing && stage === HeartbeatStage.owed) return;
   const arrivalUs = times[beat * HEARTBEAT_TIMES + HeartbeatTime.arrivalUs] as number;
-  const [there, back] = [out * SOCKET_TIMES, (out + 1) * SOCKET_TIMES];
+  const there = out * SOCKET_TIMES;
+  const back = (out + 1) * SOCKET_TIMES;
   const isAnswered = !isPing && stage !== HeartbeatStage.owed;
   const hasArrived = !isPing || stage === HeartbeatStage.waiting;
   net.times[(isAnswered ? back : there) + Time.lastArrivalUs] = arrivalUs;

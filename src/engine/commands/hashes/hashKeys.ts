@@ -122,7 +122,8 @@ function setWithExpiry(call: Call, hash: Hash, flat: readonly string[], expireMs
   const key = argv[1] as string;
   const limits = hashLimits(server);
   if (expireMs >= 0) hash.allowExpiries(rulesOf(server).packedFieldExpiry);
-  let [added, expired] = [0, 0];
+  let added = 0;
+  let expired = 0;
   for (let i = 0; i < flat.length; i += 2) {
     const field = flat[i] as string;
     if (!hasField(call, hash, field) && hash.delete(field)) expired++;

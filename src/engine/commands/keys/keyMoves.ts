@@ -158,7 +158,8 @@ function swapdb(call: Call): Reply {
   const second = server.keyspace.databases[b];
   if (first === undefined || second === undefined) return NO_SUCH_DB;
   if (server.watched.size > 0 && first !== second) {
-    const [inFirst, inSecond] = [keyStatesIn(server, first), keyStatesIn(server, second)];
+    const inFirst = keyStatesIn(server, first);
+    const inSecond = keyStatesIn(server, second);
     touchWatchedDatabase(server, a, inFirst, inSecond);
     touchWatchedDatabase(server, b, inSecond, inFirst);
   }

@@ -60,7 +60,8 @@ export function scanOptions(
       options.isNamesOnly = true;
       continue;
     }
-    const [word, value] = [argv[i], argv[++i]];
+    const word = argv[i];
+    const value = argv[++i];
     if (value === undefined) return Errors.syntax;
     if (isOption(word, 'count')) {
       const count = readInteger(value);

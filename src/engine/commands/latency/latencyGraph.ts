@@ -18,7 +18,8 @@ export function latencyGraph(
   unix: number,
 ): string {
   const values = samples.map(([, ms]) => ms);
-  const [low, high] = [Math.min(...values), Math.max(...values)];
+  const low = Math.min(...values);
+  const high = Math.max(...values);
   const columnOf = ([at, ms]: LatencySample): string => {
     const step = Math.min(STEPS - 1, Math.floor(((ms - low) * STEPS) / (high - low || 1)));
     const bar = TOPS[step % TOPS.length] + '|'.repeat(Math.floor(step / TOPS.length));

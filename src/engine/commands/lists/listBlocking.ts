@@ -64,7 +64,8 @@ function wait(
 function blmove(call: Call): Reply | NoReply {
   const move = readMove(call.argv);
   if ('error' in move) return move;
-  const [from, to] = [wordOf(move.fromEnd), wordOf(move.toEnd)];
+  const from = wordOf(move.fromEnd);
+  const to = wordOf(move.toEnd);
   return moveOrWait(call, move, ['LMOVE', move.from, move.to, from, to]);
 }
 

@@ -76,7 +76,8 @@ const LONG_MIN = -(2 ** 63);
 function readSearch({ argv, server }: Call): Search | ErrorReply {
   const search: Search = { rank: 1, isReversed: false, count: -1, maxlen: 0 };
   for (let i = 3; i < argv.length; i += 2) {
-    const [name, word] = [argv[i], argv[i + 1]];
+    const name = argv[i];
+    const word = argv[i + 1];
     if (word === undefined) return Errors.syntax;
     if (isOption(name, 'rank')) {
       const rank = readInteger(word);

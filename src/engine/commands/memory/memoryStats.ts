@@ -75,7 +75,8 @@ function overheadOf({ size, keyBuckets, expires, expireBuckets, isCluster }: Dat
 }
 
 function allocatorRows(of: MemoryFields): (readonly Reply[])[] {
-  const [used, resident] = [of('used_memory'), of('used_memory_rss')];
+  const used = of('used_memory');
+  const resident = of('used_memory_rss');
   const excess = (name: string, more: string, less: string): Reply[] => [
     `${name}.ratio`,
     ratio(of(more), of(less)),

@@ -39,7 +39,8 @@ const REDACTIONS: ReadonlyMap<string, (argv: Words) => Words> = new Map([
 
 /** @param name the command's name in the command table */
 export function redactedArguments(name: string, argv: Words): Words {
-  let [inner, start] = [name, 0];
+  let inner = name;
+  let start = 0;
   for (let at; (at = INNER_COMMAND_AT.get(inner)) !== undefined;) {
     start += at;
     inner = nameAt(argv, start);

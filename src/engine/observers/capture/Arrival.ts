@@ -39,7 +39,8 @@ export function arrivalOf(
   const { words, times } = world.socketless.beats;
   const word = (name: number): number => words[c * HEARTBEAT_FIELDS + name] as number;
   if (word(HeartbeatField.stage) === HeartbeatStage.woken) {
-    const [socket, generation] = [word(HeartbeatField.socket), word(HeartbeatField.generation)];
+    const socket = word(HeartbeatField.socket);
+    const generation = word(HeartbeatField.generation);
     return segmentArrival(world, socket, generation, word(HeartbeatField.segment), c);
   }
   const sentUs = times[c * HEARTBEAT_TIMES + HeartbeatTime.sentUs] as number;

@@ -34,7 +34,8 @@ function keepsDropping(timesUs: readonly number[], nowUs: number): boolean {
 
 function replicationLinks(world: World, history: LinkHistory): readonly ActiveCause[] {
   return [...history.resyncs].flatMap(([node, { peer, atUs }]) => {
-    const [replica, master] = [world.servers[node], world.servers[peer]];
+    const replica = world.servers[node];
+    const master = world.servers[peer];
     if (!replica || !master || !keepsDropping(atUs, world.nowUs)) return [];
     const isCurrent =
       masterNodeOf(world, node) === peer && history.disturbedAtUs(node, peer) < (atUs[0] ?? 0);
@@ -48,7 +49,8 @@ function whyReplicaDrops(
   master: ServerState,
   { lossReasons }: LinkHistory,
 ): ActiveCause {
-  const [nodes, about] = [[replica.process], { master: master.process }];
+  const nodes = [replica.process];
+  const about = { master: master.process };
   const overflowUnix = master.replication.overflows.get(replica.process) ?? -Infinity;
   if (master.unixtime - overflowUnix <= WINDOW_US / 2_000_000)
     return activeCause('repeatedOverflow', nodes, about);

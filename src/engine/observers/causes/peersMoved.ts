@@ -12,7 +12,9 @@ export function havePeersMoved(world: World, server: ServerState): boolean {
   const { bus, processes } = world;
   const { known, myself } = clusterOf(server);
   const base = firstCellOf(bus, server.process);
-  let [masters, reached, moved] = [0, 0, 0];
+  let masters = 0;
+  let reached = 0;
+  let moved = 0;
   for (const column of known) {
     const flags = bus.flags[base + column] as number;
     if ((flags & NodeFlag.master) === 0 || bus.numSlots[base + column] === 0) continue;

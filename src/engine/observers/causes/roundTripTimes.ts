@@ -66,7 +66,8 @@ function shortestWaitMs(world: World, sentinels: readonly SentinelView[]): numbe
 /** The median round-trip time between two nodes. */
 function roundTripMs(world: World, a: NodeIndex, b: NodeIndex): number {
   const { net, processes } = world;
-  const [from, to] = [processes[a]?.host ?? -1, processes[b]?.host ?? -1];
+  const from = processes[a]?.host ?? -1;
+  const to = processes[b]?.host ?? -1;
   if (from === to) return 0;
   const added = addedLatencyUs(net, from, to) + addedLatencyUs(net, to, from);
   return Math.round((2 * net.options.latencyUs + added) / 1_000);

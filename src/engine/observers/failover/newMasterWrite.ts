@@ -80,7 +80,8 @@ export function recoveredAtUs(
 
 /** Finds by bisection a log index that precedes every write after the promotion. */
 function searchStart(log: WriteLog, { wonAtUs }: Promotion): number {
-  let [low, high] = [log.start, log.end];
+  let low = log.start;
+  let high = log.end;
   while (low < high) {
     const middle = Math.floor((low + high) / 2);
     let write = middle;

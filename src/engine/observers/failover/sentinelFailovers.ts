@@ -181,7 +181,8 @@ function decisiveAttemptOf(
   wait: SentinelWait | null,
 ): SentinelAttempt | undefined {
   if (won !== null) return tries.findLast(({ sentinel }) => sentinel === won.node);
-  const [last, led] = [tries.at(-1), tries.findLast(({ elected }) => elected !== null)];
+  const last = tries.at(-1);
+  const led = tries.findLast(({ elected }) => elected !== null);
   if (wait?.kind === 'votes')
     return tries.findLast(({ sentinel }) => sentinel === wait.sentinel) ?? last;
   if (last === undefined || led === undefined) return last;

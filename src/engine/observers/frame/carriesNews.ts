@@ -15,13 +15,15 @@ export function busCarriesNews(
   to: number,
   isFlagged: boolean,
 ): boolean {
-  const [sender, receiver] = [clusterAt(world, from), clusterAt(world, to)];
+  const sender = clusterAt(world, from);
+  const receiver = clusterAt(world, to);
   if (sender === null || receiver === null) return false;
   // Gossip repeats a FAIL flag for as long as the node is down, also to nodes that have set it.
   const hasReport = sender.pfailFlags > 0 || sender.failTimeMs.size > receiver.failTimeMs.size;
   if ((isFlagged && hasReport) || sender.known.length > receiver.known.length) return true;
   const { bus } = world;
-  const [own, seen] = [cellOf(bus, from, sender.myself), cellOf(bus, to, sender.myself)];
+  const own = cellOf(bus, from, sender.myself);
+  const seen = cellOf(bus, to, sender.myself);
   if (((bus.flags[seen] as number) & NodeFlag.known) === 0) return true;
   if (bus.slaveOf[own] !== bus.slaveOf[seen]) return true;
   // A replica advertises its master's epoch and slots instead of its own.

@@ -93,7 +93,8 @@ function fillEach(world: World, fields: Float64Array, isInTurn: (node: number) =
   for (let node = 0; node < nodes; node++) {
     const at = node * NodeField.size;
     const server = world.servers[node] ?? null;
-    const [state, role] = [stateOf(world, node), roleOf(world, node)];
+    const state = stateOf(world, node);
+    const role = roleOf(world, node);
     const isSame = fields[at + NodeField.state] === state && fields[at + NodeField.role] === role;
     const isRead = isInTurn(node) || !isSame || !server?.cluster;
     if (isRead) fields.fill(0, at, at + NodeField.size);

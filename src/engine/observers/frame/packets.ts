@@ -128,7 +128,8 @@ function writeHeartbeatPacket(
   const { beats } = world.socketless;
   const word = (name: number): number => beats.words[beat * HEARTBEAT_FIELDS + name] as number;
   if (beats.stageOf(beat) === HeartbeatStage.woken) {
-    const [socket, generation] = [word(HeartbeatField.socket), word(HeartbeatField.generation)];
+    const socket = word(HeartbeatField.socket);
+    const generation = word(HeartbeatField.generation);
     return writePacket(world, index, arrivalUs, socket, generation, word(HeartbeatField.segment));
   }
   const sentUs = beats.times[beat * HEARTBEAT_TIMES + HeartbeatTime.sentUs] as number;

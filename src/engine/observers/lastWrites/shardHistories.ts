@@ -34,7 +34,8 @@ export function nodeHistories(world: World, shard: number): readonly History[] {
   const masters = members.filter((node) => kindOf(world, node) === 'master');
   const tips = masters.map((node) => positionOf(world, node)).toSorted((a, b) => b - a);
   return members.map((node) => {
-    const [kind, position] = [kindOf(world, node), positionOf(world, node)];
+    const kind = kindOf(world, node);
+    const position = positionOf(world, node);
     const master = topMasterOf(world, node);
     // Only a running replica is waiting for further writes.
     const leaders = kind === 'replica' ? [positionOf(world, master), ...tips] : [];

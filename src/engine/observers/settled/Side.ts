@@ -47,7 +47,8 @@ function largestGroup(world: World, running: readonly number[]): readonly number
     running.map((node) => [node, new Set(running.filter((one) => !canTalk(world, node, one)))]),
   );
   for (;;) {
-    let [worst, most] = [-1, 0];
+    let worst = -1;
+    let most = 0;
     for (const [node, others] of missed) {
       const weight = others.size * 2 - (isMasterNode(world, node) ? 1 : 0);
       if (others.size > 0 && weight >= most) [worst, most] = [node, weight];

@@ -88,7 +88,8 @@ function whyUnnoticed(side: Side, { cluster, process }: Member): string | null {
 }
 
 function whyOtherOwners(side: Side, one: Member, first: Member): string | null {
-  const [own, theirs] = [one.cluster.owner, first.cluster.owner];
+  const own = one.cluster.owner;
+  const theirs = first.cluster.owner;
   if (own === theirs) return null;
   for (let slot = 0; slot < own.length; slot++) {
     if (own[slot] !== theirs[slot])

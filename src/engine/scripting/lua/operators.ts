@@ -109,7 +109,8 @@ export function calculate(
   [a, b]: readonly [Value, Value],
   names: Names,
 ): void {
-  const [x, y] = [toNumber(a), toNumber(b)];
+  const x = toNumber(a);
+  const y = toNumber(b);
   if (x !== undefined && y !== undefined) m.frame.registers[into] = ARITHMETIC[event](x, y);
   else if (!callEither(m, into, event, a, b)) {
     const [culprit, what] = x === undefined ? [a, names[0]] : [b, names[1]];
@@ -179,7 +180,8 @@ export function equal(m: Machine, into: number, a: Value, b: Value, wanted: bool
 }
 
 export function less(m: Machine, into: number, a: Value, b: Value, orEqual: boolean): void {
-  const [left, right] = [typeName(a), typeName(b)];
+  const left = typeName(a);
+  const right = typeName(b);
   if (left !== right) throw runError(`attempt to compare ${left} with ${right}`);
   if (typeof a === 'string' || typeof a === 'number') {
     if (typeof a === 'string') meter.left -= a.length >> COMPARED_BITS;

@@ -171,7 +171,9 @@ function rehash(table: LuaTable, newKey: Value): void {
   for (let at = 0; at < array.length; at++) if (array[at] !== undefined) count(at + 1);
   for (let node = 0; node < keys.length; node++) if (values[node] !== undefined) count(keys[node]);
   count(newKey);
-  let [size, inArray, upToHere] = [0, 0, 0];
+  let size = 0;
+  let inArray = 0;
+  let upToHere = 0;
   for (const [power, found] of byPower.entries()) {
     upToHere += found;
     if (found > 0 && upToHere > (1 << power) >> 1) [size, inArray] = [1 << power, upToHere];

@@ -124,7 +124,8 @@ export function runCommand(call: Call, name: string): Reply | NoReply {
   charge(server, START_COST);
   lua.enter(FIRST_TURN_STEPS);
   const firstArg = 3 + Number(argv[2]);
-  const [keys, args] = [listOf(argv.slice(3, firstArg)), listOf(argv.slice(firstArg))];
+  const keys = listOf(argv.slice(3, firstArg));
+  const args = listOf(argv.slice(firstArg));
   if ('sha' in found) {
     rawSet(registry, 'KEYS', keys);
     rawSet(registry, 'ARGV', args);

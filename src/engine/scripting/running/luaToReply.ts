@@ -105,7 +105,8 @@ function taggedReply(table: LuaTable, resp: 2 | 3, depth: number): Reply {
   if (typeof double === 'number') return { double: doubleOf(double) };
   if (typeof big === 'string') return { bigNumber: bigNumberOf(counted(big)) };
   if (verbatim instanceof LuaTable) {
-    const [format, text] = [rawGet(verbatim, 'format'), rawGet(verbatim, 'string')];
+    const format = rawGet(verbatim, 'format');
+    const text = rawGet(verbatim, 'string');
     if (typeof format === 'string' && typeof text === 'string')
       return { format: cString(format).slice(0, 3).padEnd(3), text: counted(text) };
   }

@@ -104,7 +104,8 @@ export function touchWatchedDatabase(
     const colon = name.indexOf(':');
     if (Number(name.slice(0, colon)) !== db) continue;
     const key = name.slice(colon + 1);
-    const [was, becomes] = [before(key), after(key)];
+    const was = before(key);
+    const becomes = after(key);
     if (was === 'missing' && becomes === 'missing') continue;
     const watch = (watcher: Watcher): Watcher => replaceWatched(server, watcher, was, becomes);
     server.watched.set(name, watchers.map(watch));

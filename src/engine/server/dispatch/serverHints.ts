@@ -77,7 +77,8 @@ function simulatedCommand(
 
 function directiveHint(server: ServerType, pairs: readonly string[]): ServerHint | null {
   for (let at = 0; at + 1 < pairs.length; at += 2) {
-    const [name, value] = [(pairs[at] as string).toLowerCase(), pairs[at + 1] as string];
+    const name = (pairs[at] as string).toLowerCase();
+    const value = pairs[at + 1] as string;
     const servers = serversAccepting(name, value);
     if (servers.length === 0 || servers.includes(nameOf(server))) continue;
     // If this server knows the directive, only the value is new. Such values are never secrets.

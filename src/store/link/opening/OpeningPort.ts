@@ -175,7 +175,8 @@ export class OpeningPort implements WorkerPort {
    * that the engine simulates the start of the run while the page renders its first screen.
    */
   #catchUp(): void {
-    const [opening, playback] = [this.#opening, this.#playback];
+    const opening = this.#opening;
+    const playback = this.#playback;
     if (opening === null || playback === null) return;
     const atUs = playback.momentIn(LEAD_MS);
     if (this.#goalUs !== null && atUs >= this.#goalUs)
@@ -215,7 +216,8 @@ export class OpeningPort implements WorkerPort {
 
   #onAnswer(id: number): void {
     if (id === PLAY) this.#isStarting = false;
-    const [goalUs, playback] = [this.#goalUs, this.#playback];
+    const goalUs = this.#goalUs;
+    const playback = this.#playback;
     if (id !== CATCH_UP || goalUs === null || playback === null) return;
     this.#hasArrived = true;
     if (playback.shownUs === goalUs) this.#handOver(playback);

@@ -152,7 +152,8 @@ function loginProblem({ from, master, line }: Link): Fact | undefined {
   const directive = isServer(from)
     ? 'masterauth|primaryauth'
     : `sentinel auth-pass${line ? ` ${monitoredName(line).replaceAll(/\W/g, '.')}` : ''}|sentinel auth-pass \\W`;
-  const [own, given] = [lineOf(from.lines, directive), valueOf(from.lines, directive)];
+  const own = lineOf(from.lines, directive);
+  const given = valueOf(from.lines, directive);
   const params = {
     name,
     master: master.label,

@@ -31,7 +31,8 @@ export function originOfServers(servers: readonly Member[]): TextOrigin | undefi
 
 export function floatingTags(members: readonly Member[]): readonly Fact[] {
   return members.flatMap((member) => {
-    const [release, version] = [statedRelease(member), versionInTag(member.process.image)];
+    const release = statedRelease(member);
+    const version = versionInTag(member.process.image);
     if (release === undefined || release.version === version) return [];
     return [fact('assumeFloatingTag', { tag: version || 'latest', version: releaseText(release) })];
   });

@@ -60,7 +60,8 @@ function listenerProblems(
   { workload: { name }, process }: Member,
   lines: readonly Line[],
 ): readonly Fact[] {
-  const [bind, mode] = [lineOf(lines, 'bind'), lineOf(lines, 'protected-mode')];
+  const bind = lineOf(lines, 'bind');
+  const mode = lineOf(lines, 'protected-mode');
   const addresses =
     bind &&
     wordsOf(bind)
@@ -89,7 +90,8 @@ function memoryProblems(
   { workload: { name }, process: { memoryLimit } }: Member,
   lines: readonly Line[],
 ): readonly Fact[] {
-  const [line, bytes] = [lineOf(lines, 'maxmemory'), maxmemoryOf(lines)];
+  const line = lineOf(lines, 'maxmemory');
+  const bytes = maxmemoryOf(lines);
   if (memoryLimit === undefined) return [];
   const params = { name, key: memoryLimit.key.path, limit: mebibytes(memoryLimit.bytes) };
   if (line === undefined || bytes < memoryLimit.bytes) return [fact('assumeFitsLimit', params)];

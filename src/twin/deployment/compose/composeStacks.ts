@@ -36,7 +36,8 @@ export function composeStacks(
 
 /** Whether a file only changes services of another: it lacks an image, or has only some of that file's services. */
 function isOverrideOf(base: Tree, file: Tree): boolean {
-  const [all, own] = [base.get('services').entries, file.get('services').entries];
+  const all = base.get('services').entries;
+  const own = file.get('services').entries;
   const isPart =
     own.length < all.length && own.every(([name]) => all.some(([other]) => other === name));
   return isPart || own.some(([, service]) => !service.has('image', 'build', 'extends'));

@@ -22,7 +22,8 @@ export function containerOfService(
   project: Project,
 ): Container {
   const image = imageOfService(service, compose, project);
-  const [entrypoint, command] = [service.get('entrypoint'), service.get('command')];
+  const entrypoint = service.get('entrypoint');
+  const command = service.get('command');
   const hasEntrypoint = entrypoint.isPresent && entrypoint.parts.content !== null;
   const limit = service.has('mem_limit') ? 'mem_limit' : 'deploy.resources.limits.memory';
   return {
@@ -103,7 +104,8 @@ function wordsOf(command: Tree): readonly PlacedText[] {
   const whole = command.placedText();
   const words = [...whole.text.matchAll(WORD)];
   const end = words.findIndex(({ index }) => /^(?:[;&|<>]|\d+>)/.test(whole.text.slice(index)));
-  let [lines, counted] = [0, 0];
+  let lines = 0;
+  let counted = 0;
   return words.slice(0, end < 0 ? undefined : end).map((word) => {
     const text = word[0].replaceAll(
       /"((?:\\.|[^"\\])*)"|'([^']*)'|\\./gs,

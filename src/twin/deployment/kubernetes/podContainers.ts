@@ -91,11 +91,9 @@ function containerOf(
   const [entrypoint = [], own = []] = commandOfImage(imageOf(image)).map((words) =>
     words.map((text) => ({ text, at: tree.get('image').at })),
   );
-  const [command, args, hook] = [
-    wordsAt('command'),
-    wordsAt('args'),
-    wordsAt('lifecycle.postStart.exec.command'),
-  ];
+  const command = wordsAt('command');
+  const args = wordsAt('args');
+  const hook = wordsAt('lifecycle.postStart.exec.command');
   const mounts = tree
     .get('volumeMounts')
     .ignore()
@@ -265,7 +263,8 @@ function referencedValue(
   const [kind, reference] = from.has('secretKeyRef')
     ? ['Secret', from.get('secretKeyRef')]
     : ['ConfigMap', from.get('configMapKeyRef')];
-  const [holder, key] = [reference.get('name').peek, reference.get('key').peek];
+  const holder = reference.get('name').peek;
+  const key = reference.get('key').peek;
   const resource = resources.find(kind, holder, owner);
   const value = resource && resources.filesOf(resource).get(key)?.text;
   return value ?? project.unknowns.value(field || `${kind} ${holder}/${key}`);

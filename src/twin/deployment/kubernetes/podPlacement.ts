@@ -136,10 +136,8 @@ function antiAffinity(term: Tree): readonly SpreadRule[] {
 
 function termSelector(term: Tree): SpreadRule['selects'] {
   const matches = selectorOf(term.get('labelSelector'));
-  const [same, different] = [
-    term.get('matchLabelKeys').texts(),
-    term.get('mismatchLabelKeys').texts(),
-  ];
+  const same = term.get('matchLabelKeys').texts();
+  const different = term.get('mismatchLabelKeys').texts();
   return (self, other) => {
     const isSame = (key: string): boolean => self.labels.get(key) === other.labels.get(key);
     return matches(self, other) && same.every(isSame) && !different.some(isSame);
@@ -153,7 +151,8 @@ function spreadRule(constraint: Tree, zones: number): readonly SpreadRule[] {
     'ScheduleAnyway';
   const topology = topologyAt(constraint.get('topologyKey'));
   const domains = Math.max(zones, constraint.get('minDomains').count() ?? 0);
-  const [skew, selects] = [constraint.get('maxSkew').count() ?? 1, termSelector(constraint)];
+  const skew = constraint.get('maxSkew').count() ?? 1;
+  const selects = termSelector(constraint);
   // Most clusters are in one region, so spreading over regions guarantees nothing.
   return isRequired && topology !== undefined && topology !== 'region'
     ? [skewRule(topology, skew, selects, domains)]

@@ -238,7 +238,8 @@ export class Product {
   /** @param resize returns the edit that gives the release another size */
   finish(sets: readonly PodSet[], resize?: Workload['resize']): Resolved {
     const { name, values, scope } = this.release;
-    const [product, defaults] = [this.label, [...this.#defaults].join(', ')];
+    const product = this.label;
+    const defaults = [...this.#defaults].join(', ');
     const facts = [
       fact('assumeProduct', { product }),
       ...(defaults === '' ? [] : [fact('assumeProductDefaults', { product, values: defaults })]),

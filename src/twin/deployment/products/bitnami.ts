@@ -116,7 +116,8 @@ function withOldVersion(release: Release): Release {
 /** The chart refuses Sentinel without replication, and its templates fail on some null switches. */
 function checkSwitches(product: Product, isStandalone: boolean, hasSentinel: boolean): void {
   const { values } = product.release;
-  const [sentinel, auth] = [values.get('sentinel.enabled'), values.get('auth.enabled')];
+  const sentinel = values.get('sentinel.enabled');
+  const auth = values.get('auth.enabled');
   if (isStandalone && sentinel.flag()) product.reject(sentinel);
   if (isRemoved(auth)) product.reject(auth);
   if (hasSentinel && isLeftOn(auth) && isRemoved(values.get('auth.sentinel')))
@@ -240,10 +241,8 @@ function inNode(product: Product, keys: Keys, process: Process): Process {
 /** With Sentinel, `replicaCount` is the number of all pods, and each has a server and a Sentinel. */
 function nodes(product: Product, keys: Keys, count: number): PodSet {
   const { values } = product.release;
-  const [block, sentinel] = [
-    values.get(keys.replica),
-    values.get('sentinel').ignore(IRRELEVANT_FOR_SENTINEL),
-  ];
+  const block = values.get(keys.replica);
+  const sentinel = values.get('sentinel').ignore(IRRELEVANT_FOR_SENTINEL);
   product.facts.push(fact('assumeHookRace'));
   const name = sentinel.get(`${keys.master}Set`).text() ?? `my${keys.master}`;
   const set = podSet(

@@ -52,13 +52,16 @@ export function bitnamiCluster(release: Release, name: 'redis' | 'valkey'): Reso
     blocks: [name, 'cluster'],
   });
   const block = values.get(name);
-  const [nodesKey, replicasKey] = [values.get('cluster.nodes'), values.get('cluster.replicas')];
-  const [count, replicas] = [product.count(nodesKey, 6), product.count(replicasKey, 1)];
+  const nodesKey = values.get('cluster.nodes');
+  const replicasKey = values.get('cluster.replicas');
+  const count = product.count(nodesKey, 6);
+  const replicas = product.count(replicasKey, 1);
   values.ignore(
     `${IRRELEVANT} updateJob initJob cluster.init cluster.externalAccess cluster.update cluster.busPort`,
   );
   ignoreIfOff(values, 'diagnosticMode');
-  const [override, aof] = [block.get('defaultConfigOverride'), block.get('useAOFPersistence')];
+  const override = block.get('defaultConfigOverride');
+  const aof = block.get('useAOFPersistence');
   const lines = [
     ...(override.isEmpty ? product.fixed(...DEFAULTS) : product.lines(override)),
     ...product.lines(block.get('configmap')),

@@ -208,7 +208,8 @@ function missing(key: Tree, name: string): Fact {
 
 /** A reference with a target sets a single value, which is usually a password. */
 function valuesFrom(reference: Tree, owner: Tree, resources: Resources): readonly (Tree | Fact)[] {
-  const [kind, name] = [reference.get('kind').peek, reference.get('name').peek];
+  const kind = reference.get('kind').peek;
+  const name = reference.get('name').peek;
   const holder = resources.find(kind, name, owner);
   const text = holder
     ?.get(holder.has('stringData') ? 'stringData' : 'data')

@@ -24,7 +24,9 @@ function probe(
   timeout: number,
   failures: number,
 ): Probe {
-  const [initialDelayMs, periodMs, timeoutMs] = [delay * 1_000, period * 1_000, timeout * 1_000];
+  const initialDelayMs = delay * 1_000;
+  const periodMs = period * 1_000;
+  const timeoutMs = timeout * 1_000;
   return { check, initialDelayMs, periodMs, timeoutMs, failures };
 }
 

@@ -49,10 +49,8 @@ function overridden(defaults: readonly Line[], given: readonly Line[]): readonly
 export function spotahome(release: Release): Resolved {
   const { values, name, owner } = release;
   const product = operatorProduct('Spotahome RedisFailover', release);
-  const [redis, sentinel] = [
-    values.ignore('auth labelWhitelist').get('redis'),
-    values.get('sentinel').ignore('image resources'),
-  ];
+  const redis = values.ignore('auth labelWhitelist').get('redis');
+  const sentinel = values.get('sentinel').ignore('image resources');
   const renames = redis.get('customCommandRenames').items.map((one) => ({
     text: `rename-command ${one.get('from').text()} "${one.get('to').text() ?? ''}"`,
     at: one.at,
@@ -79,7 +77,8 @@ export function spotahome(release: Release): Resolved {
     ],
     placement: podPlacement(block),
   });
-  const [servers, sentinels] = [setOf(redis, 'redis'), setOf(sentinel, 'sentinel')];
+  const servers = setOf(redis, 'redis');
+  const sentinels = setOf(sentinel, 'sentinel');
   const monitor = underOperator(
     product.process('sentinel', image, spotahomeMonitor(product, sentinel, sentinels)),
   );

@@ -59,10 +59,8 @@ class Opstree {
   }
 
   get image(): string {
-    const [image, tag] = [
-      this.container.get('image').text() ?? 'redis',
-      this.container.get('tag').text(),
-    ];
+    const image = this.container.get('image').text() ?? 'redis';
+    const tag = this.container.get('tag').text();
     return this.isChart ? `${image}:${tag ?? 'v7.0.15'}` : image;
   }
 

@@ -104,7 +104,8 @@ function containerOf(
 ): Process {
   const { values } = product.release;
   const [key, row] = CONTAINERS[kind];
-  const [block, grace] = [values.get(key), values.get('redis.terminationGracePeriodSeconds')];
+  const block = values.get(key);
+  const grace = values.get('redis.terminationGracePeriodSeconds');
   const limit = memoryLimitOf(block.get('resources.limits.memory'), 1_000);
   const podStartMs = delayedPodStartMs(grace, values.get('splitBrainDetection.interval'));
   return withLifecycle(product, product.process(kind, image, lines, limit), row, {
@@ -187,11 +188,9 @@ function additionalAffinities(product: Product): Tree {
 /** `affinity` replaces both `additionalAffinities` and `hardAntiAffinity`. */
 function placementOf(product: Product): Placement {
   const { values } = product.release;
-  const [affinity, key, spread] = [
-    values.get('affinity'),
-    values.get('hardAntiAffinity'),
-    values.get('topologySpreadConstraints').ignore(),
-  ];
+  const affinity = values.get('affinity');
+  const key = values.get('hardAntiAffinity');
+  const spread = values.get('topologySpreadConstraints').ignore();
   const isHard = isLeftOn(key) && affinity.isEmpty;
   if (!affinity.isEmpty) values.ignore('additionalAffinities');
   const own = podPlacement(values, affinity.isEmpty ? additionalAffinities(product) : affinity);

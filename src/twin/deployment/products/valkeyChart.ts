@@ -50,7 +50,8 @@ export function valkeyChart(release: Release): Resolved {
     ),
     storage: storageOf(values.get('dataStorage'), isReplicated),
   });
-  const [master, other] = [serverOf(lines), serverOf([...diskless, ...lines])];
+  const master = serverOf(lines);
+  const other = serverOf([...diskless, ...lines]);
   const labels: Labels = [
     ['app.kubernetes.io/name', values.get('nameOverride').peek || (release.alias ?? 'valkey')],
     ['app.kubernetes.io/instance', null],
@@ -72,7 +73,8 @@ export function valkeyChart(release: Release): Resolved {
 
 /** The chart requires a claim for replicas. Without them, `dataStorage` decides. */
 function storageOf(key: Tree, isReplicated: boolean): Storage {
-  const [enabled, size] = [key.get('enabled'), key.get('requestedSize')];
+  const enabled = key.get('enabled');
+  const size = key.get('requestedSize');
   const hasSource = [size, key.get('persistentVolumeClaimName'), key.get('hostPath')].some(
     ({ isEmpty }) => !isEmpty,
   );

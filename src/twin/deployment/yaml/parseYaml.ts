@@ -136,7 +136,8 @@ class Parser {
         : 'flow' in node && node.flow
           ? 'flow'
           : 'block';
-    const [source, offset] = [this.#source, this.#offset];
+    const source = this.#source;
+    const offset = this.#offset;
     const syntax =
       source === null
         ? undefined
@@ -172,7 +173,8 @@ class Parser {
     for (const { key, value } of map.items) {
       if (!isScalar(key)) throw this.#refusal(map.range[0], 'A key is not a string');
       const name = String(key.value);
-      const [from, to] = [key.range[0] + this.#offset, key.range[1] + this.#offset];
+      const from = key.range[0] + this.#offset;
+      const to = key.range[1] + this.#offset;
       const syntax = { from, to, isInFlow: map.flow === true };
       if (name !== '<<')
         own.set(name, after(own.get(name), this.#treeOf(value, pathTo(path, name), depth, syntax)));

@@ -145,7 +145,8 @@ interface Monitored {
 function monitoredIn(fields: InfoFields): readonly Monitored[] {
   return entriesOf(fields, 'master').flatMap((entry) => {
     const [, host, port] = /^(.+):(\d+)$/.exec(entry.get('address') ?? '') ?? [];
-    const [name, sentinels] = [entry.get('name'), Number(entry.get('sentinels'))];
+    const name = entry.get('name');
+    const sentinels = Number(entry.get('sentinels'));
     if (name === undefined || host === undefined || !(sentinels > 0)) return [];
     const replicas = padded([], Number(entry.get('slaves') ?? 0));
     const group = { name, master: addressOf(host, port), replicas };
@@ -159,7 +160,8 @@ function monitoredIn(fields: InfoFields): readonly Monitored[] {
 function countsOf(fields: InfoFields): Counts {
   const sentinels = Math.max(0, ...monitoredIn(fields).map((one) => one.sentinels));
   if (isOfSentinel(fields)) return sentinels === 0 ? {} : { mode: 'sentinel', sentinels };
-  const [enabled, mode] = [fields.get('cluster_enabled'), modeOf(fields)];
+  const enabled = fields.get('cluster_enabled');
+  const mode = modeOf(fields);
   if (enabled === '1' || mode === 'cluster') return { mode: 'cluster' };
   return enabled === undefined && mode === undefined ? {} : { mode: 'replication' };
 }

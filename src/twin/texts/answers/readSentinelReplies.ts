@@ -39,7 +39,8 @@ export async function readSentinelReplies(
   const having = (...roles: string[]) =>
     instances.filter((one) => roles.some((role) => hasFlag(one, role)));
   const masters = having('master', 'primary').filter((one) => one.has('quorum'));
-  const [replicas, peers] = [having('slave', 'replica'), having('sentinel')];
+  const replicas = having('slave', 'replica');
+  const peers = having('sentinel');
   if (masters.length + replicas.length + peers.length === 0) return null;
   budget.spend(GROUP_STEPS * masters.length);
   const others = masters.flatMap((one) => one.get('num-other-sentinels') ?? []).map(Number);

@@ -51,7 +51,8 @@ export class LoggedMaster {
   }
 
   get facts(): readonly Fact[] {
-    const [name, address] = [this.#name, this.#address.replace(' ', ':')];
+    const name = this.#name;
+    const address = this.#address.replace(' ', ':');
     const watches =
       this.#quorum === null
         ? fact('logWatches', { name, address })
@@ -80,7 +81,8 @@ export class LoggedMaster {
   }
 
   get lines(): readonly string[] {
-    const [name, isId] = [this.#name, /^[0-9a-f]{40}$/];
+    const name = this.#name;
+    const isId = /^[0-9a-f]{40}$/;
     const replicas = [...this.#replicas].filter((one) => one !== this.#address);
     // A Sentinel that restarted without its file has a new ID at the same address.
     const latest = new Map([...this.#sentinels].map(([id, address]) => [address, id]));

@@ -43,7 +43,8 @@ function between(
   decide: (from: RdbSupport, to: RdbSupport) => Compatibility,
 ): Compatibility {
   if (seriesOf(source) === seriesOf(target)) return 'works';
-  const [from, to] = [seriesOfRelease(source), seriesOfRelease(target)];
+  const from = seriesOfRelease(source);
+  const to = seriesOfRelease(target);
   return from && to ? decide(from.rdb, to.rdb) : 'unknown';
 }
 

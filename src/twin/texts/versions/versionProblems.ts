@@ -57,7 +57,8 @@ function linkProblem(
   plan: PlannedSettings,
 ): Fact | null {
   const master = all.find(({ server }) => server === member.master);
-  const [own, masters] = [member.server.release, master?.server.release];
+  const own = member.server.release;
+  const masters = master?.server.release;
   if (master === undefined || own === undefined || masters === undefined) return null;
   const syncTo = (server: LayoutServer, from: NodeRelease, to: NodeRelease): Compatibility => {
     const config = { ...plan.config, ...server.config };

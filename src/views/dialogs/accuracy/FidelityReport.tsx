@@ -31,7 +31,8 @@ export function FidelityReport() {
 
 function Comparison({ all }: { readonly all: Experiments }) {
   const t = useT();
-  const [differing, uncertain] = [withOnly(all, 'differs'), withOnly(all, 'uncertain')];
+  const differing = withOnly(all, 'differs');
+  const uncertain = withOnly(all, 'uncertain');
   const tooFew = withOnly(all, 'tooFewRecordings');
   const counts = {
     tooFew: countFigures(tooFew),

@@ -47,7 +47,8 @@ function nearest(
   const here = from.getBoundingClientRect();
   const ways = places.map((place) => {
     const { left, top } = place.getBoundingClientRect();
-    const [right, down] = [left - here.left, top - here.top];
+    const right = left - here.left;
+    const down = top - here.top;
     return { place, ahead: right * x + down * y, aside: Math.abs(right * y + down * x) };
   });
   const costOf = ({ ahead, aside }: (typeof ways)[number]): number => ahead + ASIDE_WEIGHT * aside;

@@ -17,7 +17,8 @@ interface GoalsProps {
 
 /** The challenge's goals. Each is marked when the test decides it. */
 export function Goals({ challenge, details }: GoalsProps) {
-  const [t, localize] = [useT(), useLocalized()];
+  const t = useT();
+  const localize = useLocalized();
   const { checking, checked } = useAttempt((attempt) => attempt);
   const { phase, decided, goal } = useShownTest((test) => test);
   const isUnderWay = phase === 'playing' || checking !== null;

@@ -13,7 +13,8 @@ interface MissedGoalProps {
 
 /** Says why a goal was missed, in the goal's own words if it has any. */
 export function MissedGoal({ goal, facts }: MissedGoalProps) {
-  const [t, localize] = [useT(), useLocalized()];
+  const t = useT();
+  const localize = useLocalized();
   const own = goal.missed && [localize(goal.missed)];
   const sentences =
     facts === null ? [t('challenge.untested')] : (own ?? describeMissed(t, goal.isTrue, facts));

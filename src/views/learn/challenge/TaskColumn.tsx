@@ -30,7 +30,9 @@ interface TaskProps<Kind = Challenge> {
 
 /** The column beside a challenge's main area: its task, goals and hints, and the test's verdict. */
 export function TaskColumn({ lesson, challenge }: TaskProps) {
-  const [t, localize, isNarrow] = [useT(), useLocalized(), useIsNarrow()];
+  const t = useT();
+  const localize = useLocalized();
+  const isNarrow = useIsNarrow();
   const checked = useShownCheck();
   const isTest = useShownTest(isTestShown);
   const hintsShown = useAttempt((attempt) => attempt.hintsShown);
@@ -79,7 +81,8 @@ export function TaskColumn({ lesson, challenge }: TaskProps) {
 }
 
 function Actions({ lesson, challenge }: TaskProps<ActionChallenge>) {
-  const [t, isNarrow] = [useT(), useIsNarrow()];
+  const t = useT();
+  const isNarrow = useIsNarrow();
   const phase = useShownTest((test) => test.phase);
   const tested = useAttempt(({ checked }) =>
     checked?.verdict.ok ? checked.verdict.value.actions : null,
@@ -122,7 +125,8 @@ function Restart() {
 
 /** The hints that the learner has requested. A new one is scrolled into view. */
 function Hints({ challenge, count }: { readonly challenge: Challenge; readonly count: number }) {
-  const [t, localize] = [useT(), useLocalized()];
+  const t = useT();
+  const localize = useLocalized();
   const list = useRef<HTMLDivElement>(null);
   const seen = useRef(count);
   useEffect(() => {

@@ -64,7 +64,8 @@ export function Debrief({
   lesson,
   checked,
 }: Pick<CheckedProps, 'checked'> & { readonly lesson: Lesson }) {
-  const [t, language] = [useT(), useLanguage()];
+  const t = useT();
+  const language = useLanguage();
   const { solution, verdict } = checked;
   if (!verdict.ok) return null;
   const { value } = verdict;

@@ -38,7 +38,9 @@ interface OptionsProps {
 }
 
 function Options({ decision: { text, options, labels }, chosen, onChoose }: OptionsProps) {
-  const [t, localize, id] = [useT(), useLocalized(), useId()];
+  const t = useT();
+  const localize = useLocalized();
+  const id = useId();
   const [texts, setting] = labels ? [labels.map(localize), ''] : describeChoices(t, options);
   return (
     <div className={styles.decision} role="radiogroup" aria-labelledby={id}>

@@ -7,7 +7,8 @@ import styles from './Design.module.css';
 
 /** Says which goal's worst run the picture shows, and leads back to the design. */
 export function TestRunBar({ goal }: { readonly goal: LocalizedText }) {
-  const [t, localize] = [useT(), useLocalized()];
+  const t = useT();
+  const localize = useLocalized();
   return (
     <div className={styles.testRun} data-testid="test-run">
       <p>

@@ -32,7 +32,8 @@ export function Messages({ source, layout, router, links, isMain }: MessagesProp
   useEffect(() => {
     let drawn: readonly unknown[] = [];
     return onTick((timeMs) => {
-      const [run, playback] = [source.read(), source.playback()];
+      const run = source.read();
+      const playback = source.playback();
       const selected = source.isInteractive ? selectionStore.getState().group : NO_NODES;
       const shown = [source.frames.serial, palette(), selected, playback.isPlaying];
       const isAnimated = playback.isPlaying && !isMotionReduced();

@@ -37,7 +37,8 @@ export const OPEN_RUN: PictureSource = {
   isInteractive: true,
   read: () => {
     const { setup, summary, generation } = runStore.getState();
-    const [{ list: trace, epoch }, lesson] = [traceStore.getState(), lessonStore.getState()];
+    const { list: trace, epoch } = traceStore.getState();
+    const lesson = lessonStore.getState();
     if (setup === null || summary === null || frames.latest === null) return null;
     if (readFor !== `${generation}/${epoch}`) previous.reset();
     readFor = `${generation}/${epoch}`;

@@ -41,7 +41,8 @@ interface WriteCellsProps {
 /** A node's last acknowledged writes. A bar marks where its history forks from another node's. */
 export function WriteCells(props: WriteCellsProps) {
   const { card, row, alike, width, sampler, isInteractive, isSelected } = props;
-  const [fit, id] = [useFit(), useId()];
+  const fit = useFit();
+  const id = useId();
   const [cursor, setCursor] = useState(-1);
   const { label, cellWidth, shared, isForked, cells, block } = fitWrites(row, alike, width, fit);
   const all = [...shared, ...cells, ...(block ? [block.cell] : [])];

@@ -117,13 +117,16 @@ function messagesOf(traffic: Traffic): readonly Message[] {
   const messages: Message[] = [];
   for (let at = 0; at < frame.packets.length; at += PacketField.size) {
     const read = (field: number): number => frame.packets[at + field] ?? 0;
-    const [from, to, kind] = [read(PacketField.from), read(PacketField.to), read(PacketField.kind)];
+    const from = read(PacketField.from);
+    const to = read(PacketField.to);
+    const kind = read(PacketField.kind);
     if (!hasSinglePackets && !isSlow(from, to)) continue;
     const says = at === next ? nameMessage(traffic, at) : messageWords(traffic, at, fit.t);
     const isNews = says !== null || read(PacketField.hasNews) === 1 || ALWAYS_NEWS.has(kind);
     const isAsked = selected.includes(from) || selected.includes(to);
     if (!isNews && !isAsked && isHeartbeat(traffic, { from, to }, kind)) continue;
-    const [route, progress] = [router.route(from, to), read(PacketField.progress)];
+    const route = router.route(from, to);
+    const progress = read(PacketField.progress);
     const isReport = read(PacketField.flagged) === 1;
     const colour = colourOfKind(palette(), kind, isReport);
     if (route)

@@ -56,7 +56,8 @@ function describeProcess(moment: Moment, node: number): Phrase | null {
 
 function describeRestart(moment: Moment, node: number): Phrase | null {
   const { containers = [], rollouts = [] } = moment.summary.supervisor ?? {};
-  const [container, rollout] = [containers[node], rollouts.at(-1)];
+  const container = containers[node];
+  const rollout = rollouts.at(-1);
   if (container === undefined) return null;
   const { phase, startAtUs, lastExit, isReady } = container;
   if (phase === 'terminating') return say('cards.stopping', 'warning');

@@ -51,7 +51,8 @@ function stagedDataLines(moment: Moment, node: number): readonly CardLine[] {
   const { files = null } = moment.dataOf(node) ?? {};
   const count = moment.field(node, NodeField.keys);
   const listed = typed?.keys.filter(({ value }) => value !== null).length ?? 0;
-  const [hasKeys, hasWrites] = [moment.shows('keys'), moment.shows('writes')];
+  const hasKeys = moment.shows('keys');
+  const hasWrites = moment.shows('writes');
   const isCounted = files === null && (hasKeys ? count > listed || count === 0 : count > 0);
   const counted = textLine(
     hasKeys ? Rank.detail : Rank.filler,

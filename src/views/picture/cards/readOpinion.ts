@@ -27,10 +27,8 @@ export function flaggedBy({ run, facts }: Moment, node: number, belief: number):
 export function clusterOpinion(moment: Moment, node: number): CardLine {
   if (moment.isStaged && moment.owners.size === 0) return news(describeKnown(moment, node));
   const { failSeen, pfailSeen } = moment.factsOf(node);
-  const [failed, suspects] = [
-    flaggedBy(moment, node, Belief.fail),
-    flaggedBy(moment, node, Belief.pfail),
-  ];
+  const failed = flaggedBy(moment, node, Belief.fail);
+  const suspects = flaggedBy(moment, node, Belief.pfail);
   const isOwner = (peer: number): boolean => moment.owners.has(peer);
   const wait = clusterCountdown(moment.run.frame, node);
   const flag = (key: 'seesFail' | 'suspects', tone: Tone, peers: readonly number[]): Phrase => {

@@ -17,7 +17,8 @@ export function stagedNodes({ summary: { nodes }, run: { shown } }: Moment): rea
 
 export function readStaging(moment: Moment, nodes: readonly number[]): CardsModel['staging'] {
   if (!moment.isStaged) return null;
-  const [hasBar, hasConsole] = [moment.shows('slots'), moment.shows('console')];
+  const hasBar = moment.shows('slots');
+  const hasConsole = moment.shows('console');
   const shards = new Set(nodes.map((node) => moment.summary.nodes[node]?.shard));
   const isCloseUp = nodes.length <= CLOSE_UP_MAX && shards.size === 1 && !hasBar;
   return { hasBar, hasConsole, isCloseUp, isWide: moment.shows('disk') };
@@ -42,7 +43,8 @@ export function describeSizes(moment: Moment, node: number): readonly Phrase[] {
   const phrases: Phrase[] = [];
   const backlog = moment.dataOf(node)?.backlog;
   if (moment.shows('backlog') && backlog !== undefined && moment.factsOf(node).isMaster) {
-    const [size, first] = [formatBytes(backlog.bytes), formatInteger(backlog.firstByte)];
+    const size = formatBytes(backlog.bytes);
+    const first = formatInteger(backlog.firstByte);
     phrases.push(say('cards.backlog', 'strong', { size, first }));
   }
   if (moment.shows('memory')) {

@@ -12,7 +12,8 @@ export function remoteReader(run: RemoteRun): RemoteReader {
   const previous = new PreviousOwners();
   let epoch = run.epoch;
   return (setup, shown) => {
-    const [{ summary, trace }, frame] = [run, run.frames.latest];
+    const { summary, trace } = run;
+    const frame = run.frames.latest;
     if (summary === null || frame === null) return null;
     if (epoch !== run.epoch) previous.reset();
     epoch = run.epoch;

@@ -70,7 +70,8 @@ function describeShares(t: T, segments: readonly SlotSegment[]): Finding {
   const shares = new Map<number, number>();
   for (const one of segments)
     shares.set(one.owner, (shares.get(one.owner) ?? 0) + countSlots([one]));
-  const [least, most] = [Math.min(...shares.values()), Math.max(...shares.values())];
+  const least = Math.min(...shares.values());
+  const most = Math.max(...shares.values());
   const each = least === most ? String(least) : `${least}–${most}`;
   return { tone: 'plain', text: t('cards.shares', { count: shares.size, each }) };
 }

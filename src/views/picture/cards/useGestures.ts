@@ -57,7 +57,8 @@ export function useGestures(layout: CardsLayout, sides: readonly Band[]): Gestur
     onPointerMove: (event) => {
       if (event.buttons === 0) press.current = null;
       if (press.current === null) return;
-      const [{ start, node }, at] = [press.current, pointOf(event, layout)];
+      const { start, node } = press.current;
+      const at = pointOf(event, layout);
       const offset = { x: at.x - start.x, y: at.y - start.y };
       if (!gesture && Math.hypot(offset.x, offset.y) * layout.fontPx < DRAG_MIN_PX) return;
       if (node !== null && !offers(allowedNow(), 'link.cut')) return;

@@ -43,7 +43,8 @@ function NodePalette() {
   const isHealOffered = useIsHealOffered() && allows === undefined;
   const hasFaults = useRun(({ summary }) => (summary?.faults.length ?? 0) > 0);
   const canHeal = hasFaults && offers(allows, 'link.heal');
-  const [canKill, canCut] = [offers(allows, 'node.kill'), offers(allows, 'link.cut')];
+  const canKill = offers(allows, 'node.kill');
+  const canCut = offers(allows, 'link.cut');
   const hasMore = FAULT_ACTIONS.some(
     (one) => isAllowedIn(one, { allows }) && !OWN_MENUS.has(one) && one !== 'heal',
   );

@@ -29,7 +29,8 @@ export class DotLayer {
     if (context === null) return drawDots(scene, inView);
     context.setTransform(ratio, 0, 0, ratio, 0, 0);
     const changed = inView.filter(({ index, x, y }) => {
-      const [previous, look] = [looks[index], styleKey(scene, index)];
+      const previous = looks[index];
+      const look = styleKey(scene, index);
       if (previous !== undefined && previous !== look)
         context.clearRect(x - pitch / 2, y - pitch / 2, pitch, pitch);
       looks[index] = look;

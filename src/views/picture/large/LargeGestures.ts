@@ -62,7 +62,9 @@ export class LargeGestures {
 
   onMove(ground: GestureContext, event: Pointer): void {
     const { layout, view, interaction, move } = ground;
-    const [at, before, drag] = [pointOf(event), this.#down.get(event.pointerId), this.#drag];
+    const at = pointOf(event);
+    const before = this.#down.get(event.pointerId);
+    const drag = this.#drag;
     if (before === undefined) return hover(ground, at);
     this.#down.set(event.pointerId, at);
     const [, other] = [...this.#down].find(([id]) => id !== event.pointerId) ?? [];
@@ -82,7 +84,8 @@ export class LargeGestures {
   }
 
   onUp({ interaction, view }: GestureContext, event: Pointer): void {
-    const [drag, at] = [this.#drag, pointOf(event)];
+    const drag = this.#drag;
+    const at = pointOf(event);
     this.#down.delete(event.pointerId);
     this.#drag = null;
     if (drag === null || this.#isPanning) return;

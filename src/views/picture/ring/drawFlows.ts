@@ -138,7 +138,9 @@ function drawMovingDots(scene: Scene, flows: readonly Flow[]): void {
 function readFlow(scene: Scene, index: number): Flow | null {
   const { flows } = scene.frame;
   const read = (field: number) => flows[index * FlowField.size + field] ?? 0;
-  const [from, to, kind] = [read(FlowField.from), read(FlowField.to), read(FlowField.kind)];
+  const from = read(FlowField.from);
+  const to = read(FlowField.to);
+  const kind = read(FlowField.kind);
   const ends = { from, to };
   const isBeat = isHeartbeat(scene, ends, kind);
   const isReport = isBeat && carriesFailureReport(scene, ends);

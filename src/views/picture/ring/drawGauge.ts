@@ -68,7 +68,8 @@ function drawCross(
   { x, y, reach, width }: GaugeGeometry,
   angle: number,
 ): void {
-  const [atX, atY] = [x + reach * Math.cos(angle), y + reach * Math.sin(angle)];
+  const atX = x + reach * Math.cos(angle);
+  const atY = y + reach * Math.sin(angle);
   const half = Math.max(2.5, width * 0.5);
   c.beginPath();
   cross(c, atX, atY, half);
@@ -82,8 +83,10 @@ function drawNotch(
   { x, y, reach, width }: GaugeGeometry,
   angle: number,
 ): void {
-  const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
-  const [inner, outer] = [reach - width * 0.9, reach + width * 1.4];
+  const cos = Math.cos(angle);
+  const sin = Math.sin(angle);
+  const inner = reach - width * 0.9;
+  const outer = reach + width * 1.4;
   c.strokeStyle = palette.colour.ink;
   c.lineWidth = Math.max(2, width * 0.25);
   c.beginPath();

@@ -21,7 +21,8 @@ export function drawNextPacket(scene: Scene): void {
   if (route === null) return;
   const { context: c, palette } = scene;
   const read = (field: number) => scene.frame.packets[at + field] ?? 0;
-  const [kind, progress] = [read(PacketField.kind), read(PacketField.progress)];
+  const kind = read(PacketField.kind);
+  const progress = read(PacketField.progress);
   const isFailureReport = read(PacketField.flagged) === 1;
   const colour = colourOfKind(palette, kind, isFailureReport);
   const point = { x: 0, y: 0 };

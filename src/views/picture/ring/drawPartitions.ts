@@ -107,10 +107,8 @@ function drawHandle(scene: Scene, { line, fault }: DrawnPartition): void {
       : x + HANDLE_RADIUS + 4;
   c.fillStyle = palette.colour.backdrop;
   c.fillRect(left, y - size / 2 - 2, width + 8, size + 4);
-  const [from, to] = [
-    Math.min(left, x - HANDLE_RADIUS),
-    Math.max(left + width + 8, x + HANDLE_RADIUS),
-  ];
+  const from = Math.min(left, x - HANDLE_RADIUS);
+  const to = Math.max(left + width + 8, x + HANDLE_RADIUS);
   scene.written.push({ x: (from + to) / 2, y, halfX: (to - from) / 2, halfY: HANDLE_RADIUS });
   c.fillStyle = palette.colour.ink;
   c.fillText(text, left + 4, y + 0.5);

@@ -25,11 +25,14 @@ const NOTCH_WIDTH_MIN = 600;
 export function drawUnansweredPings(scene: Scene): void {
   const { context: c, palette, layout } = scene;
   for (const view of watchOf(scene)?.gaugeViews ?? []) {
-    const [from, to] = [positionOf(layout, view.node), positionOf(layout, view.master)];
+    const from = positionOf(layout, view.node);
+    const to = positionOf(layout, view.master);
     if (!from || !to || (!view.isSdown && sentinelCountdown(scene.frame, view) === null)) continue;
     const length = Math.hypot(to.x - from.x, to.y - from.y);
-    const [ux, uy] = [(to.x - from.x) / length, (to.y - from.y) / length];
-    const [start, stop] = [outside(from), length - outside(to)];
+    const ux = (to.x - from.x) / length;
+    const uy = (to.y - from.y) / length;
+    const start = outside(from);
+    const stop = length - outside(to);
     c.beginPath();
     c.moveTo(from.x + ux * start, from.y + uy * start);
     c.lineTo(from.x + ux * stop, from.y + uy * stop);
@@ -113,7 +116,8 @@ function drawNotchWord(
   c.font = `600 ${layout.labelPx + 1}px ${palette.sans}`;
   c.textAlign = isLeft ? 'right' : 'left';
   c.textBaseline = 'middle';
-  const [atX, atY] = [x + out * Math.cos(angle), y + out * Math.sin(angle)];
+  const atX = x + out * Math.cos(angle);
+  const atY = y + out * Math.sin(angle);
   const measured = c.measureText(text).width;
   if (isLeft ? atX < measured : atX + measured > layout.width) return;
   c.fillStyle = palette.colour.backdrop;

@@ -50,7 +50,8 @@ function saysOf(scene: Scene, node: number, missed: readonly number[]): Label | 
     missed.filter(
       (one) => (beliefAt(frame.beliefs, nodeCount, node, one) & BELIEF_MASK) === belief,
     );
-  const [failed, suspects] = [held(Belief.fail), held(Belief.pfail)];
+  const failed = held(Belief.fail);
+  const suspects = held(Belief.pfail);
   // A lagging replica keeps its lag as its label, because its arc already shows the countdown.
   const lag = describeLag(words.translate, scene.lagUsOf(node), scene.lagOf(node));
   const wait = lag === null ? clusterCountdown(scene.frame, node) : null;

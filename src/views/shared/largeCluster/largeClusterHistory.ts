@@ -30,7 +30,8 @@ export function emptyHistory(): LargeClusterHistory | null {
   if (setup === null || summary === null || cluster === null) return null;
   if (traceStore.getState().list.droppedBefore === 0)
     return new LargeClusterHistory(setup, cluster);
-  const [fields, replaced] = [frames.latest?.nodes, clusterStatusNow()?.replaced];
+  const fields = frames.latest?.nodes;
+  const replaced = clusterStatusNow()?.replaced;
   if (fields === undefined || replaced === undefined) return null;
   const resumed = new LargeClusterHistory(setup, cluster);
   resumed.resume({ atUs: runClock().nowUs, fields, cuts: summary.faults, replaced });

@@ -42,7 +42,8 @@ export function useLargeCluster(): LargeCluster | null {
  */
 export function clusterStatusNow(): ClusterStatus | null {
   const { summary } = runStore.getState();
-  const [cluster, fields] = [largeClusterNow(), frames.latest?.nodes];
+  const cluster = largeClusterNow();
+  const fields = frames.latest?.nodes;
   if (cluster === null || summary === null || fields === undefined) return null;
   if (fields.length < cluster.cards.length * NodeField.size) return null;
   // An election can time out without any event, so refresh every second while a failover is in

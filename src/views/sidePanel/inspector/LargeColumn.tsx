@@ -24,7 +24,8 @@ import { useInspect } from './useInspect.ts';
  */
 export function LargeColumn() {
   const t = useT();
-  const [cluster, status] = [useLargeCluster(), useClusterStatus()];
+  const cluster = useLargeCluster();
+  const status = useClusterStatus();
   if (cluster === null || status === null || !cluster.isCluster)
     return <EmptyState>{t('inspector.empty')}</EmptyState>;
   const asked = status.marks.findIndex((mark) => RUNNING.includes(mark));

@@ -21,7 +21,8 @@ export function SentinelQuestions({ view, isGone }: SentinelQuestionsProps) {
   const nowUs = useRun((run) => run.summary?.nowUs) ?? 0;
   const nameOf = useNameOf();
   const { node, quorum, known, votesNeeded } = view;
-  const [agreed, voted] = [quorumGauge(view, isGone), majorityGauge(view, isGone)];
+  const agreed = quorumGauge(view, isGone);
+  const voted = majorityGauge(view, isGone);
   const own = { ...ownOpinion(t, view, nowUs), ...ownVote(t, view, nameOf) };
   const rows = [
     { node, ...own },

@@ -34,7 +34,8 @@ export function sharesBySite(
   for (const { master, availability, slots } of shards.toSorted(
     (a, b) => placeOf(a) - placeOf(b),
   )) {
-    const [last, home] = [runs.at(-1), homeSiteOf[master] ?? 0];
+    const last = runs.at(-1);
+    const home = homeSiteOf[master] ?? 0;
     if (last?.homeSite === home && last.availability === availability) last.slots += slots;
     else runs.push({ homeSite: home, availability, slots });
   }
@@ -56,7 +57,8 @@ export function drawShares(
   for (const { homeSite, availability, slots } of runs) {
     c.fillStyle = statusFill(surface, cluster.sites[homeSite]?.mark, availability);
     for (const end = from + slots; from < end;) {
-      const [line, column] = [Math.floor(from / perLine), from % perLine];
+      const line = Math.floor(from / perLine);
+      const column = from % perLine;
       const count = Math.min(end - from, perLine - column);
       const widthPx = Math.max(1, xOf(column + count) - xOf(column));
       c.fillRect(xOf(column), yOf(line), widthPx, yOf(line + 1) - yOf(line));

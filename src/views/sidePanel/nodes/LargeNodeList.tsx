@@ -20,7 +20,8 @@ import list from './NodeList.module.css';
 /** The node list of a large run: a search field, and a few rows of each kind of abnormal node. */
 export function LargeNodeList() {
   const t = useT();
-  const [cluster, status] = [useLargeCluster(), useClusterStatus()];
+  const cluster = useLargeCluster();
+  const status = useClusterStatus();
   const [text, setText] = useState('');
   if (cluster === null || status === null) return null;
   const sentinels = cluster.cards.filter(isSentinel).map(({ index }) => index);

@@ -10,16 +10,15 @@ import { SiteTable } from '../../shared/largeCluster/SiteTable.tsx';
  */
 export function LargeOutcomes({ services }: { readonly services: readonly ShardService[] }) {
   const t = useT();
-  const [cluster, status] = [useLargeCluster(), useClusterStatus()];
+  const cluster = useLargeCluster();
+  const status = useClusterStatus();
   if (cluster === null || status === null) return null;
   const masters = status.shards.map(({ master }) => master);
   const withOutcome = (service: ShardService): readonly number[] =>
     masters.filter((node) => services[cluster.cards[node]?.shard ?? -1] === service);
-  const [served, failed, starting] = [
-    withOutcome('served'),
-    withOutcome('failing'),
-    withOutcome('starting'),
-  ];
+  const served = withOutcome('served');
+  const failed = withOutcome('failing');
+  const starting = withOutcome('starting');
   return (
     <div>
       <SiteTable

@@ -57,7 +57,8 @@ function describeAccepted(
   nameOf: NameOf,
   t: T,
 ): readonly string[] {
-  const [from, to] = [formatClock(firstMs * 1_000), formatClock(lastMs * 1_000)];
+  const from = formatClock(firstMs * 1_000);
+  const to = formatClock(lastMs * 1_000);
   const about = { node: nameOf(node), count: writes, from, to };
   const accepted =
     from === to ? t('clients.acceptedAt', about) : t('clients.acceptedDuring', about);

@@ -127,7 +127,8 @@ function useScrollTo(
   scale: number,
 ): void {
   const { start = [0, 0], end = start } = arrow ?? {};
-  const [x, y] = [scale * Math.min(start[0], end[0]), scale * Math.min(start[1], end[1])];
+  const x = scale * Math.min(start[0], end[0]);
+  const y = scale * Math.min(start[1], end[1]);
   useLayoutEffect(() => {
     if (box.current === null || heightPx === 0) return;
     const { scrollLeft, scrollTop, clientWidth } = box.current;

@@ -14,7 +14,8 @@ export function Lifelines({ sequence: { capture, lanes, notes }, layout: { time,
   return (
     <g aria-hidden>
       {time.folds.map(({ fromPx, toPx }) => {
-        const [[x, y], [right, bottom]] = [point(fromPx, -0.5), point(toPx, lanes.length - 0.5)];
+        const [x, y] = point(fromPx, -0.5);
+        const [right, bottom] = point(toPx, lanes.length - 0.5);
         return (
           <rect
             key={fromPx}

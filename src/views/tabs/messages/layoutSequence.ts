@@ -108,8 +108,10 @@ export function arrowNear({ arrows }: SequenceLayout, [x, y]: Point): PlacedArro
   let nearest: PlacedArrow | undefined;
   let nearestPx = REACH_PX;
   for (const arrow of arrows) {
-    const [[x0, y0], [x1, y1]] = [arrow.start, arrow.end];
-    const [dx, dy] = [x1 - x0, y1 - y0];
+    const [x0, y0] = arrow.start;
+    const [x1, y1] = arrow.end;
+    const dx = x1 - x0;
+    const dy = y1 - y0;
     const share = Math.min(1, Math.max(0, ((x - x0) * dx + (y - y0) * dy) / (dx * dx + dy * dy)));
     const distancePx = Math.hypot(x0 + share * dx - x, y0 + share * dy - y);
     if (distancePx < nearestPx) [nearest, nearestPx] = [arrow, distancePx];

@@ -100,7 +100,8 @@ function arrowLabels(
 ): readonly Candidate[] {
   const labelledPx = new Map<string, number>();
   return arrows.flatMap(({ message, label, fromLane, toLane, start: [x0, y0], end: [x1, y1] }) => {
-    const [key, atPx] = [`${fromLane}/${label}`, time.at(message.sentUs)];
+    const key = `${fromLane}/${label}`;
+    const atPx = time.at(message.sentUs);
     if (atPx - (labelledPx.get(key) ?? -Infinity) < BROADCAST_PX) return [];
     labelledPx.set(key, atPx);
     // A label goes halfway between two lifelines, on the arrow or else beside it.
@@ -109,7 +110,8 @@ function arrowLabels(
     const asidePx = isVertical ? LINE_PX : (textEm(label) * SMALL_TEXT_PX) / 2;
     const spots = [0, asidePx, -asidePx].flatMap((offsetPx) =>
       shares.map((share): Point => {
-        const [x, y] = [x0 + share * (x1 - x0), y0 + share * (y1 - y0)];
+        const x = x0 + share * (x1 - x0);
+        const y = y0 + share * (y1 - y0);
         return isVertical ? [x, y + offsetPx] : [x + offsetPx, y];
       }),
     );

@@ -46,7 +46,8 @@ export function useCapture(query: CaptureQuery, periodKey: string, heldId?: stri
     if (wanted === null) return undefined;
     let isWanted = true;
     const load = async (): Promise<void> => {
-      const [asked, startMs] = [latest.current, performance.now()];
+      const asked = latest.current;
+      const startMs = performance.now();
       const answer = await askHost('messages.capture', asked);
       const endMs = performance.now();
       const nextMs = endMs + Math.max(PAUSE_MS_MIN, PAUSE_FACTOR * (endMs - startMs));

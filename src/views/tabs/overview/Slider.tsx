@@ -29,7 +29,8 @@ export function Slider({ name, help, stops, value, format, apply }: SliderProps)
   });
   useEffect(() => {
     // React's onChange fires at every step of a drag. The native event fires only at its end.
-    const [element, listener] = [input.current, (): void => void onRelease()];
+    const element = input.current;
+    const listener = (): void => void onRelease();
     element?.addEventListener('change', listener);
     return () => element?.removeEventListener('change', listener);
   }, []);

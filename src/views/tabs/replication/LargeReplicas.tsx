@@ -27,7 +27,8 @@ const AGAIN_US = 250_000;
  */
 export function LargeReplicas() {
   const t = useT();
-  const [cluster, status] = [useLargeCluster(), useClusterStatus()];
+  const cluster = useLargeCluster();
+  const status = useClusterStatus();
   useRun(({ transport }) => Math.floor(transport.nowUs / AGAIN_US));
   const fields = frames.latest?.nodes;
   if (cluster === null || status === null || fields === undefined) return null;

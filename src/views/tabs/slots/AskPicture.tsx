@@ -69,7 +69,8 @@ function Node({ card, disc: { x, y } }: { readonly card: NodeSummary; readonly d
 /** Returns an SVG path from the edge of one circle to the edge of another, bent to the right. */
 function wayBetween(from: Disc, end: Disc): { readonly path: string; readonly middle: Disc } {
   const length = Math.hypot(end.x - from.x, end.y - from.y);
-  const [ux, uy] = [(end.x - from.x) / length, (end.y - from.y) / length];
+  const ux = (end.x - from.x) / length;
+  const uy = (end.y - from.y) / length;
   const place = (along: number, aside: number): Disc => ({
     x: Math.round(from.x + ux * along - uy * aside),
     y: Math.round(from.y + uy * along + ux * aside),

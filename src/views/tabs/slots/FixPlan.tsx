@@ -98,7 +98,8 @@ function Meanwhile({ open: { sides } }: { readonly open: OpenSlot }) {
   const t = useT();
   const nodes = useRun((run) => run.summary?.nodes);
   const source = sides.find(({ state }) => state === 'migrating');
-  const [at, to] = [nodes?.[source?.node ?? -1]?.name, nodes?.[source?.other ?? -1]?.name];
+  const at = nodes?.[source?.node ?? -1]?.name;
+  const to = nodes?.[source?.other ?? -1]?.name;
   if (at === undefined || to === undefined)
     return <p className={styles.note}>{t('slots.onlyImporting')}</p>;
   return (

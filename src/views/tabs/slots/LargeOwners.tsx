@@ -13,7 +13,8 @@ import { SlotLegend } from '../../shared/largeCluster/SlotLegend.tsx';
  */
 export function LargeOwners() {
   const t = useT();
-  const [cluster, status] = [useLargeCluster(), useClusterStatus()];
+  const cluster = useLargeCluster();
+  const status = useClusterStatus();
   if (cluster === null || status === null) return null;
   const { shards } = status;
   const { typical, uneven } = unevenShards(shards);

@@ -14,7 +14,8 @@ export function WayOfAsk({ open }: { readonly open: OpenSlot }) {
   const t = useT();
   const nodes = useRun((run) => run.summary?.nodes);
   const move = moveOf(open);
-  const [at, to] = [nodes?.[move?.source ?? -1], nodes?.[move?.target ?? -1]];
+  const at = nodes?.[move?.source ?? -1];
+  const to = nodes?.[move?.target ?? -1];
   if (at === undefined || to === undefined) return null;
   const target = open.sides.find(({ node }) => node === move?.target);
   const key = bidiIsolate(target?.keys[0] ?? t('slots.someKey'));

@@ -71,7 +71,8 @@ function outline(
 }
 
 function drawHandles({ context: c, palette }: Surface, { cellPx }: MapBox, span: SlotSpan): void {
-  const [start, end] = [slotCell(span.from), slotCell(span.to)];
+  const start = slotCell(span.from);
+  const end = slotCell(span.to);
   for (const [column, row] of [
     [start.column, start.row],
     [end.column + 1, end.row + 1],
@@ -91,7 +92,8 @@ function drawLabel({ context: c, palette }: Surface, { cellPx }: MapBox, marks: 
   const spans = [...marks.chosen, ...marks.planned, ...marks.toGo];
   const largest = spans.toSorted((a, b) => countSlots([b]) - countSlots([a]))[0];
   if (marks.label === '' || largest === undefined) return;
-  const [first, last] = [slotCell(largest.from).row, slotCell(largest.to).row + 1];
+  const first = slotCell(largest.from).row;
+  const last = slotCell(largest.to).row + 1;
   c.font = `600 ${SMALL_TEXT_PX}px ${palette.sans}`;
   const widthPx = c.measureText(marks.label).width + 12;
   const middle = ((first + last) / 2) * cellPx;

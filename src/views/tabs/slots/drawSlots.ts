@@ -173,7 +173,8 @@ export function fillRun(c: CanvasRenderingContext2D, run: SlotSpan, cellPx: numb
   const ratio = c.getTransform().a;
   const edge = (cells: number): number => Math.round(cells * cellPx * ratio) / ratio;
   for (const { column, row, columns, rows } of runRects(run)) {
-    const [x, y] = [edge(column), edge(row)];
+    const x = edge(column);
+    const y = edge(row);
     c.fillRect(x, y, edge(column + columns) - x, edge(row + rows) - y);
   }
 }

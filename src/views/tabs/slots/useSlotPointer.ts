@@ -86,7 +86,8 @@ function endNear(
 ): number | null {
   for (const { from, to } of slotChoiceStore.getState().spans) {
     if (to - from < GRID_SIDE) continue;
-    const [start, end] = [slotCell(from), slotCell(to)];
+    const start = slotCell(from);
+    const end = slotCell(to);
     const isNear = (column: number, row: number): boolean =>
       Math.hypot(column * cellPx - x, row * cellPx - y) <= REACH_PX[by];
     if (isNear(start.column, start.row)) return from;

@@ -47,7 +47,8 @@ export function PhaseLane({ title, phases, readRange, selected }: PhaseLaneProps
   });
   const labels = JSON.parse(placed) as readonly PhaseLabel[];
   const textOf = (at: number, isBeside: boolean) => {
-    const [label, words] = [labels[at], drawn[at]?.words];
+    const label = labels[at];
+    const words = drawn[at]?.words;
     if (!label || !words || label.detail === Detail.none || label.isBeside !== isBeside)
       return null;
     const [bold, plain] = phaseText(words, label.detail);

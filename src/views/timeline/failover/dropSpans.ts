@@ -36,7 +36,8 @@ export function withStalls(facts: LaneFacts, spans: readonly LaneSpan[]): readon
     const labels = [t('failover.stalled', { shard }), t('failover.stalledShort', { shard })];
     return all.flatMap((span): readonly LaneSpan[] => {
       if (span.look !== 'served' || !isIn(span, stall)) return [span];
-      const [fromUs, toUs] = [Math.max(span.fromUs, stall.fromUs), Math.min(span.toUs, stall.toUs)];
+      const fromUs = Math.max(span.fromUs, stall.fromUs);
+      const toUs = Math.min(span.toUs, stall.toUs);
       return [
         { ...span, toUs: fromUs },
         { ...span, fromUs, toUs, labels: [...labels, ...span.labels] },

@@ -176,6 +176,7 @@ function describeCut({ t, summary: { nodes } }: LaneFacts, cut: TraceEvent): rea
 
 /** Joins names as in `A, B and C`. */
 export function joinNames(t: T, names: readonly string[]): string {
-  const [first, last] = [formatList(t, names.slice(0, -1)), names.at(-1) ?? ''];
+  const first = formatList(t, names.slice(0, -1));
+  const last = names.at(-1) ?? '';
   return first === '' ? last : t('failover.and', { first, last });
 }

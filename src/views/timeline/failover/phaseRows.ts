@@ -59,7 +59,8 @@ export function phaseTracks(
 ): readonly PhaseRow[] {
   const own = rows.slice(0, episode.phases.length);
   const at = own.findIndex(({ name }) => name === 'delay');
-  const [delay, vote] = [own[at], own[at + 1]];
+  const delay = own[at];
+  const vote = own[at + 1];
   if (delay === undefined || vote === undefined) return own;
   const hasBoth = delay.startUs >= 0 && vote.startUs >= 0;
   const election = {

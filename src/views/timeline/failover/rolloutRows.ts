@@ -86,7 +86,8 @@ export function rolloutWriteRows(
   const linked = (row: LaneRow, shard: number): LaneRow => ({
     ...row,
     spans: row.spans.map((span, at) => {
-      const [earlier, before] = [row.spans[at - 2], row.spans[at - 1]];
+      const earlier = row.spans[at - 2];
+      const before = row.spans[at - 1];
       const isContinued = earlier?.look === 'served' && earlier.toUs - earlier.fromUs < GAP_US;
       if (span.look === 'served' && before?.look === 'failing' && !isContinued)
         return afterOutage(facts, span, before);

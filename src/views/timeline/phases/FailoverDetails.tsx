@@ -45,7 +45,8 @@ interface DetailsProps {
  * simultaneous failovers comes first, unless the user has selected the failover's shard or a bar.
  */
 export function FailoverDetails({ episode, selected }: DetailsProps) {
-  const [isLarge, isCluster] = [useIsLargeCluster(), useRun(isClusterRun)];
+  const isLarge = useIsLargeCluster();
+  const isCluster = useRun(isClusterRun);
   const node = useSelection((selection) => selection.node ?? -1);
   const isOwn = useRun(({ summary }) =>
     summary?.shards[summary.nodes[node]?.shard ?? -1]?.nodes.includes(episode?.master ?? -1),

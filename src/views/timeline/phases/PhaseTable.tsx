@@ -40,7 +40,8 @@ export function PhaseTable({ episode, selected }: PhaseTableProps) {
       .join(),
   );
   const rows = phaseRows(t, episode, latestUs(), nameOf);
-  const [originUs, { source, outage }] = [originOf(episode), episode];
+  const originUs = originOf(episode);
+  const { source, outage } = episode;
   const failover = source.kind === 'automatic' ? source.failover : null;
   const isRunning = episode.phases.some(({ state }) => state === 'running');
   const whole = { startUs: originUs, endUs: episode.endUs };

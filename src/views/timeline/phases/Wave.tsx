@@ -20,7 +20,8 @@ const PERIOD_MS = 200;
  * slowest times, and which masters have not been replaced.
  */
 export function Wave() {
-  const [wave, status] = [useWave(), useClusterStatus()];
+  const wave = useWave();
+  const status = useClusterStatus();
   const t = useT();
   const nameOf = useNameOf();
   const timeoutMs = useRun(
@@ -76,7 +77,8 @@ export function Wave() {
 function useWave(): WaveStats | null {
   const [wave, setWave] = useState<WaveStats | null>(null);
   useEffect(() => {
-    let [lastMs, shown] = [-Infinity, ''];
+    let lastMs = -Infinity;
+    let shown = '';
     return onTick((timeMs) => {
       const history = largeClusterHistory();
       if (timeMs - lastMs < PERIOD_MS) return;

@@ -9,7 +9,8 @@ import { observedUs, type Side } from './readSide.ts';
 
 export function describeOutcome(t: T, sides: Both<Side>): string {
   const [{ outcome: from, promotions: before }, { outcome: to, promotions }] = sides;
-  const [lost, atRisk] = [to.lost - from.lost, to.atRisk - from.atRisk];
+  const lost = to.lost - from.lost;
+  const atRisk = to.atRisk - from.atRisk;
   const rule = describeElectionRule(t, sides);
   const clauses = [
     promotions !== before && t('compare.failovers', { count: promotions, before }),

@@ -87,7 +87,8 @@ export function describeOwnFaults(t: T, pair: RunPair, side: SideIndex): string 
 export function describeRejections(t: T, sides: Both<Side>, side: SideIndex): string | null {
   const { rejections } = sides[side];
   if (rejections.length === 0) return null;
-  const [lines, passwords] = [inputLines(sides, side), passwordsOf(sides)];
+  const lines = inputLines(sides, side);
+  const passwords = passwordsOf(sides);
   const reasons = rejections.map(
     ({ input, text }) => `${lines[input]}: ${redact(text, passwords)}`,
   );
@@ -101,7 +102,8 @@ export function describeNoQuestion(t: T, pair: RunPair): string {
     if (run.inputs.length === 0) return t('compare.noQuestion_noFault', { number });
     const action = run.inputs[faultTexts(run).indexOf(null)];
     if (action === undefined) continue;
-    const [name, at] = [nameInput(action.input), formatClock(action.atUs)];
+    const name = nameInput(action.input);
+    const at = formatClock(action.atUs);
     return t('compare.noQuestion_action', { number, name, at });
   }
   const differences = pairDifferences(pair).filter(({ name }) => name !== 'seed');
@@ -120,11 +122,9 @@ export function describePairError(error: RequestError, pair: RunPair): string {
 }
 
 function inputLines(pair: RunPair, side: SideIndex): readonly string[] {
-  const [texts, originUs, passwords] = [
-    faultTexts(pair[side]),
-    originsOf(pair)[side],
-    passwordsOf(pair),
-  ];
+  const texts = faultTexts(pair[side]);
+  const originUs = originsOf(pair)[side];
+  const passwords = passwordsOf(pair);
   return pair[side].inputs.map(({ atUs, input }, at) => {
     const text = shorten(redact(redact(texts[at] ?? nameInput(input)), passwords), LINE_CHARS);
     return atUs === originUs ? text : `${text} (${formatDelta(atUs - originUs)})`;

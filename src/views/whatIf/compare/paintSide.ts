@@ -40,7 +40,8 @@ export function paintSide(
   { host, setup }: Side,
   t: T,
 ): () => void {
-  const [lag, lagTimes] = [new HeldLag(), new HeldLag(NodeField.lagUs)];
+  const lag = new HeldLag();
+  const lagTimes = new HeldLag(NodeField.lagUs);
   const fixed = {
     ...NO_INTERACTION,
     layout,
@@ -52,11 +53,9 @@ export function paintSide(
   };
   let drawn: readonly unknown[] = [];
   return onTick((timeMs) => {
-    const [frame, summary, later] = [
-      host.frames.latest,
-      host.moment.getState()?.summary,
-      laterMarks.now(),
-    ];
+    const frame = host.frames.latest;
+    const summary = host.moment.getState()?.summary;
+    const later = laterMarks.now();
     const { isPlaying, speed } = compareStore.getState();
     const content = [frame, summary, later, isPlaying, palette()];
     if (!frame || !summary || content.every((one, at) => one === drawn[at])) return;

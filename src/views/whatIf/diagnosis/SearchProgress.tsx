@@ -22,7 +22,8 @@ export function SearchProgress({ diagnosis }: { readonly diagnosis: Diagnosis })
       nameOf,
       t,
     );
-  const [down, paused] = [namesIn(ENDED), namesIn([ProcessState.paused])];
+  const down = namesIn(ENDED);
+  const paused = namesIn([ProcessState.paused]);
   return (
     <>
       <TriedTitle>{t('diagnosis.known')}</TriedTitle>

@@ -46,7 +46,8 @@ const ROW_PX = 40;
  */
 export function MetricChart({ many, inCase, figure, caption }: ChartProps) {
   const t = useT();
-  const [chart, axis] = [useRef<HTMLElement>(null), useRef<HTMLDivElement>(null)];
+  const chart = useRef<HTMLElement>(null);
+  const axis = useRef<HTMLDivElement>(null);
   const { width } = useSize(axis);
   const [chosen, setPicked] = useState<Picked | null>(null);
   const picked = chosen?.many === many ? chosen : null;

@@ -72,7 +72,8 @@ const COUNTED_ROWS_MAX = 8;
 function Counted({ failures }: { readonly failures: readonly DomainFailure[] }) {
   const t = useT();
   const fatal = failures.filter(({ unserved }) => unserved > 0);
-  const [more, others] = [fatal.length - COUNTED_ROWS_MAX, failures.length - fatal.length];
+  const more = fatal.length - COUNTED_ROWS_MAX;
+  const others = failures.length - fatal.length;
   return (
     <>
       <TriedTitle>{t('safety.byCount')}</TriedTitle>

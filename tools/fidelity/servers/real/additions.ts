@@ -23,7 +23,8 @@ async function recordSpread(bed: Testbed, nodeTimeoutMs: number): Promise<Record
   const affected = new PacedWriter(bed, { targets: OWN_SLOTS });
   const other = new PacedWriter(bed, { targets: OTHER_SLOTS });
   await sleep(200);
-  const [{ ip, port }, replica] = [bed.node(MASTER), bed.node(LAGGING).ip];
+  const { ip, port } = bed.node(MASTER);
+  const replica = bed.node(LAGGING).ip;
   await bed.drop([`-s ${ip} -d ${replica} -p tcp --sport ${port}`]);
   await sleep(800);
   const faultMs = bed.signal(MASTER, 'SIGKILL');
@@ -47,8 +48,10 @@ function loggedStages(bed: Testbed, faultMs: number): Phases {
   const suspected = new RegExp(`NODE ${bed.node(MASTER).id} possibly failing`);
   const granted = new RegExp(`auth granted to ${winner[0]?.id}`);
   const delayed = /Start of election delayed for (\d+)/;
-  const [failed, scheduled] = [at(0, FAILED), at(0, delayed, winner)];
-  const [started, promoted] = [at(0, STARTED, winner), at(0, WON)];
+  const failed = at(0, FAILED);
+  const scheduled = at(0, delayed, winner);
+  const started = at(0, STARTED, winner);
+  const promoted = at(0, WON);
   const delay = delayed.exec(winner[0]?.process.output ?? '')?.[1];
   return {
     pfail_first: at(0, suspected),
@@ -87,7 +90,8 @@ async function recordWipe(bed: Testbed, restartDelay: number): Promise<RecordedR
   await master.process.start();
   const emptied = (node: number): Promise<number | null> =>
     bed.awaitLogged(/Finished with success/, faultMs, { nodes: [bed.node(node)] });
-  const [first, second] = [await emptied(1), await emptied(2)];
+  const first = await emptied(1);
+  const second = await emptied(2);
   const phases = {
     replica1_empty_after_kill: first,
     replica2_empty_after_kill: second,

@@ -73,7 +73,8 @@ export class PacedWriter {
 
   constructor(bed: Testbed, writing: Writing) {
     const { targets, periodMs = 5, valueBytes = 16, keys = Infinity, isBound = false } = writing;
-    const [router, value] = [new Router(bed), 'x'.repeat(valueBytes)];
+    const router = new Router(bed);
+    const value = 'x'.repeat(valueBytes);
     const owners = targets.map(([node]) => bed.node(node).port);
     let dueMs = performance.now();
     this.stop = repeat(bed, async () => {

@@ -8,7 +8,8 @@ import { PacedWriter } from './clients.ts';
 import type { Config, Testbed } from './Testbed.ts';
 
 /** The first master and its replica in a cluster of three masters. */
-const [MASTER, REPLICA] = [0, 3];
+const MASTER = 0;
+const REPLICA = 3;
 export const OWN_SLOTS = [[MASTER, HASH_TAGS[0]]] as const;
 export const OTHER_SLOTS = [
   [1, HASH_TAGS[1]],
@@ -19,7 +20,8 @@ export const WON = /Failover election won/;
 export const STARTED = /Starting a failover election/;
 export const FAILED = /as failing \(quorum reached\)/;
 /** The time for which a client writes before the fault, and after the promotion. */
-const [LEAD_MS, AFTERWARDS_MS] = [1_000, 500];
+const LEAD_MS = 1_000;
+const AFTERWARDS_MS = 500;
 
 export async function recordFailover(
   bed: Testbed,

@@ -36,7 +36,8 @@ async function fill(bed: Testbed, slot: number, count: number): Promise<string[]
 
 /** Draws 50 % GET, 30 % SET, and 10 % each MGET and MSET of two keys, as the engine's clients do. */
 function drawCommand(slot: number): [string, ...string[]] {
-  const [draw, first] = [randomInt(10), randomInt(KEYS_PER_SLOT)];
+  const draw = randomInt(10);
+  const first = randomInt(KEYS_PER_SLOT);
   const key = keyOfSlot(slot, first);
   const other = keyOfSlot(slot, (first + randomInt(1, KEYS_PER_SLOT)) % KEYS_PER_SLOT);
   if (draw < 8) return draw < 5 ? ['GET', key] : ['SET', key, VALUE];
@@ -45,15 +46,18 @@ function drawCommand(slot: number): [string, ...string[]] {
 
 export async function recordLoadedReshard(bed: Testbed, kind: MigrationKind): Promise<Phases> {
   await bed.warmCluster();
-  const [source, target] = [bed.node(SOURCE), bed.node(TARGET)];
+  const source = bed.node(SOURCE);
+  const target = bed.node(TARGET);
   for (let slot = 0; slot < SLOTS; slot++) await fill(bed, slot, KEYS_PER_SLOT);
   const routers = Array.from({ length: 4 }, () => new Router(bed));
   let slowestMs = 0;
   for (const router of routers) {
     const owners = new Map<number, number>();
     repeat(bed, async () => {
-      const [slot, fromMs] = [randomInt(SLOTS), performance.now()];
-      const [command, owner] = [drawCommand(slot), owners.get(slot) ?? source.port];
+      const slot = randomInt(SLOTS);
+      const fromMs = performance.now();
+      const command = drawCommand(slot);
+      const owner = owners.get(slot) ?? source.port;
       while (errorCode(await router.send(owner, ...command)) === 'TRYAGAIN') await sleep(1);
       owners.set(slot, router.port);
       slowestMs = Math.max(slowestMs, performance.now() - fromMs);
@@ -73,7 +77,8 @@ export async function recordLoadedReshard(bed: Testbed, kind: MigrationKind): Pr
   await sleep(500);
   const count = (code: string): number =>
     routers.reduce((sum, { errors }) => sum + (errors[code] ?? 0), 0);
-  const [ASK, TRYAGAIN] = [count('ASK'), count('TRYAGAIN')];
+  const ASK = count('ASK');
+  const TRYAGAIN = count('TRYAGAIN');
   const isWithoutAsk = Number(ASK + TRYAGAIN === 0);
   return { duration, ASK, TRYAGAIN, lat_max: Math.ceil(slowestMs), is_without_ask: isWithoutAsk };
 }
@@ -84,7 +89,8 @@ export async function recordMigrationCrash(
   victim: 'source' | 'target',
 ): Promise<Phases> {
   await bed.warmCluster({ nodeTimeoutMs: 1_000, config: kind === 'atomic' ? SLOW_SNAPSHOT : {} });
-  const [source, target] = [bed.node(SOURCE), bed.node(TARGET)];
+  const source = bed.node(SOURCE);
+  const target = bed.node(TARGET);
   const keys = await fill(bed, SLOT, KEYS);
   await sleep(500);
   const commands =

@@ -14,7 +14,8 @@ import {
 import { PacedWriter } from './clients.ts';
 import { sleepUpTo, type Config, type Testbed, type TestbedNode } from './Testbed.ts';
 
-const [MASTER, REPLICA] = [0, 1];
+const MASTER = 0;
+const REPLICA = 1;
 const TO_MASTER = { targets: [[MASTER, 'key:']], isBound: true } as const;
 const POLL_MS = 20;
 

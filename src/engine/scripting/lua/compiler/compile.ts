@@ -108,7 +108,8 @@ function compileStatement(out: Emitter, s: Exclude<Statement, { kind: 'declare' 
 }
 
 function compileAssignment(out: Emitter, { places, values, line }: Assignment): void {
-  const [place, value] = [places[0] as AssignmentTarget, values[0] as Expression];
+  const place = places[0] as AssignmentTarget;
+  const value = values[0] as Expression;
   if (places.length === 1 && values.length === 1) {
     if (place.kind === 'local' && !place.variable.isCaptured && writesLast(value))
       return compileInto(out, registerOf(out, place.variable), value);
@@ -141,7 +142,8 @@ function prepareStore(
 ): (from: number) => Instruction {
   if (place.kind === 'global') return (from) => make.writeGlobal(place.name, from);
   if (place.kind === 'index') {
-    const [object, key] = [hold(out, place.object), hold(out, place.key)];
+    const object = hold(out, place.object);
+    const key = hold(out, place.key);
     return (from) => make.writeField(object, key, from, describe(place.object));
   }
   const { variable } = place;

@@ -183,7 +183,8 @@ function compileClosure(out: Emitter, to: number, body: FunctionBody): void {
  * it with that precision. Source: lobject.c, luaO_int2fb.
  */
 function roundedSize(size: number): number {
-  let [digits, shift] = [size, 0];
+  let digits = size;
+  let shift = 0;
   for (; digits >= 16; shift++) digits = (digits + 1) >> 1;
   return digits << shift;
 }

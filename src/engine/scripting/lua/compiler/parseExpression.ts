@@ -78,7 +78,9 @@ function numberIn(e: Expression): number | undefined {
 
 /** Folds arithmetic on two numeric constants. Source: lcode.c, constfolding. */
 function folded(operator: string, left: Expression, right: Expression): Expression | null {
-  const [event, a, b] = [EVENTS[operator], numberIn(left), numberIn(right)];
+  const event = EVENTS[operator];
+  const a = numberIn(left);
+  const b = numberIn(right);
   if (event === undefined || a === undefined || b === undefined) return null;
   const value = b === 0 && event === '__div' ? NaN : ARITHMETIC[event](a, b);
   return Number.isNaN(value) ? null : { kind: 'constant', value };

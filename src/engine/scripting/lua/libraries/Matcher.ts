@@ -238,7 +238,8 @@ export class Matcher {
   }
 
   private balanced(from: number, item: number): number {
-    const [opening, closing] = [this.pattern[item], this.pattern[item + 1]];
+    const opening = this.pattern[item];
+    const closing = this.pattern[item + 1];
     if (closing === undefined) throw libraryError(this.m, 'unbalanced pattern');
     if (this.text[from] !== opening) return -1;
     for (let at = from + 1, open = 1; at < this.text.length; at++) {

@@ -45,7 +45,8 @@ const byte = String.fromCharCode;
  * @param firstSize that size in bytes
  */
 function marked(firstMark: number, firstSize: number, value: number): string {
-  let [mark, size] = [firstMark, firstSize];
+  let mark = firstMark;
+  let size = firstSize;
   const fits = (): boolean => (value < 0 ? -value <= 2 ** (8 * size - 1) : value < 2 ** (8 * size));
   for (; !fits(); size *= 2) mark++;
   return byte(mark) + integerBytes(BigInt(value), size);

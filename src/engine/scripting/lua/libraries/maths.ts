@@ -38,7 +38,8 @@ function binary(compute: (x: number, y: number) => number): Native {
   return (args, m) => {
     // Read the second argument first. In Redis's compiled C code the last argument is evaluated
     // first, so its error is the one that is reported.
-    const [y, x] = [numberAt(m, args, 2), numberAt(m, args, 1)];
+    const y = numberAt(m, args, 2);
+    const x = numberAt(m, args, 1);
     spend(SERIES_STEPS);
     return [computed(compute(x, y), x, y)];
   };

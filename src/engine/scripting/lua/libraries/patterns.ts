@@ -16,7 +16,8 @@ export function resolvePosition(text: string, place: number): number {
 }
 
 function searchOf(args: Value[], m: Machine): [text: string, pattern: string, from: number] {
-  const [text, pattern] = [textAt(m, args, 1), textAt(m, args, 2)];
+  const text = textAt(m, args, 1);
+  const pattern = textAt(m, args, 2);
   const from = resolvePosition(text, longAt(m, args, 3, 1)) - 1;
   return [text, pattern, Math.max(0, Math.min(from, text.length))];
 }
@@ -109,7 +110,8 @@ function replace(r: Value[], frame: Frame, m: Machine): void {
 const REPLACING = stepsOf([findNext, replace]);
 
 export function gsub(args: Value[], m: Machine): null {
-  const [text, pattern] = [textAt(m, args, 1), textAt(m, args, 2)];
+  const text = textAt(m, args, 1);
+  const pattern = textAt(m, args, 2);
   const most = intAt(m, args, 4, text.length + 1);
   const given = args[2];
   const replacement =

@@ -48,7 +48,8 @@ class Sorting {
   }
 
   swap(a: number, b: number): void {
-    const [first, second] = [this.item(a), this.item(b)];
+    const first = this.item(a);
+    const second = this.item(b);
     checkedSet(this.r[Register.table] as LuaTable, a, second);
     checkedSet(this.r[Register.table] as LuaTable, b, first);
   }
@@ -65,7 +66,8 @@ class Sorting {
 function nextRange(s: Sorting): void {
   const { r } = s;
   while (r.length > WAITING) {
-    const [high, low] = [r.pop() as number, r.pop() as number];
+    const high = r.pop() as number;
+    const low = r.pop() as number;
     r[Register.low] = low;
     r[Register.high] = high;
     if (low < high) return s.compare(s.item(high), s.item(low), Step.ends);
@@ -117,7 +119,8 @@ function afterRise(s: Sorting): void {
 
 function afterFall(s: Sorting): void {
   const { r, low, high } = s;
-  const [i, j] = [r[Register.i] as number, r[Register.j] as number];
+  const i = r[Register.i] as number;
+  const j = r[Register.j] as number;
   if (s.isLess && j < low) throw libraryError(s.m, BAD_ORDER);
   if (s.isLess) return fall(s);
   if (j >= i) {

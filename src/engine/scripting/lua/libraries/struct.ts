@@ -45,7 +45,8 @@ interface Option {
  * @param isLax whether unknown letters are ignored
  */
 function* optionsOf(m: Machine, format: string, isLax = false): Generator<Option> {
-  let [isLittle, widest] = [true, 1];
+  let isLittle = true;
+  let widest = 1;
   for (const [word] of cString(format).matchAll(/[ciI!]\d+|[^]/g)) {
     const letter = word.charAt(0);
     const given = word.length > 1 ? Number(word.slice(1)) : undefined;
@@ -95,7 +96,8 @@ function pack(given: Value[], m: Machine): Value[] {
   const format = textAt(m, given, 1);
   // Append a nil, so that the error for the first missing argument says that it got nil.
   const args = [...given, undefined];
-  let [bytes, at] = ['', 2];
+  let bytes = '';
+  let at = 2;
   for (const option of optionsOf(m, format)) {
     bytes += '\0'.repeat(paddingAt(bytes.length, option));
     bytes += counted(option.letter === 'x' ? '\0' : packed(option, args, at++, m));
@@ -104,7 +106,8 @@ function pack(given: Value[], m: Machine): Value[] {
 }
 
 function unpack(args: Value[], m: Machine): Value[] {
-  const [format, data] = [textAt(m, args, 1), textAt(m, args, 2)];
+  const format = textAt(m, args, 1);
+  const data = textAt(m, args, 2);
   let place = longAt(m, args, 3, 1) - 1;
   if (place === -1) throw argumentError(m, 3, 'offset must be 1 or greater');
   const values: Value[] = [];

@@ -44,7 +44,8 @@ export function drawAreas(
     for (const area of layout.areas) {
       if (area.isLine !== isLine) continue;
       // Snap to whole pixels, because thin areas that share a pixel would show visible seams.
-      const [left, right] = [Math.floor(area.x), Math.ceil(area.x + area.width - 1e-6)];
+      const left = Math.floor(area.x);
+      const right = Math.ceil(area.x + area.width - 1e-6);
       c.fillStyle = verdictFill(surface, area.verdict, isLine);
       c.fillRect(left, top + area.y, isLine ? area.width : right - left, area.height);
     }
