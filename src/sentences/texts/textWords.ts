@@ -44,7 +44,7 @@ function placeOf({ file, line, params }: Fact): string {
  * selects another sentence for the same kind of finding.
  */
 function lookUp(t: T, name: string, params: Params): string | null {
-  const key = params['variant'] ? `${name}_${params['variant']}` : name;
+  const key = params['variant'] ? `${name}_${String(params['variant'])}` : name;
   const inTable = (table: string): string => translateOptional(t, `${table}.${key}`, params);
   return inTable('texts') || inTable('check') || null;
 }
