@@ -51,11 +51,12 @@ export function run(program, args, options = {}) {
  *
  * @param {string} script path inside node_modules
  * @param {readonly string[]} args
- * @param {Manner} [options]
+ * @param {Manner & { nodeFlags?: readonly string[] }} [options]
  */
 export function runTool(script, args, options) {
   // Several tools would write colour codes to a file or a pipe too.
   const hasColours = process.stdout.isTTY || process.env['FORCE_COLOR'];
   const env = { ...(!hasColours && { NO_COLOR: '1' }), ...options?.env };
-  return run(process.execPath, [`node_modules/${script}`, ...args], { ...options, env });
+  const program = [...(options?.nodeFlags ?? []), `node_modules/${script}`, ...args];
+  return run(process.execPath, program, { ...options, env });
 }

@@ -9,6 +9,7 @@ import { join } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
 import { endWithNpm } from './endWithNpm.mjs';
 import { ROOT, run } from './run.mjs';
+import { SHORT_RUN_FLAGS } from './shortRunFlags.mjs';
 
 const HELP = `slotscope                   serve the page on this machine and print its address
 slotscope --port 8080       use this port, or the next free one (default 4173)
@@ -20,17 +21,6 @@ slotscope merge FILE…       combine the results of try --shard from several ma
 slotscope --version
 `;
 
-/**
- * V8 spends as much CPU time on optimizing the engine as a check spends on simulating. If it inlines
- * only small functions, the optimized code is ready sooner. A young generation that grows at once needs
- * fewer garbage collections. That flag is limited to old versions, because V8 reports an unknown flag.
- */
-const CHECK_FLAGS = [
-  '--max-inlined-bytecode-size=40',
-  '--max-inlined-bytecode-size-cumulative=150',
-  ...(Number.parseInt(process.versions.v8) <= 12 ? ['--semi-space-growth-factor=16'] : []),
-];
-
 const require = createRequire(import.meta.url);
 
 endWithNpm();
@@ -41,7 +31,7 @@ if (word === 'bridge') {
   const env = { SLOTSCOPE_COMMAND: 'npx slotscope bridge' };
   process.exitCode = await run(process.execPath, [...program, ...rest], { tied: true, cwd, env });
 } else if (word === 'check') {
-  for (const flag of CHECK_FLAGS) setFlagsFromString(flag);
+  for (const flag of SHORT_RUN_FLAGS) setFlagsFromString(flag);
   // A check is short, so it runs in this process instead of waiting for a second one to start.
   process.argv.splice(2, 1);
   require('./codeCache.cjs');

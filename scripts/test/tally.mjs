@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { ROOT, run, runTool } from '../../bin/run.mjs';
+import { SHORT_RUN_FLAGS } from '../../bin/shortRunFlags.mjs';
 import { repeatCommand } from './testPlan.mjs';
 
 /**
@@ -17,7 +18,7 @@ import { repeatCommand } from './testPlan.mjs';
  * @property {readonly string[]} projects
  * @property {readonly string[]} files empty for all files of the projects
  * @property {string | undefined} [name] the one test to run
- * @property {string} label the start of the report's file name
+ * @property {string} label the suite or `selected`, which begins the report's file name
  */
 
 /** @type {Tally} */
@@ -59,7 +60,8 @@ export async function tallyVitest(stage, { projects, files, name, label }) {
     ...files,
   ];
   const env = { SLOTSCOPE_UNHANDLED_ERRORS: errors };
-  const code = await runTool('vitest/vitest.mjs', args, { env });
+  const nodeFlags = label === 'quick' ? SHORT_RUN_FLAGS : [];
+  const code = await runTool('vitest/vitest.mjs', args, { env, nodeFlags });
   const result = readReport(report);
   const unhandled = unhandledFailures(stage, readReport(errors) ?? []);
   if (!result && unhandled.length === 0) return brokenStage(stage, 'vitest wrote no report');
