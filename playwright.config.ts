@@ -1,6 +1,4 @@
 import { defineConfig, devices } from '@playwright/test';
-import { ROOT } from './bin/run.mjs';
-import './scripts/typescript/registerStripTypes.mjs';
 import { CHROMIUM_FLAGS, findChromium } from './scripts/test/chromium.mjs';
 
 const executablePath = await findChromium();
@@ -13,8 +11,6 @@ export default defineConfig({
   testDir: 'test/e2e',
   outputDir: '.build/e2e',
   globalSetup: './test/e2e/siteSetup.ts',
-  // Node strips the types of the product's sources several times faster than Playwright compiles them.
-  build: { external: [`${ROOT.replaceAll('\\', '/')}src/**/*.ts`] },
   // A file's suffix selects its project; see docs/developing.md.
   projects: [
     { name: 'e2e-smoke', testMatch: '*.smoke.test.*' },
