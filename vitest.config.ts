@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { stripVTControlCharacters } from 'node:util';
-import { defineConfig, type TestProjectConfiguration } from 'vitest/config';
+import { configDefaults, defineConfig, type TestProjectConfiguration } from 'vitest/config';
 
 /** Unit test files to leave out. Vitest's own `--exclude` does not apply to projects. */
 const EXCLUDED = process.env['SLOTSCOPE_EXCLUDED_TESTS']?.split(',').filter(Boolean) ?? [];
@@ -103,6 +103,11 @@ export default defineConfig({
     maxWorkers: '100%',
     // Cache transformed modules, so that types are stripped once per edit rather than once per run.
     experimental: { fsModuleCache: true, fsModuleCachePath: '.build/vitest' },
+    // Vitest does not see the imports of the folders that Node loads, so it cannot tell which tests an edit affects.
+    forceRerunTriggers: [
+      ...configDefaults.forceRerunTriggers,
+      `**/src/{${SIMULATION.join(',')}}/**/*.ts`,
+    ],
     onUnhandledError: saveUnhandledError,
     // A file's suffix selects its project; see docs/developing.md.
     projects: [
