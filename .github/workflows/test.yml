@@ -34,6 +34,8 @@ jobs:
           node-version: ${{ matrix.node }}
           cache: npm
       - run: npm cit
+      # Released links and results must replay identically on every platform.
+      - run: npx vitest run --project unit-long test/released
 
   gate:
     runs-on: ubuntu-latest

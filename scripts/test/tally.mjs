@@ -59,7 +59,8 @@ export async function tallyVitest(stage, { projects, files, name, label }) {
     ...(name === undefined ? [] : ['-t', `^${literally(name)}$`]),
     ...files,
   ];
-  const env = { SLOTSCOPE_UNHANDLED_ERRORS: errors };
+  // An exclusion in the caller's environment must not shorten a suite.
+  const env = { SLOTSCOPE_UNHANDLED_ERRORS: errors, SLOTSCOPE_EXCLUDED_TESTS: '' };
   const nodeFlags = label === 'quick' ? SHORT_RUN_FLAGS : [];
   const code = await runTool('vitest/vitest.mjs', args, { env, nodeFlags });
   const result = readReport(report);
