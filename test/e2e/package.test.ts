@@ -181,6 +181,13 @@ function script(name: string, text: string): Promise<string> {
   return passed(project, process.execPath, [name]);
 }
 
+test('the scripts of earlier releases still resolve', async () => {
+  const text = `for (const name of ['slotscope.mjs', 'run.mjs', 'endWithNpm.mjs', 'codeCache.cjs'])
+    console.log(require.resolve('slotscope/scripts/' + name));`;
+
+  expect((await script('resolve.cjs', text)).trim().split('\n').filter(existsSync)).toHaveLength(4);
+});
+
 test('its examples for vitest pass', async () => {
   const vitest = [resolve('node_modules/vitest/vitest.mjs'), 'run', '--testTimeout=100000'];
 
