@@ -59,7 +59,7 @@ function useSharedTexts(): readonly string[] {
 }
 
 function describeDropped({ dropped }: SharedNote, t: T): string {
-  const names = dropped.map(({ name, reason }) => `${name} (${reason})`).join(', ');
+  const names = dropped.map(({ name, reason }) => `${name} (${reason})`);
   return t('app.sharedDropped', { names });
 }
 

@@ -117,7 +117,7 @@ function isContested({ now, params }: PictureClaim): Verdict {
 
 function hasView({ now, named, params }: PictureClaim): Verdict {
   const verdicts = String(params['owners'])
-    .split(', ')
+    .split(',')
     .map((entry) => {
       const [range = '', name] = entry.split(' ');
       const owner = now

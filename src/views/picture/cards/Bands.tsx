@@ -6,6 +6,7 @@ import { giveTogether } from '../../../store/actions.ts';
 import { runStore } from '../../../store/run.ts';
 import { SEPARATOR_WIDTH } from './arrangeCards.ts';
 import type { Band, CardsModel } from './CardsModel.ts';
+import { formatList } from '../../../i18n/translate.ts';
 import { longestOf, type Phrase } from './Phrase.ts';
 import styles from './Picture.module.css';
 import { styleOf } from './styleOf.ts';
@@ -33,7 +34,7 @@ export function Bands({ layout, bands, names, canHeal }: BandsProps) {
           >
             <Parts phrases={bands[at]?.heading ?? []} width={heading.width} />
             <span className="visually-hidden">
-              : {bands[at]?.nodes.map((node) => names[node]).join(', ')}
+              : {formatList(t, bands[at]?.nodes.map((node) => names[node] ?? '') ?? [])}
             </span>
           </p>
         </div>

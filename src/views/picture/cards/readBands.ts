@@ -151,7 +151,7 @@ function describeView(moment: Moment, members: Side): Phrase | null {
   );
   if (owners.length === 0) return null;
   const name = moment.nameOf(view.observer);
-  return say('cards.sideView', 'plain', { name, owners: owners.join(', ') });
+  return say('cards.sideView', 'plain', { name, owners });
 }
 
 interface Place {

@@ -25,5 +25,5 @@ export function usePreviousOwners(slot: number | null): string {
     .map(({ node, untilUs }) =>
       t('slots.previousOwner', { owner: nameOf(node), at: formatClock(untilUs) }),
     );
-  return words.length === 0 ? '' : t('slots.previousOwners', { list: words.join(', ') });
+  return words.length === 0 ? '' : t('slots.previousOwners', { list: words });
 }
