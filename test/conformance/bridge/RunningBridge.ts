@@ -13,7 +13,7 @@ export interface BridgeFlags {
 
 /**
  * This range is below the system's ephemeral ports, and between the ranges of
- * `cluster/freePorts.ts`, whose servers release their ports while killed and need them back.
+ * `tools/realServers/freePorts.ts`, whose servers release their ports while killed and need them back.
  */
 const FIRST_PORT = 15_000;
 const LAST_PORT = 23_000;
