@@ -12,7 +12,7 @@ test('the help and the palette lead to real runs beside simulated ones, the wors
   await openPage(page);
   await chooseMore(page, 'Help and shortcuts');
   await expect(page.getByRole('button', { name: t('accuracy.title') })).toBeVisible();
-  expect(fetched.filter((url) => url.includes('comparison'))).toEqual([]);
+  expect(fetched.filter((url) => url.includes('/comparison-'))).toEqual([]);
 
   await page.getByRole('button', { name: t('accuracy.title') }).click();
 

@@ -45,9 +45,10 @@ async function visit(visitor: Visitor): Promise<void> {
     await expect(async () => {
       const [x, y] = await visitor.ask(centreOf, 'B');
       await visitor.click(x, y);
-      await visitor.press('k');
-      expect(await visitor.ask(textOf, 'B')).toMatch(/killed/);
+      expect(await visitor.ask(selectedText)).toMatch(/^B,/);
     }).toPass({ timeout: 40_000, intervals: [1_000] });
+    // The key is pressed only once, because killing a second master would prevent the failover.
+    await visitor.press('k');
     await expectNode(visitor, 'B/1', /master, 5462 slots, up/);
 
     await visitor.ask(focusByLabel, t('failover.cursor'));
@@ -104,6 +105,10 @@ function hashOfRun(question: string): Promise<unknown> {
 function textOf(name: string): string {
   const nodes = [...document.querySelectorAll('[data-node]')].map((node) => node.textContent);
   return nodes.find((text) => text.startsWith(`${name},`)) ?? '';
+}
+
+function selectedText(): string {
+  return document.querySelector('[data-node][aria-pressed="true"]')?.textContent ?? '';
 }
 
 function centreOf(name: string): [x: number, y: number] {

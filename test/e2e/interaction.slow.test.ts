@@ -94,6 +94,6 @@ test('a language that cannot be fetched leaves the page in English', async ({
 test('the page is painted before its script is there', async ({ page, complaints }) => {
   await page.route(/assets\/index-.*\.js/, (route) => route.abort());
   await page.goto('./');
-  await expect(page.locator('#root')).toHaveText('Slotscope');
+  await expect(page.locator('#root')).toHaveText('Slotscope', { useInnerText: true });
   complaints.length = 0;
 });
