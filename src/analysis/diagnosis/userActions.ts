@@ -20,7 +20,7 @@ const HARMLESS =
 /** Matches administrative commands. All other traffic from external clients is ignored. */
 const OPERATING =
   /^(?:config set|acl (?:set|del)user|client pause|replicaof|slaveof|failover|shutdown|flush(?:all|db)|cluster (?:meet|forget|failover|replicate|reset|setslot|flushslots|(?:add|del)slots)|sentinel (?:set|failover|monitor|remove|reset))/i;
-const MAY_OPERATE = /^\*\d+\r\n\$\d+\r\n(?:c[lo]|acl|repl|slave|f[al]|sh|sen)/i;
+const MAY_OPERATE = /\*\d+\r\n\$\d+\r\n(?:c[lo]|acl|repl|slave|f[al]|sh|sen)/i;
 /**
  * Client data longer than this is not searched for administrative commands, because those commands
  * are short.
@@ -40,23 +40,28 @@ export function userActionsIn(inputs: readonly TimedInput[]): readonly UserActio
   return inputs.flatMap((timed) => {
     const { input } = timed;
     if (input.type === 'outside.open') nodeOfConnection.set(input.conn, input.node);
-    const action =
+    const actions =
       input.type === 'outside.data'
-        ? commandIn(input.bytes, nodeOfConnection.get(input.conn))
-        : input;
-    return action === null || isHarmless(action) ? [] : [{ timed, action }];
+        ? findAdminCommands(input.bytes, nodeOfConnection.get(input.conn))
+        : [input];
+    return actions.filter((action) => !isHarmless(action)).map((action) => ({ timed, action }));
   });
 }
 
-/** @param node undefined if the connection was opened before these inputs */
-function commandIn(bytes: string, node: NodeIndex | undefined): WorldInput | null {
-  if (node === undefined || bytes.length > COMMAND_BYTES_MAX || !MAY_OPERATE.test(bytes))
-    return null;
+/**
+ * @param bytes one read from a socket, which may contain several commands
+ * @param node undefined if the connection was opened before these inputs
+ */
+function findAdminCommands(bytes: string, node: NodeIndex | undefined): readonly WorldInput[] {
+  if (node === undefined || bytes.length > COMMAND_BYTES_MAX) return [];
+  if (!bytes.startsWith('*') || !MAY_OPERATE.test(bytes)) return [];
   const reader = new RespReader(COMMAND_BYTES_MAX);
   reader.feed(bytes);
-  const argv = reader.next();
-  if (argv === null || 'error' in argv || !OPERATING.test(argv.join(' '))) return null;
-  return { type: 'console.command', console: 0, node, argv, follow: false };
+  const commands: WorldInput[] = [];
+  for (let argv = reader.next(); argv !== null && !('error' in argv); argv = reader.next())
+    if (OPERATING.test(argv.join(' ')))
+      commands.push({ type: 'console.command', console: 0, node, argv, follow: false });
+  return commands;
 }
 
 function isHarmless(input: WorldInput): boolean {
