@@ -63,7 +63,7 @@ test.describe('on a phone', () => {
     await expectAccessible(page);
     await bar.getByRole('textbox').fill('SET order:1045 已付款');
     await page.keyboard.press('Enter');
-    await advanceUntil(bar, '你的预测：立即拒绝。结果：先接受一阵。', () =>
+    await advanceUntil(bar, '你的预测：立即拒绝。答案：先接受一阵。', () =>
       bar.getByRole('button', { name: /^(跳过|下一步)/ }).tap({ timeout: 600 }),
     );
     await expect(bar).toContainText(/错误.*网络分区不会发出通知/);

@@ -158,7 +158,7 @@ test("an outcome that differs from the link's is reported with the difference", 
 test('a damaged link is reported until another one is opened', async ({ page }) => {
   await openRunning(page);
   const { link } = await share(page);
-  await openPage(page, 'zzz');
+  await openPage(page, 's2.zzz');
   const refusal = page.getByRole('alert').filter({ hasText: 'damaged' });
   await expect(refusal).toBeVisible();
   // The title has a bidirectional override that would reverse the text after it.
