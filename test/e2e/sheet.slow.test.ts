@@ -124,7 +124,9 @@ for (const [width, height, colorScheme, locale] of [
       await expect(sheet.getByRole('button', { expanded: true })).toHaveCount(1);
       expect(await flawsIn(page)).toEqual([]);
       await sheet.getByRole('button', { name: /^(Scenarios|场景)$/ }).click();
-      await sheet.getByRole('button', { name: /^50 / }).scrollIntoViewIfNeeded();
+      await sheet
+        .getByRole('button', { name: /[:：] ?50 (masters|[个主])/ })
+        .scrollIntoViewIfNeeded();
       await expect(sheet.getByRole('button', { name: /^(Back|返回)/ })).toBeInViewport({
         ratio: 1,
       });
