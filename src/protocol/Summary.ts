@@ -26,6 +26,7 @@ import type { Availability } from './Availability.ts';
 import type { HazardSummary } from './Hazard.ts';
 import type { PictureData } from './PictureData.ts';
 import type { LiveSettings } from './LiveSettings.ts';
+import type { OperationView, RiskyPromotion } from './Operation.ts';
 import type { RecentEvents } from './RecentEvents.ts';
 import type { OpenSlot, OperatorView, AtomicMigrationView } from './SlotMigration.ts';
 import type { SupervisorView } from './supervisor/SupervisorView.ts';
@@ -47,6 +48,11 @@ export interface NodeSummary {
   readonly port: number;
   /** The node's shard, or -1 for a Sentinel. */
   readonly shard: number;
+  /**
+   * `joining` and `leaving`: an operation has yet to finish adding or removing the node. `removed`:
+   * the node has stopped for good, and only keeps its index. Absent for an ordinary member.
+   */
+  readonly membership?: 'joining' | 'leaving' | 'removed';
 }
 
 /** A master and its replicas. The shard's initial slots determine its colour and letter. */
@@ -380,6 +386,10 @@ export interface RunSummary extends HazardSummary, PictureData {
   /** Present if a typed command waits for a node that the clients cannot reach. */
   readonly hasUndeliveredCommand?: true;
   readonly operators: readonly OperatorView[];
+  /** The recent, running and queued operations, oldest first. Absent if there are none. */
+  readonly operations?: readonly OperationView[];
+  /** Absent if there are none. */
+  readonly riskyPromotions?: readonly RiskyPromotion[];
   /** The slots that are in migration, in ascending order. A very long list is truncated. */
   readonly openSlots: readonly OpenSlot[];
   /** The running and the recently ended atomic slot migrations. Absent if there are none. */

@@ -4,6 +4,7 @@
  * defined in `faults/faults.table.ts`.
  */
 import type { FaultInput, FaultType } from './faults/faults.table.ts';
+import type { OperationInput } from './Operation.ts';
 import type { ForcedError } from './Outside.ts';
 import type { ProcessSetup, WorkloadSetup } from './RunSetup.ts';
 
@@ -36,6 +37,7 @@ export type WorldInput =
     }
   | FilesInput
   | ProcessAddInput
+  | OperationInput
   | ProcessCrashInput
   | { readonly type: 'workload.set'; readonly workload: WorkloadSetup }
   /** Sets the median one-way latency between hosts, in integer µs. */

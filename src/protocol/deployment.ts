@@ -82,3 +82,8 @@ export function nameAt(
 
 /** The default of `cluster-node-timeout`. */
 export const DEFAULT_NODE_TIMEOUT_MS = 15_000;
+
+/** Whether an operation has removed this node from the deployment. */
+export function isRemoved(node: { readonly membership?: string } | undefined): boolean {
+  return node?.membership === 'removed';
+}

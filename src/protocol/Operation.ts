@@ -1,0 +1,131 @@
+/**
+ * Operations: the planned changes of a deployment that an operator makes with a list of commands.
+ * `process.add` inputs start the new nodes, and an `operation.start` input makes them members.
+ */
+import type { SlotRange } from './RunSetup.ts';
+import type { AnswerCounts, SlotTransfer } from './SlotMigration.ts';
+import type { NodeIndex } from './WorldInput.ts';
+
+/**
+ * An operation names its goal. Its steps are planned when its turn comes, and leave out what is
+ * already done, so starting an interrupted operation again finishes it. A `master` that has become
+ * a replica by then stands for its own master.
+ */
+export type Operation =
+  /** Joins a master and its replicas to the cluster, and rebalances the slots. */
+  | { readonly kind: 'addShard'; readonly node: NodeIndex; readonly replicas: readonly NodeIndex[] }
+  /** Joins a master without slots to the cluster. */
+  | { readonly kind: 'join'; readonly node: NodeIndex }
+  | { readonly kind: 'addReplica'; readonly node: NodeIndex; readonly master: NodeIndex }
+  | { readonly kind: 'addSentinel'; readonly node: NodeIndex }
+  | { readonly kind: 'promote'; readonly node: NodeIndex; readonly how?: ForcedPromotion }
+  /** Makes a node replicate from another one, which outside Cluster may be a replica. */
+  | { readonly kind: 'replicate'; readonly node: NodeIndex; readonly source: NodeIndex }
+  | {
+      readonly kind: 'moveSlots';
+      readonly master: NodeIndex;
+      readonly ranges: readonly SlotRange[];
+      readonly isAtomic?: true;
+    }
+  /** Gives every master the same number of slots, including masters that have none. */
+  | { readonly kind: 'rebalance' }
+  /** Moves any slots away, stops the nodes, and makes the others forget them. */
+  | { readonly kind: 'remove'; readonly nodes: readonly NodeIndex[] };
+
+/** `force` does not wait for the master, and `takeover` does not ask any other node. */
+export type ForcedPromotion = 'force' | 'takeover';
+
+export type OperationInput =
+  | { readonly type: 'operation.start'; readonly operation: Operation }
+  /** Cancels a queued operation, or stops a running one and closes the slot that it was moving. */
+  | { readonly type: 'operation.stop'; readonly id: number };
+
+/** A replica that cannot be promoted now without the risk of losing acknowledged writes. */
+export interface RiskyPromotion {
+  readonly node: NodeIndex;
+  /**
+   * `sentinel`: SENTINEL FAILOVER does not pause the master's writes. Otherwise the master is
+   * down or unreachable, and this is the `how` that the promotion needs.
+   */
+  readonly how: 'sentinel' | ForcedPromotion;
+}
+
+export type StepKind =
+  | 'join' // The node joins the cluster.
+  | 'sync' // The node replicates from its new master, until it is in sync.
+  | 'fix' // Open slots are closed.
+  | 'moveSlots'
+  | 'monitor' // The Sentinel monitors the masters, and discovers their replicas and its peers.
+  | 'discover' // The Sentinels learn of the replica.
+  | 'quorum'
+  | 'pointClients' // The clients' configuration gets the Sentinels' addresses.
+  | 'prefer' // The replica gets the best priority, and a Sentinel learns of that.
+  | 'promote'
+  | 'repoint' // The other nodes follow the promoted replica.
+  | 'restorePriority'
+  | 'forget' // The cluster forgets the node.
+  | 'shutdown'
+  | 'reset'; // The Sentinel forgets the removed nodes, at least 30 s after the previous one did.
+
+export interface StepView {
+  readonly kind: StepKind;
+  /** The node that the step is about, or -1. */
+  readonly node: NodeIndex;
+  /** Lines for a POSIX shell. A line that begins with `#` describes a change outside Redis. */
+  readonly commands: readonly string[];
+  /** These times are -1 until the step has started or ended. */
+  readonly startedAtUs: number;
+  readonly endedAtUs: number;
+}
+
+/** Why an operation could not begin. `node` in its failure names the subject. */
+export type OperationRefusal =
+  | 'notRunning'
+  | 'removed'
+  | 'notReplica'
+  | 'notMaster'
+  | 'noMaster' // No running master was found for the node, or no running master owns slots.
+  | 'isMaster' // Outside Cluster, a master must be replaced before it is removed or demoted.
+  | 'ownsSlots' // A master with slots cannot become a replica, or be removed while it is down.
+  | 'lastMaster'
+  | 'cycle' // The source replicates from the node.
+  | 'monitored' // The Sentinels would undo the change.
+  | 'noSentinel'; // No running Sentinel monitors the node's master.
+
+export interface OperationFailure {
+  /** `error`: a command failed. `timeout`: a reply or an awaited state did not come in time. */
+  readonly reason: OperationRefusal | 'error' | 'timeout';
+  /** The node concerned, or -1 if it is not known. */
+  readonly node: NodeIndex;
+  /** The error as the server or redis-cli printed it, or empty. */
+  readonly text: string;
+}
+
+export interface OperationView {
+  /** The operations of a run are numbered from 0. */
+  readonly id: number;
+  readonly operation: Operation;
+  readonly state: 'queued' | 'running' | 'done' | 'failed' | 'stopped';
+  /** These times are -1 until the operation has started or ended. */
+  readonly startedAtUs: number;
+  readonly endedAtUs: number;
+  /** Empty while the operation is queued, if it was refused, or if nothing had to be done. */
+  readonly steps: readonly StepView[];
+  /** The step that is running, has failed or was stopped. When the operation is done, the last. */
+  readonly step: number;
+  /** The line of that step's commands that is running or has failed. */
+  readonly command: string;
+  /** The node whose reply or change of state has been awaited for over a second, or -1. */
+  readonly waitsFor: NodeIndex;
+  readonly failure: OperationFailure | null;
+  /** The planned slot moves, and the numbers of slots and keys that have moved. */
+  readonly transfers: readonly SlotTransfer[];
+  readonly movedSlots: number;
+  readonly movedKeys: number;
+  /** The slots that were open when the operation ended. */
+  readonly leftOpen: readonly number[];
+  /** The quorum that the `quorum` or `monitor` step sets, or null. */
+  readonly quorum: number | null;
+  /** The replies to the simulated clients while the operation ran, whatever their cause. */
+  readonly answers: AnswerCounts;
+}
