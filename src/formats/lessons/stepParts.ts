@@ -15,6 +15,7 @@ export const PARTS = [
   'opinions',
   'timeline',
   'ring',
+  'add',
 ] as const;
 
 export type Part = (typeof PARTS)[number];
@@ -31,7 +32,15 @@ export function shownAt({ steps }: Lesson, at: number): Shown | null {
 }
 
 /** The parts that appear only if a step names them. */
-const OPTIONAL: readonly Part[] = ['console', 'disk', 'backlog', 'memory', 'version', 'ring'];
+const OPTIONAL: readonly Part[] = [
+  'console',
+  'disk',
+  'backlog',
+  'memory',
+  'version',
+  'ring',
+  'add',
+];
 
 export function hasPart(shown: Shown | null, part: Part): boolean {
   return shown === null ? !OPTIONAL.includes(part) : shown.includes(part);

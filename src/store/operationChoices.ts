@@ -1,0 +1,149 @@
+/** Decides which operations the menus offer for a node. The engine decides again when one starts. */
+import { holdsData, isRemoved, isSentinel } from '../protocol/deployment.ts';
+import { ProcessState } from '../protocol/Frame.ts';
+import type { Operation } from '../protocol/Operation.ts';
+import type { RunSummary } from '../protocol/Summary.ts';
+import type { NodeIndex } from '../protocol/WorldInput.ts';
+import { isRunningMaster, type NodeFacts } from './nodeFacts.ts';
+import { plannedMasterOf } from './plannedMasterOf.ts';
+
+export interface Deployment {
+  readonly summary: RunSummary;
+  readonly facts: readonly NodeFacts[];
+}
+
+export interface Promotion {
+  readonly operation: Operation;
+  readonly canLoseWrites: boolean;
+}
+
+export interface Removal {
+  readonly nodes: readonly NodeIndex[];
+  readonly whyNot: 'isMaster' | 'ownsSlots' | 'lastMaster' | null;
+}
+
+/** Returns the running masters that can be given a replica or slots. */
+export function listMasters(now: Deployment): readonly NodeIndex[] {
+  return listServers(now).filter(
+    (node) => isRunningMaster(now.facts[node]) && sourceOf(now, node) < 0 && !isReplaced(now, node),
+  );
+}
+
+/** Returns the number of replicas that most shards have. Of two such numbers, the larger wins. */
+export function usualReplicaCount(now: Deployment): number {
+  const servers = listServers(now);
+  const sources = servers.map((node) => sourceOf(now, node));
+  const counts = [...slotOwners(now)].map((owner) => {
+    const replicas = sources.filter((source) => source === owner);
+    return replicas.length + formerMastersOf(now, owner, servers).length;
+  });
+  const frequencyOf = (count: number): number => counts.filter((one) => one === count).length;
+  return [...new Set(counts)].toSorted((a, b) => frequencyOf(b) - frequencyOf(a) || b - a)[0] ?? 0;
+}
+
+export function findPromotion({ summary, facts }: Deployment, node: NodeIndex): Promotion | null {
+  const own = facts[node];
+  const isReplica = own?.state === ProcessState.up && !own.isMaster && !own.isSentinel;
+  if (!isReplica || summary.nodes[node]?.membership !== undefined) return null;
+  const how = summary.riskyPromotions?.find((risk) => risk.node === node)?.how;
+  return {
+    operation: { kind: 'promote', node, ...(how !== undefined && how !== 'sentinel' && { how }) },
+    canLoseWrites: how !== undefined,
+  };
+}
+
+/** Returns the nodes from which a node could replicate instead of its present source. */
+export function listSources(now: Deployment, node: NodeIndex): readonly NodeIndex[] {
+  const { summary, facts } = now;
+  const own = facts[node];
+  if (own?.state !== ProcessState.up || own.isSentinel || summary.nodes[node]?.membership)
+    return [];
+  const isOther = (source: NodeIndex): boolean => source !== node && source !== own.master;
+  if (summary.slots !== undefined)
+    return own.isMaster && own.slots > 0 ? [] : listMasters(now).filter(isOther);
+  // The Sentinels would undo the change.
+  if (namedMasterOf(now, node) >= 0 || (own.isMaster && !hasOtherMaster(now, node))) return [];
+  return listServers(now).filter(
+    (source) =>
+      isOther(source) &&
+      facts[source]?.state === ProcessState.up &&
+      !replicatesFrom(now, source, node),
+  );
+}
+
+/** A master of a cluster is removed with its shard. Returns null if the node is already leaving. */
+export function findRemoval(now: Deployment, node: NodeIndex): Removal | null {
+  const { summary, facts } = now;
+  const member = summary.nodes[node];
+  if (member === undefined || member.membership === 'leaving' || isRemoved(member)) return null;
+  if (isSentinel(member) || !facts[node]?.isMaster || sourceOf(now, node) >= 0)
+    return { nodes: [node], whyNot: null };
+  if (summary.slots === undefined) {
+    const canGo = namedMasterOf(now, node) >= 0 ? isReplaced(now, node) : hasOtherMaster(now, node);
+    return { nodes: [node], whyNot: canGo ? null : 'isMaster' };
+  }
+  const servers = listServers(now);
+  const owners = slotOwners(now);
+  const shard = [node, ...servers.filter((one) => sourceOf(now, one) === node)];
+  if (!owners.has(node)) return { nodes: shard, whyNot: null };
+  const nodes = [...shard, ...formerMastersOf(now, node, servers)];
+  if (!isRunningMaster(facts[node])) return { nodes, whyNot: 'ownsSlots' };
+  const hasOtherOwner = servers.some((one) => one !== node && owners.has(one));
+  return { nodes, whyNot: hasOtherOwner ? null : 'lastMaster' };
+}
+
+/** The servers that are members of the deployment or are joining it. */
+function listServers({ summary, facts }: Deployment): readonly NodeIndex[] {
+  return summary.nodes
+    .filter(holdsData)
+    .filter(({ membership, index }) =>
+      membership === undefined ? !facts[index]?.isRemoved : membership === 'joining',
+    )
+    .map(({ index }) => index);
+}
+
+function slotOwners({ summary }: Deployment): ReadonlySet<NodeIndex> {
+  return new Set(summary.slots?.ranges.flatMap(({ owner }) => (owner < 0 ? [] : owner)));
+}
+
+/** The stopped masters that a node has replaced, which become its replicas when they return. */
+function formerMastersOf(
+  { summary: { nodes }, facts }: Deployment,
+  owner: NodeIndex,
+  servers: readonly NodeIndex[],
+): readonly NodeIndex[] {
+  return servers.filter((node) => {
+    const own = facts[node];
+    const isFormer = own?.isMaster && own.slots === 0 && own.state !== ProcessState.up;
+    return isFormer && !nodes[node]?.membership && nodes[node]?.shard === nodes[owner]?.shard;
+  });
+}
+
+function sourceOf({ summary, facts }: Deployment, node: NodeIndex): NodeIndex {
+  const master = facts[node]?.master ?? -1;
+  return master < 0 ? plannedMasterOf(summary, node) : master;
+}
+
+function namedMasterOf({ summary }: Deployment, node: NodeIndex): NodeIndex {
+  return summary.namedMasters?.[node] ?? -1;
+}
+
+/** Whether the Sentinels name another master, or another master has won this one's slots. */
+function isReplaced(now: Deployment, node: NodeIndex): boolean {
+  const named = namedMasterOf(now, node);
+  if (named >= 0) return named !== node;
+  const ranges = now.summary.slots?.ranges ?? [];
+  return ranges.some(({ rival }) => rival === node) && !ranges.some(({ owner }) => owner === node);
+}
+
+function hasOtherMaster(now: Deployment, node: NodeIndex): boolean {
+  const { nodes } = now.summary;
+  return listMasters(now).some((one) => one !== node && nodes[one]?.shard === nodes[node]?.shard);
+}
+
+/** Whether a node gets its data from `source`, directly or through other replicas. */
+function replicatesFrom(now: Deployment, node: NodeIndex, source: NodeIndex): boolean {
+  const chain = new Set<NodeIndex>();
+  for (let at = node; at >= 0 && !chain.has(at); at = sourceOf(now, at)) chain.add(at);
+  return chain.has(source);
+}
