@@ -70,6 +70,7 @@ import { onAwaited, onCallOver } from './server/eventLoop/systemCall.ts';
 import { onSupervisorTimer, runAgent } from './supervisor/supervisorEvents.ts';
 import { transactionsExtension } from './transactions/transactionsExtension.ts';
 import { runWorkloadCommand } from './workloadCommand.ts';
+import { onAppendOnlyRetry } from './setup/changeSetting.ts';
 
 /** The extensions of every redis-server, in the order in which their hooks run. */
 export const SERVER_EXTENSIONS: readonly ServerExtension[] = [
@@ -149,6 +150,7 @@ function handleKernelEvents(): void {
   handleEvents(EventKind.callOver, onCallOver);
   afterSystemCalls(onAwaited);
   handleEvents(EventKind.processStart, onProcessStart);
+  handleEvents(EventKind.appendOnlyRetry, onAppendOnlyRetry);
   handleEvents(EventKind.clientTimer, onClientTimer);
   handleEvents(EventKind.supervisorTimer, onSupervisorTimer);
 }

@@ -84,6 +84,7 @@ const OF_PROCESSES: ReadonlySet<number> = new Set([
   EventKind.diskDone,
   EventKind.childDone,
   EventKind.processStart,
+  EventKind.appendOnlyRetry,
   EventKind.callOver,
   EventKind.heartbeatArrive,
 ]);

@@ -25,6 +25,7 @@ import type { World } from './kernel/World.ts';
 import { reviewChanges } from './kernel/changes.ts';
 import { reviewEveryNode } from './observers/availability/reviewAvailability.ts';
 import { setReplicationDelay } from './replication/streamDelay.ts';
+import { changeSetting } from './setup/changeSetting.ts';
 import { setDetectionTimeout } from './setup/detectionTimeout.ts';
 import { installFiles } from './faults/installFiles.ts';
 import { moveClock } from './faults/moveClock.ts';
@@ -112,6 +113,8 @@ function dispatchInput(world: World, input: WorldInput): Outcome {
     case 'network.latency':
       world.net.options.latencyUs = input.latencyUs;
       return ok(null);
+    case 'setting.set':
+      return changeSetting(world, input);
     case 'timeout.set':
       setDetectionTimeout(world, input.timeoutMs);
       return ok(null);

@@ -235,6 +235,8 @@ export interface RunSetup {
   readonly shards: number;
   /** CONFIG directives given to every redis-server at boot, e.g. `{'cluster-node-timeout': '2000'}`. */
   readonly config: Readonly<Record<string, string>>;
+  /** Options such as `quorum` for all Sentinels, including those that an operation adds later. */
+  readonly sentinelSettings?: Readonly<Record<string, string>>;
   readonly network: NetworkSetup;
   readonly machine: MachineName;
   readonly workload: WorkloadSetup;

@@ -39,17 +39,29 @@ export type WorldInput =
   | ProcessAddInput
   | OperationInput
   | ProcessCrashInput
+  | SettingInput
   | { readonly type: 'workload.set'; readonly workload: WorkloadSetup }
   /** Sets the median one-way latency between hosts, in integer µs. */
   | { readonly type: 'network.latency'; readonly latencyUs: number }
   /**
    * Sets `cluster-node-timeout` on every cluster node and `down-after-milliseconds` on every
-   * Sentinel. It also reaches nodes that are unreachable, paused or started later.
+   * Sentinel. It also reaches nodes that are unreachable, paused or started later. Links from
+   * earlier releases have this input; the page now gives `setting.set`.
    */
   | { readonly type: 'timeout.set'; readonly timeoutMs: number }
   /** Makes every node send its replication stream this much later. 0 removes the delay. */
   | { readonly type: 'replication.delay'; readonly delayUs: number }
   | OutsideInput;
+
+/**
+ * Changes a directive on every server, or an option on every Sentinel, both in the running process
+ * and in its configuration file. It also reaches nodes that are unreachable, stopped or added later.
+ */
+export interface SettingInput {
+  readonly type: 'setting.set';
+  readonly name: string;
+  readonly value: string;
+}
 
 /** Replaces a node's files with those of a real server and starts the node with them. */
 export interface FilesInput {

@@ -83,5 +83,7 @@ export const EventKind = {
    * stale timers.
    */
   supervisorTimer: 26,
-  count: 27,
+  /** A change of `appendonly` for all nodes is tried again. Operands: process, incarnation. */
+  appendOnlyRetry: 27,
+  count: 28,
 } as const;

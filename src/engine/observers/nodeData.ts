@@ -25,6 +25,7 @@ export function nodeData(world: World, followed: number): readonly NodeData[] {
     const shard = dataShardOf(world, node);
     if (!holdsData(world.processes[node]) || (only !== null && shard !== only)) return [];
     const server = world.servers[node];
+    const discarded = world.runtimeValues?.get(node)?.discarded ?? [];
     return {
       node,
       shard,
@@ -32,6 +33,7 @@ export function nodeData(world: World, followed: number): readonly NodeData[] {
       keys: server ? fewKeysOf(server) : null,
       files: server ? null : filesOf(world, node),
       ...(server && backlogOf(server)),
+      ...(server && discarded.length > 0 && { discardedConfig: [...discarded] }),
     };
   });
 }

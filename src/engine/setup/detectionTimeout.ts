@@ -5,6 +5,7 @@ import { findConfig, storeConfig, type ConfigSpec } from '../server/config/confi
 import { kitOf } from '../server/kit.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { tablesOf } from '../server/tables.ts';
+import { isDetectionTimeout } from '../../formats/settings/sharedSettings.ts';
 
 declare module '../kernel/World.ts' {
   interface World {
@@ -17,6 +18,8 @@ export const NODE_TIMEOUT = 'cluster-node-timeout';
 
 export function setDetectionTimeout(world: World, timeoutMs: number): void {
   world.detectionTimeoutMs = timeoutMs;
+  for (const name of Object.keys(world.settings ?? {}).filter(isDetectionTimeout))
+    world.settings = { ...world.settings, [name]: String(timeoutMs) };
   for (const server of world.servers) if (server !== null) applyDetectionTimeout(world, server);
 }
 

@@ -8,11 +8,25 @@ import { isSentinel } from '../../protocol/deployment.ts';
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { podDirectives } from './podDirectives.ts';
+import { withSentinelValues, withServerValues } from '../../formats/settings/sharedSettings.ts';
+
+declare module '../kernel/World.ts' {
+  interface World {
+    /** The values that `setting.set` inputs gave to all nodes, by directive or Sentinel option. */
+    settings?: Readonly<Record<string, string>>;
+  }
+}
 
 export function directivesOf(world: World, process: Process): Readonly<Record<string, string>> {
   const { setup, processes } = world.shared;
+  const { settings = {} } = world;
   const own = processes[process.index]?.config;
-  if (isSentinel(process)) return podDirectives(world, process, own ?? {});
+  if (isSentinel(process))
+    return podDirectives(world, process, withSentinelValues(own ?? {}, settings));
   const open = setup.live === undefined ? { 'protected-mode': 'no' } : {};
-  return podDirectives(world, process, { ...open, ...setup.config, ...own });
+  return podDirectives(
+    world,
+    process,
+    withServerValues({ ...open, ...setup.config, ...own }, settings),
+  );
 }

@@ -7,6 +7,7 @@ import { startServer } from '../server/lifecycle/process.ts';
 import { acceptedDirectivesOf, configurationRefusal } from './foreignConfig.ts';
 import { loseNodesConf } from './loseFiles.ts';
 import { applyDetectionTimeout, NODE_TIMEOUT } from './detectionTimeout.ts';
+import { noteDiscardedValues } from '../server/config/runtimeValues.ts';
 
 /**
  * Starts the server with the configuration directives from the simulation's setup.
@@ -30,6 +31,7 @@ export function start(
   const started = startServer(world, process, { machine, server, config, given });
   const isRunning = world.servers[process.index] === started;
   if (isRunning && given[NODE_TIMEOUT] === undefined) applyDetectionTimeout(world, started);
+  if (isRunning) noteDiscardedValues(world, started);
 }
 
 /** Handles the `processStart` event. */

@@ -112,7 +112,7 @@ function parseStep(typed: string, directory: NodeDirectory): readonly FaultStep[
   const directives = typed.slice(head.length).trim();
   const steps =
     directives === ''
-      ? (operatorSteps(text, directory) ?? faultSteps(text, directory))
+      ? (settingSteps(text) ?? operatorSteps(text, directory) ?? faultSteps(text, directory))
       : restartSteps(text, directives, directory);
   if (steps !== null) return steps;
   const line = shortened(typed);
@@ -198,4 +198,13 @@ export function durationUs(text: string): number {
   const given = shortened(text);
   const message = `The duration "${given}" is ambiguous. Write it as "1.5 s" or "1500 ms".`;
   throw new InputError('badDuration', message, { given });
+}
+
+/** Parses a line such as `set appendonly yes on all nodes`. */
+function settingSteps(text: string): readonly FaultStep[] | null {
+  const [, name, words] = /^set ([\w-]+) (.+) on all nodes$/i.exec(text) ?? [];
+  if (name === undefined || words === undefined) return null;
+  const [, ...values] = commandArguments(`${name} ${words}`);
+  const input = { type: 'setting.set', name: name.toLowerCase(), value: values.join(' ') } as const;
+  return [{ afterUs: 0, inputs: [input] }];
 }

@@ -34,6 +34,8 @@ function candidates(input: WorldInput, directory: NodeDirectory): readonly strin
     const command = input.argv.map(quoteCommandArgument).join(' ');
     return [`${directory.nodes[input.node]?.name}> ${input.follow ? '-c ' : ''}${command}`];
   }
+  if (input.type === 'setting.set')
+    return [`set ${input.name} ${quoteCommandArgument(input.value)} on all nodes`];
   return PHRASES.filter(({ type }) => type === input.type).map(
     (phrase) => fillIn(phrase, { ...input }, directory) + restartOptions(input),
   );

@@ -17,7 +17,9 @@ import type {
   WorldInput,
   ProcessCrashInput,
   ProcessAddInput,
+  SettingInput,
 } from '../../protocol/WorldInput.ts';
+import { isShareable } from '../settings/sharedSettings.ts';
 import type { Checker } from './Checker.ts';
 import { readFault } from './checkFault.ts';
 import { checkHost, checkProcess } from './checkProcesses.ts';
@@ -42,6 +44,7 @@ const TYPES = [
   'process.add',
   'process.crash',
   'workload.set',
+  'setting.set',
   'timeout.set',
   'replication.delay',
   ...FAULT_TYPES,
@@ -77,6 +80,8 @@ export function readInput(check: Checker, input: unknown, nodeCount: number): Wo
       return checkCrash(check, given, nodeCount);
     case 'workload.set':
       return { type, workload: checkWorkload(check, given['workload']) };
+    case 'setting.set':
+      return readSetting(check, given);
     case 'timeout.set':
       return {
         type,
@@ -93,6 +98,22 @@ export function readInput(check: Checker, input: unknown, nodeCount: number): Wo
 }
 
 const NAME_CHARS_MAX = 255;
+const VALUE_BYTES_MAX = 512;
+
+/** The engine checks whether the servers accept the name and the value. */
+function readSetting(check: Checker, given: Readonly<Record<string, unknown>>): SettingInput {
+  const name = check.text(given['name'], 'name', NAME_CHARS_MAX);
+  if (!isShareable(name))
+    check.refuse(
+      'notShareable',
+      'Passwords and addresses must be set on each node with CONFIG SET.',
+    );
+  return {
+    type: 'setting.set',
+    name,
+    value: check.bytes(given['value'], 'value', VALUE_BYTES_MAX),
+  };
+}
 
 function readFiles(check: Checker, files: unknown): readonly UploadedFile[] {
   let left = GIVEN_BYTES_MAX;

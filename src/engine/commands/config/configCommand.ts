@@ -14,6 +14,7 @@ import {
   remarkOn,
   storeConfig,
   type ConfigSpec,
+  type ConfigTable,
 } from '../../server/config/config.ts';
 import { saveConfig } from '../../server/config/configFile.ts';
 import { parseConfig } from '../../server/config/configValue.ts';
@@ -21,10 +22,12 @@ import { Errors, printableArgument } from '../../server/resp/errors.ts';
 import { kitOf } from '../../server/kit.ts';
 import { tablesOf } from '../../server/tables.ts';
 import { error, OK, type ErrorReply, type Reply } from '../../server/resp/Reply.ts';
-import { log } from '../../server/ServerState.ts';
+import { log, type ServerState } from '../../server/ServerState.ts';
 import { isAllowed } from '../connection/locality.ts';
 import { commandRow, containerRow, helpRow } from '../../server/table/commandRow.ts';
 import { resetStats } from '../info/resetStats.ts';
+import type { World } from '../../kernel/World.ts';
+import { noteRuntimeValue } from '../../server/config/runtimeValues.ts';
 
 /**
  * CONFIG GET. Matching ignores case and lists each name once. A name without wildcards is echoed in
@@ -60,6 +63,28 @@ interface Change {
   readonly text: string;
 }
 
+function unknownOption(name: string): ErrorReply {
+  return error(
+    `ERR Unknown option or number of arguments for CONFIG SET - '${printableArgument(name)}'`,
+  );
+}
+
+/** The reply of CONFIG SET if a server with these directives rejects the value in any state. */
+export function configSetError(
+  configs: ConfigTable,
+  name: string,
+  text: string,
+): ErrorReply | null {
+  const spec = findConfig(configs, name);
+  if (spec === undefined) return unknownOption(name);
+  if (spec.mutable === false) return failed(name, "can't set immutable config");
+  if (spec.isProtected === true) return failed(name, "can't set protected config");
+  const parsed = parseConfig(spec, text);
+  if (!parsed.ok) return failed(name, parsed.error);
+  const reason = parsed.value === spec.initial ? null : (spec.refuse?.(parsed.value) ?? null);
+  return reason === null ? null : failed(name, reason);
+}
+
 function failed(name: string, reason: string): ErrorReply {
   return error(`ERR CONFIG SET failed (possibly related to argument '${name}') - ${reason}`);
 }
@@ -71,10 +96,7 @@ function findChanges(call: Call): Change[] | ErrorReply {
   for (let i = 2; i < argv.length; i += 2) {
     const asked = argv[i] as string;
     const spec = findConfig(tablesOf(call.server).configs, asked);
-    if (spec === undefined)
-      return error(
-        `ERR Unknown option or number of arguments for CONFIG SET - '${printableArgument(asked)}'`,
-      );
+    if (spec === undefined) return unknownOption(asked);
     const name = configName(spec, asked);
     if (spec.mutable === false) return failed(asked, "can't set immutable config");
     if (spec.isProtected === true && !isAllowed(call, 'enable-protected-configs'))
@@ -112,28 +134,42 @@ function set(call: Call): Reply {
   if ('error' in changes) return changes;
   const values = readValues(call, changes);
   if ('error' in values) return values;
-  const before = [...values.keys()].map(
-    ({ spec }) => [spec, configText(server, spec.name)] as const,
+  const refusal = changeConfig(
+    world,
+    server,
+    [...values].map(([{ spec }, value]) => [spec, value]),
   );
-  for (const [{ spec }, value] of values) {
+  if (refusal !== null) return refusal;
+  for (const { spec } of changes) noteRuntimeValue(world, server, spec.name);
+  return OK;
+}
+
+/** Stores parsed values and runs their side effects. If one fails, the old values are restored. */
+export function changeConfig(
+  world: World,
+  server: ServerState,
+  values: readonly (readonly [ConfigSpec, string])[],
+): ErrorReply | null {
+  const before = values.map(([spec]) => [spec, configText(server, spec.name)] as const);
+  for (const [spec, value] of values) {
     const remark = value === configText(server, spec.name) ? null : remarkOn(spec, value);
     if (remark !== null) log(world, server, 'warning', remark);
     storeConfig(server, spec, value);
   }
   for (const [spec, old] of before) {
-    const reason = configText(server, spec.name) === old ? null : apply(call, spec.name);
+    const reason = configText(server, spec.name) === old ? null : apply(world, server, spec.name);
     if (reason === null) continue;
     for (const [each, value] of before) storeConfig(server, each, value);
     return failed(spec.name, reason);
   }
-  for (const [{ spec }] of values)
+  for (const [spec] of values)
     for (const extension of kitOf(server).extensions)
       extension.onConfigSet?.(world, server, spec.name);
-  return OK;
+  return null;
 }
 
 /** Applies a directive's new value, and returns the reason if that fails. */
-function apply({ world, server }: Call, name: string): string | null {
+function apply(world: World, server: ServerState, name: string): string | null {
   for (const { applyConfig } of kitOf(server).extensions) {
     const reason = applyConfig?.(world, server, name) ?? null;
     if (reason === null) continue;

@@ -100,7 +100,11 @@ function setOption(
     return error(`ERR Unknown option or number of arguments for SENTINEL SET '${name0}'`);
   const bad = set === undefined ? rename(master, values) : setOne(me, master, set, values[0] ?? '');
   if (bad === null || typeof bad === 'object') return bad;
-  return error(`ERR Invalid argument '${printableArgument(bad)}' for SENTINEL SET '${name0}'`);
+  return invalidArgument(name0, bad);
+}
+
+export function invalidArgument(option: string, value: string): ErrorReply {
+  return error(`ERR Invalid argument '${printableArgument(value)}' for SENTINEL SET '${option}'`);
 }
 
 /**
