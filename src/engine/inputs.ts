@@ -35,6 +35,7 @@ import {
   onOperatorLine,
   stopOperator,
 } from './operator/operators.ts';
+import { applyOperationInput } from './operations/applyOperationInput.ts';
 import { activityOf, markActive } from './server/eventLoop/activity.ts';
 import { canBeForced } from './server/dispatch/forcedErrors.ts';
 import { addProcess } from './setup/addProcess.ts';
@@ -107,6 +108,9 @@ function dispatchInput(world: World, input: WorldInput): Outcome {
       superviseNewProcesses(world);
       return added;
     }
+    case 'operation.start':
+    case 'operation.stop':
+      return applyOperationInput(world, input);
     case 'process.crash':
       crashProcess(world, input);
       return ok(null);

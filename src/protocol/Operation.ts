@@ -32,6 +32,8 @@ export type Operation =
   /** Moves any slots away, stops the nodes, and makes the others forget them. */
   | { readonly kind: 'remove'; readonly nodes: readonly NodeIndex[] };
 
+export type OperationOf<Kind extends Operation['kind']> = Extract<Operation, { kind: Kind }>;
+
 /** `force` does not wait for the master, and `takeover` does not ask any other node. */
 export type ForcedPromotion = 'force' | 'takeover';
 
@@ -58,7 +60,7 @@ export type StepKind =
   | 'monitor' // The Sentinel monitors the masters, and discovers their replicas and its peers.
   | 'discover' // The Sentinels learn of the replica.
   | 'quorum'
-  | 'pointClients' // The clients' configuration gets the Sentinels' addresses.
+  | 'pointClients' // The clients get the node's address, or without a node those of the Sentinels.
   | 'prefer' // The replica gets the best priority, and a Sentinel learns of that.
   | 'promote'
   | 'repoint' // The other nodes follow the promoted replica.
@@ -82,8 +84,6 @@ export interface StepView {
 export type OperationRefusal =
   | 'notRunning'
   | 'removed'
-  | 'notReplica'
-  | 'notMaster'
   | 'noMaster' // No running master was found for the node, or no running master owns slots.
   | 'isMaster' // Outside Cluster, a master must be replaced before it is removed or demoted.
   | 'ownsSlots' // A master with slots cannot become a replica, or be removed while it is down.

@@ -41,11 +41,13 @@ export function anyEndpoint(world: World, avoid: number): number {
   if (count <= 1) return 0;
   const drawn = nextBelow(world.random, stream, avoid >= 0 ? count - 1 : count);
   let at = avoid >= 0 && drawn >= avoid ? drawn + 1 : drawn;
-  while (isUseless(world, nodeAt(world, at))) at = (at + 1) % count;
+  for (let left = count; left > 0 && isUseless(world, nodeAt(world, at)); left--)
+    at = (at + 1) % count;
   return at;
 }
 
-/** Each replaced pod leaves an address in the list, which a real client would have dropped. */
+/** Each replaced pod or removed node leaves an address in the list, which a real client would have dropped. */
 function isUseless({ processes, supervisor }: World, node: number): boolean {
+  if (processes[node]?.isRemoved) return true;
   return node < 0 ? (supervisor?.addresses ?? 0) > 0 : isSentinel(processes[node]);
 }

@@ -18,7 +18,7 @@ import { noteDiscovery } from './interruptions.ts';
 import { startReplay } from './Replay.ts';
 import { askReplicas } from './sentinel/search.ts';
 import { stopDiscovery } from './sentinel/routing.ts';
-import { forgetSlots, onSlotsLearnt, requestRefresh } from './slotCache.ts';
+import { forgetSlots, learnConfiguredMasters, onSlotsLearnt, requestRefresh } from './slotCache.ts';
 import { timerSlot, TimerKind } from '../connections/timers.ts';
 import { waitingOp } from './waitTags.ts';
 import { writeObserver } from './writeObserver.ts';
@@ -127,6 +127,15 @@ export function setWorkload(world: World, setup: WorkloadSetup): void {
   // replicas were in sync does not list them.
   if (!isLoaded || (setup.readFromReplicas && !isSameShape)) requestRefresh(world, -1);
   flushConnections(world);
+}
+
+/** Reconnects the clients of a deployment without Cluster, after `configure` has changed their addresses. */
+export function restartClients(world: World, configure: () => void): void {
+  const { setup } = world.clients.load;
+  setWorkload(world, { ...setup, clients: 0 });
+  configure();
+  learnConfiguredMasters(world);
+  setWorkload(world, setup);
 }
 
 function batchIntervalUs(setup: WorkloadSetup): number {

@@ -148,18 +148,14 @@ function nextConfiguredEndpoint({ clients: { searches } }: World, avoid: number)
 }
 
 function onRefreshReply(world: World, conn: Connection, _tag: number, reply: Reply): void {
-  const { cache, searches, asksSentinels } = world.clients;
+  const { cache, asksSentinels } = world.clients;
   const askedAt = conn.endpoint;
   releaseConnection(world, world.clients, conn);
   cache.isRefreshing = false;
   if (asksSentinels) return;
   // With configured server addresses, this request only checks that the server is reachable, so the
   // content of the reply is ignored.
-  if (hasConfiguredMasters(world))
-    return learnGroups(
-      world,
-      searches.map(({ written }) => ({ master: written, replicas: [] })),
-    );
+  if (hasConfiguredMasters(world)) return learnConfiguredMasters(world);
   const isLearnt = Array.isArray(reply)
     ? learnSlots(world, reply as readonly Reply[], askedAt)
     : learnStandalone(world, reply, askedAt);
@@ -167,6 +163,13 @@ function onRefreshReply(world: World, conn: Connection, _tag: number, reply: Rep
   cache.isLoaded = true;
   cache.refreshes++;
   for (const run of listeners) run(world);
+}
+
+export function learnConfiguredMasters(world: World): void {
+  learnGroups(
+    world,
+    world.clients.searches.map(({ written }) => ({ master: written, replicas: [] })),
+  );
 }
 
 /** Retries after a delay, because no slot is assigned yet or the node is loading. */
@@ -221,9 +224,12 @@ function learnStandalone(world: World, reply: Reply, askedAt: number): boolean {
   if (!isStandalone) return false;
   cache.isStandalone = true;
   cache.slots.fill(0);
-  // A real client library is configured with one master's address (endpoint 0). The built-in client
+  // A real client library is configured with one master's address. The built-in client
   // uses whichever server replied.
-  const master = world.clients.load.setup.library === undefined ? askedAt : 0;
+  const master =
+    world.clients.load.setup.library === undefined
+      ? askedAt
+      : (world.clients.searches[0]?.written ?? 0);
   cache.groups = [{ master, replicas: [] }];
   return true;
 }

@@ -47,6 +47,8 @@ export const TimerKind = {
    * index is the connection, and its stamp is the time at which the connection was opened.
    */
   loadingCheck: 12,
+  /** Continues the running operation. The timer's stamp is `Operations.stamp`. */
+  operation: 13,
 } as const;
 
 const INDEX_BITS = 20;

@@ -60,7 +60,10 @@ const NODE_HANDLERS: {
     const server = world.servers[index];
     if (server) onSigterm(world, server);
   },
-  'node.restart': restart,
+  'node.restart': (world, process, input) => {
+    if (process.isRemoved) delete process.isRemoved;
+    restart(world, process, input);
+  },
   'node.stop': stopProcess,
   'pod.delete': deletePodOf,
   'host.drain': drain,
@@ -73,7 +76,7 @@ const NODE_HANDLERS: {
   },
   'host.powerOn': (world, process) => {
     hostOf(world, process).isUp = true;
-    for (const each of onMachineOf(world, process)) startByHand(world, each);
+    for (const each of onMachineOf(world, process)) if (!each.isRemoved) startByHand(world, each);
   },
   // The replication stream reads the active faults directly (`replication/streamDelay.ts`).
   'replica.slow': reviewStreamDelays,

@@ -22,6 +22,8 @@ export interface Process {
   state: 'running' | 'paused' | 'dead';
   /** Whether the process last ended by itself, as opposed to being killed. */
   hasExited: boolean;
+  /** Whether an operation has removed the node from the deployment. Only a restart brings it back. */
+  isRemoved?: true;
   /** The file for which the process exited at its last start, if its server could not read it. */
   unreadable?: UnreadableFile | undefined;
   /** Counts starts of the process. Events from an earlier incarnation are ignored. */

@@ -13,7 +13,9 @@ export function operatorViews(world: World): OperatorView[] {
     previousOperator === undefined
       ? []
       : [{ ...previousOperator, state: 'ended', done: doneOf(world, previousOperator.transfers) }];
-  const running = operators.map((one): OperatorView => {
+  // The other programs of an operation are too short to show.
+  const shown = operators.filter(({ job, transfers }) => job === undefined || transfers.length > 0);
+  const running = shown.map((one): OperatorView => {
     const { console, argv, startedAtUs, transfers, waitsFor, countsBefore } = one;
     return {
       console,

@@ -3,10 +3,13 @@ import type { NodeSummary, ShardSummary } from '../../protocol/Summary.ts';
 import { nodeId } from '../cluster/nodeTable/BusTable.ts';
 import type { World } from '../kernel/World.ts';
 import { columnAt } from '../topology/identity.ts';
+import { listChangingMembers } from './operationViews.ts';
 
 export function nodeSummaries(world: World): readonly NodeSummary[] {
+  const changing = listChangingMembers(world);
   return world.shared.processes.map(({ kind, shard }, index) => {
     const process = world.processes[index];
+    const membership = process?.isRemoved ? 'removed' : changing.get(index);
     return {
       index,
       kind,
@@ -16,6 +19,7 @@ export function nodeSummaries(world: World): readonly NodeSummary[] {
       ip: world.hosts[process?.host ?? -1]?.ip ?? '',
       port: process?.port ?? 0,
       shard,
+      ...(membership && { membership }),
     };
   });
 }

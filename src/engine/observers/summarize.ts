@@ -37,6 +37,8 @@ import { readTrace } from './readTrace.ts';
 import { recentEvents } from './recentEvents.ts';
 import { ClusterSnapshot } from './ClusterSnapshot.ts';
 import { openSlots } from './openSlots.ts';
+import { riskyPromotions } from './failover/riskyPromotions.ts';
+import { operationViews } from './operationViews.ts';
 import { operatorViews } from './operatorViews.ts';
 import { sentinelFailovers } from './failover/sentinelFailovers.ts';
 import { sentinelViews } from './sentinelViews.ts';
@@ -129,12 +131,24 @@ export function summarize(
     ...hazardsOf(world, slots, named),
     ...(world.outside !== null && { externalConnections: world.outside.conns.size }),
     programs: programGroups(world, named, cases.list.length > 0 || isWatched),
-    operators: operatorViews(world),
+    ...summarizeOperations(world, named),
     ...(hasUndeliveredCommand(world) && { hasUndeliveredCommand: true }),
     openSlots: openSlots(world),
     ...atomicMigrations(world),
     ...(supervisor !== undefined && { supervisor }),
     ...(versions !== undefined && { versions }),
+  };
+}
+
+function summarizeOperations(
+  world: World,
+  named: readonly number[],
+): Pick<RunSummary, 'operators' | 'operations' | 'riskyPromotions'> {
+  const risky = riskyPromotions(world, named);
+  return {
+    operators: operatorViews(world),
+    ...(world.operations !== undefined && { operations: operationViews(world) }),
+    ...(risky.length > 0 && { riskyPromotions: risky }),
   };
 }
 

@@ -42,6 +42,20 @@ export interface Operator {
   /** The workload's reply counts when the program started. */
   readonly countsBefore: AnswerCounts;
   transfers: readonly SlotTransfer[];
+  /** Present if an operation runs the program, and not the user. */
+  job?: Job;
+}
+
+/** What an operation needs to know about its program. */
+export interface Job {
+  /** The node to which the program first connects. */
+  readonly node: number;
+  output: string;
+  /** The node to which the latest command or connection went, and its time. */
+  askedNode: number;
+  askedAtUs: number;
+  /** The node that gave the latest answer, if that was an error or a closed connection, or -1. */
+  failedNode: number;
 }
 
 /**
@@ -108,7 +122,7 @@ export function forgetOperator(world: World, operator: Operator): void {
   const { clients, nowUs } = world;
   clients.operators = clients.operators?.filter((one) => one !== operator) ?? [];
   const { console, argv, startedAtUs, transfers, countsBefore } = operator;
-  if (transfers.length === 0) return;
+  if (transfers.length === 0 || operator.job !== undefined) return;
   const answers = answersSince(world, countsBefore);
   clients.previousOperator = { console, argv, startedAtUs, endedAtUs: nowUs, transfers, answers };
 }

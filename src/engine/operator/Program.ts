@@ -14,6 +14,8 @@ export type Step =
   | { readonly do: 'sleep'; readonly ms: number }
   | { readonly do: 'read' }
   | { readonly do: 'draw'; readonly below: number }
+  /** A step that reports, for display, the slots that have reached their new owner. */
+  | { readonly do: 'moved'; readonly slots: readonly number[]; readonly target: Member }
   /** A step that publishes the planned slot moves, for display. */
   | { readonly do: 'plan'; readonly moves: readonly PlannedMove[] };
 

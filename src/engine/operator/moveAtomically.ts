@@ -42,6 +42,7 @@ export function* moveAtomically(
       yield* print(`${isQuiet ? '' : '\n'}Atomic slot migration failed: ${failure}\n`);
       return false;
     }
+    yield { do: 'moved', slots: own.map(({ slot }) => slot), target };
     yield* print(isQuiet ? '#'.repeat(own.length) : '\n');
   }
   return true;

@@ -67,6 +67,7 @@ function* announceOwner(
 ): Program<Outcome> {
   const known = yield* setSlot(target, slot, 'node', target, printsErrors);
   if (!known.isDone) return known;
+  yield { do: 'moved', slots: [slot], target };
   const left = yield* setSlot(source, slot, 'node', target, printsErrors);
   if (left.error !== null && !NO_MASTER_ANY_MORE.test(left.error)) return left;
   for (const member of mastersOf(session)) {

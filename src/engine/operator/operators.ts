@@ -9,6 +9,7 @@
 import { nextBelow, randomStream } from '../../base/random.ts';
 import { fail, ok, type Result } from '../../base/Result.ts';
 import { decodeUtf8 } from '../../base/utf8.ts';
+import { isSentinel } from '../../protocol/deployment.ts';
 import { isOperatorLine, MOVE_SLOTS } from '../../protocol/isOperatorLine.ts';
 import type { RequestError } from '../../protocol/messages.ts';
 import { profileNamed } from '../../protocol/servers/profiles.ts';
@@ -23,16 +24,19 @@ import {
   serveConnections,
   type DownReason,
 } from '../connections/connections.ts';
-import { endpointAt } from '../connections/endpoints.ts';
+import { endpointAt, nodeAt } from '../connections/endpoints.ts';
 import { onTimer, timerSlot, TimerKind } from '../connections/timers.ts';
 import { EventKind } from '../kernel/EventKind.ts';
+import { serverOf } from '../kernel/Installation.ts';
 import { emitReply } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
 import { commandBytes } from '../server/dispatch/Command.ts';
 import { runMoveSlots } from './moveChosen.ts';
-import { createOperator, forgetOperator, operatorOf, type Operator } from './Operator.ts';
-import type { Answer, Program, Step } from './Program.ts';
-import { slotTransfers } from './slotTransfers.ts';
+import { createOperator, forgetOperator, operatorOf, type Job, type Operator } from './Operator.ts';
+import { OPERATION_CONSOLE } from './OperationState.ts';
+import { isFine, type Answer, type Program, type Step } from './Program.ts';
+import { sendCommand } from './sendCommand.ts';
+import { countMovedSlots, slotTransfers } from './slotTransfers.ts';
 import { runRedisCli } from './subcommands.ts';
 import { programResult } from './programResult.ts';
 
@@ -48,7 +52,7 @@ export function isForOperator(world: World, { console, argv }: ConsoleCommand): 
 
 export function onOperatorLine(world: World, { console, argv }: ConsoleCommand): void {
   const running = operatorOf(world, console);
-  if (running === undefined) start(world, console, argv);
+  if (running === undefined) start(world, createOperator(world, console, argv));
   else if (running.waitsFor === 'typing' && running.pendingResult === null)
     deliverAnswer(world, running, argv.join(' '));
   else running.typed.push(argv.join(' '));
@@ -79,8 +83,27 @@ export function stopOperator(
   return ok(null);
 }
 
-function start(world: World, console: number, argv: readonly string[]): void {
-  const operator = createOperator(world, console, argv);
+type JobListener = (
+  world: World,
+  job: Job,
+  exitCode: number,
+  transfers: Operator['transfers'],
+) => void;
+
+let jobListener: JobListener = () => undefined;
+
+export function onJobEnd(listener: JobListener): void {
+  jobListener = listener;
+}
+
+/** Runs a program for an operation. No console shows its output. */
+export function startJob(world: World, node: number, argv: readonly string[]): void {
+  const job = { node, output: '', askedNode: node, askedAtUs: world.nowUs, failedNode: -1 };
+  const operator = createOperator(world, OPERATION_CONSOLE, argv);
+  start(world, { ...operator, server: serverOf(world, node), job });
+}
+
+function start(world: World, operator: Operator): void {
   (world.clients.operators ??= []).push(operator);
   const program = runProgram(world, operator);
   programs.set(operator, program);
@@ -89,7 +112,10 @@ function start(world: World, console: number, argv: readonly string[]): void {
 
 function runProgram(world: World, operator: Operator): Program<number> {
   const [name, ...argv] = operator.argv;
-  const credentials = world.clients.logins.servers;
+  const { job } = operator;
+  const credentials =
+    world.clients.logins[isSentinel(world.processes[job?.node ?? -1]) ? 'sentinels' : 'servers'];
+  if (job !== undefined && argv[0] === '-h') return sendCommand(argv, credentials);
   const { rules } = profileNamed(operator.server);
   return (name === MOVE_SLOTS ? runMoveSlots : runRedisCli)(argv, credentials, rules);
 }
@@ -102,6 +128,8 @@ function deliverAnswer(world: World, operator: Operator, answer: Answer): void {
 
 function resumeProgram(world: World, operator: Operator, answer: Answer): void {
   const program = programOf(world, operator);
+  const { job } = operator;
+  if (job !== undefined) job.failedNode = isFine(answer) ? -1 : job.askedNode;
   remember(operator, answer);
   follow(world, operator, program, program.next(answer));
 }
@@ -113,7 +141,7 @@ function follow(
   program: Program<number>,
   first: IteratorResult<Step, number>,
 ): void {
-  const { console } = operator;
+  const { console, job } = operator;
   let text = '';
   let result = first;
   while (result.done !== true) {
@@ -123,6 +151,12 @@ function follow(
     if (answer === WAIT) break;
     if (isRemembered(step)) remember(operator, answer);
     result = program.next(answer);
+  }
+  if (job !== undefined) {
+    job.output += text;
+    if (result.done !== true) return;
+    end(world, operator);
+    return jobListener(world, job, result.value, operator.transfers);
   }
   if (text !== '') emitReply(world, { console, node: -1, text: decodeUtf8(text), kind: 'output' });
   if (result.done === true) {
@@ -145,12 +179,17 @@ function take(world: World, operator: Operator, step: Step): Answer | typeof WAI
     case 'sleep':
       return sleep(world, operator, step.ms);
     case 'read':
+      // redis-cli asks before it gives away slots that have no owner, which only the user may do.
+      if (operator.job !== undefined) return 'no';
       operator.waitsFor = 'typing';
       return operator.typed.shift() ?? WAIT;
     case 'draw':
       return nextBelow(world.random, randomStream(world.random, 'operator'), step.below);
     case 'plan':
       operator.transfers = slotTransfers(world, step.moves);
+      return undefined;
+    case 'moved':
+      if (operator.job !== undefined) countMovedSlots(world, step.slots, step.target);
       return undefined;
     case 'print':
       return undefined;
@@ -159,10 +198,10 @@ function take(world: World, operator: Operator, step: Step): Answer | typeof WAI
 
 /**
  * Whether a program step has a result that must be recorded for replay. Printing, disconnecting and
- * publishing the planned slot moves have no result.
+ * reporting slot moves have no result.
  */
 function isRemembered({ do: what }: Step): boolean {
-  return what !== 'print' && what !== 'hangUp' && what !== 'plan';
+  return what !== 'print' && what !== 'hangUp' && what !== 'plan' && what !== 'moved';
 }
 
 function remember({ answers }: Operator, answer: Answer): void {
@@ -199,6 +238,7 @@ function connect(
   const { clients } = world;
   const endpoint = endpointAt(clients, ip, port);
   const conn = openConnection(world, clients, ConnUse.operator, operator.console, endpoint);
+  noteRequest(world, operator, conn);
   operator.waitsFor = operator.lines.push(conn.index) - 1;
   return WAIT;
 }
@@ -216,9 +256,16 @@ function ask(
 ): undefined | typeof WAIT {
   const conn = world.clients.conns[operator.lines[line] ?? -1];
   if (conn === undefined) return undefined;
+  noteRequest(world, operator, conn);
   queueOn(conn, { argv, bytes: commandBytes(argv) }, 0);
   operator.waitsFor = line;
   return WAIT;
+}
+
+function noteRequest(world: World, { job }: Operator, conn: Connection): void {
+  if (job === undefined) return;
+  job.askedNode = nodeAt(world, conn.endpoint);
+  job.askedAtUs = world.nowUs;
 }
 
 function sleep(world: World, operator: Operator, ms: number): typeof WAIT {

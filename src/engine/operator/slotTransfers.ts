@@ -1,6 +1,8 @@
 import type { SlotTransfer } from '../../protocol/SlotMigration.ts';
 import { endpointAt, nodeAt } from '../connections/endpoints.ts';
 import type { World } from '../kernel/World.ts';
+import { countKeysInSlot } from '../database/slotKeys.ts';
+import { currentOperation } from './OperationState.ts';
 import type { Member } from './Member.ts';
 import type { PlannedMove } from './Program.ts';
 
@@ -19,4 +21,20 @@ export function slotTransfers(world: World, moves: readonly PlannedMove[]): Slot
     first = at + 1;
   }
   return transfers;
+}
+
+/** Adds slots that have just moved, and their keys, to the progress of the running operation. */
+export function countMovedSlots(
+  world: World,
+  slots: readonly number[],
+  { ip, port }: Member,
+): void {
+  const run = currentOperation(world);
+  // A slot that is fixed before the operation's own moves is not one of them.
+  const isPreparing =
+    run?.plan.shared[run.position.step]?.kind === 'fix' && run.transfers.length === 0;
+  if (run === undefined || isPreparing) return;
+  const target = world.servers[nodeAt(world, endpointAt(world.clients, ip, port))];
+  run.movedSlots += slots.length;
+  if (target) for (const slot of slots) run.movedKeys += countKeysInSlot(target, slot);
 }

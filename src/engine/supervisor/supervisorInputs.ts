@@ -88,8 +88,8 @@ export function startRollout(world: World, input: FaultInput<'rollout.start'>): 
   const read = readStartArguments(input.directives ?? '', server);
   const upgrade = server !== undefined && { server, directives: read.ok ? read.value : {} };
   const awaitsSettled = until === 'settled';
-  const containers = currentContainers(world).filter(
-    (one) => !awaitsSettled || processOf(world, one).state === 'running',
+  const containers = currentContainers(world).filter((one) =>
+    awaitsSettled ? processOf(world, one).state === 'running' : !processOf(world, one).isRemoved,
   );
   const pods = order === 'role' ? byRole(world, containers) : highestFirst(containers);
   beginRollout(world, { kind: 'restart', failsOver, awaitsSettled, downUs, ...upgrade }, pods);

@@ -20,6 +20,11 @@ export function everyNode(world: World): number[] {
   return Array.from(world.servers.keys());
 }
 
+/** The indexes of the nodes that have not been removed from the deployment. */
+export function presentNodes(world: World): number[] {
+  return everyNode(world).filter((node) => world.processes[node]?.isRemoved !== true);
+}
+
 export function clusterAt(world: World, node: number): ClusterState | null {
   return world.servers[node]?.cluster ?? null;
 }
@@ -67,6 +72,13 @@ export function masterNodeOf(world: World, node: number): number {
   const cell = ownCell(world, node);
   const master = cell < 0 ? NONE : (world.bus.slaveOf[cell] as number);
   return master === NONE ? -1 : processOf(world, master);
+}
+
+/** A node, its master, that node's master, and so on. */
+export function replicationChain(world: World, node: number): readonly number[] {
+  const chain: number[] = [];
+  for (let at = node; at >= 0 && !chain.includes(at); at = masterNodeOf(world, at)) chain.push(at);
+  return chain;
 }
 
 /** Whether the process is up, not paused and has power, so it can reply. */

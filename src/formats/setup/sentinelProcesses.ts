@@ -13,7 +13,7 @@ const PARALLEL_SYNCS = 'sentinel parallel-syncs ';
 const KNOWN_REPLICA = 'sentinel known-replica ';
 
 /** The Sentinels' name for the master of a shard: `mymaster`, `mymaster2`, … */
-function masterName(shard: number): string {
+export function masterName(shard: number): string {
   return shard === 0 ? 'mymaster' : `mymaster${shard + 1}`;
 }
 

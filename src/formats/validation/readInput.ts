@@ -25,6 +25,7 @@ import { readFault } from './checkFault.ts';
 import { checkHost, checkProcess } from './checkProcesses.ts';
 import { keepWithin } from './keepWithin.ts';
 import { checkArgv, checkWorkload } from './checkSetup.ts';
+import { readOperation } from './readOperation.ts';
 
 /**
  * A directive validator that accepts everything, because the engine validates the directives later.
@@ -43,6 +44,8 @@ const TYPES = [
   'files.give',
   'process.add',
   'process.crash',
+  'operation.start',
+  'operation.stop',
   'workload.set',
   'setting.set',
   'timeout.set',
@@ -76,6 +79,10 @@ export function readInput(check: Checker, input: unknown, nodeCount: number): Wo
     }
     case 'process.add':
       return checkProcessAdd(check, given, nodeCount);
+    case 'operation.start':
+      return { type, operation: readOperation(check, given['operation'], nodeCount) };
+    case 'operation.stop':
+      return { type, id: check.whole(given['id'], 'id', 0, Number.MAX_SAFE_INTEGER) };
     case 'process.crash':
       return checkCrash(check, given, nodeCount);
     case 'workload.set':

@@ -175,6 +175,7 @@ const ENGINE_ORDER: readonly string[] = [
   'setup',
   'supervisor',
   'faults',
+  'operations',
 ];
 /**
  * Alternative subsystems that must not import each other, although the layer order would allow it.

@@ -13,7 +13,13 @@ import { processOf } from '../../replication/masterProcess.ts';
 import { replicaOf } from '../../replication/ReplicaOfUs.ts';
 import { delayTo } from '../../replication/streamDelay.ts';
 import type { ServerState } from '../../server/ServerState.ts';
-import { everyNode, isAlive, isMasterNode, masterNodeOf } from '../../topology/identity.ts';
+import {
+  everyNode,
+  isAlive,
+  isMasterNode,
+  masterNodeOf,
+  presentNodes,
+} from '../../topology/identity.ts';
 import { isAnswering, refusalOf } from '../availability/refusalOf.ts';
 import { replicationLag } from '../replicationLag.ts';
 
@@ -130,7 +136,7 @@ function followersOfOldMaster(
 }
 
 function unreachableSentinels(world: World): Hazard | null {
-  const sentinels = everyNode(world).filter((node) => isSentinel(world.processes[node]));
+  const sentinels = presentNodes(world).filter((node) => isSentinel(world.processes[node]));
   const mayAnswer = (node: NodeIndex): boolean =>
     world.processes[node]?.incarnation === 0 ||
     isAnswering(refusalOf(world, node, 'reads', world.nowUs));

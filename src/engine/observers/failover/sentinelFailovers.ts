@@ -205,7 +205,7 @@ function settingsOf(
 > {
   const view = views.find(({ node }) => node === attempt?.sentinel) ?? views[0];
   // While no Sentinel has a process, only the setup has their settings.
-  const settings = view ?? countSentinels(shared.setup.processes).sentinels;
+  const settings = view ?? countSentinels(shared.processes).sentinels;
   return {
     downAfterMs: settings?.downAfterMs ?? -1,
     failoverTimeoutMs: view?.failoverTimeoutMs ?? -1,

@@ -1,0 +1,39 @@
+/** Lists the replicas whose promotion cannot pause their master's writes first. */
+import { hasSlots } from '../../../protocol/deployment.ts';
+import type { RiskyPromotion } from '../../../protocol/Operation.ts';
+import type { NodeIndex } from '../../../protocol/WorldInput.ts';
+import type { World } from '../../kernel/World.ts';
+import {
+  canTalk,
+  clusterAt,
+  everyNode,
+  isAlive,
+  isVoter,
+  replicationChain,
+} from '../../topology/identity.ts';
+
+/** @param named for each node, the master that the Sentinels name */
+export function riskyPromotions(
+  world: World,
+  named: readonly NodeIndex[],
+): readonly RiskyPromotion[] {
+  const nodes = everyNode(world);
+  let voters: readonly NodeIndex[] | undefined;
+  return nodes.flatMap((node): RiskyPromotion[] => {
+    if (!isAlive(world, node) || world.servers[node]?.isReplica !== true) return [];
+    if ((named[node] ?? -1) >= 0) return [{ node, how: 'sentinel' }];
+    if (reachesMaster(world, node)) return [];
+    if (!hasSlots(world.shared.setup)) return [{ node, how: 'takeover' }];
+    voters ??= nodes.filter((one) => isVoter(world, one));
+    const votes =
+      world.net.faults.length === 0
+        ? voters.length
+        : voters.filter((one) => canTalk(world, node, one)).length;
+    return [{ node, how: votes * 2 > (clusterAt(world, node)?.size ?? 0) ? 'force' : 'takeover' }];
+  });
+}
+
+function reachesMaster(world: World, node: NodeIndex): boolean {
+  const master = replicationChain(world, node).at(-1) ?? node;
+  return master !== node && isAlive(world, master) && canTalk(world, node, master);
+}

@@ -1,0 +1,50 @@
+/** Validates the inputs that start and stop operations. */
+import { fail, ok, type Result } from '../../base/Result.ts';
+import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
+import type { RequestError } from '../../protocol/messages.ts';
+import type { Operation, OperationInput } from '../../protocol/Operation.ts';
+import { listNamedNodes } from '../../protocol/operationNodes.ts';
+import { noSuchNode } from '../faults/faultHandlers.ts';
+import type { World } from '../kernel/World.ts';
+import { isPending, listNewNodes } from '../operator/OperationState.ts';
+import { provision } from './machines.ts';
+import { enqueueOperation, stopOperation } from './runOperations.ts';
+
+const CLUSTER_ONLY: readonly Operation['kind'][] = ['addShard', 'join', 'moveSlots', 'rebalance'];
+
+export function applyOperationInput(
+  world: World,
+  input: OperationInput,
+): Result<null, RequestError> {
+  if (input.type === 'operation.stop') {
+    const run = world.operations?.runs.find(({ id }) => id === input.id);
+    // The operation may have ended since the user last saw it.
+    if (run !== undefined && isPending(run)) stopOperation(world, run);
+    return ok(null);
+  }
+  const { operation } = input;
+  const missing = listNamedNodes(operation).find((node) => world.processes[node] === undefined);
+  if (missing !== undefined) return noSuchNode(world, missing);
+  const text = whyImpossible(world, operation);
+  if (text !== null) return fail({ code: 'input.impossible', text });
+  for (const node of listNewNodes(operation))
+    provision(world, node, 'master' in operation ? operation.master : undefined);
+  enqueueOperation(world, operation);
+  return ok(null);
+}
+
+/** Checks only what cannot change while the operation waits for its turn. */
+function whyImpossible({ shared, processes }: World, operation: Operation): string | null {
+  const { kind } = operation;
+  const isCluster = hasSlots(shared.setup);
+  if (!isCluster && CLUSTER_ONLY.includes(kind)) return 'only a cluster has shards and slots';
+  if (isCluster && kind === 'addSentinel') return 'a cluster does not use Sentinels';
+  if (kind === 'remove') return null;
+  const needsSentinel = kind === 'addSentinel';
+  const wrong = listNamedNodes(operation).find(
+    (node) => isSentinel(processes[node]) !== needsSentinel,
+  );
+  return wrong === undefined
+    ? null
+    : `node ${processes[wrong]?.name} is ${needsSentinel ? 'not ' : ''}a Sentinel`;
+}

@@ -1,0 +1,60 @@
+/** The parts of an operation that happen on a node's machine, and not through Redis commands. */
+import type { ProcessSetup } from '../../protocol/RunSetup.ts';
+import type { NodeIndex } from '../../protocol/WorldInput.ts';
+import { noteNetChange } from '../cluster/socketless/unanswered.ts';
+import { serverOf } from '../kernel/Installation.ts';
+import type { Process } from '../kernel/Process.ts';
+import { emit } from '../kernel/trace.ts';
+import type { World } from '../kernel/World.ts';
+import { killServer } from '../server/lifecycle/process.ts';
+import { stopProcess } from '../supervisor/supervisorInputs.ts';
+import { presentNodes } from '../topology/identity.ts';
+
+/** The directives that describe one node's address or role, or what one Sentinel monitors. */
+const OWN_DIRECTIVE =
+  /^(?:replicaof|slaveof|bind|port|cluster-port|sentinel myid|sentinel current-epoch)$|announce-(?!hostnames)|-priority$|^sentinel \S+ /;
+
+function changeSetup(world: World, node: NodeIndex, change: Partial<ProcessSetup>): void {
+  const { setup, processes } = world.shared;
+  world.shared = {
+    setup,
+    processes: processes.with(node, { ...(processes[node] as ProcessSetup), ...change }),
+  };
+}
+
+export function recordConfig(
+  world: World,
+  node: NodeIndex,
+  config: Readonly<Record<string, string>>,
+): void {
+  changeSetup(world, node, { config: { ...world.shared.processes[node]?.config, ...config } });
+}
+
+/** Gives a node that has not started yet the server and the directives of an existing one. */
+export function provision(world: World, node: NodeIndex, master: NodeIndex | undefined): void {
+  const { processes } = world.shared;
+  const own = processes[node] as ProcessSetup;
+  const model =
+    master ?? presentNodes(world).find((one) => processes[one]?.kind === own.kind) ?? node;
+  if (world.processes[node]?.incarnation !== 0 || model === node) return;
+  const inherited = Object.entries(processes[model]?.config ?? {}).filter(
+    ([name]) => !OWN_DIRECTIVE.test(name),
+  );
+  const server = own.server ?? serverOf(world, model);
+  changeSetup(world, node, {
+    ...(inherited.length > 0 && { config: { ...Object.fromEntries(inherited), ...own.config } }),
+    ...(server !== serverOf(world, node) && { server }),
+  });
+}
+
+export function retire(world: World, node: NodeIndex): void {
+  const process = world.processes[node] as Process;
+  if (process.state !== 'dead') {
+    world.cause = emit(world, node, 'node.exited');
+    killServer(world, process, false);
+    noteNetChange(world);
+  }
+  if (world.supervisor) stopProcess(world, process);
+  process.isRemoved = true;
+  world.nodeFaults = world.nodeFaults.filter((fault) => fault.node !== node);
+}

@@ -1,0 +1,87 @@
+/** What an operator finds out about the nodes before writing the commands of an operation. */
+import { holdsData, isSentinel } from '../../protocol/deployment.ts';
+import type { OperationRefusal } from '../../protocol/Operation.ts';
+import type { NodeIndex } from '../../protocol/WorldInput.ts';
+import { currentShardOf } from '../clients/AvailabilityState.ts';
+import type { Endpoint } from '../connections/ConnectionTable.ts';
+import { hostOf } from '../kernel/Host.ts';
+import type { Process } from '../kernel/Process.ts';
+import type { World } from '../kernel/World.ts';
+import { namedMasters } from '../observers/failover/namedMasters.ts';
+import { reachabilityOf } from '../observers/reachability.ts';
+import {
+  isAlive,
+  isMasterNode,
+  masterNodeOf,
+  presentNodes,
+  replicationChain,
+} from '../topology/identity.ts';
+
+/** Thrown while an operation is planned, before it has changed anything. */
+export class Refused extends Error {
+  readonly reason: OperationRefusal;
+  readonly node: NodeIndex;
+
+  constructor(reason: OperationRefusal, node: NodeIndex) {
+    super(reason);
+    this.reason = reason;
+    this.node = node;
+  }
+}
+
+export function endpointOf(world: World, node: NodeIndex): Endpoint {
+  const process = world.processes[node] as Process;
+  return { ip: hostOf(world, process).ip, port: process.port };
+}
+
+export function addressOf(world: World, node: NodeIndex): string {
+  const { ip, port } = endpointOf(world, node);
+  return `${ip}:${port}`;
+}
+
+/** Whether a node would reply to the operator, who works on the clients' machine. */
+export function isResponsive(world: World, node: NodeIndex): boolean {
+  return isAlive(world, node) && !reachabilityOf(world).cutFromClients.includes(node);
+}
+
+export function requireRunning(world: World, node: NodeIndex): void {
+  if (world.processes[node]?.isRemoved) throw new Refused('removed', node);
+  if (!isAlive(world, node)) throw new Refused('notRunning', node);
+}
+
+export function listServers(world: World): readonly NodeIndex[] {
+  return presentNodes(world).filter(
+    (node) => holdsData(world.processes[node]) && isResponsive(world, node),
+  );
+}
+
+export function listSentinels(world: World): readonly NodeIndex[] {
+  return presentNodes(world).filter((node) => isSentinel(world.processes[node]));
+}
+
+export function listReplicas(world: World, master: NodeIndex): readonly NodeIndex[] {
+  return listServers(world).filter((node) => masterNodeOf(world, node) === master);
+}
+
+/** The master that the running Sentinels name for a node's shard, or -1. */
+export function findNamedMaster(world: World, node: NodeIndex): NodeIndex {
+  return namedMasters(world, [])[node] ?? -1;
+}
+
+export function isSameShard({ availability }: World, a: NodeIndex, b: NodeIndex): boolean {
+  return currentShardOf(availability, a) === currentShardOf(availability, b);
+}
+
+/** Outside Cluster, the running master of a node's shard, or -1. */
+export function findMaster(world: World, node: NodeIndex): NodeIndex {
+  const named = findNamedMaster(world, node);
+  const shard = listServers(world).filter((one) => isSameShard(world, one, node));
+  const candidates = named >= 0 ? [named] : [...replicationChain(world, node), ...shard];
+  return candidates.find((one) => isAlive(world, one) && isMasterNode(world, one)) ?? -1;
+}
+
+export function requireMaster(world: World, node: NodeIndex): NodeIndex {
+  const master = findMaster(world, node);
+  if (master < 0) throw new Refused('noMaster', node);
+  return master;
+}

@@ -1,0 +1,65 @@
+/** Turns an operation into the steps that reach its goal from the present state. */
+import { hasSlots } from '../../protocol/deployment.ts';
+import type { Operation } from '../../protocol/Operation.ts';
+import type { World } from '../kernel/World.ts';
+import type { PlannedStep } from '../operator/OperationState.ts';
+import {
+  planClusterPromotion,
+  planClusterRemoval,
+  planClusterReplica,
+  planJoin,
+  planRebalance,
+  planShard,
+} from './clusterSteps.ts';
+import { planPromotion } from './promotionSteps.ts';
+import { planNewReplica, planRemoval, planReplication } from './replicationSteps.ts';
+import { planSentinel } from './sentinelSteps.ts';
+import { planMove } from './slotSteps.ts';
+
+/** @throws Refused */
+export function planOperation(world: World, operation: Operation): readonly PlannedStep[] {
+  const steps = listSteps(world, operation);
+  const shown: PlannedStep[] = [];
+  let unshown: PlannedStep['lines'] = [];
+  // A step without a command to show becomes part of the next step, or else of the last one.
+  for (const step of steps) {
+    const lines = [...unshown, ...step.lines];
+    const isShown = step.lines.some(({ text }) => text !== '');
+    if (isShown) shown.push({ ...step, lines });
+    unshown = isShown ? [] : lines;
+  }
+  const last = shown.pop();
+  return last ? [...shown, { ...last, lines: [...last.lines, ...unshown] }] : [];
+}
+
+function listSteps(world: World, operation: Operation): readonly PlannedStep[] {
+  const isCluster = hasSlots(world.shared.setup);
+  switch (operation.kind) {
+    case 'addShard':
+      return planShard(world, operation);
+    case 'join':
+      return planJoin(world, operation.node);
+    case 'addReplica':
+      return (isCluster ? planClusterReplica : planNewReplica)(
+        world,
+        operation.node,
+        operation.master,
+      );
+    case 'addSentinel':
+      return planSentinel(world, operation.node);
+    case 'promote':
+      return (isCluster ? planClusterPromotion : planPromotion)(world, operation);
+    case 'replicate':
+      return (isCluster ? planClusterReplica : planReplication)(
+        world,
+        operation.node,
+        operation.source,
+      );
+    case 'moveSlots':
+      return planMove(world, operation);
+    case 'rebalance':
+      return planRebalance(world);
+    case 'remove':
+      return (isCluster ? planClusterRemoval : planRemoval)(world, operation.nodes);
+  }
+}

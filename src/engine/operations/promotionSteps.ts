@@ -1,0 +1,160 @@
+/** Plans the promotion of a replica without Cluster: by the Sentinels if there are any. */
+import type { OperationOf } from '../../protocol/Operation.ts';
+import type { NodeIndex } from '../../protocol/WorldInput.ts';
+import type { World } from '../kernel/World.ts';
+import type { ClientTarget, Line, PlannedStep } from '../operator/OperationState.ts';
+import { configText } from '../server/config/config.ts';
+import type { ServerState } from '../server/ServerState.ts';
+import {
+  canTalk,
+  isAlive,
+  isMasterNode,
+  masterNodeOf,
+  replicationChain,
+} from '../topology/identity.ts';
+import {
+  INFO_REPLICATION,
+  saveConfig,
+  send,
+  step,
+  SYNC_US,
+  waitFor,
+  waitForSync,
+} from './lines.ts';
+import {
+  findRecord,
+  findTarget,
+  listConnectedReplicas,
+  listWatchers,
+  waitForReplicas,
+} from './monitoring.ts';
+import {
+  endpointOf,
+  isSameShard,
+  listReplicas,
+  listServers,
+  Refused,
+  requireRunning,
+} from './nodes.ts';
+import { planClients } from './pointClients.ts';
+import { replicateLines } from './replicationSteps.ts';
+
+/** FAILOVER pauses writes for at most this long, which is also the limit in a cluster. */
+const FAILOVER_TIMEOUT_MS = 5_000;
+const IS_MASTER = { pattern: 'role:master' };
+
+export function planPromotion(
+  world: World,
+  operation: OperationOf<'promote'>,
+): readonly PlannedStep[] {
+  const { node, how } = operation;
+  requireRunning(world, node);
+  const target = findTarget(world, node);
+  if (target?.sentinels.some((one) => isAlive(world, one))) {
+    if (how !== undefined) throw new Refused('monitored', node);
+    return isMasterNode(world, node) ? [] : planWithSentinel(world, node, target);
+  }
+  if (target !== undefined && target.sentinels.length > 0 && how === undefined)
+    throw new Refused('noSentinel', node);
+  const old = replicationChain(world, node).at(-1) as NodeIndex;
+  // After a takeover, a running old master keeps its data, which may include unreplicated writes.
+  const followers = listServers(world).filter((one) => {
+    if (one === node || !isSameShard(world, one, node)) return false;
+    if (isMasterNode(world, one)) return one === old && how !== 'takeover';
+    const source = masterNodeOf(world, one);
+    return source === old || !isAlive(world, source);
+  });
+  const { ip, port } = endpointOf(world, node);
+  return [
+    step(
+      'promote',
+      node,
+      ...(old === node && isMasterNode(world, node) ? [] : promoteLines(world, operation, old)),
+      saveConfig(world, [node]),
+    ),
+    ...(target ? planClients(world, [{ ...target, master: node }]) : []),
+    step(
+      'repoint',
+      node,
+      send(world, followers, ['REPLICAOF', ip, port]),
+      saveConfig(world, followers),
+      waitForSync(
+        world,
+        followers.filter((one) => canTalk(world, one, node)),
+      ),
+    ),
+  ];
+}
+
+function promoteLines(
+  world: World,
+  { node, how }: OperationOf<'promote'>,
+  old: NodeIndex,
+): readonly Line[] {
+  if (how === 'takeover') return [send(world, [node], ['REPLICAOF', 'NO', 'ONE'])];
+  if (!isAlive(world, old)) throw new Refused('noMaster', node);
+  const { ip, port } = endpointOf(world, node);
+  const force = how === 'force' ? ['FORCE'] : [];
+  return [
+    ...replicateLines(world, masterNodeOf(world, node) === old ? [] : [node], old),
+    waitFor(world, [old], INFO_REPLICATION, { pattern: `port=${port},state=online` }),
+    send(world, [old], ['FAILOVER', 'TO', ip, port, ...force, 'TIMEOUT', FAILOVER_TIMEOUT_MS]),
+    waitFor(world, [old], INFO_REPLICATION, { pattern: 'master_failover_state:no-failover' }),
+    waitFor(world, [node], INFO_REPLICATION, IS_MASTER, 0),
+  ];
+}
+
+/** SENTINEL FAILOVER names no replica, so the chosen one has the best priority until it is promoted. */
+function planWithSentinel(
+  world: World,
+  node: NodeIndex,
+  target: ClientTarget,
+): readonly PlannedStep[] {
+  const { name, master } = target;
+  const epochAt = (one: NodeIndex): number => findRecord(world, one, name)?.configEpoch ?? 0;
+  const watchers = listWatchers(world, target, node);
+  const [sentinel] = watchers.toSorted((a, b) => epochAt(b) - epochAt(a));
+  if (sentinel === undefined) throw new Refused('noSentinel', node);
+  const siblings = listReplicas(world, master).filter((one) => one !== node);
+  const priority = configText(world.servers[node] as ServerState, 'replica-priority');
+  const isChained = isAlive(world, master) && masterNodeOf(world, node) !== master;
+  const known = findRecord(world, sentinel, name)?.replicas.length ?? 0;
+  const preferred = siblings.length > 0 || known > 1 || priority === '0' ? [node] : [];
+  const count = [master, ...siblings].filter(
+    (one) => isAlive(world, one) && canTalk(world, one, node),
+  ).length;
+  const online = count + listConnectedReplicas(world, node).length;
+  return [
+    step('sync', node, ...replicateLines(world, isChained ? [node] : [], master)),
+    step(
+      'prefer',
+      node,
+      send(world, preferred, ['CONFIG', 'SET', 'replica-priority', 1]),
+      waitFor(world, [sentinel], ['SENTINEL', 'REPLICAS', name], {
+        pattern: '^slave-priority 1$',
+        count: preferred.length,
+      }),
+    ),
+    step(
+      'promote',
+      node,
+      waitFor(world, [sentinel], ['SENTINEL', 'REPLICAS', name], { pattern: '^runid .' }),
+      send(world, [sentinel], ['SENTINEL', 'FAILOVER', name]),
+      waitFor(world, [node], INFO_REPLICATION, IS_MASTER),
+    ),
+    // The Sentinel has made the replica save its configuration, with the changed priority.
+    step(
+      'restorePriority',
+      node,
+      send(world, preferred, ['CONFIG', 'SET', 'replica-priority', priority]),
+      saveConfig(world, preferred),
+    ),
+    step(
+      'repoint',
+      node,
+      waitFor(world, [node], INFO_REPLICATION, { pattern: 'state=online', count: online }, SYNC_US),
+      waitFor(world, watchers, ['SENTINEL', 'MASTER', name], { pattern: '^flags master$' }),
+      ...waitForReplicas(world, watchers, name, count),
+    ),
+  ];
+}

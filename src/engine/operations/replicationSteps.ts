@@ -1,0 +1,127 @@
+/** Plans the operations that change the replicas of a deployment without Cluster. */
+import { isSentinel } from '../../protocol/deployment.ts';
+import type { NodeIndex } from '../../protocol/WorldInput.ts';
+import type { World } from '../kernel/World.ts';
+import type { Line, PlannedStep } from '../operator/OperationState.ts';
+import { isAlive, isMasterNode, replicationChain } from '../topology/identity.ts';
+import {
+  INFO_REPLICATION,
+  saveConfig,
+  send,
+  shutdownStep,
+  startComment,
+  step,
+  waitFor,
+  waitForSync,
+} from './lines.ts';
+import {
+  findTarget,
+  listConnectedReplicas,
+  listTargets,
+  listWatchers,
+  waitForReplicas,
+} from './monitoring.ts';
+import {
+  endpointOf,
+  findNamedMaster,
+  isResponsive,
+  isSameShard,
+  listReplicas,
+  Refused,
+  requireMaster,
+  requireRunning,
+} from './nodes.ts';
+import { planClients } from './pointClients.ts';
+import { planQuorum, planResets } from './sentinelSteps.ts';
+
+export function replicateLines(
+  world: World,
+  nodes: readonly NodeIndex[],
+  source: NodeIndex,
+): readonly Line[] {
+  const { ip, port } = endpointOf(world, source);
+  return [
+    send(world, nodes, ['REPLICAOF', ip, port]),
+    saveConfig(world, nodes),
+    waitForSync(world, nodes),
+  ];
+}
+
+export function planNewReplica(
+  world: World,
+  node: NodeIndex,
+  member: NodeIndex,
+): readonly PlannedStep[] {
+  requireRunning(world, node);
+  const master = requireMaster(world, member);
+  if (master === node) return [];
+  const sync = step(
+    'sync',
+    node,
+    startComment(world, node),
+    ...replicateLines(world, [node], master),
+  );
+  return [sync, ...planDiscovery(world, node, master)];
+}
+
+/** The Sentinels cannot promote a replica until the master's next INFO reply has listed it. */
+function planDiscovery(world: World, node: NodeIndex, master: NodeIndex): readonly PlannedStep[] {
+  const target = findTarget(world, master);
+  if (target?.master !== master) return [];
+  const { size } = new Set([node, ...listConnectedReplicas(world, master)]);
+  return [
+    step(
+      'discover',
+      node,
+      ...waitForReplicas(world, listWatchers(world, target, master), target.name, size),
+    ),
+  ];
+}
+
+export function planReplication(
+  world: World,
+  node: NodeIndex,
+  source: NodeIndex,
+): readonly PlannedStep[] {
+  requireRunning(world, node);
+  requireRunning(world, source);
+  if (replicationChain(world, source).includes(node)) throw new Refused('cycle', source);
+  const named = findNamedMaster(world, node);
+  if (named >= 0 && named !== source) throw new Refused('monitored', node);
+  const isServing = listTargets(world).some(({ master }) => master === node);
+  if (isServing && !isSameShard(world, node, source)) throw new Refused('isMaster', node);
+  return [
+    step('sync', node, ...replicateLines(world, [node], source)),
+    ...planDiscovery(world, node, source),
+  ];
+}
+
+export function planRemoval(world: World, nodes: readonly NodeIndex[]): readonly PlannedStep[] {
+  const isStaying = (node: NodeIndex): boolean => !nodes.includes(node);
+  const servers = nodes.filter((node) => !isSentinel(world.processes[node]));
+  const rehomed = servers.flatMap((node) => {
+    if (isAlive(world, node) && isMasterNode(world, node)) throw new Refused('isMaster', node);
+    const master = requireMaster(world, node);
+    return listReplicas(world, node)
+      .filter(isStaying)
+      .map((replica) => step('sync', replica, ...replicateLines(world, [replica], master)));
+  });
+  const targets = listTargets(world).map((target) => ({
+    ...target,
+    sentinels: target.sentinels.filter(isStaying),
+  }));
+  const hasSentinel = servers.length < nodes.length;
+  const shutdowns = nodes.map((node) => {
+    // A failover may have promoted the replica in the meantime.
+    const checked = servers.includes(node) && isResponsive(world, node) ? [node] : [];
+    const isReplica = waitFor(world, checked, INFO_REPLICATION, { pattern: 'role:slave' }, 0);
+    return step('shutdown', node, isReplica, ...shutdownStep(world, node).lines);
+  });
+  return [
+    ...rehomed,
+    ...(hasSentinel ? planClients(world, targets) : []),
+    ...shutdowns,
+    ...(hasSentinel ? planQuorum(world, targets) : []),
+    ...planResets(world, targets, nodes),
+  ];
+}

@@ -1,0 +1,106 @@
+/** Plans the steps that move slots, and that close the slots of an interrupted move. */
+import { ATOMIC_FLAG, MOVE_SLOTS } from '../../protocol/isOperatorLine.ts';
+import type { OperationOf } from '../../protocol/Operation.ts';
+import type { SlotTransfer } from '../../protocol/SlotMigration.ts';
+import type { NodeIndex } from '../../protocol/WorldInput.ts';
+import { joinRanges } from '../cluster/atomic/slotRanges.ts';
+import type { World } from '../kernel/World.ts';
+import { atomicMigrations } from '../observers/atomicMigrations.ts';
+import { openSlots } from '../observers/openSlots.ts';
+import type { Line, PlannedStep } from '../operator/OperationState.ts';
+import { isAlive, everyNode } from '../topology/identity.ts';
+import { slotOwners } from '../topology/slotOwners.ts';
+import { findEntry, idOf, knows, listSlotOwners, requireClusterMaster } from './clusterNodes.ts';
+import { clusterTool, send, sleep, step, waitForAgreement } from './lines.ts';
+import { addressOf, isResponsive, requireRunning } from './nodes.ts';
+import { atomicScript, keyByKeyScript } from './slotScripts.ts';
+
+/** redis-cli moves no slot while one is open or has no running owner. */
+export function planPreparation(world: World): readonly PlannedStep[] {
+  for (const owner of listSlotOwners(world)) requireRunning(world, owner);
+  return openSlots(world).length > 0 ? planFix(world) : [];
+}
+
+function planFix(world: World): readonly PlannedStep[] {
+  // A program in a console may be moving the open slot right now.
+  if (world.clients.operators?.some(({ transfers }) => transfers.length > 0)) return [];
+  const owners = listSlotOwners(world);
+  if (owners.length === 0 || !owners.every((owner) => isResponsive(world, owner))) return [];
+  const entry = findEntry(world);
+  // redis-cli counts a replaced master as unreachable. The flag is harmless, because all owners reply.
+  const hasDeadNode = everyNode(world).some(
+    (node) => !isAlive(world, node) && knows(world, entry, node),
+  );
+  const flags = hasDeadNode ? ['--cluster-fix-with-unreachable-masters'] : [];
+  const fix = clusterTool(world, entry, ['fix', addressOf(world, entry), ...flags]);
+  // `fix` also fails while gossip is still spreading a change, so the check decides.
+  const actions = fix.actions.map((action) => ({ ...action, tolerates: "don't agree" }));
+  return [step('fix', -1, { ...fix, actions }, waitForAgreement(world, entry))];
+}
+
+/** Cleans up after the user has stopped a move. The last command may still be in flight. */
+export function planStoppedMove(world: World): readonly PlannedStep[] {
+  const cancels = (atomicMigrations(world).atomicMigrations ?? []).flatMap(({ cancel }) =>
+    cancel === null ? [] : [send(world, [cancel.node], cancel.argv)],
+  );
+  if (cancels.length > 0) return [step('fix', -1, ...cancels)];
+  return planFix(world).map(({ lines }) => step('fix', -1, sleep(0.2), ...lines));
+}
+
+export function rebalanceStep(
+  world: World,
+  entry: NodeIndex,
+  subject: NodeIndex,
+  flags: readonly string[],
+): PlannedStep {
+  const agreement = waitForAgreement(world, entry);
+  const rebalance = clusterTool(world, entry, ['rebalance', addressOf(world, entry), ...flags]);
+  return step('moveSlots', subject, agreement, rebalance, agreement);
+}
+
+export function planMove(
+  world: World,
+  operation: OperationOf<'moveSlots'>,
+): readonly PlannedStep[] {
+  const preparation = planPreparation(world);
+  const target = requireClusterMaster(world, operation.master);
+  const owned = slotOwners(world, -1).ranges;
+  const transfers = joinRanges(operation.ranges).flatMap(([from, to]) =>
+    owned.flatMap(({ first, last, owner }) => {
+      const part = { first: Math.max(first, from), last: Math.min(last, to) };
+      return owner < 0 || owner === target || part.first > part.last
+        ? []
+        : [{ ...part, source: owner, target }];
+    }),
+  );
+  if (transfers.length === 0) return preparation;
+  const agreement = waitForAgreement(world, target);
+  const moves = transfers.flatMap((transfer) => {
+    // `reshard` takes a master's lowest slots, and a fix may change which those are.
+    const isLowest =
+      preparation.length === 0 &&
+      owned.find(({ owner }) => owner === transfer.source)?.first === transfer.first;
+    const isAtomic = operation.isAtomic === true;
+    return [
+      isLowest && !isAtomic ? reshard(world, transfer) : scriptedMove(world, transfer, isAtomic),
+      agreement,
+    ];
+  });
+  return [...preparation, { ...step('moveSlots', target, agreement, ...moves), transfers }];
+}
+
+function reshard(world: World, { first, last, source, target }: SlotTransfer): Line {
+  const flags = `--cluster-from ${idOf(world, source)} --cluster-to ${idOf(world, target)} --cluster-slots ${last - first + 1} --cluster-yes`;
+  return clusterTool(world, target, ['reshard', addressOf(world, target), ...flags.split(' ')]);
+}
+
+function scriptedMove(world: World, transfer: SlotTransfer, isAtomic: boolean): Line {
+  const { first, last, target } = transfer;
+  const words = [addressOf(world, target), idOf(world, target), `${first}-${last}`];
+  return {
+    text: (isAtomic ? atomicScript : keyByKeyScript)(world, transfer),
+    actions: [
+      { do: 'run', node: target, argv: [MOVE_SLOTS, ...(isAtomic ? [ATOMIC_FLAG] : []), ...words] },
+    ],
+  };
+}

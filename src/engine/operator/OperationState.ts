@@ -1,0 +1,132 @@
+/** The state of a run's operations. `engine/operations` plans and runs them. */
+import type {
+  Operation,
+  OperationFailure,
+  OperationView,
+  StepKind,
+} from '../../protocol/Operation.ts';
+import type { AnswerCounts, SlotTransfer } from '../../protocol/SlotMigration.ts';
+import type { NodeIndex } from '../../protocol/WorldInput.ts';
+import type { World } from '../kernel/World.ts';
+
+/** Operations run their programs in this console, in which no input can type. */
+export const OPERATION_CONSOLE = 16;
+
+/** What a program must print: at least `count` lines that match a regular expression. */
+export interface Expectation {
+  readonly pattern: string;
+  readonly count?: number;
+}
+
+export interface ProgramAction {
+  readonly do: 'run';
+  readonly node: NodeIndex;
+  readonly argv: readonly string[];
+  readonly expects?: Expectation;
+  /** The program is repeated until it succeeds, or until this time has passed. */
+  readonly pollsForUs?: number;
+  /** A regular expression for the errors that do not fail the operation. */
+  readonly tolerates?: string;
+}
+
+export type Action =
+  | ProgramAction
+  | { readonly do: 'sleep'; readonly seconds: number }
+  /** Ends the node's process if it still runs, and keeps a supervisor from restarting it. */
+  | { readonly do: 'retire'; readonly node: NodeIndex }
+  /** Records directives with which the node starts if it loses its files. */
+  | {
+      readonly do: 'record';
+      readonly node: NodeIndex;
+      readonly config: Readonly<Record<string, string>>;
+    }
+  | { readonly do: 'pointClients'; readonly targets: readonly ClientTarget[] };
+
+/** The clients' configuration for one master outside Cluster. */
+export interface ClientTarget {
+  /** The index in `ClientsState.searches`. */
+  readonly place: number;
+  readonly name: string;
+  readonly master: NodeIndex;
+  readonly sentinels: readonly NodeIndex[];
+}
+
+/** One command as the page shows it, and the actions that simulate it. */
+export interface Line {
+  /** Empty if the actions have no equivalent on a real deployment. */
+  readonly text: string;
+  readonly actions: readonly Action[];
+}
+
+export interface PlannedStep {
+  readonly kind: StepKind;
+  readonly node: NodeIndex;
+  readonly lines: readonly Line[];
+  readonly quorum?: number;
+  /** The slots that the step moves, unless redis-cli chooses them. */
+  readonly transfers?: readonly SlotTransfer[];
+}
+
+export interface Position {
+  readonly step: number;
+  readonly line: number;
+  readonly action: number;
+}
+
+export type OperationOutcome = Pick<OperationView, 'leftOpen' | 'answers'>;
+
+export interface OperationRun {
+  readonly id: number;
+  readonly operation: Operation;
+  state: OperationView['state'];
+  startedAtUs: number;
+  endedAtUs: number;
+  plan: { readonly shared: readonly PlannedStep[] };
+  stepTimes: { startedAtUs: number; endedAtUs: number }[];
+  position: Position;
+  /** When the present action began. */
+  waitingSinceUs: number;
+  /** Where the operation failed or was stopped. It may still run a step that cleans up. */
+  interruption: { readonly at: Position; readonly failure: OperationFailure | null } | null;
+  transfers: readonly SlotTransfer[];
+  movedSlots: number;
+  movedKeys: number;
+  countsBefore: AnswerCounts;
+  outcome: OperationOutcome | null;
+}
+
+export interface Operations {
+  runs: OperationRun[];
+  nextId: number;
+  /** The stamp of the only timer that is valid. */
+  stamp: number;
+  /** When a step last reset a Sentinel, or -1. */
+  lastResetUs: number;
+}
+
+declare module '../kernel/World.ts' {
+  interface World {
+    /** Absent until the first operation. */
+    operations?: Operations;
+  }
+}
+
+export function isPending({ state }: OperationRun): boolean {
+  return state === 'queued' || state === 'running';
+}
+
+/** The operation that is running, or is about to start. */
+export function currentOperation({ operations }: World): OperationRun | undefined {
+  return operations?.runs.find(isPending);
+}
+
+export function currentAction({ plan, position }: OperationRun): Action | undefined {
+  return plan.shared[position.step]?.lines[position.line]?.actions[position.action];
+}
+
+/** The nodes that an operation adds to the deployment. */
+export function listNewNodes(operation: Operation): readonly NodeIndex[] {
+  const { kind } = operation;
+  if (kind === 'addShard') return [operation.node, ...operation.replicas];
+  return kind === 'join' || kind === 'addReplica' || kind === 'addSentinel' ? [operation.node] : [];
+}
