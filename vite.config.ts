@@ -10,6 +10,7 @@ import { lessonPages } from './tools/vite/lessonPages.mjs';
 import { offlineFiles, SERVICE_WORKER } from './tools/vite/offlineFiles.mjs';
 import { openingFile } from './tools/vite/openingFile.mjs';
 import { loadCourse } from './tools/vite/ownCourse.mjs';
+import { packJson } from './tools/vite/packJson.mjs';
 import { runPictures } from './tools/vite/runPictures.mjs';
 import { sitePages } from './tools/vite/sitePages.mjs';
 import { withOwnCourses } from './src/lessons/courses.ts';
@@ -25,6 +26,7 @@ export default defineConfig({
     react(),
     contentSecurityPolicy(),
     openingFile(),
+    packJson(),
     earlyScript(),
     runPictures(thumbnailRuns()),
     course.plugin,

@@ -12,6 +12,7 @@ import { CONSTANTS, constantFunctions } from '../../tools/vite/constantFunctions
 import { fingerprintOf, readStamp, writeStamp } from './fingerprint.mjs';
 import { foldConstants } from '../../tools/vite/foldConstants.mjs';
 import { ROOT } from '../../bin/run.mjs';
+import { webMediaTypes } from '../../tools/vite/webMediaTypes.mjs';
 
 const SOURCES = [
   'package-lock.json',
@@ -139,7 +140,7 @@ async function build(input, outDir, output, noExternal) {
     configFile: false,
     root: ROOT,
     logLevel: 'warn',
-    plugins: [foldConstants(), constantFunctions()],
+    plugins: [foldConstants(), constantFunctions(), webMediaTypes()],
     ssr: { noExternal },
     build: {
       ssr: true,

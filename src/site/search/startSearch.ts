@@ -1,6 +1,7 @@
 /** Connects the search field of a page to its list of results. */
 import { pageLanguage, WORDS } from '../words.ts';
 import { SearchIndex, type Found, type Section } from './SearchIndex.ts';
+import { fetchPackedJson } from '../../ui/fetchPackedJson.ts';
 
 export async function startSearch(search: HTMLElement): Promise<void> {
   const field = search.querySelector('input');
@@ -9,8 +10,8 @@ export async function startSearch(search: HTMLElement): Promise<void> {
   const { root = '' } = document.body.dataset;
   const language = pageLanguage();
   const index = await fetchIndex([
-    `${root}guide/search-${language}.json`,
-    `${root}manual/search.json`,
+    `${root}guide/search-${language}.bin`,
+    `${root}manual/search.bin`,
   ]);
   const show = (): void => {
     const found = index?.find(field.value) ?? [];
@@ -28,7 +29,7 @@ export async function startSearch(search: HTMLElement): Promise<void> {
 
 async function fetchIndex(urls: readonly string[]): Promise<SearchIndex | null> {
   try {
-    const parts = urls.map(async (url) => (await (await fetch(url)).json()) as Section[]);
+    const parts = urls.map(async (url) => (await fetchPackedJson(url)) as Section[]);
     return new SearchIndex((await Promise.all(parts)).flat());
   } catch {
     return null;

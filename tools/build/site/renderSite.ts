@@ -1,6 +1,7 @@
 /** Renders the guide and the manual as static files. docs/hosting.md lists them. */
 import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
+import { deflateRawSync } from 'node:zlib';
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { shorten } from '../../../src/base/shorten.ts';
@@ -82,7 +83,7 @@ export async function renderSite(
     if (figureStyles !== null) files.set(figureStyles, css);
     if (drawPreview !== null && isGuide && language === 'en' && (pictured || name === 'index'))
       files.set(preview, await drawPreview(previewOf(title, pictured)));
-    const index = isGuide ? `guide/search-${language}.json` : 'manual/search.json';
+    const index = isGuide ? `guide/search-${language}.bin` : 'manual/search.bin';
     const found = sections.map(({ id, heading, text }, at) => ({
       url: at === 0 ? address : `${address}#${id}`,
       page: title,
@@ -91,7 +92,8 @@ export async function renderSite(
     }));
     indexes.set(index, [...(indexes.get(index) ?? []), ...found]);
   }
-  for (const [path, sections] of indexes) files.set(path, JSON.stringify(sections));
+  for (const [path, sections] of indexes)
+    files.set(path, deflateRawSync(JSON.stringify(sections), { level: 9 }));
   if (url !== null) files.set('sitemap.xml', sitemapOf(url, [...documents.keys()].map(addressOf)));
   return files;
 }

@@ -5,11 +5,11 @@
 import type { Rows } from '../../../base/csv.ts';
 import type { Agreement, ComparedExperiment } from '../../../protocol/Comparison.ts';
 import { unitOf } from './fidelityWords.ts';
+import { fetchPackedJson } from '../../../ui/fetchPackedJson.ts';
 
 export async function fetchComparison(): Promise<readonly ComparedExperiment[]> {
-  const answer = await fetch(new URL('./comparison.json', import.meta.url));
-  if (!answer.ok) throw new Error(`${answer.status} ${answer.url}`);
-  return (await answer.json()) as ComparedExperiment[];
+  const { href } = new URL('./comparison.json', import.meta.url);
+  return (await fetchPackedJson(href)) as ComparedExperiment[];
 }
 
 /** Returns the experiments that have metrics with this verdict, keeping only those metrics. */

@@ -1,0 +1,12 @@
+/**
+ * Fetches JSON that the build has compressed into a `.bin` file. Other files, such as those of the
+ * development server, are plain JSON.
+ */
+export async function fetchPackedJson(url: string): Promise<unknown> {
+  const { ok, status, body } = await fetch(url);
+  if (!ok || body === null) throw new Error(`${status} ${url}`);
+  const isPacked = url.endsWith('.bin');
+  return new Response(
+    isPacked ? body.pipeThrough(new DecompressionStream('deflate-raw')) : body,
+  ).json();
+}
