@@ -211,7 +211,7 @@ export class Run {
    * @returns whether a branch was created; if the input is rejected, the only effect is that the
    *   remaining events at the current timestamp are processed
    */
-  give(input: WorldInput): Result<boolean, RequestError> {
+  give(input: WorldInput, continuesAction = false): Result<boolean, RequestError> {
     const { cursor, engine } = this;
     this.finishMicrosecond();
     const kept = cursor.isLookingBack ? cursor.moment.inputs : cursor.branch.inputs.length;
@@ -219,7 +219,7 @@ export class Run {
     const tooMany = beyond('tooManyActions', 'inputs', kept + 1);
     if (tooMany !== null) return fail(tooMany);
     const branch = cursor.isLookingBack ? this.fork() : cursor.branch;
-    const timed = { atUs: this.nowUs, input };
+    const timed = { atUs: this.nowUs, input, ...(continuesAction && { continuesAction }) };
     this.sink.isOn = true;
     this.currentInput = timed;
     let given: Result<null, RequestError>;

@@ -211,8 +211,11 @@ export class Session {
     this.start(endUs, () => inSequence(this.seekJob(endUs), () => this.seekJob(atUs)), done);
   }
 
-  give(input: WorldInput): Answer<{ readonly branched: boolean; readonly branch: number }> {
-    const given: Result<boolean, RequestError> = this.run.give(input);
+  give(
+    input: WorldInput,
+    continuesAction = false,
+  ): Answer<{ readonly branched: boolean; readonly branch: number }> {
+    const given: Result<boolean, RequestError> = this.run.give(input, continuesAction);
     this.publisher.noteChange();
     this.player.restart(this.port.nowMs());
     if (!given.ok) return given;

@@ -91,13 +91,16 @@ export const HANDLERS: { readonly [K in RequestName]: Handler<K> } = {
     const input = checkInput(payload, session.run.nodeCount);
     reply(input.ok ? session.give(input.value) : input);
   }),
-  'input.giveAll': withRun(
-    (session, _context, payload, reply) =>
-      void whenResolved(
-        giveTogether(payload, session.run.nodeCount, (input) => session.give(input)),
-        reply,
-      ),
-  ),
+  'input.giveAll': withRun((session, _context, payload, reply) => {
+    let hasBegun = false;
+    const answer = giveTogether(payload, session.run.nodeCount, (input) => {
+      const given = session.give(input, hasBegun);
+      hasBegun ||= given.ok;
+      return given;
+    });
+    void whenResolved(answer, reply);
+  }),
+  'branch.tree': withRun((session, _context, _payload, reply) => reply(ok(session.tree))),
   'branch.switch': withRun(onBranchSwitch),
   'branch.list': now((session) => session.run.branches.map(branchSummary)),
   'view.subscribe': onSubscribe,

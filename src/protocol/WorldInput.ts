@@ -159,6 +159,8 @@ export type CutPlane = 'bus' | 'data';
 export interface TimedInput {
   readonly atUs: number;
   readonly input: WorldInput;
+  /** Set if this input and the previous one are one action of the user. The engine ignores it. */
+  readonly continuesAction?: true;
 }
 
 /** An active fault on a process's machine. */

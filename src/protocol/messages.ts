@@ -206,6 +206,8 @@ export interface Requests extends CaptureRequests {
   /** Applies several inputs as one action: see `giveTogether` in `host/giveTogether.ts`. */
   'input.giveAll': [readonly WorldInput[], { readonly branched: boolean; readonly branch: number }];
   'branch.switch': [{ readonly branch: number }, null];
+  /** Returns the branches and the position, once any seek in progress has ended. */
+  'branch.tree': [null, BranchTree];
   'branch.list': [null, readonly BranchSummary[]];
   'view.subscribe': [ViewSubscription, null];
   'inspect.node': [{ readonly node: NodeIndex; readonly topic: InspectTopic }, InspectAnswer];

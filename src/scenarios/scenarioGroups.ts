@@ -45,7 +45,11 @@ import { SCRIPTED_SCENARIOS } from './scripted.ts';
 import { BY_HAND, MASTER_GONE, NEWER_DATA } from './sentinel/masters.ts';
 import { CHOSEN, PARALLEL_SYNCS, SPLIT_WRITERS } from './sentinel/replicas.ts';
 import { CLOCK_JUMP, QUORUM, SENTINELS_GONE } from './sentinel/watchers.ts';
-import { STANDALONE_SETUP, SENTINEL_SETUP } from '../formats/setup/sentinelSetup.ts';
+import {
+  ONE_SERVER_SETUP,
+  STANDALONE_SETUP,
+  SENTINEL_SETUP,
+} from '../formats/setup/sentinelSetup.ts';
 import { ROLLING_RESTART } from './operate/rollingRestart.ts';
 
 export interface ScenarioGroup {
@@ -64,7 +68,7 @@ export interface ScenarioGroup {
 export const SCENARIO_GROUPS: readonly ScenarioGroup[] = [
   {
     name: 'toBreak',
-    scenarios: [...SCENARIOS, SENTINEL_SETUP, STANDALONE_SETUP].map((setup) =>
+    scenarios: [...SCENARIOS, SENTINEL_SETUP, STANDALONE_SETUP, ONE_SERVER_SETUP].map((setup) =>
       single({ setup, inputs: [] }),
     ),
   },

@@ -106,6 +106,23 @@ export function DropItem(props: DropItemProps) {
   );
 }
 
+/** An item that opens a page in another tab. */
+export function DropLink({
+  href,
+  children,
+}: {
+  readonly href: string;
+  readonly children: ReactNode;
+}) {
+  return (
+    <DropdownMenu.Item className={styles.item} asChild>
+      <a href={href} target="_blank">
+        {children}
+      </a>
+    </DropdownMenu.Item>
+  );
+}
+
 export function DropHead({ children }: { readonly children: ReactNode }) {
   return <DropdownMenu.Label className={styles.head}>{children}</DropdownMenu.Label>;
 }

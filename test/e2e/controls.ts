@@ -115,7 +115,10 @@ export async function command(page: Page, name: string): Promise<void> {
 
 /** Opens the dialog of lessons and scenarios with its button. */
 export async function openSheet(page: Page): Promise<Locator> {
-  await page.getByRole('button', { name: /^Scenarios:/ }).click();
+  await page
+    .getByRole('banner')
+    .getByRole('button', { name: /^Scenarios/ })
+    .click();
   const sheet = page.getByRole('dialog', { name: 'Scenarios and lessons' });
   await expect(sheet).toBeVisible();
   return sheet;

@@ -15,7 +15,10 @@ import { test } from './fixtures.ts';
 import { like, t } from './strings.ts';
 
 async function openForm(page: Page): Promise<Locator> {
-  await page.getByRole('button', { name: /^Scenarios:/ }).click();
+  await page
+    .getByRole('banner')
+    .getByRole('button', { name: /^Scenarios/ })
+    .click();
   await page.getByRole('button', { name: 'New cluster…' }).click();
   return page.getByRole('dialog', { name: 'New cluster' });
 }

@@ -152,17 +152,14 @@ test('the button leaves room for the rest of the bar at any width', async ({ pag
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('the cluster stays above the sheet, which can be dragged up and dismissed, and every part is one tap away', async ({
-    page,
-  }) => {
+  test('the sheet fills the screen, and every part is one tap away', async ({ page }) => {
     await openPage(page);
     await expect(page.getByRole('button', { name: 'More', exact: true })).toBeInViewport({
       ratio: 1,
     });
     await chooseMore(page, 'Scenarios');
     const sheet = page.getByRole('dialog');
-    const topOf = async (part: Locator): Promise<number> => (await part.boundingBox())?.y ?? NaN;
-    expect(await topOf(page.locator('[data-node="0"]'))).toBeLessThan(await topOf(sheet));
+    expect(await sheet.boundingBox()).toEqual({ x: 0, y: 0, width: 390, height: 844 });
     await expect(sheet.getByRole('searchbox')).not.toBeFocused();
 
     await sheet.getByRole('button', { name: 'Your runs', exact: true }).tap();
@@ -171,28 +168,7 @@ test.describe('on a phone', () => {
     await expect(sheet.getByPlaceholder('Paste here')).toBeInViewport();
     expect(await flawsIn(page)).toEqual([]);
 
-    const touch = await page.context().newCDPSession(page);
-    const draw = async (byPx: number): Promise<void> => {
-      const y = (await topOf(sheet)) + 12;
-      // The timestamps describe a finger that rests before it lifts. Chromium treats an instant drag
-      // as a fling, and discards the next tap if that tap stops the fling.
-      const nowS = Date.now() / 1000;
-      for (const [type, touchPoints, timestamp] of [
-        ['touchStart', [{ x: 195, y }], nowS - 1],
-        ['touchMove', [{ x: 195, y: y + byPx }], nowS - 0.5],
-        ['touchEnd', [], nowS],
-      ] as const)
-        await touch.send('Input.dispatchTouchEvent', {
-          type,
-          touchPoints: [...touchPoints],
-          timestamp,
-        });
-    };
-    await draw(-100);
-    await expect.poll(() => topOf(sheet)).toBeLessThan(60);
-    await draw(100);
-    await expect.poll(() => topOf(sheet)).toBeGreaterThan(300);
-    await draw(100);
+    await sheet.getByRole('button', { name: 'Back', exact: true }).tap();
     await expect(sheet).toBeHidden();
 
     await chooseMore(page, 'Scenarios');

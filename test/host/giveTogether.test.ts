@@ -46,7 +46,10 @@ test('it is kept as inputs of one moment, which a replay gives again', () => {
   bench.get('input.giveAll', [0, 4].map(kill));
   bench.get('transport.seek', { atUs: 9_000_000 });
   const inputs = bench.events('branches').at(-1)?.[0]?.inputs ?? [];
-  expect(inputs).toEqual([0, 4].map((node) => ({ atUs: 5_000_000, input: kill(node) })));
+  expect(inputs).toEqual([
+    { atUs: 5_000_000, input: kill(0) },
+    { atUs: 5_000_000, input: kill(4), continuesAction: true },
+  ]);
 
   const other = new HostBench(engineApi);
   other.get('run.open', { setup: DEFAULT_RUN, inputs, atUs: 9_000_000 });

@@ -51,9 +51,16 @@ import { openScenario } from '../../store/chosenServer.ts';
 import { switchServer } from '../../store/switchServer.ts';
 import { SERVER_LABELS, SERVER_NAMES } from '../../protocol/servers/serverNames.ts';
 import { compareOpenRun } from '../../store/compare/compareOpenRun.ts';
+import { undoCommands } from '../../views/shared/undo/undoCommands.ts';
 
 export function commands(t: T): readonly Command[] {
-  return [...runCommands(t), ...faultCommands(t), ...nodeCommands(t), ...pageCommands(t)];
+  return [
+    ...runCommands(t),
+    ...faultCommands(t),
+    ...nodeCommands(t),
+    ...pageCommands(t),
+    ...undoCommands(t),
+  ];
 }
 
 function runCommands(t: T): readonly Command[] {

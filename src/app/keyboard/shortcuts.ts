@@ -28,6 +28,7 @@ import { CENTRE_PANELS } from '../panels/panels.ts';
 import { isShown } from '../panels/shownPanels.ts';
 import { listenForSpace } from './spaceKey.ts';
 import { showConsole } from '../../store/console/openConsole.ts';
+import { notify } from '../../store/notices.ts';
 
 /** @returns a function that removes the listeners */
 export function listenForKeys(): () => void {
@@ -46,12 +47,25 @@ function onKeyDown(event: KeyboardEvent): void {
     openDialog(layoutStore.getState().dialog === 'palette' ? null : 'palette');
     return;
   }
+  if (isMeta) onUndoKey(event);
   if (event.defaultPrevented || isMeta || event.altKey || isBusy(event)) return;
   if (!settingsStore.getState().hasLetterKeys && event.key.length === 1) return;
   const run = actionOf(event);
   if (!run) return;
   event.preventDefault();
   run();
+}
+
+/** Ctrl+Z undoes, and Ctrl+Shift+Z or Ctrl+Y redoes. A text field keeps these keys for its text. */
+function onUndoKey(event: KeyboardEvent): void {
+  const key = event.key.toLowerCase();
+  if (key !== 'z' && !(key === 'y' && event.ctrlKey)) return;
+  if (event.defaultPrevented || event.altKey || isBusy(event)) return;
+  event.preventDefault();
+  import('../../views/shared/undo/undoCommands.ts').then(
+    ({ pressUndoKey }) => pressUndoKey(key === 'y' || event.shiftKey),
+    () => notify('notLoaded', 'bad'),
+  );
 }
 
 /**

@@ -2,19 +2,18 @@
 import { unreachable } from '../../base/assert.ts';
 import { openLink } from '../../files/sharedRuns.ts';
 import { DEFAULT_SETUP } from '../../formats/setup/defaultSetup.ts';
-import { applyOpenedRun } from '../../store/actions.ts';
 import { openScenario } from '../../store/chosenServer.ts';
 import { compareStore } from '../../store/compare/compare.ts';
 import { openClassTable } from '../../store/homework/openHomework.ts';
 import { layoutStore, openDialog } from '../../store/layout.ts';
-import { isLessonOpen, lessonStore } from '../../store/lesson/lesson.ts';
+import { lessonStore } from '../../store/lesson/lesson.ts';
 import { readLessonAddress, type LessonAddress } from '../../store/lesson/lessonAddress.ts';
-import { askHost, whenRunIsReplaced } from '../../store/link/link.ts';
+import { whenRunIsReplaced } from '../../store/link/link.ts';
 import { notify } from '../../store/notices.ts';
 import { oneAtATime } from '../../store/oneAtATime.ts';
 import { runStore } from '../../store/run.ts';
 import { settingsStore } from '../../store/settings.ts';
-import { findVisit } from '../../store/visits.ts';
+import { restoreVisit } from '../../store/restoreVisit.ts';
 import { overlayOf, readShown } from './readShown.ts';
 import { isSameView, type Destination, type View } from './Screen.ts';
 
@@ -92,18 +91,7 @@ async function openView({ kind, id, link: known }: View): Promise<boolean> {
 
 /** Restores a run with all its branches if this tab still has it, and otherwise opens its link. */
 async function openVisit(id: string, link: string): Promise<boolean> {
-  const visit = findVisit(id);
-  if (visit !== null) {
-    // Close a lesson first, so that its pending requests do not reach the restored run.
-    if (isLessonOpen(lessonStore.getState()))
-      (await import('../../store/lesson/playLesson.ts')).closeLesson();
-    const answer = await askHost('run.restore', visit.run);
-    if (answer.ok) {
-      applyOpenedRun(answer.value, id);
-      runStore.setState({ sharedNote: visit.sharedNote, sharedTitle: visit.sharedTitle });
-      return true;
-    }
-  }
+  if (await restoreVisit(id)) return true;
   return link === '' ? openScenario(DEFAULT_SETUP) : openLink(link, id || undefined);
 }
 

@@ -25,7 +25,7 @@ const THUMBNAILS = pictureLines
  * order.
  */
 const FIRST = [
-  ['three', 'noReplicas', 'watched', 'ten'],
+  ['three', 'noReplicas', 'watched', 'single', 'ten'],
   ['grow', 'askTheCopies', 'majorityLost', 'newerData'],
 ].flat();
 
@@ -46,6 +46,7 @@ export function builtInRuns(): readonly BuiltInRun[] {
           lesson: Object.keys(TAUGHT_BY).find((lesson) => TAUGHT_BY[lesson]?.includes(name)),
           picture: THUMBNAILS.find((picture) => picture.name === name) ?? null,
           nodes: setup.processes,
+          inputs: first.inputs,
           runs: [setting, ...choices.map(ownWordsOf)],
           open: () => openScenario(first.setup, first.inputs),
         },

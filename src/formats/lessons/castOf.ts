@@ -84,7 +84,10 @@ export function premiseOf(lesson: Lesson): Premise {
 }
 
 /** Lists the nodes of a premise: each master with its replicas, then the Sentinels. */
-export function castOf({ setup, inputs }: Premise): readonly Actor[] {
+export function castOf({
+  setup,
+  inputs,
+}: Pick<Premise, 'inputs'> & { readonly setup: Pick<RunSetup, 'processes'> }): readonly Actor[] {
   const fates = new Map<number, Fate>();
   for (const input of inputs) {
     const fate = fateOf(input.type);
@@ -101,7 +104,10 @@ export function castOf({ setup, inputs }: Premise): readonly Actor[] {
 }
 
 /** A network fault is marked on the smaller side, or on the receiver if the sides are equal. */
-function affectedBy(input: WorldInput, { processes }: RunSetup): readonly number[] {
+function affectedBy(
+  input: WorldInput,
+  { processes }: Pick<RunSetup, 'processes'>,
+): readonly number[] {
   if ('from' in input) {
     const isCut = input.type === 'link.cut';
     const [first, second] = isCut ? [input.from, input.to] : [input.to, input.from];

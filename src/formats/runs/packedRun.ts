@@ -62,6 +62,8 @@ export interface PackedRun {
   readonly f: readonly number[];
   /** If present, the masters' indices in `f` are delta-encoded, which compresses much better. */
   readonly d?: 1;
+  /** The indices of the inputs that continue an action, if there are any. */
+  readonly g?: readonly number[];
 }
 
 export function packRun(run: SharedRun & { readonly outcome: RunOutcome }): PackedRun {
@@ -73,7 +75,8 @@ export function packRun(run: SharedRun & { readonly outcome: RunOutcome }): Pack
     return [waitUs, timed.input] as const;
   });
   const packed = { v: engineVersion, s: packSetup(setup), i: inputs, t: atUs, h: hash };
-  return { ...packed, ...packOutcome(outcome, setup) };
+  const g = run.inputs.flatMap(({ continuesAction }, at) => (continuesAction ? at : []));
+  return { ...packed, ...packOutcome(outcome, setup), ...(g.length > 0 && { g }) };
 }
 
 function packOutcome(
@@ -98,7 +101,7 @@ export function readPackedRun(
   reader: RunReader,
 ): Result<OpenedRun, RequestError> {
   const check = new Checker();
-  const { v, s, i, t, h, f, d } = check.record(packed, 'run');
+  const { v, s, i, t, h, f, d, g = [] } = check.record(packed, 'run');
   const engineVersion = check.whole(v, 'version', 0, Number.MAX_SAFE_INTEGER);
   if (engineVersion > reader.engineVersion) return fail(laterVersion('engine', engineVersion));
   const given = check.record(s, 'setup');
@@ -106,7 +109,7 @@ export function readPackedRun(
   const whole = format === 1 ? given : unpackSetup(given);
   const setup = readSetup({ ...whole, engineVersion: ENGINE_VERSION }, reader.refuseConfig);
   if (!setup.ok) return setup;
-  const inputs = checkInputs(unpackTimes(check, i), nodeCountOf(setup.value.setup));
+  const inputs = checkInputs(unpackInputs(check, i, g), nodeCountOf(setup.value.setup));
   if (!inputs.ok) return inputs;
   const run: SharedRun = {
     engineVersion,
@@ -147,12 +150,13 @@ export function readSetup(
   return setup.ok ? ok({ setup: setup.value, dropped }) : setup;
 }
 
-function unpackTimes(check: Checker, packed: unknown): unknown[] {
+function unpackInputs(check: Checker, packed: unknown, grouped: unknown): unknown[] {
+  const continuing = new Set(check.list(grouped, 'inputs', 0, INPUTS_MAX));
   let atUs = 0;
-  return check.list(packed, 'inputs', 0, INPUTS_MAX).map((pair) => {
+  return check.list(packed, 'inputs', 0, INPUTS_MAX).map((pair, at) => {
     const [waitUs, input] = check.list(pair, 'inputs', 2, 2);
     atUs += check.whole(waitUs, 'inputs.atUs', 0, RUN_US_MAX);
-    return { atUs, input };
+    return { atUs, input, continuesAction: continuing.has(at) };
   });
 }
 

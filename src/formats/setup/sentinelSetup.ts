@@ -31,3 +31,10 @@ export const STANDALONE_SETUP: CountedSetup = {
   scenario: 'plain',
   topology: REPLICATED,
 };
+
+/** A single server, to which the user can add replicas and Sentinels. */
+export const ONE_SERVER_SETUP: CountedSetup = {
+  ...STANDALONE_SETUP,
+  scenario: 'single',
+  topology: { ...REPLICATED, replicasPerMaster: 0 },
+};

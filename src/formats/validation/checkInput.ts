@@ -39,7 +39,9 @@ export function checkInputs(
     const input =
       readOutsideInput(check, given['input'], nodes) ?? readInput(check, given['input'], nodes);
     if (check.error !== null) return fail(check.error);
-    checked.push({ atUs: previousUs, input });
+    const continuesAction =
+      given['continuesAction'] === true && checked.at(-1)?.atUs === previousUs;
+    checked.push({ atUs: previousUs, input, ...(continuesAction && { continuesAction }) });
     if (input.type === 'process.add') nodes++;
   }
   return check.error === null ? ok(checked) : fail(check.error);

@@ -87,6 +87,7 @@ const HANDLERS: { readonly [K in RequestName]?: Handler<K> } = {
   'run.file': refuse(NO_OPEN),
   'run.hash': refuse(NO_OPEN),
   'branch.switch': refuse(NO_OPEN),
+  'branch.tree': refuse(NO_OPEN),
   'debug.crash': refuse(NO_OPEN),
   'transport.pause': refuse(NO_PACE),
   'transport.speed': refuse(NO_PACE),

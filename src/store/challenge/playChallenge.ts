@@ -40,10 +40,11 @@ import {
   type PendingCommand,
 } from '../console/consoleLog.ts';
 import { restoreConsole } from '../console/restoreConsole.ts';
-import { countActions, isInspection } from '../../lessons/challenges/allowedActions.ts';
+import { countActions } from '../../lessons/challenges/allowedActions.ts';
 import { showWorkbench } from '../layout.ts';
 import { isTestShown, NO_TEST, testStore } from './shownTest.ts';
 import { SECOND_US } from '../../base/timeUnits.ts';
+import { userActions } from '../undo/userActions.ts';
 
 export interface Checked {
   readonly solution: Solution;
@@ -193,10 +194,9 @@ export async function undoAction(): Promise<void> {
   if (open === null || open.lesson.challenge?.level === 'design' || isTestShown()) return;
   const { lesson, seed } = open;
   const inputs = ownInputs(lesson, inputsOfBranch(), runStore.getState().transport.nowUs);
-  const at = inputs.findLastIndex(({ input }) => !isInspection(input));
-  const last = inputs[at];
+  const last = userActions(inputs).at(-1);
   if (last === undefined) return;
-  const draft = { inputs: inputs.slice(0, at), checkedAtUs: last.atUs };
+  const draft = { inputs: inputs.slice(0, last.index), checkedAtUs: last.atUs };
   const { entries } = consoleStore.getState();
   discardCheck();
   await showActions(open, draft);

@@ -3,7 +3,7 @@
  */
 import { toBytes } from '../../base/utf8.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
-import { giveInput } from '../actions.ts';
+import { giveTogether } from '../actions.ts';
 import {
   appendEntry,
   clearConsole,
@@ -78,7 +78,7 @@ async function send(argv: readonly string[]): Promise<LineRefusal | null> {
     if (underWay !== 'program' && (await answerWhilePaused(input, times))) return;
     const isListening = LISTENING.includes(command[0]?.toLowerCase() ?? '');
     setPendingCommand(isProgram ? 'program' : isListening ? 'messages' : 'answer');
-    for (let i = 0; i < times; i++) await giveInput(input);
+    await giveTogether(Array.from({ length: times }, () => input));
   };
   await (lastDelivery = lastDelivery.then(deliver, deliver));
   return null;

@@ -5,6 +5,7 @@ import { switchBranch } from '../../store/actions.ts';
 import { inputsOfBranch, useRun } from '../../store/run.ts';
 import { DropHead, DropItem, DropMenu } from '../../ui/DropMenu.tsx';
 import { openPair } from '../../store/compare/compare.ts';
+import styles from './TopBar.module.css';
 
 function nameOf(t: T, id: number): string {
   return id === 0 ? t('topbar.main') : t('topbar.branchName', { id });
@@ -12,7 +13,7 @@ function nameOf(t: T, id: number): string {
 
 /**
  * A menu of the run's branches, which are alternative histories that the user creates by rewinding
- * and then taking an action. It appears once there is a second branch.
+ * and then taking an action, or with Undo. It appears once there is a second branch.
  */
 export function BranchMenu() {
   const t = useT();
@@ -24,7 +25,7 @@ export function BranchMenu() {
   const trigger = (
     <>
       <GitBranch size={16} aria-hidden />
-      {name}
+      <span className={styles.branch}>{name}</span>
     </>
   );
   return (

@@ -7,6 +7,9 @@ import { useRun } from '../../store/run.ts';
 import { setLanguage, setTheme, THEMES, useSettings } from '../../store/settings.ts';
 import { DropHead, DropItem, DropMenu, DropRule } from '../../ui/DropMenu.tsx';
 import { BranchItems } from './BranchMenu.tsx';
+import { DocumentItems } from './DocumentItems.tsx';
+import { ModeItems } from './Modes.tsx';
+import { UndoItems } from '../shared/undo/lazyUndo.ts';
 
 /**
  * The overflow menu: seed, branches, commands, help, language and theme. On a phone it also holds
@@ -40,6 +43,7 @@ function RunItems({ isNarrow }: { readonly isNarrow: boolean }) {
       <>
         <DropHead>{seed}</DropHead>
         <DropItem onSelect={downloadWorkload}>{t('live.save')}</DropItem>
+        {isNarrow && <DocumentItems />}
       </>
     );
   return (
@@ -48,15 +52,18 @@ function RunItems({ isNarrow }: { readonly isNarrow: boolean }) {
         <>
           {canOpenStart() && (
             <>
-              {' '}
+              {!isInChallenge && <ModeItems />}
               <DropItem onSelect={() => openStart('lessons')}>{t('topbar.lessons')}</DropItem>
               <DropItem onSelect={() => openStart('scenarios')}>{t('topbar.scenarios')}</DropItem>
             </>
           )}
+          <DocumentItems />
+          <DropRule />
           <DropItem onSelect={() => openDialog('share')}>{t('topbar.share')}</DropItem>
           {hasBranches && <BranchItems />}
         </>
       )}
+      <UndoItems />
       {!isInChallenge && (
         <DropItem
           note={seed}

@@ -4,19 +4,26 @@ import { openDialog, setPresenting } from '../../store/layout.ts';
 import { useRun } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
 import styles from './TopBar.module.css';
+import { DropMenu } from '../../ui/DropMenu.tsx';
+import { DocumentItems } from './DocumentItems.tsx';
+import { StartButtons } from './StartButtons.tsx';
 
 export function PageButtons() {
   const t = useT();
   const isLive = useRun((run) => run.isLive);
   return (
     <>
+      <StartButtons />
+      <DropMenu look="quiet" trigger={t('topbar.guideShort')}>
+        <DocumentItems />
+      </DropMenu>
       <Button
         look="quiet"
         title={t('topbar.present')}
         aria-keyshortcuts="Z"
         onClick={() => setPresenting(true)}
       >
-        <Presentation size={16} aria-hidden />
+        <Presentation className={styles.icon} size={16} aria-hidden />
         <span className={styles.word}>{t('topbar.presentShort')}</span>
       </Button>
       <Button
@@ -25,7 +32,7 @@ export function PageButtons() {
         whyNot={isLive ? t('live.noShare') : null}
         onClick={() => openDialog('share')}
       >
-        <Share2 size={16} aria-hidden />
+        <Share2 className={styles.icon} size={16} aria-hidden />
         <span className={styles.word}>{t('topbar.shareShort')}</span>
       </Button>
     </>

@@ -4,7 +4,7 @@ import type { ScenarioGroup } from '../../scenarios/scenarioGroups.ts';
 import { useRun } from '../../store/run.ts';
 import { useSettings } from '../../store/settings.ts';
 import { Button } from '../../ui/Button.tsx';
-import { scenarioOf } from '../shared/labels/scenarioTitle.ts';
+import { scenarioOf, scenarioTitle } from '../shared/labels/scenarioTitle.ts';
 import styles from './ScenarioLine.module.css';
 import { openScenario, serverOfRun } from '../../store/chosenServer.ts';
 import { DEFAULT_SERVER, SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
@@ -24,7 +24,7 @@ export function ScenarioLine({ groups }: { readonly groups: readonly ScenarioGro
   return (
     <section className={styles.line} aria-label={t('topbar.scenario')}>
       <p className={styles.about}>
-        {scenario.about[language]}
+        <b>{scenarioTitle(run)}</b> · {scenario.about[language]}
         {!isChecked && ` ${t('topbar.aboutDefault', { server: SERVER_LABELS[server] })}`}
       </p>
       <Switch scenario={scenario} run={run} language={language} />

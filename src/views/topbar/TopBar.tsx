@@ -5,7 +5,7 @@ import { Clock } from './Clock.tsx';
 import { MoreMenu } from './MoreMenu.tsx';
 import { PageButtons } from './PageButtons.tsx';
 import { SpeedMenu } from './SpeedMenu.tsx';
-import { StartButtons } from './StartButtons.tsx';
+import { ModeButtons } from './Modes.tsx';
 import styles from './TopBar.module.css';
 import { Transport } from './Transport.tsx';
 import { ServerMenu } from './ServerMenu.tsx';
@@ -17,7 +17,7 @@ interface TopBarProps {
 }
 
 /**
- * The top bar: the scenario on the left, playback controls fixed in the middle, and page settings
+ * The top bar: the mode on the left, playback controls fixed in the middle, and other pages
  * on the right.
  */
 export function TopBar({ line, isNarrow }: TopBarProps) {
@@ -27,7 +27,8 @@ export function TopBar({ line, isNarrow }: TopBarProps) {
       <div className={styles.line}>
         <div className={styles.side}>
           <h1 className={styles.brand}>Slotscope</h1>
-          {isNarrow ? <ServerMenu /> : <StartButtons />}
+          {!isNarrow && <ModeButtons />}
+          <ServerMenu />
         </div>
         <div className={styles.playback}>
           <Transport steps={isNarrow ? 'none' : 'both'} />

@@ -13,7 +13,7 @@ import { Button } from '../../../ui/Button.tsx';
 import { Modal } from '../../../ui/Modal.tsx';
 import type { Panel } from '../../shared/panels/Panel.ts';
 import styles from './HelpDialog.module.css';
-import { useDocuments } from './useDocuments.ts';
+import { useDocuments } from '../../shared/labels/useDocuments.ts';
 import { KeyList } from './KeyList.tsx';
 import { CARD_MARKS, CardSample } from './CardSample.tsx';
 import { MarkSample, type MarkName } from './MarkSample.tsx';

@@ -59,6 +59,8 @@ function pageKeys(t: T, panels: readonly Panel[]): Rows {
     ['D', t('help.key_wall')],
     ['/', t('help.key_console')],
     ['Ctrl C', t('help.key_interrupt')],
+    ['Ctrl Z', t('undo.undo')],
+    ['Ctrl Shift Z', t('undo.redo')],
     ['G', t('topbar.start')],
     ['Z', t('topbar.present')],
     ['Esc', t('help.key_escape')],

@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import { useT, type T } from '../../../i18n/useT.ts';
 import { openDialog, useLayout } from '../../../store/layout.ts';
 import { CommandBox, type CommandRow } from '../../../ui/CommandBox.tsx';
-import { useDocuments } from './useDocuments.ts';
+import { useDocuments } from '../../shared/labels/useDocuments.ts';
 
 /** The command palette. Its list of commands is built when it opens. */
 export function PaletteDialog({

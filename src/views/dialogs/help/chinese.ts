@@ -4,9 +4,6 @@ import type { english } from './english.ts';
 export const chinese: Translated<typeof english> = {
   title: '帮助',
   what: 'Slotscope 在本标签页中模拟 {{server}} 的主从复制、哨兵和集群。每个节点只能通过消息获取信息，因此故障的结果完全由协议决定。',
-  guide: '指南：Redis 如何应对故障',
-  errors: '错误与日志消息',
-  manual: '手册（英文）',
   marks: '图例',
   card_master: '实色标题栏的卡片：主节点。每个分片有自己的颜色，各占一列',
   card_replica: '浅色标题栏的卡片：副本，卡片上显示它的复制延迟',

@@ -1,9 +1,6 @@
 export const english = {
   title: 'Help',
   what: 'Slotscope simulates {{server}} replication, Sentinel and Cluster in this browser tab. Each node knows only what it has learned from messages, so the outcome of a fault follows from the protocol.',
-  guide: 'Guide: how Redis survives failure',
-  errors: 'Errors and log messages',
-  manual: 'Manual',
   marks: 'Legend',
   card_master: 'Card with a solid header: a master. Each shard has a colour and a column',
   card_replica: 'Card with a light header: a replica, with its replication lag',

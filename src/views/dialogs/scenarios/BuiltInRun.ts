@@ -2,6 +2,7 @@
 import type { LocalizedText } from '../../../protocol/LocalizedText.ts';
 import type { RunThumbnail } from '../../../protocol/Miniature.ts';
 import type { ProcessSetup } from '../../../protocol/RunSetup.ts';
+import type { TimedInput } from '../../../protocol/WorldInput.ts';
 
 /**
  * The categories of built-in runs. `course` is for runs that were added to a custom build of the
@@ -20,12 +21,11 @@ export interface BuiltInRun {
   readonly about: LocalizedText | undefined;
   /** The name of the lesson that teaches the same point. If it is set, only a search lists the run. */
   readonly lesson: string | undefined;
-  /**
-   * The thumbnail of the run's timeline. Null if the run has no scripted faults or commands, in
-   * which case a thumbnail of its nodes is shown instead.
-   */
+  /** The run's outcome, or null if the run has no scripted faults or commands. */
   readonly picture: Pick<RunThumbnail, 'miniature' | 'errors'> | null;
   readonly nodes: readonly ProcessSetup[];
+  /** The script. It is absent if the run's file is fetched only when the run is opened. */
+  readonly inputs?: readonly TimedInput[];
   /** Search data: the label, settings and inputs of each variant of the scenario. */
   readonly runs: readonly unknown[];
   readonly open: () => Promise<unknown>;

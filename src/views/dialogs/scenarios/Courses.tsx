@@ -23,7 +23,7 @@ import { MarkLabel } from '../../learn/marks/MarkLabel.tsx';
 import path from './Courses.module.css';
 import { listedIn, nextOf } from './learningPath.ts';
 import { leaveFor } from './leaveFor.ts';
-import { LessonThumbnail } from './LessonThumbnail.tsx';
+import { LessonThumbnail } from './SketchThumbnail.tsx';
 import styles from './StartSheet.module.css';
 
 /** Opens a lesson at the step where it was left, or else at its start. */

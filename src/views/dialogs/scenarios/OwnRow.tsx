@@ -45,7 +45,7 @@ export function OwnRow({
   return (
     <li className={styles.row}>
       <button id={`${id}open`} type="button" className={styles.ownRun} data-walk onClick={onOpen}>
-        {miniature && <TimelineThumbnail miniature={miniature} isSmall />}
+        {miniature && <TimelineThumbnail miniature={miniature} />}
         <span>
           <b>{bidiIsolate(title)}</b>
           <span className={styles.caption}>{children}</span>

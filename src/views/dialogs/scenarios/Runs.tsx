@@ -1,11 +1,13 @@
-import { useState } from 'react';
+import { useMemo, useState } from 'react';
 import { useT } from '../../../i18n/useT.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { useLocalized } from '../../shared/labels/useLocalized.ts';
 import { leaveFor } from './leaveFor.ts';
 import { RUN_KINDS, type BuiltInRun, type RunKind } from './BuiltInRun.ts';
 import { Outcome } from './Outcome.tsx';
-import { Legend, NodesThumbnail, TimelineThumbnail } from './Pictures.tsx';
+import cards from './Courses.module.css';
+import { sketchOfRun } from './sketchOf.ts';
+import { SketchThumbnail } from './SketchThumbnail.tsx';
 import styles from './StartSheet.module.css';
 import { openDialog } from '../../../store/layout.ts';
 
@@ -42,9 +44,8 @@ export function Runs({ runs, isSearching }: RunsProps) {
             ))}
           </div>
         )}
-        <Legend />
       </header>
-      <ul className={styles.cards}>
+      <ul className={cards.lessons}>
         {ofKind(isSearching ? 'all' : chosen).map((run, at) => (
           <RunCard key={run.name} run={run} isFirst={at === 0} />
         ))}
@@ -60,22 +61,19 @@ export function Runs({ runs, isSearching }: RunsProps) {
 function RunCard({ run, isFirst }: { readonly run: BuiltInRun; readonly isFirst: boolean }) {
   const t = useT();
   const localize = useLocalized();
-  const { title, about, picture, nodes, open } = run;
+  const { title, about, picture, open } = run;
+  const sketch = useMemo(() => sketchOfRun(run), [run]);
   return (
     <li>
       <button
         type="button"
-        className={styles.card}
+        className={cards.lesson}
         title={about && localize(about)}
         tabIndex={isFirst ? 0 : -1}
         data-walk
         onClick={() => void leaveFor(open)}
       >
-        {picture ? (
-          <TimelineThumbnail miniature={picture.miniature} />
-        ) : (
-          <NodesThumbnail nodes={nodes} />
-        )}
+        <SketchThumbnail sketch={sketch} />
         <b>{title}</b>
         <span className={styles.caption}>
           {picture ? (

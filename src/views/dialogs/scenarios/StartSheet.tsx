@@ -12,7 +12,6 @@ import { Sheet } from '../../../ui/Sheet.tsx';
 import { ImportSection, Decide, takeIfLong } from './ImportSection.tsx';
 import { Courses, FoundLessons } from './Courses.tsx';
 import { findableLesson, findableRun } from './findable.ts';
-import { Grip } from './Grip.tsx';
 import { saveOpenRun } from './saveOpenRun.ts';
 import type { BuiltInRun } from './BuiltInRun.ts';
 import { Runs } from './Runs.tsx';
@@ -36,27 +35,21 @@ type Part = (typeof PARTS)[number];
 const close = (): void => openDialog(null);
 
 /**
- * The start dialog: the learning path, scenarios, the user's runs and import options, shown over the running
- * cluster.
+ * The start dialog: the learning path, scenarios, the user's runs and import options, as a full
+ * page.
  */
 export function StartSheet({ offered, isNarrow }: StartSheetProps) {
   const t = useT();
   const [query, setQuery] = useState('');
   const [part, setPart] = usePart(isNarrow);
   const hasSide = !isNarrow && (part === 'scenarios' || query.trim() !== '');
-  const [isTall, setTall] = useState(false);
   const isInLesson = useLesson(isLessonOpen);
   const isPresenting = useLayout((layout) => layout.isPresenting);
   const found = useFound(query, offered);
   useVisit();
   const isSearching = query.trim() !== '';
   const shows = (one: Part, isFound: boolean): boolean => (isSearching ? isFound : part === one);
-  const looks = [
-    styles.sheet,
-    isTall && styles.tall,
-    isInLesson && styles.overLesson,
-    !hasSide && styles.whole,
-  ];
+  const looks = [styles.sheet, isInLesson && styles.overLesson, !hasSide && styles.whole];
   return (
     <Sheet
       label={t('topbar.start')}
@@ -65,7 +58,6 @@ export function StartSheet({ offered, isNarrow }: StartSheetProps) {
       onClose={close}
       onKeyDown={walk}
     >
-      {isNarrow && <Grip isTall={isTall} onTall={setTall} onClose={close} />}
       <div className={styles.head}>
         <label className={styles.search}>
           <Search size={16} aria-hidden />
@@ -77,12 +69,10 @@ export function StartSheet({ offered, isNarrow }: StartSheetProps) {
             placeholder={t(isNarrow ? 'start.examples' : 'start.searchFor')}
             // No autofocus on a phone, where the keyboard would cover the content.
             data-autofocus={isNarrow ? undefined : ''}
-            onFocus={() => setTall(true)}
             onPaste={takeIfLong}
             onChange={(event) => setQuery(event.target.value)}
           />
         </label>
-        {!isNarrow && !isInLesson && <span className={styles.note}>{t('start.runsOn')}</span>}
         <Button className={styles.back} onClick={close}>
           {t('start.back')}
           {!isNarrow && <Kbd keys="Esc" />}

@@ -12,6 +12,7 @@ import { manyRunsStore } from '../../../store/manyRuns/manyRuns.ts';
 import { branchKeyOf } from '../../../store/time/slowMotion.ts';
 import { traceStore } from '../../../store/trace.ts';
 import { miniatureOf } from './miniatureOf.ts';
+import { lineOf } from '../../../store/undo/undo.ts';
 
 /**
  * Maximum simulated time after the user's last action that is included in a saved run. Opening a
@@ -81,7 +82,7 @@ export function nameOpenRun(name: string): Promise<void> {
 
 /** Returns the open run's storage key, or null if the run is not saved. */
 export function keyOfOpenRun(): string | null {
-  return saver.keyOf(branchKeyOf(runStore.getState()));
+  return saver.keyOf(lineOf());
 }
 
 export function miniatureOfOpenRun(): Miniature | null {
@@ -101,7 +102,7 @@ async function saveState(name?: string): Promise<void> {
   if (!file.ok || !isWanted || miniature === null) return;
   const atUs = run.transport.nowUs;
   const facts = { scenario: run.setup?.scenario ?? '', atUs, keptAtMs: Date.now(), miniature };
-  await saver.keep({ ...facts, line: branchKeyOf(run), text: file.value }, name);
+  await saver.keep({ ...facts, line: lineOf(), text: file.value }, name);
   [savedActions, savedUs] = [historyKeyOf(asked), atUs];
 }
 

@@ -1,4 +1,4 @@
-/** Decides what a lesson's thumbnail shows. Everything in it comes from the lesson's own data. */
+/** Decides what the thumbnail of a lesson or a scenario shows, from its own data. */
 import { shorten } from '../../../base/shorten.ts';
 import { castOf, fateOf, premiseOf } from '../../../formats/lessons/castOf.ts';
 import type { Actor, Fate, Premise } from '../../../formats/lessons/castOf.ts';
@@ -8,6 +8,7 @@ import { deploymentOf, sitesOfNodes } from '../../../formats/lessons/placement.t
 import { reading } from '../../../formats/InputError.ts';
 import { redact } from '../../../formats/redact.ts';
 import { hasSlots } from '../../../protocol/deployment.ts';
+import type { BuiltInRun } from './BuiltInRun.ts';
 
 export interface Sketch {
   /** The nodes, in rows. A gap in a row is null. */
@@ -59,6 +60,28 @@ export function sketchOf(lesson: Lesson): Sketch {
     showsDisk: !isQuiz && parts.includes('disk'),
     tools: [...new Set(allows.flatMap((type) => fateOf(type) ?? []))],
     code: isQuiz || !fits(rows) ? '' : shorten(redact(codeOf(lesson, premise)), CODE_CHARS_MAX),
+  };
+}
+
+/** Shows a scenario's nodes with its first fault, and the name of its first command. */
+export function sketchOfRun({ nodes, inputs = [] }: BuiltInRun): Sketch {
+  const faultUs = inputs.find(({ input }) => fateOf(input.type) !== null)?.atUs;
+  const faults = inputs.filter(({ atUs }) => atUs === faultUs).map(({ input }) => input);
+  const rows = rowsOf(castOf({ setup: { processes: nodes }, inputs: faults }));
+  const [command = []] = inputs.flatMap(({ input }) =>
+    input.type === 'console.command' && input.argv[0] !== 'DEBUG' ? [input.argv] : [],
+  );
+  const [code = ''] =
+    /--cluster \S+|^(?:CLUSTER |SENTINEL |CONFIG |CLIENT )?\S+/.exec(command.join(' ')) ?? [];
+  return {
+    rows: fits(rows) ? rows : sampleOf(rows),
+    hasSites: false,
+    crowd: fits(rows) ? null : nodes.length,
+    questions: null,
+    slotOwners: 0,
+    showsDisk: false,
+    tools: [],
+    code: fits(rows) ? code : '',
   };
 }
 

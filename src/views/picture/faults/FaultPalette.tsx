@@ -18,6 +18,7 @@ import { lazyComponent } from '../../../ui/lazy.tsx';
 import { useIsNarrow } from '../../../ui/useMedia.ts';
 import { KillItems, MoreItems, OWN_MENUS, PartitionItems } from './FaultItems.tsx';
 import styles from './FaultPalette.module.css';
+import { UndoButtons } from '../../shared/undo/lazyUndo.ts';
 
 const LinkPalette = lazyComponent(() =>
   import('./LinkPalette.tsx').then((part) => part.LinkPalette),
@@ -85,6 +86,7 @@ function NodePalette() {
           <MoreItems />
         </DropMenu>
       )}
+      <UndoButtons />
       {canHeal && !isHealOffered && !(isNarrow && canCut) && (
         <Button
           aria-keyshortcuts={FAULT_ACTION_SPECS.heal.keys}

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { useT } from '../../../i18n/useT.ts';
 import { GUIDE_FOLDERS } from '../../../protocol/guideFolders.ts';
-import { useLanguage } from '../../shared/labels/useLocalized.ts';
+import { useLanguage } from './useLocalized.ts';
 
 /** Returns the guide, its page of errors and the manual, for the page's language. */
 export function useDocuments(): readonly { readonly name: string; readonly href: string }[] {
@@ -9,9 +9,9 @@ export function useDocuments(): readonly { readonly name: string; readonly href:
   const guide = GUIDE_FOLDERS[useLanguage()];
   return useMemo(
     () => [
-      { name: t('help.guide'), href: `${guide}/index.html` },
-      { name: t('help.errors'), href: `${guide}/errors.html` },
-      { name: t('help.manual'), href: 'manual/index.html' },
+      { name: t('topbar.guide'), href: `${guide}/index.html` },
+      { name: t('topbar.errors'), href: `${guide}/errors.html` },
+      { name: t('topbar.manual'), href: 'manual/index.html' },
     ],
     [t, guide],
   );

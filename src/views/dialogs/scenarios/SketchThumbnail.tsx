@@ -4,8 +4,8 @@ import { shardMark } from '../../../charts/shardMark.ts';
 import { isStopped, type Actor } from '../../../formats/lessons/castOf.ts';
 import type { Lesson } from '../../../formats/lessons/Lesson.ts';
 import { useT } from '../../../i18n/useT.ts';
-import styles from './LessonThumbnail.module.css';
-import { sketchOf } from './sketchOf.ts';
+import styles from './SketchThumbnail.module.css';
+import { sketchOf, type Sketch } from './sketchOf.ts';
 
 const ICONS = {
   killed: X,
@@ -18,11 +18,21 @@ const ICONS = {
 
 /** Small cards that show the situation about which a lesson asks, but never its outcome. */
 export function LessonThumbnail({ lesson }: { readonly lesson: Lesson }) {
-  const t = useT();
   const sketch = useMemo(() => sketchOf(lesson), [lesson]);
+  return <SketchThumbnail sketch={sketch} testId="lesson-thumbnail" />;
+}
+
+export function SketchThumbnail({
+  sketch,
+  testId,
+}: {
+  readonly sketch: Sketch;
+  readonly testId?: string;
+}) {
+  const t = useT();
   const { rows, crowd, questions } = sketch;
   return (
-    <span className={styles.sketch} data-testid="lesson-thumbnail" aria-hidden>
+    <span className={styles.sketch} data-testid={testId} aria-hidden>
       <span className={styles.nodes} data-crowd={crowd !== null || undefined}>
         {sketch.slotOwners > 0 && (
           <span className={styles.slots}>

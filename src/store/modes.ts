@@ -1,0 +1,46 @@
+/** The top bar's modes. Each returns to the run that the page last showed in that mode. */
+import { DEFAULT_SETUP } from '../formats/setup/defaultSetup.ts';
+import { SENTINEL_SETUP, STANDALONE_SETUP } from '../formats/setup/sentinelSetup.ts';
+import { hasSlots, isRemoved, isSentinel, type Mode } from '../protocol/deployment.ts';
+import { requestOrNotify } from './actions.ts';
+import { openScenario } from './chosenServer.ts';
+import { isLessonOpen, lessonStore } from './lesson/lesson.ts';
+import { isReplacingRun, whenRunIsReplaced } from './link/link.ts';
+import { oneAtATime } from './oneAtATime.ts';
+import { restoreVisit } from './restoreVisit.ts';
+import { runStore, type RunState } from './run.ts';
+
+const SETUPS = {
+  replication: STANDALONE_SETUP,
+  sentinel: SENTINEL_SETUP,
+  cluster: DEFAULT_SETUP,
+} as const;
+
+/** The runs that the page has shown, by `visitId`, most recent last. */
+const shown = new Map<string, { readonly mode: Mode | null; readonly isPlaying: boolean }>();
+const inTurn = oneAtATime();
+
+/** Returns the mode of the current topology, or null while no run is open. */
+export function currentMode({ setup, summary }: RunState): Mode | null {
+  if (setup === null || summary === null) return null;
+  if (hasSlots(setup)) return 'cluster';
+  return summary.nodes.some((node) => isSentinel(node) && !isRemoved(node))
+    ? 'sentinel'
+    : 'replication';
+}
+
+export function chooseMode(mode: Mode): Promise<void> {
+  return inTurn(async () => {
+    await whenRunIsReplaced();
+    if (currentMode(runStore.getState()) === mode) return;
+    const [id, last] = [...shown].findLast(([, one]) => one.mode === mode) ?? [];
+    if (id === undefined || !(await restoreVisit(id))) await openScenario(SETUPS[mode]);
+    else if (last?.isPlaying) await requestOrNotify('transport.play', null);
+  });
+}
+
+runStore.subscribe((run) => {
+  if (isReplacingRun() || isLessonOpen(lessonStore.getState())) return;
+  shown.delete(run.visitId);
+  shown.set(run.visitId, { mode: currentMode(run), isPlaying: run.transport.playing });
+});

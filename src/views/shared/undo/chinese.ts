@@ -1,0 +1,33 @@
+import type { Translated } from '../../../i18n/Translated.ts';
+import type { english } from './english.ts';
+
+export const chinese: Translated<typeof english> = {
+  undo: '撤销',
+  redo: '重做',
+  undoAction: '撤销：{{action}}',
+  redoAction: '重做：{{action}}',
+  undoNothing: '没有可撤销的操作。',
+  redoNothing: '没有可重做的操作。',
+  startOver: '重新开始',
+  oneServer: '从单台服务器开始',
+  onNodes: '{{action}}（{{names}}）',
+  command: '发送命令',
+  files: '加载数据文件',
+  block: '阻断网络流量',
+  stop: '停止操作',
+  addNode: '添加节点',
+  delay: '修改复制延迟',
+  timeout: '修改超时时间',
+  workload: '修改负载',
+  setting: '修改设置',
+  fault: '注入故障',
+  operation_addShard: '新增分片',
+  operation_join: '新增主节点',
+  operation_addReplica: '新增副本',
+  operation_addSentinel: '新增哨兵',
+  operation_promote: '提升副本',
+  operation_replicate: '更改复制源',
+  operation_moveSlots: '迁移槽',
+  operation_rebalance: '重新均衡槽',
+  operation_remove: '从部署中移除',
+};

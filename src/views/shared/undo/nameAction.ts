@@ -1,0 +1,60 @@
+import type { StringKey } from '../../../i18n/translate.ts';
+import type { T } from '../../../i18n/useT.ts';
+import {
+  FAULT_ROWS,
+  type FaultAction,
+  type FaultType,
+} from '../../../protocol/faults/faults.table.ts';
+import type { WorldInput } from '../../../protocol/WorldInput.ts';
+
+const NAMED_NODES_MAX = 3;
+
+const NAMES: Partial<Record<WorldInput['type'], StringKey>> = {
+  'console.command': 'undo.command',
+  'files.give': 'undo.files',
+  'link.cut': 'undo.block',
+  'operation.stop': 'undo.stop',
+  'process.add': 'undo.addNode',
+  'replication.delay': 'undo.delay',
+  'timeout.set': 'undo.timeout',
+  'workload.set': 'undo.workload',
+};
+
+/** Names an action after its last input. A command is not quoted, because it may hold a password. */
+export function nameAction(
+  inputs: readonly WorldInput[],
+  nodes: readonly { readonly name: string }[],
+  t: T,
+): string {
+  const last = inputs.at(-1);
+  if (last === undefined) return '';
+  if (last.type === 'operation.start') return t(`undo.operation_${last.operation.kind}`);
+  const action = t(NAMES[last.type] ?? faultName(last) ?? 'undo.setting');
+  const targets = new Set(
+    inputs.flatMap((one) =>
+      one.type === last.type && 'node' in one && typeof one.node === 'number'
+        ? (nodes[one.node]?.name ?? [])
+        : [],
+    ),
+  );
+  if (targets.size === 0) return action;
+  const names =
+    targets.size > NAMED_NODES_MAX
+      ? t('faults.onMany', { count: targets.size })
+      : [...targets].join(', ');
+  return t('undo.onNodes', { action, names });
+}
+
+/** Returns the name of the most specific menu item that gives this input, or null if it is no fault. */
+function faultName(input: WorldInput): StringKey | null {
+  if (!Object.hasOwn(FAULT_ROWS, input.type)) return null;
+  const fields = new Map<string, unknown>(Object.entries(input));
+  const [best] = Object.entries(FAULT_ROWS[input.type as FaultType].offers)
+    .map(([name, offer]) => ({ name, given: Object.entries(offer.with ?? {}) }))
+    .filter(
+      ({ given }) =>
+        input.type === 'link.heal' || given.every(([key, value]) => fields.get(key) === value),
+    )
+    .toSorted((a, b) => b.given.length - a.given.length);
+  return best === undefined ? 'undo.fault' : `fault.name_${best.name as FaultAction}`;
+}

@@ -1,0 +1,68 @@
+import { expect, test } from '@playwright/test';
+import {
+  chooseMore,
+  clockOf,
+  consoleLine,
+  cursorOf,
+  kill,
+  nodeOf,
+  openCluster,
+  openPage,
+  openSheet,
+  pause,
+} from './controls.ts';
+
+const CONTROLS =
+  'button, a[href], input, select, textarea, summary, [role="button"], [role="slider"], [role="separator"][tabindex]';
+
+test.use({ viewport: { width: 1366, height: 768 }, storageState: { cookies: [], origins: [] } });
+
+test('the first screen has at most 55 controls, and leads to the manual and the scenarios', async ({
+  page,
+}) => {
+  await openPage(page);
+  await pause(page);
+  // These parts are loaded after the first paint.
+  await expect(page.getByRole('button', { name: /^Undo/ })).toBeDisabled();
+  await expect(page.locator('input[type="range"]').first()).toBeVisible();
+  await expect(cursorOf(page)).toBeVisible();
+  expect(await page.locator(CONTROLS).filter({ visible: true }).count()).toBeLessThanOrEqual(55);
+
+  await page.getByRole('button', { name: 'Guide' }).click();
+  await expect(page.getByRole('menuitem', { name: 'Manual' })).toHaveAttribute(
+    'href',
+    'manual/index.html',
+  );
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('button', { name: 'Guide' })).toBeFocused();
+  const box = await (await openSheet(page)).boundingBox();
+  expect(box && box.y + box.height).toBe(768);
+});
+
+test('a mode keeps its run, whose actions can be undone and redone', async ({ page }) => {
+  const mode = (name: string) =>
+    page.getByRole('banner').getByRole('button', { name, exact: true });
+  await openCluster(page);
+  await kill(page, 'A');
+  await mode('Sentinel').click();
+  await expect(mode('Sentinel')).toHaveAttribute('aria-pressed', 'true');
+  await mode('Cluster').click();
+  await expect(nodeOf(page, 'A')).toContainText('killed');
+  await expect.poll(() => clockOf(page)).toBe(4);
+
+  await page.getByRole('button', { name: 'Undo: Kill (A)' }).click();
+  await expect(nodeOf(page, 'A')).not.toContainText('killed');
+  await page.keyboard.press('Control+Shift+Z');
+  await expect(nodeOf(page, 'A')).toContainText('killed');
+  await page.keyboard.press('Control+z');
+  await expect(nodeOf(page, 'A')).not.toContainText('killed');
+
+  await page.keyboard.press('/');
+  await consoleLine(page).press('x');
+  await consoleLine(page).press('ControlOrMeta+z');
+  await expect(consoleLine(page)).toHaveValue('');
+
+  await chooseMore(page, 'Start with one server');
+  await expect(page.getByTestId('node-card')).toHaveCount(1);
+  await expect(mode('Replication')).toHaveAttribute('aria-pressed', 'true');
+});

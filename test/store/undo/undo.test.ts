@@ -1,0 +1,115 @@
+import fc from 'fast-check';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { addShardInputs } from '../../../src/formats/setup/operationInputs.ts';
+import type { RequestName, Requests } from '../../../src/protocol/messages.ts';
+import type { TimedInput } from '../../../src/protocol/WorldInput.ts';
+import { applyOpenedRun, giveTogether } from '../../../src/store/actions.ts';
+import { consoleStore, setConsoleNode } from '../../../src/store/console/consoleLog.ts';
+import { askHost } from '../../../src/store/link/link.ts';
+import { runStore } from '../../../src/store/run.ts';
+import { selectionStore, selectNode } from '../../../src/store/selection.ts';
+import { lineOf, redo, startOver, undo } from '../../../src/store/undo/undo.ts';
+import { DEFAULT_RUN } from '../../support/defaultRun.ts';
+import { QuickHost } from '../../support/quickHost.ts';
+
+const SETUP = { ...DEFAULT_RUN, workload: { ...DEFAULT_RUN.workload, ratePerSecond: 20 } };
+const START_US = 1_000_000;
+const SCRIPT: readonly TimedInput[] = [{ atUs: 1_200_000, input: { type: 'node.kill', node: 5 } }];
+
+let host: QuickHost;
+beforeEach(async () => {
+  host = await QuickHost.connect();
+});
+afterEach(() => host.terminate());
+
+async function get<K extends RequestName>(name: K, payload: Requests[K][0]) {
+  const answer = await askHost(name, payload);
+  if (!answer.ok) throw new Error(answer.error.text);
+  return answer.value;
+}
+
+async function open(): Promise<void> {
+  applyOpenedRun(await get('run.open', { setup: SETUP, inputs: SCRIPT, atUs: START_US }));
+}
+
+async function snapshot() {
+  const { branches, branch, atUs } = await get('branch.tree', null);
+  return { atUs, inputs: branches[branch]?.inputs, hash: await get('run.hash', null) };
+}
+
+function kill(...nodes: number[]): Promise<boolean> {
+  return giveTogether(nodes.map((node) => ({ type: 'node.kill', node })));
+}
+
+test('any sequence of actions, Undo and Redo restores the exact earlier states', async () => {
+  const step = fc.oneof(
+    { weight: 2, arbitrary: fc.constantFrom('undo', 'undo', 'redo', 'redo', 'wait', 'link') },
+    fc.subarray([0, 1, 2, 3, 4], { minLength: 1, maxLength: 2 }),
+  );
+  const property = fc.asyncProperty(
+    fc.array(step, { minLength: 12, maxLength: 24 }),
+    async (steps) => {
+      await open();
+      type State = Awaited<ReturnType<typeof snapshot>>;
+      const past: State[] = [];
+      const future: { before: State; left: State }[] = [];
+      for (const one of steps) {
+        const now = await snapshot();
+        if (one === 'wait') await get('transport.seek', { atUs: now.atUs + 200_000 });
+        else if (one === 'link') {
+          applyOpenedRun(await get('run.openLink', { link: await get('run.link', null) }));
+          future.length = 0;
+        } else if (one === 'undo') {
+          const before = past.pop();
+          if (before) future.push({ before, left: now });
+          await undo(SCRIPT);
+          expect(await snapshot()).toEqual(before ?? now);
+        } else if (one === 'redo') {
+          const next = future.pop();
+          if (next) past.push(next.before);
+          await redo();
+          expect(await snapshot()).toEqual(next?.left ?? now);
+        } else if (await kill(...one)) {
+          past.push(now);
+          future.length = 0;
+        }
+      }
+    },
+  );
+  await fc.assert(property, { numRuns: 30, seed: 81 });
+});
+
+test('quick presses each count, reuse their branches, and are saved as one run', async () => {
+  await open();
+  const [before, line] = [await snapshot(), lineOf()];
+  await kill(0);
+  await kill(1);
+  await Promise.all([undo(SCRIPT), undo(SCRIPT), redo(), redo(), undo(SCRIPT), undo(SCRIPT)]);
+
+  expect(await snapshot()).toEqual(before);
+  expect(await get('branch.list', null)).toHaveLength(3);
+  expect(lineOf()).toBe(line);
+});
+
+test('undoing a new shard moves the selection and the console away from its nodes', async () => {
+  await open();
+  const before = await snapshot();
+  expect(
+    await giveTogether(addShardInputs(runStore.getState().summary!.nodes, 1).slice(0, 2)),
+  ).toBe(true);
+  await snapshot();
+  selectNode(6);
+  setConsoleNode(6);
+  await undo(SCRIPT);
+
+  expect(await snapshot()).toEqual(before);
+  expect([selectionStore.getState().node, consoleStore.getState().node]).toEqual([null, 0]);
+});
+
+test('Start over keeps only the script', async () => {
+  await open();
+  await kill(0);
+  await startOver(SCRIPT);
+
+  expect((await snapshot()).inputs).toEqual(SCRIPT);
+});
