@@ -1,6 +1,7 @@
 /** The guide and the manual, as the build writes them. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { inflateRawSync } from 'node:zlib';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { DIST } from '../../scripts/build/buildPage.mjs';
 import { EXERCISES } from '../../src/lessons/courses.ts';
@@ -58,9 +59,11 @@ test('every link of every page and search result leads to a file, an anchor or a
       ),
     ),
     ...files
-      .filter((path) => path.endsWith('.json'))
+      .filter((path) => path.endsWith('.bin'))
       .flatMap((path) =>
-        (JSON.parse(read(path)) as { url: string }[]).map(({ url }) => new URL(url, SITE)),
+        (
+          JSON.parse(inflateRawSync(readFileSync(join(DIST, path))).toString()) as { url: string }[]
+        ).map(({ url }) => new URL(url, SITE)),
       ),
   ].filter(({ origin }) => SITE.startsWith(origin));
   const isValid = ({ href, pathname, hash }: URL): boolean => {

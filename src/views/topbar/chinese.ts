@@ -139,7 +139,7 @@ export const chinese: Translated<typeof english> = {
   help: '帮助与快捷键',
   more: '更多',
   mode: '部署模式',
-  modeWhy: '打开另一次运行，当前运行会保留。',
+  modeWhy: '打开另一个模拟，当前模拟会保留。',
   mode_replication: '主从复制',
   mode_sentinel: '哨兵',
   mode_cluster: '集群',
