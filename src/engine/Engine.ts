@@ -25,7 +25,7 @@ import type { LastWrites } from '../protocol/LastWrites.ts';
 import type { TypedNode } from '../protocol/TypedData.ts';
 import type { NodeData } from '../protocol/NodeData.ts';
 import type { RunOutcome } from '../protocol/RunOutcome.ts';
-import type { RunSetup } from '../protocol/RunSetup.ts';
+import type { RunSetup, ProcessSetup } from '../protocol/RunSetup.ts';
 import type { RecoverySummary } from '../protocol/RecoverySummary.ts';
 import type { RunSummary } from '../protocol/Summary.ts';
 import type { LedgerSummary } from '../protocol/Writes.ts';
@@ -36,6 +36,7 @@ import type { TracePast } from '../protocol/TracePast.ts';
 import type { ConsoleCommand, NodeIndex, WorldInput } from '../protocol/WorldInput.ts';
 import type { DirectiveValidator, DirectiveVerdict } from '../protocol/Directives.ts';
 import type { ServerName } from '../protocol/servers/serverNames.ts';
+import type { SettingsView } from '../protocol/SettingsView.ts';
 
 /** The fields of the simulation state that code outside the engine may read. */
 export interface EngineWorld {
@@ -151,6 +152,11 @@ export interface Observers {
   nodeCount(world: EngineWorld): number;
   inspectNode(world: EngineWorld, node: NodeIndex, topic: InspectTopic): InspectAnswer;
   inspectSlot(world: EngineWorld, key: string, seenBy: NodeIndex): SlotAnswer;
+  settingsView(world: EngineWorld): SettingsView;
+  /** A setup that starts with the present topology and settings, or null if there is no master. */
+  builtSetup(world: EngineWorld): RunSetup | null;
+  /** The initial configuration of every node by index, including added and removed nodes. */
+  processSetups(world: EngineWorld): readonly ProcessSetup[];
   /**
    * Reports the result of a dry run of an operator tool such as `redis-cli --cluster`, and the
    * current owners of the slots in `slots`.

@@ -110,6 +110,12 @@ export const HANDLERS: { readonly [K in RequestName]: Handler<K> } = {
     if (check.error !== null) return reply(fail(check.error));
     reply(ok(context.engine.observers.inspectNode(session.run.cursor.world, node, topic)));
   }),
+  'inspect.settings': withRun((session, context, _payload, reply) =>
+    reply(ok(context.engine.observers.settingsView(session.run.cursor.world))),
+  ),
+  'inspect.builtSetup': withRun((session, context, _payload, reply) =>
+    reply(ok(context.engine.observers.builtSetup(session.run.cursor.world))),
+  ),
   'inspect.slot': withRun((session, context, payload, reply) => {
     const check = new Checker();
     const given = check.record(payload, 'payload');

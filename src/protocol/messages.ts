@@ -25,6 +25,7 @@ import type { ServerHint } from './servers/ServerHint.ts';
 import type { DirectiveVerdict } from './Directives.ts';
 import type { TypedCommand } from './TypedData.ts';
 import type { UpgradeReport } from './UpgradeReport.ts';
+import type { SettingsView } from './SettingsView.ts';
 
 export const PROTOCOL_VERSION = 1;
 
@@ -211,6 +212,8 @@ export interface Requests extends CaptureRequests {
   'branch.list': [null, readonly BranchSummary[]];
   'view.subscribe': [ViewSubscription, null];
   'inspect.node': [{ readonly node: NodeIndex; readonly topic: InspectTopic }, InspectAnswer];
+  'inspect.settings': [null, SettingsView];
+  'inspect.builtSetup': [null, RunSetup | null];
   'inspect.slot': [{ readonly key: string; readonly seenBy: NodeIndex }, SlotAnswer];
   /** Dry-runs a line such as `redis-cli --cluster reshard …` without affecting the run. */
   'operator.dryRun': [{ readonly node: NodeIndex; readonly argv: readonly string[] }, DryRunResult];

@@ -103,6 +103,18 @@ function noteGiven(
   return answer.ok;
 }
 
+/** @returns the server's error if it rejects the value. A notice reports any other refusal. */
+export async function setOnAllNodes(name: string, value: string): Promise<string | null> {
+  const input = { type: 'setting.set', name, value } as const;
+  if (breaksRules([input])) return null;
+  cursorStore.setState({ atUs: null });
+  const answer = await askHost('input.give', input);
+  if (!answer.ok && answer.error.code === 'input.badSetting') return answer.error.text;
+  if (!answer.ok) notifyRefusal(answer.error);
+  noteGiven(answer, [input]);
+  return null;
+}
+
 /** @returns false if the workload was rejected */
 export async function setWorkload(workload: WorkloadSetup): Promise<boolean> {
   if (breaksRules([{ type: 'workload.set', workload }])) return false;

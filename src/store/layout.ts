@@ -36,9 +36,9 @@ export const DIALOGS = [
 ] as const;
 /** The dialogs that fill the window. Each has an address and an entry in the browser's history. */
 export const OVERLAYS = ['runs', 'compare', 'assignment', 'classTable'] as const;
-/** The docked panels, which are initially closed. `nodes` is the node list or the inspector. */
+/** The docked panels, which are initially closed. `nodes` is the node list, inspector or settings. */
 const DOCKS = ['nodes', 'console'] as const;
-const NODE_PANES = ['list', 'inspector'] as const;
+const NODE_PANES = ['list', 'inspector', 'settings'] as const;
 
 /** The tracks and panes that the user can add to the timeline. */
 export const TRACKS = [
@@ -76,7 +76,7 @@ export interface LayoutState {
   /** Name of the panel that is shown on a phone. */
   readonly sheetTab: string;
   readonly openDocks: readonly DockName[];
-  /** The pane of the `nodes` dock. While no node is selected, the dock always shows the list. */
+  /** The pane of the `nodes` dock. While no node is selected, the list replaces the inspector. */
   readonly nodePane: NodePane;
   readonly tracks: readonly TrackName[];
   /** Whether the timeline keeps its full height outside the Overview and while presenting. */
@@ -196,6 +196,11 @@ export function openNodePanel(nodePane: NodePane): void {
   remember('nodePane', nodePane);
   layoutStore.setState({ nodePane });
   setDockOpen('nodes', true);
+}
+
+export function showSettings(): void {
+  layoutStore.setState({ cover: null, sheetTab: 'settings' });
+  openNodePanel('settings');
 }
 
 export function openStart(startPart: StartPart): void {

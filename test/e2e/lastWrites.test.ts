@@ -85,7 +85,7 @@ test('one drag is one input, and a link restores all three sliders', async ({ pa
   await expect(slider(other, 'Write rate')).toHaveAttribute('aria-valuetext', '0/s');
   expect(inputsIn(link).map(({ input }) => input.type)).toEqual([
     'replication.delay',
-    'timeout.set',
+    'setting.set',
     'workload.set',
   ]);
 });

@@ -1,12 +1,13 @@
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
-import { detectionMsOf } from '../experiments/planRuns.ts';
 import { sentinelOptions, withSentinelOptions } from '../headline/sentinelOptions.ts';
+import { settingIn } from '../withSettingsInSetup.ts';
+import { settingOf } from './differences.ts';
 
 /**
  * Adapts the baseline's inputs to an alternative setup. Inputs that change the workload or add a
- * Sentinel get the same setting changes as the initial setup. If the setup changes the failure
- * detection timeout, the inputs that would override it are left out.
+ * Sentinel get the same setting changes as the initial setup. If the setup changes a setting, the
+ * inputs that would override it are left out.
  */
 export function adaptInputs(
   inputs: readonly TimedInput[],
@@ -22,8 +23,10 @@ export function adaptInputs(
     Object.entries(workload).filter(([name, value]) => value !== previous[name]),
   );
   const gone = Object.keys(previous).filter((name) => !(name in workload));
-  const hasOwnTimeout = detectionMsOf(setup) !== detectionMsOf(baseline);
-  const kept = inputs.filter(({ input }) => !hasOwnTimeout || input.type !== 'timeout.set');
+  const kept = inputs.filter(({ input }) => {
+    const name = settingIn(input, baseline)?.name;
+    return name === undefined || settingOf(setup, name) === settingOf(baseline, name);
+  });
   return kept.map(({ atUs, input }) => {
     if (input.type === 'process.add' && options !== null && haveOptionsChanged) {
       const [process = input.process] = withSentinelOptions([input.process], options);

@@ -70,6 +70,7 @@ function settingsOf(setup: RunSetup): Settings {
     start: setup.settled ? 'settled' : 'cold',
     ...statedSupervision(setup),
     ...sentinelSettings(setup),
+    ...setup.sentinelSettings,
     ...setup.config,
     ...workloadSettings(setup),
     ...network,

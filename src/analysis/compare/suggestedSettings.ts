@@ -1,19 +1,27 @@
 import { modeOf } from '../../formats/settings/withTopology.ts';
 import { hasPods, supervisionOf } from '../../formats/setup/supervisionOf.ts';
-import { CLIENT_LIBRARIES, type RunSetup } from '../../protocol/RunSetup.ts';
+import { CLIENT_LIBRARIES } from '../../protocol/RunSetup.ts';
 import { SERVER_NAMES } from '../../protocol/servers/serverNames.ts';
 import { SUPERVISORS } from '../../protocol/supervisor/Supervision.ts';
+import type { PairedRun } from '../../protocol/RunPair.ts';
 
 const TIMEOUTS_MS = ['500', '2000', '5000', '15000'];
 
-/** The settings that the menus of Compare offer for a deployment, each with its values. */
-export function suggestedSettings(setup: RunSetup): Readonly<Record<string, readonly string[]>> {
-  const mode = modeOf(setup);
+/** The settings that the menus of Compare offer for a run, each with its values. */
+export function suggestedSettings({
+  setup,
+  inputs,
+}: PairedRun): Readonly<Record<string, readonly string[]>> {
+  const mode = setup.sentinelSettings === undefined ? modeOf(setup) : 'sentinel';
+  // Operations cannot be repeated with other numbers of nodes.
+  const canResize = inputs.every(({ input }) => input.type !== 'operation.start');
   return {
     server: SERVER_NAMES,
-    ...(mode === 'cluster' && { 'cluster-node-timeout': TIMEOUTS_MS, masters: ['3', '5'] }),
-    ...(mode === 'sentinel' && { 'down-after-milliseconds': TIMEOUTS_MS, sentinels: ['3', '5'] }),
-    replicas: ['0', '1', '2'],
+    ...(mode === 'cluster' && { 'cluster-node-timeout': TIMEOUTS_MS }),
+    ...(mode === 'cluster' && canResize && { masters: ['3', '5'] }),
+    ...(mode === 'sentinel' && { 'down-after-milliseconds': TIMEOUTS_MS }),
+    ...(mode === 'sentinel' && canResize && { sentinels: ['3', '5'] }),
+    ...(canResize && { replicas: ['0', '1', '2'] }),
     'min-replicas-to-write': ['0', '1'],
     appendonly: ['no', 'yes'],
     supervisor: SUPERVISORS,

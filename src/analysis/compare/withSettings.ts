@@ -13,6 +13,7 @@ const WITHOUT_NODES: ReadonlySet<WorldInput['type']> = new Set([
   'link.heal',
   'workload.set',
   'network.latency',
+  'setting.set',
   'timeout.set',
   'replication.delay',
   'console.interrupt',
@@ -34,7 +35,9 @@ function inputsByName(run: PairedRun, setup: RunSetup): readonly TimedInput[] {
   return run.inputs.flatMap(({ atUs, input }, at) => {
     if (WITHOUT_NODES.has(input.type)) return [{ atUs, input }];
     const text = texts[at] ?? null;
-    if (text === null || NODE_REFERENCE.test(text)) throw notRepeatable(text ?? input.type);
+    // An operation refers to its new nodes by indices that another topology has already used.
+    if (text === null || input.type === 'operation.start' || NODE_REFERENCE.test(text))
+      throw notRepeatable(text ?? input.type);
     const console = input.type === 'console.command' && { console: input.console };
     return inLine(text, () => readAction(text, directory)).map((read) => {
       // A new node that is on neither side of a partition would connect the two sides.

@@ -124,6 +124,8 @@ function groupSimilar(episodes: readonly Episode[]): readonly (readonly Episode[
  * its own key, because it matters which two nodes it joins.
  */
 function kindOf(input: WorldInput): string {
+  if (input.type === 'setting.set') return `${input.type} ${input.name}`;
+  if (input.type === 'operation.start') return `${input.type} ${input.operation.kind}`;
   if (input.type !== 'console.command') return input.type;
   const words = input.argv.slice(0, /^config$/i.test(input.argv[0] ?? '') ? 3 : 2);
   return /^cluster meet$/i.test(words.join(' ')) ? input.argv.join(' ') : words.join(' ');

@@ -4,7 +4,7 @@
  */
 import type { Cause, CauseFactor, Symptom, TimeoutSetting } from '../../protocol/Diagnosis.ts';
 import { withoutFixedAddress } from '../../protocol/RunSetup.ts';
-import type { WorldInput } from '../../protocol/WorldInput.ts';
+import type { WorldInput, SettingInput } from '../../protocol/WorldInput.ts';
 import { clusterRemedies, reattachInCluster } from './clusterRemedies.ts';
 import { configSet, ALL_PERMISSIONS, consoleCommand, USER } from './consoleCommands.ts';
 import { distinct, FEW, runOn, setEverywhere, WAIT, type Proposal } from './Proposal.ts';
@@ -14,6 +14,9 @@ import { revertOf, type OperatorChange } from './revertOf.ts';
 import type { Scene } from './Scene.ts';
 import { directivesOf, settingInstead } from './settingCandidates.ts';
 import { versionRemedies } from './versionRemedies.ts';
+import { settingIn } from '../withSettingsInSetup.ts';
+import { settingOf } from '../compare/differences.ts';
+import { isDetectionTimeout, SENTINEL_DEFAULTS } from '../../formats/settings/sharedSettings.ts';
 
 /** What the diagnosis has found so far. */
 export interface Findings {
@@ -94,13 +97,25 @@ function remediesFor(
 
 /** Proposes undoing an input that changed a setting of the whole deployment. */
 function resetsOf(given: WorldInput, scene: Scene): readonly Proposal[] {
-  if (given.type === 'timeout.set') {
+  const change = settingIn(given, scene.setup);
+  if (change !== null && !isDetectionTimeout(change.name)) return restoreInitial(change, scene);
+  if (change !== null) {
     const setting = scene.isCluster ? 'cluster-node-timeout' : 'down-after-milliseconds';
-    return longerTimeouts({ setting, answerMs: given.timeoutMs / 2 }, scene);
+    return longerTimeouts({ setting, answerMs: Number(change.value) / 2 }, scene);
   }
   if (given.type !== 'replication.delay') return [];
   const input = { ...given, delayUs: 0 };
   return [{ remedy: { kind: 'undo', input }, inputs: [input] }];
+}
+
+/** A quorum that has no initial value returns to a majority of the Sentinels. */
+function restoreInitial(change: SettingInput, scene: Scene): readonly Proposal[] {
+  const { name } = change;
+  const { setup, observers, sentinels } = scene;
+  const option = name === 'quorum' ? String((sentinels.length >> 1) + 1) : SENTINEL_DEFAULTS[name];
+  const value = settingOf(setup, name) ?? option ?? observers.initialOf(name, setup.server);
+  if (value === null || value === change.value) return [];
+  return [{ remedy: { kind: 'set', name, value }, inputs: [{ ...change, value }] }];
 }
 
 /** Proposes copying to all servers the directives that only some servers have. */

@@ -50,7 +50,7 @@ const PART = /\{(\w+)\}/g;
 export function defaultCase(kind: CaseKind, setup: RunSetup, site = 1): Case {
   const { faults, figure, seconds = 0 }: DefaultCase = DEFAULT_CASES[kind];
   const { master, replica = `${master}/1` } = firstShardOf(setup);
-  const newcomer = shardLetter(Math.max(...setup.processes.map(({ shard }) => shard)) + 1);
+  const newcomer = unusedLetter(setup);
   const parts: Readonly<Record<string, unknown>> = { master, replica, newcomer, site, seconds };
   const filled = faults.map((line) =>
     line.replaceAll(PART, (_, part: string) => String(parts[part])),
@@ -105,4 +105,12 @@ function firstShardOf({ processes }: RunSetup): { master: string; replica: strin
   });
   const replica = servers.find((one) => one !== master && one.shard === master?.shard);
   return { master: master?.name ?? 'A', replica: replica?.name };
+}
+
+/** After a shard has been removed, the letters of the others no longer match their indices. */
+function unusedLetter({ processes }: RunSetup): string {
+  const taken = new Set(processes.map(({ name }) => name.split('/')[0]));
+  let next = Math.max(...processes.map(({ shard }) => shard)) + 1;
+  while (taken.has(shardLetter(next))) next++;
+  return shardLetter(next);
 }

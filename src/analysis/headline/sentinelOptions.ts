@@ -2,6 +2,7 @@
 import type { ProcessSetup, RunSetup } from '../../protocol/RunSetup.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
 import { mastersNamed } from '../../formats/setup/mastersNamed.ts';
+import { withSentinelValues } from '../../formats/settings/sharedSettings.ts';
 
 /**
  * The options of `sentinel <option> <master name>`, plus the quorum, which is part of the `monitor`
@@ -42,22 +43,9 @@ export function withSentinelOptions<P extends Pick<ProcessSetup, 'kind' | 'confi
 ): readonly P[] {
   return processes.map((process) =>
     isSentinel(process)
-      ? { ...process, config: changedLines(process.config ?? {}, options) }
+      ? { ...process, config: withSentinelValues(process.config ?? {}, { ...options }) }
       : process,
   );
-}
-
-function changedLines(
-  config: Readonly<Record<string, string>>,
-  { quorum, ...others }: SentinelOptions,
-): Readonly<Record<string, string>> {
-  const changed = { ...config };
-  for (const { line, name, ip, port, quorum: previous } of mastersNamed(config)) {
-    changed[line] = `${ip} ${port} ${quorum ?? previous}`;
-    for (const [option, wanted] of Object.entries(others))
-      changed[`sentinel ${option} ${name}`] = String(wanted);
-  }
-  return changed;
 }
 
 /** Returns the options that differ, with their values in the second setup. */

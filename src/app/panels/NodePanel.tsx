@@ -1,7 +1,7 @@
 import { ChevronLeft, X } from 'lucide-react';
 import { Activity, useEffect, useRef, type RefObject } from 'react';
 import { useT } from '../../i18n/useT.ts';
-import { openNodePanel, setDockOpen, useLayout } from '../../store/layout.ts';
+import { openNodePanel, setDockOpen, useLayout, layoutStore } from '../../store/layout.ts';
 import { isClusterRun, useRun } from '../../store/run.ts';
 import { useSelection } from '../../store/selection.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -14,6 +14,8 @@ import { Boundary, OverlayBoundary } from '../notices/Boundary.tsx';
 import styles from './NodePanel.module.css';
 import { PanelPane } from './PanelPane.tsx';
 import { SeenBy } from '../layouts/SeenBy.tsx';
+import { panel as settings } from '../../views/sidePanel/settings/panel.tsx';
+import { SETTINGS_BUTTON_ID } from '../../views/shared/controls/SettingsButton.tsx';
 
 const PANEL_ID = 'node-panel';
 /** The ID of the button that opens the panel, which takes the focus when the panel closes. */
@@ -23,15 +25,18 @@ export const NODES_BUTTON_ID = 'nodes-button';
 export function closeNodePanel(): void {
   const panel = document.getElementById(PANEL_ID);
   if (panel === null) return;
-  if (panel.contains(document.activeElement)) document.getElementById(NODES_BUTTON_ID)?.focus();
+  const opener =
+    layoutStore.getState().nodePane === 'settings' ? SETTINGS_BUTTON_ID : NODES_BUTTON_ID;
+  if (panel.contains(document.activeElement)) document.getElementById(opener)?.focus();
   setDockOpen('nodes', false);
 }
 
-/** The desktop's panel for nodes. It shows either the node list or the selected node's inspector. */
+/** The desktop's side panel. It shows the node list, the selected node's inspector or the settings. */
 export function NodePanel() {
   const t = useT();
   const hasNode = useSelection((selection) => selection.node !== null);
   const isInspecting = useLayout((layout) => layout.nodePane === 'inspector') && hasNode;
+  const showsSettings = useLayout((layout) => layout.nodePane === 'settings');
   const isLarge = useIsLargeCluster();
   const isCluster = useRun(isClusterRun);
   const panel = useRef<HTMLDivElement>(null);
@@ -50,11 +55,9 @@ export function NodePanel() {
             {t('app.allNodes')}
           </Button>
         ) : (
-          <h2 className={styles.title}>{t('shards.tab')}</h2>
+          <h2 className={styles.title}>{t(showsSettings ? 'settings.tab' : 'shards.tab')}</h2>
         )}
-        <OverlayBoundary>
-          <SeenBy />
-        </OverlayBoundary>
+        <OverlayBoundary>{!showsSettings && <SeenBy />}</OverlayBoundary>
         <IconButton
           label={t('app.closePanel')}
           keys="Esc"
@@ -63,7 +66,7 @@ export function NodePanel() {
         />
       </div>
       {/* The hidden list keeps its search text, and does no work. */}
-      <Activity mode={isInspecting ? 'hidden' : 'visible'}>
+      <Activity mode={isInspecting || showsSettings ? 'hidden' : 'visible'}>
         <div className={styles.list} data-large={isLarge || undefined}>
           <nav aria-label={t('shards.tab')}>
             <PanelPane panel={shards} />
@@ -75,9 +78,9 @@ export function NodePanel() {
           )}
         </div>
       </Activity>
-      {isInspecting && (
+      {(isInspecting || showsSettings) && (
         <div className={styles.inspector}>
-          <PanelPane panel={inspector} />
+          <PanelPane key={String(showsSettings)} panel={showsSettings ? settings : inspector} />
         </div>
       )}
     </div>

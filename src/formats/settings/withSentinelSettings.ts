@@ -37,13 +37,21 @@ export function withSentinelSettings(setup: RunSetup, settings: readonly Setting
     .filter(({ option }) => !OF_REAL_SENTINEL.test(option));
   if (options[0] === undefined) return setup;
   const sentinels = setup.processes.filter(isSentinel);
-  if (sentinels.length === 0) throw noSentinels(options[0].option);
+  const shared = options.filter(({ option }) => NUMBERS.includes(option));
+  const later = setup.sentinelSettings && {
+    sentinelSettings: {
+      ...setup.sentinelSettings,
+      ...Object.fromEntries(shared.map((one) => [one.option, String(numberOf(one))])),
+    },
+  };
+  if (sentinels.length === 0 && (!later || shared.length < options.length))
+    throw noSentinels(options[0].option);
   const names = sentinels.flatMap(({ config }) => mastersNamed(config).map(({ name }) => name));
   const resolved = withKnownMasters(options, [...new Set(names)]);
   const processes = setup.processes.map((one) =>
     isSentinel(one) ? resolved.reduce(withOption, one) : one,
   );
-  return { ...setup, processes };
+  return { ...setup, processes, ...later };
 }
 
 function optionsOf(setting: Setting): readonly SentinelOption[] {
@@ -105,10 +113,14 @@ function masterDirective(
   // directive's name, which later error messages quote.
   if (option === 'auth-pass' && args.length !== 1) throw badLine(line);
   if (!NUMBERS.includes(option)) return sentinelDirective(option, [master.name, ...args]);
-  const scale = DURATIONS.includes(option) ? MILLISECONDS : undefined;
-  const value = integerOf({ name: option, value: args.join(' ') }, 1, DOWN_AFTER_MS_MAX, scale);
+  const value = numberOf({ option, args });
   if (option !== 'quorum') return sentinelDirective(option, [master.name, String(value)]);
   return { name: master.line, value: `${master.ip} ${master.port} ${value}` };
+}
+
+function numberOf({ option, args }: Pick<SentinelOption, 'option' | 'args'>): number {
+  const scale = DURATIONS.includes(option) ? MILLISECONDS : undefined;
+  return integerOf({ name: option, value: args.join(' ') }, 1, DOWN_AFTER_MS_MAX, scale);
 }
 
 function badLine(typed: string): InputError {

@@ -26,6 +26,7 @@ import {
   REPLAY_COMMANDS_MAX,
   RUN_US_MAX,
 } from '../../protocol/limits.ts';
+import { SENTINEL_DEFAULTS } from '../settings/sharedSettings.ts';
 
 export function checkSetup(
   setup: unknown,
@@ -59,6 +60,7 @@ type CommonSetup = Pick<
   | 'workload'
   | 'settled'
   | 'unboundClients'
+  | 'sentinelSettings'
   | 'supervision'
 >;
 
@@ -94,7 +96,18 @@ export function checkCommon(check: Checker, given: Readonly<Record<string, unkno
     ...(given['unboundClients'] !== undefined &&
       check.flag(given['unboundClients'], 'unboundClients') && { unboundClients: true }),
     ...checkSupervision(check, given['supervision']),
+    ...(given['sentinelSettings'] !== undefined && {
+      sentinelSettings: checkSentinelSettings(check, given['sentinelSettings']),
+    }),
   };
+}
+
+function checkSentinelSettings(check: Checker, given: unknown): RunSetup['config'] {
+  const options = Object.entries(check.record(given, 'sentinelSettings')).map(([name, value]) => [
+    check.choice(name, 'sentinelSettings', Object.keys(SENTINEL_DEFAULTS)),
+    String(check.whole(Number(check.text(value, name, 16)), name, 1, Number.MAX_SAFE_INTEGER)),
+  ]);
+  return Object.fromEntries(options);
 }
 
 /** Returns the number of nodes at the start of a run. */

@@ -129,6 +129,10 @@ const HANDLERS: { readonly [K in RequestName]?: Handler<K> } = {
     if (check.error !== null) return reply(fail(check.error));
     reply(ok(viewer.live.engine.observers.inspectNode(viewer.world, node, topic)));
   },
+  'inspect.settings': (viewer, _payload, reply) =>
+    reply(ok(viewer.live.engine.observers.settingsView(viewer.world))),
+  'inspect.builtSetup': (viewer, _payload, reply) =>
+    reply(ok(viewer.live.engine.observers.builtSetup(viewer.world))),
   'inspect.slot': (viewer, payload, reply) => {
     const check = new Checker();
     const given = check.record(payload, 'payload');

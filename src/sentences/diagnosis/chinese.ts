@@ -47,6 +47,8 @@ export const chinese: Translated<typeof english> = {
   unlike: '并非每个节点都设置了 {{names}}',
   command: '在 {{nodes}} 上执行了 {{line}}',
   latency: '网络单向延迟为 {{amount}}',
+  settingSet: '所有节点的 {{name}} 被设为 {{value}}',
+  setOnAll: '在所有节点及其配置文件中将 {{name}} 设为 {{value}}',
   timeoutSet: '故障检测超时被设为 {{amount}}',
   replicationDelay: '复制被延迟 {{amount}}',
   removeDelay: '取消复制延迟',

@@ -166,6 +166,8 @@ function describeAction(factor: ActionFactor, nameOf: NameOf, t: T): string {
   if (first.type === 'network.latency')
     return t('diagnosis.latency', { amount: formatDuration(first.latencyUs) });
   const last = inputs.at(-1);
+  if (last?.type === 'setting.set')
+    return t('diagnosis.settingSet', { name: last.name, value: quoteArgument(last.value) });
   if (last?.type === 'timeout.set')
     return t('diagnosis.timeoutSet', { amount: formatDuration(last.timeoutMs * 1_000) });
   if (last?.type === 'replication.delay')
@@ -272,6 +274,8 @@ function describeInput(input: WorldInput, nameOf: NameOf, t: T): string {
   switch (input.type) {
     case 'console.command':
       return t('diagnosis.commandOn', { node: nameOf(input.node), line: shownCommand(input.argv) });
+    case 'setting.set':
+      return t('diagnosis.setOnAll', { name: input.name, value: quoteArgument(input.value) });
     case 'link.heal':
       return t('diagnosis.healLinks');
     case 'workload.set':

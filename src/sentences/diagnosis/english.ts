@@ -54,6 +54,8 @@ export const english = {
   unlike: 'only some nodes have a value for {{names}}',
   command: '{{line}} was run on {{nodes}}',
   latency: 'network latency is {{amount}} each way',
+  settingSet: '{{name}} was set to {{value}} on all nodes',
+  setOnAll: 'Set {{name}} to {{value}} on all nodes and in their configuration files',
   timeoutSet: 'the failure detection timeout was set to {{amount}}',
   replicationDelay: 'replication is delayed by {{amount}}',
   removeDelay: 'Remove the replication delay',

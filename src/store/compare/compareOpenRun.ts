@@ -1,13 +1,24 @@
 import { notify } from '../notices.ts';
 import { inputsOfBranch, runStore } from '../run.ts';
+import type * as PairEditor from './editPair.ts';
+import type { PairedRun } from '../../protocol/RunPair.ts';
 
 /** Compares the open run with the same run under other settings, by default on another server. */
 export function compareOpenRun(settings?: string): void {
+  withEditor(({ openVariant }, run) => void openVariant(run, settings));
+}
+
+/** Repeats the open run's faults with its old settings and with its new ones. */
+export function compareSettings(): void {
+  withEditor(({ openOldAndNewSettings }, run) => openOldAndNewSettings(run));
+}
+
+function withEditor(open: (editor: typeof PairEditor, run: PairedRun) => void): void {
   const { setup } = runStore.getState();
   if (setup === null) return;
   const run = { setup, inputs: inputsOfBranch() };
   import('./editPair.ts').then(
-    ({ openVariant }) => openVariant(run, settings),
+    (editor) => open(editor, run),
     () => notify('notLoaded', 'bad'),
   );
 }

@@ -2,7 +2,7 @@
 import type { SideIndex } from '../../analysis/compare/both.ts';
 import { withFaults } from '../../analysis/compare/pairFaults.ts';
 import { withSettings } from '../../analysis/compare/withSettings.ts';
-import { withTimeoutInSetup } from '../../analysis/withTimeoutInSetup.ts';
+import { withSettingsInSetup, pairOldAndNewSettings } from '../../analysis/withSettingsInSetup.ts';
 import { fail, ok } from '../../base/Result.ts';
 import { reading } from '../../formats/InputError.ts';
 import { readPairLink } from '../../formats/runs/pairLink.ts';
@@ -18,13 +18,17 @@ import { compareStore, isComparing, openPair } from './compare.ts';
 import { tooLargeToCompare } from './simulatePair.ts';
 
 export async function openVariant(open: PairedRun, settings?: string): Promise<void> {
-  const run = withTimeoutInSetup(open);
+  const run = withSettingsInSetup(open);
   const [other] = serversOf(run.setup.server?.startsWith('valkey') ? 'Redis' : 'Valkey');
   // The page explains the size limit itself.
   if (tooLargeToCompare(run) !== null) return openPair([run, run]);
   const variant = await vary(run, settings ?? `server ${other}`);
   openPair([run, variant.ok ? variant.value : run]);
   if (!variant.ok) compareStore.setState({ error: variant.error });
+}
+
+export function openOldAndNewSettings(run: PairedRun): void {
+  openPair(pairOldAndNewSettings(run));
 }
 
 /** Replaces one run of the pair with the run `source` under other settings. */

@@ -10,12 +10,14 @@ import {
 import type { ReplayableRun } from '../../analysis/experiments/ManyRuns.ts';
 import type { Question } from '../../formats/questions/Question.ts';
 import { builtInQuestion, type Topic } from '../../analysis/experiments/builtInQuestions.ts';
-import { withTimeoutInSetup } from '../../analysis/withTimeoutInSetup.ts';
+import { withSettingsInSetup } from '../../analysis/withSettingsInSetup.ts';
 import { openRun } from '../actions.ts';
 import { openDialog } from '../layout.ts';
 import { inputsOfBranch, runStore } from '../run.ts';
 import { acquirePool, releasePool } from './experimentPool.ts';
 import type { WorkerPool } from './WorkerPool.ts';
+import { askHost } from '../link/link.ts';
+import type { RunSetup } from '../../protocol/RunSetup.ts';
 
 type OwnSeeds = Partial<Pick<Question, 'seeds' | 'firstSeed'>>;
 
@@ -66,6 +68,7 @@ const REDRAW_MS = 300;
 const FIRST_SEEDS = 20;
 /** A run that is opened from the results starts this long before its first fault. */
 const LEAD_US = 1_500_000;
+const BUILDING_INPUTS: ReadonlySet<string> = new Set(['operation.start', 'setting.set']);
 
 export const manyRunsStore = createStore<ManyRunsState>()(() => ({
   question: null,
@@ -84,6 +87,8 @@ export const manyRunsStore = createStore<ManyRunsState>()(() => ({
 
 /** The pool of the experiment that is running. */
 let pool: WorkerPool | null = null;
+/** The open run's deployment when the form was opened, or null if the user has not changed it. */
+let builtSetup: RunSetup | null = null;
 
 export function useManyRuns<T>(select: (state: ManyRunsState) => T): T {
   return useStore(manyRunsStore, select);
@@ -93,9 +98,18 @@ export function useManyRuns<T>(select: (state: ManyRunsState) => T): T {
  * Prepares the experiment form when it opens. If the form has not been edited or submitted, it is
  * rebuilt from the open run.
  */
-export function prepareQuestion(): void {
+export async function prepareQuestion(): Promise<void> {
   const { question, topic, isUntouched, experiment } = manyRunsStore.getState();
-  if (question === null || (isUntouched && experiment === null)) chooseTopic(topic ?? 'timeout');
+  const isRebuilt = question === null || (isUntouched && experiment === null);
+  builtSetup = null;
+  if (inputsOfBranch().some(({ input }) => BUILDING_INPUTS.has(input.type))) {
+    // Without a question the form is hidden, so it cannot be submitted for the previous deployment.
+    if (isRebuilt) manyRunsStore.setState({ question: null });
+    const answer = await askHost('inspect.builtSetup', null);
+    builtSetup = answer.ok ? answer.value : null;
+    if (manyRunsStore.getState().question !== null) return;
+  }
+  if (isRebuilt) chooseTopic(topic ?? 'timeout');
 }
 
 /**
@@ -108,8 +122,10 @@ export function chooseTopic(topic: Topic): void {
   const isOfAnswer = generation === openedGeneration && topic !== 'incident';
   const setup = isOfAnswer ? (previous?.setup ?? open) : open;
   if (setup === null) return;
-  const run = withTimeoutInSetup({ setup, inputs: inputsOfBranch() });
-  const full = builtInQuestion(topic, run.setup, run.inputs);
+  const run = withSettingsInSetup({ setup, inputs: inputsOfBranch() });
+  // An incident repeats the run's own operations, so it begins with the initial nodes.
+  const built = isOfAnswer || topic === 'incident' ? null : builtSetup;
+  const full = builtInQuestion(topic, built ?? run.setup, run.inputs);
   const question = { ...full, seeds: Math.min(FIRST_SEEDS, full.seeds), ...ownSeeds };
   const fullSeeds = full.seeds;
   manyRunsStore.setState({ question, topic, fullSeeds, isUntouched: true, error: null });

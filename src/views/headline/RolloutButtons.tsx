@@ -1,6 +1,6 @@
 import { withOtherRollout } from '../../analysis/compare/withOtherRollout.ts';
 import type { RolloutReport } from '../../analysis/headline/rolloutReport.ts';
-import { withTimeoutInSetup } from '../../analysis/withTimeoutInSetup.ts';
+import { withSettingsInSetup } from '../../analysis/withSettingsInSetup.ts';
 import { isLargeCluster } from '../../charts/large/isLargeCluster.ts';
 import { supervisionOf } from '../../formats/setup/supervisionOf.ts';
 import { useT } from '../../i18n/useT.ts';
@@ -49,6 +49,6 @@ function canCompare({ setup, isLive }: RunState): boolean {
 function compare(startedAtUs: number): void {
   const { setup } = runStore.getState();
   if (setup === null) return;
-  const run = withTimeoutInSetup({ setup, inputs: inputsOfBranch() });
+  const run = withSettingsInSetup({ setup, inputs: inputsOfBranch() });
   openPair([run, withOtherRollout(run, startedAtUs)]);
 }

@@ -24,7 +24,7 @@ test.each(MODES)(
   'in %s mode, each suggestion is one difference that Many runs can repeat',
   (mode) => {
     const run = runOf(['5 kill A'], `mode ${mode}`);
-    for (const [name, values] of Object.entries(suggestedSettings(run.setup)))
+    for (const [name, values] of Object.entries(suggestedSettings(run)))
       for (const value of values.filter((one) => one !== settingOf(run.setup, name))) {
         const pair = pairOf(run, settingLine(name, value));
         expect(namesOf(pair)).toEqual([name]);

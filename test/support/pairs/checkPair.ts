@@ -54,7 +54,7 @@ function drawPair(random: RandomSource, seed: number): RunPair {
       below(random, 2_000_000),
     )[0];
   if (chance(random, 20)) return [drawRun(), drawRun()];
-  const [name, values] = pick(random, Object.entries(suggestedSettings(idle.setup)));
+  const [name, values] = pick(random, Object.entries(suggestedSettings(idle)));
   const value = pick(
     random,
     values.filter((one) => one !== settingOf(idle.setup, name)),

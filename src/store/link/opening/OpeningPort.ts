@@ -41,6 +41,8 @@ const READ_ONLY_REQUESTS: ReadonlySet<RequestName> = new Set([
   'run.try',
   'branch.list',
   'inspect.node',
+  'inspect.settings',
+  'inspect.builtSetup',
   'inspect.slot',
   'operator.dryRun',
   'messages.capture',

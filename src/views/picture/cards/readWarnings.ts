@@ -6,16 +6,23 @@ import type { Moment } from './Moment.ts';
 import { say, type Phrase } from './Phrase.ts';
 import { textLine } from './readData.ts';
 
-/** A card has room for one warning about its data, and one about its failover. */
+/** A card has room for one warning each about its data, its configuration and its failover. */
 export function warningLines(moment: Moment, node: number): readonly CardLine[] {
   const { hidesCause, withheld } = moment.run;
   if (withheld !== 'nothing') return [];
   const data = hidesCause ? null : (versionWarning(moment, node) ?? hazardWarning(moment, node));
   const failover = moment.isStaged ? null : failoverWarning(moment, node);
+  const config = hidesCause || moment.isStaged ? null : configWarning(moment, node);
   return [
     ...(data === null ? [] : [textLine(Rank.trouble, data)]),
+    ...(config === null ? [] : [textLine(Rank.trouble, config)]),
     ...(failover === null ? [] : [textLine(Rank.warning, failover)]),
   ];
+}
+
+function configWarning({ summary }: Moment, node: number): Phrase | null {
+  const names = summary.nodeData?.find((one) => one.node === node)?.discardedConfig;
+  return names ? say('cards.discardedConfig', 'warning', { name: names.join(', ') }) : null;
 }
 
 function versionWarning({ summary }: Moment, node: number): Phrase | null {

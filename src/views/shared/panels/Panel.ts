@@ -63,7 +63,7 @@ export type PanelPlacement =
    * are ordered by key.
    */
   | { readonly at: 'centre'; readonly key: string }
-  /** The panel takes turns with the inspector in its place. Only the node list does so. */
+  /** The panel takes turns with the inspector in its place, as the node list and the settings do. */
   | { readonly at: 'inspector' }
   /** The panel is shown over the right-hand panels while it is open. See `coverSide`. */
   | { readonly at: 'cover' }

@@ -9,6 +9,7 @@ import { EmptyState } from '../../../ui/EmptyState.tsx';
 import styles from './RowsTab.module.css';
 import { Silent } from './Silent.tsx';
 import { useInspect } from './useInspect.ts';
+import { KeepChange, type ConfigChange } from './KeepChange.tsx';
 
 /**
  * Lists the node's directives. Editing a value in place sends a CONFIG SET, which the console
@@ -18,6 +19,7 @@ export function ConfigTab({ node }: { readonly node: number }) {
   const t = useT();
   const [filter, setFilter] = useState('');
   const [edited, setEdited] = useState<string | null>(null);
+  const [changed, setChanged] = useState<ConfigChange | null>(null);
   const card = useRun((run) => run.summary?.nodes[node]);
   const allows = useAllows();
   const { answer, error } = useInspect(node, 'config');
@@ -29,22 +31,17 @@ export function ConfigTab({ node }: { readonly node: number }) {
   const all = answer.rows.map((row) => row.map(String));
   if (all.length === 0) return <Silent node={node} />;
   const rows = all.filter((row) => row.join(' ').toLowerCase().includes(wanted));
+  const change = (name: string, value: string): void => {
+    void setConfig(node, name, value);
+    setChanged({ node, name, value });
+  };
   return (
     <>
       <div className={styles.filter}>
-        <input
-          type="search"
-          placeholder={t('inspector.filter')}
-          aria-label={t('inspector.filter')}
-          value={filter}
-          onChange={(event) => setFilter(event.target.value)}
-        />
+        <FilterInput value={filter} onChange={setFilter} />
+        {changed?.node === node && <KeepChange change={changed} onEnd={() => setChanged(null)} />}
       </div>
-      {rows.length === 0 && (
-        <EmptyState>
-          {t(all.length === 0 ? 'inspector.noText' : 'inspector.noDirective')}
-        </EmptyState>
-      )}
+      {rows.length === 0 && <EmptyState>{t('inspector.noDirective')}</EmptyState>}
       <table className={styles.values}>
         <tbody>
           {rows.map(([name = '', value = '']) => (
@@ -59,7 +56,7 @@ export function ConfigTab({ node }: { readonly node: number }) {
                   <ValueInput
                     name={name}
                     value={value}
-                    onEnter={(next) => void setConfig(node, name, next)}
+                    onEnter={(next) => change(name, next)}
                     onEnd={() => setEdited(null)}
                   />
                 ) : (
@@ -71,6 +68,24 @@ export function ConfigTab({ node }: { readonly node: number }) {
         </tbody>
       </table>
     </>
+  );
+}
+
+interface FilterInputProps {
+  readonly value: string;
+  readonly onChange: (value: string) => void;
+}
+
+function FilterInput({ value, onChange }: FilterInputProps) {
+  const label = useT()('inspector.filter');
+  return (
+    <input
+      type="search"
+      placeholder={label}
+      aria-label={label}
+      value={value}
+      onChange={(event) => onChange(event.target.value)}
+    />
   );
 }
 

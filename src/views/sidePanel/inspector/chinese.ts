@@ -51,6 +51,8 @@ export const chinese: Translated<typeof english> = {
   lookNormally: '显示实际状态',
   filter: '筛选',
   edit: '用 CONFIG SET 修改',
+  untilRestart: 'CONFIG SET 只修改此节点的 {{name}}，重启后即失效。',
+  rewrite: '用 CONFIG REWRITE 保存',
   noDirective: '没有匹配的配置项。',
   refused: '不可用：{{text}}',
   perSecond: '{{count}} 次/秒（上一秒）',

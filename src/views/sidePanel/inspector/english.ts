@@ -51,6 +51,8 @@ export const english = {
   lookNormally: 'Show the actual state',
   filter: 'Filter',
   edit: 'Change it with CONFIG SET',
+  untilRestart: 'CONFIG SET changes {{name}} only on this node, and only until it restarts.',
+  rewrite: 'Save with CONFIG REWRITE',
   noDirective: 'No directive matches.',
   refused: 'Not available: {{text}}',
   perSecond: '{{count}} /s, last second',

@@ -21,6 +21,7 @@ export function Sliders() {
   const delayUs = useRun(({ summary }) => summary?.settings.replicationDelayUs ?? 0);
   const writes = useRun(({ summary }) => summary?.settings.writesPerSecond ?? null);
   const canDelay = useSummarized(hasReplicas) === true;
+  const timeout = isCluster ? 'cluster-node-timeout' : 'down-after-milliseconds';
   return (
     <div className={styles.sliders}>
       {timeoutMs !== null && (
@@ -30,7 +31,7 @@ export function Sliders() {
           stops={TIMEOUTS_MS}
           value={timeoutMs}
           format={formatMs}
-          apply={(ms) => giveInput({ type: 'timeout.set', timeoutMs: ms })}
+          apply={(ms) => giveInput({ type: 'setting.set', name: timeout, value: String(ms) })}
         />
       )}
       {canDelay && (

@@ -21,7 +21,7 @@ const FAULT_KINDS = ['kill', 'freeze', 'cutOff', 'machine', 'restart', 'rollout'
 export function PairControls({ pair }: { readonly pair: RunPair }) {
   const t = useT();
   const { setup } = pair[0];
-  const settings = Object.entries(suggestedSettings(setup)).flatMap(([name, values]) =>
+  const settings = Object.entries(suggestedSettings(pair[0])).flatMap(([name, values]) =>
     values
       .filter((value) => value !== settingOf(setup, name))
       .map((value) => [name, value] as const),

@@ -46,7 +46,7 @@ export function SideColumn({ pair, index, sides }: ColumnProps) {
         {[...new Set(['server', ...differing])].map((name) => {
           const value = settingOf(setup, name);
           const text = describeSetting(t, name, value);
-          const values = suggestedSettings(setup)[name];
+          const values = suggestedSettings(pair[index])[name];
           if (!Array.isArray(values))
             return (
               <mark key={name} className={styles.differs}>

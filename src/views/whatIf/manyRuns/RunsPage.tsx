@@ -28,7 +28,7 @@ export function RunsPage() {
   const isOpen = useLayout((layout) => layout.dialog === 'runs');
   const question = useManyRuns((state) => state.question);
   useLayoutEffect(() => {
-    if (isOpen) prepareQuestion();
+    if (isOpen) void prepareQuestion();
   }, [isOpen]);
   return isOpen && question !== null ? <OpenPage question={question} /> : null;
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { withSettings } from '../../src/analysis/compare/withSettings.ts';
 import { caseOfRun } from '../../src/analysis/experiments/builtInQuestions.ts';
 import { detectionMsOf } from '../../src/analysis/experiments/planRuns.ts';
-import { withTimeoutInSetup } from '../../src/analysis/withTimeoutInSetup.ts';
+import { withSettingsInSetup } from '../../src/analysis/withSettingsInSetup.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import type { TimedInput } from '../../src/protocol/WorldInput.ts';
 import { DEFAULT_SETUP } from '../../src/formats/setup/defaultSetup.ts';
@@ -22,7 +22,7 @@ test.each([DEFAULT_SETUP, SENTINEL_SETUP])(
   '$scenario gets the timeout that its fault met',
   (counted) => {
     const inputs = [timeout(5, 500), DELAY, timeout(7, 5_000), KILL, timeout(20, 30_000)];
-    const run = withTimeoutInSetup({ setup: expandSetup(counted), inputs });
+    const run = withSettingsInSetup({ setup: expandSetup(counted), inputs });
 
     expect(detectionMsOf(run.setup)).toBe(5_000);
     expect(caseOfRun(run.setup, run.inputs).faults).toEqual([
