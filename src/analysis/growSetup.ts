@@ -17,14 +17,20 @@ const FIRST_EPOCH = 10_000;
 
 /**
  * Whether nodes can be added to a run's setup. Nodes that are added during the run get the indices
- * that follow the initial nodes, so an extra initial node would take one of their indices. A live
+ * that follow the initial nodes, so an extra initial node would take one of their indices. An
+ * operation may also have changed the roles that the setup gives. A live
  * simulation is replayed from a checkpoint, and not from its setup.
  */
 export function canGrow(run: {
   readonly inputs: readonly TimedInput[];
   readonly since?: unknown;
 }): boolean {
-  return run.since === undefined && run.inputs.every(({ input }) => input.type !== 'process.add');
+  return (
+    run.since === undefined &&
+    run.inputs.every(
+      ({ input }) => input.type !== 'process.add' && input.type !== 'operation.start',
+    )
+  );
 }
 
 export function initialMasters({ processes }: RunSetup): readonly InitialMaster[] {

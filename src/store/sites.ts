@@ -8,6 +8,7 @@ import type { RunSetup, SitesSetup } from '../protocol/RunSetup.ts';
 import { nodesBySite, spreadOverSites } from '../formats/setup/sites.ts';
 import type { NodeIndex } from '../protocol/WorldInput.ts';
 import { runStore } from './run.ts';
+import { isRemoved } from '../protocol/deployment.ts';
 
 export const SITE_ACTIONS = ['powerCut', 'powerOn', 'isolate'] as const;
 
@@ -21,7 +22,9 @@ export interface Site {
 export function sitesOfRun(): readonly Site[] {
   const { setup, summary } = runStore.getState();
   const sites = setup === null ? [] : nodesBySite(setup, summary?.nodes.length);
-  return sites.flatMap((nodes, site) => (nodes.length === 0 ? [] : [{ number: site + 1, nodes }]));
+  return sites
+    .map((nodes) => nodes.filter((node) => !isRemoved(summary?.nodes[node])))
+    .flatMap((nodes, site) => (nodes.length === 0 ? [] : [{ number: site + 1, nodes }]));
 }
 
 export function siteCount(sites: SitesSetup | null): number {

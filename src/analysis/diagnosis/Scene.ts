@@ -8,6 +8,7 @@ import { nodesAtRisk } from '../../protocol/servers/nodesAtRisk.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { infoNumber } from './infoNumber.ts';
+import { presentSetup } from '../PresentSetup.ts';
 
 export interface Scene extends ServiceStatus {
   readonly world: EngineWorld;
@@ -32,7 +33,7 @@ export function sceneOf(world: EngineWorld, setup: RunSetup, observers: Observer
   return {
     ...service,
     world,
-    setup,
+    setup: presentSetup(setup, { engine: { observers }, world }),
     summary,
     observers,
     isCluster: hasSlots(setup),

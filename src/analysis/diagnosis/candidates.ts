@@ -33,7 +33,7 @@ const LOSSES: ReadonlySet<string> = new Set([
  */
 const TOGETHER_US = 5_000_000;
 
-/** A fault together with the input that undid it. */
+/** A fault together with the input that undid it, or an operation with its new processes. */
 interface Episode {
   readonly atUs: number;
   readonly first: WorldInput;
@@ -74,20 +74,47 @@ function actionCandidates({ setup, inputs }: WhatIfRun): readonly Candidate[] {
 function candidateOf(group: readonly Episode[], isDefault: boolean): Candidate {
   const members = new Set(group.flatMap((episode) => episode.members));
   const atUs = group[0]?.atUs ?? 0;
+  const isGrowth = group[0]?.first.type === 'operation.start' && [...members].some(startsProcess);
   return {
     element: { kind: 'action', atUs, inputs: group.map(({ first }) => first) },
-    priority: isDefault ? 'loss' : 'action',
+    priority: isGrowth ? 'growth' : isDefault ? 'loss' : 'action',
     fromUs: atUs,
-    change: (run) => ({ ...run, inputs: run.inputs.filter((one) => !members.has(one)) }),
+    change: (run) => ({ ...run, inputs: withoutInputs(run.inputs, members) }),
   };
+}
+
+/** A process still starts if a later one does, because the later one's index must not change. */
+function withoutInputs(
+  inputs: readonly TimedInput[],
+  omitted: ReadonlySet<TimedInput>,
+): readonly TimedInput[] {
+  const lastKept = inputs.findLastIndex((one) => startsProcess(one) && !omitted.has(one));
+  return inputs.filter((one, at) => !omitted.has(one) || (startsProcess(one) && at < lastKept));
+}
+
+function startsProcess({ input }: TimedInput): boolean {
+  return input.type === 'process.add';
+}
+
+/** Removes the episodes that started an operation's processes, and returns their inputs. */
+function takeProcessStarts(
+  episodes: Episode[],
+  { atUs, input }: TimedInput,
+): readonly TimedInput[] {
+  if (input.type !== 'operation.start') return [];
+  const before = episodes.findLastIndex(
+    (one) => one.atUs < atUs || one.first.type !== 'process.add',
+  );
+  return episodes.splice(before + 1).flatMap(({ members }) => members);
 }
 
 function episodesOf(inputs: readonly TimedInput[]): readonly Episode[] {
   const episodes: Episode[] = [];
   for (const { timed, action: input } of userActionsIn(inputs)) {
     const { atUs } = timed;
+    const members = [...takeProcessStarts(episodes, timed), timed];
     const undone = episodes.findLast(({ first }) => isUndoneBy(first, input));
-    if (undone === undefined) episodes.push({ atUs, first: input, members: [timed] });
+    if (undone === undefined) episodes.push({ atUs, first: input, members });
     else undone.members.push(timed);
   }
   return episodes;

@@ -27,8 +27,9 @@ export function* tryClientFixes(
   node: NodeIndex,
 ): Steps<readonly ClientProbeResult[]> {
   const { masters, states } = engine.observers.serviceStatusOf(world);
-  const running = [...setup.processes.keys()].filter(
-    (one) => states[one] === 'up' && holdsData(setup.processes[one]),
+  const processes = engine.observers.processSetups(world);
+  const running = [...processes.keys()].filter(
+    (one) => states[one] === 'up' && holdsData(processes[one]),
   );
   const others = [...new Set([...masters, ...running])].filter((one) => one !== node);
   const ways = [

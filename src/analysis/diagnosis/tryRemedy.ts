@@ -122,7 +122,7 @@ function replacesUnsafeMaster({ future, events }: Observation): boolean {
 function bringsBackRival(at: Snapshot, { world }: Observation): boolean {
   const { observers } = at.engine;
   const { states } = observers.serviceStatusOf(at.world);
-  if (states.every((state) => state === 'up')) return false;
+  if (states.every((state) => state === 'up' || state === 'removed')) return false;
   const { hazards = [] } = observers.summarize(world, []);
   return hazards.some(
     ({ id, nodes }) => id === 'rivalMasters' && nodes.some((node) => states[node] !== 'up'),

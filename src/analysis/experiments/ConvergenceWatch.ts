@@ -150,7 +150,9 @@ export class ConvergenceWatch {
     const { engine, world } = this.sandbox;
     // The other nodes may not have noticed yet that the supervisor restarted one of them.
     const hasRestarted = engine.observers.supervisorActivity(world).actedAtUs >= 0;
-    const isWhole = faults.length + nodeFaults.length === 0 && states.every((one) => one === 'up');
+    const isWhole =
+      faults.length + nodeFaults.length === 0 &&
+      states.every((one) => one === 'up' || one === 'removed');
     const repairedUs = Math.max(this.commandEffectUs, Math.min(this.spanUs, this.noticeUs));
     const lateUs = isWhole && !hasRestarted ? repairedUs : this.effectUs;
     return lateUs + STABLE_CHECKS * SECOND_US;

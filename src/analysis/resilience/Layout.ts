@@ -9,6 +9,7 @@ import type { RunSummary } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { configOf as configOfNode } from '../diagnosis/Scene.ts';
 import { failureDomains, type Loss } from './failureDomains.ts';
+import { presentSetup } from '../PresentSetup.ts';
 
 export interface Layout {
   readonly isCluster: boolean;
@@ -78,7 +79,11 @@ export function layoutOf({ observers }: Engine, setup: RunSetup, world: EngineWo
     deadSentinels: summary.nodes
       .filter((card) => isSentinel(card) && service.states[card.index] === 'dead')
       .map(({ index }) => index),
-    losses: failureDomains(setup, summary.nodes, service),
+    losses: failureDomains(
+      presentSetup(setup, { engine: { observers }, world }),
+      summary.nodes,
+      service,
+    ),
     isSteady: isSteady(summary, service),
   };
 }

@@ -32,7 +32,7 @@ export class SettleWatch {
   constructor(setup: RunSetup, before: Snapshot, excused: () => readonly NodeIndex[] = () => []) {
     this.#setup = setup;
     this.#before = before;
-    this.#members = [...membersIn(setup, before)];
+    this.#members = [...membersIn(before)];
     this.#excused = excused;
   }
 

@@ -38,10 +38,8 @@ export function failureDomains(
   const sites = nodesBySite(setup, cards.length).map((nodes) =>
     nodes.filter((node) => running.includes(node)),
   );
-  // A node that was added during the run has no host in the setup, so treat it as being on a
-  // machine of its own.
   const cutPower = (nodes: readonly NodeIndex[]): readonly WorldInput[] =>
-    groups(nodes, (node) => hostOf(node) ?? `${node}`).map(([node = -1]) => ({
+    groups(nodes, hostOf).map(([node = -1]) => ({
       type: 'host.powerCut',
       node,
     }));

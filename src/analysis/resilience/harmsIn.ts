@@ -6,19 +6,18 @@ import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { isFullyServed } from '../outcome.ts';
 import type { Sandbox } from '../Sandbox.ts';
+import { presentSetup } from '../PresentSetup.ts';
 
 /** A container that its supervisor has restarted this often is in a crash loop. */
 const CRASH_LOOP_RESTARTS = 3;
 
 /** The nodes that are masters, replicas with a link, or Sentinels that name a running master. */
-export function membersIn(
-  setup: RunSetup,
-  { engine: { observers }, world }: Sandbox,
-): ReadonlySet<NodeIndex> {
+export function membersIn({ engine: { observers }, world }: Sandbox): ReadonlySet<NodeIndex> {
   const { masters, follows, states, unlinkedReplicas } = observers.serviceStatusOf(world);
   const views = observers.sentinelViews(world);
+  const processes = observers.processSetups(world);
   const isMember = (node: NodeIndex): boolean =>
-    isSentinel(setup.processes[node])
+    isSentinel(processes[node])
       ? views.every((view) => view.node !== node || masters.includes(view.address))
       : masters.includes(node) || (follows[node] !== -1 && !unlinkedReplicas.includes(node));
   return new Set([...states.keys()].filter((node) => states[node] === 'up' && isMember(node)));
@@ -37,11 +36,14 @@ export function harmsIn(
   const looping = containers.filter(
     ({ node, restarts }) => restarts - (earlier[node]?.restarts ?? 0) >= CRASH_LOOP_RESTARTS,
   );
-  const back = membersIn(setup, now);
+  const back = membersIn(now);
   const [old, service] = [before, now].map(({ world }) => observers.serviceStatusOf(world));
   const harms: readonly Harm[] = [
     { kind: 'crashLoop', nodes: looping.map(({ node }) => node) },
-    { kind: 'splitBrain', nodes: old && service ? rivalsIn(setup, old, service) : [] },
+    {
+      kind: 'splitBrain',
+      nodes: old && service ? rivalsIn(presentSetup(setup, now), old, service) : [],
+    },
     { kind: 'notRejoined', nodes: [...members].filter((node) => !back.has(node)) },
     { kind: 'stuck', nodes: rollouts.at(-1)?.waitsFor ?? [] },
   ];

@@ -1,6 +1,6 @@
 /** Simulates the loss of one failure domain in a copy of a deployment that is ready for it. */
 import { SECOND_US } from '../../base/timeUnits.ts';
-import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
+import { hasSlots } from '../../protocol/deployment.ts';
 import { OBSERVATION_US, type WhatIfOutcome } from '../../protocol/Diagnosis.ts';
 import { FEW_NODES_MAX } from '../../protocol/Frame.ts';
 import type { DomainFailure, DomainFailureResult } from '../../protocol/ResilienceReport.ts';
@@ -16,6 +16,7 @@ import { finalWorkload, playRun, resumeRun, type Snapshot, type WhatIfRun } from
 import { harmsIn } from './harmsIn.ts';
 import { SettleWatch } from './SettleWatch.ts';
 import type { Steps } from '../Sandbox.ts';
+import { hasSentinels, presentSetup } from '../PresentSetup.ts';
 
 /**
  * A run that has only just started gets up to this long to serve clients, sync its replicas and
@@ -113,8 +114,8 @@ export interface SimulatedLoss {
 export function* simulateLoss(present: Settled, counted: DomainFailure): Steps<SimulatedLoss> {
   const [first, second] = observationsUs(present.at);
   const isMinor = isMinorLoss(counted);
-  const { processes } = present.run.setup;
-  const hasFailover = hasSlots(present.run.setup) || processes.some(isSentinel);
+  const setup = presentSetup(present.run.setup, present.at);
+  const hasFailover = hasSlots(setup) || hasSentinels(setup);
   if (present.mayEndEarly === true && !hasFailover && counted.place.masters.length > 0)
     return yield* observe(present, counted, WITHOUT_FAILOVER_US);
   const short = yield* observe(present, counted, isMinor ? OBSERVATION_US : first);

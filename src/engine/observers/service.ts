@@ -17,7 +17,7 @@ export interface ServiceStatus {
   /** Running replicas that have no link to a master. */
   readonly unlinkedReplicas: readonly NodeIndex[];
   /** The state of every process. */
-  readonly states: readonly NodeState[];
+  readonly states: readonly (NodeState | 'removed')[];
   /** The master that each node is configured to replicate from, or -1 for none. */
   readonly follows: readonly NodeIndex[];
   /**
@@ -31,7 +31,9 @@ export function serviceStatusOf(world: World): ServiceStatus {
   const servers = nodes.filter((node) => isAlive(world, node) && holdsData(world.processes[node]));
   const masters = servers.filter((node) => isMasterNode(world, node) && holdsSlots(world, node));
   return {
-    states: nodes.map((node) => nodeState(world, node)),
+    states: nodes.map((node) =>
+      world.processes[node]?.isRemoved ? 'removed' : nodeState(world, node),
+    ),
     follows: nodes.map((node) => masterNodeOf(world, node)),
     openSlots: openSlots(world).map(({ slot }) => slot),
     masters,

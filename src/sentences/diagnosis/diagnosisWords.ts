@@ -18,6 +18,8 @@ import { isSecretDirective, redact, REDACTED } from '../../formats/redact.ts';
 import { formatNames } from '../headline/formatNames.ts';
 import { respaced } from '../respaced.ts';
 import { describeCause } from './describeCause.ts';
+import type { Operation } from '../../protocol/Operation.ts';
+import { listNamedNodes } from '../../protocol/operationNodes.ts';
 
 type NameOf = (node: NodeIndex) => string;
 
@@ -165,6 +167,14 @@ function describeAction(factor: ActionFactor, nameOf: NameOf, t: T): string {
     return t('diagnosis.command', { line: shownCommand(first.argv), nodes: names });
   if (first.type === 'network.latency')
     return t('diagnosis.latency', { amount: formatDuration(first.latencyUs) });
+  if (first.type === 'operation.start') {
+    const subjects = inputs.flatMap((one) =>
+      one.type === first.type ? subjectsOf(one.operation) : [],
+    );
+    return t(`diagnosis.operation_${first.operation.kind}`, {
+      nodes: formatNames([...new Set(subjects)], nameOf, t),
+    });
+  }
   const last = inputs.at(-1);
   if (last?.type === 'setting.set')
     return t('diagnosis.settingSet', { name: last.name, value: quoteArgument(last.value) });
@@ -178,6 +188,10 @@ function describeAction(factor: ActionFactor, nameOf: NameOf, t: T): string {
     describeFault(first, names, nameOf, t) ??
     t('diagnosis.otherAction', { time: formatClock(atUs) })
   );
+}
+
+function subjectsOf(operation: Operation): readonly NodeIndex[] {
+  return operation.kind === 'remove' ? operation.nodes : listNamedNodes(operation).slice(0, 1);
 }
 
 /** Describes a fault on the named nodes in the present tense. Returns null for any other input. */

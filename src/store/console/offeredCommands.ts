@@ -31,7 +31,7 @@ export function offeredCommands(
   setup: RunSetup,
   allows: Allows,
 ): readonly CommandHelp[] {
-  return [...known, ...TOOLS].filter(
-    ({ name }) => appliesTo(setup, name) && leadsToAllowed(allows, name),
-  );
+  // Only a Sentinel knows SENTINEL commands, and it may have been added after the start.
+  const applies = (name: string): boolean => name.startsWith('SENTINEL') || appliesTo(setup, name);
+  return [...known, ...TOOLS].filter(({ name }) => applies(name) && leadsToAllowed(allows, name));
 }

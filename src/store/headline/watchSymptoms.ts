@@ -12,6 +12,7 @@ import { isLessonOpen, lessonStore } from '../lesson/lesson.ts';
 import { requestWhatIfs, canRunWhatIfs } from '../link/requestWhatIfs.ts';
 import { factsOfNow } from '../nodeFacts.ts';
 import { historyKeyOf, inputsOfBranch, runStore, type RunState } from '../run.ts';
+import { isRemoved } from '../../protocol/deployment.ts';
 
 /**
  * Time to wait after a user action before diagnosing, so that the action's effect is visible to
@@ -190,8 +191,11 @@ function hasSymptoms(summary: RunSummary): boolean {
 }
 
 /** The diagnosis predicts the effect of undoing a fault, even if the fault has no symptom. */
-function hasActiveFault({ nodeFaults, faults }: RunSummary): boolean {
-  return nodeFaults.length + faults.length > 0 || factsOfNow().some(({ state }) => isOut(state));
+function hasActiveFault({ nodeFaults, faults, nodes }: RunSummary): boolean {
+  return (
+    nodeFaults.length + faults.length > 0 ||
+    factsOfNow().some(({ state }, node) => isOut(state) && !isRemoved(nodes[node]))
+  );
 }
 
 function isRecent(atUs: number, nowUs: number): boolean {

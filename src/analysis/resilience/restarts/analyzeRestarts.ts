@@ -10,6 +10,7 @@ import { isWhole, layoutOf } from '../Layout.ts';
 import { findRestartFix } from './findRestartFix.ts';
 import { listRestarts } from './listRestarts.ts';
 import { simulateRestart, warmUp } from './simulateRestart.ts';
+import { presentSetup } from '../../PresentSetup.ts';
 
 /**
  * No restart is simulated while a fault is active or a replica is not in sync, because its harm
@@ -24,11 +25,12 @@ export function* analyzeRestarts(
   findsFixes = true,
 ): Steps<RestartReport> {
   const before = yield* warmUp(run, settled);
-  const layout = layoutOf(before.engine, run.setup, before.world);
+  const setup = presentSetup(run.setup, before);
+  const layout = layoutOf(before.engine, setup, before.world);
   let results: readonly RestartResult[] = [];
-  for (const restart of isWhole(layout) ? listRestarts(run.setup, layout) : []) {
+  for (const restart of isWhole(layout) ? listRestarts(setup, layout) : []) {
     report({ results, isComplete: false });
-    results = [...results, yield* simulateRestart(run.setup, before, restart)];
+    results = [...results, yield* simulateRestart(setup, before, restart)];
   }
   for (const first of findsFixes ? firstOfEachCause(results) : []) {
     report({ results, isComplete: true });

@@ -5,6 +5,7 @@ import type { RunSetup } from '../../../protocol/RunSetup.ts';
 import type { Supervision } from '../../../protocol/supervisor/Supervision.ts';
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
 import type { Layout } from '../Layout.ts';
+import { remainingNodes } from '../../PresentSetup.ts';
 
 /** A rollout of more pods than this replaces only those of one shard. */
 export const ROLLOUT_PODS_MAX = 12;
@@ -58,10 +59,11 @@ function oneOfEachKind(setup: RunSetup, nodes: readonly NodeIndex[]): readonly N
 }
 
 /** Returns the node, followed by the others in its pod. */
-export function podOf({ processes }: RunSetup, node: NodeIndex): readonly NodeIndex[] {
+export function podOf(setup: RunSetup, node: NodeIndex): readonly NodeIndex[] {
+  const { processes } = setup;
   const { pod } = processes[node] ?? {};
   const isBeside = (other: NodeIndex): boolean => other !== node && processes[other]?.pod === pod;
-  return [node, ...(pod === undefined ? [] : [...processes.keys()].filter(isBeside))];
+  return [node, ...(pod === undefined ? [] : remainingNodes(setup).filter(isBeside))];
 }
 
 function deletion(kind: Restart['kind'], setup: RunSetup, node: NodeIndex): Restart {
@@ -75,7 +77,7 @@ function deletion(kind: Restart['kind'], setup: RunSetup, node: NodeIndex): Rest
 /** Only Kubernetes replaces the pods of a deployment in turn. */
 function rollouts(setup: RunSetup, shards: Layout['shards']): readonly Restart[] {
   const { processes } = setup;
-  const all = [...processes.keys()];
+  const all = remainingNodes(setup);
   const ordinalOf = (node: NodeIndex): number => processes[node]?.pod ?? processes.length + node;
   const [first] = shards;
   const pods = new Set(all.map(ordinalOf)).size;

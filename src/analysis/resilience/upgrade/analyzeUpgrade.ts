@@ -23,6 +23,7 @@ import { planUpgrade } from './planUpgrade.ts';
 import { Rehearsal, type OnDown } from './Rehearsal.ts';
 import { simulateCrash } from './simulateCrash.ts';
 import { simulateOwnRollout } from './simulateOwnRollout.ts';
+import { presentSetup, remainingNodes } from '../../PresentSetup.ts';
 
 /** In a deployment with more nodes than this, only the first shard is upgraded in the simulation. */
 const NODES_MAX = 12;
@@ -47,12 +48,12 @@ export function* analyzeUpgrade(
   to: ServerName,
   approximated: readonly NodeIndex[] = [],
 ): Steps<UpgradeReport> {
-  const { setup } = run;
+  const setup = presentSetup(run.setup, settled);
   const before = yield* warmUp(run, settled);
   const { engine, world } = before;
   const common = setup.server ?? DEFAULT_SERVER;
   const from = engine.observers.versionSummary(world)?.servers ?? setup.processes.map(() => common);
-  const pending = [...from.keys()].filter(
+  const pending = remainingNodes(setup).filter(
     (node) => from[node] !== to || approximated.includes(node),
   );
   const layout = layoutOf(engine, setup, world);

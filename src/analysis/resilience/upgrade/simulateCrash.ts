@@ -10,6 +10,7 @@ import { costSince } from '../restarts/simulateRestart.ts';
 import { SettleWatch } from '../SettleWatch.ts';
 import { observationsUs } from '../simulateLoss.ts';
 import { risksIn } from './versionRisks.ts';
+import { remainingNodes } from '../../PresentSetup.ts';
 
 /** The time that a restarted master gets to become a replica and to attempt a sync. */
 const REJOIN_US = 30 * SECOND_US;
@@ -39,7 +40,7 @@ export function* simulateCrash(
       () => sandbox.nowUs >= endUs,
     );
   };
-  yield* settleWithin(observationsUs(before)[1], () => [...setup.processes.keys()]);
+  yield* settleWithin(observationsUs(before)[1], () => remainingNodes(setup));
   const strandedNodes = (): readonly NodeIndex[] =>
     risksIn(sandbox)
       .filter(({ id }) => id === 'emptiedReplicas' || id === 'cannotStart' || id === 'syncWillFail')

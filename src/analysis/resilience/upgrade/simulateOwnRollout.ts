@@ -11,6 +11,7 @@ import type { Steps } from '../../Sandbox.ts';
 import { optionsOf, podOf, ROLLOUT_PODS_MAX } from '../restarts/listRestarts.ts';
 import { simulateRestart } from '../restarts/simulateRestart.ts';
 import { replaceOnDelete, risksIn } from './versionRisks.ts';
+import { remainingNodes } from '../../PresentSetup.ts';
 
 /** Each of these risks is a harm that has already been done. */
 const HARMFUL: ReadonlySet<VersionRisk['id']> = new Set([
@@ -48,7 +49,7 @@ export function* simulateOwnRollout(
 
 /** Kubernetes replaces one pod at a time, and Compose recreates all its containers together. */
 function rolloutOf(setup: RunSetup, server: ServerName): Restart | null {
-  const nodes = [...setup.processes.keys()];
+  const nodes = remainingNodes(setup);
   const pods = [...new Set(nodes.map((node) => Math.min(...podOf(setup, node))))];
   const isUnder = (supervisor: string): boolean =>
     nodes.every((node) => optionsOf(setup, node).supervisor === supervisor);

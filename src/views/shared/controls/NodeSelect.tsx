@@ -3,13 +3,17 @@ import { byShard } from '../../../charts/byShard.ts';
 import { isLargeCluster } from '../../../charts/large/isLargeCluster.ts';
 import { lazyComponent } from '../../../ui/lazy.tsx';
 import type { NodeSelectProps } from './NodeSearch.tsx';
+import { isRemoved } from '../../../protocol/deployment.ts';
 
 const NodeSearch = lazyComponent(() => import('./NodeSearch.tsx').then((part) => part.NodeSearch));
 
 /** A node picker: a list in a small run, and a search by name or address in a large one. */
 export function NodeSelect(props: NodeSelectProps) {
   const { label, cards, node, none, hasAddress, className, onChoose } = props;
-  const inOrder = useMemo(() => byShard(cards), [cards]);
+  const inOrder = useMemo(
+    () => byShard(cards.filter((card) => !isRemoved(card) || card.index === node)),
+    [cards, node],
+  );
   if (isLargeCluster(cards.length)) return <NodeSearch {...props} cards={inOrder} />;
   return (
     <select

@@ -1,7 +1,7 @@
 /** Lets a tab that describes one Redis server work whether or not a node is selected. */
 import { useMemo } from 'react';
 import { useT } from '../../../i18n/useT.ts';
-import { holdsData } from '../../../protocol/deployment.ts';
+import { holdsData, isRemoved } from '../../../protocol/deployment.ts';
 import { isRunningMaster, useNodeFacts } from '../../../store/nodeFacts.ts';
 import { useRun } from '../../../store/run.ts';
 import { selectNode, useSelection } from '../../../store/selection.ts';
@@ -36,5 +36,5 @@ export function ServerChoice({ node }: { readonly node: number }) {
 
 function useServers() {
   const cards = useRun((run) => run.summary?.nodes);
-  return useMemo(() => cards?.filter((card) => holdsData(card)) ?? [], [cards]);
+  return useMemo(() => cards?.filter((card) => holdsData(card) && !isRemoved(card)) ?? [], [cards]);
 }

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react';
 import type { CommandHelp } from '../../../protocol/CommandHelp.ts';
-import { isSentinel } from '../../../protocol/deployment.ts';
+import { isSentinel, isRemoved } from '../../../protocol/deployment.ts';
 import { useAllows } from '../../../store/challenge/rules.ts';
 import type { Vocabulary } from '../../../store/console/completeCommand.ts';
 import { leadsToAllowed, offeredCommands } from '../../../store/console/offeredCommands.ts';
@@ -28,7 +28,7 @@ export function useVocabulary(node: number, isTyping: boolean): Vocabulary {
     commands,
     directives: useDirectives(node, isTyping),
     masters: masters ? masters.split(' ') : [],
-    servers: nodes.filter((one) => !isSentinel(one)),
+    servers: nodes.filter((one) => !isSentinel(one) && !isRemoved(one)),
     isOffered: (line) => leadsToAllowed(allows, line),
   };
 }

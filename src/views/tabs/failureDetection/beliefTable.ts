@@ -14,6 +14,7 @@ import type { BeliefCounts } from '../../../charts/failureDetection/beliefMatrix
 import { NodeField } from '../../../protocol/Frame.ts';
 import type { FrameView } from '../../../protocol/Frame.ts';
 import { runStore } from '../../../store/run.ts';
+import { isRemoved } from '../../../protocol/deployment.ts';
 
 export interface BeliefTable {
   readonly nodeCount: number;
@@ -54,11 +55,14 @@ export function sampleBeliefs(frame: FrameView | null, timeMs: number): void {
   lastMs = timeMs;
   const nodeCount = Math.floor(frame.nodes.length / NodeField.size);
   const { table } = beliefTableStore.getState();
-  if (table !== null && isSame(table, frame)) return;
+  const isPresent = (node: number): boolean => !isRemoved(summary.nodes[node]);
+  const order = matrixOrder(nodeCount, summary.shards).filter(isPresent);
+  if (table?.order.length === order.length && isSame(table, frame)) return;
   const beliefs = frame.beliefs.slice();
   const nodes = frame.nodes.slice();
-  const order = matrixOrder(nodeCount, summary.shards);
-  const opinions = opinionsOf(beliefs, nodes, nodeCount);
+  const opinions = opinionsOf(beliefs, nodes, nodeCount).filter(({ subject }) =>
+    isPresent(subject),
+  );
   const disputes = opinions.filter(({ counts }) => isDisputed(counts) || counts.pfail > 0);
   const failed = opinions
     .filter(({ counts }) => counts.fail > 0 && !isDisputed(counts) && counts.pfail === 0)

@@ -2,7 +2,7 @@
 import { byShard } from '../../../charts/byShard.ts';
 import type { T } from '../../../i18n/useT.ts';
 import type { Capture, CapturedMessage, MessageGroup } from '../../../protocol/Capture.ts';
-import { nameAt } from '../../../protocol/deployment.ts';
+import { nameAt, isRemoved } from '../../../protocol/deployment.ts';
 import { CLIENT_END } from '../../../protocol/Frame.ts';
 import type { NodeSummary } from '../../../protocol/Summary.ts';
 import { noteText, shortLabel } from './messageText.ts';
@@ -48,7 +48,8 @@ export function buildSequence(
   const messages = capture.messages.filter(
     ({ group, heldUs, delivery }) => groups.includes(group) || heldUs >= 0 || delivery === 'lost',
   );
-  const own = capture.nodes.length > 0 ? capture.nodes : byShard(cards).map(({ index }) => index);
+  const members = cards.filter((card) => !isRemoved(card));
+  const own = capture.nodes.length > 0 ? capture.nodes : byShard(members).map(({ index }) => index);
   const votesFirst = [...messages.filter(({ type }) => type === 'vote'), ...messages];
   const ends = new Set(votesFirst.flatMap(({ from, to }) => [from, to]));
   const others = [...ends].filter((node) => node !== CLIENT_END && !own.includes(node));

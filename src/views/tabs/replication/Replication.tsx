@@ -25,6 +25,7 @@ import type { Rows } from '../../../base/csv.ts';
 import { seriesRows } from '../../../charts/series/seriesRows.ts';
 import { lagSeries } from '../../shared/runData/lagSamples.ts';
 import { LagField } from '../../../protocol/LagSnapshot.ts';
+import { isRemoved } from '../../../protocol/deployment.ts';
 
 const LargeReplicas = lazyComponent(() =>
   import('./LargeReplicas.tsx').then((part) => part.LargeReplicas),
@@ -38,7 +39,10 @@ const LargeReplicas = lazyComponent(() =>
 export function Replication() {
   const t = useT();
   const facts = useNodeFacts();
-  const shards = useRun((run) => run.summary?.shards) ?? [];
+  const cards = useRun((run) => run.summary?.nodes);
+  const shards = (useRun((run) => run.summary?.shards) ?? [])
+    .map((shard) => ({ ...shard, nodes: shard.nodes.filter((node) => !isRemoved(cards?.[node])) }))
+    .filter(({ nodes }) => nodes.length > 0);
   const selected = useShownServer() ?? -1;
   const isCluster = useRun(isClusterRun);
   const isLarge = useIsLargeCluster();

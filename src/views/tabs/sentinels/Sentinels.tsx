@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useT } from '../../../i18n/useT.ts';
-import { isSentinel } from '../../../protocol/deployment.ts';
+import { isSentinel, isRemoved } from '../../../protocol/deployment.ts';
 import { useRun } from '../../../store/run.ts';
 import { Comparison } from './Comparison.tsx';
 import { EventFeed } from './EventFeed.tsx';
@@ -12,7 +12,7 @@ const ALL = -1;
 export function Sentinels() {
   const t = useT();
   const cards = useRun((run) => run.summary?.nodes) ?? [];
-  const sentinels = cards.filter(isSentinel);
+  const sentinels = cards.filter((card) => isSentinel(card) && !isRemoved(card));
   const [wanted, setWanted] = useState(ALL);
   const chosen = sentinels.find(({ index }) => index === wanted) ?? null;
   return (

@@ -1,4 +1,4 @@
-import { isSentinel } from '../../../protocol/deployment.ts';
+import { isSentinel, isRemoved } from '../../../protocol/deployment.ts';
 import { lazyComponent } from '../../../ui/lazy.tsx';
 import type { Panel } from '../../shared/panels/Panel.ts';
 
@@ -9,5 +9,6 @@ export const panel: Panel = {
   tab: 'Sentinels',
   place: { at: 'centre', key: '7' },
   render: () => <Sentinels />,
-  isFor: ({ summary }) => summary?.nodes.some(isSentinel) ?? false,
+  isFor: ({ summary }) =>
+    summary?.nodes.some((node) => isSentinel(node) && !isRemoved(node)) ?? false,
 };

@@ -8,6 +8,7 @@ import { parseShape, shapeOf } from '../../picture/ring/RingView.tsx';
 import styles from './Compare.module.css';
 import { paintSide } from './paintSide.ts';
 import type { Side } from './readSide.ts';
+import { isRemoved } from '../../../protocol/deployment.ts';
 
 /** The ring drawing of a compared run that has too many nodes for cards. */
 export function SideRing({ side }: { readonly side: Side }) {
@@ -31,7 +32,7 @@ export function SideRing({ side }: { readonly side: Side }) {
       <canvas ref={canvas} aria-hidden style={{ width, height }} />
       <ul className="visually-hidden">
         {moment?.nodes.map((facts, node) => (
-          <li key={node}>
+          <li key={node} hidden={isRemoved(moment.summary.nodes[node])}>
             {describeNode(t, node, facts, moment.summary.nodes, { ...moment, setup: side.setup })}
           </li>
         ))}

@@ -7,6 +7,7 @@ import { nameOf } from '../../../store/nodeNames.ts';
 import { useRun } from '../../../store/run.ts';
 import { describeNodes } from '../../../sentences/diagnosis/diagnosisWords.ts';
 import { TriedNote, TriedTitle } from '../WhatIfColumn.tsx';
+import { isRemoved } from '../../../protocol/deployment.ts';
 
 /**
  * Shows the partial findings and the progress of the diagnosis while its what-if simulations are
@@ -15,10 +16,13 @@ import { TriedNote, TriedTitle } from '../WhatIfColumn.tsx';
 export function SearchProgress({ diagnosis }: { readonly diagnosis: Diagnosis }) {
   const t = useT();
   const facts = useNodeFacts();
+  const cards = useRun((run) => run.summary?.nodes);
   const faults = useRun((run) => run.summary?.faults.length ?? 0);
   const namesIn = (states: readonly unknown[]): string =>
     describeNodes(
-      facts.flatMap(({ state }, node) => (states.includes(state) ? [node] : [])),
+      facts.flatMap(({ state }, node) =>
+        states.includes(state) && !isRemoved(cards?.[node]) ? [node] : [],
+      ),
       nameOf,
       t,
     );

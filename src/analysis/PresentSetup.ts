@@ -1,0 +1,31 @@
+/** A run's setup together with the nodes that have been added and removed since its start. */
+import type { Engine, EngineWorld } from '../engine/Engine.ts';
+import { isSentinel } from '../protocol/deployment.ts';
+import type { RunSetup } from '../protocol/RunSetup.ts';
+import type { NodeIndex } from '../protocol/WorldInput.ts';
+
+/** It describes the nodes of a running simulation by index, and cannot start a new one. */
+export interface PresentSetup extends RunSetup {
+  readonly removed?: readonly NodeIndex[];
+}
+
+export function presentSetup(
+  setup: RunSetup,
+  {
+    engine: { observers },
+    world,
+  }: { readonly engine: Pick<Engine, 'observers'>; readonly world: EngineWorld },
+): PresentSetup {
+  const { states } = observers.serviceStatusOf(world);
+  const added = observers.processSetups(world).slice(setup.processes.length);
+  const removed = [...states.keys()].filter((node) => states[node] === 'removed');
+  return { ...setup, processes: [...setup.processes, ...added], removed };
+}
+
+export function remainingNodes({ processes, removed = [] }: PresentSetup): readonly NodeIndex[] {
+  return [...processes.keys()].filter((node) => !removed.includes(node));
+}
+
+export function hasSentinels(setup: PresentSetup): boolean {
+  return remainingNodes(setup).some((node) => isSentinel(setup.processes[node]));
+}
