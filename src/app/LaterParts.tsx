@@ -11,6 +11,9 @@ const PartitionDialog = lazyDialog('partition', () =>
 const UpgradeDialog = lazyDialog('upgrade', () =>
   import('../views/picture/faults/UpgradeDialog.tsx').then((part) => part.UpgradeDialog),
 );
+const GiveSlotsDialog = lazyDialog('giveSlots', () =>
+  import('../views/picture/build/GiveSlotsDialog.tsx').then((part) => part.GiveSlotsDialog),
+);
 const SetupDialog = lazyDialog('setup', () =>
   import('../views/dialogs/setup/SetupDialog.tsx').then((part) => part.SetupDialog),
 );
@@ -74,6 +77,9 @@ export function LaterParts({ isNarrow }: { readonly isNarrow: boolean }) {
       </OverlayBoundary>
       <OverlayBoundary dialog="upgrade">
         <UpgradeDialog />
+      </OverlayBoundary>
+      <OverlayBoundary dialog="giveSlots">
+        <GiveSlotsDialog />
       </OverlayBoundary>
       <OverlayBoundary dialog="setup">
         <SetupDialog />

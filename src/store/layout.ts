@@ -27,6 +27,7 @@ export const DIALOGS = [
   'palette',
   'partition',
   'upgrade',
+  'giveSlots',
   'accuracy',
   'runs',
   'compare',

@@ -1,4 +1,5 @@
 /** Applies a fault action, such as kill or pause, to the selected nodes or to the given nodes. */
+import { isRemoved } from '../protocol/deployment.ts';
 import { NodeField, ProcessState } from '../protocol/Frame.ts';
 import type { FaultAction } from '../protocol/faults/faults.table.ts';
 import type { NodeIndex } from '../protocol/WorldInput.ts';
@@ -35,7 +36,16 @@ export function faultContext(
   );
   const states = facts.map((one) => one?.state ?? ProcessState.up);
   const notReplicas = facts.flatMap((one, node) => (one?.isMaster || one?.isSentinel ? node : []));
-  return { group, states, notReplicas, faults, nodeFaults, supervisor, allows: allowedNow() };
+  const present = group.filter((node) => !isRemoved(nodes[node]));
+  return {
+    group: present,
+    states,
+    notReplicas,
+    faults,
+    nodeFaults,
+    supervisor,
+    allows: allowedNow(),
+  };
 }
 
 /** Returns the fault context for the nodes that a keyboard shortcut currently targets. */

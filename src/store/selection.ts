@@ -1,6 +1,8 @@
 /** The page-wide selection of nodes. Every panel displays it and can change it. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
+import { isRemoved } from '../protocol/deployment.ts';
+import type { NodeSummary } from '../protocol/Summary.ts';
 import type { NodeIndex } from '../protocol/WorldInput.ts';
 
 export interface SelectionState {
@@ -102,14 +104,14 @@ export function hoverNode(node: NodeIndex | null): void {
 }
 
 /**
- * Deselects nodes that do not exist, e.g. after rewinding to before they joined or opening another
- * run.
+ * Deselects nodes that have been removed or do not exist, e.g. after rewinding to before they joined
+ * or opening another run.
  */
-export function keepSelected(nodes: number): void {
+export function keepSelected(nodes: readonly Pick<NodeSummary, 'membership'>[]): void {
   const { node, group, link } = selectionStore.getState();
-  if (link?.some((end) => end >= nodes)) selectNode(null);
-  if (node !== null && node >= nodes) selectNode(null);
-  else if (group.some((one) => one >= nodes)) selectGroup(group.filter((one) => one < nodes));
+  const isGone = (one: NodeIndex): boolean => one >= nodes.length || isRemoved(nodes[one]);
+  if (link?.some(isGone) || (node !== null && isGone(node))) selectNode(null);
+  else if (group.some(isGone)) selectGroup(group.filter((one) => !isGone(one)));
 }
 
 /**

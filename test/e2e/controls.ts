@@ -68,8 +68,21 @@ export interface Point {
   readonly y: number;
 }
 
-/** The position of a node on the page. */
+/**
+ * Waits until no card is gliding. Playwright takes an element for stable if it has the same box in two
+ * frames, which is also true of a transition that is still waiting for the compositor to start it.
+ */
+export async function waitForCards(page: Page): Promise<void> {
+  await page.waitForFunction(() =>
+    Array.from(document.querySelectorAll('[data-card], [data-testid="band"]')).every(
+      (part) => part.getAnimations({ subtree: !part.hasAttribute('data-card') }).length === 0,
+    ),
+  );
+}
+
+/** The position of a node on the page, once its card has arrived. */
 export async function centreOf(page: Page, name: string): Promise<Point> {
+  await waitForCards(page);
   const box = await nodeOf(page, name).boundingBox();
   if (!box) throw new Error(`${name} is not in the picture`);
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
@@ -93,6 +106,7 @@ export async function clickArrow(
   name: string,
   button: 'left' | 'right' = 'left',
 ): Promise<void> {
+  await waitForCards(page);
   const point = await page.locator(`[data-arrow="${name}"]`).evaluate((path: SVGPathElement) =>
     [0.5, 0.3, 0.7, 0.15, 0.85]
       .map((share) => path.getPointAtLength(share * path.getTotalLength()))

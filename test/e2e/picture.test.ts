@@ -12,6 +12,7 @@ import {
   openPaused,
   play,
   runUntil,
+  waitForCards,
   type Point,
 } from './controls.ts';
 import { test } from './fixtures.ts';
@@ -27,11 +28,13 @@ function bandsOf(page: Page): Locator {
 }
 
 async function actionsOf(page: Page, name: string): Promise<Locator> {
+  await waitForCards(page);
   await cardOf(page, name).hover({ position: { x: 20, y: 12 } });
   return cardOf(page, name).getByRole('toolbar').locator('[data-action]');
 }
 
 async function drag(page: Page, name: string, to: () => Promise<Point>): Promise<void> {
+  await waitForCards(page);
   await cardOf(page, name).hover({ position: { x: 20, y: 12 } });
   await page.mouse.down();
   const { x, y } = await to();

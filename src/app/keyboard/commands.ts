@@ -1,9 +1,8 @@
 /** All commands of the command palette. Their keys are bound in shortcuts.ts. */
 import { isLargeCluster } from '../../charts/large/isLargeCluster.ts';
 import type { T } from '../../i18n/useT.ts';
-import { isSentinel } from '../../protocol/deployment.ts';
+import { isRemoved } from '../../protocol/deployment.ts';
 import { allowedNow, hidesCause, offers } from '../../store/challenge/rules.ts';
-import { addSentinel, addServer } from '../../store/addServer.ts';
 import { requestOrNotify, setSpeed, togglePlaying } from '../../store/actions.ts';
 import type { FaultAction } from '../../protocol/faults/faults.table.ts';
 import type { NodeSummary } from '../../protocol/Summary.ts';
@@ -43,6 +42,7 @@ import { isArmed, setSlowing, slowMotionStore } from '../../store/time/slowMotio
 import { STEP_KEYS, STEP_UNITS, step, stepBy } from '../../store/time/step.ts';
 import { setLanguage, setTheme, settingsStore, THEMES } from '../../store/settings.ts';
 import type { CommandRow as Command } from '../../ui/CommandBox.tsx';
+import { operationCommands } from '../../views/picture/build/nodeOperations.ts';
 import { CENTRE_PANELS, PANELS } from '../panels/panels.ts';
 import { isShown } from '../panels/shownPanels.ts';
 import { SPEEDS } from '../../views/topbar/speedScale.ts';
@@ -128,7 +128,7 @@ function faultCommands(t: T): readonly Command[] {
         run: () => void runFault(action, nodes),
       })),
     ),
-    ...(allows === undefined ? joinCommands(t) : []),
+    ...operationCommands(t),
     ...(offers(allows, 'link.cut')
       ? [
           { name: t('faults.wall'), keys: 'D', run: () => setDrawingPartition(true) },
@@ -139,18 +139,6 @@ function faultCommands(t: T): readonly Command[] {
       ? [{ name: `${t('faults.upgrade')}…`, run: () => openDialog('upgrade') }]
       : []),
   ];
-}
-
-/**
- * Commands that add a node to the running simulation. Adding a Sentinel is offered only if the
- * deployment has Sentinels.
- */
-function joinCommands(t: T): readonly Command[] {
-  const { isLive, summary } = runStore.getState();
-  const whyNot = isLive ? t('live.noOpen') : null;
-  const server = { name: t('shards.add'), whyNot, run: () => void addServer() };
-  const sentinel = { name: t('shards.addSentinel'), whyNot, run: () => void addSentinel() };
-  return summary?.nodes.some(isSentinel) ? [server, sentinel] : [server];
 }
 
 /** Returns a label for the selected nodes, which are the target of a fault command. */
@@ -165,7 +153,7 @@ function selectionName(t: T): string {
 }
 
 function nodeCommands(t: T): readonly Command[] {
-  const cards = runStore.getState().summary?.nodes ?? [];
+  const cards = runStore.getState().summary?.nodes.filter((node) => !isRemoved(node)) ?? [];
   const isOneOfMany = isLargeCluster(cards.length);
   const select = (card: NodeSummary): Command => ({
     name: t('help.paletteSelect', { name: card.name }),

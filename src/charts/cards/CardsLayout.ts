@@ -39,6 +39,15 @@ export interface CardsShape {
   readonly hasClients: boolean;
   /** The card that a phone shows in full, with the lines that its content and buttons need. */
   readonly expanded: Pick<StackedCard, 'node' | 'lines'> | null;
+  /** The room that stays free for placeholders. */
+  readonly reserved?: { readonly right: number; readonly below: number };
+}
+
+/** The place of the buttons that add nodes: below a shard, beside the cards, or a menu in the bar. */
+export interface Placeholder extends Box {
+  readonly kind: 'replica' | 'side' | 'menu';
+  /** For a replica, the first node of its shard. */
+  readonly master?: number;
 }
 
 export interface PlacedCard extends Box {
@@ -69,6 +78,7 @@ export interface CardsLayout extends Area {
   readonly dividers: readonly Divider[];
   readonly bar: Box | null;
   readonly clients: Box | null;
+  readonly placeholders?: readonly Placeholder[];
   /** How far from the cards a link runs when it goes around them. */
   readonly channel: { readonly x: number; readonly y: number };
 }
@@ -84,9 +94,11 @@ export function cardHeight(lines: number): number {
 }
 
 /** Every part that has text, which arrows and their labels must avoid. */
-export function obstaclesOf({ cards, bands, dividers, bar, clients }: CardsLayout): readonly Box[] {
+export function obstaclesOf(layout: CardsLayout): readonly Box[] {
+  const { cards, bands, dividers, bar, clients, placeholders = [] } = layout;
   return [
     ...cards,
+    ...placeholders,
     ...bands.map(({ heading }) => heading),
     ...dividers.flatMap(({ label }) => label ?? []),
     ...[bar, clients].filter((box) => box !== null),

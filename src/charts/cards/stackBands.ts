@@ -38,8 +38,9 @@ export function lanesOf(shape: CardsShape, area: Area, isBeside: boolean, widthM
   const margin = clamp(area.width / 60, 1, 1.7);
   const inset = hasBands(shape) ? BAND_PADDING : 0;
   const side = isBeside && shape.hasClients ? CLIENTS_BESIDE.width + CLIENTS_BESIDE_GAP : 0;
-  const width = Math.min(widthMax, area.width - 2 * (margin + inset) - side);
-  const left = (area.width - width + side) / 2;
+  const available = area.width - (shape.reserved?.right ?? 0);
+  const width = Math.min(widthMax, available - 2 * (margin + inset) - side);
+  const left = (available - width + side) / 2;
   return { margin, left, width, clientsLeft: side > 0 ? left - inset - side : null, headings: 0 };
 }
 
@@ -71,7 +72,8 @@ export function stackBands(
   const isAbove = shape.hasClients && lanes.clientsLeft === null;
   const clientsRoom = isAbove ? CLIENTS_ABOVE.height + clamp(gap * 0.55, 0.5, 2.8) : 0;
   const contents = shape.bands.map((band) => place(band, gap));
-  const needed = top + clientsRoom + placeBands(shape, lanes, contents, 0).bottom + PADDING;
+  const below = (shape.reserved?.below ?? 0) + PADDING;
+  const needed = top + clientsRoom + placeBands(shape, lanes, contents, 0).bottom + below;
   const spare = Math.max(0, area.height - needed) / 2;
   const placed = placeBands(shape, lanes, contents, top + spare + clientsRoom);
   return {
@@ -152,7 +154,8 @@ function placeBands(
 function placeClients(area: Area, lanes: Lanes, top: number, first: Box | undefined): Box {
   if (lanes.clientsLeft === null) {
     const width = Math.min(CLIENTS_ABOVE.width, area.width - 6);
-    return { x: (area.width - width) / 2, y: top, width, height: CLIENTS_ABOVE.height };
+    const middle = lanes.left + (lanes.width - lanes.headings) / 2;
+    return { x: middle - width / 2, y: top, width, height: CLIENTS_ABOVE.height };
   }
   const middle = first === undefined ? top : first.y + first.height / 2;
   const y = Math.max(top, middle - CLIENTS_BESIDE.height / 2);

@@ -28,7 +28,7 @@ export const NodeMark = {
   replaced: 6,
   /** A node that is down, but whose absence does not affect any shard's availability. */
   out: 7,
-  /** A Cluster master without slots. */
+  /** A Cluster master without slots, or a removed node, which is not drawn. */
   idle: 8,
   sentinel: 9,
 } as const;

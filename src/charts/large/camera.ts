@@ -2,6 +2,7 @@
  * The zoom camera for a large cluster. As it zooms in, dots become full node symbols, then gain
  * names, then status text.
  */
+import { findPlace } from '../ring/findPlace.ts';
 import { labelPx, type NodePosition, type RingLayout } from '../ring/ringLayout.ts';
 import type { Point } from '../ring/ringHitTest.ts';
 import type { Column, LargeLayout } from './largeLayout.ts';
@@ -73,7 +74,7 @@ export function panBy(layout: LargeLayout, camera: Camera, dx: number, dy: numbe
 
 /** Returns the same camera if the node is in view, otherwise one that is centred on the node. */
 export function bringIntoView(layout: LargeLayout, camera: Camera, node: number): Camera {
-  const place = layout.places[node];
+  const place = findPlace(layout.places, node);
   if (place === undefined) return camera;
   const x = place.x * camera.zoom - camera.x;
   const y = place.y * camera.zoom - camera.y;

@@ -3,6 +3,7 @@
  * network partitions. It takes time linear in the node count.
  */
 import type { UnavailableShard } from '../../protocol/Availability.ts';
+import { isRemoved } from '../../protocol/deployment.ts';
 import { ElectionPhase, NodeField } from '../../protocol/Frame.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import { NodeFields } from './NodeFields.ts';
@@ -33,7 +34,7 @@ export function clusterStatusOf(
   const nodes = new NodeFields(fields, cluster.cards.length);
   const voters = cluster.isCluster
     ? ownersOf(cluster, nodes, summary.failovers)
-    : nodes.all.filter((node) => nodes.isSentinel(node));
+    : nodes.all.filter((node) => nodes.isSentinel(node) && !isRemoved(cluster.cards[node]));
   const majority = majorityOf(
     nodes,
     voters,
@@ -60,6 +61,7 @@ export function clusterStatusOf(
   const replaced = nodes.all.filter(
     (node) =>
       !masters.has(node) &&
+      !isRemoved(cluster.cards[node]) &&
       (marks[node] === NodeMark.replaced ||
         (nodes.isOut(node) && nodes.isMaster(node) && held.has(cluster.cards[node]?.shard))),
   );
@@ -70,6 +72,7 @@ export function clusterStatusOf(
 
 /** Returns the `NodeMark` of a node that is not a shard's master. */
 function markOf({ cluster, nodes, failovers }: ShardFacts, node: number, nowUs: number): number {
+  if (isRemoved(cluster.cards[node])) return NodeMark.idle;
   if (nodes.isOut(node)) return NodeMark.out;
   if (nodes.isSentinel(node)) return NodeMark.sentinel;
   if (nodes.isMaster(node))

@@ -2,6 +2,7 @@
  * The abnormal node states of a large cluster, worst first. Keyboard navigation, touch and screen
  * readers give priority to nodes in these states.
  */
+import { findPlace } from '../ring/findPlace.ts';
 import type { NodePosition } from '../ring/ringLayout.ts';
 import type { Point } from '../ring/ringHitTest.ts';
 import { NodeMark, type ClusterStatus } from './ClusterStatus.ts';
@@ -70,7 +71,7 @@ export function tappedNode(
   at: Point,
 ): number | null {
   for (const mark of WORST_FIRST) {
-    const marked = nodesMarked(status, mark).flatMap((node) => places[node] ?? []);
+    const marked = nodesMarked(status, mark).flatMap((node) => findPlace(places, node) ?? []);
     const node = nearestNode(marked, at, FINGER_PX);
     if (node !== null) return node;
   }

@@ -1,6 +1,7 @@
 /** Finds nodes by name, address, ID prefix or slot. */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { NodeSummary } from '../../protocol/Summary.ts';
+import { presentNodes } from '../presentNodes.ts';
 
 /** Minimum length of a node ID prefix. A shorter prefix could match a name or number by chance. */
 const ID_CHARS_MIN = 6;
@@ -38,7 +39,7 @@ export function findNodes(
     const isAddress = !isMachine && /[.:]/.test(wanted) && address.includes(wanted);
     return isId || isAddress || lower.startsWith(wanted) ? 3 : -1;
   };
-  return cards
+  return presentNodes(cards)
     .map((card) => ({ card, rank: rankOf(card) }))
     .filter(({ rank }) => rank >= 0)
     .toSorted((a, b) => a.rank - b.rank || a.card.shard - b.card.shard)
@@ -54,7 +55,7 @@ export function resolveNodeList(
   list: string,
 ): { readonly nodes: readonly number[]; readonly unknown: string | null } {
   const called = new Map<string, number[]>();
-  for (const { index, name, ip, port } of cards)
+  for (const { index, name, ip, port } of presentNodes(cards))
     for (const word of [name, ip, `${ip}:${port}`].map((one) => one.toLowerCase()))
       if (called.get(word)?.push(index) === undefined) called.set(word, [index]);
   const words = list.split(/[\s,;，、]+/).filter((word) => word !== '');

@@ -6,6 +6,7 @@
 import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { NodeSummary, RunSummary, ShardSummary } from '../../protocol/Summary.ts';
+import { presentNodes } from '../presentNodes.ts';
 import { shardMark, type ShardMark } from '../shardMark.ts';
 
 export interface SiteGroup {
@@ -57,7 +58,9 @@ export function groupLargeCluster(
     index,
     number: subnets === null ? Number(name) + 1 : index + 1,
     subnet: subnets === null ? '' : name,
-    nodes: cards.map((card) => card.index).filter((node) => siteOf[node] === index),
+    nodes: presentNodes(cards)
+      .map((card) => card.index)
+      .filter((node) => siteOf[node] === index),
     mark: shardMark(index),
   }));
   return {

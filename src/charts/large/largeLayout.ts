@@ -4,6 +4,7 @@
  * trees, as in a small cluster, if there is enough space, and in rows otherwise.
  */
 import { isSentinel } from '../../protocol/deployment.ts';
+import { presentNodes, presentShards } from '../presentNodes.ts';
 import type { NodePosition } from '../ring/ringLayout.ts';
 import type { Point } from '../ring/ringHitTest.ts';
 import { layoutWithSentinels } from '../ring/sentinelLayout.ts';
@@ -60,14 +61,16 @@ export function layoutLargeCluster(
       ? layoutRows(cluster, width, height)
       : layoutSites(cluster, width, height);
   const radius = rest.pitch * RADIUS_SHARE;
-  const places = cluster.cards.map(({ index, shard }) => {
+  const places = presentNodes(cluster.cards).map(({ index, shard }) => {
     return { index, shard, radius, x: 0, y: 0, ...spots.get(index) };
   });
   return { ...whole, ...rest, places };
 }
 
 function sentinelsOf({ cards }: LargeCluster): readonly number[] {
-  return cards.filter(isSentinel).map(({ index }) => index);
+  return presentNodes(cards)
+    .filter(isSentinel)
+    .map(({ index }) => index);
 }
 
 /**
@@ -76,12 +79,16 @@ function sentinelsOf({ cards }: LargeCluster): readonly number[] {
  * vertically, which allows larger nodes as long as they do not overlap.
  */
 function layoutTrees(cluster: LargeCluster, width: number, height: number) {
-  const shards = cluster.shards.map(({ index, nodes }) => ({ shard: index, nodes }));
+  const shards = presentShards(cluster.shards, cluster.cards).map(({ index, nodes }) => ({
+    shard: index,
+    nodes,
+  }));
   for (const factor of HEIGHT_FACTORS) {
     const tall = layoutWithSentinels(shards, sentinelsOf(cluster), width, height * factor);
     const places = tall.places.map((place) => ({ ...place, y: place.y / factor }));
     const radius = Math.max(...places.map((place) => place.radius));
-    if (places.length !== cluster.cards.length || radius < TREE_RADIUS_MIN) return null;
+    if (places.length !== presentNodes(cluster.cards).length || radius < TREE_RADIUS_MIN)
+      return null;
     const pitch = leastDistance(places);
     const clients = { ...tall.clients, y: Math.min(height - 20, tall.clients.y / factor) };
     if (factor === 1 || pitch >= radius / RADIUS_SHARE) return { places, clients, pitch };
@@ -107,7 +114,10 @@ function largestPitch(fits: (pitch: number) => boolean): number {
  * Lays out shards like wrapped text. A shard that is longer than a row continues on the next row.
  */
 function layoutRows(cluster: LargeCluster, width: number, height: number) {
-  const words = [...cluster.shards.map(({ nodes }) => nodes), sentinelsOf(cluster)];
+  const words = [
+    ...presentShards(cluster.shards, cluster.cards).map(({ nodes }) => nodes),
+    sentinelsOf(cluster),
+  ];
   const gap = words.some(({ length }) => length > 1) ? GAP : 0;
   const flow = (pitch: number) => {
     const room = (width - EDGE_PX * 2) / pitch;

@@ -5,6 +5,7 @@
  */
 import { polygonHull } from 'd3-polygon';
 import type { LinkFault } from '../../protocol/WorldInput.ts';
+import { findPlace } from '../ring/findPlace.ts';
 import type { Point } from '../ring/ringHitTest.ts';
 import { layoutPartitionLine, type PartitionLine } from '../ring/partitionLines.ts';
 import type { LargeView } from './camera.ts';
@@ -59,7 +60,7 @@ function lineBetween(view: LargeView, { from, to }: Ends): PartitionLine | null 
  */
 function acrossEdges({ places }: LargeView, group: readonly number[]): readonly Point[] {
   const points = group
-    .flatMap((node) => places[node] ?? [])
+    .flatMap((node) => findPlace(places, node) ?? [])
     .map(({ x, y }): [number, number] => [x, y]);
   const hull = polygonHull(points) ?? points;
   return hull.flatMap(([x, y], at) => {

@@ -1,4 +1,5 @@
 /** Finds the shard to which a node of a large cluster currently belongs. */
+import { isRemoved } from '../../protocol/deployment.ts';
 import type { LargeCluster } from './groupLargeCluster.ts';
 import type { ShardStatus, ClusterStatus } from './ClusterStatus.ts';
 
@@ -31,6 +32,8 @@ export function membersOf(
   const shard = shardOfNode(cluster, status, node);
   if (shard === null) return [node];
   const began = cluster.shards[cluster.cards[shard.master]?.shard ?? -1]?.nodes ?? [];
-  const others = began.filter((one) => shardOfNode(cluster, status, one) === shard);
+  const others = began.filter(
+    (one) => !isRemoved(cluster.cards[one]) && shardOfNode(cluster, status, one) === shard,
+  );
   return [...new Set([shard.master, ...shard.replicas, ...others])];
 }

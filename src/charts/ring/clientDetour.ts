@@ -2,6 +2,7 @@
  * Bends the path between the clients and a node so that it does not appear to touch other nodes.
  * For example, a dead master often lies directly between the clients and its replica.
  */
+import { findPlace } from './findPlace.ts';
 import { ringWidth, type RingLayout } from './ringLayout.ts';
 
 /**
@@ -32,7 +33,7 @@ export function clientDetour(layout: RingLayout, node: number, bendShare: number
 }
 
 function findDetour(layout: RingLayout, node: number, bendShare: number): number {
-  const place = layout.places[node];
+  const place = findPlace(layout.places, node);
   if (!place || layout.places.length > NODES_MAX) return 0;
   // Try bending upwards first, because labels are drawn below the nodes.
   const up = place.x < layout.clients.x ? 1 : -1;
@@ -50,7 +51,7 @@ function findDetour(layout: RingLayout, node: number, bendShare: number): number
 /** Whether the curve stays inside the drawing area and avoids every node except its target. */
 function isFree(layout: RingLayout, node: number, share: number, ringShare: number): boolean {
   const { clients, places, width, height } = layout;
-  const end = places[node] ?? clients;
+  const end = findPlace(places, node) ?? clients;
   const dx = end.x - clients.x;
   const dy = end.y - clients.y;
   for (let at = 1; at < SAMPLES; at++) {

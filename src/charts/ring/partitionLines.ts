@@ -3,6 +3,7 @@
  * line if one can separate the groups, and otherwise an outline around the smaller group.
  */
 import { polygonHull } from 'd3-polygon';
+import { findPlace } from './findPlace.ts';
 import { ringWidth, type NodePosition, type RingLayout } from './ringLayout.ts';
 import type { Point } from './ringHitTest.ts';
 
@@ -40,7 +41,7 @@ export function layoutPartitionLine(
   directions = ALL_AROUND,
 ): PartitionLine | null {
   const pick = (group: readonly number[]) =>
-    group.map((index) => layout.places[index]).filter((place) => place !== undefined);
+    group.map((index) => findPlace(layout.places, index)).filter((place) => place !== undefined);
   const a = pick(from);
   const b = pick(to);
   if (a.length === 0 || b.length === 0) return null;

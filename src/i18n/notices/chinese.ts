@@ -74,6 +74,7 @@ export const chinese: Translated<typeof english> = {
   whyNot_tooEarly: '你已回退到挑战开始之前。请播放到挑战开始之后再操作。',
   challengeHidesCause: '挑战期间不可用，因为它会显示故障原因。',
   whyNot_notReplica: '该节点不是副本。请选择一个副本。',
+  whyNot_noMaster: '主节点未运行。请先重启它，或提升一个副本。',
   whyNot_noPod: '该节点没有 Pod。请在配置中把进程管理器设为 Kubernetes 或 Docker。',
   whyNot_noRollout: '当前没有正在进行的滚动重启。',
   whyNot_rolloutNotPaused: '当前没有已暂停的滚动重启。',

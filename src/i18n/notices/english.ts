@@ -86,6 +86,7 @@ export const english = {
   whyNot_tooEarly: 'You have rewound to before the challenge begins. Play past its start to act.',
   challengeHidesCause: 'This is unavailable during the challenge, because it would show the cause.',
   whyNot_notReplica: 'The node is not a replica. Select one of the replicas.',
+  whyNot_noMaster: 'The master is not running. Restart it or promote a replica first.',
   whyNot_noPod: 'The node has no pod. Choose Kubernetes or Docker as the supervisor in the setup.',
   whyNot_noRollout: 'No rollout is running.',
   whyNot_rolloutNotPaused: 'No rollout is paused.',

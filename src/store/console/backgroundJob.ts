@@ -36,7 +36,7 @@ export function continueProgram({ console }: OperatorView): Promise<boolean> {
 
 /** Kills a running redis-cli job immediately. A slot that it was migrating stays open. */
 export async function killProgram({ console }: OperatorView): Promise<void> {
-  if (console !== JOB_CONSOLE) return interruptConsole();
+  if (console === 0) return interruptConsole();
   appendEntry('note', '^C');
   await giveInput({ type: 'console.interrupt', console });
 }

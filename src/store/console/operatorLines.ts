@@ -38,16 +38,6 @@ export function rebalanceLine(known: NodeAddress): string[] {
   return redisCli('rebalance', known, '--cluster-use-empty-masters');
 }
 
-/** Returns the command that moves all slots of one master to the other masters. */
-export function emptyLine(known: NodeAddress, { id }: Pick<NodeSummary, 'id'>): string[] {
-  return redisCli('rebalance', known, '--cluster-weight', `${id}=0`);
-}
-
-/** Returns the command that removes a node from the cluster. The node must not own any slots. */
-export function delNodeLine(known: NodeAddress, { id }: Pick<NodeSummary, 'id'>): string[] {
-  return [...redisCli('del-node', known), id];
-}
-
 export function fixLine(known: NodeAddress): string[] {
   return redisCli('fix', known);
 }

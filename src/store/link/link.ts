@@ -104,7 +104,7 @@ const SINK: EventSink = {
     const previous = runStore.getState().summary;
     readNodeFacts(frames.latest, frames.serial);
     runStore.setState({ summary: previous ? shareUnchanged(previous, summary) : summary });
-    keepSelected(summary.nodes.length);
+    keepSelected(summary.nodes);
   },
   trace: ({ events, reset, droppedBefore, causes }) =>
     applyTrace(events, reset, droppedBefore, causes),

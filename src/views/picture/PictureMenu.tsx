@@ -2,10 +2,9 @@ import type { ReactNode } from 'react';
 import { byShard } from '../../charts/byShard.ts';
 import type { Link } from '../../charts/ring/pickLink.ts';
 import { useT } from '../../i18n/useT.ts';
-import { nameAt } from '../../protocol/deployment.ts';
+import { isSentinel, nameAt } from '../../protocol/deployment.ts';
 import { offers, useAllows } from '../../store/challenge/rules.ts';
 import { giveInput } from '../../store/actions.ts';
-import { startJob } from '../../store/console/backgroundJob.ts';
 import type { FaultAction } from '../../protocol/faults/faults.table.ts';
 import {
   isAllowedIn,
@@ -19,11 +18,16 @@ import { openDialog, showViewOf } from '../../store/layout.ts';
 import { menuFaults } from '../../store/menuFaults.ts';
 import { useNodeFacts } from '../../store/nodeFacts.ts';
 import { openConsole } from '../../store/console/openConsole.ts';
-import { removalOf } from '../../store/removeNode.ts';
+import { useOffersOperations } from '../../store/offersOperations.ts';
 import { faultContext, planFault, runFault } from '../../store/runFault.ts';
 import { isClusterRun, useRun } from '../../store/run.ts';
 import { useSelection } from '../../store/selection.ts';
+import { lazyComponent } from '../../ui/lazy.tsx';
 import { PointHead, PointItem, PointMenu, PointRule, PointSub } from '../../ui/PointMenu.tsx';
+
+const OperationItems = lazyComponent(() =>
+  import('./build/OperationItems.tsx').then((part) => part.OperationItems),
+);
 
 /** The fault or link that was under the pointer when the context menu opened. */
 export interface MenuTarget {
@@ -104,6 +108,7 @@ function NodeItems({ group, endsOf }: Ends & { readonly group: readonly number[]
   const isCluster = useRun(isClusterRun);
   const [first = -1] = group;
   const allows = useAllows();
+  const hasOperations = useOffersOperations();
   const { common, rare } = menuFaults(faultContext());
   const item = (action: FaultAction) => <FaultItem key={action} action={action} />;
   return (
@@ -111,6 +116,7 @@ function NodeItems({ group, endsOf }: Ends & { readonly group: readonly number[]
       <PointHead>
         {group.length === 1 ? cards[first]?.name : t('stage.group', { count: group.length })}
       </PointHead>
+      {group.length === 1 && hasOperations && <OperationItems node={first} />}
       {common.map(item)}
       {allows === undefined && (
         <PointItem onSelect={() => openDialog('upgrade')}>{t('faults.upgrade')}…</PointItem>
@@ -119,8 +125,9 @@ function NodeItems({ group, endsOf }: Ends & { readonly group: readonly number[]
       {LINK_ACTIONS.some((one) => isAllowedIn(one, { allows })) && (
         <LinksTo group={group} endsOf={endsOf} />
       )}
-      {group.length === 1 && <HandOverItem node={first} />}
-      {group.length === 1 && isCluster && <RemovalItem node={first} />}
+      {group.length === 1 && (!hasOperations || isSentinel(cards[first])) && (
+        <HandOverItem node={first} />
+      )}
       <PointRule />
       {group.length === 1 && (
         <PointItem leadsTo="console-input" onSelect={() => openConsole(first)}>
@@ -134,6 +141,7 @@ function NodeItems({ group, endsOf }: Ends & { readonly group: readonly number[]
   );
 }
 
+/** Types a manual failover on a Sentinel or, in lessons and challenges without operations, on a replica. */
 function HandOverItem({ node }: { readonly node: number }) {
   const t = useT();
   const isCluster = useRun(isClusterRun);
@@ -149,24 +157,6 @@ function HandOverItem({ node }: { readonly node: number }) {
   return (
     <PointItem onSelect={() => void typeAt(change.node, change.line)}>
       {t(words, { master, line: change.line })}
-    </PointItem>
-  );
-}
-
-/**
- * The menu item that removes a node from the cluster. Removal takes two redis-cli steps: migrating
- * the node's slots to other masters, then deleting the node. The item runs whichever step is due.
- */
-function RemovalItem({ node }: { readonly node: number }) {
-  const t = useT();
-  const cards = useRun((run) => run.summary?.nodes) ?? [];
-  const facts = useNodeFacts();
-  const removal = removalOf(node, cards, facts);
-  const allows = useAllows();
-  if (removal === null || !offers(allows, removal.argv.join(' '))) return null;
-  return (
-    <PointItem onSelect={() => void startJob(0, removal.argv)}>
-      {t(`stage.leave_${removal.step}`, { slots: facts[node]?.slots ?? 0 })}
     </PointItem>
   );
 }

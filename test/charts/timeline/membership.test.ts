@@ -7,7 +7,6 @@ import { createTimelineModel } from '../../../src/charts/timeline/TimelineModel.
 import { fillNodes } from '../../../src/engine/observers/frame/nodeFields.ts';
 import { NodeField } from '../../../src/protocol/Frame.ts';
 import { SERVER_NAMES } from '../../../src/protocol/servers/serverNames.ts';
-import { delNodeLine } from '../../../src/store/console/operatorLines.ts';
 import { roleOf } from '../../../src/store/nodeFacts.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 
@@ -37,7 +36,7 @@ test.each(SERVER_NAMES)('%s: a removed replica is shown as removed until it rejo
   const run = new ObservedRun({ ...QUIET, server }).to(4_000);
   const [a, removed] = [cardOf(run, 'A'), cardOf(run, 'B/1')];
 
-  run.type(a.index, delNodeLine(a, removed).join(' ')).to(6_000);
+  run.type(a.index, `redis-cli --cluster del-node ${a.ip}:${a.port} ${removed.id}`).to(6_000);
   expect(shown(run, 'B/1')).toEqual({ role: 'removed', lane: ['replica', 'removed'] });
   expect(shown(run, 'B')).toEqual({ role: 'master', lane: ['master'] });
 

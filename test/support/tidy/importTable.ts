@@ -205,8 +205,8 @@ const OVERVIEW_PARTS = [
 ];
 /** The further folders of src/views that a view may import. */
 const VIEW_IMPORTS: Readonly<Record<string, readonly string[]>> = {
-  picture: ['picture/ring', 'picture/large'],
-  'picture/cards': ['picture', 'picture/ring'],
+  picture: ['picture/build', 'picture/ring', 'picture/large'],
+  'picture/cards': ['picture', 'picture/build', 'picture/ring'],
   'picture/large': ['picture', 'picture/ring'],
   'picture/ring': ['picture'],
   'tabs/failureDetection': ['picture/ring'],

@@ -2,12 +2,16 @@ import type { CSSProperties, ReactNode } from 'react';
 import { extentOf, formatSlots, joinRanges } from '../../../charts/slots/slotSegments.ts';
 import { offers, useAllows } from '../../../store/challenge/rules.ts';
 import { typeAt } from '../../../store/console/submitConsoleLine.ts';
+import { useOffersOperations } from '../../../store/offersOperations.ts';
+import { lazyComponent } from '../../../ui/lazy.tsx';
 import { hueOfShard } from '../../shared/chart/hueOf.ts';
 import styles from './Bar.module.css';
 import type { MasterBar, SlotsBar } from './CardsModel.ts';
 import { longestOf, say } from './Phrase.ts';
 import { PROMOTE } from './readBar.ts';
 import { useFit } from './useFit.ts';
+
+const SlotDrag = lazyComponent(() => import('../build/SlotDrag.tsx').then((part) => part.SlotDrag));
 
 /** With more segments than this, the healthy ones are merged, so that the others stand out. */
 const SEGMENTS_MAX = 48;
@@ -39,7 +43,8 @@ export function Bar({ bar, children, ...rest }: BarProps) {
   );
 }
 
-function Slots({ bar, width }: BarProps<SlotsBar>) {
+function Slots({ bar, width, canAct }: BarProps<SlotsBar>) {
+  const canDrag = useOffersOperations() && canAct;
   const { t, all } = useFit();
   return (
     <div className={styles.slots}>
@@ -72,6 +77,7 @@ function Slots({ bar, width }: BarProps<SlotsBar>) {
           data-testid="moving-slots"
         />
       ))}
+      {canDrag && <SlotDrag />}
     </div>
   );
 }

@@ -1,12 +1,17 @@
 import { Ellipsis } from 'lucide-react';
 import { useRef, useState, type MouseEvent } from 'react';
+import { presentNodes } from '../../../charts/presentNodes.ts';
+import type { T } from '../../../i18n/useT.ts';
 import { drops } from '../../../protocol/network/Reachability.ts';
 import { useAllows } from '../../../store/challenge/rules.ts';
 import { decideFault } from '../../../store/faultActions.ts';
-import { useFactsOf } from '../../../store/nodeFacts.ts';
+import { useOffersOperations } from '../../../store/offersOperations.ts';
+import { findPromotion, type Promotion } from '../../../store/operationChoices.ts';
+import { startOperation } from '../../../store/operations.ts';
 import { runStore, useRun } from '../../../store/run.ts';
 import { faultContext, runFault } from '../../../store/runFault.ts';
 import { useCanReplace, usePointedButton } from '../../../ui/usePointedButton.ts';
+import { useDeployment } from '../build/useDeployment.ts';
 import type { Card } from './CardsModel.ts';
 import { MENU_BUTTON_WIDTH, type CardButtons } from './fitCard.ts';
 import styles from './NodeCard.module.css';
@@ -20,6 +25,7 @@ const ACTIONS = [
   'restart',
   'powerOn',
   'restoreReplica',
+  'promote',
   'isolate',
   'slowReplica',
 ] as const;
@@ -35,21 +41,20 @@ interface CardActionsProps {
   readonly width: number;
 }
 
-/** A card's buttons: the faults that apply to its node and fit in its last line, and its menu. */
+/** A card's buttons: the actions that apply to its node and fit in its last line, and its menu. */
 export function CardActions({ card, form, width }: CardActionsProps) {
   const { t, measure } = useFit();
   useAllows();
-  useFactsOf(card.node);
+  const now = useDeployment();
+  const promotion = useOffersOperations() && now ? findPromotion(now, card.node) : null;
   useRun(({ summary }) => summary?.faults);
   useRun(({ summary }) => summary?.nodeFaults);
   const toolbar = useRef<HTMLDivElement>(null);
-  const offered = actionsFor(card);
+  const offered = actionsFor(card, promotion !== null);
+  const wordsOf = (action: Action): ActionWords => describeAction(t, action, card, promotion);
   const actions = useHeldActions(offered, usePointedButton(toolbar) !== null);
   const widthOf = (some: readonly Action[]): number =>
-    some.reduce(
-      (sum, one) => sum + measure(t(`cards.action_${one}`)) + BUTTON_PADDING,
-      MENU_BUTTON_WIDTH,
-    );
+    some.reduce((sum, one) => sum + measure(wordsOf(one).text) + BUTTON_PADDING, MENU_BUTTON_WIDTH);
   const fitting = actions.filter(
     (_, at) => form === 'row' && widthOf(actions.slice(0, at + 1)) <= width,
   );
@@ -65,18 +70,19 @@ export function CardActions({ card, form, width }: CardActionsProps) {
           key={action}
           type="button"
           data-action={action}
-          aria-label={t('cards.action', { action: t(`cards.action_${action}`), name: card.name })}
-          title={t(`fault.signal_${action}`)}
+          aria-label={wordsOf(action).label}
+          title={wordsOf(action).hint}
           aria-disabled={!offered.includes(action) || undefined}
           onClick={({ currentTarget, detail }) => {
             // The first click of a double click may have selected the card and shown this button.
             if (detail > 1 || !offered.includes(action)) return;
             // The button may disappear with its action, so the keyboard returns to the card.
             if (detail === 0) currentTarget.closest('li')?.querySelector('button')?.focus();
-            void runFault(action, [card.node]);
+            if (action !== 'promote') void runFault(action, [card.node]);
+            else if (promotion !== null) void startOperation(promotion.operation);
           }}
         >
-          {t(`cards.action_${action}`)}
+          {wordsOf(action).text}
         </button>
       ))}
       <button
@@ -89,6 +95,27 @@ export function CardActions({ card, form, width }: CardActionsProps) {
       </button>
     </div>
   );
+}
+
+type ActionWords = Readonly<Record<'text' | 'label' | 'hint', string>>;
+
+function describeAction(
+  t: T,
+  action: Action,
+  { name }: Card,
+  promotion: Promotion | null,
+): ActionWords {
+  if (action === 'promote') {
+    const risk = promotion?.canLoseWrites ? 'Risky' : '';
+    const label = t(`build.promoteNamed${risk}`, { name });
+    return { text: t(`build.promote${risk}`), label, hint: label };
+  }
+  const text = t(`cards.action_${action}`);
+  return {
+    text,
+    label: t('cards.action', { action: text, name }),
+    hint: t(`fault.signal_${action}`),
+  };
 }
 
 /** Keeps the buttons in place under the pointer, so that a second click on Kill is not a Restart. */
@@ -106,18 +133,21 @@ function openMenu({ currentTarget }: MouseEvent): void {
   currentTarget.dispatchEvent(new PointerEvent('contextmenu', options));
 }
 
-function actionsFor({ node, look }: Card): readonly Action[] {
+function actionsFor({ node, look }: Card, canPromote: boolean): readonly Action[] {
   const context = faultContext([node]);
   const { summary } = runStore.getState();
-  const isIsolated = summary?.nodes.every(
-    ({ index, machine }) =>
-      machine === summary.nodes[node]?.machine || drops(summary.reachability, node, index, 'data'),
-  );
+  const isIsolated =
+    summary &&
+    presentNodes(summary.nodes).every(
+      ({ index, machine }) =>
+        machine === summary.nodes[node]?.machine ||
+        drops(summary.reachability, node, index, 'data'),
+    );
   const needsProcess = (action: Action): boolean =>
     action === 'isolate' || action === 'slowReplica';
   return ACTIONS.filter(
     (action) =>
-      decideFault(action, context).canAct &&
+      (action === 'promote' ? canPromote : decideFault(action, context).canAct) &&
       !(action === 'isolate' && isIsolated) &&
       !(needsProcess(action) && look === 'stopped'),
   );

@@ -4,6 +4,7 @@ import { useT } from '../../../i18n/useT.ts';
 import { offers, useAllows } from '../../../store/challenge/rules.ts';
 import { useLayout } from '../../../store/layout.ts';
 import { lazyComponent } from '../../../ui/lazy.tsx';
+import { AddButtons } from '../build/lazyAddButtons.ts';
 import { NextPacket } from '../ring/NextPacket.tsx';
 import { PictureMenu, type MenuTarget } from '../PictureMenu.tsx';
 import type { Arranged } from './arrangeCards.ts';
@@ -80,11 +81,20 @@ export function CardSurface(props: SurfaceProps) {
           />
         ))}
       </ul>
+      <Placeholders layout={layout} />
       {gesture && <GestureMarks gesture={gesture} layout={layout} />}
       {isMain && <NextPacket />}
     </div>
   );
   return isInteractive ? <PictureMenu target={target}>{surface}</PictureMenu> : surface;
+}
+
+function Placeholders({ layout: { placeholders = [] } }: { readonly layout: CardsLayout }) {
+  return placeholders.map(({ kind, master, ...box }, at) => (
+    <div key={kind === 'replica' ? at : kind} className={styles.placed} style={styleOf(box)}>
+      <AddButtons {...{ kind, master }} omitsReplica={placeholders.length > 1} />
+    </div>
+  ));
 }
 
 /**

@@ -1,5 +1,7 @@
 import { useMemo, useRef, type ReactNode } from 'react';
+import { ADD_MENU_WIDTH } from '../../../charts/cards/addPlaceholders.ts';
 import { isPhoneRoom, type Room } from '../../../charts/cards/layoutCards.ts';
+import { AddButtons } from '../build/lazyAddButtons.ts';
 import { arrangeShard, oneShardOf, shapesOf } from './arrangeCards.ts';
 import { Bar } from './Bar.tsx';
 import { CardSurface, type SurfaceProps } from './CardSurface.tsx';
@@ -15,13 +17,15 @@ type ShardProps = Omit<SurfaceProps, 'arranged'>;
 interface LargeDeploymentPictureProps extends ShardProps {
   readonly room: Room;
   readonly drawing: ReactNode;
+  readonly canAdd: boolean;
 }
 
 /** The picture of a deployment that is too large for cards: a drawing, and the cards of one shard. */
-export function LargeDeploymentPicture({ room, drawing, ...shard }: LargeDeploymentPictureProps) {
+export function LargeDeploymentPicture(props: LargeDeploymentPictureProps) {
+  const { room, drawing, canAdd, ...shard } = props;
   const fit = useFit();
   const { bar, names } = shard.model;
-  const width = room.widthPx / room.basePx - 2;
+  const width = room.widthPx / room.basePx - 2 - (canAdd ? ADD_MENU_WIDTH : 0);
   const findings =
     bar.kind === 'slots' ? findingsOf(fit.t, bar.segments, (at) => names[at] ?? '') : [];
   const [finding] = [...findings.map(({ text }) => text), longestOf(fit.t, bar.verdict)].filter(
@@ -29,9 +33,16 @@ export function LargeDeploymentPicture({ room, drawing, ...shard }: LargeDeploym
   );
   return (
     <div className={styles.withDrawing} data-phone={isPhoneRoom(room) || undefined}>
-      <Bar bar={bar} names={names} width={width} canAct={shard.source.isInteractive}>
-        {bar.kind === 'slots' && <p className={styles.finding}>{finding}</p>}
-      </Bar>
+      <div className={styles.barRow}>
+        <Bar bar={bar} names={names} width={width} canAct={shard.source.isInteractive}>
+          {bar.kind === 'slots' && <p className={styles.finding}>{finding}</p>}
+        </Bar>
+        {canAdd && (
+          <div className={styles.addMenu}>
+            <AddButtons kind="menu" />
+          </div>
+        )}
+      </div>
       <div className={styles.drawing}>{drawing}</div>
       <OneShard {...shard} />
     </div>

@@ -1,6 +1,8 @@
 /** One moment of a run, with the questions that several parts of the picture ask about it. */
 import { isOut } from '../../../analysis/headline/headlineNodes.ts';
 import { readFacts, type NodeFacts } from '../../../analysis/headline/readFacts.ts';
+import { presentNodes } from '../../../charts/presentNodes.ts';
+import { remainingTransfers } from '../../../charts/slots/slotSegments.ts';
 import { hasPart, type Part, type Shown } from '../../../formats/lessons/stepParts.ts';
 import type { Withheld } from '../../../lessons/withheld.ts';
 import { nameAt } from '../../../protocol/deployment.ts';
@@ -15,7 +17,9 @@ import type { NodeData } from '../../../protocol/NodeData.ts';
 import type { RunSetup } from '../../../protocol/RunSetup.ts';
 import type { Reachability } from '../../../protocol/network/Reachability.ts';
 import type { SentinelView } from '../../../protocol/sentinel/SentinelView.ts';
-import type { RunSummary } from '../../../protocol/Summary.ts';
+import type { SlotTransfer } from '../../../protocol/SlotMigration.ts';
+import type { NodeSummary, RunSummary } from '../../../protocol/Summary.ts';
+import { plannedMasterOf } from '../../../store/plannedMasterOf.ts';
 import type { TraceList } from '../../../store/trace.ts';
 
 export interface RunAtMoment {
@@ -44,6 +48,10 @@ export class Moment {
   readonly owners: ReadonlySet<number>;
   /** The views of the Sentinels that would answer a question. */
   readonly sentinels: readonly SentinelView[];
+  /** The nodes that have not been removed. */
+  readonly present: readonly number[];
+  /** The slots that a running redis-cli job is moving now. */
+  readonly transfer: SlotTransfer | undefined;
   readonly #data: ReadonlyMap<number, NodeData>;
 
   constructor(run: RunAtMoment) {
@@ -56,6 +64,9 @@ export class Moment {
     this.network = summary.reachability;
     this.owners = new Set(summary.slots?.ranges.flatMap(({ owner }) => (owner < 0 ? [] : owner)));
     this.sentinels = summary.sentinels.filter(({ node }) => this.isRunning(node));
+    this.present = presentNodes(summary.nodes).map(({ index }) => index);
+    const job = summary.operators.findLast(({ state }) => state === 'running');
+    this.transfer = remainingTransfers(job?.transfers ?? [], job?.done ?? 0)[0];
     this.#data = new Map(summary.nodeData?.map((data) => [data.node, data]));
   }
 
@@ -84,8 +95,23 @@ export class Moment {
     return nameAt(this.summary.nodes, node, '?');
   }
 
-  /** The shard whose data a node holds now. */
+  membershipOf(node: number): NodeSummary['membership'] {
+    return this.summary.nodes[node]?.membership;
+  }
+
+  /** The node's master, which a joining replica may not know yet, or -1. */
+  sourceOf(node: number): number {
+    const master = this.facts[node]?.master ?? -1;
+    return master < 0 ? plannedMasterOf(this.summary, node) : master;
+  }
+
+  /** The shard whose data a node holds now, or will hold once it has joined. */
   shardOf(node: number): number {
+    const planned = plannedMasterOf(this.summary, node);
+    return this.#shardOfData(planned < 0 ? node : planned);
+  }
+
+  #shardOfData(node: number): number {
     const first = this.summary.nodes[node]?.shard ?? -1;
     const current = this.dataOf(node)?.shard ?? -1;
     return current < 0 ? first : current;
@@ -107,6 +133,8 @@ export class Moment {
       (other) =>
         other !== node &&
         this.factsOf(other).isMaster &&
+        this.membershipOf(other) !== 'removed' &&
+        this.sourceOf(other) < 0 &&
         this.shardOf(other) === this.shardOf(node),
     );
   }

@@ -2,6 +2,7 @@ import { memo, type CSSProperties, type MouseEvent } from 'react';
 import type { PlacedCard } from '../../../charts/cards/CardsLayout.ts';
 import type { Point } from '../../../charts/ring/ringHitTest.ts';
 import { useT } from '../../../i18n/useT.ts';
+import { isRemoved } from '../../../protocol/deployment.ts';
 import { sentinelStateOf } from '../../../store/headline/sentinelState.ts';
 import { useFactsOf } from '../../../store/nodeFacts.ts';
 import { useRun } from '../../../store/run.ts';
@@ -111,7 +112,8 @@ function SelectButton({ node, isSelected, isMain }: SelectButtonProps) {
   const t = useT();
   const nodes = useRun((run) => run.summary?.nodes) ?? [];
   const facts = useFactsOf(node);
-  const isCurrent = useSelection((selection) => (selection.node ?? 0) === node);
+  const first = nodes.findIndex((one) => !isRemoved(one));
+  const isCurrent = useSelection((selection) => (selection.node ?? first) === node);
   // A Sentinel's description includes its view of its master.
   useRun((run) => sentinelStateOf(run, node)?.verdict);
   return (

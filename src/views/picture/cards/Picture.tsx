@@ -3,10 +3,11 @@ import { isPhoneRoom, type Room } from '../../../charts/cards/layoutCards.ts';
 import { isLargeCluster } from '../../../charts/large/isLargeCluster.ts';
 import { useLayout } from '../../../store/layout.ts';
 import { subscribeToSections } from '../../../store/link/subscriptions.ts';
+import { useOffersAdding } from '../../../store/offersOperations.ts';
 import { useRun } from '../../../store/run.ts';
 import { useSelection } from '../../../store/selection.ts';
 import { lazyComponent } from '../../../ui/lazy.tsx';
-import { arrangeAll, shapesOf, withoutClients } from './arrangeCards.ts';
+import { arrangeAll, arrangeWithPlaceholders, shapesOf, withoutClients } from './arrangeCards.ts';
 import type { CardsModel } from './CardsModel.ts';
 import { CardsSampler } from './CardsSampler.ts';
 import { CardSurface, type SurfaceProps } from './CardSurface.tsx';
@@ -34,6 +35,7 @@ export function RunPicture(props: Pick<PictureProps, 'isCompact' | 'staged'>) {
   const generation = useRun((run) => run.generation);
   const isLarge = useRun(({ summary }) => isLargeCluster(summary?.nodes.length ?? 0));
   const isNodeView = useLayout(({ seenBy }) => seenBy >= 0);
+  const canAdd = useOffersAdding() && props.staged === undefined;
   useEffect(followShard, [generation]);
   // The large-cluster view requests these only while it draws them.
   useEffect(
@@ -46,6 +48,7 @@ export function RunPicture(props: Pick<PictureProps, 'isCompact' | 'staged'>) {
       source={OPEN_RUN}
       drawing={<Topology />}
       isNodeView={isNodeView || props.staged?.isRing === true}
+      canAdd={canAdd}
       {...props}
     />
   );
@@ -59,12 +62,14 @@ interface PictureProps {
   readonly isNodeView?: boolean;
   /** Whether to show only the cards, without the slot bar and the clients. */
   readonly isCompact?: boolean;
+  /** Whether the picture has the buttons that add nodes. */
+  readonly canAdd?: boolean;
   readonly staged?: Staged;
 }
 
 /** Shows the nodes as cards or, if they do not fit, as a drawing beside the cards of one shard. */
 export function Picture(props: PictureProps) {
-  const { source, drawing, isNodeView = false, isCompact = false, staged } = props;
+  const { source, drawing, isNodeView = false, isCompact = false, canAdd = false, staged } = props;
   const frame = useRef<HTMLDivElement>(null);
   const room = useRoom(frame);
   const sampler = useMemo(() => new CardsSampler(source), [source]);
@@ -90,7 +95,7 @@ export function Picture(props: PictureProps) {
       )}
       {isReady && !arranged && isDrawingOnly && drawing}
       {isReady && !arranged && !isDrawingOnly && (
-        <LargeDeploymentPicture {...{ source, sampler, model, room, drawing }} />
+        <LargeDeploymentPicture {...{ source, sampler, model, room, drawing, canAdd }} />
       )}
     </div>
   );
@@ -99,12 +104,16 @@ export function Picture(props: PictureProps) {
 function useAllCards(
   model: CardsModel | null,
   room: Room | null,
-  { source, isCompact = false, staged }: PictureProps,
+  { source, isCompact = false, canAdd = false, staged }: PictureProps,
 ) {
   const fit = useFit();
   const canExpand = source.isInteractive && !isCompact && room !== null && isPhoneRoom(room);
   const expanded = useSelection(({ group }) => (canExpand && group.length === 1 ? group[0] : -1));
   const isWhole = model !== null && !model.isOneShard;
   const shapes = isWhole ? shapesOf(model, fit, expanded ?? -1, !isCompact) : null;
-  return useArranged(shapes, room, staged?.arrange ?? arrangeAll);
+  return useArranged(
+    shapes,
+    room,
+    staged?.arrange ?? (canAdd ? arrangeWithPlaceholders : arrangeAll),
+  );
 }

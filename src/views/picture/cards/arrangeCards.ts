@@ -1,4 +1,5 @@
 /** Turns the model into shapes, and chooses the one that fits the room. */
+import { addPlaceholders } from '../../../charts/cards/addPlaceholders.ts';
 import type { CardsLayout, CardsShape, Staging } from '../../../charts/cards/CardsLayout.ts';
 import {
   isPhoneRoom,
@@ -62,6 +63,18 @@ export function arrangeAll({ plain, places }: Shapes, room: Room): Arranged | nu
     !plain.hasBar && plain.hasSentinels && !isPhoneRoom(room) ? layoutInRows(plain, room) : null;
   const layout = banded ?? rows ?? layoutCards(plain, room);
   return layout && { layout, hasPlaceBands: banded !== null };
+}
+
+/** Arranges the cards together with the buttons that add nodes. A phone has only their menu. */
+export function arrangeWithPlaceholders(shapes: Shapes, room: Room): Arranged | null {
+  const bare = arrangeAll(shapes, room);
+  if (bare === null) return null;
+  const banded = bare.hasPlaceBands ? shapes.places : null;
+  const layoutOf = banded === null ? layoutCards : layoutInColumns;
+  const layout = addPlaceholders(banded ?? shapes.plain, bare.layout, (shape) =>
+    isPhoneRoom(room) ? null : layoutOf(shape, room),
+  );
+  return { ...bare, layout };
 }
 
 export function arrangeShard({ plain }: Shapes, room: Room): Arranged {

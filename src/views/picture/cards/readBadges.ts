@@ -38,6 +38,10 @@ export function commonBadges(
 
 function describeProcess(moment: Moment, node: number): Phrase | null {
   const { state, hasExited } = moment.factsOf(node);
+  // An operation starts and stops these processes on purpose, and the card's role says so.
+  const isPlanned =
+    state === ProcessState.starting || (hasExited && moment.membershipOf(node) === 'leaving');
+  if (isPlanned && moment.membershipOf(node)) return null;
   switch (state) {
     case ProcessState.killed:
       return say(hasExited ? 'cards.exited' : 'cards.killed', 'fact');

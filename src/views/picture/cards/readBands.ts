@@ -39,7 +39,7 @@ export function readBands(moment: Moment, nodes: Side): Bands {
     heading,
     view: describeView(moment, members),
   });
-  const isWhole = nodes.length === moment.facts.length;
+  const isWhole = nodes.length === moment.present.length;
   const sides = orderSides(moment, sidesAmong(moment.network, nodes));
   const places = placesOf(moment);
   const hasPlaces = isWhole && sides.length === 1 && places.length <= PLACES_MAX;
@@ -67,11 +67,11 @@ function stackOf(moment: Moment, members: Side): readonly StackedCard[] {
     if (stack.some((card) => card.node === node)) return;
     stack.push({ node, parent, depth, lines: linesOf(moment, node) });
     for (const replica of members)
-      if (moment.factsOf(replica).master === node) add(replica, node, depth + 1);
+      if (moment.sourceOf(replica) === node) add(replica, node, depth + 1);
   };
   const rank = (node: number): number => {
-    const { isMaster, master } = moment.factsOf(node);
-    if (!isMaster) return members.includes(master) ? 4 : 3;
+    const master = moment.sourceOf(node);
+    if (master >= 0 || !moment.factsOf(node).isMaster) return members.includes(master) ? 4 : 3;
     return moment.isReplaced(node) ? 2 : moment.hasEnded(node) ? 1 : 0;
   };
   // Outside Cluster, if two masters are running, the former replica is listed first.
@@ -97,10 +97,8 @@ function orderSides({ network }: Moment, sides: readonly Side[]): readonly Side[
 }
 
 /** The nodes that decide about a failover: the masters that own slots, or the Sentinels. */
-function votersOf({ isCluster, owners, facts }: Moment): Side {
-  return isCluster
-    ? [...owners]
-    : facts.flatMap(({ isSentinel }, node) => (isSentinel ? node : []));
+function votersOf({ isCluster, owners, facts, present }: Moment): Side {
+  return isCluster ? [...owners] : present.filter((node) => facts[node]?.isSentinel);
 }
 
 function describeSide(
@@ -160,15 +158,19 @@ interface Place {
 }
 
 /** The sites or, if some nodes share a machine, the machines. There are none or at least two. */
-function placesOf({ run, summary }: Moment): readonly Place[] {
+function placesOf({ run, summary, present }: Moment): readonly Place[] {
   const sites = nodesBySite(run.setup, summary.nodes.length);
   const machines = new Map<number, number[]>();
   for (const { machine, index } of summary.nodes)
     machines.set(machine, [...(machines.get(machine) ?? []), index]);
   const shared = machines.size < summary.nodes.length ? [...machines.values()] : [];
+  const isPresent = new Set(present);
   const key = sites.length > 1 ? 'cards.site' : 'cards.machine';
   const places = (sites.length > 1 ? sites : shared)
-    .map((members, at) => ({ name: say(key, 'strong', { number: at + 1 }), members }))
+    .map((members, at) => ({
+      name: say(key, 'strong', { number: at + 1 }),
+      members: members.filter((node) => isPresent.has(node)),
+    }))
     .filter(({ members }) => members.length > 0);
   return places.length > 1 ? places : [];
 }

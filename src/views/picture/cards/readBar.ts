@@ -8,6 +8,7 @@ import {
   type SlotSegment,
 } from '../../../charts/slots/slotSegments.ts';
 import { mostUrgentView } from '../../../charts/ring/sentinelWatch.ts';
+import { isSentinel } from '../../../protocol/deployment.ts';
 import { ProcessState } from '../../../protocol/Frame.ts';
 import type { MasterBar, SlotsBar } from './CardsModel.ts';
 import type { Moment } from './Moment.ts';
@@ -18,7 +19,9 @@ export const PROMOTE = 'REPLICAOF NO ONE';
 
 export function readBar(moment: Moment): SlotsBar | MasterBar {
   if (moment.isCluster) return readSlots(moment);
-  return moment.facts.some(({ isSentinel }) => isSentinel) ? readNamed(moment) : readPlain(moment);
+  return moment.present.some((node) => moment.factsOf(node).isSentinel)
+    ? readNamed(moment)
+    : readPlain(moment);
 }
 
 function readSlots(moment: Moment): SlotsBar {
@@ -96,9 +99,10 @@ function readNamed(moment: Moment): MasterBar {
   const [master, other] = new Set(
     sentinels.flatMap(({ name, address }) => (name === group && address >= 0 ? address : [])),
   );
+  const isStarting = summary.nodes.filter(isSentinel).every(({ membership }) => membership);
   const verdict =
     master === undefined
-      ? say('cards.noneNamed', 'warning')
+      ? say('cards.noneNamed', isStarting ? 'quiet' : 'warning')
       : other === undefined
         ? say('cards.agreed', 'plain', { group, name: moment.nameOf(master) })
         : say('cards.disputed', 'warning', { group });
@@ -106,19 +110,19 @@ function readNamed(moment: Moment): MasterBar {
 }
 
 function readPlain(moment: Moment): MasterBar {
-  const { facts, run } = moment;
+  const { facts, run, present } = moment;
   const failed = facts.findIndex(
     (one, node) =>
       one.isMaster &&
       ![node, ...moment.rivalsOf(node)].some((master) => isMasterUp(facts[master])) &&
       syncedReplicaOf(facts, node) >= 0,
   );
-  const canAdvise = run.withheld === 'nothing' && facts.length > 1;
+  const canAdvise = run.withheld === 'nothing' && present.length > 1;
   return {
     kind: 'master',
     verdict: canAdvise
       ? say('cards.noAutomaticFailover', 'quiet', { command: PROMOTE })
-      : sayCount('cards.servers', 'quiet', facts.length),
+      : sayCount('cards.servers', 'quiet', present.length),
     successor: canAdvise && failed >= 0 ? syncedReplicaOf(facts, failed) : -1,
   };
 }

@@ -59,8 +59,13 @@ export function readCards(run: RunAtMoment): CardsModel {
   };
 }
 
-function followedNodes({ summary: { nodeData = [], lastWrites } }: Moment): readonly number[] {
-  const members = nodeData.filter(({ shard }) => shard === lastWrites?.shard);
+function followedNodes({
+  summary: { nodeData = [], lastWrites },
+  present,
+}: Moment): readonly number[] {
+  const members = nodeData.filter(
+    ({ shard, node }) => shard === lastWrites?.shard && present.includes(node),
+  );
   return members.slice(0, CARD_NODES_MAX).map(({ node }) => node);
 }
 

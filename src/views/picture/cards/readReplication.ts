@@ -58,9 +58,10 @@ function describeLink(moment: Moment, node: number, link: ReplicaLink): Phrase {
   if (link === 'connected') return say('cards.lag', 'strong', { time });
   const replicas = moment.summary.streams.flatMap((stream) => stream.replicas);
   const { bytes = 0, receivedBytes = 0 } = replicas.find((one) => one.node === node)?.sync ?? {};
-  if (link !== 'fullSync' || bytes <= 0) return say(`cards.link_${link}`, 'warning');
+  const tone = moment.membershipOf(node) && link !== 'down' ? 'quiet' : 'warning';
+  if (link !== 'fullSync' || bytes <= 0) return say(`cards.link_${link}`, tone);
   const percent = Math.floor((100 * receivedBytes) / bytes);
-  return say('cards.link_fullSyncAt', 'warning', { percent });
+  return say('cards.link_fullSyncAt', tone, { percent });
 }
 
 /** Counts the writes of a running master that none of its replicas has yet. */

@@ -11,8 +11,13 @@ import { warningLines } from './readWarnings.ts';
 
 export function readSentinel(moment: Moment, node: number): Omit<Card, 'node' | 'name'> {
   const view = mostUrgentView(moment.sentinels, node);
-  const card = { shard: -1, role: { ...say('cards.role_sentinel'), rank: Rank.warning } };
+  const membership = moment.membershipOf(node);
+  const card = {
+    shard: -1,
+    role: { ...say(`cards.role_${membership ?? 'sentinel'}`), rank: Rank.warning },
+  };
   if (!moment.isRunning(node)) return { ...card, look: 'stopped', badges: [], lines: [] };
+  if (membership && view === undefined) return { ...card, look: 'sentinel', badges: [], lines: [] };
   return {
     ...card,
     look: 'sentinel',

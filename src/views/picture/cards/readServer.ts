@@ -9,6 +9,7 @@ import type { Moment } from './Moment.ts';
 import { say, type Phrase, type Ranked } from './Phrase.ts';
 import { toRankedPhrases } from './readBadges.ts';
 import { dataLines, textLine } from './readData.ts';
+import { withMigration } from './readMigration.ts';
 import { clusterOpinion } from './readOpinion.ts';
 import { masterLines, replicaLines } from './readReplication.ts';
 import { describeSizes } from './readStaging.ts';
@@ -20,8 +21,8 @@ export function readServer(moment: Moment, node: number): Omit<Card, 'node' | 'n
   const role = roleOf(moment, node);
   const hasProcess = isRunning || moment.factsOf(node).state === ProcessState.paused;
   const hasOpinions = isRunning && moment.shows('opinions');
-  const isServing = isRunning && isMaster && !isRemoved;
-  return {
+  const isServing = isRunning && isMaster && !isRemoved && moment.sourceOf(node) < 0;
+  const card: Omit<Card, 'node' | 'name'> = {
     shard: moment.shardOf(node),
     look: !isRunning ? 'stopped' : isServing ? 'master' : 'replica',
     role: { ...role, rank: isMaster ? Rank.masterRole : Rank.role },
@@ -36,10 +37,17 @@ export function readServer(moment: Moment, node: number): Omit<Card, 'node' | 'n
       ...(hasOpinions && moment.isCluster && !isRemoved ? [clusterOpinion(moment, node)] : []),
     ],
   };
+  return { ...card, ...withMigration(moment, node, card) };
 }
 
 function roleOf(moment: Moment, node: number): Phrase {
   const { state, isMaster } = moment.factsOf(node);
+  const membership = moment.membershipOf(node);
+  const source = moment.sourceOf(node);
+  if (membership === 'joining' && source >= 0)
+    return say('cards.role_joiningReplica', 'plain', { name: moment.nameOf(source) });
+  if (membership === 'leaving' || (membership === 'joining' && !moment.owners.has(node)))
+    return say(`cards.role_${membership}`);
   // A Cluster node learns its role from nodes.conf, which it has not read before its first start.
   if (state === ProcessState.starting && moment.isCluster) return say('cards.role_node');
   return isMaster ? masterRole(moment, node) : replicaRole(moment, node);

@@ -10,9 +10,9 @@ import { say, sayCount, type Phrase } from './Phrase.ts';
 const CLOSE_UP_MAX = 3;
 
 /** Returns the nodes that the step names, or all nodes if it names none. */
-export function stagedNodes({ summary: { nodes }, run: { shown } }: Moment): readonly number[] {
-  const named = nodes.filter(({ name }) => shown?.includes(name));
-  return (named.length > 0 ? named : nodes).map(({ index }) => index);
+export function stagedNodes(moment: Moment): readonly number[] {
+  const named = moment.present.filter((node) => moment.run.shown?.includes(moment.nameOf(node)));
+  return named.length > 0 ? named : moment.present;
 }
 
 export function readStaging(moment: Moment, nodes: readonly number[]): CardsModel['staging'] {

@@ -11,8 +11,9 @@ export function warningLines(moment: Moment, node: number): readonly CardLine[] 
   const { hidesCause, withheld } = moment.run;
   if (withheld !== 'nothing') return [];
   const data = hidesCause ? null : (versionWarning(moment, node) ?? hazardWarning(moment, node));
-  const failover = moment.isStaged ? null : failoverWarning(moment, node);
   const config = hidesCause || moment.isStaged ? null : configWarning(moment, node);
+  const failover =
+    moment.isStaged || moment.membershipOf(node) ? null : failoverWarning(moment, node);
   return [
     ...(data === null ? [] : [textLine(Rank.trouble, data)]),
     ...(config === null ? [] : [textLine(Rank.trouble, config)]),
@@ -60,8 +61,13 @@ function failoverWarning(moment: Moment, node: number): Phrase | null {
 
 /** A lone server without automatic failover is not expected to have a replica. */
 function hasNoReplica(moment: Moment, node: number, isExposed: boolean): boolean {
-  if (moment.facts.some(({ master }, replica) => master === node && !moment.hasEnded(replica)))
+  if (
+    moment.present.some((replica) => moment.sourceOf(replica) === node && !moment.hasEnded(replica))
+  )
     return false;
-  const others = moment.summary.nodeData?.filter((other) => other.node !== node) ?? [];
+  const others =
+    moment.summary.nodeData?.filter(
+      (other) => other.node !== node && !moment.membershipOf(other.node),
+    ) ?? [];
   return isExposed || others.some(({ shard }) => shard === moment.shardOf(node));
 }

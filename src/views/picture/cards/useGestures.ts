@@ -51,7 +51,8 @@ export function useGestures(layout: CardsLayout, sides: readonly Band[]): Gestur
   const handlers: Gestures['handlers'] = {
     onPointerDown: (event) => {
       const isInside = event.currentTarget.contains(event.target as Node);
-      if (event.button !== 0 || !isInside) return;
+      const isAdding = (event.target as Element).closest('[data-add]') !== null;
+      if (event.button !== 0 || !isInside || isAdding) return;
       press.current = { start: pointOf(event, layout), node: nodeAt(event) };
     },
     onPointerMove: (event) => {

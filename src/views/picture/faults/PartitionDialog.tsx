@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { byShard } from '../../../charts/byShard.ts';
+import { presentNodes } from '../../../charts/presentNodes.ts';
 import { formatList } from '../../../i18n/translate.ts';
 import { useT } from '../../../i18n/useT.ts';
 import type { LinkFault } from '../../../protocol/WorldInput.ts';
@@ -40,7 +41,7 @@ function PartitionForm() {
   const [side, setSide] = useState(() => new Set(selectionStore.getState().group));
   const [isOneWay, setOneWay] = useState(false);
   const [hasClients, setClients] = useState(false);
-  const canCut = side.size > 0 && side.size < cards.length;
+  const canCut = side.size > 0 && side.size < presentNodes(cards).length;
   const isLarge = useIsLargeCluster();
 
   function toggle(node: number): void {
@@ -51,7 +52,9 @@ function PartitionForm() {
 
   async function onCut(): Promise<void> {
     const from = [...side].toSorted((a, b) => a - b);
-    const to = cards.map((card) => card.index).filter((node) => !side.has(node));
+    const to = presentNodes(cards)
+      .map((card) => card.index)
+      .filter((node) => !side.has(node));
     openDialog(null);
     await giveInput({
       type: 'link.cut',

@@ -4,6 +4,7 @@
  */
 import { useState } from 'react';
 import { resolveNodeList } from '../../../charts/large/findNodes.ts';
+import { presentNodes } from '../../../charts/presentNodes.ts';
 import { formatList } from '../../../i18n/translate.ts';
 import { useT, type T } from '../../../i18n/useT.ts';
 import { nameOf } from '../../../store/nodeNames.ts';
@@ -78,7 +79,7 @@ export function PartitionSide({ onChange }: { readonly onChange: (side: Set<numb
       </label>
       <output className={styles.names}>
         {unknown === null
-          ? t('large.partitionCount', { count: side.size, all: cluster.cards.length })
+          ? t('large.partitionCount', { count: side.size, all: presentNodes(cluster.cards).length })
           : t('large.partitionUnknown', { name: unknown })}
       </output>
     </div>

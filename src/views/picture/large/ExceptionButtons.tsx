@@ -1,6 +1,7 @@
 import type { KeyboardEvent } from 'react';
 import type { LargeView } from '../../../charts/large/camera.ts';
 import { exceptionsOf, nextException } from '../../../charts/large/exceptions.ts';
+import { findPlace } from '../../../charts/ring/findPlace.ts';
 import { DIRECTIONS, neighbour } from '../../../charts/ring/ringHitTest.ts';
 import { useT, type T } from '../../../i18n/useT.ts';
 import { useSelection } from '../../../store/selection.ts';
@@ -43,7 +44,7 @@ export function ExceptionButtons({ view }: { readonly view: LargeView }) {
   return (
     <ul className={styles.list} aria-label={t('large.list', { count: exceptions.length })}>
       {listed
-        .flatMap((node) => view.places[node] ?? [])
+        .flatMap((node) => findPlace(view.places, node) ?? [])
         .map((place) => (
           <NodeButton
             key={place.index}

@@ -4,7 +4,7 @@ import { layoutLargeCluster } from '../../../charts/large/largeLayout.ts';
 import type { LargeCluster } from '../../../charts/large/groupLargeCluster.ts';
 import { PRESENTING_SCALE } from '../../../charts/ring/forPresentation.ts';
 import { useT, type T } from '../../../i18n/useT.ts';
-import { nameAt } from '../../../protocol/deployment.ts';
+import { isRemoved, nameAt } from '../../../protocol/deployment.ts';
 import { useLayout } from '../../../store/layout.ts';
 import { subscribeToSections } from '../../../store/link/subscriptions.ts';
 import { useRun } from '../../../store/run.ts';
@@ -121,6 +121,7 @@ function linkEnds(t: T, cluster: LargeCluster, group: readonly number[]): readon
   return [
     ...mates
       .slice(0, MATES_MAX)
+      .filter((node) => !isRemoved(cluster.cards[node]))
       .map((node) => ({ name: nameAt(cluster.cards, node), nodes: [node] })),
     ...cluster.sites.map((site) => ({
       name: siteName(t, cluster, site),

@@ -5,6 +5,7 @@
  */
 import { nodesMarked } from '../../../charts/large/exceptions.ts';
 import { NodeMark } from '../../../charts/large/ClusterStatus.ts';
+import { findPlace } from '../../../charts/ring/findPlace.ts';
 import { touch, type Box } from '../../../charts/ring/freeSpot.ts';
 import { LABEL_PX, type NodePosition } from '../../../charts/ring/ringLayout.ts';
 import { nameAt } from '../../../protocol/deployment.ts';
@@ -32,7 +33,7 @@ export function drawFlags(scene: LargeScene): void {
   const flags = flagsOf(scene);
   const half = layout.pitch / 2;
   const taken: Box[] = flags.flatMap(({ node }) => {
-    const place = layout.places[node];
+    const place = findPlace(layout.places, node);
     return place === undefined ? [] : [{ ...place, halfX: half, halfY: half }];
   });
   const size = Math.round(LABEL_PX * layout.wordScale);
@@ -40,7 +41,7 @@ export function drawFlags(scene: LargeScene): void {
   c.textAlign = 'center';
   c.textBaseline = 'middle';
   for (const { node, text, tone } of flags) {
-    const place = layout.places[node];
+    const place = findPlace(layout.places, node);
     const halves = { halfX: c.measureText(text).width / 2 + 4, halfY: size * 0.68 };
     const box = place && freeBox(scene, place, halves, taken);
     if (place === undefined || box === undefined) continue;

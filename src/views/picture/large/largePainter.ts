@@ -39,7 +39,7 @@ export function largePainter(cluster: LargeCluster, layout: LargeView): RingPain
       ),
     draw: (scene) => {
       const status = clusterStatusNow();
-      if (status?.marks.length !== layout.places.length) return;
+      if (status?.marks.length !== cluster.cards.length) return;
       const draw = (): void =>
         drawLargeCluster({ ...scene, layout, cluster, status }, (all) =>
           dots.draw(all, devicePixelRatio),

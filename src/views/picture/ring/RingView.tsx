@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
+import { presentNodes, presentShards } from '../../../charts/presentNodes.ts';
 import { forPresentation } from '../../../charts/ring/forPresentation.ts';
 import { layoutWithSentinels } from '../../../charts/ring/sentinelLayout.ts';
 import type { RingShard } from '../../../charts/ring/ringLayout.ts';
@@ -72,10 +73,12 @@ export function RingView() {
 
 export function shapeOf({ summary }: Pick<RunState, 'summary'>): string {
   if (summary === null) return '';
-  const sentinels = summary.nodes.filter(isSentinel);
+  const sentinels = presentNodes(summary.nodes).filter(isSentinel);
   return [
     sentinels.map(({ index }) => index).join(),
-    ...summary.shards.map((one) => `${one.index}:${one.nodes.join()}`),
+    ...presentShards(summary.shards, summary.nodes).map(
+      (one) => `${one.index}:${one.nodes.join()}`,
+    ),
   ].join(';');
 }
 

@@ -50,8 +50,6 @@ export const chinese: Translated<typeof english> = {
   wall_slow: '+{{amount}} ms',
   wall_lossy: '丢包 {{amount}} %',
   healWall: '修复此网络故障',
-  leave_empty: '移出集群前，先把它的 {{slots}} 个槽迁移到其他主节点',
-  leave_remove: '移出集群',
   takeOver: '接替 {{master}}（{{line}}）',
   replaceMaster: '切换 {{master}}（{{line}}）',
   side: '{{all}} 个主节点中的 {{masters}} 个',

@@ -48,8 +48,6 @@ export const english = {
   wall_slow: '+{{amount}} ms',
   wall_lossy: '{{amount}} % loss',
   healWall: 'Heal this network fault',
-  leave_empty: 'Migrate its {{slots}} slots to other masters before removal',
-  leave_remove: 'Remove from the cluster',
   takeOver: 'Take over from {{master}} ({{line}})',
   replaceMaster: 'Fail over {{master}} ({{line}})',
   side: '{{masters}} of {{all}} masters',

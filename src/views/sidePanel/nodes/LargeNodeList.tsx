@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { presentNodes } from '../../../charts/presentNodes.ts';
 import { useT } from '../../../i18n/useT.ts';
 import { isSentinel } from '../../../protocol/deployment.ts';
 import { SENTINELS_MAX } from '../../../protocol/limits.ts';
@@ -14,7 +15,7 @@ import {
   Sites,
 } from './LargeSections.tsx';
 import { Found } from './Found.tsx';
-import { AddServer, ClusterLine, Sentinels } from './NodeList.tsx';
+import { ClusterLine, Sentinels } from './NodeList.tsx';
 import list from './NodeList.module.css';
 
 /** The node list of a large run: a search field, and a few rows of each kind of abnormal node. */
@@ -24,7 +25,9 @@ export function LargeNodeList() {
   const status = useClusterStatus();
   const [text, setText] = useState('');
   if (cluster === null || status === null) return null;
-  const sentinels = cluster.cards.filter(isSentinel).map(({ index }) => index);
+  const sentinels = presentNodes(cluster.cards)
+    .filter(isSentinel)
+    .map(({ index }) => index);
   const now = { cluster, status };
   return (
     <div className={list.shards} data-list>
@@ -62,7 +65,6 @@ export function LargeNodeList() {
           <Sentinels nodes={sentinels.slice(0, SENTINELS_MAX)} />
         </ul>
       )}
-      <AddServer />
     </div>
   );
 }

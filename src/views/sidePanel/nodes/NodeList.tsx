@@ -1,6 +1,7 @@
-import { Plus } from 'lucide-react';
 import { useEffect, useRef } from 'react';
+import { isOut } from '../../../analysis/headline/headlineNodes.ts';
 import { formatCount, formatInteger } from '../../../charts/formatQuantity.ts';
+import { presentNodes, presentShards } from '../../../charts/presentNodes.ts';
 import { shardMark } from '../../../charts/shardMark.ts';
 import { useT } from '../../../i18n/useT.ts';
 import {
@@ -12,9 +13,7 @@ import {
 } from '../../../protocol/Frame.ts';
 import { UNAVAILABLE_ERRORS } from '../../../protocol/Availability.ts';
 import type { RunSummary, ShardSummary } from '../../../protocol/Summary.ts';
-import { isSentinel } from '../../../protocol/deployment.ts';
-import { offers, useAllows } from '../../../store/challenge/rules.ts';
-import { addSentinel, addServer } from '../../../store/addServer.ts';
+import { holdsData, isSentinel } from '../../../protocol/deployment.ts';
 import { onTick } from '../../../store/link/frameLoop.ts';
 import { frames } from '../../../store/link/link.ts';
 import {
@@ -32,7 +31,6 @@ import {
   selectGroup,
   useSelection,
 } from '../../../store/selection.ts';
-import { Button } from '../../../ui/Button.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { LiveText } from '../../../ui/LiveText.tsx';
 import { scrollInto } from '../../../ui/scrollInto.ts';
@@ -50,14 +48,13 @@ export function NodeList() {
   const t = useT();
   const shards = useRun((run) => run.summary?.shards) ?? [];
   const nodes = useRun((run) => run.summary?.nodes) ?? [];
-  const sentinels = nodes.filter(isSentinel);
+  const sentinels = presentNodes(nodes).filter(isSentinel);
   if (shards.length === 0) return <EmptyState>{t('shards.empty')}</EmptyState>;
   return (
     <div className={styles.shards} data-list>
       <ClusterLine />
-      <AddServer />
       <ul>
-        {shards.map((shard) => (
+        {presentShards(shards, nodes).map((shard) => (
           <ShardRow key={shard.index} shard={shard} />
         ))}
         {sentinels.length > 0 && <Sentinels nodes={sentinels.map(({ index }) => index)} />}
@@ -70,7 +67,7 @@ export function NodeList() {
 export function ClusterLine() {
   const t = useT();
   const nodes = useRun((run) => run.summary?.nodes) ?? [];
-  const servers = nodes.length - nodes.filter(isSentinel).length;
+  const servers = presentNodes(nodes).filter(holdsData).length;
   return (
     <p className={styles.cluster}>
       <span>{t('shards.wide', { count: servers })}</span>
@@ -87,40 +84,6 @@ export function ClusterLine() {
         }
       />
     </p>
-  );
-}
-
-export function AddServer() {
-  const t = useT();
-  const isCluster = useRun(isClusterRun);
-  return (
-    <Add
-      label={t('shards.add')}
-      why={t(isCluster ? 'shards.addWhy' : 'shards.addReplicaWhy')}
-      onAdd={addServer}
-    />
-  );
-}
-
-interface AddProps {
-  readonly label: string;
-  readonly why: string;
-  readonly onAdd: () => Promise<void>;
-}
-
-/**
- * A button that adds a node. It is hidden when the simulation serves real clients, because the TCP
- * ports are opened only at startup and those clients could not reach a new node.
- */
-function Add({ label, why, onAdd }: AddProps) {
-  const isLive = useRun((run) => run.isLive);
-  const allows = useAllows();
-  if (isLive || !offers(allows, 'process.add')) return null;
-  return (
-    <Button look="quiet" className={styles.add} title={why} onClick={() => void onAdd()}>
-      <Plus size={14} aria-hidden />
-      {label}
-    </Button>
   );
 }
 
@@ -145,7 +108,10 @@ function ShardRow({ shard }: { readonly shard: ShardSummary }) {
   // A server that is added during the run gets its own new shard, so it is normal for that shard to
   // have no slots.
   const isNew = useRun(({ setup }) => setup !== null && shard.index >= setup.shards);
-  const hasNone = isNew && served.length === 0 && masters.length > 0;
+  const isChanging = useRun(({ summary }) =>
+    shard.nodes.every((node) => summary?.nodes[node]?.membership),
+  );
+  const hasNone = served.length === 0 && (isChanging || (isNew && masters.length > 0));
   return (
     <li className={styles.shard} style={{ ['--hue' as string]: `var(--shard-${mark.hue})` }}>
       <div className={styles.head}>
@@ -189,7 +155,6 @@ export function Sentinels({ nodes }: { readonly nodes: readonly number[] }) {
           <NodeRow key={node} node={node} />
         ))}
       </ul>
-      <Add label={t('shards.addSentinel')} why={t('shards.addSentinelWhy')} onAdd={addSentinel} />
     </li>
   );
 }
@@ -253,7 +218,12 @@ function NodeRow({ node }: { readonly node: number }) {
         />
         <span className={styles.name}>{card.name}</span>
         <span className={styles.role}>{t(`stage.${roleOf(facts)}`)}</span>
-        {facts && facts.state !== ProcessState.up ? (
+        {card.membership === 'leaving' ||
+        (card.membership && !isOut(facts?.state ?? ProcessState.up)) ? (
+          <span className={styles.live}>
+            {t(card.membership === 'joining' ? 'shards.joining' : 'shards.leaving')}
+          </span>
+        ) : facts && facts.state !== ProcessState.up ? (
           <span className={styles.bad}>{stateText(t, facts)}</span>
         ) : isSentinel(card) ? (
           <SentinelVerdict sentinel={node} />

@@ -1,8 +1,10 @@
+import { useState } from 'react';
 import { formatBytes, formatInteger } from '../../../charts/formatQuantity.ts';
 import { formatDuration } from '../../../charts/time/formatTime.ts';
 import { useT } from '../../../i18n/useT.ts';
 import { offers, useAllows } from '../../../store/challenge/rules.ts';
 import { jobOf } from '../../../store/console/backgroundJob.ts';
+import { useOffersOperations } from '../../../store/offersOperations.ts';
 import { useRun } from '../../../store/run.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Kbd } from '../../../ui/Kbd.tsx';
@@ -12,37 +14,33 @@ import { CommandLines } from './CommandLines.tsx';
 import styles from './MovePlan.module.css';
 import { chooseAtomic, chooseTarget, forgetChoice } from './slotChoice.ts';
 import { useAtomicStart } from '../../../store/useAtomicStart.ts';
+import { useDryRun } from './useDryRun.ts';
 import type { Plan } from './usePlan.ts';
 
-/** Previews a slot migration: which slots would move, and the migration's predicted cost. */
+/** The target of the selected slots, and the button that moves them. */
 export function MovePlan({ plan }: { readonly plan: Plan }) {
   const t = useT();
   const nodes = useRun((run) => run.summary?.nodes);
   const isBusy = useRun((run) => jobOf(run.summary?.operators ?? []) !== undefined);
-  const { count, isEven, target, masters } = plan;
-  const nothing = isEven ? t('slots.isEven') : t('slots.hasThem');
+  const { count, target, masters } = plan;
+  const hasQueue = useOffersOperations();
   const canMove = offers(useAllows(), plan.argv.join(' '));
-  const whyNot = isBusy ? t('slots.isBusy') : count === 0 ? nothing : null;
+  const whyNot = isBusy && !hasQueue ? t('slots.isBusy') : count === 0 ? t('slots.hasThem') : null;
   return (
     <section className={styles.plan} aria-label={t('slots.plan')}>
       <div className={styles.head}>
-        {isEven ? (
-          <strong>{t('slots.evenOut')}</strong>
-        ) : (
-          <label className={styles.target}>
-            <strong>{t('slots.moveTo', { count })}</strong>
-            <NodeSelect
-              label={t('slots.moveTo', { count })}
-              cards={masters.flatMap((node) => nodes?.[node] ?? [])}
-              node={target}
-              onChoose={chooseTarget}
-            />
-          </label>
-        )}
+        <label className={styles.target}>
+          <strong>{t('slots.moveTo', { count })}</strong>
+          <NodeSelect
+            label={t('slots.moveTo', { count })}
+            cards={masters.flatMap((node) => nodes?.[node] ?? [])}
+            node={target}
+            onChoose={chooseTarget}
+          />
+        </label>
         <span className={styles.note}>{t('slots.notMoved')}</span>
       </div>
-      {!isEven && <AtomicChoice plan={plan} />}
-      <MigrationCost plan={plan} />
+      <AtomicChoice plan={plan} />
       <div className={styles.actions}>
         {canMove && (
           <Button look="strong" whyNot={whyNot} onClick={() => void carryOut(plan)}>
@@ -55,6 +53,7 @@ export function MovePlan({ plan }: { readonly plan: Plan }) {
           <Kbd keys="Esc" />
         </Button>
       </div>
+      {count > 0 && <Estimate key={plan.argv.join(' ')} plan={plan} />}
       {count > 0 && <CommandLines plan={plan} />}
     </section>
   );
@@ -75,13 +74,25 @@ function AtomicChoice({ plan }: { readonly plan: Plan }) {
   );
 }
 
+/** The dry run occupies the simulation's worker, so it starts only on request. */
+function Estimate({ plan }: { readonly plan: Plan }) {
+  const t = useT();
+  const [isWanted, setWanted] = useState(false);
+  if (isWanted) return <MigrationCost plan={plan} />;
+  return (
+    <div>
+      <Button onClick={() => setWanted(true)}>{t('slots.estimate')}</Button>
+    </div>
+  );
+}
+
 /**
  * Shows the migration's cost as measured in a dry run, which is exact as long as nothing else
  * changes.
  */
-function MigrationCost({ plan: { dryRun, count, isAtomic } }: { readonly plan: Plan }) {
+function MigrationCost({ plan: { argv, isAtomic } }: { readonly plan: Plan }) {
   const t = useT();
-  if (count === 0 && dryRun !== null) return null;
+  const dryRun = useDryRun(argv.join(' '));
   if (dryRun === null) return <p className={styles.trying}>{t('slots.trying')}</p>;
   if (dryRun === 'unknown') return <p className={styles.trying}>{t('slots.unforeseen')}</p>;
   const { keys, bytes, lastsUs, isOver, answers, transfers } = dryRun;

@@ -3,7 +3,12 @@ import type { RefObject } from 'react';
 import { countTransfers, transfersAfter } from '../../../charts/slots/movePlan.ts';
 import { useT } from '../../../i18n/useT.ts';
 import { formatClock } from '../../../charts/time/formatTime.ts';
+import { offers, useAllows } from '../../../store/challenge/rules.ts';
+import { startJob } from '../../../store/console/backgroundJob.ts';
+import { rebalanceLine } from '../../../store/console/operatorLines.ts';
 import { showViewOf, useLayout } from '../../../store/layout.ts';
+import { offersOperations } from '../../../store/offersOperations.ts';
+import { startOperation } from '../../../store/operations.ts';
 import { useRun } from '../../../store/run.ts';
 import { runClock } from '../../../store/time/runClock.ts';
 import { isRunningMaster, useNodeFacts } from '../../../store/nodeFacts.ts';
@@ -11,7 +16,7 @@ import { Button } from '../../../ui/Button.tsx';
 import { NodeSelect } from '../../shared/controls/NodeSelect.tsx';
 import { SaveChart } from '../../shared/chart/SaveChart.tsx';
 import { MoveProgress, useWay } from './MoveProgress.tsx';
-import { chooseEven, chooseRest } from './slotChoice.ts';
+import { chooseRest } from './slotChoice.ts';
 import styles from './SlotsToolbar.module.css';
 import { pinTable, unpinTable, useSlotTables, slotTableStore } from './slotTable.ts';
 import type { Moves } from './useMoves.ts';
@@ -95,9 +100,15 @@ function EvenOut() {
   const t = useT();
   const facts = useNodeFacts();
   const masters = facts.filter(isRunningMaster).length;
-  if (masters < 2) return null;
+  const first = useRun(({ summary }) => summary?.nodes[facts.findIndex(isRunningMaster)]);
+  const allows = useAllows();
+  if (masters < 2 || first === undefined) return null;
+  const argv = rebalanceLine(first);
+  if (!offers(allows, argv.join(' '))) return null;
+  const rebalance = (): void =>
+    void (offersOperations() ? startOperation({ kind: 'rebalance' }) : startJob(0, argv));
   return (
-    <Button title={t('slots.evenOutHint')} onClick={chooseEven}>
+    <Button title={t('slots.evenOutHint')} onClick={rebalance}>
       {t('slots.evenOutAll', { count: masters })}
     </Button>
   );

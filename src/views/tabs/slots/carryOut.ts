@@ -1,11 +1,26 @@
 import { startJob } from '../../../store/console/backgroundJob.ts';
+import { offersOperations } from '../../../store/offersOperations.ts';
+import { startOperation } from '../../../store/operations.ts';
 import { selectSlot } from '../../../store/selection.ts';
 import { forgetChoice } from './slotChoice.ts';
 import type { Plan } from './usePlan.ts';
 
-/** Starts the redis-cli command of a planned slot migration, then clears the slot selection. */
-export async function carryOut({ argv, count }: Plan): Promise<void> {
-  if (count === 0 || !(await startJob(0, argv))) return;
+/**
+ * Starts a planned slot migration, then clears the slot selection. In lessons and challenges without
+ * operations it runs the redis-cli command, because their rules name commands.
+ */
+export async function carryOut({ argv, count, target, transfers, isAtomic }: Plan): Promise<void> {
+  if (count === 0) return;
+  const ranges = transfers.map(({ first, last }) => [first, last] as const);
+  const hasStarted = offersOperations()
+    ? await startOperation({
+        kind: 'moveSlots',
+        master: target,
+        ranges,
+        ...(isAtomic && { isAtomic }),
+      })
+    : await startJob(0, argv);
+  if (!hasStarted) return;
   forgetChoice();
   selectSlot(null);
 }

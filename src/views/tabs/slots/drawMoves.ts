@@ -12,8 +12,7 @@ import { fillRun, mapBox, outlinePath, type MapBox } from './drawSlots.ts';
 
 export interface MoveMarks {
   readonly chosen: readonly SlotSpan[];
-  /** The slots that redis-cli plans to migrate, and the slots that it has not migrated yet. */
-  readonly planned: readonly SlotSpan[];
+  /** The slots that redis-cli has not migrated yet. */
   readonly toGo: readonly SlotSpan[];
   /** A label with the slot count, drawn inside the largest slot range. */
   readonly label: string;
@@ -39,8 +38,7 @@ export function drawMoves(surface: Surface, marks: MoveMarks, gapPx: number): vo
   c.save();
   c.translate(box.xPx, box.yPx);
   c.fillStyle = withAlpha(paper, 0.35);
-  for (const span of [...marks.chosen, ...marks.planned]) fillRun(c, span, box.cellPx);
-  for (const span of marks.planned.slice(0, SPANS_MAX)) outline(surface, box, span, selected, []);
+  for (const span of marks.chosen) fillRun(c, span, box.cellPx);
   for (const span of marks.toGo.slice(0, SPANS_MAX)) outline(surface, box, span, selected, [5, 3]);
   for (const span of marks.chosen) {
     outline(surface, box, span, selected, []);
@@ -89,7 +87,7 @@ function drawHandles({ context: c, palette }: Surface, { cellPx }: MapBox, span:
 
 /** Draws the slot count in the middle of the largest slot range, unless it does not fit. */
 function drawLabel({ context: c, palette }: Surface, { cellPx }: MapBox, marks: MoveMarks): void {
-  const spans = [...marks.chosen, ...marks.planned, ...marks.toGo];
+  const spans = [...marks.chosen, ...marks.toGo];
   const largest = spans.toSorted((a, b) => countSlots([b]) - countSlots([a]))[0];
   if (marks.label === '' || largest === undefined) return;
   const first = slotCell(largest.from).row;

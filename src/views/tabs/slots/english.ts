@@ -57,12 +57,11 @@ export const english = {
   move_other: 'Move {{count}} slots',
   cancel: 'Cancel',
   hasThem: 'That master already owns these slots',
-  isEven: 'The slots are already balanced, so redis-cli would not move any',
   isBusy: 'Another redis-cli command is running. Wait for it to finish, or kill it',
-  evenOut: 'Rebalance',
   evenOutAll_two: 'Rebalance both masters',
   evenOutAll: 'Rebalance all {{count}} masters',
   evenOutHint: 'Runs redis-cli --cluster rebalance to give every master the same number of slots',
+  estimate: 'Estimate the cost',
   trying: 'Running a what-if simulation…',
   unforeseen:
     'The cost cannot be estimated, because real applications are connected or the servers do not respond.',

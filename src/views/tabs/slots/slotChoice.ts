@@ -23,11 +23,6 @@ export interface SlotChoice {
   readonly ends: readonly [fixed: number, moving: number] | null;
   /** The target master, or null until it is chosen. */
   readonly target: NodeIndex | null;
-  /**
-   * Whether to rebalance, in which case redis-cli chooses the slots so that all masters get the
-   * same number.
-   */
-  readonly isEven: boolean;
   /** Whether to use the server's atomic slot migration instead of moving the keys one by one. */
   readonly isAtomic: boolean;
 }
@@ -37,7 +32,6 @@ const NOTHING: SlotChoice = {
   kept: [],
   ends: null,
   target: null,
-  isEven: false,
   isAtomic: false,
 };
 
@@ -102,11 +96,7 @@ export function chooseRest(transfers: readonly SlotTransfer[]): void {
   slotChoiceStore.setState({ ...NOTHING, spans, target: transfers[0]?.target ?? null });
 }
 
-export function chooseEven(): void {
-  slotChoiceStore.setState({ ...NOTHING, isEven: true });
-}
-
 function setSpan(kept: readonly SlotSpan[], ends: readonly [number, number]): void {
   const span = { from: Math.min(...ends), to: Math.max(...ends) };
-  slotChoiceStore.setState({ kept, ends, spans: joinSpans([...kept, span]), isEven: false });
+  slotChoiceStore.setState({ kept, ends, spans: joinSpans([...kept, span]) });
 }

@@ -17,11 +17,9 @@ export function useMarks(plan: Plan | null, moves: Moves): MoveMarks {
     operator !== null && isAtWork ? transfersAfter(operator.transfers, operator.done) : [];
   const running = atomic.filter(({ cancel }) => cancel !== null);
   const toGo = spansOf([...left, ...running.flatMap(({ transfers }) => transfers)]);
-  const planned = plan?.isEven === true ? spansOf(plan.transfers) : [];
   const waiting = toGo.length > 0 ? t('slots.toGo', { count: countSlots(toGo) }) : '';
   return {
     chosen,
-    planned,
     toGo,
     label:
       plan === null || plan.count === 0

@@ -1,18 +1,15 @@
 import { areLowest, countTransfers, planTransfers } from '../../../charts/slots/movePlan.ts';
-import type { DryRunResult } from '../../../protocol/messages.ts';
 import type { NodeSummary } from '../../../protocol/Summary.ts';
 import type { SlotTransfer } from '../../../protocol/SlotMigration.ts';
 import { isRunningMaster, useNodeFacts, type NodeFacts } from '../../../store/nodeFacts.ts';
-import { moveSlotsLine, rebalanceLine, reshardLine } from '../../../store/console/operatorLines.ts';
+import { moveSlotsLine, reshardLine } from '../../../store/console/operatorLines.ts';
 import { useRun } from '../../../store/run.ts';
 import { useAtomicStart } from '../../../store/useAtomicStart.ts';
 import { useSlotChoice, type SlotChoice } from './slotChoice.ts';
 import { useSlotTables, type SlotTable } from './slotTable.ts';
-import { useDryRun } from './useDryRun.ts';
 
-/** The planned slot migration and its predicted outcome. */
+/** The planned slot migration. */
 export interface Plan {
-  readonly isEven: boolean;
   readonly isAtomic: boolean;
   readonly target: number;
   /** The masters that can receive slots. */
@@ -23,7 +20,6 @@ export interface Plan {
   readonly argv: readonly string[];
   /** Whether a single `redis-cli --cluster` command performs the migration. */
   readonly isOneLine: boolean;
-  readonly dryRun: DryRunResult | 'unknown' | null;
 }
 
 /** Returns the migration plan for the selected slots, or null while nothing is selected. */
@@ -34,28 +30,21 @@ export function usePlan(): Plan | null {
   const cards = useRun((run) => run.summary?.nodes);
   const facts = useNodeFacts();
   const draft = cards === undefined || table === null ? null : draftOf(choice, table, cards, facts);
-  const dryRun = useDryRun(draft?.argv.join(' ') ?? '');
   if (draft === null) return null;
-  const { isEven } = choice;
-  const isAtomic = choice.isAtomic && !isEven;
-  const predicted = dryRun === null || dryRun === 'unknown' ? [] : dryRun.transfers;
-  const transfers = isEven ? predicted : draft.transfers;
-  return { ...draft, isEven, isAtomic, transfers, count: countTransfers(transfers), dryRun };
+  return { ...draft, isAtomic: choice.isAtomic, count: countTransfers(draft.transfers) };
 }
 
-type Draft = Omit<Plan, 'dryRun' | 'count' | 'isEven' | 'isAtomic'>;
+type Draft = Omit<Plan, 'count' | 'isAtomic'>;
 
 function draftOf(
-  { spans, target: wanted, isEven, isAtomic }: SlotChoice,
+  { spans, target: wanted, isAtomic }: SlotChoice,
   table: SlotTable,
   cards: readonly NodeSummary[],
   facts: readonly NodeFacts[],
 ): Draft | null {
   const masters = [...facts.keys()].filter((node) => isRunningMaster(facts[node]));
   const first = cards[masters[0] ?? -1];
-  if (first === undefined || (spans.length === 0 && !isEven)) return null;
-  if (isEven)
-    return { target: -1, masters, transfers: [], argv: rebalanceLine(first), isOneLine: true };
+  if (first === undefined || spans.length === 0) return null;
   const target =
     wanted !== null && masters.includes(wanted)
       ? wanted

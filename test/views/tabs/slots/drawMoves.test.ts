@@ -4,7 +4,6 @@ import { DrawingLog } from '../../../support/DrawingLog.ts';
 
 const NOTHING: MoveMarks = {
   chosen: [],
-  planned: [],
   toGo: [],
   label: '',
   open: [],

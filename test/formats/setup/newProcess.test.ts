@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { engineApi } from '../../src/engine/engineApi.ts';
-import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
-import { DEFAULT_SETUP } from '../../src/formats/setup/defaultSetup.ts';
-import { SENTINEL_SETUP as OFFERED } from '../../src/formats/setup/sentinelSetup.ts';
-import { WATCHED } from '../support/sentinelSetup.ts';
-import { newSentinel, newServer } from '../../src/formats/setup/newProcess.ts';
-import type { RunSetup } from '../../src/protocol/RunSetup.ts';
+import { engineApi } from '../../../src/engine/engineApi.ts';
+import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
+import { DEFAULT_SETUP } from '../../../src/formats/setup/defaultSetup.ts';
+import { SENTINEL_SETUP as OFFERED } from '../../../src/formats/setup/sentinelSetup.ts';
+import { WATCHED } from '../../support/sentinelSetup.ts';
+import { newSentinel, newServer } from '../../../src/formats/setup/newProcess.ts';
+import type { RunSetup } from '../../../src/protocol/RunSetup.ts';
 
 /** Adds two servers as the page would, and returns the summaries of all nodes. */
 function withTwoMore(setup: RunSetup, isCluster: boolean) {
