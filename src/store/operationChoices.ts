@@ -1,6 +1,6 @@
 /** Decides which operations the menus offer for a node. The engine decides again when one starts. */
 import { holdsData, isRemoved, isSentinel } from '../protocol/deployment.ts';
-import { ProcessState } from '../protocol/Frame.ts';
+import { ENDED, ProcessState } from '../protocol/Frame.ts';
 import type { Operation } from '../protocol/Operation.ts';
 import type { RunSummary } from '../protocol/Summary.ts';
 import type { NodeIndex } from '../protocol/WorldInput.ts';
@@ -61,8 +61,10 @@ export function listSources(now: Deployment, node: NodeIndex): readonly NodeInde
   const isOther = (source: NodeIndex): boolean => source !== node && source !== own.master;
   if (summary.slots !== undefined)
     return own.isMaster && own.slots > 0 ? [] : listMasters(now).filter(isOther);
-  // The Sentinels would undo the change.
-  if (namedMasterOf(now, node) >= 0 || (own.isMaster && !hasOtherMaster(now, node))) return [];
+  // The Sentinels would undo a change to any other source.
+  const named = namedMasterOf(now, node);
+  if (named >= 0) return isOther(named) && isRunningMaster(facts[named]) ? [named] : [];
+  if (own.isMaster && !hasOtherMaster(now, node)) return [];
   return listServers(now).filter(
     (source) =>
       isOther(source) &&
@@ -71,7 +73,7 @@ export function listSources(now: Deployment, node: NodeIndex): readonly NodeInde
   );
 }
 
-/** A master of a cluster is removed with its shard. Returns null if the node is already leaving. */
+/** A master of a cluster is removed with its shard. Returns null if removal does not apply. */
 export function findRemoval(now: Deployment, node: NodeIndex): Removal | null {
   const { summary, facts } = now;
   const member = summary.nodes[node];
@@ -80,6 +82,8 @@ export function findRemoval(now: Deployment, node: NodeIndex): Removal | null {
     return { nodes: [node], whyNot: null };
   if (summary.slots === undefined) {
     const canGo = namedMasterOf(now, node) >= 0 ? isReplaced(now, node) : hasOtherMaster(now, node);
+    // A replaced master that still has a process must become a replica first.
+    if (canGo && !ENDED.includes(facts[node]?.state)) return null;
     return { nodes: [node], whyNot: canGo ? null : 'isMaster' };
   }
   const servers = listServers(now);

@@ -61,15 +61,6 @@ test('clicking a network link offers its actions', async ({ page }) => {
   await expect(offer).toBeHidden();
 });
 
-test('a server is added, joined to the cluster and selected', async ({ page }) => {
-  await openRunning(page);
-  await page.getByRole('button', { name: 'Add a server' }).click();
-
-  await expect(rowOf(page, 'D')).toContainText('master');
-  await expect(nodeOf(page, 'D')).toHaveAttribute('aria-pressed', 'true');
-  await expect(replies(page)).toContainText('CLUSTER MEET 10.0.0.7 7006');
-});
-
 test('a site that demands trusted types starts the simulation all the same', async ({ page }) => {
   await page.route(/\/slotscope\/$/, async (route) => {
     const response = await route.fetch();

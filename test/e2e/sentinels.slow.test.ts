@@ -107,11 +107,10 @@ test.describe('a student on a phone, in Chinese', () => {
   });
 });
 
-test('one more Sentinel joins, is selected, and the others find it', async ({ page }) => {
+test('one more Sentinel joins, and the others find it', async ({ page }) => {
   await openPage(page, healthyLink());
   await page.getByRole('button', { name: 'Add a Sentinel' }).click();
-  await expect(sentinelRow(page, 'S4')).toHaveAttribute('aria-pressed', 'true');
-  await page.keyboard.press('Space');
+  await expect(sentinelRow(page, 'S4')).toBeVisible();
   await waitForClock(page, KILLED_S + 4);
 
   await typeLine(page, 'connect 10.0.0.7 7006');

@@ -3,7 +3,7 @@
  * and repairing it.
  */
 import { expect } from '@playwright/test';
-import { openRunning, pause, playButton } from './controls.ts';
+import { command, openRunning, pause, playButton } from './controls.ts';
 import { test } from './fixtures.ts';
 import { like, t } from './strings.ts';
 
@@ -25,6 +25,7 @@ test('slots selected by dragging move to another master after a preview of the c
   await page.mouse.up();
   await page.getByRole('combobox', { name: /^Move \d+ slots to/ }).selectOption('C');
   const plan = page.getByRole('region', { name: 'Migration plan' });
+  await plan.getByRole('button', { name: t('slots.estimate') }).click();
   await expect(plan.getByText(/\d+ × MOVED and \d+ × ASK/)).toBeVisible();
   await expect(plan.getByText(/^redis-cli --cluster reshard 10\.0\.0\.1:7000/)).toBeVisible();
   const after = await page.getByRole('row', { name: /^C / }).locator('strong').textContent();
@@ -42,6 +43,7 @@ test('a job killed halfway leaves a slot open, which fix closes as previewed', a
   await map.press('Shift+PageDown');
   await expect(page.getByText('0-1024', { exact: true })).toBeVisible();
   await pause(page);
+  await command(page, 'Speed: 0.1×');
   await map.press('Enter');
   const kill = page.getByRole('button', { name: 'Kill redis-cli' });
   const open = page.getByRole('region', { name: /^Slot \d+$/ });
@@ -72,6 +74,7 @@ test('a newer server migrates the selected slots atomically', async ({ page }) =
   await page.getByRole('combobox', { name: /^Move \d+ slots to/ }).selectOption('C');
   await page.getByRole('checkbox', { name: t('slots.atomic') }).check();
   const plan = page.getByRole('region', { name: 'Migration plan' });
+  await plan.getByRole('button', { name: t('slots.estimate') }).click();
   await expect(plan.getByText(/^A> CLUSTER MIGRATESLOTS SLOTSRANGE 0 1024 NODE/)).toBeVisible();
   await expect(plan.getByText(/\d+ × MOVED and 0 × ASK/)).toBeVisible();
   await expect(plan.getByText(/^[1-9][\d,]* keys, /)).toBeVisible();

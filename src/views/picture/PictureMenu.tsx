@@ -22,12 +22,8 @@ import { useOffersOperations } from '../../store/offersOperations.ts';
 import { faultContext, planFault, runFault } from '../../store/runFault.ts';
 import { isClusterRun, useRun } from '../../store/run.ts';
 import { useSelection } from '../../store/selection.ts';
-import { lazyComponent } from '../../ui/lazy.tsx';
 import { PointHead, PointItem, PointMenu, PointRule, PointSub } from '../../ui/PointMenu.tsx';
-
-const OperationItems = lazyComponent(() =>
-  import('./build/OperationItems.tsx').then((part) => part.OperationItems),
-);
+import { OperationItems } from './build/OperationItems.tsx';
 
 /** The fault or link that was under the pointer when the context menu opened. */
 export interface MenuTarget {

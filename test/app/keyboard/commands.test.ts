@@ -32,17 +32,25 @@ test('fault commands in the palette name their target, so all names are unique',
   expect(new Set(names()).size).toBe(names().length);
 });
 
-test('the Sentinel view and adding a Sentinel are offered only in runs with Sentinels', () => {
+test('the Sentinel view is offered only in runs with Sentinels', () => {
   const { nodes, ...run } = fakeRun(1, 1);
   const summary = { ...emptySummary, ...run, nodes };
   runStore.setState({ summary });
   expect(names()).not.toContain('Show Sentinels');
-  expect(names()).not.toContain('Add a Sentinel');
 
   const sentinel = { ...nodes[0], kind: 'sentinel', name: 'S1' };
   runStore.setState({ summary: { ...summary, nodes: [...nodes, sentinel] } as never });
   expect(names()).toContain('Show Sentinels');
-  expect(names()).toContain('Add a Sentinel');
+});
+
+test('a cluster can gain a shard, and any other deployment a Sentinel', () => {
+  const summary = { ...emptySummary, ...fakeRun(1, 1) };
+  const additions = () => names().filter((name) => /^Add a (shard|Sentinel)$/.test(name));
+  runStore.setState({ summary });
+  expect(additions()).toEqual(['Add a Sentinel']);
+
+  runStore.setState({ summary: { ...summary, slots: { ranges: [], sides: [] } } });
+  expect(additions()).toEqual(['Add a shard']);
 });
 
 test('views of replicas and clients are offered only if the run has them', () => {

@@ -11,6 +11,7 @@ import {
 import { layoutCards, type Room } from '../../../src/charts/cards/layoutCards.ts';
 import { Router } from '../../../src/charts/cards/Router.ts';
 import { CLIENT_END } from '../../../src/protocol/Frame.ts';
+import { arrangeWithPlaceholders } from '../../../src/views/picture/cards/arrangeCards.ts';
 
 const PRESENTING: Room = { widthPx: 1_280, heightPx: 480, basePx: 18, leastPx: 18 };
 const DESKTOP: Room = { widthPx: 1_440, heightPx: 525, basePx: 14, leastPx: 12 };
@@ -62,10 +63,41 @@ const ROOMS = fc.oneof(
   }),
 );
 
-test('no two parts overlap, all are inside, and no route crosses one', () => {
+function layoutWithPlaceholders(plain: CardsShape, room: Room) {
+  return arrangeWithPlaceholders({ plain, places: null, staging: null }, room)?.layout ?? null;
+}
+
+test('the placeholders are always there, and cost no card a line or its font size', () => {
   fc.assert(
     fc.property(SHAPES, ROOMS, (shape, room) => {
-      const layout = layoutCards(shape, room);
+      const bare = layoutCards(shape, room);
+      fc.pre(bare !== null);
+      const { cards = [], placeholders = [], fontPx } = layoutWithPlaceholders(shape, room) ?? {};
+
+      expect(placeholders).not.toEqual([]);
+      expect(fontPx).toBe(bare?.fontPx);
+      expect(bare?.cards.filter(({ lines }, at) => lines > (cards[at]?.lines ?? -1))).toEqual([]);
+    }),
+    { seed: 81 },
+  );
+});
+
+test('as the room shrinks, the placeholders move to the side, and then into a menu', () => {
+  const shape = shapeOf(Array.from({ length: 3 }, () => [0, 0]));
+  const kindsIn = (widthPx: number, heightPx: number) =>
+    layoutWithPlaceholders(shape, { ...DESKTOP, widthPx, heightPx })?.placeholders?.map(
+      ({ kind }) => kind,
+    );
+
+  expect(kindsIn(1_366, 440)).toEqual(['replica', 'replica', 'replica', 'side']);
+  expect(kindsIn(1_366, 360)).toEqual(['side']);
+  expect(kindsIn(800, 360)).toEqual(['menu']);
+});
+
+test('no two parts overlap, all are inside, and no route crosses one', () => {
+  fc.assert(
+    fc.property(SHAPES, ROOMS, fc.boolean(), (shape, room, canAdd) => {
+      const layout = (canAdd ? layoutWithPlaceholders : layoutCards)(shape, room);
       fc.pre(layout !== null);
       if (layout === null) return;
       const stacked = shape.bands.flatMap(({ stacks }) => stacks.flat());
@@ -94,7 +126,7 @@ test('no two parts overlap, all are inside, and no route crosses one', () => {
         [],
       );
     }),
-    { numRuns: 120, seed: 65 },
+    { numRuns: 240, seed: 65 },
   );
 });
 

@@ -13,6 +13,8 @@ export interface Screen {
 export interface Deployment {
   /** The names of the nodes, by their index. */
   readonly nodes: readonly string[];
+  /** The indices of the removed nodes, which must have no card. */
+  readonly removed?: readonly number[];
   readonly shards: number;
 }
 
@@ -85,7 +87,10 @@ export function legibilityFaultsIn(page: MeasuredPage, { kind }: Screen): readon
   return [...textFaultsIn(page), ...smallTextIn(page, TYPE_MIN_PX[kind])];
 }
 
-function formFaultsIn({ form, cards }: MeasuredPage, { nodes, shards }: Deployment): string[] {
+function formFaultsIn(
+  { form, cards }: MeasuredPage,
+  { nodes, shards, removed = [] }: Deployment,
+): string[] {
   if (form === 'ring' || form === 'large') {
     const isSmall = nodes.length <= ALWAYS_CARDS.nodes && shards <= ALWAYS_CARDS.shards;
     return isSmall ? [`${nodes.length} nodes in ${shards} shards have the form “${form}”`] : [];
@@ -93,7 +98,7 @@ function formFaultsIn({ form, cards }: MeasuredPage, { nodes, shards }: Deployme
   if (form !== 'cards') return ['the page has no picture'];
   return nodes.flatMap((name, index) => {
     const count = cards.filter((card) => card.name === String(index)).length;
-    return count === 1 ? [] : [`${name} has ${count} cards`];
+    return count === (removed.includes(index) ? 0 : 1) ? [] : [`${name} has ${count} cards`];
   });
 }
 

@@ -2,6 +2,7 @@
 import { SECOND_US } from '../../../src/base/timeUnits.ts';
 import { engineApi } from '../../../src/engine/engineApi.ts';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
+import { isRemoved } from '../../../src/protocol/deployment.ts';
 import type { RunSetup } from '../../../src/protocol/RunSetup.ts';
 import type { TimedInput } from '../../../src/protocol/WorldInput.ts';
 import type { Scenario } from '../../../src/scenarios/Scenario.ts';
@@ -9,6 +10,7 @@ import { SCENARIO_GROUPS } from '../../../src/scenarios/scenarioGroups.ts';
 import { HostBench } from '../../support/hostBench.ts';
 import { runOf } from '../../support/pairs/pairBench.ts';
 import type { Deployment } from './layoutFaults.ts';
+import { randomOperations } from './randomOperations.ts';
 import { randomScript, type Script } from './randomScript.ts';
 
 export interface State {
@@ -62,7 +64,7 @@ export function scriptedStates(): readonly State[] {
   const seeds = Array.from({ length: RANDOM_STATES }, (_, at) => at + 1);
   return [
     ...Object.entries(WRITTEN).map(([name, script]) => stateOfScript(name, script)),
-    ...seeds.map((seed) => stateOfScript(String(seed), randomScript(seed), seed)),
+    ...seeds.map(randomState),
   ];
 }
 
@@ -82,6 +84,7 @@ export function simulate({ setup, inputs, atUs }: State): Deployment & { readonl
   return {
     link: bench.get('run.link', null),
     nodes: nodes.map(({ name }) => name),
+    removed: nodes.filter(isRemoved).map(({ index }) => index),
     shards: shards.length,
   };
 }
@@ -103,4 +106,16 @@ function stateOfScript(name: string, { settings, faults, atS }: Script, seed?: n
   const { setup, inputs } = runOf(faults, settings, seed);
   const atUs = Math.round(atS * SECOND_US);
   return { name, description, setup: { ...setup, scenario: 'custom' }, inputs, atUs };
+}
+
+/** Two of five random states also have operations. */
+function randomState(seed: number): State {
+  const state = stateOfScript(String(seed), randomScript(seed), seed);
+  if (seed % 5 >= 2) return state;
+  const operations = randomOperations(seed, state.setup, state.atUs);
+  return {
+    ...state,
+    description: `${state.description} | ${JSON.stringify(operations)}`,
+    inputs: [...state.inputs, ...operations].toSorted((a, b) => a.atUs - b.atUs),
+  };
 }

@@ -1,6 +1,6 @@
 /** Decides which shard shows its last writes: the one that last needed attention. */
-import { isSentinel } from '../../../protocol/deployment.ts';
-import type { RunSummary } from '../../../protocol/Summary.ts';
+import { isRemoved, isSentinel } from '../../../protocol/deployment.ts';
+import type { NodeSummary, RunSummary } from '../../../protocol/Summary.ts';
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
 import { subscribeToSections } from '../../../store/link/subscriptions.ts';
 import { runStore } from '../../../store/run.ts';
@@ -36,23 +36,35 @@ export function newlyTroubled(before: RunSummary | null, now: RunSummary): NodeI
 /** Keeps the simulation reporting the writes of the right shard. @returns a function that stops */
 export function followShard(): () => void {
   let unsubscribe: (() => void) | undefined;
+  let followed = 0;
   const show = (node: NodeIndex | null | undefined): void => {
     const card = runStore.getState().summary?.nodes[node ?? -1];
-    if (card === undefined || isSentinel(card)) return;
+    if (card === undefined || !isServer(card)) return;
+    followed = card.index;
     const previous = unsubscribe;
     unsubscribe = subscribeToSections({ writesOf: card.index });
     previous?.();
   };
+  const leaveRemoved = ({ nodes }: RunSummary): void => {
+    if (isRemoved(nodes[followed])) show(nodes.find(isServer)?.index);
+  };
   const { summary } = runStore.getState();
   show((summary && newlyTroubled(null, summary)) ?? selectionStore.getState().node);
+  if (summary !== null) leaveRemoved(summary);
   const stops = [
     selectionStore.subscribe(({ node }, before) => node === before.node || show(node)),
     runStore.subscribe(({ summary: now }, { summary: before }) => {
-      if (now !== before && now !== null) show(newlyTroubled(before, now));
+      if (now === before || now === null) return;
+      show(newlyTroubled(before, now));
+      leaveRemoved(now);
     }),
   ];
   return () => {
     for (const stop of stops) stop();
     unsubscribe?.();
   };
+}
+
+function isServer(node: NodeSummary): boolean {
+  return !isSentinel(node) && !isRemoved(node);
 }

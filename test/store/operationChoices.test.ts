@@ -1,0 +1,65 @@
+import { expect, test } from 'vitest';
+import {
+  findPromotion,
+  findRemoval,
+  listMasters,
+  listSources,
+  usualReplicaCount,
+  type Deployment,
+} from '../../src/store/operationChoices.ts';
+import { Moment } from '../../src/views/picture/cards/Moment.ts';
+import { momentOf, scriptedRun } from '../support/cardsOf.ts';
+
+function deploymentOf(settings: string, faults: readonly string[] = [], atS = 12): Deployment {
+  return new Moment(momentOf(scriptedRun(`${settings}; no clients`, faults, atS)));
+}
+
+test('in a healthy cluster, a replica is promoted safely, and a master leaves with its shard', () => {
+  const now = deploymentOf('masters 3');
+
+  expect(findPromotion(now, 0)).toBeNull();
+  expect(findPromotion(now, 3)).toEqual({
+    operation: { kind: 'promote', node: 3 },
+    canLoseWrites: false,
+  });
+  expect(listSources(now, 0)).toEqual([]);
+  expect(listSources(now, 3)).toEqual([1, 2]);
+  expect(findRemoval(now, 0)).toEqual({ nodes: [0, 3], whyNot: null });
+  expect(findRemoval(deploymentOf('masters 1'), 0)?.whyNot).toBe('lastMaster');
+});
+
+test('a master that is down cannot be removed until a forced promotion replaces it', () => {
+  const now = deploymentOf('masters 3', ['11 kill A']);
+
+  expect(listMasters(now)).toEqual([1, 2]);
+  expect(findRemoval(now, 0)?.whyNot).toBe('ownsSlots');
+  expect(findPromotion(now, 3)).toMatchObject({ operation: { how: 'force' }, canLoseWrites: true });
+});
+
+test('a replaced master still belongs to its shard', () => {
+  const now = deploymentOf('masters 3', ['4 kill A', '12 kill B'], 22);
+
+  expect(usualReplicaCount(now)).toBe(1);
+  expect(findRemoval(now, 3)).toEqual({ nodes: [3, 0], whyNot: null });
+  expect(findRemoval(now, 0)).toEqual({ nodes: [0], whyNot: null });
+});
+
+test('under Sentinel, a promotion can lose writes, and replicas keep their master', () => {
+  const now = deploymentOf('mode sentinel');
+
+  expect(findPromotion(now, 1)).toEqual({
+    operation: { kind: 'promote', node: 1 },
+    canLoseWrites: true,
+  });
+  expect(listSources(now, 1)).toEqual([]);
+  expect(findRemoval(now, 0)?.whyNot).toBe('isMaster');
+});
+
+test('plain replicas can form a chain, but no cycle', () => {
+  const now = deploymentOf('mode replication; masters 1; replicas 3', [
+    '4 A/2> REPLICAOF 10.0.0.2 7001',
+  ]);
+
+  expect(listSources(now, 1)).toEqual([3]);
+  expect(listSources(now, 2)).toEqual([0, 3]);
+});

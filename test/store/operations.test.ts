@@ -1,0 +1,54 @@
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { DEFAULT_SETUP } from '../../src/formats/setup/defaultSetup.ts';
+import { openRun, requestOrNotify } from '../../src/store/actions.ts';
+import { lessonStore } from '../../src/store/lesson/lesson.ts';
+import { factsOfNow } from '../../src/store/nodeFacts.ts';
+import { offersAdding, offersOperations } from '../../src/store/offersOperations.ts';
+import { addReplica, addShard, startOperation } from '../../src/store/operations.ts';
+import { runStore } from '../../src/store/run.ts';
+import { QuickHost } from '../support/quickHost.ts';
+
+const WAIT = { timeout: 20_000 };
+const isPlaying = (): boolean => runStore.getState().transport.playing;
+
+let host: QuickHost;
+beforeEach(async () => {
+  host = await QuickHost.connect();
+  await openRun(DEFAULT_SETUP);
+  await requestOrNotify('transport.pause', null);
+  await expect.poll(() => !isPlaying() && factsOfNow().length === 6, WAIT).toBe(true);
+});
+afterEach(() => {
+  host.terminate();
+  lessonStore.setState({ state: null });
+  runStore.setState({ isLive: false });
+});
+
+test('additions in quick succession each get their own nodes, and the run plays', async () => {
+  expect(await Promise.all([addShard(), addShard(), addReplica(0)])).toEqual([true, true, true]);
+
+  const names = runStore.getState().summary?.nodes.map(({ name }) => name);
+  expect(names?.slice(6)).toEqual(['D', 'D/1', 'E', 'E/1', 'A/2']);
+  await expect.poll(isPlaying, WAIT).toBe(true);
+});
+
+test('a challenge rejects operations, and a live world gets no new nodes', async () => {
+  const lesson = { steps: [], challenge: { level: 'break', allows: ['node.kill'] } };
+  lessonStore.setState({ state: { lesson, at: 0 } as never });
+  expect(offersOperations()).toBe(false);
+  expect(await addShard()).toBe(false);
+  expect(await startOperation({ kind: 'promote', node: 3 })).toBe(false);
+
+  lessonStore.setState({ state: null });
+  runStore.setState({ isLive: true });
+  expect(offersAdding()).toBe(false);
+  expect(await addShard()).toBe(false);
+});
+
+test('a lesson has the controls from the step that names them', () => {
+  const lesson = { steps: [{}, { shows: ['add'] }, {}, { shows: ['slots'] }] };
+  const isOffered = (at: number): boolean =>
+    offersAdding({ ...lessonStore.getState(), state: { lesson, at } as never });
+
+  expect([0, 1, 2, 3].map(isOffered)).toEqual([false, true, true, false]);
+});
