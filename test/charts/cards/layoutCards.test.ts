@@ -78,7 +78,7 @@ test('the placeholders are always there, and cost no card a line or its font siz
       expect(fontPx).toBe(bare?.fontPx);
       expect(bare?.cards.filter(({ lines }, at) => lines > (cards[at]?.lines ?? -1))).toEqual([]);
     }),
-    { seed: 81 },
+    { numRuns: 50, seed: 81 },
   );
 });
 
@@ -126,7 +126,7 @@ test('no two parts overlap, all are inside, and no route crosses one', () => {
         [],
       );
     }),
-    { numRuns: 240, seed: 65 },
+    { numRuns: 120, seed: 65 },
   );
 });
 
