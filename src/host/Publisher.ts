@@ -292,7 +292,7 @@ export class Publisher {
  * derived from them are equal too.
  */
 function areSame(cards: readonly NodeSummary[], previous: readonly NodeSummary[]): boolean {
-  const fields = Object.keys(cards[0] ?? {}) as (keyof NodeSummary)[];
+  const fields = [...Object.keys(cards[0] ?? {}), 'membership'] as (keyof NodeSummary)[];
   const isSame = (card: NodeSummary, at: number): boolean =>
     fields.every((field) => card[field] === previous[at]?.[field]);
   return cards.length === previous.length && cards.every(isSame);

@@ -32,10 +32,13 @@ export function giveTogether(
   if (!Array.isArray(payload) || payload.length === 0 || payload.length > INPUTS_MAX)
     return fail(BAD_LIST);
   const inputs: WorldInput[] = [];
+  // An operation may name the nodes that the earlier inputs add.
+  let known = nodeCount;
   for (const each of payload) {
-    const checked: Result<WorldInput, RequestError> = checkInput(each, nodeCount);
+    const checked: Result<WorldInput, RequestError> = checkInput(each, known);
     if (!checked.ok) return checked;
     inputs.push(checked.value);
+    if (checked.value.type === 'process.add') known++;
   }
   const answers = inputs.map(give);
   if (!answers.some((answer) => answer instanceof Promise))

@@ -5,6 +5,7 @@
  *
  * It uses the largest node radius at which no two nodes touch, including their rings and labels.
  */
+import { findPlace } from './findPlace.ts';
 export interface RingShard {
   readonly shard: number;
   /** Node indices, the initial master first. */
@@ -23,9 +24,9 @@ export interface NodePosition {
 export interface RingLayout {
   readonly width: number;
   readonly height: number;
-  /** The positions of the drawn nodes. Indexed by node unless `byNode` is present. */
+  /** The positions of the drawn nodes, sorted by node index. */
   readonly places: readonly NodePosition[];
-  /** If only part of a large cluster is drawn, the positions of all nodes, indexed by node. */
+  /** If only part of a large cluster is drawn, the positions of all nodes, in the same order. */
   readonly byNode?: readonly NodePosition[];
   /** The position of the clients. */
   readonly clients: { readonly x: number; readonly y: number };
@@ -64,7 +65,7 @@ const CLIENTS_MARGIN = 46;
 const ELLIPSE_BONUS = 1.3;
 
 export function positionOf({ places, byNode }: RingLayout, node: number): NodePosition | undefined {
-  return (byNode ?? places)[node];
+  return findPlace(byNode ?? places, node);
 }
 
 function radiusMax(width: number, height: number): number {
