@@ -21,6 +21,7 @@
  * - `--availability` compares the availability observer with new clients that try every shard.
  * - `--supervised` adds a supervisor, its faults and rollouts to `--writes` or `--availability`.
  * - `--versions` makes nodes change their server in either of those checks.
+ * - `--operations` adds, promotes and removes nodes and moves slots. Odd seeds also have faults.
  * - `--remedies` checks that the recommended remedy for a random incident loses no more writes than
  *   doing nothing or undoing the incident.
  *
@@ -69,6 +70,8 @@ import type { Extras } from './simulation/withVersions.ts';
 import { checkWrites, type WritesResult } from './writes/checkWrites.ts';
 import { WritesTally } from './writes/WritesTally.ts';
 import { checkRemedy, type RemedyCheck } from './remedies/checkRemedy.ts';
+import { checkOperations, type OperationsResult } from './operations/checkOperations.ts';
+import { OperationsTally } from './operations/OperationsTally.ts';
 import { RemediesTally } from './remedies/RemediesTally.ts';
 import { AvailabilityTally } from './availability/AvailabilityTally.ts';
 import { checkAvailability, type AvailabilityResult } from './availability/checkAvailability.ts';
@@ -98,6 +101,7 @@ const SPECS: Readonly<Record<string, OptionSpec>> = {
   generator: { kind: 'number', min: 1, max: 2 },
   sentences: { kind: 'text' },
   writes: { kind: 'flag' },
+  operations: { kind: 'flag' },
   remedies: { kind: 'flag' },
   availability: { kind: 'flag' },
   supervised: { kind: 'flag' },
@@ -117,7 +121,15 @@ const SORTS = {
   settled: (seed: number): Swarm => drawSettled(seed),
   hundreds: (seed: number): Swarm => drawSettled(seed, 'hundreds'),
 };
-const CHECKS = ['disks', 'words', 'screen', 'writes', 'remedies', 'availability'] as const;
+const CHECKS = [
+  'disks',
+  'words',
+  'screen',
+  'writes',
+  'remedies',
+  'availability',
+  'operations',
+] as const;
 type Sort = keyof typeof SORTS | (typeof CHECKS)[number];
 const NAMES: readonly Sort[] = [...(Object.keys(SORTS) as (keyof typeof SORTS)[]), ...CHECKS];
 
@@ -189,6 +201,7 @@ type Result =
   | ScreenResult
   | WritesResult
   | RemedyCheck
+  | OperationsResult
   | AvailabilityResult;
 
 function tallyOf(kind: Kind): Tally<Result> {
@@ -202,6 +215,7 @@ function tallyOf(kind: Kind): Tally<Result> {
   if (sort === 'availability') return new AvailabilityTally(flags);
   if (sort === 'words') return new WordsTally(flags);
   if (sort === 'screen') return new ScreenTally(flags, sentencesFile);
+  if (sort === 'operations') return new OperationsTally(flags);
   if (sort === 'remedies') return new RemediesTally(flags);
   return sort === 'writes' ? new WritesTally(flags) : new SwarmTally(flags);
 }
@@ -229,7 +243,13 @@ function printOneRun(seed: number, kind: Kind): void {
 
 /** The setup and inputs of a seed, or null if its kind of run chooses its inputs as it goes. */
 function swarmOf({ sort, server, ...extras }: Kind, seed: number): Swarm | null {
-  if (sort === 'disks' || sort === 'screen' || sort === 'writes' || sort === 'remedies')
+  if (
+    sort === 'disks' ||
+    sort === 'screen' ||
+    sort === 'writes' ||
+    sort === 'remedies' ||
+    sort === 'operations'
+  )
     return null;
   if (sort === 'words') return drawHeadlineRun(seed, server);
   return sort === 'availability'
@@ -254,6 +274,7 @@ function runOne(
   if (sort === 'availability') return checkAvailability(seed, server, extras);
   if (sort === 'words') return checkWords(seed, { server });
   if (sort === 'screen') return checkScreen(seed, { server, generator, log });
+  if (sort === 'operations') return checkOperations(seed, server, log);
   if (sort === 'remedies') return checkRemedy(seed, server, log);
   if (sort === 'writes') return checkWrites(seed, log, server, extras);
   return sort === 'disks'

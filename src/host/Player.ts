@@ -31,6 +31,8 @@ export class Player {
   private legSpeed = 1;
   private stopsAfterLegs = false;
   private ownSpeed = 1;
+  /** The speed that replaces real time during a long operation. */
+  private hurriedSpeed = 1;
   readonly pace: Pace;
   private readonly run: Run;
 
@@ -41,7 +43,8 @@ export class Player {
 
   /** Target speed in simulated seconds per wall-clock second, or 0 for maximum speed. */
   get speed(): number {
-    return this.segments.length > 0 ? this.legSpeed : this.ownSpeed;
+    if (this.segments.length > 0) return this.legSpeed;
+    return this.ownSpeed === 1 ? this.hurriedSpeed : this.ownSpeed;
   }
 
   get legsLeft(): number {
@@ -82,7 +85,13 @@ export class Player {
     this.segments = [];
   }
 
+  hurry(speed: number, nowMs: number): void {
+    this.hurriedSpeed = speed;
+    this.restart(nowMs);
+  }
+
   setSpeed(speed: number, nowMs: number): void {
+    this.hurriedSpeed = 1;
     this.ownSpeed = speed;
     this.endLegs();
     this.restart(nowMs);

@@ -120,9 +120,15 @@ export const ProcessState = {
   loading: 4,
   /** The run has just begun and the process has not started yet. */
   starting: 5,
+  /** An operation has stopped the node for good, which is not a fault. */
+  removed: 6,
 } as const;
 /** States of a process that has exited, leaving only its files. */
-export const ENDED: readonly (number | undefined)[] = [ProcessState.killed, ProcessState.powerCut];
+export const ENDED: readonly (number | undefined)[] = [
+  ProcessState.killed,
+  ProcessState.powerCut,
+  ProcessState.removed,
+];
 export const NodeRole = { master: 0, replica: 1, sentinel: 2 } as const;
 export const ReplLink = { none: 0, connecting: 1, handshake: 2, sync: 3, connected: 4 } as const;
 export const ElectionPhase = { none: 0, delay: 1, votes: 2 } as const;

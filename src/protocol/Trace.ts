@@ -19,6 +19,8 @@ export type TraceKind =
   /** The node started with the node ID `id`. */
   | 'node.started'
   | 'node.exited'
+  | 'node.removed'
+  | 'operation.ended'
   /**
    * The node restarted with uploaded data files from a real Redis server. `files` is the number of
    * files and `bytes` is their total size.

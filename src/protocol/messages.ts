@@ -197,6 +197,8 @@ export interface Requests extends CaptureRequests {
   'transport.play': [null, null];
   'transport.pause': [null, null];
   'transport.speed': [{ readonly speed: number }, null];
+  /** Plays at this speed instead of real time, until the user chooses a speed. 1 ends that. */
+  'transport.hurry': [{ readonly speed: number }, null];
   'transport.step': [{ readonly by: 'event' | 'message' | 'tick'; readonly back: boolean }, null];
   'transport.runUntil': [RunUntil, null];
   /** Plays the segments in order, each at its own speed. Then pauses if `stops`, or plays on. */

@@ -10,6 +10,8 @@ import { WRITE_LOSS_REASONS } from './Writes.ts';
 const OWN: Readonly<Record<Exclude<TraceKind, FaultTrace>, string>> = {
   'node.started': 'id',
   'node.exited': '',
+  'node.removed': '',
+  'operation.ended': 'id kind state',
   'node.filesGiven': 'files bytes',
   'node.busy': 'command lastsUs',
   'node.free': 'command lastsUs',

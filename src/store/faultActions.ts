@@ -192,6 +192,7 @@ const STATES: Readonly<Record<number, NodeState>> = {
   [ProcessState.paused]: 'paused',
   [ProcessState.killed]: 'dead',
   [ProcessState.starting]: 'dead',
+  [ProcessState.removed]: 'dead',
   [ProcessState.powerCut]: 'off',
 };
 

@@ -2,6 +2,7 @@
  * The parts of a run's state that determine the UI's status headline and the actions that it
  * suggests.
  */
+import { ProcessState } from '../../protocol/Frame.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { HeadlineNode } from './headlineNodes.ts';
@@ -19,6 +20,7 @@ export interface HeadlineFacts {
     | 'handovers'
     | 'clients'
     | 'operators'
+    | 'operations'
     | 'openSlots'
     | 'mergers'
     | 'recent'
@@ -53,7 +55,10 @@ export interface HeadlineFacts {
 
 /** Whether the deployment is a Cluster or has Sentinels. */
 export function hasAutomaticFailover({ isCluster, nodes }: HeadlineFacts): boolean {
-  return isCluster || nodes.some(({ isSentinel }) => isSentinel === true);
+  return (
+    isCluster ||
+    nodes.some(({ isSentinel, state }) => isSentinel === true && state !== ProcessState.removed)
+  );
 }
 
 /** Whether a node reports cluster_state:ok, or is not part of a Cluster. */

@@ -19,6 +19,7 @@ import type { WriteLossReason } from '../../protocol/Writes.ts';
 import type { FormStep } from './formCommands.ts';
 import type { LongFullSync } from './longFullSync.ts';
 import type { MoveStatement } from './moveHeadline.ts';
+import type { OperationStatement } from './operationReport.ts';
 import type { RestartNote } from './restartNotes.ts';
 import type { RolloutOutages, RolloutReport } from './rolloutReport.ts';
 import type { VersionWarning } from './versionWarnings.ts';
@@ -31,6 +32,7 @@ export type Statement =
   | OutcomeStatement
   | WritesStatement
   | ActivityStatement
+  | OperationStatement
   | WarningStatement;
 
 /** The commands that an outage affects. */

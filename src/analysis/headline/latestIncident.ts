@@ -1,5 +1,6 @@
 /** Describes a deployment whose shards are all available, by the outcome of its latest incident. */
 import { SECOND_US } from '../../base/timeUnits.ts';
+import { ProcessState } from '../../protocol/Frame.ts';
 import { lengthUs, longestOutage, outagesOf } from '../outcome.ts';
 import { failoverIncidents } from './failoverIncidents.ts';
 import { faultIncidents } from './faultIncidents.ts';
@@ -95,5 +96,5 @@ function allUp(facts: HeadlineFacts): Statement | null {
 
 function isWhole({ nodes, summary }: HeadlineFacts): boolean {
   const faults = summary.reachability.faults.length + summary.nodeFaults.length;
-  return faults === 0 && nodes.every(({ state }) => isUp(state));
+  return faults === 0 && nodes.every(({ state }) => isUp(state) || state === ProcessState.removed);
 }

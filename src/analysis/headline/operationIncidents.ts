@@ -2,6 +2,7 @@
 import type { HeadlineFacts } from './HeadlineFacts.ts';
 import { changedAtUs, type Incident } from './Incident.ts';
 import { migrationStatement } from './moveHeadline.ts';
+import { reportOperation } from './operationReport.ts';
 import { restartNotes, type RestartNote } from './restartNotes.ts';
 import { reportRollout, type RolloutReport } from './rolloutReport.ts';
 import type { Statement } from './Statement.ts';
@@ -12,6 +13,7 @@ export function operationIncidents(facts: HeadlineFacts): readonly Incident[] {
   const rollout = reportRollout(facts);
   const move = migrationStatement(operators, openSlots);
   return [
+    ...reportOperation(facts),
     ...(rollout === null ? [] : [rolloutIncident(facts, rollout)]),
     ...(move?.kind === 'moving' ? [{ lead: move, atUs: nowUs, sinceUs: nowUs }] : []),
     ...restartNotes(facts).flatMap((note) => restartIncident(facts, note)),

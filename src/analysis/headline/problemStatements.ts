@@ -4,6 +4,7 @@ import type { HeadlineFacts } from './HeadlineFacts.ts';
 import { exposedMasters } from './exposedMasters.ts';
 import { isMasterUp } from './headlineNodes.ts';
 import { migrationStatement } from './moveHeadline.ts';
+import { listPendingOperations } from './operationReport.ts';
 import { restartNotes } from './restartNotes.ts';
 import type { Statement } from './Statement.ts';
 import { versionWarnings } from './versionWarnings.ts';
@@ -28,7 +29,11 @@ export function activeProblem(facts: HeadlineFacts): Statement | null {
   const { causes, operators, openSlots } = facts.summary;
   // Every shard is available here, so a node that rejects writes is not one that clients need.
   const cause = causes.find(({ stops }) => stops !== 'write' && stops !== 'handover');
-  if (cause === undefined) return migrationStatement(operators, openSlots);
+  // An operation reports its own migration.
+  if (cause === undefined)
+    return listPendingOperations(facts.summary).length > 0
+      ? null
+      : migrationStatement(operators, openSlots);
   // A version warning describes the same problem more precisely.
   const warning = versionWarnings(facts).find(({ id, nodes }) =>
     id === 'invalidAddresses'

@@ -10,6 +10,7 @@ import type { FormStep } from './formCommands.ts';
 import type { HeadlineFacts } from './HeadlineFacts.ts';
 import { isMasterUp, isOut, isUp, type HeadlineNode } from './headlineNodes.ts';
 import { migrationStatement } from './moveHeadline.ts';
+import { listPendingOperations } from './operationReport.ts';
 import { reportRollout } from './rolloutReport.ts';
 import { hasUnsafeState } from './toneOf.ts';
 
@@ -48,8 +49,14 @@ export function chooseSuggestions(
   const isInProgress = failover?.outcome === 'running' && !isStuck(failover);
   if (facts.isScripted || isInProgress) return why;
   const move = migrationStatement(facts.summary.operators, facts.summary.openSlots);
-  // Suggest no fault during a slot migration, so that the user can watch it. For a slot that is
+  // Suggest no fault during an operation or a slot migration, so that the user can watch it. For a slot that is
   // stuck in migration, suggest opening the panel that repairs it.
+  const [operation] = listPendingOperations(facts.summary);
+  if (operation !== undefined)
+    return [
+      ...why,
+      ...[suggestRepair(facts, failover) ?? []].flat().filter((offer) => isUseful(offer, facts)),
+    ];
   if (move?.kind === 'moving') return why;
   if (move !== null) return [...why, { action: 'openSlot', node: -1 }];
   if (isViewWrong(facts)) return why;

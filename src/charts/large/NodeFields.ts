@@ -29,7 +29,12 @@ export class NodeFields {
   /** Whether the node was killed, is paused or has lost power. */
   isOut(node: number): boolean {
     const state = this.read(node, NodeField.state);
-    return !this.isUp(node) && state !== ProcessState.loading && state !== ProcessState.starting;
+    return (
+      !this.isUp(node) &&
+      state !== ProcessState.loading &&
+      state !== ProcessState.starting &&
+      state !== ProcessState.removed
+    );
   }
 
   isMaster(node: number): boolean {

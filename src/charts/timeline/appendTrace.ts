@@ -14,7 +14,7 @@ import { appendSentinelEvent } from './appendSentinelEvent.ts';
 import { Belief, recordFlag, numberFact, setBelief } from './beliefs.ts';
 import { eventSeverity, Severity } from './eventSeverity.ts';
 import { correctRole, inferRole } from './inferRole.ts';
-import { onForgotten, onMet, setRole } from './membership.ts';
+import { markRemoved, onForgotten, onMet, setRole } from './membership.ts';
 import { ElectionSpan, readRole, roleValue, VoteMark } from './TimelineModel.ts';
 import type { SpanTrack } from './SpanTrack.ts';
 import type { NodeLane, TimelineModel } from './TimelineModel.ts';
@@ -100,6 +100,8 @@ function onEvent(model: TimelineModel, event: TraceEvent, lane: NodeLane | undef
       // A node that was added during the run has no history before its first start.
       if (lane?.process.count === 0) lane.role.beginAt(event.atUs);
       return lane?.process.close(event.atUs);
+    case 'node.removed':
+      return lane && markRemoved(lane, event);
     case 'node.exited':
     case 'node.crashed':
       return stopNode(model, event, lane, ProcessState.killed);

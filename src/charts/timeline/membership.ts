@@ -27,8 +27,11 @@ export function onForgotten(model: TimelineModel, event: TraceEvent): void {
   const absent = model.lanes.filter(
     (one) => one !== lane && (one.process.isOpen || isRemoved(one)),
   );
-  if (lane.forgottenBy.size * 2 > model.nodeCount - 1 - absent.length)
-    lane.role.open(event.atUs, removedRole(readRole(lane.ownRole).shard), event.seq);
+  if (lane.forgottenBy.size * 2 > model.nodeCount - 1 - absent.length) markRemoved(lane, event);
+}
+
+export function markRemoved(lane: NodeLane, { atUs, seq }: TraceEvent): void {
+  lane.role.open(atUs, removedRole(readRole(lane.ownRole).shard), seq);
 }
 
 export function onMet(model: TimelineModel, event: TraceEvent): void {

@@ -33,7 +33,7 @@ export function unannouncedMasters(
 }
 
 function stoppedProcesses({ processes, servers }: World): readonly Process[] {
-  return processes.filter(({ index }) => servers[index] === null);
+  return processes.filter(({ index, isRemoved }) => servers[index] === null && !isRemoved);
 }
 
 /** The masters that the stopped Sentinels will name when they restart. */

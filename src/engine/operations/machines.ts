@@ -56,5 +56,6 @@ export function retire(world: World, node: NodeIndex): void {
   }
   if (world.supervisor) stopProcess(world, process);
   process.isRemoved = true;
+  emit(world, node, 'node.removed');
   world.nodeFaults = world.nodeFaults.filter((fault) => fault.node !== node);
 }

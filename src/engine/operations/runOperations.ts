@@ -5,6 +5,7 @@ import type { Operation, OperationFailure } from '../../protocol/Operation.ts';
 import { flushConnections } from '../connections/connections.ts';
 import { onTimer, timerSlot, TimerKind } from '../connections/timers.ts';
 import { EventKind } from '../kernel/EventKind.ts';
+import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
 import { reviewEveryNode } from '../observers/availability/reviewAvailability.ts';
 import { openSlots } from '../observers/openSlots.ts';
@@ -213,5 +214,6 @@ function finish(world: World, run: OperationRun): void {
   };
   run.state = interruption === null ? 'done' : interruption.failure === null ? 'stopped' : 'failed';
   run.endedAtUs = world.nowUs;
+  emit(world, -1, 'operation.ended', { id: run.id, kind: run.operation.kind, state: run.state });
   wakeAfter(world, STARTUP_US);
 }

@@ -7,7 +7,7 @@ import { joinRanges } from '../cluster/atomic/slotRanges.ts';
 import type { World } from '../kernel/World.ts';
 import { atomicMigrations } from '../observers/atomicMigrations.ts';
 import { openSlots } from '../observers/openSlots.ts';
-import type { Line, PlannedStep } from '../operator/OperationState.ts';
+import { IGNORE_UNREACHABLE, type Line, type PlannedStep } from '../operator/OperationState.ts';
 import { isAlive, everyNode } from '../topology/identity.ts';
 import { slotOwners } from '../topology/slotOwners.ts';
 import { findEntry, idOf, knows, listSlotOwners, requireClusterMaster } from './clusterNodes.ts';
@@ -31,7 +31,7 @@ function planFix(world: World): readonly PlannedStep[] {
   const hasDeadNode = everyNode(world).some(
     (node) => !isAlive(world, node) && knows(world, entry, node),
   );
-  const flags = hasDeadNode ? ['--cluster-fix-with-unreachable-masters'] : [];
+  const flags = hasDeadNode ? [IGNORE_UNREACHABLE] : [];
   const fix = clusterTool(world, entry, ['fix', addressOf(world, entry), ...flags]);
   // `fix` also fails while gossip is still spreading a change, so the check decides.
   const actions = fix.actions.map((action) => ({ ...action, tolerates: "don't agree" }));

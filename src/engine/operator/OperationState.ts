@@ -11,6 +11,7 @@ import type { World } from '../kernel/World.ts';
 
 /** Operations run their programs in this console, in which no input can type. */
 export const OPERATION_CONSOLE = 16;
+export const IGNORE_UNREACHABLE = '--cluster-fix-with-unreachable-masters';
 
 /** What a program must print: at least `count` lines that match a regular expression. */
 export interface Expectation {

@@ -33,7 +33,7 @@ import type { World } from '../kernel/World.ts';
 import { commandBytes } from '../server/dispatch/Command.ts';
 import { runMoveSlots } from './moveChosen.ts';
 import { createOperator, forgetOperator, operatorOf, type Job, type Operator } from './Operator.ts';
-import { OPERATION_CONSOLE } from './OperationState.ts';
+import { IGNORE_UNREACHABLE, OPERATION_CONSOLE } from './OperationState.ts';
 import { isFine, type Answer, type Program, type Step } from './Program.ts';
 import { sendCommand } from './sendCommand.ts';
 import { countMovedSlots, slotTransfers } from './slotTransfers.ts';
@@ -179,8 +179,9 @@ function take(world: World, operator: Operator, step: Step): Answer | typeof WAI
     case 'sleep':
       return sleep(world, operator, step.ms);
     case 'read':
-      // redis-cli asks before it gives away slots that have no owner, which only the user may do.
-      if (operator.job !== undefined) return 'no';
+      // `fix` asks before it assigns slots without an owner, whose keys an unreachable master may have.
+      if (operator.job !== undefined)
+        return operator.argv.includes(IGNORE_UNREACHABLE) ? 'no' : 'yes';
       operator.waitsFor = 'typing';
       return operator.typed.shift() ?? WAIT;
     case 'draw':

@@ -66,7 +66,9 @@ export function whyNotDrain(world: World, { failsOver }: FaultInput<'host.drain'
 }
 
 export function drain(world: World, { host }: Process, input: FaultInput<'host.drain'>): void {
-  const here = currentContainers(world).filter((one) => processOf(world, one).host === host);
+  const here = currentContainers(world).filter(
+    (one) => processOf(world, one).host === host && !processOf(world, one).isRemoved,
+  );
   const { failsOver } = input;
   beginRollout(
     world,

@@ -1,6 +1,7 @@
 import type { english } from './english.ts';
 import type { Translated } from '../../i18n/Translated.ts';
 import { obstacleChinese } from './obstacleChinese.ts';
+import { operationChinese } from './operationChinese.ts';
 import { outageChinese } from './outageChinese.ts';
 import { outcomeChinese } from './outcomeChinese.ts';
 import { warningChinese } from './warningChinese.ts';
@@ -9,6 +10,7 @@ import { versionChinese } from './versionChinese.ts';
 
 export const chinese: Translated<typeof english> = {
   ...obstacleChinese,
+  ...operationChinese,
   ...outageChinese,
   ...outcomeChinese,
   ...warningChinese,

@@ -1,4 +1,5 @@
 import { obstacleEnglish } from './obstacleEnglish.ts';
+import { operationEnglish } from './operationEnglish.ts';
 import { outageEnglish } from './outageEnglish.ts';
 import { outcomeEnglish } from './outcomeEnglish.ts';
 import { warningEnglish } from './warningEnglish.ts';
@@ -11,6 +12,7 @@ import { versionEnglish } from './versionEnglish.ts';
  */
 export const english = {
   ...obstacleEnglish,
+  ...operationEnglish,
   ...outageEnglish,
   ...outcomeEnglish,
   ...warningEnglish,

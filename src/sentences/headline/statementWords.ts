@@ -6,6 +6,7 @@ import type { Cast } from './Cast.ts';
 import { describeExplanation, describeOutage, describeSplit, describeWait } from './outageWords.ts';
 import { describeOutcome, describeWrites } from './outcomeWords.ts';
 import { describeActivity } from './activityWords.ts';
+import { describeOperationStatement } from './operationWords.ts';
 import { describeVersionWarning } from './versionWords.ts';
 import {
   describeExposed,
@@ -46,6 +47,10 @@ export function formatStatement(statement: Statement, cast: Cast, t: T): string 
     case 'restart':
     case 'fullSync':
       return describeActivity(statement, cast, t);
+    case 'operation':
+    case 'operationFailure':
+    case 'operationClients':
+      return describeOperationStatement(statement, cast, t);
     case 'cause':
       return describeProblem(statement.cause, cast.nameOf, t, statement.isOfOldMaster);
     case 'hazard':

@@ -1,4 +1,5 @@
 import { useContext } from 'react';
+import { listPendingOperations } from '../../analysis/headline/operationReport.ts';
 import { worstSingleFailure } from '../../analysis/headline/predictions.ts';
 import { translateCode, useT } from '../../i18n/useT.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
@@ -40,6 +41,9 @@ const VersionAdvice = lazyComponent(() =>
 );
 const RolloutButtons = lazyComponent(() =>
   import('./RolloutButtons.tsx').then((part) => part.RolloutButtons),
+);
+const OperationButtons = lazyComponent(() =>
+  import('./OperationButtons.tsx').then((part) => part.OperationButtons),
 );
 const UpcomingFault = lazyComponent(() =>
   import('./UpcomingFault.tsx').then((part) => part.UpcomingFault),
@@ -138,6 +142,7 @@ function HeadlineSentence() {
   const isDiagnosed =
     useRun(({ diagnosis }) => diagnosis !== null) && headline.lead?.kind !== 'forming';
   const isInLesson = useLesson(isLessonOpen);
+  const isOperating = useRun((run) => !run.isLive && listPendingOperations(run.summary).length > 0);
   const hasRisk = useRun(({ resilience }) => worstSingleFailure(resilience) !== null);
   const { offers, rollout, failover, versionWarnings } = headline;
   const [versionWarning] = versionWarnings;
@@ -168,7 +173,8 @@ function HeadlineSentence() {
       {hasRepairs && <Repairs headline={headline} isDiagnosed={isDiagnosed} />}
       {plainOffers.length === 0 && <ContinueButton />}
       {rollout && <RolloutButtons rollout={rollout} />}
-      {!rollout && failover?.outcome === 'won' && <Replay failover={failover} />}
+      {isOperating && !isInLesson && <OperationButtons />}
+      {!rollout && !isOperating && failover?.outcome === 'won' && <Replay failover={failover} />}
       {((isFirst && !isPresenting) || isLeft) && <LearnOffer />}
       {versionWarning && !isInLesson && <VersionAdvice warning={versionWarning} />}
       {!versionWarning && hasEarlyWarning(headline) && (

@@ -4,6 +4,7 @@ import { useT } from '../../i18n/useT.ts';
 import { frames } from '../../store/link/link.ts';
 import { useRun, type RunState } from '../../store/run.ts';
 import { isFullyAvailable } from '../../analysis/headline/downtime.ts';
+import { findLatestOperation } from '../../analysis/headline/operationReport.ts';
 import { useLargeCluster, useClusterStatus } from '../shared/largeCluster/largeClusterNow.ts';
 import {
   formatRecoveryAction,
@@ -64,6 +65,7 @@ function hasOngoingEvent({ summary }: RunState): boolean {
   return (
     causes.length + faults.length + openSlots.length > 0 ||
     failovers.some(({ waitingFor }) => waitingFor !== null) ||
+    (findLatestOperation(summary)?.startedAtUs ?? -1) > (failovers.at(-1)?.faultAtUs ?? 0) ||
     operators.some(({ state }) => state !== 'ended') ||
     !isFullyAvailable(summary.availability)
   );

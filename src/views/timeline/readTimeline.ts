@@ -35,6 +35,7 @@ import {
   startMark,
   type PhaseRow,
 } from './failover/phaseRows.ts';
+import { operationRows } from './failover/operationRows.ts';
 import { timeoutOf } from './failover/phaseWords.ts';
 import { allShardsRow, requestRows } from './failover/requestRows.ts';
 import { rolloutNodeRows, rolloutNote, rolloutWriteRows } from './failover/rolloutRows.ts';
@@ -243,10 +244,10 @@ function defaultRows(
   if (isCollapsed(look)) return { ...none, requests: [allShardsRow(facts)] };
   if (look === 'lesson') return { ...none, requests: requestRows(facts).slice(0, 1) };
   const requests = requestRows(facts);
-  const causes = [...networkRows(facts), ...fullSyncRows(facts)];
+  const causes = [...networkRows(facts), ...operationRows(facts), ...fullSyncRows(facts)];
   if (tracks.includes('roles') || tracks.includes('nodes'))
     return { ...none, requests, nodes: [...nodeRows(facts), ...causes] };
-  // Network faults and full syncs take the rows that the phases and the writes leave free.
+  // Network faults, operations and full syncs take the rows that the phases and the writes leave free.
   const free = DEFAULT_ROWS - requests.length - (facts.episode === null ? 0 : 1);
   return { ...none, requests, nodes: causes.slice(0, Math.max(0, free)) };
 }

@@ -196,6 +196,7 @@ function newlyClaimed(
     if (bound !== 0)
       notClaiming[byte] = ((notClaiming[byte] as number) & ~bound) | (bound & ~claimed);
     const added = claimed & ~bound;
+    if (added === 0) continue;
     // Slots that may be treated differently from their neighbours get a range each.
     const isSeparate = hasMigrations || notClaiming[byte] !== 0;
     for (let bit = 0, slot = byte * 8; added >> bit !== 0; bit++, slot++) {

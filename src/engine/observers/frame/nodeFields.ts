@@ -116,6 +116,7 @@ function fillEach(world: World, fields: Float64Array, isInTurn: (node: number) =
 function stateOf(world: World, node: number): number {
   const process = world.processes[node];
   if (process === undefined) return ProcessState.killed;
+  if (process.isRemoved) return ProcessState.removed;
   if (world.hosts[process.host]?.isUp === false) return ProcessState.powerCut;
   if (process.state === 'paused') return ProcessState.paused;
   if (process.state === 'running')

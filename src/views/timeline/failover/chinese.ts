@@ -174,6 +174,7 @@ export const chinese: Translated<typeof english> = {
   toShort_reads: '读取{{shards}}',
   shards_other: '分片 {{letters}}',
   shardAndMore: ' {{letter}} + {{more}}',
+  operations: '运维操作',
   phases: '阶段',
   noFailover: '还没有故障转移',
   otherShards: '其他分片',

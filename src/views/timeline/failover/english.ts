@@ -180,6 +180,7 @@ export const english = {
   shards_one: 'shard {{letters}}',
   shards_other: '{{letters}}',
   shardAndMore: '{{letter}} + {{more}}',
+  operations: 'Operations',
   phases: 'Phases',
   noFailover: 'No failover yet',
   otherShards: 'other shards',

@@ -24,6 +24,7 @@ import type { Brief } from '../../shared/labels/serviceWords.ts';
 export type BarLook =
   | 'network'
   | 'fullSync'
+  | 'step'
   | 'stopped'
   | 'suspected'
   | 'flagged'

@@ -1,0 +1,63 @@
+import { listUnfinishedOperations } from '../../analysis/headline/operationReport.ts';
+import { useT } from '../../i18n/useT.ts';
+import type { OperationView } from '../../protocol/Operation.ts';
+import type { RunSummary } from '../../protocol/Summary.ts';
+import { describeOperation } from '../../sentences/headline/operationWords.ts';
+import { copyText } from '../../store/clipboard.ts';
+import { useNameOf } from '../../store/nodeNames.ts';
+import { stopOperation } from '../../store/operations.ts';
+import { Button } from '../../ui/Button.tsx';
+import { Modal } from '../../ui/Modal.tsx';
+import styles from './Operations.module.css';
+import { describeInterruption, formatScript } from './operationText.ts';
+import { RetryButton } from './RetryButton.tsx';
+
+interface CommandsDialogProps {
+  readonly summary: RunSummary | null;
+  readonly onClose: () => void;
+}
+
+/** Lists the run's recent operations with their commands, the newest first. */
+export function CommandsDialog({ summary, onClose }: CommandsDialogProps) {
+  const t = useT();
+  const unfinished = listUnfinishedOperations(summary);
+  return (
+    <Modal
+      open
+      onClose={onClose}
+      title={t('operations.allCommands')}
+      intro={t('operations.intro')}
+      closeLabel={t('operations.close')}
+      width={920}
+    >
+      {summary?.operations?.toReversed().map((view) => (
+        <Entry key={view.id} view={view} canRetry={unfinished.includes(view)} />
+      ))}
+    </Modal>
+  );
+}
+
+function Entry({ view, canRetry }: { readonly view: OperationView; readonly canRetry: boolean }) {
+  const t = useT();
+  const nameOf = useNameOf();
+  const { id, state, failure, command } = view;
+  const script = formatScript(view, nameOf, t);
+  return (
+    <section className={styles.entry}>
+      <header>
+        <p>{(canRetry ? describeInterruption : describeOperation)(view, nameOf, t)}</p>
+        {canRetry && <RetryButton view={view} />}
+        {state === 'queued' && (
+          <Button onClick={() => void stopOperation(id)}>{t('headline.cancel')}</Button>
+        )}
+        {script !== '' && (
+          <Button onClick={() => void copyText(script)}>{t('operations.copy')}</Button>
+        )}
+      </header>
+      {failure !== null && command !== '' && (
+        <pre data-failed>{`$ ${command}\n${failure.text}`}</pre>
+      )}
+      {script !== '' && <pre>{script}</pre>}
+    </section>
+  );
+}

@@ -1,0 +1,43 @@
+import type { T } from '../../i18n/useT.ts';
+import type { OperationView } from '../../protocol/Operation.ts';
+import type { Cast } from '../../sentences/headline/Cast.ts';
+import {
+  describeFailure,
+  describeOperation,
+  formatStep,
+} from '../../sentences/headline/operationWords.ts';
+import { joinSentences } from '../../sentences/joinSentences.ts';
+
+/** Says where an operation was interrupted, why, and which slots it left open. */
+export function describeInterruption(view: OperationView, nameOf: Cast['nameOf'], t: T): string {
+  const { leftOpen, transfers } = view;
+  const hasOpenSlot = leftOpen.length > 0 && transfers.length > 0;
+  const open = hasOpenSlot
+    ? t('operations.leftOpen', { count: leftOpen.length, slot: leftOpen[0] })
+    : '';
+  return joinSentences([
+    describeOperation(view, nameOf, t),
+    describeFailure(view, nameOf, t),
+    open,
+  ]);
+}
+
+/** The latest command that changes something. The waits between those are shown only in the full list. */
+export function findMainCommand({ steps, step, command }: OperationView): string {
+  const lines = steps.slice(0, step + 1).flatMap(({ commands }) => commands);
+  const begun = lines.slice(0, lines.lastIndexOf(command) + 1 || undefined);
+  return (
+    begun.findLast((line) => !/^(?:sleep|until) |grep -[qc]|CONFIG REWRITE/.test(line)) ?? command
+  );
+}
+
+/** The commands of an operation as a shell script, with a comment for each step. */
+export function formatScript({ steps }: OperationView, nameOf: Cast['nameOf'], t: T): string {
+  return steps
+    .map((step, at) => {
+      // A node's name comes from the user's files, and must not end the comment.
+      const title = formatStep(step, nameOf, t).replaceAll(/[^\p{L}\p{N}/._-]+/gu, ' ');
+      return [`# ${at + 1}. ${title}`, ...step.commands, ''].join('\n');
+    })
+    .join('\n');
+}
