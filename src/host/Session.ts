@@ -142,6 +142,10 @@ export class Session {
     this.player.setSpeed(speed, this.port.nowMs());
   }
 
+  hurry(speed: number): void {
+    this.player.hurry(speed, this.port.nowMs());
+  }
+
   /** Plays segments of the run, each at its own speed. See `Player.glide`. */
   glide(legs: readonly PlaybackSegment[], stops: boolean): void {
     this.player.glide(legs, stops, this.port.nowMs());

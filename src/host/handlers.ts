@@ -72,6 +72,10 @@ export const HANDLERS: { readonly [K in RequestName]: Handler<K> } = {
     const speed = readSpeed(check, payload);
     if (check.error === null) session.setSpeed(speed);
   }),
+  'transport.hurry': now((session, check, payload) => {
+    const speed = readSpeed(check, payload);
+    if (check.error === null) session.hurry(speed);
+  }),
   'transport.step': withRun((session, _context, payload, reply) => {
     const check = new Checker();
     const { by, back } = readStep(check, payload);

@@ -3,7 +3,7 @@ import type { RunSummary } from './Summary.ts';
 /** The part of a run's summary that shows whether the run has recovered. */
 export interface RecoverySummary extends Pick<
   RunSummary,
-  'faults' | 'nodeFaults' | 'failovers' | 'operators'
+  'faults' | 'nodeFaults' | 'failovers' | 'operators' | 'operations'
 > {
   /**
    * The latest time since which every shard that the clients use has served them. It is Infinity if

@@ -11,3 +11,10 @@ export function listNamedNodes(operation: Operation): readonly NodeIndex[] {
     ...('source' in operation ? [operation.source] : []),
   ];
 }
+
+/** The nodes that an operation adds to the deployment. */
+export function listNewNodes(operation: Operation): readonly NodeIndex[] {
+  const { kind } = operation;
+  if (kind === 'addShard') return [operation.node, ...operation.replicas];
+  return kind === 'join' || kind === 'addReplica' || kind === 'addSentinel' ? [operation.node] : [];
+}

@@ -5,6 +5,7 @@
  * one event whose effect is immediate. An experiment's faults may stay active, change the roles for good,
  * or reach the clients much later, so this class waits for those delays and then measures what remains.
  */
+import { listPendingOperations } from '../headline/operationReport.ts';
 import { SECOND_US } from '../../base/timeUnits.ts';
 import type { RunPlan } from '../../protocol/Measuring.ts';
 import type { RecoverySummary } from '../../protocol/RecoverySummary.ts';
@@ -101,7 +102,9 @@ export class ConvergenceWatch {
     }
     const last = this.sandbox.summarizeRecovery();
     const service = engine.observers.serviceStatusOf(world);
-    const isAtWork = last.operators.some(({ state }) => state === 'running');
+    const isAtWork =
+      last.operators.some(({ state }) => state === 'running') ||
+      listPendingOperations(last).length > 0;
     const isStable = isServed && !isAtWork && this.isSettled(last, service);
     this.stableChecks = isStable ? this.stableChecks + 1 : 0;
     const isAtRest = this.stableChecks >= STABLE_CHECKS && sinceUs >= this.waitUs(last, service);

@@ -11,7 +11,9 @@ import type { ObservedRun } from './ConvergenceWatch.ts';
 export function runMetrics(plan: RunPlan, run: ObservedRun): Omit<RunMetrics, 'refusals'> {
   const { first, last } = run;
   const outcome = outcomeOf(last, plan.faultUs);
-  const moved = last.operators.findLast(({ transfers }) => transfers.length > 0);
+  const moved = [...last.operators, ...(last.operations ?? [])].findLast(
+    ({ transfers }) => transfers.length > 0,
+  );
   const increase = (count: (summary: RunSummary) => number): number => count(last) - count(first);
   return {
     endUs: last.nowUs,

@@ -91,7 +91,7 @@ export function runFault(
   if (!steps.ok) throw new Refusal(faultError(steps.error, argv, directory) ?? usage);
   const [step, next] = steps.value;
   if (step === undefined) throw new Refusal(usage);
-  if (step.inputs.some(({ type }) => type.startsWith('console.') || type === 'process.add'))
+  if (step.inputs.some(({ type }) => /^(?:console|process|operation)\./.test(type)))
     throw new Refusal(
       'this is not a fault; use SEND for a Redis command, and ADD-NODE, MOVE-SLOT or REBALANCE to change the cluster',
     );

@@ -1,6 +1,7 @@
 /** Describes the operations of a run for display. Has no side effects. */
 import { SECOND_US } from '../../base/timeUnits.ts';
 import type { OperationView, StepKind } from '../../protocol/Operation.ts';
+import { listNewNodes } from '../../protocol/operationNodes.ts';
 import type { SlotTransfer } from '../../protocol/SlotMigration.ts';
 import type { NodeSummary } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
@@ -8,7 +9,6 @@ import type { World } from '../kernel/World.ts';
 import {
   currentAction,
   isPending,
-  listNewNodes,
   OPERATION_CONSOLE,
   type OperationOutcome,
   type OperationRun,

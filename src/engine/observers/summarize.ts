@@ -160,6 +160,7 @@ export function summarizeRecovery(world: World, past: TracePast): RecoverySummar
     nodeFaults: world.nodeFaults,
     failovers: allFailovers(world, past, new ClusterSnapshot(world), sentinels),
     servedSinceUs: servedSinceUs(world),
+    ...(world.operations !== undefined && { operations: operationViews(world) }),
     operators: operatorViews(world),
   };
 }

@@ -3,10 +3,10 @@ import { fail, ok, type Result } from '../../base/Result.ts';
 import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
 import type { RequestError } from '../../protocol/messages.ts';
 import type { Operation, OperationInput } from '../../protocol/Operation.ts';
-import { listNamedNodes } from '../../protocol/operationNodes.ts';
+import { listNamedNodes, listNewNodes } from '../../protocol/operationNodes.ts';
 import { noSuchNode } from '../faults/faultHandlers.ts';
 import type { World } from '../kernel/World.ts';
-import { isPending, listNewNodes } from '../operator/OperationState.ts';
+import { isPending } from '../operator/OperationState.ts';
 import { provision } from './machines.ts';
 import { enqueueOperation, stopOperation } from './runOperations.ts';
 

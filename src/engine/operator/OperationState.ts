@@ -124,10 +124,3 @@ export function currentOperation({ operations }: World): OperationRun | undefine
 export function currentAction({ plan, position }: OperationRun): Action | undefined {
   return plan.shared[position.step]?.lines[position.line]?.actions[position.action];
 }
-
-/** The nodes that an operation adds to the deployment. */
-export function listNewNodes(operation: Operation): readonly NodeIndex[] {
-  const { kind } = operation;
-  if (kind === 'addShard') return [operation.node, ...operation.replicas];
-  return kind === 'join' || kind === 'addReplica' || kind === 'addSentinel' ? [operation.node] : [];
-}

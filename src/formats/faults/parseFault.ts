@@ -13,6 +13,7 @@ import { addServer, joinNewest, rebalance, moveSlots } from './clusterActions.ts
 import { commandArguments, splitCommandLine } from './commandLine.ts';
 import { DURATION, examplesLike, withoutSynonyms } from './faultPhrases.ts';
 import type { NodeDirectory } from './NodeDirectory.ts';
+import { readOperationPhrase, SLOT_LIST } from './operationPhrases.ts';
 import { phraseInputs } from './phraseInputs.ts';
 import { readRestartDirectives } from './restartOptions.ts';
 
@@ -112,7 +113,10 @@ function parseStep(typed: string, directory: NodeDirectory): readonly FaultStep[
   const directives = typed.slice(head.length).trim();
   const steps =
     directives === ''
-      ? (settingSteps(text) ?? operatorSteps(text, directory) ?? faultSteps(text, directory))
+      ? (settingSteps(text) ??
+        operatorSteps(text, directory) ??
+        faultSteps(text, directory) ??
+        operationSteps(text, directory))
       : restartSteps(text, directives, directory);
   if (steps !== null) return steps;
   const line = shortened(typed);
@@ -123,7 +127,17 @@ function parseStep(typed: string, directory: NodeDirectory): readonly FaultStep[
   });
 }
 
-const MOVE_PHRASE = /^move slots? (\d+(?:-\d+)?(?:, ?\d+(?:-\d+)?)*) to (\S+)( atomically)?$/i;
+function operationSteps(text: string, directory: NodeDirectory): readonly FaultStep[] | null {
+  const inputs = readOperationPhrase(text, directory);
+  if (inputs === null) return null;
+  for (const input of inputs) directory.apply(input);
+  return [{ afterUs: 0, inputs, isFixed: inputs.some(({ type }) => type === 'process.add') }];
+}
+
+const MOVE_PHRASE = new RegExp(
+  String.raw`^move slots? (${SLOT_LIST}) to (\S+)( atomically)?$`,
+  'i',
+);
 
 function operatorSteps(text: string, directory: NodeDirectory): readonly FaultStep[] | null {
   if (/^stop redis-cli$/i.test(text))

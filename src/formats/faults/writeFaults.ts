@@ -1,4 +1,5 @@
 /** Formats the inputs of a run as a list of timed faults that parses back to the same inputs. */
+import { listNewNodes } from '../../protocol/operationNodes.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { TimedInput, WorldInput } from '../../protocol/WorldInput.ts';
 import { reading } from '../InputError.ts';
@@ -6,6 +7,7 @@ import { quoteCommandArgument } from './commandLine.ts';
 import { FIELD_UNITS, numberField } from './faultAmounts.ts';
 import { PHRASES, type Fields, type Phrase } from './faultPhrases.ts';
 import { NodeDirectory } from './NodeDirectory.ts';
+import { writeOperationPhrase } from './operationPhrases.ts';
 import { readAction } from './readFaults.ts';
 
 /**
@@ -15,18 +17,34 @@ import { readAction } from './readFaults.ts';
 export function writeFaults(inputs: readonly TimedInput[], setup: RunSetup): readonly string[] {
   const added: WorldInput[] = [];
   const firstUs = inputs[0]?.atUs ?? 0;
-  return inputs.map(({ atUs, input }) => {
+  return groupLines(inputs).map((line) => {
+    const { atUs, input } = line.at(-1) as TimedInput;
     const second = Math.round((atUs - firstUs) / 1_000) / 1_000;
     const text = candidates(input, NodeDirectory.after(setup, added)).find((candidate) =>
-      readsBack(candidate, input, NodeDirectory.after(setup, added)),
+      readsBack(candidate, line, NodeDirectory.after(setup, added)),
     );
     if (text === undefined) return `# ${second} ${input.type}`;
-    if (input.type === 'process.add') added.push(input);
+    for (const one of line) if (one.input.type === 'process.add') added.push(one.input);
     return `${second} ${text}`;
   });
 }
 
+/** Each input has its own line, except that an operation shares one with the nodes that it adds. */
+function groupLines(inputs: readonly TimedInput[]): readonly (readonly TimedInput[])[] {
+  const lines: TimedInput[][] = [];
+  for (const one of inputs) {
+    const count =
+      one.input.type === 'operation.start' ? listNewNodes(one.input.operation).length : 0;
+    const isAdded =
+      count > 0 && lines.slice(-count).every((line) => line.at(-1)?.input.type === 'process.add');
+    lines.push([...(isAdded ? lines.splice(-count).flat() : []), one]);
+  }
+  return lines;
+}
+
 function candidates(input: WorldInput, directory: NodeDirectory): readonly string[] {
+  if (input.type === 'operation.start') return writeOperationPhrase(input.operation, directory);
+  if (input.type === 'operation.stop') return [`stop operation ${input.id + 1}`];
   if (input.type === 'console.interrupt') return ['stop redis-cli'];
   if (input.type === 'process.add') return [`add server ${input.process.name}`];
   if (input.type === 'network.latency') return [];
@@ -67,16 +85,16 @@ function restartOptions(input: WorldInput): string {
   ].join('');
 }
 
-function readsBack(text: string, input: WorldInput, directory: NodeDirectory): boolean {
+function readsBack(text: string, line: readonly TimedInput[], directory: NodeDirectory): boolean {
   const read = reading(() => readAction(text, directory));
-  return read.ok && read.value.map((one) => comparable(one.input)).join() === comparable(input);
+  return read.ok && read.value.map(comparable).join() === line.map(comparable).join();
 }
 
 /**
  * Returns a key for comparing inputs. It ignores the order of the fields and the console in which a
  * command was typed.
  */
-function comparable(input: WorldInput): string {
+function comparable({ input }: TimedInput): string {
   const fields = Object.entries(input).filter(([name]) => name !== 'console');
   return JSON.stringify(fields.toSorted(([a], [b]) => (a < b ? -1 : 1)));
 }

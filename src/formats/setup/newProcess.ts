@@ -7,7 +7,7 @@ import { mastersNamed } from './mastersNamed.ts';
 
 const FIRST_PORT = 7_000;
 
-export type KnownNode = Pick<NodeSummary, 'name' | 'ip' | 'port' | 'shard' | 'kind'>;
+export type KnownNode = Pick<NodeSummary, 'name' | 'ip' | 'port' | 'shard'>;
 
 /** Returns the first value of `make` that is not taken, counting up from `from`. */
 function free<T>(make: (at: number) => T, taken: readonly T[], from: number): T {

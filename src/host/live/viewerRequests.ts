@@ -91,6 +91,7 @@ const HANDLERS: { readonly [K in RequestName]?: Handler<K> } = {
   'debug.crash': refuse(NO_OPEN),
   'transport.pause': refuse(NO_PACE),
   'transport.speed': refuse(NO_PACE),
+  'transport.hurry': refuse(NO_PACE),
   'transport.runUntil': refuse(NO_PACE),
   'transport.play': (viewer, _payload, reply) => {
     viewer.follow();

@@ -65,6 +65,8 @@ export const chinese: Translated<typeof english> = {
   podNotReady: '{{node}} 的就绪探针失败',
   rolloutDone: '滚动更新完成',
   rolloutHalted: '{{node}} 未能把主节点角色交给副本，滚动更新暂停',
+  nodeRemoved: '{{node}} 已从部署中移除',
+  operationEnded: '一项运维操作结束',
   nodeExited: '{{node}} 退出',
   nodeCrashed: '{{node}} 执行 {{command}} 时因模拟器的缺陷而崩溃（{{error}}）',
   nodeAtLimit: '{{node}} 因超出模拟器的限制而停止，真实的 Redis 没有此限制（{{limit}}）',

@@ -67,6 +67,8 @@ export const english = {
   podNotReady: '{{node}} fails its readiness probe',
   rolloutDone: 'the rollout is complete',
   rolloutHalted: 'the rollout pauses, because {{node}} could not hand its role to a replica',
+  nodeRemoved: '{{node}} is removed from the deployment',
+  operationEnded: 'An operation ends',
   nodeExited: '{{node}} exits',
   nodeCrashed: '{{node}} crashes on {{command}} because of a bug in the simulator ({{error}})',
   nodeAtLimit:

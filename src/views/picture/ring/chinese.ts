@@ -23,6 +23,7 @@ export const chinese: Translated<typeof english> = {
   manyNodes: '{{count}} 个节点',
   state_up: '运行中',
   state_killed: '已终止',
+  state_removed: '已移除',
   state_exited: '已退出',
   state_paused: '已暂停',
   state_powerCut: '已断电',

@@ -20,6 +20,7 @@ export const english = {
   manyNodes: '{{count}} nodes',
   state_up: 'up',
   state_killed: 'killed',
+  state_removed: 'removed',
   state_exited: 'exited',
   state_paused: 'paused',
   state_powerCut: 'no power',

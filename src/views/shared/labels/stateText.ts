@@ -15,6 +15,8 @@ export function stateText(t: T, { state, hasExited }: NodeFacts): string {
       return t('stage.state_loading');
     case ProcessState.starting:
       return t('stage.state_starting');
+    case ProcessState.removed:
+      return t('stage.state_removed');
     default:
       return t('stage.state_up');
   }

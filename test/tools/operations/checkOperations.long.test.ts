@@ -1,0 +1,13 @@
+import { expect, test } from 'vitest';
+import { checkOperations } from '../../../tools/operations/checkOperations.ts';
+
+test.each([1, 2, 3, 4, 5, 6])(
+  'the random operations of seed %i end, and damage nothing',
+  (seed) => {
+    const { problems, events } = checkOperations(seed);
+
+    expect(problems).toEqual([]);
+    expect(events.length).toBeGreaterThan(2);
+  },
+  120_000,
+);
