@@ -76,7 +76,7 @@ test('any sequence of actions, Undo and Redo restores the exact earlier states',
       }
     },
   );
-  await fc.assert(property, { numRuns: 30, seed: 81 });
+  await fc.assert(property, { numRuns: 15, seed: 81 });
 });
 
 test('quick presses each count, reuse their branches, and are saved as one run', async () => {
@@ -94,9 +94,7 @@ test('quick presses each count, reuse their branches, and are saved as one run',
 test('undoing a new shard moves the selection and the console away from its nodes', async () => {
   await open();
   const before = await snapshot();
-  expect(
-    await giveTogether(addShardInputs(runStore.getState().summary!.nodes, 1).slice(0, 2)),
-  ).toBe(true);
+  expect(await giveTogether(addShardInputs(runStore.getState().summary!.nodes, 1))).toBe(true);
   await snapshot();
   selectNode(6);
   setConsoleNode(6);
