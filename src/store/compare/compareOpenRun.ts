@@ -17,7 +17,9 @@ function withEditor(open: (editor: typeof PairEditor, run: PairedRun) => void): 
   const { setup } = runStore.getState();
   if (setup === null) return;
   const run = { setup, inputs: inputsOfBranch() };
-  import('./editPair.ts').then(
+  // Vite would wrap a chained `then` with the import, and so not report a missing file to the page.
+  const loading = import('./editPair.ts');
+  loading.then(
     (editor) => open(editor, run),
     () => notify('notLoaded', 'bad'),
   );
