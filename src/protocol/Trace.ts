@@ -26,6 +26,7 @@ export type TraceKind =
    * files and `bytes` is their total size.
    */
   | 'node.filesGiven'
+  | 'setting.changed'
   /** The slow command `command` blocks the node for `lastsUs`. */
   | 'node.busy'
   /** A slow script (`command`) ended after running for `lastsUs`. */

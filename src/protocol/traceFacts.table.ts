@@ -13,6 +13,7 @@ const OWN: Readonly<Record<Exclude<TraceKind, FaultTrace>, string>> = {
   'node.removed': '',
   'operation.ended': 'id kind state',
   'node.filesGiven': 'files bytes',
+  'setting.changed': 'setting value',
   'node.busy': 'command lastsUs',
   'node.free': 'command lastsUs',
   'node.crashed': 'error command',

@@ -200,6 +200,7 @@ export function openNodePanel(nodePane: NodePane): void {
 }
 
 export function showSettings(): void {
+  if (layoutStore.getState().isPresenting) setPresenting(false);
   layoutStore.setState({ cover: null, sheetTab: 'settings' });
   openNodePanel('settings');
 }

@@ -12,7 +12,7 @@ import type { WhatIfRun } from '../WhatIfRun.ts';
  * change of a node's server. `actionOption` is the way an
  * action was performed, such as restarting a node without its files. `setting` is a configuration
  * value. `action` is an unusual user action. `loss` is a machine failure. `missingPart` is a missing node or
- * safeguard. `growth` is an operation that added nodes, without which they could not have failed.
+ * safeguard. `routine` is an operation that reduces no redundancy, such as adding a node that later fails.
  *
  * Machine failures rank low, because they can happen in any deployment and so explain little.
  */
@@ -23,7 +23,7 @@ export const CAUSE_PRIORITY = [
   'setting',
   'action',
   'loss',
-  'growth',
+  'routine',
   'missingPart',
 ] as const;
 export type CausePriority = (typeof CAUSE_PRIORITY)[number];

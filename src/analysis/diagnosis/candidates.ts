@@ -16,6 +16,8 @@ import { supervisionCandidates } from './supervisionCandidates.ts';
 import { versionCandidates } from './versionCandidates.ts';
 import type { Observers } from '../../engine/Engine.ts';
 import type { WhatIfRun } from '../WhatIfRun.ts';
+import type { PresentSetup } from '../PresentSetup.ts';
+import type { Operation } from '../../protocol/Operation.ts';
 
 /** Input types for ordinary failures, which can happen to any machine. */
 const LOSSES: ReadonlySet<string> = new Set([
@@ -60,10 +62,7 @@ export function candidatesOf(
 function actionCandidates({ setup, inputs }: WhatIfRun): readonly Candidate[] {
   const groups = groupSimilar(episodesOf(inputs));
   return groups.flatMap((group) => {
-    const all = candidateOf(
-      group,
-      isLoss(group) && !exceedsFaultTolerance(setup.processes, nodesOf(group)),
-    );
+    const all = candidateOf(group, isLoss(group) && !exceedsFaultTolerance(setup, nodesOf(group)));
     // If only two or three similar faults were grouped together, make each a separate candidate
     // cause, because a single one of them may be responsible.
     if (group.length === 1 || group.length > 3) return [all];
@@ -74,13 +73,20 @@ function actionCandidates({ setup, inputs }: WhatIfRun): readonly Candidate[] {
 function candidateOf(group: readonly Episode[], isDefault: boolean): Candidate {
   const members = new Set(group.flatMap((episode) => episode.members));
   const atUs = group[0]?.atUs ?? 0;
-  const isGrowth = group[0]?.first.type === 'operation.start' && [...members].some(startsProcess);
+  const isRoutine = group.every(
+    ({ first }) => first.type === 'operation.start' && isRoutineChange(first.operation),
+  );
   return {
     element: { kind: 'action', atUs, inputs: group.map(({ first }) => first) },
-    priority: isGrowth ? 'growth' : isDefault ? 'loss' : 'action',
+    priority: isRoutine ? 'routine' : isDefault ? 'loss' : 'action',
     fromUs: atUs,
     change: (run) => ({ ...run, inputs: withoutInputs(run.inputs, members) }),
   };
+}
+
+function isRoutineChange(operation: Operation): boolean {
+  if (operation.kind === 'promote') return operation.how === undefined;
+  return operation.kind !== 'remove' && operation.kind !== 'replicate';
 }
 
 /** A process still starts if a later one does, because the later one's index must not change. */
@@ -167,12 +173,18 @@ function isLoss(group: readonly Episode[]): boolean {
  * masters of a cluster, most Sentinels, or a master with all its replicas.
  */
 export function exceedsFaultTolerance(
-  processes: WhatIfRun['setup']['processes'],
+  { processes, removed = [] }: PresentSetup,
   nodes: readonly NodeIndex[],
 ): boolean {
-  const places = processes.map(({ kind, shard, files }, node) => {
+  const isFormed = processes.some(({ files }) => typeof files?.nodesConf === 'object');
+  const places = processes.flatMap(({ kind, shard, files }, node) => {
+    if (removed.includes(node)) return [];
     const conf = files?.nodesConf;
-    return { node, kind, shard, isMaster: typeof conf === 'object' && conf.slots !== undefined };
+    // A node that was added during the run has no files, and is a master if it began a shard.
+    const isAddedMaster =
+      conf === undefined && isFormed && processes.findIndex((one) => one.shard === shard) === node;
+    const isMaster = isAddedMaster || (typeof conf === 'object' && conf.slots !== undefined);
+    return { node, kind, shard, isMaster };
   });
   const isMostOf = (all: readonly { readonly node: NodeIndex }[], least: number): boolean =>
     all.length >= least && all.filter(({ node }) => nodes.includes(node)).length * 2 > all.length;

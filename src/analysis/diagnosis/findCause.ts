@@ -12,6 +12,7 @@ import { hasLightWorkload, runAhead } from '../IdleSkipper.ts';
 import { amountOf, measureImpact, type Impact } from '../measureImpact.ts';
 import type { Steps } from '../Sandbox.ts';
 import { playRun, resumeRun, type Played, type WhatIfRun } from '../WhatIfRun.ts';
+import { presentSetup } from '../PresentSetup.ts';
 
 /**
  * A symptom counts as gone if its magnitude (such as the number of lost writes) falls below this
@@ -39,7 +40,12 @@ export interface CauseSearch {
 export function* findCause(engine: Engine, file: CauseSearch): Steps<Cause | null> {
   const { run, played, measure, symptom } = file;
   const answerMs = engine.observers.longestAnswerMs(played.end.world);
-  const all = candidatesOf(run, measure, answerMs, engine.observers);
+  const all = candidatesOf(
+    { ...run, setup: presentSetup(run.setup, played.end) },
+    measure,
+    answerMs,
+    engine.observers,
+  );
   const present = all
     .filter(({ priority }) => priority !== 'missingPart')
     .toSorted((a, b) => b.fromUs - a.fromUs)
@@ -60,8 +66,14 @@ export function* findCause(engine: Engine, file: CauseSearch): Steps<Cause | nul
   }
   return (
     (yield* findMissingPart(engine, file, all, core)) ??
-    (chain.length === 0 ? null : { named: chain, chain })
+    (chain.length === 0 ? null : { named: namedAmong(core), chain })
   );
+}
+
+/** A routine operation is named as the cause only if nothing else contributed. */
+function namedAmong(core: readonly Candidate[]): Cause['named'] {
+  const failures = core.filter(({ priority }) => priority !== 'routine');
+  return (failures.length > 0 ? failures : core).toReversed().map(({ element }) => element);
 }
 
 /**
@@ -80,8 +92,8 @@ function* findMissingPart(
       ? one.inputs.flatMap((input) => ('node' in input ? [input.node] : []))
       : [],
   );
-  if (lost.length > 1 && exceedsFaultTolerance(file.run.setup.processes, lost))
-    return { named: chain, chain };
+  if (lost.length > 1 && exceedsFaultTolerance(presentSetup(file.run.setup, file.played.end), lost))
+    return { named: namedAmong(core), chain };
   for (const one of all
     .filter(({ priority }) => priority === 'missingPart')
     .slice(0, file.trials)) {

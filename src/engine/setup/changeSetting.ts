@@ -30,6 +30,8 @@ import { updateClock } from '../server/eventLoop/clock.ts';
 import type { ErrorReply } from '../server/resp/Reply.ts';
 import { serverNowUs, type ServerState } from '../server/ServerState.ts';
 import { tablesNamed, tablesOf } from '../server/tables.ts';
+import { emit } from '../kernel/trace.ts';
+import { quoteArgument } from '../../base/splitWords.ts';
 
 /** The only setting that forks a child, which a paused, blocked or loading server cannot do. */
 const APPEND_ONLY = 'appendonly';
@@ -40,6 +42,7 @@ export function changeSetting(world: World, input: SettingInput): Result<null, R
   if (reason !== undefined) return fail({ code: 'input.badSetting', text: reason });
   const name = findConfig(tablesNamed(serverOf(world, 0)).configs, input.name)?.name ?? input.name;
   world.settings = { ...world.settings, [name]: input.value };
+  emit(world, -1, 'setting.changed', { setting: name, value: quoteArgument(input.value) });
   const targets = world.processes.filter(isSentinelOption(name) ? isSentinel : holdsData);
   if (isDetectionTimeout(name) && targets.length > 0) delete world.detectionTimeoutMs;
   for (const process of targets) {

@@ -52,7 +52,7 @@ export class UpgradeWords {
     return this.#report.obstacles.map((one) => this.#obstacle(one));
   }
 
-  step({ kind, nodes }: UpgradeStep, { method }: Runbook): string {
+  step({ kind, nodes }: UpgradeStep, { method, steps }: Runbook): string {
     const t = this.#t;
     const title = t(`safety.step_${kind}`, { server: this.#server });
     if (kind === 'failover')
@@ -63,7 +63,7 @@ export class UpgradeWords {
     const files = manner === 'process' || volume === 'persistent' ? 'method' : 'methodNoVolume';
     const check = hasSlots(setup)
       ? 'cluster'
-      : setup.processes.some(isSentinel)
+      : setup.processes.some(isSentinel) || steps.some((one) => one.kind === 'sentinels')
         ? 'sentinel'
         : 'replication';
     return [

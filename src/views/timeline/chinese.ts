@@ -114,6 +114,7 @@ export const chinese: Translated<typeof english> = {
   slotsTaken: '{{node}} 得知 {{slots}} 个槽已从 {{from}} 转到 {{to}}',
   slotsLearned: '{{node}} 得知 {{to}} 负责 {{slots}} 个槽',
   slotsLostKeys: '{{node}} 删除不再归它负责的槽中的 {{keys}} 个键',
+  settingChanged: '所有节点的 {{setting}} 被设为 {{value}}',
   epochCollision: '{{node}} 发现 {{other}} 的配置纪元同为 {{epoch}}',
   epochBumped: '{{node}} 将纪元提升到 {{epoch}}',
   nodeMet: '{{node}} 收到 CLUSTER MEET，目标为 {{subject}}',

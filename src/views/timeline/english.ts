@@ -120,6 +120,7 @@ export const english = {
   slotsTaken: '{{node}} learns that slots have moved from {{from}} to {{to}} ({{slots}} in all)',
   slotsLearned: '{{node}} learns which slots {{to}} owns ({{slots}} in all)',
   slotsLostKeys: '{{node}} deletes {{keys}} keys in slots that it no longer owns',
+  settingChanged: '{{setting}} is set to {{value}} on all nodes',
   epochCollision: '{{node}} detects that {{other}} has the same config epoch, {{epoch}}',
   epochBumped: '{{node}} raises the epoch to {{epoch}}',
   nodeMet: '{{node}} receives CLUSTER MEET for {{subject}}',

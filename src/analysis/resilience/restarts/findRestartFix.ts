@@ -14,6 +14,7 @@ import type { Steps } from '../../Sandbox.ts';
 import { settle } from '../simulateLoss.ts';
 import { optionsOf } from './listRestarts.ts';
 import { simulateRestart, warmUp } from './simulateRestart.ts';
+import { presentSetup } from '../../PresentSetup.ts';
 
 const SIMULATIONS_MAX = 3;
 
@@ -45,15 +46,13 @@ export function* findRestartFix(
   let { cause } = failed;
   // A live simulation is replayed from a checkpoint, so its setup cannot be changed.
   while (cause !== null && tried.size < SIMULATIONS_MAX && run.since === undefined) {
-    const next = REMEDIES[cause].find(
-      (one) => !tried.has(one) && isPossible(one, run.setup, failed),
-    );
+    const next = REMEDIES[cause].find((one) => !tried.has(one) && isPossible(one, run, failed));
     if (next === undefined) break;
     tried.add(next);
     const remedies = [...kept, next];
     const changed = { ...run, setup: remedies.reduce(withRemedy, run.setup) };
     const before = yield* warmUp(changed, (yield* settle(engine, changed, atUs)).at);
-    const result = yield* simulateRestart(changed.setup, before, failed);
+    const result = yield* simulateRestart(presentSetup(changed.setup, before), before, failed);
     if (isHarmless(result)) return remedies;
     if (result.cause !== cause) [kept, cause] = [remedies, result.cause];
   }
@@ -68,10 +67,12 @@ export function isHarmless({ verdict, guessed, harms, lost, atRisk }: RestartRes
 
 function isPossible(
   remedy: RestartRemedy,
-  setup: RunSetup,
+  { setup, inputs }: WhatIfRun,
   { kind, nodes }: RestartResult,
 ): boolean {
-  const hasSentinels = setup.processes.some(isSentinel);
+  const hasSentinels =
+    setup.processes.some(isSentinel) ||
+    inputs.some(({ input }) => input.type === 'process.add' && isSentinel(input.process));
   const { supervisor, preStop } = optionsOf(setup, nodes[0] ?? 0);
   if (remedy === 'askSentinels') return hasSentinels;
   if (remedy === 'syncReadiness') return kind === 'rollout';

@@ -19,6 +19,7 @@ import { useIsNarrow } from '../../../ui/useMedia.ts';
 import { KillItems, MoreItems, OWN_MENUS, PartitionItems } from './FaultItems.tsx';
 import styles from './FaultPalette.module.css';
 import { UndoButtons } from '../../shared/undo/lazyUndo.ts';
+import { SettingsButton } from '../../shared/controls/SettingsButton.tsx';
 
 const LinkPalette = lazyComponent(() =>
   import('./LinkPalette.tsx').then((part) => part.LinkPalette),
@@ -86,6 +87,7 @@ function NodePalette() {
           <MoreItems />
         </DropMenu>
       )}
+      {!isNarrow && <SettingsButton />}
       <UndoButtons />
       {canHeal && !isHealOffered && !(isNarrow && canCut) && (
         <Button

@@ -1,6 +1,7 @@
 import { showSettings } from '../../../store/layout.ts';
 import { lazyComponent } from '../../../ui/lazy.tsx';
 import type { Panel } from '../../shared/panels/Panel.ts';
+import { isLessonOpen, lessonStore } from '../../../store/lesson/lesson.ts';
 
 const Settings = lazyComponent(() => import('./Settings.tsx').then((part) => part.Settings));
 
@@ -11,5 +12,6 @@ export const panel: Panel = {
   isTall: true,
   hasControls: true,
   render: () => <Settings />,
-  commands: (t) => [{ name: t('settings.open'), run: showSettings }],
+  commands: (t) =>
+    isLessonOpen(lessonStore.getState()) ? [] : [{ name: t('settings.open'), run: showSettings }],
 };

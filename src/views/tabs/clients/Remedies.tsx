@@ -29,8 +29,8 @@ export function Remedies({ reasons }: { readonly reasons: readonly string[] }) {
   const isLive = useRun((run) => run.isLive);
   const [chosen, setChosen] = useState<readonly string[]>([]);
   if (setup === null || isLive) return null;
-  const failovers = runStore.getState().summary?.failovers ?? [];
-  const beside = replicasBeside(failovers, inputsOfBranch(), setup.processes);
+  const { failovers = [], nodes = [] } = runStore.getState().summary ?? {};
+  const beside = replicasBeside(failovers, inputsOfBranch(), nodes);
   const remedies = lostWriteRemedies(reasons, setup, beside).map(
     (change) => [changeText(t, change), change] as const,
   );

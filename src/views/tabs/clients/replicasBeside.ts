@@ -10,7 +10,7 @@ import type { TimedInput } from '../../../protocol/WorldInput.ts';
 export function replicasBeside(
   failovers: readonly Pick<FailoverPhases, 'master' | 'faultKind' | 'faultAtUs'>[],
   inputs: readonly TimedInput[],
-  processes: readonly ProcessSetup[],
+  processes: readonly Pick<ProcessSetup, 'kind' | 'shard'>[],
 ): number {
   const counts = failovers
     .filter(({ faultKind }) => faultKind === 'fault.cut')

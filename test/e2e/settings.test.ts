@@ -1,0 +1,94 @@
+/** Changes settings on all nodes and on one node, and repeats a run with the new settings. */
+import { expect, type Locator, type Page } from '@playwright/test';
+import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
+import { addSentinelInputs, startInput } from '../../src/formats/setup/operationInputs.ts';
+import { STANDALONE_SETUP } from '../../src/formats/setup/sentinelSetup.ts';
+import type { WorldInput } from '../../src/protocol/WorldInput.ts';
+import { cardOf, clickNode, clockOf, openPage } from './controls.ts';
+import { test } from './fixtures.ts';
+import { linkTo } from './linkTo.ts';
+
+test.use({ openDocks: [] });
+
+/** Opens a paused run without Sentinels, in which the actions took place 3 s apart. */
+async function openAfter(
+  page: Page,
+  ...actions: readonly (readonly WorldInput[])[]
+): Promise<void> {
+  const inputs = actions.flatMap((action, at) =>
+    action.map((input) => ({ atUs: (at + 1) * 3_000_000, input })),
+  );
+  const atS = (actions.length + 1) * 3;
+  await openPage(page, linkTo({ scenario: 'plain', inputs }, atS));
+  await expect.poll(() => clockOf(page)).toBe(atS);
+}
+
+async function openSettings(page: Page): Promise<Locator> {
+  await page.getByRole('button', { name: 'Settings', exact: true }).click();
+  return page.getByRole('region', { name: 'Settings' });
+}
+
+function enableAof(node: number): WorldInput {
+  const argv = ['CONFIG', 'SET', 'appendonly', 'yes'];
+  return { type: 'console.command', console: 0, node, argv, follow: false };
+}
+
+function addSentinel(): readonly WorldInput[] {
+  const { processes, hosts } = expandSetup(STANDALONE_SETUP);
+  return addSentinelInputs(processes.map((one) => ({ ...one, ip: hosts[one.host]?.ip ?? '' })));
+}
+
+test('a setting that a restart discarded is set on all nodes, and the faults run again', async ({
+  page,
+}) => {
+  await openAfter(
+    page,
+    [enableAof(0), enableAof(1)],
+    [{ type: 'node.restart', node: 0, files: 'kept' }],
+  );
+  await expect(cardOf(page, 'A')).toContainText(/estart .* appendonly/);
+  const panel = await openSettings(page);
+  await expect(panel).toContainText('yes on A/1');
+
+  await panel.getByLabel('maxmemory', { exact: true }).fill('lots');
+  await page.keyboard.press('Enter');
+  await expect(panel.getByRole('alert')).toContainText('argument must be a memory value');
+  await panel.getByLabel('appendonly', { exact: true }).selectOption('yes');
+  await expect(panel).toContainText('CONFIG SET appendonly yes');
+  await expect(panel).not.toContainText('different values');
+
+  await panel.getByRole('button', { name: 'Run again with the same faults' }).click();
+  await expect(page.getByRole('region', { name: 'Run 1' })).toContainText('appendonly no');
+  await expect(page.getByRole('region', { name: 'Run 2' })).toContainText('appendonly yes');
+});
+
+test('the Config tab offers to keep a change, and the search finds it', async ({ page }) => {
+  await openAfter(page);
+  await clickNode(page, 'A');
+  await page.getByRole('tab', { name: 'Config' }).click();
+  await page.getByRole('button', { name: /^hz: 10/ }).click();
+  await page.getByRole('textbox', { name: 'hz' }).fill('20');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('button', { name: 'Save with CONFIG REWRITE' })).toBeVisible();
+  await page.getByRole('button', { name: 'Use on all nodes' }).click();
+
+  const panel = await openSettings(page);
+  await panel.getByRole('searchbox').fill('hz');
+  await expect(panel.getByLabel('hz', { exact: true })).toHaveValue('20');
+});
+
+test('an added Sentinel appears in the tabs, the settings and Many runs', async ({ page }) => {
+  await openAfter(page, addSentinel());
+  await expect(page.getByRole('tab', { name: 'Sentinels' })).toBeVisible();
+  await expect((await openSettings(page)).getByLabel('quorum', { exact: true })).toHaveValue('1');
+
+  await page.getByRole('button', { name: /^What if/ }).click();
+  await page.getByRole('menuitem', { name: /Many runs/ }).click();
+  await expect(page.getByRole('dialog')).toContainText(/1 Sentinel/);
+});
+
+test('the Sentinels tab disappears with the last Sentinel', async ({ page }) => {
+  await openAfter(page, addSentinel(), [startInput({ kind: 'remove', nodes: [3] })]);
+  await expect((await openSettings(page)).getByLabel('save', { exact: true })).toBeVisible();
+  await expect(page.getByRole('tab', { name: 'Sentinels' })).toBeHidden();
+});
