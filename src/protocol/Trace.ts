@@ -26,6 +26,7 @@ export type TraceKind =
    * files and `bytes` is their total size.
    */
   | 'node.filesGiven'
+  /** The user gave `setting` this `value` on all nodes. */
   | 'setting.changed'
   /** The slow command `command` blocks the node for `lastsUs`. */
   | 'node.busy'

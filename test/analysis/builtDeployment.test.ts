@@ -19,7 +19,6 @@ import { modeOf } from '../../src/formats/settings/withTopology.ts';
 import {
   addReplicaInputs,
   addSentinelInputs,
-  addShardInputs,
   startInput,
 } from '../../src/formats/setup/operationInputs.ts';
 import { ONE_SERVER_SETUP, SENTINEL_SETUP } from '../../src/formats/setup/sentinelSetup.ts';
@@ -29,6 +28,7 @@ import type { TimedInput, WorldInput } from '../../src/protocol/WorldInput.ts';
 import { ObservedRun } from '../support/observedRun.ts';
 import { helpful, last } from './diagnosis/diagnosed.ts';
 import { incident } from './diagnosis/incidents.ts';
+import { newServer } from '../../src/formats/setup/newProcess.ts';
 
 const workload = { ratePerSecond: 20 };
 const set = (name: string, value: string) => ({ type: 'setting.set', name, value }) as const;
@@ -74,16 +74,18 @@ test('the setup of a server that gained Sentinels has their settings and the pre
 });
 
 test('the setup of a cluster has an added shard, and lacks a removed one', () => {
-  const run = new BuiltRun({ workload }).to(3_000);
+  const run = new BuiltRun({ workload, server: 'valkey-9.1' }).to(3_000);
   run
-    .act(...addShardInputs(run.summary.nodes, 1))
+    .act(newServer(run.summary.nodes, null), startInput({ kind: 'join', node: 6 }))
+    .act(...addReplicaInputs(run.summary.nodes, 6, true))
+    .act(startInput({ kind: 'moveSlots', master: 6, ranges: [[5_461, 10_922]], isAtomic: true }))
     .act(startInput({ kind: 'remove', nodes: [1, 4] }));
   const { built } = run;
 
   expect(built.processes.map(({ name }) => name)).toEqual(['A', 'C', 'D', 'A/1', 'C/1', 'D/1']);
   expect(new ObservedRun({ setup: built }).to(4_000).kill(2).to(10_000).failover.winner).toBe(5);
   expect(defaultCase('grow', built).faults[0]).toBe('0 add master E');
-}, 60_000);
+});
 
 test('removed Sentinels are neither in the setup nor offered for a restart', () => {
   const run = new BuiltRun({ base: SENTINEL_SETUP, workload }).to(5_000);

@@ -5,7 +5,7 @@ import { hasSlots, holdsData, isRemoved, isSentinel } from '../../protocol/deplo
 import type { Directives } from '../../protocol/Directives.ts';
 import type { MemberSetup, ProcessSetup, RunSetup } from '../../protocol/RunSetup.ts';
 import type { World } from '../kernel/World.ts';
-import { isMasterNode, masterNodeOf, replicationChain } from '../topology/identity.ts';
+import { isMasterNode, masterNodeOf, replicationChain, isAlive } from '../topology/identity.ts';
 import type { SlotMap } from '../topology/SlotMap.ts';
 import { slotOwners } from '../topology/slotOwners.ts';
 import { dataShardOf } from './lastWrites/shardHistories.ts';
@@ -77,7 +77,8 @@ function readTopology(world: World): Topology {
 function chooseMasters(world: World, servers: readonly number[]): readonly number[] {
   const tops = servers.map((node) => replicationChain(world, node).at(-1));
   const rank = (node: number): number =>
-    tops.filter((top) => top === node).length + Number(isMasterNode(world, node));
+    tops.filter((top) => top === node).length +
+    Number(isAlive(world, node) && isMasterNode(world, node));
   const weakestFirst = servers.toSorted((a, b) => rank(a) - rank(b) || b - a);
   return [...new Map(weakestFirst.map((node) => [dataShardOf(world, node), node])).values()];
 }
