@@ -95,7 +95,7 @@ test.describe('on a phone', () => {
     await touch('touchEnd');
     await expect(page.getByTitle(/^5\d+–5460: C/)).toBeAttached();
 
-    await page.getByRole('button', { name: 'Add nodes' }).press('Enter');
+    await page.getByRole('button', { name: 'Add', exact: true }).press('Enter');
     await page.getByRole('menuitem', { name: 'Add a replica of B' }).press('Enter');
     await expect(cardOf(page, 'B/2')).toBeAttached();
   });

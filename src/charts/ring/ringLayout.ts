@@ -6,6 +6,7 @@
  * It uses the largest node radius at which no two nodes touch, including their rings and labels.
  */
 import { findPlace } from './findPlace.ts';
+
 export interface RingShard {
   readonly shard: number;
   /** Node indices, the initial master first. */

@@ -40,7 +40,7 @@ export function AddButtons({ kind, master, omitsReplica = false }: AddButtonsPro
   return (
     <div className={styles.buttons} data-add={kind} data-no-picture>
       {kind === 'menu' && (
-        <DropMenu label={t('build.addNodes')} trigger={<MenuTitle text={t('build.add')} />}>
+        <DropMenu trigger={<MenuTitle text={t('build.add')} />}>
           <DropItem
             whyNot={main.canAdd ? null : t('notices.whyNot_noMaster')}
             onSelect={() => void main.add()}

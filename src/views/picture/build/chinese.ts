@@ -3,7 +3,6 @@ import type { english } from './english.ts';
 
 export const chinese: Translated<typeof english> = {
   add: '添加',
-  addNodes: '添加节点',
   shard: '分片',
   replica: '副本',
   sentinel: '哨兵',

@@ -1,6 +1,5 @@
 export const english = {
   add: 'Add',
-  addNodes: 'Add nodes',
   shard: 'Shard',
   replica: 'Replica',
   sentinel: 'Sentinel',

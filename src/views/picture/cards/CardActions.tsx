@@ -55,9 +55,9 @@ export function CardActions({ card, form, width }: CardActionsProps) {
   const actions = useHeldActions(offered, usePointedButton(toolbar) !== null);
   const widthOf = (some: readonly Action[]): number =>
     some.reduce((sum, one) => sum + measure(wordsOf(one).text) + BUTTON_PADDING, MENU_BUTTON_WIDTH);
-  const fitting = actions.filter(
-    (_, at) => form === 'row' && widthOf(actions.slice(0, at + 1)) <= width,
-  );
+  const fitting: Action[] = [];
+  for (const action of actions)
+    if (form === 'row' && widthOf([...fitting, action]) <= width) fitting.push(action);
   return (
     <div
       ref={toolbar}

@@ -1,5 +1,5 @@
 /** The picture while operations add and remove nodes. */
-import { expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import { clusterStatusOf } from '../../../../src/charts/large/clusterStatusOf.ts';
 import { groupLargeCluster } from '../../../../src/charts/large/groupLargeCluster.ts';
 import { layoutLargeCluster } from '../../../../src/charts/large/largeLayout.ts';
@@ -15,6 +15,7 @@ import type { NodeSummary } from '../../../../src/protocol/Summary.ts';
 import type { WorldInput } from '../../../../src/protocol/WorldInput.ts';
 import type { CardsModel } from '../../../../src/views/picture/cards/CardsModel.ts';
 import { parseShape, shapeOf } from '../../../../src/views/picture/ring/RingView.tsx';
+import { startWords } from '../../../../tools/screen/startWords.ts';
 import {
   modelOf,
   momentOf,
@@ -23,6 +24,8 @@ import {
   scriptedRun,
   textOf,
 } from '../../../support/cardsOf.ts';
+
+beforeAll(startWords);
 
 type InputsOf = (nodes: readonly NodeSummary[]) => readonly WorldInput[];
 
