@@ -79,7 +79,8 @@ export { clientSecond, summarize, summarizeRecovery } from './observers/summariz
 export { wasStep } from './observers/lastStep.ts';
 export { nextArrivalUs } from './observers/frame/packets.ts';
 export { largestSide } from './observers/settled/Side.ts';
-export { isHandingOver, whyUnsettled } from './observers/settled/whyUnsettled.ts';
+export { operationViews } from './observers/operationViews.ts';
+export { whyUnsettled } from './observers/settled/whyUnsettled.ts';
 export { estimateWorldSize } from './observers/weigh.ts';
 
 // RESP encoding and parsing for byte streams, which the control port also uses.

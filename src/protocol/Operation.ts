@@ -30,7 +30,7 @@ export type Operation =
   /** Gives every master the same number of slots, including masters that have none. */
   | { readonly kind: 'rebalance' }
   /** Moves any slots away, stops the nodes, and makes the others forget them. */
-  | { readonly kind: 'remove'; readonly nodes: readonly NodeIndex[] };
+  | { readonly kind: 'remove'; readonly nodes: readonly NodeIndex[]; readonly keepsQuorum?: true };
 
 export type OperationOf<Kind extends Operation['kind']> = Extract<Operation, { kind: Kind }>;
 

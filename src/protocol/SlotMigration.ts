@@ -105,3 +105,20 @@ export interface AtomicMigrationView {
   /** The command that cancels the migration, and the node that must get it. Null if it has ended. */
   readonly cancel: { readonly node: NodeIndex; readonly argv: readonly string[] } | null;
 }
+
+export interface SlotMove {
+  readonly source: NodeIndex;
+  readonly target: NodeIndex;
+  readonly slot: number;
+}
+
+/** Returns the source and target of the next slot to migrate. */
+export function findNextMove(transfers: readonly SlotTransfer[], done: number): SlotMove | null {
+  let before = 0;
+  for (const { first, last, source, target } of transfers) {
+    const slot = first + done - before;
+    if (slot <= last) return { source, target, slot };
+    before += last - first + 1;
+  }
+  return null;
+}

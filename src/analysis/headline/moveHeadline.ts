@@ -1,12 +1,10 @@
 /** The statement about a slot migration that is running or was left incomplete. */
-import type { OpenSlot, OperatorView } from '../../protocol/SlotMigration.ts';
-import type { NodeIndex } from '../../protocol/WorldInput.ts';
-
-export interface SlotMove {
-  readonly source: NodeIndex;
-  readonly target: NodeIndex;
-  readonly slot: number;
-}
+import {
+  findNextMove,
+  type OpenSlot,
+  type OperatorView,
+  type SlotMove,
+} from '../../protocol/SlotMigration.ts';
 
 export interface MoveStatement {
   readonly kind: 'moving' | 'leftOpen';
@@ -23,7 +21,7 @@ export function migrationStatement(
 ): MoveStatement | null {
   const atWork = operators.findLast(({ state }) => state !== 'ended');
   if (atWork !== undefined) {
-    const move = nextMove(atWork);
+    const move = findNextMove(atWork.transfers, atWork.done);
     return move && { kind: 'moving', move };
   }
   for (const open of openSlots) {
@@ -42,15 +40,4 @@ export function moveOf({ slot, sides }: OpenSlot): SlotMove | null {
   return side.state === 'migrating'
     ? { source: side.node, target: side.other, slot }
     : { source: side.other, target: side.node, slot };
-}
-
-/** Returns the source and target of the next slot to migrate. */
-function nextMove({ transfers, done }: OperatorView): SlotMove | null {
-  let before = 0;
-  for (const { first, last, source, target } of transfers) {
-    const slot = first + done - before;
-    if (slot <= last) return { source, target, slot };
-    before += last - first + 1;
-  }
-  return null;
 }

@@ -1,5 +1,6 @@
 /** Adds nodes to a running deployment, and removes them. */
 import { newSentinel, newServer } from '../../formats/setup/newProcess.ts';
+import { newClusterReplica } from '../../formats/setup/operationInputs.ts';
 import { isSupervised } from '../../formats/setup/supervisionOf.ts';
 import type { LiveWorld } from '../../host/live/LiveWorld.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
@@ -12,6 +13,7 @@ import { listedNodes } from '../control/statusData.ts';
 import { PortRefused } from '../Listeners.ts';
 import { cardsOf, type Operator } from './Operator.ts';
 import { drain } from './resharding.ts';
+import { commandError, runOperation } from './runOperation.ts';
 
 /**
  * Adds a replica of `master`. Without one, it adds a master without slots to a cluster, and a
@@ -44,18 +46,22 @@ async function addToCluster(operator: Operator, master: number | null): Promise<
     master ??
     operator.servers.find(({ slots, index }) => slots > 0 && !isolated.includes(index))?.index;
   if (member === undefined) throw new Refusal('no reachable master owns slots');
-  const node = await start(operator, (world) => {
-    const { process, ...input } = newServer(cardsOf(world), cardsOf(world)[master ?? -1] ?? null);
-    // A node of a cluster does not accept `replicaof`.
-    const { config: _replicaof, ...rest } = process;
-    return { ...input, process: rest };
-  });
-  const { ip, port, id } = operator.cardOf(member);
-  await operator.send(node, 'CLUSTER', 'MEET', ip, port);
-  const hasMet = ({ engine, world }: LiveWorld): boolean =>
-    engine.observers.inspectNode(world, node, 'clusterNodes').text.includes(id);
-  await operator.until(hasMet, `the new node did not reach ${port}`);
-  if (master !== null) await operator.send(node, 'CLUSTER', 'REPLICATE', id);
+  const node = await start(operator, (world) =>
+    newClusterReplica(cardsOf(world), cardsOf(world)[master ?? -1] ?? null),
+  );
+  const { port, id } = operator.cardOf(member);
+  // The call succeeds once the node has joined, even if it cannot sync or reach every other node.
+  const hasJoined = (live: LiveWorld): boolean =>
+    master === null
+      ? live.engine.observers.inspectNode(live.world, node, 'clusterNodes').text.includes(id)
+      : live.nodes()[node]?.role === 'replica';
+  const view = await runOperation(
+    operator,
+    master === null ? { kind: 'join', node } : { kind: 'addReplica', node, master },
+    ({ waitsFor }, live) => waitsFor >= 0 && hasJoined(live),
+  );
+  if (view.state === 'failed' && !operator.context.act(hasJoined))
+    throw new Refusal(commandError(operator, view) ?? `the new node did not reach ${port}`);
   return node;
 }
 
@@ -121,11 +127,11 @@ export async function removeNode(operator: Operator, node: number): Promise<void
   if (state !== 'off' && operator.context.act(({ setup }) => isSupervised(setup)))
     await operator.apply([{ type: 'node.stop', node }]);
   operator.context.act((world) => world.removedNodes.add(node));
-  const { id } = operator.cardOf(node);
-  // Valkey spreads CLUSTER FORGET by gossip, so a node may have forgotten the ID already.
-  if (operator.isCluster)
-    for (const { index } of operator.servers) await operator.ask(index, 'CLUSTER', 'FORGET', id);
-  for (const { index } of operator.sentinels) await operator.send(index, 'SENTINEL', 'RESET', '*');
+  const view = await runOperation(operator, { kind: 'remove', nodes: [node], keepsQuorum: true });
+  if (view.failure?.reason === 'error' && view.steps[view.step]?.kind === 'reset')
+    throw new Refusal(
+      commandError(operator, view) ?? 'a Sentinel was not reset, because its master has changed',
+    );
   await operator.spread();
 }
 

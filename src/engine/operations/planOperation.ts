@@ -60,6 +60,6 @@ function listSteps(world: World, operation: Operation): readonly PlannedStep[] {
     case 'rebalance':
       return planRebalance(world);
     case 'remove':
-      return (isCluster ? planClusterRemoval : planRemoval)(world, operation.nodes);
+      return isCluster ? planClusterRemoval(world, operation.nodes) : planRemoval(world, operation);
   }
 }

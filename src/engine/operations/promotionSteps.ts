@@ -1,4 +1,4 @@
-/** Plans the promotion of a replica without Cluster: by the Sentinels if there are any. */
+/** Plans the promotion of a replica without Cluster: by the Sentinels if any are running. */
 import type { OperationOf } from '../../protocol/Operation.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { World } from '../kernel/World.ts';
@@ -50,12 +50,8 @@ export function planPromotion(
   const { node, how } = operation;
   requireRunning(world, node);
   const target = findTarget(world, node);
-  if (target?.sentinels.some((one) => isAlive(world, one))) {
-    if (how !== undefined) throw new Refused('monitored', node);
+  if (how === undefined && target?.sentinels.some((one) => isAlive(world, one)))
     return isMasterNode(world, node) ? [] : planWithSentinel(world, node, target);
-  }
-  if (target !== undefined && target.sentinels.length > 0 && how === undefined)
-    throw new Refused('noSentinel', node);
   const old = replicationChain(world, node).at(-1) as NodeIndex;
   // After a takeover, a running old master keeps its data, which may include unreplicated writes.
   const followers = listServers(world).filter((one) => {
@@ -72,7 +68,7 @@ export function planPromotion(
       ...(old === node && isMasterNode(world, node) ? [] : promoteLines(world, operation, old)),
       saveConfig(world, [node]),
     ),
-    ...(target ? planClients(world, [{ ...target, master: node }]) : []),
+    ...(target?.sentinels.length === 0 ? planClients(world, [{ ...target, master: node }]) : []),
     step(
       'repoint',
       node,

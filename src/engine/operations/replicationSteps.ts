@@ -1,5 +1,6 @@
 /** Plans the operations that change the replicas of a deployment without Cluster. */
 import { isSentinel } from '../../protocol/deployment.ts';
+import type { OperationOf } from '../../protocol/Operation.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { World } from '../kernel/World.ts';
 import type { Line, PlannedStep } from '../operator/OperationState.ts';
@@ -96,7 +97,10 @@ export function planReplication(
   ];
 }
 
-export function planRemoval(world: World, nodes: readonly NodeIndex[]): readonly PlannedStep[] {
+export function planRemoval(
+  world: World,
+  { nodes, keepsQuorum }: OperationOf<'remove'>,
+): readonly PlannedStep[] {
   const isStaying = (node: NodeIndex): boolean => !nodes.includes(node);
   const servers = nodes.filter((node) => !isSentinel(world.processes[node]));
   const rehomed = servers.flatMap((node) => {
@@ -121,7 +125,7 @@ export function planRemoval(world: World, nodes: readonly NodeIndex[]): readonly
     ...rehomed,
     ...(hasSentinel ? planClients(world, targets) : []),
     ...shutdowns,
-    ...(hasSentinel ? planQuorum(world, targets) : []),
+    ...(hasSentinel && !keepsQuorum ? planQuorum(world, targets) : []),
     ...planResets(world, targets, nodes),
   ];
 }

@@ -23,6 +23,7 @@ import {
 import { answersSince, operatorOf, type Job } from '../operator/Operator.ts';
 import { interruptOperator, onJobEnd, startJob } from '../operator/operators.ts';
 import { COULD_NOT_CONNECT } from '../operator/sendCommand.ts';
+import { countLastSlot } from '../operator/slotTransfers.ts';
 import { errorText } from './errorText.ts';
 import { meetsExpectation, POLL_SECONDS, SYNC_US } from './lines.ts';
 import { recordConfig, retire } from './machines.ts';
@@ -208,6 +209,7 @@ function prepareCleanUp(world: World, run: OperationRun, isStopped: boolean): nu
 
 function finish(world: World, run: OperationRun): void {
   const { interruption } = run;
+  countLastSlot(world, run);
   run.outcome = {
     leftOpen: openSlots(world).map(({ slot }) => slot),
     answers: answersSince(world, run.countsBefore),

@@ -50,11 +50,13 @@ export interface Operator {
 export interface Job {
   /** The node to which the program first connects. */
   readonly node: number;
+  /** The node of each connection in `lines`. */
+  readonly nodes: number[];
   output: string;
   /** The node to which the latest command or connection went, and its time. */
   askedNode: number;
   askedAtUs: number;
-  /** The node that gave the latest answer, if that was an error or a closed connection, or -1. */
+  /** `askedNode`, or -1 once that node has answered without an error. */
   failedNode: number;
 }
 

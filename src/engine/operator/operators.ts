@@ -98,7 +98,14 @@ export function onJobEnd(listener: JobListener): void {
 
 /** Runs a program for an operation. No console shows its output. */
 export function startJob(world: World, node: number, argv: readonly string[]): void {
-  const job = { node, output: '', askedNode: node, askedAtUs: world.nowUs, failedNode: -1 };
+  const job = {
+    node,
+    nodes: [],
+    output: '',
+    askedNode: node,
+    askedAtUs: world.nowUs,
+    failedNode: -1,
+  };
   const operator = createOperator(world, OPERATION_CONSOLE, argv);
   start(world, { ...operator, server: serverOf(world, node), job });
 }
@@ -129,7 +136,7 @@ function deliverAnswer(world: World, operator: Operator, answer: Answer): void {
 function resumeProgram(world: World, operator: Operator, answer: Answer): void {
   const program = programOf(world, operator);
   const { job } = operator;
-  if (job !== undefined) job.failedNode = isFine(answer) ? -1 : job.askedNode;
+  if (job !== undefined && isFine(answer)) job.failedNode = -1;
   remember(operator, answer);
   follow(world, operator, program, program.next(answer));
 }
@@ -239,7 +246,8 @@ function connect(
   const { clients } = world;
   const endpoint = endpointAt(clients, ip, port);
   const conn = openConnection(world, clients, ConnUse.operator, operator.console, endpoint);
-  noteRequest(world, operator, conn);
+  operator.job?.nodes.push(nodeAt(world, endpoint));
+  noteRequest(world, operator, operator.lines.length);
   operator.waitsFor = operator.lines.push(conn.index) - 1;
   return WAIT;
 }
@@ -256,16 +264,17 @@ function ask(
   { line, argv }: Extract<Step, { do: 'ask' }>,
 ): undefined | typeof WAIT {
   const conn = world.clients.conns[operator.lines[line] ?? -1];
+  noteRequest(world, operator, line);
   if (conn === undefined) return undefined;
-  noteRequest(world, operator, conn);
   queueOn(conn, { argv, bytes: commandBytes(argv) }, 0);
   operator.waitsFor = line;
   return WAIT;
 }
 
-function noteRequest(world: World, { job }: Operator, conn: Connection): void {
+function noteRequest(world: World, { job }: Operator, line: number): void {
   if (job === undefined) return;
-  job.askedNode = nodeAt(world, conn.endpoint);
+  job.askedNode = job.nodes[line] ?? -1;
+  job.failedNode = job.askedNode;
   job.askedAtUs = world.nowUs;
 }
 

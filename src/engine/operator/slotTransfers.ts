@@ -1,8 +1,8 @@
-import type { SlotTransfer } from '../../protocol/SlotMigration.ts';
+import { findNextMove, type SlotTransfer } from '../../protocol/SlotMigration.ts';
 import { endpointAt, nodeAt } from '../connections/endpoints.ts';
 import type { World } from '../kernel/World.ts';
 import { countKeysInSlot } from '../database/slotKeys.ts';
-import { currentOperation } from './OperationState.ts';
+import { currentOperation, type OperationRun } from './OperationState.ts';
 import type { Member } from './Member.ts';
 import type { PlannedMove } from './Program.ts';
 
@@ -34,7 +34,24 @@ export function countMovedSlots(
   const isPreparing =
     run?.plan.shared[run.position.step]?.kind === 'fix' && run.transfers.length === 0;
   if (run === undefined || isPreparing) return;
-  const target = world.servers[nodeAt(world, endpointAt(world.clients, ip, port))];
+  addMovedSlots(world, run, slots, nodeAt(world, endpointAt(world.clients, ip, port)));
+}
+
+/** Counts a slot that has moved although its program was interrupted before it got the reply. */
+export function countLastSlot(world: World, run: OperationRun): void {
+  const next = findNextMove(run.transfers, run.movedSlots);
+  const cluster = world.servers[next?.target ?? -1]?.cluster;
+  if (next && cluster && cluster.owner[next.slot] === cluster.myself)
+    addMovedSlots(world, run, [next.slot], next.target);
+}
+
+function addMovedSlots(
+  world: World,
+  run: OperationRun,
+  slots: readonly number[],
+  node: number,
+): void {
+  const target = world.servers[node];
   run.movedSlots += slots.length;
   if (target) for (const slot of slots) run.movedKeys += countKeysInSlot(target, slot);
 }

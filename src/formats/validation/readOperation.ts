@@ -53,8 +53,10 @@ export function readOperation(check: Checker, operation: unknown, nodeCount: num
     }
     case 'rebalance':
       return { kind };
-    case 'remove':
-      return { kind, nodes: nodes('nodes', 1) };
+    case 'remove': {
+      const keepsQuorum = check.flag(given['keepsQuorum'] ?? false, 'keepsQuorum');
+      return { kind, nodes: nodes('nodes', 1), ...(keepsQuorum && { keepsQuorum }) };
+    }
   }
 }
 

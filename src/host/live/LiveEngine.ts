@@ -2,6 +2,7 @@
  * The engine interface for a simulation that serves real clients. It extends `Engine` with the
  * functions that only such a simulation needs.
  */
+import type { OperationView } from '../../protocol/Operation.ts';
 import type { OutsideEvent, SentCommand } from '../../protocol/Outside.ts';
 import type { AckedWrite, UnsafeWrite } from '../../protocol/Writes.ts';
 import type { NodeStatus } from '../../engine/index.ts';
@@ -30,7 +31,7 @@ export interface LiveEngine extends Engine {
   countAcked(world: EngineWorld): number;
   /** The number of a node's clients that are blocked in WAIT or WAITAOF. */
   countWaiting(world: EngineWorld, node: number): number;
-  isHandingOver(world: EngineWorld, node: number): boolean;
+  operationViews(world: EngineWorld): readonly OperationView[];
   /** The largest group of running nodes that can all reach each other. */
   largestSide(world: EngineWorld): readonly number[];
   /** The arguments of AUTH for a node, or null if the setup gives it no password. */

@@ -256,7 +256,7 @@ export const CHINESE_CAUSES: Words = {
     why: '选举需要 {{need}} 票（过半数），但只有 {{have}} 个哨兵能投票',
     advice: BY_HAND,
     beforehand:
-      '再启动一个哨兵。如果某个哨兵已永久移除，请在其余每个哨兵上执行 SENTINEL RESET {{name}}。',
+      '再启动一个哨兵。如果某个哨兵已永久移除，请在其余每个哨兵上执行 SENTINEL RESET {{name}}，每次间隔 30 秒。',
   },
   sentinelsApart: {
     why: '需要 {{need}} 个哨兵，但网络分区中 {{sentinel}} 所在的一侧只有 {{have}} 个',

@@ -271,7 +271,7 @@ export const ENGLISH_CAUSES = {
     why: '{{need}} Sentinels (a majority) must vote for a leader, but only {{have}} can',
     advice: BY_HAND,
     beforehand:
-      'Start another Sentinel. If one has been removed permanently, run SENTINEL RESET {{name}} on each of the others.',
+      'Start another Sentinel. If one has been removed permanently, run SENTINEL RESET {{name}} on each of the others, 30 s apart.',
   },
   sentinelsApart: {
     why: '{{need}} Sentinels are needed, but {{sentinel}}’s side of the partition has only {{have}}',

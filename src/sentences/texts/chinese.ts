@@ -140,7 +140,8 @@ export const chinese: Translated<typeof english> = {
   seenToo: '{{others}} 也是如此。',
   seen_other: '共记录 {{count}} 次，最后一次在 {{at}}。',
   replyDown: '哨兵已将 {{address}} 标记为下线。',
-  replyDown_fix: '请重启该节点；如果它已永久下线，请用 SENTINEL RESET 将其移除。',
+  replyDown_fix:
+    '请重启该节点；如果它已永久下线，请在每个哨兵上执行 SENTINEL RESET，每次间隔 30 秒。',
   replyLinkDown: '副本 {{address}} 与主节点的连接已断开。',
   replyLinkDown_fix: '请在副本的日志中查找原因。',
   infoLinkDown_fix: '请检查主节点是否可达、masterauth 是否正确。副本的日志会给出原因。',
@@ -164,7 +165,7 @@ export const chinese: Translated<typeof english> = {
   infoClusterDown_fix: '请在 CLUSTER NODES 中查找故障的主节点和未分配的槽。',
   abortNoGoodReplica_fix: '请让一个副本恢复同步，并将其 replica-priority 设为大于 0。',
   abortNotElected_fix:
-    '请用 SENTINEL CKQUORUM 确认多数哨兵可达。如果某个哨兵已永久下线，请在其余哨兵上执行 SENTINEL RESET。',
+    '请用 SENTINEL CKQUORUM 确认多数哨兵可达。如果某个哨兵已永久下线，请在其余哨兵上执行 SENTINEL RESET，每次间隔 30 秒。',
   abortReplicaTimeout_fix:
     '请检查哨兵的 auth-pass 和 ACL 权限，以及 SLAVEOF、CONFIG 是否被 rename-command 改名。',
   logNoQuorum: '该哨兵已将 {{name}} 标记为下线，但日志中没有达到法定人数的记录（+odown）。',

@@ -160,7 +160,8 @@ export const english = {
   seen_one: 'Logged at {{at}}.',
   seen_other: 'Logged {{count}} times, last at {{at}}.',
   replyDown: 'Sentinel has marked {{address}} as down.',
-  replyDown_fix: 'Restart that node. If it has been removed permanently, run SENTINEL RESET.',
+  replyDown_fix:
+    'Restart that node. If it has been removed permanently, run SENTINEL RESET on each Sentinel, 30 s apart.',
   replyLinkDown: 'The replica {{address}} has no link to its master.',
   replyLinkDown_fix: 'Check the replica’s log for the cause.',
   infoLinkDown_fix:
@@ -188,7 +189,7 @@ export const english = {
   infoClusterDown_fix: 'Look for failed masters and unassigned slots in CLUSTER NODES.',
   abortNoGoodReplica_fix: 'Bring a replica back in sync, and give it a replica-priority above 0.',
   abortNotElected_fix:
-    'Run SENTINEL CKQUORUM to check that a majority is reachable. If a Sentinel has been removed permanently, run SENTINEL RESET on the others.',
+    'Run SENTINEL CKQUORUM to check that a majority is reachable. If a Sentinel has been removed permanently, run SENTINEL RESET on the others, 30 s apart.',
   abortReplicaTimeout_fix:
     'Check the Sentinels’ auth-pass and ACL permissions, and any rename-command for SLAVEOF or CONFIG.',
   logNoQuorum:

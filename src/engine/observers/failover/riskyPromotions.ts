@@ -18,10 +18,11 @@ export function riskyPromotions(
   named: readonly NodeIndex[],
 ): readonly RiskyPromotion[] {
   const nodes = everyNode(world);
+  const hasSentinel = nodes.some((node) => world.servers[node]?.sentinel && isAlive(world, node));
   let voters: readonly NodeIndex[] | undefined;
   return nodes.flatMap((node): RiskyPromotion[] => {
     if (!isAlive(world, node) || world.servers[node]?.isReplica !== true) return [];
-    if ((named[node] ?? -1) >= 0) return [{ node, how: 'sentinel' }];
+    if (hasSentinel && (named[node] ?? -1) >= 0) return [{ node, how: 'sentinel' }];
     if (reachesMaster(world, node)) return [];
     if (!hasSlots(world.shared.setup)) return [{ node, how: 'takeover' }];
     voters ??= nodes.filter((one) => isVoter(world, one));

@@ -54,7 +54,7 @@ export function whyNodesUnsettled(world: World, pausedSlots: SlotFilter): string
 }
 
 /** Whether a node takes part in a manual failover that has neither finished nor timed out. */
-export function isHandingOver({ servers }: World, node: number): boolean {
+function isHandingOver({ servers }: World, node: number): boolean {
   const server = servers[node];
   return server?.cluster
     ? server.cluster.manual.endMs !== 0

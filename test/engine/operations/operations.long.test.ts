@@ -162,7 +162,7 @@ describe('without Cluster', () => {
     ['remove A', 'isMaster'],
     ['make A a replica of A/1', 'cycle'],
     ['make A/2 a replica of A/1', 'monitored'],
-    ['kill S1,S2,S3; promote A/1', 'noSentinel'],
+    ['cut S1,S2,S3 from A/1; promote A/1', 'noSentinel'],
     ['kill A; add sentinel', 'noMaster'],
   ])('"%s" is refused', (line, reason) => {
     expect(new OperatedRun({ base: SENTINEL_SETUP }).start(line).finish()).toMatchObject({
