@@ -159,7 +159,7 @@ async function travel(underWay: PendingCommand, move: () => Promise<unknown>): P
 function forgetRemovedNodes(kept: readonly TimedInput[]): void {
   const added = kept.filter(({ input }) => input.type === 'process.add').length;
   const count = (runStore.getState().setup?.processes.length ?? 0) + added;
-  keepSelected(count);
+  keepSelected(runStore.getState().summary?.nodes.slice(0, count) ?? []);
   if (consoleStore.getState().node >= count) setConsoleNode(0);
   if (layoutStore.getState().seenBy >= count) showViewOf(ACTUAL_STATE);
 }

@@ -37,6 +37,12 @@ async function snapshot() {
   return { atUs, inputs: branches[branch]?.inputs, hash: await get('run.hash', null) };
 }
 
+type State = Awaited<ReturnType<typeof snapshot>>;
+
+async function expectState(state: State): Promise<void> {
+  expect(await snapshot()).toEqual(state);
+}
+
 function kill(...nodes: number[]): Promise<boolean> {
   return giveTogether(nodes.map((node) => ({ type: 'node.kill', node })));
 }
@@ -50,7 +56,6 @@ test('any sequence of actions, Undo and Redo restores the exact earlier states',
     fc.array(step, { minLength: 12, maxLength: 24 }),
     async (steps) => {
       await open();
-      type State = Awaited<ReturnType<typeof snapshot>>;
       const past: State[] = [];
       const future: { before: State; left: State }[] = [];
       for (const one of steps) {
@@ -63,17 +68,22 @@ test('any sequence of actions, Undo and Redo restores the exact earlier states',
           const before = past.pop();
           if (before) future.push({ before, left: now });
           await undo(SCRIPT);
-          expect(await snapshot()).toEqual(before ?? now);
+          await expectState(before ?? now);
         } else if (one === 'redo') {
           const next = future.pop();
           if (next) past.push(next.before);
           await redo();
-          expect(await snapshot()).toEqual(next?.left ?? now);
+          await expectState(next?.left ?? now);
         } else if (await kill(...one)) {
           past.push(now);
           future.length = 0;
         }
       }
+      // Playing on gives the same state as a run that never had the undone actions.
+      await get('transport.seek', { atUs: (await snapshot()).atUs + 200_000 });
+      const { inputs = [], atUs, hash } = await snapshot();
+      await get('run.open', { setup: SETUP, inputs, atUs });
+      expect(await get('run.hash', null)).toBe(hash);
     },
   );
   await fc.assert(property, { numRuns: 15, seed: 81 });
