@@ -1,0 +1,48 @@
+/** Follows operations in the headline, the bar of commands and the timeline. */
+import { expect } from '@playwright/test';
+import { NodeDirectory } from '../../src/formats/faults/NodeDirectory.ts';
+import { readScript } from '../../src/formats/faults/readFaults.ts';
+import { DEFAULT_SETUP } from '../../src/formats/setup/defaultSetup.ts';
+import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
+import { axeOf } from './axeOf.ts';
+import { openPage } from './controls.ts';
+import { test } from './fixtures.ts';
+import { linkTo } from './linkTo.ts';
+
+test.use({ openDocks: [], reducedMotion: 'reduce' });
+
+function linkAfter(lines: readonly string[], atS: number): string {
+  const inputs = readScript(lines, new NodeDirectory(expandSetup(DEFAULT_SETUP)));
+  return linkTo({ scenario: 'three', inputs }, atS);
+}
+
+test('a shared operation shows its progress, its commands and the next one, and can be skipped', async ({
+  page,
+}) => {
+  await openPage(page, linkAfter(['4 give slots 0-299 to B', '4 add replica of C'], 4.5));
+  const headline = page.getByTestId('headline-bar');
+  const bar = page.getByRole('region', { name: 'Operation', exact: true });
+  await expect(headline).toContainText(/Giving slots to B: \d+ of 300 slots moved so far/);
+  await expect(bar).toContainText(/Step 1 of 1.*--cluster reshard.*Queued: Adding replica C\/2/);
+  await expect(page.locator('[data-look="step"]')).toHaveAttribute('data-tip', 'Move slots');
+
+  await bar.getByRole('button', { name: 'All commands' }).click();
+  await expect(page.getByRole('dialog')).toContainText('--cluster-slots 300');
+  expect((await axeOf(page).analyze()).violations).toEqual([]);
+  await page.keyboard.press('Escape');
+  await headline.getByRole('button', { name: 'Skip to the end' }).click();
+  await expect(headline).toContainText(/Adding replica C\/2 took .* no errors/);
+});
+
+test('an operation that a fault has interrupted says where, and can be finished', async ({
+  page,
+}) => {
+  await openPage(page, linkAfter(['4 give slots 0-199 to B', '4.302 kill B'], 12));
+  const bar = page.getByRole('region', { name: 'Operation', exact: true });
+  await expect(bar).toContainText(
+    /failed at the step “Move slots”, after moving \d+ of 200 slots.* was left open/,
+  );
+
+  await bar.getByRole('button', { name: 'Fix the slot and continue' }).click();
+  await expect(page.getByTestId('headline-bar')).toContainText('Giving slots to B took');
+});
