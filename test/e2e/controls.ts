@@ -3,11 +3,9 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import type { TrackName } from '../../src/store/layout.ts';
 import { linkTo } from './linkTo.ts';
 import { like, t } from './strings.ts';
+import { waitForCards } from './waitForCards.ts';
 
-/**
- * Opens the page on a link, or on the default cluster, and waits until it is playing or has reached
- * the link's time.
- */
+/** Opens the page on a link, or on the default cluster, and waits for its first node. */
 export async function openPage(page: Page, link = ''): Promise<void> {
   await page.goto(link === '' ? './' : `./#${link}`);
   await expect(page.locator('[data-node="0"]')).toBeAttached();
@@ -66,18 +64,6 @@ export function rowOf(page: Page, name: string): Locator {
 export interface Point {
   readonly x: number;
   readonly y: number;
-}
-
-/**
- * Waits until no card is gliding. Playwright takes an element for stable if it has the same box in two
- * frames, which is also true of a transition that is still waiting for the compositor to start it.
- */
-export async function waitForCards(page: Page): Promise<void> {
-  await page.waitForFunction(() =>
-    Array.from(document.querySelectorAll('[data-card], [data-testid="band"]')).every(
-      (part) => part.getAnimations({ subtree: !part.hasAttribute('data-card') }).length === 0,
-    ),
-  );
 }
 
 /** The position of a node on the page, once its card has arrived. */

@@ -12,11 +12,11 @@ import {
   openPaused,
   play,
   runUntil,
-  waitForCards,
   type Point,
 } from './controls.ts';
 import { test } from './fixtures.ts';
 import { linkTo } from './linkTo.ts';
+import { waitForCards } from './waitForCards.ts';
 
 test.use({ openDocks: [] });
 

@@ -3,7 +3,7 @@
  * and repairing it.
  */
 import { expect } from '@playwright/test';
-import { command, openRunning, pause, playButton } from './controls.ts';
+import { command, openRunning, pause, playButton, type } from './controls.ts';
 import { test } from './fixtures.ts';
 import { like, t } from './strings.ts';
 
@@ -43,8 +43,9 @@ test('a job killed halfway leaves a slot open, which fix closes as previewed', a
   await map.press('Shift+PageDown');
   await expect(page.getByText('0-1024', { exact: true })).toBeVisible();
   await pause(page);
-  await command(page, 'Speed: 0.1×');
-  await map.press('Enter');
+  const line = await page.getByText(/^redis-cli --cluster reshard/).innerText();
+  await map.press('Escape');
+  await type(page, line);
   const kill = page.getByRole('button', { name: 'Kill redis-cli' });
   const open = page.getByRole('region', { name: /^Slot \d+$/ });
   await page.getByRole('button', { name: 'Next keys' }).click();
@@ -62,6 +63,22 @@ test('a job killed halfway leaves a slot open, which fix closes as previewed', a
   ).toBeVisible();
   await page.getByRole('button', { name: /^Select the remaining \d+/ }).click();
   await expect(page.getByRole('combobox', { name: /^Move \d+ slots to/ })).toBeVisible();
+});
+
+test('stopping the operation of a move leaves no slot open', async ({ page }) => {
+  const map = page.getByRole('slider', { name: t('slots.map') });
+  await command(page, 'Speed: 0.1×');
+  await map.press('Home');
+  await map.press('Shift+End');
+  await map.press('Shift+PageDown');
+  await map.press('Enter');
+  await page.getByRole('button', { name: 'Next keys' }).click();
+  await expect(playButton(page)).toBeVisible();
+  const stop = page.getByRole('button', { name: t('slots.stop') });
+  await stop.click();
+
+  await expect(stop).toBeHidden();
+  await expect(page.getByRole('button', { name: 'Rebalance all 3 masters' })).toBeVisible();
 });
 
 test('a newer server migrates the selected slots atomically', async ({ page }) => {

@@ -25,6 +25,11 @@ export function jobOf(operators: readonly OperatorView[]): OperatorView | undefi
   return operators.find(({ console, state }) => console === JOB_CONSOLE && state !== 'ended');
 }
 
+/** Whether a job was started on one of the page's consoles, and not by an operation. */
+export function isConsoleJob({ console }: OperatorView): boolean {
+  return console <= JOB_CONSOLE;
+}
+
 /** Suspends a running redis-cli job, like Ctrl-Z. `continueProgram` resumes it, like `fg`. */
 export function stopProgram({ console }: OperatorView): Promise<boolean> {
   return giveInput({ type: 'console.interrupt', console, how: 'stop' });
@@ -36,7 +41,7 @@ export function continueProgram({ console }: OperatorView): Promise<boolean> {
 
 /** Kills a running redis-cli job immediately. A slot that it was migrating stays open. */
 export async function killProgram({ console }: OperatorView): Promise<void> {
-  if (console === 0) return interruptConsole();
+  if (console !== JOB_CONSOLE) return interruptConsole();
   appendEntry('note', '^C');
   await giveInput({ type: 'console.interrupt', console });
 }

@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { SLOT_COUNT } from '../../../base/slotCount.ts';
 import { lowestSlots, parseSlotRange, slotsWithin } from '../../../charts/slots/chooseSlots.ts';
 import { countSlots } from '../../../charts/slots/slotSegments.ts';
 import { useT } from '../../../i18n/useT.ts';
@@ -47,7 +48,8 @@ function Form({ master }: { readonly master: number }) {
   const range = parseSlotRange(text);
   const count = isNumberIn(text, 1, max, 0) ? Number(text) : 0;
   const slots = range === null ? lowestSlots(owned, count) : slotsWithin(others, range);
-  const problem = range === null ? t('build.badAmount', { max }) : t('build.noOtherOwner');
+  const problem =
+    range === null ? t('build.badAmount', { max, last: SLOT_COUNT - 1 }) : t('build.noOtherOwner');
   const whyNot = slots.length > 0 ? null : problem;
   return (
     <form

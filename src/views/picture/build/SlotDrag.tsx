@@ -1,7 +1,7 @@
-import { Portal } from 'radix-ui';
 import { useEffect, useRef, useState } from 'react';
 import { extentOf, formatSlots } from '../../../charts/slots/slotSegments.ts';
 import { useT } from '../../../i18n/useT.ts';
+import { Portal } from '../../../ui/Portal.ts';
 import { describeMove } from './moveSlots.ts';
 import styles from './SlotDrag.module.css';
 import { watchSlotDrag, type SlotDragState } from './watchSlotDrag.ts';
@@ -29,7 +29,7 @@ function Marks({ slots, at, targets, master }: SlotDragState) {
   return (
     <>
       <i className={styles.taken} style={{ left: `${left}%`, width: `${width}%` }} />
-      <Portal.Root className={styles.marks}>
+      <Portal className={styles.marks}>
         {targets.map(({ node, box }, key) => (
           <i
             key={key}
@@ -42,7 +42,7 @@ function Marks({ slots, at, targets, master }: SlotDragState) {
             ? t('build.dragHint', { slots: formatSlots(slots) })
             : describeMove(t, [slots], master)}
         </p>
-      </Portal.Root>
+      </Portal>
     </>
   );
 }

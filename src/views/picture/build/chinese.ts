@@ -34,7 +34,7 @@ export const chinese: Translated<typeof english> = {
   move_other: '把 {{many}} 个槽从 {{sources}} 迁移到 {{name}}',
   moveNothing: '把槽迁移到 {{name}}',
   manyMasters: '{{many}} 个主节点',
-  badAmount: '请输入 1 到 {{max}} 之间的数量，或 0-16383 之内的范围。',
+  badAmount: '请输入 1 到 {{max}} 之间的数量，或 0-{{last}} 之内的范围。',
   noOtherOwner: '这些槽不属于其他主节点。',
   dragHint: '把槽 {{slots}} 拖到另一个主节点上',
 };

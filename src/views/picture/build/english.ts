@@ -33,7 +33,7 @@ export const english = {
   move_other: 'Move {{many}} slots from {{sources}} to {{name}}',
   moveNothing: 'Move slots to {{name}}',
   manyMasters: '{{many}} masters',
-  badAmount: 'Enter a number from 1 to {{max}}, or a range within 0-16383.',
+  badAmount: 'Enter a number from 1 to {{max}}, or a range within 0-{{last}}.',
   noOtherOwner: 'No other master owns these slots.',
   dragHint: 'Drag slots {{slots}} onto another master',
 } as const;

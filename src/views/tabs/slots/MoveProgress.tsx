@@ -7,9 +7,11 @@ import type { OperatorView } from '../../../protocol/SlotMigration.ts';
 import {
   answerProgram,
   continueProgram,
+  isConsoleJob,
   killProgram,
   stopProgram,
 } from '../../../store/console/backgroundJob.ts';
+import { stopOperation } from '../../../store/operations.ts';
 import { useRun } from '../../../store/run.ts';
 import { runUntilNext } from '../../../store/time/runUntilNext.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -20,7 +22,6 @@ export function MoveProgress({ operator }: { readonly operator: OperatorView }) 
   const t = useT();
   const { transfers, done, state } = operator;
   const total = countTransfers(transfers);
-  const isStopped = state === 'stopped';
   const isAtomic = useRun(({ summary }) => summary?.atomicMigrations?.some(({ cancel }) => cancel));
   return (
     <div className={styles.progress}>
@@ -51,23 +52,45 @@ export function MoveProgress({ operator }: { readonly operator: OperatorView }) 
             {t('slots.next')}
           </Button>
         )}
-        <Button
-          title={t(isStopped ? 'slots.goOnHint' : 'slots.pauseHint')}
-          onClick={() => void (isStopped ? continueProgram : stopProgram)(operator)}
-        >
-          {isStopped ? <Play size={14} aria-hidden /> : <Pause size={14} aria-hidden />}
-          {t(isStopped ? 'slots.goOn' : 'slots.pauseIt')}
-        </Button>
-        <Button
-          look="danger"
-          title={t(isAtomic ? 'slots.atomicKillHint' : 'slots.killHint')}
-          onClick={() => void killProgram(operator)}
-        >
-          <Skull size={14} aria-hidden />
-          {t('slots.kill', { program: operator.argv[0] ?? '' })}
-        </Button>
+        <JobButtons operator={operator} isAtomic={isAtomic === true} />
       </span>
     </div>
+  );
+}
+
+interface JobButtonsProps {
+  readonly operator: OperatorView;
+  readonly isAtomic: boolean;
+}
+
+/** A typed job can be suspended or killed. The job of an operation ends with that operation. */
+function JobButtons({ operator, isAtomic }: JobButtonsProps) {
+  const t = useT();
+  const isStopped = operator.state === 'stopped';
+  const id = useRun(
+    ({ summary }) => summary?.operations?.find(({ state }) => state === 'running')?.id,
+  );
+  if (id !== undefined && !isConsoleJob(operator))
+    return <Button onClick={() => void stopOperation(id)}>{t('slots.stop')}</Button>;
+  return (
+    <>
+      {' '}
+      <Button
+        title={t(isStopped ? 'slots.goOnHint' : 'slots.pauseHint')}
+        onClick={() => void (isStopped ? continueProgram : stopProgram)(operator)}
+      >
+        {isStopped ? <Play size={14} aria-hidden /> : <Pause size={14} aria-hidden />}
+        {t(isStopped ? 'slots.goOn' : 'slots.pauseIt')}
+      </Button>
+      <Button
+        look="danger"
+        title={t(isAtomic ? 'slots.atomicKillHint' : 'slots.killHint')}
+        onClick={() => void killProgram(operator)}
+      >
+        <Skull size={14} aria-hidden />
+        {t('slots.kill', { program: operator.argv[0] ?? '' })}
+      </Button>
+    </>
   );
 }
 

@@ -92,6 +92,7 @@ export const english = {
   next: 'Next keys',
   nextHint:
     'Skips the empty slots and pauses just before the next keys migrate. Step by message to watch each key move',
+  stop: 'Stop the operation',
   pauseIt: 'Suspend',
   pauseHint: 'Like Ctrl-Z: suspends the command immediately',
   goOn: 'Continue',
