@@ -29,6 +29,9 @@ import { ObservedRun } from '../support/observedRun.ts';
 import { helpful, last } from './diagnosis/diagnosed.ts';
 import { incident } from './diagnosis/incidents.ts';
 import { newServer } from '../../src/formats/setup/newProcess.ts';
+import { withFaults, withoutFaults } from '../../src/analysis/compare/pairFaults.ts';
+import { detectionMsOf } from '../../src/analysis/experiments/planRuns.ts';
+import { readPairLink, writePairLink } from '../../src/formats/runs/pairLink.ts';
 
 const workload = { ratePerSecond: 20 };
 const set = (name: string, value: string) => ({ type: 'setting.set', name, value }) as const;
@@ -152,4 +155,15 @@ test('the diagnosis lists an operation as one action, and does not blame it for 
   expect(JSON.stringify(cause?.chain)).toContain('addReplica');
   expect(JSON.stringify(cause?.chain)).not.toContain('process.add');
   expect(cause?.named).toMatchObject([{ inputs: [kill(1)] }]);
+});
+
+test('replacing the faults of a comparison keeps its operations, also in its link', () => {
+  const run = withSettingsInSetup(grownToSentinel().act(kill(0)));
+  const { pair, offsetUs } = withoutFaults([run, run]);
+
+  expect(withFaults(pair, ['0 kill A'], offsetUs)).toEqual([run, run]);
+  expect(detectionMsOf(run.setup)).toBe(2_000);
+  expect(readPairLink(writePairLink({ pair, offsetUs: 0 }) ?? '')).toMatchObject({
+    value: { pair },
+  });
 });

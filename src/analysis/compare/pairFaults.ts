@@ -85,3 +85,31 @@ export function withFaults(pair: RunPair, lines: readonly string[], offsetUs: nu
     return { setup, inputs: [...inputs, ...added].toSorted((a, b) => a.atUs - b.atUs) };
   });
 }
+
+/** In a run without faults, the operations get this long to finish before the first fault. */
+const OPERATIONS_US = 60_000_000;
+
+/**
+ * Removes every input, except for the operations that built the deployment before the first fault.
+ *
+ * @returns the runs, and the time on their axis at which other faults can take the old ones' place
+ */
+export function withoutFaults(pair: RunPair): {
+  readonly pair: RunPair;
+  readonly offsetUs: number;
+} {
+  const faults = mapBoth(pair, ({ inputs }) =>
+    inputs.find(({ input }) => input.type in FAULT_ROWS),
+  );
+  const built = mapBoth(pair, ({ setup, inputs }, side) => {
+    const kept = inputs
+      .filter(({ atUs }) => atUs <= (faults[side]?.atUs ?? Infinity))
+      .filter(({ input }) => input.type === 'process.add' || input.type.startsWith('operation.'));
+    const end = kept.findLastIndex(({ input }) => input.type !== 'process.add') + 1;
+    return { setup, inputs: kept.slice(0, end) };
+  });
+  const last = built[0].inputs.at(-1);
+  if (last === undefined) return { pair: built, offsetUs: 0 };
+  const faultUs = faults[0]?.atUs ?? last.atUs + OPERATIONS_US;
+  return { pair: built, offsetUs: faultUs - originsOf(built)[0] };
+}

@@ -103,8 +103,9 @@ export function linesOfInputs(lines: readonly FaultLine[], seed: number): readon
  * failover.
  */
 export function detectionMsOf(setup: RunSetup): number {
-  if (!hasSlots(setup)) return countSentinels(setup.processes).sentinels?.downAfterMs ?? 0;
-  return numberOf(setup, 'cluster-node-timeout', NODE_TIMEOUT_MS);
+  if (hasSlots(setup)) return numberOf(setup, 'cluster-node-timeout', NODE_TIMEOUT_MS);
+  const shared = setup.sentinelSettings?.['down-after-milliseconds'];
+  return Number(shared ?? countSentinels(setup.processes).sentinels?.downAfterMs ?? 0);
 }
 
 /** Returns the highest value of a directive on any server. */

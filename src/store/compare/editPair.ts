@@ -1,6 +1,6 @@
 /** Changes to the compared runs. A rejected change leaves the pair as it was. */
 import type { SideIndex } from '../../analysis/compare/both.ts';
-import { withFaults } from '../../analysis/compare/pairFaults.ts';
+import { withFaults, withoutFaults } from '../../analysis/compare/pairFaults.ts';
 import { withSettings } from '../../analysis/compare/withSettings.ts';
 import { withSettingsInSetup, pairOldAndNewSettings } from '../../analysis/withSettingsInSetup.ts';
 import { fail, ok } from '../../base/Result.ts';
@@ -47,6 +47,12 @@ export function addFaults(pair: RunPair, lines: readonly string[], offsetUs: num
   if (!changed.ok) return compareStore.setState({ error: changed.error });
   openPair(changed.value);
   compareStore.setState({ offsetUs: Math.max(0, offsetUs) });
+}
+
+export function replaceFaults(pair: RunPair, lines: readonly string[]): void {
+  const built = withoutFaults(pair);
+  addFaults(built.pair, lines, built.offsetUs);
+  compareStore.setState({ offsetUs: 0 });
 }
 
 /** @returns false if the link is damaged or from a later version; the error is stored for display */

@@ -158,6 +158,7 @@ export const DATA_CHECKS: Checks<CardClaim> = {
   'cards.files_none': hasFiles((_, saved) => saved === 0),
   'cards.refuses': ({ now, node, params }) =>
     differs(params['error'], now.writeOwn(node), 'its reply to a write'),
+  'cards.discardedConfig': hasDiscardedConfig,
   'cards.stillClaims': stillClaims,
   'cards.noReplica': ({ now, node }) =>
     unless(
@@ -196,3 +197,16 @@ export const DATA_CHECKS: Checks<CardClaim> = {
   'cards.link_fullSync': isSyncing,
   'cards.link_fullSyncAt': isSyncing,
 };
+
+function hasDiscardedConfig({ run, now, node, params }: CardClaim): Verdict {
+  const commands = run.inputs.flatMap(({ input }) =>
+    input.type === 'console.command' && input.node === node ? [input.argv] : [],
+  );
+  const isDiscarded = (name: string): boolean => {
+    const typed = commands.filter((argv) => argv.join(' ').startsWith(`CONFIG SET ${name} `));
+    // An operation also sends CONFIG SET, which is not among the inputs.
+    if (typed.length === 0) return run.inputs.some(({ input }) => input.type === 'operation.start');
+    return typed.some((argv) => argv[3] !== now.config(node, name));
+  };
+  return unless(String(params['name']).split(', ').every(isDiscarded), 'it has lost no such value');
+}

@@ -25,6 +25,7 @@ export function SettingRow({ setting }: { readonly setting: SettingView }) {
     id,
     value: draft ?? values[0]?.value ?? '',
     'aria-describedby': note && `${id}-note`,
+    'data-long': values[0]?.value.includes(' ') || undefined,
     'aria-invalid': error !== null,
   };
   return (
@@ -48,7 +49,11 @@ export function SettingRow({ setting }: { readonly setting: SettingView }) {
         )}
         {draft !== null && <Button type="submit">{t('settings.apply')}</Button>}
       </div>
-      {error !== null && <p role="alert">{error}</p>}
+      {error !== null && (
+        <p role="alert" ref={reveal}>
+          {error}
+        </p>
+      )}
       {note && (
         <p id={`${id}-note`} className={styles.note}>
           {t(note)}
@@ -57,6 +62,10 @@ export function SettingRow({ setting }: { readonly setting: SettingView }) {
       {values.length > 1 && <Differences values={values} onChoose={(value) => void apply(value)} />}
     </form>
   );
+}
+
+function reveal(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: 'nearest' });
 }
 
 const VERBATIM = { autoComplete: 'off', autoCapitalize: 'off', spellCheck: false } as const;

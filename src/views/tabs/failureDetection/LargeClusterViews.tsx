@@ -14,6 +14,7 @@ import {
 } from '../../shared/largeCluster/failureDetection/expandGroup.ts';
 import { OneNode, SingleRows } from './SingleRows.tsx';
 import { Statements } from '../../shared/largeCluster/failureDetection/Statements.tsx';
+import { isRemoved } from '../../../protocol/deployment.ts';
 
 /**
  * The failure detection view of a large cluster. It shows groups of nodes with the same view, then
@@ -28,7 +29,7 @@ export function LargeClusterViews() {
   const chart = useRef<HTMLDivElement>(null);
   if (now === null) return <EmptyState>{t('beliefs.waiting')}</EmptyState>;
   const { cluster, groups, observers, beliefs } = now;
-  const gone = cluster.cards.length - observers.length;
+  const gone = cluster.cards.filter((card) => !isRemoved(card)).length - observers.length;
   return (
     <section className={styles.whole} aria-label={t('beliefs.title')}>
       <header>

@@ -1,6 +1,5 @@
 import { ChevronDown } from 'lucide-react';
 import { useState } from 'react';
-import { mapBoth } from '../../../analysis/compare/both.ts';
 import { settingLine, settingOf } from '../../../analysis/compare/differences.ts';
 import { hasActions } from '../../../analysis/compare/pairFaults.ts';
 import { suggestedSettings } from '../../../analysis/compare/suggestedSettings.ts';
@@ -9,7 +8,7 @@ import { LINE_CHARS_MAX } from '../../../formats/questions/Question.ts';
 import { useT } from '../../../i18n/useT.ts';
 import type { RunPair } from '../../../protocol/RunPair.ts';
 import { compareStore } from '../../../store/compare/compare.ts';
-import { addFaults, changeSide } from '../../../store/compare/editPair.ts';
+import { addFaults, changeSide, replaceFaults } from '../../../store/compare/editPair.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { DropItem, DropMenu } from '../../../ui/DropMenu.tsx';
 import styles from './Compare.module.css';
@@ -28,7 +27,6 @@ export function PairControls({ pair }: { readonly pair: RunPair }) {
   );
   const add = (line: string): void =>
     addFaults(pair, [`0 ${line}`], hasActions(pair) ? compareStore.getState().offsetUs : 0);
-  const withoutFaults = mapBoth(pair, (run) => ({ ...run, inputs: [] }));
   return (
     <div className={styles.controls}>
       <div>
@@ -61,7 +59,7 @@ export function PairControls({ pair }: { readonly pair: RunPair }) {
           {FAULT_KINDS.map((kind) => {
             const { faults } = defaultCase(kind, setup);
             return (
-              <DropItem key={kind} onSelect={() => addFaults(withoutFaults, faults, 0)}>
+              <DropItem key={kind} onSelect={() => replaceFaults(pair, faults)}>
                 {t(`compare.fault_${kind}`, { seconds: Number.parseFloat(faults.at(-1) ?? '') })}
               </DropItem>
             );
