@@ -7,7 +7,7 @@ import {
   isSentinelOption,
   withSentinelValues,
   withServerValues,
-} from '../formats/settings/sharedSettings.ts';
+} from '../formats/setup/sharedSettings.ts';
 import { SENTINELS } from '../formats/setup/sentinelSetup.ts';
 import { hasSlots, isSentinel } from '../protocol/deployment.ts';
 import type { Directives } from '../protocol/Directives.ts';

@@ -64,7 +64,7 @@ export { linkFaults } from './network/faults.ts';
 export { nodeCountOf as nodeCount } from './topology/identity.ts';
 export { inspectNode } from './observers/inspector/inspectNode.ts';
 export { builtSetup, processSetups } from './observers/builtSetup.ts';
-export { settingsView } from './observers/settingsView.ts';
+export { settingsView } from './setup/settingsView.ts';
 export { inspectSlot } from './observers/inspector/inspectSlot.ts';
 export { dryRunOutcome } from './observers/dryRunOutcome.ts';
 export { lastWrites } from './observers/lastWrites/lastWrites.ts';

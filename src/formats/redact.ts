@@ -3,18 +3,10 @@
  * and often end up in CI logs.
  */
 import { maskQuoted, normalizeTyped, splitUnquoted } from './typedText.ts';
+import { SECRET_NAME } from './setup/secretDirectives.ts';
 
 export const REDACTED = '***';
 
-/**
- * Matches the names of directives that hold a password. The pattern is deliberately loose, because
- * error messages quote misspelled directives, whose values are still passwords.
- */
-const SECRET_NAME = String.raw`(?:req[\w-]{0,40}pas\w*|(?:master|primary)[-_]?(?:a\w+|user)|(?:[\w-]+[-_])?pass(?:word|wd)?)`;
-const SECRET_DIRECTIVE = new RegExp(
-  `(?:^| )${SECRET_NAME}(?: |$)|^(?:user|rename-command)\\b`,
-  'i',
-);
 const NAMED = String.raw`(?:^|[\s,>])(?:--)?["']?(?:sentinel auth-pass [^\s"']+(?= [^#\s])|rename-command \S+|${SECRET_NAME})["']?(?: ?[=:] ?| )`;
 
 /**
@@ -49,13 +41,6 @@ const RULES = {
 const LINE_CHARS_MAX = 8_192;
 
 type Span = readonly [from: number, to: number];
-
-/**
- * Whether this directive's value is a secret. The new name of a renamed command counts as a secret.
- */
-export function isSecretDirective(name: string): boolean {
-  return SECRET_DIRECTIVE.test(name);
-}
 
 /**
  * Replaces passwords with `***`.

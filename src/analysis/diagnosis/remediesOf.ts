@@ -16,7 +16,7 @@ import { directivesOf, settingInstead } from './settingCandidates.ts';
 import { versionRemedies } from './versionRemedies.ts';
 import { settingIn } from '../withSettingsInSetup.ts';
 import { settingOf } from '../compare/differences.ts';
-import { isDetectionTimeout, SENTINEL_DEFAULTS } from '../../formats/settings/sharedSettings.ts';
+import { isDetectionTimeout, SENTINEL_DEFAULTS } from '../../formats/setup/sharedSettings.ts';
 
 /** What the diagnosis has found so far. */
 export interface Findings {

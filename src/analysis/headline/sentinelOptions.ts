@@ -2,7 +2,7 @@
 import type { ProcessSetup, RunSetup } from '../../protocol/RunSetup.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
 import { mastersNamed } from '../../formats/setup/mastersNamed.ts';
-import { withSentinelValues } from '../../formats/settings/sharedSettings.ts';
+import { withSentinelValues } from '../../formats/setup/sharedSettings.ts';
 
 /**
  * The options of `sentinel <option> <master name>`, plus the quorum, which is part of the `monitor`

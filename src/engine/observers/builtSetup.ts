@@ -1,5 +1,5 @@
 /** Describes the deployment as it has been built so far. */
-import { withSentinelValues, withServerValues } from '../../formats/settings/sharedSettings.ts';
+import { withSentinelValues, withServerValues } from '../../formats/setup/sharedSettings.ts';
 import { mastersNamed } from '../../formats/setup/mastersNamed.ts';
 import { hasSlots, holdsData, isRemoved, isSentinel } from '../../protocol/deployment.ts';
 import type { Directives } from '../../protocol/Directives.ts';

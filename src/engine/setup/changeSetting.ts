@@ -8,7 +8,7 @@ import {
   isSentinelOption,
   withSentinelValues,
   withServerValues,
-} from '../../formats/settings/sharedSettings.ts';
+} from '../../formats/setup/sharedSettings.ts';
 import { holdsData, isSentinel } from '../../protocol/deployment.ts';
 import type { RequestError } from '../../protocol/messages.ts';
 import type { SettingInput } from '../../protocol/WorldInput.ts';

@@ -5,7 +5,7 @@ import { findConfig, storeConfig, type ConfigSpec } from '../server/config/confi
 import { kitOf } from '../server/kit.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { tablesOf } from '../server/tables.ts';
-import { isDetectionTimeout } from '../../formats/settings/sharedSettings.ts';
+import { isDetectionTimeout } from '../../formats/setup/sharedSettings.ts';
 
 declare module '../kernel/World.ts' {
   interface World {

@@ -8,7 +8,7 @@ import { isSentinel } from '../../protocol/deployment.ts';
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { podDirectives } from './podDirectives.ts';
-import { withSentinelValues, withServerValues } from '../../formats/settings/sharedSettings.ts';
+import { withSentinelValues, withServerValues } from '../../formats/setup/sharedSettings.ts';
 
 declare module '../kernel/World.ts' {
   interface World {

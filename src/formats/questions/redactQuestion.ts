@@ -3,7 +3,8 @@
  * link keep them, because the runs need them.
  */
 import { quoteArgument } from '../../base/splitWords.ts';
-import { isSecretDirective, passwordsIn, redact } from '../redact.ts';
+import { passwordsIn, redact } from '../redact.ts';
+import { isSecretDirective } from '../setup/secretDirectives.ts';
 import type { Case, Question } from './Question.ts';
 
 /**

@@ -4,7 +4,7 @@
 import { splitWords } from '../../base/splitWords.ts';
 import { InputError, shortened } from '../InputError.ts';
 import { COUNT_UNITS, parseInteger, TIME_UNITS, type Units } from '../quantities.ts';
-import { isSecretDirective } from '../redact.ts';
+import { isSecretDirective } from '../setup/secretDirectives.ts';
 import {
   asBytes,
   beforeUnquoted,

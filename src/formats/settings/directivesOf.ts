@@ -4,7 +4,8 @@
 import { shorten } from '../../base/shorten.ts';
 import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
-import { isSecretDirective, REDACTED } from '../redact.ts';
+import { REDACTED } from '../redact.ts';
+import { isSecretDirective } from '../setup/secretDirectives.ts';
 import { countSentinels } from '../setup/sentinelProcesses.ts';
 import { ANY_INITIAL_VALUES } from './initialValues.table.ts';
 import { changedDefault } from './serverFacts.ts';

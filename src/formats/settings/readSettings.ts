@@ -7,7 +7,7 @@ import { checkSetup } from '../validation/checkSetup.ts';
 import { CLIENT_LIBRARIES, type RunSetup, type WorkloadSetup } from '../../protocol/RunSetup.ts';
 import { inLine, InputError, shortened, unwrapOrThrow } from '../InputError.ts';
 import { BANDWIDTH_UNITS, BYTE_UNITS, COUNT_UNITS, PERCENT_UNITS } from '../quantities.ts';
-import { isSecretDirective } from '../redact.ts';
+import { isSecretDirective } from '../setup/secretDirectives.ts';
 import { directiveOf, overlayDirectives, readDirectives, storedName } from './directives.ts';
 import { isSentinelSetting, withSentinelSettings } from './withSentinelSettings.ts';
 import { isPlacementSetting, withSites } from './withSites.ts';

@@ -12,7 +12,7 @@ import {
 import { NodeDirectory } from '../faults/NodeDirectory.ts';
 import { inLine, InputError } from '../InputError.ts';
 import { parseDurationUs } from '../quantities.ts';
-import { isSecretDirective } from '../redact.ts';
+import { isSecretDirective } from '../setup/secretDirectives.ts';
 import { MILLISECONDS, findSetting, splitSettings, integerOf, type Setting } from './Setting.ts';
 
 const PLACING = /^(.+) in site ?(\S+)$/i;

@@ -26,7 +26,7 @@ import {
   REPLAY_COMMANDS_MAX,
   RUN_US_MAX,
 } from '../../protocol/limits.ts';
-import { SENTINEL_DEFAULTS } from '../settings/sharedSettings.ts';
+import { SENTINEL_DEFAULTS } from '../setup/sharedSettings.ts';
 
 export function checkSetup(
   setup: unknown,

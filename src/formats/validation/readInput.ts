@@ -19,7 +19,7 @@ import type {
   ProcessAddInput,
   SettingInput,
 } from '../../protocol/WorldInput.ts';
-import { isShareable } from '../settings/sharedSettings.ts';
+import { isShareable } from '../setup/sharedSettings.ts';
 import type { Checker } from './Checker.ts';
 import { readFault } from './checkFault.ts';
 import { checkHost, checkProcess } from './checkProcesses.ts';

@@ -14,12 +14,12 @@ import { SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
 import type { NodeIndex, WorldInput } from '../../protocol/WorldInput.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { quoteArgument, splitWords } from '../../base/splitWords.ts';
-import { isSecretDirective, redact, REDACTED } from '../../formats/redact.ts';
+import { redact, REDACTED } from '../../formats/redact.ts';
+import { isSecretDirective } from '../../formats/setup/secretDirectives.ts';
 import { formatNames } from '../headline/formatNames.ts';
 import { respaced } from '../respaced.ts';
 import { describeCause } from './describeCause.ts';
 import type { Operation } from '../../protocol/Operation.ts';
-import { listNamedNodes } from '../../protocol/operationNodes.ts';
 
 type NameOf = (node: NodeIndex) => string;
 
@@ -191,7 +191,9 @@ function describeAction(factor: ActionFactor, nameOf: NameOf, t: T): string {
 }
 
 function subjectsOf(operation: Operation): readonly NodeIndex[] {
-  return operation.kind === 'remove' ? operation.nodes : listNamedNodes(operation).slice(0, 1);
+  if (operation.kind === 'remove') return operation.nodes;
+  if (operation.kind === 'rebalance') return [];
+  return [operation.kind === 'moveSlots' ? operation.master : operation.node];
 }
 
 /** Describes a fault on the named nodes in the present tense. Returns null for any other input. */

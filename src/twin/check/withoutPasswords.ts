@@ -4,7 +4,7 @@
  */
 import { sha256 } from '../../base/sha256.ts';
 import { quoteArgument, splitWords } from '../../base/splitWords.ts';
-import { isSecretDirective } from '../../formats/redact.ts';
+import { isSecretDirective } from '../../formats/setup/secretDirectives.ts';
 import type { Directives } from '../../protocol/Directives.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 

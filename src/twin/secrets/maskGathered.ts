@@ -1,5 +1,6 @@
 /** Masks what the page says about imported files. The run keeps its passwords, so that its logins work. */
-import { isSecretDirective, REDACTED } from '../../formats/redact.ts';
+import { REDACTED } from '../../formats/redact.ts';
+import { isSecretDirective } from '../../formats/setup/secretDirectives.ts';
 import type { Gathered, NamedConf } from '../texts/gather.ts';
 import { mapTexts } from './mapTexts.ts';
 import type { Secrets } from './Secrets.ts';

@@ -1,5 +1,5 @@
 /** Reports the lines of a configuration file with which a real server does not start, or whose file is missing. */
-import { isSecretDirective } from '../../formats/redact.ts';
+import { isSecretDirective } from '../../formats/setup/secretDirectives.ts';
 import type { ConfDirective, ConfFile } from './readRedisConf.ts';
 import { about, fact, type Fact } from './TextReading.ts';
 import { directiveProblems } from './versions/directiveProblems.ts';

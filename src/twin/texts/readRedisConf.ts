@@ -10,7 +10,7 @@ import { isPromptLine } from './isPromptLine.ts';
 import type { SentinelFile } from './sentinelConf/SentinelFile.ts';
 import { splitWords } from '../../base/splitWords.ts';
 import { accumulateValue, directiveOf, storedName } from '../../formats/settings/directives.ts';
-import { isSecretDirective } from '../../formats/redact.ts';
+import { isSecretDirective } from '../../formats/setup/secretDirectives.ts';
 import type { ServerKnowledge } from './ServerKnowledge.ts';
 import { datedParts, type DatedPart } from './versions/datedParts.ts';
 

@@ -1,4 +1,4 @@
-import { isShareable } from '../../../formats/settings/sharedSettings.ts';
+import { isShareable } from '../../../formats/setup/sharedSettings.ts';
 import { useT } from '../../../i18n/useT.ts';
 import { giveInput } from '../../../store/actions.ts';
 import { offers, useAllows } from '../../../store/challenge/rules.ts';

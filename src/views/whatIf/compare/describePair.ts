@@ -16,7 +16,8 @@ import {
 import { shorten } from '../../../base/shorten.ts';
 import { formatClock, formatDelta } from '../../../charts/time/formatTime.ts';
 import { secretLinesOf } from '../../../formats/questions/redactQuestion.ts';
-import { isSecretDirective, passwordsIn, redact, REDACTED } from '../../../formats/redact.ts';
+import { passwordsIn, redact, REDACTED } from '../../../formats/redact.ts';
+import { isSecretDirective } from '../../../formats/setup/secretDirectives.ts';
 import { translateCode, type T } from '../../../i18n/useT.ts';
 import type { RequestError } from '../../../protocol/messages.ts';
 import type { Both, RunPair } from '../../../protocol/RunPair.ts';

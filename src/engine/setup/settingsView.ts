@@ -4,7 +4,7 @@ import {
   isSentinelOption,
   isShareable,
   SENTINEL_DEFAULTS,
-} from '../../formats/settings/sharedSettings.ts';
+} from '../../formats/setup/sharedSettings.ts';
 import { mastersNamed } from '../../formats/setup/mastersNamed.ts';
 import { hasSlots, holdsData, isRemoved, isSentinel } from '../../protocol/deployment.ts';
 import type { Directives } from '../../protocol/Directives.ts';
@@ -16,8 +16,8 @@ import { defaultConfig, findConfig } from '../server/config/config.ts';
 import { configOf } from '../server/config/configFile.ts';
 import { parseConfig } from '../server/config/configValue.ts';
 import { tablesNamed } from '../server/tables.ts';
-import { directivesOf } from '../setup/directives.ts';
-import { nodeSummaries } from './summaries.ts';
+import { directivesOf } from './directives.ts';
+import { nodeSummaries } from '../observers/summaries.ts';
 
 /** A server's directives, or a Sentinel's options for one master. */
 interface NodeValues {

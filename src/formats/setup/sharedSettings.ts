@@ -1,7 +1,7 @@
 /** The settings that a `setting.set` input changes on all nodes. */
 import type { Directives } from '../../protocol/Directives.ts';
-import { isSecretDirective } from '../redact.ts';
-import { mastersNamed } from '../setup/mastersNamed.ts';
+import { isSecretDirective } from './secretDirectives.ts';
+import { mastersNamed } from './mastersNamed.ts';
 
 export const SENTINEL_DEFAULTS: Directives = {
   quorum: '1',
