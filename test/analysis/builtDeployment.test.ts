@@ -32,6 +32,7 @@ import { newServer } from '../../src/formats/setup/newProcess.ts';
 import { withFaults, withoutFaults } from '../../src/analysis/compare/pairFaults.ts';
 import { detectionMsOf } from '../../src/analysis/experiments/planRuns.ts';
 import { readPairLink, writePairLink } from '../../src/formats/runs/pairLink.ts';
+import { unwrapOrThrow } from '../../src/formats/InputError.ts';
 
 const workload = { ratePerSecond: 20 };
 const set = (name: string, value: string) => ({ type: 'setting.set', name, value }) as const;
@@ -51,8 +52,7 @@ class BuiltRun extends ObservedRun {
 
   get built() {
     const setup = must(builtSetup(this.world), 'the deployment has a master');
-    expect(checkSetup(setup, () => null)).toEqual({ ok: true, value: setup });
-    return setup;
+    return unwrapOrThrow(checkSetup(setup, () => null));
   }
 
   diagnose() {

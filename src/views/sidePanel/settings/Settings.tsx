@@ -72,10 +72,10 @@ function Changes({ view: { serverCommands, sentinelCommands } }: { readonly view
   );
   return (
     <div className={styles.changes}>
-      <div className={styles.commands} role="group" aria-label={t('settings.commands')}>
+      <section className={styles.commands} aria-label={t('settings.commands')}>
         <Commands title={t('settings.onServers')} lines={serverCommands} />
         <Commands title={t('settings.onSentinels')} lines={sentinelCommands} />
-      </div>
+      </section>
       {!isLive && !hasChanges && <p className={styles.note}>{t('settings.runAgainHint')}</p>}
       {!isLive && (
         <Button disabled={!hasChanges} onClick={compareSettings}>
