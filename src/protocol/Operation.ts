@@ -4,7 +4,7 @@
  */
 import type { SlotRange } from './RunSetup.ts';
 import type { AnswerCounts, SlotTransfer } from './SlotMigration.ts';
-import type { NodeIndex } from './WorldInput.ts';
+import type { NodeIndex } from './NodeIndex.ts';
 
 /**
  * An operation names its goal. Its steps are planned when its turn comes, and leave out what is

@@ -1,5 +1,5 @@
 /** Slot migrations between masters, and the `redis-cli --cluster` jobs that perform them. */
-import type { NodeIndex } from './WorldInput.ts';
+import type { NodeIndex } from './NodeIndex.ts';
 
 /** A contiguous range of slots that migrates from one master to another. */
 export interface SlotTransfer {

@@ -4,15 +4,12 @@
  * defined in `faults/faults.table.ts`.
  */
 import type { FaultInput, FaultType } from './faults/faults.table.ts';
+import type { NodeIndex } from './NodeIndex.ts';
 import type { OperationInput } from './Operation.ts';
 import type { ForcedError } from './Outside.ts';
 import type { ProcessSetup, WorkloadSetup } from './RunSetup.ts';
 
-/**
- * Index of a process in the run's node list. Unlike the node ID, it survives a restart with no
- * persisted data.
- */
-export type NodeIndex = number;
+export type { NodeIndex };
 
 export type WorldInput =
   | FaultInput

@@ -174,13 +174,4 @@ function playWithFault(scene: Scene): void {
   const missed = again?.state === 'done' ? whyGoalMissed(world, last.operation) : null;
   if (missed !== null)
     scene.problems.push(`the repeated ${last.operation.kind} is done, but ${missed}`);
-  if (
-    process.env['RETRY'] &&
-    again?.state !== 'done' &&
-    nodeStatuses(world).every((n) => n.state === 'up' || world.processes[n.index]?.isRemoved) &&
-    world.net.faults.length === 0
-  )
-    scene.problems.push(
-      `RETRY ${last.operation.kind} ${JSON.stringify(again?.failure)} ${again?.command}`,
-    );
 }

@@ -7,6 +7,7 @@ import type { Access, OutageReason } from '../../protocol/Availability.ts';
 import type { Hazard, LaggingReplica } from '../../protocol/Hazard.ts';
 import type { ExposedMaster } from '../../protocol/failover/ExposedMaster.ts';
 import type { Obstacle } from '../../protocol/failover/Obstacle.ts';
+import type { OperationView } from '../../protocol/Operation.ts';
 import type { ServerName } from '../../protocol/servers/serverNames.ts';
 import type {
   ActiveCause,
@@ -19,7 +20,6 @@ import type { WriteLossReason } from '../../protocol/Writes.ts';
 import type { FormStep } from './formCommands.ts';
 import type { LongFullSync } from './longFullSync.ts';
 import type { MoveStatement } from './moveHeadline.ts';
-import type { OperationStatement } from './operationReport.ts';
 import type { RestartNote } from './restartNotes.ts';
 import type { RolloutOutages, RolloutReport } from './rolloutReport.ts';
 import type { VersionWarning } from './versionWarnings.ts';
@@ -222,6 +222,14 @@ export type ActivityStatement =
   | { readonly kind: 'restart'; readonly note: RestartNote }
   /** A full sync that is running. */
   | { readonly kind: 'fullSync'; readonly sync: LongFullSync };
+
+export type OperationStatement =
+  /** The running step of an operation, or how the operation ended. */
+  | { readonly kind: 'operation'; readonly view: OperationView }
+  /** Why an operation failed. */
+  | { readonly kind: 'operationFailure'; readonly view: OperationView }
+  /** What the clients noticed during an operation. `outageUs` is the longest outage that began in it. */
+  | { readonly kind: 'operationClients'; readonly view: OperationView; readonly outageUs: number };
 
 /** A problem that lasts until it is repaired. Only EXPLAIN uses `lag` and `noRollback`. */
 export type WarningStatement =

@@ -5,14 +5,6 @@ import { lengthUs, longestOutage, outagesOf } from '../outcome.ts';
 import type { HeadlineFacts } from './HeadlineFacts.ts';
 import type { Incident } from './Incident.ts';
 
-export type OperationStatement =
-  /** The running step of an operation, or how the operation ended. */
-  | { readonly kind: 'operation'; readonly view: OperationView }
-  /** Why an operation failed. */
-  | { readonly kind: 'operationFailure'; readonly view: OperationView }
-  /** What the clients noticed during an operation. `outageUs` is the longest outage that began in it. */
-  | { readonly kind: 'operationClients'; readonly view: OperationView; readonly outageUs: number };
-
 type Operations = Pick<RunSummary, 'operations'> | null;
 
 /** The operation that is running or about to start, followed by those that wait for it. */

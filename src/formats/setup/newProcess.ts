@@ -56,7 +56,7 @@ export function newServer(cards: readonly KnownNode[], master: KnownNode | null)
  * Returns the Sentinel view with the highest config epoch, because a partitioned Sentinel may have
  * missed the last failover.
  */
-export function latestOf(views: readonly SentinelView[]): SentinelView | undefined {
+function latestOf(views: readonly SentinelView[]): SentinelView | undefined {
   return views.toSorted((a, b) => b.configEpoch - a.configEpoch)[0];
 }
 

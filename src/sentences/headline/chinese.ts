@@ -21,6 +21,7 @@ export const chinese: Translated<typeof english> = {
   introOn: '这是一个模拟的 {{server}} 集群。终止一个主节点试试。',
   introWatched: '哨兵正在监控这个主节点及其副本。终止主节点试试。',
   introAlone: '这是普通的主从复制，没有自动故障转移。终止主节点看看。',
+  introSingle: '这是一台没有副本的服务器。终止它试试，或者先添加一个副本。',
   introRecorded: '这次运行会回放已录制的故障。第一个故障尚未发生。',
   intro_masterDies: 'A 马上会宕机。看看哪些节点会发现，又由谁来接管。',
   intro_minority: 'A 马上会与其他节点隔离，但客户端仍能访问它。',

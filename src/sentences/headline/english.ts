@@ -24,6 +24,7 @@ export const english = {
   introWatched: 'Sentinels monitor this master and its replicas. Kill the master.',
   introAlone:
     'This is plain replication, with no automatic failover. Kill the master to see what happens.',
+  introSingle: 'This is one server without a replica. Kill it, or add a replica first.',
   introRecorded: 'This run replays recorded faults. The first fault has not occurred yet.',
   intro_masterDies: 'A is about to be killed. Watch which nodes notice, and which one takes over.',
   intro_minority: 'A is about to be partitioned from the other nodes, but not from its clients.',

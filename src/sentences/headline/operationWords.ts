@@ -1,5 +1,5 @@
 /** The names of operations and of their steps, and the sentences about them. */
-import type { OperationStatement } from '../../analysis/headline/operationReport.ts';
+import type { OperationStatement } from '../../analysis/headline/Statement.ts';
 import { formatInteger } from '../../charts/formatQuantity.ts';
 import { formatDuration } from '../../charts/time/formatTime.ts';
 import type { T } from '../../i18n/translate.ts';

@@ -236,6 +236,7 @@ function useIntro({ isUntouched, lead }: PageHeadline): string | null {
   const t = useT();
   const isCluster = useRun(isClusterRun);
   const isWatched = useRun(({ summary }) => (summary?.sentinels.length ?? 0) > 0);
+  const isSingle = useRun(({ summary }) => summary?.nodes.length === 1);
   const scenario = useRun((run) => run.setup?.scenario ?? '');
   const isLive = useRun((run) => run.isLive);
   const server = useRun(serverOfRun);
@@ -246,7 +247,8 @@ function useIntro({ isUntouched, lead }: PageHeadline): string | null {
     server === DEFAULT_SERVER
       ? t('headline.intro')
       : t('headline.introOn', { server: SERVER_LABELS[server] });
-  const alone = isWatched ? 'headline.introWatched' : 'headline.introAlone';
+  const plain = isSingle ? 'headline.introSingle' : 'headline.introAlone';
+  const alone = isWatched ? 'headline.introWatched' : plain;
   const general = isScripted ? t('headline.introRecorded') : isCluster ? cluster : t(alone);
   return translateCode(`headline.intro_${scenario}`, {}, general);
 }

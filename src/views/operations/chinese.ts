@@ -7,7 +7,7 @@ export const chinese: Translated<typeof english> = {
   stepWaits: '第 {{step}} 步，共 {{count}} 步，正在等待 {{name}}',
   done: '已完成',
   queued_other: '{{count}} 项排队中，下一项：{{title}}',
-  leftOpen_other: '有 {{count}} 个槽未迁移完，第一个是槽 {{slot}}。',
+  leftOpen_other: '{{count}} 个槽未迁移完（槽 {{slot}} 起）。',
   retry: '重试',
   resume: '继续操作',
   fix: '修复槽并继续',

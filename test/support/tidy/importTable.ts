@@ -210,7 +210,7 @@ const VIEW_IMPORTS: Readonly<Record<string, readonly string[]>> = {
   'picture/large': ['picture', 'picture/ring'],
   'picture/ring': ['picture'],
   'tabs/failureDetection': ['picture/ring'],
-  'tabs/overview': OVERVIEW_PARTS,
+  'tabs/overview': [...OVERVIEW_PARTS, 'operations'],
   timeline: ['timeline/failover', 'timeline/phases'],
   'timeline/phases': ['timeline/failover'],
   'whatIf/compare': [...OVERVIEW_PARTS, 'tabs/overview'],
@@ -221,7 +221,7 @@ const VIEW_IMPORTS: Readonly<Record<string, readonly string[]>> = {
  * wherever types and constants may.
  */
 const QUESTIONS =
-  /^src\/protocol\/(deployment|Beliefs|beliefLists|isUserFault|hasExcessiveGossip|(network|failover)\/\w+)\.ts$/;
+  /^src\/protocol\/(deployment|Beliefs|beliefLists|isUserFault|operationNodes|hasExcessiveGossip|(network|failover)\/\w+)\.ts$/;
 /** The only module of `i18n` that imports React. */
 const TRANSLATION_HOOK = 'src/i18n/useT.ts';
 /** The parser of command lines, which the bridge shares with the other programs. */
