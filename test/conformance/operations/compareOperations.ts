@@ -1,10 +1,9 @@
 /** Real servers on loopback that mirror a simulated run, and that run the commands which it shows. */
 import { execFile } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { promisify } from 'node:util';
-import { expect } from 'vitest';
 import { nodeStatuses } from '../../../src/engine/index.ts';
 import { isSentinel } from '../../../src/protocol/deployment.ts';
 import type { ServerName } from '../../../src/protocol/servers/serverNames.ts';
@@ -15,32 +14,37 @@ import type { ObservedOptions } from '../../support/observedRun.ts';
 import { OperatedRun } from '../../support/OperatedRun.ts';
 
 const KEYS = 2_000;
+/** Each node saves nodes.conf for every moved slot, which takes minutes on a disk. */
+const SCRATCH = existsSync('/dev/shm') ? '/dev/shm' : tmpdir();
 
-/** Runs each operation in the simulation and on real servers, and compares their topologies. */
+/** Runs each operation in the simulation and on real servers, and returns the topologies after each. */
 export async function compareOperations(
   server: ServerName,
   options: ObservedOptions,
   lines: readonly string[],
-): Promise<void> {
+) {
+  const real: unknown[] = [];
+  const simulated: unknown[] = [];
   const run = new OperatedRun({ ...options, server, workload: { clients: 0 } });
   const twin = new RealTwin(run, server, await freePorts(10));
   try {
     await twin.create();
     for (const line of lines) {
       const { state, steps } = run.start(line).finish();
-      expect(state, line).toBe('done');
+      if (state !== 'done') throw new Error(`"${line}" failed in the simulation`);
       await twin.startNewNodes();
       await twin.shell(steps.flatMap(({ commands }) => commands).join('\n'));
-      expect(await twin.realTopology(), line).toEqual(twin.simulatedTopology());
-      expect(await twin.countKeys(), line).toBe(KEYS);
+      real.push({ line, ...(await twin.realTopology()), keys: await twin.countKeys() });
+      simulated.push({ line, ...twin.simulatedTopology(), keys: KEYS });
     }
+    return { real, simulated };
   } finally {
     await twin.close();
   }
 }
 
 class RealTwin {
-  readonly #folder = mkdtempSync(join(tmpdir(), 'slotscope-operations-'));
+  readonly #folder = mkdtempSync(join(SCRATCH, 'slotscope-operations-'));
   readonly #processes: RealProcess[] = [];
   readonly #ids = new Map<string, string>();
   readonly #run: OperatedRun;
@@ -95,7 +99,7 @@ class RealTwin {
     const PATH = `${dirname(serverProgram(this.#server))}${delimiter}${process.env['PATH']}`;
     const env = { PATH, ...(password && { REDISCLI_AUTH: password }) };
     return (
-      await promisify(execFile)('sh', ['-c', local], { env, timeout: 200_000, maxBuffer: 1e8 })
+      await promisify(execFile)('sh', ['-c', local], { env, timeout: 400_000, maxBuffer: 1e8 })
     ).stdout.trim();
   }
 

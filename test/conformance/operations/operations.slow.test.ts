@@ -1,4 +1,4 @@
-import { describe, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { STANDALONE_SETUP } from '../../../src/formats/setup/sentinelSetup.ts';
 import { profileNamed } from '../../../src/protocol/servers/profiles.ts';
 import { COMPARED_SERVERS, isServerMissing } from '../../../tools/realServers/serverPrograms.ts';
@@ -15,20 +15,26 @@ describe(
   { concurrent: true, timeout: 600_000 },
   () => {
     for (const server of COMPARED_SERVERS)
-      test.skipIf(isServerMissing(server))(`on ${server}`, () =>
-        compareOperations(server, { ...SMALL, base: STANDALONE_SETUP }, [
-          'add replica of A',
-          'add replica of A',
-          'make A/2 a replica of A/1',
-          'promote A/2',
-          'add sentinel',
-          'add sentinel',
-          'add sentinel',
-          'add replica of A',
-          'promote A/3',
-          'remove A,S3',
-        ]),
-      );
+      test.skipIf(isServerMissing(server))(`on ${server}`, async () => {
+        const { real, simulated } = await compareOperations(
+          server,
+          { ...SMALL, base: STANDALONE_SETUP },
+          [
+            'add replica of A',
+            'add replica of A',
+            'make A/2 a replica of A/1',
+            'promote A/2',
+            'add sentinel',
+            'add sentinel',
+            'add sentinel',
+            'add replica of A',
+            'promote A/3',
+            'remove A,S3',
+          ],
+        );
+
+        expect(real).toEqual(simulated);
+      });
   },
 );
 
@@ -36,8 +42,8 @@ describe('the shown commands build the same cluster', { timeout: 600_000 }, () =
   for (const server of COMPARED_SERVERS) {
     const { sourceStartsMigration, targetStartsMigration } = profileNamed(server).rules;
     const atomically = sourceStartsMigration || targetStartsMigration ? ' atomically' : '';
-    test.skipIf(isServerMissing(server))(`on ${server}`, () =>
-      compareOperations(server, SMALL, [
+    test.skipIf(isServerMissing(server))(`on ${server}`, async () => {
+      const { real, simulated } = await compareOperations(server, SMALL, [
         'give slots 0-299 to B',
         'give slots 1000-1029 to C',
         `give slots 2000-2009 to C${atomically}`,
@@ -48,7 +54,9 @@ describe('the shown commands build the same cluster', { timeout: 600_000 }, () =
         'promote A/1',
         'remove B',
         'remove D,D/1',
-      ]),
-    );
+      ]);
+
+      expect(real).toEqual(simulated);
+    });
   }
 });
