@@ -7,7 +7,7 @@ import { listNamedNodes, listNewNodes } from '../../protocol/operationNodes.ts';
 import { noSuchNode } from '../faults/faultHandlers.ts';
 import type { World } from '../kernel/World.ts';
 import { isPending } from '../operator/OperationState.ts';
-import { provision } from './machines.ts';
+import { placeInPartition, provision } from './machines.ts';
 import { enqueueOperation, stopOperation } from './runOperations.ts';
 
 const CLUSTER_ONLY: readonly Operation['kind'][] = ['addShard', 'join', 'moveSlots', 'rebalance'];
@@ -27,8 +27,10 @@ export function applyOperationInput(
   if (missing !== undefined) return noSuchNode(world, missing);
   const text = whyImpossible(world, operation);
   if (text !== null) return fail({ code: 'input.impossible', text });
-  for (const node of listNewNodes(operation))
-    provision(world, node, 'master' in operation ? operation.master : undefined);
+  const added = listNewNodes(operation);
+  const master = 'master' in operation ? operation.master : undefined;
+  for (const node of added) provision(world, node, master);
+  placeInPartition(world, added, master);
   enqueueOperation(world, operation);
   return ok(null);
 }

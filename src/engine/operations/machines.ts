@@ -2,10 +2,13 @@
 import type { ProcessSetup } from '../../protocol/RunSetup.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { noteNetChange } from '../cluster/socketless/unanswered.ts';
+import { addLinkFault } from '../faults/faultHandlers.ts';
 import { serverOf } from '../kernel/Installation.ts';
 import type { Process } from '../kernel/Process.ts';
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
+import { linkFaults } from '../network/faults.ts';
+import { largestSide } from '../observers/settled/Side.ts';
 import { killServer } from '../server/lifecycle/process.ts';
 import { stopProcess } from '../supervisor/supervisorInputs.ts';
 import { presentNodes } from '../topology/identity.ts';
@@ -45,6 +48,30 @@ export function provision(world: World, node: NodeIndex, master: NodeIndex | und
     ...(inherited.length > 0 && { config: { ...Object.fromEntries(inherited), ...own.config } }),
     ...(server !== serverOf(world, node) && { server }),
   });
+}
+
+/**
+ * Puts new machines on the side of a network partition where their master is, or else on the largest
+ * side. They would otherwise connect the sides. The bridge places its new nodes itself.
+ */
+export function placeInPartition(
+  world: World,
+  nodes: readonly NodeIndex[],
+  master: NodeIndex | undefined,
+): void {
+  const isNew = (node: NodeIndex): boolean => world.processes[node]?.incarnation === 0;
+  const added = nodes.filter(isNew);
+  const cuts = linkFaults(world).filter(({ kind }) => kind === 'cut');
+  if (added.length === 0 || cuts.length === 0 || world.outside !== null) return;
+  const neighbour = master ?? largestSide(world)[0] ?? 0;
+  const affected = new Set(cuts.flatMap(({ from, to }) => [...from, ...to]));
+  // A cut between only some of the nodes is a broken link, which a new machine does not have.
+  if (!presentNodes(world).every((node) => isNew(node) || affected.has(node))) return;
+  for (const cut of cuts) {
+    if (cut.from.includes(neighbour)) addLinkFault(world, { ...cut, from: added });
+    else if (cut.to.includes(neighbour)) addLinkFault(world, { ...cut, to: added, clients: false });
+  }
+  noteNetChange(world);
 }
 
 export function retire(world: World, node: NodeIndex): void {

@@ -171,6 +171,13 @@ describe('without Cluster', () => {
     });
   });
 
+  test('new nodes do not connect the sides of a partition', () => {
+    const run = new OperatedRun({ base: STANDALONE_SETUP }).start('cut A from A/1,A/2');
+    run.start('add replica of A; add sentinel; add replica of A').wait(100);
+
+    expect(run.summary.reachability.sides.map(String).toSorted()).toEqual(['0,3,5', '1,2,4']);
+  });
+
   test('a password is used, but not shown', () => {
     const run = new OperatedRun({
       ...ONE_SERVER,
