@@ -3,13 +3,11 @@ import { expect } from '@playwright/test';
 import {
   clickArrow,
   clickNode,
-  nodeOf,
   openCluster,
   openPage,
   openRunning,
   playButton,
   rangeButton,
-  replies,
   rowOf,
 } from './controls.ts';
 import { test } from './fixtures.ts';

@@ -74,7 +74,7 @@ test('stopping the operation of a move leaves no slot open', async ({ page }) =>
   await map.press('Enter');
   await page.getByRole('button', { name: 'Next keys' }).click();
   await expect(playButton(page)).toBeVisible();
-  const stop = page.getByRole('button', { name: t('slots.stop') });
+  const stop = page.getByRole('button', { name: t('slots.stop'), exact: true });
   await stop.click();
 
   await expect(stop).toBeHidden();

@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { DEFAULT_SETUP } from '../../src/formats/setup/defaultSetup.ts';
 import { openRun, requestOrNotify } from '../../src/store/actions.ts';
 import { lessonStore } from '../../src/store/lesson/lesson.ts';
@@ -16,7 +16,7 @@ beforeEach(async () => {
   host = await QuickHost.connect();
   await openRun(DEFAULT_SETUP);
   await requestOrNotify('transport.pause', null);
-  await expect.poll(() => !isPlaying() && factsOfNow().length === 6, WAIT).toBe(true);
+  await vi.waitUntil(() => !isPlaying() && factsOfNow().length === 6, WAIT);
 });
 afterEach(() => {
   host.terminate();
