@@ -56,7 +56,7 @@ class BuiltRun extends ObservedRun {
   }
 
   diagnose() {
-    return last(incident(this.setup, this.world.nowUs / 1e6 + 8, ...this.inputs));
+    return last(incident(this.setup, this.world.nowUs / 1e6 + 8, this.inputs));
   }
 }
 

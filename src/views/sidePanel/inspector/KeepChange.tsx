@@ -25,7 +25,7 @@ export function KeepChange({ change: { node, name, value }, onEnd }: KeepChangeP
   const allows = useAllows();
   return (
     <div className={styles.keep}>
-      <p role="status">{t('inspector.untilRestart', { name })}</p>
+      <output>{t('inspector.untilRestart', { name })}</output>
       {offers(allows, REWRITE) && (
         <Button onClick={() => void typeAt(node, REWRITE).then(onEnd)}>
           {t('inspector.rewrite')}
