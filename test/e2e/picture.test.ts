@@ -72,6 +72,7 @@ test('a card offers the actions that apply to its node', async ({ page }) => {
 test('dragging cards across the line makes a partition, changes it and heals it', async ({
   page,
 }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   await openCluster(page);
 
   await drag(page, 'A', () => middleOf(page.getByTestId('slot-ownership')));

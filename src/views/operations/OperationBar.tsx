@@ -15,7 +15,7 @@ import { Button } from '../../ui/Button.tsx';
 import { IconButton } from '../../ui/IconButton.tsx';
 import { CommandsDialog } from './CommandsDialog.tsx';
 import styles from './Operations.module.css';
-import { describeInterruption, findMainCommand } from './operationText.ts';
+import { abbreviateCommand, describeInterruption, findMainCommand } from './operationText.ts';
 import { RetryButton } from './RetryButton.tsx';
 
 /** An ID is used again after an undo, so the end time is part of the key. */
@@ -93,7 +93,7 @@ function Progress({ view }: { readonly view: OperationView }) {
   return (
     <>
       {state !== 'queued' && <span>{state === 'done' ? t('operations.done') : progress}</span>}
-      <code>{findMainCommand(view)}</code>
+      <code>{abbreviateCommand(findMainCommand(view))}</code>
     </>
   );
 }

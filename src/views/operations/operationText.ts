@@ -31,6 +31,16 @@ export function findMainCommand({ steps, step, command }: OperationView): string
   );
 }
 
+const COMMAND_CHARS_MAX = 100;
+
+/** Shortens a command to about one line. */
+export function abbreviateCommand(command: string): string {
+  const line = command.replaceAll(/\b([\da-f]{6})[\da-f]{34}\b/g, '$1…').replaceAll(/\s+/g, ' ');
+  return line.length <= COMMAND_CHARS_MAX
+    ? line
+    : `${line.slice(0, line.lastIndexOf(' ', COMMAND_CHARS_MAX))} …`;
+}
+
 /** The commands of an operation as a shell script, with a comment for each step. */
 export function formatScript({ steps }: OperationView, nameOf: Cast['nameOf'], t: T): string {
   return steps

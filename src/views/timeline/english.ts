@@ -68,7 +68,7 @@ export const english = {
   rolloutDone: 'the rollout is complete',
   rolloutHalted: 'the rollout pauses, because {{node}} could not hand its role to a replica',
   nodeRemoved: '{{node}} is removed from the deployment',
-  operationEnded: 'An operation ends',
+  operationEnded: 'an operation ends',
   nodeExited: '{{node}} exits',
   nodeCrashed: '{{node}} crashes on {{command}} because of a bug in the simulator ({{error}})',
   nodeAtLimit:

@@ -53,7 +53,7 @@ export const english = {
   plainOurs:
     'These are built-in clients, which know the addresses of their master and its replicas. After a connection error, a timeout of 1 s or a READONLY reply, they try another of these servers, so they find a promoted replica by themselves. A real client library has one address, which an operator must update; you can choose a library in the setup.',
   plainLibrary:
-    'Without Sentinel or Cluster, this library connects only to the address of its initial master. It does not find a promoted replica.',
+    'Without Sentinel or Cluster, this library connects only to the master in its configuration. It does not find a promoted replica by itself.',
   fixed:
     'These clients use a fixed address and never look up another. After a failover they keep connecting to the old master, and write to it when it is back.',
   pathDirected: '{{sentinel}} directed them to {{node}}.',
