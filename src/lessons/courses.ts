@@ -31,6 +31,7 @@ import { LAST_WRITES } from './replication/lastWrites.ts';
 import { NEWCOMER } from './replication/newcomer.ts';
 import { PLAIN } from './replication/plain.ts';
 import { RETURNER } from './replication/returner.ts';
+import { GROW } from './sentinel/grow.ts';
 import { QUORUM } from './sentinel/quorum.ts';
 import { WHO_DECIDES } from './sentinel/whoDecides.ts';
 import { LIBRARY } from './stories/library.ts';
@@ -60,7 +61,7 @@ const BUILT_IN: readonly Course[] = [
     title: { en: 'Persistence', zh: '持久化' },
     lessons: [SNAPSHOT, LOG, HURRY],
   },
-  { name: 'sentinel', title: { en: 'Sentinel', zh: '哨兵' }, lessons: [WHO_DECIDES, QUORUM] },
+  { name: 'sentinel', title: { en: 'Sentinel', zh: '哨兵' }, lessons: [GROW, WHO_DECIDES, QUORUM] },
   ...challenges('break'),
   {
     name: 'cluster',

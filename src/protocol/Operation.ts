@@ -6,6 +6,9 @@ import type { SlotRange } from './RunSetup.ts';
 import type { AnswerCounts, SlotTransfer } from './SlotMigration.ts';
 import type { NodeIndex } from './NodeIndex.ts';
 
+/** Operations run their programs in this console, in which no input can type. */
+export const OPERATION_CONSOLE = 16;
+
 /**
  * An operation names its goal. Its steps are planned when its turn comes, and leave out what is
  * already done, so starting an interrupted operation again finishes it. A `master` that has become

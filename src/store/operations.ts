@@ -10,6 +10,7 @@ import type { Operation } from '../protocol/Operation.ts';
 import type { NodeIndex, WorldInput } from '../protocol/WorldInput.ts';
 import { giveTogether, requestOrNotify, watchPlaybackControl } from './actions.ts';
 import { isLessonOpen, lessonStore } from './lesson/lesson.ts';
+import { isPlayingAction } from './lesson/working.ts';
 import { factsOfNow } from './nodeFacts.ts';
 import { notify } from './notices.ts';
 import { oneAtATime } from './oneAtATime.ts';
@@ -82,6 +83,8 @@ function nextSummary(): Promise<void> {
 
 /** An operation takes virtual time, so a paused playground plays. A lesson controls its own playback. */
 async function giveAndPlay(inputs: readonly WorldInput[]): Promise<boolean> {
+  // A second click must not repeat the action of a lesson step.
+  if (isPlayingAction()) return false;
   const wasSteered = watchPlaybackControl();
   if (!(await giveTogether(inputs))) return false;
   const { transport, isLive } = runStore.getState();

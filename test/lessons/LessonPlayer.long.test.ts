@@ -140,7 +140,7 @@ test('going back to a step keeps what was done by hand before it', async () => {
 
 test('a lesson with a script before its opening moment comes back to it on a branch', async () => {
   const bench = new LessonBench();
-  await bench.player.open(MOVING, 0, 42);
+  await bench.player.open({ ...MOVING, script: ['6 A> PING'] }, 0, 42);
   await bench.player.goTo(0);
   expect(bench.bench.get('branch.list', null)).toHaveLength(2);
 });

@@ -16,6 +16,8 @@ export const ANSWERS: Readonly<Record<string, readonly [answer: string, telltale
   'newcomer/1': ['slower replies', /saturate|cost|slow/i],
   'returner/1': ['all the data', /full sync/i],
   'last-writes/1': ['yes', /is lost/i],
+  'grow/5': ['no', /still fail|promote/i],
+  'grow/11': ['A/2', /promoted/i],
   'witness/1': ['nothing', /no failover|quorum|only S1’s/i],
   'quorum/1': ['no', /majority/i],
   'slots/1': ['redirect to B', /redirect/i],

@@ -4,6 +4,7 @@
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { SECOND_US } from '../../base/timeUnits.ts';
+import { OPERATION_CONSOLE } from '../../protocol/Operation.ts';
 import type { ClusterFailover, FailoverPhases } from '../../protocol/Summary.ts';
 import type { TraceEvent, TraceKind } from '../../protocol/Trace.ts';
 import type { RunFacts } from '../../protocol/claims/RunFacts.ts';
@@ -109,21 +110,10 @@ export const CLAIM_METRICS = {
   },
   /** Successful client commands in the last full second. */
   commandsPerSecond: { unit: 'count', read: ({ summary }) => summary.clients.okPerSecond },
-  /** Number of running operator jobs, such as `redis-cli --cluster reshard`. */
-  runningOperatorJobs: {
-    unit: 'count',
-    read: ({ summary }) => summary.operators.filter(({ state }) => state !== 'ended').length,
-  },
-  /** Number of slots that the most recent slot migration job has yet to migrate. */
-  slotsLeftToMigrate: {
-    unit: 'count',
-    read: ({ summary }) => {
-      const program = summary.operators.findLast(({ transfers }) => transfers.length > 0);
-      if (program === undefined) return null;
-      const all = program.transfers.reduce((sum, { first, last }) => sum + last - first + 1, 0);
-      return all - program.done;
-    },
-  },
+  /** Number of unfinished operations and operator jobs, such as `redis-cli --cluster reshard`. */
+  runningOperatorJobs: { unit: 'count', read: countRunningJobs },
+  /** Number of slots that the most recent slot migration has yet to migrate. */
+  slotsLeftToMigrate: { unit: 'count', read: countSlotsLeft },
   /** Numbers of client commands that succeeded and that were redirected. */
   successfulCommands: { unit: 'count', read: ({ summary }) => summary.clients.ok },
   movedRedirects: { unit: 'count', read: ({ summary }) => summary.clients.moved },
@@ -188,6 +178,28 @@ function seconds(readUs: ClaimMetric['read']): ClaimMetric {
       return us === null ? null : us / SECOND_US;
     },
   };
+}
+
+/** An operation's own job is left out, because the operation stands for it. */
+function consoleJobs({ summary }: RunFacts): RunFacts['summary']['operators'] {
+  return summary.operators.filter(({ console }) => console !== OPERATION_CONSOLE);
+}
+
+function countRunningJobs(facts: RunFacts): number {
+  const jobs = consoleJobs(facts).filter(({ state }) => state !== 'ended');
+  const operations = (facts.summary.operations ?? []).filter(({ endedAtUs }) => endedAtUs < 0);
+  return jobs.length + operations.length;
+}
+
+function countSlotsLeft(facts: RunFacts): number | null {
+  const job = consoleJobs(facts).findLast(({ transfers }) => transfers.length > 0);
+  const operation = facts.summary.operations?.findLast(({ transfers }) => transfers.length > 0);
+  const latest =
+    operation !== undefined && operation.startedAtUs >= (job?.startedAtUs ?? 0)
+      ? { transfers: operation.transfers, done: operation.movedSlots }
+      : job;
+  if (latest === undefined) return null;
+  return latest.transfers.reduce((sum, { first, last }) => sum + last - first + 1, 0) - latest.done;
 }
 
 const SIZES: Readonly<Record<string, number>> = {

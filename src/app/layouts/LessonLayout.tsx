@@ -8,6 +8,7 @@ import { Invitation } from '../../views/learn/lesson/Invitation.tsx';
 import { LessonBar } from '../../views/learn/lesson/LessonBar.tsx';
 import { OtherRuns } from '../../views/learn/lesson/OtherRuns.tsx';
 import { TimeoutSlider } from '../../views/learn/lesson/TimeoutSlider.tsx';
+import { LessonCommand } from '../../views/operations/LessonCommand.tsx';
 import { LessonPicture } from '../../views/picture/cards/LessonPicture.tsx';
 import { HeadlineBar } from '../../views/headline/HeadlineBar.tsx';
 import { Timeline } from '../../views/timeline/panel.tsx';
@@ -71,6 +72,7 @@ export function LessonLayout() {
           </aside>
         )}
       </div>
+      <Boundary>{hasPart(shown, 'add') && <LessonCommand />}</Boundary>
       {hasPart(shown, 'timeline') && (
         <div className={styles.timeline}>
           <Boundary>

@@ -1,6 +1,6 @@
 /** Describes the operations of a run for display. Has no side effects. */
 import { SECOND_US } from '../../base/timeUnits.ts';
-import type { OperationView, StepKind } from '../../protocol/Operation.ts';
+import { OPERATION_CONSOLE, type OperationView, type StepKind } from '../../protocol/Operation.ts';
 import { listNewNodes } from '../../protocol/operationNodes.ts';
 import type { SlotTransfer } from '../../protocol/SlotMigration.ts';
 import type { NodeSummary } from '../../protocol/Summary.ts';
@@ -9,7 +9,6 @@ import type { World } from '../kernel/World.ts';
 import {
   currentAction,
   isPending,
-  OPERATION_CONSOLE,
   type OperationOutcome,
   type OperationRun,
 } from '../operator/OperationState.ts';

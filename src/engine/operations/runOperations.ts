@@ -1,7 +1,11 @@
 /** Runs the queued operations one after the other, and each operation action by action. */
 import { SECOND_US } from '../../base/timeUnits.ts';
 import { ATOMIC_FLAG } from '../../protocol/isOperatorLine.ts';
-import type { Operation, OperationFailure } from '../../protocol/Operation.ts';
+import {
+  OPERATION_CONSOLE,
+  type Operation,
+  type OperationFailure,
+} from '../../protocol/Operation.ts';
 import { flushConnections } from '../connections/connections.ts';
 import { onTimer, timerSlot, TimerKind } from '../connections/timers.ts';
 import { EventKind } from '../kernel/EventKind.ts';
@@ -14,7 +18,6 @@ import {
   currentAction,
   currentOperation,
   isPending,
-  OPERATION_CONSOLE,
   type Action,
   type OperationRun,
   type Operations,

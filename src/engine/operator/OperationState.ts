@@ -9,8 +9,6 @@ import type { AnswerCounts, SlotTransfer } from '../../protocol/SlotMigration.ts
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { World } from '../kernel/World.ts';
 
-/** Operations run their programs in this console, in which no input can type. */
-export const OPERATION_CONSOLE = 16;
 export const IGNORE_UNREACHABLE = '--cluster-fix-with-unreachable-masters';
 
 /** What a program must print: at least `count` lines that match a regular expression. */

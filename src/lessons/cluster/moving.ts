@@ -1,29 +1,19 @@
-import type { LessonAction, Lesson } from '../../formats/lessons/Lesson.ts';
+import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
 /** The slot of `user:50`, which is in the middle of the 4096 slots that are migrated to node D. */
 const HALF_WAY = 11_643;
 
-const REBALANCE: LessonAction = {
-  text: {
-    en: 'rebalance --cluster-use-empty-masters',
-    zh: 'rebalance --cluster-use-empty-masters',
-  },
-  commands: ['A> redis-cli --cluster rebalance 10.0.0.1:7000 --cluster-use-empty-masters'],
-  solves: true,
-};
-
 export const MOVING: Lesson = {
   name: 'moving',
   title: { en: 'Can slots migrate without downtime?', zh: '能不停服迁移槽吗？' },
-  world: { replicas: 0, emptyNodes: 1 },
-  script: ['6 A> redis-cli --cluster add-node 10.0.0.4:7003 10.0.0.1:7000'],
+  world: { replicas: 0 },
   opensAtS: 12,
   steps: [
     {
-      shows: ['slots', 'clients'],
+      shows: ['slots', 'clients', 'add'],
       text: {
-        en: 'D has joined but owns no slots. Redis does not rebalance by itself.',
-        zh: 'D 已加入集群，但还没有槽。Redis 不会自动迁移数据。',
+        en: 'Three masters own all slots. Answer, then press “+ Shard” to add D and give it a share.',
+        zh: '三个主节点分管所有槽。请先作答，再点击“+ 分片”添加 D 并分给它槽。',
       },
       prediction: {
         question: {
@@ -45,13 +35,15 @@ export const MOVING: Lesson = {
           },
         ],
       },
-      actions: [REBALANCE],
+      actions: [
+        { text: { en: 'Add a shard', zh: '添加分片' }, commands: ['add shard'], solves: true },
+      ],
     },
     {
       waits: { event: 'slot.migrating' },
       text: {
-        en: 'redis-cli migrates one slot at a time, and each slot key by key.',
-        zh: 'redis-cli 逐个迁移槽，槽里的键也逐个迁移。',
+        en: 'Redis does not rebalance by itself. redis-cli migrates one slot at a time, key by key.',
+        zh: 'Redis 不会自动迁移槽。redis-cli 逐个迁移槽及其中的键。',
       },
     },
     {
@@ -68,20 +60,12 @@ export const MOVING: Lesson = {
         en: 'Halfway there: {slotsLeftToMigrate} slots remain. The slot of user:50 has just started migrating.',
         zh: '已完成一半，还剩 {slotsLeftToMigrate} 个槽。user:50 所在的槽刚开始迁移。',
       },
-      actions: [
-        {
-          text: { en: 'Kill redis-cli', zh: '终止 redis-cli' },
-          commands: ['stop redis-cli'],
-          solves: true,
-        },
-      ],
     },
     {
       shows: ['C', 'D', 'console', 'slots'],
-      waits: { metric: 'runningOperatorJobs', atMost: 0 },
       text: {
-        en: 'That slot is stuck in migration. Ask C, the source node, for user:50.',
-        zh: '这个槽卡在迁移中。请从源节点 C 读取 user:50。',
+        en: 'That slot is still migrating. Ask C, the source node, for user:50.',
+        zh: '这个槽仍在迁移中。请从源节点 C 读取 user:50。',
       },
       actions: [
         {
@@ -94,28 +78,39 @@ export const MOVING: Lesson = {
     {
       waits: { reply: 'C', like: 'ASK' },
       text: {
-        en: '{reply}: C lacks this key, so only this request goes to D. Now repair the slot.',
-        zh: '{reply}：C 上没有这个键，仅本次请求转向 D。请修复这个槽。',
+        en: '{reply}: C lacks this key, so only this request goes to D. Now stop the migration.',
+        zh: '{reply}：C 上没有这个键，仅本次请求转向 D。请停止迁移。',
       },
       actions: [
         {
-          text: { en: 'redis-cli --cluster fix', zh: 'redis-cli --cluster fix' },
-          commands: ['A> redis-cli --cluster fix 10.0.0.1:7000'],
+          text: { en: 'Stop and close any open slot', zh: '停止并修复未迁完的槽' },
+          commands: ['stop operation 1'],
           solves: true,
         },
       ],
     },
     {
-      shows: ['slots', 'clients'],
-      waits: { metric: 'migratingSlots', atMost: 0 },
-      text: {
-        en: 'That slot is repaired. The other slots stay where they are until you rebalance.',
-        zh: '这个槽已修复。再次执行 rebalance 才会迁移其余的槽。',
+      shows: ['slots', 'clients', 'add'],
+      waits: {
+        all: [
+          { metric: 'runningOperatorJobs', atMost: 0 },
+          { metric: 'migratingSlots', atMost: 0 },
+        ],
       },
-      actions: [{ ...REBALANCE, text: { en: 'Rebalance again', zh: '再次 rebalance' } }],
+      text: {
+        en: 'No slot is left open. The remaining slots stay where they are until you rebalance.',
+        zh: '已没有迁移中的槽。再次执行 rebalance 才会迁移其余的槽。',
+      },
+      actions: [
+        {
+          text: { en: 'Rebalance again', zh: '再次 rebalance' },
+          commands: ['rebalance slots'],
+          solves: true,
+        },
+      ],
     },
     {
-      waits: { metric: 'runningOperatorJobs', atMost: 0 },
+      waits: { event: 'operation.ended', facts: { state: 'done' } },
       reveals: true,
       text: {
         en: 'The migration is done. {movedRedirects} commands were redirected to the new owner and succeeded.',

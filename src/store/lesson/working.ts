@@ -4,6 +4,7 @@
  */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
+import { lessonStore } from './lesson.ts';
 
 export const workingStore = createStore<{ readonly isWorking: boolean }>()(() => ({
   isWorking: false,
@@ -11,4 +12,11 @@ export const workingStore = createStore<{ readonly isWorking: boolean }>()(() =>
 
 export function useIsWorking(): boolean {
   return useStore(workingStore, ({ isWorking }) => isWorking);
+}
+
+/** Whether the lesson is playing the result of the current step's action. */
+export function isPlayingAction(): boolean {
+  const { state, own } = lessonStore.getState();
+  const hasAction = state?.lesson.steps[state.at]?.actions !== undefined;
+  return hasAction && own !== 'aside' && workingStore.getState().isWorking;
 }

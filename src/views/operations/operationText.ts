@@ -41,6 +41,16 @@ export function abbreviateCommand(command: string): string {
     : `${line.slice(0, line.lastIndexOf(' ', COMMAND_CHARS_MAX))} …`;
 }
 
+const DEFINING_COMMAND = /^\S+-cli .*(?:--cluster |REPLICAOF|REPLICATE|FAILOVER|SENTINEL MONITOR)/;
+
+/** The latest command that assigns a role or slots. A lesson keeps it on screen while the student reads. */
+export function findDefiningCommand(view: OperationView): string {
+  const lines = view.steps.flatMap(({ commands, startedAtUs }) =>
+    startedAtUs < 0 ? [] : commands,
+  );
+  return lines.findLast((line) => DEFINING_COMMAND.test(line)) ?? findMainCommand(view);
+}
+
 /** The commands of an operation as a shell script, with a comment for each step. */
 export function formatScript({ steps }: OperationView, nameOf: Cast['nameOf'], t: T): string {
   return steps

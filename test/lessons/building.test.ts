@@ -1,0 +1,54 @@
+/** Checks the statements of the lessons that use operations, with another seed on each server. */
+import { expect, test } from 'vitest';
+import { CLAIM_METRICS } from '../../src/analysis/claims/claimMetrics.ts';
+import type { Lesson } from '../../src/formats/lessons/Lesson.ts';
+import { MOVING } from '../../src/lessons/cluster/moving.ts';
+import { GROW } from '../../src/lessons/sentinel/grow.ts';
+import { SERVER_NAMES } from '../../src/protocol/servers/serverNames.ts';
+import { findDefiningCommand } from '../../src/views/operations/operationText.ts';
+import { LessonBench } from '../support/LessonBench.ts';
+
+async function solve(lesson: Lesson, server: (typeof SERVER_NAMES)[number], seed: number) {
+  const bench = new LessonBench();
+  const end = await bench.solve({ ...lesson, world: { ...lesson.world, server } }, seed);
+  expect(bench.player.holds()).toBe(true);
+  return {
+    answers: Object.values(end.correctOptions).map((option) => option?.text.en),
+    operations: end.facts.summary.operations ?? [],
+    byStep: (metric: keyof typeof CLAIM_METRICS) =>
+      bench.states.map(({ facts }) => CLAIM_METRICS[metric].read(facts)),
+  };
+}
+
+test.each(SERVER_NAMES.map((server, at) => [server, 42 + at] as const))(
+  'one server grows into a Sentinel deployment on %s with seed %i',
+  async (server, seed) => {
+    const { answers, operations, byStep } = await solve(GROW, server, seed);
+
+    expect(answers).toEqual(['no', 'A/2']);
+    expect(byStep('lostWrites')[7]).toBe(byStep('lostWrites')[2]);
+    expect(operations.map(findDefiningCommand)).toEqual(
+      [
+        /REPLICAOF 10/,
+        /REPLICAOF NO ONE/,
+        /REPLICAOF 10/,
+        /MONITOR .* 1$/,
+        /MONITOR .* 2$/,
+        /MONITOR .* 2$/,
+      ].map((command) => expect.stringMatching(command)),
+    );
+    expect(operations.at(-1)?.steps.at(-1)?.commands[0]).toMatch(
+      /clients to ask \S+, \S+, \S+ for/,
+    );
+  },
+  60_000,
+);
+
+test('the metrics follow an operation that is stopped, and the one that finishes its work', async () => {
+  const { byStep } = await solve(MOVING, 'redis-7.0', 7);
+
+  expect(byStep('runningOperatorJobs')).toEqual([0, 1, 1, 1, 1, 1, 0, 0]);
+  const left = byStep('slotsLeftToMigrate');
+  expect([left[0], left[1], left[7]]).toEqual([null, 4096, 0]);
+  for (const at of [3, 6]) expect(left[at]).toBeCloseTo(2048, -2);
+}, 120_000);
