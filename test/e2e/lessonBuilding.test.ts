@@ -23,7 +23,8 @@ test('the controls complete the steps, also after another control or a double cl
   await reach(page, 6);
 
   await page.locator('[data-card] [data-node="1"]').click();
-  await page.getByRole('button', { name: t('build.promoteNamedRisky', { name: 'A/1' }) }).click();
+  await page.getByRole('button', { name: t('cards.actions', { name: 'A/1' }) }).click();
+  await page.getByRole('menuitem', { name: t('build.promoteNamedRisky', { name: 'A/1' }) }).click();
   await reach(page, 7);
   await expect(command).toContainText('REPLICAOF NO ONE');
 

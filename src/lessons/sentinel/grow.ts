@@ -4,6 +4,7 @@ import type { Claim } from '../../protocol/claims/Claim.ts';
 const DONE: Claim = { event: 'operation.ended', facts: { state: 'done' } };
 const SYNCED: Claim = { all: [DONE, { metric: 'replicasInSync', atLeast: 1 }] };
 const AVAILABLE: Claim = { metric: 'unavailableShards', atMost: 0 };
+const SERVING: Claim = { all: [AVAILABLE, { metric: 'commandsPerSecond', atLeast: 1 }] };
 const FAILED_OVER: Claim = { event: 'repl.promoted', node: 'A/2' };
 
 function only(command: string, en: string, zh: string): readonly LessonAction[] {
@@ -39,12 +40,13 @@ export const GROW: Lesson = {
       shows: ['clients', 'keys', 'add'],
       waits: { all: [AVAILABLE, { metric: 'lostWrites', atLeast: 1 }] },
       text: {
-        en: 'A restarted empty and lost {lostWrites} writes. Press “+ Replica” to keep a second copy.',
-        zh: 'A 重启后丢失了 {lostWrites} 次写入。点击“+ 副本”再存一份数据。',
+        en: 'The crash erased {lostWrites} writes. Press “+ Replica” to keep a second copy of the data.',
+        zh: '这次宕机丢失了 {lostWrites} 次写入。点击“+ 副本”再存一份数据。',
       },
       actions: only('add replica of A', 'Add a replica', '添加副本'),
     },
     {
+      shows: ['clients', 'add'],
       waits: SYNCED,
       text: {
         en: 'A/1 has copied the data of A. REPLICAOF started this full sync.',
@@ -81,13 +83,13 @@ export const GROW: Lesson = {
       waitsS: 10,
       reveals: true,
       text: {
-        en: 'A/1 has the data, but writes still fail. Select A/1 and promote it.',
-        zh: 'A/1 保住了数据，但写入仍然失败。请选中 A/1 并提升它。',
+        en: 'A/1 has the data, but writes still fail. Select A/1, and promote it in its “…” menu.',
+        zh: 'A/1 保住了数据，但写入仍然失败。请选中它，在“…”菜单中提升它。',
       },
       actions: only('promote A/1 takeover', 'Promote A/1', '提升 A/1'),
     },
     {
-      waits: { all: [DONE, AVAILABLE] },
+      waits: { all: [DONE, SERVING] },
       text: {
         en: 'You promoted A/1 and pointed the client at it. It has no replica, so press “+ Replica”.',
         zh: '你提升了 A/1，并让客户端改连它。它还没有副本，请点击“+ 副本”。',
@@ -122,7 +124,7 @@ export const GROW: Lesson = {
     {
       waits: DONE,
       text: {
-        en: 'The quorum is 2 of 3, so one Sentinel may fail. The client knows all three.',
+        en: 'The quorum is 2 of 3, which tolerates one failed Sentinel. The client knows all three.',
         zh: 'quorum 仍为 2，3 个哨兵可容忍一个故障。客户端知道所有哨兵的地址。',
       },
       prediction: {
@@ -162,7 +164,7 @@ export const GROW: Lesson = {
       },
     },
     {
-      waits: { all: [FAILED_OVER, AVAILABLE, { metric: 'lastFailoverOutageS', atLeast: 0 }] },
+      waits: { all: [FAILED_OVER, SERVING, { metric: 'lastFailoverOutageS', atLeast: 0 }] },
       quickly: true,
       reveals: true,
       text: {
