@@ -91,6 +91,7 @@ export type OperationRefusal =
   | 'isMaster' // Outside Cluster, a master must be replaced before it is removed or demoted.
   | 'ownsSlots' // A master with slots cannot become a replica, or be removed while it is down.
   | 'lastMaster'
+  | 'unassigned' // A slot that is to be moved has no owner.
   | 'cycle' // The source replicates from the node.
   | 'monitored' // The Sentinels would undo the change.
   | 'noSentinel'; // No running Sentinel monitors the node's master.

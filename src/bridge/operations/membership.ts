@@ -132,7 +132,16 @@ export async function removeNode(operator: Operator, node: number): Promise<void
     throw new Refusal(
       commandError(operator, view) ?? 'a Sentinel was not reset, because its master has changed',
     );
+  if (view.state === 'failed') await forget(operator, node);
   await operator.spread();
+}
+
+/** The node has been killed already, so the others must forget it even if the operation has failed. */
+async function forget(operator: Operator, node: number): Promise<void> {
+  const { id } = operator.cardOf(node);
+  if (operator.isCluster)
+    for (const { index } of operator.servers) await operator.ask(index, 'CLUSTER', 'FORGET', id);
+  for (const { index } of operator.sentinels) await operator.send(index, 'SENTINEL', 'RESET', '*');
 }
 
 async function requireReplaced(operator: Operator, node: number): Promise<void> {

@@ -4,17 +4,20 @@ import { ALL_REACHABLE, type Reachability } from '../../protocol/network/Reachab
 import type { World } from '../kernel/World.ts';
 import { linkFaults } from '../network/faults.ts';
 
-/** A heal replaces the list of faults, and a new fault or node changes `size`. */
-const cache = new WeakMap<object, { readonly size: number; readonly value: Reachability }>();
+/** A heal replaces the list of faults, and a new fault or node or a removal changes `key`. */
+const cache = new WeakMap<object, { readonly key: string; readonly value: Reachability }>();
 
 export function reachabilityOf(world: World): Reachability {
   const { faults } = world.net;
   if (faults.length === 0) return ALL_REACHABLE;
-  const size = faults.length + world.processes.length;
+  const removed = world.operations
+    ? world.processes.filter(({ isRemoved }) => isRemoved).map(({ index }) => index)
+    : [];
+  const key = `${faults.length + world.processes.length} ${removed.join()}`;
   const known = cache.get(faults);
-  if (known?.size === size) return known.value;
-  const value = computeReachability(listMachines(world), linkFaults(world));
-  cache.set(faults, { size, value });
+  if (known?.key === key) return known.value;
+  const value = computeReachability(listMachines(world), linkFaults(world), removed);
+  cache.set(faults, { key, value });
   return value;
 }
 

@@ -24,6 +24,7 @@ import {
 import {
   clusterTool,
   INFO_REPLICATION,
+  onlyIf,
   send,
   shutdownStep,
   sleep,
@@ -230,19 +231,19 @@ function planDeparture(
     knows(world, entry, one) && !isResponsive(world, one);
   const isRunning = isResponsive(world, node);
   const shutdown = shutdownStep(world, node);
-  if (isRunning && knows(world, entry, node) && !presentNodes(world).some(isSilent))
-    return [
-      step('forget', node, clusterTool(world, entry, ['del-node', addressOf(world, entry), id])),
-      shutdown,
-    ];
   // Like `del-node`, this check spares a node that a failover has given slots in the meantime.
-  const hasNoSlots = waitFor(
+  const hasNoSlots = onlyIf(
     world,
     isRunning ? [node] : [],
     ['CLUSTER', 'NODES'],
-    { pattern: 'myself.*connected$' },
-    0,
+    'myself.*connected$',
   );
+  if (isRunning && knows(world, entry, node) && !presentNodes(world).some(isSilent))
+    return [
+      step('forget', node, clusterTool(world, entry, ['del-node', addressOf(world, entry), id])),
+      // Only the script needs the check, because the operation ends if `del-node` refuses.
+      step('shutdown', node, { ...hasNoSlots, actions: [] }, ...shutdown.lines),
+    ];
   const others = listServers(world).filter(
     (one) => !leaving.includes(one) && knows(world, one, node),
   );

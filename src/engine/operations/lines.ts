@@ -97,6 +97,17 @@ export function waitFor(
   };
 }
 
+/** Checks a reply once. A script does not stop at an error, so its next line depends on this one. */
+export function onlyIf(
+  world: World,
+  nodes: readonly NodeIndex[],
+  words: readonly Word[],
+  pattern: string,
+): Line {
+  const { text, actions } = waitFor(world, nodes, words, { pattern }, 0);
+  return { text: text && `${text} &&`, actions };
+}
+
 export function untilText(test: string): string {
   return `until ${test}; do sleep ${POLL_SECONDS}; done`;
 }

@@ -7,12 +7,12 @@ import type { Line, PlannedStep } from '../operator/OperationState.ts';
 import { isAlive, isMasterNode, replicationChain } from '../topology/identity.ts';
 import {
   INFO_REPLICATION,
+  onlyIf,
   saveConfig,
   send,
   shutdownStep,
   startComment,
   step,
-  waitFor,
   waitForSync,
 } from './lines.ts';
 import {
@@ -118,7 +118,7 @@ export function planRemoval(
   const shutdowns = nodes.map((node) => {
     // A failover may have promoted the replica in the meantime.
     const checked = servers.includes(node) && isResponsive(world, node) ? [node] : [];
-    const isReplica = waitFor(world, checked, INFO_REPLICATION, { pattern: 'role:slave' }, 0);
+    const isReplica = onlyIf(world, checked, INFO_REPLICATION, 'role:slave');
     return step('shutdown', node, isReplica, ...shutdownStep(world, node).lines);
   });
   return [

@@ -6,7 +6,16 @@ import { DEFAULT_NAME } from '../acl/AclUser.ts';
 import type { World } from '../kernel/World.ts';
 import type { ClientTarget, Line, PlannedStep } from '../operator/OperationState.ts';
 import { nodeAt } from '../sentinel/addresses.ts';
-import { INFO_REPLICATION, send, sleep, startComment, step, unshown, waitFor } from './lines.ts';
+import {
+  INFO_REPLICATION,
+  onlyIf,
+  send,
+  sleep,
+  startComment,
+  step,
+  unshown,
+  waitFor,
+} from './lines.ts';
 import {
   findChosenQuorum,
   findRecord,
@@ -164,7 +173,7 @@ function resetLines(
   const replicas = listConnectedReplicas(world, master).filter((one) => !leaving.includes(one));
   return [
     waitFor(world, [node], ['SENTINEL', 'MASTER', name], { pattern: '^flags master$' }),
-    waitFor(world, [master], INFO_REPLICATION, { pattern: 'role:master' }, 0),
+    onlyIf(world, [master], INFO_REPLICATION, 'role:master'),
     send(world, [node], ['SENTINEL', 'RESET', name]),
     ...waitForReplicas(world, [node], name, replicas.length),
     waitForPeers(world, [node], name, Math.max(0, listWatchers(world, target, master).length - 1)),

@@ -12,7 +12,7 @@ import { isAlive, everyNode } from '../topology/identity.ts';
 import { slotOwners } from '../topology/slotOwners.ts';
 import { findEntry, idOf, knows, listSlotOwners, requireClusterMaster } from './clusterNodes.ts';
 import { clusterTool, send, sleep, step, waitForAgreement } from './lines.ts';
-import { addressOf, isResponsive, requireRunning } from './nodes.ts';
+import { addressOf, isResponsive, Refused, requireRunning } from './nodes.ts';
 import { atomicScript, keyByKeyScript } from './slotScripts.ts';
 
 /** redis-cli moves no slot while one is open or has no running owner. */
@@ -65,15 +65,15 @@ export function planMove(
   const preparation = planPreparation(world);
   const target = requireClusterMaster(world, operation.master);
   const owned = slotOwners(world, -1).ranges;
+  const sources = [...owned, ...(preparation.length > 0 ? listLeavingSlots(world, target) : [])];
   const transfers = joinRanges(operation.ranges).flatMap(([from, to]) =>
-    owned.flatMap(({ first, last, owner }) => {
+    sources.flatMap(({ first, last, owner }) => {
       const part = { first: Math.max(first, from), last: Math.min(last, to) };
-      return owner < 0 || owner === target || part.first > part.last
-        ? []
-        : [{ ...part, source: owner, target }];
+      return owner === target || part.first > part.last ? [] : [{ ...part, source: owner, target }];
     }),
   );
   if (transfers.length === 0) return preparation;
+  if (transfers.some(({ source }) => source < 0)) throw new Refused('unassigned', -1);
   const agreement = waitForAgreement(world, target);
   const moves = transfers.flatMap((transfer) => {
     // `reshard` takes a master's lowest slots, and a fix may change which those are.
@@ -87,6 +87,15 @@ export function planMove(
     ];
   });
   return [...preparation, { ...step('moveSlots', target, agreement, ...moves), transfers }];
+}
+
+/** The open slots of a master, each with the other master to which a fix may give it. */
+function listLeavingSlots(world: World, master: NodeIndex) {
+  return openSlots(world).flatMap(({ slot, sides }) => {
+    const isOwn = sides.some(({ node, isOwner }) => node === master && isOwner);
+    const importer = sides.find(({ node, state }) => node !== master && state === 'importing');
+    return isOwn && importer ? [{ first: slot, last: slot, owner: importer.node }] : [];
+  });
 }
 
 function reshard(world: World, { first, last, source, target }: SlotTransfer): Line {

@@ -30,11 +30,15 @@ export function countMovedSlots(
   { ip, port }: Member,
 ): void {
   const run = currentOperation(world);
-  // A slot that is fixed before the operation's own moves is not one of them.
-  const isPreparing =
-    run?.plan.shared[run.position.step]?.kind === 'fix' && run.transfers.length === 0;
-  if (run === undefined || isPreparing) return;
-  addMovedSlots(world, run, slots, nodeAt(world, endpointAt(world.clients, ip, port)));
+  if (run === undefined) return;
+  const node = nodeAt(world, endpointAt(world.clients, ip, port));
+  // A fix also moves slots that are not part of the operation.
+  const isFixing = run.plan.shared[run.position.step]?.kind === 'fix';
+  const isPlanned = (slot: number): boolean =>
+    run.transfers.some(
+      ({ first, last, target }) => target === node && first <= slot && slot <= last,
+    );
+  addMovedSlots(world, run, isFixing ? slots.filter(isPlanned) : slots, node);
 }
 
 /** Counts a slot that has moved although its program was interrupted before it got the reply. */

@@ -5,10 +5,14 @@
 import type { LinkFault, NodeIndex } from '../WorldInput.ts';
 import { ALL_REACHABLE, PLANE_BITS, type Reachability, type Side } from './Reachability.ts';
 
-/** @param machineOf the machine of each node */
+/**
+ * @param machineOf the machine of each node
+ * @param removed the nodes that have left the deployment, and so are on no side
+ */
 export function computeReachability(
   machineOf: readonly number[],
   named: readonly LinkFault[],
+  removed: Side = [],
 ): Reachability {
   if (named.length === 0) return ALL_REACHABLE;
   const faults = named.flatMap((fault) => applyToMachines(machineOf, fault));
@@ -22,7 +26,7 @@ export function computeReachability(
     faults,
     groupOf,
     dropped,
-    sides: findSides(groupOf, dropped),
+    sides: findSides(groupOf, dropped, removed),
     cutFromClients: [...new Set(closed)],
   };
 }
@@ -85,10 +89,15 @@ function tabulateDrops(
   return dropped;
 }
 
-function findSides(groupOf: readonly number[], dropped: Reachability['dropped']): readonly Side[] {
+function findSides(
+  groupOf: readonly number[],
+  dropped: Reachability['dropped'],
+  removed: Side,
+): readonly Side[] {
   const isSevered = (a: number, b: number): boolean =>
     dropped[a]?.[b] === PLANE_BITS.all && dropped[b]?.[a] === PLANE_BITS.all;
-  const unplaced = new Set(dropped.keys());
+  const present = [...groupOf.keys()].filter((node) => !removed.includes(node));
+  const unplaced = new Set(present.map((node) => groupOf[node] ?? 0));
   const sides: NodeIndex[][] = [];
   for (const first of unplaced) {
     const groups = new Set([first]);
@@ -96,7 +105,7 @@ function findSides(groupOf: readonly number[], dropped: Reachability['dropped'])
       unplaced.delete(group);
       for (const other of unplaced) if (!isSevered(group, other)) groups.add(other);
     }
-    sides.push([...groupOf.keys()].filter((node) => groups.has(groupOf[node] ?? 0)));
+    sides.push(present.filter((node) => groups.has(groupOf[node] ?? 0)));
   }
   return sides.length > 1 ? sides : [];
 }

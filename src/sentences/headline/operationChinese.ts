@@ -69,6 +69,7 @@ export const operationChinese: Translated<typeof operationEnglish> = {
   failure_isMaster: '{{name}} 当时是主节点，须先提升一个副本。',
   failure_ownsSlots: '{{name}} 当时仍拥有槽。',
   failure_lastMaster: '没有其他拥有槽的主节点可以接收 {{name}} 的槽。',
+  failure_unassigned: '未分配的槽无法迁移。',
   failure_cycle: '从 {{name}} 复制会形成环路。',
   failure_monitored: '哨兵会撤销对 {{name}} 的这项更改。',
   failure_noSentinel: '没有运行中的哨兵能连接到 {{name}}。',

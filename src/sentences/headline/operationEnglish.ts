@@ -71,6 +71,7 @@ export const operationEnglish = {
   failure_isMaster: '{{name}} was the master, so a replica must be promoted first.',
   failure_ownsSlots: '{{name}} still owned slots.',
   failure_lastMaster: 'No other master with slots could take those of {{name}}.',
+  failure_unassigned: 'A slot without an owner cannot be moved.',
   failure_cycle: 'Replicating from {{name}} would have created a cycle.',
   failure_monitored: 'The Sentinels would have reverted this change of {{name}}.',
   failure_noSentinel: 'No running Sentinel could reach {{name}}.',

@@ -146,3 +146,13 @@ test('arguments that cannot be meant are refused before anything changes', async
   );
   await expect(world.restart(world.nodes, { port: 27_000 })).rejects.toThrow('only one node');
 });
+
+test('a removed node is forgotten although no master is running', async () => {
+  const world = await kept(startCluster(MANUAL));
+  const redis = await connect(world.nodes[3]!);
+  for (const master of world.nodes.slice(0, 3)) await world.kill(master);
+
+  await world.removeNode(world.nodes[5]!);
+
+  expect(await redis.cluster('INFO')).toContain('cluster_known_nodes:5');
+});

@@ -125,7 +125,7 @@ export const chinese: Translated<typeof english> = {
   span_sentinel: '哨兵',
   span_down: '✕ 宕机',
   span_paused: '已暂停',
-  span_removed: '已从集群中移除',
+  span_removed: '已移除',
   network: '网络',
   partition: '网络分区',
   degraded: '延迟或丢包',

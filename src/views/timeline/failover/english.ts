@@ -128,7 +128,7 @@ export const english = {
   span_sentinel: 'Sentinel',
   span_down: '✕ down',
   span_paused: 'paused',
-  span_removed: 'removed from the cluster',
+  span_removed: 'removed',
   network: 'Network',
   partition: 'partition',
   degraded: 'slow or lossy',
