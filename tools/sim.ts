@@ -16,7 +16,7 @@
  * - `--words` checks that the page's status headlines are true in random runs.
  * - `--screen` compares the headline, cards, timeline and buttons with the servers' own answers.
  *   `--sentences FILE` also writes the distinct sentences of those runs to a file, and
- *   `--generator 1` draws the simpler runs that some regression seeds need.
+ *   `--generator` 1 or 2 draws the simpler runs that some regression seeds need.
  * - `--writes` compares the engine's record of lost writes with a test application's own record.
  * - `--availability` compares the availability observer with new clients that try every shard.
  * - `--supervised` adds a supervisor, its faults and rollouts to `--writes` or `--availability`.
@@ -98,7 +98,7 @@ const SPECS: Readonly<Record<string, OptionSpec>> = {
   disks: { kind: 'flag' },
   words: { kind: 'flag' },
   screen: { kind: 'flag' },
-  generator: { kind: 'number', min: 1, max: 2 },
+  generator: { kind: 'number', min: 1, max: 3 },
   sentences: { kind: 'text' },
   writes: { kind: 'flag' },
   operations: { kind: 'flag' },

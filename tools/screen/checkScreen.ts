@@ -3,7 +3,8 @@
  *
  * Each seed draws a small deployment of any mode and server, with two to five faults, and pauses
  * six times. Its nodes may share machines, or share one address as in the bridge, and its faults
- * include open slots. Each claim is compared with this evidence:
+ * include open slots. Half of the runs have fewer faults, and up to three operations.
+ * Each claim is compared with this evidence:
  *
  * - Bands, arrows and partitions: a packet between each pair of processes, in a copy of the run.
  * - Roles, slots, flags and votes: ROLE, INFO, CLUSTER NODES, CLUSTER INFO, the Sentinels' replies
@@ -12,6 +13,8 @@
  *   replay.
  * - Lost writes and writes at risk: the tool's own record of acknowledgements, and the keys in each
  *   node's memory and files.
+ * - Operations: the inputs, and the roles, slots and quorums at the end of a step, in a replay. The
+ *   number of moved keys, and the node that an error or a wait names, are not checked.
  * - What cannot happen without an operator: the next 12 s, in a copy.
  * - A button's prediction: 30 s with the action and 30 s without it. Only 8 % of the seeds run a
  *   diagnosis.
@@ -33,6 +36,7 @@ import { randomSourceOf } from '../simulation/drawFaults.ts';
 import { chance, pick } from '../simulation/RandomSource.ts';
 import { diagnosisOf } from './diagnosisOf.ts';
 import { drawFault } from './drawFault.ts';
+import { drawScreenOperation } from './drawScreenOperation.ts';
 import { drawScreenRun, type RunGenerator, type ScreenRun } from './drawScreenRun.ts';
 import { RecordedRun } from './evidence/RecordedRun.ts';
 import { seconds, type Judgement } from './Judgement.ts';
@@ -125,7 +129,7 @@ function hasRepair({ now }: RecordedRun): boolean {
 
 /** Plays the run, and yields it at each pause. */
 function* pausesOf(plan: ScreenRun, log?: ScreenOptions['log']): Generator<RecordedRun> {
-  const { setup, faults, pausesUs, replicationDelayUs } = plan;
+  const { setup, faults, operationsUs, pausesUs, replicationDelayUs } = plan;
   const random = randomSourceOf(setup, 'faults');
   const run = new RecordedRun(setup, AHEAD_US);
   const give = (input: WorldInput): void => {
@@ -136,7 +140,9 @@ function* pausesOf(plan: ScreenRun, log?: ScreenOptions['log']): Generator<Recor
     .flatMap(({ atUs, undoAtUs }) => [atUs, undoAtUs])
     .filter(Number.isFinite);
   if (replicationDelayUs > 0) give({ type: 'replication.delay', delayUs: replicationDelayUs });
-  for (const nowUs of [...new Set([...changesUs, ...pausesUs])].toSorted((a, b) => a - b)) {
+  for (const nowUs of [...new Set([...changesUs, ...operationsUs, ...pausesUs])].toSorted(
+    (a, b) => a - b,
+  )) {
     if (nowUs > Math.max(...pausesUs)) return;
     run.runTo(nowUs);
     undos.get(nowUs)?.forEach(give);
@@ -145,6 +151,7 @@ function* pausesOf(plan: ScreenRun, log?: ScreenOptions['log']): Generator<Recor
       inputs.forEach(give);
       undos.set(undoAtUs, undo);
     }
+    if (operationsUs.includes(nowUs)) drawScreenOperation(random, run).forEach(give);
     if (pausesUs.includes(nowUs)) yield run;
   }
 }

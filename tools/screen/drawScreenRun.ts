@@ -16,9 +16,9 @@ import { onSharedMachines } from '../simulation/onSharedMachines.ts';
 
 /**
  * Generator 1 gives each node its own machine and address, cuts no single link, and migrates no
- * slot. It reproduces the regression seeds that were found with it.
+ * slot. Generator 2 starts no operation. Both reproduce the regression seeds that they found.
  */
-export type RunGenerator = 1 | 2;
+export type RunGenerator = 1 | 2 | 3;
 
 export interface ScreenRun {
   readonly generator: RunGenerator;
@@ -27,6 +27,7 @@ export interface ScreenRun {
   readonly replicationDelayUs: number;
   /** Each fault is chosen when its time has come, so that it can aim at the master of that time. */
   readonly faults: readonly PlannedFault[];
+  readonly operationsUs: readonly number[];
   readonly pausesUs: readonly number[];
 }
 
@@ -53,7 +54,7 @@ const PAUSES = 6;
 export function drawScreenRun(
   seed: number,
   server?: ServerName,
-  generator: RunGenerator = 2,
+  generator: RunGenerator = 3,
 ): ScreenRun {
   const random = randomSourceOf({ seed }, 'screen');
   const mode = pick(random, MODES);
@@ -76,7 +77,21 @@ export function drawScreenRun(
     lastUs + 1 + below(random, AFTERMATH_US),
   ].toSorted((a, b) => a - b);
   const replicationDelayUs = pick(random, [0, 0, 0, 200_000]);
-  return { generator, mode, setup, replicationDelayUs, faults, pausesUs };
+  const run = { generator, mode, setup, replicationDelayUs, faults, pausesUs, operationsUs: [] };
+  return generator === 3 && chance(random, 50) ? withOperations(random, run) : run;
+}
+
+/** Adds up to three operations, each with a pause. Faults hide their headlines, so fewer are kept. */
+function withOperations(random: RandomSource, run: ScreenRun): ScreenRun {
+  const drawGapUs = (): number => 1 + below(random, SECOND_US * pick(random, [0.1, 1, 3]));
+  const operationsUs = run.faults
+    .slice(0, 1 + below(random, 3))
+    .map(({ atUs }) => atUs + drawGapUs() * pick(random, [-1, 1]));
+  const pausesUs = [
+    ...operationsUs.map((atUs) => atUs + drawGapUs()),
+    ...run.pausesUs.slice(operationsUs.length),
+  ].toSorted((a, b) => a - b);
+  return { ...run, operationsUs, pausesUs, faults: run.faults.filter(() => chance(random, 50)) };
 }
 
 function drawSetup(

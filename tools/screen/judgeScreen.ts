@@ -16,7 +16,7 @@ import { judgeHeadline } from './headline/judgeHeadline.ts';
 import { wrongOldPrediction, wrongPrediction } from './headline/judgePrediction.ts';
 import { evidenceOf } from './headline/judgeStatement.ts';
 import { readHeadline, type ShownHeadline } from './headline/readHeadline.ts';
-import { differs, type Judgement } from './Judgement.ts';
+import { outside, type Judgement } from './Judgement.ts';
 import { openPage } from './openPage.ts';
 import { PhraseBook } from './PhraseBook.ts';
 import { judgeTimeline } from './timeline/judgeTimeline.ts';
@@ -64,7 +64,7 @@ export function judgeScreen(run: RecordedRun, { followed, hasRoles, diagnosis }:
     ...judgeHeadline(shown, english.texts.headline[0] ?? '', evidenceOf(run, summary)),
     ...buttons.flatMap((button) => judgeButton(button, run, diagnosis, english.book.t)),
     ...judgeCards(cards, run),
-    ...judgeTotals(cards, summary),
+    ...judgeTotals(cards, summary, run),
     ...(english.timeline ? judgeTimeline(english.timeline, summary, run, english.book) : []),
     ...[english, chinese].map(({ book, texts }) => {
       const claim =
@@ -137,15 +137,24 @@ function judgeButton(
     : [{ kind: 'prediction.old', claim, why: wrongOldPrediction(prediction, run) }];
 }
 
-/** The cards' counts must add up to those in the headline's status line. */
-function judgeTotals({ cards }: CardsModel, { ledger }: RunSummary): readonly Judgement[] {
+/** The cards' counts must add up to those in the headline's status line. A removed node has no card. */
+function judgeTotals(
+  { cards }: CardsModel,
+  { ledger }: RunSummary,
+  run: RecordedRun,
+): readonly Judgement[] {
+  const hidden = run.acknowledged.filter(({ node }) => node >= 0 && !run.now.all.includes(node));
   return (['lost', 'atRisk'] as const).map((status) => {
     const own = cards.flatMap(phrasesOfCard).filter(({ key }) => key === `cards.${status}`);
     const sum = own.reduce((all, { params }) => all + Number(params['count']), 0);
     return {
       kind: 'cards.totals',
       claim: `${sum} ${status}`,
-      why: differs(sum, ledger[status], 'the headline’s count'),
+      why: outside(
+        ledger[status] - sum,
+        run.writes.count(status, hidden),
+        `the headline counts ${ledger[status]}, and the removed nodes’ share`,
+      ),
     };
   });
 }

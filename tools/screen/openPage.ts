@@ -12,13 +12,22 @@ import type { RecordedRun } from './evidence/RecordedRun.ts';
 let generation = 2_000_000;
 
 /** @param followed a node of the shard whose last writes are shown */
-export function openPage({ world, events, setup }: RecordedRun, followed = 0): RunAtMoment {
+export function openPage({ world, events, setup, inputs }: RecordedRun, followed = 0): RunAtMoment {
   const summary = {
     ...summarize(world, events),
     lastWrites: lastWrites(world, followed),
     nodeData: nodeData(world, followed),
   };
-  runStore.setState({ summary, setup, generation: ++generation });
+  const branches = [
+    {
+      id: runStore.getState().transport.branch,
+      parent: -1,
+      forkedAtUs: 0,
+      headUs: world.nowUs,
+      inputs: [...inputs],
+    },
+  ];
+  runStore.setState({ summary, setup, branches, generation: ++generation });
   applyTrace(events, true, 0);
   applyClientSeconds({ seconds: [], reset: true });
   const wants = { beliefs: true, slots: false, packets: true, seenBy: -1 };

@@ -44,5 +44,5 @@ test.each([
   [63_000_428, 'the check did not follow an ASK redirect to the node that had a write'],
   [20_000_044, 'the workload’s writes were shown as those of real clients'],
 ])('with shared machines, one address or open slots, seed %i: %s', (seed) => {
-  expect(checkScreen(seed).wrong).toEqual([]);
+  expect(checkScreen(seed, { generator: 2 }).wrong).toEqual([]);
 });

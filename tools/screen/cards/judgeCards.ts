@@ -6,6 +6,7 @@ import type { Card, CardsModel, Link } from '../../../src/views/picture/cards/Ca
 import type { Phrase } from '../../../src/views/picture/cards/Phrase.ts';
 import type { Deployment } from '../evidence/Deployment.ts';
 import { lastLogged } from '../evidence/elections.ts';
+import { isMoveRequested } from '../evidence/operations.ts';
 import type { RecordedRun } from '../evidence/RecordedRun.ts';
 import { holds } from '../evidence/StoredWrites.ts';
 import {
@@ -18,11 +19,12 @@ import {
   type Verdict,
 } from '../Judgement.ts';
 import { DATA_CHECKS } from './dataChecks.ts';
+import { OPERATION_CHECKS } from './operationChecks.ts';
 import { OPINION_CHECKS } from './opinionChecks.ts';
 import { PICTURE_CHECKS, type PictureClaim } from './pictureChecks.ts';
 import { ROLE_CHECKS } from './roleChecks.ts';
 
-const CARD_CHECKS = { ...ROLE_CHECKS, ...DATA_CHECKS, ...OPINION_CHECKS };
+const CARD_CHECKS = { ...ROLE_CHECKS, ...DATA_CHECKS, ...OPINION_CHECKS, ...OPERATION_CHECKS };
 
 export function judgeCards(model: CardsModel, run: RecordedRun): readonly Judgement[] {
   const { now } = run;
@@ -83,9 +85,11 @@ export function placedPhrases({ bar, bands, places, clients }: CardsModel): read
 function judgeCard(card: Card, run: RecordedRun): readonly Judgement[] {
   const { now } = run;
   const { node, name, look, lines } = card;
+  // A node that joins as a replica is drawn as one while it is still a master without slots.
+  const isJoining = card.role.key === 'cards.role_joiningReplica';
   const role = now.sentinels.includes(node)
     ? 'sentinel'
-    : now.isMaster(node)
+    : now.isMaster(node) && !isJoining
       ? 'master'
       : 'replica';
   return [
@@ -142,7 +146,8 @@ function judgeRow({ node, kind, shared, cells }: WriteRow, run: RecordedRun): Ve
  */
 function judgeSides({ bands, cards }: CardsModel, now: Deployment): Verdict {
   const isMarked = (node: number): boolean =>
-    cards[node]?.badges.some(({ key }) => key.endsWith('Cut')) === true;
+    cards.find((card) => card.node === node)?.badges.some(({ key }) => key.endsWith('Cut')) ===
+    true;
   return firstOf(
     bands.map(({ nodes }) => {
       const reached = new Set(nodes.slice(0, 1));
@@ -187,11 +192,7 @@ const LINK_CHECKS: Checks<Link & { readonly run: RecordedRun; readonly now: Depl
         .latest(from)
         .myself(from)
         ?.open.some(({ slot }) => now.targetOf(from, slot) === to) === true ||
-        run.inputs.some(({ input }) => {
-          if (input.type !== 'console.command' || !input.argv.includes('reshard')) return false;
-          const named = input.argv.map((word) => now.nodeWithId(word));
-          return String(named.filter((node) => node >= 0)) === String([from, to]);
-        }),
+        isMoveRequested(run, from, to),
       'no slot is migrating between them',
     ),
   redirect: ({ now }) =>

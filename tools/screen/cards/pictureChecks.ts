@@ -1,7 +1,6 @@
 /** Checks for the parts of the picture that belong to no card: the bar, the bands and the clients. */
 import { SLOT_COUNT } from '../../../src/base/slotCount.ts';
 import { SECOND_US } from '../../../src/base/timeUnits.ts';
-import { nodesBySite } from '../../../src/formats/setup/sites.ts';
 import { votersOf } from '../evidence/elections.ts';
 import { isInterrupted } from '../evidence/isInterrupted.ts';
 import { wrongStall, wrongExtent } from '../evidence/outages.ts';
@@ -178,12 +177,20 @@ export const PICTURE_CHECKS: Checks<PictureClaim> = {
   'cards.disputed': (claim) => unless(namedBySentinels(claim).length > 1, 'they agree'),
   'cards.noneNamed': (claim) => differs('', namedBySentinels(claim), 'the named master'),
   'cards.noAutomaticFailover': ({ now }) => unless(votersOf(now).length === 0, 'there is one'),
+  'cards.servers': ({ now, params }) => differs(params['count'], now.all.length, 'their number'),
   'cards.side_majority': hasMajority(true),
   'cards.side_minority': hasMajority(false),
   'cards.side_none': hasMajority(false),
   'cards.side_plain': isLabel,
   'cards.site': ({ now, members, params }) =>
-    differs(members, nodesBySite(now.setup)[Number(params['number']) - 1], 'its list of nodes'),
+    differs(
+      members,
+      now.all.filter(
+        (node) =>
+          (now.setup.network.sites?.ofHost[now.hostOf(node)] ?? 0) === Number(params['number']) - 1,
+      ),
+      'its list of nodes',
+    ),
   'cards.machine': ({ now, members }) =>
     differs(
       members,

@@ -110,7 +110,7 @@ export class Deployment extends Servers {
 
   /** The shard in which a node started. */
   homeOf(node: number): number {
-    return this.setup.processes[node]?.shard ?? -1;
+    return this.world.shared.processes[node]?.shard ?? -1;
   }
 
   /**
@@ -185,8 +185,7 @@ export class Deployment extends Servers {
   nodeWithId(id: string): number {
     return (
       this.dataNodes.find((node) => this.myself(node)?.id === id) ??
-      this.dataNodes.find((node) => this.idsOf(node).includes(id)) ??
-      -1
+      this.world.processes.findIndex((_, node) => this.idsOf(node).includes(id))
     );
   }
 
@@ -219,7 +218,9 @@ export class Deployment extends Servers {
   targets(shard: number, range: ClaimedSlots): readonly number[] {
     if (this.isCluster) return range.claimants;
     const answering = this.sentinels.filter((node) => this.answersClients(node));
-    if (answering.length === 0) return this.serversOf(shard);
+    // The clients ask no Sentinel until an operation has pointed them at the first one.
+    const isAsked = this.world.clients.searches.some(({ name }) => name !== '');
+    if (answering.length === 0 || !isAsked) return this.serversOf(shard);
     return [...new Set(answering.flatMap((node) => this.sentinel(node, shard)?.named ?? []))];
   }
 

@@ -11,6 +11,7 @@ import { createClient } from '../../../src/engine/server/clients/Client.ts';
 import { commandBytes } from '../../../src/engine/server/dispatch/Command.ts';
 import { runCommand } from '../../../src/engine/server/dispatch/dispatch.ts';
 import { isError, type Reply } from '../../../src/engine/server/resp/Reply.ts';
+import { masterName } from '../../../src/formats/setup/sentinelProcesses.ts';
 import { STALL_US } from '../../../src/protocol/Availability.ts';
 import { hasSlots, holdsData, isSentinel } from '../../../src/protocol/deployment.ts';
 import type { RunSetup } from '../../../src/protocol/RunSetup.ts';
@@ -46,6 +47,7 @@ export class Servers {
   readonly setup: RunSetup;
   readonly nowUs: number;
   readonly isCluster: boolean;
+  /** The nodes that have not been removed. */
   readonly all: readonly number[];
   readonly dataNodes: readonly number[];
   readonly sentinels: readonly number[];
@@ -60,7 +62,7 @@ export class Servers {
     this.setup = world.shared.setup;
     this.nowUs = world.nowUs;
     this.isCluster = hasSlots(this.setup);
-    this.all = [...world.processes.keys()];
+    this.all = [...world.processes.keys()].filter((node) => !world.processes[node]?.isRemoved);
     this.dataNodes = this.all.filter((node) => holdsData(world.processes[node]));
     this.sentinels = this.all.filter((node) => isSentinel(world.processes[node]));
     this.faults = linkFaults(world);
@@ -76,7 +78,7 @@ export class Servers {
 
   /** Returns the node that has this name, or -1. */
   nodeNamed(name: unknown): number {
-    return this.all.findIndex((node) => this.nameOf(node) === name);
+    return this.world.processes.findIndex((process) => process.name === name);
   }
 
   nodeAt(host = '', port = ''): number {
@@ -201,7 +203,11 @@ export class Servers {
 
   /** The name under which the clients ask the Sentinels for a shard's master. */
   groupOf(shard: number): string {
-    return this.world.clients.searches.find((one) => one.shard === shard)?.name ?? '';
+    const search = this.world.clients.searches.find(
+      (one) => (one.shard < 0 ? one.place : one.shard) === shard,
+    );
+    // The first Sentinel monitors the master before the clients are told its name.
+    return search === undefined ? '' : search.name || masterName(search.place);
   }
 
   /** Returns null if the Sentinel has no process, or does not monitor that master. */

@@ -6,6 +6,7 @@ import { keySlotOf, type World } from '../../../src/engine/index.ts';
 import { segmentOf } from '../../../src/engine/clients/AvailabilityState.ts';
 import { writeOf } from '../../../src/engine/keyspace/workloadValues.ts';
 import type { ServerState } from '../../../src/engine/server/ServerState.ts';
+import { holdsData } from '../../../src/protocol/deployment.ts';
 import type { WriteStatus } from '../../../src/protocol/Writes.ts';
 import { allDataSets, hasTrace } from '../../writes/findWrites.ts';
 import type { Deployment } from './Deployment.ts';
@@ -144,7 +145,9 @@ export class StoredWrites {
       now.currentMasters(shard).length === 0 && holders.some((node) => now.isRunning(node));
     if (holders.length > 0) return isOrphan ? ['safe', 'atRisk'] : ['atRisk'];
     if ((this.lostAtUs.get(write) ?? Infinity) <= now.nowUs) return ['lost'];
-    this.dataSets ??= allDataSets(this.copyWorld(), { servers: now.dataNodes });
+    // The files of a removed node stay on its disk.
+    const servers = now.world.processes.filter(holdsData).map(({ index }) => index);
+    this.dataSets ??= allDataSets(this.copyWorld(), { servers });
     if (this.dataSets.some((server) => holds(server, write))) return ['atRisk'];
     if (this.mayBeInFlight(write)) return ['atRisk', 'lost'];
     this.lostAtUs.set(write, now.nowUs);

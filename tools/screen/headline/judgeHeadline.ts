@@ -51,7 +51,10 @@ export function judgeHeadline(
   const saysOutage =
     ['outage', 'starting'].includes(headline.lead?.kind ?? '') && SAYS_OUTAGE.test(text);
   const [rival] = now.splitBrain();
-  const lengths = statements.flatMap((one) => ('outageUs' in one ? (one.outageUs ?? []) : []));
+  // An operation without an outage has a length of 0, which its sentence does not give.
+  const lengths = statements
+    .filter((one) => one.kind !== 'operationClients' || one.outageUs > 0)
+    .flatMap((one) => ('outageUs' in one ? (one.outageUs ?? []) : []));
   const ofText = {
     length: wrongLength(text),
     saysOutage: unless(failing === undefined || saysOutage, `writes to shard ${failing} fail`),

@@ -5,6 +5,7 @@ import { isInterrupted } from '../evidence/isInterrupted.ts';
 import type { RecordedRun } from '../evidence/RecordedRun.ts';
 import { NO_CHECK, type Verdict } from '../Judgement.ts';
 import { ACTIVITY_CHECKS } from './activityChecks.ts';
+import { OPERATION_CHECKS } from './operationChecks.ts';
 import { OUTAGE_CHECKS } from './outageChecks.ts';
 import { OUTCOME_CHECKS } from './outcomeChecks.ts';
 import type { Evidence } from './StatementClaim.ts';
@@ -14,6 +15,7 @@ type Check = (statement: never, evidence: Evidence) => Verdict;
 const CHECKS: Readonly<Partial<Record<Statement['kind'], Check>>> = {
   ...OUTAGE_CHECKS,
   ...OUTCOME_CHECKS,
+  ...OPERATION_CHECKS,
   ...ACTIVITY_CHECKS,
 };
 

@@ -18,6 +18,7 @@ import {
   type Verdict,
 } from '../Judgement.ts';
 import { wrongFullSync } from './markChecks.ts';
+import { wrongStepBar } from './stepChecks.ts';
 import type { TimelineClaim } from './TimelineClaim.ts';
 
 type Check = (claim: TimelineClaim) => Verdict;
@@ -109,6 +110,7 @@ export const LOOK_CHECKS: Checks<BarClaim> = {
       samplesUs.every((atUs) => shards.some((shard) => isInterrupted(run, shard, atUs))),
       'writes succeed',
     ),
+  step: wrongStepBar,
   unknown: isLabel,
   master: throughout((then, { node }) => then.isRunning(node) && then.isMaster(node)),
   replica: throughout((then, { node }) => then.isRunning(node) && !then.isMaster(node)),
@@ -116,6 +118,9 @@ export const LOOK_CHECKS: Checks<BarClaim> = {
   paused: throughout((then, { node }) => then.stateOf(node) === 'paused'),
   down: isDown,
   stopped: isDown,
+  removed: throughout(
+    (then, { node }) => !then.all.includes(node) || then.clusterNodes(node).length === 1,
+  ),
   rejecting: throughout((then, { node, shards }) =>
     node >= 0 ? then.writeOwn(node) !== 'OK' : shards.some((one) => !then.isWritable(one)),
   ),
@@ -224,6 +229,7 @@ const LOOK_NAMES = [
   'span_replica',
   'span_sentinel',
   'span_down',
+  'span_removed',
   'span_paused',
   'span_rejecting',
   'stopped',

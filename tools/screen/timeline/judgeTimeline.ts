@@ -12,9 +12,10 @@ import { LABEL_CHECKS, LOOK_CHECKS } from './barChecks.ts';
 import { MARK_CHECKS } from './markChecks.ts';
 import { PHASE_CHECKS, wrongPhase } from './phaseChecks.ts';
 import type { ShownTimeline } from './readShownTimeline.ts';
+import { STEP_CHECKS } from './stepChecks.ts';
 import type { TimelineClaim } from './TimelineClaim.ts';
 
-const CHECKS = { ...PHASE_CHECKS, ...MARK_CHECKS, ...LABEL_CHECKS };
+const CHECKS = { ...PHASE_CHECKS, ...MARK_CHECKS, ...LABEL_CHECKS, ...STEP_CHECKS };
 const CAUSE = 'cause.why_';
 /** The timeline merges bars that are narrower than this fraction of its width, about two pixels. */
 const GRAIN = 1 / 600;

@@ -10,6 +10,7 @@ import {
   votersOf,
   wasPromoted,
 } from '../evidence/elections.ts';
+import { listOperations } from '../evidence/operations.ts';
 import { isInterrupted } from '../evidence/isInterrupted.ts';
 import { hasFlag } from '../evidence/replies.ts';
 import { wrongTimeout } from '../failoverChecks.ts';
@@ -191,6 +192,7 @@ const wasOrdered: Check = ({ run, episode }) =>
         /FAILOVER|NO,ONE/.test(input.argv.join()) &&
         atUs <= run.nowUs,
     ) ||
+      listOperations(run).some(({ kind }) => kind === 'promote') ||
       run
         .logged('pod.handingOver', 'fault.rollout')
         .some(({ atUs }) => atUs <= (episode?.startUs ?? 0)),
