@@ -150,7 +150,8 @@ export interface TimelineModel {
 
 /** Returns the value in `NodeLane.role` for a node that was removed from the cluster. */
 export function removedRole(shard: number): number {
-  return -roleValue(shard, false);
+  // A Sentinel's value is 0, which has no negative.
+  return -roleValue(shard, false) || -1;
 }
 
 export function isRemovedRole(value: number | undefined): boolean {
@@ -167,7 +168,7 @@ function isSentinelLane({ shard }: Pick<NodeLane, 'shard'>): boolean {
 }
 
 export function readRole(value: number): { readonly shard: number; readonly isMaster: boolean } {
-  return { shard: (Math.abs(value) >> 1) - 1, isMaster: (value & 1) === 1 };
+  return { shard: (Math.abs(value) >> 1) - 1, isMaster: value > 0 && (value & 1) === 1 };
 }
 
 /**

@@ -146,8 +146,10 @@ function redirectsInVain(world: World, node: number, slot: number, refusals: Ref
 function standaloneRouter(world: World, access: Access, refusals: Refusals): Router {
   const records = world.availability.nodes;
   const members = new Map<number, number[]>();
-  for (const [node, { shard }] of records.entries())
+  for (const [node, { shard }] of records.entries()) {
+    if (world.processes[node]?.isRemoved) continue;
     if (members.get(shard)?.push(node) === undefined) members.set(shard, [node]);
+  }
   const rank = (node: number): number => (records[node] as NodeRecord).masterSinceUs;
   const located: Refusals = (node) => (node < 0 ? 'wrongAddress' : refusals(node));
   const { searches } = world.clients;
