@@ -310,11 +310,12 @@ function readLines(
       ? readScript(lines, directory)
       : lines.flatMap((line) => readAction(line, directory));
   };
-  // First try to parse the lines without the nodes that earlier actions added. The actions of one
-  // lesson step are alternatives, so two of them may add the same node, which must not be rejected
-  // as a duplicate.
-  const alone = reading(() => read([]));
-  const inputs = alone.ok ? alone.value : parsed(place, () => read(kind === 'timed' ? [] : added));
+  // A line such as `add sentinel` takes the next free name, so the earlier additions come first.
+  // The actions of one step are alternatives, however, so two of them may add the same node.
+  const earlier = kind === 'timed' ? [] : added;
+  const afterEarlier = reading(() => read(earlier));
+  const result = afterEarlier.ok ? afterEarlier : reading(() => read([]));
+  const inputs = result.ok ? result.value : parsed(place, () => read(earlier));
   added.push(...inputs.map(({ input }) => input).filter(({ type }) => type === 'process.add'));
   return lines;
 }

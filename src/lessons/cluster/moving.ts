@@ -12,8 +12,8 @@ export const MOVING: Lesson = {
     {
       shows: ['slots', 'clients', 'add'],
       text: {
-        en: 'Three masters own all slots. Answer, then press “+ Shard” to add a fourth master.',
-        zh: '三个主节点分管所有槽。请先作答，再点击“+ 分片”添加第四个主节点。',
+        en: 'Three masters own all slots. Answer, then press “+ Shard” to add another master.',
+        zh: '三个主节点分管所有槽。请先作答，再点击“+ 分片”添加新的主节点。',
       },
       prediction: {
         question: {

@@ -125,7 +125,7 @@ export const GROW: Lesson = {
       waits: DONE,
       text: {
         en: 'The quorum is 2 of 3, which tolerates one failed Sentinel. The client knows all three.',
-        zh: 'quorum 仍为 2，3 个哨兵可容忍一个故障。客户端知道所有哨兵的地址。',
+        zh: '3 个哨兵的 quorum 为 2，可容忍一个故障。客户端知道这三个哨兵。',
       },
       prediction: {
         question: {
@@ -169,7 +169,7 @@ export const GROW: Lesson = {
       reveals: true,
       text: {
         en: 'The Sentinels promoted A/2. Writes resumed after {lastFailoverOutageS}, without an operator.',
-        zh: '哨兵提升了 A/2。写入在 {lastFailoverOutageS} 后恢复，无需人工干预。',
+        zh: '哨兵提升了 A/2。{lastFailoverOutageS} 后写入恢复，无需人工干预。',
       },
     },
   ],
