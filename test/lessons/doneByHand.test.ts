@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { setupOf } from '../../src/formats/lessons/setupOf.ts';
+import { addReplicaInputs } from '../../src/formats/setup/operationInputs.ts';
 import { doneByHand } from '../../src/lessons/doneByHand.ts';
 import type { WorldInput } from '../../src/protocol/WorldInput.ts';
 
@@ -25,4 +26,15 @@ test.each([
   [[killA, { type: 'node.kill', node: 1 }], null],
 ] as const)('%j is %j', (inputs, action) => {
   expect(doneByHand([WORLD, ONE, BOTH], inputs, SETUP)).toBe(action);
+});
+
+test('adding a replica is recognized if its master was itself added during the run', () => {
+  const setup = setupOf({ name: '', world: { kind: 'plain', replicas: 0 } });
+  const nodes = [
+    { name: 'A', ip: '10.0.0.1', port: 7000, shard: 0 },
+    { name: 'A/1', ip: '10.0.0.2', port: 7001, shard: 0 },
+  ];
+  const action = { text, commands: ['add replica of A/1'] };
+
+  expect(doneByHand([action], addReplicaInputs(nodes, 1, false), setup, nodes)).toBe(action);
 });

@@ -35,12 +35,12 @@ export class NodeDirectory {
    */
   constructor(
     setup: RunSetup,
-    current: readonly Pick<NodeEntry, 'name' | 'port'>[] = setup.processes,
+    current: readonly (Pick<NodeEntry, 'name' | 'port'> & Partial<NodeEntry>)[] = setup.processes,
   ) {
     this.setup = setup;
-    this.nodes = current.map(({ name, port }, node) => {
-      const { host = -1, shard = 0 } = setup.processes[node] ?? {};
-      return { name, port, shard, ip: setup.hosts[host]?.ip ?? '' };
+    this.nodes = current.map(({ name, port, ...added }, node) => {
+      const { host = -1, shard = added.shard ?? 0 } = setup.processes[node] ?? {};
+      return { name, port, shard, ip: setup.hosts[host]?.ip ?? added.ip ?? '' };
     });
   }
 
