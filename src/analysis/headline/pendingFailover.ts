@@ -34,6 +34,7 @@ export function describePendingFailover(facts: HeadlineFacts): StatementPair | n
   const wait = waitStatement(facts, failover);
   return isPartitioned(summary.reachability, master) &&
     isMasterUp(nodes[master]) &&
+    (!facts.isCluster || nodes[master]?.isClusterOk === true) &&
     isFullyAvailable(summary.availability)
     ? { lead: { kind: 'partitionedMaster', master }, support: wait }
     : { lead: wait, support: unsafeWritesStatement(facts, failover.faultAtUs) };

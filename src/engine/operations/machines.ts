@@ -7,7 +7,7 @@ import { serverOf } from '../kernel/Installation.ts';
 import type { Process } from '../kernel/Process.ts';
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
-import { linkFaults } from '../network/faults.ts';
+import { reachabilityOf } from '../observers/reachability.ts';
 import { largestSide } from '../observers/settled/Side.ts';
 import { killServer } from '../server/lifecycle/process.ts';
 import { stopProcess } from '../supervisor/supervisorInputs.ts';
@@ -61,7 +61,7 @@ export function placeInPartition(
 ): void {
   const isNew = (node: NodeIndex): boolean => world.processes[node]?.incarnation === 0;
   const added = nodes.filter(isNew);
-  const cuts = linkFaults(world).filter(({ kind }) => kind === 'cut');
+  const cuts = reachabilityOf(world).faults.filter(({ kind }) => kind === 'cut');
   if (added.length === 0 || cuts.length === 0 || world.outside !== null) return;
   const neighbour = master ?? largestSide(world)[0] ?? 0;
   const affected = new Set(cuts.flatMap(({ from, to }) => [...from, ...to]));

@@ -46,3 +46,18 @@ test.each([
 ])('with shared machines, one address or open slots, seed %i: %s', (seed) => {
   expect(checkScreen(seed, { generator: 2 }).wrong).toEqual([]);
 });
+
+test.each([
+  [48, 'a removed node connected the sides of a network partition', 'cards.role_joiningReplica'],
+  [116, 'an outage was blamed on a removed node', 'headline.operation'],
+  [194, 'a removed Sentinel was drawn as running', 'timeline.bar.removed'],
+  [204, 'an operation fails', 'headline.operationFailure'],
+  [209, 'a master that replied CLUSTERDOWN was said to accept writes', 'timeline.bar.step'],
+  [239, 'a cut within one machine separated a new Sentinel from it', 'cards.role_joining'],
+  [245, 'slots are moving', 'cards.sendingTo'],
+])('with operations, seed %i: %s', (seed, _what, kind) => {
+  const { wrong, checked } = checkScreen(seed, { generator: 3 });
+
+  expect(wrong).toEqual([]);
+  expect(checked[kind]).toBeGreaterThan(0);
+});

@@ -2,7 +2,7 @@
 import { bidiIsolate } from '../../../base/bidiIsolate.ts';
 import { isLargeCluster } from '../../../charts/large/isLargeCluster.ts';
 import { appendTrace } from '../../../charts/timeline/appendTrace.ts';
-import { createTimelineModel } from '../../../charts/timeline/TimelineModel.ts';
+import { createTimelineModel, roleValue } from '../../../charts/timeline/TimelineModel.ts';
 import type { TimelineModel } from '../../../charts/timeline/TimelineModel.ts';
 import type { NodeSummary, RunSummary } from '../../../protocol/Summary.ts';
 import { topologyOf } from '../../../formats/setup/countSetup.ts';
@@ -84,13 +84,18 @@ function lanedNodes({ nodes, shards }: RunSummary, focus: Focus): readonly numbe
  * added.
  */
 function beginJoined(
-  { lanes }: TimelineModel,
+  { lanes, isCluster }: TimelineModel,
   nodes: readonly NodeSummary[],
   inputs: readonly TimedInput[],
 ): void {
   for (const { atUs, input } of inputs) {
     if (input.type !== 'process.add') continue;
     const joined = nodes.find(({ name }) => name === bidiIsolate(input.process.name));
-    lanes.find(({ node }) => node === joined?.index)?.role.beginAt(atUs);
+    const lane = lanes.find(({ node }) => node === joined?.index);
+    lane?.role.beginAt(atUs);
+    if (lane === undefined || !isCluster) continue;
+    // A new node of a cluster is a master without slots until it gets CLUSTER REPLICATE.
+    lane.ownRole = roleValue(lane.shard, true);
+    lane.role.open(atUs, lane.ownRole, -1);
   }
 }
