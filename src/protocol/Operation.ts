@@ -10,6 +10,12 @@ import type { NodeIndex } from './NodeIndex.ts';
 export const OPERATION_CONSOLE = 16;
 
 /**
+ * A Sentinel that was just reset knows no replica, and so cannot fail over. Redis's documentation
+ * asks for this pause between the resets of two Sentinels.
+ */
+export const RESET_PAUSE_SECONDS = 30;
+
+/**
  * An operation names its goal. Its steps are planned when its turn comes, and leave out what is
  * already done, so starting an interrupted operation again finishes it. A `master` that has become
  * a replica by then stands for its own master.

@@ -14,9 +14,7 @@ async function reach(page: Page, number: number): Promise<void> {
   }, number - 1);
 }
 
-test('the controls complete the steps, also after another control or a double click', async ({
-  page,
-}) => {
+test('the controls complete the steps, also after another control', async ({ page }) => {
   const control = (name: string) => page.locator('[data-add]').getByRole('button', { name });
   const command = page.getByRole('region', { name: t('operations.label') });
   await page.goto('./#grow/6');
@@ -36,7 +34,7 @@ test('the controls complete the steps, also after another control or a double cl
   await control(t('build.addReplicaOf', { name: 'A/1' })).click();
   await reach(page, 8);
 
-  await control(t('build.addSentinel')).dblclick();
+  await control(t('build.addSentinel')).click();
   await reach(page, 9);
   await expect(command).toContainText(/SENTINEL MONITOR .* 1(?![\d.])/);
 });

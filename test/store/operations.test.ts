@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { DEFAULT_SETUP } from '../../src/formats/setup/defaultSetup.ts';
 import { openRun, requestOrNotify } from '../../src/store/actions.ts';
 import { lessonStore } from '../../src/store/lesson/lesson.ts';
+import { workingStore } from '../../src/store/lesson/working.ts';
 import { factsOfNow } from '../../src/store/nodeFacts.ts';
 import { offersAdding, offersOperations } from '../../src/store/offersOperations.ts';
 import { addReplica, addShard, startOperation } from '../../src/store/operations.ts';
@@ -51,4 +52,14 @@ test('a lesson has the controls from the step that names them', () => {
     offersAdding({ ...lessonStore.getState(), state: { lesson, at } as never });
 
   expect([0, 1, 2, 3].map(isOffered)).toEqual([false, true, true, false]);
+});
+
+test('a second click does not repeat the action that a lesson is playing', async () => {
+  const lesson = { steps: [{ shows: ['add'], actions: [] }] };
+  lessonStore.setState({ state: { lesson, at: 0 } as never });
+  workingStore.setState({ isWorking: true });
+  const hasStarted = await addShard();
+  workingStore.setState({ isWorking: false });
+
+  expect(hasStarted).toBe(false);
 });

@@ -1,10 +1,12 @@
 /** Adds nodes to a running deployment, and removes them. */
+import { SECOND_US } from '../../base/timeUnits.ts';
 import { newSentinel, newServer } from '../../formats/setup/newProcess.ts';
 import { newClusterReplica } from '../../formats/setup/operationInputs.ts';
 import { isSupervised } from '../../formats/setup/supervisionOf.ts';
 import type { LiveWorld } from '../../host/live/LiveWorld.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
 import { NODES_MAX } from '../../protocol/limits.ts';
+import { RESET_PAUSE_SECONDS } from '../../protocol/Operation.ts';
 import type { LinkFault, ProcessAddInput } from '../../protocol/WorldInput.ts';
 import { Refusal } from '../control/ControlContext.ts';
 import { masterOf } from '../control/ownerCommands.ts';
@@ -141,7 +143,10 @@ async function forget(operator: Operator, node: number): Promise<void> {
   const { id } = operator.cardOf(node);
   if (operator.isCluster)
     for (const { index } of operator.servers) await operator.ask(index, 'CLUSTER', 'FORGET', id);
-  for (const { index } of operator.sentinels) await operator.send(index, 'SENTINEL', 'RESET', '*');
+  for (const { index } of operator.sentinels) {
+    await operator.context.fastForward(RESET_PAUSE_SECONDS * SECOND_US, () => false);
+    await operator.send(index, 'SENTINEL', 'RESET', '*');
+  }
 }
 
 async function requireReplaced(operator: Operator, node: number): Promise<void> {

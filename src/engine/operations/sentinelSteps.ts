@@ -1,6 +1,7 @@
 /** Plans the steps that add, reconfigure and reset Sentinels. */
 import { SECOND_US } from '../../base/timeUnits.ts';
 import { SENTINELS } from '../../formats/setup/sentinelSetup.ts';
+import { RESET_PAUSE_SECONDS } from '../../protocol/Operation.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { DEFAULT_NAME } from '../acl/AclUser.ts';
 import type { World } from '../kernel/World.ts';
@@ -28,12 +29,6 @@ import {
 } from './monitoring.ts';
 import { endpointOf, isResponsive, listSentinels, requireMaster, requireRunning } from './nodes.ts';
 import { planClients } from './pointClients.ts';
-
-/**
- * A Sentinel that was just reset knows no replica, and so cannot fail over. Redis's documentation
- * asks for this pause between the resets of two Sentinels.
- */
-const RESET_PAUSE_SECONDS = 30;
 
 export function planSentinel(world: World, node: NodeIndex): readonly PlannedStep[] {
   requireRunning(world, node);

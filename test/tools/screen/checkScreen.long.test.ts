@@ -54,8 +54,9 @@ test.each([
   [204, 'an operation fails', 'headline.operationFailure'],
   [209, 'a master that replied CLUSTERDOWN was said to accept writes', 'timeline.bar.step'],
   [239, 'a cut within one machine separated a new Sentinel from it', 'cards.role_joining'],
+  [81_000_064, 'two concurrent failovers were confused', 'failover.promote'],
   [245, 'slots are moving', 'cards.sendingTo'],
-])('with operations, seed %i: %s', (seed, _what, kind) => {
+])('generator 3, seed %i: %s', (seed, _what, kind) => {
   const { wrong, checked } = checkScreen(seed, { generator: 3 });
 
   expect(wrong).toEqual([]);

@@ -15,7 +15,7 @@ export function exposedMasters(
   sentinels: readonly SentinelView[],
 ): readonly ExposedMaster[] {
   const { world } = roll;
-  const isWatched = world.processes.some(isSentinel);
+  const isWatched = world.processes.some((one) => isSentinel(one) && !one.isRemoved);
   const all = isWatched ? exposedToSentinels(world, sentinels) : exposedInCluster(roll);
   const byReason = new Map<string, ExposedMaster & { readonly masters: NodeIndex[] }>();
   for (const { master, ...exposure } of all) {

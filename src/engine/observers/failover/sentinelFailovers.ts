@@ -183,7 +183,7 @@ function decisiveAttemptOf(
   if (won !== null) return tries.findLast(({ sentinel }) => sentinel === won.node);
   const last = tries.at(-1);
   const led = tries.findLast(({ elected }) => elected !== null);
-  if (wait?.kind === 'votes')
+  if (wait?.kind === 'votes' || wait?.kind === 'promotion')
     return tries.findLast(({ sentinel }) => sentinel === wait.sentinel) ?? last;
   if (last === undefined || led === undefined) return last;
   if (!led.isOver || lacksReplica(wait)) return led;
