@@ -338,6 +338,36 @@ testViews(
   ],
 );
 
+testViews(
+  'the views that change a deployment describe it',
+  pausedRun('rate 20', ['4 add replica of A'], 8),
+  [
+    [
+      'CommandsDialog',
+      dialogOfButton('All commands'),
+      /Adding replica A\/2 took.*CLUSTER REPLICATE/,
+    ],
+    [
+      'settings',
+      async (page) => {
+        await page.keyboard.press('Escape');
+        await page.getByRole('button', { name: 'Settings', exact: true }).click();
+        return page.getByRole('region', { name: 'Settings' });
+      },
+      'cluster-node-timeout',
+    ],
+    [
+      'GiveSlotsDialog',
+      async (page) => {
+        await nodeOf(page, 'B').press('Enter');
+        await command(page, 'Give slots to B');
+        return page.getByRole('dialog');
+      },
+      'Move 1000 slots from A to B',
+    ],
+  ],
+);
+
 test('this file checks every panel, inspector tab, dialog and full page', () => {
   const files = listFiles(['src/app', 'src/views']).filter((path) => path.endsWith('.tsx'));
   const panels = files

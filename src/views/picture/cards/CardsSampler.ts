@@ -85,11 +85,13 @@ export class CardsSampler {
   }
 }
 
-/** Changes with the role of a row, with the status of its writes, and with each typed write. */
+/** Changes with the role or history of a row, with the status of its writes, and with each typed write. */
 function statesOf(writes: LastWrites | undefined): string {
-  const rows = writes?.rows.map(({ node, kind, atRisk, lost }) => [
+  const newest = writes?.rows[0]?.cells.at(-1)?.serial;
+  const rows = writes?.rows.map(({ node, kind, cells, atRisk, lost }) => [
     node,
     kind,
+    cells.at(-1)?.serial === newest,
     atRisk > 0,
     lost > 0,
   ]);

@@ -59,3 +59,14 @@ test('writes stand still under the pointer, but never hide a loss or a pause', (
 
   expect(writes()?.lost).toBeGreaterThan(0);
 });
+
+test('the pointer does not hold the writes of a replica’s previous shard', () => {
+  const run = new ObservedRun({ config: { 'repl-diskless-sync-delay': '1' } }).to(5_000);
+  run.type(4, `CLUSTER REPLICATE ${run.summary.nodes[0]?.id}`).to(5_010);
+  const { sampler, play, writes } = samplerOf(run);
+  sampler.holdWrites(true);
+  play(30);
+
+  const moved = cardNamed(sampler.model()!, 'B/1').lines.find((line) => line.kind === 'writes');
+  expect(moved?.row.cells.at(-1)?.serial).toBe(writes()?.cells.at(-1)?.serial);
+});
