@@ -34,7 +34,8 @@ const DESKTOPS = [
   { width: 1280, height: 720 },
 ];
 const PHONE = { width: 390, height: 844 };
-const CONTROLS_MAX = 45;
+/** The first screen may have 55 controls, of which six are the cards. */
+const CONTROLS_MAX = 49;
 
 /** Counts the controls besides the cards. */
 function controlsOf(page: Page): Promise<number> {
