@@ -181,12 +181,12 @@ export function FoundLessons({ found }: { readonly found: readonly FoundLesson[]
       <header className={styles.heading}>
         <h3>{t('start.lessons')}</h3>
       </header>
-      <ul className={styles.cards}>
+      <ul className={path.lessons}>
         {found.map(({ lesson, course }) => (
           <li key={lesson.name}>
             <button
               type="button"
-              className={styles.card}
+              className={path.lesson}
               data-walk
               onClick={() => begin(lesson, progress)}
             >
