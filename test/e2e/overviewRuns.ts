@@ -55,7 +55,7 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
         atS: 9.5,
         shows: {
           headline: /A is partitioned/,
-          picture: /No link to its master \d\d+ (writes )?behind/,
+          picture: /No link (to its master )?\d\d+ (writes )?behind/,
         },
       },
       {

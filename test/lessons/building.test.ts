@@ -41,7 +41,6 @@ test.each(SERVER_NAMES.map((server, at) => [server, 42 + at] as const))(
       /clients to ask \S+, \S+, \S+ for/,
     );
   },
-  60_000,
 );
 
 test('the metrics follow an operation that is stopped, and the one that finishes its work', async () => {
@@ -51,4 +50,4 @@ test('the metrics follow an operation that is stopped, and the one that finishes
   const left = byStep('slotsLeftToMigrate');
   expect([left[0], left[1], left[7]]).toEqual([null, 4096, 0]);
   for (const at of [3, 6]) expect(left[at]).toBeCloseTo(2048, -2);
-}, 120_000);
+});

@@ -76,8 +76,7 @@ export function checkOperations(
   if (JSON.stringify(operations).includes(PASSWORD)) scene.problems.push('a password is shown');
   const kind = hasFaults ? 'with faults' : 'without faults';
   const events = [`runs ${kind}`, ...operations.map(({ state }) => `operations ${state} ${kind}`)];
-  if (!hasFaults && writes.lost > 0)
-    events.push('runs that reported a loss after SENTINEL FAILOVER');
+  if (!hasFaults && writes.lost > 0) events.push('runs without faults that reported a loss');
   return { seed, problems: scene.problems, events };
 }
 

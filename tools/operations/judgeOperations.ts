@@ -41,7 +41,12 @@ function isReached(world: World, operation: Operation): boolean {
     case 'join':
       return at(operation.node).clusterState === 'ok';
     case 'addReplica':
-      return at(operation.node).copy?.link === 'up';
+      // After a fault, the Sentinels may have promoted the new replica.
+      return (
+        at(operation.node).copy?.link === 'up' ||
+        (at(operation.node).role === 'master' &&
+          masterOf(operation.master).index === operation.node)
+      );
     case 'replicate':
       return (
         [at(operation.source), masterOf(operation.source)].includes(masterOf(operation.node)) ||

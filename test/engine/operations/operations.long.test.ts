@@ -27,7 +27,7 @@ describe('in a cluster', () => {
     expect(run.summary.operations).toMatchObject([outcome, outcome]);
     expect(Object.keys(run.roles)).toEqual(['A', 'B', 'C', 'A/1', 'B/1', 'C/1']);
     expect(run.summary).toMatchObject({ ledger: { lost: 0, atRisk: 0 }, failovers: [] });
-  }, 120_000);
+  });
 
   test.each(['A', 'B'])(
     'a move fails when %s is killed, and is finished after the failover',

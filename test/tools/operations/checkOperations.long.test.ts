@@ -9,5 +9,4 @@ test.each([1, 2, 3, 4, 5, 6])(
     expect(problems).toEqual([]);
     expect(events.length).toBeGreaterThan(2);
   },
-  120_000,
 );

@@ -1,5 +1,5 @@
 /** The picture while operations add and remove nodes. */
-import { beforeAll, expect, test, vi } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import { clusterStatusOf } from '../../../../src/charts/large/clusterStatusOf.ts';
 import { groupLargeCluster } from '../../../../src/charts/large/groupLargeCluster.ts';
 import { layoutLargeCluster } from '../../../../src/charts/large/largeLayout.ts';
@@ -25,7 +25,6 @@ import {
   textOf,
 } from '../../../support/cardsOf.ts';
 
-vi.setConfig({ testTimeout: 120_000 });
 beforeAll(startWords);
 
 type InputsOf = (nodes: readonly NodeSummary[]) => readonly WorldInput[];
