@@ -10,3 +10,7 @@ test.each([1, 2, 3, 4, 5, 6])(
     expect(events.length).toBeGreaterThan(2);
   },
 );
+
+test('a Sentinel client that reads from its former master writes to the new one', () => {
+  expect(checkOperations(1432).problems).toEqual([]);
+});

@@ -35,20 +35,26 @@ function searchFor(world: World, op: number): MasterSearch {
  * read, or else the master that the client is still connected to. Returns -1 if there is none.
  */
 function connectedTo(world: World, op: number): number {
-  const replica = replicaFor(world, op);
+  const replica = chooseReplica(world, op);
   if (replica >= 0) return replica;
   const client = clientOf(world.clients.load, op);
   const endpoint = searchFor(world, op).ofClient[client] ?? -1;
   return (world.clients.load.conns[client]?.[endpoint] ?? -1) < 0 ? -1 : endpoint;
 }
 
-/** The replica for a read that need not go to the master, or -1 if there is none. */
-function replicaFor(world: World, op: number): number {
+/** Chooses the replica for a read that need not go to the master. Returns -1 if there is none. */
+function chooseReplica(world: World, op: number): number {
   const { load, cache, stream } = world.clients;
   if (load.isWrite[op] === 1 || !load.setup.readFromReplicas) return -1;
-  const { replicas = [] } = cache.groups[searchFor(world, op).place] ?? {};
+  const { place, ofClient } = searchFor(world, op);
+  const { replicas = [] } = cache.groups[place] ?? {};
   if (replicas.length === 0) return -1;
-  return replicas[nextBelow(world.random, stream, replicas.length)] as number;
+  const replica = replicas[nextBelow(world.random, stream, replicas.length)] as number;
+  // A read that reconnects to a former master must not restore the client's connection for writes.
+  const client = clientOf(load, op);
+  if (ofClient[client] === replica && (load.conns[client]?.[replica] ?? -1) < 0)
+    ofClient[client] = -1;
+  return replica;
 }
 
 function onFound(world: World, search: MasterSearch, master: number): void {
@@ -61,7 +67,7 @@ function onFound(world: World, search: MasterSearch, master: number): void {
 }
 
 function resume(world: World, op: number, master: number): void {
-  const replica = replicaFor(world, op);
+  const replica = chooseReplica(world, op);
   if (replica >= 0) return parkedOperations.current.send(world, op, replica);
   const { ofClient } = searchFor(world, op);
   const client = clientOf(world.clients.load, op);
