@@ -59,6 +59,8 @@ export const CLUSTER_RULES = {
   announcesChanges: { redis: '8.0.3..8.6', valkey: '8.1' },
   /** The PONG after an import waits for the cluster's next step before the loop sleeps (SL24). */
   defersImportPong: { valkey: '8.1' },
+  /** Every change of a slot's owner clears its unclaimed mark (SL4). */
+  clearsUnclaimedMark: { redis: '7.2.4', valkey: '7.2' },
   /** Heartbeats spread CLUSTER FORGET (NB6). */
   spreadsForget: { redis: '7.2', valkey: '7.2' },
   /** Heartbeats carry a secret with which nodes authenticate to each other (NB7). */

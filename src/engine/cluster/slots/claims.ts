@@ -20,7 +20,7 @@ import {
   processOf,
   type BusTable,
 } from '../nodeTable/BusTable.ts';
-import { clusterOf, type ClusterState } from '../ClusterState.ts';
+import { clusterOf } from '../ClusterState.ts';
 import { deleteLostSlot } from './lostKeys.ts';
 import type { Header } from '../bus/message.ts';
 import { logEvent, nameInLog } from '../clusterLog.ts';
@@ -34,7 +34,7 @@ import {
   takeUnclaimedImports,
   updateMarksOfTaken,
 } from './slotMarks.ts';
-import { moveSlots, isNotClaiming } from './slots.ts';
+import { clearNotClaiming, moveSlots, isNotClaiming } from './slots.ts';
 import { bitmapOfOwner, EMPTY_SET, spanOf } from './slotSets.ts';
 import { kit } from '../../server/kit.ts';
 import type { OwnedRange } from './ownedRanges.ts';
@@ -157,15 +157,6 @@ function rebindClaimed(
   if (outcome.taken === wanted && bus.numSlots[base + claimant] === outcome.claimed)
     bus.slotSet[base + claimant] = set;
   return outcome;
-}
-
-/**
- * Clears the `notClaiming` bit of a slot, which records that the slot's owner no longer claims it.
- * Only another node's claim clears this bit; assigning or removing the slot manually does not (rule
- * SL4 in cluster/SPEC.md).
- */
-function clearNotClaiming({ notClaiming }: ClusterState, slot: number): void {
-  notClaiming[slot >> 3] = (notClaiming[slot >> 3] as number) & ~(1 << (slot & 7));
 }
 
 /**

@@ -5,6 +5,7 @@
  */
 import { writable } from '../../../base/copyOnWrite.ts';
 import type { World } from '../../kernel/World.ts';
+import { rulesOf } from '../../server/profile.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import {
   cellOf,
@@ -71,6 +72,7 @@ export function delSlot(world: World, server: ServerState, slot: number): boolea
   if (server.pubsub.shardChannels.size > 0 && isOurShard(world, server, column))
     removeChannelsInSlot(server, slot);
   setOwner(cluster, slot, NONE);
+  if (rulesOf(server).clearsUnclaimedMark) clearNotClaiming(cluster, slot);
   invalidateCensus(server);
   bus.slotSet[cell] = NONE;
   bus.numSlots[cell] = (bus.numSlots[cell] as number) - 1;
@@ -95,6 +97,8 @@ export function moveSlots(
     const base = firstCellOf(bus, server.process);
     const cluster = clusterOf(server);
     (cluster.owner = writable(cluster.owner)).fill(column, slot + 1, last);
+    if (owner !== NONE && rulesOf(server).clearsUnclaimedMark)
+      for (let moved = slot + 1; moved < last; moved++) clearNotClaiming(cluster, moved);
     bus.numSlots[base + column] = (bus.numSlots[base + column] as number) + between;
     if (owner !== NONE)
       bus.numSlots[base + owner] = (bus.numSlots[base + owner] as number) - between;
@@ -137,4 +141,9 @@ function mastersHaveReplicas(world: World, server: ServerState): boolean {
 
 export function isNotClaiming(cluster: ClusterState, slot: number): boolean {
   return ((cluster.notClaiming[slot >> 3] as number) & (1 << (slot & 7))) !== 0;
+}
+
+/** Clears the bit that records that the slot's owner no longer claims it. */
+export function clearNotClaiming({ notClaiming }: ClusterState, slot: number): void {
+  notClaiming[slot >> 3] = (notClaiming[slot >> 3] as number) & ~(1 << (slot & 7));
 }

@@ -134,6 +134,33 @@ describe('claims', () => {
     expect(a.ownerOf(10_921)).toBe(a.id);
   });
 
+  test.each(['redis-7.2', 'redis-8.8', 'valkey-8.1'] as const)(
+    '[SL4] %s clears the unclaimed mark at a manual assignment',
+    (server) => {
+      const c = healthyCluster({ server });
+      const a = c.node('A');
+      claim(c, 2, [5_461, 10_921]);
+      expect(isNotClaiming(a.cluster, 10_922)).toBe(true);
+      a.ask('CLUSTER', 'DELSLOTS', '10922');
+      a.ask('CLUSTER', 'ADDSLOTS', '10922');
+      a.ask('CLUSTER', 'BUMPEPOCH');
+
+      claim(c, 2, [5_461, 10_922]);
+
+      expect(a.ownerOf(10_922)).toBe(a.id);
+    },
+  );
+
+  test('[SL4] a promoted replica clears the unclaimed marks of its slots', () => {
+    const c = healthyCluster({ server: 'valkey-8.1', settled: true, replicasPerMaster: 1 });
+    const replica = c.node('A/1');
+    replica.cluster.notClaiming.fill(0xff, 0, 100);
+
+    expect(replica.ask('CLUSTER', 'FAILOVER', 'TAKEOVER')).toBe('OK');
+
+    expect(replica.cluster.notClaiming.some((byte) => byte !== 0)).toBe(false);
+  });
+
   test.each(SEEDS)(
     '[SL5] a master that lost its last slot follows the new owner, its replicas too, seed %i',
     (seed) => {
