@@ -228,7 +228,7 @@ export type OperationStatement =
   | { readonly kind: 'operation'; readonly view: OperationView }
   /** Why an operation failed. */
   | { readonly kind: 'operationFailure'; readonly view: OperationView }
-  /** What the clients noticed during an operation. `outageUs` is the longest outage that began in it. */
+  /** The effect of an operation on the clients. `outageUs` is the longest outage that began in it. */
   | { readonly kind: 'operationClients'; readonly view: OperationView; readonly outageUs: number };
 
 /** A problem that lasts until it is repaired. Only EXPLAIN uses `lag` and `noRollback`. */

@@ -1,4 +1,4 @@
-/** What an operator finds out about a cluster before writing the commands of an operation. */
+/** Reads the cluster state that is needed to plan an operation. */
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { nodeId } from '../cluster/nodeTable/BusTable.ts';
 import type { World } from '../kernel/World.ts';

@@ -1,4 +1,4 @@
-/** What the Sentinels of a deployment monitor, and the waits for them to discover its nodes. */
+/** Finds the monitored masters, and builds the waits for the Sentinels to discover nodes. */
 import { mastersNamed } from '../../formats/setup/mastersNamed.ts';
 import { holdsData, isSentinel } from '../../protocol/deployment.ts';
 import { masterName } from '../../formats/setup/sentinelProcesses.ts';

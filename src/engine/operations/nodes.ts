@@ -1,4 +1,4 @@
-/** What an operator finds out about the nodes before writing the commands of an operation. */
+/** Reads the node state that is needed to plan an operation. */
 import { holdsData, isSentinel } from '../../protocol/deployment.ts';
 import type { OperationRefusal } from '../../protocol/Operation.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';

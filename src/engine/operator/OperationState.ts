@@ -11,7 +11,7 @@ import type { World } from '../kernel/World.ts';
 
 export const IGNORE_UNREACHABLE = '--cluster-fix-with-unreachable-masters';
 
-/** What a program must print: at least `count` lines that match a regular expression. */
+/** The expected output of a program: at least `count` lines that match a regular expression. */
 export interface Expectation {
   readonly pattern: string;
   readonly count?: number;

@@ -46,7 +46,7 @@ export interface Operator {
   job?: Job;
 }
 
-/** What an operation needs to know about its program. */
+/** The interface between an operation and its program. */
 export interface Job {
   /** The node to which the program first connects. */
   readonly node: number;

@@ -1,4 +1,4 @@
-/** What the inputs, the log and the servers' replies say about the operations of a run. */
+/** Facts about a run's operations, from the inputs, the log and the servers' replies. */
 import type { Operation, StepKind, StepView } from '../../../src/protocol/Operation.ts';
 import { seconds, unless, type Verdict } from '../Judgement.ts';
 import type { Deployment } from './Deployment.ts';
@@ -38,7 +38,7 @@ export function isMoveRequested(run: RecordedRun, from: number, to: number): boo
 
 type Effect = (then: Deployment, node: number) => boolean;
 
-/** What a node's own replies must show when a step has succeeded. */
+/** The replies that are expected from a node after a successful step. */
 const EFFECTS: Readonly<Partial<Record<StepKind, Effect>>> = {
   join: (then, node) => then.latest(node).clusterNodes(node).length > 1,
   sync: (then, node) => !then.wasMaster(node),
