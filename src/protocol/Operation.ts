@@ -125,6 +125,8 @@ export interface OperationView {
   readonly step: number;
   /** The line of that step's commands that is running or has failed. */
   readonly command: string;
+  /** Whether that line only waits for a change of state. */
+  readonly isPolling: boolean;
   /** The node whose reply or change of state has been awaited for over a second, or -1. */
   readonly waitsFor: NodeIndex;
   readonly failure: OperationFailure | null;

@@ -31,7 +31,7 @@ export async function failover(
   const step = view.steps[view.step]?.kind;
   if (view.state === 'failed' && step !== 'repoint') {
     const why = isMonitored
-      ? ' within 30 s of simulated time'
+      ? ' within 60 s of simulated time'
       : ', because the manual failover timed out or was aborted';
     const what =
       step === 'prefer' ? `the Sentinel did not find ${port} eligible` : `${port} was not promoted`;
@@ -43,8 +43,8 @@ export async function failover(
   if (isMonitored) await operator.until(isAnnounced, `${port} was not announced`);
 }
 
-function isAwaitingFollowers({ steps, step, command }: OperationView): boolean {
-  return steps[step]?.kind === 'repoint' && command.includes('until ');
+function isAwaitingFollowers({ steps, step, isPolling }: OperationView): boolean {
+  return steps[step]?.kind === 'repoint' && isPolling;
 }
 
 function isKnownToSentinel(world: LiveWorld, replica: number): boolean {

@@ -27,6 +27,7 @@ export function operationViews(world: World): readonly OperationView[] {
     const steps = run.plan.shared;
     const isRunning = state === 'running';
     const { step, line } = isRunning ? run.position : (interruption?.at ?? run.position);
+    const { text = '', actions = [] } = steps[step]?.lines[line] ?? {};
     return {
       id,
       operation,
@@ -36,12 +37,13 @@ export function operationViews(world: World): readonly OperationView[] {
       steps: steps.map(({ kind, node, lines }, at) => ({
         kind,
         node,
-        commands: lines.map(({ text }) => text).filter((text) => text !== ''),
+        commands: lines.map((one) => one.text).filter((shown) => shown !== ''),
         startedAtUs: run.stepTimes[at]?.startedAtUs ?? -1,
         endedAtUs: run.stepTimes[at]?.endedAtUs ?? -1,
       })),
       step: Math.max(0, Math.min(step, steps.length - 1)),
-      command: steps[step]?.lines[line]?.text ?? '',
+      command: text,
+      isPolling: actions.some((action) => action.do === 'run' && (action.pollsForUs ?? 0) > 0),
       waitsFor: isRunning ? findAwaitedNode(world, run) : -1,
       failure: interruption?.failure ?? null,
       transfers: plannedTransfers(world, run),
