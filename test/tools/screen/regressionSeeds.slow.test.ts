@@ -61,3 +61,7 @@ test.each([
 ])('the page says nothing false, seed %i: %s', (seed) => {
   expect(checkScreen(seed, { generator: 1 }).wrong).toEqual([]);
 });
+
+test('a master is not called irreplaceable if a new replica knows fewer voters', () => {
+  expect(checkScreen(81_000_061).wrong).toEqual([]);
+});

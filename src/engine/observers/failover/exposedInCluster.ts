@@ -61,7 +61,11 @@ function exposureOf(
 ): Exposure | null {
   const { world, voters } = roll;
   const replicas = roll.followers.get(master) ?? [];
-  const need = quorum(clusterAt(world, master)?.size ?? 1);
+  // Gossip omits a master that has lost its address, so a replica that joined later needs fewer votes.
+  const need = Math.min(
+    quorum(clusterAt(world, master)?.size ?? 1),
+    ...replicas.map((node) => roll.votesNeededBy(node)),
+  );
   const left = voters.size - 1;
   if (left < need && hasOrphans && voters.size >= need) return null;
   if (left < need) return { ...facts(master), id: 'tooFewMasters', have: left, need };
