@@ -15,6 +15,7 @@ import {
   type World,
 } from '../../src/engine/index.ts';
 import { operationViews } from '../../src/engine/observers/operationViews.ts';
+import { rulesOf } from '../../src/engine/server/profile.ts';
 import { DEFAULT_SETUP } from '../../src/formats/setup/defaultSetup.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import { startInput } from '../../src/formats/setup/operationInputs.ts';
@@ -129,7 +130,12 @@ function finish({ world, problems, log }: Scene): OperationView | undefined {
 
 function playAlone(scene: Scene): void {
   startOperation(scene);
-  const { operation, state, failure, command } = finish(scene) as OperationView;
+  let view = finish(scene) as OperationView;
+  if (isInterruptedByReplica(scene.world, view)) {
+    give(scene, startInput(view.operation));
+    view = finish(scene) as OperationView;
+  }
+  const { operation, state, failure, command } = view;
   // The generator does not work out which replicas descend from a node.
   if (failure?.reason === 'cycle') return;
   const problem =
@@ -137,6 +143,22 @@ function playAlone(scene: Scene): void {
       ? whyGoalMissed(scene.world, operation)
       : `${JSON.stringify(failure)} at ${command}`;
   if (problem !== null) scene.problems.push(`${operation.kind}: ${problem}`);
+}
+
+/**
+ * On a real Valkey too, a replica that changes its master while slots move can fail SETSLOT, or keep a
+ * slot open. The summary counts such a failure, and the repeated operation must succeed.
+ */
+function isInterruptedByReplica(world: World, { failure, steps, step }: OperationView): boolean {
+  const failed = steps[step];
+  return (
+    failed?.kind === 'moveSlots' &&
+    /NOREPLICAS|slots are open/.test(failure?.text ?? '') &&
+    world.servers.some((server) => server && rulesOf(server).replicatesSlotMarks) &&
+    world.trace.events.some(
+      ({ kind, atUs }) => kind === 'role.replica' && atUs > failed.startedAtUs,
+    )
+  );
 }
 
 function playWithFault(scene: Scene): void {

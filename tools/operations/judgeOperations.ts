@@ -45,7 +45,8 @@ function isReached(world: World, operation: Operation): boolean {
       return (
         at(operation.node).copy?.link === 'up' ||
         (at(operation.node).role === 'master' &&
-          masterOf(operation.master).index === operation.node)
+          (masterOf(operation.master).index === operation.node ||
+            sentinelViews(world).some(({ address }) => address === operation.node)))
       );
     case 'replicate':
       return (

@@ -13,18 +13,17 @@ const SLOTS_MAX = 256;
 const KEYS_SHOWN = 8;
 
 export function openSlots(world: World): OpenSlot[] {
-  const slots = new Set(
-    mastersOf(world).flatMap((node) => {
-      const cluster = clusterAt(world, node);
-      return cluster === null
-        ? []
-        : [...cluster.migratingTo.keys(), ...cluster.importingFrom.keys()];
-    }),
-  );
+  const slots = new Set(mastersOf(world).flatMap((node) => markedSlots(world, node)));
   return [...slots]
     .toSorted((a, b) => a - b)
     .slice(0, SLOTS_MAX)
     .map((slot) => ({ slot, sides: slotSides(world, slot) }));
+}
+
+/** The slots that one node has marked as migrating or importing. */
+export function markedSlots(world: World, node: number): readonly number[] {
+  const cluster = clusterAt(world, node);
+  return cluster === null ? [] : [...cluster.migratingTo.keys(), ...cluster.importingFrom.keys()];
 }
 
 /** Masters that own the slot, have it open or hold keys in it. */

@@ -2,6 +2,7 @@
 import type { OperationOf } from '../../protocol/Operation.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { SECOND_US } from '../../base/timeUnits.ts';
+import { policyOf } from '../clients/policyOf.ts';
 import type { World } from '../kernel/World.ts';
 import { openSlots } from '../observers/openSlots.ts';
 import type { Line, PlannedStep } from '../operator/OperationState.ts';
@@ -216,7 +217,9 @@ function planDrain(
   const weights = masters.map((node) => `${idOf(world, node)}=0`);
   const { lines } = rebalanceStep(world, entry, first, ['--cluster-weight', ...weights]);
   // The pause lets the clients refresh their slot maps while the master can still redirect them.
-  return [...planPreparation(world), step('moveSlots', first, ...lines, sleep(1))];
+  // go-redis does not refresh its map when a node is gone, so the pause also covers the map's age.
+  const pause = sleep(1 + (policyOf(world).map.ageMs ?? 0) / 1_000);
+  return [...planPreparation(world), step('moveSlots', first, ...lines, pause)];
 }
 
 /** `del-node` needs a reply from the node that leaves, and hangs on any node that does not reply. */

@@ -6,24 +6,42 @@ import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { joinRanges } from '../cluster/atomic/slotRanges.ts';
 import type { World } from '../kernel/World.ts';
 import { atomicMigrations } from '../observers/atomicMigrations.ts';
-import { openSlots } from '../observers/openSlots.ts';
+import { markedSlots, openSlots } from '../observers/openSlots.ts';
 import { IGNORE_UNREACHABLE, type Line, type PlannedStep } from '../operator/OperationState.ts';
 import { isAlive, everyNode } from '../topology/identity.ts';
 import { slotOwners } from '../topology/slotOwners.ts';
 import { findEntry, idOf, knows, listSlotOwners, requireClusterMaster } from './clusterNodes.ts';
 import { clusterTool, send, sleep, step, waitForAgreement } from './lines.ts';
-import { addressOf, isResponsive, Refused, requireRunning } from './nodes.ts';
+import { addressOf, isResponsive, listReplicas, Refused, requireRunning } from './nodes.ts';
 import { atomicScript, keyByKeyScript } from './slotScripts.ts';
 
 /** redis-cli moves no slot while one is open or has no running owner. */
 export function planPreparation(world: World): readonly PlannedStep[] {
   for (const owner of listSlotOwners(world)) requireRunning(world, owner);
-  return openSlots(world).length > 0 ? planFix(world) : [];
+  return [...planStaleMarks(world), ...(openSlots(world).length > 0 ? planFix(world) : [])];
+}
+
+/**
+ * A Valkey replica keeps the mark of a slot that its master closed during the replica's full sync.
+ * `--cluster fix` cannot clear that mark, but the master replicates SETSLOT STABLE.
+ */
+function planStaleMarks(world: World): readonly PlannedStep[] {
+  const lines = listSlotOwners(world).flatMap((master) => {
+    const own = markedSlots(world, master);
+    const slots = new Set(listReplicas(world, master).flatMap((node) => markedSlots(world, node)));
+    return [...slots]
+      .filter((slot) => !own.includes(slot))
+      .map((slot) => send(world, [master], ['CLUSTER', 'SETSLOT', slot, 'STABLE']));
+  });
+  return lines.length === 0 || isConsoleMovingSlots(world) ? [] : [step('fix', -1, ...lines)];
+}
+
+function isConsoleMovingSlots({ clients }: World): boolean {
+  return clients.operators?.some(({ transfers }) => transfers.length > 0) === true;
 }
 
 function planFix(world: World): readonly PlannedStep[] {
-  // A program in a console may be moving the open slot right now.
-  if (world.clients.operators?.some(({ transfers }) => transfers.length > 0)) return [];
+  if (isConsoleMovingSlots(world)) return [];
   const owners = listSlotOwners(world);
   if (owners.length === 0 || !owners.every((owner) => isResponsive(world, owner))) return [];
   const entry = findEntry(world);

@@ -14,3 +14,17 @@ test.each([1, 2, 3, 4, 5, 6])(
 test('a Sentinel client that reads from its former master writes to the new one', () => {
   expect(checkOperations(1432).problems).toEqual([]);
 });
+
+test.each([
+  [1238, 'NOREPLICAS'],
+  [1552, 'a slot that is open on a replica'],
+])('seed %i: repeating an operation repairs %s after a replica migration in Valkey', (seed) => {
+  const { problems, events } = checkOperations(seed);
+
+  expect(events).toContain('operations failed without faults');
+  expect(problems).toEqual([]);
+});
+
+test('a master is removed only after go-redis has refreshed its slot map', () => {
+  expect(checkOperations(1962).problems).toEqual([]);
+});
