@@ -47,9 +47,14 @@ export type CaseKind = keyof typeof DEFAULT_CASES;
 const KINDS = Object.keys(DEFAULT_CASES) as readonly CaseKind[];
 const PART = /\{(\w+)\}/g;
 
-export function defaultCase(kind: CaseKind, setup: RunSetup, site = 1): Case {
+export function defaultCase(
+  kind: CaseKind,
+  setup: RunSetup,
+  site = 1,
+  master = firstShardOf(setup).master,
+): Case {
   const { faults, figure, seconds = 0 }: DefaultCase = DEFAULT_CASES[kind];
-  const { master, replica = `${master}/1` } = firstShardOf(setup);
+  const { replica = `${master}/1` } = firstShardOf(setup);
   const newcomer = unusedLetter(setup);
   const parts: Readonly<Record<string, unknown>> = { master, replica, newcomer, site, seconds };
   const filled = faults.map((line) =>

@@ -1,7 +1,8 @@
 /** Changes to the compared runs. A rejected change leaves the pair as it was. */
 import type { SideIndex } from '../../analysis/compare/both.ts';
-import { withFaults, withoutFaults } from '../../analysis/compare/pairFaults.ts';
+import { originsOf, withFaults, withoutFaults } from '../../analysis/compare/pairFaults.ts';
 import { withSettings } from '../../analysis/compare/withSettings.ts';
+import { defaultCase, type CaseKind } from '../../analysis/experiments/defaultCases.ts';
 import { withSettingsInSetup, pairOldAndNewSettings } from '../../analysis/withSettingsInSetup.ts';
 import { fail, ok } from '../../base/Result.ts';
 import { reading } from '../../formats/InputError.ts';
@@ -49,10 +50,21 @@ export function addFaults(pair: RunPair, lines: readonly string[], offsetUs: num
   compareStore.setState({ offsetUs: Math.max(0, offsetUs) });
 }
 
-export function replaceFaults(pair: RunPair, lines: readonly string[]): void {
+export async function replaceFaults(pair: RunPair, kind: CaseKind): Promise<void> {
   const built = withoutFaults(pair);
-  addFaults(built.pair, lines, built.offsetUs);
+  const [run] = built.pair;
+  const master = await findBuiltMaster(run, originsOf(built.pair)[0] + built.offsetUs);
+  if (compareStore.getState().pair !== pair || !isComparing()) return;
+  if (!master.ok) return compareStore.setState({ error: master.error });
+  addFaults(built.pair, defaultCase(kind, run.setup, 1, master.value).faults, built.offsetUs);
   compareStore.setState({ offsetUs: 0 });
+}
+
+/** A run's operations may have replaced or removed the first master of its setup. */
+async function findBuiltMaster(run: PairedRun, atUs: number): Promise<Answer<string | undefined>> {
+  if (run.inputs.length === 0) return ok(undefined);
+  const facts = await askHost('run.facts', { ...run, atUs, sinceUs: atUs });
+  return facts.ok ? ok(facts.value.summary.nodes[facts.value.masters[0] ?? -1]?.name) : facts;
 }
 
 /** @returns false if the link is damaged or from a later version; the error is stored for display */

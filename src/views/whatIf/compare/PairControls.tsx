@@ -59,7 +59,7 @@ export function PairControls({ pair }: { readonly pair: RunPair }) {
           {FAULT_KINDS.map((kind) => {
             const { faults } = defaultCase(kind, setup);
             return (
-              <DropItem key={kind} onSelect={() => replaceFaults(pair, faults)}>
+              <DropItem key={kind} onSelect={() => void replaceFaults(pair, kind)}>
                 {t(`compare.fault_${kind}`, { seconds: Number.parseFloat(faults.at(-1) ?? '') })}
               </DropItem>
             );
