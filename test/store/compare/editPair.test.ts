@@ -12,7 +12,7 @@ test.each([
   [['8 pause A'], 'kill A'],
   [['4 promote A/1', '8 pause A'], 'kill A/1'],
 ])('after %j, the fault that kills the master is "%s"', async (lines, fault) => {
-  await connectHost(new LocalHost());
+  void connectHost(new LocalHost());
   onTestFinished(disconnectHost);
   const setup = setupOf({ name: 'pair', world: { kind: 'replication', replicas: 1 } });
   const run = { setup, inputs: readScript(lines, new NodeDirectory(setup)) };
