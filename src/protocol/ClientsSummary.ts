@@ -28,11 +28,30 @@ export interface WaitingClients {
 export interface SecondDetails {
   /** The successful requests in each `SAMPLE_US` of the second. */
   readonly okSamples?: readonly number[];
+  readonly traffic?: TrafficSecond;
   /** The clients that were waiting for an unavailable shard at the end of the second. */
   readonly waiting?: WaitingClients;
 }
 
+/** The requests of one second, for a workload with `traffic`. Each request ends once, whatever its retries. */
+export interface TrafficSecond {
+  readonly offered: number;
+  readonly served: number;
+  readonly timedOut: number;
+  /** Requests that found a full queue. */
+  readonly rejected: number;
+  /** Requests that ended with an error reply or a lost connection. */
+  readonly failed: number;
+  /** Reads that found their key, and reads that did not. */
+  readonly hits: number;
+  readonly misses: number;
+  /** The latency includes the wait for a connection, and requests that timed out. */
+  readonly latencyP99Us: number;
+}
+
 export interface ClientsSummary {
+  /** The last full second. */
+  readonly traffic?: TrafficSecond;
   readonly clients: number;
   /** The library that the clients imitate, or null for the generic client. */
   readonly library: ClientLibrary | null;

@@ -4,6 +4,7 @@
  * determine a run (see ARCHITECTURE.md), so nothing else is needed to share, rewind or reproduce
  * it.
  */
+import type { TrafficSetup } from './Traffic.ts';
 import type { NodeKind } from './deployment.ts';
 import type { ServerName } from './servers/serverNames.ts';
 import type { GuessedPart, SupervisionSetup } from './supervisor/Supervision.ts';
@@ -176,6 +177,11 @@ export interface WorkloadSetup {
   readonly waitMs?: number;
   /** Clients hard-code their master's initial address instead of discovering the current master. */
   readonly fixedAddress?: true;
+  /**
+   * If set, requests arrive at `ratePerSecond` without waiting for replies, and `clients` is the
+   * number of connections to each node.
+   */
+  readonly traffic?: TrafficSetup;
 }
 
 /** A workload with no clients. */

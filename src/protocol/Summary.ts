@@ -2,6 +2,7 @@
  * The run summary that the page receives at most ten times a second: nodes, shards, failovers,
  * clients and write counts. It consists of plain objects; fast-changing numbers are in `Frame`.
  */
+import type { LoadSummary } from './Load.ts';
 import type { ExternalClientGroup } from './ExternalClients.ts';
 import type { ClientsSummary } from './ClientsSummary.ts';
 import type { LinkFault, NodeFault, NodeIndex } from './WorldInput.ts';
@@ -376,6 +377,7 @@ export interface RunSummary extends HazardSummary, PictureData {
   readonly settings: LiveSettings;
   readonly availability: Availability;
   readonly clients: ClientsSummary;
+  readonly load?: LoadSummary;
   /** Traffic on the cluster bus. Absent outside Cluster. */
   readonly bus?: BusTraffic;
   readonly slots?: SlotOwnership;
