@@ -27,6 +27,8 @@ import { feed, takeStamp } from './server/propagation/propagation.ts';
 import { OK } from './server/resp/Reply.ts';
 import type { ServerState } from './server/ServerState.ts';
 import { tablesOf } from './server/tables.ts';
+import { countRequest } from './server/statistics/measureLoad.ts';
+import { isSlow } from './server/statistics/slowWork.ts';
 
 const GET = ['GET'];
 const SET = ['SET'];
@@ -46,7 +48,7 @@ export function runWorkloadCommand(
   const startCpuUs = server.cpuUs;
   chargeCommand(server, command);
   const durationUs = Math.round(server.cpuUs - startCpuUs);
-  if (durationUs >= server.monitoring.longUs) {
+  if (durationUs >= server.monitoring.longUs || isSlow(server, durationUs)) {
     server.cpuUs = startCpuUs;
     return false;
   }
@@ -61,6 +63,8 @@ export function runWorkloadCommand(
     finishWrite(world, server, client, command);
   }
   noteWriteOffset({ server, client });
+  if (client.kind === 'normal')
+    countRequest(world, server, command.key, command.write !== NO_WRITE);
   noteKey(server.monitoring, command.key);
   return true;
 }

@@ -18,6 +18,7 @@ export interface MemoryUse {
 /** A key or a hash tag that gets a large share of a node's requests. */
 export interface Hotspot {
   readonly kind: 'key' | 'tag';
+  /** A tag's name includes its braces. Long names are shortened. */
   readonly name: string;
   readonly slot: number;
   /** Its share of the node's requests, 0..1. */
@@ -37,7 +38,7 @@ export interface NodeLoad {
   readonly evictedKeys: number;
   readonly evictionsPerSecond: number;
   readonly staleReadsPerSecond: number;
-  /** The latest stale read, with the numbers of the write that it returned and the one that it missed. */
+  /** The latest stale read, with the numbers of the write that it returned and the one that it missed. `got` is 0 if the key was missing. Null for real clients. */
   readonly lastStaleRead: {
     readonly key: string;
     readonly got: number;
@@ -46,13 +47,67 @@ export interface NodeLoad {
   readonly hotspot: Hotspot | null;
 }
 
+/** A slow command, or the freeing of a large key that has expired or was evicted. */
+export interface SlowWork {
+  readonly kind: 'command' | 'expiry' | 'eviction';
+  /** The command's name and its first key. Each is empty if there is none. */
+  readonly command: string;
+  readonly key: string;
+  /** The number of elements in the key, or 0 if that is not known. */
+  readonly elements: number;
+}
+
+/** A period in which a node did the same slow work without a pause. It may end in the future. */
+export interface Stall {
+  readonly node: NodeIndex;
+  readonly work: SlowWork;
+  readonly calls: number;
+  readonly fromUs: number;
+  readonly toUs: number;
+}
+
+/** Why some nodes have more requests or more data than the others. */
+export type Imbalance =
+  /** `percent` is the approximate share of the first node's requests or, for memory, of its keys. */
+  | { readonly kind: Hotspot['kind']; readonly name: string; readonly percent: number }
+  /** The nodes together serve `percent` of the slots, in a cluster with this many masters. */
+  | { readonly kind: 'slots'; readonly percent: number; readonly masters: number };
+
+/** A problem that the workload causes. It ends a few seconds after its last symptom. */
+export type LoadProblem = { readonly nodes: readonly NodeIndex[] } & (
+  | {
+      readonly kind: 'overload';
+      readonly imbalance: Imbalance | null;
+      readonly isEveryShard: boolean;
+    }
+  | {
+      readonly kind: 'full' | 'evicting';
+      readonly imbalance: Imbalance | null;
+      readonly policy: string;
+    }
+  /** The work is repeated. If `isSaturated`, it leaves the node hardly any idle time. */
+  | {
+      readonly kind: 'slow';
+      readonly work: SlowWork;
+      readonly callUs: number;
+      readonly isSaturated: boolean;
+    }
+  | { readonly kind: 'staleReads' }
+);
+
 export interface LoadSummary {
   readonly serverSize: ServerSize;
-  /** One entry for each running server. */
+  /** One entry for each running or paused server. Empty above `FEW_NODES_MAX` nodes. */
   readonly nodes: readonly NodeLoad[];
   /** Requests per second in each of the `SLOT_BUCKETS` ranges. Empty without Cluster. */
   readonly slotRequests: readonly number[];
   /** Totals since the start of the run. */
   readonly evictedKeys: number;
   readonly staleReads: number;
+  /** The clients that the running servers have disconnected for exceeding an output buffer limit. */
+  readonly droppedClients: number;
+  /** The most harmful problem is first. */
+  readonly problems: readonly LoadProblem[];
+  /** The latest stalls, in the order in which they end. */
+  readonly stalls: readonly Stall[];
 }

@@ -377,7 +377,7 @@ export interface RunSummary extends HazardSummary, PictureData {
   readonly settings: LiveSettings;
   readonly availability: Availability;
   readonly clients: ClientsSummary;
-  readonly load?: LoadSummary;
+  readonly load: LoadSummary;
   /** Traffic on the cluster bus. Absent outside Cluster. */
   readonly bus?: BusTraffic;
   readonly slots?: SlotOwnership;

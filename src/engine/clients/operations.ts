@@ -123,7 +123,14 @@ function onReply(world: World, conn: Connection, op: number, reply: Reply): void
   noteOk(world, keySlotOf(key), load.startedUs[op] as number, load.isWrite[op] === 1);
   const write = load.write[op] as number;
   if (load.isWrite[op] === 1) writeObserver.current.acked(world, write, key);
-  else writeObserver.current.read(world, key, write, typeof reply === 'string' ? reply : null);
+  else
+    writeObserver.current.read(
+      world,
+      key,
+      write,
+      typeof reply === 'string' ? reply : null,
+      conn.endpoint,
+    );
   finish(world, op);
 }
 

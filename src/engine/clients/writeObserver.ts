@@ -48,7 +48,13 @@ export interface WriteObserver {
    * Reports the value that a read returned. `expected` is the oldest write that the read was
    * allowed to see.
    */
-  readonly read: (world: World, key: number, expected: number, value: string | null) => void;
+  readonly read: (
+    world: World,
+    key: number,
+    expected: number,
+    value: string | null,
+    endpoint: number,
+  ) => void;
 }
 
 /** The active observer. `observeWrites` replaces it once, during initialization. */

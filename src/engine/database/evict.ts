@@ -10,7 +10,7 @@ import type { World } from '../kernel/World.ts';
 import { frequencyOf, idleSeconds } from '../keyspace/access.ts';
 import type { Database } from '../keyspace/Database.ts';
 import { randomKey, type Below } from '../keyspace/randomKey.ts';
-import { uncountedBytes } from '../server/buffers/buffers.ts';
+import { clientBytes, uncountedBytes } from '../server/buffers/buffers.ts';
 import { configBool, configNumber, configText } from '../server/config/config.ts';
 import { latencyAddSampleIfNeeded } from '../server/statistics/latency.ts';
 import { machineProfile } from '../server/MachineProfile.ts';
@@ -26,6 +26,7 @@ import { usedMemory } from './snapshot.ts';
 import { dbDelete } from './waitingKeys.ts';
 import type { ClientUsage } from '../server/buffers/evictClients.ts';
 import { addCandidate, sampleKeys, type Candidate } from './evictionPool.ts';
+import { countEvent } from '../server/statistics/measureLoad.ts';
 
 export interface EvictionSlice {
   /** Cached value of maxmemory, which is checked before every command. */
@@ -43,6 +44,8 @@ export interface EvictionSlice {
    * calls use this flag for their out-of-memory check.
    */
   wasShort: boolean;
+  /** The clients' memory when a real client's last write was rejected, or 0 if it was accepted. */
+  rejectedClientBytes?: number;
   /** When memory usage exceeded the limit, in virtual µs; -1 if it is within the limit. */
   exceededSinceUs: number;
   /**
@@ -89,10 +92,19 @@ export function excessBytes(server: ServerState): number {
   return usedMemory(server) - uncountedBytes(server) - server.eviction.limitBytes;
 }
 
+/** The buffers that one client needs to send a write again are at most this large. */
+const RETURNING_BYTES_MAX = 64 * 1024;
+
+/** An idle client's buffers shrink, but they grow again before its next write is checked. */
+function returningBytes(server: ServerState): number {
+  const { rejectedClientBytes = 0 } = server.eviction;
+  return Math.max(0, Math.min(RETURNING_BYTES_MAX, rejectedClientBytes - clientBytes(server)));
+}
+
 /** Whether a master would fail to free enough memory for a write. Has no side effects. */
-export function isOutOfMemory(world: World, server: ServerState): boolean {
+export function isOutOfMemory(world: World, server: ServerState, marginBytes = 0): boolean {
   if (server.eviction.limitBytes === 0 || !isSafeToPerformEvictions(server)) return false;
-  const excess = excessBytes(server);
+  const excess = excessBytes(server) + returningBytes(server) + marginBytes;
   if (excess <= 0) return false;
   const policy = configText(server, 'maxmemory-policy');
   if (policy === 'noeviction') return true;
@@ -292,6 +304,7 @@ function evict(world: World, server: ServerState, { db, key }: Choice): number {
   if (isLazy && entry !== undefined) noteLazyFree(server, entry.value);
   dbDelete(server, db, key);
   server.stats.evictedKeys++;
+  countEvent(world, server, 'evictions');
   world.evictedKeys = (world.evictedKeys ?? 0) + 1;
   signalModifiedKey(server, db, key);
   notifyKeyspaceEvent(world, server, NotifyClass.evicted, 'evicted', db.index, key);

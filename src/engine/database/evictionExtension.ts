@@ -27,6 +27,9 @@ import {
   measureAllClients,
   updateClientEvictionConfig,
 } from '../server/buffers/evictClients.ts';
+import { clientBytes } from '../server/buffers/buffers.ts';
+import { extendEpisode } from '../server/statistics/Episode.ts';
+import { currentMeter } from '../server/statistics/measureLoad.ts';
 
 export const OUT_OF_MEMORY = error("OOM command not allowed when used memory > 'maxmemory'.");
 
@@ -47,9 +50,13 @@ function maxmemoryGate(call: Call, spec: CommandSpec): ErrorReply | Held | null 
   // If this client is a replica, the DELs propagated for the evicted keys may have overflowed its
   // output buffer and closed it.
   if (client.closeAsap) return HELD;
+  if (client.outside !== null && callHasFlag(call, spec, 'denyoom'))
+    server.eviction.rejectedClientBytes = outcome === 'failed' ? clientBytes(server) : 0;
   if (outcome !== 'failed') return null;
   const isQueued = client.multi !== null && !NOT_QUEUED.has(spec.name);
-  return isQueued || callHasFlag(call, spec, 'denyoom') ? OUT_OF_MEMORY : null;
+  if (!isQueued && !callHasFlag(call, spec, 'denyoom')) return null;
+  extendEpisode(currentMeter(world, server).rejectedWrites, world.nowUs);
+  return OUT_OF_MEMORY;
 }
 
 /**

@@ -17,7 +17,7 @@ import { keyId, NO_KEY } from './keyIds.ts';
 import { watchForLosses } from './reportLosses.ts';
 import { isPartitioned, nowMs } from './roleTerms.ts';
 import { noteMaster, onAppliedAfterSkip, onSkipped } from './skippedWrites.ts';
-import { forgetAllKeys, forgetKey, noteWorkloadWrite } from './staleReads.ts';
+import { checkExternalRead, forgetAllKeys, forgetKey, noteWorkloadWrite } from './staleReads.ts';
 import { EntryFlag, EntryKind } from './WriteLog.ts';
 
 type DatabaseKey = readonly [db: number, key: string];
@@ -218,6 +218,7 @@ function cutFlag(world: World, { process }: ServerState): number {
 
 export const changeRecorder: DataListener = {
   onChange,
+  onReplicaRead: checkExternalRead,
   onSkipped,
   onAppliedAfterSkip,
   onKeySent: (world, server, db, key) =>

@@ -10,6 +10,12 @@ import { isString, textOf } from '../keyspace/Entry.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import type { Ledger } from './Ledger.ts';
 import { KeyField, LedgerKeys } from './LedgerKeys.ts';
+import { nodeAt } from '../connections/endpoints.ts';
+import type { Call } from '../server/dispatch/CommandSpec.ts';
+import { countEvent, currentMeter } from '../server/statistics/measureLoad.ts';
+import { masterNodeOf } from '../topology/identity.ts';
+import { keyId } from './keyIds.ts';
+import { EntryFlag, type WriteLog } from './WriteLog.ts';
 
 /**
  * Maximum number of out-of-order writes that are remembered (`Ledger.lateWrites`). A read can
@@ -45,12 +51,65 @@ export function forgetLostWrite(ledger: Ledger, serial: number): void {
   if (id >= 0 && ledger.keys.get(id, KeyField.ackedSerial) === serial) forgetKey(ledger, id);
 }
 
-export function checkRead(world: World, key: number, expected: number, value: string | null): void {
+export function checkRead(
+  world: World,
+  key: number,
+  expected: number,
+  value: string | null,
+  endpoint: number,
+): void {
   const { ledger } = world;
   if (expected === 0) return;
   const write = value === null ? 0 : writeOfValue(ledger, key, value);
-  if (isOlder(ledger, write, expected) && ledger.keys.get(key, KeyField.acked) !== 0)
-    ledger.staleReads++;
+  if (!isOlder(ledger, write, expected) || ledger.keys.get(key, KeyField.acked) === 0) return;
+  const server = world.servers[nodeAt(world, endpoint)];
+  if (server && value === null && wasRemoved(world, server, key, expected)) return;
+  ledger.staleReads++;
+  if (!server) return;
+  countEvent(world, server, 'staleReads');
+  currentMeter(world, server).lastStaleRead = { key: keyText(key), got: write, missed: expected };
+}
+
+/** Whether eviction or expiry explains a missing key, because the server may have had the write. */
+function wasRemoved(world: World, server: ServerState, key: number, expected: number): boolean {
+  const { keys, log } = world.ledger;
+  const hasTtl = (world.clients.load.setup.traffic?.ttlSeconds ?? 0) > 0;
+  const hasExpired = (one: ServerState | null): boolean => (one?.stats.expiredKeys ?? 0) > 0;
+  if (world.evictedKeys === undefined && !hasTtl && !world.servers.some(hasExpired)) return false;
+  if (!server.isReplica || keys.get(key, KeyField.acked) !== expected) return true;
+  const serial = keys.get(key, KeyField.ackedSerial);
+  const master = world.servers[masterNodeOf(world, server.process)];
+  return !master || !isUnreplicated(log, master, server, serial);
+}
+
+function isUnreplicated(
+  log: WriteLog,
+  master: ServerState,
+  replica: ServerState,
+  serial: number,
+): boolean {
+  return (
+    log.holds(master.provenance.position, serial) && !log.holds(replica.provenance.position, serial)
+  );
+}
+
+/** A real client's read is compared with at most this many of the newest writes. */
+const SEARCHED_WRITES_MAX = 512;
+
+/** A real client's read is stale if the replica lacks an acknowledged write to its key. */
+export function checkExternalRead({ world, server, client }: Call, key: string): void {
+  const { log } = world.ledger;
+  const master = world.servers[masterNodeOf(world, server.process)];
+  if (!master) return;
+  const { position } = master.provenance;
+  const first = Math.max(log.start, server.provenance.position + 1, position - SEARCHED_WRITES_MAX);
+  const id = keyId(client.db, key);
+  for (let serial = position; serial >= first; serial--) {
+    if (log.key(serial) !== id || !log.has(serial, EntryFlag.acked)) continue;
+    if (!isUnreplicated(log, master, server, serial)) continue;
+    world.ledger.staleReads++;
+    return countEvent(world, server, 'staleReads');
+  }
 }
 
 /**

@@ -50,6 +50,7 @@ import { slotOwnership } from './slotOwnership.ts';
 import { supervisorView } from './supervisorView.ts';
 import { versionSummary } from './versionSummary.ts';
 import { withExternalWrite } from './failover/externalWrites.ts';
+import { summarizeLoad } from './load/summarizeLoad.ts';
 
 /**
  * Maximum number of failovers that are described in detail for the UI; older ones appear only on
@@ -124,6 +125,7 @@ export function summarize(
     unsafeTimes: unsafeTimes(world, writes),
     unreplicated: countUnreplicated(world, writes),
     ...(world.evictedKeys !== undefined && { evictedKeys: world.evictedKeys }),
+    load: summarizeLoad(world),
     settings: liveSettings(world),
     clients: summarizeClients(world),
     availability: availabilityOf(world),

@@ -67,7 +67,7 @@ export function memoryLines(world: World, server: ServerState): string[] {
 }
 
 /** Memory overhead of the hash tables and entries, excluding keys and values. */
-function tableOverhead(server: ServerState): number {
+export function tableOverhead(server: ServerState): number {
   let bytes = 0;
   for (const db of server.keyspace.databases) bytes += db.overheadBytes;
   return bytes;

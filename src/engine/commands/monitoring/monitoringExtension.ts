@@ -1,7 +1,4 @@
-/**
- * The server extension for MONITOR, SLOWLOG and LATENCY. If no client is monitoring, it adds only
- * two comparisons and one assignment to each command.
- */
+/** The server extension for MONITOR, SLOWLOG and LATENCY, and for the measurement of load. */
 import { Ring } from '../../../base/Ring.ts';
 import { hasFlag, type Call, type CommandSpec } from '../../server/dispatch/CommandSpec.ts';
 import { configNumber } from '../../server/config/config.ts';
@@ -13,15 +10,18 @@ import { BUSY_US, noteBusy } from './busy.ts';
 import { feedMonitors, forgetMonitor, monitorGate, monitorRows, showOwnLines } from './monitor.ts';
 import { noteFirstKey, noteKey } from './recentKeys.ts';
 import { noteSlow, slowlogRows } from './slowlog.ts';
+import { measureCall, measureDuration } from './measureCalls.ts';
 
 function onCall(call: Call, spec: CommandSpec, durationUs: number): void {
   noteFirstKey(call, spec);
+  measureCall(call, spec, durationUs);
   onSlow(call, spec, durationUs);
   if (call.server.monitoring.monitors.length > 0) feedMonitors(call, spec);
 }
 
 function onPlainCommand(call: Call, spec: CommandSpec, durationUs: number): void {
   noteKey(call.server.monitoring, call.command.keyNumber ?? (call.argv[1] as string));
+  measureCall(call, spec, durationUs);
   onSlow(call, spec, durationUs);
 }
 
@@ -70,7 +70,10 @@ export const monitoringExtension: ServerExtension = {
   ],
   onCall,
   onPlainCommand,
-  onServed: noteLong,
+  onServed: (call, spec, durationUs) => {
+    measureDuration(call, spec, durationUs);
+    noteLong(call, spec, durationUs);
+  },
   afterReply: (_world, server) => {
     if (server.monitoring.monitors.length > 0) showOwnLines(server);
   },

@@ -38,6 +38,7 @@ import { fillPingTimeout } from './pingTimeout.ts';
 import { replicationLag } from '../replicationLag.ts';
 import { globalSlotCounts } from '../../topology/slotOwners.ts';
 import { lastMasterOf } from '../../replication/lastMaster.ts';
+import { cpuShareOf } from '../../server/statistics/measureLoad.ts';
 
 const LINKS: Readonly<Record<LinkState, number>> = {
   none: ReplLink.none,
@@ -152,7 +153,7 @@ function fillServer(world: World, server: ServerState, fields: Float64Array, at:
   const masters = server.sentinel?.masters ?? [];
   fields[at + NodeField.pfailSeen] = masters.filter((master) => has(master, Flag.sDown)).length;
   fields[at + NodeField.opsPerSecond] = opsPerSecond(world, server);
-  fields[at + NodeField.cpu] = cpuFraction(world, server);
+  fields[at + NodeField.cpu] = cpuShareOf(world, server);
 }
 
 /** Fills the data and replication fields. A Sentinel has neither. */
@@ -236,13 +237,4 @@ function opsPerSecond(world: World, server: ServerState): number {
   const second = Math.floor(world.nowUs / 1_000_000);
   if (opsSecond === second) return opsLastSecond;
   return opsSecond === second - 1 ? opsThisSecond : 0;
-}
-
-/**
- * The fraction of one CPU that the server used in the last measured second. Only a running server
- * updates this value, once a second.
- */
-function cpuFraction(world: World, { stats, cronRanUs }: ServerState): number {
-  const isAwake = world.nowUs - cronRanUs < 1_000_000;
-  return isAwake ? Math.min(1, stats.cpuLastSecondUs / 1_000_000) : 0;
 }

@@ -126,7 +126,7 @@ export function countBuffers(name: string, count: BufferCounts): void {
   counted.splice(0, Infinity, ...counts.values());
 }
 
-function clientBytes(server: ServerState): number {
+export function clientBytes(server: ServerState): number {
   const { outputBytes, queryBytes } = server.buffers;
   return server.clients.size * CLIENT_BYTES + outputBytes + queryBytes;
 }

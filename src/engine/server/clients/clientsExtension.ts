@@ -10,6 +10,7 @@ import { createBuffers, forgetBuffers } from '../buffers/buffers.ts';
 import { CronOrder, SleepOrder, SocketRole, type ServerExtension } from '../Extension.ts';
 import { REPLY_BUFFER_BYTES_MIN } from '../buffers/outputLimits.ts';
 import { log, type ServerState } from '../ServerState.ts';
+import { currentMeter } from '../statistics/measureLoad.ts';
 
 /**
  * Closes the clients that are flagged for closing, usually because they have too much unread
@@ -24,6 +25,7 @@ function closeOverdue(world: World, server: ServerState): void {
     const text = `Client ${catClientInfoString(world, server, client)} scheduled to be closed ASAP for overcoming of output buffer limits.`;
     if (client.outputBytes > REPLY_BUFFER_BYTES_MIN) {
       server.stats.outputLimitDisconnections++;
+      if (client.kind === 'normal') currentMeter(world, server).droppedClients++;
       log(world, server, 'warning', text);
     }
     closeClient(world, server, client);

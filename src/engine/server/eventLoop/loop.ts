@@ -33,8 +33,9 @@ import { hzOf } from './hz.ts';
 import { kit, kitOf } from '../kit.ts';
 import { machineProfile, type MachineProfile } from '../MachineProfile.ts';
 import { serveRequest } from '../dispatch/requests.ts';
-import { serverNowUs, type ServerState, type ServerStats } from '../ServerState.ts';
+import { serverNowUs, type ServerState } from '../ServerState.ts';
 import { takeFewSteps } from './stepRow.ts';
+import { currentMeter } from '../statistics/measureLoad.ts';
 
 /**
  * The maximum number of sockets handled in one event loop iteration. Redis has a higher limit (the
@@ -281,12 +282,14 @@ function runCron(world: World, server: ServerState, process: Process): void {
   // Re-evaluate `canSkipGates` only after a tick that ran all cron tasks. In other ticks the server
   // is idle, so the result cannot have changed.
   if (steps === cron.all) noteSkippableGates(server);
-  if (isPeriod(server, SECOND_MS)) countCpu(server.stats);
+  if (isPeriod(server, SECOND_MS)) countCpu(world, server);
   endTick(world, server, process);
   server.idleUntilLoop = nextPeriodicLoop(server);
 }
 
-function countCpu(stats: ServerStats): void {
+function countCpu(world: World, server: ServerState): void {
+  const { stats } = server;
+  if (server.load !== null) currentMeter(world, server);
   stats.cpuLastSecondUs = stats.cpuUs - stats.cpuThenUs;
   stats.cpuThenUs = stats.cpuUs;
 }

@@ -110,6 +110,7 @@ function createServer(world: World, process: Process, options: StartOptions): Se
     watched: new Map(),
     tracking: null,
     latency: { events: new Map(), forkRate: 0 },
+    load: null,
     pubsub: createPubsub(),
     waits: 0,
     nextClientId: 3 + nextBelow(world.random, random, 4),

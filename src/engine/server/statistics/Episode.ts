@@ -1,0 +1,38 @@
+/** A series of similar events, such as evictions. It continues through the usual gaps between them. */
+import { SECOND_US } from '../../../base/timeUnits.ts';
+
+export interface Episode {
+  count: number;
+  lastUs: number;
+  /** A moving average of the time between two events. */
+  gapUs: number;
+}
+
+const HOLD_US_MIN = 2.5 * SECOND_US;
+const HOLD_US_MAX = 10 * SECOND_US;
+/** Of the gaps between random events, one in 3,000 is this many times as long as their mean. */
+const RANDOM_GAPS = 8;
+const AVERAGED_EVENTS = 8;
+
+export function createEpisode(): Episode {
+  return { count: 0, lastUs: 0, gapUs: 0 };
+}
+
+export function extendEpisode(episode: Episode, atUs: number): void {
+  const gapUs = atUs - episode.lastUs;
+  if (gapUs > HOLD_US_MAX) episode.count = 0;
+  episode.gapUs = episode.count === 0 ? 0 : movingAverage(episode.gapUs, gapUs, episode.count);
+  episode.count++;
+  episode.lastUs = atUs;
+}
+
+/** @param count the number of values, including this one */
+export function movingAverage(average: number, value: number, count: number): number {
+  return Math.round(average + (value - average) / Math.min(count, AVERAGED_EVENTS));
+}
+
+/** @param gaps the number of mean gaps without an event after which the episode is over */
+export function isOngoing(episode: Episode, nowUs: number, gaps = RANDOM_GAPS): boolean {
+  const holdUs = Math.min(HOLD_US_MAX, Math.max(HOLD_US_MIN, episode.gapUs * gaps));
+  return episode.count > 0 && nowUs - episode.lastUs < holdUs;
+}
