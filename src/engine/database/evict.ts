@@ -20,7 +20,6 @@ import { serverNowUs, type ServerState } from '../server/ServerState.ts';
 import { firstVisibleKeys, hiddenKeyTest, visibleKeyCount, type KeyTest } from './hiddenSlots.ts';
 import { database } from './keyspaceSlice.ts';
 import { signalModifiedKey } from './lookup.ts';
-import { noteLazyFree } from './lazyFree.ts';
 import { notifyKeyspaceEvent, NotifyClass } from './notify.ts';
 import { usedMemory } from './snapshot.ts';
 import { dbDelete } from './waitingKeys.ts';
@@ -300,9 +299,7 @@ function takeBest(server: ServerState, isOfAll: boolean, isHidden: KeyTest | nul
 function evict(world: World, server: ServerState, { db, key }: Choice): number {
   const before = db.memoryBytes;
   const isLazy = configBool(server, 'lazyfree-lazy-eviction');
-  const entry = db.get(key);
-  if (isLazy && entry !== undefined) noteLazyFree(server, entry.value);
-  dbDelete(server, db, key);
+  dbDelete(server, db, key, isLazy);
   server.stats.evictedKeys++;
   countEvent(world, server, 'evictions');
   world.evictedKeys = (world.evictedKeys ?? 0) + 1;

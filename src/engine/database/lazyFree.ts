@@ -1,14 +1,15 @@
 /**
- * Counts the values that are freed in the background, for INFO. Only large values qualify.
+ * Frees deleted and replaced values, in the main thread or in the background.
  *
- * Differs from Redis: values that a command overwrites (lazyfree-lazy-server-del) are not counted,
- * and freeing is instant, so `lazyfree_pending_objects` is always 0. Source: redis 7.0.15,
- * lazyfree.c, freeObjAsync, lazyfreeGetFreeEffort.
+ * Differs from Redis: the background thread takes no time, so `lazyfree_pending_objects` is always 0.
+ * Source: redis 7.0.15, lazyfree.c, freeObjAsync, lazyfreeGetFreeEffort.
  */
 import type { Value } from '../keyspace/Entry.ts';
 import { List } from '../keyspace/List.ts';
 import { Stream } from '../keyspace/stream/Stream.ts';
 import { streamFreeEffort } from '../keyspace/stream/streamSize.ts';
+import { configBool } from '../server/config/config.ts';
+import { chargeFreeing, tableSize } from '../server/dispatch/charge.ts';
 import type { ServerState } from '../server/ServerState.ts';
 
 /**
@@ -17,18 +18,15 @@ import type { ServerState } from '../server/ServerState.ts';
  */
 const PARTS_MAX = 64;
 
-/**
- * Counts a lazily deleted value (by UNLINK or under a `lazyfree-*` directive) for INFO, if it is
- * large enough to be freed in the background.
- */
-export function noteLazyFree(server: ServerState, value: Value): void {
-  if (parts(value) > PARTS_MAX) server.stats.lazyFreed++;
+/** @param isLazy by default, the setting for deletions that are a side effect of a command */
+export function freeValue(server: ServerState, value: Value | undefined, isLazy?: boolean): void {
+  if (typeof value !== 'object') return;
+  if (!(isLazy ?? configBool(server, 'lazyfree-lazy-server-del'))) chargeFreeing(server, value);
+  else if (parts(value) > PARTS_MAX) server.stats.lazyFreed++;
 }
 
 /** The approximate number of allocations in a value. */
 function parts(value: Value): number {
   if (value instanceof List) return value.nodeCount;
-  if (value instanceof Stream) return streamFreeEffort(value);
-  if (typeof value !== 'object' || !('encoding' in value)) return 1;
-  return /^(hashtable|skiplist)$/.test(value.encoding) ? value.size : 1;
+  return value instanceof Stream ? streamFreeEffort(value) : tableSize(value);
 }

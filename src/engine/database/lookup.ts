@@ -25,7 +25,7 @@ import {
 } from '../server/clients/watch.ts';
 import { freshAccess, keptAccess, nextAccess } from './access.ts';
 import { database, selected } from './keyspaceSlice.ts';
-import { noteLazyFree } from './lazyFree.ts';
+import { freeValue } from './lazyFree.ts';
 import { notifyKeyspaceEvent, NotifyClass } from './notify.ts';
 import { dbDelete, signalKeyAsReady, signalStreamGone, signalStreamsGone } from './waitingKeys.ts';
 import { noteExpiringHash } from './expiringHashes.ts';
@@ -150,10 +150,7 @@ export function deletionCommand(server: ServerState): 'DEL' | 'UNLINK' {
 
 /** Deletes an expired key. The caller must propagate the deletion. */
 export function deleteExpired(world: World, server: ServerState, db: Database, key: string): void {
-  const entry = db.get(key);
-  if (entry !== undefined && configBool(server, 'lazyfree-lazy-expire'))
-    noteLazyFree(server, entry.value);
-  dbDelete(server, db, key);
+  dbDelete(server, db, key, configBool(server, 'lazyfree-lazy-expire'));
   server.stats.expiredKeys++;
   notifyKeyspaceEvent(world, server, NotifyClass.expired, 'expired', db.index, key);
   if (server.watched.size > 0) touchWatchedKey(server, db.index, key, false);
@@ -193,7 +190,10 @@ export function setKey(
   const { server } = call;
   const db = selected(call);
   const lru = old === undefined ? freshAccess(server) : keptAccess(server, old.lru);
-  if (typeof old?.value === 'object') signalStreamGone(server, db.index, key, old.value);
+  if (typeof old?.value === 'object') {
+    signalStreamGone(server, db.index, key, old.value);
+    freeValue(server, old.value);
+  }
   const record = db.put(key, old, value, expireMs, lru, isRaw);
   const { write } = call.command;
   if (write !== undefined && typeof value === 'string') record.storeWrite(write, value.length);
@@ -215,8 +215,9 @@ export function keyAdded(call: Call, db: Database, key: string, value: Value): v
 }
 
 /** Deletes a key if it exists. */
-export function deleteKey(call: Call, key: string, db = selected(call)): boolean {
-  if (!dbDelete(call.server, db, key)) return false;
+export function deleteKey(call: Call, key: string, isLazy?: boolean): boolean {
+  const db = selected(call);
+  if (!dbDelete(call.server, db, key, isLazy)) return false;
   signalModifiedKey(call.server, db, key);
   return true;
 }
@@ -224,7 +225,7 @@ export function deleteKey(call: Call, key: string, db = selected(call)): boolean
 /** Deletes an existing key because the running command gave it an expiry time in the past. */
 export function deleteForPastExpiry(call: Call, key: string): void {
   const { world, server, client } = call;
-  deleteKey(call, key);
+  deleteKey(call, key, configBool(server, 'lazyfree-lazy-expire'));
   if (rulesOf(server).pastExpiryCountsAsExpired) {
     server.stats.expiredKeys++;
     notifyKeyspaceEvent(world, server, NotifyClass.expired, 'expired', client.db, key);

@@ -7,6 +7,7 @@
  * too, so that clients blocked on its consumer groups get an error. Source: redis 7.0.15,
  * blocked.c, signalKeyAsReady; db.c, dbAdd, scanDatabaseForReadyKeys.
  */
+import { freeValue } from './lazyFree.ts';
 import type { Database } from '../keyspace/Database.ts';
 import { typeName, type Value } from '../keyspace/Entry.ts';
 import { Stream } from '../keyspace/stream/Stream.ts';
@@ -98,11 +99,22 @@ export function signalKeyAsReady(server: ServerState, db: number, key: string, v
   if (clients.has(name)) ready.add(name);
 }
 
+/** Removes a key and frees its value. Source: db.c, dbGenericDelete. */
+export function dbDelete(
+  server: ServerState,
+  db: Database,
+  key: string,
+  isLazy?: boolean,
+): boolean {
+  freeValue(server, db.get(key)?.value, isLazy);
+  return detachKey(server, db, key);
+}
+
 /**
- * Removes a key from its database. If it was a stream, clients blocked on its consumer groups get
- * an error. Source: db.c, dbGenericDelete.
+ * Removes a key without freeing its value. If it was a stream, clients blocked on its consumer groups
+ * get an error.
  */
-export function dbDelete(server: ServerState, db: Database, key: string): boolean {
+export function detachKey(server: ServerState, db: Database, key: string): boolean {
   if (server.waitingKeys.clients.size > 0)
     signalStreamGone(server, db.index, key, db.get(key)?.value);
   return db.delete(key);

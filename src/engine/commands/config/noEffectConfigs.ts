@@ -124,7 +124,6 @@ const process = remarked(
 const loop = remarked(
   'the simulation frees memory and rehashes immediately',
   yesNo('activerehashing', 'yes'),
-  yesNo('lazyfree-lazy-server-del', 'no'),
   yesNo('activedefrag', 'no', { refuse: refuseDefrag }),
   memory('active-defrag-ignore-bytes', 104_857_600, 1),
   int('active-defrag-threshold-lower', 10, 0, 1000),

@@ -84,6 +84,7 @@ const server: readonly ConfigSpec[] = [
   choice('loglevel', 'notice', ['debug', 'verbose', 'notice', 'warning', 'nothing']),
   yesNo('lazyfree-lazy-expire', 'no'),
   yesNo('lazyfree-lazy-eviction', 'no'),
+  yesNo('lazyfree-lazy-server-del', 'no'),
   yesNo('lazyfree-lazy-user-del', 'no'),
   yesNo('lazyfree-lazy-user-flush', 'no'),
   choice('enable-debug-command', 'no', LOCALITY, FIXED),

@@ -23,7 +23,7 @@ import { error, OK, type ErrorReply, type Reply } from '../../server/resp/Reply.
 import type { ServerState } from '../../server/ServerState.ts';
 import { freshAccess } from '../../database/access.ts';
 import { isOption, readInteger } from '../../server/table/arguments.ts';
-import { chargeBytes } from '../../server/dispatch/charge.ts';
+import { chargeBytes, chargeLarge, tableSize } from '../../server/dispatch/charge.ts';
 import { selected } from '../../database/keyspaceSlice.ts';
 import { rememberReplicaKeyWithExpire } from '../../database/localExpiry.ts';
 import {
@@ -60,6 +60,7 @@ export function dumpPayload(server: ServerState, value: Value): string | null {
   const body = bodyOf(value, format);
   if (body === null) return null;
   chargeBytes(server, 1 + body.length + VERSION_BYTES);
+  chargeLarge(server, tableSize(value), 'visit');
   return withFooter(server, String.fromCharCode(rdbType(value, format.rules)) + body);
 }
 
@@ -160,6 +161,7 @@ function restore(call: Call): Reply {
   chargeBytes(server, payload.length);
   const value = decode(server, payload);
   if (value === null) return whyNotDecoded(server, payload);
+  chargeLarge(server, tableSize(value), 'change');
   const expireMs = expiryOf(server, ttl, options);
   const hadKey = options.isReplacing && dbDelete(server, selected(call), key);
   if (expireMs !== NO_EXPIRE && isAlreadyExpired(server, expireMs))

@@ -32,7 +32,7 @@ function setPairs(call: Call, name: string): number | ErrorReply {
   const key = argv[1] as string;
   const entry = lookupKeyWrite(call, key);
   if (entry !== undefined && !(entry.value instanceof Hash)) return Errors.wrongType;
-  chargeElements(call.server, argv.length / 2 - 1);
+  chargeElements(call.server, argv.length / 2 - 1, 'change');
   return setFields(call, key, entry, argv.slice(2), 'hset');
 }
 
@@ -57,7 +57,7 @@ function hdel(call: Call): Reply {
   const entry = lookupKeyWrite(call, key);
   const hash = hashOf(entry);
   if (!(hash instanceof Hash)) return hash ?? 0;
-  chargeElements(call.server, argv.length - 2);
+  chargeElements(call.server, argv.length - 2, 'change');
   return deleteFields(call, key, entry as Entry, argv.slice(2));
 }
 

@@ -37,7 +37,7 @@ function hrandfield(call: Call): Reply {
   const hash = readLiveFields(call);
   if (!(hash instanceof Hash)) return hash ?? [];
   const fields = chooseFields(call, hash, Number(count));
-  chargeElements(call.server, fields.length);
+  chargeElements(call.server, fields.length, 'search');
   return hasValues ? withValues(call, hash, fields) : fields;
 }
 

@@ -3,6 +3,7 @@
  *
  * Source: redis 7.0.15, db.c, renameGenericCommand, copyCommand, moveCommand, swapdbCommand.
  */
+import { chargeLarge, tableSize } from '../../server/dispatch/charge.ts';
 import type { Database } from '../../keyspace/Database.ts';
 import type { Entry, Value } from '../../keyspace/Entry.ts';
 import { Stream } from '../../keyspace/stream/Stream.ts';
@@ -23,7 +24,12 @@ import {
   lookupKeyWrite,
 } from '../../database/lookup.ts';
 import { notifyKeyspaceEvent, NotifyClass } from '../../database/notify.ts';
-import { dbDelete, signalDatabaseAsReady, signalStreamsGone } from '../../database/waitingKeys.ts';
+import {
+  dbDelete,
+  detachKey,
+  signalDatabaseAsReady,
+  signalStreamsGone,
+} from '../../database/waitingKeys.ts';
 import { indexExpiringHashes } from '../../database/expiringHashes.ts';
 import { rulesOf } from '../../server/profile.ts';
 
@@ -62,7 +68,7 @@ function rename(call: Call, onlyIfAbsent: boolean): Reply {
     dbDelete(call.server, db, to);
   }
   addKey(call, db, to, entry.value, entry, entry.lru);
-  dbDelete(call.server, db, from);
+  detachKey(call.server, db, from);
   signalModifiedKey(call.server, db, from);
   signalModifiedKey(call.server, db, to);
   announce(call, 'rename_from', db, from);
@@ -114,6 +120,7 @@ function copy(call: Call): Reply {
     dbDelete(server, target, to);
   }
   const { value } = entry;
+  chargeLarge(server, tableSize(value), 'change');
   // In Redis, COPY of a shared small integer creates an unshared object. Setting `isRaw` marks the
   // copy as unshared.
   const isRaw = entry.isRaw || typeof value === 'number';
@@ -139,7 +146,7 @@ function move(call: Call): Reply {
   if (entry === undefined || lookupKeyWrite(call, key, target) !== undefined) return 0;
   addKey(call, target, key, entry.value, entry, entry.lru);
   signalModifiedKey(call.server, target, key);
-  dbDelete(server, source, key);
+  detachKey(server, source, key);
   signalModifiedKey(server, source, key);
   announce(call, 'move_from', source, key);
   announce(call, 'move_to', target, key);

@@ -10,9 +10,8 @@ import { randomKey } from '../../keyspace/randomKey.ts';
 import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
 import { configBool } from '../../server/config/config.ts';
 import type { Reply } from '../../server/resp/Reply.ts';
-import { charge, chargeFreeing } from '../../server/dispatch/charge.ts';
+import { charge } from '../../server/dispatch/charge.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
-import { noteLazyFree } from '../../database/lazyFree.ts';
 import {
   deleteKey,
   expireIfNeeded,
@@ -30,9 +29,7 @@ export function del(call: Call, isLazy: boolean): Reply {
   for (let i = 1; i < call.argv.length; i++) {
     const key = call.argv[i] as string;
     const entry = lookupToDelete(call, key);
-    if (entry !== undefined && deleteKey(call, key)) {
-      if (isLazy) noteLazyFree(call.server, entry.value);
-      else chargeFreeing(call.server, entry.value);
+    if (entry !== undefined && deleteKey(call, key, isLazy)) {
       notifyKeyspaceEvent(call.world, call.server, NotifyClass.generic, 'del', call.client.db, key);
       call.server.dirty++;
       deleted++;

@@ -5,6 +5,7 @@
  * iterated by cursor, like the keyspace. MATCH filters the names afterwards. Source: redis 7.0.15,
  * db.c, scanGenericCommand; t_hash.c, hscanCommand.
  */
+import { chargeLarge } from '../../server/dispatch/charge.ts';
 import type { ChunkedMap } from '../../../base/ChunkedMap.ts';
 import { bucketCount } from '../../keyspace/buckets.ts';
 import type { Value } from '../../keyspace/Entry.ts';
@@ -55,11 +56,16 @@ export function scanCollection<V>(
   if (source.table === null) return ['0', filtered(source, options)];
   const found: string[] = [];
   const { table } = source;
+  let visited = 0;
   const next = walkTable(table, bucketCount(table), cursor, count, (name, value) => {
+    visited++;
     if (!passesPattern(pattern, name)) return;
     found.push(name);
     if (source.text !== undefined && !isNamesOnly) found.push(source.text(value));
   });
+  chargeLarge(call.server, visited, 'visit');
+  // Redis copies the elements to a temporary list.
+  chargeLarge(call.server, visited, 'change');
   return [String(next), found];
 }
 

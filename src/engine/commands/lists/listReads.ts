@@ -50,7 +50,7 @@ function lrange(call: Call): Reply {
   if (list === undefined) return [];
   if (isRefusal(list)) return list;
   const { from, count } = resolveRange(start, end, list.size);
-  chargeElements(call.server, count);
+  chargeElements(call.server, count, 'sequential');
   return list.slice(from, count);
 }
 
@@ -117,7 +117,7 @@ function positionsOf(call: Call, list: List, wanted: string, search: Search): nu
     }
     if (looked >= looks || found.length >= limit) break;
   }
-  chargeElements(call.server, looked);
+  chargeElements(call.server, looked, 'sequential');
   return found;
 }
 

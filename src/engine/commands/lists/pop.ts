@@ -31,7 +31,7 @@ export function takeMany(
   const { size } = entry.value as List;
   const taken = Math.min(count, size);
   const start = end === 'head' ? 0 : size - taken;
-  chargeElements(call.server, taken);
+  chargeElements(call.server, taken, 'sequential');
   return changeInPlace(call, key, entry, (list: List) => {
     const elements = list.slice(start, taken);
     list.remove(start, taken);

@@ -47,7 +47,7 @@ function linsert(call: Call): Reply {
   if (found === undefined) return 0;
   if (isRefusal(found)) return found;
   const at = positionOf(found.list, pivot);
-  chargeElements(call.server, at < 0 ? found.list.size : at);
+  chargeElements(call.server, at < 0 ? found.list.size : at, 'sequential');
   if (at < 0) return -1;
   const size = changeInPlace(call, key, found.entry, (list: List) => {
     list.insert(at, element, isAfter);

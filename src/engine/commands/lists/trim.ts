@@ -53,7 +53,7 @@ function lrem(call: Call): Reply {
   const found = findList(call, key);
   if (found === undefined) return 0;
   if (isRefusal(found)) return found;
-  chargeElements(server, found.list.size);
+  chargeElements(server, found.list.size, 'sequential');
   const limit = count === 0 ? Infinity : Math.abs(count);
   const removed = changeInPlace(call, key, found.entry, (list: List) =>
     list.removeEqual(element, limit, count < 0 ? 'tail' : 'head'),

@@ -10,7 +10,7 @@ import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
 import { Errors } from '../../server/resp/errors.ts';
 import { error, type ErrorReply, type Reply } from '../../server/resp/Reply.ts';
 import { isOption, readInteger } from '../../server/table/arguments.ts';
-import { chargeElements } from '../../server/dispatch/charge.ts';
+import { chargeElements, chargeLarge } from '../../server/dispatch/charge.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { lookupKeyRead } from '../../database/lookup.ts';
 import { setOf, storeSet } from './setKeys.ts';
@@ -92,10 +92,16 @@ function leftOf(call: Call, first: SetValue, others: readonly SetValue[]): SetVa
   return left;
 }
 
+function build(call: Call, combine: Combine, sets: Parameters<Combine>[1]): SetValue {
+  const result = combine(call, sets);
+  chargeLarge(call.server, result.size, 'change');
+  return result;
+}
+
 function answer(combine: Combine): (call: Call) => Reply {
   return (call) => {
     const sets = readSets(call, call.argv.slice(1));
-    return isRefusal(sets) ? sets : { set: combine(call, sets).list() };
+    return isRefusal(sets) ? sets : { set: build(call, combine, sets).list() };
   };
 }
 
@@ -108,7 +114,7 @@ function store(combine: Combine, event: string): (call: Call) => Reply {
   return (call) => {
     const sets = readSets(call, call.argv.slice(2));
     if (isRefusal(sets)) return sets;
-    return storeSet(call, call.argv[1] as string, combine(call, sets), event);
+    return storeSet(call, call.argv[1] as string, build(call, combine, sets), event);
   };
 }
 

@@ -24,7 +24,7 @@ function sadd(call: Call): Reply {
   const key = argv[1] as string;
   const entry = lookupKeyWrite(call, key);
   if (entry !== undefined && !(entry.value instanceof SetValue)) return Errors.wrongType;
-  chargeElements(server, argv.length - 3);
+  chargeElements(server, argv.length - 3, 'change');
   const added = addMembers(call, key, entry, argv.slice(2));
   if (added > 0) notifyKeyspaceEvent(world, server, NotifyClass.set, 'sadd', client.db, key);
   server.dirty += added;
@@ -37,7 +37,7 @@ function srem(call: Call): Reply {
   const entry = lookupKeyWrite(call, key);
   const set = setOf(entry);
   if (!(set instanceof SetValue)) return set ?? 0;
-  chargeElements(server, argv.length - 3);
+  chargeElements(server, argv.length - 3, 'change');
   const removed = removeMembers(call, key, entry as Entry, argv.slice(2), 'srem');
   server.dirty += removed;
   return removed;

@@ -72,7 +72,7 @@ function popMany(call: Call): Reply {
   if (set !== undefined && !(set instanceof SetValue)) return set;
   if (entry === undefined || set === undefined || wanted === 0n) return { set: [] };
   const count = Math.min(Number(wanted), set.size);
-  chargeElements(server, count);
+  chargeElements(server, count, 'search');
   notifyKeyspaceEvent(call.world, server, NotifyClass.set, 'spop', call.client.db, key);
   server.dirty += count;
   if (count === set.size) return popAll(call, key, set);
@@ -142,7 +142,7 @@ function randomMany(call: Call): Reply {
   const set = readSet(call);
   if (!(set instanceof SetValue)) return set ?? [];
   const members = chooseMembers(call, set, Number(count));
-  chargeElements(call.server, members.length);
+  chargeElements(call.server, members.length, 'search');
   return members;
 }
 

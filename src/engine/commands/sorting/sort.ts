@@ -115,7 +115,7 @@ function weigh(
   isErrnoSet: boolean,
 ): Weighed[] | null {
   const weightOf = options.by === null ? null : lookupBy(call, options.by);
-  if (weightOf !== null) chargeElements(call.server, LOOKUP_COST * elements.length);
+  if (weightOf !== null) chargeElements(call.server, LOOKUP_COST * elements.length, 'sequential');
   const weighed: Weighed[] = [];
   let isAllNumbers = true;
   for (const element of elements) {
@@ -173,7 +173,7 @@ function sortedPart(
   const compare = options.isDescending
     ? (a: Weighed, b: Weighed): number => -ascending(a, b)
     : ascending;
-  chargeElements(call.server, size * (32 - Math.clz32(size)));
+  chargeElements(call.server, size * (32 - Math.clz32(size)), 'sequential');
   if (options.by !== null && (start !== 0 || end !== size - 1))
     partialSort(weighed, compare, start, end);
   else weighed.sort(compare);
@@ -183,7 +183,7 @@ function sortedPart(
 /** Builds the reply: each element itself, or the values that the GET patterns refer to. */
 function shown(call: Call, elements: string[], { gets }: SortOptions): (string | null)[] {
   if (gets.length === 0) return elements;
-  chargeElements(call.server, LOOKUP_COST * elements.length * gets.length);
+  chargeElements(call.server, LOOKUP_COST * elements.length * gets.length, 'sequential');
   const lookups = gets.map((pattern) => lookupBy(call, pattern));
   return elements.flatMap((element) => lookups.map((lookup) => lookup(element)));
 }
@@ -223,7 +223,11 @@ function sort(call: Call, mayStore: boolean): Reply {
   if (!options.isSorted && value instanceof SetValue && mayBeStored)
     Object.assign(options, { isSorted: true, isAlpha: true, by: null });
   const bounds = boundsOf(options, value.size);
-  chargeElements(call.server, options.isSorted ? value.size : bounds.end - bounds.start + 1);
+  chargeElements(
+    call.server,
+    options.isSorted ? value.size : bounds.end - bounds.start + 1,
+    'sequential',
+  );
   const elements = options.isSorted
     ? sortedPart(call, found, options, bounds)
     : rangeOfElements(value, options.isDescending, bounds);

@@ -4,6 +4,7 @@
  * Source: redis 7.0.15, networking.c, addReplyDouble; t_zset.c: pairs are flat in RESP2 and nested
  * in RESP3.
  */
+import { chargeLarge } from '../../server/dispatch/charge.ts';
 import type { Call } from '../../server/dispatch/CommandSpec.ts';
 import type { DoubleReply, Reply } from '../../server/resp/Reply.ts';
 import { rulesOf } from '../../server/profile.ts';
@@ -19,6 +20,7 @@ export function pairsReply(
   members: readonly string[],
   scores: readonly number[],
 ): Reply[] {
+  chargeLarge(call.server, scores.length, 'sequential');
   const isNested = call.client.resp === 3;
   const replies: Reply[] = [];
   for (let i = 0; i < members.length; i++) {

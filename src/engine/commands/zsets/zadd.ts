@@ -112,7 +112,7 @@ function addAll(
     setKey(call, key, undefined, zset, NO_EXPIRE);
     selected(call).own(zset);
   }
-  chargeElements(server, scores.length - 1);
+  chargeElements(server, scores.length - 1, 'search');
   announce(call, key, tally, options.incr);
   return replyOf(call, tally, options);
 }

@@ -6,7 +6,7 @@
 import { SortedSet } from '../../keyspace/SortedSet.ts';
 import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
 import type { Reply } from '../../server/resp/Reply.ts';
-import { chargeElements } from '../../server/dispatch/charge.ts';
+import { chargeElements, chargeLarge } from '../../server/dispatch/charge.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { pairsReply } from './scoreReply.ts';
 import {
@@ -93,7 +93,9 @@ const COMPUTE: Readonly<Record<Operation, (operands: Operands) => Pairs>> = {
 /** Computes the result as a new sorted set. */
 function compute(call: Call, operands: Operands): SortedSet {
   chargeSources(call, operands);
-  return SortedSet.of(COMPUTE[operands.operation](operands)) ?? new SortedSet(false);
+  const pairs = COMPUTE[operands.operation](operands);
+  chargeLarge(call.server, pairs.length, 'search');
+  return SortedSet.of(pairs) ?? new SortedSet(false);
 }
 
 function shows(operation: Operation): CommandSpec['run'] {

@@ -74,7 +74,7 @@ function zrandmember(call: Call): Reply {
     members.push(found[0] as string);
     scores.push(theirs[0] as number);
   }
-  chargeElements(call.server, members.length);
+  chargeElements(call.server, members.length, 'search');
   return request.withScores ? pairsReply(call, members, scores) : members;
 }
 

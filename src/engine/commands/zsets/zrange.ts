@@ -9,7 +9,7 @@ import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
 import { Errors } from '../../server/resp/errors.ts';
 import { error, type ErrorReply, type Reply } from '../../server/resp/Reply.ts';
 import { isOption, readInteger } from '../../server/table/arguments.ts';
-import { chargeElements } from '../../server/dispatch/charge.ts';
+import { chargeElements, chargeLarge } from '../../server/dispatch/charge.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { byLex, byRank, byScore, type Range, type RangeKind, type Window } from './ranges.ts';
 import { pairsReply } from './scoreReply.ts';
@@ -129,6 +129,7 @@ function zrangestore(call: Call): Reply {
   // front. Other results start as a listpack.
   const isPacked = !request.isByRank || taken.members.length <= limits.entries;
   const result = setOf(taken, limits, isPacked);
+  chargeLarge(call.server, result.size, 'change');
   storeZset(call, argv[1] as string, result, 'zrangestore', 1);
   return result.size;
 }

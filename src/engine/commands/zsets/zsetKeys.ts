@@ -56,7 +56,7 @@ export function removeRange(
 ): void {
   const { from, count } = range;
   changeInPlace(call, key, entry, (zset: SortedSet) => zset.deleteRange(from, count));
-  chargeElements(call.server, count);
+  chargeElements(call.server, count, 'change');
   announceRemoval(call, key, count, event);
 }
 
