@@ -85,6 +85,7 @@ function createState(setup: RunSetup, trace: TraceSink): World {
   scheduleStarts(world, nodes);
   startClients(world, clientHost);
   world.outside = null;
+  if (setup.serverSize === 'small') world.serverSize = 'small';
   if (setup.sentinelSettings !== undefined) world.settings = { ...setup.sentinelSettings };
   // `ensureSupervisor` fills this field once the clients have their first events.
   return isSupervised(setup) ? Object.assign(world, { supervisor: undefined }) : world;

@@ -40,6 +40,7 @@ import { activityOf, markActive } from './server/eventLoop/activity.ts';
 import { canBeForced } from './server/dispatch/forcedErrors.ts';
 import { addProcess } from './setup/addProcess.ts';
 import { ensureSupervisor, superviseNewProcesses } from './supervisor/createSupervisor.ts';
+import { setServerSize } from './setup/serverSize.ts';
 
 type Outcome = Result<null, RequestError>;
 
@@ -119,6 +120,8 @@ function dispatchInput(world: World, input: WorldInput): Outcome {
       return ok(null);
     case 'setting.set':
       return changeSetting(world, input);
+    case 'servers.size':
+      return setServerSize(world, input.size);
     case 'timeout.set':
       setDetectionTimeout(world, input.timeoutMs);
       return ok(null);

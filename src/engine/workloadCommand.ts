@@ -4,7 +4,7 @@
  * but works on the numbers of the key and the write, so it builds no arguments and stores no string.
  * Anything unusual takes the general path, and a test compares the two.
  */
-import { KeyCommand, NO_WRITE } from './clients/keys.ts';
+import { ExpiringSet, KeyCommand, NO_WRITE } from './clients/keys.ts';
 import { servesWithoutChecks } from './cluster/slots/redirect.ts';
 import { noteKey } from './commands/monitoring/recentKeys.ts';
 import type { World } from './kernel/World.ts';
@@ -29,6 +29,7 @@ import type { ServerState } from './server/ServerState.ts';
 import { tablesOf } from './server/tables.ts';
 import { countRequest } from './server/statistics/measureLoad.ts';
 import { isSlow } from './server/statistics/slowWork.ts';
+import { chargeRequest } from './server/dispatch/requestCost.ts';
 
 const GET = ['GET'];
 const SET = ['SET'];
@@ -41,18 +42,20 @@ export function runWorkloadCommand(
   command: Command,
 ): boolean {
   if (!(command instanceof KeyCommand) || command.key >= NUMBERED_KEYS) return false;
+  if (command instanceof ExpiringSet) return false;
   if (hasKeyHooks(server, client) || !isAccepted(server, client, command)) return false;
   const db = server.keyspace.databases[client.db] as Database;
   const record = db.getNumbered(command.key);
   if (!fitsRecord(command, record)) return false;
   const startCpuUs = server.cpuUs;
+  const spec = findCommand(command.write === NO_WRITE ? GET : SET, tablesOf(server)) as CommandSpec;
   chargeCommand(server, command);
+  chargeRequest(server, spec);
   const durationUs = Math.round(server.cpuUs - startCpuUs);
   if (durationUs >= server.monitoring.longUs || isSlow(server, durationUs)) {
     server.cpuUs = startCpuUs;
     return false;
   }
-  const spec = findCommand(command.write === NO_WRITE ? GET : SET, tablesOf(server)) as CommandSpec;
   client.lastCommand = spec.name;
   updateClock(world, server);
   countCommand(world, server, client);

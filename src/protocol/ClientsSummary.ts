@@ -35,6 +35,7 @@ export interface SecondDetails {
 
 /** The requests of one second, for a workload with `traffic`. Each request ends once, whatever its retries. */
 export interface TrafficSecond {
+  /** The requests that arrived, including the writes that fill a cache after a miss. */
   readonly offered: number;
   readonly served: number;
   readonly timedOut: number;
@@ -52,6 +53,8 @@ export interface TrafficSecond {
 export interface ClientsSummary {
   /** The last full second. */
   readonly traffic?: TrafficSecond;
+  /** The same figures for the whole run. */
+  readonly trafficTotals?: TrafficSecond;
   readonly clients: number;
   /** The library that the clients imitate, or null for the generic client. */
   readonly library: ClientLibrary | null;

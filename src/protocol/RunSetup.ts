@@ -8,6 +8,7 @@ import type { TrafficSetup } from './Traffic.ts';
 import type { NodeKind } from './deployment.ts';
 import type { ServerName } from './servers/serverNames.ts';
 import type { GuessedPart, SupervisionSetup } from './supervisor/Supervision.ts';
+import type { ServerSize } from './ServerSize.ts';
 
 /** Incremented whenever the same seed and inputs would produce a different history. */
 export const ENGINE_VERSION = 7;
@@ -245,6 +246,8 @@ export interface RunSetup {
   readonly sentinelSettings?: Readonly<Record<string, string>>;
   readonly network: NetworkSetup;
   readonly machine: MachineName;
+  /** Defaults to `full`. A `maxmemory` directive overrides the memory of a small server. */
+  readonly serverSize?: ServerSize;
   readonly workload: WorkloadSetup;
   /**
    * Start in a steady state, as if the cluster had run for an hour: links are up, node tables are

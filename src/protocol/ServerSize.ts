@@ -5,3 +5,5 @@ export type ServerSize = (typeof SERVER_SIZES)[number];
 
 /** The approximate capacity and the `maxmemory` of a small server. */
 export const SMALL_SERVER = { requestsPerSecond: 5_000, memoryBytes: 16 * 1024 * 1024 } as const;
+
+export const SMALL_MAXMEMORY = `${SMALL_SERVER.memoryBytes / (1024 * 1024)}mb`;

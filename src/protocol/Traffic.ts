@@ -27,9 +27,18 @@ export interface TrafficSetup {
 export const DEFAULT_TRAFFIC: TrafficSetup = {
   keys: 'even',
   hotPercent: 70,
-  queueMax: 5_000,
+  queueMax: 10_000,
   ttlSeconds: 0,
   fillsOnMiss: false,
   mastersShareReads: false,
   largeKeyFields: 0,
 };
+
+/** The greatest valid values. */
+export const TRAFFIC_LIMITS = {
+  ratePerSecond: 1_000_000,
+  hotPercent: 100,
+  queueMax: 100_000,
+  ttlSeconds: 31_536_000,
+  largeKeyFields: 1_000_000,
+} as const;

@@ -8,6 +8,7 @@ import type { NodeIndex } from './NodeIndex.ts';
 import type { OperationInput } from './Operation.ts';
 import type { ForcedError } from './Outside.ts';
 import type { ProcessSetup, WorkloadSetup } from './RunSetup.ts';
+import type { ServerSize } from './ServerSize.ts';
 
 export type { NodeIndex };
 
@@ -38,6 +39,8 @@ export type WorldInput =
   | ProcessCrashInput
   | SettingInput
   | { readonly type: 'workload.set'; readonly workload: WorkloadSetup }
+  /** Sets the cost of requests and `maxmemory` on every data node, including later ones. */
+  | { readonly type: 'servers.size'; readonly size: ServerSize }
   /** Sets the median one-way latency between hosts, in integer µs. */
   | { readonly type: 'network.latency'; readonly latencyUs: number }
   /**

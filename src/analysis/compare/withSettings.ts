@@ -12,6 +12,7 @@ import { faultTexts, haveSameNodes } from './pairFaults.ts';
 const WITHOUT_NODES: ReadonlySet<WorldInput['type']> = new Set([
   'link.heal',
   'workload.set',
+  'servers.size',
   'network.latency',
   'setting.set',
   'timeout.set',

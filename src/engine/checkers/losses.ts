@@ -6,7 +6,7 @@ import { keySlotOf } from '../keyspace/workloadKeys.ts';
 import type { World } from '../kernel/World.ts';
 import { countWrites, summarizeLedger } from '../ledger/countWrites.ts';
 import { KeyField } from '../ledger/LedgerKeys.ts';
-import { isOlder, storedWrite } from '../ledger/staleReads.ts';
+import { isOlder, mayBeGone, storedWrite } from '../ledger/staleReads.ts';
 import { broken, type Finding } from './Finding.ts';
 
 export function checkLosses(world: World): Finding[] {
@@ -30,6 +30,7 @@ export function checkConvergedLosses(world: World): Finding[] {
     const master = classifier.serving.masterOf(slot, log.history(log.historyOf(serial)).process);
     if (master === null || master.stats.evictedKeys > 0) continue;
     const stored = storedWrite(world, master, key);
+    if (stored === 0 && mayBeGone(world.ledger, key, keys.get(key, KeyField.acked))) continue;
     const isMissing = isOlder(world.ledger, stored, keys.get(key, KeyField.acked));
     if (isMissing && classifier.statusOf(serial) === 'safe') wrong++;
   }

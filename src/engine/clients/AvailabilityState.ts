@@ -115,7 +115,8 @@ function initialSegments(slotShard: Uint16Array): readonly Segment[] {
 }
 
 /** The kind of command by which a workload's outages are judged. */
-export function accessOf({ clients, readPercent, replay }: WorkloadSetup): Access {
+export function accessOf({ clients, readPercent, replay, traffic }: WorkloadSetup): Access {
+  if (traffic?.fillsOnMiss === true) return 'writes';
   return readPercent === 100 && clients > 0 && replay === null ? 'reads' : 'writes';
 }
 

@@ -2,7 +2,8 @@
  * The state of the configured workload, and functions to start, change and stop it.
  *
  * The state of each operation is stored in parallel arrays, at index `client * pipeline +
- * position`. Each batch of pipelined commands reuses the same indexes.
+ * position`. Each batch of pipelined commands reuses the same indexes. With traffic, the arrays grow
+ * with the number of unfinished requests.
  */
 import { nextBelow, randomStream } from '../../base/random.ts';
 import type { WorkloadSetup } from '../../protocol/RunSetup.ts';
@@ -22,12 +23,15 @@ import { forgetSlots, learnConfiguredMasters, onSlotsLearnt, requestRefresh } fr
 import { timerSlot, TimerKind } from '../connections/timers.ts';
 import { waitingOp } from './waitTags.ts';
 import { writeObserver } from './writeObserver.ts';
+import { createTraffic, scheduleArrivals, type TrafficState } from './traffic/TrafficState.ts';
 
 /**
  * How often clients that read from replicas look for new replicas, in µs (ioredis:
  * slotsRefreshInterval 5000).
  */
 const REPLICAS_PERIOD_US = 5_000_000;
+/** The same for traffic, which should relieve a master soon after a replica is added. */
+const TRAFFIC_REPLICAS_PERIOD_US = 1_000_000;
 
 export interface Workload {
   setup: WorkloadSetup;
@@ -66,6 +70,9 @@ export interface Workload {
    * none.
    */
   conns: number[][];
+  traffic?: TrafficState | undefined;
+  /** The number of fields that traffic has written to the large key. */
+  largeKeyFields?: number;
 }
 
 declare module './ClientsState.ts' {
@@ -102,11 +109,13 @@ export function createWorkload(world: World, setup: WorkloadSetup): Workload {
 export function setWorkload(world: World, setup: WorkloadSetup): void {
   const { clients } = world;
   const { load, searches } = clients;
+  const isSameReads = setup.readFromReplicas === load.setup.readFromReplicas;
   const isSameShape =
     load.isStarted &&
     setup.clients === load.setup.clients &&
     setup.pipeline === load.setup.pipeline &&
-    setup.readFromReplicas === load.setup.readFromReplicas &&
+    (setup.traffic === undefined) === (load.traffic === undefined) &&
+    (isSameReads || setup.traffic !== undefined) &&
     setup.library === load.setup.library &&
     setup.fixedAddress === load.setup.fixedAddress &&
     setup.waitMs === load.setup.waitMs;
@@ -116,7 +125,8 @@ export function setWorkload(world: World, setup: WorkloadSetup): void {
   if ((setup.fixedAddress === true) !== isFixed) forgetSlots(world);
   clients.asksSentinels = searches[0]?.name !== '' && setup.fixedAddress !== true;
   load.intervalUs = batchIntervalUs(setup);
-  if (!isSameShape) prepareClients(load);
+  if (!isSameShape) prepareClients(load, searches.length);
+  else if (load.traffic !== undefined) scheduleArrivals(world, load.traffic);
   if (setup.replay !== clients.replay.shared.commands) startReplay(world, setup.replay ?? []);
   noteDiscovery(world, setup.clients > 0 && !load.isStarted);
   if (setup.clients === 0) return;
@@ -125,7 +135,8 @@ export function setWorkload(world: World, setup: WorkloadSetup): void {
   if (isLoaded) startClients(world);
   // Also refresh for clients that read from replicas, because a slot map that was loaded before the
   // replicas were in sync does not list them.
-  if (!isLoaded || (setup.readFromReplicas && !isSameShape)) requestRefresh(world, -1);
+  if (!isLoaded || (discoversReplicas(world) && !(isSameShape && isSameReads)))
+    requestRefresh(world, -1);
   flushConnections(world);
 }
 
@@ -138,14 +149,26 @@ export function restartClients(world: World, configure: () => void): void {
   setWorkload(world, setup);
 }
 
+/** Whether reads from replicas go to `TrafficState.readers`. */
+export function usesReaderEndpoint({ clients: { load, cache, asksSentinels } }: World): boolean {
+  return load.traffic !== undefined && cache.isStandalone && !asksSentinels;
+}
+
+function discoversReplicas(world: World): boolean {
+  return world.clients.load.setup.readFromReplicas && !usesReaderEndpoint(world);
+}
+
 function batchIntervalUs(setup: WorkloadSetup): number {
   if (setup.ratePerSecond === 0) return 0;
   return (setup.clients * setup.pipeline * 1_000_000) / setup.ratePerSecond;
 }
 
-function prepareClients(load: Workload): void {
-  const { clients, pipeline } = load.setup;
-  const ops = clients * pipeline;
+function prepareClients(load: Workload, masters: number): void {
+  const isTraffic = load.setup.traffic !== undefined;
+  const clients = load.setup.clients * (isTraffic ? masters : 1);
+  const ops = isTraffic ? 0 : clients * load.setup.pipeline;
+  if (isTraffic) load.traffic = createTraffic();
+  else load.traffic &&= undefined;
   load.key = new Int32Array(ops);
   load.isWrite = new Uint8Array(ops);
   load.tries = new Uint8Array(ops);
@@ -175,6 +198,7 @@ function stopClients(world: World): void {
     }
   }
   for (const ops of load.waiting) for (const op of ops) abandonOp(world, op);
+  if (load.traffic !== undefined) for (const op of load.key.keys()) abandonOp(world, op);
   if (asksSentinels) for (const op of stopDiscovery(world)) abandonOp(world, op);
 }
 
@@ -192,6 +216,7 @@ function startClients(world: World): void {
   if (load.isStarted || load.setup.clients === 0) return;
   load.isStarted = true;
   noteDiscovery(world, false);
+  if (load.traffic !== undefined) return scheduleArrivals(world, load.traffic);
   const spreadUs = Math.max(1, Math.min(1_000_000, Math.floor(load.intervalUs || 1000)));
   for (let client = 0; client < load.setup.clients; client++) {
     const at = world.nowUs + nextBelow(world.random, load.stream, spreadUs);
@@ -204,8 +229,9 @@ function startClients(world: World): void {
 onSlotsLearnt(startClients);
 onEveryTick((world) => {
   const { load, cache, searches, asksSentinels } = world.clients;
-  const isOld = world.nowUs - cache.startedUs >= REPLICAS_PERIOD_US;
-  if (load.isStarted && load.setup.readFromReplicas && isOld) {
+  const periodUs = load.traffic === undefined ? REPLICAS_PERIOD_US : TRAFFIC_REPLICAS_PERIOD_US;
+  const isOld = world.nowUs - cache.startedUs >= periodUs;
+  if (load.isStarted && discoversReplicas(world) && isOld) {
     if (!asksSentinels) requestRefresh(world, -1);
     else {
       cache.startedUs = world.nowUs;

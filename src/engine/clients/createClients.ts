@@ -18,6 +18,7 @@ import './console.ts';
 import './driver.ts';
 import './operations.ts';
 import './PacedWriter.ts';
+import './traffic/arrivals.ts';
 
 /**
  * Creates the state of the simulated clients, with no client started yet. Their process must

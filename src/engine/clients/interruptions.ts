@@ -237,7 +237,8 @@ export function unfinishedInterruptions(world: World): readonly Period[] {
   const { open } = clients.metrics.interruptions;
   const stalls = new Map<number, Period>();
   const retrying = new Set<number>();
-  for (const [op, startedUs] of load.startedUs.entries()) {
+  for (let op = 0; op < load.startedUs.length; op++) {
+    const startedUs = load.startedUs[op] as number;
     if (startedUs < 0 || (nowUs - startedUs < STALL_US && open.size === 0)) continue;
     const { shard } = segmentOf(availability.segments, keySlotOf(load.key[op] as number));
     const series = open.get(shard);

@@ -59,6 +59,21 @@ export class KeyCommand implements Command {
   }
 }
 
+/** `SET key:<n> <value> EX <seconds>`. A server propagates another command, with an absolute time. */
+export class ExpiringSet extends KeyCommand {
+  readonly seconds: string;
+
+  constructor({ key, write, valueBytes, bytes }: KeyCommand, ttlSeconds: number) {
+    const seconds = String(ttlSeconds);
+    super(key, write, valueBytes, bytes + bulkBytes('EX'.length) + bulkBytes(seconds.length));
+    this.seconds = seconds;
+  }
+
+  override get argv(): readonly string[] {
+    return ['SET', keyText(this.key), valueOf(this.write, this.valueBytes), 'EX', this.seconds];
+  }
+}
+
 recallCommandsWith((from, at) => {
   const bytes = from[at];
   const key = from[at + 1];
@@ -86,7 +101,7 @@ export function getCommand(key: number): Command {
   return new KeyCommand(key, NO_WRITE, 0, 13 + bulkBytes(keyLength(key)));
 }
 
-export function setCommand(key: number, write: number, valueBytes: number): Command {
+export function setCommand(key: number, write: number, valueBytes: number): KeyCommand {
   const bytes = 13 + bulkBytes(keyLength(key)) + bulkBytes(valueBytes);
   return new KeyCommand(key, write, valueBytes, bytes);
 }

@@ -4,7 +4,12 @@
  */
 import { withCopyLayout } from '../../base/stateCopy.ts';
 import { nodeAt } from '../connections/endpoints.ts';
-import { SAMPLE_US, type ClientsSummary, type MasterPath } from '../../protocol/ClientsSummary.ts';
+import {
+  SAMPLE_US,
+  type ClientsSummary,
+  type MasterPath,
+  type TrafficSecond,
+} from '../../protocol/ClientsSummary.ts';
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
 import { accessOf } from './AvailabilityState.ts';
@@ -26,6 +31,15 @@ export interface SecondCounts {
   redirects: number;
   /** Number of operations in each latency bucket (`latencyClass`). */
   latency: Uint32Array;
+  requests?: RequestCounts;
+}
+
+type RequestCounter = Exclude<keyof TrafficSecond, 'latencyP99Us'>;
+
+/** The requests of a workload with traffic. */
+interface RequestCounts extends Record<RequestCounter, number> {
+  readonly latency: Uint32Array;
+  latencyUsMax: number;
 }
 
 export interface Metrics {
@@ -56,6 +70,7 @@ export interface Metrics {
    */
   redirectsSeen: Map<number, number>;
   readonly interruptions: Interruptions;
+  requests?: RequestCounts;
 }
 
 declare module './ClientsState.ts' {
@@ -106,17 +121,60 @@ function currentSecond(world: World): SecondCounts {
 }
 
 export function noteOk(world: World, slot: number, startedUs: number, isWrite = false): void {
+  addLatency(currentSecond(world).latency, world.nowUs - startedUs);
+  noteSuccess(world, slot, startedUs, isWrite);
+}
+
+function addLatency(histogram: Uint32Array, latencyUs: number): void {
+  const at = latencyClass(latencyUs);
+  histogram[at] = (histogram[at] as number) + 1;
+}
+
+/** Like `noteOk`, without recording the latency. */
+export function noteSuccess(world: World, slot: number, startedUs: number, isWrite: boolean): void {
   const { metrics, slotShard } = world.clients;
   const counts = currentSecond(world);
   counts.ok++;
   const sample = Math.floor(world.nowUs / SAMPLE_US) % SAMPLES;
   counts.okSamples[sample] = (counts.okSamples[sample] as number) + 1;
   metrics.ok++;
-  const at = latencyClass(world.nowUs - startedUs);
-  counts.latency[at] = (counts.latency[at] as number) + 1;
   const shard = slotShard[slot] as number;
   if (metrics.shardOk[shard] !== 1) recover(world, shard);
   noteServed(world, slot, startedUs, isWrite);
+}
+
+function emptyRequests(): RequestCounts {
+  const counts = { offered: 0, served: 0, timedOut: 0, rejected: 0, failed: 0, hits: 0, misses: 0 };
+  return withCopyLayout({ ...counts, latency: new Uint32Array(CLASSES), latencyUsMax: 0 });
+}
+
+export function countRequest(world: World, counter: RequestCounter): void {
+  (currentSecond(world).requests ??= emptyRequests())[counter]++;
+  (world.clients.metrics.requests ??= emptyRequests())[counter]++;
+}
+
+/** Records the latency of a request that `countRequest` has just counted. */
+export function noteRequestLatency({ clients: { metrics } }: World, latencyUs: number): void {
+  addLatency(metrics.now.latency, latencyUs);
+  addRequestLatency(metrics.now.requests as RequestCounts, latencyUs);
+  addRequestLatency(metrics.requests as RequestCounts, latencyUs);
+}
+
+function addRequestLatency(counts: RequestCounts, latencyUs: number): void {
+  addLatency(counts.latency, latencyUs);
+  if (latencyUs > counts.latencyUsMax) counts.latencyUsMax = latencyUs;
+}
+
+function summarizeRequests({ latency, latencyUsMax, ...counts }: RequestCounts): TrafficSecond {
+  return { ...counts, latencyP99Us: Math.min(latencyUsMax, quantileUs(latency, 0.99)) };
+}
+
+/** Counts an error that says nothing about the availability of a shard. */
+export function countError(world: World, isTimeout: boolean): void {
+  const { metrics } = world.clients;
+  currentSecond(world).errors++;
+  metrics.errors++;
+  if (isTimeout) metrics.timeouts++;
 }
 
 function recover(world: World, shard: number): void {
@@ -136,9 +194,7 @@ export function noteError(
   error = '',
 ): void {
   const { metrics, slotShard } = world.clients;
-  currentSecond(world).errors++;
-  metrics.errors++;
-  if (isTimeout) metrics.timeouts++;
+  countError(world, isTimeout);
   const shard = slotShard[command.slot] as number;
   if (metrics.shardOk[shard] === 1) {
     emit(world, -1, 'client.failing', { shard, error });
@@ -201,7 +257,7 @@ function quantileUs(latency: Uint32Array, share: number): number {
 function masterPaths(world: World): readonly MasterPath[] {
   const { searches, cache, load } = world.clients;
   if (searches[0]?.name === '') return [];
-  return searches.slice(0, load.setup.clients).map(({ name, place, reportedBy, phase }) => ({
+  return searches.slice(0, load.conns.length).map(({ name, place, reportedBy, phase }) => ({
     name,
     node: nodeAt(world, cache.groups[place]?.master ?? -1),
     reportedBy: nodeAt(world, reportedBy),
@@ -249,5 +305,7 @@ export function summarizeClients(world: World): ClientsSummary {
     latencyP99Us: full === null ? 0 : quantileUs(full.latency, 0.99),
     shardOk: [...metrics.shardOk],
     ...(waiting && { waiting }),
+    ...(full?.requests && { traffic: summarizeRequests(full.requests) }),
+    ...(metrics.requests && { trafficTotals: summarizeRequests(metrics.requests) }),
   };
 }

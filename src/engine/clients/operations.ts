@@ -8,7 +8,6 @@
 import { nextBelow } from '../../base/random.ts';
 import { EventKind } from '../kernel/EventKind.ts';
 import type { World } from '../kernel/World.ts';
-import type { Command } from '../server/dispatch/Command.ts';
 import type { Reply } from '../server/resp/Reply.ts';
 import { anyEndpoint } from './ClientsState.ts';
 import { clientOf } from './clientOf.ts';
@@ -16,8 +15,7 @@ import { clientTimeoutUs, policyOf } from './policyOf.ts';
 import { pauseUs, type TransientError, type Pause } from './ClientPolicy.ts';
 import { ConnUse, type Connection } from '../connections/Connection.ts';
 import { redirectedTo } from '../connections/endpoints.ts';
-import { NO_TAG, queueOn, serveConnections, type DownReason } from '../connections/connections.ts';
-import { ASKING, getCommand, READONLY, setCommand } from './keys.ts';
+import { NO_TAG, serveConnections, type DownReason } from '../connections/connections.ts';
 import { keySlotOf } from '../keyspace/workloadKeys.ts';
 import { routeOperationsWith, scheduleBatch } from './batches.ts';
 import { noteError, noteOk, noteRedirect } from './metrics.ts';
@@ -33,10 +31,14 @@ import {
 import { parkedOperations } from './sentinel/parked.ts';
 import { excludeReplica, leaveReplica, routeViaSentinel } from './sentinel/routing.ts';
 import { onTimer, timerSlot, TimerKind } from '../connections/timers.ts';
-import { waitCommand, waitingOp, waitTag } from './waitTags.ts';
+import { waitingOp } from './waitTags.ts';
 import { writeObserver } from './writeObserver.ts';
-import { connectClient } from './logins.ts';
-import { onLoadingCheckReply, startLoadingCheck } from './loadingCheck.ts';
+import { onLoadingCheckReply } from './loadingCheck.ts';
+import { completeRequest } from './traffic/completeRequest.ts';
+import { poolAt, serveQueue, submitRequest, takeQueue } from './traffic/pools.ts';
+import { failRequest, retryRequestIn } from './traffic/requests.ts';
+import type { TrafficState } from './traffic/TrafficState.ts';
+import { clientConnection, Prefix, reportResult, writeOperation } from './writeOperation.ts';
 
 /**
  * Delay before retrying an operation that was redirected to an unusable address or is in a
@@ -44,27 +46,30 @@ import { onLoadingCheckReply, startLoadingCheck } from './loadingCheck.ts';
  */
 const REDIRECTED: Pause = { fixed: 100 };
 /** How often a pending retry checks whether the slot map has been refreshed, in µs. */
-const POLL_US = 5_000;
+export const POLL_US = 5_000;
 /**
  * Maximum value of an operation's retry counter, which is stored in one byte (`Workload.tries`).
  */
 const TRIES_COUNTED = 255;
 
 /** Sends an operation to the node that serves its slot according to the slot cache. */
-function routeOperation(world: World, op: number): void {
+export function routeOperation(world: World, op: number): void {
   const { load, stream, asksSentinels } = world.clients;
   if (asksSentinels) return routeViaSentinel(world, op);
   if (load.setup.library !== undefined) refreshIfOld(world);
   const group = groupFor(world, op);
   if (group === undefined) {
     requestRefresh(world, -1);
-    return sendOperation(world, op, anyEndpoint(world, -1), false);
+    return sendOperation(world, op, anyEndpoint(world, -1));
   }
-  const { replicas } = group;
-  if (load.isWrite[op] === 1 || !load.setup.readFromReplicas || replicas.length === 0)
-    return sendOperation(world, op, group.master, false);
-  const replica = replicas.length === 1 ? 0 : nextBelow(world.random, stream, replicas.length);
-  sendOperation(world, op, replicas[replica] as number, true);
+  if (load.isWrite[op] === 1 || !load.setup.readFromReplicas)
+    return sendOperation(world, op, group.master);
+  const readers = load.traffic?.readers[clientOf(load, op)];
+  const replicas = readers ?? group.replicas;
+  const choices = replicas.length + (load.setup.traffic?.mastersShareReads === true ? 1 : 0);
+  const replica = replicas[choices <= 1 ? 0 : nextBelow(world.random, stream, choices)];
+  if (replica === undefined) sendOperation(world, op, group.master);
+  else sendOperation(world, op, replica, readers === undefined ? Prefix.readOnly : Prefix.none);
 }
 
 /**
@@ -77,60 +82,37 @@ function groupFor(world: World, op: number): SlotGroup | undefined {
   return slotGroup(world, keySlotOf(load.key[op] as number));
 }
 
-function sendOperation(world: World, op: number, endpoint: number, isReadOnly: boolean): void {
-  const conn = clientConnection(world, op, endpoint);
-  if (isReadOnly && !conn.isReadOnly) {
-    conn.isReadOnly = true;
-    queueOn(conn, READONLY, NO_TAG);
-  }
-  queueOn(conn, commandOf(world, op), op);
+function sendOperation(
+  world: World,
+  op: number,
+  endpoint: number,
+  prefix: number = Prefix.none,
+): void {
   const { load } = world.clients;
-  if (load.setup.waitMs === undefined || load.isWrite[op] === 0) return;
-  load.waited[op] = 0;
-  queueOn(conn, waitCommand(load.setup.waitMs), waitTag(op));
-}
-
-function clientConnection(world: World, op: number, endpoint: number): Connection {
-  const { load, conns } = world.clients;
-  const client = clientOf(load, op);
-  const mine = load.conns[client] as number[];
-  const known = mine[endpoint];
-  if (known !== undefined && known >= 0) return conns[known] as Connection;
-  const conn = connectClient(world, ConnUse.workload, client, endpoint);
-  while (mine.length < endpoint) mine.push(-1);
-  mine[endpoint] = conn.index;
-  if (policyOf(world).waitsForLoading === true) startLoadingCheck(world, conn);
-  return conn;
-}
-
-function commandOf(world: World, op: number): Command {
-  const { load } = world.clients;
-  const key = load.key[op] as number;
-  if (load.isWrite[op] === 0) return getCommand(key);
-  return setCommand(key, load.write[op] as number, load.setup.valueBytes);
+  if (load.traffic !== undefined) submitRequest(world, load.traffic, op, endpoint, prefix);
+  else writeOperation(world, clientConnection(world, clientOf(load, op), endpoint), op, prefix);
 }
 
 function onReply(world: World, conn: Connection, op: number, reply: Reply): void {
+  const { load } = world.clients;
+  if (load.traffic !== undefined) serveQueue(world, load.traffic, conn);
   if (op < 0) return onWaited(world, conn, op, reply);
   if (typeof reply === 'object' && reply !== null && 'error' in reply)
     return onError(world, conn, op, reply.error);
+  if (load.isWrite[op] === 1 && load.setup.waitMs !== undefined) load.waited[op] = conn.index + 1;
+  else succeed(world, conn, op, reply);
+}
+
+function succeed(world: World, conn: Connection, op: number, reply: Reply): void {
   const { load } = world.clients;
-  if (load.isWrite[op] === 1 && load.setup.waitMs !== undefined) {
-    load.waited[op] = conn.index + 1;
+  if (load.traffic !== undefined) {
+    const next = completeRequest(world, load.traffic, conn, op, reply);
+    if (next >= 0) routeOperation(world, next);
     return;
   }
-  const key = load.key[op] as number;
-  noteOk(world, keySlotOf(key), load.startedUs[op] as number, load.isWrite[op] === 1);
-  const write = load.write[op] as number;
-  if (load.isWrite[op] === 1) writeObserver.current.acked(world, write, key);
-  else
-    writeObserver.current.read(
-      world,
-      key,
-      write,
-      typeof reply === 'string' ? reply : null,
-      conn.endpoint,
-    );
+  const slot = keySlotOf(load.key[op] as number);
+  noteOk(world, slot, load.startedUs[op] as number, load.isWrite[op] === 1);
+  reportResult(world, conn, op, reply);
   finish(world, op);
 }
 
@@ -140,14 +122,11 @@ function onWaited(world: World, conn: Connection, tag: number, reply: Reply): vo
   const op = tag === NO_TAG ? -1 : waitingOp(load.waited, conn, tag);
   if (op < 0) return;
   load.waited[op] = 0;
-  const slot = keySlotOf(load.key[op] as number);
   if (typeof reply !== 'number' || reply === 0) {
     noteError(world, failedCommand(world, op), false);
     return giveUp(world, op);
   }
-  noteOk(world, slot, load.startedUs[op] as number, true);
-  writeObserver.current.acked(world, load.write[op] as number, load.key[op] as number);
-  finish(world, op);
+  succeed(world, conn, op, reply);
 }
 
 function onError(world: World, conn: Connection, op: number, text: string): void {
@@ -155,7 +134,8 @@ function onError(world: World, conn: Connection, op: number, text: string): void
   const code = text.slice(0, text.indexOf(' '));
   if (code === 'MOVED' || code === 'ASK') return onRedirect(world, conn, op, code, text);
   noteError(world, failedCommand(world, op), false, code);
-  if (code === 'READONLY' && world.clients.asksSentinels) leaveReplica(world, conn.owner);
+  if (code === 'READONLY' && world.clients.asksSentinels)
+    leaveReplica(world, clientOf(world.clients.load, op));
   const retry = policyOf(world).replies[code as TransientError];
   if (retry === undefined || tries >= retry.tries) return giveUp(world, op);
   if (retry.refreshes === true) requestRefresh(world, conn.endpoint, conn.owner);
@@ -192,13 +172,10 @@ function onRedirect(
   }
   const target = redirectedTo(world.clients, address, conn.endpoint);
   if (target < 0) return backOff(world, op, REDIRECTED, tries);
-  if (code === 'ASK') {
-    queueOn(clientConnection(world, op, target), ASKING, NO_TAG);
-    return sendOperation(world, op, target, false);
-  }
+  if (code === 'ASK') return sendOperation(world, op, target, Prefix.asking);
   applyMoved(world, Number(slotText), target, conn.endpoint);
   if (tries >= redirectionsPause) backOff(world, op, REDIRECTED, tries);
-  else sendOperation(world, op, target, false);
+  else sendOperation(world, op, target);
 }
 
 function onDown(world: World, conn: Connection, reason: DownReason, tags: readonly number[]): void {
@@ -223,6 +200,21 @@ function onDown(world: World, conn: Connection, reason: DownReason, tags: readon
       giveUp(world, op);
     }
   }
+  if (load.traffic !== undefined) rerouteQueue(world, load.traffic, endpoint, reason);
+}
+
+/** Queued requests share a refused connection. After any other failure they are routed again. */
+function rerouteQueue(
+  world: World,
+  traffic: TrafficState,
+  endpoint: number,
+  reason: DownReason,
+): void {
+  for (const op of takeQueue(poolAt(traffic, endpoint))) {
+    world.clients.load.startedUs[op] = world.nowUs;
+    if (reason === 'refused') onLost(world, op, endpoint, reason);
+    else routeOperation(world, op);
+  }
 }
 
 /** Handles the loss of an operation's connection before a reply arrived. */
@@ -238,7 +230,8 @@ function onLost(world: World, op: number, endpoint: number, reason: DownReason):
   const isTimeout = reason === 'timeout' || reason === 'connectTimeout';
   const isWrite = load.isWrite[op] === 1;
   const isResent = !hasLeft || resends === 'everything' || (resends === 'reads' && !isWrite);
-  const isLate = world.nowUs - (load.startedUs[op] as number) >= giveUpMs * 1000;
+  const sinceUs = (load.traffic?.arrivedUs ?? load.startedUs)[op] as number;
+  const isLate = world.nowUs - sinceUs >= giveUpMs * 1000;
   const isRetried = isResent && !isLate && tries < lost.tries * dials;
   noteError(world, { ...failedCommand(world, op), isRetried }, isTimeout);
   if (!isRetried) return giveUp(world, op);
@@ -254,16 +247,13 @@ function onLost(world: World, op: number, endpoint: number, reason: DownReason):
  */
 function backOff(world: World, op: number, pause: Pause, tries: number): void {
   const { load } = world.clients;
+  const draw = (below: number): number => nextBelow(world.random, load.stream, below);
+  if (load.traffic !== undefined)
+    return retryRequestIn(world, load.traffic, op, pauseUs(pause, tries, draw));
   const client = clientOf(load, op);
   const waiting = load.waiting[client] as number[];
   waiting.push(op);
-  if (waiting.length > 1) return;
-  const { random } = world;
-  retryIn(
-    world,
-    client,
-    pauseUs(pause, tries, (below) => nextBelow(random, load.stream, below)),
-  );
+  if (waiting.length === 1) retryIn(world, client, pauseUs(pause, tries, draw));
 }
 
 function retryIn(world: World, client: number, waitUs: number): void {
@@ -276,12 +266,18 @@ function retryIn(world: World, client: number, waitUs: number): void {
  * Retries the operation on the slot's owner or on a random master, depending on the client policy.
  * If the random master redirects the operation, that uses up one attempt.
  */
-function retry(world: World, op: number): void {
+export function retry(world: World, op: number): void {
   const { cache, load, stream } = world.clients;
   if (policyOf(world).retriesAt === 'owner' || cache.groups.length === 0)
     return routeOperation(world, op);
   const group = cache.groups[nextBelow(world.random, stream, cache.groups.length)] as SlotGroup;
-  sendOperation(world, op, group.master, load.isWrite[op] === 0 && load.setup.readFromReplicas);
+  const isReadOnly = load.isWrite[op] === 0 && load.setup.readFromReplicas;
+  sendOperation(world, op, group.master, isReadOnly ? Prefix.readOnly : Prefix.none);
+}
+
+/** Whether retries must wait for a refresh of the slot map. */
+export function awaitsSlotMap(world: World): boolean {
+  return policyOf(world).awaitsMap && world.clients.cache.isRefreshing;
 }
 
 function failedCommand({ clients: { load } }: World, op: number): ClientCommand {
@@ -291,6 +287,7 @@ function failedCommand({ clients: { load } }: World, op: number): ClientCommand 
 
 function giveUp(world: World, op: number): void {
   const { load } = world.clients;
+  if (load.traffic !== undefined) return failRequest(world, load.traffic, op, 'failed');
   if (load.isWrite[op] === 1) {
     world.clients.metrics.failedWrites++;
     writeObserver.current.abandoned(world, load.write[op] as number);
@@ -310,15 +307,14 @@ function finish(world: World, op: number): void {
 onTimer(TimerKind.retry, (world, client, generation) => {
   const { load } = world.clients;
   if (generation !== load.generation) return;
-  if (policyOf(world).awaitsMap && world.clients.cache.isRefreshing)
-    return retryIn(world, client, POLL_US);
+  if (awaitsSlotMap(world)) return retryIn(world, client, POLL_US);
   const ops = load.waiting[client] as number[];
   load.waiting[client] = [];
   for (const op of ops) retry(world, op);
 });
 routeOperationsWith(routeOperation);
 parkedOperations.current = {
-  send: (world, op, endpoint) => sendOperation(world, op, endpoint, false),
+  send: sendOperation,
   lose: (world, op) => onLost(world, op, -1, 'refused'),
   giveUp: (world, op) => {
     noteError(world, failedCommand(world, op), false);

@@ -225,11 +225,10 @@ function learnStandalone(world: World, reply: Reply, askedAt: number): boolean {
   cache.isStandalone = true;
   cache.slots.fill(0);
   // A real client library is configured with one master's address. The built-in client
-  // uses whichever server replied.
-  const master =
-    world.clients.load.setup.library === undefined
-      ? askedAt
-      : (world.clients.searches[0]?.written ?? 0);
+  // uses whichever server replied, but its traffic begins at the configured master.
+  const { library, traffic } = world.clients.load.setup;
+  const isConfigured = library !== undefined || (traffic !== undefined && !cache.isLoaded);
+  const master = isConfigured ? (world.clients.searches[0]?.written ?? 0) : askedAt;
   cache.groups = [{ master, replicas: [] }];
   return true;
 }

@@ -6,12 +6,13 @@ import { segmentOf } from './AvailabilityState.ts';
 
 /**
  * A client sends its next commands only when its current ones have ended, so one unfinished command
- * holds up all of its requests. Has no side effects.
+ * holds up all of its requests. Traffic never waits for another shard. Has no side effects.
  *
  * @returns null if no client is waiting
  */
 export function waitingClients({ clients: { load }, availability }: World): WaitingClients | null {
-  if (availability.shards.every(({ open }) => open === null)) return null;
+  if (load.traffic !== undefined || availability.shards.every(({ open }) => open === null))
+    return null;
   const clients = new Set<number>();
   const shards = new Set<number>();
   for (const [op, startedUs] of load.startedUs.entries()) {

@@ -49,6 +49,10 @@ export const TimerKind = {
   loadingCheck: 12,
   /** Continues the running operation. The timer's stamp is `Operations.stamp`. */
   operation: 13,
+  /** The next requests of open-loop traffic arrive. The stamp is the workload's generation. */
+  arrivals: 14,
+  /** Retries one such request. The index is its operation, and the stamp is the generation. */
+  requestRetry: 15,
 } as const;
 
 const INDEX_BITS = 20;

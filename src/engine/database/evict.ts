@@ -26,6 +26,7 @@ import { dbDelete } from './waitingKeys.ts';
 import type { ClientUsage } from '../server/buffers/evictClients.ts';
 import { addCandidate, sampleKeys, type Candidate } from './evictionPool.ts';
 import { countEvent } from '../server/statistics/measureLoad.ts';
+import { kit } from '../server/kit.ts';
 
 export interface EvictionSlice {
   /** Cached value of maxmemory, which is checked before every command. */
@@ -302,6 +303,7 @@ function evict(world: World, server: ServerState, { db, key }: Choice): number {
   dbDelete(server, db, key, isLazy);
   server.stats.evictedKeys++;
   countEvent(world, server, 'evictions');
+  kit.dataListener.onKeyEvicted(world, db.index, key);
   world.evictedKeys = (world.evictedKeys ?? 0) + 1;
   signalModifiedKey(server, db, key);
   notifyKeyspaceEvent(world, server, NotifyClass.evicted, 'evicted', db.index, key);

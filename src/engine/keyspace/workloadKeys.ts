@@ -9,6 +9,17 @@ import { SLOT_COUNT } from '../../base/slotCount.ts';
 export const NUMBERED_KEYS = 131_072;
 export const NOT_NUMBERED = -1;
 
+/** The numbers from here on stand for keys with other names: those with a hash tag, and the large key. */
+export const FIRST_TAGGED_KEY = 1_000_000_000;
+export const TAGGED_KEYS = 1_000;
+export const LARGE_KEY = FIRST_TAGGED_KEY + TAGGED_KEYS;
+
+const TAG = 'sale';
+const TAG_SLOT = crc16(TAG) % SLOT_COUNT;
+const TAGGED_TEXTS = Array.from({ length: TAGGED_KEYS }, (_, n) => `{${TAG}}:${n}`);
+const TAGGED_NUMBERS = new Map(TAGGED_TEXTS.map((text, n) => [text, FIRST_TAGGED_KEY + n]));
+const LARGE_KEY_TEXT = 'catalog';
+
 const PREFIX = 'key:';
 const ZERO = 48;
 
@@ -16,14 +27,15 @@ const texts: string[] = [];
 const slots = new Uint16Array(NUMBERED_KEYS);
 
 export function keyText(key: number): string {
+  if (key >= FIRST_TAGGED_KEY) return TAGGED_TEXTS[key - FIRST_TAGGED_KEY] ?? LARGE_KEY_TEXT;
   if (key >= NUMBERED_KEYS) return `${PREFIX}${key}`;
   if (key >= texts.length) cacheUpTo(key);
   return texts[key] as string;
 }
 
-/** Hash slot of `key:<n>`, which has no hash tag. */
 export function keySlotOf(key: number): number {
-  return key < texts.length ? (slots[key] as number) : crc16(keyText(key)) % SLOT_COUNT;
+  if (key < texts.length) return slots[key] as number;
+  return key >= FIRST_TAGGED_KEY && key < LARGE_KEY ? TAG_SLOT : crc16(keyText(key)) % SLOT_COUNT;
 }
 
 function cacheUpTo(key: number): void {
@@ -34,8 +46,8 @@ function cacheUpTo(key: number): void {
   }
 }
 
-/** Length of `key:<n>`. */
 export function keyLength(key: number): number {
+  if (key >= FIRST_TAGGED_KEY) return keyText(key).length;
   let length = PREFIX.length + 1;
   for (let limit = 10; key >= limit; limit *= 10) length++;
   return length;
@@ -52,4 +64,10 @@ export function numberOfKey(key: string, limit = NUMBERED_KEYS): number {
   }
   // The length rules out leading zeros and a missing number.
   return key.length === keyLength(number) ? number : NOT_NUMBERED;
+}
+
+/** The number of any key that the workload writes with SET, or `NOT_NUMBERED`. */
+export function numberOfWorkloadKey(key: string): number {
+  if (key.startsWith(PREFIX)) return numberOfKey(key, FIRST_TAGGED_KEY);
+  return TAGGED_NUMBERS.get(key) ?? NOT_NUMBERED;
 }

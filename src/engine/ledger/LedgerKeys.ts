@@ -3,6 +3,7 @@
  * numbers are stored in one dense table, and those with high numbers in small chunks that are
  * allocated on demand. Both are copy-on-write.
  */
+import { FIRST_TAGGED_KEY, LARGE_KEY, TAGGED_KEYS } from '../keyspace/workloadKeys.ts';
 
 /**
  * Offsets of the fields in a workload key's record. A field value of 0 means that there is no such
@@ -18,6 +19,8 @@ export const KeyField = {
   ackedSerial: 1,
   /** The highest sequence number of any write to the key that a server has executed. */
   newest: 2,
+  /** The highest sequence number of a write whose value was evicted or has a TTL. */
+  volatile: 3,
 } as const;
 
 const WIDTH = 4;
@@ -28,6 +31,8 @@ const WIDTH = 4;
 const DENSE = 65_536;
 const CHUNK_BITS = 5;
 const PER_CHUNK = 1 << CHUNK_BITS;
+/** The first chunks hold the keys with a hash tag. */
+const TAGGED_CHUNKS = (TAGGED_KEYS >>> CHUNK_BITS) + 1;
 
 interface Chunk {
   owner: object;
@@ -46,7 +51,7 @@ export class LedgerKeys {
 
   get(key: number, field: number): number {
     if (key < DENSE) return this.dense[key * WIDTH + field] ?? 0;
-    const chunk = this.chunks[(key - DENSE) >>> CHUNK_BITS];
+    const chunk = this.chunks[chunkOf(key)];
     return chunk === undefined ? 0 : (chunk.numbers[keyOffset(key) + field] as number);
   }
 
@@ -56,7 +61,7 @@ export class LedgerKeys {
 
   /** A writable array that holds the key's fields, starting at `keyOffset(key)`. */
   private writable(key: number): Int32Array {
-    if (key >= DENSE) return this.writableChunk((key - DENSE) >>> CHUNK_BITS);
+    if (key >= DENSE) return this.writableChunk(chunkOf(key));
     if (this.denseOwner !== this.stamp || key * WIDTH >= this.dense.length) this.ownDense(key);
     return this.dense;
   }
@@ -83,6 +88,8 @@ export class LedgerKeys {
   *ackedKeys(): IterableIterator<number> {
     const end = Math.max(this.dense.length / WIDTH, DENSE + this.chunks.length * PER_CHUNK);
     for (let key = 0; key < end; key++) if (this.get(key, KeyField.acked) !== 0) yield key;
+    for (let key = FIRST_TAGGED_KEY; key < LARGE_KEY; key++)
+      if (this.get(key, KeyField.acked) !== 0) yield key;
   }
 
   copy(): LedgerKeys {
@@ -105,4 +112,9 @@ export class LedgerKeys {
 
 function keyOffset(key: number): number {
   return (key < DENSE ? key : key & (PER_CHUNK - 1)) * WIDTH;
+}
+
+function chunkOf(key: number): number {
+  if (key >= FIRST_TAGGED_KEY) return (key - FIRST_TAGGED_KEY) >>> CHUNK_BITS;
+  return TAGGED_CHUNKS + ((key - DENSE) >>> CHUNK_BITS);
 }

@@ -3,14 +3,13 @@
  * any other key as a negative hash.
  */
 import { fnv1a } from '../../base/fnv.ts';
-import { NOT_NUMBERED, numberOfKey } from '../keyspace/workloadKeys.ts';
+import { NOT_NUMBERED, numberOfWorkloadKey } from '../keyspace/workloadKeys.ts';
 
-const NUMBER_LIMIT = 1e9;
 const SIGN_BIT = 1 << 31;
 
 export const NO_KEY = -1;
 
 export function keyId(db: number, key: string): number {
-  const number = db === 0 ? numberOfKey(key, NUMBER_LIMIT) : NOT_NUMBERED;
+  const number = db === 0 ? numberOfWorkloadKey(key) : NOT_NUMBERED;
   return number === NOT_NUMBERED ? fnv1a(key, db + 1) | SIGN_BIT : number;
 }

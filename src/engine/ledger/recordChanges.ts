@@ -2,7 +2,7 @@
  * Records changes to datasets in the write log: client writes, and keys moved by MIGRATE, RENAME or
  * MOVE.
  */
-import { KeyCommand } from '../clients/keys.ts';
+import { ExpiringSet, KeyCommand } from '../clients/keys.ts';
 import { database } from '../database/keyspaceSlice.ts';
 import type { World } from '../kernel/World.ts';
 import { keySlot } from '../keyspace/keySlot.ts';
@@ -17,14 +17,18 @@ import { keyId, NO_KEY } from './keyIds.ts';
 import { watchForLosses } from './reportLosses.ts';
 import { isPartitioned, nowMs } from './roleTerms.ts';
 import { noteMaster, onAppliedAfterSkip, onSkipped } from './skippedWrites.ts';
-import { checkExternalRead, forgetAllKeys, forgetKey, noteWorkloadWrite } from './staleReads.ts';
+import { checkExternalRead, forgetAllKeys, forgetKey, noteVolatile, noteWorkloadWrite } from './staleReads.ts';
 import { EntryFlag, EntryKind } from './WriteLog.ts';
 
 type DatabaseKey = readonly [db: number, key: string];
 
 function onChange(call: Call, spec: CommandSpec): void {
   const { command, client, server } = call;
-  if (command instanceof KeyCommand) return recordWorkloadWrite(call.world, server, command);
+  if (command instanceof KeyCommand) {
+    recordWorkloadWrite(call.world, server, command);
+    if (command instanceof ExpiringSet) noteVolatile(call.world.ledger, command.key);
+    return;
+  }
   if (command.stamp !== undefined) return recordRestore(call, command.stamp);
   // Skip EXEC (which has no write flag) and scripts, because the commands inside them are reported
   // individually.
@@ -225,6 +229,7 @@ export const changeRecorder: DataListener = {
     append(world, server, EntryKind.send, keySlot(key), keyId(db, key), 0),
   onKeyRemoved: (world, server, db, key) =>
     void append(world, server, EntryKind.remove, keySlot(key), keyId(db, key), 0),
+  onKeyEvicted: ({ ledger }, db, key) => noteVolatile(ledger, keyId(db, key)),
   onSlotReleased,
   onSlotDropped,
   onSlotTrimmed,

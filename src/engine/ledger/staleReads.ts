@@ -39,6 +39,17 @@ export function forgetKey({ keys }: Ledger, id: number): void {
   if (id >= 0 && keys.get(id, KeyField.acked) !== 0) keys.set(id, KeyField.acked, 0);
 }
 
+/** Records that a key's current value was evicted or will expire. */
+export function noteVolatile({ keys }: Ledger, id: number): void {
+  const newest = id < 0 ? 0 : keys.get(id, KeyField.newest);
+  if (newest !== 0) keys.set(id, KeyField.volatile, newest);
+}
+
+/** Whether eviction or expiry can explain that a key is missing after this write. */
+export function mayBeGone({ keys }: Ledger, key: number, write: number): boolean {
+  return write <= keys.get(key, KeyField.volatile);
+}
+
 export function forgetAllKeys(ledger: Ledger): void {
   ledger.keys = new LedgerKeys();
 }
@@ -59,7 +70,7 @@ export function checkRead(
   endpoint: number,
 ): void {
   const { ledger } = world;
-  if (expected === 0) return;
+  if (expected === 0 || (value === null && mayBeGone(ledger, key, expected))) return;
   const write = value === null ? 0 : writeOfValue(ledger, key, value);
   if (!isOlder(ledger, write, expected) || ledger.keys.get(key, KeyField.acked) === 0) return;
   const server = world.servers[nodeAt(world, endpoint)];

@@ -68,6 +68,7 @@ export function clientSecond(world: World): ClientSecond {
     second: Math.floor(world.nowUs / 1_000_000),
     ok: clients.okPerSecond,
     okSamples: okSamplesOf(world),
+    ...(clients.traffic && { traffic: clients.traffic }),
     ...(clients.waiting && { waiting: clients.waiting }),
     errors: clients.errorsPerSecond,
     redirects: clients.redirectsPerSecond,

@@ -7,6 +7,7 @@
  * given next to it. `typical` is a lightly loaded server. With `free`, work takes no time.
  */
 import type { MachineName } from '../../protocol/RunSetup.ts';
+import type { ServerSize } from '../../protocol/ServerSize.ts';
 
 export interface MachineProfile {
   /** Time between the starts of two consecutive processes. */
@@ -33,6 +34,9 @@ export interface MachineProfile {
   readonly writeUs: number;
   /** A command's fixed cost: parsing, lookup, call. */
   readonly commandUs: number;
+  /** The costs that a small server adds to executing a request, and to writing its reply. */
+  readonly addedRequestUs: number;
+  readonly addedReplyUs: number;
   /** Cost per kilobyte of arguments or reply. */
   readonly perKilobyteUs: number;
   readonly acceptUs: number;
@@ -101,6 +105,8 @@ const RECORDED: MachineProfile = {
   readUs: 2,
   writeUs: 6,
   commandUs: 1,
+  addedRequestUs: 0,
+  addedReplyUs: 0,
   perKilobyteUs: 0.4,
   acceptUs: 20,
   connectUs: 20,
@@ -158,6 +164,8 @@ const FREE: MachineProfile = {
   readUs: 0,
   writeUs: 0,
   commandUs: 0,
+  addedRequestUs: 0,
+  addedReplyUs: 0,
   perKilobyteUs: 0,
   acceptUs: 0,
   connectUs: 0,
@@ -178,14 +186,20 @@ const FREE: MachineProfile = {
 };
 
 const PROFILES = { recorded: RECORDED, contended: CONTENDED, typical: TYPICAL, free: FREE };
-const BY_NUMBER = Object.values(PROFILES);
+const FULL_SIZE = Object.values(PROFILES);
+/**
+ * With the real costs, a request takes a small server about 200 µs. As on a real server, the reply
+ * costs more than the command, so pipelining helps and a replica applies writes faster than its master.
+ */
+const SMALL = { addedRequestUs: 66, addedReplyUs: 120 };
+const BY_NUMBER = [...FULL_SIZE, ...FULL_SIZE.map((profile) => ({ ...profile, ...SMALL }))];
 
 /**
  * Converts a machine profile's name to the index that a server stores. Costs are looked up in every
  * event loop iteration, and a lookup by index is faster than one by name.
  */
-export function machineNumber(name: MachineName): number {
-  return BY_NUMBER.indexOf(PROFILES[name]);
+export function machineNumber(name: MachineName, size: ServerSize = 'full'): number {
+  return FULL_SIZE.indexOf(PROFILES[name]) + (size === 'small' ? FULL_SIZE.length : 0);
 }
 
 export function machineProfile(number: number): MachineProfile {

@@ -85,7 +85,7 @@ export interface ServerState extends ServerSlices {
   /** The index of the server's profile (Redis 7.0, Valkey 9.1 and so on); see `profileOf`. */
   readonly profile: number;
   /** The index of the server's machine profile; see `machineProfile`. */
-  readonly machine: number;
+  machine: number;
   readonly random: number;
   /** The run ID: 40 hex digits that are regenerated at every start. */
   readonly runId: string;

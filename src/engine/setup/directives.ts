@@ -9,6 +9,7 @@ import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { podDirectives } from './podDirectives.ts';
 import { withSentinelValues, withServerValues } from '../../formats/setup/sharedSettings.ts';
+import { SMALL_MAXMEMORY } from '../../protocol/ServerSize.ts';
 
 declare module '../kernel/World.ts' {
   interface World {
@@ -24,9 +25,10 @@ export function directivesOf(world: World, process: Process): Readonly<Record<st
   if (isSentinel(process))
     return podDirectives(world, process, withSentinelValues(own ?? {}, settings));
   const open = setup.live === undefined ? { 'protected-mode': 'no' } : {};
+  const memory = setup.serverSize === 'small' ? { maxmemory: SMALL_MAXMEMORY } : {};
   return podDirectives(
     world,
     process,
-    withServerValues({ ...open, ...setup.config, ...own }, settings),
+    withServerValues({ ...open, ...memory, ...setup.config, ...own }, settings),
   );
 }

@@ -27,6 +27,8 @@ import {
   RUN_US_MAX,
 } from '../../protocol/limits.ts';
 import { SENTINEL_DEFAULTS } from '../setup/sharedSettings.ts';
+import { SERVER_SIZES } from '../../protocol/ServerSize.ts';
+import { checkTraffic } from './checkTraffic.ts';
 
 export function checkSetup(
   setup: unknown,
@@ -57,6 +59,7 @@ type CommonSetup = Pick<
   | 'server'
   | 'network'
   | 'machine'
+  | 'serverSize'
   | 'workload'
   | 'settled'
   | 'unboundClients'
@@ -88,6 +91,9 @@ export function checkCommon(check: Checker, given: Readonly<Record<string, unkno
       'contended',
       'free',
     ]),
+    ...(given['serverSize'] !== undefined && {
+      serverSize: check.choice(given['serverSize'], 'serverSize', SERVER_SIZES),
+    }),
     workload: checkWorkload(check, given['workload']),
     // Runs saved by earlier versions lack the `settled` field (start with an already formed
     // cluster). Leave it absent, so that their nodes still boot from scratch.
@@ -173,6 +179,7 @@ export function checkWorkload(check: Checker, workload: unknown): WorkloadSetup 
     readFromReplicas: check.flag(given['readFromReplicas'], 'readFromReplicas'),
     replay: replay === null ? null : checkReplay(check, replay),
     ...checkClientOptions(check, given),
+    ...(given['traffic'] !== undefined && { traffic: checkTraffic(check, given) }),
   };
 }
 

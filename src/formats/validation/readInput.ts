@@ -26,6 +26,7 @@ import { checkHost, checkProcess } from './checkProcesses.ts';
 import { keepWithin } from './keepWithin.ts';
 import { checkArgv, checkWorkload } from './checkSetup.ts';
 import { readOperation } from './readOperation.ts';
+import { SERVER_SIZES } from '../../protocol/ServerSize.ts';
 
 /**
  * A directive validator that accepts everything, because the engine validates the directives later.
@@ -47,6 +48,7 @@ const TYPES = [
   'operation.start',
   'operation.stop',
   'workload.set',
+  'servers.size',
   'setting.set',
   'timeout.set',
   'replication.delay',
@@ -87,6 +89,8 @@ export function readInput(check: Checker, input: unknown, nodeCount: number): Wo
       return checkCrash(check, given, nodeCount);
     case 'workload.set':
       return { type, workload: checkWorkload(check, given['workload']) };
+    case 'servers.size':
+      return { type, size: check.choice(given['size'], 'size', SERVER_SIZES) };
     case 'setting.set':
       return readSetting(check, given);
     case 'timeout.set':

@@ -12,6 +12,7 @@ import { listen, stopListening } from './events.ts';
 import { searchOf, type MasterSearch } from './MasterSearch.ts';
 import { parkedOperations } from './parked.ts';
 import { dropSearch, endSearchesWith, searchMaster } from './search.ts';
+import { failRequest, trafficSetupOf } from '../traffic/requests.ts';
 
 /** How often a client that lost its Sentinel subscription looks for another Sentinel, in µs. */
 const RESUBSCRIBE_US = 1_000_000;
@@ -22,7 +23,10 @@ export function routeViaSentinel(world: World, op: number): void {
   const isHeld = search.phase !== 'none' && discoveryPolicyOf(world).holds;
   const endpoint = isHeld ? -1 : connectedTo(world, op);
   if (endpoint >= 0) return parkedOperations.current.send(world, op, endpoint);
-  search.parked.push(op);
+  const { traffic } = world.clients.load;
+  if (traffic !== undefined && search.parked.length >= trafficSetupOf(world).queueMax)
+    failRequest(world, traffic, op, 'rejected');
+  else search.parked.push(op);
   searchMaster(world, search);
 }
 
@@ -49,7 +53,9 @@ function chooseReplica(world: World, op: number): number {
   const { place, ofClient } = searchFor(world, op);
   const { replicas = [] } = cache.groups[place] ?? {};
   if (replicas.length === 0) return -1;
-  const replica = replicas[nextBelow(world.random, stream, replicas.length)] as number;
+  const choices = replicas.length + (load.setup.traffic?.mastersShareReads === true ? 1 : 0);
+  const replica = replicas[nextBelow(world.random, stream, choices)];
+  if (replica === undefined) return -1;
   // A read that reconnects to a former master must not restore the client's connection for writes.
   const client = clientOf(load, op);
   if (ofClient[client] === replica && (load.conns[client]?.[replica] ?? -1) < 0)
@@ -101,7 +107,12 @@ function leavePreviousMasters(world: World, search: MasterSearch, master: number
   const { clients } = world;
   const { load, conns } = clients;
   const isAll = discoveryPolicyOf(world).subscribesTo !== 'nothing';
-  search.ofClient.forEach((endpoint, client) => {
+  // All connections of a pool lead to the master of its first client.
+  const endpoints =
+    load.traffic === undefined
+      ? search.ofClient
+      : load.conns.map(() => search.ofClient[search.place] ?? -1);
+  endpoints.forEach((endpoint, client) => {
     const conn = conns[load.conns[client]?.[endpoint] ?? -1];
     if (endpoint === master || conn === undefined) return;
     if (isAll || conn.expect.length === conn.head) endConnection(world, clients, conn, 'closed');

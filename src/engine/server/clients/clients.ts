@@ -28,6 +28,7 @@ import {
 import type { Reply } from '../resp/Reply.ts';
 import { replyBytes } from '../resp/replyBytes.ts';
 import { serverNowUs, type ServerState } from '../ServerState.ts';
+import { chargeWrite } from '../dispatch/requestCost.ts';
 
 /** The number of bytes that one read(2) requests (PROTO_IOBUF_LEN in Redis). */
 export const READ_BYTES = 16_384;
@@ -220,7 +221,7 @@ function writeReplies(world: World, server: ServerState, client: Client): void {
   if (client.outside !== null && !client.closeAsap)
     writeToExternalClient(world, server, client, client.outside);
   if (client.output.length > 0 && !client.closeAsap && canSend(world.net, client.socket)) {
-    server.cpuUs += machineProfile(server.machine).writeUs;
+    chargeWrite(server, client);
     const payload: ReplyPayload = { replies: client.output };
     send(world, client.socket, client.outputBytes, payload, serverNowUs(server));
     server.stats.netOutputBytes += client.outputBytes;

@@ -24,9 +24,9 @@ import { replyWithForcedError } from '../dispatch/forcedErrors.ts';
 import { parseCommand, type ParseLimits } from '../resp/parseCommand.ts';
 import { kitOf } from '../kit.ts';
 import { feed, firstBytes, unparsedBytes } from '../buffers/QueryBuffer.ts';
-import { machineProfile } from '../MachineProfile.ts';
 import { quoteBytes } from '../resp/quoteBytes.ts';
 import { log, serverNowUs, type ServerState } from '../ServerState.ts';
+import { chargeWrite } from '../dispatch/requestCost.ts';
 
 /** Number of bytes of an oversized query that are shown in the log. */
 const SHOWN_BYTES = 64;
@@ -150,7 +150,7 @@ export function writeToExternalClient(
   const { wire } = ends;
   const before = wire.bytes;
   while (wire.bytes > 0 && canSend(world.net, client.socket)) {
-    server.cpuUs += machineProfile(server.machine).writeUs;
+    chargeWrite(server, client);
     const pieces = takePieces(wire);
     const bytes = pieces.reduce((sum, piece) => sum + piece.length, 0);
     wire.bytes -= bytes;

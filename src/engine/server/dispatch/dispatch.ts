@@ -39,6 +39,7 @@ import { trackingRememberKeys } from '../tracking/trackers.ts';
 import { discardTransaction, queueMultiCommand } from '../clients/transaction.ts';
 import { noteRejected } from './serverHints.ts';
 import { rulesOf } from '../profile.ts';
+import { chargeRequest } from './requestCost.ts';
 
 /** Commands that run immediately inside MULTI instead of being queued. */
 const NOT_QUEUED: ReadonlySet<string> = new Set([
@@ -135,6 +136,7 @@ function processCommand(world: World, server: ServerState, client: Client, comma
   client.lastCommand = 'error' in found ? NO_COMMAND : found.name;
   if ('error' in found) return rejectCommand(call, wordedFor(call, found));
   if (!arityFits(found, argv.length)) return rejectCommand(call, wrongArity(found.name), found);
+  chargeRequest(server, found);
   const effective = found.rowFor?.(call) ?? found;
   const refusal = passGates(kitOf(server).gateRow, call, effective);
   if (refusal !== null) {
@@ -185,6 +187,7 @@ function runPlain(world: World, server: ServerState, client: Client, command: Co
   const startCpuUs = server.cpuUs;
   chargeCommand(server, command);
   const call: Call = { world, server, client, command, argv };
+  chargeRequest(server, spec);
   client.lastCommand = spec.name;
   const refusal = passFewGates(kit.constantGates, call, spec);
   if (refusal === null) executePlain(call, spec, startCpuUs);

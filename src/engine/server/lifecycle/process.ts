@@ -88,7 +88,7 @@ function createServer(world: World, process: Process, options: StartOptions): Se
     process: process.index,
     kind,
     profile,
-    machine: machineNumber(options.machine),
+    machine: machineNumber(options.machine, world.serverSize),
     random,
     idle: 0,
     loopStartUs: world.nowUs,

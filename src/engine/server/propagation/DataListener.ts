@@ -29,6 +29,7 @@ export interface DataListener {
   readonly onKeySent: (world: World, server: ServerState, db: number, key: string) => number;
   /** Called when MIGRATE has deleted a key that the target accepted. */
   readonly onKeyRemoved: (world: World, server: ServerState, db: number, key: string) => void;
+  readonly onKeyEvicted: (world: World, db: number, key: string) => void;
   /**
    * Called when another master takes over one of this server's slots without a loss of data,
    * because the slot was being migrated or this server has no keys in it.
@@ -72,6 +73,7 @@ export const NO_DATA_LISTENER: DataListener = {
   onAppliedAfterSkip: () => undefined,
   onKeySent: () => 0,
   onKeyRemoved: () => undefined,
+  onKeyEvicted: () => undefined,
   onSlotReleased: () => undefined,
   onSlotDropped: () => undefined,
   onSlotTrimmed: () => undefined,
