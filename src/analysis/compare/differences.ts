@@ -92,10 +92,20 @@ function statedSupervision(setup: RunSetup): Settings {
 }
 
 function workloadSettings({ workload }: RunSetup): Settings {
-  const { ratePerSecond, readPercent, keySpace, valueBytes, timeoutMs, waitMs, replay, ...rest } =
-    workload;
+  const {
+    ratePerSecond,
+    readPercent,
+    keySpace,
+    valueBytes,
+    timeoutMs,
+    waitMs,
+    replay,
+    traffic,
+    ...rest
+  } = workload;
   return {
     ...rest,
+    ...traffic,
     rate: ratePerSecond,
     reads: readPercent,
     keys: keySpace,

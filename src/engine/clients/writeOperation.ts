@@ -56,5 +56,12 @@ export function reportResult(world: World, conn: Connection, op: number, reply: 
   const key = load.key[op] as number;
   const write = load.write[op] as number;
   if (load.isWrite[op] === 1) writeObserver.current.acked(world, write, key);
-  else writeObserver.current.read(world, key, write, typeof reply === 'string' ? reply : null, conn.endpoint);
+  else
+    writeObserver.current.read(
+      world,
+      key,
+      write,
+      typeof reply === 'string' ? reply : null,
+      conn.endpoint,
+    );
 }

@@ -17,7 +17,13 @@ import { keyId, NO_KEY } from './keyIds.ts';
 import { watchForLosses } from './reportLosses.ts';
 import { isPartitioned, nowMs } from './roleTerms.ts';
 import { noteMaster, onAppliedAfterSkip, onSkipped } from './skippedWrites.ts';
-import { checkExternalRead, forgetAllKeys, forgetKey, noteVolatile, noteWorkloadWrite } from './staleReads.ts';
+import {
+  checkExternalRead,
+  forgetAllKeys,
+  forgetKey,
+  noteVolatile,
+  noteWorkloadWrite,
+} from './staleReads.ts';
 import { EntryFlag, EntryKind } from './WriteLog.ts';
 
 type DatabaseKey = readonly [db: number, key: string];

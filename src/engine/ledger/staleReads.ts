@@ -74,23 +74,10 @@ export function checkRead(
   const write = value === null ? 0 : writeOfValue(ledger, key, value);
   if (!isOlder(ledger, write, expected) || ledger.keys.get(key, KeyField.acked) === 0) return;
   const server = world.servers[nodeAt(world, endpoint)];
-  if (server && value === null && wasRemoved(world, server, key, expected)) return;
   ledger.staleReads++;
   if (!server) return;
   countEvent(world, server, 'staleReads');
   currentMeter(world, server).lastStaleRead = { key: keyText(key), got: write, missed: expected };
-}
-
-/** Whether eviction or expiry explains a missing key, because the server may have had the write. */
-function wasRemoved(world: World, server: ServerState, key: number, expected: number): boolean {
-  const { keys, log } = world.ledger;
-  const hasTtl = (world.clients.load.setup.traffic?.ttlSeconds ?? 0) > 0;
-  const hasExpired = (one: ServerState | null): boolean => (one?.stats.expiredKeys ?? 0) > 0;
-  if (world.evictedKeys === undefined && !hasTtl && !world.servers.some(hasExpired)) return false;
-  if (!server.isReplica || keys.get(key, KeyField.acked) !== expected) return true;
-  const serial = keys.get(key, KeyField.ackedSerial);
-  const master = world.servers[masterNodeOf(world, server.process)];
-  return !master || !isUnreplicated(log, master, server, serial);
 }
 
 function isUnreplicated(

@@ -205,3 +205,9 @@ export function machineNumber(name: MachineName, size: ServerSize = 'full'): num
 export function machineProfile(number: number): MachineProfile {
   return BY_NUMBER[number] as MachineProfile;
 }
+
+/** The fixed cost of a command such as GET. */
+export function simpleCommandUs(number: number): number {
+  const { commandUs, addedRequestUs } = machineProfile(number);
+  return commandUs + addedRequestUs;
+}

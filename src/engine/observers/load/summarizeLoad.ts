@@ -26,7 +26,7 @@ export function summarizeLoad(world: World): LoadSummary {
     .filter((server): server is ServerState => server !== null && holdsData(server))
     .map((server) => ({ node: server.process, server, second: lastSecond(world, server) }));
   return {
-    serverSize: 'full',
+    serverSize: world.serverSize ?? 'full',
     nodes: nodeCountOf(world) > FEW_NODES_MAX ? [] : all.map((one) => describeNode(world, one)),
     slotRequests: hasSlots(world.shared.setup) ? sumSlotRequests(all) : [],
     evictedKeys: world.evictedKeys ?? 0,

@@ -8,7 +8,7 @@ import { SLOT_BUCKETS } from '../../../protocol/Load.ts';
 import type { World } from '../../kernel/World.ts';
 import { keySlot } from '../../keyspace/keySlot.ts';
 import { keySlotOf } from '../../keyspace/workloadKeys.ts';
-import { machineProfile } from '../MachineProfile.ts';
+import { simpleCommandUs } from '../MachineProfile.ts';
 import type { ServerState } from '../ServerState.ts';
 import { createEpisode, extendEpisode } from './Episode.ts';
 import { findHotspot, steadyPercent } from './hotspots.ts';
@@ -92,7 +92,7 @@ export function lastSecond(world: World, server: ServerState): ClosedSecond {
   const { closed } = load;
   const isBusy =
     cpuShare >= (closed.busySeconds > 0 ? STILL_BUSY_SHARE : BUSY_SHARE) &&
-    counts.commands * machineProfile(server.machine).commandUs >= COMMANDS_US_MIN;
+    counts.commands * simpleCommandUs(server.machine) >= COMMANDS_US_MIN;
   const hotspot = findHotspot(keys, counts.slots !== null, closed.hotspot);
   const hotPercent = steadyPercent(hotspot?.share ?? 0, closed.hotPercent);
   return {

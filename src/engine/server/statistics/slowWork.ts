@@ -2,7 +2,7 @@
 import { STALL_US } from '../../../protocol/Availability.ts';
 import type { SlowWork, Stall } from '../../../protocol/Load.ts';
 import type { World } from '../../kernel/World.ts';
-import { machineProfile } from '../MachineProfile.ts';
+import { simpleCommandUs } from '../MachineProfile.ts';
 import { serverNowUs, type ServerState } from '../ServerState.ts';
 import { createEpisode, extendEpisode, movingAverage } from './Episode.ts';
 import { displayedKey } from './hotspots.ts';
@@ -18,7 +18,7 @@ const STALLS_MAX = 8;
 const PAUSE_SHARE_MAX = 0.1;
 
 export function isSlow(server: ServerState, us: number): boolean {
-  return us >= SLOW_COST && us >= SLOW_COST * machineProfile(server.machine).commandUs;
+  return us >= SLOW_COST && us >= SLOW_COST * simpleCommandUs(server.machine);
 }
 
 /** Call it when the work has just been charged. `given.key` is a binary string. */

@@ -1,0 +1,89 @@
+/** A settled deployment of small servers under open-loop traffic. */
+import {
+  availabilityOf,
+  createTraceSink,
+  createWorld,
+  giveInput,
+  runEvents,
+  type World,
+} from '../../../src/engine/index.ts';
+import { summarizeClients } from '../../../src/engine/clients/metrics.ts';
+import { summarizeLoad } from '../../../src/engine/observers/load/summarizeLoad.ts';
+import type { Summary } from '../../../src/protocol/Summary.ts';
+import { DEFAULT_SETUP } from '../../../src/formats/setup/defaultSetup.ts';
+import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
+import type { TrafficSecond } from '../../../src/protocol/ClientsSummary.ts';
+import type { CountedSetup } from '../../../src/protocol/CountedSetup.ts';
+import type { RunSetup, WorkloadSetup } from '../../../src/protocol/RunSetup.ts';
+import { DEFAULT_TRAFFIC, type TrafficSetup } from '../../../src/protocol/Traffic.ts';
+import type { WorldInput } from '../../../src/protocol/WorldInput.ts';
+import type { Wanted } from './runWorld.ts';
+
+export interface WantedTraffic extends Wanted {
+  readonly base?: CountedSetup;
+  readonly rate: number;
+  readonly traffic?: Partial<TrafficSetup>;
+}
+
+export function trafficSetup({ base = DEFAULT_SETUP, rate, ...wanted }: WantedTraffic): RunSetup {
+  const traffic = { ...DEFAULT_TRAFFIC, ...wanted.traffic };
+  return expandSetup({
+    serverSize: 'small',
+    settled: true,
+    ...base,
+    seed: wanted.seed ?? 1,
+    topology: { ...base.topology, ...wanted.topology },
+    config: { ...base.config, save: '', ...wanted.config },
+    workload: {
+      ...base.workload,
+      ratePerSecond: rate,
+      readPercent: 90,
+      traffic,
+      ...wanted.workload,
+    },
+  });
+}
+
+export class TrafficRun {
+  readonly world: World;
+
+  constructor(wanted: WantedTraffic) {
+    this.world = createWorld(trafficSetup(wanted), createTraceSink());
+  }
+
+  /** @returns the last full second */
+  run(seconds: number): TrafficSecond {
+    runEvents(this.world, this.world.nowUs + seconds * 1_000_000, Infinity);
+    return summarizeClients(this.world).traffic as TrafficSecond;
+  }
+
+  give(input: WorldInput): void {
+    const answer = giveInput(this.world, input);
+    if (!answer.ok) throw new Error(answer.error.text);
+  }
+
+  change(changes: Partial<WorkloadSetup>, ofTraffic: Partial<TrafficSetup> = {}): void {
+    const { setup } = this.world.clients.load;
+    const traffic = { ...DEFAULT_TRAFFIC, ...setup.traffic, ...ofTraffic };
+    this.give({ type: 'workload.set', workload: { ...setup, ...changes, traffic } });
+  }
+
+  get summary(): Pick<Summary, 'load' | 'clients'> {
+    return { load: summarizeLoad(this.world), clients: summarizeClients(this.world) };
+  }
+
+  get outages(): ReturnType<typeof availabilityOf>['outages'] {
+    return availabilityOf(this.world).outages;
+  }
+
+  get totals(): TrafficSecond {
+    return summarizeClients(this.world).trafficTotals as TrafficSecond;
+  }
+
+  /** The number of requests that have arrived, and are neither counted as ended nor in progress. */
+  get unaccounted(): number {
+    const { offered, served, timedOut, rejected, failed } = this.totals;
+    const pending = this.world.clients.load.traffic?.arrivedUs.filter((us) => us >= 0).length ?? 0;
+    return offered - served - timedOut - rejected - failed - pending;
+  }
+}
