@@ -37,3 +37,8 @@ export function onClientSeconds(listener: Listener): () => void {
 export function knownSeconds(): readonly ClientSecond[] {
   return seconds;
 }
+
+/** Returns the clients' results in the second that starts at this many seconds. */
+export function secondAt(startS: number): ClientSecond | undefined {
+  return seconds[startS + 1 - (seconds[0]?.second ?? 0)];
+}

@@ -8,6 +8,7 @@ import type { NodeIndex } from '../protocol/WorldInput.ts';
 import { EMBEDDING } from './embedding.ts';
 import { recall, recallOneOf, recallText, remember } from './remembered.ts';
 import { runStore } from './run.ts';
+import type { Subject } from '../charts/cards/showsLoad.ts';
 
 export const INSPECTOR_TABS = [
   'overview',
@@ -37,9 +38,9 @@ export const DIALOGS = [
 ] as const;
 /** The dialogs that fill the window. Each has an address and an entry in the browser's history. */
 export const OVERLAYS = ['runs', 'compare', 'assignment', 'classTable'] as const;
-/** The docked panels, which are initially closed. `nodes` is the node list, inspector or settings. */
+/** The docked panels, which are initially closed. `nodes` shows one of `NODE_PANES`. */
 const DOCKS = ['nodes', 'console'] as const;
-const NODE_PANES = ['list', 'inspector', 'settings'] as const;
+const NODE_PANES = ['list', 'inspector', 'settings', 'traffic'] as const;
 
 /** The tracks and panes that the user can add to the timeline. */
 export const TRACKS = [
@@ -79,6 +80,8 @@ export interface LayoutState {
   readonly openDocks: readonly DockName[];
   /** The pane of the `nodes` dock. While no node is selected, the list replaces the inspector. */
   readonly nodePane: NodePane;
+  /** The subject that the user has chosen for the cards and the timeline. */
+  readonly subject: Subject;
   readonly tracks: readonly TrackName[];
   /** Whether the timeline keeps its full height outside the Overview and while presenting. */
   readonly isTimelineExpanded: boolean;
@@ -111,6 +114,7 @@ export const layoutStore = createStore<LayoutState>()(() => ({
   ...recallTimeline(),
   openDocks: recallSome('openDocks', DOCKS),
   nodePane: recallOneOf('nodePane', NODE_PANES, 'inspector'),
+  subject: 'automatic',
   startPart: 'lessons',
   seenBy: ACTUAL_STATE,
   cover: null,
@@ -199,10 +203,23 @@ export function openNodePanel(nodePane: NodePane): void {
   setDockOpen('nodes', true);
 }
 
-export function showSettings(): void {
+function showPane(pane: NodePane): void {
   if (layoutStore.getState().isPresenting) setPresenting(false);
-  layoutStore.setState({ cover: null, sheetTab: 'settings' });
-  openNodePanel('settings');
+  layoutStore.setState({ cover: null, sheetTab: pane });
+  openNodePanel(pane);
+}
+
+export function showSettings(): void {
+  showPane('settings');
+}
+
+export function showTraffic(): void {
+  showPane('traffic');
+}
+
+/** Whether the side panel shows the clients' traffic. */
+export function isTrafficOpen({ openDocks, nodePane, cover }: LayoutState): boolean {
+  return EMBEDDING === null && openDocks.includes('nodes') && nodePane === 'traffic' && cover === null;
 }
 
 export function openStart(startPart: StartPart): void {
@@ -210,6 +227,8 @@ export function openStart(startPart: StartPart): void {
 }
 
 export function showSheetTab(sheetTab: string): void {
+  if (sheetTab === 'traffic') return showTraffic();
+  if (isTrafficOpen(layoutStore.getState())) setDockOpen('nodes', false);
   layoutStore.setState({ sheetTab });
 }
 

@@ -39,6 +39,8 @@ export interface CardsShape {
   readonly hasClients: boolean;
   /** The card that a phone shows in full, with the lines that its content and buttons need. */
   readonly expanded: Pick<StackedCard, 'node' | 'lines'> | null;
+  /** Set if the cards show the load, which has a legend and may have a chart above the slot bar. */
+  readonly load?: { readonly hasDistribution: boolean };
   /** The room that stays free for placeholders. */
   readonly reserved?: { readonly right: number; readonly below: number };
 }
@@ -78,11 +80,14 @@ export interface CardsLayout extends Area {
   readonly dividers: readonly Divider[];
   readonly bar: Box | null;
   readonly clients: Box | null;
+  readonly legend?: Box;
   readonly placeholders?: readonly Placeholder[];
   /** How far from the cards a link runs when it goes around them. */
   readonly channel: { readonly x: number; readonly y: number };
 }
 
+/** The height of the chart of requests above the slot bar. */
+export const DISTRIBUTION_HEIGHT = 1.3;
 const HEADER_HEIGHT = 2.1;
 const LINE_HEIGHT = 1.9;
 const BODY_PADDING = 0.5;
@@ -95,12 +100,12 @@ export function cardHeight(lines: number): number {
 
 /** Every part that has text, which arrows and their labels must avoid. */
 export function obstaclesOf(layout: CardsLayout): readonly Box[] {
-  const { cards, bands, dividers, bar, clients, placeholders = [] } = layout;
+  const { cards, bands, dividers, bar, clients, legend = null, placeholders = [] } = layout;
   return [
     ...cards,
     ...placeholders,
     ...bands.map(({ heading }) => heading),
     ...dividers.flatMap(({ label }) => label ?? []),
-    ...[bar, clients].filter((box) => box !== null),
+    ...[bar, clients, legend].filter((box) => box !== null),
   ];
 }

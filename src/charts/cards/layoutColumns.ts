@@ -67,7 +67,9 @@ function columnsOf(shape: CardsShape, lanes: Lanes, gapX: number): readonly Colu
   const all = lanes.width - (count - 1) * gapX;
   const sentinels = shape.hasSentinels ? Math.min(SENTINELS_WIDTH, all / count, all * 0.36) : 0;
   const room = all - sentinels;
-  const focus = Math.max(room / shards, Math.min(FOCUS_WIDTH, room - (shards - 1) * OTHERS_WIDTH));
+  // Gauges can be compared only if they are equally long.
+  const wanted = shape.load ? 0 : FOCUS_WIDTH;
+  const focus = Math.max(room / shards, Math.min(wanted, room - (shards - 1) * OTHERS_WIDTH));
   const columns: Column[] = [];
   for (let at = 0, x = lanes.left; at < count; at++) {
     const others = (room - focus) / Math.max(1, shards - 1);

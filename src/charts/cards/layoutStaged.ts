@@ -83,6 +83,7 @@ function layoutAll(
       ...moved(one),
       label: one.label && moved(one.label),
     })),
+    ...(layout.legend && { legend: moved(layout.legend) }),
     bar: layout.bar && moved(layout.bar),
     clients: isPhone
       ? { x: MARGIN, y: MARGIN / 2, width: area.width - 2 * MARGIN, height: dy - MARGIN }

@@ -1,17 +1,10 @@
 /** Stacks the slot bar, the clients and the bands from top to bottom. */
 import { bottomOf, boxAround, clamp, type Box } from './Box.ts';
-import type {
-  Area,
-  BandShape,
-  CardsLayout,
-  CardsShape,
-  Divider,
-  PlacedBand,
-  PlacedCard,
-} from './CardsLayout.ts';
+import { DISTRIBUTION_HEIGHT, type Area, type BandShape, type CardsLayout, type CardsShape, type Divider, type PlacedBand, type PlacedCard } from './CardsLayout.ts';
 
 const PADDING = 0.55;
 const BAR_HEIGHT = 2.1;
+const LEGEND_HEIGHT = 1.3;
 const HEADING_HEIGHT = 1.75;
 const HEADING_GAP = 1;
 const BAND_PADDING = 0.7;
@@ -67,18 +60,22 @@ export function stackBands(
 ): CardsLayout {
   const { lanes, gapX, place } = arrangement;
   const { margin } = lanes;
-  const bar = { x: margin, y: PADDING, width: area.width - 2 * margin, height: BAR_HEIGHT };
+  const barY = shape.load?.hasDistribution ? DISTRIBUTION_HEIGHT + PADDING / 2 : PADDING;
+  const bar = { x: margin, y: barY, width: area.width - 2 * margin, height: BAR_HEIGHT };
   const top = (shape.hasBar ? bottomOf(bar) : 0) + PADDING;
   const isAbove = shape.hasClients && lanes.clientsLeft === null;
   const clientsRoom = isAbove ? CLIENTS_ABOVE.height + clamp(gap * 0.55, 0.5, 2.8) : 0;
   const contents = shape.bands.map((band) => place(band, gap));
-  const below = (shape.reserved?.below ?? 0) + PADDING;
+  const below = (shape.reserved?.below ?? 0) + PADDING + (shape.load ? LEGEND_HEIGHT : 0);
   const needed = top + clientsRoom + placeBands(shape, lanes, contents, 0).bottom + below;
   const spare = Math.max(0, area.height - needed) / 2;
   const placed = placeBands(shape, lanes, contents, top + spare + clientsRoom);
+  const height = Math.max(area.height, needed);
+  const legend = { ...bar, y: height - LEGEND_HEIGHT - PADDING / 3, height: LEGEND_HEIGHT };
   return {
     ...area,
-    height: Math.max(area.height, needed),
+    height,
+    ...(shape.load && { legend }),
     cards: placed.cards,
     bands: placed.bands,
     dividers: placed.dividers,

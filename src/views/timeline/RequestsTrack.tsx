@@ -3,8 +3,7 @@ import { groupDigits } from '../../base/groupDigits.ts';
 import { spanUs } from '../../charts/time/TimeView.ts';
 import { useT } from '../../i18n/useT.ts';
 import { SAMPLE_US } from '../../protocol/ClientsSummary.ts';
-import type { ClientSecond } from '../../protocol/messages.ts';
-import { knownSeconds } from '../../store/clientSeconds.ts';
+import { knownSeconds, secondAt } from '../../store/clientSeconds.ts';
 import type { LaneSpan } from './failover/laneRows.ts';
 import { drawSamples, SeriesTrack, type Samples } from './SeriesTrack.tsx';
 
@@ -46,10 +45,4 @@ export function RequestsTrack({ drops }: { readonly drops: readonly LaneSpan[] }
       }}
     />
   );
-}
-
-/** Returns the clients' results in the second that starts at this many seconds. */
-function secondAt(startS: number): ClientSecond | undefined {
-  const seconds = knownSeconds();
-  return seconds[startS + 1 - (seconds[0]?.second ?? 0)];
 }

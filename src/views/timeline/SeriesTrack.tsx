@@ -22,11 +22,14 @@ interface SeriesTrackProps {
   readonly valueAt: (atUs: number) => string;
   /** Returns the tooltip's text. */
   readonly describe: (atUs: number) => string;
+  /** Whether the track is only as high as a row of bars. */
+  readonly isLow?: boolean;
   readonly children?: ReactNode;
 }
 
 /** A track that draws a quantity over time on a canvas. */
-export function SeriesTrack({ row, stamp, draw, valueAt, describe, children }: SeriesTrackProps) {
+export function SeriesTrack(props: SeriesTrackProps) {
+  const { row, stamp, draw, valueAt, describe, isLow, children } = props;
   const value = <LiveText subscribe={onTick} read={() => valueAt(runClock().cursorUs)} />;
   const onPointerMove = ({ currentTarget, clientX }: PointerEvent<HTMLElement>): void => {
     const { left, width } = currentTarget.getBoundingClientRect();
@@ -41,7 +44,7 @@ export function SeriesTrack({ row, stamp, draw, valueAt, describe, children }: S
   };
   return (
     <Lane row={row} value={value}>
-      <div className={styles.series} onPointerMoveCapture={onPointerMove}>
+      <div className={styles.series} data-low={isLow} onPointerMoveCapture={onPointerMove}>
         <LiveCanvas
           subscribe={onFrame}
           stamp={stampOfView}
@@ -65,13 +68,14 @@ export interface Samples {
  * period without samples is a dotted line through the middle.
  *
  * @param least the smallest value that the full height may stand for
+ * @param fill an opaque colour below the area's tint, which covers an earlier series
  * @returns the value that the full height stands for
  */
 export function drawSamples(
   { context: c, palette, width, height }: Surface,
   view: TimeView,
   { stepUs, at }: Samples,
-  { colour, least }: { readonly colour: string; readonly least: number },
+  { colour, least, fill }: { readonly colour: string; readonly least: number; readonly fill?: string },
 ): number {
   const endUs = Math.min(view.toUs, knownUs());
   const stride = Math.ceil((endUs - view.fromUs) / stepUs / STEPS_MAX);
@@ -96,6 +100,11 @@ export function drawSamples(
       for (let dot = Math.ceil(x / 4) * 4; dot < x + length; dot += 4)
         c.fillRect(dot, height >> 1, 1, 1);
       continue;
+    }
+    if (fill !== undefined) {
+      c.fillStyle = fill;
+      c.fillRect(x, y, length, height - y);
+      c.fillStyle = colour;
     }
     c.fillRect(x, y, length, 1);
     c.fillStyle = withAlpha(colour, 0.18);

@@ -44,7 +44,7 @@ export function Timeline(props: TimelineProps) {
   const withheld = useWithheld();
   const rolloutRows = data?.mode === 'rollout' ? data.nodes.length + data.requests.length : 0;
   useEffect(() => onRolloutRows?.(rolloutRows), [onRolloutRows, rolloutRows]);
-  if (data === null || (look === 'lesson' && data.framed === null)) return null;
+  if (data === null || (look === 'lesson' && data.framed === null && data.load.length === 0)) return null;
   // A blocked phase says in advance that the failover will not happen, and what to do about it.
   const isBlocked = data.phaseTracks.some(({ state }) => state === 'blocked');
   if (withheld === 'charts' || (withheld === 'advice' && isBlocked)) return null;
@@ -83,7 +83,8 @@ function TitledTimeline({ data, look, plot, canCollapse }: TitledTimelineProps) 
   const added = useLayout((layout) => layout.tracks);
   const tracks = isFull ? added : [];
   const { mode, episode, episodes, rollouts, rolloutKind, newestUs } = data;
-  const title = t(mode === 'rollout' ? `failover.title_${rolloutKind}` : 'failover.title');
+  const usual = data.load.length > 0 && episode === null ? 'timeline.loadTitle' : 'failover.title';
+  const title = t(mode === 'rollout' ? `failover.title_${rolloutKind}` : usual);
   return (
     <section
       className={styles.timeline}

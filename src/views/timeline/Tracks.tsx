@@ -18,6 +18,7 @@ import styles from './Timeline.module.css';
 import { useRowsBelow } from './useRowsBelow.ts';
 
 const LagTracks = lazyComponent(() => import('./LagTracks.tsx').then((part) => part.LagTracks));
+const LoadTracks = lazyComponent(() => import('./LoadTracks.tsx').then((part) => part.LoadTracks));
 const SiteTracks = lazyComponent(() => import('./SiteTracks.tsx').then((part) => part.SiteTracks));
 
 interface TracksProps {
@@ -59,6 +60,7 @@ export function Tracks({ data, look, widthEm }: TracksProps) {
         {isFull && tracks.includes('phases')
           ? data.phaseTracks.map((row) => <PhaseTrack key={row.name} row={row} widthEm={widthEm} />)
           : look !== 'strip' && <Phases data={data} />}
+        {data.load.length > 0 && <LoadTracks tracks={data.load} />}
         {group(data.nodes)}
         {group(data.requests)}
         {data.drops !== null && <RequestsTrack drops={data.drops} />}
@@ -80,6 +82,7 @@ function Phases({ data }: { readonly data: TimelineData }) {
     return (
       <PhaseLane title={title} phases={phaseTracks} readRange={readRange} selected={selected} />
     );
+  if (data.load.length > 0) return null;
   if (episodes.length > 0 || mode === 'rollout' || nodes.length + requests.length > 2) return null;
   const labels = [t('failover.noFailover')];
   return <Lane row={{ title, spans: [{ fromUs: 0, toUs: Infinity, look: 'note', labels }] }} />;

@@ -41,8 +41,9 @@ import { allShardsRow, requestRows } from './failover/requestRows.ts';
 import { rolloutNodeRows, rolloutNote, rolloutWriteRows } from './failover/rolloutRows.ts';
 import { memoizeLast } from '../shared/largeCluster/largeClusterNow.ts';
 import { FollowedModel } from '../shared/runData/FollowedModel.ts';
-import { rowsRange, viewOf, type Framing, type TimelineChoice, type Zoom } from './camera.ts';
+import { AUTOMATIC, rowsRange, viewOf, type Framing, type TimelineChoice, type Zoom } from './camera.ts';
 import { resolveChoice } from './resolveChoice.ts';
+import { chooseLoadTracks, givesWayToLoad, loadNote, rowsBesideLoad, type LoadTrack } from './loadRows.ts';
 
 /**
  * A `lesson` shows only the failover's phases and their effect on writes, without controls. A `strip`
@@ -92,6 +93,8 @@ export interface TimelineData extends Framing, TimelineRows {
   readonly phaseTracks: readonly PhaseTrackRow[];
   /** The reasons for drops in successful requests, or null if that track is not shown. */
   readonly drops: readonly LaneSpan[] | null;
+  /** The tracks of the subject "load", which take the place of default rows. */
+  readonly load: readonly LoadTrack[];
 }
 
 export interface TimelineOptions {
@@ -102,6 +105,8 @@ export interface TimelineOptions {
   readonly cursorUs: number;
   readonly look?: TimelineLook;
   readonly zoom?: Zoom | null;
+  /** Whether the picture's subject is the load. */
+  readonly hasLoad?: boolean;
   /** The tracks that the user has added. */
   readonly tracks?: readonly TrackName[];
   /** Adds the optional tracks to the default rows. */
@@ -112,6 +117,7 @@ export interface TimelineOptions {
 const ROLLOUT_ROWS_MAX = 9;
 /** The default timeline has room for this many rows, including the phases. */
 const DEFAULT_ROWS = 3;
+const ROW_COUNTS = { full: DEFAULT_ROWS, presented: DEFAULT_ROWS, lesson: 2, short: 2, strip: 1 };
 const MARKS_MAX = 12;
 /** A loss gets its own mark if it follows the failover by this fraction of the visible range. */
 const APART = 0.1;
@@ -119,13 +125,14 @@ const followed = new FollowedModel();
 const memoize = memoizeLast<readonly Episode[]>();
 
 export function readTimeline(summary: RunSummary, options: TimelineOptions): TimelineData | null {
-  const { t, isNarrow, cursorUs, look = 'full', zoom = null } = options;
+  const { t, isNarrow, cursorUs, look = 'full', zoom = null, hasLoad = false } = options;
   const tracks = look === 'full' ? (options.tracks ?? []) : [];
   const episodes = episodesOf(summary);
   const parts = rolloutParts(summary.supervisor?.rollouts ?? []);
   const { choice, newestUs, part } = resolveChoice(options.choice, episodes, parts, cursorUs);
   const chosen = episodeOf(summary, choice.episode) ?? preferredEpisode(summary, choice, cursorUs);
-  const episode = (choice.mode === 'failover' ? chosen : undefined) ?? null;
+  const isPassed = hasLoad && choice === AUTOMATIC && givesWayToLoad(summary, chosen, cursorUs);
+  const episode = (choice.mode === 'failover' && !isPassed ? chosen : undefined) ?? null;
   const isEmpty = choice.mode !== 'whole' && episode === null && part === null;
   const mode = isEmpty ? 'live' : choice.mode;
   const model = followed.read(part?.steps.flatMap(({ nodes }) => nodes) ?? chosen?.master ?? 0);
@@ -138,7 +145,9 @@ export function readTimeline(summary: RunSummary, options: TimelineOptions): Tim
   const trace = traceStore.getState().list;
   const seconds = knownSeconds();
   const facts = { t, summary, model, view, episode, isNarrow, cursorUs, seconds, trace };
-  const rows = part ? rolloutRows(facts, part, episodes, look) : defaultRows(facts, look, tracks);
+  const usual = part ? rolloutRows(facts, part, episodes, look) : defaultRows(facts, look, tracks);
+  const load = hasLoad && part === null ? chooseLoadTracks(facts, ROW_COUNTS[look]) : [];
+  const rows = load.length === 0 || options.add ? usual : { ...usual, ...rowsBesideLoad(facts, ROW_COUNTS[look]) };
   const hasDrops = tracks.includes('requests') && summary.clients.ok > 0 && part === null;
   return {
     mode,
@@ -150,8 +159,10 @@ export function readTimeline(summary: RunSummary, options: TimelineOptions): Tim
     rolloutKind: (part ?? parts.at(-1))?.rollout.server === undefined ? 'rollout' : 'upgrade',
     detailed: chosen === undefined ? null : episodeKey(chosen),
     ...(part ? captionsOfPart(t, part) : captionsOf(facts, framed, episodes)),
+    ...(load.length > 0 && episode === null && { note: loadNote(facts) }),
     phaseTracks: episode === null || look === 'strip' ? [] : phaseTracksOf(facts, episode),
-    drops: hasDrops ? dropSpans(facts) : null,
+    load,
+    drops: hasDrops && load.length === 0 ? dropSpans(facts) : null,
     ...(options.add?.(rows, facts) ?? rows),
   };
 }

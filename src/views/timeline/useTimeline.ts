@@ -15,6 +15,8 @@ import { useSummarized } from '../shared/runData/useSummarized.ts';
 import { AUTOMATIC, rowsRange, useCamera, type Zoom } from './camera.ts';
 import { readTimeline, type TimelineData, type TimelineLook } from './readTimeline.ts';
 import { useRunWords } from './useRunWords.ts';
+import { showsLoad } from '../../charts/cards/showsLoad.ts';
+import { useWantedSubject } from '../../store/subject.ts';
 
 const addedRows = lazyPart(() => import('./addedRows.ts').then((part) => part.withAddedRows));
 
@@ -28,6 +30,7 @@ export function useTimeline(look: TimelineLook): TimelineData | null {
   const focus = useSelection((selection) => selection.node);
   const event = useSelection((selection) => selection.event);
   const future = useStore(futureStore, ({ shown }) => shown);
+  const subject = useWantedSubject();
   const hasAdded = look === 'full' && (tracks.length > 0 || event !== null || future !== null);
   const add = useSyncExternalStore(addedRows.listen, () => (hasAdded ? addedRows.now() : null));
   useEffect(() => {
@@ -45,6 +48,7 @@ export function useTimeline(look: TimelineLook): TimelineData | null {
           cursorUs: summary.nowUs,
           look,
           zoom,
+          hasLoad: showsLoad(summary, subject),
           tracks,
           ...(add && {
             add: (rows, facts) => add(rows, facts, { tracks, words, focus, event, future }),
@@ -58,7 +62,7 @@ export function useTimeline(look: TimelineLook): TimelineData | null {
           added: added.map(withStableLabels),
         };
       },
-      [t, choice, isNarrow, look, zoom, focus, add, tracks, words, event, future],
+      [t, choice, isNarrow, look, zoom, focus, add, tracks, words, event, future, subject],
     ),
   );
 }

@@ -11,6 +11,9 @@ import { useFit } from './useFit.ts';
 
 const HEAD_SIZE = 0.55;
 const CROSS_SIZE = 0.35;
+/** An arrow from the clients has the least width, plus its share of the traffic times `SHARE_WIDTH`. */
+const LEAST_WIDTH = 0.06;
+const SHARE_WIDTH = 0.4;
 
 interface ArrowsProps {
   readonly layout: CardsLayout;
@@ -71,12 +74,13 @@ interface ArrowProps {
   readonly title: string | null;
 }
 
-function Arrow({ link: { from, to, kind, state, route }, isChosen, title }: ArrowProps) {
+function Arrow({ link: { from, to, kind, state, route, share }, isChosen, title }: ArrowProps) {
   const path = pathOf(route);
   const { x, y } = pointAlong(route, kind === 'peer' ? 0.7 : 0.5);
   const cross = `M${x - CROSS_SIZE} ${y - CROSS_SIZE}l${2 * CROSS_SIZE} ${2 * CROSS_SIZE}m0 ${-2 * CROSS_SIZE}l${-2 * CROSS_SIZE} ${2 * CROSS_SIZE}`;
+  const extra = state === 'up' ? (share ?? 0) * SHARE_WIDTH : 0;
   return (
-    <g data-kind={kind} data-state={state} data-link={title === null ? undefined : `${from} ${to}`}>
+    <g data-kind={kind} style={extra > 0 ? { strokeWidth: LEAST_WIDTH + extra } : undefined} data-state={state} data-link={title === null ? undefined : `${from} ${to}`}>
       {title !== null && (
         <path
           className={styles.target}
@@ -88,7 +92,7 @@ function Arrow({ link: { from, to, kind, state, route }, isChosen, title }: Arro
         </path>
       )}
       <path d={path} data-arrow={`${kind} ${from} ${to}`} />
-      {(kind !== 'peer' || state !== 'up') && <path d={pathOf(headOf(route, HEAD_SIZE))} />}
+      {(kind !== 'peer' || state !== 'up') && <path d={pathOf(headOf(route, HEAD_SIZE + extra / 2))} />}
       {state === 'broken' && <path className={styles.cross} d={cross} />}
     </g>
   );

@@ -1,4 +1,4 @@
-import { X } from 'lucide-react';
+import { ChevronRight, X } from 'lucide-react';
 import type { Box } from '../../../charts/cards/Box.ts';
 import type { CardsLayout } from '../../../charts/cards/CardsLayout.ts';
 import { cutsBetween } from '../../../protocol/network/Reachability.ts';
@@ -11,6 +11,7 @@ import { longestOf, type Phrase } from './Phrase.ts';
 import styles from './Picture.module.css';
 import { styleOf } from './styleOf.ts';
 import { useFit } from './useFit.ts';
+import { useTrafficButton } from '../../shared/controls/useTrafficButton.ts';
 
 interface BandsProps {
   readonly layout: CardsLayout;
@@ -82,10 +83,15 @@ function heal(sides: readonly Band[]): void {
 export interface ClientsProps {
   readonly box: Box;
   readonly model: CardsModel;
+  /** Whether the clients belong to the open run, whose traffic the side panel can change. */
+  readonly canOpen: boolean;
 }
 
 /** All clients together. Above the cards they have one line, and beside them two. */
-export function Clients({ box, model: { clients: phrases } }: ClientsProps) {
+export function Clients({ box, model: { clients: phrases }, canOpen }: ClientsProps) {
+  const { t } = useFit();
+  const button = useTrafficButton();
+  const hasButton = canOpen && button !== null;
   const isTall = box.height > 3;
   return (
     <div
@@ -96,9 +102,14 @@ export function Clients({ box, model: { clients: phrases } }: ClientsProps) {
     >
       {(isTall ? phrases.map((one) => [one]) : [phrases]).map((line, at) => (
         <p key={at}>
-          <Parts phrases={line} width={box.width - 1.2} />
+          <Parts phrases={line} width={box.width - (hasButton && !isTall ? 1.8 : 1.2)} />
         </p>
       ))}
+      {hasButton && (
+        <button type="button" aria-label={t('cards.changeTraffic')} title={t('cards.changeTraffic')} data-no-picture {...button}>
+          <ChevronRight size="1em" aria-hidden />
+        </button>
+      )}
     </div>
   );
 }

@@ -8,6 +8,7 @@ import { WriteCells } from './WriteCells.tsx';
 
 const LagPlot = lazyComponent(() => import('./LagPlot.tsx').then((part) => part.LagPlot));
 const KeyRows = lazyComponent(() => import('./KeyRows.tsx').then((part) => part.KeyRows));
+const Gauge = lazyComponent(() => import('./Load.tsx').then((part) => part.Gauge));
 
 const GAP = 0.7;
 const PLOT_WIDTH = { least: 4, most: 10 };
@@ -31,6 +32,9 @@ export function CardLines({ lines, ...common }: CardLinesProps) {
         return <WriteCells key={line.row.kind} {...common} row={line.row} alike={line.alike} />;
       case 'keys':
         return <KeyRows key="keys" {...line} width={width} isRunning={card.look !== 'stopped'} />;
+      case 'cpu':
+      case 'memory':
+        return <Gauge key={line.kind} line={line} width={width} />;
       case 'lag': {
         const plotWidth = Math.min(PLOT_WIDTH.most, width - LAG_TEXT_WIDTH - GAP);
         const hasPlot = isInteractive && plotWidth >= PLOT_WIDTH.least;

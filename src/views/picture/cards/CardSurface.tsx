@@ -20,6 +20,7 @@ import { styleOf } from './styleOf.ts';
 import { menuTargetOf, useGestures } from './useGestures.ts';
 
 const Links = lazyComponent(() => import('./Links.tsx').then((part) => part.Links));
+const AroundCards = lazyComponent(() => import('./Load.tsx').then((part) => part.AroundCards));
 
 export interface SurfaceProps {
   readonly source: PictureSource;
@@ -67,7 +68,8 @@ export function CardSurface(props: SurfaceProps) {
           <Bar bar={model.bar} names={model.names} width={layout.bar.width} canAct={isMain} />
         </div>
       )}
-      {layout.clients && <ClientsBox box={layout.clients} model={model} />}
+      {layout.clients && <ClientsBox box={layout.clients} model={model} canOpen={isMain} />}
+      {model.load && <AroundCards load={model.load} layout={layout} />}
       <ul aria-label={t(isMain ? 'cards.list' : 'cards.listPlain')}>
         {model.cards.map((card) => (
           <NodeCard

@@ -18,15 +18,28 @@ export const Rank = {
   lag: 8,
   opinion: 9,
   warning: 10,
-  detail: 11,
-  routine: 12,
-  filler: 13,
+  example: 11,
+  detail: 12,
+  routine: 13,
+  filler: 14,
 } as const;
 
 /** A line that does not fit becomes a badge in the header if its rank is at most this. */
 export const BADGE_RANK_MAX = Rank.warning;
 
+/** A bar that shows how much of a server's CPU time or memory is in use. */
+export interface GaugeLine {
+  readonly kind: 'cpu' | 'memory';
+  readonly rank: number;
+  readonly phrase: Phrase;
+  /** The parts of the bar, each as a share of its length. */
+  readonly shares: readonly number[];
+  /** The tooltip. */
+  readonly detail: Phrase;
+}
+
 export type CardLine =
+  | GaugeLine
   | {
       readonly kind: 'text' | 'opinion';
       readonly rank: number;
@@ -86,6 +99,8 @@ export interface Link {
   /** `connecting` and `broken` carry nothing, and `impaired` has added latency or packet loss. */
   readonly state: 'up' | 'impaired' | 'connecting' | 'broken';
   readonly label?: Phrase;
+  /** The link's share of the clients' requests, if the picture shows the load. */
+  readonly share?: number;
 }
 
 export interface SlotsBar {
@@ -108,6 +123,15 @@ export interface MasterBar {
   readonly successor: number;
 }
 
+/** The parts of the subject "load" that lie outside the cards. */
+export interface LoadModel {
+  readonly isScaleModel: boolean;
+  /** The height of the column over each equal range of slots, 0..1. Empty without Cluster. */
+  readonly shares: readonly number[];
+  /** The busiest hot key or hash tag. */
+  readonly hotspot: { readonly name: string; readonly slot: number } | null;
+}
+
 export interface CardsModel {
   readonly names: readonly string[];
   readonly cards: readonly Card[];
@@ -126,6 +150,7 @@ export interface CardsModel {
   /** The learner's commands, if a lesson step shows them. */
   readonly commands: readonly TypedCommand[];
   readonly bar: SlotsBar | MasterBar;
+  readonly load: LoadModel | null;
   /** Whether there are too many nodes for cards, so that the model has only those of one shard. */
   readonly isOneShard: boolean;
   /** Set if a lesson step has chosen the parts of the picture. */

@@ -21,6 +21,8 @@ const FIGURES: ReadonlySet<string> = new Set([
   'moving',
   'first',
   'last',
+  'share',
+  'shares',
 ]);
 
 export class CardsSampler {

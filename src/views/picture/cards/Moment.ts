@@ -21,6 +21,8 @@ import type { SlotTransfer } from '../../../protocol/SlotMigration.ts';
 import type { NodeSummary, RunSummary } from '../../../protocol/Summary.ts';
 import { plannedMasterOf } from '../../../store/plannedMasterOf.ts';
 import type { TraceList } from '../../../store/trace.ts';
+import { showsLoad, type Subject } from '../../../charts/cards/showsLoad.ts';
+import type { LoadSummary } from '../../../protocol/Load.ts';
 
 export interface RunAtMoment {
   readonly setup: RunSetup;
@@ -35,6 +37,8 @@ export interface RunAtMoment {
   readonly hidesCause: boolean;
   /** The nodes and parts that a lesson step shows. Without them, the picture is complete. */
   readonly shown?: Shown | null;
+  /** The subject of a complete picture, which is automatic by default. */
+  readonly subject?: Subject;
 }
 
 export class Moment {
@@ -52,6 +56,8 @@ export class Moment {
   readonly present: readonly number[];
   /** The slots that a running redis-cli job is moving now. */
   readonly transfer: SlotTransfer | undefined;
+  /** The servers' load, if it is the picture's subject. */
+  readonly load: LoadSummary | undefined;
   readonly #data: ReadonlyMap<number, NodeData>;
 
   constructor(run: RunAtMoment) {
@@ -67,6 +73,8 @@ export class Moment {
     this.present = presentNodes(summary.nodes).map(({ index }) => index);
     const job = summary.operators.findLast(({ state }) => state === 'running');
     this.transfer = remainingTransfers(job?.transfers ?? [], job?.done ?? 0)[0];
+    const hasLoad = run.shown ? this.shows('load') : showsLoad(summary, run.subject ?? 'automatic');
+    this.load = hasLoad ? summary.load : undefined;
     this.#data = new Map(summary.nodeData?.map((data) => [data.node, data]));
   }
 

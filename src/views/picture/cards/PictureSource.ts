@@ -10,6 +10,8 @@ import { runStore } from '../../../store/run.ts';
 import { slowSegmentNow } from '../../../store/time/slowMotion.ts';
 import { traceStore } from '../../../store/trace.ts';
 import type { RunAtMoment } from './Moment.ts';
+import { layoutStore } from '../../../store/layout.ts';
+import { wantedSubject } from '../../../store/subject.ts';
 
 export interface Playback {
   readonly isPlaying: boolean;
@@ -52,6 +54,7 @@ export const OPEN_RUN: PictureSource = {
       withheld: lesson.state === null ? 'nothing' : withheldAt(lesson.state),
       hidesCause: hidesCause(lesson),
       shown: shownParts(lesson),
+      subject: wantedSubject(),
     };
   },
   playback: () => {
@@ -65,6 +68,7 @@ export const OPEN_RUN: PictureSource = {
         if (summary !== before.summary || setup !== before.setup || isToggled) listener();
       }),
       lessonStore.subscribe(listener),
+      layoutStore.subscribe(listener),
     ];
     return () => stops.forEach((stop) => stop());
   },

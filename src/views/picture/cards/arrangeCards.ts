@@ -45,6 +45,7 @@ export function shapesOf(model: CardsModel, fit: Fit, expanded: number, hasBar =
     focus: model.focus,
     hasBar: model.staging?.hasBar ?? hasBar,
     hasClients: model.clients.length > 0,
+    ...(model.load && { load: { hasDistribution: model.bar.kind === 'slots' } }),
     expanded: lines > 0 ? { node: expanded, lines: lines + 1 } : null,
   });
   const label = fit.measure(longestOf(fit.t, say('cards.partition')), true);

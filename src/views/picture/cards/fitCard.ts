@@ -105,9 +105,11 @@ export function fitCard(
 
 /** A line without room becomes a badge if it is important. An opinion does so only on its own. */
 function asBadges(lines: readonly CardLine[]): readonly (Ranked & { readonly isLag: boolean })[] {
-  const important = lines.flatMap((line) =>
-    line.kind === 'writes' || line.kind === 'keys' || line.rank > BADGE_RANK_MAX ? [] : line,
-  );
+  const important = lines.flatMap((line) => {
+    if (line.kind === 'writes' || line.kind === 'keys' || line.kind === 'memory') return [];
+    if (line.kind !== 'cpu') return line.rank > BADGE_RANK_MAX ? [] : line;
+    return { ...line, rank: BADGE_RANK_MAX, phrase: { ...line.phrase, key: 'cards.cpuBadge' as const } };
+  });
   return important
     .filter(({ kind }) => kind !== 'opinion' || important.every(({ rank }) => rank >= Rank.lag))
     .map(({ phrase, rank, kind }) => ({ ...phrase, rank, isLag: kind === 'lag' }));

@@ -12,6 +12,7 @@ import { commonBadges, toRankedPhrases } from './readBadges.ts';
 import { readBands } from './readBands.ts';
 import { readBar } from './readBar.ts';
 import { readLinks } from './readLinks.ts';
+import { describeUnserved, readLoad } from './readLoad.ts';
 import { readSentinel } from './readSentinel.ts';
 import { readServer } from './readServer.ts';
 import { consoleLink, readStaging, stagedNodes } from './readStaging.ts';
@@ -54,6 +55,7 @@ export function readCards(run: RunAtMoment): CardsModel {
     clients,
     commands: hasConsole ? (summary.typed?.commands ?? []) : [],
     bar: readBar(moment),
+    load: readLoad(moment),
     isOneShard,
     staging: readStaging(moment, nodes),
   };
@@ -72,15 +74,16 @@ function followedNodes({
 function describeClients(moment: Moment): readonly Phrase[] {
   const { clients, externalConnections } = moment.summary;
   if (clients.clients === 0 && externalConnections === undefined) return [];
-  const count =
+  const { traffic } = clients;
+  const count = traffic ? sayCount('cards.offered', 'strong', traffic.offered) :
     clients.clients > 0
       ? sayCount('cards.clients', 'strong', clients.clients + (externalConnections ?? 0))
       : sayCount('cards.connections', 'strong', externalConnections ?? 0);
-  const failure = describeFailure(moment);
+  const failure = describeFailure(moment) ?? (traffic ? describeUnserved(traffic) : null);
   if (failure !== null) return [count, failure];
   if (clients.masters.some(({ isSearching }) => isSearching))
     return [count, say('cards.searching', 'warning')];
-  return clients.clients > 0
+  return clients.clients > 0 && traffic === undefined
     ? [count, sayCount('cards.rate', 'quiet', clients.okPerSecond)]
     : [count];
 }

@@ -13,6 +13,7 @@ import { drops, faultsOn } from '../../../protocol/network/Reachability.ts';
 import type { Link } from './CardsModel.ts';
 import type { Moment } from './Moment.ts';
 import { say, type Phrase } from './Phrase.ts';
+import { requestShareOf } from './readLoad.ts';
 import { flaggedBy } from './readOpinion.ts';
 import { readRedirect } from './readRedirect.ts';
 import { linkOf } from './readReplication.ts';
@@ -54,14 +55,15 @@ function replicationLink(moment: Moment, node: number): readonly Link[] {
   return [{ from: master, to: node, kind: 'replication', state }];
 }
 
-/** The clients connect to each shard's master, and to any other master that they still send to. */
+/** The clients connect to each shard's master, and to any other server that they send to. */
 function clientLinks(moment: Moment, nodes: readonly number[]): readonly Link[] {
-  const { summary, owners, network } = moment;
+  const { summary, owners, network, load } = moment;
   const named = summary.clients.masters.map(({ node }) => node);
   const used = usedShards(summary);
   const isTarget = (node: number): boolean => {
     if (named.includes(node)) return true;
-    if (!moment.factsOf(node).isMaster) return false;
+    if (!moment.factsOf(node).isMaster)
+      return summary.load?.nodes.some((one) => one.node === node && one.readsPerSecond > 0) === true;
     if (moment.isCluster ? owners.has(node) : named.length === 0 && !moment.isReplaced(node))
       return moment.isCluster || used.has(moment.shardOf(node));
     return (
@@ -73,6 +75,7 @@ function clientLinks(moment: Moment, nodes: readonly number[]): readonly Link[] 
     to,
     kind: 'client',
     state: moment.hasEnded(to) || network.cutFromClients.includes(to) ? 'broken' : 'up',
+    ...(load && { share: requestShareOf(load, to) }),
   }));
 }
 

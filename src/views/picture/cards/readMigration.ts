@@ -17,9 +17,9 @@ export function withMigration(moment: Moment, node: number, content: Content): C
   return {
     badges: [...content.badges, ...toRankedPhrases(Rank.data, describeTransfer(moment, node))],
     lines: [
-      textLine(Rank.detail, keys),
+      ...(moment.load === undefined ? [textLine(Rank.detail, keys)] : []),
       ...(hasSlots ? [textLine(Rank.detail, sayCount('cards.slotCount', 'quiet', slots))] : []),
-      ...content.lines.filter(isKept),
+      ...content.lines.filter(isShownInEverySubject),
     ],
   };
 }
@@ -31,7 +31,7 @@ function isSubject(moment: Moment): boolean {
   return !isFailingOver && (!moment.isStaged || moment.shows('add'));
 }
 
-function isKept(line: CardLine): boolean {
+export function isShownInEverySubject(line: CardLine): boolean {
   if (line.kind === 'writes') return line.rank === Rank.unsafeWrites;
   return line.kind === 'keys' || (line.rank < Rank.routine && line.phrase.key !== 'cards.keys');
 }

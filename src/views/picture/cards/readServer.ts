@@ -9,6 +9,7 @@ import type { Moment } from './Moment.ts';
 import { say, type Phrase, type Ranked } from './Phrase.ts';
 import { toRankedPhrases } from './readBadges.ts';
 import { dataLines, textLine } from './readData.ts';
+import { withLoad } from './readLoad.ts';
 import { withMigration } from './readMigration.ts';
 import { clusterOpinion } from './readOpinion.ts';
 import { masterLines, replicaLines } from './readReplication.ts';
@@ -37,7 +38,7 @@ export function readServer(moment: Moment, node: number): Omit<Card, 'node' | 'n
       ...(hasOpinions && moment.isCluster && !isRemoved ? [clusterOpinion(moment, node)] : []),
     ],
   };
-  return { ...card, ...withMigration(moment, node, card) };
+  return { ...card, ...withLoad(moment, node, withMigration(moment, node, card)) };
 }
 
 function roleOf(moment: Moment, node: number): Phrase {

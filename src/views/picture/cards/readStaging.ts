@@ -8,6 +8,7 @@ import { say, sayCount, type Phrase } from './Phrase.ts';
 
 /** A close-up has one card beside the clients, and at most two more beside that one. */
 const CLOSE_UP_MAX = 3;
+const GAUGE_LINES = 2;
 
 /** Returns the nodes that the step names, or all nodes if it names none. */
 export function stagedNodes(moment: Moment): readonly number[] {
@@ -20,7 +21,7 @@ export function readStaging(moment: Moment, nodes: readonly number[]): CardsMode
   const hasBar = moment.shows('slots');
   const hasConsole = moment.shows('console');
   const shards = new Set(nodes.map((node) => moment.summary.nodes[node]?.shard));
-  const isCloseUp = nodes.length <= CLOSE_UP_MAX && shards.size === 1 && !hasBar;
+  const isCloseUp = nodes.length <= CLOSE_UP_MAX && shards.size === 1 && !hasBar && !moment.shows('load');
   return { hasBar, hasConsole, isCloseUp, isWide: moment.shows('disk') };
 }
 
@@ -34,6 +35,7 @@ export function stagedLines(moment: Moment): number {
   return (
     (moment.shows('keys') ? rows + Number(moment.shows('disk')) : 0) +
     (moment.shows('writes') ? 2 : 0) +
+    (moment.shows('load') ? GAUGE_LINES + Number(moment.shows('keys')) : 0) +
     Math.max(1, notes.length)
   );
 }

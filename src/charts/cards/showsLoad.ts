@@ -1,0 +1,15 @@
+/** Chooses the subject of the cards and the timeline: the last writes and opinions, or the load. */
+import { isAboutLoad } from '../../analysis/headline/isAboutLoad.ts';
+import type { RunSummary } from '../../protocol/Summary.ts';
+
+export const SUBJECTS = ['automatic', 'writes', 'load'] as const;
+
+export type Subject = (typeof SUBJECTS)[number];
+
+/** Small servers keep showing their load after its cause has ended, so that a remedy's effect is seen. */
+export function showsLoad(summary: RunSummary, subject: Subject): boolean {
+  if (summary.load === undefined) return false;
+  if (subject !== 'automatic') return subject === 'load';
+  if (summary.failovers.some(({ outcome }) => outcome === 'running')) return false;
+  return summary.load.serverSize === 'small' || isAboutLoad(summary);
+}

@@ -1,0 +1,18 @@
+/** The figures of one second that the timeline's load tracks draw. */
+import type { ClientSecond } from '../../protocol/messages.ts';
+
+export interface LoadSecond {
+  readonly served: number;
+  /** The requests that timed out, found a full queue or got an error. */
+  readonly failed: number;
+  /** NaN if no request has a latency. */
+  readonly latencyP99Us: number;
+}
+
+export function loadOfSecond({ traffic, ok, errors, latencyP99Us }: ClientSecond): LoadSecond {
+  return {
+    served: traffic?.served ?? ok,
+    failed: traffic ? traffic.timedOut + traffic.rejected + traffic.failed : errors,
+    latencyP99Us: (traffic?.latencyP99Us ?? latencyP99Us) || Number.NaN,
+  };
+}

@@ -1,0 +1,143 @@
+/** The subject "load": CPU, memory, hot keys, evictions and stale reads. */
+import { formatBytes, formatInteger } from '../../../charts/formatQuantity.ts';
+import type { TrafficSecond } from '../../../protocol/ClientsSummary.ts';
+import type { Hotspot, LoadSummary, MemoryUse, NodeLoad } from '../../../protocol/Load.ts';
+import { Rank, type Card, type CardLine, type GaugeLine, type LoadModel } from './CardsModel.ts';
+import type { Moment } from './Moment.ts';
+import { say, sayCount, type Phrase } from './Phrase.ts';
+import { toRankedPhrases } from './readBadges.ts';
+import { textLine } from './readData.ts';
+import { isShownInEverySubject } from './readMigration.ts';
+
+type Content = Pick<Card, 'badges' | 'lines'>;
+
+/** A column over the slot bar is full only at this multiple of the mean, so even traffic stays low. */
+const PEAK_RATIO_MIN = 5;
+
+/** Changes the subject of a running server's card. Faults, unsafe writes and lag stay on it. */
+export function withLoad(moment: Moment, node: number, content: Content): Content {
+  const own = moment.load?.nodes.find((one) => one.node === node);
+  if (moment.load === undefined || own === undefined || !moment.isRunning(node)) return content;
+  const { isMaster } = moment.factsOf(node);
+  const { isOverloaded, staleReadsPerSecond: stale } = own;
+  const rate = sayCount(isMaster ? 'cards.serves' : 'cards.servesReads', 'quiet', requestsOf(own));
+  const kept = moment.isStaged ? content.lines : content.lines.filter(isShownInEverySubject);
+  const hasLag = kept.some(({ kind }) => kind === 'lag');
+  return {
+    badges: [
+      ...content.badges,
+      ...toRankedPhrases(Rank.loss, isOverloaded ? say('cards.overloaded', 'failed') : null),
+      ...toRankedPhrases(Rank.opinion, stale > 0 ? sayCount('cards.stale', 'warning', stale) : null),
+    ],
+    lines: [
+      cpuLine(own),
+      memoryLine(own, moment.load, isMaster),
+      ...findingLines(own),
+      ...(hasLag ? [] : [textLine(Rank.routine, rate)]),
+      ...kept.map((line) => (line.kind === 'lag' ? { ...line, detail: line.detail ?? rate } : line)),
+    ],
+  };
+}
+
+function requestsOf({ readsPerSecond, writesPerSecond }: NodeLoad): number {
+  return readsPerSecond + writesPerSecond;
+}
+
+/** Shares are rounded, so that a change too small to see causes no render. */
+function shareOf(part: number, whole: number): number {
+  return whole > 0 ? Math.round((100 * part) / whole) / 100 : 0;
+}
+
+function cpuLine({ cpuShare, isOverloaded }: NodeLoad): GaugeLine {
+  const params = { percent: Math.round(100 * cpuShare) };
+  return {
+    kind: 'cpu',
+    rank: Rank.data,
+    phrase: say('cards.percent', isOverloaded ? 'failed' : 'plain', params),
+    shares: [shareOf(cpuShare, 1)],
+    detail: say('cards.cpuTip', 'plain', params),
+  };
+}
+
+function usedBytesOf({ dataBytes, bufferBytes, overheadBytes }: MemoryUse): number {
+  return dataBytes + bufferBytes + overheadBytes;
+}
+
+/** Without a limit, the bar's length stands for the memory of the server that uses the most. */
+function memoryLine(own: NodeLoad, { nodes }: LoadSummary, isMaster: boolean): GaugeLine {
+  const { dataBytes, bufferBytes, overheadBytes, limitBytes } = own.memory;
+  const usedBytes = usedBytesOf(own.memory);
+  const fullBytes = limitBytes || Math.max(...nodes.map(({ memory }) => usedBytesOf(memory)));
+  const parts = [dataBytes, bufferBytes, overheadBytes];
+  const [data, buffers, overhead] = parts.map(formatBytes);
+  const isAtLimit = own.isFull || own.evictionsPerSecond > 0;
+  return {
+    kind: 'memory',
+    rank: isAtLimit ? Rank.role : isMaster ? Rank.data : Rank.detail,
+    phrase: describeMemory(usedBytes, own),
+    shares: parts.map((bytes) => shareOf(bytes, Math.max(usedBytes, fullBytes))),
+    detail: say('cards.memoryTip', 'plain', { data, buffers, overhead }),
+  };
+}
+
+function describeMemory(usedBytes: number, { memory: { limitBytes }, isFull }: NodeLoad): Phrase {
+  const size = formatBytes(usedBytes);
+  if (limitBytes === 0) return say('cards.memoryUnlimited', 'plain', { size });
+  const limit = formatBytes(limitBytes).replace(/\.0+ /, ' ');
+  const [amount, unit] = size.split(' ');
+  return say('cards.memoryOf', isFull ? 'failed' : 'plain', {
+    used: limit.endsWith(` ${unit}`) ? amount : size,
+    limit,
+    percent: Math.round((100 * usedBytes) / limitBytes),
+  });
+}
+
+function findingLines(own: NodeLoad): readonly CardLine[] {
+  const { hotspot, evictedKeys, lastStaleRead } = own;
+  const lines: CardLine[] = [];
+  if (hotspot !== null) {
+    const params = { name: nameOf(hotspot), percent: Math.round(100 * hotspot.share) };
+    lines.push(textLine(Rank.warning, say(`cards.hot_${hotspot.kind}`, 'strong', params)));
+  }
+  if (evictedKeys > 0)
+    lines.push(textLine(Rank.warning, sayCount('cards.evicted', 'warning', evictedKeys)));
+  if (lastStaleRead !== null && own.staleReadsPerSecond > 0) {
+    const { key: name, got, missed } = lastStaleRead;
+    const params = { name, got: formatInteger(got), missed: formatInteger(missed) };
+    const key = got > 0 ? 'cards.staleValue' : 'cards.staleMiss';
+    lines.push(textLine(Rank.example, say(key, 'warning', params)));
+  }
+  return lines;
+}
+
+function nameOf({ kind, name }: Hotspot): string {
+  return kind === 'tag' ? `{${name}}` : name;
+}
+
+export function readLoad({ load }: Moment): LoadModel | null {
+  if (load === undefined) return null;
+  const { slotRequests, nodes, serverSize } = load;
+  const mean = slotRequests.reduce((sum, one) => sum + one, 0) / slotRequests.length;
+  const peak = Math.max(PEAK_RATIO_MIN * mean, ...slotRequests);
+  const hotRequests = (one: NodeLoad): number => requestsOf(one) * (one.hotspot?.share ?? 0);
+  const hotspot = nodes.toSorted((a, b) => hotRequests(b) - hotRequests(a))[0]?.hotspot ?? null;
+  return {
+    isScaleModel: serverSize === 'small',
+    shares: slotRequests.map((count) => (count > 0 ? Math.max(0.06, shareOf(count, peak)) : 0)),
+    hotspot: hotspot && { name: nameOf(hotspot), slot: hotspot.slot },
+  };
+}
+
+/** Returns a node's share of the requests that all servers executed in the last second. */
+export function requestShareOf({ nodes }: LoadSummary, node: number): number {
+  const own = nodes.find((one) => one.node === node);
+  const all = nodes.reduce((sum, one) => sum + requestsOf(one), 0);
+  return shareOf(own === undefined ? 0 : requestsOf(own), all);
+}
+
+/** Describes the requests of the last second that were not served, or returns null if there are none. */
+export function describeUnserved({ timedOut, rejected, failed }: TrafficSecond): Phrase | null {
+  const count = timedOut + rejected + failed;
+  if (count === 0) return null;
+  return sayCount(count === timedOut ? 'cards.timedOut' : 'cards.unserved', 'failed', count);
+}
