@@ -3,6 +3,4 @@ export interface LiveSettings {
   /** The median failure detection timeout, or null if no running process detects failures. */
   readonly timeoutMs: number | null;
   readonly replicationDelayUs: number;
-  /** The workload's target rate. Null if it replays recorded commands or has no rate limit. */
-  readonly writesPerSecond: number | null;
 }

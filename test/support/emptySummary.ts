@@ -33,7 +33,7 @@ export const emptySummary: RunSummary = {
   },
   unsafeTimes: { periods: [], completeFromUs: 0 },
   unreplicated: 0,
-  settings: { timeoutMs: 2_000, replicationDelayUs: 0, writesPerSecond: 150 },
+  settings: { timeoutMs: 2_000, replicationDelayUs: 0 },
   availability: ALL_AVAILABLE,
   ledger: { acked: 0, safe: 0, lost: 0, atRisk: 0, staleReads: 0, lostByReason: {} },
   causes: [],

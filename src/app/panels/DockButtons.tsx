@@ -14,8 +14,8 @@ export function DockButtons() {
   const open = useLayout((layout) => layout.openDocks);
   const isCovered = useCover() !== undefined;
   const hasConsole = open.includes('console') && !isCovered;
-  const showsSettings = useLayout((layout) => layout.nodePane === 'settings');
-  const hasNodes = open.includes('nodes') && !isCovered && !showsSettings;
+  const showsNodes = useLayout(({ nodePane }) => nodePane === 'list' || nodePane === 'inspector');
+  const hasNodes = open.includes('nodes') && !isCovered && showsNodes;
   const showNodes = (): void => {
     coverSide(null);
     openNodePanel('list');

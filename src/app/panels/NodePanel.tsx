@@ -16,27 +16,37 @@ import { PanelPane } from './PanelPane.tsx';
 import { SeenBy } from '../layouts/SeenBy.tsx';
 import { panel as settings } from '../../views/sidePanel/settings/panel.tsx';
 import { SETTINGS_BUTTON_ID } from '../../views/shared/controls/SettingsButton.tsx';
+import { TRAFFIC_BUTTON } from '../../views/shared/controls/useTrafficButton.ts';
+import { panel as traffic } from '../../views/sidePanel/traffic/panel.tsx';
 
 const PANEL_ID = 'node-panel';
 /** The ID of the button that opens the panel, which takes the focus when the panel closes. */
 export const NODES_BUTTON_ID = 'nodes-button';
 
+/** The panes that are not about nodes, with the selector of the button that opens each. */
+const OTHER_PANES = {
+  list: null,
+  inspector: null,
+  settings: { panel: settings, title: 'settings.tab', opener: `#${SETTINGS_BUTTON_ID}` },
+  traffic: { panel: traffic, title: 'clients.tab', opener: TRAFFIC_BUTTON },
+} as const;
+
 /** Closes the panel if it is on screen. */
 export function closeNodePanel(): void {
   const panel = document.getElementById(PANEL_ID);
   if (panel === null) return;
-  const opener =
-    layoutStore.getState().nodePane === 'settings' ? SETTINGS_BUTTON_ID : NODES_BUTTON_ID;
-  if (panel.contains(document.activeElement)) document.getElementById(opener)?.focus();
+  const opener = OTHER_PANES[layoutStore.getState().nodePane]?.opener ?? `#${NODES_BUTTON_ID}`;
+  if (panel.contains(document.activeElement)) document.querySelector<HTMLElement>(opener)?.focus();
   setDockOpen('nodes', false);
 }
 
-/** The desktop's side panel. It shows the node list, the selected node's inspector or the settings. */
+/** The desktop's side panel. It shows the node list, a node's inspector, the clients or the settings. */
 export function NodePanel() {
   const t = useT();
   const hasNode = useSelection((selection) => selection.node !== null);
   const isInspecting = useLayout((layout) => layout.nodePane === 'inspector') && hasNode;
-  const showsSettings = useLayout((layout) => layout.nodePane === 'settings');
+  const other = useLayout((layout) => OTHER_PANES[layout.nodePane]);
+  const shown = isInspecting ? inspector : other?.panel;
   const isLarge = useIsLargeCluster();
   const isCluster = useRun(isClusterRun);
   const panel = useRef<HTMLDivElement>(null);
@@ -55,9 +65,9 @@ export function NodePanel() {
             {t('app.allNodes')}
           </Button>
         ) : (
-          <h2 className={styles.title}>{t(showsSettings ? 'settings.tab' : 'shards.tab')}</h2>
+          <h2 className={styles.title}>{t(other?.title ?? 'shards.tab')}</h2>
         )}
-        <OverlayBoundary>{!showsSettings && <SeenBy />}</OverlayBoundary>
+        <OverlayBoundary>{other === null && <SeenBy />}</OverlayBoundary>
         <IconButton
           label={t('app.closePanel')}
           keys="Esc"
@@ -66,7 +76,7 @@ export function NodePanel() {
         />
       </div>
       {/* The hidden list keeps its search text, and does no work. */}
-      <Activity mode={isInspecting || showsSettings ? 'hidden' : 'visible'}>
+      <Activity mode={shown ? 'hidden' : 'visible'}>
         <div className={styles.list} data-large={isLarge || undefined}>
           <nav aria-label={t('shards.tab')}>
             <PanelPane panel={shards} />
@@ -78,9 +88,9 @@ export function NodePanel() {
           )}
         </div>
       </Activity>
-      {(isInspecting || showsSettings) && (
+      {shown && (
         <div className={styles.inspector}>
-          <PanelPane key={String(showsSettings)} panel={showsSettings ? settings : inspector} />
+          <PanelPane key={shown.name} panel={shown} />
         </div>
       )}
     </div>

@@ -22,6 +22,7 @@ const ORDER: readonly PanelName[] = [
   'disk',
   'shards',
   'inspector',
+  'traffic',
   'settings',
   'console',
   'timeline',

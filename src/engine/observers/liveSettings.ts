@@ -1,12 +1,10 @@
 import type { LiveSettings } from '../../protocol/LiveSettings.ts';
-import { writeRateOf } from '../../formats/setup/writeRate.ts';
 import type { World } from '../kernel/World.ts';
 
 export function liveSettings(world: World): LiveSettings {
   return {
     timeoutMs: detectionTimeoutMs(world),
     replicationDelayUs: world.replicationDelayUs ?? 0,
-    writesPerSecond: writeRateOf(world.clients.load.setup),
   };
 }
 

@@ -52,6 +52,7 @@ export const chinese: Translated<typeof english> = {
   introLive: '真实客户端可以连接这些模拟节点。终止一个主节点试试。',
   replay: '回放故障转移',
   cancel: '取消',
+  keysEvicted_other: '已淘汰 {{many}} 个键',
   writesLost_zero: '没有写入丢失',
   writesLost_other: '丢失 {{many}} 次写入：为什么？',
   acked: '（已确认 {{many}} 次）',

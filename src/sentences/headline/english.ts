@@ -59,6 +59,8 @@ export const english = {
   introLive: 'Real clients can connect to these simulated nodes. Kill a master.',
   replay: 'Replay failover',
   cancel: 'Cancel',
+  keysEvicted_one: '1 key evicted',
+  keysEvicted_other: '{{many}} keys evicted',
   writesLost_zero: 'No writes lost',
   writesLost_one: '{{many}} write lost: why?',
   writesLost_other: '{{many}} writes lost: why?',

@@ -9,11 +9,12 @@ import styles from './RunStatus.module.css';
 
 const ICONS = { lost: CircleAlert, risk: TriangleAlert, neutral: CircleDashed, safe: Check };
 
-/** The status line beside the headline, which counts the writes that are lost or at risk. */
+/** The status line beside the headline, which counts the writes that are lost or at risk, and evicted keys. */
 export function RunStatus() {
   const t = useT();
   const lost = useRun((run) => run.summary?.ledger.lost ?? 0);
   const isAtRisk = useRun((run) => (run.summary?.ledger.atRisk ?? 0) > 0);
+  const hasEvicted = useRun((run) => (run.summary?.evictedKeys ?? 0) > 0);
   const tone = useRun(({ summary }) => (summary === null ? 'neutral' : toneOf(summary)));
   const Icon = ICONS[tone];
   return (
@@ -29,7 +30,8 @@ export function RunStatus() {
               <Count field="atRisk" />
             </b>
           )}
-          {lost === 0 && !isAtRisk && (
+          {hasEvicted && <Evicted />}
+          {lost === 0 && !isAtRisk && !hasEvicted && (
             <span className={styles.count}>
               <Count field="acked" />
             </span>
@@ -45,4 +47,10 @@ function Count({ field }: { readonly field: 'acked' | 'atRisk' }) {
   const t = useT();
   const count = useRun((run) => run.summary?.ledger[field] ?? 0);
   return t(`headline.${field}`, { count, many: formatInteger(count) });
+}
+
+function Evicted() {
+  const t = useT();
+  const count = useRun((run) => run.summary?.evictedKeys ?? 0);
+  return <b data-testid="evicted">{t('headline.keysEvicted', { count, many: formatInteger(count) })}</b>;
 }

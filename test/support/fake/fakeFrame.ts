@@ -159,7 +159,7 @@ export function fakeSummary(world: FakeWorld): RunSummary {
     },
     unsafeTimes: { periods: [], completeFromUs: 0 },
     unreplicated: 0,
-    settings: { timeoutMs: 2_000, replicationDelayUs: 0, writesPerSecond: 150 },
+    settings: { timeoutMs: 2_000, replicationDelayUs: 0 },
     availability: ALL_AVAILABLE,
     sentinels: [],
     streams: [],

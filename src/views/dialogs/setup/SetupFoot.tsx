@@ -29,7 +29,7 @@ interface FootProps {
 /**
  * The setup form's footer. It shows the form's errors or, if there are none, describes the run that
  * would start and its limitations. It also offers two alternatives to starting a new run: changing
- * only the workload, or repeating the current run.
+ * only the recorded commands, or repeating the current run.
  */
 export function SetupFoot(props: FootProps) {
   const { form, setup, isReplayWrong, onChange, onRepeat, onClose } = props;
@@ -43,7 +43,7 @@ export function SetupFoot(props: FootProps) {
     <footer className={styles.foot}>
       <Warnings {...{ form, isRight, onChange }} />
       <output className={isRight ? styles.total : styles.wrong}>{isRight ? total : wrong}</output>
-      {isRight && isOnlyWorkloadChanged(form, setup) && (
+      {isRight && form.replay !== setup.workload.replay && isOnlyWorkloadChanged(form, setup) && (
         <Button
           onClick={() => void setWorkload(workloadOf(form)).then((isSet) => isSet && onClose())}
         >

@@ -54,6 +54,9 @@ export interface SetupForm {
   /** The client library to imitate, or null for the generic client. */
   readonly library: ClientLibrary | null;
   readonly replay: readonly ReplayCommand[] | null;
+  /** The form keeps these two from the open run. The Clients panel changes them. */
+  readonly traffic: WorkloadSetup['traffic'];
+  readonly serverSize: CountedSetup['serverSize'];
   /** All stated options of the supervisor, including those that have no field. */
   readonly supervision: SupervisionSetup | undefined;
 }
@@ -113,6 +116,8 @@ export function formOf(setup: CountedSetup): SetupForm {
     fixedAddress: workload.fixedAddress === true,
     library: workload.library ?? null,
     replay: workload.replay,
+    traffic: workload.traffic,
+    serverSize: setup.serverSize,
     supervision: setup.supervision,
   };
 }
@@ -165,6 +170,7 @@ export function setupOf(form: SetupForm): CountedSetup {
     },
     machine: form.machine,
     workload: workloadOf(form),
+    ...(form.serverSize && { serverSize: form.serverSize }),
     ...(canSettle(form) && !form.isCold && { settled: true }),
     ...(form.supervision && { supervision: form.supervision }),
   };
@@ -230,6 +236,7 @@ export function workloadOf(form: SetupForm): WorkloadSetup {
     ...(number('timeout') > 0 && { timeoutMs: number('timeout') }),
     ...(number('wait') > 0 && { waitMs: number('wait') }),
     ...(form.fixedAddress && { fixedAddress: true }),
+    ...(form.traffic && form.replay === null && number('rate') > 0 && { traffic: form.traffic }),
   };
 }
 

@@ -89,9 +89,6 @@ export interface ClientsProps {
 
 /** All clients together. Above the cards they have one line, and beside them two. */
 export function Clients({ box, model: { clients: phrases }, canOpen }: ClientsProps) {
-  const { t } = useFit();
-  const button = useTrafficButton();
-  const hasButton = canOpen && button !== null;
   const isTall = box.height > 3;
   return (
     <div
@@ -102,15 +99,23 @@ export function Clients({ box, model: { clients: phrases }, canOpen }: ClientsPr
     >
       {(isTall ? phrases.map((one) => [one]) : [phrases]).map((line, at) => (
         <p key={at}>
-          <Parts phrases={line} width={box.width - (hasButton && !isTall ? 1.8 : 1.2)} />
+          <Parts phrases={line} width={box.width - (canOpen && !isTall ? 1.8 : 1.2)} />
         </p>
       ))}
-      {hasButton && (
-        <button type="button" aria-label={t('cards.changeTraffic')} title={t('cards.changeTraffic')} data-no-picture {...button}>
-          <ChevronRight size="1em" aria-hidden />
-        </button>
-      )}
+      {canOpen && <OpenButton />}
     </div>
+  );
+}
+
+/** Covers the clients, and opens their panel. */
+function OpenButton() {
+  const label = useFit().t('cards.changeTraffic');
+  const button = useTrafficButton();
+  if (button === null) return null;
+  return (
+    <button type="button" aria-label={label} title={label} data-no-picture {...button}>
+      <ChevronRight size="1em" aria-hidden />
+    </button>
   );
 }
 

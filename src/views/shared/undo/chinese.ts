@@ -18,6 +18,7 @@ export const chinese: Translated<typeof english> = {
   addNode: '添加节点',
   delay: '修改复制延迟',
   timeout: '修改超时时间',
+  serverSize: '更改服务器规格',
   workload: '修改负载',
   setting: '修改设置',
   fault: '注入故障',

@@ -15,6 +15,7 @@ export const english = {
   addNode: 'Add a node',
   delay: 'Change the replication delay',
   timeout: 'Change the timeout',
+  serverSize: 'Change the server size',
   workload: 'Change the workload',
   setting: 'Change a setting',
   fault: 'Inject a fault',

@@ -16,6 +16,7 @@ const NAMES: Partial<Record<WorldInput['type'], StringKey>> = {
   'operation.stop': 'undo.stop',
   'process.add': 'undo.addNode',
   'replication.delay': 'undo.delay',
+  'servers.size': 'undo.serverSize',
   'timeout.set': 'undo.timeout',
   'workload.set': 'undo.workload',
 };

@@ -1,31 +1,38 @@
+import { ChevronDown } from 'lucide-react';
 import { formatShortTime } from '../../../charts/time/formatTime.ts';
 import { useT } from '../../../i18n/useT.ts';
-import { withWriteRate } from '../../../formats/setup/writeRate.ts';
-import { giveInput, setWorkload } from '../../../store/actions.ts';
-import { presentWorkload } from '../../../store/presentWorkload.ts';
+import { giveInput } from '../../../store/actions.ts';
 import { isClusterRun, useRun } from '../../../store/run.ts';
 import { hasReplicas } from '../../shared/runData/hasReplicas.ts';
 import { useSummarized } from '../../shared/runData/useSummarized.ts';
-import { Slider } from './Slider.tsx';
+import { Slider } from '../../shared/controls/Slider.tsx';
 import styles from './Sliders.module.css';
+import { CARD_NODES_MAX } from '../../../charts/cards/layoutCards.ts';
+import { SUBJECTS } from '../../../charts/cards/showsLoad.ts';
+import { useLayout } from '../../../store/layout.ts';
+import { chooseSubject } from '../../../store/subject.ts';
+import { Button } from '../../../ui/Button.tsx';
+import { DropItem, DropMenu } from '../../../ui/DropMenu.tsx';
+import { useTrafficButton } from '../../shared/controls/useTrafficButton.ts';
 
 const TIMEOUTS_MS = [200, 500, 1_000, 2_000, 3_000, 5_000, 10_000, 15_000, 30_000];
 const DELAYS_MS = [0, 10, 50, 100, 200, 500, 1_000, 2_000, 5_000];
-const WRITE_RATES = [0, 1, 3, 10, 30, 150, 500, 1_500, 5_000];
 
-/** The sliders that change the running simulation. A slider that does not apply is left out. */
+/** The sliders that apply to the running simulation, and the choice of the cards' subject. */
 export function Sliders() {
   const t = useT();
   const isCluster = useRun(isClusterRun);
   const timeoutMs = useRun(({ summary }) => summary?.settings.timeoutMs ?? null);
   const delayUs = useRun(({ summary }) => summary?.settings.replicationDelayUs ?? 0);
-  const writes = useRun(({ summary }) => summary?.settings.writesPerSecond ?? null);
+  // A picture without clients needs another button for their panel.
+  const lacksClients = useRun(({ summary }) => summary !== null && (summary.clients.clients === 0 || summary.nodes.length > CARD_NODES_MAX));
+  const button = useTrafficButton();
   const canDelay = useSummarized(hasReplicas) === true;
   const timeout = isCluster ? 'cluster-node-timeout' : 'down-after-milliseconds';
   return (
     <div className={styles.sliders}>
       {timeoutMs !== null && (
-        <Slider
+        <Slider className={styles.slider}
           name={t(isCluster ? 'overview.nodeTimeout' : 'overview.downAfter')}
           help={t(isCluster ? 'overview.nodeTimeoutHelp' : 'overview.downAfterHelp')}
           stops={TIMEOUTS_MS}
@@ -35,7 +42,7 @@ export function Sliders() {
         />
       )}
       {canDelay && (
-        <Slider
+        <Slider className={styles.slider}
           name={t('overview.delay')}
           help={t('overview.delayHelp')}
           stops={DELAYS_MS}
@@ -44,16 +51,8 @@ export function Sliders() {
           apply={(ms) => giveInput({ type: 'replication.delay', delayUs: ms * 1_000 })}
         />
       )}
-      {writes !== null && (
-        <Slider
-          name={t('overview.writeRate')}
-          help={t('overview.writeRateHelp')}
-          stops={WRITE_RATES}
-          value={writes}
-          format={(rate) => t('overview.perSecond', { rate: Number(rate.toPrecision(3)) })}
-          apply={setWriteRate}
-        />
-      )}
+      {lacksClients && button && <Button look="quiet" {...button}>{t('traffic.tab')}</Button>}
+      <SubjectMenu />
     </div>
   );
 }
@@ -62,7 +61,22 @@ function formatMs(ms: number): string {
   return formatShortTime(ms * 1_000);
 }
 
-async function setWriteRate(writes: number): Promise<boolean> {
-  const workload = presentWorkload();
-  return workload !== null && setWorkload(withWriteRate(workload, writes));
+function SubjectMenu() {
+  const t = useT();
+  const chosen = useLayout((layout) => layout.subject);
+  const trigger = (
+    <>
+      {t('overview.subject')}
+      <ChevronDown size={14} aria-hidden />
+    </>
+  );
+  return (
+    <DropMenu look="quiet" trigger={trigger}>
+      {SUBJECTS.map((subject) => (
+        <DropItem key={subject} isChosen={subject === chosen} onSelect={() => chooseSubject(subject)}>
+          {t(`overview.subject_${subject}`)}
+        </DropItem>
+      ))}
+    </DropMenu>
+  );
 }

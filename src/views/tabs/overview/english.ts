@@ -1,6 +1,10 @@
 export const english = {
   tab: 'Overview',
   sliders: 'Sliders',
+  subject: 'Cards',
+  subject_automatic: 'Choose the cards’ subject automatically',
+  subject_writes: 'Show last writes and opinions',
+  subject_load: 'Show CPU and memory',
   nodeTimeout: 'Node timeout',
   nodeTimeoutHelp: 'Sets cluster-node-timeout on every node.',
   downAfter: 'Sentinel timeout',
@@ -8,9 +12,6 @@ export const english = {
   delay: 'Replication delay',
   delayHelp:
     'Each write waits this long in the master’s output buffer before it is sent to the replicas.',
-  writeRate: 'Write rate',
-  writeRateHelp: 'The number of writes that all clients together try to send each second.',
-  perSecond: '{{rate}}/s',
 } as const;
 
 declare module '../../../i18n/translate.ts' {

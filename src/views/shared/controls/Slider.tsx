@@ -1,8 +1,8 @@
 import { useEffect, useEffectEvent, useId, useRef, useState } from 'react';
 import { runStore } from '../../../store/run.ts';
-import styles from './Sliders.module.css';
 
 interface SliderProps {
+  readonly className: string | undefined;
   readonly name: string;
   readonly help: string;
   /** The values that the slider can be set to, in ascending order. */
@@ -15,7 +15,7 @@ interface SliderProps {
 }
 
 /** A slider that applies its value when it is released, so that one drag is one input. */
-export function Slider({ name, help, stops, value, format, apply }: SliderProps) {
+export function Slider({ className, name, help, stops, value, format, apply }: SliderProps) {
   const id = useId();
   const input = useRef<HTMLInputElement>(null);
   // The user's choice is shown until the simulation has reported the new value.
@@ -37,7 +37,7 @@ export function Slider({ name, help, stops, value, format, apply }: SliderProps)
   const place = nearestPlace(stops, value);
   const text = format(stops[draft?.place ?? -1] ?? value);
   return (
-    <div className={styles.slider}>
+    <div className={className}>
       <span>
         <label htmlFor={id}>{name}</label> <b aria-hidden>{text}</b>
       </span>

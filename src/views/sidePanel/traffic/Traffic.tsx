@@ -1,0 +1,114 @@
+import { useEffect, useRef } from 'react';
+import { formatInteger } from '../../../charts/formatQuantity.ts';
+import { useT } from '../../../i18n/useT.ts';
+import type { WorkloadSetup } from '../../../protocol/RunSetup.ts';
+import { SERVER_SIZES, SMALL_SERVER } from '../../../protocol/ServerSize.ts';
+import { giveInput } from '../../../store/actions.ts';
+import { challengeOf, useLesson } from '../../../store/lesson/lesson.ts';
+import { presentWorkload } from '../../../store/presentWorkload.ts';
+import { useRun } from '../../../store/run.ts';
+import { EmptyState } from '../../../ui/EmptyState.tsx';
+import { Fold } from '../../../ui/Fold.tsx';
+import { TRAFFIC_BUTTON } from '../../shared/controls/useTrafficButton.ts';
+import { LIBRARY_NAMES } from '../../shared/labels/libraryNames.ts';
+import { applySetting, Choices, SettingSlider } from './controls.tsx';
+import styles from './Traffic.module.css';
+import { FILLS_ON_MISS, KEYS, LIBRARY, READ_FROM } from './trafficSettings.ts';
+
+const FOLDED_SLIDERS = ['ttlSeconds', 'largeKeyFields', 'clients', 'queueMax', 'timeoutMs', 'waitMs'] as const;
+
+/** The Clients panel, which changes the traffic and the server size. A challenge sets both itself. */
+export function Traffic() {
+  const t = useT();
+  const workload = useRun(presentWorkload);
+  const isInChallenge = useLesson(challengeOf) !== undefined;
+  const section = useRef<HTMLElement>(null);
+  useEffect(() => {
+    if (document.activeElement?.matches(TRAFFIC_BUTTON)) section.current?.focus();
+  }, []);
+  if (isInChallenge) return <EmptyState>{t('traffic.inChallenge')}</EmptyState>;
+  if (workload === null) return null;
+  return (
+    <section ref={section} className={styles.traffic} aria-label={t('traffic.tab')} tabIndex={-1}>
+      <ServerSizeChoice />
+      {workload.replay === null ? (
+        <>
+          <MainSettings workload={workload} />
+          <FoldedSettings workload={workload} />
+          {workload.traffic === undefined && workload.clients > 0 && <p className={styles.note}>{t('traffic.waitsForReplies')}</p>}
+        </>
+      ) : (
+        <p className={styles.note}>{t('traffic.replay')}</p>
+      )}
+    </section>
+  );
+}
+
+function ServerSizeChoice() {
+  const t = useT();
+  const chosen = useRun(({ summary }) => summary?.load?.serverSize ?? 'full');
+  const rate = formatInteger(SMALL_SERVER.requestsPerSecond);
+  return (
+    <div className={styles.size}>
+      <Choices
+        label={t('traffic.size')}
+        values={SERVER_SIZES}
+        chosen={chosen}
+        nameOf={(size) => t(`traffic.size_${size}`)}
+        apply={(size) => giveInput({ type: 'servers.size', size })}
+      />
+      <p className={styles.note}>{t('traffic.sizeNote', { rate, memory: SMALL_SERVER.memoryBytes / 2 ** 20 })}</p>
+    </div>
+  );
+}
+
+function MainSettings({ workload }: { readonly workload: WorkloadSetup }) {
+  const t = useT();
+  const keys = KEYS.read(workload);
+  return (
+    <>
+      <SettingSlider name="rate" workload={workload} />
+      <SettingSlider name="readPercent" workload={workload} />
+      <Choices
+        label={t('traffic.keys')}
+        values={KEYS.values}
+        chosen={keys}
+        nameOf={(pattern) => t(`traffic.keys_${pattern}`)}
+        apply={(pattern) => applySetting(KEYS, pattern)}
+      />
+      {(keys === 'hot' || keys === 'tag') && <SettingSlider name="hotPercent" workload={workload} />}
+      <Choices
+        label={t('traffic.readFrom')}
+        values={READ_FROM.values}
+        chosen={READ_FROM.read(workload)}
+        nameOf={(from) => t(`traffic.readFrom_${from}`)}
+        apply={(from) => applySetting(READ_FROM, from)}
+      />
+      <SettingSlider name="keySpace" workload={workload} />
+      <SettingSlider name="valueBytes" workload={workload} />
+    </>
+  );
+}
+
+function FoldedSettings({ workload }: { readonly workload: WorkloadSetup }) {
+  const t = useT();
+  return (
+    <Fold title={t('traffic.more')}>
+      <label className={styles.check}>
+        <input type="checkbox" checked={FILLS_ON_MISS.read(workload)} onChange={({ target }) => void applySetting(FILLS_ON_MISS, target.checked)} />
+        {t('traffic.fillsOnMiss')}
+      </label>
+      {FOLDED_SLIDERS.map((name) => <SettingSlider key={name} name={name} workload={workload} />)}
+      <label className={styles.field}>
+        {t('traffic.library')}
+        <select value={LIBRARY.read(workload)} onChange={({ target }) => void applySetting(LIBRARY, LIBRARY.values[target.selectedIndex] ?? 'generic')}>
+          {LIBRARY.values.map((library) => (
+            <option key={library} value={library}>
+              {library === 'generic' ? t('traffic.generic') : LIBRARY_NAMES[library]}
+            </option>
+          ))}
+        </select>
+      </label>
+    </Fold>
+  );
+}

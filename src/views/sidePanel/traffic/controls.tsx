@@ -1,0 +1,82 @@
+/** The controls of the Clients panel. Each gesture gives the run one input. */
+import { formatBytes, formatInteger } from '../../../charts/formatQuantity.ts';
+import { useT, type T } from '../../../i18n/useT.ts';
+import type { WorkloadSetup } from '../../../protocol/RunSetup.ts';
+import { setWorkload } from '../../../store/actions.ts';
+import { presentWorkload } from '../../../store/presentWorkload.ts';
+import { Button } from '../../../ui/Button.tsx';
+import { Slider } from '../../shared/controls/Slider.tsx';
+import styles from './Traffic.module.css';
+import { SLIDERS, UNLIMITED_RATE, type Setting } from './trafficSettings.ts';
+
+type SliderName = keyof typeof SLIDERS;
+
+/** @returns false if the simulation rejected the value */
+export async function applySetting<Value>(setting: Setting<Value>, value: Value): Promise<boolean> {
+  const workload = presentWorkload();
+  return workload !== null && setWorkload(setting.write(workload, value));
+}
+
+export function SettingSlider({ name, workload }: { readonly name: SliderName; readonly workload: WorkloadSetup }) {
+  const t = useT();
+  const setting = SLIDERS[name];
+  return (
+    <Slider
+      className={styles.field}
+      name={t(`traffic.${name}`)}
+      help={t(`traffic.help_${name}`)}
+      stops={setting.values}
+      value={setting.read(workload)}
+      format={(value) => formatValue(t, name, value)}
+      apply={(value) => applySetting(setting, value)}
+    />
+  );
+}
+
+function formatValue(t: T, name: SliderName, value: number): string {
+  const many = formatInteger(value);
+  switch (name) {
+    case 'rate':
+      return value === UNLIMITED_RATE ? t('traffic.unlimited') : `${many}/s`;
+    case 'readPercent':
+    case 'hotPercent':
+      return t('cards.percent', { percent: value });
+    case 'valueBytes':
+      return formatBytes(value);
+    case 'ttlSeconds':
+      return value === 0 ? t('traffic.none') : `${many} s`;
+    case 'largeKeyFields':
+      return value === 0 ? t('traffic.none') : t('traffic.fields', { many });
+    case 'timeoutMs':
+      return value === 0 ? t('traffic.libraryDefault') : `${many} ms`;
+    case 'waitMs':
+      return value === 0 ? t('traffic.none') : `${many} ms`;
+    case 'keySpace':
+    case 'clients':
+    case 'queueMax':
+      return many;
+  }
+}
+
+interface ChoicesProps<Value> {
+  readonly label: string;
+  readonly values: readonly Value[];
+  readonly chosen: Value;
+  readonly nameOf: (value: Value) => string;
+  readonly apply: (value: Value) => Promise<boolean>;
+}
+
+export function Choices<Value extends string>({ label, values, chosen, nameOf, apply }: ChoicesProps<Value>) {
+  return (
+    <fieldset className={styles.choices}>
+      <legend>{label}</legend>
+      <div>
+        {values.map((value) => (
+          <Button key={value} look="quiet" aria-pressed={value === chosen} onClick={() => value !== chosen && void apply(value)}>
+            {nameOf(value)}
+          </Button>
+        ))}
+      </div>
+    </fieldset>
+  );
+}

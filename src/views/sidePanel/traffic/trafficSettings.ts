@@ -1,0 +1,84 @@
+/** The settings of the Clients panel, each of which reads and changes one aspect of a workload. */
+import { withTraffic } from '../../../formats/setup/withTraffic.ts';
+import { CLIENT_LIBRARIES, type ClientLibrary, type WorkloadSetup } from '../../../protocol/RunSetup.ts';
+import { DEFAULT_TRAFFIC, KEY_PATTERNS, type TrafficSetup } from '../../../protocol/Traffic.ts';
+
+export interface Setting<Value> {
+  /** The values that the panel offers. */
+  readonly values: readonly Value[];
+  readonly read: (workload: WorkloadSetup) => Value;
+  /** Returns the changed workload, whose requests arrive at a rate. */
+  readonly write: (workload: WorkloadSetup, value: Value) => WorkloadSetup;
+}
+
+/** Clients that have been stopped stay stopped until they get a rate or connections. */
+function change(workload: WorkloadSetup, part: Partial<WorkloadSetup>, traffic: Partial<TrafficSetup> = {}): WorkloadSetup {
+  const next = withTraffic(workload);
+  const clients = workload.clients === 0 && part.ratePerSecond === undefined ? 0 : next.clients;
+  return { ...next, clients, ...part, traffic: { ...DEFAULT_TRAFFIC, ...next.traffic, ...traffic } };
+}
+
+function ofWorkload(name: 'clients' | 'keySpace' | 'readPercent' | 'valueBytes', values: readonly number[]): Setting<number> {
+  return { values, read: (workload) => workload[name], write: (workload, value) => change(workload, { [name]: value }) };
+}
+
+function ofTraffic<Name extends keyof TrafficSetup>(name: Name, values: readonly TrafficSetup[Name][]): Setting<TrafficSetup[Name]> {
+  return {
+    values,
+    read: ({ traffic = DEFAULT_TRAFFIC }) => traffic[name],
+    write: (workload, value) => change(workload, {}, { [name]: value }),
+  };
+}
+
+/** The value 0 removes the setting. */
+function optional(name: 'timeoutMs' | 'waitMs', values: readonly number[]): Setting<number> {
+  return {
+    values,
+    read: (workload) => workload[name] ?? 0,
+    write: (workload, value) => {
+      const { [name]: _previous, ...rest } = change(workload, {});
+      return value === 0 ? rest : { ...rest, [name]: value };
+    },
+  };
+}
+
+/** The rate of clients without a rate limit, which lies beyond the slider's last stop. */
+export const UNLIMITED_RATE = Number.MAX_SAFE_INTEGER;
+
+const RATE: Setting<number> = {
+  values: [0, 2, 10, 50, 300, 1_000, 2_000, 3_000, 4_000, 6_000, 9_000, 12_000, 15_000, 18_000, 24_000, 30_000],
+  read: ({ clients, ratePerSecond }) => (clients === 0 ? 0 : ratePerSecond || UNLIMITED_RATE),
+  write: (workload, ratePerSecond) => change(workload, ratePerSecond === 0 ? { clients: 0 } : { ratePerSecond }),
+};
+
+export const SLIDERS = {
+  rate: RATE,
+  readPercent: ofWorkload('readPercent', [0, 10, 20, 30, 40, 50, 60, 70, 80, 90, 95, 99, 100]),
+  hotPercent: ofTraffic('hotPercent', [10, 20, 30, 40, 50, 60, 70, 80, 90, 100]),
+  keySpace: ofWorkload('keySpace', [100, 1_000, 3_000, 10_000, 30_000, 100_000, 300_000, 1_000_000]),
+  valueBytes: ofWorkload('valueBytes', [16, 64, 256, 512, 1_024, 2_048, 4_096, 16_384]),
+  ttlSeconds: ofTraffic('ttlSeconds', [0, 1, 2, 5, 10, 30, 60, 300]),
+  largeKeyFields: ofTraffic('largeKeyFields', [0, 1_000, 10_000, 30_000, 100_000, 300_000]),
+  clients: ofWorkload('clients', [1, 2, 4, 8, 16, 32, 64]),
+  queueMax: ofTraffic('queueMax', [10, 100, 500, 1_000, 5_000, 10_000]),
+  timeoutMs: optional('timeoutMs', [0, 50, 100, 200, 500, 1_000, 2_000, 5_000]),
+  waitMs: optional('waitMs', [0, 10, 100, 500, 1_000]),
+} as const;
+
+export const KEYS = ofTraffic('keys', KEY_PATTERNS);
+export const FILLS_ON_MISS = ofTraffic('fillsOnMiss', [false, true]);
+
+export const READ_FROM: Setting<'masters' | 'replicas' | 'both'> = {
+  values: ['masters', 'replicas', 'both'],
+  read: ({ readFromReplicas, traffic }) => (!readFromReplicas ? 'masters' : traffic?.mastersShareReads ? 'both' : 'replicas'),
+  write: (workload, from) => change(workload, { readFromReplicas: from !== 'masters' }, { mastersShareReads: from === 'both' }),
+};
+
+export const LIBRARY: Setting<ClientLibrary | 'generic'> = {
+  values: ['generic', ...CLIENT_LIBRARIES],
+  read: ({ library }) => library ?? 'generic',
+  write: (workload, library) => {
+    const { library: _previous, ...rest } = change(workload, {});
+    return library === 'generic' ? rest : { ...rest, library };
+  },
+};
