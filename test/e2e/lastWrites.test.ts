@@ -65,7 +65,7 @@ for (const scenario of ['three', 'watched', 'plain'])
     expect((await axeOf(page).analyze()).violations).toEqual([]);
   });
 
-test('one drag is one input, and a link restores all three sliders', async ({ page, context }) => {
+test('one drag is one input, and a link restores both sliders', async ({ page, context }) => {
   await openCluster(page);
   const box = await slider(page, 'Replication delay').boundingBox();
   const { x = 0, y = 0, width = 0, height = 0 } = box ?? {};
@@ -74,7 +74,6 @@ test('one drag is one input, and a link restores all three sliders', async ({ pa
   await page.mouse.move(x + width, y + height / 2, { steps: 12 });
   await page.mouse.up();
   await slider(page, 'Node timeout').press('ArrowRight');
-  await slider(page, 'Write rate').press('Home');
   const { link } = await share(page);
 
   const other = await context.newPage();
@@ -82,11 +81,9 @@ test('one drag is one input, and a link restores all three sliders', async ({ pa
 
   await expect(slider(other, 'Replication delay')).toHaveAttribute('aria-valuetext', '5 s');
   await expect(slider(other, 'Node timeout')).toHaveAttribute('aria-valuetext', '3 s');
-  await expect(slider(other, 'Write rate')).toHaveAttribute('aria-valuetext', '0/s');
   expect(inputsIn(link).map(({ input }) => input.type)).toEqual([
     'replication.delay',
     'setting.set',
-    'workload.set',
   ]);
 });
 

@@ -237,7 +237,7 @@ test.describe('on a phone', () => {
 
   test('the sliders are collapsed until the user asks for them', async ({ page }) => {
     await openCluster(page);
-    const slider = page.getByRole('slider', { name: 'Write rate' });
+    const slider = page.getByRole('slider', { name: 'Replication delay' });
     await expect(slider).toBeHidden();
     await page.getByRole('button', { name: 'Sliders' }).tap();
     await expect(slider).toBeInViewport({ ratio: 1 });

@@ -16,6 +16,7 @@ import { measureFirstAnswer } from './measureFirstAnswer.ts';
 import { measureFirstLoad } from './measureFirstLoad.ts';
 import { measureFrames } from './measureFrames.ts';
 import { measureGuide } from './measureGuide.ts';
+import { measureLoad } from './measureLoad.ts';
 import { measureMemory } from './measureMemory.ts';
 import { measureReactions } from './measureReactions.ts';
 import { takeScreenshots } from './takeScreenshots.ts';
@@ -35,6 +36,7 @@ const MEASUREMENTS: readonly (readonly [usage: string, subject: string, run: Mea
   ['class-table [STUDENTS]', "the time to replay a class's results", measureClassTable],
   ['reactions', 'the time from a key press to its effect', measureReactions],
   ['frames [NODES…]', 'the time between frames during a failover', measureFrames],
+  ['load', 'speed and frames under load, and adding a shard', measureLoad],
   ['compare', 'the time between frames in Compare', measureCompare],
   ['drawing', 'the script time per frame', measureDrawing],
   ['memory [HOURS…]', 'memory use during a simulated day', measureMemory],

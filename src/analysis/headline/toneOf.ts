@@ -10,13 +10,14 @@ export function hasUnsafeState(summary: Pick<RunSummary, 'hazards' | 'versions'>
 
 /**
  * Returns the tone of the status line below the headline. It is `safe` only if every acknowledged
- * write is safe, every shard is available and there is no unsafe state.
+ * write is safe, no key was evicted, every shard is available and there is no unsafe state.
  */
 export function toneOf(
-  summary: Pick<RunSummary, 'ledger' | 'availability' | 'hazards' | 'versions'>,
+  summary: Pick<RunSummary, 'ledger' | 'availability' | 'hazards' | 'versions' | 'evictedKeys'>,
 ): Tone {
   const { ledger, availability } = summary;
   if (ledger.lost > 0) return 'lost';
   if (ledger.atRisk > 0) return 'risk';
+  if ((summary.evictedKeys ?? 0) > 0) return 'neutral';
   return isFullyAvailable(availability) && !hasUnsafeState(summary) ? 'safe' : 'neutral';
 }

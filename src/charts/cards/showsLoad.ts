@@ -8,7 +8,7 @@ export type Subject = (typeof SUBJECTS)[number];
 
 /** Small servers keep showing their load after its cause has ended, so that a remedy's effect is seen. */
 export function showsLoad(summary: RunSummary, subject: Subject): boolean {
-  if (summary.load === undefined) return false;
+  if (summary.load.nodes.length === 0) return false;
   if (subject !== 'automatic') return subject === 'load';
   if (summary.failovers.some(({ outcome }) => outcome === 'running')) return false;
   return summary.load.serverSize === 'small' || isAboutLoad(summary);

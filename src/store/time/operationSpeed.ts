@@ -1,5 +1,6 @@
 /** Plays a long operation faster than real time, unless the user has chosen a speed. */
 import { isFullyAvailable } from '../../analysis/headline/downtime.ts';
+import { isAboutLoad } from '../../analysis/headline/isAboutLoad.ts';
 import { listPendingOperations } from '../../analysis/headline/operationReport.ts';
 import { SECOND_US } from '../../base/timeUnits.ts';
 import { RUN_US_MAX } from '../../protocol/limits.ts';
@@ -14,12 +15,12 @@ const SPEED = 4;
 const RESET_SPEED = 10;
 const SKIP_US_MAX = 600 * SECOND_US;
 
-/** An operation's first second, and any outage or failover, play at normal speed. */
+/** An operation's first second, a failover, and an outage that load does not explain play at normal speed. */
 export function chooseOperationSpeed(summary: RunSummary): number {
   const [view] = listPendingOperations(summary);
   if (view?.state !== 'running' || summary.nowUs - view.startedAtUs < SECOND_US) return 1;
   const hasFailover = summary.failovers.some(({ outcome }) => outcome === 'running');
-  if (hasFailover || !isFullyAvailable(summary.availability)) return 1;
+  if (hasFailover || !(isFullyAvailable(summary.availability) || isAboutLoad(summary))) return 1;
   return view.steps[view.step]?.kind === 'reset' ? RESET_SPEED : SPEED;
 }
 

@@ -34,5 +34,5 @@ export function rowsBesideLoad(facts: LaneFacts, rowCount: number): Record<'node
 }
 
 export function loadNote({ t, summary }: LaneFacts): string {
-  return t(summary.load?.serverSize === 'small' ? 'timeline.loadNoteSmall' : 'timeline.loadNote');
+  return t(summary.load.serverSize === 'small' ? 'timeline.loadNoteSmall' : 'timeline.loadNote');
 }

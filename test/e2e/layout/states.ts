@@ -12,6 +12,7 @@ import { runOf } from '../../support/pairs/pairBench.ts';
 import type { Deployment } from './layoutFaults.ts';
 import { randomOperations } from './randomOperations.ts';
 import { randomScript, type Script } from './randomScript.ts';
+import { LOAD_AT_S, LOAD_RUNS } from '../../support/loadRuns.ts';
 
 export interface State {
   /** A scenario's name, the name of a hand-written state, or the seed of a random state. */
@@ -21,6 +22,8 @@ export interface State {
   readonly setup: RunSetup;
   readonly inputs: readonly TimedInput[];
   readonly atUs: number;
+  /** Whether the state is also checked with the Clients panel open. */
+  readonly hasTraffic?: boolean;
 }
 
 const RANDOM_STATES = 100;
@@ -66,6 +69,16 @@ export function scriptedStates(): readonly State[] {
     ...Object.entries(WRITTEN).map(([name, script]) => stateOfScript(name, script)),
     ...seeds.map(randomState),
   ];
+}
+
+export function loadStates(): readonly State[] {
+  return Object.entries(LOAD_RUNS).map(([name, runOfState], index) => ({
+    ...runOfState(),
+    name,
+    description: '',
+    atUs: LOAD_AT_S * SECOND_US + (index + 1) * 1_000,
+    hasTraffic: true,
+  }));
 }
 
 /** @param selection names, seeds and ranges of seeds, such as `three,17,20-29`. Empty selects all. */

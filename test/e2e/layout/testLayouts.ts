@@ -6,6 +6,7 @@ import { writeFileSync } from 'node:fs';
 import { expect, test, type Page } from '@playwright/test';
 import { clockOf } from '../controls.ts';
 import {
+  DESKTOP,
   LAPTOP,
   layoutFaultsIn,
   PHONE,
@@ -16,7 +17,7 @@ import {
 } from './layoutFaults.ts';
 import { measurePage } from './measurePage.ts';
 import { CONFIRMING_FRAMES, PageViews } from './PageViews.ts';
-import { isSelected, scenarioStates, scriptedStates, simulate, type State } from './states.ts';
+import { isSelected, loadStates, scenarioStates, scriptedStates, simulate, type State } from './states.ts';
 
 const SELECTION = process.env['SLOTSCOPE_LAYOUT'] ?? '';
 const FAULTS_SHOWN_MAX = 400;
@@ -42,9 +43,22 @@ class LayoutCheck {
     for (const screen of SCREENS) await this.#checkScreen(state, deployment, screen);
     await this.views.switchLanguage();
     for (const screen of SCREENS.toReversed()) await this.#checkScreen(state, deployment, screen);
+    if (state.hasTraffic) await this.#checkClientsPanel(state, deployment);
     await this.#checkSelected(state, deployment);
     if (faults.length > before)
       faults.splice(before, 0, `STATE ${state.name} ${state.description}`);
+  }
+
+  async #checkClientsPanel(state: State, deployment: Deployment): Promise<void> {
+    const button = this.#page.getByTestId('clients').getByRole('button');
+    const panel = this.#page.getByRole('region', { name: /^(Traffic|流量)$/ });
+    await this.views.show(LAPTOP);
+    await button.click();
+    await expect(panel).toBeVisible();
+    for (const screen of [DESKTOP, LAPTOP])
+      await this.#checkScreen({ ...state, name: `${state.name}-clients` }, deployment, screen);
+    await button.click();
+    await expect(panel).toBeHidden();
   }
 
   /** Clicks a card, which shows its buttons and, on a desktop, opens the side panel. */
@@ -84,7 +98,7 @@ class LayoutCheck {
   }
 }
 
-const GROUPS = { 'listed scenarios': scenarioStates, 'random states': scriptedStates };
+const GROUPS = { 'listed scenarios': scenarioStates, 'random states': scriptedStates, 'states under load': loadStates };
 /** The gate has time for one state in this many. */
 const SAMPLE = 12;
 

@@ -155,7 +155,7 @@ export const chinese: Translated<typeof english> = {
   repeatWhyNot: '你的操作针对具体节点，节点变化后无法重复。',
   outOfRangeDecimal: '{{label}}必须是 {{min}} 到 {{max}} 之间的数',
   outOfRange: '{{label}}必须是 {{min}} 到 {{max}} 之间的整数',
-  applyWorkload: '修改正在运行的集群的负载',
+  applyWorkload: '应用到正在运行的部署',
   warnTwo: '只有两个主节点时，一个宕机后剩余主节点就不过半，无法选举。',
   warnOne: '只有一个主节点时没有其他投票者：不会发生故障转移。',
   warnNoReplicas: '没有副本就无法进行故障转移。',

@@ -168,7 +168,7 @@ export const english = {
     'Your actions refer to specific nodes, so they cannot be repeated with a different set of nodes.',
   outOfRangeDecimal: '{{label}} must be a number from {{min}} to {{max}}',
   outOfRange: '{{label}} must be a whole number from {{min}} to {{max}}',
-  applyWorkload: 'Change the workload of the running cluster',
+  applyWorkload: 'Apply to the running deployment',
   warnTwo: 'With two masters, no majority is left when one fails, so no replica can be elected.',
   warnOne: 'With one master, no other master can vote, so there is no failover.',
   warnNoReplicas: 'Without replicas there is no failover.',

@@ -63,7 +63,7 @@ function clientLinks(moment: Moment, nodes: readonly number[]): readonly Link[] 
   const isTarget = (node: number): boolean => {
     if (named.includes(node)) return true;
     if (!moment.factsOf(node).isMaster)
-      return summary.load?.nodes.some((one) => one.node === node && one.readsPerSecond > 0) === true;
+      return summary.load.nodes.some((one) => one.node === node && one.readsPerSecond > 0);
     if (moment.isCluster ? owners.has(node) : named.length === 0 && !moment.isReplaced(node))
       return moment.isCluster || used.has(moment.shardOf(node));
     return (

@@ -1,7 +1,7 @@
 /** The subject "load": CPU, memory, hot keys, evictions and stale reads. */
 import { formatBytes, formatInteger } from '../../../charts/formatQuantity.ts';
 import type { TrafficSecond } from '../../../protocol/ClientsSummary.ts';
-import type { Hotspot, LoadSummary, MemoryUse, NodeLoad } from '../../../protocol/Load.ts';
+import type { LoadSummary, MemoryUse, NodeLoad } from '../../../protocol/Load.ts';
 import { Rank, type Card, type CardLine, type GaugeLine, type LoadModel } from './CardsModel.ts';
 import type { Moment } from './Moment.ts';
 import { say, sayCount, type Phrase } from './Phrase.ts';
@@ -96,7 +96,7 @@ function findingLines(own: NodeLoad): readonly CardLine[] {
   const { hotspot, evictedKeys, lastStaleRead } = own;
   const lines: CardLine[] = [];
   if (hotspot !== null) {
-    const params = { name: nameOf(hotspot), percent: Math.round(100 * hotspot.share) };
+    const params = { name: hotspot.name, percent: Math.round(100 * hotspot.share) };
     lines.push(textLine(Rank.warning, say(`cards.hot_${hotspot.kind}`, 'strong', params)));
   }
   if (evictedKeys > 0)
@@ -110,10 +110,6 @@ function findingLines(own: NodeLoad): readonly CardLine[] {
   return lines;
 }
 
-function nameOf({ kind, name }: Hotspot): string {
-  return kind === 'tag' ? `{${name}}` : name;
-}
-
 export function readLoad({ load }: Moment): LoadModel | null {
   if (load === undefined) return null;
   const { slotRequests, nodes, serverSize } = load;
@@ -124,7 +120,7 @@ export function readLoad({ load }: Moment): LoadModel | null {
   return {
     isScaleModel: serverSize === 'small',
     shares: slotRequests.map((count) => (count > 0 ? Math.max(0.06, shareOf(count, peak)) : 0)),
-    hotspot: hotspot && { name: nameOf(hotspot), slot: hotspot.slot },
+    hotspot: hotspot && { name: hotspot.name, slot: hotspot.slot },
   };
 }
 

@@ -15,7 +15,7 @@ import { applySetting, Choices, SettingSlider } from './controls.tsx';
 import styles from './Traffic.module.css';
 import { FILLS_ON_MISS, KEYS, LIBRARY, READ_FROM } from './trafficSettings.ts';
 
-const FOLDED_SLIDERS = ['ttlSeconds', 'largeKeyFields', 'clients', 'queueMax', 'timeoutMs', 'waitMs'] as const;
+const FOLDED_SLIDERS = ['valueBytes', 'ttlSeconds', 'largeKeyFields', 'clients', 'queueMax', 'timeoutMs', 'waitMs'] as const;
 
 /** The Clients panel, which changes the traffic and the server size. A challenge sets both itself. */
 export function Traffic() {
@@ -46,7 +46,7 @@ export function Traffic() {
 
 function ServerSizeChoice() {
   const t = useT();
-  const chosen = useRun(({ summary }) => summary?.load?.serverSize ?? 'full');
+  const chosen = useRun(({ summary }) => summary?.load.serverSize ?? 'full');
   const rate = formatInteger(SMALL_SERVER.requestsPerSecond);
   return (
     <div className={styles.size}>
@@ -84,8 +84,7 @@ function MainSettings({ workload }: { readonly workload: WorkloadSetup }) {
         nameOf={(from) => t(`traffic.readFrom_${from}`)}
         apply={(from) => applySetting(READ_FROM, from)}
       />
-      <SettingSlider name="keySpace" workload={workload} />
-      <SettingSlider name="valueBytes" workload={workload} />
+      <SettingSlider name="data" workload={workload} />
     </>
   );
 }

@@ -42,6 +42,8 @@ function formatValue(t: T, name: SliderName, value: number): string {
     case 'hotPercent':
       return t('cards.percent', { percent: value });
     case 'valueBytes':
+      return `${many} B`;
+    case 'data':
       return formatBytes(value);
     case 'ttlSeconds':
       return value === 0 ? t('traffic.none') : `${many} s`;
@@ -51,7 +53,6 @@ function formatValue(t: T, name: SliderName, value: number): string {
       return value === 0 ? t('traffic.libraryDefault') : `${many} ms`;
     case 'waitMs':
       return value === 0 ? t('traffic.none') : `${many} ms`;
-    case 'keySpace':
     case 'clients':
     case 'queueMax':
       return many;

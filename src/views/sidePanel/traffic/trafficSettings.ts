@@ -1,5 +1,5 @@
 /** The settings of the Clients panel, each of which reads and changes one aspect of a workload. */
-import { withTraffic } from '../../../formats/setup/withTraffic.ts';
+import { asTraffic, dataBytesOf, keySpaceFor } from '../../../formats/setup/trafficWorkload.ts';
 import { CLIENT_LIBRARIES, type ClientLibrary, type WorkloadSetup } from '../../../protocol/RunSetup.ts';
 import { DEFAULT_TRAFFIC, KEY_PATTERNS, type TrafficSetup } from '../../../protocol/Traffic.ts';
 
@@ -13,12 +13,12 @@ export interface Setting<Value> {
 
 /** Clients that have been stopped stay stopped until they get a rate or connections. */
 function change(workload: WorkloadSetup, part: Partial<WorkloadSetup>, traffic: Partial<TrafficSetup> = {}): WorkloadSetup {
-  const next = withTraffic(workload);
+  const next = asTraffic(workload, traffic);
   const clients = workload.clients === 0 && part.ratePerSecond === undefined ? 0 : next.clients;
-  return { ...next, clients, ...part, traffic: { ...DEFAULT_TRAFFIC, ...next.traffic, ...traffic } };
+  return { ...next, clients, ...part };
 }
 
-function ofWorkload(name: 'clients' | 'keySpace' | 'readPercent' | 'valueBytes', values: readonly number[]): Setting<number> {
+function ofWorkload(name: 'clients' | 'readPercent' | 'valueBytes', values: readonly number[]): Setting<number> {
   return { values, read: (workload) => workload[name], write: (workload, value) => change(workload, { [name]: value }) };
 }
 
@@ -51,16 +51,22 @@ const RATE: Setting<number> = {
   write: (workload, ratePerSecond) => change(workload, ratePerSecond === 0 ? { clients: 0 } : { ratePerSecond }),
 };
 
+const DATA: Setting<number> = {
+  values: [1, 2, 4, 8, 12, 16, 24, 32, 48, 64, 96, 128].map((mebibytes) => mebibytes * 2 ** 20),
+  read: dataBytesOf,
+  write: (workload, bytes) => change(workload, { keySpace: keySpaceFor(bytes, asTraffic(workload).valueBytes) }),
+};
+
 export const SLIDERS = {
   rate: RATE,
   readPercent: ofWorkload('readPercent', [0, 10, 20, 30, 40, 50, 60, 70, 80, 90, 95, 99, 100]),
   hotPercent: ofTraffic('hotPercent', [10, 20, 30, 40, 50, 60, 70, 80, 90, 100]),
-  keySpace: ofWorkload('keySpace', [100, 1_000, 3_000, 10_000, 30_000, 100_000, 300_000, 1_000_000]),
-  valueBytes: ofWorkload('valueBytes', [16, 64, 256, 512, 1_024, 2_048, 4_096, 16_384]),
+  data: DATA,
+  valueBytes: ofWorkload('valueBytes', [16, 64, 256, 1_000, 4_000, 16_000]),
   ttlSeconds: ofTraffic('ttlSeconds', [0, 1, 2, 5, 10, 30, 60, 300]),
   largeKeyFields: ofTraffic('largeKeyFields', [0, 1_000, 10_000, 30_000, 100_000, 300_000]),
   clients: ofWorkload('clients', [1, 2, 4, 8, 16, 32, 64]),
-  queueMax: ofTraffic('queueMax', [10, 100, 500, 1_000, 5_000, 10_000]),
+  queueMax: ofTraffic('queueMax', [10, 100, 500, 1_000, 5_000, 10_000, 50_000]),
   timeoutMs: optional('timeoutMs', [0, 50, 100, 200, 500, 1_000, 2_000, 5_000]),
   waitMs: optional('waitMs', [0, 10, 100, 500, 1_000]),
 } as const;

@@ -1,0 +1,54 @@
+/**
+ * Measures the page under 30,000 requests a second on small servers: the speed and the time between
+ * frames with twelve nodes, and the real time that adding a shard takes with six overloaded nodes.
+ */
+import type { Page } from '@playwright/test';
+import { command, fillSetup, frameTimesUntil, SECONDS, waitForClock } from './drivePage.ts';
+import type { Harness } from './Harness.ts';
+import { report, spreadOf } from './results.ts';
+
+const WARM_UP_S = 5;
+const MEASURED_S = 20;
+const OPERATION_STATE = `document.querySelector('[data-testid="operation-bar"]')?.dataset.state`;
+
+export async function measureLoad(harness: Harness): Promise<void> {
+  const twelve = await harness.openPage(2);
+  const form = await fillSetup(twelve, 6);
+  await form.getByRole('button', { name: 'Start', exact: true }).click();
+  await twelve.getByTestId('node-card').nth(11).waitFor();
+  await startTraffic(twelve);
+  const endS = (await clockOf(twelve)) + MEASURED_S;
+  report({ case: 'twelve nodes', ...(await playUntil(twelve, `${SECONDS} > ${endS}`)) });
+  await twelve.close();
+
+  const six = await harness.openPage(2);
+  await startTraffic(six);
+  await command(six, 'Add a shard');
+  const figures = await playUntil(six, `['done', 'failed'].includes(${OPERATION_STATE})`);
+  report({ case: 'add a shard', state: await six.evaluate(OPERATION_STATE), ...figures });
+}
+
+function clockOf(page: Page): Promise<number> {
+  return page.evaluate(SECONDS);
+}
+
+async function startTraffic(page: Page): Promise<void> {
+  await page.getByRole('button', { name: 'Change the traffic' }).click();
+  await page.getByRole('button', { name: 'Small', exact: true }).click();
+  await page.getByRole('slider', { name: 'Requests' }).press('End');
+  await waitForClock(page, (await clockOf(page)) + WARM_UP_S);
+}
+
+async function playUntil(page: Page, expression: string): Promise<object> {
+  const fromS = await clockOf(page);
+  const startMs = performance.now();
+  const frames = await frameTimesUntil(page, expression);
+  const simulatedS = (await clockOf(page)) - fromS;
+  const realS = (performance.now() - startMs) / 1_000;
+  return {
+    realS: Number(realS.toFixed(1)),
+    simulatedS: Number(simulatedS.toFixed(1)),
+    speed: Number((simulatedS / realS).toFixed(2)),
+    ...spreadOf(frames),
+  };
+}
