@@ -219,7 +219,9 @@ export function showTraffic(): void {
 
 /** Whether the side panel shows the clients' traffic. */
 export function isTrafficOpen({ openDocks, nodePane, cover }: LayoutState): boolean {
-  return EMBEDDING === null && openDocks.includes('nodes') && nodePane === 'traffic' && cover === null;
+  return (
+    EMBEDDING === null && openDocks.includes('nodes') && nodePane === 'traffic' && cover === null
+  );
 }
 
 export function openStart(startPart: StartPart): void {

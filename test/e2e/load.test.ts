@@ -6,10 +6,13 @@ import { test } from './fixtures.ts';
 import { loadStates, simulate } from './layout/states.ts';
 import { inputsIn } from './linkTo.ts';
 
-const clientsButton = (page: Page): Locator => page.getByRole('button', { name: 'Change the traffic' });
+const clientsButton = (page: Page): Locator =>
+  page.getByRole('button', { name: 'Change the traffic' });
 const panelOf = (page: Page): Locator => page.getByRole('region', { name: 'Traffic', exact: true });
 
-test('three actions overload the cluster, and each change is one input and one Undo', async ({ page }) => {
+test('three actions overload the cluster, and each change is one input and one Undo', async ({
+  page,
+}) => {
   await openCluster(page);
   const rate = panelOf(page).getByRole('slider', { name: 'Requests' });
   const small = panelOf(page).getByRole('button', { name: 'Small' });
@@ -39,7 +42,9 @@ test('three actions overload the cluster, and each change is one input and one U
 });
 
 test('evicted keys are counted beside lost writes, and axe finds nothing', async ({ page }) => {
-  const [state] = loadStates().filter(({ name }) => name === 'evicting').map(simulate);
+  const [state] = loadStates()
+    .filter(({ name }) => name === 'evicting')
+    .map(simulate);
   await openPage(page, state?.link);
   await clientsButton(page).click();
   await panelOf(page).getByText('Values, expiry').click();

@@ -30,9 +30,18 @@ const DELAY = '2 delay replication by 200 ms';
 
 export const LOAD_RUNS = {
   hotKey: () => loadRun('', [], { rate: 12_000, traffic: { keys: 'hot' } }),
-  twelveNodes: () => loadRun('masters 6', [DELAY], { rate: 3_000, workload: FROM_REPLICAS, traffic: { keys: 'tag' } }),
+  twelveNodes: () =>
+    loadRun('masters 6', [DELAY], {
+      rate: 3_000,
+      workload: FROM_REPLICAS,
+      traffic: { keys: 'tag' },
+    }),
   evicting: () => loadRun('mode replication', [], EVICTING),
   full: () => loadRun('', [], { ...EVICTING, config: { maxmemory: '4mb' } }),
   staleReads: () => loadRun('mode sentinel', [DELAY], { rate: 1_000, workload: FROM_REPLICAS }),
-  loadAndFaults: () => loadRun('masters 3; replicas 2', ['3 isolate A', '5 kill B/1'], { rate: 1_000, workload: FROM_REPLICAS }),
+  loadAndFaults: () =>
+    loadRun('masters 3; replicas 2', ['3 isolate A', '5 kill B/1'], {
+      rate: 1_000,
+      workload: FROM_REPLICAS,
+    }),
 } as const;

@@ -1,6 +1,15 @@
 /** Stacks the slot bar, the clients and the bands from top to bottom. */
 import { bottomOf, boxAround, clamp, type Box } from './Box.ts';
-import { DISTRIBUTION_HEIGHT, type Area, type BandShape, type CardsLayout, type CardsShape, type Divider, type PlacedBand, type PlacedCard } from './CardsLayout.ts';
+import {
+  DISTRIBUTION_HEIGHT,
+  type Area,
+  type BandShape,
+  type CardsLayout,
+  type CardsShape,
+  type Divider,
+  type PlacedBand,
+  type PlacedCard,
+} from './CardsLayout.ts';
 
 const PADDING = 0.55;
 const BAR_HEIGHT = 2.1;

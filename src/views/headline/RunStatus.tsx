@@ -52,5 +52,7 @@ function Count({ field }: { readonly field: 'acked' | 'atRisk' }) {
 function Evicted() {
   const t = useT();
   const count = useRun((run) => run.summary?.evictedKeys ?? 0);
-  return <b data-testid="evicted">{t('headline.keysEvicted', { count, many: formatInteger(count) })}</b>;
+  return (
+    <b data-testid="evicted">{t('headline.keysEvicted', { count, many: formatInteger(count) })}</b>
+  );
 }

@@ -52,7 +52,12 @@ export function OperationBar() {
   return (
     <>
       {view && (
-        <section className={styles.bar} aria-label={t('operations.label')} data-state={view.state} data-testid="operation-bar">
+        <section
+          className={styles.bar}
+          aria-label={t('operations.label')}
+          data-state={view.state}
+          data-testid="operation-bar"
+        >
           {isInterrupted ? (
             <p>{describeInterruption(view, nameOf, t)}</p>
           ) : (

@@ -42,7 +42,10 @@ export function LoadTracks({ tracks }: { readonly tracks: readonly LoadTrack[] }
           isLow
           stamp={stamp}
           draw={(surface, view) =>
-            drawSamples(surface, view, LATENCY, { colour: surface.palette.colour['ink-2'], least: SCALE_MIN_US })
+            drawSamples(surface, view, LATENCY, {
+              colour: surface.palette.colour['ink-2'],
+              least: SCALE_MIN_US,
+            })
           }
           valueAt={(atUs) => latencyAt(atUs - SECOND_US) ?? '–'}
           describe={(atUs) => latencyAt(atUs) ?? t('failover.unknown')}

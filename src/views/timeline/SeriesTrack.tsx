@@ -75,7 +75,11 @@ export function drawSamples(
   { context: c, palette, width, height }: Surface,
   view: TimeView,
   { stepUs, at }: Samples,
-  { colour, least, fill }: { readonly colour: string; readonly least: number; readonly fill?: string },
+  {
+    colour,
+    least,
+    fill,
+  }: { readonly colour: string; readonly least: number; readonly fill?: string },
 ): number {
   const endUs = Math.min(view.toUs, knownUs());
   const stride = Math.ceil((endUs - view.fromUs) / stepUs / STEPS_MAX);

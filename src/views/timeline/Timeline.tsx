@@ -44,7 +44,8 @@ export function Timeline(props: TimelineProps) {
   const withheld = useWithheld();
   const rolloutRows = data?.mode === 'rollout' ? data.nodes.length + data.requests.length : 0;
   useEffect(() => onRolloutRows?.(rolloutRows), [onRolloutRows, rolloutRows]);
-  if (data === null || (look === 'lesson' && data.framed === null && data.load.length === 0)) return null;
+  if (data === null || (look === 'lesson' && data.framed === null && data.load.length === 0))
+    return null;
   // A blocked phase says in advance that the failover will not happen, and what to do about it.
   const isBlocked = data.phaseTracks.some(({ state }) => state === 'blocked');
   if (withheld === 'charts' || (withheld === 'advice' && isBlocked)) return null;

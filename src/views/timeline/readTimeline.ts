@@ -41,9 +41,22 @@ import { allShardsRow, requestRows } from './failover/requestRows.ts';
 import { rolloutNodeRows, rolloutNote, rolloutWriteRows } from './failover/rolloutRows.ts';
 import { memoizeLast } from '../shared/largeCluster/largeClusterNow.ts';
 import { FollowedModel } from '../shared/runData/FollowedModel.ts';
-import { AUTOMATIC, rowsRange, viewOf, type Framing, type TimelineChoice, type Zoom } from './camera.ts';
+import {
+  AUTOMATIC,
+  rowsRange,
+  viewOf,
+  type Framing,
+  type TimelineChoice,
+  type Zoom,
+} from './camera.ts';
 import { resolveChoice } from './resolveChoice.ts';
-import { chooseLoadTracks, givesWayToLoad, loadNote, rowsBesideLoad, type LoadTrack } from './loadRows.ts';
+import {
+  chooseLoadTracks,
+  givesWayToLoad,
+  loadNote,
+  rowsBesideLoad,
+  type LoadTrack,
+} from './loadRows.ts';
 
 /**
  * A `lesson` shows only the failover's phases and their effect on writes, without controls. A `strip`
@@ -147,7 +160,10 @@ export function readTimeline(summary: RunSummary, options: TimelineOptions): Tim
   const facts = { t, summary, model, view, episode, isNarrow, cursorUs, seconds, trace };
   const usual = part ? rolloutRows(facts, part, episodes, look) : defaultRows(facts, look, tracks);
   const load = hasLoad && part === null ? chooseLoadTracks(facts, ROW_COUNTS[look]) : [];
-  const rows = load.length === 0 || options.add ? usual : { ...usual, ...rowsBesideLoad(facts, ROW_COUNTS[look]) };
+  const rows =
+    load.length === 0 || options.add
+      ? usual
+      : { ...usual, ...rowsBesideLoad(facts, ROW_COUNTS[look]) };
   const hasDrops = tracks.includes('requests') && summary.clients.ok > 0 && part === null;
   return {
     mode,

@@ -17,7 +17,14 @@ import {
 } from './layoutFaults.ts';
 import { measurePage } from './measurePage.ts';
 import { CONFIRMING_FRAMES, PageViews } from './PageViews.ts';
-import { isSelected, loadStates, scenarioStates, scriptedStates, simulate, type State } from './states.ts';
+import {
+  isSelected,
+  loadStates,
+  scenarioStates,
+  scriptedStates,
+  simulate,
+  type State,
+} from './states.ts';
 
 const SELECTION = process.env['SLOTSCOPE_LAYOUT'] ?? '';
 const FAULTS_SHOWN_MAX = 400;
@@ -98,7 +105,11 @@ class LayoutCheck {
   }
 }
 
-const GROUPS = { 'listed scenarios': scenarioStates, 'random states': scriptedStates, 'states under load': loadStates };
+const GROUPS = {
+  'listed scenarios': scenarioStates,
+  'random states': scriptedStates,
+  'states under load': loadStates,
+};
 /** The gate has time for one state in this many. */
 const SAMPLE = 12;
 

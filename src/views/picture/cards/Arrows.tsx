@@ -80,7 +80,12 @@ function Arrow({ link: { from, to, kind, state, route, share }, isChosen, title 
   const cross = `M${x - CROSS_SIZE} ${y - CROSS_SIZE}l${2 * CROSS_SIZE} ${2 * CROSS_SIZE}m0 ${-2 * CROSS_SIZE}l${-2 * CROSS_SIZE} ${2 * CROSS_SIZE}`;
   const extra = state === 'up' ? (share ?? 0) * SHARE_WIDTH : 0;
   return (
-    <g data-kind={kind} style={extra > 0 ? { strokeWidth: LEAST_WIDTH + extra } : undefined} data-state={state} data-link={title === null ? undefined : `${from} ${to}`}>
+    <g
+      data-kind={kind}
+      style={extra > 0 ? { strokeWidth: LEAST_WIDTH + extra } : undefined}
+      data-state={state}
+      data-link={title === null ? undefined : `${from} ${to}`}
+    >
       {title !== null && (
         <path
           className={styles.target}
@@ -92,7 +97,9 @@ function Arrow({ link: { from, to, kind, state, route, share }, isChosen, title 
         </path>
       )}
       <path d={path} data-arrow={`${kind} ${from} ${to}`} />
-      {(kind !== 'peer' || state !== 'up') && <path d={pathOf(headOf(route, HEAD_SIZE + extra / 2))} />}
+      {(kind !== 'peer' || state !== 'up') && (
+        <path d={pathOf(headOf(route, HEAD_SIZE + extra / 2))} />
+      )}
       {state === 'broken' && <path className={styles.cross} d={cross} />}
     </g>
   );

@@ -20,7 +20,11 @@ export function Gauge({ line, width }: { readonly line: GaugeLine; readonly widt
   const { t, all } = useFit();
   const { kind, phrase, shares, detail } = line;
   const isOneRow = width >= ONE_ROW_WIDTH_MIN;
-  const [value, name] = all([phrase, say(`cards.gauge_${kind}`)], isOneRow ? TEXTS_WIDTH : width, GAP);
+  const [value, name] = all(
+    [phrase, say(`cards.gauge_${kind}`)],
+    isOneRow ? TEXTS_WIDTH : width,
+    GAP,
+  );
   return (
     <p className={styles.gauge} data-gauge={kind} data-one-row={isOneRow || undefined}>
       <span data-tone="quiet">{name} </span>
@@ -41,7 +45,13 @@ export function Gauge({ line, width }: { readonly line: GaugeLine; readonly widt
   );
 }
 
-export function AroundCards({ load, layout }: { readonly load: LoadModel; readonly layout: CardsLayout }) {
+export function AroundCards({
+  load,
+  layout,
+}: {
+  readonly load: LoadModel;
+  readonly layout: CardsLayout;
+}) {
   return (
     <>
       {layout.bar && load.shares.length > 0 && <Distribution load={load} box={layout.bar} />}

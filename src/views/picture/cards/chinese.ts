@@ -106,7 +106,8 @@ export const chinese: Translated<typeof english> = {
   hot_tag: '{{name}} 占其请求的 {{percent}}% | {{name}} 占 {{percent}}% | 热点标签',
   evicted_other: '已淘汰 {{many}} 个键 | 淘汰 {{many}} | 有淘汰',
   stale_other: '每秒 {{many}} 次读到旧值 | 读到旧值 | 旧值',
-  staleValue: '{{name}} 返回了写入 {{got}}，而非 {{missed}} | {{name}}：{{got}}，而非 {{missed}} | {{name}} 是旧值 | 读到旧值',
+  staleValue:
+    '{{name}} 返回了写入 {{got}}，而非 {{missed}} | {{name}}：{{got}}，而非 {{missed}} | {{name}} 是旧值 | 读到旧值',
   staleMiss: '读取 {{name}} 时缺少写入 {{missed}} | {{name}} 是旧值 | 读到旧值',
   offered_other: '每秒 {{many}} 个请求 | {{many}}/秒',
   timedOut_other: '{{many}} 个超时',

@@ -121,8 +121,10 @@ export const english = {
   evicted_other: '{{many}} keys evicted | {{many}} evicted | Evictions',
   stale_one: '1 stale read/s | stale reads | stale',
   stale_other: '{{many}} stale reads/s | stale reads | stale',
-  staleValue: '{{name}} returned write {{got}} instead of {{missed}} | {{name}}: write {{got}}, not {{missed}} | Read {{got}}, not {{missed}} | Stale {{name}} | Stale read',
-  staleMiss: '{{name}} was read without write {{missed}} | {{name}} lacked write {{missed}} | Stale {{name}} | Stale read',
+  staleValue:
+    '{{name}} returned write {{got}} instead of {{missed}} | {{name}}: write {{got}}, not {{missed}} | Read {{got}}, not {{missed}} | Stale {{name}} | Stale read',
+  staleMiss:
+    '{{name}} was read without write {{missed}} | {{name}} lacked write {{missed}} | Stale {{name}} | Stale read',
   offered_one: '1 request/s | 1/s',
   offered_other: '{{many}} requests/s | {{many}}/s',
   timedOut_one: '1 times out',

@@ -108,7 +108,11 @@ function asBadges(lines: readonly CardLine[]): readonly (Ranked & { readonly isL
   const important = lines.flatMap((line) => {
     if (line.kind === 'writes' || line.kind === 'keys' || line.kind === 'memory') return [];
     if (line.kind !== 'cpu') return line.rank > BADGE_RANK_MAX ? [] : line;
-    return { ...line, rank: BADGE_RANK_MAX, phrase: { ...line.phrase, key: 'cards.cpuBadge' as const } };
+    return {
+      ...line,
+      rank: BADGE_RANK_MAX,
+      phrase: { ...line.phrase, key: 'cards.cpuBadge' as const },
+    };
   });
   return important
     .filter(({ kind }) => kind !== 'opinion' || important.every(({ rank }) => rank >= Rank.lag))

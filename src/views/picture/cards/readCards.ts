@@ -75,8 +75,9 @@ function describeClients(moment: Moment): readonly Phrase[] {
   const { clients, externalConnections } = moment.summary;
   if (clients.clients === 0 && externalConnections === undefined) return [];
   const { traffic } = clients;
-  const count = traffic ? sayCount('cards.offered', 'strong', traffic.offered) :
-    clients.clients > 0
+  const count = traffic
+    ? sayCount('cards.offered', 'strong', traffic.offered)
+    : clients.clients > 0
       ? sayCount('cards.clients', 'strong', clients.clients + (externalConnections ?? 0))
       : sayCount('cards.connections', 'strong', externalConnections ?? 0);
   const failure = describeFailure(moment) ?? (traffic ? describeUnserved(traffic) : null);

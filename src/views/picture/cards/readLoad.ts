@@ -27,14 +27,19 @@ export function withLoad(moment: Moment, node: number, content: Content): Conten
     badges: [
       ...content.badges,
       ...toRankedPhrases(Rank.loss, isOverloaded ? say('cards.overloaded', 'failed') : null),
-      ...toRankedPhrases(Rank.opinion, stale > 0 ? sayCount('cards.stale', 'warning', stale) : null),
+      ...toRankedPhrases(
+        Rank.opinion,
+        stale > 0 ? sayCount('cards.stale', 'warning', stale) : null,
+      ),
     ],
     lines: [
       cpuLine(own),
       memoryLine(own, moment.load, isMaster),
       ...findingLines(own),
       ...(hasLag ? [] : [textLine(Rank.routine, rate)]),
-      ...kept.map((line) => (line.kind === 'lag' ? { ...line, detail: line.detail ?? rate } : line)),
+      ...kept.map((line) =>
+        line.kind === 'lag' ? { ...line, detail: line.detail ?? rate } : line,
+      ),
     ],
   };
 }

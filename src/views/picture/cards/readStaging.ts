@@ -21,7 +21,8 @@ export function readStaging(moment: Moment, nodes: readonly number[]): CardsMode
   const hasBar = moment.shows('slots');
   const hasConsole = moment.shows('console');
   const shards = new Set(nodes.map((node) => moment.summary.nodes[node]?.shard));
-  const isCloseUp = nodes.length <= CLOSE_UP_MAX && shards.size === 1 && !hasBar && !moment.shows('load');
+  const isCloseUp =
+    nodes.length <= CLOSE_UP_MAX && shards.size === 1 && !hasBar && !moment.shows('load');
   return { hasBar, hasConsole, isCloseUp, isWide: moment.shows('disk') };
 }
 

@@ -15,7 +15,15 @@ import { applySetting, Choices, SettingSlider } from './controls.tsx';
 import styles from './Traffic.module.css';
 import { FILLS_ON_MISS, KEYS, LIBRARY, READ_FROM } from './trafficSettings.ts';
 
-const FOLDED_SLIDERS = ['valueBytes', 'ttlSeconds', 'largeKeyFields', 'clients', 'queueMax', 'timeoutMs', 'waitMs'] as const;
+const FOLDED_SLIDERS = [
+  'valueBytes',
+  'ttlSeconds',
+  'largeKeyFields',
+  'clients',
+  'queueMax',
+  'timeoutMs',
+  'waitMs',
+] as const;
 
 /** The Clients panel, which changes the traffic and the server size. A challenge sets both itself. */
 export function Traffic() {
@@ -35,7 +43,9 @@ export function Traffic() {
         <>
           <MainSettings workload={workload} />
           <FoldedSettings workload={workload} />
-          {workload.traffic === undefined && workload.clients > 0 && <p className={styles.note}>{t('traffic.waitsForReplies')}</p>}
+          {workload.traffic === undefined && workload.clients > 0 && (
+            <p className={styles.note}>{t('traffic.waitsForReplies')}</p>
+          )}
         </>
       ) : (
         <p className={styles.note}>{t('traffic.replay')}</p>
@@ -57,7 +67,9 @@ function ServerSizeChoice() {
         nameOf={(size) => t(`traffic.size_${size}`)}
         apply={(size) => giveInput({ type: 'servers.size', size })}
       />
-      <p className={styles.note}>{t('traffic.sizeNote', { rate, memory: SMALL_SERVER.memoryBytes / 2 ** 20 })}</p>
+      <p className={styles.note}>
+        {t('traffic.sizeNote', { rate, memory: SMALL_SERVER.memoryBytes / 2 ** 20 })}
+      </p>
     </div>
   );
 }
@@ -76,7 +88,9 @@ function MainSettings({ workload }: { readonly workload: WorkloadSetup }) {
         nameOf={(pattern) => t(`traffic.keys_${pattern}`)}
         apply={(pattern) => applySetting(KEYS, pattern)}
       />
-      {(keys === 'hot' || keys === 'tag') && <SettingSlider name="hotPercent" workload={workload} />}
+      {(keys === 'hot' || keys === 'tag') && (
+        <SettingSlider name="hotPercent" workload={workload} />
+      )}
       <Choices
         label={t('traffic.readFrom')}
         values={READ_FROM.values}
@@ -94,13 +108,24 @@ function FoldedSettings({ workload }: { readonly workload: WorkloadSetup }) {
   return (
     <Fold title={t('traffic.more')}>
       <label className={styles.check}>
-        <input type="checkbox" checked={FILLS_ON_MISS.read(workload)} onChange={({ target }) => void applySetting(FILLS_ON_MISS, target.checked)} />
+        <input
+          type="checkbox"
+          checked={FILLS_ON_MISS.read(workload)}
+          onChange={({ target }) => void applySetting(FILLS_ON_MISS, target.checked)}
+        />
         {t('traffic.fillsOnMiss')}
       </label>
-      {FOLDED_SLIDERS.map((name) => <SettingSlider key={name} name={name} workload={workload} />)}
+      {FOLDED_SLIDERS.map((name) => (
+        <SettingSlider key={name} name={name} workload={workload} />
+      ))}
       <label className={styles.field}>
         {t('traffic.library')}
-        <select value={LIBRARY.read(workload)} onChange={({ target }) => void applySetting(LIBRARY, LIBRARY.values[target.selectedIndex] ?? 'generic')}>
+        <select
+          value={LIBRARY.read(workload)}
+          onChange={({ target }) =>
+            void applySetting(LIBRARY, LIBRARY.values[target.selectedIndex] ?? 'generic')
+          }
+        >
           {LIBRARY.values.map((library) => (
             <option key={library} value={library}>
               {library === 'generic' ? t('traffic.generic') : LIBRARY_NAMES[library]}

@@ -6,7 +6,8 @@ export const chinese: Translated<typeof english> = {
   open: '调整客户端流量或服务器规格',
   inChallenge: '流量和服务器规格由本挑战设定。',
   replay: '客户端正在回放录制的命令，因此没有可调整的流量设置。',
-  waitsForReplies: '目前每个客户端收到回复后才会继续发送。调整流量后，无论之前的请求是否得到回复，新请求都会按速率到达。',
+  waitsForReplies:
+    '目前每个客户端收到回复后才会继续发送。调整流量后，无论之前的请求是否得到回复，新请求都会按速率到达。',
   size: '服务器规格',
   size_small: '小型',
   size_full: '完整规格',

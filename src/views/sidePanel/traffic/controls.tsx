@@ -17,7 +17,13 @@ export async function applySetting<Value>(setting: Setting<Value>, value: Value)
   return workload !== null && setWorkload(setting.write(workload, value));
 }
 
-export function SettingSlider({ name, workload }: { readonly name: SliderName; readonly workload: WorkloadSetup }) {
+export function SettingSlider({
+  name,
+  workload,
+}: {
+  readonly name: SliderName;
+  readonly workload: WorkloadSetup;
+}) {
   const t = useT();
   const setting = SLIDERS[name];
   return (
@@ -67,13 +73,24 @@ interface ChoicesProps<Value> {
   readonly apply: (value: Value) => Promise<boolean>;
 }
 
-export function Choices<Value extends string>({ label, values, chosen, nameOf, apply }: ChoicesProps<Value>) {
+export function Choices<Value extends string>({
+  label,
+  values,
+  chosen,
+  nameOf,
+  apply,
+}: ChoicesProps<Value>) {
   return (
     <fieldset className={styles.choices}>
       <legend>{label}</legend>
       <div>
         {values.map((value) => (
-          <Button key={value} look="quiet" aria-pressed={value === chosen} onClick={() => value !== chosen && void apply(value)}>
+          <Button
+            key={value}
+            look="quiet"
+            aria-pressed={value === chosen}
+            onClick={() => value !== chosen && void apply(value)}
+          >
             {nameOf(value)}
           </Button>
         ))}

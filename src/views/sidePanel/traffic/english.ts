@@ -3,11 +3,13 @@ export const english = {
   open: 'Change the clients’ traffic or the server size',
   inChallenge: 'This challenge sets the traffic and the server size.',
   replay: 'The clients are replaying recorded commands, so their traffic has no settings.',
-  waitsForReplies: 'Each client now waits for a reply before it sends more. Once you change the traffic, requests arrive whether or not earlier ones were answered.',
+  waitsForReplies:
+    'Each client now waits for a reply before it sends more. Once you change the traffic, requests arrive whether or not earlier ones were answered.',
   size: 'Server size',
   size_small: 'Small',
   size_full: 'Full size',
-  sizeNote: 'A small server is a scale model. It handles about {{rate}} requests/s and holds {{memory}} MiB.',
+  sizeNote:
+    'A small server is a scale model. It handles about {{rate}} requests/s and holds {{memory}} MiB.',
   rate: 'Requests',
   help_rate: 'The number of requests that all clients together send each second.',
   readPercent: 'Reads',
@@ -36,7 +38,8 @@ export const english = {
   clients: 'Connections per node',
   help_clients: 'The size of the connection pool for each node.',
   queueMax: 'Queue limit',
-  help_queueMax: 'This many requests may wait for a connection to one node. Further requests are rejected.',
+  help_queueMax:
+    'This many requests may wait for a connection to one node. Further requests are rejected.',
   timeoutMs: 'Client timeout',
   help_timeoutMs: 'A request fails if it has no reply after this time.',
   waitMs: 'WAIT after each write',

@@ -1,6 +1,10 @@
 /** The settings of the Clients panel, each of which reads and changes one aspect of a workload. */
 import { asTraffic, dataBytesOf, keySpaceFor } from '../../../formats/setup/trafficWorkload.ts';
-import { CLIENT_LIBRARIES, type ClientLibrary, type WorkloadSetup } from '../../../protocol/RunSetup.ts';
+import {
+  CLIENT_LIBRARIES,
+  type ClientLibrary,
+  type WorkloadSetup,
+} from '../../../protocol/RunSetup.ts';
 import { DEFAULT_TRAFFIC, KEY_PATTERNS, type TrafficSetup } from '../../../protocol/Traffic.ts';
 
 export interface Setting<Value> {
@@ -12,17 +16,31 @@ export interface Setting<Value> {
 }
 
 /** Clients that have been stopped stay stopped until they get a rate or connections. */
-function change(workload: WorkloadSetup, part: Partial<WorkloadSetup>, traffic: Partial<TrafficSetup> = {}): WorkloadSetup {
+function change(
+  workload: WorkloadSetup,
+  part: Partial<WorkloadSetup>,
+  traffic: Partial<TrafficSetup> = {},
+): WorkloadSetup {
   const next = asTraffic(workload, traffic);
   const clients = workload.clients === 0 && part.ratePerSecond === undefined ? 0 : next.clients;
   return { ...next, clients, ...part };
 }
 
-function ofWorkload(name: 'clients' | 'readPercent' | 'valueBytes', values: readonly number[]): Setting<number> {
-  return { values, read: (workload) => workload[name], write: (workload, value) => change(workload, { [name]: value }) };
+function ofWorkload(
+  name: 'clients' | 'readPercent' | 'valueBytes',
+  values: readonly number[],
+): Setting<number> {
+  return {
+    values,
+    read: (workload) => workload[name],
+    write: (workload, value) => change(workload, { [name]: value }),
+  };
 }
 
-function ofTraffic<Name extends keyof TrafficSetup>(name: Name, values: readonly TrafficSetup[Name][]): Setting<TrafficSetup[Name]> {
+function ofTraffic<Name extends keyof TrafficSetup>(
+  name: Name,
+  values: readonly TrafficSetup[Name][],
+): Setting<TrafficSetup[Name]> {
   return {
     values,
     read: ({ traffic = DEFAULT_TRAFFIC }) => traffic[name],
@@ -46,15 +64,20 @@ function optional(name: 'timeoutMs' | 'waitMs', values: readonly number[]): Sett
 export const UNLIMITED_RATE = Number.MAX_SAFE_INTEGER;
 
 const RATE: Setting<number> = {
-  values: [0, 2, 10, 50, 300, 1_000, 2_000, 3_000, 4_000, 6_000, 9_000, 12_000, 15_000, 18_000, 24_000, 30_000],
+  values: [
+    0, 2, 10, 50, 300, 1_000, 2_000, 3_000, 4_000, 6_000, 9_000, 12_000, 15_000, 18_000, 24_000,
+    30_000,
+  ],
   read: ({ clients, ratePerSecond }) => (clients === 0 ? 0 : ratePerSecond || UNLIMITED_RATE),
-  write: (workload, ratePerSecond) => change(workload, ratePerSecond === 0 ? { clients: 0 } : { ratePerSecond }),
+  write: (workload, ratePerSecond) =>
+    change(workload, ratePerSecond === 0 ? { clients: 0 } : { ratePerSecond }),
 };
 
 const DATA: Setting<number> = {
   values: [1, 2, 4, 8, 12, 16, 24, 32, 48, 64, 96, 128].map((mebibytes) => mebibytes * 2 ** 20),
   read: dataBytesOf,
-  write: (workload, bytes) => change(workload, { keySpace: keySpaceFor(bytes, asTraffic(workload).valueBytes) }),
+  write: (workload, bytes) =>
+    change(workload, { keySpace: keySpaceFor(bytes, asTraffic(workload).valueBytes) }),
 };
 
 export const SLIDERS = {
@@ -76,8 +99,14 @@ export const FILLS_ON_MISS = ofTraffic('fillsOnMiss', [false, true]);
 
 export const READ_FROM: Setting<'masters' | 'replicas' | 'both'> = {
   values: ['masters', 'replicas', 'both'],
-  read: ({ readFromReplicas, traffic }) => (!readFromReplicas ? 'masters' : traffic?.mastersShareReads ? 'both' : 'replicas'),
-  write: (workload, from) => change(workload, { readFromReplicas: from !== 'masters' }, { mastersShareReads: from === 'both' }),
+  read: ({ readFromReplicas, traffic }) =>
+    !readFromReplicas ? 'masters' : traffic?.mastersShareReads ? 'both' : 'replicas',
+  write: (workload, from) =>
+    change(
+      workload,
+      { readFromReplicas: from !== 'masters' },
+      { mastersShareReads: from === 'both' },
+    ),
 };
 
 export const LIBRARY: Setting<ClientLibrary | 'generic'> = {

@@ -24,7 +24,9 @@ export function ClientBehaviour() {
   const canChange = offers(useAllows(), 'workload.set');
   return (
     <div className={styles.conduct}>
-      <p>{behaviour} {button && <Button {...button}>{t('cards.changeTraffic')}</Button>}</p>
+      <p>
+        {behaviour} {button && <Button {...button}>{t('cards.changeTraffic')}</Button>}
+      </p>
       {path !== null && (
         <p>
           {path}{' '}

@@ -25,14 +25,18 @@ export function Sliders() {
   const timeoutMs = useRun(({ summary }) => summary?.settings.timeoutMs ?? null);
   const delayUs = useRun(({ summary }) => summary?.settings.replicationDelayUs ?? 0);
   // A picture without clients needs another button for their panel.
-  const lacksClients = useRun(({ summary }) => summary !== null && (summary.clients.clients === 0 || summary.nodes.length > CARD_NODES_MAX));
+  const lacksClients = useRun(
+    ({ summary }) =>
+      summary !== null && (summary.clients.clients === 0 || summary.nodes.length > CARD_NODES_MAX),
+  );
   const button = useTrafficButton();
   const canDelay = useSummarized(hasReplicas) === true;
   const timeout = isCluster ? 'cluster-node-timeout' : 'down-after-milliseconds';
   return (
     <div className={styles.sliders}>
       {timeoutMs !== null && (
-        <Slider className={styles.slider}
+        <Slider
+          className={styles.slider}
           name={t(isCluster ? 'overview.nodeTimeout' : 'overview.downAfter')}
           help={t(isCluster ? 'overview.nodeTimeoutHelp' : 'overview.downAfterHelp')}
           stops={TIMEOUTS_MS}
@@ -42,7 +46,8 @@ export function Sliders() {
         />
       )}
       {canDelay && (
-        <Slider className={styles.slider}
+        <Slider
+          className={styles.slider}
           name={t('overview.delay')}
           help={t('overview.delayHelp')}
           stops={DELAYS_MS}
@@ -51,7 +56,11 @@ export function Sliders() {
           apply={(ms) => giveInput({ type: 'replication.delay', delayUs: ms * 1_000 })}
         />
       )}
-      {lacksClients && button && <Button look="quiet" {...button}>{t('traffic.tab')}</Button>}
+      {lacksClients && button && (
+        <Button look="quiet" {...button}>
+          {t('traffic.tab')}
+        </Button>
+      )}
       <SubjectMenu />
     </div>
   );
@@ -73,7 +82,11 @@ function SubjectMenu() {
   return (
     <DropMenu look="quiet" trigger={trigger}>
       {SUBJECTS.map((subject) => (
-        <DropItem key={subject} isChosen={subject === chosen} onSelect={() => chooseSubject(subject)}>
+        <DropItem
+          key={subject}
+          isChosen={subject === chosen}
+          onSelect={() => chooseSubject(subject)}
+        >
           {t(`overview.subject_${subject}`)}
         </DropItem>
       ))}

@@ -3,11 +3,21 @@ import { DEFAULT_SETUP } from '../../../../src/formats/setup/defaultSetup.ts';
 import { checkInput } from '../../../../src/formats/validation/checkInput.ts';
 import { NO_WORKLOAD } from '../../../../src/protocol/RunSetup.ts';
 import { formOf, setupOf } from '../../../../src/views/dialogs/setup/setupForm.ts';
-import { FILLS_ON_MISS, KEYS, LIBRARY, READ_FROM, SLIDERS, type Setting } from '../../../../src/views/sidePanel/traffic/trafficSettings.ts';
+import {
+  FILLS_ON_MISS,
+  KEYS,
+  LIBRARY,
+  READ_FROM,
+  SLIDERS,
+  type Setting,
+} from '../../../../src/views/sidePanel/traffic/trafficSettings.ts';
 
 const USUAL = DEFAULT_SETUP.workload;
 const { data, ...exact } = SLIDERS;
-const SETTINGS = Object.entries({ ...exact, FILLS_ON_MISS, KEYS, LIBRARY, READ_FROM }) as [string, Setting<unknown>][];
+const SETTINGS = Object.entries({ ...exact, FILLS_ON_MISS, KEYS, LIBRARY, READ_FROM }) as [
+  string,
+  Setting<unknown>,
+][];
 
 test.each(SETTINGS)('every value of %s is valid, and is read back', (_name, setting) => {
   for (const before of [USUAL, NO_WORKLOAD, { ...USUAL, ratePerSecond: 0, pipeline: 16 }])

@@ -7,7 +7,15 @@ import type { CardsModel } from '../../../../src/views/picture/cards/CardsModel.
 import { readCards } from '../../../../src/views/picture/cards/readCards.ts';
 import { AUTOMATIC } from '../../../../src/views/timeline/camera.ts';
 import { startWords } from '../../../../tools/screen/startWords.ts';
-import { cardNamed, fitIn, modelOf, momentOf, saidBy, scriptedRun, textOf } from '../../../support/cardsOf.ts';
+import {
+  cardNamed,
+  fitIn,
+  modelOf,
+  momentOf,
+  saidBy,
+  scriptedRun,
+  textOf,
+} from '../../../support/cardsOf.ts';
 import { LOAD_AT_S, LOAD_RUNS } from '../../../support/loadRuns.ts';
 import { ObservedRun } from '../../../support/observedRun.ts';
 import { timelineOf } from '../../../support/overviewOf.ts';
@@ -23,7 +31,9 @@ function simulate(name: keyof typeof LOAD_RUNS, atS = LOAD_AT_S): ObservedRun {
 }
 
 function sharesOf({ links, names }: CardsModel): Record<string, number | undefined> {
-  return Object.fromEntries(links.flatMap(({ kind, to, share }) => (kind === 'client' ? [[names[to], share]] : [])));
+  return Object.fromEntries(
+    links.flatMap(({ kind, to, share }) => (kind === 'client' ? [[names[to], share]] : [])),
+  );
 }
 
 test('the first screen shows the load only if the user or a lesson step chooses it', () => {
@@ -48,7 +58,9 @@ test('a hot key is shown on its master, its arrow and its slots', () => {
 
 test('an evicting master has a full bar of three parts, and counts its evicted keys', () => {
   const model = modelOf(simulate('evicting'));
-  const [data = 0, buffers = 0, overhead = 0] = cardNamed(model, 'A').lines.flatMap((line) => (line.kind === 'memory' ? line.shares : []));
+  const [data = 0, buffers = 0, overhead = 0] = cardNamed(model, 'A').lines.flatMap((line) =>
+    line.kind === 'memory' ? line.shares : [],
+  );
 
   expect(data + buffers + overhead).toBeCloseTo(1, 1);
   expect(Math.min(buffers, overhead)).toBeGreaterThan(0);
@@ -64,10 +76,13 @@ test('a replica shows one stale read, and has an arrow from the clients in every
 
 test('twelve equally wide cards fit beside the side panel of a laptop', () => {
   const shapes = shapesOf(modelOf(simulate('twelveNodes', 4)), fitIn(), -1);
-  const { cards = [] } = arrangeAll(shapes, { widthPx: 990, heightPx: 340, basePx: 14, leastPx: 12 })?.layout ?? {};
+  const { cards = [] } =
+    arrangeAll(shapes, { widthPx: 990, heightPx: 340, basePx: 14, leastPx: 12 })?.layout ?? {};
 
   expect(cards.filter(({ lines }) => lines >= 2)).toHaveLength(12);
-  expect(new Set(cards.filter(({ node }) => node < 6).map(({ width }) => width.toFixed(2))).size).toBe(1);
+  expect(
+    new Set(cards.filter(({ node }) => node < 6).map(({ width }) => width.toFixed(2))).size,
+  ).toBe(1);
 });
 
 test('a failover takes over the cards and keeps its phases, and then the load returns', () => {
