@@ -13,6 +13,8 @@ import { unavailableNow } from './outcome.ts';
 import type { Sandbox, Steps } from './Sandbox.ts';
 import { infoNumber } from './diagnosis/infoNumber.ts';
 import { finalWorkload, type WhatIfRun } from './WhatIfRun.ts';
+import { SMALL_SERVER } from '../protocol/ServerSize.ts';
+import { hasSmallServers } from '../formats/setup/withServerSize.ts';
 
 /** How long the deployment must stay unchanged before the clients are turned off. */
 const UNCHANGED_US = 2 * SECOND_US;
@@ -51,6 +53,7 @@ export function hasLightWorkload(run: WhatIfRun): boolean {
   const { clients, ratePerSecond, valueBytes, replay, fixedAddress, library } = workload;
   if (replay !== null) return false;
   if (clients === 0) return true;
+  if (mayStrainServers(run)) return false;
   // Without its clients, a workload that only reads would be judged by writes.
   return (
     workload.readPercent < 100 &&
@@ -60,6 +63,16 @@ export function hasLightWorkload(run: WhatIfRun): boolean {
     ratePerSecond > 0 &&
     ratePerSecond <= COMMANDS_PER_SECOND_MAX &&
     ratePerSecond * valueBytes <= BYTES_PER_SECOND_MAX
+  );
+}
+
+/** Whether a low rate can still overload a server, or keys change while the clients are idle. */
+function mayStrainServers(run: WhatIfRun): boolean {
+  const { ratePerSecond, traffic } = finalWorkload(run);
+  if (hasSmallServers(run) && ratePerSecond > SMALL_SERVER.requestsPerSecond / 5) return true;
+  return (
+    traffic !== undefined &&
+    (traffic.fillsOnMiss || traffic.ttlSeconds + traffic.largeKeyFields > 0)
   );
 }
 

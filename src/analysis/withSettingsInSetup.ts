@@ -16,6 +16,8 @@ import type { RunSetup } from '../protocol/RunSetup.ts';
 import type { SettingInput, TimedInput, WorldInput } from '../protocol/WorldInput.ts';
 import { differencesOf } from './compare/differences.ts';
 import { isBreaking } from './headline/faultKindIn.ts';
+import { withServerSize } from '../formats/setup/withServerSize.ts';
+import { writeWorkloadChange } from '../formats/settings/workloadSettings.ts';
 
 /** Returns the setting that an input changes on all nodes, or null. */
 export function settingIn(input: WorldInput, setup: RunSetup): SettingInput | null {
@@ -28,7 +30,8 @@ export function settingIn(input: WorldInput, setup: RunSetup): SettingInput | nu
  * Moves the changes that precede the first fault, and the failure detection timeout at the last
  * fault. Other changes are responses to a fault, so they remain inputs.
  */
-export function withSettingsInSetup(run: PairedRun): PairedRun {
+export function withSettingsInSetup(given: PairedRun): PairedRun {
+  const run = withLoadInSetup(given);
   const faults = faultPositions(run);
   const isMoved = ({ input }: TimedInput, at: number): boolean => {
     const name = settingIn(input, run.setup)?.name;
@@ -44,7 +47,8 @@ export function withSettingsInSetup(run: PairedRun): PairedRun {
  * Returns the run twice: with its old settings from the start, and with its latest ones. The old
  * settings are those at the last fault or, if none has changed since then, the initial ones.
  */
-export function pairOldAndNewSettings(run: PairedRun): RunPair {
+export function pairOldAndNewSettings(given: PairedRun): RunPair {
+  const run = withLoadInSetup(given);
   const inputs = run.inputs.filter(({ input }) => settingIn(input, run.setup) === null);
   const latest = startingWith(run, run.inputs);
   const atFault = startingWith(run, run.inputs.slice(0, faultPositions(run).at(-1)));
@@ -53,6 +57,37 @@ export function pairOldAndNewSettings(run: PairedRun): RunPair {
     { setup: old, inputs },
     { setup: latest, inputs },
   ];
+}
+
+/** Whether an input sets open-loop traffic or the size of the servers. */
+export function changesLoad(input: WorldInput): boolean {
+  return input.type === 'workload.set'
+    ? input.workload.traffic !== undefined
+    : input.type === 'servers.size';
+}
+
+/** Moves the traffic and the server size that the run had at its first fault. */
+function withLoadInSetup(run: PairedRun): PairedRun {
+  const early = run.inputs.slice(0, faultPositions(run)[0]).map(({ input }) => input);
+  const sized = early.findLast((input) => input.type === 'servers.size');
+  const sizedAt = sized ? early.lastIndexOf(sized) : -1;
+  const workload = early.findLast((input) => input.type === 'workload.set')?.workload;
+  // Changes that end with the initial workload, as a prefill does, have their effect on the data.
+  const isNew =
+    workload?.traffic !== undefined &&
+    workload.clients > 0 &&
+    writeWorkloadChange(run.setup.workload, workload) !== '';
+  const isMoved = ({ input }: TimedInput, at: number): boolean => {
+    if (input.type === 'workload.set') return isNew && at < early.length;
+    return (
+      at <= sizedAt && (changesLoad(input) || settingIn(input, run.setup)?.name === 'maxmemory')
+    );
+  };
+  const setup = sized ? withServerSize(run.setup, sized.size) : run.setup;
+  return {
+    setup: isNew ? { ...setup, workload } : setup,
+    inputs: run.inputs.filter((one, at) => !isMoved(one, at)),
+  };
 }
 
 function faultPositions({ inputs }: PairedRun): readonly number[] {

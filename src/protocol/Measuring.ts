@@ -15,6 +15,17 @@ export interface RunPlan {
   readonly scripts: readonly (readonly TimedInput[])[];
 }
 
+export const TRAFFIC_METRICS = [
+  'servedPerSecond',
+  'unservedPercent',
+  'hitRatePercent',
+  'missRatePercent',
+  'evictedKeys',
+  'staleReads',
+] as const;
+
+export type TrafficMetrics = Readonly<Record<(typeof TRAFFIC_METRICS)[number], number>>;
+
 /** The metrics of one run, from its first fault until it converged. */
 export interface RunMetrics {
   /** The time at which the run was measured. */
@@ -46,6 +57,8 @@ export interface RunMetrics {
   readonly redirects: number;
   /** Duration of the last slot migration job, or 0 if there was none. */
   readonly movingUs: number;
+  /** Absent if the run had no open-loop traffic. */
+  readonly traffic?: TrafficMetrics;
   /** The inputs that had no effect, each with its index in the script and the reason in English. */
   readonly refusals: readonly {
     readonly input: number;

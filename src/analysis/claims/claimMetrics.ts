@@ -11,6 +11,7 @@ import type { RunFacts } from '../../protocol/claims/RunFacts.ts';
 import type { ClaimMetricName } from '../../protocol/claims/metricNames.table.ts';
 import { lengthUs, outageDuringUs, outcomeOf, recoveryUs } from '../outcome.ts';
 import { changedDefault } from '../../formats/settings/serverFacts.ts';
+import { countFailures, hitRatePercent, unservedPercent } from '../requestShares.ts';
 
 export interface ClaimMetric {
   readonly unit: 's' | 'ms' | 'count' | 'bytes';
@@ -120,6 +121,25 @@ export const CLAIM_METRICS = {
   askRedirects: { unit: 'count', read: ({ summary }) => summary.clients.ask },
   staleReads: { unit: 'count', read: ({ summary }) => summary.ledger.staleReads },
   medianLatencyMs: { unit: 'ms', read: ({ summary }) => summary.clients.latencyP50Us / 1_000 },
+  p99LatencyMs: {
+    unit: 'ms',
+    read: ({ summary: { clients } }) => (clients.traffic ?? clients).latencyP99Us / 1_000 || null,
+  },
+  /** The requests of open-loop traffic that timed out, were rejected or failed, in the whole run. */
+  unservedRequests: {
+    unit: 'count',
+    read: ({ summary: { clients } }) =>
+      clients.trafficTotals ? countFailures(clients.trafficTotals) : null,
+  },
+  /** Their share in the last full second. It is rounded up, so that 0 means none. */
+  currentUnservedPercent: percent(
+    ({ summary }) => unservedPercent(summary.clients.traffic),
+    Math.ceil,
+  ),
+  currentHitRatePercent: percent(
+    ({ summary }) => hitRatePercent(summary.clients.traffic),
+    Math.floor,
+  ),
   /** Time from the first failed client command to the next successful one. */
   clientRecoveryS: seconds((facts) => inUs(factOf(facts, 'client.recovered', 'outageMs'))),
   /** Number of slots in migration. */
@@ -169,6 +189,16 @@ export const CLAIM_METRICS = {
   /** Number of unsafe states, such as two masters for the same keys (see `Hazard.ts`). */
   unsafeStates: { unit: 'count', read: ({ summary }) => summary.hazards?.length ?? 0 },
 } as const satisfies Readonly<Record<ClaimMetricName, ClaimMetric>>;
+
+function percent(readExact: ClaimMetric['read'], round: (exact: number) => number): ClaimMetric {
+  return {
+    unit: 'count',
+    read: (facts) => {
+      const exact = readExact(facts);
+      return exact === null ? null : round(exact);
+    },
+  };
+}
 
 function seconds(readUs: ClaimMetric['read']): ClaimMetric {
   return {

@@ -3,6 +3,9 @@ import type { TimedInput } from '../../protocol/WorldInput.ts';
 import { sentinelOptions, withSentinelOptions } from '../headline/sentinelOptions.ts';
 import { settingIn } from '../withSettingsInSetup.ts';
 import { settingOf } from './differences.ts';
+import { differenceFrom } from '../../formats/runs/difference.ts';
+import { withTraffic } from '../../formats/settings/workloadSettings.ts';
+import { DEFAULT_TRAFFIC } from '../../protocol/Traffic.ts';
 
 /**
  * Adapts the baseline's inputs to an alternative setup. Inputs that change the workload or add a
@@ -20,11 +23,16 @@ export function adaptInputs(
   const haveOptionsChanged = JSON.stringify(options) !== JSON.stringify(previousOptions);
   const previous: Readonly<Record<string, unknown>> = { ...baseline.workload };
   const changes = Object.fromEntries(
-    Object.entries(workload).filter(([name, value]) => value !== previous[name]),
+    Object.entries(workload).filter(
+      ([name, value]) => name !== 'traffic' && value !== previous[name],
+    ),
   );
   const gone = Object.keys(previous).filter((name) => !(name in workload));
+  const trafficChanges =
+    workload.traffic &&
+    differenceFrom({ ...DEFAULT_TRAFFIC, ...baseline.workload.traffic }, { ...workload.traffic });
   const kept = inputs.filter(({ input }) => {
-    const name = settingIn(input, baseline)?.name;
+    const name = input.type === 'servers.size' ? 'server-size' : settingIn(input, baseline)?.name;
     return name === undefined || settingOf(setup, name) === settingOf(baseline, name);
   });
   return kept.map(({ atUs, input }) => {
@@ -35,6 +43,10 @@ export function adaptInputs(
     if (input.type !== 'workload.set') return { atUs, input };
     const set = { ...input.workload, ...changes };
     for (const name of gone) Reflect.deleteProperty(set, name);
-    return { atUs, input: { ...input, workload: set } };
+    const isChanged = trafficChanges && (set.traffic !== undefined || !baseline.workload.traffic);
+    return {
+      atUs,
+      input: { ...input, workload: isChanged ? withTraffic(set, trafficChanges) : set },
+    };
   });
 }

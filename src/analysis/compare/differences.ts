@@ -1,5 +1,4 @@
 /** Lists every difference between two setups, under the names that `readSettings` accepts. */
-import { fnv1a } from '../../base/fnv.ts';
 import { INITIAL_VALUES } from '../../formats/settings/initialValues.table.ts';
 import { changedDefault } from '../../formats/settings/serverFacts.ts';
 import {
@@ -17,6 +16,8 @@ import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { DEFAULT_SERVER } from '../../protocol/servers/serverNames.ts';
 import { sentinelOptions } from '../headline/sentinelOptions.ts';
 import { areEqual, mapBoth } from './both.ts';
+import { workloadValues } from '../../formats/settings/workloadSettings.ts';
+import { SMALL_MAXMEMORY } from '../../protocol/ServerSize.ts';
 
 export interface Difference {
   readonly name: string;
@@ -45,6 +46,7 @@ export function settingOf(setup: RunSetup, name: string): string | null {
   const value =
     settingsOf(setup)[name] ??
     supervisionValues(supervisionOf(setup))[name] ??
+    (name === 'maxmemory' && setup.serverSize === 'small' ? SMALL_MAXMEMORY : undefined) ??
     changedDefault(setup.server, name) ??
     INITIAL_VALUES[name];
   return value === undefined ? null : String(value);
@@ -60,6 +62,7 @@ function settingsOf(setup: RunSetup): Settings {
   const { sites, bandwidthBps, ...network } = setup.network;
   return {
     server: setup.server ?? DEFAULT_SERVER,
+    'server-size': setup.serverSize ?? 'full',
     mode: modeOf(setup),
     masters,
     replicas: replicasPerMaster,
@@ -72,7 +75,7 @@ function settingsOf(setup: RunSetup): Settings {
     ...sentinelSettings(setup),
     ...setup.sentinelSettings,
     ...setup.config,
-    ...workloadSettings(setup),
+    ...workloadValues(setup.workload),
     ...network,
     bandwidth: bandwidthBps / 1_000_000,
     sites: sites && new Set(sites.ofHost).size,
@@ -89,31 +92,6 @@ function statedSupervision(setup: RunSetup): Settings {
     Object.hasOwn(setup.supervision ?? {}, option),
   );
   return Object.fromEntries(stated.map(([, name]) => [name, values[name]]));
-}
-
-function workloadSettings({ workload }: RunSetup): Settings {
-  const {
-    ratePerSecond,
-    readPercent,
-    keySpace,
-    valueBytes,
-    timeoutMs,
-    waitMs,
-    replay,
-    traffic,
-    ...rest
-  } = workload;
-  return {
-    ...rest,
-    ...traffic,
-    rate: ratePerSecond,
-    reads: readPercent,
-    keys: keySpace,
-    'value-bytes': valueBytes,
-    'client-timeout': timeoutMs,
-    WAIT: waitMs && `1 ${waitMs}`,
-    replay: replay && `#${fnv1a(JSON.stringify(replay)).toString(16)}`,
-  };
 }
 
 /** Matches the lines of sentinel.conf that hold addresses, which follow from the topology. */

@@ -9,6 +9,7 @@ import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { planRuns } from '../experiments/planRuns.ts';
 import { areEqual, mapBoth } from './both.ts';
 import { ROUTINE_MESSAGE_TYPES } from '../../protocol/faults/messageTypes.ts';
+import { workloadValues } from '../../formats/settings/workloadSettings.ts';
 
 /** The time of the first fault or command, or undefined if the run has neither. */
 export function firstActionUs({ inputs }: PairedRun): number | undefined {
@@ -61,7 +62,7 @@ export function countSharedInputs(pair: RunPair): number {
     return run.inputs.map(({ atUs, input }, at) => [
       atUs - origins[side],
       input.type === 'workload.set'
-        ? differenceFrom({ ...run.setup.workload }, { ...input.workload })
+        ? differenceFrom(workloadValues(run.setup.workload), workloadValues(input.workload))
         : (texts[at] ?? input),
     ]);
   });

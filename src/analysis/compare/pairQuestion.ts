@@ -4,16 +4,31 @@ import type { Question } from '../../formats/questions/Question.ts';
 import { readSettings } from '../../formats/settings/readSettings.ts';
 import type { RunPair } from '../../protocol/RunPair.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
-import { builtInQuestion, caseOfRun } from '../experiments/builtInQuestions.ts';
+import {
+  builtInQuestion,
+  caseOfRun,
+  STEADY_TRAFFIC,
+  TRAFFIC_SEEDS,
+} from '../experiments/builtInQuestions.ts';
 import { areEqual, mapBoth } from './both.ts';
 import { differencesOf, settingLine } from './differences.ts';
 import { faultTexts, haveSameFaults, originsOf } from './pairFaults.ts';
+import { haveTraffic } from '../experiments/planRuns.ts';
 
-export const PAIR_SEEDS = 100;
+const PAIR_SEEDS = 100;
+
+export function pairSeeds(pair: RunPair): number {
+  return haveTraffic(pair) ? TRAFFIC_SEEDS : PAIR_SEEDS;
+}
 
 /** @returns null unless the experiment would repeat exactly these two setups and their faults */
 export function pairQuestion(pair: RunPair): Question | null {
-  if (pair.some((run) => run.inputs.length === 0 || faultTexts(run).includes(null))) return null;
+  if (
+    pair.some(
+      (run) => (run.inputs.length === 0 && !haveTraffic(pair)) || faultTexts(run).includes(null),
+    )
+  )
+    return null;
   const setups = mapBoth(pair, ({ setup }) => ({ ...setup, seed: pair[0].setup.seed }));
   const differences = differencesOf(setups);
   const choices = mapBoth(setups, (_, side) =>
@@ -34,8 +49,10 @@ export function pairQuestion(pair: RunPair): Question | null {
   return {
     ...builtInQuestion('incident', base, []),
     choices: [...new Set(choices)],
-    cases: runs.map(({ setup, inputs }) => caseOfRun(setup, inputs)),
-    seeds: PAIR_SEEDS,
+    cases: runs.map(({ setup, inputs }) =>
+      inputs.length === 0 ? STEADY_TRAFFIC : caseOfRun(setup, inputs),
+    ),
+    seeds: pairSeeds(pair),
   };
 }
 

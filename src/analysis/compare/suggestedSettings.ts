@@ -4,6 +4,9 @@ import { CLIENT_LIBRARIES } from '../../protocol/RunSetup.ts';
 import { SERVER_NAMES } from '../../protocol/servers/serverNames.ts';
 import { SUPERVISORS } from '../../protocol/supervisor/Supervision.ts';
 import type { PairedRun } from '../../protocol/RunPair.ts';
+import { READ_SOURCES } from '../../formats/settings/workloadSettings.ts';
+import { SERVER_SIZES } from '../../protocol/ServerSize.ts';
+import { KEY_PATTERNS } from '../../protocol/Traffic.ts';
 
 const TIMEOUTS_MS = ['500', '2000', '5000', '15000'];
 
@@ -15,10 +18,17 @@ export function suggestedSettings({
   const mode = setup.sentinelSettings === undefined ? modeOf(setup) : 'sentinel';
   // Operations cannot be repeated with other numbers of nodes.
   const canResize = inputs.every(({ input }) => input.type !== 'operation.start');
+  const { traffic } = setup.workload;
   return {
     server: SERVER_NAMES,
+    ...(traffic && {
+      'server-size': SERVER_SIZES,
+      traffic: KEY_PATTERNS,
+      'read-from': READ_SOURCES,
+      'maxmemory-policy': ['noeviction', 'allkeys-lru'],
+    }),
     ...(mode === 'cluster' && { 'cluster-node-timeout': TIMEOUTS_MS }),
-    ...(mode === 'cluster' && canResize && { masters: ['3', '5'] }),
+    ...(mode === 'cluster' && canResize && { masters: traffic ? ['3', '4', '6'] : ['3', '5'] }),
     ...(mode === 'sentinel' && { 'down-after-milliseconds': TIMEOUTS_MS }),
     ...(mode === 'sentinel' && canResize && { sentinels: ['3', '5'] }),
     ...(canResize && { replicas: ['0', '1', '2'] }),

@@ -30,6 +30,8 @@ export interface ObservedRun {
 
 /** A run has converged after this many consecutive stable checks. */
 const STABLE_CHECKS = 3;
+/** Open-loop traffic is measured for at least this long after the last input, so that queues can fill. */
+const TRAFFIC_US = 10 * SECOND_US;
 /**
  * Extra time allowed for service to recover before an experiment run gives up. It starts once twice
  * the failure detection timeout and the fault's delayed effects have passed. It is enough for a
@@ -89,11 +91,13 @@ export class ConvergenceWatch {
   /** @returns null until the run has converged */
   check(): ObservedRun | null {
     const { engine, world } = this.sandbox;
-    const { errors, latencyP99Us } = engine.observers.clientSecond(world);
-    this.slowestUs = Math.max(this.slowestUs, latencyP99Us);
+    const { errors, latencyP99Us, traffic } = engine.observers.clientSecond(world);
+    this.slowestUs = Math.max(this.slowestUs, traffic?.latencyP99Us ?? latencyP99Us);
     const supervisor = engine.observers.supervisorActivity(world);
     const sinceUs = world.nowUs - this.lastDisturbanceUs(supervisor);
-    const isServed = errors === 0 && isFullyServed(engine.observers.availability(world));
+    // The timeouts of an overloaded shard are not an outage, and waiting would not end them.
+    const isAnswered = errors === 0 || (traffic?.failed === 0 && traffic.served > 0);
+    const isServed = isAnswered && isFullyServed(engine.observers.availability(world));
     const overdueUs = sinceUs - 2 * this.noticeUs - this.effectUs;
     const isLate = overdueUs >= TIMEOUT_MARGIN_US;
     if (sinceUs <= 0 || (!isServed && !isLate)) {
@@ -107,7 +111,8 @@ export class ConvergenceWatch {
       listPendingOperations(last).length > 0;
     const isStable = isServed && !isAtWork && this.isSettled(last, service);
     this.stableChecks = isStable ? this.stableChecks + 1 : 0;
-    const isAtRest = this.stableChecks >= STABLE_CHECKS && sinceUs >= this.waitUs(last, service);
+    const waitUs = Math.max(this.waitUs(last, service), traffic ? TRAFFIC_US : 0);
+    const isAtRest = this.stableChecks >= STABLE_CHECKS && sinceUs >= waitUs;
     const goesOn = isAtWork ? sinceUs < MIGRATION_TIMEOUT_US : isStable || !isLate;
     if (!isAtRest && goesOn && overdueUs < MIGRATION_TIMEOUT_US) return null;
     return {

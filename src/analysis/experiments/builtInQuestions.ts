@@ -15,12 +15,14 @@ import { defaultCase, type CaseKind } from './defaultCases.ts';
 import { modeOf } from '../../formats/settings/withTopology.ts';
 import { isSupervised } from '../../formats/setup/supervisionOf.ts';
 import { writeFaults } from '../../formats/faults/writeFaults.ts';
+import { MASTERS_MAX } from '../../protocol/limits.ts';
 
 export const TOPICS = [
   'timeout',
   'replicas',
   'safety',
   'sentinels',
+  'shards',
   'grow',
   'fsync',
   'handover',
@@ -47,12 +49,23 @@ interface Asked extends Partial<Omit<Question, 'setup' | 'given' | 'cases'>> {
    * main metric of each fault scenario.
    */
   readonly costs?: readonly MetricName[];
-  readonly cases: readonly (CaseKind | readonly ['site', number])[];
+  readonly cases: readonly (CaseKind | Case | readonly ['site', number])[];
 }
 
 const FAILOVER_MODES: readonly Mode[] = ['cluster', 'sentinel'];
 const OUTAGE: readonly MetricName[] = ['outage'];
 const NO_LOSS: Requirement = { figure: 'lost', atMost: 0, percent: 100, case: null };
+
+/** The case that measures traffic without a fault. */
+export const STEADY_TRAFFIC: Case = {
+  name: '',
+  faults: [],
+  figures: ['servedPerSecond', 'unservedPercent', 'slowest'],
+};
+/** Runs with traffic are expensive, and their throughput hardly depends on the seed. */
+export const TRAFFIC_SEEDS = 3;
+/** Three small masters cannot serve this traffic, and four can. */
+const SAMPLE_TRAFFIC = 'server-size small; traffic even; clients 8; rate 17000; reads 90';
 
 const ASKED: Readonly<Record<Topic, (setup: RunSetup) => Asked>> = {
   timeout: (setup) => ({
@@ -94,6 +107,20 @@ const ASKED: Readonly<Record<Topic, (setup: RunSetup) => Asked>> = {
     seeds: 50,
     must: [{ ...recoveryRequirement(setup), percent: 90 }],
   }),
+  shards: ({ workload, shards }) => {
+    const hasTraffic = workload.traffic !== undefined && workload.clients > 0;
+    const now = hasTraffic ? Math.max(3, shards) : 3;
+    const counts = [now, Math.ceil((now * 4) / 3), now * 2].filter((count) => count <= MASTERS_MAX);
+    const sample = workload.keySpace < 1_000 ? `${SAMPLE_TRAFFIC}; keys 10000` : SAMPLE_TRAFFIC;
+    return {
+      modes: ['cluster'],
+      given: hasTraffic ? '' : sample,
+      choices: counts.map((count) => `masters ${count}`),
+      cases: [STEADY_TRAFFIC],
+      seeds: TRAFFIC_SEEDS,
+      must: [{ figure: 'unservedPercent', atMost: 0.1, percent: 100, case: null }],
+    };
+  },
   grow: () => ({
     modes: ['cluster'],
     given: 'keys 10000; bandwidth 1000',
@@ -158,16 +185,20 @@ export function builtInQuestion(
   const sites = hasSites && setup.network.sites === undefined ? 'sites 2; site-latency 10' : '';
   // Add a default workload if the setup has no clients, because otherwise no write could fail or be
   // lost.
-  const clients = setup.workload.clients > 0 ? '' : 'clients 8; rate 300; reads 50; value-bytes 64';
+  const clients =
+    deployedBy({ setup, given }).workload.clients > 0
+      ? ''
+      : 'clients 8; rate 300; reads 50; value-bytes 64';
   const joined = (...texts: string[]): string => texts.filter((text) => text !== '').join('; ');
   const base = joined(mode, given, sites);
   const light = isLight ? lightWorkload(deployedBy({ setup, given: base })) : '';
   const settings = joined(base, light || clients);
   const deployed = deployedBy({ setup, given: settings });
   const typical = cases
-    .map((one) =>
-      typeof one === 'string' ? defaultCase(one, deployed) : defaultCase(one[0], deployed, one[1]),
-    )
+    .map((one) => {
+      if (typeof one === 'string') return defaultCase(one, deployed);
+      return 'faults' in one ? one : defaultCase(one[0], deployed, one[1]);
+    })
     // A light workload loses almost no writes, so their number would be misleading.
     .map((one) => (isLight && one.figures.includes('lost') ? { ...one, figures: OUTAGE } : one))
     .map((one) => ({ ...one, figures: [...one.figures, ...costs] }));

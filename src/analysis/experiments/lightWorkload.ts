@@ -15,6 +15,7 @@ export function lightWorkload(setup: RunSetup): string {
   if (workload.replay !== null || isLight(setup)) return '';
   const isReadOnly = workload.clients > 0 && workload.readPercent === 100;
   return [
+    ...(workload.traffic ? ['traffic off'] : []),
     // Outside Cluster, each client uses only one master.
     `clients ${hasSlots(setup) ? 1 : shards}`,
     `rate ${lightRate(shards)}`,

@@ -17,6 +17,8 @@ import { readFaults, type FaultLine } from '../../formats/faults/readFaults.ts';
 import { readSettings, type Deployment } from '../../formats/settings/readSettings.ts';
 import { checkSiteLatency } from '../../formats/settings/withSites.ts';
 import { leavesSentinelLoginOpen, withSentinelLogin } from './withSentinelLogin.ts';
+import { needsTraffic, STANDARD_METRIC_NAMES } from '../../formats/questions/metrics.ts';
+import { SMALL_SERVER } from '../../protocol/ServerSize.ts';
 
 /** One of the configurations that an experiment compares, after parsing. */
 export interface ReadChoice extends Deployment {
@@ -58,9 +60,24 @@ export function readChoices(question: Question): Result<readonly ReadChoice[], R
     });
     const setups = choices.map(({ setup }) => setup);
     checkSiteLatency(question.given, question.choices, setups);
+    if (!haveTraffic(choices)) refuseTrafficMetrics(question);
     if (!leavesSentinelLoginOpen(question.setup, setups)) return choices;
     return choices.map((choice) => ({ ...choice, setup: withSentinelLogin(choice.setup) }));
   });
+}
+
+export function haveTraffic(choices: readonly Pick<Deployment, 'setup'>[]): boolean {
+  return choices.every(({ setup: { workload } }) => workload.traffic && workload.clients > 0);
+}
+
+function refuseTrafficMetrics({ cases, must }: Question): void {
+  const metric = [...cases.flatMap((one) => one.figures), ...must.map((one) => one.figure)].find(
+    needsTraffic,
+  );
+  if (metric === undefined) return;
+  const name = STANDARD_METRIC_NAMES[metric];
+  const text = `The metric ${name} needs clients with traffic in every choice. Add the setting "traffic even".`;
+  throw new InputError('needsTraffic', text, { name });
 }
 
 /**
@@ -128,8 +145,24 @@ function settledUs(setup: RunSetup): number {
 function filling(setup: RunSetup): readonly TimedInput[] {
   const { waitMs: _none, ...workload } = setup.workload;
   const { clients, pipeline, perSecond, bytesPerSecond } = FILL;
-  const rate = Math.min(perSecond, Math.ceil(bytesPerSecond / Math.max(1, workload.valueBytes)));
-  const writing = { ...workload, clients, pipeline, readPercent: 0, ratePerSecond: rate };
+  const capacity =
+    setup.serverSize === 'small'
+      ? SMALL_SERVER.requestsPerSecond * Math.max(1, setup.shards)
+      : Infinity;
+  const traffic = workload.traffic && { traffic: { ...workload.traffic, keys: 'even' as const } };
+  const rate = Math.min(
+    perSecond,
+    capacity,
+    Math.ceil(bytesPerSecond / Math.max(1, workload.valueBytes)),
+  );
+  const writing = {
+    ...workload,
+    ...traffic,
+    clients,
+    pipeline,
+    readPercent: 0,
+    ratePerSecond: rate,
+  };
   const fromUs = settledUs(setup);
   const untilUs = fromUs + Math.ceil((WRITES_PER_KEY * workload.keySpace * SECOND_US) / rate);
   return [

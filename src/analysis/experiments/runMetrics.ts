@@ -3,10 +3,12 @@
  * fault with its state at the end.
  */
 import { SECOND_US } from '../../base/timeUnits.ts';
-import type { RunMetrics, RunPlan } from '../../protocol/Measuring.ts';
+import type { RunMetrics, RunPlan, TrafficMetrics } from '../../protocol/Measuring.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import { lengthUs, outcomeOf } from '../outcome.ts';
 import type { ObservedRun } from './ConvergenceWatch.ts';
+import type { TrafficSecond } from '../../protocol/ClientsSummary.ts';
+import { countFailures, percentOf } from '../requestShares.ts';
 
 export function runMetrics(plan: RunPlan, run: ObservedRun): Omit<RunMetrics, 'refusals'> {
   const { first, last } = run;
@@ -29,8 +31,33 @@ export function runMetrics(plan: RunPlan, run: ObservedRun): Omit<RunMetrics, 'r
     errors: increase(({ clients }) => clients.errors),
     redirects: increase(({ clients }) => clients.moved + clients.ask),
     movingUs: moved ? (moved.endedAtUs < 0 ? last.nowUs : moved.endedAtUs) - moved.startedAtUs : 0,
+    ...(last.clients.trafficTotals && { traffic: trafficMetrics(plan, run) }),
     okBefore: first.clients.ok,
     ackedBefore: first.ledger.acked,
+  };
+}
+
+function trafficMetrics({ setup }: RunPlan, { first, last }: ObservedRun): TrafficMetrics {
+  const increase = (count: (totals: TrafficSecond) => number): number => {
+    const [from = 0, to = 0] = [first, last].map(
+      ({ clients }) => clients.trafficTotals && count(clients.trafficTotals),
+    );
+    return to - from;
+  };
+  const offered = increase((totals) => totals.offered);
+  const served = increase((totals) => totals.served);
+  const hits = increase((totals) => totals.hits);
+  const misses = increase((totals) => totals.misses);
+  // A slight overload takes long to cause a timeout, so the growth of the queues counts as well.
+  const inFlight = last.clients.clients * setup.workload.pipeline * last.nodes.length;
+  const unserved = Math.max(increase(countFailures), offered - served - inFlight);
+  return {
+    servedPerSecond: Math.round((served * SECOND_US) / (last.nowUs - first.nowUs)),
+    unservedPercent: percentOf(unserved, served + unserved) ?? 100,
+    hitRatePercent: percentOf(hits, hits + misses) ?? 0,
+    missRatePercent: percentOf(misses, hits + misses) ?? 100,
+    evictedKeys: last.load.evictedKeys - first.load.evictedKeys,
+    staleReads: last.load.staleReads - first.load.staleReads,
   };
 }
 
@@ -42,6 +69,8 @@ export function runMetrics(plan: RunPlan, run: ObservedRun): Omit<RunMetrics, 'r
 function unwrittenOf({ setup }: RunPlan, { first, last }: ObservedRun): number {
   const { ratePerSecond, readPercent, clients, pipeline } = setup.workload;
   const failed = last.clients.failedWrites - first.clients.failedWrites;
+  // Open-loop traffic sends every write, so none is blocked.
+  if (last.clients.traffic !== undefined) return failed;
   const rate = clients === 0 ? 0 : ratePerSecond || first.clients.okPerSecond;
   const due = (rate * (last.nowUs - first.nowUs)) / SECOND_US;
   const missing = due - (last.clients.ok - first.clients.ok);

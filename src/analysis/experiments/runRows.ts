@@ -2,6 +2,7 @@
 import {
   METRIC_NAMES,
   METRICS,
+  needsTraffic,
   STANDARD_METRIC_NAMES,
   type MetricName,
 } from '../../formats/questions/metrics.ts';
@@ -9,6 +10,8 @@ import { redactQuestion } from '../../formats/questions/redactQuestion.ts';
 import type { Experiment } from './Experiment.ts';
 import type { ManyRuns } from './ManyRuns.ts';
 import type { WorstSearch } from './WorstSearch.ts';
+import { TRAFFIC_METRICS } from '../../protocol/Measuring.ts';
+import { haveTraffic } from './planRuns.ts';
 
 type Row = readonly (string | number)[];
 
@@ -16,7 +19,7 @@ type Row = readonly (string | number)[];
  * The metrics under their older names, except `atRisk`, which follows `loss_reason`. Existing scripts
  * rely on the positions of these columns, so the columns with the standard names come last.
  */
-const FIRST_METRICS = METRIC_NAMES.filter((name) => name !== 'atRisk');
+const FIRST_METRICS = METRIC_NAMES.filter((name) => name !== 'atRisk' && !needsTraffic(name));
 const RENAMED_METRICS = METRIC_NAMES.filter((name) => STANDARD_METRIC_NAMES[name] !== name);
 
 /**
@@ -31,6 +34,7 @@ export function runRows(many: ManyRuns, only?: number): readonly Row[] {
     const { unit } = METRICS[name];
     return unit === 's' || unit === 'ms' ? `${name}_${unit}` : name;
   });
+  const lastMetrics = [...RENAMED_METRICS, ...(haveTraffic(many.choices) ? TRAFFIC_METRICS : [])];
   const rows = choices.flatMap((choice, index) =>
     cases.flatMap(({ name, faults }, inCase) =>
       (inCase === (only ?? inCase) ? many.played(index, inCase) : []).map(
@@ -44,7 +48,7 @@ export function runRows(many: ManyRuns, only?: number): readonly Row[] {
             seed,
             ...FIRST_METRICS.map(valueOf),
             ...extraColumns,
-            ...RENAMED_METRICS.map(valueOf),
+            ...lastMetrics.map(valueOf),
           ];
         },
       ),
@@ -59,7 +63,7 @@ export function runRows(many: ManyRuns, only?: number): readonly Row[] {
       'back',
       'loss_reason',
       'at_risk',
-      ...RENAMED_METRICS.map((name) => STANDARD_METRIC_NAMES[name]),
+      ...lastMetrics.map((name) => STANDARD_METRIC_NAMES[name]),
     ],
     ...rows,
   ];

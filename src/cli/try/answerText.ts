@@ -4,6 +4,7 @@ import { addStrings, translatorFor, type T } from '../../i18n/translate.ts';
 import { ENGINE_VERSION } from '../../protocol/RunSetup.ts';
 import {
   METRIC_NAMES,
+  needsTraffic,
   STANDARD_METRIC_NAMES,
   distributionOf,
 } from '../../formats/questions/metrics.ts';
@@ -30,6 +31,7 @@ import {
 } from '../../sentences/manyRuns/describeQuestion.ts';
 import { withTypedSettings } from '../../sentences/manyRuns/describeSettings.ts';
 import { textTable } from '../textTable.ts';
+import { haveTraffic } from '../../analysis/experiments/planRuns.ts';
 
 export function englishWords(): T {
   addStrings('en', { runs: english });
@@ -109,6 +111,7 @@ export function answerJson(
   const { judged, holding, invalid } = checkRequirements(many);
   const shown = redactQuestion(many.question);
   const { cases, seeds, firstSeed } = shown;
+  const metrics = METRIC_NAMES.filter((key) => !needsTraffic(key) || haveTraffic(many.choices));
   const choices = shown.choices.map((settings, choice) => ({
     settings,
     holds: holding.includes(choice),
@@ -122,7 +125,7 @@ export function answerJson(
       name,
       faults,
       ...Object.fromEntries(
-        METRIC_NAMES.flatMap((key) => {
+        metrics.flatMap((key) => {
           const distribution = distributionOf(many.values(choice, inCase, key));
           return [key, STANDARD_METRIC_NAMES[key]].map((metric) => [metric, distribution]);
         }),

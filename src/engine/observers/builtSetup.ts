@@ -42,8 +42,11 @@ export function builtSetup(world: World): RunSetup | null {
   const hosts = [...new Set(processes.map(({ host }) => host))];
   const { sites } = setup.network;
   const ofHost = hosts.map((host) => sites?.ofHost[host] ?? 0);
+  const { setup: workload } = world.clients.load;
   return {
     ...setup,
+    ...(workload.traffic && { workload }),
+    ...(world.serverSize && { serverSize: world.serverSize }),
     hosts: hosts.map((host) => ({ ip: ipOf(world, host) })),
     processes: processes.map((one) => ({ ...one, host: hosts.indexOf(one.host) })),
     shards: masters.length,

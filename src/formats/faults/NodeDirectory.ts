@@ -1,7 +1,7 @@
 /**
  * Resolves the nodes that a fault refers to: nodes by name, port or address, and sites by number.
  */
-import type { RunSetup } from '../../protocol/RunSetup.ts';
+import type { RunSetup, WorkloadSetup } from '../../protocol/RunSetup.ts';
 import type { WorldInput } from '../../protocol/WorldInput.ts';
 import { InputError, shortened } from '../InputError.ts';
 import { nodesBySite } from '../setup/sites.ts';
@@ -26,6 +26,8 @@ export class NodeDirectory {
    */
   isLatencyChanged = false;
   hasLinkFault = false;
+  /** The workload after the earlier lines. A line changes only the settings that it names. */
+  workload: WorkloadSetup;
   /** The nodes to which `master of A` can refer. Empty if the roles at that time are unknown. */
   masters: readonly number[] = [];
 
@@ -38,6 +40,7 @@ export class NodeDirectory {
     current: readonly (Pick<NodeEntry, 'name' | 'port'> & Partial<NodeEntry>)[] = setup.processes,
   ) {
     this.setup = setup;
+    this.workload = setup.workload;
     this.nodes = current.map(({ name, port, ...added }, node) => {
       const { host = -1, shard = added.shard ?? 0 } = setup.processes[node] ?? {};
       return { name, port, shard, ip: setup.hosts[host]?.ip ?? added.ip ?? '' };
@@ -65,6 +68,7 @@ export class NodeDirectory {
   apply(input: WorldInput): void {
     if (input.type === 'network.latency')
       this.isLatencyChanged = input.latencyUs !== this.setup.network.latencyUs;
+    if (input.type === 'workload.set') this.workload = input.workload;
     if ('from' in input) this.hasLinkFault = true;
     if (input.type === 'link.heal' && input.fault === 'all') this.hasLinkFault = false;
     if (input.type !== 'process.add') return;

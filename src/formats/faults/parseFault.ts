@@ -16,6 +16,9 @@ import type { NodeDirectory } from './NodeDirectory.ts';
 import { readOperationPhrase, SLOT_LIST } from './operationPhrases.ts';
 import { phraseInputs } from './phraseInputs.ts';
 import { readRestartDirectives } from './restartOptions.ts';
+import { SERVER_SIZES } from '../../protocol/ServerSize.ts';
+import { oneOf, splitSettings } from '../settings/Setting.ts';
+import { withWorkloadSetting, WORKLOAD_SETTINGS } from '../settings/workloadSettings.ts';
 
 /**
  * One step of a fault line: simulation inputs that are applied at the same time. Their values have
@@ -114,6 +117,7 @@ function parseStep(typed: string, directory: NodeDirectory): readonly FaultStep[
   const steps =
     directives === ''
       ? (settingSteps(text) ??
+        workloadSteps(text, directory) ??
         operatorSteps(text, directory) ??
         faultSteps(text, directory) ??
         operationSteps(text, directory))
@@ -220,5 +224,16 @@ function settingSteps(text: string): readonly FaultStep[] | null {
   if (name === undefined || words === undefined) return null;
   const [, ...values] = commandArguments(`${name} ${words}`);
   const input = { type: 'setting.set', name: name.toLowerCase(), value: values.join(' ') } as const;
-  return [{ afterUs: 0, inputs: [input] }];
+  if (input.name !== 'server-size') return [{ afterUs: 0, inputs: [input] }];
+  return [{ afterUs: 0, inputs: [{ type: 'servers.size', size: oneOf(input, SERVER_SIZES) }] }];
+}
+
+/** Parses a line such as `set rate 9000, traffic hot on the clients`. */
+function workloadSteps(text: string, directory: NodeDirectory): readonly FaultStep[] | null {
+  const [, words] = /^set (.+) on (?:the |all )?clients$/i.exec(text) ?? [];
+  if (words === undefined) return null;
+  const settings = splitSettings(words);
+  for (const { name } of settings) oneOf({ name: 'set', value: name }, WORKLOAD_SETTINGS);
+  directory.workload = settings.reduce(withWorkloadSetting, directory.workload);
+  return [{ afterUs: 0, inputs: [{ type: 'workload.set', workload: directory.workload }] }];
 }

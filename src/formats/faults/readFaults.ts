@@ -87,7 +87,18 @@ function readLines(lines: readonly string[], directory: NodeDirectory): readonly
       previous = inLine(line, () => readLine(line, previous, directory));
       return previous;
     });
+  checkWorkloadOrder(read);
   return withLatencyRestored(read, directory);
+}
+
+/** Each change of the workload builds on the line before it. @throws InputError */
+function checkWorkloadOrder(lines: readonly FaultLine[]): void {
+  const changes = lines.filter(({ inputs }) => inputs[0]?.type === 'workload.set');
+  const early = changes.find(({ fromUs }, at) => fromUs < (changes[at - 1]?.toUs ?? 0));
+  if (early === undefined) return;
+  const line = shortened(early.line);
+  const text = `"${line}" is out of order. List the changes to the clients in the order of their times.`;
+  throw new InputError('workloadOrder', text, { line });
 }
 
 /**

@@ -9,6 +9,8 @@ import { PHRASES, type Fields, type Phrase } from './faultPhrases.ts';
 import { NodeDirectory } from './NodeDirectory.ts';
 import { writeOperationPhrase } from './operationPhrases.ts';
 import { readAction } from './readFaults.ts';
+import { inOrder } from '../runs/keyOrder.ts';
+import { writeWorkloadChange } from '../settings/workloadSettings.ts';
 
 /**
  * Formats simulation inputs as fault lines, with times relative to the first input. An input that
@@ -25,6 +27,7 @@ export function writeFaults(inputs: readonly TimedInput[], setup: RunSetup): rea
     );
     if (text === undefined) return `# ${second} ${input.type}`;
     for (const one of line) if (one.input.type === 'process.add') added.push(one.input);
+    if (input.type === 'workload.set') added.push(input);
     return `${second} ${text}`;
   });
 }
@@ -52,6 +55,9 @@ function candidates(input: WorldInput, directory: NodeDirectory): readonly strin
     const command = input.argv.map(quoteCommandArgument).join(' ');
     return [`${directory.nodes[input.node]?.name}> ${input.follow ? '-c ' : ''}${command}`];
   }
+  if (input.type === 'servers.size') return [`set server-size ${input.size} on all nodes`];
+  if (input.type === 'workload.set')
+    return [`set ${writeWorkloadChange(directory.workload, input.workload)} on the clients`];
   if (input.type === 'setting.set')
     return [`set ${input.name} ${quoteCommandArgument(input.value)} on all nodes`];
   return PHRASES.filter(({ type }) => type === input.type).map(
@@ -96,5 +102,5 @@ function readsBack(text: string, line: readonly TimedInput[], directory: NodeDir
  */
 function comparable({ input }: TimedInput): string {
   const fields = Object.entries(input).filter(([name]) => name !== 'console');
-  return JSON.stringify(fields.toSorted(([a], [b]) => (a < b ? -1 : 1)));
+  return JSON.stringify(inOrder(Object.fromEntries(fields), []));
 }

@@ -8,6 +8,8 @@ import type { Claim } from '../../protocol/claims/Claim.ts';
 import type { LocalizedText } from '../../protocol/LocalizedText.ts';
 import type { SupervisionSettingName } from '../settings/supervisionValues.ts';
 import type { Challenge } from './Challenge.ts';
+import type { ServerSize } from '../../protocol/ServerSize.ts';
+import type { TrafficSetup } from '../../protocol/Traffic.ts';
 
 /**
  * The lesson's deployment, as overrides of the default cluster setup. Each setting of the
@@ -21,6 +23,7 @@ export interface LessonWorld extends Readonly<Partial<Record<SupervisionSettingN
   readonly kind?: string;
   /** A name accepted by `nearestServer`, such as `valkey-9.1`. Defaults to Redis 7.0. */
   readonly server?: string;
+  readonly serverSize?: ServerSize;
   readonly masters?: number;
   /** Replicas per master. */
   readonly replicas?: number;
@@ -42,7 +45,9 @@ export interface LessonWorld extends Readonly<Partial<Record<SupervisionSettingN
   readonly sites?: number;
   readonly sentinels?: Partial<SentinelCounts>;
   readonly config?: CountedSetup['config'];
-  readonly workload?: Partial<CountedSetup['workload']>;
+  readonly workload?: Partial<Omit<CountedSetup['workload'], 'traffic'>> & {
+    readonly traffic?: Partial<TrafficSetup>;
+  };
   readonly network?: Partial<CountedSetup['network']>;
 }
 

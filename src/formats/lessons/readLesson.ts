@@ -30,6 +30,7 @@ import { readSettings } from '../settings/readSettings.ts';
 import { claim, parsed, readLocalizedText, readStepText } from './lessonValues.ts';
 import { PARTS } from './stepParts.ts';
 import { readChallenge } from './readChallenge.ts';
+import { SERVER_SIZES } from '../../protocol/ServerSize.ts';
 
 type Names = readonly string[];
 
@@ -63,6 +64,7 @@ const SETTINGS = {
     'timeoutMs',
     'waitMs',
     'fixedAddress',
+    'traffic',
   ]),
   network: Object.keys(DEFAULT_SETUP.network),
   sentinels: [...Object.keys(SENTINELS), 'failoverTimeoutMs', 'parallelSyncs', 'knowReplicas'],
@@ -162,6 +164,8 @@ function readWorld(value: unknown, place: string): LessonWorld {
           `${place}, ${name}: ${unknownWordError('setting', unknown, settings)}`,
         );
     }
+  record(Object(world['workload']).traffic ?? {}, `${place}, workload, traffic`);
+  oneOf(world['serverSize'], place, 'serverSize', SERVER_SIZES);
   const { kind } = world;
   if (typeof kind !== 'string' || modeNamed(kind) === undefined) oneOf(kind, place, 'kind', KINDS);
   const { server = DEFAULT_SERVER } = world;

@@ -15,6 +15,7 @@ import { splitSettings } from '../settings/Setting.ts';
 import { SUPERVISION_SETTINGS } from '../settings/supervisionValues.ts';
 import { readSupervision, withSupervisionOptions } from '../settings/withSupervision.ts';
 import { withServer } from '../setup/withServer.ts';
+import { withTraffic } from '../settings/workloadSettings.ts';
 
 /** One-way latency between sites. */
 const SITE_LATENCY_US = 500;
@@ -56,13 +57,17 @@ export function setupOf(
     start: all.unjoined ? 'strangers' : 'formed',
     ...(base === SENTINEL_SETUP ? { sentinels: { ...SENTINELS, ...all.sentinels } } : {}),
   };
+  const { traffic, ...workload } = { ...base.workload, ...world.workload, ...changes.workload };
   const setup = expandSetup({
     ...base,
     seed,
     scenario: `lesson-${name}`,
     topology,
     config: [world, changes].map(directivesIn).reduce(overlayDirectives, base.config),
-    workload: { ...base.workload, ...world.workload, ...changes.workload },
+    workload: traffic
+      ? withTraffic(workload, { ...world.workload?.traffic, ...traffic })
+      : workload,
+    ...(all.serverSize !== undefined && { serverSize: all.serverSize }),
     network: { ...base.network, ...world.network, ...changes.network },
     ...(all.settled === true && { settled: true }),
   });

@@ -1,13 +1,22 @@
 /** The metrics that an experiment can report, each in its display unit. */
-import type { RunMetrics } from '../../protocol/Measuring.ts';
+import { TRAFFIC_METRICS, type RunMetrics, type TrafficMetrics } from '../../protocol/Measuring.ts';
 
 interface Metric {
   /**
    * The metric's unit. `runs` means that the result is the number of simulation runs in which the
    * measured event occurred at least once.
    */
-  readonly unit: 's' | 'ms' | 'count' | 'runs';
+  readonly unit: 's' | 'ms' | '%' | 'count' | 'runs';
   readonly of: (run: RunMetrics) => number;
+}
+
+/** A run without traffic has no value, and so meets no requirement. */
+function ofTraffic(name: keyof TrafficMetrics): Metric['of'] {
+  return ({ traffic }) => traffic?.[name] ?? NaN;
+}
+
+export function needsTraffic(metric: MetricName): boolean {
+  return TRAFFIC_METRICS.some((name) => name === metric);
 }
 
 export const METRICS = {
@@ -24,6 +33,12 @@ export const METRICS = {
   errors: { unit: 'count', of: ({ errors }) => errors },
   redirects: { unit: 'count', of: ({ redirects }) => redirects },
   moving: { unit: 's', of: ({ movingUs }) => movingUs / 1e6 },
+  servedPerSecond: { unit: 'count', of: ofTraffic('servedPerSecond') },
+  unservedPercent: { unit: '%', of: ofTraffic('unservedPercent') },
+  hitRatePercent: { unit: '%', of: ofTraffic('hitRatePercent') },
+  missRatePercent: { unit: '%', of: ofTraffic('missRatePercent') },
+  evictedKeys: { unit: 'count', of: ofTraffic('evictedKeys') },
+  staleReads: { unit: 'count', of: ofTraffic('staleReads') },
 } as const satisfies Readonly<Record<string, Metric>>;
 
 export type MetricName = keyof typeof METRICS;
@@ -44,6 +59,12 @@ export const STANDARD_METRIC_NAMES = {
   errors: 'failedCommands',
   redirects: 'redirects',
   moving: 'migrationTimeS',
+  servedPerSecond: 'servedPerSecond',
+  unservedPercent: 'unservedPercent',
+  hitRatePercent: 'hitRatePercent',
+  missRatePercent: 'missRatePercent',
+  evictedKeys: 'evictedKeys',
+  staleReads: 'staleReads',
 } as const satisfies Readonly<Record<MetricName, string>>;
 
 export type StandardMetricName = (typeof STANDARD_METRIC_NAMES)[MetricName];

@@ -40,7 +40,7 @@ export const MILLISECONDS: Scale = { units: TIME_UNITS, unit: 1_000 };
  * known names, because a comma starts a new setting only if one of them follows it.
  */
 const OTHER_NAMES =
-  /^(?:mode|masters|replicas|sentinels?|start|quorum|down-after-milliseconds|failover-timeout|parallel-syncs|sites|site-latency|bandwidth|wait|library|clients|client-timeout|rate|reads|pipeline|value-bytes|keys|requirepass|server|(?:master|primary)(?:auth|user)|user|rename-command)$/;
+  /^(?:mode|masters|replicas|sentinels?|start|quorum|down-after-milliseconds|failover-timeout|parallel-syncs|sites|site-latency|bandwidth|wait|library|clients|client-timeout|rate|reads|pipeline|value-bytes|keys|traffic|hot-percent|queue-limit|ttl|fill-on-miss|large-key|read-from|server-size|requirepass|server|(?:master|primary)(?:auth|user)|user|rename-command)$/;
 const SUPERVISION_NAMES: readonly string[] = Object.values(SUPERVISION_SETTINGS);
 /**
  * Maps two of Slotscope's command-line flag names, such as `--node-timeout`, to the corresponding
@@ -158,13 +158,16 @@ export function integerOf(
   const number = parseInteger(value, units, unit);
   if (number >= min && number <= max) return number;
   const given = shortened(value);
-  const label = units === TIME_UNITS ? `${name} (ms)` : name;
+  const label = units === TIME_UNITS ? `${name} (${unit === 1e6 ? 's' : 'ms'})` : name;
   const text = `${label} must be a whole number from ${min} to ${max}, not '${given}'.`;
   throw new InputError('notWithin', text, { name: label, min, max, given });
 }
 
 /** Matches a value against the known ones, ignoring case. @throws InputError */
-export function oneOf<T extends string>({ name, value }: Setting, known: readonly T[]): T {
+export function oneOf<T extends string>(
+  { name, value }: Pick<Setting, 'name' | 'value'>,
+  known: readonly T[],
+): T {
   const found = known.find((one) => one.toLowerCase() === value.toLowerCase());
   if (found !== undefined) return found;
   const allowed = known.join(', ');

@@ -4,44 +4,26 @@
  * engine validates when the runs start.
  */
 import { checkSetup } from '../validation/checkSetup.ts';
-import { CLIENT_LIBRARIES, type RunSetup, type WorkloadSetup } from '../../protocol/RunSetup.ts';
+import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { inLine, InputError, shortened, unwrapOrThrow } from '../InputError.ts';
-import { BANDWIDTH_UNITS, BYTE_UNITS, COUNT_UNITS, PERCENT_UNITS } from '../quantities.ts';
+import { BANDWIDTH_UNITS } from '../quantities.ts';
 import { isSecretDirective } from '../setup/secretDirectives.ts';
 import { directiveOf, overlayDirectives, readDirectives, storedName } from './directives.ts';
 import { isSentinelSetting, withSentinelSettings } from './withSentinelSettings.ts';
 import { isPlacementSetting, withSites } from './withSites.ts';
 import { isSupervisionSetting, withSupervision } from './withSupervision.ts';
-import { isTopologySetting, withTopology } from './withTopology.ts';
-import {
-  argumentsOf,
-  MILLISECONDS,
-  oneOf,
-  splitSettings,
-  integerOf,
-  type Scale,
-  type Setting,
-} from './Setting.ts';
+import { isTopologySetting, modeOf, withTopology } from './withTopology.ts';
+import { argumentsOf, oneOf, splitSettings, integerOf, type Setting } from './Setting.ts';
 import { isServerSetting, withServerSetting } from './serverSetting.ts';
+import { SERVER_SIZES } from '../../protocol/ServerSize.ts';
+import { withServerSize } from '../setup/withServerSize.ts';
+import { withTraffic, withWorkloadSetting, WORKLOAD_SETTINGS } from './workloadSettings.ts';
 
 export interface Deployment {
   readonly setup: RunSetup;
   /** Whether the clients fill the key space before the first fault. */
   readonly isFilled: boolean;
 }
-
-type ClientNumber = readonly [field: keyof WorkloadSetup, min: number, max: number, scale?: Scale];
-
-const RATE: Scale = { units: { ...COUNT_UNITS, '/s': 1, 'k/s': 1e3, 'ops/s': 1, qps: 1, rps: 1 } };
-const CLIENT_NUMBERS: Readonly<Record<string, ClientNumber>> = {
-  clients: ['clients', 1, 1_000],
-  rate: ['ratePerSecond', 1, 10_000_000, RATE],
-  reads: ['readPercent', 0, 100, { units: PERCENT_UNITS }],
-  keys: ['keySpace', 1, 1_000_000],
-  'value-bytes': ['valueBytes', 1, 1_048_576, { units: BYTE_UNITS }],
-  pipeline: ['pipeline', 1, 1_000],
-  'client-timeout': ['timeoutMs', 1, 600_000, MILLISECONDS],
-};
 
 /** Maximum bandwidth of a host's link. A bandwidth of 0 means unlimited. */
 const MBIT_MAX = 100_000;
@@ -63,27 +45,20 @@ export function readSettings(base: RunSetup, ...texts: readonly string[]): Deplo
 }
 
 function isOfLoad({ name }: Setting): boolean {
-  return Object.hasOwn(CLIENT_NUMBERS, name) || ['wait', 'library', 'bandwidth'].includes(name);
+  return WORKLOAD_SETTINGS.includes(name) || name === 'bandwidth' || name === 'server-size';
 }
 
 function withLoadSetting(setup: RunSetup, setting: Setting): RunSetup {
-  if (setting.name !== 'bandwidth')
-    return { ...setup, workload: { ...setup.workload, ...workloadOf(setting) } };
+  if (setting.name === 'server-size') return withServerSize(setup, oneOf(setting, SERVER_SIZES));
+  if (setting.name !== 'bandwidth') {
+    const workload = withWorkloadSetting(setup.workload, setting);
+    // Without Cluster and Sentinel, only traffic can find the replicas.
+    const needsTraffic =
+      setting.name === 'read-from' && workload.readFromReplicas && modeOf(setup) === 'replication';
+    return { ...setup, workload: needsTraffic ? withTraffic(workload, {}) : workload };
+  }
   const bandwidthBps = integerOf(setting, 0, MBIT_MAX, { units: BANDWIDTH_UNITS }) * 1_000_000;
   return { ...setup, network: { ...setup.network, bandwidthBps } };
-}
-
-function workloadOf(setting: Setting): Partial<WorkloadSetup> {
-  const [field, min = 0, max = 0, scale] = CLIENT_NUMBERS[setting.name] ?? [];
-  if (field !== undefined) return { [field]: integerOf(setting, min, max, scale) };
-  if (setting.name === 'library') return { library: oneOf(setting, CLIENT_LIBRARIES) };
-  const [, value] = /^1 (\d.*)$/.exec(setting.value) ?? [];
-  if (value === undefined)
-    throw new InputError(
-      'badWait',
-      'Clients can wait for only one replica. Write "WAIT 1 500", where the last number is the timeout in ms.',
-    );
-  return { waitMs: integerOf({ name: 'WAIT 1', value }, 1, 600_000, MILLISECONDS) };
 }
 
 function withDirectives(setup: RunSetup, settings: readonly Setting[]): RunSetup {

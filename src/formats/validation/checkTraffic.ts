@@ -12,7 +12,8 @@ export function checkTraffic(
   workload: Readonly<Record<string, unknown>>,
 ): TrafficSetup {
   const given = { ...DEFAULT_TRAFFIC, ...check.record(workload['traffic'], 'traffic') };
-  for (const name of Object.keys(given))
+  // In a lesson file, a field that does not begin with a letter is a comment.
+  for (const name of Object.keys(given).filter((one) => /^[a-z]/i.test(one)))
     check.choice(name, 'traffic.*', Object.keys(DEFAULT_TRAFFIC));
   // Without traffic, the rate 0 means as fast as replies arrive, which an open loop cannot do.
   const rateMin = workload['clients'] === 0 ? 0 : 1;

@@ -46,6 +46,11 @@ export const OLDER_METRIC_NAMES = {
   replicasInSync: 'online',
   mastersWithoutFailover: 'exposed',
   unsafeStates: 'hazards',
+  p99LatencyMs: 'p99LatencyUs',
+  // These metrics have only one name.
+  unservedRequests: 'unservedRequests',
+  currentUnservedPercent: 'currentUnservedPercent',
+  currentHitRatePercent: 'currentHitRatePercent',
 } as const;
 
 export type ClaimMetricName = keyof typeof OLDER_METRIC_NAMES;

@@ -65,7 +65,7 @@ export function describeInvalid(t: T, { many, search }: Experiment): readonly st
 /**
  * Describes the results of an experiment's runs. The description starts with the main metric of the
  * first fault scenario if the experiment has no pass/fail requirements, or if that metric is the
- * slot migration time.
+ * slot migration time or the throughput.
  */
 function describeRuns(t: T, many: ManyRuns, runs: number): readonly string[] {
   const { choices, cases, must } = many.question;
@@ -73,7 +73,7 @@ function describeRuns(t: T, many: ManyRuns, runs: number): readonly string[] {
   const valid = [...choices.keys()].filter((choice) => !verdict.invalid.includes(choice));
   if (valid.length === 0) return [t(must.length > 0 ? 'runs.invalid' : 'runs.invalidPlain')];
   const figure = cases[0]?.figures[0] ?? 'outage';
-  const isLed = must.length === 0 || figure === 'moving';
+  const isLed = must.length === 0 || figure === 'moving' || figure === 'servedPerSecond';
   return [
     ...(isLed ? [describeMedians(t, many, { inCase: 0, figure, runs }, valid)] : []),
     ...(must.length > 0 ? describeRequirements(t, many, verdict, runs) : []),
@@ -142,6 +142,7 @@ function describeViolation(t: T, result: RequirementResult): string {
   if (atRiskRuns > 0)
     return t(bound < 1 ? 'runs.broken_unsafeAny' : 'runs.broken_unsafe', { bound });
   if (figure === 'outage') return t('runs.broken_outage', { bound });
+  if (figure === 'unservedPercent') return t('runs.broken_unserved', { bound: String(bound) });
   if (figure === 'replaced' && bound < 1) return t('runs.broken_replaced');
   if (figure === 'lost')
     return t(bound < 1 ? 'runs.broken_lostAny' : 'runs.broken_lost', { bound });

@@ -13,6 +13,10 @@ import { isLight } from '../../analysis/experiments/lightWorkload.ts';
 import { describeDeployment } from './describeQuestion.ts';
 import { serverIn } from '../../formats/settings/serverSetting.ts';
 import { SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
+import { writeWorkloadChange } from '../../formats/settings/workloadSettings.ts';
+import type { WorkloadSetup } from '../../protocol/RunSetup.ts';
+import { describeSettings } from './describeSettings.ts';
+import { haveTraffic } from '../../analysis/experiments/planRuns.ts';
 
 export function describeBasis(t: T, question: Question): readonly string[] {
   const setup = deployedBy(question);
@@ -41,17 +45,18 @@ function describeNearestServers(t: T, { given, choices }: Question): readonly st
 
 function describeLoad(t: T, question: Question): readonly string[] {
   const setup = deployedBy(question);
-  const { clients, ratePerSecond, readPercent, valueBytes, keySpace, waitMs, replay } =
+  const { clients, ratePerSecond, readPercent, valueBytes, keySpace, waitMs, replay, traffic } =
     setup.workload;
   if (clients === 0) return [];
   if (replay !== null) return [t('runs.basisReplay')];
   const isFilled = findSetting(splitSettings(question.given), 'keys') !== undefined;
   return [
     t('runs.basisLoad', {
-      clients: t('runs.setting_clients', { count: clients }),
+      clients: t(traffic ? 'runs.basisPool' : 'runs.setting_clients', { count: clients }),
       reads: readPercent,
       bytes: formatInteger(valueBytes),
     }),
+    ...(traffic ? [t('runs.basisTraffic', { settings: describeTraffic(t, setup.workload) })] : []),
     ...(isLight(setup)
       ? [t('runs.basisLight', { rate: t('runs.setting_rate', { count: ratePerSecond }) })]
       : []),
@@ -60,11 +65,18 @@ function describeLoad(t: T, question: Question): readonly string[] {
   ];
 }
 
+function describeTraffic(t: T, workload: WorkloadSetup): string {
+  const { traffic: _traffic, ...plain } = { ...workload, readFromReplicas: false };
+  const settings = splitSettings(writeWorkloadChange(plain, workload)).toReversed();
+  return settings.map((one) => describeSettings(t, [one]).label).join(' · ');
+}
+
 /**
  * Explains which writes count as failed or blocked. If all configurations have the same steady
  * workload, it also gives the expected number of writes.
  */
 export function describeUnwritten(t: T, { choices }: ManyRuns): string {
+  if (haveTraffic(choices)) return t('runs.unwrittenTraffic');
   const [due = 0, ...others] = new Set(
     choices.map(({ setup: { workload } }) =>
       workload.clients === 0 || workload.replay !== null

@@ -44,7 +44,10 @@ export function describeDeployment(t: T, question: Question): string {
   const sites = sitesOf(question).names.length;
   const deployment = sites > 1 ? t('runs.deployedSites', { deployment: nodes, sites }) : nodes;
   const rate = workload.clients === 0 ? 0 : workload.ratePerSecond || '∞';
-  const loaded = t('runs.deployedLoad', { deployment, rate });
+  const loaded = t(setup.serverSize === 'small' ? 'runs.deployedSmall' : 'runs.deployedLoad', {
+    deployment,
+    rate,
+  });
   // A choice may select another server, and the default server is named only in the caption.
   const [server = DEFAULT_SERVER, ...others] = serversOf(question);
   return server === DEFAULT_SERVER || others.length > 0
@@ -123,13 +126,15 @@ export function describeCase(
 function formatValue(t: T, figure: MetricName, value: number): string {
   if (!Number.isFinite(value)) return t('runs.never');
   const { unit } = METRICS[figure];
-  if (value === 0 || value >= 100 || (unit !== 's' && unit !== 'ms')) return formatInteger(value);
+  if (value === 0 || value >= 100 || unit === 'count' || unit === 'runs')
+    return formatInteger(value);
+  if (unit === '%' && value < 0.01) return value.toPrecision(1);
   return value.toFixed(value < 1 ? 2 : 1);
 }
 
 export function formatWithUnit(t: T, figure: MetricName, value: number): string {
   const { unit } = METRICS[figure];
-  const hasUnit = Number.isFinite(value) && (unit === 's' || unit === 'ms');
+  const hasUnit = Number.isFinite(value) && unit !== 'count' && unit !== 'runs';
   return hasUnit ? `${formatValue(t, figure, value)} ${unit}` : formatValue(t, figure, value);
 }
 

@@ -69,7 +69,14 @@ const READERS: Readonly<Record<string, Reader>> = {
   pipeline: number(),
   'value-bytes': number(BYTE_UNITS),
   'client-timeout': duration(1_000),
-  readFromReplicas: option,
+  'read-from': option,
+  traffic: option,
+  'hot-percent': number(PERCENT_UNITS),
+  'queue-limit': number(),
+  ttl: number({}),
+  'fill-on-miss': option,
+  'large-key': number(),
+  'server-size': option,
   fixedAddress: option,
   library: text,
   replay: text,
@@ -125,7 +132,7 @@ function phraseOf(t: T, setting: Described): string {
   const reader = Object.hasOwn(READERS, name) ? READERS[name] : undefined;
   if (reader === undefined) return '';
   const read = value === null ? (['_none', {}] as const) : reader(value);
-  const stem = name.replace(/-(\w)/, (_, letter: string) => letter.toUpperCase());
+  const stem = name.replaceAll(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
   return read === null ? '' : translateOptional(t, PREFIX + stem + read[0], read[1]);
 }
 

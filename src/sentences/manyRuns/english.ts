@@ -19,6 +19,7 @@ export const english = {
   topic_replicas: 'Is a second replica worth it?',
   topic_safety: 'min-replicas-to-write, WAIT or neither?',
   topic_sentinels: 'Where should the third Sentinel run?',
+  topic_shards: 'How many shards?',
   topic_grow: 'How long does it take to add a master?',
   topic_fsync: 'appendfsync everysec or always?',
   topic_handover: 'A rolling restart with or without a failover first?',
@@ -30,6 +31,8 @@ export const english = {
   about_replicas: 'Shows which failures a second replica helps with, and which it does not.',
   about_safety: 'Compares lost writes and rejected writes when a master is partitioned.',
   about_sentinels: 'Shows what happens when either of two data centres fails, with a quorum of 2.',
+  about_shards:
+    'Sends the same traffic to more and more masters, and counts the requests that are served.',
   about_grow:
     'Migrates slots with your key sizes, and measures the time and the effect on clients.',
   about_fsync: 'Compares the latency of each policy, and the writes lost in a power failure.',
@@ -48,6 +51,7 @@ export const english = {
   deployed_sentinel: '{{masters}}, {{replicas}}, {{sentinels}}',
   deployed_replication: 'Replication: {{masters}}, {{replicas}}',
   deployedSites: '{{deployment}}, {{sites}} sites',
+  deployedSmall: '{{deployment}}; small servers (a scale model); {{rate}} commands/s',
   deployedLoad: '{{deployment}}; {{rate}} commands/s',
   comma: ', ',
   withName: 'with {{all}}',
@@ -154,6 +158,12 @@ export const english = {
   figure_slowest: 'Peak p99 latency (ms)',
   figure_errors: 'Client errors',
   figure_redirects: 'Redirects',
+  figure_servedPerSecond: 'Requests served per second',
+  figure_unservedPercent: 'Requests not served (%)',
+  figure_hitRatePercent: 'Hit rate (%)',
+  figure_missRatePercent: 'Miss rate (%)',
+  figure_evictedKeys: 'Evicted keys',
+  figure_staleReads: 'Stale reads',
   figure_moving: 'Slot migration time (s)',
 
   holds_one: '{{choices}} meets every requirement in {{runs}} run of each case.',
@@ -171,6 +181,7 @@ export const english = {
   brokenMedian_one: ' ({{median}})',
   brokenMedian_other: ' (median {{median}})',
   broken_outage: 'an outage lasts more than {{bound}} s',
+  broken_unserved: 'more than {{bound}} % of the requests are not served',
   broken_replaced: 'a healthy master is replaced',
   broken_lost: 'more than {{bound}} acknowledged writes are lost',
   broken_lostAny: 'acknowledged writes are lost',
@@ -215,6 +226,9 @@ export const english = {
   basisDefaults: 'All directives use the server’s defaults.',
   basisBandwidth: 'Each machine has {{mbit}} Mbit/s of bandwidth.',
   basisLoad: 'Workload: {{clients}}, {{reads}} % reads, {{bytes}}-byte values.',
+  basisPool_one: '{{count}} connection to each node',
+  basisPool_other: '{{count}} connections to each node',
+  basisTraffic: 'Requests arrive without waiting for earlier replies. {{settings}}.',
   basisWait: 'Each write is followed by WAIT 1 {{ms}}.',
   basisReplay: 'Workload: a replay of recorded commands.',
   basisFilled: 'The workload uses {{keys}} keys, about 95 % of which are written before the fault.',
@@ -225,6 +239,8 @@ export const english = {
   captionEmpty: 'database not prefilled',
   unwrittenNote:
     '“Failed or blocked writes” are writes of the workload{{scale}} that failed, or were never sent because their client was still waiting. Each client waits for its reply, so one failed shard can block writes to all shards.',
+  unwrittenTraffic:
+    '“Failed or blocked writes” are writes that timed out, found a full queue or got an error.',
   unwrittenDue: ' ({{due}} a second)',
   stoppedEarly: 'The experiment was stopped before every choice had a result.',
   searchSeeds:
@@ -245,6 +261,9 @@ export const english = {
   runLost: 'writes lost: {{lost}} ({{reason}})',
   runAtRisk: 'writes at risk: {{atRisk}}',
   runUnwritten: 'failed or blocked: {{unwritten}}',
+  runUnserved: 'requests not served: {{share}}',
+  runEvicted: 'evicted keys: {{keys}}',
+  runStale: 'stale reads: {{reads}}',
   runHarmless: 'no impact',
   openRun: 'Open this run at {{at}}',
   allFigures: 'All metrics: median and 5th–95th percentile',
@@ -313,6 +332,10 @@ export const english = {
     '“{{line}}” is not a valid sentinel.conf line. A valid example is “sentinel down-after-milliseconds mymaster 5000”. For the number of Sentinels, write “sentinels 5”.',
   error_noSentinels:
     '{{name}} applies only to Sentinels, and this deployment has none. Add “mode sentinel”.',
+  error_needsTraffic:
+    'The metric {{name}} needs clients with traffic in every choice. Add the setting “traffic even”.',
+  error_workloadOrder:
+    '“{{line}}” is out of order. List the changes to the clients in the order of their times.',
   error_tooManyRuns: 'This question needs {{runs}} runs, but the limit is {{max}}.',
   error_noWorker: 'This page cannot start a background worker.',
   moreSeeds: 'Run with {{seeds}} seeds',

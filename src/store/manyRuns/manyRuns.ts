@@ -10,7 +10,7 @@ import {
 import type { ReplayableRun } from '../../analysis/experiments/ManyRuns.ts';
 import type { Question } from '../../formats/questions/Question.ts';
 import { builtInQuestion, type Topic } from '../../analysis/experiments/builtInQuestions.ts';
-import { withSettingsInSetup } from '../../analysis/withSettingsInSetup.ts';
+import { changesLoad, withSettingsInSetup } from '../../analysis/withSettingsInSetup.ts';
 import { openRun } from '../actions.ts';
 import { openDialog } from '../layout.ts';
 import { inputsOfBranch, runStore } from '../run.ts';
@@ -102,7 +102,7 @@ export async function prepareQuestion(): Promise<void> {
   const { question, topic, isUntouched, experiment } = manyRunsStore.getState();
   const isRebuilt = question === null || (isUntouched && experiment === null);
   builtSetup = null;
-  if (inputsOfBranch().some(({ input }) => BUILDING_INPUTS.has(input.type))) {
+  if (inputsOfBranch().some(({ input }) => BUILDING_INPUTS.has(input.type) || changesLoad(input))) {
     // Without a question the form is hidden, so it cannot be submitted for the previous deployment.
     if (isRebuilt) manyRunsStore.setState({ question: null });
     const answer = await askHost('inspect.builtSetup', null);

@@ -20,11 +20,20 @@ import {
 } from './requests.ts';
 import { arrivalsAt, scheduleArrivals, type TrafficState } from './TrafficState.ts';
 
+/** A cluster that has just booted answers CLUSTERDOWN for two seconds. */
+const STARTUP_US = 3_000_000;
+
+/** An application takes traffic once Redis is ready, so a run does not begin with a backlog of retries. */
+function isStarting({ clients, nowUs }: World, { retrying }: TrafficState): boolean {
+  return clients.metrics.ok === 0 && retrying > 0 && nowUs < STARTUP_US;
+}
+
 function onArrivals(world: World, _index: number, generation: number): void {
   const { load } = world.clients;
   const { traffic, setup } = load;
   if (generation !== load.generation || traffic?.dueUs !== world.nowUs) return;
-  for (let left = arrivalsAt(world.nowUs, setup.ratePerSecond); left > 0; left--) {
+  const count = isStarting(world, traffic) ? 0 : arrivalsAt(world.nowUs, setup.ratePerSecond);
+  for (let left = count; left > 0; left--) {
     const key = drawKey(world, trafficSetupOf(world));
     const isWrite = nextBelow(world.random, load.stream, 100) >= setup.readPercent;
     const op = beginRequest(world, traffic, key, isWrite);

@@ -33,6 +33,12 @@ export const chinese: Translated<typeof english> = {
   worst_slowest: 'p99 延迟达到了 {{value}}。',
   worst_errors: '最差的一次运行中有 {{value}} 条命令失败。',
   worst_redirects: '最差的一次运行中有 {{value}} 次重定向。',
+  worst_servedPerSecond: '每秒最多成功处理了 {{value}} 个请求。',
+  worst_unservedPercent: '最差的一次运行中有 {{value}} 的请求未成功。',
+  worst_hitRatePercent: '命中率最高为 {{value}}。',
+  worst_missRatePercent: '最差的一次运行中有 {{value}} 的读取未命中。',
+  worst_evictedKeys: '最差的一次运行中有 {{value}} 个键被淘汰。',
+  worst_staleReads: '最差的一次运行中有 {{value}} 次读到旧数据。',
   worst_moving: '最长的一次槽迁移用了 {{value}}。',
   flaw_masters:
     '{{all}} 个主节点中有 {{have}} 个在机房 {{site}}，剩下的主节点不足多数，无法选出副本。',

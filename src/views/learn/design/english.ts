@@ -31,6 +31,12 @@ export const english = {
   worst_slowest: 'The p99 latency reached {{value}}.',
   worst_errors: 'Failed commands in the worst run: {{value}}.',
   worst_redirects: 'Redirects in the worst run: {{value}}.',
+  worst_servedPerSecond: 'Up to {{value}} requests per second were served.',
+  worst_unservedPercent: 'In the worst run, {{value}} of the requests were not served.',
+  worst_hitRatePercent: 'The hit rate reached {{value}}.',
+  worst_missRatePercent: 'In the worst run, {{value}} of the reads missed.',
+  worst_evictedKeys: 'Evicted keys in the worst run: {{value}}.',
+  worst_staleReads: 'Stale reads in the worst run: {{value}}.',
   worst_moving: 'The longest slot migration took {{value}}.',
   flaw_masters:
     'Site {{site}} has {{have}} of the {{all}} masters, so no majority is left to elect a replica.',

@@ -1,6 +1,6 @@
 import { ChartScatter } from 'lucide-react';
 import { hasActions } from '../../../analysis/compare/pairFaults.ts';
-import { PAIR_SEEDS, pairQuestion } from '../../../analysis/compare/pairQuestion.ts';
+import { pairQuestion, pairSeeds } from '../../../analysis/compare/pairQuestion.ts';
 import { defaultCase } from '../../../analysis/experiments/defaultCases.ts';
 import { useT, type T } from '../../../i18n/useT.ts';
 import type { Answer } from '../../../protocol/messages.ts';
@@ -14,6 +14,7 @@ import styles from './Compare.module.css';
 import { describeOutcome } from './describeOutcome.ts';
 import { describeBasis, describeNoQuestion, describePairError } from './describePair.ts';
 import type { Compared } from './useSides.ts';
+import { haveTraffic } from '../../../analysis/experiments/planRuns.ts';
 
 interface HeadlineProps {
   readonly pair: RunPair;
@@ -36,15 +37,19 @@ export function PairHeadline({ pair, answer }: HeadlineProps) {
   );
 }
 
+function hasOutcome(pair: RunPair): boolean {
+  return hasActions(pair) || haveTraffic(pair);
+}
+
 function headlineOf(t: T, { pair, answer }: HeadlineProps): string {
   if (answer === null) return t('compare.simulating');
   if (!answer.ok) return describePairError(answer.error, pair);
-  return hasActions(pair) ? describeOutcome(t, answer.value.sides) : t('compare.noFault');
+  return hasOutcome(pair) ? describeOutcome(t, answer.value.sides) : t('compare.noFault');
 }
 
 function MainButton({ pair }: Pick<HeadlineProps, 'pair'>) {
   const t = useT();
-  if (!hasActions(pair))
+  if (!hasOutcome(pair))
     return (
       <Button
         look="danger"
@@ -62,7 +67,7 @@ function MainButton({ pair }: Pick<HeadlineProps, 'pair'>) {
   return (
     <Button look="strong" onClick={check}>
       <ChartScatter size={16} aria-hidden />
-      {t('compare.check', { seeds: PAIR_SEEDS })}
+      {t('compare.check', { seeds: pairSeeds(pair) })}
     </Button>
   );
 }

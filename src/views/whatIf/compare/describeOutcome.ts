@@ -6,15 +6,19 @@ import type { FailoverPhases } from '../../../protocol/Summary.ts';
 import { soleDifference } from './describePair.ts';
 import { outageMs } from './outcomeRows.ts';
 import { observedUs, type Side } from './readSide.ts';
+import { groupDigits } from '../../../base/groupDigits.ts';
 
 export function describeOutcome(t: T, sides: Both<Side>): string {
   const [{ outcome: from, promotions: before }, { outcome: to, promotions }] = sides;
   const lost = to.lost - from.lost;
   const atRisk = to.atRisk - from.atRisk;
   const rule = describeElectionRule(t, sides);
+  const hasOutage = sides.some((side) => side.isFailing || outageMs(side) > 0);
+  const load = describeLoad(t, sides, hasOutage);
   const clauses = [
+    ...load,
     promotions !== before && t('compare.failovers', { count: promotions, before }),
-    describeOutage(t, sides, rule !== null),
+    (hasOutage || load.length === 0) && describeOutage(t, sides, rule !== null),
     lost !== 0 && t(lost > 0 ? 'compare.moreLost' : 'compare.fewerLost', { count: Math.abs(lost) }),
     lost === 0 && to.lost > 0 && t('compare.sameLost', { count: to.lost }),
     atRisk !== 0 &&
@@ -36,6 +40,28 @@ export function describeOutcome(t: T, sides: Both<Side>): string {
       ? t('compare.inVariant', main)
       : t('compare.withSetting', { setting, ...main });
   return rule === null ? lead : t('compare.inThisRun', { lead, outcome });
+}
+
+/** Two rates of requests are about the same if they differ by less than this fraction. */
+const SIMILAR_RATE = 0.02;
+
+/** Compares the traffic in the last second of both runs, and names a side effect that only one has. */
+function describeLoad(t: T, sides: Both<Side>, hasOutage: boolean): readonly string[] {
+  const [from, to] = sides.map(({ summary }) => summary.clients.traffic);
+  if (from === undefined || to === undefined) return [];
+  const isShort = [from, to].some(({ served, offered }) => served < offered * (1 - SIMILAR_RATE));
+  const isSimilar = Math.abs(to.served - from.served) <= from.served * SIMILAR_RATE;
+  const served = t(isSimilar ? 'compare.similarServed' : 'compare.otherServed', {
+    // A queue that is draining lets a second serve more requests than arrive in it.
+    served: groupDigits(Math.min(to.served, to.offered)),
+    offered: groupDigits(to.offered),
+    before: groupDigits(from.served),
+  });
+  const effects = (['evictedKeys', 'staleReads'] as const).flatMap((name) => {
+    const [before = 0, count = 0] = sides.map(({ summary }) => summary.load[name]);
+    return before > 0 === count > 0 ? [] : t(`compare.${name}`, { count });
+  });
+  return isShort || !hasOutage ? [served, ...effects] : effects;
 }
 
 /** Names a difference between the servers' elections, which holds with every seed. */

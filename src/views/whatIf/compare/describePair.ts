@@ -30,6 +30,8 @@ import {
 } from '../../../sentences/manyRuns/describeSettings.ts';
 import { describeInputError } from '../../shared/labels/describeInputError.ts';
 import type { Side } from './readSide.ts';
+import { haveTraffic } from '../../../analysis/experiments/planRuns.ts';
+import { hasSmallServers } from '../../../formats/setup/withServerSize.ts';
 
 const LISTED_MAX = 4;
 const LINE_CHARS = 60;
@@ -72,6 +74,7 @@ export function describeBasis(t: T, pair: RunPair): string {
     shared.length > 0 && t('compare.sharedFaults', { faults: listOf(t, shared) }),
     pair.every(hasAmbiguousFault) && t('compare.ambiguousFault'),
     !areEqual(origins) && t('compare.aligned', { first, second }),
+    pair.some(hasSmallServers) && t('compare.scaleModel'),
     seed === pair[1].setup.seed && t('compare.oneSeed', { seed: String(seed) }),
   ];
   return sentences.filter((sentence) => sentence !== false).join(' ');
@@ -100,7 +103,8 @@ export function describeRejections(t: T, sides: Both<Side>, side: SideIndex): st
 export function describeNoQuestion(t: T, pair: RunPair): string {
   for (const [side, run] of pair.entries()) {
     const number = side + 1;
-    if (run.inputs.length === 0) return t('compare.noQuestion_noFault', { number });
+    if (run.inputs.length === 0 && !haveTraffic(pair))
+      return t('compare.noQuestion_noFault', { number });
     const action = run.inputs[faultTexts(run).indexOf(null)];
     if (action === undefined) continue;
     const name = nameInput(action.input);

@@ -10,6 +10,7 @@ import type { Both } from '../../../protocol/RunPair.ts';
 import { formatLength } from '../../timeline/failover/phaseRows.ts';
 import { phaseName } from '../../timeline/failover/phaseWords.ts';
 import type { Side } from './readSide.ts';
+import { hitRatePercent } from '../../../analysis/requestShares.ts';
 
 export interface OutcomeRow {
   readonly title: string;
@@ -50,13 +51,26 @@ export function outcomeRows(t: T, sides: Both<Side>): readonly OutcomeRow[] {
   const hasSeveral = sides.some(({ episodes }) => episodes.length > 1);
   // Totals are comparable only if both runs have the same length.
   const hasTotals = sides[0].originUs === sides[1].originUs;
+  const hasTraffic = sides.some(({ summary }) => summary.clients.traffic);
+  const trafficRows = [
+    row(t('compare.served'), 'main', ({ summary }) => amount(summary.clients.okPerSecond)),
+    row(t('compare.latency'), 'plain', latencyCell),
+    row(t('compare.hitRate'), 'plain', hitRateCell),
+  ];
   return [
+    ...(hasTraffic ? trafficRows : []),
     row(t('compare.outage'), 'main', (side) => outageCell(t, side)),
     row(t('compare.lost'), 'main', ({ outcome }) =>
       outcome.acked === 0 ? { text: t('compare.noWrites') } : amount(outcome.lost),
     ),
     ...unlessZero(t('compare.atRisk'), ({ outcome }) => outcome.atRisk),
     ...(hasTotals ? unlessZero(t('compare.acked'), ({ outcome }) => outcome.acked) : []),
+    ...(hasTotals
+      ? unlessZero(t('compare.evicted'), ({ summary }) => summary.load.evictedKeys)
+      : []),
+    ...(hasTotals && hasTraffic
+      ? unlessZero(t('compare.stale'), ({ summary }) => summary.load.staleReads)
+      : []),
     ...(hasSeveral ? unlessZero(t('compare.promotions'), ({ promotions }) => promotions) : []),
     ...unlessZero(t('compare.unnecessary'), ({ outcome }) => outcome.unnecessaryFailovers.length),
     row(t(hasSeveral ? 'compare.latestFailover' : 'compare.failoverTime'), 'main', (side) =>
@@ -69,6 +83,16 @@ export function outcomeRows(t: T, sides: Both<Side>): readonly OutcomeRow[] {
 
 function amount(value: number, unit = ''): Cell {
   return { text: groupDigits(value) + unit, value, unit };
+}
+
+function latencyCell({ summary: { clients } }: Side): Cell {
+  const { latencyP99Us } = clients.traffic ?? clients;
+  return latencyP99Us === 0 ? { text: NONE } : amount(Math.ceil(latencyP99Us / 1_000), ' ms');
+}
+
+function hitRateCell({ summary }: Side): Cell {
+  const percent = hitRatePercent(summary.clients.traffic);
+  return percent === null ? { text: NONE } : amount(Math.floor(percent), ' %');
 }
 
 function outageCell(t: T, side: Side): Cell {

@@ -20,6 +20,9 @@ const EXAMPLES = [
   'library ioredis; client-timeout 2000',
   'clients 20; rate 1000; reads 80',
   'keys 50000; value-bytes 1000; bandwidth 1000',
+  'server-size small; read-from both',
+  'traffic hot; hot-percent 70; queue-limit 1000',
+  'ttl 60; fill-on-miss yes; large-key 100000',
 ];
 const AS_CODE = {
   spellCheck: false,

@@ -7,6 +7,9 @@ import { NumberInput, Part, Remove, type FieldsProps } from './fields.tsx';
 import styles from './Runs.module.css';
 import { describeCase } from '../../../sentences/manyRuns/describeQuestion.ts';
 
+/** A requirement is an upper limit, so the form offers the complements of these metrics. */
+const HIGHER_IS_BETTER: ReadonlySet<MetricName> = new Set(['servedPerSecond', 'hitRatePercent']);
+
 const DEFAULT_REQUIREMENT: Requirement = { figure: 'outage', atMost: 10, percent: 95, case: null };
 
 export function RequirementFields({ question }: FieldsProps) {
@@ -62,11 +65,13 @@ function RequirementField({ name, demand, caseNames, onChange }: RequirementFiel
           value={demand.figure}
           onChange={({ target }) => change({ figure: target.value as MetricName })}
         >
-          {METRIC_NAMES.map((figure) => (
-            <option key={figure} value={figure}>
-              {t(`runs.figure_${figure}`)}
-            </option>
-          ))}
+          {METRIC_NAMES.filter((one) => one === demand.figure || !HIGHER_IS_BETTER.has(one)).map(
+            (figure) => (
+              <option key={figure} value={figure}>
+                {t(`runs.figure_${figure}`)}
+              </option>
+            ),
+          )}
         </select>
         <Remove name={name} onClick={() => onChange(null)} />
       </div>

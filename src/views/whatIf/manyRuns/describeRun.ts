@@ -9,9 +9,11 @@ import { translateCode } from '../../../i18n/useT.ts';
 import type { RunMetrics } from '../../../protocol/Measuring.ts';
 import type { RequestError } from '../../../protocol/messages.ts';
 import { describeInputError } from '../../shared/labels/describeInputError.ts';
+import { formatWithUnit } from '../../../sentences/manyRuns/describeQuestion.ts';
 
 export function describeRun(t: T, figures: RunMetrics): string {
   const { isBack, outageUs, endUs, replaced, lost, atRisk, unwritten } = figures;
+  const { unservedPercent = 0, evictedKeys = 0, staleReads = 0 } = figures.traffic ?? {};
   const parts = [
     !isBack && t('runs.runNotBack', { at: formatClock(endUs, 1e6) }),
     isBack && outageUs > 0 && t('runs.runOutage', { outage: formatDuration(outageUs) }),
@@ -20,6 +22,10 @@ export function describeRun(t: T, figures: RunMetrics): string {
       t('runs.runLost', { lost: formatInteger(lost), reason: describeLossReason(figures) }),
     atRisk > 0 && t('runs.runAtRisk', { atRisk: formatInteger(atRisk) }),
     unwritten > 0 && t('runs.runUnwritten', { unwritten: formatInteger(unwritten) }),
+    unservedPercent > 0 &&
+      t('runs.runUnserved', { share: formatWithUnit(t, 'unservedPercent', unservedPercent) }),
+    evictedKeys > 0 && t('runs.runEvicted', { keys: formatInteger(evictedKeys) }),
+    staleReads > 0 && t('runs.runStale', { reads: formatInteger(staleReads) }),
   ].filter((part) => part !== false);
   return parts.length === 0 ? t('runs.runHarmless') : parts.join(' · ');
 }
