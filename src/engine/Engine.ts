@@ -37,6 +37,7 @@ import type { ConsoleCommand, NodeIndex, WorldInput } from '../protocol/WorldInp
 import type { DirectiveValidator, DirectiveVerdict } from '../protocol/Directives.ts';
 import type { ServerName } from '../protocol/servers/serverNames.ts';
 import type { SettingsView } from '../protocol/SettingsView.ts';
+import type { WorkloadData } from '../protocol/LoadRemedy.ts';
 
 /** The fields of the simulation state that code outside the engine may read. */
 export interface EngineWorld {
@@ -155,6 +156,7 @@ export interface Observers {
   settingsView(world: EngineWorld): SettingsView;
   /** A setup that starts with the present topology and settings, or null if there is no master. */
   builtSetup(world: EngineWorld): RunSetup | null;
+  workloadData(world: EngineWorld, keysMax: number): WorkloadData;
   /** The initial configuration of every node by index, including added and removed nodes. */
   processSetups(world: EngineWorld): readonly ProcessSetup[];
   /**

@@ -26,6 +26,7 @@ import type { DirectiveVerdict } from './Directives.ts';
 import type { TypedCommand } from './TypedData.ts';
 import type { UpgradeReport } from './UpgradeReport.ts';
 import type { SettingsView } from './SettingsView.ts';
+import type { LoadRemedy } from './LoadRemedy.ts';
 
 export const PROTOCOL_VERSION = 1;
 
@@ -219,6 +220,8 @@ export interface Requests extends CaptureRequests {
   'inspect.slot': [{ readonly key: string; readonly seenBy: NodeIndex }, SlotAnswer];
   /** Dry-runs a line such as `redis-cli --cluster reshard …` without affecting the run. */
   'operator.dryRun': [{ readonly node: NodeIndex; readonly argv: readonly string[] }, DryRunResult];
+  /** Tests the remedies for the first of `summary.load.problems`. A newer request replaces or cancels this one. */
+  'load.remedies': [{ readonly isWanted: boolean }, readonly LoadRemedy[]];
   /**
    * Answers a command that only reads from a copy of the run, which stays unchanged. The result is null
    * if the command must be given as an input.

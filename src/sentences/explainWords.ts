@@ -41,6 +41,7 @@ import {
   factsOfExposed,
   formatCause,
 } from './headline/warningWords.ts';
+import { adviseRebalance, explainLoad } from './loadRemedies/explainLoad.ts';
 
 export interface Explanation {
   /** The headline, followed by everything else that the page shows about the present state. */
@@ -79,15 +80,24 @@ export interface ExplainedRemedy {
  */
 export function explainWords(situation: Situation, diagnosis: Diagnosis | null, t: T): Explanation {
   const cast = castOf(situation.summary);
+  const others = currentProblems(situation, diagnosis).map((problem) => ({
+    code: problem.code,
+    severity: problem.severity,
+    ...describeCurrentProblem(problem, cast, t),
+  }));
+  const load = explainLoad(situation.summary, t).filter(({ code }) =>
+    others.every((one) => one.code !== code),
+  );
+  const isLoadFirst = others[0]?.code === 'outOfMemory';
   return {
     state: describeState(situation, cast, t),
-    causes: currentProblems(situation, diagnosis).map((problem) => ({
-      code: problem.code,
-      severity: problem.severity,
-      ...describeCurrentProblem(problem, cast, t),
-    })),
+    causes: isLoadFirst ? [...load, ...others] : [...others, ...load],
     remedies: diagnosis === null ? [] : explainRemedies(diagnosis, cast, t),
-    notes: notesOn(situation.summary, diagnosis, t),
+    notes: [
+      ...notesOn(situation.summary, diagnosis, t),
+      ...adviseRebalance(situation, t),
+      ...(load.length > 0 ? [t('loadRemedies.untested')] : []),
+    ],
   };
 }
 

@@ -17,6 +17,7 @@ import { frameByteLength, frameViews, FrameHeader } from '../../src/protocol/Fra
 import type { WorldInput } from '../../src/protocol/WorldInput.ts';
 import { ENGINE_VERSION, type RunSetup } from '../../src/protocol/RunSetup.ts';
 import { emptySummary } from './emptySummary.ts';
+import { NO_WORKLOAD } from '../../src/protocol/RunSetup.ts';
 
 const TICK = 1;
 const INPUT = 2;
@@ -158,6 +159,7 @@ export const toyEngine: Engine = {
     outcome: (world) => ({ masters: [[0, 1]], acked: toy(world).ticks[0] ?? 0, lost: 0 }),
     inspectNode: (_world, node, topic) => ({ topic, text: `node ${node}`, rows: [] }),
     settingsView: () => ({ settings: [], serverCommands: [], sentinelCommands: [] }),
+    workloadData: () => ({ workload: NO_WORKLOAD, keys: [], hasMoreKeys: false }),
     builtSetup: () => null,
     processSetups: () => [],
     inspectSlot: () => ({ slot: 0, owner: 0, hashedPart: '' }),

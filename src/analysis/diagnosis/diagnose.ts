@@ -18,7 +18,7 @@ import { operatorChanges } from './operatorChanges.ts';
 import { RemedySearch } from './RemedySearch.ts';
 import { repairsOf } from './repairs.ts';
 import { sceneOf } from './Scene.ts';
-import type { Steps } from '../Sandbox.ts';
+import type { Sandbox, Steps } from '../Sandbox.ts';
 import { playRun, type WhatIfRun } from '../WhatIfRun.ts';
 import { tryClientFixes } from './tryClientFixes.ts';
 import type { Incident } from './tryRemedy.ts';
@@ -62,6 +62,7 @@ export function* diagnose(
       ...known,
       ...(yield* diagnoseExternalClient(engine, run, now.world, refused)),
     });
+  if (needsRealTraffic(run, now, measure)) return report({ ...known, isComplete: true });
   const isLight = hasLightWorkload(run);
   const maySkip = isLight && !symptomsIn(measure).slice(0, 1).some(isLoadDependent);
   const later = yield* runAhead(now.fork(), atUs + AHEAD_US, maySkip);
@@ -83,6 +84,18 @@ export function* diagnose(
   const search = new RemedySearch(incident, run.setup, (part) => report({ ...found, ...part }));
   yield* search.run({ symptom, cause, changes: yield* operatorChanges(engine, run, snapshots) });
   report({ ...found, ...search.progress, isComplete: true });
+}
+
+/**
+ * Real clients send nothing in a what-if simulation. A full-sync loop that their writes cause would
+ * therefore seem to end, whatever is tried.
+ */
+function needsRealTraffic({ setup }: WhatIfRun, now: Sandbox, measure: Impact): boolean {
+  const kind = symptomsIn(measure)[0]?.kind;
+  if (setup.live === undefined || (kind !== 'flapping' && kind !== 'unreplicated')) return false;
+  return now
+    .summarize()
+    .causes.some(({ id }) => id === 'outputOverflow' || id === 'repeatedOverflow');
 }
 
 /** Whether the magnitude of a symptom depends on how long the clients keep writing. */

@@ -16,6 +16,7 @@ export interface HeadlineFacts {
     | 'nodeFaults'
     | 'unreplicated'
     | 'ledger'
+    | 'load'
     | 'causes'
     | 'handovers'
     | 'clients'

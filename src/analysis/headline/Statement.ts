@@ -23,6 +23,7 @@ import type { MoveStatement } from './moveHeadline.ts';
 import type { RestartNote } from './restartNotes.ts';
 import type { RolloutOutages, RolloutReport } from './rolloutReport.ts';
 import type { VersionWarning } from './versionWarnings.ts';
+import type { Hotspot, LoadProblem, Stall } from '../../protocol/Load.ts';
 
 export type Statement =
   | OutageStatement
@@ -33,6 +34,7 @@ export type Statement =
   | WritesStatement
   | ActivityStatement
   | OperationStatement
+  | LoadStatement
   | WarningStatement;
 
 /** The commands that an outage affects. */
@@ -206,7 +208,13 @@ export type WritesStatement =
   /** `count` is the run's total. */
   | { readonly kind: 'atRisk'; readonly count: number }
   /** No write is at risk, and none was lost since `sinceUs`. `earlier` is the run's total of lost writes. */
-  | { readonly kind: 'noLoss'; readonly earlier: number; readonly sinceUs: number };
+  | {
+      readonly kind: 'noLoss';
+      readonly earlier: number;
+      readonly sinceUs: number;
+      /** The run's total, or absent if it is 0. */
+      readonly evictedKeys?: number;
+    };
 
 /** Work that an operator or a supervisor has started. */
 export type ActivityStatement =
@@ -230,6 +238,19 @@ export type OperationStatement =
   | { readonly kind: 'operationFailure'; readonly view: OperationView }
   /** The effect of an operation on the clients. `outageUs` is the longest outage that began in it. */
   | { readonly kind: 'operationClients'; readonly view: OperationView; readonly outageUs: number };
+
+/** The effects of the workload. Only EXPLAIN uses `hotspot` and `loadTotal`. */
+export type LoadStatement =
+  | { readonly kind: 'load'; readonly problem: LoadProblem }
+  /** The behaviour of Redis that explains the problem. */
+  | { readonly kind: 'loadReason'; readonly problem: LoadProblem }
+  | { readonly kind: 'stall'; readonly stall: Stall; readonly isOver: boolean }
+  | { readonly kind: 'hotspot'; readonly node: NodeIndex; readonly hotspot: Hotspot }
+  | {
+      readonly kind: 'loadTotal';
+      readonly counter: 'evictedKeys' | 'staleReads' | 'droppedClients';
+      readonly count: number;
+    };
 
 /** A problem that lasts until it is repaired. Only EXPLAIN uses `lag` and `noRollback`. */
 export type WarningStatement =

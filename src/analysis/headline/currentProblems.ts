@@ -15,6 +15,7 @@ import { restartNotes, type RestartNote } from './restartNotes.ts';
 import type { RolloutReport } from './rolloutReport.ts';
 import type { Situation } from './Situation.ts';
 import type { Statement, WaitStatement } from './Statement.ts';
+import { isAboutLoad } from './isAboutLoad.ts';
 
 type ProblemDetails =
   | { readonly kind: 'downtime'; readonly statement: Statement }
@@ -60,7 +61,7 @@ export function currentProblems(
   ];
   const hasError = known.some(({ severity }) => severity === 'error');
   return [
-    ...(hasError ? [] : currentDowntime(facts)),
+    ...(hasError || isAboutLoad(summary) ? [] : currentDowntime(facts)),
     ...known,
     ...unsafeStates(facts, headline),
     ...lastingSymptom(diagnosis),

@@ -127,7 +127,7 @@ function slotsIn(shards: readonly Pick<Failing, 'slots'>[]): number {
 
 /** The causes that explain a reason in more detail. */
 const CAUSES: Partial<Record<OutageReason, readonly ActiveCause['id'][]>> = {
-  busy: ['busy', 'slowCommands', 'manyCommands'],
+  busy: ['busy'],
   notMaster: ['writtenReplica'],
   clusterDown: ['ownersForgotten', 'peersMoved', 'inMinority'],
   outOfMemory: ['outOfMemory'],
@@ -135,7 +135,6 @@ const CAUSES: Partial<Record<OutageReason, readonly ActiveCause['id'][]>> = {
   tooFewReplicas: ['tooFewReplicas'],
   wrongAddress: ['wrongAddress'],
   clientErrors: ['writtenReplica'],
-  slowReplies: ['slowCommands', 'manyCommands'],
 };
 
 function causeOf({ reason, node, shard }: Failing, summary: Facts): ActiveCause | null {

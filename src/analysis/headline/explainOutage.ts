@@ -13,6 +13,7 @@ import { clusterWideProblem } from './problemStatements.ts';
 import { restartNoteOf } from './restartNotes.ts';
 import type { Statement } from './Statement.ts';
 import { versionWarnings } from './versionWarnings.ts';
+import { stallDuring } from './loadStatements.ts';
 
 export function explainOutage(facts: HeadlineFacts, downtime: Downtime): Statement {
   const failover = awaitedFailover(facts, downtime);
@@ -115,10 +116,14 @@ function spreadingResult(
 
 /** Says why a shard is unavailable, without regard to failovers and restarts. */
 export function reasonStatement(
-  { summary, isCluster }: HeadlineFacts,
+  facts: HeadlineFacts,
   { reason, nodes, error, cause, shard }: Downtime,
 ): Statement {
+  const { summary, isCluster } = facts;
   if (cause !== null) return { kind: 'cause', cause };
+  const stall =
+    reason === 'busy' && stallDuring(facts, nodes[0] ?? -1, summary.nowUs, summary.nowUs);
+  if (stall) return stall;
   const sync = CLIENT_REASONS.includes(reason) ? longFullSync(summary) : null;
   if (sync !== null && summary.nodes[sync.master]?.shard === shard)
     return { kind: 'fullSync', sync };

@@ -9,6 +9,7 @@ import { failedHandover } from './problemStatements.ts';
 import { acceptsWrites } from './splitBrain.ts';
 import type { Statement } from './Statement.ts';
 import { noLossStatement } from './writesStatement.ts';
+import { stallBefore } from './loadStatements.ts';
 
 type Outcome = Omit<Incident, 'sinceUs'>;
 
@@ -21,7 +22,13 @@ export function failoverIncidents(facts: HeadlineFacts): readonly Incident[] {
   const incidents = [
     ...failovers.flatMap((failover) => {
       const outcome = lastOf.get(failover.master) === failover ? outcomeOf(facts, failover) : null;
-      return outcome === null ? [] : { ...outcome, sinceUs: startOf(facts, failover, outcome) };
+      if (outcome === null) return [];
+      const stall = stallBefore(facts, failover);
+      return {
+        ...outcome,
+        ...(stall && { detail: stall }),
+        sinceUs: startOf(facts, failover, outcome),
+      };
     }),
     ...handovers.slice(-1).flatMap((handover) => handedOver(facts, handover)),
     ...promotionsByHand(facts),

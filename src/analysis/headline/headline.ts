@@ -21,6 +21,7 @@ import { splitBrainStatements } from './splitBrain.ts';
 import { isTimeoutStep, type Statement, type StatementPair } from './Statement.ts';
 import { chooseSuggestions, type Suggestion } from './suggestions.ts';
 import { versionWarnings, type VersionWarning } from './versionWarnings.ts';
+import { isAboutLoad } from './isAboutLoad.ts';
 
 export interface Headline {
   /** The main statement, or null if nothing has happened and nothing is wrong. */
@@ -68,7 +69,8 @@ export function chooseHeadline(facts: HeadlineFacts): Headline {
 }
 
 function chooseStatements(facts: HeadlineFacts): StatementPair | null {
-  const downtime = downtimeOf(facts.summary);
+  // An outage that the workload causes comes and goes, so the headline states its cause instead.
+  const downtime = isAboutLoad(facts.summary) ? null : downtimeOf(facts.summary);
   const split = splitBrainStatements(facts);
   if (downtime !== null && downtime.kind !== 'starting')
     return describeOutage(facts, downtime, split);

@@ -19,14 +19,42 @@ import {
 import type { Statement, StatementPair } from './Statement.ts';
 import { hasUnsafeState } from './toneOf.ts';
 import { noLossStatement, unsafeWritesStatement } from './writesStatement.ts';
+import { stallDuring } from './loadStatements.ts';
+import type { LoadProblem } from '../../protocol/Load.ts';
 
 /** A lasting problem has no known start, so it becomes the lead once the latest incident is this old. */
 const RECENT_US = 15 * SECOND_US;
 /** Clients can fail briefly after an incident's last step, for example when they are redirected. */
 const AFTERMATH_US = SECOND_US;
+/** An incident that is over precedes a problem of the workload for this long. */
+const BEFORE_LOAD_US = 5 * SECOND_US;
 
 export function describeLatestIncident(facts: HeadlineFacts): StatementPair | null {
-  const incident = latestIncident(facts);
+  const latest = latestIncident(facts);
+  const [problem] = facts.summary.load.problems;
+  if (problem !== undefined) return describeLoad(facts, problem, latest);
+  const atUs = latest?.atUs ?? -Infinity;
+  return describeIncident(facts, laterOutage(facts, atUs) ?? laterRepair(facts, atUs) ?? latest);
+}
+
+/** A fault, an operation or a danger to the data keeps the lead, and the load then supports it. */
+function describeLoad(
+  facts: HeadlineFacts,
+  problem: LoadProblem,
+  latest: Incident | null,
+): StatementPair {
+  const load: Statement = { kind: 'load', problem };
+  const isRecent = latest !== null && facts.summary.nowUs - latest.atUs < BEFORE_LOAD_US;
+  const incident = isRecent || !isWhole(facts) ? describeIncident(facts, latest) : null;
+  const isUnsafe = incident?.support?.kind === 'lost' || incident?.support?.kind === 'atRisk';
+  if (incident !== null && isRecent && isUnsafe) return incident;
+  const lead = incident?.lead ?? activeProblem(facts) ?? dataWarning(facts);
+  return lead === null
+    ? { lead: load, support: { kind: 'loadReason', problem } }
+    : { lead, support: load };
+}
+
+function describeIncident(facts: HeadlineFacts, incident: Incident | null): StatementPair | null {
   const problem = activeProblem(facts);
   const isRecent = incident !== null && facts.summary.nowUs - incident.atUs < RECENT_US;
   const unsafeWrites = unsafeWritesStatement(facts, incident?.sinceUs ?? 0);
@@ -53,8 +81,7 @@ function latestIncident(facts: HeadlineFacts): Incident | null {
     ...failoverIncidents(facts),
     ...faultIncidents(facts),
   ].toSorted((a, b) => b.atUs - a.atUs);
-  const atUs = latest?.atUs ?? -Infinity;
-  return laterOutage(facts, atUs) ?? laterRepair(facts, atUs) ?? latest;
+  return latest;
 }
 
 /** An outage that ended without a failover: after a restart, a heal or a change of configuration. */
@@ -71,12 +98,15 @@ function laterOutage(facts: HeadlineFacts, afterUs: number): Incident | null {
   const isOfClients = outage.phases.every(({ reason }) => reason === 'clientErrors');
   const isOwn = isRepaired || outage.fromUs > afterUs + (isOfClients ? RECENT_US : AFTERMATH_US);
   if (!isOwn || last.toUs < Math.max(afterUs, repairedAtUs)) return null;
+  const blocked = outage.phases.find(({ reason }) => reason === 'busy')?.node ?? -1;
   const access = summary.availability.judgedBy;
   return {
     lead: { kind: 'recovered', access, outageUs: lengthUs(outage) },
     atUs: last.toUs,
     sinceUs: outage.fromUs,
-    detail: noLossStatement(facts, outage.fromUs),
+    detail:
+      stallDuring(facts, blocked, outage.fromUs, outage.toUs) ??
+      noLossStatement(facts, outage.fromUs),
   };
 }
 

@@ -10,6 +10,7 @@ import { rolloutOutages, rolloutWait } from './operationIncidents.ts';
 import { restartNotes } from './restartNotes.ts';
 import type { Statement } from './Statement.ts';
 import { unsafeWritesStatement } from './writesStatement.ts';
+import { listLoadStatements } from './loadStatements.ts';
 
 /** The list may repeat a statement of the headline. */
 export function otherStatements(facts: HeadlineFacts, headline: Headline): readonly Statement[] {
@@ -22,6 +23,7 @@ export function otherStatements(facts: HeadlineFacts, headline: Headline): reado
   const all: readonly (Statement | null)[] = [
     unsafeWritesStatement(facts, 0),
     ...stoppedNodes(facts),
+    ...listLoadStatements(facts),
     ...hazards
       .filter(({ id }) => id !== 'rivalMasters' || !isSplit)
       .map((hazard) => ({ kind: 'hazard', hazard }) as const),

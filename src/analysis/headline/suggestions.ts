@@ -95,6 +95,7 @@ function isFailingOrUnsafe({ summary }: HeadlineFacts): boolean {
   return (
     ongoingOutage(summary.availability) !== null ||
     hasUnsafeState(summary) ||
+    summary.load.problems.length > 0 ||
     summary.causes.some(
       ({ id, stops }) => stops === 'program' || stops === 'redirect' || id === 'filesGone',
     )

@@ -24,7 +24,9 @@ export function unsafeWritesStatement(
 export function noLossStatement(facts: HeadlineFacts, sinceUs: number): WritesStatement | null {
   const { acked, atRisk, lost } = facts.summary.ledger;
   const isSafe = acked > 0 && atRisk === 0 && lostBefore(facts, sinceUs) === lost;
-  return isSafe ? { kind: 'noLoss', earlier: lost, sinceUs } : null;
+  if (!isSafe) return null;
+  const { evictedKeys } = facts.summary.load;
+  return { kind: 'noLoss', earlier: lost, sinceUs, ...(evictedKeys > 0 && { evictedKeys }) };
 }
 
 /**

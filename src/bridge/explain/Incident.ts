@@ -52,21 +52,24 @@ export function withoutCheckpoint(incident: Incident): Incident {
 /** Saturation alone needs no search, because what-if simulations do not include real clients. */
 function needsSearch(live: LiveWorld, { summary, nodes }: Situation): boolean {
   const { causes, faults, nodeFaults, openSlots, ledger, availability } = summary;
-  const isSaturated = causes.some(({ stops }) => stops === 'responsiveness');
   return (
     hasUnsafeState(summary) ||
-    (ongoingOutage(availability) !== null && !isSaturated) ||
-    causes.some(({ stops }) => stops !== 'responsiveness') ||
+    (ongoingOutage(availability) !== null && !isSaturated(summary)) ||
+    causes.length > 0 ||
     faults.length + nodeFaults.length + openSlots.length + ledger.lost + ledger.atRisk > 0 ||
     !nodes.every(({ state }) => isUp(state)) ||
-    (causes.length === 0 && live.whyUnsettled() !== null)
+    (!isSaturated(summary) && live.whyUnsettled() !== null)
   );
+}
+
+function isSaturated({ load }: Situation['summary']): boolean {
+  return load.problems.some(({ kind }) => kind === 'overload' || kind === 'slow');
 }
 
 function historyOf(live: LiveWorld, { summary }: Situation): WhatIfRun {
   const { engine, setup, tape, history } = live;
   // Replaying the commands that saturate a node would take as long as they took, in every trial.
-  if (summary.causes.some(({ stops }) => stops === 'responsiveness'))
+  if (isSaturated(summary))
     return { setup, inputs: [], since: { world: engine.copyWorld(live.world), setup } };
   if (tape.inputs !== null && history.eventCount <= REPLAYED_EVENTS_MAX)
     return { setup, inputs: tape.inputs.slice() };

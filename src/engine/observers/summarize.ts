@@ -103,7 +103,8 @@ export function summarize(
   const handovers = listManualFailovers(world, past);
   const supervisor = supervisorView(world);
   const versions = versionSummary(world);
-  const commandOf: CommandOf = (node) => cases.commandAt(node, world.nowUs);
+  const load = summarizeLoad(world);
+  const commandOf = blockingCommands(world, cases, load);
   return {
     nowUs: world.nowUs,
     nodes: nodeSummaries(world),
@@ -126,7 +127,7 @@ export function summarize(
     unsafeTimes: unsafeTimes(world, writes),
     unreplicated: countUnreplicated(world, writes),
     ...(world.evictedKeys !== undefined && { evictedKeys: world.evictedKeys }),
-    load: summarizeLoad(world),
+    load,
     settings: liveSettings(world),
     clients: summarizeClients(world),
     availability: availabilityOf(world),
@@ -141,6 +142,12 @@ export function summarize(
     ...(supervisor !== undefined && { supervisor }),
     ...(versions !== undefined && { versions }),
   };
+}
+
+/** A command that is repeated is reported as a problem of load, and not once for each call. */
+function blockingCommands(world: World, cases: FailoverCases, load: RunSummary['load']): CommandOf {
+  const repeating = load.problems.find(({ kind }) => kind === 'slow')?.nodes ?? [];
+  return (node) => (repeating.includes(node) ? undefined : cases.commandAt(node, world.nowUs));
 }
 
 function summarizeOperations(

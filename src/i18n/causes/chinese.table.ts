@@ -229,7 +229,8 @@ export const CHINESE_CAUSES: Words = {
   slotEpochNewer: { why: '某个槽已属于配置纪元更大的主节点' },
   tooFewMasters: {
     why: '故障转移需要持有槽的主节点过半（{{need}} 个）同意，目前只有 {{have}} 个能投票',
-    beforehand: '重启已下线的主节点，或把槽分配给更多主节点：至少需要三个主节点。',
+    beforehand:
+      '自动故障转移至少需要三个正在运行且持有槽的主节点。请添加分片；如果有主节点宕机，请重启它。',
   },
   mastersApart: {
     why: '网络分区隔开了 {{node}} 与其他主节点：它需要 {{need}} 票，但只能连通 {{have}} 个主节点',
@@ -387,20 +388,6 @@ export const CHINESE_CAUSES: Words = {
     advice: {
       do: '选定要保留数据的主节点，用 REPLICAOF 把其他服务器设为它的副本。在每个报告其他主节点的哨兵上执行 SENTINEL REMOVE {{name}}，再执行 SENTINEL MONITOR {{name}}，指定所选主节点的地址和 quorum。',
       loses: '只被其他主节点接受的写入随后会丢失，请先把它们复制出来。',
-    },
-  },
-  slowCommands: {
-    why: '{{command}} 占用了它的大部分 CPU 时间（每次调用约 {{have}} ms），其他命令都得等待',
-    advice: {
-      do: '在 {{node}} 上用 SLOWLOG GET 和 CLIENT LIST 找出发送 {{command}} 的客户端。让它们降低发送频率，或把工作拆成较小的命令，例如用 SCAN 代替 KEYS。',
-      loses: null,
-    },
-  },
-  manyCommands: {
-    why: '它每秒执行约 {{have}} 条命令，其中 {{command}} 耗时最多，请求需要排队等待',
-    advice: {
-      do: '降低 {{node}} 上的请求速率，用流水线合并请求，或把键分散到更多主节点。',
-      loses: null,
     },
   },
   repeatedOverflow: {

@@ -241,7 +241,7 @@ export const ENGLISH_CAUSES = {
   tooFewMasters: {
     why: 'a failover needs a majority of the masters that own slots, so {{need}} must vote, but only {{have}} can',
     beforehand:
-      'Restart the masters that are down, or assign slots to more masters. At least three are needed.',
+      'Automatic failover needs at least three running masters that own slots. Add a shard, or restart a master if one is down.',
   },
   mastersApart: {
     why: '{{node}} is partitioned from other masters and can reach only {{have}} of the {{need}} whose votes it needs',
@@ -407,20 +407,6 @@ export const ENGLISH_CAUSES = {
     advice: {
       do: 'Choose the master whose data you want to keep, and make the other servers its replicas with REPLICAOF. On each Sentinel that reports another master, run SENTINEL REMOVE {{name}}, and then SENTINEL MONITOR {{name}} with the address of the chosen master and the quorum.',
       loses: 'Writes that only the other masters accepted are then lost, so copy them first.',
-    },
-  },
-  slowCommands: {
-    why: '{{command}} takes most of its CPU time (about {{have}} ms per call), and all other commands have to wait',
-    advice: {
-      do: 'Find the clients that send {{command}} with SLOWLOG GET and CLIENT LIST on {{node}}. Make them send it less often, or split the work into smaller commands, for example with SCAN instead of KEYS.',
-      loses: null,
-    },
-  },
-  manyCommands: {
-    why: 'it runs about {{have}} commands per second, of which {{command}} takes the most time, and requests have to wait',
-    advice: {
-      do: 'Reduce the request rate on {{node}}, combine requests with pipelining, or spread the keys over more masters.',
-      loses: null,
     },
   },
   repeatedOverflow: {

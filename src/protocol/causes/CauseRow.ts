@@ -114,8 +114,6 @@ export type EarlyWarning =
   | 'replication'
   /** Sentinels report different masters. */
   | 'agreement'
-  /** A server's CPU is saturated. */
-  | 'responsiveness'
   /** A replication link or a cluster bus link keeps dropping. */
   | 'link'
   | 'busLink'

@@ -413,14 +413,6 @@ const CAUSES = {
     stops: 'agreement',
     // Source: sentinel.c, sentinelProcessHelloMessage: only a higher config epoch changes the master
   },
-  slowCommands: {
-    stops: 'responsiveness',
-    // Source: ae.c, aeProcessEvents: a single thread runs one command at a time
-  },
-  manyCommands: {
-    stops: 'responsiveness',
-    // Source: networking.c, readQueryFromClient: the same thread reads and answers every request
-  },
   repeatedOverflow: {
     stops: 'link',
     // Source: networking.c, closeClientOnOutputBufferLimitReached: overcoming of output buffer limits

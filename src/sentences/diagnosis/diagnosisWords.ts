@@ -223,6 +223,8 @@ function factsOf(input: WorldInput, nameOf: NameOf, t: T): Readonly<Record<strin
     else if (name === 'message') facts[name] = String(value);
     else if (name.endsWith('Us')) facts['amount'] = formatDuration(Number(value));
   }
+  // A link fault without nodes on its other side affects the clients.
+  if (facts['to'] === '') facts['to'] = t('headline.theClients');
   return facts;
 }
 

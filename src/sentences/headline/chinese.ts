@@ -7,8 +7,10 @@ import { outcomeChinese } from './outcomeChinese.ts';
 import { warningChinese } from './warningChinese.ts';
 import { supervisorChinese } from './supervisorChinese.ts';
 import { versionChinese } from './versionChinese.ts';
+import { loadChinese } from './loadChinese.ts';
 
 export const chinese: Translated<typeof english> = {
+  ...loadChinese,
   ...obstacleChinese,
   ...operationChinese,
   ...outageChinese,

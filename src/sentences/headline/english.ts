@@ -5,12 +5,14 @@ import { outcomeEnglish } from './outcomeEnglish.ts';
 import { warningEnglish } from './warningEnglish.ts';
 import { supervisorEnglish } from './supervisorEnglish.ts';
 import { versionEnglish } from './versionEnglish.ts';
+import { loadEnglish } from './loadEnglish.ts';
 
 /**
  * The headline's strings, written for a reader who has never seen a cluster. The string of a statement
  * is one sentence. Its variant with the suffix `Short` is used if the headline would be too long.
  */
 export const english = {
+  ...loadEnglish,
   ...obstacleEnglish,
   ...operationEnglish,
   ...outageEnglish,

@@ -77,9 +77,11 @@ function describeLink(fault: LinkFault, nameOf: Cast['nameOf'], t: T): string {
 }
 
 export function describeWrites(statement: WritesStatement, t: T): string {
+  const counted = (count: number) => ({ count, many: formatInteger(count) });
+  if (statement.kind === 'noLoss' && statement.evictedKeys !== undefined)
+    return t('headline.onlyEvicted', counted(statement.evictedKeys));
   if (statement.kind === 'noLoss')
     return t(statement.earlier === 0 ? 'headline.noLoss' : 'headline.noFurtherLoss');
-  const counted = (count: number) => ({ count, many: formatInteger(count) });
   if (statement.kind === 'atRisk') return t('headline.writesAtRisk', counted(statement.count));
   const { count, earlier, reason, isOnlyReason, atRisk } = statement;
   const clause = t(earlier === 0 ? 'headline.lost' : 'headline.lostMore', counted(count));

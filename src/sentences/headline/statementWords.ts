@@ -15,6 +15,7 @@ import {
   describeProblem,
   describeUnreplicated,
 } from './warningWords.ts';
+import { describeLoad } from './loadWords.ts';
 
 export function formatStatement(statement: Statement, cast: Cast, t: T): string {
   switch (statement.kind) {
@@ -51,6 +52,12 @@ export function formatStatement(statement: Statement, cast: Cast, t: T): string 
     case 'operationFailure':
     case 'operationClients':
       return describeOperationStatement(statement, cast, t);
+    case 'load':
+    case 'loadReason':
+    case 'stall':
+    case 'hotspot':
+    case 'loadTotal':
+      return describeLoad(statement, cast, t);
     case 'cause':
       return describeProblem(statement.cause, cast.nameOf, t, statement.isOfOldMaster);
     case 'hazard':

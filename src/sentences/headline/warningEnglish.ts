@@ -22,10 +22,6 @@ export const warningEnglish = {
   misdirectedMany:
     '{{node}} is one of {{count}} masters that new clients cannot reach: {{reason}}.',
   misdirectedManyShort: 'New clients cannot reach {{count}} masters, including {{node}}.',
-  saturated: '{{node}} is saturated: {{reason}}.',
-  saturatedShort: '{{node}} is saturated.',
-  saturatedMany: '{{node}} is one of {{count}} nodes that are saturated: {{reason}}.',
-  saturatedManyShort: '{{count}} nodes are saturated, including {{node}}.',
   linkDropping: '{{node}} keeps losing its replication link to {{master}}: {{reason}}.',
   linkDroppingShort: '{{node}} keeps losing its replication link to {{master}}.',
   linkDroppingMany:

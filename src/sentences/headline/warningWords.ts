@@ -20,7 +20,6 @@ const CAUSE_KEYS = {
   sync: 'outOfSync',
   replication: 'replicationCycle',
   agreement: 'sentinelsDisagree',
-  responsiveness: 'saturated',
   link: 'linkDropping',
   busLink: 'busLinkDropping',
   handover: 'handoverTimedOut',

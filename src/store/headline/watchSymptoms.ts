@@ -13,6 +13,7 @@ import { requestWhatIfs, canRunWhatIfs } from '../link/requestWhatIfs.ts';
 import { factsOfNow } from '../nodeFacts.ts';
 import { historyKeyOf, inputsOfBranch, runStore, type RunState } from '../run.ts';
 import { isRemoved } from '../../protocol/deployment.ts';
+import { isAboutLoad } from '../../analysis/headline/isAboutLoad.ts';
 
 /**
  * Time to wait after a user action before diagnosing, so that the action's effect is visible to
@@ -175,6 +176,7 @@ function hasNoFindings(diagnosis: Diagnosis | null): boolean {
 function hasSymptoms(summary: RunSummary): boolean {
   const { clients, causes, ledger, failovers, handovers, nowUs } = summary;
   const { errorsPerSecond, okPerSecond, shardOk } = clients;
+  if (hasOnlyLoadSymptoms(summary)) return false;
   return (
     ongoingOutage(summary.availability) !== null ||
     hasUnsafeState(summary) ||
@@ -182,12 +184,18 @@ function hasSymptoms(summary: RunSummary): boolean {
     (clients.clients > 0 && okPerSecond === 0) ||
     errorsPerSecond > okPerSecond * ERRORS_MAX ||
     shardOk.includes(0) ||
-    // What-if simulations cannot explain saturation, and would repeat the commands that cause it.
-    causes.some(({ stops }) => stops !== 'responsiveness') ||
+    causes.length > 0 ||
     ledger.lost > 0 ||
     failovers.some(({ waitingFor, wonAtUs }) => waitingFor !== null || isRecent(wonAtUs, nowUs)) ||
     handovers.some(({ wonAtUs, orderedAtUs }) => wonAtUs < 0 && isRecent(orderedAtUs, nowUs))
   );
+}
+
+/** The workload's problems have their own remedies, whose tests do not replay the run. */
+function hasOnlyLoadSymptoms(summary: RunSummary): boolean {
+  const { causes, clients } = summary;
+  if (!isAboutLoad(summary) || hasUnsafeState(summary) || hasActiveFault(summary)) return false;
+  return causes.every(({ id }) => id === 'outOfMemory' && clients.clients > 0);
 }
 
 /** The diagnosis predicts the effect of undoing a fault, even if the fault has no symptom. */

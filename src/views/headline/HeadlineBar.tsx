@@ -36,6 +36,10 @@ const Repairs = lazyComponent(() => import('./Repairs.tsx').then((part) => part.
 const RemedySearch = lazyComponent(() =>
   import('./RemedySearch.tsx').then((part) => part.RemedySearch),
 );
+const LoadRemedies = lazyComponent(() =>
+  import('./LoadRemedies.tsx').then((part) => part.LoadRemedies),
+);
+const LoadNotes = lazyComponent(() => import('./LoadRemedies.tsx').then((part) => part.LoadNotes));
 const VersionAdvice = lazyComponent(() =>
   import('./VersionAdvice.tsx').then((part) => part.VersionAdvice),
 );
@@ -117,7 +121,6 @@ function Eyes({ node }: { readonly node: number }) {
 const EARLY_WARNINGS: ReadonlySet<ActiveCause['stops']> = new Set([
   'replication',
   'agreement',
-  'responsiveness',
   'link',
   'busLink',
   'handover',
@@ -146,6 +149,7 @@ function HeadlineSentence() {
   const hasRisk = useRun(({ resilience }) => worstSingleFailure(resilience) !== null);
   const { offers, rollout, failover, versionWarnings } = headline;
   const [versionWarning] = versionWarnings;
+  const hasLoad = headline.lead?.kind === 'load' || headline.support?.kind === 'load';
   const isWarned = hasRisk && intro !== null;
   const hasRepairs = isDiagnosed || offers.some(({ action }) => isRepair(action));
   const plainOffers = offers.filter(({ action }) => action !== 'why' && !isRepair(action));
@@ -162,6 +166,7 @@ function HeadlineSentence() {
   const notes = (
     <>
       {isDiagnosed && <RemedySearch />}
+      {hasLoad && <LoadNotes />}
       {isUpcoming && <UpcomingFault />}
     </>
   );
@@ -171,6 +176,7 @@ function HeadlineSentence() {
         <SuggestionButton key={`${offer.action}/${offer.node}`} offer={offer} />
       ))}
       {hasRepairs && <Repairs headline={headline} isDiagnosed={isDiagnosed} />}
+      {hasLoad && !isInLesson && !isOperating && <LoadRemedies />}
       {plainOffers.length === 0 && <ContinueButton />}
       {rollout && <RolloutButtons rollout={rollout} />}
       {isOperating && !isInLesson && <OperationButtons />}

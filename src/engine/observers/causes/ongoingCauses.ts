@@ -41,7 +41,6 @@ import { droppingLinkCauses } from './droppingLinks.ts';
 import { LinkHistory } from './LinkHistory.ts';
 import { timedOutCauses } from '../failover/manualFailovers.ts';
 import { cycleCauses } from './replicationCycles.ts';
-import { saturationCauses } from './saturation.ts';
 import { disagreementCauses } from './sentinelDisagreement.ts';
 
 /** The command that is blocking a node, or undefined if the node is responsive. */
@@ -64,8 +63,7 @@ export function ongoingCauses(
 ): readonly ActiveCause[] {
   const history = LinkHistory.of(world, past);
   const cycles = cycleCauses(world, sentinels, history);
-  const saturated = saturationCauses(world);
-  const ofNodes = nodeCauses(world, commandOf, [...cycles, ...saturated]);
+  const ofNodes = nodeCauses(world, commandOf, cycles);
   const isOutOfSync = ({ stops, nodes }: ActiveCause): boolean =>
     stops === 'link' && nodes.every((node) => ofNodes.some((one) => one.nodes.includes(node)));
   const causes = [
@@ -75,7 +73,6 @@ export function ongoingCauses(
     ...ofNodes,
     ...redirectCauses(world, ofNodes),
     ...clientErrorCauses(world, ofNodes),
-    ...saturated,
     ...droppingLinkCauses(world, history).filter((cause) => !isOutOfSync(cause)),
     ...timedOutCauses(world, handovers),
   ].toSorted((a, b) => RANK.indexOf(a.stops) - RANK.indexOf(b.stops));
@@ -86,7 +83,6 @@ export function ongoingCauses(
 /** The problems of a node that follow from a cause of this kind on the same node. */
 const CONSEQUENCES: Partial<Record<ActiveCause['stops'], readonly CauseId[]>> = {
   replication: ['masterOrphaned', 'writtenReplica', 'streamStalled'],
-  responsiveness: ['busy'],
 };
 
 /** Finds why each node rejects writes or is out of sync, unless one of the `known` causes says so. */
@@ -120,7 +116,6 @@ const RANK: readonly ActiveCause['stops'][] = [
   'write',
   'redirect',
   'program',
-  'responsiveness',
   'sync',
   'link',
   'busLink',

@@ -10,6 +10,7 @@ import { isOngoing } from '../../server/statistics/Episode.ts';
 import { displayedKey, hashTagOf } from '../../server/statistics/hotspots.ts';
 import { listNodes, type Measured } from './Measured.ts';
 import { countSlots, findUnevenSlots } from './slotShares.ts';
+import { startupBytes } from '../../database/snapshot.ts';
 
 /** A hash tag is crowded if its slot has at least this share and this number of a node's keys. */
 const CROWDED_SHARE = 0.5;
@@ -38,9 +39,12 @@ export function findMemoryProblem(
   kind: 'full' | 'evicting',
 ): LoadProblem | null {
   const isAffected = kind === 'full' ? isFull : isEvicting;
+  // A limit that even an empty server exceeds is a configuration error.
   const affected = all.filter(
     ({ server, node }) =>
-      server.eviction.limitBytes > 0 && isAffected(world, server) && countSlots(world, node) > 0,
+      server.eviction.limitBytes > startupBytes(server) &&
+      isAffected(world, server) &&
+      countSlots(world, node) > 0,
   );
   const server = affected[0]?.server;
   if (server === undefined) return null;

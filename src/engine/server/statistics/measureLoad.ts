@@ -19,8 +19,8 @@ const SAMPLED_KEYS = 1_024;
 const SAMPLED_KEY_BYTES_MAX = 1_024;
 const SLOTS_PER_BUCKET = SLOT_COUNT / SLOT_BUCKETS;
 /** A server becomes busy at the first CPU share, and stays busy down to the second. */
-const BUSY_SHARE = 0.9;
-const STILL_BUSY_SHARE = 0.8;
+const BUSY_SHARE = 0.95;
+const STILL_BUSY_SHARE = 0.85;
 /** If the commands' own fixed cost is below this in a second, other work has kept the server busy. */
 const COMMANDS_US_MIN = 10_000;
 

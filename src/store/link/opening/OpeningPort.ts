@@ -45,6 +45,7 @@ const READ_ONLY_REQUESTS: ReadonlySet<RequestName> = new Set([
   'inspect.builtSetup',
   'inspect.slot',
   'operator.dryRun',
+  'load.remedies',
   'messages.capture',
   'messages.preview',
   'console.commands',

@@ -1,0 +1,22 @@
+import type { LoadProblem } from '../../protocol/Load.ts';
+
+const OF_REQUESTS = { key: 'hotKey', tag: 'hotHashTag', slots: 'unevenSlots' } as const;
+
+export type LoadCause =
+  | (typeof OF_REQUESTS)[keyof typeof OF_REQUESTS]
+  | 'manyCommands'
+  | 'slowCommands'
+  | 'crowdedHashTag'
+  | 'outOfMemory'
+  | 'eviction'
+  | 'staleReads';
+
+/** The cause of a problem, which selects its advice and is its code in EXPLAIN. */
+export function loadCause(problem: LoadProblem): LoadCause {
+  if (problem.kind === 'staleReads') return 'staleReads';
+  if (problem.kind === 'slow') return 'slowCommands';
+  const { kind, imbalance } = problem;
+  if (kind === 'overload') return imbalance === null ? 'manyCommands' : OF_REQUESTS[imbalance.kind];
+  if (imbalance !== null) return imbalance.kind === 'slots' ? 'unevenSlots' : 'crowdedHashTag';
+  return kind === 'full' ? 'outOfMemory' : 'eviction';
+}

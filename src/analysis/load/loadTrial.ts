@@ -1,0 +1,78 @@
+/** Runs a workload on a deployment, and measures how it is served. */
+import { SECOND_US } from '../../base/timeUnits.ts';
+import type { Engine } from '../../engine/Engine.ts';
+import { NO_WORKLOAD, type RunSetup, type WorkloadSetup } from '../../protocol/RunSetup.ts';
+import { Sandbox, type Steps } from '../Sandbox.ts';
+
+export interface LoadTrial {
+  readonly servedPerSecond: number;
+  /** Null if the clients have no target rate. */
+  readonly servedShare: number | null;
+  readonly cpuShareMax: number;
+  readonly isFull: boolean;
+  readonly hasEvicted: boolean;
+  readonly staleReads: number;
+}
+
+/** After this time the replicas are in sync, and their master's first ping has put them in the slot map. */
+const STARTUP_US = 20 * SECOND_US;
+const FILLING_CLIENTS = 16;
+const FILLING_US_MAX = 120 * SECOND_US;
+/** The default replication backlog, which counts towards maxmemory, is full after this many bytes. */
+const BACKLOG_BYTES = 1_200_000;
+const SET_OVERHEAD_BYTES = 30;
+/** Above this rate a trial is shorter, because its cost grows with the rate. */
+const HEAVY_RATE = 50_000;
+
+/** Starts a new deployment that holds `keys`, or as many of them as fit. */
+export function* startDeployment(
+  engine: Engine,
+  setup: RunSetup,
+  keys: readonly string[],
+): Steps<Sandbox> {
+  const sandbox = Sandbox.ofSetup(engine, { ...setup, workload: NO_WORKLOAD });
+  yield* sandbox.runTo(STARTUP_US);
+  if (keys.length === 0) return sandbox;
+  const { valueBytes, traffic } = setup.workload;
+  const words = ['x'.repeat(valueBytes), ...(traffic?.ttlSeconds ? ['EX', '3600'] : [])];
+  const backlogWrites = Math.ceil(
+    (setup.shards * BACKLOG_BYTES) / (valueBytes + SET_OVERHEAD_BYTES),
+  );
+  const replay = Array.from({ length: Math.max(keys.length, backlogWrites) }, (_, at) => ({
+    atUs: 0,
+    client: at % FILLING_CLIENTS,
+    argv: ['SET', keys[at % keys.length] as string, ...words],
+  }));
+  sandbox.apply({ type: 'workload.set', workload: { ...NO_WORKLOAD, replay } });
+  const isDone = (): boolean => {
+    const { clients, load } = sandbox.summarize();
+    return clients.ok >= replay.length || clients.errors + load.evictedKeys > 0;
+  };
+  yield* sandbox.runUntil(isDone, SECOND_US / 10, FILLING_US_MAX);
+  sandbox.apply({ type: 'workload.set', workload: NO_WORKLOAD });
+  return sandbox;
+}
+
+/** The first half of the trial is a warm-up. It ends on a whole second, for which the servers report their CPU use. */
+export function* runLoadTrial(sandbox: Sandbox, workload: WorkloadSetup): Steps<LoadTrial> {
+  const { ratePerSecond } = workload;
+  const seconds = ratePerSecond === 0 || ratePerSecond > HEAVY_RATE ? 0.5 : 1;
+  yield* sandbox.runTo(Math.ceil(sandbox.nowUs / SECOND_US) * SECOND_US);
+  sandbox.apply({ type: 'workload.set', workload });
+  yield* sandbox.runTo(sandbox.nowUs + seconds * SECOND_US);
+  const before = sandbox.summarize();
+  yield* sandbox.runTo(sandbox.nowUs + seconds * SECOND_US);
+  const { clients, load } = sandbox.summarize();
+  const served = clients.ok - before.clients.ok;
+  const arrived =
+    (clients.trafficTotals?.offered ?? 0) - (before.clients.trafficTotals?.offered ?? 0);
+  const offered = arrived || ratePerSecond * seconds;
+  return {
+    servedPerSecond: served / seconds,
+    servedShare: offered === 0 ? null : Math.min(1, served / offered),
+    cpuShareMax: Math.max(...load.nodes.map(({ cpuShare }) => cpuShare)),
+    isFull: load.nodes.some(({ isFull }) => isFull),
+    hasEvicted: load.evictedKeys > 0,
+    staleReads: load.staleReads - before.load.staleReads,
+  };
+}

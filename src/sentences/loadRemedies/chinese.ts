@@ -1,0 +1,40 @@
+import type { Translated } from '../../i18n/Translated.ts';
+import type { english } from './english.ts';
+
+export const chinese: Translated<typeof english> = {
+  addShard: '添加分片',
+  rebalance: '重新平衡槽',
+  readFromBoth: '同时从副本读取',
+  readFromReplicas: '从副本读取',
+  readFromMasters: '只从主节点读取',
+  readFromMastersToo: '同时从主节点读取',
+  evict: '淘汰键（allkeys-lru）',
+  doubleMemory: '将 maxmemory 加倍',
+  servesAll: '可处理全部请求',
+  servesShare: '可处理的请求从 {{before}}% 变为 {{after}}%',
+  servesMore: '可多处理 {{after}}% 的请求',
+  lowersCpu: '最高 CPU 使用率降至 {{after}}%',
+  staysOverloaded: '没有帮助：仍然过载',
+  fits: '可容纳全部键',
+  acceptsWrites: '可接受写入，但会删除其他键',
+  staysFull: '还不够：仍无法容纳全部键',
+  endsStaleReads: '不再读到旧数据',
+  staysStale: '没有帮助：仍会读到旧数据',
+  mayBeStale: '{{consequence}}；可能读到旧数据',
+  scaleModel: '小型服务器是缩比模型。',
+  testing: '正在验证补救措施…',
+  testedTopology: '补救措施已在变更后的拓扑上验证。',
+  fix_manyCommands: '降低请求速率、用 pipeline 合并请求、从副本读取，或把键分散到更多主节点。',
+  fix_hotKey: '从副本读取该键，或在客户端缓存它。如果以写入为主，把它拆成多个键。',
+  fix_hotHashTag: '使用更细的哈希标签（例如每个用户一个），或从副本读取。',
+  fix_crowdedHashTag: '使用更细的哈希标签（例如每个用户一个），让键分散到所有主节点。',
+  fix_unevenSlots:
+    '用 redis-cli --cluster rebalance {{address}} --cluster-use-empty-masters 重新平衡槽。',
+  fix_slowCommands:
+    '在 {{node}} 上用 SLOWLOG GET 和 CLIENT LIST 找到这些客户端。拆分大键，用 HSCAN 等命令分批读取，用 SCAN 代替 KEYS，并用 UNLINK 或 lazyfree 配置释放大键。',
+  fix_outOfMemory: '调大 maxmemory、把键分散到更多主节点，或选择会淘汰键的 maxmemory-policy。',
+  fix_eviction:
+    '对缓存而言，淘汰是正常的。否则请调大 maxmemory、把键分散到更多主节点，或使用只淘汰带 TTL 的键的 volatile 策略。',
+  fix_staleReads: '需要读到最新写入时从主节点读取，或在写入后用 WAIT 等待所有副本。',
+  untested: '关于负载的建议未经验证，因为假设模拟不包含你的客户端之后发出的请求。',
+};

@@ -1,0 +1,50 @@
+/** The remedies for problems that the workload causes, and their tested consequences. */
+export const english = {
+  addShard: 'Add a shard',
+  rebalance: 'Rebalance the slots',
+  readFromBoth: 'Read from replicas too',
+  readFromReplicas: 'Read from replicas',
+  readFromMasters: 'Read from masters only',
+  readFromMastersToo: 'Read from masters too',
+  evict: 'Evict keys (allkeys-lru)',
+  doubleMemory: 'Double maxmemory',
+  servesAll: 'Serves all requests',
+  servesShare: 'Serves {{after}} % of requests instead of {{before}} %',
+  servesMore: 'Serves {{after}} % more requests',
+  lowersCpu: 'Lowers the highest CPU use to {{after}} %',
+  staysOverloaded: 'Does not help: the overload remains',
+  fits: 'All keys fit',
+  acceptsWrites: 'Accepts writes, but deletes other keys',
+  staysFull: 'Not enough: the keys do not all fit',
+  endsStaleReads: 'Ends the stale reads',
+  staysStale: 'Does not help: reads are still stale',
+  mayBeStale: '{{consequence}}; reads can be stale',
+  scaleModel: 'Small servers are a scale model.',
+  testing: 'Testing remedies…',
+  testedTopology: 'Remedies were tested on the resulting topology.',
+  fix_manyCommands:
+    'Reduce the request rate, combine requests with pipelining, read from replicas, or spread the keys over more masters.',
+  fix_hotKey:
+    'Read the key from replicas or cache it in the clients. If it is mostly written, split it into several keys.',
+  fix_hotHashTag: 'Use a more specific hash tag, such as one for each user, or read from replicas.',
+  fix_crowdedHashTag:
+    'Use a more specific hash tag, such as one for each user, so that the keys spread over all masters.',
+  fix_unevenSlots:
+    'Rebalance the slots with redis-cli --cluster rebalance {{address}} --cluster-use-empty-masters.',
+  fix_slowCommands:
+    'Find the clients with SLOWLOG GET and CLIENT LIST on {{node}}. Split large keys, read them in parts with HSCAN or a similar command, use SCAN instead of KEYS, and free them with UNLINK or the lazyfree settings.',
+  fix_outOfMemory:
+    'Raise maxmemory, spread the keys over more masters, or choose a maxmemory-policy that evicts keys.',
+  fix_eviction:
+    'Eviction is normal for a cache. Otherwise raise maxmemory, spread the keys over more masters, or use a volatile policy, which evicts only keys with a TTL.',
+  fix_staleReads:
+    'Read from the master when a client must see the latest write, or wait for every replica with WAIT after the write.',
+  untested:
+    'The advice about load is not tested, because what-if simulations do not include your clients’ future requests.',
+} as const;
+
+declare module '../../i18n/translate.ts' {
+  interface PageWords {
+    readonly loadRemedies: typeof english;
+  }
+}
