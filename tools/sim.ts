@@ -22,6 +22,7 @@
  * - `--supervised` adds a supervisor, its faults and rollouts to `--writes` or `--availability`.
  * - `--versions` makes nodes change their server in either of those checks.
  * - `--operations` adds, promotes and removes nodes and moves slots. Odd seeds also have faults.
+ * - `--load` plants one cause, such as a hot key, and checks that the headline names it and no other.
  * - `--remedies` checks that the recommended remedy for a random incident loses no more writes than
  *   doing nothing or undoing the incident.
  *
@@ -79,6 +80,8 @@ import { drawAvailabilityRun } from './availability/drawAvailabilityRun.ts';
 import { checkScreen, type ScreenResult } from './screen/checkScreen.ts';
 import { ScreenTally } from './screen/ScreenTally.ts';
 import { startWords } from './screen/startWords.ts';
+import { checkLoad, type LoadResult } from './load/checkLoad.ts';
+import { LoadTally } from './load/LoadTally.ts';
 import '../src/engine/lua.ts';
 
 const SPECS: Readonly<Record<string, OptionSpec>> = {
@@ -102,6 +105,7 @@ const SPECS: Readonly<Record<string, OptionSpec>> = {
   sentences: { kind: 'text' },
   writes: { kind: 'flag' },
   operations: { kind: 'flag' },
+  load: { kind: 'flag' },
   remedies: { kind: 'flag' },
   availability: { kind: 'flag' },
   supervised: { kind: 'flag' },
@@ -129,6 +133,7 @@ const CHECKS = [
   'remedies',
   'availability',
   'operations',
+  'load',
 ] as const;
 type Sort = keyof typeof SORTS | (typeof CHECKS)[number];
 const NAMES: readonly Sort[] = [...(Object.keys(SORTS) as (keyof typeof SORTS)[]), ...CHECKS];
@@ -201,6 +206,7 @@ type Result =
   | ScreenResult
   | WritesResult
   | RemedyCheck
+  | LoadResult
   | OperationsResult
   | AvailabilityResult;
 
@@ -216,6 +222,7 @@ function tallyOf(kind: Kind): Tally<Result> {
   if (sort === 'words') return new WordsTally(flags);
   if (sort === 'screen') return new ScreenTally(flags, sentencesFile);
   if (sort === 'operations') return new OperationsTally(flags);
+  if (sort === 'load') return new LoadTally(flags);
   if (sort === 'remedies') return new RemediesTally(flags);
   return sort === 'writes' ? new WritesTally(flags) : new SwarmTally(flags);
 }
@@ -248,6 +255,7 @@ function swarmOf({ sort, server, ...extras }: Kind, seed: number): Swarm | null 
     sort === 'screen' ||
     sort === 'writes' ||
     sort === 'remedies' ||
+    sort === 'load' ||
     sort === 'operations'
   )
     return null;
@@ -275,6 +283,7 @@ function runOne(
   if (sort === 'words') return checkWords(seed, { server });
   if (sort === 'screen') return checkScreen(seed, { server, generator, log });
   if (sort === 'operations') return checkOperations(seed, server, log);
+  if (sort === 'load') return checkLoad(seed, server, log);
   if (sort === 'remedies') return checkRemedy(seed, server, log);
   if (sort === 'writes') return checkWrites(seed, log, server, extras);
   return sort === 'disks'

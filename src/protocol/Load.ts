@@ -92,6 +92,8 @@ export type LoadProblem = { readonly nodes: readonly NodeIndex[] } & (
       readonly callUs: number;
       readonly isSaturated: boolean;
     }
+  /** The nodes have CPU time to spare, but all the clients' connections to them are in use. */
+  | { readonly kind: 'pool'; readonly connections: number }
   | { readonly kind: 'staleReads' }
 );
 

@@ -9,6 +9,7 @@ export type LoadRemedyKind =
   | 'readFromReplicas'
   | 'readFromMasters'
   | 'readFromMastersToo'
+  | 'moreConnections'
   | 'evict'
   | 'doubleMemory';
 

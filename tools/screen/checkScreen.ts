@@ -9,6 +9,7 @@
  * - Bands, arrows and partitions: a packet between each pair of processes, in a copy of the run.
  * - Roles, slots, flags and votes: ROLE, INFO, CLUSTER NODES, CLUSTER INFO, the Sentinels' replies
  *   and the log events, in a copy of the run.
+ * - CPU, memory, requests and evictions: INFO now, and at both ends of the last full second.
  * - Outages and their lengths: a probing write at the start, in each phase and at the end, in a
  *   replay.
  * - Lost writes and writes at risk: the tool's own record of acknowledgements, and the keys in each

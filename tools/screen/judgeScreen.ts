@@ -21,6 +21,7 @@ import { openPage } from './openPage.ts';
 import { PhraseBook } from './PhraseBook.ts';
 import { judgeTimeline } from './timeline/judgeTimeline.ts';
 import { readShownTimeline, textsOfTimeline } from './timeline/readShownTimeline.ts';
+import { judgeLoad } from './judgeLoad.ts';
 
 /** One text of the page, in English and in Chinese. */
 export type Sentence = readonly [part: string, english: string, chinese: string];
@@ -61,6 +62,7 @@ export function judgeScreen(run: RecordedRun, { followed, hasRoles, diagnosis }:
   const english = read(new PhraseBook('en'));
   const chinese = read(new PhraseBook('zh-CN'));
   const judgements = [
+    ...judgeLoad(summary.load, run),
     ...judgeHeadline(shown, english.texts.headline[0] ?? '', evidenceOf(run, summary)),
     ...buttons.flatMap((button) => judgeButton(button, run, diagnosis, english.book.t)),
     ...judgeCards(cards, run),

@@ -85,21 +85,6 @@ function doSentinelsDisagree({ run, now }: CauseClaim): Verdict {
   );
 }
 
-/** The node must use most of a core in one of the seconds around the present. */
-function isSaturated({ run, node }: CauseClaim): Verdict {
-  const later = run.later(2 * SECOND_US);
-  const usedS = [-2, -1, 0, 1, 2].map((at) => {
-    const { used_cpu_user: user, used_cpu_sys: system } = later
-      .at(run.nowUs + at * SECOND_US)
-      .info(node, 'cpu');
-    return Number(user) + Number(system);
-  });
-  return unless(
-    usedS.some((used, at) => used - (usedS[at - 1] ?? used) > 0.7),
-    'it has CPU time to spare',
-  );
-}
-
 const repeats =
   (
     isOwn: (event: RecordedRun['events'][number], node: number) => boolean,
@@ -191,8 +176,6 @@ export const PROBLEM_CHECKS: Checks<CauseClaim> = {
   unheeded: hasReplied(''),
   replicationCycle: isCycle,
   differentMasters: doSentinelsDisagree,
-  slowCommands: isSaturated,
-  manyCommands: isSaturated,
   repeatedOverflow: keepsResyncing,
   replTimeoutTooShort: (claim) =>
     keepsResyncing(claim) ??

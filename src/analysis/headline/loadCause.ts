@@ -8,6 +8,7 @@ export type LoadCause =
   | 'slowCommands'
   | 'crowdedHashTag'
   | 'outOfMemory'
+  | 'connectionPool'
   | 'eviction'
   | 'staleReads';
 
@@ -15,6 +16,7 @@ export type LoadCause =
 export function loadCause(problem: LoadProblem): LoadCause {
   if (problem.kind === 'staleReads') return 'staleReads';
   if (problem.kind === 'slow') return 'slowCommands';
+  if (problem.kind === 'pool') return 'connectionPool';
   const { kind, imbalance } = problem;
   if (kind === 'overload') return imbalance === null ? 'manyCommands' : OF_REQUESTS[imbalance.kind];
   if (imbalance !== null) return imbalance.kind === 'slots' ? 'unevenSlots' : 'crowdedHashTag';

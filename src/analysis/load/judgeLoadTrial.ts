@@ -13,6 +13,7 @@ const GAIN_MIN = 1.08;
 
 export function reproduces({ kind }: LoadProblem, trial: LoadTrial): boolean {
   if (kind === 'overload') return trial.cpuShareMax >= BUSY_SHARE && trial.servedPerSecond > 0;
+  if (kind === 'pool') return !servesAll(trial) && trial.servedPerSecond > 0;
   return kind === 'staleReads' || trial.isFull || trial.hasEvicted;
 }
 
@@ -25,7 +26,7 @@ export function judgeLoadTrial(
   const isOfMemory = kind === 'full' || kind === 'evicting';
   if (isOfMemory && trial.isFull) return { kind: 'staysFull', helps: 'no' };
   if (trial.servedPerSecond === 0) return null;
-  if (kind === 'overload') return judgeOverload(control, trial);
+  if (kind === 'overload' || kind === 'pool') return judgeOverload(control, trial);
   if (kind === 'staleReads') return judgeStaleReads(control, trial);
   if (!trial.hasEvicted) return { kind: 'fits', helps: 'fully' };
   return kind === 'full'

@@ -12,6 +12,8 @@ export interface LoadProposal extends Omit<LoadRemedy, 'effect'> {
   readonly setup: RunSetup;
 }
 
+const CONNECTIONS_MAX = 1_000;
+
 /** Of remedies that help equally, the first in the list is recommended. */
 export function proposeLoadRemedies(
   problem: LoadProblem,
@@ -20,7 +22,10 @@ export function proposeLoadRemedies(
 ): readonly LoadProposal[] {
   if (problem.kind === 'slow') return [];
   if (problem.kind === 'staleReads')
-    return [changeReads('readFromMasters', setup, { readFromReplicas: false })];
+    return [changeWorkload('readFromMasters', setup, { readFromReplicas: false })];
+  const clients = setup.workload.clients * 4;
+  if (problem.kind === 'pool')
+    return clients > CONNECTIONS_MAX ? [] : [changeWorkload('moreConnections', setup, { clients })];
   const proposals: LoadProposal[] = [];
   if (problem.imbalance?.kind === 'slots')
     proposals.push({ kind: 'rebalance', inputs: [], setup: withEvenSlots(setup) });
@@ -37,12 +42,12 @@ function spreadReads(setup: RunSetup): readonly LoadProposal[] {
   if (readPercent === 0 || setup.processes.filter(holdsData).length === setup.shards) return [];
   if (readFromReplicas && traffic?.mastersShareReads !== false) return [];
   if (traffic === undefined)
-    return [changeReads('readFromReplicas', setup, { readFromReplicas: true })];
+    return [changeWorkload('readFromReplicas', setup, { readFromReplicas: true })];
   const shared = { readFromReplicas: true, traffic: { ...traffic, mastersShareReads: true } };
-  return [changeReads(readFromReplicas ? 'readFromMastersToo' : 'readFromBoth', setup, shared)];
+  return [changeWorkload(readFromReplicas ? 'readFromMastersToo' : 'readFromBoth', setup, shared)];
 }
 
-function changeReads(
+function changeWorkload(
   kind: LoadRemedy['kind'],
   setup: RunSetup,
   changes: Partial<WorkloadSetup>,

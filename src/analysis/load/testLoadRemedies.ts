@@ -24,8 +24,8 @@ export function* testLoadRemedies(present: Sandbox): Steps<readonly LoadRemedy[]
   const { workload, keys, hasMoreKeys } = engine.observers.workloadData(world, KEYS_MAX);
   const setup = describeDeployment(present, summary, workload);
   if (problem === undefined || setup === null || workload.clients === 0) return [];
-  // Stale reads depend on the present lag, so their remedy is tested in a copy of the run.
-  const isCopied = problem.kind === 'staleReads';
+  // These problems depend on the present lag and latency, so their remedies are tested in a copy of the run.
+  const isCopied = problem.kind === 'staleReads' || problem.kind === 'pool';
   const proposals = proposeLoadRemedies(problem, setup, summary);
   if (proposals.length === 0 || (!isCopied && hasFault(present, summary))) return [];
   const stored = problem.kind !== 'overload' || workload.traffic?.fillsOnMiss ? keys : [];

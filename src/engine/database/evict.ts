@@ -27,6 +27,7 @@ import type { ClientUsage } from '../server/buffers/evictClients.ts';
 import { addCandidate, sampleKeys, type Candidate } from './evictionPool.ts';
 import { countEvent } from '../server/statistics/measureLoad.ts';
 import { kit } from '../server/kit.ts';
+import { noteFreed } from '../server/statistics/slowWork.ts';
 
 export interface EvictionSlice {
   /** Cached value of maxmemory, which is checked before every command. */
@@ -300,7 +301,9 @@ function takeBest(server: ServerState, isOfAll: boolean, isHidden: KeyTest | nul
 function evict(world: World, server: ServerState, { db, key }: Choice): number {
   const before = db.memoryBytes;
   const isLazy = configBool(server, 'lazyfree-lazy-eviction');
+  const startUs = server.cpuUs;
   dbDelete(server, db, key, isLazy);
+  noteFreed(world, server, 'eviction', key, startUs);
   server.stats.evictedKeys++;
   countEvent(world, server, 'evictions');
   kit.dataListener.onKeyEvicted(world, db.index, key);

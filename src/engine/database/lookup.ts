@@ -30,6 +30,7 @@ import { notifyKeyspaceEvent, NotifyClass } from './notify.ts';
 import { dbDelete, signalKeyAsReady, signalStreamGone, signalStreamsGone } from './waitingKeys.ts';
 import { noteExpiringHash } from './expiringHashes.ts';
 import { rulesOf } from '../server/profile.ts';
+import { noteFreed } from '../server/statistics/slowWork.ts';
 
 /** Whether the entry has expired at the current command's time. */
 export function isExpired(server: ServerState, entry: Entry): boolean {
@@ -150,7 +151,9 @@ export function deletionCommand(server: ServerState): 'DEL' | 'UNLINK' {
 
 /** Deletes an expired key. The caller must propagate the deletion. */
 export function deleteExpired(world: World, server: ServerState, db: Database, key: string): void {
+  const startUs = server.cpuUs;
   dbDelete(server, db, key, configBool(server, 'lazyfree-lazy-expire'));
+  noteFreed(world, server, 'expiry', key, startUs);
   server.stats.expiredKeys++;
   notifyKeyspaceEvent(world, server, NotifyClass.expired, 'expired', db.index, key);
   if (server.watched.size > 0) touchWatchedKey(server, db.index, key, false);

@@ -9,6 +9,7 @@ export const loadEnglish = {
   load_evicting_other: '{{names}} are evicting keys',
   load_slow_one: '{{names}} is repeatedly blocked by {{work}}, for about {{length}} each time.',
   load_slow_other: '{{names}} are repeatedly blocked by {{work}}, for about {{length}} each time.',
+  load_pool: 'Requests to {{names}} wait for a connection: a pool of {{size}} is too small.',
   load_staleReads: 'Some reads from replicas return stale data.',
   limit_requests_one: '{{clause}}: requests use nearly all its CPU time.',
   limit_requests_other: '{{clause}}: requests use nearly all their CPU time.',
@@ -30,6 +31,7 @@ export const loadEnglish = {
   why_slowCommands: 'All other commands wait meanwhile, because a server runs one at a time.',
   why_outOfMemory: 'With maxmemory-policy {{policy}}, eviction cannot make room.',
   why_eviction: 'The policy {{policy}} deletes existing keys to make room for new ones.',
+  why_connectionPool: 'There is CPU time to spare, but each connection must wait for its replies.',
   why_staleReads:
     'Replication is asynchronous, so a replica can lack a write that its master has acknowledged.',
   work_key: '{{command}} on the key {{key}}',

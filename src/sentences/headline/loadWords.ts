@@ -42,6 +42,8 @@ export function describeLoad(statement: LoadStatement, cast: Cast, t: T): string
 export function describeLoadProblem(problem: LoadProblem, { nameOf }: Cast, t: T): string {
   const about = { names: formatNames(problem.nodes, nameOf, t), count: problem.nodes.length };
   if (problem.kind === 'staleReads') return t('headline.load_staleReads');
+  if (problem.kind === 'pool')
+    return t('headline.load_pool', { ...about, size: problem.connections });
   if (problem.kind === 'slow') {
     const length = formatShortTime(Number(problem.callUs.toPrecision(2)));
     return t('headline.load_slow', { ...about, work: describeWork(problem.work, t), length });

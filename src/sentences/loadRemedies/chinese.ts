@@ -8,13 +8,14 @@ export const chinese: Translated<typeof english> = {
   readFromReplicas: '从副本读取',
   readFromMasters: '只从主节点读取',
   readFromMastersToo: '同时从主节点读取',
+  moreConnections: '将连接数增至四倍',
   evict: '淘汰键（allkeys-lru）',
   doubleMemory: '将 maxmemory 加倍',
   servesAll: '可处理全部请求',
   servesShare: '可处理的请求从 {{before}}% 变为 {{after}}%',
   servesMore: '可多处理 {{after}}% 的请求',
   lowersCpu: '最高 CPU 使用率降至 {{after}}%',
-  staysOverloaded: '没有帮助：仍然过载',
+  staysOverloaded: '没有帮助：请求仍需等待',
   fits: '可容纳全部键',
   acceptsWrites: '可接受写入，但会删除其他键',
   staysFull: '还不够：仍无法容纳全部键',
@@ -35,6 +36,7 @@ export const chinese: Translated<typeof english> = {
   fix_outOfMemory: '调大 maxmemory、把键分散到更多主节点，或选择会淘汰键的 maxmemory-policy。',
   fix_eviction:
     '对缓存而言，淘汰是正常的。否则请调大 maxmemory、把键分散到更多主节点，或使用只淘汰带 TTL 的键的 volatile 策略。',
+  fix_connectionPool: '增加连接数，或用 pipeline 发送请求。',
   fix_staleReads: '需要读到最新写入时从主节点读取，或在写入后用 WAIT 等待所有副本。',
   untested: '关于负载的建议未经验证，因为假设模拟不包含你的客户端之后发出的请求。',
 };

@@ -6,13 +6,14 @@ export const english = {
   readFromReplicas: 'Read from replicas',
   readFromMasters: 'Read from masters only',
   readFromMastersToo: 'Read from masters too',
+  moreConnections: 'Use four times as many connections',
   evict: 'Evict keys (allkeys-lru)',
   doubleMemory: 'Double maxmemory',
   servesAll: 'Serves all requests',
   servesShare: 'Serves {{after}} % of requests instead of {{before}} %',
   servesMore: 'Serves {{after}} % more requests',
   lowersCpu: 'Lowers the highest CPU use to {{after}} %',
-  staysOverloaded: 'Does not help: the overload remains',
+  staysOverloaded: 'Does not help: requests still wait',
   fits: 'All keys fit',
   acceptsWrites: 'Accepts writes, but deletes other keys',
   staysFull: 'Not enough: the keys do not all fit',
@@ -37,6 +38,7 @@ export const english = {
     'Raise maxmemory, spread the keys over more masters, or choose a maxmemory-policy that evicts keys.',
   fix_eviction:
     'Eviction is normal for a cache. Otherwise raise maxmemory, spread the keys over more masters, or use a volatile policy, which evicts only keys with a TTL.',
+  fix_connectionPool: 'Use more connections, or pipeline the requests.',
   fix_staleReads:
     'Read from the master when a client must see the latest write, or wait for every replica with WAIT after the write.',
   untested:

@@ -38,7 +38,7 @@ export function explainLoad(summary: RunSummary, t: T): readonly ExplainedLoad[]
 function isHarmful(problem: LoadProblem): boolean {
   return problem.kind === 'slow'
     ? problem.isSaturated
-    : ['overload', 'full'].includes(problem.kind);
+    : ['overload', 'full', 'pool'].includes(problem.kind);
 }
 
 /** A master without slots is unused capacity, unless it has lost them in a failure. */

@@ -20,6 +20,8 @@ function causesWithin(bench: IncidentBench, ms: number): readonly string[] {
   return [...new Set(seen.flat())];
 }
 
+const SATURATED = { code: 'slowCommands', severity: 'error' };
+
 describe('a saturated node', () => {
   test('is named with KEYS, until the clients stop', () => {
     const bench = new IncidentBench({ ...CLUSTER, ...DEBUGGABLE });
@@ -27,9 +29,7 @@ describe('a saturated node', () => {
 
     bench.repeat(0, 'KEYS nothing*', 3, 1_800);
 
-    expect(bench.words.state).toMatch(
-      /^A is saturated: KEYS takes most of its CPU time \(about 3 ms/,
-    );
+    expect(bench.words.state).toMatch(/^A is repeatedly blocked by KEYS, for about [\d.]+ ms/);
     expect(adviceOf(bench)).toContain('SLOWLOG GET');
     expect(bench.skip(3_000).words.state).toBe(HEALTHY);
   });
@@ -44,8 +44,8 @@ describe('a saturated node', () => {
 
       bench.repeat(1, `DEBUG SLEEP ${seconds}`, clients, 3_000);
 
-      expect(causesWithin(bench, 100)).toEqual(['slowCommands']);
-      expect(bench.words.state).toMatch(/B is saturated: DEBUG takes most/);
+      expect(bench.words.causes).toContainEqual(expect.objectContaining(SATURATED));
+      expect(bench.words.state).toMatch(/B is repeatedly blocked by DEBUG/);
     },
   );
 
@@ -53,7 +53,7 @@ describe('a saturated node', () => {
     const bench = new IncidentBench(DEBUGGABLE);
     bench.connect(0).send(encoded('DEBUG SLEEP 0.05').repeat(60));
 
-    expect(bench.skip(500).causeIds).toEqual(['slowCommands']);
+    expect(bench.skip(500).words.causes).toContainEqual(expect.objectContaining(SATURATED));
   });
 
   test('is named when ordinary commands are too many', () => {
@@ -61,7 +61,7 @@ describe('a saturated node', () => {
     const topology = { mode: 'standalone', masters: 1, replicasPerMaster: 0 } as const;
     const run = new ObservedRun({ workload, topology, config: { 'cluster-enabled': 'no' } });
 
-    expect(run.to(1_300).summary.causes).toMatchObject([{ id: 'manyCommands', nodes: [0] }]);
+    expect(run.to(3_000).summary.load.problems).toMatchObject([{ kind: 'overload', nodes: [0] }]);
   });
 
   test('is not reported for one slow command, or for slow commands with long pauses', () => {

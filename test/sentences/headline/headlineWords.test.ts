@@ -77,9 +77,7 @@ const WAITS = [
 ];
 
 const PROBLEMS = causesThatStop(
-  ...'sync write trust redirect program replication agreement responsiveness link busLink handover'.split(
-    ' ',
-  ),
+  ...'sync write trust redirect program replication agreement link busLink handover'.split(' '),
 ).flatMap((id) =>
   GROUPS.map((nodes): Statement => {
     const facts = {

@@ -181,7 +181,7 @@ export class RecordedRun {
     return server;
   }
 
-  private worldAt(atUs: number): World {
+  worldAt(atUs: number): World {
     if (atUs === this.nowUs) return copyWorld(this.world, createTraceSink(false));
     const start = this.checkpoints.findLast(({ world }) => world.nowUs <= atUs) as Checkpoint;
     const copy = copyWorld(start.world, createTraceSink(false));

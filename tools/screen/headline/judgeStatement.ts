@@ -9,6 +9,7 @@ import { OPERATION_CHECKS } from './operationChecks.ts';
 import { OUTAGE_CHECKS } from './outageChecks.ts';
 import { OUTCOME_CHECKS } from './outcomeChecks.ts';
 import type { Evidence } from './StatementClaim.ts';
+import { LOAD_CHECKS } from './loadChecks.ts';
 
 type Check = (statement: never, evidence: Evidence) => Verdict;
 
@@ -17,6 +18,7 @@ const CHECKS: Readonly<Partial<Record<Statement['kind'], Check>>> = {
   ...OUTCOME_CHECKS,
   ...OPERATION_CHECKS,
   ...ACTIVITY_CHECKS,
+  ...LOAD_CHECKS,
 };
 
 export function wrongStatement(statement: Statement, evidence: Evidence): Verdict {

@@ -11,6 +11,8 @@ export interface Pool {
   queue: number[];
   /** The index of the first request in `queue` that is still waiting. */
   head: number;
+  /** When a request last found the queue empty, and had to wait. */
+  queuedSinceUs: number;
   /** The time from sending the latest answered request until its reply. */
   roundTripUs: number;
 }

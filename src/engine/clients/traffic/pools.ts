@@ -12,7 +12,8 @@ import { failRequest, requestTimeoutUs, timeLeftUs, trafficSetupOf } from './req
 import type { Pool, TrafficState } from './TrafficState.ts';
 
 export function poolAt({ pools }: TrafficState, endpoint: number): Pool {
-  while (pools.length <= endpoint) pools.push({ queue: [], head: 0, roundTripUs: 0 });
+  while (pools.length <= endpoint)
+    pools.push({ queue: [], head: 0, queuedSinceUs: 0, roundTripUs: 0 });
   return pools[endpoint] as Pool;
 }
 
@@ -31,6 +32,7 @@ export function submitRequest(
   const client =
     queue.length > head ? -1 : freeClient(world, traffic.place[op] as number, endpoint);
   if (client >= 0) return send(world, traffic, op, clientConnection(world, client, endpoint));
+  if (queue.length === head) poolAt(traffic, endpoint).queuedSinceUs = world.nowUs;
   // The wait in the queue must not count as time in which the node did not reply.
   load.startedUs[op] = -1;
   // The large key is written in many consecutive requests, which would take minutes in a full queue.

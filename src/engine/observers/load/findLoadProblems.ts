@@ -7,6 +7,7 @@ import { NOTICEABLE_US } from '../../server/statistics/slowWork.ts';
 import { isOverloaded, listNodes, type Measured } from './Measured.ts';
 import { findMemoryProblem } from './memoryProblems.ts';
 import { countSlots, findUnevenSlots, topMasterOf } from './slotShares.ts';
+import { findExhaustedPools } from './findExhaustedPools.ts';
 
 /** Fewer slow calls or stale reads than this are single events. */
 const REPEATS_MIN = 3;
@@ -27,6 +28,7 @@ export function findLoadProblems(world: World, all: readonly Measured[]): readon
   return [
     findMemoryProblem(world, all, 'full'),
     ...(isSlowFirst && !overload?.imbalance ? [slow, overload] : [overload, slow]),
+    findExhaustedPools(world, all),
     findMemoryProblem(world, all, 'evicting'),
     findStaleReads(world, all),
   ].filter((problem) => problem !== null);

@@ -63,3 +63,14 @@ function continues(last: Stall, { work, fromUs, toUs }: Stall): boolean {
   const isSame = last.work.kind === work.kind && last.work.command === work.command;
   return isSame && fromUs - last.toUs <= (toUs - fromUs) * PAUSE_SHARE_MAX;
 }
+
+/** Records the freeing of a key that began when the server's `cpuUs` was `startUs`. */
+export function noteFreed(
+  world: World,
+  server: ServerState,
+  kind: 'expiry' | 'eviction',
+  key: string,
+  startUs: number,
+): void {
+  noteSlowWork(world, server, { kind, command: '', key, elements: 0 }, server.cpuUs - startUs);
+}

@@ -1,0 +1,139 @@
+/** Generates a healthy deployment of small servers, and the inputs that plant one cause in it. */
+import type { LoadCause } from '../../src/analysis/headline/loadCause.ts';
+import { SLOT_COUNT } from '../../src/base/slotCount.ts';
+import { SECOND_US } from '../../src/base/timeUnits.ts';
+import { DEFAULT_SETUP } from '../../src/formats/setup/defaultSetup.ts';
+import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
+import { SENTINEL_SETUP, STANDALONE_SETUP } from '../../src/formats/setup/sentinelSetup.ts';
+import { withServer } from '../../src/formats/setup/withServer.ts';
+import { NO_WORKLOAD, type RunSetup, type WorkloadSetup } from '../../src/protocol/RunSetup.ts';
+import { SERVER_NAMES, type ServerName } from '../../src/protocol/servers/serverNames.ts';
+import { SMALL_SERVER } from '../../src/protocol/ServerSize.ts';
+import { DEFAULT_TRAFFIC, type TrafficSetup } from '../../src/protocol/Traffic.ts';
+import type { WorldInput } from '../../src/protocol/WorldInput.ts';
+import { randomSourceOf } from '../simulation/drawFaults.ts';
+import { below, chance, pick, type RandomSource } from '../simulation/RandomSource.ts';
+
+export type Planted = LoadCause | 'healthy';
+
+export interface LoadRun {
+  readonly planted: Planted;
+  readonly setup: RunSetup;
+  readonly calm: WorkloadSetup;
+  readonly calmUs: number;
+  readonly inputs: readonly WorldInput[];
+}
+
+interface Draw {
+  readonly random: RandomSource;
+  readonly masters: number;
+  /** The rate that one node gets if it is to be overloaded. */
+  readonly tooMany: number;
+  /** The share of the hot key, of the hash tag, or of the first master's slots. */
+  readonly percent: number;
+}
+
+interface Plant extends Partial<Omit<WorkloadSetup, 'traffic'>> {
+  readonly traffic?: Partial<TrafficSetup>;
+  readonly inputs?: readonly WorldInput[];
+}
+
+const CAPACITY = SMALL_SERVER.requestsPerSecond;
+
+function focus(keys: 'hot' | 'tag', { masters, tooMany, percent }: Draw): Plant {
+  const share = (percent + (100 - percent) / masters) / 100;
+  return { ratePerSecond: Math.round(tooMany / share), traffic: { keys, hotPercent: percent } };
+}
+
+function fill({ random, masters }: Draw, policies: readonly string[]): Plant {
+  const settings = { maxmemory: '6mb', 'maxmemory-policy': pick(random, policies) };
+  return {
+    ratePerSecond: masters * (700 + below(random, 300)),
+    readPercent: below(random, 30),
+    keySpace: 100_000,
+    valueBytes: 4_000 + below(random, 1_000),
+    inputs: Object.entries(settings).map(([name, value]) => ({ type: 'setting.set', name, value })),
+  };
+}
+
+const PLANTS: Readonly<Record<Planted, (draw: Draw) => Plant>> = {
+  healthy: ({ random, masters, percent }) => {
+    const keys = pick(random, ['even', 'even', 'skewed', 'hot', 'tag'] as const);
+    const perNode = 100 + below(random, CAPACITY * 0.7);
+    const cache = { ttlSeconds: pick(random, [0, 1, 60]), largeKeyFields: pick(random, [0, 500]) };
+    return {
+      ratePerSecond: perNode * (keys === 'even' ? masters : 1),
+      traffic: { keys, hotPercent: percent, ...cache },
+    };
+  },
+  manyCommands: ({ masters, tooMany }) => ({ ratePerSecond: masters * tooMany }),
+  hotKey: (draw) => focus('hot', draw),
+  hotHashTag: (draw) => focus('tag', draw),
+  unevenSlots: ({ tooMany, percent }) => ({ ratePerSecond: Math.round((tooMany * 100) / percent) }),
+  outOfMemory: (draw) => fill(draw, ['noeviction', 'volatile-lru']),
+  eviction: (draw) => fill(draw, ['allkeys-lru', 'allkeys-lfu', 'allkeys-random']),
+  crowdedHashTag: (draw) => ({
+    ...fill(draw, ['noeviction', 'allkeys-lru']),
+    keySpace: 1_000,
+    traffic: { keys: 'tag', hotPercent: 95 + below(draw.random, 6) },
+  }),
+  staleReads: ({ random }) => ({
+    ratePerSecond: 500 + below(random, 1_500),
+    readFromReplicas: true,
+    keySpace: pick(random, [100, 1_000]),
+    traffic: { mastersShareReads: chance(random, 50) },
+    inputs: [{ type: 'replication.delay', delayUs: 50_000 + below(random, 800_000) }],
+  }),
+  slowCommands: ({ random }) => ({ traffic: { largeKeyFields: 40_000 + below(random, 60_000) } }),
+  connectionPool: ({ masters }) => ({ clients: 1, ratePerSecond: masters * 2_500 }),
+};
+
+export const PLANTED = Object.keys(PLANTS) as readonly Planted[];
+const NEED_SLOTS: ReadonlySet<Planted> = new Set(['hotHashTag', 'crowdedHashTag', 'unevenSlots']);
+
+/** Consecutive seeds plant the causes in turn. */
+export function drawLoadRun(seed: number, server?: ServerName): LoadRun {
+  const random = randomSourceOf({ seed }, 'load');
+  const planted = PLANTED[seed % PLANTED.length] as Planted;
+  const isCluster = NEED_SLOTS.has(planted) || chance(random, 65);
+  const base = isCluster ? DEFAULT_SETUP : pick(random, [SENTINEL_SETUP, STANDALONE_SETUP]);
+  const masters = isCluster ? pick(random, [3, 3, 4]) : 1;
+  const replicasPerMaster = pick(random, planted === 'staleReads' ? [1, 2] : [0, 1, 1]);
+  const topology = { ...base.topology, masters, replicasPerMaster };
+  const even = expandSetup({ ...base, seed, topology, serverSize: 'small', workload: NO_WORKLOAD });
+  const percent = 50 + below(random, 46);
+  const tooMany = CAPACITY * 1.15 + below(random, CAPACITY * 0.4);
+  const {
+    traffic,
+    inputs = [],
+    ...changes
+  } = PLANTS[planted]({ random, masters, tooMany, percent });
+  const calm = {
+    ...base.workload,
+    clients: pick(random, [8, 16, 32]),
+    readPercent: pick(random, [20, 50, 90]),
+    traffic: DEFAULT_TRAFFIC,
+  };
+  const workload = { ...calm, ...changes, traffic: { ...DEFAULT_TRAFFIC, ...traffic } };
+  const setup = planted === 'unevenSlots' ? withUnevenSlots(even, percent) : even;
+  return {
+    planted,
+    setup: withServer(setup, server ?? pick(random, SERVER_NAMES)),
+    calm,
+    calmUs: SECOND_US + below(random, SECOND_US),
+    inputs: [...inputs, { type: 'workload.set', workload }],
+  };
+}
+
+function withUnevenSlots(setup: RunSetup, percent: number): RunSetup {
+  const first = (SLOT_COUNT * percent) / 100;
+  const startOf = (shard: number): number =>
+    shard === 0 ? 0 : Math.round(first + ((SLOT_COUNT - first) * (shard - 1)) / (setup.shards - 1));
+  const processes = setup.processes.map((process) => {
+    const conf = process.files?.nodesConf;
+    if (typeof conf !== 'object' || conf.slots === undefined) return process;
+    const slots = [[startOf(process.shard), startOf(process.shard + 1) - 1] as const];
+    return { ...process, files: { nodesConf: { ...conf, slots } } };
+  });
+  return { ...setup, processes };
+}
