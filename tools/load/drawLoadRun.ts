@@ -46,7 +46,12 @@ function focus(keys: 'hot' | 'tag', { masters, tooMany, percent }: Draw): Plant 
 }
 
 function fill({ random, masters }: Draw, policies: readonly string[]): Plant {
-  const settings = { maxmemory: '6mb', 'maxmemory-policy': pick(random, policies) };
+  // Valkey's default backlog would take all of this memory.
+  const settings = {
+    'repl-backlog-size': '1mb',
+    maxmemory: '6mb',
+    'maxmemory-policy': pick(random, policies),
+  };
   return {
     ratePerSecond: masters * (700 + below(random, 300)),
     readPercent: below(random, 30),

@@ -1,8 +1,14 @@
 /** Runs a workload on a deployment, and measures how it is served. */
 import { SECOND_US } from '../../base/timeUnits.ts';
 import type { Engine } from '../../engine/Engine.ts';
-import { NO_WORKLOAD, type RunSetup, type WorkloadSetup } from '../../protocol/RunSetup.ts';
+import {
+  NO_WORKLOAD,
+  type ReplayCommand,
+  type RunSetup,
+  type WorkloadSetup,
+} from '../../protocol/RunSetup.ts';
 import { Sandbox, type Steps } from '../Sandbox.ts';
+import { configOf } from '../diagnosis/Scene.ts';
 
 export interface LoadTrial {
   readonly servedPerSecond: number;
@@ -18,9 +24,9 @@ export interface LoadTrial {
 const STARTUP_US = 20 * SECOND_US;
 const FILLING_CLIENTS = 16;
 const FILLING_US_MAX = 120 * SECOND_US;
-/** The default replication backlog, which counts towards maxmemory, is full after this many bytes. */
-const BACKLOG_BYTES = 1_200_000;
-const SET_OVERHEAD_BYTES = 30;
+/** A shard's replication backlog is filled with about this many writes, and half as many again. */
+const BACKLOG_WRITES = 128;
+const VALUE_BYTES_MAX = 4 * 1024 * 1024;
 /** Above this rate a trial is shorter, because its cost grows with the rate. */
 const HEAVY_RATE = 50_000;
 
@@ -33,16 +39,7 @@ export function* startDeployment(
   const sandbox = Sandbox.ofSetup(engine, { ...setup, workload: NO_WORKLOAD });
   yield* sandbox.runTo(STARTUP_US);
   if (keys.length === 0) return sandbox;
-  const { valueBytes, traffic } = setup.workload;
-  const words = ['x'.repeat(valueBytes), ...(traffic?.ttlSeconds ? ['EX', '3600'] : [])];
-  const backlogWrites = Math.ceil(
-    (setup.shards * BACKLOG_BYTES) / (valueBytes + SET_OVERHEAD_BYTES),
-  );
-  const replay = Array.from({ length: Math.max(keys.length, backlogWrites) }, (_, at) => ({
-    atUs: 0,
-    client: at % FILLING_CLIENTS,
-    argv: ['SET', keys[at % keys.length] as string, ...words],
-  }));
+  const replay = [...fillBacklogs(sandbox, setup.shards), ...writeKeys(keys, setup.workload)];
   sandbox.apply({ type: 'workload.set', workload: { ...NO_WORKLOAD, replay } });
   const isDone = (): boolean => {
     const { clients, load } = sandbox.summarize();
@@ -51,6 +48,30 @@ export function* startDeployment(
   yield* sandbox.runUntil(isDone, SECOND_US / 10, FILLING_US_MAX);
   sandbox.apply({ type: 'workload.set', workload: NO_WORKLOAD });
   return sandbox;
+}
+
+/** The backlog grows with the writes, and counts towards maxmemory. Valkey's default is 10 MB. */
+function fillBacklogs({ engine: { observers }, world }: Sandbox, shards: number): ReplayCommand[] {
+  const backlogBytes = Number(configOf(0, { observers, world }).get('repl-backlog-size'));
+  const value = 'x'.repeat(Math.min(VALUE_BYTES_MAX, backlogBytes / BACKLOG_WRITES));
+  return Array.from({ length: shards * BACKLOG_WRITES * 1.5 }, (_, at) =>
+    [
+      ['SET', `filler:${at}`, value],
+      ['DEL', `filler:${at}`],
+    ].map((argv) => ({ atUs: 0, client: at % FILLING_CLIENTS, argv })),
+  ).flat();
+}
+
+function writeKeys(
+  keys: readonly string[],
+  { valueBytes, traffic }: WorkloadSetup,
+): ReplayCommand[] {
+  const words = ['x'.repeat(valueBytes), ...(traffic?.ttlSeconds ? ['EX', '3600'] : [])];
+  return keys.map((key, at) => ({
+    atUs: SECOND_US,
+    client: at % FILLING_CLIENTS,
+    argv: ['SET', key, ...words],
+  }));
 }
 
 /** The first half of the trial is a warm-up. It ends on a whole second, for which the servers report their CPU use. */

@@ -26,7 +26,7 @@ const buttonsOf = (remedies: readonly LoadRemedy[]): readonly string[] =>
   remedies.map((one) => `${t(`loadRemedies.${one.kind}`)} / ${describeLoadEffect(one, t)}`);
 
 test('a shard does not help with a hot key, and reading from replicas does what its button says', () => {
-  const run = start({ rate: 8_000, traffic: { keys: 'hot', hotPercent: 80 } });
+  const run = start({ rate: 6_000, traffic: { keys: 'hot', hotPercent: 95 } });
   const remedies = remediesFor(run);
 
   expect(buttonsOf(remedies)).toEqual([
