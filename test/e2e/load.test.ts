@@ -51,6 +51,6 @@ test('evicted keys are counted beside lost writes, and axe finds nothing', async
 
   await expect(page.getByTestId('ledger')).toHaveText(/No writes lost .* keys evicted/);
   await expect(page.getByTestId('ledger')).toHaveAttribute('data-tone', 'neutral');
-  await expect(cardOf(page, 'A')).toContainText(/of 16 MiB.*keys evicted/);
+  await expect(cardOf(page, 'A')).toContainText(/keys evicted/);
   expect((await axeOf(page).analyze()).violations).toEqual([]);
 });

@@ -55,6 +55,7 @@ export class Router {
     const candidates = [
       ...(isTree ? treeRoutes(a, b, this.#siblingsBelow(from, b)) : []),
       ...(from === CLIENT_END ? clientRoutes(a, b) : []),
+      ...(from === CLIENT_END && this.#parents.has(to) ? readRoutes(a, b) : []),
       ...directRoutes(a, b),
     ];
     const direct = candidates.find((route) => this.#isClear(route, a, b));
@@ -118,6 +119,12 @@ function clientRoutes(clients: Box, card: Box): readonly Route[] {
     if (x === end.x) return [{ x, y: bottomOf(clients) }, end];
     return curve([{ x, y }, { x: end.x, y }, { x: end.x, y }, end]);
   });
+}
+
+/** From the clients to the lower half of a replica, because its replication link ends at its header. */
+function readRoutes(clients: Box, replica: Box): readonly Route[] {
+  if (replica.y <= bottomOf(clients) || replica.x <= rightOf(clients)) return [];
+  return sideways(clients, { ...replica, y: centreOf(replica).y, height: replica.height / 2 });
 }
 
 function directRoutes(a: Box, b: Box): readonly Route[] {

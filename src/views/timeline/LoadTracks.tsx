@@ -8,6 +8,7 @@ import { knownSeconds, secondAt } from '../../store/clientSeconds.ts';
 import type { Surface } from '../../ui/LiveCanvas.tsx';
 import type { LoadTrack } from './loadRows.ts';
 import { drawSamples, SeriesTrack, type Samples } from './SeriesTrack.tsx';
+import { runStore } from '../../store/run.ts';
 
 /** The scale covers at least this latency, so that a round trip does not look like a problem. */
 const SCALE_MIN_US = 20_000;
@@ -60,8 +61,11 @@ function stamp(): string {
   return `${last?.second}/${last?.ok}`;
 }
 
+/** The errors of a deployment that is still starting are no harm, so those seconds are left out. */
 function loadAt(atUs: number): LoadSecond | undefined {
-  const second = secondAt(Math.floor(atUs / SECOND_US));
+  const startS = Math.floor(atUs / SECOND_US);
+  const startedUs = runStore.getState().summary?.availability.startupEndUs[0] ?? 0;
+  const second = startS * SECOND_US < startedUs ? undefined : secondAt(startS);
   return second && loadOfSecond(second);
 }
 

@@ -100,6 +100,7 @@ function TitledTimeline({ data, look, plot, canCollapse }: TitledTimelineProps) 
         {isFull && (
           <TimelineControls
             {...{ mode, episode, episodes, rollouts, rolloutKind, newestUs, plot, canCollapse }}
+            hasLegend={data.load.length === 0}
           />
         )}
       </header>
@@ -121,7 +122,7 @@ function TitledTimeline({ data, look, plot, canCollapse }: TitledTimelineProps) 
           hasOutage={isFull && data.requests.some(({ spans }) => spans.some((one) => one.episode))}
         />
       )}
-      {isFull && isNarrow && <Legend />}
+      {isFull && isNarrow && data.load.length === 0 && <Legend />}
     </section>
   );
 }

@@ -34,6 +34,7 @@ type Ranges = Pick<
 interface ControlsProps extends Ranges {
   readonly plot: RefObject<Element | null>;
   readonly canCollapse: boolean;
+  readonly hasLegend: boolean;
 }
 
 /**
@@ -42,7 +43,7 @@ interface ControlsProps extends Ranges {
  */
 export const TimelineControls = memo(Controls);
 
-function Controls({ plot, canCollapse, ...data }: ControlsProps) {
+function Controls({ plot, canCollapse, hasLegend, ...data }: ControlsProps) {
   const t = useT();
   const isNarrow = useIsNarrow();
   const words = useRunWords();
@@ -61,7 +62,7 @@ function Controls({ plot, canCollapse, ...data }: ControlsProps) {
   }));
   return (
     <div className={styles.controls}>
-      {!isNarrow && <Legend />}
+      {!isNarrow && hasLegend && <Legend />}
       <Stepper data={data} />
       {!isNarrow && (
         <fieldset className={styles.modes} aria-label={t('failover.range')}>

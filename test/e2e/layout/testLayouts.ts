@@ -57,7 +57,7 @@ class LayoutCheck {
   }
 
   async #checkClientsPanel(state: State, deployment: Deployment): Promise<void> {
-    const button = this.#page.getByTestId('clients').getByRole('button');
+    const button = this.#page.getByTestId('clients');
     const panel = this.#page.getByRole('region', { name: /^(Traffic|流量)$/ });
     await this.views.show(LAPTOP);
     await button.click();

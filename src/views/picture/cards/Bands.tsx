@@ -1,4 +1,5 @@
 import { ChevronRight, X } from 'lucide-react';
+import type { HTMLAttributes } from 'react';
 import type { Box } from '../../../charts/cards/Box.ts';
 import type { CardsLayout } from '../../../charts/cards/CardsLayout.ts';
 import { cutsBetween } from '../../../protocol/network/Reachability.ts';
@@ -90,31 +91,32 @@ export interface ClientsProps {
 /** All clients together. Above the cards they have one line, and beside them two. */
 export function Clients({ box, model: { clients: phrases }, canOpen }: ClientsProps) {
   const isTall = box.height > 3;
+  const Frame = canOpen ? ClientsButton : 'div';
   return (
-    <div
+    <Frame
       className={styles.clients}
       style={styleOf(box)}
       data-testid="clients"
       data-tall={isTall || undefined}
     >
       {(isTall ? phrases.map((one) => [one]) : [phrases]).map((line, at) => (
-        <p key={at}>
+        <span key={at}>
           <Parts phrases={line} width={box.width - (canOpen && !isTall ? 1.8 : 1.2)} />
-        </p>
+        </span>
       ))}
-      {canOpen && <OpenButton />}
-    </div>
+    </Frame>
   );
 }
 
-/** Covers the clients, and opens their panel. */
-function OpenButton() {
+/** The clients are a button if the page has their panel. */
+function ClientsButton({ children, ...frame }: HTMLAttributes<HTMLElement>) {
   const label = useFit().t('cards.changeTraffic');
   const button = useTrafficButton();
-  if (button === null) return null;
+  if (button === null) return <div {...frame}>{children}</div>;
   return (
-    <button type="button" aria-label={label} title={label} data-no-picture {...button}>
-      <ChevronRight size="1em" aria-hidden />
+    <button type="button" title={label} {...frame} {...button}>
+      {children}
+      <ChevronRight size="1em" aria-label={label} />
     </button>
   );
 }

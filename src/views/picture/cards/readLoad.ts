@@ -21,12 +21,12 @@ export function withLoad(moment: Moment, node: number, content: Content): Conten
   const { isMaster } = moment.factsOf(node);
   const { isOverloaded, staleReadsPerSecond: stale } = own;
   const rate = sayCount(isMaster ? 'cards.serves' : 'cards.servesReads', 'quiet', requestsOf(own));
-  const kept = moment.isStaged ? content.lines : content.lines.filter(isShownInEverySubject);
+  const kept = moment.isStaged ? content.lines : content.lines.filter(isKept);
   const hasLag = kept.some(({ kind }) => kind === 'lag');
   return {
     badges: [
       ...content.badges,
-      ...toRankedPhrases(Rank.loss, isOverloaded ? say('cards.overloaded', 'failed') : null),
+      ...toRankedPhrases(Rank.trouble, isOverloaded ? say('cards.overloaded', 'failed') : null),
       ...toRankedPhrases(
         Rank.opinion,
         stale > 0 ? sayCount('cards.stale', 'warning', stale) : null,
@@ -44,6 +44,14 @@ export function withLoad(moment: Moment, node: number, content: Content): Conten
   };
 }
 
+/** The count of unreplicated writes comes and goes, and would keep replacing the request rate. */
+function isKept(line: CardLine): boolean {
+  return (
+    isShownInEverySubject(line) &&
+    (line.kind !== 'text' || line.phrase.key !== 'cards.unreplicated')
+  );
+}
+
 function requestsOf({ readsPerSecond, writesPerSecond }: NodeLoad): number {
   return readsPerSecond + writesPerSecond;
 }
@@ -53,11 +61,12 @@ function shareOf(part: number, whole: number): number {
   return whole > 0 ? Math.round((100 * part) / whole) / 100 : 0;
 }
 
-function cpuLine({ cpuShare, isOverloaded }: NodeLoad): GaugeLine {
+function cpuLine({ cpuShare, isOverloaded, staleReadsPerSecond }: NodeLoad): GaugeLine {
   const params = { percent: Math.round(100 * cpuShare) };
   return {
     kind: 'cpu',
-    rank: Rank.data,
+    // On a small card, a stale value takes the line, and the CPU share becomes a badge.
+    rank: staleReadsPerSecond > 0 && !isOverloaded ? Rank.detail : Rank.data,
     phrase: say('cards.percent', isOverloaded ? 'failed' : 'plain', params),
     shares: [shareOf(cpuShare, 1)],
     detail: say('cards.cpuTip', 'plain', params),
@@ -78,7 +87,7 @@ function memoryLine(own: NodeLoad, { nodes }: LoadSummary, isMaster: boolean): G
   const isAtLimit = own.isFull || own.evictionsPerSecond > 0;
   return {
     kind: 'memory',
-    rank: isAtLimit ? Rank.role : isMaster ? Rank.data : Rank.detail,
+    rank: isAtLimit ? Rank.role : isMaster ? Rank.example : Rank.detail,
     phrase: describeMemory(usedBytes, own),
     shares: parts.map((bytes) => shareOf(bytes, Math.max(usedBytes, fullBytes))),
     detail: say('cards.memoryTip', 'plain', { data, buffers, overhead }),

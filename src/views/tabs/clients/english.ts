@@ -26,7 +26,7 @@ export const english = {
   running_one: '{{count}} client',
   running_other: '{{count}} clients',
   conductOurs:
-    'These are built-in clients. They time out after 1 s, refresh the slot map and never retry a write. Most client libraries wait longer; you can choose one in the setup.',
+    'These are built-in clients. By default they time out after 1 s, refresh the slot map and never retry a write. Most client libraries wait longer; you can choose one in the setup.',
   conductOf: 'They behave like {{name}}.',
   conduct_ioredis:
     'This library has no command timeout, so it blocks for as long as the master is frozen. It resends unanswered commands after a disconnect, so a write can be applied twice.',
@@ -39,7 +39,7 @@ export const english = {
   'conduct_go-redis':
     'This library waits 5 s for a reply and retries the same node, so it can take up to a minute to discover a new master. A write can be applied twice.',
   watchedOurs:
-    'These are built-in clients. They ask the Sentinels for the master, subscribe to master changes, time out after 1 s without a reply and never retry a write. Choose a client library in the setup to see how it behaves.',
+    'These are built-in clients. They ask the Sentinels for the master, subscribe to master changes, time out after 1 s by default and never retry a write. Choose a client library in the setup to see how it behaves.',
   watched_ioredis:
     'This library asks a Sentinel only when it connects. It never drops an open connection, so it blocks on a frozen master and keeps writing to a replaced one.',
   'watched_node-redis':
@@ -51,7 +51,7 @@ export const english = {
   'watched_go-redis':
     'This library disconnects from the old master as soon as a Sentinel announces a new one. It resends commands that got no reply, so a write can be applied twice.',
   plainOurs:
-    'These are built-in clients, which know the addresses of their master and its replicas. After a connection error, a timeout of 1 s or a READONLY reply, they try another of these servers, so they find a promoted replica by themselves. A real client library has one address, which an operator must update; you can choose a library in the setup.',
+    'These are built-in clients, which know the addresses of their master and its replicas. After a connection error, a timeout (1 s by default) or a READONLY reply, they try another of these servers, so they find a promoted replica by themselves. A real client library has one address, which an operator must update; you can choose a library in the setup.',
   plainLibrary:
     'Without Sentinel or Cluster, this library connects only to the master in its configuration. It does not find a promoted replica by itself.',
   fixed:
