@@ -71,6 +71,7 @@ function unitProject(name: string, stem: string, exclude: string[] = []): TestPr
       pool: 'threads',
       // Tests wait only for virtual time. This timeout allows for busy machines.
       testTimeout: 180_000,
+      hookTimeout: 180_000,
     },
   };
 }

@@ -3,6 +3,7 @@ import type { Lesson } from '../formats/lessons/Lesson.ts';
 import { ELECTIONS } from './figures/elections.ts';
 import { LOST_WRITES } from './figures/lostWrites.ts';
 import { ONE_SERVER } from './figures/oneServer.ts';
+import { OUTGROWING } from './figures/outgrowing.ts';
 import { PARTITIONS } from './figures/partitions.ts';
 import { REPLICATION } from './figures/replication.ts';
 import { RESTARTS } from './figures/restarts.ts';
@@ -15,6 +16,7 @@ export const CHAPTERS: Readonly<Record<string, readonly Lesson[]>> = {
   replication: REPLICATION,
   'lost-writes': LOST_WRITES,
   sentinel: SENTINEL,
+  outgrowing: OUTGROWING,
   slots: SLOTS,
   elections: ELECTIONS,
   partitions: PARTITIONS,

@@ -34,8 +34,8 @@ import { RETURNER } from './replication/returner.ts';
 import { GROW } from './sentinel/grow.ts';
 import { QUORUM } from './sentinel/quorum.ts';
 import { WHO_DECIDES } from './sentinel/whoDecides.ts';
-import { LIBRARY } from './stories/library.ts';
-import { ONE_KEY } from './stories/oneKey.ts';
+import { LIBRARY } from './scaling/library.ts';
+import { ONE_KEY } from './scaling/oneKey.ts';
 import { PAYMENT } from './stories/payment.ts';
 import { TICKETS } from './stories/tickets.ts';
 import { SAME_FAILURE } from './servers/sameFailure.ts';
@@ -68,6 +68,11 @@ const BUILT_IN: readonly Course[] = [
     title: { en: 'Inside a cluster', zh: '集群内部' },
     lessons: [SLOTS, FORMING_A_CLUSTER, RANKS, MOVING],
   },
+  {
+    name: 'stories',
+    title: { en: 'Memory and hot keys', zh: '内存与热点键' },
+    lessons: [LIBRARY, ONE_KEY],
+  },
   ...challenges('fix'),
   {
     name: 'operating',
@@ -79,12 +84,6 @@ const BUILT_IN: readonly Course[] = [
     name: 'myths',
     title: { en: 'Myths', zh: '常见误解' },
     lessons: [MYTHS_LESSON],
-    isOptional: true,
-  },
-  {
-    name: 'stories',
-    title: { en: 'Hot keys and memory', zh: '热点键与内存' },
-    lessons: [ONE_KEY, LIBRARY],
     isOptional: true,
   },
   {

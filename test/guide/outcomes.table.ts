@@ -61,6 +61,21 @@ export const OUTCOMES: Record<string, readonly (readonly [caption: string, ...Cl
     ['is not promoted', never('repl.promoted'), is('unavailableShards', 1)],
     ['Two Sentinels are a majority. Their leader has promoted A/1', saw('repl.promoted', 'A/1')],
   ],
+  'more-requests': [
+    [
+      'no request times out',
+      is('commandsPerSecond', 6_900, 7_100),
+      is('currentUnservedPercent', 0),
+    ],
+  ],
+  'hot-key': [
+    ['no longer time out', is('commandsPerSecond', 6_900, 7_100), is('currentUnservedPercent', 0)],
+  ],
+  'full-memory': [
+    ['rejects writes with OOM', saw('client.failing'), is('evictedKeys', 0)],
+    ['accepts every write', is('unservedRequests', 0), is('evictedKeys', 100, 1_000), lost(0)],
+    ['rejects writes with OOM', saw('client.failing'), is('evictedKeys', 0)],
+  ],
   'moved-redirect': [
     ['returns the value', replied('A', 'MOVED 10778 10.0.0.2:7001'), replied('B', 'Ada')],
   ],

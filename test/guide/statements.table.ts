@@ -220,6 +220,14 @@ export const STATEMENTS: Record<
     ['The two names hash to different slots', replyAt(1), expect.stringContaining('CROSSSLOT')],
     ['both keys are in the same slot', replyAt(2), 'OK'],
   ],
+  'more-requests': [['with three masters', metricAt('shardsWithLastCommandOk', 2), '3']],
+  'hot-key': [
+    [
+      'is overloaded, while the other nodes are nearly idle',
+      (steps) => factsAt(steps, 1).summary.load?.nodes.filter(({ cpuShare }) => cpuShare > 0.1),
+      [expect.objectContaining({ isOverloaded: true })],
+    ],
+  ],
   'live-resharding': [
     ['all three masters', metricAt('shardsWithLastCommandOk', 0), '3'],
     [

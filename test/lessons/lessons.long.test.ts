@@ -16,11 +16,11 @@ import { SMALL_LESSONS } from '../support/smallLessons.ts';
 import { placeholdersIn } from '../../src/formats/lessons/placeholders.ts';
 
 /**
- * Lessons whose clients run at full speed get a shorter idle time, because one simulated second
+ * Lessons that overload a server get a shorter idle time, because one simulated second
  * costs them as much CPU as a minute costs other lessons.
  */
 const idleUs = ({ world }: Lesson): number =>
-  world.workload?.ratePerSecond === 0 ? 1_000_000 : 30_000_000;
+  world.serverSize === 'small' ? 1_000_000 : 30_000_000;
 
 const format = (value: number): string => String(Math.round(value));
 

@@ -36,7 +36,7 @@ export const ANSWERS: Readonly<Record<string, readonly [answer: string, telltale
   'atomic-migration/5': ['D tries again', /no slot is open|without an operator/i],
   'tickets/1': ['possible', /also sells|split brain/i],
   'payment/1': ['“We will let you know.”', /is lost|never received/i],
-  'one-key/1': ['the same', /stays|idle/i],
+  'one-key/1': ['about the same', /idle/i],
   'library/1': ['writes are rejected', /rejects|OOM/i],
   'log/2': ['a power failure', /wiped/i],
   'myths/2': ['false', /redirect/i],

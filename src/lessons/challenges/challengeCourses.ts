@@ -6,6 +6,7 @@ import { STOP_THE_CLUSTER } from './break/stopTheCluster.ts';
 import { WIPE_THE_REPLICAS } from './break/wipeTheReplicas.ts';
 import { SURVIVE_A_SITE } from './design/surviveASite.ts';
 import { SURVIVE_RESTARTS } from './design/surviveRestarts.ts';
+import { SURVIVE_THE_SALE } from './design/surviveTheSale.ts';
 import { TUNE_THE_SENTINELS } from './design/tuneTheSentinels.ts';
 import { UPGRADE_SAFELY } from './design/upgradeSafely.ts';
 import { MASTER_STAYS_DOWN } from './fix/masterStaysDown.ts';
@@ -27,6 +28,12 @@ export const CHALLENGE_COURSES: readonly Course[] = [
   {
     name: 'design',
     title: { en: 'Design it', zh: '设计部署' },
-    lessons: [TUNE_THE_SENTINELS, SURVIVE_A_SITE, SURVIVE_RESTARTS, UPGRADE_SAFELY],
+    lessons: [
+      TUNE_THE_SENTINELS,
+      SURVIVE_A_SITE,
+      SURVIVE_THE_SALE,
+      SURVIVE_RESTARTS,
+      UPGRADE_SAFELY,
+    ],
   },
 ];

@@ -253,6 +253,16 @@ export const DESIGNS: Readonly<Record<string, Attempts<readonly string[]>>> = {
       [['A/1 in site 1', 'B/1 in site 1', 'C/1 in site 1'], [0]],
     ],
   },
+  'survive-the-sale': {
+    pass: [['masters 3, replicas 1', 'read-from both', 'maxmemory-policy allkeys-lru']],
+    fail: [
+      [
+        ['masters 3, replicas 1', 'read-from replicas', 'maxmemory-policy volatile-lru'],
+        [0, 1],
+      ],
+      [['masters 2, replicas 2', 'read-from replicas', 'maxmemory-policy allkeys-lru'], [2]],
+    ],
+  },
   'survive-restarts': {
     pass: [
       [

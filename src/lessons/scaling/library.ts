@@ -20,7 +20,7 @@ export const LIBRARY: Lesson = {
   opensAtS: 3,
   steps: [
     {
-      shows: ['clients', 'keys', 'memory'],
+      shows: ['clients', 'load'],
       text: {
         en: 'You have 2000 film records of 3 kB each and one 4 MB server.',
         zh: '两千条影片记录，每条 3 kB，服务器只有 4 MB 内存。',
@@ -68,19 +68,45 @@ export const LIBRARY: Lesson = {
       actions: [machines(2, false), machines(3, true)],
     },
     {
-      shows: ['slots', 'clients', 'keys', 'memory'],
+      shows: ['slots', 'clients', 'load'],
       waits: { event: 'client.failing' },
       waitsS: 20,
-      text: { en: 'OOM again: that is not enough.', zh: '仍然报 OOM，内存还是不够。' },
+      text: {
+        en: 'OOM again: each server also needs over 1 MB for overhead and buffers.',
+        zh: '仍然报 OOM：每台服务器的自身开销和缓冲区还要占用 1 MB 以上。',
+      },
       orElse: {
         en: 'That is enough: each server owns {slotsPerMaster} slots and stores only the films in them.',
         zh: '够了：每台服务器负责 {slotsPerMaster} 个槽，只保存这些槽里的影片。',
       },
     },
+    {
+      again: [],
+      world: { masters: 1 },
+      shows: ['clients', 'load'],
+      text: {
+        en: 'Return to one server. If it is only a cache, it may evict keys instead.',
+        zh: '回到一台服务器。如果它只是缓存，也可以让它淘汰键。',
+      },
+      actions: [
+        {
+          text: { en: 'Set the policy allkeys-lru', zh: '把策略设为 allkeys-lru' },
+          commands: ['A> CONFIG SET maxmemory-policy allkeys-lru'],
+          solves: true,
+        },
+      ],
+    },
+    {
+      waits: { metric: 'evictedKeys', atLeast: 300 },
+      text: {
+        en: 'A accepts every write, and has evicted {evictedKeys} keys that were not used recently.',
+        zh: 'A 接受了所有写入，并淘汰了 {evictedKeys} 个近期未使用的键。',
+      },
+    },
   ],
   knows: {
-    en: 'A full server rejects writes or evicts keys. More masters add capacity; replicas do not.',
-    zh: '内存满了，服务器要么拒绝写入，要么淘汰键。增加主节点能扩容，增加副本则不能。',
+    en: 'A full server rejects writes or evicts keys. More masters add capacity.',
+    zh: '内存满了，服务器要么拒绝写入，要么淘汰键。增加主节点能扩容。',
   },
   goal: { not: { event: 'client.failing' } },
   idle: { event: 'client.failing' },
