@@ -3,8 +3,8 @@
  * command touches.
  *
  * Costs are multiples of the cost of a small command, which is about 1 µs. They were measured on
- * Redis 7.0.15 with a million keys. KEYS takes 0.15 µs per
- * key and 0.3 µs per match, SCAN 0.7 µs per key, and FLUSHALL 0.4 µs per key.
+ * Redis 7.0.15 with a million keys. KEYS takes 0.15 µs per key and 0.3 µs per match,
+ * SCAN 0.7 µs per key, and FLUSHALL 0.4 µs per key.
  */
 import type { Value } from '../../keyspace/Entry.ts';
 import { Hash } from '../../keyspace/Hash.ts';
