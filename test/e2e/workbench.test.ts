@@ -55,6 +55,7 @@ test('a class stops the cluster with a clicker, and sees the consequence before 
   await openPage(page, 'stop-the-cluster');
   await expect(column(page)).toBeVisible();
   await expect(faultsOf(page).getByRole('button', { name: /Partition/ })).toHaveCount(0);
+  await expect(page.getByTestId('picture')).toHaveAttribute('data-form', 'cards');
   await expect(page.getByRole('button', { name: 'Change the traffic' })).toHaveCount(0);
   await page.keyboard.press('z');
   await killCard(page, 'A');

@@ -108,7 +108,7 @@ export const english = {
   memory_overhead: 'overhead',
   scaleModel: 'Scale model: a real server has far more capacity | Scale model',
   distribution: 'Requests by slot in the last second',
-  overloaded: 'overloaded',
+  overloaded: 'overloaded | {{percent}} %',
   serves_zero: 'Serves no requests | No requests | Idle',
   serves_one: '1 request/s | 1/s',
   serves_other: '{{many}} requests/s | {{many}}/s',

@@ -22,18 +22,22 @@ export function withLoad(moment: Moment, node: number, content: Content): Conten
   const { isOverloaded, staleReadsPerSecond: stale } = own;
   const rate = sayCount(isMaster ? 'cards.serves' : 'cards.servesReads', 'quiet', requestsOf(own));
   const kept = moment.isStaged ? content.lines : content.lines.filter(isKept);
+  const cpu = cpuLine(own);
   const hasLag = kept.some(({ kind }) => kind === 'lag');
   return {
     badges: [
       ...content.badges,
-      ...toRankedPhrases(Rank.trouble, isOverloaded ? say('cards.overloaded', 'failed') : null),
+      ...toRankedPhrases(
+        Rank.loss,
+        isOverloaded ? { ...cpu.phrase, key: 'cards.overloaded' } : null,
+      ),
       ...toRankedPhrases(
         Rank.opinion,
         stale > 0 ? sayCount('cards.stale', 'warning', stale) : null,
       ),
     ],
     lines: [
-      cpuLine(own),
+      cpu,
       memoryLine(own, moment.load, isMaster),
       ...findingLines(own),
       ...(hasLag ? [] : [textLine(Rank.routine, rate)]),
