@@ -9,6 +9,7 @@
  * - `--strain` uses slow replicas and small backlogs.
  * - `--sentinels` uses standalone masters monitored by Sentinels.
  * - `--trees` uses manual replication changes and failovers.
+ * - `--traffic` uses open-loop traffic and small servers, in all three modes.
  * - `--addresses` restarts nodes at new addresses.
  * - `--disks` cuts the power of servers with append-only files.
  * - `--settled` uses steady-state clusters of every size, and `--hundreds` only those of 100 to 300
@@ -56,6 +57,7 @@ import { drawSwarm, type Swarm } from './simulation/drawSwarm.ts';
 import { drawSentinels } from './simulation/drawSentinels.ts';
 import { drawSettled } from './simulation/drawSettled.ts';
 import { drawStrain } from './simulation/drawStrain.ts';
+import { drawTraffic } from './simulation/drawTraffic.ts';
 import { drawTrees } from './simulation/drawTrees.ts';
 import { runDisks } from './simulation/runDisks.ts';
 import { runDrawn, type SwarmResult } from './simulation/runSwarm.ts';
@@ -95,6 +97,7 @@ const SPECS: Readonly<Record<string, OptionSpec>> = {
   strain: { kind: 'flag' },
   sentinels: { kind: 'flag' },
   trees: { kind: 'flag' },
+  traffic: { kind: 'flag' },
   addresses: { kind: 'flag' },
   settled: { kind: 'flag' },
   hundreds: { kind: 'flag' },
@@ -121,6 +124,7 @@ const SORTS = {
   strain: drawStrain,
   sentinels: drawSentinels,
   trees: drawTrees,
+  traffic: drawTraffic,
   addresses: drawMoved,
   settled: (seed: number): Swarm => drawSettled(seed),
   hundreds: (seed: number): Swarm => drawSettled(seed, 'hundreds'),
