@@ -22,6 +22,7 @@ import { measureFullSync, measureStream } from './benchmarks/replicationBenchmar
 import { measureRewrite } from './benchmarks/rewriteBenchmark.ts';
 import { measureSentinels } from './benchmarks/sentinelBenchmarks.ts';
 import { measureQueue } from './benchmarks/streamBenchmarks.ts';
+import { measureAddedShard, measureTraffic } from './benchmarks/trafficBenchmark.ts';
 import type { Codec } from '../src/formats/runs/Codec.ts';
 import { collectedHeap, measureMemory, measurePeers } from './benchmarks/benchPeers.ts';
 import {
@@ -216,6 +217,7 @@ const sectionsOf = (quick: boolean, port: number): Record<string, () => unknown>
   sentinels: () => sentinels(quick),
   reshard: () =>
     quick ? measureReshard(400, 100_000, cpuNow) : measureReshard(4_096, 1_000_000, cpuNow),
+  traffic: () => [measureTraffic(cpuNow), ...(quick ? [] : [measureAddedShard(cpuNow)])],
   causes: () => [
     measureScenarios(cpuNow),
     ...(quick ? [15] : [15, 100]).map((masters) => measureLostShard(masters, cpuNow)),

@@ -30,6 +30,7 @@ import { tablesOf } from './server/tables.ts';
 import { countRequest } from './server/statistics/measureLoad.ts';
 import { isSlow } from './server/statistics/slowWork.ts';
 import { chargeRequest } from './server/dispatch/requestCost.ts';
+import { hasSpareMemory, SPARE_BYTES } from './database/evict.ts';
 
 const GET = ['GET'];
 const SET = ['SET'];
@@ -47,6 +48,7 @@ export function runWorkloadCommand(
   const db = server.keyspace.databases[client.db] as Database;
   const record = db.getNumbered(command.key);
   if (!fitsRecord(command, record)) return false;
+  if (server.eviction.limitBytes > 0 && !fitsMemory(server, db, command, record)) return false;
   const startCpuUs = server.cpuUs;
   const spec = findCommand(command.write === NO_WRITE ? GET : SET, tablesOf(server)) as CommandSpec;
   chargeCommand(server, command);
@@ -101,6 +103,17 @@ function fitsRecord({ write, valueBytes }: KeyCommand, record: KeyRecord | undef
   if (record === undefined) return true;
   if (record.expireMs !== NO_EXPIRE || record.isRaw === true) return false;
   return write === NO_WRITE ? record.textLength >= 0 : record.textLength === valueBytes;
+}
+
+/** Whether neither the value, its copies in buffers nor a larger key table can reach maxmemory. */
+function fitsMemory(
+  server: ServerState,
+  db: Database,
+  { valueBytes }: KeyCommand,
+  record: KeyRecord | undefined,
+): boolean {
+  const isShort = (record?.textLength ?? valueBytes) < SPARE_BYTES / 8;
+  return isShort && !db.isFull && hasSpareMemory(server);
 }
 
 function read(

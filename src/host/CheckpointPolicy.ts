@@ -8,6 +8,11 @@
  */
 const REPLAY_MS = 30;
 /**
+ * The same while playback cannot keep up. A checkpoint costs more than its copy, because each key is
+ * copied again at its next write. A seek into such a gap adds the missing checkpoints.
+ */
+const BEHIND_REPLAY_MS = 500;
+/**
  * Copying the simulation state for checkpoints may use at most 1/`COPY_SHARE` of the wall-clock
  * time.
  */
@@ -58,8 +63,9 @@ export class CheckpointPolicy {
   }
 
   /** @param events the number of events processed since the previous checkpoint */
-  isDue(events: number, nowMs: number): boolean {
-    const isFar = events >= Math.max(EVENTS_MIN, this.eventsPerMs * REPLAY_MS);
+  isDue(events: number, nowMs: number, isBehind: boolean): boolean {
+    const replayMs = isBehind ? BEHIND_REPLAY_MS : REPLAY_MS;
+    const isFar = events >= Math.max(EVENTS_MIN, this.eventsPerMs * replayMs);
     return isFar && nowMs - this.lastCopyMs >= this.copyMs * COPY_SHARE;
   }
 

@@ -286,7 +286,8 @@ export class Session {
   }
 
   private isCopyDue(events: number, nowMs: number): boolean {
-    if (!this.run.isHeavy) return this.policy.isDue(events, nowMs);
+    const isBehind = this.job === null && this.player.pace.isBehind;
+    if (!this.run.isHeavy) return this.policy.isDue(events, nowMs, isBehind);
     if (this.run.nowUs < this.copyAtUs)
       return this.policy.isDueInHeavyRun(events, this.run.branch.head.events, nowMs);
     this.copyAtUs = Infinity;

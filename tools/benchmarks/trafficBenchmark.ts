@@ -1,5 +1,12 @@
 /** Benchmarks of open-loop traffic on small servers. */
-import { createTraceSink, createWorld, giveInput, operationViews, runEvents, type World } from '../../src/engine/index.ts';
+import {
+  createTraceSink,
+  createWorld,
+  giveInput,
+  operationViews,
+  runEvents,
+  type World,
+} from '../../src/engine/index.ts';
 import { NodeDirectory } from '../../src/formats/faults/NodeDirectory.ts';
 import { readAction } from '../../src/formats/faults/readFaults.ts';
 import { readSettings } from '../../src/formats/settings/readSettings.ts';
@@ -29,10 +36,15 @@ export function measureTraffic(nowMs: Clock): { served: number; virtualPerWall: 
 }
 
 /** Measures how long it takes to add a fourth shard to three overloaded ones. */
-export function measureAddedShard(nowMs: Clock): { movedSlots: number; virtualSeconds: number; seconds: number } {
+export function measureAddedShard(nowMs: Clock): {
+  movedSlots: number;
+  virtualSeconds: number;
+  seconds: number;
+} {
   const world = warmWorld('rate 17000');
   const startMs = nowMs();
-  for (const { input } of readAction('add shard', new NodeDirectory(world.shared.setup))) giveInput(world, input);
+  for (const { input } of readAction('add shard', new NodeDirectory(world.shared.setup)))
+    giveInput(world, input);
   while (operationViews(world).some(({ endedAtUs }) => endedAtUs < 0))
     runEvents(world, world.nowUs + 1e6, Infinity);
   return {

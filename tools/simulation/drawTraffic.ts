@@ -13,7 +13,12 @@ import { chance, pick, type RandomSource } from './RandomSource.ts';
 
 type DrawRun = (seed: number, server?: ServerName) => Swarm;
 
-const KINDS: readonly DrawRun[] = [(seed) => drawSwarm(seed), drawOperated, drawSentinels, drawTrees];
+const KINDS: readonly DrawRun[] = [
+  (seed) => drawSwarm(seed),
+  drawOperated,
+  drawSentinels,
+  drawTrees,
+];
 const BURST = { ratePerSecond: 8_000, lengthUs: 1_000_000 };
 
 export function drawTraffic(seed: number, server?: ServerName): Swarm {
@@ -22,7 +27,8 @@ export function drawTraffic(seed: number, server?: ServerName): Swarm {
   const random = { streams, stream: randomStream(streams, 'traffic') };
   const workload = drawTrafficWorkload(random);
   const burst = { ...workload, ratePerSecond: BURST.ratePerSecond };
-  const drawTimeUs = (): number => Math.floor(swarm.faultsEndUs * pick(random, [0.1, 0.3, 0.5, 0.7]));
+  const drawTimeUs = (): number =>
+    Math.floor(swarm.faultsEndUs * pick(random, [0.1, 0.3, 0.5, 0.7]));
   const burstUs = drawTimeUs();
   const later = chance(random, 50) ? workload : drawTrafficWorkload(random);
   const changes: readonly TimedInput[] = [

@@ -5,6 +5,7 @@ import type { Finding } from './Finding.ts';
 import { checkHistories, checkConvergedHistories } from './histories.ts';
 import { checkLosses, checkConvergedLosses } from './losses.ts';
 import { checkReplicas } from './replicas.ts';
+import { checkRequests } from './requests.ts';
 import { checkSentinels } from './sentinels.ts';
 import { checkSlotOwners } from './slotOwners.ts';
 import { checkStrayKeys } from './strayKeys.ts';
@@ -12,7 +13,12 @@ import { checkViews } from './views.ts';
 
 /** Checks the invariants that hold at all times. */
 export function checkInvariants(world: World): Finding[] {
-  return [...checkSlotOwners(world), ...checkHistories(world), ...checkLosses(world)];
+  return [
+    ...checkSlotOwners(world),
+    ...checkHistories(world),
+    ...checkLosses(world),
+    ...checkRequests(world),
+  ];
 }
 
 /**

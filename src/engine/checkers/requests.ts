@@ -9,7 +9,11 @@ export function checkRequests({ clients: { load, conns, searches } }: World): Fi
   if (traffic === undefined) return [];
   const sent = conns
     .filter(({ isTaken, use }) => isTaken && use === ConnUse.workload)
-    .flatMap((conn) => conn.expect.slice(conn.head).map((tag) => (tag >= 0 ? tag : waitingOp(load.waited, conn, tag))));
+    .flatMap((conn) =>
+      conn.expect
+        .slice(conn.head)
+        .map((tag) => (tag >= 0 ? tag : waitingOp(load.waited, conn, tag))),
+    );
   const placed = [
     ...traffic.free,
     ...traffic.pools.flatMap(({ queue, head }) => queue.slice(head)),

@@ -102,6 +102,16 @@ function returningBytes(server: ServerState): number {
   return Math.max(0, Math.min(RETURNING_BYTES_MAX, rejectedClientBytes - clientBytes(server)));
 }
 
+/** A command that uses less memory than this cannot bring a server with `hasSpareMemory` to its limit. */
+export const SPARE_BYTES = 131_072;
+
+/** Whether the maxmemory check would have no effect now. */
+export function hasSpareMemory(server: ServerState): boolean {
+  const { limitBytes, wasShort, exceededSinceUs } = server.eviction;
+  if (limitBytes === 0) return true;
+  return !wasShort && exceededSinceUs < 0 && usedMemory(server) + SPARE_BYTES < limitBytes;
+}
+
 /** Whether a master would fail to free enough memory for a write. Has no side effects. */
 export function isOutOfMemory(world: World, server: ServerState, marginBytes = 0): boolean {
   if (server.eviction.limitBytes === 0 || !isSafeToPerformEvictions(server)) return false;

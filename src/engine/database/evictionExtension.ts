@@ -20,7 +20,7 @@ import { log, serverNowUs, type ServerState } from '../server/ServerState.ts';
 import { callHasFlag } from '../server/clients/transaction.ts';
 import { selected } from './keyspaceSlice.ts';
 import { usedMemory } from './snapshot.ts';
-import { performEvictions, excessBytes } from './evict.ts';
+import { performEvictions, excessBytes, hasSpareMemory } from './evict.ts';
 import {
   evictClients,
   forgetUsage,
@@ -43,7 +43,7 @@ const NOT_QUEUED: ReadonlySet<string> = new Set(['exec', 'discard', 'quit', 'res
 function maxmemoryGate(call: Call, spec: CommandSpec): ErrorReply | Held | null {
   const { world, server, client } = call;
   if (server.eviction.limitBytes === 0 || isInsideYieldingLongCommand(server)) return null;
-  const outcome = performEvictions(world, server);
+  const outcome = hasSpareMemory(server) ? 'enough' : performEvictions(world, server);
   server.eviction.wasShort = outcome === 'failed';
   const db = selected(call);
   if (db.isFull) db.roomBytes = -excessBytes(server);
@@ -127,7 +127,8 @@ export const evictionExtension: ServerExtension = {
     {
       at: GateOrder.maxmemory,
       gate: maxmemoryGate,
-      isIdle: ({ eviction }) => eviction.limitBytes === 0,
+      // Under a limit, only the workload's commands skip this check, and each tests the memory again.
+      isIdle: hasSpareMemory,
     },
   ],
   // Redis continues an unfinished eviction from a timer that fires in every event loop iteration.

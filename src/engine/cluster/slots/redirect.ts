@@ -70,8 +70,10 @@ function isSimpleLocalCommand({ server, command, argv }: Call, spec: CommandSpec
 /** Whether the cluster is up, this node owns the slot, and none of its slots are being migrated. */
 export function servesWithoutChecks(cluster: ClusterState, slot: number): boolean {
   const { state, owner, myself, migratingTo, importingFrom } = cluster;
+  if (state !== 'ok' || owner[slot] !== myself) return false;
   return (
-    state === 'ok' && migratingTo.size === 0 && importingFrom.size === 0 && owner[slot] === myself
+    migratingTo.size + importingFrom.size === 0 ||
+    !(migratingTo.has(slot) || importingFrom.has(slot))
   );
 }
 

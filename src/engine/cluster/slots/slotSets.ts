@@ -62,9 +62,15 @@ export function setOfOwner(sets: SlotSets, owners: Int16Array, column: number): 
 
 export function bitmapOfOwner(owners: Int16Array, column: number): Uint8Array {
   const bitmap = new Uint8Array(BYTES);
-  for (let byte = 0, slot = 0; byte < BYTES; byte++) {
+  const pairs = new Int32Array(owners.buffer, owners.byteOffset, SLOT_COUNT / 2);
+  for (let byte = 0; byte < BYTES; byte++) {
+    const at = byte * 4;
+    const pair = pairs[at] as number;
+    // Most bytes stand for eight slots with one owner. A resharding calls this for every slot.
+    const isRepeated = pairs[at + 1] === pair && pairs[at + 2] === pair && pairs[at + 3] === pair;
     let bits = 0;
-    for (let bit = 1; bit < 256; bit <<= 1) if (owners[slot++] === column) bits |= bit;
+    if (isRepeated && pair >>> 16 === (pair & 0xffff)) bits = pair >> 16 === column ? 255 : 0;
+    else for (let bit = 0; bit < 8; bit++) if (owners[byte * 8 + bit] === column) bits |= 1 << bit;
     bitmap[byte] = bits;
   }
   return bitmap;

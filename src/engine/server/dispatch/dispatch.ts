@@ -176,7 +176,7 @@ export function runIfPlain(
   if (server.canSkipGates !== true || !isOrdinary(client)) return false;
   return (
     kit.runWorkloadCommand(world, server, client, command) ||
-    runPlain(world, server, client, command)
+    (server.eviction.limitBytes === 0 && runPlain(world, server, client, command))
   );
 }
 
