@@ -67,7 +67,7 @@ function isSimpleLocalCommand({ server, command, argv }: Call, spec: CommandSpec
   return servesWithoutChecks(clusterOf(server), slot);
 }
 
-/** Whether the cluster is up, this node owns the slot, and none of its slots are being migrated. */
+/** Whether the cluster is up, and this node owns the slot and is not migrating it. */
 export function servesWithoutChecks(cluster: ClusterState, slot: number): boolean {
   const { state, owner, myself, migratingTo, importingFrom } = cluster;
   if (state !== 'ok' || owner[slot] !== myself) return false;
