@@ -95,6 +95,8 @@ export function runFault(
     throw new Refusal(
       'this is not a fault; use SEND for a Redis command, and ADD-NODE, MOVE-SLOT or REBALANCE to change the cluster',
     );
+  if (step.inputs.some(({ type }) => type === 'workload.set'))
+    throw new Refusal('the control port cannot change the simulated clients; use the page (--ui)');
   if (next !== undefined)
     throw new Refusal(
       'the control port applies one fault per command; send each step separately, for example PAUSE 7000, ADVANCE 3000, RESUME 7000',

@@ -308,7 +308,7 @@ export const chinese: Translated<typeof english> = {
   error_noSentinels: '{{name}} 只适用于哨兵，而当前部署没有哨兵。请加上“mode sentinel”。',
   error_needsTraffic:
     '指标 {{name}} 要求每个选项的客户端都使用流量模式。请添加设置“traffic even”。',
-  error_workloadOrder: '“{{line}}”的顺序不对。请按时间顺序列出对客户端的修改。',
+  error_workloadOrder: '“{{line}}”的顺序有误。请按时间顺序列出对客户端的修改。',
   error_tooManyRuns: '这个问题需要模拟 {{runs}} 次，超过了 {{max}} 次的上限。',
   error_noWorker: '本页面无法启动后台线程。',
   moreSeeds: '用 {{seeds}} 个种子运行',

@@ -9,7 +9,7 @@ import {
 } from '../../../src/engine/index.ts';
 import { summarizeClients } from '../../../src/engine/clients/metrics.ts';
 import { summarizeLoad } from '../../../src/engine/observers/load/summarizeLoad.ts';
-import type { Summary } from '../../../src/protocol/Summary.ts';
+import type { RunSummary } from '../../../src/protocol/Summary.ts';
 import { DEFAULT_SETUP } from '../../../src/formats/setup/defaultSetup.ts';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import type { TrafficSecond } from '../../../src/protocol/ClientsSummary.ts';
@@ -68,7 +68,7 @@ export class TrafficRun {
     this.give({ type: 'workload.set', workload: { ...setup, ...changes, traffic } });
   }
 
-  get summary(): Pick<Summary, 'load' | 'clients'> {
+  get summary(): Pick<RunSummary, 'load' | 'clients'> {
     return { load: summarizeLoad(this.world), clients: summarizeClients(this.world) };
   }
 

@@ -7,9 +7,11 @@ import { keySlotOf, LARGE_KEY } from '../../keyspace/workloadKeys.ts';
 import { NO_WRITE } from '../keys.ts';
 import { countError, countRequest, noteRequestLatency } from '../metrics.ts';
 import { clientTimeoutUs } from '../policyOf.ts';
-import type { Workload } from '../Workload.ts';
+import type { ClientsState } from '../ClientsState.ts';
 import { writeObserver } from '../writeObserver.ts';
 import type { TrafficState } from './TrafficState.ts';
+
+type Workload = ClientsState['load'];
 
 /** The limit of unfinished requests for all nodes together. An index must fit into a timer. */
 const REQUESTS_MAX = 2 ** 19;

@@ -34,7 +34,7 @@ export const chinese: Translated<typeof english> = {
   electionDelay: '副本发起选举前要等待 {{range}}',
   inThisRun: '{{lead}}就这个种子而言，{{outcome}}。',
   sameOutage: '最长中断时间不变',
-  similarServed: '吞吐量基本不变（每秒 {{offered}} 个请求中成功 {{served}} 个）',
+  similarServed: '吞吐量基本相同（每秒 {{offered}} 个请求中成功 {{served}} 个）',
   otherServed: '每秒 {{offered}} 个请求中成功 {{served}} 个（原为 {{before}} 个）',
   evictedKeys_zero: '没有键被淘汰',
   evictedKeys_other: '{{count}} 个键被淘汰',

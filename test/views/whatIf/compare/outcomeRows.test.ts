@@ -3,6 +3,7 @@ import { translatorFor } from '../../../../src/i18n/translate.ts';
 import { outcomeRows } from '../../../../src/views/whatIf/compare/outcomeRows.ts';
 import { pairOf, runOf, sidesOf } from '../../../support/pairs/pairBench.ts';
 import { startWords } from '../../../../tools/screen/startWords.ts';
+import { describeOutcome } from '../../../../src/views/whatIf/compare/describeOutcome.ts';
 
 beforeAll(startWords);
 
@@ -17,4 +18,26 @@ test('the time in which the new master rejects writes is named after the error, 
     NOREPLICAS: ['–', expect.stringMatching(/^[5-7]\d{3} ms$/)],
     'Running masters replaced': ['1', '1'],
   });
+});
+
+test('runs with traffic are compared without a fault', async () => {
+  const run = runOf(
+    [],
+    'mode replication; replicas 0; traffic even; rate 100; value-bytes 10kb; maxmemory 2mb',
+  );
+  const sides = await sidesOf(pairOf(run, 'maxmemory-policy allkeys-lru'));
+  const t = translatorFor('en');
+
+  const rows = Object.fromEntries(
+    outcomeRows(t, sides).map(({ title, values }) => [title, values]),
+  );
+
+  expect(rows['Requests served in the last second']).toEqual([
+    expect.stringMatching(/^\d\d$/),
+    '100',
+  ]);
+  expect(rows['Evicted keys']?.[0]).toBe('0');
+  expect(describeOutcome(t, sides)).toMatch(
+    /100 of 100 requests\/s are served instead of \d\d, .+ keys are evicted/,
+  );
 });
