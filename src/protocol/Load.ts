@@ -101,7 +101,7 @@ export interface LoadSummary {
   readonly serverSize: ServerSize;
   /** One entry for each running or paused server. Empty above `FEW_NODES_MAX` nodes. */
   readonly nodes: readonly NodeLoad[];
-  /** Requests per second in each of the `SLOT_BUCKETS` ranges. Empty without Cluster. */
+  /** Requests per second in each of the `SLOT_BUCKETS` ranges. Empty without Cluster or `nodes`. */
   readonly slotRequests: readonly number[];
   /** Totals since the start of the run. */
   readonly evictedKeys: number;

@@ -21,6 +21,7 @@ import { hasUnsafeState } from './toneOf.ts';
 import { noLossStatement, unsafeWritesStatement } from './writesStatement.ts';
 import { stallDuring } from './loadStatements.ts';
 import type { LoadProblem } from '../../protocol/Load.ts';
+import { listPendingOperations } from './operationReport.ts';
 
 /** A lasting problem has no known start, so it becomes the lead once the latest incident is this old. */
 const RECENT_US = 15 * SECOND_US;
@@ -43,7 +44,15 @@ function describeLoad(
   problem: LoadProblem,
   latest: Incident | null,
 ): StatementPair {
-  const load: Statement = { kind: 'load', problem };
+  // The slots are uneven for as long as an operation is moving them.
+  const isMoving =
+    'imbalance' in problem &&
+    problem.imbalance?.kind === 'slots' &&
+    listPendingOperations(facts.summary).length > 0;
+  const load: Statement = {
+    kind: 'load',
+    problem: isMoving ? { ...problem, imbalance: null } : problem,
+  };
   const isRecent = latest !== null && facts.summary.nowUs - latest.atUs < BEFORE_LOAD_US;
   const incident = isRecent || !isWhole(facts) ? describeIncident(facts, latest) : null;
   const isUnsafe = incident?.support?.kind === 'lost' || incident?.support?.kind === 'atRisk';

@@ -15,6 +15,7 @@ export interface LoadTrial {
   /** Null if the clients have no target rate. */
   readonly servedShare: number | null;
   readonly cpuShareMax: number;
+  /** These two describe a new deployment since its start. */
   readonly isFull: boolean;
   readonly hasEvicted: boolean;
   readonly staleReads: number;
@@ -43,7 +44,9 @@ export function* startDeployment(
   sandbox.apply({ type: 'workload.set', workload: { ...NO_WORKLOAD, replay } });
   const isDone = (): boolean => {
     const { clients, load } = sandbox.summarize();
-    return clients.ok >= replay.length || clients.errors + load.evictedKeys > 0;
+    return (
+      clients.errors > 0 || clients.ok >= replay.length - (load.evictedKeys > 0 ? keys.length : 0)
+    );
   };
   yield* sandbox.runUntil(isDone, SECOND_US / 10, FILLING_US_MAX);
   sandbox.apply({ type: 'workload.set', workload: NO_WORKLOAD });
@@ -79,6 +82,7 @@ export function* runLoadTrial(sandbox: Sandbox, workload: WorkloadSetup): Steps<
   const { ratePerSecond } = workload;
   const seconds = ratePerSecond === 0 || ratePerSecond > HEAVY_RATE ? 0.5 : 1;
   yield* sandbox.runTo(Math.ceil(sandbox.nowUs / SECOND_US) * SECOND_US);
+  const hasRejectedKeys = sandbox.summarize().clients.errors > 0;
   sandbox.apply({ type: 'workload.set', workload });
   yield* sandbox.runTo(sandbox.nowUs + seconds * SECOND_US);
   const before = sandbox.summarize();
@@ -92,7 +96,7 @@ export function* runLoadTrial(sandbox: Sandbox, workload: WorkloadSetup): Steps<
     servedPerSecond: served / seconds,
     servedShare: offered === 0 ? null : Math.min(1, served / offered),
     cpuShareMax: Math.max(...load.nodes.map(({ cpuShare }) => cpuShare)),
-    isFull: load.nodes.some(({ isFull }) => isFull),
+    isFull: hasRejectedKeys || load.nodes.some(({ isFull }) => isFull),
     hasEvicted: load.evictedKeys > 0,
     staleReads: load.staleReads - before.load.staleReads,
   };

@@ -8,6 +8,7 @@ import type { LoadProblem } from '../../protocol/Load.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import { castOf } from '../headline/Cast.ts';
 import { describeLoadProblem, describeLoadReason } from '../headline/loadWords.ts';
+import { joinSentences } from '../joinSentences.ts';
 
 interface ExplainedLoad {
   readonly code: string;
@@ -47,7 +48,10 @@ export function adviseRebalance(situation: Situation, t: T): readonly string[] {
   const idle = slotlessMaster(factsOfSituation(situation));
   if (idle?.kind !== 'slotless' || nodes[idle.node]?.isClusterOk !== true) return [];
   if (summary.causes.length + summary.availability.writes.length > 0) return [];
-  return [t('loadRemedies.fix_unevenSlots', { address: addressOf(summary, idle.node) })];
+  const advice = t('loadRemedies.fix_unevenSlots', { address: addressOf(summary, idle.node) });
+  return [
+    joinSentences([t('headline.slotless', { name: castOf(summary).nameOf(idle.node) }), advice]),
+  ];
 }
 
 function addressOf({ nodes }: RunSummary, node: number): string {

@@ -58,3 +58,14 @@ test('after evictions, the headline never says only that no write was lost', () 
     /lost no acknowledged write, but [\d\s,]+ keys have been evicted\.$/,
   );
 });
+
+test('a full server keeps its headline while expiring keys let some writes through', () => {
+  const workload = { valueBytes: 4_000, readPercent: 0 };
+  const full = { workload, config: { maxmemory: '5mb' }, topology: { masters: 1 } };
+  const run = new ObservedRun({
+    setup: trafficSetup({ ...full, rate: 700, traffic: { ttlSeconds: 2 } }),
+  });
+  const texts = Array.from({ length: 40 }, (_, step) => textOf(run.to(1_500 + step * 100)));
+
+  expect([...new Set(texts)]).toEqual([expect.stringContaining('A rejects writes (OOM)')]);
+});

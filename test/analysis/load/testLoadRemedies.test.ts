@@ -97,3 +97,19 @@ test('a trial without traffic is not a recovery', () => {
 
   expect(judgeLoadTrial({ kind: 'staleReads', nodes: [3] }, idle, idle)).toBeNull();
 });
+
+test('eviction is no remedy if the replication backlog alone would fill the memory', () => {
+  const setup = {
+    ...trafficSetup({ rate: 3_000, workload: { readPercent: 0 } }),
+    serverSize: 'full',
+  } as const;
+  const run = play(Sandbox.ofSetup(engineApi, setup), [
+    consoleCommand(0, 'CONFIG SET maxmemory 1900kb'),
+  ]);
+
+  expect(buttonsOf(remediesFor(run))).toEqual([
+    'Double maxmemory / All keys fit',
+    'Add a shard / Not enough: the keys do not all fit',
+    'Evict keys (allkeys-lru) / Not enough: the keys do not all fit',
+  ]);
+});

@@ -90,9 +90,12 @@ function saturates({ second, server }: Measured, calls: SlowCalls): boolean {
 }
 
 function findStaleReads({ nowUs }: World, all: readonly Measured[]): LoadProblem | null {
+  // Stale reads come in bursts, so a replica that still serves reads gets the longest time.
   const stale = all.filter(
-    ({ server: { load, isReplica } }) =>
-      isReplica && load !== null && isOngoing(load.staleReads, nowUs),
+    ({ server: { load, isReplica }, second }) =>
+      isReplica &&
+      load !== null &&
+      isOngoing(load.staleReads, nowUs, second.reads > 0 ? Infinity : 0),
   );
   const count = stale.reduce((sum, { server }) => sum + (server.load?.staleReads.count ?? 0), 0);
   return count < REPEATS_MIN ? null : { kind: 'staleReads', nodes: listNodes(stale) };

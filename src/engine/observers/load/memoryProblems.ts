@@ -19,13 +19,20 @@ const CROWDED_KEYS_MIN = 10;
 const SEARCHED_KEYS = 64;
 /** A server that is within this share of maxmemory is full again after a few writes. */
 const NEARLY_FULL_SHARE = 0.02;
+/** Keys that were written together expire together, which frees more memory for a moment. */
+const EXPIRING_SHARE = 0.3;
 
 /** A full server accepts a few writes whenever a key expires or a buffer shrinks, and still counts as full. */
 export function isFull(world: World, server: ServerState): boolean {
   const { load, eviction, isReplica } = server;
   const isRejecting = load !== null && isOngoing(load.rejectedWrites, world.nowUs);
-  const marginBytes = isRejecting ? eviction.limitBytes * NEARLY_FULL_SHARE : 0;
+  const marginBytes = isRejecting ? eviction.limitBytes * marginShare(server) : 0;
   return !isReplica && isOutOfMemory(world, server, marginBytes);
+}
+
+function marginShare(server: ServerState): number {
+  if (configText(server, 'maxmemory-policy').startsWith('allkeys')) return 0;
+  return server.stats.expiredKeys > 0 ? EXPIRING_SHARE : NEARLY_FULL_SHARE;
 }
 
 function isEvicting(world: World, server: ServerState): boolean {

@@ -22,13 +22,14 @@ import { findLoadProblems } from './findLoadProblems.ts';
 const STALLS_MAX = 32;
 
 export function summarizeLoad(world: World): LoadSummary {
+  const hasCards = nodeCountOf(world) <= FEW_NODES_MAX;
   const all = world.servers
     .filter((server): server is ServerState => server !== null && holdsData(server))
     .map((server) => ({ node: server.process, server, second: lastSecond(world, server) }));
   return {
     serverSize: world.serverSize ?? 'full',
-    nodes: nodeCountOf(world) > FEW_NODES_MAX ? [] : all.map((one) => describeNode(world, one)),
-    slotRequests: hasSlots(world.shared.setup) ? sumSlotRequests(all) : [],
+    nodes: hasCards ? all.map((one) => describeNode(world, one)) : [],
+    slotRequests: hasCards && hasSlots(world.shared.setup) ? sumSlotRequests(all) : [],
     evictedKeys: world.evictedKeys ?? 0,
     staleReads: world.ledger.staleReads,
     droppedClients: all.reduce((sum, { server }) => sum + (server.load?.droppedClients ?? 0), 0),

@@ -33,6 +33,6 @@ export function movingAverage(average: number, value: number, count: number): nu
 
 /** @param gaps the number of mean gaps without an event after which the episode is over */
 export function isOngoing(episode: Episode, nowUs: number, gaps = RANDOM_GAPS): boolean {
-  const holdUs = Math.min(HOLD_US_MAX, Math.max(HOLD_US_MIN, episode.gapUs * gaps));
+  const holdUs = Math.min(HOLD_US_MAX, Math.max(HOLD_US_MIN, Math.max(1, episode.gapUs) * gaps));
   return episode.count > 0 && nowUs - episode.lastUs < holdUs;
 }

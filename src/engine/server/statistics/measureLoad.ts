@@ -24,6 +24,7 @@ const STILL_BUSY_SHARE = 0.85;
 /** If the commands' own fixed cost is below this in a second, other work has kept the server busy. */
 const COMMANDS_US_MIN = 10_000;
 
+const NO_SLOT_REQUESTS = Array.from({ length: SLOT_BUCKETS }, () => 0);
 const NO_COUNTS = { commands: 0, reads: 0, writes: 0, evictions: 0, staleReads: 0, slots: null };
 const IDLE: ClosedSecond = {
   ...NO_COUNTS,
@@ -88,15 +89,19 @@ export function lastSecond(world: World, server: ServerState): ClosedSecond {
   const cpuShare = cpuShareOf(world, server);
   if (load === null || world.nowUs >= load.open.endUs + SECOND_US) return { ...IDLE, cpuShare };
   const { commands, reads, writes, evictions, staleReads, slots, keys } = load.open;
-  const counts = { commands, reads, writes, evictions, staleReads, slots };
   const { closed } = load;
   const isBusy =
     cpuShare >= (closed.busySeconds > 0 ? STILL_BUSY_SHARE : BUSY_SHARE) &&
-    counts.commands * simpleCommandUs(server.machine) >= COMMANDS_US_MIN;
-  const hotspot = findHotspot(keys, counts.slots !== null, closed.hotspot);
+    commands * simpleCommandUs(server.machine) >= COMMANDS_US_MIN;
+  const hotspot = findHotspot(keys, slots !== null, closed.hotspot);
   const hotPercent = steadyPercent(hotspot?.share ?? 0, closed.hotPercent);
   return {
-    ...counts,
+    commands,
+    reads,
+    writes,
+    evictions,
+    staleReads,
+    slots,
     cpuShare,
     busySeconds: isBusy ? closed.busySeconds + 1 : 0,
     hotspot,
@@ -120,7 +125,7 @@ export function countRequest(
   const at = earlier < SAMPLED_KEYS ? earlier : (mix32(earlier) >>> 2) % (earlier + 1);
   if (at < SAMPLED_KEYS) open.keys[at] = typeof key === 'number' ? key : sampledKey(key);
   if (server.cluster === null) return;
-  const slots = (open.slots ??= Array.from({ length: SLOT_BUCKETS }, () => 0));
+  const slots = (open.slots ??= NO_SLOT_REQUESTS.slice());
   const bucket = ((typeof key === 'number' ? keySlotOf(key) : keySlot(key)) / SLOTS_PER_BUCKET) | 0;
   slots[bucket] = (slots[bucket] as number) + 1;
 }
