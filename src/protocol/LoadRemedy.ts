@@ -17,6 +17,7 @@ export interface LoadEffect {
   readonly kind:
     | 'servesAll'
     | 'servesShare'
+    | 'servesFewer'
     | 'servesMore'
     | 'lowersCpu'
     | 'staysOverloaded'
@@ -26,8 +27,7 @@ export interface LoadEffect {
     | 'endsStaleReads'
     | 'staysStale';
   readonly helps: 'fully' | 'partly' | 'no';
-  /** The percentages without and with the remedy, if the kind has any. */
-  readonly before?: number;
+  /** The percentage with the remedy, if the kind has one. */
   readonly after?: number;
 }
 

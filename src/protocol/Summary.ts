@@ -372,8 +372,6 @@ export interface RunSummary extends HazardSummary, PictureData {
   readonly unsafeTimes: UnsafeTimes;
   /** Number of acknowledged writes that are at risk or have been unreplicated for over a second. */
   readonly unreplicated: number;
-  /** Number of keys that the nodes have evicted, which are not lost writes. Absent if it is 0. */
-  readonly evictedKeys?: number;
   readonly settings: LiveSettings;
   readonly availability: Availability;
   readonly clients: ClientsSummary;

@@ -17,9 +17,10 @@ test('the headline names a hot key, and its buttons state their tested consequen
 
   await expect(headlineOf(page)).toContainText('B is overloaded: one key, key:13, gets about');
   await expect(remedy).toHaveAccessibleDescription(/^Serves .*; reads can be stale$/);
-  await expect(bar).toContainText('tested on the resulting topology');
   await bar.getByRole('button', { name: t('diagnosis.otherActions') }).press('Enter');
-  await expect(page.getByRole('menuitem', { name: 'Add a shard' })).toContainText('Does not help');
+  await expect(page.getByRole('menuitem', { name: 'Add a shard' })).toContainText(
+    'Does not help (on the resulting topology)',
+  );
   await page.keyboard.press('Escape');
   await remedy.click();
 

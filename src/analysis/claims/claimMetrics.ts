@@ -154,7 +154,7 @@ export const CLAIM_METRICS = {
   writesAtRisk: { unit: 'count', read: ({ summary }) => summary.ledger.atRisk },
   lostWrites: { unit: 'count', read: ({ summary }) => summary.ledger.lost },
   /** Number of keys that the nodes have evicted. */
-  evictedKeys: { unit: 'count', read: ({ summary }) => summary.evictedKeys ?? 0 },
+  evictedKeys: { unit: 'count', read: ({ summary }) => summary.load.evictedKeys },
   acknowledgedWrites: { unit: 'count', read: ({ summary }) => summary.ledger.acked },
   /** Number of shards that would reject a write now, or whose clients are in an outage. */
   unavailableShards: {

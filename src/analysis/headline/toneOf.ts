@@ -18,6 +18,6 @@ export function toneOf(
   const { ledger, availability } = summary;
   if (ledger.lost > 0) return 'lost';
   if (ledger.atRisk > 0) return 'risk';
-  if ((summary.evictedKeys ?? 0) > 0) return 'neutral';
+  if (summary.load.evictedKeys > 0) return 'neutral';
   return isFullyAvailable(availability) && !hasUnsafeState(summary) ? 'safe' : 'neutral';
 }

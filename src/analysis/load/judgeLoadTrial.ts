@@ -27,7 +27,7 @@ export function judgeLoadTrial(
   if (isOfMemory && trial.isFull) return { kind: 'staysFull', helps: 'no' };
   if (trial.servedPerSecond === 0) return null;
   if (kind === 'overload' || kind === 'pool') return judgeOverload(control, trial);
-  if (kind === 'staleReads') return judgeStaleReads(control, trial);
+  if (kind === 'staleReads') return judgeStaleReads(trial);
   if (!trial.hasEvicted) return { kind: 'fits', helps: 'fully' };
   return kind === 'full'
     ? { kind: 'acceptsWrites', helps: 'partly' }
@@ -40,15 +40,16 @@ function judgeOverload(control: LoadTrial, trial: LoadTrial): LoadEffect {
     return { kind: 'lowersCpu', helps: 'fully', after: Math.round(trial.cpuShareMax * 100) };
   const gain = trial.servedPerSecond / control.servedPerSecond;
   if (gain < GAIN_MIN) return { kind: 'staysOverloaded', helps: 'no' };
-  if (trial.servedShare !== null) return { ...compareShares(control, trial), helps: 'partly' };
+  if (trial.servedShare !== null)
+    return { kind: 'servesShare', after: servedPercent(trial), helps: 'partly' };
   return { kind: 'servesMore', helps: 'partly', after: Math.round((gain - 1) * 100) };
 }
 
-function judgeStaleReads(control: LoadTrial, trial: LoadTrial): LoadEffect {
+function judgeStaleReads(trial: LoadTrial): LoadEffect {
   if (trial.staleReads > 0) return { kind: 'staysStale', helps: 'no' };
   const isOverloaded = trial.cpuShareMax >= SATURATED_SHARE && trial.servedShare !== null;
   return isOverloaded
-    ? { ...compareShares(control, trial), helps: 'no' }
+    ? { kind: 'servesFewer', after: servedPercent(trial), helps: 'no' }
     : { kind: 'endsStaleReads', helps: 'fully' };
 }
 
@@ -56,8 +57,7 @@ function servesAll({ servedShare, cpuShareMax }: LoadTrial): boolean {
   return (servedShare ?? 0) >= ALL_SERVED && cpuShareMax < SATURATED_SHARE;
 }
 
-function compareShares(control: LoadTrial, trial: LoadTrial): Omit<LoadEffect, 'helps'> {
-  const percent = (one: LoadTrial): number =>
-    servesAll(one) ? 100 : Math.min(99, Math.round((one.servedShare ?? 0) * 100));
-  return { kind: 'servesShare', before: percent(control), after: percent(trial) };
+/** Never rounds up to 100, because it describes a trial that did not serve all requests. */
+function servedPercent({ servedShare }: LoadTrial): number {
+  return Math.min(99, Math.round((servedShare ?? 0) * 100));
 }

@@ -63,7 +63,9 @@ function needsSearch(live: LiveWorld, { summary, nodes }: Situation): boolean {
 }
 
 function isSaturated({ load }: Situation['summary']): boolean {
-  return load.problems.some(({ kind }) => kind === 'overload' || kind === 'slow');
+  return load.problems.some(
+    (one) => one.kind === 'overload' || (one.kind === 'slow' && one.isSaturated),
+  );
 }
 
 function historyOf(live: LiveWorld, { summary }: Situation): WhatIfRun {

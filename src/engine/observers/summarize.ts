@@ -126,7 +126,6 @@ export function summarize(
     unsafeGroups: unsafeGroups(world, writes),
     unsafeTimes: unsafeTimes(world, writes),
     unreplicated: countUnreplicated(world, writes),
-    ...(world.evictedKeys !== undefined && { evictedKeys: world.evictedKeys }),
     load,
     settings: liveSettings(world),
     clients: summarizeClients(world),

@@ -1,5 +1,9 @@
 /** Turns one statement into one sentence. */
-import type { Statement } from '../../analysis/headline/Statement.ts';
+import type {
+  OutcomeStatement,
+  Statement,
+  WarningStatement,
+} from '../../analysis/headline/Statement.ts';
 import type { T } from '../../i18n/translate.ts';
 import { SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
 import type { Cast } from './Cast.ts';
@@ -58,6 +62,13 @@ export function formatStatement(statement: Statement, cast: Cast, t: T): string 
     case 'hotspot':
     case 'loadTotal':
       return describeLoad(statement, cast, t);
+    default:
+      return describeState(statement, cast, t);
+  }
+}
+
+function describeState(statement: WarningStatement | OutcomeStatement, cast: Cast, t: T): string {
+  switch (statement.kind) {
     case 'cause':
       return describeProblem(statement.cause, cast.nameOf, t, statement.isOfOldMaster);
     case 'hazard':

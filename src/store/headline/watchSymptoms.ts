@@ -193,9 +193,9 @@ function hasSymptoms(summary: RunSummary): boolean {
 
 /** The workload's problems have their own remedies, whose tests do not replay the run. */
 function hasOnlyLoadSymptoms(summary: RunSummary): boolean {
-  const { causes, clients } = summary;
+  const { causes, clients, ledger } = summary;
   if (!isAboutLoad(summary) || hasUnsafeState(summary) || hasActiveFault(summary)) return false;
-  return causes.every(({ id }) => id === 'outOfMemory' && clients.clients > 0);
+  return ledger.lost === 0 && causes.every(({ id }) => id === 'outOfMemory' && clients.clients > 0);
 }
 
 /** The diagnosis predicts the effect of undoing a fault, even if the fault has no symptom. */

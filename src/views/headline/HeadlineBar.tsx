@@ -39,7 +39,6 @@ const RemedySearch = lazyComponent(() =>
 const LoadRemedies = lazyComponent(() =>
   import('./LoadRemedies.tsx').then((part) => part.LoadRemedies),
 );
-const LoadNotes = lazyComponent(() => import('./LoadRemedies.tsx').then((part) => part.LoadNotes));
 const VersionAdvice = lazyComponent(() =>
   import('./VersionAdvice.tsx').then((part) => part.VersionAdvice),
 );
@@ -166,7 +165,6 @@ function HeadlineSentence() {
   const notes = (
     <>
       {isDiagnosed && <RemedySearch />}
-      {hasLoad && <LoadNotes />}
       {isUpcoming && <UpcomingFault />}
     </>
   );

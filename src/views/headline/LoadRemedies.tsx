@@ -1,21 +1,17 @@
-/** The headline's actions and notes while the workload causes a problem. */
+/** The headline's actions while the workload causes a problem. */
 import { useT } from '../../i18n/useT.ts';
 import { describeLoadEffect } from '../../sentences/loadRemedies/describeLoadEffect.ts';
-import {
-  applyLoadRemedy,
-  useLoadRemedies,
-  useLoadTests,
-} from '../../store/headline/loadRemedies.ts';
 import { useOffersAdding } from '../../store/offersOperations.ts';
-import { useRun } from '../../store/run.ts';
 import { Action } from './Action.ts';
+import type { LoadRemedy } from '../../protocol/LoadRemedy.ts';
+import { applyRemedy } from '../../store/headline/applyRemedy.ts';
+import { addShard, startOperation } from '../../store/operations.ts';
+import { useLoadRemedies } from './useLoadRemedies.ts';
 
 export function LoadRemedies() {
   const t = useT();
-  useLoadTests();
   const remedies = useLoadRemedies();
   const canAdd = useOffersAdding();
-  if (remedies === 'testing') return null;
   return remedies
     .filter(({ kind }) => canAdd || kind !== 'addShard')
     .map((remedy, at) => {
@@ -36,18 +32,8 @@ export function LoadRemedies() {
     });
 }
 
-export function LoadNotes() {
-  const t = useT();
-  const remedies = useLoadRemedies();
-  const isSmall = useRun(({ summary }) => summary?.load.serverSize === 'small');
-  const hasTopology =
-    remedies !== 'testing' &&
-    remedies.some(({ inputs, effect }) => inputs.length === 0 && effect !== null);
-  return (
-    <>
-      {isSmall && <span>{t('loadRemedies.scaleModel')}</span>}
-      {remedies === 'testing' && <span>{t('loadRemedies.testing')}</span>}
-      {hasTopology && <span>{t('loadRemedies.testedTopology')}</span>}
-    </>
-  );
+function applyLoadRemedy({ kind, inputs }: LoadRemedy): void {
+  if (kind === 'addShard') void addShard();
+  else if (kind === 'rebalance') void startOperation({ kind });
+  else void applyRemedy({ inputs });
 }

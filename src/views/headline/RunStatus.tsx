@@ -14,7 +14,7 @@ export function RunStatus() {
   const t = useT();
   const lost = useRun((run) => run.summary?.ledger.lost ?? 0);
   const isAtRisk = useRun((run) => (run.summary?.ledger.atRisk ?? 0) > 0);
-  const hasEvicted = useRun((run) => (run.summary?.evictedKeys ?? 0) > 0);
+  const hasEvicted = useRun((run) => (run.summary?.load.evictedKeys ?? 0) > 0);
   const tone = useRun(({ summary }) => (summary === null ? 'neutral' : toneOf(summary)));
   const Icon = ICONS[tone];
   return (
@@ -51,7 +51,7 @@ function Count({ field }: { readonly field: 'acked' | 'atRisk' }) {
 
 function Evicted() {
   const t = useT();
-  const count = useRun((run) => run.summary?.evictedKeys ?? 0);
+  const count = useRun((run) => run.summary?.load.evictedKeys ?? 0);
   return (
     <b data-testid="evicted">{t('headline.keysEvicted', { count, many: formatInteger(count) })}</b>
   );

@@ -31,7 +31,7 @@ test('a shard does not help with a hot key, and reading from replicas does what 
 
   expect(buttonsOf(remedies)).toEqual([
     'Read from replicas too / Serves all requests; reads can be stale',
-    'Add a shard / Does not help: requests still wait',
+    'Add a shard / Does not help (on the resulting topology)',
   ]);
   const { clients, load } = play(run, remedies[0]?.inputs).summarize();
   expect(clients.traffic).toMatchObject({ timedOut: 0, rejected: 0, failed: 0 });
@@ -39,8 +39,8 @@ test('a shard does not help with a hot key, and reading from replicas does what 
 });
 
 test.each([
-  [7_000, /^Add a shard \/ Serves all requests$/],
-  [14_000, /^Add a shard \/ Serves 7\d % of requests instead of 3\d %$/],
+  [7_000, /^Add a shard \/ Serves all requests /],
+  [14_000, /^Add a shard \/ Serves 7\d % of requests /],
 ])('a second shard is tested at %i requests a second', (rate, button) => {
   const run = start({ rate, topology: { masters: 1, replicasPerMaster: 0 } });
 
@@ -51,14 +51,16 @@ test('a rebalance is the first remedy for uneven slots', () => {
   const { setup, inputs } = drawLoadRun(PLANTED.indexOf('unevenSlots'));
   const run = play(play(Sandbox.ofSetup(engineApi, setup)), inputs);
 
-  expect(buttonsOf(remediesFor(run))[0]).toBe('Rebalance the slots / Serves all requests');
+  expect(buttonsOf(remediesFor(run))[0]).toBe(
+    'Rebalance the slots / Serves all requests (on the resulting topology)',
+  );
 });
 
 const EVICT = 'Evict keys (allkeys-lru) / Accepts writes, but deletes other keys';
 
 test.each([
-  [2_200, ['Add a shard / All keys fit', EVICT]],
-  [4_000, [EVICT, 'Add a shard / Not enough: the keys do not all fit']],
+  [2_200, ['Add a shard / All keys fit (on the resulting topology)', EVICT]],
+  [4_000, [EVICT, 'Add a shard / The keys still do not fit (on the resulting topology)']],
 ])('a shard for full memory is tested with all %i keys', (keySpace, buttons) => {
   const workload = { keySpace, valueBytes: 5_000, readPercent: 0 };
   const run = start({ rate: 3_000, workload, config: { maxmemory: '6mb' } });
@@ -109,7 +111,7 @@ test('eviction is no remedy if the replication backlog alone would fill the memo
 
   expect(buttonsOf(remediesFor(run))).toEqual([
     'Double maxmemory / All keys fit',
-    'Add a shard / Not enough: the keys do not all fit',
-    'Evict keys (allkeys-lru) / Not enough: the keys do not all fit',
+    'Add a shard / The keys still do not fit (on the resulting topology)',
+    'Evict keys (allkeys-lru) / The keys still do not fit',
   ]);
 });

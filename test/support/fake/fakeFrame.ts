@@ -16,6 +16,7 @@ import {
 import type { TransportState, ViewSubscription } from '../../../src/protocol/messages.ts';
 import type { RunSummary } from '../../../src/protocol/Summary.ts';
 import type { FakeWorld } from './FakeWorld.ts';
+import { emptySummary } from '../emptySummary.ts';
 
 export function fakeFrame(
   world: FakeWorld,
@@ -147,16 +148,7 @@ export function fakeSummary(world: FakeWorld): RunSummary {
     mergers: [],
     recent: emptySummary.recent,
     unsafeGroups: [],
-    load: {
-      serverSize: 'full',
-      nodes: [],
-      slotRequests: [],
-      evictedKeys: 0,
-      staleReads: 0,
-      droppedClients: 0,
-      problems: [],
-      stalls: [],
-    },
+    load: emptySummary.load,
     unsafeTimes: { periods: [], completeFromUs: 0 },
     unreplicated: 0,
     settings: { timeoutMs: 2_000, replicationDelayUs: 0 },

@@ -38,7 +38,7 @@ export function mergedById(causes: readonly ActiveCause[]): readonly ActiveCause
 }
 
 /** Formats a name from the command table, such as `client|kill`, as it is typed. */
-export function typedName(name: string): string {
+function typedName(name: string): string {
   return name.replace('|', ' ').toUpperCase();
 }
 

@@ -69,7 +69,10 @@ function note(text: string): ReactNode {
 }
 
 /** Explains the parts of the final state that the totals do not. */
-function notesOn(t: T, { ledger, evictedKeys = 0, availability, clients }: RunSummary): string[] {
+function notesOn(
+  t: T,
+  { ledger, load: { evictedKeys }, availability, clients }: RunSummary,
+): string[] {
   const areClientsServed = clients.okPerSecond > 0 && clients.errorsPerSecond === 0;
   const needsPassword = availability.writes.some(({ reason }) => reason === 'noAuth');
   return [

@@ -13,7 +13,7 @@ export function Ledger() {
   const lost = useRun((run) => run.summary?.ledger.lost ?? 0);
   const atRisk = useRun((run) => run.summary?.ledger.atRisk ?? 0);
   const staleReads = useRun((run) => run.summary?.ledger.staleReads ?? 0);
-  const evicted = useRun((run) => run.summary?.evictedKeys ?? 0);
+  const evicted = useRun((run) => run.summary?.load.evictedKeys ?? 0);
   const reasons = useRun((run) => JSON.stringify(run.summary?.ledger.lostByReason ?? {}));
   const rows = [
     { word: t('clients.ledgerAcked'), hint: t('clients.hintAcked'), value: acked },
