@@ -13,7 +13,7 @@ export function hasUnsafeState(summary: Pick<RunSummary, 'hazards' | 'versions'>
  * write is safe, no key was evicted, every shard is available and there is no unsafe state.
  */
 export function toneOf(
-  summary: Pick<RunSummary, 'ledger' | 'availability' | 'hazards' | 'versions' | 'evictedKeys'>,
+  summary: Pick<RunSummary, 'ledger' | 'availability' | 'hazards' | 'versions' | 'load'>,
 ): Tone {
   const { ledger, availability } = summary;
   if (ledger.lost > 0) return 'lost';

@@ -28,6 +28,8 @@ import {
 
 const SELECTION = process.env['SLOTSCOPE_LAYOUT'] ?? '';
 const FAULTS_SHOWN_MAX = 400;
+/** In these states a tested remedy arrives later, and its button changes the headline's layout. */
+const WITH_REMEDIES: ReadonlySet<string> = new Set(['hotKey', 'twelveNodes', 'full', 'staleReads']);
 
 /** Shows states in one page, and collects their faults. */
 class LayoutCheck {
@@ -46,6 +48,8 @@ class LayoutCheck {
     const { link, ...deployment } = simulate(state);
     const { faults } = this.views;
     await this.#open(link, state.atUs);
+    if (WITH_REMEDIES.has(state.name))
+      await expect(this.#page.locator('[data-main][aria-describedby]')).toBeVisible();
     const before = faults.length;
     for (const screen of SCREENS) await this.#checkScreen(state, deployment, screen);
     await this.views.switchLanguage();
