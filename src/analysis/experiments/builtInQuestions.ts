@@ -16,6 +16,9 @@ import { modeOf } from '../../formats/settings/withTopology.ts';
 import { isSupervised } from '../../formats/setup/supervisionOf.ts';
 import { writeFaults } from '../../formats/faults/writeFaults.ts';
 import { MASTERS_MAX } from '../../protocol/limits.ts';
+import { dataBytesOf } from '../../formats/setup/trafficWorkload.ts';
+import { SMALL_SERVER } from '../../protocol/ServerSize.ts';
+import { FILLED_KEYS_MAX } from '../../formats/settings/workloadSettings.ts';
 
 export const TOPICS = [
   'timeout',
@@ -107,14 +110,15 @@ const ASKED: Readonly<Record<Topic, (setup: RunSetup) => Asked>> = {
     seeds: 50,
     must: [{ ...recoveryRequirement(setup), percent: 90 }],
   }),
-  shards: ({ workload, shards }) => {
+  shards: (setup) => {
+    const { workload, shards } = setup;
     const hasTraffic = workload.traffic !== undefined && workload.clients > 0;
     const now = hasTraffic ? Math.max(3, shards) : 3;
     const counts = [now, Math.ceil((now * 4) / 3), now * 2].filter((count) => count <= MASTERS_MAX);
     const sample = workload.keySpace < 1_000 ? `${SAMPLE_TRAFFIC}; keys 10000` : SAMPLE_TRAFFIC;
     return {
       modes: ['cluster'],
-      given: hasTraffic ? '' : sample,
+      given: hasTraffic ? prefillSetting(setup) : sample,
       choices: counts.map((count) => `masters ${count}`),
       cases: [STEADY_TRAFFIC],
       seeds: TRAFFIC_SEEDS,
@@ -230,6 +234,13 @@ export function caseOfRun(setup: RunSetup, inputs: readonly TimedInput[]): Case 
 export function deployedBy({ setup, given }: Pick<Question, 'setup' | 'given'>): RunSetup {
   const read = reading(() => readSettings(setup, given).setup);
   return read.ok ? read.value : setup;
+}
+
+/** A short run would not fill the memory, so data that may not fit is written first. */
+function prefillSetting({ workload, serverSize, config }: RunSetup): string {
+  const hasLimit = serverSize === 'small' || (config['maxmemory'] ?? '0') !== '0';
+  const mayNotFit = hasLimit && dataBytesOf(workload) > SMALL_SERVER.memoryBytes;
+  return mayNotFit ? `keys ${Math.min(workload.keySpace, FILLED_KEYS_MAX)}` : '';
 }
 
 function timeoutOf(setup: RunSetup): string {

@@ -33,6 +33,8 @@ export type WrittenInput = TimedInput & Pick<FaultLine, 'line'>;
  * each other after 4 s. One more second is needed to measure normal operation.
  */
 const SERVING_US = 5 * SECOND_US;
+/** Masters get all the traffic until the clients find the replicas. Their queues then need time to drain. */
+const DRAIN_US = 5 * SECOND_US;
 /** Sentinels discover replicas from the master's INFO, which they poll every 10 s. */
 const INFO_US = 10 * SECOND_US;
 /** Redis's defaults for cluster-node-timeout and repl-diskless-sync-delay. */
@@ -136,7 +138,9 @@ function settledUs(setup: RunSetup): number {
   const { sentinels } = countSentinels(setup.processes);
   const mustDiscoverReplicas = sentinels !== undefined && sentinels.knowReplicas !== true;
   const delayUs = numberOf(setup, 'repl-diskless-sync-delay', SYNC_DELAY_S) * SECOND_US;
-  return SERVING_US + delayUs + (mustDiscoverReplicas ? INFO_US : 0);
+  const { traffic, readFromReplicas } = setup.workload;
+  const drainUs = traffic && readFromReplicas ? DRAIN_US : 0;
+  return SERVING_US + delayUs + drainUs + (mustDiscoverReplicas ? INFO_US : 0);
 }
 
 /**

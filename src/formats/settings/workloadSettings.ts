@@ -15,12 +15,14 @@ type Numbers<Of> = Readonly<
   Record<string, readonly [field: keyof Of, min: number, max: number, scale?: Scale]>
 >;
 
+export const FILLED_KEYS_MAX = 1_000_000;
+
 const RATE: Scale = { units: { ...COUNT_UNITS, '/s': 1, 'k/s': 1e3, 'ops/s': 1, qps: 1, rps: 1 } };
 const CLIENT_NUMBERS: Numbers<WorkloadSetup> = {
   clients: ['clients', 1, 1_000],
   rate: ['ratePerSecond', 1, 10_000_000, RATE],
   reads: ['readPercent', 0, 100, { units: PERCENT_UNITS }],
-  keys: ['keySpace', 1, 1_000_000],
+  keys: ['keySpace', 1, FILLED_KEYS_MAX],
   'value-bytes': ['valueBytes', 1, 1_048_576, { units: BYTE_UNITS }],
   pipeline: ['pipeline', 1, 1_000],
   'client-timeout': ['timeoutMs', 1, 600_000, MILLISECONDS],

@@ -64,6 +64,19 @@ test('"How many shards?" keeps the traffic of the run, and its metrics need traf
   expect(deployedBy(builtInQuestion('timeout', setup, [])).workload.traffic).toBeUndefined();
 });
 
+test('"How many shards?" first writes data that may not fit', () => {
+  const { setup } = runOf([
+    ...OVERLOAD,
+    '7 set keys 600, value-bytes 100kb, rate 200, traffic even on the clients',
+  ]);
+  const { given } = builtInQuestion('shards', setup, []);
+  const plan = planRuns(readSettings(setup, given, 'replicas 0'), [[]], 1);
+  expect(given).toBe('keys 600');
+  expect(unwrapOrThrow(measureRuns(engineApi, plan))[0]?.traffic?.unservedPercent).toBeGreaterThan(
+    20,
+  );
+});
+
 test.each(['read-from both', 'server-size full', 'traffic even', 'ttl 5', 'masters 6'])(
   'Compare varies only "%s" in a run whose load was changed, and Many runs can repeat it',
   (setting) => {

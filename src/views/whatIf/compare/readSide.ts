@@ -75,6 +75,7 @@ function eventTimes({ summary, episodes, inputs, originUs, host }: Side): readon
   return [
     ...[...inputs, ...changes].map(({ atUs }) => Math.max(originUs, atUs)),
     ...episodes.flatMap(({ startUs, endUs }) => [startUs, endUs < 0 ? summary.nowUs : endUs]),
+    ...(summary.clients.traffic ? [summary.nowUs] : []),
     ...summary.unsafeTimes.periods.map(({ toUs }) => toUs),
     ...outagesOf(summary).flatMap(({ fromUs, toUs }) => [fromUs, toUs]),
   ];

@@ -32,12 +32,9 @@ test('runs with traffic are compared without a fault', async () => {
     outcomeRows(t, sides).map(({ title, values }) => [title, values]),
   );
 
-  expect(rows['Requests served in the last second']).toEqual([
-    expect.stringMatching(/^\d\d$/),
-    '100',
-  ]);
+  expect(rows['Requests served/s']).toEqual([expect.stringMatching(/^\d\d$/), '100']);
   expect(rows['Evicted keys']?.[0]).toBe('0');
   expect(describeOutcome(t, sides)).toMatch(
-    /100 of 100 requests\/s are served instead of \d\d, .+ keys are evicted/,
+    /100 of 100 requests\/s are served \(run 1: \d\d\), .+ keys are evicted/,
   );
 });
