@@ -1,9 +1,5 @@
 /** Percentages of the requests of open-loop traffic. Each is null if there is no such request. */
-import type { TrafficSecond } from '../protocol/ClientsSummary.ts';
-
-export function countFailures({ timedOut, rejected, failed }: TrafficSecond): number {
-  return timedOut + rejected + failed;
-}
+import { countFailures, type TrafficSecond } from '../protocol/ClientsSummary.ts';
 
 export function percentOf(part: number, whole: number): number | null {
   return whole === 0 ? null : (100 * part) / whole;

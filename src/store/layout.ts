@@ -8,7 +8,7 @@ import type { NodeIndex } from '../protocol/WorldInput.ts';
 import { EMBEDDING } from './embedding.ts';
 import { recall, recallOneOf, recallText, remember } from './remembered.ts';
 import { runStore } from './run.ts';
-import type { Subject } from '../charts/cards/showsLoad.ts';
+import type { Subject } from '../analysis/headline/showsLoad.ts';
 
 export const INSPECTOR_TABS = [
   'overview',

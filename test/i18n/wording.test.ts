@@ -64,6 +64,8 @@ test('long numbers in strings are grouped with narrow spaces', () => {
 test('an inserted quantity is grouped, but a slot number is not', () => {
   addStrings('en', english);
 
-  expect(translate('en', 'overview.perSecond', { rate: 100_000 })).toBe('100\u202f000/s');
+  expect(translate('en', 'setup.noteWorkload', { clients: 8, rate: 100_000 })).toBe(
+    '8 clients, 100\u202f000 commands/s',
+  );
   expect(translate('en', 'slots.formula', { crc: 1, slot: 10_778 })).toMatch(/slot 10778$/);
 });

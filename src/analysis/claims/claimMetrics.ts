@@ -11,7 +11,8 @@ import type { RunFacts } from '../../protocol/claims/RunFacts.ts';
 import type { ClaimMetricName } from '../../protocol/claims/metricNames.table.ts';
 import { lengthUs, outageDuringUs, outcomeOf, recoveryUs } from '../outcome.ts';
 import { changedDefault } from '../../formats/settings/serverFacts.ts';
-import { countFailures, hitRatePercent, unservedPercent } from '../requestShares.ts';
+import { hitRatePercent, unservedPercent } from '../requestShares.ts';
+import { countFailures } from '../../protocol/ClientsSummary.ts';
 
 export interface ClaimMetric {
   readonly unit: 's' | 'ms' | 'count' | 'bytes';

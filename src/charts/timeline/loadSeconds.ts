@@ -1,5 +1,6 @@
 /** The figures of one second that the timeline's load tracks draw. */
 import type { ClientSecond } from '../../protocol/messages.ts';
+import { countFailures } from '../../protocol/ClientsSummary.ts';
 
 export interface LoadSecond {
   readonly served: number;
@@ -12,7 +13,7 @@ export interface LoadSecond {
 export function loadOfSecond({ traffic, ok, errors, latencyP99Us }: ClientSecond): LoadSecond {
   return {
     served: traffic?.served ?? ok,
-    failed: traffic ? traffic.timedOut + traffic.rejected + traffic.failed : errors,
+    failed: traffic ? countFailures(traffic) : errors,
     latencyP99Us: (traffic?.latencyP99Us ?? latencyP99Us) || Number.NaN,
   };
 }

@@ -21,7 +21,7 @@ import type { SlotTransfer } from '../../../protocol/SlotMigration.ts';
 import type { NodeSummary, RunSummary } from '../../../protocol/Summary.ts';
 import { plannedMasterOf } from '../../../store/plannedMasterOf.ts';
 import type { TraceList } from '../../../store/trace.ts';
-import { showsLoad, type Subject } from '../../../charts/cards/showsLoad.ts';
+import { showsLoad, type Subject } from '../../../analysis/headline/showsLoad.ts';
 import type { LoadSummary } from '../../../protocol/Load.ts';
 
 export interface RunAtMoment {

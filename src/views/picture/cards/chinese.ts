@@ -97,7 +97,7 @@ export const chinese: Translated<typeof english> = {
   memory_overhead: '额外开销',
   scaleModel: '缩比模型：真实服务器的容量大得多 | 缩比模型',
   distribution: '上一秒内各哈希槽的请求量',
-  overloaded: 'CPU 过载 | {{percent}}%',
+  overloaded: '节点过载 | {{percent}}%',
   serves_zero: '没有请求 | 空闲',
   serves_other: '每秒 {{many}} 个请求 | {{many}}/秒',
   servesReads_zero: '没有读请求 | 无读取',

@@ -1,6 +1,6 @@
 /** The subject "load": CPU, memory, hot keys, evictions and stale reads. */
 import { formatBytes, formatInteger } from '../../../charts/formatQuantity.ts';
-import type { TrafficSecond } from '../../../protocol/ClientsSummary.ts';
+import { countFailures, type TrafficSecond } from '../../../protocol/ClientsSummary.ts';
 import type { LoadSummary, MemoryUse, NodeLoad } from '../../../protocol/Load.ts';
 import { Rank, type Card, type CardLine, type GaugeLine, type LoadModel } from './CardsModel.ts';
 import type { Moment } from './Moment.ts';
@@ -150,8 +150,12 @@ export function requestShareOf({ nodes }: LoadSummary, node: number): number {
 }
 
 /** Describes the requests of the last second that were not served, or returns null if there are none. */
-export function describeUnserved({ timedOut, rejected, failed }: TrafficSecond): Phrase | null {
-  const count = timedOut + rejected + failed;
+export function describeUnserved(traffic: TrafficSecond): Phrase | null {
+  const count = countFailures(traffic);
   if (count === 0) return null;
-  return sayCount(count === timedOut ? 'cards.timedOut' : 'cards.unserved', 'failed', count);
+  return sayCount(
+    count === traffic.timedOut ? 'cards.timedOut' : 'cards.unserved',
+    'failed',
+    count,
+  );
 }

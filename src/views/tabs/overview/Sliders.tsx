@@ -8,7 +8,7 @@ import { useSummarized } from '../../shared/runData/useSummarized.ts';
 import { Slider } from '../../shared/controls/Slider.tsx';
 import styles from './Sliders.module.css';
 import { CARD_NODES_MAX } from '../../../charts/cards/layoutCards.ts';
-import { SUBJECTS } from '../../../charts/cards/showsLoad.ts';
+import { SUBJECTS } from '../../../analysis/headline/showsLoad.ts';
 import { useLayout } from '../../../store/layout.ts';
 import { chooseSubject } from '../../../store/subject.ts';
 import { Button } from '../../../ui/Button.tsx';

@@ -1,6 +1,6 @@
 import type { Panel } from '../../shared/panels/Panel.ts';
 import { Overview } from './Overview.tsx';
-import { SUBJECTS } from '../../../charts/cards/showsLoad.ts';
+import { SUBJECTS } from '../../../analysis/headline/showsLoad.ts';
 import { isLessonOpen, lessonStore } from '../../../store/lesson/lesson.ts';
 import { chooseSubject } from '../../../store/subject.ts';
 

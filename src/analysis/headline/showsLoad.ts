@@ -1,5 +1,5 @@
 /** Chooses the subject of the cards and the timeline: the last writes and opinions, or the load. */
-import { isAboutLoad } from '../../analysis/headline/isAboutLoad.ts';
+import { isAboutLoad } from './isAboutLoad.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 
 export const SUBJECTS = ['automatic', 'writes', 'load'] as const;
