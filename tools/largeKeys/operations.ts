@@ -1,6 +1,6 @@
 /** The operations on large keys whose CPU time is compared with real servers. */
 
-export const ELEMENTS = 300_000;
+const ELEMENTS = 300_000;
 const BATCH = 1_000;
 
 /** The servers' defaults differ, so every comparison frees values in the main thread. */

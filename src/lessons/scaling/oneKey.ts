@@ -37,7 +37,7 @@ export const ONE_KEY: Lesson = {
         },
         options: [
           {
-            text: { en: 'about the same', zh: '差不多' },
+            text: { en: 'about the same', zh: '基本相同' },
             isTrue: { metric: 'commandsPerSecond', atMost: 6_000 },
           },
           {

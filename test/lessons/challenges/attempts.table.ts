@@ -254,7 +254,10 @@ export const DESIGNS: Readonly<Record<string, Attempts<readonly string[]>>> = {
     ],
   },
   'survive-the-sale': {
-    pass: [['masters 3, replicas 1', 'read-from both', 'maxmemory-policy allkeys-lru']],
+    pass: [
+      ['masters 3, replicas 1', 'read-from both', 'maxmemory-policy allkeys-lru'],
+      ['masters 3, replicas 1', 'read-from both', 'maxmemory-policy allkeys-lfu'],
+    ],
     fail: [
       [
         ['masters 3, replicas 1', 'read-from replicas', 'maxmemory-policy volatile-lru'],

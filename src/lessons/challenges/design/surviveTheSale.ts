@@ -32,7 +32,7 @@ export const SURVIVE_THE_SALE: Lesson = {
       },
       {
         text: { en: 'Eviction policy', zh: '淘汰策略' },
-        options: ['noeviction', 'allkeys-lru', 'volatile-lru'].map(
+        options: ['noeviction', 'allkeys-lru', 'allkeys-lfu', 'volatile-lru'].map(
           (policy) => `maxmemory-policy ${policy}`,
         ),
       },
