@@ -1,5 +1,9 @@
 /** Percentages of the requests of open-loop traffic. Each is null if there is no such request. */
-import { countFailures, type TrafficSecond } from '../protocol/ClientsSummary.ts';
+import type { TrafficSecond } from '../protocol/ClientsSummary.ts';
+
+export function countFailures({ timedOut, rejected, failed }: TrafficSecond): number {
+  return timedOut + rejected + failed;
+}
 
 export function percentOf(part: number, whole: number): number | null {
   return whole === 0 ? null : (100 * part) / whole;

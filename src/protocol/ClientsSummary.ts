@@ -50,10 +50,6 @@ export interface TrafficSecond {
   readonly latencyP99Us: number;
 }
 
-export function countFailures({ timedOut, rejected, failed }: TrafficSecond): number {
-  return timedOut + rejected + failed;
-}
-
 export interface ClientsSummary {
   /** The last full second. */
   readonly traffic?: TrafficSecond;

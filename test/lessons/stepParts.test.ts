@@ -26,7 +26,7 @@ const NAMED: readonly (readonly [RegExp, readonly Part[]])[] = [
   [/[Yy]our (?:new )?write\b|\{lostWrites\}/, ['keys', 'writes']],
   [/\{reply\}|CROSSSLOT/, ['console']],
   [/backlog/, ['backlog']],
-  [/out of memory/, ['memory']],
+  [/out of memory/, ['memory', 'load']],
   [/Every node runs/, ['version']],
   [/\{commandsPerSecond\}/, ['clients']],
 ];

@@ -11,8 +11,7 @@ import type { RunFacts } from '../../protocol/claims/RunFacts.ts';
 import type { ClaimMetricName } from '../../protocol/claims/metricNames.table.ts';
 import { lengthUs, outageDuringUs, outcomeOf, recoveryUs } from '../outcome.ts';
 import { changedDefault } from '../../formats/settings/serverFacts.ts';
-import { hitRatePercent, unservedPercent } from '../requestShares.ts';
-import { countFailures } from '../../protocol/ClientsSummary.ts';
+import { countFailures, hitRatePercent, unservedPercent } from '../requestShares.ts';
 
 export interface ClaimMetric {
   readonly unit: 's' | 'ms' | 'count' | 'bytes';

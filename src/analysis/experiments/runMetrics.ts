@@ -8,8 +8,7 @@ import type { RunSummary } from '../../protocol/Summary.ts';
 import { lengthUs, outcomeOf } from '../outcome.ts';
 import type { ObservedRun } from './ConvergenceWatch.ts';
 import type { TrafficSecond } from '../../protocol/ClientsSummary.ts';
-import { percentOf } from '../requestShares.ts';
-import { countFailures } from '../../protocol/ClientsSummary.ts';
+import { countFailures, percentOf } from '../requestShares.ts';
 
 export function runMetrics(plan: RunPlan, run: ObservedRun): Omit<RunMetrics, 'refusals'> {
   const { first, last } = run;

@@ -1,6 +1,7 @@
 /** The subject "load": CPU, memory, hot keys, evictions and stale reads. */
 import { formatBytes, formatInteger } from '../../../charts/formatQuantity.ts';
-import { countFailures, type TrafficSecond } from '../../../protocol/ClientsSummary.ts';
+import { countFailures } from '../../../analysis/requestShares.ts';
+import type { TrafficSecond } from '../../../protocol/ClientsSummary.ts';
 import type { LoadSummary, MemoryUse, NodeLoad } from '../../../protocol/Load.ts';
 import { Rank, type Card, type CardLine, type GaugeLine, type LoadModel } from './CardsModel.ts';
 import type { Moment } from './Moment.ts';
@@ -13,6 +14,8 @@ type Content = Pick<Card, 'badges' | 'lines'>;
 
 /** A column over the slot bar is full only at this multiple of the mean, so even traffic stays low. */
 const PEAK_RATIO_MIN = 5;
+/** With fewer requests than this, chance alone would make some columns high. */
+const PEAK_MIN = 30;
 
 /** Changes the subject of a running server's card. Faults, unsafe writes and lag stay on it. */
 export function withLoad(moment: Moment, node: number, content: Content): Content {
@@ -132,7 +135,7 @@ export function readLoad({ load }: Moment): LoadModel | null {
   if (load === undefined) return null;
   const { slotRequests, nodes, serverSize } = load;
   const mean = slotRequests.reduce((sum, one) => sum + one, 0) / slotRequests.length;
-  const peak = Math.max(PEAK_RATIO_MIN * mean, ...slotRequests);
+  const peak = Math.max(PEAK_MIN, PEAK_RATIO_MIN * mean, ...slotRequests);
   const hotRequests = (one: NodeLoad): number => requestsOf(one) * (one.hotspot?.share ?? 0);
   const hotspot = nodes.toSorted((a, b) => hotRequests(b) - hotRequests(a))[0]?.hotspot ?? null;
   return {

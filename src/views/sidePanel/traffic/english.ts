@@ -45,7 +45,7 @@ export const english = {
   waitMs: 'WAIT after each write',
   help_waitMs: 'A write is acknowledged only if a replica receives it within this time.',
   library: 'Client library',
-  generic: 'Built-in client',
+  generic: 'built-in clients',
   libraryDefault: 'library default',
   unlimited: 'unlimited',
   none: 'none',

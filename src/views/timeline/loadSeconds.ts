@@ -1,6 +1,6 @@
 /** The figures of one second that the timeline's load tracks draw. */
 import type { ClientSecond } from '../../protocol/messages.ts';
-import { countFailures } from '../../protocol/ClientsSummary.ts';
+import { countFailures } from '../../analysis/requestShares.ts';
 
 export interface LoadSecond {
   readonly served: number;
