@@ -6,7 +6,7 @@ export const chinese: Translated<typeof english> = {
   rebalance: '重新平衡槽',
   readFromBoth: '同时从副本读取',
   readFromReplicas: '从副本读取',
-  readFromMasters: '只从主节点读取',
+  readFromMasters: '改为只从主节点读取',
   readFromMastersToo: '同时从主节点读取',
   moreConnections: '将连接数增至四倍',
   evict: '淘汰键（allkeys-lru）',

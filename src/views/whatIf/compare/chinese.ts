@@ -96,7 +96,7 @@ export const chinese: Translated<typeof english> = {
   outage: '最长中断',
   lost: '丢失的已确认写入',
   atRisk: '有丢失风险的写入',
-  served: '每秒成功的请求',
+  served: '成功请求数/秒',
   latency: 'p99 延迟',
   hitRate: '命中率',
   evicted: '被淘汰的键',
