@@ -21,7 +21,12 @@ import { updateClock } from './server/eventLoop/clock.ts';
 import type { Command } from './server/dispatch/Command.ts';
 import type { CommandSpec } from './server/dispatch/CommandSpec.ts';
 import { countCall } from './server/statistics/countCalls.ts';
-import { chargeCommand, countCommand, findCommand } from './server/dispatch/dispatch.ts';
+import {
+  chargeCommand,
+  countCommand,
+  findCommand,
+  hasMemoryLimit,
+} from './server/dispatch/dispatch.ts';
 import { addReply } from './server/clients/output.ts';
 import { feed, takeStamp } from './server/propagation/propagation.ts';
 import { OK } from './server/resp/Reply.ts';
@@ -48,7 +53,7 @@ export function runWorkloadCommand(
   const db = server.keyspace.databases[client.db] as Database;
   const record = db.getNumbered(command.key);
   if (!fitsRecord(command, record)) return false;
-  if (server.eviction.limitBytes > 0 && !fitsMemory(server, db, command, record)) return false;
+  if (hasMemoryLimit(server) && !fitsMemory(server, db, command, record)) return false;
   const startCpuUs = server.cpuUs;
   const spec = findCommand(command.write === NO_WRITE ? GET : SET, tablesOf(server)) as CommandSpec;
   chargeCommand(server, command);

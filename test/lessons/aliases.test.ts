@@ -133,7 +133,7 @@ test('a name that lessons and experiments share has one unit, and the reference 
     readFileSync(`docs/reference/${page}.md`, 'utf8'),
   );
   for (const [name, older] of Object.entries(OLDER_METRIC_NAMES))
-    expect(lessons).toContain(`| \`${name}\` | \`${older}\` |`);
+    expect(lessons).toContain(`| \`${name}\` |${older === name ? '' : ` \`${older}\``} |`);
   for (const key of METRIC_NAMES) {
     const name = STANDARD_METRIC_NAMES[key];
     const { unit } = METRICS[key];

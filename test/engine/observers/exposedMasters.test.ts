@@ -80,7 +80,7 @@ const DANGERS: readonly Danger[] = [
   },
   {
     id: 'tooFewMasters',
-    says: 'At least three are needed',
+    says: 'Add a shard',
     happen: () => cluster({ topology: { masters: 2 }, workload: { clients: 0 } }),
     clear: (run) => {
       const process = { kind: 'server', name: 'C', shard: 2, port: 7_009 } as const;

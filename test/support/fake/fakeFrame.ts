@@ -16,7 +16,6 @@ import {
 import type { TransportState, ViewSubscription } from '../../../src/protocol/messages.ts';
 import type { RunSummary } from '../../../src/protocol/Summary.ts';
 import type { FakeWorld } from './FakeWorld.ts';
-import { emptySummary } from '../emptySummary.ts';
 
 export function fakeFrame(
   world: FakeWorld,

@@ -176,8 +176,12 @@ export function runIfPlain(
   if (server.canSkipGates !== true || !isOrdinary(client)) return false;
   return (
     kit.runWorkloadCommand(world, server, client, command) ||
-    (server.eviction.limitBytes === 0 && runPlain(world, server, client, command))
+    (!hasMemoryLimit(server) && runPlain(world, server, client, command))
   );
+}
+
+export function hasMemoryLimit({ numbers }: ServerState): boolean {
+  return (numbers['maxmemory'] ?? 0) > 0;
 }
 
 function runPlain(world: World, server: ServerState, client: Client, command: Command): boolean {
