@@ -53,10 +53,7 @@ async function countRealHits(
 
 for (const server of ['redis-7.0', 'valkey-9.1'] as const)
   describe.skipIf(isServerMissing(server))(`on ${server}`, { timeout: 300_000 }, () => {
-    // Valkey has less overhead per key than the simulated layout, which matters for short values.
-    // docs/load.md states the difference.
-    const sizes = server === 'redis-7.0' ? [64, 200, 1_000, 10_000] : [1_000, 10_000];
-    test.each(sizes)('as many values of %i bytes fit', async (bytes) => {
+    test.each([64, 200, 1_000, 10_000])('as many values of %i bytes fit', async (bytes) => {
       const value = 'x'.repeat(bytes);
       const simulated = new SimulatedServer(1, MEMORY, server);
       let keys = 0;

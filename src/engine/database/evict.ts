@@ -21,7 +21,7 @@ import { firstVisibleKeys, hiddenKeyTest, visibleKeyCount, type KeyTest } from '
 import { database } from './keyspaceSlice.ts';
 import { signalModifiedKey } from './lookup.ts';
 import { notifyKeyspaceEvent, NotifyClass } from './notify.ts';
-import { usedMemory } from './snapshot.ts';
+import { databaseBytes, usedMemory } from './snapshot.ts';
 import { dbDelete } from './waitingKeys.ts';
 import type { ClientUsage } from '../server/buffers/evictClients.ts';
 import { addCandidate, sampleKeys, type Candidate } from './evictionPool.ts';
@@ -126,7 +126,7 @@ export function isOutOfMemory(world: World, server: ServerState, marginBytes = 0
       keysOf(db, policy.startsWith('allkeys')).size,
       visibleKeyCount(world, server, db),
     );
-    if (candidates > 0) evictableBytes += (db.memoryBytes * candidates) / db.keys.size;
+    if (candidates > 0) evictableBytes += (databaseBytes(server, db) * candidates) / db.keys.size;
   }
   return evictableBytes < excess;
 }
@@ -309,7 +309,7 @@ function takeBest(server: ServerState, isOfAll: boolean, isHidden: KeyTest | nul
  * @returns the number of bytes freed
  */
 function evict(world: World, server: ServerState, { db, key }: Choice): number {
-  const before = db.memoryBytes;
+  const before = databaseBytes(server, db);
   const isLazy = configBool(server, 'lazyfree-lazy-eviction');
   const startUs = server.cpuUs;
   dbDelete(server, db, key, isLazy);
@@ -321,5 +321,5 @@ function evict(world: World, server: ServerState, { db, key }: Choice): number {
   signalModifiedKey(server, db, key);
   notifyKeyspaceEvent(world, server, NotifyClass.evicted, 'evicted', db.index, key);
   propagateNow(world, server, db.index, [isLazy ? 'UNLINK' : 'DEL', key]);
-  return before - db.memoryBytes;
+  return before - databaseBytes(server, db);
 }

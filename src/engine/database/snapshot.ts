@@ -4,6 +4,7 @@
  * A snapshot is copy-on-write: at first it shares every chunk of its hash tables with the server's
  * keyspace.
  */
+import { rulesOf } from '../server/profile.ts';
 import type { Database } from '../keyspace/Database.ts';
 import type { RdbOptions } from '../keyspace/rdbEntry.ts';
 import { rdbDatabaseBytes } from '../keyspace/rdbSize.ts';
@@ -99,10 +100,15 @@ export function mergeSnapshot(server: ServerState, snapshot: KeyspaceSnapshot): 
   indexExpiringHashes(server);
 }
 
+export function databaseBytes(server: ServerState, db: Database): number {
+  return rulesOf(server).compactKeys ? db.compactBytes : db.memoryBytes;
+}
+
 /** Estimate of the dataset's part of used_memory, in bytes. */
 function datasetBytes(server: ServerState): number {
   let bytes = 0;
-  for (const db of server.keyspace.databases) if (!db.isUntouched) bytes += db.memoryBytes;
+  for (const db of server.keyspace.databases)
+    if (!db.isUntouched) bytes += databaseBytes(server, db);
   return bytes;
 }
 

@@ -8,6 +8,7 @@
 import { ChunkedMap } from '../../base/ChunkedMap.ts';
 import { NO_EXPIRE, valueBytes, type Entry, type Value } from './Entry.ts';
 import type { Collection } from './Collection.ts';
+import { compactSavingBytes } from './compactKeys.ts';
 import { KeyRecord } from './KeyRecord.ts';
 import { keySlot } from './keySlot.ts';
 import { bucketsToAdd, isFull, isSparse } from './mainTable.ts';
@@ -44,6 +45,8 @@ export class Database {
   private nextSeq = 1;
   /** Memory used by keys and values, excluding the hash tables. */
   private contentBytes = 0;
+  /** The part of `contentBytes` that compact keys save on names and values. */
+  private savingBytes = 0;
   /**
    * A token that marks the key records that this copy owns and may modify. Other records are
    * shared. Not part of the simulation state.
@@ -159,6 +162,7 @@ export class Database {
     if (this.size >= this.keyBuckets)
       this.keyBuckets = bucketsToAdd(this.keyBuckets, this.size, this);
     this.contentBytes += this.entryBytes + sdsBytes(nameLength) + record.bytes;
+    this.savingBytes += compactSavingBytes(nameLength, record);
   }
 
   private change(
@@ -175,7 +179,9 @@ export class Database {
     }
     if (!old.hasSameSize(value, isRaw)) this.contentBytes += valueBytes(value, isRaw) - old.bytes;
     const record = this.ownRecord(key, old);
+    this.savingBytes -= compactSavingBytes(key.length, record);
     record.change(value, expireMs, lru, isRaw);
+    this.savingBytes += compactSavingBytes(key.length, record);
     return record;
   }
 
@@ -203,6 +209,7 @@ export class Database {
     old.retire();
     if (old.expireMs !== NO_EXPIRE) this.expires.delete(key);
     this.contentBytes -= this.entryBytes + sdsBytes(key.length) + old.bytes;
+    this.savingBytes -= compactSavingBytes(key.length, old);
     return true;
   }
 
@@ -212,6 +219,7 @@ export class Database {
     this.keyBuckets = 0;
     this.expireBuckets = 0;
     this.contentBytes = 0;
+    this.savingBytes = 0;
     this.averageTtlMs = 0;
     this.expireCursor = 0;
   }
@@ -287,7 +295,12 @@ export class Database {
     return this.tableBytes + this.size * this.entryBytes + this.expires.size * ENTRY_BYTES;
   }
 
-  private get tableBytes(): number {
+  /** The memory usage with compact keys, whose only overhead is `tableBytes`. */
+  get compactBytes(): number {
+    return this.contentBytes - this.size * this.entryBytes - this.savingBytes + this.tableBytes;
+  }
+
+  get tableBytes(): number {
     return BUCKET_BYTES * (this.keyBuckets + this.expireBuckets);
   }
 
@@ -305,6 +318,7 @@ export class Database {
     [this.expireCursor, other.expireCursor] = [other.expireCursor, this.expireCursor];
     [this.nextSeq, other.nextSeq] = [other.nextSeq, this.nextSeq];
     [this.contentBytes, other.contentBytes] = [other.contentBytes, this.contentBytes];
+    [this.savingBytes, other.savingBytes] = [other.savingBytes, this.savingBytes];
     [this.#owned, other.#owned] = [other.#owned, this.#owned];
     [this.#stamp, other.#stamp] = [other.#stamp, this.#stamp];
   }
@@ -320,6 +334,7 @@ export class Database {
     twin.expireCursor = this.expireCursor;
     twin.nextSeq = this.nextSeq;
     twin.contentBytes = this.contentBytes;
+    twin.savingBytes = this.savingBytes;
     this.#owned = null;
     this.#stamp = {};
     return twin;

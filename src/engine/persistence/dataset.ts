@@ -2,7 +2,13 @@
  * The keyspace operations that persistence and replication need: taking a snapshot with its sizes,
  * loading one, and clearing the data.
  */
-import { loadSnapshot, mergeSnapshot, snapshotKeyspace, usedMemory } from '../database/snapshot.ts';
+import {
+  databaseBytes,
+  loadSnapshot,
+  mergeSnapshot,
+  snapshotKeyspace,
+  usedMemory,
+} from '../database/snapshot.ts';
 import type { KeyspaceSnapshot } from '../database/snapshot.ts';
 import { flushAll } from '../database/lookup.ts';
 import type { World } from '../kernel/World.ts';
@@ -117,7 +123,9 @@ export function keyCount(server: ServerState): number {
   return keys;
 }
 
-/** INFO's used_memory, in bytes. */
+/** INFO's used_memory with the key layout of Redis 7.0, on which the cost of a fork was measured. */
 export function memoryBytes(server: ServerState): number {
-  return usedMemory(server);
+  let bytes = usedMemory(server);
+  for (const db of server.keyspace.databases) bytes += db.memoryBytes - databaseBytes(server, db);
+  return bytes;
 }

@@ -59,6 +59,8 @@ export const DATA_RULES = {
   serverDeletionsMayUnlink: { redis: '7.2', valkey: '7.2' },
   /** GETDEL is always propagated as DEL. */
   getdelPropagatesDel: { redis: '7.2', valkey: '7.2' },
+  /** Keys have the memory layout of `keyspace/compactKeys.ts`, and need no hash table entries. */
+  compactKeys: { valkey: '9.1' },
   // Streams
   /** A consumer is seen at every attempt to read or claim, and active only when it gets an entry. */
   consumerActiveTime: { redis: '7.2', valkey: '7.2' },

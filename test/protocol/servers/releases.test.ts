@@ -42,7 +42,7 @@ test('the simulated servers keep their rules and commands', () => {
       "redis-7.4: rules 58 7319675cadf5, commands 379 55a5f6053b0b",
       "redis-8.8: rules 84 ace107952dc0, commands 432 b49a23cece3a",
       "valkey-8.1: rules 94 c946f2c70ac8, commands 379 4aa63058a798",
-      "valkey-9.1: rules 124 ec5cdcd1f203, commands 399 1497c624107f",
+      "valkey-9.1: rules 125 95b7af323c3b, commands 399 1497c624107f",
     ]
   `);
 });

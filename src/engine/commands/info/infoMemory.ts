@@ -4,6 +4,7 @@
  *
  * Source: redis 7.0.15, server.c, genRedisInfoString; object.c, getMemoryOverheadData.
  */
+import { rulesOf } from '../../server/profile.ts';
 import type { World } from '../../kernel/World.ts';
 import { bufferBytes, bytesHeldBy, uncountedBytes } from '../../server/buffers/buffers.ts';
 import { configNumber, configText } from '../../server/config/config.ts';
@@ -69,7 +70,8 @@ export function memoryLines(world: World, server: ServerState): string[] {
 /** Memory overhead of the hash tables and entries, excluding keys and values. */
 export function tableOverhead(server: ServerState): number {
   let bytes = 0;
-  for (const db of server.keyspace.databases) bytes += db.overheadBytes;
+  for (const db of server.keyspace.databases)
+    bytes += rulesOf(server).compactKeys ? db.tableBytes : db.overheadBytes;
   return bytes;
 }
 
