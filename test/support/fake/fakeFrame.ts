@@ -134,6 +134,7 @@ function fakeFlows(world: FakeWorld): number[][] {
 
 export function fakeSummary(world: FakeWorld): RunSummary {
   return {
+    ...emptySummary,
     nowUs: world.nowUs,
     nodes: world.cards,
     shards: world.shards,
@@ -145,9 +146,7 @@ export function fakeSummary(world: FakeWorld): RunSummary {
     exposed: [],
     handovers: [],
     mergers: [],
-    recent: emptySummary.recent,
     unsafeGroups: [],
-    load: emptySummary.load,
     unsafeTimes: { periods: [], completeFromUs: 0 },
     unreplicated: 0,
     settings: { timeoutMs: 2_000, replicationDelayUs: 0 },
