@@ -3,7 +3,8 @@
  * listeners and a control port.
  */
 import { holdsData, isSentinel } from '../../protocol/deployment.ts';
-import { keyCount, memoryBytes } from '../persistence/dataset.ts';
+import { usedMemory } from '../database/snapshot.ts';
+import { keyCount } from '../persistence/dataset.ts';
 import { authArguments } from '../acl/Credentials.ts';
 import { IN_CALL, OWN_WORK } from '../kernel/Process.ts';
 import type { TraceSink } from '../kernel/TraceSink.ts';
@@ -100,7 +101,7 @@ export function nodePorts({ processes }: World): readonly number[] {
 
 /** The `used_memory` of each node, or 0 if it is dead. */
 export function nodeMemory({ servers }: World): readonly number[] {
-  return servers.map((server) => (server === null ? 0 : memoryBytes(server)));
+  return servers.map((server) => (server === null ? 0 : usedMemory(server)));
 }
 
 export function nodeStatuses(world: World): readonly NodeStatus[] {
