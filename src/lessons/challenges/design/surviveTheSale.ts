@@ -11,8 +11,8 @@ export const SURVIVE_THE_SALE: Lesson = {
   steps: [
     {
       text: {
-        en: 'A shop caches its products, without a TTL. Prepare the cache for a sale, on a budget of six nodes. Each is a scale model that handles about 5000 requests a second and holds 16 MB.',
-        zh: '一家商店缓存商品数据，没有设置 TTL。请用六个节点的预算为大促做好准备。每个节点都是缩比模型，每秒约能处理 5000 个请求，内存为 16 MB。',
+        en: 'A shop caches its products, without a TTL. Prepare the cache for a sale, on a budget of six nodes. Each is a scale model that handles about 5000 requests a second and holds 16 MiB.',
+        zh: '一家商店缓存商品数据，没有设置 TTL。请用六个节点的预算为大促做好准备。每个节点都是缩比模型，每秒约能处理 5000 个请求，内存为 16 MiB。',
       },
     },
   ],
