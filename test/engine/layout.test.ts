@@ -11,8 +11,9 @@ const haveSameMap = runInThisContext(
   // V8 migrates an object from a deprecated layout on its next access.
   '(a, b) => { %TryMigrateInstance(a); %TryMigrateInstance(b); return %HaveSameMap(a, b); }',
 ) as (a: object, b: object) => boolean;
-/** State that is accessed at most once per second, or that lives for only microseconds. */
-const COLD = /^\.(disks|ledger\.(terms|log)|clients\.cache\.groups|net\.segPayload)\b/;
+/** State that is accessed at most once per second or per slow command, or that lives for only microseconds. */
+const COLD =
+  /^\.(disks|ledger\.(terms|log)|clients\.cache\.groups|net\.segPayload|servers\[\]\.load\.(closed|slowCalls|stalls))\b/;
 
 test('hot objects have the same V8 layout in a world and its copy', () => {
   const workload = { ...DEFAULT_RUN.workload, ratePerSecond: 2_000 };

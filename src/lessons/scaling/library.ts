@@ -90,7 +90,7 @@ export const LIBRARY: Lesson = {
       },
       actions: [
         {
-          text: { en: 'Set the policy allkeys-lru', zh: '把策略设为 allkeys-lru' },
+          text: { en: 'Set maxmemory-policy allkeys-lru', zh: '设置 maxmemory-policy allkeys-lru' },
           commands: ['A> CONFIG SET maxmemory-policy allkeys-lru'],
           solves: true,
         },

@@ -37,14 +37,14 @@ const CACHED_ELEMENTS = 1_000;
  */
 const LARGE_COSTS = {
   /** Reading an element of a list, or adding one to a reply. */
-  sequential: 0.03,
+  sequential: 0.1,
   /** Following the pointers to an element of a hash table or skip list. */
-  visit: 0.3,
+  visit: 0.4,
   /** Adding an element to a hash table, or removing one. */
-  change: 0.3,
+  change: 0.4,
   /** Finding an element by chance, or its place in a skip list. */
-  search: 1,
-  free: 0.13,
+  search: 4,
+  free: 0.2,
 };
 
 type ElementWork = keyof typeof LARGE_COSTS;

@@ -1,4 +1,5 @@
 /** A series of similar events, such as evictions. It continues through the usual gaps between them. */
+import { withCopyLayout } from '../../../base/stateCopy.ts';
 import { SECOND_US } from '../../../base/timeUnits.ts';
 
 export interface Episode {
@@ -15,7 +16,7 @@ const RANDOM_GAPS = 8;
 const AVERAGED_EVENTS = 8;
 
 export function createEpisode(): Episode {
-  return { count: 0, lastUs: 0, gapUs: 0 };
+  return withCopyLayout({ count: 0, lastUs: 0, gapUs: 0 });
 }
 
 export function extendEpisode(episode: Episode, atUs: number): void {
