@@ -61,6 +61,7 @@ export class Publisher {
   private feed: TraceFeed | null = null;
   private wasPlaying = false;
   private sentCards: readonly NodeSummary[] = [];
+  private hasTraffic = false;
   private sentBranch = -1;
   private sentSecond = 0;
   private isClockDue = false;
@@ -142,9 +143,10 @@ export class Publisher {
   /** Sends all updates that are due. */
   publish(nowMs: number, transport: TransportState): void {
     this.publishProgress(nowMs, transport);
-    // Measure how long updates take to build only if the run has many nodes. Otherwise that time is
-    // negligible.
-    const clock = (): number => (this.run.branch.trace.isLarge ? this.port.nowMs() : nowMs);
+    // Updates are expensive with many nodes, or when slots move under heavy traffic, because each
+    // summary then classifies every write again. Otherwise their time is negligible.
+    const isMeasured = this.run.branch.trace.isLarge || this.hasTraffic;
+    const clock = (): number => (isMeasured ? this.port.nowMs() : nowMs);
     const isSummaryDue = nowMs >= this.summaryDueMs;
     try {
       if (nowMs >= this.frameDueMs) this.sendFrame(clock, transport);
@@ -206,6 +208,7 @@ export class Publisher {
     const summary = this.summarize();
     const isKnown = isLarge && areSame(summary.nodes, this.sentCards);
     this.sentCards = summary.nodes;
+    this.hasTraffic = summary.clients.traffic !== undefined;
     this.post(
       'summary',
       isKnown ? { ...summary, nodes: [], shards: [], hasSameCards: true } : summary,

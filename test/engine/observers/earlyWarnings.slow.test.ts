@@ -31,7 +31,8 @@ describe('a saturated node', () => {
 
     expect(bench.words.state).toMatch(/^A is repeatedly blocked by KEYS, for about [\d.]+ ms/);
     expect(adviceOf(bench)).toContain('SLOWLOG GET');
-    expect(bench.skip(3_000).words.state).toBe(HEALTHY);
+    expect(bench.skip(3_000).words.state).toContain(`${HEALTHY} A was blocked for 1.80 s by KEYS`);
+    expect(bench.words.causes).toEqual([]);
   });
 
   test.each([

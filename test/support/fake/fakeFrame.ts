@@ -144,8 +144,6 @@ export function fakeSummary(world: FakeWorld): RunSummary {
     failovers: world.failovers,
     causes: [],
     exposed: [],
-    handovers: [],
-    mergers: [],
     unsafeGroups: [],
     unsafeTimes: { periods: [], completeFromUs: 0 },
     unreplicated: 0,
