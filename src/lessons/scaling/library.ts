@@ -60,10 +60,32 @@ export const LIBRARY: Lesson = {
       },
     },
     {
+      joins: true,
+      text: {
+        en: 'If the server is only a cache, it may evict keys instead.',
+        zh: '如果这台服务器只是缓存，也可以让它淘汰键。',
+      },
+      actions: [
+        {
+          text: { en: 'Set maxmemory-policy allkeys-lru', zh: '设置 maxmemory-policy allkeys-lru' },
+          commands: ['A> CONFIG SET maxmemory-policy allkeys-lru'],
+          solves: true,
+        },
+      ],
+    },
+    {
+      joins: true,
+      waits: { metric: 'evictedKeys', atLeast: 300 },
+      text: {
+        en: 'A accepts writes again, and has evicted {evictedKeys} keys that were not used recently.',
+        zh: 'A 重新接受写入，并淘汰了 {evictedKeys} 个近期未使用的键。',
+      },
+    },
+    {
       again: [],
       text: {
-        en: 'Start over. How many servers do you need?',
-        zh: '从头再来。需要几台服务器？',
+        en: 'Start over. How many servers do you need to keep every film?',
+        zh: '从头再来。要保存全部影片，需要几台服务器？',
       },
       actions: [machines(2, false), machines(3, true)],
     },
@@ -78,29 +100,6 @@ export const LIBRARY: Lesson = {
       orElse: {
         en: 'That is enough: each server owns {slotsPerMaster} slots and stores only the films in them.',
         zh: '够了：每台服务器负责 {slotsPerMaster} 个槽，只保存这些槽里的影片。',
-      },
-    },
-    {
-      again: [],
-      world: { masters: 1 },
-      shows: ['clients', 'load'],
-      text: {
-        en: 'Return to one server. If it is only a cache, it may evict keys instead.',
-        zh: '回到一台服务器。如果它只是缓存，也可以让它淘汰键。',
-      },
-      actions: [
-        {
-          text: { en: 'Set maxmemory-policy allkeys-lru', zh: '设置 maxmemory-policy allkeys-lru' },
-          commands: ['A> CONFIG SET maxmemory-policy allkeys-lru'],
-          solves: true,
-        },
-      ],
-    },
-    {
-      waits: { metric: 'evictedKeys', atLeast: 300 },
-      text: {
-        en: 'A accepts every write, and has evicted {evictedKeys} keys that were not used recently.',
-        zh: 'A 接受了所有写入，并淘汰了 {evictedKeys} 个近期未使用的键。',
       },
     },
   ],
