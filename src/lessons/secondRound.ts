@@ -38,9 +38,14 @@ export function correctOptionsAt(state: LessonState): LessonState['correctOption
     : { ...correctOptions, [predictionBefore(lesson, at)]: correct };
 }
 
-/** Returns the state in which the incorrectly answered questions are open again. */
+/**
+ * Returns the state in which the incorrectly answered questions are open again. The player rewinds to
+ * the first and jumps to the others, so a question that does not restart the run gets its own round.
+ */
 export function secondRoundOf(state: LessonState): LessonState {
-  const round = state.missed.toSorted((a, b) => a - b);
+  const round = state.missed
+    .toSorted((a, b) => a - b)
+    .filter((place, at) => at === 0 || state.lesson.steps[place]?.again !== undefined);
   const predictions = Object.fromEntries(
     Object.entries(state.predictions).filter(([place]) => !round.includes(Number(place))),
   );
@@ -81,13 +86,9 @@ export function hasPuzzle({ steps }: Lesson): boolean {
 }
 
 /**
- * Whether to offer to repeat the prediction questions that the learner answered incorrectly. The
- * player rewinds to the first of them and jumps to each of the others, so the others must restart
- * the run. A learner who failed the lesson's task is offered that task again first.
+ * Whether to offer to repeat the prediction questions that the learner answered incorrectly.
+ * A learner who failed the lesson's task is offered that task again first.
  */
 export function canAskAgain(state: LessonState): boolean {
-  const { lesson, missed } = state;
-  const later = missed.toSorted((a, b) => a - b).slice(1);
-  const isApart = later.every((place) => lesson.steps[place]?.again !== undefined);
-  return missed.length > 0 && isApart && !hasFailed(state);
+  return state.missed.length > 0 && !hasFailed(state);
 }

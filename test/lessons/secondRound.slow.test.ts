@@ -9,7 +9,7 @@ import {
   type LessonState,
 } from '../../src/lessons/LessonState.ts';
 import { HOW_MANY } from '../../src/lessons/failover/howMany.ts';
-import { LESSONS } from '../../src/lessons/courses.ts';
+import { GROW } from '../../src/lessons/sentinel/grow.ts';
 import { QUORUM } from '../../src/lessons/sentinel/quorum.ts';
 import { canAskAgain } from '../../src/lessons/secondRound.ts';
 import { LessonBench } from '../support/LessonBench.ts';
@@ -75,12 +75,28 @@ test('a show of hands does not count as incorrect', async () => {
   expect(bench.player.state?.missed).toEqual([]);
 });
 
-test('every built-in lesson can repeat all of its questions', () => {
-  const cannot = LESSONS.filter((lesson) => {
-    const missed = lesson.steps.flatMap(({ prediction }, at) => (prediction ? [at] : []));
-    return !canAskAgain({ lesson, missed, tries: [] } as unknown as LessonState);
-  });
-  expect(cannot.map(({ name }) => name)).toEqual([]);
+async function playToEnd(player: LessonBench['player'], option: number): Promise<LessonState> {
+  for (let state = player.state; state !== null; state = player.state) {
+    if (isAtEnd(state) && !isAsked(state)) return state;
+    const action = player.step?.actions?.find(({ solves }) => solves);
+    if (needsPrediction(state)) await player.predict(option);
+    else await (isAsked(state) && action ? player.act(action) : player.next());
+  }
+  throw new Error('the lesson is not open');
+}
+
+test('two questions about one run are repeated in two rounds', async () => {
+  const { player } = new LessonBench();
+  await player.open(GROW, 0, 42);
+  const { missed, correctOptions } = await playToEnd(player, 0);
+  expect(missed).toEqual([4, 10]);
+
+  for (const [at, place] of missed.entries()) {
+    const right = GROW.steps[place]!.prediction!.options.indexOf(correctOptions[place]!);
+    expect(canAskAgain(player.state!)).toBe(true);
+    await player.askAgain();
+    expect((await playToEnd(player, right)).missed).toEqual(missed.slice(at + 1));
+  }
 });
 
 test.each([
@@ -90,15 +106,7 @@ test.each([
   'a repeated question ends with its answer, and the lesson can be replayed: %#',
   async (lesson, wrong, right) => {
     const { player } = new LessonBench();
-    const play = async (option: number): Promise<LessonState> => {
-      for (let state = player.state; state !== null; state = player.state) {
-        if (isAtEnd(state) && !isAsked(state)) return state;
-        const action = player.step?.actions?.find(({ solves }) => solves);
-        if (needsPrediction(state)) await player.predict(option);
-        else await (isAsked(state) && action ? player.act(action) : player.next());
-      }
-      throw new Error('the lesson is not open');
-    };
+    const play = (option: number): Promise<LessonState> => playToEnd(player, option);
     await player.open(lesson, 0, 42);
     expect(canAskAgain(await play(wrong))).toBe(true);
 
