@@ -25,7 +25,10 @@ const KEYBOARD: Input = {
 
 const TOUCH: Input = {
   change: (figure) =>
-    figure.locator('[type=radio]:not(:checked), [type=range]').tap({ position: { x: 5, y: 5 } }),
+    figure
+      .locator('[type=radio]:not(:checked), [type=range]')
+      .first()
+      .tap({ position: { x: 5, y: 5 } }),
   press: (button) => button.tap(),
 };
 
