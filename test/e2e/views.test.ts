@@ -357,6 +357,14 @@ testViews(
       'cluster-node-timeout',
     ],
     [
+      'traffic',
+      async (page) => {
+        await page.getByRole('button', { name: 'Change the traffic' }).click();
+        return page.getByRole('region', { name: 'Traffic', exact: true });
+      },
+      /Server size.*20\/s/,
+    ],
+    [
       'GiveSlotsDialog',
       async (page) => {
         await nodeOf(page, 'B').press('Enter');
