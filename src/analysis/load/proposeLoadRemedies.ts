@@ -14,7 +14,7 @@ export interface LoadProposal extends Omit<LoadRemedy, 'effect'> {
 
 const CONNECTIONS_MAX = 1_000;
 
-/** Of remedies that help equally, the first in the list is recommended. */
+/** If several remedies help equally, the page recommends the first in this list. */
 export function proposeLoadRemedies(
   problem: LoadProblem,
   setup: RunSetup,

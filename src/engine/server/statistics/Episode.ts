@@ -11,7 +11,7 @@ export interface Episode {
 
 const HOLD_US_MIN = 2.5 * SECOND_US;
 const HOLD_US_MAX = 10 * SECOND_US;
-/** Of the gaps between random events, one in 3,000 is this many times as long as their mean. */
+/** Only one gap in 3,000 between random events exceeds this multiple of the mean gap. */
 const RANDOM_GAPS = 8;
 const AVERAGED_EVENTS = 8;
 

@@ -25,7 +25,7 @@ export function findHotspot(
   return key !== null && key.share * 2 >= (tag?.share ?? 0) ? key : tag;
 }
 
-/** Of several hot names with similar shares, the previous one is kept. */
+/** Keeps the previous hotspot if several names have similar shares. */
 function mostFrequent(
   kind: Hotspot['kind'],
   names: readonly string[],
