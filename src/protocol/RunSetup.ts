@@ -4,6 +4,7 @@
  * determine a run (see ARCHITECTURE.md), so nothing else is needed to share, rewind or reproduce
  * it.
  */
+import type { ApplicationSetup } from './Application.ts';
 import type { TrafficSetup } from './Traffic.ts';
 import type { NodeKind } from './deployment.ts';
 import type { ServerName } from './servers/serverNames.ts';
@@ -183,6 +184,10 @@ export interface WorkloadSetup {
    * number of connections to each node.
    */
   readonly traffic?: TrafficSetup;
+  /** A program whose requests run in addition to those of `clients`. */
+  readonly application?: ApplicationSetup;
+  /** The number of machines that the clients and the application run on, 1..3. Defaults to 1. */
+  readonly instances?: number;
 }
 
 /** A workload with no clients. */

@@ -2,6 +2,7 @@
  * The run summary that the page receives at most ten times a second: nodes, shards, failovers,
  * clients and write counts. It consists of plain objects; fast-changing numbers are in `Frame`.
  */
+import type { ApplicationSummary } from './Application.ts';
 import type { LoadSummary } from './Load.ts';
 import type { ExternalClientGroup } from './ExternalClients.ts';
 import type { ClientsSummary } from './ClientsSummary.ts';
@@ -376,6 +377,7 @@ export interface RunSummary extends HazardSummary, PictureData {
   readonly availability: Availability;
   readonly clients: ClientsSummary;
   readonly load: LoadSummary;
+  readonly application?: ApplicationSummary;
   /** Traffic on the cluster bus. Absent outside Cluster. */
   readonly bus?: BusTraffic;
   readonly slots?: SlotOwnership;
