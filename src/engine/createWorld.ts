@@ -15,7 +15,7 @@ import { createSocketlessLinks } from './cluster/socketless/SocketlessLinks.ts';
 import { createDisks } from './disk/Disk.ts';
 import { emptyScratch } from './kernel/failure.ts';
 import { EventKind } from './kernel/EventKind.ts';
-import { CLIENTS, createProcess, EXTERNAL_CLIENTS } from './kernel/Process.ts';
+import { CLIENTS, createProcess, EXTERNAL_CLIENTS, startClientProcess } from './kernel/Process.ts';
 import type { TraceSink } from './kernel/TraceSink.ts';
 import { createKernel, type World } from './kernel/World.ts';
 import { createNetwork } from './network/Network.ts';
@@ -118,17 +118,6 @@ function addExternalClients(world: World, { live }: RunSetup): void {
   startClientProcess(world, EXTERNAL_CLIENTS, 'outside', host);
   world.net.outsideHost = host;
   world.outside = createExternalClients(EXTERNAL_CLIENTS);
-}
-
-function startClientProcess(
-  world: World,
-  index: number,
-  kind: 'clients' | 'outside',
-  host: number,
-): void {
-  const process = createProcess(index, kind, kind, host, 0);
-  process.state = 'running';
-  world.clientProcesses.push(process);
 }
 
 function scheduleStarts(world: World, nodes: number): void {

@@ -18,6 +18,7 @@ import {
   EXTERNAL_CLIENTS,
   FIRST_AGENT,
   runningProcess,
+  instanceOfProcess,
   type Process,
 } from './kernel/Process.ts';
 import { emit } from './kernel/trace.ts';
@@ -65,7 +66,7 @@ export function failureIn(world: World, thrown: unknown): Failure | null {
   return {
     handled: noted.handled,
     atUs: world.nowUs,
-    process,
+    process: instanceOfProcess(process) < 0 ? process : CLIENTS,
     words: shownOf(world.servers[process] ?? null, argv),
   };
 }

@@ -182,7 +182,11 @@ export interface LinkFault {
   readonly from: readonly NodeIndex[];
   readonly to: readonly NodeIndex[];
   readonly ways: 'both' | 'one';
+  /** Whether all clients, except for `fromInstances`, belong to the `to` group. */
   readonly clients: boolean;
+  /** The 0-based instances of the clients in each group. */
+  readonly fromInstances?: readonly number[];
+  readonly toInstances?: readonly number[];
   readonly plane?: CutPlane;
   /** The added latency in µs for `slow`, the loss rate per 1000 for `lossy`, and 0 for `cut`. */
   readonly amount: number;

@@ -48,3 +48,6 @@ export const SENTINELS_MAX = 15;
 export const DOWN_AFTER_MS_MAX = 86_400_000;
 /** The longest replication delay. It equals the default `repl-timeout`. */
 export const REPLICATION_DELAY_US_MAX = 60_000_000;
+
+/** The maximum number of instances of the simulated clients. */
+export const INSTANCES_MAX = 3;

@@ -1,7 +1,7 @@
 /**
  * The state of all simulated clients: the workload, the writers that reproduce real experiments,
- * and the consoles. They share one process on a separate host, and that process uses no simulated
- * CPU time.
+ * and the consoles. Each instance of the clients is one process on a separate host, and uses no
+ * simulated CPU time.
  *
  * The state is plain data. Each kind of client (`ConnUse`) adds its own fields, and
  * `connections.ts` manages the connections of all of them.
@@ -13,6 +13,8 @@ import type { ConnectionTable } from '../connections/ConnectionTable.ts';
 import { nodeAt } from '../connections/endpoints.ts';
 
 export interface ClientsState extends ConnectionTable {
+  /** The process of the current instance (`instances.ts`). */
+  process: number;
   /**
    * Index of the random number stream for routing and slot map refreshes. Workloads have separate
    * streams.

@@ -6,15 +6,10 @@
  * with the number of unfinished requests.
  */
 import { nextBelow, randomStream } from '../../base/random.ts';
-import type { WorkloadSetup } from '../../protocol/RunSetup.ts';
+import { NO_WORKLOAD, type WorkloadSetup } from '../../protocol/RunSetup.ts';
 import { EventKind } from '../kernel/EventKind.ts';
 import type { World } from '../kernel/World.ts';
-import {
-  armTick,
-  flushConnections,
-  onEveryTick,
-  releaseConnection,
-} from '../connections/connections.ts';
+import { armTick, flushConnections, releaseConnection } from '../connections/connections.ts';
 import { noteDiscovery } from './interruptions.ts';
 import { startReplay } from './Replay.ts';
 import { askReplicas } from './sentinel/search.ts';
@@ -24,6 +19,9 @@ import { timerSlot, TimerKind } from '../connections/timers.ts';
 import { waitingOp } from './waitTags.ts';
 import { writeObserver } from './writeObserver.ts';
 import { createTraffic, scheduleArrivals, type TrafficState } from './traffic/TrafficState.ts';
+import { addInstance } from './addInstance.ts';
+import { withInstance, currentInstance, onInstanceTick } from './instances.ts';
+import { resumeInstance } from './pauses.ts';
 
 /**
  * How often clients that read from replicas look for new replicas, in µs (ioredis:
@@ -108,6 +106,21 @@ export function createWorkload(world: World, setup: WorkloadSetup): Workload {
  */
 export function setWorkload(world: World, setup: WorkloadSetup): void {
   const { clients } = world;
+  const { instances: count = 1 } = setup;
+  const { asksSentinels } = clients;
+  while ((clients.instances?.length ?? 1) < count)
+    addInstance(world, createWorkload(world, NO_WORKLOAD));
+  for (let instance = 0; instance < (clients.instances?.length ?? 1); instance++) {
+    // Each instance stops its clients according to the previous setting.
+    clients.asksSentinels = asksSentinels;
+    const own = instance < count ? setup : { ...setup, clients: 0 };
+    withInstance(world, instance, () => setInstanceWorkload(world, own));
+    if (instance >= count) resumeInstance(world, instance);
+  }
+}
+
+function setInstanceWorkload(world: World, setup: WorkloadSetup): void {
+  const { clients } = world;
   const { load, searches } = clients;
   const isSameReads = setup.readFromReplicas === load.setup.readFromReplicas;
   const isSameShape =
@@ -127,7 +140,8 @@ export function setWorkload(world: World, setup: WorkloadSetup): void {
   load.intervalUs = batchIntervalUs(setup);
   if (!isSameShape) prepareClients(load, searches.length);
   else if (load.traffic !== undefined) scheduleArrivals(world, load.traffic);
-  if (setup.replay !== clients.replay.shared.commands) startReplay(world, setup.replay ?? []);
+  if (currentInstance(world) === 0 && setup.replay !== clients.replay.shared.commands)
+    startReplay(world, setup.replay ?? []);
   noteDiscovery(world, setup.clients > 0 && !load.isStarted);
   if (setup.clients === 0) return;
   armTick(world, clients);
@@ -144,8 +158,10 @@ export function setWorkload(world: World, setup: WorkloadSetup): void {
 export function restartClients(world: World, configure: () => void): void {
   const { setup } = world.clients.load;
   setWorkload(world, { ...setup, clients: 0 });
-  configure();
-  learnConfiguredMasters(world);
+  for (let instance = 0; instance < (world.clients.instances?.length ?? 1); instance++) {
+    withInstance(world, instance, configure);
+    withInstance(world, instance, () => learnConfiguredMasters(world));
+  }
   setWorkload(world, setup);
 }
 
@@ -160,7 +176,9 @@ function discoversReplicas(world: World): boolean {
 
 function batchIntervalUs(setup: WorkloadSetup): number {
   if (setup.ratePerSecond === 0) return 0;
-  return (setup.clients * setup.pipeline * 1_000_000) / setup.ratePerSecond;
+  return (
+    (setup.clients * (setup.instances ?? 1) * setup.pipeline * 1_000_000) / setup.ratePerSecond
+  );
 }
 
 function prepareClients(load: Workload, masters: number): void {
@@ -227,7 +245,7 @@ function startClients(world: World): void {
 }
 
 onSlotsLearnt(startClients);
-onEveryTick((world) => {
+onInstanceTick((world) => {
   const { load, cache, searches, asksSentinels } = world.clients;
   const periodUs = load.traffic === undefined ? REPLICAS_PERIOD_US : TRAFFIC_REPLICAS_PERIOD_US;
   const isOld = world.nowUs - cache.startedUs >= periodUs;

@@ -12,6 +12,7 @@ import { noteReceived, onNetArrive } from '../network/transmit.ts';
 import type { ReplyPayload } from '../server/clients/clients.ts';
 import { flushConnections, takeReplies } from '../connections/connections.ts';
 import { isClear } from '../network/unobstructed.ts';
+import { isInstancePaused } from './instances.ts';
 
 /**
  * Handles a TCP segment that arrives at the simulated clients. A reply on an otherwise empty socket
@@ -25,6 +26,7 @@ export function onReplyArrive(world: World, from: number, generation: number, se
     conn !== undefined &&
     conn.socket === to &&
     generationOf(net, from) === generation &&
+    !isInstancePaused(world, 0) &&
     isClear(world, to);
   if (!isExpected) return onNetArrive(world, from, generation, seg);
   noteReceived(world, from, to);

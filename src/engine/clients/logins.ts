@@ -16,6 +16,7 @@ import type { World } from '../kernel/World.ts';
 import { asCommand } from '../server/dispatch/Command.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { serverType } from '../server/profile.ts';
+import { currentInstance, withInstance } from './instances.ts';
 
 /** Credentials for each kind of node; null if clients do not log in to that kind. */
 export interface Logins {
@@ -53,8 +54,11 @@ export function connectClient(
   use: number,
   owner: number,
   endpoint: number,
+  instance = currentInstance(world),
 ): Connection {
-  const conn = openConnection(world, world.clients, use, owner, endpoint);
+  const conn = withInstance(world, instance, () =>
+    openConnection(world, world.clients, use, owner, endpoint),
+  );
   const credentials = credentialsAt(world, endpoint);
   if (credentials !== null) queueLogin(conn, asCommand(['AUTH', ...authArguments(credentials)]));
   return conn;

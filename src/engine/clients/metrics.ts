@@ -69,7 +69,7 @@ export interface Metrics {
    * added to the trace.
    */
   redirectsSeen: Map<number, number>;
-  readonly interruptions: Interruptions;
+  interruptions: Interruptions;
   requests?: RequestCounts;
 }
 

@@ -13,6 +13,7 @@ import { queueOn, releaseConnection, serveConnections } from '../connections/con
 import { onSlotsLearnt, requestRefresh } from './slotCache.ts';
 import { onTimer, timerSlot, TimerKind } from '../connections/timers.ts';
 import { connectClient } from './logins.ts';
+import { currentInstance } from './instances.ts';
 
 const AGAIN_US = 100_000;
 const TIMEOUT_US = 1_000_000;
@@ -96,7 +97,7 @@ serveConnections(ConnUse.readyCheck, {
   timeoutUs: TIMEOUT_US,
 });
 onSlotsLearnt((world) => {
-  const isFirst = world.clients.cache.refreshes === 1;
+  const isFirst = currentInstance(world) === 0 && world.clients.cache.refreshes === 1;
   if (isFirst) ask(world, world.clients.replay.generation);
 });
 onTimer(TimerKind.readyCheck, (world, _index, generation) => ask(world, generation));

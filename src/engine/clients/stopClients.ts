@@ -5,9 +5,10 @@
 import { closeConnections, flushConnections } from '../connections/connections.ts';
 import type { World } from '../kernel/World.ts';
 import { setWorkload } from './Workload.ts';
+import { mapInstances } from './instances.ts';
 
 export function stopClients(world: World): void {
   setWorkload(world, { ...world.clients.load.setup, clients: 0, replay: null });
-  closeConnections(world, world.clients);
+  mapInstances(world, () => closeConnections(world, world.clients));
   flushConnections(world);
 }

@@ -33,7 +33,7 @@ export const ConnUse = {
 export interface Connection {
   readonly index: number;
   /** The process that opened the connection. */
-  readonly process: number;
+  process: number;
   use: number;
   /**
    * The index of the object that owns the connection, such as a client or console number. `use`
@@ -69,4 +69,9 @@ export interface Connection {
    * command, or of the connection attempt.
    */
   waitingSinceUs: number;
+}
+
+/** Whether a connection belongs to a console or an operation, which a pause of the clients does not affect. */
+export function isOfRedisCli({ use }: Connection): boolean {
+  return use === ConnUse.console || use === ConnUse.operator;
 }

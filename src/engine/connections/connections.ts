@@ -112,6 +112,7 @@ export function openConnection(
   atUs = world.nowUs,
 ): Connection {
   const conn = takeRow(from);
+  conn.process = from.process;
   conn.use = use;
   conn.owner = owner;
   conn.endpoint = endpoint;
@@ -331,9 +332,11 @@ export function endConnection(
   user?.onDown(world, conn, reported, tags);
 }
 
-/** Closes all open connections and notifies their owners. */
+/** Closes all open connections of the process and notifies their owners. */
 export function closeConnections(world: World, from: ConnectionTable): void {
-  for (const conn of from.conns.filter(({ isTaken }) => isTaken))
+  for (const conn of from.conns.filter(
+    ({ isTaken, process }) => isTaken && process === from.process,
+  ))
     endConnection(world, from, conn, 'closed');
 }
 
@@ -371,18 +374,23 @@ export function armTick(world: World, from: ConnectionTable): void {
 /**
  * Runs the periodic timeout check, which closes connections that have timed out. It is not
  * rescheduled when no connections remain.
+ *
+ * @param check calls `closeIfTimedOut` for a waiting connection, unless its owner is paused
  */
-export function onTick(world: World, from: ConnectionTable): void {
+export function onTick(world: World, from: ConnectionTable, check: typeof closeIfTimedOut): void {
   from.isTicking = false;
   let isWanted = false;
   for (const run of tickers) if (run(world)) isWanted = true;
   for (let i = 0; i < from.conns.length; i++) {
     const conn = from.conns[i] as Connection;
-    if (!conn.isTaken || conn.waitingSinceUs < 0) continue;
-    const { timeoutUs: wanted } = must(users[conn.use], 'every connection has a user');
-    const timeoutUs = typeof wanted === 'number' ? wanted : wanted(world, conn.isUp);
-    if (timeoutUs === 0 || world.nowUs - conn.waitingSinceUs < timeoutUs) continue;
-    endConnection(world, from, conn, conn.isUp ? 'timeout' : 'connectTimeout');
+    if (conn.isTaken && conn.waitingSinceUs >= 0) check(world, from, conn);
   }
   if (isWanted || from.freeConns.length < from.conns.length) armTick(world, from);
+}
+
+export function closeIfTimedOut(world: World, from: ConnectionTable, conn: Connection): void {
+  const { timeoutUs: wanted } = must(users[conn.use], 'every connection has a user');
+  const timeoutUs = typeof wanted === 'number' ? wanted : wanted(world, conn.isUp);
+  if (timeoutUs === 0 || world.nowUs - conn.waitingSinceUs < timeoutUs) return;
+  endConnection(world, from, conn, conn.isUp ? 'timeout' : 'connectTimeout');
 }

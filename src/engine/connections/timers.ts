@@ -72,3 +72,7 @@ export function onTimer(kind: number, run: Timer): void {
 export function runTimer(world: World, slot: number, stamp: number): void {
   timers[slot >>> INDEX_BITS]?.(world, slot & ((1 << INDEX_BITS) - 1), stamp);
 }
+
+export function timerKindOf(slot: number): number {
+  return slot >>> INDEX_BITS;
+}

@@ -69,8 +69,34 @@ declare module './World.ts' {
  */
 export const CLIENTS = -2;
 export const EXTERNAL_CLIENTS = -3;
+/** The second instance of the simulated clients. The third has the index below it. */
+const SECOND_INSTANCE = -4;
 /** The supervisor's agents have this index and the ones below it. */
-export const FIRST_AGENT = -4;
+export const FIRST_AGENT = -6;
+
+export function processOfInstance(instance: number): number {
+  return instance === 0 ? CLIENTS : SECOND_INSTANCE + 1 - instance;
+}
+
+/** The 0-based instance of the simulated clients that a process runs, or -1 for any other process. */
+export function instanceOfProcess(index: number): number {
+  if (index === CLIENTS) return 0;
+  return index <= SECOND_INSTANCE && index > FIRST_AGENT ? SECOND_INSTANCE + 1 - index : -1;
+}
+
+/** Unused indexes above `index` get a dead process, because the list must have no gap. */
+export function startClientProcess(
+  { clientProcesses }: World,
+  index: number,
+  kind: ProcessKind,
+  host: number,
+): void {
+  for (let next = CLIENTS - clientProcesses.length; next > index; next--)
+    clientProcesses.push(createProcess(next, kind, kind, host, 0));
+  const process = createProcess(index, kind, kind, host, 0);
+  process.state = 'running';
+  clientProcesses[CLIENTS - index] = process;
+}
 
 /** A node's display name. */
 export function nameOf({ processes }: World, node: number): string {

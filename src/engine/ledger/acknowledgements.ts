@@ -10,6 +10,7 @@ import type { Call } from '../server/dispatch/CommandSpec.ts';
 import { KeyField } from './LedgerKeys.ts';
 import { watchForLateAck } from './reportLosses.ts';
 import { checkRead } from './staleReads.ts';
+import { instanceOfProcess } from '../kernel/Process.ts';
 
 /**
  * The sender ID under which a client's writes are stored in `Unanswered.external` or
@@ -20,7 +21,7 @@ export function senderOf({ world: { net, clients }, client }: Call): number | nu
   const row = (client.socket ^ 1) * SOCKET_FIELDS;
   const ref = net.words[row + SocketField.ref] as number;
   if (client.outside !== null) return ref;
-  if (net.words[row + SocketField.process] !== clients.process) return null;
+  if (instanceOfProcess(net.words[row + SocketField.process] as number) < 0) return null;
   const conn = clients.conns[ref];
   // The client may have closed this connection and reused its table entry.
   if (conn?.socket !== (client.socket ^ 1)) return null;

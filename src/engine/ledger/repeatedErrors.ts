@@ -15,6 +15,7 @@ import { SOCKET_FIELDS, SocketField } from '../network/Network.ts';
 import type { Call, CommandSpec } from '../server/dispatch/CommandSpec.ts';
 import { keyPositions } from '../server/dispatch/commandKeys.ts';
 import { nowMs } from './roleTerms.ts';
+import { instanceOfProcess } from '../kernel/Process.ts';
 
 /**
  * A series of error replies from one node that have the same error code (such as `MOVED`) and no
@@ -94,7 +95,8 @@ function callerOf({ world, client }: Call): Caller {
   if (client.outside !== null) return 'person';
   const { net, clients } = world;
   const row = (client.socket ^ 1) * SOCKET_FIELDS;
-  if (client.socket < 0 || net.words[row + SocketField.process] !== clients.process) return 'none';
+  if (client.socket < 0 || instanceOfProcess(net.words[row + SocketField.process] as number) < 0)
+    return 'none';
   const use = clients.conns[net.words[row + SocketField.ref] as number]?.use ?? -1;
   if (use === ConnUse.console) return 'person';
   return APPLICATION_USES.has(use) ? 'simulated' : 'none';

@@ -162,6 +162,8 @@ export interface Network {
   nextFault: number;
   /** The host of the workload's clients. Inter-node latency does not apply to it. */
   clientHost: number;
+  /** The host of each instance of the clients, once there have been several. The first is `clientHost`. */
+  instanceHosts?: number[];
   /**
    * The host that represents real clients outside the simulation, or -2 if there is none. It has no
    * simulated latency, because the real network already adds latency.
@@ -208,6 +210,17 @@ declare module '../kernel/World.ts' {
 export const NONE = -1;
 /** A host number that matches no host, not even the unknown host `NONE`. */
 const NO_HOST = -2;
+
+/** The instance of the simulated clients that runs on a host, or -1. */
+export function instanceOnHost({ clientHost, instanceHosts }: Network, host: number): number {
+  if (host === clientHost) return 0;
+  return instanceHosts === undefined ? -1 : instanceHosts.indexOf(host);
+}
+
+/** Whether either host runs simulated clients. */
+export function isClientLink(net: Network, from: number, to: number): boolean {
+  return instanceOnHost(net, from) >= 0 || instanceOnHost(net, to) >= 0;
+}
 
 /** Adds the bandwidth state for a new host's network link. */
 export function addHostLink({ net, hosts }: World): void {

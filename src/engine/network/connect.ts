@@ -13,7 +13,15 @@ import type { World } from '../kernel/World.ts';
 import { passesBothWays, planeOf } from './faults.ts';
 import { kernelTimerUs } from './kernelTimer.ts';
 import { LOOPBACK_US, sampleDelayUs, medianDelayUs } from './latency.ts';
-import { ConnState, NONE, SocketBit, type Network, SOCKET_FIELDS, SocketField } from './Network.ts';
+import {
+  ConnState,
+  NONE,
+  SocketBit,
+  SOCKET_FIELDS,
+  SocketField,
+  isClientLink,
+  type Network,
+} from './Network.ts';
 import { hostAt, ipNumber } from './routes.ts';
 import { generationOf, isOpen, raise } from './sockets.ts';
 import { freeConnection, takeConnection } from './table.ts';
@@ -175,7 +183,7 @@ function wantedHost(world: World, from: Process, conn: number): number {
 /** The socket bits that mark a connection with simulated or external clients. */
 function clientBits(net: Network, from: number, to: number): number {
   if (from === net.outsideHost || to === net.outsideHost) return SocketBit.withOutside;
-  return from === net.clientHost || to === net.clientHost ? SocketBit.withClients : 0;
+  return isClientLink(net, from, to) ? SocketBit.withClients : 0;
 }
 
 /** The delay of one segment of the handshake that `caller` began. */

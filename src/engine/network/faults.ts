@@ -5,13 +5,14 @@
  * A fault names groups of nodes and affects their hosts. A partition drops packets silently, so
  * connections stay open until their own timers detect it.
  */
-import { NONE, SOCKET_FIELDS, SocketField } from './Network.ts';
+import { NONE, SOCKET_FIELDS, SocketField, instanceOnHost, isClientLink } from './Network.ts';
 import type { World } from '../kernel/World.ts';
 import type { CutPlane, LinkFault, NodeIndex } from '../../protocol/WorldInput.ts';
 import type { Network, NetworkFault } from './Network.ts';
 import { withCopyLayout } from '../../base/stateCopy.ts';
+import { sideOfInstance } from '../../protocol/network/sideOfInstance.ts';
 
-const Side = { from: 1, to: 2 } as const;
+const Side = { neither: 0, from: 1, to: 2 } as const;
 
 /** Adds a fault between the hosts of two groups of nodes and returns its id. */
 export function addFault(world: World, fault: Omit<LinkFault, 'id' | 'sinceUs'>): number {
@@ -95,13 +96,10 @@ export function isUneven({ faults, options }: Network): boolean {
 }
 
 /** One-way latency between the sites of two hosts, in µs. Clients are close to all sites. */
-export function distanceUs(
-  { options: { sites }, clientHost, outsideHost }: Network,
-  from: number,
-  to: number,
-): number {
-  if (sites === undefined || from === clientHost || to === clientHost) return 0;
-  if (from === outsideHost || to === outsideHost) return 0;
+export function distanceUs(net: Network, from: number, to: number): number {
+  const { sites } = net.options;
+  if (sites === undefined || isClientLink(net, from, to)) return 0;
+  if (from === net.outsideHost || to === net.outsideHost) return 0;
   return (sites.ofHost[from] ?? 0) === (sites.ofHost[to] ?? 0) ? 0 : sites.latencyUs;
 }
 
@@ -139,9 +137,11 @@ function isBetween(net: Network, fault: NetworkFault, from: number, to: number):
 
 /**
  * Returns which of a network fault's two groups (`from`, `to`) a host belongs to, as `Side` bits.
- * If the fault includes the clients, their host belongs to the `to` group.
  */
-function sidesOf(net: Network, { sides, clients }: NetworkFault, host: number): number {
-  if (host === net.clientHost || host === net.outsideHost) return clients ? Side.to : 0;
+function sidesOf(net: Network, fault: NetworkFault, host: number): number {
+  const { sides, clients } = fault;
+  if (host === net.outsideHost) return clients ? Side.to : 0;
+  const instance = instanceOnHost(net, host);
+  if (instance >= 0) return Side[sideOfInstance(fault, instance)];
   return host >= 0 && host < sides.length ? (sides[host] as number) : 0;
 }

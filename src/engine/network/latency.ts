@@ -10,7 +10,14 @@ import { nextUint32 } from '../../base/random.ts';
 import { processAt, type Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { addedLatencyUs, distanceUs, hasFaultBetween, isUneven, lossPermille } from './faults.ts';
-import { NONE, SOCKET_FIELDS, SocketBit, SocketField, type Network } from './Network.ts';
+import {
+  NONE,
+  SOCKET_FIELDS,
+  SocketBit,
+  SocketField,
+  isClientLink,
+  type Network,
+} from './Network.ts';
 
 /**
  * The quantiles 1/64, 3/64, … of the jitter distribution, relative to the median, in units of 1/256
@@ -40,7 +47,7 @@ export function sampleDelayUs(world: World, from: number, to: number, bytes: num
   const { net } = world;
   if (from === net.outsideHost || to === net.outsideHost)
     return externalDelayUs(world) + addedLatencyUs(net, from, to);
-  const isClient = from === net.clientHost || to === net.clientHost;
+  const isClient = isClientLink(net, from, to);
   const base = isClient ? net.options.clientLatencyUs : net.options.latencyUs;
   let delay = sampleJitteredUs(world, base);
   const isFaulty = hasFaultBetween(net, from, to);

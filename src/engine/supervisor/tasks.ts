@@ -20,7 +20,7 @@ import { createConnectionTable, type ConnectionTable } from '../connections/Conn
 import { endpointAt } from '../connections/endpoints.ts';
 import { EventKind } from '../kernel/EventKind.ts';
 import { listenerAt } from '../kernel/Host.ts';
-import { CLIENTS, createProcess, FIRST_AGENT } from '../kernel/Process.ts';
+import { FIRST_AGENT, startClientProcess } from '../kernel/Process.ts';
 import { SupervisorTimer, type SupervisorState } from '../kernel/SupervisorState.ts';
 import type { World } from '../kernel/World.ts';
 import { addressNamed } from '../network/names.ts';
@@ -77,12 +77,7 @@ export function supervisorOf(world: World): SupervisorState {
 export function addAgent(world: World, host: number): void {
   const { agents } = supervisorOf(world);
   const index = FIRST_AGENT - agents.length;
-  // A run without real clients leaves their index unused, and the list must have no gap.
-  for (let next = CLIENTS - world.clientProcesses.length; next >= index; next--)
-    world.clientProcesses.push({
-      ...createProcess(next, 'agent', 'agent', host, 0),
-      state: 'running',
-    });
+  startClientProcess(world, index, 'agent', host);
   agents.push(createConnectionTable(index));
 }
 

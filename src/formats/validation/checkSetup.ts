@@ -25,6 +25,7 @@ import {
   NODES_MAX,
   REPLAY_COMMANDS_MAX,
   RUN_US_MAX,
+  INSTANCES_MAX,
 } from '../../protocol/limits.ts';
 import { SENTINEL_DEFAULTS } from '../setup/sharedSettings.ts';
 import { SERVER_SIZES } from '../../protocol/ServerSize.ts';
@@ -189,12 +190,15 @@ export function checkWorkload(check: Checker, workload: unknown): WorkloadSetup 
  */
 function checkClientOptions(
   check: Checker,
-  { library, timeoutMs, waitMs, fixedAddress }: Readonly<Record<string, unknown>>,
+  { library, timeoutMs, waitMs, fixedAddress, instances }: Readonly<Record<string, unknown>>,
 ): Partial<WorkloadSetup> {
   return {
     ...(library !== undefined && { library: check.choice(library, 'library', CLIENT_LIBRARIES) }),
     ...(timeoutMs !== undefined && { timeoutMs: check.whole(timeoutMs, 'timeoutMs', 1, 600_000) }),
     ...(waitMs !== undefined && { waitMs: check.whole(waitMs, 'waitMs', 1, 600_000) }),
+    ...(instances !== undefined && {
+      instances: check.whole(instances, 'instances', 1, INSTANCES_MAX),
+    }),
     ...(fixedAddress !== undefined &&
       check.flag(fixedAddress, 'fixedAddress') && { fixedAddress: true }),
   };

@@ -9,6 +9,8 @@ import {
   createProcess,
   driveProcesses,
   onProcessWake,
+  CLIENTS,
+  startClientProcess,
 } from '../../../src/engine/kernel/Process.ts';
 import { createTraceSink } from '../../../src/engine/kernel/TraceSink.ts';
 import { createKernel, type World } from '../../../src/engine/kernel/World.ts';
@@ -70,7 +72,7 @@ export function tinyWorld(nodes: number, seed = 1): TinyWorld {
     onExternalClose: () => undefined,
     read: () => undefined,
   });
-  createClients(tiny.world, nodes, indices, new Uint16Array(16_384), {
+  createClients(tiny.world, CLIENTS, indices, new Uint16Array(16_384), {
     servers: null,
     sentinels: null,
   });
@@ -83,8 +85,7 @@ function buildHosts(world: World, nodes: number): void {
   world.servers = [];
   for (let host = 0; host <= nodes; host++) {
     world.hosts.push({ index: host, ip: `10.0.0.${host + 1}`, isUp: true, wallOffsetUs: 0 });
-    const kind = host === nodes ? 'clients' : 'server';
-    world.processes.push(createProcess(host, `n${host}`, kind, host, 7000));
+    if (host < nodes) world.processes.push(createProcess(host, `n${host}`, 'server', host, 7000));
     world.servers.push(null);
   }
   const options = {
@@ -95,7 +96,7 @@ function buildHosts(world: World, nodes: number): void {
     clientLatencyUs: 100,
   };
   world.net = createNetwork(world, options, nodes);
-  (world.processes[nodes] as World['processes'][number]).state = 'running';
+  startClientProcess(world, CLIENTS, 'clients', nodes);
 }
 
 function handleKernelEvents(): void {

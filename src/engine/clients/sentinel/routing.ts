@@ -3,7 +3,7 @@
  * master or waits for discovery. Also handles connections after the master changes.
  */
 import { nextBelow } from '../../../base/random.ts';
-import { endConnection, onEveryTick } from '../../connections/connections.ts';
+import { endConnection } from '../../connections/connections.ts';
 import type { World } from '../../kernel/World.ts';
 import { clientOf } from '../clientOf.ts';
 import { discoveryPolicyOf } from '../policyOf.ts';
@@ -13,6 +13,7 @@ import { searchOf, type MasterSearch } from './MasterSearch.ts';
 import { parkedOperations } from './parked.ts';
 import { dropSearch, endSearchesWith, searchMaster } from './search.ts';
 import { failRequest, trafficSetupOf } from '../traffic/requests.ts';
+import { onInstanceTick } from '../instances.ts';
 
 /** How often a client that lost its Sentinel subscription looks for another Sentinel, in µs. */
 const RESUBSCRIBE_US = 1_000_000;
@@ -152,7 +153,7 @@ export function stopDiscovery(world: World): readonly number[] {
 }
 
 endSearchesWith({ found: onFound, failed: onFailed });
-onEveryTick((world) => {
+onInstanceTick((world) => {
   const { searches, asksSentinels, load } = world.clients;
   if (!asksSentinels || !load.isStarted || discoveryPolicyOf(world).subscribesTo !== 'switch')
     return false;

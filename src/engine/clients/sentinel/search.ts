@@ -77,8 +77,8 @@ export function dropSearch(world: World, search: MasterSearch): void {
   search.phase = 'none';
   for (const conn of clients.conns) {
     const isQuestion = conn.use === ConnUse.masterQuestion || conn.use === ConnUse.masterRoleCheck;
-    if (conn.isTaken && isQuestion && owners.includes(conn.owner))
-      releaseConnection(world, clients, conn);
+    const isOwn = conn.process === clients.process && owners.includes(conn.owner);
+    if (conn.isTaken && isQuestion && isOwn) releaseConnection(world, clients, conn);
   }
 }
 

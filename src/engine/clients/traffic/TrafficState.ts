@@ -5,6 +5,7 @@
 import { EventKind } from '../../kernel/EventKind.ts';
 import type { World } from '../../kernel/World.ts';
 import { timerSlot, TimerKind } from '../../connections/timers.ts';
+import { currentInstance } from '../instances.ts';
 
 /** The requests that wait for a connection to one node. While any waits, all connections are busy. */
 export interface Pool {
@@ -70,10 +71,17 @@ function arrivalsBefore(step: number, rate: number): number {
   return Math.ceil((step * rate) / STEPS);
 }
 
+/** The current instance's share of the requests per second. The shares add up to the whole rate. */
+export function instanceRate(world: World): number {
+  const { ratePerSecond, instances } = world.clients.load.setup;
+  if (instances === undefined) return ratePerSecond;
+  return Math.floor((ratePerSecond + instances - 1 - currentInstance(world)) / instances);
+}
+
 /** Sets the timer for the next step in which a request arrives. */
 export function scheduleArrivals(world: World, traffic: TrafficState): void {
   const { load, process } = world.clients;
-  const rate = load.setup.ratePerSecond;
+  const rate = instanceRate(world);
   traffic.dueUs = -1;
   if (rate === 0) return;
   const next = Math.floor(world.nowUs / STEP_US) + 1;

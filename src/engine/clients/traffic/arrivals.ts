@@ -1,6 +1,5 @@
 /** The timers of open-loop traffic: arrivals, retries, and the periodic check for timeouts. */
 import { nextBelow } from '../../../base/random.ts';
-import { onEveryTick } from '../../connections/connections.ts';
 import { onTimer, TimerKind } from '../../connections/timers.ts';
 import type { World } from '../../kernel/World.ts';
 import { awaitsSlotMap, POLL_US, retry, routeOperation } from '../operations.ts';
@@ -18,7 +17,13 @@ import {
   timeLeftUs,
   trafficSetupOf,
 } from './requests.ts';
-import { arrivalsAt, scheduleArrivals, type TrafficState } from './TrafficState.ts';
+import { arrivalsAt, scheduleArrivals, instanceRate, type TrafficState } from './TrafficState.ts';
+import {
+  onInstanceTick,
+  currentInstance,
+  isInstancePaused,
+  onInstanceResumed,
+} from '../instances.ts';
 
 /** A cluster that has just booted answers CLUSTERDOWN for two seconds. */
 const STARTUP_US = 3_000_000;
@@ -32,7 +37,9 @@ function onArrivals(world: World, _index: number, generation: number): void {
   const { load } = world.clients;
   const { traffic, setup } = load;
   if (generation !== load.generation || traffic?.dueUs !== world.nowUs) return;
-  const count = isStarting(world, traffic) ? 0 : arrivalsAt(world.nowUs, setup.ratePerSecond);
+  // A paused instance accepts no requests, and `onResumed` restarts its timer.
+  if (isInstancePaused(world, currentInstance(world))) return;
+  const count = isStarting(world, traffic) ? 0 : arrivalsAt(world.nowUs, instanceRate(world));
   for (let left = count; left > 0; left--) {
     const key = drawKey(world, trafficSetupOf(world));
     const isWrite = nextBelow(world.random, load.stream, 100) >= setup.readPercent;
@@ -59,7 +66,7 @@ function onTick(world: World): boolean {
   expireRequests(world, traffic);
   const hasReaders = setup.readFromReplicas && usesReaderEndpoint(world) && !setup.fixedAddress;
   traffic.readers = hasReaders ? cache.groups.map(({ master }) => findReaders(world, master)) : [];
-  const op = beginLargeRequest(world, traffic);
+  const op = currentInstance(world) === 0 ? beginLargeRequest(world, traffic) : -1;
   if (op >= 0) routeOperation(world, op);
   return true;
 }
@@ -85,6 +92,12 @@ function expireRequests(world: World, traffic: TrafficState): void {
   }
 }
 
+function onResumed(world: World): void {
+  const { traffic, isStarted } = world.clients.load;
+  if (traffic !== undefined && isStarted) scheduleArrivals(world, traffic);
+}
+
+onInstanceResumed(onResumed);
 onTimer(TimerKind.arrivals, onArrivals);
 onTimer(TimerKind.requestRetry, onRetry);
-onEveryTick(onTick);
+onInstanceTick(onTick);

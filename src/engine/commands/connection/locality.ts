@@ -10,7 +10,7 @@
 import { defaultUser } from '../../acl/AclState.ts';
 import { SOCKET_FIELDS, SocketField } from '../../network/Network.ts';
 import { peerHost, peerSocket } from '../../network/sockets.ts';
-import { CLIENTS, FIRST_AGENT } from '../../kernel/Process.ts';
+import { FIRST_AGENT, instanceOfProcess } from '../../kernel/Process.ts';
 import type { World } from '../../kernel/World.ts';
 import { rejectClient } from '../../server/clients/clients.ts';
 import type { Call } from '../../server/dispatch/CommandSpec.ts';
@@ -25,7 +25,7 @@ function isLocal(world: World, server: ServerState, socket: number): boolean {
   if (host === world.processes[server.process]?.host) return true;
   const peer = world.net.words[peerSocket(socket) * SOCKET_FIELDS + SocketField.process];
   const isLive = world.net.outsideHost >= 0;
-  const isOwnTool = peer === CLIENTS || peer === FIRST_AGENT;
+  const isOwnTool = instanceOfProcess(peer as number) >= 0 || peer === FIRST_AGENT;
   return isLoopback(world.hosts[host]?.ip ?? '127.0.0.1') || (isLive && isOwnTool);
 }
 
