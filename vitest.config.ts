@@ -6,7 +6,9 @@ import { configDefaults, defineConfig, type TestProjectConfiguration } from 'vit
 /** Unit test files to leave out. Vitest's own `--exclude` does not apply to projects. */
 const EXCLUDED = process.env['SLOTSCOPE_EXCLUDED_TESTS']?.split(',').filter(Boolean) ?? [];
 
-const SIMULATION = 'base protocol formats scenarios engine analysis lessons host'.split(' ');
+const SIMULATION = 'base protocol formats scenarios engine sandbox analysis lessons host'.split(
+  ' ',
+);
 /** Matches the project's folder, whatever punctuation and separators its path has. */
 const ROOT_PATTERN = fileURLToPath(new URL('.', import.meta.url))
   .slice(0, -1)

@@ -160,3 +160,4 @@ export { summarizeLedger, unsafeWrites } from './ledger/countWrites.ts';
 export { supervisorActivity, supervisorView } from './observers/supervisorView.ts';
 export { versionSummary } from './observers/versionSummary.ts';
 export { consoleStateOf, onlyReads } from './observers/inspector/consoleReads.ts';
+export { applicationSummary, onProgramActivity } from './clients/applicationRuntime.ts';

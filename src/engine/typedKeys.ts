@@ -1,4 +1,5 @@
-/** Finds the keys that typed commands name, in the memory and in the files of each node. */
+/** Finds the keys that typed commands or the application name, in the memory and in the files of each node. */
+import { applicationRuntime, type ShownWrite } from './clients/applicationRuntime.ts';
 import { holdsData } from '../protocol/deployment.ts';
 import { TYPED_KEYS_MAX, type TypedKey, type TypedNode } from '../protocol/TypedData.ts';
 import type { World } from './kernel/World.ts';
@@ -23,8 +24,14 @@ export function typedKeys(
   world: World,
   commands: readonly (readonly string[])[],
 ): readonly TypedNode[] {
-  const named = commands.flatMap(keysOf);
-  const writes = lastTypedWrites(world);
+  const ofApplication = applicationRuntime.shownWrites(world);
+  const named = [...ofApplication.map(({ argv }) => argv), ...commands].flatMap(keysOf);
+  const writes = lastWrites(
+    world,
+    [...ofApplication.filter(({ serial }) => serial > 0), ...world.ledger.typed].toSorted(
+      (a, b) => a.serial - b.serial,
+    ),
+  );
   const servers = everyNode(world).filter((node) => holdsData(world.processes[node]));
   const shards = servers.map((node) => dataShardOf(world, node));
   const afterCrash = new Restarts(world, 'crash');
@@ -52,8 +59,8 @@ export function typedKeys(
   });
 }
 
-function lastTypedWrites(world: World): ReadonlyMap<string, TypedWrite> {
-  const { log, typed } = world.ledger;
+function lastWrites(world: World, typed: readonly ShownWrite[]): ReadonlyMap<string, TypedWrite> {
+  const { log } = world.ledger;
   const classifier = typed.length > 0 ? countIfAny(world)?.classifier : undefined;
   const writes = new Map<string, TypedWrite>();
   for (const { serial, argv } of typed) {

@@ -26,7 +26,7 @@ import { guardObservers, ObserverError } from './guardObservers.ts';
 import type { HostPort } from './HostPort.ts';
 import type { FetchDiagnosis, HostContext, Reply } from './HostContext.ts';
 import { HANDLERS } from './handlers.ts';
-import { LuaGate } from './LuaGate.ts';
+import { InterpreterGate } from './InterpreterGate.ts';
 import { EMPTY_SUBSCRIPTION } from './Publisher.ts';
 import { Session } from './Session.ts';
 import { Run } from './Run.ts';
@@ -47,7 +47,7 @@ export class Host implements HostContext {
   readonly port: HostPort;
   readonly engine: Engine;
   readonly fetchDiagnosis: FetchDiagnosis;
-  private readonly lua: LuaGate;
+  private readonly interpreters: InterpreterGate;
   private readonly pool = new FramePool();
   /**
    * The reply callbacks of requests that have not been answered yet, by request ID. If the run
@@ -71,7 +71,7 @@ export class Host implements HostContext {
   ) {
     this.fetchDiagnosis = fetchDiagnosis;
     this.port = port;
-    this.lua = new LuaGate(port);
+    this.interpreters = new InterpreterGate(port);
     const report = (text: string): void =>
       port.post({ kind: 'event', name: 'problem', payload: { text } }, []);
     this.engine = { ...engine, observers: guardObservers(engine.observers, report) };
@@ -94,7 +94,7 @@ export class Host implements HostContext {
   }
 
   whenReadyFor(payload: unknown, go: (refusal: RequestError | null) => void): void {
-    this.lua.pass(payload, (refusal) => {
+    this.interpreters.pass(payload, (refusal) => {
       this.guard(
         () => go(refusal),
         () => {},

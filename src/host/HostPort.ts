@@ -28,6 +28,8 @@ export interface HostPort {
    * already loaded.
    */
   readonly fetchLua?: (done: (isThere: boolean) => void) => void;
+  /** The same for QuickJS, which runs applications. */
+  readonly fetchSandbox?: (done: (isThere: boolean) => void) => void;
   /** Creates a file for a large run's checkpoints. `use` is not called if that is impossible. */
   readonly createCheckpointFile?: (use: (file: CheckpointFile) => void) => void;
 }

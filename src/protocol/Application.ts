@@ -110,7 +110,7 @@ export interface Violation {
 
 /**
  * The result of `check` on the records so far. Only `broken` and `unbroken` say anything about the
- * rule. With `nothingChecked`, `check` saw no record. With `failed`, `check` threw an error, or an
+ * rule. With `nothingChecked`, `check` asked for no name, or for one without records. With `failed`, `check` threw an error, or an
  * error or a limit stopped the application.
  */
 export type ApplicationVerdict = 'broken' | 'unbroken' | 'noCheck' | 'nothingChecked' | 'failed';

@@ -25,6 +25,13 @@ function hostOn(channel: Channel): Host {
       post,
       codec: streamCodec,
       createCheckpointFile,
+      fetchSandbox: (done) =>
+        void import('./fetchSandbox.ts')
+          .then(({ fetchSandbox }) => fetchSandbox())
+          .then(
+            () => done(true),
+            () => done(false),
+          ),
       fetchLua: (done) =>
         void import('../engine/lua.ts').then(
           () => done(true),

@@ -5,6 +5,7 @@
  * position`. Each batch of pipelined commands reuses the same indexes. With traffic, the arrays grow
  * with the number of unfinished requests.
  */
+import { applicationRuntime } from './applicationRuntime.ts';
 import { nextBelow, randomStream } from '../../base/random.ts';
 import { NO_WORKLOAD, type WorkloadSetup } from '../../protocol/RunSetup.ts';
 import { EventKind } from '../kernel/EventKind.ts';
@@ -117,6 +118,7 @@ export function setWorkload(world: World, setup: WorkloadSetup): void {
     withInstance(world, instance, () => setInstanceWorkload(world, own));
     if (instance >= count) resumeInstance(world, instance);
   }
+  applicationRuntime.set(world, setup.application);
 }
 
 function setInstanceWorkload(world: World, setup: WorkloadSetup): void {

@@ -13,7 +13,7 @@ import type { Reply } from '../server/resp/Reply.ts';
 import { anyEndpoint } from './ClientsState.ts';
 import { policyOf } from './policyOf.ts';
 import { ConnUse, type Connection } from '../connections/Connection.ts';
-import { endpointAt } from '../connections/endpoints.ts';
+import { readSlotRanges } from './readSlotRanges.ts';
 import { queueOn, releaseConnection, serveConnections } from '../connections/connections.ts';
 import { onTimer, timerSlot, TimerKind } from '../connections/timers.ts';
 import type { MasterSearch } from './sentinel/MasterSearch.ts';
@@ -180,39 +180,22 @@ function retryLater(world: World, askedAt: number): void {
   world.wheel.push(world.nowUs + RETRY_US, EventKind.clientTimer, process, slot, askedAt);
 }
 
-/**
- * Parses the reply to CLUSTER SLOTS into the slot cache. Each range has its first and last slot,
- * the master's address and the replicas' addresses. Returns false if the reply lists no owner.
- */
+/** Stores the reply to CLUSTER SLOTS. Returns false if the reply lists no owner. */
 function learnSlots(world: World, ranges: readonly Reply[], askedAt: number): boolean {
   const { cache } = world.clients;
   const { slots } = cache;
   const groups: SlotGroup[] = [];
   const byMaster = new Map<number, number>();
-  for (const range of ranges) {
-    if (!Array.isArray(range)) continue;
-    const [start, end, ...nodes] = range as readonly Reply[];
-    const places = nodes.map((node) => nodeEndpoint(world, node, askedAt)).filter((at) => at >= 0);
-    const [master, ...replicas] = places;
-    if (typeof start !== 'number' || typeof end !== 'number' || master === undefined) continue;
+  for (const { first, last, master, replicas } of readSlotRanges(world, ranges, askedAt)) {
     if (groups.length === 0) slots.fill(-1);
     const known = byMaster.get(master);
     if (known === undefined) byMaster.set(master, groups.push({ master, replicas }) - 1);
-    slots.fill(byMaster.get(master) as number, start, end + 1);
+    slots.fill(byMaster.get(master) as number, first, last + 1);
   }
   // Ignore the reply of a node that knows no slot owners, such as a newly started, isolated node.
   if (groups.length === 0) return false;
   cache.groups = groups;
   return true;
-}
-
-function nodeEndpoint(world: World, node: Reply, askedAt: number): number {
-  if (!Array.isArray(node)) return -1;
-  const [ip, port] = node as readonly Reply[];
-  if (typeof port !== 'number' || port < 1 || ip === '?') return -1;
-  // A null or empty endpoint means the host that was queried.
-  const host = typeof ip === 'string' && ip !== '' ? ip : world.clients.endpoints[askedAt]?.ip;
-  return host === undefined ? -1 : endpointAt(world.clients, host, port);
 }
 
 /** A server without cluster mode serves every slot itself. */

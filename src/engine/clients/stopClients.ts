@@ -8,7 +8,8 @@ import { setWorkload } from './Workload.ts';
 import { mapInstances } from './instances.ts';
 
 export function stopClients(world: World): void {
-  setWorkload(world, { ...world.clients.load.setup, clients: 0, replay: null });
+  const { application: _stopped, ...workload } = world.clients.load.setup;
+  setWorkload(world, { ...workload, clients: 0, replay: null });
   mapInstances(world, () => closeConnections(world, world.clients));
   flushConnections(world);
 }

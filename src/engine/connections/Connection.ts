@@ -27,6 +27,9 @@ export const ConnUse = {
   mixed: 14,
   /** A probe, a hook or another script of the supervisor. */
   script: 15,
+  /** A request of the user's application, and an instance's search for its masters. */
+  application: 16,
+  applicationRoutes: 17,
 } as const;
 
 /** One TCP connection to one endpoint. The table entry is reused after the connection closes. */

@@ -53,6 +53,12 @@ export const TimerKind = {
   arrivals: 14,
   /** Retries one such request. The index is its operation, and the stamp is the generation. */
   requestRetry: 15,
+  /** The next request of the user's application starts. */
+  applicationArrival: 16,
+  /** A call of such a request ends or times out. The stamp is the call's ID. */
+  applicationCall: 17,
+  /** An instance of the application asks for its masters. The stamp is the instance. */
+  applicationRoutes: 18,
 } as const;
 
 const INDEX_BITS = 20;

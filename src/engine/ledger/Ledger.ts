@@ -9,6 +9,7 @@
  *
  * The ledger never changes what servers or clients do.
  */
+import type { Executions } from './executions.ts';
 import type { World } from '../kernel/World.ts';
 import { createUnanswered, type Unanswered } from './Unanswered.ts';
 import { LedgerKeys } from './LedgerKeys.ts';
@@ -40,6 +41,7 @@ export interface Ledger {
    */
   readonly retired: LossCounts;
   readonly watch: LossWatch;
+  executions?: Executions;
 }
 
 /**

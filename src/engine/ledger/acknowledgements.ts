@@ -2,6 +2,7 @@
  * Matches executed writes with their replies. A write is acknowledged when its client has received
  * a non-error reply.
  */
+import { FIRST_CALL_ID, noteExecution } from './executions.ts';
 import type { ReplayEnd, WriteObserver } from '../clients/writeObserver.ts';
 import { ConnUse } from '../connections/Connection.ts';
 import type { World } from '../kernel/World.ts';
@@ -16,7 +17,8 @@ import { instanceOfProcess } from '../kernel/Process.ts';
  * The sender ID under which a client's writes are stored in `Unanswered.external` or
  * `Unanswered.simulated`, or null if its replies are not tracked.
  */
-export function senderOf({ world: { net, clients }, client }: Call): number | null {
+export function senderOf({ world: { net, clients }, client, command }: Call): number | null {
+  if (command.callId !== undefined) return command.callId;
   if (client.socket < 0 || client.replies !== 'on') return null;
   const row = (client.socket ^ 1) * SOCKET_FIELDS;
   const ref = net.words[row + SocketField.ref] as number;
@@ -25,6 +27,9 @@ export function senderOf({ world: { net, clients }, client }: Call): number | nu
   const conn = clients.conns[ref];
   // The client may have closed this connection and reused its table entry.
   if (conn?.socket !== (client.socket ^ 1)) return null;
+  // A command that was blocked has lost its ID, but it is the oldest one on its connection.
+  if (conn.use === ConnUse.application)
+    return conn.expect.slice(conn.head).find((tag) => tag >= 0) ?? null;
   if (conn.use === ConnUse.console) return consoleSender(conn.owner);
   return conn.use === ConnUse.replay ? conn.owner : null;
 }
@@ -44,6 +49,8 @@ export function isConsoleSender({ client }: Call, sender: number): boolean {
 export function awaitReply(call: Call, sender: number, serial: number, key: string): void {
   const { world, client, argv } = call;
   const { simulated, external } = world.ledger.unanswered;
+  if (client.outside === null && sender >= FIRST_CALL_ID)
+    return noteExecution(call, sender, serial);
   if (client.outside === null) return addTo(simulated, sender, serial);
   const replyAt = client.outside.sentBytes + client.outside.wire.bytes;
   addTo(external, sender, { serial, key, argv, replyAt });
@@ -55,7 +62,7 @@ function addTo<T>(lists: Map<number, T[]>, sender: number, item: T): void {
   else known.push(item);
 }
 
-function acknowledge(world: World, serial: number): void {
+export function acknowledge(world: World, serial: number): void {
   world.ledger.acked++;
   world.ledger.log.markAcked(serial, world.nowUs);
   watchForLateAck(world, serial);

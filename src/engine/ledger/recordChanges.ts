@@ -2,6 +2,7 @@
  * Records changes to datasets in the write log: client writes, and keys moved by MIGRATE, RENAME or
  * MOVE.
  */
+import { noteExecution } from './executions.ts';
 import { ExpiringSet, KeyCommand } from '../clients/keys.ts';
 import { database } from '../database/keyspaceSlice.ts';
 import type { World } from '../kernel/World.ts';
@@ -229,6 +230,7 @@ function cutFlag(world: World, { process }: ServerState): number {
 export const changeRecorder: DataListener = {
   onChange,
   onReplicaRead: checkExternalRead,
+  onTrackedCall: noteExecution,
   onSkipped,
   onAppliedAfterSkip,
   onKeySent: (world, server, db, key) =>

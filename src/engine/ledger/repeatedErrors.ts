@@ -77,6 +77,7 @@ const APPLICATION_USES: ReadonlySet<number> = new Set([
   ConnUse.bound,
   ConnUse.replay,
   ConnUse.mixed,
+  ConnUse.application,
 ]);
 
 /**

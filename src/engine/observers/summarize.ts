@@ -2,6 +2,7 @@
  * Builds the run summary that the UI receives ten times a second: node names, failovers, client
  * metrics, and counts of lost and at-risk writes. Has no side effects.
  */
+import { applicationSummary } from '../clients/applicationRuntime.ts';
 import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
 import type { ClientSecond } from '../../protocol/messages.ts';
 import type { ProcessSetup } from '../../protocol/RunSetup.ts';
@@ -104,6 +105,7 @@ export function summarize(
   const supervisor = supervisorView(world);
   const versions = versionSummary(world);
   const load = summarizeLoad(world);
+  const application = applicationSummary(world);
   const commandOf = blockingCommands(world, cases, load);
   return {
     nowUs: world.nowUs,
@@ -127,6 +129,7 @@ export function summarize(
     unsafeTimes: unsafeTimes(world, writes),
     unreplicated: countUnreplicated(world, writes),
     load,
+    ...(application !== undefined && { application }),
     settings: liveSettings(world),
     clients: summarizeClients(world),
     availability: availabilityOf(world),

@@ -1,4 +1,5 @@
 /** Validates the setup of a run. Forms, links and API callers are all untrusted. */
+import { checkApplication } from './checkApplication.ts';
 import { fail, ok, type Result } from '../../base/Result.ts';
 import type { RequestError } from '../../protocol/messages.ts';
 import {
@@ -180,6 +181,9 @@ export function checkWorkload(check: Checker, workload: unknown): WorkloadSetup 
     readFromReplicas: check.flag(given['readFromReplicas'], 'readFromReplicas'),
     replay: replay === null ? null : checkReplay(check, replay),
     ...checkClientOptions(check, given),
+    ...(given['application'] !== undefined && {
+      application: checkApplication(check, given['application']),
+    }),
     ...(given['traffic'] !== undefined && { traffic: checkTraffic(check, given) }),
   };
 }

@@ -12,6 +12,7 @@ type FolderRule = {
 };
 
 const NODE = 'node:*';
+const QUICKJS = '@jitl/quickjs-wasmfile-release-sync';
 
 /** The layers of ARCHITECTURE.md, as data. A folder may always import itself. */
 const IMPORT_TABLE: Readonly<Record<string, FolderRule>> = {
@@ -36,7 +37,15 @@ const IMPORT_TABLE: Readonly<Record<string, FolderRule>> = {
     folders: ['base', 'protocol', 'engine', 'scenarios', 'formats', 'analysis'],
     packages: [],
   },
-  worker: { folders: ['host', 'protocol', 'scenarios', 'engine', 'formats'], packages: [] },
+  // This folder runs applications in QuickJS.
+  sandbox: {
+    folders: ['protocol', 'engine'],
+    packages: [NODE, 'quickjs-emscripten-core', QUICKJS],
+  },
+  worker: {
+    folders: ['host', 'protocol', 'scenarios', 'engine', 'formats', 'sandbox'],
+    packages: [QUICKJS],
+  },
   // This folder turns results into text, for the page and for Node. It formats numbers with `charts`.
   sentences: {
     folders: ['base', 'formats', 'analysis', 'twin', 'charts', 'i18n'],
@@ -168,6 +177,7 @@ const ENGINE_ORDER: readonly string[] = [
   'topology',
   'operator',
   'ledger',
+  'application',
   'checkers',
   'observers',
   // `setup` creates the initial state of a world and of processes added later. The engine's
@@ -230,7 +240,7 @@ const ARGUMENTS = 'src/cli/arguments.mjs';
  * The engine's entry points. `lua.ts` exports nothing, because importing it adds Lua support to the
  * engine.
  */
-const ENGINE_ENTRIES = /^src\/engine\/(index|Engine|engineApi|RespReader|lua)\.ts$/;
+const ENGINE_ENTRIES = /^src\/engine\/(index|Engine|engineApi|RespReader|lua|applications)\.ts$/;
 
 /** Why this import is not allowed, or undefined. `path` is the importing file, below src. */
 export function checkImport(path: string, fact: ImportFact): string | undefined {

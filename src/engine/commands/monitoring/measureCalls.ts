@@ -17,6 +17,7 @@ export function measureCall(call: Call, spec: CommandSpec, durationUs: number): 
   // A script that is still running is measured when it ends.
   if (client.blocked === null) measureDuration(call, spec, durationUs);
   if (client.kind !== 'normal') return;
+  if (command.callId !== undefined) kit.dataListener.onTrackedCall(call, command.callId);
   const key = command.keyNumber ?? (runsScript(spec) ? undefined : firstKey(call, spec));
   if (key === undefined) return void currentMeter(world, server).open.commands++;
   const isWrite = hasFlag(spec, 'write');

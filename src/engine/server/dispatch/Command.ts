@@ -15,6 +15,8 @@ export interface Command {
   readonly keyNumber?: number | undefined;
   /** For a SET of the workload, the sequence number that its value encodes (`workloadValues.ts`). */
   readonly write?: number;
+  /** For a command of the user's application, the ID under which the ledger tracks it. */
+  readonly callId?: number;
   /**
    * The sending server's position in the simulation's log of client writes when it propagated this
    * command. It is used to determine which writes a replica or file holds, and so which were lost;

@@ -12,6 +12,8 @@ export interface DataListener {
   readonly onChange: (call: Call, spec: CommandSpec) => void;
   /** Called when a real client has read a key from a replica. */
   readonly onReplicaRead: (call: Call, key: string) => void;
+  /** Called when a command of the user's application has run. */
+  readonly onTrackedCall: (call: Call, callId: number) => void;
   /** Called when a command from the master or from the AOF has failed. */
   readonly onSkipped: (call: Call) => void;
   /** Called when such a command has run on a dataset that lacks a skipped write, or may come to. */
@@ -69,6 +71,7 @@ export interface Imported {
 export const NO_DATA_LISTENER: DataListener = {
   onChange: () => undefined,
   onReplicaRead: () => undefined,
+  onTrackedCall: () => undefined,
   onSkipped: () => undefined,
   onAppliedAfterSkip: () => undefined,
   onKeySent: () => 0,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { HostPort } from '../../src/host/HostPort.ts';
-import { LuaGate, mayNeedLua } from '../../src/host/LuaGate.ts';
+import { InterpreterGate, mayNeedLua } from '../../src/host/InterpreterGate.ts';
 import { LOCK_TWICE } from '../../src/scenarios/lockTwice.ts';
 import { DEFAULT_RUN } from '../support/defaultRun.ts';
 
@@ -21,7 +21,7 @@ test.each([
 
 test('requests wait in their order; one that needs Lua is refused while that cannot be fetched', () => {
   const fetches: ((isThere: boolean) => void)[] = [];
-  const gate = new LuaGate({ fetchLua: (done) => void fetches.push(done) } as HostPort);
+  const gate = new InterpreterGate({ fetchLua: (done) => void fetches.push(done) } as HostPort);
   const served: string[] = [];
   const ask = (line: string): void =>
     gate.pass(typed(line), (refusal) => served.push(refusal?.code ?? line));

@@ -1,0 +1,48 @@
+/** The outside database: a map of JSON values that never fails. */
+import { toBytes } from '../../base/utf8.ts';
+import type { ApplicationState } from './ApplicationState.ts';
+import { identityOf } from './program/identityOf.ts';
+import type { Answer } from './program/Invocation.ts';
+import type { DatabaseCall } from './program/readCall.ts';
+
+const LATENCY_US = 20_000;
+const CONCURRENT_CALLS_MAX = 10;
+const ENTRY_BYTES = 100;
+
+/** Queues a call, and returns the time at which it takes effect and returns. */
+export function queueDatabaseCall({ databaseFreeUs }: ApplicationState, nowUs: number): number {
+  const freeUs = databaseFreeUs.length < CONCURRENT_CALLS_MAX ? 0 : (databaseFreeUs.shift() ?? 0);
+  const doneUs = Math.max(nowUs, freeUs) + LATENCY_US;
+  databaseFreeUs.push(doneUs);
+  return doneUs;
+}
+
+export function runDatabaseCall(application: ApplicationState, call: DatabaseCall): Answer {
+  const key = toBytes(call.key);
+  const [first = 'null', second = 'null'] = call.values;
+  const json = application.database.get(key) ?? 'null';
+  const value: unknown = JSON.parse(json);
+  switch (call.method) {
+    case 'set':
+      store(application, key, first);
+      return {};
+    case 'incr':
+      if (value !== null && typeof value !== 'number')
+        return { error: 'The value is not a number.' };
+      store(application, key, String((value ?? 0) + 1));
+      return { value: (value ?? 0) + 1 };
+    case 'setIf':
+      if (identityOf(json) !== identityOf(first)) return { value: false };
+      store(application, key, second);
+      return { value: true };
+    default:
+      return { value };
+  }
+}
+
+function store(application: ApplicationState, key: string, json: string): void {
+  const old = application.database.get(key);
+  application.historyBytes +=
+    json.length + (old === undefined ? ENTRY_BYTES + key.length : -old.length);
+  application.database.set(key, json);
+}

@@ -1,0 +1,102 @@
+/** Validates the calls that a request makes. */
+import { toBytes } from '../../../base/utf8.ts';
+import { plainText, type Message } from './Invocation.ts';
+
+export interface RedisCall {
+  readonly kind: 'redis';
+  /** `master`, `replica`, or `node` and a name. */
+  readonly target: string;
+  /** Only a transaction has several commands. The arguments are binary strings. */
+  readonly commands: readonly (readonly string[])[];
+  readonly isTransaction: boolean;
+}
+
+export interface DatabaseCall {
+  readonly kind: 'database';
+  readonly method: string;
+  readonly key: string;
+  /** The further arguments, as JSON. */
+  readonly values: readonly string[];
+}
+
+export type ProgramCall =
+  | RedisCall
+  | DatabaseCall
+  | { readonly kind: 'sleep'; readonly us: number }
+  | { readonly kind: 'record'; readonly name: string; readonly json: string }
+  | { readonly kind: 'log'; readonly text: string };
+
+/** The engine handles values recursively, and its stack differs between browsers. */
+const DEPTH_MAX = 50;
+const SLEEP_MS_MAX = 3_600_000;
+/** These commands break the rule of one reply for each command, or set state that a new connection would lack. */
+const UNAVAILABLE =
+  /^(?:[ps]?(?:un)?subscribe|monitor|hello|select|reset|p?sync|replconf|client reply)(?= |$)/i;
+const TRANSACTION = /^(?:multi|exec|discard)$/i;
+const VALUE_COUNTS: ReadonlyMap<unknown, number> = new Map([
+  ['get', 0],
+  ['incr', 0],
+  ['set', 1],
+  ['setIf', 2],
+]);
+
+/** @returns the call, or the reason why it is invalid */
+export function readCall(message: Message): ProgramCall | string {
+  const { type, ms, name, json } = message;
+  switch (type) {
+    case 'sleep':
+      if (typeof ms !== 'number' || ms > SLEEP_MS_MAX)
+        return 'sleep needs a number of milliseconds, of at most one hour.';
+      // As in Node, a timer takes at least a millisecond.
+      return { kind: 'sleep', us: Math.round(Math.max(1, ms) * 1000) };
+    case 'record':
+      if (typeof name !== 'string' || !isJson(json))
+        return 'record needs a name and a JSON value of at most 50 levels.';
+      return { kind: 'record', name, json };
+    case 'log':
+      return { kind: 'log', text: plainText(message['text']) };
+    case 'database':
+      return readDatabaseCall(message);
+    default:
+      return readRedisCall(message);
+  }
+}
+
+function readDatabaseCall({ method, key, values }: Message): DatabaseCall | string {
+  const isValid = typeof method === 'string' && typeof key === 'string' && areTexts(values);
+  if (isValid && values.length === VALUE_COUNTS.get(method) && values.every(isJson))
+    return { kind: 'database', method, key, values };
+  return 'The database has get(key), set(key, value), incr(key) and setIf(key, expected, value).';
+}
+
+function readRedisCall({ type, target, commands }: Message): RedisCall | string {
+  const isTransaction = type === 'transaction';
+  const isValid = typeof target === 'string' && Array.isArray(commands) && commands.every(areTexts);
+  if (!isValid || (!isTransaction && commands.length !== 1)) return 'The command is invalid.';
+  for (const [name = '', subcommand = ''] of commands) {
+    const refused = UNAVAILABLE.exec(`${name} ${subcommand}`)?.[0];
+    if (refused !== undefined)
+      return `${refused.toUpperCase()} is not available in an application.`;
+    if (name === '') return 'The command has no name.';
+    if (TRANSACTION.test(name)) return 'Write a transaction as redis.multi().set(…).exec().';
+  }
+  const encoded = commands.map((argv) => argv.map(toBytes));
+  return { kind: 'redis', target, commands: encoded, isTransaction };
+}
+
+function areTexts(value: unknown): value is string[] {
+  return Array.isArray(value) && value.every((one) => typeof one === 'string');
+}
+
+function isJson(text: unknown): text is string {
+  try {
+    return typeof text === 'string' && isShallow(JSON.parse(text), DEPTH_MAX);
+  } catch {
+    return false;
+  }
+}
+
+function isShallow(value: unknown, depth: number): boolean {
+  if (typeof value !== 'object' || value === null) return true;
+  return depth > 0 && Object.values(value).every((part) => isShallow(part, depth - 1));
+}

@@ -1,0 +1,52 @@
+/** Writes the calls and results of a request as short texts. */
+import { unreachable } from '../../../base/assert.ts';
+import { shorten } from '../../../base/shorten.ts';
+import { decodeUtf8 } from '../../../base/utf8.ts';
+import { redactedArgumentsOn } from '../../commands/monitoring/redactedArguments.ts';
+import { plainText, type Answer } from '../program/Invocation.ts';
+import type { ProgramCall } from '../program/readCall.ts';
+
+const WORD_CHARS_MAX = 32;
+/** The replies to these commands can contain passwords. */
+const SECRET_REPLIES = /^(?:config|acl|sentinel)$/i;
+
+export function callText(call: ProgramCall): string {
+  switch (call.kind) {
+    case 'redis': {
+      const lines = call.commands.map(commandText);
+      return plainText((call.isTransaction ? ['MULTI', ...lines, 'EXEC'] : lines).join('; '));
+    }
+    case 'database':
+      return plainText(
+        `database.${call.method}(${[JSON.stringify(call.key), ...call.values].join(', ')})`,
+      );
+    case 'sleep':
+      return `sleep(${call.us / 1000})`;
+    case 'record':
+      return plainText(`record(${JSON.stringify(call.name)}, ${call.json})`);
+    case 'log':
+      return call.text;
+    default:
+      return unreachable(call);
+  }
+}
+
+function commandText(argv: readonly string[]): string {
+  const [name = '', ...words] = redactedArgumentsOn(null, argv).map((word) =>
+    shorten(decodeUtf8(word), WORD_CHARS_MAX),
+  );
+  const quoted = words.map((word) => (/^$|\s/.test(word) ? JSON.stringify(word) : word));
+  return [name.toUpperCase(), ...quoted].join(' ');
+}
+
+export function replyText(call: ProgramCall, result: Answer): string | null {
+  if ('error' in result) return plainText(result.error);
+  const { value } = result;
+  if (value === undefined) return null;
+  if (value === 'OK') return value;
+  if (call.kind !== 'redis') return plainText(JSON.stringify(value));
+  if (call.commands.some(([name = '']) => SECRET_REPLIES.test(name))) return '(redacted)';
+  const parts = call.isTransaction ? (value as readonly Answer[] | null) : null;
+  const shown = parts?.map((part) => ('error' in part ? part.error : part.value)) ?? value;
+  return plainText(JSON.stringify(shown));
+}

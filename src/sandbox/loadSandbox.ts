@@ -1,0 +1,60 @@
+/** Adds applications to the engine, with QuickJS as their interpreter. */
+import type { QuickJSContext, QuickJSHandle } from 'quickjs-emscripten-core';
+import {
+  PRELUDE,
+  PROGRAM_FILE,
+  runApplicationsIn,
+  type Sandbox,
+  type SandboxHost,
+} from '../engine/applications.ts';
+import { QuickJsMachine } from './QuickJsMachine.ts';
+
+/** QuickJS calls its interrupt handler after this many calls and branches (JS_INTERRUPT_COUNTER_INIT). */
+const STEPS_PER_POLL = 10_000;
+/** QuickJS must reach this limit before a browser's worker overflows its own stack. */
+const STACK_BYTES_MAX = 48 << 10;
+
+export async function loadSandbox(wasm: BufferSource): Promise<void> {
+  const machine = new QuickJsMachine();
+  const runtime = (await machine.start(wasm)).newRuntime({
+    maxStackSizeBytes: STACK_BYTES_MAX,
+    interruptHandler: () => machine.host?.onSteps(STEPS_PER_POLL) ?? false,
+  });
+  runApplicationsIn(createSandbox(machine, runtime.newContext()));
+}
+
+/** The handles that are created here are part of the first image, so they stay valid in every later one. */
+function createSandbox(machine: QuickJsMachine, context: QuickJSContext): Sandbox {
+  const nothing = context.undefined;
+  const onMessage = context.newFunction('host', (json) =>
+    context.newString(machine.host?.onMessage(context.getString(json)) ?? '{}'),
+  );
+  const define = context.evalCode(PRELUDE, 'prelude.js', { type: 'global', strict: true }).unwrap();
+  const prelude = context.callFunction(define, nothing, onMessage).unwrap();
+  const receive = context.getProp(prelude, 'receive');
+  const fail = context.getProp(prelude, 'fail');
+  const fresh = machine.save();
+  const report = ({ error }: { readonly error?: QuickJSHandle | undefined }): void => {
+    if (error !== undefined) context.callFunction(fail, nothing, error);
+  };
+  return {
+    restore: (image = fresh): void => machine.restore(image),
+    save: () => machine.save(),
+    load: (source: string, host: SandboxHost): void => {
+      machine.host = host;
+      report(context.evalCode(source, PROGRAM_FILE, { type: 'global' }));
+    },
+    send: (json: string, host: SandboxHost): void => {
+      machine.host = host;
+      report(
+        context.newString(json).consume((text) => context.callFunction(receive, nothing, text)),
+      );
+    },
+    runJobs: (count: number, host: SandboxHost): number => {
+      machine.host = host;
+      const result = context.runtime.executePendingJobs(count);
+      report(result);
+      return result.error === undefined ? result.value : count;
+    },
+  };
+}

@@ -1,0 +1,14 @@
+import type { ApplicationExample } from './ApplicationExample.ts';
+import { LOCK } from './lock.ts';
+import { OWN_WRITE } from './ownWrite.ts';
+import { PAYMENT } from './payment.ts';
+import { SALE } from './sale.ts';
+import { STAMPEDE } from './stampede.ts';
+
+export const APPLICATION_EXAMPLES: readonly ApplicationExample[] = [
+  SALE,
+  PAYMENT,
+  LOCK,
+  OWN_WRITE,
+  STAMPEDE,
+];

@@ -1,0 +1,82 @@
+import { expect } from 'vitest';
+import { unflattenState } from '../../../src/base/flatState.ts';
+import { createRandomStreams, nextBelow, randomStream } from '../../../src/base/random.ts';
+import { sliceArray } from '../../../src/base/stateCopy.ts';
+import { releaseSandbox } from '../../../src/engine/application/program/RequestInvocation.ts';
+import { copyWorld, flattenWorld } from '../../../src/engine/copyWorld.ts';
+import {
+  applicationSummary,
+  createTraceSink,
+  createWorld,
+  giveInput,
+  hashWorld,
+  runEvents,
+  type World,
+} from '../../../src/engine/index.ts';
+import { NodeDirectory } from '../../../src/formats/faults/NodeDirectory.ts';
+import { readAction } from '../../../src/formats/faults/readFaults.ts';
+import { applicationSetup, EXAMPLE_VERSIONS } from '../../support/ApplicationRun.ts';
+
+/** Depends on the order and the times of concurrent results, and on random numbers. */
+const CONCURRENT = `async function request(redis) {
+  const key = 'k' + Math.floor(Math.random() * 5);
+  redis.incr('unawaited').then((count) => record('count', count), () => {});
+  await redis.watch(key);
+  const first = await Promise.race([redis.replica().get(key), sleep(Math.random() * 2), database.incr(key)]);
+  const all = await Promise.allSettled([redis.multi().incr(key).get(key).exec(), redis.wait(1, 50)]);
+  record('seen', [first, all, Date.now(), Math.random()]);
+}
+function check(history) { history.expectUnique('count'); }`;
+
+const FAULTS = [
+  'kill A',
+  'restart A',
+  'pause A',
+  'resume A',
+  'power off A',
+  'cut A, client 1 from all',
+  'cut A from client 2',
+  'heal',
+  'pause client 1',
+  'resume client 1',
+  'lose next reply from A',
+  'delay replication by 300 ms',
+];
+
+/** Plays one random run straight, through checkpoints, and with every request rebuilt at each event. */
+export function expectOneHistory(seed: number): void {
+  const streams = createRandomStreams(seed);
+  const below = (count: number) => nextBelow(streams, randomStream(streams, 'test'), count);
+  const version = seed % 3 === 0 ? undefined : EXAMPLE_VERSIONS[below(EXAMPLE_VERSIONS.length)];
+  const settings = version?.deployment ?? ['', 'mode sentinel', 'mode replication'][below(3)];
+  const setup = {
+    ...applicationSetup(version?.source ?? CONCURRENT, settings, 3 + below(12), 2 + below(2)),
+    seed,
+  };
+  const faults = Array.from({ length: 5 }, () =>
+    readAction(FAULTS[below(FAULTS.length)] ?? '', new NodeDirectory(setup)),
+  );
+  const play = (events: number, between: (world: World) => World) => {
+    let world = createWorld(setup, createTraceSink());
+    for (const [at, actions] of faults.entries()) {
+      while (runEvents(world, 3_500_000 + at * 1_700_000, events) === events)
+        world = between(world);
+      for (const { input } of actions) giveInput(world, input);
+    }
+    return { hash: hashWorld(world), summary: applicationSummary(world) };
+  };
+  const straight = play(Infinity, (world) => world);
+  expect(straight.summary?.succeeded).toBeGreaterThan(0);
+  const restored = play(150 + below(100), (world) => {
+    applicationSummary(world);
+    return below(2) === 0
+      ? copyWorld(world)
+      : (unflattenState(flattenWorld(world, sliceArray), sliceArray) as World);
+  });
+  expect(restored).toEqual(straight);
+  const rebuilt = play(1, (world) => {
+    world.application?.running.forEach(releaseSandbox);
+    return world;
+  });
+  expect(rebuilt).toEqual(straight);
+}
