@@ -13,8 +13,8 @@ test('QuickJS is the build of this engine version', () => {
 });
 
 test.each([
-  ['let i = 0; while (true) i++;', 'steps'],
-  ['for (;;) try { for (;;) Math.abs(1); } catch {}', 'steps'],
+  ['let i = Math.abs(0); while (true) i++;', 'steps'],
+  ['const f = () => { for (;;); }; for (;;) try { f(); } catch {}', 'steps'],
   ["/(a+)+$/.test('a'.repeat(50) + 'b');", 'steps'],
   ['while (true) await Promise.resolve();', 'jobs'],
   ['const all = []; for (;;) all.push(new Uint8Array(1e6));', 'memoryMb'],
