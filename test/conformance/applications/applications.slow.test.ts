@@ -1,0 +1,29 @@
+import { describe, expect, test } from 'vitest';
+import { isServerMissing } from '../../../tools/realServers/serverPrograms.ts';
+import { compareExample } from './compareExample.ts';
+
+for (const server of ['redis-7.0', 'valkey-9.1'] as const)
+  describe.skipIf(isServerMissing(server))(`on ${server}`, () => {
+    test.each([
+      ['sale-get-set', 'none', 'broken'],
+      ['sale-get-set', 'failover', 'broken'],
+      ['sale-decr', 'none', 'unbroken'],
+      ['sale-decr', 'failover', 'broken'],
+      ['sale-wait', 'failover', 'unbroken'],
+      ['payment-retry', 'none', 'unbroken'],
+      ['payment-retry', 'lostReply', 'broken'],
+      ['payment-idempotent', 'lostReply', 'unbroken'],
+      ['lock-set-nx', 'none', 'unbroken'],
+      ['lock-set-nx', 'failover', 'broken'],
+      ['lock-set-nx', 'pause', 'broken'],
+      ['lock-redlock', 'failover', 'unbroken'],
+      ['lock-redlock', 'pause', 'broken'],
+      ['lock-fencing', 'failover', 'unbroken'],
+      ['lock-fencing', 'pause', 'unbroken'],
+    ] as const)('%s with the fault "%s" is %s', async (id, fault, verdict) => {
+      expect(await compareExample(server, id, fault)).toEqual({
+        real: verdict,
+        simulated: verdict,
+      });
+    });
+  });
