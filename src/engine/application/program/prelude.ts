@@ -53,7 +53,7 @@ export const PRELUDE = `(host) => {
   const client = (target) => {
     const send = (argv) => call('command', { target, commands: [argv] });
     const settle = (argv) => send(argv).then((value) => [null, value], (error) => [error]);
-    const toPair = (part) => (part.error === undefined ? [null, part.value] : [redisError(part.error), null]);
+    const toPair = (part) => (part.error === undefined ? [null, part.value] : [redisError(part.error)]);
     return withCommands({
       node: (name) => client('node ' + name),
       replica: () => client('replica'),
