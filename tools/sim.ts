@@ -10,6 +10,7 @@
  * - `--sentinels` uses standalone masters monitored by Sentinels.
  * - `--trees` uses manual replication changes and failovers.
  * - `--traffic` uses open-loop traffic and small servers, in all three modes.
+ * - `--instances` adds client instances, their partitions and pauses, and lost replies.
  * - `--addresses` restarts nodes at new addresses.
  * - `--disks` cuts the power of servers with append-only files.
  * - `--settled` uses steady-state clusters of every size, and `--hundreds` only those of 100 to 300
@@ -84,6 +85,7 @@ import { ScreenTally } from './screen/ScreenTally.ts';
 import { startWords } from './screen/startWords.ts';
 import { checkLoad, type LoadResult } from './load/checkLoad.ts';
 import { LoadTally } from './load/LoadTally.ts';
+import { drawInstances } from './simulation/drawInstances.ts';
 import '../src/engine/lua.ts';
 
 const SPECS: Readonly<Record<string, OptionSpec>> = {
@@ -97,6 +99,7 @@ const SPECS: Readonly<Record<string, OptionSpec>> = {
   strain: { kind: 'flag' },
   sentinels: { kind: 'flag' },
   trees: { kind: 'flag' },
+  instances: { kind: 'flag' },
   traffic: { kind: 'flag' },
   addresses: { kind: 'flag' },
   settled: { kind: 'flag' },
@@ -125,6 +128,7 @@ const SORTS = {
   sentinels: drawSentinels,
   trees: drawTrees,
   traffic: drawTraffic,
+  instances: drawInstances,
   addresses: drawMoved,
   settled: (seed: number): Swarm => drawSettled(seed),
   hundreds: (seed: number): Swarm => drawSettled(seed, 'hundreds'),

@@ -58,6 +58,7 @@ export function hasLightWorkload(run: WhatIfRun): boolean {
   return (
     workload.readPercent < 100 &&
     fixedAddress !== true &&
+    (workload.instances ?? 1) === 1 &&
     library === undefined &&
     run.setup.network.bandwidthBps === 0 &&
     ratePerSecond > 0 &&

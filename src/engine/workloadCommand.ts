@@ -36,6 +36,7 @@ import { countRequest } from './server/statistics/measureLoad.ts';
 import { isSlow } from './server/statistics/slowWork.ts';
 import { chargeRequest } from './server/dispatch/requestCost.ts';
 import { hasSpareMemory, SPARE_BYTES } from './database/evict.ts';
+import { applyReplyFault } from './clients/lostReplies.ts';
 
 const GET = ['GET'];
 const SET = ['SET'];
@@ -71,6 +72,7 @@ export function runWorkloadCommand(
   else {
     store(server, db, command, record);
     finishWrite(world, server, client, command);
+    applyReplyFault(world, server, client);
   }
   noteWriteOffset({ server, client });
   if (client.kind === 'normal')

@@ -62,6 +62,8 @@ export interface UnavailableShard {
   readonly node: NodeIndex;
   /** The number of affected slots. Outside Cluster, it is the shard's share of the 16384 slots. */
   readonly slots: number;
+  /** The affected instances of the clients. Absent if all are affected. */
+  readonly instances?: readonly number[];
 }
 
 /** A part of an outage that has one reason. It lasts until the next phase or the outage's end. */
@@ -94,6 +96,8 @@ export interface Availability {
   readonly reads: readonly UnavailableShard[];
   /** The migrating slots in which writes of new keys fail. Absent if there are none. */
   readonly stuckSlots?: readonly number[];
+  /** With several instances of the clients, the shards that each one cannot use now. */
+  readonly failingByInstance?: readonly (readonly number[])[];
   /** The commands that decide about outages now: reads only if the workload has no writes. */
   readonly judgedBy: Access;
   /** The outages of all shards, in the order in which they began. */

@@ -50,11 +50,22 @@ export interface TrafficSecond {
   readonly latencyP99Us: number;
 }
 
+/** One of the machines on which the clients and the application run. */
+export interface InstanceSummary {
+  readonly pausedSinceUs: number | null;
+  readonly okPerSecond: number;
+  /** The nodes to which the workload sends its commands, according to this instance's own discovery. */
+  readonly nodes: readonly NodeIndex[];
+}
+
 export interface ClientsSummary {
+  /** Absent if there is one instance, and it is not paused. */
+  readonly instances?: readonly InstanceSummary[];
   /** The last full second. */
   readonly traffic?: TrafficSecond;
   /** The same figures for the whole run. */
   readonly trafficTotals?: TrafficSecond;
+  /** The clients of all instances together. */
   readonly clients: number;
   /** The library that the clients imitate, or null for the generic client. */
   readonly library: ClientLibrary | null;
@@ -86,4 +97,10 @@ export interface ClientsSummary {
   readonly shardOk: readonly number[];
   /** Absent if no client is waiting for an unavailable shard. */
   readonly waiting?: WaitingClients;
+}
+
+export function pausedInstances({ instances = [] }: ClientsSummary): readonly number[] {
+  return instances.flatMap(({ pausedSinceUs }, instance) =>
+    pausedSinceUs === null ? [] : instance,
+  );
 }

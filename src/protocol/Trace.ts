@@ -58,6 +58,8 @@ export type TraceKind =
   | 'message.lost'
   /** The fault expired without finding its message. `node` is -1. */
   | 'message.missed'
+  /** A node executed a write, and a fault closed the connection before the reply arrived. */
+  | 'reply.lost'
   // Failure detection. `node` is the observer, and `subject` is the node that it observes.
   /**
    * `subject` was marked PFAIL. Its ping was unanswered for `silentMs`, longer than `timeoutMs`.

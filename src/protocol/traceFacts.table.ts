@@ -30,6 +30,7 @@ const OWN: Readonly<Record<Exclude<TraceKind, FaultTrace>, string>> = {
   'message.delayed': 'from message lastsUs',
   'message.lost': 'from message',
   'message.missed': 'from to message',
+  'reply.lost': 'instance',
   'node.pfail': 'subject silentMs timeoutMs',
   'node.pfailCleared': 'subject',
   'node.reported': 'subject reporter reports needed',

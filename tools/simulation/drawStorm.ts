@@ -159,6 +159,7 @@ function drawField(random: RandomSource, field: Field, losesFiles: boolean): unk
       return field.of[chance(random, field.drawn) ? 1 : 0];
     case 'node':
     case 'group':
+    case 'instances':
     case 'directives':
     case 'linkFault':
       return undefined;

@@ -128,6 +128,7 @@ function episodesOf(inputs: readonly TimedInput[]): readonly Episode[] {
 
 function isUndoneBy(first: WorldInput, input: WorldInput): boolean {
   const undoneBy = FAULT_ROWS[first.type as FaultType]?.undoneBy;
+  if ('instance' in first && 'instance' in input && first.instance !== input.instance) return false;
   return undoneBy === input.type && nodeOf(first) === nodeOf(input);
 }
 

@@ -67,7 +67,8 @@ function trafficMetrics({ setup }: RunPlan, { first, last }: ObservedRun): Traff
  * derived from the numbers of failed writes and missing commands.
  */
 function unwrittenOf({ setup }: RunPlan, { first, last }: ObservedRun): number {
-  const { ratePerSecond, readPercent, clients, pipeline } = setup.workload;
+  const { ratePerSecond, readPercent, pipeline, instances = 1 } = setup.workload;
+  const clients = setup.workload.clients * instances;
   const failed = last.clients.failedWrites - first.clients.failedWrites;
   // Open-loop traffic sends every write, so none is blocked.
   if (last.clients.traffic !== undefined) return failed;

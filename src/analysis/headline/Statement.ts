@@ -44,6 +44,8 @@ export interface Affected {
   readonly scope: 'all' | 'shard' | 'slots' | 'newConnections';
   readonly shard: number;
   readonly slots: number;
+  /** Set if an instance of the clients is not affected. */
+  readonly isPartial?: true;
 }
 
 /** Clients cannot use a shard. */
@@ -104,6 +106,8 @@ export type Explanation =
   /** The reason for which `nodes` do not serve clients. `error` is the one that clients get. */
   | {
       readonly kind: 'reason';
+      /** Set if the reason is `unreachable`, and an instance of the clients still reaches a node. */
+      readonly isPartial?: true;
       readonly reason: OutageReason;
       readonly nodes: readonly NodeIndex[];
       readonly error: string;
@@ -188,6 +192,7 @@ export type OutcomeStatement =
   /** Every shard is available. */
   | { readonly kind: 'available'; readonly shards: number }
   | { readonly kind: 'link'; readonly fault: LinkFault }
+  | { readonly kind: 'clientPaused'; readonly instance: number }
   | { readonly kind: 'nodeFault'; readonly fault: NodeFault }
   | { readonly kind: 'merged'; readonly merger: Merger };
 

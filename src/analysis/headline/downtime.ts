@@ -59,7 +59,7 @@ export function isFullyAvailable(availability: Availability): boolean {
 
 /** Whether no slot can be used, and at least one master replies with CLUSTERDOWN. */
 export function isClusterDown(availability: Availability): boolean {
-  const shards = unavailableNow(availability);
+  const shards = unavailableNow(availability).filter(({ instances }) => instances === undefined);
   return slotsIn(shards) >= SLOT_COUNT && shards.some(({ reason }) => reason === 'clusterDown');
 }
 

@@ -14,6 +14,7 @@ import { restartNoteOf } from './restartNotes.ts';
 import type { Statement } from './Statement.ts';
 import { versionWarnings } from './versionWarnings.ts';
 import { stallDuring } from './loadStatements.ts';
+import { cutFromInstance } from '../../protocol/network/Reachability.ts';
 
 export function explainOutage(facts: HeadlineFacts, downtime: Downtime): Statement {
   const failover = awaitedFailover(facts, downtime);
@@ -127,6 +128,12 @@ export function reasonStatement(
   const sync = CLIENT_REASONS.includes(reason) ? longFullSync(summary) : null;
   if (sync !== null && summary.nodes[sync.master]?.shard === shard)
     return { kind: 'fullSync', sync };
+  const isPartial =
+    reason === 'unreachable' &&
+    summary.clients.instances?.some((_, instance) =>
+      nodes.some((node) => !cutFromInstance(summary.reachability, instance).includes(node)),
+    );
+  if (isPartial) return { kind: 'reason', reason, nodes, error, isPartial };
   const isMisdirected = reason === 'clientErrors' && summary.clients.hasFixedAddress && !isCluster;
   return isMisdirected ? { kind: 'fixedAddress' } : { kind: 'reason', reason, nodes, error };
 }

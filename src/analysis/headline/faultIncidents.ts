@@ -7,7 +7,7 @@ import { restartNoteOf } from './restartNotes.ts';
 import type { Statement } from './Statement.ts';
 
 export function faultIncidents(facts: HeadlineFacts): readonly Incident[] {
-  const { reachability, nodeFaults, shards } = facts.summary;
+  const { reachability, nodeFaults, shards, clients } = facts.summary;
   const detail: Statement = { kind: 'available', shards: shards.length };
   return [
     ...stoppedNode(facts, detail),
@@ -19,6 +19,11 @@ export function faultIncidents(facts: HeadlineFacts): readonly Incident[] {
         sinceUs: fault.sinceUs,
         detail,
       })),
+    ...(clients.instances ?? []).flatMap(({ pausedSinceUs: atUs }, instance): Incident[] =>
+      atUs === null
+        ? []
+        : [{ lead: { kind: 'clientPaused', instance }, atUs, sinceUs: atUs, detail }],
+    ),
     ...nodeFaults.map((fault): Incident => ({
       lead: { kind: 'nodeFault', fault },
       atUs: fault.sinceUs,

@@ -22,6 +22,7 @@ import { noLossStatement, unsafeWritesStatement } from './writesStatement.ts';
 import { stallDuring } from './loadStatements.ts';
 import type { LoadProblem } from '../../protocol/Load.ts';
 import { listPendingOperations } from './operationReport.ts';
+import { pausedInstances } from '../../protocol/ClientsSummary.ts';
 
 /** A lasting problem has no known start, so it becomes the lead once the latest incident is this old. */
 const RECENT_US = 15 * SECOND_US;
@@ -134,6 +135,9 @@ function allUp(facts: HeadlineFacts): Statement | null {
 }
 
 function isWhole({ nodes, summary }: HeadlineFacts): boolean {
-  const faults = summary.reachability.faults.length + summary.nodeFaults.length;
+  const faults =
+    summary.reachability.faults.length +
+    summary.nodeFaults.length +
+    pausedInstances(summary.clients).length;
   return faults === 0 && nodes.every(({ state }) => isUp(state) || state === ProcessState.removed);
 }

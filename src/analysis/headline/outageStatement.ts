@@ -26,9 +26,19 @@ export function outageStatement(facts: HeadlineFacts, downtime: Downtime): Outag
   const { availability, clients } = facts.summary;
   const { access, shard, slots, outage, otherShards } = downtime;
   const isBlocked = outage?.phases.every(({ reason }) => DELAYS.has(reason)) === true;
+  const isPartial =
+    outage === null
+      ? availability[access].some((one) => one.shard === shard && one.instances)
+      : availability.failingByInstance?.some((shards) => !shards.includes(shard));
   return {
     kind: 'outage',
-    affected: { access, shard, slots, scope: scopeOf(facts, downtime) },
+    affected: {
+      access,
+      shard,
+      slots,
+      scope: scopeOf(facts, downtime),
+      ...(isPartial && { isPartial }),
+    },
     effect: isBlocked ? 'blocked' : clients.clients > 0 ? 'failing' : 'unavailable',
     lengthUs: lengthUs(outage) || null,
     otherShards,

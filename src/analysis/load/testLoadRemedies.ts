@@ -11,6 +11,7 @@ import type { Sandbox, Steps } from '../Sandbox.ts';
 import { judgeLoadTrial, reproduces } from './judgeLoadTrial.ts';
 import { runLoadTrial, startDeployment, type LoadTrial } from './loadTrial.ts';
 import { proposeLoadRemedies, withOwnDirectives } from './proposeLoadRemedies.ts';
+import { pausedInstances } from '../../protocol/ClientsSummary.ts';
 
 /** Writing this many keys takes about two seconds for each remedy. */
 const KEYS_MAX = 150_000;
@@ -49,10 +50,13 @@ function compareRemedies({ effect: one }: LoadRemedy, { effect: other }: LoadRem
   return order || (one?.helps === 'partly' ? (other?.after ?? 0) - (one.after ?? 0) : 0);
 }
 
-function hasFault({ engine, world }: Sandbox, { faults, nodeFaults }: RunSummary): boolean {
+function hasFault(
+  { engine, world }: Sandbox,
+  { faults, nodeFaults, clients }: RunSummary,
+): boolean {
   const { states } = engine.observers.serviceStatusOf(world);
   return (
-    faults.length + nodeFaults.length > 0 ||
+    faults.length + nodeFaults.length + pausedInstances(clients).length > 0 ||
     states.some((state) => state !== 'up' && state !== 'removed')
   );
 }

@@ -70,9 +70,9 @@ function beginSpan(model: TimelineModel, event: TraceEvent): void {
   model.faultSpans.push(span);
 }
 
-/** Machine faults have no ID, so they are keyed by kind and node. */
-function spanOf({ kind, node }: Pick<TraceEvent, 'kind' | 'node'>): string {
-  return `${kind}/${node}`;
+/** Machine faults have no ID, so they are keyed by kind and by node or client instance. */
+function spanOf({ kind, node, facts }: TraceEvent): string {
+  return `${kind}/${facts['instance'] ?? node}`;
 }
 
 /**
@@ -84,7 +84,7 @@ function endSpans(model: TimelineModel, event: TraceEvent): void {
   const isLink = event.facts['fault'] !== undefined;
   const undone = Object.values(FAULT_ROWS)
     .filter(({ undoneBy }) => undoneBy && FAULT_ROWS[undoneBy].trace === event.kind)
-    .map(({ trace }) => spanOf({ kind: trace, node: event.node }));
+    .map(({ trace }) => spanOf({ ...event, kind: trace }));
   for (const span of model.faultSpans) {
     const isOver =
       typeof span.fault === 'string'

@@ -8,11 +8,12 @@ import type { World } from '../kernel/World.ts';
 import { ConnState, SOCKET_FIELDS, SocketField } from '../network/Network.ts';
 import { isRdbChannel } from '../replication/ReplicaOfUs.ts';
 import { broken, type Finding } from './Finding.ts';
+import { instanceCount } from '../clients/instances.ts';
 
 export function checkBounds(world: World): Finding[] {
   const nodes = world.servers.length;
   const pairs = nodes * nodes;
-  const { clients } = world.clients.load.setup;
+  const clients = world.clients.load.setup.clients * instanceCount(world);
   const { conns } = world.clients;
   const limits: readonly (readonly [string, number, number])[] = [
     // The limit on the number of scheduled events leaves room for each process's timer and cron

@@ -3,12 +3,17 @@ import { waitingOp } from '../clients/waitTags.ts';
 import { ConnUse } from '../connections/Connection.ts';
 import type { World } from '../kernel/World.ts';
 import { broken, type Finding } from './Finding.ts';
+import { mapInstances } from '../clients/instances.ts';
 
-export function checkRequests({ clients: { load, conns, searches } }: World): Finding[] {
+export function checkRequests(world: World): Finding[] {
+  return mapInstances(world, () => checkInstance(world)).flat();
+}
+
+function checkInstance({ clients: { process, load, conns, searches } }: World): Finding[] {
   const { traffic } = load;
   if (traffic === undefined) return [];
   const sent = conns
-    .filter(({ isTaken, use }) => isTaken && use === ConnUse.workload)
+    .filter((conn) => conn.isTaken && conn.use === ConnUse.workload && conn.process === process)
     .flatMap((conn) =>
       conn.expect
         .slice(conn.head)

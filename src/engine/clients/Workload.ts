@@ -11,7 +11,7 @@ import { NO_WORKLOAD, type WorkloadSetup } from '../../protocol/RunSetup.ts';
 import { EventKind } from '../kernel/EventKind.ts';
 import type { World } from '../kernel/World.ts';
 import { armTick, flushConnections, releaseConnection } from '../connections/connections.ts';
-import { noteDiscovery } from './interruptions.ts';
+import { noteDiscovery, endInterruptions } from './interruptions.ts';
 import { startReplay } from './Replay.ts';
 import { askReplicas } from './sentinel/search.ts';
 import { stopDiscovery } from './sentinel/routing.ts';
@@ -21,7 +21,7 @@ import { waitingOp } from './waitTags.ts';
 import { writeObserver } from './writeObserver.ts';
 import { createTraffic, scheduleArrivals, type TrafficState } from './traffic/TrafficState.ts';
 import { addInstance } from './addInstance.ts';
-import { withInstance, currentInstance, onInstanceTick } from './instances.ts';
+import { forEveryInstance, currentInstance, onInstanceTick } from './instances.ts';
 import { resumeInstance } from './pauses.ts';
 
 /**
@@ -111,13 +111,14 @@ export function setWorkload(world: World, setup: WorkloadSetup): void {
   const { asksSentinels } = clients;
   while ((clients.instances?.length ?? 1) < count)
     addInstance(world, createWorkload(world, NO_WORKLOAD));
-  for (let instance = 0; instance < (clients.instances?.length ?? 1); instance++) {
+  forEveryInstance(world, (instance) => {
     // Each instance stops its clients according to the previous setting.
     clients.asksSentinels = asksSentinels;
+    if (instance >= count) endInterruptions(world);
     const own = instance < count ? setup : { ...setup, clients: 0 };
-    withInstance(world, instance, () => setInstanceWorkload(world, own));
+    setInstanceWorkload(world, own);
     if (instance >= count) resumeInstance(world, instance);
-  }
+  });
   applicationRuntime.set(world, setup.application);
 }
 
@@ -160,10 +161,8 @@ function setInstanceWorkload(world: World, setup: WorkloadSetup): void {
 export function restartClients(world: World, configure: () => void): void {
   const { setup } = world.clients.load;
   setWorkload(world, { ...setup, clients: 0 });
-  for (let instance = 0; instance < (world.clients.instances?.length ?? 1); instance++) {
-    withInstance(world, instance, configure);
-    withInstance(world, instance, () => learnConfiguredMasters(world));
-  }
+  forEveryInstance(world, configure);
+  forEveryInstance(world, () => learnConfiguredMasters(world));
   setWorkload(world, setup);
 }
 

@@ -70,6 +70,12 @@ export function mapInstances<T>(world: World, run: (instance: number) => T): T[]
   return results;
 }
 
+/** Like `mapInstances`, but includes the removed instances, whose configuration must stay current. */
+export function forEveryInstance(world: World, run: (instance: number) => void): void {
+  for (let instance = 0; instance < (world.clients.instances?.length ?? 1); instance++)
+    withInstance(world, instance, () => run(instance));
+}
+
 /** Like `onEveryTick`, for each instance that is not paused. */
 export function onInstanceTick(run: (world: World) => boolean): void {
   onEveryTick((world) =>

@@ -8,6 +8,7 @@ import type { World } from '../kernel/World.ts';
 import { keySlotOf } from '../keyspace/workloadKeys.ts';
 import { accessOf, segmentOf, type Period, type ShardRecord } from './AvailabilityState.ts';
 import { keepPeriod } from './outages.ts';
+import { currentInstance, isInstancePaused, mapInstances } from './instances.ts';
 
 /** The last successful command of each shard. */
 interface LastSuccess {
@@ -28,6 +29,8 @@ export interface Interruptions {
   readonly open: Map<number, Failures>;
   /** Since when the clients have been looking for their first master, or -1 if they are not. */
   discoverySinceUs: number;
+  /** When the instance's last pause ended. A command's wait before that time is not an outage. */
+  resumedUs?: number;
 }
 
 interface Failures {
@@ -117,7 +120,8 @@ export function noteFailed(world: World, command: ClientCommand, error: string):
     record.startupEndUs = nowUs;
     return;
   }
-  const { startedUs, isWrite } = command;
+  const { isWrite } = command;
+  const startedUs = Math.max(command.startedUs, world.clients.metrics.interruptions.resumedUs ?? 0);
   const isStale = record.open === null && startedUs >= record.availableSinceUs;
   const open = seriesFor(world, shard, startedUs, isStale);
   if (error !== open.error && open.lastFailureUs - open.fromUs >= PHASE_US_MIN) {
@@ -182,13 +186,14 @@ export function noteDiscovery(world: World, isWaiting: boolean): void {
 }
 
 /** Clients send no command until they have found a master, so their wait counts for every shard. */
-function lateDiscovery({ clients, availability, nowUs }: World): readonly Period[] {
-  const { discoverySinceUs } = clients.metrics.interruptions;
-  if (discoverySinceUs < 0) return [];
+function lateDiscovery(world: World): readonly Period[] {
+  const { clients, availability, nowUs } = world;
+  const { discoverySinceUs, resumedUs = 0 } = clients.metrics.interruptions;
+  if (discoverySinceUs < 0 || isPaused(world)) return [];
   const shards = new Set(availability.segments.map(({ shard }) => shard));
   return [...shards].flatMap((shard): Period[] => {
     const { startupEndUs } = availability.shards[shard] as ShardRecord;
-    const fromUs = Math.max(discoverySinceUs, startupEndUs);
+    const fromUs = Math.max(discoverySinceUs, startupEndUs, resumedUs);
     if (startupEndUs < 0 || nowUs - fromUs < DISCOVERY_US) return [];
     return [{ shard, fromUs, toUs: Infinity, reason: 'clientErrors', node: -1, error: '' }];
   });
@@ -215,10 +220,10 @@ function periodOf(shard: number, failures: Failures, toUs: number): Period {
 
 /** The ongoing period in which a command has been waiting, or null if it has not waited long. */
 function stallOf(world: World, shard: number, startedUs: number, isWrite: boolean): Period | null {
-  const { lastOk, lastWrite } = world.clients.metrics.interruptions;
+  const { lastOk, lastWrite, resumedUs = 0 } = world.clients.metrics.interruptions;
   const { atUs, latencyUs } = isWrite ? lastWrite : lastOk;
   const record = world.availability.shards[shard] as ShardRecord;
-  const fromUs = Math.max(atUs[shard] ?? -1, affectedFromUs(record, startedUs));
+  const fromUs = Math.max(atUs[shard] ?? -1, affectedFromUs(record, startedUs), resumedUs);
   const leastUs = Math.max(STALL_US, STALL_FACTOR * (latencyUs[shard] ?? 0));
   // Before the first success, there is no latency to compare with.
   if (!hasSucceeded(world, shard, false)) return null;
@@ -227,11 +232,23 @@ function stallOf(world: World, shard: number, startedUs: number, isWrite: boolea
   return { shard, fromUs, toUs: Infinity, reason: 'slowReplies', node: -1, error: '' };
 }
 
+function isPaused(world: World): boolean {
+  return isInstancePaused(world, currentInstance(world));
+}
+
+/** Ends the periods of the current instance, which is about to be paused or removed. */
+export function endInterruptions(world: World): void {
+  for (const period of unfinishedInterruptions(world))
+    keepPeriod(world.availability, { ...period, toUs: Math.min(period.toUs, world.nowUs) });
+  world.clients.metrics.interruptions.open.clear();
+}
+
 /**
- * Lists the periods that no success has ended yet. Those that are ongoing end at Infinity. Has no
- * side effects.
+ * Lists the current instance's periods that no success has ended yet. Those that are ongoing end at
+ * Infinity. Has no side effects.
  */
 export function unfinishedInterruptions(world: World): readonly Period[] {
+  if (isPaused(world)) return [];
   const { clients, availability, nowUs } = world;
   const { load } = clients;
   const { open } = clients.metrics.interruptions;
@@ -256,7 +273,13 @@ export function unfinishedInterruptions(world: World): readonly Period[] {
 }
 
 /** Computes `RecoverySummary.servedSinceUs`. Has no side effects. */
-export function servedSinceUs({ clients: { load, metrics }, availability }: World): number {
+export function servedSinceUs(world: World): number {
+  return Math.min(
+    ...mapInstances(world, () => (isPaused(world) ? Infinity : instanceServedSinceUs(world))),
+  );
+}
+
+function instanceServedSinceUs({ clients: { load, metrics }, availability }: World): number {
   if (load.setup.clients === 0) return Infinity;
   const { lastOk, lastWrite } = metrics.interruptions;
   const { atUs } = accessOf(load.setup) === 'writes' ? lastWrite : lastOk;

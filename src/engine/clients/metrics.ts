@@ -21,6 +21,9 @@ import {
   type Interruptions,
 } from './interruptions.ts';
 import { waitingClients } from './waitingClients.ts';
+import { currentInstance, instanceCount, isInstancePaused } from './instances.ts';
+import { INSTANCES_MAX } from '../../protocol/limits.ts';
+import { summarizeInstances } from './summarizeInstances.ts';
 
 /** Client counters for one second of simulated time. */
 export interface SecondCounts {
@@ -32,6 +35,7 @@ export interface SecondCounts {
   /** Number of operations in each latency bucket (`latencyClass`). */
   latency: Uint32Array;
   requests?: RequestCounts;
+  okByInstance?: number[];
 }
 
 type RequestCounter = Exclude<keyof TrafficSecond, 'latencyP99Us'>;
@@ -62,6 +66,8 @@ export interface Metrics {
    * none.
    */
   shardOk: Int8Array;
+  /** With several instances, a bit for each instance whose last operation failed, by shard. */
+  failingInstances?: Uint8Array;
   /** For each shard, the time of the first failure after a success. */
   failingSinceUs: Float64Array;
   /**
@@ -138,9 +144,15 @@ export function noteSuccess(world: World, slot: number, startedUs: number, isWri
   const sample = Math.floor(world.nowUs / SAMPLE_US) % SAMPLES;
   counts.okSamples[sample] = (counts.okSamples[sample] as number) + 1;
   metrics.ok++;
+  if (world.clients.instances !== undefined) countForInstance(counts, currentInstance(world));
   const shard = slotShard[slot] as number;
   if (metrics.shardOk[shard] !== 1) recover(world, shard);
   noteServed(world, slot, startedUs, isWrite);
+}
+
+function countForInstance(counts: SecondCounts, instance: number): void {
+  counts.okByInstance ??= Array.from({ length: INSTANCES_MAX }, () => 0);
+  counts.okByInstance[instance] = (counts.okByInstance[instance] as number) + 1;
 }
 
 function emptyRequests(): RequestCounts {
@@ -177,8 +189,23 @@ export function countError(world: World, isTimeout: boolean): void {
   if (isTimeout) metrics.timeouts++;
 }
 
+/** Records the current instance's last result, and returns whether any running instance is failing. */
+function noteInstanceResult(world: World, shard: number, hasFailed: boolean): boolean {
+  const { metrics, instances } = world.clients;
+  if (instances === undefined) return hasFailed;
+  const failing = (metrics.failingInstances ??= new Uint8Array(metrics.shardOk.length));
+  const own = 1 << currentInstance(world);
+  const bits = ((failing[shard] as number) & ~own) | (hasFailed ? own : 0);
+  failing[shard] = bits;
+  return instances.some(
+    (_, at) =>
+      (bits & (1 << at)) !== 0 && at < instanceCount(world) && !isInstancePaused(world, at),
+  );
+}
+
 function recover(world: World, shard: number): void {
   const { metrics } = world.clients;
+  if (noteInstanceResult(world, shard, false)) return;
   if (metrics.shardOk[shard] === 0) {
     const outageMs = Math.round((world.nowUs - (metrics.failingSinceUs[shard] as number)) / 1000);
     emit(world, -1, 'client.recovered', { shard, outageMs });
@@ -201,6 +228,7 @@ export function noteError(
     metrics.failingSinceUs[shard] = world.nowUs;
   }
   if (shard < metrics.shardOk.length) metrics.shardOk[shard] = 0;
+  noteInstanceResult(world, shard, true);
   noteFailed(world, command, error);
 }
 
@@ -286,7 +314,7 @@ export function summarizeClients(world: World): ClientsSummary {
   const isCurrent = metrics.second === Math.floor(world.nowUs / 1_000_000);
   const waiting = waitingClients(world);
   return {
-    clients: load.setup.clients,
+    clients: load.setup.clients * instanceCount(world),
     library: load.setup.library ?? null,
     hasFixedAddress: load.setup.fixedAddress === true,
     isReadOnly: accessOf(load.setup) === 'reads',
@@ -305,6 +333,7 @@ export function summarizeClients(world: World): ClientsSummary {
     latencyP99Us: full === null ? 0 : quantileUs(full.latency, 0.99),
     shardOk: [...metrics.shardOk],
     ...(waiting && { waiting }),
+    ...summarizeInstances(world, full?.okByInstance ?? [full?.ok ?? 0]),
     ...(full?.requests && { traffic: summarizeRequests(full.requests) }),
     ...(metrics.requests && { trafficTotals: summarizeRequests(metrics.requests) }),
   };

@@ -37,6 +37,8 @@ import {
 import { addFault, healFault } from '../network/faults.ts';
 import { nodeState } from '../observers/liveNodes.ts';
 import { killServer, pauseServer, resumeServer } from '../server/lifecycle/process.ts';
+import { applyClientPause, checkInstancesExist } from './clientFaults.ts';
+import { loseNextReply } from '../clients/lostReplies.ts';
 
 type Outcome = Result<null, RequestError>;
 
@@ -81,6 +83,7 @@ const NODE_HANDLERS: {
   // The replication stream reads the active faults directly (`replication/streamDelay.ts`).
   'replica.slow': reviewStreamDelays,
   'replica.restore': reviewStreamDelays,
+  'reply.lose': (world, { index }) => loseNextReply(world, index),
   'disk.fill': (world, process) => {
     diskOf(world, process.host).isFull = true;
     for (const { index } of onMachineOf(world, process)) {
@@ -115,6 +118,8 @@ const OTHER_HANDLERS: {
     addLinkFault(world, { ...BOTH_WAYS, from, to, kind: 'slow', amount: addedUs }),
   'link.lossy': (world, { from, to, lossPermille }) =>
     addLinkFault(world, { ...BOTH_WAYS, from, to, kind: 'lossy', amount: lossPermille }),
+  'client.pause': applyClientPause,
+  'client.resume': applyClientPause,
   'message.delay': addMessageFault,
   'message.lose': addMessageFault,
   'rollout.start': (world, input) => {
@@ -260,9 +265,15 @@ const AMOUNT_MAX: Readonly<Record<LinkFault['kind'], number>> = {
 
 export function addLinkFault(world: World, fault: Omit<LinkFault, 'id' | 'sinceUs'>): Outcome {
   const nodes = world.servers.length;
-  const { kind, from, to, ways, clients, amount, plane } = fault;
+  const { kind, from, to, ways, clients, amount, plane, fromInstances, toInstances } = fault;
+  const found = checkInstancesExist(world, [...(fromInstances ?? []), ...(toInstances ?? [])]);
+  if (!found.ok) return found;
   const isNode = (node: number): boolean => Number.isInteger(node) && node >= 0 && node < nodes;
-  if (from.length === 0 || (to.length === 0 && !clients) || ![...from, ...to].every(isNode)) {
+  if (
+    from.length === 0 ||
+    (to.length === 0 && !clients && !toInstances) ||
+    ![...from, ...to].every(isNode)
+  ) {
     const text = `a link fault needs nodes 0..${nodes - 1} on both sides`;
     return fail({ code: 'input.badGroups', text, params: { last: nodes - 1 } });
   }
@@ -284,6 +295,8 @@ export function addLinkFault(world: World, fault: Omit<LinkFault, 'id' | 'sinceU
     clients,
     amount,
     ...(plane === undefined ? {} : { plane }),
+    ...(fromInstances && { fromInstances: [...fromInstances] }),
+    ...(toInstances && { toInstances: [...toInstances] }),
   });
   const facts = {
     fault: id,
@@ -292,6 +305,8 @@ export function addLinkFault(world: World, fault: Omit<LinkFault, 'id' | 'sinceU
     to: to.join(','),
     amount,
     ...(plane && { plane }),
+    ...(fromInstances && { fromInstances: fromInstances.join() }),
+    ...(toInstances && { toInstances: toInstances.join() }),
   };
   noteFault(world, [...from, ...to], emit(world, NO_NODE, `fault.${kind}`, facts));
   return ok(null);

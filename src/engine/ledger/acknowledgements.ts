@@ -74,7 +74,8 @@ function onWorkloadAck(world: World, write: number, key: number): void {
   if (serial === 0) return;
   acknowledge(world, serial);
   // The replies to concurrent writes of one key can arrive in any order.
-  if (world.clients.load.traffic && serial < keys.get(key, KeyField.ackedSerial)) return;
+  const { load, instances } = world.clients;
+  if ((load.traffic || instances) && serial < keys.get(key, KeyField.ackedSerial)) return;
   keys.set(key, KeyField.acked, write);
   keys.set(key, KeyField.ackedSerial, serial);
 }

@@ -26,6 +26,7 @@ import {
   noteWorkloadWrite,
 } from './staleReads.ts';
 import { EntryFlag, EntryKind } from './WriteLog.ts';
+import { applyReplyFault } from '../clients/lostReplies.ts';
 
 type DatabaseKey = readonly [db: number, key: string];
 
@@ -33,6 +34,7 @@ function onChange(call: Call, spec: CommandSpec): void {
   const { command, client, server } = call;
   if (command instanceof KeyCommand) {
     recordWorkloadWrite(call.world, server, command);
+    applyReplyFault(call.world, server, client);
     if (command instanceof ExpiringSet) noteVolatile(call.world.ledger, command.key);
     return;
   }
@@ -110,6 +112,7 @@ function recordWrite(
   shownKey: string,
 ): void {
   const { world, server } = call;
+  applyReplyFault(world, server, call.client);
   const sender = senderOf(call);
   if (sender === null) return;
   const flags = cutFlag(world, server);

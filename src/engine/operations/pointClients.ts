@@ -7,6 +7,7 @@ import type { World } from '../kernel/World.ts';
 import type { ClientTarget, PlannedStep } from '../operator/OperationState.ts';
 import { comment, quote, step, unshown } from './lines.ts';
 import { addressOf, endpointOf, listReplicas } from './nodes.ts';
+import { forEveryInstance } from '../clients/instances.ts';
 
 /** Clients with a hard-coded address keep it, so for them the step is not shown. */
 export function planClients(
@@ -44,6 +45,6 @@ export function pointClients(world: World, targets: readonly ClientTarget[]): vo
       if (!isFixed) search.written = endpointFor(master);
     }
   };
-  if (isFixed) configure();
+  if (isFixed) forEveryInstance(world, configure);
   else restartClients(world, configure);
 }

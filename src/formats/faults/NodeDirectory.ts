@@ -13,7 +13,7 @@ export interface NodeEntry {
   readonly shard: number;
 }
 
-const ALL = /^(?:all|\*|others)$/i;
+export const ALL = /^(?:all|\*|others)$/i;
 const SITE = /^site[ -]?(\d+)$/i;
 const MASTER = /^master of (\S+)$/i;
 

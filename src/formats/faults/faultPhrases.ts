@@ -25,7 +25,7 @@ export const DURATION = `${NUMBER} ?${TIME_UNIT}`;
 /** A server as it is typed: `valkey-9.1`, `Redis 8.8`, or any word, which then gets a specific error. */
 export const SERVER = String.raw`(?:redis|valkey) v?\d\S*|\S+`;
 
-const NAME = String.raw`(?:site \d+|master of [^\s,]+|[^\s,]+)`;
+const NAME = String.raw`(?:site \d+|client \d+|master of [^\s,]+|[^\s,]+)`;
 const GROUP = `${NAME}(?:(?:,? and |, ?)${NAME})*`;
 /** A placeholder, with the unit that follows it in the text. */
 const PLACEHOLDER = /\{\w+\}(?: ms| %)?/g;
@@ -38,6 +38,7 @@ const PATTERNS: Readonly<Record<string, string>> = {
   '{node}': `(?<node>${GROUP})`,
   '{a}': `(?<a>${GROUP})`,
   '{b}': `(?<b>${GROUP})`,
+  '{client}': String.raw`(?<client>client \d+)`,
   '{message}': '(?<message>[\\w-]{1,40})',
   '{server}': `(?<server>${SERVER})`,
   '{ms} ms': `(?<ms>[+-]?${DURATION})`,
@@ -105,6 +106,8 @@ export function phraseFor(text: string): Phrase | undefined {
  * also cover the sentences that the UI prints for a fault, in English and Chinese.
  */
 const SYNONYMS: readonly (readonly [typed: RegExp, standard: string])[] = [
+  [/客户端 ?(\d+)/g, 'client $1'],
+  [/^lose (?:the next|a) reply /i, 'lose next reply '],
   [/机房 ?(\d+)/g, 'site $1'],
   [/ (?:all (?:the )?others|the (?:others|rest)|all nodes|everything)(?=,| |$)/gi, ' all'],
   [/ ,| &(?= )/g, ','],

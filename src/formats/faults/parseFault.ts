@@ -191,7 +191,11 @@ function faultSteps(text: string, directory: NodeDirectory): readonly FaultStep[
   const afterUs = durationUs(duration);
   const reversals = read.inputs.flatMap(reversalOf);
   if (reversals.length > 0) return [start, { ...read, afterUs, inputs: reversals }];
-  if (read.inputs.some((input) => 'node' in input || 'fault' in input || 'message' in input))
+  if (
+    read.inputs.some((input) =>
+      ['node', 'fault', 'message', 'instance'].some((name) => name in input),
+    )
+  )
     return null;
   const line = shortened(text);
   const fixed = `${shortened(fault)}, ${duration} later heal`;
@@ -200,6 +204,7 @@ function faultSteps(text: string, directory: NodeDirectory): readonly FaultStep[
 }
 
 function reversalOf(input: WorldInput): readonly WorldInput[] {
+  if (input.type === 'client.pause') return [{ ...input, type: 'client.resume' }];
   const type = Object.entries(FAULT_ROWS).find(([one]) => one === input.type)?.[1].undoneBy;
   if (type === undefined || !('node' in input)) return [];
   // The input that undoes a fault needs only the node. If it is a restart, it must also say that

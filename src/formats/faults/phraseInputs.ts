@@ -8,9 +8,11 @@ import { InputError } from '../InputError.ts';
 import { readExactServer } from '../settings/nearestServer.ts';
 import { readAmount } from './faultAmounts.ts';
 import { phraseFor, type Fields, type Phrase } from './faultPhrases.ts';
-import { isCollective, splitNames, type NodeDirectory } from './NodeDirectory.ts';
+import { isCollective, type NodeDirectory } from './NodeDirectory.ts';
 import { takeRestartOptions } from './restartOptions.ts';
 import { MESSAGE_TYPES, type NodeMessageType } from '../../protocol/faults/messageTypes.ts';
+import { readClientName } from './clientNames.ts';
+import { linkInputs } from './linkInputs.ts';
 
 export interface PhraseInputs {
   readonly inputs: readonly WorldInput[];
@@ -24,12 +26,21 @@ export function phraseInputs(typed: string, directory: NodeDirectory): PhraseInp
   const text = phraseFor(rest) === undefined ? withCommas(rest, directory) : rest;
   const phrase = phraseFor(text);
   if (phrase === undefined) return null;
-  const { node, a, b = '', message, server, ...numbers } = phrase.pattern.exec(text)?.groups ?? {};
+  const {
+    node,
+    a,
+    b = '',
+    message,
+    server,
+    client,
+    ...numbers
+  } = phrase.pattern.exec(text)?.groups ?? {};
   const nodes = node === undefined ? null : directory.group(node);
   const fields = {
     ...phrase.fixed,
     ...options,
     ...(message && { message: readMessageType(message) }),
+    ...(client && { instance: readClientName(client) }),
     ...(server && { server: readExactServer(server) }),
     ...readAmount(phrase.type, numbers),
   };
@@ -73,36 +84,4 @@ function nodeInputs(
   if (nodes === null || type === 'replication.delay') return [{ type, ...fields }];
   const each = FAULT_ROWS[type].isOfMachine ? directory.onePerMachine(nodes) : nodes;
   return each.map((node) => ({ type, node, ...fields }));
-}
-
-/**
- * Builds the simulation inputs for a link fault between two groups of nodes. A node that is in both
- * groups is kept only in the first, so that `cut A from all` separates A from all other nodes.
- */
-function linkInputs(
-  { type }: Phrase,
-  [a, b]: readonly [string, string],
-  fields: Fields,
-  directory: NodeDirectory,
-): readonly object[] {
-  const isClients = (name: string): boolean => /^clients$/i.test(name) && !directory.has(name);
-  const clients = splitNames(b).some(isClients);
-  if (splitNames(a).some(isClients) || (clients && type !== 'link.cut' && type !== 'link.slow')) {
-    const text =
-      'Clients can only be on the second side of a partition, as in "cut A from B and clients".';
-    throw new InputError('misplacedClients', text);
-  }
-  const from = directory.group(a);
-  const second = directory.resolve(splitNames(b).filter((name) => !isClients(name)));
-  const to = second.filter((node) => !from.includes(node));
-  if (to.length === 0 && !clients && fields['addedUs'] !== 0) {
-    const text =
-      'No node is left for the other side of the partition. Name the smaller side first, as in "cut A from all".';
-    throw new InputError('emptySide', text, { a, b });
-  }
-  if (type === 'link.cut') return [{ type, from, to, ...fields, clients }];
-  return [
-    ...(to.length > 0 ? [{ type, from, to, ...fields }] : []),
-    ...(clients ? [{ type: 'outside.slow', nodes: from, ...fields }] : []),
-  ];
 }

@@ -11,6 +11,7 @@ import { writeOperationPhrase } from './operationPhrases.ts';
 import { readAction } from './readFaults.ts';
 import { inOrder } from '../runs/keyOrder.ts';
 import { writeWorkloadChange } from '../settings/workloadSettings.ts';
+import { clientName } from './clientNames.ts';
 
 /**
  * Formats simulation inputs as fault lines, with times relative to the first input. An input that
@@ -67,12 +68,21 @@ function candidates(input: WorldInput, directory: NodeDirectory): readonly strin
 
 function fillIn({ type, text }: Phrase, input: Fields, directory: NodeDirectory): string {
   const [from = [], to = []] = [input['from'], input['to']] as (readonly number[] | undefined)[];
+  const clientsIn = (field: string): readonly string[] =>
+    ((input[field] ?? []) as readonly number[]).map(clientName);
+  // Opposite an instance, `all` would include the other instances.
+  const opposite = 'fromInstances' in input && input['clients'] !== true ? [] : from;
   return text.replaceAll(/\{(\w+)\}/g, (_, part: string) => {
     const unit = FIELD_UNITS[part];
     if (part === 'node') return directory.nodes[Number(input['node'])]?.name ?? '';
-    if (part === 'a') return directory.format(from);
+    if (part === 'client') return clientName(Number(input['instance']));
+    if (part === 'a') return [directory.format(from), ...clientsIn('fromInstances')].join(', ');
     if (part === 'b') {
-      const sides = [directory.format(to, from), input['clients'] === true ? 'clients' : ''];
+      const sides = [
+        directory.format(to, opposite),
+        ...clientsIn('toInstances'),
+        input['clients'] === true ? 'clients' : '',
+      ];
       return sides.filter((side) => side !== '').join(' and ');
     }
     return String(unit === undefined ? input[part] : Number(input[numberField(type).name]) / unit);

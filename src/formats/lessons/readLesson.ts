@@ -61,6 +61,7 @@ const KINDS = ['cluster', 'plain', 'watched'];
 const SETTINGS = {
   workload: Object.keys(DEFAULT_SETUP.workload).concat([
     'library',
+    'instances',
     'timeoutMs',
     'waitMs',
     'fixedAddress',

@@ -10,6 +10,7 @@ import {
 import { InputError } from '../InputError.ts';
 import { BYTE_UNITS, COUNT_UNITS, PERCENT_UNITS, TIME_UNITS } from '../quantities.ts';
 import { integerOf, MILLISECONDS, oneOf, type Scale, type Setting } from './Setting.ts';
+import { INSTANCES_MAX } from '../../protocol/limits.ts';
 
 type Numbers<Of> = Readonly<
   Record<string, readonly [field: keyof Of, min: number, max: number, scale?: Scale]>
@@ -20,6 +21,7 @@ export const FILLED_KEYS_MAX = 1_000_000;
 const RATE: Scale = { units: { ...COUNT_UNITS, '/s': 1, 'k/s': 1e3, 'ops/s': 1, qps: 1, rps: 1 } };
 const CLIENT_NUMBERS: Numbers<WorkloadSetup> = {
   clients: ['clients', 1, 1_000],
+  instances: ['instances', 1, INSTANCES_MAX],
   rate: ['ratePerSecond', 1, 10_000_000, RATE],
   reads: ['readPercent', 0, 100, { units: PERCENT_UNITS }],
   keys: ['keySpace', 1, FILLED_KEYS_MAX],
@@ -99,6 +101,7 @@ export function workloadValues(workload: WorkloadSetup): Values {
   const readers = traffic.mastersShareReads ? 'both' : 'replicas';
   return {
     ...numbersOf(workload, CLIENT_NUMBERS),
+    instances: workload.instances ?? 1,
     'read-from': readFromReplicas ? readers : 'masters',
     library: workload.library,
     fixedAddress: workload.fixedAddress,

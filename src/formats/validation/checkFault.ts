@@ -5,9 +5,10 @@
 import { unreachable } from '../../base/assert.ts';
 import { FAULT_ROWS, type FaultInput, type FaultType } from '../../protocol/faults/faults.table.ts';
 import type { Field } from '../../protocol/faults/FaultRow.ts';
-import { COMMAND_BYTES_MAX } from '../../protocol/limits.ts';
+import { COMMAND_BYTES_MAX, INSTANCES_MAX } from '../../protocol/limits.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { Checker } from './Checker.ts';
+import { clientName } from '../faults/clientNames.ts';
 
 type RawObject = Readonly<Record<string, unknown>>;
 
@@ -22,7 +23,9 @@ export function readFault(
     if (given[name] === undefined && 'isOptional' in field && field.isOptional) continue;
     read[name] = readField(check, name, field, given, nodeCount);
   }
-  const { from, to } = read;
+  const { from, to, fromInstances, toInstances } = read;
+  if (Array.isArray(fromInstances) && Array.isArray(toInstances))
+    refuseBothSides(check, fromInstances.map(clientName), toInstances.map(clientName));
   if (Array.isArray(from) && Array.isArray(to)) refuseBothSides(check, from, to);
   // The cast is safe because each field was checked against its type in the table row.
   return read as FaultInput;
@@ -42,7 +45,17 @@ function readField(
     case 'group':
       // The `to` group of a link fault may be empty if the fault separates the `from` nodes only
       // from the clients.
-      return readGroup(check, value, name, nodeCount, name === 'to' && given['clients'] === true);
+      return readGroup(
+        check,
+        value,
+        name,
+        nodeCount,
+        name === 'to' &&
+          (given['clients'] === true ||
+            (given['type'] === 'link.cut' && given['toInstances'] !== undefined)),
+      );
+    case 'instances':
+      return readGroup(check, value, name, INSTANCES_MAX, false);
     case 'whole':
       return check.whole(value, name, field.min, field.max);
     case 'choice':
@@ -72,7 +85,11 @@ function readGroup(
   return [...new Set(nodes)].sort((a, b) => a - b);
 }
 
-function refuseBothSides(check: Checker, from: NodeIndex[], to: NodeIndex[]): void {
+function refuseBothSides(
+  check: Checker,
+  from: (NodeIndex | string)[],
+  to: (NodeIndex | string)[],
+): void {
   const both = from.find((node) => to.includes(node));
   if (both === undefined) return;
   check.refuse('bothSides', `Node ${both} is on both sides of the fault.`, { node: both });

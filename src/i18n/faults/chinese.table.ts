@@ -106,6 +106,26 @@ export const CHINESE_FAULTS: FaultWords = {
     mark: '丢弃消息',
     offers: {},
   },
+  'client.pause': {
+    event: '客户端 {{instance}} 被暂停',
+    mark: '暂停客户端 {{instance}}',
+    offers: {},
+  },
+  'client.resume': {
+    event: '客户端 {{instance}} 恢复运行',
+    mark: '恢复客户端 {{instance}}',
+    offers: {},
+  },
+  'reply.lose': {
+    event: '{{node}} 对下一次写入的回复将被丢弃',
+    mark: '丢弃 {{node}} 的回复',
+    offers: {
+      loseReply: {
+        name: '丢弃下一条回复',
+        signal: '节点执行模拟客户端的下一次写入，但连接在回复到达前断开',
+      },
+    },
+  },
   'replica.slow': {
     event: '发往 {{node}} 的复制流被延迟（{{amount}}）',
     mark: '{{node}} 复制变慢',

@@ -10,6 +10,8 @@ export type Field =
   | { readonly is: 'node' }
   /** One side of a link fault. */
   | { readonly is: 'group' }
+  /** The 0-based instances of the clients on one side of a partition. */
+  | { readonly is: 'instances'; readonly isOptional: true }
   /** An integer. Randomized tests pick one of the values in `drawn`. */
   | {
       readonly is: 'whole';
@@ -38,7 +40,7 @@ export type Field =
 
 type ValueOf<F> = F extends { readonly is: 'node' }
   ? number
-  : F extends { readonly is: 'group' }
+  : F extends { readonly is: 'group' | 'instances' }
     ? readonly number[]
     : F extends { readonly is: 'whole' }
       ? number
@@ -138,7 +140,7 @@ export interface FaultForm {
   /**
    * The fault's syntax as an English phrase. `{node}` is a list of target nodes, and `{a}` and
    * `{b}` are groups. `{ms}` and `{percent}` are the fault's amount, stored in µs or permille.
-   * `{message}` is a message type, and `{server}` a server.
+   * `{message}` is a message type, `{server}` a server, and `{client}` an instance of the clients.
    */
   readonly lesson?: string;
   readonly with?: Readonly<Record<string, number | string | boolean>>;

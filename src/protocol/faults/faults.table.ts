@@ -8,6 +8,7 @@ import { REPLICATION_DELAY_US_MAX } from '../limits.ts';
 import type { FaultRow, FieldValues } from './FaultRow.ts';
 import { MESSAGE_TYPES } from './messageTypes.ts';
 import { SERVER, SUPERVISOR_FAULTS } from './supervisorFaults.table.ts';
+import { CLIENT_FAULTS } from './clientFaults.table.ts';
 
 const NODE = { is: 'node' } as const;
 const GROUP = { is: 'group' } as const;
@@ -263,6 +264,9 @@ const FAULTS = {
       clients: { is: 'flag', drawn: 40 },
       /** Partitions only the cluster bus, or only the other traffic. Defaults to both. */
       plane: { is: 'choice', of: ['bus', 'data'], drawn: 0, isOptional: true },
+      /** Single instances of the clients in each group. `clients` does not apply to the first list. */
+      fromInstances: { is: 'instances', isOptional: true },
+      toInstances: { is: 'instances', isOptional: true },
     },
     undoneBy: 'link.heal',
     trace: 'fault.cut',
@@ -686,6 +690,7 @@ const FAULTS = {
     forms: [{ control: 'NAME port BACK', about: 'make DNS lookups of the node succeed again' }],
   },
   ...SUPERVISOR_FAULTS,
+  ...CLIENT_FAULTS,
   /** Undoes one link fault by its id (see `LinkFault`), or all of them. */
   'link.heal': {
     fields: { fault: { is: 'linkFault' } },

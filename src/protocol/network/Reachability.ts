@@ -18,8 +18,10 @@ export interface Reachability {
   readonly dropped: readonly (readonly number[])[];
   /** The sets of nodes between which no packet passes. There are none or at least two. */
   readonly sides: readonly Side[];
-  /** The nodes whose replies do not reach the clients. */
-  readonly cutFromClients: readonly NodeIndex[];
+  /** The nodes that are cut off from the first instance of the clients, and so from redis-cli. */
+  readonly cutFromClients: Side;
+  /** The same for each possible instance. Absent if no cut names an instance. */
+  readonly cutFromInstances?: readonly Side[];
 }
 
 export const PLANE_BITS = { bus: 1, data: 2, all: 3 } as const;
@@ -31,6 +33,10 @@ export const ALL_REACHABLE: Reachability = {
   sides: [],
   cutFromClients: [],
 };
+
+export function cutFromInstance(network: Reachability, instance: number): Side {
+  return network.cutFromInstances?.[instance] ?? network.cutFromClients;
+}
 
 export function drops(
   { groupOf, dropped }: Reachability,

@@ -4,6 +4,8 @@
  */
 import type { LinkFault, NodeIndex } from '../WorldInput.ts';
 import { ALL_REACHABLE, PLANE_BITS, type Reachability, type Side } from './Reachability.ts';
+import { INSTANCES_MAX } from '../limits.ts';
+import { sideOfInstance } from './sideOfInstance.ts';
 
 /**
  * @param machineOf the machine of each node
@@ -19,16 +21,32 @@ export function computeReachability(
   const cuts = faults.filter(({ kind }) => kind === 'cut');
   const groupOf = groupNodes(machineOf.length, cuts);
   const dropped = tabulateDrops(groupOf, cuts);
-  const closed = cuts.flatMap(({ clients, plane, from }) =>
-    clients && plane !== 'bus' ? from : [],
-  );
+  const cutFrom = (instance: number): Side => findCutOff(machineOf, named, instance);
+  const namesInstance = named.some((fault) => fault.fromInstances ?? fault.toInstances);
   return {
     faults,
     groupOf,
     dropped,
     sides: findSides(groupOf, dropped, removed),
-    cutFromClients: [...new Set(closed)],
+    cutFromClients: cutFrom(0),
+    ...(namesInstance && {
+      cutFromInstances: Array.from({ length: INSTANCES_MAX }, (_, at) => cutFrom(at)),
+    }),
   };
+}
+
+function findCutOff(
+  machineOf: readonly number[],
+  faults: readonly LinkFault[],
+  instance: number,
+): Side {
+  const opposite = faults.flatMap((fault) => {
+    const side = sideOfInstance(fault, instance);
+    if (fault.kind !== 'cut' || fault.plane === 'bus' || side === 'neither') return [];
+    return side === 'from' ? fault.to : fault.from;
+  });
+  const machines = new Set(opposite.map((node) => machineOf[node]));
+  return [...machineOf.keys()].filter((node) => machines.has(machineOf[node]));
 }
 
 /** A machine that is named at both ends is separated from both, but still reaches itself. */
@@ -48,7 +66,10 @@ function applyToMachines(machineOf: readonly number[], fault: LinkFault): readon
     // A part in both directions already covers the packets from the later machines to this one.
     if (fault.ways === 'one') receivers.add(machine);
   }
-  return parts.filter(({ from, to, clients }) => from.length > 0 && (to.length > 0 || clients));
+  return parts.filter(
+    ({ from, to, clients, toInstances }) =>
+      from.length > 0 && (to.length > 0 || clients || toInstances),
+  );
 }
 
 function groupNodes(nodeCount: number, cuts: readonly LinkFault[]): readonly number[] {

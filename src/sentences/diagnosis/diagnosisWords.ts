@@ -20,6 +20,7 @@ import { formatNames } from '../headline/formatNames.ts';
 import { respaced } from '../respaced.ts';
 import { describeCause } from './describeCause.ts';
 import type { Operation } from '../../protocol/Operation.ts';
+import { nameSide } from '../headline/nameSide.ts';
 
 type NameOf = (node: NodeIndex) => string;
 
@@ -220,12 +221,13 @@ function factsOf(input: WorldInput, nameOf: NameOf, t: T): Readonly<Record<strin
   };
   for (const [name, value] of Object.entries(input)) {
     if (Array.isArray(value)) facts[name] = formatNames(value as readonly NodeIndex[], nameOf, t);
+    else if (name === 'instance') facts[name] = String(Number(value) + 1);
     else if (name === 'message') facts[name] = String(value);
     else if (name.endsWith('Us')) facts['amount'] = formatDuration(Number(value));
   }
-  // A link fault without nodes on its other side affects the clients.
-  if (facts['to'] === '') facts['to'] = t('headline.theClients');
-  return facts;
+  if (input.type !== 'link.cut') return facts;
+  const from = nameSide(facts['from'] ?? '', input.fromInstances, t);
+  return { ...facts, from, to: nameSide(facts['to'] ?? '', input.toInstances, t) };
 }
 
 export function describeRemedy(remedy: Remedy, nameOf: NameOf, t: T): string {

@@ -27,7 +27,8 @@ export function describeOutage(statement: OutageStatement, cast: Cast, t: T): st
   }
   // If the cluster is down, so are all the slots of the shard.
   const scope = isClusterDown && affected.scope === 'slots' ? 'shard' : affected.scope;
-  const what = describeAffected({ ...affected, scope }, cast, t);
+  const commands = describeAffected({ ...affected, scope }, cast, t);
+  const what = affected.isPartial ? t('headline.ofSomeClients', { what: commands }) : commands;
   // "Other shards" must follow the name of a shard.
   const needsShard = scope === 'slots' && otherShards.length > 0;
   const clause = t(`headline.effect_${lengthUs === null ? 'unmeasured' : effect}`, {
@@ -92,6 +93,7 @@ export function describeExplanation(statement: Explanation, { nameOf }: Cast, t:
         nameOf,
         t,
       );
+      if (statement.isPartial) return t('headline.reason_partlyUnreachable', { names });
       return t(`headline.reason_${key}`, { names, count: nodes.length, error });
     }
     case 'needsOperator': {

@@ -9,6 +9,7 @@ import { describeFailoverCause } from './failoverWords.ts';
 import { formatNames, NAMES_MAX } from './formatNames.ts';
 import { nodeFaultWords } from './nodeFaultWords.ts';
 import { withReason, withWritesAtRisk } from './withClause.ts';
+import { nameSide } from './nameSide.ts';
 
 export function describeOutcome(statement: OutcomeStatement, { nameOf }: Cast, t: T): string {
   const name = 'node' in statement ? nameOf(statement.node) : '';
@@ -44,6 +45,8 @@ export function describeOutcome(statement: OutcomeStatement, { nameOf }: Cast, t
       return t('headline.available', { count: statement.shards });
     case 'link':
       return describeLink(statement.fault, nameOf, t);
+    case 'clientPaused':
+      return t('headline.clientPaused', { number: statement.instance + 1 });
     case 'nodeFault': {
       const { id, amount } = nodeFaultWords(statement.fault);
       return t(`headline.fault_${id}`, { name: nameOf(statement.fault.node), amount });
@@ -64,11 +67,18 @@ function describeLink(fault: LinkFault, nameOf: Cast['nameOf'], t: T): string {
   const isSwapped = ways === 'both' && fault.to.length > 0 && fault.to.length < fault.from.length;
   const [near, far] = isSwapped ? [fault.to, fault.from] : [fault.from, fault.to];
   const otherSide = (nodes: readonly NodeIndex[]): string => {
-    if (nodes.length === 0) return t('headline.theClients');
+    if (nodes.length === 0) return '';
     if (nodes.length > NAMES_MAX) return t('headline.otherNodes', { count: nodes.length });
     return formatNames(nodes, nameOf, t);
   };
-  const sides = { from: formatNames(near, nameOf, t), to: otherSide(far) };
+  const sides = {
+    from: nameSide(
+      formatNames(near, nameOf, t),
+      isSwapped ? fault.toInstances : fault.fromInstances,
+      t,
+    ),
+    to: nameSide(otherSide(far), isSwapped ? fault.fromInstances : fault.toInstances, t),
+  };
   if (kind === 'slow')
     return t('headline.link_slow', { ...sides, amount: formatShortTime(amount) });
   if (kind === 'lossy') return t('headline.link_lossy', { ...sides, amount: `${amount / 10} %` });

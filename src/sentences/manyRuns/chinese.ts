@@ -286,7 +286,7 @@ export const chinese: Translated<typeof english> = {
   error_emptySide: '网络分区的另一侧没有节点了。请先写节点较少的一侧，例如“cut A from all”。',
   error_unknownMessageType: '“{{name}}”不是消息类型。可用的类型有：{{types}}。',
   error_misplacedClients:
-    '客户端只能写在网络分区的第二侧（即 from 之后），例如“cut A from B and clients”。',
+    '客户端只能写在网络分区的第二侧（即 from 之后），例如“cut A from B and clients”。单个实例也可以与第一侧的节点写在一起，例如“cut A, client 1 from all”。',
   error_lastingLinkFault:
     '“{{line}}”有歧义，因为“heal”会修复所有网络故障。如果确实要这样做，请写“{{fixed}}”。',
   error_noValue: '“{{name}}”需要一个值，例如“cluster-node-timeout 5000”。',

@@ -63,6 +63,7 @@ const READERS: Readonly<Record<string, Reader>> = {
   formed: option,
   start: option,
   clients: number(),
+  instances: number(),
   rate: number(),
   reads: number(PERCENT_UNITS),
   keys: number(),

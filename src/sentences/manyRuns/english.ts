@@ -310,7 +310,7 @@ export const english = {
     'No node is left for the other side of the partition. Name the smaller side first, as in “cut A from all”.',
   error_unknownMessageType: '“{{name}}” is not a message type. The types are: {{types}}.',
   error_misplacedClients:
-    'Clients can only be on the second side of a partition, as in “cut A from B and clients”.',
+    'Clients can only be on the second side of a partition, as in “cut A from B and clients”. A single instance can also join the nodes of the first side, as in “cut A, client 1 from all”.',
   error_lastingLinkFault:
     '“{{line}}” is ambiguous, because “heal” ends every network fault. If that is intended, write “{{fixed}}”.',
   error_noValue: '“{{name}}” needs a value, as in “cluster-node-timeout 5000”.',

@@ -31,6 +31,7 @@ export const settingsChinese: Translated<typeof settingsEnglish> = {
   setting_rate_other: '每秒 {{count}} 条命令',
   setting_reads: '{{count}}% 为读操作',
   setting_keys_other: '{{count}} 个键',
+  setting_instances_other: '{{count}} 个客户端实例',
   setting_pipeline_other: '每批流水线 {{count}} 条命令',
   setting_valueBytes: '每个值 {{count}} 字节',
   setting_clientTimeout: '客户端在 {{time}} 后超时',

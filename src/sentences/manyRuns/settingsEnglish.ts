@@ -36,6 +36,8 @@ export const settingsEnglish = {
   setting_reads: '{{count}} % reads',
   setting_keys_one: '{{count}} key',
   setting_keys_other: '{{count}} keys',
+  setting_instances_one: 'one client instance',
+  setting_instances_other: '{{count}} client instances',
   setting_pipeline_one: 'no pipelining',
   setting_pipeline_other: 'pipelines of {{count}} commands',
   setting_valueBytes: '{{count}}-byte values',

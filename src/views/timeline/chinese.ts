@@ -46,6 +46,7 @@ export const chinese: Translated<typeof english> = {
   nodeFree: '{{node}} 上的脚本 {{command}} 结束，历时 {{amount}}',
   nodeBusy: '{{node}} 开始执行 {{command}}，{{amount}} 内无法响应',
   messageDelayed: '{{from}} 发往 {{node}} 的 {{message}} 消息被延迟 {{amount}}',
+  replyLost: '{{node}} 执行了客户端 {{instance}} 的一次写入，但连接在回复到达前断开',
   messageLost: '{{from}} 发往 {{node}} 的 {{message}} 消息丢失，所在连接被重置',
   messageMissed: '消息故障已过期，期间没有匹配到任何 {{message}} 消息',
   supervisor_shutdown: '{{supervisor}} 向 {{node}} 发送 SIGTERM',

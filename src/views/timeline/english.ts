@@ -46,6 +46,8 @@ export const english = {
   nodeFree: 'The script {{command}} on {{node}} finishes after {{amount}}',
   nodeBusy: '{{node}} starts {{command}} and does not respond for {{amount}}',
   messageDelayed: 'the {{message}} message from {{from}} to {{node}} is delayed by {{amount}}',
+  replyLost:
+    '{{node}} executes a write of client {{instance}}, but the connection closes before the reply arrives',
   messageLost:
     'the {{message}} message from {{from}} to {{node}} is lost, and its connection is reset',
   messageMissed:

@@ -89,7 +89,7 @@ function actionOf(
   nodes: readonly number[],
 ): string {
   const key = `fault.mark_${kind.slice('fault.'.length)}`;
-  return translateCode(key, { node: describeGroup(t, cluster, nodes) }, kind).trim();
+  return translateCode(key, { node: describeGroup(t, cluster, nodes), instance: '' }, kind).trim();
 }
 
 /**

@@ -18,6 +18,7 @@ type Kinds =
   | 'out'
   | 'available'
   | 'link'
+  | 'clientPaused'
   | 'nodeFault'
   | 'exposed'
   | 'unreplicated'
@@ -156,6 +157,8 @@ export const OUTCOME_CHECKS: StatementChecks<Kinds> = {
     ),
   available: (_, evidence) => everyShardServes(evidence),
   link: ({ fault }, { now }) => wrongLinkFault(now, fault),
+  clientPaused: ({ instance }, { run }) =>
+    unless(run.world.clients.pauses?.has(instance) === true, 'the instance is running'),
   nodeFault: ({ fault }, { run }) => wrongNodeFault(run, fault),
   exposed: ({ exposed }, { run }) => firstOf(exposed.masters.map((one) => wrongExposure(run, one))),
   unreplicated: ({ count, exposed }, { run, countUnreplicated }) =>

@@ -12,6 +12,7 @@ import type { World } from '../../kernel/World.ts';
 import { everyNode } from '../../topology/identity.ts';
 import { refusalOf } from './refusalOf.ts';
 import { unavailableShards, stuckSlots, type Refusals } from './unavailableShards.ts';
+import { mapInstances } from '../../clients/instances.ts';
 
 export function availabilityOf(world: World): Availability {
   const { ended, shards, completeFromUs } = world.availability;
@@ -25,15 +26,33 @@ export function availabilityOf(world: World): Availability {
   };
   const stuck = [...stuckSlots(world, 'writes', writeRefusals).keys()];
   const judgedBy = accessOf(world.clients.load.setup);
-  const periods = [...ended, ...ongoing, ...unfinishedInterruptions(world)];
+  const unfinished = mapInstances(world, () => unfinishedInterruptions(world));
+  const periods = [...ended, ...ongoing, ...unfinished.flat()];
   return {
     ...unavailable,
     ...(stuck.length > 0 && { stuckSlots: stuck }),
+    ...(unfinished.length > 1 && {
+      failingByInstance: unfinished.map((own, instance) =>
+        listFailing(instance, own, unavailable[judgedBy]),
+      ),
+    }),
     judgedBy,
     outages: withExtents(world, joinPeriods(periods, world.nowUs), unavailable[judgedBy]),
     startupEndUs: shards.map(({ startupEndUs }) => startupEndUs),
     completeFromUs,
   };
+}
+
+function listFailing(
+  instance: number,
+  periods: readonly Period[],
+  unavailable: readonly UnavailableShard[],
+): readonly number[] {
+  const failing = [
+    ...periods.filter(({ toUs }) => toUs === Infinity),
+    ...unavailable.filter(({ instances }) => instances?.includes(instance) ?? true),
+  ];
+  return [...new Set(failing.map(({ shard }) => shard))];
 }
 
 function withExtents(

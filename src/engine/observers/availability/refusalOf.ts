@@ -20,6 +20,7 @@ import { configBool, configNumber } from '../../server/config/config.ts';
 import { ownLinks } from '../../server/clients/ownLinks.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { tablesOf } from '../../server/tables.ts';
+import { hostOfInstance, instanceCount } from '../../clients/instances.ts';
 
 /** The reasons for which a node answers no command at all, not even a query for the master's address. */
 const SILENCING: ReadonlySet<UnavailableReason | null> = new Set<UnavailableReason>([
@@ -47,9 +48,7 @@ export function refusalOf(
   const server = world.servers[node] ?? null;
   if (server === null) return 'down';
   if (process.state === 'paused') return 'frozen';
-  const { net } = world;
-  if (net.faults.length > 0 && !passesBothWays(world, net.clientHost, process.host, 'data'))
-    return 'unreachable';
+  if (world.net.faults.length > 0 && !isReachedByAnyInstance(world, node)) return 'unreachable';
   if (server.isLoading && server.persistence.loading?.isAsync !== true) return 'loading';
   // A small file is loaded in one step, which blocks the node before its first cron tick.
   if (!server.isLoading && isBlocked(world, process, atUs))
@@ -57,6 +56,17 @@ export function refusalOf(
   const refusal = connectionRefusal(world, server, access);
   if (refusal !== null || isSentinel(server)) return refusal;
   return access === 'writes' ? writeRefusal(world, server) : readRefusal(server);
+}
+
+export function isReachedBy(world: World, instance: number, node: number): boolean {
+  const { host } = world.processes[node] as Process;
+  return passesBothWays(world, hostOfInstance(world, instance), host, 'data');
+}
+
+function isReachedByAnyInstance(world: World, node: number): boolean {
+  for (let instance = instanceCount(world) - 1; instance >= 0; instance--)
+    if (isReachedBy(world, instance, node)) return true;
+  return false;
 }
 
 /** Work of unknown length, such as a script, counts once it has lasted for `STALL_US`. */

@@ -17,7 +17,8 @@ import { resolveName } from '../../network/names.ts';
 import { announceAddress, getCurrentMasterAddress } from '../../sentinel/addresses.ts';
 import { clusterAt, columnAt, ownCell } from '../../topology/identity.ts';
 import { masterLocator, misdirects } from './addresses.ts';
-import { isAnswering } from './refusalOf.ts';
+import { isAnswering, isReachedBy } from './refusalOf.ts';
+import { instanceCount } from '../../clients/instances.ts';
 
 /** Why each node would not serve a command, or null if it would. */
 export type Refusals = (node: number) => UnavailableReason | null;
@@ -27,7 +28,40 @@ interface Refusal extends Pick<UnavailableShard, 'reason' | 'node'> {
   readonly replicated?: number;
 }
 
+/** A shard is unavailable if any instance of the clients could not use it. */
 export function unavailableShards(
+  world: World,
+  access: Access,
+  refusals: Refusals,
+): ReadonlyMap<number, UnavailableShard> {
+  const count = instanceCount(world);
+  if (count === 1 || !world.net.faults.some((fault) => fault.fromInstances ?? fault.toInstances))
+    return findUnavailable(world, access, refusals);
+  const views = Array.from({ length: count }, (_, instance) =>
+    findUnavailable(world, access, refusalsFor(world, instance, refusals)),
+  );
+  const found = new Map<number, UnavailableShard>();
+  for (const one of views.flatMap((view) => [...view.values()])) {
+    const { shard } = one;
+    const known = found.get(shard);
+    // An instance that reaches the node has the more specific reason.
+    if (known !== undefined && known.reason !== 'unreachable') continue;
+    const instances = [...views.keys()].filter((instance) => views[instance]?.has(shard));
+    const slots = Math.max(...views.map((view) => view.get(shard)?.slots ?? 0));
+    found.set(shard, { ...one, slots, ...(instances.length < count && { instances }) });
+  }
+  return found;
+}
+
+function refusalsFor(world: World, instance: number, refusals: Refusals): Refusals {
+  return (node) => {
+    const refusal = refusals(node);
+    const isStopped = refusal === 'down' || refusal === 'frozen';
+    return isStopped || isReachedBy(world, instance, node) ? refusal : 'unreachable';
+  };
+}
+
+function findUnavailable(
   world: World,
   access: Access,
   refusals: Refusals,

@@ -42,6 +42,7 @@ import { LinkHistory } from './LinkHistory.ts';
 import { timedOutCauses } from '../failover/manualFailovers.ts';
 import { cycleCauses } from './replicationCycles.ts';
 import { disagreementCauses } from './sentinelDisagreement.ts';
+import { mapInstances } from '../../clients/instances.ts';
 
 /** The command that is blocking a node, or undefined if the node is responsive. */
 export type CommandOf = (node: NodeIndex) => string | undefined;
@@ -197,11 +198,13 @@ function isWrittenTo(world: World, server: ServerState): boolean {
 
 /** Whether clients with a single fixed address are still writing to this replica. */
 function isReplicaWrittenTo(world: World, node: NodeIndex): boolean {
-  const { cache, asksSentinels, load } = world.clients;
+  const { asksSentinels, load } = world.clients;
   const { library, fixedAddress, readPercent } = load.setup;
   const hasOneAddress = !asksSentinels && (library !== undefined || fixedAddress === true);
   if (!hasOneAddress || readPercent === 100 || clusterAt(world, node) !== null) return false;
-  return cache.groups.some(({ master }) => nodeAt(world, master) === node);
+  return mapInstances(world, () => world.clients.cache.groups)
+    .flat()
+    .some(({ master }) => nodeAt(world, master) === node);
 }
 
 function masterNow(world: World, server: ServerState, command: string | undefined): MasterState {

@@ -16,6 +16,7 @@ import { runStore } from '../../../store/run.ts';
 import { UNTIL_FREE_US, type TraceEvent, type TraceKind } from '../../../protocol/Trace.ts';
 import { SERVER_LABELS, type ServerName } from '../../../protocol/servers/serverNames.ts';
 import type { ShardNamer } from './shardNamer.ts';
+import { nameSide } from '../../../sentences/headline/nameSide.ts';
 
 type Camel<K> = K extends `${infer A}.${infer B}` ? `${A}${Capitalize<B>}` : never;
 type PlainKind = Exclude<TraceKind, 'cluster.state' | 'role.master' | 'role.replica' | FaultTrace>;
@@ -178,7 +179,11 @@ function factParams(
   for (const [fact, value] of Object.entries(event.facts)) {
     params[fact] =
       fact === 'from' || fact === 'to'
-        ? describeNodes(String(value).split(',').map(Number))
+        ? nameSide(
+            value === '' ? '' : describeNodes(numbersIn(value)),
+            numbersIn(event.facts[`${fact}Instances`]),
+            t,
+          )
         : worded(event.kind, fact, value, nameOf, t);
     // A fault's amount in µs, such as added latency or a clock offset.
     if (fact.endsWith('Us')) params['amount'] = formatDelta(Number(value));
@@ -187,6 +192,10 @@ function factParams(
     if (fact === 'delayMs') params['delay'] = formatDuration(Number(value) * 1_000);
   }
   return params;
+}
+
+function numbersIn(list: string | number = ''): readonly number[] {
+  return list === '' ? [] : String(list).split(',').map(Number);
 }
 
 /**
@@ -221,7 +230,8 @@ export function faultLabel(event: TraceEvent, nameOf: (node: number) => string, 
       node,
       server,
     });
-  return translateKey(t, faultKey(event.kind, 'mark'), { node }).trim();
+  const instance = Number(event.facts['instance']) + 1;
+  return translateKey(t, faultKey(event.kind, 'mark'), { node, instance }).trim();
 }
 
 /**
@@ -229,12 +239,14 @@ export function faultLabel(event: TraceEvent, nameOf: (node: number) => string, 
  * are too many.
  */
 function smallerSide({ facts }: TraceEvent, nameOf: (node: number) => string, t: T): string {
-  const [from = [], to = []] = [facts['from'], facts['to']].map((side) => String(side).split(','));
-  const side = to.length < from.length ? to : from;
+  const [from = [], to = []] = [facts['from'], facts['to']].map((side) => numbersIn(side));
+  if (to.length === 0 && 'toInstances' in facts)
+    return nameSide('', numbersIn(facts['toInstances']), t);
+  const side = to.length > 0 && to.length < from.length ? to : from;
   return side.length <= 3
     ? formatList(
         t,
-        side.map((node) => nameOf(Number(node))),
+        side.map((node) => nameOf(node)),
       )
     : '';
 }
@@ -249,6 +261,7 @@ function worded(
   const code = CODES[kind];
   if (code?.[0] === fact)
     return translateKey(t, `${code[1]}${capital(String(value))}` as EventKey, {});
+  if (fact === 'instance') return Number(value) + 1;
   if (fact === 'directives') return ` ${value}`;
   if (fact === 'server')
     return t('timeline.asServer', { server: SERVER_LABELS[value as ServerName] });

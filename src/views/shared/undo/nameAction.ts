@@ -10,6 +10,8 @@ import type { WorldInput } from '../../../protocol/WorldInput.ts';
 const NAMED_NODES_MAX = 3;
 
 const NAMES: Partial<Record<WorldInput['type'], StringKey>> = {
+  'client.pause': 'fault.name_pause',
+  'client.resume': 'fault.name_resume',
   'console.command': 'undo.command',
   'files.give': 'undo.files',
   'link.cut': 'undo.block',

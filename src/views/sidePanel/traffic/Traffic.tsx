@@ -3,7 +3,7 @@ import { formatInteger } from '../../../charts/formatQuantity.ts';
 import { useT } from '../../../i18n/useT.ts';
 import type { WorkloadSetup } from '../../../protocol/RunSetup.ts';
 import { SERVER_SIZES, SMALL_SERVER } from '../../../protocol/ServerSize.ts';
-import { giveInput } from '../../../store/actions.ts';
+import { giveInput, setWorkload } from '../../../store/actions.ts';
 import { challengeOf, useLesson } from '../../../store/lesson/lesson.ts';
 import { presentWorkload } from '../../../store/presentWorkload.ts';
 import { useRun } from '../../../store/run.ts';
@@ -14,6 +14,7 @@ import { LIBRARY_NAMES } from '../../shared/labels/libraryNames.ts';
 import { applySetting, Choices, SettingSlider } from './controls.tsx';
 import styles from './Traffic.module.css';
 import { FILLS_ON_MISS, KEYS, LIBRARY, READ_FROM } from './trafficSettings.ts';
+import { InstancesControl } from './InstancesControl.tsx';
 
 const FOLDED_SLIDERS = [
   'valueBytes',
@@ -99,6 +100,10 @@ function MainSettings({ workload }: { readonly workload: WorkloadSetup }) {
         apply={(from) => applySetting(READ_FROM, from)}
       />
       <SettingSlider name="data" workload={workload} />
+      <InstancesControl
+        value={workload.instances ?? 1}
+        onChange={(instances) => setWorkload({ ...workload, instances })}
+      />
     </>
   );
 }

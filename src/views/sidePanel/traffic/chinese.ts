@@ -23,6 +23,7 @@ export const chinese: Translated<typeof english> = {
   keys_tag: '哈希标签',
   hotPercent: '热键或标签的占比',
   help_hotPercent: '访问热键或该哈希标签的请求占全部请求的比例。',
+  instances: '客户端实例数',
   readFrom: '读取来源',
   readFrom_masters: '主节点',
   readFrom_replicas: '副本',

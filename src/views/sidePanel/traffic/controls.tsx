@@ -70,7 +70,7 @@ interface ChoicesProps<Value> {
   readonly values: readonly Value[];
   readonly chosen: Value;
   readonly nameOf: (value: Value) => string;
-  readonly apply: (value: Value) => Promise<boolean>;
+  readonly apply: (value: Value) => unknown;
 }
 
 export function Choices<Value extends string>({

@@ -21,6 +21,7 @@ export const english = {
   keys_tag: 'Hash tag',
   hotPercent: 'Share of the hot key or tag',
   help_hotPercent: 'The share of all requests that use the hot key or the hash tag.',
+  instances: 'Client instances',
   readFrom: 'Read from',
   readFrom_masters: 'Masters',
   readFrom_replicas: 'Replicas',

@@ -1,0 +1,16 @@
+import { formatList, type T } from '../../i18n/translate.ts';
+
+/**
+ * Names one side of a link fault. A side with neither nodes nor instances stands for all clients.
+ *
+ * @param nodes the side's nodes as text, or empty if it has none
+ */
+export function nameSide(nodes: string, instances: readonly number[] | undefined, t: T): string {
+  if (instances === undefined || instances.length === 0) return nodes || t('headline.theClients');
+  const numbers = formatList(
+    t,
+    instances.map((instance) => String(instance + 1)),
+  );
+  const clients = t('headline.clientInstances', { count: instances.length, numbers });
+  return nodes === '' ? clients : t('headline.nodesWithClients', { nodes, clients });
+}
