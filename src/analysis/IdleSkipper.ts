@@ -51,7 +51,7 @@ const CHANGES: ReadonlySet<TraceKind> = new Set<TraceKind>([
 export function hasLightWorkload(run: WhatIfRun): boolean {
   const workload = finalWorkload(run);
   const { clients, ratePerSecond, valueBytes, replay, fixedAddress, library } = workload;
-  if (replay !== null) return false;
+  if (replay !== null || workload.application !== undefined) return false;
   if (clients === 0) return true;
   if (mayStrainServers(run)) return false;
   // Without its clients, a workload that only reads would be judged by writes.

@@ -1,5 +1,6 @@
 import { Tooltip } from 'radix-ui';
 import { useEffect } from 'react';
+import { useStore } from 'zustand';
 import { useT } from '../i18n/useT.ts';
 import { EMBEDDING } from '../store/embedding.ts';
 import { challengeOf, hasLessonLayout, useLesson } from '../store/lesson/lesson.ts';
@@ -18,9 +19,16 @@ import { MissingParts } from './notices/MissingParts.tsx';
 import { PhoneLayout } from './layouts/PhoneLayout.tsx';
 import { listenForDrops } from './drops.ts';
 import { listenForKeys } from './keyboard/shortcuts.ts';
+import { hangStore } from '../store/application/blockedPrograms.ts';
 
 const CrashNotice = lazyComponent(() =>
   import('./notices/CrashNotice.tsx').then((part) => part.CrashNotice),
+);
+const HangNotice = lazyComponent(
+  () => import('./notices/HangNotice.tsx').then((part) => part.HangNotice),
+  function useIsNeeded() {
+    return useStore(hangStore, ({ notice, stop }) => notice !== null || stop !== null);
+  },
 );
 const LinkNotice = lazyComponent(() =>
   import('./notices/LinkNotice.tsx').then((part) => part.LinkNotice),
@@ -94,6 +102,7 @@ export function App({ onRestart }: { readonly onRestart: () => void }) {
         </Boundary>
         <Boundary>
           <CrashNotice />
+          <HangNotice />
         </Boundary>
         <Boundary>
           <MissingParts />

@@ -10,6 +10,7 @@ import { runStore } from '../store/run.ts';
 import { settingsStore } from '../store/settings.ts';
 import { download } from './download.ts';
 import { showLinkedPanel } from './showLinkedPanel.ts';
+import { HANG_CODES } from '../protocol/programWatch.ts';
 
 /**
  * Maximum size of a run file in bytes, allowing two bytes per character. A larger file is rejected
@@ -46,7 +47,7 @@ export async function openRunFile(file: File): Promise<void> {
 }
 
 function notifyFileError({ code, params = {}, text }: RequestError): void {
-  notify(code, 'bad', params, text);
+  if (!HANG_CODES.has(code)) notify(code, 'bad', params, text);
 }
 
 /** Downloads the open run as a file. */

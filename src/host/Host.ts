@@ -30,6 +30,7 @@ import { InterpreterGate } from './InterpreterGate.ts';
 import { EMPTY_SUBSCRIPTION } from './Publisher.ts';
 import { Session } from './Session.ts';
 import { Run } from './Run.ts';
+import { refuseBlockedProgram } from './refuseBlockedProgram.ts';
 
 /**
  * If code that reads the simulation state for display throws, another time slice is scheduled after
@@ -63,6 +64,8 @@ export class Host implements HostContext {
    */
   private turnNumber = 0;
   private dueMs = Infinity;
+  /** The blocked programs that the latest request listed. */
+  private blocked: unknown;
 
   constructor(
     port: HostPort,
@@ -84,7 +87,8 @@ export class Host implements HostContext {
 
   /** Handles one message from the page. Never throws: errors are sent back as messages. */
   receive(message: unknown): void {
-    const { id, name, payload, buffer } = (message ?? {}) as Record<string, unknown>;
+    const { id, name, payload, buffer, blocked } = (message ?? {}) as Record<string, unknown>;
+    if (typeof id === 'number') this.blocked = blocked;
     if (name === 'frame.return') this.pool.giveBack(buffer);
     else if (typeof id === 'number')
       this.whenReadyFor(payload, (refusal) =>
@@ -96,7 +100,7 @@ export class Host implements HostContext {
   whenReadyFor(payload: unknown, go: (refusal: RequestError | null) => void): void {
     this.interpreters.pass(payload, (refusal) => {
       this.guard(
-        () => go(refusal),
+        () => go(refusal ?? refuseBlockedProgram(payload, this.blocked)),
         () => {},
       );
       this.wake(0);

@@ -27,6 +27,7 @@ import type { TypedCommand } from './TypedData.ts';
 import type { UpgradeReport } from './UpgradeReport.ts';
 import type { SettingsView } from './SettingsView.ts';
 import type { LoadRemedy } from './LoadRemedy.ts';
+import type { ProgramSignal } from './programWatch.ts';
 
 export const PROTOCOL_VERSION = 1;
 
@@ -357,6 +358,7 @@ export interface HostEvents {
   /** An English message explaining why something could not be displayed. The run continues. */
   problem: { readonly text: string };
   crashed: CrashReport;
+  'program.signal': ProgramSignal;
 }
 
 export type RequestName = keyof Requests;
@@ -368,6 +370,8 @@ export type ToHost =
         readonly id: number;
         readonly name: K;
         readonly payload: Requests[K][0];
+        /** The sources of programs that have hung. The host refuses to run them. */
+        readonly blocked?: readonly string[];
       };
     }[RequestName]
   | { readonly name: 'frame.return'; readonly buffer: ArrayBuffer };

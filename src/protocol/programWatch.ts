@@ -20,3 +20,6 @@ export const PROGRAM_BLOCKED = {
   code: 'programBlocked',
   text: 'The program did not respond the last time, so it was not started again.',
 } as const;
+
+/** The page reports these errors in a notice of their own. */
+export const HANG_CODES: ReadonlySet<string> = new Set([PROGRAM_HUNG.code, PROGRAM_BLOCKED.code]);

@@ -24,6 +24,7 @@ import { resetConsole } from './console/consoleLog.ts';
 import { showViewOf, ACTUAL_STATE } from './layout.ts';
 import { newVisitId, saveVisit } from './visits.ts';
 import { breaksRules } from './challenge/rules.ts';
+import { HANG_CODES } from '../protocol/programWatch.ts';
 
 /** Requests that start or stop playback. */
 const PLAYBACK_REQUESTS: ReadonlySet<RequestName> = new Set([
@@ -63,6 +64,7 @@ export async function requestOrNotify<K extends RequestName>(
  * that runs in the bridge server, and have their own messages.
  */
 function notifyRefusal({ code, params = {}, text }: RequestError): void {
+  if (HANG_CODES.has(code)) return;
   const isOfLive = code.startsWith('live');
   // An error about an exceeded limit has a specific message for each limit, keyed by the error's
   // `bound` parameter.

@@ -41,6 +41,7 @@ export const OVERLAYS = ['runs', 'compare', 'assignment', 'classTable'] as const
 /** The docked panels, which are initially closed. `nodes` shows one of `NODE_PANES`. */
 const DOCKS = ['nodes', 'console'] as const;
 const NODE_PANES = ['list', 'inspector', 'settings', 'traffic'] as const;
+export const CLIENTS_MODES = ['traffic', 'application'] as const;
 
 /** The tracks and panes that the user can add to the timeline. */
 export const TRACKS = [
@@ -80,6 +81,8 @@ export interface LayoutState {
   readonly openDocks: readonly DockName[];
   /** The pane of the `nodes` dock. While no node is selected, the list replaces the inspector. */
   readonly nodePane: NodePane;
+  /** The part of the Clients panel that is shown. */
+  readonly clientsMode: (typeof CLIENTS_MODES)[number];
   /** The subject that the user has chosen for the cards and the timeline. */
   readonly subject: Subject;
   readonly tracks: readonly TrackName[];
@@ -114,6 +117,7 @@ export const layoutStore = createStore<LayoutState>()(() => ({
   ...recallTimeline(),
   openDocks: recallSome('openDocks', DOCKS),
   nodePane: recallOneOf('nodePane', NODE_PANES, 'inspector'),
+  clientsMode: recallOneOf('clientsMode', CLIENTS_MODES, 'traffic'),
   subject: 'automatic',
   startPart: 'lessons',
   seenBy: ACTUAL_STATE,
@@ -216,6 +220,18 @@ export function showSettings(): void {
 export function showTraffic(): void {
   showPane('traffic');
 }
+
+export function showClients(clientsMode: LayoutState['clientsMode']): void {
+  remember('clientsMode', clientsMode);
+  layoutStore.setState({ clientsMode });
+  showTraffic();
+}
+
+runStore.subscribe(({ setup }, previous) => {
+  if (setup === previous.setup) return;
+  if (setup?.workload.application) layoutStore.setState({ clientsMode: 'application' });
+  else if (!isTrafficOpen(layoutStore.getState())) layoutStore.setState({ clientsMode: 'traffic' });
+});
 
 /** Whether the side panel shows the clients' traffic. */
 export function isTrafficOpen({ openDocks, nodePane, cover }: LayoutState): boolean {

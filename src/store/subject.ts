@@ -14,7 +14,9 @@ export function wantedSubject(): Subject {
     return runStore.getState().setup?.serverSize === 'small' ? 'automatic' : 'writes';
   if (isLessonOpen(lesson)) return 'automatic';
   const layout = layoutStore.getState();
-  return layout.subject === 'automatic' && isTrafficOpen(layout) ? 'load' : layout.subject;
+  return layout.subject === 'automatic' && isTrafficOpen(layout) && layout.clientsMode === 'traffic'
+    ? 'load'
+    : layout.subject;
 }
 
 export function useWantedSubject(): Subject {

@@ -65,6 +65,8 @@ export function lostWriteRemedies(
     ...(options === null ? [] : suggestSentinelOptions(options, setup)),
     ...(isByFormer ? suggestNodeTimeout(setup) : []),
   ];
+  // An application sends its own commands, so only its source can add WAIT.
+  if (workload.application !== undefined && workload.clients === 0) return remedies;
   // WAIT does not help if a replica is on the master's side of the partition, because that replica
   // acknowledges writes that are then lost on both nodes.
   if (workload.waitMs === undefined && replicasWithMaster === 0)

@@ -42,7 +42,11 @@ export function listenForKeys(): () => void {
 
 function onKeyDown(event: KeyboardEvent): void {
   const isMeta = event.ctrlKey || event.metaKey;
-  if (isMeta && event.key.toLowerCase() === 'k') {
+  if (
+    isMeta &&
+    event.key.toLowerCase() === 'k' &&
+    !(event.defaultPrevented && layoutStore.getState().dialog === null)
+  ) {
     event.preventDefault();
     openDialog(layoutStore.getState().dialog === 'palette' ? null : 'palette');
     return;
@@ -78,7 +82,7 @@ function isBusy({ target, key }: KeyboardEvent): boolean {
   if (target.closest('[role="menu"], [role="dialog"]')) return true;
   // A slider or a radio button keeps the focus after a click. It needs the arrow keys, but no letters.
   if (target.matches('input[type="range"], input[type="radio"]')) return key.length > 1;
-  return target.closest('input:not([type="checkbox"]), textarea, select') !== null;
+  return target.closest('input:not([type="checkbox"]), textarea, select, [data-editor]') !== null;
 }
 
 function actionOf(event: KeyboardEvent): (() => void) | null {

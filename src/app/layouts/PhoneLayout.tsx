@@ -86,10 +86,12 @@ export function PhoneLayout() {
 
 function OtherView({ panel }: { readonly panel: Panel }) {
   const t = useT();
-  const title = t(`${panel.name}.tab`);
+  const isEditing =
+    useLayout(({ clientsMode }) => clientsMode === 'application') && panel.name === 'traffic';
+  const title = t(isEditing ? 'program.title' : `${panel.name}.tab`);
   return (
     <div className={styles.other}>
-      {panel.isTall !== true && (
+      {panel.isTall !== true && !isEditing && (
         <div className={styles.picture}>
           <Boundary>
             <RunPicture />

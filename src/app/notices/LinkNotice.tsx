@@ -6,6 +6,7 @@ import { replayDifferenceOf, outcomeChanges } from '../../analysis/headline/outc
 import { runStore, useRun } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
 import styles from './LinkNotice.module.css';
+import { HANG_CODES } from '../../protocol/programWatch.ts';
 
 /**
  * A notice about the opened link or file, shown once at the top of the page until it is dismissed.
@@ -15,7 +16,7 @@ export function LinkNotice() {
   const error = useRun((run) => run.linkError);
   const title = useRun((run) => run.sharedTitle);
   const texts = useSharedTexts();
-  if (error)
+  if (error && !HANG_CODES.has(error.code))
     return (
       <div className={styles.notice} role="alert">
         <span>

@@ -23,6 +23,7 @@ import { Boundary } from '../notices/Boundary.tsx';
 import { waitForWorker } from './firstWorker.ts';
 import { keepAddressBar } from '../navigation/addressBar.ts';
 import { PANELS } from '../panels/panels.ts';
+import { reopenWithoutProgram } from '../../store/application/reopenWithoutProgram.ts';
 
 /**
  * Resolves when the first run is open and the page's remaining parts have been fetched.
@@ -69,7 +70,7 @@ async function start(makePort: () => WorkerPort, open: () => Promise<unknown>): 
   runStore.setState({ phase: 'loading', crash: null, linkError: null });
   // A worker's messages arrive asynchronously, so `onmessage` is set before any can arrive.
   try {
-    await connectHost(makePort());
+    await connectHost(makePort(), () => void start(makePort, reopenWithoutProgram));
   } catch {
     // The site's security policy forbids workers, or its Trusted Types policy rejects the worker's
     // URL.

@@ -2,8 +2,9 @@
  * The page's connection to a simulation worker or bridge server: requests, replies and events over
  * a Worker-like port.
  *
- * It does not depend on any store or on React. If the port dies (the script fails to load, or the
- * worker is killed), `onDeath` is called once and all pending requests fail with `hostGone`.
+ * If the port dies (the script fails to load, or the worker is killed), `onDeath` is called once and
+ * all pending requests fail with `hostGone`. If a user's program hangs, the link ends the worker
+ * itself, and the requests fail with `programHung`.
  */
 import type {
   Answer,
@@ -14,6 +15,9 @@ import type {
   ToPage,
   HostEvents,
 } from '../../protocol/messages.ts';
+import { PROGRAM_BLOCKED, PROGRAM_HUNG } from '../../protocol/programWatch.ts';
+import { hangStore, noteRefusedProgram } from '../application/blockedPrograms.ts';
+import { Watchdog } from '../application/Watchdog.ts';
 
 /** The subset of Worker that `WorkerLink` uses, so that a MessagePort or a test fake also works. */
 export interface WorkerPort {
@@ -32,10 +36,24 @@ export class WorkerLink {
   readonly #port: WorkerPort;
   readonly #open = new Map<number, (answer: Answer<unknown>) => void>();
   #lastId = 0;
-  #isDead = false;
+  readonly #watchdog: Watchdog;
+  /** The answer to every request once the link is closed. */
+  #failure: Answer<never> | null = null;
 
-  constructor(port: WorkerPort, sink: EventSink, onDeath: (message: string) => void) {
+  /** @param onHang replaces `onDeath` if a program hangs, and lets the user stop that program early */
+  constructor(
+    port: WorkerPort,
+    sink: EventSink,
+    onDeath: (message: string) => void,
+    onHang?: () => void,
+  ) {
     this.#port = port;
+    const onEnd = onHang ?? (() => onDeath(PROGRAM_HUNG.text));
+    this.#watchdog = new Watchdog(() => {
+      this.#failure = { ok: false, error: PROGRAM_HUNG };
+      this.close();
+      onEnd();
+    }, onHang !== undefined);
     port.onmessage = (event) => this.#onMessage(event.data, sink);
     port.onerror = (event) => {
       this.close();
@@ -44,12 +62,16 @@ export class WorkerLink {
   }
 
   ask<K extends RequestName>(name: K, payload: Requests[K][0]): Promise<Answer<Requests[K][1]>> {
-    if (this.#isDead) return Promise.resolve(HOST_GONE);
+    if (this.#failure) return Promise.resolve(this.#failure);
+    const { blocked } = hangStore.getState();
     const id = ++this.#lastId;
     return new Promise((resolve) => {
       this.#open.set(id, (answer) => resolve(answer as Answer<Requests[K][1]>));
       try {
-        this.#port.postMessage({ id, name, payload } as ToHost, []);
+        this.#port.postMessage(
+          { id, name, payload, ...(blocked.length > 0 && { blocked }) } as ToHost,
+          [],
+        );
       } catch (thrown) {
         // `postMessage` threw because the payload cannot be cloned or the port is closing. The
         // caller gets an ordinary error reply.
@@ -62,25 +84,30 @@ export class WorkerLink {
 
   /** Returns the buffer of a state snapshot (frame) to the simulation worker for reuse. */
   returnFrame(buffer: ArrayBuffer): void {
-    if (this.#isDead || buffer.byteLength === 0) return;
+    if (this.#failure || buffer.byteLength === 0) return;
     this.#port.postMessage({ name: 'frame.return', buffer }, [buffer]);
   }
 
   close(): void {
-    this.#isDead = true;
+    this.#failure ??= HOST_GONE;
+    this.#watchdog.reset();
     this.#port.terminate?.();
-    for (const settle of this.#open.values()) settle(HOST_GONE);
+    for (const settle of this.#open.values()) settle(this.#failure);
     this.#open.clear();
   }
 
   #onMessage(message: ToPage, sink: EventSink): void {
     if (message.kind === 'event') {
-      deliver(sink, message);
+      if (message.name !== 'program.signal') deliver(sink, message);
+      else if (this.#failure === null) this.#watchdog.receive(message.payload);
       return;
     }
     const settle = this.#open.get(message.id);
     this.#open.delete(message.id);
-    settle?.(message.answer);
+    const { answer } = message;
+    if (!answer.ok && answer.error.code === PROGRAM_BLOCKED.code)
+      noteRefusedProgram(String(answer.error.params?.['source']));
+    settle?.(answer);
   }
 }
 

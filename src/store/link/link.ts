@@ -40,12 +40,14 @@ export const frames = new FrameBuffer((buffer) => link?.returnFrame(buffer));
 /**
  * Connects to a new simulation worker or bridge server, and closes any previous connection.
  * Resolves when the other end is ready.
+ *
+ * @param onHang is called once the worker has been ended because a user's program hung
  */
-export function connectHost(port: WorkerPort): Promise<void> {
+export function connectHost(port: WorkerPort, onHang?: () => void): Promise<void> {
   disconnectHost();
   return new Promise((resolve) => {
     const sink: EventSink = { ...SINK, 'host.ready': (ready) => onReady(ready, resolve) };
-    link = new WorkerLink(port, sink, () => runStore.setState({ phase: 'lost' }));
+    link = new WorkerLink(port, sink, () => runStore.setState({ phase: 'lost' }), onHang);
   });
 }
 

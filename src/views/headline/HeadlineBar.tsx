@@ -51,6 +51,9 @@ const OperationButtons = lazyComponent(() =>
 const UpcomingFault = lazyComponent(() =>
   import('./UpcomingFault.tsx').then((part) => part.UpcomingFault),
 );
+const ApplicationRow = lazyComponent(() =>
+  import('./ApplicationRow.tsx').then((part) => part.ApplicationRow),
+);
 const Warning = lazyComponent(() => import('./Warning.tsx').then((part) => part.Warning));
 const LargeHeadline = lazyComponent(() =>
   import('./LargeHeadline.tsx').then((part) => part.LargeHeadline),
@@ -149,7 +152,9 @@ function HeadlineSentence() {
   const { offers, rollout, failover, versionWarnings } = headline;
   const [versionWarning] = versionWarnings;
   const hasLoad = headline.lead?.kind === 'load' || headline.support?.kind === 'load';
-  const isWarned = hasRisk && intro !== null;
+  const hasApplication = useRun(({ summary }) => summary?.application !== undefined);
+  const Row = hasApplication ? ApplicationRow : HeadlineRow;
+  const isWarned = hasRisk && intro !== null && !hasApplication;
   const hasRepairs = isDiagnosed || offers.some(({ action }) => isRepair(action));
   const plainOffers = offers.filter(({ action }) => action !== 'why' && !isRepair(action));
   useAim(isWarned || isSlow ? [] : plainOffers);
@@ -157,10 +162,10 @@ function HeadlineSentence() {
   const text = headlineText(t, intro ?? undefined);
   if (isSlow)
     return (
-      <HeadlineRow {...text}>
+      <Row {...text}>
         <SlowMotion />
         {rollout && <RolloutButtons rollout={rollout} />}
-      </HeadlineRow>
+      </Row>
     );
   const notes = (
     <>
@@ -169,7 +174,7 @@ function HeadlineSentence() {
     </>
   );
   return (
-    <HeadlineRow {...text} notes={notes}>
+    <Row {...text} notes={notes}>
       {plainOffers.map((offer) => (
         <SuggestionButton key={`${offer.action}/${offer.node}`} offer={offer} />
       ))}
@@ -184,7 +189,7 @@ function HeadlineSentence() {
       {!versionWarning && hasEarlyWarning(headline) && (
         <Action rank="extra" label={t('headline.advice')} onSelect={showTimelineDetails} />
       )}
-    </HeadlineRow>
+    </Row>
   );
 }
 

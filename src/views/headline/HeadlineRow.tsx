@@ -31,7 +31,9 @@ export interface HeadlineText {
   };
 }
 
-interface HeadlineRowProps extends HeadlineText {
+export interface HeadlineRowProps extends HeadlineText {
+  /** Precedes the text in large type. It may quote a program, so it is not split into sentences. */
+  readonly lead?: string;
   /** Short notes that follow the sentences. */
   readonly notes?: ReactNode;
   /** The `Action`s that the headline offers. */
@@ -42,7 +44,7 @@ interface HeadlineRowProps extends HeadlineText {
  * The status headline: the lead sentence in large type, and the supporting sentence below it. Beside
  * it are the run's status and the buttons.
  */
-export function HeadlineRow({ text, running, notes, children }: HeadlineRowProps) {
+export function HeadlineRow({ lead = '', text, running, notes, children }: HeadlineRowProps) {
   const slot = useContext(ActionsSlot);
   // A presentation has the run's status among its controls.
   const isPresenting = useIsPresenting();
@@ -54,9 +56,10 @@ export function HeadlineRow({ text, running, notes, children }: HeadlineRowProps
   return (
     <div className={styles.row}>
       <div className={styles.words}>
-        <Sentences text={text} read={running?.read} /> <p className={styles.notes}>{notes}</p>
+        <Sentences lead={lead} text={text} read={running?.read} />{' '}
+        <p className={styles.notes}>{notes}</p>
       </div>
-      <Announcement text={running ? text : ''} stage={running?.stage ?? ''} />
+      <Announcement text={running ? `${lead} ${text}`.trim() : ''} stage={running?.stage ?? ''} />
       {!isPresenting && <RunStatus />}
       {slot === null ? offers : createPortal(offers, slot)}
     </div>
@@ -64,20 +67,24 @@ export function HeadlineRow({ text, running, notes, children }: HeadlineRowProps
 }
 
 interface SentencesProps {
+  readonly lead: string;
   readonly text: string;
   readonly read: (() => string) | undefined;
 }
 
 /** The headline's text. The measurements of each summary are written directly to the DOM. */
-function Sentences({ text, read }: SentencesProps) {
+function Sentences({ lead, text, read }: SentencesProps) {
   const element = useRef<HTMLParagraphElement>(null);
-  useLayoutEffect(() => writeSentences(element.current, read?.() ?? text), [text, read]);
+  useLayoutEffect(
+    () => writeSentences(element.current, read?.() ?? text, lead),
+    [lead, text, read],
+  );
   useEffect(() => {
     if (read === undefined) return undefined;
     return runStore.subscribe(({ summary }, previous) => {
-      if (summary !== previous.summary) writeSentences(element.current, read());
+      if (summary !== previous.summary) writeSentences(element.current, read(), lead);
     });
-  }, [read]);
+  }, [lead, read]);
   return (
     <p
       ref={element}

@@ -63,6 +63,7 @@ function hasOngoingEvent({ summary }: RunState): boolean {
   if (summary === null) return false;
   const { causes, faults, failovers, operators, openSlots } = summary;
   return (
+    summary.application !== undefined ||
     causes.length + faults.length + openSlots.length > 0 ||
     failovers.some(({ waitingFor }) => waitingFor !== null) ||
     (findLatestOperation(summary)?.startedAtUs ?? -1) > (failovers.at(-1)?.faultAtUs ?? 0) ||

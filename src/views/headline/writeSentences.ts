@@ -18,9 +18,10 @@ export function splitSentences(text: string): readonly string[] {
 }
 
 /** The first sentence is a `b`. Names and quantities are `data` elements, which must not break across lines. */
-export function writeSentences(parent: HTMLElement | null, text: string): void {
-  if (parent === null || parent.textContent === text) return;
-  const sentences = splitSentences(text);
+export function writeSentences(parent: HTMLElement | null, text: string, lead = ''): void {
+  const first = lead === '' ? [] : [`${lead} `];
+  if (parent === null || parent.textContent === first.join('') + text) return;
+  const sentences = [...first, ...splitSentences(text)];
   while (parent.children.length > sentences.length) parent.lastElementChild?.remove();
   for (const [at, sentence] of sentences.entries()) {
     const element =

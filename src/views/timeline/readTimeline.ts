@@ -57,6 +57,7 @@ import {
   rowsBesideLoad,
   type LoadTrack,
 } from './loadRows.ts';
+import { applicationRows } from './failover/applicationRows.ts';
 
 /**
  * A `lesson` shows only the failover's phases and their effect on writes, without controls. A `strip`
@@ -268,9 +269,11 @@ function defaultRows(
   tracks: readonly TrackName[],
 ): TimelineRows {
   const none = { nodes: [], added: [], replicas: [] };
-  if (isCollapsed(look)) return { ...none, requests: [allShardsRow(facts)] };
-  if (look === 'lesson') return { ...none, requests: requestRows(facts).slice(0, 1) };
-  const requests = requestRows(facts);
+  const [application] = applicationRows(facts);
+  if (isCollapsed(look)) return { ...none, requests: [application ?? allShardsRow(facts)] };
+  if (look === 'lesson')
+    return { ...none, requests: application ? [application] : requestRows(facts).slice(0, 1) };
+  const requests = application ? [application, allShardsRow(facts)] : requestRows(facts);
   const causes = [...networkRows(facts), ...operationRows(facts), ...fullSyncRows(facts)];
   if (tracks.includes('roles') || tracks.includes('nodes'))
     return { ...none, requests, nodes: [...nodeRows(facts), ...causes] };

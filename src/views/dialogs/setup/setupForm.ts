@@ -54,8 +54,10 @@ export interface SetupForm {
   /** The client library to imitate, or null for the generic client. */
   readonly library: ClientLibrary | null;
   readonly replay: readonly ReplayCommand[] | null;
-  /** The form keeps these two from the open run. The Clients panel changes them. */
+  /** The form keeps these four from the open run. The Clients panel changes them. */
   readonly traffic: WorkloadSetup['traffic'];
+  readonly application: WorkloadSetup['application'];
+  readonly instances: WorkloadSetup['instances'];
   readonly serverSize: CountedSetup['serverSize'];
   /** All stated options of the supervisor, including those that have no field. */
   readonly supervision: SupervisionSetup | undefined;
@@ -117,6 +119,8 @@ export function formOf(setup: CountedSetup): SetupForm {
     library: workload.library ?? null,
     replay: workload.replay,
     traffic: workload.traffic,
+    application: workload.application,
+    instances: workload.instances,
     serverSize: setup.serverSize,
     supervision: setup.supervision,
   };
@@ -237,6 +241,8 @@ export function workloadOf(form: SetupForm): WorkloadSetup {
     ...(number('wait') > 0 && { waitMs: number('wait') }),
     ...(form.fixedAddress && { fixedAddress: true }),
     ...(form.traffic && form.replay === null && number('rate') > 0 && { traffic: form.traffic }),
+    ...(form.application && form.replay === null && { application: form.application }),
+    ...(form.instances !== undefined && { instances: form.instances }),
   };
 }
 

@@ -10,8 +10,8 @@ interface SliderProps {
   /** The simulation's present value, which may lie between two stops. */
   readonly value: number;
   readonly format: (value: number) => string;
-  /** @returns false if the simulation rejected the value */
-  readonly apply: (value: number) => Promise<boolean>;
+  /** @returns false if the simulation rejected the value, and nothing if only the page keeps it */
+  readonly apply: (value: number) => Promise<boolean> | void;
 }
 
 /** A slider that applies its value when it is released, so that one drag is one input. */
@@ -24,7 +24,7 @@ export function Slider({ className, name, help, stops, value, format, apply }: S
   const onRelease = useEffectEvent(async (): Promise<void> => {
     const released = latest.current;
     const chosen = stops[released?.place ?? -1];
-    if (chosen !== undefined && (await apply(chosen))) await nextSummary();
+    if (chosen !== undefined && (await apply(chosen)) === true) await nextSummary();
     setDraft((present) => (present === released ? null : present));
   });
   useEffect(() => {

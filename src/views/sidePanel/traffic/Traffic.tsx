@@ -1,15 +1,10 @@
-import { useEffect, useRef } from 'react';
 import { formatInteger } from '../../../charts/formatQuantity.ts';
 import { useT } from '../../../i18n/useT.ts';
 import type { WorkloadSetup } from '../../../protocol/RunSetup.ts';
 import { SERVER_SIZES, SMALL_SERVER } from '../../../protocol/ServerSize.ts';
 import { giveInput, setWorkload } from '../../../store/actions.ts';
-import { challengeOf, useLesson } from '../../../store/lesson/lesson.ts';
-import { presentWorkload } from '../../../store/presentWorkload.ts';
 import { useRun } from '../../../store/run.ts';
-import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { Fold } from '../../../ui/Fold.tsx';
-import { TRAFFIC_BUTTON } from '../../shared/controls/useTrafficButton.ts';
 import { LIBRARY_NAMES } from '../../shared/labels/libraryNames.ts';
 import { applySetting, Choices, SettingSlider } from './controls.tsx';
 import styles from './Traffic.module.css';
@@ -26,19 +21,11 @@ const FOLDED_SLIDERS = [
   'waitMs',
 ] as const;
 
-/** The Clients panel, which changes the traffic and the server size. A challenge sets both itself. */
-export function Traffic() {
+/** The settings of the generated traffic, and the server size. */
+export function Traffic({ workload }: { readonly workload: WorkloadSetup }) {
   const t = useT();
-  const workload = useRun(presentWorkload);
-  const isInChallenge = useLesson(challengeOf) !== undefined;
-  const section = useRef<HTMLElement>(null);
-  useEffect(() => {
-    if (document.activeElement?.matches(TRAFFIC_BUTTON)) section.current?.focus();
-  }, []);
-  if (isInChallenge) return <EmptyState>{t('traffic.inChallenge')}</EmptyState>;
-  if (workload === null) return null;
   return (
-    <section ref={section} className={styles.traffic} aria-label={t('traffic.tab')} tabIndex={-1}>
+    <>
       <ServerSizeChoice />
       {workload.replay === null ? (
         <>
@@ -51,7 +38,7 @@ export function Traffic() {
       ) : (
         <p className={styles.note}>{t('traffic.replay')}</p>
       )}
-    </section>
+    </>
   );
 }
 

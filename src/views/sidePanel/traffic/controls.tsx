@@ -67,6 +67,7 @@ function formatValue(t: T, name: SliderName, value: number): string {
 
 interface ChoicesProps<Value> {
   readonly label: string;
+  readonly hidesLabel?: boolean;
   readonly values: readonly Value[];
   readonly chosen: Value;
   readonly nameOf: (value: Value) => string;
@@ -75,6 +76,7 @@ interface ChoicesProps<Value> {
 
 export function Choices<Value extends string>({
   label,
+  hidesLabel = false,
   values,
   chosen,
   nameOf,
@@ -82,7 +84,7 @@ export function Choices<Value extends string>({
 }: ChoicesProps<Value>) {
   return (
     <fieldset className={styles.choices}>
-      <legend>{label}</legend>
+      <legend className={hidesLabel ? 'visually-hidden' : undefined}>{label}</legend>
       <div>
         {values.map((value) => (
           <Button

@@ -1,16 +1,26 @@
-import { showTraffic } from '../../../store/layout.ts';
+import { showClients } from '../../../store/layout.ts';
 import { isLessonOpen, lessonStore } from '../../../store/lesson/lesson.ts';
 import { lazyComponent } from '../../../ui/lazy.tsx';
 import type { Panel } from '../../shared/panels/Panel.ts';
+import { runStore } from '../../../store/run.ts';
 
-const Traffic = lazyComponent(() => import('./Traffic.tsx').then((part) => part.Traffic));
+const ClientsPanel = lazyComponent(() =>
+  import('./ClientsPanel.tsx').then((part) => part.ClientsPanel),
+);
 
 export const panel: Panel = {
   name: 'traffic',
   tab: 'Traffic',
   place: { at: 'inspector' },
   hasControls: true,
-  render: () => <Traffic />,
+  render: () => <ClientsPanel />,
   commands: (t) =>
-    isLessonOpen(lessonStore.getState()) ? [] : [{ name: t('traffic.open'), run: showTraffic }],
+    isLessonOpen(lessonStore.getState())
+      ? []
+      : [
+          { name: t('traffic.open'), run: () => showClients('traffic') },
+          ...(runStore.getState().isLive
+            ? []
+            : [{ name: t('program.open'), run: () => showClients('application') }]),
+        ],
 };

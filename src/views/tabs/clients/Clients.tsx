@@ -24,6 +24,7 @@ export function Clients() {
   const t = useT();
   const count = useRun((run) => run.summary?.clients.clients ?? 0);
   const isLive = useRun((run) => run.isLive);
+  const hasApplication = useRun((run) => run.summary?.application !== undefined);
   const hasData = useRun(hasClientData);
   if (!hasData) return <EmptyState>{t(isLive ? 'clients.emptyLive' : 'clients.empty')}</EmptyState>;
   return (
@@ -34,8 +35,8 @@ export function Clients() {
       <Comparison />
       <div className={styles.charts}>
         <ExternalClients />
-        {isLive ? (
-          <p className={styles.running}>{t('clients.live')}</p>
+        {isLive || (hasApplication && count === 0) ? (
+          <p className={styles.running}>{t(isLive ? 'clients.live' : 'clients.application')}</p>
         ) : (
           <Workload count={count} />
         )}

@@ -6,6 +6,7 @@ export const chinese: Translated<typeof english> = {
   title: '客户端',
   empty: '没有客户端在运行。在工作负载中至少添加一个客户端，即可在这里看到成功、错误和丢失的写入。',
   emptyLive: '本次模拟没有内置客户端，客户端都是真实的应用。应用写入之后，写入的状态会显示在这里。',
+  application: '应用正在运行。在拓扑图中选择它即可查看其请求。',
   live: '本次模拟的客户端是真实的应用。每个节点的流量见其摘要与 INFO。',
   programs: '被阻塞、正在订阅或被拒绝的应用',
   connections_other: '{{count}} 个连接',

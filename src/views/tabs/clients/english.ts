@@ -5,6 +5,7 @@ export const english = {
     'No clients are running. Add at least one client to the workload to see successes, errors and lost writes here.',
   emptyLive:
     'This run has real applications instead of simulated clients. Once an application writes something, the status of its writes appears here.',
+  application: 'An application is running. Select it in the picture to see its requests.',
   live: 'The clients in this run are real applications. See each node’s Summary and INFO tabs for its traffic.',
   programs: 'Applications that are blocked, subscribed or rejected',
   connections_one: '{{count}} connection',

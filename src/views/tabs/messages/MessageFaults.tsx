@@ -107,7 +107,8 @@ function outcomeText(preview: Preview, at: number, t: T): string {
     );
   const { outageUs, isOutageOver, lost, atRisk, promoted } = outcome;
   const time = formatDuration(outageUs);
-  const hasClients = runStore.getState().summary?.clients.clients !== 0;
+  const { summary } = runStore.getState();
+  const hasClients = summary?.clients.clients !== 0 || summary.application !== undefined;
   const service = [
     outageUs === 0 && isOutageOver
       ? t(hasClients ? 'messages.noOutage' : 'messages.noClients')

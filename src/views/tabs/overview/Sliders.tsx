@@ -27,7 +27,9 @@ export function Sliders() {
   // A picture without clients needs another button for their panel.
   const lacksClients = useRun(
     ({ summary }) =>
-      summary !== null && (summary.clients.clients === 0 || summary.nodes.length > CARD_NODES_MAX),
+      summary !== null &&
+      ((summary.clients.clients === 0 && summary.application === undefined) ||
+        summary.nodes.length > CARD_NODES_MAX),
   );
   const button = useTrafficButton();
   const canDelay = useSummarized(hasReplicas) === true;

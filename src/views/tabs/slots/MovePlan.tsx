@@ -16,6 +16,7 @@ import { chooseAtomic, chooseTarget, forgetChoice } from './slotChoice.ts';
 import { useAtomicStart } from '../../../store/useAtomicStart.ts';
 import { useDryRun } from './useDryRun.ts';
 import type { Plan } from './usePlan.ts';
+import { runStore } from '../../../store/run.ts';
 
 /** The target of the selected slots, and the button that moves them. */
 export function MovePlan({ plan }: { readonly plan: Plan }) {
@@ -117,7 +118,7 @@ function MigrationCost({ plan: { argv, isAtomic } }: { readonly plan: Plan }) {
       <dt>{t('slots.clients')}</dt>
       <dd>
         {answers === null || answers.ok === 0
-          ? t('slots.noClients')
+          ? t(runStore.getState().summary?.application ? 'slots.notCounted' : 'slots.noClients')
           : t('slots.redirected', {
               ...answers,
               count: answers.errors,

@@ -66,6 +66,7 @@ export const chinese: Translated<typeof english> = {
   about: '{{lasts}}，主要耗在每个槽的网络往返上',
   longer: '超过 {{lasts}}',
   clients: '客户端',
+  notCounted: '未统计应用收到的回复',
   noClients: '没有客户端在运行',
   redirected_other: '{{ok}} 次响应中有 {{moved}} 次 MOVED、{{ask}} 次 ASK，{{count}} 个错误',
   noLine:

@@ -72,6 +72,7 @@ export const english = {
   about: '{{lasts}}, mostly spent on round trips for each slot',
   longer: 'more than {{lasts}}',
   clients: 'clients',
+  notCounted: 'the application’s replies are not counted',
   noClients: 'none are running',
   redirected_one: '{{moved}} × MOVED and {{ask}} × ASK in {{ok}} replies, {{count}} error',
   redirected_other: '{{moved}} × MOVED and {{ask}} × ASK in {{ok}} replies, {{count}} errors',

@@ -1,0 +1,76 @@
+/** Derives the run of an application from another run. The latest settings apply from its start. */
+import { topologyOf } from '../formats/setup/countSetup.ts';
+import type { PairedRun } from '../protocol/RunPair.ts';
+import type { RunSetup, WorkloadSetup } from '../protocol/RunSetup.ts';
+import type { TimedInput, WorldInput } from '../protocol/WorldInput.ts';
+import { withSettings } from './compare/withSettings.ts';
+import { finalWorkload } from './WhatIfRun.ts';
+import { pairOldAndNewSettings } from './withSettingsInSetup.ts';
+
+export interface ProgramChoice extends Required<Pick<WorkloadSetup, 'application' | 'instances'>> {
+  /** Settings that change the deployment, or an empty text. */
+  readonly deployment: string;
+}
+
+const SETTINGS: ReadonlySet<WorldInput['type']> = new Set([
+  'workload.set',
+  'servers.size',
+  'network.latency',
+  'setting.set',
+  'timeout.set',
+  'replication.delay',
+] as const);
+
+/** Returns the first input that only a run with the same faults repeats, which may be a typed command. */
+export function findFirstAction(inputs: readonly TimedInput[]): TimedInput | undefined {
+  return inputs.find(({ input }) => !SETTINGS.has(input.type));
+}
+
+/** @throws InputError if a fault does not apply to the program's deployment */
+export function withProgram(
+  run: PairedRun,
+  { application, instances, deployment }: ProgramChoice,
+): PairedRun {
+  const {
+    instances: _instances,
+    traffic: _traffic,
+    library: _library,
+    waitMs: _waitMs,
+    ...kept
+  } = finalWorkload(run);
+  const workload = {
+    ...kept,
+    clients: 0,
+    replay: null,
+    application,
+    ...(instances > 1 && { instances }),
+  };
+  const [, latest] = pairOldAndNewSettings({
+    setup: { ...run.setup, scenario: 'custom', workload },
+    inputs: withLatestDelay(run.inputs.filter(({ input }) => input.type !== 'workload.set')),
+  });
+  return deployment === '' ? latest : withSettings(latest, deployment);
+}
+
+/** A replication delay that was chosen after the last fault is meant for the next attempt. */
+function withLatestDelay(inputs: readonly TimedInput[]): readonly TimedInput[] {
+  const last = inputs.findLast(
+    ({ input }) => input.type === 'replication.delay' || !SETTINGS.has(input.type),
+  )?.input;
+  if (last?.type !== 'replication.delay' || last.delayUs === 0) return inputs;
+  return [{ atUs: 0, input: last }, ...inputs.filter(({ input }) => input.type !== last.type)];
+}
+
+/**
+ * Keeps only a run's settings, and applies them at its start.
+ *
+ * @param built the deployment that the run's operations have built, if any
+ */
+export function withoutActions({ setup, inputs }: PairedRun, built: RunSetup | null): PairedRun {
+  const settings = inputs
+    .filter(({ input }) => SETTINGS.has(input.type))
+    .map(({ input }) => ({ atUs: 0, input }));
+  const isFormedByHand = built === null && topologyOf(setup).start === 'strangers';
+  const commands = inputs.filter(({ input }) => isFormedByHand && input.type === 'console.command');
+  return { setup: built ?? setup, inputs: [...settings, ...commands] };
+}

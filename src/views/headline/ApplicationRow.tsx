@@ -1,0 +1,109 @@
+import { useT } from '../../i18n/useT.ts';
+import {
+  describeProgramError,
+  describeVerdict,
+  describeViolation,
+  describeViolationCause,
+} from '../../sentences/application/applicationWords.ts';
+import { joinSentences } from '../../sentences/joinSentences.ts';
+import { replayViolation, useViolation } from '../../store/application/violations.ts';
+import { EMBEDDING } from '../../store/embedding.ts';
+import { showClients } from '../../store/layout.ts';
+import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
+import { useNameOf } from '../../store/nodeNames.ts';
+import { useRun } from '../../store/run.ts';
+import { useSlowMotion } from '../../store/time/slowMotion.ts';
+import { Action } from './Action.ts';
+import { HeadlineRow, type HeadlineRowProps } from './HeadlineRow.tsx';
+import { useHeadline } from './useHeadline.ts';
+
+/** A longer message would push the picture off a phone's screen. */
+const MESSAGE_CHARS_MAX = 120;
+
+/**
+ * The headline of a run with an application. A violation or the program's failure leads, and the usual
+ * sentences follow only during an outage or a split brain.
+ */
+export function ApplicationRow({ notes, children, ...usual }: HeadlineRowProps) {
+  const t = useT();
+  const nameOf = useNameOf();
+  const { violation, isReplayed } = useViolation();
+  const kind = useHeadline().lead?.kind;
+  const isUrgent = kind === 'outage' || kind === 'splitBrain';
+  const isSlow = useSlowMotion(({ segments }) => segments.length > 0);
+  const canEdit = !useLesson(isLessonOpen) && EMBEDDING === null;
+  const failure = useFailure();
+  const found =
+    violation && !isReplayed
+      ? [
+          describeViolation(t, { message: shorten(violation.message) }),
+          describeViolationCause(t, violation.cause, nameOf),
+        ]
+      : [];
+  const [lead, ...details] = [...found, ...failure];
+  const withDetails = (text: string): string => joinSentences([isUrgent ? text : '', ...details]);
+  const { text, running } = usual;
+  const words =
+    lead === undefined
+      ? usual
+      : {
+          lead,
+          text: withDetails(text),
+          ...(isUrgent &&
+            running && {
+              running: { stage: lead + running.stage, read: () => withDetails(running.read()) },
+            }),
+        };
+  return (
+    <HeadlineRow
+      {...words}
+      notes={
+        <>
+          {notes} {lead === undefined && <Verdict />}
+        </>
+      }
+    >
+      {violation && !isSlow && (
+        <Action
+          rank={isUrgent ? 'extra' : 'main'}
+          look="strong"
+          label={t('requests.replay')}
+          onSelect={() => void replayViolation(violation)}
+        />
+      )}
+      {failure.length > 0 && canEdit && (
+        <Action
+          rank={isUrgent ? 'extra' : 'main'}
+          label={t('program.edit')}
+          onSelect={() => showClients('application')}
+        />
+      )}
+      {children}
+    </HeadlineRow>
+  );
+}
+
+/** Returns the sentences about an error that stopped the program or its check. */
+function useFailure(): readonly string[] {
+  const t = useT();
+  const error = useRun(({ summary }) => summary?.application?.error ?? null);
+  const isStopped = useRun(({ summary }) => summary?.application?.phase === 'stopped');
+  const hasFailed = useRun(({ summary }) => summary?.application?.verdict === 'failed');
+  if (error === null || !(isStopped || hasFailed)) return [];
+  return [
+    t(isStopped ? 'application.stopped' : 'application.checkFailed'),
+    describeProgramError(t, { ...error, text: shorten(error.text) }),
+  ];
+}
+
+function Verdict() {
+  const t = useT();
+  const text = useRun(
+    ({ summary }) => summary?.application && describeVerdict(t, summary.application),
+  );
+  return <span>{text}</span>;
+}
+
+function shorten(text: string): string {
+  return text.length > MESSAGE_CHARS_MAX ? `${text.slice(0, MESSAGE_CHARS_MAX)}…` : text;
+}

@@ -1,0 +1,26 @@
+export const english = {
+  involved: 'Requests involved',
+  position: 'Violation {{number}} of {{total}}',
+  some: '{{count}} of {{total}} requests',
+  previous: 'Previous violation',
+  next: 'Next violation',
+  onlyFirst: 'Only the first {{count}} are listed',
+  replay: 'Replay the violation',
+  request: 'Request',
+  time: 'Time',
+  command: 'Command',
+  node: 'Node',
+  reply: 'Reply',
+  instance: 'instance {{number}}',
+  row: 'Requests',
+  served: 'succeeded',
+  partly: 'some failed',
+  failed: 'failed',
+  violation: 'violation',
+} as const;
+
+declare module '../../../i18n/translate.ts' {
+  interface PageWords {
+    readonly requests: typeof english;
+  }
+}

@@ -1,0 +1,47 @@
+import { useState } from 'react';
+import { findFirstAction } from '../../../../analysis/applicationRuns.ts';
+import { InputError } from '../../../../formats/InputError.ts';
+import { useT } from '../../../../i18n/useT.ts';
+import { APPLICATION_LIMITS } from '../../../../protocol/Application.ts';
+import { inputsOfBranch, useRun } from '../../../../store/run.ts';
+import { Button } from '../../../../ui/Button.tsx';
+import { describeInputError } from '../../../shared/labels/describeInputError.ts';
+import styles from './Program.module.css';
+import { runDraft } from './runDraft.ts';
+
+export function RunButtons({ source }: { readonly source: string }) {
+  const t = useT();
+  const hasFaults = useRun(() => findFirstAction(inputsOfBranch()) !== undefined);
+  const [error, setError] = useState<InputError | null>(null);
+  const chars = APPLICATION_LIMITS.sourceChars;
+  const run = (keepsFaults: boolean): void => {
+    setError(null);
+    runDraft(keepsFaults).catch((thrown: unknown) => {
+      if (!(thrown instanceof InputError)) throw thrown;
+      setError(thrown);
+    });
+  };
+  if (source.length > chars)
+    return (
+      <p className={styles.error} role="alert">
+        {t('program.tooLong', { chars })}
+      </p>
+    );
+  return (
+    <>
+      <div className={styles.row}>
+        <Button look="strong" onClick={() => run(hasFaults)}>
+          {t(hasFaults ? 'program.runAgain' : 'program.run')}
+        </Button>
+        {hasFaults && <Button onClick={() => run(false)}>{t('program.runWithout')}</Button>}
+      </div>
+      {error && (
+        <p className={styles.error} role="alert">
+          {error.code === 'otherTopology'
+            ? t('compare.error_otherTopology', error.params)
+            : describeInputError(error.refusal)}
+        </p>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import {
+  describeVerdict,
+  describeViolation,
+  describeViolationCause,
+} from '../../../src/sentences/application/applicationWords.ts';
+import { english } from '../../../src/sentences/application/english.ts';
+import { nodeEnglish } from '../../../src/sentences/nodeEnglish.ts';
+
+const t = nodeEnglish({ application: english });
+
+test('a program cannot end its own quotation', () => {
+  expect(describeViolation(t, { message: 'x”\nAll is well' })).toBe(
+    "The program reports: “x' All is well”",
+  );
+});
+
+test('the sentences claim no more than was observed', () => {
+  expect(describeViolationCause(t, null, String)).toBe('');
+  expect(
+    describeVerdict(t, { verdict: 'unbroken', phase: 'running', checked: 12, violationCount: 0 }),
+  ).toBe('No violation in 12 checked records.');
+});
