@@ -8,20 +8,28 @@ import type { ToPage } from '../protocol/messages.ts';
 import { createCheckpointFile, removeAbandonedFiles } from './checkpointFiles.ts';
 import { streamCodec } from '../formats/runs/streamCodec.ts';
 import { soon } from './soon.ts';
+import type { Engine } from '../engine/Engine.ts';
+import { onProgramActivity } from '../engine/index.ts';
+import type { HostPort } from '../host/HostPort.ts';
+import { ProgramSignals } from '../host/ProgramSignals.ts';
 
 /** The worker itself, or a port that the page has sent to it. */
 type Channel = Pick<MessagePort, 'postMessage'>;
 
-function hostOn(channel: Channel): Host {
+const CLOCK: Pick<HostPort, 'nowMs' | 'schedule'> = {
+  nowMs: () => performance.now(),
+  schedule: (delayMs, turn) => {
+    if (delayMs <= 0) soon(turn);
+    else setTimeout(turn, delayMs);
+  },
+};
+
+function hostOn(channel: Channel, engine: Engine): Host {
   const post = (message: ToPage, transfer: readonly ArrayBuffer[]): void =>
     channel.postMessage(message, [...transfer]);
   const host = new Host(
     {
-      nowMs: () => performance.now(),
-      schedule: (delayMs, turn) => {
-        if (delayMs <= 0) soon(turn);
-        else setTimeout(turn, delayMs);
-      },
+      ...CLOCK,
       post,
       codec: streamCodec,
       createCheckpointFile,
@@ -38,7 +46,7 @@ function hostOn(channel: Channel): Host {
           () => done(false),
         ),
     },
-    engineApi,
+    engine,
     (done) =>
       void import('../host/answerDiagnosis.ts').then(
         ({ answerDiagnosis }) => done(answerDiagnosis),
@@ -54,10 +62,15 @@ function hostOn(channel: Channel): Host {
  * a further host on the port that comes with it, so that the guide's figures can share one worker.
  */
 export function startHost(queued: readonly MessageEvent<unknown>[]): void {
-  const host = hostOn(self);
+  const signals = new ProgramSignals(CLOCK, (payload) =>
+    postMessage({ kind: 'event', name: 'program.signal', payload } satisfies ToPage),
+  );
+  onProgramActivity(signals.onActivity);
+  const engine = signals.watch(engineApi);
+  const host = hostOn(self, engine);
   const receive = ({ data, ports: [port] }: MessageEvent<unknown>): void => {
     if (data !== 'connect' || port === undefined) return host.receive(data);
-    const further = hostOn(port);
+    const further = hostOn(port, engine);
     port.onmessage = (event: MessageEvent<unknown>) => further.receive(event.data);
   };
   onmessage = receive;

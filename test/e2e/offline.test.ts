@@ -9,6 +9,7 @@ import { SERVICE_WORKER, writeOfflineList } from '../../tools/vite/offlineFiles.
 import { startStaticServer } from '../../bin/staticServer.mjs';
 import { command } from './controls.ts';
 import { t } from './strings.ts';
+import { expectProgramsToRun, openEditor } from './programs.ts';
 
 /** Only the new build has this lesson. */
 const LESSON = 'how-many';
@@ -69,13 +70,15 @@ async function expectBuild(page: Page, version: string): Promise<void> {
   await expect(page.getByTestId('picture').first()).toBeVisible();
 }
 
-test('the page opens after one visit, if the host is down or does not answer', async ({
+test('the page and applications work after one visit, if the host is down or does not answer', async ({
   page,
   site,
 }) => {
   await site.close();
   await visit(page, site.url);
   await expectBuild(page, 'old');
+  await openEditor(page);
+  await expectProgramsToRun(page);
 
   const silent = createServer(() => {}).listen(Number(new URL(site.url).port), '127.0.0.1');
   try {

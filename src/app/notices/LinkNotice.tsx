@@ -21,7 +21,9 @@ export function LinkNotice() {
       <div className={styles.notice} role="alert">
         <span>
           {describeLinkError(error.code, t)}{' '}
-          <span className={styles.detail}>{t('app.linkDetails', { text: error.text })}</span>
+          {error.code !== 'noSandbox' && (
+            <span className={styles.detail}>{t('app.linkDetails', { text: error.text })}</span>
+          )}
         </span>
         <Button onClick={() => runStore.setState({ linkError: null })}>{t('app.dismiss')}</Button>
       </div>
@@ -40,6 +42,7 @@ export function LinkNotice() {
 }
 
 function describeLinkError(code: string, t: T): string {
+  if (code === 'noSandbox') return t('notices.error.noSandbox');
   if (code === 'noLesson') return t('app.linkNoLesson');
   return t(code === 'laterVersion' ? 'app.linkLater' : 'app.linkBad');
 }

@@ -31,6 +31,10 @@ export const chinese: Translated<typeof english> = {
     '{{server}} 不支持以下配置，本次模拟已将其略去：{{names}}。切换到支持它们的服务器后，这些配置会重新生效。',
   serverNearest: '{{given}} 按最接近的受支持版本 {{server}} 进行模拟。',
   starting: '节点正在启动。',
+  'error.noSandbox':
+    "应用需要 QuickJS，但未能加载。请检查网络连接。网站的内容安全策略必须允许 'wasm-unsafe-eval'。",
+  'error.programHung': '程序没有响应，已被停止。',
+  'error.programBlocked': '该程序上次没有响应，因此这次未启动。可以回到主页面允许它运行。',
   'error.tooLargeToTry': '原因分析和补救措施验证最多支持 {{max}} 个节点。',
   'error.tooManyNodes': '一次模拟最多支持 {{max}} 个节点，当前配置有 {{given}} 个。',
   'error.tooManyDirectives':

@@ -33,6 +33,11 @@ export const english = {
     '{{server}} does not support these settings, so this run leaves them out: {{names}}. They apply again when you switch to a server that has them.',
   serverNearest: '{{given}} is simulated as {{server}}, the nearest supported version.',
   starting: 'The nodes are starting.',
+  'error.noSandbox':
+    "Applications need QuickJS, which could not be loaded. Check your connection. The site’s content security policy must allow 'wasm-unsafe-eval'.",
+  'error.programHung': 'The program did not respond, so it was stopped.',
+  'error.programBlocked':
+    'The program did not respond the last time, so it was not started again. You can allow it in the playground.',
   'error.tooLargeToTry': 'Root-cause analysis and remedy tests are limited to {{max}} nodes.',
   'error.tooManyNodes': 'A run is limited to {{max}} nodes, but this one would have {{given}}.',
   'error.tooManyDirectives':

@@ -1,6 +1,6 @@
 /**
- * Creates the CodeMirror editor. In a shadow root, CodeMirror uses an adopted style sheet, which the
- * content security policy allows. Tab is not bound, so it moves the focus out of the editor.
+ * Creates the CodeMirror editor. In a shadow root, CodeMirror uses an adopted style sheet, so it
+ * needs no inline style element. Tab is not bound, so it moves the focus out of the editor.
  */
 import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
 import { javascriptLanguage } from '@codemirror/lang-javascript';

@@ -1,0 +1,64 @@
+import { expect } from '@playwright/test';
+import { applicationSetup } from '../support/ApplicationRun.ts';
+import { applicationLink, saleLink } from './applicationLink.ts';
+import {
+  chooseHeadlineAction,
+  clockOf,
+  command,
+  headlineBarOf,
+  headlineOf,
+  openPage,
+  play,
+} from './controls.ts';
+import { test } from './fixtures.ts';
+import { editorOf, HANGING, openEditor, press } from './programs.ts';
+import { t } from './strings.ts';
+
+test.use({ openDocks: [] });
+
+/** The link opens before the first request. */
+function hangingLink(): string {
+  return applicationLink(applicationSetup(HANGING, 'mode sentinel'), 0);
+}
+
+test('after an early reload, a link does not run its program until the user allows it', async ({
+  page,
+}) => {
+  await openPage(page, hangingLink());
+  await play(page);
+  await expect(page.getByText(t('program.busy'))).toBeVisible();
+  await page.reload();
+  await expect(page.getByRole('alert')).toContainText(t('program.blocked'));
+  await press(page, t('program.edit'));
+  await expect(editorOf(page)).toHaveText(HANGING);
+  await Promise.all([page.waitForEvent('load'), press(page, t('program.allow'))]);
+  await expect(page.getByTestId('program-status')).toBeVisible();
+  await play(page);
+  await press(page, t('program.stop'));
+  await expect(page.getByRole('alert')).toContainText(t('program.hung'));
+  await expect.poll(() => clockOf(page)).toBeGreaterThan(4);
+});
+
+test('Compare reports a program that hangs in its workers', async ({ page }) => {
+  await openPage(page, hangingLink());
+  await command(page, t('topbar.compare'));
+  await expect(page.getByRole('dialog')).toContainText('The program did not respond');
+});
+
+test('a violation is replayed, a better version meets the same faults, and traffic returns', async ({
+  page,
+}) => {
+  await openPage(page, saleLink(16, ['8 kill A']));
+  await chooseHeadlineAction(page, t('requests.replay'));
+  await expect.poll(() => clockOf(page)).toBeLessThan(16);
+  await expect(page.getByTestId('violation')).toBeVisible();
+  await expect(headlineOf(page)).toContainText('sold twice');
+  await openEditor(page);
+  await page.getByRole('button', { name: /WAIT/ }).click();
+  await press(page, t('program.runAgain'));
+  await expect(headlineBarOf(page)).toContainText(/A\/\d.*No violation in/);
+  await press(page, t('traffic.tab'));
+  await press(page, t('program.backToTraffic'));
+  await expect(page.getByText(t('traffic.size'), { exact: true })).toBeVisible();
+  await expect(headlineBarOf(page)).not.toContainText('violation');
+});

@@ -1,0 +1,137 @@
+import { expect } from '@playwright/test';
+import { saleLink } from './applicationLink.ts';
+import { axeOf } from './axeOf.ts';
+import {
+  clockOf,
+  headlineBarOf,
+  headlineOf,
+  kill,
+  openCluster,
+  openPage,
+  pause,
+  play,
+  share,
+  timelineOf,
+} from './controls.ts';
+import { test } from './fixtures.ts';
+import { LAPTOP, PHONE } from './layout/layoutFaults.ts';
+import {
+  editorOf,
+  expectProgramsToRun,
+  HANGING,
+  openEditor,
+  press,
+  runProgram,
+} from './programs.ts';
+import { t } from './strings.ts';
+import { textFaultsOf } from './textFaults.ts';
+
+test.use({ openDocks: [], viewport: LAPTOP.size });
+
+test('a kill breaks the sale, and a link reopens its requests', async ({ page }) => {
+  await openPage(page, saleLink(8));
+  await expect(headlineBarOf(page)).toContainText(/No violation in \d+ checked records/);
+  await kill(page, 'A');
+  await play(page);
+  await expect(headlineOf(page)).toContainText(/The program reports: “Ticket \d+ was sold twice”/);
+  const list = page.getByTestId('violation');
+  await expect(list.getByRole('button', { name: t('requests.next') })).toBeVisible();
+  await pause(page);
+  const { link } = await share(page);
+  await page.goto('about:blank');
+  await openPage(page, link);
+  await expect(headlineOf(page)).toContainText('A acknowledged a write to “stock”');
+  await expect(list).toContainText(/DECR stockA(\d+) This write was lost.*DECR stockA\/\d\1/);
+  await press(page, t('requests.next'));
+  await expect(list).toContainText('Violation 2 of');
+  await expect(timelineOf(page)).toContainText(t('requests.row'));
+});
+
+test('a violation leaves an outage visible, marks its line, and fits', async ({ page }) => {
+  await openPage(page, saleLink(17, ['8 kill A', '16 kill A/1', '16 kill A/2']));
+  await expect(headlineOf(page)).toContainText(/sold twice.*unavailable/);
+  await openEditor(page);
+  await expect(page.locator('.cm-line[data-harm]')).toContainText('redis.decr');
+  await expect(page.getByRole('button', { name: t('program.runAgain') })).toBeInViewport();
+  expect(await textFaultsOf(page)).toEqual([]);
+  expect((await axeOf(page).analyze()).violations).toEqual([]);
+  await page.setViewportSize(PHONE.size);
+  await press(page, t('overview.tab'));
+  await expect(page.getByTestId('violation')).toBeVisible();
+  expect(await textFaultsOf(page)).toEqual([]);
+});
+
+const ENDLESS = [
+  ['for (;;);', /steps for one request/],
+  ['for (;;) await 0;', /promise callbacks/],
+  ["/(a+)+$/.test('a'.repeat(50) + 'b');", /steps for one request/],
+  ['(function f() { f(); })();', /Line 2: .*stack overflow/],
+  ["for (const all = []; ; ) all.push('x'.repeat(1e6));", /memory/],
+  ['fetch();', /Line 2: .*fetch.* is not defined/],
+  ['process.title;', /Line 2: .*process.* is not defined/],
+  ['const = 1;', /An error stopped the program. Line 2/],
+] as const;
+
+test('the editor loads on demand, keeps its keys and text, and contains every program', async ({
+  page,
+  context,
+}) => {
+  const fetched: string[] = [];
+  context.on('request', (request) =>
+    fetched.push(...(/createEditor|fetchSandbox|\.wasm/.exec(request.url()) ?? [])),
+  );
+  await openCluster(page);
+  await page.waitForFunction(() => performance.getEntriesByName('prefetched').length > 0);
+  expect(fetched).toEqual([]);
+
+  await openEditor(page);
+  await editorOf(page).press('ControlOrMeta+a');
+  await page.keyboard.type('let kz = 2');
+  await expect(editorOf(page)).toHaveText(`let kz = 2${t('program.notShared')}`);
+  await page.keyboard.press('Tab');
+  await expect(editorOf(page)).not.toBeFocused();
+  expect(await clockOf(page)).toBe(4);
+
+  for (const [line, error] of ENDLESS) {
+    await runProgram(page, `async function request() {\n${line}\n}`);
+    await expect(page.getByTestId('program-status')).toContainText(error);
+  }
+  await expect(page.locator('.cm-line[data-harm]')).toHaveText('const = 1;');
+  await expect(headlineOf(page)).toContainText(t('application.stopped'));
+  expect(new Set(fetched).size).toBe(3);
+
+  const markup = '<i id=own>x</i>';
+  await runProgram(
+    page,
+    `const M = '${markup}'; function request() { record('a', M); return M; } function check(h) { h.expectUnique('a', M); }`,
+  );
+  await expect(headlineOf(page)).toContainText(`“${markup}”`);
+  await expect(page.getByTestId('violation')).toContainText(markup);
+  await expect(page.locator('#own')).toHaveCount(0);
+
+  await runProgram(page, HANGING);
+  await expect(page.getByRole('alert')).toContainText(t('program.hung'));
+  await expect(editorOf(page)).toHaveText(HANGING);
+  await page.reload();
+  await expect(editorOf(page)).toHaveText(HANGING);
+  await expectProgramsToRun(page);
+});
+
+test("without 'wasm-unsafe-eval', only applications fail", async ({
+  page,
+  context,
+  complaints,
+}) => {
+  await context.route(/engine\.worker/, async (route) => {
+    const response = await route.fetch();
+    await route.fulfill({
+      response,
+      headers: { ...response.headers(), 'content-security-policy': "default-src 'self'" },
+    });
+  });
+  await openPage(page, saleLink(1));
+  await expect(page.getByRole('alert')).toContainText(t('notices.error.noSandbox'));
+  await pause(page);
+  await kill(page, 'A');
+  complaints.splice(0, Infinity, ...complaints.filter((text) => !text.includes('WebAssembly')));
+});

@@ -1,0 +1,29 @@
+import { expect, type Locator, type Page } from '@playwright/test';
+import { command, headlineBarOf } from './controls.ts';
+import { t } from './strings.ts';
+
+export const HANGING = 'function request() { Array(2 ** 32 - 1).indexOf(1); }';
+
+export function editorOf(page: Page): Locator {
+  return page.getByRole('textbox', { name: t('program.editor') });
+}
+
+export async function openEditor(page: Page): Promise<void> {
+  await command(page, t('program.open'));
+  await expect(editorOf(page)).toBeVisible();
+}
+
+export function press(page: Page, name: string): Promise<void> {
+  return page.getByRole('button', { name, exact: true }).click();
+}
+
+export async function runProgram(page: Page, source: string): Promise<void> {
+  await editorOf(page).press('ControlOrMeta+a');
+  await page.keyboard.insertText(source);
+  await press(page, t('program.run'));
+}
+
+export async function expectProgramsToRun(page: Page): Promise<void> {
+  await runProgram(page, 'function request() {}');
+  await expect(headlineBarOf(page)).toContainText(t('application.noCheck'));
+}
