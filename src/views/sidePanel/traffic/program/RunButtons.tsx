@@ -12,13 +12,13 @@ import { runDraft } from './runDraft.ts';
 export function RunButtons({ source }: { readonly source: string }) {
   const t = useT();
   const hasFaults = useRun(() => findFirstAction(inputsOfBranch()) !== undefined);
-  const [error, setError] = useState<InputError | null>(null);
+  const [error, setError] = useState<InputError['refusal'] | null>(null);
   const chars = APPLICATION_LIMITS.sourceChars;
   const run = (keepsFaults: boolean): void => {
     setError(null);
     runDraft(keepsFaults).catch((thrown: unknown) => {
       if (!(thrown instanceof InputError)) throw thrown;
-      setError(thrown);
+      setError(thrown.refusal);
     });
   };
   if (source.length > chars)
@@ -39,7 +39,7 @@ export function RunButtons({ source }: { readonly source: string }) {
         <p className={styles.error} role="alert">
           {error.code === 'otherTopology'
             ? t('compare.error_otherTopology', error.params)
-            : describeInputError(error.refusal)}
+            : describeInputError(error)}
         </p>
       )}
     </>
