@@ -1,12 +1,14 @@
 /** A pool of Node worker threads. Each thread runs this same program, and answers one job at a time. */
-import { once } from 'node:events';
 import { parentPort, Worker } from 'node:worker_threads';
+import { PROGRAM_HUNG, PROGRAM_SILENCE_MS, type ProgramSignal } from '../protocol/programWatch.ts';
 
 /**
  * Size of each thread's young generation. Simulations are short-lived, so with enough space the
  * garbage collector rarely has to copy their state.
  */
 const YOUNG_MB = 96;
+/** The watchdog counts ticks, so the time in which the whole process was suspended does not count. */
+const TICK_MS = 250;
 
 export class ThreadPool<Job, Answer> {
   private readonly program: URL;
@@ -17,11 +19,11 @@ export class ThreadPool<Job, Answer> {
     this.program = program;
   }
 
-  /** Starts another thread if none is idle. The promise is rejected if the thread throws. */
+  /** Starts another thread if none is idle. The promise is rejected if the thread throws or its program hangs. */
   async run(job: Job): Promise<Answer> {
     const thread = this.idle.pop() ?? this.start();
     thread.postMessage(job);
-    const [answer] = await once(thread, 'message');
+    const answer = await answerOf<Answer>(thread);
     this.idle.push(thread);
     return answer;
   }
@@ -39,7 +41,37 @@ export class ThreadPool<Job, Answer> {
   }
 }
 
+function answerOf<Answer>(thread: Worker): Promise<Answer> {
+  let watchdog: NodeJS.Timeout | undefined;
+  return new Promise<Answer>((resolve, reject) => {
+    thread
+      .on('error', reject)
+      .on('message', (message: ProgramSignal | { readonly answer: Answer }) => {
+        clearInterval(watchdog);
+        if ('answer' in message) return resolve(message.answer);
+        if (message.source === null) return;
+        let silentMs = 0;
+        watchdog = setInterval(() => {
+          silentMs += TICK_MS;
+          if (silentMs < PROGRAM_SILENCE_MS) return;
+          void thread.terminate();
+          reject(new Error(PROGRAM_HUNG.text));
+        }, TICK_MS);
+      });
+  }).finally(() => {
+    clearInterval(watchdog);
+    thread.removeAllListeners('message').removeAllListeners('error');
+  });
+}
+
 /** The entry point of a worker thread. */
-export function serveJobs<Job>(answer: (job: Job) => unknown): void {
-  parentPort?.on('message', (job: Job) => parentPort?.postMessage(answer(job)));
+export function serveJobs<Job>(work: (job: Job) => unknown): void {
+  const serve = async (job: Job): Promise<void> =>
+    parentPort?.postMessage({ answer: await work(job) });
+  parentPort?.on('message', (job: Job) => void serve(job));
+}
+
+/** Tells the pool's watchdog whether this thread may be running a user's program. */
+export function postSignal(signal: ProgramSignal): void {
+  parentPort?.postMessage(signal);
 }

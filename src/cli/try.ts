@@ -22,6 +22,8 @@ import '../engine/lua.ts';
 const HELP = `slotscope try QUESTION [flags]    QUESTION is a file, - for standard input, or a link from the page's "Many runs"
 
 ${OUTPUT_HELP}
+  --application FILE
+                 run this JavaScript program instead of the simulated clients (docs/applications.md)
   --seeds N      number of seeds (default: as in the question)
   --workers N    number of worker threads (default: one per core)
   --shard I/N    simulate only part I of N, and print partial results for slotscope merge
@@ -34,12 +36,14 @@ This question compares two timeouts when master A is killed. The format is in th
     "cases": [{ "faults": ["0 kill A"] }], "seeds": 20, "requirements": [{ "metric": "outage", "atMost": 10 }] }
 
 The exit code is 0 if the requirements are met and 1 if they are not. It is 2 if the question cannot be read, or if the
-experiment was invalid: a fault or command was rejected in every run, or no command succeeded before the first fault.`;
+experiment was invalid: a fault or command was rejected in every run, no command succeeded before the first fault, or
+the application failed.`;
 
 const SPECS = {
   ...OUTPUT_SPECS,
   seeds: { kind: 'number', min: 1, max: SEEDS_MAX },
   workers: { kind: 'number', min: 1, max: 256 },
+  application: { kind: 'text' },
   shard: { kind: 'text' },
   'until-decided': { kind: 'flag' },
 } as const;

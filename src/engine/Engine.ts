@@ -184,6 +184,7 @@ export interface Observers {
   serviceStatusOf(world: EngineWorld): ServiceStatus;
   supervisorActivity(world: EngineWorld): SupervisorActivity;
   supervisorView(world: EngineWorld): SupervisorView | undefined;
+  applicationSummary(world: EngineWorld): RunSummary['application'];
   versionSummary(world: EngineWorld): VersionSummary | undefined;
   summarizeRecovery(world: EngineWorld, past: TracePast): RecoverySummary;
   /** The longest round-trip time between two nodes, in ms. */

@@ -44,6 +44,7 @@ import {
   estimateWorldSize,
   supervisorActivity,
   supervisorView,
+  applicationSummary,
   versionSummary,
 } from './index.ts';
 import { ENGINE_VERSION } from '../protocol/RunSetup.ts';
@@ -88,6 +89,7 @@ export const engineApi: Engine = {
     serviceStatusOf,
     supervisorActivity,
     supervisorView,
+    applicationSummary,
     versionSummary,
     summarizeRecovery,
     longestAnswerMs,

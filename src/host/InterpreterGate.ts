@@ -23,7 +23,7 @@ export function mayNeedLua(payload: unknown): boolean {
   );
 }
 
-function hasApplication(payload: unknown): boolean {
+export function hasApplication(payload: unknown): boolean {
   return hasField(payload, (name, value) => name === 'application' && isRecord(value));
 }
 

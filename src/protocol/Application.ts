@@ -115,6 +115,11 @@ export interface Violation {
  */
 export type ApplicationVerdict = 'broken' | 'unbroken' | 'noCheck' | 'nothingChecked' | 'failed';
 
+/** A program may record only when something goes wrong, so a run without records is still open. */
+export function mayStillBreak(verdict: ApplicationVerdict | undefined): boolean {
+  return verdict === 'unbroken' || verdict === 'nothingChecked';
+}
+
 /** A period in which all, some or none of the requests that ended had succeeded. */
 export interface RequestPeriod {
   readonly state: 'served' | 'partly' | 'failed';

@@ -1,4 +1,5 @@
 /** Types for runs that are executed only for measurement, and for their metrics. */
+import type { ApplicationSummary } from './Application.ts';
 import type { RunSetup } from './RunSetup.ts';
 import type { WriteLossReason } from './Writes.ts';
 import type { TimedInput } from './WorldInput.ts';
@@ -13,6 +14,8 @@ export interface RunPlan {
   readonly noticeUs: number;
   /** For each run, its inputs from `faultUs` on. */
   readonly scripts: readonly (readonly TimedInput[])[];
+  /** If set, a run ends at this time, or as soon as its application has broken its rule or failed. */
+  readonly untilUs?: number;
 }
 
 export const TRAFFIC_METRICS = [
@@ -25,6 +28,19 @@ export const TRAFFIC_METRICS = [
 ] as const;
 
 export type TrafficMetrics = Readonly<Record<(typeof TRAFFIC_METRICS)[number], number>>;
+
+export const APPLICATION_METRICS = ['violations', 'failedRequests'] as const;
+
+export interface ApplicationMetrics extends Pick<
+  ApplicationSummary,
+  'verdict' | 'phase' | 'error' | 'checked' | 'lastCheckedUs' | 'violationCount'
+> {
+  /** The message of the first violation, or null. Violations count from the start of the run. */
+  readonly message: string | null;
+  readonly failedRequests: number;
+  /** The nodes that the application was using at the first fault or at the end. */
+  readonly nodes: readonly number[];
+}
 
 /** The metrics of one run, from its first fault until it converged. */
 export interface RunMetrics {
@@ -59,6 +75,7 @@ export interface RunMetrics {
   readonly movingUs: number;
   /** Absent if the run had no open-loop traffic. */
   readonly traffic?: TrafficMetrics;
+  readonly application?: ApplicationMetrics;
   /** The inputs that had no effect, each with its index in the script and the reason in English. */
   readonly refusals: readonly {
     readonly input: number;

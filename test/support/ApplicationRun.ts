@@ -3,15 +3,11 @@ import { readSettings } from '../../src/formats/settings/readSettings.ts';
 import type { ApplicationSummary } from '../../src/protocol/Application.ts';
 import type { RunSetup } from '../../src/protocol/RunSetup.ts';
 import { loadSandboxInNode } from '../../src/sandbox/loadSandboxInNode.ts';
-import { APPLICATION_EXAMPLES } from '../../src/scenarios/applications/examples.ts';
+import { EXAMPLE_VERSIONS } from '../../src/scenarios/applications/examples.ts';
 import { DEFAULT_RUN } from './defaultRun.ts';
 import { OperatedRun } from './OperatedRun.ts';
 
 await loadSandboxInNode();
-
-export const EXAMPLE_VERSIONS = APPLICATION_EXAMPLES.flatMap((example) =>
-  example.versions.map((version) => ({ ...example, ...version })),
-);
 
 export function applicationSetup(
   source: string,

@@ -179,6 +179,7 @@ export const toyEngine: Engine = {
     countWrites: () => emptySummary.ledger,
     supervisorActivity: () => ({ isAtWork: false, actedAtUs: -1, advancedAtUs: -1 }),
     supervisorView: () => undefined,
+    applicationSummary: () => undefined,
     versionSummary: () => undefined,
     serviceStatusOf: () => ({
       states: [],

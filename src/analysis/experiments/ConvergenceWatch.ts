@@ -32,6 +32,8 @@ export interface ObservedRun {
 const STABLE_CHECKS = 3;
 /** Open-loop traffic is measured for at least this long after the last input, so that queues can fill. */
 const TRAFFIC_US = 10 * SECOND_US;
+/** An application runs this long beyond the effects of the last input, so that slow requests can end. */
+const APPLICATION_US = 10 * SECOND_US;
 /**
  * Extra time allowed for service to recover before an experiment run gives up. It starts once twice
  * the failure detection timeout and the fault's delayed effects have passed. It is enough for a
@@ -112,7 +114,9 @@ export class ConvergenceWatch {
     const isStable = isServed && !isAtWork && this.isSettled(last, service);
     this.stableChecks = isStable ? this.stableChecks + 1 : 0;
     const waitUs = Math.max(this.waitUs(last, service), traffic ? TRAFFIC_US : 0);
-    const isAtRest = this.stableChecks >= STABLE_CHECKS && sinceUs >= waitUs;
+    const isAtRest =
+      this.stableChecks >= STABLE_CHECKS &&
+      sinceUs >= waitUs + (this.first.application ? APPLICATION_US : 0);
     const goesOn = isAtWork ? sinceUs < MIGRATION_TIMEOUT_US : isStable || !isLate;
     if (!isAtRest && goesOn && overdueUs < MIGRATION_TIMEOUT_US) return null;
     return {

@@ -3,7 +3,7 @@
  * the scenario that the servers rejected, and a client workload in which no command or no write
  * succeeded.
  */
-import type { RunMetrics } from '../../protocol/Measuring.ts';
+import type { ApplicationMetrics, RunMetrics } from '../../protocol/Measuring.ts';
 import { isOperatorLine } from '../../protocol/isOperatorLine.ts';
 import type { WrittenInput } from './planRuns.ts';
 
@@ -16,8 +16,21 @@ export interface Omission {
    * - `unfinished`: a rollout or a series of restarts had not ended when the run did.
    * - `noCommand`: no command succeeded before the first fault.
    * - `noWrite`: commands succeeded before the first fault, but no write did.
+   * - `programFailed`: an error stopped the application or its check.
+   * - `requestFailed`: requests failed with an error of the program's own.
+   * - `unchecked`: the application has no check, or its check saw no record.
+   * - `violated`: the application broke its rule.
    */
-  readonly kind: 'refused' | 'partlyRefused' | 'unfinished' | 'noCommand' | 'noWrite';
+  readonly kind:
+    | 'refused'
+    | 'partlyRefused'
+    | 'unfinished'
+    | 'noCommand'
+    | 'noWrite'
+    | 'programFailed'
+    | 'requestFailed'
+    | 'unchecked'
+    | 'violated';
   /**
    * The rejected fault line as the user wrote it, and the server's error from the run with the
    * lowest seed. Both are empty if the problem is in the workload.
@@ -35,7 +48,9 @@ export class Omissions {
   /** @param linesOfInputs returns the source line of each input in the run's script */
   add(seed: number, run: RunMetrics, linesOfInputs: () => readonly WrittenInput[]): void {
     this.runs++;
-    if (run.ackedBefore === 0) this.count(seed, run.okBefore === 0 ? 'noCommand' : 'noWrite');
+    if (run.application) this.addApplication(seed, run.application);
+    if (run.ackedBefore === 0 && run.application?.phase !== 'stopped')
+      this.count(seed, run.okBefore === 0 ? 'noCommand' : 'noWrite');
     if (run.refusals.length === 0) return;
     const script = linesOfInputs();
     const rejected = run.refusals.filter(({ isUnfinished }) => !isUnfinished);
@@ -60,6 +75,22 @@ export class Omissions {
     return [...this.found]
       .toSorted(([a], [b]) => a.localeCompare(b, 'en', { numeric: true }))
       .map(([, { seed: _seed, ...omission }]) => omission);
+  }
+
+  private addApplication(
+    seed: number,
+    { verdict, phase, error, message }: ApplicationMetrics,
+  ): void {
+    if (verdict === 'noCheck' || verdict === 'nothingChecked') this.count(seed, 'unchecked');
+    if (message !== null) this.count(seed, 'violated', '', message);
+    if (error === null) return;
+    const kind = verdict === 'failed' || phase === 'stopped' ? 'programFailed' : 'requestFailed';
+    this.count(
+      seed,
+      kind,
+      '',
+      error.line === null ? error.text : `line ${error.line}: ${error.text}`,
+    );
   }
 
   private count(seed: number, kind: Omission['kind'], line = '', text = ''): void {

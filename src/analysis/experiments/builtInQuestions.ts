@@ -189,8 +189,9 @@ export function builtInQuestion(
   const sites = hasSites && setup.network.sites === undefined ? 'sites 2; site-latency 10' : '';
   // Add a default workload if the setup has no clients, because otherwise no write could fail or be
   // lost.
+  const { workload } = deployedBy({ setup, given });
   const clients =
-    deployedBy({ setup, given }).workload.clients > 0
+    workload.clients > 0 || workload.application
       ? ''
       : 'clients 8; rate 300; reads 50; value-bytes 64';
   const joined = (...texts: string[]): string => texts.filter((text) => text !== '').join('; ');
@@ -223,8 +224,13 @@ export function builtInQuestion(
  * scenario, which kills a master.
  */
 export function caseOfRun(setup: RunSetup, inputs: readonly TimedInput[]): Case {
-  if (inputs.length === 0) return defaultCase('kill', setup);
-  return { name: '', faults: writeFaults(inputs, setup), figures: ['outage'] };
+  const faults =
+    inputs.length === 0 ? defaultCase('kill', setup).faults : writeFaults(inputs, setup);
+  return {
+    name: '',
+    faults,
+    figures: setup.workload.application ? ['violations', 'outage'] : OUTAGE,
+  };
 }
 
 /**

@@ -99,7 +99,10 @@ export function kindOf(
 }
 
 /** Returns the names of the first master and its first replica. */
-function firstShardOf({ processes }: RunSetup): { master: string; replica: string | undefined } {
+export function firstShardOf({ processes }: Pick<RunSetup, 'processes'>): {
+  master: string;
+  replica: string | undefined;
+} {
   const servers = processes.filter(holdsData);
   const master = servers.find(({ config, files }) => {
     const conf = files?.nodesConf;

@@ -9,10 +9,10 @@ import type { RunSetup } from '../../protocol/RunSetup.ts';
 const RATE_PER_SHARD = 2 / 3;
 const RATE_MIN = 2;
 
-/** The settings that make a setup's workload light, or empty if it is light or replays a recording. */
+/** The settings that make a setup's workload light, or empty if it is light, a recording or an application. */
 export function lightWorkload(setup: RunSetup): string {
   const { workload, shards } = setup;
-  if (workload.replay !== null || isLight(setup)) return '';
+  if (workload.replay !== null || workload.application || isLight(setup)) return '';
   const isReadOnly = workload.clients > 0 && workload.readPercent === 100;
   return [
     ...(workload.traffic ? ['traffic off'] : []),

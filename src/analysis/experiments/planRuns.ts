@@ -2,6 +2,7 @@
  * Turns an experiment's definition into runs: a setup and timed inputs for each combination of
  * configuration, fault scenario and seed.
  */
+import { needsApplication } from '../../formats/settings/applicationSettings.ts';
 import { createRandomStreams, nextBelow, randomStream } from '../../base/random.ts';
 import type { Result } from '../../base/Result.ts';
 import { SECOND_US } from '../../base/timeUnits.ts';
@@ -17,7 +18,13 @@ import { readFaults, type FaultLine } from '../../formats/faults/readFaults.ts';
 import { readSettings, type Deployment } from '../../formats/settings/readSettings.ts';
 import { checkSiteLatency } from '../../formats/settings/withSites.ts';
 import { leavesSentinelLoginOpen, withSentinelLogin } from './withSentinelLogin.ts';
-import { needsTraffic, STANDARD_METRIC_NAMES } from '../../formats/questions/metrics.ts';
+import {
+  isOfApplication,
+  METRIC_NAMES,
+  needsTraffic,
+  STANDARD_METRIC_NAMES,
+  type MetricName,
+} from '../../formats/questions/metrics.ts';
 import { SMALL_SERVER } from '../../protocol/ServerSize.ts';
 
 /** One of the configurations that an experiment compares, after parsing. */
@@ -62,7 +69,7 @@ export function readChoices(question: Question): Result<readonly ReadChoice[], R
     });
     const setups = choices.map(({ setup }) => setup);
     checkSiteLatency(question.given, question.choices, setups);
-    if (!haveTraffic(choices)) refuseTrafficMetrics(question);
+    refuseMissingMetrics(question, metricsOf(choices));
     if (!leavesSentinelLoginOpen(question.setup, setups)) return choices;
     return choices.map((choice) => ({ ...choice, setup: withSentinelLogin(choice.setup) }));
   });
@@ -72,12 +79,20 @@ export function haveTraffic(choices: readonly Pick<Deployment, 'setup'>[]): bool
   return choices.every(({ setup: { workload } }) => workload.traffic && workload.clients > 0);
 }
 
-function refuseTrafficMetrics({ cases, must }: Question): void {
-  const metric = [...cases.flatMap((one) => one.figures), ...must.map((one) => one.figure)].find(
-    needsTraffic,
+/** The metrics that every one of these deployments has. */
+export function metricsOf(choices: readonly Pick<Deployment, 'setup'>[]): readonly MetricName[] {
+  const haveApplication = choices.every(({ setup }) => setup.workload.application);
+  return METRIC_NAMES.filter((name) =>
+    isOfApplication(name) ? haveApplication : !needsTraffic(name) || haveTraffic(choices),
   );
+}
+
+function refuseMissingMetrics({ cases, must }: Question, present: readonly MetricName[]): void {
+  const asked = [...cases.flatMap((one) => one.figures), ...must.map((one) => one.figure)];
+  const metric = asked.find((one) => !present.includes(one));
   if (metric === undefined) return;
   const name = STANDARD_METRIC_NAMES[metric];
+  if (isOfApplication(metric)) throw needsApplication(name);
   const text = `The metric ${name} needs clients with traffic in every choice. Add the setting "traffic even".`;
   throw new InputError('needsTraffic', text, { name });
 }

@@ -1,5 +1,10 @@
 /** Decides from the finished runs whether each compared configuration meets the requirements. */
-import { METRICS, distributionOf, type Distribution } from '../../formats/questions/metrics.ts';
+import {
+  METRICS,
+  distributionOf,
+  type Distribution,
+  type MetricName,
+} from '../../formats/questions/metrics.ts';
 import type { Question, Requirement } from '../../formats/questions/Question.ts';
 import type { RunMetrics } from '../../protocol/Measuring.ts';
 import type { ManyRuns } from './ManyRuns.ts';
@@ -90,13 +95,17 @@ function problemsOf({ omissions, question }: ManyRuns): readonly Problem[] {
     cases.flatMap((tally, inCase) =>
       tally
         .list()
-        .filter(({ kind }) => kind !== 'noWrite' || isAboutWrites(question, inCase))
+        // A read-only workload is valid unless a requirement is about writes.
+        .filter(({ kind }) => kind !== 'noWrite' || limits(question, inCase, 'lost', 'atRisk'))
         .map((omission) => ({
           ...omission,
           choice,
           case: inCase,
           ofRuns: tally.runs,
-          isFatal: isFatal(omission, tally.runs),
+          isFatal:
+            omission.kind === 'unchecked'
+              ? limits(question, inCase, 'violations')
+              : isFatal(omission, tally.runs),
         })),
     ),
   );
@@ -104,15 +113,11 @@ function problemsOf({ omissions, question }: ManyRuns): readonly Problem[] {
 
 /** The metrics of an unfinished run may be too low, so even one such run leaves the verdict open. */
 function isFatal({ kind, runs }: Omission, ofRuns: number): boolean {
-  return kind === 'unfinished' || (kind !== 'partlyRefused' && runs === ofRuns);
+  if (kind === 'partlyRefused' || kind === 'requestFailed' || kind === 'violated') return false;
+  return kind === 'unfinished' || kind === 'programFailed' || runs === ofRuns;
 }
 
-/**
- * Whether any requirement limits lost or at-risk writes in the given fault scenario. If none does,
- * a read-only workload is valid.
- */
-function isAboutWrites({ must }: Question, inCase: number): boolean {
-  return must.some(
-    (one) => (one.case ?? inCase) === inCase && (one.figure === 'lost' || one.figure === 'atRisk'),
-  );
+/** Whether a requirement limits one of these metrics in the given fault scenario. */
+function limits({ must }: Question, inCase: number, ...metrics: readonly MetricName[]): boolean {
+  return must.some((one) => (one.case ?? inCase) === inCase && metrics.includes(one.figure));
 }

@@ -2,8 +2,14 @@
  * Computes the metrics of an experiment run by comparing its state (`RunSummary`) at the first
  * fault with its state at the end.
  */
+import type { ApplicationSummary } from '../../protocol/Application.ts';
 import { SECOND_US } from '../../base/timeUnits.ts';
-import type { RunMetrics, RunPlan, TrafficMetrics } from '../../protocol/Measuring.ts';
+import type {
+  ApplicationMetrics,
+  RunMetrics,
+  RunPlan,
+  TrafficMetrics,
+} from '../../protocol/Measuring.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import { lengthUs, outcomeOf } from '../outcome.ts';
 import type { ObservedRun } from './ConvergenceWatch.ts';
@@ -32,8 +38,31 @@ export function runMetrics(plan: RunPlan, run: ObservedRun): Omit<RunMetrics, 'r
     redirects: increase(({ clients }) => clients.moved + clients.ask),
     movingUs: moved ? (moved.endedAtUs < 0 ? last.nowUs : moved.endedAtUs) - moved.startedAtUs : 0,
     ...(last.clients.trafficTotals && { traffic: trafficMetrics(plan, run) }),
-    okBefore: first.clients.ok,
+    ...(last.application && {
+      application: applicationMetrics(first.application, last.application),
+    }),
+    // The commands that an application sends to a replica or to one node are not in `clients.ok`.
+    okBefore: first.clients.ok || (first.application?.succeeded ?? 0),
     ackedBefore: first.ledger.acked,
+  };
+}
+
+function applicationMetrics(
+  first: ApplicationSummary | undefined,
+  last: ApplicationSummary,
+): ApplicationMetrics {
+  const { verdict, phase, error, checked, lastCheckedUs, violationCount, violations } = last;
+  const used = [...(first?.instances ?? []), ...last.instances].flatMap(({ nodes }) => nodes);
+  return {
+    verdict,
+    phase,
+    error,
+    checked,
+    lastCheckedUs,
+    violationCount,
+    message: violations[0]?.message ?? null,
+    failedRequests: Math.max(0, last.failed - (first?.failed ?? 0)),
+    nodes: [...new Set(used)].toSorted((a, b) => a - b),
   };
 }
 

@@ -2,6 +2,7 @@
 import {
   METRIC_NAMES,
   METRICS,
+  isOfApplication,
   needsTraffic,
   STANDARD_METRIC_NAMES,
   type MetricName,
@@ -10,16 +11,19 @@ import { redactQuestion } from '../../formats/questions/redactQuestion.ts';
 import type { Experiment } from './Experiment.ts';
 import type { ManyRuns } from './ManyRuns.ts';
 import type { WorstSearch } from './WorstSearch.ts';
-import { TRAFFIC_METRICS } from '../../protocol/Measuring.ts';
-import { haveTraffic } from './planRuns.ts';
+import { metricsOf } from './planRuns.ts';
 
 type Row = readonly (string | number)[];
+
+function isOptional(name: MetricName): boolean {
+  return needsTraffic(name) || isOfApplication(name);
+}
 
 /**
  * The metrics under their older names, except `atRisk`, which follows `loss_reason`. Existing scripts
  * rely on the positions of these columns, so the columns with the standard names come last.
  */
-const FIRST_METRICS = METRIC_NAMES.filter((name) => name !== 'atRisk' && !needsTraffic(name));
+const FIRST_METRICS = METRIC_NAMES.filter((name) => name !== 'atRisk' && !isOptional(name));
 const RENAMED_METRICS = METRIC_NAMES.filter((name) => STANDARD_METRIC_NAMES[name] !== name);
 
 /**
@@ -34,7 +38,7 @@ export function runRows(many: ManyRuns, only?: number): readonly Row[] {
     const { unit } = METRICS[name];
     return unit === 's' || unit === 'ms' ? `${name}_${unit}` : name;
   });
-  const lastMetrics = [...RENAMED_METRICS, ...(haveTraffic(many.choices) ? TRAFFIC_METRICS : [])];
+  const lastMetrics = [...RENAMED_METRICS, ...metricsOf(many.choices).filter(isOptional)];
   const rows = choices.flatMap((choice, index) =>
     cases.flatMap(({ name, faults }, inCase) =>
       (inCase === (only ?? inCase) ? many.played(index, inCase) : []).map(

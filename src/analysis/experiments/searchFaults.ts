@@ -18,13 +18,18 @@ const FAULT_SYNTAX = {
    * process supervisor.
    */
   restart: ['restart #', null],
+  // Only the search for an application's violations uses the following faults.
+  lag: ['delay replication by 500 ms', 'delay replication by 0 ms'],
+  loseReply: ['lose next reply from #', null],
+  pauseClient: ['pause client #', 'resume client #'],
+  split: ['cut #, client 1 from all', 'heal'],
 } as const;
 
 export type FaultKind = keyof typeof FAULT_SYNTAX;
 
 export interface SearchFault {
   readonly act: FaultKind;
-  /** The target of the fault: a node's name, or a site such as `site 2`. */
+  /** The target of the fault: a node's name, an instance's number, or a site such as `site 2`. */
   readonly who: string;
   /** The node's shard, or -1 if it has none. */
   readonly shard: number;
@@ -41,8 +46,11 @@ const SHARDS_TRIED = 6;
 const UNDONE_AFTER_S = 30;
 
 /** Returns all individual faults that the search tries on this deployment. */
-export function singleFaults(setup: RunSetup): readonly SearchFault[] {
-  const nodes = setup.processes.filter(({ shard }) => shard < SHARDS_TRIED);
+export function singleFaults(
+  setup: RunSetup,
+  isTried = (shard: number): boolean => shard < SHARDS_TRIED,
+): readonly SearchFault[] {
+  const nodes = setup.processes.filter(({ shard }) => isTried(shard));
   const ofNodes = nodes.flatMap(({ name: who, shard, kind }) => {
     const acts: readonly FaultKind[] = holdsData({ kind })
       ? ['kill', 'powerOff', 'pause', 'isolate', 'restart']
@@ -97,8 +105,12 @@ export function undoneAfterS(setup: RunSetup): number {
   return Math.max(UNDONE_AFTER_S, Math.ceil(detectionMsOf(setup) / 500));
 }
 
-export function faultsOf(row: FaultSequence, setup: RunSetup): readonly string[] {
-  const endS = (row.at(-1)?.second ?? 0) + undoneAfterS(setup);
+export function faultsOf(
+  row: FaultSequence,
+  setup: RunSetup,
+  lastingS = undoneAfterS(setup),
+): readonly string[] {
+  const endS = (row.at(-1)?.second ?? 0) + lastingS;
   const fill = (form: string, who: string): string => form.replace('#', () => who);
   const undoing = row.flatMap(({ act, who }) => {
     const form = FAULT_SYNTAX[act][1];

@@ -7,7 +7,11 @@ import { bidiIsolate, escapeHidden } from '../../base/bidiIsolate.ts';
 import type { Result } from '../../base/Result.ts';
 import { readJsonFile } from '../../formats/jsonFile.ts';
 import type { Question } from '../../formats/questions/Question.ts';
-import { readQuestionFile, readQuestionLink } from '../../formats/questions/questionFile.ts';
+import {
+  readQuestionFile,
+  readQuestionLink,
+  withSource,
+} from '../../formats/questions/questionFile.ts';
 import { RUN_FILE_CHARS_MAX } from '../../protocol/limits.ts';
 import type { RequestError } from '../../protocol/messages.ts';
 import { hidePasswords, type Options } from '../arguments.mjs';
@@ -76,9 +80,13 @@ export class ExperimentCommand {
    */
   async readQuestion(source: string): Promise<Question> {
     const [, link] = /(?:^|#)(ask\.[\w-]{40,}.*)$/.exec(source) ?? [];
-    return this.taken(
+    const question = this.taken(
       link === undefined ? readQuestionFile(await this.readFile(source)) : readQuestionLink(link),
     );
+    const { application } = this.options;
+    if (typeof application !== 'string') return question;
+    const program = (await this.readFile(application)).replaceAll(/\r\n?/g, '\n');
+    return this.taken(withSource(question, program));
   }
 
   /** Prints the answer of a finished experiment, and sets the exit code. */

@@ -2,7 +2,11 @@
 import { engineApi } from '../../engine/engineApi.ts';
 import { measureRuns } from '../../analysis/experiments/measureRuns.ts';
 import type { Workers } from '../../analysis/experiments/Workers.ts';
-import { serveJobs, ThreadPool } from '../ThreadPool.ts';
+import { onProgramActivity } from '../../engine/index.ts';
+import { hasApplication } from '../../host/InterpreterGate.ts';
+import { ProgramSignals } from '../../host/ProgramSignals.ts';
+import { loadSandboxInNode } from '../../sandbox/loadSandboxInNode.ts';
+import { postSignal, serveJobs, ThreadPool } from '../ThreadPool.ts';
 
 type Measured = Awaited<ReturnType<Workers['measure']>>;
 
@@ -16,7 +20,7 @@ export class Threads extends ThreadPool<unknown, Measured> implements Workers {
 
   readonly measure: Workers['measure'] = (plan) =>
     this.run(plan).catch((thrown: Error): Measured => {
-      const text = `The run with seed ${plan.setup.seed} failed: ${thrown.message}.`;
+      const text = `The run with seed ${plan.setup.seed} failed: ${thrown.message.replace(/\.$/, '')}.`;
       return { ok: false, error: { code: 'tryFailed', text } };
     });
 }
@@ -26,5 +30,13 @@ export class Threads extends ThreadPool<unknown, Measured> implements Workers {
  * replies with the measured metrics.
  */
 export function servePlans(): void {
-  serveJobs((plan) => measureRuns(engineApi, plan));
+  serveJobs(async (plan) => {
+    if (!hasApplication(plan)) return measureRuns(engineApi, plan);
+    await loadSandboxInNode();
+    // The answer ends the watch, so no timer has to withdraw the last signal.
+    const clock = { nowMs: (): number => performance.now(), schedule: (): void => undefined };
+    const signals = new ProgramSignals(clock, postSignal);
+    onProgramActivity(signals.onActivity);
+    return measureRuns(signals.watch(engineApi), plan);
+  });
 }

@@ -2,12 +2,7 @@
 import { bidiIsolate } from '../../base/bidiIsolate.ts';
 import { addStrings, translatorFor, type T } from '../../i18n/translate.ts';
 import { ENGINE_VERSION } from '../../protocol/RunSetup.ts';
-import {
-  METRIC_NAMES,
-  needsTraffic,
-  STANDARD_METRIC_NAMES,
-  distributionOf,
-} from '../../formats/questions/metrics.ts';
+import { STANDARD_METRIC_NAMES, distributionOf } from '../../formats/questions/metrics.ts';
 import { redactQuestion } from '../../formats/questions/redactQuestion.ts';
 import { runsPlayed, type Experiment } from '../../analysis/experiments/Experiment.ts';
 import { CONFIDENCE_PERCENT, forecastOf } from '../../analysis/experiments/forecast.ts';
@@ -31,7 +26,7 @@ import {
 } from '../../sentences/manyRuns/describeQuestion.ts';
 import { withTypedSettings } from '../../sentences/manyRuns/describeSettings.ts';
 import { textTable } from '../textTable.ts';
-import { haveTraffic } from '../../analysis/experiments/planRuns.ts';
+import { metricsOf } from '../../analysis/experiments/planRuns.ts';
 
 export function englishWords(): T {
   addStrings('en', { runs: english });
@@ -111,7 +106,7 @@ export function answerJson(
   const { judged, holding, invalid } = checkRequirements(many);
   const shown = redactQuestion(many.question);
   const { cases, seeds, firstSeed } = shown;
-  const metrics = METRIC_NAMES.filter((key) => !needsTraffic(key) || haveTraffic(many.choices));
+  const metrics = metricsOf(many.choices);
   const choices = shown.choices.map((settings, choice) => ({
     settings,
     holds: holding.includes(choice),

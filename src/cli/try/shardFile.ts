@@ -10,7 +10,7 @@ import type { Question } from '../../formats/questions/Question.ts';
 import { writeQuestionFile } from '../../formats/questions/questionFile.ts';
 import { passwordsOf } from '../../formats/questions/redactQuestion.ts';
 import { redact } from '../../formats/redact.ts';
-import type { RunMetrics } from '../../protocol/Measuring.ts';
+import type { ApplicationMetrics, RunMetrics } from '../../protocol/Measuring.ts';
 import type { RequestError } from '../../protocol/messages.ts';
 import { ENGINE_VERSION } from '../../protocol/RunSetup.ts';
 
@@ -47,6 +47,7 @@ export function writeShard({ many, search }: Experiment, share: Share): string {
   const passwords = passwordsOf(question);
   const hidden = (run: RunMetrics): RunMetrics => ({
     ...run,
+    ...(run.application && { application: redactApplication(run.application, passwords) }),
     refusals: run.refusals.map((one) => ({ ...one, text: redact(one.text, passwords) })),
   });
   const shard: Shard = {
@@ -60,6 +61,18 @@ export function writeShard({ many, search }: Experiment, share: Share): string {
     searched: [...(search?.known ?? [])].map(([key, run]) => [key, hidden(run)]),
   };
   return JSON.stringify({ ...shard, checksum: checksumOf(shard) });
+}
+
+function redactApplication(
+  metrics: ApplicationMetrics,
+  passwords: readonly string[],
+): ApplicationMetrics {
+  const { message, error } = metrics;
+  return {
+    ...metrics,
+    message: message && redact(message, passwords),
+    error: error && { ...error, text: redact(error.text, passwords) },
+  };
 }
 
 /** @param name the file's name, for error messages */

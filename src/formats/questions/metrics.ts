@@ -1,5 +1,10 @@
 /** The metrics that an experiment can report, each in its display unit. */
-import { TRAFFIC_METRICS, type RunMetrics, type TrafficMetrics } from '../../protocol/Measuring.ts';
+import {
+  APPLICATION_METRICS,
+  TRAFFIC_METRICS,
+  type RunMetrics,
+  type TrafficMetrics,
+} from '../../protocol/Measuring.ts';
 
 interface Metric {
   /**
@@ -17,6 +22,16 @@ function ofTraffic(name: keyof TrafficMetrics): Metric['of'] {
 
 export function needsTraffic(metric: MetricName): boolean {
   return TRAFFIC_METRICS.some((name) => name === metric);
+}
+
+export function isOfApplication(metric: MetricName): boolean {
+  return APPLICATION_METRICS.some((name) => name === metric);
+}
+
+/** A rule that was not checked has no value, and so meets no requirement. */
+function violationsOf({ application }: RunMetrics): number {
+  const isChecked = application?.verdict === 'broken' || application?.verdict === 'unbroken';
+  return isChecked ? application.violationCount : NaN;
 }
 
 export const METRICS = {
@@ -39,6 +54,8 @@ export const METRICS = {
   missRatePercent: { unit: '%', of: ofTraffic('missRatePercent') },
   evictedKeys: { unit: 'count', of: ofTraffic('evictedKeys') },
   staleReads: { unit: 'count', of: ofTraffic('staleReads') },
+  violations: { unit: 'count', of: violationsOf },
+  failedRequests: { unit: 'count', of: ({ application }) => application?.failedRequests ?? NaN },
 } as const satisfies Readonly<Record<string, Metric>>;
 
 export type MetricName = keyof typeof METRICS;
@@ -65,6 +82,8 @@ export const STANDARD_METRIC_NAMES = {
   missRatePercent: 'missRatePercent',
   evictedKeys: 'evictedKeys',
   staleReads: 'staleReads',
+  violations: 'violations',
+  failedRequests: 'failedRequests',
 } as const satisfies Readonly<Record<MetricName, string>>;
 
 export type StandardMetricName = (typeof STANDARD_METRIC_NAMES)[MetricName];

@@ -3,6 +3,8 @@
  * users may write by hand. As in a run's link, the setup is stored as its differences from the
  * default setup.
  */
+import { APPLICATION_LIMITS } from '../../protocol/Application.ts';
+import { withApplication } from '../settings/applicationSettings.ts';
 import { fail, ok, type Result } from '../../base/Result.ts';
 import { fromBase64Url, toBase64Url } from '../runs/base64Url.ts';
 import { Checker } from '../validation/Checker.ts';
@@ -44,6 +46,7 @@ const ALIASES = new Aliases({
 const FIELDS = [
   'question',
   'setup',
+  'application',
   'settings',
   'choices',
   'cases',
@@ -116,7 +119,21 @@ function readQuestion(json: unknown): Result<Question, RequestError> {
   const setup = readSetup({ ...whole, engineVersion: ENGINE_VERSION }, () => null);
   const rest = readFields(check, given);
   if (check.error !== null) return fail(check.error);
-  return setup.ok ? ok({ setup: setup.value.setup, ...rest }) : setup;
+  if (!setup.ok) return setup;
+  const question = { setup: setup.value.setup, ...rest };
+  return 'application' in given ? withSource(question, given['application']) : ok(question);
+}
+
+/** @param program an application's source, as a text or a list of lines */
+export function withSource(question: Question, program: unknown): Result<Question, RequestError> {
+  const check = new Checker();
+  const source = check.text(joinedLines(program), 'application', APPLICATION_LIMITS.sourceChars);
+  if (check.error !== null) return fail(check.error);
+  const { setup } = question;
+  return ok({
+    ...question,
+    setup: { ...setup, workload: withApplication(setup.workload, source) },
+  });
 }
 
 type Fields = Readonly<Record<string, unknown>>;

@@ -1,4 +1,9 @@
 /** Reads and writes the settings of the clients, such as `rate 9000; traffic hot; read-from both`. */
+import {
+  APPLICATION_SETTINGS,
+  applicationName,
+  withApplicationSetting,
+} from './applicationSettings.ts';
 import { fnv1a } from '../../base/fnv.ts';
 import { CLIENT_LIBRARIES, type WorkloadSetup } from '../../protocol/RunSetup.ts';
 import {
@@ -39,6 +44,7 @@ const TRAFFIC_NUMBERS: Numbers<TrafficSetup> = {
 export const READ_SOURCES = ['masters', 'replicas', 'both'] as const;
 export const WORKLOAD_SETTINGS: readonly string[] = [
   ...Object.keys(CLIENT_NUMBERS),
+  ...APPLICATION_SETTINGS,
   'wait',
   'library',
   'read-from',
@@ -55,6 +61,7 @@ export function withWorkloadSetting(workload: WorkloadSetup, setting: Setting): 
     const change = { [field]: integerOf(setting, min, max, scale) };
     return name in TRAFFIC_NUMBERS ? withTraffic(workload, change) : { ...workload, ...change };
   }
+  if (APPLICATION_SETTINGS.includes(name)) return withApplicationSetting(workload, setting, RATE);
   if (name === 'library') return { ...workload, library: oneOf(setting, CLIENT_LIBRARIES) };
   if (name === 'wait') return { ...workload, waitMs: waitMsOf(setting) };
   if (name === 'fill-on-miss')
@@ -100,6 +107,8 @@ export function workloadValues(workload: WorkloadSetup): Values {
   const { waitMs, replay, readFromReplicas, traffic = DEFAULT_TRAFFIC } = workload;
   const readers = traffic.mastersShareReads ? 'both' : 'replicas';
   return {
+    application: workload.application ? applicationName(workload.application) : 'off',
+    'application-rate': workload.application?.ratePerSecond,
     ...numbersOf(workload, CLIENT_NUMBERS),
     instances: workload.instances ?? 1,
     'read-from': readFromReplicas ? readers : 'masters',

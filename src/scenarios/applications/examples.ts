@@ -1,4 +1,4 @@
-import type { ApplicationExample } from './ApplicationExample.ts';
+import type { ApplicationExample, ExampleVersion } from './ApplicationExample.ts';
 import { LOCK } from './lock.ts';
 import { OWN_WRITE } from './ownWrite.ts';
 import { PAYMENT } from './payment.ts';
@@ -12,3 +12,9 @@ export const APPLICATION_EXAMPLES: readonly ApplicationExample[] = [
   OWN_WRITE,
   STAMPEDE,
 ];
+
+/** Every version, with the settings of its example. */
+export const EXAMPLE_VERSIONS: readonly (ApplicationExample & ExampleVersion)[] =
+  APPLICATION_EXAMPLES.flatMap((example) =>
+    example.versions.map((version) => ({ ...example, ...version })),
+  );

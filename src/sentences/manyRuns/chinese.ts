@@ -47,7 +47,9 @@ export const chinese: Translated<typeof english> = {
   deployed_sentinel: '{{masters}}，{{replicas}}，{{sentinels}}',
   deployed_replication: '主从复制：{{masters}}，{{replicas}}',
   deployedSites: '{{deployment}}，{{sites}} 个机房',
-  deployedSmall: '{{deployment}}；小型服务器（缩比模型）；每秒 {{rate}} 条命令',
+  deployedSmall: '{{deployment}}；小型服务器（缩比模型）',
+  deployedApplication: '{{deployment}}；应用每秒 {{rate}} 个请求',
+  unknown: '未知',
   deployedLoad: '{{deployment}}；每秒 {{rate}} 条命令',
   comma: '，',
   withName: '使用 {{all}} 时',
@@ -157,6 +159,8 @@ export const chinese: Translated<typeof english> = {
   figure_hitRatePercent: '命中率（%）',
   figure_missRatePercent: '未命中率（%）',
   figure_evictedKeys: '被淘汰的键',
+  figure_violations: '违反规则的次数',
+  figure_failedRequests: '失败的请求数',
   figure_staleReads: '读到旧数据的次数',
   figure_moving: '槽迁移耗时（秒）',
 
@@ -188,6 +192,11 @@ export const chinese: Translated<typeof english> = {
   problem_refused: '{{runs}}，“{{line}}”没有生效：{{why}}。',
   problem_partlyRefused: '{{runs}}，“{{line}}”有一部分没有生效：{{why}}。',
   problem_unfinished: '{{runs}}，“{{line}}”的结果未知：{{why}}。',
+  problem_programFailed: '{{runs}}，程序或它的 check 因错误而停止：“{{why}}”。',
+  problem_requestFailed: '{{runs}}，有请求因程序自身的错误而失败：“{{why}}”。',
+  problem_unchecked:
+    '{{runs}}，违反规则的次数未知，因为程序没有 check，或者 check 没有读到任何记录。',
+  problem_violated: '{{runs}}，程序违反了自己的规则，第一次是“{{why}}”。',
   problem_noCommand:
     '{{runs}}，第一个故障之前没有任何命令成功。请检查是否有客户端，以及服务器是否接受它们的命令。',
   problem_noWrite:
@@ -267,6 +276,10 @@ export const chinese: Translated<typeof english> = {
   act_powerOff: '让 {{who}} 断电',
   act_pause: '暂停 {{who}}',
   act_isolate: '隔离 {{who}}',
+  act_lag: '让复制延迟 500 ms',
+  act_loseReply: '丢失 {{who}} 的一条回复',
+  act_pauseClient: '暂停客户端 {{who}}',
+  act_split: '把 {{who}} 和客户端 1 一起隔离',
   act_restart: '立即重启 {{who}}',
 
   error_noNode: '没有名为 {{name}} 的节点。现有节点：{{names}}。',
@@ -306,6 +319,7 @@ export const chinese: Translated<typeof english> = {
   error_badSentinelLine:
     '“{{line}}”不是有效的 sentinel.conf 配置行，正确示例：“sentinel down-after-milliseconds mymaster 5000”。要设置哨兵数量，请写“sentinels 5”。',
   error_noSentinels: '{{name}} 只适用于哨兵，而当前部署没有哨兵。请加上“mode sentinel”。',
+  error_needsApplication: '{{name}} 需要应用。请先选择一个，例如使用设置“application sale-decr”。',
   error_needsTraffic:
     '指标 {{name}} 要求每个选项的客户端都使用流量模式。请添加设置“traffic even”。',
   error_workloadOrder: '“{{line}}”的顺序有误。请按时间顺序列出对客户端的修改。',

@@ -61,7 +61,8 @@ function describeProblem(t: T, question: Question, problem: Problem): string {
   // An unnamed fault scenario uses its fault script as its label. If that script has only one line,
   // omit the label, because it would repeat the line that the message already quotes.
   const isNamed = one !== undefined && (one.name !== '' || one.faults.length > 1);
-  if (problem.line === '' || question.cases.length === 1 || !isNamed) return sentence;
+  const isOfCase = problem.line === '' ? kind !== 'noCommand' && kind !== 'noWrite' : isNamed;
+  if (question.cases.length === 1 || !isOfCase) return sentence;
   const name = describeCase(t, one, question);
   return t('runs.problemInCase', { problem: sentence, case: name });
 }

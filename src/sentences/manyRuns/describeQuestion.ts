@@ -44,10 +44,13 @@ export function describeDeployment(t: T, question: Question): string {
   const sites = sitesOf(question).names.length;
   const deployment = sites > 1 ? t('runs.deployedSites', { deployment: nodes, sites }) : nodes;
   const rate = workload.clients === 0 ? 0 : workload.ratePerSecond || '∞';
-  const loaded = t(setup.serverSize === 'small' ? 'runs.deployedSmall' : 'runs.deployedLoad', {
-    deployment,
-    rate,
-  });
+  const sized = setup.serverSize === 'small' ? t('runs.deployedSmall', { deployment }) : deployment;
+  const { application } = workload;
+  const used = application
+    ? t('runs.deployedApplication', { deployment: sized, rate: application.ratePerSecond })
+    : sized;
+  const loaded =
+    application && rate === 0 ? used : t('runs.deployedLoad', { deployment: used, rate });
   // A choice may select another server, and the default server is named only in the caption.
   const [server = DEFAULT_SERVER, ...others] = serversOf(question);
   return server === DEFAULT_SERVER || others.length > 0
@@ -124,7 +127,7 @@ export function describeCase(
 
 /** Formats a value without its unit. */
 function formatValue(t: T, figure: MetricName, value: number): string {
-  if (!Number.isFinite(value)) return t('runs.never');
+  if (!Number.isFinite(value)) return t(Number.isNaN(value) ? 'runs.unknown' : 'runs.never');
   const { unit } = METRICS[figure];
   if (value === 0 || value >= 100 || unit === 'count' || unit === 'runs')
     return formatInteger(value);

@@ -51,7 +51,9 @@ export const english = {
   deployed_sentinel: '{{masters}}, {{replicas}}, {{sentinels}}',
   deployed_replication: 'Replication: {{masters}}, {{replicas}}',
   deployedSites: '{{deployment}}, {{sites}} sites',
-  deployedSmall: '{{deployment}}; small servers (a scale model); {{rate}} commands/s',
+  deployedSmall: '{{deployment}}; small servers (a scale model)',
+  deployedApplication: '{{deployment}}; an application with {{rate}} requests/s',
+  unknown: 'unknown',
   deployedLoad: '{{deployment}}; {{rate}} commands/s',
   comma: ', ',
   withName: 'with {{all}}',
@@ -163,6 +165,8 @@ export const english = {
   figure_hitRatePercent: 'Hit rate (%)',
   figure_missRatePercent: 'Miss rate (%)',
   figure_evictedKeys: 'Evicted keys',
+  figure_violations: 'Violations',
+  figure_failedRequests: 'Failed requests',
   figure_staleReads: 'Stale reads',
   figure_moving: 'Slot migration time (s)',
 
@@ -205,6 +209,11 @@ export const english = {
   problem_refused: '“{{line}}” had no effect in {{runs}}: {{why}}.',
   problem_partlyRefused: 'Part of “{{line}}” had no effect in {{runs}}: {{why}}.',
   problem_unfinished: 'The result of “{{line}}” is unknown in {{runs}}: {{why}}.',
+  problem_programFailed: 'An error stopped the program or its check in {{runs}}: “{{why}}”.',
+  problem_requestFailed: 'Requests failed with an error of the program in {{runs}}: “{{why}}”.',
+  problem_unchecked:
+    'The number of violations is unknown in {{runs}}, because the program has no check or its check saw no record.',
+  problem_violated: 'The program broke its rule in {{runs}}, first with “{{why}}”.',
   problem_noCommand:
     'No command succeeded before the first fault in {{runs}}. Check that there are clients, and that the servers accept their commands.',
   problem_noWrite:
@@ -289,6 +298,10 @@ export const english = {
   act_powerOff: 'power off {{who}}',
   act_pause: 'freeze {{who}}',
   act_isolate: 'isolate {{who}}',
+  act_lag: 'delay replication by 500 ms',
+  act_loseReply: 'lose one reply from {{who}}',
+  act_pauseClient: 'pause client {{who}}',
+  act_split: 'isolate {{who}} together with client 1',
   act_restart: 'restart {{who}} at once',
 
   error_noNode: 'There is no node named {{name}}. The nodes are {{names}}.',
@@ -332,6 +345,8 @@ export const english = {
     '“{{line}}” is not a valid sentinel.conf line. A valid example is “sentinel down-after-milliseconds mymaster 5000”. For the number of Sentinels, write “sentinels 5”.',
   error_noSentinels:
     '{{name}} applies only to Sentinels, and this deployment has none. Add “mode sentinel”.',
+  error_needsApplication:
+    '{{name}} needs an application. Choose one first, as with the setting “application sale-decr”.',
   error_needsTraffic:
     'The metric {{name}} needs clients with traffic in every choice. Add the setting “traffic even”.',
   error_workloadOrder:

@@ -2,8 +2,13 @@
  * Tabulates every metric for every fault scenario and configuration, for the page and the command
  * line.
  */
+import { metricsOf } from '../../analysis/experiments/planRuns.ts';
 import type { T } from '../../i18n/translate.ts';
-import { METRIC_NAMES, distributionOf, type MetricName } from '../../formats/questions/metrics.ts';
+import {
+  isOfApplication,
+  distributionOf,
+  type MetricName,
+} from '../../formats/questions/metrics.ts';
 import type { ManyRuns } from '../../analysis/experiments/ManyRuns.ts';
 import { deployedBy } from '../../analysis/experiments/builtInQuestions.ts';
 import { describeCase, describeChoice, formatDistribution } from './describeQuestion.ts';
@@ -28,8 +33,8 @@ export function metricRows(t: T, many: ManyRuns): MetricRows {
     ...question.cases.flatMap((one) => one.figures),
     ...question.must.map(({ figure }) => figure),
   ];
-  const figures = METRIC_NAMES.filter(
-    (figure) => ALWAYS.includes(figure) || asked.includes(figure),
+  const figures = metricsOf(many.choices).filter(
+    (figure) => ALWAYS.includes(figure) || isOfApplication(figure) || asked.includes(figure),
   );
   const deployed = deployedBy(question);
   const cases = question.cases.map((one, inCase) => ({

@@ -1,4 +1,5 @@
 import { expect } from 'vitest';
+import { EXAMPLE_VERSIONS } from '../../../src/scenarios/applications/examples.ts';
 import { unflattenState } from '../../../src/base/flatState.ts';
 import { createRandomStreams, nextBelow, randomStream } from '../../../src/base/random.ts';
 import { sliceArray } from '../../../src/base/stateCopy.ts';
@@ -15,7 +16,7 @@ import {
 } from '../../../src/engine/index.ts';
 import { NodeDirectory } from '../../../src/formats/faults/NodeDirectory.ts';
 import { readAction } from '../../../src/formats/faults/readFaults.ts';
-import { applicationSetup, EXAMPLE_VERSIONS } from '../../support/ApplicationRun.ts';
+import { applicationSetup } from '../../support/ApplicationRun.ts';
 
 /** Depends on the order and the times of concurrent results, and on random numbers. */
 const CONCURRENT = `async function request(redis) {

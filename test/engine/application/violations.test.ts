@@ -1,10 +1,6 @@
 import { expect, test } from 'vitest';
-import {
-  ApplicationRun,
-  EXAMPLE_VERSIONS,
-  exampleSetup,
-  runOnce,
-} from '../../support/ApplicationRun.ts';
+import { EXAMPLE_VERSIONS } from '../../../src/scenarios/applications/examples.ts';
+import { ApplicationRun, exampleSetup, runOnce } from '../../support/ApplicationRun.ts';
 
 const SENTINEL = 'mode sentinel; replicas 2';
 const LAGGING_CRASH = ['delay replication by 300 ms', 1_000, 'kill A', 8_000];

@@ -66,6 +66,7 @@ const IMPORT_TABLE: Readonly<Record<string, FolderRule>> = {
       'formats',
       'analysis',
       'twin',
+      'sandbox',
       'host',
       'i18n',
       'sentences',
@@ -248,6 +249,8 @@ const QUESTIONS =
   /^src\/protocol\/(deployment|Beliefs|beliefLists|isUserFault|operationNodes|hasExcessiveGossip|(network|failover)\/\w+)\.ts$/;
 /** The only module of `i18n` that imports React. */
 const TRANSLATION_HOOK = 'src/i18n/useT.ts';
+/** The example applications, which a setting can name. They import only `protocol`. */
+const EXAMPLES = 'src/scenarios/applications/examples.ts';
 /** The parser of command lines, which the bridge shares with the other programs. */
 const ARGUMENTS = 'src/cli/arguments.mjs';
 /**
@@ -274,6 +277,7 @@ export function checkImport(path: string, fact: ImportFact): string | undefined 
   const isAllowed =
     rule.folders.some((folder) => to === folder || to.startsWith(`${folder}/`)) ||
     to.startsWith(`${from}/`) ||
+    (from === 'formats' && target === EXAMPLES) ||
     (from === 'bridge' && target === ARGUMENTS) ||
     ((fact.isVocabulary || QUESTIONS.test(target)) && rule.vocabulary?.includes(to) === true);
   if (!isAllowed)

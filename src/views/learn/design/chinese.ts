@@ -38,6 +38,8 @@ export const chinese: Translated<typeof english> = {
   worst_hitRatePercent: '命中率最高为 {{value}}。',
   worst_missRatePercent: '最差的一次运行中有 {{value}} 的读取未命中。',
   worst_evictedKeys: '最差的一次运行中有 {{value}} 个键被淘汰。',
+  worst_violations: '最差的一次运行中违反规则 {{value}} 次。',
+  worst_failedRequests: '最差的一次运行中有 {{value}} 个请求失败。',
   worst_staleReads: '最差的一次运行中有 {{value}} 次读到旧数据。',
   worst_moving: '最长的一次槽迁移用了 {{value}}。',
   flaw_masters:

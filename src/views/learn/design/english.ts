@@ -36,6 +36,8 @@ export const english = {
   worst_hitRatePercent: 'The hit rate reached {{value}}.',
   worst_missRatePercent: 'In the worst run, {{value}} of the reads missed.',
   worst_evictedKeys: 'Evicted keys in the worst run: {{value}}.',
+  worst_violations: 'Violations in the worst run: {{value}}.',
+  worst_failedRequests: 'Failed requests in the worst run: {{value}}.',
   worst_staleReads: 'Stale reads in the worst run: {{value}}.',
   worst_moving: 'The longest slot migration took {{value}}.',
   flaw_masters:

@@ -1,0 +1,37 @@
+import { execFile } from 'node:child_process';
+import { join } from 'node:path';
+import { beforeAll, expect, test } from 'vitest';
+import { bundlePackage } from '../../scripts/build/bundleNode.mjs';
+import { folderOf } from '../support/folderOf.ts';
+
+const QUESTION = JSON.stringify({
+  question: 1,
+  settings: 'mode replication; replicas 0; application-rate 2',
+  cases: [{ faults: [] }],
+  seeds: 1,
+  requirements: [{ metric: 'violations', atMost: 0 }],
+});
+
+let program = '';
+beforeAll(async () => void (program = join(await bundlePackage(), 'try.cjs')));
+
+test.each([
+  ["record('n', await redis.incr('k'));", 0, /Violations/],
+  ["record('n', [typeof fetch, typeof process].join());", 1, /"undefined,undefined" was recorded/],
+  ['while (Math.abs(1));', 2, /line 2: .* steps/],
+  ["/(a+)+$/.test('a'.repeat(50) + 'b');", 2, /line 2: .* steps/],
+  ['for (;;) await Promise.resolve();', 2, /promise callbacks/],
+  ['const deeper = () => 1 + deeper(); deeper();', 2, /line 2: .*stack overflow/],
+  ['const all = []; for (;;) all.push(new Uint8Array(1e6));', 2, /line 2: .* memory/],
+  ['[].indexOf.call({ length: 2 ** 50 }, 1);', 2, /did not respond/],
+])('slotscope try with %s exits with %i', async (code, status, text) => {
+  const source = `\uFEFFasync function request(redis) {\r\n${code}\r\n}\r\nfunction check(history) { history.expectUnique('n'); }`;
+  const cwd = folderOf({ 'question.json': QUESTION, 'program.js': source });
+  const words = [program, 'question.json', '--application', 'program.js'];
+  const result = await new Promise((resolve) => {
+    execFile(process.execPath, words, { cwd }, (error, out, err) =>
+      resolve([error?.code ?? 0, out + err]),
+    );
+  });
+  expect(result).toEqual([status, expect.stringMatching(text)]);
+});
