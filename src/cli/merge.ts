@@ -14,11 +14,17 @@ const HELP = `slotscope merge FILE… [flags]    each FILE is the output of slot
 
 ${OUTPUT_HELP}
   --question Q   the question's file or link. It is needed only if the question contains a password
+  --application FILE
+                 with --question, the program that was given to slotscope try
 
 The output and the exit code are those of a single slotscope try. The exit code is also 2 if a shard is missing, repeated or
 damaged, or belongs to another question.`;
 
-const SPECS = { ...OUTPUT_SPECS, question: { kind: 'text' } } as const;
+const SPECS = {
+  ...OUTPUT_SPECS,
+  question: { kind: 'text' },
+  application: { kind: 'text' },
+} as const;
 
 async function main(words: readonly string[]): Promise<void> {
   if (words.includes('--help') || words.includes('-h')) return console.log(HELP);
