@@ -56,6 +56,8 @@ export class RejectionLog {
   private hasFault = false;
   /** The input index of each message fault that waits for its message, by its trace event. */
   private readonly waiting = new Map<number, number>();
+  /** The same for the faults that wait for a reply to lose, which they do without a time limit. */
+  private readonly replyFaults = new Map<number, number>();
   private lastEffectUs = 0;
 
   /** @param isUp returns whether a node is running */
@@ -74,6 +76,8 @@ export class RejectionLog {
 
   /** An input's own events must follow its `noteInput`, before the next input. */
   noteEvent({ kind, seq, cause, atUs, facts }: TraceEvent): void {
+    if (kind === 'fault.loseReply') this.replyFaults.set(seq, this.inputs - 1);
+    if (kind === 'reply.lost') this.replyFaults.delete(cause);
     if (kind === 'fault.delayMessage' || kind === 'fault.loseMessage')
       this.waiting.set(seq, this.inputs - 1);
     const input = this.waiting.get(cause);
@@ -119,7 +123,10 @@ export class RejectionLog {
       const isAtWork = first === command && command.isNodeUp && WAITING.test(command.name);
       return isAtWork ? [] : [rejectionOf(command.input, 'the command got no reply')];
     });
-    return [...this.refusals, ...unfinished].toSorted((a, b) => a.input - b.input);
+    const unmatched = Array.from(this.replyFaults.values(), (input) =>
+      rejectionOf(input, 'the node executed no write of a simulated client'),
+    );
+    return [...this.refusals, ...unfinished, ...unmatched].toSorted((a, b) => a.input - b.input);
   }
 
   private noteCommand(input: number, { console, argv }: ConsoleCommand, isNodeUp: boolean): void {

@@ -15,6 +15,7 @@ import { installCompat } from '../support/installCompat.ts';
 import { findFirefox, findWebKit } from './browsers/installedBrowsers.ts';
 import type { Visitor } from './browsers/Visitor.ts';
 import '../../src/engine/lua.ts';
+import { stressedApplicationLink } from './stressedApplicationLink.ts';
 import { t } from './strings.ts';
 
 test('a failover in Firefox', async () => {
@@ -62,7 +63,7 @@ async function visit(visitor: Visitor): Promise<void> {
   }
 }
 
-/** Checks that Lua loads into the running engine and reaches the same state as in Node. */
+/** Checks that Lua and QuickJS load into the running engine, and reach the same state as in Node. */
 async function expectSameScriptState(visitor: Visitor): Promise<void> {
   const script = 'return redis.call("set", "b", math.sin(1) ^ math.log(3) .. cjson.encode({0.1}))';
   const input = {
@@ -77,9 +78,14 @@ async function expectSameScriptState(visitor: Visitor): Promise<void> {
   bench.get('run.open', opening);
   const file = readdirSync(join(DIST, 'assets')).find((name) => /^engine\.worker-.*js$/.test(name));
 
-  const hash = await visitor.ask(hashOfRun, JSON.stringify([`assets/${file}`, opening]));
+  const ask = (...requests: unknown[]) =>
+    visitor.ask(lastAnswer, JSON.stringify([`assets/${file}`, ...requests]));
+  const { link, expected } = stressedApplicationLink();
 
-  expect(hash).toBe(bench.get('run.hash', null));
+  expect(JSON.parse(await ask(['run.open', opening], ['run.hash', null]))).toBe(
+    bench.get('run.hash', null),
+  );
+  expect(JSON.parse(await ask(['run.openLink', { link }]))).toMatchObject(expected);
 }
 
 function expectNode(visitor: Visitor, name: string, text: RegExp): Promise<void> {
@@ -88,16 +94,19 @@ function expectNode(visitor: Visitor, name: string, text: RegExp): Promise<void>
 
 // The functions below run in the page, so each must be self-contained.
 
-/** @param question a JSON array with the worker's URL and the run that it should open */
-function hashOfRun(question: string): Promise<unknown> {
-  const [address, payload] = JSON.parse(question) as [string, unknown];
+/** @param question a JSON array with the worker's URL and the requests for it */
+function lastAnswer(question: string): Promise<string> {
+  const [address, ...requests] = JSON.parse(question) as [string, ...[string, unknown][]];
   const worker = new Worker(address, { type: 'module' });
+  const send = (id: number) =>
+    worker.postMessage({ id, name: requests[id]?.[0], payload: requests[id]?.[1] });
   return new Promise((resolve) => {
     worker.onmessage = ({ data }) => {
-      if (data.id === 1) worker.postMessage({ id: 2, name: 'run.hash', payload: null });
-      if (data.id === 2) resolve(data.answer.value);
+      if (data.kind !== 'answer') return;
+      if (data.id + 1 < requests.length) send(data.id + 1);
+      else resolve(JSON.stringify(data.answer.value ?? data.answer));
     };
-    worker.postMessage({ id: 1, name: 'run.open', payload });
+    send(0);
   });
 }
 

@@ -1,3 +1,4 @@
+import { stressedApplicationLink } from './stressedApplicationLink.ts';
 import { expect, test, type Page } from '@playwright/test';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import type { RequestName, Requests } from '../../src/protocol/messages.ts';
@@ -126,4 +127,16 @@ test("Node and Chromium reach the same states, and open each other's links", asy
     ['run.openLink', { link: bench.get('run.link', null) }],
   ]);
   expect(reopened).toMatchObject({ shared: { isSameState: true } });
+});
+
+test.describe(() => {
+  test.use({ timezoneId: 'Asia/Kathmandu', locale: 'fr-CH' });
+
+  test('the link of an application has the same result as in Node', async ({ page }) => {
+    const started = page.waitForEvent('worker');
+    await page.goto('./');
+    const { link, expected } = stressedApplicationLink();
+    const [opened] = await askInBrowser(page, (await started).url(), [['run.openLink', { link }]]);
+    expect(opened).toMatchObject(expected);
+  });
 });

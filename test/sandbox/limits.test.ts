@@ -13,7 +13,7 @@ test('QuickJS is the build of this engine version', () => {
 });
 
 test.each([
-  ['let i = Math.abs(0); while (true) i++;', 'steps'],
+  ['let i = 0; while (true) i++;', 'steps'],
   ['const f = () => { for (;;); }; for (;;) try { f(); } catch {}', 'steps'],
   ["/(a+)+$/.test('a'.repeat(50) + 'b');", 'steps'],
   ['while (true) await Promise.resolve();', 'jobs'],
@@ -101,7 +101,7 @@ test.each(['undefined', 'null', "({ type: 'command', target: 'master', commands:
 
 test('requests beyond 500 at once fail', () => {
   const { application } = new ApplicationRun(
-    applicationSetup('const request = () => sleep(1e4);', '', 200),
+    applicationSetup('const request = () => sleep(1e4);', '', 400),
   );
   expect(application.started - application.failed).toBe(500);
 });
@@ -111,7 +111,7 @@ test.each([
   ["await database.set(number, 'x'.repeat(24e4));", 'historyMb'],
 ])('%s stops at the limit %s', (code, limit) => {
   const source = `async function request(redis, { number }) { ${code} }`;
-  expect(new ApplicationRun(applicationSetup(source, '', 100)).application.error).toMatchObject({
+  expect(new ApplicationRun(applicationSetup(source, '', 300)).application.error).toMatchObject({
     limit,
     line: 1,
   });

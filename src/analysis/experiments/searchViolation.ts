@@ -6,7 +6,7 @@ import { must } from '../../base/assert.ts';
 import { SECOND_US } from '../../base/timeUnits.ts';
 import { readFaults } from '../../formats/faults/readFaults.ts';
 import { mayStillBreak } from '../../protocol/Application.ts';
-import type { ApplicationMetrics, RunPlan } from '../../protocol/Measuring.ts';
+import type { ApplicationMetrics, RunMetrics, RunPlan } from '../../protocol/Measuring.ts';
 import type { RequestError } from '../../protocol/messages.ts';
 import type { PairedRun } from '../../protocol/RunPair.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
@@ -21,11 +21,12 @@ const FAULT_S = 8;
 const WATCHED_S = 6;
 
 export interface Trial {
+  /** The faults, without those that would have followed a violation. */
   readonly row: FaultSequence;
   readonly run: PairedRun;
   readonly metrics: ApplicationMetrics;
   readonly endUs: number;
-  /** Whether every fault took effect, and `check` saw a record from after the last one began. */
+  /** Whether every fault took effect, the program had no error, and `check` saw a record from after the last one began. */
   readonly isConclusive: boolean;
 }
 
@@ -62,22 +63,37 @@ export async function searchViolation(
     const plan = planTrial(base, row, faultS);
     const answer = await workers.measure(plan);
     if (!answer.ok) return answer.error;
-    const { application, endUs, refusals } = must(answer.value[0], 'the plan has one run');
-    const metrics = must(application, 'the run has an application');
-    const run = { setup: plan.setup, inputs: [...plan.before, ...plan.scripts.flat()] };
-    const beganUs = plan.faultUs + (row.at(-1)?.second ?? 0) * SECOND_US;
-    const isConclusive =
-      metrics.verdict !== 'nothingChecked' &&
-      refusals.every(({ input }) => input >= row.length) &&
-      metrics.lastCheckedUs > beganUs;
-    const trial = (results[at] = { row, run, metrics, endUs, isConclusive });
-    if (row.length === 0) rows.push(...violationFaults(base.setup, metrics.nodes));
+    const trial = readTrial(row, plan, must(answer.value[0], 'the plan has one run'));
+    results[at] = trial;
+    if (row.length === 0) rows.push(...violationFaults(base.setup, trial.metrics.nodes));
     onProgress(state(null));
     return endsSearch(trial) ? STOPPED : null;
   };
   return state(
     (await play([0, []])) ?? (await runJobs(workers, [...rows.entries()].slice(1), play)),
   );
+}
+
+function readTrial(
+  row: FaultSequence,
+  plan: RunPlan,
+  { application, endUs, refusals }: RunMetrics,
+): Trial {
+  const metrics = must(application, 'the run has an application');
+  const { verdict, error, lastCheckedUs, violatedAtUs } = metrics;
+  const timeOf = (second = 0): number => plan.faultUs + second * SECOND_US;
+  const begun = row.filter(({ second }) => timeOf(second) <= (violatedAtUs ?? Infinity));
+  const faults =
+    begun.length < row.length ? plan.scripts.flat().slice(0, begun.length) : plan.scripts.flat();
+  const isChecked =
+    verdict !== 'nothingChecked' && error === null && lastCheckedUs > timeOf(row.at(-1)?.second);
+  return {
+    row: begun,
+    run: { setup: plan.setup, inputs: [...plan.before, ...faults] },
+    metrics,
+    endUs,
+    isConclusive: isChecked && refusals.every(({ input }) => input >= row.length),
+  };
 }
 
 function endsSearch({ metrics }: Trial): boolean {

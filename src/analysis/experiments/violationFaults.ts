@@ -1,8 +1,11 @@
 /** The fault sequences that may break an application's rule, the simplest first. */
+import { readFaults } from '../../formats/faults/readFaults.ts';
+import { reading } from '../../formats/InputError.ts';
 import { holdsData } from '../../protocol/deployment.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { firstShardOf } from './defaultCases.ts';
 import {
+  faultsOf,
   singleFaults,
   type FaultKind,
   type FaultSequence,
@@ -48,7 +51,11 @@ export function violationFaults(
     ...onMasters('split'),
     ...singleFaults(setup, (shard) => shard < 0 || shards.includes(shard)),
   ];
-  return [...lagging, ...early, ...others.map((one) => [one]), ...later.flat()];
+  const rows = [...lagging, ...early, ...others.map((one) => [one]), ...later.flat()];
+  // A single server has no other node to be isolated from.
+  return rows.filter(
+    (row) => reading(() => readFaults(faultsOf(row, setup), setupFor(setup, row))).ok,
+  );
 }
 
 /** Pausing or cutting off the only instance would leave no other request to conflict with. */

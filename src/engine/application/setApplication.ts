@@ -25,8 +25,10 @@ import { deliver, scheduleArrival, startRequest, stopApplication } from './reque
 import { refreshWithin } from './routes.ts';
 import { setTimer } from './setTimer.ts';
 
-/** In this time, the servers of a new run start listening and the instances find their masters. */
+/** In this time, the instances find their masters. */
 const START_DELAY_US = 250_000;
+/** By this time, a default deployment serves clients and streams to its replicas. */
+const BOOTED_US = 2_500_000;
 
 export function setApplication(world: World, setup: ApplicationSetup | undefined): void {
   if (world.application !== undefined && world.application.setup.source !== setup?.source) {
@@ -37,7 +39,7 @@ export function setApplication(world: World, setup: ApplicationSetup | undefined
   if (setup === undefined) return;
   if (world.application === undefined) {
     world.application = createApplication(world, setup);
-    scheduleArrival(world, START_DELAY_US);
+    scheduleArrival(world, Math.max(START_DELAY_US, BOOTED_US - world.nowUs));
   }
   const { instances, phase } = world.application;
   world.application.setup = setup;

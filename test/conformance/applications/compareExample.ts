@@ -50,9 +50,9 @@ function playSimulated(run: ApplicationRun, fault: Fault, isReplicated: boolean)
   const holder = (run.world.application?.running.values().next().value?.instance ?? 0) + 1;
   const lines = {
     none: [],
-    failover: [isReplicated ? 'cut A from A/1, A/2' : 0, 2_000, 'kill A'],
+    failover: [isReplicated ? 'cut A from A/1, A/2' : 0, 4_500, 'kill A'],
     lostReply: ['lose next reply from A'],
-    pause: [`pause client ${holder}`, 6_000, `resume client ${holder}`],
+    pause: [`pause client ${holder}`, 7_000, `resume client ${holder}`],
   };
   return run.play(...lines[fault], 11_000);
 }

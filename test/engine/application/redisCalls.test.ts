@@ -92,7 +92,7 @@ test.each(['mode sentinel', 'masters 3'])(
 
 test('another rate keeps the records, and removing the application closes its connections', () => {
   const { workload, ...setup } = exampleSetup('lock-set-nx', 'mode sentinel');
-  const run = new ApplicationRun({ ...setup, workload }).wait(3_000);
+  const run = new ApplicationRun({ ...setup, workload }).wait(5_000);
   const { application, ...without } = workload;
   run.give({
     type: 'workload.set',

@@ -52,7 +52,7 @@ test.each([
   const holder = (run.world.application?.running.values().next().value?.instance ?? 0) + 1;
   const { violations, checked } = run.play(
     `pause client ${holder}`,
-    6_000,
+    7_000,
     `resume client ${holder}`,
     6_000,
   ).application;

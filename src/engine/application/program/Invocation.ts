@@ -11,6 +11,7 @@ import {
   type ProgramError,
 } from '../../../protocol/Application.ts';
 import { applicationRuntime } from '../../clients/applicationRuntime.ts';
+import { loopLine } from './loopLine.ts';
 import { PROGRAM_FILE, type Sandbox, type SandboxHost, type SandboxImage } from './Sandbox.ts';
 
 /** A message of the prelude. The program can have altered it. */
@@ -117,7 +118,11 @@ export abstract class Invocation implements SandboxHost {
       return JSON.stringify(this.fatal ? { error: this.fatal.text } : this.answer(message, json));
     const line = lineOf(message);
     this.ending ??= { isFailed: type === 'failed', text: plainText(text), line, message };
-    if (this.fatal?.line === null) this.fatal = { ...this.fatal, line };
+    if (this.fatal?.line === null)
+      this.fatal = {
+        ...this.fatal,
+        line: this.wasInterrupted ? loopLine(this.source, line) : line,
+      };
     return '{}';
   }
 

@@ -6,6 +6,8 @@ import { APPLICATION_LIMITS } from '../../../../protocol/Application.ts';
 import { inputsOfBranch, useRun } from '../../../../store/run.ts';
 import { Button } from '../../../../ui/Button.tsx';
 import { describeInputError } from '../../../shared/labels/describeInputError.ts';
+import { BreakButton, BreakResult } from './breaking/Breaking.tsx';
+import { tryToBreak } from './breaking/tryToBreak.ts';
 import styles from './Program.module.css';
 import { runDraft } from './runDraft.ts';
 
@@ -14,9 +16,9 @@ export function RunButtons({ source }: { readonly source: string }) {
   const hasFaults = useRun(() => findFirstAction(inputsOfBranch()) !== undefined);
   const [error, setError] = useState<InputError['refusal'] | null>(null);
   const chars = APPLICATION_LIMITS.sourceChars;
-  const run = (keepsFaults: boolean): void => {
+  const report = (started: Promise<void>): void => {
     setError(null);
-    runDraft(keepsFaults).catch((thrown: unknown) => {
+    started.catch((thrown: unknown) => {
       if (!(thrown instanceof InputError)) throw thrown;
       setError(thrown.refusal);
     });
@@ -30,11 +32,15 @@ export function RunButtons({ source }: { readonly source: string }) {
   return (
     <>
       <div className={styles.row}>
-        <Button look="strong" onClick={() => run(hasFaults)}>
+        <Button look="strong" onClick={() => report(runDraft(hasFaults))}>
           {t(hasFaults ? 'program.runAgain' : 'program.run')}
         </Button>
-        {hasFaults && <Button onClick={() => run(false)}>{t('program.runWithout')}</Button>}
+        {hasFaults && (
+          <Button onClick={() => report(runDraft(false))}>{t('program.runWithout')}</Button>
+        )}
+        <BreakButton start={() => report(tryToBreak())} />
       </div>
+      <BreakResult />
       {error && (
         <p className={styles.error} role="alert">
           {error.code === 'otherTopology'
