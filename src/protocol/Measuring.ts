@@ -35,9 +35,8 @@ export interface ApplicationMetrics extends Pick<
   ApplicationSummary,
   'verdict' | 'phase' | 'error' | 'checked' | 'lastCheckedUs' | 'violationCount'
 > {
-  /** The first violation's message and time. Violations count from the start of the run. */
+  /** The first violation's message. Violations count from the start of the run. */
   readonly message: string | null;
-  readonly violatedAtUs: number | null;
   readonly failedRequests: number;
   /** The nodes that the application was using at the first fault or at the end. */
   readonly nodes: readonly number[];

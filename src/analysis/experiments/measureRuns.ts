@@ -91,6 +91,8 @@ function playScript(
   script: readonly TimedInput[],
 ): RunMetrics {
   const watch = new ConvergenceWatch(sandbox, first, plan, script);
+  const early = plan.untilUs === undefined ? null : watchRule(sandbox, first, plan.untilUs);
+  if (early !== null) return { ...runMetrics(plan, early), refusals: [] };
   sandbox.schedule(script);
   for (let second = Math.floor(plan.faultUs / SECOND_US) + 1; ; second++) {
     finish(sandbox.runTo(second * SECOND_US));

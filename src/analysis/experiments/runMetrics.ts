@@ -61,7 +61,6 @@ function applicationMetrics(
     lastCheckedUs,
     violationCount,
     message: violations[0]?.message ?? null,
-    violatedAtUs: violations[0]?.atUs ?? null,
     failedRequests: Math.max(0, last.failed - (first?.failed ?? 0)),
     nodes: [...new Set(used)].toSorted((a, b) => a - b),
   };

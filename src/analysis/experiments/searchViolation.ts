@@ -80,9 +80,9 @@ function readTrial(
   { application, endUs, refusals }: RunMetrics,
 ): Trial {
   const metrics = must(application, 'the run has an application');
-  const { verdict, error, lastCheckedUs, violatedAtUs } = metrics;
+  const { verdict, error, lastCheckedUs } = metrics;
   const timeOf = (second = 0): number => plan.faultUs + second * SECOND_US;
-  const begun = row.filter(({ second }) => timeOf(second) <= (violatedAtUs ?? Infinity));
+  const begun = row.filter(({ second }) => timeOf(second) < endUs);
   const faults =
     begun.length < row.length ? plan.scripts.flat().slice(0, begun.length) : plan.scripts.flat();
   const isChecked =
