@@ -115,6 +115,15 @@ export interface Violation {
  */
 export type ApplicationVerdict = 'broken' | 'unbroken' | 'noCheck' | 'nothingChecked' | 'failed';
 
+/** The number of violations, or null if the rule was not checked. */
+export function knownViolations(
+  result: Pick<ApplicationSummary, 'verdict' | 'violationCount'> | undefined,
+): number | null {
+  return result?.verdict === 'broken' || result?.verdict === 'unbroken'
+    ? result.violationCount
+    : null;
+}
+
 /** A program may record only when something goes wrong, so a run without records is still open. */
 export function mayStillBreak(verdict: ApplicationVerdict | undefined): boolean {
   return verdict === 'unbroken' || verdict === 'nothingChecked';

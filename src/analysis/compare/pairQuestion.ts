@@ -1,8 +1,9 @@
 /** Converts two compared runs to an experiment for "Many runs". */
+import type { MetricName } from '../../formats/questions/metrics.ts';
 import { reading } from '../../formats/InputError.ts';
-import type { Question } from '../../formats/questions/Question.ts';
+import type { Case, Question } from '../../formats/questions/Question.ts';
 import { readSettings } from '../../formats/settings/readSettings.ts';
-import type { RunPair } from '../../protocol/RunPair.ts';
+import type { PairedRun, RunPair } from '../../protocol/RunPair.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import {
   builtInQuestion,
@@ -13,7 +14,7 @@ import {
 import { areEqual, mapBoth } from './both.ts';
 import { differencesOf, settingLine } from './differences.ts';
 import { faultTexts, haveSameFaults, originsOf } from './pairFaults.ts';
-import { haveTraffic } from '../experiments/planRuns.ts';
+import { haveTraffic, metricsOf, needNoFault } from '../experiments/planRuns.ts';
 
 const PAIR_SEEDS = 100;
 
@@ -25,7 +26,7 @@ export function pairSeeds(pair: RunPair): number {
 export function pairQuestion(pair: RunPair): Question | null {
   if (
     pair.some(
-      (run) => (run.inputs.length === 0 && !haveTraffic(pair)) || faultTexts(run).includes(null),
+      (run) => (run.inputs.length === 0 && !needNoFault(pair)) || faultTexts(run).includes(null),
     )
   )
     return null;
@@ -49,11 +50,15 @@ export function pairQuestion(pair: RunPair): Question | null {
   return {
     ...builtInQuestion('incident', base, []),
     choices: [...new Set(choices)],
-    cases: runs.map(({ setup, inputs }) =>
-      inputs.length === 0 ? STEADY_TRAFFIC : caseOfRun(setup, inputs),
-    ),
+    cases: runs.map((run) => caseOf(run, metricsOf(pair))),
     seeds: pairSeeds(pair),
   };
+}
+
+function caseOf({ setup, inputs }: PairedRun, metrics: readonly MetricName[]): Case {
+  const steady: Case = { ...STEADY_TRAFFIC, figures: ['violations', ...STEADY_TRAFFIC.figures] };
+  const wanted = inputs.length === 0 ? steady : caseOfRun(setup, inputs);
+  return { ...wanted, figures: wanted.figures.filter((name) => metrics.includes(name)) };
 }
 
 function produces(base: RunSetup, settings: string, wanted: RunSetup): boolean {

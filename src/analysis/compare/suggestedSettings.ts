@@ -1,3 +1,4 @@
+import { EXAMPLE_VERSIONS } from '../../scenarios/applications/examples.ts';
 import { modeOf } from '../../formats/settings/withTopology.ts';
 import { hasPods, supervisionOf } from '../../formats/setup/supervisionOf.ts';
 import { CLIENT_LIBRARIES } from '../../protocol/RunSetup.ts';
@@ -19,7 +20,12 @@ export function suggestedSettings({
   // Operations cannot be repeated with other numbers of nodes.
   const canResize = inputs.every(({ input }) => input.type !== 'operation.start');
   const { traffic } = setup.workload;
+  const example = EXAMPLE_VERSIONS.find(
+    ({ source }) => source === setup.workload.application?.source,
+  );
+  const versions = example?.versions.filter((one) => !one.deployment || one.id === example.id);
   return {
+    ...(versions && { application: versions.map(({ id }) => id) }),
     server: SERVER_NAMES,
     ...(traffic && {
       'server-size': SERVER_SIZES,

@@ -79,11 +79,19 @@ export function haveTraffic(choices: readonly Pick<Deployment, 'setup'>[]): bool
   return choices.every(({ setup: { workload } }) => workload.traffic && workload.clients > 0);
 }
 
+function haveApplication(choices: readonly Pick<Deployment, 'setup'>[]): boolean {
+  return choices.every(({ setup }) => setup.workload.application);
+}
+
+/** Whether these deployments have a result even without a fault. */
+export function needNoFault(choices: readonly Pick<Deployment, 'setup'>[]): boolean {
+  return haveTraffic(choices) || haveApplication(choices);
+}
+
 /** The metrics that every one of these deployments has. */
 export function metricsOf(choices: readonly Pick<Deployment, 'setup'>[]): readonly MetricName[] {
-  const haveApplication = choices.every(({ setup }) => setup.workload.application);
   return METRIC_NAMES.filter((name) =>
-    isOfApplication(name) ? haveApplication : !needsTraffic(name) || haveTraffic(choices),
+    isOfApplication(name) ? haveApplication(choices) : !needsTraffic(name) || haveTraffic(choices),
   );
 }
 

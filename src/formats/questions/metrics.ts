@@ -1,4 +1,5 @@
 /** The metrics that an experiment can report, each in its display unit. */
+import { knownViolations } from '../../protocol/Application.ts';
 import {
   APPLICATION_METRICS,
   TRAFFIC_METRICS,
@@ -30,8 +31,7 @@ export function isOfApplication(metric: MetricName): boolean {
 
 /** A rule that was not checked has no value, and so meets no requirement. */
 function violationsOf({ application }: RunMetrics): number {
-  const isChecked = application?.verdict === 'broken' || application?.verdict === 'unbroken';
-  return isChecked ? application.violationCount : NaN;
+  return knownViolations(application) ?? NaN;
 }
 
 export const METRICS = {

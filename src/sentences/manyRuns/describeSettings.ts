@@ -79,6 +79,8 @@ const READERS: Readonly<Record<string, Reader>> = {
   'large-key': number(),
   'server-size': option,
   fixedAddress: option,
+  application: (value) => (/^off$/i.test(value) ? option : text)(value),
+  'application-rate': number(),
   library: text,
   replay: text,
   latencyUs: duration(1),

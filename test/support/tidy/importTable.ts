@@ -246,7 +246,7 @@ const VIEW_IMPORTS: Readonly<Record<string, readonly string[]>> = {
  * wherever types and constants may.
  */
 const QUESTIONS =
-  /^src\/protocol\/(deployment|Beliefs|beliefLists|isUserFault|operationNodes|hasExcessiveGossip|(network|failover)\/\w+)\.ts$/;
+  /^src\/protocol\/(deployment|Application|Beliefs|beliefLists|isUserFault|operationNodes|hasExcessiveGossip|(network|failover)\/\w+)\.ts$/;
 /** The only module of `i18n` that imports React. */
 const TRANSLATION_HOOK = 'src/i18n/useT.ts';
 /** The example applications, which a setting can name. They import only `protocol`. */

@@ -14,7 +14,7 @@ import styles from './Compare.module.css';
 import { describeOutcome } from './describeOutcome.ts';
 import { describeBasis, describeNoQuestion, describePairError } from './describePair.ts';
 import type { Compared } from './useSides.ts';
-import { haveTraffic } from '../../../analysis/experiments/planRuns.ts';
+import { needNoFault } from '../../../analysis/experiments/planRuns.ts';
 
 interface HeadlineProps {
   readonly pair: RunPair;
@@ -38,7 +38,7 @@ export function PairHeadline({ pair, answer }: HeadlineProps) {
 }
 
 function hasOutcome(pair: RunPair): boolean {
-  return hasActions(pair) || haveTraffic(pair);
+  return hasActions(pair) || needNoFault(pair);
 }
 
 function headlineOf(t: T, { pair, answer }: HeadlineProps): string {

@@ -1,4 +1,5 @@
 /** The headline of Compare: how the outcome of run 2 differs from that of run 1. */
+import { knownViolations } from '../../../protocol/Application.ts';
 import { formatDuration, formatRange } from '../../../charts/time/formatTime.ts';
 import type { T } from '../../../i18n/useT.ts';
 import type { Both } from '../../../protocol/RunPair.ts';
@@ -14,7 +15,7 @@ export function describeOutcome(t: T, sides: Both<Side>): string {
   const atRisk = to.atRisk - from.atRisk;
   const rule = describeElectionRule(t, sides);
   const hasOutage = sides.some((side) => side.isFailing || outageMs(side) > 0);
-  const load = describeLoad(t, sides, hasOutage);
+  const load = [...describeViolations(t, sides), ...describeLoad(t, sides, hasOutage)];
   const clauses = [
     ...load,
     promotions !== before && t('compare.failovers', { count: promotions, before }),
@@ -40,6 +41,18 @@ export function describeOutcome(t: T, sides: Both<Side>): string {
       ? t('compare.inVariant', main)
       : t('compare.withSetting', { setting, ...main });
   return rule === null ? lead : t('compare.inThisRun', { lead, outcome });
+}
+
+function describeViolations(t: T, sides: Both<Side>): readonly string[] {
+  if (sides[1].summary.application === undefined) return [];
+  const [before = null, count = null] = sides.map(({ summary }) =>
+    knownViolations(summary.application),
+  );
+  if (count === null) return [t('compare.ruleUnchecked')];
+  const found = t('compare.violationsFound', { count });
+  return [
+    before === null || before === count ? found : t('compare.violationsBefore', { found, before }),
+  ];
 }
 
 /** Two rates of requests are about the same if they differ by less than this fraction. */

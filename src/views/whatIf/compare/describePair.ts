@@ -30,7 +30,7 @@ import {
 } from '../../../sentences/manyRuns/describeSettings.ts';
 import { describeInputError } from '../../shared/labels/describeInputError.ts';
 import type { Side } from './readSide.ts';
-import { haveTraffic } from '../../../analysis/experiments/planRuns.ts';
+import { needNoFault } from '../../../analysis/experiments/planRuns.ts';
 import { hasSmallServers } from '../../../formats/setup/withServerSize.ts';
 
 const LISTED_MAX = 4;
@@ -103,7 +103,7 @@ export function describeRejections(t: T, sides: Both<Side>, side: SideIndex): st
 export function describeNoQuestion(t: T, pair: RunPair): string {
   for (const [side, run] of pair.entries()) {
     const number = side + 1;
-    if (run.inputs.length === 0 && !haveTraffic(pair))
+    if (run.inputs.length === 0 && !needNoFault(pair))
       return t('compare.noQuestion_noFault', { number });
     const action = run.inputs[faultTexts(run).indexOf(null)];
     if (action === undefined) continue;

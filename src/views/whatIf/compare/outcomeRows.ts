@@ -1,4 +1,5 @@
 /** The rows of the outcome table. A change is given only between two values that are both final. */
+import { knownViolations } from '../../../protocol/Application.ts';
 import { mapBoth } from '../../../analysis/compare/both.ts';
 import { lengthUs } from '../../../analysis/outcome.ts';
 import { shownMs } from '../../../charts/phases/failoverPhases.ts';
@@ -57,7 +58,13 @@ export function outcomeRows(t: T, sides: Both<Side>): readonly OutcomeRow[] {
     row(t('compare.latency'), 'plain', latencyCell),
     row(t('compare.hitRate'), 'plain', hitRateCell),
   ];
+  const applicationRows = [
+    row(t('runs.figure_violations'), 'main', (side) => violationsCell(t, side)),
+    row(t('compare.checkedRecords'), 'plain', (side) => requestCell(side, 'checked')),
+    row(t('runs.figure_failedRequests'), 'plain', (side) => requestCell(side, 'failed')),
+  ];
   return [
+    ...(sides.some(({ summary }) => summary.application) ? applicationRows : []),
     ...(hasTraffic ? trafficRows : []),
     row(t('compare.outage'), 'main', (side) => outageCell(t, side)),
     row(t('compare.lost'), 'main', ({ outcome }) =>
@@ -83,6 +90,15 @@ export function outcomeRows(t: T, sides: Both<Side>): readonly OutcomeRow[] {
 
 function amount(value: number, unit = ''): Cell {
   return { text: groupDigits(value) + unit, value, unit };
+}
+
+function violationsCell(t: T, { summary: { application } }: Side): Cell {
+  const count = knownViolations(application);
+  return count === null ? { text: application ? t('runs.unknown') : NONE } : amount(count);
+}
+
+function requestCell({ summary: { application } }: Side, count: 'checked' | 'failed'): Cell {
+  return application ? amount(application[count]) : { text: NONE };
 }
 
 function latencyCell({ summary: { clients } }: Side): Cell {

@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import { pairQuestion } from '../../../../src/analysis/compare/pairQuestion.ts';
+import { suggestedSettings } from '../../../../src/analysis/compare/suggestedSettings.ts';
+import { translatorFor } from '../../../../src/i18n/translate.ts';
+import { loadSandboxInNode } from '../../../../src/sandbox/loadSandboxInNode.ts';
+import { describeOutcome } from '../../../../src/views/whatIf/compare/describeOutcome.ts';
+import { outcomeRows } from '../../../../src/views/whatIf/compare/outcomeRows.ts';
+import { startWords } from '../../../../tools/screen/startWords.ts';
+import { pairOf, runOf, sidesOf } from '../../../support/pairs/pairBench.ts';
+
+test('two versions of a program are compared by their violations', async () => {
+  await Promise.all([startWords(), loadSandboxInNode()]);
+  const t = translatorFor('en');
+  const run = runOf(
+    ['5 lose next reply from A'],
+    'mode replication; application payment-retry; application-rate 2',
+  );
+  const pair = pairOf(run, `application ${suggestedSettings(run)['application']?.[1]}`);
+  const sides = await sidesOf(pair);
+
+  expect(describeOutcome(t, sides)).toMatch(
+    /^With the program payment-idempotent, .* no violation instead of 1/,
+  );
+  expect(outcomeRows(t, sides)[0]).toMatchObject({ title: 'Violations', values: ['1', '0'] });
+  expect(pairQuestion(pair)).toMatchObject({
+    choices: ['application payment-retry', 'application payment-idempotent'],
+    cases: [{ figures: ['violations', 'outage'] }],
+  });
+});
