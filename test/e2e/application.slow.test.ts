@@ -52,7 +52,7 @@ test('a violation is replayed, a better version meets the same faults, and traff
   await chooseHeadlineAction(page, t('requests.replay'));
   await expect.poll(() => clockOf(page)).toBeLessThan(16);
   await expect(page.getByTestId('violation')).toBeVisible();
-  await expect(headlineOf(page)).toContainText('sold twice');
+  await expect(headlineOf(page)).toContainText('sold more than once');
   await openEditor(page);
   await page.getByRole('button', { name: /WAIT/ }).click();
   await press(page, t('program.runAgain'));

@@ -33,7 +33,7 @@ test('a kill breaks the sale, and a link reopens its requests', async ({ page })
   await expect(headlineBarOf(page)).toContainText(/No violation in \d+ checked records/);
   await kill(page, 'A');
   await play(page);
-  await expect(headlineOf(page)).toContainText(/The program reports: “Ticket \d+ was sold twice”/);
+  await expect(headlineOf(page)).toContainText(/The program reports: “Ticket \d+ was sold more than once”/);
   const list = page.getByTestId('violation');
   await expect(list.getByRole('button', { name: t('requests.next') })).toBeVisible();
   await pause(page);
@@ -49,7 +49,7 @@ test('a kill breaks the sale, and a link reopens its requests', async ({ page })
 
 test('a violation leaves an outage visible, marks its line, and fits', async ({ page }) => {
   await openPage(page, saleLink(17, ['8 kill A', '16 kill A/1', '16 kill A/2']));
-  await expect(headlineOf(page)).toContainText(/sold twice.*unavailable/);
+  await expect(headlineOf(page)).toContainText(/sold more than once.*unavailable/);
   await openEditor(page);
   await expect(page.locator('.cm-line[data-harm]')).toContainText('redis.decr');
   await expect(page.getByRole('button', { name: t('program.runAgain') })).toBeInViewport();
@@ -72,7 +72,7 @@ const ENDLESS = [
   ['const = 1;', /An error stopped the program. Line 2/],
 ] as const;
 
-test('the editor loads on demand, keeps its keys and text, and contains every program', async ({
+test('the editor loads on demand, keeps its keys, and the output stays text', async ({
   page,
   context,
 }) => {
@@ -92,13 +92,6 @@ test('the editor loads on demand, keeps its keys and text, and contains every pr
   await expect(editorOf(page)).not.toBeFocused();
   expect(await clockOf(page)).toBe(4);
 
-  for (const [line, error] of ENDLESS) {
-    await runProgram(page, `async function request() {\n${line}\n}`);
-    await expect(page.getByTestId('program-status')).toContainText(error);
-  }
-  await expect(page.locator('.cm-line[data-harm]')).toHaveText('const = 1;');
-  await expect(headlineOf(page)).toContainText(t('application.stopped'));
-  expect(new Set(fetched).size).toBe(3);
 
   const markup = '<i id=own>x</i>';
   await runProgram(
@@ -108,13 +101,30 @@ test('the editor loads on demand, keeps its keys and text, and contains every pr
   await expect(headlineOf(page)).toContainText(`“${markup}”`);
   await expect(page.getByTestId('violation')).toContainText(markup);
   await expect(page.locator('#own')).toHaveCount(0);
+expect(new Set(fetched).size).toBe(3);
+});
 
-  await runProgram(page, HANGING);
+test('a limit or an error ends a faulty program', async ({ page }) => {
+ await openCluster(page);
+ await openEditor(page);
+  for (const [line, error] of ENDLESS) {
+    await runProgram(page, `async function request() {\n${line}\n}`);
+    await expect(page.getByTestId('program-status')).toContainText(error);
+  }
+  await expect(page.locator('.cm-line[data-harm]')).toHaveText('const = 1;');
+  await expect(headlineOf(page)).toContainText(t('application.stopped'));
+});
+
+test('a program that hangs is stopped, and keeps its text', async ({ page }) => {
+ await openCluster(page);
+ await openEditor(page);
+await runProgram(page, HANGING);
   await expect(page.getByRole('alert')).toContainText(t('program.hung'));
   await expect(editorOf(page)).toHaveText(HANGING);
-  await page.reload();
-  await expect(editorOf(page)).toHaveText(HANGING);
   await expectProgramsToRun(page);
+ await editorOf(page).pressSequentially('//x');
+ await page.reload();
+ await expect(editorOf(page)).toContainText('//x');
 });
 
 test("without 'wasm-unsafe-eval', only applications fail", async ({
