@@ -4,8 +4,8 @@ import type { PairedRun } from '../protocol/RunPair.ts';
 import type { RunSetup, WorkloadSetup } from '../protocol/RunSetup.ts';
 import type { TimedInput, WorldInput } from '../protocol/WorldInput.ts';
 import { withSettings } from './compare/withSettings.ts';
-import { finalWorkload } from './WhatIfRun.ts';
 import { pairOldAndNewSettings } from './withSettingsInSetup.ts';
+import { InputError } from '../formats/InputError.ts';
 
 export interface ProgramChoice extends Required<Pick<WorkloadSetup, 'application' | 'instances'>> {
   /** Settings that change the deployment, or an empty text. */
@@ -31,13 +31,21 @@ export function withProgram(
   run: PairedRun,
   { application, instances, deployment }: ProgramChoice,
 ): PairedRun {
+  const given = run.inputs.map(({ input }) => input);
+  const number = given.flatMap(listInstances).reduce((most, one) => Math.max(most, one), 0) + 1;
+  // The engine would skip such a fault, and the program would appear to have survived it.
+  if (number > instances)
+    throw new InputError('tooFewInstances', `These faults need ${number} client instances.`, {
+      number,
+    });
+  const changed = given.findLast((input) => input.type === 'workload.set');
   const {
     instances: _instances,
     traffic: _traffic,
     library: _library,
     waitMs: _waitMs,
     ...kept
-  } = finalWorkload(run);
+  } = changed?.workload ?? run.setup.workload;
   const workload = {
     ...kept,
     clients: 0,
@@ -50,6 +58,13 @@ export function withProgram(
     inputs: withLatestDelay(run.inputs.filter(({ input }) => input.type !== 'workload.set')),
   });
   return deployment === '' ? latest : withSettings(latest, deployment);
+}
+
+function listInstances(input: WorldInput): readonly number[] {
+  if (input.type === 'client.pause') return [input.instance];
+  return input.type === 'link.cut'
+    ? [...(input.fromInstances ?? []), ...(input.toInstances ?? [])]
+    : [];
 }
 
 /** A replication delay that was chosen after the last fault is meant for the next attempt. */

@@ -43,3 +43,8 @@ test('a run without the faults keeps the settings, also on another deployment', 
   });
   expect(inputs).toEqual([{ atUs: 0, input: DELAY }]);
 });
+
+test('a fault of a missing instance is refused instead of skipped', () => {
+  const run = runOf(['5 pause client 2 for 3 s'], 'instances 2');
+  expect(() => withProgram(run, PROGRAM)).toThrow('need 2 client instances');
+});

@@ -11,8 +11,10 @@ import {
   play,
 } from './controls.ts';
 import { test } from './fixtures.ts';
-import { editorOf, HANGING, openEditor, press } from './programs.ts';
+import { editorOf, expectProgramsToRun, HANGING, openEditor, press } from './programs.ts';
 import { t } from './strings.ts';
+import { engineApi } from '../../src/engine/engineApi.ts';
+import { NO_WORKLOAD } from '../../src/protocol/RunSetup.ts';
 
 test.use({ openDocks: [] });
 
@@ -37,6 +39,18 @@ test('after an early reload, a link does not run its program until the user allo
   await press(page, t('program.stop'));
   await expect(page.getByRole('alert')).toContainText(t('program.hung'));
   await expect.poll(() => clockOf(page)).toBeGreaterThan(4);
+});
+
+test('the page recovers from a link that hangs while it opens', async ({ page }) => {
+  const link = applicationLink(applicationSetup(HANGING), 6, [], {
+    ...engineApi,
+    createWorld: (setup, sink) => engineApi.createWorld({ ...setup, workload: NO_WORKLOAD }, sink),
+  });
+  await page.goto(`./#${link}`);
+  await expect(page.getByRole('alert')).toContainText(t('program.hung'));
+  await press(page, t('program.edit'));
+  await expect(editorOf(page)).toHaveText(HANGING);
+  await expectProgramsToRun(page);
 });
 
 test('Compare reports a program that hangs in its workers', async ({ page }) => {

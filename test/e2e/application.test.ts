@@ -8,9 +8,8 @@ import {
   kill,
   openCluster,
   openPage,
-  pause,
+  waitForClock,
   play,
-  share,
   timelineOf,
 } from './controls.ts';
 import { test } from './fixtures.ts';
@@ -28,28 +27,27 @@ import { textFaultsOf } from './textFaults.ts';
 
 test.use({ openDocks: [], viewport: LAPTOP.size });
 
-test('a kill breaks the sale, and a link reopens its requests', async ({ page }) => {
+test('a kill breaks the sale, and the page lists its requests', async ({ page }) => {
   await openPage(page, saleLink(8));
   await expect(headlineBarOf(page)).toContainText(/No violation in \d+ checked records/);
   await kill(page, 'A');
   await play(page);
-  await expect(headlineOf(page)).toContainText(/The program reports: “Ticket \d+ was sold more than once”/);
+  await expect(headlineOf(page)).toContainText(
+    /The program reports: “Ticket \d+ was sold more than once”/,
+  );
   const list = page.getByTestId('violation');
-  await expect(list.getByRole('button', { name: t('requests.next') })).toBeVisible();
-  await pause(page);
-  const { link } = await share(page);
-  await page.goto('about:blank');
-  await openPage(page, link);
   await expect(headlineOf(page)).toContainText('A acknowledged a write to “stock”');
   await expect(list).toContainText(/DECR stockA(\d+) This write was lost.*DECR stockA\/\d\1/);
-  await press(page, t('requests.next'));
-  await expect(list).toContainText('Violation 2 of');
-  await expect(timelineOf(page)).toContainText(t('requests.row'));
 });
 
-test('a violation leaves an outage visible, marks its line, and fits', async ({ page }) => {
+test('a link reopens a violation, which leaves an outage visible, marks its line and fits', async ({
+  page,
+}) => {
   await openPage(page, saleLink(17, ['8 kill A', '16 kill A/1', '16 kill A/2']));
   await expect(headlineOf(page)).toContainText(/sold more than once.*unavailable/);
+  await press(page, t('requests.next'));
+  await expect(page.getByTestId('violation')).toContainText('Violation 2 of');
+  await expect(timelineOf(page)).toContainText(t('requests.row'));
   await openEditor(page);
   await expect(page.locator('.cm-line[data-harm]')).toContainText('redis.decr');
   await expect(page.getByRole('button', { name: t('program.runAgain') })).toBeInViewport();
@@ -92,7 +90,6 @@ test('the editor loads on demand, keeps its keys, and the output stays text', as
   await expect(editorOf(page)).not.toBeFocused();
   expect(await clockOf(page)).toBe(4);
 
-
   const markup = '<i id=own>x</i>';
   await runProgram(
     page,
@@ -101,12 +98,12 @@ test('the editor loads on demand, keeps its keys, and the output stays text', as
   await expect(headlineOf(page)).toContainText(`“${markup}”`);
   await expect(page.getByTestId('violation')).toContainText(markup);
   await expect(page.locator('#own')).toHaveCount(0);
-expect(new Set(fetched).size).toBe(3);
+  expect(new Set(fetched).size).toBe(3);
 });
 
 test('a limit or an error ends a faulty program', async ({ page }) => {
- await openCluster(page);
- await openEditor(page);
+  await openCluster(page);
+  await openEditor(page);
   for (const [line, error] of ENDLESS) {
     await runProgram(page, `async function request() {\n${line}\n}`);
     await expect(page.getByTestId('program-status')).toContainText(error);
@@ -116,15 +113,15 @@ test('a limit or an error ends a faulty program', async ({ page }) => {
 });
 
 test('a program that hangs is stopped, and keeps its text', async ({ page }) => {
- await openCluster(page);
- await openEditor(page);
-await runProgram(page, HANGING);
+  await openCluster(page);
+  await openEditor(page);
+  await runProgram(page, HANGING);
   await expect(page.getByRole('alert')).toContainText(t('program.hung'));
   await expect(editorOf(page)).toHaveText(HANGING);
   await expectProgramsToRun(page);
- await editorOf(page).pressSequentially('//x');
- await page.reload();
- await expect(editorOf(page)).toContainText('//x');
+  await editorOf(page).pressSequentially('//x');
+  await page.reload();
+  await expect(editorOf(page)).toContainText('//x');
 });
 
 test("without 'wasm-unsafe-eval', only applications fail", async ({
@@ -141,7 +138,6 @@ test("without 'wasm-unsafe-eval', only applications fail", async ({
   });
   await openPage(page, saleLink(1));
   await expect(page.getByRole('alert')).toContainText(t('notices.error.noSandbox'));
-  await pause(page);
-  await kill(page, 'A');
+  await waitForClock(page, 4);
   complaints.splice(0, Infinity, ...complaints.filter((text) => !text.includes('WebAssembly')));
 });

@@ -9,8 +9,9 @@ export function applicationLink(
   setup: RunSetup,
   atS: number,
   inputs: readonly TimedInput[] = [],
+  engine = engineApi,
 ): string {
-  const bench = new HostBench(engineApi);
+  const bench = new HostBench(engine);
   bench.get('run.open', { setup, inputs, atUs: atS * 1_000_000 });
   return bench.get('run.link', null);
 }

@@ -33,6 +33,7 @@ export const chinese: Translated<typeof english> = {
   starting: '节点正在启动。',
   'error.noSandbox':
     "应用需要 QuickJS，但未能加载。请检查网络连接。网站的内容安全策略必须允许 'wasm-unsafe-eval'。",
+  'error.tooFewInstances': '这些故障需要 {{number}} 个客户端实例。',
   'error.programHung': '程序没有响应，已被停止。',
   'error.programBlocked': '该程序上次没有响应，因此这次未启动。可以回到主页面允许它运行。',
   'error.tooLargeToTry': '原因分析和补救措施验证最多支持 {{max}} 个节点。',

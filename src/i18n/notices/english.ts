@@ -35,6 +35,7 @@ export const english = {
   starting: 'The nodes are starting.',
   'error.noSandbox':
     "Applications need QuickJS, which could not be loaded. Check your connection. The site’s content security policy must allow 'wasm-unsafe-eval'.",
+  'error.tooFewInstances': 'These faults need {{number}} client instances.',
   'error.programHung': 'The program did not respond, so it was stopped.',
   'error.programBlocked':
     'The program did not respond the last time, so it was not started again. You can allow it in the playground.',

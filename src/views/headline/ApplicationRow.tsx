@@ -41,7 +41,8 @@ export function ApplicationRow({ notes, children, ...usual }: HeadlineRowProps) 
         ]
       : [];
   const [lead, ...details] = [...found, ...failure];
-  const withDetails = (text: string): string => joinSentences([isUrgent ? text : '', ...details]);
+  const withDetails = (text: string): string =>
+    joinSentences([...details, isUrgent ? t('requests.now', { text }) : '']);
   const { text, running } = usual;
   const words =
     lead === undefined

@@ -38,6 +38,7 @@ export function createEditor(
   onChange: (source: string) => void,
 ): CodeEditor {
   const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' });
+  let shownLine: number | null = null;
   const annotated = new Compartment();
   const view = new EditorView({
     root,
@@ -67,9 +68,11 @@ export function createEditor(
     },
     annotate: (annotations) => {
       const marked = findLine(view.state, annotations.line);
-      const scroll =
-        marked && !view.hasFocus ? [EditorView.scrollIntoView(marked.to, { yMargin: 48 })] : [];
-      view.dispatch({ effects: [annotated.reconfigure(toExtension(annotations)), ...scroll] });
+      view.dispatch({ effects: annotated.reconfigure(toExtension(annotations)) });
+      // `scrollIntoView` would also scroll the panel, in which the user may be reading the reference.
+      if (marked && annotations.line !== shownLine && !view.hasFocus)
+        view.scrollDOM.scrollTop = view.lineBlockAt(marked.from).top - host.clientHeight / 2;
+      shownLine = annotations.line;
     },
     destroy: () => view.destroy(),
   };
