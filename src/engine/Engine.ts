@@ -22,7 +22,7 @@ import type {
 } from '../protocol/messages.ts';
 import type { CaptureQuery } from '../protocol/Capture.ts';
 import type { LastWrites } from '../protocol/LastWrites.ts';
-import type { TypedNode } from '../protocol/TypedData.ts';
+import type { TypedNode, TypedCommand } from '../protocol/TypedData.ts';
 import type { NodeData } from '../protocol/NodeData.ts';
 import type { RunOutcome } from '../protocol/RunOutcome.ts';
 import type { RunSetup, ProcessSetup } from '../protocol/RunSetup.ts';
@@ -173,7 +173,12 @@ export interface Observers {
   /** Describes the data of each node or, in a large run, of the nodes in the shard of `node`. */
   nodeData(world: EngineWorld, node: NodeIndex): readonly NodeData[];
   /** Finds the keys that the given console commands name, on each node. */
-  typedKeys(world: EngineWorld, commands: readonly (readonly string[])[]): readonly TypedNode[];
+  typedKeys(
+    world: EngineWorld,
+    commands: readonly (readonly string[])[],
+    readsFiles: boolean,
+  ): readonly TypedNode[];
+  firstKeyOf(argv: readonly string[]): TypedCommand['target'];
   availability(world: EngineWorld): Availability;
   /** The number of slots whose outages are attributed to a shard. */
   slotCountOf(world: EngineWorld, shard: number): number;

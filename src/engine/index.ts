@@ -69,7 +69,7 @@ export { settingsView } from './setup/settingsView.ts';
 export { inspectSlot } from './observers/inspector/inspectSlot.ts';
 export { dryRunOutcome } from './observers/dryRunOutcome.ts';
 export { lastWrites } from './observers/lastWrites/lastWrites.ts';
-export { typedKeys } from './typedKeys.ts';
+export { firstKeyOf, typedKeys } from './typedKeys.ts';
 export { nodeData } from './observers/nodeData.ts';
 export { countLostKeys } from './observers/countLostKeys.ts';
 export { openSlots } from './observers/openSlots.ts';

@@ -1,7 +1,12 @@
 /** Finds the keys that typed commands or the application name, in the memory and in the files of each node. */
 import { applicationRuntime, type ShownWrite } from './clients/applicationRuntime.ts';
 import { holdsData } from '../protocol/deployment.ts';
-import { TYPED_KEYS_MAX, type TypedKey, type TypedNode } from '../protocol/TypedData.ts';
+import {
+  TYPED_KEYS_MAX,
+  type TypedKey,
+  type TypedNode,
+  type TypedCommand,
+} from '../protocol/TypedData.ts';
 import type { World } from './kernel/World.ts';
 import { countIfAny } from './ledger/countWrites.ts';
 import { EntryFlag } from './ledger/WriteLog.ts';
@@ -10,6 +15,7 @@ import { everyNode } from './topology/identity.ts';
 import { dataShardOf, positionOf } from './observers/lastWrites/shardHistories.ts';
 import { Restarts } from './Restarts.ts';
 import { keysOf, readable, valueIn, writtenValue } from './observers/keys/valueText.ts';
+import { keySlot } from './keyspace/keySlot.ts';
 
 /** The last acknowledged write of a key that was typed in redis-cli. */
 interface TypedWrite {
@@ -19,10 +25,19 @@ interface TypedWrite {
   readonly status: WriteStatus;
 }
 
-/** @param commands the typed commands, oldest first */
+export function firstKeyOf(argv: readonly string[]): TypedCommand['target'] {
+  const [key] = keysOf(argv);
+  return key === undefined ? undefined : { key: readable(key), slot: keySlot(key) };
+}
+
+/**
+ * @param commands the typed commands, oldest first
+ * @param readsFiles whether to find the values in the files too, which copies the simulation
+ */
 export function typedKeys(
   world: World,
   commands: readonly (readonly string[])[],
+  readsFiles = true,
 ): readonly TypedNode[] {
   const ofApplication = applicationRuntime.shownWrites(world);
   const named = [...ofApplication.map(({ argv }) => argv), ...commands].flatMap(keysOf);
@@ -45,8 +60,8 @@ export function typedKeys(
     );
     const latest = [...new Set(ofShard.toReversed())].slice(0, TYPED_KEYS_MAX);
     const shown = [...new Set(ofShard)].filter((key) => latest.includes(key));
-    const cached = afterCrash.load(node, shown);
-    const saved = afterPowerCut.load(node, shown);
+    const cached = afterCrash.load(node, readsFiles ? shown : []);
+    const saved = afterPowerCut.load(node, readsFiles ? shown : []);
     const hasPower = world.hosts[world.processes[node]?.host ?? -1]?.isUp !== false;
     const keys = shown.map((key, place): TypedKey => ({
       key: readable(key),

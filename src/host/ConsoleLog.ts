@@ -14,7 +14,10 @@ const ERROR_CHARS_MAX = 400;
 interface Answer {
   /** The sequence number of the reply that completed the command, or Infinity. */
   endSeq: number;
-  readonly replies: (TypedCommand['replies'][number] & { readonly seq: number })[];
+  readonly replies: (TypedCommand['replies'][number] & {
+    readonly seq: number;
+    readonly redirectedTo: number;
+  })[];
 }
 
 export class ConsoleLog {
@@ -66,7 +69,9 @@ export class ConsoleLog {
       .slice(-COMMANDS_MAX)
       .map(({ input: { node, argv }, at }) => {
         const printed = this.#answers.get(at)?.replies.filter(({ seq }) => seq < count) ?? [];
-        return { node, argv, replies: printed.map(({ text, isError }) => ({ text, isError })) };
+        const replies = printed.map(({ text, isError }) => ({ text, isError }));
+        const redirect = printed.findLast(({ redirectedTo }) => redirectedTo >= 0);
+        return { node, argv, replies, ...(redirect && { redirectedTo: redirect.redirectedTo }) };
       });
   }
 
@@ -92,14 +97,15 @@ export class ConsoleLog {
     return oldest;
   }
 
-  #add(command: number, { seq, reply: { kind, text } }: NumberedReply): void {
+  #add(command: number, { seq, reply: { kind, text, node } }: NumberedReply): void {
     const answer = this.#answers.get(command) ?? { endSeq: Infinity, replies: [] };
     this.#answers.set(command, answer);
     if (kind !== 'redirect') answer.endSeq = Math.min(answer.endSeq, seq);
     if (kind === 'ended') return;
     const charsMax = kind === 'error' ? ERROR_CHARS_MAX : REPLY_CHARS_MAX;
     const isError = kind === 'error' || kind === 'connection';
-    answer.replies.push({ seq, text: shorten(text.trimEnd(), charsMax), isError });
+    const redirectedTo = kind === 'redirect' ? node : -1;
+    answer.replies.push({ seq, text: shorten(text.trimEnd(), charsMax), isError, redirectedTo });
     if (answer.replies.length > REPLIES_MAX) answer.replies.shift();
   }
 }

@@ -14,7 +14,6 @@ import type {
   HostEvents,
 } from '../protocol/messages.ts';
 import type { NodeSummary, RunSummary } from '../protocol/Summary.ts';
-import type { TypedData } from '../protocol/TypedData.ts';
 import type { TracePast } from '../protocol/TracePast.ts';
 import { branchSummary } from './Branch.ts';
 import { UpdateThrottle } from './UpdateThrottle.ts';
@@ -28,6 +27,7 @@ import type { TraceLog } from './TraceLog.ts';
 import { readFrame } from '../protocol/Frame.ts';
 import { readLagSnapshot, type LagSnapshot } from '../protocol/LagSnapshot.ts';
 import { ObserverError } from './guardObservers.ts';
+import { readTypedData } from './readTypedData.ts';
 
 const FRAME_MS = 15;
 const SUMMARY_MS = 100;
@@ -190,16 +190,13 @@ export class Publisher {
       ...summary,
       lastWrites,
       nodeData,
-      ...(this.wants.typed && { typed: this.typedData() }),
+      ...readTypedData(
+        this.engine,
+        this.run,
+        this.wants.typed === true,
+        summary.application !== undefined,
+      ),
     };
-  }
-
-  private typedData(): TypedData {
-    const { cursor, branch } = this.run;
-    const commands = cursor.typedCommands?.() ?? [];
-    const lines = commands.map(({ argv }) => argv);
-    const nodes = branch.trace.isLarge ? [] : this.engine.observers.typedKeys(cursor.world, lines);
-    return { commands, nodes };
   }
 
   private publishSummary(clock: () => number, { playing, behind }: TransportState): void {

@@ -6,6 +6,6 @@ import type { TypedData } from './TypedData.ts';
 export interface PictureData {
   readonly lastWrites?: LastWrites;
   readonly nodeData?: readonly NodeData[];
-  /** Present only if the page has subscribed to it. */
+  /** Without a subscription, it has only the commands with keys, and no values from files. */
   readonly typed?: TypedData;
 }

@@ -7,6 +7,10 @@ export const TYPED_KEYS_MAX = 3;
 export interface TypedCommand {
   readonly node: NodeIndex;
   readonly argv: readonly string[];
+  /** The command's first key, as `TypedKey.key` writes it. Absent if the command has no key. */
+  readonly target?: { readonly key: string; readonly slot: number };
+  /** The node to which redis-cli last followed a redirection. */
+  readonly redirectedTo?: NodeIndex;
   /** The replies that redis-cli has printed for the command so far. */
   readonly replies: readonly { readonly text: string; readonly isError: boolean }[];
 }

@@ -266,7 +266,7 @@ export interface ViewSubscription {
   readonly streamsOf?: number;
   /** A node of the shard whose last writes are included in summaries. The default is node 0. */
   readonly writesOf?: NodeIndex;
-  /** Whether summaries include the typed commands and their keys. */
+  /** Whether summaries include all typed commands, and the values of their keys in each node's files. */
   readonly typed?: boolean;
 }
 

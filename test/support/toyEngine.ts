@@ -172,6 +172,7 @@ export const toyEngine: Engine = {
       typed: null,
     }),
     nodeData: () => [],
+    firstKeyOf: () => undefined,
     typedKeys: () => [],
     sentinelViews: () => [],
     slotCountOf: () => 0,

@@ -1,8 +1,8 @@
-/** Chooses the subject of the cards and the timeline: the last writes and opinions, or the load. */
+/** Chooses the subject of the cards and the timeline: the last writes and opinions, the load, or keys and values. */
 import { isAboutLoad } from './isAboutLoad.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 
-export const SUBJECTS = ['automatic', 'writes', 'load'] as const;
+export const SUBJECTS = ['automatic', 'writes', 'load', 'keys'] as const;
 
 export type Subject = (typeof SUBJECTS)[number];
 

@@ -37,6 +37,12 @@ export interface CardsShape {
   readonly focus: number;
   readonly hasBar: boolean;
   readonly hasClients: boolean;
+  /** Whether the clients' card shows an application, which has more to say. */
+  readonly hasApplication?: boolean;
+  /** If there are several instances of the clients, the band of each, or -1 if it is in none. */
+  readonly instances?: readonly number[];
+  /** Whether the console has a card in addition to the clients'. */
+  readonly hasConsole?: boolean;
   /** The card that a phone shows in full, with the lines that its content and buttons need. */
   readonly expanded: Pick<StackedCard, 'node' | 'lines'> | null;
   /** Set if the cards show the load, which has a legend and may have a chart above the slot bar. */
@@ -80,6 +86,8 @@ export interface CardsLayout extends Area {
   readonly dividers: readonly Divider[];
   readonly bar: Box | null;
   readonly clients: Box | null;
+  readonly instances?: readonly Box[];
+  readonly console?: Box;
   readonly legend?: Box;
   readonly placeholders?: readonly Placeholder[];
   /** How far from the cards a link runs when it goes around them. */
@@ -106,6 +114,7 @@ export function obstaclesOf(layout: CardsLayout): readonly Box[] {
     ...placeholders,
     ...bands.map(({ heading }) => heading),
     ...dividers.flatMap(({ label }) => label ?? []),
-    ...[bar, clients, legend].filter((box) => box !== null),
+    ...(layout.instances ?? []),
+    ...[bar, clients, legend, layout.console ?? null].filter((box) => box !== null),
   ];
 }

@@ -7,6 +7,7 @@ import { bottomOf, centreOf, clamp, rightOf, touches, type Box } from './Box.ts'
 import { obstaclesOf, type CardsLayout } from './CardsLayout.ts';
 import { ChannelGrid } from './ChannelGrid.ts';
 import { curve, withRoundCorners, type Route } from './route.ts';
+import { CONSOLE_END, instanceAt } from './clientEnds.ts';
 
 /** How far from a card's left edge its replication link runs. */
 const TRUNK_X = 3.4;
@@ -32,7 +33,7 @@ export class Router {
   }
 
   /**
-   * Returns the route between two nodes, or between a node and `CLIENT_END`. Both directions take
+   * Returns the route between two nodes, or between a node and a client. Both directions take
    * the same way. Returns null if an end is not in the picture.
    */
   route(from: number, to: number): Route | null {
@@ -54,8 +55,8 @@ export class Router {
     if (!a || !b || a === b) return null;
     const candidates = [
       ...(isTree ? treeRoutes(a, b, this.#siblingsBelow(from, b)) : []),
-      ...(from === CLIENT_END ? clientRoutes(a, b) : []),
-      ...(from === CLIENT_END && this.#parents.has(to) ? readRoutes(a, b) : []),
+      ...(from < 0 ? clientRoutes(a, b) : []),
+      ...(from < 0 && this.#parents.has(to) ? readRoutes(a, b) : []),
       ...directRoutes(a, b),
     ];
     const direct = candidates.find((route) => this.#isClear(route, a, b));
@@ -70,8 +71,10 @@ export class Router {
   }
 
   #boxOf(end: number): Box | null | undefined {
-    const { clients, cards } = this.#layout;
-    return end === CLIENT_END ? clients : cards.find(({ node }) => node === end);
+    const { clients, cards, console, instances = [] } = this.#layout;
+    if (end >= 0) return cards.find(({ node }) => node === end);
+    if (end === CLIENT_END) return clients;
+    return end === CONSOLE_END ? console : instances[instanceAt(end)];
   }
 
   #siblingsBelow(parent: number, box: Box): number {

@@ -10,6 +10,7 @@ import {
   type StackedCard,
   type Staging,
 } from './CardsLayout.ts';
+import { heightBeside } from './placeClients.ts';
 
 const MARGIN = 1;
 const GAP = 2.8;
@@ -17,7 +18,7 @@ const GAP = 2.8;
 const SIBLING_GAP = 0.8;
 const LABEL_HEIGHT = 1.6;
 const CARD_WIDTH = { least: 15, most: 19, leastWide: 24, mostWide: 34 };
-const CLIENTS = { width: 10.5, height: 4.6, phoneHeight: 1.8 };
+const CLIENTS = { width: 10.5, phoneHeight: 1.8 };
 const CONSOLE_HEIGHT = { wanted: 13, phone: 7.6 };
 
 type Placed = Pick<CardsLayout, 'cards' | 'clients' | 'dividers'>;
@@ -34,12 +35,20 @@ export function layoutCloseUp(
   const isApart = sides.some((side) => side.length === 1 && side[0] === first);
   if (first === undefined || sides.length > 2 || (sides.length === 2 && !isApart)) return null;
   const labelWidth = sides.length === 2 ? shape.dividerWidth : 0;
-  const parts = { ...staging, first, others, labelWidth, hasClients: shape.hasClients };
+  const parts = {
+    ...staging,
+    first,
+    others,
+    labelWidth,
+    hasClients: shape.hasClients,
+    clientsHeight: heightBeside(shape),
+  };
   const placed = isPhone ? placeDown(parts, area) : placeAcross(parts, area);
   return placed && { ...area, ...placed, bands: [], bar: null, channel: { x: 0.6, y: 0.6 } };
 }
 
 interface Parts extends Staging, Pick<CardsShape, 'hasClients'> {
+  readonly clientsHeight: number;
   readonly first: StackedCard;
   readonly others: readonly StackedCard[];
   /** The width of the partition's label, or 0 without a partition. */
@@ -47,7 +56,7 @@ interface Parts extends Staging, Pick<CardsShape, 'hasClients'> {
 }
 
 function placeAcross(parts: Parts, area: Area): Placed | null {
-  const { first, others, labelWidth, hasConsole, hasClients, isWide } = parts;
+  const { first, others, labelWidth, hasConsole, hasClients, isWide, clientsHeight } = parts;
   const columns = 1 + Number(others.length > 0);
   const fixed = hasClients && !hasConsole ? CLIENTS.width + GAP : 0;
   const shared = area.width - 2 * MARGIN - fixed - (columns - Number(!hasConsole)) * GAP;
@@ -60,7 +69,7 @@ function placeAcross(parts: Parts, area: Area): Placed | null {
   const room = area.height - above - MARGIN;
   const height = Math.max(own, stacked, hasConsole ? Math.min(room, CONSOLE_HEIGHT.wanted) : 0);
   const isNarrow = even < CARD_WIDTH.least || (isWide && width < CARD_WIDTH.leastWide);
-  if (isNarrow || height > room) return null;
+  if (isNarrow || Math.max(height, fixed > 0 ? clientsHeight : 0) > room) return null;
   const before = hasConsole ? consoleWidth + GAP : fixed;
   const left = (area.width - before - columns * (width + GAP) + GAP) / 2;
   const y = Math.max(above + MARGIN / 2, (area.height - height) / 2);
@@ -79,9 +88,9 @@ function placeAcross(parts: Parts, area: Area): Placed | null {
     ? { x: left, y, width: consoleWidth, height }
     : {
         x: left,
-        y: y + (height - CLIENTS.height) / 2,
+        y: y + (height - clientsHeight) / 2,
         width: CLIENTS.width,
-        height: CLIENTS.height,
+        height: clientsHeight,
       };
   return placedOf(parts, [main, ...rest], clients, { x, y: y - 0.3, width: 0, height, label });
 }

@@ -84,6 +84,7 @@ function layoutAll(
       label: one.label && moved(one.label),
     })),
     ...(layout.legend && { legend: moved(layout.legend) }),
+    instances: layout.instances?.map(moved) ?? [],
     bar: layout.bar && moved(layout.bar),
     clients: isPhone
       ? { x: MARGIN, y: MARGIN / 2, width: area.width - 2 * MARGIN, height: dy - MARGIN }

@@ -10,6 +10,17 @@ import {
   type PlacedBand,
   type PlacedCard,
 } from './CardsLayout.ts';
+import {
+  CLIENTS_ABOVE,
+  CLIENTS_BESIDE,
+  CONSOLE,
+  consoleLane,
+  heightBeside,
+  instancesIn,
+  placeInColumn,
+  placeInRow,
+  type PlacedInstance,
+} from './placeClients.ts';
 
 const PADDING = 0.55;
 const BAR_HEIGHT = 2.1;
@@ -19,9 +30,8 @@ const HEADING_GAP = 1;
 const BAND_PADDING = 0.7;
 const DIVIDER_HEIGHT = 1.8;
 const BAND_GAP = 0.5;
-const CLIENTS_ABOVE = { width: 20, height: 1.8 };
-const CLIENTS_BESIDE = { width: 10.5, height: 4.6 };
-const CLIENTS_BESIDE_GAP = 3;
+/** The cards keep this width before the clients may stand between them and the console. */
+const BESIDE_CONSOLE_WIDTH_MIN = 56;
 
 /** The horizontal extents of the picture's parts. */
 export interface Lanes {
@@ -39,10 +49,13 @@ export interface Lanes {
 export function lanesOf(shape: CardsShape, area: Area, isBeside: boolean, widthMax: number): Lanes {
   const margin = clamp(area.width / 60, 1, 1.7);
   const inset = hasBands(shape) ? BAND_PADDING : 0;
-  const side = isBeside && shape.hasClients ? CLIENTS_BESIDE.width + CLIENTS_BESIDE_GAP : 0;
-  const available = area.width - (shape.reserved?.right ?? 0);
+  const before = consoleLane(shape, area);
+  const hasRoom = isBeside && (before === 0 || area.width - before >= BESIDE_CONSOLE_WIDTH_MIN);
+  const hasLane = hasRoom && (shape.hasClients || shape.instances !== undefined);
+  const side = hasLane ? CLIENTS_BESIDE.width + CLIENTS_BESIDE.gap : 0;
+  const available = area.width - before - (shape.reserved?.right ?? 0);
   const width = Math.min(widthMax, available - 2 * (margin + inset) - side);
-  const left = (available - width + side) / 2;
+  const left = before + (available - width + side) / 2;
   return { margin, left, width, clientsLeft: side > 0 ? left - inset - side : null, headings: 0 };
 }
 
@@ -72,24 +85,20 @@ export function stackBands(
   const barY = shape.load?.hasDistribution ? DISTRIBUTION_HEIGHT + PADDING / 2 : PADDING;
   const bar = { x: margin, y: barY, width: area.width - 2 * margin, height: BAR_HEIGHT };
   const top = (shape.hasBar ? bottomOf(bar) : 0) + PADDING;
-  const isAbove = shape.hasClients && lanes.clientsLeft === null;
-  const clientsRoom = isAbove ? CLIENTS_ABOVE.height + clamp(gap * 0.55, 0.5, 2.8) : 0;
   const contents = shape.bands.map((band) => place(band, gap));
   const below = (shape.reserved?.below ?? 0) + PADDING + (shape.load ? LEGEND_HEIGHT : 0);
-  const needed = top + clientsRoom + placeBands(shape, lanes, contents, 0).bottom + below;
-  const spare = Math.max(0, area.height - needed) / 2;
-  const placed = placeBands(shape, lanes, contents, top + spare + clientsRoom);
+  const stack = { shape, area, lanes, contents, arrowRoom: clamp(gap * 0.55, 0.5, 2.8) };
+  const needed = placeAll(stack, top).bottom + below;
+  const { bottom, ...placed } = placeAll(stack, top + Math.max(0, area.height - needed) / 2);
   const height = Math.max(area.height, needed);
   const legend = { ...bar, y: height - LEGEND_HEIGHT - PADDING / 3, height: LEGEND_HEIGHT };
   return {
     ...area,
     height,
     ...(shape.load && { legend }),
-    cards: placed.cards,
-    bands: placed.bands,
-    dividers: placed.dividers,
+    ...placed,
+    ...(consoleLane(shape, area) > 0 && { console: placeConsole(lanes, top, bottom, height) }),
     bar: shape.hasBar ? bar : null,
-    clients: shape.hasClients ? placeClients(area, lanes, top + spare, placed.cards[0]) : null,
     channel: { x: Math.min(lanes.margin * 0.7, gapX / 2), y: Math.min(0.7, gap / 2) },
   };
 }
@@ -112,21 +121,68 @@ export function hasBands({ bands }: CardsShape): boolean {
   return bands.length > 1;
 }
 
+interface Stack {
+  readonly shape: CardsShape;
+  readonly area: Area;
+  readonly lanes: Lanes;
+  /** The cards of each band, with the first at y = 0. */
+  readonly contents: readonly (readonly PlacedCard[])[];
+  /** The distance between a row of clients and the cards below it. */
+  readonly arrowRoom: number;
+}
+
 interface PlacedBands extends Pick<CardsLayout, 'cards' | 'bands' | 'dividers'> {
+  readonly instances: readonly PlacedInstance[];
   readonly bottom: number;
 }
 
-function placeBands(
-  shape: CardsShape,
-  lanes: Lanes,
-  contents: readonly (readonly PlacedCard[])[],
+function placeAll(
+  stack: Stack,
   top: number,
-): PlacedBands {
+): PlacedBands & Pick<CardsLayout, 'clients' | 'console'> {
+  const { shape, area, lanes, arrowRoom } = stack;
+  const { clientsLeft, margin } = lanes;
+  const free = instancesIn(shape, -1);
+  const hasConsoleRow = shape.hasConsole === true && consoleLane(shape, area) === 0;
+  const console = {
+    x: margin,
+    y: top,
+    width: area.width - 2 * margin,
+    height: CONSOLE.heightAbove,
+  };
+  let y = hasConsoleRow ? bottomOf(console) + BAND_GAP : top;
+  // Several instances have the arrows, so their common card needs no room for any.
+  const isAbove = shape.hasClients && (clientsLeft === null || shape.instances !== undefined);
+  const above = isAbove ? placeClientsAbove(stack, y) : null;
+  if (above !== null) y = bottomOf(above) + (shape.instances ? BAND_GAP : arrowRoom);
+  const isColumn = clientsLeft !== null && free.length === shape.instances?.length;
+  const outside = isColumn
+    ? placeInColumn(free, clientsLeft, y)
+    : placeInRow(free, { x: lanes.left, y, width: lanes.width });
+  if (!isColumn && free.length > 0) y += CLIENTS_ABOVE.height + arrowRoom;
+  const placed = placeBands(stack, y);
+  const clients =
+    above ??
+    (shape.hasClients ? placeClientsBeside(shape, clientsLeft ?? 0, y, placed.cards[0]) : null);
+  const tall = shape.hasApplication && clients !== null ? [clients] : [];
+  return {
+    ...placed,
+    clients,
+    instances: [...outside, ...placed.instances].toSorted((a, b) => a.instance - b.instance),
+    ...(hasConsoleRow && { console }),
+    bottom: Math.max(placed.bottom, ...[...outside, ...tall].map(bottomOf)),
+  };
+}
+
+function placeBands(stack: Stack, top: number): PlacedBands {
+  const { shape, lanes, contents } = stack;
+  const instances: PlacedInstance[] = [];
   const [cards, bands, dividers]: [PlacedCard[], PlacedBand[], Divider[]] = [[], [], []];
   const isBeside = lanes.headings > 0;
-  const left = lanes.left - lanes.headings;
+  const hasInstances = shape.instances?.some((band) => band >= 0) === true;
+  const left = (hasInstances ? lanes.clientsLeft : null) ?? lanes.left - lanes.headings;
   const x = left - BAND_PADDING;
-  const width = lanes.headings + lanes.width + 2 * BAND_PADDING;
+  const width = lanes.left - left + lanes.width + 2 * BAND_PADDING;
   const [above, below] = isBeside
     ? [0.25, 0.25]
     : hasBands(shape)
@@ -142,7 +198,9 @@ function placeBands(
       dividers.push({ x, y: middle.y, width, height: 0, label });
     }
     y += gap;
-    const height = above + Math.max(0, ...content.map(bottomOf)) + below;
+    const { own, cardsTop } = placeOwnInstances(stack, at, y + above);
+    const placed = content.map((card) => ({ ...card, y: cardsTop + card.y }));
+    const height = Math.max(cardsTop, ...[...own, ...placed].map(bottomOf)) - y + below;
     const room = isBeside ? lanes.headings - HEADING_GAP : lanes.width;
     const heading = {
       x: left,
@@ -151,19 +209,48 @@ function placeBands(
       height: HEADING_HEIGHT - 0.3,
     };
     if (hasBands(shape)) bands.push({ x, y, width, height, heading });
-    for (const card of content) cards.push({ ...card, y: y + above + card.y });
+    cards.push(...placed);
+    instances.push(...own);
     y += height;
   }
-  return { cards, bands, dividers, bottom: y };
+  return { cards, bands, dividers, instances, bottom: y };
 }
 
-function placeClients(area: Area, lanes: Lanes, top: number, first: Box | undefined): Box {
-  if (lanes.clientsLeft === null) {
-    const width = Math.min(CLIENTS_ABOVE.width, area.width - 6);
-    const middle = lanes.left + (lanes.width - lanes.headings) / 2;
-    return { x: middle - width / 2, y: top, width, height: CLIENTS_ABOVE.height };
-  }
+/** Places a band's own instances. They stand beside its cards, or in a row that moves the cards down. */
+function placeOwnInstances(
+  { shape, lanes, arrowRoom }: Stack,
+  band: number,
+  y: number,
+): { readonly own: readonly PlacedInstance[]; readonly cardsTop: number } {
+  const members = instancesIn(shape, band);
+  if (lanes.clientsLeft !== null)
+    return { own: placeInColumn(members, lanes.clientsLeft, y), cardsTop: y };
+  const own = placeInRow(members, { x: lanes.left, y, width: lanes.width });
+  return { own, cardsTop: own.length === 0 ? y : y + CLIENTS_ABOVE.height + arrowRoom };
+}
+
+function placeClientsAbove({ shape, area, lanes }: Stack, y: number): Box {
+  const width = shape.hasApplication
+    ? Math.min(CLIENTS_ABOVE.applicationWidth, lanes.width)
+    : Math.min(CLIENTS_ABOVE.width, area.width - 6);
+  const middle = lanes.left + (lanes.width - lanes.headings) / 2;
+  return { x: middle - width / 2, y, width, height: CLIENTS_ABOVE.height };
+}
+
+function placeClientsBeside(
+  shape: CardsShape,
+  x: number,
+  top: number,
+  first: Box | undefined,
+): Box {
+  const height = heightBeside(shape);
   const middle = first === undefined ? top : first.y + first.height / 2;
-  const y = Math.max(top, middle - CLIENTS_BESIDE.height / 2);
-  return { x: lanes.clientsLeft, y, ...CLIENTS_BESIDE };
+  return { x, y: Math.max(top, middle - height / 2), width: CLIENTS_BESIDE.width, height };
+}
+
+/** The console stands beside the middle of the cards. */
+function placeConsole(lanes: Lanes, top: number, bottom: number, pictureHeight: number): Box {
+  const height = Math.min(CONSOLE.height, pictureHeight - PADDING - top);
+  const y = Math.max(top, (top + bottom - height) / 2);
+  return { x: lanes.margin, y, width: CONSOLE.width, height };
 }

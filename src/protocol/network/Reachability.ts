@@ -38,6 +38,22 @@ export function cutFromInstance(network: Reachability, instance: number): Side {
   return network.cutFromInstances?.[instance] ?? network.cutFromClients;
 }
 
+/** The index of the only side of a partition that an instance of the clients reaches, or else -1. */
+export function onlySideOf(
+  network: Reachability,
+  sides: readonly Side[],
+  instance: number,
+): number {
+  const reached = [...sides.keys()].filter(
+    (at) => !isCutFromSide(network, instance, sides[at] ?? []),
+  );
+  return sides.length > 1 && reached.length === 1 ? (reached[0] as number) : -1;
+}
+
+export function isCutFromSide(network: Reachability, instance: number, side: Side): boolean {
+  return side.every((node) => cutFromInstance(network, instance).includes(node));
+}
+
 export function drops(
   { groupOf, dropped }: Reachability,
   sender: NodeIndex,

@@ -12,9 +12,9 @@ export interface ConsoleEntry {
   readonly id: number;
   /**
    * In a paused run, `silence` stands for a read that got no reply, and has no text. `late` follows a
-   * reply that took long, and has that time in µs as its text.
+   * reply that took long, and has that time in µs as its text. `help` stands for the general help.
    */
-  readonly kind: 'prompt' | ConsoleReply['kind'] | 'note' | 'silence' | 'late';
+  readonly kind: 'prompt' | ConsoleReply['kind'] | 'note' | 'silence' | 'late' | 'help';
   readonly prompt: string;
   readonly text: string;
   /** Names the servers that have the command that this error rejects. */
@@ -30,6 +30,8 @@ export interface ConsoleState {
   /** The node that the console is connected to. It changes on a redirect, as in redis-cli. */
   readonly node: NodeIndex;
   readonly underWay: PendingCommand;
+  /** Whether the console is on the screen, in its dock or in a phone's sheet. */
+  readonly isShown: boolean;
 }
 
 /**
@@ -56,7 +58,14 @@ export const consoleStore = createStore<ConsoleState>()(() => ({
   isFollowing: true,
   node: 0,
   underWay: 'nothing',
+  isShown: false,
 }));
+
+/** Marks the console as shown until the returned function is called. */
+export function markConsoleShown(): () => void {
+  consoleStore.setState({ isShown: true });
+  return () => consoleStore.setState({ isShown: false });
+}
 
 export function useConsole<T>(select: (state: ConsoleState) => T): T {
   return useStore(consoleStore, select);

@@ -19,6 +19,7 @@ import { splitWords } from '../../base/splitWords.ts';
 import { answerWhilePaused } from './answerWhilePaused.ts';
 import { promptOf } from './promptOf.ts';
 import { brokenRule, type BrokenRule } from '../challenge/rules.ts';
+import { printHelp } from './printHelp.ts';
 
 const REPEATS_MAX = 100;
 /** Commands that stream messages until they are interrupted. */
@@ -58,6 +59,7 @@ async function runArguments(argv: readonly string[]): Promise<LineRefusal | null
   // interpreted as a console command.
   if (consoleStore.getState().underWay === 'program') return send(argv);
   if (word === 'clear') clearConsole();
+  else if (word === 'help' || word === '?') await printHelp(argv.slice(1));
   else if (word === 'connect' && argv.length === 3) return connect(argv[1] ?? '', argv[2] ?? '');
   else if (word !== 'quit' && word !== 'exit') return send(argv);
   return null;

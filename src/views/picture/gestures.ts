@@ -6,10 +6,11 @@ import {
   type Point,
 } from '../../charts/ring/ringHitTest.ts';
 import { giveInput } from '../../store/actions.ts';
-import { linkFault } from '../../store/faultActions.ts';
 import { setDrawingPartition } from '../../store/layout.ts';
 import { notify } from '../../store/notices.ts';
 import { selectClickedNode, selectGroup, selectionStore } from '../../store/selection.ts';
+import { instanceEnd } from '../../charts/cards/clientEnds.ts';
+import { cutBetween, nodesAmong } from '../../charts/cards/cutBetween.ts';
 
 /** A `wall` partitions the network, and a `lasso` selects nodes. */
 export interface Stroke {
@@ -25,8 +26,14 @@ export function selectClicked(node: number, isAdding: boolean): void {
   selectGroup(group.includes(node) ? group.filter((one) => one !== node) : [...group, node]);
 }
 
-export function endStroke(places: readonly NodePoint[], { kind, points }: Stroke): void {
-  if (kind === 'wall') return createPartition(places, points);
+/** @param instances the places of the clients' instances, if each has a card */
+export function endStroke(
+  places: readonly NodePoint[],
+  { kind, points }: Stroke,
+  instances: readonly Point[] = [],
+): void {
+  const ends = instances.map((place, instance) => ({ ...place, index: instanceEnd(instance) }));
+  if (kind === 'wall') return createPartition([...places, ...ends], points);
   const inside = insideLasso(places, points);
   if (inside.length > 0) selectGroup(inside);
   else notify('lassoEmpty');
@@ -36,6 +43,7 @@ function createPartition(places: readonly NodePoint[], stroke: readonly Point[])
   const { left, right } = sidesOfStroke(places, stroke);
   if (left.length === 0 || right.length === 0) return notify('partitionIsEmpty');
   setDrawingPartition(false);
-  const [from, to] = left.length <= right.length ? [left, right] : [right, left];
-  void giveInput(linkFault('isolate', from, to));
+  // The side with fewer nodes comes first, unless it has none.
+  const rank = (side: readonly number[]): number => nodesAmong(side).length || Infinity;
+  void giveInput(rank(left) <= rank(right) ? cutBetween(left, right) : cutBetween(right, left));
 }

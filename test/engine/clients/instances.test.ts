@@ -1,8 +1,11 @@
-import { describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { copyWorld, giveInput, hashWorld, runEvents } from '../../../src/engine/index.ts';
 import { scriptedRun } from '../../support/cardsOf.ts';
 import { textOf } from '../../support/headlineOf.ts';
 import type { ObservedRun } from '../../support/observedRun.ts';
+import { startWords } from '../../../tools/screen/startWords.ts';
+
+beforeAll(startWords);
 
 const PLAIN = 'mode replication; rate 100';
 

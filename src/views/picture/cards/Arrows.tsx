@@ -1,7 +1,6 @@
 import type { CardsLayout } from '../../../charts/cards/CardsLayout.ts';
 import { headOf, pathOf, pointAlong, type Route } from '../../../charts/cards/route.ts';
 import type { Router } from '../../../charts/cards/Router.ts';
-import { CLIENT_END } from '../../../protocol/Frame.ts';
 import { selectLink, useSelection } from '../../../store/selection.ts';
 import styles from './Arrows.module.css';
 import type { CardsModel, Link } from './CardsModel.ts';
@@ -45,7 +44,7 @@ export function Arrows({ layout, router, model, isInteractive }: ArrowsProps) {
             link={link}
             isChosen={chosen !== null && joins(link, chosen)}
             title={
-              isInteractive && link.from !== CLIENT_END && link.to !== CLIENT_END
+              isInteractive && link.from >= 0 && link.to >= 0
                 ? `${fit.t('stage.link', { from: nameOf(link.from), to: nameOf(link.to) })}: ${fit.t('stage.linkHint')}`
                 : null
             }

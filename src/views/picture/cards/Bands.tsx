@@ -1,18 +1,15 @@
-import { ChevronRight, X } from 'lucide-react';
-import type { HTMLAttributes } from 'react';
-import type { Box } from '../../../charts/cards/Box.ts';
+import { X } from 'lucide-react';
 import type { CardsLayout } from '../../../charts/cards/CardsLayout.ts';
 import { cutsBetween } from '../../../protocol/network/Reachability.ts';
 import { giveTogether } from '../../../store/actions.ts';
 import { runStore } from '../../../store/run.ts';
 import { SEPARATOR_WIDTH } from './arrangeCards.ts';
-import type { Band, CardsModel } from './CardsModel.ts';
+import type { Band } from './CardsModel.ts';
 import { formatList } from '../../../i18n/translate.ts';
 import { longestOf, type Phrase } from './Phrase.ts';
 import styles from './Picture.module.css';
 import { styleOf } from './styleOf.ts';
 import { useFit } from './useFit.ts';
-import { useTrafficButton } from '../../shared/controls/useTrafficButton.ts';
 
 interface BandsProps {
   readonly layout: CardsLayout;
@@ -81,48 +78,8 @@ function heal(sides: readonly Band[]): void {
   void giveTogether(faults.map((fault) => ({ type: 'link.heal', fault })));
 }
 
-export interface ClientsProps {
-  readonly box: Box;
-  readonly model: CardsModel;
-  /** Whether the clients belong to the open run, whose traffic the side panel can change. */
-  readonly canOpen: boolean;
-}
-
-/** All clients together. Above the cards they have one line, and beside them two. */
-export function Clients({ box, model: { clients: phrases }, canOpen }: ClientsProps) {
-  const isTall = box.height > 3;
-  const Frame = canOpen ? ClientsButton : 'div';
-  return (
-    <Frame
-      className={styles.clients}
-      style={styleOf(box)}
-      data-testid="clients"
-      data-tall={isTall || undefined}
-    >
-      {(isTall ? phrases.map((one) => [one]) : [phrases]).map((line, at) => (
-        <span key={at}>
-          <Parts phrases={line} width={box.width - (canOpen && !isTall ? 1.8 : 1.2)} />
-        </span>
-      ))}
-    </Frame>
-  );
-}
-
-/** The clients are a button if the page has their panel. */
-function ClientsButton({ children, ...frame }: HTMLAttributes<HTMLElement>) {
-  const label = useFit().t('cards.changeTraffic');
-  const button = useTrafficButton();
-  if (button === null) return <div {...frame}>{children}</div>;
-  return (
-    <button type="button" title={label} {...frame} {...button}>
-      {children}
-      <ChevronRight size="1em" aria-label={label} />
-    </button>
-  );
-}
-
 /** Phrases in one line, with a dot between them. */
-function Parts({
+export function Parts({
   phrases,
   width,
 }: {

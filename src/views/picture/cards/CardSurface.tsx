@@ -8,7 +8,7 @@ import { AddButtons } from '../build/lazyAddButtons.ts';
 import { NextPacket } from '../ring/NextPacket.tsx';
 import { PictureMenu, type MenuTarget } from '../PictureMenu.tsx';
 import type { Arranged } from './arrangeCards.ts';
-import { Bands, Clients, type ClientsProps } from './Bands.tsx';
+import { Bands } from './Bands.tsx';
 import { Bar } from './Bar.tsx';
 import type { CardsModel } from './CardsModel.ts';
 import type { CardsSampler } from './CardsSampler.ts';
@@ -18,8 +18,12 @@ import styles from './Picture.module.css';
 import type { PictureSource } from './PictureSource.ts';
 import { styleOf } from './styleOf.ts';
 import { menuTargetOf, useGestures } from './useGestures.ts';
+import { Clients, type ClientsProps } from './Clients.tsx';
 
 const Links = lazyComponent(() => import('./Links.tsx').then((part) => part.Links));
+const ConsoleCard = lazyComponent(() =>
+  import('./ConsoleCard.tsx').then((part) => part.ConsoleCard),
+);
 const AroundCards = lazyComponent(() => import('./Load.tsx').then((part) => part.AroundCards));
 
 export interface SurfaceProps {
@@ -35,8 +39,7 @@ export interface SurfaceProps {
 
 /** The cards at their places, with the bands behind them and the arrows between them. */
 export function CardSurface(props: SurfaceProps) {
-  const { source, sampler, model, arranged, isAside = false, Console = Clients } = props;
-  const ClientsBox = model.staging?.hasConsole ? Console : Clients;
+  const { source, sampler, model, arranged, isAside = false, Console } = props;
   const t = useT();
   const { layout, hasPlaceBands } = arranged;
   const { isInteractive } = source;
@@ -68,7 +71,7 @@ export function CardSurface(props: SurfaceProps) {
           <Bar bar={model.bar} names={model.names} width={layout.bar.width} canAct={isMain} />
         </div>
       )}
-      {layout.clients && <ClientsBox box={layout.clients} model={model} canOpen={isMain} />}
+      <ClientCards {...{ layout, model, Console }} canOpen={isMain} />
       {model.load && <AroundCards load={model.load} layout={layout} />}
       <ul aria-label={t(isMain ? 'cards.list' : 'cards.listPlain')}>
         {model.cards.map((card) => (
@@ -89,6 +92,24 @@ export function CardSurface(props: SurfaceProps) {
     </div>
   );
   return isInteractive ? <PictureMenu target={target}>{surface}</PictureMenu> : surface;
+}
+
+interface ClientCardsProps extends Pick<SurfaceProps, 'model' | 'Console'> {
+  readonly layout: CardsLayout;
+  readonly canOpen: boolean;
+}
+
+function ClientCards({ layout, Console = Clients, ...common }: ClientCardsProps) {
+  const Together = common.model.staging?.hasConsole ? Console : Clients;
+  return (
+    <>
+      {layout.console && <ConsoleCard box={layout.console} {...common} />}
+      {layout.clients && <Together box={layout.clients} {...common} />}
+      {layout.instances?.map((box, at) => (
+        <Clients key={at} box={box} instance={at} {...common} />
+      ))}
+    </>
+  );
 }
 
 function Placeholders({ layout: { placeholders = [] } }: { readonly layout: CardsLayout }) {

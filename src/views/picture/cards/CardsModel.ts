@@ -66,6 +66,8 @@ export type CardLine =
       readonly keys: readonly TypedKey[];
       /** The node's data file, if the values in it are shown beside those in memory. */
       readonly file?: TypedNode['file'];
+      /** If set, a small card shows as many keys as fit, including this one. */
+      readonly focus?: string;
       /** The number of keys, for a card without room for them. */
       readonly phrase: Phrase;
     };
@@ -92,7 +94,7 @@ export interface Band {
 }
 
 export interface Link {
-  /** A node, or `CLIENT_END`. */
+  /** A node, `CLIENT_END`, or an end from `charts/cards/clientEnds.ts`. */
   readonly from: number;
   readonly to: number;
   readonly kind: 'client' | 'replication' | 'vote' | 'report' | 'migration' | 'redirect' | 'peer';
@@ -132,6 +134,14 @@ export interface LoadModel {
   readonly hotspot: { readonly name: string; readonly slot: number } | null;
 }
 
+/** One instance of the clients. It has its own card if there are several. */
+export interface InstanceModel {
+  readonly isPaused: boolean;
+  /** The only side of the partition that it reaches, or -1. */
+  readonly band: number;
+  readonly phrases: readonly Phrase[];
+}
+
 export interface CardsModel {
   readonly names: readonly string[];
   readonly cards: readonly Card[];
@@ -145,10 +155,14 @@ export interface CardsModel {
   /** The column of the shard whose last writes are shown. */
   readonly focus: number;
   readonly links: readonly Link[];
-  /** The number of clients and how they fare. Empty if there are none. */
+  /** The number of clients and how they fare. Empty if they have no common card. */
   readonly clients: readonly Phrase[];
-  /** The learner's commands, if a lesson step shows them. */
+  readonly instances: readonly InstanceModel[];
+  readonly hasApplication: boolean;
+  /** The user's commands, if the picture shows the console. */
   readonly commands: readonly TypedCommand[];
+  /** In a complete picture of a Cluster, the slot of the last command's key. */
+  readonly slotOfCommand: Phrase | null;
   readonly bar: SlotsBar | MasterBar;
   readonly load: LoadModel | null;
   /** Whether there are too many nodes for cards, so that the model has only those of one shard. */

@@ -76,9 +76,12 @@ export class CardsSampler {
     if (!isHeld) this.#writes = lastWrites;
     const summary = { ...run.summary, ...(this.#writes && { lastWrites: this.#writes }) };
     const next = readCards({ ...run, summary });
+    // An application changes its keys with almost every request.
+    const isFigure = (key: string): boolean =>
+      FIGURES.has(key) || (key === 'keys' && summary.application !== undefined);
     const outline =
       statesOf(lastWrites) +
-      JSON.stringify(next, (key, value: unknown) => (FIGURES.has(key) ? 0 : value));
+      JSON.stringify(next, (key, value: unknown) => (isFigure(key) ? 0 : value));
     const isFast = isPlaying && (speed === 0 || speed >= 1);
     if (isFast && outline === this.#outline && nowMs - this.#takenMs < HOLD_MS) return false;
     const before = this.#model;

@@ -1,6 +1,6 @@
 import { Fragment, useLayoutEffect, useRef } from 'react';
 import { commandText, replyText } from '../../../formats/lessons/readableText.ts';
-import type { ClientsProps } from './Bands.tsx';
+import type { ClientsProps } from './Clients.tsx';
 import styles from './ConsoleCard.module.css';
 import { styleOf } from './styleOf.ts';
 import { useFit } from './useFit.ts';
@@ -8,15 +8,16 @@ import { useFit } from './useFit.ts';
 /** The padding of a line, in em. */
 const PADDING = 1.8;
 
-/** The learner's client, with its commands and their replies. Its last line describes the other clients. */
+/** The user's commands and their replies. The last line has their slot or, in a lesson, the other clients. */
 export function ConsoleCard({ box, model }: ClientsProps) {
   const { t, all } = useFit();
-  const { clients: phrases, commands, names } = model;
+  const { clients, slotOfCommand, staging, commands, names } = model;
+  const phrases = staging ? clients : slotOfCommand ? [slotOfCommand] : [];
   const log = useRef<HTMLDivElement>(null);
   const printed = commands.flatMap(({ replies }) => [0, ...replies]).length;
   useLayoutEffect(() => {
     log.current?.scrollTo({ top: log.current.scrollHeight });
-  }, [printed, box]);
+  }, [printed, commands, box]);
   const others = all(phrases, box.width - PADDING, 0.6);
   return (
     <div className={styles.card} style={styleOf(box)} data-testid="console-card">
@@ -41,7 +42,7 @@ export function ConsoleCard({ box, model }: ClientsProps) {
         </div>{' '}
       </div>
       {phrases.length > 0 && (
-        <p className={styles.others} data-testid="clients">
+        <p className={styles.others} data-testid={staging ? 'clients' : undefined}>
           {phrases.map(({ tone }, at) => (
             <span key={at} data-tone={tone}>
               {others[at]}{' '}

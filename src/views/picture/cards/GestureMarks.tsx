@@ -27,7 +27,7 @@ export function GestureMarks({ gesture, layout }: GestureMarksProps) {
         style={styleOf(dropZoneOf(layout))}
         data-target={gesture.target === NEW_SIDE || undefined}
       >
-        {t('cards.dropNew')}
+        {t(gesture.nodes.some((end) => end < 0) ? 'cards.dropInstance' : 'cards.dropNew')}
       </p>
       {band && <div className={styles.dropBand} style={styleOf(band)} />}
     </>

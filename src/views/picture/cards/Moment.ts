@@ -23,6 +23,7 @@ import { plannedMasterOf } from '../../../store/plannedMasterOf.ts';
 import type { TraceList } from '../../../store/trace.ts';
 import { showsLoad, type Subject } from '../../../analysis/headline/showsLoad.ts';
 import type { LoadSummary } from '../../../protocol/Load.ts';
+import type { TypedCommand } from '../../../protocol/TypedData.ts';
 
 export interface RunAtMoment {
   readonly setup: RunSetup;
@@ -39,6 +40,7 @@ export interface RunAtMoment {
   readonly shown?: Shown | null;
   /** The subject of a complete picture, which is automatic by default. */
   readonly subject?: Subject;
+  readonly isConsoleOpen?: boolean;
 }
 
 export class Moment {
@@ -58,6 +60,10 @@ export class Moment {
   readonly transfer: SlotTransfer | undefined;
   /** The servers' load, if it is the picture's subject. */
   readonly load: LoadSummary | undefined;
+  /** Whether a complete picture has the subject "keys and values". */
+  readonly hasKeysSubject: boolean;
+  /** The typed commands that have a key, if a complete picture shows the console as a client. */
+  readonly ownCommands: readonly TypedCommand[];
   readonly #data: ReadonlyMap<number, NodeData>;
 
   constructor(run: RunAtMoment) {
@@ -73,14 +79,26 @@ export class Moment {
     this.present = presentNodes(summary.nodes).map(({ index }) => index);
     const job = summary.operators.findLast(({ state }) => state === 'running');
     this.transfer = remainingTransfers(job?.transfers ?? [], job?.done ?? 0)[0];
-    const hasLoad = run.shown ? this.shows('load') : showsLoad(summary, run.subject ?? 'automatic');
-    this.load = hasLoad ? summary.load : undefined;
+    const { subject = 'automatic', isConsoleOpen = false } = run;
+    const typed = isConsoleOpen || subject === 'keys' ? (summary.typed?.commands ?? []) : [];
+    const commands = typed.filter(({ target }) => target !== undefined);
+    const hasKeys = commands.length > 0 || summary.application !== undefined;
+    this.hasKeysSubject =
+      !run.shown && (subject === 'keys' || (subject === 'automatic' && hasKeys));
+    this.ownCommands = this.hasKeysSubject ? commands : [];
+    const hasLoad = run.shown ? this.shows('load') : showsLoad(summary, subject);
+    this.load = hasLoad && !this.hasKeysSubject ? summary.load : undefined;
     this.#data = new Map(summary.nodeData?.map((data) => [data.node, data]));
   }
 
   /** Whether a lesson step has chosen what the picture shows. */
   get isStaged(): boolean {
     return Boolean(this.run.shown);
+  }
+
+  /** The instances of the clients, of which there is at least one. */
+  get instances(): readonly number[] {
+    return this.summary.clients.instances?.map((_, instance) => instance) ?? [0];
   }
 
   shows(part: Part): boolean {

@@ -3,7 +3,7 @@ import { PreviousOwners } from '../../../charts/slots/PreviousOwners.ts';
 import type { SlowSegmentName } from '../../../lessons/slowSegments.ts';
 import { withheldAt } from '../../../lessons/withheld.ts';
 import { hidesCause } from '../../../store/challenge/rules.ts';
-import { lessonStore, shownParts } from '../../../store/lesson/lesson.ts';
+import { lessonStore, shownParts, isLessonOpen } from '../../../store/lesson/lesson.ts';
 import type { FrameBuffer } from '../../../store/link/FrameBuffer.ts';
 import { frames } from '../../../store/link/link.ts';
 import { runStore } from '../../../store/run.ts';
@@ -12,6 +12,7 @@ import { traceStore } from '../../../store/trace.ts';
 import type { RunAtMoment } from './Moment.ts';
 import { layoutStore } from '../../../store/layout.ts';
 import { wantedSubject } from '../../../store/subject.ts';
+import { consoleStore } from '../../../store/console/consoleLog.ts';
 
 export interface Playback {
   readonly isPlaying: boolean;
@@ -55,6 +56,7 @@ export const OPEN_RUN: PictureSource = {
       hidesCause: hidesCause(lesson),
       shown: shownParts(lesson),
       subject: wantedSubject(),
+      isConsoleOpen: consoleStore.getState().isShown && !isLessonOpen(lesson),
     };
   },
   playback: () => {
@@ -69,6 +71,7 @@ export const OPEN_RUN: PictureSource = {
       }),
       lessonStore.subscribe(listener),
       layoutStore.subscribe(listener),
+      consoleStore.subscribe(({ isShown }, before) => isShown !== before.isShown && listener()),
     ];
     return () => stops.forEach((stop) => stop());
   },

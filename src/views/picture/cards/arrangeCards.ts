@@ -9,11 +9,11 @@ import {
   layoutOneShard,
   type Room,
 } from '../../../charts/cards/layoutCards.ts';
-import { CLIENT_END } from '../../../protocol/Frame.ts';
 import type { Band, CardsModel } from './CardsModel.ts';
 import { countLines } from './fitCard.ts';
 import { isBold, longestOf, say } from './Phrase.ts';
 import type { Fit } from './useFit.ts';
+import { NO_CLIENTS } from './readClients.ts';
 
 /** The room for the separator between two parts of a heading. */
 export const SEPARATOR_WIDTH = 1.1;
@@ -45,6 +45,9 @@ export function shapesOf(model: CardsModel, fit: Fit, expanded: number, hasBar =
     focus: model.focus,
     hasBar: model.staging?.hasBar ?? hasBar,
     hasClients: model.clients.length > 0,
+    hasApplication: model.hasApplication,
+    hasConsole: model.staging === null && model.commands.length > 0,
+    ...(model.instances.length > 1 && { instances: model.instances.map(({ band }) => band) }),
     ...(model.load && { load: { hasDistribution: model.bar.kind === 'slots' } }),
     expanded: lines > 0 ? { node: expanded, lines: lines + 1 } : null,
   });
@@ -83,8 +86,8 @@ export function arrangeShard({ plain }: Shapes, room: Room): Arranged {
 }
 
 export function withoutClients(model: CardsModel): CardsModel {
-  const links = model.links.filter(({ from, to }) => from !== CLIENT_END && to !== CLIENT_END);
-  return { ...model, links, clients: [] };
+  const links = model.links.filter(({ from, to }) => from >= 0 && to >= 0);
+  return { ...model, links, ...NO_CLIENTS, commands: [] };
 }
 
 /** Reduces a model to the shard whose last writes it shows. */
@@ -104,6 +107,7 @@ export function oneShardOf(model: CardsModel): CardsModel {
     hasSentinels: false,
     focus: 0,
     links: model.links.filter(({ from, to }) => nodes.has(from) && nodes.has(to)),
-    clients: [],
+    ...NO_CLIENTS,
+    commands: [],
   };
 }

@@ -7,7 +7,7 @@ import type { CardsLayout } from '../../../charts/cards/CardsLayout.ts';
 import { freePlaceOn, lengthOf, pointAlong, type Route } from '../../../charts/cards/route.ts';
 import type { Router } from '../../../charts/cards/Router.ts';
 import { nameAt } from '../../../protocol/deployment.ts';
-import { PacketField, PacketKind } from '../../../protocol/Frame.ts';
+import { PacketField, PacketKind, CLIENT_END } from '../../../protocol/Frame.ts';
 import { palette, type ColourName } from '../../../ui/palette.ts';
 import { ALWAYS_NEWS, isHeartbeat } from '../ring/heartbeats.ts';
 import { messageWords } from '../ring/messageWords.ts';
@@ -19,6 +19,7 @@ import type { Link } from './CardsModel.ts';
 import { placeLabels } from './placeLabels.ts';
 import { rateOf } from './readLinks.ts';
 import type { Fit } from './useFit.ts';
+import { CONSOLE_END } from '../../../charts/cards/clientEnds.ts';
 
 type Played = 'frame' | 'summary' | 'isPlaying' | 'slowSegment' | 'hasSinglePackets' | 'isSlow';
 
@@ -79,10 +80,10 @@ function drawDots(c: CanvasRenderingContext2D, traffic: Traffic, timeMs: number)
   for (const { from, to, kind, state } of links) {
     const [colour, counted] = DOTS[kind] ?? [];
     const route = router.route(from, to);
-    const isIdle = state === 'broken' || state === 'connecting';
+    const isIdle = state === 'broken' || state === 'connecting' || from === CONSOLE_END;
     // The packets of a slow link are drawn one by one, so dots would look like further packets.
     if (colour === undefined || route === null || isIdle || isSlow(from, to)) continue;
-    const rate = counted === undefined ? 1 : rateOf(frame, from, to, counted);
+    const rate = counted === undefined ? 1 : rateOf(frame, Math.max(from, CLIENT_END), to, counted);
     const count = Math.ceil(
       Math.min(Math.log2(1 + rate) / 3, lengthOf(route) / DOT_SPACING_MIN, 5),
     );
@@ -112,7 +113,7 @@ interface Message {
 
 /** A routine heartbeat is drawn only for a selected node, or if it is the next message to arrive. */
 function messagesOf(traffic: Traffic): readonly Message[] {
-  const { frame, router, selected, slowSegment, hasSinglePackets, isSlow, isMain, fit } = traffic;
+  const { frame, selected, slowSegment, hasSinglePackets, isSlow, isMain, fit } = traffic;
   const next = isMain && slowSegment === null ? nextPacketAt(traffic) : -1;
   const messages: Message[] = [];
   for (let at = 0; at < frame.packets.length; at += PacketField.size) {
@@ -125,7 +126,7 @@ function messagesOf(traffic: Traffic): readonly Message[] {
     const isNews = says !== null || read(PacketField.hasNews) === 1 || ALWAYS_NEWS.has(kind);
     const isAsked = selected.includes(from) || selected.includes(to);
     if (!isNews && !isAsked && isHeartbeat(traffic, { from, to }, kind)) continue;
-    const route = router.route(from, to);
+    const route = routeOfPacket(traffic, from, to);
     const progress = read(PacketField.progress);
     const isReport = read(PacketField.flagged) === 1;
     const colour = colourOfKind(palette(), kind, isReport);
@@ -143,6 +144,16 @@ function messagesOf(traffic: Traffic): readonly Message[] {
       });
   }
   return messages;
+}
+
+/** A frame does not name a packet's instance, so the packet is drawn only if one instance uses its node. */
+function routeOfPacket({ router, layout, links }: Traffic, from: number, to: number): Route | null {
+  if (!layout.instances?.length || (from >= 0 && to >= 0)) return router.route(from, to);
+  const [only, other] = links.filter(
+    (link) => link.kind === 'client' && link.to === Math.max(from, to),
+  );
+  if (only === undefined || other !== undefined) return null;
+  return from < 0 ? router.route(only.from, to) : router.route(from, only.from);
 }
 
 function nameMessage({ frame, summary: { nodes }, fit: { t } }: Traffic, at: number): string {

@@ -123,18 +123,26 @@ function byRank(one: { readonly rank: number }, other: { readonly rank: number }
   return one.rank - other.rank;
 }
 
-/** Keeps the most important lines in their order. Keys that do not all fit are counted instead. */
+/** Keeps the most important lines in their order. */
 function chooseLines(lines: readonly CardLine[], count: number): readonly CardLine[] {
   const chosen = new Map<CardLine, CardLine>();
   let left = count;
   for (const line of lines.toSorted(byRank)) {
     if (left === 0) break;
     const needed = countLines([line]);
-    const isCounted = line.kind === 'keys' && needed > left;
-    chosen.set(line, isCounted ? { kind: 'text', rank: line.rank, phrase: line.phrase } : line);
-    left -= isCounted ? 1 : needed;
+    const fitted = line.kind === 'keys' && needed > left ? reduceKeys(line, left) : line;
+    chosen.set(line, fitted);
+    left -= countLines([fitted]);
   }
   return lines.flatMap((line) => chosen.get(line) ?? []);
+}
+
+/** Keys that do not all fit are counted instead, unless they are the picture's subject. */
+function reduceKeys(line: CardLine & { kind: 'keys' }, count: number): CardLine {
+  const { focus, rank, phrase } = line;
+  if (focus === undefined) return { kind: 'text', rank, phrase };
+  const keys = line.keys.toSorted((a, b) => Number(a.key === focus) - Number(b.key === focus));
+  return { ...line, keys: keys.slice(-count) };
 }
 
 /** Wraps the statements that are too wide for one line, if the card has free or routine lines. */

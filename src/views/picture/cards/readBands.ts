@@ -3,12 +3,13 @@ import type { StackedCard } from '../../../charts/cards/CardsLayout.ts';
 import { formatSlots } from '../../../charts/slots/slotSegments.ts';
 import { nodesBySite } from '../../../formats/setup/sites.ts';
 import { FEW_KEYS_MAX } from '../../../protocol/NodeData.ts';
-import { sidesAmong, type Side } from '../../../protocol/network/Reachability.ts';
+import { sidesAmong, isCutFromSide, type Side } from '../../../protocol/network/Reachability.ts';
 import type { Band, CardsModel } from './CardsModel.ts';
 import type { Moment } from './Moment.ts';
 import { say, type Phrase } from './Phrase.ts';
 import { showsKeys } from './readData.ts';
 import { stagedLines } from './readStaging.ts';
+import { TYPED_KEYS_MAX } from '../../../protocol/TypedData.ts';
 
 type Bands = Pick<CardsModel, 'bands' | 'places' | 'placeNames' | 'hasSentinels' | 'focus'>;
 
@@ -84,13 +85,17 @@ function stackOf(moment: Moment, members: Side): readonly StackedCard[] {
 function linesOf(moment: Moment, node: number): number {
   if (moment.factsOf(node).isSentinel) return SENTINEL_LINES;
   if (moment.isStaged) return stagedLines(moment);
+  if (moment.hasKeysSubject) return TYPED_KEYS_MAX + 1;
   return showsKeys(moment, node) ? FEW_KEYS_MAX + 1 : SERVER_LINES;
 }
 
+function hasNoClients({ network, instances }: Moment, side: Side): boolean {
+  return instances.every((one) => isCutFromSide(network, one, side));
+}
+
 /** The sides that the clients reach are next to them, and the smaller one comes first. */
-function orderSides({ network }: Moment, sides: readonly Side[]): readonly Side[] {
-  const isClosed = (side: Side): number =>
-    Number(side.every((node) => network.cutFromClients.includes(node)));
+function orderSides(moment: Moment, sides: readonly Side[]): readonly Side[] {
+  const isClosed = (side: Side): number => Number(hasNoClients(moment, side));
   return sides.toSorted(
     (a, b) => isClosed(a) - isClosed(b) || a.length - b.length || (a[0] ?? 0) - (b[0] ?? 0),
   );
@@ -112,7 +117,7 @@ function describeSide(
     voters.filter((node) => one.includes(node) && moment.isRunning(node)).length * 2 >
     voters.length;
   const verdict = hasMajority(side) ? 'majority' : sides.some(hasMajority) ? 'minority' : 'none';
-  const isClosed = side.every((node) => moment.network.cutFromClients.includes(node));
+  const isClosed = hasNoClients(moment, side);
   return [
     say(`cards.side_${voters.length > 0 ? verdict : 'plain'}`, 'strong', { number: at + 1 }),
     ...(isWhole ? describeVoters(moment, side) : []),

@@ -14,6 +14,7 @@ import type { MasterBar, SlotsBar } from './CardsModel.ts';
 import type { Moment } from './Moment.ts';
 import { say, sayCount, type Phrase } from './Phrase.ts';
 import { refusalOf } from './readServer.ts';
+import type { UnavailableShard } from '../../../protocol/Availability.ts';
 
 export const PROMOTE = 'REPLICAOF NO ONE';
 
@@ -58,13 +59,18 @@ function readSlots(moment: Moment): SlotsBar {
  * unwritable if the master's shard has at least as many unwritable slots as the master owns.
  */
 function writableOwners(moment: Moment): (owner: number) => boolean {
-  const { writes } = moment.summary.availability;
+  const writes = unwritableShards(moment);
   const named = new Set(
     writes.map(({ node, reason }) => (reason === 'stuckMigration' ? -1 : node)),
   );
   const slotsOf = new Map(writes.map(({ shard, slots }) => [shard, slots]));
   return (owner) =>
     !named.has(owner) && (slotsOf.get(moment.shardOf(owner)) ?? -1) < moment.factsOf(owner).slots;
+}
+
+/** A shard that any instance of the clients can write to counts as served. */
+function unwritableShards({ summary }: Moment): readonly UnavailableShard[] {
+  return summary.availability.writes.filter(({ instances }) => instances === undefined);
 }
 
 function describeOwner(moment: Moment, segment: SlotSegment): Phrase {
@@ -82,8 +88,8 @@ function describeOwner(moment: Moment, segment: SlotSegment): Phrase {
   return say(`cards.owner_${isPaused ? 'paused' : state}`, tone, names);
 }
 
-function describeSlots({ summary }: Moment, segments: readonly SlotSegment[]): Phrase {
-  const count = summary.availability.writes.reduce((sum, { slots }) => sum + slots, 0);
+function describeSlots(moment: Moment, segments: readonly SlotSegment[]): Phrase {
+  const count = unwritableShards(moment).reduce((sum, { slots }) => sum + slots, 0);
   const contested = countSlots(segments.filter(({ rival }) => rival >= 0));
   if (count === SLOT_COUNT) return say('cards.noneWritable', 'failed');
   if (count === 0 && contested > 0) return say('cards.contested', 'failed', { count: contested });

@@ -24,7 +24,7 @@ export function showsKeys(moment: Moment, node: number): boolean {
 }
 
 export function dataLines(moment: Moment, node: number): readonly CardLine[] {
-  if (moment.isStaged) return stagedDataLines(moment, node);
+  if (moment.isStaged || moment.hasKeysSubject) return stagedDataLines(moment, node);
   const isHidden = moment.run.withheld === 'charts';
   const { keys = null, files = null } = moment.dataOf(node) ?? {};
   const count = sayCount('cards.keys', 'strong', moment.field(node, NodeField.keys));
@@ -45,14 +45,14 @@ export function dataLines(moment: Moment, node: number): readonly CardLine[] {
   ];
 }
 
-/** A lesson step shows the typed keys. It counts the keys if the node has others, or no other line. */
+/** Lists the keys of the console and the application. It counts the keys if the node has others, or no other line. */
 function stagedDataLines(moment: Moment, node: number): readonly CardLine[] {
   const typed = typedKeysLine(moment, node);
   const { files = null } = moment.dataOf(node) ?? {};
   const count = moment.field(node, NodeField.keys);
   const listed = typed?.keys.filter(({ value }) => value !== null).length ?? 0;
   const hasKeys = moment.shows('keys');
-  const hasWrites = moment.shows('writes');
+  const hasWrites = moment.isStaged && moment.shows('writes');
   const isCounted = files === null && (hasKeys ? count > listed || count === 0 : count > 0);
   const counted = textLine(
     hasKeys ? Rank.detail : Rank.filler,

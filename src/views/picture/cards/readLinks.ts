@@ -9,7 +9,7 @@ import {
   type FrameView,
 } from '../../../protocol/Frame.ts';
 import type { LinkFault } from '../../../protocol/WorldInput.ts';
-import { drops, faultsOn } from '../../../protocol/network/Reachability.ts';
+import { drops, faultsOn, cutFromInstance } from '../../../protocol/network/Reachability.ts';
 import type { Link } from './CardsModel.ts';
 import type { Moment } from './Moment.ts';
 import { say, type Phrase } from './Phrase.ts';
@@ -18,6 +18,8 @@ import { flaggedBy } from './readOpinion.ts';
 import { readRedirect } from './readRedirect.ts';
 import { linkOf } from './readReplication.ts';
 import type { Votes } from './readVotes.ts';
+import { instanceEnd } from '../../../charts/cards/clientEnds.ts';
+import { pausedInstances } from '../../../protocol/ClientsSummary.ts';
 
 /** More arrows of one kind than this would hide the cards. The badges then tell the same. */
 const REPORTS_MAX = 6;
@@ -37,7 +39,7 @@ export function readLinks(
   const label = votes.size <= LABELLED_VOTES_MAX && { label: say('cards.vote', 'vote') };
   return [
     ...faultLinks(moment, nodes, faults).filter((link) => !isDrawn(link)),
-    ...clientLinks(moment, nodes),
+    ...moment.instances.flatMap((instance) => clientLinks(moment, nodes, instance)),
     ...replication,
     ...(votes.size > 0 || !moment.shows('opinions') ? [] : reportLinks(moment, nodes)),
     ...migrationLinks(moment),
@@ -55,9 +57,31 @@ function replicationLink(moment: Moment, node: number): readonly Link[] {
   return [{ from: master, to: node, kind: 'replication', state }];
 }
 
+function clientLinks(moment: Moment, nodes: readonly number[], instance: number): readonly Link[] {
+  const { summary, network, load, instances } = moment;
+  const { application, clients } = summary;
+  const isSeveral = instances.length > 1;
+  const isIdle = application !== undefined && clients.clients === 0;
+  const targets = new Set([
+    ...(clients.instances?.[instance]?.nodes ?? (isIdle ? [] : listTargets(moment, nodes))),
+    ...(application?.instances[instance]?.nodes ?? []),
+  ]);
+  const working = pausedInstances(clients).includes(instance) ? 'connecting' : 'up';
+  return nodes
+    .filter((node) => targets.has(node))
+    .map((to) => ({
+      from: isSeveral ? instanceEnd(instance) : CLIENT_END,
+      to,
+      kind: 'client',
+      state:
+        moment.hasEnded(to) || cutFromInstance(network, instance).includes(to) ? 'broken' : working,
+      ...(load && { share: requestShareOf(load, to) / instances.length }),
+    }));
+}
+
 /** The clients connect to each shard's master, and to any other server that they send to. */
-function clientLinks(moment: Moment, nodes: readonly number[]): readonly Link[] {
-  const { summary, owners, network, load } = moment;
+function listTargets(moment: Moment, nodes: readonly number[]): readonly number[] {
+  const { summary, owners } = moment;
   const named = summary.clients.masters.map(({ node }) => node);
   const used = usedShards(summary);
   const isTarget = (node: number): boolean => {
@@ -70,13 +94,7 @@ function clientLinks(moment: Moment, nodes: readonly number[]): readonly Link[] 
       moment.isRunning(node) && rateOf(moment.run.frame, CLIENT_END, node, PacketKind.request) > 0
     );
   };
-  return nodes.filter(isTarget).map((to) => ({
-    from: CLIENT_END,
-    to,
-    kind: 'client',
-    state: moment.hasEnded(to) || network.cutFromClients.includes(to) ? 'broken' : 'up',
-    ...(load && { share: requestShareOf(load, to) }),
-  }));
+  return nodes.filter(isTarget);
 }
 
 /** The messages of one kind that one end sent to the other in the last full second. */
@@ -168,5 +186,7 @@ function migrationLinks(moment: Moment): readonly Link[] {
     ? [link(next.source, next.target, say('cards.slotsMoved', 'strong', slots))]
     : [];
   const links = [atomic, open, planned].find(({ length }) => length > 0) ?? [];
-  return links.length === 0 ? [] : [...links, ...readRedirect(moment)];
+  return links.length === 0
+    ? []
+    : [...links, ...(moment.instances.length > 1 ? [] : readRedirect(moment))];
 }

@@ -22,7 +22,11 @@ export function readStaging(moment: Moment, nodes: readonly number[]): CardsMode
   const hasConsole = moment.shows('console');
   const shards = new Set(nodes.map((node) => moment.summary.nodes[node]?.shard));
   const isCloseUp =
-    nodes.length <= CLOSE_UP_MAX && shards.size === 1 && !hasBar && !moment.shows('load');
+    (moment.summary.clients.instances?.length ?? 1) === 1 &&
+    nodes.length <= CLOSE_UP_MAX &&
+    shards.size === 1 &&
+    !hasBar &&
+    !moment.shows('load');
   return { hasBar, hasConsole, isCloseUp, isWide: moment.shows('disk') };
 }
 
@@ -68,6 +72,7 @@ export function typedKeysLine(moment: Moment, node: number): (CardLine & { kind:
     keys: moment.run.withheld === 'charts' ? typed.keys.map(unmarked) : typed.keys,
     phrase: sayCount('cards.keys', 'strong', moment.field(node, NodeField.keys)),
     ...(moment.shows('disk') && { file: typed.file }),
+    ...(moment.hasKeysSubject && { focus: moment.ownCommands.at(-1)?.target?.key ?? '' }),
   };
 }
 

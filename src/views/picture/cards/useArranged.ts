@@ -9,8 +9,14 @@ export function useArranged(
   arrange: (shapes: Shapes, room: Room) => Arranged | null,
 ): Arranged | null {
   const text = shapes?.plain.bands.length ? JSON.stringify(shapes) : '';
-  return useMemo(
-    () => (text === '' || room === null ? null : arrange(JSON.parse(text) as Shapes, room)),
-    [text, room, arrange],
-  );
+  return useMemo(() => {
+    if (text === '' || room === null) return null;
+    const wanted = JSON.parse(text) as Shapes;
+    const arranged = arrange(wanted, room);
+    const overflows =
+      arranged === null || arranged.layout.height * arranged.layout.fontPx > room.heightPx + 1;
+    if (!wanted.plain.hasConsole || !overflows) return arranged;
+    // The console gives way to the nodes' cards.
+    return arrange({ ...wanted, plain: { ...wanted.plain, hasConsole: false } }, room);
+  }, [text, room, arrange]);
 }

@@ -1,6 +1,6 @@
 /**
  * The pointer and the keyboard on the card picture. Dragging a card, or Shift with Up or Down, moves
- * its node to another side of a network partition. Dragging elsewhere draws a stroke.
+ * its node or its instance of the clients to another side of a network partition. Dragging elsewhere draws a stroke.
  */
 import { useRef, useState, type DOMAttributes, type KeyboardEvent, type MouseEvent } from 'react';
 import { bottomOf, centreOf, type Box } from '../../../charts/cards/Box.ts';
@@ -21,6 +21,8 @@ import { selectionStore, selectNode } from '../../../store/selection.ts';
 import { endStroke, selectClicked, type Stroke } from '../gestures.ts';
 import type { MenuTarget } from '../PictureMenu.tsx';
 import type { Band } from './CardsModel.ts';
+import { instanceAt } from '../../../charts/cards/clientEnds.ts';
+import { onlySideOf } from '../../../protocol/network/Reachability.ts';
 
 /** The target that makes a new side. */
 export const NEW_SIDE = -1;
@@ -51,9 +53,9 @@ export function useGestures(layout: CardsLayout, sides: readonly Band[]): Gestur
   const handlers: Gestures['handlers'] = {
     onPointerDown: (event) => {
       const isInside = event.currentTarget.contains(event.target as Node);
-      const isAdding = (event.target as Element).closest('[data-add]') !== null;
-      if (event.button !== 0 || !isInside || isAdding) return;
-      press.current = { start: pointOf(event, layout), node: nodeAt(event) };
+      const hasOwnGestures = (event.target as Element).closest('[data-add], [role="log"]') !== null;
+      if (event.button !== 0 || !isInside || hasOwnGestures) return;
+      press.current = { start: pointOf(event, layout), node: nodeAt(event) ?? endAt(event, sides) };
     },
     onPointerMove: (event) => {
       if (event.buttons === 0) press.current = null;
@@ -75,7 +77,7 @@ export function useGestures(layout: CardsLayout, sides: readonly Band[]): Gestur
       cancel();
       if (isClick) click(event);
       else if (gesture?.kind === 'drag') moveNodes(sides, gesture.nodes, gesture.target);
-      else if (gesture !== null) endStroke(places, gesture);
+      else if (gesture !== null) endStroke(places, gesture, layout.instances?.map(centreOf));
     },
     onPointerCancel: cancel,
     onKeyDown: (event) => {
@@ -112,10 +114,13 @@ function onArrowKey(
   sides: readonly Band[],
 ): void {
   const direction = DIRECTIONS[event.key];
-  const focused = (event.target as HTMLElement).dataset['node'];
-  if (direction === undefined || focused === undefined) return;
+  const focused =
+    (event.target as HTMLElement).dataset['node'] ?? (event.shiftKey ? endAt(event, sides) : null);
+  if (direction === undefined || focused === null) return;
   event.preventDefault();
   const node = Number(focused);
+  if (node < 0)
+    return stepInstance(sides, node, direction === 'up' || direction === 'left' ? -1 : 1);
   if (event.shiftKey && (direction === 'up' || direction === 'down')) {
     const next =
       sides.findIndex(({ nodes }) => nodes.includes(node)) + (direction === 'up' ? -1 : 1);
@@ -125,6 +130,21 @@ function onArrowKey(
   if (next === null) return;
   selectNode(next);
   event.currentTarget.querySelector<HTMLElement>(`[data-node="${next}"]`)?.focus();
+}
+
+/** An instance that reaches several sides stands above the first. */
+function stepInstance(sides: readonly Band[], end: number, step: number): void {
+  const { summary } = runStore.getState();
+  if (summary === null) return;
+  const members = sides.map(({ nodes }) => nodes);
+  const next = onlySideOf(summary.reachability, members, instanceAt(end)) + step;
+  if (next >= NEW_SIDE && next < sides.length) moveNodes(sides, [end], next);
+}
+
+/** The instance under an event, which can be moved only while there is a partition. */
+function endAt({ target }: MouseEvent | KeyboardEvent, sides: readonly Band[]): number | null {
+  const card = (target as Element).closest<HTMLElement>('[data-end]');
+  return card === null || sides.length < 2 ? null : Number(card.dataset['end']);
 }
 
 /** Buttons, arrows and writes handle their own clicks. The background clears the selection. */

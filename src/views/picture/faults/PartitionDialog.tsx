@@ -13,6 +13,9 @@ import { Modal } from '../../../ui/Modal.tsx';
 import { useIsLargeCluster } from '../../shared/largeCluster/useIsLargeCluster.ts';
 import { PartitionSide, describeSide } from './PartitionSide.tsx';
 import styles from './PartitionDialog.module.css';
+import { cutBetween } from '../../../charts/cards/cutBetween.ts';
+import { nameSide } from '../../../sentences/headline/nameSide.ts';
+import { ClientSides, endsAt, type ClientPlaces } from './ClientSides.tsx';
 
 /**
  * A dialog for creating a network partition without a mouse, by selecting the nodes of one side
@@ -40,8 +43,9 @@ function PartitionForm() {
   const cards = useRun((run) => run.summary?.nodes) ?? [];
   const [side, setSide] = useState(() => new Set(selectionStore.getState().group));
   const [isOneWay, setOneWay] = useState(false);
-  const [hasClients, setClients] = useState(false);
-  const canCut = side.size > 0 && side.size < presentNodes(cards).length;
+  const [places, setPlaces] = useState<ClientPlaces>(false);
+  const canCut =
+    side.size > 0 && (side.size < presentNodes(cards).length || endsAt(places, 'other').length > 0);
   const isLarge = useIsLargeCluster();
 
   function toggle(node: number): void {
@@ -56,13 +60,11 @@ function PartitionForm() {
       .map((card) => card.index)
       .filter((node) => !side.has(node));
     openDialog(null);
-    await giveInput({
-      type: 'link.cut',
-      from,
-      to,
-      ways: isOneWay ? 'one' : 'both',
-      clients: hasClients,
-    });
+    const cut = cutBetween(
+      [...from, ...endsAt(places, 'this')],
+      [...to, ...endsAt(places, 'other')],
+    );
+    await giveInput({ ...cut, ways: isOneWay ? 'one' : 'both', clients: places === true });
   }
 
   return (
@@ -85,14 +87,7 @@ function PartitionForm() {
         <input type="checkbox" checked={isOneWay} onChange={(e) => setOneWay(e.target.checked)} />
         {t('faults.oneWay')}
       </label>
-      <label className={styles.option}>
-        <input
-          type="checkbox"
-          checked={hasClients}
-          onChange={(e) => setClients(e.target.checked)}
-        />
-        {t('faults.withClients')}
-      </label>
+      <ClientSides places={places} onChange={setPlaces} />
       <div className={styles.foot}>
         {!canCut && <span className={styles.why}>{t('faults.needBoth')}</span>}
         <Button
@@ -134,7 +129,10 @@ function FaultRow({ fault }: { readonly fault: LinkFault }) {
           t,
           group.map((node) => cards[node]?.name ?? ''),
         );
-  const sides = { from: describe(fault.from), to: describe(fault.to) };
+  const sides = {
+    from: nameSide(describe(fault.from), fault.fromInstances, t),
+    to: nameSide(describe(fault.to), fault.toInstances, t),
+  };
   const word =
     fault.kind === 'slow'
       ? t('stage.wall_slow', { amount: fault.amount / 1_000 })

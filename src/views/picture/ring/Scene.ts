@@ -116,6 +116,11 @@ export function clientsAlpha({
   summary,
   slowSegment,
 }: Pick<Scene, 'summary' | 'slowSegment'>): number {
-  if (summary.clients.clients === 0 && summary.externalConnections === undefined) return 0;
+  if (
+    summary.clients.clients === 0 &&
+    summary.externalConnections === undefined &&
+    !summary.application
+  )
+    return 0;
   return NODES_ALONE.has(slowSegment) ? 0.35 : 1;
 }

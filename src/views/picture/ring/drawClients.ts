@@ -13,7 +13,7 @@ const services = new WeakMap<RunSummary, readonly ShardService[]>();
 
 export function drawClients(scene: Scene): void {
   const { context: c, palette, summary, layout } = scene;
-  const { clients } = summary.clients;
+  const clients = summary.clients.clients || (summary.application?.instances.length ?? 0);
   const { x, y } = layout.clients;
   const alpha = clientsAlpha(scene);
   if (alpha === 0) return;

@@ -188,7 +188,9 @@ function drawClientsLabel(scene: Scene): void {
   const x = layout.clients.x + (isBelow ? 0 : 26);
   const y = layout.clients.y + (isBelow ? 30 : 0);
   const text =
-    scene.summary.clients.clients > 0 ? words.clients : words.translate('stage.realClients');
+    scene.summary.clients.clients > 0 || scene.summary.application
+      ? words.clients
+      : words.translate('stage.realClients');
   const width = c.measureText(text).width;
   scene.written.push({ x: isBelow ? x : x + width / 2, y, halfX: width / 2, halfY: 8 });
   c.fillStyle = palette.colour.backdrop;

@@ -196,10 +196,14 @@ function endOnPartitionLine(
   const { left, right } = sidesOfLine(layout.places, a, b);
   const heal = { type: 'link.heal', fault } as const;
   if (left.length === 0 || right.length === 0) return void giveInput(heal);
-  const { ways, clients } = drawn.fault;
+  const { ways, clients, fromInstances, toInstances } = drawn.fault;
+  const instances = {
+    ...(fromInstances && { fromInstances }),
+    ...(toInstances && { toInstances }),
+  };
   const isSame = left.includes(drawn.fault.from[0] ?? -1);
   const [from, to] = isSame ? [left, right] : [right, left];
-  void giveTogether([heal, { type: 'link.cut', from, to, ways, clients }]);
+  void giveTogether([heal, { type: 'link.cut', from, to, ways, clients, ...instances }]);
 }
 
 /**

@@ -7,6 +7,7 @@ export const chinese: Translated<typeof english> = {
   subject: '卡片',
   subject_automatic: '自动选择卡片内容',
   subject_writes: '显示最近写入和节点视图',
+  subject_keys: '显示键和值',
   subject_load: '显示 CPU 和内存',
   nodeTimeout: '节点超时',
   nodeTimeoutHelp: '设置所有节点的 cluster-node-timeout。',

@@ -4,6 +4,7 @@ export const english = {
   subject: 'Cards',
   subject_automatic: 'Choose the cards’ subject automatically',
   subject_writes: 'Show last writes and opinions',
+  subject_keys: 'Show keys and values',
   subject_load: 'Show CPU and memory',
   nodeTimeout: 'Node timeout',
   nodeTimeoutHelp: 'Sets cluster-node-timeout on every node.',

@@ -1,0 +1,36 @@
+import type { Engine } from '../engine/Engine.ts';
+import type { PictureData } from '../protocol/PictureData.ts';
+import type { TypedCommand } from '../protocol/TypedData.ts';
+import type { PublishedRun } from './PublishedRun.ts';
+
+/** These limits keep a large command from being copied to the page with every summary. */
+const WORDS_MAX = 12;
+const WORD_BYTES_MAX = 120;
+
+/** @param isSubscribed whether a lesson needs every command, and the values in the nodes' files */
+export function readTypedData(
+  { observers }: Pick<Engine, 'observers'>,
+  { cursor, branch }: PublishedRun,
+  isSubscribed: boolean,
+  hasApplication: boolean,
+): Pick<PictureData, 'typed'> {
+  const all = (cursor.typedCommands?.() ?? []).map((command) => {
+    // The arguments of MIGRATE can include a password.
+    const target = /^migrate$/i.test(command.argv[0] ?? '')
+      ? undefined
+      : observers.firstKeyOf(command.argv);
+    return { ...command, ...(target && { target }) };
+  });
+  const commands = isSubscribed ? all : all.filter(({ target }) => target).map(shortenCommand);
+  if (!isSubscribed && !hasApplication && commands.length === 0) return {};
+  const lines = all.map(({ argv }) => argv);
+  const nodes = branch.trace.isLarge ? [] : observers.typedKeys(cursor.world, lines, isSubscribed);
+  return { typed: { commands, nodes } };
+}
+
+function shortenCommand(command: TypedCommand): TypedCommand {
+  const argv = command.argv
+    .slice(0, WORDS_MAX)
+    .map((word) => (word.length > WORD_BYTES_MAX ? `${word.slice(0, WORD_BYTES_MAX)}...` : word));
+  return { ...command, argv: command.argv.length > WORDS_MAX ? [...argv, '...'] : argv };
+}
