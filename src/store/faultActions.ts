@@ -78,6 +78,7 @@ export interface FaultContext {
   readonly faults: readonly LinkFault[];
   readonly nodeFaults: readonly NodeFault[];
   readonly supervisor?: SupervisorView | undefined;
+  readonly hasApplication?: boolean;
   /** The actions that the open challenge allows. Absent if every action is allowed. */
   readonly allows?: readonly string[] | undefined;
 }
@@ -162,6 +163,8 @@ export function actionOfKey(keys: string, context: FaultContext): FaultAction {
 export function isWorthShowing(action: FaultAction, context: FaultContext): boolean {
   const { keys, toolbar } = FAULT_ACTION_SPECS[action];
   if (!isAllowedIn(action, context)) return false;
+  // The other clients only repeat the command, which shows nothing.
+  if (action === 'loseReply' && context.hasApplication !== true) return false;
   if (keys !== undefined && actionOfKey(keys, context) !== action) return false;
   return toolbar !== undefined || !isUndoing(action) || decideFault(action, context).canAct;
 }

@@ -27,6 +27,7 @@ export function faultContext(
     nodeFaults = [],
     nodes = [],
     supervisor,
+    application,
   } = runStore.getState().summary ?? {};
   const frame = frames.latest?.nodes;
   const facts = nodes.map((_, node) =>
@@ -44,6 +45,7 @@ export function faultContext(
     faults,
     nodeFaults,
     supervisor,
+    hasApplication: application !== undefined,
     allows: allowedNow(),
   };
 }

@@ -1,5 +1,7 @@
 import { useSyncExternalStore } from 'react';
 
+const NARROW = '(max-width: 900px)';
+
 /** Returns whether a media query currently matches. */
 export function useMedia(query: string): boolean {
   return useSyncExternalStore(
@@ -17,5 +19,9 @@ export function useMedia(query: string): boolean {
  * orientation.
  */
 export function useIsNarrow(): boolean {
-  return useMedia('(max-width: 900px)');
+  return useMedia(NARROW);
+}
+
+export function isNarrowNow(): boolean {
+  return matchMedia(NARROW).matches;
 }

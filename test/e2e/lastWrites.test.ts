@@ -14,6 +14,7 @@ import {
   share,
   type,
   waitForClock,
+  command,
 } from './controls.ts';
 import { test } from './fixtures.ts';
 import { inputsIn, linkTo } from './linkTo.ts';
@@ -128,6 +129,7 @@ test('a typed write is followed to its shard, and reaches a slowed replica late'
   await page.getByRole('button', { name: 'Slow B/1' }).click();
   await page.getByRole('button', { name: 'redis-cli' }).click();
   await type(page, 'SET user:1 Ada');
+  await command(page, 'Show last writes and opinions');
   await play(page);
 
   const cell = writesOf(page, 'B/1').locator('[data-typed]');

@@ -30,8 +30,6 @@ export interface ConsoleState {
   /** The node that the console is connected to. It changes on a redirect, as in redis-cli. */
   readonly node: NodeIndex;
   readonly underWay: PendingCommand;
-  /** Whether the console is on the screen, in its dock or in a phone's sheet. */
-  readonly isShown: boolean;
 }
 
 /**
@@ -58,14 +56,7 @@ export const consoleStore = createStore<ConsoleState>()(() => ({
   isFollowing: true,
   node: 0,
   underWay: 'nothing',
-  isShown: false,
 }));
-
-/** Marks the console as shown until the returned function is called. */
-export function markConsoleShown(): () => void {
-  consoleStore.setState({ isShown: true });
-  return () => consoleStore.setState({ isShown: false });
-}
 
 export function useConsole<T>(select: (state: ConsoleState) => T): T {
   return useStore(consoleStore, select);

@@ -12,6 +12,7 @@ import { layoutCards, type Room } from '../../../src/charts/cards/layoutCards.ts
 import { Router } from '../../../src/charts/cards/Router.ts';
 import { CLIENT_END } from '../../../src/protocol/Frame.ts';
 import { arrangeWithPlaceholders } from '../../../src/views/picture/cards/arrangeCards.ts';
+import { CONSOLE_END, instanceEnd } from '../../../src/charts/cards/clientEnds.ts';
 
 const PRESENTING: Room = { widthPx: 1_280, heightPx: 480, basePx: 18, leastPx: 18 };
 const DESKTOP: Room = { widthPx: 1_440, heightPx: 525, basePx: 14, leastPx: 12 };
@@ -53,6 +54,14 @@ const SHAPES = fc
   .filter(([shards, size]) => shards * size <= 18)
   .chain((counts) => sidesOf(...counts))
   .map((sides) => shapeOf(sides));
+const SHAPES_WITH_CLIENTS = fc
+  .tuple(SHAPES, fc.array(fc.nat(5), { maxLength: 3 }), fc.boolean(), fc.boolean())
+  .map(([shape, places, hasApplication, hasConsole]): CardsShape => {
+    const { length } = shape.bands;
+    const instances = places.map((band) => (length > 1 && band < length ? band : -1));
+    const several = instances.length > 1 && { instances, hasClients: hasApplication };
+    return { ...shape, hasApplication, hasConsole, ...several };
+  });
 const ROOMS = fc.oneof(
   fc.constant(PRESENTING),
   fc.record({
@@ -94,16 +103,24 @@ test('as the room shrinks, the placeholders move to the side, and then into a me
   expect(kindsIn(800, 360)).toEqual(['menu']);
 });
 
-test('no two parts overlap, all are inside, and no route crosses one', () => {
+test.each([
+  ['one card of clients', SHAPES],
+  ['instances, an application or the console', SHAPES_WITH_CLIENTS],
+])('with %s, no parts overlap, all are inside, and no route crosses one', (_name, shapes) => {
   fc.assert(
-    fc.property(SHAPES, ROOMS, fc.boolean(), (shape, room, canAdd) => {
+    fc.property(shapes, ROOMS, fc.boolean(), (shape, room, canAdd) => {
       const layout = (canAdd ? layoutWithPlaceholders : layoutCards)(shape, room);
       fc.pre(layout !== null);
       if (layout === null) return;
       const stacked = shape.bands.flatMap(({ stacks }) => stacks.flat());
       const boxes = obstaclesOf(layout);
       const router = new Router(layout, new Map(stacked.map(({ node, parent }) => [node, parent])));
-      const ends = [CLIENT_END, ...stacked.map(({ node }) => node)];
+      const clients = shape.instances?.map((_, at) => instanceEnd(at)) ?? [CLIENT_END];
+      const ends = [
+        ...clients,
+        ...(shape.hasConsole ? [CONSOLE_END] : []),
+        ...stacked.map(({ node }) => node),
+      ];
       const crosses = (from: number, to: number): boolean =>
         router
           .route(from, to)
@@ -122,9 +139,9 @@ test('no two parts overlap, all are inside, and no route crosses one', () => {
           (box) => box.x < 0 || rightOf(box) > layout.width || bottomOf(box) > layout.height,
         ),
       ).toEqual([]);
-      expect(ends.flatMap((from) => ends.filter((to) => from < to && crosses(from, to)))).toEqual(
-        [],
-      );
+      expect(
+        ends.flatMap((from) => ends.filter((to) => from < to && to >= 0 && crosses(from, to))),
+      ).toEqual([]);
     }),
     { numRuns: 120, seed: 65 },
   );

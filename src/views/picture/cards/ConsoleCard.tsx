@@ -18,6 +18,8 @@ export function ConsoleCard({ box, model }: ClientsProps) {
   useLayoutEffect(() => {
     log.current?.scrollTo({ top: log.current.scrollHeight });
   }, [printed, commands, box]);
+  // Outside a lesson, redis-cli itself announces the replies.
+  const region = { role: staging ? 'log' : 'group', 'aria-label': t('cards.typed') };
   const others = all(phrases, box.width - PADDING, 0.6);
   return (
     <div className={styles.card} style={styleOf(box)} data-testid="console-card">
@@ -25,7 +27,7 @@ export function ConsoleCard({ box, model }: ClientsProps) {
         <b>{t('cards.you')}</b> {t('cards.role_client')}
       </p>
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it may scroll */}
-      <div ref={log} className={styles.log} role="log" aria-label={t('cards.typed')} tabIndex={0}>
+      <div ref={log} className={styles.log} {...region} data-log tabIndex={0}>
         <div>
           {commands.map(({ node, argv, replies }, at) => (
             <Fragment key={at}>

@@ -12,7 +12,8 @@ import { traceStore } from '../../../store/trace.ts';
 import type { RunAtMoment } from './Moment.ts';
 import { layoutStore } from '../../../store/layout.ts';
 import { wantedSubject } from '../../../store/subject.ts';
-import { consoleStore } from '../../../store/console/consoleLog.ts';
+import { consoleStore, type ConsoleState } from '../../../store/console/consoleLog.ts';
+import { isNarrowNow } from '../../../ui/useMedia.ts';
 
 export interface Playback {
   readonly isPlaying: boolean;
@@ -56,7 +57,7 @@ export const OPEN_RUN: PictureSource = {
       hidesCause: hidesCause(lesson),
       shown: shownParts(lesson),
       subject: wantedSubject(),
-      isConsoleOpen: consoleStore.getState().isShown && !isLessonOpen(lesson),
+      isConsoleOpen: isConsoleInUse() && !isLessonOpen(lesson),
     };
   },
   playback: () => {
@@ -71,8 +72,18 @@ export const OPEN_RUN: PictureSource = {
       }),
       lessonStore.subscribe(listener),
       layoutStore.subscribe(listener),
-      consoleStore.subscribe(({ isShown }, before) => isShown !== before.isShown && listener()),
+      consoleStore.subscribe((state, before) => hasTyped(state) !== hasTyped(before) && listener()),
     ];
     return () => stops.forEach((stop) => stop());
   },
 };
+
+function isConsoleInUse(): boolean {
+  if (!hasTyped(consoleStore.getState())) return false;
+  const { openDocks, sheetTab } = layoutStore.getState();
+  return isNarrowNow() ? sheetTab === 'console' : openDocks.includes('console');
+}
+
+function hasTyped({ entries }: ConsoleState): boolean {
+  return entries.some(({ kind }) => kind === 'prompt');
+}

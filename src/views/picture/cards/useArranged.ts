@@ -13,10 +13,13 @@ export function useArranged(
     if (text === '' || room === null) return null;
     const wanted = JSON.parse(text) as Shapes;
     const arranged = arrange(wanted, room);
-    const overflows =
-      arranged === null || arranged.layout.height * arranged.layout.fontPx > room.heightPx + 1;
-    if (!wanted.plain.hasConsole || !overflows) return arranged;
+    if (!wanted.plain.hasConsole || (arranged !== null && hasRoomForKeys(arranged, room)))
+      return arranged;
     // The console gives way to the nodes' cards.
     return arrange({ ...wanted, plain: { ...wanted.plain, hasConsole: false } }, room);
   }, [text, room, arrange]);
+}
+
+function hasRoomForKeys({ layout: { cards, height, fontPx } }: Arranged, room: Room): boolean {
+  return height * fontPx <= room.heightPx + 1 && cards.some(({ lines }) => lines > 0);
 }

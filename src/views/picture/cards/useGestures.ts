@@ -53,7 +53,7 @@ export function useGestures(layout: CardsLayout, sides: readonly Band[]): Gestur
   const handlers: Gestures['handlers'] = {
     onPointerDown: (event) => {
       const isInside = event.currentTarget.contains(event.target as Node);
-      const hasOwnGestures = (event.target as Element).closest('[data-add], [role="log"]') !== null;
+      const hasOwnGestures = (event.target as Element).closest('[data-add], [data-log]') !== null;
       if (event.button !== 0 || !isInside || hasOwnGestures) return;
       press.current = { start: pointOf(event, layout), node: nodeAt(event) ?? endAt(event, sides) };
     },

@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'react';
 import { formatDuration } from '../../../charts/time/formatTime.ts';
 import { bidiIsolate } from '../../../base/bidiIsolate.ts';
 import { useT } from '../../../i18n/useT.ts';
-import { useConsole, markConsoleShown } from '../../../store/console/consoleLog.ts';
+import { useConsole } from '../../../store/console/consoleLog.ts';
 import { isClusterRun, useRun } from '../../../store/run.ts';
 import styles from './ConsoleLog.module.css';
 import { listServers } from '../../shared/labels/listServers.ts';
@@ -11,7 +11,6 @@ import { allowedNow } from '../../../store/challenge/rules.ts';
 /** The commands and their replies, in a live region that screen readers announce. */
 export function ConsoleLog() {
   const t = useT();
-  useEffect(markConsoleShown, []);
   const element = useRef<HTMLDivElement>(null);
   const isCluster = useRun(isClusterRun);
   const endpoint = useRun(({ summary }) => {
