@@ -87,7 +87,9 @@ export function stackBands(
   const top = (shape.hasBar ? bottomOf(bar) : 0) + PADDING;
   const contents = shape.bands.map((band) => place(band, gap));
   const below = (shape.reserved?.below ?? 0) + PADDING + (shape.load ? LEGEND_HEIGHT : 0);
-  const stack = { shape, area, lanes, contents, arrowRoom: clamp(gap * 0.55, 0.5, 2.8) };
+  // An instance between two others can leave only downwards, so a link must fit below the row.
+  const arrowRoom = clamp(gap * 0.55, shape.instances ? clamp(gap, 0.8, 1.5) : 0.5, 2.8);
+  const stack = { shape, area, lanes, contents, arrowRoom };
   const needed = placeAll(stack, top).bottom + below;
   const { bottom, ...placed } = placeAll(stack, top + Math.max(0, area.height - needed) / 2);
   const height = Math.max(area.height, needed);

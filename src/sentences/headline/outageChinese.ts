@@ -70,7 +70,7 @@ export const outageChinese: Translated<typeof outageEnglish> = {
   reason_down_other: '{{names}} 已宕机。',
   reason_frozen_other: '{{names}} 已暂停（SIGSTOP）。',
   reason_unreachable: '网络分区恢复之前，客户端无法连接 {{names}}。',
-  reason_partlyUnreachable: '网络分区使部分客户端无法连接 {{names}}。',
+  reason_partlyUnreachable: '网络分区把部分客户端与 {{names}} 隔开了。',
   reason_loading_other: '{{names}} 正在加载数据（LOADING）。',
   reason_busy_other: '{{names}} 正忙，无法响应。',
   reason_maxClients_other: '{{names}} 已达到 maxclients 上限，但已有连接不会断开。',

@@ -101,6 +101,10 @@ export class Moment {
     return this.summary.clients.instances?.map((_, instance) => instance) ?? [0];
   }
 
+  isInstancePaused(instance: number): boolean {
+    return (this.summary.clients.instances?.[instance]?.pausedSinceUs ?? null) !== null;
+  }
+
   shows(part: Part): boolean {
     return hasPart(this.run.shown ?? null, part);
   }

@@ -2,7 +2,6 @@
 import { serviceNow } from '../../../charts/failover/serviceNow.ts';
 import { stalledClients } from '../../../charts/failover/stalledClients.ts';
 import { formatInteger } from '../../../charts/formatQuantity.ts';
-import { pausedInstances } from '../../../protocol/ClientsSummary.ts';
 import { onlySideOf } from '../../../protocol/network/Reachability.ts';
 import type { Band, CardsModel, InstanceModel } from './CardsModel.ts';
 import { describeApplication } from './describeApplication.ts';
@@ -30,7 +29,7 @@ export function readClients(moment: Moment, bands: readonly Band[]): ClientsMode
 }
 
 function readInstance(moment: Moment, bands: readonly Band[], instance: number): InstanceModel {
-  const isPaused = pausedInstances(moment.summary.clients).includes(instance);
+  const isPaused = moment.isInstancePaused(instance);
   if (moment.instances.length === 1) return { isPaused, band: -1, phrases: [] };
   const sides = bands.map(({ nodes }) => nodes);
   const name = say('cards.instance', 'strong', { number: instance + 1 });
@@ -63,7 +62,7 @@ function describeClients(moment: Moment): readonly Phrase[] {
     : clients.clients > 0
       ? sayCount('cards.clients', 'strong', clients.clients + (externalConnections ?? 0))
       : sayCount('cards.connections', 'strong', externalConnections ?? 0);
-  if (pausedInstances(clients).length > 0) return [count, PAUSED];
+  if (moment.isInstancePaused(0)) return [count, PAUSED];
   const failure = describeFailure(moment) ?? (traffic ? describeUnserved(traffic) : null);
   if (failure !== null) return [count, failure];
   if (clients.masters.some(({ isSearching }) => isSearching))

@@ -19,7 +19,6 @@ import { readRedirect } from './readRedirect.ts';
 import { linkOf } from './readReplication.ts';
 import type { Votes } from './readVotes.ts';
 import { instanceEnd } from '../../../charts/cards/clientEnds.ts';
-import { pausedInstances } from '../../../protocol/ClientsSummary.ts';
 
 /** More arrows of one kind than this would hide the cards. The badges then tell the same. */
 const REPORTS_MAX = 6;
@@ -66,7 +65,7 @@ function clientLinks(moment: Moment, nodes: readonly number[], instance: number)
     ...(clients.instances?.[instance]?.nodes ?? (isIdle ? [] : listTargets(moment, nodes))),
     ...(application?.instances[instance]?.nodes ?? []),
   ]);
-  const working = pausedInstances(clients).includes(instance) ? 'connecting' : 'up';
+  const working = moment.isInstancePaused(instance) ? 'connecting' : 'up';
   return nodes
     .filter((node) => targets.has(node))
     .map((to) => ({
