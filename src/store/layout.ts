@@ -217,7 +217,7 @@ export function showSettings(): void {
   showPane('settings');
 }
 
-export function showTraffic(): void {
+function showTraffic(): void {
   showPane('traffic');
 }
 
