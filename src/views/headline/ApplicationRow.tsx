@@ -1,3 +1,4 @@
+import { shorten } from '../../base/shorten.ts';
 import { useT } from '../../i18n/useT.ts';
 import {
   describeProgramError,
@@ -36,7 +37,7 @@ export function ApplicationRow({ notes, children, ...usual }: HeadlineRowProps) 
   const found =
     violation && !isReplayed
       ? [
-          describeViolation(t, { message: shorten(violation.message) }),
+          describeViolation(t, { message: shorten(violation.message, MESSAGE_CHARS_MAX) }),
           describeViolationCause(t, violation.cause, nameOf),
         ]
       : [];
@@ -93,7 +94,7 @@ function useFailure(): readonly string[] {
   if (error === null || !(isStopped || hasFailed)) return [];
   return [
     t(isStopped ? 'application.stopped' : 'application.checkFailed'),
-    describeProgramError(t, { ...error, text: shorten(error.text) }),
+    describeProgramError(t, { ...error, text: shorten(error.text, MESSAGE_CHARS_MAX) }),
   ];
 }
 
@@ -103,8 +104,4 @@ function Verdict() {
     ({ summary }) => summary?.application && describeVerdict(t, summary.application),
   );
   return <span>{text}</span>;
-}
-
-function shorten(text: string): string {
-  return text.length > MESSAGE_CHARS_MAX ? `${text.slice(0, MESSAGE_CHARS_MAX)}…` : text;
 }

@@ -1,0 +1,31 @@
+import { expect } from '@playwright/test';
+import { exampleSetup } from '../support/ApplicationRun.ts';
+import { applicationLink } from './applicationLink.ts';
+import { headlineOf, openPage } from './controls.ts';
+import { test } from './fixtures.ts';
+import { editorOf, openEditor, press } from './programs.ts';
+import { t } from './strings.ts';
+
+test.use({ openDocks: [] });
+
+test('the search opens the run that broke the rule, and claims nothing without records', async ({
+  page,
+}) => {
+  await openPage(
+    page,
+    applicationLink(exampleSetup('payment-retry', 'mode replication; replicas 0'), 3),
+  );
+  await openEditor(page);
+  const result = page.getByTestId('break-result');
+  await press(page, t('breaking.start'));
+  await expect(result).toHaveText(t('breaking.found', { faults: 'lose one reply from A' }));
+  await expect(headlineOf(page)).toContainText('was charged 20 instead of 10');
+
+  await editorOf(page).press('ControlOrMeta+a');
+  await page.keyboard.insertText(
+    "function request() {} function check(history) { history.expectUnique('n'); }",
+  );
+  await expect(result).toBeHidden();
+  await press(page, t('breaking.start'));
+  await expect(result).toHaveText(t('breaking.allOpen'));
+});
