@@ -2,6 +2,7 @@
  * `npm run measure -- NAME [arguments]` runs one measurement. This driver reads the arguments, and
  * afterwards closes everything that the measurement opened through its `Harness`.
  */
+import { measureApplications } from './measureApplications.ts';
 import { parseCommandLine, UsageError, type Specs } from '../../src/cli/arguments.mjs';
 import { compareBenchmarks } from './compareBenchmarks.ts';
 import { compareCheckpoints } from './compareCheckpoints.ts';
@@ -30,6 +31,7 @@ const MEASUREMENTS: readonly (readonly [usage: string, subject: string, run: Mea
   ['checkpoints REVISION [MASTERS]', 'the CPU time of a checkpoint', compareCheckpoints],
   ['heal REVISION [MASTERS]', 'the CPU time after a partition heals', compareScenario('heal', 500)],
   ['runs REVISION [SEEDS]', 'the CPU time of an experiment', compareScenario('runs', 100)],
+  ['applications', 'breaking each example, and playback of an application', measureApplications],
   ['first-load [VISITS] [REVISION]', 'the times of a first visit', measureFirstLoad],
   ['guide', 'loading and scrolling each chapter of the guide', measureGuide],
   ['first-answer', 'the time until Many runs has an answer', measureFirstAnswer],

@@ -1,0 +1,53 @@
+/** Measures how long *Try to break it* takes for each naive example, and playback at 200 requests a second. */
+import type { Page } from '@playwright/test';
+import { APPLICATION_EXAMPLES } from '../../src/scenarios/applications/examples.ts';
+import { command, playUntil, SECONDS, waitForClock } from './drivePage.ts';
+import type { Harness } from './Harness.ts';
+import { report } from './results.ts';
+
+/** The slider's stops from the flash sale's rate to 200. */
+const RATE_STEPS = 3;
+const MEASURED_UNTIL_S = 30;
+
+export async function measureApplications(harness: Harness): Promise<void> {
+  for (const { title, versions } of APPLICATION_EXAMPLES)
+    for (const { id, label } of versions.slice(0, -1)) {
+      const page = await openExample(harness, title.en, label.en);
+      await press(page, 'Try to break it');
+      const startMs = performance.now();
+      const result = await page
+        .locator('[data-testid="break-result"][aria-busy="false"]')
+        .innerText();
+      report({
+        case: id,
+        realS: Number(((performance.now() - startMs) / 1_000).toFixed(1)),
+        result,
+      });
+      await page.close();
+    }
+  const page = await openExample(harness, 'Flash sale', 'DECR, WAIT');
+  for (let step = 0; step < RATE_STEPS; step++)
+    await page.getByRole('slider', { name: 'Requests' }).press('ArrowRight');
+  await press(page, 'Run');
+  await page.getByTestId('program-status').waitFor();
+  await waitForClock(page, 5);
+  const figures = await playUntil(page, `${SECONDS} > ${MEASURED_UNTIL_S}`);
+  report({
+    case: '200 requests/s',
+    ...figures,
+    result: await page.getByTestId('program-status').innerText(),
+  });
+}
+
+async function openExample(harness: Harness, title: string, version: string): Promise<Page> {
+  const page = await harness.openPage(2);
+  await command(page, 'Write an application');
+  await page.getByRole('button', { name: /^Program:/ }).click();
+  await page.getByRole('menu').getByText(title, { exact: true }).click();
+  await page.getByRole('group', { name: 'Version' }).getByText(version, { exact: true }).click();
+  return page;
+}
+
+function press(page: Page, name: string): Promise<void> {
+  return page.getByRole('button', { name, exact: true }).click();
+}
