@@ -44,6 +44,8 @@ export function keyMovesOf(log: WriteLog): KeyMoves {
 
 export class KeyMoves {
   readonly start: number;
+  /** Whether a key was renamed before the last migration. */
+  hasRenames = false;
   private readonly log: WriteLog;
   private end: number;
   private readonly byKey = new Map<number, number[]>();
@@ -71,6 +73,7 @@ export class KeyMoves {
     for (this.end = Math.max(this.end, log.start); this.end <= log.lastMove; this.end++) {
       const serial = this.end;
       const kind = log.kind(serial);
+      if (kind === EntryKind.rename) this.hasRenames = true;
       if (kind === EntryKind.restore || kind === EntryKind.restoreOver)
         add(this.arrivals, log.detail(serial), serial);
       if (kind === EntryKind.importSlot || kind === EntryKind.importWrite) this.addImport(serial);

@@ -1,12 +1,12 @@
 /**
  * Counts the writes of each status, incrementally. The counts for a chunk of the write log are cached
  * until something changes that could affect them. If the data copies have only received new writes,
- * a count examines only those writes and the ones that were not safe before. The cache is not part
- * of the simulation state.
+ * a count examines only those writes, the writes to migrating slots and the ones that were not safe
+ * before. The cache is not part of the simulation state.
  */
 import type { LedgerSummary, UnsafeWrite, WriteLossReason } from '../../protocol/Writes.ts';
 import type { World } from '../kernel/World.ts';
-import type { DataCopy } from './dataCopies.ts';
+import { ChangedWrites } from './ChangedWrites.ts';
 import { addCounts, countLost, emptyCounts, type LossCounts } from './LossCounts.ts';
 import { explainLoss } from './lossReason.ts';
 import { unannouncedMasters } from './unannouncedMasters.ts';
@@ -66,7 +66,7 @@ export function countWrites(world: World, unannounced = unannouncedMasters(world
   const isSame =
     before?.layout.length === layout.length &&
     layout.every((fact, at) => fact === before.layout[at]);
-  const validUntil = isSame ? unchangedUntil(log, before, classifier) : 0;
+  const changed = new ChangedWrites(log, isSame ? before.classifier : null, classifier);
   const firstStart = log.start - (log.start % CHUNK_ENTRIES);
   const skipped = (firstStart - (before?.chunks[0]?.start ?? 0)) / CHUNK_ENTRIES;
   const chunks: ChunkCounts[] = [];
@@ -74,10 +74,7 @@ export function countWrites(world: World, unannounced = unannouncedMasters(world
   addCounts(total, retired);
   for (let start = firstStart; start < log.end; start += CHUNK_ENTRIES) {
     const known = before?.chunks[skipped + chunks.length];
-    const isValid = known?.version === log.versionAt(start) && start + CHUNK_ENTRIES <= validUntil;
-    const counts = isValid
-      ? known
-      : countChunk(world, classifier, start, openWrites(log, classifier, start, known, validUntil));
+    const counts = updateChunk(world, classifier, start, known, changed);
     chunks.push(counts);
     addCounts(total, counts);
   }
@@ -87,8 +84,8 @@ export function countWrites(world: World, unannounced = unannouncedMasters(world
 
 /**
  * The cache key for the write counts. It covers the state that determines whether a write is lost,
- * and why. Slot owners and the log positions of the data copies are left out, because
- * `unchangedUntil` compares those separately.
+ * and why. Slot owners, importers and the log positions of the data copies are left out, because
+ * `ChangedWrites` compares those separately.
  */
 function layoutOf(world: World, classifier: WriteClassifier): readonly unknown[] {
   const { copies, serving, unread, ifAnnounced } = classifier;
@@ -104,47 +101,35 @@ function layoutOf(world: World, classifier: WriteClassifier): readonly unknown[]
     facts.push(skipped);
   }
   serving.byOwner.forEach((nodes, owner) => add('owner', owner, nodes));
-  serving.importers.forEach((nodes, slot) => add('importers', slot, nodes));
   add('anySlot', 0, serving.anySlot);
   add('unread', 0, [...unread]);
   if (ifAnnounced === null) return facts;
+  ifAnnounced.serving.importers.forEach((nodes, slot) => add('importers', slot, nodes));
   for (const { first, last, owner } of ifAnnounced.serving.owners.ranges)
     facts.push(first, last, owner);
   return [...facts, ...layoutOf(world, ifAnnounced)];
 }
 
-/**
- * The write log index below which no write's status can have changed since an earlier count that
- * had the same cache key (`layoutOf`).
- */
-function unchangedUntil(log: WriteLog, before: WriteCounts, now: WriteClassifier): number {
-  if (!now.serving.owners.equals(before.classifier.serving.owners)) return 0;
-  let until = Infinity;
-  for (const [at, { position }] of now.copies.entries()) {
-    const earlier = (before.classifier.copies[at] as DataCopy).position;
-    if (position === earlier) continue;
-    // If a copy of the data has only gained new write log entries, older writes keep their status,
-    // unless the new entries include a key migration.
-    if (!log.holds(position, earlier) || log.lastMove > earlier) return 0;
-    until = Math.min(until, earlier + 1);
-  }
-  return until;
-}
-
-/** Lists a chunk's writes that are not safe. Below `validUntil`, the earlier list still holds. */
-function openWrites(
-  log: WriteLog,
+/** Counts a chunk again, classifying only the writes that were not safe or may have changed. */
+function updateChunk(
+  world: World,
   classifier: WriteClassifier,
   start: number,
   known: ChunkCounts | undefined,
-  validUntil: number,
-): readonly number[] {
-  const from = Math.max(start, log.start, Math.min(known?.end ?? 0, validUntil));
-  const open = known?.open.filter((serial) => serial < from) ?? [];
+  changed: ChangedWrites,
+): ChunkCounts {
+  const { log } = world.ledger;
+  const first = Math.max(start, log.start);
+  const from = Math.max(first, Math.min(known?.end ?? 0, changed.from));
+  const moved = changed.listMoved(first, from);
+  const isSame = known?.version === log.versionAt(start) && start + CHUNK_ENTRIES <= changed.from;
+  if (isSame && moved.length === 0) return known;
+  const isOpen = (serial: number): boolean => classifier.statusOf(serial) !== 'safe';
+  const kept = known?.open.filter((serial) => serial < from && !moved.includes(serial)) ?? [];
+  const open = [...kept, ...moved.filter(isOpen)].toSorted((a, b) => a - b);
   for (let serial = from, end = endOfChunk(log, start); serial < end; serial++)
-    if (log.kind(serial) === EntryKind.write && classifier.statusOf(serial) !== 'safe')
-      open.push(serial);
-  return open;
+    if (log.kind(serial) === EntryKind.write && isOpen(serial)) open.push(serial);
+  return countChunk(world, classifier, start, open);
 }
 
 function endOfChunk(log: WriteLog, start: number): number {

@@ -8,6 +8,7 @@ import {
 } from '../../../src/engine/index.ts';
 import { countWrites } from '../../../src/engine/ledger/countWrites.ts';
 import { drawSwarm } from '../../../tools/simulation/drawSwarm.ts';
+import { OperatedRun } from '../../support/OperatedRun.ts';
 
 /** The counts are cached for each log, so a copy of the log is counted from its first entry. */
 function countAfresh(world: World) {
@@ -33,3 +34,27 @@ test('incremental counts equal a count of the whole log, during random faults', 
   expect(seen.atRisk).toBeGreaterThan(0);
   expect(seen.lost).toBeGreaterThan(0);
 });
+
+test.each(['redis-7.0', 'valkey-9.1'] as const)(
+  'incremental counts equal a count of the whole log, while %s migrates slots',
+  (server) => {
+    const run = new OperatedRun({ server, workload: { ratePerSecond: 1_000 } });
+    const compareFor = (steps: number, stepMs: number): void => {
+      for (let step = 0; step < steps; step++)
+        expect(countWrites(run.wait(stepMs).world).chunks).toEqual(countAfresh(run.world).chunks);
+    };
+    run
+      .type(0, 'MSET {b}1 x {b}2 x')
+      .start(`move slots 0-299 to B${server === 'redis-7.0' ? '' : ' atomically'}`);
+    compareFor(100, 13);
+    expect(run.world.ledger.log.lastMove).toBeGreaterThan(0);
+
+    // Slot 3300 has the keys with the tag {b}, which C takes over without migrating them.
+    const target = run.summary.nodes[2]?.id;
+    run.type(2, `CLUSTER SETSLOT 3300 NODE ${target}`).type(2, 'CLUSTER BUMPEPOCH');
+    compareFor(40, 50);
+    run.kill(1);
+    compareFor(20, 300);
+    expect(countWrites(run.world).total.lost).toBeGreaterThan(0);
+  },
+);
