@@ -61,7 +61,6 @@ export class Publisher {
   private feed: TraceFeed | null = null;
   private wasPlaying = false;
   private sentCards: readonly NodeSummary[] = [];
-  private hasTraffic = false;
   private sentBranch = -1;
   private sentSecond = 0;
   private isClockDue = false;
@@ -143,17 +142,13 @@ export class Publisher {
   /** Sends all updates that are due. */
   publish(nowMs: number, transport: TransportState): void {
     this.publishProgress(nowMs, transport);
-    // Updates are expensive with many nodes, or when slots move under heavy traffic, because each
-    // summary then classifies every write again. Otherwise their time is negligible.
-    const isMeasured = this.run.branch.trace.isLarge || this.hasTraffic;
-    const clock = (): number => (isMeasured ? this.port.nowMs() : nowMs);
     const isSummaryDue = nowMs >= this.summaryDueMs;
     try {
-      if (nowMs >= this.frameDueMs) this.sendFrame(clock, transport);
+      if (nowMs >= this.frameDueMs) this.sendFrame(transport);
     } finally {
       // Send the run summary even if building the display frame threw, so that a recurring error in
       // frames does not block both kinds of update.
-      if (isSummaryDue) this.publishSummary(clock, transport);
+      if (isSummaryDue) this.publishSummary(transport);
     }
   }
 
@@ -202,27 +197,26 @@ export class Publisher {
     return { commands, nodes };
   }
 
-  private publishSummary(clock: () => number, { playing, behind }: TransportState): void {
+  private publishSummary({ playing, behind }: TransportState): void {
     const { isLarge } = this.run.branch.trace;
-    this.summaries.noteBegun(clock(), isLarge && playing ? LARGE_SUMMARY_MS : SUMMARY_MS);
+    this.summaries.noteBegun(this.port.nowMs(), isLarge && playing ? LARGE_SUMMARY_MS : SUMMARY_MS);
     const summary = this.summarize();
     const isKnown = isLarge && areSame(summary.nodes, this.sentCards);
     this.sentCards = summary.nodes;
-    this.hasTraffic = summary.clients.traffic !== undefined;
     this.post(
       'summary',
       isKnown ? { ...summary, nodes: [], shards: [], hasSameCards: true } : summary,
     );
-    this.summaries.noteDone(clock(), behind);
+    this.summaries.noteDone(this.port.nowMs(), behind);
   }
 
-  private sendFrame(clock: () => number, transport: TransportState): void {
-    this.frames.noteBegun(clock(), FRAME_MS);
+  private sendFrame(transport: TransportState): void {
+    this.frames.noteBegun(this.port.nowMs(), FRAME_MS);
     const { observers } = this.engine;
     const take = (byteLength: number): ArrayBuffer => this.pool.take(byteLength);
     const buffer = observers.fillFrame(this.run.cursor.world, this.wants, transport, take);
     this.port.post({ kind: 'event', name: 'frame', payload: { buffer } }, [buffer]);
-    this.frames.noteDone(clock(), transport.behind);
+    this.frames.noteDone(this.port.nowMs(), transport.behind);
   }
 
   /**
