@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { rmSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Browser, BrowserContextOptions, Page } from '@playwright/test';
 import { DIST } from '../../scripts/build/buildPage.mjs';
@@ -8,7 +8,7 @@ import { launchChromium } from '../../scripts/test/chromium.mjs';
 import { startStaticServer } from '../../bin/staticServer.mjs';
 import type { Options } from '../../src/cli/arguments.mjs';
 import { waitForClock } from './drivePage.ts';
-import { earlierCheckout, type Checkout } from './earlierCheckout.ts';
+import { earlierCheckout, outputOf, type Checkout } from './earlierCheckout.ts';
 
 export const VIEWPORT = { width: 1440, height: 900 };
 
@@ -58,6 +58,14 @@ export class Harness {
     const site = await startStaticServer({ folder, port });
     this.onClose(site.close);
     return site.url;
+  }
+
+  /** Builds and serves the page of the commit that the command line names, if it names one. */
+  async serveEarlier(): Promise<{ readonly name: string; readonly url: string } | undefined> {
+    if (this.revision === undefined) return undefined;
+    const { name, folder } = this.checkOut();
+    outputOf(process.execPath, ['scripts/build.mjs'], folder);
+    return { name, url: await this.serve(join(folder, 'dist')) };
   }
 
   /** The URL of the page that the command line selects. */

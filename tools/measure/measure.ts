@@ -19,6 +19,7 @@ import { measureGuide } from './measureGuide.ts';
 import { measureLoad } from './measureLoad.ts';
 import { measureMemory } from './measureMemory.ts';
 import { measureReactions } from './measureReactions.ts';
+import { measureSaturated } from './measureSaturated.ts';
 import { takeScreenshots } from './takeScreenshots.ts';
 
 type Measurement = (harness: Harness, numbers: number[], parts: string[]) => Promise<void>;
@@ -37,6 +38,7 @@ const MEASUREMENTS: readonly (readonly [usage: string, subject: string, run: Mea
   ['reactions', 'the time from a key press to its effect', measureReactions],
   ['frames [NODES…]', 'the time between frames during a failover', measureFrames],
   ['load', 'speed and frames under load, and adding a shard', measureLoad],
+  ['saturated [TURNS] [REVISION]', 'the speed of three saturated masters', measureSaturated],
   ['compare', 'the time between frames in Compare', measureCompare],
   ['drawing', 'the script time per frame', measureDrawing],
   ['memory [HOURS…]', 'memory use during a simulated day', measureMemory],

@@ -8,8 +8,6 @@
  * divided by that of the earlier commit, and `killRatio` is the same for the time until the kill.
  * The exit code is 1 if `ratio` is over the budget.
  */
-import { join } from 'node:path';
-import { outputOf } from './earlierCheckout.ts';
 import type { Harness } from './Harness.ts';
 import { median, report } from './results.ts';
 
@@ -79,11 +77,8 @@ async function visitInTurn(harness: Harness, urls: string[], slowness: number, r
 
 export async function measureFirstLoad(harness: Harness, [visits = 11]: number[]): Promise<void> {
   const urls = [await harness.url()];
-  const earlier = harness.revision === undefined ? undefined : harness.checkOut();
-  if (earlier) {
-    outputOf(process.execPath, ['scripts/build.mjs'], earlier.folder);
-    urls.push(await harness.serve(join(earlier.folder, 'dist')));
-  }
+  const earlier = await harness.serveEarlier();
+  if (earlier) urls.push(earlier.url);
   // Discard one visit, because a browser's first page load includes its own startup time.
   await visitInTurn(harness, urls, 1, 1);
   for (const slowness of [1, 4]) {
