@@ -2,11 +2,13 @@
 import { reading } from '../../formats/InputError.ts';
 import type { Question } from '../../formats/questions/Question.ts';
 import { readSettings } from '../../formats/settings/readSettings.ts';
+import { FILLED_KEYS_MAX } from '../../formats/settings/workloadSettings.ts';
 import type { RunPair } from '../../protocol/RunPair.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import {
   builtInQuestion,
   caseOfRun,
+  prefillSetting,
   STEADY_TRAFFIC,
   TRAFFIC_SEEDS,
 } from '../experiments/builtInQuestions.ts';
@@ -46,8 +48,13 @@ export function pairQuestion(pair: RunPair): Question | null {
   const runs = haveSameFaults(pair) ? [pair[0]] : pair;
   // An experiment chooses the time of the first fault itself, so it cannot compare two such times.
   if (runs.length === 1 && areEqual(choices) && !areEqual(originsOf(pair))) return null;
+  const canPrefill =
+    haveTraffic(pair) &&
+    areEqual(mapBoth(setups, ({ workload }) => workload.keySpace)) &&
+    base.workload.keySpace <= FILLED_KEYS_MAX;
   return {
     ...builtInQuestion('incident', base, []),
+    ...(canPrefill && { given: prefillSetting(base) }),
     choices: [...new Set(choices)],
     cases: runs.map(({ setup, inputs }) =>
       inputs.length === 0 ? STEADY_TRAFFIC : caseOfRun(setup, inputs),

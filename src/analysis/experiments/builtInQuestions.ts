@@ -237,7 +237,7 @@ export function deployedBy({ setup, given }: Pick<Question, 'setup' | 'given'>):
 }
 
 /** A short run would not fill the memory, so data that may not fit is written first. */
-function prefillSetting({ workload, serverSize, config }: RunSetup): string {
+export function prefillSetting({ workload, serverSize, config }: RunSetup): string {
   const hasLimit = serverSize === 'small' || (config['maxmemory'] ?? '0') !== '0';
   const mayNotFit = hasLimit && dataBytesOf(workload) > SMALL_SERVER.memoryBytes;
   return mayNotFit ? `keys ${Math.min(workload.keySpace, FILLED_KEYS_MAX)}` : '';

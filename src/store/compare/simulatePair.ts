@@ -1,11 +1,14 @@
 /**
  * Simulates two compared runs for the same length of time after their first fault. That length is
- * the time that the slower run needs to become stable, by the rule that "Many runs" uses.
+ * the time that the slower run needs to become stable, by the rule that "Many runs" uses, or to fill
+ * its memory.
  */
 import { mapBoth } from '../../analysis/compare/both.ts';
+import { isMemoryFilling } from '../../analysis/compare/isMemoryFilling.ts';
 import { firstActionUs, originsOf } from '../../analysis/compare/pairFaults.ts';
 import { detectionMsOf } from '../../analysis/experiments/planRuns.ts';
 import type { Rejection } from '../../analysis/RejectionLog.ts';
+import { SECOND_US } from '../../base/timeUnits.ts';
 import { InputError } from '../../formats/InputError.ts';
 import { FEW_NODES_MAX } from '../../protocol/Frame.ts';
 import type { RequestError } from '../../protocol/messages.ts';
@@ -25,6 +28,10 @@ export interface SimulatedRun extends PairedRun {
 }
 
 const SECTIONS = { beliefs: true, packets: true, slots: false, seenBy: -1 };
+/** These limits keep the wait for full memory to about ten seconds of computation. */
+const FILLING_S_MAX = 300;
+const FILLING_REQUESTS_MAX = 600_000;
+const FILLING_STEP_US = 10 * SECOND_US;
 
 /** Compare draws every node, so it is limited to the runs that the Overview draws in that way. */
 export function tooLargeToCompare({ setup, inputs }: PairedRun): RequestError | null {
@@ -47,6 +54,28 @@ export async function simulatePair(
     mapBoth(pair, (run, side) => measure(run, hosts[side], origins[side])),
   );
   const lengthUs = Math.max(0, ...measured.map(({ endUs, originUs }) => endUs - originUs));
+  const rate = Math.max(...pair.map(({ setup }) => setup.workload.ratePerSecond));
+  const limitUs = Math.min(FILLING_S_MAX, FILLING_REQUESTS_MAX / rate) * SECOND_US;
+  let runs = await openAt(measured, lengthUs);
+  const isFilling = (): boolean => runs.some((run) => isMemoryFilling(run, run.summary));
+  let goesOn = isFilling();
+  for (let us = lengthUs + FILLING_STEP_US; goesOn && us <= limitUs; us += FILLING_STEP_US) {
+    // One more step follows when the first master is full, so that the last second shows the effect.
+    goesOn = isFilling();
+    runs = await Promise.all(mapBoth(runs, (run) => advance(run, us)));
+  }
+  return runs;
+}
+
+async function advance(run: SimulatedRun, lengthUs: number): Promise<SimulatedRun> {
+  await run.host.show(run.originUs + lengthUs);
+  return { ...run, summary: run.host.summary ?? run.summary };
+}
+
+function openAt(
+  measured: Both<Omit<SimulatedRun, 'summary'>>,
+  lengthUs: number,
+): Promise<Both<SimulatedRun>> {
   return Promise.all(
     mapBoth(measured, async (run) => {
       const { host, setup, inputs, originUs } = run;

@@ -32,6 +32,7 @@ export const chinese: Translated<typeof english> = {
   mayBeChance: '{{change}}（在各种子之间的波动范围内）',
   noElectionDelay: '副本发起选举前不再等待 {{range}}',
   electionDelay: '副本发起选举前要等待 {{range}}',
+  stillFilling: '{{result}}内存用量仍在增长，之后的结果可能不同。',
   inThisRun: '{{lead}}就这个种子而言，{{outcome}}。',
   sameOutage: '最长中断时间不变',
   similarServed: '吞吐量基本相同（每秒 {{offered}} 个请求中成功 {{served}} 个）',

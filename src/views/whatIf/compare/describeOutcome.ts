@@ -1,4 +1,5 @@
 /** The headline of Compare: how the outcome of run 2 differs from that of run 1. */
+import { isMemoryFilling } from '../../../analysis/compare/isMemoryFilling.ts';
 import { formatDuration, formatRange } from '../../../charts/time/formatTime.ts';
 import type { T } from '../../../i18n/useT.ts';
 import type { Both } from '../../../protocol/RunPair.ts';
@@ -39,7 +40,9 @@ export function describeOutcome(t: T, sides: Both<Side>): string {
     setting === null
       ? t('compare.inVariant', main)
       : t('compare.withSetting', { setting, ...main });
-  return rule === null ? lead : t('compare.inThisRun', { lead, outcome });
+  const result = rule === null ? lead : t('compare.inThisRun', { lead, outcome });
+  const isFilling = sides.some((side) => isMemoryFilling(side, side.summary));
+  return isFilling ? t('compare.stillFilling', { result }) : result;
 }
 
 /** Two rates of requests are about the same if they differ by less than this fraction. */

@@ -33,6 +33,7 @@ export const english = {
   mayBeChance: '{{change}} (within the variation between seeds)',
   noElectionDelay: 'the replica does not wait {{range}} before its election',
   electionDelay: 'the replica waits {{range}} before its election',
+  stillFilling: '{{result}} Memory is still filling, so this may change later.',
   inThisRun: '{{lead}} With this seed, {{outcome}}.',
   sameOutage: 'the longest outage is unchanged',
   similarServed: 'throughput is about the same ({{served}} of {{offered}} requests/s)',

@@ -38,3 +38,14 @@ test('runs with traffic are compared without a fault', async () => {
     /100 of 100 requests\/s are served \(run 1: \d\d\), .+ keys are evicted/,
   );
 });
+
+test.each([
+  ['10kb', /keys are evicted(?!.*still filling)/],
+  ['200', /Memory is still filling, so this may change later\.$/],
+])('a comparison waits a limited time for values of %s to fill the memory', async (size, end) => {
+  const settings = `mode replication; traffic even; rate 10; value-bytes ${size}; maxmemory 3mb`;
+
+  const sides = await sidesOf(pairOf(runOf([], settings), 'maxmemory-policy allkeys-lru'));
+
+  expect(describeOutcome(translatorFor('en'), sides)).toMatch(end);
+});
