@@ -80,7 +80,11 @@ export interface ExplainedRemedy {
  */
 export function explainWords(situation: Situation, diagnosis: Diagnosis | null, t: T): Explanation {
   const cast = castOf(situation.summary);
-  const others = currentProblems(situation, diagnosis).map((problem) => ({
+  const isUneven = situation.summary.load.problems.some(
+    (problem) => problem.kind === 'full' && problem.imbalance !== null,
+  );
+  const tested = diagnosis !== null && isUneven ? withoutUnlimitedMemory(diagnosis) : diagnosis;
+  const others = currentProblems(situation, tested).map((problem) => ({
     code: problem.code,
     severity: problem.severity,
     ...describeCurrentProblem(problem, cast, t),
@@ -92,13 +96,21 @@ export function explainWords(situation: Situation, diagnosis: Diagnosis | null, 
   return {
     state: describeState(situation, cast, t),
     causes: isLoadFirst ? [...load, ...others] : [...others, ...load],
-    remedies: diagnosis === null ? [] : explainRemedies(diagnosis, cast, t),
+    remedies: tested === null ? [] : explainRemedies(tested, cast, t),
     notes: [
       ...notesOn(situation.summary, diagnosis, t),
       ...adviseRebalance(situation, t),
       ...(load.length > 0 ? [t('loadRemedies.untested')] : []),
     ],
   };
+}
+
+/** Removing the limit does not spread uneven data, and lets one master exhaust its machine's memory. */
+function withoutUnlimitedMemory(diagnosis: Diagnosis): Diagnosis {
+  const trials = diagnosis.trials.filter(
+    ({ remedy }) => !(remedy.kind === 'set' && remedy.name === 'maxmemory' && remedy.value === '0'),
+  );
+  return { ...diagnosis, trials };
 }
 
 /** @param isTwin true for the twin of a real deployment, which does not know how long an outage has lasted */

@@ -243,7 +243,7 @@ export type OperationStatement =
 export type LoadStatement =
   | { readonly kind: 'load'; readonly problem: LoadProblem }
   /** The behaviour of Redis that explains the problem. */
-  | { readonly kind: 'loadReason'; readonly problem: LoadProblem }
+  | { readonly kind: 'loadReason'; readonly problem: LoadProblem; readonly isScaleModel: boolean }
   | { readonly kind: 'stall'; readonly stall: Stall; readonly isOver: boolean }
   | { readonly kind: 'hotspot'; readonly node: NodeIndex; readonly hotspot: Hotspot }
   | {

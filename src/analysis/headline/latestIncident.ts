@@ -58,8 +58,9 @@ function describeLoad(
   const isUnsafe = incident?.support?.kind === 'lost' || incident?.support?.kind === 'atRisk';
   if (incident !== null && isRecent && isUnsafe) return incident;
   const lead = incident?.lead ?? activeProblem(facts) ?? dataWarning(facts);
+  const isScaleModel = facts.summary.load.serverSize === 'small';
   return lead === null
-    ? { lead: load, support: { kind: 'loadReason', problem } }
+    ? { lead: load, support: { kind: 'loadReason', problem, isScaleModel } }
     : { lead, support: load };
 }
 

@@ -25,6 +25,7 @@ export const loadChinese: Translated<typeof loadEnglish> = {
   why_eviction: '策略 {{policy}} 会删除已有的键，为新键腾出空间。',
   why_connectionPool: 'CPU 仍有余量，但每个连接都必须等待回复。',
   why_staleReads: '复制是异步的，副本可能还没有收到主节点已确认的写入。',
+  ofScaleModel: '{{reason}}这是缩比模型。',
   work_key: '键 {{key}} 上的 {{command}}',
   work_largeKey: '大键 {{key}} 上的 {{command}}',
   work_expiry: '大键 {{key}} 的过期删除',

@@ -34,6 +34,7 @@ export const loadEnglish = {
   why_connectionPool: 'There is CPU time to spare, but each connection must wait for its replies.',
   why_staleReads:
     'Replication is asynchronous, so a replica can lack a write that its master has acknowledged.',
+  ofScaleModel: '{{reason}} This is a scale model.',
   work_key: '{{command}} on the key {{key}}',
   work_largeKey: '{{command}} on the large key {{key}}',
   work_expiry: 'the expiry of the large key {{key}}',

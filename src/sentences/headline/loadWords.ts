@@ -15,8 +15,10 @@ export function describeLoad(statement: LoadStatement, cast: Cast, t: T): string
   switch (statement.kind) {
     case 'load':
       return describeLoadProblem(statement.problem, cast, t);
-    case 'loadReason':
-      return describeLoadReason(statement.problem, t);
+    case 'loadReason': {
+      const reason = describeLoadReason(statement.problem, t);
+      return statement.isScaleModel ? t('headline.ofScaleModel', { reason }) : reason;
+    }
     case 'stall': {
       const { node, work, calls, fromUs, toUs } = statement.stall;
       const about = { name: cast.nameOf(node), work: describeWork(work, t) };

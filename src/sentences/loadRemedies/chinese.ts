@@ -11,7 +11,7 @@ export const chinese: Translated<typeof english> = {
   moreConnections: '将连接数增至四倍',
   evict: '淘汰键（allkeys-lru）',
   doubleMemory: '将 maxmemory 加倍',
-  servesAll: '可处理全部请求',
+  servesAll: '可处理 99–100% 的请求',
   servesShare: '可处理 {{after}}% 的请求',
   servesMore: '可多处理 {{after}}% 的请求',
   lowersCpu: 'CPU 峰值降至 {{after}}%',

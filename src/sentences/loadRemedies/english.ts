@@ -9,7 +9,7 @@ export const english = {
   moreConnections: 'Use four times as many connections',
   evict: 'Evict keys (allkeys-lru)',
   doubleMemory: 'Double maxmemory',
-  servesAll: 'Serves all requests',
+  servesAll: 'Serves 99–100 %',
   servesShare: 'Serves {{after}} % of requests',
   servesMore: 'Serves {{after}} % more',
   lowersCpu: 'Peak CPU falls to {{after}} %',

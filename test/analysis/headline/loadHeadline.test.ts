@@ -21,7 +21,7 @@ test('a fault takes priority over a hot key, which is named again after the fail
   const run = new ObservedRun({ setup: trafficSetup(HOT) }).to(3_000);
   const hot = 'B is overloaded: one key, key:13, gets about 100 % of its requests.';
   expect(textOf(run)).toBe(
-    `${hot} More shards would not spread them, because a key has only one master.`,
+    `${hot} More shards would not spread them, because a key has only one master. This is a scale model.`,
   );
   expect(isAboutLoad(run.summary)).toBe(true);
 

@@ -30,7 +30,7 @@ test('a shard does not help with a hot key, and reading from replicas does what 
   const remedies = remediesFor(run);
 
   expect(buttonsOf(remedies)).toEqual([
-    'Read from replicas too / Serves all requests; reads can be stale',
+    'Read from replicas too / Serves 99–100 %; reads can be stale',
     'Add a shard / Does not help (on the resulting topology)',
   ]);
   const { clients, load } = play(run, remedies[0]?.inputs).summarize();
@@ -39,7 +39,7 @@ test('a shard does not help with a hot key, and reading from replicas does what 
 });
 
 test.each([
-  [7_000, /^Add a shard \/ Serves all requests /],
+  [7_000, /^Add a shard \/ Serves 99–100 % /],
   [14_000, /^Add a shard \/ Serves 7\d % of requests /],
 ])('a second shard is tested at %i requests a second', (rate, button) => {
   const run = start({ rate, topology: { masters: 1, replicasPerMaster: 0 } });
@@ -52,7 +52,7 @@ test('a rebalance is the first remedy for uneven slots', () => {
   const run = play(play(Sandbox.ofSetup(engineApi, setup)), inputs);
 
   expect(buttonsOf(remediesFor(run))[0]).toBe(
-    'Rebalance the slots / Serves all requests (on the resulting topology)',
+    'Rebalance the slots / Serves 99–100 % (on the resulting topology)',
   );
 });
 
@@ -83,7 +83,7 @@ test('reading from masters ends stale reads, and more connections end the wait f
 
   expect([stale, waiting].flatMap((run) => buttonsOf(remediesFor(run)))).toEqual([
     'Read from masters only / Ends the stale reads',
-    'Use four times as many connections / Serves all requests',
+    'Use four times as many connections / Serves 99–100 %',
   ]);
 });
 
