@@ -36,6 +36,12 @@ test('three actions overload the cluster, and each change is one input and one U
   await expect(rate).toHaveAttribute('aria-valuetext', '300/s');
   await expect(small).toHaveAttribute('aria-pressed', 'true');
 
+  // The second change is made before the worker can confirm the first, and must keep it.
+  const choices = panelOf(page).getByRole('button', { name: /^(Hot key|Both)$/ });
+  await choices.evaluateAll((all: HTMLElement[]) => all.forEach((one) => one.click()));
+  await expect(choices.last()).toHaveAttribute('aria-pressed', 'true');
+  await expect(choices.first()).toHaveAttribute('aria-pressed', 'true');
+
   await small.press('Escape');
   await expect(clientsButton(page)).toBeFocused();
   await page.getByRole('button', { name: 'Cards', exact: true }).click();

@@ -1,5 +1,5 @@
 import { useEffect, useEffectEvent, useId, useRef, useState } from 'react';
-import { runStore } from '../../../store/run.ts';
+import { nextSummary } from '../../../store/nextSummary.ts';
 
 interface SliderProps {
   readonly className: string | undefined;
@@ -60,14 +60,4 @@ export function Slider({ className, name, help, stops, value, format, apply }: S
 function nearestPlace(stops: readonly number[], value: number): number {
   const distances = stops.map((stop) => Math.abs(stop - value));
   return distances.indexOf(Math.min(...distances));
-}
-
-function nextSummary(): Promise<void> {
-  return new Promise((resolve) => {
-    const stop = runStore.subscribe(({ summary }, before) => {
-      if (summary === before.summary) return;
-      stop();
-      resolve();
-    });
-  });
 }

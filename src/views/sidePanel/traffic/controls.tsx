@@ -3,6 +3,7 @@ import { formatBytes, formatInteger } from '../../../charts/formatQuantity.ts';
 import { useT, type T } from '../../../i18n/useT.ts';
 import type { WorkloadSetup } from '../../../protocol/RunSetup.ts';
 import { setWorkload } from '../../../store/actions.ts';
+import { nextSummary } from '../../../store/nextSummary.ts';
 import { presentWorkload } from '../../../store/presentWorkload.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Slider } from '../../shared/controls/Slider.tsx';
@@ -11,10 +12,21 @@ import { SLIDERS, UNLIMITED_RATE, type Setting } from './trafficSettings.ts';
 
 type SliderName = keyof typeof SLIDERS;
 
+/** The workload that was sent but not reported back yet. The next change must not undo it. */
+let pending: WorkloadSetup | null = null;
+
 /** @returns false if the simulation rejected the value */
 export async function applySetting<Value>(setting: Setting<Value>, value: Value): Promise<boolean> {
-  const workload = presentWorkload();
-  return workload !== null && setWorkload(setting.write(workload, value));
+  const workload = pending ?? presentWorkload();
+  if (workload === null) return false;
+  const changed = (pending = setting.write(workload, value));
+  const forget = (): void => {
+    if (pending === changed) pending = null;
+  };
+  const isAccepted = await setWorkload(changed);
+  if (isAccepted) void nextSummary().then(forget);
+  else forget();
+  return isAccepted;
 }
 
 export function SettingSlider({
