@@ -1,6 +1,7 @@
 /** The cluster that adding a shard or a rebalance would leave, as a setup. */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
-import type { MemberSetup, ProcessSetup, RunSetup, SlotRange } from '../../protocol/RunSetup.ts';
+import type { MemberSetup, ProcessSetup, RunSetup } from '../../protocol/RunSetup.ts';
+import { joinRanges, slotsIn } from '../../protocol/slotRanges.ts';
 import { withClusterReplica, withProcess } from '../growSetup.ts';
 
 function membershipOf({ files }: ProcessSetup): MemberSetup {
@@ -34,24 +35,17 @@ export function withEvenSlots(setup: RunSetup): RunSetup {
     if (slots === undefined) return process;
     return {
       ...process,
-      files: { nodesConf: { ...membershipOf(process), slots: toRanges(slots) } },
+      files: {
+        nodesConf: {
+          ...membershipOf(process),
+          slots: joinRanges(slots.map((slot) => [slot, slot])),
+        },
+      },
     };
   });
   return { ...setup, processes, shards: masters.length };
 }
 
 function listSlots(process: ProcessSetup): number[] {
-  return (membershipOf(process).slots ?? []).flatMap(([first, last]) =>
-    Array.from({ length: last - first + 1 }, (_, at) => first + at),
-  );
-}
-
-function toRanges(slots: readonly number[]): readonly SlotRange[] {
-  const ranges: [number, number][] = [];
-  for (const slot of slots.toSorted((a, b) => a - b)) {
-    const last = ranges.at(-1);
-    if (last?.[1] === slot - 1) last[1] = slot;
-    else ranges.push([slot, slot]);
-  }
-  return ranges;
+  return slotsIn(membershipOf(process).slots ?? []);
 }

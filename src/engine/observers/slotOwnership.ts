@@ -6,7 +6,7 @@ import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { ClaimedRange, SideView, SlotOwnership } from '../../protocol/SlotOwnership.ts';
 import type { Reachability } from '../../protocol/network/Reachability.ts';
 import { runningJobs } from '../cluster/atomic/MigrationState.ts';
-import { slotsIn } from '../cluster/atomic/slotRanges.ts';
+import { slotsIn } from '../../protocol/slotRanges.ts';
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { clusterAt, columnAt, isAlive, isVoter } from '../topology/identity.ts';

@@ -3,7 +3,7 @@ import { ATOMIC_FLAG, MOVE_SLOTS } from '../../protocol/isOperatorLine.ts';
 import type { OperationOf } from '../../protocol/Operation.ts';
 import type { SlotTransfer } from '../../protocol/SlotMigration.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
-import { joinRanges } from '../cluster/atomic/slotRanges.ts';
+import { joinRanges } from '../../protocol/slotRanges.ts';
 import type { World } from '../kernel/World.ts';
 import { atomicMigrations } from '../observers/atomicMigrations.ts';
 import { markedSlots, openSlots } from '../observers/openSlots.ts';

@@ -2,7 +2,8 @@
  * Moves slots with the server's atomic slot migration: starts one migration for each source and polls
  * until it has ended. Source: valkey 9.1.2, valkey-cli.c, clusterManagerMoveSlotRangesASM.
  */
-import { joinRanges, slotRangesText, type SlotRanges } from '../cluster/atomic/slotRanges.ts';
+import { slotRangesText, type SlotRanges } from '../cluster/atomic/slotRanges.ts';
+import { joinRanges } from '../../protocol/slotRanges.ts';
 import type { MapReply, Reply } from '../server/resp/Reply.ts';
 import { placeOf, type Member } from './Member.ts';
 import {

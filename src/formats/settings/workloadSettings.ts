@@ -70,7 +70,7 @@ export function withTraffic(
   return { ...workload, traffic: { ...DEFAULT_TRAFFIC, ...workload.traffic, ...changes } };
 }
 
-function withReadSource(
+export function withReadSource(
   workload: WorkloadSetup,
   source: (typeof READ_SOURCES)[number],
 ): WorkloadSetup {

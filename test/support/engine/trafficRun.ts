@@ -1,22 +1,13 @@
 /** A settled deployment of small servers under open-loop traffic. */
-import {
-  availabilityOf,
-  createTraceSink,
-  createWorld,
-  giveInput,
-  runEvents,
-  type World,
-} from '../../../src/engine/index.ts';
+import { availabilityOf, runEvents } from '../../../src/engine/index.ts';
 import { summarizeClients } from '../../../src/engine/clients/metrics.ts';
-import { summarizeLoad } from '../../../src/engine/observers/load/summarizeLoad.ts';
-import type { RunSummary } from '../../../src/protocol/Summary.ts';
 import { DEFAULT_SETUP } from '../../../src/formats/setup/defaultSetup.ts';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import type { TrafficSecond } from '../../../src/protocol/ClientsSummary.ts';
 import type { CountedSetup } from '../../../src/protocol/CountedSetup.ts';
 import type { RunSetup, WorkloadSetup } from '../../../src/protocol/RunSetup.ts';
 import { DEFAULT_TRAFFIC, type TrafficSetup } from '../../../src/protocol/Traffic.ts';
-import type { WorldInput } from '../../../src/protocol/WorldInput.ts';
+import { ObservedRun } from '../observedRun.ts';
 import type { Wanted } from './runWorld.ts';
 
 export interface WantedTraffic extends Wanted {
@@ -44,11 +35,9 @@ export function trafficSetup({ base = DEFAULT_SETUP, rate, ...wanted }: WantedTr
   });
 }
 
-export class TrafficRun {
-  readonly world: World;
-
+export class TrafficRun extends ObservedRun {
   constructor(wanted: WantedTraffic) {
-    this.world = createWorld(trafficSetup(wanted), createTraceSink());
+    super({ setup: trafficSetup(wanted) });
   }
 
   /** @returns the last full second */
@@ -57,19 +46,10 @@ export class TrafficRun {
     return summarizeClients(this.world).traffic as TrafficSecond;
   }
 
-  give(input: WorldInput): void {
-    const answer = giveInput(this.world, input);
-    if (!answer.ok) throw new Error(answer.error.text);
-  }
-
   change(changes: Partial<WorkloadSetup>, ofTraffic: Partial<TrafficSetup> = {}): void {
     const { setup } = this.world.clients.load;
     const traffic = { ...DEFAULT_TRAFFIC, ...setup.traffic, ...ofTraffic };
     this.give({ type: 'workload.set', workload: { ...setup, ...changes, traffic } });
-  }
-
-  get summary(): Pick<RunSummary, 'load' | 'clients'> {
-    return { load: summarizeLoad(this.world), clients: summarizeClients(this.world) };
   }
 
   get outages(): ReturnType<typeof availabilityOf>['outages'] {

@@ -16,7 +16,8 @@ import { clusterOf } from '../ClusterState.ts';
 import { deleteSlotEverywhere, removeSlotKeys } from '../slots/lostKeys.ts';
 import { masterOf } from '../membership/roles.ts';
 import { isFinished, migrationStateOf, type PendingCleanup } from './MigrationState.ts';
-import { hasSlot, joinRanges, slotRangesText, slotsIn, type SlotRanges } from './slotRanges.ts';
+import { hasSlot, slotRangesText, type SlotRanges } from './slotRanges.ts';
+import { joinRanges, slotsIn } from '../../../protocol/slotRanges.ts';
 
 /** Queues a cleanup, and runs it now unless clients are paused. */
 export function addCleanup(world: World, server: ServerState, cleanup: PendingCleanup): void {

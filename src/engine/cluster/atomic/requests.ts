@@ -26,7 +26,8 @@ import {
   type MigrationJob,
   type MigrationRequest,
 } from './MigrationState.ts';
-import { firstOverlap, hasSlot, slotsIn, soleOwner, type SlotRanges } from './slotRanges.ts';
+import { firstOverlap, hasSlot, soleOwner, type SlotRanges } from './slotRanges.ts';
+import { slotsIn } from '../../../protocol/slotRanges.ts';
 
 /** Why Redis cannot migrate these slots now, or null. */
 export function whyNotImportable(server: ServerState, ranges: SlotRanges): string | null {

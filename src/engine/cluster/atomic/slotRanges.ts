@@ -7,12 +7,6 @@ import { clusterOf } from '../ClusterState.ts';
 export type SlotRange = readonly [first: number, last: number];
 export type SlotRanges = readonly SlotRange[];
 
-export function slotsIn(ranges: SlotRanges): number[] {
-  return ranges.flatMap(([first, last]) =>
-    Array.from({ length: last - first + 1 }, (_, at) => first + at),
-  );
-}
-
 export function hasSlot(ranges: SlotRanges, slot: number): boolean {
   return ranges.some(([first, last]) => first <= slot && slot <= last);
 }
@@ -30,17 +24,6 @@ export function slotRangesText(ranges: SlotRanges): string {
 /** Reads pairs of slot numbers that are known to be valid. */
 export function pairsOf(words: readonly string[]): SlotRanges {
   return words.flatMap((word, at) => (at % 2 === 0 ? [[Number(word), Number(words[at + 1])]] : []));
-}
-
-/** Sorts ranges and joins those that are adjacent. */
-export function joinRanges(ranges: SlotRanges): SlotRanges {
-  const joined: [number, number][] = [];
-  for (const [first, last] of ranges.toSorted((a, b) => a[0] - b[0])) {
-    const previous = joined.at(-1);
-    if (previous?.[1] === first - 1) previous[1] = last;
-    else joined.push([first, last]);
-  }
-  return joined;
 }
 
 /** The node that owns all these slots in our view, or `NONE` if there is no single owner. */

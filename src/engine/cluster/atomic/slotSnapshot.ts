@@ -22,7 +22,7 @@ import { failJob, jobFacts } from './jobs.ts';
 import { enterPhase } from './jobTexts.ts';
 import { sendMessage } from './migrationLink.ts';
 import type { ImportCommand, MigrationJob, SlotSnapshot } from './MigrationState.ts';
-import { slotsIn } from './slotRanges.ts';
+import { slotsIn } from '../../../protocol/slotRanges.ts';
 
 /** The child sends a part when it has this size, or when writing it has taken this long. */
 const PART_BYTES = 16_384;

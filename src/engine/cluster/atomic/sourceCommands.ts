@@ -21,11 +21,11 @@ import {
   firstOverlap,
   hasSlot,
   slotRangesText,
-  slotsIn,
   soleOwner,
   type SlotRange,
   type SlotRanges,
 } from './slotRanges.ts';
+import { slotsIn } from '../../../protocol/slotRanges.ts';
 
 interface Order {
   readonly ranges: SlotRanges;

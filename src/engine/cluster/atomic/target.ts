@@ -26,7 +26,8 @@ import { enterPhase } from './jobTexts.ts';
 import { sendMessage } from './migrationLink.ts';
 import type { ImportCommand, MigrationJob, MigrationMessage } from './MigrationState.ts';
 import { noticeOf } from './replicaNotices.ts';
-import { countKeysInRanges, slotsIn } from './slotRanges.ts';
+import { countKeysInRanges } from './slotRanges.ts';
+import { slotsIn } from '../../../protocol/slotRanges.ts';
 
 /** Whether handling the message changes the dataset, so that it must wait while clients are paused. */
 export function changesData({ type }: MigrationMessage): boolean {

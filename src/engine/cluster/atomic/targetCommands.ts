@@ -20,15 +20,8 @@ import { cancelJob } from './jobs.ts';
 import { jobLabel, stateName } from './jobTexts.ts';
 import { addJob, currentJobs, runningJobs, type MigrationJob } from './MigrationState.ts';
 import { startImport, whyNotImportable } from './requests.ts';
-import {
-  firstOverlap,
-  joinRanges,
-  pairsOf,
-  slotRangesText,
-  slotsIn,
-  soleOwner,
-  type SlotRanges,
-} from './slotRanges.ts';
+import { firstOverlap, pairsOf, slotRangesText, soleOwner, type SlotRanges } from './slotRanges.ts';
+import { joinRanges, slotsIn } from '../../../protocol/slotRanges.ts';
 
 const WRONG_ARITY = wrongArity('cluster|migration');
 const UNKNOWN = error('ERR unknown argument');

@@ -1,4 +1,5 @@
 /** The settings of the Clients panel, each of which reads and changes one aspect of a workload. */
+import { READ_SOURCES, withReadSource } from '../../../formats/settings/workloadSettings.ts';
 import { asTraffic, dataBytesOf, keySpaceFor } from '../../../formats/setup/trafficWorkload.ts';
 import {
   CLIENT_LIBRARIES,
@@ -97,16 +98,11 @@ export const SLIDERS = {
 export const KEYS = ofTraffic('keys', KEY_PATTERNS);
 export const FILLS_ON_MISS = ofTraffic('fillsOnMiss', [false, true]);
 
-export const READ_FROM: Setting<'masters' | 'replicas' | 'both'> = {
-  values: ['masters', 'replicas', 'both'],
+export const READ_FROM: Setting<(typeof READ_SOURCES)[number]> = {
+  values: READ_SOURCES,
   read: ({ readFromReplicas, traffic }) =>
     !readFromReplicas ? 'masters' : traffic?.mastersShareReads ? 'both' : 'replicas',
-  write: (workload, from) =>
-    change(
-      workload,
-      { readFromReplicas: from !== 'masters' },
-      { mastersShareReads: from === 'both' },
-    ),
+  write: (workload, from) => withReadSource(change(workload, {}), from),
 };
 
 export const LIBRARY: Setting<ClientLibrary | 'generic'> = {
