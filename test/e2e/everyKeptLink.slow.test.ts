@@ -1,11 +1,11 @@
 /**
  * Opens the released links that `released.test.ts` leaves out. The gate opens all of them in the
- * engine (`test/released`), but has time for only one of each release in a browser.
+ * engine (`test/released`), but has time for only two in a browser.
  */
 import { KEPT_RUNS } from '../released/keptRuns.ts';
 import { test } from './fixtures.ts';
-import { expectLinkOpens, isFirstOfRelease } from './keptLinks.ts';
+import { expectLinkOpens, isInGate } from './keptLinks.ts';
 
-for (const run of KEPT_RUNS.filter((one) => !isFirstOfRelease(one)))
+for (const run of KEPT_RUNS.filter((one) => !isInGate(one)))
   test(`a link of a released page opens completely: ${run.name}`, ({ page }) =>
     expectLinkOpens(page, run));

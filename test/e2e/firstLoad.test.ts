@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { expect, test, type Page } from '@playwright/test';
 import { DIST } from '../../scripts/build/buildPage.mjs';
 import { clockOf, kill, nodeOf, openPage, waitForClock } from './controls.ts';
+import { limitFrameRate } from './fixtures.ts';
 import { t } from './strings.ts';
 
 const MAIN_SCRIPTS = /(?:src|href)="\.\/assets\/([^"]+\.js)"/g;
@@ -42,6 +43,13 @@ for (const [part, kbMax, files] of SIZE_LIMITS)
     expect(kb).toBeGreaterThan(0);
     expect(kb).toBeLessThan(kbMax);
   });
+
+test.use({
+  page: async ({ page }, use) => {
+    await page.addInitScript(limitFrameRate);
+    await use(page);
+  },
+});
 
 const ENGINE = /\/engine-[^/]+\.js$/;
 

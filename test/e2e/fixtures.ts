@@ -39,7 +39,7 @@ function storeDefaults(settings: Options & { readonly nodePane: NodePane }): voi
  * frames a second drawing takes a quarter of the suite's CPU time. The simulation's speed does not
  * depend on the frame rate.
  */
-function limitFrameRate(): void {
+export function limitFrameRate(): void {
   const PAUSE_MS = 50;
   const requestFrame = window.requestAnimationFrame.bind(window);
   const waiting = new Map<number, FrameRequestCallback>();

@@ -3,9 +3,11 @@ import { KEPT_RUNS, type KeptRun } from '../released/keptRuns.ts';
 import { shownRun } from '../released/shown.ts';
 import { clockOf, openPage, playButton, seedOf } from './controls.ts';
 
-export function isFirstOfRelease(run: KeptRun): boolean {
-  const [release] = run.name.split(/\W/);
-  return run === KEPT_RUNS.find(({ name }) => name.startsWith(String(release)));
+/** The gate opens the first link of the oldest and of the newest release in a browser. */
+export function isInGate(run: KeptRun): boolean {
+  return ['49606f0', '9998e34e'].some(
+    (release) => run === KEPT_RUNS.find(({ name }) => name.startsWith(release)),
+  );
 }
 
 /** Checks that the page shows what the released page showed for this link, and that the run plays on. */

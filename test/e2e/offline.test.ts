@@ -8,6 +8,7 @@ import { DIST } from '../../scripts/build/buildPage.mjs';
 import { SERVICE_WORKER, writeOfflineList } from '../../tools/vite/offlineFiles.mjs';
 import { startStaticServer } from '../../bin/staticServer.mjs';
 import { command } from './controls.ts';
+import { limitFrameRate } from './fixtures.ts';
 import { t } from './strings.ts';
 
 /** Only the new build has this lesson. */
@@ -48,6 +49,7 @@ const test = base.extend<{ site: { folder: string; url: string; close: () => Pro
     const folder = mkdtempSync(join(tmpdir(), 'slotscope-'));
     deploy(folder, 'old');
     const host = await startStaticServer({ folder, basePath: '/deep er/', compresses: false });
+    await page.addInitScript(limitFrameRate);
     await page.goto(`${host.url}#${LESSON}`);
     await expect(page.getByRole('alert')).toContainText(t('app.linkNoLesson'));
     await page.waitForFunction(() => performance.getEntriesByName('prefetched').length > 0);

@@ -10,11 +10,11 @@ import {
 import { shownLesson, shownSettings } from '../released/shown.ts';
 import { consoleLine, dropFile, openPage, openSheet, rowOf } from './controls.ts';
 import { test } from './fixtures.ts';
-import { expectLinkOpens, isFirstOfRelease } from './keptLinks.ts';
+import { expectLinkOpens, isInGate } from './keptLinks.ts';
 import { createDatabase } from './savedRuns.ts';
 
 // `everyKeptLink.slow.test.ts` opens the other links.
-for (const run of KEPT_RUNS.filter(isFirstOfRelease))
+for (const run of KEPT_RUNS.filter(isInGate))
   test(`a link of a released page opens completely: ${run.name}`, ({ page }) =>
     expectLinkOpens(page, run));
 

@@ -48,6 +48,9 @@ function recordGoals(page: Page) {
   });
 }
 
+// This long file is among the last to start, so the other workers would otherwise be idle.
+test.describe.configure({ mode: 'parallel' });
+
 test('a class stops the cluster with a clicker, and sees the consequence before the verdict', async ({
   page,
 }) => {

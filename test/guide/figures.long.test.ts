@@ -1,4 +1,3 @@
-import { setImmediate } from 'node:timers/promises';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { readDocuments } from '../../tools/vite/siteDocuments.mjs';
 import { isTrue } from '../../src/analysis/claims/evaluateClaim.ts';
@@ -7,17 +6,14 @@ import { FIGURES } from '../../src/guide/chapters.ts';
 import { firstStepOf, settingOf } from '../../src/guide/figureSteps.ts';
 import type { Claim } from '../../src/protocol/claims/Claim.ts';
 import type { TimedInput } from '../../src/protocol/WorldInput.ts';
-import { FigureRun } from '../../src/site/figure/FigureRun.ts';
 import { captionOf } from '../../src/site/figure/figureText.ts';
 import { prepareCards } from '../../src/site/figure/prepareCards.ts';
 import { chooseRooms, fitsIn } from '../../tools/build/site/chooseRooms.ts';
-import { LocalHost } from '../../tools/build/site/LocalHost.ts';
 import { localRun } from '../../tools/build/site/localRun.ts';
 import { playFigure, type PlayedStep } from '../../tools/build/site/playFigure.ts';
-import { randomSourceOf } from '../../tools/simulation/drawFaults.ts';
-import { below } from '../../tools/simulation/RandomSource.ts';
 import { OUTCOMES } from './outcomes.table.ts';
 import { STATEMENTS } from './statements.table.ts';
+import { testQuickUse } from './testQuickUse.ts';
 
 const CHAPTERS_TEXT = [...readDocuments()]
   .flatMap(([path, text]) => (path.startsWith('guide/en') ? text : []))
@@ -80,29 +76,6 @@ describe.each(FIGURES.map((figure) => [figure.name, figure] as const))(
       }
     });
 
-    test('ends in the same state after its setting and buttons were used in quick succession', async () => {
-      const random = randomSourceOf({ seed: 1 }, name);
-      const run = new FigureRun(figure, new LocalHost(), () => false);
-      for (let round = 0; round < 6; round++) {
-        void run.start(below(random, values.length));
-        for (let turns = below(random, 60); turns > 0; turns--) {
-          await setImmediate();
-          if (below(random, 4) === 0) run.press();
-        }
-      }
-
-      await run.start(initial);
-      run.press();
-      await run.start(initial);
-      while (run.state.status === 'asking') {
-        run.press();
-        await run.link.until(() => run.state.status !== 'playing');
-      }
-
-      const { status, link } = (plays[initial] ?? []).at(-1)?.state ?? {};
-      expect(run.state).toMatchObject({ status, link });
-    });
-
     test('links the playground to the same state', async () => {
       const { state, facts } = (plays[initial] ?? []).at(-1) as PlayedStep;
 
@@ -114,3 +87,5 @@ describe.each(FIGURES.map((figure) => [figure.name, figure] as const))(
     });
   },
 );
+
+testQuickUse('sample');

@@ -43,8 +43,8 @@ class LayoutCheck {
     this.views = new PageViews(page);
   }
 
-  /** Goes through the screens in one language, and back in the other. Then selects a card. */
-  async check(state: State): Promise<void> {
+  /** Goes through the screens in one language, and optionally back in the other. Then selects a card. */
+  async check(state: State, hasBothLanguages: boolean): Promise<void> {
     const { link, ...deployment } = simulate(state);
     const { faults } = this.views;
     await this.#open(link, state.atUs);
@@ -53,7 +53,8 @@ class LayoutCheck {
     const before = faults.length;
     for (const screen of SCREENS) await this.#checkScreen(state, deployment, screen);
     await this.views.switchLanguage();
-    for (const screen of SCREENS.toReversed()) await this.#checkScreen(state, deployment, screen);
+    if (hasBothLanguages)
+      for (const screen of SCREENS.toReversed()) await this.#checkScreen(state, deployment, screen);
     if (state.hasTraffic) await this.#checkClientsPanel(state, deployment);
     await this.#checkSelected(state, deployment);
     if (faults.length > before)
@@ -114,16 +115,16 @@ const GROUPS = {
   'random states': scriptedStates,
   'states under load': loadStates,
 };
-/** The gate has time for one state in this many. */
-const SAMPLE = 12;
+/** The gate's states cover the three modes, a partition, sites, a supervisor, an operation and load. */
+const SAMPLE = 'three,mixedPartition,7,31,67,hotKey';
 
-/** Declares the tests of the gate's sample of the states, or of all the others. */
-export function testLayouts(share: 'sample' | 'others'): void {
+/** Declares the tests of the gate's sample of the states, whose languages alternate, or of all states. */
+export function testLayouts(share: 'sample' | 'all'): void {
   // The shared fixture is not used, because its low frame rate would slow down every measurement.
   test.use({ reducedMotion: 'reduce', trace: 'off', screenshot: 'off', actionTimeout: 30_000 });
   test.describe.configure({ mode: 'parallel' });
-  const isOwn = (state: State, at: number): boolean =>
-    SELECTION === '' ? (at % SAMPLE === 0) === (share === 'sample') : isSelected(state, SELECTION);
+  const isOwn = (state: State): boolean =>
+    isSelected(state, SELECTION || (share === 'sample' ? SAMPLE : ''));
 
   for (const [group, statesOf] of Object.entries(GROUPS))
     test(`${group} are legible on each screen, in both languages`, async ({ page }, info) => {
@@ -132,7 +133,7 @@ export function testLayouts(share: 'sample' | 'others'): void {
       test.setTimeout(300_000 + states.length * 25_000);
       const layout = new LayoutCheck(page);
 
-      for (const state of states) await layout.check(state);
+      for (const state of states) await layout.check(state, share === 'all' || states.length === 1);
 
       for (const [key, names] of layout.withoutCards)
         console.log(`${key}: ${names.size} of ${states.length} (${[...names].join(', ')})`);

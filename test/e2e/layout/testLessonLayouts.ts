@@ -11,8 +11,8 @@ import { stepFaultsIn } from './stepFaults.ts';
 
 const SELECTED = process.env['SLOTSCOPE_LAYOUT']?.split(',');
 const LISTED = LESSONS.filter((lesson) => coursePositionOf(lesson) !== null);
-/** The gate has time for one lesson in this many. */
-const SAMPLE = 3;
+/** The lessons for which the gate has time. */
+const SAMPLE = ['one-server', 'last-writes', 'same-failure'];
 
 /** Skips all playback, and returns the step at which the lesson then waits for the learner. */
 async function nextStop(page: Page) {
@@ -68,7 +68,7 @@ export function testLessonLayouts(share: 'sample' | 'others'): void {
   test.use({ reducedMotion: 'reduce', trace: 'off', screenshot: 'off', actionTimeout: 240_000 });
   test.describe.configure({ mode: 'parallel' });
 
-  for (const [at, lesson] of LISTED.entries())
-    if (SELECTED?.includes(lesson.name) ?? (at % SAMPLE === 0) === (share === 'sample'))
+  for (const lesson of LISTED)
+    if (SELECTED?.includes(lesson.name) ?? SAMPLE.includes(lesson.name) === (share === 'sample'))
       testLesson(lesson);
 }

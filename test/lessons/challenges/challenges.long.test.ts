@@ -1,4 +1,4 @@
-/** Plays solutions and failing attempts of every built-in challenge. `seeds.slow.test.ts` uses more seeds. */
+/** Plays solutions and failing attempts of every built-in challenge. The slow tests add seeds and delays. */
 import { describe, expect, test } from 'vitest';
 import { CHALLENGES } from '../../../src/lessons/courses.ts';
 import {
@@ -29,22 +29,25 @@ describe.each(Object.entries(ACTIONS))('%s', (name, { pass, fail }) => {
     expect(missedGoals(await playActions(lesson, lines))).toEqual(missed);
   });
 
-  test.each([0, 120])('doing nothing for %i s fails', async (delayS) => {
-    expect((await playActions(lesson, [], { delayS })).isSolved).toBe(false);
+  test('doing nothing fails', async () => {
+    expect((await playActions(lesson, [])).isSolved).toBe(false);
   });
 });
 
 describe.each(Object.entries(DESIGNS))('%s', (name, { pass, fail }) => {
   const lesson = challengeNamed(name);
 
+  // Traffic is slow to simulate, and its results hardly depend on the seed.
+  const seeds = lesson.world.serverSize === 'small' ? 1 : FEW_SEEDS;
+
   test.each([...pass.entries()])('design %i passes: %j', async (at, changes) => {
-    const verdict = await playDesign(lesson, changes, FEW_SEEDS);
+    const verdict = await playDesign(lesson, changes, seeds);
     expect(missedGoals(verdict)).toEqual([]);
     expect(at > 0 || verdict.actions === lesson.challenge?.par, 'the par').toBe(true);
   });
 
   test.each(fail)('%j misses the goals %j', async (changes, missed) => {
-    expect(missedGoals(await playDesign(lesson, changes, FEW_SEEDS))).toEqual(missed);
+    expect(missedGoals(await playDesign(lesson, changes, seeds))).toEqual(missed);
   });
 
   test('the starting design fails, and so does the last option of every decision', async () => {

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { checkWords } from '../../../tools/screen/checkWords.ts';
 import { drawHeadlineRun } from '../../../tools/simulation/drawHeadlineRun.ts';
 
-/** Enough seeds for two runs of each kind. */
-const SEEDS = Array.from({ length: 12 }, (_, at) => 1 + at);
+/** Enough seeds for one run of each kind. The slow test has more. */
+const SEEDS = Array.from({ length: 6 }, (_, at) => 1 + at);
 
 test.each(SEEDS)('no sentence is false, seed %i', { timeout: 60_000 }, (seed) => {
   // A replication stress run writes 10 MB per second, so its repeated what-if runs are left to `npm

@@ -56,8 +56,11 @@ async function playToEnd(page: Page, lesson: Lesson, input: Input): Promise<void
   await expect(figure).toHaveAttribute('data-status', 'over');
 }
 
-function testChapters(folder: string, input: Input): void {
-  for (const [name, figures] of Object.entries(CHAPTERS))
+/** The gate's chapters for each input. `test/guide` plays all figures in the gate, without a browser. */
+const SAMPLE = { keyboard: ['one-server', 'outgrowing'], touch: ['replication', 'sentinel'] };
+
+function testChapters(folder: string, input: Input, isOwn: (name: string) => boolean): void {
+  for (const [name, figures] of Object.entries(CHAPTERS).filter(([one]) => isOwn(one)))
     test(`every figure of ${name} works, fits the screen and satisfies axe`, async ({ page }) => {
       await page.goto(`./${folder}/${name}.html`);
 
@@ -69,22 +72,32 @@ function testChapters(folder: string, input: Input): void {
     });
 }
 
-// With reduced motion, each step is a still picture, so the tests do not wait for playback.
-test.use({ contextOptions: { reducedMotion: 'reduce' } });
+/** Declares the tests of the gate's sample of the chapters, or of all the others. */
+export function testFigures(share: 'sample' | 'others'): void {
+  const select =
+    (sample: readonly string[]) =>
+    (name: string): boolean =>
+      sample.includes(name) === (share === 'sample');
+  // With reduced motion, each step is a still picture, so the tests do not wait for playback.
+  test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-test.describe('by keyboard', () => testChapters('guide', KEYBOARD));
+  test.describe('by keyboard', () => testChapters('guide', KEYBOARD, select(SAMPLE.keyboard)));
 
-test.describe('by touch, in Chinese, on a phone and in the dark', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, colorScheme: 'dark' });
-  testChapters('guide/zh', TOUCH);
+  test.describe('by touch, in Chinese, on a phone and in the dark', () => {
+    test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, colorScheme: 'dark' });
+    testChapters('guide/zh', TOUCH, select(SAMPLE.touch));
+    if (share === 'others') return;
 
-  test('a figure ends with the Chinese caption of the value that was chosen', async ({ page }) => {
-    await page.goto('./guide/zh/lost-writes.html');
+    test('a figure ends with the Chinese caption of the value that was chosen', async ({
+      page,
+    }) => {
+      await page.goto('./guide/zh/lost-writes.html');
 
-    await playToEnd(page, figureNamed('empty-restart'), TOUCH);
+      await playToEnd(page, figureNamed('empty-restart'), TOUCH);
 
-    await expect(page.locator('#empty-restart [aria-live]')).toHaveText(
-      'A 先加载了 AOF，所以两个节点上的订单都还在。',
-    );
+      await expect(page.locator('#empty-restart [aria-live]')).toHaveText(
+        'A 先加载了 AOF，所以两个节点上的订单都还在。',
+      );
+    });
   });
-});
+}

@@ -1,0 +1,4 @@
+/** Plays the figures of a sample of the chapters. */
+import { testFigures } from './testFigures.ts';
+
+testFigures('sample');

@@ -1,0 +1,4 @@
+/** Checks the layout of every state in both languages. */
+import { testLayouts } from './layout/testLayouts.ts';
+
+testLayouts('all');

@@ -1,0 +1,3 @@
+import { testQuickUse } from './testQuickUse.ts';
+
+testQuickUse('others');

@@ -1,0 +1,44 @@
+import { setImmediate } from 'node:timers/promises';
+import { expect, test } from 'vitest';
+import { FIGURES } from '../../src/guide/chapters.ts';
+import { settingOf } from '../../src/guide/figureSteps.ts';
+import { FigureRun } from '../../src/site/figure/FigureRun.ts';
+import { prepareCards } from '../../src/site/figure/prepareCards.ts';
+import { LocalHost } from '../../tools/build/site/LocalHost.ts';
+import { playFigure } from '../../tools/build/site/playFigure.ts';
+import { randomSourceOf } from '../../tools/simulation/drawFaults.ts';
+import { below } from '../../tools/simulation/RandomSource.ts';
+
+/** All figures share the code that this tests, so the gate needs only a few. */
+const SAMPLE = ['empty-restart', 'cluster-election'];
+
+/** Declares the tests of the gate's sample of the figures, or of all the others. */
+export function testQuickUse(share: 'sample' | 'others'): void {
+  test.each(FIGURES.filter(({ name }) => SAMPLE.includes(name) === (share === 'sample')))(
+    'the figure $name ends in the same state after its setting and buttons were used in quick succession',
+    async (figure) => {
+      await prepareCards('en');
+      const { values = [null], initial = 0 } = settingOf(figure) ?? {};
+      const { status, link } = (await playFigure(figure)).run.state;
+      const random = randomSourceOf({ seed: 1 }, figure.name);
+      const run = new FigureRun(figure, new LocalHost(), () => false);
+      for (let round = 0; round < 6; round++) {
+        void run.start(below(random, values.length));
+        for (let turns = below(random, 60); turns > 0; turns--) {
+          await setImmediate();
+          if (below(random, 4) === 0) run.press();
+        }
+      }
+
+      await run.start(initial);
+      run.press();
+      await run.start(initial);
+      while (run.state.status === 'asking') {
+        run.press();
+        await run.link.until(() => run.state.status !== 'playing');
+      }
+
+      expect(run.state).toMatchObject({ status, link });
+    },
+  );
+}
