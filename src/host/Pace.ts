@@ -17,6 +17,8 @@ const WINDOW_MIN_MS = 400;
  */
 const BACKLOG_MS_MAX = 150;
 const HEAVY_BACKLOG_MS_MAX = 5_000;
+/** Without any backlog, the player would sleep for a time slice although it cannot keep up. */
+const KEPT_BACKLOG_MS = 10;
 /** Speed multiplier that a run uses to catch up when it is more than `BACKLOG_MS_MAX` behind. */
 const CATCH_UP_FACTOR = 3;
 const BEHIND_BELOW = 0.93;
@@ -48,7 +50,8 @@ class TargetClock {
 
   waitFor(nowMs: number, nowUs: number): void {
     const debtUs = this.atUs(nowMs) - nowUs;
-    if (debtUs > this.debtMsMax * 1_000 * this.speed) this.set(this.speed, nowMs, nowUs);
+    if (debtUs > this.debtMsMax * 1_000 * this.speed)
+      this.set(this.speed, nowMs - KEPT_BACKLOG_MS, nowUs);
   }
 }
 

@@ -22,7 +22,7 @@ const bursts = (ms: number): boolean => ms % 1_000 > 0 && ms % 1_000 <= 400;
 
 test('a heavy run that stalls for 0.4 s of each second catches up, and a light one drops the delay', () => {
   expect(play(true, 3, bursts)).toEqual([1_000, 2_000, 3_000]);
-  expect(play(false, 3, bursts)).toEqual([680, 1_360, 2_040]);
+  expect(play(false, 3, bursts)).toEqual([700, 1_400, 2_100]);
 });
 
 test('a delay is made up at three times the speed, not in one jump', () => {
@@ -34,5 +34,5 @@ test('a delay is made up at three times the speed, not in one jump', () => {
 });
 
 test('a delay of more than five seconds is dropped', () => {
-  expect(play(true, 12, (ms) => ms <= 5_500).at(-1)).toBe(12_000 - 5_010);
+  expect(play(true, 12, (ms) => ms <= 5_500).at(-1)).toBe(12_000 - 5_000);
 });

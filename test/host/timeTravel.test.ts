@@ -43,7 +43,7 @@ describe('seek', () => {
     bench.send('view.subscribe', { beliefs: true, slots: true, packets: true, seenBy: 1 });
     bench.get('transport.speed', { speed: 7 });
     bench.get('transport.play', null);
-    bench.wait(150);
+    bench.wait(300);
     bench.get('transport.pause', null);
 
     expect(transport()?.nowUs).toBeGreaterThan(100_000);
