@@ -9,6 +9,8 @@ import { transformSync } from '@swc/wasm-typescript';
 /** @type {import('node:module').LoadHook} */
 export function load(url, context, nextLoad) {
   if (!url.startsWith('file:') || !url.endsWith('.ts')) return nextLoad(url, context);
+  // Playwright compiles its test files anyway, and applies their source maps to stack traces.
+  if (url.endsWith('.test.ts')) return nextLoad(url, context);
   const filename = fileURLToPath(url);
   const { code } = transformSync(readFileSync(filename, 'utf8'), { mode: 'strip-only', filename });
   return { format: 'module', source: code, shortCircuit: true };

@@ -45,9 +45,9 @@ for (const [part, kbMax, files] of SIZE_LIMITS)
   });
 
 test.use({
-  page: async ({ page }, use) => {
+  page: async ({ page }, run) => {
     await page.addInitScript(limitFrameRate);
-    await use(page);
+    await run(page);
   },
 });
 

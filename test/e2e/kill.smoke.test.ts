@@ -18,9 +18,6 @@ import {
 import { commitsOf, test } from './fixtures.ts';
 import { like, t } from './strings.ts';
 
-// This is the only file of its stage, so it would otherwise use only one worker.
-test.describe.configure({ mode: 'parallel' });
-
 test('by the context menu: PFAIL, FAIL, election, promotion, and slots with a new owner', async ({
   page,
 }) => {
