@@ -1,5 +1,6 @@
 /** Helpers that drive the built page for the measurements. */
 import type { Page } from '@playwright/test';
+import { spreadOf } from './results.ts';
 
 /**
  * A JavaScript expression, evaluated in the page, that returns the run's clock in seconds. It
@@ -68,4 +69,22 @@ export async function killNode(page: Page, name: string): Promise<void> {
 export async function focusTimeCursor(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Whole run', exact: true }).click();
   await page.getByRole('slider', { name: 'Time cursor of the failover timeline' }).focus();
+}
+
+export function clockOf(page: Page): Promise<number> {
+  return page.evaluate(SECONDS);
+}
+
+export async function playUntil(page: Page, expression: string): Promise<object> {
+  const fromS = await clockOf(page);
+  const startMs = performance.now();
+  const frames = await frameTimesUntil(page, expression);
+  const simulatedS = (await clockOf(page)) - fromS;
+  const realS = (performance.now() - startMs) / 1_000;
+  return {
+    realS: Number(realS.toFixed(1)),
+    simulatedS: Number(simulatedS.toFixed(1)),
+    speed: Number((simulatedS / realS).toFixed(2)),
+    ...spreadOf(frames),
+  };
 }

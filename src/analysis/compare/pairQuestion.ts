@@ -4,10 +4,12 @@ import { reading } from '../../formats/InputError.ts';
 import type { Case, Question } from '../../formats/questions/Question.ts';
 import { readSettings } from '../../formats/settings/readSettings.ts';
 import type { PairedRun, RunPair } from '../../protocol/RunPair.ts';
+import { FILLED_KEYS_MAX } from '../../formats/settings/workloadSettings.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import {
   builtInQuestion,
   caseOfRun,
+  prefillSetting,
   STEADY_TRAFFIC,
   TRAFFIC_SEEDS,
 } from '../experiments/builtInQuestions.ts';
@@ -47,8 +49,13 @@ export function pairQuestion(pair: RunPair): Question | null {
   const runs = haveSameFaults(pair) ? [pair[0]] : pair;
   // An experiment chooses the time of the first fault itself, so it cannot compare two such times.
   if (runs.length === 1 && areEqual(choices) && !areEqual(originsOf(pair))) return null;
+  const canPrefill =
+    haveTraffic(pair) &&
+    areEqual(mapBoth(setups, ({ workload }) => workload.keySpace)) &&
+    base.workload.keySpace <= FILLED_KEYS_MAX;
   return {
     ...builtInQuestion('incident', base, []),
+    ...(canPrefill && { given: prefillSetting(base) }),
     choices: [...new Set(choices)],
     cases: runs.map((run) => caseOf(run, metricsOf(pair))),
     seeds: pairSeeds(pair),

@@ -1,5 +1,6 @@
 /** The headline of Compare: how the outcome of run 2 differs from that of run 1. */
 import { knownViolations } from '../../../protocol/Application.ts';
+import { isMemoryFilling } from '../../../analysis/compare/isMemoryFilling.ts';
 import { formatDuration, formatRange } from '../../../charts/time/formatTime.ts';
 import type { T } from '../../../i18n/useT.ts';
 import type { Both } from '../../../protocol/RunPair.ts';
@@ -40,7 +41,9 @@ export function describeOutcome(t: T, sides: Both<Side>): string {
     setting === null
       ? t('compare.inVariant', main)
       : t('compare.withSetting', { setting, ...main });
-  return rule === null ? lead : t('compare.inThisRun', { lead, outcome });
+  const result = rule === null ? lead : t('compare.inThisRun', { lead, outcome });
+  const isFilling = sides.some((side) => isMemoryFilling(side, side.summary));
+  return isFilling ? t('compare.stillFilling', { result }) : result;
 }
 
 function describeViolations(t: T, sides: Both<Side>): readonly string[] {
