@@ -1,6 +1,6 @@
 /** Adds applications to the engine. `src/sandbox` imports this file when a run first needs it. */
 import './lua.ts';
-import { useSandbox } from './application/program/Invocation.ts';
+import { setSandbox } from './application/program/Invocation.ts';
 import type { Sandbox } from './application/program/Sandbox.ts';
 import { shownWrites } from './application/report/shownWrites.ts';
 import { summarizeApplication } from './application/report/summarizeApplication.ts';
@@ -16,7 +16,7 @@ export {
 } from './application/program/Sandbox.ts';
 
 export function runApplicationsIn(sandbox: Sandbox): void {
-  useSandbox(sandbox);
+  setSandbox(sandbox);
   applicationRuntime.set = setApplication;
   applicationRuntime.summarize = summarizeApplication;
   applicationRuntime.shownWrites = shownWrites;

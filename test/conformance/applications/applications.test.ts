@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { isServerMissing } from '../../../tools/realServers/serverPrograms.ts';
 import { runOnce } from '../../support/ApplicationRun.ts';
 import { compareExample } from './compareExample.ts';
@@ -24,7 +24,8 @@ describe.skipIf(isServerMissing('redis-7.0'))('against ioredis and a real server
         `record('r', ${JSON.stringify(call)} + JSON.stringify(await redis.${call}.catch((error) => error), ${show}));`,
     ).join('\n');
     const real = new RealApplication(`async function setup(redis) { ${body} }`);
-    await real.start('redis-7.0', false).finally(() => real.stop());
+    onTestFinished(() => real.stop());
+    await real.start('redis-7.0', false);
     expect(real.records).toHaveLength(CALLS.length);
     expect(runOnce(body).wait(500).values).toEqual(real.records.map(({ value }) => value));
   });

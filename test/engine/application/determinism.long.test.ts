@@ -1,7 +1,10 @@
-import { test } from 'vitest';
-import { expectOneHistory } from './randomRun.ts';
+import { expect, test } from 'vitest';
+import { playThreeWays } from './randomRun.ts';
 
 test.each(Array.from({ length: 4 }, (_, at) => 1 + at))(
   'seed %i has one history, also when restored or rebuilt',
-  (seed) => expectOneHistory(seed),
+  (seed) => {
+    const { straight, ...others } = playThreeWays(seed);
+    expect(others).toEqual({ restored: straight, rebuilt: straight });
+  },
 );

@@ -45,7 +45,7 @@ const FAULTS = [
 ];
 
 /** Plays one random run straight, through checkpoints, and with every request rebuilt at each event. */
-export function expectOneHistory(seed: number): void {
+export function playThreeWays(seed: number) {
   const streams = createRandomStreams(seed);
   const below = (count: number) => nextBelow(streams, randomStream(streams, 'test'), count);
   const version = seed % 3 === 0 ? undefined : EXAMPLE_VERSIONS[below(EXAMPLE_VERSIONS.length)];
@@ -74,10 +74,9 @@ export function expectOneHistory(seed: number): void {
       ? copyWorld(world)
       : (unflattenState(flattenWorld(world, sliceArray), sliceArray) as World);
   });
-  expect(restored).toEqual(straight);
   const rebuilt = play(1, (world) => {
     world.application?.running.forEach(releaseSandbox);
     return world;
   });
-  expect(rebuilt).toEqual(straight);
+  return { straight, restored, rebuilt };
 }

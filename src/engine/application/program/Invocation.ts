@@ -50,7 +50,7 @@ const sandboxUser: { current: Invocation | null } = { current: null };
 const kept = new Map<Invocation, SandboxImage>();
 let keptBytes = 0;
 
-export function useSandbox(sandbox: Sandbox): void {
+export function setSandbox(sandbox: Sandbox): void {
   loaded = sandbox;
 }
 
