@@ -2,6 +2,7 @@
  * The run summary that the page receives at most ten times a second: nodes, shards, failovers,
  * clients and write counts. It consists of plain objects; fast-changing numbers are in `Frame`.
  */
+import type { BusTraffic } from './BusTraffic.ts';
 import type { ApplicationSummary } from './Application.ts';
 import type { LoadSummary } from './Load.ts';
 import type { ExternalClientGroup } from './ExternalClients.ts';
@@ -327,13 +328,6 @@ export interface Merger {
   readonly atUs: number;
   readonly losers: readonly NodeIndex[];
   readonly winners: readonly NodeIndex[];
-}
-
-export interface BusTraffic {
-  /** Total PINGs and PONGs sent, counted for each node since its last start. */
-  readonly heartbeats: number;
-  /** Size of one heartbeat when all nodes know each other and none is marked PFAIL. */
-  readonly heartbeatBytes: number;
 }
 
 export interface RunSummary extends HazardSummary, PictureData {

@@ -1,5 +1,5 @@
 /** The volume of cluster bus traffic, from the counters that CLUSTER INFO shows. */
-import type { BusTraffic } from '../../protocol/Summary.ts';
+import type { BusTraffic } from '../../protocol/BusTraffic.ts';
 import { gossipEntriesWanted } from '../cluster/gossip/gossip.ts';
 import { GOSSIP_ENTRY_BYTES, HEADER_BYTES, MessageType } from '../cluster/bus/message.ts';
 import type { World } from '../kernel/World.ts';

@@ -1,0 +1,6 @@
+export interface BusTraffic {
+  /** Total PINGs and PONGs sent, counted for each node since its last start. */
+  readonly heartbeats: number;
+  /** Size of one heartbeat when all nodes know each other and none is marked PFAIL. */
+  readonly heartbeatBytes: number;
+}
