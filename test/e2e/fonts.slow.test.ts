@@ -61,4 +61,5 @@ test('the font’s licence is among the licences of the build', () => {
 
   expect(licences).toContain('## @fontsource/inter');
   expect(licences).toContain('SIL OPEN FONT LICENSE');
+  expect(licences).toContain('Fabrice Bellard');
 });

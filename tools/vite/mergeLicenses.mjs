@@ -1,6 +1,14 @@
 /** A Vite plugin that merges identical licence texts in the list of third-party licences. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { ROOT } from '../../bin/run.mjs';
+
+/** Vite's list omits the packages that only a worker imports. */
+const WORKER_PACKAGES = [
+  'quickjs-emscripten-core',
+  '@jitl/quickjs-ffi-types',
+  '@jitl/quickjs-wasmfile-release-sync',
+];
 
 /**
  * @param {string} fileName the licence list, which has a level-2 heading for each package
@@ -12,9 +20,18 @@ export function mergeLicenses(fileName) {
     apply: 'build',
     writeBundle({ dir = '' }) {
       const path = join(dir, fileName);
-      if (existsSync(path)) writeFileSync(path, merged(readFileSync(path, 'utf8')));
+      if (!existsSync(path)) return;
+      const sections = [readFileSync(path, 'utf8'), ...WORKER_PACKAGES.map(readLicense)];
+      writeFileSync(path, merged(sections.join('\n')));
     },
   };
+}
+
+/** @param {string} name */
+function readLicense(name) {
+  const folder = join(ROOT, 'node_modules', name);
+  const { version, license } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
+  return `## ${name} - ${version} (${license})\n\n${readFileSync(join(folder, 'LICENSE'), 'utf8')}`;
 }
 
 /** @param {string} list */

@@ -85,11 +85,13 @@ function readTrial(
   const begun = row.filter(({ second }) => timeOf(second) < endUs);
   const faults =
     begun.length < row.length ? plan.scripts.flat().slice(0, begun.length) : plan.scripts.flat();
+  // The opened run keeps its replication delay, so that a corrected program meets it too.
+  const kept = faults.filter((one) => one.atUs <= endUs || !isDelay(one));
   const isChecked =
     verdict !== 'nothingChecked' && error === null && lastCheckedUs > timeOf(row.at(-1)?.second);
   return {
     row: begun,
-    run: { setup: plan.setup, inputs: [...plan.before, ...faults] },
+    run: { setup: plan.setup, inputs: [...plan.before, ...kept] },
     metrics,
     endUs,
     isConclusive: isChecked && refusals.every(({ input }) => input >= row.length),
@@ -104,15 +106,21 @@ function planTrial(base: PairedRun, row: FaultSequence, faultS: number): RunPlan
   const setup = setupFor(base.setup, row);
   const lines = readFaults(faultsOf(row, setup, faultS), setup);
   const plan = planRuns({ setup, isFilled: false }, [lines], setup.seed);
-  const laterUs = base.inputs.at(-1)?.atUs ?? 0;
+  // The search counts a replication delay as a fault.
+  const before = base.inputs.filter((one) => !isDelay(one));
+  const laterUs = before.at(-1)?.atUs ?? 0;
   const delay = ({ atUs, input }: TimedInput): TimedInput => ({ atUs: atUs + laterUs, input });
   const faultUs = plan.faultUs + laterUs;
   const untilUs = faultUs + ((row.at(-1)?.second ?? 0) + faultS + WATCHED_S) * SECOND_US;
   return {
     ...plan,
-    before: base.inputs,
+    before,
     faultUs,
     scripts: [plan.scripts.flat().map(delay)],
     untilUs,
   };
+}
+
+function isDelay({ input }: TimedInput): boolean {
+  return input.type === 'replication.delay';
 }

@@ -23,7 +23,7 @@ export const chinese: Translated<typeof english> = {
   mark_writeAtRisk: '该写入有丢失风险',
   mark_staleRead: '读到旧数据',
   mark_lostReply: '已执行，但回复未送达',
-  mark_paused: '实例被暂停',
+  mark_paused: '客户端被暂停',
   limit_steps: '程序超出了单个请求 {{total}} 步的上限。',
   limit_checkSteps: 'check 超出了 {{total}} 步的上限。',
   limit_jobs: '程序超出了单个请求 {{total}} 次 Promise 回调的上限。',

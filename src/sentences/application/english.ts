@@ -25,7 +25,7 @@ export const english = {
   mark_writeAtRisk: 'This write is at risk',
   mark_staleRead: 'Stale read',
   mark_lostReply: 'Executed, but the reply did not arrive',
-  mark_paused: 'The instance was paused',
+  mark_paused: 'The client was paused',
   limit_steps: 'The program exceeded the limit of {{total}} steps for one request.',
   limit_checkSteps: 'The check exceeded its limit of {{total}} steps.',
   limit_jobs: 'The program exceeded the limit of {{total}} promise callbacks for one request.',

@@ -24,7 +24,10 @@ test.each([
   ['stampede-rebuild', '', []],
 ])('the search breaks %s, and its run shows the same violation', async (id, settings, acts) => {
   const { last, trials } = await searchViolation(
-    { setup: exampleSetup(id, settings), inputs: [] },
+    {
+      setup: exampleSetup(id, settings),
+      inputs: [{ atUs: 0, input: { type: 'replication.delay', delayUs: 200_000 } }],
+    },
     { ...HERE, count: 2 },
   );
   if (last === null) throw new Error('nothing was found');

@@ -15,7 +15,7 @@ export const chinese: Translated<typeof english> = {
   command: '命令',
   node: '节点',
   reply: '回复',
-  instance: '实例 {{number}}',
+  instance: '客户端 {{number}}',
   row: '请求',
   served: '已完成',
   partly: '部分失败',

@@ -12,7 +12,7 @@ export const english = {
   command: 'Command',
   node: 'Node',
   reply: 'Reply',
-  instance: 'instance {{number}}',
+  instance: 'client {{number}}',
   row: 'Requests',
   served: 'completed',
   partly: 'some failed',
