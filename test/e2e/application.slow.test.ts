@@ -8,6 +8,7 @@ import {
   headlineBarOf,
   headlineOf,
   openPage,
+  pause,
   play,
 } from './controls.ts';
 import { test } from './fixtures.ts';
@@ -67,10 +68,12 @@ test('a violation is replayed, a better version meets the same faults, and traff
   await expect.poll(() => clockOf(page)).toBeLessThan(16);
   await expect(page.getByTestId('violation')).toBeVisible();
   await expect(headlineOf(page)).toContainText('sold more than once');
+  await pause(page);
   await openEditor(page);
   await page.getByRole('button', { name: /WAIT/ }).click();
   await press(page, t('program.runAgain'));
   await expect(headlineBarOf(page)).toContainText(/A\/\d.*No violation in/);
+  await pause(page);
   await press(page, t('traffic.tab'));
   await press(page, t('program.backToTraffic'));
   await expect(page.getByText(t('traffic.size'), { exact: true })).toBeVisible();
