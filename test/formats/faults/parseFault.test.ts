@@ -145,6 +145,7 @@ test('every phrase gives a valid input of its type', () => {
     node: 'A',
     a: 'A',
     b: 'B,C',
+    client: 'client 1',
     message: 'vote',
     server: 'redis-8.8',
   };

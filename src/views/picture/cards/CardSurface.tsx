@@ -21,9 +21,6 @@ import { menuTargetOf, useGestures } from './useGestures.ts';
 import { Clients, type ClientsProps } from './Clients.tsx';
 
 const Links = lazyComponent(() => import('./Links.tsx').then((part) => part.Links));
-const ConsoleCard = lazyComponent(() =>
-  import('./ConsoleCard.tsx').then((part) => part.ConsoleCard),
-);
 const AroundCards = lazyComponent(() => import('./Load.tsx').then((part) => part.AroundCards));
 
 export interface SurfaceProps {
@@ -33,7 +30,7 @@ export interface SurfaceProps {
   readonly arranged: Arranged;
   /** Set for the cards beside a drawing, which has the keyboard's list of nodes and the gestures. */
   readonly isAside?: boolean;
-  /** Takes the place of the clients if a lesson step shows the learner's commands. */
+  /** The card of the user's commands. In a lesson step, it takes the place of the clients. */
   readonly Console?: ComponentType<ClientsProps> | undefined;
 }
 
@@ -103,7 +100,7 @@ function ClientCards({ layout, Console = Clients, ...common }: ClientCardsProps)
   const Together = common.model.staging?.hasConsole ? Console : Clients;
   return (
     <>
-      {layout.console && <ConsoleCard box={layout.console} {...common} />}
+      {layout.console && <Console box={layout.console} {...common} />}
       {layout.clients && <Together box={layout.clients} {...common} />}
       {layout.instances?.map((box, at) => (
         <Clients key={at} box={box} instance={at} {...common} />

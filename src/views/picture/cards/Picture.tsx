@@ -19,6 +19,9 @@ import { useFit } from './useFit.ts';
 import { useRoom } from './useRoom.ts';
 
 const Topology = lazyComponent(() => import('../Topology.tsx').then((part) => part.Topology));
+const ConsoleCard = lazyComponent(() =>
+  import('./ConsoleCard.tsx').then((part) => part.ConsoleCard),
+);
 const LargeDeploymentPicture = lazyComponent(() =>
   import('./LargeDeploymentPicture.tsx').then((part) => part.LargeDeploymentPicture),
 );
@@ -91,7 +94,10 @@ export function Picture(props: PictureProps) {
       aria-busy={!isReady}
     >
       {isReady && arranged && (
-        <CardSurface {...{ source, sampler, model, arranged }} Console={staged?.Console} />
+        <CardSurface
+          {...{ source, sampler, model, arranged }}
+          Console={staged?.Console ?? ConsoleCard}
+        />
       )}
       {isReady && !arranged && isDrawingOnly && drawing}
       {isReady && !arranged && !isDrawingOnly && (
