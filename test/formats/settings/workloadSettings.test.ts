@@ -44,7 +44,7 @@ test('traffic and server sizes survive a fault list and a link', () => {
 
 test.each([
   [['0 set ttl -1 on the clients'], 'ttl (s) must be a whole number from 0'],
-  [['0 set constructor 1 on the clients'], 'must be one of clients, rate'],
+  [['0 set constructor 1 on the clients'], 'must be one of clients, instances, rate'],
   [['0 set server-size tiny on all nodes'], 'must be one of small, full'],
   [LINES.toReversed(), 'out of order'],
 ])('%j is rejected', (lines, message) => {
