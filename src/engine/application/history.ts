@@ -28,7 +28,11 @@ export function countOutcome(world: World, instance: number, text: string | null
     const name = outcomes.has(short) || outcomes.size < OUTCOMES_MAX ? short : '';
     outcomes.set(name, (outcomes.get(name) ?? 0) + 1);
   }
-  const open = tally !== null && world.nowUs - tally.fromUs < TALLY_US ? tally : null;
+  // The first failure after a steady period starts a tally, so that it is not drawn before its time.
+  const isFirstFailure =
+    text === null && !tally?.hasFailed && !tallies.at(tallies.length - 1)?.hasFailed;
+  const open =
+    tally !== null && !isFirstFailure && world.nowUs - tally.fromUs < TALLY_US ? tally : null;
   if (tally !== null && open === null) tallies.push(tally);
   if (tallies.length > TALLIES_MAX) tallies.shift();
   application.tally = {

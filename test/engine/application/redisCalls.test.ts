@@ -103,3 +103,9 @@ test('another rate keeps the records, and removing the application closes its co
   expect(run.summary.application).toBeUndefined();
   expect(run.world.clients.conns.filter(({ isTaken }) => isTaken)).toEqual([]);
 });
+
+test.each([0, 80, 160])('no failure is reported before a kill at %i ms past the second', (ms) => {
+  const run = new ApplicationRun(exampleSetup('sale-decr', 'mode replication'));
+  const [, failing] = run.play(ms, 'kill A', 500).application.periods;
+  expect(failing?.fromUs).toBeGreaterThanOrEqual((4_000 + ms) * 1_000);
+});

@@ -65,9 +65,9 @@ function periodsOf({ tallies, tally, setup }: ApplicationState): readonly Reques
   for (const { fromUs, toUs, hasServed, hasFailed } of tally === null ? [] : [...tallies, tally]) {
     const state = hasServed ? (hasFailed ? 'partly' : 'served') : 'failed';
     const last = periods.at(-1);
-    if (last === undefined || fromUs - last.toUs > gapUs) periods.push({ state, fromUs, toUs });
-    else if (last.state === state) periods[periods.length - 1] = { ...last, toUs };
-    else periods.push({ state, fromUs: last.toUs, toUs });
+    if (last?.state === state && fromUs - last.toUs <= gapUs)
+      periods[periods.length - 1] = { ...last, toUs };
+    else periods.push({ state, fromUs, toUs });
   }
   return periods;
 }
