@@ -41,7 +41,11 @@ afterEach(() => {
 
 function open(inputs: readonly TimedInput[], isLive = false): void {
   const branch = { id: 0, parent: -1, forkedAtUs: 0, inputs, headUs: 0 };
-  runStore.setState({ setup: { processes: [] } as never, branches: [branch], isLive });
+  runStore.setState({
+    setup: { processes: [], workload: {} } as never,
+    branches: [branch],
+    isLive,
+  });
 }
 
 function passTo(second: number, clients = SUFFERING): void {

@@ -36,7 +36,7 @@ beforeEach(() => {
   void connectHost(port);
   const { transport } = runStore.getState();
   runStore.setState({
-    setup: { processes: [], network: { latencyUs: 250 } } as never,
+    setup: { processes: [], workload: {}, network: { latencyUs: 250 } } as never,
     transport: { ...transport, playing: true, speed: 1, nowUs: 6_000_000, headUs: 6_000_000 },
   });
 });
