@@ -67,6 +67,7 @@ function unitProject(name: string, stem: string, exclude: string[] = []): TestPr
       isolate: false,
       setupFiles: [
         'src/engine/lua.ts',
+        'test/support/withSandbox.ts',
         'test/support/emptyTables.ts',
         'test/support/freshStores.ts',
       ],

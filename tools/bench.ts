@@ -34,7 +34,9 @@ import {
 import { measureScripts } from './benchmarks/benchScripts.ts';
 import { median } from './measure/results.ts';
 import { readOptions, type OptionSpec } from '../src/cli/arguments.mjs';
-import '../src/engine/lua.ts';
+import { loadSandboxInNode } from '../src/sandbox/loadSandboxInNode.ts';
+
+await loadSandboxInNode();
 
 const SPECS: Readonly<Record<string, OptionSpec>> = {
   json: { kind: 'flag' },

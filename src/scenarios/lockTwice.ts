@@ -1,46 +1,44 @@
-/**
- * A scenario in which a script takes a lock during a failover, and two clients both acquire the
- * same lock.
- */
-import type { TimedInput, WorldInput } from '../protocol/WorldInput.ts';
-import { operation } from './operate/cluster.ts';
+/** A scenario in which a failover loses the lock of the example application. */
+import { assert } from '../base/assert.ts';
+import { LOCK } from './applications/lock.ts';
+import { operation, type Members } from './operate/cluster.ts';
 import type { Scenario } from './Scenario.ts';
 import { at, cut, HEAL, kill } from './sentinel/watch.ts';
 
-/** Node indices of master B, which owns the slot of the key `lock:order`, and of its replica. */
+/** The node index of master B, which owns the slot of the key `lock`. */
 const B = 1;
-const B1 = 4;
 const OTHERS = [0, 2, 3, 4, 5];
 
-/** A Lua script that takes the lock for a minute if it is free, and returns the lock's holder. */
-const TAKE =
-  "redis.call('SET', KEYS[1], ARGV[1], 'NX', 'PX', 60000) return redis.call('GET', KEYS[1]) .. ' has the lock'";
+const CRASH = at(10, ...kill(B));
+/** The partition begins shortly before the first holder releases the lock. */
+const PARTITION_AND_CRASH = [...at(7.5, cut([B], OTHERS)), ...CRASH, ...at(11, HEAL)];
 
-function take(node: number, who: string): WorldInput {
-  const argv = ['EVAL', TAKE, '1', 'lock:order', who];
-  return { type: 'console.command', console: 0, node, argv, follow: false };
+function running(id: string): Members {
+  const { versions, instances } = LOCK;
+  const source = versions.find((one) => one.id === id)?.source;
+  assert(source !== undefined, 'the lock example has this version');
+  return {
+    // The failover must end within the five seconds for which a request holds the lock.
+    config: { 'cluster-node-timeout': '1000' },
+    workload: { clients: 0, instances, application: { source, ratePerSecond: 10 } },
+  };
 }
 
-const ANN: readonly TimedInput[] = [
-  ...at(9.3, take(B, 'ann')),
-  ...at(9.6, take(B, 'bob')),
-  ...at(10, ...kill(B)),
-];
-const BOB_AGAIN = at(16, take(B1, 'bob'));
-
+/** Released links have the first two variants with typed commands, so the text must fit those too. */
 export const LOCK_TWICE: Scenario = operation(
   'lockTwice',
   {
-    en: 'A script grants ann a lock for a minute and rejects bob. B crashes at 10 s, and bob asks B/1 at 16 s. If B was partitioned, B/1 never received ann’s lock, so both hold it. Open redis-cli to watch, or see a node’s scripts in its Sync tab.',
-    zh: 'ann 通过脚本加锁一分钟，bob 加锁被拒绝。B 在第 10 秒宕机，第 16 秒 bob 向 B/1 申请锁。如果 B 之前已被隔离，B/1 就没有收到 ann 的锁，于是两人同时持有这把锁。打开 redis-cli 观察，或点击节点，在“同步”页查看脚本。',
+    en: 'A client takes a lock on B, which crashes at 10 s. If B was partitioned, B/1 never received the lock and grants it to a second client. With a fencing token, both still work at once, but the database rejects the first one’s write. Select the clients to see what they run.',
+    zh: '一个客户端在 B 上加锁，B 在第 10 秒宕机。如果 B 之前已被隔离，B/1 就没有收到这把锁，会把它授予第二个客户端。使用防护令牌时，两者仍会同时工作，但数据库会拒绝前者的写入。选中客户端可查看它们运行的内容。',
   },
-  { en: 'In its last second B is', zh: 'B 宕机前一秒的状态' },
+  { en: 'Before its crash, B is', zh: 'B 宕机前的状态' },
   [
+    [{ en: 'partitioned', zh: '被隔离' }, running('lock-set-nx'), PARTITION_AND_CRASH],
+    [{ en: 'connected', zh: '保持连接' }, running('lock-set-nx'), CRASH],
     [
-      { en: 'partitioned', zh: '被隔离' },
-      {},
-      [...at(9, cut([B], OTHERS)), ...ANN, ...at(11, HEAL), ...BOB_AGAIN],
+      { en: 'partitioned, with fencing', zh: '被隔离，有防护令牌' },
+      running('lock-fencing'),
+      PARTITION_AND_CRASH,
     ],
-    [{ en: 'connected', zh: '保持连接' }, {}, [...ANN, ...BOB_AGAIN]],
   ],
 );

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import type { HostPort } from '../../src/host/HostPort.ts';
 import { InterpreterGate, mayNeedLua } from '../../src/host/InterpreterGate.ts';
-import { LOCK_TWICE } from '../../src/scenarios/lockTwice.ts';
 import { DEFAULT_RUN } from '../support/defaultRun.ts';
 
 const typed = (line: string): unknown => ({ type: 'console.command', argv: line.split(' ') });
@@ -11,7 +10,7 @@ test.each([
   [typed('redis-cli --cluster call 10.0.0.1:7000 FUNCTION LOAD x'), true],
   [{ type: 'files.give', files: [] }, true],
   [{ setup: { config: { 'rename-command eval': 'run' } } }, true],
-  [LOCK_TWICE.choices[0], true],
+  [{ setup: DEFAULT_RUN, inputs: [{ atUs: 0, input: typed('EVAL return 0') }] }, true],
   [typed('SET evaluation 1'), false],
   [{ setup: DEFAULT_RUN, inputs: [] }, false],
   [null, false],

@@ -4,7 +4,6 @@ import { translatorFor } from '../../src/i18n/translate.ts';
 import { CUT_OFF } from '../../src/lessons/failover/cutOff.ts';
 import { NODE_TIMEOUT } from '../../src/lessons/failover/nodeTimeout.ts';
 import { SAME_FAILURE } from '../../src/lessons/servers/sameFailure.ts';
-import { PAYMENT } from '../../src/lessons/stories/payment.ts';
 import { describeOutcome } from '../../src/views/whatIf/compare/describeOutcome.ts';
 import { LessonBench } from '../support/LessonBench.ts';
 import { pairOf, sidesOf } from '../support/pairs/pairBench.ts';
@@ -21,7 +20,6 @@ test.each([
     headline: /^With Redis 8.8, there is no failover.* more acknowledged/,
   },
   { lesson: CUT_OFF, nth: 0, headline: /^With WAIT 1 500, .* fewer acknowledged/ },
-  { lesson: PAYMENT, nth: 0, headline: /^With WAIT 1 500, .* fewer acknowledged/ },
 ])('comparison $nth of $lesson.name', async ({ lesson, nth, headline }) => {
   const step = lesson.steps.filter(({ compare }) => compare !== undefined)[nth];
   const played = new LessonBench();

@@ -42,9 +42,6 @@ test('every released step number still exists', () => {
 });
 
 test.each<[string, number, Partial<Step>]>([
-  ['payment', 1, { waits: { reply: 'A', like: '0' } }],
-  ['payment', 2, { waits: { event: 'role.replica', node: 'A' } }],
-  ['payment', 4, { waits: { reply: 'A/1', like: '(integer) 1' } }],
   ['cut-off', 7, { waits: { metric: 'lostWrites', atLeast: 1 }, waitsS: 22 }],
 ])('%s keeps its content at number %i after a step was added', (name, number, step) => {
   const lesson = named(name);
@@ -52,7 +49,7 @@ test.each<[string, number, Partial<Step>]>([
 });
 
 test('a merged step shares its number, which leads to the first of the two', () => {
-  const lesson = named('payment');
+  const lesson = { steps: [{}, {}, { joins: true }, {}, {}, {}] } as unknown as Lesson;
   expect(lesson.steps.map((_, at) => numberOfStep(lesson, at))).toEqual([0, 1, 1, 2, 3, 4]);
   expect([0, 1, 2, 4, 99].map((number) => indexOfStep(lesson, number))).toEqual([0, 1, 3, 5, 5]);
 });

@@ -3,11 +3,13 @@ import { LOCK_TWICE } from '../../src/scenarios/lockTwice.ts';
 import { PlayedScenario } from '../support/PlayedScenario.ts';
 
 test.each([
-  ['partitioned', ['ann', 'ann', 'bob']],
-  ['connected', ['ann', 'ann', 'ann']],
-])('with B %s the lock is said to be with %j', (label, holders) => {
-  const played = new PlayedScenario(LOCK_TWICE, label, 20);
+  ['partitioned', 'broken', false],
+  ['connected', 'unbroken', false],
+  ['partitioned, with fencing', 'unbroken', true],
+])('with B %s, the rule is %s', (label, verdict, isFenced) => {
+  const { masters, summary } = new PlayedScenario(LOCK_TWICE, label, 24);
 
-  expect(played.masters).toEqual(['A', 'C', 'B/1']);
-  expect(played.replies).toEqual(holders.map((name) => `"${name} has the lock"`));
+  expect(masters).toEqual(['A', 'C', 'B/1']);
+  expect(summary.application?.verdict).toBe(verdict);
+  expect(summary.application?.outcomes.some(({ text }) => text === 'fenced off')).toBe(isFenced);
 });

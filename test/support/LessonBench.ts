@@ -9,6 +9,7 @@ import type { LessonHost } from '../../src/lessons/LessonHost.ts';
 import { LessonPlayer } from '../../src/lessons/LessonPlayer.ts';
 import { isAsked, needsPrediction, type LessonState } from '../../src/lessons/LessonState.ts';
 import { HostBench } from './hostBench.ts';
+import './withSandbox.ts';
 
 export class LessonBench {
   readonly bench = new HostBench(engineApi);

@@ -5,10 +5,11 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { playCourse, type CourseJob } from './playCourse.ts';
-import '../../src/engine/lua.ts';
+import { loadSandboxInNode } from '../../src/sandbox/loadSandboxInNode.ts';
 
 const [file] = process.argv.slice(2);
 if (file === undefined) throw new Error('name the file to read and write');
+await loadSandboxInNode();
 writeFileSync(
   file,
   JSON.stringify(playCourse(JSON.parse(readFileSync(file, 'utf8')) as CourseJob)),

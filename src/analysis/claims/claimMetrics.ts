@@ -4,6 +4,7 @@
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { SECOND_US } from '../../base/timeUnits.ts';
+import { knownViolations } from '../../protocol/Application.ts';
 import { OPERATION_CONSOLE } from '../../protocol/Operation.ts';
 import type { ClusterFailover, FailoverPhases } from '../../protocol/Summary.ts';
 import type { TraceEvent, TraceKind } from '../../protocol/Trace.ts';
@@ -188,6 +189,14 @@ export const CLAIM_METRICS = {
   },
   /** Number of unsafe states, such as two masters for the same keys (see `Hazard.ts`). */
   unsafeStates: { unit: 'count', read: ({ summary }) => summary.hazards?.length ?? 0 },
+  /** The violations of the application's rule. A rule that was not checked gives no value. */
+  violations: { unit: 'count', read: ({ summary }) => knownViolations(summary.application) },
+  /** The application's requests that ended with an error. There is no value unless it is running. */
+  failedRequests: {
+    unit: 'count',
+    read: ({ summary: { application } }) =>
+      application?.phase === 'running' ? application.failed : null,
+  },
 } as const satisfies Readonly<Record<ClaimMetricName, ClaimMetric>>;
 
 function percent(readExact: ClaimMetric['read'], round: (exact: number) => number): ClaimMetric {

@@ -3,6 +3,8 @@ import { useT } from '../../i18n/useT.ts';
 import { useLayout } from '../../store/layout.ts';
 import { shownParts, useLesson } from '../../store/lesson/lesson.ts';
 import { useWithheld } from '../../store/lesson/useWithheld.ts';
+import { useRun } from '../../store/run.ts';
+import { lazyComponent } from '../../ui/lazy.tsx';
 import { EndCard } from '../../views/learn/lesson/EndCard.tsx';
 import { Invitation } from '../../views/learn/lesson/Invitation.tsx';
 import { LessonBar } from '../../views/learn/lesson/LessonBar.tsx';
@@ -17,26 +19,23 @@ import styles from './LessonLayout.module.css';
 import { PanelPane } from '../panels/PanelPane.tsx';
 import { PANELS } from '../panels/panels.ts';
 
+const LessonProgram = lazyComponent(() =>
+  import('../../views/learn/lesson/LessonProgram.tsx').then((part) => part.LessonProgram),
+);
+const ViolationList = lazyComponent(() =>
+  import('../../views/shared/requests/ViolationList.tsx').then((part) => part.ViolationList),
+);
+
 /**
  * The page layout during a lesson: the step's text, its picture, and below them what the learner
  * can do.
  */
 export function LessonLayout() {
-  const t = useT();
   const withheld = useWithheld();
   const isPresenting = useLayout((layout) => layout.isPresenting);
   const isDark = useLesson((lesson) => lesson.isDark);
-  const look = useLesson(({ state }) => state?.lesson.steps[state.at]?.look);
+  const hasApplication = useRun(({ summary }) => summary?.application !== undefined);
   const shown = useLesson(shownParts);
-  const panel = PANELS.find(({ name }) => name === look);
-  // The Persistence panel consists of forecasts: the writes that a kill or a power cut would lose.
-  const isPanelHidden =
-    look === 'disk' ? withheld !== 'nothing' : withheld === 'charts' && look !== 'console';
-  const invitation = (
-    <Boundary>
-      <Invitation />
-    </Boundary>
-  );
   return (
     <div className={styles.lesson} data-room={isPresenting || undefined}>
       <Boundary>
@@ -57,21 +56,15 @@ export function LessonLayout() {
             <LessonPicture shown={shown} />
           </Boundary>
         </div>
-        {panel === undefined && invitation}
-        <Boundary>
-          <TimeoutSlider />
-        </Boundary>
-        {panel !== undefined && (
-          <aside className={styles.side}>
-            {invitation}
-            {isPanelHidden ? (
-              <p className={styles.withheld}>{t('lesson.withheld')}</p>
-            ) : (
-              <PanelPane panel={panel} />
-            )}
-          </aside>
-        )}
+        <Side />
       </div>
+      {hasApplication && withheld === 'nothing' && (
+        <div className={styles.requests}>
+          <Boundary>
+            <ViolationList />
+          </Boundary>
+        </div>
+      )}
       <Boundary>{hasPart(shown, 'add') && <LessonCommand />}</Boundary>
       {hasPart(shown, 'timeline') && (
         <div className={styles.timeline}>
@@ -85,5 +78,48 @@ export function LessonLayout() {
       </Boundary>
       {isDark && <div className={styles.dark} />}
     </div>
+  );
+}
+
+/** The panel that the step shows beside the picture. */
+function Side() {
+  const t = useT();
+  const withheld = useWithheld();
+  const look = useLesson(({ state }) => state?.lesson.steps[state.at]?.look);
+  const panel = PANELS.find(({ name }) => name === look);
+  // The Persistence panel consists of forecasts: the writes that a kill or a power cut would lose.
+  const isPanelHidden =
+    look === 'disk' ? withheld !== 'nothing' : withheld === 'charts' && look !== 'console';
+  const invitation = (
+    <Boundary>
+      <Invitation />
+    </Boundary>
+  );
+  if (look === 'program')
+    return (
+      <aside className={styles.side} data-program>
+        {invitation}
+        <Boundary>
+          <LessonProgram />
+        </Boundary>
+      </aside>
+    );
+  return (
+    <>
+      {panel === undefined && invitation}
+      <Boundary>
+        <TimeoutSlider />
+      </Boundary>
+      {panel !== undefined && (
+        <aside className={styles.side}>
+          {invitation}
+          {isPanelHidden ? (
+            <p className={styles.withheld}>{t('lesson.withheld')}</p>
+          ) : (
+            <PanelPane panel={panel} />
+          )}
+        </aside>
+      )}
+    </>
   );
 }

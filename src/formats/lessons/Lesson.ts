@@ -1,6 +1,6 @@
 /**
  * The data format of a lesson: a deployment, and steps that each wait for an event in the
- * simulation. A lesson contains no code, so user-written lessons can do everything that the
+ * simulation. A lesson is plain data, so user-written lessons can do everything that the
  * built-in ones can. See docs/reference/lesson-files.md.
  */
 import type { CountedSetup, SentinelCounts } from '../../protocol/CountedSetup.ts';
@@ -45,10 +45,20 @@ export interface LessonWorld extends Readonly<Partial<Record<SupervisionSettingN
   readonly sites?: number;
   readonly sentinels?: Partial<SentinelCounts>;
   readonly config?: CountedSetup['config'];
-  readonly workload?: Partial<Omit<CountedSetup['workload'], 'traffic'>> & {
+  readonly workload?: Partial<Omit<CountedSetup['workload'], 'traffic' | 'application'>> & {
     readonly traffic?: Partial<TrafficSetup>;
   };
   readonly network?: Partial<CountedSetup['network']>;
+  readonly application?: LessonApplication;
+}
+
+/** A program that runs in place of the simulated clients. It has either an example or a source. */
+export interface LessonApplication {
+  /** The ID of an example's version, such as `sale-decr`. */
+  readonly example?: string;
+  /** The program's text, or its lines. */
+  readonly source?: string | readonly string[];
+  readonly ratePerSecond?: number;
 }
 
 /** A prediction question that the learner answers before seeing the outcome. */
@@ -149,7 +159,7 @@ export interface Step {
   readonly shows?: readonly string[];
   /**
    * The panel to show beside the nodes. `timeout` is a slider that shows the trade-offs of each
-   * node timeout.
+   * node timeout, and `program` is the text of the application.
    */
   readonly look?:
     | 'console'
@@ -159,6 +169,7 @@ export interface Step {
     | 'sentinels'
     | 'messages'
     | 'disk'
+    | 'program'
     | 'timeout';
 }
 

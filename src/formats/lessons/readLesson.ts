@@ -29,6 +29,7 @@ import { DEFAULT_SERVER, SERVER_NAMES } from '../../protocol/servers/serverNames
 import { readSettings } from '../settings/readSettings.ts';
 import { claim, parsed, readLocalizedText, readStepText } from './lessonValues.ts';
 import { PARTS } from './stepParts.ts';
+import { checkLessonApplication } from './lessonApplication.ts';
 import { readChallenge } from './readChallenge.ts';
 import { SERVER_SIZES } from '../../protocol/ServerSize.ts';
 
@@ -52,6 +53,7 @@ const PANELS = [
   'messages',
   'disk',
   'timeout',
+  'program',
 ];
 const KINDS = ['cluster', 'plain', 'watched'];
 /**
@@ -166,6 +168,8 @@ function readWorld(value: unknown, place: string): LessonWorld {
         );
     }
   record(Object(world['workload']).traffic ?? {}, `${place}, workload, traffic`);
+  if (world['application'] !== undefined)
+    checkLessonApplication(world['application'], `${place}, application`);
   oneOf(world['serverSize'], place, 'serverSize', SERVER_SIZES);
   const { kind } = world;
   if (typeof kind !== 'string' || modeNamed(kind) === undefined) oneOf(kind, place, 'kind', KINDS);

@@ -10,6 +10,7 @@ import { DEFAULT_DEPLOYMENTS } from '../settings/defaultDeployments.ts';
 import { modeNamed } from '../settings/defaults.ts';
 import { overlayDirectives, readDirectives } from '../settings/directives.ts';
 import type { Lesson, LessonWorld } from './Lesson.ts';
+import { withLessonApplication } from './lessonApplication.ts';
 import { nearestServer, type NearestServer } from '../settings/nearestServer.ts';
 import { splitSettings } from '../settings/Setting.ts';
 import { SUPERVISION_SETTINGS } from '../settings/supervisionValues.ts';
@@ -57,7 +58,8 @@ export function setupOf(
     start: all.unjoined ? 'strangers' : 'formed',
     ...(base === SENTINEL_SETUP ? { sentinels: { ...SENTINELS, ...all.sentinels } } : {}),
   };
-  const { traffic, ...workload } = { ...base.workload, ...world.workload, ...changes.workload };
+  const clients = withLessonApplication(base.workload, world.application, changes.application);
+  const { traffic, ...workload } = { ...clients, ...world.workload, ...changes.workload };
   const setup = expandSetup({
     ...base,
     seed,

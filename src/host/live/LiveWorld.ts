@@ -5,7 +5,7 @@
  * received data, and collects the output.
  */
 import type { NodeStatus } from '../../engine/index.ts';
-import { ok, type Result } from '../../base/Result.ts';
+import { fail, ok, type Result } from '../../base/Result.ts';
 import type { RequestError } from '../../protocol/messages.ts';
 import type { OutsideEvent, SentCommand } from '../../protocol/Outside.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
@@ -25,6 +25,11 @@ import { LiveHistory } from './LiveHistory.ts';
 import { NodeRequests } from './NodeRequests.ts';
 import { WriteJournal } from './WriteJournal.ts';
 import type { AckedWrite, UnsafeWrite } from '../../protocol/Writes.ts';
+
+const NO_APPLICATION: RequestError = {
+  code: 'liveNoApplication',
+  text: 'A bridge cannot run an application. Run it in a separate page.',
+};
 
 /**
  * Maximum number of events with the same timestamp. Exceeding it indicates a bug: a loop that
@@ -109,6 +114,7 @@ export class LiveWorld {
 
   /** Applies an input at the current time, after all events with that timestamp. */
   give(input: WorldInput): Result<null, RequestError> {
+    if (input.type === 'workload.set' && input.workload.application) return fail(NO_APPLICATION);
     this.finishMicrosecond();
     const mark = markOf(this.world, this.sink);
     let given: Result<null, RequestError>;

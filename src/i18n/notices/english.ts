@@ -15,6 +15,7 @@ export const english = {
   liveNoPace:
     'Real clients are connected, so the simulation cannot be paused, slowed down or sped up.',
   liveNoOpen: 'This page is attached to a bridge. Open other runs in a separate page.',
+  liveNoApplication: 'A bridge cannot run an application. Run it in a separate page.',
   liveNoBranch:
     'A live session keeps running while you rewind, so you cannot change its past. Return to the present first.',
   livePortRefused:

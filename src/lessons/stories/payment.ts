@@ -1,104 +1,114 @@
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
+import type { Claim } from '../../protocol/claims/Claim.ts';
+
+const LOSE_REPLY = 'lose next reply from A';
+const TWICE: Claim = { metric: 'violations', atLeast: 1 };
+const NEVER_TWICE: Claim = { metric: 'violations', atMost: 0 };
+
+/** A reply was lost, and the rule still holds after the retry. */
+const SURVIVED: Claim = {
+  all: [{ event: 'reply.lost' }, { metric: 'elapsedS', atLeast: 3 }, NEVER_TWICE],
+};
 
 export const PAYMENT: Lesson = {
   name: 'payment',
-  title: { en: 'Has the payment arrived?', zh: '钱到账了吗？' },
-  world: {},
-  script: ['7.5 A> SET pay open', '8 cut A from all', '8.5 A> SET pay paid'],
-  opensAtS: 8.6,
+  title: { en: 'Is it safe to retry a payment?', zh: '重试支付安全吗？' },
+  world: {
+    kind: 'replication',
+    replicas: 0,
+    application: { example: 'payment-retry', ratePerSecond: 5 },
+  },
+  opensAtS: 5,
   steps: [
     {
-      look: 'console',
+      shows: ['clients', 'keys'],
+      look: 'program',
       text: {
-        en: 'A customer pays while A is partitioned. Redis replies OK.',
-        zh: 'A 被隔离时，一位顾客付了款，Redis 返回 OK。',
+        en: 'This program charges 10 for each order. It retries after an error.',
+        zh: '这个程序为每笔订单扣款 10。出错后它会重试。',
       },
       prediction: {
-        question: { en: 'What do you tell the customer?', zh: '你怎么告诉顾客？' },
+        question: {
+          en: 'If a reply is lost, how much is that order charged?',
+          zh: '如果一条回复丢失，这笔订单会被扣多少？',
+        },
         options: [
           {
-            text: { en: '“Your payment has arrived.”', zh: '“已收到付款。”' },
-            isTrue: { reply: 'A/1', like: 'paid' },
+            text: { en: '10', zh: '10' },
+            isTrue: NEVER_TWICE,
             feedback: {
-              en: 'OK means only that A has the write. No replica confirmed it, so a failover could discard it, and this one did.',
-              zh: 'OK 只代表 A 已执行写入。没有副本确认过它，故障转移就可能丢弃它，这次正是如此。',
+              en: 'A connection error does not mean that the command failed. A had executed the first INCRBY, and the retry added 10 more.',
+              zh: '连接出错不代表命令失败。A 已经执行了第一次 INCRBY，重试又加了 10。',
             },
           },
-          {
-            text: { en: '“We will let you know.”', zh: '“稍后通知。”' },
-            isTrue: { reply: 'A/1', like: 'open' },
-          },
+          { text: { en: '20', zh: '20' }, isTrue: TWICE },
         ],
       },
       actions: [
-        { text: { en: 'WAIT 1 500', zh: 'WAIT 1 500' }, commands: ['A> WAIT 1 500'], solves: true },
-      ],
-    },
-    {
-      waits: { reply: 'A', like: '0' },
-      look: 'console',
-      text: {
-        en: 'WAIT returns {reply}: no replica has this client’s last write, the payment.',
-        zh: 'WAIT 返回 {reply}：没有副本收到这笔付款的记录。',
-      },
-    },
-    {
-      waits: { event: 'failover.won' },
-      joins: true,
-      look: 'console',
-      text: {
-        en: 'The other masters cannot reach A, so A/1 is elected.',
-        zh: '其他主节点连不上 A，于是 A/1 当选。',
-      },
-      actions: [
-        { text: { en: 'Heal the network', zh: '修复网络' }, commands: ['heal'], solves: true },
-      ],
-    },
-    {
-      waits: { event: 'role.replica', node: 'A' },
-      look: 'console',
-      text: {
-        en: 'The partition has healed, and A replicates from A/1. Does A/1 have the payment?',
-        zh: '网络已恢复，A 改为从 A/1 复制。A/1 上有这笔付款吗？',
-      },
-      actions: [
         {
-          text: { en: 'GET pay on A/1', zh: '在 A/1 上 GET pay' },
-          commands: ['A/1> GET pay'],
+          text: { en: 'Lose the next reply', zh: '丢弃下一条回复' },
+          commands: [LOSE_REPLY],
           solves: true,
         },
       ],
     },
     {
-      waits: { reply: 'A/1', like: '"' },
-      look: 'console',
+      waits: { event: 'reply.lost' },
+      pauses: true,
+      look: 'program',
+      text: {
+        en: 'A connection closes before the reply arrives. The program will retry in 200 ms.',
+        zh: '回复到达之前，连接关闭了。程序将在 200 ms 后重试。',
+      },
+    },
+    {
+      waits: TWICE,
+      look: 'program',
       reveals: true,
       text: {
-        en: 'The value is “{reply}”: the payment is lost. Pay again, and confirm it.',
-        zh: '返回“{reply}”：付款记录丢失了。请重新付款，并确认已复制。',
+        en: 'The order was charged twice. A executed both the first INCRBY and the retry.',
+        zh: '这笔订单被扣款两次。第一次 INCRBY 和重试都被 A 执行了。',
+      },
+    },
+    {
+      again: [],
+      look: 'program',
+      text: {
+        en: 'Another reply will be lost. Choose a change so that each order is charged once.',
+        zh: '又有一条回复将会丢失。请选择一项改动，让每笔订单只扣款一次。',
       },
       actions: [
         {
-          text: { en: 'SET pay paid, then WAIT 1 500', zh: 'SET pay paid，再 WAIT 1 500' },
-          commands: ['A/1> SET pay paid', 'A/1> WAIT 1 500'],
+          text: { en: 'Record the order ID with the charge', zh: '扣款时一并记录订单 ID' },
+          world: { application: { example: 'payment-idempotent' } },
+          commands: [LOSE_REPLY],
           solves: true,
+        },
+        {
+          text: { en: 'Raise the client’s timeout', zh: '延长客户端的超时时间' },
+          world: { workload: { timeoutMs: 5_000 } },
+          commands: [LOSE_REPLY],
         },
       ],
     },
     {
-      waits: { reply: 'A/1', like: '(integer) 1' },
-      look: 'console',
-      compare: 'WAIT 1 500',
+      waits: SURVIVED,
+      waitsS: 4,
+      look: 'program',
       text: {
-        en: 'WAIT returns {reply}: a replica has the payment. WAIT cannot prevent data loss.',
-        zh: 'WAIT 返回 {reply}：副本已收到。WAIT 只报告结果，不能防止丢失。',
+        en: 'Each order was charged once. The retry found its idempotency key and added nothing.',
+        zh: '每笔订单只扣款一次。重试时发现幂等键已存在，因此没有再扣款。',
+      },
+      orElse: {
+        en: 'Orders charged twice: {violations}. A longer timeout cannot recover a lost reply.',
+        zh: '{violations} 笔订单被扣款两次。延长超时无法找回丢失的回复。',
       },
     },
   ],
   knows: {
-    en: 'A write that no replica has confirmed may or may not survive. Read it again to find out.',
-    zh: '未经副本确认的写入，可能保留，也可能丢失，只有再读一次才能确定。',
+    en: 'After a connection error, a command may have been executed. An idempotency key makes the retry safe, but a failover can still lose the charge together with its key.',
+    zh: '连接出错时，命令可能已经执行。幂等键让重试变得安全，但故障转移仍可能把扣款连同幂等键一起丢失。',
   },
-  goal: { reply: 'A/1', like: '(integer) 1' },
-  idle: { not: { reply: 'A/1', like: '(integer) 1' } },
+  goal: SURVIVED,
+  idle: NEVER_TWICE,
 };

@@ -1,81 +1,65 @@
 import type { Claim } from '../../protocol/claims/Claim.ts';
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
 
-const SALE = ['7 A> SET stock 5', '8 cut A from all', '13 A/1> DECR stock'] as const;
+const PARTITION = ['8 cut A from all', '14 heal'] as const;
+const TWICE: Claim = { metric: 'violations', atLeast: 1 };
+const NEVER_TWICE: Claim = { metric: 'violations', atMost: 0 };
 
-/** The ticket is sold exactly once: A rejects the buyer's write, and A/1 then accepts it. */
-const ONCE: Claim = {
-  all: [
-    { reply: 'A', like: 'NOREPLICAS' },
-    { reply: 'A/1', like: '4' },
-  ],
+/** The failover has lost decrements, and the rule still holds after the sale has resumed. */
+const SURVIVED: Claim = {
+  all: [{ metric: 'elapsedS', atLeast: 15 }, { metric: 'lostWrites', atLeast: 1 }, NEVER_TWICE],
 };
 
 export const TICKETS: Lesson = {
   name: 'tickets',
   title: { en: 'Can one ticket be sold twice?', zh: '一张票能卖两次吗？' },
-  world: {},
-  script: SALE,
-  opensAtS: 8.5,
+  world: { application: { example: 'sale-decr', ratePerSecond: 10 } },
+  opensAtS: 8,
   steps: [
     {
-      look: 'console',
+      shows: ['A', 'A/1', 'clients', 'keys'],
+      look: 'program',
       text: {
-        en: 'A flash sale has five tickets left. A is partitioned from the cluster.',
-        zh: '抢购还剩五张票时，发生了网络分区，A 被隔离。',
+        en: 'This program sells tickets. Each request takes one from the stock on A with DECR.',
+        zh: '这个程序在售票。每个请求用 DECR 从 A 上的库存中扣减一张。',
       },
       prediction: {
-        question: { en: 'Can both sides sell ticket 5?', zh: '两侧都能卖出第 5 张票吗？' },
+        question: {
+          en: 'Can a network partition give two customers one ticket?',
+          zh: '网络分区会让两位顾客买到同一张票吗？',
+        },
         options: [
-          {
-            text: { en: 'possible', zh: '可能' },
-            isTrue: {
-              all: [
-                { reply: 'A', like: '4' },
-                { reply: 'A/1', like: '4' },
-              ],
-            },
-          },
+          { text: { en: 'possible', zh: '可能' }, isTrue: TWICE },
           {
             text: { en: 'impossible', zh: '不可能' },
-            isTrue: {
-              not: {
-                all: [
-                  { reply: 'A', like: '4' },
-                  { reply: 'A/1', like: '4' },
-                ],
-              },
-            },
+            isTrue: NEVER_TWICE,
             feedback: {
-              en: 'DECR is atomic only on one master. A/1 never received A’s sale, so it started from the same stock.',
-              zh: 'DECR 的原子性只在单个主节点上成立。A/1 没有收到 A 的那笔交易，所以从同样的库存开始扣减。',
+              en: 'DECR is atomic only on one master. A/1 never received A’s last sales, so it continued from an older stock.',
+              zh: 'DECR 的原子性只在单个主节点上成立。A/1 没有收到 A 的最后几笔交易，所以从旧的库存继续扣减。',
             },
           },
         ],
       },
       actions: [
-        {
-          text: { en: 'Sell one on A', zh: '在 A 上卖一张' },
-          commands: ['A> DECR stock'],
-          solves: true,
-        },
+        { text: { en: 'Partition A', zh: '隔离 A' }, commands: ['cut A from all'], solves: true },
       ],
     },
     {
-      waits: { reply: 'A', like: '4' },
-      look: 'console',
+      waitsS: 1,
+      pauses: true,
+      look: 'program',
       text: {
-        en: 'Node A sold ticket 5, so {reply} remain. The others cannot reach A and fail over.',
-        zh: 'A 卖出第 5 张票，剩 {reply} 张。其他节点连不上 A，开始故障转移。',
+        en: 'The program still reaches A and sells tickets. A cannot reach the other nodes.',
+        zh: '程序仍能连上 A 并继续售票。A 连不上其他节点。',
       },
     },
     {
-      waits: { reply: 'A/1', like: '4' },
-      look: 'console',
+      waits: TWICE,
+      look: 'program',
       reveals: true,
       text: {
-        en: 'A/1 is elected and also sells ticket 5, leaving {reply}: split brain.',
-        zh: 'A/1 当选，也卖出了第 5 张票，剩 {reply} 张。这就是脑裂。',
+        en: 'A/1 is elected and sells a ticket again. Both requests got the same reply to DECR.',
+        zh: 'A/1 当选后重复卖出了一张票。两个请求的 DECR 返回了相同的值。',
       },
       actions: [
         { text: { en: 'Heal the network', zh: '修复网络' }, commands: ['heal'], solves: true },
@@ -83,49 +67,51 @@ export const TICKETS: Lesson = {
     },
     {
       waits: { metric: 'lostWrites', atLeast: 1 },
-      look: 'console',
+      look: 'program',
       text: {
-        en: 'Two buyers hold one ticket. A now replicates from A/1, which never saw the first sale.',
-        zh: '两人买到同一张票。A 改为从 A/1 复制，而 A/1 没有第一笔交易。',
+        en: 'A now replicates from A/1. Redis has lost {lostWrites} acknowledged sales.',
+        zh: 'A 改为从 A/1 复制。Redis 丢失了 {lostWrites} 笔已确认的交易。',
       },
     },
     {
-      again: SALE,
-      look: 'console',
+      again: [],
+      look: 'program',
       text: {
-        en: 'A is partitioned again. Change a setting on A so that no ticket is sold twice.',
-        zh: 'A 又被隔离了。请在 A 上改一项配置，别让一张票卖两次。',
+        en: 'A will be partitioned again. Choose a change so that no ticket is sold twice.',
+        zh: 'A 将再次被隔离。请选择一项改动，别让一张票卖两次。',
       },
       actions: [
         {
-          text: { en: 'appendonly yes', zh: 'appendonly yes' },
-          commands: ['A> CONFIG SET appendonly yes', 'A> DECR stock'],
+          text: { en: 'Fsync each sale to the AOF', zh: '每笔交易都 fsync 到 AOF' },
+          world: { config: { appendonly: 'yes', appendfsync: 'always' } },
+          script: PARTITION,
         },
         {
-          text: { en: 'min-replicas-to-write 2', zh: 'min-replicas-to-write 2' },
-          commands: ['A> CONFIG SET min-replicas-to-write 2', 'A> DECR stock'],
+          text: { en: 'Confirm each sale with WAIT', zh: '用 WAIT 确认每笔交易' },
+          world: { application: { example: 'sale-wait' } },
+          script: PARTITION,
           solves: true,
         },
       ],
     },
     {
-      waits: ONCE,
-      waitsS: 5,
-      look: 'console',
+      waits: SURVIVED,
+      waitsS: 16,
+      look: 'program',
       text: {
-        en: 'A lacked replicas and rejected the sale (NOREPLICAS). Ticket 5 is sold once, by A/1.',
-        zh: '副本不足，A 拒绝了写入（NOREPLICAS）。5 号票只由 A/1 卖出。',
+        en: 'No ticket was sold twice. The program sold nothing while the master had no replica.',
+        zh: '没有票被卖出两次。主节点没有副本期间，程序没有售出任何票。',
       },
       orElse: {
-        en: 'Ticket 5 is sold twice again: A wrote the sale to disk, but no replica received it.',
-        zh: '第 5 张票又卖了两次：A 把交易写入了磁盘，但副本没有收到。',
+        en: 'Tickets sold twice: {violations}. A sale survives a failover only if the replica has it.',
+        zh: '{violations} 张票被卖了两次。副本收到的交易才能在故障转移后保留。',
       },
     },
   ],
   knows: {
-    en: 'A failover can lose an acknowledged sale. Requiring more replicas than a master has prevents that only by rejecting every write; the usual setting is min-replicas-to-write 1 with min-replicas-max-lag.',
-    zh: '故障转移可能丢失已确认的交易。要求的副本数超过实际数量，等于拒绝所有写入；通常的配置是 min-replicas-to-write 1 配合 min-replicas-max-lag。',
+    en: 'A failover can lose an acknowledged DECR. WAIT reports whether a replica has it, but a ticket can still be sold twice if a node that lacks the write becomes the master.',
+    zh: '故障转移可能丢失已确认的 DECR。WAIT 能报告副本是否已收到；但如果缺少该写入的节点成为主节点，同一张票仍可能卖出两次。',
   },
-  goal: ONCE,
-  idle: { not: { reply: 'A', like: '4' } },
+  goal: SURVIVED,
+  idle: NEVER_TWICE,
 };

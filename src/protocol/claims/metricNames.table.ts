@@ -51,6 +51,8 @@ export const OLDER_METRIC_NAMES = {
   unservedRequests: 'unservedRequests',
   currentUnservedPercent: 'currentUnservedPercent',
   currentHitRatePercent: 'currentHitRatePercent',
+  violations: 'violations',
+  failedRequests: 'failedRequests',
 } as const;
 
 export type ClaimMetricName = keyof typeof OLDER_METRIC_NAMES;

@@ -4,6 +4,7 @@ import { LiveViewer } from '../../../src/host/live/LiveViewer.ts';
 import { FrameHeader } from '../../../src/protocol/Frame.ts';
 import type { Answer, RequestName, ToPage, HostEvents } from '../../../src/protocol/messages.ts';
 import { LiveBench } from '../../support/liveWorld.ts';
+import { exampleSetup } from '../../support/ApplicationRun.ts';
 
 const TURN_MS = 50;
 
@@ -188,6 +189,7 @@ test.each([
   ['run.link', null, 'liveNoOpen'],
   ['branch.switch', { branch: 1 }, 'liveNoOpen'],
   ['debug.crash', null, 'liveNoOpen'],
+  ['workload.set', exampleSetup('sale-decr').workload, 'liveNoApplication'],
 ] as const)('%s is refused with a reason', (name, payload, code) => {
   expect(new Page().ask(name, payload)).toMatchObject({ ok: false, error: { code } });
 });

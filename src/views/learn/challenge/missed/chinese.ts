@@ -36,6 +36,8 @@ export const chinese: Translated<typeof english> = {
   unservedRequests: '有 {{value}} 个请求未成功。',
   currentUnservedPercent: '{{value}}% 的请求未成功。',
   currentHitRatePercent: '命中率为 {{value}}%。',
+  violations: '应用的规则被违反 {{value}} 次。',
+  failedRequests: '应用有 {{value}} 个请求失败。',
   clientRecoveryS: '客户端在 {{value}} 后恢复。',
   elapsedS: '模拟已经过 {{value}}。',
   longestOutageS_zero: '没有发生服务中断。',

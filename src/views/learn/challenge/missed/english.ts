@@ -38,6 +38,8 @@ export const english = {
   unservedRequests: 'The number of requests that were not served is {{value}}.',
   currentUnservedPercent: '{{value}} % of the requests are not served.',
   currentHitRatePercent: 'The hit rate is {{value}} %.',
+  violations: 'Violations of the application’s rule: {{value}}.',
+  failedRequests: 'Failed requests of the application: {{value}}.',
   clientRecoveryS: 'The clients recovered after {{value}}.',
   elapsedS: 'The run took {{value}}.',
   longestOutageS_zero: 'There was no outage.',
