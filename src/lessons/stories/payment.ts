@@ -100,8 +100,8 @@ export const PAYMENT: Lesson = {
         zh: '每笔订单只扣款一次。重试时发现幂等键已存在，因此没有再扣款。',
       },
       orElse: {
-        en: 'Orders charged twice: {violations}. A longer timeout cannot recover a lost reply.',
-        zh: '{violations} 笔订单被扣款两次。延长超时无法找回丢失的回复。',
+        en: 'Orders charged twice: {violations}. A longer timeout does not help when the connection closes.',
+        zh: '{violations} 笔订单被扣款两次。连接关闭时，延长超时没有用。',
       },
     },
   ],

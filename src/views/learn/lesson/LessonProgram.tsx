@@ -9,7 +9,7 @@ import styles from './LessonProgram.module.css';
 /** The text of the running application, with the line that caused the selected violation. */
 export function LessonProgram() {
   const t = useT();
-  const source = useRun((run) => presentWorkload(run)?.application?.source);
+  const source = useRun(() => presentWorkload()?.application?.source);
   const error = useRun(({ summary }) => summary?.application?.error);
   const { violation } = useViolation();
   const shown = useWithheld() === 'nothing' ? violation : undefined;
