@@ -42,6 +42,8 @@ test.each([
   ["await redis.node('Z').get('k');", 'No node is named Z.'],
   ["await redis.subscribe('k');", 'SUBSCRIBE is not available'],
   ["record('n', { value: redis.get('k') });", 'Add await'],
+  ["record('n', redis.decr('k') - 0);", 'The value is NaN'],
+  ["redis.expier('k', 5);", "unknown command 'expier'"],
   ["record('n');", 'record needs'],
   ["await sleep('long');", 'sleep needs'],
 ])('%s fails with its line', (code, text) => {

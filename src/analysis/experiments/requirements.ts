@@ -104,7 +104,8 @@ function problemsOf({ omissions, question }: ManyRuns): readonly Problem[] {
           ofRuns: tally.runs,
           isFatal:
             omission.kind === 'unchecked'
-              ? limits(question, inCase, 'violations')
+              ? limits(question, inCase, 'violations') ||
+                question.cases[inCase]?.figures.includes('violations') === true
               : isFatal(omission, tally.runs),
         })),
     ),

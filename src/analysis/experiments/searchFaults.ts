@@ -22,6 +22,7 @@ const FAULT_SYNTAX = {
   lag: ['delay replication by 500 ms', 'delay replication by 0 ms'],
   loseReply: ['lose next reply from #', null],
   pauseClient: ['pause client #', 'resume client #'],
+  longPause: ['pause client #', 'resume client #'],
   split: ['cut #, client 1 from all', 'heal'],
 } as const;
 

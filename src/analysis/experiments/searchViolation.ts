@@ -17,6 +17,8 @@ import { runJobs, STOPPED, type Workers } from './Workers.ts';
 
 /** A fault lasts this long beyond the failure detection time, which allows a failover and work after it. */
 const FAULT_S = 8;
+/** This outlasts the usual TTLs of a lock, 30 and 60 s. */
+const LONG_PAUSE_S = 65;
 /** A run continues this long after its faults are undone. */
 const WATCHED_S = 6;
 
@@ -26,7 +28,7 @@ export interface Trial {
   readonly run: PairedRun;
   readonly metrics: ApplicationMetrics;
   readonly endUs: number;
-  /** Whether every fault took effect, the program had no error, and `check` saw a record from after the last one began. */
+  /** Whether every fault took effect, the program had no error, and `check` saw a record from after their end. */
   readonly isConclusive: boolean;
 }
 
@@ -60,7 +62,7 @@ export async function searchViolation(
     number,
     FaultSequence,
   ]): Promise<RequestError | null> => {
-    const plan = planTrial(base, row, faultS);
+    const plan = planTrial(base, row, row[0]?.act === 'longPause' ? LONG_PAUSE_S : faultS);
     const answer = await workers.measure(plan);
     if (!answer.ok) return answer.error;
     const trial = readTrial(row, plan, must(answer.value[0], 'the plan has one run'));
@@ -81,14 +83,16 @@ function readTrial(
 ): Trial {
   const metrics = must(application, 'the run has an application');
   const { verdict, error, lastCheckedUs } = metrics;
-  const timeOf = (second = 0): number => plan.faultUs + second * SECOND_US;
+  const timeOf = (second: number): number => plan.faultUs + second * SECOND_US;
   const begun = row.filter(({ second }) => timeOf(second) < endUs);
   const faults =
     begun.length < row.length ? plan.scripts.flat().slice(0, begun.length) : plan.scripts.flat();
   // The opened run keeps its replication delay, so that a corrected program meets it too.
   const kept = faults.filter((one) => one.atUs <= endUs || !isDelay(one));
   const isChecked =
-    verdict !== 'nothingChecked' && error === null && lastCheckedUs > timeOf(row.at(-1)?.second);
+    verdict !== 'nothingChecked' &&
+    error === null &&
+    lastCheckedUs > (plan.untilUs ?? 0) - WATCHED_S * SECOND_US;
   return {
     row: begun,
     run: { setup: plan.setup, inputs: [...plan.before, ...kept] },

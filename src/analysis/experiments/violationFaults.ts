@@ -34,7 +34,7 @@ export function violationFaults(
     });
   const pauses = (second: number): readonly SearchFault[] =>
     Array.from({ length: instancesToSeparate(setup) }, (_, at) => ({
-      act: 'pauseClient',
+      act: second === 0 ? 'pauseClient' : 'longPause',
       who: `${at + 1}`,
       shard: -1,
       second,
@@ -64,6 +64,7 @@ function instancesToSeparate({ workload }: RunSetup): number {
 }
 
 export function setupFor(setup: RunSetup, row: FaultSequence): RunSetup {
-  if (!row.some(({ act }) => act === 'pauseClient' || act === 'split')) return setup;
+  if (!row.some(({ act }) => act === 'pauseClient' || act === 'longPause' || act === 'split'))
+    return setup;
   return { ...setup, workload: { ...setup.workload, instances: instancesToSeparate(setup) } };
 }

@@ -64,6 +64,7 @@ export function observeFailure(
     startedUs: step.atUs,
     isWrite: isWrite(world, step.call as RedisCall),
   };
+  if (command.isWrite) world.clients.metrics.failedWrites++;
   noteError(world, command, isTimeout, code);
 }
 

@@ -7,7 +7,7 @@ import type { World } from '../kernel/World.ts';
 import { applicationOf, type PendingCall, type Request } from './ApplicationState.ts';
 import { beginCall } from './beginCall.ts';
 import { countOutcome, keepRequest } from './history.ts';
-import { limitReached, type Answer, type Ending } from './program/Invocation.ts';
+import { limitReached, plainText, type Answer, type Ending } from './program/Invocation.ts';
 import { releaseSandbox, runRequest } from './program/RequestInvocation.ts';
 import { closeLinks } from './redisCalls.ts';
 import { replyText } from './report/stepText.ts';
@@ -15,6 +15,8 @@ import { stopRefreshing } from './routes.ts';
 import { setTimer } from './setTimer.ts';
 
 const SETUP_RETRY_US = 500_000;
+/** These errors are reported even if the program catches them, or never awaits the command. */
+const MISTAKE = /^ERR (?:unknown (?:sub)?command|wrong number of arguments|syntax error)/;
 const NEVER_SETTLED: Ending = {
   isFailed: true,
   text: 'The program waits for a promise that never settles.',
@@ -67,6 +69,8 @@ export function deliver(world: World, { request, step }: PendingCall, result: An
   step.endUs = world.nowUs;
   step.reply = replyText(step.call, result);
   if ('error' in result) step.error ??= 'command';
+  if ('error' in result && MISTAKE.test(result.error))
+    applicationOf(world).error = { text: plainText(result.error), line: step.line };
   const index = request.steps.indexOf(step);
   const json = JSON.stringify({ index, ...result });
   request.results.push({ index, json, wallMs: clientWallMs(world) });

@@ -54,7 +54,7 @@ export const METRICS = {
   missRatePercent: { unit: '%', of: ofTraffic('missRatePercent') },
   evictedKeys: { unit: 'count', of: ofTraffic('evictedKeys') },
   staleReads: { unit: 'count', of: ofTraffic('staleReads') },
-  violations: { unit: 'count', of: violationsOf },
+  violations: { unit: 'runs', of: violationsOf },
   failedRequests: { unit: 'count', of: ({ application }) => application?.failedRequests ?? NaN },
 } as const satisfies Readonly<Record<string, Metric>>;
 

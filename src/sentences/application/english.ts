@@ -7,6 +7,7 @@ export const english = {
   noCheck: 'The program has no check function, so no rule was checked.',
   nothingChecked: 'The program’s check has seen no record, so the result is unknown.',
   stopped: 'An error stopped the program.',
+  ownErrors: 'Some requests hit an error in the program, so the result is incomplete.',
   checkFailed: 'The program’s check failed with an error.',
   quoted: '“{{text}}”',
   atLine: 'Line {{line}}: {{text}}',
@@ -20,7 +21,8 @@ export const english = {
     '{{node}} executed a write to “{{key}}”, but its reply did not arrive, and the request sent it again.',
   cause_paused:
     'Request {{request}} was paused for {{pause}}, and another request ran in the meantime.',
-  cause_race: 'Two requests both read “{{key}}” before either had written it.',
+  cause_race:
+    'Two requests both read “{{key}}” before either had written it, which may be the cause.',
   mark_lostWrite: 'This write was lost',
   mark_writeAtRisk: 'This write is at risk',
   mark_staleRead: 'Stale read',

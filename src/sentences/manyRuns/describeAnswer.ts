@@ -144,6 +144,7 @@ function describeViolation(t: T, result: RequirementResult): string {
   if (figure === 'outage') return t('runs.broken_outage', { bound });
   if (figure === 'unservedPercent') return t('runs.broken_unserved', { bound: String(bound) });
   if (figure === 'replaced' && bound < 1) return t('runs.broken_replaced');
+  if (figure === 'violations' && bound < 1) return t('runs.broken_violations');
   if (figure === 'lost')
     return t(bound < 1 ? 'runs.broken_lostAny' : 'runs.broken_lost', { bound });
   return t('runs.brokenOther', { figure: t(`runs.figure_${figure}`), bound });

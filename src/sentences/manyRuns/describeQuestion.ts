@@ -152,6 +152,7 @@ export function formatDistribution(
 ): readonly [string, string] {
   const { runs, some, low, median, high, most } = spread;
   if (runs === 0) return ['', ''];
+  if (Number.isNaN(most)) return [t('runs.unknown'), ''];
   if (METRICS[figure].unit === 'runs') return [formatInteger(some), t('runs.ofRuns', { runs })];
   const format = (value: number): string => formatValue(t, figure, value);
   // If the metric is non-zero in too few runs to show in the percentile range, report those runs

@@ -186,6 +186,7 @@ export const english = {
   brokenMedian_other: ' (median {{median}})',
   broken_outage: 'an outage lasts more than {{bound}} s',
   broken_unserved: 'more than {{bound}} % of the requests are not served',
+  broken_violations: 'the program breaks its rule',
   broken_replaced: 'a healthy master is replaced',
   broken_lost: 'more than {{bound}} acknowledged writes are lost',
   broken_lostAny: 'acknowledged writes are lost',
@@ -301,6 +302,7 @@ export const english = {
   act_lag: 'delay replication by 500 ms',
   act_loseReply: 'lose one reply from {{who}}',
   act_pauseClient: 'pause client {{who}}',
+  act_longPause: 'pause client {{who}} for 65 s',
   act_split: 'isolate {{who}} together with client 1',
   act_restart: 'restart {{who}} at once',
 

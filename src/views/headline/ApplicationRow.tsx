@@ -100,8 +100,10 @@ function useFailure(): readonly string[] {
 
 function Verdict() {
   const t = useT();
-  const text = useRun(
-    ({ summary }) => summary?.application && describeVerdict(t, summary.application),
-  );
+  const text = useRun(({ summary }) => {
+    const application = summary?.application;
+    if (!application?.error) return application && describeVerdict(t, application);
+    return t('application.ownErrors');
+  });
   return <span>{text}</span>;
 }

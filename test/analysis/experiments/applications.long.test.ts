@@ -90,3 +90,14 @@ test.each([{ must: NO_VIOLATION }, { given: 'application-rate 5' }])(
     expect(planExperiment(questionOf(part))).toMatchObject({ error: { code: 'needsApplication' } });
   },
 );
+
+test('a pause outlasts a lock of 30 s', async () => {
+  const source =
+    exampleSetup('lock-set-nx').workload.application?.source.replace('7000', '30000') ?? '';
+  const settings = 'mode replication; replicas 0; appendonly yes; appendfsync always';
+  const { last } = await searchViolation(
+    { setup: applicationSetup(source, settings, 1), inputs: [] },
+    HERE,
+  );
+  expect(last).toMatchObject({ row: [{ act: 'longPause' }], metrics: { verdict: 'broken' } });
+});

@@ -107,5 +107,6 @@ test('another rate keeps the records, and removing the application closes its co
 test.each([0, 80, 160])('no failure is reported before a kill at %i ms past the second', (ms) => {
   const run = new ApplicationRun(exampleSetup('sale-decr', 'mode replication'));
   const [, failing] = run.play(ms, 'kill A', 500).application.periods;
+  expect(run.summary.clients.failedWrites).toBe(run.application.failed);
   expect(failing?.fromUs).toBeGreaterThanOrEqual((4_000 + ms) * 1_000);
 });

@@ -28,7 +28,10 @@ export const PRELUDE = `(host) => {
     if (typeof value === 'function') throw new TypeError('The value is a function. Use await instead of a callback.');
     return value;
   };
-  const json = (value) => stringify(value, (_, part) => awaited(part));
+  const json = (value) => stringify(value, (_, part) => {
+    if (typeof part === 'number' && !isFinite(part)) throw new TypeError('The value is ' + part + '. An await may be missing.');
+    return awaited(part);
+  });
 
   const FIELDS_AT = { mset: 1, msetnx: 1, hset: 2, hmset: 2 };
   const argvOf = (method, args) => {

@@ -44,6 +44,7 @@ export const chinese: Translated<typeof english> = {
   ruleUnchecked: '程序的规则无法检查',
   violationsFound_zero: '程序的 check 没有发现违规',
   violationsFound_other: '程序的 check 发现 {{count}} 次违规',
+  violationsSame: '{{found}}（与运行 1 相同）',
   violationsBefore: '{{found}}（原为 {{before}} 次）',
   checkedRecords: '已检查的记录数',
   noOutage: '同样没有中断',

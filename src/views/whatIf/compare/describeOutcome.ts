@@ -53,8 +53,9 @@ function describeViolations(t: T, sides: Both<Side>): readonly string[] {
   );
   if (count === null) return [t('compare.ruleUnchecked')];
   const found = t('compare.violationsFound', { count });
+  if (before === null) return [found];
   return [
-    before === null || before === count ? found : t('compare.violationsBefore', { found, before }),
+    t(before === count ? 'compare.violationsSame' : 'compare.violationsBefore', { found, before }),
   ];
 }
 

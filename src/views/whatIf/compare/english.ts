@@ -48,6 +48,7 @@ export const english = {
   violationsFound_zero: 'the program’s check finds no violation',
   violationsFound_one: 'the program’s check finds {{count}} violation',
   violationsFound_other: 'the program’s check finds {{count}} violations',
+  violationsSame: '{{found}} (as in run 1)',
   violationsBefore: '{{found}} instead of {{before}}',
   checkedRecords: 'Checked records',
   noOutage: 'there is still no outage',

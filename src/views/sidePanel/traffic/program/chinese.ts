@@ -4,7 +4,7 @@ import type { english } from './english.ts';
 export const chinese: Translated<typeof english> = {
   title: '应用',
   mode: '客户端类型',
-  open: '用 JavaScript 编写应用',
+  open: '用 JavaScript 编写应用程序',
   backToTraffic: '停止应用，改用流量',
   menu: '程序：{{name}}',
   own: '你自己的程序',
@@ -40,7 +40,8 @@ export const chinese: Translated<typeof english> = {
   ref_check: '声明规则。它可能在请求尚未结束时运行。',
   ref_commands:
     '命令的方法名和返回值与 ioredis 相同。默认 1 秒内没有回复即失败，此时结果未知。与 ioredis 不同，这个客户端不会重发命令。',
-  ref_multi: '执行事务。返回 [error, result] 数组；如果 redis.watch 的键已被修改，则返回 null。',
+  ref_multi:
+    '执行事务。返回 [error, result] 数组；如果 redis.watch 的键已被修改，则返回 null。这里每个请求有自己的连接；共用一个连接的请求也会共用 WATCH。',
   ref_wait:
     '返回已收到该请求写入的副本数。它使用上一条命令的连接；真实的集群客户端可能把它发往其他节点。',
   ref_nodes: '返回连接副本或指定节点的客户端。',

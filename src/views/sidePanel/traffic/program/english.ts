@@ -1,7 +1,7 @@
 export const english = {
   title: 'Application',
   mode: 'Kind of clients',
-  open: 'Write an application in JavaScript',
+  open: 'Write an application as a JavaScript program',
   backToTraffic: 'Replace the application with traffic',
   menu: 'Program: {{name}}',
   own: 'Your own program',
@@ -39,7 +39,7 @@ export const english = {
   ref_commands:
     'Commands have ioredis’s names and results. By default, one fails after 1 s without a reply, and its outcome is then unknown. Unlike ioredis, this client never resends it.',
   ref_multi:
-    'Runs a transaction. Returns [error, result] pairs, or null if a key of redis.watch has changed.',
+    'Runs a transaction. Returns [error, result] pairs, or null if a key of redis.watch has changed. Here each request has its own connection; requests that share one also share WATCH.',
   ref_wait:
     'Returns how many replicas have the request’s writes. It uses the previous command’s connection. A real cluster client may send it to another node.',
   ref_nodes: 'Return a client for the replicas, or for one node.',

@@ -55,7 +55,9 @@ export function BreakResult() {
 }
 
 function nameFaults(t: T, { row }: Trial): string {
-  return describeSequence(t, row) || t('breaking.noFault');
+  const faults = describeSequence(t, row) || t('breaking.noFault');
+  const seconds = row[0]?.second ?? 0;
+  return seconds === 0 ? faults : t('breaking.later', { faults, seconds });
 }
 
 function describeResult(t: T, { trials, last, failure, planned }: ViolationSearch): string {
