@@ -1,6 +1,5 @@
 import { expect } from '@playwright/test';
-import { deflateRawSync, inflateRawSync } from 'node:zlib';
-import { fnv1a } from '../../src/base/fnv.ts';
+import { editLink } from '../../tools/measure/editLink.ts';
 import {
   clockOf,
   kill,
@@ -16,17 +15,9 @@ import {
 import { test } from './fixtures.ts';
 import { like, t } from './strings.ts';
 
-/** Changes a link's content and updates its checksum. */
-function changed(link: string, change: (json: string) => string): string {
-  const data = link.split('.')[2] ?? '';
-  const json = change(inflateRawSync(Buffer.from(data, 'base64url')).toString('latin1'));
-  const check = fnv1a(json).toString(36);
-  return `s2.${check}.${deflateRawSync(Buffer.from(json, 'latin1')).toString('base64url')}`;
-}
-
 /** Returns the same link with the version number of a future engine. */
 function asFutureVersion(link: string): string {
-  return changed(link, (json) => json.replace(/"v":\d+/, '"v":999'));
+  return editLink(link, (json) => json.replace(/"v":\d+/, '"v":999'));
 }
 
 test('a shared link opens the same run at the same state hash in a fresh page', async ({
@@ -82,7 +73,7 @@ test('a link in which a node crashes shows the cause, and that the other nodes c
   const { link } = await share(page);
   const words = ['KEYS', '*?*?'];
   const crash = { type: 'process.crash', process: 0, events: 0, error: 'too deep', words };
-  const crashed = changed(link.slice(link.indexOf('#') + 1), (json) =>
+  const crashed = editLink(link.slice(link.indexOf('#') + 1), (json) =>
     json.replace('{"type":"node.kill","node":0}', JSON.stringify(crash)),
   );
 
@@ -142,7 +133,7 @@ test("an outcome that differs from the link's is reported with the difference", 
   const fresh = await context.newPage();
   // Simulate a link from a different engine, with another state hash and a recorded outcome in
   // which B has no master and writes were lost.
-  const other = changed(link, (json) =>
+  const other = editLink(link, (json) =>
     json.replace(/"h":"\w+"/, '"h":"0"').replace(/"f":\[(\d+),0,0,5461,1,5462/, '"f":[$1,7,0,5461'),
   );
   await openPage(fresh, `${other}).`);

@@ -1,6 +1,6 @@
 /**
- * Measures the page under 30,000 requests a second on small servers: the speed and the time between
- * frames with twelve nodes, and the real time that adding a shard takes with six overloaded nodes.
+ * Measures the page on small servers: the speed and the time between frames with twelve nodes at
+ * 30,000 requests a second, and the real time that adding a shard takes with six overloaded nodes.
  */
 import type { Page } from '@playwright/test';
 import { clockOf, command, fillSetup, playUntil, SECONDS, waitForClock } from './drivePage.ts';
@@ -9,6 +9,8 @@ import { report } from './results.ts';
 
 const WARM_UP_S = 5;
 const MEASURED_S = 20;
+/** The slider's lowest and highest rates that overload three masters, as stops from its end. */
+const OVERLOADS = [2, 0];
 const OPERATION_STATE = `document.querySelector('[data-testid="operation-bar"]')?.dataset.state`;
 
 export async function measureLoad(harness: Harness): Promise<void> {
@@ -21,16 +23,25 @@ export async function measureLoad(harness: Harness): Promise<void> {
   report({ case: 'twelve nodes', ...(await playUntil(twelve, `${SECONDS} > ${endS}`)) });
   await twelve.close();
 
-  const six = await harness.openPage(2);
-  await startTraffic(six);
-  await command(six, 'Add a shard');
-  const figures = await playUntil(six, `['done', 'failed'].includes(${OPERATION_STATE})`);
-  report({ case: 'add a shard', state: await six.evaluate(OPERATION_STATE), ...figures });
+  for (const stopsBack of OVERLOADS) {
+    const six = await harness.openPage(2);
+    await startTraffic(six, stopsBack);
+    await command(six, 'Add a shard');
+    const figures = await playUntil(six, `['done', 'failed'].includes(${OPERATION_STATE})`);
+    report({
+      case: 'add a shard',
+      rate: await six.getByRole('slider', { name: 'Requests' }).getAttribute('aria-valuetext'),
+      state: await six.evaluate(OPERATION_STATE),
+      ...figures,
+    });
+    await six.close();
+  }
 }
 
-async function startTraffic(page: Page): Promise<void> {
+async function startTraffic(page: Page, stopsBack = 0): Promise<void> {
   await page.getByRole('button', { name: 'Change the traffic' }).click();
   await page.getByRole('button', { name: 'Small', exact: true }).click();
   await page.getByRole('slider', { name: 'Requests' }).press('End');
+  for (let stop = 0; stop < stopsBack; stop++) await page.keyboard.press('ArrowLeft');
   await waitForClock(page, (await clockOf(page)) + WARM_UP_S);
 }

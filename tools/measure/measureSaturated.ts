@@ -7,6 +7,7 @@ import { SECOND_US } from '../../src/base/timeUnits.ts';
 import { DEFAULT_SETUP } from '../../src/formats/setup/defaultSetup.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import { SECONDS, waitForClock } from './drivePage.ts';
+import { editLink } from './editLink.ts';
 import type { Harness } from './Harness.ts';
 import { report } from './results.ts';
 
@@ -42,7 +43,8 @@ async function createLink(): Promise<string> {
   const atUs = START_S * SECOND_US;
   const input = { type: 'workload.set', workload: { ...setup.workload, ...SATURATING } } as const;
   await run.ask('run.open', { setup, inputs: [{ atUs, input }], atUs });
-  return run.ask('run.link', null);
+  // A page refuses the links of later engine versions, so this one claims version 6.
+  return editLink(await run.ask('run.link', null), (json) => json.replace(/"v":\d+/, '"v":6'));
 }
 
 /** @returns the simulated seconds per real second */
