@@ -35,11 +35,17 @@ function shareRun({ run }: Session, { engine }: HostContext): SharedRun & { outc
 
 /**
  * Identifies the state that a replay must reach. The page saves the run after every input, and hashing
- * 1000 nodes takes seconds, so a very large run is identified by its event counts and outcome instead.
+ * 1000 nodes or the writes of heavy traffic takes seconds, so such a run is identified by its event
+ * counts and outcome instead.
  */
 function fingerprintOf(run: Run, outcome: RunOutcome): string {
   const { moment, world } = run.cursor;
-  return run.isHeavy ? hashState([moment.events, world.traceSeq, outcome]) : run.hash();
+  const hasTraffic =
+    run.setup.workload.traffic !== undefined ||
+    run.branch.inputs.some(({ input }) => input.type === 'workload.set' && input.workload.traffic);
+  return run.isHeavy || hasTraffic
+    ? hashState([moment.events, world.traceSeq, outcome])
+    : run.hash();
 }
 
 export function openLink(

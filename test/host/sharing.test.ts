@@ -1,6 +1,7 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import type { Engine } from '../../src/engine/Engine.ts';
 import { ENGINE_VERSION } from '../../src/protocol/RunSetup.ts';
+import { DEFAULT_TRAFFIC } from '../../src/protocol/Traffic.ts';
 import { DEFAULT_RUN } from '../support/defaultRun.ts';
 import { HostBench } from '../support/hostBench.ts';
 import { toyEngine } from '../support/toyEngine.ts';
@@ -72,4 +73,15 @@ test('a directive that nodes cannot have any more is left out and named', () => 
 
   expect(shared?.dropped).toEqual([{ name: 'appendonly', reason: 'not any more' }]);
   expect(setup.config).toEqual(DEFAULT_RUN.config);
+});
+
+test('a run with traffic is shared without hashing its whole state', () => {
+  const hashWorld = vi.fn<Engine['hashWorld']>(() => '');
+  const bench = new HostBench({ ...toyEngine, hashWorld });
+  const workload = { ...DEFAULT_RUN.workload, traffic: DEFAULT_TRAFFIC };
+  bench.get('run.open', { setup: { ...DEFAULT_RUN, workload }, inputs: [], atUs: 333_333 });
+  expect(bench.get('run.openLink', { link: bench.get('run.link', null) }).shared?.isSameState).toBe(
+    true,
+  );
+  expect(hashWorld).not.toHaveBeenCalled();
 });

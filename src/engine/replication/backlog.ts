@@ -188,11 +188,20 @@ export function unsentBlocks(backlog: Backlog, offset: number): { nodes: number;
   const { blocks } = backlog;
   const last = blocks[blocks.length - 1];
   if (last === undefined) return { nodes: 0, bytes: 0 };
-  let at = blocks.length - 1;
-  while (at > 0 && offset < (blocks[at] as Block).start) at--;
-  const from = blocks[at] as Block;
+  const from = offset >= last.start ? last : findBlock(blocks, offset);
   const nodes = last.id - from.id + 1;
   return { nodes, bytes: last.start + last.size - from.start + BLOCK_OVERHEAD_BYTES * nodes };
+}
+
+/** The last block that starts at or before `offset`, or else the first. */
+function findBlock(blocks: readonly Block[], offset: number): Block {
+  let low = 0;
+  for (let high = blocks.length - 1; low < high;) {
+    const middle = (low + high + 1) >> 1;
+    if ((blocks[middle] as Block).start <= offset) low = middle;
+    else high = middle - 1;
+  }
+  return blocks[low] as Block;
 }
 
 /** Total memory of the backlog. */
