@@ -11,8 +11,11 @@ import { QuickJsMachine } from './QuickJsMachine.ts';
 
 /** QuickJS calls its interrupt handler after this many calls and branches (JS_INTERRUPT_COUNTER_INIT). */
 const STEPS_PER_POLL = 10_000;
-/** QuickJS must reach this limit before a browser's worker overflows its own stack. */
-const STACK_BYTES_MAX = 48 << 10;
+/**
+ * QuickJS must reach this limit before a browser's worker overflows its own stack of about 500 kB.
+ * The parser uses about 25 times as much of that stack as it counts here.
+ */
+const STACK_BYTES_MAX = 16 << 10;
 
 export async function loadSandbox(wasm: BufferSource): Promise<void> {
   const machine = new QuickJsMachine();

@@ -53,8 +53,8 @@ test.each([
   });
 });
 
-test('a recursion of 100 calls works', () => {
-  expect(runOnce("const f = (n) => n && 1 + f(n - 1); record('n', f(100));").values).toEqual([100]);
+test('a recursion of 80 calls works', () => {
+  expect(runOnce("const f = (n) => n && 1 + f(n - 1); record('n', f(80));").values).toEqual([80]);
 });
 
 test('a program reaches nothing outside the simulation', () => {

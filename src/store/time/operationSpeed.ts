@@ -13,8 +13,6 @@ import { runStore } from '../run.ts';
 const SPEED = 4;
 /** Nothing happens during the pauses between the resets of Sentinels. */
 const RESET_SPEED = 10;
-/** From this many requests a second, an operation can take twice as long, so it plays twice as fast. */
-const HEAVY_RATE = 10_000;
 const SKIP_US_MAX = 600 * SECOND_US;
 
 /** An operation's first second, a failover, and an outage that load does not explain play at normal speed. */
@@ -23,8 +21,7 @@ export function chooseOperationSpeed(summary: RunSummary): number {
   if (view?.state !== 'running' || summary.nowUs - view.startedAtUs < SECOND_US) return 1;
   const hasFailover = summary.failovers.some(({ outcome }) => outcome === 'running');
   if (hasFailover || !(isFullyAvailable(summary.availability) || isAboutLoad(summary))) return 1;
-  if (view.steps[view.step]?.kind === 'reset') return RESET_SPEED;
-  return (summary.clients.traffic?.offered ?? 0) >= HEAVY_RATE ? 2 * SPEED : SPEED;
+  return view.steps[view.step]?.kind === 'reset' ? RESET_SPEED : SPEED;
 }
 
 /** @returns a function that stops watching */
