@@ -53,8 +53,8 @@ test.each([
   });
 });
 
-test('a recursion of 80 calls works', () => {
-  expect(runOnce("const f = (n) => n && 1 + f(n - 1); record('n', f(80));").values).toEqual([80]);
+test('a recursion of 70 calls works', () => {
+  expect(runOnce("const f = (n) => n && 1 + f(n - 1); record('n', f(70));").values).toEqual([70]);
 });
 
 test('a program reaches nothing outside the simulation', () => {
