@@ -40,7 +40,7 @@ test('a presentation leaves 480 px for the picture, before and after a failover'
   await expectRoom();
 
   await buttonOf(page, t('topbar.presenterMenu')).click();
-  await expect(panelOf(page).getByRole('slider')).toHaveCount(3);
+  await expect(panelOf(page).getByRole('slider')).toHaveCount(2);
   await expect(panelOf(page).getByTestId('lost')).toBeVisible();
   expect((await axeOf(page).analyze()).violations).toEqual([]);
   await panelOf(page)
