@@ -4,6 +4,7 @@
  * without clients, so that every timeout still expires. If anything changes in that time, the idle
  * simulation is discarded, and the simulation with clients continues.
  */
+import { finalWorkload } from './finalWorkload.ts';
 import { SECOND_US } from '../base/timeUnits.ts';
 import type { Engine, EngineWorld } from '../engine/Engine.ts';
 import { holdsData } from '../protocol/deployment.ts';
@@ -12,7 +13,7 @@ import type { TraceKind } from '../protocol/Trace.ts';
 import { unavailableNow } from './outcome.ts';
 import type { Sandbox, Steps } from './Sandbox.ts';
 import { infoNumber } from './diagnosis/infoNumber.ts';
-import { finalWorkload, type WhatIfRun } from './WhatIfRun.ts';
+import type { WhatIfRun } from './WhatIfRun.ts';
 import { SMALL_SERVER } from '../protocol/ServerSize.ts';
 import { hasSmallServers } from '../formats/setup/withServerSize.ts';
 

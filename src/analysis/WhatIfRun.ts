@@ -3,7 +3,7 @@
  * from an intermediate snapshot.
  */
 import type { Engine, EngineWorld } from '../engine/Engine.ts';
-import type { RunSetup, WorkloadSetup } from '../protocol/RunSetup.ts';
+import type { RunSetup } from '../protocol/RunSetup.ts';
 import type { TimedInput } from '../protocol/WorldInput.ts';
 import { Sandbox, type Steps } from './Sandbox.ts';
 import { settingInputs } from './diagnosis/consoleCommands.ts';
@@ -18,14 +18,6 @@ export interface WhatIfRun {
    * time of the checkpoint.
    */
   readonly since?: { readonly world: EngineWorld; readonly setup: RunSetup };
-}
-
-/** The workload after the run's last input. */
-export function finalWorkload({ setup, inputs }: WhatIfRun): WorkloadSetup {
-  return inputs.reduce(
-    (last, { input }) => (input.type === 'workload.set' ? input.workload : last),
-    setup.workload,
-  );
 }
 
 /**

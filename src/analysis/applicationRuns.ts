@@ -4,6 +4,7 @@ import type { PairedRun } from '../protocol/RunPair.ts';
 import type { RunSetup, WorkloadSetup } from '../protocol/RunSetup.ts';
 import type { TimedInput, WorldInput } from '../protocol/WorldInput.ts';
 import { withSettings } from './compare/withSettings.ts';
+import { finalWorkload } from './finalWorkload.ts';
 import { pairOldAndNewSettings } from './withSettingsInSetup.ts';
 import { InputError } from '../formats/InputError.ts';
 
@@ -38,14 +39,13 @@ export function withProgram(
     throw new InputError('tooFewInstances', `These faults need ${number} client instances.`, {
       number,
     });
-  const changed = given.findLast((input) => input.type === 'workload.set');
   const {
     instances: _instances,
     traffic: _traffic,
     library: _library,
     waitMs: _waitMs,
     ...kept
-  } = changed?.workload ?? run.setup.workload;
+  } = finalWorkload(run);
   const workload = {
     ...kept,
     clients: 0,

@@ -1,13 +1,11 @@
+import { finalWorkload } from '../finalWorkload.ts';
 import { dataBytesOf } from '../../formats/setup/trafficWorkload.ts';
 import type { PairedRun } from '../../protocol/RunPair.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 
 /** Whether the traffic's keys exceed the masters' memory, although no master has reached its limit yet. */
-export function isMemoryFilling({ setup, inputs }: PairedRun, { load }: RunSummary): boolean {
-  const workload = inputs.reduce(
-    (last, { input }) => (input.type === 'workload.set' ? input.workload : last),
-    setup.workload,
-  );
+export function isMemoryFilling(run: PairedRun, { load }: RunSummary): boolean {
+  const workload = finalWorkload(run);
   if (workload.traffic === undefined || load.evictedKeys > 0) return false;
   if (load.problems.some(({ kind }) => kind === 'full')) return false;
   let roomBytes = 0;

@@ -1,4 +1,5 @@
 /** Simulates the loss of one failure domain in a copy of a deployment that is ready for it. */
+import { finalWorkload } from '../finalWorkload.ts';
 import { SECOND_US } from '../../base/timeUnits.ts';
 import { hasSlots } from '../../protocol/deployment.ts';
 import { OBSERVATION_US, type WhatIfOutcome } from '../../protocol/Diagnosis.ts';
@@ -12,7 +13,7 @@ import { serviceOf } from '../serviceOf.ts';
 import { addedLosses } from '../diagnosis/effectOf.ts';
 import { configOf } from '../diagnosis/Scene.ts';
 import { watchFuture, type Present } from '../watchFuture.ts';
-import { finalWorkload, playRun, resumeRun, type Snapshot, type WhatIfRun } from '../WhatIfRun.ts';
+import { playRun, resumeRun, type Snapshot, type WhatIfRun } from '../WhatIfRun.ts';
 import { harmsIn } from './harmsIn.ts';
 import { SettleWatch } from './SettleWatch.ts';
 import type { Steps } from '../Sandbox.ts';

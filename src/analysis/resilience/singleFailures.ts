@@ -2,6 +2,7 @@
  * The resilience check. It fails each node, machine and site once in a what-if simulation, and then
  * tests a fix for each single point of failure. A supervised deployment is also restarted.
  */
+import { finalWorkload } from '../finalWorkload.ts';
 import type {
   DomainFailure,
   DomainFailureResult,
@@ -15,7 +16,7 @@ import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { Engine, EngineWorld } from '../../engine/Engine.ts';
 import { runBudget } from '../diagnosis/runBudget.ts';
 import { serviceOf } from '../serviceOf.ts';
-import { finalWorkload, type WhatIfRun } from '../WhatIfRun.ts';
+import type { WhatIfRun } from '../WhatIfRun.ts';
 import type { Steps } from '../Sandbox.ts';
 import { countSurvivors, isCertain } from './countSurvivors.ts';
 import { findFix, untestedFix } from './findFix.ts';

@@ -1,4 +1,5 @@
 /** Simulates one restart, and observes the deployment until it has converged or has stopped changing. */
+import { finalWorkload } from '../../finalWorkload.ts';
 import { SECOND_US } from '../../../base/timeUnits.ts';
 import type { Harm, Restart, RestartResult } from '../../../protocol/RestartReport.ts';
 import type { RunSetup } from '../../../protocol/RunSetup.ts';
@@ -8,7 +9,7 @@ import {
   type GuessedPart,
 } from '../../../protocol/supervisor/Supervision.ts';
 import { hasLightWorkload } from '../../IdleSkipper.ts';
-import { finalWorkload, type Snapshot, type WhatIfRun } from '../../WhatIfRun.ts';
+import type { Snapshot, WhatIfRun } from '../../WhatIfRun.ts';
 import { lengthUs, longestOutage } from '../../outcome.ts';
 import type { Sandbox, Steps } from '../../Sandbox.ts';
 import { observationsUs } from '../simulateLoss.ts';
