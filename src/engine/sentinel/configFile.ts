@@ -12,10 +12,11 @@ import { diskOf } from '../disk/Disk.ts';
 import type { Process } from '../kernel/Process.ts';
 import { saveConfig } from '../server/config/configFile.ts';
 import { machineProfile } from '../server/MachineProfile.ts';
-import { log } from '../server/ServerState.ts';
+import { type ServerState, log } from '../server/ServerState.ts';
 import { announceAddress, getCurrentMasterAddress, addressOrHostnameEqual } from './addresses.ts';
 import { isSentinelDirective } from './directiveName.ts';
 import type { Master, Sentinel, SentinelState } from './SentinelState.ts';
+import { rebootOptionName } from './optionNames.ts';
 
 /**
  * Number of passes over the configuration file in one save: the old file is read, then the new file
@@ -63,14 +64,14 @@ export function writeConfig({ world, server, state }: Sentinel): boolean {
   state.isUnsaved = false;
   for (const name of server.config.keys())
     if (isSentinelDirective(name)) writableConfig(server).delete(name);
-  for (const [name, value] of linesOf(state))
+  for (const [name, value] of linesOf(server, state))
     writableConfig(server).set(`sentinel ${name}`, String(value));
   return saveConfig(world, server);
 }
 
 type Line = readonly [name: string, value: string | number];
 
-function linesOf(state: SentinelState): Line[] {
+function linesOf(server: ServerState, state: SentinelState): Line[] {
   const optional: readonly (readonly [...Line, isThere: boolean])[] = [
     ['deny-scripts-reconfig', 'no', !state.denyScriptsReconfig],
     ['resolve-hostnames', 'yes', state.resolveHostnames],
@@ -85,7 +86,7 @@ function linesOf(state: SentinelState): Line[] {
   return [
     ['myid', state.id],
     ...thoseThere(optional),
-    ...state.masters.flatMap((master) => masterLines(state, master)),
+    ...state.masters.flatMap((master) => masterLines(server, state, master)),
     ['current-epoch', state.currentEpoch],
     ...thoseThere(announced),
   ];
@@ -95,7 +96,7 @@ function thoseThere(lines: readonly (readonly [...Line, isThere: boolean])[]): L
   return lines.filter(([, , isThere]) => isThere).map(([name, value]) => [name, value]);
 }
 
-function masterLines(state: SentinelState, master: Master): Line[] {
+function masterLines(server: ServerState, state: SentinelState, master: Master): Line[] {
   const { periods } = state;
   const { name, downAfterMs, failoverTimeoutMs, parallelSyncs, rebootDownAfterMs } = master;
   const address = getCurrentMasterAddress(master);
@@ -107,7 +108,7 @@ function masterLines(state: SentinelState, master: Master): Line[] {
     ['client-reconfig-script', master.clientReconfigScript, master.clientReconfigScript !== null],
     ['auth-pass', master.authPass, master.authPass !== null],
     ['auth-user', master.authUser, master.authUser !== null],
-    ['master-reboot-down-after-period', rebootDownAfterMs, rebootDownAfterMs !== 0],
+    [rebootOptionName(server), rebootDownAfterMs, rebootDownAfterMs !== 0],
   ];
   // During a failover, the promoted replica is written to the file as the master, and the old
   // master as a replica.

@@ -3,6 +3,8 @@
  * dummy is configured only with the master that the line refers to and the `resolve-hostnames`
  * setting.
  */
+import { profileNamed } from '../../protocol/servers/profiles.ts';
+import type { ServerName } from '../../protocol/servers/serverNames.ts';
 import { createTraceSink } from '../kernel/TraceSink.ts';
 import { createProcess } from '../kernel/Process.ts';
 import { createKernel } from '../kernel/World.ts';
@@ -19,8 +21,9 @@ export function directiveError(
   name: string,
   value: string,
   file: Readonly<Record<string, string>>,
+  server?: ServerName,
 ): string | null {
-  const me = dummySentinel();
+  const me = dummySentinel(profileNamed(server).index);
   const words = argumentsOf(name, value);
   const masterName = words[1] ?? '';
   const names = file['sentinel resolve-hostnames'];
@@ -32,13 +35,14 @@ export function directiveError(
 }
 
 /** Creates a dummy Sentinel that never runs, in a simulation of its own. */
-function dummySentinel(): Sentinel {
+function dummySentinel(profile: number): Sentinel {
   const world = createKernel(0, createTraceSink());
   world.hosts = [{ index: 0, ip: '127.0.0.1', isUp: true, wallOffsetUs: 0 }];
   world.processes = [createProcess(0, '', 'sentinel', 0, 0)];
   const config: ReadonlyMap<string, string> = new Map();
   const server = {
     process: 0,
+    profile,
     loopStartUs: 0,
     cpuUs: 0,
     config,

@@ -11,6 +11,7 @@ import { atoi } from '../../base/atoi.ts';
 import { argumentsOf, isSentinelDirective } from './directiveName.ts';
 import { addMaster, addPeer, addReplica } from './instances.ts';
 import type { Master, Sentinel } from './SentinelState.ts';
+import { redisOptionName } from './optionNames.ts';
 
 /**
  * Handles a `sentinel …` directive, given the arguments after its name. Returns Redis's error
@@ -192,7 +193,7 @@ export function handleConfiguration(me: Sentinel, words: readonly string[]): str
   const [name, ...values] = rest;
   // Ignore the old form of `known-sentinel`, which has no Sentinel ID.
   if (option === 'known-sentinel' && values.length === 2) return null;
-  const row = OF_MASTERS[option];
+  const row = OF_MASTERS[redisOptionName(me.server, option)];
   if (row === undefined || !row.words.includes(values.length)) return UNKNOWN;
   const master = me.state.masters.find((one) => one.name === name);
   return master === undefined

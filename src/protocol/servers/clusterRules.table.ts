@@ -77,6 +77,8 @@ export const CLUSTER_RULES = {
   detailedClusterLog: { valkey: '8.0..8.1' },
   /** The log names nodes by address (NB10). */
   addressesInClusterLog: { valkey: '8.1.2..9.1' },
+  /** CLUSTER SLOTS and CLUSTER REPLICAS list a master's replicas by node ID (NB14). */
+  sortsReplicasById: { valkey: '8.0' },
   /** A node that joins another shard unsubscribes the clients of its old shard's channels (PB3). */
   leavesOldShardChannels: { redis: '7.4', valkey: '8.0' },
 } satisfies RuleTable;

@@ -69,6 +69,7 @@ export const DIRECTIVE_HISTORIES: readonly (readonly [History, names: string])[]
     cluster-blacklist-ttl debug-context enable-debug-assert events-per-io-thread
     extended-redis-compatibility primaryauth primaryuser unixsocketgroup`,
   ],
+  [REPLICATION_RULES.sentinelPrimaryNames, 'sentinel=primary-reboot-down-after-period'],
   [CLUSTER_RULES.manualFailoverTimeout, 'cluster-manual-failover-timeout'],
   [
     { valkey: '8.1' },

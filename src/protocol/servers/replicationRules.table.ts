@@ -36,6 +36,8 @@ export const REPLICATION_RULES = {
   countsDemotionAsFailedCall: { redis: '7.2', valkey: '7.2' },
   /** SENTINEL CONFIG takes several parameters at once, and has the parameter `loglevel`. */
   sentinelConfigTakesMany: { redis: '7.2', valkey: '7.2' },
+  /** A Sentinel's subcommands and options also have names with `primary` instead of `master`. */
+  sentinelPrimaryNames: { valkey: '8.0' },
   /** SENTINEL FAILOVER accepts COORDINATED, which makes the master run FAILOVER. */
   coordinatedFailover: { valkey: '9.0' },
 } satisfies RuleTable;

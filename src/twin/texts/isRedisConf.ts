@@ -27,7 +27,7 @@ const SENTINEL_OPTIONS: ReadonlySet<string> = new Set(
     'monitor down-after-milliseconds failover-timeout parallel-syncs notification-script client-reconfig-script ' +
     'auth-pass auth-user config-epoch leader-epoch known-replica known-slave known-sentinel rename-command ' +
     'master-reboot-down-after-period current-epoch myid announce-ip announce-port sentinel-user sentinel-pass ' +
-    'deny-scripts-reconfig resolve-hostnames announce-hostnames'
+    'deny-scripts-reconfig resolve-hostnames announce-hostnames primary-reboot-down-after-period'
   ).split(' '),
 );
 

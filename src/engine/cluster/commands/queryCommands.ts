@@ -21,7 +21,7 @@ import { clusterOf } from '../ClusterState.ts';
 import { guarded, knownColumn } from './commandArgs.ts';
 import { genNodesDescription, genNodeDescription } from './describe.ts';
 import { failureReportsCount } from '../failureDetection/failure.ts';
-import { isMaster, replicasOf } from '../membership/roles.ts';
+import { isMaster, listedReplicasOf } from '../membership/roles.ts';
 import { shardIdOf } from '../membership/shardIds.ts';
 
 function countFailureReports(call: Call): Reply {
@@ -59,7 +59,7 @@ function replicas(call: Call): Reply {
   const column = knownColumn(world, server, argv[2] as string);
   if (column === NONE) return error(`ERR Unknown node ${printableArgument(argv[2] as string)}`);
   if (!isMaster(world, server, column)) return error('ERR The specified node is not a master');
-  return replicasOf(world, server, column).map((replica) =>
+  return listedReplicasOf(world, server, column).map((replica) =>
     genNodeDescription(world, server, replica),
   );
 }

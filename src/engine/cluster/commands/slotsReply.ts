@@ -11,7 +11,7 @@ import type { ServerState } from '../../server/ServerState.ts';
 import { cellOf, NONE, NodeFlag, nodeId } from '../nodeTable/BusTable.ts';
 import { clusterOf } from '../ClusterState.ts';
 import { preferredEndpoint } from './describe.ts';
-import { replicasOf } from '../membership/roles.ts';
+import { listedReplicasOf } from '../membership/roles.ts';
 import { ownedRanges } from '../slots/ownedRanges.ts';
 import { clientAddressOf } from '../bus/foreignPeers.ts';
 
@@ -24,7 +24,7 @@ export function clusterSlotsReply(world: World, server: ServerState): Reply {
 
 /** The master, then its replicas that are not FAIL and have announced an offset. */
 function slotNodes(world: World, server: ServerState, master: number): Reply[] {
-  const replicas = replicasOf(world, server, master).filter(
+  const replicas = listedReplicasOf(world, server, master).filter(
     (column) => !isFailed(world, server, column) && announcedOffset(world, server, column) !== 0,
   );
   return [master, ...replicas].map((column) => slotNode(world, server, column));

@@ -14,6 +14,7 @@ import { rulesOf } from '../../server/profile.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { replicationSetMaster, replicationUnsetMaster } from '../../replication/role.ts';
 import {
+  nodeId,
   addressOf,
   cellOf,
   firstCellOf,
@@ -51,6 +52,13 @@ export function replicasOf(world: World, server: ServerState, master: number): n
   const { bus } = world;
   const base = firstCellOf(bus, server.process);
   return clusterOf(server).known.filter((column) => bus.slaveOf[base + column] === master);
+}
+
+/** A master's replicas in the order in which replies list them (rule NB14). */
+export function listedReplicasOf(world: World, server: ServerState, master: number): number[] {
+  const replicas = replicasOf(world, server, master);
+  if (!rulesOf(server).sortsReplicasById) return replicas;
+  return replicas.toSorted((a, b) => (nodeId(world, a) < nodeId(world, b) ? -1 : 1));
 }
 
 /**

@@ -104,6 +104,11 @@ const ofValkey = [
     int('rdma-rx-size', MEGABYTE, 65_536, 16 * MEGABYTE, FIXED),
     int('rdma-completion-vector', -1, -1, 1024, FIXED),
   ),
+  remarked(
+    'a cluster has only database 0, so SELECT of another one fails, and CONFIG GET reports 1',
+    // valkey-cli selects every database that CONFIG GET reports when it moves a slot.
+    int('cluster-databases', 1, 1, INT_MAX, { ...FIXED, print: () => '1' }),
+  ),
   remarked(NOT_SIMULATED.tls, int('tls-auto-reload-interval', 0)),
   remarked(
     NOT_SIMULATED.feature,
@@ -118,7 +123,6 @@ const ofValkey = [
     int('cluster-announce-client-tls-port', 0, 0, PORT_MAX),
     long('cluster-blacklist-ttl', 60),
     choice('cluster-config-save-behavior', 'sync', ['sync', 'best-effort']),
-    int('cluster-databases', 1, 1, INT_MAX, FIXED),
     int('cluster-message-gossip-perc', 10, 1, 100, HIDDEN),
   ),
 ];

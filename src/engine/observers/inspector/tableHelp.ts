@@ -81,7 +81,7 @@ export function configRefusal(
   if (isSentinelDirective(name))
     return file === undefined
       ? 'sentinel directive while not in sentinel mode'
-      : directiveError(name, value, file);
+      : directiveError(name, value, file, server);
   const kind = file === undefined ? 'server' : 'sentinel';
   const reason = lineRefusal(name, value, server, kind);
   if (reason === null) return null;

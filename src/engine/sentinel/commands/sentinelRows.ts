@@ -70,6 +70,14 @@ const SUBCOMMANDS = {
 
 export type Subcommand = keyof typeof SUBCOMMANDS;
 
+/** Valkey's second names for the subcommands that have `master` in their name (rule SC11). */
+const PRIMARY_NAMES: Readonly<Record<string, Subcommand>> = {
+  'get-primary-addr-by-name': 'get-master-addr-by-name',
+  'is-primary-down-by-addr': 'is-master-down-by-addr',
+  primaries: 'masters',
+  primary: 'master',
+};
+
 /** Builds the command table entries of SENTINEL and its subcommands. */
 export function sentinelRows(
   runs: Readonly<Record<Subcommand, CommandSpec['run']>>,
@@ -88,9 +96,16 @@ export function sentinelRows(
   return [
     container,
     ...subcommands,
+    ...Object.entries(PRIMARY_NAMES).map(([name, older]) => primaryRow(name, older, runs[older])),
     { ...failover, needs: 'coordinatedFailover' },
     { ...config, needs: 'sentinelConfigTakesMany' },
   ];
+}
+
+function primaryRow(name: string, older: Subcommand, run: CommandSpec['run']): CommandSpec {
+  const [arity, , summary, syntax] = SUBCOMMANDS[older];
+  const spec = row(`sentinel|${name}`, arity, '8.0.0', summary, syntax, run);
+  return { ...spec, needs: 'sentinelPrimaryNames' };
 }
 
 function row(

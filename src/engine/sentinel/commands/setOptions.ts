@@ -12,6 +12,7 @@ import { instanceText, sentinelEvent } from '../events.ts';
 import { closeLink } from '../links.ts';
 import { setDownAfter, type Master, type Sentinel } from '../SentinelState.ts';
 import { flushConfigAndReply } from './flushConfigAndReply.ts';
+import { redisOptionName } from '../optionNames.ts';
 
 type SetValue = (me: Sentinel, master: Master, value: string) => ErrorReply | 'bad' | null;
 
@@ -94,7 +95,7 @@ function setOption(
   wanted: number,
 ): ErrorReply | null {
   const name = option.toLowerCase();
-  const set = OPTIONS[name];
+  const set = OPTIONS[redisOptionName(me.server, name)];
   const name0 = printableArgument(option);
   if (values.length < wanted || (set === undefined && name !== 'rename-command'))
     return error(`ERR Unknown option or number of arguments for SENTINEL SET '${name0}'`);
