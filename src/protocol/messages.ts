@@ -247,6 +247,8 @@ export interface RunOpened {
   readonly setup: RunSetup;
   readonly summary: RunSummary;
   readonly nowUs: number;
+  /** The inputs of a run that is not live. The `branches` event may arrive before or after this answer. */
+  readonly tree?: BranchTree;
   /** Present only for runs opened from a link or file. */
   readonly shared?: SharedNote;
   /** The latest console commands, if `run.openLink` asked for them. */

@@ -221,7 +221,8 @@ export function applyOpenedRun(opened: RunOpened, visitId = newVisitId()): void 
     setup: opened.setup,
     summary: bidiIsolateNames(opened.summary),
     // The clock update that was just dropped may have been the new run's first.
-    transport: { ...state.transport, nowUs: opened.nowUs },
+    transport: { ...state.transport, nowUs: opened.nowUs, branch: opened.tree?.branch ?? 0 },
+    branches: opened.tree?.branches ?? state.branches,
     sharedNote: opened.shared ?? null,
     sharedTitle: null,
     // Clear the error of any link that failed to open earlier, because it is no longer relevant.

@@ -6,7 +6,7 @@ import type { TimedInput } from '../../../src/protocol/WorldInput.ts';
 import { applyOpenedRun, giveTogether } from '../../../src/store/actions.ts';
 import { consoleStore, setConsoleNode } from '../../../src/store/console/consoleLog.ts';
 import { askHost } from '../../../src/store/link/link.ts';
-import { runStore } from '../../../src/store/run.ts';
+import { inputsOfBranch, runStore } from '../../../src/store/run.ts';
 import { selectionStore, selectNode } from '../../../src/store/selection.ts';
 import { lineOf, redo, startOver, undo } from '../../../src/store/undo/undo.ts';
 import { DEFAULT_RUN } from '../../support/defaultRun.ts';
@@ -120,4 +120,11 @@ test('Start over keeps only the script', async () => {
   await startOver(SCRIPT);
 
   expect((await snapshot()).inputs).toEqual(SCRIPT);
+});
+
+test('an opened run has its inputs at once, however late the event with its branches arrives', async () => {
+  const opened = await get('run.open', { setup: SETUP, inputs: SCRIPT, atUs: START_US });
+  runStore.setState(({ transport }) => ({ branches: [], transport: { ...transport, branch: 3 } }));
+  applyOpenedRun(opened);
+  expect(inputsOfBranch()).toEqual(SCRIPT);
 });
