@@ -65,9 +65,6 @@ export async function readSources(
   for (const [path, files] of byPath)
     if (!files.some(isUnderstood)) throw notUnderstood(path, files, read.facts, t);
   for (const [name, readings] of loose) sources.add(name, readings);
-  const texts = [...loose].flatMap(([name, { length }]) => (length > 0 ? [name] : []));
-  if (texts.length > 1)
-    sources.assumptions.push(fact('assumeOneDeployment', { names: listNames(texts) }));
   for (const file of all) if (!isUnderstood(file)) skipped.set(file.name, 'noteSkipped');
   noteSkipped(
     [...skipped].filter(([name]) => !read.used.has(name)),

@@ -142,6 +142,8 @@ export const english = {
     'Kubernetes rejects a new volume claim on an existing StatefulSet, so first delete the StatefulSet with --cascade=orphan.',
   effectNewVolume:
     'The new volume is empty, so back up the data first, or replace one server at a time and fail over a master before you replace it.',
+  effectNodesConf:
+    'A node that restarts without its nodes.conf is no longer part of the cluster, and never syncs. Back up the data, take one node at a time, and fail over a master first. Either copy its nodes.conf to the new volume before it starts, or join it again with redis-cli --cluster add-node --cluster-slave and run CLUSTER FORGET with its old ID on every other node. Wait for its full sync before you take the next node.',
   effectPending:
     'A pod that the rule cannot place stays Pending, so check that you have enough machines.',
   effectSentinelFile:
@@ -205,6 +207,8 @@ export const english = {
   acceptedByComment: 'It is accepted by the comment at {{file}}:{{line}}.',
   acceptedCache: 'A cache may lose its data.',
   acceptedRestart: 'A development setup may lose its data or need a repair after a restart.',
+  acceptedVersion:
+    'A development setup may run a version whose failovers and restarts were not examined.',
   acceptedDevelopment: 'A development setup may stop when a server or a machine fails.',
   notePurpose:
     'The deployment has no stated purpose. Passing --purpose {{purposes}} would change this result.',
@@ -212,6 +216,20 @@ export const english = {
     'The purpose “{{value}}” in this comment is not understood, so it was not applied.',
   unknownPurpose_fix:
     'Write cache, development or durable. In a file with several deployments, add a slash and the name of one, as in cache/sessions.',
+  unknownOtherDeployment:
+    '{{source}} describes another deployment or cluster, which was not checked.',
+  unknownOtherDeployment_fix: 'Check the sources of each deployment separately.',
+  evictsKeys:
+    'The purpose is durable, but maxmemory-policy {{policy}} evicts keys without an error when a master reaches maxmemory.',
+  evictsKeys_fix:
+    'Set maxmemory-policy to noeviction, and monitor the memory, because a full master then rejects writes.',
+  evictsExpiringKeys:
+    'The purpose is durable, but maxmemory-policy {{policy}} evicts keys that have a TTL when a master reaches maxmemory.',
+  evictsExpiringKeys_fix:
+    'Set maxmemory-policy to noeviction, unless every key with a TTL may be lost.',
+  unknownEviction:
+    'The purpose is durable, but the value of maxmemory-policy is not known, so the servers may evict keys.',
+  unknownEviction_fix: 'Provide the value, or set maxmemory-policy to noeviction.',
   unknownDurability:
     'The purpose is durable, but no restart was simulated, so it is not known whether the data survives one.',
   unknownDurability_fix:

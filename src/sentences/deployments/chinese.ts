@@ -99,8 +99,20 @@ export const chinese: Translated<typeof english> = {
     '{{name}} 通告的地址是 {{address}}，但从文件中看不出该地址只指向这个节点。如果不是，故障转移就会失败，这种情况未被模拟。',
   unknownAnnounced_fix:
     '请通告节点自己的名称和端口。若要通告所在机器的地址，请发布每个通告的端口，包括集群节点的总线端口。',
+  unknownEffect: '{{key}} 的值可能使服务器无法启动、保存数据或相互连接，其影响未被模拟。',
+  unknownEffect_fix: '请在部署的测试环境中确认故障转移和重启，然后接受此发现。',
+  unknownStop: '{{key}} 改变了服务器的停止方式，而模拟的重启每次只用 SIGTERM 停止一台服务器。',
+  unknownStop_fix: '请删除该键，或在测试环境中确认滚动更新。',
+  noteContainerAddresses:
+    '{{name}} 发布了端口，但提供给客户端的是容器地址，在 Docker 之外通常无法访问。同一网络内的客户端不受影响；如有外部客户端，请在每台服务器上设置 {{prefix}}-announce-ip 和 {{prefix}}-announce-port。',
+  unknownNetworkPolicy_foreign:
+    '策略 {{policy}} 可能限制 {{name}} 的连接。只有标准的 Kubernetes NetworkPolicy 规则会被读取。',
+  unknownNetworkPolicy_fix_foreign: '请确认这些 Pod 的所有端口都能相互访问，然后接受此发现。',
+  unknownNetworkPolicy_dns:
+    'NetworkPolicy {{policy}} 限制了 {{name}} 的出站流量，且没有规则允许 DNS，其 Pod 可能无法解析主节点的名称。',
+  unknownNetworkPolicy_fix_dns: '请允许访问 UDP 53 端口，或提供允许该端口的策略。',
   unknownNetworkPolicy:
-    '网络策略 {{policy}} 隔离了 {{name}} 的 Pod，而文件中没有规则允许它们通过端口 {{port}} 互相连接。被阻断的连接未被模拟。',
+    'NetworkPolicy {{policy}} 限制了 {{name}} 的 Pod，无法确认文件中有规则允许它们与 {{peer}} 通过端口 {{port}} 连接。被阻断的连接不会被模拟。',
   unknownNetworkPolicy_fix: '请允许这些 Pod 之间访问该端口，或提供允许该端口的策略。',
   unknownSharedConf:
     '{{first}} 与 {{name}} 会重写同一个文件 {{path}}。哨兵把自己的 ID 保存在该文件中，而 ID 相同的哨兵会互相忽略。这种情况未被模拟。',
@@ -211,9 +223,14 @@ export const chinese: Translated<typeof english> = {
   noInstances_fix: '如果它通过其他方式扩容，请检查 kubectl get pods -o yaml 的输出。',
   unknownDuplicate: '键 {{key}} 出现了两次，因此没有检查它在第 {{first}} 行的值。',
   unknownDuplicate_fix: '请合并这两处。视工具而定，要么以最后一处为准，要么文件会被拒绝。',
-  masterWithoutMasterauth:
-    '{{name}} 设置了 requirepass 但没有设置 masterauth，因此故障转移后无法作为副本重新加入。',
-  masterWithoutMasterauth_fix: '请在每台服务器上设置 masterauth，包括主节点。',
+  masterWithoutMasterauth_masterauth:
+    '服务器要求认证，但 {{name}} 没有设置 masterauth，故障转移后无法作为副本重新加入。',
+  masterWithoutMasterauth_fix_masterauth:
+    '请在包括主节点在内的每台服务器上设置 masterauth。使用 ACL 用户时还需设置 masteruser。',
+  masterWithoutMasterauth_masteruser:
+    '默认用户已禁用，但 {{name}} 没有设置 masteruser，故障转移后无法作为副本重新加入。',
+  masterWithoutMasterauth_fix_masteruser:
+    '请在包括主节点在内的每台服务器上设置 masteruser 和 masterauth。',
   clusterTooSmall:
     '无法创建集群：{{servers}} 个节点、每个主节点 {{replicas}} 个副本，只能得到 {{masters}} 个主节点，而 redis-cli 要求 3 个。',
   clusterTooSmall_fix: '请增加节点，或减少副本数。',

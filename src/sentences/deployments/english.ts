@@ -123,8 +123,25 @@ export const english = {
     '{{name}} announces {{address}}, but the files do not show that this address leads to that node alone. If it does not, a failover fails, which is not simulated.',
   unknownAnnounced_fix:
     'Announce the node’s own name and port. To announce the address of the machine, publish each announced port, including the bus port of a cluster node.',
+  unknownEffect:
+    'The value of {{key}} can keep the servers from starting, saving or reaching each other, and its effect is not simulated.',
+  unknownEffect_fix:
+    'Confirm a failover and a restart on a copy of the deployment, and then accept this finding.',
+  unknownStop:
+    '{{key}} changes how the servers are stopped, but the simulated restarts stop one server at a time with SIGTERM.',
+  unknownStop_fix: 'Remove the key, or confirm a rollout on a copy of the deployment.',
+  noteContainerAddresses:
+    '{{name}} publishes ports, but gives clients container addresses, which are often unreachable from outside Docker. Clients in the same network work. For the others, set {{prefix}}-announce-ip and {{prefix}}-announce-port on each server.',
+  unknownNetworkPolicy_foreign:
+    'The policy {{policy}} may restrict the connections of {{name}}. Only the rules of a plain Kubernetes NetworkPolicy are read.',
+  unknownNetworkPolicy_fix_foreign:
+    'Confirm that the pods reach each other on all their ports, and then accept this finding.',
+  unknownNetworkPolicy_dns:
+    'The NetworkPolicy {{policy}} restricts the egress of {{name}}, and no rule allows DNS, so its pods may be unable to resolve their master’s name.',
+  unknownNetworkPolicy_fix_dns:
+    'Allow egress to UDP port 53, or provide the policy that allows it.',
   unknownNetworkPolicy:
-    'The network policy {{policy}} isolates the pods of {{name}}, and no rule in the files lets them connect to each other on port {{port}}. Blocked connections are not simulated.',
+    'The NetworkPolicy {{policy}} restricts the pods of {{name}}, and no rule in the files is known to allow their connections with {{peer}} on port {{port}}. Blocked connections are not simulated.',
   unknownNetworkPolicy_fix:
     'Allow that port between these pods, or provide the policy that allows it.',
   unknownSharedConf:
@@ -262,9 +279,14 @@ export const english = {
     'The key {{key}} is given twice, so its value in line {{first}} was not checked.',
   unknownDuplicate_fix:
     'Merge the two. Depending on the tool, the last one counts or the file is rejected.',
-  masterWithoutMasterauth:
-    '{{name}} has requirepass but no masterauth, so it cannot return as a replica after a failover.',
-  masterWithoutMasterauth_fix: 'Set masterauth on every server, including the masters.',
+  masterWithoutMasterauth_masterauth:
+    'The servers require a login, but {{name}} has no masterauth, so it cannot return as a replica after a failover.',
+  masterWithoutMasterauth_fix_masterauth:
+    'Set masterauth on every server, including the masters. An ACL user also needs masteruser.',
+  masterWithoutMasterauth_masteruser:
+    'The default user is off, but {{name}} has no masteruser, so it cannot return as a replica after a failover.',
+  masterWithoutMasterauth_fix_masteruser:
+    'Set masteruser and masterauth on every server, including the masters.',
   clusterTooSmall:
     'The cluster cannot be created: {{servers}} nodes with {{replicas}} replicas per master give {{masters}} masters, and redis-cli requires 3.',
   clusterTooSmall_fix: 'Add nodes, or create fewer replicas.',

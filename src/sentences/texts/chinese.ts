@@ -39,6 +39,13 @@ export const chinese: Translated<typeof english> = {
   confRefused_fix: '请更正或删除该行。配置中有无效指令时，服务器无法启动。',
   unknownSize: '该配置的指令超过 {{max}} 条，因此没有读取。',
   unknownSize_fix: '请提供较短的文件，例如去掉其中的 ACL 用户。',
+  confRefused_comment: '服务器拒绝第 {{line}} 行的 {{name}}，因为其后的注释会被当作参数。',
+  confRefused_fix_comment: '请把注释移到单独的一行。',
+  confRefusedSecret_comment: '服务器拒绝第 {{line}} 行的 {{name}}，因为其后的注释会被当作参数。',
+  confRefusedSecret_fix_comment: '请把注释移到单独的一行。',
+  unknownProtectedMode:
+    '{{name}} 设置了 protected-mode yes 且没有密码。从 Redis 7.0 起，这样的服务器会拒绝其他机器上的副本、哨兵和客户端，此处未模拟这一点。',
+  unknownProtectedMode_fix: '请设置密码，或提供启动该服务器的命令。',
   confRefusedSecret: '服务器拒绝第 {{line}} 行的 {{name}}。',
   confRefusedSecret_fix: '请检查参数的个数和引号。',
   confNotInVersion: '第 {{line}} 行设置了 {{directive}}，但 {{version}} 不支持它。',
@@ -159,6 +166,14 @@ export const chinese: Translated<typeof english> = {
   infoMemoryFull:
     '服务器已使用 maxmemory 的 {{percent}}%；策略为 noeviction，达到上限时会拒绝写入。',
   infoMemoryFull_fix: '请调高 maxmemory，或改用会淘汰键的 maxmemory-policy。',
+  infoEvicted: '服务器为了不超过 maxmemory 已淘汰过键（evicted_keys:{{evicted}}）。',
+  infoEvicted_fix:
+    '对缓存来说这是正常的。否则请增加内存或分片，并把 maxmemory-policy 设为 noeviction。',
+  infoEmptyMaster: '主节点 {{address}} 没有哈希槽，因此不存放键，也没有投票权。',
+  infoEmptyMaster_fix:
+    '请用 redis-cli --cluster rebalance {{address}} --cluster-use-empty-masters 为它分配槽，或把它设为副本。',
+  infoUnevenSlots: '哈希槽分布不均：主节点 {{address}} 有 {{slots}} 个，平均应为 {{even}} 个。',
+  infoUnevenSlots_fix: '如果并非有意如此，请运行 redis-cli --cluster rebalance {{address}}。',
   infoRejected: '服务器启动以来拒绝过连接（rejected_connections:{{rejected}}）。',
   infoRejected_fix: '请调高 maxclients 或使用连接池。',
   infoClusterDown: '集群已不可用（cluster_state:fail）。',

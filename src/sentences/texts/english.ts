@@ -45,6 +45,15 @@ export const english = {
   confRefused_fix: 'Correct or remove the line. A server does not start with an invalid directive.',
   unknownSize: 'The configuration has more than {{max}} directives, so it was not read.',
   unknownSize_fix: 'Provide a shorter file, for example without its ACL users.',
+  confRefused_comment:
+    'The server rejects {{name}} in line {{line}}, because it reads the comment after it as further arguments.',
+  confRefused_fix_comment: 'Move the comment to a line of its own.',
+  confRefusedSecret_comment:
+    'The server rejects {{name}} in line {{line}}, because it reads the comment after it as further arguments.',
+  confRefusedSecret_fix_comment: 'Move the comment to a line of its own.',
+  unknownProtectedMode:
+    '{{name}} has protected-mode yes and no password. Since Redis 7.0, such a server refuses replicas, Sentinels and clients on other machines, which is not simulated here.',
+  unknownProtectedMode_fix: 'Set a password, or provide the command that starts the server.',
   confRefusedSecret: 'The server rejects {{name}} in line {{line}}.',
   confRefusedSecret_fix: 'Check the number of arguments and their quotes.',
   confNotInVersion: 'Line {{line}} sets {{directive}}, which {{version}} does not have.',
@@ -182,6 +191,15 @@ export const english = {
   infoMemoryFull:
     'The server uses {{percent}} % of maxmemory, and with noeviction it rejects writes at the limit.',
   infoMemoryFull_fix: 'Raise maxmemory, or choose a maxmemory-policy that evicts keys.',
+  infoEvicted: 'The server has evicted keys to stay within maxmemory (evicted_keys:{{evicted}}).',
+  infoEvicted_fix:
+    'That is normal for a cache. Otherwise, add memory or shards, and set maxmemory-policy to noeviction.',
+  infoEmptyMaster: 'The master {{address}} has no slots, so it gets no keys and has no vote.',
+  infoEmptyMaster_fix:
+    'Give it slots with redis-cli --cluster rebalance {{address}} --cluster-use-empty-masters, or make it a replica.',
+  infoUnevenSlots:
+    'The slots are uneven: the master {{address}} has {{slots}}, and an even share is {{even}}.',
+  infoUnevenSlots_fix: 'Unless that is intended, run redis-cli --cluster rebalance {{address}}.',
   infoRejected:
     'The server has rejected connections since it started (rejected_connections:{{rejected}}).',
   infoRejected_fix: 'Raise maxclients, or use connection pools.',

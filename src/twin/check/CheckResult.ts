@@ -36,6 +36,8 @@ export interface DeploymentResult {
   readonly restarts: RestartReport | null;
   /** Null unless an upgrade was requested. */
   readonly upgrade: UpgradeResult | null;
+  /** The eviction policy that deletes keys. Only the purpose `durable` makes it a finding. */
+  readonly eviction: Fact | null;
   readonly assumptions: readonly Fact[];
   /** All findings of the deployment, including the accepted ones. */
   readonly findings: readonly TwinFinding[];

@@ -63,7 +63,7 @@ export class RestartCheck {
     const isError = cause === 'noPersistence' && kind === 'crash' && this.#hasReplicas(node);
     const site = { deployment: read.deployment.name, ...this.#placeOf(cause, member) };
     const others = this.#results.filter((one) => one !== result && one.cause === cause).length;
-    const advice = restartAdvice(remedies, member.workload);
+    const advice = restartAdvice(remedies, member.workload, read.deployment.isCluster);
     const evidence = { kind: 'harmfulRestart', cause, workload, result, others, advice } as const;
     return {
       ...findingOf(cause, isError ? 'error' : 'warning', site, evidence),

@@ -12,7 +12,7 @@ export interface Files extends DeploymentFiles {
 }
 
 export class Sources {
-  /** The texts and replies, which together describe at most one deployment. */
+  /** The texts and replies, merged as if they described one deployment. */
   gathered: Gathered = NOTHING;
   readonly texts: (readonly [source: string, reading: TextReading])[] = [];
   /** The addresses of the servers that were queried. */
@@ -20,6 +20,21 @@ export class Sources {
   readonly assumptions: Fact[] = [];
   readonly notes: Fact[] = [];
   readonly secrets = new Secrets();
+
+  /** Returns the sources of one of several deployments. */
+  only(isKept: (source: string) => boolean): Sources {
+    const own = new Sources();
+    for (const [source, reading] of this.texts) if (isKept(source)) own.add(source, [reading]);
+    for (const server of this.servers) if (isKept(server)) own.servers.add(server);
+    if (own.servers.size > 0) own.assumptions.push(...this.assumptions);
+    return own;
+  }
+
+  /** The names of the files, without the servers. */
+  get files(): readonly string[] {
+    const all = new Set(this.texts.map(([source]) => source));
+    return [...all].filter((source) => !this.servers.has(source));
+  }
 
   /** @param source a file's name, or a server's `host:port` */
   add(source: string, readings: readonly TextReading[]): void {

@@ -2,7 +2,7 @@
 import { untestedFix } from '../../analysis/resilience/findFix.ts';
 import { holdsData } from '../../protocol/deployment.ts';
 import { machineOf } from '../deployment/assemble/machines.ts';
-import { lineOf } from '../deployment/assemble/Member.ts';
+import { RENAMED, lineOf } from '../deployment/assemble/Member.ts';
 import type { Place } from '../shell/Origins.ts';
 import { fact } from '../texts/TextReading.ts';
 import type { Deployed } from './Deployed.ts';
@@ -25,10 +25,6 @@ export interface Editing {
   readonly deployed: Deployed;
   readonly fixer: FileFixer;
 }
-
-/** Sentinel needs these commands for a failover. */
-const RENAMED =
-  'rename-command\\s+(?:replicaof|slaveof|multi|exec|info|ping|publish|subscribe|config|client)';
 
 export class TwinCheck {
   readonly singlePoints: readonly SinglePoint[];

@@ -13,6 +13,8 @@ const DATA_LOSS: ReadonlySet<string> = new Set([
   'restartLosesWrites',
   'restartSplitBrain',
   'sharedVolume',
+  'evictsKeys',
+  'infoEvicted',
   'infoSeveralMasters',
 ]);
 

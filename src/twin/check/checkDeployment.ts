@@ -1,4 +1,5 @@
 /** Builds the twin of one deployment, tests it, and collects its findings and assumptions. */
+import { findEviction } from './evictionFacts.ts';
 import { DEFAULT_SITE_LATENCY_US } from '../../formats/setup/sites.ts';
 import { supervisionOf } from '../../formats/setup/supervisionOf.ts';
 import type { RestartResult } from '../../protocol/RestartReport.ts';
@@ -72,7 +73,13 @@ export async function checkDeployment(
   const simulated = await simulate(open, site, editing, settings);
   const { upgrade = null, findings: ofUpgrade = [] } =
     checkUpgrade(open, site, deployed, settings) ?? {};
-  const findings = [...stated, ...guesses(open, site), ...simulated.findings, ...ofUpgrade];
+  const findings = [
+    ...stated,
+    ...guesses(open, site),
+    ...findDropped(open, sources, site),
+    ...simulated.findings,
+    ...ofUpgrade,
+  ];
   const deployment = {
     ...simulated,
     name,
@@ -82,8 +89,12 @@ export async function checkDeployment(
     machines: deployed?.members.map(machineOf) ?? [],
     isBroken: deployed?.isBroken === true,
     upgrade,
+    eviction: findEviction(open, gathered, read),
     assumptions: [
       ...unreadContainers(files),
+      ...(sources.files.length > 1
+        ? [fact('assumeOneDeployment', { names: listNames(sources.files) })]
+        : []),
       ...sources.assumptions,
       ...open.twin.assumptions,
       ...(settings.siteOf ? [fact('assumeSites', { rtt: DEFAULT_SITE_LATENCY_US / 500 })] : []),
@@ -171,6 +182,21 @@ async function statedFindings(
     });
   }
   return findings;
+}
+
+/** One text can describe two deployments, and two node lists can describe two clusters. A twin has only the last. */
+function findDropped(
+  { twin }: OpenTwin,
+  { texts, gathered }: Sources,
+  site: DeploymentSite,
+): readonly TwinFinding[] {
+  const ids = new Set(gathered.nodes?.map(({ id }) => id));
+  const source =
+    texts.find(([, { nodes }]) => nodes?.every(({ id }) => !ids.has(id)))?.[0] ??
+    twin.assumptions.find(({ code }) => code === 'assumeLastDeployment')?.params['source'];
+  return source === undefined
+    ? []
+    : [findingOfFact(fact('unknownOtherDeployment', { source }, 'warning'), site)];
 }
 
 function guesses({ twin }: OpenTwin, site: DeploymentSite): readonly TwinFinding[] {

@@ -1,4 +1,5 @@
 /** Checks each deployment that the sources describe, and decides which findings are accepted. */
+import { splitSources } from './splitSources.ts';
 import { fact, type Fact } from '../texts/TextReading.ts';
 import { byHarm } from './byHarm.ts';
 import { checkDeployment, type Checked, type CheckSettings } from './checkDeployment.ts';
@@ -68,13 +69,15 @@ async function checkEach(
   files: Files,
   settings: CheckSettings,
 ): Promise<readonly Checked[]> {
-  // Plain texts and servers add to a single deployment. Beside several, they describe one of their own.
+  // Plain texts and servers add to a single deployment. Beside several, they describe their own.
   const isJoined = files.deployments.length === 1;
+  const groups = splitSources(sources, isJoined ? files.deployments[0]?.plan.mode : undefined);
+  const [joined = sources, ...separate] = isJoined ? groups : [new Sources(), ...groups];
   const results: Checked[] = [];
   for (const read of files.deployments)
-    results.push(await checkDeployment(read, isJoined ? sources : new Sources(), files, settings));
-  if (!isJoined && sources.texts.length > 0)
-    results.push(await checkDeployment(null, sources, files, settings));
+    results.push(await checkDeployment(read, joined, files, settings));
+  for (const own of separate.filter(({ texts }) => texts.length > 0))
+    results.push(await checkDeployment(null, own, files, settings));
   return results;
 }
 

@@ -77,12 +77,14 @@ function restarts(before: Editable, after: Editable, pairs: readonly Pair[]): re
   const keepsData = (member: Member): boolean =>
     isPersistent(member) && (getsAof || savesData(before, member));
   const emptied = restarted.filter((one) => isServer(one) && !keepsData(one));
+  const losesNodesConf = before.deployment.isCluster && !restarted.every(isPersistent);
   const isInStatefulSet = mounted.some(
     ([{ pod, workload }]) => pod.networks === undefined && !workload.isDeployment,
   );
   return [
     fact('effectRestarts', { names: podNames(restarted) }),
-    ...(emptied.length > 0 ? [fact(emptyingOf(before))] : []),
+    ...(emptied.length > 0 && !losesNodesConf ? [fact(emptyingOf(before))] : []),
+    ...(losesNodesConf ? [fact('effectNodesConf')] : []),
     ...(getsAof && restarted.some(isPersistent) ? [fact('effectAof')] : []),
     ...(isInStatefulSet ? [fact('effectNewClaims')] : []),
     ...(moved.length > 0 ? [fact('effectPending')] : []),

@@ -12,12 +12,14 @@ export function withPurpose(
   purpose: Purpose | null,
 ): DeploymentResult {
   if (purpose !== 'durable') return { ...deployment, purpose };
-  const findings = deployment.findings.map((one): TwinFinding =>
+  const { eviction, site } = deployment;
+  const all = [...deployment.findings, ...(eviction ? [findingOfFact(eviction, site)] : [])];
+  const findings = all.map((one): TwinFinding =>
     losesData(one) ? { ...one, severity: 'error' } : one,
   );
   // Only a restart shows whether the data survives, so a check without one must not pass as complete.
   const isOpen = (deployment.restarts?.results ?? []).every(isUntested) && !deployment.isBroken;
-  const untested = findingOfFact(fact('unknownDurability', {}, 'warning'), deployment.site);
+  const untested = findingOfFact(fact('unknownDurability', {}, 'warning'), site);
   return { ...deployment, purpose, findings: isOpen ? [...findings, untested] : findings };
 }
 
@@ -30,6 +32,7 @@ export function reasonToAccept(
   if (purpose === 'cache') return isOnlyLoss(finding, deployment) ? fact('acceptedCache') : null;
   if (purpose !== 'development') return null;
   const { code, evidence } = finding;
+  if (code === 'unknownVersionSeries') return fact('acceptedVersion');
   if (UNTESTED_RESTARTS.has(code)) return fact('acceptedRestart');
   if (evidence.kind === 'harmfulRestart')
     return evidence.cause === 'restartLoop' ? null : fact('acceptedRestart');
@@ -55,6 +58,7 @@ const UNTESTED_RESTARTS: ReadonlySet<string> = new Set([
   'unknownOperator',
   'unknownChartVersion',
   'unknownHook',
+  'unknownStop',
   'unknownOwnReplica',
   'unknownRestartFiles',
   'unknownDataVolume',
@@ -64,6 +68,7 @@ const UNTESTED_RESTARTS: ReadonlySet<string> = new Set([
 /** Whether the deployment recovers from every restart with this cause, apart from its data. */
 function isOnlyLoss(finding: TwinFinding, { restarts }: DeploymentResult): boolean {
   const { code, evidence } = finding;
+  if (code === 'infoEvicted') return true;
   // If a cluster node may also lose its nodes.conf, `noVolume` reports that.
   if (code === 'unknownOperator') return true;
   if (evidence.kind !== 'harmfulRestart' || !losesData(finding)) return false;

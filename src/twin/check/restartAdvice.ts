@@ -20,8 +20,11 @@ const EFFECTS: Partial<Record<RestartRemedy, string>> = {
 export function restartAdvice(
   remedies: readonly RestartRemedy[],
   { product }: Pick<Workload, 'product'>,
+  isCluster: boolean,
 ): RestartAdvice {
-  const effects = remedies.flatMap((one) => EFFECTS[one] ?? []).map((code) => fact(code));
+  const effects = remedies
+    .flatMap((one) => (isCluster && one === 'volume' ? 'effectNodesConf' : (EFFECTS[one] ?? [])))
+    .map((code) => fact(code));
   const scripts = remedies.filter((one) => !(one in EFFECTS));
   if (scripts.length === 0) return { remedies, facts: effects };
   const restart = fact('effectSameRestart');

@@ -1,4 +1,5 @@
 /** The files that are read together, and the state that all their readers share. */
+import { findUnmodelledValues } from './unmodelledValues.ts';
 import type { ParsedScript } from 'unbash';
 import { NODES_MAX } from '../../protocol/limits.ts';
 import type { Place, PlacedText } from '../shell/Origins.ts';
@@ -122,6 +123,7 @@ export function unknownKeys(name: string, tree: Tree): readonly Fact[] {
     ...[...tree.unread(), ...misplaced].map(({ path, at }) =>
       problemAt('warning', 'unknownKey', `${name}/${path}`, at, { key: path }),
     ),
+    ...findUnmodelledValues(name, tree, all),
     ...all.flatMap(({ path, at, parts: { replacedLine } }) =>
       replacedLine === undefined
         ? []

@@ -2,6 +2,7 @@
  * The model that every Compose file, manifest, chart and operator is resolved into. Each fact keeps
  * its place in the user's files.
  */
+import type { NetworkRules } from './kubernetes/networkPolicies.ts';
 import type { FilePart, SupervisionSetup, Volume } from '../../protocol/supervisor/Supervision.ts';
 import type { Place } from '../shell/Origins.ts';
 import type { Fact } from '../texts/TextReading.ts';
@@ -101,6 +102,8 @@ export interface Pod {
   readonly networks?: readonly string[];
   /** The address that `extra_hosts` or `hostAliases` gives a name, which takes precedence over the network's own. */
   readonly mappedHosts?: ReadonlyMap<string, string>;
+  /** The ports of its containers that have a name. */
+  readonly namedPorts?: ReadonlyMap<string, number>;
   /** Maps the ports that are published on the machine to the pod's own. */
   readonly published?: ReadonlyMap<number, number>;
 }
@@ -161,6 +164,7 @@ export interface Workload {
   readonly product?: string;
   readonly pods: readonly Pod[];
   readonly placement: Placement;
+  readonly network?: NetworkRules;
   /** Problems, and assumptions, which have no severity. */
   readonly facts: readonly Fact[];
   /** Whether the files list every name that its pods can resolve. */

@@ -3,6 +3,7 @@
  * into workloads, and sorts the workloads into deployments. The page and `slotscope check` both
  * start here.
  */
+import { notePublishedPorts } from './assemble/announcedAddresses.ts';
 import { isStackOverflow } from '../../base/isStackOverflow.ts';
 import { markDocument } from '../secrets/markDocument.ts';
 import type { DeploymentPlan } from '../plan/DeploymentPlan.ts';
@@ -109,6 +110,7 @@ async function readProject(
   )) {
     const settings = new Settings(deployment, project.unknowns);
     const plan = await planDeployment(deployment, settings, knowledge);
+    project.facts.push(...notePublishedPorts(deployment, settings.chosen));
     deployments.push({ deployment, plan, chosen: settings.chosen, texts: project.used });
   }
   const isOnlySettings =

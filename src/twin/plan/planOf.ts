@@ -106,6 +106,9 @@ function chooseMode(
   const gathered = {
     ...given,
     deployed: ofFiles && fits(ofFiles) ? given.deployed : null,
+    settings: given.settings.filter(({ source, kind }) =>
+      given.parts.every((part) => fits(part) || part.source !== source || part.kind !== kind),
+    ),
     parts,
     nodes,
   };

@@ -1,4 +1,5 @@
 /** Reports the lines of a configuration file with which a real server does not start, or whose file is missing. */
+import { TRAILING_COMMENT } from './trailingComment.ts';
 import { isSecretDirective } from '../../formats/setup/secretDirectives.ts';
 import type { ConfDirective, ConfFile } from './readRedisConf.ts';
 import { about, fact, type Fact } from './TextReading.ts';
@@ -54,10 +55,11 @@ function refused({ name: whole, line, reason = '' }: ConfDirective): Fact {
   // The name of a malformed Sentinel directive includes its arguments, and the server's message may
   // quote them.
   const name = whole.split(' ').slice(0, 2).join(' ');
+  const variant = reason === TRAILING_COMMENT ? { variant: 'comment' } : {};
   const found =
     isSecretDirective(name) && !reason.startsWith('U+')
-      ? fact('confRefusedSecret', { line, name }, 'error')
-      : fact('confRefused', { line, name, reason }, 'error');
+      ? fact('confRefusedSecret', { line, name, ...variant }, 'error')
+      : fact('confRefused', { line, name, reason, ...variant }, 'error');
   return about(found, name, line);
 }
 

@@ -209,6 +209,11 @@ export function withoutTopology(before: Gathered): Gathered {
   return { ...before, deployed: null, nodes: null, watched: null, sentinelConfs: [], parts: [] };
 }
 
+/** An `include` line names a path on the server, so only the names of the files are compared. */
+export function includesFile({ includes = [] }: ConfFile, source: string): boolean {
+  return includes.some(({ name }) => source.split(/[/\\]/).at(-1) === name);
+}
+
 /** Merges the settings of all files. */
 export function configOfAll(settings: readonly NamedConf[]): ConfFile['config'] {
   return Object.assign({}, ...settings.map(({ conf }) => conf.config));

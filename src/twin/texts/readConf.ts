@@ -2,6 +2,7 @@
  * Reads a redis.conf, a sentinel.conf or a CONFIG GET reply. A line that starts with `sentinel`
  * identifies a sentinel.conf.
  */
+import { hasTrailingComment, TRAILING_COMMENT } from './trailingComment.ts';
 import { splitWords } from '../../base/splitWords.ts';
 import { oddCharacterIn } from './characters.ts';
 import { confOfAnswer } from './configAnswer.ts';
@@ -32,13 +33,14 @@ export async function readConfLines(
     return path === undefined ? [] : [{ line, name: path.split(/[/\\]/).at(-1) ?? '' }];
   });
   const conf = { ...(await read(lines, knowledge)), ...(includes.length > 0 && { includes }) };
-  if (!conf.directives.some(isRejected)) return conf;
   const texts = new Map(lines.map(({ line, text }) => [line, text]));
   const quoted = linesInQuotes(lines);
   const directives = conf.directives.map((one): ConfDirective => {
+    const text = texts.get(one.line) ?? '';
+    if (one.kind !== 'unknown' && hasTrailingComment(text))
+      return { name: one.name, kind: 'wrong', reason: TRAILING_COMMENT, line: one.line };
     if (!isRejected(one)) return one;
     if (quoted.has(one.line) && one.kind === 'unknown') return { ...one, isQuotable: false };
-    const text = texts.get(one.line) ?? '';
     const reason = oddCharacterIn(text);
     const name = /^\s*([a-z][a-z-]*)\s/.exec(text)?.[1];
     return reason === null || name === undefined

@@ -1,4 +1,6 @@
 /** Reports the problems that a node list shows, or that only several replies together show. */
+import { slotsIn } from '../../protocol/slotRanges.ts';
+import { findAccessProblems } from './accessProblems.ts';
 import { DEFAULT_SERVER } from '../../protocol/servers/serverNames.ts';
 import { isDown, type NodeLine } from './clusterNodes/NodeLine.ts';
 import type { Gathered } from './gather.ts';
@@ -18,12 +20,14 @@ export interface SourceFacts {
 
 /** The length to which Redis's documentation abbreviates node IDs. */
 const ID_CHARS = 8;
+/** A master with this multiple of an even share of the slots, or this fraction of it, is reported. */
+const UNEVEN_FACTOR = 1.5;
 
 export function stateProblems(gathered: Gathered): readonly SourceFacts[] {
   const { deployed, parts } = gathered;
   const list = parts.findLast(({ kind }) => /^cluster(?:Nodes|Check|Slots)$/.test(kind));
   const info = parts.findLast(({ kind }) => kind === 'info');
-  const source = (info ?? deployed ?? list ?? (gathered.origin?.release && parts[0]))?.source;
+  const source = (info ?? deployed ?? list ?? parts[0])?.source;
   const plan = source === undefined ? null : planOf(gathered, DEFAULT_SERVER);
   if (plan === null) return [];
   const { layout } = plan;
@@ -41,6 +45,8 @@ export function stateProblems(gathered: Gathered): readonly SourceFacts[] {
   return [
     { source: list?.source ?? '', facts: nodes.filter(isFailed).map(failedNode) },
     { source: list?.source ?? '', facts: replicasWithoutMaster(nodes) },
+    { source: list?.source ?? '', facts: findUnevenSlots(nodes) },
+    ...(deployed === null ? findAccessProblems(gathered.settings, layout) : []),
     ...openSlots(nodes, parts),
     ...unlisted,
     ...rivalMasters(layout, parts),
@@ -104,6 +110,24 @@ function replicasWithoutMaster(nodes: readonly NodeLine[]): readonly Fact[] {
       const address = nameOf(node);
       return about(fact('infoUnknownMaster', { address }, 'warning'), address, node.line);
     });
+}
+
+/** Reports the master whose number of slots is furthest from an even share. */
+function findUnevenSlots(nodes: readonly NodeLine[]): readonly Fact[] {
+  const masters = nodes
+    .filter((node) => node.flags.has('master') && (node.slots.length > 0 || !isDown(node)))
+    .map((node) => ({ node, slots: slotsIn(node.slots).length }));
+  const even = masters.reduce((sum, { slots }) => sum + slots, 0) / masters.length;
+  const sorted = masters.toSorted((a, b) => a.slots - b.slots);
+  const found =
+    sorted.find(({ slots }) => slots === 0) ??
+    sorted.findLast(({ slots }) => slots >= even * UNEVEN_FACTOR) ??
+    sorted.find(({ slots }) => slots * UNEVEN_FACTOR <= even);
+  if (found === undefined || even === 0) return [];
+  const address = nameOf(found.node);
+  const params = { address, slots: String(found.slots), even: String(Math.round(even)) };
+  const code = found.slots === 0 ? 'infoEmptyMaster' : 'infoUnevenSlots';
+  return [about(fact(code, params, 'warning'), address, found.node.line)];
 }
 
 /** Returns one fact for each open slot, at the latest line that shows one of its marks. */

@@ -84,14 +84,14 @@ test.each([
 });
 
 test('a remedy that changes a script of a product names its key, or is not given', () => {
-  const redisHa = restartAdvice(['failoverHook'], { product: 'dandydeveloper/redis-ha' });
-  const valkey = restartAdvice(['failoverHook'], { product: 'valkey/valkey' });
+  const redisHa = restartAdvice(['failoverHook'], { product: 'dandydeveloper/redis-ha' }, false);
+  const valkey = restartAdvice(['failoverHook'], { product: 'valkey/valkey' }, false);
 
   expect(describeFact(t, redisHa.facts[0]!)).toContain('redis.lifecycle');
   expect([valkey.remedies, codesOf(valkey.facts)]).toEqual([[], ['adviceOwnScript']]);
-  expect(restartAdvice(['failoverHook'], {}).remedies).toEqual(['failoverHook']);
+  expect(restartAdvice(['failoverHook'], {}, false).remedies).toEqual(['failoverHook']);
   expect(
-    codesOf(restartAdvice(['volume', 'appendOnly'], { product: 'valkey/valkey' }).facts),
+    codesOf(restartAdvice(['volume', 'appendOnly'], { product: 'valkey/valkey' }, false).facts),
   ).toEqual(['effectNewVolume', 'effectAof']);
 });
 

@@ -124,7 +124,7 @@ test("a line that would stop Redis from starting is rejected with Redis's messag
     [3, "Can't resolve instance hostname."],
     [5, 'Duplicate master name.'],
     [6, 'negative or zero time parameter.'],
-    [7, 'Unrecognized sentinel configuration statement.'],
+    [7, 'a comment must be on a line of its own'],
     [8, 'Unbalanced quotes in configuration line'],
     [10, 'Duplicate hostname and port for replica.'],
     [11, 'Unrecognized sentinel configuration statement.'],

@@ -20,6 +20,10 @@ export type Chosen = ReadonlyMap<Member, readonly Line[]>;
 
 export const NAMED_REPLICA = /slave|replica(?!tion)|follower|secondary|standby/i;
 
+/** Sentinel needs these commands for a failover. */
+export const RENAMED =
+  'rename-command\\s+(?:replicaof|slaveof|multi|exec|info|ping|publish|subscribe|config|client)';
+
 export function wordsOf({ text }: Line): readonly string[] {
   return splitWords(text) ?? text.split(/\s+/);
 }

@@ -1,4 +1,5 @@
 /** Chooses the configuration of each member of a deployment, and reports what is unknown about it. */
+import { hasTrailingComment } from '../../texts/trailingComment.ts';
 import { quoteArgument } from '../../../base/splitWords.ts';
 import { currentName } from '../../../formats/settings/directives.ts';
 import { hasUnknown, hasUnknownOutput, type Unknowns } from '../../shell/Unknowns.ts';
@@ -11,6 +12,8 @@ import { membersIn, type Deployment, type Sentinel } from './Deployment.ts';
 import { hostOfUrl } from './Directory.ts';
 import {
   isGap,
+  lineOf,
+  RENAMED,
   isServer,
   monitoredName,
   monitorsIn,
@@ -47,6 +50,7 @@ export function isRelevant(line: Line): boolean {
 /** The twin does not get a line about a node's own address, so the server's verdict on it is repeated here. */
 function isMalformed(line: Line): boolean {
   const name = nameOf(line);
+  if (OWN.test(name) && hasTrailingComment(line.text)) return true;
   const words = wordsOf(line).slice(name.split(' ').length);
   const wanted = ARGUMENTS.find(([names]) => names.test(name))?.[1];
   if (wanted === undefined || words.length > wanted) return wanted !== undefined;
@@ -160,6 +164,7 @@ export class Settings {
           name,
           line: line.at.line,
           reason: 'wrong arguments',
+          ...(hasTrailingComment(line.text) && { variant: 'comment' }),
         }),
       );
     const host = wordsOf(line)[name === 'replicaof' ? 1 : 3] ?? '';
@@ -197,7 +202,7 @@ export class Settings {
       this.facts.push(
         problemAt('warning', 'unknownConf', workload.name, line.at, { ...params, variant }),
       );
-    else if (RELEVANT.test(name))
+    else if (RELEVANT.test(name) || this.#hidesFromSentinels(line))
       this.facts.push(
         problemAt('warning', 'unknownValue', `${workload.name}/${name}`, line.at, {
           ...params,
@@ -205,6 +210,10 @@ export class Settings {
         }),
       );
     return [];
+  }
+
+  #hidesFromSentinels(line: Line): boolean {
+    return this.#deployment.sentinels.length > 0 && lineOf([line], RENAMED) !== undefined;
   }
 
   /** The twin gives each master an address of its own. */

@@ -5,7 +5,7 @@
 import { BUS_PORT_OFFSET } from '../../../protocol/busPort.ts';
 import { hostOfIp } from '../../shell/programs.ts';
 import { hasUnknown } from '../../shell/Unknowns.ts';
-import type { Fact } from '../../texts/TextReading.ts';
+import { fact, type Fact } from '../../texts/TextReading.ts';
 import { isIp } from '../../texts/topology/Address.ts';
 import { problemAt } from '../Refusal.ts';
 import type { Line } from '../Workload.ts';
@@ -52,6 +52,23 @@ export function announcedAddresses(deployment: Deployment, chosen: Chosen): read
           }),
         ];
   });
+}
+
+/** Notes that clients of a published port are sent on to the addresses of containers. */
+export function notePublishedPorts(deployment: Deployment, chosen: Chosen): readonly Fact[] {
+  const { isCluster, sentinels, name } = deployment;
+  const members = membersIn(deployment).filter(({ pod }) => !pod.hasHostNetwork);
+  const isPublished = members.some(({ pod, port }) =>
+    [...(pod.published?.values() ?? [])].includes(port ?? NaN),
+  );
+  const isInternal = (member: Member): boolean => {
+    const lines = chosen.get(member) ?? [];
+    const host = valueOf(lines, 'cluster-announce-hostname') ?? valueOf(lines, '\\w+-announce-ip');
+    return host === undefined || member.pod.hostnames.includes(hostOfIp(host));
+  };
+  const redirects = isCluster || sentinels.length > 0;
+  if (!redirects || !isPublished || !members.filter(isServer).some(isInternal)) return [];
+  return [fact('noteContainerAddresses', { name, prefix: isCluster ? 'cluster' : 'replica' })];
 }
 
 /** A script that was not understood may replace the address, and has a finding of its own. */

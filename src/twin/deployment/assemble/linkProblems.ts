@@ -1,4 +1,5 @@
 /** Finds the replicas and Sentinels that cannot connect to their master, or cannot log in. */
+import { findMissingLogin } from '../../texts/returningMaster.ts';
 import { hasUnknown } from '../../shell/Unknowns.ts';
 import type { Fact } from '../../texts/TextReading.ts';
 import { problemAt } from '../Refusal.ts';
@@ -64,7 +65,9 @@ export function linkProblems(deployment: Deployment, chosen: Chosen): readonly F
     ...(errors.length > 0
       ? []
       : [
-          ...failingOver.flatMap(({ master }) => returnProblem(endOf(master)) ?? []),
+          ...failingOver.flatMap(
+            ({ master, replicas }) => returnProblem(endOf(master), replicas.map(endOf)) ?? [],
+          ),
           ...(hasFailover ? networkProblems(membersIn(deployment).map(endOf)) : []),
         ]),
     ...nameProblems(deployment),
@@ -172,16 +175,16 @@ function loginProblem({ from, master, line }: Link): Fact | undefined {
     : problemAt('error', 'wrongMasterPassword', name, own.at, params);
 }
 
-/** A master needs no masterauth until a failover turns it into a replica. */
-function returnProblem({ workload: { name }, lines }: End): Fact | undefined {
-  const line = lineOf(lines, 'requirepass');
-  const lacks =
-    valueOf(lines, 'requirepass') &&
-    !valueOf(lines, 'masterauth|primaryauth') &&
-    !lines.some(isGap);
-  return line && lacks
-    ? problemAt('warning', 'masterWithoutMasterauth', name, line.at, { name })
-    : undefined;
+function returnProblem(master: End, replicas: readonly End[]): Fact | undefined {
+  const { workload, lines, process } = master;
+  const variant = findMissingLogin(
+    lines.map(wordsOf),
+    replicas.map((replica) => replica.lines.map(wordsOf)),
+  );
+  if (variant === null || lines.some(isGap)) return undefined;
+  const { name } = workload;
+  const { at } = lineOf(lines, 'requirepass|user|aclfile') ?? process;
+  return problemAt('warning', 'masterWithoutMasterauth', name, at, { name, variant });
 }
 
 /** Sentinels vote only with those that use the same name for the master. */

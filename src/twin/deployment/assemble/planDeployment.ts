@@ -1,4 +1,5 @@
 /** Plans the twin of a deployment, and reports the problems that its files have. */
+import { findBlockedConnections } from './blockedConnections.ts';
 import { toBytes } from '../../../base/utf8.ts';
 import type { DeploymentPlan } from '../../plan/DeploymentPlan.ts';
 import { confProblems } from '../../texts/confProblems.ts';
@@ -68,6 +69,7 @@ export async function planDeployment(
     ...startupProblems(deployment, settings.chosen),
     ...announcedAddresses(deployment, settings.chosen),
     ...linkProblems(deployment, settings.chosen),
+    ...findBlockedConnections(deployment, settings.chosen),
     ...sharedFiles(deployment, settings.chosen),
     ...lifecycleFacts(deployment, settings.chosen),
     ...placementFacts(deployment),

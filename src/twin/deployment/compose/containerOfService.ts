@@ -44,7 +44,7 @@ export function containerOfService(
       ...grantedFiles(service, 'configs', compose, project),
       ...grantedFiles(service, 'secrets', compose, project),
     ],
-    storage: new Map(service.get('volumes').items.map(storageOf)),
+    storage: new Map(service.get('volumes').items.map((item) => storageOf(item, compose))),
     folder: service.get('working_dir').text() ?? image.folder,
     ...(image.build.length > 0 && { build: image.build }),
     memoryLimit: memoryLimitOf(service.get(limit), 1_024),
@@ -164,9 +164,10 @@ function partsOf(item: Tree): readonly string[] {
   return parts.length === 1 ? ['', ...parts] : parts;
 }
 
-function storageOf(item: Tree): readonly [string, Storage] {
+function storageOf(item: Tree, { root }: ComposeFile): readonly [string, Storage] {
   const [source = '', path = ''] = partsOf(item);
-  const volume = item.get('type').peek === 'tmpfs' ? 'none' : 'persistent';
+  const types = [item.get('type'), root.get('volumes').child(source).get('driver_opts.type')];
+  const volume = types.some(({ peek }) => peek === 'tmpfs') ? 'none' : 'persistent';
   return [joinPath('/', path), { at: item.at, volume, shared: joinPath('', source) || undefined }];
 }
 

@@ -1,75 +1,59 @@
-/** Finds a network policy that may keep the pods of one workload from connecting to each other. */
-import { BUS_PORT_OFFSET } from '../../../protocol/busPort.ts';
-import type { Fact } from '../../texts/TextReading.ts';
-import { enablesCluster, portOf, valueOf } from '../assemble/Member.ts';
-import { problemAt } from '../Refusal.ts';
-import type { Pod } from '../Workload.ts';
+/** Reads the policies that may restrict the connections of a workload's pods. */
 import type { Tree } from '../yaml/Tree.ts';
-import { nameOf } from './Resources.ts';
+import { kindOf, nameOf, namespaceOf, type Resources } from './Resources.ts';
 
-const DIRECTIONS = [
-  { type: 'Ingress', rules: 'spec.ingress', peers: 'from' },
-  { type: 'Egress', rules: 'spec.egress', peers: 'to' },
-] as const;
-
-/**
- * Returns a warning for each direction in which a policy closes a port between the workload's pods.
- *
- * @param policies the NetworkPolicies of the workload's namespace
- */
-export function findBlockingPolicies(
-  name: string,
-  [pod, other]: readonly Pod[],
-  policies: readonly Tree[],
-): readonly Fact[] {
-  if (pod === undefined || other === undefined || pod.hasHostNetwork) return [];
-  const ports = pod.processes.flatMap((process) => {
-    const port = portOf(process);
-    const [lines = []] = process.variants;
-    if (port === null) return [];
-    return enablesCluster(lines)
-      ? [port, Number(valueOf(lines, 'cluster-port')) || port + BUS_PORT_OFFSET]
-      : [port];
-  });
-  const own = policies.filter((one) => selects(one.get('spec.podSelector'), pod));
-  return DIRECTIONS.flatMap(({ type, rules, peers }) => {
-    const isolating = own.filter((one) =>
-      one.get('spec.policyTypes').isEmpty
-        ? type === 'Ingress' || !one.get(rules).isEmpty
-        : one.get('spec.policyTypes').items.some(({ peek }) => peek === type),
-    );
-    const open = isolating
-      .flatMap((one) => one.get(rules).items)
-      .filter((rule) => allows(rule.get(peers), (peer) => selects(peer.get('podSelector'), pod)));
-    const port = ports.find(
-      (one) => !open.some((rule) => allows(rule.get('ports'), (entry) => hasPort(entry, one))),
-    );
-    const [first] = isolating;
-    return first === undefined || port === undefined
-      ? []
-      : [
-          problemAt('warning', 'unknownNetworkPolicy', name, first.at, {
-            name,
-            policy: nameOf(first),
-            port: String(port),
-          }),
-        ];
-  });
+export interface NetworkPolicy {
+  readonly name: string;
+  readonly spec: Tree;
+  /** Selects the pods to which the policy applies. */
+  readonly selector: Tree;
+  /** Whether the rules are those of a network plugin or a service mesh, which are not read. */
+  readonly isForeign: boolean;
 }
 
-/** An empty list allows everything. */
-function allows({ items }: Tree, test: (item: Tree) => boolean): boolean {
-  return items.length === 0 || items.some(test);
+export interface NetworkRules {
+  readonly policies: readonly NetworkPolicy[];
+  /** The resource of the workload's namespace, if the files have it. */
+  readonly namespace: Tree | undefined;
 }
 
-/** Only `matchLabels` is compared, so any expression counts as a match. */
-function selects(selector: Tree, { labels }: Pod): boolean {
-  return selector.get('matchLabels').entries.every(([key, { peek }]) => labels.get(key) === peek);
+const KINDS: readonly string[] = [
+  'NetworkPolicy',
+  'GlobalNetworkPolicy',
+  'AdminNetworkPolicy',
+  'BaselineAdminNetworkPolicy',
+  'ClusterNetworkPolicy',
+  'CiliumNetworkPolicy',
+  'CiliumClusterwideNetworkPolicy',
+  'AuthorizationPolicy',
+];
+
+/** @param embedded the further resources in a chart's values */
+export function readNetworkRules(
+  resources: Resources,
+  owner: Tree,
+  embedded: readonly Tree[] = [],
+): NetworkRules {
+  const policies = KINDS.flatMap((kind) => [
+    ...resources.ofKind(kind, owner),
+    ...embedded.filter((one) => kindOf(one) === kind || one.peek.includes(`kind: ${kind}`)),
+  ]);
+  return {
+    policies: policies.map(readPolicy),
+    namespace: resources.find('Namespace', namespaceOf(owner), owner),
+  };
 }
 
-/** A named port counts as a match. */
-function hasPort(entry: Tree, port: number): boolean {
-  const first = Number(entry.get('port').peek || NaN);
-  const last = Number(entry.get('endPort').peek || first);
-  return Number.isNaN(first) || (first <= port && port <= last);
+function readPolicy(resource: Tree): NetworkPolicy {
+  const spec = resource.get('spec');
+  const isForeign =
+    kindOf(resource) !== 'NetworkPolicy' ||
+    !/^(?:networking\.k8s\.io\/|extensions\/|$)/.test(resource.get('apiVersion').peek);
+  const foreignKey = spec.has('endpointSelector') ? 'endpointSelector' : 'selector';
+  return {
+    name: nameOf(resource) || resource.path,
+    spec: spec.with({ at: resource.at }),
+    selector: spec.get(isForeign ? foreignKey : 'podSelector'),
+    isForeign,
+  };
 }

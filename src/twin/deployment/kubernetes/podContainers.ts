@@ -50,6 +50,11 @@ export function podContainers(
   return { containers: read('containers'), initContainers: read('initContainers') };
 }
 
+export function readNamedPorts(spec: Tree): ReadonlyMap<string, number> {
+  const ports = spec.get('containers').items.flatMap((one) => one.get('ports').items);
+  return new Map(ports.map((one) => [one.get('name').peek, Number(one.get('containerPort').peek)]));
+}
+
 /** Kubernetes always mounts ConfigMaps and Secrets read-only. */
 interface PodVolume extends Volume {
   readonly isReadOnly?: boolean;
@@ -94,19 +99,19 @@ function containerOf(
   const command = wordsAt('command');
   const args = wordsAt('args');
   const hook = wordsAt('lifecycle.postStart.exec.command');
-  const mounts = tree
-    .get('volumeMounts')
-    .ignore()
-    .items.map((mount) => {
-      const volume: PodVolume = volumes.get(mount.get('name').peek) ?? emptyVolume('');
-      const isReadOnly = volume.isReadOnly === true || mount.get('readOnly').flag() === true;
-      return {
-        path: mount.get('mountPath').peek,
-        subPath: mount.get('subPath').peek,
-        volume,
-        isReadOnly,
-      };
-    });
+  const mounts = tree.get('volumeMounts').items.map((mount) => {
+    // The mount of a volume that the pod lacks stays unread, and is thus reported.
+    if (volumes.has(mount.get('name').peek)) mount.ignore();
+    else mount.ignore('mount* subPath*');
+    const volume: PodVolume = volumes.get(mount.get('name').peek) ?? emptyVolume('');
+    const isReadOnly = volume.isReadOnly === true || mount.get('readOnly').flag() === true;
+    return {
+      path: mount.get('mountPath').peek,
+      subPath: mount.get('subPath').peek,
+      volume,
+      isReadOnly,
+    };
+  });
   // The entrypoint of an unknown image receives the arguments, and most likely runs them.
   const isOpaque =
     command.length === 0 && entrypoint.length === 0 && /^-|\.conf$/.test(args[0]?.text ?? '');
@@ -150,6 +155,11 @@ function addClaim(owner: Tree, name: string, mounts?: Tree): Change | null {
   ]);
 }
 
+/** A volume without a source is an emptyDir. */
+function isPersistent(volume: Tree): boolean {
+  return volume.entries.length > 1 && !volume.has('emptyDir', 'ephemeral');
+}
+
 /** A restarted container begins with the files of its image, so its own file system is no volume. */
 function storageOf(container: Tree, { spec, owner }: PodContext): Container['storage'] {
   const claims = owner.get('spec.volumeClaimTemplates').items.map(nameOf);
@@ -164,7 +174,7 @@ function storageOf(container: Tree, { spec, owner }: PodContext): Container['sto
     const shared = claim ? joinPath(claim, mount.get('subPath').peek) : undefined;
     const storage: Storage = {
       at: (volume ?? mount).at,
-      volume: volume?.has('emptyDir', 'ephemeral') ? 'ephemeral' : 'persistent',
+      volume: volume === undefined || isPersistent(volume) ? 'persistent' : 'ephemeral',
       persist: () => addClaim(owner, name),
       shared,
     };

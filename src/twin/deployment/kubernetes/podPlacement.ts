@@ -121,9 +121,12 @@ export function topologyAt(key: Tree): Topology | 'region' | undefined {
   );
 }
 
-/** Pods in different regions are also in different zones. */
+/**
+ * Pods in different regions are also in different zones. A `namespaceSelector` that is not empty may
+ * exclude the pods' own namespace, so it stays unread and is reported.
+ */
 function antiAffinity(term: Tree): readonly SpreadRule[] {
-  const topology = topologyAt(term.ignore('namespaceSelector').get('topologyKey'));
+  const topology = topologyAt(term.get('topologyKey'));
   const namespaces = term.get('namespaces').texts();
   const matches = termSelector(term);
   const selects: SpreadRule['selects'] = (self, other) =>
@@ -171,17 +174,23 @@ export function skewRule(
   return { topology, selects, max };
 }
 
-/** A selector that is absent selects no pod. A value from a template is assumed to match. */
+/** A template other than the name of the release or the chart stays unread, and is thus reported. */
+function readLabel(value: Tree): string {
+  const { peek } = value;
+  if (!peek.includes('{{') || /\.(?:Release|Chart)\.Name|name"/.test(peek)) value.text();
+  return peek;
+}
+
+/** A selector that is absent selects no pod. The templates that `readLabel` accepts match. */
 function selectorOf(selector: Tree): SpreadRule['selects'] {
   const requirements = [
     ...selector
       .get('matchLabels')
-      .ignore()
-      .entries.map(([key, { peek }]) => ({ key, operator: 'In', values: [peek] })),
+      .entries.map(([key, value]) => ({ key, operator: 'In', values: [readLabel(value)] })),
     ...selector.get('matchExpressions').items.map((one) => ({
       key: one.get('key').text() ?? '',
       operator: one.get('operator').oneOf('In', 'NotIn', 'Exists', 'DoesNotExist') ?? 'In',
-      values: one.get('values').texts(),
+      values: one.get('values').items.map(readLabel),
     })),
   ];
   return (_, { labels }) =>

@@ -17,8 +17,8 @@ import {
   type Resolved,
 } from '../Workload.ts';
 import type { Tree } from '../yaml/Tree.ts';
-import { findBlockingPolicies } from './networkPolicies.ts';
-import { podContainers } from './podContainers.ts';
+import { readNetworkRules } from './networkPolicies.ts';
+import { readNamedPorts, podContainers } from './podContainers.ts';
 import { podPlacement } from './podPlacement.ts';
 import { proxyFacts } from './proxyFacts.ts';
 import { kindOf, nameOf, namespaceOf, type Resources } from './Resources.ts';
@@ -223,11 +223,8 @@ function readWorkload(
     knowsAllHosts: pods.some(({ hostnames }) =>
       services.some((one) => hostnames.includes(nameOf(one))),
     ),
-    facts: [
-      ...started.flatMap(({ facts }) => facts),
-      ...factsOf(name, instances, resources),
-      ...findBlockingPolicies(name, pods, resources.ofKind('NetworkPolicy', owner)),
-    ],
+    network: readNetworkRules(resources, owner),
+    facts: [...started.flatMap(({ facts }) => facts), ...factsOf(name, instances, resources)],
   };
   return { workloads: [workload], calls: started.flatMap(({ calls }) => calls) };
 }
@@ -266,6 +263,7 @@ function podOf(
           alias.get('hostnames').items.map(({ peek }) => [peek, alias.get('ip').peek] as const),
         ),
     ),
+    namedPorts: readNamedPorts(spec),
     hasHostNetwork: spec.get('hostNetwork').flag() === true,
     hasOwnService: own.some((one) => isOwnService(one, owner)),
   };

@@ -1,4 +1,5 @@
 /** Builds the workloads that a Helm chart or an operator creates from the user's values. */
+import { readProductNetwork } from './productNetwork.ts';
 import { quoteArgument } from '../../../base/splitWords.ts';
 import type { Place, PlacedText } from '../../shell/Origins.ts';
 import { fact, type Fact } from '../../texts/TextReading.ts';
@@ -247,6 +248,7 @@ export class Product {
       ...this.#chartFacts(),
       ...unknownKeys(name, values),
     ];
+    const network = readProductNetwork(product, this.release);
     const workloads = sets
       .filter(({ count }) => count > 0)
       .map((set): Workload => {
@@ -266,6 +268,7 @@ export class Product {
           product,
           pods,
           placement,
+          network,
           facts,
           rollsFirst,
           isDeployment,
@@ -330,10 +333,11 @@ export function helmText(key: Tree): string {
   return String(key.flag() ?? text);
 }
 
-/** Marks the blocks as irrelevant that are switched off. One that is on stays unread, and is reported. */
+/** Marks the blocks as irrelevant that are switched off. One that may be on stays unread, and is reported. */
 export function ignoreIfOff(parent: Tree, paths: string): void {
   for (const block of paths.split(/\s+/).map((path) => parent.get(path)))
-    if (!/^(?:true|yes|on|y)$/i.test(block.get('enabled').peek)) block.ignore();
+    if (block.get('enabled').isEmpty || block.get('enabled').with({}).flag() === false)
+      block.ignore();
 }
 
 /** Marks additional environment variables as irrelevant, unless the server's image may read them. */

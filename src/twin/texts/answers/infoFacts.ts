@@ -64,12 +64,14 @@ function serverFacts(fields: ServerFields): readonly Fact[] {
   const isFull = share >= MEMORY_FULL_SHARE && fields.get('maxmemory_policy') === 'noeviction';
   const percent = Math.floor(share * 100);
   const rejected = number('rejected_connections');
+  const evicted = number('evicted_keys');
   const has = (field: string, value: string) => [field, fields.get(field) === value] as const;
   const checks: readonly (readonly [field: string, applies: boolean, Fact])[] = [
     [...has('rdb_last_bgsave_status', 'err'), fact('infoSaveFailed', {}, 'error')],
     [...has('aof_last_write_status', 'err'), fact('infoAofFailed', {}, 'error')],
     [...has('aof_last_bgrewrite_status', 'err'), fact('infoRewriteFailed', {}, 'warning')],
     ['used_memory', isFull, fact('infoMemoryFull', { percent }, share >= 1 ? 'error' : 'warning')],
+    ['evicted_keys', evicted > 0, fact('infoEvicted', { evicted }, 'warning')],
     ['rejected_connections', rejected > 0, fact('infoRejected', { rejected }, 'warning')],
     [...has('sentinel_tilt', '1'), fact('logTilt', {}, 'error')],
   ];
