@@ -103,7 +103,7 @@ function problemsOf({ omissions, question }: ManyRuns): readonly Problem[] {
           case: inCase,
           ofRuns: tally.runs,
           isFatal:
-            omission.kind === 'unchecked'
+            omission.kind === 'unchecked' || omission.kind === 'requestFailed'
               ? limits(question, inCase, 'violations') ||
                 question.cases[inCase]?.figures.includes('violations') === true
               : isFatal(omission, tally.runs),
@@ -114,7 +114,7 @@ function problemsOf({ omissions, question }: ManyRuns): readonly Problem[] {
 
 /** The metrics of an unfinished run may be too low, so even one such run leaves the verdict open. */
 function isFatal({ kind, runs }: Omission, ofRuns: number): boolean {
-  if (kind === 'partlyRefused' || kind === 'requestFailed' || kind === 'violated') return false;
+  if (kind === 'partlyRefused' || kind === 'violated') return false;
   return kind === 'unfinished' || kind === 'programFailed' || runs === ofRuns;
 }
 

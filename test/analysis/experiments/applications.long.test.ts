@@ -68,8 +68,12 @@ test.each([
   ['', 'violations is unknown'],
   ["function check(history) { history.expectUnique('none'); }", 'violations is unknown'],
   ['function check() { missing(); }', 'line 2: ReferenceError'],
+  [
+    "function request(_, { number }) { if (number % 2) missing(); record('n', number); } function check(history) { history.expectUnique('n'); }",
+    'Requests failed with an error of the program',
+  ],
 ])('with the check %j, no requirement on violations is met', async (check, text) => {
-  const application = ["const request = (redis) => redis.incr('k');", check];
+  const application = ["function request(redis) { return redis.incr('k'); }", check];
   const file = {
     question: 1,
     application,
