@@ -71,6 +71,7 @@ import { onSupervisorTimer, runAgent } from './supervisor/supervisorEvents.ts';
 import { transactionsExtension } from './transactions/transactionsExtension.ts';
 import { runWorkloadCommand } from './workloadCommand.ts';
 import { onAppendOnlyRetry } from './setup/changeSetting.ts';
+import { slotStatsExtension } from './cluster/commands/slotStatsExtension.ts';
 
 /** The extensions of every redis-server, in the order in which their hooks run. */
 export const SERVER_EXTENSIONS: readonly ServerExtension[] = [
@@ -101,6 +102,7 @@ export const SERVER_EXTENSIONS: readonly ServerExtension[] = [
   replicationExtension,
   clusterExtension,
   atomicMigrationExtension,
+  slotStatsExtension,
   ledgerExtension,
 ];
 

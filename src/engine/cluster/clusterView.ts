@@ -15,6 +15,14 @@ export const clusterView: ClusterView = {
     bus.numSlots[cellOf(bus, server.process, clusterOf(server).myself)] !== 0,
   slotStates,
   restoreSlotStates,
+  slotImports: (server) => {
+    const imports = rulesOf(server).sourceStartsMigration ? importsForRdb(server) : [];
+    return imports.length === 0 ? null : imports;
+  },
+  restoreSlotImports: (server, imports) => {
+    if (rulesOf(server).sourceStartsMigration)
+      restoreImports(server, (imports ?? []) as JobIdentity[]);
+  },
 };
 
 type Marks = readonly (readonly [slot: number, column: number])[];

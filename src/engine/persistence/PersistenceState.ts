@@ -22,6 +22,8 @@ export interface ReplicationAux {
 export interface RdbContent {
   readonly dataset: DatasetSnapshot;
   readonly replication: ReplicationAux | null;
+  /** Valkey's unfinished atomic imports, which it also records without replication fields. */
+  readonly slotImports?: object;
   /** The file's creation time (`ctime`), in Unix seconds. */
   readonly createdUnix: number;
   readonly usedMemory: number;
@@ -139,6 +141,10 @@ export function createPersistence(_world: World, server: ServerState): void {
 export interface PersistenceWatcher {
   /** The replication fields for an RDB written now, or null if there are none. */
   readonly rdbFields: (server: ServerState) => ReplicationAux | null;
+  /** The value of `slotImports` for an RDB written now, or null if there is none. */
+  readonly slotImports: (server: ServerState) => object | null;
+  /** Called when the RDB file at startup, or the base of an AOF, has been loaded. */
+  readonly fileLoaded: (server: ServerState, image: RdbImage) => void;
   /** Called after the child was reaped, when `server.persistence.child` is null again. */
   readonly childReaped: (world: World, server: ServerState, child: ForkedChild) => void;
   /** Called when a diskless-sync child has written to its pipe, or has nothing more to write. */
@@ -162,6 +168,8 @@ export interface PersistenceWatcher {
 
 const NOTHING: PersistenceWatcher = {
   rdbFields: () => null,
+  slotImports: () => null,
+  fileLoaded: () => {},
   childReaped: () => {},
   pipeReadable: () => {},
   loadGoesOn: () => {},

@@ -136,6 +136,7 @@ export function endLoading(world: World, server: ServerState, loading: Loading):
   const seconds = ((serverNowUs(server) - loading.startedUs) / 1_000_000).toFixed(3);
   log(world, server, 'notice', `DB loaded from disk: ${seconds} seconds`);
   if (server.aof !== null) delHistoryFiles(world, server);
+  watcher.fileLoaded(server, loading.image);
   watcher.booted(world, server, loading.image);
   for (const { db, key } of expired) watcher.expiredWhileLoading(world, server, db, key);
   finishStartup(world, server);

@@ -18,9 +18,11 @@ import { profileOf } from '../server/profile.ts';
  * @param isAofBase the RDB is an AOF base, which has no replication fields
  */
 export function captureRdb(server: ServerState, isEmpty = false, isAofBase = false): RdbImage {
+  const slotImports = persistenceWatcher().slotImports(server);
   const shared: RdbContent = {
     dataset: takeSnapshot(server, isEmpty),
     replication: isAofBase ? null : persistenceWatcher().rdbFields(server),
+    ...(slotImports === null ? {} : { slotImports }),
     createdUnix: server.unixtime,
     usedMemory: memoryBytes(server),
     isChecked: server.numbers['rdbchecksum'] !== 0,

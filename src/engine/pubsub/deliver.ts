@@ -9,6 +9,9 @@ import { addPush } from '../server/clients/output.ts';
 import { machineProfile } from '../server/MachineProfile.ts';
 import type { PushReply } from '../server/resp/Reply.ts';
 import type { ServerState } from '../server/ServerState.ts';
+import { addSlotUsage, isCountingSlots } from '../server/statistics/slotUsage.ts';
+import { keySlot } from '../keyspace/keySlot.ts';
+import { commandBytes } from '../server/dispatch/Command.ts';
 
 /** The cost of delivering a message to one client, relative to a command. */
 const RECEIVER_COST = 0.25;
@@ -36,7 +39,10 @@ export function deliver(server: ServerState, channel: string, text: string): num
  */
 export function deliverToShard(server: ServerState, channel: string, text: string): number {
   const listeners = server.pubsub.shardChannels.get(channel);
-  return push(server, listeners, ['smessage', channel, text]);
+  const words = ['smessage', channel, text];
+  if (listeners !== undefined && isCountingSlots(server))
+    addSlotUsage(server, keySlot(channel), 'bytesOut', listeners.size * commandBytes(words));
+  return push(server, listeners, words);
 }
 
 function push(

@@ -11,6 +11,10 @@ export interface ClusterView {
   readonly slotStates: (server: ServerState) => object | null;
   /** Called when a replica has loaded an RDB file, from its master or from its own disk. */
   readonly restoreSlotStates: (server: ServerState, states: object | null, isSync: boolean) => void;
+  /** The imports that Valkey records in every RDB file, or null if there are none. */
+  readonly slotImports: (server: ServerState) => object | null;
+  /** Called when a master or a replica has loaded an RDB file from its own disk. */
+  readonly restoreSlotImports: (server: ServerState, imports: object | null) => void;
 }
 
 const registered: { view: ClusterView | null } = { view: null };

@@ -30,6 +30,7 @@ import type { ReplicaOfUs } from './ReplicaOfUs.ts';
 import { mayBeDelayed, releaseDue } from './streamDelay.ts';
 import { selectCommand, type StreamPayload } from './wire.ts';
 import { ANY_DATABASE } from '../server/propagation/propagation.ts';
+import { addSlotUsage } from '../server/statistics/slotUsage.ts';
 
 /**
  * Maximum number of backlog blocks that are trimmed each time before the event loop sleeps: ten
@@ -68,6 +69,9 @@ export function feedReplicas(
     appendToStream(world, server, selectCommand(db));
   }
   appendToStream(world, server, command);
+  const request = server.slotUsage?.request;
+  if (request)
+    addSlotUsage(server, request.slot, 'bytesOut', command.bytes * replication.replicas.length);
 }
 
 /** Appends a command that the server generates itself (PING, GETACK), without a SELECT. */

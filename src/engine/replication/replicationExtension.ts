@@ -81,6 +81,7 @@ import {
 } from './wait.ts';
 import { noteLastMaster } from './lastMaster.ts';
 import { choice } from '../server/config/configRows.ts';
+import { clusterViewOf } from './clusterView.ts';
 
 const bool = (name: string, initial: 'yes' | 'no', alias?: string): ConfigSpec => ({
   name,
@@ -169,6 +170,9 @@ registerQueueRunner('master', executeQueue);
 answerWaitTimeouts();
 watchPersistence({
   rdbFields: rdbPopulateSaveInfo,
+  slotImports: (server) => clusterViewOf(server)?.slotImports(server) ?? null,
+  fileLoaded: (server, { shared }) =>
+    clusterViewOf(server)?.restoreSlotImports(server, shared.slotImports ?? null),
   childReaped: updateReplicasWaitingBgsave,
   pipeReadable: onPipeReadable,
   loadGoesOn: sendNewlineToMaster,

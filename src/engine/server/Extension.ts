@@ -234,6 +234,11 @@ export interface ServerExtension {
     text: string,
     isShard: boolean,
   ) => void;
+  /**
+   * The extension's own connections that CLIENT LIST shows. If CLIENT KILL selects one, `onSocket` is
+   * called as for a connection reset.
+   */
+  readonly linkClients?: (server: ServerState) => readonly Client[];
   readonly ownLinks?: (world: World, server: ServerState) => OwnLinks;
   /**
    * Called when the process ends (kill, shutdown, power loss). This is the last chance to read its

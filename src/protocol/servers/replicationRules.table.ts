@@ -18,6 +18,12 @@ export const REPLICATION_RULES = {
   sourceStartsMigration: { valkey: '9.0' },
   /** Atomic slot migration starts on the target, with CLUSTER MIGRATION, and is retried. */
   targetStartsMigration: { redis: '8.4' },
+  /** CLIENT LIST has the filter FLAGS, which finds the connections of atomic migrations. */
+  listsClientsByFlags: { valkey: '9.0' },
+  /** The server has CLUSTER SLOT-STATS. */
+  slotStats: { redis: '8.2', valkey: '8.0' },
+  /** CLUSTER SLOT-STATS can report the memory of each slot. */
+  slotMemoryStats: { redis: '8.4' },
   /** A master that deletes the keys of a slot that it does not own propagates the deletion. */
   propagatesLostKeys: { redis: '7.2', valkey: '7.2' },
   /** A master that starts with keys of another node's slot deletes them instead of importing. */

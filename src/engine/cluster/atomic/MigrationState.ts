@@ -4,8 +4,11 @@
  * and the target then claims all the slots at once. Rules AM1-AM12 in cluster/SPEC.md.
  */
 import type { MigrationPhase } from '../../../protocol/SlotMigration.ts';
+import type { Client } from '../../server/clients/Client.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import type { SlotRanges } from './slotRanges.ts';
+import { configNumber } from '../../server/config/config.ts';
+import { rulesOf } from '../../server/profile.ts';
 
 /** A command that the target must execute. */
 export interface ImportCommand {
@@ -80,6 +83,8 @@ export interface MigrationJob extends JobIdentity {
   pauseEndMs: number;
   /** The connection to the other node, or -1. */
   socket: number;
+  /** The connection's entry in Valkey's CLIENT LIST. */
+  client?: Client;
   /** Messages that have been read but not handled yet. */
   inbox: MigrationMessage[];
   snapshot: SlotSnapshot | null;
@@ -109,6 +114,9 @@ export interface MigrationState {
   cleanups: PendingCleanup[];
   /** The number of deletions that ran while clients used tracking. Redis calls them active trims. */
   activeTrims: number;
+  /** The steps that DEBUG SLOTMIGRATION holds back. */
+  preventsPause?: boolean;
+  preventsFailover?: boolean;
 }
 
 declare module '../../server/ServerState.ts' {
@@ -171,5 +179,17 @@ export function addJob(
     cause: -1,
   };
   migrationStateOf(server).jobs.unshift(job);
+  forgetOldJobs(server);
   return job;
+}
+
+/** Drops the oldest finished jobs. Valkey's limit also counts the running jobs. */
+export function forgetOldJobs(server: ServerState): void {
+  const state = server.slotMigration;
+  if (state === null) return;
+  let room = rulesOf(server).targetStartsMigration
+    ? configNumber(server, 'cluster-slot-migration-max-archived-tasks')
+    : configNumber(server, 'cluster-slot-migration-log-max-len') -
+      state.jobs.filter((job) => job.endedMs < 0).length;
+  state.jobs = state.jobs.filter((job) => job.endedMs < 0 || room-- > 0);
 }

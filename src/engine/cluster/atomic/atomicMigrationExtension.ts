@@ -9,10 +9,13 @@ import { guarded } from '../commands/commandArgs.ts';
 import { hiddenSlotTest } from './cleanups.ts';
 import { hasNoMigrationWork, migrationCron, onMigrationSocket } from './migrationEvents.ts';
 import { acceptLink } from './migrationLink.ts';
-import { onMigrationRoleChange, syncSlotsCommand } from './replicaNotices.ts';
+import { failImportsAfterRestart, failJobsAfterPromotion } from './replicaNotices.ts';
 import { forwardWrite } from './source.ts';
-import { sourceCommands } from './sourceCommands.ts';
+import { debugSlotMigration, sourceCommands } from './sourceCommands.ts';
 import { targetCommands } from './targetCommands.ts';
+import { syncSlotsCommand } from './syncSlotsCommand.ts';
+import { trackImportsAfterDemotion } from './jobs.ts';
+import { forgetOldJobs, runningJobs } from './MigrationState.ts';
 
 /** Parses a memory size, or -1 for no limit. */
 function checkSizeOrUnlimited(value: string): Result<string> {
@@ -29,6 +32,7 @@ export const atomicMigrationExtension: ServerExtension = {
     ...targetCommands,
     commandRow('cluster|syncslots', guarded(syncSlotsCommand)),
   ],
+  debug: [{ name: 'slotmigration', min: 4, max: -1, run: debugSlotMigration }],
   configs: [
     memory('cluster-slot-migration-handoff-max-lag-bytes', 1_048_576),
     long('cluster-slot-migration-write-pause-timeout', 10_000),
@@ -46,5 +50,11 @@ export const atomicMigrationExtension: ServerExtension = {
   onSocket: onMigrationSocket,
   onAccept: acceptLink,
   onPropagate: forwardWrite,
-  onRoleChanged: onMigrationRoleChange,
+  onRoleChanged: (world, server) =>
+    server.isReplica ? trackImportsAfterDemotion(world, server) : failJobsAfterPromotion(server),
+  onBootLoaded: failImportsAfterRestart,
+  onConfigSet: (_world, server, name) => {
+    if (name === 'cluster-slot-migration-log-max-len') forgetOldJobs(server);
+  },
+  linkClients: (server) => runningJobs(server).flatMap(({ client }) => client ?? []),
 };

@@ -12,7 +12,14 @@ import { countKeysInRanges, slotRangesText } from './slotRanges.ts';
 /** A text for the source and a text for the target. */
 type BySide = readonly [source: string, target: string];
 
-export type JobProblem = 'connect' | 'refused' | 'closed' | 'timeout' | 'snapshot' | 'command';
+export type JobProblem =
+  | 'connect'
+  | 'login'
+  | 'refused'
+  | 'closed'
+  | 'timeout'
+  | 'snapshot'
+  | 'command';
 
 interface JobTexts {
   readonly phases: Readonly<Record<MigrationPhase, BySide>>;
@@ -40,6 +47,9 @@ const STARTED_BY_TARGET: JobTexts = {
   },
   problems: {
     connect: both('Main channel - Failed to sync with source node: %'),
+    login: both(
+      'Main channel - Failed to sync with source node: Error reply to AUTH from the source: -%',
+    ),
     refused: both(
       'Main channel - Failed to sync with source node: Error reply to CLUSTER SYNCSLOTS SYNC from the source: -%',
     ),
@@ -74,6 +84,7 @@ const STARTED_BY_SOURCE: JobTexts = {
   },
   problems: {
     connect: both('Unable to connect to target node: %'),
+    login: both('Failed to AUTH to target node: -%'),
     refused: both('Received error during handshake to target: -%'),
     closed: [lostTo('target'), lostTo('source')],
     timeout: both('Timed out after too long with no interaction'),
@@ -101,8 +112,7 @@ export function problemText(
   details = '',
 ): string {
   const text = textsOf(server).problems[problem][job.isImport ? 1 : 0];
-  const step = details.startsWith('WRONGPASS') ? 'AUTH' : '$&';
-  return text.replace('CLUSTER SYNCSLOTS SYNC', step).replace('%', () => details);
+  return text.replace('%', () => details);
 }
 
 /** The words with which log lines name a job. */

@@ -24,8 +24,8 @@ import {
   type JobProblem,
 } from './jobTexts.ts';
 import { closeLink } from './migrationLink.ts';
-import { migrationStateOf, runningJobs, type MigrationJob } from './MigrationState.ts';
-import { noticeOf } from './replicaNotices.ts';
+import { forgetOldJobs, runningJobs, type MigrationJob } from './MigrationState.ts';
+import { FAILOVER_DURING_IMPORT, noticeOf } from './replicaNotices.ts';
 import { hasSlot, slotRangesText, soleOwner } from './slotRanges.ts';
 
 /** Begins the first attempt of a job, or a retry. */
@@ -104,13 +104,14 @@ export function jobFacts(world: World, job: MigrationJob): Record<string, number
   return { other, ranges: slotRangesText(job.ranges).replaceAll(' ', ',') };
 }
 
-function forgetOldJobs(server: ServerState): void {
-  const state = migrationStateOf(server);
-  const directive = rulesOf(server).targetStartsMigration
-    ? 'cluster-slot-migration-max-archived-tasks'
-    : 'cluster-slot-migration-log-max-len';
-  let room = configNumber(server, directive);
-  state.jobs = state.jobs.filter((job) => job.endedMs < 0 || room-- > 0);
+/** On Valkey, a demoted target only tracks its import, until its new master reports the failure. */
+export function trackImportsAfterDemotion(world: World, server: ServerState): void {
+  if (!rulesOf(server).sourceStartsMigration) return;
+  for (const job of runningJobs(server).filter(({ isImport }) => isImport)) {
+    traceFailure(world, server, job, FAILOVER_DURING_IMPORT);
+    closeLink(world, server, job);
+    job.isTracking = true;
+  }
 }
 
 export function cancelJob(
@@ -139,7 +140,7 @@ export function checkJob(world: World, server: ServerState, job: MigrationJob): 
       : endJob(world, server, job, 'failed', reason);
   if (job.pauseEndMs !== 0 && job.pauseEndMs <= nowMs) return endPause(world, server, job);
   const isSilent = nowMs - job.receivedMs > configNumber(server, 'repl-timeout') * 1000;
-  if (isSilent && job.socket >= 0 && job.phase !== 'granted')
+  if (isSilent && job.socket >= 0 && (job.isImport || job.phase !== 'granted'))
     failJob(world, server, job, 'timeout');
 }
 
@@ -168,7 +169,6 @@ function whyCancelled(
 function whyFailed(server: ServerState, job: MigrationJob, ownerId: string): string | null {
   if (job.flushedBy !== '') return 'Data was flushed';
   if (!job.isImport) return ownerId === job.sourceId ? null : 'Slots are no longer owned by myself';
-  if (server.isReplica) return 'A failover occurred during slot import';
   if (ownerId === job.targetId) return 'Slots were unexpectedly assigned to myself during import';
   return ownerId === job.sourceId ? null : 'Slots are no longer owned by source node';
 }

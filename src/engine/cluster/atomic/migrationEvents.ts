@@ -11,11 +11,11 @@ import { serverNowUs, type ServerState } from '../../server/ServerState.ts';
 import { runCleanups } from './cleanups.ts';
 import { checkJob, failJob } from './jobs.ts';
 import { enterPhase } from './jobTexts.ts';
-import { closeLink, readMessages, sendMessage } from './migrationLink.ts';
+import { addLinkClient, closeLink, readMessages, sendMessage } from './migrationLink.ts';
 import { currentJobs, runningJobs, type MigrationJob } from './MigrationState.ts';
 import { acceptRequest, sendRequest, startImport } from './requests.ts';
 import { advanceExport, onTargetMessage } from './source.ts';
-import { changesData, onSourceMessage, reportProgress } from './target.ts';
+import { changesData, onSourceMessage, reportProgress, takeOver } from './target.ts';
 
 const CRON_MS = 100;
 /** The period of keep-alive messages and of retries. */
@@ -44,6 +44,7 @@ export function onMigrationSocket(
   if (job.socket !== socket || job.inbox.length > 0) return;
   if ((bits & SocketBit.eof) !== 0 && !hasUnread(world.net, socket)) onClosed(world, server, job);
   else if (!job.isImport) advanceExport(world, server, job);
+  else if (job.phase === 'granted') takeOver(world, server, job);
 }
 
 /** Handles a connection that does not belong to a job yet. */
@@ -60,6 +61,7 @@ function onRequest(world: World, server: ServerState, socket: number, bits: numb
     return closeSocket(world, socket, serverNowUs(server));
   }
   job.socket = socket;
+  addLinkClient(server, job, request.user);
   sendMessage(world, server, socket, { type: 'accepted' });
   enterPhase(world, server, job, 'waitingForFork');
   if (!job.isImport) advanceExport(world, server, job);
@@ -69,9 +71,17 @@ function handleMessages(world: World, server: ServerState, job: MigrationJob): v
   if (job.inbox.length === 0) job.inbox = readMessages(world, server, job.socket);
   for (let message = job.inbox[0]; message !== undefined; message = job.inbox[0]) {
     job.receivedMs = server.commandMs;
+    if (job.client !== undefined) job.client.lastInteractionUs = serverNowUs(server);
     if (changesData(message) && isPaused(server)) return;
     job.inbox.shift();
-    if (message.type === 'refusal') failJob(world, server, job, 'refused', message.error);
+    if (message.type === 'refusal')
+      failJob(
+        world,
+        server,
+        job,
+        message.error.startsWith('WRONGPASS') ? 'login' : 'refused',
+        message.error,
+      );
     else if (job.isImport) onSourceMessage(world, server, job, message);
     else onTargetMessage(world, server, job, message);
   }
@@ -79,7 +89,7 @@ function handleMessages(world: World, server: ServerState, job: MigrationJob): v
 
 /** After the handoff, the source keeps waiting for the target's claim, which arrives over the bus. */
 function onClosed(world: World, server: ServerState, job: MigrationJob): void {
-  if (job.phase === 'granted') closeLink(world, server, job);
+  if (job.phase === 'granted' && !job.isImport) closeLink(world, server, job);
   else failJob(world, server, job, 'closed');
 }
 

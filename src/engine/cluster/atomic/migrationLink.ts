@@ -1,8 +1,8 @@
 /**
  * The TCP connection between the source and the target of a migration.
  *
- * Differs from Redis: the messages are not commands of a client, so CLIENT LIST does not show the
- * connection. Redis sends the snapshot over a second connection, and the simulation uses only one.
+ * Differs from Redis: the messages are not commands of a client, and only Valkey's CLIENT LIST shows
+ * the connection. Redis sends the snapshot over a second connection, and the simulation uses only one.
  */
 import type { Process } from '../../kernel/Process.ts';
 import type { World } from '../../kernel/World.ts';
@@ -17,6 +17,8 @@ import { serverNowUs, type ServerState } from '../../server/ServerState.ts';
 import { addressOf } from '../nodeTable/BusTable.ts';
 import { enterPhase } from './jobTexts.ts';
 import type { MigrationJob, MigrationMessage } from './MigrationState.ts';
+import { createClient } from '../../server/clients/Client.ts';
+import { rulesOf } from '../../server/profile.ts';
 
 /** Size of a typical CLUSTER SYNCSLOTS control message. */
 const CONTROL_BYTES = 48;
@@ -73,8 +75,20 @@ export function acceptLink(world: World, server: ServerState, socket: number): b
   return true;
 }
 
+/** Gives an established connection its entry in Valkey's CLIENT LIST. */
+export function addLinkClient(server: ServerState, job: MigrationJob, user: string): void {
+  if (!rulesOf(server).sourceStartsMigration) return;
+  job.client = {
+    ...createClient(server.nextClientId++, job.socket, serverNowUs(server)),
+    user: job.isImport ? user || 'default' : '(superuser)',
+    lastCommand: 'cluster|syncslots',
+    linkFlag: job.isImport ? 'i' : 'E',
+  };
+}
+
 export function closeLink(world: World, server: ServerState, job: MigrationJob): void {
   if (job.socket >= 0) closeSocket(world, job.socket, Math.max(world.nowUs, serverNowUs(server)));
   job.socket = -1;
+  delete job.client;
   job.inbox = [];
 }

@@ -6,21 +6,20 @@
  */
 import type { MigrationPhase } from '../../../protocol/SlotMigration.ts';
 import type { World } from '../../kernel/World.ts';
-import { AOF_CLIENT_ID } from '../../server/clients/Client.ts';
-import type { Call } from '../../server/dispatch/CommandSpec.ts';
 import { rulesOf } from '../../server/profile.ts';
-import { forcePropagation } from '../../server/propagation/propagation.ts';
-import { OK, error, type Reply } from '../../server/resp/Reply.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { stateName } from './jobTexts.ts';
 import {
   addJob,
+  forgetOldJobs,
   isFinished,
   migrationStateOf,
+  runningJobs,
   type JobIdentity,
   type MigrationJob,
 } from './MigrationState.ts';
 import { pairsOf, slotRangesText } from './slotRanges.ts';
+import { isMaster } from '../membership/roles.ts';
 
 /** The command that reports the job's current state to the replicas, or null if there is none. */
 export function noticeOf(server: ServerState, job: MigrationJob): readonly string[] | null {
@@ -48,22 +47,10 @@ export function noticeOf(server: ServerState, job: MigrationJob): readonly strin
 
 const SYNCSLOTS = ['CLUSTER', 'SYNCSLOTS'];
 
-/** CLUSTER SYNCSLOTS. The simulation accepts it only from the master and from the AOF. */
-export function syncSlotsCommand({ server, client, argv }: Call): Reply {
-  if (client.kind !== 'master') {
-    if (rulesOf(server).sourceStartsMigration) return NOT_SIMULATED;
-    client.closeAfterReply = true;
-    return error('ERR CLUSTER SYNCSLOTS subcommands are only allowed for internal clients');
-  }
-  // The command carries the master's position in the write log, which the replica's AOF needs too.
-  forcePropagation();
-  if (client.id !== AOF_CLIENT_ID) applyNotice(server, argv.slice(2));
-  return OK;
-}
+export const FAILOVER_DURING_IMPORT = 'A failover occurred during slot import';
 
-const NOT_SIMULATED = error('ERR CLUSTER SYNCSLOTS is simulated only between simulated nodes');
-
-function applyNotice(server: ServerState, [action, ...words]: readonly string[]): void {
+/** Applies the arguments of a CLUSTER SYNCSLOTS from the master or the AOF. */
+export function applyNotice(server: ServerState, [action, ...words]: readonly string[]): void {
   if (action === 'ESTABLISH') {
     const [, sourceId = '', , name = '', , ...slots] = words;
     trackJob(server, { name, sourceId, targetId: '', ranges: pairsOf(slots) }, true);
@@ -83,7 +70,7 @@ function applyNotice(server: ServerState, [action, ...words]: readonly string[])
 }
 
 function trackJob(server: ServerState, identity: JobIdentity, isImport: boolean): void {
-  if (!trackedJobs(server).some(({ name }) => name === identity.name))
+  if (![...trackedJobs(server), ...runningJobs(server)].some(({ name }) => name === identity.name))
     addJob(server, identity, isImport).isTracking = true;
 }
 
@@ -98,20 +85,33 @@ function endTracking(
   job.phase = phase;
   job.error = reason;
   job.endedMs = job.updatedMs = server.commandMs;
+  forgetOldJobs(server);
 }
 
 function trackedJobs({ slotMigration }: ServerState): MigrationJob[] {
   return slotMigration?.jobs.filter((job) => job.isTracking && !isFinished(job)) ?? [];
 }
 
-/** Hook for a role change. A promoted replica deletes the keys of its master's unfinished jobs. */
-export function onMigrationRoleChange(_world: World, server: ServerState): void {
-  if (server.isReplica) return;
+/** A promoted replica deletes the keys of its master's unfinished jobs. */
+export function failJobsAfterPromotion(server: ServerState): void {
   for (const job of trackedJobs(server)) {
-    endTracking(server, job.name, 'failed', 'A failover occurred during slot import');
+    endTracking(server, job.name, 'failed', FAILOVER_DURING_IMPORT);
     const { ranges, isImport } = job;
     // The cron runs the cleanup, when the node has taken over its master's slots.
     migrationStateOf(server).cleanups.push({ ranges, isImport, notice: noticeOf(server, job) });
+  }
+}
+
+/** A master fails the imports that it finds in its files. The startup has deleted their keys. */
+export function failImportsAfterRestart(world: World, server: ServerState): void {
+  if (server.cluster === null || !isMaster(world, server, server.cluster.myself)) return;
+  for (const job of trackedJobs(server)) {
+    endTracking(server, job.name, 'failed', 'Process restarted');
+    migrationStateOf(server).cleanups.push({
+      ranges: [],
+      isImport: true,
+      notice: noticeOf(server, job),
+    });
   }
 }
 
@@ -126,9 +126,11 @@ export function importsForRdb({ slotMigration }: ServerState): readonly JobIdent
   }));
 }
 
-/** Replaces a replica's records of its master's jobs with those in the RDB file that it has loaded. */
+/** Replaces the tracked jobs with those of a loaded RDB file. Valkey also forgets the finished jobs. */
 export function restoreImports(server: ServerState, imports: readonly JobIdentity[]): void {
   const state = server.slotMigration;
-  if (state !== null) state.jobs = state.jobs.filter((job) => !job.isTracking);
+  const keepsHistory = rulesOf(server).targetStartsMigration;
+  if (state !== null)
+    state.jobs = state.jobs.filter((job) => !job.isTracking && (keepsHistory || !isFinished(job)));
   for (const identity of imports) trackJob(server, identity, true);
 }

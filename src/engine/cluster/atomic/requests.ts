@@ -18,7 +18,7 @@ import { knownColumn } from '../commands/commandArgs.ts';
 import { isMaster } from '../membership/roles.ts';
 import { beginAttempt, cancelJob } from './jobs.ts';
 import { enterPhase } from './jobTexts.ts';
-import { openLink, sendMessage } from './migrationLink.ts';
+import { addLinkClient, openLink, sendMessage } from './migrationLink.ts';
 import {
   addJob,
   currentJobs,
@@ -77,6 +77,7 @@ export function sendRequest(world: World, server: ServerState, job: MigrationJob
     user,
     password,
   });
+  addLinkClient(server, job, user);
   enterPhase(world, server, job, 'handshake');
 }
 
@@ -140,10 +141,20 @@ function acceptImport(
   server: ServerState,
   request: MigrationRequest,
 ): MigrationJob | string {
-  const { ranges, sourceId, user, password } = request;
+  const { user, password } = request;
   if (password === '' && server.needsLogin) return 'NOAUTH Authentication required.';
   if (password !== '' && !checkUserCredentials(server, user || 'default', password))
     return WRONG_PASSWORD;
+  const targetId = nodeId(world, clusterOf(server).myself);
+  return importRefusal(world, server, request) ?? addJob(server, { ...request, targetId }, true);
+}
+
+/** The error with which a Valkey target refuses to import these slots, or null. */
+export function importRefusal(
+  world: World,
+  server: ServerState,
+  { ranges, sourceId }: Pick<MigrationRequest, 'ranges' | 'sourceId'>,
+): string | null {
   const problem = whyNotMigratable(server);
   if (problem !== null) return `ERR ${problem}`;
   const source = knownColumn(world, server, sourceId);
@@ -157,7 +168,7 @@ function acceptImport(
     return 'ERR Slot is already being imported on the target by a different migration';
   if (soleOwner(server, ranges) !== source)
     return 'ERR Target node does not agree about current slot ownership';
-  return addJob(server, { ...request, targetId: nodeId(world, clusterOf(server).myself) }, true);
+  return null;
 }
 
 /** The error with which CLUSTER SETSLOT is rejected during an atomic migration, or null. */

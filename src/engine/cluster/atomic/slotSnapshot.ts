@@ -91,12 +91,10 @@ function writePart(server: ServerState, snapshot: SlotSnapshot, db: Database): n
   let workUs = 0;
   while (snapshot.sent < keys.shared.length && bytes < PART_BYTES && workUs < PART_US) {
     const key = keys.shared[snapshot.sent++] as string;
-    const item = importCommand(
-      keyCommand(server, key, db.get(key) as Entry),
-      keySlot(key),
-      atMs,
-      position,
-    );
+    const entry = db.get(key) as Entry;
+    // The target also stores an expired key, and waits for the source to delete it.
+    const liveAtMs = entry.expireMs === NO_EXPIRE ? atMs : Math.min(atMs, entry.expireMs - 1);
+    const item = importCommand(keyCommand(server, key, entry), keySlot(key), liveAtMs, position);
     part.push(item);
     bytes += item.bytes;
     workUs += saveKeysUs(server, 1, item.bytes);

@@ -18,10 +18,10 @@ import { commandOf } from '../../server/dispatch/dispatch.ts';
 import { outputLimit } from '../../server/buffers/outputLimits.ts';
 import { pauseClients } from '../../server/clients/pause.ts';
 import { rulesOf } from '../../server/profile.ts';
-import type { ServerState } from '../../server/ServerState.ts';
+import { log, type ServerState } from '../../server/ServerState.ts';
 import { manualTimeoutMs } from '../failover/manualState.ts';
 import { failJob, jobFacts } from './jobs.ts';
-import { enterPhase } from './jobTexts.ts';
+import { enterPhase, jobLabel } from './jobTexts.ts';
 import { sendMessage } from './migrationLink.ts';
 import {
   runningJobs,
@@ -51,7 +51,10 @@ export function forwardWrite(
   const spec = commandOf(server, argv);
   if ('error' in spec) return;
   if (spec.name === 'flushall' || spec.name === 'flushdb')
-    for (const job of jobs) job.flushedBy = argv[0] as string;
+    for (const job of jobs) {
+      job.flushedBy = argv[0] as string;
+      if (job.socket >= 0) raise(world, job.socket, 0);
+    }
   const key = argv[keyPositions(spec, argv)[0] ?? -1];
   const slot = key === undefined ? -1 : keySlot(key);
   const job = jobs.find(
@@ -97,7 +100,8 @@ export function advanceExport(world: World, server: ServerState, job: MigrationJ
   if (job.snapshot !== null) sendSnapshot(world, server, job, job.snapshot);
   if (job.snapshot !== null || job.socket < 0) return;
   sendWrites(world, server, job);
-  if (job.phase === 'waitingToPause' && isNearlyInSync(server, job))
+  const mayPause = server.slotMigration?.preventsPause !== true;
+  if (job.phase === 'waitingToPause' && mayPause && isNearlyInSync(server, job))
     pauseWrites(world, server, job);
   if (job.phase !== 'draining' || job.unsent.length > 0) return;
   if (rulesOf(server).targetStartsMigration) return grantTakeover(world, server, job);
@@ -106,13 +110,14 @@ export function advanceExport(world: World, server: ServerState, job: MigrationJ
 }
 
 /**
- * Whether the unsent writes exceed the hard output buffer limit for replicas. On Redis, the target
- * buffers the same amount again while it receives the snapshot.
+ * Whether the unsent writes exceed the hard output buffer limit for replicas, which is at least the
+ * backlog size. On Redis, the target buffers the same amount again while it receives the snapshot.
  */
 function isOverLimit(server: ServerState, { unsentBytes }: MigrationJob): boolean {
   const buffers = rulesOf(server).targetStartsMigration ? 2 : 1;
-  const limit = outputLimit(server, 'slave').hardBytes * buffers;
-  return limit > 0 && unsentBytes >= limit;
+  const { hardBytes } = outputLimit(server, 'slave');
+  const limit = Math.max(hardBytes, configNumber(server, 'repl-backlog-size'));
+  return hardBytes > 0 && unsentBytes >= limit * buffers;
 }
 
 function sendWrites(world: World, server: ServerState, job: MigrationJob): void {
@@ -146,6 +151,11 @@ function pauseWrites(world: World, server: ServerState, job: MigrationJob): void
   const timeoutMs = rulesOf(server).targetStartsMigration
     ? configNumber(server, 'cluster-slot-migration-write-pause-timeout')
     : manualTimeoutMs(server) * 2;
+  if (rulesOf(server).sourceStartsMigration) {
+    const label = jobLabel(server, job).replace('Slot', 'slot');
+    const text = `Pausing writes (remaining_repl_size is ${job.unsentBytes}) to allow ${label} to finalize failover.`;
+    log(world, server, 'notice', text);
+  }
   job.pausedMs = server.commandMs;
   job.pauseEndMs = job.pausedMs + timeoutMs;
   pauseClients(world, server, 'slotMigration', 'write', Number.MAX_SAFE_INTEGER);

@@ -15,7 +15,7 @@ import { guarded, knownColumn, readSlot } from '../commands/commandArgs.ts';
 import { beginAttempt, endJob } from './jobs.ts';
 import { stateName } from './jobTexts.ts';
 import { openLink } from './migrationLink.ts';
-import { addJob, runningJobs } from './MigrationState.ts';
+import { addJob, migrationStateOf, runningJobs } from './MigrationState.ts';
 import { whyNotMigratable } from './requests.ts';
 import {
   firstOverlap,
@@ -26,6 +26,8 @@ import {
   type SlotRanges,
 } from './slotRanges.ts';
 import { slotsIn } from '../../../protocol/slotRanges.ts';
+import { rulesOf } from '../../server/profile.ts';
+import { unknownDebug } from '../../server/dispatch/unknownDebug.ts';
 
 interface Order {
   readonly ranges: SlotRanges;
@@ -75,7 +77,7 @@ function readOrder(call: Call, start: number, earlier: readonly Order[]): Order 
 }
 
 /** Reads pairs of slots, up to the first word that is not a number. */
-function readRanges({ server, argv }: Call, start: number): SlotRanges | ErrorReply {
+export function readRanges({ server, argv }: Call, start: number): SlotRanges | ErrorReply {
   const { owner } = clusterOf(server);
   const ranges: SlotRange[] = [];
   for (let at = start; isInteger64(argv[at] ?? ''); at += 2) {
@@ -130,6 +132,16 @@ function getSlotMigrations({ server }: Call): Reply {
       remaining_repl_size: job.unsentBytes,
     }),
   );
+}
+
+/** DEBUG SLOTMIGRATION PREVENT-PAUSE|PREVENT-FAILOVER 0|1 */
+export function debugSlotMigration({ server, argv }: Call): Reply {
+  const isPause = isOption(argv[2], 'prevent-pause');
+  if (!rulesOf(server).sourceStartsMigration || !(isPause || isOption(argv[2], 'prevent-failover')))
+    return unknownDebug(argv[1] as string);
+  const isOn = Boolean(Number.parseInt(argv[3] as string, 10));
+  migrationStateOf(server)[isPause ? 'preventsPause' : 'preventsFailover'] = isOn;
+  return OK;
 }
 
 export const sourceCommands: readonly CommandSpec[] = [

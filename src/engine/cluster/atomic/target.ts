@@ -123,11 +123,12 @@ export function reportProgress(world: World, server: ServerState, job: Migration
 }
 
 /** Claims the slots with a new config epoch, without a vote, and tells all nodes. */
-function takeOver(world: World, server: ServerState, job: MigrationJob): void {
+export function takeOver(world: World, server: ServerState, job: MigrationJob): void {
   const { myself, owner, todo } = clusterOf(server);
   const slots = slotsIn(job.ranges).toSorted((a, b) => a - b);
   const previous = owner[slots[0] as number] as number;
   enterPhase(world, server, job, 'granted');
+  if (server.slotMigration?.preventsFailover === true) return;
   const facts = { ...jobFacts(world, job), keys: countKeysInRanges(server, job.ranges) };
   world.cause = emit(world, server.process, 'migration.completed', facts, job.cause);
   for (const slot of slots) {

@@ -58,6 +58,7 @@ import { isInteger64 } from '../../keyspace/integers.ts';
 import { optionOf, readInteger } from '../../server/table/arguments.ts';
 import { isLink } from '../socketless/Link.ts';
 import { NO_PROVENANCE, replaceProvenance } from '../../server/propagation/provenance.ts';
+import { runCleanups } from '../atomic/cleanups.ts';
 
 const PORT_MAX = 65_535;
 
@@ -154,6 +155,8 @@ function becomeEmptyMaster(world: World, server: ServerState): void {
   migratingTo.clear();
   importingFrom.clear();
   becomeMaster(world, server);
+  // The flush does not reach the AOF, but the deletion of imported keys does.
+  runCleanups(world, server);
   flushAll(server);
   replaceProvenance(server, NO_PROVENANCE);
 }

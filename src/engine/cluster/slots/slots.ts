@@ -53,6 +53,7 @@ export function addSlot(world: World, server: ServerState, column: number, slot:
   const { bus } = world;
   const cell = cellOf(bus, server.process, column);
   setOwner(cluster, slot, column);
+  server.slotUsage?.slots.delete(slot);
   invalidateCensus(server);
   bus.slotSet[cell] = NONE;
   bus.numSlots[cell] = (bus.numSlots[cell] as number) + 1;
@@ -91,9 +92,10 @@ export function moveSlots(
   for (let slot = first; slot <= last; slot++) {
     delSlot(world, server, slot);
     addSlot(world, server, column, slot);
-    // Without shard channels, only the first and the last slot can have side effects.
+    // Without shard channels and slot statistics, only the first and the last slot can have side effects.
     const between = last - slot - 1;
-    if (between <= 0 || server.pubsub.shardChannels.size > 0) continue;
+    if (between <= 0 || server.pubsub.shardChannels.size > 0 || server.slotUsage !== undefined)
+      continue;
     const base = firstCellOf(bus, server.process);
     const cluster = clusterOf(server);
     (cluster.owner = writable(cluster.owner)).fill(column, slot + 1, last);

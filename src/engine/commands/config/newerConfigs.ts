@@ -39,8 +39,6 @@ const shared = [
   ),
 ];
 
-const SLOT_STATS = ['no', 'yes', 'cpu', 'net', 'mem'];
-
 /** Returns a validator for keywords that CONFIG GET prints in their own letter case. */
 function checkKeyword(...keywords: readonly string[]): NonNullable<ConfigSpec['check']> {
   return (value) => {
@@ -71,7 +69,6 @@ const ofRedis = [
     int('stream-idmp-duration', 100, 1, 86_400),
     int('stream-idmp-maxsize', 100, 1, 10_000),
     long('aof-load-corrupt-tail-max-size', 0),
-    { name: 'cluster-slot-stats-enabled', kind: 'flags', initial: 'no', values: SLOT_STATS },
     int('cluster-compatibility-sample-ratio', 0, 0, 100),
     yesNo('lazyexpire-nested-arbitrary-keys', 'yes', HIDDEN),
     yesNo('lua-enable-deprecated-api', 'no', { ...FIXED, ...HIDDEN }),
@@ -153,7 +150,6 @@ export const configChanges: readonly ConfigChange[] = [
   [VALKEY, 'slowlog-log-slower-than', { alias: 'commandlog-execution-slower-than' }],
   [VALKEY, 'slowlog-max-len', { alias: 'commandlog-slow-execution-max-len' }],
   [VALKEY, 'prefetch-batch-max-size', { isHidden: false }],
-  [VALKEY, 'cluster-slot-stats-enabled', { kind: 'bool' }],
   [VALKEY, 'tls-auth-clients-user', { check: checkKeyword('CN', 'URI', 'off') }],
   [
     VALKEY,

@@ -13,6 +13,7 @@ import { changedSilence } from '../../server/clients/silence.ts';
 import { isOption, optionOf, readInteger } from '../../server/table/arguments.ts';
 import { subcommandSyntaxError } from '../../server/table/subcommandSyntaxError.ts';
 import {
+  flagsOf,
   catClientInfoString,
   clientType,
   type ClientType,
@@ -22,6 +23,8 @@ import { clientTrackingRows } from './clientTracking.ts';
 import { isOneWord, setName } from './connection.ts';
 import { rulesOf } from '../../server/profile.ts';
 import type { ServerState } from '../../server/ServerState.ts';
+import { listedClients } from '../../server/clients/ownLinks.ts';
+import { trackerOf } from '../../server/tracking/trackers.ts';
 
 const TYPES: Readonly<Record<string, ClientType>> = {
   normal: 'normal',
@@ -44,8 +47,7 @@ function lineOf(call: Call, client: Client): string {
 
 function listText(call: Call, wanted: (client: Client) => boolean): Reply {
   let text = '';
-  for (const client of call.server.clients.values())
-    if (wanted(client)) text += lineOf(call, client);
+  for (const client of listedClients(call.server)) if (wanted(client)) text += lineOf(call, client);
   return { format: 'txt', text };
 }
 
@@ -56,10 +58,21 @@ function list(call: Call): Reply {
     const type = clientTypeByName(call.server, argv[3] as string);
     if (type === undefined)
       return error(`ERR Unknown client type '${printableArgument(argv[3] as string)}'`);
-    return listText(call, (client) => clientType(client) === type);
+    return listText(call, (client) => clientType(client) === type && client.linkFlag === undefined);
   }
   if (argv.length > 3 && isOption(argv[2], 'id')) return listById(call);
+  if (argv.length === 4 && isOption(argv[2], 'flags') && rulesOf(call.server).listsClientsByFlags)
+    return listByFlags(call, argv[3] as string);
   return Errors.syntax;
+}
+
+function listByFlags(call: Call, wanted: string): Reply {
+  if (/[^OSMPxbtRBdcuAUreTIiEN]/.test(wanted))
+    return error(`ERR Unknown flags found in the provided filter: ${printableArgument(wanted)}`);
+  return listText(call, (client) => {
+    const flags = flagsOf(client, trackerOf(call.server, client));
+    return wanted.split('').every((flag) => flags.includes(flag));
+  });
 }
 
 function listById(call: Call): Reply {
@@ -67,7 +80,7 @@ function listById(call: Call): Reply {
   for (const word of call.argv.slice(3)) {
     const id = readInteger(word, -Infinity, Infinity, 'ERR Invalid client ID');
     if (typeof id !== 'number') return id;
-    const client = call.server.clients.get(id);
+    const client = listedClients(call.server).find((one) => one.id === id);
     if (client !== undefined) text += lineOf(call, client);
   }
   return { format: 'txt', text };

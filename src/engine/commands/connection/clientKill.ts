@@ -20,6 +20,9 @@ import {
 import { clientTypeByName } from './clientCommands.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { rulesOf } from '../../server/profile.ts';
+import { listedClients } from '../../server/clients/ownLinks.ts';
+import { raise } from '../../network/sockets.ts';
+import { SocketBit } from '../../network/Network.ts';
 
 interface Filters {
   id: number | null;
@@ -113,7 +116,11 @@ function isWanted(call: Call, client: Client, filters: Filters): boolean {
   const { world, server } = call;
   if (filters.address !== null && clientAddress(world, client) !== filters.address) return false;
   if (filters.local !== null && localAddress(world, server, client) !== filters.local) return false;
-  if (filters.type !== null && clientType(client) !== filters.type) return false;
+  if (
+    filters.type !== null &&
+    (clientType(client) !== filters.type || client.linkFlag !== undefined)
+  )
+    return false;
   if (filters.id !== null && client.id !== filters.id) return false;
   if (filters.ageSecondsMin > 0 && ageSeconds(server, client) < filters.ageSecondsMin) return false;
   const hasUser = client.kind !== 'master' && client.user === filters.user;
@@ -129,9 +136,10 @@ function kill(call: Call): Reply {
     : readFilters(call);
   if ('error' in filters) return filters;
   let killed = 0;
-  for (const client of call.server.clients.values()) {
+  for (const client of listedClients(call.server)) {
     if (!isWanted(call, client, filters)) continue;
     if (client === call.client) client.closeAfterReply = true;
+    else if (client.linkFlag !== undefined) raise(call.world, client.socket, SocketBit.reset);
     else closeClient(call.world, call.server, client);
     killed++;
   }

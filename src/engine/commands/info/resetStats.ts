@@ -13,6 +13,7 @@ export function resetStats(server: ServerState): void {
   stats.netOutputBytes = 0;
   stats.replInputBytes = 0;
   stats.replOutputBytes = 0;
+  server.slotUsage?.slots.clear();
   stats.reads = 0;
   stats.writes = 0;
   stats.keyspaceHits = 0;

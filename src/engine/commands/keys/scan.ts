@@ -30,13 +30,16 @@ function scan(call: Call): Reply {
   if ('error' in options) return options;
   const found: string[] = [];
   const { keys, keyBuckets } = selected(call);
-  const next = walkTable(keys, keyBuckets, cursor, options.count, (key) => found.push(key));
-  charge(call.server, found.length * KEY_COST);
   const isHidden = hiddenKeyTest(call.world, call.server);
-  return [
-    String(next),
-    found.filter((key) => isHidden?.(key) !== true && isWanted(call, key, options)),
-  ];
+  let next = cursor;
+  // The real server skips the tables of importing slots, so hidden keys do not use up COUNT.
+  do {
+    next = walkTable(keys, keyBuckets, next, options.count, (key) => {
+      if (isHidden?.(key) !== true) found.push(key);
+    });
+  } while (isHidden !== null && next !== 0 && found.length < options.count);
+  charge(call.server, found.length * KEY_COST);
+  return [String(next), found.filter((key) => isWanted(call, key, options))];
 }
 
 /**

@@ -166,6 +166,7 @@ function loadBase(world: World, server: ServerState, replay: Replay, file: OpenF
     mergeDataset(server, dataset);
   }
   server.persistence.lastLoadKeys = dataset.keys;
+  persistenceWatcher().fileLoaded(server, base);
   logLoaded(world, server, base);
   if (isOldStyle(server, file.name))
     log(world, server, 'notice', 'Reading the remaining AOF tail...');

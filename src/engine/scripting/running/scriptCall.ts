@@ -17,6 +17,7 @@ import { chargeSteps, STEP_US, type Turn } from './luaContext.ts';
 import { refuseCommand } from './refusals.ts';
 import { worded } from './wording.ts';
 import { noteRejected } from '../../server/dispatch/serverHints.ts';
+import { setRequestSlot } from '../../server/statistics/slotUsage.ts';
 
 const UNKNOWN = 'ERR Unknown Redis command called from script';
 const WRONG_ARITY = 'ERR Wrong number of args calling Redis command from script';
@@ -65,6 +66,7 @@ function execute({ world, server, run }: Turn, argv: readonly string[]): Reply {
   charge(server, COMMAND_COST);
   chargeBytes(server, command.bytes);
   client.lastCommand = spec.name;
+  setRequestSlot(server, run.slot);
   const reply =
     run.targets === Target.all ? callCommand(call, spec, cpuUs) : callFor(call, spec, run.targets);
   keepEffect(call);

@@ -126,6 +126,8 @@ export interface Client {
   /** The replication offset right after this client's last write, for WAIT. */
   writeOffset: number;
   lastCommand: string;
+  /** The flag in CLIENT LIST of a connection that a subsystem reads itself; see `linkClients`. */
+  readonly linkFlag?: string;
 }
 
 /** ID of the client that runs the commands of an AOF (CLIENT_ID_AOF). */

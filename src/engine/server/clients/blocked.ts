@@ -22,6 +22,8 @@ import { tablesOf } from '../tables.ts';
 import { latencyAddSampleIfNeeded } from '../statistics/latency.ts';
 import { isError, NULL_ARRAY, type Reply } from '../resp/Reply.ts';
 import { serverNowUs, type ServerState } from '../ServerState.ts';
+import { countSlotWait, isCountingSlots } from '../statistics/slotUsage.ts';
+import { replyBytes } from '../resp/replyBytes.ts';
 
 export interface BlockingSlice {
   /** IDs of blocked clients, oldest first. */
@@ -75,6 +77,8 @@ export function blockClient(
 /** Ends the wait. If `reply` is omitted, nothing is sent now. Source: blocked.c, unblockClient. */
 export function unblockClient(server: ServerState, client: Client, reply?: Reply): void {
   if (client.blocked === null) return;
+  if (isCountingSlots(server))
+    countSlotWait(server, client, reply === undefined ? 0 : replyBytes(reply, client.resp));
   endWait(server, client);
   if (reply !== undefined) {
     if (isError(reply)) countError(server, client, reply);

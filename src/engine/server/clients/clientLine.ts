@@ -65,8 +65,8 @@ export function clientType(client: Client): ClientType {
   return client.kind === 'normal' && client.subscriptions !== null ? 'pubsub' : client.kind;
 }
 
-function flagsOf(client: Client, tracker: Tracker | undefined): string {
-  let flags = '';
+export function flagsOf(client: Client, tracker: Tracker | undefined): string {
+  let flags = client.linkFlag ?? '';
   if (client.isMonitor) flags += 'O';
   if (client.kind === 'replica') flags += 'S';
   if (client.kind === 'master') flags += 'M';

@@ -2,6 +2,7 @@
 import type { World } from '../../kernel/World.ts';
 import type { OwnLinks } from '../Extension.ts';
 import { kitOf } from '../kit.ts';
+import type { Client } from './Client.ts';
 import type { ServerState } from '../ServerState.ts';
 
 /** The connection count and buffer size, summed over all subsystems. */
@@ -14,4 +15,10 @@ export function ownLinks(world: World, server: ServerState): OwnLinks {
     bytes += links?.bytes ?? 0;
   }
   return { connections, bytes };
+}
+
+/** The connections that CLIENT LIST and CLIENT KILL can select. */
+export function listedClients(server: ServerState): Client[] {
+  const links = kitOf(server).extensions.flatMap(({ linkClients }) => linkClients?.(server) ?? []);
+  return [...server.clients.values(), ...links];
 }

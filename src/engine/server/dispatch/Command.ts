@@ -9,6 +9,8 @@ import type { Skip } from '../propagation/provenance.ts';
 export interface Command {
   readonly argv: readonly string[];
   readonly bytes: number;
+  /** Whether the command arrived as a line of text. `bytes` is still its size in RESP. */
+  readonly isInline?: true;
   /** Hash slot of the command's only key, if the sender knew it. */
   readonly slot?: number;
   /** The n of the command's only key, `key:<n>`, which speeds up lookups (`workloadKeys.ts`). */

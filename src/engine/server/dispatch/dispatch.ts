@@ -40,6 +40,13 @@ import { discardTransaction, queueMultiCommand } from '../clients/transaction.ts
 import { noteRejected } from './serverHints.ts';
 import { rulesOf } from '../profile.ts';
 import { chargeRequest } from './requestCost.ts';
+import {
+  beginSlotRequest,
+  countSlotCall,
+  endSlotRequest,
+  isCountingSlots,
+  slotOfCommand,
+} from '../statistics/slotUsage.ts';
 
 /** Commands that run immediately inside MULTI instead of being queued. */
 const NOT_QUEUED: ReadonlySet<string> = new Set([
@@ -122,6 +129,7 @@ export function runCommand(
   markActive(server);
   if (server.tracking !== null) beforeTrackedCommand(world, server, server.tracking, client);
   processCommand(world, server, client, command);
+  endSlotRequest(server, client, command);
   if (server.tracking !== null) afterTrackedCommand(server, server.tracking, client);
 }
 
@@ -137,6 +145,7 @@ function processCommand(world: World, server: ServerState, client: Client, comma
   if ('error' in found) return rejectCommand(call, wordedFor(call, found));
   if (!arityFits(found, argv.length)) return rejectCommand(call, wrongArity(found.name), found);
   chargeRequest(server, found);
+  if (isCountingSlots(server)) beginSlotRequest(server, client, slotOfRequest(call, found));
   const effective = found.rowFor?.(call) ?? found;
   const refusal = passGates(kitOf(server).gateRow, call, effective);
   if (refusal !== null) {
@@ -148,6 +157,17 @@ function processCommand(world: World, server: ServerState, client: Client, comma
     return addReply(server, client, QUEUED);
   }
   execute(call, found, startCpuUs);
+}
+
+/** The slot of a command, or for EXEC that of the queued commands. It is -1 if there is none. */
+function slotOfRequest({ server, client, argv }: Call, spec: CommandSpec): number {
+  if (spec.name !== 'exec') return slotOfCommand(spec, argv);
+  for (const queued of client.multi?.commands ?? []) {
+    const inner = commandOf(server, queued.argv);
+    const slot = 'error' in inner ? -1 : slotOfCommand(inner, queued.argv);
+    if (slot >= 0) return slot;
+  }
+  return -1;
 }
 
 /** Redis 8 does not mention arguments in the error for an unknown command that has none. */
@@ -257,6 +277,7 @@ function execute(call: Call, spec: CommandSpec, startCpuUs: number): void {
   // Queue the reply before propagating the command. The client that is queued last is written to
   // first, so replicas get the write before the client gets its reply (rule TB6 in server/SPEC.md).
   if (reply !== NO_REPLY) addReply(server, client, reply as Reply);
+  countSlotCall(server, client, Math.round(server.cpuUs - startCpuUs));
   endCommand(call, spec);
   const { onCommandDone, afterReply } = kitOf(server);
   onCommandDone[0]?.(call, spec);

@@ -10,6 +10,7 @@
 import type { Client } from '../clients/Client.ts';
 import { kit, kitOf } from '../kit.ts';
 import type { ServerState } from '../ServerState.ts';
+import { isCountingSlots } from '../statistics/slotUsage.ts';
 
 /**
  * Signals an event that may create work for a periodic task or make a pre-command check reject a
@@ -43,7 +44,7 @@ export function activityOf({
  * they handle too few commands to benefit.
  */
 export function noteSkippableGates(server: ServerState): void {
-  const canSkip = kitOf(server) === kit && server.renamed === null;
+  const canSkip = kitOf(server) === kit && server.renamed === null && !isCountingSlots(server);
   server.canSkipGates = canSkip && allHold(server, kit.skipTests);
 }
 

@@ -181,5 +181,5 @@ function parseInline(query: QueryBuffer): Command | ProtocolError | null {
   const argv = splitWords(text.slice(at, lineEnd));
   if (argv === null) return refusal('unbalanced quotes in request');
   query.at = newline + 1;
-  return { argv, bytes: argv.length === 0 ? 0 : commandBytes(argv) };
+  return argv.length === 0 ? EMPTY : { argv, bytes: commandBytes(argv), isInline: true };
 }

@@ -32,6 +32,7 @@ const COMMANDS: readonly NewCommand[] = [
   ['cluster|migrateslots', 'cluster', { valkey: '9.0.0' }, 'Migrate slots atomically from this node to other masters', 'SLOTSRANGE start-slot end-slot [start-slot end-slot ...] NODE node-id [SLOTSRANGE ...]'],
   ['cluster|migration', 'cluster', { redis: '8.4.0' }, 'Import slots atomically into this node, or inspect or cancel such imports', 'IMPORT start-slot end-slot [start-slot end-slot ...]|STATUS [ID task-id|ALL]|CANCEL [ID task-id|ALL]'],
   ['cluster|myshardid', 'cluster', BEFORE_FORK, 'Show the ID of this node\'s shard', ''],
+  ['cluster|slot-stats', 'cluster', { redis: '8.2.0', valkey: '8.0.0' }, 'Show the key count and resource usage of this shard\'s slots', 'SLOTSRANGE start-slot end-slot|ORDERBY metric [LIMIT limit] [ASC|DESC]'],
   ['cluster|syncslots', 'cluster', { redis: '8.4.0', valkey: '9.0.0' }, 'Used between nodes to carry out an atomic slot migration', 'subcommand [argument ...]'],
   ['delex', 'string', { redis: '8.4.0' }, 'Delete a key, optionally only if its value or digest meets a condition', 'key [IFEQ value|IFNE value|IFDEQ digest|IFDNE digest]'],
   ['delifeq', 'string', { valkey: '9.0.0' }, 'Delete a string if it has the given value', 'key value'],
