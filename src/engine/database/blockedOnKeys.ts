@@ -33,6 +33,7 @@ import { serveAsCurrent } from '../server/tracking/aroundCommand.ts';
 import { lookupQuietly } from './lookup.ts';
 import { keyOf, startWaiting, stopWaiting } from './waitingKeys.ts';
 import { rulesOf } from '../server/profile.ts';
+import { countServedTraffic } from '../server/statistics/slotUsage.ts';
 
 /** The arguments that a blocked command stores so that it can be completed later, as plain data. */
 type BlockedData = Readonly<Record<string, unknown>>;
@@ -210,6 +211,7 @@ function answer(
     return;
   }
   if (effectCount() > effectsBefore) noteServedChange(world, server, client);
+  countServedTraffic(server, client, made as Reply);
   unblockClient(server, client, made as Reply);
   const replyUs = Math.round(server.cpuUs - startCpuUs);
   noteServed(world, server, client, blocked.call, replyUs, isError(made));

@@ -1,6 +1,6 @@
 /**
  * CLUSTER SLOT-STATS and its directive. Source: valkey 9.1.0, cluster_slot_stats.c,
- * clusterSlotStatsCommand. Rules SU1 and SU5 in cluster/SPEC.md.
+ * clusterSlotStatsCommand. Rules SG1 and SG5 in cluster/SPEC.md.
  */
 import { ok, type Result } from '../../../base/Result.ts';
 import { SLOT_COUNT } from '../../../base/slotCount.ts';

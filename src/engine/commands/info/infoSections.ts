@@ -24,6 +24,7 @@ import { isClusterMode } from '../../database/keyspaceSlice.ts';
 import { rate } from './metrics.ts';
 import { countExpiringHashes } from '../../database/expiringHashes.ts';
 import type { Database } from '../../keyspace/Database.ts';
+import { firstVisibleKeys, hiddenKeyTest, visibleKeyCount } from '../../database/hiddenSlots.ts';
 
 const LRU_CLOCK_MAX = 2 ** 24;
 
@@ -209,13 +210,16 @@ function cpuLines(_world: World, server: ServerState): string[] {
   ];
 }
 
-function keyspaceLines(_world: World, server: ServerState): string[] {
-  return server.keyspace.databases
-    .filter((db) => db.size > 0)
-    .map((db) => {
-      const { index, size, expires, averageTtlMs } = db;
-      return `db${index}:keys=${size},expires=${expires.size},avg_ttl=${averageTtlMs}${expiringHashesField(server, db)}`;
-    });
+/** Valkey leaves out the keys that it is importing (rule AM17 in cluster/SPEC.md). */
+function keyspaceLines(world: World, server: ServerState): string[] {
+  const isHidden = rulesOf(server).sourceStartsMigration ? hiddenKeyTest(world, server) : null;
+  return server.keyspace.databases.flatMap((db) => {
+    const keys = isHidden === null ? db.size : visibleKeyCount(world, server, db);
+    if (keys === 0) return [];
+    const expires =
+      isHidden === null ? db.expires.size : firstVisibleKeys(db.expires, isHidden, Infinity).length;
+    return `db${db.index}:keys=${keys},expires=${expires},avg_ttl=${db.averageTtlMs}${expiringHashesField(server, db)}`;
+  });
 }
 
 function expiringHashesField(server: ServerState, db: Database): string {

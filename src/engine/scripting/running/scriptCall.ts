@@ -17,7 +17,13 @@ import { chargeSteps, STEP_US, type Turn } from './luaContext.ts';
 import { refuseCommand } from './refusals.ts';
 import { worded } from './wording.ts';
 import { noteRejected } from '../../server/dispatch/serverHints.ts';
-import { setRequestSlot } from '../../server/statistics/slotUsage.ts';
+import {
+  addSlotUsage,
+  isCountingSlots,
+  slotOfCommand,
+  setRequestSlot,
+} from '../../server/statistics/slotUsage.ts';
+import { replyBytes } from '../../server/resp/replyBytes.ts';
 
 const UNKNOWN = 'ERR Unknown Redis command called from script';
 const WRONG_ARITY = 'ERR Wrong number of args calling Redis command from script';
@@ -70,6 +76,13 @@ function execute({ world, server, run }: Turn, argv: readonly string[]): Reply {
   const reply =
     run.targets === Target.all ? callCommand(call, spec, cpuUs) : callFor(call, spec, run.targets);
   keepEffect(call);
+  if (isCountingSlots(server) && reply !== NO_REPLY)
+    addSlotUsage(
+      server,
+      slotOfCommand(spec, argv),
+      'bytesOut',
+      replyBytes(reply as Reply, client.resp),
+    );
   if (world.servers[server.process] !== server) throw new FatalError('the server has ended');
   if (server.dirty > dirty) run.record.firstKey ??= argv[keyPositions(spec, argv)[0] ?? -1] ?? null;
   if (server.dirty > dirty || hasFlag(spec, 'may_replicate'))

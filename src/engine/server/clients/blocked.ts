@@ -22,8 +22,7 @@ import { tablesOf } from '../tables.ts';
 import { latencyAddSampleIfNeeded } from '../statistics/latency.ts';
 import { isError, NULL_ARRAY, type Reply } from '../resp/Reply.ts';
 import { serverNowUs, type ServerState } from '../ServerState.ts';
-import { countSlotWait, isCountingSlots } from '../statistics/slotUsage.ts';
-import { replyBytes } from '../resp/replyBytes.ts';
+import { addSlotUsage, slotOfWait } from '../statistics/slotUsage.ts';
 
 export interface BlockingSlice {
   /** IDs of blocked clients, oldest first. */
@@ -77,8 +76,7 @@ export function blockClient(
 /** Ends the wait. If `reply` is omitted, nothing is sent now. Source: blocked.c, unblockClient. */
 export function unblockClient(server: ServerState, client: Client, reply?: Reply): void {
   if (client.blocked === null) return;
-  if (isCountingSlots(server))
-    countSlotWait(server, client, reply === undefined ? 0 : replyBytes(reply, client.resp));
+  addSlotUsage(server, slotOfWait(server, client), 'cpuUs', client.blocked.call?.us ?? 0);
   endWait(server, client);
   if (reply !== undefined) {
     if (isError(reply)) countError(server, client, reply);

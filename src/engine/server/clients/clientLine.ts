@@ -34,13 +34,19 @@ export function clientAddress(world: World, client: Client): string {
 }
 
 /**
- * On the master link the peer port is the master's listening port. All other peers use an ephemeral
+ * On an outgoing connection the peer port is a listening port. All other peers use an ephemeral
  * port.
  */
-function peerPort(world: World, { kind, socket }: Client): number {
+function peerPort(world: World, client: Client): number {
+  const { socket } = client;
   const peer = world.net.words[peerSocket(socket) * SOCKET_FIELDS + SocketField.process] as number;
-  const listens = kind === 'master' ? world.processes[peer]?.port : undefined;
+  const listens = isOutgoing(client) ? world.processes[peer]?.port : undefined;
   return listens ?? madeUpPort(socket);
+}
+
+/** Whether this server opened the connection, to its master or to the target of a migration. */
+function isOutgoing({ kind, linkFlag }: Client): boolean {
+  return kind === 'master' || linkFlag === 'E';
 }
 
 function madeUpPort(socket: number): number {
@@ -54,7 +60,7 @@ function madeUpPort(socket: number): number {
 export function localAddress(world: World, server: ServerState, client: Client): string {
   const process = world.processes[server.process];
   const host = process === undefined ? undefined : world.hosts[process.host];
-  const port = client.kind === 'master' ? madeUpPort(client.socket) : (process?.port ?? 0);
+  const port = isOutgoing(client) ? madeUpPort(client.socket) : (process?.port ?? 0);
   return `${host?.ip ?? '127.0.0.1'}:${port}`;
 }
 

@@ -277,7 +277,7 @@ function execute(call: Call, spec: CommandSpec, startCpuUs: number): void {
   // Queue the reply before propagating the command. The client that is queued last is written to
   // first, so replicas get the write before the client gets its reply (rule TB6 in server/SPEC.md).
   if (reply !== NO_REPLY) addReply(server, client, reply as Reply);
-  countSlotCall(server, client, Math.round(server.cpuUs - startCpuUs));
+  countSlotCall(server, client, Math.round(server.cpuUs - startCpuUs), reply);
   endCommand(call, spec);
   const { onCommandDone, afterReply } = kitOf(server);
   onCommandDone[0]?.(call, spec);

@@ -1,13 +1,15 @@
 /**
  * Adds up the CPU time and the traffic of each hash slot, for CLUSTER SLOT-STATS. The CPU time is
  * that of the load meter and of INFO commandstats. A server that counts does not use the fast path
- * for simple commands. Source: valkey 9.1.0, cluster_slot_stats.c. Rules SU2-SU4 in cluster/SPEC.md.
+ * for simple commands. Source: valkey 9.1.0, cluster_slot_stats.c. Rules SG2-SG4 in cluster/SPEC.md.
  */
 import { keySlot } from '../../keyspace/keySlot.ts';
 import type { Client } from '../clients/Client.ts';
 import { commandBytes, type Command } from '../dispatch/Command.ts';
 import { channelPositions, keyPositions } from '../dispatch/commandKeys.ts';
 import type { CommandSpec } from '../dispatch/CommandSpec.ts';
+import type { Reply } from '../resp/Reply.ts';
+import { replyBytes } from '../resp/replyBytes.ts';
 import type { ServerState } from '../ServerState.ts';
 import { tablesOf } from '../tables.ts';
 
@@ -63,12 +65,19 @@ export function setRequestSlot({ slotUsage }: ServerState, slot: number): void {
 }
 
 /** Counts the CPU time and the reply of the current request, which has been executed. */
-export function countSlotCall(server: ServerState, client: Client, durationUs: number): void {
+export function countSlotCall(
+  server: ServerState,
+  client: Client,
+  durationUs: number,
+  reply: unknown,
+): void {
   const request = server.slotUsage?.request;
   if (!request || client.blocked !== null) return;
-  const replyBytes = Math.max(0, client.outputBytes - request.outputBytesBefore);
+  let bytes = Math.max(0, client.outputBytes - request.outputBytesBefore);
+  if (bytes > 0 && client.lastCommand === 'exec' && Array.isArray(reply))
+    bytes += partialReplyBytes(reply as Reply[], client.resp);
   addSlotUsage(server, request.slot, 'cpuUs', durationUs);
-  addSlotUsage(server, request.slot, 'bytesOut', replyBytes);
+  addSlotUsage(server, request.slot, 'bytesOut', bytes);
 }
 
 /** Counts the size of the current request, also if it was queued or rejected. */
@@ -85,13 +94,23 @@ export function endSlotRequest(server: ServerState, client: Client, command: Com
   addSlotUsage(server, slot, 'bytesIn', bytes + (client.lastCommand === 'exec' ? MULTI_BYTES : 0));
 }
 
-/** Counts a blocked command whose wait ends with a reply of this size. */
-export function countSlotWait(server: ServerState, { blocked }: Client, replyBytes: number): void {
-  const spec = tablesOf(server).commands.get(blocked?.call?.name ?? '');
-  if (!blocked?.call || spec === undefined) return;
-  const { argv, us } = blocked.call;
-  const slot = slotOfCommand(spec, argv);
-  addSlotUsage(server, slot, 'cpuUs', us);
-  addSlotUsage(server, slot, 'bytesIn', commandBytes(argv));
-  addSlotUsage(server, slot, 'bytesOut', replyBytes);
+/** The slot of a blocked client's command, or -1 if it has none or slots are not counted. */
+export function slotOfWait(server: ServerState, { blocked }: Client): number {
+  if (!isCountingSlots(server) || !blocked?.call) return -1;
+  const spec = tablesOf(server).commands.get(blocked.call.name);
+  return spec === undefined ? -1 : slotOfCommand(spec, blocked.call.argv);
+}
+
+/** Counts the traffic of a blocked command that is served. A timeout counts no traffic. */
+export function countServedTraffic(server: ServerState, client: Client, reply: Reply): void {
+  const slot = slotOfWait(server, client);
+  if (slot < 0) return;
+  addSlotUsage(server, slot, 'bytesIn', commandBytes(client.blocked?.call?.argv ?? []));
+  addSlotUsage(server, slot, 'bytesOut', replyBytes(reply, client.resp));
+}
+
+/** After each command of a transaction, the real servers count EXEC's partial reply again. */
+function partialReplyBytes(replies: readonly Reply[], resp: 2 | 3): number {
+  let partial = `*${replies.length}\r\n`.length;
+  return replies.reduce((sum: number, reply) => sum + (partial += replyBytes(reply, resp)), 0);
 }
