@@ -8,6 +8,8 @@ import {
   startAtomic,
 } from '../../../support/migrationScene.ts';
 
+const DEBUG = { 'enable-debug-command': 'yes' };
+
 function ask(c: TestCluster, name: string, line: string): string {
   return c.node(name).ask(...line.split(' '));
 }
@@ -19,7 +21,7 @@ function jobsOf(c: TestCluster, name: string): string {
 
 /** B has received keys from A, and the migration has not reached its handoff. */
 function duringImport(server: ServerName = 'valkey-9.1', appendonly = 'yes'): TestCluster {
-  const c = migrationScene({ server, config: { appendonly } });
+  const c = migrationScene({ server, config: { ...DEBUG, appendonly } });
   if (server === 'valkey-9.1') ask(c, 'A', 'DEBUG SLOTMIGRATION PREVENT-PAUSE 1');
   else slowSnapshot(c);
   startAtomic(c);
@@ -49,7 +51,7 @@ describe.each(['valkey-9.1', 'redis-8.8'] as const)('%s', (server) => {
   );
 
   test('[AM16] only Valkey applies a lower limit to the finished jobs', () => {
-    const c = migrationScene({ server });
+    const c = migrationScene({ server, config: DEBUG });
     for (const slot of [11, 12]) {
       startAtomic(c, slot);
       c.run(500);
@@ -70,13 +72,13 @@ describe.each(['valkey-9.1', 'redis-8.8'] as const)('%s', (server) => {
   });
 
   test('[AM20] expired keys and fields are imported', () => {
-    const c = migrationScene({ server });
+    const c = migrationScene({ server, config: DEBUG });
     for (const name of ['A', 'B']) ask(c, name, 'DEBUG SET-ACTIVE-EXPIRE 0');
     ask(c, 'A', 'SET {b}string 1 PX 5');
     ask(c, 'A', 'HSETEX {b}hash PX 5 FIELDS 1 f v');
     c.run(100);
     startAtomic(c);
-    c.runUntilTrace('migration.completed', 2_000);
+    c.run(300);
     expect(heldKeys(c, 'B')).toEqual([202]);
   });
 });
