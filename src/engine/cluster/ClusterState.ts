@@ -96,6 +96,8 @@ export interface ClusterState {
   myself: number;
   /** Cached value of `cluster-node-timeout`, for hot paths. */
   nodeTimeoutMs: number;
+  /** Cached value of `cluster-ping-interval`, if it is set. */
+  pingIntervalMs?: number;
   /**
    * The interned address that this node announces in its packet headers. If it has no IP, receivers
    * use the connection's source IP.
@@ -185,6 +187,8 @@ export interface ClusterState {
   /** True until the cluster state has been evaluated for the first time; see `clusterStatus.ts`. */
   isStarting: boolean;
   minorityMs: number;
+  /** The reason for state fail that was last logged, on the servers that log it. */
+  loggedReason?: 'ok' | 'slots' | 'minority';
   /**
    * Whether this replica may migrate to an orphaned master; see `replicaMigration.ts`. `orphanedMs`
    * holds the wall-clock ms since which each master has been orphaned.

@@ -16,7 +16,6 @@ import {
   GateOrder,
   SleepOrder,
   SocketRole,
-  type OwnLinks,
   type ServerExtension,
 } from '../server/Extension.ts';
 import { UINT64_MAX } from '../server/config/memoryValue.ts';
@@ -43,12 +42,13 @@ import { redirectAtDemotion, redirectBlockedClients } from './slots/redirectBloc
 import { noteOrphans } from './membership/replicaMigration.ts';
 import { releaseAllLinks } from './socketless/close.ts';
 import { onHeartbeatRowReady } from './socketless/receiveHeartbeatRow.ts';
-import { isLink } from './socketless/Link.ts';
 import { noteNetChange } from './socketless/unanswered.ts';
 import { isMaster } from './membership/roles.ts';
 import { captureConfig, loadOrCreate, saveConfigOrDie } from './savedConfig.ts';
 import { broadcastPong, flushOutbox } from './bus/send.ts';
 import { slotCommands } from './commands/slotCommands.ts';
+import { busLinks, readLinkLimit } from './bus/linkMemory.ts';
+import { resetBusStatistics } from './bus/statistics.ts';
 
 /** Source: redis 7.0.15, config.c, isValidAnnouncedHostname. */
 function checkHostname(value: string): Result<string> {
@@ -151,15 +151,20 @@ function create(world: World, server: ServerState): void {
   const seed = isEnabled ? nextUint32(world.random, server.random) : 0;
   server.cluster = isEnabled ? createClusterState(seed) : null;
   if (!isEnabled) return;
-  readNodeTimeout(server);
+  readTimeouts(server);
+  readLinkLimit(server);
   clearRow(world.bus, server.process);
   if (wasReplica(world, server)) bootAsReplica(server);
   loadOrCreate(world, server);
   updateMyselfFlags(world, server);
 }
 
-function readNodeTimeout(server: ServerState): void {
-  clusterOf(server).nodeTimeoutMs = configNumber(server, 'cluster-node-timeout');
+function readTimeouts(server: ServerState): void {
+  const cluster = clusterOf(server);
+  cluster.nodeTimeoutMs = configNumber(server, 'cluster-node-timeout');
+  const pingIntervalMs = server.numbers['cluster-ping-interval'] ?? 0;
+  if (pingIntervalMs > 0) cluster.pingIntervalMs = pingIntervalMs;
+  else delete cluster.pingIntervalMs;
 }
 
 /** Whether our own line in nodes.conf has the `slave` flag. */
@@ -251,14 +256,16 @@ function clearAsking(call: Call, spec: CommandSpec): void {
 
 function onConfigSet(world: World, server: ServerState, name: string): void {
   if (server.cluster === null) return;
-  if (name === 'cluster-node-timeout') {
-    readNodeTimeout(server);
+  if (name === 'cluster-link-sendbuf-limit') readLinkLimit(server);
+  if (name === 'cluster-node-timeout' || name === 'cluster-ping-interval') {
+    readTimeouts(server);
     touchAllPeers(world, server);
   }
   if (name === 'cluster-replica-no-failover') updateMyselfFlags(world, server);
   // Without an announced IP, the node must discover its own IP again.
   if (name === 'cluster-announce-ip') updateOwnAddress(world, server, '');
-  else if (name.startsWith('cluster-announce-')) updateOwnAddress(world, server);
+  else if (name.startsWith('cluster-announce-') || name === 'availability-zone')
+    updateOwnAddress(world, server);
   if (name === 'cluster-allow-replica-migration') noteOrphans(world, server);
 }
 
@@ -274,28 +281,6 @@ function updateMyselfFlags(world: World, server: ServerState): void {
   const bit = configBool(server, 'cluster-replica-no-failover') ? NodeFlag.noFailover : 0;
   bus.flags[me] = (before & ~NodeFlag.noFailover) | bit;
   if (bus.flags[me] !== before) cluster.todo.saveConfig = cluster.todo.updateState = true;
-}
-
-/** Memory used by a cluster bus link whose read buffer has the minimum size. */
-const LINK_BYTES = 1_088;
-
-/**
- * The number and memory use of the cluster bus connections. Like Redis, it counts two connections
- * for every other node, whether or not they exist. Source: getClusterConnectionsCount.
- */
-function busLinks(world: World, { cluster, process }: ServerState): OwnLinks {
-  if (cluster === null) return { connections: 0, bytes: 0 };
-  const { bus } = world;
-  let links = 0;
-  for (const column of cluster.known) {
-    const cell = cellOf(bus, process, column);
-    if (isLink(bus.outLink[cell] as number)) links++;
-    if (bus.inLink[cell] !== NONE) links++;
-  }
-  const others = cluster.known.length + cluster.handshakes.length - 1;
-  let bytes = links * LINK_BYTES;
-  for (const { allocatedBytes } of cluster.sendBuffers) bytes += allocatedBytes;
-  return { connections: others * 2, bytes };
 }
 
 provideClusterView(clusterView);
@@ -337,5 +322,6 @@ export const clusterExtension: ServerExtension = {
   onCommandDone: clearAsking,
   onPublish: propagatePublish,
   ownLinks: busLinks,
+  onResetStats: resetBusStatistics,
   onConfigSet,
 };

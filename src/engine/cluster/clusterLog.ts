@@ -3,6 +3,7 @@ import type { World } from '../kernel/World.ts';
 import { rulesOf } from '../server/profile.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
 import { addressOf, nodeId } from './nodeTable/BusTable.ts';
+import { shardIdOf } from './membership/shardIds.ts';
 
 /** Logs an ordinary cluster event. Redis 7.0 logs these as warnings, and newer servers as notices. */
 export function logEvent(world: World, server: ServerState, text: string): void {
@@ -19,6 +20,18 @@ export function nameInLog(world: World, server: ServerState, column: number): st
   const { namedClusterLog, addressesInClusterLog } = rulesOf(server);
   const id = nodeId(world, column);
   if (!namedClusterLog) return id;
-  const { ip, port } = addressOf(world.bus, server.process, column);
-  return `${id} (${addressesInClusterLog ? `${ip}:${port}` : ''})`;
+  const { ip, port, nodeName } = addressOf(world.bus, server.process, column);
+  return `${id} (${nodeName ?? (addressesInClusterLog ? `${ip}:${port}` : '')})`;
+}
+
+/** A node and its shard, as Valkey's log names them. */
+export function nodeInShard(world: World, server: ServerState, column: number): string {
+  return `node ${nameInLog(world, server, column)} in shard ${shardIdOf(world, server, column)}`;
+}
+
+/** Differs from Valkey, which logs every heartbeat at this level, and not only the cron's pings. */
+export function logPing(world: World, server: ServerState, column: number): void {
+  if (!rulesOf(server).detailedClusterLog || server.config.get('loglevel') !== 'debug') return;
+  const name = nameInLog(world, server, column);
+  log(world, server, 'debug', `Sending ping packet to node ${name} on outbound link`);
 }

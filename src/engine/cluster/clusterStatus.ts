@@ -45,13 +45,14 @@ export function updateClusterState(world: World, server: ServerState): void {
   if (cluster.isStarting) return;
   const reason = stateReason(world, server, now);
   const state = reason === 'ok' ? 'ok' : 'fail';
-  if (state === cluster.state) return;
+  if (state === cluster.state) return logReason(world, server, reason);
   if (state === 'ok' && amMaster) {
     const timeout = configNumber(server, 'cluster-node-timeout');
     const rejoin = Math.min(Math.max(timeout, REJOIN_MS_MIN), REJOIN_MS_MAX);
     if (now - cluster.minorityMs < rejoin) return;
   }
   logState(world, server, reason);
+  logReason(world, server, reason);
   cluster.state = state;
   emit(world, server.process, 'cluster.state', { state, reason });
 }
@@ -66,7 +67,14 @@ const DOWN_REASONS = {
 function logState(world: World, server: ServerState, reason: Reason): void {
   if (reason === 'ok') return logEvent(world, server, 'Cluster state changed: ok');
   log(world, server, 'warning', 'Cluster state changed: fail');
-  if (rulesOf(server).detailedClusterLog)
+}
+
+/** Logs why the cluster is down whenever the reason changes. */
+function logReason(world: World, server: ServerState, reason: Reason): void {
+  const cluster = clusterOf(server);
+  if (!rulesOf(server).detailedClusterLog || reason === cluster.loggedReason) return;
+  cluster.loggedReason = reason;
+  if (reason !== 'ok')
     log(world, server, 'warning', `Cluster is currently down: ${DOWN_REASONS[reason]}`);
 }
 

@@ -32,7 +32,7 @@ import { drawNode } from './nodeTable/dict.ts';
 import { handleReplicaFailover } from './failover/election.ts';
 import { markPfail } from './failureDetection/failure.ts';
 import { expireHandshakes } from './membership/handshake.ts';
-import { freeLinksOnBufferLimitReached, freeOutLink } from './bus/links.ts';
+import { freeOutLink } from './bus/links.ts';
 import { handleManualFailover, manualFailoverCheckTimeout } from './failover/manualFailover.ts';
 import { isQuiet } from './fastPaths/quietNode.ts';
 import { handleReplicaMigration } from './membership/replicaMigration.ts';
@@ -42,6 +42,8 @@ import { expireForgotten } from './membership/forget.ts';
 import { attachMaster, isMaster } from './membership/roles.ts';
 import { sendPing } from './bus/send.ts';
 import { trimHeartbeats } from './fastPaths/heartbeats.ts';
+import { freeLinksOnBufferLimitReached } from './bus/linkMemory.ts';
+import { meetUnlinkedPeers } from './membership/meet.ts';
 
 /**
  * The period of clusterCron, regardless of how often serverCron runs. Source: redis 7.0.15,
@@ -60,11 +62,17 @@ export function clusterCron(world: World, server: ServerState): void {
   if (cluster === null || !isPeriod(server, PERIOD_MS)) return;
   server.cpuUs += machineProfile(server.machine).cronPeerUs * cluster.known.length;
   cluster.ticks++;
-  if (cluster.sendBuffers.length > 0) freeLinksOnBufferLimitReached(world, server);
+  if (cluster.sendBuffers.length > 0 || cluster.exceedsLimitWhenIdle === true)
+    freeLinksOnBufferLimitReached(world, server);
   const wasQuiet = isQuiet(world, server, cluster);
-  if (!wasQuiet) checkOtherNodes(world, server, cluster);
+  const { debug, missingInLinks } = cluster;
+  if (debug?.skipsReconnection === true) cluster.pfailNodes = 0;
+  else {
+    if (missingInLinks !== undefined) meetUnlinkedPeers(world, server, missingInLinks);
+    if (!wasQuiet) checkOtherNodes(world, server, cluster);
+  }
   if (cluster.ticks % RANDOM_PING_TICKS === 0) {
-    pingRandomPeer(world, server, cluster);
+    if (debug?.skipsRandomPing !== true) pingRandomPeer(world, server, cluster);
     trimHeartbeats();
   }
   const suspected = watchPeers(world, server, cluster);
@@ -144,10 +152,10 @@ function watchChunk(
   const { bus } = world;
   const { gossipSec, baseSec } = bus;
   const timeout = cluster.nodeTimeoutMs;
-  const half = Math.floor(timeout / 2);
+  const interval = pingIntervalOf(cluster);
   // A node needs no ping yet if its last pong arrived at or after this time (in seconds). Most
   // nodes are skipped by this check.
-  const recent = Math.ceil((now - half) / 1000) - baseSec;
+  const recent = Math.ceil((now - interval) / 1000) - baseSec;
   const first = chunk * CHUNK;
   const base = firstCellOf(bus, server.process);
   let suspected = false;
@@ -166,7 +174,7 @@ function watchChunk(
     suspected = watchPeer(world, server, cell - base, now, timeout) || suspected;
     due = Math.min(due, nextDeadline(world, server, cell, now));
   }
-  bus.dueMs[chunk] = Math.min(due, (oldest + baseSec) * 1000 + half);
+  bus.dueMs[chunk] = Math.min(due, (oldest + baseSec) * 1000 + interval);
   return suspected;
 }
 
@@ -194,7 +202,8 @@ function watchPeer(
   ) {
     freeOutLink(world, server, column);
   }
-  if (bus.outLink[cell] !== NONE && pingSent === 0 && now - pongMsOf(bus, cell) > half) {
+  const interval = pingIntervalOf(clusterOf(server));
+  if (bus.outLink[cell] !== NONE && pingSent === 0 && now - pongMsOf(bus, cell) > interval) {
     sendPing(world, server, column);
     return false;
   }
@@ -204,6 +213,11 @@ function watchPeer(
   if (waited <= timeout || isSuspect) return false;
   markPfail(world, server, column, waited);
   return true;
+}
+
+/** A peer is pinged when its last pong is older than this, in ms (rule NB20). */
+function pingIntervalOf({ pingIntervalMs, nodeTimeoutMs }: ClusterState): number {
+  return pingIntervalMs ?? Math.floor(nodeTimeoutMs / 2);
 }
 
 function linkAgeMs(world: World, cell: number): number {
@@ -218,11 +232,14 @@ function nextDeadline(world: World, server: ServerState, cell: number, now: numb
   const half = Math.floor(timeout / 2);
   const pingSent = bus.near[cell * NEAR + Near.pingSentMs] as number;
   const isLinked = bus.outLink[cell] !== NONE;
-  if (pingSent === 0) return isLinked ? pongMsOf(bus, cell) + half : Infinity;
+  const interval = pingIntervalOf(clusterOf(server));
+  if (pingSent === 0) return isLinked ? pongMsOf(bus, cell) + interval : Infinity;
   const lastSeenMs = Math.max(pingSent, bus.near[cell * NEAR + Near.dataMs] as number);
   const isSuspect = ((bus.flags[cell] as number) & (NodeFlag.pfail | NodeFlag.fail)) !== 0;
   const suspicion = isSuspect ? Infinity : lastSeenMs + timeout;
   if (!isLinked) return suspicion;
+  // With a shorter interval, the next ping can be due before any timeout of the pending one.
+  if (interval < half) return now;
   if (lastSeenMs + half >= now) return Math.min(lastSeenMs + half, suspicion);
   // The ping has been pending for more than half the node timeout. The next deadline is the earlier
   // of two times: when the link is old enough to be dropped, and `half` from now, which is the

@@ -258,6 +258,8 @@ export interface ServerExtension {
    * which case all directives are rolled back.
    */
   readonly applyConfig?: (world: World, server: ServerState, name: string) => string | null;
+  /** Called by CONFIG RESETSTAT. */
+  readonly onResetStats?: (world: World, server: ServerState) => void;
   /** Called after CONFIG SET changed a directive. `name` is its current name, never an alias. */
   readonly onConfigSet?: (world: World, server: ServerState, name: string) => void;
 }

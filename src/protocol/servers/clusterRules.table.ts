@@ -79,6 +79,30 @@ export const CLUSTER_RULES = {
   addressesInClusterLog: { valkey: '8.1.2..9.1' },
   /** CLUSTER SLOTS and CLUSTER REPLICAS list a master's replicas by node ID (NB14). */
   sortsReplicasById: { valkey: '8.0' },
+  /** MEET is repeated until it is answered, and its receiver trusts its gossip (NB15). */
+  repeatsMeet: { valkey: '8.0' },
+  /** A node sends MEET to a reachable peer that does not connect to it (NB16). */
+  meetsUnlinkedPeers: { valkey: '8.1' },
+  /** That MEET is sent only to peers that also follow this rule (NB16). */
+  negotiatesRepeatedMeet: { valkey: '8.1.2..9.0' },
+  /** Heartbeats carry `availability-zone`, which CLUSTER SLOTS and SHARDS list (NB17). */
+  announcesZone: { valkey: '9.1' },
+  /** CONFIG RESETSTAT resets the counters of CLUSTER INFO (NB18). */
+  resetsBusStatistics: { valkey: '8.1.2..9.0' },
+  /** A link has a queue of shared messages instead of a send buffer (NB19). */
+  sharesBusMessages: { redis: '7.2', valkey: '7.2' },
+  /** DEBUG can close the link of a dropped packet (NB21). */
+  debugClosesLinks: { valkey: '8.0' },
+  /** DEBUG can drop all packets and stop the random ping (NB21). */
+  debugSilencesBus: { valkey: '8.1' },
+  /** DEBUG can stop the cron from connecting to peers (NB21). */
+  debugStopsReconnection: { valkey: '8.1.2..9.0' },
+  /** The log counts the marks of open slots that follow a failover (NB22). */
+  logsMovedMarks: { valkey: '8.1.2..9.0' },
+  /** EXEC is routed like a sharded Pub/Sub command if it publishes or subscribes (PB4). */
+  execServesChannels: { redis: '7.2.7..7.2.11', valkey: '7.2.6..8.0' },
+  /** In an open slot, the keys of a transaction are looked up only at EXEC (SL25). */
+  looksUpKeysAtExec: { valkey: '8.1.2..9.0' },
   /** A node that joins another shard unsubscribes the clients of its old shard's channels (PB3). */
   leavesOldShardChannels: { redis: '7.4', valkey: '8.0' },
 } satisfies RuleTable;

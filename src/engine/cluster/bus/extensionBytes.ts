@@ -7,6 +7,7 @@
 import { configText } from '../../server/config/config.ts';
 import { rulesOf } from '../../server/profile.ts';
 import type { ServerState } from '../../server/ServerState.ts';
+import type { AnnouncedNames } from '../membership/addresses.ts';
 import { clusterOf } from '../ClusterState.ts';
 
 const ID_BYTES = 40;
@@ -18,12 +19,21 @@ function padded(contentBytes: number): number {
   return 8 + Math.ceil(contentBytes / 8) * 8;
 }
 
+/** The names that this node announces. A name that is not set is empty. */
+export function configuredNames(server: ServerState): Record<keyof AnnouncedNames, string> {
+  return {
+    hostname: configText(server, 'cluster-announce-hostname'),
+    nodeName: server.config.get('cluster-announce-human-nodename') ?? '',
+    zone: rulesOf(server).announcesZone ? configText(server, 'availability-zone') : '',
+  };
+}
+
 export function updateExtensionBytes(server: ServerState): void {
   const cluster = clusterOf(server);
   const { shardIds, busSecret } = rulesOf(server);
-  const hostname = configText(server, 'cluster-announce-hostname');
+  const names = Object.values(configuredNames(server)).filter((name) => name !== '');
   cluster.extensionBytes =
-    (hostname === '' ? 0 : padded(hostname.length + 1)) +
+    names.reduce((bytes, name) => bytes + padded(name.length + 1), 0) +
     (shardIds ? padded(ID_BYTES) : 0) +
     (busSecret ? padded(ID_BYTES) : 0) +
     cluster.forgotten.shared.length * padded(FORGOTTEN_BYTES);

@@ -5,18 +5,18 @@
  * clusterProcessPacket. Rules EP1, EP2, RO1, SL1, EL6, EL10, NB2 and NB3 in cluster/SPEC.md.
  */
 import type { World } from '../../kernel/World.ts';
-import { profileOf, rulesOf } from '../../server/profile.ts';
+import { rulesOf } from '../../server/profile.ts';
 import { log, type ServerState } from '../../server/ServerState.ts';
-import { cellOf, firstCellOf, NONE, NodeFlag } from '../nodeTable/BusTable.ts';
+import { nodeId, cellOf, firstCellOf, NONE, NodeFlag } from '../nodeTable/BusTable.ts';
 import { invalidateCensus } from '../nodeTable/census.ts';
 import { correctStaleClaim, updateSlotsConfigWith } from '../slots/claims.ts';
-import { logEvent, nameInLog } from '../clusterLog.ts';
+import { nodeInShard, logEvent, nameInLog } from '../clusterLog.ts';
 import { clusterOf } from '../ClusterState.ts';
 import { handleConfigEpochCollision } from '../failover/epochs.ts';
 import { learnForgotten } from '../membership/forget.ts';
 import { forgetKnownHeaders } from '../fastPaths/knownHeaders.ts';
 import type { Header } from './message.ts';
-import { updateAnnouncedHostname } from '../membership/nodeAddress.ts';
+import { updateAnnouncedNames } from '../membership/nodeAddress.ts';
 import {
   clusterSetMaster,
   isMaster,
@@ -27,7 +27,7 @@ import {
 } from '../membership/roles.ts';
 import { learnServer } from './foreignPeers.ts';
 import { areInSameShard, shardIdOf, updateShardId } from '../membership/shardIds.ts';
-import { followTargetFailover } from '../slots/slotMarks.ts';
+import { logMovedMarks, followTargetFailover } from '../slots/slotMarks.ts';
 import { delNodeSlots, slotSetOf } from '../slots/slots.ts';
 
 /** Applies the parts of a header that count in a packet of any type. */
@@ -75,7 +75,7 @@ export function learnOfSender(world: World, server: ServerState, header: Header)
     followEmptyMaster(world, server, header);
     followTargetFailover(world, server, sender, heading.configEpoch);
   }
-  updateAnnouncedHostname(world, server, header);
+  updateAnnouncedNames(world, server, header);
   // A replica whose master is known has that master's shard, whatever it announces.
   if (masterOf(world, server, sender) === NONE && heading.shardId !== '')
     updateShardId(world, server, sender, heading.shardId);
@@ -140,12 +140,20 @@ function learnFailover(world: World, server: ServerState, { sender, heading }: H
   const lost = `node ${from} lost ${numSlots[base + sender]} slot(s) ${how} node ${to}`;
   const text = `A failover occurred in shard ${shard}; ${lost} with a config epoch of ${epoch}`;
   logEvent(world, server, text);
+  logMovedMarks(world, server, sender, master);
   setNodeAsMaster(world, server, master);
   configEpoch[base + master] = epoch;
   // A replica has no epoch of its own, so the old master's epoch must not defend its slots.
   configEpoch[base + sender] = 0;
-  updateSlotsConfigWith(world, server, master, epoch, heading.slotSet);
+  const mayFollow = !followsAsSubReplica(world, server, sender);
+  updateSlotsConfigWith(world, server, master, epoch, heading.slotSet, mayFollow);
   return true;
+}
+
+/** Whether this node changes its master as soon as `sender` announces that it is a replica. */
+function followsAsSubReplica(world: World, server: ServerState, sender: number): boolean {
+  const { myself } = clusterOf(server);
+  return rulesOf(server).followsOwnShard && masterOf(world, server, myself) === sender;
 }
 
 /** Records which master a replica follows, if we know that master. */
@@ -155,10 +163,15 @@ function learnMaster(world: World, server: ServerState, { sender, heading }: Hea
   if (!isKnown(world, server, master) || before === master) return;
   if (before !== NONE) nodeRemoveReplica(world, server, sender);
   nodeAddReplica(world, server, sender, master);
-  const { myself, todo } = clusterOf(server);
+  const { myself, todo, migratingTo, importingFrom } = clusterOf(server);
   todo.saveConfig = true;
-  const isSubReplica = masterOf(world, server, myself) === sender && master !== myself;
-  if (isSubReplica && rulesOf(server).followsOwnShard) follow(world, server, master);
+  if (master !== myself && followsAsSubReplica(world, server, sender)) {
+    const nodes = `${nodeId(world, master)} from ${nodeId(world, sender)}`;
+    logEvent(world, server, `I'm a sub-replica! Reconfiguring myself as a replica of ${nodes}`);
+    migratingTo.clear();
+    importingFrom.clear();
+    follow(world, server, master);
+  }
   // This also moves the sender's replicas, so it comes after `follow` has compared the shards.
   updateShardId(world, server, sender, shardIdOf(world, server, master));
 }
@@ -188,13 +201,13 @@ function followEmptyMaster(world: World, server: ServerState, { sender, heading 
   const current = master === NONE ? myself : master;
   if (current === sender || !areInSameShard(world, server, sender, myself)) return;
   if (sets.counts[heading.slotSet] !== 0 || numSlots[base + current] !== 0) return;
-  if ((configEpoch[base + current] as number) < heading.configEpoch) follow(world, server, sender);
+  if ((configEpoch[base + current] as number) >= heading.configEpoch) return;
+  const change = `Reconfiguring myself as a replica of ${nodeInShard(world, server, sender)}`;
+  logEvent(world, server, `Configuration change detected. ${change}`);
+  follow(world, server, sender);
 }
 
 function follow(world: World, server: ServerState, master: number): void {
-  const { words } = profileOf(server);
-  const name = nameInLog(world, server, master);
-  logEvent(world, server, `Reconfiguring myself as a replica of ${words.master} ${name}`);
   clusterSetMaster(world, server, master);
   const { todo } = clusterOf(server);
   todo.saveConfig = todo.fsync = todo.updateState = true;

@@ -3,7 +3,7 @@
  * every peer.
  *
  * Source: redis 7.0.15, cluster.c, clusterNodeCronHandleReconnect, clusterLinkConnectHandler,
- * freeClusterLink, clusterAcceptHandler. Rules LK1-LK8, LK11 in cluster/SPEC.md.
+ * freeClusterLink, clusterAcceptHandler. Rules LK1-LK8 in cluster/SPEC.md.
  */
 import type { World } from '../../kernel/World.ts';
 import type { Process } from '../../kernel/Process.ts';
@@ -12,16 +12,14 @@ import { ConnState, SOCKET_FIELDS, SocketField } from '../../network/Network.ts'
 import { closeSocket } from '../../network/sockets.ts';
 import { SocketRole } from '../../server/Extension.ts';
 import { serverMs } from '../../server/eventLoop/clock.ts';
-import { configNumber } from '../../server/config/config.ts';
 import { machineProfile } from '../../server/MachineProfile.ts';
-import { log, serverNowUs, type ServerState } from '../../server/ServerState.ts';
+import { serverNowUs, type ServerState } from '../../server/ServerState.ts';
 import type { Address } from '../membership/addresses.ts';
 import {
   addressOf,
   cellOf,
   NONE,
   NodeFlag,
-  nodeId,
   refreshGossipEligibility,
   NEAR,
   Near,
@@ -34,6 +32,8 @@ import { releaseInLink, releaseOutLink } from '../socketless/close.ts';
 import { scheduleIdleCheck } from '../socketless/releaseSockets.ts';
 import { connectWithoutSocket } from '../socketless/unanswered.ts';
 import { isFor, sendHeartbeat } from './send.ts';
+import { rulesOf } from '../../server/profile.ts';
+import { noteMissingInLink } from '../membership/missingInLinks.ts';
 
 /** Starts a non-blocking connect to a known node's recorded address. */
 export function connectToNode(world: World, server: ServerState, column: number): void {
@@ -84,7 +84,7 @@ export function linkConnectHandler(world: World, server: ServerState, socket: nu
     if (!handshake.meet && handshake.pingSentMs === 0) {
       handshake.pingSentMs = serverMs(world, server);
     }
-    handshake.meet = false;
+    if (!rulesOf(server).repeatsMeet) handshake.meet = false;
     return;
   }
   const cell = cellOf(bus, server.process, ref);
@@ -115,8 +115,11 @@ export function freeOutLink(world: World, server: ServerState, column: number): 
 
 /** Closes a node's inbound link to us. That node reconnects in its next tick. */
 export function freeInLink(world: World, server: ServerState, column: number): void {
+  const cell = cellOf(world.bus, server.process, column);
+  if (world.bus.inLink[cell] === NONE) return;
   const socket = releaseInLink(world, server, column);
-  world.bus.inLink[cellOf(world.bus, server.process, column)] = NONE;
+  world.bus.inLink[cell] = NONE;
+  noteMissingInLink(server, column);
   if (socket === NONE) return;
   world.net.words[socket * SOCKET_FIELDS + SocketField.ref] = NONE;
   freeClusterLink(world, server, socket);
@@ -148,35 +151,15 @@ export function handleLinkIOError(world: World, server: ServerState, socket: num
   if (ref >= 0) {
     const cell = cellOf(bus, server.process, ref);
     if (isOut && bus.outLink[cell] === socket) return freeOutLink(world, server, ref);
-    if (!isOut && bus.inLink[cell] === socket) bus.inLink[cell] = NONE;
+    if (!isOut && bus.inLink[cell] === socket) {
+      bus.inLink[cell] = NONE;
+      noteMissingInLink(server, ref);
+    }
   } else if (isOut) {
     const handshake = findHandshake(server, ref);
     if (handshake !== undefined) handshake.outLink = NONE;
   }
   freeClusterLink(world, server, socket);
-}
-
-/**
- * Drops links whose send buffer exceeds `cluster-link-sendbuf-limit`. Source: cluster.c,
- * clusterNodeCronFreeLinkOnBufferLimitReached.
- */
-export function freeLinksOnBufferLimitReached(world: World, server: ServerState): void {
-  const cluster = clusterOf(server);
-  const { words } = world.net;
-  const limitBytes = configNumber(server, 'cluster-link-sendbuf-limit');
-  if (limitBytes === 0) return;
-  for (const { socket, allocatedBytes } of cluster.sendBuffers) {
-    if (allocatedBytes <= limitBytes) continue;
-    const row = socket * SOCKET_FIELDS;
-    const way = words[row + SocketField.role] === SocketRole.busIn ? 'from' : 'to';
-    const ref = words[row + SocketField.ref] as number;
-    const text =
-      `Freeing cluster link(${way} node ${ref < 0 ? '' : nodeId(world, ref)}, used memory: ` +
-      `${allocatedBytes}) due to exceeding send buffer memory limit.`;
-    log(world, server, 'warning', text);
-    handleLinkIOError(world, server, socket);
-    cluster.linksBufferLimitExceeded++;
-  }
 }
 
 /**

@@ -42,7 +42,7 @@ import { sendFailoverAuthIfNeeded } from '../failover/vote.ts';
 import { learnEpochs, learnOfSender } from './learnHeader.ts';
 import { clearNodeFailureIfNeeded, setFail } from '../failureDetection/failure.ts';
 import { processGossipSection } from '../gossip/processGossipSection.ts';
-import { completeHandshake, createHandshakeNode } from '../membership/handshake.ts';
+import { completeHandshake } from '../membership/handshake.ts';
 import { releaseHeartbeat } from '../fastPaths/heartbeats.ts';
 import {
   findHandshake,
@@ -60,12 +60,13 @@ import {
   updateAddressIfNeeded,
   matchesRecordedAddress,
   loseAddress,
-  statedAddress,
 } from '../membership/nodeAddress.ts';
 import { endQuiet } from '../fastPaths/quietNode.ts';
 import { readGossip, readPacket, WIDE } from '../fastPaths/readAhead.ts';
 import { setNodeAsMaster } from '../membership/roles.ts';
 import { sendFail, sendHeartbeat } from './send.ts';
+import { onMeetFromKnownNode, onMeetFromUnknownNode } from '../membership/meet.ts';
+import { ALL_PACKETS, dropPacket } from './debugSwitches.ts';
 
 /** Handles the socket events of a bus link. */
 export function onBusSocket(world: World, server: ServerState, socket: number, bits: number): void {
@@ -111,8 +112,8 @@ export function processPacket(
   const { bus } = world;
   if (bus.stride >= WIDE) readPacket(world, server, message);
   countMessage(bus, server.process, message.type, Traffic.received, message.bytes);
-  if (message.type === cluster.droppedType)
-    return log(world, server, 'warning', 'Dropping packet that matches debug drop filter');
+  if (message.type === cluster.droppedType || cluster.droppedType === ALL_PACKETS)
+    return dropPacket(world, server, socket, message.type);
   world.cause = message.cause;
   const sender = getNodeFromLinkAndMsg(world, socket, message);
   const cell = cellOf(bus, server.process, sender);
@@ -205,7 +206,9 @@ function onHeartbeat(
     learnOwnIp(world, server, message.type);
     const isUnknownSender = !isKnown && message.sender !== clusterOf(server).myself;
     if (isUnknownSender && message.type === MessageType.meet)
-      meetBack(world, server, socket, message);
+      onMeetFromUnknownNode(world, server, socket, message);
+    else if (isKnown && message.type === MessageType.meet)
+      onMeetFromKnownNode(world, server, message.sender);
     sendHeartbeat(world, server, socket, MessageType.pong, isKnown ? message.sender : NONE);
     // Building the PONG may have cached that this node is quiet, but the packet's header and gossip
     // are applied only below.
@@ -243,13 +246,6 @@ function learnOwnIp(world: World, server: ServerState, type: number): void {
   recordAddress(world, server, cluster.myself, internAddress(addresses, { ...own, ip }));
   cluster.todo.saveConfig = true;
   logEvent(world, server, `IP address for this node updated to ${ip}`);
-}
-
-function meetBack(world: World, server: ServerState, socket: number, message: BusMessage): void {
-  const address = { ...statedAddress(world, socket, message), hostname: '' };
-  createHandshakeNode(world, server, internAddress(world.bus.addresses, address), false);
-  clusterOf(server).todo.saveConfig = true;
-  processGossipSection(world, server, message);
 }
 
 /**

@@ -45,6 +45,7 @@ import { transmitHeartbeatRow, pingSocketless } from '../socketless/sendHeartbea
 import { outSocket } from '../socketless/createSockets.ts';
 import { keepUnsent, sendUnsent } from './sendBuffers.ts';
 import { claimedSetOf } from '../slots/slots.ts';
+import { logPing } from '../clusterLog.ts';
 
 type Body = Partial<
   Pick<
@@ -220,6 +221,7 @@ export function buildHeartbeat(
 export function sendPing(world: World, server: ServerState, column: number): void {
   const { bus } = world;
   const cell = cellOf(bus, server.process, column);
+  logPing(world, server, column);
   const isSocketless = isIdleSocketless(bus.outLink[cell] as number);
   if (!isSocketless || !pingSocketless(world, server, clusterOf(server), column)) {
     const link = outSocket(world, server, column);

@@ -18,7 +18,6 @@ import { migrationInfoLines } from '../atomic/targetCommands.ts';
 import {
   cellOf,
   firstCellOf,
-  messagesOf,
   NONE,
   NodeFlag,
   nodeId,
@@ -34,8 +33,10 @@ import { isLink } from '../socketless/Link.ts';
 import { isMaster, isVoter, masterOf, replicasOf } from '../membership/roles.ts';
 import { shardIdOf } from '../membership/shardIds.ts';
 import { sendBufferOf } from '../bus/sendBuffers.ts';
-import { announcedOffset, isFailed } from './slotsReply.ts';
+import { zoneFields, announcedOffset, isFailed } from './slotsReply.ts';
 import { clientAddressOf } from '../bus/foreignPeers.ts';
+import { trafficSinceReset } from '../bus/statistics.ts';
+import { unsentMemory } from '../bus/linkMemory.ts';
 
 /** The text of CLUSTER INFO. Each line ends with CRLF. */
 export function clusterInfoText(world: World, server: ServerState): string {
@@ -106,22 +107,22 @@ const BYTE_COUNTERS: Readonly<Record<string, readonly number[]>> = {
   module_: [MessageType.module],
 };
 
-function byteLines({ bus }: World, server: ServerState): string[] {
+function byteLines(world: World, server: ServerState): string[] {
   return Object.entries(BYTE_COUNTERS).flatMap(([prefix, types]) =>
     (['sent', 'received'] as const).map((way) => {
       const counts = types.map((type) =>
-        messagesOf(bus, server.process, type, Traffic[`${way}Bytes`]),
+        trafficSinceReset(world, server, type, Traffic[`${way}Bytes`]),
       );
       return `cluster_stats_${prefix}bytes_${way}:${counts.reduce((sum, bytes) => sum + bytes, 0)}`;
     }),
   );
 }
 
-function messageLines({ bus }: World, server: ServerState, way: 'sent' | 'received'): string[] {
+function messageLines(world: World, server: ServerState, way: 'sent' | 'received'): string[] {
   const lines: string[] = [];
   let total = 0;
   MESSAGE_NAMES.forEach((name, type) => {
-    const count = messagesOf(bus, server.process, type, Traffic[way]);
+    const count = trafficSinceReset(world, server, type, Traffic[way]);
     total += count;
     if (count > 0) lines.push(`cluster_stats_messages_${name}_${way}:${count}`);
   });
@@ -186,6 +187,7 @@ function shardNode(world: World, server: ServerState, column: number): Reply {
       offset,
       'health',
       health,
+      ...zoneFields(server, address),
     ],
   };
 }
@@ -242,6 +244,7 @@ function linkReply(
   const createdUs = socket < 0 ? bus.linkedUs[cell] : net.createdUs[socket >> 1];
   const createdMs = wallMs(world, host, createdUs as number);
   const buffer = sendBufferOf(clusterOf(server), socket);
+  const queueBytes = rulesOf(server).sharesBusMessages ? unsentMemory(server, buffer) : undefined;
   return {
     map: [
       'direction',
@@ -253,9 +256,9 @@ function linkReply(
       'events',
       buffer === undefined ? 'r' : 'rw',
       'send-buffer-allocated',
-      buffer?.allocatedBytes ?? spareBytes(world, server, socket),
+      queueBytes ?? buffer?.allocatedBytes ?? spareBytes(world, server, socket),
       'send-buffer-used',
-      buffer?.bytes ?? 0,
+      queueBytes ?? buffer?.bytes ?? 0,
     ],
   };
 }

@@ -184,13 +184,12 @@ function failover(call: Call): Reply {
   if (option === undefined && (isFailed || !isLink(bus.outLink[cell] as number)))
     return error('ERR Master is down or failed, please use CLUSTER FAILOVER FORCE');
   beginManualFailover(world, server);
-  orderFailover(world, server, master, option ?? 'default');
+  orderFailover(call, master, option ?? 'default');
   return OK;
 }
 
 function orderFailover(
-  world: World,
-  server: ServerState,
+  { world, server, client }: Call,
   master: number,
   how: 'default' | 'force' | 'takeover',
 ): void {
@@ -205,8 +204,13 @@ function orderFailover(
     bumpConfigEpochWithoutConsensus(world, server);
     failoverReplaceYourMaster(world, server, master);
   } else if (how === 'force') {
-    logEvent(world, server, 'Forced failover user request accepted.');
-    allowManualElection(server);
+    const isFromMaster = client.kind === 'master' && rulesOf(server).failoverOnShutdown;
+    logEvent(
+      world,
+      server,
+      `Forced failover ${isFromMaster ? 'primary' : 'user'} request accepted.`,
+    );
+    allowManualElection(world, server);
   } else {
     logEvent(world, server, 'Manual failover user request accepted.');
     sendMFStart(world, server, master);

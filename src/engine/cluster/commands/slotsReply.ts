@@ -9,11 +9,13 @@ import { configText } from '../../server/config/config.ts';
 import type { Reply } from '../../server/resp/Reply.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { cellOf, NONE, NodeFlag, nodeId } from '../nodeTable/BusTable.ts';
+import type { Address } from '../membership/addresses.ts';
 import { clusterOf } from '../ClusterState.ts';
 import { preferredEndpoint } from './describe.ts';
 import { listedReplicasOf } from '../membership/roles.ts';
 import { ownedRanges } from '../slots/ownedRanges.ts';
 import { clientAddressOf } from '../bus/foreignPeers.ts';
+import { rulesOf } from '../../server/profile.ts';
 
 /** CLUSTER SLOTS: the contiguous slot ranges with their owners, in ascending order. */
 export function clusterSlotsReply(world: World, server: ServerState): Reply {
@@ -37,7 +39,17 @@ function slotNode(world: World, server: ServerState, column: number): Reply {
   const shown: Reply = type === 'unknown-endpoint' ? null : preferredEndpoint(server, address);
   const metadata: Reply[] = type === 'ip' ? [] : ['ip', ip];
   if (type !== 'hostname' && hostname !== '') metadata.push('hostname', hostname);
-  return [shown, port, nodeId(world, column), { map: metadata }];
+  return [
+    shown,
+    port,
+    nodeId(world, column),
+    { map: [...metadata, ...zoneFields(server, address)] },
+  ];
+}
+
+/** The name and value with which a reply lists a node's availability zone, if it has one. */
+export function zoneFields(server: ServerState, { zone }: Address): string[] {
+  return zone !== undefined && rulesOf(server).announcesZone ? ['availability-zone', zone] : [];
 }
 
 export function isFailed(world: World, server: ServerState, column: number): boolean {

@@ -84,7 +84,7 @@ export function handleManualFailover(world: World, server: ServerState): void {
     todo.manual = true;
     return;
   }
-  allowManualElection(server);
+  allowManualElection(world, server);
   todo.failover = true;
   const text = `All ${profileOf(server).words.master} replication stream processed, manual failover can start.`;
   logEvent(world, server, text);

@@ -7,7 +7,7 @@ import { emit } from '../../kernel/trace.ts';
 import { serverMs } from '../../server/eventLoop/clock.ts';
 import { unpauseClients } from '../../server/clients/pause.ts';
 import { rulesOf } from '../../server/profile.ts';
-import type { ServerState } from '../../server/ServerState.ts';
+import { log, type ServerState } from '../../server/ServerState.ts';
 import { NONE } from '../nodeTable/BusTable.ts';
 import { clusterOf } from '../ClusterState.ts';
 import { NO_MANUAL_FAILOVER } from './FailoverState.ts';
@@ -26,8 +26,14 @@ export function forgetElection(server: ServerState): void {
 }
 
 /** Lets a replica start the election of its manual failover. */
-export function allowManualElection(server: ServerState): void {
-  const { manual, todo } = clusterOf(server);
+export function allowManualElection(world: World, server: ServerState): void {
+  const { manual, todo, election } = clusterOf(server);
+  if (election.authTimeMs !== 0 && rulesOf(server).resetsElections) {
+    const text =
+      `Failover election in progress for epoch ${election.authEpoch}, but received a new manual ` +
+      'failover. Resetting the election.';
+    log(world, server, 'warning', text);
+  }
   manual.canStart = true;
   forgetElection(server);
   if (rulesOf(server).requestsVotesAtOnce) todo.failover = true;

@@ -104,9 +104,10 @@ function newerSlotOwner(world: World, server: ServerState, message: BusMessage):
     if (owner === NONE || isNotClaiming(cluster, slot)) continue;
     const epoch = bus.configEpoch[base + owner] as number;
     if (epoch <= message.heading.configEpoch) continue;
+    const name = rulesOf(server).detailedClusterLog ? 'reqConfigEpoch' : 'reqEpoch';
     return [
       'slotEpochNewer',
-      `slot ${slot} epoch (${epoch}) > reqEpoch (${message.heading.configEpoch})`,
+      `slot ${slot} epoch (${epoch}) > ${name} (${message.heading.configEpoch})`,
     ];
   }
   return null;

@@ -31,7 +31,7 @@ export function isQuiet(world: World, server: ServerState, cluster: ClusterState
     cluster.state === 'ok' &&
     cluster.manual.endMs === 0 &&
     !cluster.mayMigrate &&
-    cluster.droppedType < 0 &&
+    cluster.droppedType === NONE &&
     !(todo.failover || todo.updateState || todo.saveConfig) &&
     hasStableRole(world, server, cluster) &&
     isHeadingCurrent(world, server);

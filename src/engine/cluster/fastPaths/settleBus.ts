@@ -76,7 +76,7 @@ function headerOf(world: World, server: ServerState, place: number): AnnouncedHe
   const home = listenAddressOf(world, server.process);
   const stated = addresses.rows[heading.address] as Address;
   const isAtHome = isSameEndpoint({ ...stated, ip: stated.ip || home.ip }, home);
-  const address = internAddress(addresses, { ...home, hostname: stated.hostname });
+  const address = internAddress(addresses, { ...stated, ...home, hostname: stated.hostname });
   const { process } = server;
   return {
     place,

@@ -8,12 +8,7 @@
 import { serverWallUs } from '../../server/eventLoop/clock.ts';
 import type { World } from '../../kernel/World.ts';
 import type { ServerState } from '../../server/ServerState.ts';
-import {
-  isSameEndpoint,
-  NO_ADDRESS,
-  withoutHostname,
-  type Address,
-} from '../membership/addresses.ts';
+import { isSameEndpoint, NO_ADDRESS, withoutNames, type Address } from '../membership/addresses.ts';
 import {
   addressOf,
   cellOf,
@@ -68,6 +63,23 @@ export function processGossipSection(
   }
   if (!applyPongTimes(bus, server.process, entries, entriesEnd, serverWallUs(world, server)))
     applyEachEntry(world, server, message, false);
+}
+
+/** Adds the unknown nodes in the gossip of a MEET, although its sender is unknown (rule NB15). */
+export function discoverGossipedNodes(
+  world: World,
+  server: ServerState,
+  meet: GossipSection,
+): void {
+  if (meet.entries === null) return;
+  const section = withSuspectEntries(world, meet);
+  for (let k = 0; k < section.entriesEnd; k += 2) {
+    const packed = (section.entries as GossipEntries)[k] as number;
+    const column = packed >>> 10;
+    const flags = world.bus.flags[cellOf(world.bus, server.process, column)] as number;
+    if ((flags & NodeFlag.known) === 0)
+      discoverNode(world, server, column, packed & WIRE_FLAGS, gossipedAddress(world, section, k));
+  }
 }
 
 /**
@@ -199,8 +211,8 @@ function checkAddressIfUnreachable(
 function gossipedAddress({ bus }: World, { addresses, entries }: GossipSection, k: number): number {
   const column = ((entries as GossipEntries)[k] as number) >>> 10;
   const addressIndex = addresses === null ? bus.identities[column]?.home : addresses[k >> 1];
-  // Remove the hostname, because gossip entries do not carry hostnames.
-  return withoutHostname(bus.addresses, addressIndex ?? NO_ADDRESS);
+  // Gossip entries carry only the IP and the ports.
+  return withoutNames(bus.addresses, addressIndex ?? NO_ADDRESS);
 }
 
 /**

@@ -10,7 +10,15 @@ import { BUS_PORT_OFFSET } from '../../../protocol/busPort.ts';
 import type { Process } from '../../kernel/Process.ts';
 import type { World } from '../../kernel/World.ts';
 
-export interface Address {
+/** The names that a node announces in the extensions of its heartbeats. Gossip omits them. */
+export interface AnnouncedNames {
+  /** Empty if there is none. */
+  readonly hostname: string;
+  readonly nodeName?: string | undefined;
+  readonly zone?: string | undefined;
+}
+
+export interface Address extends AnnouncedNames {
   /**
    * Empty if unknown (our own IP, or a NOADDR node). In a header, empty means the packet's source
    * IP.
@@ -18,8 +26,6 @@ export interface Address {
   readonly ip: string;
   readonly port: number;
   readonly busPort: number;
-  /** The hostname that the node announces, or empty if there is none. */
-  readonly hostname: string;
 }
 
 export interface AddressBook {
@@ -39,17 +45,25 @@ export function createAddressBook(): AddressBook {
 }
 
 export function internAddress(book: AddressBook, address: Address): number {
-  const { ip, port, busPort, hostname } = address;
-  const text = `${ip}:${port}@${busPort},${hostname}`;
+  const { ip, port, busPort, hostname, nodeName, zone } = address;
+  const more = nodeName || zone ? `,${nodeName ?? ''},${zone ?? ''}` : '';
+  const text = `${ip}:${port}@${busPort},${hostname}${more}`;
   const known = book.numbers.get(text);
   if (known !== undefined) return known;
   book.numbers.set(text, book.rows.length);
-  return book.rows.push({ ip, port, busPort, hostname }) - 1;
+  const names = { hostname, ...(nodeName && { nodeName }), ...(zone && { zone }) };
+  return book.rows.push({ ip, port, busPort, ...names }) - 1;
 }
 
-export function withoutHostname(book: AddressBook, number: number): number {
+/** An address without its announced names. */
+export function endpointOf({ ip, port, busPort }: Address): Address {
+  return { ip, port, busPort, hostname: '' };
+}
+
+export function withoutNames(book: AddressBook, number: number): number {
   const address = book.rows[number] as Address;
-  return address.hostname === '' ? number : internAddress(book, { ...address, hostname: '' });
+  const { hostname, nodeName, zone } = address;
+  return hostname || nodeName || zone ? internAddress(book, endpointOf(address)) : number;
 }
 
 /** Whether two addresses have the same IP and ports, ignoring the hostname. */

@@ -9,7 +9,6 @@ import { SOCKET_FIELDS, SocketField } from '../../network/Network.ts';
 import { nextHex } from '../../../base/random.ts';
 import { emit } from '../../kernel/trace.ts';
 import type { World } from '../../kernel/World.ts';
-import { configNumber } from '../../server/config/config.ts';
 import { serverMs } from '../../server/eventLoop/clock.ts';
 import { log, type ServerState } from '../../server/ServerState.ts';
 import { internAddress, NO_ADDRESS, type Address } from './addresses.ts';
@@ -27,12 +26,15 @@ import {
 import { touchDue } from '../failureDetection/peerTimes.ts';
 import { clusterOf, type ClusterState, type Handshake } from '../ClusterState.ts';
 import { growDict } from '../nodeTable/dict.ts';
-import { freeClusterLink } from '../bus/links.ts';
+import { setNodeToInboundLink, freeClusterLink } from '../bus/links.ts';
 import type { BusMessage } from '../bus/message.ts';
 import { recordAddress, updateAddressIfNeeded } from './nodeAddress.ts';
 import { releaseInLink, releaseOutLink } from '../socketless/close.ts';
 import { nodeRemoveReplica } from './roles.ts';
 import { delSlot } from '../slots/slots.ts';
+import { rulesOf } from '../../server/profile.ts';
+import { freeMeetLink, meetLinkOf } from './meetLink.ts';
+import { noteMissingInLink } from './missingInLinks.ts';
 
 /** Minimum handshake timeout, in ms. */
 const HANDSHAKE_MS_MIN = 1_000;
@@ -77,6 +79,7 @@ export function addNode(
   if ((flags & NodeFlag.fail) !== 0) cluster.failTimeMs.set(column, 0);
   refreshGossipEligibility(bus, cell);
   touchDue(bus, cell);
+  noteMissingInLink(server, column);
 }
 
 /**
@@ -161,7 +164,7 @@ export function createHandshakeNode(
   server: ServerState,
   address: number,
   meet: boolean,
-): void {
+): Handshake {
   const cluster = clusterOf(server);
   const handshake: Handshake = {
     number: cluster.nextHandshake++,
@@ -174,17 +177,30 @@ export function createHandshakeNode(
   };
   cluster.handshakes.push(handshake);
   growDict(cluster);
+  return handshake;
+}
+
+export function handshakeTimeoutMs(server: ServerState): number {
+  return Math.max(clusterOf(server).nodeTimeoutMs, HANDSHAKE_MS_MIN);
+}
+
+function freeHandshakeLinks(world: World, server: ServerState, handshake: Handshake): void {
+  if (handshake.outLink !== NONE) freeClusterLink(world, server, handshake.outLink);
+  freeMeetLink(world, server, handshake);
 }
 
 /** Runs each tick and drops handshakes that got no reply within max(node timeout, 1 s). */
 export function expireHandshakes(world: World, server: ServerState): void {
   const cluster = clusterOf(server);
   if (cluster.handshakes.length === 0) return;
-  const limit = Math.max(configNumber(server, 'cluster-node-timeout'), HANDSHAKE_MS_MIN);
+  const limit = handshakeTimeoutMs(server);
   const now = serverMs(world, server);
   cluster.handshakes = cluster.handshakes.filter((handshake) => {
     if (now - handshake.createdMs <= limit) return true;
-    if (handshake.outLink !== NONE) freeClusterLink(world, server, handshake.outLink);
+    freeHandshakeLinks(world, server, handshake);
+    const { ip, busPort } = world.bus.addresses.rows[handshake.address] as Address;
+    if (rulesOf(server).detailedClusterLog)
+      log(world, server, 'warning', `Clusterbus handshake timeout ${ip}:${busPort}`);
     emit(world, server.process, 'node.handshakeExpired', {});
     return false;
   });
@@ -195,7 +211,7 @@ export function forgetHandshake(world: World, server: ServerState, tempId: strin
   const cluster = clusterOf(server);
   const handshake = cluster.handshakes.find((other) => other.tempId === tempId);
   if (handshake === undefined) return false;
-  if (handshake.outLink !== NONE) freeClusterLink(world, server, handshake.outLink);
+  freeHandshakeLinks(world, server, handshake);
   cluster.handshakes = cluster.handshakes.filter((other) => other !== handshake);
   return true;
 }
@@ -203,8 +219,7 @@ export function forgetHandshake(world: World, server: ServerState, tempId: strin
 /** Discards all pending handshakes, as part of CLUSTER RESET. */
 export function dropHandshakes(world: World, server: ServerState): void {
   const cluster = clusterOf(server);
-  for (const { outLink } of cluster.handshakes)
-    if (outLink !== NONE) freeClusterLink(world, server, outLink);
+  for (const handshake of cluster.handshakes) freeHandshakeLinks(world, server, handshake);
   cluster.handshakes = [];
 }
 
@@ -241,6 +256,9 @@ export function completeHandshake(
   world.net.words[handshake.outLink * SOCKET_FIELDS + SocketField.ref] = column;
   cluster.unlinked--;
   refreshGossipEligibility(bus, cell);
+  const meetLink = meetLinkOf(world, handshake);
+  if (meetLink !== NONE && handshake.meetLink?.sender === column)
+    setNodeToInboundLink(world, server, meetLink, column);
   log(world, server, 'debug', `Handshake with node ${nodeId(world, column)} completed.`);
   emit(world, server.process, 'node.handshakeDone', { subject: processOf(world, column) });
   cluster.todo.saveConfig = true;

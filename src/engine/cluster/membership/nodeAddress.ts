@@ -12,6 +12,7 @@ import { isOpen, peerHost, peerSocket } from '../../network/sockets.ts';
 import { configNumber, configText } from '../../server/config/config.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import {
+  type AnnouncedNames,
   listenAddressOf,
   internAddress,
   isSameEndpoint,
@@ -21,12 +22,13 @@ import {
 import { addressOf, cellOf, NONE, NodeFlag } from '../nodeTable/BusTable.ts';
 import { invalidateCensus } from '../nodeTable/census.ts';
 import { logEvent, nameInLog } from '../clusterLog.ts';
-import { updateExtensionBytes } from '../bus/extensionBytes.ts';
+import { configuredNames, updateExtensionBytes } from '../bus/extensionBytes.ts';
 import { clusterOf } from '../ClusterState.ts';
 import { forgetKnownHeaders } from '../fastPaths/knownHeaders.ts';
 import { freeOutLink } from '../bus/links.ts';
 import type { BusMessage, Header } from '../bus/message.ts';
 import { attachMaster, masterOf } from './roles.ts';
+import { rulesOf } from '../../server/profile.ts';
 
 /** Records a node's address in this server's view. A node without an address is flagged NOADDR. */
 export function recordAddress(
@@ -72,13 +74,13 @@ export function moveNode(
 ): void {
   const { bus } = world;
   const cell = cellOf(bus, server.process, column);
-  const { hostname } = addressOf(bus, server.process, column);
+  const recorded = addressOf(bus, server.process, column);
   freeOutLink(world, server, column);
   if (((bus.flags[cell] as number) & NodeFlag.noaddr) !== 0) {
     bus.flags[cell] = (bus.flags[cell] as number) & ~NodeFlag.noaddr;
     clusterOf(server).unlinked++;
   }
-  const address = internAddress(bus.addresses, { ip, port, busPort, hostname });
+  const address = internAddress(bus.addresses, { ...recorded, ip, port, busPort });
   recordAddress(world, server, column, address);
 }
 
@@ -87,8 +89,8 @@ export function loseAddress(world: World, server: ServerState, column: number): 
   const { bus } = world;
   const cell = cellOf(bus, server.process, column);
   bus.flags[cell] = (bus.flags[cell] as number) | NodeFlag.noaddr;
-  const { hostname } = addressOf(bus, server.process, column);
-  const address = { ip: '', port: 0, busPort: 0, hostname };
+  const recorded = addressOf(bus, server.process, column);
+  const address = { ...recorded, ip: '', port: 0, busPort: 0 };
   recordAddress(world, server, column, internAddress(bus.addresses, address));
 }
 
@@ -156,19 +158,31 @@ export function updateAddressIfNeeded(
 }
 
 /**
- * Updates the sender's hostname from a heartbeat. A heartbeat without a hostname clears it. Source:
+ * Updates the sender's names from a heartbeat. A heartbeat without a name clears it. Source:
  * cluster.c, updateAnnouncedHostname.
  */
-export function updateAnnouncedHostname(
+export function updateAnnouncedNames(
   world: World,
   server: ServerState,
   { sender, heading }: Header,
 ): void {
   const { bus } = world;
-  const { hostname } = bus.addresses.rows[heading.address] as Address;
+  const names = supportedNames(server, bus.addresses.rows[heading.address] as Address);
+  const { hostname, nodeName, zone } = names;
   const recorded = addressOf(bus, server.process, sender);
-  if (recorded.hostname === hostname) return;
-  recordAddress(world, server, sender, internAddress(bus.addresses, { ...recorded, hostname }));
+  if (recorded.hostname === hostname && recorded.nodeName === nodeName && recorded.zone === zone)
+    return;
+  recordAddress(world, server, sender, internAddress(bus.addresses, { ...recorded, ...names }));
+}
+
+/** Leaves out the names for which this server has no heartbeat extension (rule NB17). */
+function supportedNames(server: ServerState, names: AnnouncedNames): AnnouncedNames {
+  const { namedClusterLog, announcesZone } = rulesOf(server);
+  return {
+    hostname: names.hostname,
+    nodeName: namedClusterLog ? names.nodeName : undefined,
+    zone: announcesZone ? names.zone : undefined,
+  };
 }
 
 /**
@@ -190,7 +204,7 @@ export function updateOwnAddress(
     ip: configText(server, 'cluster-announce-ip'),
     port: configNumber(server, 'cluster-announce-port') || home.port,
     busPort: configNumber(server, 'cluster-announce-bus-port') || home.busPort,
-    hostname: configText(server, 'cluster-announce-hostname'),
+    ...configuredNames(server),
   };
   const own = internAddress(addresses, { ...stated, ip: stated.ip || ip });
   recordAddress(world, server, cluster.myself, own);

@@ -23,8 +23,8 @@ import {
 import { clusterOf } from '../ClusterState.ts';
 import { deleteLostSlot } from './lostKeys.ts';
 import type { Header } from '../bus/message.ts';
-import { logEvent, nameInLog } from '../clusterLog.ts';
-import { areInSameShard, shardIdOf } from '../membership/shardIds.ts';
+import { logDetail, nodeInShard, logEvent, nameInLog } from '../clusterLog.ts';
+import { areInSameShard } from '../membership/shardIds.ts';
 import { rulesOf } from '../../server/profile.ts';
 import { clusterSetMaster } from '../membership/roles.ts';
 import { sendUpdate } from '../bus/send.ts';
@@ -61,6 +61,8 @@ interface ClaimOutcome {
  * A master that loses its last slot then becomes a replica of the new owner, as do its replicas.
  * Otherwise, keys in the lost slots are deleted. Source: cluster.c,
  * clusterUpdateSlotsConfigWith.
+ *
+ * @param mayFollow false if the caller makes this replica follow the claimant
  */
 export function updateSlotsConfigWith(
   world: World,
@@ -68,6 +70,7 @@ export function updateSlotsConfigWith(
   claimant: number,
   epoch: number,
   set: number,
+  mayFollow = true,
 ): void {
   const cluster = clusterOf(server);
   if (claimant === cluster.myself) return;
@@ -81,7 +84,9 @@ export function updateSlotsConfigWith(
     cluster.todo.saveConfig = cluster.todo.fsync = cluster.todo.updateState = true;
   }
   const hasNewMaster =
-    followIfEmptied(world, server, claimant, current, outcome) || followGrandmaster(world, server);
+    mayFollow &&
+    (followIfEmptied(world, server, claimant, current, outcome) ||
+      followGrandmaster(world, server));
   if (server.slotMigration !== null) checkRunningJobs(world, server);
   if (!hasNewMaster) deleteLostKeys(world, server, outcome.lostSlots);
   if (!hasMovableMarks(server)) return;
@@ -106,8 +111,11 @@ function deleteLostKeys(world: World, server: ServerState, lostSlots: readonly n
   if (dirtySlots.length === 0) return;
   markActive(server);
   let keys = 0;
-  for (const slot of dirtySlots)
+  const myself = nodeInShard(world, server, clusterOf(server).myself);
+  for (const slot of dirtySlots) {
+    logDetail(world, server, `Deleting keys in dirty slot ${slot} on ${myself}`);
     keys += propagatesLostKeys ? deleteLostSlot(world, server, slot) : delKeysInSlot(server, slot);
+  }
   emit(world, server.process, 'slots.lostKeys', { keys });
   if (!propagatesLostKeys) server.replication.lacksKeys = true;
 }
@@ -235,11 +243,12 @@ function followIfEmptied(
   const isFailover = followsOwnShard
     ? areInSameShard(world, server, claimant, clusterOf(server).myself)
     : outcome.claimed === outcome.fromCurrent;
-  if (!allowed && !isFailover) return false;
-  const name = nameInLog(world, server, claimant);
-  const master = followsOwnShard
-    ? `node ${name} in shard ${shardIdOf(world, server, claimant)}`
-    : name;
+  const master = (followsOwnShard ? nodeInShard : nameInLog)(world, server, claimant);
+  if (!allowed && !isFailover) {
+    const text = `My last slot was migrated to ${master}. I am now an empty primary.`;
+    if (current === clusterOf(server).myself) logDetail(world, server, text);
+    return false;
+  }
   logEvent(
     world,
     server,

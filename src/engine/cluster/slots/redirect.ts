@@ -27,6 +27,8 @@ export const DOWN = error('CLUSTERDOWN The cluster is down');
 const READS_ONLY = error('CLUSTERDOWN The cluster is down and only accepts read commands');
 const TRY_AGAIN = error('TRYAGAIN Multiple keys request during rehashing of slot');
 
+const USES_CHANNELS = /^(s?publish|[sp]?subscribe)$/;
+
 /** The keys of one request, which all belong to one slot. */
 interface Request {
   slot: number;
@@ -109,8 +111,9 @@ function addKeys(
   if (rules.msetexIsNotRouted && spec.name === 'msetex') return null;
   if (rules.sunsubscribeIsNotRouted && spec.name === 'sunsubscribe') return null;
   const channels = channelPositions(spec, argv);
-  // Inside EXEC, sharded Pub/Sub channels are treated like ordinary keys.
-  if (channels.length > 0 && call.argv === argv) request.isChannel = true;
+  // Inside EXEC, Redis 7.0 treats sharded Pub/Sub channels like ordinary keys.
+  if (call.argv === argv) request.isChannel = channels.length > 0;
+  else if (rules.execServesChannels && USES_CHANNELS.test(spec.name)) request.isChannel = true;
   const positions = channels.length > 0 ? channels : keyPositions(spec, argv);
   // Newer servers compare the slots while they parse a request, so this does not apply to scripts.
   if (rules.crossSlotCheckedFirst && currentCommand().length === 0) {
@@ -145,7 +148,7 @@ function decide(call: Call, spec: CommandSpec, request: Request): ErrorReply | n
   const down = cluster.state === 'ok' ? null : refuseWhenDown(call, spec, request);
   if (down !== null) return down;
   if ((isMigrating || isImporting) && spec.name === 'migrate' && !server.isReplica) return null;
-  const areKeys = !request.isChannel && (isMigrating || isImporting);
+  const areKeys = !request.isChannel && (isMigrating || isImporting) && !defersLookup(call, spec);
   const { existing, missing } = areKeys ? countPresent(call, request) : { existing: 0, missing: 0 };
   if (isMigrating && missing > 0) {
     if (existing > 0) return TRY_AGAIN;
@@ -157,6 +160,11 @@ function decide(call: Call, spec: CommandSpec, request: Request): ErrorReply | n
   if (owner === cluster.myself) return null;
   if (mayReadHere(world, call, request, owner)) return null;
   return error(`MOVED ${slot} ${endpoint(world, server, owner)}`);
+}
+
+/** Whether a command is queued in a transaction without a check that its keys exist (rule SL25). */
+function defersLookup({ server, client }: Call, spec: CommandSpec): boolean {
+  return client.multi !== null && spec.name !== 'exec' && rulesOf(server).looksUpKeysAtExec;
 }
 
 /**
@@ -196,5 +204,5 @@ function mayReadHere(world: World, call: Call, request: Request, owner: number):
   const { server, client } = call;
   const isMine = masterOf(world, server, clusterOf(server).myself) === owner;
   if (!isMine || owner === NONE) return false;
-  return request.isChannel || (client.readOnly && !request.isWrite);
+  return (request.isChannel || client.readOnly) && !request.isWrite;
 }

@@ -5,14 +5,14 @@
  */
 import type { World } from '../../kernel/World.ts';
 import { rulesOf } from '../../server/profile.ts';
-import type { ServerState } from '../../server/ServerState.ts';
+import { log, type ServerState } from '../../server/ServerState.ts';
 import { cellOf } from '../nodeTable/BusTable.ts';
-import { logDetail, nameInLog } from '../clusterLog.ts';
+import { logDetail, nodeInShard } from '../clusterLog.ts';
 import { clusterOf } from '../ClusterState.ts';
 import { bumpConfigEpochWithoutConsensus } from '../failover/epochs.ts';
 import { traceOwnedSlots } from './ownSlots.ts';
 import { isMaster } from '../membership/roles.ts';
-import { areInSameShard, shardIdOf } from '../membership/shardIds.ts';
+import { areInSameShard } from '../membership/shardIds.ts';
 import { addSlot, delSlot } from './slots.ts';
 
 /** Whether this node has marks that follow the claims of other nodes. */
@@ -34,18 +34,21 @@ export function updateMarksOfTaken(
     logDetail(
       world,
       server,
-      `Slot ${slot} is no longer being migrated to ${describe(world, server, target)}.`,
+      `Slot ${slot} is no longer being migrated to ${nodeInShard(world, server, target)}.`,
     );
     migratingTo.delete(slot);
   }
   const source = importingFrom.get(slot);
   if (source === undefined || source === claimant) return;
-  if (areInSameShard(world, server, claimant, source))
+  if (areInSameShard(world, server, claimant, source)) {
+    const change = `Update importing source for slot ${slot} to ${nodeInShard(world, server, claimant)}`;
+    log(world, server, 'verbose', `Failover occurred in migration source. ${change}.`);
     return void importingFrom.set(slot, claimant);
+  }
   logDetail(
     world,
     server,
-    `Slot ${slot} is no longer being imported from ${describe(world, server, source)}.`,
+    `Slot ${slot} is no longer being imported from ${nodeInShard(world, server, source)}.`,
   );
   importingFrom.delete(slot);
 }
@@ -64,9 +67,25 @@ export function followTargetFailover(
     const isReplaced = targetEpoch < epoch || !isMaster(world, server, target);
     if (target === master || !isReplaced || !areInSameShard(world, server, target, master))
       continue;
+    const change = `Slot ${slot} is now being migrated to ${nodeInShard(world, server, master)}`;
+    log(world, server, 'verbose', `Failover occurred in migration target. ${change}.`);
     migratingTo.set(slot, master);
     todo.saveConfig = todo.fsync = true;
   }
+}
+
+/** Logs how many marks name a demoted master, and will name its successor. */
+export function logMovedMarks(world: World, server: ServerState, from: number, to: number): void {
+  if (!rulesOf(server).logsMovedMarks) return;
+  const { importingFrom, migratingTo } = clusterOf(server);
+  const logCount = (marks: ReadonlyMap<number, number>, state: string, side: string): void => {
+    const count = [...marks.values()].filter((node) => node === from).length;
+    if (count === 0) return;
+    const change = `Update ${state} ${side} of ${count} slot(s) to ${nodeInShard(world, server, to)}`;
+    logDetail(world, server, `A failover occurred in migration ${side}. ${change}.`);
+  };
+  logCount(importingFrom, 'importing', 'source');
+  logCount(migratingTo, 'migrating', 'target');
 }
 
 /** Takes over the slots that we import from `source` and that are not in its claim `set`. */
@@ -81,7 +100,7 @@ export function takeUnclaimedImports(
   const claims = world.bus.sets.bitmaps[set] as Uint8Array;
   for (const [slot, from] of importingFrom) {
     if (from !== source || ((claims[slot >> 3] as number) & (1 << (slot & 7))) !== 0) continue;
-    const text = `Slot ${slot} is no longer being imported from ${describe(world, server, source)}`;
+    const text = `Slot ${slot} is no longer being imported from ${nodeInShard(world, server, source)}`;
     logDetail(world, server, `${text}; Clear my importing source for the slot.`);
     importingFrom.delete(slot);
     const previous = owner[slot] as number;
@@ -92,8 +111,4 @@ export function takeUnclaimedImports(
     bumpConfigEpochWithoutConsensus(world, server);
     todo.saveConfig = todo.fsync = todo.updateState = true;
   }
-}
-
-function describe(world: World, server: ServerState, column: number): string {
-  return `node ${nameInLog(world, server, column)} in shard ${shardIdOf(world, server, column)}`;
 }

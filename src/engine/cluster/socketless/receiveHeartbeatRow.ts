@@ -182,7 +182,7 @@ function receiveHeartbeatRow(
  */
 function isOrdinary({ bus }: World, server: ServerState, cluster: ClusterState): boolean {
   if ((server.idle & QUIET) !== 0) return true;
-  if (cluster.droppedType >= 0) return false;
+  if (cluster.droppedType !== NONE) return false;
   return cluster.manual.endMs === 0 && addressOf(bus, server.process, cluster.myself).ip !== '';
 }
 

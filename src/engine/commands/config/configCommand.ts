@@ -180,8 +180,9 @@ function apply(world: World, server: ServerState, name: string): string | null {
   return null;
 }
 
-function resetstat(call: Call): Reply {
-  resetStats(call.server);
+function resetstat({ world, server }: Call): Reply {
+  resetStats(server);
+  for (const extension of kitOf(server).extensions) extension.onResetStats?.(world, server);
   return OK;
 }
 

@@ -31,11 +31,11 @@ const shared = [
     int('max-new-connections-per-cycle', 10, 1, 1000),
   ),
   remarked(NOT_SIMULATED.tls, int('max-new-tls-connections-per-cycle', 1, 1, 1000)),
+  [text('cluster-announce-human-nodename', '', { check: checkNodeName })],
+  [long('cluster-ping-interval', 0, 0, HIDDEN)],
   remarked(
-    NOT_SIMULATED.feature,
-    text('cluster-announce-human-nodename', '', { check: checkNodeName }),
+    'the log has the same lines with either value, and they can contain keys and arguments',
     yesNo('hide-user-data-from-log', 'no'),
-    long('cluster-ping-interval', 0, 0, HIDDEN),
   ),
 ];
 

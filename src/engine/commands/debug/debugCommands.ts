@@ -17,6 +17,7 @@ import { debugTables } from './tableStats.ts';
 import { unknownDebug } from '../../server/dispatch/unknownDebug.ts';
 import { optionOf } from '../../server/table/arguments.ts';
 import type { DebugCommand } from '../../server/dispatch/DebugCommand.ts';
+import { rulesOf } from '../../server/profile.ts';
 
 /** Subcommands for features that are not simulated. They are accepted but have no effect. */
 const WITHOUT_EFFECT: readonly (readonly [name: string, min: number, max: number])[] = [
@@ -44,6 +45,7 @@ function debug(call: Call): Reply | NoReply {
   const { argv } = call;
   const word = argv[1] as string;
   const found = kitOf(call.server).debug.get(optionOf(word));
+  if (found?.needs !== undefined && !rulesOf(call.server)[found.needs]) return unknownDebug(word);
   if (found !== undefined && takes(found, argv.length)) return found.run(call);
   return unknownDebug(word);
 }

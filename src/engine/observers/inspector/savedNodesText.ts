@@ -39,10 +39,16 @@ function savedLine(world: World, { myself, nodes }: SavedConfig, saved: SavedNod
 }
 
 /** Servers with shard IDs write further fields after the hostname, even if the hostname is empty. */
-function auxFields(world: World, { hostname }: Address, { shardId, isMisread }: SavedNode): string {
+function auxFields(
+  world: World,
+  { hostname, nodeName, zone }: Address,
+  { shardId, isMisread }: SavedNode,
+): string {
   if (shardId === '') return '';
   const client = isMisread === true ? `,client-ipv4=${busSecretOf(world)}` : '';
-  return `${hostname === '' ? ',' : ''}${client},tls-port=0,shard-id=${shardId}`;
+  const place = zone === undefined ? '' : `,availability-zone=${zone}`;
+  const name = nodeName === undefined ? '' : `,nodename=${nodeName}`;
+  return `${hostname === '' ? ',' : ''}${place}${client},tls-port=0${name},shard-id=${shardId}`;
 }
 
 function rangesOf(world: World, set: number): string[] {
