@@ -1,0 +1,21 @@
+/** The tests of Valkey 9.1.0 that cannot pass, by what they need. Any other failure counts as failed. */
+import type { SetAside } from '../results.ts';
+
+const PATTERNS: Readonly<Record<string, readonly RegExp[]>> = {
+  CLUSTERSCAN: [/^clusterscan: /],
+  'CLUSTER FLUSHSLOT': [/^cluster-flush-slot: /],
+  'cluster-announce-client-*': [/^announce-client-(ip|ports): Set cluster announced/],
+  'several databases': [/^multidb: /, /DB index is out of range/, /database permissions$/],
+  'real disk': [
+    /adapter: refused to run (cp|mkdir)/,
+    /couldn't (open|read file) "\S+\.conf"/,
+    /^availability-zone: .*not persisted to nodes\.conf/,
+    /^03-runtime-reconf: Sentinel Set with other error situations/,
+    /argument 'dir'\) - No such file/,
+  ],
+  'raw bus socket': [/^packet: .*adapter: refused socket/],
+};
+
+export const SET_ASIDE: readonly SetAside[] = Object.entries(PATTERNS).flatMap(
+  ([cause, patterns]) => patterns.map((pattern) => ({ cause, pattern })),
+);
