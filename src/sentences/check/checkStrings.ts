@@ -216,6 +216,10 @@ export const english = {
     'The purpose “{{value}}” in this comment is not understood, so it was not applied.',
   unknownPurpose_fix:
     'Write cache, development or durable. In a file with several deployments, add a slash and the name of one, as in cache/sessions.',
+  mixedSources:
+    'Only some of the sources describe a cluster, so these were checked as a separate deployment: {{names}}.',
+  mixedSources_fix:
+    'If all the servers belong to one cluster, set cluster-enabled yes on each. Otherwise, check each deployment with its own command.',
   unknownOtherDeployment:
     '{{source}} describes another deployment or cluster, which was not checked.',
   unknownOtherDeployment_fix: 'Check the sources of each deployment separately.',

@@ -8,7 +8,7 @@ import { Comments } from './Comments.ts';
 import { findingOfFact, isAcceptedBy, isUnknown } from './findings.ts';
 import type { Purpose } from './Purpose.ts';
 import { purposeHint, reasonToAccept, withPurpose } from './purposes.ts';
-import { Sources, type Files } from './Sources.ts';
+import { listNames, Sources, type Files } from './Sources.ts';
 import type { TwinFinding } from './TwinFinding.ts';
 
 /** The ignored findings and the purpose that the user gives on the command line. */
@@ -78,7 +78,15 @@ async function checkEach(
     results.push(await checkDeployment(read, joined, files, settings));
   for (const own of separate.filter(({ texts }) => texts.length > 0))
     results.push(await checkDeployment(null, own, files, settings));
+  if (groups.length > 1) results.push({ deployment: null, findings: [reportSplit(groups)] });
   return results;
+}
+
+/** A node whose file lacks `cluster-enabled` by mistake looks the same as a second deployment. */
+function reportSplit([, second]: readonly Sources[]): TwinFinding {
+  const names = [...new Set(second?.texts.map(([source]) => source))];
+  const found = fact('mixedSources', { names: listNames(names) }, 'warning');
+  return findingOfFact(found, { deployment: null, file: names[0] ?? '', line: 1 });
 }
 
 /** Returns the reason why a finding is accepted, or null if it is not. */

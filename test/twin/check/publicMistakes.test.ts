@@ -91,8 +91,12 @@ test('the files of a cluster are separated from the others, and an included file
 });
 
 test('a cluster and a single server in one folder are both checked', async () => {
-  const { deployments } = await check({ ...CLUSTER, 'one.conf': 'port 6379\nappendonly yes\n' });
+  const { deployments, findings } = await check({
+    ...CLUSTER,
+    'one.conf': 'port 6379\nappendonly yes\n',
+  });
   expect(deployments.map(({ mode }) => mode === 'cluster')).toEqual([true, false]);
+  expect(findings.find(({ id }) => id === 'mixed-sources')?.title).toContain('one.conf');
 });
 
 test('the node lists of two clusters leave the check incomplete', async () => {
