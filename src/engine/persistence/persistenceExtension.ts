@@ -133,7 +133,7 @@ const configs: readonly ConfigSpec[] = [
   yesNo('rdbchecksum', 'yes', { mutable: false }),
   yesNo('rdb-del-sync-files', 'no'),
   yesNo('rdb-save-incremental-fsync', 'yes', {
-    remark: 'files are synced once, when they are whole',
+    remark: 'the file is always synced once, when it is complete',
   }),
   {
     name: 'dbfilename',

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import { SERVER_NAMES } from '../../../src/protocol/servers/serverNames.ts';
 import { directiveError } from '../../../src/engine/sentinel/directiveError.ts';
-import { Deployment, S1 } from '../../support/deployment.ts';
+import { Deployment } from '../../support/deployment.ts';
 
+const S1 = 3;
 const OPTION = 'primary-reboot-down-after-period';
 
 test.each(SERVER_NAMES)('[SC11] only Valkey has the names with "primary": %s', (server) => {

@@ -23,7 +23,7 @@ export const aofConfigs: readonly ConfigSpec[] = [
   yesNo('aof-load-truncated', 'yes'),
   yesNo('aof-use-rdb-preamble', 'yes'),
   yesNo('aof-rewrite-incremental-fsync', 'yes', {
-    remark: 'files are synced once, when they are whole',
+    remark: 'the file is always synced once, when it is complete',
   }),
   yesNo('aof-timestamp-enabled', 'no'),
   yesNo('aof-disable-auto-gc', 'no'),

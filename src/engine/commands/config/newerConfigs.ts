@@ -26,8 +26,11 @@ function checkNodeName(value: string): Result<string> {
 
 const shared = [
   remarked(
-    NOT_SIMULATED.process,
+    'SORT ALPHA and scripts order strings in the same way in every locale',
     text('locale-collate', ''),
+  ),
+  remarked(
+    'new connections are accepted at the same rate with any value',
     int('max-new-connections-per-cycle', 10, 1, 1000),
   ),
   remarked(NOT_SIMULATED.tls, int('max-new-tls-connections-per-cycle', 1, 1, 1000)),
@@ -51,7 +54,7 @@ function checkKeyword(...keywords: readonly string[]): NonNullable<ConfigSpec['c
 const ofRedis = [
   [int('slowlog-entry-max-argc', 32, 2), long('slowlog-entry-max-string-len', 128, 1)],
   remarked(
-    NOT_SIMULATED.process,
+    NOT_SIMULATED.cpu,
     int('lookahead', 16, 1),
     int('prefetch-batch-max-size', 16, 0, 128, HIDDEN),
   ),
@@ -59,18 +62,33 @@ const ofRedis = [
     NOT_SIMULATED.tls,
     text('tls-auth-clients-user', 'off', { check: checkKeyword('CN', 'off') }),
   ),
+  remarked('INFO has no histograms of the memory of keys', yesNo('key-memory-histograms', 'no')),
   remarked(
-    NOT_SIMULATED.feature,
-    yesNo('key-memory-histograms', 'no'),
+    'the commands for vector sets and arrays fail',
     yesNo('vset-force-single-threaded-execution', 'no'),
     int('array-slice-size', 4096, 256, 65_536),
     int('array-sparse-kmin', 5, 0, 256),
     int('array-sparse-kmax', 10, 0, 256),
+  ),
+  remarked(
+    'XADD with an idempotent producer fails',
     int('stream-idmp-duration', 100, 1, 86_400),
     int('stream-idmp-maxsize', 100, 1, 10_000),
+  ),
+  remarked(
+    'a corrupt end of the AOF is never cut off automatically',
     long('aof-load-corrupt-tail-max-size', 0),
+  ),
+  remarked(
+    'commands that would fail in a cluster are not counted',
     int('cluster-compatibility-sample-ratio', 0, 0, 100),
+  ),
+  remarked(
+    'SCAN and RANDOMKEY still delete expired keys in transactions and scripts',
     yesNo('lazyexpire-nested-arbitrary-keys', 'yes', HIDDEN),
+  ),
+  remarked(
+    'scripts have the same Lua functions with either value',
     yesNo('lua-enable-deprecated-api', 'no', { ...FIXED, ...HIDDEN }),
   ),
 ];
@@ -78,21 +96,30 @@ const ofRedis = [
 const ofValkey = [
   [yesNo('extended-redis-compatibility', 'no'), text('availability-zone', '')],
   remarked(
-    NOT_SIMULATED.process,
+    NOT_SIMULATED.log,
     choice('log-format', 'legacy', ['legacy', 'logfmt', 'json']),
     choice('log-timestamp-format', 'legacy', ['legacy', 'iso8601', 'milliseconds']),
-    int('active-defrag-cycle-us', 500, 0, 100_000),
+  ),
+  remarked(NOT_SIMULATED.allocator, int('active-defrag-cycle-us', 500, 0, 100_000)),
+  remarked(
+    'the order in which SCAN returns keys does not depend on this seed',
     text('hash-seed', '', FIXED),
+  ),
+  remarked(
+    NOT_SIMULATED.cpu,
     yesNo('io-threads-always-active', 'no', HIDDEN),
     int('events-per-io-thread', 2, 0, INT_MAX, HIDDEN),
     int('min-io-threads-avoid-copy-reply', 7, 0, INT_MAX, HIDDEN),
     int('min-string-size-avoid-copy-reply', 16_384, 0, INT_MAX, HIDDEN),
     int('min-string-size-avoid-copy-reply-threaded', 65_536, 0, INT_MAX, HIDDEN),
+  ),
+  remarked(
+    NOT_SIMULATED.debug,
     text('debug-context', '', HIDDEN),
     yesNo('enable-debug-assert', 'no', { ...FIXED, ...HIDDEN }),
   ),
   remarked(
-    NOT_SIMULATED.network,
+    NOT_SIMULATED.socket,
     text('unixsocketgroup', '', FIXED),
     yesNo('mptcp', 'no', FIXED),
     yesNo('repl-mptcp', 'no', FIXED),
@@ -107,19 +134,28 @@ const ofValkey = [
     int('cluster-databases', 1, 1, INT_MAX, { ...FIXED, print: () => '1' }),
   ),
   remarked(NOT_SIMULATED.tls, int('tls-auto-reload-interval', 0)),
+  remarked('keys still expire and are still evicted', yesNo('import-mode', 'no')),
   remarked(
-    NOT_SIMULATED.feature,
-    yesNo('import-mode', 'no'),
+    'large requests and replies are not logged',
     long('commandlog-request-larger-than', MEGABYTE, -1),
     long('commandlog-reply-larger-than', MEGABYTE, -1),
     long('commandlog-large-request-max-len', 128),
     long('commandlog-large-reply-max-len', 128),
+  ),
+  remarked(
+    'redirects and slot maps give clients the address and port that the other nodes use',
     text('cluster-announce-client-ipv4', ''),
     text('cluster-announce-client-ipv6', ''),
     int('cluster-announce-client-port', 0, 0, PORT_MAX),
     int('cluster-announce-client-tls-port', 0, 0, PORT_MAX),
-    long('cluster-blacklist-ttl', 60),
+  ),
+  remarked('CLUSTER FORGET always bans a node for 60 seconds', long('cluster-blacklist-ttl', 60)),
+  remarked(
+    'a node always exits if it cannot save nodes.conf',
     choice('cluster-config-save-behavior', 'sync', ['sync', 'best-effort']),
+  ),
+  remarked(
+    'a heartbeat always describes a tenth of the nodes, and at least three',
     int('cluster-message-gossip-perc', 10, 1, 100, HIDDEN),
   ),
 ];

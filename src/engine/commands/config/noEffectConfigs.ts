@@ -1,6 +1,6 @@
 /**
  * Directives of 7.0.15 that are accepted, validated and stored but have no effect here. Each group
- * states why.
+ * states what differs from a real server.
  *
  * Source: redis 7.0.15, config.c, static_configs.
  */
@@ -19,12 +19,15 @@ import {
 } from '../../server/config/configRows.ts';
 import { splitAtSpaces } from '../../server/config/configValue.ts';
 
-/** The reasons why a directive has no effect. */
+/** The differences from a real server that several groups of directives share. */
 export const NOT_SIMULATED = {
-  process: 'the operating system process is not simulated',
-  network: 'simulated connections do not use it',
-  tls: 'TLS is not simulated',
-  feature: 'this feature is not simulated',
+  process: 'a node has no operating system process that other programs could see or manage',
+  log: 'the log is kept in memory, always in the default format',
+  cpu: 'a node runs commands and I/O on one thread, at the same speed with any value',
+  allocator: 'memory use and fork times are the same with any value',
+  socket: 'a node uses only plain TCP, with default socket options, at the address of its machine',
+  tls: 'connections are not encrypted, and certificates are not checked',
+  debug: 'a node runs no additional checks, and writes no additional crash or stack reports',
 } as const;
 
 export function remarked(remark: string, ...rows: readonly ConfigSpec[]): ConfigSpec[] {
@@ -89,37 +92,56 @@ function checkFolder(value: string, current: string): Result<string> {
   return value === current ? ok(value) : fail('No such file or directory');
 }
 
-const process = remarked(
-  NOT_SIMULATED.process,
-  text('dir', '/var/lib/redis', {
-    check: checkFolder,
-    isProtected: true,
-    isFixedWhileLoading: true,
-  }),
-  text('logfile', '', FIXED),
-  text('pidfile', '', FIXED),
-  yesNo('daemonize', 'no', FIXED),
-  choice('supervised', 'no', ['upstart', 'systemd', 'auto', 'no'], FIXED),
-  yesNo('set-proc-title', 'yes', FIXED),
-  text('proc-title-template', '{title} {listen-addr} {server-mode}', { check: checkTitle }),
-  yesNo('always-show-logo', 'no', FIXED),
-  text('ignore-warnings', ''),
-  yesNo('crash-log-enabled', 'yes'),
-  yesNo('crash-memcheck-enabled', 'yes'),
-  yesNo('disable-thp', 'yes', FIXED),
-  yesNo('jemalloc-bg-thread', 'yes'),
-  text('oom-score-adj', 'no', { check: checkAdjustment }),
-  text('oom-score-adj-values', '0 200 800', { isBinary: true, check: checkOomScores }),
-  int('io-threads', 1, 1, 128, FIXED),
-  yesNo('io-threads-do-reads', 'no', FIXED),
-  text('server_cpulist', '', FIXED),
-  text('bio_cpulist', '', FIXED),
-  text('aof_rewrite_cpulist', '', FIXED),
-  text('bgsave_cpulist', '', FIXED),
-  yesNo('syslog-enabled', 'no', FIXED),
-  text('syslog-ident', 'redis', FIXED),
-  text('syslog-facility', 'local0', FIXED),
-);
+const process = [
+  remarked(
+    'each node keeps its files on a simulated disk, whatever the directory',
+    text('dir', '/var/lib/redis', {
+      check: checkFolder,
+      isProtected: true,
+      isFixedWhileLoading: true,
+    }),
+  ),
+  remarked(NOT_SIMULATED.log, text('logfile', '', FIXED)),
+  remarked(
+    NOT_SIMULATED.process,
+    text('pidfile', '', FIXED),
+    yesNo('daemonize', 'no', FIXED),
+    choice('supervised', 'no', ['upstart', 'systemd', 'auto', 'no'], FIXED),
+    yesNo('set-proc-title', 'yes', FIXED),
+    text('proc-title-template', '{title} {listen-addr} {server-mode}', { check: checkTitle }),
+  ),
+  remarked(NOT_SIMULATED.log, yesNo('always-show-logo', 'no', FIXED), text('ignore-warnings', '')),
+  remarked(
+    NOT_SIMULATED.debug,
+    yesNo('crash-log-enabled', 'yes'),
+    yesNo('crash-memcheck-enabled', 'yes'),
+  ),
+  remarked(
+    NOT_SIMULATED.allocator,
+    yesNo('disable-thp', 'yes', FIXED),
+    yesNo('jemalloc-bg-thread', 'yes'),
+  ),
+  remarked(
+    'the value does not affect which process is killed when memory runs out',
+    text('oom-score-adj', 'no', { check: checkAdjustment }),
+    text('oom-score-adj-values', '0 200 800', { isBinary: true, check: checkOomScores }),
+  ),
+  remarked(
+    NOT_SIMULATED.cpu,
+    int('io-threads', 1, 1, 128, FIXED),
+    yesNo('io-threads-do-reads', 'no', FIXED),
+    text('server_cpulist', '', FIXED),
+    text('bio_cpulist', '', FIXED),
+    text('aof_rewrite_cpulist', '', FIXED),
+    text('bgsave_cpulist', '', FIXED),
+  ),
+  remarked(
+    NOT_SIMULATED.log,
+    yesNo('syslog-enabled', 'no', FIXED),
+    text('syslog-ident', 'redis', FIXED),
+    text('syslog-facility', 'local0', FIXED),
+  ),
+].flat();
 
 const loop = remarked(
   'the simulation frees memory and rehashes immediately',
@@ -149,15 +171,23 @@ function checkMode(value: string): Result<string> {
   return ok(mode.toString(8));
 }
 
-const network = remarked(
-  NOT_SIMULATED.network,
-  text('bind-source-addr', ''),
-  int('tcp-backlog', 511, 0, 2_147_483_647, FIXED),
-  int('tcp-keepalive', 300),
-  int('socket-mark-id', 0, 0, 4_294_967_295, FIXED),
-  text('unixsocket', '', FIXED),
-  text('unixsocketperm', '0', { ...FIXED, check: checkMode }),
-);
+const network = [
+  remarked(NOT_SIMULATED.socket, text('bind-source-addr', '')),
+  remarked(
+    'no connection is dropped because too many wait to be accepted',
+    int('tcp-backlog', 511, 0, 2_147_483_647, FIXED),
+  ),
+  remarked(
+    'an idle connection to a dead host is not detected and stays open',
+    int('tcp-keepalive', 300),
+  ),
+  remarked(
+    NOT_SIMULATED.socket,
+    int('socket-mark-id', 0, 0, 4_294_967_295, FIXED),
+    text('unixsocket', '', FIXED),
+    text('unixsocketperm', '0', { ...FIXED, check: checkMode }),
+  ),
+].flat();
 
 /** Rejects any value that enables TLS, because the simulated server has no certificates. */
 function refuseTls(value: string): string | null {
@@ -192,14 +222,14 @@ const tls = remarked(
 );
 
 const absent = remarked(
-  NOT_SIMULATED.feature,
+  'RESTORE and loading validate their data in the same way with any value',
   choice('sanitize-dump-payload', 'no', ['no', 'yes', 'clients']),
 );
 
 export const HIDDEN: ConfigMore = { isHidden: true };
 
 const hidden = remarked(
-  "it is for Redis's own tests",
+  NOT_SIMULATED.debug,
   yesNo('use-exit-on-panic', 'no', HIDDEN),
   int('watchdog-period', 0, 0, 2_147_483_647, HIDDEN),
 );

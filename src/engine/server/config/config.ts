@@ -41,7 +41,7 @@ export interface ConfigSpec {
   readonly refuse?: (value: string) => string | null;
   /** If false, the directive can only be set at startup and CONFIG SET rejects it. */
   readonly mutable?: boolean;
-  /** Explains why the directive is stored but has no effect in the simulation. */
+  /** For a directive that is only stored: how the simulation differs from a real server. */
   readonly remark?: string;
   /**
    * If true, the value is not truncated at its first zero byte. This is for values that may contain
@@ -102,12 +102,12 @@ export function configName(spec: ConfigSpec, asked: string): string {
 }
 
 /**
- * The notice that a directive with this value has no effect in the simulation, and why. Null if
+ * The notice that a directive with this value is not simulated, and what differs. Null if
  * there is none.
  */
 export function remarkOn({ name, initial, remark }: ConfigSpec, value: string): string | null {
   if (remark === undefined || value === initial) return null;
-  return `${name} is kept and changes nothing here: ${remark}`;
+  return `${name} is accepted but not simulated: ${remark}`;
 }
 
 /** Every name that a CONFIG GET pattern can match, including aliases, with its directive. */

@@ -3,7 +3,7 @@ import { SERVER_NAMES } from '../../../../src/protocol/servers/serverNames.ts';
 import { healthyCluster, strangers } from '../../../support/cluster.ts';
 
 const DROP = ['DEBUG', 'DROP-CLUSTER-PACKET-FILTER'];
-const SHARDS = { settled: true, replicasPerMaster: 1, nodeTimeoutMs: 1_000 };
+const SHARDS = { settled: true, replicasPerMaster: 1, nodeTimeoutMs: 1_000 } as const;
 
 test.each(SERVER_NAMES)('[NB15] only Valkey repeats a MEET that was lost: %s', (server) => {
   const c = strangers(2, { server, config: { 'enable-debug-command': 'yes' } });

@@ -226,19 +226,24 @@ describe('CONFIG SET', () => {
 
   test('a directive without effect is reported when it is set and at startup', () => {
     const remark = (name: string, why: string): string =>
-      `${name} is kept and changes nothing here: ${why}`;
-    const why = 'simulated connections do not use it';
+      `${name} is accepted but not simulated: ${why}`;
     const c = strangers(1, { config: { 'tcp-backlog': '100' } });
     const node = c.node('A');
     const warnings = (): string[] =>
-      node.log().filter((line) => line.includes('changes nothing here'));
-    const atStart = remark('tcp-backlog', why);
+      node.log().filter((line) => line.includes('but not simulated'));
+    const atStart = remark(
+      'tcp-backlog',
+      'no connection is dropped because too many wait to be accepted',
+    );
     expect(warnings()).toEqual([atStart]);
 
     expect(node.ask('CONFIG', 'SET', 'tcp-keepalive', '9', 'timeout', '30')).toBe('OK');
     expect(node.ask('CONFIG', 'SET', 'tcp-keepalive', '9')).toBe('OK');
     expect(node.ask('CONFIG', 'SET', 'tcp-keepalive', '300')).toBe('OK');
-    expect(warnings()).toEqual([atStart, remark('tcp-keepalive', why)]);
+    expect(warnings()).toEqual([
+      atStart,
+      remark('tcp-keepalive', 'an idle connection to a dead host is not detected and stays open'),
+    ]);
   });
 
   test('a class that client-output-buffer-limit does not name keeps its limits', () => {
