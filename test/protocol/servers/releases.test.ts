@@ -38,11 +38,11 @@ test('the simulated servers keep their rules and commands', () => {
   expect(tables).toMatchInlineSnapshot(`
     [
       "redis-7.0: rules 0 4f53cda18c2b, commands 366 b9feda898b49",
-      "redis-7.2: rules 40 96e1173c5521, commands 370 dc4b8948fbb2",
-      "redis-7.4: rules 58 7319675cadf5, commands 379 55a5f6053b0b",
-      "redis-8.8: rules 86 54ea0c5d769f, commands 432 b49a23cece3a",
-      "valkey-8.1: rules 97 c52659343447, commands 379 4aa63058a798",
-      "valkey-9.1: rules 129 69a8cf764059, commands 399 1497c624107f",
+      "redis-7.2: rules 42 de7520bb7157, commands 370 dc4b8948fbb2",
+      "redis-7.4: rules 60 384e6027f54b, commands 379 55a5f6053b0b",
+      "redis-8.8: rules 88 ace0be8e5ebe, commands 432 b49a23cece3a",
+      "valkey-8.1: rules 103 626e0074a93d, commands 379 4aa63058a798",
+      "valkey-9.1: rules 141 8b85ae706428, commands 399 1497c624107f",
     ]
   `);
 });
