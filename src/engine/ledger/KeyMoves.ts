@@ -60,6 +60,8 @@ export class KeyMoves {
    * by that attempt's `importWrite` entries.
    */
   private readonly imports = new Map<number, number[][]>();
+  /** For each slot, the source's positions at the snapshots from which keys were imported. */
+  private readonly snapshots = new Map<number, number[]>();
 
   constructor(log: WriteLog) {
     this.log = log;
@@ -76,6 +78,11 @@ export class KeyMoves {
       if (kind === EntryKind.rename) this.hasRenames = true;
       if (kind === EntryKind.restore || kind === EntryKind.restoreOver)
         add(this.arrivals, log.detail(serial), serial);
+      if (
+        kind === EntryKind.importKey &&
+        this.snapshots.get(log.slot(serial))?.at(-1) !== log.detail(serial)
+      )
+        add(this.snapshots, log.slot(serial), log.detail(serial));
       if (kind === EntryKind.importSlot || kind === EntryKind.importWrite) this.addImport(serial);
       else if (kind === EntryKind.release || isSlotDeletion(kind))
         add(this.bySlot, log.slot(serial), serial);
@@ -96,10 +103,40 @@ export class KeyMoves {
     else running.push(serial);
   }
 
-  /** For each atomic import of a slot, the first log entry that can have brought the write. */
-  private firstImports(slot: number, { since }: Stay): number[] {
+  countImports(slot: number): number {
+    return this.imports.get(slot)?.length ?? 0;
+  }
+
+  entriesOfKey(key: number): readonly number[] {
+    return this.byKey.get(key) ?? [];
+  }
+
+  /** The log positions at which the whole slot was copied, received, released or deleted. */
+  positionsOf(slot: number): number[] {
+    const imports = this.imports.get(slot) ?? [];
+    return [
+      ...(this.bySlot.get(slot) ?? []),
+      ...(this.snapshots.get(slot) ?? []),
+      ...imports.flatMap(([first = 0]) => [first, this.log.detail(first)]),
+    ];
+  }
+
+  /** The entries in which imports that were running at the time of a write received it. */
+  forwardingsOf(serial: number): number[] {
     const { log } = this;
-    return (this.imports.get(slot) ?? []).flatMap((entries) => {
+    const wasRunning = (entries: number[]): boolean =>
+      (entries.at(-1) as number) > serial &&
+      entries.length > 1 &&
+      log.detail(entries[0] as number) < serial;
+    return this.firstImports(this.imports.get(log.slot(serial))?.filter(wasRunning) ?? [], serial);
+  }
+
+  /** For each atomic import, the first log entry that can have brought the entry `since`. */
+  private firstImports(imports: readonly number[][], since: number): number[] {
+    const { log } = this;
+    const found: number[] = [];
+    for (const entries of imports) {
+      if ((entries.at(-1) as number) <= since) continue;
       // The source's position only advances during an import, so a binary search finds the entry.
       let low = 0;
       let high = entries.length;
@@ -108,8 +145,9 @@ export class KeyMoves {
         if (log.holds(log.detail(entries[middle] as number), since)) high = middle;
         else low = middle + 1;
       }
-      return entries[low] ?? [];
-    });
+      if (low < entries.length) found.push(entries[low] as number);
+    }
+    return found;
   }
 
   /**
@@ -138,13 +176,13 @@ export class KeyMoves {
   private follow(stay: Stay, slot: number, stays: Stay[]): boolean {
     const { log } = this;
     const events = [...(this.byKey.get(stay.key) ?? []), ...(this.bySlot.get(slot) ?? [])];
-    if (this.imports.has(slot)) events.push(...this.firstImports(slot, stay));
+    events.push(...this.firstImports(this.imports.get(slot) ?? [], stay.since));
     let leftBehind = 0;
-    for (const event of events.sort((a, b) => a - b)) {
+    for (const event of events.filter((one) => one > stay.since).sort((a, b) => a - b)) {
       const kind = log.kind(event);
       // An import copies the write if the source had it.
       const at = isImport(kind) ? log.detail(event) : event;
-      if (event <= stay.since || !this.isPresentAt(at, stay)) continue;
+      if (!this.isPresentAt(at, stay)) continue;
       if (isImport(kind)) addStay(stays, event, stay.key);
       else if (kind === EntryKind.leftBehind) leftBehind = event;
       else if (kind === EntryKind.release) {

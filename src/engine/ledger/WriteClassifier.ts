@@ -24,9 +24,15 @@ import {
 import { ServingNodes } from './ServingNodes.ts';
 import { hasSkipped } from './skippedWrites.ts';
 import { EntryFlag, EntryKind, type WriteLog } from './WriteLog.ts';
+import { SimilarWrites } from './SimilarWrites.ts';
 
 /** The placeholder slot owner for a write without a key. Any serving node may hold such a write. */
 const ANY_OWNER = -2;
+
+interface WriteGroup {
+  readonly status: WriteStatus;
+  readonly route: Route | null;
+}
 
 /**
  * Classifies writes at one point in time. It must not be used after the simulation state changes.
@@ -50,6 +56,9 @@ export class WriteClassifier {
    */
   private readonly safeLimits = new Map<number, Map<number, number>>();
   private readonly heldLimits = new Map<number, number>();
+  /** Null if each write must be classified separately. */
+  private readonly similar: SimilarWrites | null;
+  private readonly groups = new Map<number, WriteGroup>();
 
   constructor(world: World, unannounced: readonly number[], serving = new ServingNodes(world)) {
     this.unread = unreadRestores(world);
@@ -57,6 +66,13 @@ export class WriteClassifier {
     this.moves = keyMovesOf(this.log);
     this.copies = dataCopies(world);
     this.incomplete = this.copies.filter(({ skipped }) => skipped !== undefined);
+    this.similar =
+      this.incomplete.length > 0 || this.log.lastMove < this.log.start
+        ? null
+        : new SimilarWrites(this.log, this.moves, [
+            ...this.copies.flatMap(({ position, localPositions }) => [position, ...localPositions]),
+            ...world.ledger.terms.exitPositions,
+          ]);
     this.serving = serving;
     this.ifAnnounced =
       unannounced.length === 0
@@ -80,14 +96,15 @@ export class WriteClassifier {
 
   /**
    * The locations that a lost or at-risk write has passed through as its key was migrated or
-   * renamed. The list is empty if its key never moved.
+   * renamed. The list is empty if its key never moved. It can be that of an equivalent write (see
+   * `SimilarWrites.ts`).
    */
   staysOf(serial: number): readonly Stay[] {
     const status = this.statusOf(serial);
     let part = serial;
     while (this.log.kind(part + 1) === EntryKind.moreKeys && this.statusOfKey(part) !== status)
       part++;
-    return this.moves.routeOf(part)?.stays ?? [];
+    return (this.groupOf(part)?.route ?? this.moves.routeOf(part))?.stays ?? [];
   }
 
   private statusOfKey(serial: number): WriteStatus {
@@ -97,7 +114,20 @@ export class WriteClassifier {
   }
 
   private currentStatusOfKey(serial: number): WriteStatus {
-    const route = this.moves.routeOf(serial);
+    return this.groupOf(serial)?.status ?? this.classify(serial, this.moves.routeOf(serial));
+  }
+
+  private groupOf(serial: number): WriteGroup | undefined {
+    const first = this.similar?.representativeOf(serial) ?? null;
+    if (first === null) return undefined;
+    if (!this.groups.has(first)) {
+      const route = this.moves.routeOf(first);
+      this.groups.set(first, { route, status: this.classify(first, route) });
+    }
+    return this.groups.get(first);
+  }
+
+  private classify(serial: number, route: Route | null): WriteStatus {
     // A master that lacks a write migrates the key without it, so the route alone proves nothing.
     if (route !== null && this.log.has(serial, EntryFlag.leftOut))
       return worse(this.statusOfRoute(serial, route), this.statusByCopies(serial));

@@ -125,7 +125,8 @@ function updateChunk(
   const isSame = known?.version === log.versionAt(start) && start + CHUNK_ENTRIES <= changed.from;
   if (isSame && moved.length === 0) return known;
   const isOpen = (serial: number): boolean => classifier.statusOf(serial) !== 'safe';
-  const kept = known?.open.filter((serial) => serial < from && !moved.includes(serial)) ?? [];
+  const movedSet = new Set(moved);
+  const kept = known?.open.filter((serial) => serial < from && !movedSet.has(serial)) ?? [];
   const open = [...kept, ...moved.filter(isOpen)].toSorted((a, b) => a - b);
   for (let serial = from, end = endOfChunk(log, start); serial < end; serial++)
     if (log.kind(serial) === EntryKind.write && isOpen(serial)) open.push(serial);
