@@ -32,7 +32,15 @@ export const atomicMigrationExtension: ServerExtension = {
     ...targetCommands,
     commandRow('cluster|syncslots', guarded(syncSlotsCommand)),
   ],
-  debug: [{ name: 'slotmigration', min: 4, max: -1, run: debugSlotMigration }],
+  debug: [
+    {
+      name: 'slotmigration',
+      min: 4,
+      max: -1,
+      needs: 'sourceStartsMigration',
+      run: debugSlotMigration,
+    },
+  ],
   configs: [
     memory('cluster-slot-migration-handoff-max-lag-bytes', 1_048_576),
     long('cluster-slot-migration-write-pause-timeout', 10_000),

@@ -26,7 +26,6 @@ import {
   type SlotRanges,
 } from './slotRanges.ts';
 import { slotsIn } from '../../../protocol/slotRanges.ts';
-import { rulesOf } from '../../server/profile.ts';
 import { unknownDebug } from '../../server/dispatch/unknownDebug.ts';
 
 interface Order {
@@ -137,8 +136,7 @@ function getSlotMigrations({ server }: Call): Reply {
 /** DEBUG SLOTMIGRATION PREVENT-PAUSE|PREVENT-FAILOVER 0|1 */
 export function debugSlotMigration({ server, argv }: Call): Reply {
   const isPause = isOption(argv[2], 'prevent-pause');
-  if (!rulesOf(server).sourceStartsMigration || !(isPause || isOption(argv[2], 'prevent-failover')))
-    return unknownDebug(argv[1] as string);
+  if (!isPause && !isOption(argv[2], 'prevent-failover')) return unknownDebug(argv[1] as string);
   const isOn = Boolean(Number.parseInt(argv[3] as string, 10));
   migrationStateOf(server)[isPause ? 'preventsPause' : 'preventsFailover'] = isOn;
   return OK;
