@@ -143,7 +143,7 @@ export const english = {
   effectNewVolume:
     'The new volume is empty, so back up the data first, or replace one server at a time and fail over a master before you replace it.',
   effectNodesConf:
-    'A node that restarts without its nodes.conf is no longer part of the cluster, and never syncs. Back up the data, take one node at a time, and fail over a master first. Either copy its nodes.conf to the new volume before it starts, or join it again with redis-cli --cluster add-node --cluster-slave and run CLUSTER FORGET with its old ID on every other node. Wait for its full sync before you take the next node.',
+    'A node that restarts without its nodes.conf is no longer part of the cluster, and never syncs. Back up the data, take one node at a time, and fail over a master first. Either copy its nodes.conf to its new data directory before it starts, or join it again with redis-cli --cluster add-node --cluster-slave and run CLUSTER FORGET with its old ID on every other node. Wait for its full sync before you take the next node.',
   effectPending:
     'A pod that the rule cannot place stays Pending, so check that you have enough machines.',
   effectSentinelFile:

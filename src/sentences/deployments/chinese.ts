@@ -196,6 +196,9 @@ export const chinese: Translated<typeof english> = {
   announcesLoopback_fix: '请通告其他容器可以访问的地址，或让所有节点使用主机网络。',
   bindsLoopback: '{{name}} 只监听回环地址，其他容器无法连接它。',
   bindsLoopback_fix: '请删除 bind，或把它设为 0.0.0.0。',
+  unknownProtectedMode:
+    '{{name}} 设置了 protected-mode yes 且没有密码。从 Redis 7.0 起，这样的服务器会拒绝其他机器上的副本、哨兵和客户端，此处未模拟这一点。',
+  unknownProtectedMode_fix: '请设置密码，或提供启动该服务器的命令。',
   protectedMode: '{{name}} 处于保护模式且没有密码，因此会拒绝所有其他容器。',
   protectedMode_fix: '请设置 requirepass 和 masterauth；在可信网络中也可以设置 protected-mode no。',
   noMasterPassword: '{{name}} 没有设置 {{directive}}，因此无法登录需要密码的 {{master}}。',

@@ -245,6 +245,9 @@ export const english = {
     'Announce an address that the other containers can reach, or run all nodes in the host’s network.',
   bindsLoopback: '{{name}} listens only on loopback, so no other container can connect to it.',
   bindsLoopback_fix: 'Remove bind, or set it to 0.0.0.0.',
+  unknownProtectedMode:
+    '{{name}} has protected-mode yes and no password. Since Redis 7.0, such a server refuses replicas, Sentinels and clients on other machines, which is not simulated here.',
+  unknownProtectedMode_fix: 'Set a password, or provide the command that starts the server.',
   protectedMode:
     '{{name}} is in protected mode without a password, so it rejects all other containers.',
   protectedMode_fix:

@@ -43,9 +43,6 @@ export const chinese: Translated<typeof english> = {
   confRefused_fix_comment: '请把注释移到单独的一行。',
   confRefusedSecret_comment: '服务器拒绝第 {{line}} 行的 {{name}}，因为其后的注释会被当作参数。',
   confRefusedSecret_fix_comment: '请把注释移到单独的一行。',
-  unknownProtectedMode:
-    '{{name}} 设置了 protected-mode yes 且没有密码。从 Redis 7.0 起，这样的服务器会拒绝其他机器上的副本、哨兵和客户端，此处未模拟这一点。',
-  unknownProtectedMode_fix: '请设置密码，或提供启动该服务器的命令。',
   confRefusedSecret: '服务器拒绝第 {{line}} 行的 {{name}}。',
   confRefusedSecret_fix: '请检查参数的个数和引号。',
   confNotInVersion: '第 {{line}} 行设置了 {{directive}}，但 {{version}} 不支持它。',

@@ -51,9 +51,6 @@ export const english = {
   confRefusedSecret_comment:
     'The server rejects {{name}} in line {{line}}, because it reads the comment after it as further arguments.',
   confRefusedSecret_fix_comment: 'Move the comment to a line of its own.',
-  unknownProtectedMode:
-    '{{name}} has protected-mode yes and no password. Since Redis 7.0, such a server refuses replicas, Sentinels and clients on other machines, which is not simulated here.',
-  unknownProtectedMode_fix: 'Set a password, or provide the command that starts the server.',
   confRefusedSecret: 'The server rejects {{name}} in line {{line}}.',
   confRefusedSecret_fix: 'Check the number of arguments and their quotes.',
   confNotInVersion: 'Line {{line}} sets {{directive}}, which {{version}} does not have.',

@@ -79,6 +79,11 @@ export interface Fact {
   readonly file?: string;
 }
 
+export interface SourceFacts {
+  readonly source: string;
+  readonly facts: readonly Fact[];
+}
+
 export function fact(code: string, params: Fact['params'] = {}, severity?: Fact['severity']): Fact {
   return { code, params, ...(severity !== undefined && { severity }) };
 }

@@ -1,8 +1,8 @@
 /** Lists what the gathered texts show to be wrong: causes in logs, INFO values and bad directives. */
 import { confProblems } from './confProblems.ts';
 import type { Gathered, NamedConf } from './gather.ts';
-import { stateProblems, type SourceFacts } from './stateProblems.ts';
-import { about, fact, type Fact } from './TextReading.ts';
+import { stateProblems } from './stateProblems.ts';
+import { about, fact, type Fact, type SourceFacts } from './TextReading.ts';
 import { addressText } from './topology/Address.ts';
 import { distinctSeries, type NodeRelease } from './versions/NodeRelease.ts';
 

@@ -4,7 +4,7 @@ import { findAccessProblems } from './accessProblems.ts';
 import { DEFAULT_SERVER } from '../../protocol/servers/serverNames.ts';
 import { isDown, type NodeLine } from './clusterNodes/NodeLine.ts';
 import type { Gathered } from './gather.ts';
-import { about, fact, type Fact } from './TextReading.ts';
+import { about, fact, type Fact, type SourceFacts } from './TextReading.ts';
 import { addressOf, addressText } from './topology/Address.ts';
 import { membersOf } from './topology/ServerGroup.ts';
 import type { TopologyPart } from './topology/TopologyPart.ts';
@@ -12,11 +12,6 @@ import { LayoutMembers } from '../plan/LayoutMembers.ts';
 import type { TwinLayout } from '../plan/TwinLayout.ts';
 import { planOf } from '../plan/planOf.ts';
 import { versionProblems } from './versions/versionProblems.ts';
-
-export interface SourceFacts {
-  readonly source: string;
-  readonly facts: readonly Fact[];
-}
 
 /** The length to which Redis's documentation abbreviates node IDs. */
 const ID_CHARS = 8;

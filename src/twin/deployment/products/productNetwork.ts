@@ -4,12 +4,12 @@ import {
   type NetworkPolicy,
   type NetworkRules,
 } from '../kubernetes/networkPolicies.ts';
+import type { Resources } from '../kubernetes/Resources.ts';
 import type { Tree } from '../yaml/Tree.ts';
-import type { Release } from './Product.ts';
 
 export function readProductNetwork(
   product: string,
-  { values, resources, owner }: Release,
+  { values, resources, owner }: { values: Tree; resources: Resources; owner: Tree },
 ): NetworkRules {
   const embedded = ['extraDeploy', 'extraObjects'].flatMap((key) => values.get(key).items);
   const { policies, namespace } = readNetworkRules(resources, owner, embedded);
