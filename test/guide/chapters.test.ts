@@ -7,6 +7,7 @@ import { setupOf } from '../../src/formats/lessons/setupOf.ts';
 import { CHAPTERS } from '../../src/guide/chapters.ts';
 import { EXERCISES } from '../../src/lessons/courses.ts';
 import { localRun } from '../../tools/build/site/localRun.ts';
+import { RUNBOOK_NAMES } from '../support/runbooks/readRunbook.ts';
 
 const DOCUMENTS = readDocuments();
 const textOf = (name: string, language = 'en'): string =>
@@ -35,19 +36,21 @@ describe.each(Object.entries(CHAPTERS))('the chapter %s', (name, figures) => {
   });
 });
 
-test.each([...Object.keys(CHAPTERS), 'errors', 'README'])(
-  'the Chinese %s has the same paragraphs, code, metrics and links as the English',
-  (name) => {
-    const outline = (text: string) =>
-      text.split('\n\n').map((paragraph) => ({
-        code: all(paragraph, /`([^`\n]+)`/g).toSorted(),
-        metrics: all(paragraph, /\{([a-z-]+\.\w+)\}/g),
-        links: all(paragraph, /\]\(([^)]*index\.html#[a-z-]+|[^)#]*)/g),
-      }));
+test.each([
+  ...Object.keys(CHAPTERS),
+  ...RUNBOOK_NAMES.map((name) => `runbook-${name}`),
+  'errors',
+  'README',
+])('the Chinese %s has the same paragraphs, code, metrics and links as the English', (name) => {
+  const outline = (text: string) =>
+    text.split('\n\n').map((paragraph) => ({
+      code: all(paragraph, /`([^`\n]+)`/g).toSorted(),
+      metrics: all(paragraph, /\{([a-z-]+\.\w+)\}/g),
+      links: all(paragraph, /\]\(([^)]*index\.html#[a-z-]+|[^)#]*)/g),
+    }));
 
-    expect(outline(textOf(name, 'zh'))).toEqual(outline(textOf(name)));
-  },
-);
+  expect(outline(textOf(name, 'zh'))).toEqual(outline(textOf(name)));
+});
 
 test('each default in a table of settings is the reply of a Redis 7.0 without a configuration', async () => {
   const ofSentinel = ['down-after-milliseconds', 'failover-timeout'];

@@ -11,6 +11,9 @@ import { serverProgram } from './serverPrograms.ts';
 export class RealProcess {
   /** The log of the process since it was last started. */
   output = '';
+  readonly folder: string;
+  /** The environment of the next start. */
+  readonly environment: NodeJS.ProcessEnv = { ...process.env };
   #program: string;
   readonly #file: string;
   readonly #args: readonly string[];
@@ -29,6 +32,7 @@ export class RealProcess {
     const own = [`port ${port}`, 'bind 127.0.0.1', `dir ${folder}`];
     mkdirSync(folder, { recursive: true });
     writeFileSync(file, [...own, ...lines, ''].join('\n'));
+    this.folder = folder;
     this.#file = file;
     this.#args = kind === 'sentinel' ? [file, '--sentinel'] : [file];
   }
@@ -40,7 +44,10 @@ export class RealProcess {
    */
   start(server?: ServerName): Promise<void> {
     if (server !== undefined) this.#program = serverProgram(server);
-    const process = spawn(this.#program, this.#args, { stdio: ['ignore', 'pipe', 'pipe'] });
+    const process = spawn(this.#program, this.#args, {
+      stdio: ['ignore', 'pipe', 'pipe'],
+      env: this.environment,
+    });
     this.#process = process;
     return new Promise((resolve, reject) => {
       this.output = '';

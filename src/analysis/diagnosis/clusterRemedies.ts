@@ -2,6 +2,7 @@
 import { evenSlots } from '../../formats/setup/evenSlots.ts';
 import type { Symptom } from '../../protocol/Diagnosis.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
+import { clusterFailover } from '../../protocol/runbookCommands.ts';
 import { consoleCommand } from './consoleCommands.ts';
 import { startsAsReplica } from '../measureImpact.ts';
 import { FEW, runOn, setEverywhere, type Proposal } from './Proposal.ts';
@@ -61,7 +62,8 @@ function withAnswer(fix: Proposal, node: NodeIndex): Proposal {
 
 /** Proposes each kind of manual failover, from the most careful to the most forceful. */
 function failovers(replicas: readonly NodeIndex[]): readonly Proposal[] {
-  return ['', ' FORCE', ' TAKEOVER'].flatMap((how) => runOn(replicas, `CLUSTER FAILOVER${how}`));
+  const commands = [clusterFailover(), clusterFailover('force'), clusterFailover('takeover')];
+  return commands.flatMap((argv) => runOn(replicas, argv.join(' ')));
 }
 
 /** Selects the replica with the newest data among those of each master. */

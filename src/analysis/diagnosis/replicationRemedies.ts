@@ -3,6 +3,7 @@ import { quoteArgument } from '../../base/splitWords.ts';
 import type { Symptom } from '../../protocol/Diagnosis.ts';
 import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
 import type { NodeIndex, WorldInput } from '../../protocol/WorldInput.ts';
+import { PROMOTE_REPLICA } from '../../protocol/runbookCommands.ts';
 import { consoleCommand } from './consoleCommands.ts';
 import { FEW, runOn, type Proposal } from './Proposal.ts';
 import { addressOf, configOf, newestFirst, type Scene } from './Scene.ts';
@@ -105,7 +106,7 @@ function promote(node: NodeIndex, scene: Scene): Proposal {
   const led = siblings.map((other) => consoleCommand(other, replicaOf(node, scene)));
   return {
     remedy: { kind: 'promote', node },
-    inputs: [consoleCommand(node, 'REPLICAOF NO ONE'), ...led],
+    inputs: [consoleCommand(node, PROMOTE_REPLICA.join(' ')), ...led],
   };
 }
 

@@ -5,6 +5,7 @@ import { hasSlots, holdsData, isSentinel } from '../../protocol/deployment.ts';
 import type { TopologyChange } from '../../protocol/ResilienceReport.ts';
 import type { ProcessSetup, RunSetup } from '../../protocol/RunSetup.ts';
 import type { NodeIndex, WorldInput } from '../../protocol/WorldInput.ts';
+import { clusterFailover } from '../../protocol/runbookCommands.ts';
 import type { WhatIfRun } from '../WhatIfRun.ts';
 import { withSentinelLogin } from '../experiments/withSentinelLogin.ts';
 import {
@@ -39,7 +40,7 @@ function inputsOf(change: TopologyChange): readonly WorldInput[] {
   if (change.kind === 'restart')
     return change.nodes.map((node) => ({ type: 'node.restart', node, files: 'kept' }));
   if (change.kind !== 'command' && change.kind !== 'failover') return [];
-  const argv = change.kind === 'command' ? change.argv : ['CLUSTER', 'FAILOVER'];
+  const argv = change.kind === 'command' ? change.argv : clusterFailover();
   return change.nodes.map((node) => ({
     type: 'console.command',
     console: node + 1,

@@ -1,6 +1,7 @@
 /** Plans the operations that change the members and roles of a cluster. */
 import type { OperationOf } from '../../protocol/Operation.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
+import { clusterFailover } from '../../protocol/runbookCommands.ts';
 import { SECOND_US } from '../../base/timeUnits.ts';
 import { policyOf } from '../clients/policyOf.ts';
 import type { World } from '../kernel/World.ts';
@@ -165,7 +166,7 @@ export function planClusterPromotion(
       node,
       waitForSync(world, waitsForMaster ? [node] : []),
       waitForView(world, waitsForMaster ? peers : [], `^${id} .* ${idOf(world, old)}`),
-      send(world, [node], ['CLUSTER', 'FAILOVER', ...(how ? [how.toUpperCase()] : [])]),
+      send(world, [node], clusterFailover(how)),
       waitFor(world, [node], INFO_REPLICATION, { pattern: 'role:master' }, MANUAL_FAILOVER_US),
     ),
     step(

@@ -4,6 +4,7 @@ import { decodeUtf8 } from '../../base/utf8.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { StepKind } from '../../protocol/Operation.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
+import { SAVE_CONFIG } from '../../protocol/runbookCommands.ts';
 import { DEFAULT_NAME } from '../acl/AclUser.ts';
 import type { World } from '../kernel/World.ts';
 import type {
@@ -157,7 +158,7 @@ export function waitForSync(world: World, replicas: readonly NodeIndex[]): Line 
 
 /** A node without a writable configuration file rejects this, and keeps the change until it restarts. */
 export function saveConfig(world: World, nodes: readonly NodeIndex[]): Line {
-  return send(world, nodes, ['CONFIG', 'REWRITE'], { tolerates: '^ERR' });
+  return send(world, nodes, SAVE_CONFIG, { tolerates: '^ERR' });
 }
 
 export function sleep(seconds: number): Line {

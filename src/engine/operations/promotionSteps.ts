@@ -1,6 +1,13 @@
 /** Plans the promotion of a replica without Cluster: by the Sentinels if any are running. */
 import type { OperationOf } from '../../protocol/Operation.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
+import {
+  failoverTo,
+  PROMOTE_REPLICA,
+  replicateFrom,
+  sentinelFailover,
+  setPriority,
+} from '../../protocol/runbookCommands.ts';
 import type { World } from '../kernel/World.ts';
 import type { ClientTarget, Line, PlannedStep } from '../operator/OperationState.ts';
 import { configText } from '../server/config/config.ts';
@@ -39,8 +46,6 @@ import {
 import { planClients } from './pointClients.ts';
 import { replicateLines } from './replicationSteps.ts';
 
-/** FAILOVER pauses writes for at most this long, which is also the limit in a cluster. */
-const FAILOVER_TIMEOUT_MS = 5_000;
 const IS_MASTER = { pattern: 'role:master' };
 
 export function planPromotion(
@@ -72,7 +77,7 @@ export function planPromotion(
     step(
       'repoint',
       node,
-      send(world, followers, ['REPLICAOF', ip, port]),
+      send(world, followers, replicateFrom(ip, port)),
       saveConfig(world, followers),
       waitForSync(
         world,
@@ -87,14 +92,13 @@ function promoteLines(
   { node, how }: OperationOf<'promote'>,
   old: NodeIndex,
 ): readonly Line[] {
-  if (how === 'takeover') return [send(world, [node], ['REPLICAOF', 'NO', 'ONE'])];
+  if (how === 'takeover') return [send(world, [node], PROMOTE_REPLICA)];
   if (!isAlive(world, old)) throw new Refused('noMaster', node);
   const { ip, port } = endpointOf(world, node);
-  const force = how === 'force' ? ['FORCE'] : [];
   return [
     ...replicateLines(world, masterNodeOf(world, node) === old ? [] : [node], old),
     waitFor(world, [old], INFO_REPLICATION, { pattern: `port=${port},state=online` }),
-    send(world, [old], ['FAILOVER', 'TO', ip, port, ...force, 'TIMEOUT', FAILOVER_TIMEOUT_MS]),
+    send(world, [old], failoverTo(ip, port, how === 'force')),
     waitFor(world, [old], INFO_REPLICATION, { pattern: 'master_failover_state:no-failover' }),
     waitFor(world, [node], INFO_REPLICATION, IS_MASTER, 0),
   ];
@@ -125,7 +129,7 @@ function planWithSentinel(
     step(
       'prefer',
       node,
-      send(world, preferred, ['CONFIG', 'SET', 'replica-priority', 1]),
+      send(world, preferred, setPriority('1')),
       waitFor(world, [sentinel], ['SENTINEL', 'REPLICAS', name], {
         pattern: '^slave-priority 1$',
         count: preferred.length,
@@ -135,14 +139,14 @@ function planWithSentinel(
       'promote',
       node,
       waitFor(world, [sentinel], ['SENTINEL', 'REPLICAS', name], { pattern: '^runid .' }),
-      send(world, [sentinel], ['SENTINEL', 'FAILOVER', name]),
+      send(world, [sentinel], sentinelFailover(name)),
       waitFor(world, [node], INFO_REPLICATION, IS_MASTER),
     ),
     // The Sentinel has made the replica save its configuration, with the changed priority.
     step(
       'restorePriority',
       node,
-      send(world, preferred, ['CONFIG', 'SET', 'replica-priority', priority]),
+      send(world, preferred, setPriority(priority)),
       saveConfig(world, preferred),
     ),
     step(

@@ -257,7 +257,7 @@ export const CHINESE_CAUSES: Words = {
     why: '选举需要 {{need}} 票（过半数），但只有 {{have}} 个哨兵能投票',
     advice: BY_HAND,
     beforehand:
-      '再启动一个哨兵。如果某个哨兵已永久移除，请在其余每个哨兵上执行 SENTINEL RESET {{name}}，每次间隔 30 秒。',
+      '再启动一个哨兵。已移除的哨兵仍会计入总数。SENTINEL RESET 会让哨兵忘记它，但也会忘记副本，所以重置间隔不足 30 秒，或在主节点下线时重置，都可能导致无法故障转移。',
   },
   sentinelsApart: {
     why: '需要 {{need}} 个哨兵，但网络分区中 {{sentinel}} 所在的一侧只有 {{have}} 个',

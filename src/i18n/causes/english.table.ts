@@ -271,7 +271,7 @@ export const ENGLISH_CAUSES = {
     why: '{{need}} Sentinels (a majority) must vote for a leader, but only {{have}} can',
     advice: BY_HAND,
     beforehand:
-      'Start another Sentinel. If one has been removed permanently, run SENTINEL RESET {{name}} on each of the others, 30 s apart.',
+      'Start another Sentinel. A removed Sentinel still counts. SENTINEL RESET forgets it but also the replicas, so resets less than 30 s apart, or while the master is down, can prevent a failover.',
   },
   sentinelsApart: {
     why: '{{need}} Sentinels are needed, but {{sentinel}}’s side of the partition has only {{have}}',

@@ -2,6 +2,8 @@
  * Strings that only `slotscope check` prints, so they have no Chinese version. The page would bundle
  * a file named `english.ts`. The key of a fact's sentence is its code, as in `sentences/texts`.
  */
+import { ENABLE_AOF } from '../../protocol/runbookCommands.ts';
+
 export const english = {
   progressTwin: 'Starting the twin',
   progressDiagnosis: 'Looking for the cause of the current problem',
@@ -136,8 +138,7 @@ export const english = {
     'A restarted master loses its data and empties any replicas, so back up the data first.',
   effectEmptyInTurn:
     'A restarted server starts empty. Restart one at a time, wait for its full sync, and fail over a master before you restart it.',
-  effectAof:
-    'First run CONFIG SET appendonly yes on each running server, and wait for the rewrite. A server that starts with appendonly yes and no AOF can ignore its snapshot and start empty.',
+  effectAof: `First run ${ENABLE_AOF.join(' ')} on each running server, and wait for the rewrite. A server that starts with appendonly yes and no AOF can ignore its snapshot and start empty.`,
   effectNewClaims:
     'Kubernetes rejects a new volume claim on an existing StatefulSet, so first delete the StatefulSet with --cascade=orphan.',
   effectNewVolume:

@@ -114,7 +114,8 @@ export const chinese: Translated<typeof english> = {
     '未测试升级到 {{server}}。测试要求部署规模足以模拟、没有错误或故障，且所有节点都在运行并已同步。',
   step_replicas: '逐个将副本升级到 {{server}}。',
   step_failover: '将每个主节点切换到已升级的副本。',
-  stepPaused: '期间写入处于暂停状态，请事先准备好所有命令，并在暂停到期前完成。',
+  stepPaused:
+    '期间写入处于暂停状态，而在哨兵看来，暂停的主节点就像已经下线。请用脚本执行这些命令，在 down-after-milliseconds 之内且暂停到期之前完成，或者按指南中的“通过哨兵切换主节点”操作。',
   step_masters: '逐个升级原主节点。',
   step_sentinels: '逐个升级哨兵。',
   manner_process: '用 SIGTERM 停止节点，再用新程序启动。',
@@ -146,7 +147,8 @@ export const chinese: Translated<typeof english> = {
     '按相同顺序用旧服务器重启已升级的节点。先删除它们的 RDB 和 AOF 文件，并从配置中移除旧服务器不接受的内容。',
   rollbackNeedsReplica:
     '若已完成故障转移，请先切回各原主节点，它们必须显示 master_link_status:up。',
-  rollbackPriority: '为使哨兵选中它，请提前 11 秒在其他副本上设置 replica-priority 0，事后再恢复。',
+  rollbackPriority:
+    '为使哨兵选中它，请提前 11 秒恢复它的 replica-priority，并把其他副本的设为 0，事后再恢复。',
   rollbackFails: '第 {{step}} 步之后回滚会失败，请在该步骤之前备份。',
   rollbackUnknown: '无法确定第 {{step}} 步之后能否回滚，请在该步骤之前备份。',
   caveatData:

@@ -140,7 +140,7 @@ export const english = {
   step_replicas: 'Upgrade the replicas to {{server}}, one at a time.',
   step_failover: 'Fail over each master to an upgraded replica.',
   stepPaused:
-    'Writes are paused meanwhile, so prepare all commands beforehand, and finish before the pause expires.',
+    'Writes are paused meanwhile, and a paused master looks down to the Sentinels. Script these commands so that they finish within down-after-milliseconds and before the pause expires, or follow “Switch masters with Sentinel” in the guide.',
   step_masters: 'Upgrade the original masters, one at a time.',
   step_sentinels: 'Upgrade the Sentinels, one at a time.',
   manner_process: 'Stop each with SIGTERM, and start it with the new program.',
@@ -176,7 +176,7 @@ export const english = {
   rollbackNeedsReplica:
     'If the failovers are done, first fail back to each original master, which must show master_link_status:up.',
   rollbackPriority:
-    'To make the Sentinels choose it, set replica-priority 0 on the other replicas 11 s before, and restore it afterwards.',
+    'To make the Sentinels choose it, restore its replica-priority and set that of the other replicas to 0, 11 s before. Restore theirs afterwards.',
   rollbackFails: 'A rollback fails after step {{step}}, so take a backup before that step.',
   rollbackUnknown:
     'Whether a rollback works after step {{step}} is unknown, so take a backup before that step.',

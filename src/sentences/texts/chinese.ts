@@ -145,7 +145,7 @@ export const chinese: Translated<typeof english> = {
   seen_other: '共记录 {{count}} 次，最后一次在 {{at}}。',
   replyDown: '哨兵已将 {{address}} 标记为下线。',
   replyDown_fix:
-    '请重启该节点；如果它已永久下线，请在每个哨兵上执行 SENTINEL RESET，每次间隔 30 秒。',
+    '请重启该节点。已移除的节点仍会留在列表中。SENTINEL RESET 会让哨兵忘记它，但也会忘记副本，所以重置间隔不足 30 秒，或在主节点下线时重置，都可能导致无法故障转移。',
   replyLinkDown: '副本 {{address}} 与主节点的连接已断开。',
   replyLinkDown_fix: '请在副本的日志中查找原因。',
   infoLinkDown_fix: '请检查主节点是否可达、masterauth 是否正确。副本的日志会给出原因。',
@@ -177,7 +177,7 @@ export const chinese: Translated<typeof english> = {
   infoClusterDown_fix: '请在 CLUSTER NODES 中查找故障的主节点和未分配的槽。',
   abortNoGoodReplica_fix: '请让一个副本恢复同步，并将其 replica-priority 设为大于 0。',
   abortNotElected_fix:
-    '请用 SENTINEL CKQUORUM 确认多数哨兵可达。如果某个哨兵已永久下线，请在其余哨兵上执行 SENTINEL RESET，每次间隔 30 秒。',
+    '请用 SENTINEL CKQUORUM 确认多数哨兵可达。已移除的哨兵仍会计入总数。SENTINEL RESET 会让哨兵忘记它，但也会忘记副本，所以重置间隔不足 30 秒，或在主节点下线时重置，都可能导致无法故障转移。',
   abortReplicaTimeout_fix:
     '请检查哨兵的 auth-pass 和 ACL 权限，以及 SLAVEOF、CONFIG 是否被 rename-command 改名。',
   logNoQuorum: '该哨兵已将 {{name}} 标记为下线，但日志中没有达到法定人数的记录（+odown）。',
@@ -257,7 +257,8 @@ export const chinese: Translated<typeof english> = {
   logStaleReplica_fix:
     '可在该副本上执行 CLUSTER FAILOVER FORCE，但它尚未收到的写入会丢失。要允许数据过旧的副本发起选举，请将 cluster-replica-validity-factor 设为 0。',
   logNoMajority: '副本未获得多数主节点的投票，选举超时。',
-  logNoMajority_fix: '请恢复多数主节点，并检查集群总线端口是否可达。',
+  logNoMajority_fix:
+    '请检查集群总线端口是否可达。如果有主节点崩溃，请先按指南中的“恢复失去多数主节点的集群”操作，再重启它们。',
   logVoteMasterUp: '该主节点未将候选者的主节点标记为故障，因此拒绝投票。',
   logVoteMasterUp_fix: '请检查是否存在局部网络分区，以及各节点的 cluster-node-timeout 是否一致。',
   logVoteRefused: '该主节点拒绝了投票（{{detail}}）。',

@@ -167,7 +167,7 @@ export const english = {
   seen_other: 'Logged {{count}} times, last at {{at}}.',
   replyDown: 'Sentinel has marked {{address}} as down.',
   replyDown_fix:
-    'Restart that node. If it has been removed permanently, run SENTINEL RESET on each Sentinel, 30 s apart.',
+    'Restart that node. A removed node stays listed. SENTINEL RESET forgets it but also the replicas, so resets less than 30 s apart, or while the master is down, can prevent a failover.',
   replyLinkDown: 'The replica {{address}} has no link to its master.',
   replyLinkDown_fix: 'Check the replica’s log for the cause.',
   infoLinkDown_fix:
@@ -204,7 +204,7 @@ export const english = {
   infoClusterDown_fix: 'Look for failed masters and unassigned slots in CLUSTER NODES.',
   abortNoGoodReplica_fix: 'Bring a replica back in sync, and give it a replica-priority above 0.',
   abortNotElected_fix:
-    'Run SENTINEL CKQUORUM to check that a majority is reachable. If a Sentinel has been removed permanently, run SENTINEL RESET on the others, 30 s apart.',
+    'Run SENTINEL CKQUORUM to check that a majority is reachable. A removed Sentinel still counts. SENTINEL RESET forgets it but also the replicas, so resets less than 30 s apart, or while the master is down, can prevent a failover.',
   abortReplicaTimeout_fix:
     'Check the Sentinels’ auth-pass and ACL permissions, and any rename-command for SLAVEOF or CONFIG.',
   logNoQuorum:
@@ -308,7 +308,7 @@ export const english = {
     'Run CLUSTER FAILOVER FORCE on the replica; writes that it has not received are lost. To allow elections with stale data, set cluster-replica-validity-factor to 0.',
   logNoMajority: 'The replica’s election expired without votes from a majority of masters.',
   logNoMajority_fix:
-    'Restore a majority of the masters, and check that the cluster bus port is reachable.',
+    'Check that the cluster bus port is reachable. If masters have crashed, follow “Recover a cluster without a majority” in the guide before you restart them.',
   logVoteMasterUp:
     'This master refused a vote, because it had not marked the candidate’s master as failed.',
   logVoteMasterUp_fix:

@@ -5,9 +5,11 @@ import { WRITER } from './cases.ts';
 export class Client {
   readonly port: number;
   readonly host: string;
+  readonly #timeoutMs: number;
   #redis: Redis | null = null;
 
-  constructor(port: number, host = '127.0.0.1') {
+  constructor(port: number, host = '127.0.0.1', timeoutMs: number = WRITER.timeoutMs) {
+    this.#timeoutMs = timeoutMs;
     this.host = host;
     this.port = port;
   }
@@ -37,7 +39,7 @@ export class Client {
 
   #connect(): Redis {
     const redis = new Redis(this.port, this.host, {
-      commandTimeout: WRITER.timeoutMs,
+      commandTimeout: this.#timeoutMs,
       disconnectTimeout: 0,
       retryStrategy: () => null,
       protocol: 2,

@@ -2,10 +2,11 @@
 import { SECOND_US } from '../../../base/timeUnits.ts';
 import type { RunSetup } from '../../../protocol/RunSetup.ts';
 import type { UpgradeAction } from '../../../protocol/UpgradeReport.ts';
+import { setPriority } from '../../../protocol/runbookCommands.ts';
 import type { Steps } from '../../Sandbox.ts';
 import { isWhole, layoutOf, type Layout } from '../Layout.ts';
 import { costSince } from '../restarts/simulateRestart.ts';
-import { command, failoverActions, planUpgrade } from './planUpgrade.ts';
+import { command, failoverActions, planUpgrade, priorityActions } from './planUpgrade.ts';
 import { Rehearsal, type Goal } from './Rehearsal.ts';
 
 /** A Sentinel reads each replica's priority every 10 s. */
@@ -27,15 +28,18 @@ export function* canRollBack(
     for (const action of actions) if ((yield* back.take(action)) !== null) return false;
     return true;
   };
+  const banned = layoutNow()
+    .shards.filter(({ master, sentinels }) => restarted.has(master) && sentinels.length > 0)
+    .flatMap(({ replicas }) => replicas.filter(({ node }) => !restarted.has(node)));
+  yield* takeAll(banned.flatMap(({ node }) => priorityActions(setup, node)));
+  if (banned.length > 0) yield* sandbox.runTo(sandbox.nowUs + PRIORITY_REFRESH_US);
   const layout = layoutNow();
   if (!isWhole(layout)) return false;
   for (const shard of layout.shards.filter(({ master }) => restarted.has(master))) {
     const replicas = shard.replicas.filter(({ node }) => !restarted.has(node));
     const rivals = shard.replicas.filter(({ node }) => restarted.has(node) && !layout.isCluster);
     if (replicas.length === 0) continue;
-    yield* takeAll(
-      rivals.map(({ node }) => command(node, 'CONFIG', 'SET', 'replica-priority', '0')),
-    );
+    yield* takeAll(rivals.map(({ node }) => command(node, setPriority('0'))));
     if (rivals.length > 0) yield* sandbox.runTo(sandbox.nowUs + PRIORITY_REFRESH_US);
     if (!(yield* takeAll(failoverActions(setup, layout, { ...shard, replicas })))) return false;
   }

@@ -8,12 +8,20 @@ import {
   type UpgradeAction,
 } from '../../../protocol/UpgradeReport.ts';
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
+import {
+  clusterFailover,
+  demotePausedMaster,
+  pauseMaster,
+  PING_PERIOD,
+  SAVE_CONFIG,
+  sentinelFailover,
+  setPriority,
+} from '../../../protocol/runbookCommands.ts';
 import type { Layout, Shard } from '../Layout.ts';
 import { optionsOf, podOf } from '../restarts/listRestarts.ts';
 
 /** The pause must outlast the failover, and ends by itself if the operator is interrupted. */
 const PAUSE_MS = 60_000;
-const PING_PERIOD = 'repl-ping-replica-period';
 
 /** @param pending the nodes that must be restarted */
 export function planUpgrade(
@@ -38,12 +46,21 @@ export function planUpgrade(
     .filter(({ master }) => last.nodes.includes(master))
     .map((shard) => ({ shard, actions: failoverActions(setup, layout, shard) }))
     .filter(({ actions }) => actions.length > 0);
+  // A full sync from the new server can empty an old master, which Sentinel must then not promote.
+  const demoted = layout.isCluster ? [] : failovers.map(({ shard }) => shard.master);
+  const bans = demoted.flatMap((node) => priorityActions(setup, node, '0'));
+  const restores = demoted.flatMap((node) => priorityActions(setup, node));
   const failover: PlannedStep = {
     kind: 'failover',
     nodes: failovers.map(({ shard }) => shard.master),
-    actions: failovers.flatMap(({ actions }) => actions),
+    actions: [...bans, ...failovers.flatMap(({ actions }) => actions)],
   };
-  const steps = [restarts('replicas'), failover, last, restarts('sentinels')];
+  const steps = [
+    restarts('replicas'),
+    failover,
+    { ...last, actions: [...last.actions, ...restores] },
+    restarts('sentinels'),
+  ];
   return steps.filter(({ actions }) => actions.length > 0);
 }
 
@@ -74,29 +91,40 @@ export function failoverActions(
   if (successor === undefined) return [];
   if (layout.isCluster)
     return [
-      command(successor.node, 'CLUSTER', 'FAILOVER'),
+      command(successor.node, clusterFailover()),
       { type: 'wait', node: master, until: 'switched' },
       { type: 'wait', node: successor.node, until: 'converged' },
     ];
   if (sentinel === undefined) return [];
-  const config = { ...setup.config, ...setup.processes[master]?.config };
-  // Sentinel would leave the old master writable for about 10 s, and those writes would be lost. A
-  // paused master still replicates pings, and one after the promotion would force a full sync.
+  const pingPeriod = configuredValue(setup, master, PING_PERIOD) ?? '10';
   return [
-    command(master, 'CONFIG', 'SET', PING_PERIOD, '3600'),
-    command(master, 'CLIENT', 'PAUSE', String(PAUSE_MS), 'WRITE'),
+    ...pauseMaster(PAUSE_MS).map((argv) => command(master, argv)),
     { type: 'wait', node: master, until: 'caughtUp' },
-    command(sentinel.node, 'SENTINEL', 'FAILOVER', sentinel.name),
+    command(sentinel.node, sentinelFailover(sentinel.name)),
     { type: 'wait', node: master, until: 'switched' },
-    command(master, 'REPLICAOF', ...NEW_MASTER),
-    command(master, 'CLIENT', 'KILL', 'TYPE', 'normal'),
-    command(master, 'CLIENT', 'UNPAUSE'),
-    command(master, 'CONFIG', 'SET', PING_PERIOD, config[PING_PERIOD] ?? '10'),
-    ...(hasPods(optionsOf(setup, master).supervisor) ? [] : [command(master, 'CONFIG', 'REWRITE')]),
+    ...demotePausedMaster(...NEW_MASTER, pingPeriod).map((argv) => command(master, argv)),
+    ...saveActions(setup, master),
     { type: 'wait', node: successor.node, until: 'converged' },
   ];
 }
 
-export function command(node: NodeIndex, ...argv: readonly string[]): UpgradeAction {
+/** Sets a node's priority, by default to the one that it had before the upgrade. */
+export function priorityActions(
+  setup: RunSetup,
+  node: NodeIndex,
+  priority = configuredValue(setup, node, 'replica-priority') ?? '100',
+): readonly UpgradeAction[] {
+  return [command(node, setPriority(priority)), ...saveActions(setup, node)];
+}
+
+function saveActions(setup: RunSetup, node: NodeIndex): readonly UpgradeAction[] {
+  return hasPods(optionsOf(setup, node).supervisor) ? [] : [command(node, SAVE_CONFIG)];
+}
+
+function configuredValue(setup: RunSetup, node: NodeIndex, name: string): string | undefined {
+  return setup.processes[node]?.config?.[name] ?? setup.config[name];
+}
+
+export function command(node: NodeIndex, argv: readonly string[]): UpgradeAction {
   return { type: 'command', node, argv };
 }

@@ -4,6 +4,7 @@ import { typeAt } from '../../../store/console/submitConsoleLine.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { POLICIES, type Durability } from './depths.ts';
 import styles from './Persistence.module.css';
+import { ENABLE_AOF } from '../../../protocol/runbookCommands.ts';
 
 /**
  * Buttons that set the appendfsync policy of these servers. The console shows the commands that are
@@ -22,9 +23,7 @@ export function Policies({ depths }: { readonly depths: readonly Durability[] })
     return (
       <span className={styles.policies}>
         {t('disk.noAof')}
-        <Button onClick={() => void sendToAll('CONFIG SET appendonly yes')}>
-          {t('disk.turnOn')}
-        </Button>
+        <Button onClick={() => void sendToAll(ENABLE_AOF.join(' '))}>{t('disk.turnOn')}</Button>
       </span>
     );
   return (

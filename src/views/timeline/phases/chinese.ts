@@ -167,7 +167,7 @@ export const chinese: Translated<typeof english> = {
   stays: '无法故障转移：{{brief}}。',
   repair_noReplica: '请重启该分片的一个节点。',
   repair_apart: '请重启主节点，或修复网络。',
-  repair_noMajority: '请恢复更多主节点。',
+  repair_noMajority: '请恢复多数主节点。崩溃的主节点如果没有 AOF，需要先由副本接管，再重启。',
   repair_unwatched: '请手动提升一个副本。',
   waveRetry_other: '{{count}} 个副本得票不足，最早的一个将在 {{seconds}} 秒后重试。',
   inParallel: '并行阶段，不计入合计：',

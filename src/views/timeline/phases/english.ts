@@ -180,7 +180,8 @@ export const english = {
   stays: 'cannot fail over, because {{brief}}.',
   repair_noReplica: 'Restart one of the shard’s nodes.',
   repair_apart: 'Restart the master, or heal the partition.',
-  repair_noMajority: 'Bring more masters back online.',
+  repair_noMajority:
+    'Restore a majority. A crashed master without an AOF needs a takeover by its replica before it restarts.',
   repair_unwatched: 'Promote a replica manually.',
   waveRetry_one: '{{count}} replica got too few votes and will retry in {{seconds}} s.',
   waveRetry_other: '{{count}} replicas got too few votes. The first will retry in {{seconds}} s.',

@@ -1,0 +1,167 @@
+import { execFile, execFileSync } from 'node:child_process';
+import { rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { Client } from '../../../tools/fidelity/restarts/Client.ts';
+import {
+  RealDeployment,
+  until,
+  type RealNode,
+} from '../../../tools/fidelity/restarts/RealDeployment.ts';
+import { serverProgram } from '../../../tools/realServers/serverPrograms.ts';
+import {
+  ask,
+  SENTINELS,
+  shardNodes,
+  TIMEOUT_MS,
+  type Deployment,
+  type DiskFault,
+  type Send,
+  type StartOptions,
+  type Testbed,
+  type Variables,
+} from '../../support/runbooks/Testbed.ts';
+
+const TICK_MS = 20;
+const LOOPBACK = '127.0.0.1';
+/** A writer outwaits every pause, because a write that runs after the pause can be lost. */
+const WRITE_TIMEOUT_MS = 600_000;
+
+export class RealTestbed implements Testbed {
+  readonly deployment: Deployment;
+  readonly #real: RealDeployment;
+  readonly #stopped = new Set<string>();
+  readonly #cleanups: (() => void)[] = [];
+
+  /** Plain replication is the Sentinel deployment, of which only the servers are started. */
+  static async create(deployment: Deployment): Promise<RealTestbed> {
+    const mode = deployment.mode === 'cluster' ? 'cluster' : 'sentinel';
+    const real = await RealDeployment.create({ ...deployment, mode, timeoutMs: TIMEOUT_MS });
+    return new RealTestbed(deployment, real);
+  }
+
+  private constructor(deployment: Deployment, real: RealDeployment) {
+    this.deployment = deployment;
+    this.#real = real;
+  }
+
+  get closedPort(): number {
+    return this.address('S3').port;
+  }
+
+  async open(): Promise<void> {
+    const { mode, replicas } = this.deployment;
+    if (mode === 'cluster') return this.#real.start();
+    if (replicas === 0) this.#installFailingDisk('A');
+    const servers = shardNodes(this.deployment);
+    const sentinels = mode === 'sentinel' ? SENTINELS : [];
+    for (const node of servers) await this.start(node);
+    for (const node of servers.slice(1)) await this.#awaitInfo(node, 'master_link_status:up');
+    for (const node of sentinels) await this.start(node);
+    for (const node of sentinels) await this.#awaitInfo(node, `slaves=${replicas},sentinels=3`);
+  }
+
+  close(): Promise<void> {
+    for (const cleanup of this.#cleanups) cleanup();
+    return this.#real.stop();
+  }
+
+  address(node: string): ReturnType<Testbed['address']> {
+    return { host: LOOPBACK, port: this.#node(node).client.port };
+  }
+
+  /** Bash runs the line with the server's own client, which prints as it does to a terminal. */
+  shell(line: string, variables: Variables): Promise<string> {
+    const hosts = `${line} ${Object.values(variables).join(' ')}`.match(/\d+(\.\d+){3}/g) ?? [];
+    if (hosts.some((host) => host !== LOOPBACK)) throw new Error(`not on loopback: ${line}`);
+    const script = `redis-cli() { exec "$CLI" --no-raw "$@"; }; ${line}`;
+    const CLI = serverProgram(this.deployment.server, 'cli');
+    const options = { env: { PATH: process.env['PATH'], CLI, ...variables }, timeout: 30_000 };
+    return new Promise((resolve) => {
+      execFile('bash', ['--norc', '-uc', script], options, (_, out, errors) =>
+        resolve(out + errors),
+      );
+    });
+  }
+
+  addClient(tick: (send: Send) => void): void {
+    const clients = new Map(
+      this.#real.nodes.map(({ name, client }) => [
+        name,
+        new Client(client.port, LOOPBACK, WRITE_TIMEOUT_MS),
+      ]),
+    );
+    const send: Send = (node, [name = '', ...args], onReply) =>
+      void clients
+        .get(node)
+        ?.ask(name, ...args)
+        .then(String)
+        .then(onReply);
+    const timer = setInterval(tick, TICK_MS, send);
+    this.#cleanups.push(() => {
+      clearInterval(timer);
+      for (const client of clients.values()) client.close();
+    });
+  }
+
+  isRunning(node: string): boolean {
+    return !this.#stopped.has(node);
+  }
+
+  start(node: string, { server, withoutData }: StartOptions = {}): Promise<void> {
+    if (withoutData === true) this.#remove(node, 'dump.rdb', 'appendonlydir');
+    this.#stopped.delete(node);
+    return this.#node(node).process.start(server);
+  }
+
+  async signal(node: string, signal: Parameters<Testbed['signal']>[1]): Promise<void> {
+    const { process } = this.#node(node);
+    if (signal === 'SIGSTOP' || signal === 'SIGCONT') return process.signal(signal);
+    this.#stopped.add(node);
+    await process.kill(signal);
+  }
+
+  configure(node: string, line: string): void {
+    this.#real.addDirective(this.#node(node), line);
+  }
+
+  setDiskFault(node: string, fault: DiskFault | null): void {
+    if (fault === null) this.#remove(node, 'fail-write', 'fail-flush');
+    else writeFileSync(this.#path(node, `fail-${fault}`), '');
+  }
+
+  wait(seconds: number): Promise<void> {
+    return sleep(seconds * 1_000);
+  }
+
+  #installFailingDisk(node: string): void {
+    const library = this.#path(node, 'failingDisk.so');
+    execFileSync('cc', [
+      '-shared',
+      '-fPIC',
+      '-o',
+      library,
+      join(import.meta.dirname, 'failingDisk.c'),
+    ]);
+    this.#node(node).process.environment['LD_PRELOAD'] = library;
+  }
+
+  #awaitInfo(node: string, text: string): Promise<void> {
+    const isShown = async (): Promise<boolean> => (await ask(this, node, 'INFO')).includes(text);
+    return until(`${node} did not show ${text}`, 500, isShown);
+  }
+
+  #remove(node: string, ...files: readonly string[]): void {
+    for (const file of files) rmSync(this.#path(node, file), { recursive: true, force: true });
+  }
+
+  #path(node: string, file: string): string {
+    return join(this.#node(node).process.folder, file);
+  }
+
+  #node(name: string): RealNode {
+    const node = this.#real.nodes.find((one) => one.name === name);
+    if (node === undefined) throw new Error(`there is no node ${name}`);
+    return node;
+  }
+}

@@ -1,0 +1,37 @@
+/** Executes the published runbooks on real servers. See docs/reference/runbook-tests.md. */
+import { spawnSync } from 'node:child_process';
+import { describe, test } from 'vitest';
+import { isServerMissing } from '../../../tools/realServers/serverPrograms.ts';
+import { deploymentOf, Drill } from '../../support/runbooks/Drill.ts';
+import { ABORTED, judge, PROTECTIONS, STRAIGHT } from '../../support/runbooks/exercises.ts';
+import { RealTestbed } from './RealTestbed.ts';
+
+const OLDEST = 'redis-7.0';
+const CAN_FAIL_DISK = process.platform === 'linux' && spawnSync('cc', ['--version']).status === 0;
+
+for (const server of [OLDEST, 'redis-8.8', 'valkey-9.1'] as const)
+  describe.skipIf(isServerMissing(server) || isServerMissing(OLDEST))(server, () => {
+    for (const { name, situation, play, verdict } of [...STRAIGHT, ...ABORTED, ...PROTECTIONS]) {
+      // An upgrade leads from the oldest server to this one.
+      const isUpgrade = situation.runbook === 'upgrade';
+      if (isUpgrade && server === OLDEST) continue;
+      test.concurrent(`${name}: ${verdict}`, async ({ expect, onTestFinished, skip }) => {
+        skip(situation.replicas === 0 && !CAN_FAIL_DISK, 'This needs Linux and a C compiler.');
+        const testbed = await RealTestbed.create(
+          deploymentOf(situation, isUpgrade ? OLDEST : server),
+        );
+        onTestFinished(() => testbed.close());
+        await testbed.open();
+        const drill = await Drill.begin(testbed, situation);
+        drill.operator.upgradeTo = server;
+
+        await play(drill);
+
+        const outcome = await drill.finish();
+        process.stdout.write(
+          `${server}, ${name}: ${outcome.lost} of ${outcome.acknowledged} lost\n`,
+        );
+        expect(judge(outcome, situation)).toBe(verdict);
+      });
+    }
+  });

@@ -1,0 +1,66 @@
+import { ask, findAnnounced, listMasters, shardNodes, type Send, type Testbed } from './Testbed.ts';
+
+const HASH_TAGS: Readonly<Record<string, string>> = { A: '{b}', B: '{c}', C: '{a}' };
+
+/** Writes new keys to one shard, one at a time, and records which writes were acknowledged. */
+export class CountingWriter {
+  readonly acknowledged: string[] = [];
+  target: string;
+  isStopped = false;
+  readonly #testbed: Testbed;
+  readonly #shard: string;
+  readonly #isSticky: boolean;
+  #serial = 0;
+  #isWaiting = false;
+  #needsAddress = false;
+
+  /** @param isSticky whether it asks a Sentinel only after an error, rather than before each write */
+  constructor(testbed: Testbed, shard: string, isSticky = true) {
+    this.#testbed = testbed;
+    this.#shard = shard;
+    this.#isSticky = isSticky;
+    this.target = shard;
+    testbed.addClient((send) => {
+      if (this.#isWaiting || this.isStopped) return;
+      this.#isWaiting = true;
+      if (this.#needsAddress) this.#askSentinel(send);
+      else this.#write(send);
+    });
+  }
+
+  /** A write is lost unless every master of the shard has it. */
+  async countLost(): Promise<number> {
+    const keys = [...this.acknowledged];
+    const masters = await listMasters(this.#testbed, this.#shard);
+    if (masters.length === 0) throw new Error(`shard ${this.#shard} has no master`);
+    let lost = 0;
+    for (const master of masters) {
+      const reply = await ask(this.#testbed, master, `EXISTS ${keys.join(' ')}`);
+      const kept = /^\(integer\) (\d+)/.exec(reply)?.[1];
+      if (kept === undefined) throw new Error(`${master} cannot count its keys: ${reply}`);
+      lost = Math.max(lost, keys.length - Number(kept));
+    }
+    return lost;
+  }
+
+  #write(send: Send): void {
+    const { deployment } = this.#testbed;
+    const key = `${HASH_TAGS[this.#shard]}${Number(this.#isSticky)}:${this.#serial++}`;
+    send(this.target, ['SET', key, '1'], (reply) => {
+      const isOk = reply.trim() === 'OK';
+      if (isOk) this.acknowledged.push(key);
+      else if (deployment.mode === 'cluster')
+        this.target = shardNodes(deployment, this.#shard).find((one) => one !== this.target) ?? '';
+      this.#needsAddress = deployment.mode === 'sentinel' && !(isOk && this.#isSticky);
+      this.#isWaiting = false;
+    });
+  }
+
+  #askSentinel(send: Send): void {
+    send('S2', ['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'mymaster'], (reply) => {
+      this.target = findAnnounced(this.#testbed, reply) ?? this.target;
+      this.#needsAddress = false;
+      this.#isWaiting = false;
+    });
+  }
+}

@@ -1,0 +1,79 @@
+import type { Mode } from '../../../src/protocol/deployment.ts';
+import type { ServerName } from '../../../src/protocol/servers/serverNames.ts';
+
+export type Variables = Record<string, string>;
+export type DiskFault = 'write' | 'flush';
+/** Sends a command on one client's connection to a node, and waits for the reply without a timeout. */
+export type Send = (node: string, argv: readonly string[], onReply: (text: string) => void) => void;
+
+/** The node timeout and `down-after-milliseconds`. An operator's step takes longer than this. */
+export const TIMEOUT_MS = 2_000;
+export const SENTINELS = ['S1', 'S2', 'S3'];
+
+export interface Deployment {
+  readonly mode: Mode;
+  /** The replicas of each master. */
+  readonly replicas: number;
+  readonly server: ServerName;
+  readonly directives: readonly string[];
+}
+
+export interface StartOptions {
+  readonly server?: ServerName;
+  readonly withoutData?: boolean;
+}
+
+/** A real or simulated deployment, whose nodes have the playground's names. */
+export interface Testbed {
+  readonly deployment: Deployment;
+  /** A port on which no node listens. */
+  readonly closedPort: number;
+  address(node: string): { readonly host: string; readonly port: number };
+  /** Runs a redis-cli command line, and returns what it prints to a terminal. */
+  shell(line: string, variables: Variables): Promise<string>;
+  /** Adds a client, and calls it regularly from now on. */
+  addClient(tick: (send: Send) => void): void;
+  isRunning(node: string): boolean;
+  start(node: string, options?: StartOptions): Promise<void>;
+  signal(node: string, signal: 'SIGTERM' | 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'): Promise<void>;
+  /** Adds a line to the configuration file of a stopped node. */
+  configure(node: string, line: string): void;
+  setDiskFault(node: string, fault: DiskFault | null): void;
+  wait(seconds: number): Promise<void>;
+}
+
+export function urlOf(testbed: Testbed, node: string): string {
+  const { host, port } = testbed.address(node);
+  return `redis://${host}:${port}`;
+}
+
+export function ask(testbed: Testbed, node: string, command: string): Promise<string> {
+  return testbed.shell(`redis-cli -u ${urlOf(testbed, node)} ${command}`, {});
+}
+
+export function shardNodes({ replicas }: Deployment, shard = 'A'): readonly string[] {
+  return [shard, `${shard}/1`, `${shard}/2`].slice(0, replicas + 1);
+}
+
+export async function listMasters(testbed: Testbed, shard = 'A'): Promise<readonly string[]> {
+  const masters: string[] = [];
+  for (const node of shardNodes(testbed.deployment, shard))
+    if (testbed.isRunning(node) && (await ask(testbed, node, 'ROLE')).includes('"master"'))
+      masters.push(node);
+  return masters;
+}
+
+/** Finds the server in a reply to SENTINEL GET-MASTER-ADDR-BY-NAME. */
+export function findAnnounced(testbed: Testbed, reply: string): string | undefined {
+  return shardNodes(testbed.deployment).find((node) =>
+    reply.includes(String(testbed.address(node).port)),
+  );
+}
+
+export function expand(text: string, variables: Variables): string {
+  return text.replaceAll(/\$(\w+)/g, (_, name: string) => {
+    const value = variables[name];
+    if (value === undefined) throw new Error(`the runbook does not set $${name}`);
+    return value;
+  });
+}
