@@ -110,8 +110,6 @@ function failAof(fault: DiskFault): (operator: Operator) => Promise<void> {
   return async (operator) => {
     await slowDownSaving(operator);
     operator.testbed.setDiskFault('A', fault);
-    // A real server retries a flush only while it has newer data, so a short fault clears itself.
-    await operator.testbed.wait(4);
   };
 }
 
