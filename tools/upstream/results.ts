@@ -23,7 +23,6 @@ export function readResults(
   setAside: readonly SetAside[],
 ): TestResult[] {
   const lines = output.split('\n');
-  if (!lines.includes('done')) lines.push('[err] the file did not finish');
   const textsWith = (status: string): string[] =>
     lines.filter((line) => line.startsWith(status)).map((line) => line.slice(status.length));
   const passed = new Set(textsWith('[ok] ').map((text) => text.replaceAll(/\d+/g, 'N')));
@@ -31,6 +30,8 @@ export function readResults(
     const cause = setAside.find(({ pattern }) => pattern.test(`${file}: ${text}`))?.cause;
     return { text, outcome: cause === undefined ? 'failed' : `set aside: ${cause}` };
   });
+  if (!lines.includes('done'))
+    failures.push({ text: 'the file did not finish', outcome: 'failed' });
   return [
     ...[...passed].map((text) => ({ text, outcome: 'passed' })),
     ...failures,

@@ -208,6 +208,17 @@ test('[DT3] Valkey delays its connection attempts to a node that has lost power'
   expect(expectSame({ ...options, server: 'valkey-9.1' }, steps).nowUs).toBeGreaterThan(0);
 });
 
+test.each([
+  'CLUSTER RESET SOFT',
+  'CONFIG SET cluster-link-sendbuf-limit 1',
+  'CONFIG SET cluster-ping-interval 100',
+  'CONFIG SET availability-zone z1',
+])('%s on valkey-9.1', (line) => {
+  const steps = [typed(23, ...line.split(' ')), 1_000, 3_000];
+
+  expect(expectSame({ server: 'valkey-9.1' }, steps).nowUs).toBeGreaterThan(0);
+});
+
 test('a copy taken with heartbeats in flight or lost continues like its original', () => {
   const world = settledWorld();
   give(world, cut([1, 2, 3], range(4, 24)));
