@@ -10,7 +10,7 @@ const OLDEST = 'redis-7.0';
 const CAN_FAIL_DISK = process.platform === 'linux' && spawnSync('cc', ['--version']).status === 0;
 
 for (const server of [OLDEST, 'redis-8.8', 'valkey-9.1'] as const)
-  describe.skipIf(isServerMissing(server) || isServerMissing(OLDEST))(server, () => {
+  describe.skipIf(isServerMissing(server) || isServerMissing(OLDEST))(`on ${server}`, () => {
     for (const { name, situation, play, verdict } of [...STRAIGHT, ...ABORTED, ...PROTECTIONS]) {
       // An upgrade leads from the oldest server to this one.
       const isUpgrade = situation.runbook === 'upgrade';

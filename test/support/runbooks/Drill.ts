@@ -66,8 +66,8 @@ export class Drill {
     if (moment === 'During') {
       const endFault = await this.#situation.obstruct?.(this.operator);
       this.operator.patienceS = 10;
-      const problem = await this.followThrough(step).catch(String);
-      if (!problem?.includes('INFO')) throw new Error(`no check noticed the fault: ${problem}`);
+      const problem = await this.followThrough(step).then(() => 'the step passed', String);
+      if (!problem.includes('INFO')) throw new Error(`no check noticed the fault: ${problem}`);
       await endFault?.();
     }
     await this.operator.perform(actions);
