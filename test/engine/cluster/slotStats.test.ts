@@ -37,6 +37,7 @@ describe.each(['redis-8.8', 'valkey-8.1', 'valkey-9.1'] as const)('%s', (server)
   test('[SG1] a node lists the slots of its shard, with only the key count by default', () => {
     const c = countingCluster(server);
     expect(numbersOf(c, 'A')).toEqual([]);
+    expect(c.node('A').ask('CLUSTER', 'SLOT-STATS', 'SLOTSRANGE', '1')).toContain('CLUSTER HELP');
     expect(numbersOf(c, 'B/1', 'ORDERBY key-count LIMIT 2')).toEqual([7365, 1, 5461, 0]);
     expect(numbersOf(c, 'B/1', 'ORDERBY key-count ASC LIMIT 1')).toEqual([5461, 0]);
     expect(c.node('A').ask('CLUSTER', 'SLOT-STATS', 'ORDERBY', 'cpu-usec')).toContain(

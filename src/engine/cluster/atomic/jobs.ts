@@ -131,9 +131,7 @@ export function checkJob(world: World, server: ServerState, job: MigrationJob): 
   const isRetried = rulesOf(server).targetStartsMigration;
   if (!job.isImport && ownerId === job.targetId && (job.phase === 'granted' || !isRetried))
     return endJob(world, server, job, 'done');
-  const reason = isRetried
-    ? whyCancelled(world, server, job, ownerId)
-    : whyFailed(server, job, ownerId);
+  const reason = isRetried ? whyCancelled(world, server, job, ownerId) : whyFailed(job, ownerId);
   if (reason !== null)
     return isRetried
       ? cancelJob(world, server, job, reason)
@@ -166,7 +164,7 @@ function whyCancelled(
   return CANCELLING_PAUSES.find(([purpose]) => server.pauses[purpose] !== undefined)?.[1] ?? null;
 }
 
-function whyFailed(server: ServerState, job: MigrationJob, ownerId: string): string | null {
+function whyFailed(job: MigrationJob, ownerId: string): string | null {
   if (job.flushedBy !== '') return 'Data was flushed';
   if (!job.isImport) return ownerId === job.sourceId ? null : 'Slots are no longer owned by myself';
   if (ownerId === job.targetId) return 'Slots were unexpectedly assigned to myself during import';

@@ -70,7 +70,7 @@ function enabledMetrics({ slotUsage }: ServerState): Metric[] {
 function slotStats(call: Call): Reply {
   const { server, argv } = call;
   if (isOption(argv[2], 'orderby')) return orderedStats(call);
-  if (argv.length !== 5 || !isOption(argv[2], 'slotsrange')) return subcommandSyntaxError(call);
+  if (argv.length !== 5 || !isOption(argv[2], 'slotsrange')) return subcommandSyntaxError(argv);
   const first = readSlot(argv[3]);
   if (typeof first !== 'number') return first;
   const last = readSlot(argv[4]);
