@@ -10,14 +10,20 @@ proc send_data_packet {fd status data args} {
     if {$status in {ok err}} { report $status $data } elseif {$status in {skip ignore}} { report skip $data }
 }
 
-proc log_lines port { split [string trimright [control log $port 10000]] "\n" }
-proc before_reading paths {
-    foreach srv $::servers {
-        if {[dict get $srv stdout] ni $paths} continue
-        set file [open [dict get $srv stdout] w]
-        puts $file [join [lrange [log_lines [dict get $srv port]] [dict get $srv log_from] end] "\n"]
-        close $file
+# A node keeps only its recent log lines, but the tests count lines from the start. So new lines are appended to a file.
+proc copy_log {port mode} {
+    set text "[string trimright [control log $port 10000]]\n"
+    set file [open tests/tmp/$port.log $mode]
+    if {$mode eq "a"} {
+        set at [string last $::log_end($port) $text]
+        puts -nonewline $file [string range $text [expr {$at < 0 ? 0 : $at + [string length $::log_end($port)]}] end]
     }
+    close $file
+    set ::log_end($port) [string range $text end-500 end]
+}
+proc clear_log port { copy_log $port w }
+proc before_reading paths {
+    foreach srv $::servers { if {[dict get $srv stdout] in $paths} { copy_log [dict get $srv port] a } }
 }
 
 # INFO reports an invented process ID, which the guards reject.
@@ -31,9 +37,10 @@ proc exec args {
     guarded_exec {*}$args
 }
 
-# While a load generator runs, a fifth of each sleep is real.
+# While a load generator runs, a fifth of each sleep is real. A wait for a condition is entirely real.
 rename after guarded_after
 proc after ms {
+    if {[info level] > 1 && [lindex [info level -1] 0] eq "wait_for_condition"} { return [guarded_after $ms] }
     set skipped [expr {$ms * 4 / 5}]
     control advance $skipped
     incr ::skipped_ms $skipped
@@ -51,7 +58,8 @@ proc start_server {options code} {
     if {![llength $::servers]} { control reset; control kill * }
     set port [next_free_port]
     lappend ::servers [list host 127.0.0.1 port $port pid node:$port config [list dir . port $port] unixsocket $port \
-        stdout tests/tmp/$port.log stderr /dev/null log_from [llength [log_lines $port]]]
+        stdout tests/tmp/$port.log stderr /dev/null]
+    clear_log $port
     set outer_test $::cur_test
     set status [catch {
         control restart $port without-files
@@ -60,12 +68,12 @@ proc start_server {options code} {
         dict for {name value} [dict get [dict merge {overrides {}} $options] overrides] { r config set $name $value }
         r config rewrite
         uplevel 1 $code
-    } error]
+    } error details]
     catch {[srv client] close}
     catch {control kill $port}
-    lpop ::servers
+    set ::servers [lrange $::servers 0 end-1]
     if {$status != 1} return
-    if {$outer_test ne ""} { error "assertion:$error" }
+    if {$outer_test ne ""} { return -options $details $error }
     report err "outside a test | $error"
 }
 
@@ -75,7 +83,7 @@ proc restart_server {level wait_ready rotate_logs {reconnect 1} {shutdown sigter
     if {$shutdown ne "sigterm"} { catch {[dict get $srv client] shutdown $shutdown} }
     catch {[dict get $srv client] close}
     stop_node node:$port
-    if {$rotate_logs} { dict set srv log_from [llength [log_lines $port]] }
+    if {$rotate_logs} { clear_log $port }
     lset ::servers end+$level [dict remove $srv client]
     control restart $port
     after 100
