@@ -7,9 +7,9 @@ export function hasTrailingComment(line: string): boolean {
   const words = line.match(/(?:"(?:\\.|[^"\\])*"|'[^']*'|\S)+/g) ?? [];
   const name = words.slice(0, 2).join(' ').toLowerCase();
   if (name.startsWith('loadmodule')) return false;
-  const first = /^sentinel rename/.test(name)
+  const first = name.startsWith('sentinel rename')
     ? 5
-    : /^sentinel auth/.test(name)
+    : name.startsWith('sentinel auth')
       ? 4
       : 2 + Number(/^(?:sentinel|rename)/.test(name));
   return words.slice(first).some((word) => /^#(?![\da-f]{64}$)/.test(word));
