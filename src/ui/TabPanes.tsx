@@ -72,6 +72,7 @@ export function TabPanes<Name extends string>(props: TabPanesProps<Name>) {
             key={pane.name}
             value={pane.name}
             className={styles.content}
+            data-view={pane.name}
             {...(pane.hasControls ? { tabIndex: -1 } : {})}
           >
             {pane.render()}

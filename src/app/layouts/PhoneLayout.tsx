@@ -42,7 +42,7 @@ export function PhoneLayout() {
       </ActionsSlot>
       {shown === overview ? (
         <div className={styles.overview}>
-          <div className={styles.view}>
+          <div className={styles.view} data-view={overview.name}>
             <PanelPane panel={overview} />
           </div>
           <div className={styles.timeline}>
@@ -106,7 +106,7 @@ function OtherView({ panel }: { readonly panel: Panel }) {
         <h2>{title}</h2>
       </div>
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it may scroll and hold no control */}
-      <div className={styles.pane} tabIndex={0}>
+      <div className={styles.pane} data-view={panel.name} tabIndex={0}>
         <PanelPane panel={panel} />
       </div>
     </div>

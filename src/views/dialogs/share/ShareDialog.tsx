@@ -7,6 +7,8 @@ import { useRun } from '../../../store/run.ts';
 import { saveRunFile } from '../../../files/sharedRuns.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Modal } from '../../../ui/Modal.tsx';
+import { Segmented } from '../../../ui/Segmented.tsx';
+import { EmbedCode, ViewPicture } from './ForSlides.tsx';
 import styles from './ShareDialog.module.css';
 import {
   resumeAfterSharing,
@@ -18,8 +20,11 @@ import {
   type Start,
 } from './shareFrom.ts';
 
+const FORMS = ['link', 'embed', 'picture'] as const;
+type Form = (typeof FORMS)[number];
+
 /**
- * The dialog for sharing the run as a link. The run is paused while the dialog is open, so that the
+ * The dialog for sharing the run. The run is paused while the dialog is open, so that the
  * link, the displayed hash and the screen all refer to the same moment.
  */
 export function ShareDialog() {
@@ -33,12 +38,31 @@ export function ShareDialog() {
       intro={t('share.intro')}
       closeLabel={t('app.close')}
     >
-      <ShareBody />
+      <ShareForms />
     </Modal>
   );
 }
 
-function ShareBody() {
+function ShareForms() {
+  const t = useT();
+  const [form, setForm] = useState<Form>('link');
+  return (
+    <>
+      <div className={styles.forms}>
+        <Segmented
+          label={t('share.as')}
+          options={FORMS}
+          value={form}
+          nameOf={(one) => t(`share.as_${one}`)}
+          onChange={setForm}
+        />
+      </div>
+      <ShareBody form={form} />
+    </>
+  );
+}
+
+function ShareBody({ form }: { readonly form: Form }) {
   const t = useT();
   const [shared, setShared] = useState<Shared | null>(null);
   const [start, setStart] = useState<Start | null>(null);
@@ -62,6 +86,7 @@ function ShareBody() {
   }, [start, nowUs]);
   if (shared === null || start === null)
     return <p className={styles.quiet}>{t('share.waiting')}</p>;
+  if (form === 'picture') return <ViewPicture isReady={shared.start === start} />;
   if (shared.error !== null) return <NoLink error={shared.error} />;
   const name = title.trim();
   const link = name === '' ? shared.link : `${shared.link}?title=${encodeURIComponent(name)}`;
@@ -82,7 +107,11 @@ function ShareBody() {
         onChange={(event) => setTitle(event.target.value)}
       />
       <Starts start={start} onChange={setStart} nowUs={nowUs} />
-      <Link link={isMade ? link : ''} hash={isMade ? shared.hash : ''} />
+      {form === 'embed' ? (
+        <EmbedCode link={isMade ? link : ''} title={name} />
+      ) : (
+        <Link link={isMade ? link : ''} hash={isMade ? shared.hash : ''} />
+      )}
     </>
   );
 }

@@ -30,7 +30,7 @@ export function Overview() {
       {hasApplication && <ViolationList />}
       {hasOperations && <OperationBar />}
       {!isPresenting && !isNarrow && (
-        <div className={styles.foot}>
+        <div className={styles.foot} data-no-picture>
           <FaultPalette />
           {!isInChallenge && <Sliders />}
         </div>
