@@ -1,6 +1,7 @@
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { MANUAL_PICTURES } from '../tools/measure/manualPictures.table.ts';
 import { helpText } from '../src/bridge/help.ts';
 import { CONTROL_COMMANDS } from '../src/bridge/control/controlCommands.ts';
 import { listFiles, readText } from './support/tidy/SourceFile.ts';
@@ -69,6 +70,17 @@ test('no page directly in docs has more than 2,000 words', () => {
 
   expect(guides).toContain('docs/testing.md');
   expect(tooLong).toEqual([]);
+});
+
+test('the manual shows exactly the pictures that the script generates, in under 2 MB', () => {
+  const generated = Object.keys(MANUAL_PICTURES).map((name) => `${name}.webp`);
+  const shown = DOCUMENTS.flatMap((path) => readText(path).match(/[\w-]+\.webp(?=\))/g) ?? []);
+  const folder = join(ROOT, 'docs/pictures');
+  const bytes = generated.reduce((sum, name) => sum + statSync(join(folder, name)).size, 0);
+
+  expect(new Set(shown)).toEqual(new Set(generated));
+  expect(new Set(readdirSync(folder))).toEqual(new Set(generated));
+  expect(bytes).toBeLessThan(2_000_000);
 });
 
 describe('docs/reference documents', () => {

@@ -21,6 +21,7 @@ import { measureLoad } from './measureLoad.ts';
 import { measureMemory } from './measureMemory.ts';
 import { measureReactions } from './measureReactions.ts';
 import { measureSaturated } from './measureSaturated.ts';
+import { takeManualPictures } from './takeManualPictures.ts';
 import { takeScreenshots } from './takeScreenshots.ts';
 
 type Measurement = (harness: Harness, numbers: number[], parts: string[]) => Promise<void>;
@@ -45,6 +46,7 @@ const MEASUREMENTS: readonly (readonly [usage: string, subject: string, run: Mea
   ['drawing', 'the script time per frame', measureDrawing],
   ['memory [HOURS…]', 'memory use during a simulated day', measureMemory],
   ['large-cluster [MASTERS] [SEEKS]', 'speed and memory with 1000 nodes', measureLargeCluster],
+  ['pictures [PART…]', "regenerates the manual's pictures", takeManualPictures],
   ['screenshots', "regenerates the README's animation", takeScreenshots],
 ];
 

@@ -4,7 +4,7 @@
  * the playground's worker.
  */
 import { once } from 'node:events';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import react from '@vitejs/plugin-react';
@@ -48,6 +48,7 @@ export function sitePages() {
           styles: only(files, /\.css$/),
           fonts: files.filter((file) => file.endsWith('.woff2')),
         };
+        cpSync(join(ROOT, 'docs/pictures'), join(dir, 'manual/pictures'), { recursive: true });
         for (const [path, content] of await finishSite(assets)) {
           mkdirSync(dirname(join(dir, path)), { recursive: true });
           writeFileSync(join(dir, path), content);

@@ -39,5 +39,6 @@ export function linkFrom(
   const fragment = anchor === undefined ? '' : `#${anchor}`;
   const root = rootOf(addressOf(source));
   if (target === 'index.html') return root + fragment;
-  return documents.has(target) ? root + addressOf(target) + fragment : null;
+  const isOnSite = documents.has(target) || target.startsWith('docs/pictures/');
+  return isOnSite ? root + addressOf(target) + fragment : null;
 }

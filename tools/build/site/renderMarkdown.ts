@@ -63,6 +63,12 @@ function rendererFor(context: MarkdownContext, ids: ReadonlyMap<Token, string>):
       if (href === null) return this.parser.parseInline(token.tokens);
       return Renderer.prototype.link.call(this, { ...token, href });
     },
+    image(this: Renderer, token) {
+      const href = context.link(token.href) ?? '';
+      const image = Renderer.prototype.image.call(this, { ...token, href });
+      // The link lets a reader on a phone enlarge the picture.
+      return `<a href="${href}">${image.replace('<img', '<img class="screenshot" loading="lazy"')}</a>`;
+    },
     paragraph(this: Renderer, { tokens }) {
       return `<p>${context.paragraph(this.parser.parseInline(tokens))}</p>\n`;
     },

@@ -1,0 +1,97 @@
+/** Follows docs/tour.md, and uses every control that it names. */
+import { readFileSync } from 'node:fs';
+import { expect, type Locator } from '@playwright/test';
+import {
+  cardOf,
+  clockOf,
+  headlineBarOf,
+  headlineOf,
+  nodeOf,
+  openCluster,
+  pause,
+  play,
+  playFast,
+  scrubBack,
+  waitForClock,
+} from './controls.ts';
+import { test } from './fixtures.ts';
+
+test.use({ openDocks: [], viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
+
+const TOUR = readFileSync(new URL('../../docs/tour.md', import.meta.url), 'utf8');
+const SLOW = { timeout: 90_000 };
+
+async function slideTo(slider: Locator, place: number, text: RegExp) {
+  await slider.fill(String(place));
+  await expect(slider).toHaveAttribute('aria-valuetext', text);
+}
+
+test('the tour builds, loads, breaks, rewinds and shares a cluster', async ({ page }) => {
+  test.slow();
+  const unused = new Set(TOUR.match(/\*[^*]+\*/g));
+  const named = (name: string) => {
+    expect(TOUR).toContain(`*${name}*`);
+    unused.delete(`*${name}*`);
+    return name;
+  };
+  const button = (name: string) =>
+    page.getByRole('button', { name: new RegExp(`^${named(name)}`) });
+  const slider = (name: string) => page.getByRole('slider', { name: named(name) });
+
+  await openCluster(page);
+  await expect(button('Add a shard')).toContainText(named('+ Shard').slice(2));
+  await button('Add a shard').click();
+  await playFast(page);
+  await expect(headlineOf(page)).toContainText(/Adding shard D took/, SLOW);
+  await pause(page);
+  await expect(button('All commands')).toBeVisible();
+
+  await page.getByRole('button', { name: 'Change the traffic' }).click();
+  const quiet = Number(await slider('Requests').inputValue());
+  await button('Small').click();
+  await button('Hot key').click();
+  await slideTo(slider('Requests'), 10, /^9\s?000/);
+  await play(page);
+  await expect(headlineOf(page)).toContainText('key:13', SLOW);
+  await pause(page);
+  await slideTo(slider('Requests'), quiet, /^300/);
+  await slider('Requests').press('Escape');
+
+  await slideTo(slider('Replication delay'), 4, /^200/);
+  await play(page);
+  await waitForClock(page, (await clockOf(page)) + 2);
+  await pause(page);
+  const killedAtS = await clockOf(page);
+  await button('Kill a node').click();
+  await page.getByRole('menuitem', { name: /^Kill A(?![A-Z/])/ }).click();
+  await playFast(page);
+  await expect(nodeOf(page, 'A/1')).toContainText('master', SLOW);
+  await pause(page);
+  await expect(headlineBarOf(page)).toContainText(/\d+ writes? lost/);
+
+  await expect(button('Whole run')).toBeVisible();
+  await scrubBack(page, killedAtS);
+  await expect(cardOf(page, 'A')).not.toContainText('killed');
+
+  await button('Share').click();
+  await expect(button('Link')).toHaveAttribute('aria-pressed', 'true');
+  await page.getByLabel('Title').fill('"Tour" <1>');
+  await expect(page.locator('#share-link')).toHaveValue(/#s\d\./, SLOW);
+  const { hash } = new URL(await page.locator('#share-link').inputValue());
+  await button('Embed code').click();
+  const code = await page.getByRole('textbox', { name: 'Embed code' }).inputValue();
+  const frame = await page.evaluate((html) => {
+    const { src, title } = new DOMParser()
+      .parseFromString(html, 'text/html')
+      .querySelector('iframe')!;
+    return [src.slice(src.indexOf('?')), title];
+  }, code);
+  expect(frame).toEqual([`?embed&panels=overview${hash}`, '"Tour" <1>']);
+
+  await button('Picture').click();
+  const saved = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Save as SVG' }).click();
+  const svg = readFileSync(await (await saved).path(), 'utf8');
+  expect([svg.includes('>A/1<'), svg.includes('Kill a node')]).toEqual([true, false]);
+  expect([...unused]).toEqual([]);
+});

@@ -1,0 +1,108 @@
+/** The state of the page in each picture of the manual, by the name of its file in `docs/pictures`. */
+import type { Page } from '@playwright/test';
+import { command, waitUntil } from './drivePage.ts';
+
+export interface PicturedRun {
+  readonly settings?: string;
+  readonly faults?: readonly string[];
+  readonly atS: number;
+}
+
+type Act = (page: Page) => Promise<unknown>;
+
+interface ManualPicture {
+  /** A paused run, or the end of an address. */
+  readonly opens: PicturedRun | string;
+  readonly act?: Act;
+}
+
+function press(name: string | RegExp): Act {
+  return (page) => page.getByRole('button', { name, exact: true }).first().click();
+}
+
+function showTab(name: string): Act {
+  return (page) => page.getByRole('tab', { name }).click();
+}
+
+const DELAY = '3 delay replication by 200 ms';
+const FAILOVER: PicturedRun = { faults: [DELAY, '8 kill A'], atS: 14 };
+const PARTITION: PicturedRun = { faults: ['6 cut A, B/1 from A/1, B, C, C/1'], atS: 11 };
+const BLOCKED: PicturedRun = { faults: ['6 kill A', '6 kill B'], atS: 16 };
+const HOT_KEY: PicturedRun = { settings: 'server-size small; traffic hot; rate 9000', atS: 8 };
+const QUESTION = {
+  question: 1,
+  settings: 'rate 60',
+  choices: ['cluster-node-timeout 2000', 'cluster-node-timeout 5000'],
+  cases: [{ faults: ['0 kill A'] }],
+  seeds: 20,
+};
+
+export const MANUAL_PICTURES: Readonly<Record<string, ManualPicture>> = {
+  build: { opens: { faults: ['4 add shard'], atS: 12 } },
+  load: { opens: HOT_KEY, act: press('Change the traffic') },
+  failover: { opens: FAILOVER },
+  share: { opens: FAILOVER, act: press('Share this run') },
+  partition: { opens: PARTITION },
+  blocked: { opens: BLOCKED },
+  diagnosis: { opens: BLOCKED, act: showTab('Diagnosis') },
+  lag: { opens: { faults: [DELAY], atS: 9 } },
+  'own-key': {
+    opens: { faults: ['3 delay replication by 2 s', '8 B> SET user:1 x'], atS: 9 },
+    act: (page) => page.keyboard.press('/'),
+  },
+  settings: { opens: { atS: 6 }, act: press('Settings') },
+  memory: {
+    opens: {
+      settings: 'server-size small; traffic even; rate 2000; maxmemory 3mb; value-bytes 1000',
+      atS: 10,
+    },
+  },
+  slots: { opens: HOT_KEY, act: showTab('Slots') },
+  replication: {
+    opens: { settings: 'mode sentinel', faults: ['10 cut A from A/2'], atS: 17 },
+    act: showTab('Replication'),
+  },
+  sentinels: {
+    opens: { settings: 'mode sentinel', faults: ['12 kill A'], atS: 15 },
+    act: showTab('Sentinels'),
+  },
+  persistence: {
+    opens: { settings: 'mode sentinel; appendonly yes', atS: 9.7 },
+    act: showTab('Persistence'),
+  },
+  'failure-detection': { opens: PARTITION, act: showTab('Failure detection') },
+  clients: { opens: FAILOVER, act: showTab('Clients') },
+  messages: { opens: FAILOVER, act: showTab('Messages') },
+  compare: {
+    opens: FAILOVER,
+    act: async (page) => {
+      await command(page, 'Compare');
+      await page.getByText('With Valkey').first().waitFor();
+      await page.keyboard.press('End');
+    },
+  },
+  'many-runs': {
+    opens: `#ask.${Buffer.from(JSON.stringify(QUESTION)).toString('base64url')}`,
+    act: (page) =>
+      waitUntil(page, `document.querySelector('[role=dialog] progress')?.position === 1`),
+  },
+  large: { opens: { settings: 'masters 45; sites 3', faults: ['3 power off site 3'], atS: 6 } },
+  application: {
+    opens: {
+      settings: 'mode sentinel; application sale-decr',
+      faults: ['0 delay replication by 500 ms', '4 kill A'],
+      atS: 11,
+    },
+    act: (page) => command(page, 'Application'),
+  },
+  embed: { opens: '?embed#takeover' },
+  lesson: {
+    opens: '#one-server/3',
+    act: async (page) => {
+      await page.getByTestId('node-card').first().waitFor();
+      await page.keyboard.press('z');
+    },
+  },
+  challenge: { opens: '#master-stays-down' },
+  homework: { opens: { atS: 1 }, act: (page) => command(page, 'assignment') },
+};
