@@ -1,0 +1,5 @@
+import { LAPTOP } from './layout/layoutFaults.ts';
+import { testTabLayouts } from './layout/testTabLayouts.ts';
+
+testTabLayouts('a cluster with two faults', 'English', [LAPTOP]);
+testTabLayouts('Sentinels with two faults', 'Chinese', [LAPTOP]);
