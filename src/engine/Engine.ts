@@ -23,6 +23,8 @@ import type {
 import type { CaptureQuery } from '../protocol/Capture.ts';
 import type { LastWrites } from '../protocol/LastWrites.ts';
 import type { TypedNode, TypedCommand } from '../protocol/TypedData.ts';
+import type { DurabilityView } from '../protocol/DurabilityView.ts';
+import type { CatchUpView } from '../protocol/replication/CatchUpView.ts';
 import type { NodeData } from '../protocol/NodeData.ts';
 import type { RunOutcome } from '../protocol/RunOutcome.ts';
 import type { RunSetup, ProcessSetup } from '../protocol/RunSetup.ts';
@@ -137,13 +139,9 @@ export interface Observers {
   /**
    * Builds the `RunSummary`, the overview of the simulation's state that the UI displays. `trace`
    * holds all retained trace events of the current timeline; if it is an array, it is assumed to
-   * end at the current time. `streamsOf` is documented in `ViewSubscription`.
+   * end at the current time.
    */
-  summarize(
-    world: EngineWorld,
-    trace: TracePast | readonly TraceEvent[],
-    streamsOf?: number,
-  ): RunSummary;
+  summarize(world: EngineWorld, trace: TracePast | readonly TraceEvent[]): RunSummary;
   /**
    * A compact description of the run's outcome. A shareable URL stores it, so that a replay of the
    * run can be compared with the original.
@@ -172,6 +170,9 @@ export interface Observers {
   lastWrites(world: EngineWorld, node: NodeIndex): LastWrites;
   /** Describes the data of each node or, in a large run, of the nodes in the shard of `node`. */
   nodeData(world: EngineWorld, node: NodeIndex): readonly NodeData[];
+  /** Describes the replicas in the shard of `node`, or in all shards if it is -1. */
+  catchUpView(world: EngineWorld, past: TracePast, node: NodeIndex): CatchUpView;
+  durabilityView(world: EngineWorld, node: NodeIndex): DurabilityView | null;
   /** Finds the keys that the given console commands name, on each node. */
   typedKeys(
     world: EngineWorld,

@@ -70,6 +70,8 @@ export { inspectSlot } from './observers/inspector/inspectSlot.ts';
 export { dryRunOutcome } from './observers/dryRunOutcome.ts';
 export { lastWrites } from './observers/lastWrites/lastWrites.ts';
 export { firstKeyOf, typedKeys } from './typedKeys.ts';
+export { catchUpView } from './observers/catchUp/catchUpView.ts';
+export { durabilityView } from './observers/durability/durabilityView.ts';
 export { nodeData } from './observers/nodeData.ts';
 export { countLostKeys } from './observers/countLostKeys.ts';
 export { openSlots } from './observers/openSlots.ts';

@@ -177,14 +177,20 @@ export class Publisher {
     if (this.past?.log !== trace) this.past = { log: trace, read: trace.past() };
     const { observers } = this.engine;
     const { world } = this.run.cursor;
-    const { streamsOf, writesOf = 0 } = this.wants;
-    const summary = observers.summarize(world, this.past.read, streamsOf);
+    const { replicasOf, durabilityOf, writesOf = 0 } = this.wants;
+    const summary = observers.summarize(world, this.past.read);
     const lastWrites = observers.lastWrites(world, writesOf);
     const nodeData = observers.nodeData(world, writesOf);
     return {
       ...summary,
       lastWrites,
       nodeData,
+      ...(replicasOf !== undefined && {
+        catchUp: observers.catchUpView(world, this.past.read, replicasOf),
+      }),
+      ...(durabilityOf !== undefined && {
+        durability: observers.durabilityView(world, durabilityOf),
+      }),
       ...readTypedData(
         this.engine,
         this.run,

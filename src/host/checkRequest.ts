@@ -29,9 +29,12 @@ export function readWants(check: Checker, payload: unknown): ViewSubscription {
     slots: check.flag(given['slots'], 'slots'),
     packets: check.flag(given['packets'], 'packets'),
     seenBy: check.whole(given['seenBy'], 'seenBy', -1, NODES_MAX),
-    ...(given['streamsOf'] === undefined
-      ? {}
-      : { streamsOf: check.whole(given['streamsOf'], 'streamsOf', 0, NODES_MAX) }),
+    ...(given['replicasOf'] !== undefined && {
+      replicasOf: check.whole(given['replicasOf'], 'replicasOf', -1, NODES_MAX),
+    }),
+    ...(given['durabilityOf'] !== undefined && {
+      durabilityOf: check.whole(given['durabilityOf'], 'durabilityOf', 0, NODES_MAX),
+    }),
     ...(given['typed'] !== undefined && { typed: check.flag(given['typed'], 'typed') }),
     ...(given['writesOf'] !== undefined && {
       writesOf: check.whole(given['writesOf'], 'writesOf', 0, NODES_MAX),

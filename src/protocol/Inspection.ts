@@ -14,7 +14,6 @@ export const INSPECT_TOPICS = [
   'streams',
   'scripts',
   'files',
-  'disk',
 ] as const;
 export type InspectTopic = (typeof INSPECT_TOPICS)[number];
 
@@ -23,8 +22,8 @@ export interface InspectAnswer {
   /** Raw text as redis-cli would print it (CLUSTER NODES, INFO), empty for structured topics. */
   readonly text: string;
   /**
-   * The rows of a structured topic. A row is `[name, value]`, a log line `[atUs, level, line]`, a
-   * file `[path, bytes]`, or the columns in `DEPTH_FIELDS`.
+   * The rows of a structured topic. A row is `[name, value]`, a log line `[atUs, level, line]`, or a
+   * file `[path, bytes]`.
    */
   readonly rows: readonly (readonly (string | number)[])[];
   /** Present for the topic `streams` if the process is running. */

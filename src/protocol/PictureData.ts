@@ -1,11 +1,15 @@
+import type { DurabilityView } from './DurabilityView.ts';
+import type { CatchUpView } from './replication/CatchUpView.ts';
 import type { LastWrites } from './LastWrites.ts';
 import type { NodeData } from './NodeData.ts';
 import type { TypedData } from './TypedData.ts';
 
-/** The fields of a summary that only the page gets, for its picture. */
+/** The fields of a summary that only the page gets, for its picture and its tabs. */
 export interface PictureData {
   readonly lastWrites?: LastWrites;
   readonly nodeData?: readonly NodeData[];
+  readonly catchUp?: CatchUpView;
+  readonly durability?: DurabilityView | null;
   /** Without a subscription, it has only the commands with keys, and no values from files. */
   readonly typed?: TypedData;
 }

@@ -356,10 +356,7 @@ export interface RunSummary extends HazardSummary, PictureData {
    * stopped, their files decide. Absent without Sentinels.
    */
   readonly namedMasters?: readonly NodeIndex[];
-  /**
-   * The replication streams of masters that have replicas. Only the first forty are included, plus
-   * those of the shard that the UI requests in `streamsOf`.
-   */
+  /** The replication streams of the first forty masters that have replicas. */
   readonly streams: readonly StreamView[];
   readonly ledger: LedgerSummary;
   /** The largest groups of lost writes, followed by the largest groups of at-risk writes. */

@@ -264,8 +264,10 @@ export interface ViewSubscription {
   /** The node whose view of slot ownership is shown, or -1 for the actual ownership. */
   readonly seenBy: NodeIndex;
   readonly packets: boolean;
-  /** The index of a shard whose replication streams are always included in summaries. */
-  readonly streamsOf?: number;
+  /** A node of the shard whose replicas are described in summaries, or -1 for all shards. */
+  readonly replicasOf?: number;
+  /** The node whose persistence is described in summaries. */
+  readonly durabilityOf?: number;
   /** A node of the shard whose last writes are included in summaries. The default is node 0. */
   readonly writesOf?: NodeIndex;
   /** Whether summaries include all typed commands, and the values of their keys in each node's files. */

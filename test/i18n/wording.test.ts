@@ -36,7 +36,7 @@ test('no string says “all 2”', () => {
 
   const texts = counted.map(([key]) => translate('en', key.replace(/_other$/, ''), twos));
 
-  expect(texts).toContain('Cut power to both nodes');
+  expect(texts).toContain('If both nodes lose power');
   expect(texts.filter((text) => !/\bboth\b/i.test(text ?? ''))).toEqual([]);
 });
 

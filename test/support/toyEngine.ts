@@ -172,6 +172,8 @@ export const toyEngine: Engine = {
       typed: null,
     }),
     nodeData: () => [],
+    catchUpView: () => ({ sources: [], syncs: [] }),
+    durabilityView: () => null,
     firstKeyOf: () => undefined,
     typedKeys: () => [],
     sentinelViews: () => [],

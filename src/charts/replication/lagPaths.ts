@@ -4,15 +4,15 @@ import { area, line } from 'd3-shape';
 
 export interface LagSample {
   readonly atUs: number;
-  /** NaN if the replica or its master was down, or if the node was not a replica. */
-  readonly lagUs: number;
+  /** In µs or bytes. NaN if the replica or its master was down, or if the node was not a replica. */
+  readonly lag: number;
   readonly isFullSync: boolean;
 }
 
 export interface LagPlot {
   readonly fromUs: number;
   readonly toUs: number;
-  readonly lagUsMax: number;
+  readonly lagMax: number;
   readonly widthPx: number;
   readonly heightPx: number;
 }
@@ -43,10 +43,10 @@ export function lagScaleUs(peakUs: number): number {
 export function lagPaths(samples: readonly LagSample[], plot: LagPlot): LagPaths {
   const baseline = plot.heightPx - INSET_PX;
   const x = scaleLinear([plot.fromUs, plot.toUs], [0, plot.widthPx]);
-  const y = scaleLinear([0, plot.lagUsMax], [baseline, INSET_PX]).clamp(true);
+  const y = scaleLinear([0, plot.lagMax], [baseline, INSET_PX]).clamp(true);
   const xOf = ({ atUs }: LagSample): number => x(atUs);
-  const yOf = ({ lagUs }: LagSample): number => y(lagUs);
-  const isKnown = ({ lagUs }: LagSample): boolean => !Number.isNaN(lagUs);
+  const yOf = ({ lag }: LagSample): number => y(lag);
+  const isKnown = ({ lag }: LagSample): boolean => !Number.isNaN(lag);
   const starts = samples.filter((one, at) => !isKnown(one) && isKnown(samples[at - 1] ?? one));
   const shapes = {
     line: line(xOf, yOf).defined(isKnown),

@@ -79,16 +79,30 @@ export function onDiskDone(
  */
 export function losePower(world: World, host: number): void {
   const disk = diskOf(world, host);
-  const oldUs = world.nowUs - WRITE_BACK_US;
-  const source = disk.renamedUs <= oldUs ? disk.names : disk.durableNames;
   const names = new Map<string, Inode>();
-  for (const [path, inode] of source) {
-    const isOld = inode.writtenUs <= oldUs;
-    const left = isOld ? inode.cached : (inode.durable ?? EMPTY);
-    const tail = inode.tail === null ? null : tailLeft(inode.tail, isOld ? Infinity : oldUs);
-    names.set(path, { ...inode, cached: left, durable: left, tail });
+  for (const [path, inode] of survivingNames(world, host)) {
+    const { value, writtenBackUs } = survivingContent(world, inode);
+    const tail = inode.tail === null ? null : tailLeft(inode.tail, writtenBackUs);
+    names.set(path, { ...inode, cached: value, durable: value, tail });
   }
   disk.powerCuts++;
   disk.names = names;
   disk.durableNames = new Map(names);
+}
+
+/** The directory entries that a power failure would leave. */
+export function survivingNames(world: World, host: number): ReadonlyMap<string, Inode> {
+  const disk = diskOf(world, host);
+  return disk.renamedUs <= world.nowUs - WRITE_BACK_US ? disk.names : disk.durableNames;
+}
+
+/** The content that a power failure would leave, and the time up to which appends need no fsync. */
+export function survivingContent(
+  { nowUs }: World,
+  inode: Inode,
+): { readonly value: FileValue; readonly writtenBackUs: number } {
+  const oldUs = nowUs - WRITE_BACK_US;
+  return inode.writtenUs <= oldUs
+    ? { value: inode.cached, writtenBackUs: Infinity }
+    : { value: inode.durable ?? EMPTY, writtenBackUs: oldUs };
 }

@@ -34,7 +34,7 @@ const MASTERS_MAX = 40;
  * Collects the trace events of full syncs by node: the sync steps of each replica, and the saves of
  * each master.
  */
-class SyncSteps {
+export class SyncSteps {
   readonly kinds = STEPS;
   private readonly steps = new Map<number, TraceEvent[]>();
 
@@ -60,21 +60,17 @@ const STEPS: ReadonlySet<TraceKind> = new Set([
   'repl.saveStarted',
 ]);
 
-/**
- * Describes the replication stream of each master that has replicas, for display.
- *
- * @param shard a shard whose masters are always included, even if the list is truncated
- */
-export function streamViews(world: World, past: TracePast, shard?: number): readonly StreamView[] {
-  const steps = readTrace(past, 'fullSyncs', world.traceSeq, '', () => new SyncSteps());
+export function readSyncSteps(world: World, past: TracePast): SyncSteps {
+  return readTrace(past, 'fullSyncs', world.traceSeq, '', () => new SyncSteps());
+}
+
+/** Describes the replication stream of each master that has replicas, for display. */
+export function streamViews(world: World, past: TracePast): readonly StreamView[] {
+  const steps = readSyncSteps(world, past);
   const masters = world.servers.filter(
     (server) => server !== null && holdsData(server) && isFollowed(server),
   ) as ServerState[];
-  return masters
-    .filter(
-      ({ process }, at) => at < MASTERS_MAX || world.shared.processes[process]?.shard === shard,
-    )
-    .map((server) => viewOf(world, server, steps));
+  return masters.slice(0, MASTERS_MAX).map((server) => viewOf(world, server, steps));
 }
 
 /** Whether a server has replicas. In chained replication, this can also be true of a replica. */
@@ -101,7 +97,7 @@ function viewOf(world: World, server: ServerState, steps: SyncSteps): StreamView
   };
 }
 
-function followerView(
+export function followerView(
   world: World,
   { process, replication }: ServerState,
   client: Client,

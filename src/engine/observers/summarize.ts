@@ -83,13 +83,8 @@ export function clientSecond(world: World): ClientSecond {
  *
  * @param trace all retained trace events of the current timeline, without gaps: either a list that
  *   ends now, or a trace that successive calls read incrementally
- * @param streamsOf a shard whose replication streams are always included
  */
-export function summarize(
-  world: World,
-  trace: TracePast | readonly TraceEvent[],
-  streamsOf?: number,
-): RunSummary {
+export function summarize(world: World, trace: TracePast | readonly TraceEvent[]): RunSummary {
   const past = 'readings' in trace ? trace : pastOf(trace);
   const cases = casesOf(world, past);
   const isWatched = world.processes.some(isSentinel);
@@ -123,7 +118,7 @@ export function summarize(
     sentinels,
     ...(unannounced.length > 0 && { unannouncedMasters: unannounced }),
     ...(isWatched && { namedMasters: named }),
-    streams: streamViews(world, past, streamsOf),
+    streams: streamViews(world, past),
     ledger: summarizeLedger(world, writes),
     unsafeGroups: unsafeGroups(world, writes),
     unsafeTimes: unsafeTimes(world, writes),

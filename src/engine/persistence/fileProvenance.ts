@@ -9,9 +9,13 @@ import type { StreamEntries } from '../server/propagation/StreamEntries.ts';
 import { isRaw, type RawFile, type StampAt } from './aof/aofFiles.ts';
 import type { RdbContent } from './PersistenceState.ts';
 
-export function fileProvenance({ cached, tail }: Inode): Provenance {
+/** @param count the number of appended commands to consider */
+export function fileProvenance(
+  { cached, tail }: Inode,
+  count = tail?.items.length ?? 0,
+): Provenance {
   const items = tail?.items as StreamEntries | undefined;
-  for (let at = (items?.length ?? 0) - 1; at >= 0; at--) {
+  for (let at = count - 1; at >= 0; at--) {
     const command = items?.at(at);
     if (command?.stamp) return provenanceAt(command);
   }

@@ -68,9 +68,8 @@ function sourceNow(
   server: ServerState,
   master: ServerState,
 ): Omit<ReplicaLinkState, 'master' | 'isCut' | 'isTargetFull'> {
-  const { masterHost, link, overflows } = master.replication;
+  const { masterHost, link } = master.replication;
   const connections = master.clients.size + ownLinks(world, master).connections;
-  const overflowUnix = overflows.get(server.process) ?? -Infinity;
   return {
     login: loginNow(server, master),
     isProtectedMode: isProtectedMode(world, server, master),
@@ -79,8 +78,12 @@ function sourceNow(
     isOrphan: masterHost !== null && link !== 'connected',
     isSourceFull: !configBool(master, 'repl-diskless-sync') && isDiskFull(world, master),
     snapshot: snapshotProblem(server, master),
-    hasOverflowed: master.unixtime - overflowUnix <= OVERFLOW_SECONDS,
+    hasOverflowed: hasOverflowed(master, server.process),
   };
+}
+
+export function hasOverflowed({ unixtime, replication }: ServerState, replica: number): boolean {
+  return unixtime - (replication.overflows.get(replica) ?? -Infinity) <= OVERFLOW_SECONDS;
 }
 
 function stateOf(world: World, server: ServerState, master: number): ReplicaLinkState['master'] {

@@ -25,7 +25,7 @@ export function closeClientOnOutputBufferLimitReached(
   if (replica === undefined || backlog === null || replica.nextSeq < 0 || client.closeAsap) return;
   const used = outputBytes(backlog, replica.nextOffset);
   const { hardBytes, softBytes, softSeconds } = outputLimit(server, 'slave');
-  const hard = hardBytes === 0 ? 0 : Math.max(hardBytes, configNumber(server, 'repl-backlog-size'));
+  const hard = replicaHardLimit(server, hardBytes);
   const isOverSoft = softBytes > 0 && used >= softBytes;
   if (!isOverSoft) replica.softLimitUnix = 0;
   else if (replica.softLimitUnix === 0) replica.softLimitUnix = server.unixtime;
@@ -36,4 +36,9 @@ export function closeClientOnOutputBufferLimitReached(
   server.replication.overflows.set(processOf(world, client), server.unixtime);
   const text = `Client ${catClientInfoString(world, server, client)} scheduled to be closed ASAP for overcoming of output buffer limits.`;
   log(world, server, 'warning', text);
+}
+
+/** The hard limit that applies, which is never below the size of the backlog. 0 means no limit. */
+export function replicaHardLimit(server: ServerState, hardBytes: number): number {
+  return hardBytes === 0 ? 0 : Math.max(hardBytes, configNumber(server, 'repl-backlog-size'));
 }

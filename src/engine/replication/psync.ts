@@ -140,13 +140,14 @@ function checkPartialResync(
   asked: string,
   offset: number,
 ): FullReason | null {
-  const { replId, replId2, secondReplOffset, backlog, masterReplOffset } = server.replication;
-  const id = asked.toLowerCase();
+  const { replId, replId2, secondReplOffset, masterReplOffset } = server.replication;
+  const reason = whyFullSync(server, asked, offset);
+  if (reason === null) return null;
   const name = replicaName(world, client);
   const logNotice = (text: string): void => log(world, server, 'notice', text);
-  if (id !== replId && (id !== replId2 || offset > secondReplOffset)) {
-    if (asked === '?') logNotice(`Full resync requested by replica ${name}`);
-    else if (id !== replId2)
+  if (reason === 'noHistory' || reason === 'otherId' || reason === 'aheadOfId2') {
+    if (reason === 'noHistory') logNotice(`Full resync requested by replica ${name}`);
+    else if (reason === 'otherId')
       logNotice(
         "Partial resynchronization not accepted: Replication ID mismatch (Replica asked for '" +
           `${asked}', my replication IDs are '${replId}' and '${replId2}')`,
@@ -156,10 +157,8 @@ function checkPartialResync(
         'Partial resynchronization not accepted: Requested offset for second ID was ' +
           `${offset}, but I can reply up to ${secondReplOffset}`,
       );
-    return asked === '?' ? 'noHistory' : id === replId2 ? 'aheadOfId2' : 'otherId';
+    return reason;
   }
-  const first = backlog?.firstByteOffset ?? 0;
-  if (backlog !== null && offset >= first && offset <= first + backlog.histlen) return null;
   logNotice(
     `Unable to partial resync with replica ${name} for lack of backlog (Replica request was: ${offset}).`,
   );
@@ -167,8 +166,18 @@ function checkPartialResync(
     logNotice(
       `Warning: replica ${name} tried to PSYNC with an offset that is greater than the ${wordsOf(server).master} replication offset.`,
     );
+  return reason;
+}
+
+/** Why PSYNC with this replication ID and offset needs a full sync, or null if it does not. */
+export function whyFullSync(server: ServerState, asked: string, offset: number): FullReason | null {
+  const { replId, replId2, secondReplOffset, backlog } = server.replication;
+  const id = asked.toLowerCase();
+  if (id !== replId && (id !== replId2 || offset > secondReplOffset))
+    return asked === '?' ? 'noHistory' : id === replId2 ? 'aheadOfId2' : 'otherId';
   if (backlog === null) return 'noBacklog';
-  return offset < first ? 'beforeBacklog' : 'beyondBacklog';
+  if (offset < backlog.firstByteOffset) return 'beforeBacklog';
+  return offset > backlog.firstByteOffset + backlog.histlen ? 'beyondBacklog' : null;
 }
 
 /**

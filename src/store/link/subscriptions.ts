@@ -40,10 +40,12 @@ export function mergeSubscriptions(
   all: readonly FrameSections[],
   seenBy: number,
 ): ViewSubscription {
-  const streamsOf = all.findLast((one) => one.streamsOf !== undefined)?.streamsOf;
+  const replicasOf = all.findLast((one) => one.replicasOf !== undefined)?.replicasOf;
+  const durabilityOf = all.findLast((one) => one.durabilityOf !== undefined)?.durabilityOf;
   const writesOf = all.findLast((one) => one.writesOf !== undefined)?.writesOf;
   return {
-    ...(streamsOf === undefined ? {} : { streamsOf }),
+    ...(replicasOf === undefined ? {} : { replicasOf }),
+    ...(durabilityOf === undefined ? {} : { durabilityOf }),
     ...(writesOf === undefined ? {} : { writesOf }),
     ...(all.some((one) => one.typed) && { typed: true }),
     beliefs: all.some((one) => one.beliefs),

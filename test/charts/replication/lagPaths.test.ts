@@ -2,11 +2,11 @@ import { expect, test } from 'vitest';
 import { lagPaths, lagScaleUs } from '../../../src/charts/replication/lagPaths.ts';
 
 /** A sample is 10 px wide. With the inset of 4 px, no lag is at y = 104 and 1000 µs are at y = 4. */
-const PLOT = { fromUs: 0, toUs: 10, lagUsMax: 1_000, widthPx: 100, heightPx: 108 };
+const PLOT = { fromUs: 0, toUs: 10, lagMax: 1_000, widthPx: 100, heightPx: 108 };
 
 function pathsOf(lags: readonly number[], syncing: readonly number[] = []) {
   return lagPaths(
-    lags.map((lagUs, atUs) => ({ atUs, lagUs, isFullSync: syncing.includes(atUs) })),
+    lags.map((lag, atUs) => ({ atUs, lag, isFullSync: syncing.includes(atUs) })),
     PLOT,
   );
 }

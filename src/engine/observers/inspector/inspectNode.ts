@@ -20,7 +20,6 @@ import { queueViews } from './queueViews.ts';
 import { savedFiles } from './savedFiles.ts';
 import { savedNodesText } from './savedNodesText.ts';
 import { topKeys } from './topKeys.ts';
-import { writeDepths } from '../writeDepths.ts';
 
 /** Maximum number of libraries to show, and of functions for each. */
 const NAMES_SHOWN = 12;
@@ -33,7 +32,6 @@ type Rows = InspectAnswer['rows'];
 
 export function inspectNode(world: World, node: NodeIndex, topic: InspectTopic): InspectAnswer {
   if (topic === 'files') return { topic, text: '', rows: savedFiles(world, node) };
-  if (topic === 'disk') return { topic, text: '', rows: writeDepths(world, node) };
   const server = world.servers[node] ?? null;
   if (server === null) {
     const text = topic === 'clusterNodes' ? savedNodesText(world, node) : '';

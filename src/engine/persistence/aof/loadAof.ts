@@ -69,7 +69,7 @@ export function loadAtOnce(world: World, server: ServerState): boolean {
   return world.servers[server.process] === server;
 }
 
-function namesOf({ base, incrs }: Manifest): string[] {
+export function namesOf({ base, incrs }: Manifest): string[] {
   return [...(base === null ? [] : [base]), ...incrs].map(({ name }) => name);
 }
 

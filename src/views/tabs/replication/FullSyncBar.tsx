@@ -3,11 +3,8 @@ import { fullSyncCost } from '../../../charts/replication/fullSyncCost.ts';
 import { formatBytes, formatInteger } from '../../../charts/formatQuantity.ts';
 import { formatClock, formatDuration } from '../../../charts/time/formatTime.ts';
 import { useT } from '../../../i18n/useT.ts';
-import type {
-  StreamReplicaView,
-  FullSyncView,
-  StreamView,
-} from '../../../protocol/replication/StreamView.ts';
+import type { SyncDetails } from '../../../protocol/replication/CatchUpView.ts';
+import type { FullSyncView } from '../../../protocol/replication/StreamView.ts';
 import { knownSeconds, onClientSeconds } from '../../../store/clientSeconds.ts';
 import { useRun } from '../../../store/run.ts';
 import { CostRow } from './CostRow.tsx';
@@ -16,31 +13,31 @@ import styles from './FullSyncBar.module.css';
 
 interface FullSyncBarProps {
   readonly sync: FullSyncView;
-  readonly follower: StreamReplicaView;
-  readonly stream: StreamView;
+  readonly details: SyncDetails;
   readonly name: string;
   readonly master: string;
 }
 
 /** The phases of a replica's full sync, with client throughput and latency on the same time axis. */
-export function FullSyncBar({ sync, follower, stream, name, master }: FullSyncBarProps) {
+export function FullSyncBar({ sync, details, name, master }: FullSyncBarProps) {
   const t = useT();
   const nowUs = useRun((run) => run.summary?.nowUs ?? 0);
   const seconds = useSyncExternalStore(onClientSeconds, knownSeconds);
   const { phases, ticks, answers, waits } = fullSyncCost(sync, nowUs, seconds);
-  const facts = { master, name, forkUs: stream.forkUs, outputBytes: follower.outputBytes };
+  const facts = { master, name, forkUs: details.forkUs, outputBytes: details.outputBytes };
   const beside = (worst: string, before: string | undefined): string =>
     before === undefined ? worst : t('replication.costBeside', { worst, before });
   return (
     <div className={styles.sync}>
-      <h2>
+      <h3>
         {sync.onlineAtUs < 0
           ? t('replication.syncRunning', { name, at: formatClock(sync.askedAtUs) })
           : t('replication.syncFinished', { name, at: formatClock(sync.onlineAtUs) })}
-      </h2>
+      </h3>
       <ol className={styles.phases}>
         {phases.map(({ name: phase, lastsUs, isRunning }) => (
           <li key={phase} data-phase={phase} data-running={isRunning || undefined}>
+            <i />
             {t(`replication.phase_${phase}`)} {formatDuration(lastsUs)}
           </li>
         ))}
@@ -90,7 +87,7 @@ export function FullSyncBar({ sync, follower, stream, name, master }: FullSyncBa
 }
 
 /** Explains a full sync over two connections, and shows the replica's buffer while it fills. */
-function ReplicaBuffer({ sync, name, master }: Omit<FullSyncBarProps, 'follower' | 'stream'>) {
+function ReplicaBuffer({ sync, name, master }: Omit<FullSyncBarProps, 'details'>) {
   const t = useT();
   if (sync.buffer === undefined) return null;
   const { bytes, limitBytes } = sync.buffer;

@@ -1,6 +1,6 @@
 import { formatBytes } from '../../../charts/formatQuantity.ts';
 import { useT } from '../../../i18n/useT.ts';
-import type { StreamReplicaView } from '../../../protocol/replication/StreamView.ts';
+import type { SyncVerdict } from '../../../protocol/replication/StreamView.ts';
 import {
   compareWith,
   isSameSetup,
@@ -10,28 +10,29 @@ import {
 import { useRun } from '../../../store/run.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { backlogSizeForPartialResync } from '../../../charts/replication/backlogSizeForPartialResync.ts';
-import styles from './StreamSection.module.css';
+import styles from './Replication.module.css';
 
 const DIRECTIVE = 'repl-backlog-size';
 
 interface LargerBacklogProps {
-  readonly follower: StreamReplicaView;
+  readonly node: number;
+  readonly verdict: SyncVerdict;
   readonly name: string;
 }
 
 /** Offers to rerun the simulation with a backlog large enough for a partial resync. */
-export function LargerBacklog({ follower: { node, verdict }, name }: LargerBacklogProps) {
+export function LargerBacklog({ node, verdict, name }: LargerBacklogProps) {
   const t = useT();
   const isLive = useRun((run) => run.isLive);
   const comparison = useComparison();
-  const bytes = verdict === null ? null : backlogSizeForPartialResync(verdict);
+  const bytes = backlogSizeForPartialResync(verdict);
   if (bytes === null || isLive) return null;
   const size = formatBytes(bytes);
   const value = String(bytes);
   const tried = comparison?.tried.find(({ setup }) => setup.config[DIRECTIVE] === value);
   if (comparison === null || tried === undefined) {
     return (
-      <p className={styles.again}>
+      <p className={styles.note}>
         {t('replication.wouldReach', { size })}{' '}
         <Button onClick={() => compareWith({ config: { [DIRECTIVE]: value } })}>
           {t('replication.trySize', { size })}
@@ -40,13 +41,13 @@ export function LargerBacklog({ follower: { node, verdict }, name }: LargerBackl
     );
   }
   const { outcome, setup } = tried;
-  if (outcome === null) return <p className={styles.again}>{t('replication.trying', { size })}</p>;
-  if (outcome === 'failed') return <p className={styles.again}>{t('replication.notTried')}</p>;
+  if (outcome === null) return <p className={styles.note}>{t('replication.trying', { size })}</p>;
+  if (outcome === 'failed') return <p className={styles.note}>{t('replication.notTried')}</p>;
   const then = outcome.verdicts[node];
   const hasGoneOn = then?.fullReason === null;
   const missed = formatBytes(then === undefined ? 0 : then.newestByte + 1 - then.askedByte);
   return (
-    <p className={styles.again}>
+    <p className={styles.note}>
       {t(hasGoneOn ? 'replication.triedGoesOn' : 'replication.triedFull', { size, name, missed })}{' '}
       <Button onClick={() => void reopen(comparison, setup)}>{t('replication.openTried')}</Button>
     </p>
@@ -63,7 +64,7 @@ export function OriginalBacklog() {
   if (first.config[DIRECTIVE] === open.config[DIRECTIVE]) return null;
   const size = formatBytes(Number(open.config[DIRECTIVE]));
   return (
-    <p className={styles.again}>
+    <p className={styles.note}>
       {t('replication.isTried', { size })}{' '}
       <Button onClick={() => void reopen(comparison, first)}>
         {t('replication.openOriginal')}

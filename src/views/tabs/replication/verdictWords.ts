@@ -6,6 +6,10 @@ import type { SyncVerdict } from '../../../protocol/replication/StreamView.ts';
 
 const ID_LENGTH = 8;
 
+export function shortId(replId: string): string {
+  return `${replId.slice(0, ID_LENGTH)}…`;
+}
+
 export function verdictWords(verdict: SyncVerdict, replica: string, master: string, t: T): string {
   const { askedByte, firstByte, newestByte, secondOffset } = verdict;
   const about = {
@@ -18,8 +22,8 @@ export function verdictWords(verdict: SyncVerdict, replica: string, master: stri
     second: formatInteger(secondOffset),
     missed: formatBytes(newestByte + 1 - askedByte),
     gone: formatBytes(firstByte - askedByte),
-    askedId: `${verdict.askedId.slice(0, ID_LENGTH)}…`,
-    ownId: `${verdict.replId.slice(0, ID_LENGTH)}…`,
+    askedId: shortId(verdict.askedId),
+    ownId: shortId(verdict.replId),
   };
   switch (verdict.fullReason) {
     case null:

@@ -1,0 +1,117 @@
+/** Describes how far a node's writes have come: to its memory, to the page cache, or to the disk. */
+import { SECOND_US } from '../../../base/timeUnits.ts';
+import { holdsData } from '../../../protocol/deployment.ts';
+import type {
+  DataFileView,
+  DurabilityView,
+  KeptWrites,
+  PersistenceMethod,
+  PersistingProcess,
+} from '../../../protocol/DurabilityView.ts';
+import { diskOf, pathOf } from '../../disk/Disk.ts';
+import type { Process } from '../../kernel/Process.ts';
+import type { World } from '../../kernel/World.ts';
+import { hostOfServer } from '../../persistence/aof/AofState.ts';
+import { isOfRedis } from '../../persistence/aof/aofText.ts';
+import { configBool, configText } from '../../server/config/config.ts';
+import type { ServerState } from '../../server/ServerState.ts';
+import { everyNode, isAlive, masterNodeOf, virtualUs } from '../../topology/identity.ts';
+import { positionOf } from '../lastWrites/shardHistories.ts';
+import { countMissing, keptAfterShutdown, keptIn, loadedPosition } from './keptWrites.ts';
+import { restartFiles, restartSettings, type Medium } from './restartFiles.ts';
+
+/** Returns null if the node is a Sentinel, or does not exist. */
+export function durabilityView(world: World, node: number): DurabilityView | null {
+  const process = world.processes[node];
+  if (process === undefined || !holdsData(process)) return null;
+  const server = world.servers[node];
+  const position = positionOf(world, node);
+  const afterCrash = keptIn(world, node, 'cache', position);
+  return {
+    node,
+    hasPower: world.hosts[process.host]?.isUp === true,
+    isDiskFull: diskOf(world, process.host).isFull,
+    writes: countMissing(world, position, 0),
+    hasOlderWrites: world.ledger.log.start > 1,
+    notInCache: countUnstored(world, process, 'cache'),
+    notOnDisk: countUnstored(world, process, 'disk'),
+    restartsWithAof: restartSettings(world, process).hasAof,
+    afterCrash,
+    afterPowerFailure: keptIn(world, node, 'disk', position),
+    process: server ? describeProcess(world, server, afterCrash) : null,
+    replicas: everyNode(world)
+      .filter((one) => one !== node && world.servers[one] && masterNodeOf(world, one) === node)
+      .map((replica) => ({
+        node: replica,
+        missing: countMissing(world, position, positionOf(world, replica)),
+        afterPowerFailure: keptIn(world, replica, 'disk', position),
+      })),
+    files: listFiles(world, process),
+  };
+}
+
+/** Counts against the open AOF or else against the newest files, even if a restart would ignore them. */
+function countUnstored(world: World, process: Process, medium: Medium): number {
+  const server = world.servers[process.index];
+  const settings = {
+    ...restartSettings(world, process),
+    ...(server && { dbfilename: configText(server, 'dbfilename') }),
+  };
+  const count = (hasAof: boolean): number => {
+    const files = restartFiles(world, process, { ...settings, hasAof }, medium);
+    return countMissing(world, positionOf(world, process.index), loadedPosition(files));
+  };
+  return server?.aof?.state === 'on' ? count(true) : Math.min(count(true), count(false));
+}
+
+function describeProcess(
+  world: World,
+  server: ServerState,
+  afterCrash: KeptWrites,
+): PersistingProcess {
+  const { savePoints, child } = server.persistence;
+  const hasSaveRules = savePoints.length > 0;
+  const withoutAof = hasSaveRules ? 'snapshots' : 'off';
+  const hasAof = configBool(server, 'appendonly');
+  const master = masterNodeOf(world, server.process);
+  return {
+    method: hasAof ? (configText(server, 'appendfsync') as PersistenceMethod) : withoutAof,
+    hasSaveRules,
+    activity: findActivity(server),
+    snapshotInUs: timeToSnapshotUs(world, server),
+    addedSyncUs: diskOf(world, hostOfServer(world, server)).addedSyncUs,
+    isFsyncSuspended: hasAof && child !== null && configBool(server, 'no-appendfsync-on-rewrite'),
+    afterShutdown: keptAfterShutdown(world, server, afterCrash),
+    master,
+    behind: countMissing(world, positionOf(world, master), server.provenance.position),
+  };
+}
+
+function findActivity({ isLoading, aof, persistence }: ServerState): PersistingProcess['activity'] {
+  if (isLoading) return 'loading';
+  if (aof?.state === 'waitRewrite') return 'firstAof';
+  if (persistence.child?.target === 'aof') return 'rewrite';
+  return persistence.child?.target === 'disk' ? 'snapshot' : null;
+}
+
+function timeToSnapshotUs(
+  world: World,
+  { process, persistence, dirty }: ServerState,
+): number | null {
+  const rules = persistence.savePoints.filter(([, changes]) => dirty >= changes);
+  if (rules.length === 0 || persistence.child !== null || !isAlive(world, process)) return null;
+  const dueUnix = persistence.lastSaveUnix + Math.min(...rules.map(([seconds]) => seconds));
+  return Math.max(0, virtualUs(world, process, dueUnix * 1_000) + SECOND_US - world.nowUs);
+}
+
+function listFiles(world: World, { host, index }: Process): readonly DataFileView[] {
+  const prefix = pathOf(index, '');
+  return [...diskOf(world, host).names]
+    .filter(([path, inode]) => path.startsWith(prefix) && isOfRedis(path, inode))
+    .map(([path, { cached, tail, writtenUs }]) => ({
+      path: path.slice(prefix.length),
+      bytes: cached.bytes + (tail?.bytes ?? 0),
+      writtenUs,
+    }))
+    .toSorted((a, b) => (a.path < b.path ? -1 : 1));
+}
