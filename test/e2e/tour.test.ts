@@ -4,19 +4,26 @@ import { expect, type Locator } from '@playwright/test';
 import {
   cardOf,
   clockOf,
+  command,
   headlineBarOf,
   headlineOf,
   nodeOf,
   openCluster,
   pause,
   play,
-  playFast,
+  playButton,
   scrubBack,
+  speedUp,
   waitForClock,
 } from './controls.ts';
 import { test } from './fixtures.ts';
 
-test.use({ openDocks: [], viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
+test.use({
+  openDocks: [],
+  viewport: { width: 1366, height: 768 },
+  reducedMotion: 'reduce',
+  actionTimeout: 30_000,
+});
 
 const TOUR = readFileSync(new URL('../../docs/tour.md', import.meta.url), 'utf8');
 const SLOW = { timeout: 90_000 };
@@ -41,9 +48,11 @@ test('the tour builds, loads, breaks, rewinds and shares a cluster', async ({ pa
   await openCluster(page);
   await expect(button('Add a shard')).toContainText(named('+ Shard').slice(2));
   await button('Add a shard').click();
-  await playFast(page);
+  await expect(playButton(page)).toBeHidden();
+  await speedUp(page);
   await expect(headlineOf(page)).toContainText(/Adding shard D took/, SLOW);
   await pause(page);
+  await command(page, 'Speed: 1×');
   await expect(button('All commands')).toBeVisible();
 
   await page.getByRole('button', { name: 'Change the traffic' }).click();
@@ -64,7 +73,7 @@ test('the tour builds, loads, breaks, rewinds and shares a cluster', async ({ pa
   const killedAtS = await clockOf(page);
   await button('Kill a node').click();
   await page.getByRole('menuitem', { name: /^Kill A(?![A-Z/])/ }).click();
-  await playFast(page);
+  await play(page);
   await expect(nodeOf(page, 'A/1')).toContainText('master', SLOW);
   await pause(page);
   await expect(headlineBarOf(page)).toContainText(/\d+ writes? lost/);
