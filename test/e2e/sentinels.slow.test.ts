@@ -1,7 +1,6 @@
 /** Tests the Sentinel views: the topology, one Sentinel's view, and the events of all Sentinels. */
 import { expect, type Page } from '@playwright/test';
 import { SECOND_US as S } from '../../src/base/timeUnits.ts';
-import { EVENT_WORDS } from '../../src/i18n/sentinel/eventWords.table.ts';
 import {
   clickNode,
   clockOf,
@@ -57,16 +56,17 @@ test('the feed reads as redis-cli prints it, explains its events and leads to th
   await openPage(page, linkAfter(8));
   await expect(sentinelRow(page, 'S1')).toContainText('A/1: healthy');
   await page.keyboard.press('7');
-  const verdicts = page.getByRole('row', { name: 'S2 A/1: healthy – A/1 1' });
-  await expect(verdicts).toBeVisible();
-  const feed = page.getByRole('list', { name: 'Sentinel events' });
-  await expect(feed).toContainText('Reading messages... (press Ctrl-C to quit)');
-  await page.getByRole('combobox', { name: 'Event source' }).selectOption('S2');
+  await expect(
+    page.getByRole('row', { name: 'S2 A/1 is not marked as down – A/1 1' }),
+  ).toBeVisible();
+  const feed = page.getByRole('region', { name: 'Sentinel events' });
+  await page.getByRole('button', { name: 'Rewind to the last choice' }).click();
+  await expect(page.getByRole('heading', { name: 'Why A/1?' })).toBeVisible();
+  await page.getByRole('combobox', { name: 'Sentinel whose view' }).selectOption('S2');
+  await feed.getByRole('button').last().click();
+  await feed.getByRole('button', { name: 'Raw' }).click();
 
-  const odown = feed.getByRole('button', { name: /"\+odown"/ }).first();
-  await expect(odown).toContainText('4) "master mymaster 10.0.0.1 7000 #quorum 2/2"');
-  await odown.click();
-  await expect(feed.getByText(EVENT_WORDS['+odown'].en)).toBeVisible();
+  await feed.getByText('S2: +odown master mymaster 10.0.0.1 7000 #quorum 2/2').click();
   await expect.poll(() => clockOf(page)).toBeLessThan(KILLED_S + 3);
 });
 

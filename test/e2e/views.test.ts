@@ -232,7 +232,11 @@ testViews(
   'the views of a Sentinel deployment show its new master',
   pausedRun('mode sentinel; replicas 1; rate 5', ['5 kill A'], 20),
   [
-    ['sentinels', tab('Sentinels'), /S1 A\/1: healthy.*\+switch-master/],
+    [
+      'sentinels',
+      tab('Sentinels'),
+      /A\/1 replaced A.*A\/1 was promoted.*A not eligible: down.*\+switch-master/,
+    ],
     [
       'safety',
       async (page) => {

@@ -32,6 +32,9 @@ export function sentinelView(differs: Partial<SentinelView> = {}): SentinelView 
     failoverTimeoutMs: 180_000,
     parallelSyncs: 1,
     replicas: [],
+    isRunning: true,
+    ranking: [],
+    decidedBy: null,
     peers: [peerView(4), peerView(5)],
     ...differs,
   };

@@ -17,6 +17,7 @@ import { wrongOldPrediction, wrongPrediction } from './headline/judgePrediction.
 import { evidenceOf } from './headline/judgeStatement.ts';
 import { readHeadline, type ShownHeadline } from './headline/readHeadline.ts';
 import { outside, type Judgement } from './Judgement.ts';
+import { judgeSentinels } from './tabs/judgeSentinels.ts';
 import { openPage } from './openPage.ts';
 import { PhraseBook } from './PhraseBook.ts';
 import { judgeTimeline } from './timeline/judgeTimeline.ts';
@@ -62,6 +63,7 @@ export function judgeScreen(run: RecordedRun, { followed, hasRoles, diagnosis }:
   const english = read(new PhraseBook('en'));
   const chinese = read(new PhraseBook('zh-CN'));
   const judgements = [
+    ...judgeSentinels(summary, run),
     ...judgeLoad(summary.load, run),
     ...judgeHeadline(shown, english.texts.headline[0] ?? '', evidenceOf(run, summary)),
     ...buttons.flatMap((button) => judgeButton(button, run, diagnosis, english.book.t)),

@@ -7,7 +7,7 @@ import { hostOf, whenWallShows } from '../kernel/Host.ts';
 import type { World } from '../kernel/World.ts';
 import { getCurrentMasterAddress, nodeAt } from '../sentinel/addresses.ts';
 import { silenceOf } from '../sentinel/down.ts';
-import { whyIneligible } from '../sentinel/selectReplica.ts';
+import { rankReplicas, whyIneligible } from '../sentinel/selectReplica.ts';
 import { electionTimeoutMs, votesFor, votesNeeded } from '../sentinel/votes.ts';
 import {
   Flag,
@@ -34,6 +34,7 @@ function viewOf(me: Sentinel, master: Master): SentinelView {
   const isSdown = has(master, Flag.sDown);
   return {
     node: server.process,
+    isRunning: world.processes[server.process]?.state === 'running',
     name: master.name,
     address: nodeAt(world, getCurrentMasterAddress(master)),
     master: nodeAt(world, master),
@@ -62,7 +63,9 @@ function viewOf(me: Sentinel, master: Master): SentinelView {
       ineligible: whyIneligible(me, master, replica),
       priority: replica.slavePriority,
       offset: replica.slaveReplOffset,
+      runId: replica.runId,
     })),
+    ...readRanking(me, master),
     peers: master.sentinels.map((peer) => peerView(me, peer)),
   };
 }
@@ -76,6 +79,18 @@ function voteUntilUs(me: Sentinel, master: Master): number {
   if (leader === null || leaderEpoch !== me.state.currentEpoch) return -1;
   const untilUs = virtualUs(me, failoverStartMs + electionTimeoutMs(me, master));
   return untilUs > me.world.nowUs ? untilUs : -1;
+}
+
+function readRanking(me: Sentinel, master: Master): Pick<SentinelView, 'ranking' | 'decidedBy'> {
+  const replicas = rankReplicas(me, master);
+  const ranking = replicas.map((replica) => nodeAt(me.world, replica));
+  const [first, second] = replicas;
+  if (first === undefined || second === undefined) return { ranking, decidedBy: null };
+  if (first.slavePriority !== second.slavePriority) return { ranking, decidedBy: 'priority' };
+  return {
+    ranking,
+    decidedBy: first.slaveReplOffset === second.slaveReplOffset ? 'runId' : 'offset',
+  };
 }
 
 function silentSinceUs(me: Sentinel, master: Master): number {

@@ -10,8 +10,13 @@ import { Flag, has, nowMs, type Master, type Replica, type Sentinel } from './Se
 
 /** Source: sentinel.c, sentinelSelectSlave. */
 export function selectReplica(me: Sentinel, master: Master): Replica | null {
+  return rankReplicas(me, master)[0] ?? null;
+}
+
+/** Lists the eligible replicas, best first. */
+export function rankReplicas(me: Sentinel, master: Master): readonly Replica[] {
   const fit = master.replicas.filter((replica) => whyIneligible(me, master, replica) === null);
-  return fit.toSorted(compareReplicasForPromotion)[0] ?? null;
+  return fit.toSorted(compareReplicasForPromotion);
 }
 
 const PERIODS_OF_SILENCE = 5;

@@ -23,6 +23,9 @@ export type IneligibleReason =
   | 'oldInfo'
   | 'longWithoutMaster';
 
+/** The criteria by which a Sentinel orders the eligible replicas. Each breaks the ties of the previous one. */
+export const CRITERIA = ['priority', 'offset', 'runId'] as const;
+
 export interface ReplicaView {
   readonly node: NodeIndex;
   readonly isDown: boolean;
@@ -30,6 +33,7 @@ export interface ReplicaView {
   readonly ineligible: IneligibleReason | null;
   readonly priority: number;
   readonly offset: number;
+  readonly runId: string | null;
 }
 
 /** Another Sentinel, as seen by this one. */
@@ -45,6 +49,8 @@ export interface PeerView {
 export interface SentinelView {
   /** The node index of this Sentinel. */
   readonly node: NodeIndex;
+  /** False while the process is paused. A Sentinel without a process has no view. */
+  readonly isRunning: boolean;
   /** The master's name, e.g. `mymaster`. */
   readonly name: string;
   /** The node whose address this Sentinel gives to clients, or -1 if no node has that address. */
@@ -99,5 +105,9 @@ export interface SentinelView {
   readonly failoverTimeoutMs: number;
   readonly parallelSyncs: number;
   readonly replicas: readonly ReplicaView[];
+  /** The eligible replicas, in the order in which this Sentinel would promote them now. */
+  readonly ranking: readonly NodeIndex[];
+  /** The criterion that separates the first two of them, or null if there are fewer. */
+  readonly decidedBy: (typeof CRITERIA)[number] | null;
   readonly peers: readonly PeerView[];
 }

@@ -54,8 +54,8 @@ test('a Sentinel with several masters shows the gauge of its latest failover, or
 
 test('a Sentinel’s ring shows its view of the master, the replicas and the other Sentinels', () => {
   const replicas = [
-    { node: 1, isDown: true, ineligible: 'down', priority: 100, offset: 0 },
-    { node: 2, isDown: false, ineligible: null, priority: 100, offset: 0 },
+    { node: 1, isDown: true, ineligible: 'down', priority: 100, offset: 0, runId: null },
+    { node: 2, isDown: false, ineligible: null, priority: 100, offset: 0, runId: null },
   ] as const;
   const cells = sentinelBeliefs([sentinelView({ isSdown: true, isOdown: true, replicas })], 6);
   const row = Array.from(cells.slice(S1 * 6, S1 * 6 + 6), (cell) => cell & BELIEF_MASK);

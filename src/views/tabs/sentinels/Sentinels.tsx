@@ -1,41 +1,68 @@
 import { useState } from 'react';
 import { useT } from '../../../i18n/useT.ts';
-import { isSentinel, isRemoved } from '../../../protocol/deployment.ts';
+import { useNameOf } from '../../../store/nodeNames.ts';
 import { useRun } from '../../../store/run.ts';
-import { Comparison } from './Comparison.tsx';
+import { Board, BoardSection } from '../../../ui/Board.tsx';
 import { EventFeed } from './EventFeed.tsx';
+import { Opinions } from './Opinions.tsx';
+import { Ranking } from './Ranking.tsx';
+import { listMasterNames, readMonitored } from './readSteps.ts';
 import styles from './Sentinels.module.css';
+import { Steps } from './Steps.tsx';
 
-const ALL = -1;
+const AUTOMATIC = -1;
 
-/** Shows the Sentinels' views side by side, and the events that they publish. */
+/** Answers "How far is the failover?" for one monitored master. */
 export function Sentinels() {
   const t = useT();
-  const cards = useRun((run) => run.summary?.nodes) ?? [];
-  const sentinels = cards.filter((card) => isSentinel(card) && !isRemoved(card));
-  const [wanted, setWanted] = useState(ALL);
-  const chosen = sentinels.find(({ index }) => index === wanted) ?? null;
-  return (
-    <section className={styles.sentinels} aria-label={t('sentinels.tab')}>
-      <Comparison />
-      <header className={styles.choice}>
+  const nameOf = useNameOf();
+  const summary = useRun((run) => run.summary);
+  const [wantedName, setName] = useState('');
+  const [wanted, setWanted] = useState(AUTOMATIC);
+  if (summary === null) return null;
+  const names = listMasterNames(summary);
+  const name = names.includes(wantedName) ? wantedName : (names[0] ?? '');
+  const monitored = readMonitored(summary, name, wanted);
+  const { view, views, failover } = monitored;
+  const chosen = view?.node === wanted ? wanted : AUTOMATIC;
+  const controls = (
+    <>
+      {names.length > 1 && (
         <select
-          aria-label={t('sentinels.whose')}
-          value={chosen?.index ?? ALL}
-          onChange={({ target }) => setWanted(Number(target.value))}
+          aria-label={t('sentinels.master')}
+          value={name}
+          onChange={({ target }) => setName(target.value)}
         >
-          <option value={ALL}>{t('sentinels.all')}</option>
-          {sentinels.map(({ index, name }) => (
-            <option key={index} value={index}>
-              {name}
-            </option>
+          {names.toSorted().map((one) => (
+            <option key={one}>{one}</option>
           ))}
         </select>
-        <code className={styles.command}>
-          redis-cli {chosen !== null && `-h ${chosen.ip} -p ${chosen.port} `}PSUBSCRIBE '*'
-        </code>
-      </header>
-      <EventFeed key={chosen?.index ?? ALL} sentinel={chosen?.index ?? null} />
-    </section>
+      )}
+      {view && (
+        <span className={styles.note}>{t('sentinels.seenBy', { name: nameOf(view.node) })}</span>
+      )}
+      <select
+        aria-label={t('sentinels.whose')}
+        value={chosen}
+        onChange={({ target }) => setWanted(Number(target.value))}
+      >
+        <option value={AUTOMATIC}>{t('sentinels.automatic')}</option>
+        {views.map(({ node }) => (
+          <option key={node} value={node}>
+            {nameOf(node)}
+          </option>
+        ))}
+      </select>
+    </>
+  );
+  return (
+    <Board label={t('sentinels.tab')}>
+      <BoardSection title={t('sentinels.question')} controls={controls} isWide>
+        <Steps monitored={monitored} />
+      </BoardSection>
+      {view && <Ranking view={view} failover={failover} />}
+      <EventFeed master={name} sentinel={chosen} />
+      {view && <Opinions views={views} />}
+    </Board>
   );
 }
