@@ -14,9 +14,9 @@ function compareWithOwnRoutes({ world }: TestCluster, seen: Set<string>): void {
     const own = new WriteClassifier(world, []);
     const status = own.statusOf(serial);
     expect(shared.statusOf(serial)).toBe(status);
-    if (status === 'lost')
-      expect(explainLoss(world, shared, serial)).toEqual(explainLoss(world, own, serial));
     if ((shared.staysOf(serial)[0]?.since ?? serial) !== serial) seen.add(status);
+    if (status !== 'lost') continue;
+    expect(explainLoss(world, shared, serial)).toEqual(explainLoss(world, own, serial));
   }
 }
 
