@@ -60,7 +60,8 @@ proc start_server {options code} {
             r config rewrite
             uplevel 1 $code
         } error]} { set failure $error }
-        catch {[srv client] close}; catch {control kill $port}; lpop ::servers
+        catch {[srv client] close}; catch {control kill $port}
+        set ::servers [lrange $::servers 0 end-1]
     }
     lassign $outer ::tags ::singledb
     if {![info exists failure]} return

@@ -5,13 +5,11 @@ const PATTERNS: Readonly<Record<string, readonly RegExp[]>> = {
   CLUSTERSCAN: [/^clusterscan: /],
   'CLUSTER FLUSHSLOT': [/^cluster-flush-slot: /],
   'cluster-announce-client-*': [/^announce-client-(ip|ports): Set cluster announced/],
-  'several databases': [
+  'keys left by a test of several databases': [
     // The test before these stops at SELECT 15, and leaves three keys on node 2.
     /^cluster-migrateslots: .*\(slot 0 from node 0 to 2\) - [A-Z]+ command .*Expected '(3'|.*6ZJ.:key)/,
-    /^multidb: /,
-    /DB index is out of range/,
-    /database permissions$/,
   ],
+  'several databases': [/^multidb: /, /DB index is out of range/, /database permissions$/],
   'real disk': [
     /adapter: refused to run (cp|mkdir)/,
     /couldn't (open|read file) "\S+\.conf"/,
