@@ -83,6 +83,8 @@ function clusterFile(source: string, name: string): TestFile {
 function sentinelFile(name: string): TestFile {
   const script = ['tests/sentinel/run.tcl', '--single', name];
   const bridgeFlags = flagsOf('--mode sentinel --replicas 4 --sentinels 5', COMMON_CONFIG);
+  // This file races against real time, and sometimes fails on a busy machine.
+  if (name === '03-runtime-reconf') bridgeFlags.push('--clock', 'manual');
   return { suite: 'Sentinel', name, script, bridgeFlags };
 }
 
