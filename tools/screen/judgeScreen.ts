@@ -20,6 +20,8 @@ import { outside, type Judgement } from './Judgement.ts';
 import { judgeSentinels } from './tabs/judgeSentinels.ts';
 import { openPage } from './openPage.ts';
 import { PhraseBook } from './PhraseBook.ts';
+import { judgePersistenceTab } from './tabs/judgePersistenceTab.ts';
+import { judgeReplicationTab } from './tabs/judgeReplicationTab.ts';
 import { judgeTimeline } from './timeline/judgeTimeline.ts';
 import { readShownTimeline, textsOfTimeline } from './timeline/readShownTimeline.ts';
 import { judgeLoad } from './judgeLoad.ts';
@@ -69,6 +71,8 @@ export function judgeScreen(run: RecordedRun, { followed, hasRoles, diagnosis }:
     ...buttons.flatMap((button) => judgeButton(button, run, diagnosis, english.book.t)),
     ...judgeCards(cards, run),
     ...judgeTotals(cards, summary, run),
+    ...judgeReplicationTab(run),
+    ...judgePersistenceTab(run, followed),
     ...(english.timeline ? judgeTimeline(english.timeline, summary, run, english.book) : []),
     ...[english, chinese].map(({ book, texts }) => {
       const claim =

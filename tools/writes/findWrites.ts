@@ -93,7 +93,7 @@ function inIsolation(world: World, act: (copy: World) => void): readonly (Server
 }
 
 /** The supervisor would restart processes and delete their files while the copy is examined. */
-function disableSupervisor({ supervisor, shared }: World): void {
+export function disableSupervisor({ supervisor, shared }: World): void {
   if (supervisor === undefined) return;
   const options = supervisionOf({ ...shared.setup, supervision: {} });
   supervisor.rollouts = [];

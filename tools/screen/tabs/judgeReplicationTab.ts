@@ -1,0 +1,143 @@
+/** Compares the Replication tab with INFO, and its predictions with a copy in which the replica reconnects. */
+import { SECOND_US } from '../../../src/base/timeUnits.ts';
+import { catchUpView, copyWorld, createTraceSink, giveInput } from '../../../src/engine/index.ts';
+import type {
+  ReplicaProgress,
+  ReplicationSource,
+} from '../../../src/protocol/replication/CatchUpView.ts';
+import { NO_WORKLOAD } from '../../../src/protocol/RunSetup.ts';
+import { pastOf } from '../../../src/protocol/TracePast.ts';
+import { chooseAnswer, explainAnswer } from '../../../src/views/tabs/replication/catchUpWords.ts';
+import { replicaBar, sourceBar } from '../../../src/views/tabs/replication/offsetBars.ts';
+import { advance } from '../../simulation/runSwarm.ts';
+import { disableSupervisor } from '../../writes/findWrites.ts';
+import type { RecordedRun } from '../evidence/RecordedRun.ts';
+import { textOf } from '../evidence/replies.ts';
+import { Servers } from '../evidence/Servers.ts';
+import { differs, firstOf, unless, type Judgement, type Verdict } from '../Judgement.ts';
+import { judgeWording } from './judgeWording.ts';
+
+/** This covers TCP's retransmission after a partition, and `repl-diskless-sync-delay`. */
+const AHEAD_SECONDS = 20;
+
+export function judgeReplicationTab(run: RecordedRun): readonly Judgement[] {
+  const { sources } = catchUpView(run.world, pastOf(run.events), -1);
+  return sources.flatMap((source) => [
+    {
+      kind: 'replicationTab.source',
+      claim: JSON.stringify(source),
+      why: checkSource(source, run.now),
+    },
+    ...source.replicas.flatMap((replica) => [
+      {
+        kind: `replicationTab.${replica.state}`,
+        claim: JSON.stringify(replica),
+        why: checkReplica(replica, source.node, run.now),
+      },
+      ...judgePrediction(replica, source, run),
+    ]),
+    judgeWording('replicationTab', (t) => [
+      ...sourceBar(source, 'A', t).flatMap(({ label, detail = '' }) => [label, detail]),
+      ...source.replicas.flatMap((replica) => [
+        ...explainAnswer(replica, source.stream, 'A', t),
+        ...replicaBar(replica, source.stream, t).map(({ label }) => label),
+      ]),
+    ]),
+  ]);
+}
+
+function checkSource({ node, stream, isReplica }: ReplicationSource, now: Servers): Verdict {
+  if (stream === null) return unless(now.isDead(node), 'the node has a process');
+  const info = now.info(node);
+  const shown = {
+    role: isReplica ? 'slave' : 'master',
+    master_replid: stream.replId,
+    master_repl_offset: stream.offset,
+    second_repl_offset: stream.previous === null ? -1 : stream.previous.offset + 1,
+    repl_backlog_size: stream.backlogBytes,
+    repl_backlog_histlen: stream.heldBytes ?? 0,
+  };
+  return firstOf(Object.entries(shown).map(([name, value]) => differs(value, info[name], name)));
+}
+
+function checkReplica(replica: ReplicaProgress, master: number, now: Servers): Verdict {
+  const { node, state, offset, obstacle, connection } = replica;
+  if (state === 'down') return unless(now.isDead(node), 'the replica has a process');
+  if (state === 'masterDown') return unless(now.isDead(master), 'the master has a process');
+  const isFlowing = state === 'inSync' || state === 'behind';
+  const clients = (): string => textOf(now.ask(master, 'CLIENT', 'LIST', 'TYPE', 'replica'));
+  return firstOf([
+    differs(master, now.masterOf(node), 'its master'),
+    offset === null ? null : differs(offset, now.info(node)['slave_repl_offset'], 'its offset'),
+    differs(obstacle !== 'partition', now.areConnected(node, master), 'reachability'),
+    unless(!(isFlowing || state === 'stalled') || now.isLinkUp(node), 'its link is down'),
+    unless(!isFlowing || (now.isRunning(node) && now.isRunning(master)), 'one end is paused'),
+    unless(
+      !connection?.outputBytes || clients().includes(` omem=${connection.outputBytes} `),
+      'CLIENT LIST has no such output buffer',
+    ),
+  ]);
+}
+
+function judgePrediction(
+  replica: ReplicaProgress,
+  source: ReplicationSource,
+  run: RecordedRun,
+): readonly Judgement[] {
+  const { state, psync } = replica;
+  const answer = chooseAnswer(replica);
+  if (psync === null || state === 'syncing') return [];
+  if (!['stalled', 'behind', 'partial', 'full', 'down'].includes(answer)) return [];
+  const isOpen = state === 'stalled' || state === 'behind';
+  const predicted = isOpen ? 'none' : psync === 'partial' ? 'partial' : 'full';
+  const actual = reconnect(run, replica.node, source, isOpen);
+  const claim = JSON.stringify({ ...source, replicas: [replica] });
+  return actual === null
+    ? [{ kind: 'replicationTab.prediction.untested', claim, why: null }]
+    : [
+        {
+          kind: `replicationTab.prediction.${predicted}`,
+          claim,
+          why: differs(predicted, actual, 'the sync'),
+        },
+      ];
+}
+
+/**
+ * Lets the replica reach its master, without further writes and with all other nodes paused.
+ *
+ * @returns the kind of sync, or null if the prediction's condition was not met: the two nodes changed
+ *   roles, the open connection closed first, or the replica never got an answer
+ */
+function reconnect(
+  run: RecordedRun,
+  node: number,
+  { node: master, stream }: ReplicationSource,
+  isOpen: boolean,
+): 'none' | 'partial' | 'full' | null {
+  const sink = createTraceSink();
+  const copy = copyWorld(run.world, sink);
+  disableSupervisor(copy);
+  giveInput(copy, { type: 'workload.set', workload: NO_WORKLOAD });
+  giveInput(copy, { type: 'link.heal', fault: 'all' });
+  giveInput(copy, { type: 'host.powerOn', node });
+  if (run.now.isDead(node)) giveInput(copy, { type: 'node.restart', node, files: 'kept' });
+  for (const one of copy.processes.keys())
+    giveInput(copy, {
+      type: one === node || one === master ? 'node.resume' : 'node.pause',
+      node: one,
+    });
+  for (let second = 0; second < AHEAD_SECONDS; second++) {
+    advance(copy, copy.nowUs + SECOND_US);
+    const own = sink.events.filter((event) => event.node === node);
+    const sync = own.find(({ kind }) => kind === 'repl.continue' || kind === 'repl.fullresync');
+    const hasClosed = own.some(({ kind }) => kind === 'repl.lost');
+    if ((isOpen && hasClosed) || sink.events.some(({ kind }) => kind === 'repl.promoted'))
+      return null;
+    if (sync && sync.facts['master'] !== master) return null;
+    if (sync) return sync.kind === 'repl.continue' ? 'partial' : 'full';
+    const info = isOpen ? new Servers(copyWorld(copy, createTraceSink(false))).info(node) : {};
+    if (Number(info['slave_repl_offset']) >= Number(stream?.offset)) return 'none';
+  }
+  return null;
+}
