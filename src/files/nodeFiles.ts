@@ -8,20 +8,16 @@ import { isPacked, readUpload } from './uploadedFiles.ts';
 import { notifyTooLarge } from '../store/notices.ts';
 import { download } from './download.ts';
 
-/** @returns false if the node has no RDB file */
-export async function downloadDump(node: NodeIndex, name: string): Promise<boolean> {
+export async function downloadDump(node: NodeIndex, name: string): Promise<void> {
   const files = await filesOf(node);
   const dump = files.find((file) => !file.name.includes('/'));
   if (dump !== undefined) save(dump.text, `${fileName(name)}-${dump.name}`);
-  return dump !== undefined;
 }
 
-/** @returns false if the node has no append-only directory */
-export async function downloadFolder(node: NodeIndex, name: string): Promise<boolean> {
+export async function downloadFolder(node: NodeIndex, name: string): Promise<void> {
   const files = await filesOf(node);
   const folder = files.filter((file) => file.name.includes('/'));
   if (folder.length > 0) save(writeTar(folder), `${fileName(name)}-appendonlydir.tar`);
-  return folder.length > 0;
 }
 
 async function filesOf(node: NodeIndex): Promise<UploadedFile[]> {

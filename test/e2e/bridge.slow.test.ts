@@ -151,8 +151,10 @@ test.describe('without Cluster', () => {
     await expect(page.getByText(t('phases.noCluster')).first()).toBeVisible();
     await expect(page.getByRole('tab', { name: 'Slots' })).toHaveCount(0);
     await page.getByRole('tab', { name: 'Replication' }).first().click();
-    await expect(page.getByText(/A at offset \d+/)).toBeVisible();
-    await expect(page.getByRole('row', { name: /^A\/1 .* connected A/ })).toBeVisible();
+    await expect(page.getByText(t('replication.allInSync'))).toBeVisible();
+    await expect(
+      page.getByRole('listitem').filter({ hasText: /^A\/1 Lag.*In sync/ }),
+    ).toBeVisible();
     await expect(page.getByText(/cluster_state|not served|Actual state/)).toHaveCount(0);
   });
 });

@@ -129,7 +129,7 @@ test('the slot, failure detection, replication and client views agree', async ({
   await expect(map).toHaveAttribute('aria-valuetext', /^slot 10779/);
 
   await page.getByRole('tab', { name: 'Replication' }).first().click();
-  await expect(page.getByRole('row', { name: /^A\/1 .* connected A / })).toBeVisible();
+  await expect(page.getByRole('listitem').filter({ hasText: /^A\/1 Lag.*In sync/ })).toBeVisible();
   await page.getByRole('tab', { name: 'Clients' }).click();
   await expect(page.getByRole('heading', { name: 'Acknowledged writes' })).toBeVisible();
 });

@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test';
 import { readFileSync } from 'node:fs';
-import { listEvents, openRunning, type } from './controls.ts';
+import { listEvents, openRunning } from './controls.ts';
 import { test } from './fixtures.ts';
 import { like, t } from './strings.ts';
 
@@ -9,17 +9,17 @@ test('the Persistence tab enables the append-only file, and downloads and upload
 }) => {
   await openRunning(page);
   await page.keyboard.press('8');
-  const panel = page.getByRole('region', { name: t('disk.title') });
-  await expect(panel.getByText(t('disk.noAof'))).toBeVisible();
-  await panel.getByRole('button', { name: 'Turn on appendonly' }).click();
-  await expect(panel.getByRole('radio', { name: 'everysec' })).toBeChecked();
-  await expect(panel.getByText(like('disk.cutTakes', { name: 'A', count: /\d+/ }))).toBeVisible();
+  const panel = page.getByRole('region', { name: t('disk.tab'), exact: true });
+  const crash = panel.getByRole('row', { name: t('disk.after_kill') });
+  await expect(crash).toContainText(t('disk.kept_empty'));
+  await panel.getByRole('button', { name: t('disk.method_always') }).click();
+  await expect(crash).toContainText(t('disk.kept_all'));
 
   const folder = page.waitForEvent('download');
   await panel.getByRole('button', { name: 'Download AOF folder' }).click();
   expect((await folder).suggestedFilename()).toBe('A-appendonlydir.tar');
 
-  await type(page, 'SAVE');
+  await panel.getByRole('button', { name: t('disk.save') }).click();
   const dump = page.waitForEvent('download');
   await panel.getByRole('button', { name: 'Download dump.rdb' }).click();
   const path = await (await dump).path();
@@ -40,4 +40,9 @@ test('the Persistence tab enables the append-only file, and downloads and upload
   await expect(
     page.getByText(like('timeline.nodeFilesGiven', { node: 'A' })).first(),
   ).toBeVisible();
+
+  await crash.getByRole('button').click();
+  await expect(panel).toContainText(t('disk.isDown', { name: 'A' }));
+  await panel.getByRole('button', { name: t('disk.after_restart') }).click();
+  await expect(crash).toBeVisible();
 });

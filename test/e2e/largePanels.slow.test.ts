@@ -58,12 +58,14 @@ test('panels count by site, name the exceptions and zoom in on one shard', async
 
   await page.getByRole('tab', { name: 'Replication' }).first().click();
   const replication = regionOf(page, 'Replication');
-  await expect(replication.getByRole('rowheader', { name: /^Shard / })).toHaveText(/^Shard B/);
+  await expect(regionOf(page, 'The shard of B')).toContainText('B is down');
   const alone = replication.getByRole('group', { name: t('replication.alone') });
   await expect(alone.getByRole('button', { name: 'C', exact: true })).toBeVisible();
 
   await command(page, 'Select AG/1');
-  await expect(replication.getByRole('rowheader', { name: /^Shard / })).toHaveText(/^Shard AG/);
+  await expect(
+    regionOf(page, 'The shard of AG/1').getByRole('button', { name: 'AG', exact: true }),
+  ).toBeVisible();
   await page
     .getByRole('navigation', { name: 'Nodes' })
     .getByRole('button', { name: /^AG\/1 / })

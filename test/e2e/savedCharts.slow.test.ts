@@ -97,12 +97,9 @@ const CHARTS: readonly Chart[] = [
     rows: /^\uFEFFfirst_slot,last_slot,owner\r\n0,5460,A\r\n5461,10922,B\/1\r\n10923,16383,C\r\n$/,
   },
   {
-    title: 'Replication',
+    title: 'Lag',
     tab: 'Replication',
-    shown: (page) =>
-      region(page, /^Replication$/)
-        .getByRole('table')
-        .last(),
+    shown: (page) => region(page, /^Lag$/).getByRole('figure'),
     text: '>A/1<',
     rows: /\r\nA\/1,[\d.]+,\d+,\d+\r\n/,
   },

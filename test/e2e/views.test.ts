@@ -133,12 +133,16 @@ testViews('the tabs and side panels show a Cluster failover', FAILOVER, [
   [
     'replication',
     tab('Replication'),
-    /This shard has no replica now.*B at offset (\d+) B\/1 0 B .*connected B \1/,
+    /A\/1 has no replica.*B Master Backlog.*Offset (\d+) B\/1 Lag < 1 ms In sync Offset \1/,
   ],
   ['beliefs', tab('Failure detection'), 'All nodes have marked A as FAIL'],
   ['clients', tab('Clients'), /errors 396 .*A served.*\+OK 81 /],
   ['messages', tab('Messages'), /kill A.*PFAIL A.*election, epoch 7.*promoted/],
-  ['disk', tab('Persistence'), 'B has acknowledged 29 writes that are only in memory'],
+  [
+    'disk',
+    tab('Persistence'),
+    /Where are B’s writes.*Disk All 29 writes not yet.*After a crash nothing/,
+  ],
   [
     'console',
     async (page) => {

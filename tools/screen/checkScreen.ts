@@ -16,6 +16,7 @@
  *   node's memory and files.
  * - Operations: the inputs, and the roles, slots and quorums at the end of a step, in a replay. The
  *   number of moved keys, and the node that an error or a wait names, are not checked.
+ * - The Replication and Persistence tabs: INFO, and a reconnection or a restart in a copy.
  * - What cannot happen without an operator: the next 12 s, in a copy.
  * - A button's prediction: 30 s with the action and 30 s without it. Only 8 % of the seeds run a
  *   diagnosis.

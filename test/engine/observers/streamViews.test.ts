@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { summarize } from '../../../src/engine/index.ts';
+import { catchUpView, summarize } from '../../../src/engine/index.ts';
+import { pastOf } from '../../../src/protocol/TracePast.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 
 const PLAIN = {
@@ -60,10 +61,7 @@ function idOf(run: ObservedRun, node: number): string {
 test('with many streams, the first forty and that of a requested shard are reported', () => {
   const topology = { mode: 'standalone', masters: 43 } as const;
   const { world } = new ObservedRun({ ...PLAIN, topology, workload: { clients: 0 } }).to(2_000);
-  const lastOf = (shard?: number): readonly number[] =>
-    summarize(world, [], shard)
-      .streams.slice(39)
-      .map(({ master }) => master);
 
-  expect([lastOf(), lastOf(3), lastOf(41)]).toEqual([[39], [39], [39, 41]]);
+  expect(summarize(world, []).streams).toHaveLength(40);
+  expect(catchUpView(world, pastOf([]), 41).sources.map(({ node }) => node)).toEqual([41]);
 });

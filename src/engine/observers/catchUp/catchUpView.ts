@@ -9,7 +9,7 @@ import { nextSeqOf, type Backlog } from '../../replication/backlog.ts';
 import { lastMasterOf } from '../../replication/lastMaster.ts';
 import { configNumber } from '../../server/config/config.ts';
 import type { ServerState } from '../../server/ServerState.ts';
-import { everyNode, isMasterNode, masterNodeOf } from '../../topology/identity.ts';
+import { everyNode, isMasterNode, masterNodeOf, shardOf } from '../../topology/identity.ts';
 import { dataShardOf, followedShard } from '../lastWrites/shardHistories.ts';
 import { readSyncSteps } from '../streamViews.ts';
 import { recentSyncs } from './recentSyncs.ts';
@@ -36,15 +36,17 @@ export function catchUpView(world: World, past: TracePast, followed: number): Ca
     groups.set(sourceOf(node), isReplica(node) ? [...replicas, node] : replicas);
   }
   const steps = readSyncSteps(world, past);
-  const sources = [...groups].map(([node, replicas]) => {
-    const server = holdsData(world.processes[node]) ? (world.servers[node] ?? null) : null;
-    return {
-      node,
-      isReplica: node >= 0 && isReplica(node),
-      stream: server && describeStream(world, server),
-      replicas: replicas.map((replica) => replicaProgress(world, replica, server, steps)),
-    };
-  });
+  const sources = [...groups]
+    .toSorted(([a], [b]) => shardOf(world, a) - shardOf(world, b))
+    .map(([node, replicas]) => {
+      const server = holdsData(world.processes[node]) ? (world.servers[node] ?? null) : null;
+      return {
+        node,
+        isReplica: node >= 0 && isReplica(node),
+        stream: server && describeStream(world, server),
+        replicas: replicas.map((replica) => replicaProgress(world, replica, server, steps)),
+      };
+    });
   return { sources, syncs: recentSyncs(world, past, nodes) };
 }
 

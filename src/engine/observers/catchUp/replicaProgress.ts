@@ -2,6 +2,7 @@
 import { SECOND_US } from '../../../base/timeUnits.ts';
 import type {
   ProgressState,
+  PsyncResult,
   ReplicaConnection,
   ReplicaProgress,
   SyncObstacle,
@@ -43,33 +44,32 @@ export function replicaProgress(
   const server = world.servers[node];
   const point = server ? resumePoint(server) : savedResumePoint(world, node);
   const offset = point === null || point === NO_HISTORY ? null : point.offset;
-  const isKnown = master !== null && !master.isLoading && point !== null;
-  const psync = isKnown ? (whyFullSync(master, point.replId, point.offset + 1) ?? 'partial') : null;
+  const client = server && master ? findConnection(master, server) : undefined;
+  const isStreaming = client !== undefined && server?.replication.link === 'connected';
+  const isKnown = master && point && (isStreaming || !isAboutToBeTrimmed(master, point));
+  const psync = isKnown ? predictPsync(master, point) : null;
   if (!server || !master)
     return { ...NO_LINK, node, offset, psync, state: server ? 'masterDown' : 'down' };
-  const client = findConnection(master, server);
   const view = client && followerView(world, master, client, steps);
   const lagUs = replicationLag(world, server).us;
-  const isStreaming = client !== undefined && server.replication.link === 'connected';
   const obstacle =
     findSilence(world, node, master.process) ?? (isStreaming ? null : findRefusal(world, server));
   const state = isStreaming
     ? streamingState(world, server, obstacle, lagUs)
     : unlinkedState(server, Boolean(view?.sync));
+  const isOverflowed = !isStreaming && hasOverflowed(master, node);
+  // A connection that only the master has closed may still deliver the bytes in TCP's buffers.
+  const mayAdvance = !isStreaming && server.replication.master !== null && !isOverflowed;
+  const expected = state === 'loading' || (mayAdvance && psync === 'beforeBacklog') ? null : psync;
   return {
     node,
     state,
     obstacle,
     offset: state === 'syncing' || state === 'loading' ? null : offset,
     lagUs,
-    psync:
-      state === 'syncing'
-        ? (view?.verdict?.fullReason ?? null)
-        : state === 'loading'
-          ? null
-          : psync,
+    psync: state === 'syncing' ? (view?.verdict?.fullReason ?? null) : expected,
     connection: view ? describeConnection(world, master, server, client, view.outputBytes) : null,
-    hasOverflowed: !isStreaming && hasOverflowed(master, node),
+    hasOverflowed: isOverflowed,
     sync: state === 'syncing' ? (view?.sync ?? null) : null,
   };
 }
@@ -82,6 +82,23 @@ export function findConnection(
   const own = replication.mainChannel?.socket ?? replication.socket;
   return master.replication.replicas.find(
     ({ outside, socket }) => outside === null && peerSocket(socket) === own,
+  );
+}
+
+/** Returns null if the master's own data is about to change, because it is loading or catching up. */
+function predictPsync(master: ServerState, { replId, offset }: ResumePoint): PsyncResult | null {
+  const result = whyFullSync(master, replId, offset + 1) ?? 'partial';
+  const isCatchingUp = master.replication.link !== 'connected' || result === 'beyondBacklog';
+  return master.isLoading || (master.isReplica && isCatchingUp) ? null : result;
+}
+
+/** Whether the backlog has an offset only because another connection's output buffer shares it. */
+function isAboutToBeTrimmed(master: ServerState, { replId, offset }: ResumePoint): boolean {
+  if (whyFullSync(master, replId, offset + 1) !== null) return false;
+  const { backlog, masterReplOffset } = master.replication;
+  const next = backlog?.blocks.find(({ start }) => start > offset + 1);
+  return (
+    next !== undefined && masterReplOffset - next.start >= configNumber(master, 'repl-backlog-size')
   );
 }
 

@@ -40,6 +40,7 @@ export const chinese: Translated<typeof english> = {
   fsync_snapshots: '每次快照后 fsync',
   fsync_no: '约 30 秒后由内核写回',
   fsync_everysec: '每秒 fsync 一次',
+  fsync_slow: '在慢速磁盘上 fsync',
   fsync_always: '每次回复前 fsync',
   fsync_suspended: '子进程保存期间不 fsync',
   isDown: '{{name}} 已宕机，只剩下它的文件。',
@@ -51,7 +52,7 @@ export const chinese: Translated<typeof english> = {
   activity_rewrite: '子进程正在重写 AOF。重写完成前，旧文件仍然有效。',
   activity_firstAof: '新的 AOF 要在首次重写完成后才可用。',
   snapshotIn: '下一次快照将在 {{time}} 内开始。',
-  ignoresAof: '配置文件中是 appendonly no，因此重启时会忽略 AOF。',
+  ignoresAof: '配置文件中是 appendonly no，因此重启时不会加载 AOF。',
   ignoresSnapshot: '配置文件中是 appendonly yes，因此重启时会忽略快照。',
   keep: '{{name}} 能保留哪些写入？',
   after_shutdown: '正常关闭后',
@@ -71,9 +72,9 @@ export const chinese: Translated<typeof english> = {
   try: '试一试',
   tryOf: '试一试：{{failure}}',
   onReplica:
-    '副本 {{replica}} 缺少其中 {{writes}} 次写入。如果 {{name}} 在故障转移之前重启，它的数据会覆盖副本的数据。',
+    '副本 {{replica}} 缺少其中 {{writes}} 次写入。如果 {{name}} 在故障转移之前重启，它的数据可能覆盖副本的数据。',
   allOnReplica:
-    '副本 {{replica}} 拥有全部这些写入。如果 {{name}} 在故障转移之前重启，它的数据会覆盖副本的数据。',
+    '副本 {{replica}} 拥有全部这些写入。如果 {{name}} 在故障转移之前重启，它的数据可能覆盖副本的数据。',
   isReplica: '{{name}} 是 {{master}} 的副本，因此可以通过同步补回文件中缺少的写入。',
   behind: '它还没有收到 {{master}} 的 {{writes}} 次写入。',
   supervised: '以上结果假定进程管理器会保留该节点的文件。',

@@ -41,8 +41,9 @@ export const english = {
   fsync_snapshots: 'fsync, after each snapshot',
   fsync_no: 'the kernel, after about 30 s',
   fsync_everysec: 'fsync, once a second',
+  fsync_slow: 'fsync, on a slow disk',
   fsync_always: 'fsync, before each reply',
-  fsync_suspended: 'no fsync while a child saves',
+  fsync_suspended: 'no fsync while a child process saves',
   isDown: '{{name}} is down, so only its files remain.',
   diskFull: 'The disk is full, so {{name}} cannot save new writes.',
   slowFsync: 'The disk is slow: each fsync takes {{time}} longer.',
@@ -77,9 +78,9 @@ export const english = {
   try: 'Try it',
   tryOf: 'Try it: {{failure}}',
   onReplica:
-    'The replica {{replica}} lacks {{writes}} of these writes. If {{name}} restarts before a failover, its data replaces that of its replicas.',
+    'The replica {{replica}} lacks {{writes}} of these writes. If {{name}} restarts before a failover, its data can replace that of its replicas.',
   allOnReplica:
-    'The replica {{replica}} has all of these writes. If {{name}} restarts before a failover, its data replaces that of its replicas.',
+    'The replica {{replica}} has all of these writes. If {{name}} restarts before a failover, its data can replace that of its replicas.',
   isReplica:
     '{{name}} is a replica of {{master}}, so a sync can restore the writes that its files lack.',
   behind: 'It has not received {{writes}} of {{master}}’s writes.',

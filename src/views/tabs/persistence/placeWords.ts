@@ -51,6 +51,8 @@ export function groupWrites(view: DurabilityView, place: Place, t: T): readonly 
 export function describeArrow(view: DurabilityView, to: Place, t: T): string {
   if (view.process === null) return '';
   const { method, activity, isFsyncSuspended, addedSyncUs } = view.process;
+  if (to === 'disk' && method === 'everysec' && addedSyncUs > 0 && !isFsyncSuspended)
+    return t('disk.fsync_slow');
   if (to === 'disk')
     return method === 'off' ? '' : t(`disk.fsync_${isFsyncSuspended ? 'suspended' : method}`);
   if (view.isDiskFull && method !== 'off') return t('disk.write_failing');

@@ -23,11 +23,12 @@ export function SourceRows({ source }: { readonly source: ReplicationSource }) {
   const t = useT();
   const { node, stream, replicas, isReplica } = source;
   const name = useNameOf()(node);
+  const role = isReplica ? 'replication.chained' : 'replication.master';
   return (
     <ul className={styles.rows} style={hueOfNode(node)}>
       <Row
         node={node}
-        status={t(isReplica ? 'replication.chained' : 'replication.master')}
+        status={t(stream === null ? 'replication.down' : role)}
         parts={sourceBar(source, name, t)}
         offset={stream?.offset ?? null}
       />

@@ -25,7 +25,7 @@ export function chooseAnswer({ state, obstacle, psync }: ReplicaProgress): Catch
   if (obstacle === 'failing') return 'failing';
   if (state === 'syncing' && obstacle !== null) return 'full';
   if (state !== 'disconnected') return state;
-  if (psync === null || obstacle === 'masterNotReady') return 'waiting';
+  if (psync === null) return 'waiting';
   return psync === 'partial' ? 'partial' : 'full';
 }
 
@@ -51,9 +51,9 @@ export function explainAnswer(
   const { obstacle, connection, hasOverflowed } = replica;
   if (stream === null || obstacle === 'failing' || !needsAttention(replica)) return [];
   return [
+    ...describePosition(replica, stream, master, t),
     obstacle !== null && t(`replication.obstacle_${obstacle}`, { master }),
     hasOverflowed && t('replication.overflowed', { master }),
-    ...describePosition(replica, stream, master, t),
     ...(connection === null ? [] : describeOutput(connection, master, t)),
   ].filter((sentence) => sentence !== false);
 }
@@ -88,7 +88,7 @@ function describePosition(
   }
   if (connection === null || answer === 'diverged') return [];
   return [
-    missing > 0 && t('replication.behindBy', { bytes }),
+    missing > 0 && t('replication.behindBy', { bytes, master }),
     answer === 'stalled' &&
       t('replication.timeoutIn', { time: formatCountdown(connection.timeoutInUs) }),
     missing > stream.backlogBytes && t('replication.fullAfterClose'),

@@ -37,7 +37,6 @@ export function sourceBar(
       label: t('replication.backlog', { held: formatBytes(heldBytes) }),
       ...(bytesPerSecond > 0 && {
         detail: t('replication.backlogLasts', {
-          size: formatBytes(backlogBytes),
           time: formatEstimate(backlogBytes / bytesPerSecond),
         }),
       }),
@@ -47,6 +46,7 @@ export function sourceBar(
 
 /** Keeps one significant digit, so that the figure does not change with every summary. */
 function formatEstimate(seconds: number): string {
+  if (seconds >= 100) return `${Number((seconds / 60).toPrecision(1))} min`;
   const us = Number(seconds.toPrecision(1)) * SECOND_US;
   return seconds < 1 ? formatShortTime(us) : formatCountdown(us);
 }
