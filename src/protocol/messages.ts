@@ -264,9 +264,8 @@ export interface ViewSubscription {
   /** The node whose view of slot ownership is shown, or -1 for the actual ownership. */
   readonly seenBy: NodeIndex;
   readonly packets: boolean;
-  /** A node of the shard whose replicas are described in summaries, or -1 for all shards. */
+  /** The nodes that `catchUp` (-1 for all shards) and `durability` describe in summaries. */
   readonly replicasOf?: number;
-  /** The node whose persistence is described in summaries. */
   readonly durabilityOf?: number;
   /** A node of the shard whose last writes are included in summaries. The default is node 0. */
   readonly writesOf?: NodeIndex;

@@ -198,6 +198,8 @@ const ENGINE_ORDER: readonly string[] = [
   // `setup` creates the initial state of a world and of processes added later. The engine's
   // top-level files and the restart code use it.
   'setup',
+  // These observers also read the configuration with which a process would restart.
+  'predictions',
   'supervisor',
   'faults',
   'operations',

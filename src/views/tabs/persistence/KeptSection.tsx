@@ -23,9 +23,13 @@ export function KeptSection({ view }: { readonly view: DurabilityView }) {
   const nameOf = useNameOf();
   const allows = useAllows();
   const isSupervised = useRun((run) => run.summary?.supervisor !== undefined);
+  const atRisk = useRun(
+    (run) => run.summary?.nodeData?.find(({ node }) => node === view.node)?.atRisk ?? 0,
+  );
   const rows = listFailures(view);
   if (rows.length === 0) return null;
   const notes = [
+    ...(atRisk > 0 ? [t('disk.atRisk', { name: nameOf(view.node) })] : []),
     ...describeCopies(view, nameOf, t),
     ...(isSupervised ? [t('disk.supervised')] : []),
   ];

@@ -77,6 +77,7 @@ export const chinese: Translated<typeof english> = {
     '副本 {{replica}} 拥有全部这些写入。如果 {{name}} 在故障转移之前重启，它的数据可能覆盖副本的数据。',
   isReplica: '{{name}} 是 {{master}} 的副本，因此可以通过同步补回文件中缺少的写入。',
   behind: '它还没有收到 {{master}} 的 {{writes}} 次写入。',
+  atRisk: '部分写入仍有丢失风险，因为从另一个主节点全量同步会覆盖 {{name}} 的数据。',
   supervised: '以上结果假定进程管理器会保留该节点的文件。',
   save: '保存快照',
   give: '导入文件',

@@ -84,6 +84,8 @@ export const english = {
   isReplica:
     '{{name}} is a replica of {{master}}, so a sync can restore the writes that its files lack.',
   behind: 'It has not received {{writes}} of {{master}}’s writes.',
+  atRisk:
+    'Some writes are at risk anyway, because a full sync from another master would replace {{name}}’s data.',
   supervised: 'These results assume that the supervisor keeps the node’s files.',
   save: 'Save a snapshot',
   give: 'Load a file',

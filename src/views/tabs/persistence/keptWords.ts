@@ -34,8 +34,9 @@ export function listFailures(view: DurabilityView): readonly KeptRow[] {
   return [...rows, { action: 'powerCut', nodes, keeper: best.node, kept: best.afterPowerFailure }];
 }
 
+/** A node with a file keeps at least as much as one without. */
 function countLost(kept: KeptWrites): number {
-  return 'missing' in kept ? kept.missing : Infinity;
+  return kept.kind === 'loaded' ? kept.missing : Infinity;
 }
 
 export function describeFailure({ action, nodes }: KeptRow, t: T): string {

@@ -29,7 +29,7 @@ export function LagSection({ sources }: { readonly sources: readonly Replication
   const t = useT();
   const nameOf = useNameOf();
   const [unit, setUnit] = useState<LagUnit>('ageUs');
-  const [top, setTop] = useState('');
+  const [top, setTop] = useState(0);
   const spanUs = useRun((run) => chartSpanUs(run.transport.nowUs));
   const selected = useSelection((selection) => selection.node);
   const chart = useRef<HTMLElement>(null);
@@ -53,7 +53,8 @@ export function LagSection({ sources }: { readonly sources: readonly Replication
     <BoardSection title={t('replication.lag')} controls={controls}>
       <figure ref={chart} className={styles.chart}>
         <div className={styles.values}>
-          <span>{top}</span>
+          <span>{format(top)}</span>
+          <span>{format(top / 2)}</span>
           <span>0</span>
         </div>
         <div ref={plot} className={styles.plot}>
@@ -63,11 +64,12 @@ export function LagSection({ sources }: { readonly sources: readonly Replication
             spanUs={spanUs}
             widthPx={width}
             heightPx={height}
-            onScale={(lag) => setTop(format(lag))}
+            onScale={setTop}
           />
         </div>
         <div className={styles.times}>
           <span>{t('replication.ago', { time: formatShortTime(spanUs) })}</span>
+          <span>{t('replication.ago', { time: formatShortTime(spanUs / 2) })}</span>
           <span>{t('replication.now')}</span>
         </div>
         <figcaption className={styles.legend}>

@@ -24,8 +24,8 @@ import { configNumber } from '../../server/config/config.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { canTalk, isAlive, virtualUs } from '../../topology/identity.ts';
 import { restartFiles, restartSettings } from '../durability/restartFiles.ts';
-import { replicationLag } from '../replicationLag.ts';
-import { followerView, type SyncSteps } from '../streamViews.ts';
+import { replicationLag } from '../../observers/replicationLag.ts';
+import { followerView, type SyncSteps } from '../../observers/streamViews.ts';
 
 interface ResumePoint {
   readonly replId: string;

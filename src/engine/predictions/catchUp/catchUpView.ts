@@ -10,8 +10,8 @@ import { lastMasterOf } from '../../replication/lastMaster.ts';
 import { configNumber } from '../../server/config/config.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { everyNode, isMasterNode, masterNodeOf, shardOf } from '../../topology/identity.ts';
-import { dataShardOf, followedShard } from '../lastWrites/shardHistories.ts';
-import { readSyncSteps } from '../streamViews.ts';
+import { dataShardOf, followedShard } from '../../observers/lastWrites/shardHistories.ts';
+import { readSyncSteps } from '../../observers/streamViews.ts';
 import { recentSyncs } from './recentSyncs.ts';
 import { replicaProgress } from './replicaProgress.ts';
 

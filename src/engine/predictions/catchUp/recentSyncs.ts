@@ -4,8 +4,8 @@ import type { TraceEvent, TraceKind } from '../../../protocol/Trace.ts';
 import type { TracePast } from '../../../protocol/TracePast.ts';
 import type { World } from '../../kernel/World.ts';
 import { masterNodeOf } from '../../topology/identity.ts';
-import { readTrace } from '../readTrace.ts';
-import { followerView, readSyncSteps, type SyncSteps } from '../streamViews.ts';
+import { readTrace } from '../../observers/readTrace.ts';
+import { followerView, readSyncSteps, type SyncSteps } from '../../observers/streamViews.ts';
 import { findConnection } from './replicaProgress.ts';
 
 const SYNCS_MAX = 12;
