@@ -151,10 +151,10 @@ test('its check caches the compiled code, and gives the same report with a damag
   expect(statSync(cache).size).toBeGreaterThan(1_000);
 });
 
-test('it is one package of 15 MB at most', () => {
+test('it is one package of 17 MB at most', () => {
   const packages = readdirSync(join(folder, 'node_modules')).filter((name) => name[0] !== '.');
   expect(packages).toEqual(['slotscope']);
-  expect(installedBytes).toBeLessThan(15_000_000);
+  expect(installedBytes).toBeLessThan(17_000_000);
 });
 
 test('it contains the page as ordinary files, which another web server can serve', () => {

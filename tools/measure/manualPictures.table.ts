@@ -6,6 +6,8 @@ export interface PicturedRun {
   readonly settings?: string;
   readonly faults?: readonly string[];
   readonly atS: number;
+  /** The end of its link, such as `?console`. */
+  readonly options?: string;
 }
 
 type Act = (page: Page) => Promise<unknown>;
@@ -14,16 +16,19 @@ interface ManualPicture {
   /** A paused run, or the end of an address. */
   readonly opens: PicturedRun | string;
   readonly act?: Act;
+  /** A selector for a result that arrives later. */
+  readonly shows?: string;
 }
 
-function press(name: string | RegExp): Act {
-  return (page) => page.getByRole('button', { name, exact: true }).first().click();
+function press(name: string): Act {
+  return (page) => page.getByRole('button', { name }).first().click();
 }
 
 function showTab(name: string): Act {
   return (page) => page.getByRole('tab', { name }).click();
 }
 
+const TESTED_REMEDY = '[data-main][aria-describedby]';
 const DELAY = '3 delay replication by 200 ms';
 const FAILOVER: PicturedRun = { faults: [DELAY, '8 kill A'], atS: 14 };
 const PARTITION: PicturedRun = { faults: ['6 cut A, B/1 from A/1, B, C, C/1'], atS: 11 };
@@ -39,19 +44,30 @@ const QUESTION = {
 
 export const MANUAL_PICTURES: Readonly<Record<string, ManualPicture>> = {
   build: { opens: { faults: ['4 add shard'], atS: 12 } },
-  load: { opens: HOT_KEY, act: press('Change the traffic') },
+  load: { opens: HOT_KEY, act: press('Change the traffic'), shows: TESTED_REMEDY },
   failover: { opens: FAILOVER },
   share: { opens: FAILOVER, act: press('Share this run') },
   partition: { opens: PARTITION },
-  blocked: { opens: BLOCKED },
-  diagnosis: { opens: BLOCKED, act: showTab('Diagnosis') },
+  blocked: { opens: BLOCKED, shows: TESTED_REMEDY },
+  diagnosis: {
+    opens: BLOCKED,
+    act: async (page) => {
+      await page.locator(TESTED_REMEDY).waitFor();
+      await page.getByTestId('headline-actions').locator('[aria-haspopup="menu"]').click();
+      await page.getByRole('menuitem', { name: 'Why?' }).click();
+    },
+  },
   lag: { opens: { faults: [DELAY], atS: 9 } },
   'own-key': {
-    opens: { faults: ['3 delay replication by 2 s', '8 B> SET user:1 x'], atS: 9 },
-    act: (page) => page.keyboard.press('/'),
+    opens: {
+      faults: ['3 delay replication by 2 s', '8 B> SET user:1 x'],
+      atS: 9,
+      options: '?console',
+    },
   },
   settings: { opens: { atS: 6 }, act: press('Settings') },
   memory: {
+    shows: TESTED_REMEDY,
     opens: {
       settings: 'server-size small; traffic even; rate 2000; maxmemory 3mb; value-bytes 1000',
       atS: 10,
@@ -86,7 +102,10 @@ export const MANUAL_PICTURES: Readonly<Record<string, ManualPicture>> = {
     act: (page) =>
       waitUntil(page, `document.querySelector('[role=dialog] progress')?.position === 1`),
   },
-  large: { opens: { settings: 'masters 45; sites 3', faults: ['3 power off site 3'], atS: 6 } },
+  large: {
+    shows: '[data-form="large"] canvas',
+    opens: { settings: 'masters 45; sites 3', faults: ['3 power off site 3'], atS: 6 },
+  },
   application: {
     opens: {
       settings: 'mode sentinel; application sale-decr',
@@ -98,10 +117,7 @@ export const MANUAL_PICTURES: Readonly<Record<string, ManualPicture>> = {
   embed: { opens: '?embed#takeover' },
   lesson: {
     opens: '#one-server/3',
-    act: async (page) => {
-      await page.getByTestId('node-card').first().waitFor();
-      await page.keyboard.press('z');
-    },
+    act: (page) => page.keyboard.press('z'),
   },
   challenge: { opens: '#master-stays-down' },
   homework: { opens: { atS: 1 }, act: (page) => command(page, 'assignment') },

@@ -8,6 +8,7 @@ import { readScript } from '../../src/formats/faults/readFaults.ts';
 import { readSettings } from '../../src/formats/settings/readSettings.ts';
 import { DEFAULT_SETUP } from '../../src/formats/setup/defaultSetup.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
+import { loadSandboxInNode } from '../../src/sandbox/loadSandboxInNode.ts';
 import { localRun } from '../build/site/localRun.ts';
 import { waitForClock } from './drivePage.ts';
 import type { Harness } from './Harness.ts';
@@ -15,7 +16,7 @@ import { MANUAL_PICTURES, type PicturedRun } from './manualPictures.table.ts';
 
 /** The site's styles reserve room for this aspect ratio. */
 const VIEWPORT = { width: 1280, height: 800 };
-/** Time for the what-if simulations of the headline's buttons, and for the cards to settle. */
+/** Time for the lazily loaded parts to arrive, and for the cards to settle. */
 const SETTLE_MS = 2_500;
 
 export async function takeManualPictures(
@@ -23,24 +24,27 @@ export async function takeManualPictures(
   _numbers: number[],
   names: string[],
 ): Promise<void> {
+  await loadSandboxInNode();
   for (const name of names.length > 0 ? names : Object.keys(MANUAL_PICTURES)) {
     const picture = MANUAL_PICTURES[name];
     if (picture === undefined) throw new Error(`the manual has no picture "${name}"`);
-    const { opens, act } = picture;
+    const { opens, act, shows } = picture;
     const page = await harness.newPage({ viewport: VIEWPORT, reducedMotion: 'reduce' });
-    page.setDefaultTimeout(90_000);
+    page.setDefaultTimeout(60_000);
     await page.goto(
       (await harness.url()) + (typeof opens === 'string' ? opens : await linkTo(opens)),
     );
-    if (typeof opens !== 'string') {
-      await waitForClock(page, opens.atS - 0.2);
-      await page.getByRole('button', { name: 'Dismiss' }).click();
-    }
+    if (typeof opens !== 'string') await waitForClock(page, opens.atS - 0.2);
+    await page
+      .locator('[data-node="0"], [data-testid="node-card"]')
+      .first()
+      .waitFor({ state: 'attached' });
     await act?.(page);
+    if (shows !== undefined) await page.locator(shows).first().waitFor();
     await page.mouse.move(0, 0);
     await page.waitForTimeout(SETTLE_MS);
     const session = await page.context().newCDPSession(page);
-    const { data } = await session.send('Page.captureScreenshot', { format: 'webp', quality: 80 });
+    const { data } = await session.send('Page.captureScreenshot', { format: 'webp', quality: 65 });
     const file = Buffer.from(data, 'base64');
     writeFileSync(join(ROOT, `docs/pictures/${name}.webp`), file);
     console.log(`${name}: ${file.length} bytes`);
@@ -48,10 +52,15 @@ export async function takeManualPictures(
   }
 }
 
-async function linkTo({ settings = '', faults = [], atS }: PicturedRun): Promise<string> {
+async function linkTo({
+  settings = '',
+  faults = [],
+  atS,
+  options = '',
+}: PicturedRun): Promise<string> {
   const { setup } = readSettings(expandSetup(DEFAULT_SETUP), settings);
   const inputs = readScript(faults, new NodeDirectory(setup));
   const host = localRun();
   await host.ask('run.open', { setup, inputs, atUs: Math.round(atS * SECOND_US) });
-  return `#${await host.ask('run.link', null)}`;
+  return `#${await host.ask('run.link', null)}${options}`;
 }

@@ -23,7 +23,7 @@ export const chinese: Translated<typeof english> = {
   copyEmbed: '复制代码',
   embedNote: '把代码粘贴到文章或幻灯片中。读者必须能访问 {{host}}。',
   pictureNote: '图片内容是此刻的“{{title}}”视图。',
-  noView: '请先打开概览或其他标签页，再保存图片。',
+  noView: '请先打开总览或其他标签页，再保存图片。',
   savePicture: '保存为 {{form}}',
   paused: '关闭此窗口之前，模拟保持暂停。',
   waiting: '正在生成…',

@@ -8,6 +8,7 @@ export const panel: Panel = {
   name: 'sentinels',
   tab: 'Sentinels',
   place: { at: 'centre', key: '7' },
+  isTall: true,
   render: () => <Sentinels />,
   isFor: ({ summary }) =>
     summary?.nodes.some((node) => isSentinel(node) && !isRemoved(node)) ?? false,
