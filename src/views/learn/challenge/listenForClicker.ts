@@ -12,27 +12,21 @@ import { testStore } from '../../../store/challenge/shownTest.ts';
 import { layoutStore } from '../../../store/layout.ts';
 import { lessonStore } from '../../../store/lesson/lesson.ts';
 import { openNext, openPrevious } from '../../../store/lesson/playLesson.ts';
+import { listenForKeys } from '../../../ui/listenForKeys.ts';
 
 const KEYS: Readonly<Record<string, () => unknown>> = { PageDown: goOn, PageUp: goBack };
 
 /** @returns a function that removes the listener */
 export function listenForClicker(): () => void {
-  addEventListener('keydown', onKey, true);
-  return () => removeEventListener('keydown', onKey, true);
+  return listenForKeys(findAction, '[role="menu"], [role="dialog"]');
 }
 
 /** Outside a presentation, these keys scroll the log and the task, and must not cost a hint. */
-function onKey(event: KeyboardEvent): void {
+function findAction({ key }: KeyboardEvent): (() => unknown) | undefined {
   const { isPresenting, dialog } = layoutStore.getState();
-  const handle = KEYS[event.key];
-  const isModified = event.ctrlKey || event.metaKey || event.altKey;
-  if (lessonStore.getState().isComing) return;
-  if (handle === undefined || !isPresenting || dialog !== null || isModified) return;
-  if (event.target instanceof Element && event.target.closest('[role="menu"], [role="dialog"]'))
-    return;
-  event.preventDefault();
-  event.stopPropagation();
-  if (!event.repeat) handle();
+  return isPresenting && dialog === null && !lessonStore.getState().isComing
+    ? KEYS[key]
+    : undefined;
 }
 
 /** Does what the main button does, but shows the next hint while there is nothing new to test. */

@@ -15,6 +15,7 @@ import {
 } from '../../../store/lesson/playLesson.ts';
 import { settingsStore } from '../../../store/settings.ts';
 import { isComparing } from '../../../store/compare/compare.ts';
+import { listenForKeys } from '../../../ui/listenForKeys.ts';
 
 const KEYS: Readonly<Record<string, () => unknown>> = {
   PageDown: goOn,
@@ -47,24 +48,14 @@ const TYPED = 'input, textarea, select, [role="menu"], [role="dialog"], [role="t
 
 /** @returns a function that removes the listener */
 export function listenForClicker(): () => void {
-  // Listen in the capture phase, before the global shortcuts get the event.
-  addEventListener('keydown', onKey, true);
-  return () => removeEventListener('keydown', onKey, true);
+  return listenForKeys(findAction, TYPED);
 }
 
-function onKey(event: KeyboardEvent): void {
-  if (isComparing()) return;
-  const { key, target } = event;
-  const handle = KEYS[key] ?? offeredBy(key);
-  const isOther = event.ctrlKey || event.metaKey || event.altKey;
-  if (handle === undefined || isOther || (target instanceof Element && target.closest(TYPED)))
-    return;
-  // Ignore arrow keys while a node in the topology diagram has the focus, because they then move
-  // between nodes.
-  if (key.startsWith('Arrow') && target instanceof Element && target.closest('[data-node]')) return;
-  event.preventDefault();
-  event.stopPropagation();
-  if (!event.repeat) handle();
+function findAction({ key, target }: KeyboardEvent): (() => unknown) | undefined {
+  // While a node in the picture has the focus, the arrow keys move between nodes.
+  const isOnNode = target instanceof Element && target.closest('[data-node]') !== null;
+  if (isComparing() || (isOnNode && key.startsWith('Arrow'))) return undefined;
+  return KEYS[key] ?? offeredBy(key);
 }
 
 function darken(): void {

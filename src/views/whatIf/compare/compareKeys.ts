@@ -3,6 +3,7 @@ import { spanUs, type TimeView } from '../../../charts/time/TimeView.ts';
 import { compareStore } from '../../../store/compare/compare.ts';
 import { movePlayhead, togglePairPlaying } from '../../../store/compare/playhead.ts';
 import { settingsStore } from '../../../store/settings.ts';
+import { isPlainKey } from '../../../ui/listenForKeys.ts';
 
 /** How far each key moves the playhead, as a fraction of the axis. Shift multiplies it by five. */
 const KEY_STEPS: Readonly<Record<string, number>> = {
@@ -28,9 +29,8 @@ export function stepByKey(
 /** @returns a function that removes the listeners */
 export function listenForCompareKeys(view: TimeView | null): () => void {
   const onKey = (event: KeyboardEvent): void => {
-    const { key, target, type, repeat } = event;
-    if (event.ctrlKey || event.metaKey || event.altKey) return;
-    if (target instanceof Element && target.closest('[type="text"], [role="menu"]')) return;
+    const { key, type, repeat } = event;
+    if (!isPlainKey(event, '[type="text"], [role="menu"]')) return;
     // Some browsers press the focused button when Space is released, so both events are taken.
     const isSpace = key === ' ' && settingsStore.getState().hasLetterKeys;
     if (isSpace && type === 'keydown' && !repeat) togglePairPlaying();
