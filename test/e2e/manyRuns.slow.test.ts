@@ -206,6 +206,8 @@ test('the open run’s actions are a list that can be changed; mistakes are name
   await sheetOf(page)
     .getByRole('combobox', { name: 'Question' })
     .selectOption({ label: t('runs.topic_incident') });
+  await buttonOf(page, '“0 kill B”').click();
+  await sheetOf(page).getByText(t('runs.asText')).click();
   const list = sheetOf(page).getByRole('textbox', { name: /^Timed faults/ });
   await expect(list).toHaveValue('0 kill B');
   await sheetOf(page).getByRole('textbox', { name: 'Seeds', exact: true }).fill('1');
@@ -261,7 +263,7 @@ test.describe('on a phone, in Chinese, in the dark', () => {
     await expect(page.getByTestId('verdict')).toBeInViewport();
     await page.getByRole('slider').first().tap();
     await buttonOf(page, '修改问题').tap();
-    await expect(sheetOf(page).getByRole('textbox', { name: '选项 2' })).toHaveValue('WAIT 1 500');
+    await expect(sheetOf(page).getByRole('checkbox', { name: 'WAIT 1 500' })).toBeChecked();
     const chart = await sheetOf(page).getByRole('figure').boundingBox();
     expect((chart?.x ?? 0) + (chart?.width ?? Infinity)).toBeLessThanOrEqual(390);
     expect((await axeOf(page).include('[role="dialog"]').analyze()).violations).toEqual([]);

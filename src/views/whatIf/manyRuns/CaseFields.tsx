@@ -9,6 +9,7 @@ import { caseOfRun, deployedBy } from '../../../analysis/experiments/builtInQues
 import { inputsOfBranch, runStore } from '../../../store/run.ts';
 import { editQuestion } from '../../../store/manyRuns/manyRuns.ts';
 import { DropItem, DropMenu, DropRule } from '../../../ui/DropMenu.tsx';
+import { Fold } from '../../../ui/Fold.tsx';
 import { Part, Remove, type FieldsProps } from './fields.tsx';
 import styles from './Runs.module.css';
 import { describeCase } from '../../../sentences/manyRuns/describeQuestion.ts';
@@ -33,11 +34,9 @@ export function CaseFields({ question }: FieldsProps) {
   const t = useT();
   const { cases } = question;
   const deployed = deployedBy(question);
-  // If there is only one fault scenario, it is expanded by default.
-  const [chosen, setChosen] = useState<number | null>(null);
-  const open = chosen ?? (cases.length === 1 ? 0 : -1);
+  const [open, setOpen] = useState(-1);
   const add = (one: Case, isOpened = false): void => {
-    setChosen(isOpened ? cases.length : -1);
+    setOpen(isOpened ? cases.length : -1);
     editQuestion({ ...question, cases: [...cases, one] });
   };
   const ofOpenRun = (): Case => caseOfRun(runStore.getState().setup ?? deployed, inputsOfBranch());
@@ -50,7 +49,7 @@ export function CaseFields({ question }: FieldsProps) {
               type="button"
               className={styles.case}
               aria-expanded={index === open}
-              onClick={() => setChosen(index === open ? -1 : index)}
+              onClick={() => setOpen(index === open ? -1 : index)}
             >
               {describeCase(t, one, question, deployed)}
             </button>
@@ -76,26 +75,32 @@ export function CaseFields({ question }: FieldsProps) {
         >
           <CommonItems question={question} deployed={deployed} onAdd={add} />
           <DropRule />
-          <DropItem onSelect={() => add(ofOpenRun(), true)}>{t('runs.openRunCase')}</DropItem>
+          <DropItem onSelect={() => add(ofOpenRun())}>{t('runs.openRunCase')}</DropItem>
           <DropItem onSelect={() => add(defaultCase('kill', deployed), true)}>
             {t('runs.ownCase')}
           </DropItem>
         </DropMenu>
       )}
-      <label className={styles.above}>
-        {t('runs.search')}
-        <select
-          value={question.worst}
-          onChange={({ target }) => editQuestion({ ...question, worst: Number(target.value) })}
-        >
-          {SEARCHES.map((depth) => (
-            <option key={depth} value={depth}>
-              {t(`runs.search_${depth}`)}
-            </option>
-          ))}
-        </select>
-      </label>
     </Part>
+  );
+}
+
+export function SearchFields({ question }: FieldsProps) {
+  const t = useT();
+  return (
+    <Fold title={t('runs.search')} note={t(`runs.search_${SEARCHES[question.worst] ?? 0}`)}>
+      <select
+        aria-label={t('runs.search')}
+        value={question.worst}
+        onChange={({ target }) => editQuestion({ ...question, worst: Number(target.value) })}
+      >
+        {SEARCHES.map((depth) => (
+          <option key={depth} value={depth}>
+            {t(`runs.search_${depth}`)}
+          </option>
+        ))}
+      </select>
+    </Fold>
   );
 }
 

@@ -1,7 +1,7 @@
 import { useT } from '../../../i18n/useT.ts';
 import { CHOICES_MAX, LINE_CHARS_MAX } from '../../../formats/questions/Question.ts';
 import { editQuestion } from '../../../store/manyRuns/manyRuns.ts';
-import { Part, Remove, type FieldsProps } from './fields.tsx';
+import { Remove, type FieldsProps } from './fields.tsx';
 import styles from './Runs.module.css';
 
 /**
@@ -31,58 +31,62 @@ const AS_CODE = {
   maxLength: LINE_CHARS_MAX,
 } as const;
 
+/** The choices and the shared settings as text, which is how links and files store them. */
 export function ChoiceFields({ question }: FieldsProps) {
   const t = useT();
   const { choices, given } = question;
   const setChoices = (others: readonly string[]): void =>
     editQuestion({ ...question, choices: others });
   return (
-    <Part title={t('runs.decided')}>
-      {choices.map((choice, index) => {
-        const name = t('runs.choice', { number: index + 1 });
-        return (
-          <div key={index} className={styles.line}>
-            <i className={styles.swatch} style={{ color: colourOf(index) }} />
-            <textarea
-              {...AS_CODE}
-              className={styles.code}
-              rows={1}
-              aria-label={name}
-              placeholder={t('runs.asItIs')}
-              value={choice}
-              onChange={({ target }) => setChoices(choices.with(index, target.value))}
-            />
-            {choices.length > 1 && (
-              <Remove name={name} onClick={() => setChoices(choices.toSpliced(index, 1))} />
-            )}
-          </div>
-        );
-      })}
-      {choices.length < CHOICES_MAX && (
-        <button
-          type="button"
-          className={styles.add}
-          onClick={() => setChoices([...choices, choices.at(-1) ?? ''])}
-        >
-          {t('runs.addChoice')}
-        </button>
-      )}
-      <label className={styles.above}>
-        {t('runs.given')}
-        <textarea
-          {...AS_CODE}
-          className={styles.code}
-          rows={1}
-          value={given}
-          onChange={({ target }) => editQuestion({ ...question, given: target.value })}
-        />
-      </label>
-      <details className={styles.quiet}>
-        <summary>{t('runs.settingWords')}</summary>
-        <p>{t('runs.settingHelp')}</p>
-        <pre>{EXAMPLES.join('\n')}</pre>
-      </details>
-    </Part>
+    <details className={styles.quiet}>
+      <summary>{t('runs.asText')}</summary>
+      <div className={styles.editor}>
+        {choices.map((choice, index) => {
+          const name = t('runs.choice', { number: index + 1 });
+          return (
+            <div key={index} className={styles.line}>
+              <i className={styles.swatch} style={{ color: colourOf(index) }} />
+              <textarea
+                {...AS_CODE}
+                className={styles.code}
+                rows={1}
+                aria-label={name}
+                placeholder={t('runs.asItIs')}
+                value={choice}
+                onChange={({ target }) => setChoices(choices.with(index, target.value))}
+              />
+              {choices.length > 1 && (
+                <Remove name={name} onClick={() => setChoices(choices.toSpliced(index, 1))} />
+              )}
+            </div>
+          );
+        })}
+        {choices.length < CHOICES_MAX && (
+          <button
+            type="button"
+            className={styles.add}
+            onClick={() => setChoices([...choices, choices.at(-1) ?? ''])}
+          >
+            {t('runs.addChoice')}
+          </button>
+        )}
+        <label className={styles.above}>
+          {t('runs.given')}
+          <textarea
+            {...AS_CODE}
+            className={styles.code}
+            rows={1}
+            value={given}
+            onChange={({ target }) => editQuestion({ ...question, given: target.value })}
+          />
+        </label>
+        <details className={styles.quiet}>
+          <summary>{t('runs.settingWords')}</summary>
+          <p>{t('runs.settingHelp')}</p>
+          <pre>{EXAMPLES.join('\n')}</pre>
+        </details>
+      </div>
+    </details>
   );
 }
 

@@ -11,7 +11,7 @@ import {
 import { isSameDeployment } from '../../../formats/questions/questionFile.ts';
 import { TOPICS, type Topic } from '../../../analysis/experiments/builtInQuestions.ts';
 import { SEARCH_SEEDS } from '../../../analysis/experiments/WorstSearch.ts';
-import { useRun } from '../../../store/run.ts';
+import { inputsOfBranch, useRun } from '../../../store/run.ts';
 import {
   chooseSeeds,
   chooseTopic,
@@ -22,16 +22,14 @@ import {
 } from '../../../store/manyRuns/manyRuns.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { useMedia } from '../../../ui/useMedia.ts';
-import { CaseFields } from './CaseFields.tsx';
-import { ChoiceFields } from './ChoiceFields.tsx';
+import { CaseFields, SearchFields } from './CaseFields.tsx';
+import { SettingFields } from './SettingFields.tsx';
 import { RequirementFields } from './RequirementFields.tsx';
 import { NumberInput, Part, type FieldsProps } from './fields.tsx';
 import styles from './Runs.module.css';
 import { describeProgress } from '../../../sentences/manyRuns/describeProgress.ts';
 import { describeError } from './describeRun.ts';
 import { SiteFields } from './SiteFields.tsx';
-
-const DEFAULT_SEEDS = [20, 100, 1_000];
 
 /** The form that defines an experiment. On a phone, it is collapsed above the results. */
 export function QuestionForm({ question }: FieldsProps) {
@@ -49,11 +47,14 @@ export function QuestionForm({ question }: FieldsProps) {
         )}
         {(!isNarrow || isUnfolded) && (
           <>
-            <ChoiceFields question={question} />
             <CaseFields question={question} />
-            <SiteFields question={question} />
-            <SeedFields question={question} />
+            <SettingFields question={question} />
             <RequirementFields question={question} />
+            <SeedFields question={question} />
+            <div className={styles.part}>
+              <SiteFields question={question} />
+              <SearchFields question={question} />
+            </div>
           </>
         )}
       </div>
@@ -68,9 +69,10 @@ function TopicField({ question }: FieldsProps) {
   const isUntouched = useManyRuns((state) => state.isUntouched);
   const setup = useRun((run) => run.setup);
   const generation = useRun((run) => run.generation);
+  const hasActions = useRun(() => inputsOfBranch().length > 0);
   const isOwnRun = useManyRuns(({ openedGeneration }) => openedGeneration !== generation);
   return (
-    <div className={styles.part}>
+    <div className={styles.editor}>
       <select
         aria-label={t('runs.question')}
         className={styles.topic}
@@ -90,6 +92,7 @@ function TopicField({ question }: FieldsProps) {
           </option>
         ))}
       </select>
+      {hasActions && <Button onClick={() => chooseTopic('incident')}>{t('runs.fromRun')}</Button>}
       {setup !== null && !isSameDeployment(setup, question.setup) && isOwnRun && (
         <button
           type="button"
@@ -108,19 +111,6 @@ function SeedFields({ question }: FieldsProps) {
   const setSeeds = (seeds: number): void => chooseSeeds({ seeds });
   return (
     <Part title={t('runs.often')}>
-      <div className={styles.line}>
-        {DEFAULT_SEEDS.map((seeds) => (
-          <button
-            key={seeds}
-            type="button"
-            className={styles.chip}
-            aria-pressed={seeds === question.seeds}
-            onClick={() => setSeeds(seeds)}
-          >
-            {seeds}
-          </button>
-        ))}
-      </div>
       <div className={styles.line}>
         <NumberInput
           label={t('runs.seeds')}

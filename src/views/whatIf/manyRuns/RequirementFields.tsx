@@ -92,20 +92,22 @@ function RequirementField({ name, demand, caseNames, onChange }: RequirementFiel
           onChange={(percent) => change({ percent })}
         />
       </div>
-      <select
-        aria-label={t('runs.inCase')}
-        value={demand.case ?? ''}
-        onChange={({ target }) =>
-          change({ case: target.value === '' ? null : Number(target.value) })
-        }
-      >
-        <option value="">{t('runs.everyCase')}</option>
-        {caseNames.map((caseName, index) => (
-          <option key={index} value={index}>
-            {caseName}
-          </option>
-        ))}
-      </select>
+      {caseNames.length > 1 && (
+        <select
+          aria-label={t('runs.inCase')}
+          value={demand.case ?? ''}
+          onChange={({ target }) =>
+            change({ case: target.value === '' ? null : Number(target.value) })
+          }
+        >
+          <option value="">{t('runs.everyCase')}</option>
+          {caseNames.map((caseName, index) => (
+            <option key={index} value={index}>
+              {caseName}
+            </option>
+          ))}
+        </select>
+      )}
     </fieldset>
   );
 }

@@ -6,7 +6,8 @@ import {
   withSiteLatency,
 } from '../../../analysis/experiments/editQuestion.ts';
 import { editQuestion } from '../../../store/manyRuns/manyRuns.ts';
-import { NumberInput, Part, type FieldsProps } from './fields.tsx';
+import { Fold } from '../../../ui/Fold.tsx';
+import { NumberInput, type FieldsProps } from './fields.tsx';
 import styles from './Runs.module.css';
 
 const COUNTS = [1, 2, 3];
@@ -16,49 +17,51 @@ export function SiteFields({ question }: FieldsProps) {
   const t = useT();
   const { names, roundTripMs } = sitesOf(question);
   return (
-    <Part title={t('runs.where')}>
-      <div className={styles.line}>
-        {COUNTS.map((count) => (
-          <button
-            key={count}
-            type="button"
-            className={styles.chip}
-            aria-pressed={count === Math.max(1, names.length)}
-            onClick={() => editQuestion(withSiteCount(question, count))}
-          >
-            {t('runs.sites', { count })}
-          </button>
-        ))}
+    <Fold title={t('runs.where')} note={t('runs.sites', { count: Math.max(1, names.length) })}>
+      <div className={styles.editor}>
+        <div className={styles.line}>
+          {COUNTS.map((count) => (
+            <button
+              key={count}
+              type="button"
+              className={styles.chip}
+              aria-pressed={count === Math.max(1, names.length)}
+              onClick={() => editQuestion(withSiteCount(question, count))}
+            >
+              {t('runs.sites', { count })}
+            </button>
+          ))}
+        </div>
+        {names.map((nodes, index) => {
+          const site = ((index + 1) % names.length) + 1;
+          return (
+            <div key={index} className={styles.nodes}>
+              {t('runs.site', { site: index + 1 })}
+              {nodes.map((name) => (
+                <button
+                  key={name}
+                  type="button"
+                  className={styles.chip}
+                  title={t('runs.moveNode', { name, site })}
+                  aria-label={t('runs.moveNode', { name, site })}
+                  onClick={() => editQuestion(withNodeInSite(question, name, site))}
+                >
+                  {name}
+                </button>
+              ))}
+            </div>
+          );
+        })}
+        {names.length > 1 && (
+          <NumberInput
+            label={t('runs.roundTrip')}
+            value={roundTripMs}
+            min={0}
+            max={10_000}
+            onChange={(ms) => editQuestion(withSiteLatency(question, ms))}
+          />
+        )}
       </div>
-      {names.map((nodes, index) => {
-        const site = ((index + 1) % names.length) + 1;
-        return (
-          <div key={index} className={styles.nodes}>
-            {t('runs.site', { site: index + 1 })}
-            {nodes.map((name) => (
-              <button
-                key={name}
-                type="button"
-                className={styles.chip}
-                title={t('runs.moveNode', { name, site })}
-                aria-label={t('runs.moveNode', { name, site })}
-                onClick={() => editQuestion(withNodeInSite(question, name, site))}
-              >
-                {name}
-              </button>
-            ))}
-          </div>
-        );
-      })}
-      {names.length > 1 && (
-        <NumberInput
-          label={t('runs.roundTrip')}
-          value={roundTripMs}
-          min={0}
-          max={10_000}
-          onChange={(ms) => editQuestion(withSiteLatency(question, ms))}
-        />
-      )}
-    </Part>
+    </Fold>
   );
 }
