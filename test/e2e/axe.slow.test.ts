@@ -5,7 +5,7 @@ import { test } from './fixtures.ts';
 
 const DIALOGS = [
   ['Partition the network…', 'Partition the network'],
-  ['New cluster…', 'New cluster'],
+  ['New deployment…', 'New deployment'],
   ['Share this run', 'Share this run'],
   ['Help and shortcuts', 'Help'],
 ] as const;

@@ -5,7 +5,7 @@ import { dropFile, headlineOf, openRunning, paste, replies, type } from './contr
 import { test } from './fixtures.ts';
 import { joined, like, t } from './strings.ts';
 
-const form = (page: Page) => page.getByRole('dialog', { name: 'New cluster' });
+const form = (page: Page) => page.getByRole('dialog', { name: 'New deployment' });
 
 const SET = '1700000001.100000 [0 127.0.0.1:40100] "set" "a" "1"';
 const GET = '1700000001.250000 [0 127.0.0.1:40100] "get" "a"';

@@ -21,8 +21,8 @@ import { t } from './strings.ts';
 /** Opens a cluster of 33 shards with two nodes each. */
 async function openLargeCluster(page: Page, sites = 3): Promise<void> {
   await openPage(page);
-  await command(page, 'New cluster…');
-  const form = page.getByRole('dialog', { name: 'New cluster' });
+  await command(page, 'New deployment…');
+  const form = page.getByRole('dialog', { name: 'New deployment' });
   await form.getByLabel('Masters', { exact: true }).fill('33');
   await form.locator('summary', { hasText: 'Network' }).click();
   await form.getByLabel('Sites (data centres)').fill(String(sites));

@@ -23,7 +23,7 @@ for (const { name, text, read } of KEPT_FILES) {
     await openPage(page);
     await dropFile(page, text);
 
-    const form = page.getByRole('dialog', { name: 'New cluster' });
+    const form = page.getByRole('dialog', { name: 'New deployment' });
     // The counts, duration and format must be the same; only the wording around them has changed.
     const reworded = read.replace(' of ', ' from ').replace(' 1 clients ', ' 1 client ');
     await expect(form.getByText(reworded, { exact: true })).toBeVisible();

@@ -22,7 +22,7 @@ const TRAFFIC = Array.from({ length: 3_000 }, (_, i) => {
 
 async function replayTraffic(page: Page): Promise<void> {
   await dropFile(page, TRAFFIC);
-  const form = page.getByRole('dialog', { name: 'New cluster' });
+  const form = page.getByRole('dialog', { name: 'New deployment' });
   await expect(form.getByText(like('setup.replayReady', { count: 3000 }))).toBeVisible();
   await form.getByRole('button', { name: 'Start', exact: true }).click();
   await expect(form).toBeHidden();

@@ -85,7 +85,7 @@ const CHARTS: readonly Chart[] = [
   {
     title: 'Failure detection',
     tab: 'Failure detection',
-    shown: (page) => region(page, 'Failure detection'),
+    shown: (page) => page.getByTestId('failure-flags'),
     text: '>B/1<',
     rows: /\r\nA,B,fail,0\r\n/,
   },

@@ -19,8 +19,8 @@ async function openForm(page: Page): Promise<Locator> {
     .getByRole('banner')
     .getByRole('button', { name: /^Scenarios/ })
     .click();
-  await page.getByRole('button', { name: 'New cluster…' }).click();
-  return page.getByRole('dialog', { name: 'New cluster' });
+  await page.getByRole('button', { name: 'New deployment…' }).click();
+  return page.getByRole('dialog', { name: 'New deployment' });
 }
 
 test('numbers out of range are named, kept as typed, and start nothing', async ({ page }) => {
@@ -109,7 +109,7 @@ test('arrow keys choose who replaces a master, and the fields follow', async ({ 
 test('a dropped file is replayed; a wrong one is refused by line', async ({ page }) => {
   await openRunning(page);
   await dropFile(page, 'SET greeting "unbalanced\n');
-  const form = page.getByRole('dialog', { name: 'New cluster' });
+  const form = page.getByRole('dialog', { name: 'New deployment' });
   await expect(
     form.getByText(t('setup.line', { line: 1, text: t('setup.problem_quotes') })),
   ).toBeVisible();

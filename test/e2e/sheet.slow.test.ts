@@ -65,7 +65,7 @@ test('a redis.conf is pasted into its field or into the search, a link opens, an
   page,
 }) => {
   const conf = 'maxmemory 10mb\nappendonly yes\n';
-  const form = page.getByRole('dialog', { name: 'New cluster' });
+  const form = page.getByRole('dialog', { name: 'New deployment' });
   await openPage(page);
   for (const field of [page.getByPlaceholder('Paste here'), page.getByRole('searchbox')]) {
     await openSheet(page);

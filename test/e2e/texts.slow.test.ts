@@ -11,7 +11,7 @@ test('texts of one deployment are dropped and pasted, and each is understood or 
   page,
 }) => {
   await openRunning(page);
-  const form = page.getByRole('dialog', { name: 'New cluster' });
+  const form = page.getByRole('dialog', { name: 'New deployment' });
   await test.step('two files at once hold both', async () => {
     await dropAll(page, [
       ['redis.conf', 'min-replicas-to-write 1\n'],
@@ -49,7 +49,7 @@ test('one of two imported deployments is chosen, and a broken file is refused', 
   page,
 }) => {
   await openRunning(page);
-  const form = page.getByRole('dialog', { name: 'New cluster' });
+  const form = page.getByRole('dialog', { name: 'New deployment' });
   const imported = form.getByRole('region', { name: t('setup.importedTitle') });
   const choice = form.getByRole('combobox', {
     name: t('setup.importedChoice', { deployments: 2 }),

@@ -127,7 +127,7 @@ testViews('the tabs and side panels show a Cluster failover', FAILOVER, [
     'connected_slaves 1 slave0 ip=10.0.0.5,port=7004,state=online',
   ],
   ['inspector/info', tab('INFO'), /redis_mode:cluster.*tcp_port:7001/],
-  ['inspector/config', tab('Config'), 'cluster-node-timeout 2000'],
+  ['inspector/config', tab('Config'), /cluster-node-timeout 2000.*acl-pubsub-default/],
   ['inspector/log', tab('Log'), 'Replica 10.0.0.5:7004 asks for synchronization'],
   ['slots', tab('Slots'), 'A/1 5461 33.3 % 0-5460'],
   [
@@ -136,7 +136,7 @@ testViews('the tabs and side panels show a Cluster failover', FAILOVER, [
     /A\/1 has no replica.*B Master Backlog.*Offset (\d+) B\/1 Lag < 1 ms In sync Offset \1/,
   ],
   ['beliefs', tab('Failure detection'), 'All nodes have marked A as FAIL'],
-  ['clients', tab('Clients'), /errors 396 .*A served.*\+OK 81 /],
+  ['clients', tab('Clients'), /A served.*\+OK 81 .*errors 396 /],
   ['messages', tab('Messages'), /kill A.*PFAIL A.*election, epoch 7.*promoted/],
   [
     'disk',

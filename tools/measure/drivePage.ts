@@ -49,7 +49,7 @@ export async function command(page: Page, name: string): Promise<void> {
 
 /** Opens the setup form and fills in masters with one replica each. The caller starts the run. */
 export async function fillSetup(page: Page, masters: number) {
-  await command(page, 'New cluster…');
+  await command(page, 'New deployment…');
   const form = page.getByRole('dialog').filter({ has: page.getByLabel('Replicas per master') });
   await form.getByLabel('Masters', { exact: true }).fill(String(masters));
   await form.getByLabel('Replicas per master').fill('1');

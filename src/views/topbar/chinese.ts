@@ -19,7 +19,7 @@ export const chinese: Translated<typeof english> = {
   aboutValkey81: '等待时间同 Redis，但故障分片轮流选举。主节点 ID 变化时立即判定故障。',
   aboutValkey91: '同 8.1，但最优副本无需等待。可在收到 SIGTERM 时故障转移。',
   aboutDefault: '以上描述针对 Redis 7.0，{{server}} 的行为可能不同。',
-  custom: '新建集群…',
+  custom: '新建部署…',
   openFile: '打开已保存的模拟…',
   saveFile: '将本次模拟保存为文件',
   scenario_lesson: '课程场景',

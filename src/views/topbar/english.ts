@@ -17,7 +17,7 @@ export const english = {
     'Waits like Redis, but failed shards take turns. Replaces a master with a new ID at once.',
   aboutValkey91: 'Like 8.1, but the best replica does not wait. Can fail over at SIGTERM.',
   aboutDefault: 'This description applies to Redis 7.0; {{server}} may behave differently.',
-  custom: 'New cluster…',
+  custom: 'New deployment…',
   openFile: 'Open a saved run…',
   saveFile: 'Save this run as a file',
   scenario_lesson: 'From a lesson',

@@ -232,6 +232,7 @@ const OVERVIEW_PARTS = [
 ];
 /** The further folders of src/views that a view may import. */
 const VIEW_IMPORTS: Readonly<Record<string, readonly string[]>> = {
+  'dialogs/setup': ['dialogs/scenarios'],
   picture: ['picture/build', 'picture/ring', 'picture/large'],
   'picture/cards': ['picture', 'picture/build', 'picture/ring'],
   'picture/large': ['picture', 'picture/ring'],

@@ -64,7 +64,7 @@ export function sketchOf(lesson: Lesson): Sketch {
 }
 
 /** Shows a scenario's nodes with its first fault, and the name of its first command. */
-export function sketchOfRun({ nodes, inputs = [] }: BuiltInRun): Sketch {
+export function sketchOfRun({ nodes, inputs = [] }: Pick<BuiltInRun, 'nodes' | 'inputs'>): Sketch {
   const faultUs = inputs.find(({ input }) => fateOf(input.type) !== null)?.atUs;
   const faults = inputs.filter(({ atUs }) => atUs === faultUs).map(({ input }) => input);
   const rows = rowsOf(castOf({ setup: { processes: nodes }, inputs: faults }));

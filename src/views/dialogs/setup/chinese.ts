@@ -2,11 +2,10 @@ import type { Translated } from '../../../i18n/Translated.ts';
 import type { english } from './english.ts';
 
 export const chinese: Translated<typeof english> = {
-  title: '新建集群',
+  title: '新建部署',
   intro: '将以这些设置开始新的模拟。当前模拟仍可通过链接重新打开。',
   start: '开始',
   question: '主节点宕机后，由谁来提升副本？',
-  you: '你',
   mode_replication: '主从复制',
   mode_sentinel: '哨兵',
   mode_cluster: '集群',

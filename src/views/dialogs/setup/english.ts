@@ -1,9 +1,8 @@
 export const english = {
-  title: 'New cluster',
+  title: 'New deployment',
   intro: 'A new run starts with these settings. The current run can be reopened from its link.',
   start: 'Start',
   question: 'Who promotes a replica when a master fails?',
-  you: 'you',
   mode_replication: 'Replication',
   mode_sentinel: 'Sentinel',
   mode_cluster: 'Cluster',

@@ -6,6 +6,7 @@ import { offers, useAllows } from '../../../store/challenge/rules.ts';
 import { setConfig } from '../../../store/console/setConfig.ts';
 import { useRun } from '../../../store/run.ts';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
+import { rankSetting } from '../../shared/labels/mainSettings.ts';
 import styles from './RowsTab.module.css';
 import { Silent } from './Silent.tsx';
 import { useInspect } from './useInspect.ts';
@@ -28,7 +29,7 @@ export function ConfigTab({ node }: { readonly node: number }) {
   // A Sentinel's directives are read-only here, because it does not support CONFIG SET.
   const isFixed = isSentinel(card);
   const wanted = filter.trim().toLowerCase();
-  const all = answer.rows.map((row) => row.map(String));
+  const all = mainFirst(answer.rows.map((row) => row.map(String)));
   if (all.length === 0) return <Silent node={node} />;
   const rows = all.filter((row) => row.join(' ').toLowerCase().includes(wanted));
   const change = (name: string, value: string): void => {
@@ -69,6 +70,10 @@ export function ConfigTab({ node }: { readonly node: number }) {
       </table>
     </>
   );
+}
+
+function mainFirst(rows: readonly string[][]): readonly string[][] {
+  return rows.toSorted(([a = ''], [b = '']) => rankSetting(a) - rankSetting(b));
 }
 
 interface FilterInputProps {

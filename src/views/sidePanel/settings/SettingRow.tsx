@@ -5,7 +5,7 @@ import { formatNames } from '../../../sentences/headline/formatNames.ts';
 import { setOnAllNodes } from '../../../store/actions.ts';
 import { nameOf } from '../../../store/nodeNames.ts';
 import { Button } from '../../../ui/Button.tsx';
-import { tradeOffOf } from './mainSettings.ts';
+import { tradeOffOf } from '../../shared/labels/mainSettings.ts';
 import styles from './Settings.module.css';
 
 /** One setting. A choice applies at once, and typed text applies with Enter or the Apply button. */

@@ -10,7 +10,7 @@ import { Button } from '../../../ui/Button.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { IconButton } from '../../../ui/IconButton.tsx';
 import { SETTINGS_BUTTON_ID } from '../../shared/controls/SettingsButton.tsx';
-import { mainSettings } from './mainSettings.ts';
+import { mainSettings } from '../../shared/labels/mainSettings.ts';
 import { SettingRow } from './SettingRow.tsx';
 import styles from './Settings.module.css';
 import { useSettingsView } from './useSettingsView.ts';

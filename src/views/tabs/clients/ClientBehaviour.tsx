@@ -6,7 +6,6 @@ import { Button } from '../../../ui/Button.tsx';
 import { behaviourTexts, pathText } from './behaviourTexts.ts';
 import styles from './Clients.module.css';
 import { workloadWith } from '../../../store/presentWorkload.ts';
-import { useTrafficButton } from '../../shared/controls/useTrafficButton.ts';
 
 /**
  * Shows which client library the simulated clients imitate and which master the Sentinels directed
@@ -20,13 +19,10 @@ export function ClientBehaviour() {
   );
   const path = useRun(({ summary }) => (summary === null ? null : pathText(t, summary)));
   const isFixed = useRun(({ summary }) => summary?.clients.hasFixedAddress ?? false);
-  const button = useTrafficButton();
   const canChange = offers(useAllows(), 'workload.set');
   return (
-    <div className={styles.conduct}>
-      <p>
-        {behaviour} {button && <Button {...button}>{t('cards.changeTraffic')}</Button>}
-      </p>
+    <div className={styles.note}>
+      <p>{behaviour}</p>
       {path !== null && (
         <p>
           {path}{' '}

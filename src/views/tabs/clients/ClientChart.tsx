@@ -42,7 +42,7 @@ export function ClientChart({ name, title, lines, least, format }: ClientChartPr
   return (
     <figure ref={chart} className={styles.chart}>
       <figcaption className={styles.caption}>
-        <h2>{title}</h2>
+        <h3>{title}</h3>
         {lines.map((line) => (
           <span key={line.label} className={styles.key}>
             <svg width="22" height="8" aria-hidden>

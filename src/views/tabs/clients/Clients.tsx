@@ -3,8 +3,10 @@ import { formatCount } from '../../../charts/formatQuantity.ts';
 import { formatDuration } from '../../../charts/time/formatTime.ts';
 import { useT } from '../../../i18n/useT.ts';
 import { useRun } from '../../../store/run.ts';
+import { Board, BoardSection } from '../../../ui/Board.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
-import { useIsLargeCluster } from '../../shared/largeCluster/useIsLargeCluster.ts';
+import { Button } from '../../../ui/Button.tsx';
+import { useTrafficButton } from '../../shared/controls/useTrafficButton.ts';
 import { ClientChart } from './ClientChart.tsx';
 import type { ClientChartLine } from './ClientChart.tsx';
 import { hasClientData } from './hasClientData.ts';
@@ -12,7 +14,7 @@ import styles from './Clients.module.css';
 import { ClientField } from './clientSamples.ts';
 import { Comparison } from './Comparison.tsx';
 import { ClientBehaviour } from './ClientBehaviour.tsx';
-import { Counters } from './Counters.tsx';
+import { Counters, Service } from './Counters.tsx';
 import { Ledger } from './Ledger.tsx';
 import { LossAnswer } from './LossAnswer.tsx';
 import { ExternalClients } from './ExternalClients.tsx';
@@ -27,59 +29,69 @@ export function Clients() {
   const hasApplication = useRun((run) => run.summary?.application !== undefined);
   const hasData = useRun(hasClientData);
   if (!hasData) return <EmptyState>{t(isLive ? 'clients.emptyLive' : 'clients.empty')}</EmptyState>;
+  const hasWorkload = !isLive && !(hasApplication && count === 0);
   return (
-    // The panel is focusable so that keyboard users can scroll it.
-    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
-    <section className={styles.clients} aria-label={t('clients.title')} tabIndex={0}>
+    <Board label={t('clients.title')}>
       <LossAnswer />
       <Comparison />
-      <div className={styles.charts}>
-        <ExternalClients />
-        {isLive || (hasApplication && count === 0) ? (
-          <p className={styles.running}>{t(isLive ? 'clients.live' : 'clients.application')}</p>
-        ) : (
-          <Workload count={count} />
-        )}
-      </div>
-      <Ledger />
-    </section>
+      {!hasWorkload && <ExternalClients />}
+      {hasWorkload ? (
+        <Workload count={count} />
+      ) : (
+        <>
+          <BoardSection title={t('clients.title')}>
+            <p className={styles.note}>{t(isLive ? 'clients.live' : 'clients.application')}</p>
+          </BoardSection>
+          <Ledger />
+        </>
+      )}
+    </Board>
   );
 }
 
-/** Rates and latencies of the simulated clients. */
+/** The sections for simulated clients. */
 function Workload({ count }: { readonly count: number }) {
   const t = useT();
-  const isLarge = useIsLargeCluster();
+  const button = useTrafficButton();
   const charts = useMemo(() => chartLines(t), [t]);
   const rate = (value: number): string => t('clients.perSecond', { value: formatCount(value) });
   return (
     <>
-      <p className={styles.running}>{t('clients.running', { count })}</p>
-      <ClientBehaviour />
-      {/* List the failing shards above the charts, because the charts show only totals over hundreds of shards. */}
-      {isLarge && <Counters />}
-      <ClientChart
-        name="commands"
-        title={t('clients.chartOps')}
-        lines={charts.ops}
-        least={10}
-        format={rate}
-      />
-      <ClientChart
-        name="latency"
-        title={t('clients.chartLatency')}
-        lines={charts.latency}
-        least={1_000}
-        format={formatDuration}
-      />
-      <ClientChart
-        name="redirects"
-        title={t('clients.chartRedirects')}
-        lines={charts.redirects}
-        least={10}
-        format={rate}
-      />
-      {!isLarge && <Counters />}
+      <BoardSection
+        title={t('clients.question')}
+        controls={button && <Button {...button}>{t('cards.changeTraffic')}</Button>}
+      >
+        <Service />
+        <ClientChart
+          name="commands"
+          title={t('clients.chartOps')}
+          lines={charts.ops}
+          least={10}
+          format={rate}
+        />
+      </BoardSection>
+      <Ledger />
+      <ExternalClients />
+      <BoardSection title={t('clients.delays')}>
+        <ClientChart
+          name="latency"
+          title={t('clients.chartLatency')}
+          lines={charts.latency}
+          least={1_000}
+          format={formatDuration}
+        />
+        <ClientChart
+          name="redirects"
+          title={t('clients.chartRedirects')}
+          lines={charts.redirects}
+          least={10}
+          format={rate}
+        />
+      </BoardSection>
+      <BoardSection title={t('clients.running', { count })}>
+        <ClientBehaviour />
+        <Counters />
+      </BoardSection>
     </>
   );
 }

@@ -11,6 +11,7 @@ import {
   type ComparedRun,
 } from '../../../store/compare/comparisonRunner.ts';
 import { useRun } from '../../../store/run.ts';
+import { BoardSection } from '../../../ui/Board.tsx';
 import styles from './Comparison.module.css';
 import { settingsText } from './settingsText.ts';
 
@@ -20,8 +21,7 @@ export function Comparison() {
   const comparison = useComparison();
   if (comparison === null) return null;
   return (
-    <section className={styles.comparison} aria-label={t('clients.again')}>
-      <h2 className={styles.title}>{t('clients.again')}</h2>
+    <BoardSection title={t('clients.again')} isWide>
       <p className={styles.note}>
         {t('clients.judgedAt', { at: formatClock(comparison.untilUs) })}
       </p>
@@ -42,7 +42,7 @@ export function Comparison() {
           ))}
         </tbody>
       </table>
-    </section>
+    </BoardSection>
   );
 }
 

@@ -1,11 +1,10 @@
 import { CircleCheck, CircleDashed, CircleX } from 'lucide-react';
 import { serviceNow, type ShardService } from '../../../charts/failover/serviceNow.ts';
 import { formatInteger } from '../../../charts/formatQuantity.ts';
-import { shardMark } from '../../../charts/shardMark.ts';
 import { useT } from '../../../i18n/useT.ts';
 import { useRun } from '../../../store/run.ts';
 import { lazyComponent } from '../../../ui/lazy.tsx';
-import { ShardSwatch } from '../../../ui/ShardSwatch.tsx';
+import { hueOfShard } from '../../shared/chart/hueOf.ts';
 import { useIsLargeCluster } from '../../shared/largeCluster/useIsLargeCluster.ts';
 import styles from './Counters.module.css';
 
@@ -13,14 +12,20 @@ const LargeOutcomes = lazyComponent(() =>
   import('./LargeOutcomes.tsx').then((part) => part.LargeOutcomes),
 );
 
-/** Shows totals since the start, and whether each shard serves clients now. */
-export function Counters() {
-  const t = useT();
+/** Shows whether each shard serves clients now. */
+export function Service() {
   const summary = useRun((run) => run.summary);
   const isLarge = useIsLargeCluster();
   if (summary === null) return null;
-  const { clients } = summary;
   const services = serviceNow(summary);
+  return isLarge ? <LargeOutcomes services={services} /> : <Shards services={services} />;
+}
+
+/** Shows the totals since the start of the run. */
+export function Counters() {
+  const t = useT();
+  const clients = useRun((run) => run.summary?.clients);
+  if (clients === undefined) return null;
   const rows = [
     [t('clients.countOk'), clients.ok],
     [t('clients.countErrors'), clients.errors],
@@ -29,20 +34,17 @@ export function Counters() {
     [t('clients.countAsk'), clients.ask],
   ] as const;
   return (
-    <section className={styles.counters}>
-      <div>
-        <h2 className={styles.title}>{t('clients.counters')}</h2>
-        <dl>
-          {rows.map(([word, value]) => (
-            <div key={word} className={styles.row}>
-              <dt>{word}</dt>
-              <dd>{formatInteger(value)}</dd>
-            </div>
-          ))}
-        </dl>
-      </div>
-      {isLarge ? <LargeOutcomes services={services} /> : <Shards services={services} />}
-    </section>
+    <>
+      <h3>{t('clients.counters')}</h3>
+      <dl>
+        {rows.map(([word, value]) => (
+          <div key={word} className={styles.row}>
+            <dt>{word}</dt>
+            <dd>{formatInteger(value)}</dd>
+          </div>
+        ))}
+      </dl>
+    </>
   );
 }
 
@@ -50,18 +52,14 @@ function Shards({ services }: { readonly services: readonly ShardService[] }) {
   const t = useT();
   const shards = useRun((run) => run.summary?.shards) ?? [];
   return (
-    <div>
-      <h2 className={styles.title}>{t('clients.shards')}</h2>
-      <ul className={styles.shards}>
-        {shards.map(({ letter }, shard) => (
-          <li key={letter} className={styles.shard}>
-            <ShardSwatch {...shardMark(shard)} />
-            {letter}
-            <ShardOutcome service={services[shard] ?? 'unused'} />
-          </li>
-        ))}
-      </ul>
-    </div>
+    <ul className={styles.shards} aria-label={t('clients.shards')}>
+      {shards.map(({ letter }, shard) => (
+        <li key={letter} className={styles.shard} style={hueOfShard(shard)}>
+          <b>{letter}</b>
+          <ShardOutcome service={services[shard] ?? 'unused'} />
+        </li>
+      ))}
+    </ul>
   );
 }
 

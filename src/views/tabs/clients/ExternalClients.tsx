@@ -3,6 +3,7 @@ import { useT, type T } from '../../../i18n/useT.ts';
 import type { ExternalClientGroup } from '../../../protocol/ExternalClients.ts';
 import { nameOf } from '../../../store/nodeNames.ts';
 import { useRun } from '../../../store/run.ts';
+import { BoardSection } from '../../../ui/Board.tsx';
 import { NameList } from '../../shared/largeCluster/NameList.tsx';
 import { useIsLargeCluster } from '../../shared/largeCluster/useIsLargeCluster.ts';
 import { mergeClientGroups } from './mergeClientGroups.ts';
@@ -21,9 +22,8 @@ export function ExternalClients() {
     ? mergeClientGroups(programs)
     : programs.map((first) => ({ first, others: [] }));
   return (
-    <section className={styles.programs} aria-label={t('clients.programs')}>
-      <h2>{t('clients.programs')}</h2>
-      <ul>
+    <BoardSection title={t('clients.programs')} isWide>
+      <ul className={styles.programs}>
         {rows.map(({ first: group, others }) => {
           const { node, state, about } = group;
           return (
@@ -40,7 +40,7 @@ export function ExternalClients() {
           );
         })}
       </ul>
-    </section>
+    </BoardSection>
   );
 }
 

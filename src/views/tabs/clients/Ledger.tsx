@@ -2,6 +2,7 @@ import { formatInteger } from '../../../charts/formatQuantity.ts';
 import { translateCode, useT } from '../../../i18n/useT.ts';
 import { useRun } from '../../../store/run.ts';
 import { showLossOnLanes } from '../../../store/showLoss.ts';
+import { BoardSection } from '../../../ui/Board.tsx';
 import styles from './Ledger.module.css';
 import { Remedies } from './Remedies.tsx';
 
@@ -23,28 +24,26 @@ export function Ledger() {
     { word: t('clients.ledgerStale'), hint: t('clients.hintStale'), value: staleReads },
   ];
   return (
-    <section className={styles.ledger}>
-      <h2 className={styles.title}>{t('clients.ledger')}</h2>
-      <dl className={styles.rows}>
-        {rows.map(({ word, hint, value, isBad }) => (
-          <div key={word} className={styles.row} data-bad={isBad || undefined}>
-            <dt>
-              {word}
-              <small>{hint}</small>
-            </dt>
-            <dd>{formatInteger(value)}</dd>
-          </div>
-        ))}
-      </dl>
-      {reasons === '{}' ? (
-        <p className={styles.none}>{t('clients.noneLost')}</p>
-      ) : (
-        <Losses byReason={JSON.parse(reasons) as Record<string, number>} />
-      )}
-      {evicted > 0 && (
-        <p className={styles.none}>{t('clients.evicted', { keys: formatInteger(evicted) })}</p>
-      )}
-    </section>
+    <>
+      <BoardSection title={t('clients.ledger')}>
+        <dl>
+          {rows.map(({ word, hint, value, isBad }) => (
+            <div key={word} className={styles.row} data-bad={isBad || undefined}>
+              <dt>
+                {word}
+                <small>{hint}</small>
+              </dt>
+              <dd>{formatInteger(value)}</dd>
+            </div>
+          ))}
+        </dl>
+        {reasons === '{}' && <p className={styles.none}>{t('clients.noneLost')}</p>}
+        {evicted > 0 && (
+          <p className={styles.none}>{t('clients.evicted', { keys: formatInteger(evicted) })}</p>
+        )}
+      </BoardSection>
+      {reasons !== '{}' && <Losses byReason={JSON.parse(reasons) as Record<string, number>} />}
+    </>
   );
 }
 
@@ -52,19 +51,20 @@ function Losses({ byReason }: { readonly byReason: Readonly<Record<string, numbe
   const t = useT();
   return (
     <>
-      <h2 className={styles.title}>{t('clients.lostWhy')}</h2>
-      <ul className={styles.reasons}>
-        {Object.entries(byReason).map(([reason, count]) => (
-          <li key={reason} className={styles.reason}>
-            <strong>{formatInteger(count)}</strong>
-            {describeReason('loss', reason, reason)}
-            <small>{describeReason('how', reason, '')}</small>
-            <button type="button" className={styles.see} onClick={() => showLossOnLanes(reason)}>
-              {t('clients.seeOnTimeline')}
-            </button>
-          </li>
-        ))}
-      </ul>
+      <BoardSection title={t('clients.lostWhy')}>
+        <ul>
+          {Object.entries(byReason).map(([reason, count]) => (
+            <li key={reason} className={styles.reason}>
+              <strong>{formatInteger(count)}</strong>
+              {describeReason('loss', reason, reason)}
+              <small>{describeReason('how', reason, '')}</small>
+              <button type="button" className={styles.see} onClick={() => showLossOnLanes(reason)}>
+                {t('clients.seeOnTimeline')}
+              </button>
+            </li>
+          ))}
+        </ul>
+      </BoardSection>
       <Remedies reasons={Object.keys(byReason)} />
     </>
   );

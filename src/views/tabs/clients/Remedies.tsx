@@ -8,6 +8,7 @@ import {
   openChangeBeside,
   useComparison,
 } from '../../../store/compare/comparisonRunner.ts';
+import { BoardSection } from '../../../ui/Board.tsx';
 import { Button } from '../../../ui/Button.tsx';
 import styles from './Ledger.module.css';
 import { lostWriteRemedies } from '../../../analysis/diagnosis/lostWriteRemedies.ts';
@@ -36,8 +37,7 @@ export function Remedies({ reasons }: { readonly reasons: readonly string[] }) {
   );
   const wanted = remedies.filter(([words]) => chosen.includes(words)).map(([, change]) => change);
   return (
-    <section>
-      <h2 className={styles.title}>{t('clients.remedy')}</h2>
+    <BoardSection title={t('clients.remedy')}>
       <p className={styles.none}>{t('clients.remedyHow')}</p>
       <ul className={styles.remedies}>
         {remedies.map(([words, change]) => (
@@ -62,17 +62,19 @@ export function Remedies({ reasons }: { readonly reasons: readonly string[] }) {
           </li>
         ))}
       </ul>
-      <Button
-        onClick={() =>
-          compare(
-            wanted,
-            remedies.map(([, change]) => change),
-          )
-        }
-      >
-        {t(wanted.length === 0 ? 'clients.compareEach' : 'clients.compareChosen')}
-      </Button>
-    </section>
+      <div>
+        <Button
+          onClick={() =>
+            compare(
+              wanted,
+              remedies.map(([, change]) => change),
+            )
+          }
+        >
+          {t(wanted.length === 0 ? 'clients.compareEach' : 'clients.compareChosen')}
+        </Button>
+      </div>
+    </BoardSection>
   );
 }
 

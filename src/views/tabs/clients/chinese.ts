@@ -4,6 +4,8 @@ import type { english } from './english.ts';
 export const chinese: Translated<typeof english> = {
   tab: '客户端',
   title: '客户端',
+  question: '客户端的请求能否得到处理？',
+  delays: '延迟与重定向',
   empty: '没有客户端在运行。在工作负载中至少添加一个客户端，即可在这里看到成功、错误和丢失的写入。',
   emptyLive: '本次模拟没有内置客户端，客户端都是真实的应用。应用写入之后，写入的状态会显示在这里。',
   application: '应用正在运行。在拓扑图中选择它即可查看其请求。',

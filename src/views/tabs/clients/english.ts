@@ -1,6 +1,8 @@
 export const english = {
   tab: 'Clients',
   title: 'Clients',
+  question: 'Are the clients being served?',
+  delays: 'Latency and redirects',
   empty:
     'No clients are running. Add at least one client to the workload to see successes, errors and lost writes here.',
   emptyLive:

@@ -4,7 +4,6 @@ import { onFrame } from '../../../store/link/frameLoop.ts';
 import { LiveCanvas } from '../../../ui/LiveCanvas.tsx';
 import styles from './BeliefLegend.module.css';
 import { drawBeliefSign } from './drawBeliefSign.ts';
-import { drawGoneSign } from './drawGoneSign.ts';
 import { beliefWord } from './useBeliefWords.ts';
 
 const SIGNS = [
@@ -24,27 +23,19 @@ export function BeliefLegend() {
       {SIGNS.map((belief) => (
         <li key={belief} className={styles.item}>
           <LiveCanvas
+            hasText
             className={styles.sign}
             subscribe={onFrame}
             stamp={() => String(belief)}
-            draw={({ context, palette }) =>
-              drawBeliefSign(context, palette, belief, { x: 8, y: 8, size: 22 })
+            draw={(surface) =>
+              drawBeliefSign(surface, belief, [0, 0, surface.width, surface.height])
             }
           />
           {beliefWord(belief, t)}
         </li>
       ))}
       <li className={styles.item}>
-        <LiveCanvas
-          className={styles.sign}
-          subscribe={onFrame}
-          stamp={() => ''}
-          draw={({ context, palette }) => drawGoneSign(context, palette, 8, 8)}
-        />
-        {t('beliefs.gone')}
-      </li>
-      <li className={styles.item}>
-        <span className={styles.corner} aria-hidden />
+        <span className={styles.dashes} aria-hidden />
         {t('beliefs.noLink')}
       </li>
     </ul>

@@ -10,7 +10,7 @@ import styles from './BeliefMatrix.module.css';
 import { beliefTableStore, useBeliefTable } from './beliefTable.ts';
 import type { BeliefTable } from './beliefTable.ts';
 import { drawMatrix } from './drawMatrix.ts';
-import { cellAt, matrixSide, matrixSpace } from './matrixSpace.ts';
+import { cellAt, matrixSize, matrixSpace } from './matrixSpace.ts';
 import { useBeliefWords } from './useBeliefWords.ts';
 import { runClock } from '../../../store/time/runClock.ts';
 import { traceStore } from '../../../store/trace.ts';
@@ -35,8 +35,8 @@ export function BeliefMatrix() {
       ? t('beliefs.cellHint')
       : cellText(table, cell.row, cell.column);
   const onPointer = (event: PointerEvent<HTMLDivElement>): void => {
-    const { x, y, width, height } = pointerOnDrawing(event.currentTarget, event);
-    const found = cellAt(matrixSpace(width, height, count), x, y);
+    const { x, y, width } = pointerOnDrawing(event.currentTarget, event);
+    const found = cellAt(matrixSpace(width, count), x, y);
     if (found?.row === cell?.row && found?.column === cell?.column) return;
     setCell(found);
     hoverNode(found === null ? null : (table?.order[found.column] ?? null));
@@ -50,10 +50,6 @@ export function BeliefMatrix() {
   };
   return (
     <div className={styles.matrix}>
-      <p className={styles.readout}>
-        <output>{text}</output>
-        <span className={styles.axes}>{t('beliefs.axes')}</span>
-      </p>
       <div className={styles.scroll}>
         <DrawnSlider
           className={styles.surface}
@@ -69,8 +65,8 @@ export function BeliefMatrix() {
           <div
             className={styles.pointer}
             style={{
-              minWidth: scaled(matrixSide(count)),
-              minHeight: scaled(matrixSide(count) - 22),
+              minWidth: scaled(matrixSize(count).width),
+              minHeight: scaled(matrixSize(count).height),
             }}
             onPointerDown={onPointer}
             onPointerMove={onPointer}
@@ -86,19 +82,29 @@ export function BeliefMatrix() {
               subscribe={onFrame}
               stamp={() => {
                 const version = beliefTableStore.getState().table?.version;
-                return `${version}/${cell?.row}/${cell?.column}/${selectionStore.getState().node}`;
+                return `${text}/${version}/${cell?.row}/${cell?.column}/${selectionStore.getState().node}`;
               }}
               draw={(surface) => {
                 const now = beliefTableStore.getState().table;
                 if (now === null) return;
                 const { node } = selectionStore.getState();
                 const label = (at: number): string => labelOf(now, at);
-                drawMatrix(surface, { table: now, labelOf: label, selected: node, focused: cell });
+                drawMatrix(surface, {
+                  table: now,
+                  t,
+                  labelOf: label,
+                  selected: node,
+                  focused: cell,
+                });
               }}
             />
           </div>
         </DrawnSlider>
       </div>
+      <p className={styles.readout}>
+        <span>{t('beliefs.axes')}</span>
+        <output>{text}</output>
+      </p>
     </div>
   );
 }

@@ -14,13 +14,16 @@ export function Disputes() {
   const failed = useBeliefTable((table) => table?.failed) ?? [];
   const { nameOf, countsText } = useBeliefWords();
   if (disputes === undefined) return null;
-  if (disputes.length === 0) {
-    const names = formatList(t, failed.map(nameOf));
-    const text = names === '' ? t('beliefs.agree') : t('beliefs.agreeFailed', { names });
-    return <p className={styles.agree}>{text}</p>;
-  }
+  const names = formatList(t, failed.map(nameOf));
+  const agreed = (
+    <p className={styles.agree}>
+      {names === '' ? t('beliefs.agree') : t('beliefs.agreeFailed', { names })}
+    </p>
+  );
+  if (disputes.length === 0) return agreed;
   return (
     <div className={styles.disputes}>
+      {names !== '' && agreed}
       <h3>{t('beliefs.disagree', { count: disputes.length })}</h3>
       <ul>
         {disputes.map(({ subject, counts }) => (

@@ -1,8 +1,10 @@
-import { useEffect, useRef } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { useT } from '../../../i18n/useT.ts';
 import { onFrame } from '../../../store/link/frameLoop.ts';
 import { useNameOf } from '../../../store/nodeNames.ts';
 import { isClusterRun, useRun } from '../../../store/run.ts';
+import { Board, BoardSection } from '../../../ui/Board.tsx';
+import { Button } from '../../../ui/Button.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { SaveChart } from '../../shared/chart/SaveChart.tsx';
 import { useIsLargeCluster } from '../../shared/largeCluster/useIsLargeCluster.ts';
@@ -24,37 +26,61 @@ export function FailureDetection() {
   return isLarge ? <LargeClusterViews /> : <PairByPair />;
 }
 
-/** The ring drawing beside the matrix. */
+/** Answers "Which nodes are suspected?" in words and as a matrix. */
 function PairByPair() {
   const t = useT();
   const generation = useRun((run) => run.generation);
   const nodeCount = useBeliefTable((table) => table?.nodeCount ?? 0);
   const nameOf = useNameOf();
-  const chart = useRef<HTMLElement>(null);
+  const chart = useRef<HTMLDivElement>(null);
   useEffect(() => onFrame(sampleBeliefs), []);
   useEffect(() => forgetBeliefs, [generation]);
   if (nodeCount === 0) return <EmptyState>{t('beliefs.waiting')}</EmptyState>;
+  const save = (
+    <SaveChart
+      name="beliefs"
+      title={t('beliefs.title')}
+      chart={chart}
+      rows={() => beliefRows(nameOf)}
+    />
+  );
   return (
-    <div className={styles.beliefs}>
-      <div className={styles.both}>
-        <div className={styles.ring}>
+    <Board label={t('beliefs.title')}>
+      <BoardSection title={t('beliefs.question')} controls={save} isWide>
+        <div ref={chart} className={styles.chart} data-testid="failure-flags">
+          <div className={styles.words}>
+            <Disputes />
+            <p className={styles.note}>{t('beliefs.explanation')}</p>
+            <BeliefLegend />
+          </div>
+          <BeliefMatrix />
+        </div>
+      </BoardSection>
+      <Heartbeats />
+    </Board>
+  );
+}
+
+/** The ring drawing, which also shows how much of each node timeout has elapsed. */
+function Heartbeats() {
+  const t = useT();
+  const [isOpen, setOpen] = useState(false);
+  const toggle = (
+    <Button aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+      {t(isOpen ? 'beliefs.hideRing' : 'beliefs.showRing')}
+    </Button>
+  );
+  return (
+    <BoardSection title={t('beliefs.heartbeats')} controls={toggle} isWide>
+      {isOpen && (
+        <div ref={scrollIntoView} className={styles.ring}>
           <RingDrawing />
         </div>
-        <section ref={chart} className={styles.table} aria-label={t('beliefs.title')}>
-          <div className={styles.head}>
-            <h2>{t('beliefs.whoWhom')}</h2>
-            <SaveChart
-              name="beliefs"
-              title={t('beliefs.title')}
-              chart={chart}
-              rows={() => beliefRows(nameOf)}
-            />
-          </div>
-          <BeliefLegend />
-          <Disputes />
-          <BeliefMatrix />
-        </section>
-      </div>
-    </div>
+      )}
+    </BoardSection>
   );
+}
+
+function scrollIntoView(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: 'nearest' });
 }

@@ -2,6 +2,7 @@ import { useRef } from 'react';
 import { useT } from '../../../i18n/useT.ts';
 import { useNameOf } from '../../../store/nodeNames.ts';
 import { useSelection } from '../../../store/selection.ts';
+import { Board, BoardSection } from '../../../ui/Board.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { SaveChart } from '../../shared/chart/SaveChart.tsx';
 import { differingRows } from './beliefRows.ts';
@@ -30,40 +31,40 @@ export function LargeClusterViews() {
   if (now === null) return <EmptyState>{t('beliefs.waiting')}</EmptyState>;
   const { cluster, groups, observers, beliefs } = now;
   const gone = cluster.cards.filter((card) => !isRemoved(card)).length - observers.length;
+  const save = (
+    <SaveChart
+      name="beliefs"
+      title={t('beliefs.title')}
+      chart={chart}
+      rows={() => differingRows(beliefs, cluster.cards.length, observers, nameOf)}
+    />
+  );
   return (
-    <section className={styles.whole} aria-label={t('beliefs.title')}>
-      <header>
-        <h2>{t('beliefs.whoWhom')}</h2>
-        <SaveChart
-          name="beliefs"
-          title={t('beliefs.title')}
-          chart={chart}
-          rows={() => differingRows(beliefs, cluster.cards.length, observers, nameOf)}
-        />
-      </header>
-      <div ref={chart} className={styles.chart}>
-        <LabelledArea now={now} />
-        <div className={styles.camps}>
-          {groups.map((group, place) => (
-            <Statements
-              key={group.nodes[0]}
-              cluster={cluster}
-              group={group}
-              isOpen={place === open}
-              onOpen={() => expandGroup(place)}
-            />
-          ))}
-          {gone > 0 && <p>{t('beliefs.notRunning', { count: gone })}</p>}
-          <p>{t('beliefs.areaHint')}</p>
+    <Board label={t('beliefs.title')}>
+      <BoardSection title={t('beliefs.question')} controls={save} isWide>
+        <div ref={chart} className={styles.chart}>
+          <LabelledArea now={now} />
+          <div className={styles.camps}>
+            {groups.map((group, place) => (
+              <Statements
+                key={group.nodes[0]}
+                cluster={cluster}
+                group={group}
+                isOpen={place === open}
+                onOpen={() => expandGroup(place)}
+              />
+            ))}
+            {gone > 0 && <p>{t('beliefs.notRunning', { count: gone })}</p>}
+            <p>{t('beliefs.areaHint')}</p>
+          </div>
         </div>
-      </div>
+      </BoardSection>
       {groups[open] !== undefined && (
-        <>
-          <h3>{t('beliefs.rows', { count: groups[open].nodes.length })}</h3>
+        <BoardSection title={t('beliefs.rows', { count: groups[open].nodes.length })} isWide>
           <SingleRows key={open} now={now} nodes={groups[open].nodes} />
-        </>
+        </BoardSection>
       )}
       {selected !== null && <OneNode now={now} node={selected} />}
-    </section>
+    </Board>
   );
 }

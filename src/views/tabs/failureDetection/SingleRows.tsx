@@ -6,6 +6,7 @@ import {
 import { useT } from '../../../i18n/useT.ts';
 import { useNameOf } from '../../../store/nodeNames.ts';
 import { selectNode, useSelection } from '../../../store/selection.ts';
+import { BoardSection } from '../../../ui/Board.tsx';
 import { NameList } from '../../shared/largeCluster/NameList.tsx';
 import { useFirstRows } from '../../shared/controls/useFirstRows.tsx';
 import { GroupArea } from '../../shared/largeCluster/failureDetection/GroupArea.tsx';
@@ -73,8 +74,7 @@ export function OneNode({ now, node }: NodeProps) {
   const { counts } = observerGroupOf(beliefs, cluster.cards.length, [node]);
   const isGone = !observers.includes(node);
   return (
-    <section aria-label={name}>
-      <h3>{t('beliefs.selected', { name })}</h3>
+    <BoardSection title={t('beliefs.selected', { name })} isWide>
       {isGone ? (
         <p>{t('beliefs.cellDead', { observer: name })}</p>
       ) : (
@@ -96,6 +96,6 @@ export function OneNode({ now, node }: NodeProps) {
           )}
         />
       ))}
-    </section>
+    </BoardSection>
   );
 }

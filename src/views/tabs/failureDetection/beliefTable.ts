@@ -90,15 +90,16 @@ function opinionsOf(
 }
 
 /**
- * Whether a state snapshot has the same failure detection matrix and process states as the stored
+ * Whether a state snapshot has the same failure detection matrix, roles and process states as the stored
  * table. Other fields are ignored, because they change constantly.
  */
 function isSame(table: BeliefTable, { beliefs, nodes }: FrameView): boolean {
   if (table.beliefs.length !== beliefs.length) return false;
   for (let at = 0; at < beliefs.length; at++) if (table.beliefs[at] !== beliefs[at]) return false;
   for (let node = 0; node < table.nodeCount; node++) {
-    const at = node * NodeField.size + NodeField.state;
-    if (table.nodes[at] !== nodes[at]) return false;
+    const at = node * NodeField.size;
+    for (const field of [NodeField.state, NodeField.role])
+      if (table.nodes[at + field] !== nodes[at + field]) return false;
   }
   return true;
 }

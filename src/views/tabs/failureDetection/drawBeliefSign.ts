@@ -1,52 +1,55 @@
-/**
- * Draws the symbol for a node state such as PFAIL or FAIL. The states differ in both shape and
- * colour, so either one identifies the state.
- */
+/** Draws one cell of the matrix. States differ in shape or text as well as in colour. */
 import { Belief } from '../../../protocol/Frame.ts';
-import type { Palette } from '../../../ui/palette.ts';
+import type { Surface } from '../../../ui/LiveCanvas.tsx';
+import type { ColourName } from '../../../ui/palette.ts';
+import { withAlpha } from '../../../ui/withAlpha.ts';
+
+export type Box = readonly [x: number, y: number, width: number, height: number];
+
+export const RADIUS_PX = 5;
+const TEXT_HEIGHT_PX_MIN = 14;
+
+/** The symbols replace the words in narrow cells. */
+const SYMBOLS: Readonly<Record<number, string>> = {
+  [Belief.pfail]: '?',
+  [Belief.fail]: '×',
+  [Belief.handshake]: '…',
+  [Belief.noaddr]: '@',
+  [Belief.unknown]: '–',
+};
 
 export function drawBeliefSign(
-  c: CanvasRenderingContext2D,
-  { colour }: Palette,
+  { context: c, palette }: Surface,
   belief: number,
-  place: { readonly x: number; readonly y: number; readonly size: number },
+  box: Box,
+  word?: string,
 ): void {
-  const { x, y, size } = place;
-  const r = Math.max(1.5, Math.min(8, size * 0.28));
-  c.lineWidth = Math.max(1, Math.min(2, size / 12));
+  const { colour } = palette;
+  const [x, y, width, height] = box;
+  const isFlagged = belief === Belief.pfail || belief === Belief.fail;
+  c.fillStyle = colour[belief === Belief.fine ? 'paper-2' : 'line-2'];
+  if (belief === Belief.pfail) c.fillStyle = withAlpha(colour['suspect-mark'], 0.35);
+  if (belief === Belief.fail) c.fillStyle = colour['ink-2'];
   c.beginPath();
-  switch (belief) {
-    case Belief.fine:
-      c.fillStyle = colour['line-3'];
-      c.arc(x, y, Math.max(1, r * 0.36), 0, Math.PI * 2);
-      return c.fill();
-    case Belief.pfail:
-      c.fillStyle = colour.suspect;
-      c.moveTo(x, y - r);
-      c.lineTo(x + r, y + r * 0.85);
-      c.lineTo(x - r, y + r * 0.85);
-      c.closePath();
-      return c.fill();
-    case Belief.fail:
-      c.strokeStyle = colour.ink;
-      c.lineWidth *= 1.5;
-      c.moveTo(x - r, y - r);
-      c.lineTo(x + r, y + r);
-      c.moveTo(x + r, y - r);
-      c.lineTo(x - r, y + r);
-      return c.stroke();
-    case Belief.handshake:
-      c.strokeStyle = colour['ink-2'];
-      c.arc(x, y, r * 0.7, 0, Math.PI * 2);
-      return c.stroke();
-    case Belief.noaddr:
-      c.strokeStyle = colour['ink-2'];
-      c.rect(x - r * 0.7, y - r * 0.7, r * 1.4, r * 1.4);
-      return c.stroke();
-    default:
-      c.strokeStyle = colour['line-3'];
-      c.moveTo(x - r * 0.6, y);
-      c.lineTo(x + r * 0.6, y);
-      return c.stroke();
-  }
+  c.roundRect(...box, Math.min(RADIUS_PX, height / 4));
+  c.fill();
+  if (height < TEXT_HEIGHT_PX_MIN) return;
+  const ink: ColourName = belief === Belief.fine ? 'ink-3' : 'ink';
+  c.fillStyle = colour[belief === Belief.fail ? 'paper' : ink];
+  c.font = `${isFlagged ? 600 : 400} 12px ${palette.sans}`;
+  c.textAlign = 'center';
+  c.textBaseline = 'middle';
+  const fits = word !== undefined && c.measureText(word).width + 4 <= width;
+  c.fillText(fits ? word : (SYMBOLS[belief] ?? ''), x + width / 2, y + height / 2 + 0.5);
+}
+
+/** Draws the dashed outline with which the cards mark a stopped node or a broken link. */
+export function drawDashes({ context: c, palette }: Surface, [x, y, width, height]: Box): void {
+  c.strokeStyle = palette.colour.ink;
+  c.lineWidth = 1;
+  c.setLineDash([3, 3]);
+  c.beginPath();
+  c.roundRect(x - 0.5, y - 0.5, width + 1, height + 1, Math.min(RADIUS_PX, height / 4));
+  c.stroke();
+  c.setLineDash([]);
 }

@@ -1,6 +1,12 @@
 export const english = {
   tab: 'Failure detection',
   title: 'Failure detection',
+  question: 'Which nodes are suspected?',
+  explanation:
+    'A node marks another as PFAIL when a ping is unanswered for cluster-node-timeout, and as FAIL when a majority of the masters agree.',
+  heartbeats: 'Heartbeats and timeouts',
+  showRing: 'Show drawing',
+  hideRing: 'Hide drawing',
   waiting: 'No failure detection data yet. Press Play.',
   matrix:
     'How each node (row) has flagged every other node (column). Use the arrow keys to move between cells.',
@@ -16,8 +22,8 @@ export const english = {
   gone: 'not running',
   agree: 'No node suspects another.',
   agreeFailed: 'All nodes have marked {{names}} as FAIL.',
-  disagree_one: 'The nodes disagree about the state of {{count}} node:',
-  disagree_other: 'The nodes disagree about the state of {{count}} nodes:',
+  disagree_one: '{{count}} node is suspected, or seen differently by the others:',
+  disagree_other: '{{count}} nodes are suspected, or seen differently by the others:',
   verdict: '{{subject}}: {{list}}',
   countOf: '{{count}} {{belief}}',
   cellThinks: '{{observer}} sees {{subject}} as {{belief}}',
@@ -49,7 +55,7 @@ export const english = {
   selected: '{{name}}, the selected node',
   holds: 'Marked {{verdict}} by {{name}}',
   heldBy: 'These nodes see {{name}} as {{verdict}}',
-  cellHint: 'hover over a cell, or press an arrow key',
+  cellHint: 'Select a cell for details.',
   axisObservers: 'Observers',
   axisObserved: 'Observed nodes',
   keyHealthy: 'seen as healthy',

@@ -6,29 +6,37 @@
 export interface MatrixSpace {
   readonly left: number;
   readonly top: number;
-  readonly cellPx: number;
+  readonly columnPx: number;
+  readonly rowPx: number;
   readonly count: number;
 }
 
 const LABEL_LEFT_PX = 56;
-const LABEL_TOP_PX = 34;
-const CELL_MAX_PX = 80;
-const CELL_MIN_PX = 9;
+const LABEL_TOP_PX = 28;
+const COLUMN_PX_MIN = 9;
+const COLUMN_PX_MAX = 140;
+const ROW_PX_MIN = 16;
+const ROW_PX_MAX = 30;
+/** Rows shrink so that the matrix stays within this height, until they reach their minimum. */
+const ROWS_PX = 200;
 
-/**
- * Lays out the failure detection matrix with the largest square cells that fit. With many nodes,
- * the matrix may overflow and scroll.
- */
-export function matrixSpace(width: number, height: number, count: number): MatrixSpace {
-  const room = Math.min(width - LABEL_LEFT_PX - 8, height - LABEL_TOP_PX - 8);
-  const even = Math.floor(room / Math.max(1, count));
-  const cellPx = Math.min(CELL_MAX_PX, Math.max(CELL_MIN_PX, even));
-  return { left: LABEL_LEFT_PX, top: LABEL_TOP_PX, cellPx, count };
+/** Lays out the matrix across the given width. With many nodes, it may overflow and scroll. */
+export function matrixSpace(width: number, count: number): MatrixSpace {
+  const share = (roomPx: number, min: number, max: number): number =>
+    Math.min(max, Math.max(min, Math.floor(roomPx / Math.max(1, count))));
+  return {
+    left: LABEL_LEFT_PX,
+    top: LABEL_TOP_PX,
+    columnPx: share(width - LABEL_LEFT_PX, COLUMN_PX_MIN, COLUMN_PX_MAX),
+    rowPx: share(ROWS_PX, ROW_PX_MIN, ROW_PX_MAX),
+    count,
+  };
 }
 
-/** Returns the minimum side length of the drawing, including labels. */
-export function matrixSide(count: number): number {
-  return LABEL_LEFT_PX + 8 + count * CELL_MIN_PX;
+/** Returns the minimum size of the drawing, including labels. */
+export function matrixSize(count: number): { readonly width: number; readonly height: number } {
+  const { left, top, columnPx, rowPx } = matrixSpace(0, count);
+  return { width: left + count * columnPx, height: top + count * rowPx };
 }
 
 /** Returns the row and column under a point, or null if the point is outside the matrix. */
@@ -37,8 +45,8 @@ export function cellAt(
   xPx: number,
   yPx: number,
 ): { readonly row: number; readonly column: number } | null {
-  const column = Math.floor((xPx - space.left) / space.cellPx);
-  const row = Math.floor((yPx - space.top) / space.cellPx);
+  const column = Math.floor((xPx - space.left) / space.columnPx);
+  const row = Math.floor((yPx - space.top) / space.rowPx);
   const isInside = column >= 0 && row >= 0 && column < space.count && row < space.count;
   return isInside ? { row, column } : null;
 }

@@ -4,6 +4,7 @@ import { pointerOnDrawing, useTextScale } from '../../../ui/textScale.ts';
 import { useSize } from '../../../ui/useSize.ts';
 import { Arrow, arrowId } from './Arrow.tsx';
 import styles from './Diagram.module.css';
+import { hideClippedLabels } from './hideClippedLabels.ts';
 import { arrowNear, layoutSequence, type PlacedArrow } from './layoutSequence.ts';
 import { LaneNames, Lifelines } from './Lifelines.tsx';
 import { placeLabels } from './placeLabels.ts';
@@ -42,6 +43,9 @@ export const Diagram = memo(function Diagram({ sequence, selection, zoom, pictur
     scale,
   );
   useRestoredFocus(box, selected !== undefined);
+  useLayoutEffect(() => {
+    if (box.current !== null) hideClippedLabels(box.current);
+  });
   const pick = (event: MouseEvent): void => {
     const { x, y } = pointerOnDrawing(picture.current ?? event.currentTarget, event);
     selection.select(arrowNear(layout, [x, y])?.message);
@@ -59,6 +63,7 @@ export const Diagram = memo(function Diagram({ sequence, selection, zoom, pictur
       aria-activedescendant={selected && arrowId(selected.id)}
       data-vertical={isVertical || undefined}
       onClick={pick}
+      onScroll={({ currentTarget }) => hideClippedLabels(currentTarget)}
       onKeyDown={selection.onKeyDown}
     >
       <div ref={picture}>

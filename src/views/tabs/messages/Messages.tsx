@@ -1,6 +1,6 @@
 import { useMemo, useRef, useState } from 'react';
 import { useT, type T } from '../../../i18n/useT.ts';
-import { MESSAGE_GROUPS, type Capture, type MessageGroup } from '../../../protocol/Capture.ts';
+import { MESSAGE_GROUPS, type MessageGroup } from '../../../protocol/Capture.ts';
 import type { RunSummary } from '../../../protocol/Summary.ts';
 import { useRun } from '../../../store/run.ts';
 import { DiagramTools, GroupFilter, PeriodSelect } from './Controls.tsx';
@@ -24,7 +24,7 @@ export function Messages() {
 function RunMessages({ summary }: { readonly summary: RunSummary }) {
   const t = useT();
   const choice = usePeriod(summary);
-  const [chosenGroups, setGroups] = useState<readonly MessageGroup[] | null>(null);
+  const [groups, setGroups] = useState<readonly MessageGroup[]>(WITHOUT_HEARTBEATS);
   const [trail, setTrail] = useState<readonly string[]>([]);
   const [zoom, setZoom] = useState(1);
   const picture = useRef<HTMLDivElement>(null);
@@ -33,7 +33,6 @@ function RunMessages({ summary }: { readonly summary: RunSummary }) {
   const heldId = isLive ? trail.at(-1) : undefined;
   const { answer, isCurrent } = useCapture(choice.query, choice.period.key, heldId);
   const capture = answer?.ok === true ? answer.value : null;
-  const groups = chosenGroups ?? defaultGroups(capture);
   const { nodes } = summary;
   const sequence = useMemo(
     () => capture && buildSequence(capture, nodes, groups, t),
@@ -49,40 +48,39 @@ function RunMessages({ summary }: { readonly summary: RunSummary }) {
       aria-busy={!isCurrent}
       data-testid="sequence-diagram"
     >
-      <div className={styles.controls}>
-        <PeriodSelect choice={choice} cards={nodes} />
-        <GroupFilter groups={groups} onChange={setGroups} />
-        {hasArrows && (
-          <DiagramTools sequence={sequence} picture={picture} zoom={zoom} onZoom={setZoom} />
+      <div className={styles.card}>
+        <div className={styles.controls}>
+          <h2>{t('messages.question')}</h2>
+          <PeriodSelect choice={choice} cards={nodes} />
+          <GroupFilter groups={groups} onChange={setGroups} />
+          {hasArrows && (
+            <DiagramTools sequence={sequence} picture={picture} zoom={zoom} onZoom={setZoom} />
+          )}
+        </div>
+        <div className={styles.body}>
+          {hasArrows ? (
+            <Diagram sequence={sequence} selection={selection} zoom={zoom} picture={picture} />
+          ) : (
+            <p className={styles.empty}>{emptyText(answer, t)}</p>
+          )}
+          <MessageDetails selection={selection} />
+        </div>
+        {isLive && capture !== null && capture.fromUs > choice.period.fromUs && (
+          <p className={styles.note}>{t('messages.forgotten')}</p>
+        )}
+        {count > 0 && <p className={styles.note}>{t('messages.omitted', { count })}</p>}
+        {hasArrows && selection.message === undefined && (
+          <p className={styles.note}>{t('messages.hint')}</p>
         )}
       </div>
-      <div className={styles.body}>
-        {hasArrows ? (
-          <Diagram sequence={sequence} selection={selection} zoom={zoom} picture={picture} />
-        ) : (
-          <p className={styles.note}>{emptyText(answer, t)}</p>
-        )}
-        <MessageDetails selection={selection} />
-      </div>
-      {isLive && capture !== null && capture.fromUs > choice.period.fromUs && (
-        <p className={styles.note}>{t('messages.forgotten')}</p>
-      )}
-      {count > 0 && <p className={styles.note}>{t('messages.omitted', { count })}</p>}
-      {hasArrows && selection.message === undefined && (
-        <p className={styles.note}>{t('messages.hint')}</p>
-      )}
     </section>
   );
 }
 
-/** Routine heartbeats are hidden, unless the period has no other messages. */
-function defaultGroups(capture: Capture | null): readonly MessageGroup[] {
-  return capture?.messages.every(({ group }) => group === 'heartbeats')
-    ? MESSAGE_GROUPS
-    : WITHOUT_HEARTBEATS;
-}
-
 function emptyText(answer: CaptureState['answer'], t: T): string {
   if (answer === null) return t('messages.loading');
-  return answer.ok ? t('messages.none') : t('messages.failed', { why: answer.error.text });
+  if (!answer.ok) return t('messages.failed', { why: answer.error.text });
+  const { messages = [] } = answer.value ?? {};
+  const isRoutine = messages.length > 0 && messages.every(({ group }) => group === 'heartbeats');
+  return t(isRoutine ? 'messages.onlyHeartbeats' : 'messages.none');
 }

@@ -4,6 +4,8 @@ import type { english } from './english.ts';
 export const chinese: Translated<typeof english> = {
   tab: '消息',
   title: '消息',
+  question: '谁发送了什么？',
+  onlyHeartbeats: '这段时间只记录到常规心跳。选择“心跳”即可查看，或制造一个故障来观察节点的反应。',
   diagram: '时序图',
   period: '时间段',
   recent: '最近 {{seconds}} 秒',

@@ -1,6 +1,9 @@
 export const english = {
   tab: 'Messages',
   title: 'Messages',
+  question: 'Who sent what?',
+  onlyHeartbeats:
+    'Only routine heartbeats were recorded in this period. Select Heartbeats to see them, or cause a fault to see how the nodes react.',
   diagram: 'Sequence diagram',
   period: 'Period',
   recent: 'Last {{seconds}} s',

@@ -19,6 +19,8 @@ interface Candidate extends Pick<Label, 'text' | 'kind'> {
   readonly spots: readonly Point[];
 }
 
+/** Widths are estimates, so labels keep this distance from the diagram's edges. */
+const EDGE_PX = 3;
 const LINE_PX = SMALL_TEXT_PX + 2;
 /** Arrows that leave a node within this distance are labelled once, as one broadcast. */
 const BROADCAST_PX = 60;
@@ -57,7 +59,7 @@ export function placeLabels({ notes, lanes }: Sequence, layout: SequenceLayout):
         kind,
         width,
         y,
-        x: Math.max(leftPx + width / 2, Math.min(layout.width - width / 2, x)),
+        x: Math.max(leftPx + width / 2 + EDGE_PX, Math.min(layout.width - width / 2 - EDGE_PX, x)),
       }))
       .find((label) => !labels.some((other) => overlap(label, other)));
     if (free !== undefined) labels.push(free);

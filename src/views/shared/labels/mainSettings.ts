@@ -34,3 +34,9 @@ export function mainSettings(all: readonly SettingView[]): readonly SettingView[
 export function tradeOffOf(name: string): (typeof TRADE_OFFS)[number][1] | undefined {
   return TRADE_OFFS.find(([one]) => one === name)?.[1];
 }
+
+/** Returns a sort key that puts the settings that matter most first. All others have the same key. */
+export function rankSetting(name: string): number {
+  const rank = TRADE_OFFS.findIndex(([one]) => one === name);
+  return rank < 0 ? TRADE_OFFS.length : rank;
+}
