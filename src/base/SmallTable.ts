@@ -23,6 +23,8 @@ const NONE = -1;
 export interface Entries<V> extends Iterable<[string, V]> {
   readonly size: number;
   keys(): IterableIterator<string>;
+  /** Visits every entry. Unlike the iterator, it allocates nothing. */
+  each(visit: (key: string, value: V) => void): void;
 }
 
 export class SmallTable<V> implements Entries<V> {
@@ -108,6 +110,12 @@ export class SmallTable<V> implements Entries<V> {
     const { held, names } = this;
     for (let i = 0; i < names.length; i++)
       if (names[i] !== undefined) yield [names[i] as string, held[i] as V];
+  }
+
+  each(visit: (key: string, value: V) => void): void {
+    const { held, names } = this;
+    for (let i = 0; i < names.length; i++)
+      if (names[i] !== undefined) visit(names[i] as string, held[i] as V);
   }
 
   *keys(): IterableIterator<string> {

@@ -40,6 +40,13 @@ import type { DirectiveValidator, DirectiveVerdict } from '../protocol/Directive
 import type { ServerName } from '../protocol/servers/serverNames.ts';
 import type { SettingsView } from '../protocol/SettingsView.ts';
 import type { WorkloadData } from '../protocol/LoadRemedy.ts';
+import type { KeyPage, KeyQuery } from '../protocol/KeyPage.ts';
+import type {
+  DistributionQuery,
+  SlotDistribution,
+  SlotReport,
+  SlotSubject,
+} from '../protocol/SlotReport.ts';
 
 /** The fields of the simulation state that code outside the engine may read. */
 export interface EngineWorld {
@@ -151,6 +158,9 @@ export interface Observers {
   nodeCount(world: EngineWorld): number;
   inspectNode(world: EngineWorld, node: NodeIndex, topic: InspectTopic): InspectAnswer;
   inspectSlot(world: EngineWorld, key: string, seenBy: NodeIndex): SlotAnswer;
+  listKeys(world: EngineWorld, query: KeyQuery): KeyPage | null;
+  reportSlot(world: EngineWorld, subject: SlotSubject): SlotReport;
+  slotDistribution(world: EngineWorld, query: DistributionQuery): SlotDistribution;
   settingsView(world: EngineWorld): SettingsView;
   /** A setup that starts with the present topology and settings, or null if there is no master. */
   builtSetup(world: EngineWorld): RunSetup | null;

@@ -52,6 +52,9 @@ import {
 } from './index.ts';
 import { ENGINE_VERSION } from '../protocol/RunSetup.ts';
 import type { Engine } from './Engine.ts';
+import { listKeys } from './observers/browse/listKeys.ts';
+import { reportSlot } from './observers/browse/reportSlot.ts';
+import { slotDistribution } from './observers/browse/slotDistribution.ts';
 
 // The implementation of `Engine`. Its methods declare the opaque `EngineWorld` type and must be
 // given a simulation that this object created; the underlying functions take the full `World` type.
@@ -76,6 +79,9 @@ export const engineApi: Engine = {
     nodeCount,
     inspectNode,
     inspectSlot,
+    listKeys,
+    reportSlot,
+    slotDistribution,
     builtSetup,
     workloadData,
     processSetups,

@@ -41,6 +41,7 @@ import {
   onRunFacts,
   onTryRun,
 } from './previewHandlers.ts';
+import { answerDistribution, answerKeys, answerSlotReport } from './browseRequests.ts';
 
 type Handler<K extends RequestName> = (
   context: HostContext,
@@ -126,6 +127,15 @@ export const HANDLERS: { readonly [K in RequestName]: Handler<K> } = {
   ),
   'inspect.builtSetup': withRun((session, context, _payload, reply) =>
     reply(ok(context.engine.observers.builtSetup(session.run.cursor.world))),
+  ),
+  'inspect.keys': withRun(({ run }, { engine }, payload, reply) =>
+    reply(answerKeys(engine, run.cursor.world, payload)),
+  ),
+  'inspect.slotReport': withRun(({ run }, { engine }, payload, reply) =>
+    reply(answerSlotReport(engine, run.cursor.world, payload)),
+  ),
+  'inspect.distribution': withRun(({ run }, { engine }, payload, reply) =>
+    reply(answerDistribution(engine, run.cursor.world, payload)),
   ),
   'inspect.slot': withRun((session, context, payload, reply) => {
     const check = new Checker();

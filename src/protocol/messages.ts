@@ -28,6 +28,8 @@ import type { UpgradeReport } from './UpgradeReport.ts';
 import type { SettingsView } from './SettingsView.ts';
 import type { LoadRemedy } from './LoadRemedy.ts';
 import type { ProgramSignal } from './programWatch.ts';
+import type { KeyPage, KeyQuery } from './KeyPage.ts';
+import type { DistributionQuery, SlotDistribution, SlotReport, SlotSubject } from './SlotReport.ts';
 
 export const PROTOCOL_VERSION = 1;
 
@@ -218,6 +220,9 @@ export interface Requests extends CaptureRequests {
   'inspect.node': [{ readonly node: NodeIndex; readonly topic: InspectTopic }, InspectAnswer];
   'inspect.settings': [null, SettingsView];
   'inspect.builtSetup': [null, RunSetup | null];
+  'inspect.keys': [KeyQuery, KeyPage | null];
+  'inspect.slotReport': [SlotSubject, SlotReport];
+  'inspect.distribution': [DistributionQuery, SlotDistribution];
   'inspect.slot': [{ readonly key: string; readonly seenBy: NodeIndex }, SlotAnswer];
   /** Dry-runs a line such as `redis-cli --cluster reshard …` without affecting the run. */
   'operator.dryRun': [{ readonly node: NodeIndex; readonly argv: readonly string[] }, DryRunResult];

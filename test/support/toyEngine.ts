@@ -162,6 +162,11 @@ export const toyEngine: Engine = {
     workloadData: () => ({ workload: NO_WORKLOAD, keys: [], hasMoreKeys: false }),
     builtSetup: () => null,
     processSetups: () => [],
+    listKeys: () => null,
+    reportSlot: () => {
+      throw new Error('the toy engine has no slots');
+    },
+    slotDistribution: (_, { metric, from }) => ({ metric, from, slotsPerColumn: 1, columns: [] }),
     inspectSlot: () => ({ slot: 0, owner: 0, hashedPart: '' }),
     dryRunOutcome: () => ({ transfers: [], keys: 0, bytes: 0, answers: null, slots: [] }),
     availability: () => emptySummary.availability,

@@ -75,7 +75,7 @@ function splitByDifference(left: ArrayLike<number>, run: SlotRun): SlotRun[] {
 }
 
 /** Formats a slot range as CLUSTER NODES does: `0-5460`, or `7` for a single slot. */
-export function rangeText(run: SlotRun): string {
+export function rangeText(run: Pick<SlotRun, 'from' | 'to'>): string {
   return run.from === run.to ? String(run.from) : `${run.from}-${run.to}`;
 }
 

@@ -45,10 +45,15 @@ const SKIPLIST_NODE_BYTES = 48 + 16 / 3;
 
 /** @param samples the number of elements or list nodes to sample; Infinity for all */
 export function memoryUsage(key: string, { value, isRaw, slot }: Entry, samples: number): number {
-  const own = DICT_ENTRY_BYTES + (slot < 0 ? 0 : SLOT_LINK_BYTES) + sdsBytes(key.length);
+  const own = keyOverheadBytes(key, slot);
   if (typeof value === 'object') return own + Math.floor(objectComputeSize(value, samples));
   // MEMORY USAGE counts the robj of an integer value even if it is a shared small integer.
   return own + (typeof value === 'number' ? OBJECT_BYTES : valueBytes(value, isRaw));
+}
+
+/** The part of MEMORY USAGE that does not depend on the value. */
+export function keyOverheadBytes(key: string, slot: number): number {
+  return DICT_ENTRY_BYTES + (slot < 0 ? 0 : SLOT_LINK_BYTES) + sdsBytes(key.length);
 }
 
 function objectComputeSize(value: Collection, samples: number): number {

@@ -28,7 +28,7 @@ export function slotOwnership(world: World, network: Reachability): SlotOwnershi
 }
 
 /** For each slot, the running master with the lowest epoch that claims it. */
-function weakestClaims(world: World, owners: SlotMap): SlotMap {
+export function weakestClaims(world: World, owners: SlotMap): SlotMap {
   const running = slotClaims(world).filter(({ node }) => isAlive(world, node));
   // Negate the epochs, so that `strongestClaims` finds the lowest epoch. That function breaks
   // ties by node number, so add a fraction of the node number to reverse the tie-break as well.

@@ -24,6 +24,7 @@ import type { StepBy } from '../stepJob.ts';
 import type { EngineWorld } from '../../engine/Engine.ts';
 import type { Publisher } from '../Publisher.ts';
 import type { LiveWorld } from './LiveWorld.ts';
+import { answerDistribution, answerKeys, answerSlotReport } from '../browseRequests.ts';
 
 export type InputResult = Answer<{ readonly branched: boolean; readonly branch: number }>;
 
@@ -135,6 +136,12 @@ const HANDLERS: { readonly [K in RequestName]?: Handler<K> } = {
     reply(ok(viewer.live.engine.observers.settingsView(viewer.world))),
   'inspect.builtSetup': (viewer, _payload, reply) =>
     reply(ok(viewer.live.engine.observers.builtSetup(viewer.world))),
+  'inspect.keys': (viewer, payload, reply) =>
+    reply(answerKeys(viewer.live.engine, viewer.world, payload)),
+  'inspect.slotReport': (viewer, payload, reply) =>
+    reply(answerSlotReport(viewer.live.engine, viewer.world, payload)),
+  'inspect.distribution': (viewer, payload, reply) =>
+    reply(answerDistribution(viewer.live.engine, viewer.world, payload)),
   'inspect.slot': (viewer, payload, reply) => {
     const check = new Checker();
     const given = check.record(payload, 'payload');

@@ -163,7 +163,12 @@ export function stuckSlots(
 }
 
 /** Whether a node sends a slot's missing keys, with ASK, to a node that would not serve them. */
-function redirectsInVain(world: World, node: number, slot: number, refusals: Refusals): boolean {
+export function redirectsInVain(
+  world: World,
+  node: number,
+  slot: number,
+  refusals: Refusals,
+): boolean {
   const column = clusterAt(world, node)?.migratingTo.get(slot);
   if (column === undefined) return false;
   const target = processOf(world, column);

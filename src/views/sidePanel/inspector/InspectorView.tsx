@@ -39,12 +39,11 @@ export function InspectorView() {
   if (node === null || !exists)
     return isLarge ? <LargeColumn /> : <EmptyState>{t('inspector.empty')}</EmptyState>;
   const tabs = INSPECTOR_TABS.filter((name) => {
-    // There is no space for more tabs, so the Keys and Streams tabs are opened from the overview
-    // tab.
-    if (name === 'keys' || name === 'streams') return tab === name && !isWatcher;
+    // There is no space for more tabs, so the Streams tab is opened from the overview tab.
+    if (name === 'streams') return tab === name && !isWatcher;
     if (name === 'beliefs') return isCluster || isWatcher;
-    // A Sentinel has no Replication tab.
-    return !isWatcher || name !== 'replication';
+    // A Sentinel has no data to list or replicate.
+    return !isWatcher || (name !== 'replication' && name !== 'keys');
   });
   return (
     <section className={styles.inspector} aria-label={t('app.inspector')}>

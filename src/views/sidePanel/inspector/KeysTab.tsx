@@ -1,16 +1,37 @@
-import type { ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import { formatBytes, formatPercent, formatInteger } from '../../../charts/formatQuantity.ts';
 import { useT } from '../../../i18n/useT.ts';
 import type { BigKey, TopKeys } from '../../../protocol/TopKeys.ts';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
+import { Segmented } from '../../../ui/Segmented.tsx';
 import { Term } from '../../../ui/Term.tsx';
+import { KeyBrowser } from '../../shared/keyBrowser/KeyBrowser.tsx';
 import styles from './KeysTab.module.css';
 import { Silent } from './Silent.tsx';
 import { shownBytes } from './streams/shownBytes.ts';
 import { useInspect } from './useInspect.ts';
 
-/** Shows the node's hottest keys by recent commands, and its biggest keys by memory. */
+const LISTS = ['all', 'top'] as const;
+
 export function KeysTab({ node }: { readonly node: number }) {
+  const t = useT();
+  const [list, setList] = useState<(typeof LISTS)[number]>('all');
+  return (
+    <div className={styles.tab}>
+      <Segmented
+        label={t('inspector.tab_keys')}
+        options={LISTS}
+        value={list}
+        nameOf={(one) => t(`inspector.keys_${one}`)}
+        onChange={setList}
+      />
+      {list === 'all' ? <KeyBrowser key={node} node={node} slot={-1} /> : <Rankings node={node} />}
+    </div>
+  );
+}
+
+/** Shows the node's hottest keys by recent commands, and its biggest keys by memory. */
+function Rankings({ node }: { readonly node: number }) {
   const t = useT();
   const { answer, error } = useInspect(node, 'keys');
   if (error) return <EmptyState>{t('inspector.refused', { text: error.text })}</EmptyState>;

@@ -248,7 +248,7 @@ function Keys({ node }: { readonly node: number }) {
           className={`${styles.link} ${styles.beside}`}
           onClick={(event) => leadTo(tab, event)}
         >
-          {t(tab === 'keys' ? 'inspector.topKeys' : 'inspector.toStreams')}
+          {t(tab === 'keys' ? 'inspector.browseKeys' : 'inspector.toStreams')}
         </button>
       ))}
       <LiveText subscribe={onTick} everyMs={200} read={count} />

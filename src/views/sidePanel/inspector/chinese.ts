@@ -25,7 +25,6 @@ export const chinese: Translated<typeof english> = {
   offset: '复制偏移量',
   lagBytes: '复制延迟',
   keys: '键数',
-  topKeys: '最热和最大的键',
   hottest: '最热',
   hintHottest:
     '以该键作为第一个键的命令所占的比例。热点键只属于一个主节点上的一个槽，因此增加分片无法分担它的负载。',
@@ -97,4 +96,7 @@ export const chinese: Translated<typeof english> = {
   whole: '集群',
   sharesHint: '每个分片的面积与其槽数成正比，颜色表示它最初所在的机房。',
   settingsOf: '{{name}} 上的配置值',
+  browseKeys: '浏览',
+  keys_all: '全部键',
+  keys_top: '最热和最大的键',
 };

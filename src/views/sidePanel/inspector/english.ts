@@ -22,7 +22,6 @@ export const english = {
   offset: 'Replication offset',
   lagBytes: 'Replication lag',
   keys: 'Keys',
-  topKeys: 'hottest and biggest',
   hottest: 'Hottest',
   hintHottest:
     'The share of commands that have this key as their first key. More shards do not help with a hot key, because it lives in one slot on one master.',
@@ -102,6 +101,9 @@ export const english = {
   sharesHint:
     'Each shard’s area is proportional to its slot count, and its colour shows its original site.',
   settingsOf: 'Values on {{name}}',
+  browseKeys: 'browse',
+  keys_all: 'All keys',
+  keys_top: 'Hottest and biggest',
 } as const;
 
 declare module '../../../i18n/translate.ts' {

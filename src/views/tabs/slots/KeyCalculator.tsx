@@ -1,47 +1,65 @@
-import { useState } from 'react';
+import { ArrowRight } from 'lucide-react';
+import type { ReactNode } from 'react';
 import { keySlot } from '../../../charts/slots/keySlot.ts';
 import { useT } from '../../../i18n/useT.ts';
-import { selectSlot } from '../../../store/selection.ts';
-import { Button } from '../../../ui/Button.tsx';
+import type { SlotReport } from '../../../protocol/SlotReport.ts';
+import { hueOfNode } from '../../shared/chart/hueOf.ts';
 import styles from './KeyCalculator.module.css';
 import { useOwnerWords } from './useOwnerWords.ts';
 
-/** Shows which part of a key is hashed, and its slot and owner. */
-export function KeyCalculator() {
+const KEY_CHARS_MAX = 4_096;
+
+interface KeyCalculatorProps {
+  /** Null while a slot is selected instead of a key. */
+  readonly text: string | null;
+  readonly report: SlotReport;
+  readonly onChange: (text: string) => void;
+}
+
+/** Shows the steps from a key to its owner. */
+export function KeyCalculator({ text, report, onChange }: KeyCalculatorProps) {
   const t = useT();
-  const [key, setKey] = useState('{user:1}:cart');
-  const { slot, crc, before, hashed, after, hasTag } = keySlot(key);
-  const { ownerText } = useOwnerWords();
+  const { nameOf } = useOwnerWords();
+  const { crc, hashed, hasTag } = keySlot(text ?? '');
+  const { slot, owner } = report;
   return (
-    <form
-      className={styles.calculator}
-      onSubmit={(event) => {
-        event.preventDefault();
-        selectSlot(slot);
-      }}
-    >
-      <h2>{t('slots.calculator')}</h2>
+    <div className={styles.calculator}>
       <input
         className={styles.input}
-        value={key}
+        value={text ?? ''}
+        maxLength={KEY_CHARS_MAX}
         placeholder={t('slots.keyHint')}
         aria-label={t('slots.key')}
         spellCheck={false}
         autoComplete="off"
-        onChange={(event) => setKey(event.target.value)}
+        autoCapitalize="off"
+        onChange={(event) => onChange(event.target.value)}
       />
-
-      <output className={styles.result}>
-        <code className={styles.parts}>
-          <span>{before}</span>
-          <mark className={styles.hashed}>{hashed}</mark>
-          <span>{after}</span>
-        </code>
-        <span className={styles.note}>{t(hasTag ? 'slots.hashedTag' : 'slots.hashedAll')}</span>
-        <span>{t('slots.formula', { crc, slot })}</span>
-        <strong>{ownerText(slot)}</strong>
+      <output className={styles.steps}>
+        {text !== null && (
+          <>
+            <Step label={t(hasTag ? 'slots.hashedTag' : 'slots.hashedAll')}>{hashed || '""'}</Step>
+            <Step label="CRC16">{crc}</Step>
+          </>
+        )}
+        <Step label={t(text === null ? 'slots.selected' : 'slots.modulo')}>
+          {t('slots.openSlot', { slot })}
+        </Step>
+        <Step label={t('slots.owner')}>
+          <span className={styles.owner} style={hueOfNode(owner)}>
+            {nameOf(owner)}
+          </span>
+        </Step>
       </output>
-      <Button type="submit">{t('slots.findSlot', { slot })}</Button>
-    </form>
+    </div>
+  );
+}
+
+function Step({ label, children }: { readonly label: string; readonly children: ReactNode }) {
+  return (
+    <span className={styles.step}>
+      <ArrowRight size="1.2em" aria-hidden />
+      <span>{label}</span> <b>{children}</b>
+    </span>
   );
 }

@@ -8,7 +8,7 @@ import { SiteTable } from '../../shared/largeCluster/SiteTable.tsx';
 import { SlotLegend } from '../../shared/largeCluster/SlotLegend.tsx';
 
 /**
- * The legend of a large cluster's slot map: the slots that each site serves, and the abnormal
+ * A large cluster's owners: the slots that each site serves, and the abnormal
  * masters by name.
  */
 export function LargeOwners() {
@@ -33,7 +33,6 @@ export function LargeOwners() {
           return [masters, formatInteger(served), formatPercent(served / SLOT_COUNT)];
         }}
       />
-      <p>{t('slots.stripes')}</p>
       <SlotLegend cluster={cluster} shards={shards} />
       <NameList title={t('many.stuck')} nodes={mastersThat('stuck', shards)} isBad />
       <NameList title={t('many.waits')} nodes={mastersThat('waits', shards)} />

@@ -6,6 +6,7 @@ import { offers, useAllows } from '../../../store/challenge/rules.ts';
 import { jobOf } from '../../../store/console/backgroundJob.ts';
 import { useOffersOperations } from '../../../store/offersOperations.ts';
 import { useRun } from '../../../store/run.ts';
+import { BoardSection } from '../../../ui/Board.tsx';
 import { Button } from '../../../ui/Button.tsx';
 import { Kbd } from '../../../ui/Kbd.tsx';
 import { NodeSelect } from '../../shared/controls/NodeSelect.tsx';
@@ -28,7 +29,7 @@ export function MovePlan({ plan }: { readonly plan: Plan }) {
   const canMove = offers(useAllows(), plan.argv.join(' '));
   const whyNot = isBusy && !hasQueue ? t('slots.isBusy') : count === 0 ? t('slots.hasThem') : null;
   return (
-    <section className={styles.plan} aria-label={t('slots.plan')}>
+    <BoardSection title={t('slots.plan')}>
       <div className={styles.head}>
         <label className={styles.target}>
           <strong>{t('slots.moveTo', { count })}</strong>
@@ -56,7 +57,7 @@ export function MovePlan({ plan }: { readonly plan: Plan }) {
       </div>
       {count > 0 && <Estimate key={plan.argv.join(' ')} plan={plan} />}
       {count > 0 && <CommandLines plan={plan} />}
-    </section>
+    </BoardSection>
   );
 }
 

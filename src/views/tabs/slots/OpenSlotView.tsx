@@ -20,12 +20,12 @@ export function OpenSlotView({ moves, open }: { readonly moves: Moves; readonly 
       data-left={isLeft || undefined}
       aria-label={t('slots.openSlot', { slot: open.slot })}
     >
-      <h2>
+      <h3>
         {t('slots.openSlot', { slot: open.slot })}
         <span className={styles.state}>
           {isLeft ? t('slots.leftOpen') : t('slots.keysOnTheWay', { count })}
         </span>
-      </h2>
+      </h3>
       <SlotSides open={open} />
       {isLeft ? <FixPlan open={open} all={moves.open.length} /> : <WayOfAsk open={open} />}
       {moves.isAtWork && moves.operator !== null && <Answers moves={moves} />}

@@ -1,137 +1,149 @@
 import { SLOT_COUNT } from '../../../base/slotCount.ts';
-import { formatPercent, formatInteger } from '../../../charts/formatQuantity.ts';
+import { formatBytes, formatInteger, formatPercent } from '../../../charts/formatQuantity.ts';
 import { slotChanges } from '../../../charts/slots/movePlan.ts';
-import { rangeText } from '../../../charts/slots/slotRanges.ts';
-import type { SlotOwner } from '../../../charts/slots/slotRanges.ts';
+import { rangeText, type SlotOwner } from '../../../charts/slots/slotRanges.ts';
 import { useT } from '../../../i18n/useT.ts';
+import { SLOT_METRICS, type MasterUsage } from '../../../protocol/SlotReport.ts';
+import { showInspectorTab } from '../../../store/layout.ts';
 import { useRun } from '../../../store/run.ts';
 import { selectNode, useSelection } from '../../../store/selection.ts';
 import { ShardSwatch } from '../../../ui/ShardSwatch.tsx';
-import { markOf } from '../../shared/largeCluster/markOf.ts';
 import { useFirstRows } from '../../shared/controls/useFirstRows.tsx';
+import { markOf } from '../../shared/largeCluster/markOf.ts';
 import { useIsLargeCluster } from '../../shared/largeCluster/useIsLargeCluster.ts';
 import styles from './OwnerTable.module.css';
 import { useSlotTables } from './slotTable.ts';
 import type { Plan } from './usePlan.ts';
 
 /** Number of ranges to list before the rest are only counted. */
-const RANGES_MAX = 4;
-const LARGE_ROWS = 8;
+const RANGES_MAX = 3;
+const LARGE_ROWS = 4;
 
-/**
- * The slot map's legend: each owner with its slot count and, if a migration is planned, its slot
- * count afterwards.
- */
-export function OwnerTable({ plan }: { readonly plan: Plan | null }) {
+export interface OwnerTableProps {
+  readonly masters: readonly MasterUsage[];
+  /** The owner of the current slot. */
+  readonly owner: number;
+  readonly plan: Plan | null;
+}
+
+/** Each master's slots, keys, memory and share of the requests, and its slots after a planned migration. */
+export function OwnerTable({ masters, owner, plan }: OwnerTableProps) {
   const t = useT();
   const owners = useSlotTables((tables) => tables.now?.byOwner) ?? [];
   const nodes = useRun((run) => run.summary?.nodes);
-  const shardOf = ({ owner }: SlotOwner): number => nodes?.[owner]?.shard ?? Infinity;
-  const changes = plan === null || plan.count === 0 ? null : slotChanges(plan.transfers);
-  const newcomers = [...(changes?.keys() ?? [])]
-    .filter((node) => !owners.some(({ owner }) => owner === node))
-    .map((owner) => ({ owner, count: 0, runs: [] }));
   const isLarge = useIsLargeCluster();
-  const chosen = useSelection(({ node }) => nodes?.[node ?? -1]?.shard);
-  // In a large cluster, list only the owners that the planned migration affects or, if none is
-  // planned, the owners in the selected shard.
-  const isListed = (one: SlotOwner): boolean =>
-    !isLarge || (changes?.has(one.owner) ?? shardOf(one) === chosen);
-  const inOrder = [...owners, ...newcomers]
-    .filter(isListed)
-    .toSorted((a, b) => shardOf(a) - shardOf(b) || a.owner - b.owner);
-  const { shown, more } = useFirstRows(inOrder, isLarge ? LARGE_ROWS : Infinity);
-  if (isLarge && inOrder.length === 0) return null;
+  const selectedShard = useSelection(({ node }) => nodes?.[node ?? -1]?.shard);
+  const changes = slotChanges(plan?.transfers ?? []);
+  const slots = new Map(owners.map((one) => [one.owner, one]));
+  const usages = new Map(masters.map(({ node, usage }) => [node, usage]));
+  const requests = masters.reduce((sum, { usage }) => sum + (usage?.requests ?? 0), 0);
+  const shardOf = (node: number): number => nodes?.[node]?.shard ?? Infinity;
+  // A large cluster first lists the masters that the user is working with.
+  const rankOf = (node: number): number =>
+    Number(isLarge && (node === owner || changes.has(node) || shardOf(node) === selectedShard));
+  const rows = [...new Set([...slots.keys(), ...usages.keys()])].toSorted(
+    (a, b) => rankOf(b) - rankOf(a) || shardOf(a) - shardOf(b) || a - b,
+  );
+  const { shown, more } = useFirstRows(rows, isLarge ? LARGE_ROWS : Infinity);
   return (
-    <table className={styles.table}>
-      <caption className={styles.caption}>
-        <h2>{t('slots.owners')}</h2>
-      </caption>
-      <thead>
-        <tr>
-          <th scope="col">{t('slots.columnOwner')}</th>
-          <th scope="col" className={styles.number}>
-            {t(changes === null ? 'slots.columnSlots' : 'slots.now')}
-          </th>
-          <th scope="col" className={styles.number}>
-            {t(changes === null ? 'slots.columnShare' : 'slots.after')}
-          </th>
-          <th scope="col" className={changes === null ? undefined : styles.number}>
-            {t(changes === null ? 'slots.columnRanges' : 'slots.columnChange')}
-          </th>
-        </tr>
-      </thead>
-      <tbody>
-        {shown.map((one) => (
-          <OwnerRow
-            key={one.owner}
-            owner={one}
-            change={changes === null ? null : (changes.get(one.owner) ?? 0)}
-          />
-        ))}
-      </tbody>
-      {more !== null && (
-        <tfoot>
+    <div className={styles.owners}>
+      <table className={styles.table}>
+        <thead>
           <tr>
-            <td colSpan={4}>{more}</td>
+            <th scope="col">{t('slots.columnOwner')}</th>
+            <th scope="col">{t('slots.columnSlots')}</th>
+            {SLOT_METRICS.map((metric) => (
+              <th key={metric} scope="col">
+                {t(`slots.metric_${metric}`)}
+              </th>
+            ))}
           </tr>
-        </tfoot>
-      )}
-    </table>
+        </thead>
+        <tbody>
+          {shown.map((node) => (
+            <tr key={node}>
+              <th scope="row">
+                <Name node={node} />
+              </th>
+              <SlotCount owned={slots.get(node)} change={changes.get(node) ?? 0} />
+              <Usage usage={usages.get(node)} allRequests={requests} />
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {more}
+    </div>
   );
 }
 
-interface OwnerRowProps {
-  readonly owner: SlotOwner;
-  /**
-   * The change in the owner's slot count under the planned migration, or null if none is planned.
-   */
-  readonly change: number | null;
-}
-
-function OwnerRow({ owner: { owner, count, runs }, change }: OwnerRowProps) {
+function Name({ node }: { readonly node: number }) {
   const t = useT();
-  const card = useRun((run) => run.summary?.nodes[owner]);
-  const isSelected = useSelection((selection) => selection.node === owner);
-  const { hue, pattern } = markOf(card?.shard ?? -1);
+  const card = useRun((run) => run.summary?.nodes[node]);
+  if (card === undefined) return <span className={styles.harm}>{t('slots.noOwner')}</span>;
+  const browse = (): void => {
+    selectNode(node);
+    showInspectorTab('keys');
+  };
   return (
-    <tr data-selected={(change === null ? isSelected : change !== 0) || undefined}>
-      <th scope="row">
-        {card === undefined ? (
-          <span className={styles.noOwner}>{t('slots.noOwner')}</span>
-        ) : (
-          <button type="button" className={styles.owner} onClick={() => selectNode(owner)}>
-            <ShardSwatch hue={hue} pattern={pattern} />
-            {card.name}
-          </button>
-        )}
-      </th>
-      <td className={styles.number}>{formatInteger(count)}</td>
-      {change === null ? (
-        <Ranges count={count} runs={runs} />
-      ) : (
-        <>
-          <td className={styles.number}>
-            <strong>{formatInteger(count + change)}</strong>
-          </td>
-          <td className={styles.number}>
-            {change > 0 ? `+${change}` : change < 0 && formatInteger(change)}
-          </td>
-        </>
-      )}
-    </tr>
+    <button
+      type="button"
+      className={styles.owner}
+      title={t('slots.browse', { name: card.name })}
+      onClick={browse}
+    >
+      <ShardSwatch hue={markOf(card.shard).hue} pattern="solid" />
+      {card.name}
+    </button>
   );
 }
 
-function Ranges({ count, runs }: Pick<SlotOwner, 'count' | 'runs'>) {
+function SlotCount({
+  owned,
+  change,
+}: {
+  readonly owned: SlotOwner | undefined;
+  readonly change: number;
+}) {
   const t = useT();
+  const { count = 0, runs = [] } = owned ?? {};
   const more = runs.length - RANGES_MAX;
   return (
+    <td title={formatPercent(count / SLOT_COUNT)}>
+      {formatInteger(count)}{' '}
+      {change === 0 ? (
+        <span className={styles.ranges}>
+          {runs.slice(0, RANGES_MAX).map(rangeText).join(', ')}
+          {more > 0 && ` ${t('slots.moreRanges', { count: more })}`}
+        </span>
+      ) : (
+        <>
+          → <strong>{formatInteger(count + change)}</strong>
+        </>
+      )}
+    </td>
+  );
+}
+
+interface UsageProps {
+  /** Undefined in a row that is not about a current master. */
+  readonly usage: MasterUsage['usage'] | undefined;
+  readonly allRequests: number;
+}
+
+function Usage({ usage, allRequests }: UsageProps) {
+  const t = useT();
+  if (!usage)
+    return (
+      <td colSpan={SLOT_METRICS.length} className={styles.harm}>
+        {usage === null && t('slots.isDown')}
+      </td>
+    );
+  return (
     <>
-      <td className={styles.number}>{formatPercent(count / SLOT_COUNT)}</td>
-      <td className={styles.ranges}>
-        {runs.slice(0, RANGES_MAX).map(rangeText).join(' ')}
-        {more > 0 && ` ${t('slots.moreRanges', { count: more })}`}
+      <td className={styles.number}>{formatInteger(usage.keys)}</td>
+      <td className={styles.number}>{formatBytes(usage.bytes)}</td>
+      <td className={styles.number}>
+        {allRequests === 0 ? '–' : formatPercent(usage.requests / allRequests)}
       </td>
     </>
   );

@@ -1,33 +1,32 @@
-import { useEffect, useRef } from 'react';
+import { useEffect, useRef, useState } from 'react';
+import type { Rows } from '../../../base/csv.ts';
+import { toBytes } from '../../../base/utf8.ts';
+import { keySlot } from '../../../charts/slots/keySlot.ts';
 import { useT } from '../../../i18n/useT.ts';
+import { SLOT_METRICS, type SlotMetric } from '../../../protocol/SlotReport.ts';
 import { onFrame } from '../../../store/link/frameLoop.ts';
-import { isClusterRun, useRun } from '../../../store/run.ts';
+import { isClusterRun, runStore, useRun } from '../../../store/run.ts';
+import { selectSlot, useSelection } from '../../../store/selection.ts';
+import { Board, BoardSection } from '../../../ui/Board.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
-import { lazyComponent } from '../../../ui/lazy.tsx';
-import { useIsLargeCluster } from '../../shared/largeCluster/useIsLargeCluster.ts';
+import { Segmented } from '../../../ui/Segmented.tsx';
+import { SaveChart } from '../../shared/chart/SaveChart.tsx';
+import { useRunQuery } from '../../shared/runData/useRunQuery.ts';
 import { KeyCalculator } from './KeyCalculator.tsx';
+import { Migration } from './Migration.tsx';
 import { MovePlan } from './MovePlan.tsx';
-import { OpenSlotView } from './OpenSlotView.tsx';
-import { OwnerTable } from './OwnerTable.tsx';
+import { Owners } from './Owners.tsx';
+import { Route } from './Route.tsx';
+import { SlotBar } from './SlotBar.tsx';
 import { forgetChoice } from './slotChoice.ts';
+import { SlotKeys } from './SlotKeys.tsx';
 import styles from './Slots.module.css';
-import { SlotMap } from './SlotMap.tsx';
-import { SlotsToolbar } from './SlotsToolbar.tsx';
-import { forgetTables, sampleSlots, useSlotTables } from './slotTable.ts';
+import { forgetTables, sampleSlots, slotTableStore, useSlotTables } from './slotTable.ts';
 import { useMoves } from './useMoves.ts';
+import { useOwnerWords } from './useOwnerWords.ts';
 import { usePlan } from './usePlan.ts';
 
-const LargeOwners = lazyComponent(() =>
-  import('./LargeOwners.tsx').then((part) => part.LargeOwners),
-);
-const AtomicMigrations = lazyComponent(() =>
-  import('./AtomicMigrations.tsx').then((part) => part.AtomicMigrations),
-);
-
-/**
- * Shows the owner of each of the 16384 slots, from any node's point of view, and which slot a key
- * maps to.
- */
+/** The Slots tab, which shows where a key goes. */
 export function Slots() {
   const t = useT();
   const generation = useRun((run) => run.generation);
@@ -42,31 +41,84 @@ export function Slots() {
     [generation],
   );
   if (!isCluster) return <EmptyState>{t('slots.noCluster')}</EmptyState>;
-  return (
-    <section className={styles.slots} aria-label={t('slots.title')}>
-      {hasTable ? <Body /> : <EmptyState>{t('slots.waiting')}</EmptyState>}
-    </section>
-  );
+  if (!hasTable) return <EmptyState>{t('slots.waiting')}</EmptyState>;
+  return <Sections key={generation} />;
 }
 
-function Body() {
+function Sections() {
+  const t = useT();
   const plan = usePlan();
   const moves = useMoves();
   const chart = useRef<HTMLDivElement>(null);
-  const isLarge = useIsLargeCluster();
-  const { shown, atomic } = moves;
-  return (
-    <div ref={chart} className={styles.body}>
-      <SlotsToolbar moves={moves} chart={chart} />
-      <SlotMap plan={plan} moves={moves} />
-      <aside className={styles.side}>
-        {plan !== null && <MovePlan plan={plan} />}
-        {atomic.length > 0 && <AtomicMigrations all={atomic} />}
-        {plan === null && shown !== null && <OpenSlotView moves={moves} open={shown} />}
-        {plan === null && shown === null && <KeyCalculator />}
-        <OwnerTable plan={plan} />
-        {isLarge && <LargeOwners />}
-      </aside>
-    </div>
+  const { nameOf } = useOwnerWords();
+  const [key, setKey] = useState('{user:1}:cart');
+  const [metric, setMetric] = useState(initialMetric);
+  const selected = useSelection((selection) => selection.slot);
+  const report = useRunQuery('inspect.slotReport', selected ?? toBytes(key));
+  if (report === undefined) return null;
+  const changeKey = (text: string): void => {
+    setKey(text);
+    selectSlot(null);
+  };
+  const controls = (
+    <>
+      <Segmented
+        label={t('slots.metric')}
+        options={SLOT_METRICS}
+        value={metric}
+        nameOf={(one) => t(`slots.metric_${one}`)}
+        onChange={setMetric}
+      />
+      <SaveChart
+        name="slots"
+        title={t('slots.title')}
+        chart={chart}
+        rows={() => ownerRows(nameOf)}
+      />
+    </>
   );
+  return (
+    <Board label={t('slots.title')}>
+      <BoardSection title={t('slots.question')} controls={controls} isWide>
+        <div ref={chart} className={styles.chart} data-testid="slot-chart">
+          <KeyCalculator
+            text={selected === null ? key : null}
+            report={report}
+            onChange={changeKey}
+          />
+          <Route report={report} />
+          <SlotBar
+            slot={selected ?? keySlot(key).slot}
+            metric={metric}
+            masters={report.masters}
+            plan={plan}
+            moves={moves}
+          />
+        </div>
+      </BoardSection>
+      {plan !== null && <MovePlan plan={plan} />}
+      <Migration moves={moves} />
+      <Owners
+        masters={report.masters}
+        owner={report.owner}
+        plan={plan}
+        canRebalance={!moves.isAtWork && moves.open.length === 0}
+      />
+      <SlotKeys report={report} />
+    </Board>
+  );
+}
+
+/** The tab opens with the metric that explains the run's load problem, if it has one. */
+function initialMetric(): SlotMetric {
+  const kind = runStore.getState().summary?.load.problems[0]?.kind;
+  if (kind === 'full' || kind === 'evicting') return 'memory';
+  return kind === 'overload' ? 'requests' : 'keys';
+}
+
+/** Returns the slot ranges and their owners as rows for CSV export. */
+function ownerRows(nameOf: (node: number) => string): Rows {
+  const runs = slotTableStore.getState().now?.runs ?? [];
+  const rows = runs.map(({ from, to, owner }) => [from, to, owner < 0 ? null : nameOf(owner)]);
+  return [['first_slot', 'last_slot', 'owner'], ...rows];
 }

@@ -16,6 +16,8 @@ export const panel: Panel = {
     title: t('slots.keysTitle'),
     rows: [
       ['Shift ↓', t('slots.key_choose')],
+      ['+', t('slots.zoomIn')],
+      ['-', t('slots.zoomOut')],
       ['Enter', t('slots.key_move')],
       ['Esc', t('slots.key_cancel')],
     ],

@@ -24,6 +24,6 @@ export function useOwnerWords() {
       return t('slots.cellOf', { owner: nameOf(owner), seer: nameOf(table.seenBy) });
     };
     const cellText = (slot: number): string => t('slots.cell', { slot, owner: ownerText(slot) });
-    return { nameOf, seerOf, ownerOf, ownerText, cellText };
+    return { nameOf, seerOf, ownerOf, cellText };
   }, [names, table, t]);
 }

@@ -1,97 +1,75 @@
-import { useRef } from 'react';
-import type { PointerEvent } from 'react';
-import { GRID_SIDE, slotAtPoint, slotCell } from '../../../charts/slots/slotGrid.ts';
+import { useRef, type PointerEvent } from 'react';
+import type { SlotSpan } from '../../../charts/slots/slotSpans.ts';
+import { shareAt, slotAt } from '../../../charts/slots/slotWindow.ts';
 import { selectSlot } from '../../../store/selection.ts';
-import { pointerOnDrawing } from '../../../ui/textScale.ts';
-import { mapBox, type MapBox } from './drawSlots.ts';
-import { beginSpan, extendSpan, slotChoiceStore, takeEnd } from './slotChoice.ts';
+import { beginSpan, extendSpan, forgetChoice, slotChoiceStore, takeEnd } from './slotChoice.ts';
+
+/** A press becomes a drag after this distance, and takes the end of a selected range within it. */
+const REACH_PX = { mouse: 5, touch: 12 };
+
+type BarEvent = PointerEvent<HTMLDivElement>;
 
 /**
- * Maximum distance, in px, from the end of a selected slot range at which a click or touch starts
- * dragging that end.
+ * Pointer handling for the slot bar. A click shows a slot, and a drag selects a range. Shift extends
+ * the last range, Ctrl adds a range, and either end of a range can be dragged.
  */
-const REACH_PX = { mouse: 9, touch: 22 };
-
-/**
- * Pointer handling for the map. Dragging selects consecutive slots, Shift extends the last range,
- * Ctrl adds a range, and either end of a range can be dragged.
- */
-export function useSlotPointer(onHover: (slot: number | null) => void) {
-  const isDragging = useRef(false);
+export function useSlotPointer(
+  shown: SlotSpan,
+  current: number,
+  onHover: (slot: number | null) => void,
+) {
+  const press = useRef<{ xPx: number; slot: number; isDrag: boolean } | null>(null);
+  const slotOf = ({ currentTarget, clientX }: BarEvent): number => {
+    const { left, width } = currentTarget.getBoundingClientRect();
+    return slotAt(shown, (clientX - left) / width);
+  };
   return {
-    onPointerDown(event: PointerEvent<HTMLDivElement>): void {
-      const { slot, box, x, y } = pointerPositionOf(event);
-      if (slot < 0 || event.button !== 0) return;
+    onPointerDown(event: BarEvent): void {
+      if (event.button !== 0) return;
       event.currentTarget.setPointerCapture(event.pointerId);
-      isDragging.current = true;
-      selectSlot(slot);
-      const end = endNear(box, x, y, event.pointerType === 'touch' ? 'touch' : 'mouse');
-      if (event.shiftKey) extendSpan(slot, slot);
+      const slot = slotOf(event);
+      const end = findEnd(shown, event);
+      const isAdded = event.ctrlKey || event.metaKey;
+      if (event.shiftKey) extendSpan(slot, current);
+      else if (isAdded) beginSpan(slot, true);
       else if (end !== null) takeEnd(end);
-      else beginSpan(slot, event.ctrlKey || event.metaKey);
+      press.current = {
+        xPx: event.clientX,
+        slot,
+        isDrag: event.shiftKey || isAdded || end !== null,
+      };
     },
-    onPointerMove(event: PointerEvent<HTMLDivElement>): void {
-      const { slot, nearest } = pointerPositionOf(event);
-      onHover(slot < 0 ? null : slot);
-      if (!isDragging.current) return;
-      extendSpan(nearest, nearest);
-      selectSlot(nearest);
+    onPointerMove(event: BarEvent): void {
+      const held = press.current;
+      onHover(slotOf(event));
+      if (held === null || (!held.isDrag && isNear(event, held.xPx))) return;
+      if (!held.isDrag) beginSpan(held.slot);
+      held.isDrag = true;
+      extendSpan(slotOf(event), held.slot);
     },
-    onPointerUp(): void {
-      isDragging.current = false;
+    onPointerUp(event: BarEvent): void {
+      if (press.current === null) return;
+      if (!press.current.isDrag) forgetChoice();
+      selectSlot(slotOf(event));
+      press.current = null;
     },
     onPointerCancel(): void {
-      isDragging.current = false;
+      press.current = null;
     },
     onPointerLeave: () => onHover(null),
   };
 }
 
-interface PointerPosition {
-  readonly box: MapBox;
-  /** Coordinates within the map, in px. */
-  readonly x: number;
-  readonly y: number;
-  /** The slot under the pointer, or -1 if the pointer is outside the map. */
-  readonly slot: number;
-  /** The slot under the pointer, clamped to the map's edge. */
-  readonly nearest: number;
+function isNear({ clientX, pointerType }: BarEvent, xPx: number): boolean {
+  return Math.abs(clientX - xPx) <= REACH_PX[pointerType === 'touch' ? 'touch' : 'mouse'];
 }
 
-function pointerPositionOf(event: PointerEvent<HTMLDivElement>): PointerPosition {
-  const pointer = pointerOnDrawing(event.currentTarget, event);
-  const box = mapBox(pointer.width, pointer.height);
-  const side = box.cellPx * GRID_SIDE;
-  const x = pointer.x - box.xPx;
-  const y = pointer.y - box.yPx;
-  const inside = (at: number): number => Math.min(side - 0.01, Math.max(0, at));
-  return {
-    box,
-    x,
-    y,
-    slot: slotAtPoint(x, y, side),
-    nearest: slotAtPoint(inside(x), inside(y), side),
-  };
-}
-
-/**
- * Returns the end of a selected range near this point. Ranges that are too small for separate
- * handles are ignored, so pressing on them starts a new selection.
- */
-function endNear(
-  { cellPx }: MapBox,
-  x: number,
-  y: number,
-  by: keyof typeof REACH_PX,
-): number | null {
+/** Returns the end of a selected range that is under the pointer. */
+function findEnd(shown: SlotSpan, event: BarEvent): number | null {
+  const { left, width } = event.currentTarget.getBoundingClientRect();
   for (const { from, to } of slotChoiceStore.getState().spans) {
-    if (to - from < GRID_SIDE) continue;
-    const start = slotCell(from);
-    const end = slotCell(to);
-    const isNear = (column: number, row: number): boolean =>
-      Math.hypot(column * cellPx - x, row * cellPx - y) <= REACH_PX[by];
-    if (isNear(start.column, start.row)) return from;
-    if (isNear(end.column + 1, end.row + 1)) return to;
+    if (isNear(event, left + width * shareAt(shown, to + 1))) return to;
+    if (isNear(event, left + width * shareAt(shown, from))) return from;
   }
   return null;
 }

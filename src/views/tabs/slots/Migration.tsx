@@ -1,0 +1,55 @@
+import { countTransfers, transfersAfter } from '../../../charts/slots/movePlan.ts';
+import { useT } from '../../../i18n/useT.ts';
+import { useRun } from '../../../store/run.ts';
+import { selectSlot } from '../../../store/selection.ts';
+import { BoardSection } from '../../../ui/Board.tsx';
+import { Button } from '../../../ui/Button.tsx';
+import { AtomicMigrations } from './AtomicMigrations.tsx';
+import { MoveProgress, useWay } from './MoveProgress.tsx';
+import { OpenSlotView } from './OpenSlotView.tsx';
+import { chooseRest } from './slotChoice.ts';
+import styles from './Slots.module.css';
+import type { Moves } from './useMoves.ts';
+
+/** How long an interrupted redis-cli job stays on screen if it left no slot open. */
+const RECENT_US = 20_000_000;
+
+/** The migrations that are running, stuck or recently interrupted. Renders nothing if there is none. */
+export function Migration({ moves }: { readonly moves: Moves }) {
+  const t = useT();
+  const { operator, isAtWork, open, shown, atomic } = moves;
+  const isRecent = useRun(
+    ({ summary }) => (summary?.nowUs ?? 0) - (operator?.endedAtUs ?? 0) < RECENT_US,
+  );
+  const way = useWay(operator);
+  const total = countTransfers(operator?.transfers ?? []);
+  const isInterrupted = operator !== null && !isAtWork && operator.done < total;
+  if (!isAtWork && open.length + atomic.length === 0 && !(isInterrupted && isRecent)) return null;
+  const controls = !isAtWork && open.length > 0 && shown !== null && (
+    <>
+      <span className={styles.warning}>{t('slots.openCount', { count: open.length })}</span>
+      <Button data-no-picture onClick={() => selectSlot(shown.slot)}>
+        {t('slots.findSlot', { slot: shown.slot })}
+      </Button>
+    </>
+  );
+  return (
+    <BoardSection title={t('slots.migration')} controls={controls}>
+      {isAtWork && operator !== null && <MoveProgress operator={operator} />}
+      {isInterrupted && (
+        <p className={styles.row}>
+          <span className={styles.note}>
+            {t('slots.stoppedAfter', { way, done: operator.done, total })}
+          </span>
+          {open.length === 0 && (
+            <Button onClick={() => chooseRest(transfersAfter(operator.transfers, operator.done))}>
+              {t('slots.chooseRest', { count: total - operator.done })}
+            </Button>
+          )}
+        </p>
+      )}
+      <AtomicMigrations all={atomic} />
+      {shown !== null && <OpenSlotView moves={moves} open={shown} />}
+    </BoardSection>
+  );
+}

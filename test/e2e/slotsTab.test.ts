@@ -1,0 +1,53 @@
+/** Tests the slot bar and the data browser in a paused run. */
+import { expect, type Page } from '@playwright/test';
+import { runOf } from '../support/pairs/pairBench.ts';
+import { applicationLink } from './applicationLink.ts';
+import { clockOf, openPage } from './controls.ts';
+import { test } from './fixtures.ts';
+import { t } from './strings.ts';
+
+test.use({ hasTouch: true, reducedMotion: 'reduce' });
+
+async function openSlots(page: Page): Promise<void> {
+  const { setup, inputs } = runOf(['3 B> RPUSH {user:1}:cart <b>milk tea', '4.9 kill A'], '');
+  await openPage(page, applicationLink(setup, 5, inputs));
+  await expect.poll(() => clockOf(page)).toBe(5);
+  await page.getByRole('tab', { name: 'Slots' }).click();
+  await expect(page.getByTestId('key-route')).toHaveText('B owns slot 10778 and serves this key.');
+}
+
+test('a key leads to its owner, and a slot and a node list their keys', async ({ page }) => {
+  await openSlots(page);
+  const slot = page.getByRole('region', { name: 'Keys in slot 10778' });
+  await slot.getByRole('row', { name: /cart list 2 items \d+ B none/ }).getByRole('button').click();
+  await expect(slot).toContainText('<b>milk');
+  await page.getByRole('textbox', { name: 'key', exact: true }).fill('b');
+  await expect(page.getByTestId('key-route')).toHaveText('A owns slot 3300. A is down.');
+
+  await page.getByTitle('List the keys of B').click();
+  const node = page.getByRole('tabpanel', { name: 'Keys' });
+  const first = await node.getByRole('rowheader').first().innerText();
+  await node.getByRole('button', { name: 'Next page' }).click();
+  await expect(node.getByRole('rowheader').first()).not.toHaveText(first);
+  await node.getByRole('searchbox').fill('cart');
+  await expect(node.getByRole('rowheader')).toHaveText(['{user:1}:cart']);
+});
+
+test('the keyboard and a finger select slots and zoom in', async ({ page, context }) => {
+  await openSlots(page);
+  const chart = page.getByTestId('slot-chart');
+  const bar = chart.getByRole('slider');
+  for (const key of ['Home', 'Shift+ArrowRight', '+', 'Escape']) await bar.press(key);
+  await expect(chart).toContainText('0–7');
+  await expect(page.getByTestId('key-route')).toContainText('slot 1.');
+
+  const box = (await bar.boundingBox())!;
+  const at = (slot: number) => [{ x: box.x + (box.width * (slot + 0.5)) / 8, y: box.y + 50 }];
+  const session = await context.newCDPSession(page);
+  await session.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: at(2) });
+  await session.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: at(5) });
+  await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+  await expect(page.getByRole('button', { name: /^Move 4 slots/ })).toBeVisible();
+  await page.getByRole('button', { name: t('slots.showAll') }).click();
+  await expect(chart).toContainText('10923–16383');
+});
