@@ -120,8 +120,7 @@ test('the slot, failure detection, replication and client views agree', async ({
   const key = page.getByRole('textbox', { name: 'key', exact: true });
   await key.fill('{user:1}:cart');
   await expect(page.getByText('slot 10778').first()).toBeVisible();
-  await expect(page.getByText('owned by B/1').first()).toBeVisible();
-  await page.getByRole('button', { name: 'Show slot 10778' }).click();
+  await expect(page.getByText('B/1 owns slot 10778')).toBeVisible();
   const map = page.getByRole('slider', { name: t('slots.map') });
   await expect(map).toHaveAttribute('aria-valuetext', 'slot 10778 · owned by B/1');
   await map.focus();

@@ -44,8 +44,8 @@ test('the page opens before its font has loaded, and then repaints its canvases'
   // The browser's load event waits for fonts, although the page does not.
   await page.goto(`./#${linkTo({ scenario: 'three' }, 4)}`, { waitUntil: 'commit' });
   await expect.poll(() => clockOf(page)).toBe(4);
-  await page.getByRole('tab', { name: 'Slots' }).click();
-  const canvas = page.getByRole('region', { name: 'Slots' }).locator('canvas').first();
+  await page.getByRole('tab', { name: 'Failure detection' }).click();
+  const canvas = page.getByRole('region', { name: 'Failure detection' }).locator('canvas').first();
   const pixels = () => canvas.evaluate((one: HTMLCanvasElement) => one.toDataURL());
   // An empty canvas compresses to far less than this.
   await expect.poll(async () => (await pixels()).length).toBeGreaterThan(20_000);

@@ -51,8 +51,9 @@ test('the hottest and the biggest keys are a click away, and their names stay te
 }) => {
   await openRunning(page);
   await clickNode(page, 'B');
-  await page.getByRole('button', { name: 'hottest and biggest' }).click();
+  await page.getByRole('button', { name: 'browse', exact: true }).click();
   await expect(page.getByRole('tab', { name: 'Keys' })).toBeFocused();
+  await page.getByRole('button', { name: 'Hottest and biggest' }).click();
 
   await type(page, 'SETRANGE {user:1}<b> 100000 x');
 

@@ -92,7 +92,7 @@ const CHARTS: readonly Chart[] = [
   {
     title: 'Hash slots',
     tab: 'Slots',
-    shown: (page) => region(page, 'Slots').locator('> div'),
+    shown: (page) => page.getByTestId('slot-chart'),
     text: '>B/1<',
     rows: /^\uFEFFfirst_slot,last_slot,owner\r\n0,5460,A\r\n5461,10922,B\/1\r\n10923,16383,C\r\n$/,
   },

@@ -18,10 +18,10 @@ test('slots selected by dragging move to another master after a preview of the c
   const map = page.getByRole('slider', { name: t('slots.map') });
   const box = await map.boundingBox();
   if (box === null) throw new Error('there is no map');
-  // Drag from slot 0, in the upper left corner of the slot map, slightly to the right and down.
-  await page.mouse.move(box.x + 46.5, box.y + 8.5);
+  // Drag to slot 0, at the left end of the bar.
+  await page.mouse.move(box.x + 30, box.y + 14);
   await page.mouse.down();
-  await page.mouse.move(box.x + 60, box.y + 14, { steps: 3 });
+  await page.mouse.move(box.x - 2, box.y + 14, { steps: 3 });
   await page.mouse.up();
   await page.getByRole('combobox', { name: /^Move \d+ slots to/ }).selectOption('C');
   const plan = page.getByRole('region', { name: 'Migration plan' });

@@ -19,7 +19,10 @@ async function openSlots(page: Page): Promise<void> {
 test('a key leads to its owner, and a slot and a node list their keys', async ({ page }) => {
   await openSlots(page);
   const slot = page.getByRole('region', { name: 'Keys in slot 10778' });
-  await slot.getByRole('row', { name: /cart list 2 items \d+ B none/ }).getByRole('button').click();
+  await slot
+    .getByRole('row', { name: /cart list 2 items \d+ B none/ })
+    .getByRole('button')
+    .click();
   await expect(slot).toContainText('<b>milk');
   await page.getByRole('textbox', { name: 'key', exact: true }).fill('b');
   await expect(page.getByTestId('key-route')).toHaveText('A owns slot 3300. A is down.');

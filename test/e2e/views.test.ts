@@ -118,7 +118,7 @@ testViews('the tabs and side panels show a Cluster failover', FAILOVER, [
     'B master',
   ],
   ['inspector/overview', tab('Summary'), /Address 10\.0\.0\.2:7001.*Slots 5462.*0 PFAIL, 1 FAIL/],
-  ['inspector/keys', inspectorLink(/hottest/), '{c}orders'],
+  ['inspector/keys', inspectorLink(/^browse$/), /key:\d+\s+string/],
   ['inspector/streams', inspectorLink(/stream/i), /Entries 1 .*7-1 item tea/],
   ['inspector/beliefs', tab('Cluster view'), '10.0.0.1:7000@17000 master,fail'],
   [
@@ -129,7 +129,7 @@ testViews('the tabs and side panels show a Cluster failover', FAILOVER, [
   ['inspector/info', tab('INFO'), /redis_mode:cluster.*tcp_port:7001/],
   ['inspector/config', tab('Config'), /cluster-node-timeout 2000.*acl-pubsub-default/],
   ['inspector/log', tab('Log'), 'Replica 10.0.0.5:7004 asks for synchronization'],
-  ['slots', tab('Slots'), 'A/1 5461 33.3 % 0-5460'],
+  ['slots', tab('Slots'), 'A/1 5461 0-5460'],
   [
     'replication',
     tab('Replication'),

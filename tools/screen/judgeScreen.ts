@@ -17,6 +17,8 @@ import { wrongOldPrediction, wrongPrediction } from './headline/judgePrediction.
 import { evidenceOf } from './headline/judgeStatement.ts';
 import { readHeadline, type ShownHeadline } from './headline/readHeadline.ts';
 import { outside, type Judgement } from './Judgement.ts';
+import { judgeKeyBrowser } from './tabs/judgeKeyBrowser.ts';
+import { judgeSlotsTab } from './tabs/judgeSlotsTab.ts';
 import { judgeSentinels } from './tabs/judgeSentinels.ts';
 import { openPage } from './openPage.ts';
 import { PhraseBook } from './PhraseBook.ts';
@@ -70,6 +72,8 @@ export function judgeScreen(run: RecordedRun, { followed, hasRoles, diagnosis }:
     ...judgeHeadline(shown, english.texts.headline[0] ?? '', evidenceOf(run, summary)),
     ...buttons.flatMap((button) => judgeButton(button, run, diagnosis, english.book.t)),
     ...judgeCards(cards, run),
+    ...judgeSlotsTab(summary, run),
+    ...judgeKeyBrowser(run),
     ...judgeTotals(cards, summary, run),
     ...judgeReplicationTab(run),
     ...judgePersistenceTab(run, followed),

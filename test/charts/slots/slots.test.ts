@@ -4,13 +4,6 @@ import { describe, expect, test } from 'vitest';
 import { SLOT_COUNT } from '../../../src/base/slotCount.ts';
 import { keySlot } from '../../../src/charts/slots/keySlot.ts';
 import {
-  GRID_SIDE,
-  moveSlot,
-  runRects,
-  slotAtPoint,
-  slotCell,
-} from '../../../src/charts/slots/slotGrid.ts';
-import {
   rangeText,
   slotDifferences,
   slotOwners,
@@ -80,40 +73,7 @@ describe('the table of slots', () => {
   });
 
   test('names ranges as CLUSTER NODES does', () => {
-    expect(rangeText({ from: 0, to: 5_460, owner: 0 })).toBe('0-5460');
-    expect(rangeText({ from: 7, to: 7, owner: 0 })).toBe('7');
-  });
-});
-
-describe('the map', () => {
-  test('a run becomes rectangles that cover exactly its slots', () => {
-    fc.assert(
-      fc.property(fc.nat(SLOT_COUNT - 1), fc.nat(SLOT_COUNT - 1), (a, b) => {
-        const run = { from: Math.min(a, b), to: Math.max(a, b) };
-        const covered = runRects(run).flatMap(({ column, row, columns, rows }) =>
-          Array.from({ length: rows * columns }, (_, at) => {
-            const down = Math.floor(at / columns);
-            return (row + down) * GRID_SIDE + column + (at % columns);
-          }),
-        );
-        const wanted = Array.from({ length: run.to - run.from + 1 }, (_, at) => run.from + at);
-
-        expect(covered.toSorted((x, y) => x - y)).toEqual(wanted);
-      }),
-      { numRuns: 30 },
-    );
-  });
-
-  test('finds the slot under a point', () => {
-    expect(slotCell(10_778)).toEqual({ column: 26, row: 84 });
-    expect(slotAtPoint(26.5 * 5, 84.5 * 5, 640)).toBe(10_778);
-    expect(slotAtPoint(-1, 0, 640)).toBe(-1);
-  });
-
-  test('supports arrow keys and stops at its edges', () => {
-    expect(moveSlot(0, 'ArrowLeft')).toBe(0);
-    expect(moveSlot(0, 'ArrowDown')).toBe(128);
-    expect(moveSlot(5, 'End')).toBe(16_383);
-    expect(moveSlot(5, 'x')).toBe(5);
+    expect(rangeText({ from: 0, to: 5_460 })).toBe('0-5460');
+    expect(rangeText({ from: 7, to: 7 })).toBe('7');
   });
 });

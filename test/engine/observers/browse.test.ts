@@ -5,7 +5,11 @@ import { hashWorld } from '../../../src/engine/index.ts';
 import { listKeys } from '../../../src/engine/observers/browse/listKeys.ts';
 import { reportSlot } from '../../../src/engine/observers/browse/reportSlot.ts';
 import { slotDistribution } from '../../../src/engine/observers/browse/slotDistribution.ts';
-import { answerDistribution, answerKeys, answerSlotReport } from '../../../src/host/browseRequests.ts';
+import {
+  answerDistribution,
+  answerKeys,
+  answerSlotReport,
+} from '../../../src/host/browseRequests.ts';
 import { SLOT_METRICS } from '../../../src/protocol/SlotReport.ts';
 import { readRoute } from '../../../src/views/tabs/slots/readRoute.ts';
 import { itemsOf, textOf } from '../../../tools/screen/evidence/replies.ts';
@@ -43,11 +47,17 @@ test('the rows of every type agree with TYPE, PTTL, MEMORY USAGE and GETKEYSINSL
   const names = itemsOf(servers.ask(0, 'CLUSTER', 'GETKEYSINSLOT', `${SLOT}`, '99')).map(textOf);
   expect(rows.map(({ key }) => key)).toEqual(names.toSorted());
   for (const { key, type, ttlMs, bytes } of rows)
-    expect([type, ttlMs ?? -1, bytes]).toEqual([textOf(servers.ask(0, 'TYPE', key)), servers.ask(0, 'PTTL', key), servers.ask(0, 'MEMORY', 'USAGE', key)]);
+    expect([{ simple: type }, ttlMs ?? -1, bytes]).toEqual([
+      servers.ask(0, 'TYPE', key),
+      servers.ask(0, 'PTTL', key),
+      servers.ask(0, 'MEMORY', 'USAGE', key),
+    ]);
   for (const [line, first] of VALUES)
     expect(rows.find(({ key }) => key === line.split(' ')[1])?.elements[0]).toEqual(first);
   expect(rows.filter(({ elements }) => elements.length === 20)).toHaveLength(4);
-  expect(slotDistribution(world, { metric: 'memory', from: SLOT, to: SLOT }).columns).toEqual([rows.reduce((sum, { bytes }) => sum + bytes, 0)]);
+  expect(slotDistribution(world, { metric: 'memory', from: SLOT, to: SLOT }).columns).toEqual([
+    rows.reduce((sum, { bytes }) => sum + bytes, 0),
+  ]);
 });
 
 test('looking changes neither the state nor the later history', () => {
@@ -64,7 +74,12 @@ test('looking changes neither the state nor the later history', () => {
 });
 
 test('a replica lists an expired key that its master has not deleted', () => {
-  const { world } = new ObservedRun().to(3_000).type(0, 'SET {b} x PX 300').to(3_100).kill(0).to(3_500);
+  const { world } = new ObservedRun()
+    .to(3_000)
+    .type(0, 'SET {b} x PX 300')
+    .to(3_100)
+    .kill(0)
+    .to(3_500);
 
   expect(listKeys(world, FIRST_PAGE)).toBeNull();
   expect(listAllKeys(world, { node: 3, pattern: '{b}' })[0]?.ttlMs).toBeLessThan(0);
@@ -78,7 +93,11 @@ test('other databases are listed, and so are long keys that differ only at their
   server.command('SET', '', '');
 
   expect(listKeys(server.world, FIRST_PAGE)).toMatchObject({ db: 2, databases: [2, 5], total: 7 });
-  expect(listAllKeys(server.world, {}).map(({ elements }) => elements).join('')).toBe('0123456');
+  expect(
+    listAllKeys(server.world, {})
+      .map(({ elements }) => elements)
+      .join(''),
+  ).toBe('0123456');
   expect(listAllKeys(server.world, { pattern: '*k4' })).toMatchObject([{ keyBytes: 100_000 }]);
   expect(listAllKeys(server.world, { db: 5 })).toMatchObject([{ key: '', length: 0 }]);
 });
@@ -92,15 +111,22 @@ test('the pages of a large database list each key once, although it doubles betw
   const query = { ...FIRST_PAGE, pattern: 'old*00', count: 100 };
   const first = listKeys(world, query)!;
   fill('new');
-  const keys = [...first.keys, ...listAllKeys(world, { ...query, after: first.next })].map(({ key }) => key);
+  const keys = [...first.keys, ...listAllKeys(world, { ...query, after: first.next })].map(
+    ({ key }) => key,
+  );
 
   expect([keys.length, new Set(keys).size]).toEqual([599, 599]);
 });
 
 test('the route of a key follows a migration and the failure of either master', () => {
   const run = runWithEveryType();
-  const ids = [0, 1].map((node) => textOf(new Servers(runWithEveryType().world).ask(node, 'CLUSTER', 'MYID')));
-  const route = (key: string): string => readRoute(reportSlot(run.world, key)).map(({ kind }) => kind).join(' ');
+  const ids = [0, 1].map((node) =>
+    textOf(new Servers(runWithEveryType().world).ask(node, 'CLUSTER', 'MYID')),
+  );
+  const route = (key: string): string =>
+    readRoute(reportSlot(run.world, key))
+      .map(({ kind }) => kind)
+      .join(' ');
   expect(route('{b}new')).toBe('servesKey');
   run.type(1, `CLUSTER SETSLOT ${SLOT} IMPORTING ${ids[0]}`).to(3_600);
   run.type(0, `CLUSTER SETSLOT ${SLOT} MIGRATING ${ids[1]}`).to(3_700);
@@ -111,8 +137,17 @@ test('the route of a key follows a migration and the failure of either master', 
   expect(route('{b}list')).toBe('owns refusal');
 });
 
-test.each([answerKeys, answerSlotReport, answerDistribution])('%o refuses a bad payload', (answer) => {
-  const { world } = new ObservedRun();
-  for (const payload of [null, 16_384, '中', { ...FIRST_PAGE, count: 0 }, { metric: 'keys', from: 9, to: 8 }])
-    expect(answer(engineApi, world, payload).ok).toBe(false);
-});
+test.each([answerKeys, answerSlotReport, answerDistribution])(
+  '%o refuses a bad payload',
+  (answer) => {
+    const { world } = new ObservedRun();
+    for (const payload of [
+      null,
+      16_384,
+      '中',
+      { ...FIRST_PAGE, count: 0 },
+      { metric: 'keys', from: 9, to: 8 },
+    ])
+      expect(answer(engineApi, world, payload).ok).toBe(false);
+  },
+);

@@ -8,7 +8,14 @@ import { itemsOf, textOf } from '../evidence/replies.ts';
 import { Servers } from '../evidence/Servers.ts';
 import { differs, type Judgement } from '../Judgement.ts';
 
-export const FIRST_PAGE: KeyQuery = { node: 0, db: 0, slot: -1, pattern: '*', after: null, count: 3 };
+export const FIRST_PAGE: KeyQuery = {
+  node: 0,
+  db: 0,
+  slot: -1,
+  pattern: '*',
+  after: null,
+  count: 3,
+};
 
 /** Returns the rows of every page. */
 export function listAllKeys(world: World, query: Partial<KeyQuery>): readonly ListedKey[] {
@@ -28,7 +35,11 @@ export function judgeKeyBrowser(run: RecordedRun): readonly Judgement[] {
   return servers.dataNodes.flatMap((node) => {
     const page = listKeys(run.world, { ...FIRST_PAGE, node });
     const rows = page?.keys.filter(({ isHidden }) => !isHidden) ?? [];
-    const why = differs(page?.total, servers.isDead(node) ? undefined : servers.keyCount(node), 'the count');
+    const why = differs(
+      page?.total,
+      servers.isDead(node) ? undefined : servers.keyCount(node),
+      'the count',
+    );
     return [
       { kind: 'keyBrowser.total', claim: `${page?.total} on ${servers.nameOf(node)}`, why },
       ...judgeSlot(run.world, servers, node, rows[0]?.slot ?? -1),
@@ -37,7 +48,12 @@ export function judgeKeyBrowser(run: RecordedRun): readonly Judgement[] {
   });
 }
 
-function judgeSlot(world: World, servers: Servers, node: number, slot: number): readonly Judgement[] {
+function judgeSlot(
+  world: World,
+  servers: Servers,
+  node: number,
+  slot: number,
+): readonly Judgement[] {
   const reply = servers.ask(node, 'CLUSTER', 'GETKEYSINSLOT', String(slot), '1000000');
   if (reply === undefined || isError(reply)) return [];
   const listed = listAllKeys(world, { node, slot, count: 100 }).map(({ key }) => key);
@@ -47,8 +63,18 @@ function judgeSlot(world: World, servers: Servers, node: number, slot: number): 
 
 function judgeRow(servers: Servers, node: number, row: ListedKey): readonly Judgement[] {
   const { key, type, ttlMs, bytes } = row;
-  const replies = [['MEMORY', 'USAGE'], ['TYPE'], ['PTTL']].map((words) => servers.ask(node, ...words, key));
+  const replies = [['MEMORY', 'USAGE'], ['TYPE'], ['PTTL']].map((words) =>
+    servers.ask(node, ...words, key),
+  );
   if (replies.some((reply) => reply === undefined || isError(reply))) return [];
-  const expected = (ttlMs ?? 0) < 0 ? [bytes, 'none', -2] : [bytes, type, ttlMs ?? -1];
-  return [{ kind: 'keyBrowser.row', claim: `${key}: ${expected.join()}`, why: differs(expected, replies.map(textOf), 'the reply') }];
+  const expected = JSON.stringify(
+    (ttlMs ?? 0) < 0 ? [bytes, { simple: 'none' }, -2] : [bytes, { simple: type }, ttlMs ?? -1],
+  );
+  return [
+    {
+      kind: 'keyBrowser.row',
+      claim: `${key}: ${expected}`,
+      why: differs(expected, JSON.stringify(replies), 'the reply'),
+    },
+  ];
 }

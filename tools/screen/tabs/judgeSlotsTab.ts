@@ -35,11 +35,18 @@ export function judgeSlotsTab(summary: RunSummary, run: RecordedRun): readonly J
   return [...figures, ...routes];
 }
 
-function checkRoute(statement: RouteStatement, { slot, owner }: SlotReport, key: string, now: Deployment): Verdict {
+function checkRoute(
+  statement: RouteStatement,
+  { slot, owner }: SlotReport,
+  key: string,
+  now: Deployment,
+): Verdict {
   const { node, kind } = statement;
   const claimants = now.claims().findLast(({ first }) => first <= slot)?.claimants ?? [];
-  const accepts = (one: number): boolean => now.answersClients(one) && now.write(one, slot) === 'OK';
-  const acceptsAny = (): boolean => now.answersClients(node) && ['OK', 'ASK'].includes(now.write(node, slot));
+  const accepts = (one: number): boolean =>
+    now.answersClients(one) && now.write(one, slot) === 'OK';
+  const acceptsAny = (): boolean =>
+    now.answersClients(node) && ['OK', 'ASK'].includes(now.write(node, slot));
   const claims = unless(claimants.includes(node), 'it does not claim the slot');
   const errorOf = (one: number): string => {
     const reply = now.ask(one, 'MEMORY', 'USAGE', key);
@@ -53,12 +60,21 @@ function checkRoute(statement: RouteStatement, { slot, owner }: SlotReport, key:
       return claims;
     case 'servesKey':
     case 'servesSlot':
-      return claims ?? differs('none', errorOf(node), 'the error') ?? unless(accepts(node), 'the write fails');
+      return (
+        claims ??
+        differs('none', errorOf(node), 'the error') ??
+        unless(accepts(node), 'the write fails')
+      );
     case 'rivalAccepts':
       return claims ?? unless(acceptsAny(), 'the write fails');
     case 'refusal':
       // A probe is answered even by a busy node, and does not use the clients' addresses.
-      return unless(['busy', 'partlyUnreachable', 'wrongAddress'].includes(statement.reason) || !acceptsAny(), 'the write succeeds');
+      return unless(
+        ['busy', 'partlyUnreachable', 'wrongAddress'].includes(statement.reason) ||
+          !now.answersClients(node) ||
+          now.writeOwn(node) !== 'OK',
+        'the write succeeds',
+      );
     case 'migrating':
       return differs(node, now.targetOf(owner, slot), 'the target');
     case 'keyStays':
@@ -80,15 +96,28 @@ function judgeFigures({ load }: RunSummary, run: RecordedRun): readonly Judgemen
   const servers = new Servers(run.worldAt(run.nowUs));
   const masters = reportSlot(world, 0).masters.map(({ node, usage }) => {
     // `judgeLoad` compares the summary's request rates with INFO.
-    const { readsPerSecond = 0, writesPerSecond = 0 } = load.nodes.find((one) => one.node === node) ?? {};
-    const actual = [servers.info(node, 'memory')['used_memory'], servers.keyCount(node), readsPerSecond + writesPerSecond];
+    const { readsPerSecond = 0, writesPerSecond = 0 } =
+      load.nodes.find((one) => one.node === node) ?? {};
+    const actual = [
+      servers.info(node, 'memory')['used_memory'],
+      servers.keyCount(node),
+      readsPerSecond + writesPerSecond,
+    ];
     const shown = usage && [usage.bytes, usage.keys, usage.requests];
-    return { kind: 'slots.master', claim: String(shown), why: differs(shown, servers.isDead(node) ? null : actual, 'INFO') };
+    return {
+      kind: 'slots.master',
+      claim: String(shown),
+      why: differs(shown, servers.isDead(node) ? null : actual, 'INFO'),
+    };
   });
   const requests = slotDistribution(world, { metric: 'requests', ...ALL_SLOTS }).columns;
   return [
     ...masters,
-    { kind: 'slots.requests', claim: 'the columns', why: differs(requests, load.slotRequests, 'the summary') },
+    {
+      kind: 'slots.requests',
+      claim: 'the columns',
+      why: differs(requests, load.slotRequests, 'the summary'),
+    },
     ...judgeKeyColumns(run),
   ];
 }
@@ -98,9 +127,19 @@ function judgeKeyColumns({ now, world }: RecordedRun): readonly Judgement[] {
   return now.claims().flatMap(({ first, last, claimants }) => {
     const [owner = -1] = claimants;
     if (claimants.length !== 1 || first === last) return [];
-    const { columns } = slotDistribution(world, { metric: 'keys', from: first, to: Math.min(last, first + 63) });
-    const counts = columns.map((_, at) => now.ask(owner, 'CLUSTER', 'COUNTKEYSINSLOT', String(first + at)) ?? 0);
+    const { columns } = slotDistribution(world, {
+      metric: 'keys',
+      from: first,
+      to: Math.min(last, first + 63),
+    });
+    const counts = columns.map(
+      (_, at) => now.ask(owner, 'CLUSTER', 'COUNTKEYSINSLOT', String(first + at)) ?? 0,
+    );
     if (counts.some((count) => isError(count))) return [];
-    return { kind: 'slots.keys', claim: `from slot ${first}`, why: differs(columns, counts, 'the reply') };
+    return {
+      kind: 'slots.keys',
+      claim: `from slot ${first}`,
+      why: differs(columns, counts, 'the reply'),
+    };
   });
 }

@@ -52,8 +52,8 @@ export function reportSlot(world: World, subject: SlotSubject): SlotReport {
 }
 
 function findAtomicTarget(world: World, slot: number, owner: number): number {
-  const running = atomicMigrations(world).flatMap(({ cancel, transfers }) =>
-    cancel === null ? [] : transfers,
+  const running = (atomicMigrations(world).atomicMigrations ?? []).flatMap(
+    ({ cancel, transfers }) => (cancel === null ? [] : transfers),
   );
   return (
     running.find(({ first, last, source }) => source === owner && first <= slot && slot <= last)

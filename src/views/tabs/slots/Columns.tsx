@@ -6,7 +6,6 @@ import type { T } from '../../../i18n/useT.ts';
 import type { SlotDistribution } from '../../../protocol/SlotReport.ts';
 import { hueOfNode } from '../../shared/chart/hueOf.ts';
 import { placeSpan } from './placeSpan.ts';
-import styles from './SlotBar.module.css';
 import { useSlotTables } from './slotTable.ts';
 
 /** The scale reaches at least this multiple of the mean, so that an even distribution looks flat. */

@@ -6,7 +6,7 @@ import { useT } from '../../../i18n/useT.ts';
 import { SLOT_METRICS, type MasterUsage } from '../../../protocol/SlotReport.ts';
 import { showInspectorTab } from '../../../store/layout.ts';
 import { useRun } from '../../../store/run.ts';
-import { selectNode, useSelection } from '../../../store/selection.ts';
+import { selectClickedNode, useSelection } from '../../../store/selection.ts';
 import { ShardSwatch } from '../../../ui/ShardSwatch.tsx';
 import { useFirstRows } from '../../shared/controls/useFirstRows.tsx';
 import { markOf } from '../../shared/largeCluster/markOf.ts';
@@ -81,7 +81,7 @@ function Name({ node }: { readonly node: number }) {
   const card = useRun((run) => run.summary?.nodes[node]);
   if (card === undefined) return <span className={styles.harm}>{t('slots.noOwner')}</span>;
   const browse = (): void => {
-    selectNode(node);
+    selectClickedNode(node);
     showInspectorTab('keys');
   };
   return (

@@ -179,4 +179,6 @@ export const chinese: Translated<typeof english> = {
   noHolder: '这个槽没有主节点，因此无法列出它的键。',
   browse: '列出 {{name}} 的键',
   isDown: '已宕机',
+  now: '现在',
+  after: '之后',
 };

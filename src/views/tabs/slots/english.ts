@@ -200,6 +200,8 @@ export const english = {
   noHolder: 'This slot has no owner whose keys could be listed.',
   browse: 'List the keys of {{name}}',
   isDown: 'down',
+  now: 'now',
+  after: 'after',
 } as const;
 
 declare module '../../../i18n/translate.ts' {
