@@ -32,6 +32,9 @@ export function replacedMasters(
     }
   }
   const latest = latestPromotions(world, running);
+  // Clients stay with a named master, even if a replica that no Sentinel knows has been promoted.
+  for (const { process, isReplica } of running)
+    if (named.has(process) && !isReplica) latest.set(shardOf(world, process), process);
   const namedShards = new Set([...named].map((node) => shardOf(world, node)));
   for (const { index } of world.processes) {
     if (monitored.has(index) || named.has(index)) continue;
@@ -70,10 +73,7 @@ export function currentMaster(world: World, record: Master): number {
 }
 
 /** For each shard, the running master that was promoted last. */
-function latestPromotions(
-  world: World,
-  running: readonly ServerState[],
-): ReadonlyMap<number, number> {
+function latestPromotions(world: World, running: readonly ServerState[]): Map<number, number> {
   const masters = new Set(running.filter((one) => !one.isReplica).map(({ process }) => process));
   const latest = new Map<number, number>();
   for (const { began, process } of world.ledger.terms.known.values())

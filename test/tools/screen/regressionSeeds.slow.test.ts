@@ -65,3 +65,15 @@ test.each([
 test('a master is not called irreplaceable if a new replica knows fewer voters', () => {
   expect(checkScreen(81_000_061).wrong).toEqual([]);
 });
+
+test.each([
+  [85_000_000, 'a shard’s row showed the outage of the shard from which its new master came'],
+  [85_000_009, 'writes were called safe on a promoted replica that no Sentinel knew'],
+])('the page says nothing false during operations, seed %i: %s', (seed) => {
+  expect(checkScreen(seed).wrong).toEqual([]);
+});
+
+test('a shard’s outage is not blamed on its former replica, which is now another master', () => {
+  const headlines = checkScreen(85_000_000).sentences.filter(([part]) => part === 'headline');
+  expect(headlines.at(-1)?.[1]).toMatch(/shard B .* B rejects writes/);
+});

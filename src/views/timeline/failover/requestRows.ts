@@ -32,9 +32,7 @@ export function requestRows(facts: LaneFacts): readonly LaneRow[] {
   const longest = longestOutage(outagesOf(summary).filter(({ toUs }) => toUs > view.fromUs));
   const shard =
     shards[episode?.outage?.shard ?? nodes[episode?.master ?? -1]?.shard ?? longest?.shard ?? -1];
-  // The slots belong to the new master's shard after the failover, which may be another one.
-  const successor = episode?.isReplaced ? nodes[episode.successor] : undefined;
-  const own = new Set([shard?.index ?? -1, successor?.shard ?? -1]);
+  const own = new Set([shard?.index ?? -1, findInheritingShard(facts)]);
   const others = [...summary.availability.startupEndUs.keys()].filter((one) => !own.has(one));
   const groups = groupShards(summary, others, view);
   if (groups.length + (shard === undefined ? 0 : 1) <= 1)
@@ -50,6 +48,16 @@ export function requestRows(facts: LaneFacts): readonly LaneRow[] {
       spans: withStalls(facts, groupSpans(facts, group)),
     })),
   ];
+}
+
+/** After a failover, the slots belong to the new master's shard, unless that has another master. */
+function findInheritingShard({ summary: { nodes, slots }, episode }: LaneFacts): number {
+  if (!episode?.isReplaced) return -1;
+  const shard = nodes[episode.successor]?.shard ?? -1;
+  const hasOtherMaster = slots?.ranges.some(
+    ({ owner }) => owner !== episode.successor && nodes[owner]?.shard === shard,
+  );
+  return hasOtherMaster ? -1 : shard;
 }
 
 /** Returns one row for all shards. If they were in different states, its title says that it shows the worst. */
