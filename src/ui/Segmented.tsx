@@ -20,7 +20,7 @@ export function Segmented<Value extends string>(props: SegmentedProps<Value>) {
           key={option}
           look="quiet"
           aria-pressed={option === value}
-          onClick={() => onChange(option)}
+          onClick={() => option !== value && onChange(option)}
         >
           {nameOf(option)}
         </Button>

@@ -5,7 +5,7 @@ import type { WorkloadSetup } from '../../../protocol/RunSetup.ts';
 import { setWorkload } from '../../../store/actions.ts';
 import { nextSummary } from '../../../store/nextSummary.ts';
 import { presentWorkload } from '../../../store/presentWorkload.ts';
-import { Button } from '../../../ui/Button.tsx';
+import { Segmented } from '../../../ui/Segmented.tsx';
 import { Slider } from '../../shared/controls/Slider.tsx';
 import styles from './Traffic.module.css';
 import { SLIDERS, UNLIMITED_RATE, type Setting } from './trafficSettings.ts';
@@ -95,20 +95,9 @@ export function Choices<Value extends string>({
   apply,
 }: ChoicesProps<Value>) {
   return (
-    <fieldset className={styles.choices}>
-      <legend className={hidesLabel ? 'visually-hidden' : undefined}>{label}</legend>
-      <div>
-        {values.map((value) => (
-          <Button
-            key={value}
-            look="quiet"
-            aria-pressed={value === chosen}
-            onClick={() => value !== chosen && void apply(value)}
-          >
-            {nameOf(value)}
-          </Button>
-        ))}
-      </div>
-    </fieldset>
+    <div className={styles.choices}>
+      {!hidesLabel && <div aria-hidden="true">{label}</div>}
+      <Segmented label={label} options={values} value={chosen} nameOf={nameOf} onChange={apply} />
+    </div>
   );
 }
