@@ -1,4 +1,15 @@
-/** Parses a published runbook. docs/reference/runbook-tests.md describes the format. */
+/**
+ * Parses a published runbook. The English and the Chinese page must give the same result. A page has
+ * four sections, in this order:
+ *
+ * 1. "Before you start" sets shell variables. The tests replace each address with one from
+ *    `situations.ts`.
+ * 2. "Steps" is a numbered list of `redis-cli` commands, each followed by comments with lines of its
+ *    reply, in which `…` matches any text. An HTML comment that begins with `test:` stands for an
+ *    action in the prose, such as starting a service.
+ * 3. "How to abort" has paths that begin in bold, as "After steps 1 to 3" or "During step 2".
+ * 4. "What you can lose" has the table of crashes.
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 import { marked, type Token, type Tokens } from 'marked';
 
