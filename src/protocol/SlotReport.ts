@@ -35,6 +35,8 @@ export interface SlotReport {
   readonly hasKey: boolean | null;
   /** The masters that claim, migrate or import the slot, with the owner first. */
   readonly holders: readonly NodeIndex[];
+  /** The next slot in which its owner has keys, continuing at slot 0 after the last, or -1. */
+  readonly nextWithKeys: number;
   /** Every slot owner, and every other master that has a process. */
   readonly masters: readonly MasterUsage[];
 }

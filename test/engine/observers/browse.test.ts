@@ -128,6 +128,7 @@ test('the route of a key follows a migration and the failure of either master', 
       .map(({ kind }) => kind)
       .join(' ');
   expect(route('{b}new')).toBe('servesKey');
+  expect(reportSlot(run.world, SLOT - 1).nextWithKeys).toBe(SLOT);
   run.type(1, `CLUSTER SETSLOT ${SLOT} IMPORTING ${ids[0]}`).to(3_600);
   run.type(0, `CLUSTER SETSLOT ${SLOT} MIGRATING ${ids[1]}`).to(3_700);
   expect(['{b}list', '{b}new'].map(route)).toEqual(['migrating keyStays', 'migrating keyAsks']);

@@ -54,8 +54,9 @@ function findKeys({ keys }: Database, { slot, pattern, after, count }: KeyQuery)
   const groups = keys.chunkCount < GROUPS ? 1 : GROUPS;
   const found: Found[] = [];
   let group = (after?.group ?? 0) % groups;
+  const matches = createMatcher(pattern);
   const visit = (key: string, entry: Entry): void => {
-    if ((slot >= 0 && entry.slot !== slot) || !passesPattern(pattern, key)) return;
+    if ((slot >= 0 && entry.slot !== slot) || !matches(key)) return;
     const one = { group, name: key.slice(0, SHOWN_BYTES_MAX), seq: entry.seq, key, entry };
     if (after !== null && !isBefore(after, one)) return;
     const at = found.findLastIndex((other) => isBefore(other, one)) + 1;
@@ -67,6 +68,12 @@ function findKeys({ keys }: Database, { slot, pattern, after, count }: KeyQuery)
     for (let chunk = group; chunk < keys.chunkCount; chunk += groups)
       keys.entriesOfChunk(chunk).each(visit);
   return found;
+}
+
+/** Most searches are for a plain substring, which needs no glob matching. */
+function createMatcher(pattern: string): (key: string) => boolean {
+  const part = /^\*([^*?[\\]+)\*$/.exec(pattern)?.[1];
+  return (key) => (part === undefined ? passesPattern(pattern, key) : key.includes(part));
 }
 
 function isBefore(a: KeyCursor, b: KeyCursor): boolean {

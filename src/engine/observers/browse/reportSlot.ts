@@ -1,4 +1,5 @@
 /** Finds where the commands for a key or a slot go, and what each master holds. Has no side effects. */
+import { SLOT_COUNT } from '../../../base/slotCount.ts';
 import type { Availability } from '../../../protocol/Availability.ts';
 import type { MasterUsage, SlotReport, SlotSubject } from '../../../protocol/SlotReport.ts';
 import { processOf } from '../../cluster/nodeTable/BusTable.ts';
@@ -8,6 +9,7 @@ import { NO_EXPIRE } from '../../keyspace/Entry.ts';
 import { keySlot } from '../../keyspace/keySlot.ts';
 import { lastSecond } from '../../server/statistics/measureLoad.ts';
 import { clusterAt, everyNode, isMasterNode } from '../../topology/identity.ts';
+import type { SlotMap } from '../../topology/SlotMap.ts';
 import { slotOwners } from '../../topology/slotOwners.ts';
 import { atomicMigrations } from '../atomicMigrations.ts';
 import { availabilityOf } from '../availability/availabilityOf.ts';
@@ -43,6 +45,7 @@ export function reportSlot(world: World, subject: SlotSubject): SlotReport {
     atomicTarget,
     hasKey: typeof subject === 'string' ? hasKey(world, owner, subject) : null,
     holders: [...new Set([owner, weakest, ...marking, atomicTarget])].filter((node) => node >= 0),
+    nextWithKeys: findNextWithKeys(world, owners, slot),
     masters: masters.map((node) => ({
       node,
       refusal: findRefusal(world, node, availability),
@@ -59,6 +62,15 @@ function findAtomicTarget(world: World, slot: number, owner: number): number {
     running.find(({ first, last, source }) => source === owner && first <= slot && slot <= last)
       ?.target ?? -1
   );
+}
+
+function findNextWithKeys(world: World, owners: SlotMap, after: number): number {
+  for (let step = 1; step < SLOT_COUNT; step++) {
+    const slot = (after + step) % SLOT_COUNT;
+    const db = world.servers[owners.ownerOf(slot)]?.keyspace.databases[0];
+    if ((db?.slotKeys?.[slot] ?? 0) > 0) return slot;
+  }
+  return -1;
 }
 
 function hasKey(world: World, node: number, key: string): boolean {

@@ -11,6 +11,8 @@ import { KeyTable } from './KeyTable.tsx';
 import { patternOf } from './keyTexts.ts';
 
 const PAGE_KEYS = 10;
+/** A slot with so few keys lists them above the search field. */
+const FEW_KEYS = 3;
 /** A search may read every key, so it starts only after a pause in typing. */
 const TYPING_MS = 150;
 
@@ -53,7 +55,11 @@ export function KeyBrowser({ node, slot }: KeyBrowserProps) {
     );
   return (
     <div className={styles.browser}>
-      <div className={styles.controls} data-no-picture>
+      <div
+        className={styles.controls}
+        data-no-picture
+        data-short={(slot >= 0 && page.total <= FEW_KEYS) || undefined}
+      >
         <input
           type="search"
           value={search}

@@ -8,7 +8,8 @@ import type { T } from '../../../i18n/translate.ts';
 /** A possible UTF-8 sequence, or any other byte that is not printable ASCII. */
 const NOT_PLAIN =
   /[\xC2-\xDF][\x80-\xBF]|[\xE0-\xEF][\x80-\xBF]{2}|[\xF0-\xF4][\x80-\xBF]{3}|[^ -~…]/g;
-const HOUR_MS = 3_600_000;
+const MINUTE_MS = 60_000;
+const HOUR_MS = 60 * MINUTE_MS;
 const DAY_MS = 24 * HOUR_MS;
 
 /** Shows valid UTF-8 as text, and every other byte as `\xNN`. A backslash is doubled, as in redis-cli. */
@@ -48,7 +49,8 @@ export function patternOf(search: string): string {
 export function formatTtl(t: T, ttlMs: number | null): string {
   if (ttlMs === null) return t('keyBrowser.noTtl');
   if (ttlMs < 0) return t('keyBrowser.expired');
-  if (ttlMs < HOUR_MS) return formatDuration(ttlMs * 1_000);
+  if (ttlMs < MINUTE_MS) return formatDuration(ttlMs * 1_000);
+  if (ttlMs < HOUR_MS) return `${Math.round(ttlMs / 1_000)} s`;
   if (ttlMs < 2 * DAY_MS) return t('keyBrowser.hours', { hours: (ttlMs / HOUR_MS).toFixed(1) });
   return t('keyBrowser.days', { days: formatInteger(Math.round(ttlMs / DAY_MS)) });
 }

@@ -30,8 +30,10 @@ export function useRunQuery<Name extends QueryName>(
       if (summary !== answeredFor) {
         const result = await askHost(name, JSON.parse(json) as Requests[Name][0]);
         if (!isWanted) return;
-        if (result.ok) answeredFor = summary;
-        setAnswer(result.ok ? result.value : undefined);
+        if (result.ok) {
+          answeredFor = summary;
+          setAnswer(result.value);
+        }
       }
       const pauseMs = Math.min(PAUSE_MS_MAX, PAUSE_FACTOR * (performance.now() - startMs));
       timer = setTimeout(() => void poll(), Math.max(PAUSE_MS_MIN, pauseMs));

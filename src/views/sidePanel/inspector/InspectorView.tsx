@@ -39,11 +39,13 @@ export function InspectorView() {
   if (node === null || !exists)
     return isLarge ? <LargeColumn /> : <EmptyState>{t('inspector.empty')}</EmptyState>;
   const tabs = INSPECTOR_TABS.filter((name) => {
-    // There is no space for more tabs, so the Streams tab is opened from the overview tab.
+    // There is no space for more tabs, so the Streams tab is opened from the overview tab,
+    // and takes the place of Keys.
     if (name === 'streams') return tab === name && !isWatcher;
+    if (name === 'keys') return tab !== 'streams' && !isWatcher;
     if (name === 'beliefs') return isCluster || isWatcher;
-    // A Sentinel has no data to list or replicate.
-    return !isWatcher || (name !== 'replication' && name !== 'keys');
+    // A Sentinel has no Replication tab.
+    return !isWatcher || name !== 'replication';
   });
   return (
     <section className={styles.inspector} aria-label={t('app.inspector')}>

@@ -10,6 +10,8 @@ import { useSlotTables } from './slotTable.ts';
 
 /** The scale reaches at least this multiple of the mean, so that an even distribution looks flat. */
 const HEADROOM = 2.5;
+/** A column is emphasized if it exceeds that height by this factor. */
+const PEAK = 4;
 
 interface ColumnsProps {
   readonly distribution: SlotDistribution;
@@ -29,7 +31,7 @@ export function Columns({ distribution, shown }: ColumnsProps) {
     .map((column) => (
       <span
         key={column.from}
-        data-peak={(column.value > high && column.value === top) || undefined}
+        data-peak={column.value > PEAK * high || undefined}
         style={{
           ...placeSpan(column, shown),
           ...hueOfNode(ownerOf(column)),

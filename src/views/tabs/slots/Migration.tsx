@@ -1,5 +1,6 @@
 import { countTransfers, transfersAfter } from '../../../charts/slots/movePlan.ts';
 import { useT } from '../../../i18n/useT.ts';
+import { isRunningMaster, useNodeFacts } from '../../../store/nodeFacts.ts';
 import { useRun } from '../../../store/run.ts';
 import { selectSlot } from '../../../store/selection.ts';
 import { BoardSection } from '../../../ui/Board.tsx';
@@ -23,7 +24,11 @@ export function Migration({ moves }: { readonly moves: Moves }) {
   );
   const way = useWay(operator);
   const total = countTransfers(operator?.transfers ?? []);
-  const isInterrupted = operator !== null && !isAtWork && operator.done < total;
+  // The count of migrated slots comes from the targets, so it is unknown after one has failed.
+  const facts = useNodeFacts();
+  const isCounted =
+    operator?.transfers.every(({ target }) => isRunningMaster(facts[target])) === true;
+  const isInterrupted = isCounted && !isAtWork && operator.done < total;
   if (!isAtWork && open.length + atomic.length === 0 && !(isInterrupted && isRecent)) return null;
   const controls = !isAtWork && open.length > 0 && shown !== null && (
     <>

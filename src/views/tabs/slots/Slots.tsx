@@ -18,7 +18,7 @@ import { MovePlan } from './MovePlan.tsx';
 import { Owners } from './Owners.tsx';
 import { Route } from './Route.tsx';
 import { SlotBar } from './SlotBar.tsx';
-import { forgetChoice } from './slotChoice.ts';
+import { beginSpan, forgetChoice } from './slotChoice.ts';
 import { SlotKeys } from './SlotKeys.tsx';
 import styles from './Slots.module.css';
 import { forgetTables, sampleSlots, slotTableStore, useSlotTables } from './slotTable.ts';
@@ -60,6 +60,11 @@ function Sections() {
     setKey(text);
     selectSlot(null);
   };
+  // Focusing the bar scrolls the plan into view, and lets Enter start the migration.
+  const planMove = (): void => {
+    beginSpan(report.slot);
+    chart.current?.querySelector<HTMLElement>('[type="range"]')?.focus();
+  };
   const controls = (
     <>
       <Segmented
@@ -81,12 +86,14 @@ function Sections() {
     <Board label={t('slots.title')}>
       <BoardSection title={t('slots.question')} controls={controls} isWide>
         <div ref={chart} className={styles.chart} data-testid="slot-chart">
-          <KeyCalculator
-            text={selected === null ? key : null}
-            report={report}
-            onChange={changeKey}
-          />
-          <Route report={report} />
+          <div className={styles.answer}>
+            <KeyCalculator
+              text={selected === null ? key : null}
+              report={report}
+              onChange={changeKey}
+            />
+            <Route report={report} />
+          </div>
           <SlotBar
             slot={selected ?? keySlot(key).slot}
             metric={metric}
@@ -104,7 +111,7 @@ function Sections() {
         plan={plan}
         canRebalance={!moves.isAtWork && moves.open.length === 0}
       />
-      <SlotKeys report={report} />
+      <SlotKeys report={report} onMove={planMove} />
     </Board>
   );
 }

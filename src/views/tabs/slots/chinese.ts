@@ -159,7 +159,7 @@ export const chinese: Translated<typeof english> = {
   showHot: '显示热点槽',
   range_down: '{{name}} 已宕机',
   range_unavailable: '{{name}}：无法写入',
-  range_contested: '{{name}} 和 {{other}}',
+  range_contested: '{{name}} 和 {{other}} 都声称拥有',
   route_unassigned: '槽 {{slot}} 没有主节点负责，因此访问其中键的命令会失败。',
   route_owns: '槽 {{slot}} 归 {{owner}} 所有。',
   route_servesKey: '槽 {{slot}} 归 {{owner}} 所有，这个键由它处理。',
@@ -181,4 +181,5 @@ export const chinese: Translated<typeof english> = {
   isDown: '已宕机',
   now: '现在',
   after: '之后',
+  nextWithKeys: '下一个有键的槽',
 };

@@ -178,8 +178,8 @@ export const english = {
   showAll: 'Show all slots',
   showHot: 'Show the hot slot',
   range_down: '{{name}} is down',
-  range_unavailable: '{{name}}: no writes',
-  range_contested: '{{name}} and {{other}}',
+  range_unavailable: '{{name}}: writes fail',
+  range_contested: 'claimed by {{name}} and {{other}}',
   route_unassigned: 'No master owns slot {{slot}}, so commands for its keys fail.',
   route_owns: '{{owner}} owns slot {{slot}}.',
   route_servesKey: '{{owner}} owns slot {{slot}} and serves this key.',
@@ -202,6 +202,7 @@ export const english = {
   isDown: 'down',
   now: 'now',
   after: 'after',
+  nextWithKeys: 'Next slot with keys',
 } as const;
 
 declare module '../../../i18n/translate.ts' {
