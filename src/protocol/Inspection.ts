@@ -2,6 +2,8 @@
 import type { QueueViews } from './QueueView.ts';
 import type { ScriptViews } from './ScriptView.ts';
 import type { NodeIndex } from './WorldInput.ts';
+import type { KeyPage, KeyQuery } from './KeyPage.ts';
+import type { DistributionQuery, SlotDistribution, SlotReport, SlotSubject } from './SlotReport.ts';
 
 export const INSPECT_TOPICS = [
   'overview',
@@ -37,4 +39,13 @@ export interface SlotAnswer {
   /** The slot's owner according to the request's `seenBy` node, or -1 if it is unassigned. */
   readonly owner: NodeIndex;
   readonly hashedPart: string;
+}
+
+/** The payload and the result of each query. */
+export interface InspectRequests {
+  'inspect.node': [{ readonly node: NodeIndex; readonly topic: InspectTopic }, InspectAnswer];
+  'inspect.keys': [KeyQuery, KeyPage | null];
+  'inspect.slotReport': [SlotSubject, SlotReport];
+  'inspect.distribution': [DistributionQuery, SlotDistribution];
+  'inspect.slot': [{ readonly key: string; readonly seenBy: NodeIndex }, SlotAnswer];
 }

@@ -4,7 +4,6 @@
  * One typed map pairs each request with its response, and events are one-way. Messages are plain
  * data. A failed request returns `{ok: false, error}`; exceptions never cross the boundary.
  */
-import type { InspectAnswer, InspectTopic, SlotAnswer } from './Inspection.ts';
 import type { SecondDetails } from './ClientsSummary.ts';
 import type { ServerName } from './servers/serverNames.ts';
 import type { CaptureRequests } from './Capture.ts';
@@ -28,8 +27,7 @@ import type { UpgradeReport } from './UpgradeReport.ts';
 import type { SettingsView } from './SettingsView.ts';
 import type { LoadRemedy } from './LoadRemedy.ts';
 import type { ProgramSignal } from './programWatch.ts';
-import type { KeyPage, KeyQuery } from './KeyPage.ts';
-import type { DistributionQuery, SlotDistribution, SlotReport, SlotSubject } from './SlotReport.ts';
+import type { InspectRequests } from './Inspection.ts';
 
 export const PROTOCOL_VERSION = 1;
 
@@ -146,7 +144,7 @@ export interface RunPosition {
 }
 
 /** Maps each request name to its payload type and its response type. */
-export interface Requests extends CaptureRequests {
+export interface Requests extends InspectRequests, CaptureRequests {
   /** Starts a new run, discarding the old one. `inputs` replay a shared run up to `atUs`. */
   'run.open': [RunPosition, RunOpened];
   /** Like `run.open`, for a run that has several branches or was rewound. */
@@ -217,13 +215,8 @@ export interface Requests extends CaptureRequests {
   'branch.tree': [null, BranchTree];
   'branch.list': [null, readonly BranchSummary[]];
   'view.subscribe': [ViewSubscription, null];
-  'inspect.node': [{ readonly node: NodeIndex; readonly topic: InspectTopic }, InspectAnswer];
   'inspect.settings': [null, SettingsView];
   'inspect.builtSetup': [null, RunSetup | null];
-  'inspect.keys': [KeyQuery, KeyPage | null];
-  'inspect.slotReport': [SlotSubject, SlotReport];
-  'inspect.distribution': [DistributionQuery, SlotDistribution];
-  'inspect.slot': [{ readonly key: string; readonly seenBy: NodeIndex }, SlotAnswer];
   /** Dry-runs a line such as `redis-cli --cluster reshard …` without affecting the run. */
   'operator.dryRun': [{ readonly node: NodeIndex; readonly argv: readonly string[] }, DryRunResult];
   /** Tests the remedies for the first of `summary.load.problems`. A newer request replaces or cancels this one. */

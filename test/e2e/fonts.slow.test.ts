@@ -45,8 +45,9 @@ test('the page opens before its font has loaded, and then repaints its canvases'
   await page.goto(`./#${linkTo({ scenario: 'three' }, 4)}`, { waitUntil: 'commit' });
   await expect.poll(() => clockOf(page)).toBe(4);
   await page.getByRole('tab', { name: 'Failure detection' }).click();
-  const canvas = page.getByRole('region', { name: 'Failure detection' }).locator('canvas').first();
-  const pixels = () => canvas.evaluate((one: HTMLCanvasElement) => one.toDataURL());
+  const canvases = page.getByRole('region', { name: 'Failure detection' }).locator('canvas');
+  const pixels = () =>
+    canvases.evaluateAll((all: HTMLCanvasElement[]) => all.map((one) => one.toDataURL()).join());
   // An empty canvas compresses to far less than this.
   await expect.poll(async () => (await pixels()).length).toBeGreaterThan(20_000);
   const before = await pixels();

@@ -67,5 +67,5 @@ test('an inserted quantity is grouped, but a slot number is not', () => {
   expect(translate('en', 'setup.noteWorkload', { clients: 8, rate: 100_000 })).toBe(
     '8 clients, 100\u202f000 commands/s',
   );
-  expect(translate('en', 'slots.formula', { crc: 1, slot: 10_778 })).toMatch(/slot 10778$/);
+  expect(translate('en', 'slots.keysIn', { slot: 10_778 })).toMatch(/slot 10778$/);
 });

@@ -1,5 +1,6 @@
 /** Converts between the bytes of keys and values, and the text that the user reads and types. */
 import { bidiIsolate } from '../../../base/bidiIsolate.ts';
+import { DAY_MS, HOUR_US, SECOND_US } from '../../../base/timeUnits.ts';
 import { decodeUtf8, toBytes } from '../../../base/utf8.ts';
 import { formatInteger } from '../../../charts/formatQuantity.ts';
 import { formatDuration } from '../../../charts/time/formatTime.ts';
@@ -8,9 +9,6 @@ import type { T } from '../../../i18n/translate.ts';
 /** A possible UTF-8 sequence, or any other byte that is not printable ASCII. */
 const NOT_PLAIN =
   /[\xC2-\xDF][\x80-\xBF]|[\xE0-\xEF][\x80-\xBF]{2}|[\xF0-\xF4][\x80-\xBF]{3}|[^ -~…]/g;
-const MINUTE_MS = 60_000;
-const HOUR_MS = 60 * MINUTE_MS;
-const DAY_MS = 24 * HOUR_MS;
 
 /** Shows valid UTF-8 as text, and every other byte as `\xNN`. A backslash is doubled, as in redis-cli. */
 export function formatBinary(bytes: string): string {
@@ -49,8 +47,9 @@ export function patternOf(search: string): string {
 export function formatTtl(t: T, ttlMs: number | null): string {
   if (ttlMs === null) return t('keyBrowser.noTtl');
   if (ttlMs < 0) return t('keyBrowser.expired');
-  if (ttlMs < MINUTE_MS) return formatDuration(ttlMs * 1_000);
-  if (ttlMs < HOUR_MS) return `${Math.round(ttlMs / 1_000)} s`;
-  if (ttlMs < 2 * DAY_MS) return t('keyBrowser.hours', { hours: (ttlMs / HOUR_MS).toFixed(1) });
+  const ttlUs = ttlMs * 1_000;
+  if (ttlUs < 100 * SECOND_US) return formatDuration(ttlUs);
+  if (ttlUs < HOUR_US) return `${Math.round(ttlUs / SECOND_US)} s`;
+  if (ttlMs < 2 * DAY_MS) return t('keyBrowser.hours', { hours: (ttlUs / HOUR_US).toFixed(1) });
   return t('keyBrowser.days', { days: formatInteger(Math.round(ttlMs / DAY_MS)) });
 }
