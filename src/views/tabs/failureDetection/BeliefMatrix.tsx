@@ -28,6 +28,7 @@ export function BeliefMatrix() {
   const t = useT();
   const [cell, setCell] = useState<Cell | null>(null);
   const count = useBeliefTable((table) => table?.order.length ?? 0);
+  const size = matrixSize(count);
   const table = useBeliefTable((now) => now);
   const { labelOf, cellText } = useBeliefWords();
   const text =
@@ -64,10 +65,7 @@ export function BeliefMatrix() {
         >
           <div
             className={styles.pointer}
-            style={{
-              minWidth: scaled(matrixSize(count).width),
-              minHeight: scaled(matrixSize(count).height),
-            }}
+            style={{ minWidth: scaled(size.width), minHeight: scaled(size.height) }}
             onPointerDown={onPointer}
             onPointerMove={onPointer}
             onPointerLeave={() => {
@@ -87,15 +85,9 @@ export function BeliefMatrix() {
               draw={(surface) => {
                 const now = beliefTableStore.getState().table;
                 if (now === null) return;
-                const { node } = selectionStore.getState();
+                const { node: selected } = selectionStore.getState();
                 const label = (at: number): string => labelOf(now, at);
-                drawMatrix(surface, {
-                  table: now,
-                  t,
-                  labelOf: label,
-                  selected: node,
-                  focused: cell,
-                });
+                drawMatrix(surface, { table: now, t, labelOf: label, selected, focused: cell });
               }}
             />
           </div>

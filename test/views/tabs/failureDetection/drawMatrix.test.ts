@@ -20,15 +20,25 @@ function drawWith(state: number): DrawingLog {
   };
   const log = new DrawingLog(300, 300);
   const labelOf = (at: number): string => NAMES[at] ?? '';
-  drawMatrix(log.surface, { table, labelOf, selected: null, focused: null });
+  drawMatrix(log.surface, {
+    table,
+    t: (key) => key.replace('beliefs.', ''),
+    labelOf,
+    selected: null,
+    focused: null,
+  });
   return log;
 }
 
-test('a stopped node has a crossed-out ring beside its name, and the cross means only FAIL', () => {
-  const [running, killed] = [drawWith(ProcessState.up), drawWith(ProcessState.killed)];
-  const words = killed.of('fillText').map((line) => line.split(' ')[1]);
+/** Returns the texts below the column names. */
+function wordsWith(state: number): readonly (string | undefined)[] {
+  return drawWith(state)
+    .of('fillText')
+    .map((line) => line.split(' ')[1])
+    .slice(NAMES.length);
+}
 
-  expect(new Set(words)).toEqual(new Set(NAMES));
-  expect(killed.of('arc')).toHaveLength(running.of('arc').length + 1);
-  expect(killed.of('lineTo')).toHaveLength(running.of('lineTo').length + 1);
+test('each row states its flags in words, and a stopped node shows none', () => {
+  expect(wordsWith(ProcessState.up)).toEqual(['A', 'fail', 'B', 'fine']);
+  expect(wordsWith(ProcessState.killed)).toEqual(['A', 'fail', 'B', 'gone']);
 });
