@@ -1,6 +1,6 @@
 /** The state of the page in each picture of the manual, by the name of its file in `docs/pictures`. */
 import type { Page } from '@playwright/test';
-import { command, waitUntil } from './drivePage.ts';
+import { command } from './drivePage.ts';
 
 export interface PicturedRun {
   readonly settings?: string;
@@ -99,8 +99,7 @@ export const MANUAL_PICTURES: Readonly<Record<string, ManualPicture>> = {
   },
   'many-runs': {
     opens: `#ask.${Buffer.from(JSON.stringify(QUESTION)).toString('base64url')}`,
-    act: (page) =>
-      waitUntil(page, `document.querySelector('[role=dialog] progress')?.position === 1`),
+    shows: 'button:has-text("Answered")',
   },
   large: {
     shows: '[data-form="large"] canvas',
