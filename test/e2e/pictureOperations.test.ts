@@ -74,7 +74,7 @@ test('slots move by dragging, from a dialog and by rebalancing', async ({ page }
   await expect(page.getByTitle(/^Slots 0–9: B/)).toBeAttached();
 
   await page.getByRole('tab', { name: 'Slots' }).click();
-  await page.getByRole('button', { name: 'Rebalance all 3 masters' }).press('Enter');
+  await page.getByRole('button', { name: 'Rebalance all masters' }).press('Enter');
   await expect(page.getByRole('row', { name: /^A 546[12] / })).toBeVisible();
 });
 

@@ -34,7 +34,7 @@ test('slots selected by dragging move to another master after a preview of the c
   await expect(plan).toBeHidden();
   const owner = page.getByRole('row', { name: new RegExp(`^C ${after} `) });
   await expect(owner).toContainText('0-');
-  await expect(page.getByRole('button', { name: 'Rebalance all 3 masters' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Rebalance all masters' })).toBeVisible();
 });
 
 test('a job killed halfway leaves a slot open, which fix closes as previewed', async ({ page }) => {
@@ -78,7 +78,7 @@ test('stopping the operation of a move leaves no slot open', async ({ page }) =>
   await stop.click();
 
   await expect(stop).toBeHidden();
-  await expect(page.getByRole('button', { name: 'Rebalance all 3 masters' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Rebalance all masters' })).toBeVisible();
 });
 
 test('a newer server migrates the selected slots atomically', async ({ page }) => {

@@ -3,12 +3,13 @@ import { formatBytes } from '../../../charts/formatQuantity.ts';
 import { formatClock } from '../../../charts/time/formatTime.ts';
 import { chooseFilesFor, downloadDump, downloadFolder } from '../../../files/nodeFiles.ts';
 import { useT } from '../../../i18n/useT.ts';
-import type { DataFileView, DurabilityView } from '../../../protocol/DurabilityView.ts';
+import type { DurabilityView } from '../../../protocol/DurabilityView.ts';
 import { offers, useAllows } from '../../../store/challenge/rules.ts';
 import { typeAt } from '../../../store/console/submitConsoleLine.ts';
 import { BoardSection } from '../../../ui/Board.tsx';
 import { Button } from '../../../ui/Button.tsx';
 import styles from './Persistence.module.css';
+import { isInAofFolder } from './placeWords.ts';
 
 interface FilesSectionProps {
   readonly view: DurabilityView;
@@ -31,7 +32,6 @@ export function FilesSection({ view: { node, files, process }, name }: FilesSect
       )}
     </>
   );
-  const isInFolder = ({ path }: DataFileView): boolean => path.includes('/');
   return (
     <BoardSection title={t('disk.files', { name })} controls={controls}>
       {files.length === 0 ? (
@@ -40,12 +40,12 @@ export function FilesSection({ view: { node, files, process }, name }: FilesSect
         <FileTable files={files} />
       )}
       <div className={styles.downloads}>
-        {files.some(isInFolder) && (
+        {files.some(isInAofFolder) && (
           <Button look="quiet" onClick={() => void downloadFolder(node, name)}>
             <Download size={14} aria-hidden /> {t('disk.getFolder')}
           </Button>
         )}
-        {!files.every(isInFolder) && (
+        {!files.every(isInAofFolder) && (
           <Button look="quiet" onClick={() => void downloadDump(node, name)}>
             <Download size={14} aria-hidden /> {t('disk.getDump')}
           </Button>

@@ -2,7 +2,11 @@
 import { formatInteger } from '../../../charts/formatQuantity.ts';
 import { formatCountdown, formatShortTime } from '../../../charts/time/formatTime.ts';
 import type { T } from '../../../i18n/useT.ts';
-import type { DurabilityView, PersistingProcess } from '../../../protocol/DurabilityView.ts';
+import type {
+  DataFileView,
+  DurabilityView,
+  PersistingProcess,
+} from '../../../protocol/DurabilityView.ts';
 
 export const PLACES = ['memory', 'cache', 'disk'] as const;
 export type Place = (typeof PLACES)[number];
@@ -86,13 +90,19 @@ function explainProcess(
   ];
 }
 
-/** Whether a restart would read another kind of file than the one with the newest writes. */
+export function isInAofFolder({ path }: DataFileView): boolean {
+  return path.includes('/');
+}
+
+/** Whether a restart would skip a file that may hold newer writes than the one that it reads. */
 function ignoresFiles({
   process,
   restartsWithAof,
   afterCrash,
   notInCache,
+  files,
 }: DurabilityView): boolean {
+  if (restartsWithAof && files.some(isInAofFolder) && !files.every(isInAofFolder)) return true;
   if ('missing' in afterCrash && afterCrash.missing > notInCache) return true;
   return process !== null && restartsWithAof === ['off', 'snapshots'].includes(process.method);
 }

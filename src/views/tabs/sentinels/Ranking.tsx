@@ -23,6 +23,7 @@ export function Ranking({ view, failover }: RankingProps) {
   const title = isChoice
     ? t('sentinels.why', { name: nameOf(view.promoted) })
     : t('sentinels.whichNext', { name: nameOf(view.node) });
+  const awaitsInfo = !view.isOdown && view.replicas.some((one) => one.ineligible === 'oldInfo');
   const rewind = <Button onClick={() => pauseAt(chosenAtUs)}>{t('sentinels.toChoice')}</Button>;
   return (
     <BoardSection title={title} controls={!isChoice && chosenAtUs >= 0 && rewind}>
@@ -30,6 +31,7 @@ export function Ranking({ view, failover }: RankingProps) {
       <p className={styles.note}>
         {t(view.replicas.length > 0 ? 'sentinels.fromInfo' : 'sentinels.noReplicas')}
       </p>
+      {awaitsInfo && <p className={styles.note}>{t('sentinels.infoAfterOdown')}</p>}
     </BoardSection>
   );
 }

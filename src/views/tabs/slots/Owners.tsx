@@ -55,7 +55,7 @@ function Rebalance() {
     void (offersOperations() ? startOperation({ kind: 'rebalance' }) : startJob(0, argv));
   return (
     <Button data-no-picture title={t('slots.evenOutHint')} onClick={rebalance}>
-      {t('slots.evenOutAll', { count: masters })}
+      {t('slots.evenOutAll')}
     </Button>
   );
 }

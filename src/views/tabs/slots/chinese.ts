@@ -48,7 +48,7 @@ export const chinese: Translated<typeof english> = {
   cancel: '取消',
   hasThem: '这些槽已经属于该主节点',
   isBusy: '另一条 redis-cli 命令正在运行。请等它结束，或将其终止',
-  evenOutAll: '重新均衡全部 {{count}} 个主节点',
+  evenOutAll: '重新均衡所有主节点',
   evenOutHint: '用 redis-cli --cluster rebalance 让每个主节点拥有相同数量的槽',
   estimate: '估算开销',
   trying: '正在进行模拟推演……',

@@ -83,3 +83,12 @@ test('nothing is promised for a corrupted file', () => {
 
   expect(readTab(run).kept[0]).toContain('unknown');
 });
+
+test('a snapshot beside an AOF protects no write, and the tab says why', () => {
+  const run = withOneWrite('appendonly yes; appendfsync no');
+  expect(readTab(run).notes).toBe('');
+  run.ask('A', 'SAVE');
+
+  expect(readTab(run).newest).toEqual(['yes', 'yes', 'not yet']);
+  expect(readTab(run).notes).toContain('A restart ignores the snapshot');
+});
