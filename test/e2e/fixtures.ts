@@ -106,8 +106,25 @@ function isAbandoned(request: Request): boolean {
   return isBackground && request.failure()?.errorText === 'net::ERR_ABORTED';
 }
 
-export function commitsOf(page: Page): Promise<number> {
-  return page.evaluate(() => (globalThis as unknown as { __commits: number }).__commits);
+/**
+ * Counts React's commits from a click until the node list matches. The page takes both readings,
+ * because the run keeps playing while a test's request waits for a busy machine.
+ */
+export async function countCommits(page: Page, until: RegExp, click: () => Promise<void>) {
+  const counter = await page.getByRole('navigation', { name: 'Nodes' }).evaluateHandle(
+    (list, pattern) => ({
+      result: new Promise<number>((resolve) => {
+        const counts = globalThis as unknown as { __commits: number };
+        addEventListener('click', () => (counts.__commits = 0), { once: true, capture: true });
+        new MutationObserver(() => {
+          if (pattern.test(list.textContent)) resolve(counts.__commits);
+        }).observe(list, { subtree: true, childList: true, characterData: true });
+      }),
+    }),
+    until,
+  );
+  await click();
+  return counter.evaluate(({ result }) => result);
 }
 
 function formatMessage(message: ConsoleMessage): string {

@@ -15,7 +15,7 @@ import {
   rowOf,
   runUntil,
 } from './controls.ts';
-import { commitsOf, test } from './fixtures.ts';
+import { countCommits, test } from './fixtures.ts';
 import { like, t } from './strings.ts';
 
 test('by the context menu: PFAIL, FAIL, election, promotion, and slots with a new owner', async ({
@@ -87,10 +87,9 @@ test('a failover costs React few commits: what moves is drawn, not rendered', as
   // The count starts here, because the commits of the menu and of the prefetched dialogs depend on
   // the machine's load.
   await page.waitForFunction(() => performance.getEntriesByName('prefetched').length > 0);
-  const before = await commitsOf(page);
-  await play(page);
-  await expect(rowOf(page, 'A/1')).toContainText('master');
+  const commits = await countCommits(page, /A\/1\s*master/, () => play(page));
 
-  expect(before).toBeGreaterThan(0);
-  expect((await commitsOf(page)) - before).toBeLessThan(50);
+  await expect(rowOf(page, 'A/1')).toContainText('master');
+  expect(commits).toBeGreaterThan(0);
+  expect(commits).toBeLessThan(50);
 });

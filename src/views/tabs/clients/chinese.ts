@@ -116,7 +116,7 @@ export const chinese: Translated<typeof english> = {
   noWait: '不执行 WAIT',
   defaultTimeout: '默认的客户端超时',
   timeoutOf: '客户端超时 {{ms}} ms',
-  longestOutage: '最长中断',
+  longestOutage: '故障转移的最长中断',
   remedy: '哪些设置可以避免丢失？',
   remedyHow:
     '每个选项都会重新模拟一遍当前过程，也可以选择几项一起验证。防止写入丢失的设置也会拒绝一部分写入，因此请同时比较丢失和被拒绝的次数。',

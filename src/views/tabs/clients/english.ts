@@ -125,7 +125,7 @@ export const english = {
   noWait: 'no WAIT',
   defaultTimeout: 'default client timeouts',
   timeoutOf: 'client timeout of {{ms}} ms',
-  longestOutage: 'longest outage',
+  longestOutage: 'longest failover outage',
   remedy: 'Which settings would have prevented this?',
   remedyHow:
     'Each option repeats this run in a what-if simulation. Select several to test them together. A setting that prevents lost writes can cause rejected writes, so compare both counts.',
