@@ -46,6 +46,8 @@ export interface PersistingProcess {
   readonly master: NodeIndex;
   /** The master's writes that a replica has not applied. */
   readonly behind: number;
+  /** Whether a replica's master has a process, and all of the replica's writes. */
+  readonly isCoveredByMaster: boolean;
 }
 
 /** The writes of the described node that one of its replicas has. */

@@ -74,6 +74,8 @@ function describeProcess(
   const withoutAof = hasSaveRules ? 'snapshots' : 'off';
   const hasAof = configBool(server, 'appendonly');
   const master = masterNodeOf(world, server.process);
+  const masterPosition = positionOf(world, master);
+  const { position } = server.provenance;
   return {
     method: hasAof ? (configText(server, 'appendfsync') as PersistenceMethod) : withoutAof,
     hasSaveRules,
@@ -83,7 +85,9 @@ function describeProcess(
     isFsyncSuspended: hasAof && child !== null && configBool(server, 'no-appendfsync-on-rewrite'),
     afterShutdown: keptAfterShutdown(world, server, afterCrash),
     master,
-    behind: countMissing(world, positionOf(world, master), server.provenance.position),
+    behind: countMissing(world, masterPosition, position),
+    isCoveredByMaster:
+      Boolean(world.servers[master]) && countMissing(world, position, masterPosition) === 0,
   };
 }
 

@@ -13,7 +13,8 @@ const DEFAULT_SAVE_RULES = '3600 1 300 100 60 10000';
 /** Changes the configuration files too, because a restart would otherwise ignore a new AOF. */
 export function MethodChoice({ process }: { readonly process: PersistingProcess }) {
   const t = useT();
-  if (!offers(useAllows(), 'setting.set')) return <span>{t(`disk.method_${process.method}`)}</span>;
+  if (!offers(useAllows(), 'setting.set'))
+    return <span>{t('disk.methodIs', { method: t(`disk.method_${process.method}`) })}</span>;
   const choose = (method: PersistenceMethod): void => {
     const settings = Object.entries(settingsFor(method, process.hasSaveRules));
     void giveTogether(settings.map(([name, value]) => ({ type: 'setting.set', name, value })));

@@ -12,6 +12,7 @@ export const chinese: Translated<typeof english> = {
     '请选择 dump.rdb、AOF 文件夹的 .tar 包，或 AOF 文件及其 manifest，支持 gzip 压缩。节点会重启并加载这些文件。',
   where: '{{name}} 的写入在哪里？',
   methods: '所有节点的持久化方式',
+  methodIs: '持久化：{{method}}',
   method_off: '关闭',
   method_snapshots: '快照',
   method_no: 'AOF 不主动刷盘',
@@ -61,7 +62,7 @@ export const chinese: Translated<typeof english> = {
   after_restart: '重启后',
   after_powerOn: '恢复供电后',
   afterAll_other: '{{count}} 个节点全部断电后',
-  kept_all: '全部写入',
+  kept_all: '它已有的全部写入',
   kept_most: '除最近 {{writes}} 次外的全部写入',
   kept_none: '不保留任何写入',
   kept_empty: '无：没有可加载的文件',
@@ -76,6 +77,8 @@ export const chinese: Translated<typeof english> = {
   allOnReplica:
     '副本 {{replica}} 拥有全部这些写入。如果 {{name}} 在故障转移之前重启，它的数据可能覆盖副本的数据。',
   isReplica: '{{name}} 是 {{master}} 的副本，因此可以通过同步补回文件中缺少的写入。',
+  masterLacks:
+    '{{name}} 是 {{master}} 的副本，而该主节点已宕机或缺少其中部分写入。从 {{master}} 全量同步可能会清除这些写入。',
   behind: '它还没有收到 {{master}} 的 {{writes}} 次写入。',
   atRisk: '部分写入仍有丢失风险，因为从另一个主节点全量同步会覆盖 {{name}} 的数据。',
   supervised: '以上结果假定进程管理器会保留该节点的文件。',

@@ -9,6 +9,7 @@ export const english = {
     'Choose a dump.rdb, a .tar of an AOF folder, or the AOF files with their manifest. The files may be gzipped. The node restarts and loads them.',
   where: 'Where are {{name}}’s writes?',
   methods: 'Persistence of all nodes',
+  methodIs: 'Persistence: {{method}}',
   method_off: 'Off',
   method_snapshots: 'Snapshots',
   method_no: 'AOF without fsync',
@@ -67,7 +68,7 @@ export const english = {
   afterAll_one: 'If the node loses power',
   afterAll_two: 'If both nodes lose power',
   afterAll_other: 'If all {{count}} nodes lose power',
-  kept_all: 'all writes',
+  kept_all: 'all of its writes',
   kept_most: 'all but the last {{writes}}',
   kept_none: 'none of its writes',
   kept_empty: 'nothing: no file to load',
@@ -83,6 +84,8 @@ export const english = {
     'The replica {{replica}} has all of these writes. If {{name}} restarts before a failover, its data can replace that of its replicas.',
   isReplica:
     '{{name}} is a replica of {{master}}, so a sync can restore the writes that its files lack.',
+  masterLacks:
+    '{{name}} is a replica of {{master}}, which is down or lacks some of these writes. A full sync from {{master}} could erase them.',
   behind: 'It has not received {{writes}} of {{master}}’s writes.',
   atRisk:
     'Some writes are at risk anyway, because a full sync from another master would replace {{name}}’s data.',

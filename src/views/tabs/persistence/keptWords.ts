@@ -67,7 +67,8 @@ export function describeCopies(
   const name = nameOf(node);
   if (process !== null && process.master >= 0) {
     const facts = { name, master: nameOf(process.master), writes: formatInteger(process.behind) };
-    return [t('disk.isReplica', facts), ...(process.behind > 0 ? [t('disk.behind', facts)] : [])];
+    const role = t(process.isCoveredByMaster ? 'disk.isReplica' : 'disk.masterLacks', facts);
+    return [role, ...(process.behind > 0 ? [t('disk.behind', facts)] : [])];
   }
   const [best] = replicas.toSorted((a, b) => a.missing - b.missing);
   if (best === undefined || writes === 0) return [];

@@ -4,7 +4,11 @@ import { durabilityView, giveInput } from '../../../../src/engine/index.ts';
 import { translatorFor } from '../../../../src/i18n/translate.ts';
 import type { DurabilityView } from '../../../../src/protocol/DurabilityView.ts';
 import { NO_WORKLOAD } from '../../../../src/protocol/RunSetup.ts';
-import { describeKept, listFailures } from '../../../../src/views/tabs/persistence/keptWords.ts';
+import {
+  describeCopies,
+  describeKept,
+  listFailures,
+} from '../../../../src/views/tabs/persistence/keptWords.ts';
 import {
   explainPlaces,
   groupWrites,
@@ -43,7 +47,7 @@ test('a slow fsync keeps an acknowledged write out of the page cache', () => {
   run.wait(1.2).ask('A', 'SET c 1');
 
   expect(readTab(run)).toMatchObject({
-    kept: ['all writes', 'all but the last 1', 'all but the last 2'],
+    kept: ['all of its writes', 'all but the last 1', 'all but the last 2'],
     newest: ['yes', 'only 1', 'not yet'],
   });
 });
@@ -66,12 +70,16 @@ test('a restart ignores an AOF that is not in the configuration file', () => {
   expect(readTab(run).notes).toContain('A restart ignores the AOF');
 
   run.ask('A', 'CONFIG REWRITE');
-  expect(readTab(run).kept).toEqual(['all writes', 'all writes', 'all writes']);
+  expect(readTab(run).kept).toEqual([
+    'all of its writes',
+    'all of its writes',
+    'all of its writes',
+  ]);
 });
 
 test('a full disk prevents the snapshot of a shutdown', () => {
   const run = withOneWrite('appendonly no');
-  expect(readTab(run).kept).toEqual(['all writes', NOTHING, NOTHING]);
+  expect(readTab(run).kept).toEqual(['all of its writes', NOTHING, NOTHING]);
   giveInput(run.world, { type: 'disk.fill', node: 0 });
 
   expect(readTab(run).kept[0]).toContain('refuses to exit');
@@ -91,4 +99,16 @@ test('a snapshot beside an AOF protects no write, and the tab says why', () => {
 
   expect(readTab(run).newest).toEqual(['yes', 'yes', 'not yet']);
   expect(readTab(run).notes).toContain('A restart ignores the snapshot');
+});
+
+test('a sync is offered as a recovery only while the master has the writes', () => {
+  const run = withOneWrite('replicas 1; save ""');
+  const readNote = () =>
+    describeCopies(durabilityView(run.world, 1)!, String, translatorFor('en')).join(' ');
+  expect(readNote()).toContain('a sync can restore');
+
+  for (const fault of ['kill A', 'isolate A', 'restart A without files']) {
+    run.do(fault).wait(1);
+    expect(readNote()).toContain('could erase them');
+  }
 });
