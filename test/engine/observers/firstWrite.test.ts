@@ -29,7 +29,7 @@ test('clients that ask the Sentinels', () => {
   const run = replacedBehindCut({});
 
   expect(run.sentinelFailover.writeOkAtUs).toBeGreaterThan(0);
-  expect(pageTextsOf(run).panel).toContain(' accepted its first write');
+  expect(pageTextsOf(run).panel).toContain('The clients had switched to');
 });
 
 test('clients that change masters without an error do not wait for the demotion', () => {

@@ -13,6 +13,7 @@ import { startWords } from '../../../tools/screen/startWords.ts';
 import { pageTextsOf } from '../../support/pageTextsOf.ts';
 import { ObservedRun, type ObservedOptions } from '../../support/observedRun.ts';
 import { GUARDED } from '../../support/sentinelSetup.ts';
+import { scriptedRun } from '../../support/cardsOf.ts';
 
 beforeAll(startWords);
 
@@ -134,6 +135,21 @@ describe('in a cluster', () => {
     );
     expect(marksOf(timeline)[0]).toMatch(/^First write on A\/1, \+/);
     expect(printedMs(timeline)).toBe(Math.round(((outage?.toUs ?? 0) - FAULT_US) / 1_000));
+  });
+
+  test('the recovery of a partitioned client is not the new master’s first write', () => {
+    const faults = ['3 cut A, client 1 from all, client 2', '16 heal'];
+    const timeline = timelineOf(scriptedRun('instances 2', faults, 20));
+
+    expect(marksOf(timeline)[0]).toMatch(/^Writes resume, \+1\d/);
+  });
+
+  test('an ongoing outage begins with its first reason, also if that reason has returned', () => {
+    const run = scriptedRun('instances 2', ['3 cut A, client 1 from all, client 2'], 12);
+
+    expect(labelsOf(timelineOf(run), 1)).toContainEqual(
+      expect.stringContaining('(master unreachable → CLUSTERDOWN → master unreachable)'),
+    );
   });
 
   test('reads do not end a failover whose new master rejects writes', () => {

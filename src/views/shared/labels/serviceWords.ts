@@ -104,5 +104,8 @@ function describeExtent(t: T, outage: Outage): string | null {
 /** Names the different reasons for an outage, in time order. An ongoing one ends with its current reason. */
 export function reasonsOf(t: T, { phases, isOver }: Outage): readonly string[] {
   const labels = phases.map((phase) => reasonLabel(t, phase));
-  return isOver ? [...new Set(labels)] : [...new Set(labels.toReversed())].toReversed();
+  const distinct = [...new Set(labels)];
+  return isOver || distinct.at(-1) === labels.at(-1)
+    ? distinct
+    : [...distinct, ...labels.slice(-1)];
 }

@@ -7,6 +7,7 @@ import { groupDigits } from '../../../base/groupDigits.ts';
 import { formatDuration } from '../../../charts/time/formatTime.ts';
 import type { AxisTick } from '../../../charts/time/placeTicks.ts';
 import { formatList } from '../../../i18n/translate.ts';
+import type { FailoverPhases } from '../../../protocol/Summary.ts';
 import type { T } from '../../../i18n/useT.ts';
 import type { Access } from '../../../protocol/Availability.ts';
 import { explainElection, explainPhase, phaseName } from './phaseWords.ts';
@@ -152,7 +153,16 @@ function endWord(episode: Episode, access: Access) {
   const isWholeOutage = outage?.fromUs === originOf(episode);
   const isFirstWrite =
     isReplaced && source.kind === 'automatic' && firstWriteOnWinnerAtUs(source.failover) === endUs;
-  if (isFirstWrite && !isWholeOutage) return access === 'reads' ? 'firstRead' : 'firstWrite';
+  if (isFirstWrite && !isWholeOutage && !hasEarlierWrite(source.failover, endUs))
+    return access === 'reads' ? 'firstRead' : 'firstWrite';
   if (outage?.toUs === endUs) return access === 'reads' ? 'readsResumed' : 'resumed';
-  return isReplaced ? 'promoted' : 'ended';
+  return isReplaced && !isFirstWrite ? 'promoted' : 'ended';
+}
+
+/** Allows for the write log's rounding to milliseconds, and for the reply's way to the client. */
+const REPLY_US = 10_000;
+
+/** A failover ends when the last client instance recovers. Another instance may have reached the new master long before. */
+function hasEarlierWrite({ winnerWriteAtUs = Infinity }: FailoverPhases, endUs: number): boolean {
+  return winnerWriteAtUs < endUs - REPLY_US;
 }

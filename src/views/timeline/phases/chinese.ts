@@ -95,7 +95,7 @@ export const chinese: Translated<typeof english> = {
   whyWon:
     '{{fault}}{{agreed}}{{winner}}（rank #{{rank}}）等待 {{delay}} 后获得 {{votes}} 票（需要 {{votesNeeded}} 票）。写入在 {{outage}} 后恢复。',
   whyWonCut:
-    '{{fault}}{{agreed}}{{winner}}（rank #{{rank}}）等待 {{delay}} 后获得 {{votes}} 票（需要 {{votesNeeded}} 票）。网络分区开始 {{outage}} 后，{{winner}} 首次接受写入。',
+    '{{fault}}{{agreed}}{{winner}}（rank #{{rank}}）等待 {{delay}} 后获得 {{votes}} 票（需要 {{votesNeeded}} 票）。网络分区开始 {{outage}} 后，客户端已切换到新的主节点。',
   whyWonWaiting:
     '{{fault}}{{agreed}}{{winner}}（rank #{{rank}}）等待 {{delay}} 后获得 {{votes}} 票（需要 {{votesNeeded}} 票）。发往该分片的请求仍然失败。',
   whyWonOrdered: '{{fault}}CLUSTER FAILOVER 将 {{winner}} 提升为主节点。',
@@ -122,7 +122,7 @@ export const chinese: Translated<typeof english> = {
     '运维人员在 {{leader}} 上执行 SENTINEL FAILOVER 来切换 {{master}}。{{leader}} 没有询问其他哨兵，直接将 {{winner}} 提升为主节点。',
   sentinelHealthyMaster: '{{master}} 本身正常：{{reason}}。',
   sentinelWrites: '写入在 {{outage}} 后恢复。',
-  sentinelFirst: '网络分区开始 {{outage}} 后，{{winner}} 首次接受写入。',
+  sentinelFirst: '网络分区开始 {{outage}} 后，客户端已切换到新的主节点。',
   sentinelNoWrites: '客户端尚未恢复：请求仍然失败，或仍然发往 {{master}}。',
   sentinelFollowing:
     '其他副本正在改为从 {{winner}} 复制，每次 {{parallel}} 个（parallel-syncs）：已完成 {{following}} 个。',

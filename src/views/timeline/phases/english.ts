@@ -99,7 +99,7 @@ export const english = {
   whyWon:
     '{{fault}} {{agreed}} {{winner}} (rank #{{rank}}) waited {{delay}} and won {{votes}} votes ({{votesNeeded}} needed). Writes resumed after {{outage}}.',
   whyWonCut:
-    '{{fault}} {{agreed}} {{winner}} (rank #{{rank}}) waited {{delay}} and won {{votes}} votes ({{votesNeeded}} needed). {{winner}} accepted its first write {{outage}} after the partition began.',
+    '{{fault}} {{agreed}} {{winner}} (rank #{{rank}}) waited {{delay}} and won {{votes}} votes ({{votesNeeded}} needed). The clients had switched to the new master {{outage}} after the partition began.',
   whyWonWaiting:
     '{{fault}} {{agreed}} {{winner}} (rank #{{rank}}) waited {{delay}} and won {{votes}} votes ({{votesNeeded}} needed). Requests to the shard still fail.',
   whyWonOrdered: '{{fault}} {{winner}} was promoted by CLUSTER FAILOVER.',
@@ -129,7 +129,7 @@ export const english = {
     'An operator ran SENTINEL FAILOVER on {{leader}} to replace {{master}}. {{leader}} promoted {{winner}} without asking the other Sentinels.',
   sentinelHealthyMaster: '{{master}} itself was healthy: {{reason}}.',
   sentinelWrites: 'Writes resumed after {{outage}}.',
-  sentinelFirst: '{{winner}} accepted its first write {{outage}} after the partition began.',
+  sentinelFirst: 'The clients had switched to the new master {{outage}} after the partition began.',
   sentinelNoWrites:
     'The clients have not recovered yet: their requests fail or still go to {{master}}.',
   sentinelFollowing:

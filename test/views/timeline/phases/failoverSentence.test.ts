@@ -40,7 +40,7 @@ describe('the sentence of a failover', () => {
   test("times the new master's first write when the old one may keep serving behind a partition", () => {
     const sentence = sentenceOf({ faultKind: 'fault.cut' });
     expect(sentence).toMatch(
-      /^B was partitioned\. .* B\/1 accepted its first write 3\.39 s after the partition began\.$/,
+      /^B was partitioned\. .* The clients had switched to the new master 3\.39 s after the partition began\.$/,
     );
   });
 
