@@ -25,7 +25,7 @@ async function openLargeCluster(page: Page, sites = 3): Promise<void> {
   const form = page.getByRole('dialog', { name: 'New deployment' });
   await form.getByLabel('Masters', { exact: true }).fill('33');
   await form.locator('summary', { hasText: 'Network' }).click();
-  await form.getByLabel('Sites (data centres)').fill(String(sites));
+  await form.getByLabel('Sites (zones or data centres)').fill(String(sites));
   await form.getByRole('button', { name: 'Start', exact: true }).click();
   await expect(
     page.getByRole('main').getByRole('button', { name: `Site 3 ${Math.ceil(33 / sites)} masters` }),

@@ -71,7 +71,7 @@ async function start(page: Page, list: Locator, masters: number, isEarlier: bool
     .getByLabel(isEarlier ? 'Silence after which a node is suspected' : 'Node timeout (ms)')
     .fill('15000');
   await form.locator('summary', { hasText: 'Network' }).click();
-  await form.getByLabel('Sites (data centres)').fill('3');
+  await form.getByLabel('Sites (zones or data centres)').fill('3');
   await form.getByRole('button', { name: 'Start', exact: true }).focus();
   const startMs = performance.now();
   await page.keyboard.press('Enter');

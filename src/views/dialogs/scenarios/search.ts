@@ -25,6 +25,7 @@ const SAME_WORDS: readonly (readonly [string, RegExp])[] = [
   ['dies', /\b(?:die|died|dead|death|crash(?:es|ed)?|kill(?:s|ed)?)\b|宕机|崩溃|死/g],
   ['power', /\bpower (?:cut|failure|outage)s?\b|断电/g],
   ['cut', /\b(?:partition(?:s|ed)?|split.brain|netsplit|isolated)\b|脑裂|分区|切断/g],
+  ['site', /\b(?:(?:availability )?zones?|data ?cent(?:er|re)s?|sites)\b|可用区|数据中心|机房/g],
   ['aof', /\bappend-?only\b/g],
   ['sentinel', /\bsentinels\b|哨兵/g],
   ['write', /\bwrit(?:es|ing|ten)\b|写入/g],

@@ -1,7 +1,7 @@
 export const english = {
   title: 'Share this run',
   intro:
-    'The link contains the seed, the settings and every action, so anyone who opens it sees the same run.',
+    'A link contains the seed, the settings and every action, so anyone who opens it sees the same run.',
   save: 'Save as a file',
   tooLong:
     'This run is too large to share as a link. Save it as a file, then drop the file on this page to open it.',

@@ -124,7 +124,7 @@ export const english = {
   stale_one: '1 stale read/s | stale reads | stale',
   stale_other: '{{many}} stale reads/s | stale reads | stale',
   staleValue:
-    '{{name}} returned write {{got}} instead of {{missed}} | {{name}}: write {{got}}, not {{missed}} | Read {{got}}, not {{missed}} | Stale {{name}} | Stale read',
+    '{{name}} returned write {{got}} instead of {{missed}} | Stale {{name}}: {{got}}, not {{missed}} | Read {{got}}, not {{missed}} | Stale {{name}} | Stale read',
   staleMiss:
     '{{name}} was read without write {{missed}} | {{name}} lacked write {{missed}} | Stale {{name}} | Stale read',
   offered_one: '1 request/s | 1/s',

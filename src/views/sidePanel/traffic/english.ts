@@ -4,7 +4,7 @@ export const english = {
   inChallenge: 'This challenge sets the traffic and the server size.',
   replay: 'The clients are replaying recorded commands, so their traffic has no settings.',
   waitsForReplies:
-    'Each client now waits for a reply before it sends more. Once you change the traffic, requests arrive whether or not earlier ones were answered.',
+    'Each client now waits for a reply before it sends more. Once you change the traffic, requests arrive whether or not earlier ones were answered, and the default values become larger.',
   size: 'Server size',
   size_small: 'Small',
   size_full: 'Full size',
@@ -26,8 +26,9 @@ export const english = {
   readFrom_masters: 'Masters',
   readFrom_replicas: 'Replicas',
   readFrom_both: 'Both',
-  data: 'Data',
-  help_data: 'The approximate size of all keys, once each has been written.',
+  data: 'Data grows to',
+  help_data:
+    'The approximate size of all keys, once each has been written. More requests fill memory sooner.',
   valueBytes: 'Value size',
   help_valueBytes: 'The size of each written value.',
   more: 'Values, expiry, connections and library',

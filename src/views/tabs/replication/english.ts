@@ -97,7 +97,7 @@ export const english = {
   answer_failing: 'No. Its attempts to sync fail.',
   answer_loading: 'Not until it has loaded its own files.',
   answer_down: 'Not while it is down.',
-  answer_masterDown: 'Not while it has no running master.',
+  answer_masterDown: 'Not until it has a running master.',
   obstacle_partition: 'A network partition separates the replica from {{master}}.',
   obstacle_paused: 'The replica is paused.',
   obstacle_masterPaused: '{{master}} is paused.',

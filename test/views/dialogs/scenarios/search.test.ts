@@ -106,3 +106,11 @@ test('a saved run is labelled with a natural name for its day', () => {
     format(19, 9, 'zh-CN'),
   ]).toEqual(['today 00:05', 'yesterday 23:05', 'Monday 09:05', 'Mar 2, 2026', '昨天 09:05']);
 });
+
+test.each(['zone', 'availability zones', 'data center', '可用区'])(
+  '"%s" finds the runs about sites',
+  (query) => {
+    expect(runsFor('sites')).not.toEqual([]);
+    expect(runsFor(query)).toEqual(runsFor('sites'));
+  },
+);
