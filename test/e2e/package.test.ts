@@ -225,6 +225,9 @@ test('no link in its documents is broken', () => {
     .flatMap((file) =>
       linksIn(readFileSync(join(installed, file), 'utf8'))
         .map((link) => join(dirname(file), link.split('#')[0] ?? ''))
+        // The package has the pictures and the playground only once, in the built site.
+        .map((target) => target.replace(/^docs(?=.pictures)/, 'dist/manual'))
+        .map((target) => (target === 'index.html' ? 'dist/index.html' : target))
         .filter((target) => !existsSync(join(installed, target))),
     );
 

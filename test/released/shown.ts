@@ -54,7 +54,10 @@ function readPage(): ShownFacts {
   }
   const ledger: Record<string, string> = {};
   const titles = [...document.querySelectorAll('h2')];
-  const table = titles.find((title) => textOf(title) === 'Acknowledged writes')?.nextElementSibling;
+  const table = titles
+    .find((title) => textOf(title) === 'Acknowledged writes')
+    ?.closest('section')
+    ?.querySelector('dl');
   for (const row of table?.children ?? [])
     ledger[textOf(row.querySelector('dt')?.firstChild)] = textOf(row.querySelector('dd'));
   const buttons = [...document.querySelectorAll('button')].map(textOf);

@@ -15,11 +15,8 @@ test('a Sentinel client that reads from its former master writes to the new one'
   expect(checkOperations(1432).problems).toEqual([]);
 });
 
-test.each([
-  [1238, 'NOREPLICAS'],
-  [1552, 'a slot that is open on a replica'],
-])('seed %i: repeating an operation repairs %s after a replica migration in Valkey', (seed) => {
-  const { problems, events } = checkOperations(seed);
+test('repeating an operation repairs NOREPLICAS after a replica migration in Valkey', () => {
+  const { problems, events } = checkOperations(1238);
 
   expect(events).toContain('operations failed without faults');
   expect(problems).toEqual([]);

@@ -21,7 +21,7 @@ export interface RenderedSection {
 export interface Rendered {
   readonly html: string;
   readonly title: string;
-  /** The text of the first paragraph. */
+  /** The text of the first paragraph that is not a picture. */
   readonly summary: string;
   readonly sections: readonly RenderedSection[];
 }
@@ -45,7 +45,7 @@ export function renderMarkdown(markdown: string, context: MarkdownContext): Rend
     } else if (last !== undefined)
       last.text = `${last.text} ${plainText(token)}`.replaceAll(/\s+/g, ' ').trim();
   }
-  const paragraph = tokens.find(({ type }) => type === 'paragraph');
+  const paragraph = tokens.find(({ type, raw }) => type === 'paragraph' && !raw.startsWith('!['));
   const summary = paragraph === undefined ? '' : plainText(paragraph).replaceAll(/\s+/g, ' ');
   return { html: marked.parser(tokens), title: sections[0]?.heading ?? '', summary, sections };
 }
