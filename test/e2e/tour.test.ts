@@ -17,6 +17,7 @@ import {
   waitForClock,
 } from './controls.ts';
 import { test } from './fixtures.ts';
+import { t } from './strings.ts';
 
 test.use({
   openDocks: [],
@@ -64,9 +65,10 @@ test('the tour builds, loads, breaks, rewinds and shares a cluster', async ({ pa
   await expect(headlineOf(page)).toContainText('key:13', SLOW);
   await pause(page);
   await slideTo(slider('Requests'), quiet, /^300/);
-  await slider('Requests').press('Escape');
+  await button('Even').click();
+  await page.getByRole('button', { name: t('app.closePanel') }).click();
 
-  await slideTo(slider('Replication delay'), 4, /^200/);
+  await slideTo(slider('Replication delay'), 5, /^500/);
   await play(page);
   await waitForClock(page, (await clockOf(page)) + 2);
   await pause(page);
@@ -75,8 +77,8 @@ test('the tour builds, loads, breaks, rewinds and shares a cluster', async ({ pa
   await page.getByRole('menuitem', { name: /^Kill A(?![A-Z/])/ }).click();
   await play(page);
   await expect(nodeOf(page, 'A/1')).toContainText('master', SLOW);
-  await pause(page);
   await expect(headlineBarOf(page)).toContainText(/\d+ writes? lost/);
+  await pause(page);
 
   await expect(button('Whole run')).toBeVisible();
   await scrubBack(page, killedAtS);

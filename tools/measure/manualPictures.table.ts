@@ -29,7 +29,7 @@ function showTab(name: string): Act {
 }
 
 const TESTED_REMEDY = '[data-main][aria-describedby]';
-const DELAY = '3 delay replication by 200 ms';
+const DELAY = '3 delay replication by 500 ms';
 const FAILOVER: PicturedRun = { faults: [DELAY, '8 kill A'], atS: 14 };
 const PARTITION: PicturedRun = { faults: ['6 cut A, B/1 from A/1, B, C, C/1'], atS: 11 };
 const BLOCKED: PicturedRun = { faults: ['6 kill A', '6 kill B'], atS: 16 };
