@@ -357,7 +357,7 @@ function episodeMarks(
   const loss: AxisTick = { value: lostUs, label: t('failover.lossMark'), look: 'event' };
   const isApart = lostUs <= view.toUs && lostUs > episode.endUs + spanUs(view) * APART;
   return [
-    ...(episode.endUs < 0 ? [] : [endMark(t, episode, summary.availability.judgedBy, nameOf)]),
+    ...(episode.endUs < 0 ? [] : [endMark(t, episode, summary, nameOf)]),
     ...leadInMarks(t, episode, nameOf),
     startMark(t, episode, all, nameOf),
     ...(isApart && isLossShown(summary, lostUs) ? [loss] : []),

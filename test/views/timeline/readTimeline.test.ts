@@ -152,6 +152,12 @@ describe('in a cluster', () => {
     );
   });
 
+  test('the end of a failover names its shard while another shard is still unavailable', () => {
+    const run = scriptedRun('', ['3 cut B from clients', '4 kill A'], 15);
+
+    expect(marksOf(timelineOf(run))[0]).toMatch(/^Writes to shard A resume, \+/);
+  });
+
   test('reads do not end a failover whose new master rejects writes', () => {
     const run = healthy({ config: { 'min-replicas-to-write': '1' } })
       .kill(A)

@@ -70,6 +70,12 @@ const beginsOutage: Check = ({ summary, fromUs }) =>
     'no outage begins then',
   );
 
+const endsOutage: Check = ({ summary, fromUs }) =>
+  unless(
+    summary.availability.outages.some(({ toUs, isOver }) => isOver && toUs === fromUs),
+    'no outage ends then',
+  );
+
 const ends =
   (check: Check): Check =>
   (claim) => {
@@ -131,12 +137,8 @@ export const MARK_CHECKS: Checks<TimelineClaim> = {
       ).most > 0,
       'every earlier write is stored',
     ),
-  'failover.end_resumed': ends(({ summary, fromUs }) =>
-    unless(
-      summary.availability.outages.some(({ toUs, isOver }) => isOver && toUs === fromUs),
-      'no outage ends then',
-    ),
-  ),
+  'failover.end_resumed': ends(endsOutage),
+  'failover.end_resumedOn': ends(endsOutage),
   'failover.end_firstWrite': ends(isFirstWrite),
   'failover.end_promoted': ends(isMasterThen),
   'failover.end_completed': ends(isMasterThen),

@@ -52,6 +52,8 @@ export const chinese: Translated<typeof english> = {
   lossMark: '写入丢失',
   start_manual: '手动故障转移开始',
   end_resumed: '写入恢复，+{{after}}',
+  end_resumedOn: '分片 {{shard}} 恢复写入，+{{after}}',
+  end_readsResumedOn: '分片 {{shard}} 恢复读取，+{{after}}',
   end_firstWrite: '首次写入 {{name}}，+{{after}}',
   end_readsResumed: '读取恢复，+{{after}}',
   end_firstRead: '首次读取 {{name}}，+{{after}}',

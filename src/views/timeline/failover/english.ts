@@ -50,6 +50,8 @@ export const english = {
   lossMark: 'Writes lost',
   start_manual: 'Manual failover starts',
   end_resumed: 'Writes resume, +{{after}}',
+  end_resumedOn: 'Writes to shard {{shard}} resume, +{{after}}',
+  end_readsResumedOn: 'Reads from shard {{shard}} resume, +{{after}}',
   end_firstWrite: 'First write on {{name}}, +{{after}}',
   end_readsResumed: 'Reads resume, +{{after}}',
   end_firstRead: 'First read on {{name}}, +{{after}}',

@@ -7,7 +7,7 @@ import { groupDigits } from '../../../base/groupDigits.ts';
 import { formatDuration } from '../../../charts/time/formatTime.ts';
 import type { AxisTick } from '../../../charts/time/placeTicks.ts';
 import { formatList } from '../../../i18n/translate.ts';
-import type { FailoverPhases } from '../../../protocol/Summary.ts';
+import type { FailoverPhases, RunSummary } from '../../../protocol/Summary.ts';
 import type { T } from '../../../i18n/useT.ts';
 import type { Access } from '../../../protocol/Availability.ts';
 import { explainElection, explainPhase, phaseName } from './phaseWords.ts';
@@ -136,11 +136,18 @@ export function leadInMarks(
   return [{ value: first.startUs, label, look: 'event' }];
 }
 
-export function endMark(t: T, episode: Episode, access: Access, nameOf: NameOf): AxisTick {
+export function endMark(t: T, episode: Episode, summary: RunSummary, nameOf: NameOf): AxisTick {
+  const { judgedBy, outages } = summary.availability;
   const after = formatDuration(episode.endUs - originOf(episode));
-  const label = t(`failover.end_${endWord(episode, access)}`, {
+  const word = endWord(episode, judgedBy);
+  // While another shard's outage continues, the mark names the shard that has recovered.
+  const isPartial =
+    (word === 'resumed' || word === 'readsResumed') &&
+    outages.some(({ fromUs, isOver }) => !isOver && fromUs < episode.endUs);
+  const label = t(isPartial ? `failover.end_${word}On` : `failover.end_${word}`, {
     after,
     name: nameOf(episode.successor),
+    shard: summary.shards[summary.nodes[episode.master]?.shard ?? -1]?.letter ?? '',
   });
   return { value: episode.endUs, label, look: 'event' };
 }
