@@ -13,7 +13,9 @@ async function openSlots(page: Page): Promise<void> {
   await openPage(page, applicationLink(setup, 5, inputs));
   await expect.poll(() => clockOf(page)).toBe(5);
   await page.getByRole('tab', { name: 'Slots' }).click();
-  await expect(page.getByTestId('key-route')).toHaveText('B owns slot 10778 and serves this key.');
+  await expect(page.getByTestId('key-route')).toHaveText(
+    'B owns slot 10778 and accepts commands for this key.',
+  );
 }
 
 test('a key leads to its owner, and a slot and a node list their keys', async ({ page }) => {

@@ -73,9 +73,9 @@ export const chinese: Translated<typeof english> = {
   try: '试一试',
   tryOf: '试一试：{{failure}}',
   onReplica:
-    '副本 {{replica}} 缺少其中 {{writes}} 次写入。如果 {{name}} 在故障转移之前重启，它的数据可能覆盖副本的数据。',
+    '副本 {{replica}} 缺少主节点的 {{writes}} 次写入。如果 {{name}} 在故障转移之前重启，它的数据可能覆盖副本的数据。',
   allOnReplica:
-    '副本 {{replica}} 拥有全部这些写入。如果 {{name}} 在故障转移之前重启，它的数据可能覆盖副本的数据。',
+    '副本 {{replica}} 拥有主节点的全部写入。如果 {{name}} 在故障转移之前重启，它的数据可能覆盖副本的数据。',
   isReplica: '{{name}} 是 {{master}} 的副本，因此可以通过同步补回文件中缺少的写入。',
   masterLacks:
     '{{name}} 是 {{master}} 的副本，而该主节点已宕机或缺少其中部分写入。从 {{master}} 全量同步可能会清除这些写入。',

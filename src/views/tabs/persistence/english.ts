@@ -79,9 +79,9 @@ export const english = {
   try: 'Try it',
   tryOf: 'Try it: {{failure}}',
   onReplica:
-    'The replica {{replica}} lacks {{writes}} of these writes. If {{name}} restarts before a failover, its data can replace that of its replicas.',
+    'The replica {{replica}} lacks {{writes}} of its master’s writes. If {{name}} restarts before a failover, its data can replace that of its replicas.',
   allOnReplica:
-    'The replica {{replica}} has all of these writes. If {{name}} restarts before a failover, its data can replace that of its replicas.',
+    'The replica {{replica}} has all of its master’s writes. If {{name}} restarts before a failover, its data can replace that of its replicas.',
   isReplica:
     '{{name}} is a replica of {{master}}, so a sync can restore the writes that its files lack.',
   masterLacks:

@@ -162,7 +162,7 @@ export const chinese: Translated<typeof english> = {
   range_contested: '{{name}} 和 {{other}} 都声称拥有',
   route_unassigned: '槽 {{slot}} 没有主节点负责，因此访问其中键的命令会失败。',
   route_owns: '槽 {{slot}} 归 {{owner}} 所有。',
-  route_servesKey: '槽 {{slot}} 归 {{owner}} 所有，这个键由它处理。',
+  route_servesKey: '槽 {{slot}} 归 {{owner}} 所有，它接受针对这个键的命令。',
   route_servesSlot: '槽 {{slot}} 归 {{owner}} 所有，其中的键由它处理。',
   route_rivalAccepts: '{{name}} 也声称拥有这个槽，并且仍在接受写入。',
   route_rival: '{{name}} 也声称拥有这个槽。',

@@ -181,7 +181,7 @@ export const english = {
   range_contested: 'claimed by {{name}} and {{other}}',
   route_unassigned: 'No master owns slot {{slot}}, so commands for its keys fail.',
   route_owns: '{{owner}} owns slot {{slot}}.',
-  route_servesKey: '{{owner}} owns slot {{slot}} and serves this key.',
+  route_servesKey: '{{owner}} owns slot {{slot}} and accepts commands for this key.',
   route_servesSlot: '{{owner}} owns slot {{slot}} and serves its keys.',
   route_rivalAccepts: '{{name}} also claims this slot, and still accepts writes.',
   route_rival: '{{name}} also claims this slot.',
