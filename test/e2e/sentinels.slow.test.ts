@@ -91,10 +91,11 @@ test.describe('a student on a phone, in Chinese', () => {
     await page.getByRole('button', { name: '播放' }).first().tap();
     await killByTap(page, 'A');
     await showView(page, '哨兵');
-    const feed = page.getByRole('list', { name: '哨兵事件' });
 
-    for (const event of ['+sdown', '+odown', '+vote-for-leader', '+switch-master'])
-      await expect(feed.getByRole('button', { name: `"${event}"` }).first()).toBeAttached();
+    for (const key of ['finished', 'line_sdownAt', 'line_odownAt', 'line_leader'] as const)
+      await expect(page.locator('[data-view="sentinels"]').first()).toContainText(
+        likeChinese(`sentinels.${key}`),
+      );
   });
 
   test('reads why no failover happens when two of three Sentinels are dead', async ({ page }) => {

@@ -67,8 +67,12 @@ class Evidence {
     );
   }
 
-  countReplicas(...names: readonly string[]): number {
-    const own = names.flatMap((name) => this.events(name));
+  /** Counts from the shown promotion on, because the leader of an earlier epoch can still be at work. */
+  countReplicas(name: string, by: 'leader' | 'any'): number {
+    const { leader, wonAtUs = 0 } = this.monitored.failover ?? {};
+    const own = this.events(name).filter(
+      ({ node, atUs }) => (by === 'any' || node === leader) && atUs >= wonAtUs,
+    );
     return new Set(own.map(({ facts }) => facts['subject'])).size;
   }
 
@@ -175,9 +179,10 @@ const CHECKS: Readonly<Record<Line['key'], Check>> = {
     ),
   line_promotedAt: ({ time }, seen) => seen.happenedAt('+promoted-slave', time),
   line_willFollow: isLabel,
-  line_noneTold: (_, seen) => differs(0, seen.countReplicas('+slave-reconf-sent'), 'the count'),
+  line_noneTold: (_, seen) =>
+    differs(0, seen.countReplicas('+slave-reconf-sent', 'leader'), 'the count'),
   line_following: ({ following }, seen) =>
-    differs(following, seen.countReplicas('+slave-reconf-done'), 'the count'),
+    differs(following, seen.countReplicas('+slave-reconf-done', 'any'), 'the count'),
 };
 
 export function judgeSentinels(summary: RunSummary, run: RecordedRun): readonly Judgement[] {

@@ -38,7 +38,7 @@ export const chinese: Translated<typeof english> = {
   line_promoted: '{{name}} 已被提升',
   line_promotedAt: '{{time}} 确认',
   line_willFollow: '领导者让它们复制新的主节点',
-  line_noneTold: '没有副本被重新配置',
+  line_noneTold: '该领导者没有重新配置任何副本',
   line_following: '已向 {{instructed}} 个副本发送 SLAVEOF，{{following}} 个已确认',
   why: '为什么是 {{name}}？',
   whichNext: '{{name}} 现在会选择哪个副本？',
