@@ -46,7 +46,7 @@ export const MANUAL_PICTURES: Readonly<Record<string, ManualPicture>> = {
   build: { opens: { faults: ['4 add shard'], atS: 12 } },
   load: { opens: HOT_KEY, act: press('Change the traffic'), shows: TESTED_REMEDY },
   failover: { opens: FAILOVER },
-  share: { opens: FAILOVER, act: press('Share this run') },
+  share: { opens: FAILOVER, act: press('Share this run'), shows: '#share-link' },
   partition: { opens: PARTITION },
   blocked: { opens: BLOCKED, shows: TESTED_REMEDY },
   diagnosis: {

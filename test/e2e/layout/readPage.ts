@@ -47,7 +47,10 @@ const linesOf = (node: Node, buttons: readonly Element[]): Line[] => {
     const pieces = rects.filter((one) => one.top === top);
     const leading = Math.max(0, height - sizePx) / 2;
     const left = Math.min(...pieces.map((one) => one.left));
-    const right = Math.max(...pieces.map((one) => one.right));
+    const rights = pieces.map((one) => one.right);
+    // The preview of a key's value ends in an ellipsis by design. Selecting the key shows the rest.
+    const isPreview = parent.closest('td[data-column="value"]') !== null;
+    const right = isPreview ? Math.min(...rights) : Math.max(...rights);
     return {
       ...common,
       box: { left, right, top: top + leading, bottom: top + height - leading },
