@@ -24,7 +24,10 @@ test('every message key that a parser uses has a string, and no string is unused
     /'((?:info|log|abort|slow|assume|conf|file|reply|refuse|note|version)[A-Z]\w*)'/g;
   const named = [prefixed, PROBLEM, CHOSEN].flatMap((code) => [...sources.matchAll(code)]);
   const written = Object.keys(english).map((key) =>
-    key.replace(/(?:_(?:one|other|fix|detail|image|comment|dns|foreign|masterauth|masteruser))+$/, ''),
+    key.replace(
+      /(?:_(?:one|other|fix|detail|image|comment|dns|foreign|masterauth|masteruser))+$/,
+      '',
+    ),
   );
   const codes = named.map(([, code = '']) => code).filter((code) => !(code in check));
 

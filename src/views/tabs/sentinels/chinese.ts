@@ -39,7 +39,7 @@ export const chinese: Translated<typeof english> = {
   line_promotedAt: '{{time}} 确认',
   line_willFollow: '领导者让它们复制新的主节点',
   line_noneTold: '该领导者没有重新配置任何副本',
-  line_following: '已向 {{instructed}} 个副本发送 SLAVEOF，{{following}} 个已确认',
+  line_following: '副本：已通知 {{instructed}} 个，已确认 {{following}} 个',
   why: '为什么是 {{name}}？',
   whichNext: '{{name}} 现在会选择哪个副本？',
   toChoice: '回到上次选择的时刻',
