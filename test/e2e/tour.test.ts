@@ -5,6 +5,7 @@ import {
   cardOf,
   clockOf,
   command,
+  cursorOf,
   headlineBarOf,
   headlineOf,
   nodeOf,
@@ -12,7 +13,6 @@ import {
   pause,
   play,
   playButton,
-  scrubBack,
   speedUp,
   waitForClock,
 } from './controls.ts';
@@ -80,8 +80,14 @@ test('the tour builds, loads, breaks, rewinds and shares a cluster', async ({ pa
   await expect(headlineBarOf(page)).toContainText(/\d+ writes? lost/);
   await pause(page);
 
-  await expect(button('Whole run')).toBeVisible();
-  await scrubBack(page, killedAtS);
+  await button('Whole run').click();
+  await expect(page.getByTestId('failover-timeline')).toContainText('Move slots');
+  const chart = (await cursorOf(page).boundingBox())!;
+  await page.mouse.move(chart.x + chart.width * 0.5, chart.y + 8);
+  await page.mouse.down();
+  await page.mouse.move(chart.x + chart.width * 0.4, chart.y + 8);
+  await page.mouse.up();
+  await expect.poll(() => clockOf(page)).toBeLessThan(killedAtS);
   await expect(cardOf(page, 'A')).not.toContainText('killed');
 
   await button('Share').click();
