@@ -67,7 +67,8 @@ export async function drawPreview(lesson) {
       fonts,
     },
   );
-  return new Resvg(svg).render().asPng();
+  // Satori has converted the text to paths, and Resvg would scan the system's fonts for each picture.
+  return new Resvg(svg, { font: { loadSystemFonts: false } }).render().asPng();
 }
 
 /** @param {Style} style @param {Children} [children] @returns {Box} */

@@ -7,6 +7,8 @@ import { parentPort, workerData } from 'node:worker_threads';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+// Vite does not bundle this thread, and the previews import TypeScript, which Node 20 cannot load.
+import '../../scripts/typescript/registerStripTypes.mjs';
 import { readDocuments, siteUrl } from './siteDocuments.mjs';
 
 /** @type {string} */
