@@ -8,10 +8,14 @@ import {
   readKept,
 } from '../released/keptRuns.ts';
 import { shownLesson, shownSettings } from '../released/shown.ts';
-import { consoleLine, dropFile, openPage, openSheet, rowOf } from './controls.ts';
+import { exampleSetup } from '../support/ApplicationRun.ts';
+import { applicationLink } from './applicationLink.ts';
+import { consoleLine, dropFile, openCluster, openPage, openSheet, rowOf } from './controls.ts';
 import { test } from './fixtures.ts';
 import { expectLinkOpens, isInGate } from './keptLinks.ts';
+import { editorOf, openEditor } from './programs.ts';
 import { createDatabase } from './savedRuns.ts';
+import { t } from './strings.ts';
 
 // `everyKeptLink.slow.test.ts` opens the other links.
 for (const run of KEPT_RUNS.filter(isInGate))
@@ -113,6 +117,24 @@ for (const { release, database } of KEPT_BROWSERS) {
     await expect(rowOf(page, 'A/1')).toContainText('master');
   });
 }
+
+test('the editor has the text and the blocked program that release effdfecd8 stored', async ({
+  page,
+}) => {
+  const { storage, shown, blocked } = JSON.parse(readKept('effdfecd8/editor.json'));
+  await page.addInitScript((kept) => void Object.assign(localStorage, kept), storage);
+  await openCluster(page);
+  await openEditor(page);
+
+  // The editor renders only its visible lines, so the test copies the text.
+  await page.context().grantPermissions(['clipboard-read']);
+  for (const key of ['a', 'c']) await editorOf(page).press(`ControlOrMeta+${key}`);
+  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(shown);
+  const setup = exampleSetup('sale-decr', 'mode sentinel');
+  const workload = { ...setup.workload, application: { source: blocked[0], ratePerSecond: 1 } };
+  await page.goto(`./#${applicationLink({ ...setup, workload }, 1)}`);
+  await expect(page.getByRole('alert')).toContainText(t('program.blocked'));
+});
 
 test("foreign values under the page's storage keys are ignored", async ({ page }) => {
   await page.addInitScript(() => {

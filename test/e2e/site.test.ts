@@ -30,8 +30,10 @@ function boxesOf(page: Page): Promise<string[]> {
   );
 }
 
-test('every page of release 9998e34e still exists, with the headings and figures of its guide', () => {
-  const addresses = readKept('9998e34e/addresses.txt').trim().split('\n');
+test('every released page still exists, with the headings and figures of its guide', () => {
+  const addresses = ['9998e34e', 'effdfecd8'].flatMap((release) =>
+    readKept(`${release}/addresses.txt`).trim().split('\n'),
+  );
   const exists = (address: string): boolean => {
     const [path = '', anchor] = address.split('#');
     return existsSync(join(DIST, path)) && (!anchor || read(path).includes(` id="${anchor}"`));

@@ -1,6 +1,6 @@
 /**
- * Collects the output of a released `slotscope` command: shard files, their merged result and
- * `check --json` reports. The input files must already be in the release's folder.
+ * Collects the output of a released `slotscope` command: shard files, their merged result, and the
+ * reports of `check` and `try`. The input files must already be in the release's folder.
  */
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
@@ -35,3 +35,9 @@ test('shards', () => {
 
 for (const name of ['cluster', 'failedMaster', 'log'])
   test(`check ${name}`, () => keepOutput(`${name}.json`, 'check', `check ${name} --json`));
+
+for (const name of ['traffic', 'application', 'program'])
+  test(`try ${name}`, () => {
+    const program = name === 'program' ? ' --application program.txt' : '';
+    keepOutput(`${name}.json`, 'try', `try ${name}.question.json${program} --workers 1 --json`);
+  });

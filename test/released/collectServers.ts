@@ -129,7 +129,7 @@ test('storedRuns', async ({ page }) => {
   await yours.getByRole('textbox').press('Enter');
   await expect(yours).toContainText('Failover of A');
   await page.keyboard.press('Escape');
-  await chooseRun(page, '1 master, 2 replicas, 3 Sentinels');
+  await chooseRun(page, 'Sentinel: 1 master, 2 replicas');
   await waitForClock(page, 3);
   await kill(page, 'A');
   await speedUp(page);

@@ -29,10 +29,13 @@ for (const [name, [settings, faults, atS]] of Object.entries(RUNS))
     await keepLink(page, name);
   });
 
+/** These lessons use the fields that the latest release added. */
+const LESSON_NAMES = ['grow', 'tickets'];
+
 /** The page has no editor, so these files come from the working tree, which must be the release. */
 test('lessonFiles', () => {
   const manual = readFileSync(join(checkoutOfRelease(), 'docs/lessons.md'), 'utf8');
-  const builtIn = LESSONS.filter(({ name }) => ['cut-off', 'log', 'moving'].includes(name));
+  const builtIn = LESSONS.filter(({ name }) => LESSON_NAMES.includes(name));
   const files = [
     /```json\n(.*?)```/s.exec(manual)?.[1] ?? '',
     ...builtIn.map((lesson) => JSON.stringify({ version: 2, ...lesson })),

@@ -1,6 +1,6 @@
 /**
  * The bundled commands still merge the shard files of release 21bfdf26, and `check --json` still
- * has the fields, findings and exit codes of that release.
+ * has the fields, findings and exit codes of that release. `try` gives the results of effdfecd8.
  */
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
@@ -13,7 +13,6 @@ interface Outcome {
   readonly output: Readonly<Record<string, unknown>>;
 }
 
-const RELEASE = '21bfdf26';
 /** The package has to be bundled again if the sources have changed. */
 const BUNDLE_TIMEOUT_MS = 180_000;
 
@@ -22,9 +21,9 @@ beforeAll(async () => void (programs = await bundlePackage()), BUNDLE_TIMEOUT_MS
 
 /** Runs a recorded command again, in the folder that has its input files. */
 function repeat(folder: string, name: string): { released: Outcome; now: Outcome } {
-  const { command, ...released } = JSON.parse(readKept(`${RELEASE}/${folder}/${name}.json`));
+  const { command, ...released } = JSON.parse(readKept(`${folder}/${name}.json`));
   const [word, ...args] = String(command).split(' ');
-  const cwd = join(import.meta.dirname, RELEASE, folder);
+  const cwd = join(import.meta.dirname, folder);
   const program = [join(programs, `${word}.cjs`), ...args];
   const { status, stdout, stderr } = spawnSync(process.execPath, program, {
     cwd,
@@ -54,7 +53,7 @@ function findingsOf({ output }: Outcome): readonly Readonly<Record<string, strin
 }
 
 test('shard files are merged into the recorded result', () => {
-  const { released, now } = repeat('shards', 'merged');
+  const { released, now } = repeat('21bfdf26/shards', 'merged');
 
   expect(now).toMatchObject(released);
 });
@@ -62,11 +61,22 @@ test('shard files are merged into the recorded result', () => {
 test.each(['cluster', 'failedMaster', 'log'])(
   'check --json keeps its fields, findings and exit code: %s',
   (name) => {
-    const { released, now } = repeat('check', name);
+    const { released, now } = repeat('21bfdf26/check', name);
 
     const fields = new Set(fieldsOf(now.output));
     expect(fieldsOf(released.output).filter((field) => !fields.has(field))).toEqual([]);
     expect(now.exitCode).toBe(released.exitCode);
     expect(findingsOf(now)).toMatchObject(findingsOf(released));
+  },
+);
+
+test.each(['traffic', 'application', 'program'])(
+  'try --json gives the recorded results: %s',
+  (name) => {
+    const { released, now } = repeat('effdfecd8/try', name);
+
+    // The answer is prose, which may be reworded.
+    const changing = { answer: expect.any(Array), engineVersion: expect.any(Number) };
+    expect(now).toMatchObject({ ...released, output: { ...released.output, ...changing } });
   },
 );

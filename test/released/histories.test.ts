@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { readPairLink } from '../../src/formats/runs/pairLink.ts';
 import { HostBench } from '../support/hostBench.ts';
-import { historyOf } from './history.ts';
+import { historyOf, resultsOf } from './history.ts';
 import { KEPT_COMPARE, KEPT_RUNS } from './keptRuns.ts';
 
 function historyIn(bench: HostBench): readonly string[] {
@@ -24,9 +24,9 @@ test.each(KEPT_RUNS.filter(({ history }) => history !== undefined))(
   ({ link, history }) => {
     const bench = newBench();
 
-    const { shared } = bench.get('run.openLink', { link });
+    const { shared, summary } = bench.get('run.openLink', { link });
 
-    expect(historyIn(bench)).toEqual(history);
+    expect([...historyIn(bench), ...resultsOf(summary)]).toEqual(history);
     expect(shared?.found).toEqual(shared?.expected);
   },
 );

@@ -1,3 +1,4 @@
+import type { Summary } from '../../src/protocol/Summary.ts';
 import type { TraceEvent } from '../../src/protocol/Trace.ts';
 
 /**
@@ -8,4 +9,12 @@ export function historyOf(events: readonly TraceEvent[]): readonly string[] {
   return events
     .filter(({ kind }) => /^(node\.p?fail$|failover\.(started|won)$|role\.)/.test(kind))
     .map(({ atUs, kind, node }) => `${atUs} ${kind} ${node}`);
+}
+
+/** The results of a run's operations and of its application, one line for each. */
+export function resultsOf({ operations = [], application }: Summary): readonly string[] {
+  const lines = operations.map((one) => `${one.endedAtUs} ${one.operation.kind} ${one.state}`);
+  if (application === undefined) return lines;
+  const { succeeded, failed, violationCount } = application;
+  return [...lines, `${succeeded} succeeded, ${failed} failed, ${violationCount} violations`];
 }

@@ -12,7 +12,7 @@ export interface KeptRun {
   /** The state hash computed by the released engine. Different states have different hashes. */
   readonly hash: string;
   readonly facts: ShownFacts;
-  /** The run's `historyOf` in the released engine. It was first collected for 21bfdf26. */
+  /** The run's `historyOf` and `resultsOf` in the released engine, since 21bfdf26. */
   readonly history?: readonly string[];
 }
 
@@ -109,6 +109,7 @@ export const KEPT_BROWSERS: readonly KeptBrowser[] = [
   KEPT_BROWSER,
   readBrowser('21bfdf26', 4),
   readBrowser('9998e34e', 6),
+  readBrowser('effdfecd8', 7),
 ];
 
 export const KEPT_COMPARE: KeptCompare = JSON.parse(readKept('21bfdf26/compare.json'));

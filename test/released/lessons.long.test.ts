@@ -1,4 +1,4 @@
-/** Lesson files and lesson links of releases 52e80f5d, 21bfdf26 and 9998e34e still open. */
+/** Lesson files and lesson links of releases since 52e80f5d still open. */
 import { expect, test } from 'vitest';
 import { LESSONS } from '../../src/lessons/courses.ts';
 import { contentIdOf } from '../../src/formats/lessons/contentIdOf.ts';
@@ -73,9 +73,10 @@ test.each(ADDRESSES)('a lesson address leads to its step: $address', ({ address,
   expect(lesson && numberOfStep(lesson, indexOfStep(lesson, read.step))).toBe(read.step);
 });
 
-const STAGED_FILES: readonly { readonly contentId: string; readonly file: Lesson }[] = JSON.parse(
-  readKept('9998e34e/lessons.json'),
-);
+const STAGED_FILES: readonly { readonly contentId: string; readonly file: Lesson }[] = [
+  '9998e34e',
+  'effdfecd8',
+].flatMap((release) => JSON.parse(readKept(`${release}/lessons.json`)));
 
 /** In a file, a plain string stands for the same text in both languages. */
 function withPlainTexts(lesson: Lesson): object {
@@ -85,7 +86,7 @@ function withPlainTexts(lesson: Lesson): object {
 }
 
 test.each(STAGED_FILES)(
-  'a lesson file of release 9998e34e keeps its fields and its ID, and plays to its end: $file.name',
+  'released lesson file %# keeps its fields and its ID, and plays to its end: $file.name',
   async ({ contentId, file }) => {
     const lesson = lessonIn(JSON.stringify(file));
 

@@ -11,7 +11,8 @@
  * The page's controls differ between releases, so name the collectors on the command line:
  * `collectRollouts collectHomework` for 962a6d75, `collectServers collectCommands` for 21bfdf26, and
  * `collect.ts collectFiles collectStored` for earlier releases. For 9998e34e, run `collectSite`, and
- * the tests `homework`, `storedRuns` and (of `collectRollouts`) `storedSettings`.
+ * the tests `homework`, `storedRuns` and (of `collectRollouts`) `storedSettings`. For effdfecd8, run
+ * `collectWorkloads`, those three tests, and `lessonFiles`, `addresses` and `try`.
  */
 import { defineConfig } from '@playwright/test';
 import base from '../../playwright.config.ts';

@@ -36,11 +36,13 @@ function factsOf(
   bench.wait(1_000);
   const buffer = bench.events('frame').at(-1)?.buffer ?? new ArrayBuffer(0);
   const { nodes } = readFrame(buffer);
-  const shown = summary.nodes.map(({ name, index }) => {
+  const members = summary.nodes.filter(({ membership }) => membership !== 'removed');
+  const shown = members.map(({ name, index }) => {
     const facts = readFacts(nodes, index);
     return [name, `${ROLES[roleOf(facts)]}${STATES[facts.state] ?? ''}`] as const;
   });
   const { acked, lost, staleReads } = summary.ledger;
+  const { clients, replay, application } = setup.workload;
   const ledger = {
     acknowledged: formatInteger(acked),
     lost: formatInteger(lost),
@@ -50,7 +52,7 @@ function factsOf(
     clock: formatClock(nowUs, stepUs),
     seed: String(setup.seed),
     nodes: Object.fromEntries(shown),
-    ledger: setup.workload.clients > 0 || setup.workload.replay !== null ? ledger : {},
+    ledger: clients > 0 || replay !== null || application !== undefined ? ledger : {},
   };
 }
 

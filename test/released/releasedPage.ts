@@ -1,11 +1,12 @@
 /** Reads links, histories and browser storage from the page of release 21bfdf26 or later. */
 import { expect, type Page } from '@playwright/test';
 import { engineApi } from '../../src/engine/engineApi.ts';
+import type { Summary } from '../../src/protocol/Summary.ts';
 import type { TraceEvent } from '../../src/protocol/Trace.ts';
 import { clockOf, openPage, seedOf } from '../e2e/controls.ts';
 import { HostBench } from '../support/hostBench.ts';
 import { runOf } from '../support/pairs/pairBench.ts';
-import { historyOf } from './history.ts';
+import { historyOf, resultsOf } from './history.ts';
 import { keep } from './keep.ts';
 import { shownRun } from './shown.ts';
 
@@ -22,26 +23,28 @@ export async function openWith(
   await expect.poll(() => clockOf(page)).toBe(atS);
 }
 
-/** Runs in the page. Opens a link in a new worker of the release, and returns the run's trace. */
-function traceOf([url, link]: readonly [string, string]): Promise<TraceEvent[]> {
+/** Runs in the page. Opens a link in a new worker of the release, and returns the run's trace and summary. */
+function traceOf([url, link]: readonly [string, string]): Promise<[TraceEvent[], Summary]> {
   const worker = new Worker(url, { type: 'module' });
   let events: TraceEvent[] = [];
-  let [publishedUs, endUs] = [0, Infinity];
+  let summary: Summary | undefined;
+  let endUs = Infinity;
   worker.postMessage({ id: 1, name: 'run.openLink', payload: { link } });
   return new Promise((resolve) => {
     worker.onmessage = ({ data: { id, answer, name, payload } }) => {
       if (name === 'trace') events = [...(payload.reset ? [] : events), ...payload.events];
-      if (name === 'summary') publishedUs = payload.nowUs;
+      if (name === 'summary') summary = payload;
       if (id === 1) endUs = answer.value.nowUs;
       // The worker publishes the trace before the summary of the same moment.
-      if (publishedUs === endUs) resolve(events);
+      if (summary?.nowUs === endUs) resolve([events, summary]);
     };
   });
 }
 
 export async function releasedHistory(page: Page, link: string): Promise<readonly string[]> {
   const url = page.workers()[0]?.url() ?? '';
-  const history = historyOf(await page.evaluate(traceOf, [url, link] as const));
+  const [events, summary] = await page.evaluate(traceOf, [url, link] as const);
+  const history = [...historyOf(events), ...resultsOf(summary)];
   expect(history).not.toEqual([]);
   return history;
 }

@@ -1,0 +1,99 @@
+/**
+ * Collects what release effdfecd8 added: links with operations, traffic, client instances and
+ * programs, their questions, and the editor's stored texts.
+ */
+import { readFileSync } from 'node:fs';
+import { expect } from '@playwright/test';
+import { dropFile, openCluster, openPage, pause, waitForClock } from '../e2e/controls.ts';
+import { test } from '../e2e/fixtures.ts';
+import { editorOf, HANGING, openEditor, press, runProgram } from '../e2e/programs.ts';
+import { t } from '../e2e/strings.ts';
+import '../support/withSandbox.ts';
+import { keep } from './keep.ts';
+import { readKept } from './keptRuns.ts';
+import { keepLink, openWith, storageOf } from './releasedPage.ts';
+import { nameOfRelease } from './siteSetup.ts';
+
+const RUNS: Readonly<Record<string, [settings: string, faults: string[], atS: number]>> = {
+  clusterOperations: [
+    'rate 50',
+    [
+      '3 add replica of A',
+      '3 give slots 0-99 to B',
+      '4 promote B/1',
+      '5 remove C/1',
+      '6 rebalance slots',
+    ],
+    25,
+  ],
+  replicationOperations: [
+    'mode replication; replicas 2; rate 50',
+    ['3 promote A/1', '6 make A/2 a replica of A'],
+    15,
+  ],
+  sentinelOperations: ['mode sentinel; rate 50', ['3 add sentinel', '4 add replica of A'], 25],
+  sentinelPromotion: ['mode sentinel; rate 50', ['3 promote A/2'], 35],
+  stoppedOperation: ['rate 50', ['3 add shard', '12 stop operation 1'], 15],
+  hotKeyTraffic: [
+    'server-size small; traffic even; rate 300; ttl 60; fill-on-miss yes; read-from both',
+    ['3 kill A', '8 set rate 4000, traffic hot on the clients'],
+    10,
+  ],
+  clientInstances: [
+    'instances 3',
+    [
+      '3 cut A, client 1 from all',
+      '4 pause client 2 for 2 s',
+      '5 lose next reply from B',
+      '9 heal',
+    ],
+    12,
+  ],
+  saleProgram: [
+    'mode sentinel; application sale-decr; application-rate 10',
+    ['0 delay replication by 500 ms', '6 kill A'],
+    15,
+  ],
+  lockProgram: [
+    'application lock-set-nx; instances 2',
+    ['4 pause client 1 for 5 s', '5 kill C'],
+    12,
+  ],
+};
+
+for (const [name, [settings, faults, atS]] of Object.entries(RUNS))
+  test(name, async ({ page }) => {
+    await openWith(page, settings, faults, atS);
+    await keepLink(page, name);
+  });
+
+test('editor', async ({ page }) => {
+  await openCluster(page);
+  await openEditor(page);
+  await runProgram(page, HANGING);
+  await expect(page.getByRole('alert')).toContainText(t('program.hung'));
+  const source = readKept(`${nameOfRelease()}/try/program.txt`);
+  await runProgram(page, source);
+  await waitForClock(page, 6);
+  await pause(page);
+  await editorOf(page).press('ControlOrMeta+End');
+  await page.keyboard.insertText('// 未运行');
+  await expect.poll(async () => (await storageOf(page))['slotscope.programs']).toContain('未运行');
+  const storage = await storageOf(page);
+  keep('editor.json', { storage, shown: `${source}// 未运行`, blocked: [HANGING] });
+  await keepLink(page, 'ownProgram');
+});
+
+for (const name of ['traffic', 'application'])
+  test(`saved question ${name}`, async ({ page, context }) => {
+    await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+    await openPage(page);
+    await dropFile(page, readKept(`${nameOfRelease()}/try/${name}.question.json`));
+    const download = page.waitForEvent('download');
+    await press(page, t('runs.saveFile'));
+    keep(`questions/${name}.json`, readFileSync(await (await download).path(), 'utf8'));
+    await press(page, t('runs.copyLink'));
+    const copied = (): Promise<string> => page.evaluate(() => navigator.clipboard.readText());
+    await expect.poll(copied).toContain('#ask.');
+    keep(`questions/${name}.link.txt`, `${(await copied()).split('#')[1]}\n`);
+  });
