@@ -1,12 +1,12 @@
 /**
  * Builds the page into dist. `--url https://host/path/` sets the URL where it will be hosted, which
  * enables images in link previews. `--course FOLDER` reads lessons and saved runs from that folder
- * instead of course/.
+ * instead of course/. Their defaults are `SLOTSCOPE_URL_OF` and `SLOTSCOPE_COURSE`.
  */
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { readCommandLine } from '../src/cli/arguments.mjs';
-import { runTool } from '../bin/run.mjs';
+import { DIST, ensurePageIsBuilt } from './build/buildPage.mjs';
 
 const SPECS = /** @type {const} */ ({ url: { kind: 'text' }, course: { kind: 'text' } });
 
@@ -22,5 +22,7 @@ if (course !== '' && statSync(course, { throwIfNoEntry: false })?.isDirectory() 
   console.error(`--course must be a folder, but there is no folder at ${course}`);
   process.exit(1);
 }
-const env = { SLOTSCOPE_URL_OF: url, SLOTSCOPE_COURSE: course };
-process.exitCode = await runTool('vite/bin/vite.js', ['build'], { env });
+if (url !== '') process.env['SLOTSCOPE_URL_OF'] = url;
+if (course !== '') process.env['SLOTSCOPE_COURSE'] = course;
+if (!(await ensurePageIsBuilt())) process.exit(1);
+console.log(`The site in ${DIST} is up to date.`);

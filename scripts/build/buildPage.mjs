@@ -1,20 +1,18 @@
-import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { fingerprintOf, readStamp, writeStamp } from './fingerprint.mjs';
 import { ROOT, runTool } from '../../bin/run.mjs';
-import { ROOT_DOCUMENTS } from '../../tools/vite/siteDocuments.mjs';
+import { courseFolder, ROOT_DOCUMENTS, siteUrl } from '../../tools/vite/siteDocuments.mjs';
 
 /** The files and folders that the page is built from. */
 const SOURCES = [
   ...ROOT_DOCUMENTS,
-  'course',
   'docs',
   'guide',
   'index.html',
   'package.json',
   'package-lock.json',
   'public',
-  'scripts',
+  'scripts/build',
   'src',
   'tools/build',
   'tools/vite',
@@ -28,17 +26,18 @@ const STAMP = '.build/page.fingerprint';
 export const DIST = join(ROOT, 'dist');
 
 /**
- * Builds the page into dist, unless an up-to-date build exists.
+ * Builds the page into dist, unless an up-to-date build exists. A build with another URL or course is
+ * out of date, and so is one whose files have been edited.
  *
  * @returns {Promise<boolean>} false when the build failed
  */
 export async function ensurePageIsBuilt() {
-  const fingerprint = fingerprintOf(SOURCES);
-  const isFresh = existsSync(join(DIST, 'index.html')) && readStamp(STAMP) === fingerprint;
-  if (isFresh) return true;
+  const inputs = [fingerprintOf(SOURCES), fingerprintOf(['.'], courseFolder()), siteUrl()];
+  const fingerprint = () => [...inputs, fingerprintOf(['dist'])].join('\n');
+  if (readStamp(STAMP) === fingerprint()) return true;
   // Test runners set NODE_ENV to `test`, which would select React's development build.
   const env = { NODE_ENV: 'production' };
   if ((await runTool('vite/bin/vite.js', ['build'], { env })) !== 0) return false;
-  writeStamp(STAMP, fingerprint);
+  writeStamp(STAMP, fingerprint());
   return true;
 }

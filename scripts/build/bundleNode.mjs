@@ -21,11 +21,12 @@ const SOURCES = [
   'scripts/build/bundleNode.mjs',
   'bin',
   'src',
-  'test/support',
-  'test/conformance',
-  'test/lessons/challenges',
-  'tools',
+  'tools/vite/constantFunctions.mjs',
+  'tools/vite/foldConstants.mjs',
+  'tools/vite/webMediaTypes.mjs',
 ];
+/** The further folders that an entry point outside src and bin may import. */
+const TOOL_SOURCES = ['test/support', 'test/conformance', 'test/lessons/challenges', 'tools'];
 
 const LIBRARY = join(ROOT, 'src/bridge/library');
 
@@ -113,18 +114,25 @@ async function addLibraryFiles(folder) {
 async function bundle(name, entries, output, noExternal, complete = async () => {}) {
   const folder = join(ROOT, '.build/node', name);
   const stamp = `.build/node/${name}.fingerprint`;
-  const fingerprint = fingerprintOf([...Object.values(entries), ...SOURCES]);
+  const paths = Object.values(entries);
+  const isShipped = paths.every((path) => /^(src|bin)\//.test(path));
+  const fingerprint = fingerprintOf([...paths, ...SOURCES, ...(isShipped ? [] : TOOL_SOURCES)]);
   const extension = output.format === 'cjs' ? 'cjs' : 'mjs';
-  const isThere = Object.keys(entries).every((file) =>
-    existsSync(join(folder, `${file}.${extension}`)),
-  );
-  if (isThere && readStamp(stamp) === fingerprint) return folder;
+  const isFresh = () =>
+    readStamp(stamp) === fingerprint &&
+    Object.keys(entries).every((file) => existsSync(join(folder, `${file}.${extension}`)));
+  if (isFresh()) return folder;
 
   // Build in a temporary folder and rename it, so that a concurrent run never sees a partial
   // bundle.
   const aside = `${folder}.${process.pid}`;
   await build(entries, aside, output, noExternal);
   await complete(aside);
+  // A concurrent run may have finished the same bundle, and may be using it now.
+  if (isFresh()) {
+    rmSync(aside, { recursive: true });
+    return folder;
+  }
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(join(folder, '..'), { recursive: true });
   renameSync(aside, folder);

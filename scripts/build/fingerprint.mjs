@@ -10,24 +10,27 @@ import { ROOT } from '../../bin/run.mjs';
  * switch or a deleted file. Reading all of src takes less than 50 ms.
  *
  * @param {readonly string[]} paths files and folders of the project; missing ones are skipped
+ * @param {string} [root] the folder that has these paths; its own location is not hashed
  * @returns {string}
  */
-export function fingerprintOf(paths) {
+export function fingerprintOf(paths, root = ROOT) {
   const hash = createHash('sha256');
-  for (const path of paths) addPath(hash, path);
+  for (const path of paths) addPath(hash, root, path);
   return hash.digest('hex');
 }
 
 /**
  * @param {import('node:crypto').Hash} hash
+ * @param {string} root
  * @param {string} path
  */
-function addPath(hash, path) {
-  const stats = statSync(join(ROOT, path), { throwIfNoEntry: false });
+function addPath(hash, root, path) {
+  const stats = statSync(join(root, path), { throwIfNoEntry: false });
   if (stats?.isDirectory()) {
-    for (const name of readdirSync(join(ROOT, path)).toSorted()) addPath(hash, `${path}/${name}`);
+    for (const name of readdirSync(join(root, path)).toSorted())
+      addPath(hash, root, `${path}/${name}`);
   } else if (stats) {
-    hash.update(`${path}\0${stats.size}\0`).update(readFileSync(join(ROOT, path)));
+    hash.update(`${path}\0${stats.size}\0`).update(readFileSync(join(root, path)));
   }
 }
 

@@ -1,38 +1,41 @@
 /** Tests a teacher's own course site, built in the same way as by the GitHub Pages workflow. */
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from '@playwright/test';
 import { runTool } from '../../bin/run.mjs';
 import { startStaticServer } from '../../bin/staticServer.mjs';
-import { command, kill, openCluster, openSheet, rowOf } from './controls.ts';
+import { DIST } from '../../scripts/build/buildPage.mjs';
+import { IS_DIST_PUBLISHED, PUBLISHED_ENV } from '../published/publishedSite.ts';
+import { openSheet, rowOf } from './controls.ts';
 import { test } from './fixtures.ts';
-import { t } from './strings.ts';
 
-const LESSON = {
-  name: 'week-one',
-  title: 'What is <Redis>?',
-  opensAtS: 5,
-  steps: [{ says: 'Welcome to our course.' }],
-  goal: { event: 'node.pfail' },
-};
+let site = DIST;
+
+test.beforeAll(async () => {
+  if (IS_DIST_PUBLISHED) return;
+  test.setTimeout(540_000);
+  site = test.info().outputPath('site');
+  const env = { NODE_ENV: 'production', ...PUBLISHED_ENV };
+  const build = ['build', '--outDir', site, '--sourcemap', 'false', '--logLevel', 'error'];
+  expect(await runTool('vite/bin/vite.js', build, { env })).toBe(0);
+});
+
+test('lessons, the guide and the manual have preview pictures, and the site has a sitemap', () => {
+  const url = PUBLISHED_ENV.SLOTSCOPE_URL_OF;
+  const read = (path: string): string => readFileSync(join(site, path), 'latin1');
+
+  for (const path of ['l/week-one.html', 'guide/lost-writes.html', 'manual/hosting.html']) {
+    const [, picture = ''] = /"og:image" content="(.*?)"/.exec(read(path)) ?? [];
+    expect(picture).toContain(url);
+    expect(read(picture.slice(url.length)).slice(1, 4)).toBe('PNG');
+  }
+  expect(read('sitemap.xml')).toContain(`${url}manual/hosting.html`);
+  expect(read('404.html')).toContain(`href="${url}guide/"`);
+});
 
 test("a course's lessons and runs are listed first, with links, thumbnails and teaching plans", async ({
   page,
-}, info) => {
-  test.slow();
-  const [course, site] = [info.outputPath('course'), info.outputPath('site')];
-  mkdirSync(course, { recursive: true });
-  writeFileSync(join(course, 'title.txt'), 'Databases II');
-  writeFileSync(join(course, 'lesson.json'), JSON.stringify(LESSON));
-  await openCluster(page);
-  await kill(page, 'B');
-  const download = page.waitForEvent('download');
-  await command(page, t('topbar.saveFile'));
-  await (await download).saveAs(join(course, '01 The night B died.json'));
-  await page.goto('about:blank');
-  const env = { NODE_ENV: 'production', SLOTSCOPE_COURSE: course };
-  const build = ['build', '--outDir', site, '--sourcemap', 'false', '--logLevel', 'error'];
-  expect(await runTool('vite/bin/vite.js', build, { env })).toBe(0);
+}) => {
   const server = await startStaticServer({ folder: site, basePath: '/fork/' });
 
   try {

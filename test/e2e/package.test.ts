@@ -21,6 +21,7 @@ import { expect, test } from '@playwright/test';
 import { freePorts, lineOf } from '../conformance/bridge/RunningBridge.ts';
 import { runProgram } from '../conformance/bridge/runProgram.ts';
 import { clusterNodesText } from '../../tools/benchmarks/clusterNodesText.ts';
+import { cachedArchivePath } from '../published/cachedArchive.ts';
 import { installCompat } from '../support/installCompat.ts';
 import { findGo, findPython } from '../support/otherLanguages.ts';
 import { linksIn } from '../support/tidy/markdown.ts';
@@ -44,7 +45,9 @@ function npm(args: readonly string[]): Promise<unknown> {
 }
 
 test.beforeAll(async () => {
-  await npm(['pack', '--pack-destination', folder]);
+  const cached = cachedArchivePath();
+  if (existsSync(cached)) cpSync(cached, join(folder, 'slotscope.tgz'));
+  else await npm(['pack', '--pack-destination', folder]);
   const [packed = ''] = readdirSync(folder);
   const args = ['install', '--offline', '--prefix', folder, join(folder, packed)];
   await npm(args);

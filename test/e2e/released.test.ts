@@ -8,7 +8,7 @@ import {
   readKept,
 } from '../released/keptRuns.ts';
 import { shownLesson, shownSettings } from '../released/shown.ts';
-import { exampleSetup } from '../support/ApplicationRun.ts';
+import { applicationSetup } from '../support/ApplicationRun.ts';
 import { applicationLink } from './applicationLink.ts';
 import { consoleLine, dropFile, openCluster, openPage, openSheet, rowOf } from './controls.ts';
 import { test } from './fixtures.ts';
@@ -130,9 +130,7 @@ test('the editor has the text and the blocked program that release effdfecd8 sto
   await page.context().grantPermissions(['clipboard-read']);
   for (const key of ['a', 'c']) await editorOf(page).press(`ControlOrMeta+${key}`);
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(shown);
-  const setup = exampleSetup('sale-decr', 'mode sentinel');
-  const workload = { ...setup.workload, application: { source: blocked[0], ratePerSecond: 1 } };
-  await page.goto(`./#${applicationLink({ ...setup, workload }, 1)}`);
+  await page.goto(`./#${applicationLink(applicationSetup(blocked[0]), 1)}`);
   await expect(page.getByRole('alert')).toContainText(t('program.blocked'));
 });
 

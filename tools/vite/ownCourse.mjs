@@ -5,6 +5,7 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { readCourse, titleOfRun } from './readCourse.mjs';
+import { courseFolder } from './siteDocuments.mjs';
 import { ROOT, run } from '../../bin/run.mjs';
 
 /** @typedef {import('./readCourse.mjs').CourseFiles} CourseFiles */
@@ -17,7 +18,7 @@ const RUN = 'course-run-';
  * is never published.
  */
 export async function loadCourse() {
-  const folder = process.env['SLOTSCOPE_COURSE'] || join(ROOT, 'course');
+  const folder = courseFolder();
   const course = await readCourse(folder);
   const played = typeof course === 'string' ? course : await playedRunsOf(course);
   if (typeof course !== 'string' && typeof played !== 'string')

@@ -1,6 +1,6 @@
-/** The inputs of the guide and the manual. */
+/** The inputs of the site: its documents, its URL and its course. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { ROOT } from '../../bin/run.mjs';
 
 export const ROOT_DOCUMENTS = [
@@ -28,4 +28,9 @@ export function readDocuments() {
 export function siteUrl() {
   const url = process.env['SLOTSCOPE_URL_OF'] ?? '';
   return url === '' ? null : url.replace(/\/*$/, '/');
+}
+
+/** @returns {string} the `--course` of the build */
+export function courseFolder() {
+  return resolve(ROOT, process.env['SLOTSCOPE_COURSE'] || 'course');
 }

@@ -17,7 +17,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { ensurePageIsBuilt } from '../../../scripts/build/buildPage.mjs';
 import { bundlePackage } from '../../../scripts/build/bundleNode.mjs';
 import { ROOT } from '../../../bin/run.mjs';
@@ -46,7 +46,6 @@ beforeAll(async () => {
   mkdirSync(`${site}-private`);
   for (const folder of [project, `${site}-private`])
     writeFileSync(join(folder, MARKER_FILE), MARKER);
-  writeFileSync(join(site, 'large.txt'), Buffer.alloc(32_000_000));
   const files = readdirSync(site, { recursive: true, encoding: 'utf8' }).filter(
     (path) => statSync(join(site, path)).size < 50_000,
   );
@@ -119,6 +118,8 @@ describe.each([
   }, 120_000);
 
   test('aborted downloads leave it running', async () => {
+    writeFileSync(join(site, 'large.txt'), Buffer.alloc(32_000_000));
+    onTestFinished(() => rmSync(join(site, 'large.txt')));
     const downloads = ['identity', 'gzip', 'br'].map((encoding) =>
       get('/large.txt', `Accept-Encoding: ${encoding}\r\n`, 'duringResponse'),
     );
