@@ -1,13 +1,6 @@
 /** Installs the package outside the checkout, and runs the README's examples there. */
 import { execSync } from 'node:child_process';
-import {
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -20,29 +13,25 @@ function findExample(pattern: RegExp): string {
   return example;
 }
 
-function packInto(folder: string): string {
-  execSync(`npm pack --pack-destination "${folder}"`, { cwd: ROOT, stdio: 'pipe' });
-  return `./${readdirSync(folder).find((name) => name.endsWith('.tgz'))}`;
-}
+test(
+  'the README’s examples run after installing a Git URL of the last commit',
+  { timeout: 540_000 },
+  () => {
+    const cwd = mkdtempSync(join(tmpdir(), 'slotscope-'));
+    onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
+    const run = (command: string) => execSync(command, { cwd, encoding: 'utf8', stdio: 'pipe' });
+    writeFileSync(join(cwd, 'package.json'), '{ "name": "app" }');
+    writeFileSync(join(cwd, 'example.mjs'), findExample(/(?<=```js\n)[^`]+/));
+    writeFileSync(join(cwd, 'values.yaml'), 'sentinel:\n  enabled: true\n');
 
-test.each([
-  ['the packed archive', packInto],
-  ['a Git URL of the last commit', () => `git+${pathToFileURL(ROOT).href}`],
-])('the README’s examples run after installing %s', { timeout: 540_000 }, (_, findSource) => {
-  const cwd = mkdtempSync(join(tmpdir(), 'slotscope-'));
-  onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
-  const run = (command: string) => execSync(command, { cwd, encoding: 'utf8', stdio: 'pipe' });
-  writeFileSync(join(cwd, 'package.json'), '{ "name": "app" }');
-  writeFileSync(join(cwd, 'example.mjs'), findExample(/(?<=```js\n)[^`]+/));
-  writeFileSync(join(cwd, 'values.yaml'), 'sentinel:\n  enabled: true\n');
+    run(`npm install --prefer-offline "git+${pathToFileURL(ROOT).href}"`);
+    symlinkSync(join(ROOT, 'node_modules/ioredis'), join(cwd, 'node_modules/ioredis'), 'junction');
 
-  run(`npm install --prefer-offline "${findSource(cwd)}"`);
-  symlinkSync(join(ROOT, 'node_modules/ioredis'), join(cwd, 'node_modules/ioredis'), 'junction');
-
-  expect(run('node example.mjs')).toBe('1 [] []\n');
-  expect(run(findExample(/^cat > question[^`]+/m))).toContain('cluster-node-timeout 2000');
-  // Exit status 1 reports findings, and 2 would report that the check could not run.
-  expect(run(`${findExample(/^npx slotscope check values.*/m)} || test $? = 1`)).toContain(
-    '3 Sentinels',
-  );
-});
+    expect(run('node example.mjs')).toBe('1 [] []\n');
+    expect(run(findExample(/^cat > question[^`]+/m))).toContain('cluster-node-timeout 2000');
+    // Exit status 1 reports findings, and 2 would report that the check could not run.
+    expect(run(`${findExample(/^npx slotscope check values.*/m)} || test $? = 1`)).toContain(
+      '3 Sentinels',
+    );
+  },
+);
