@@ -1,22 +1,29 @@
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { stripVTControlCharacters } from 'node:util';
+import { setFlagsFromString } from 'node:v8';
 import { configDefaults, defineConfig, type TestProjectConfiguration } from 'vitest/config';
+import { TEST_FLAGS } from './scripts/test/testFlags.mjs';
+
+// A worker thread accepts no V8 flags of its own, and uses those of the process.
+for (const flag of TEST_FLAGS) setFlagsFromString(flag);
 
 /** Unit test files to leave out. Vitest's own `--exclude` does not apply to projects. */
 const EXCLUDED = process.env['SLOTSCOPE_EXCLUDED_TESTS']?.split(',').filter(Boolean) ?? [];
 
-const SIMULATION = 'base protocol formats scenarios engine sandbox analysis lessons host'.split(
-  ' ',
-);
+/** The folders of `src` that need neither JSX nor Vite. */
+const NATIVE_FOLDERS = [
+  ...'base protocol formats scenarios engine sandbox analysis lessons host'.split(' '),
+  ...'twin guide charts i18n sentences store files bridge cli'.split(' '),
+];
 /** Matches the project's folder, whatever punctuation and separators its path has. */
 const ROOT_PATTERN = fileURLToPath(new URL('.', import.meta.url))
   .slice(0, -1)
   .replaceAll(/\W/g, '.');
 
 /**
- * Node loads the simulation's folders itself. Vitest's module runner turns each use of an import
- * into a getter call, which makes a simulation about twice as slow. These folders import only each
+ * Node loads these folders itself. Vitest's module runner turns each use of an import
+ * into a getter call, which makes a simulation about twice as slow. The folders import only each
  * other, so no module is loaded twice.
  */
 const NATIVE_SIMULATION = {
@@ -25,7 +32,11 @@ const NATIVE_SIMULATION = {
     new URL('scripts/typescript/registerStripTypes.mjs', import.meta.url).href,
   ],
   server: {
-    deps: { external: [new RegExp(`${ROOT_PATTERN}/src/(?:${SIMULATION.join('|')})/.*[.]ts$`)] },
+    deps: {
+      external: [
+        new RegExp(`${ROOT_PATTERN}/src/(?:${NATIVE_FOLDERS.join('|')})/.*[.](?:ts|mjs)$`),
+      ],
+    },
   },
 };
 
@@ -70,6 +81,7 @@ function unitProject(name: string, stem: string, exclude: string[] = []): TestPr
         'test/support/withSandbox.ts',
         'test/support/emptyTables.ts',
         'test/support/freshStores.ts',
+        'test/support/seedProperties.ts',
       ],
       pool: 'threads',
       // Tests wait only for virtual time. This timeout allows for busy machines.
@@ -110,7 +122,7 @@ export default defineConfig({
     // Vitest does not see the imports of the folders that Node loads, so it cannot tell which tests an edit affects.
     forceRerunTriggers: [
       ...configDefaults.forceRerunTriggers,
-      `**/src/{${SIMULATION.join(',')}}/**/*.ts`,
+      `**/src/{${NATIVE_FOLDERS.join(',')}}/**/*.{ts,mjs}`,
     ],
     onUnhandledError: saveUnhandledError,
     // A file's suffix selects its project; see docs/developing.md.

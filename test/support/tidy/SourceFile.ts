@@ -94,10 +94,11 @@ export function visit(
   field = '',
 ): void {
   onNode(node, parent, field);
-  for (const [name, value] of Object.entries(node)) {
-    for (const child of Array.isArray(value) ? (value as unknown[]) : [value]) {
-      if (isNode(child)) visit(child, onNode, node, name);
-    }
+  for (const name in node) {
+    const value = node[name];
+    if (Array.isArray(value)) {
+      for (const child of value as unknown[]) if (isNode(child)) visit(child, onNode, node, name);
+    } else if (isNode(value)) visit(value, onNode, node, name);
   }
 }
 

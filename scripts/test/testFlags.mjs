@@ -1,0 +1,14 @@
+import { SHORT_RUN_FLAGS } from '../../bin/shortRunFlags.mjs';
+
+/**
+ * V8 flags for the threads that run unit tests. Each test file uses other parts of the engine, so
+ * by default V8 repeatedly discards compiled code and compiles it again.
+ */
+export const TEST_FLAGS = [
+  ...SHORT_RUN_FLAGS,
+  '--max-semi-space-size=64',
+  '--no-flush-bytecode',
+  '--retain-maps-for-n-gc=1000',
+  // This flag makes V8 optimize fewer functions. Later versions of Node do not have it.
+  ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=400000'] : []),
+];
