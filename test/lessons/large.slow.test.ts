@@ -10,7 +10,8 @@ import { isTrue } from '../../src/analysis/claims/evaluateClaim.ts';
 import type { RunFacts } from '../../src/protocol/claims/RunFacts.ts';
 import { NodeField } from '../../src/protocol/Frame.ts';
 import { claimsOf, contradictions } from '../support/lessonWalk/contradictions.ts';
-import { walkLesson } from '../support/lessonWalk/walkLesson.ts';
+import { LessonBench } from '../support/LessonBench.ts';
+import { walkOn, walkOtherChoices } from '../support/lessonWalk/walkLesson.ts';
 import type { ClaimMetricName } from '../../src/protocol/claims/metricNames.table.ts';
 
 /** A long timeout, to allow for a busy machine. */
@@ -18,7 +19,10 @@ const TIMEOUT_MS = 400_000;
 
 /** Plays the lesson with the checks that apply to every lesson. Steps count from 1. */
 async function play(lesson: Lesson) {
-  const stops = await walkLesson(lesson);
+  const bench = new LessonBench();
+  await bench.player.open(lesson, 0, 42);
+  expect(isTrue(lesson.idle!, bench.factsAfterIdling())).toBe(true);
+  const stops = [...(await walkOn(bench, 0)), ...(await walkOtherChoices(bench, lesson))];
   const stopAt = (step: number) => stops.find(({ place }) => place === `${lesson.name}/${step}`);
   const factsAt = (step: number) => stopAt(step)?.facts as RunFacts;
 

@@ -1,10 +1,10 @@
 /**
  * Plays every lesson on the real engine, and checks that it can be solved and that its sentences
- * match the run.
+ * match the run and the screen.
  */
-import { describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { LESSONS } from '../../src/lessons/courses.ts';
-import type { Lesson, Step } from '../../src/formats/lessons/Lesson.ts';
+import type { Step } from '../../src/formats/lessons/Lesson.ts';
 import type { LessonState } from '../../src/lessons/LessonState.ts';
 import { LENGTH_MAX } from '../../src/lessons/reading.ts';
 import { formatStep } from '../../src/lessons/formatStep.ts';
@@ -12,15 +12,18 @@ import { isTrue } from '../../src/analysis/claims/evaluateClaim.ts';
 import type { LocalizedText } from '../../src/protocol/LocalizedText.ts';
 import { ANSWERS } from '../support/lessonAnswers.ts';
 import { LessonBench } from '../support/LessonBench.ts';
+import type { RunFacts } from '../../src/protocol/claims/RunFacts.ts';
+import { TAKEOVER } from '../../src/lessons/failover/takeover.ts';
+import { isUnread } from '../support/lessonWalk/claimsIn.ts';
+import { claimsOf, contradictions } from '../support/lessonWalk/contradictions.ts';
+import {
+  walkLesson,
+  walkOn,
+  walkOtherChoices,
+  type Stop,
+} from '../support/lessonWalk/walkLesson.ts';
 import { SMALL_LESSONS } from '../support/smallLessons.ts';
 import { placeholdersIn } from '../../src/formats/lessons/placeholders.ts';
-
-/**
- * Lessons that overload a server get a shorter idle time, because one simulated second
- * costs them as much CPU as a minute costs other lessons.
- */
-const idleUs = ({ world }: Lesson): number =>
-  world.serverSize === 'small' ? 1_000_000 : 30_000_000;
 
 const format = (value: number): string => String(Math.round(value));
 
@@ -35,57 +38,76 @@ function revealOf(states: readonly LessonState[], at: number): LessonState | und
   return states.find((state) => state.at > at && state.lesson.steps[state.at]?.reveals === true);
 }
 
-describe.each(SMALL_LESSONS.map((lesson) => [lesson.name, lesson] as const))(
-  '%s',
-  (_, lesson: Lesson) => {
-    test('can be solved, with every step in its turn', async () => {
-      const bench = new LessonBench();
-      const end = await bench.solve(lesson);
-      const { states } = bench;
+describe.each(SMALL_LESSONS.map((lesson) => [lesson.name, lesson] as const))('%s', (_, lesson) => {
+  let states: readonly LessonState[] = [];
+  let stops: readonly Stop[] = [];
+  let idleFacts: RunFacts;
+  beforeAll(async () => {
+    const bench = new LessonBench();
+    await bench.player.open(lesson, 0, 42);
+    idleFacts = bench.factsAfterIdling();
+    const solution = await walkOn(bench, 0);
+    states = [...bench.states];
+    stops = [...solution, ...(await walkOtherChoices(bench, lesson))];
+  });
 
-      expect(states.map(({ at }) => at)).toEqual(lesson.steps.map((_step, at) => at));
-      expect(isTrue(lesson.goal!, end.facts)).toBe(true);
-      for (const state of states)
-        for (const language of ['en', 'zh'] as const)
-          expect(textOf(state, language)).not.toMatch(/–|NaN/);
-      // Exactly one option of each prediction is true.
-      for (const [at, { prediction }] of lesson.steps.entries()) {
-        const reveal = revealOf(states, at);
-        if (prediction === undefined) continue;
-        const comeTrue = prediction.options.filter(
-          ({ isTrue: claim }) => reveal && isTrue(claim, reveal.facts),
-        );
-        expect(comeTrue.map(({ text }) => text.en)).toEqual([
-          ANSWERS[`${lesson.name}/${at + 1}`]?.[0],
-        ]);
+  test('can be solved, with every step in its turn', () => {
+    expect(states.map(({ at }) => at)).toEqual(lesson.steps.map((_step, at) => at));
+    expect(isTrue(lesson.goal!, states.at(-1)!.facts)).toBe(true);
+    for (const state of states)
+      for (const language of ['en', 'zh'] as const)
+        expect(textOf(state, language)).not.toMatch(/–|NaN/);
+    // Exactly one option of each prediction is true.
+    for (const [at, { prediction }] of lesson.steps.entries()) {
+      const reveal = revealOf(states, at);
+      if (prediction === undefined) continue;
+      const comeTrue = prediction.options.filter(
+        ({ isTrue: claim }) => reveal && isTrue(claim, reveal.facts),
+      );
+      expect(comeTrue.map(({ text }) => text.en)).toEqual([
+        ANSWERS[`${lesson.name}/${at + 1}`]?.[0],
+      ]);
+    }
+  });
+
+  test('ends as described without user input', () => {
+    expect(isTrue(lesson.idle!, idleFacts)).toBe(true);
+  });
+
+  test('describes what is on screen, whatever the user chooses', () => {
+    expect([...new Set(stops.flatMap(contradictions))]).toEqual([]);
+    for (const stop of stops)
+      expect([stop.place, ...claimsOf(stop, 'zh')]).toEqual([stop.place, ...claimsOf(stop, 'en')]);
+    // The closing text depends on whether the user solved the task.
+    const endings = (isSolved: boolean): readonly string[] =>
+      stops.flatMap((stop) => (stop.isSolved === isSolved ? [stop.sentence.en] : []));
+    const solved = endings(true);
+    expect(endings(false).filter((text) => solved.includes(text))).toEqual([]);
+  });
+});
+
+test.each(LESSONS)('the sentences of $name fit into the bar, in both languages', (lesson) => {
+  for (const { text, orElse } of lesson.steps)
+    for (const sentence of orElse === undefined ? [text] : [text, orElse])
+      for (const language of ['en', 'zh'] as const) {
+        const filled = sentence[language].replaceAll(/\{\w+\}/g, '2.01 s');
+        expect(filled.length).toBeLessThanOrEqual(LENGTH_MAX[language]);
+        expect(placeholdersIn(sentence.en)).toEqual(placeholdersIn(sentence.zh));
       }
-    }, 120_000);
-  },
-);
+});
 
-describe.each(LESSONS.map((lesson) => [lesson.name, lesson] as const))(
-  '%s',
-  (_, lesson: Lesson) => {
-    test('ends as described without user input', async () => {
-      const { bench, player } = new LessonBench();
-      await player.open(lesson, 0, 42);
-      const { summary, events, replies } = bench.get('run.ahead', {
-        waits: [],
-        withinUs: idleUs(lesson),
-      });
-      const { facts } = player.state as LessonState;
+test('a sentence about the wrong node is found, in either language', async () => {
+  const steps = TAKEOVER.steps.map((step, at) =>
+    at === 1 ? { ...step, text: { en: 'B is down.', zh: 'B 已宕机。' } } : step,
+  );
+  const stops = await walkLesson({ ...TAKEOVER, steps });
+  expect(stops.flatMap(contradictions)).toEqual([
+    'takeover/2 “B is down.”: B runs',
+    'takeover/2 “B 已宕机。”: B runs',
+  ]);
+});
 
-      expect(isTrue(lesson.idle!, { ...facts, summary, events, replies })).toBe(true);
-    }, 120_000);
-
-    test('its sentences fit into the bar, in both languages', () => {
-      for (const { text, orElse } of lesson.steps)
-        for (const sentence of orElse === undefined ? [text] : [text, orElse])
-          for (const language of ['en', 'zh'] as const) {
-            const filled = sentence[language].replaceAll(/\{\w+\}/g, '2.01 s');
-            expect(filled.length).toBeLessThanOrEqual(LENGTH_MAX[language]);
-            expect(placeholdersIn(sentence.en)).toEqual(placeholdersIn(sentence.zh));
-          }
-    });
-  },
-);
+test('an unrecognized statement about a node is detected', () => {
+  expect(isUnread('They say that A was elected.', 'en')).toBe(true);
+  expect(isUnread('If A was elected, we would know.', 'en')).toBe(false);
+});

@@ -8,6 +8,7 @@ import type { Lesson } from '../../src/formats/lessons/Lesson.ts';
 import type { LessonHost } from '../../src/lessons/LessonHost.ts';
 import { LessonPlayer } from '../../src/lessons/LessonPlayer.ts';
 import { isAsked, needsPrediction, type LessonState } from '../../src/lessons/LessonState.ts';
+import type { RunFacts } from '../../src/protocol/claims/RunFacts.ts';
 import { HostBench } from './hostBench.ts';
 import './withSandbox.ts';
 
@@ -34,6 +35,15 @@ export class LessonBench {
       },
     };
     this.player = new LessonPlayer(host);
+  }
+
+  /** Looks ahead to the facts of the open lesson if the user does nothing. The run is not affected. */
+  factsAfterIdling(): RunFacts {
+    const { lesson, facts } = this.player.state as LessonState;
+    // One second of an overloaded server costs as much CPU time as a minute of another lesson.
+    const withinUs = lesson.world.serverSize === 'small' ? 1_000_000 : 30_000_000;
+    const { summary, events, replies } = this.bench.get('run.ahead', { waits: [], withinUs });
+    return { ...facts, summary, events, replies };
   }
 
   /** Plays the whole lesson, choosing the actions that solve it. */

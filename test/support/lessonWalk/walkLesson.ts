@@ -41,9 +41,14 @@ const WANTS = { beliefs: true, slots: false, seenBy: -1, packets: true } as cons
  */
 export async function walkLesson(lesson: Lesson, seed = 42): Promise<readonly Stop[]> {
   const bench = new LessonBench();
+  await bench.player.open(lesson, 0, seed);
+  return [...(await walkOn(bench, 0)), ...(await walkOtherChoices(bench, lesson))];
+}
+
+/** Returns to each choice of a lesson that has been solved, and plays its other actions. */
+export async function walkOtherChoices(bench: LessonBench, lesson: Lesson): Promise<Stop[]> {
   const { player } = bench;
-  await player.open(lesson, 0, seed);
-  const stops = await walkOn(bench, 0);
+  const stops: Stop[] = [];
   for (const [at, step] of lesson.steps.entries()) {
     if (!offersChoice(step)) continue;
     for (let choice = 1; choice < (step.actions?.length ?? 0); choice++) {
@@ -54,7 +59,8 @@ export async function walkLesson(lesson: Lesson, seed = 42): Promise<readonly St
   return stops;
 }
 
-async function walkOn(bench: LessonBench, choice: number): Promise<Stop[]> {
+/** Plays to the end. Choices count from the action that solves a step, so 0 solves the lesson. */
+export async function walkOn(bench: LessonBench, choice: number): Promise<Stop[]> {
   const { player } = bench;
   const stops: Stop[] = [];
   for (let turns = 0; turns < TURNS_MAX; turns++) {
@@ -83,7 +89,8 @@ function stopAt(bench: LessonBench, state: LessonState): Stop {
 
 function chosen({ lesson, at }: LessonState, choice: number): LessonAction {
   const actions = lesson.steps[at]?.actions ?? [];
-  const action = actions[choice % actions.length];
+  const solving = actions.findIndex(({ solves }) => solves);
+  const action = actions[(Math.max(0, solving) + choice) % actions.length];
   if (action === undefined) throw new Error(`${lesson.name}/${at + 1} has no action`);
   return action;
 }
