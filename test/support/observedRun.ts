@@ -72,11 +72,18 @@ export class ObservedRun {
     return this.give({ type: 'node.kill', node });
   }
 
-  /** Runs in steps of 1 ms until the summary satisfies the condition. */
+  /**
+   * Runs in steps of 1 ms until the summary satisfies the condition. A summary costs far more than a
+   * step, so it is checked only after a step that traced an event, and after every twentieth step.
+   */
   until(isThere: (summary: ClusterSummary) => boolean, withinMs: number): this {
     const startMs = Math.floor(this.world.nowUs / 1_000);
-    for (let ms = startMs + 1; ms <= startMs + withinMs; ms++)
-      if (isThere(this.to(ms).summary)) return this;
+    for (let ms = startMs + 1; ms <= startMs + withinMs; ms++) {
+      const { traceSeq } = this.world;
+      this.to(ms);
+      const isDue = this.world.traceSeq > traceSeq || (ms - startMs) % 20 === 1;
+      if (isDue && isThere(this.summary)) return this;
+    }
     throw new Error(`not reached within ${withinMs} ms`);
   }
 
