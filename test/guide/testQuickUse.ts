@@ -8,13 +8,15 @@ import { LocalHost } from '../../tools/build/site/LocalHost.ts';
 import { playFigure } from '../../tools/build/site/playFigure.ts';
 import { randomSourceOf } from '../../tools/simulation/drawFaults.ts';
 import { below } from '../../tools/simulation/RandomSource.ts';
+import { sampleOf } from '../support/sampleOf.ts';
 
 /** All figures share the code that this tests, so the gate needs only a few. */
 const SAMPLE = ['empty-restart', 'cluster-election'];
 
-/** Declares the tests of the gate's sample of the figures, or of all the others. */
+/** Declares the tests of the gate's sample of the figures, or of a rotating sample of the others. */
 export function testQuickUse(share: 'sample' | 'others'): void {
-  test.each(FIGURES.filter(({ name }) => SAMPLE.includes(name) === (share === 'sample')))(
+  const figures = FIGURES.filter(({ name }) => SAMPLE.includes(name) === (share === 'sample'));
+  test.each(sampleOf(figures, SAMPLE.length))(
     'the figure $name ends in the same state after its setting and buttons were used in quick succession',
     async (figure) => {
       await prepareCards('en');

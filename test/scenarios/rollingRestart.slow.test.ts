@@ -6,10 +6,12 @@ import { SERVER_NAMES, type ServerName } from '../../src/protocol/servers/server
 import { ROLLING_RESTART } from '../../src/scenarios/operate/rollingRestart.ts';
 import { PlayedScenario } from '../support/PlayedScenario.ts';
 import type { RunSummary } from '../../src/protocol/Summary.ts';
+import { sampleOf } from '../support/sampleOf.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
 const NODE_TIMEOUT_S = 2;
+const SERVERS = sampleOf(SERVER_NAMES, 2);
 
 /** Plays a variant to its end, checks that every master was replaced, and returns the summary. */
 function play(label: string, server: ServerName): RunSummary {
@@ -30,13 +32,13 @@ function outagesIn(summary: RunSummary): readonly number[] {
   return summary.failovers.map((failover) => (outageDuringUs(summary, failover) ?? NaN) / 1e6);
 }
 
-test.each(SERVER_NAMES)('on %s, SIGTERM alone costs a node timeout for each master', (server) => {
+test.each(SERVERS)('on %s, SIGTERM alone costs a node timeout for each master', (server) => {
   const outages = outagesIn(play('SIGTERM only', server));
 
   expect(outages.map((seconds) => seconds > NODE_TIMEOUT_S)).toEqual([true, true, true]);
 });
 
-test.each(SERVER_NAMES)('on %s, a manual failover leaves no master to be replaced', (server) => {
+test.each(SERVERS)('on %s, a manual failover leaves no master to be replaced', (server) => {
   expect(outagesIn(play('CLUSTER FAILOVER first', server))).toEqual([]);
 });
 

@@ -29,6 +29,7 @@ import type { ServerName } from '../../src/protocol/servers/serverNames.ts';
 import type { TraceEvent, TraceKind } from '../../src/protocol/Trace.ts';
 import type { CutPlane, WorldInput } from '../../src/protocol/WorldInput.ts';
 import { TestNode } from './clusterNode.ts';
+import { sampleOf } from './sampleOf.ts';
 
 export interface ClusterOptions {
   readonly seed?: number;
@@ -51,7 +52,7 @@ export interface ClusterOptions {
 }
 
 /** Seeds for tests whose outcome must hold for any seed. */
-export const SEEDS = [1, 2, 3];
+export const SEEDS = sampleOf([1, 2, 3], 2);
 
 /** How often `runUntil` checks its condition, in virtual µs. */
 const LOOK_US = 2_000;

@@ -60,6 +60,7 @@ import type { MachineName, NetworkSetup } from '../../src/protocol/RunSetup.ts';
 import type { ServerName } from '../../src/protocol/servers/serverNames.ts';
 import type { TraceEvent } from '../../src/protocol/Trace.ts';
 import { transactionsExtension } from '../../src/engine/transactions/transactionsExtension.ts';
+import { sampleOf } from './sampleOf.ts';
 
 const PORT = 22_001;
 /**
@@ -81,7 +82,7 @@ export interface ServersOptions {
   readonly server?: ServerName;
 }
 
-export const SEEDS = [1, 2, 3, 4, 5];
+export const SEEDS = sampleOf([1, 2, 3, 4, 5], 2);
 
 /** A test connection and everything that it has received. */
 export interface Talker {

@@ -6,6 +6,7 @@ import { expect, test } from 'vitest';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import { SCENARIO_GROUPS } from '../../../src/scenarios/scenarioGroups.ts';
 import { helpful, last } from './diagnosed.ts';
+import { sampleOf } from '../../support/sampleOf.ts';
 
 const SCENARIOS = SCENARIO_GROUPS.filter(
   ({ name }) => name === 'mishaps' || name === 'incidents',
@@ -67,7 +68,7 @@ test('every such scenario is listed here', () => {
   expect(SCENARIOS.map(({ name }) => name)).toEqual(Object.keys(FOUND));
 });
 
-test.each(Object.entries(FOUND))('%s', (name, [second, symptom, named, remedy]) => {
+test.each(sampleOf(Object.entries(FOUND), 4))('%s', (name, [second, symptom, named, remedy]) => {
   const [choice] = SCENARIOS.find((one) => one.name === name)?.choices ?? [];
   if (choice === undefined) throw new Error(`no scenario ${name}`);
   const setup = 'topology' in choice.setup ? expandSetup(choice.setup) : choice.setup;

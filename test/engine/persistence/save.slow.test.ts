@@ -117,7 +117,7 @@ describe('snapshots', () => {
 
   test('[PS5] the end of a child is noticed by the cron', () => {
     const waits: number[] = [];
-    for (const seed of SEEDS) {
+    for (const seed of [1, 2, 3, 4, 5]) {
       const s = alone({}, seed);
       s.run(1_000 + seed * 17);
       s.ask(0, 'SET a 1');

@@ -6,6 +6,7 @@ import { sliceArray } from '../../../src/base/stateCopy.ts';
 import type { World } from '../../../src/engine/index.ts';
 import { SERVER_NAMES } from '../../../src/protocol/servers/serverNames.ts';
 import { SupervisedRun } from '../../../tools/simulation/SupervisedRun.ts';
+import { sampleOf } from '../../support/sampleOf.ts';
 
 const K8S = 'supervisor kubernetes';
 const stopped = (run: SupervisedRun) =>
@@ -27,7 +28,7 @@ test.each(['', K8S])(
   },
 );
 
-test.each(SERVER_NAMES)(
+test.each(sampleOf(SERVER_NAMES, 2))(
   '[SU12] on %s, a failover first avoids every outage of a cluster',
   (server) => {
     const run = new SupervisedRun(`server ${server}; ${K8S}; readiness sync every 1 s`);

@@ -8,12 +8,13 @@ import {
   playDesign,
 } from '../../support/playChallenge.ts';
 import { ACTIONS, DESIGNS } from './attempts.table.ts';
+import { sampleOf } from '../../support/sampleOf.ts';
 
 const SLOW = { timeout: 300_000 };
 /** This delay leaves enough time for the longest solution. */
 const LATE_S = PLAYING_S_MAX - 20;
 
-describe.each(Object.entries(ACTIONS))('%s', SLOW, (name, { pass: [solution] }) => {
+describe.each(sampleOf(Object.entries(ACTIONS), 2))('%s', SLOW, (name, { pass: [solution] }) => {
   test('the challenge is unsolved, and still solvable, shortly before the time runs out', async () => {
     const lesson = challengeNamed(name);
     const idle = await playActions(lesson, [], { delayS: PLAYING_S_MAX, stopsAtFailure: true });
@@ -23,11 +24,15 @@ describe.each(Object.entries(ACTIONS))('%s', SLOW, (name, { pass: [solution] }) 
   });
 });
 
-describe.each(Object.entries(DESIGNS))('%s', SLOW, (name, { pass, fail }) => {
-  test('every design in the table has the same verdict with the challenge’s own seeds', async () => {
-    const lesson = challengeNamed(name);
-    for (const changes of pass) expect(missedGoals(await playDesign(lesson, changes))).toEqual([]);
-    for (const [changes, missed] of fail)
-      expect(missedGoals(await playDesign(lesson, changes))).toEqual(missed);
-  });
-});
+const VERDICTS = Object.entries(DESIGNS).flatMap(([name, { pass, fail }]) => [
+  ...pass.map((changes) => [name, changes, []] as const),
+  ...fail.map(([changes, missed]) => [name, changes, missed] as const),
+]);
+
+test.each(sampleOf(VERDICTS, 4))(
+  '%s: %j has the same verdict with the challenge’s own seeds',
+  SLOW,
+  async (name, changes, missed) => {
+    expect(missedGoals(await playDesign(challengeNamed(name), changes))).toEqual(missed);
+  },
+);

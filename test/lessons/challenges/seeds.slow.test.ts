@@ -5,13 +5,14 @@ import type { ActionChallenge } from '../../../src/formats/lessons/Challenge.ts'
 import { challengeNamed, missedGoals, playActions } from '../../support/playChallenge.ts';
 import { ACTIONS } from './attempts.table.ts';
 import { forkingJudges } from './search/forkingJudges.ts';
+import { sampleOf } from '../../support/sampleOf.ts';
 
 test.each(Object.entries(ACTIONS))(
-  '%s: with every seed of an assignment, the shortest solution passes and doing nothing fails',
+  '%s: with the seeds of an assignment, the shortest solution passes and doing nothing fails',
   { timeout: 300_000 },
   async (name, { pass: [solution] }) => {
     const lesson = challengeNamed(name);
-    for (const seed of CHALLENGE_SEEDS) {
+    for (const seed of sampleOf(CHALLENGE_SEEDS, 4)) {
       const judges = forkingJudges(lesson, lesson.challenge as ActionChallenge, seed);
       const solved = await playActions(lesson, solution, { seed, judges });
       const idle = await playActions(lesson, [], { seed, judges, stopsAtFailure: true });

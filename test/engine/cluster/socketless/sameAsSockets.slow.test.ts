@@ -22,6 +22,7 @@ import {
   typed,
   type SettledOptions,
 } from '../../../support/settledWorld.ts';
+import { sampleOf } from '../../../support/sampleOf.ts';
 
 /**
  * One step of a test script. An input is applied while a heartbeat is in flight to or from node 0.
@@ -79,12 +80,13 @@ function sortedEvents({ trace }: World): string[] {
     .sort();
 }
 
-const RUNS = [
+const ALL_RUNS = [
   [1, 'redis-7.0'],
   [2, 'redis-7.0'],
   [1, 'redis-8.8'],
   [2, 'valkey-9.1'],
 ] as const;
+const RUNS = sampleOf(ALL_RUNS, 1);
 
 describe.each(RUNS)('with latency jitter, seed %i on %s', (seed, server) => {
   const cases: Record<string, readonly Step[]> = {

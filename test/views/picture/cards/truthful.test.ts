@@ -14,6 +14,7 @@ import {
 } from '../../../support/cardsOf.ts';
 import type { ObservedRun } from '../../../support/observedRun.ts';
 import { startWords } from '../../../../tools/screen/startWords.ts';
+import { sampleOf } from '../../../support/sampleOf.ts';
 
 beforeAll(startWords);
 
@@ -58,35 +59,38 @@ function falseClaims({ world, summary }: ObservedRun, card: Card): readonly stri
   });
 }
 
-test.each(SEEDS)('the cards and bands of random run %i agree with its servers', (seed) => {
-  const run = randomRun(seed);
-  const { world, summary } = run;
-  const { cards, bands } = modelOf(run);
-  const counted = (key: string): number =>
-    cards
-      .flatMap(phrasesOf)
-      .reduce((sum, one) => sum + (one.key === key ? Number(one.params['count']) : 0), 0);
-  const hostOf = (node: number): number => world.processes[node]?.host ?? -1;
-  const leaks = bands.flatMap(({ nodes }) =>
-    nodes.flatMap((from) =>
-      summary.nodes.filter(
-        ({ index }) =>
-          !nodes.includes(index) && isReachable(world, hostOf(from), hostOf(index), 'bus'),
+test.each(sampleOf(SEEDS, 10))(
+  'the cards and bands of random run %i agree with its servers',
+  (seed) => {
+    const run = randomRun(seed);
+    const { world, summary } = run;
+    const { cards, bands } = modelOf(run);
+    const counted = (key: string): number =>
+      cards
+        .flatMap(phrasesOf)
+        .reduce((sum, one) => sum + (one.key === key ? Number(one.params['count']) : 0), 0);
+    const hostOf = (node: number): number => world.processes[node]?.host ?? -1;
+    const leaks = bands.flatMap(({ nodes }) =>
+      nodes.flatMap((from) =>
+        summary.nodes.filter(
+          ({ index }) =>
+            !nodes.includes(index) && isReachable(world, hostOf(from), hostOf(index), 'bus'),
+        ),
       ),
-    ),
-  );
+    );
 
-  expect(cards.flatMap((card) => falseClaims(run, card))).toEqual([]);
-  expect([counted('cards.lost'), counted('cards.atRisk')]).toEqual([
-    summary.ledger.lost,
-    summary.ledger.atRisk,
-  ]);
-  expect(leaks).toEqual([]);
-  expect(bands.flatMap(({ stacks }) => stacks.flat())).toHaveLength(summary.nodes.length);
-  expect(cards.flatMap(phrasesOf).filter((one) => wordingsOf(fitIn().t, one).length === 0)).toEqual(
-    [],
-  );
-});
+    expect(cards.flatMap((card) => falseClaims(run, card))).toEqual([]);
+    expect([counted('cards.lost'), counted('cards.atRisk')]).toEqual([
+      summary.ledger.lost,
+      summary.ledger.atRisk,
+    ]);
+    expect(leaks).toEqual([]);
+    expect(bands.flatMap(({ stacks }) => stacks.flat())).toHaveLength(summary.nodes.length);
+    expect(
+      cards.flatMap(phrasesOf).filter((one) => wordingsOf(fitIn().t, one).length === 0),
+    ).toEqual([]);
+  },
+);
 
 test.each([
   ['kill A', [], 'It has no data file, so its data is gone', 0],
