@@ -202,7 +202,7 @@ describe.each(RUNS)('with unreachable peers, seed %i on %s', (seed, server) => {
 });
 
 // A killed node cannot be compared exactly, on any server: without sockets, the CPU time of a refused
-// connection is charged to the cron tick. `newerElections.test.ts` counts those attempts instead.
+// connection is charged to the cron tick. `newerElections.long.test.ts` counts those attempts instead.
 test('[DT3] Valkey delays its connection attempts to a node that has lost power', () => {
   const options = { masters: 24, replicas: 0, timeoutMs: 15_000, network: { jitterUs: 0 } };
   const steps = [...UNEVEN, on('host.powerCut', 0), 26_000, on('host.powerOn', 0), 6_000];
