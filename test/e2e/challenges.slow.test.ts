@@ -1,8 +1,9 @@
 /** Solves a design challenge that has only settings. `design.test.ts` moves nodes between sites. */
-import { expect, test, type Locator, type Page } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { axeOf } from './axeOf.ts';
 import { openPage } from './controls.ts';
 import { t } from './strings.ts';
+import { test } from './fixtures.ts';
 
 async function check(page: Page, isSolved: boolean): Promise<Locator> {
   await page.getByRole('button', { name: t('challenge.test_design') }).click();

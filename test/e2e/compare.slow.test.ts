@@ -9,7 +9,7 @@ import { linkTo } from './linkTo.ts';
 import { like, likeChinese, t } from './strings.ts';
 
 // With reduced motion, Compare opens paused.
-test.use({ openDocks: [], contextOptions: { reducedMotion: 'reduce' } });
+test.use({ openDocks: [], reducedMotion: 'reduce' });
 
 const KILL = runOf(['5 kill A']);
 const TIMEOUTS = pairOf(KILL, 'cluster-node-timeout 5000');

@@ -1,12 +1,13 @@
 /** Designs a deployment by hand, with a pointer, the keyboard and taps. */
-import { expect, test, type Locator, type Page } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { axeOf } from './axeOf.ts';
 import { SCREENS, TYPE_MIN_PX } from './layout/layoutFaults.ts';
 import { measurePage } from './layout/measurePage.ts';
 import { like, t } from './strings.ts';
 import { smallTextIn, textFaultsIn } from './textFaults.ts';
+import { test } from './fixtures.ts';
 
-test.use({ reducedMotion: 'reduce', hasTouch: true });
+test.use({ openDocks: [], reducedMotion: 'reduce', hasTouch: true });
 
 function siteOf(page: Page, number: number): Locator {
   return page.getByRole('group', { name: t('cards.site', { number }) });

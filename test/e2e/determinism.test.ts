@@ -96,7 +96,8 @@ async function askInBrowser(
 
 test("Node and Chromium reach the same states, and open each other's links", async ({ page }) => {
   const started = page.waitForEvent('worker');
-  await page.goto('./');
+  // A lesson opens paused, so the page itself uses no CPU time during the comparison.
+  await page.goto('./#one-server');
   const url = (await started).url();
   const bench = new HostBench(engineApi);
   bench.get('run.open', OPENING);
@@ -134,7 +135,7 @@ test.describe(() => {
 
   test('the link of an application has the same result as in Node', async ({ page }) => {
     const started = page.waitForEvent('worker');
-    await page.goto('./');
+    await page.goto('./#one-server');
     const { link, expected } = stressedApplicationLink();
     const [opened] = await askInBrowser(page, (await started).url(), [['run.openLink', { link }]]);
     expect(opened).toMatchObject(expected);

@@ -1,12 +1,7 @@
-import {
-  expect,
-  test as base,
-  type ConsoleMessage,
-  type Page,
-  type Request,
-} from '@playwright/test';
+import { expect, type ConsoleMessage, type Page, type Request } from '@playwright/test';
 import type { DockName, NodePane } from '../../src/store/layout.ts';
 import { discardInputAtGoal } from './advanceUntil.ts';
+import { testInReusedTab } from './testInReusedTab.ts';
 
 /** React commits since the page loaded, counted where React reports them to its developer tools. */
 const COUNT_COMMITS = `
@@ -62,7 +57,7 @@ export function limitFrameRate(): void {
 const BLOCKED = 'Service Worker registration blocked';
 
 /** Playwright's `test`, extended to fail on any error from the page, its worker or the network. */
-export const test = base.extend<{ complaints: string[] } & Options>({
+export const test = testInReusedTab.extend<{ complaints: string[] } & Options>({
   // Slow motion is off unless a test is about it.
   slowMotion: ['never', { option: true }],
   // Most tests use the node list, redis-cli or the timeline's node tracks and details, which are all

@@ -12,8 +12,17 @@ export interface ScenarioRun {
   readonly inputs?: readonly TimedInput[];
 }
 
-/** A link that opens the run, paused at that moment. */
+const links = new Map<string, string>();
+
+/** A link that opens the run, paused at that moment. Many tests ask for the same one. */
 export function linkTo(run: ScenarioRun, atS: number): string {
+  const key = JSON.stringify([run, atS]);
+  const link = links.get(key) ?? simulateLink(run, atS);
+  links.set(key, link);
+  return link;
+}
+
+function simulateLink(run: ScenarioRun, atS: number): string {
   const scenarios = SCENARIO_GROUPS.flatMap((group) => group.scenarios);
   const choice = scenarios.find(({ name }) => name === run.scenario)?.choices[run.choice ?? 0];
   if (choice === undefined) throw new Error(`there is no scenario ${run.scenario}`);

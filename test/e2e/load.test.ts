@@ -6,8 +6,6 @@ import { test } from './fixtures.ts';
 import { loadStates, simulate } from './layout/states.ts';
 import { inputsIn } from './linkTo.ts';
 
-test.use({ storageState: { cookies: [], origins: [] } });
-
 const clientsButton = (page: Page): Locator =>
   page.getByRole('button', { name: 'Change the traffic' });
 const panelOf = (page: Page): Locator => page.getByRole('region', { name: 'Traffic', exact: true });

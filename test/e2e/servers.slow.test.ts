@@ -1,6 +1,7 @@
 /** Choosing the simulated server in the top bar. */
-import { expect, test, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { kill, nodeOf, openPage, openPaused } from './controls.ts';
+import { test } from './fixtures.ts';
 
 const menuOf = (page: Page) => page.getByRole('button', { name: /^Server:/ });
 

@@ -1,7 +1,7 @@
 /** Tests importing deployment descriptions as they appear in tickets and repositories. */
 import { expect } from '@playwright/test';
 import { clusterNodesText } from '../../tools/benchmarks/clusterNodesText.ts';
-import { dropAll, dropFile, openRunning, paste } from './controls.ts';
+import { dropAll, dropFile, openCluster, paste } from './controls.ts';
 import { test } from './fixtures.ts';
 import { like, t } from './strings.ts';
 
@@ -10,7 +10,7 @@ const LOG = '9:X 02 Jan 2024 10:00:00.100 #';
 test('texts of one deployment are dropped and pasted, and each is understood or named', async ({
   page,
 }) => {
-  await openRunning(page);
+  await openCluster(page);
   const form = page.getByRole('dialog', { name: 'New deployment' });
   await test.step('two files at once hold both', async () => {
     await dropAll(page, [
@@ -48,7 +48,7 @@ test('texts of one deployment are dropped and pasted, and each is understood or 
 test('one of two imported deployments is chosen, and a broken file is refused', async ({
   page,
 }) => {
-  await openRunning(page);
+  await openCluster(page);
   const form = page.getByRole('dialog', { name: 'New deployment' });
   const imported = form.getByRole('region', { name: t('setup.importedTitle') });
   const choice = form.getByRole('combobox', {
@@ -76,7 +76,7 @@ test('one of two imported deployments is chosen, and a broken file is refused', 
 test('a pasted cluster above 200 nodes gets a warning and a fix without simulations', async ({
   page,
 }) => {
-  await openRunning(page);
+  await openCluster(page);
   await paste(
     page,
     clusterNodesText(101, (node) => `10.0.0.${node === 101 ? 1 : node + 1}`),

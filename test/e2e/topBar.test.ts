@@ -1,4 +1,4 @@
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import {
   chooseMore,
   clockOf,
@@ -11,11 +11,12 @@ import {
   openSheet,
   pause,
 } from './controls.ts';
+import { test } from './fixtures.ts';
 
 const CONTROLS =
   'button, a[href], input, select, textarea, summary, [role="button"], [role="slider"], [role="separator"][tabindex]';
 
-test.use({ viewport: { width: 1366, height: 768 }, storageState: { cookies: [], origins: [] } });
+test.use({ viewport: { width: 1366, height: 768 }, openDocks: [] });
 
 test('the first screen has at most 55 controls, and leads to the manual and the scenarios', async ({
   page,

@@ -1,5 +1,5 @@
 /** Plays *Break it* and *Fix it* in the workbench, on a desktop, a projector and a phone. */
-import { expect, test, type Locator, type Page } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { axeOf } from './axeOf.ts';
 import {
   cardOf,
@@ -15,6 +15,9 @@ import {
 import { measurePage } from './layout/measurePage.ts';
 import { t } from './strings.ts';
 import { smallTextIn, textFaultsOf } from './textFaults.ts';
+import { test } from './fixtures.ts';
+
+test.use({ openDocks: [] });
 
 const column = (page: Page): Locator => page.getByTestId('challenge');
 const verdict = (page: Page): Locator => page.getByTestId('verdict');
@@ -47,9 +50,6 @@ function recordGoals(page: Page) {
     return seen;
   });
 }
-
-// This long file is among the last to start, so the other workers would otherwise be idle.
-test.describe.configure({ mode: 'parallel' });
 
 test('a class stops the cluster with a clicker, and sees the consequence before the verdict', async ({
   page,
@@ -139,7 +139,7 @@ test.describe('embedded on a phone, with reduced motion', () => {
   test.use({
     viewport: { width: 390, height: 844 },
     hasTouch: true,
-    contextOptions: { reducedMotion: 'reduce' },
+    reducedMotion: 'reduce',
   });
 
   test('a missed goal names the shard, and a tap completes a command', async ({ page }) => {
