@@ -1,7 +1,6 @@
 /** Shared helpers that operate the page as a user would. Each waits for its effect. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { TrackName } from '../../src/store/layout.ts';
-import { linkTo } from './linkTo.ts';
 import { like, t } from './strings.ts';
 import { waitForCards } from './waitForCards.ts';
 
@@ -25,6 +24,8 @@ export async function openRunning(page: Page): Promise<void> {
  * has the same result on every machine, whereas `pause` stops wherever the real clock happens to be.
  */
 export async function openPaused(page: Page, scenario: string, atS: number): Promise<void> {
+  // The smoke test needs no link, and importing the engine would take a quarter of its time.
+  const { linkTo } = await import('./linkTo.ts');
   await openPage(page, linkTo({ scenario }, atS));
   await expect.poll(() => clockOf(page)).toBe(atS);
 }
@@ -366,9 +367,13 @@ export function cursorOf(page: Page): Locator {
 export async function scrubBack(page: Page, beforeS: number): Promise<void> {
   await rangeButton(page, 'whole').click();
   await cursorOf(page).focus();
-  for (let atS = await clockOf(page); atS >= beforeS; atS = await clockOf(page)) {
+  const cursorMs = async (): Promise<number> => Number(await cursorOf(page).inputValue());
+  while ((await clockOf(page)) >= beforeS) {
+    const fromMs = await cursorMs();
     await page.keyboard.press('Shift+ArrowLeft');
-    await expect.poll(() => clockOf(page)).toBeLessThan(atS);
+    // The cursor shows the target at once, whereas the clock replays from an earlier checkpoint.
+    await expect.poll(cursorMs).toBeLessThan(fromMs);
+    await expect.poll(() => clockOf(page)).toBeCloseTo((await cursorMs()) / 1_000, 2);
   }
   await expect(page.getByText(like('timeline.past'))).toBeVisible();
 }
