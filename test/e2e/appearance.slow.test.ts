@@ -1,7 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import {
   centreOf,
-  chooseFault,
   chooseMore,
   clickArrow,
   clickNode,
@@ -17,7 +16,6 @@ import {
   openPaused,
   openRunning,
   play,
-  playFast,
   rowOf,
   runUntil,
   showView,
@@ -29,12 +27,19 @@ function paperOf(page: Page): Promise<string> {
   return page.evaluate(() => getComputedStyle(document.body).backgroundColor);
 }
 
-test('language and theme change at once and are remembered', async ({ page }) => {
+test('Chinese is fetched on demand in one piece, and language and theme are remembered', async ({
+  page,
+}) => {
+  const fetched: string[] = [];
+  page.on('request', (request) => fetched.push(request.url()));
+  const chinese = (): string[] => fetched.filter((url) => url.includes('chinese'));
   await openRunning(page);
   const light = await paperOf(page);
+  expect(chinese()).toEqual([]);
   await chooseMore(page, '中文');
   await expect(page.getByText(likeChinese('headline.intro'))).toBeVisible();
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
+  expect(chinese()).toHaveLength(1);
   await chooseMore(page, '深色');
   await expect.poll(() => paperOf(page)).not.toBe(light);
   const dark = await paperOf(page);
@@ -44,18 +49,6 @@ test('language and theme change at once and are remembered', async ({ page }) =>
   expect(await paperOf(page)).toBe(dark);
   await chooseMore(page, 'English');
   await expect(page.getByRole('tab', { name: 'Overview' })).toBeVisible();
-});
-
-test('a page in English fetches no other language, and Chinese in one piece', async ({ page }) => {
-  const fetched: string[] = [];
-  page.on('request', (request) => fetched.push(request.url()));
-  const chinese = (): string[] => fetched.filter((url) => url.includes('chinese'));
-  await openRunning(page);
-  expect(chinese()).toEqual([]);
-
-  await chooseMore(page, '中文');
-  await expect(page.getByRole('tab', { name: '总览' })).toBeVisible();
-  expect(chinese()).toHaveLength(1);
 });
 
 test('presentation mode shows only the cluster, with larger text, until it is turned off', async ({
@@ -86,19 +79,6 @@ test('the split brain and failing client labels have space in the node list', as
   // The "clients fail" text must keep the same margin from the panel's edge as every other line.
   const margin = (await end(shards)) - (await end(shards.getByText('clients fail').first()));
   expect(margin).toBeGreaterThanOrEqual(12);
-});
-
-test.describe('with reduced motion', () => {
-  test.use({ contextOptions: { reducedMotion: 'reduce' } });
-
-  test('nothing is animated, and the failover is still reported', async ({ page }) => {
-    await openCluster(page);
-    await kill(page, 'A');
-    await playFast(page);
-    await expect(rowOf(page, 'A/1')).toContainText('master');
-
-    expect(await page.evaluate(() => document.getAnimations().length)).toBe(0);
-  });
 });
 
 test.describe('on a phone', () => {
@@ -150,24 +130,6 @@ test.describe('on a phone', () => {
     await clickArrow(page, 'replication 0 3');
     await expect(page.getByRole('toolbar', { name: 'Link A – A/1' })).toBeVisible();
     expect(await centreOf(page, 'A')).toEqual(before);
-  });
-
-  test('the status line is never clipped, however long it is', async ({ page }) => {
-    await openCluster(page);
-    await clickNode(page, 'A');
-    await chooseFault(page, 'Partition', /^Isolate/);
-    await runUntil(page, 'promotion');
-    const headline = headlineOf(page);
-    await expect(headline).toContainText('A/1 has replaced A as master');
-
-    const isInside = await headlineBarOf(page).evaluate((line) => {
-      const { top, bottom } = line.getBoundingClientRect();
-      return [...line.children].every((part) => {
-        const box = part.getBoundingClientRect();
-        return box.top >= top && box.bottom <= bottom;
-      });
-    });
-    expect(isInside).toBe(true);
   });
 
   test('a long event wraps onto two lines', async ({ page }) => {

@@ -59,14 +59,14 @@ test('a link reopens a violation, which leaves an outage visible, marks its line
   expect(await textFaultsOf(page)).toEqual([]);
 });
 
+/** `test/sandbox/limits.test.ts` has more programs for each limit. */
 const ENDLESS = [
   ['for (;;);', /steps for one request/],
-  ['for (;;) await 0;', /promise callbacks/],
-  ["/(a+)+$/.test('a'.repeat(50) + 'b');", /steps for one request/],
+
   ['(function f() { f(); })();', /Line 2: .*stack overflow/],
   ["for (const all = []; ; ) all.push('x'.repeat(1e6));", /memory/],
   ['fetch();', /Line 2: .*fetch.* is not defined/],
-  ['process.title;', /Line 2: .*process.* is not defined/],
+
   ['const = 1;', /An error stopped the program. Line 2/],
 ] as const;
 

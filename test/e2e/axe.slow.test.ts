@@ -19,19 +19,14 @@ async function findingsIn(page: Page, part: string, hasOnlyColours: boolean): Pr
 }
 
 /**
- * Runs axe on the whole page once, and then only on the parts that change: each centre view, each
- * dialog and the command palette.
+ * Runs axe on the whole page once, and then only on the parts that change: each dialog and the
+ * command palette. `tabLayout.test.ts` checks the other tabs.
  */
 async function findingsEverywhere(page: Page, hasOnlyColours: boolean): Promise<string[]> {
   await openCluster(page);
   await kill(page, 'B');
   await listEvents(page);
   const found = await findingsIn(page, 'body', hasOnlyColours);
-  const views = await page.getByRole('tablist', { name: 'Views' }).getByRole('tab').all();
-  for (const tab of views.slice(1)) {
-    await tab.click();
-    found.push(...(await findingsIn(page, '[role="tabpanel"]', hasOnlyColours)));
-  }
   for (const [name, title] of DIALOGS) {
     await command(page, name);
     await expect(page.getByRole('dialog', { name: title })).toBeVisible();
@@ -44,14 +39,14 @@ async function findingsEverywhere(page: Page, hasOnlyColours: boolean): Promise<
   return [...found, ...(await findingsIn(page, '[role="dialog"]', hasOnlyColours))];
 }
 
-test('axe finds nothing on any view or dialog', async ({ page }) => {
+test('axe finds nothing on the Overview or in a dialog', async ({ page }) => {
   expect(await findingsEverywhere(page, false)).toEqual([]);
 });
 
 test.describe('in the dark theme', () => {
   test.use({ colorScheme: 'dark' });
 
-  test('axe finds no poor contrast on any view or dialog', async ({ page }) => {
+  test('axe finds no poor contrast on the Overview or in a dialog', async ({ page }) => {
     expect(await findingsEverywhere(page, true)).toEqual([]);
   });
 });

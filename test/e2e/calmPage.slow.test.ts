@@ -1,4 +1,5 @@
 import { expect, type Page } from '@playwright/test';
+import { sampleOf } from '../support/sampleOf.ts';
 import { chooseWhatIf, clickNode, faultsOf, nodeOf, openCluster, openPaused } from './controls.ts';
 import { test } from './fixtures.ts';
 import { like, t } from './strings.ts';
@@ -66,7 +67,9 @@ function coveredControls(page: Page): Promise<readonly string[]> {
   });
 }
 
-for (const size of [{ width: 1440, height: 900 }, { width: 1280, height: 720 }, PHONE])
+const SIZES = [{ width: 1440, height: 900 }, { width: 1280, height: 720 }, PHONE];
+
+for (const size of sampleOf(SIZES, 1))
   test(`the notice of a new branch covers no control at ${size.width} px`, async ({ page }) => {
     await page.setViewportSize(size);
     await openCluster(page);

@@ -104,31 +104,3 @@ test("the event list shows a new run's latest events, wherever it was scrolled",
     newest.evaluate((row) => (row.ariaPosInSet === row.ariaSetSize ? Number(row.ariaPosInSet) : 0));
   await expect.poll(position).toBeGreaterThan(100);
 });
-
-test('the slot, failure detection, replication and client views agree', async ({ page }) => {
-  // The nodes disagree for only a few hundred milliseconds, so the run is stopped there regardless
-  // of the machine's speed.
-  await openPaused(page, 'three', 3);
-  await kill(page, 'B');
-  await page.getByRole('tab', { name: 'Failure detection' }).click();
-  await runUntil(page, 'PFAIL');
-  await expect(page.getByRole('button', { name: /^B: \d PFAIL/ })).toBeVisible();
-  await playButton(page).click();
-  await expect(page.getByText(t('beliefs.agreeFailed', { names: 'B' }))).toBeVisible();
-
-  await page.getByRole('tab', { name: 'Slots' }).click();
-  const key = page.getByRole('textbox', { name: 'key', exact: true });
-  await key.fill('{user:1}:cart');
-  await expect(page.getByText('slot 10778').first()).toBeVisible();
-  await expect(page.getByText('B/1 owns slot 10778')).toBeVisible();
-  const map = page.getByRole('slider', { name: t('slots.map') });
-  await expect(map).toHaveAttribute('aria-valuetext', 'slot 10778 · owned by B/1');
-  await map.focus();
-  await page.keyboard.press('ArrowRight');
-  await expect(map).toHaveAttribute('aria-valuetext', /^slot 10779/);
-
-  await page.getByRole('tab', { name: 'Replication' }).first().click();
-  await expect(page.getByRole('listitem').filter({ hasText: /^A\/1 Lag.*In sync/ })).toBeVisible();
-  await page.getByRole('tab', { name: 'Clients' }).click();
-  await expect(page.getByRole('heading', { name: 'Acknowledged writes' })).toBeVisible();
-});

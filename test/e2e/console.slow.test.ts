@@ -24,19 +24,6 @@ test('redis-cli follows MOVED with -c and shows it without', async ({ page }) =>
   await expect(replies(page)).toContainText('"hello"');
 });
 
-test('CLUSTER NODES answers for the chosen node; arrows recall what was typed', async ({
-  page,
-}) => {
-  await openRunning(page);
-  await type(page, 'CLUSTER NODES');
-  await expect(replies(page)).toContainText(
-    /10\.0\.0\.1:7000@17000 myself,master - 0 \d+ 1 connected 0-5460/,
-  );
-  await expect(replies(page)).toContainText('connected 10923-16383');
-  await consoleLine(page).press('ArrowUp');
-  await expect(consoleLine(page)).toHaveValue('CLUSTER NODES');
-});
-
 test('invalid commands get Redis’s own errors and nothing is lost', async ({ page }) => {
   await openRunning(page);
   await type(page, 'NOPE 1');

@@ -1,4 +1,4 @@
-/** Plays the figures of the chapters that the gate leaves out. */
+/** Plays the figures of a rotating sample of the chapters that the gate leaves out. */
 import { testFigures } from './testFigures.ts';
 
 testFigures('others');

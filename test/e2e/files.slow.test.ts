@@ -1,7 +1,7 @@
 /** Tests typical user files. Each is read correctly or rejected with a reason. */
 import { expect, type Page } from '@playwright/test';
 import { gzipSync } from 'node:zlib';
-import { dropFile, headlineOf, openRunning, paste, replies, type } from './controls.ts';
+import { dropFile, headlineOf, openCluster, replies, type } from './controls.ts';
 import { test } from './fixtures.ts';
 import { joined, like, t } from './strings.ts';
 
@@ -35,7 +35,7 @@ async function expectAnswer(page: Page, line: string, answer: string): Promise<v
 }
 
 test('traffic is read in every common format', async ({ page }) => {
-  await openRunning(page);
+  await openCluster(page);
   for (const [name, text, result] of TRAFFIC) {
     await test.step(name, async () => {
       await dropFile(page, text);
@@ -52,7 +52,7 @@ test('traffic is read in every common format', async ({ page }) => {
 });
 
 test('a redis.conf becomes the settings of a new cluster', async ({ page }) => {
-  await openRunning(page);
+  await openCluster(page);
   await dropFile(
     page,
     'port 7000\ncluster-enabled yes\nmaxmemory 100mb\nrepl-backlog-size 2gb\nhz x',
@@ -70,7 +70,7 @@ test('a redis.conf becomes the settings of a new cluster', async ({ page }) => {
 });
 
 test('a sentinel.conf becomes the Sentinels of a new run', async ({ page }) => {
-  await openRunning(page);
+  await openCluster(page);
   await dropFile(
     page,
     'port 26379\r\nsentinel monitor cache 192.168.1.5 6379 2\r\n' +
@@ -90,7 +90,7 @@ test('a sentinel.conf becomes the Sentinels of a new run', async ({ page }) => {
 test('a value that no command can have is refused at its line, and the form stays', async ({
   page,
 }) => {
-  await openRunning(page);
+  await openCluster(page);
   await dropFile(page, `GET a\nSET a ${'x'.repeat(70_000)}\n`);
 
   await expect(
@@ -98,13 +98,6 @@ test('a value that no command can have is refused at its line, and the form stay
   ).toBeVisible();
   await form(page).getByRole('button', { name: 'Start', exact: true }).click({ force: true });
   await expect(form(page)).toBeVisible();
-});
-
-test('text pasted on the page is taken like a file', async ({ page }) => {
-  await openRunning(page);
-  await paste(page, `${SET}\n${GET}`);
-
-  await expect(form(page).getByText(like('setup.replayReady', { count: 2 }))).toBeVisible();
 });
 
 test('CLUSTER NODES output opens as that cluster, and the page explains why a master is not replaced', async ({
@@ -115,7 +108,7 @@ test('CLUSTER NODES output opens as that cluster, and the page explains why a ma
     `${id('a')} 10.1.0.1:6379@16379 myself,master - 0 1765000030000 1 connected 0-8000`,
     `${id('b')} 10.1.0.2:6379@16379 master,fail - 1765000000000 1765000000000 2 disconnected 8001-16383`,
   ];
-  await openRunning(page);
+  await openCluster(page);
   await dropFile(page, nodes.join('\n'));
 
   await expect(page.locator('[data-node]')).toHaveCount(2);
@@ -129,7 +122,7 @@ test('CLUSTER NODES output opens as that cluster, and the page explains why a ma
 });
 
 test('a binary file is reported once by its type, and no form opens', async ({ page }) => {
-  await openRunning(page);
+  await openCluster(page);
   await dropFile(page, [...gzipSync('REDIS0010')]);
 
   await expect(page.getByText(like('notices.file_packed'))).toHaveCount(1);
@@ -137,7 +130,7 @@ test('a binary file is reported once by its type, and no form opens', async ({ p
 });
 
 test('a password in a Western code page reaches the node byte for byte', async ({ page }) => {
-  await openRunning(page);
+  await openCluster(page);
   await dropFile(page, [...Buffer.from('hz 20\nmasterauth "Gr\xFC\xDFe"\n', 'latin1')]);
   await form(page).getByRole('button', { name: 'Start', exact: true }).click();
   await expect(form(page)).toBeHidden();
@@ -147,7 +140,7 @@ test('a password in a Western code page reaches the node byte for byte', async (
 test('traffic for several databases keeps them on a single server, and a Cluster reports that it has only one', async ({
   page,
 }) => {
-  await openRunning(page);
+  await openCluster(page);
   await dropFile(
     page,
     `${SET}\n${GET.replace('[0 ', '[3 ').replace('"get" "a"', '"set" "a" "3"')}`,

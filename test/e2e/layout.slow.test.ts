@@ -1,4 +1,4 @@
-/** Checks the layout of every state in both languages. */
+/** Checks the layout of a rotating sample of the states that the gate leaves out. */
 import { testLayouts } from './layout/testLayouts.ts';
 
-testLayouts('all');
+testLayouts('others');

@@ -1,10 +1,11 @@
 /** Checks the layout of a sample of the states, and that the check finds faults. */
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { clockOf, openPage } from './controls.ts';
 import { DESKTOP, layoutFaultsIn } from './layout/layoutFaults.ts';
 import { measurePage } from './layout/measurePage.ts';
 import { testLayouts } from './layout/testLayouts.ts';
 import { linkTo } from './linkTo.ts';
+import { testInReusedTab as test } from './testInReusedTab.ts';
 
 testLayouts('sample');
 

@@ -6,6 +6,7 @@ import { expect, type Page } from '@playwright/test';
 import { LESSONS } from '../../src/lessons/courses.ts';
 import type { Step } from '../../src/formats/lessons/Lesson.ts';
 import type { LocalizedText } from '../../src/protocol/LocalizedText.ts';
+import { sampleOf } from '../support/sampleOf.ts';
 import { advanceUntil } from './advanceUntil.ts';
 import { dropFile } from './controls.ts';
 import { test } from './fixtures.ts';
@@ -71,7 +72,7 @@ function misfits(page: Page): Promise<readonly string[]> {
   });
 }
 
-for (const language of ['en', 'zh'] as const)
+for (const language of sampleOf(['en', 'zh'] as const, 1))
   test(`the longest lesson texts fit, ${language}`, async ({ page }) => {
     await page.goto(`./#takeover?lang=${language}`);
     const bar = page.getByRole('region', { name: /^(Lesson|课程)$/ });

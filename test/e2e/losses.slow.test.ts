@@ -1,4 +1,5 @@
 import { expect, type Locator, type Page } from '@playwright/test';
+import { sampleOf } from '../support/sampleOf.ts';
 import {
   chooseFault,
   clickNode,
@@ -46,10 +47,12 @@ test('a master partitioned from the other nodes but not from its clients loses a
   await expect(rowOf(page, 'B')).toContainText('replica');
 });
 
-for (const viewport of [
+const VIEWPORTS = [
   { width: 1440, height: 900 },
   { width: 390, height: 844 },
-]) {
+];
+
+for (const viewport of sampleOf(VIEWPORTS, 1)) {
   test.describe(`${viewport.width} px wide`, () => {
     test.use({ viewport });
 

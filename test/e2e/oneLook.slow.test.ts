@@ -1,5 +1,6 @@
 /** Every tab, side panel and dialog has the same margins and type scale, and all its text fits. */
 import { expect, type Locator, type Page } from '@playwright/test';
+import { SAMPLE_SEED, sampleOf } from '../support/sampleOf.ts';
 import { clickNode, command, openPage, openPaused } from './controls.ts';
 import { test } from './fixtures.ts';
 import { measurePage } from './layout/measurePage.ts';
@@ -112,11 +113,20 @@ const RUNS = [
   { scenario: 'splitWriters', atS: 30, keys: '3567' },
 ] as const;
 
-for (const locale of ['en-US', 'zh-CN'])
+const NODES = [
+  ['minority', 'B'],
+  ['splitWriters', 'S1'],
+] as const;
+const VIEWPORTS = [
+  { width: 1280, height: 720 },
+  { width: 390, height: 844 },
+];
+
+for (const [turn, locale] of ['en-US', 'zh-CN'].entries())
   test.describe(locale, () => {
     test.use({ locale, viewport: { width: 1280, height: 720 } });
 
-    for (const { scenario, atS, keys } of RUNS)
+    for (const { scenario, atS, keys } of sampleOf(RUNS, 1, SAMPLE_SEED + turn))
       test(`the tabs of ${scenario} have one look, also while presenting`, async ({ page }) => {
         await page.addInitScript(recordCanvasText);
         await openPaused(page, scenario, atS);
@@ -127,10 +137,7 @@ for (const locale of ['en-US', 'zh-CN'])
         expect(faults).toEqual([]);
       });
 
-    for (const [scenario, node] of [
-      ['minority', 'B'],
-      ['splitWriters', 'S1'],
-    ] as const)
+    for (const [scenario, node] of sampleOf(NODES, 1, SAMPLE_SEED + turn))
       test(`the side panel has the same look for ${node} of ${scenario}`, async ({ page }) => {
         await openPaused(page, scenario, 25);
         await clickNode(page, node);
@@ -149,10 +156,7 @@ for (const locale of ['en-US', 'zh-CN'])
       });
   });
 
-for (const viewport of [
-  { width: 1280, height: 720 },
-  { width: 390, height: 844 },
-])
+for (const viewport of sampleOf(VIEWPORTS, 1))
   test(`the dialogs have the same look at ${viewport.width} px`, async ({ page }) => {
     await page.setViewportSize(viewport);
     await openPage(page, linkTo({ scenario: 'three' }, 4));

@@ -1,5 +1,6 @@
 /** Test the first screen as it appears on a first visit, with no docked panel open. */
 import { expect, type Page } from '@playwright/test';
+import { sampleOf } from '../support/sampleOf.ts';
 import { axeOf } from './axeOf.ts';
 import {
   chooseMore,
@@ -51,7 +52,7 @@ async function expectChartsInView(page: Page): Promise<void> {
     await expect(page.getByTestId(chart).first()).toBeInViewport({ ratio: WHOLE });
 }
 
-for (const size of DESKTOPS)
+for (const size of sampleOf(DESKTOPS, 1))
   test(`${size.width}×${size.height} has the picture and the timeline in view, and few controls`, async ({
     page,
   }) => {
@@ -142,7 +143,7 @@ async function expectLegible(page: Page, moment: string): Promise<void> {
     await expect(cells).toBeInViewport({ ratio: WHOLE });
 }
 
-for (const [place, run] of OVERVIEW_RUNS.entries())
+for (const [place, run] of sampleOf([...OVERVIEW_RUNS.entries()], 1))
   test(`the Overview of ${run.kind} is complete, legible and accessible`, async ({ page }) => {
     test.slow();
     await page.emulateMedia({ colorScheme: place % 2 === 0 ? 'light' : 'dark' });

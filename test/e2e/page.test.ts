@@ -3,12 +3,16 @@ import { clockOf, headlineBarOf, openPage, waitForClock } from './controls.ts';
 import { test } from './fixtures.ts';
 import { t } from './strings.ts';
 
-test('the page loads under a sub-path without console messages', async ({ page }) => {
+test('the page loads under a sub-path without console messages, and forbids foreign code', async ({
+  page,
+}) => {
   await openPage(page);
 
   await expect(page).toHaveTitle(/Slotscope/);
   await expect(page.getByText(t('headline.intro'))).toBeVisible();
   await expect(headlineBarOf(page).getByRole('button', { name: /^Kill A/ })).toBeEnabled();
+  const policy = page.locator('meta[http-equiv="Content-Security-Policy"]');
+  await expect(policy).toHaveAttribute('content', /default-src 'self'/);
 });
 
 test('the cluster runs by itself: time, messages and writes move', async ({ page }) => {
@@ -21,11 +25,4 @@ test('the cluster runs by itself: time, messages and writes move', async ({ page
   await expect.poll(() => acked.innerText()).not.toBe(before);
   const at = await clockOf(page);
   await waitForClock(page, at + 1);
-});
-
-test('the page carries a policy that forbids foreign code', async ({ page }) => {
-  await page.goto('./');
-
-  const policy = page.locator('meta[http-equiv="Content-Security-Policy"]');
-  await expect(policy).toHaveAttribute('content', /default-src 'self'/);
 });

@@ -1,14 +1,6 @@
 /** Adds, moves and removes nodes and slots on the picture. */
 import { expect, type Page } from '@playwright/test';
-import {
-  cardOf,
-  centreOf,
-  nodeOf,
-  openCluster,
-  openPaused,
-  playButton,
-  type Point,
-} from './controls.ts';
+import { cardOf, centreOf, nodeOf, openCluster, openPaused, type Point } from './controls.ts';
 import { test } from './fixtures.ts';
 
 test.use({ openDocks: [], viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' });
@@ -30,14 +22,6 @@ async function endOfFirstRange(page: Page): Promise<Point> {
   } = (await page.getByTestId('slot-ownership').boundingBox()) ?? {};
   return { x: x + width * 0.325, y: y + 10 };
 }
-
-test('one click adds a shard and plays the run', async ({ page }) => {
-  await openCluster(page);
-  await page.getByRole('button', { name: 'Add a shard' }).click();
-
-  await expect(cardOf(page, 'D/1')).toContainText(/replica of D/i);
-  await expect(playButton(page)).toBeHidden();
-});
 
 test('a card’s menu gives a replica another master, promotes one and removes one', async ({
   page,

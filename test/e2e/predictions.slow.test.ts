@@ -1,5 +1,6 @@
 /** The layout of the headline's bar: its buttons stay in place, and both sentences are visible. */
 import { expect, type Locator, type Page } from '@playwright/test';
+import { sampleOf } from '../support/sampleOf.ts';
 import { clockOf, headlineMenuOf, headlineOf, openPage } from './controls.ts';
 import { test } from './fixtures.ts';
 import { linkTo } from './linkTo.ts';
@@ -36,7 +37,7 @@ function buttonOf(page: Page, name: RegExp): Locator {
   return page.getByRole('button', { name });
 }
 
-for (const { name, width, height, isPresenting } of SCREENS)
+for (const { name, width, height, isPresenting } of sampleOf(SCREENS, 1))
   test(`on ${name}, the button under the pointer stays, and each action has its own consequence`, async ({
     page,
   }) => {

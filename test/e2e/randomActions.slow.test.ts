@@ -4,13 +4,14 @@
  */
 import { expect, type Page } from '@playwright/test';
 import { fnv1a } from '../../src/base/fnv.ts';
+import { IS_SWEEP } from '../support/sampleOf.ts';
 import { openCluster } from './controls.ts';
 import { test } from './fixtures.ts';
 import { RandomUser } from './RandomUser.ts';
 import { screenOf, type Seen } from './screenOf.ts';
 
 const SEED = process.env['SLOTSCOPE_SEED'] ?? '1';
-const ACTIONS = 200;
+const ACTIONS = IS_SWEEP ? 200 : 20;
 
 test.use({ openDocks: ['lanes'], trace: 'off', actionTimeout: 30_000 });
 

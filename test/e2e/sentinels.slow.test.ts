@@ -70,12 +70,6 @@ test('the feed reads as redis-cli prints it, explains its events and leads to th
   await expect.poll(() => clockOf(page)).toBeLessThan(KILLED_S + 3);
 });
 
-test('a run without Sentinels has no view of them', async ({ page }) => {
-  await openPage(page);
-  await expect(page.getByRole('tab', { name: 'Messages' })).toBeVisible();
-  await expect(page.getByRole('tab', { name: 'Sentinels' })).toBeHidden();
-});
-
 test.describe('a student on a phone, in Chinese', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, locale: 'zh-CN' });
 

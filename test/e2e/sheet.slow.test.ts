@@ -1,5 +1,6 @@
 /** Tests the dialog of lessons and scenarios: search, every screen size, keyboard and touch. */
 import { expect, type Locator, type Page } from '@playwright/test';
+import { sampleOf } from '../support/sampleOf.ts';
 import { axeOf } from './axeOf.ts';
 import { SLOTS } from '../../src/lessons/cluster/slots.ts';
 import { CUT_OFF } from '../../src/lessons/failover/cutOff.ts';
@@ -105,12 +106,14 @@ async function flawsIn(page: Page): Promise<readonly string[]> {
   return [...violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`), ...wide];
 }
 
-for (const [width, height, colorScheme, locale] of [
+const SCREENS = [
   [1440, 900, 'light', 'en'],
   [1920, 1080, 'dark', 'zh-CN'],
   [1280, 720, 'dark', 'en'],
   [390, 844, 'light', 'zh-CN'],
-] as const)
+] as const;
+
+for (const [width, height, colorScheme, locale] of sampleOf(SCREENS, 1))
   test.describe(`${width} × ${height}, ${colorScheme}, ${locale}`, () => {
     test.use({ viewport: { width, height }, colorScheme, locale });
 

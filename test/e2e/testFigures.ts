@@ -3,6 +3,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import type { Lesson } from '../../src/formats/lessons/Lesson.ts';
 import { CHAPTERS, figureNamed } from '../../src/guide/chapters.ts';
 import { firstStepOf, settingOf } from '../../src/guide/figureSteps.ts';
+import { sampleOf } from '../support/sampleOf.ts';
 import { axeOf } from './axeOf.ts';
 import { test } from './fixtures.ts';
 
@@ -57,10 +58,10 @@ async function playToEnd(page: Page, lesson: Lesson, input: Input): Promise<void
 }
 
 /** The gate's chapters for each input. `test/guide` plays all figures in the gate, without a browser. */
-const SAMPLE = { keyboard: ['one-server', 'outgrowing'], touch: ['replication', 'sentinel'] };
+const SAMPLE = { keyboard: ['outgrowing'], touch: ['sentinel'] };
 
-function testChapters(folder: string, input: Input, isOwn: (name: string) => boolean): void {
-  for (const [name, figures] of Object.entries(CHAPTERS).filter(([one]) => isOwn(one)))
+function testChapters(folder: string, input: Input, names: readonly string[]): void {
+  for (const [name, figures] of Object.entries(CHAPTERS).filter(([one]) => names.includes(one)))
     test(`every figure of ${name} works, fits the screen and satisfies axe`, async ({ page }) => {
       await page.goto(`./${folder}/${name}.html`);
 
@@ -72,14 +73,14 @@ function testChapters(folder: string, input: Input, isOwn: (name: string) => boo
     });
 }
 
-/** Declares the tests of the gate's sample of the chapters, or of all the others. */
+/** Declares the tests of the gate's sample of the chapters, or of a rotating sample of the others. */
 export function testFigures(share: 'sample' | 'others'): void {
-  const select =
-    (sample: readonly string[]) =>
-    (name: string): boolean =>
-      sample.includes(name) === (share === 'sample');
+  const select = (inGate: readonly string[]): readonly string[] => {
+    const others = Object.keys(CHAPTERS).filter((name) => !inGate.includes(name));
+    return share === 'sample' ? inGate : sampleOf(others, 1);
+  };
   // With reduced motion, each step is a still picture, so the tests do not wait for playback.
-  test.use({ contextOptions: { reducedMotion: 'reduce' } });
+  test.use({ reducedMotion: 'reduce' });
 
   test.describe('by keyboard', () => testChapters('guide', KEYBOARD, select(SAMPLE.keyboard)));
 

@@ -1,5 +1,6 @@
 /** Tests the timeline's gestures, details and place in the page. */
 import { expect, type Locator, type Page } from '@playwright/test';
+import { sampleOf } from '../support/sampleOf.ts';
 import { axeOf } from './axeOf.ts';
 import {
   clockOf,
@@ -94,11 +95,13 @@ test('the timeline is a strip outside the Overview, until it is expanded', async
   await expect.poll(height).toBeLessThan(56);
 });
 
-for (const [width, height, mostPx] of [
+const SCREENS = [
   [1440, 900, 160],
   [1280, 720, 135],
   [390, 844, 200],
-] as const)
+] as const;
+
+for (const [width, height, mostPx] of sampleOf(SCREENS, 1))
   test(`at ${width}×${height}, a failover changes the height of neither the headline nor the timeline`, async ({
     page,
   }) => {

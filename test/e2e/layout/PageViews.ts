@@ -45,7 +45,7 @@ export class PageViews {
     this.screen = screen;
   }
 
-  async check(name: string, screen: Screen, rules: LayoutRules): Promise<MeasuredPage> {
+  async check(name: string, screen: Screen, rules: LayoutRules): Promise<void> {
     await this.show(screen);
     let measured = await measurePage(this.#page);
     if (rules(measured, screen).length > 0)
@@ -57,7 +57,6 @@ export class PageViews {
       await this.#page.screenshot({
         path: test.info().outputPath(`${place.replaceAll(' ', '_')}.png`),
       });
-    return measured;
   }
 
   /** A lesson's command field may have the focus, and would take the key as text. */

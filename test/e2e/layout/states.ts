@@ -81,11 +81,11 @@ export function loadStates(): readonly State[] {
   }));
 }
 
-/** @param selection names, seeds and ranges of seeds, such as `three,17,20-29`. Empty selects all. */
-export function isSelected({ name }: State, selection: string): boolean {
+/** @param selection names, seeds and ranges of seeds, such as `three,17,20-29`. */
+export function isSelected({ name }: Pick<State, 'name'>, selection: string): boolean {
   return selection.split(',').some((word) => {
     const [, from, to] = /^(\d+)-(\d+)$/.exec(word) ?? [];
-    return selection === '' || word === name || (+name >= Number(from) && +name <= Number(to));
+    return word === name || (+name >= Number(from) && +name <= Number(to));
   });
 }
 

@@ -1,10 +1,11 @@
 /**
- * Opens many states on each screen and in both languages, and checks that each of them is legible.
+ * Opens a sample of the states on each screen, and checks that each of them is legible.
  * `SLOTSCOPE_LAYOUT=three,17,20-29` selects states by name or seed.
  */
-import { writeFileSync } from 'node:fs';
-import { expect, test, type Page } from '@playwright/test';
+
+import { expect, type Page } from '@playwright/test';
 import { clockOf } from '../controls.ts';
+import { chooseCases, type Language, type Share } from './chooseCases.ts';
 import {
   DESKTOP,
   LAPTOP,
@@ -17,25 +18,15 @@ import {
 } from './layoutFaults.ts';
 import { measurePage } from './measurePage.ts';
 import { CONFIRMING_FRAMES, PageViews } from './PageViews.ts';
-import {
-  isSelected,
-  loadStates,
-  scenarioStates,
-  scriptedStates,
-  simulate,
-  type State,
-} from './states.ts';
+import { loadStates, scenarioStates, scriptedStates, simulate, type State } from './states.ts';
+import { testInReusedTab as test } from '../testInReusedTab.ts';
 
-const SELECTION = process.env['SLOTSCOPE_LAYOUT'] ?? '';
-const FAULTS_SHOWN_MAX = 400;
 /** In these states a tested remedy arrives later, and its button changes the headline's layout. */
 const WITH_REMEDIES: ReadonlySet<string> = new Set(['hotKey', 'twelveNodes', 'full', 'staleReads']);
 
-/** Shows states in one page, and collects their faults. */
+/** Shows a state, and collects its faults. */
 class LayoutCheck {
   readonly views: PageViews;
-  /** The states that were not shown as cards, by screen and form. */
-  readonly withoutCards = new Map<string, Set<string>>();
   readonly #page: Page;
 
   constructor(page: Page) {
@@ -43,22 +34,17 @@ class LayoutCheck {
     this.views = new PageViews(page);
   }
 
-  /** Goes through the screens in one language, and optionally back in the other. Then selects a card. */
-  async check(state: State, hasBothLanguages: boolean): Promise<void> {
+  /** Goes through the screens in one language, and then selects a card in the other. */
+  async check(state: State, language: Language): Promise<void> {
     const { link, ...deployment } = simulate(state);
-    const { faults } = this.views;
     await this.#open(link, state.atUs);
     if (WITH_REMEDIES.has(state.name))
       await expect(this.#page.locator('[data-main][aria-describedby]')).toBeVisible();
-    const before = faults.length;
+    if (language === 'Chinese') await this.views.switchLanguage();
     for (const screen of SCREENS) await this.#checkScreen(state, deployment, screen);
     await this.views.switchLanguage();
-    if (hasBothLanguages)
-      for (const screen of SCREENS.toReversed()) await this.#checkScreen(state, deployment, screen);
     if (state.hasTraffic) await this.#checkClientsPanel(state, deployment);
     await this.#checkSelected(state, deployment);
-    if (faults.length > before)
-      faults.splice(before, 0, `STATE ${state.name} ${state.description}`);
   }
 
   async #checkClientsPanel(state: State, deployment: Deployment): Promise<void> {
@@ -101,48 +87,26 @@ class LayoutCheck {
   }
 
   async #checkScreen({ name }: State, deployment: Deployment, screen: Screen): Promise<void> {
-    const { form } = await this.views.check(name, screen, (page) =>
-      layoutFaultsIn(page, screen, deployment),
-    );
-    if (form === 'cards') return;
-    const key = `${screen.name} as ${form}`;
-    this.withoutCards.set(key, (this.withoutCards.get(key) ?? new Set<string>()).add(name));
+    await this.views.check(name, screen, (page) => layoutFaultsIn(page, screen, deployment));
   }
 }
 
-const GROUPS = {
-  'listed scenarios': scenarioStates,
-  'random states': scriptedStates,
-  'states under load': loadStates,
-};
-/** The gate's states cover the three modes, a partition, sites, a supervisor, an operation and load. */
-const SAMPLE = 'three,mixedPartition,7,31,67,hotKey';
+/** The gate's states cover the three modes, a partition, sites, a supervisor and load. */
+const SAMPLE = { inGate: ['three', '7', '67', 'hotKey'], otherCount: 8 };
 
-/** Declares the tests of the gate's sample of the states, whose languages alternate, or of all states. */
-export function testLayouts(share: 'sample' | 'all'): void {
+/** Declares one test for each chosen state. */
+export function testLayouts(share: Share): void {
   // The shared fixture is not used, because its low frame rate would slow down every measurement.
-  test.use({ reducedMotion: 'reduce', trace: 'off', screenshot: 'off', actionTimeout: 30_000 });
-  test.describe.configure({ mode: 'parallel' });
-  const isOwn = (state: State): boolean =>
-    isSelected(state, SELECTION || (share === 'sample' ? SAMPLE : ''));
+  test.use({ reducedMotion: 'reduce', actionTimeout: 30_000 });
+  const states = [...scenarioStates(), ...scriptedStates(), ...loadStates()];
 
-  for (const [group, statesOf] of Object.entries(GROUPS))
-    test(`${group} are legible on each screen, in both languages`, async ({ page }, info) => {
-      const states = statesOf().filter(isOwn);
-      test.skip(states.length === 0, 'SLOTSCOPE_LAYOUT selects no state of this test');
-      test.setTimeout(300_000 + states.length * 25_000);
+  for (const [state, language] of chooseCases(states, share, SAMPLE))
+    test(`the state ${state.name} is legible on each screen, in ${language}`, async ({ page }) => {
+      test.slow();
       const layout = new LayoutCheck(page);
 
-      for (const state of states) await layout.check(state, share === 'all' || states.length === 1);
+      await layout.check(state, language);
 
-      for (const [key, names] of layout.withoutCards)
-        console.log(`${key}: ${names.size} of ${states.length} (${[...names].join(', ')})`);
-      const { faults } = layout.views;
-      const file = info.outputPath('faults.txt');
-      writeFileSync(file, faults.join('\n'));
-      const shown = faults.slice(0, FAULTS_SHOWN_MAX).join('\n');
-      expect(faults.length, `${shown}\n\nAll faults are in ${file}, beside the screenshots.`).toBe(
-        0,
-      );
+      expect(layout.views.faults, state.description).toEqual([]);
     });
 }

@@ -1,18 +1,18 @@
 /**
- * Plays every listed lesson with the keys of a presentation remote, and checks that each step is
+ * Plays listed lessons with the keys of a presentation remote, and checks that each step is
  * legible and that its parts are in view. `SLOTSCOPE_LAYOUT=log,hurry` selects lessons by name.
  */
-import { expect, test, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import type { Lesson } from '../../../src/formats/lessons/Lesson.ts';
 import { coursePositionOf, LESSONS } from '../../../src/lessons/courses.ts';
+import { chooseCases, type Language, type Share } from './chooseCases.ts';
 import { PHONE, PRESENTING } from './layoutFaults.ts';
 import { PageViews } from './PageViews.ts';
 import { stepFaultsIn } from './stepFaults.ts';
+import { testInReusedTab as test } from '../testInReusedTab.ts';
 
-const SELECTED = process.env['SLOTSCOPE_LAYOUT']?.split(',');
 const LISTED = LESSONS.filter((lesson) => coursePositionOf(lesson) !== null);
-/** The lessons for which the gate has time. */
-const SAMPLE = ['one-server', 'last-writes', 'same-failure'];
+const SAMPLE = { inGate: ['one-server', 'last-writes', 'same-failure'], otherCount: 3 };
 
 /** Skips all playback, and returns the step at which the lesson then waits for the learner. */
 async function nextStop(page: Page) {
@@ -25,24 +25,22 @@ async function nextStop(page: Page) {
   return (await stop.jsonValue()) as { readonly at: number; readonly state: string };
 }
 
-/** Checks a step on both screens in one language, and then in the other. */
+/** Checks a step on both screens, beginning with the current one. */
 async function checkStep(views: PageViews, lesson: Lesson, at: number): Promise<void> {
   const screens = views.screen === PHONE ? [PHONE, PRESENTING] : [PRESENTING, PHONE];
   const place = `${lesson.name}-${at + 1}`;
   for (const screen of screens) await views.check(place, screen, stepFaultsIn(lesson, at));
-  await views.switchLanguage();
-  for (const screen of screens.toReversed())
-    await views.check(place, screen, stepFaultsIn(lesson, at));
 }
 
-function testLesson(lesson: Lesson): void {
-  test(`every step of ${lesson.name} is legible on a projector and on a phone`, async ({
+function testLesson(lesson: Lesson, language: Language): void {
+  test(`every step of ${lesson.name} is legible on a projector and on a phone, in ${language}`, async ({
     page,
   }) => {
     test.setTimeout(600_000);
     const views = new PageViews(page);
     await page.goto(`./#${lesson.name}`);
     await nextStop(page);
+    if (language === 'Chinese') await views.switchLanguage();
     await views.show(PRESENTING);
     const checked = new Set<number>();
 
@@ -62,13 +60,10 @@ function testLesson(lesson: Lesson): void {
   });
 }
 
-/** Declares the tests of the gate's sample of the lessons, or of all the others. */
-export function testLessonLayouts(share: 'sample' | 'others'): void {
+/** Declares one test for each chosen lesson. */
+export function testLessonLayouts(share: Share): void {
   // The shared fixture is not used, because its low frame rate would slow down every measurement.
-  test.use({ reducedMotion: 'reduce', trace: 'off', screenshot: 'off', actionTimeout: 240_000 });
-  test.describe.configure({ mode: 'parallel' });
+  test.use({ reducedMotion: 'reduce', actionTimeout: 240_000 });
 
-  for (const lesson of LISTED)
-    if (SELECTED?.includes(lesson.name) ?? SAMPLE.includes(lesson.name) === (share === 'sample'))
-      testLesson(lesson);
+  for (const [lesson, language] of chooseCases(LISTED, share, SAMPLE)) testLesson(lesson, language);
 }

@@ -1,5 +1,5 @@
 /** Checks the layout and the accessibility of every tab. `SLOTSCOPE_TABS=slots,disk` selects tabs by their panel names. */
-import { expect, test, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { runOf } from '../../support/pairs/pairBench.ts';
 import { applicationLink } from '../applicationLink.ts';
 import { axeOf } from '../axeOf.ts';
@@ -7,6 +7,7 @@ import { clockOf, openPage } from '../controls.ts';
 import { buttonFaultsIn } from './buttonFaults.ts';
 import { LAPTOP, legibilityFaultsIn, PHONE, PRESENTING, type Screen } from './layoutFaults.ts';
 import { PageViews } from './PageViews.ts';
+import { testInReusedTab as test } from '../testInReusedTab.ts';
 
 const AT_S = 16;
 const SELECTED = process.env['SLOTSCOPE_TABS']?.split(',');
