@@ -52,6 +52,8 @@ test.beforeAll(async () => {
   const args = ['install', '--offline', '--prefix', folder, join(folder, packed)];
   await npm(args);
   installedBytes = readdirSync(installed, { recursive: true, encoding: 'utf8' })
+    // Only the gate's build has link previews. A release is packed without `--url`.
+    .filter((file) => !/^dist.(l|guide.previews)\W.*\.png$/.test(file))
     .map((file) => statSync(join(installed, file)))
     .reduce((sum, one) => sum + (one.isFile() ? one.size : 0), 0);
   cpSync(join(installed, 'examples'), project, { recursive: true });
