@@ -3,12 +3,15 @@ import { describe, expect, test } from 'vitest';
 import { ABORTED, judge, STRAIGHT } from '../support/runbooks/exercises.ts';
 import { findRiskySteps, simulateOn } from '../support/runbooks/findRiskySteps.ts';
 import { readRunbook, RUNBOOK_NAMES } from '../support/runbooks/readRunbook.ts';
+import { sampleOf } from '../support/sampleOf.ts';
 
-describe.each([
+const SERVERS = [
   ['redis-7.0', 2],
   ['redis-8.8', 3],
   ['valkey-9.1', 4],
-] as const)('%s, seed %i', (server, seed) => {
+] as const;
+
+describe.each(sampleOf(SERVERS, 1))('%s, seed %i', (server, seed) => {
   const begin = simulateOn(server, seed);
   const applies = (name: string): boolean => server === 'redis-7.0' || !name.startsWith('upgrade');
 

@@ -1,7 +1,8 @@
-import { execFile, execFileSync } from 'node:child_process';
+import { execFile } from 'node:child_process';
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { promisify } from 'node:util';
 import { Client } from '../../../tools/fidelity/restarts/Client.ts';
 import {
   RealDeployment,
@@ -19,6 +20,7 @@ import {
   type Send,
   type StartOptions,
   type Testbed,
+  type TestbedClient,
   type Variables,
 } from '../../support/runbooks/Testbed.ts';
 
@@ -52,7 +54,7 @@ export class RealTestbed implements Testbed {
   async open(): Promise<void> {
     const { mode, replicas } = this.deployment;
     if (mode === 'cluster') return this.#real.start();
-    if (replicas === 0) this.#installFailingDisk('A');
+    if (replicas === 0) await this.#installFailingDisk('A');
     const servers = shardNodes(this.deployment);
     const sentinels = mode === 'sentinel' ? SENTINELS : [];
     for (const node of servers) await this.start(node);
@@ -84,20 +86,19 @@ export class RealTestbed implements Testbed {
     });
   }
 
-  addClient(tick: (send: Send) => void): void {
+  addClient(writer: TestbedClient): void {
     const clients = new Map(
       this.#real.nodes.map(({ name, client }) => [
         name,
         new Client(client.port, LOOPBACK, WRITE_TIMEOUT_MS),
       ]),
     );
-    const send: Send = (node, [name = '', ...args], onReply) =>
+    const send: Send = (node, [name = '', ...args]) =>
       void clients
         .get(node)
         ?.ask(name, ...args)
-        .then(String)
-        .then(onReply);
-    const timer = setInterval(tick, TICK_MS, send);
+        .then((reply) => writer.onReply(String(reply)));
+    const timer = setInterval(() => writer.onTick(send), TICK_MS);
     this.#cleanups.push(() => {
       clearInterval(timer);
       for (const client of clients.values()) client.close();
@@ -130,13 +131,15 @@ export class RealTestbed implements Testbed {
     else writeFileSync(this.#path(node, `fail-${fault}`), '');
   }
 
-  wait(seconds: number): Promise<void> {
-    return sleep(seconds * 1_000);
+  /** Counts the writers' ticks, so that a step has about as many writes on a busy machine. */
+  async wait(seconds: number): Promise<void> {
+    for (let ms = 0; ms < seconds * 1_000; ms += TICK_MS) await sleep(TICK_MS);
   }
 
-  #installFailingDisk(node: string): void {
+  /** A synchronous compilation would stall the writers of the concurrent drills. */
+  async #installFailingDisk(node: string): Promise<void> {
     const library = this.#path(node, 'failingDisk.so');
-    execFileSync('cc', [
+    await promisify(execFile)('cc', [
       '-shared',
       '-fPIC',
       '-o',

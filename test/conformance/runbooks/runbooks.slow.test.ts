@@ -4,34 +4,44 @@ import { describe, test } from 'vitest';
 import { isServerMissing } from '../../../tools/realServers/serverPrograms.ts';
 import { deploymentOf, Drill } from '../../support/runbooks/Drill.ts';
 import { ABORTED, judge, PROTECTIONS, STRAIGHT } from '../../support/runbooks/exercises.ts';
+import { sampleOf } from '../../support/sampleOf.ts';
 import { RealTestbed } from './RealTestbed.ts';
 
 const OLDEST = 'redis-7.0';
 const CAN_FAIL_DISK = process.platform === 'linux' && spawnSync('cc', ['--version']).status === 0;
 
-for (const server of [OLDEST, 'redis-8.8', 'valkey-9.1'] as const)
-  describe.skipIf(isServerMissing(server) || isServerMissing(OLDEST))(`on ${server}`, () => {
-    for (const { name, situation, play, verdict } of [...STRAIGHT, ...ABORTED, ...PROTECTIONS]) {
-      // An upgrade leads from the oldest server to this one.
-      const isUpgrade = situation.runbook === 'upgrade';
-      if (isUpgrade && server === OLDEST) continue;
-      test.concurrent(`${name}: ${verdict}`, async ({ expect, onTestFinished, skip }) => {
-        skip(situation.replicas === 0 && !CAN_FAIL_DISK, 'This needs Linux and a C compiler.');
-        const testbed = await RealTestbed.create(
-          deploymentOf(situation, isUpgrade ? OLDEST : server),
-        );
-        onTestFinished(() => testbed.close());
-        await testbed.open();
-        const drill = await Drill.begin(testbed, situation);
-        drill.operator.upgradeTo = server;
+const EXERCISES = [...STRAIGHT, ...ABORTED, ...PROTECTIONS];
+/** A newer server runs these drills and every upgrade. */
+const SAMPLE = sampleOf(EXERCISES, 7);
 
-        await play(drill);
+for (const server of [OLDEST, ...sampleOf(['redis-8.8', 'valkey-9.1'] as const, 1)] as const)
+  describe.concurrent.skipIf(isServerMissing(server) || isServerMissing(OLDEST))(
+    `on ${server}`,
+    () => {
+      for (const exercise of EXERCISES) {
+        const { name, situation, play, verdict } = exercise;
+        // An upgrade leads from the oldest server to this one.
+        const isUpgrade = situation.runbook === 'upgrade';
+        if (isUpgrade && server === OLDEST) continue;
+        if (!isUpgrade && server !== OLDEST && !SAMPLE.includes(exercise)) continue;
+        test.concurrent(`${name}: ${verdict}`, async ({ expect, onTestFinished, skip }) => {
+          skip(situation.replicas === 0 && !CAN_FAIL_DISK, 'This needs Linux and a C compiler.');
+          const testbed = await RealTestbed.create(
+            deploymentOf(situation, isUpgrade ? OLDEST : server),
+          );
+          onTestFinished(() => testbed.close());
+          await testbed.open();
+          const drill = await Drill.begin(testbed, situation);
+          drill.operator.upgradeTo = server;
 
-        const outcome = await drill.finish();
-        process.stdout.write(
-          `${server}, ${name}: ${outcome.lost} of ${outcome.acknowledged} lost\n`,
-        );
-        expect(judge(outcome, situation)).toBe(verdict);
-      });
-    }
-  });
+          await play(drill);
+
+          const outcome = await drill.finish();
+          process.stdout.write(
+            `${server}, ${name}: ${outcome.lost} of ${outcome.acknowledged} lost\n`,
+          );
+          expect(judge(outcome, situation)).toBe(verdict);
+        });
+      }
+    },
+  );

@@ -20,12 +20,31 @@ export class CountingWriter {
     this.#shard = shard;
     this.#isSticky = isSticky;
     this.target = shard;
-    testbed.addClient((send) => {
-      if (this.#isWaiting || this.isStopped) return;
-      this.#isWaiting = true;
-      if (this.#needsAddress) this.#askSentinel(send);
-      else this.#write(send);
-    });
+    testbed.addClient(this);
+  }
+
+  copyTo(testbed: Testbed): CountingWriter {
+    const copy = new CountingWriter(testbed, this.#shard, this.#isSticky);
+    copy.acknowledged.push(...this.acknowledged);
+    copy.target = this.target;
+    copy.#serial = this.#serial;
+    copy.#isWaiting = this.#isWaiting;
+    copy.#needsAddress = this.#needsAddress;
+    return copy;
+  }
+
+  onTick(send: Send): void {
+    if (this.#isWaiting || this.isStopped) return;
+    this.#isWaiting = true;
+    if (this.#needsAddress) send('S2', ['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'mymaster']);
+    else send(this.target, ['SET', this.#key, '1']);
+  }
+
+  onReply(reply: string): void {
+    this.#isWaiting = false;
+    if (!this.#needsAddress) return this.#onWriteReply(reply);
+    this.target = findAnnounced(this.#testbed, reply) ?? this.target;
+    this.#needsAddress = false;
   }
 
   /** A write is lost unless every master of the shard has it. */
@@ -43,24 +62,17 @@ export class CountingWriter {
     return lost;
   }
 
-  #write(send: Send): void {
-    const { deployment } = this.#testbed;
-    const key = `${HASH_TAGS[this.#shard]}${Number(this.#isSticky)}:${this.#serial++}`;
-    send(this.target, ['SET', key, '1'], (reply) => {
-      const isOk = reply.trim() === 'OK';
-      if (isOk) this.acknowledged.push(key);
-      else if (deployment.mode === 'cluster')
-        this.target = shardNodes(deployment, this.#shard).find((one) => one !== this.target) ?? '';
-      this.#needsAddress = deployment.mode === 'sentinel' && !(isOk && this.#isSticky);
-      this.#isWaiting = false;
-    });
+  get #key(): string {
+    return `${HASH_TAGS[this.#shard]}${Number(this.#isSticky)}:${this.#serial}`;
   }
 
-  #askSentinel(send: Send): void {
-    send('S2', ['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'mymaster'], (reply) => {
-      this.target = findAnnounced(this.#testbed, reply) ?? this.target;
-      this.#needsAddress = false;
-      this.#isWaiting = false;
-    });
+  #onWriteReply(reply: string): void {
+    const { deployment } = this.#testbed;
+    const isOk = reply.trim() === 'OK';
+    if (isOk) this.acknowledged.push(this.#key);
+    else if (deployment.mode === 'cluster')
+      this.target = shardNodes(deployment, this.#shard).find((one) => one !== this.target) ?? '';
+    this.#needsAddress = deployment.mode === 'sentinel' && !(isOk && this.#isSticky);
+    this.#serial++;
   }
 }

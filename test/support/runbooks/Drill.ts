@@ -37,23 +37,28 @@ export class Drill {
   #nextStep: number;
 
   static async begin(testbed: Testbed, situation: Situation): Promise<Drill> {
-    const drill = new Drill(testbed, situation);
-    await testbed.wait(3);
-    await situation.begin?.(drill.operator);
-    return drill;
-  }
-
-  private constructor(testbed: Testbed, situation: Situation) {
     const { mode, runbook, roles } = situation;
     const shards = mode === 'cluster' ? ['A', 'B', 'C'] : ['A'];
     const writers = shards.map((shard) => new CountingWriter(testbed, shard));
     if (mode === 'sentinel') writers.push(new CountingWriter(testbed, 'A', false));
-    this.testbed = testbed;
-    this.operator = new Operator(testbed, writers);
+    const operator = new Operator(testbed, writers);
+    if (runbook === 'upgrade') operator.open('sentinel-failover', roles);
+    operator.open(runbook, roles);
+    await testbed.wait(3);
+    await situation.begin?.(operator);
+    return new Drill(operator, situation, stepsOf(situation)[0] ?? 1);
+  }
+
+  private constructor(operator: Operator, situation: Situation, nextStep: number) {
+    this.testbed = operator.testbed;
+    this.operator = operator;
     this.#situation = situation;
-    this.#nextStep = stepsOf(situation)[0] ?? 1;
-    if (runbook === 'upgrade') this.operator.open('sentinel-failover', roles);
-    this.operator.open(runbook, roles);
+    this.#nextStep = nextStep;
+  }
+
+  fork(): Drill {
+    if (this.testbed.fork === undefined) throw new Error('real servers cannot be copied');
+    return new Drill(this.operator.copyTo(this.testbed.fork()), this.#situation, this.#nextStep);
   }
 
   async followThrough(last = stepsOf(this.#situation).at(-1) ?? 0): Promise<void> {

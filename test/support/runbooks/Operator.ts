@@ -38,6 +38,15 @@ export class Operator {
     this.writers = writers;
   }
 
+  /** The copy has the same variables, roles and writers, and the default pace and patience. */
+  copyTo(testbed: Testbed): Operator {
+    const writers = this.writers.map((writer) => writer.copyTo(testbed));
+    const copy = new Operator(testbed, writers);
+    Object.assign(copy.variables, this.variables);
+    copy.#roles = this.#roles;
+    return copy;
+  }
+
   /** Sets a page's variables. Every address of its example is replaced, so none is contacted. */
   open(name: string, roles: Roles): void {
     this.#roles = roles;

@@ -4,7 +4,12 @@ import type { ServerName } from '../../../src/protocol/servers/serverNames.ts';
 export type Variables = Record<string, string>;
 export type DiskFault = 'write' | 'flush';
 /** Sends a command on one client's connection to a node, and waits for the reply without a timeout. */
-export type Send = (node: string, argv: readonly string[], onReply: (text: string) => void) => void;
+export type Send = (node: string, argv: readonly string[]) => void;
+
+export interface TestbedClient {
+  onTick(send: Send): void;
+  onReply(text: string): void;
+}
 
 /** The node timeout and `down-after-milliseconds`. An operator's step takes longer than this. */
 export const TIMEOUT_MS = 2_000;
@@ -32,7 +37,7 @@ export interface Testbed {
   /** Runs a redis-cli command line, and returns what it prints to a terminal. */
   shell(line: string, variables: Variables): Promise<string>;
   /** Adds a client, and calls it regularly from now on. */
-  addClient(tick: (send: Send) => void): void;
+  addClient(client: TestbedClient): void;
   isRunning(node: string): boolean;
   start(node: string, options?: StartOptions): Promise<void>;
   signal(node: string, signal: 'SIGTERM' | 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'): Promise<void>;
@@ -40,6 +45,8 @@ export interface Testbed {
   configure(node: string, line: string): void;
   setDiskFault(node: string, fault: DiskFault | null): void;
   wait(seconds: number): Promise<void>;
+  /** Copies a simulation. Clients that are added in the same order take over the open connections. */
+  fork?(): Testbed;
 }
 
 export function urlOf(testbed: Testbed, node: string): string {

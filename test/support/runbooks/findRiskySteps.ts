@@ -9,7 +9,7 @@ type Begin = (situation: Situation) => Promise<Drill>;
 
 export function simulateOn(server: ServerName, seed = 1): Begin {
   return (situation) =>
-    Drill.begin(new SimulatedTestbed(deploymentOf(situation, server), seed), situation);
+    Drill.begin(SimulatedTestbed.create(deploymentOf(situation, server), seed), situation);
 }
 
 /** Computes a page's table of crashes by crashing the master after each step. */
@@ -18,30 +18,32 @@ export async function findRiskySteps(name: string, begin: Begin): Promise<Runboo
   const columns = [true, false]
     .map((hasAof) => own.filter((one) => one.hasAof !== !hasAof).map((one) => ({ ...one, hasAof })))
     .filter((column) => column.length > 0);
-  const fillCell = async (column: readonly Situation[], crash: Crash): Promise<number[]> => {
-    const steps = new Set<number>();
-    for (const situation of column)
-      for (const step of stepsOf(situation))
-        if (await isRisky(() => begin(situation), step, crash)) steps.add(step);
-    return [...steps];
-  };
-  return Promise.all(
-    CRASHES.map((crash) => Promise.all(columns.map((one) => fillCell(one, crash)))),
-  );
+  const found = await Promise.all(columns.map((column) => listLosses(column, begin)));
+  return CRASHES.map((crash) => found.map((steps) => [...steps[crash]]));
 }
 
-/** A shard has no master before a promotion and two during a handover. Each is crashed in a run of its own. */
-async function isRisky(
-  begin: () => Promise<Drill>,
-  step: number,
-  crash: Crash,
-  at = 0,
-): Promise<boolean> {
-  const drill = await begin();
-  await drill.followThrough(step);
-  const [master, other] = (await listMasters(drill.testbed)).slice(at);
-  if (master === undefined) return false;
-  await drill.crash(master, crash);
-  if ((await drill.finish()).lost > LAG_WRITES) return true;
-  return other !== undefined && isRisky(begin, step, crash, at + 1);
+/** Follows each runbook once, and crashes copies of it. */
+async function listLosses(
+  situations: readonly Situation[],
+  begin: Begin,
+): Promise<Record<Crash, Set<number>>> {
+  const steps = { staysDown: new Set<number>(), restarts: new Set<number>() };
+  for (const situation of situations) {
+    const drill = await begin(situation);
+    for (const step of stepsOf(situation)) {
+      await drill.followThrough(step);
+      for (const crash of CRASHES) if (await isRisky(drill.fork(), crash)) steps[crash].add(step);
+    }
+  }
+  return steps;
+}
+
+/** A shard has no master before a promotion and two during a handover. Each is crashed in its own copy. */
+async function isRisky(drill: Drill, crash: Crash): Promise<boolean> {
+  for (const master of await listMasters(drill.testbed)) {
+    const copy = drill.fork();
+    await copy.crash(master, crash);
+    if ((await copy.finish()).lost > LAG_WRITES) return true;
+  }
+  return false;
 }
