@@ -91,7 +91,7 @@ function unitProject(name: string, stem: string, exclude: string[] = []): TestPr
   };
 }
 
-/** Conformance tests use real servers and clients in real time, so files run one at a time. */
+/** Conformance tests mostly wait for real servers, so more files than cores run at once. */
 function conformanceProject(
   name: string,
   stem: string,
@@ -106,7 +106,11 @@ function conformanceProject(
       exclude,
       setupFiles: ['src/engine/lua.ts'],
       pool: 'forks',
-      fileParallelism: false,
+      isolate: false,
+      maxWorkers: 4,
+      maxConcurrency: 12,
+      // Vitest needs a separate group for projects with their own number of workers.
+      sequence: { groupOrder: 1 },
       testTimeout: 180_000,
       hookTimeout: 60_000,
     },

@@ -9,6 +9,7 @@ import { isServerMissing } from '../../tools/realServers/serverPrograms.ts';
 import { TrafficRun } from '../support/engine/trafficRun.ts';
 import { RealServer, type RealClient } from './RealServer.ts';
 import { SimulatedServer } from './SimulatedServer.ts';
+import { sampleOf } from '../support/sampleOf.ts';
 
 const TOLERANCE = 0.05;
 const MEMORY = { maxmemory: SMALL_MAXMEMORY };
@@ -51,7 +52,7 @@ async function countRealHits(
   return hits;
 }
 
-for (const server of ['redis-7.0', 'valkey-9.1'] as const)
+for (const server of sampleOf(['redis-7.0', 'valkey-9.1'] as const, 1))
   describe.skipIf(isServerMissing(server))(`on ${server}`, { timeout: 300_000 }, () => {
     test.each([64, 200, 1_000, 10_000])('as many values of %i bytes fit', async (bytes) => {
       const value = 'x'.repeat(bytes);

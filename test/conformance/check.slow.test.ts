@@ -3,14 +3,15 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { CheckReport } from '../../src/cli/check/CheckReport.ts';
 import { runCheck } from '../../src/cli/check/runCheck.ts';
 import type { ServerName } from '../../src/protocol/servers/serverNames.ts';
 import { freePorts } from '../../tools/realServers/freePorts.ts';
 import { RealClient } from './RealServer.ts';
 import { RealProcess } from '../../tools/realServers/RealProcess.ts';
-import { COMPARED_SERVERS, isServerMissing } from '../../tools/realServers/serverPrograms.ts';
+import { isServerMissing } from '../../tools/realServers/serverPrograms.ts';
+import { ROTATED_SERVERS } from './rotatedServers.ts';
 
 const PASSWORD = 'hunter2';
 const LOGIN = [`requirepass ${PASSWORD}`, `masterauth ${PASSWORD}`, 'repl-diskless-sync-delay 0'];
@@ -67,9 +68,9 @@ async function monitor(port: number): Promise<() => Promise<string[]>> {
   };
 }
 
-const INSTALLED = COMPARED_SERVERS.filter((server) => !isServerMissing(server));
+describe.for(ROTATED_SERVERS)('%s', (server) => {
+  beforeEach(({ skip }) => skip(isServerMissing(server)));
 
-describe.for(INSTALLED)('%s', (server) => {
   test('in a cluster, a master with a replica is replaced and one without is not', async () => {
     const a = await freePorts(4);
     const [b, c, replica] = [a + 1, a + 2, a + 3];
@@ -143,7 +144,9 @@ describe.for(INSTALLED)('%s', (server) => {
   });
 });
 
-describe.for(INSTALLED.slice(-1))('the real state of %s', (server) => {
+describe.for(['valkey-9.1'] as const)('the real state of %s', (server) => {
+  beforeEach(({ skip }) => skip(isServerMissing(server)));
+
   test('the twin of a cluster has its open slot, its settings and its stuck replica', async () => {
     const a = await freePorts(5);
     const [b, c, replica, stuck] = [a + 1, a + 2, a + 3, a + 4];

@@ -10,8 +10,9 @@ import { datasetCommands } from '../support/datasets.ts';
 import { counter } from '../support/scriptCaller.ts';
 import { RealServer, type RealClient } from './RealServer.ts';
 import { SimulatedServer } from './SimulatedServer.ts';
+import { sampleOf } from '../support/sampleOf.ts';
 
-const SEEDS = [1, 2, 3];
+const SEEDS = sampleOf([1, 2, 3], 1);
 const COMMANDS = 400;
 const FOLDER = 'appendonlydir';
 const AOF = { appendonly: 'yes', appendfsync: 'always' };

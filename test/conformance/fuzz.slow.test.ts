@@ -1,5 +1,5 @@
 /**
- * Sends tens of millions of fuzzed bytes to a simulated node, which must stay up and reply with
+ * Sends millions of fuzzed bytes to a simulated node, which must stay up and reply with
  * valid RESP. Some are also sent to a bridge and a real redis-server, which must give the same
  * replies.
  */
@@ -11,6 +11,7 @@ import { RunningBridge } from './bridge/RunningBridge.ts';
 import { Draw } from './Draw.ts';
 import { FAMILIES } from './families.ts';
 import { RealServer } from './RealServer.ts';
+import { sampleOf } from '../support/sampleOf.ts';
 
 /** Commands that can legitimately stop, reconfigure or slow the server for all clients. */
 const NOT_SENT: ReadonlySet<string> = new Set(
@@ -31,23 +32,26 @@ function familyCommands(seed: number): () => readonly string[] | null {
   };
 }
 
-describe('twenty million bytes', () => {
-  test.each([1, 2, 3, 4, 5])('with commands of every family and random noise, seed %i', (seed) => {
-    const report = fuzzWorld(seed, 4_000_000, familyCommands(seed));
+describe('four million bytes', () => {
+  test.each(sampleOf([1, 2, 3, 4, 5], 1))(
+    'with commands of every family and random noise, seed %i',
+    (seed) => {
+      const report = fuzzWorld(seed, 4_000_000, familyCommands(seed));
 
-    expect(report.findings).toEqual([]);
-    expect([...report.errors.keys()]).toEqual(
-      expect.arrayContaining([
-        "expected '$'",
-        'invalid bulk length',
-        'invalid multibulk length',
-        'too big bulk count string',
-        'too big inline request',
-        'too big mbulk count string',
-        'unbalanced quotes in request',
-      ]),
-    );
-  });
+      expect(report.findings).toEqual([]);
+      expect([...report.errors.keys()]).toEqual(
+        expect.arrayContaining([
+          "expected '$'",
+          'invalid bulk length',
+          'invalid multibulk length',
+          'too big bulk count string',
+          'too big inline request',
+          'too big mbulk count string',
+          'unbalanced quotes in request',
+        ]),
+      );
+    },
+  );
 });
 
 describe('the same bytes to a bridge and to a real server', () => {
@@ -62,7 +66,7 @@ describe('the same bytes to a bridge and to a real server', () => {
     real.stop();
   });
 
-  test.each([11, 12, 13])('get the same replies, seed %i', async (seed) => {
+  test.each(sampleOf([11, 12, 13], 1))('get the same replies, seed %i', async (seed) => {
     const traffic = new FuzzTraffic(seed);
     for (let session = 0; session < 400; session++) {
       // Send less than one read's worth. If a server closes with unread data, TCP discards its last

@@ -10,8 +10,9 @@ import { RunningBridge } from './bridge/RunningBridge.ts';
 import type { Argv } from './Family.ts';
 import { freePort, RealClient, RealServer } from './RealServer.ts';
 import { plainReply } from './replies.ts';
-import { isServerMissing, NEWER_SERVERS } from '../../tools/realServers/serverPrograms.ts';
+import { isServerMissing } from '../../tools/realServers/serverPrograms.ts';
 import { SimulatedServer } from './SimulatedServer.ts';
+import { ROTATED_SERVERS } from './rotatedServers.ts';
 
 const FOLDER = 'appendonlydir';
 const AOF = { appendonly: 'yes', appendfsync: 'always' };
@@ -75,7 +76,7 @@ function loaded(server: ServerName, files: readonly UploadedFile[]): SimulatedSe
 const info = async (client: RealClient, section: string): Promise<string> =>
   (await client.send([['INFO', section]])).join('');
 
-for (const server of NEWER_SERVERS)
+for (const server of ROTATED_SERVERS.slice(1))
   describe.skipIf(isServerMissing(server))(`files of ${server}`, () => {
     test('exchanges DUMP payloads with the simulator, which dumps the same bytes', async () => {
       const [, client] = await start({}, [], server);

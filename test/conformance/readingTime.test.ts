@@ -1,4 +1,4 @@
-/** This test depends on the real clock, so it belongs to the stage whose files run one at a time. */
+/** This test depends on the real clock, so it belongs to the stage that runs in real time. */
 import { beforeEach, expect, test } from 'vitest';
 import { engineChecks } from '../../src/files/engineChecks.ts';
 import { readTexts } from '../../src/twin/texts/readTexts.ts';

@@ -13,6 +13,7 @@ import { familiesNamed } from './families.ts';
 import type { Argv } from './Family.ts';
 import { encodeCommand, RealServer } from './RealServer.ts';
 import { readNode } from './replies.ts';
+import { sampleOf } from '../support/sampleOf.ts';
 
 const CLIENTS = 5;
 /**
@@ -235,15 +236,18 @@ afterAll(async () => {
   real.stop();
 });
 
-test.each([1, 2])(`${STEPS} steps of ${CLIENTS} clients that track keys, seed %i`, async (seed) => {
-  const [wanted, found] = await Promise.all([play(real.port, seed), play(bridge.port, seed)]);
+test.each(sampleOf([1, 2], 1))(
+  `${STEPS} steps of ${CLIENTS} clients that track keys, seed %i`,
+  async (seed) => {
+    const [wanted, found] = await Promise.all([play(real.port, seed), play(bridge.port, seed)]);
 
-  for (const [at, received] of wanted.entries()) expect(found[at]).toEqual(received);
-  const all = wanted.flat();
-  for (const kind of [
-    '>2\r\n$10\r\ninvalidate\r\n*',
-    '*3\r\n$7\r\nmessage',
-    '>2\r\n$21\r\ntracking-redir',
-  ])
-    expect(all.filter((one) => one.startsWith(kind)).length).toBeGreaterThan(5);
-});
+    for (const [at, received] of wanted.entries()) expect(found[at]).toEqual(received);
+    const all = wanted.flat();
+    for (const kind of [
+      '>2\r\n$10\r\ninvalidate\r\n*',
+      '*3\r\n$7\r\nmessage',
+      '>2\r\n$21\r\ntracking-redir',
+    ])
+      expect(all.filter((one) => one.startsWith(kind)).length).toBeGreaterThan(5);
+  },
+);

@@ -5,7 +5,6 @@
  * `.build/servers/<name>/bin`, which `.ci/install` does with micromamba.
  */
 import { spawnSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { profileNamed } from '../../src/protocol/servers/profiles.ts';
 import {
@@ -29,11 +28,7 @@ export function serverProgram(server: ServerName, program: Program = 'server'): 
   return server === DEFAULT_SERVER ? name : resolve('.build/servers', server, 'bin', name);
 }
 
-/** The servers that the tests compare with. The one without a package counts only if it is installed. */
-export const COMPARED_SERVERS = SERVER_NAMES.filter(
-  (server) => server !== WITHOUT_PACKAGE || existsSync(serverProgram(server)),
-);
-export const NEWER_SERVERS = COMPARED_SERVERS.filter((server) => server !== DEFAULT_SERVER);
+export const NEWER_SERVERS = SERVER_NAMES.filter((server) => server !== DEFAULT_SERVER);
 
 function installAdvice(server: ServerName, version: string): string {
   const folder = `.build/servers/${server}`;

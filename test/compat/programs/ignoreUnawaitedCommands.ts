@@ -6,8 +6,7 @@ import { Redis } from 'ioredis';
  * client is closed before the reply arrives. A caller that awaits a command still gets its error.
  *
  * The prototype is patched because libraries create their own clients with `duplicate()`. The
- * patch is never removed, because those clients can outlive the tests, and each conformance test
- * file has its own process.
+ * patch is never removed, because those clients can outlive the tests.
  */
 export function ignoreUnawaitedCommands(): void {
   // oxlint-disable-next-line typescript/unbound-method -- it is called with the right `this` below

@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { isServerMissing } from '../../../tools/realServers/serverPrograms.ts';
 import { compareExample } from './compareExample.ts';
+import { sampleOf } from '../../support/sampleOf.ts';
 
-for (const server of ['redis-7.0', 'valkey-9.1'] as const)
+for (const server of sampleOf(['redis-7.0', 'valkey-9.1'] as const, 1))
   describe.skipIf(isServerMissing(server))(`on ${server}`, () => {
     test.each([
       ['sale-get-set', 'none', 'broken'],

@@ -1,7 +1,8 @@
 /** A bridge that is started from the command line on free ports, and stopped by its owner. */
 import { spawn, type ChildProcess } from 'node:child_process';
-import { createServer } from 'node:net';
-import { threadId } from 'node:worker_threads';
+import { join } from 'node:path';
+import { bundlePackage } from '../../../scripts/build/bundleNode.mjs';
+import { areFree, holdPort } from '../../../tools/realServers/freePorts.ts';
 import { runProgram, type Ran, type RunOptions } from './runProgram.ts';
 
 export interface BridgeFlags {
@@ -9,6 +10,7 @@ export interface BridgeFlags {
   /** Extra flags. --port and --control-port are chosen automatically. */
   readonly flags?: readonly string[];
   readonly hasControl?: boolean;
+  readonly launch?: (args: readonly string[]) => ChildProcess | Promise<ChildProcess>;
 }
 
 /**
@@ -16,26 +18,29 @@ export interface BridgeFlags {
  * `tools/realServers/freePorts.ts`, whose servers release their ports while killed and need them back.
  */
 const FIRST_PORT = 15_000;
-const LAST_PORT = 23_000;
-/** Test files that run concurrently, in processes or threads, start at different ports. */
-let nextPort = FIRST_PORT + ((process.pid + threadId * 37) % 80) * 100;
+const LAST_PORT = 22_000;
+/** A test worker reserves a block of ports by listening on the first one until it exits. */
+const BLOCK_PORTS = 100;
+let nextPort = 0;
+let blockEnd = 0;
 
-async function isFree(port: number): Promise<boolean> {
-  return new Promise((resolve) => {
-    const probe = createServer();
-    probe.once('error', () => resolve(false));
-    probe.listen(port, '127.0.0.1', () => probe.close(() => resolve(true)));
-  });
+async function reserveBlock(): Promise<void> {
+  for (let first = FIRST_PORT; first < LAST_PORT; first += BLOCK_PORTS) {
+    if ((await holdPort(first)) === null) continue;
+    nextPort = first + 1;
+    blockEnd = first + BLOCK_PORTS;
+    return;
+  }
+  throw new Error(`all ports from ${FIRST_PORT} to ${LAST_PORT} are reserved`);
 }
 
-/** The first of `count` consecutive ports that were free a moment ago. */
+/** The first of `count` consecutive free ports, which no other test receives. */
 export async function freePorts(count: number): Promise<number> {
   for (;;) {
+    while (nextPort + count > blockEnd) await reserveBlock();
     const first = nextPort;
-    nextPort = first + count > LAST_PORT ? FIRST_PORT : first + count;
-    const ports = Array.from({ length: count }, (_, i) => first + i);
-    const free = await Promise.all(ports.map(isFree));
-    if (free.every(Boolean)) return first;
+    nextPort += count;
+    if (await areFree(first, count)) return first;
   }
 }
 
@@ -58,11 +63,12 @@ export class RunningBridge {
     nodes,
     flags = [],
     hasControl = true,
+    launch = spawnPackagedBridge,
   }: BridgeFlags): Promise<RunningBridge> {
     const port = await freePorts(nodes + 1);
     const controlPort = port + nodes;
     const control = hasControl ? ['--control-port', String(controlPort)] : [];
-    const child = spawnBridge(['--port', String(port), ...control, ...flags]);
+    const child = await launch(['--port', String(port), ...control, ...flags]);
     const ready = await lineOf(child, /^ready .*$/m);
     return new RunningBridge(port, controlPort, ready, child);
   }
@@ -86,6 +92,14 @@ export class RunningBridge {
     this.process.kill('SIGINT');
     return this.exit;
   }
+}
+
+let packageFolder: Promise<string> | undefined;
+
+/** The package's bridge starts faster, and its IPC channel stops it if the test process exits. */
+export async function spawnPackagedBridge(args: readonly string[]): Promise<ChildProcess> {
+  const program = join(await (packageFolder ??= bundlePackage()), 'bridge.cjs');
+  return spawn(process.execPath, [program, ...args], { stdio: ['ignore', 'pipe', 'pipe', 'ipc'] });
 }
 
 /** Starts the bridge through `scripts/runNode.mjs`. */

@@ -16,6 +16,7 @@ import { zsets } from '../families/zsets.ts';
 import { encodeCommand, RealServer } from '../RealServer.ts';
 import { replyEnd } from '../replies.ts';
 import { RunningBridge } from './RunningBridge.ts';
+import { sampleOf } from '../../support/sampleOf.ts';
 
 const CLIENTS = 8;
 const COMMANDS = 1500;
@@ -105,7 +106,7 @@ async function runAll(port: number, seed: number): Promise<string[][]> {
   );
 }
 
-test.each([100, 200])(
+test.each(sampleOf([100, 200], 1))(
   'concurrent clients get the same replies as from a real server, seed %i',
   async (seed) => {
     const real = await RealServer.start();

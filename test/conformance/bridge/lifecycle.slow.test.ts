@@ -1,12 +1,12 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { expect, test } from 'vitest';
-import { freePorts, RunningBridge, spawnBridge } from './RunningBridge.ts';
+import { freePorts, RunningBridge, spawnBridge, spawnPackagedBridge } from './RunningBridge.ts';
 import { runProgram } from './runProgram.ts';
 
 /** Runs the bridge and returns its output and exit code. */
 async function outcomeOf(args: readonly string[]): Promise<{ code: number; text: string }> {
-  const child = spawnBridge(args);
+  const child = await spawnPackagedBridge(args);
   let text = '';
   child.stdout?.on('data', (bytes: Buffer) => (text += bytes.toString()));
   child.stderr?.on('data', (bytes: Buffer) => (text += bytes.toString()));
@@ -17,7 +17,7 @@ async function outcomeOf(args: readonly string[]): Promise<{ code: number; text:
 test.each(['SIGINT', 'SIGTERM'] as const)(
   '%s stops the bridge cleanly and frees its ports',
   async (signal) => {
-    const bridge = await RunningBridge.start({ nodes: 6, hasControl: false });
+    const bridge = await RunningBridge.start({ nodes: 6, hasControl: false, launch: spawnBridge });
     bridge.process.kill(signal);
 
     expect(await bridge.exit).toBe(0);

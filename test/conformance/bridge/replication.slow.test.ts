@@ -249,7 +249,7 @@ test('a simulated node that is made a replica of a real one stays disconnected a
   onTestFinished(() => real.stop());
   const { node } = await startBridge();
   await node('SET', 'a', 'x');
-  for (const host of ['127.0.0.1', 'localhost', '10.255.255.1', 'no.such.host']) {
+  for (const host of ['127.0.0.1', 'localhost', '127.255.255.1', 'no.such.host']) {
     expect(await node('REPLICAOF', host, String(real.port))).toBe('OK');
     for (let i = 0; i < 3; i++) {
       expect(await field(node, 'replication', 'master_link_status')).toBe('down');

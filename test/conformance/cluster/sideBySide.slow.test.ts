@@ -1,5 +1,6 @@
 import { test, expect } from 'vitest';
-import { COMPARED_SERVERS, isServerMissing } from '../../../tools/realServers/serverPrograms.ts';
+import { isServerMissing } from '../../../tools/realServers/serverPrograms.ts';
+import { ROTATED_SERVERS } from '../rotatedServers.ts';
 import { compareSeed } from './compareSeed.ts';
 import { sceneOf } from './Scene.ts';
 
@@ -8,7 +9,7 @@ const STEPS = 30;
 /** The time allowed for shrinking a script that differs. */
 const SHORTEN_MS = 240_000;
 
-for (const server of COMPARED_SERVERS)
+for (const server of ROTATED_SERVERS)
   test.skipIf(isServerMissing(server))(
     `random steps leave a real and a simulated cluster of ${server} with the same tables`,
     async () => {

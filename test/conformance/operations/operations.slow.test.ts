@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { STANDALONE_SETUP } from '../../../src/formats/setup/sentinelSetup.ts';
 import { profileNamed } from '../../../src/protocol/servers/profiles.ts';
-import { COMPARED_SERVERS, isServerMissing } from '../../../tools/realServers/serverPrograms.ts';
+import { isServerMissing } from '../../../tools/realServers/serverPrograms.ts';
+import { ROTATED_SERVERS } from '../rotatedServers.ts';
 import { compareOperations } from './compareOperations.ts';
 
 const SMALL = {
@@ -14,7 +15,7 @@ describe(
   'the shown commands build the same Sentinel deployment',
   { concurrent: true, timeout: 600_000 },
   () => {
-    for (const server of COMPARED_SERVERS)
+    for (const server of ROTATED_SERVERS)
       test.skipIf(isServerMissing(server))(`on ${server}`, async () => {
         const { real, simulated } = await compareOperations(
           server,
@@ -39,7 +40,7 @@ describe(
 );
 
 describe('the shown commands build the same cluster', { timeout: 600_000 }, () => {
-  for (const server of COMPARED_SERVERS) {
+  for (const server of ROTATED_SERVERS) {
     const { sourceStartsMigration, targetStartsMigration } = profileNamed(server).rules;
     const atomically = sourceStartsMigration || targetStartsMigration ? ' atomically' : '';
     test.skipIf(isServerMissing(server))(`on ${server}`, async () => {

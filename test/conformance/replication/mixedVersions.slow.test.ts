@@ -3,14 +3,17 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { EXPERIMENTS, type Experiment } from '../../support/mixed/experiments.ts';
 import { SERVER_NAMES } from '../../../src/protocol/servers/serverNames.ts';
-import { COMPARED_SERVERS, isServerMissing } from '../../../tools/realServers/serverPrograms.ts';
+import { isServerMissing } from '../../../tools/realServers/serverPrograms.ts';
 import { RealLab } from './RealLab.ts';
 
 /** The experiments mostly wait for the servers' timers, so several run at once. */
 const JOBS = 6;
-const LEFT_OUT = SERVER_NAMES.filter((server) => !COMPARED_SERVERS.includes(server));
+const LEFT_OUT = SERVER_NAMES.filter(isServerMissing);
 
-describe.skipIf(COMPARED_SERVERS.some(isServerMissing))('mixed versions', () => {
+// Only the experiments with Valkey 8.1, which has no package, can be left out separately.
+describe.skipIf(LEFT_OUT.some((server) => server !== 'valkey-8.1'))('mixed versions', () => {
+  for (const server of LEFT_OUT) test(`the experiments with ${server}`, ({ skip }) => skip());
+
   test('real servers behave as they were recorded', { timeout: 550_000 }, async () => {
     const recorded = JSON.parse(readFileSync('test/fidelity/mixed.json', 'utf8'));
     const all = Object.values<readonly Experiment[]>(EXPERIMENTS).flat();

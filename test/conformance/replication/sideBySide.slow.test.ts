@@ -8,6 +8,7 @@ import { reportUnrepeated } from '../reportUnrepeated.ts';
 import { RealTree } from './RealTree.ts';
 import { SimulatedTree } from './SimulatedTree.ts';
 import { replicationStates, type Tree } from './Tree.ts';
+import { sampleOf } from '../../support/sampleOf.ts';
 
 const COUNT = 4;
 const STEPS = 25;
@@ -143,7 +144,7 @@ async function expectRealResults(seed: number, simulated: readonly string[][]): 
   }
 }
 
-test.each(SEEDS)(
+test.each(sampleOf(SEEDS, 1))(
   'real and simulated trees agree after each step, seeds %i, %i, %i and %i',
   { timeout: 300_000 },
   async (...seeds) => {
