@@ -12,7 +12,7 @@ interface Fixtures {
  * is downloaded uses Playwright's own `test`, which starts with an empty cache.
  */
 export const testInReusedTab = test.extend<Fixtures, { idleTabs: Map<string, ReusedTab> }>({
-  idleTabs: [({ browser: _ }, run) => run(new Map()), { scope: 'worker' }],
+  idleTabs: [({ browser: _browser }, run) => run(new Map()), { scope: 'worker' }],
   tabKind: (
     { baseURL, hasTouch, isMobile, locale, timezoneId, serviceWorkers, contextOptions },
     run,
@@ -44,7 +44,7 @@ export const testInReusedTab = test.extend<Fixtures, { idleTabs: Map<string, Reu
     if (permissions) await context.grantPermissions(permissions);
     await run(context);
   },
-  page: async ({ tab, context: _, viewport, colorScheme, reducedMotion }, run) => {
+  page: async ({ tab, context: _context, viewport, colorScheme, reducedMotion }, run) => {
     if (viewport) await tab.page.setViewportSize(viewport);
     await tab.page.emulateMedia({ media: null, colorScheme, reducedMotion });
     await run(tab.page);
