@@ -6,7 +6,6 @@ import {
   listEvents,
   openCluster,
   openPaused,
-  openRunning,
   play,
   playButton,
   rangeButton,
@@ -86,21 +85,4 @@ test('causes lead from the election back to the kill, and the run can be rewound
   await expect(cursorOf(page)).not.toHaveAttribute('aria-valuetext', before ?? '');
   await rangeButton(page, 'live').click();
   await expect(page.getByText(like('timeline.past'))).toBeHidden();
-});
-
-test("the event list shows a new run's latest events, wherever it was scrolled", async ({
-  page,
-}) => {
-  await openRunning(page);
-  await listEvents(page);
-  const newest = page.getByRole('list', { name: 'Events' }).getByRole('listitem').last();
-  await newest.hover();
-  await page.mouse.wheel(0, -10_000);
-  await expect(page.locator('[aria-posinset="1"]')).toBeInViewport();
-  await command(page, 'Scenario: Cluster: 10 masters');
-
-  // Both attributes are read at once, because the list keeps growing.
-  const position = (): Promise<number> =>
-    newest.evaluate((row) => (row.ariaPosInSet === row.ariaSetSize ? Number(row.ariaPosInSet) : 0));
-  await expect.poll(position).toBeGreaterThan(100);
 });

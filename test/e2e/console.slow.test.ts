@@ -44,21 +44,6 @@ test('invalid commands get Redis’s own errors and nothing is lost', async ({ p
   await expect(replies(page)).toContainText('PONG');
 });
 
-test('the line is cleared before the engine answers, so the next command is not erased', async ({
-  page,
-}) => {
-  await openRunning(page);
-  await consoleLine(page).fill('PING');
-  // No message from the worker can arrive between the key and the microtask that reads the line.
-  const left = await consoleLine(page).evaluate(async (input: HTMLInputElement) => {
-    input.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));
-    await Promise.resolve();
-    return input.value;
-  });
-  expect(left).toBe('');
-  await expect(replies(page)).toContainText('PONG');
-});
-
 test('while paused, a read is answered at once, and a write after Play', async ({ page }) => {
   await openCluster(page);
   const note = page.getByText(t('console.still'));

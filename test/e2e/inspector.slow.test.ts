@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { clickNode, kill, openCluster, openRunning, replies, rowOf, type } from './controls.ts';
+import { clickNode, openCluster, openRunning, replies, type } from './controls.ts';
 import { test } from './fixtures.ts';
 import { t } from './strings.ts';
 
@@ -31,19 +31,6 @@ test('the log opens at its newest line', async ({ page }) => {
   await clickNode(page, 'B/1');
   await page.getByRole('tab', { name: 'Log' }).click();
   await expect(page.getByText(/MASTER <-> REPLICA sync: Finished with success/)).toBeInViewport();
-});
-
-test('a dead node’s tabs say that it is dead, and show what its disk keeps', async ({ page }) => {
-  await openCluster(page);
-  await kill(page, 'C');
-  await rowOf(page, 'C').click();
-  await page.getByRole('tab', { name: 'Cluster view' }).click();
-  await expect(page.getByText(t('inspector.fileNote'))).toBeVisible();
-  await expect(page.getByText(/myself,master/)).toBeVisible();
-  for (const name of ['INFO', 'Config']) {
-    await page.getByRole('tab', { name }).last().click();
-    await expect(page.getByText(t('inspector.downNote'))).toBeVisible();
-  }
 });
 
 test('the hottest and the biggest keys are a click away, and their names stay text', async ({

@@ -41,28 +41,6 @@ test('a shared link opens the same run at the same state hash in a fresh page', 
   expect((await share(fresh)).hash).toBe(shared.hash);
 });
 
-test('choosing another start time removes the previous link at once', async ({ page }) => {
-  await openCluster(page);
-  await kill(page, 'A');
-  await runUntil(page, 'promotion');
-  await page.getByRole('button', { name: 'Share this run' }).click();
-  const link = page.locator('#share-link');
-  await expect(link).toHaveValue(/#s2\./);
-  const previous = await link.inputValue();
-
-  const shown = await page
-    .getByRole('radio', { name: 'at this moment' })
-    .evaluate(async (radio) => {
-      (radio as HTMLInputElement).click();
-      await Promise.resolve();
-      return document.querySelector<HTMLTextAreaElement>('#share-link')?.value;
-    });
-
-  expect(shown).toBe('');
-  await expect(link).toHaveValue(/#s2\./);
-  expect(await link.inputValue()).not.toBe(previous);
-});
-
 test('a link in which a node crashes shows the cause, and that the other nodes continue', async ({
   page,
   context,
@@ -115,7 +93,7 @@ test('a malformed link says so, the default cluster starts, and the link stays t
 });
 
 test('a link of a later engine version says so', async ({ page, context }) => {
-  await openRunning(page);
+  await openCluster(page);
   const { link } = await share(page);
   const fresh = await context.newPage();
   await openPage(fresh, asFutureVersion(link));
@@ -147,7 +125,7 @@ test("an outcome that differs from the link's is reported with the difference", 
 });
 
 test('a damaged link is reported until another one is opened', async ({ page }) => {
-  await openRunning(page);
+  await openCluster(page);
   const { link } = await share(page);
   await openPage(page, 's2.zzz');
   const refusal = page.getByRole('alert').filter({ hasText: 'damaged' });

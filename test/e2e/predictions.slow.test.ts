@@ -71,35 +71,3 @@ for (const { name, width, height, isPresenting } of sampleOf(SCREENS, 1))
     await expect(page.getByRole('menuitem')).toHaveText([/^Restart A.*loses \d+ writes/, 'Why?']);
     for (const sentences of LONGEST) expect(await overflowOf(page, sentences)).toBe(0);
   });
-
-test('a series of clicks on Kill A does not restart A', async ({ page }) => {
-  await openPage(page, linkTo({ scenario: 'plain' }, 8));
-  await expect.poll(() => clockOf(page)).toBe(8);
-  await buttonOf(page, /^Kill A/).click({ clickCount: 8, delay: 200 });
-
-  await expect(buttonOf(page, /^Restart A/)).toBeEnabled();
-  await expect(page.locator('[data-card="0"]')).toContainText('killed');
-});
-
-test('the presenter’s controls do not move the buttons when their code arrives late', async ({
-  page,
-}) => {
-  let release = (): void => {};
-  const released = new Promise<void>((resolve) => (release = resolve));
-  await page.route('**/PresenterControls-*.js', (route) => released.then(() => route.continue()));
-  await page.setViewportSize({ width: 1280, height: 720 });
-  const inputs = [{ atUs: 8_000_000, input: { type: 'node.kill', node: 0 } }] as const;
-  await openPage(page, linkTo({ scenario: 'plain', inputs }, 8.5));
-  await expect.poll(() => clockOf(page)).toBe(8.5);
-  await page.keyboard.press('z');
-  await expect(page.locator('[data-room]')).toHaveCount(1);
-  const restart = buttonOf(page, /^Restart A$/);
-  await expect(restart).toBeVisible();
-  await page.evaluate(() => document.fonts.ready);
-  const before = await restart.boundingBox();
-
-  release();
-
-  await expect(buttonOf(page, /^Play/)).toBeVisible();
-  expect(await restart.boundingBox()).toEqual(before);
-});

@@ -4,12 +4,9 @@ import { sampleOf } from '../support/sampleOf.ts';
 import { axeOf } from './axeOf.ts';
 import { SLOTS } from '../../src/lessons/cluster/slots.ts';
 import { CUT_OFF } from '../../src/lessons/failover/cutOff.ts';
-import { TAKEOVER } from '../../src/lessons/failover/takeover.ts';
-import { chooseMore, clockOf, openPage, openSheet, waitForClock } from './controls.ts';
+import { chooseMore, clockOf, openCluster, openPage, openSheet, waitForClock } from './controls.ts';
 import { test } from './fixtures.ts';
-import { measurePage } from './layout/measurePage.ts';
 import { like, t } from './strings.ts';
-import { smallTextIn } from './textFaults.ts';
 
 function pasteInto(field: Locator, text: string): Promise<void> {
   return field.evaluate((element, given) => {
@@ -67,7 +64,7 @@ test('a redis.conf is pasted into its field or into the search, a link opens, an
 }) => {
   const conf = 'maxmemory 10mb\nappendonly yes\n';
   const form = page.getByRole('dialog', { name: 'New deployment' });
-  await openPage(page);
+  await openCluster(page);
   for (const field of [page.getByPlaceholder('Paste here'), page.getByRole('searchbox')]) {
     await openSheet(page);
     await pasteInto(field, conf);
@@ -118,7 +115,7 @@ for (const [width, height, colorScheme, locale] of sampleOf(SCREENS, 1))
     test.use({ viewport: { width, height }, colorScheme, locale });
 
     test('the dialog fits, passes axe and keeps its back button visible', async ({ page }) => {
-      await openPage(page);
+      await openCluster(page);
       await page.keyboard.press('g');
       const sheet = page.getByRole('dialog');
       await expect(sheet.locator('[aria-current=step]')).toContainText(
@@ -140,23 +137,11 @@ for (const [width, height, colorScheme, locale] of sampleOf(SCREENS, 1))
     });
   });
 
-test('the button leaves room for the rest of the bar at any width', async ({ page }) => {
-  await openPage(page);
-  const bar = page.getByRole('banner');
-  for (const width of [320, 360, 920, 1101, 1280]) {
-    await page.setViewportSize({ width, height: 720 });
-    await expect(bar.getByRole('button').first()).toBeInViewport({ ratio: 1 });
-    await expect(bar.getByRole('button', { name: 'More', exact: true })).toBeInViewport({
-      ratio: 1,
-    });
-  }
-});
-
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
   test('the sheet fills the screen, and every part is one tap away', async ({ page }) => {
-    await openPage(page);
+    await openCluster(page);
     await expect(page.getByRole('button', { name: 'More', exact: true })).toBeInViewport({
       ratio: 1,
     });
@@ -178,16 +163,4 @@ test.describe('on a phone', () => {
     await sheet.getByRole('button', { name: /^Cluster: 3 masters, no replicas/ }).tap();
     await expect(page.locator('[data-node]').filter({ hasText: /^[A-C]/ })).toHaveCount(3);
   });
-});
-
-test('Learn has the large text of a presentation', async ({ page }) => {
-  await page.setViewportSize({ width: 1280, height: 720 });
-  await openPage(page, 'takeover');
-  await page.getByRole('button', { name: t('topbar.present') }).click();
-  await page.keyboard.press('g');
-  await expect(
-    page.getByRole('dialog').getByText(TAKEOVER.title.en, { exact: true }),
-  ).toBeVisible();
-
-  await expect.poll(async () => smallTextIn(await measurePage(page), 18)).toEqual([]);
 });

@@ -1,0 +1,146 @@
+/** Short tests of bugs that only a browser shows. The longer tests of these views are not in the gate. */
+import { expect } from '@playwright/test';
+import { TAKEOVER } from '../../src/lessons/failover/takeover.ts';
+import {
+  clockOf,
+  command,
+  consoleLine,
+  kill,
+  listEvents,
+  openCluster,
+  openPage,
+  openRunning,
+  replies,
+  rowOf,
+  runUntil,
+} from './controls.ts';
+import { test } from './fixtures.ts';
+import { measurePage } from './layout/measurePage.ts';
+import { linkTo } from './linkTo.ts';
+import { t } from './strings.ts';
+import { smallTextIn } from './textFaults.ts';
+
+test('the console’s line is cleared before the engine answers, so the next command is not erased', async ({
+  page,
+}) => {
+  await openRunning(page);
+  await consoleLine(page).fill('PING');
+  // No message from the worker can arrive between the key and the microtask that reads the line.
+  const left = await consoleLine(page).evaluate(async (input: HTMLInputElement) => {
+    input.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));
+    await Promise.resolve();
+    return input.value;
+  });
+  expect(left).toBe('');
+  await expect(replies(page)).toContainText('PONG');
+});
+
+test('choosing another start time removes the previous link at once', async ({ page }) => {
+  await openCluster(page);
+  await kill(page, 'A');
+  await runUntil(page, 'promotion');
+  await page.getByRole('button', { name: 'Share this run' }).click();
+  const link = page.locator('#share-link');
+  await expect(link).toHaveValue(/#s2\./);
+  const previous = await link.inputValue();
+
+  const shown = await page
+    .getByRole('radio', { name: 'at this moment' })
+    .evaluate(async (radio) => {
+      (radio as HTMLInputElement).click();
+      await Promise.resolve();
+      return document.querySelector<HTMLTextAreaElement>('#share-link')?.value;
+    });
+
+  expect(shown).toBe('');
+  await expect(link).toHaveValue(/#s2\./);
+  expect(await link.inputValue()).not.toBe(previous);
+});
+
+test("the event list shows a new run's latest events, wherever it was scrolled", async ({
+  page,
+}) => {
+  await openRunning(page);
+  await listEvents(page);
+  const newest = page.getByRole('list', { name: 'Events' }).getByRole('listitem').last();
+  await newest.hover();
+  await page.mouse.wheel(0, -10_000);
+  await expect(page.locator('[aria-posinset="1"]')).toBeInViewport();
+  await command(page, 'Scenario: Cluster: 10 masters');
+
+  // Both attributes are read at once, because the list keeps growing.
+  const position = (): Promise<number> =>
+    newest.evaluate((row) => (row.ariaPosInSet === row.ariaSetSize ? Number(row.ariaPosInSet) : 0));
+  await expect.poll(position).toBeGreaterThan(100);
+});
+
+test('a dead node’s tabs say that it is dead, and show what its disk keeps', async ({ page }) => {
+  await openCluster(page);
+  await kill(page, 'C');
+  await rowOf(page, 'C').click();
+  await page.getByRole('tab', { name: 'Cluster view' }).click();
+  await expect(page.getByText(t('inspector.fileNote'))).toBeVisible();
+  await expect(page.getByText(/myself,master/)).toBeVisible();
+  for (const name of ['INFO', 'Config']) {
+    await page.getByRole('tab', { name }).last().click();
+    await expect(page.getByText(t('inspector.downNote'))).toBeVisible();
+  }
+});
+
+test('a series of clicks on Kill A does not restart A', async ({ page }) => {
+  await openPage(page, linkTo({ scenario: 'plain' }, 8));
+  await expect.poll(() => clockOf(page)).toBe(8);
+  await page.getByRole('button', { name: /^Kill A/ }).click({ clickCount: 8, delay: 200 });
+
+  await expect(page.getByRole('button', { name: /^Restart A/ })).toBeEnabled();
+  await expect(page.locator('[data-card="0"]')).toContainText('killed');
+});
+
+test('the presenter’s controls do not move the buttons when their code arrives late', async ({
+  page,
+}) => {
+  let release = (): void => {};
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await page.route('**/PresenterControls-*.js', (route) => released.then(() => route.continue()));
+  await page.setViewportSize({ width: 1280, height: 720 });
+  const inputs = [{ atUs: 8_000_000, input: { type: 'node.kill', node: 0 } }] as const;
+  await openPage(page, linkTo({ scenario: 'plain', inputs }, 8.5));
+  await expect.poll(() => clockOf(page)).toBe(8.5);
+  await page.keyboard.press('z');
+  await expect(page.locator('[data-room]')).toHaveCount(1);
+  const restart = page.getByRole('button', { name: /^Restart A$/ });
+  await expect(restart).toBeVisible();
+  await page.evaluate(() => document.fonts.ready);
+  const before = await restart.boundingBox();
+
+  release();
+
+  await expect(page.getByRole('button', { name: /^Play/ })).toBeVisible();
+  expect(await restart.boundingBox()).toEqual(before);
+});
+
+test('the Scenarios button leaves room for the rest of the top bar at any width', async ({
+  page,
+}) => {
+  await openPage(page);
+  const bar = page.getByRole('banner');
+  for (const width of [320, 360, 920, 1101, 1280]) {
+    await page.setViewportSize({ width, height: 720 });
+    await expect(bar.getByRole('button').first()).toBeInViewport({ ratio: 1 });
+    await expect(bar.getByRole('button', { name: 'More', exact: true })).toBeInViewport({
+      ratio: 1,
+    });
+  }
+});
+
+test('Learn has the large text of a presentation', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await openPage(page, 'takeover');
+  await page.getByRole('button', { name: t('topbar.present') }).click();
+  await page.keyboard.press('g');
+  await expect(
+    page.getByRole('dialog').getByText(TAKEOVER.title.en, { exact: true }),
+  ).toBeVisible();
+
+  await expect.poll(async () => smallTextIn(await measurePage(page), 18)).toEqual([]);
+});
