@@ -1,7 +1,11 @@
 /** A part of the page that throws shows a message and a retry button, and the rest keeps working. */
-import { expect, test, type Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { chooseMore, headlineOf, nodeOf, openPage } from './controls.ts';
+import { limitFrameRate } from './fixtures.ts';
 import { A_REPLACED, like, t } from './strings.ts';
+import { testInReusedTab as test } from './testInReusedTab.ts';
+
+test.beforeEach(({ page }) => page.addInitScript(limitFrameRate));
 
 /** Replaces a lazily loaded component by one that throws until `window.isRepaired` is set. */
 async function breakComponent(page: Page, name: string): Promise<void> {

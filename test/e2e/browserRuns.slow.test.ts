@@ -178,13 +178,13 @@ test('an open list follows a run that another tab names and continues', async ({
   page,
   context,
 }) => {
-  await openPage(page);
+  await openCluster(page);
   const yours = await openYours(page);
   const other = await context.newPage();
   await other.addInitScript(
     'navigator.storage.persist = async () => (window.isPersistent = true);',
   );
-  await openPage(other);
+  await openCluster(other);
   await kill(other, 'A');
   await nameOpenRun(await openYours(other), 'two tabs');
   await expect(yours).toContainText('two tabs');

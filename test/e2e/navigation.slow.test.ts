@@ -6,7 +6,6 @@ import {
   kill,
   nodeOf,
   openCluster,
-  openPage,
   pause,
   play,
   waitForClock,
@@ -66,7 +65,7 @@ test('Many runs keeps its experiment and the run behind it across a reload', asy
 });
 
 test('the Persistence tab shows a master by default, and has a selector', async ({ page }) => {
-  await openPage(page);
+  await openCluster(page);
   await page.keyboard.press('Escape');
   await page.getByRole('tab', { name: 'Persistence' }).click();
   const tab = page.getByRole('tabpanel', { name: 'Persistence' });

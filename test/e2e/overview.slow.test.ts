@@ -12,7 +12,6 @@ import {
   kill,
   openCluster,
   openPage,
-  openRunning,
   play,
   playFast,
   timelineOf,
@@ -98,7 +97,7 @@ test('a failover stays on the timeline, with the outage that the headline report
 });
 
 test('each closed panel opens with one click, and the page remembers it', async ({ page }) => {
-  await openRunning(page);
+  await openCluster(page);
   const otherNode = timelineOf(page).getByText('Writes to shard C');
   const nodePanel = page.locator('#node-panel');
   const parts = [nodePanel, consoleLine(page), otherNode];

@@ -5,6 +5,7 @@ import {
   command,
   dropFile,
   leaveInspector,
+  openCluster,
   openRunning,
   replies,
   rowOf,
@@ -54,7 +55,7 @@ test('numbers out of range are named, kept as typed, and start nothing', async (
 test("the form shows a large cluster's limit, the cost of a cold start and a suitable timeout", async ({
   page,
 }) => {
-  await openRunning(page);
+  await openCluster(page);
   const form = await openForm(page);
   await form.getByLabel('Masters', { exact: true }).fill('1000');
   await expect(form.getByText(t('setup.tooManyNodes', { given: 2000, max: 1024 }))).toBeVisible();
@@ -88,7 +89,7 @@ test('a valid form starts that cluster, and Back returns to the previous run', a
 });
 
 test('arrow keys choose who replaces a master, and the fields follow', async ({ page }) => {
-  await openRunning(page);
+  await openCluster(page);
   const form = await openForm(page);
   await expect(form.getByRole('radio', { name: 'Cluster' })).toBeFocused();
   await page.keyboard.press('ArrowLeft');
@@ -142,7 +143,7 @@ test('a dropped file is replayed; a wrong one is refused by line', async ({ page
 });
 
 test('a chosen file is replayed as a dropped one is', async ({ page }) => {
-  await openRunning(page);
+  await openCluster(page);
   const form = await openForm(page);
   await form.getByText(t('setup.replay')).click();
   const chooser = page.waitForEvent('filechooser');

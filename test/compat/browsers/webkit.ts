@@ -27,6 +27,8 @@ export async function startWebKit(binary: string): Promise<Visitor> {
     .usingServer(url)
     .withCapabilities({
       browserName: 'MiniBrowser',
+      // The test has a timeout of its own. WebDriver's 30 s are too short for a simulation on a busy machine.
+      timeouts: { script: 360_000 },
       'webkitgtk:browserOptions': { binary, args: ['--automation'] },
     })
     .build();
