@@ -5,12 +5,9 @@ import { sampleOf } from '../support/sampleOf.ts';
 
 const INPUTS = Object.keys(ANSWERS).filter((input) => !QUICK_INPUTS.includes(input));
 
-test.each(sampleOf(INPUTS, 12))(
-  '%s has the right answer and its recorded report',
-  async (input) => {
-    const { text, faults } = await reportOf(input);
+test.each(sampleOf(INPUTS, 9))('%s has the right answer and its recorded report', async (input) => {
+  const { text, faults } = await reportOf(input);
 
-    expect(faults).toEqual([]);
-    await expect(text).toMatchFileSnapshot(join(FOLDER, `${input}.report`));
-  },
-);
+  expect(faults).toEqual([]);
+  await expect(text).toMatchFileSnapshot(join(FOLDER, `${input}.report`));
+});

@@ -1,8 +1,7 @@
-/** Checks the statements of the lessons that use operations, with another seed on each server. */
+/** Checks the statements of the lesson that grows a deployment, with another seed on each server. */
 import { expect, test } from 'vitest';
 import { CLAIM_METRICS } from '../../src/analysis/claims/claimMetrics.ts';
 import type { Lesson } from '../../src/formats/lessons/Lesson.ts';
-import { MOVING } from '../../src/lessons/cluster/moving.ts';
 import { GROW } from '../../src/lessons/sentinel/grow.ts';
 import { SERVER_NAMES } from '../../src/protocol/servers/serverNames.ts';
 import { findDefiningCommand } from '../../src/views/operations/operationText.ts';
@@ -42,12 +41,3 @@ test.each(SERVER_NAMES.map((server, at) => [server, 42 + at] as const))(
     );
   },
 );
-
-test('the metrics follow an operation that is stopped, and the one that finishes its work', async () => {
-  const { byStep } = await solve(MOVING, 'redis-7.0', 7);
-
-  expect(byStep('runningOperatorJobs')).toEqual([0, 1, 1, 1, 1, 1, 0, 0]);
-  const left = byStep('slotsLeftToMigrate');
-  expect([left[0], left[1], left[7]]).toEqual([null, 4096, 0]);
-  for (const at of [3, 6]) expect(left[at]).toBeCloseTo(2048, -2);
-});

@@ -13,6 +13,8 @@ import type { LocalizedText } from '../../src/protocol/LocalizedText.ts';
 import { ANSWERS } from '../support/lessonAnswers.ts';
 import { LessonBench } from '../support/LessonBench.ts';
 import type { RunFacts } from '../../src/protocol/claims/RunFacts.ts';
+import { CLAIM_METRICS } from '../../src/analysis/claims/claimMetrics.ts';
+import { MOVING } from '../../src/lessons/cluster/moving.ts';
 import { TAKEOVER } from '../../src/lessons/failover/takeover.ts';
 import { isUnread } from '../support/lessonWalk/claimsIn.ts';
 import { claimsOf, contradictions } from '../support/lessonWalk/contradictions.ts';
@@ -69,6 +71,17 @@ describe.each(SMALL_LESSONS.map((lesson) => [lesson.name, lesson] as const))('%s
       ]);
     }
   });
+
+  if (lesson === MOVING)
+    test('the metrics follow an operation that is stopped, and the one that finishes its work', () => {
+      const byStep = (metric: keyof typeof CLAIM_METRICS) =>
+        states.map(({ facts }) => CLAIM_METRICS[metric].read(facts));
+
+      expect(byStep('runningOperatorJobs')).toEqual([0, 1, 1, 1, 1, 1, 0, 0]);
+      const left = byStep('slotsLeftToMigrate');
+      expect([left[0], left[1], left[7]]).toEqual([null, 4096, 0]);
+      for (const at of [3, 6]) expect(left[at]).toBeCloseTo(2048, -2);
+    });
 
   test('ends as described without user input', () => {
     expect(isTrue(lesson.idle!, idleFacts)).toBe(true);

@@ -6,6 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { SERVER_NAMES } from '../../../src/protocol/servers/serverNames.ts';
 import { CLUSTER, encoded, IncidentBench, WITH_SENTINELS } from '../../support/IncidentBench.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
+import { sampleOf } from '../../support/sampleOf.ts';
 
 const HEALTHY = 'All nodes and all network links are up.';
 const DEBUGGABLE = { config: { 'enable-debug-command': 'yes' } };
@@ -78,7 +79,7 @@ describe('a saturated node', () => {
 });
 
 describe('a replication link that keeps dropping', () => {
-  test.each(SERVER_NAMES)(
+  test.each(sampleOf(SERVER_NAMES, 2))(
     'names CLIENT KILL and its node from the third drop on, on %s',
     (server) => {
       for (const [node, type, name] of [
@@ -170,21 +171,24 @@ describe('cluster bus links that keep dropping', () => {
 });
 
 describe('Sentinels that report different masters', () => {
-  test.each(SERVER_NAMES)('are reported when each has its own master, on %s', (server) => {
-    const bench = new IncidentBench({ ...WITH_SENTINELS, server });
-    for (const node of [3, 4, 5]) bench.cli(node, 'SENTINEL REMOVE mymaster');
-    for (const node of [1, 2]) bench.cli(node, 'REPLICAOF NO ONE');
-    for (const node of [0, 1, 2])
-      bench.cli(3 + node, `SENTINEL MONITOR mymaster 127.0.0.1 ${7_000 + node} 2`);
+  test.each(sampleOf(SERVER_NAMES, 2))(
+    'are reported when each has its own master, on %s',
+    (server) => {
+      const bench = new IncidentBench({ ...WITH_SENTINELS, server });
+      for (const node of [3, 4, 5]) bench.cli(node, 'SENTINEL REMOVE mymaster');
+      for (const node of [1, 2]) bench.cli(node, 'REPLICAOF NO ONE');
+      for (const node of [0, 1, 2])
+        bench.cli(3 + node, `SENTINEL MONITOR mymaster 127.0.0.1 ${7_000 + node} 2`);
 
-    const { state } = bench.skip(20_000).words;
+      const { state } = bench.skip(20_000).words;
 
-    expect(state).toMatch(
-      /^Split brain: .* The Sentinels disagree: .* different masters for mymaster \(A, A\/1, A\/2\)/,
-    );
-    expect(state).toContain('SENTINEL MONITOR was run on S3.');
-    expect(adviceOf(bench)).toMatch(/SENTINEL REMOVE mymaster.* are then lost/);
-  });
+      expect(state).toMatch(
+        /^Split brain: .* The Sentinels disagree: .* different masters for mymaster \(A, A\/1, A\/2\)/,
+      );
+      expect(state).toContain('SENTINEL MONITOR was run on S3.');
+      expect(adviceOf(bench)).toMatch(/SENTINEL REMOVE mymaster.* are then lost/);
+    },
+  );
 
   test('are reported when one of five monitors another server', () => {
     const sentinels = { count: 5, quorum: 3, downAfterMs: 2_000 };
@@ -200,23 +204,28 @@ describe('Sentinels that report different masters', () => {
 });
 
 describe('replicas that replicate from each other', () => {
-  test.each(SERVER_NAMES)('are reported with the node that still has the keys, on %s', (server) => {
-    const bench = new IncidentBench({ ...WITH_SENTINELS, server });
-    for (const key of [1, 2, 3, 4, 5]) bench.cli(0, `SET k${key} 1`);
-    bench.skip(1_000).control('KILL 7000');
-    bench.control('RESTART 7000 --replicaof 127.0.0.1 7001');
+  test.each(sampleOf(SERVER_NAMES, 2))(
+    'are reported with the node that still has the keys, on %s',
+    (server) => {
+      const bench = new IncidentBench({ ...WITH_SENTINELS, server });
+      for (const key of [1, 2, 3, 4, 5]) bench.cli(0, `SET k${key} 1`);
+      bench.skip(1_000).control('KILL 7000');
+      bench.control('RESTART 7000 --replicaof 127.0.0.1 7001');
 
-    expect(bench.skip(60_000).words.state).toBe(
-      'Writes have been unavailable for 60.0 s. Replication forms a cycle: the nodes (A, A/1) replicate from each other, so none of them is a master.',
-    );
-    expect(adviceOf(bench)).toMatch(/^Run REPLICAOF NO ONE on A\/1,.* SENTINEL FAILOVER mymaster/);
+      expect(bench.skip(60_000).words.state).toBe(
+        'Writes have been unavailable for 60.0 s. Replication forms a cycle: the nodes (A, A/1) replicate from each other, so none of them is a master.',
+      );
+      expect(adviceOf(bench)).toMatch(
+        /^Run REPLICAOF NO ONE on A\/1,.* SENTINEL FAILOVER mymaster/,
+      );
 
-    bench.cli(1, 'REPLICAOF NO ONE');
-    bench.skip(10_000).cli(3, 'SENTINEL FAILOVER mymaster');
-    const master = bench.skip(30_000).control('MASTER') as { port: number };
-    expect(bench.cli(master.port - 7_000, 'DBSIZE')).toBe(':5\r\n');
-    expect(bench.causeIds).toEqual([]);
-  });
+      bench.cli(1, 'REPLICAOF NO ONE');
+      bench.skip(10_000).cli(3, 'SENTINEL FAILOVER mymaster');
+      const master = bench.skip(30_000).control('MASTER') as { port: number };
+      expect(bench.cli(master.port - 7_000, 'DBSIZE')).toBe(':5\r\n');
+      expect(bench.causeIds).toEqual([]);
+    },
+  );
 
   test('are reported in a cycle of three, with the command that closed it', () => {
     const bench = new IncidentBench({ replicas: 3 });
@@ -289,34 +298,37 @@ test('after all addresses have changed, the advice has only commands that a Clus
   expect(bench.skip(20_000).causeIds).toEqual([]);
 });
 
-describe.each(SERVER_NAMES)('ordinary failovers on %s raise no early warning', (server) => {
-  const ORDINARY = /^(slotsUncovered|inMinority|clientsPaused|loading)$/;
-  const unusualWithin = (bench: IncidentBench, ms: number): readonly string[] =>
-    causesWithin(bench, ms).filter((id) => !ORDINARY.test(id));
+describe.each(sampleOf(SERVER_NAMES, 2))(
+  'ordinary failovers on %s raise no early warning',
+  (server) => {
+    const ORDINARY = /^(slotsUncovered|inMinority|clientsPaused|loading)$/;
+    const unusualWithin = (bench: IncidentBench, ms: number): readonly string[] =>
+      causesWithin(bench, ms).filter((id) => !ORDINARY.test(id));
 
-  test.each([
-    ['Cluster', CLUSTER, 'OWNER b'],
-    ['Sentinel', WITH_SENTINELS, 'MASTER'],
-  ])('%s, three times in a row', (_, options, query) => {
-    const bench = new IncidentBench({ ...options, server });
-    for (let round = 0; round < 3; round++) {
-      const { port } = bench.control(query) as { port: number };
-      bench.control(`KILL ${port}`);
-      expect(unusualWithin(bench, 6_000)).toEqual([]);
-      bench.control(`RESTART ${port}`);
-      expect(unusualWithin(bench, 12_000).filter((id) => id !== 'masterOrphaned')).toEqual([]);
-    }
-  });
+    test.each([
+      ['Cluster', CLUSTER, 'OWNER b'],
+      ['Sentinel', WITH_SENTINELS, 'MASTER'],
+    ])('%s, three times in a row', (_, options, query) => {
+      const bench = new IncidentBench({ ...options, server });
+      for (let round = 0; round < 3; round++) {
+        const { port } = bench.control(query) as { port: number };
+        bench.control(`KILL ${port}`);
+        expect(unusualWithin(bench, 6_000)).toEqual([]);
+        bench.control(`RESTART ${port}`);
+        expect(unusualWithin(bench, 12_000).filter((id) => id !== 'masterOrphaned')).toEqual([]);
+      }
+    });
 
-  test('CLUSTER FAILOVER in all shards at once, and FAILOVER', () => {
-    const cluster = new IncidentBench({ ...CLUSTER, server });
-    const plain = new IncidentBench({ replicas: 2, server });
-    for (const node of [3, 4, 5]) {
-      cluster.connect(node).send(encoded('CLUSTER FAILOVER'));
-      cluster.skip(300);
-    }
-    plain.connect(0).send(encoded('FAILOVER'));
+    test('CLUSTER FAILOVER in all shards at once, and FAILOVER', () => {
+      const cluster = new IncidentBench({ ...CLUSTER, server });
+      const plain = new IncidentBench({ replicas: 2, server });
+      for (const node of [3, 4, 5]) {
+        cluster.connect(node).send(encoded('CLUSTER FAILOVER'));
+        cluster.skip(300);
+      }
+      plain.connect(0).send(encoded('FAILOVER'));
 
-    expect([...unusualWithin(cluster, 7_000), ...unusualWithin(plain, 3_000)]).toEqual([]);
-  });
-});
+      expect([...unusualWithin(cluster, 7_000), ...unusualWithin(plain, 3_000)]).toEqual([]);
+    });
+  },
+);

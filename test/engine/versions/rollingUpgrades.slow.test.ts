@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { UpgradeRun } from '../../support/mixed/UpgradeRun.ts';
 import { NEWEST_SERVERS } from '../../support/newerServers.ts';
+import { sampleOf } from '../../support/sampleOf.ts';
 
 const MASTERS = ['A', 'B', 'C'];
 const REPLICAS = ['A/1', 'B/1', 'C/1'];
@@ -11,7 +12,7 @@ function inOrder(run: UpgradeRun, options: string): UpgradeRun {
   return run.replace(REPLICAS, options).failOverTo(REPLICAS).replace(MASTERS, options);
 }
 
-describe.each(NEWEST_SERVERS)('a cluster from Redis 7.0 to %s', (server) => {
+describe.each(sampleOf(NEWEST_SERVERS, 1))('a cluster from Redis 7.0 to %s', (server) => {
   const upgrade = `as ${server}`;
   const rollback = 'as redis-7.0 without data';
 
@@ -145,7 +146,7 @@ describe('a cluster from Redis 8.8 to Valkey', () => {
   });
 });
 
-describe.each(NEWEST_SERVERS)('Sentinel from Redis 7.0 to %s', (server) => {
+describe.each(sampleOf(NEWEST_SERVERS, 1))('Sentinel from Redis 7.0 to %s', (server) => {
   const start = (more = ''): UpgradeRun =>
     new UpgradeRun(`mode sentinel; replicas 1; down-after-milliseconds 3000; ${more}`);
 

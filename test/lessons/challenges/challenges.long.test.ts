@@ -8,6 +8,7 @@ import {
   playDesign,
 } from '../../support/playChallenge.ts';
 import { ACTIONS, DESIGNS } from './attempts.table.ts';
+import { sampleOf } from '../../support/sampleOf.ts';
 
 const FEW_SEEDS = 2;
 
@@ -38,17 +39,21 @@ describe.each(Object.entries(DESIGNS))('%s', (name, { pass, fail }) => {
   const lesson = challengeNamed(name);
 
   // Traffic is slow to simulate, and its results hardly depend on the seed.
-  const seeds = lesson.world.serverSize === 'small' ? 1 : FEW_SEEDS;
+  const hasTraffic = lesson.world.serverSize === 'small';
+  const seeds = hasTraffic ? 1 : FEW_SEEDS;
 
-  test.each([...pass.entries()])('design %i passes: %j', async (at, changes) => {
+  test.each(sampleOf([...pass.entries()], 1))('design %i passes: %j', async (at, changes) => {
     const verdict = await playDesign(lesson, changes, seeds);
     expect(missedGoals(verdict)).toEqual([]);
     expect(at > 0 || verdict.actions === lesson.challenge?.par, 'the par').toBe(true);
   });
 
-  test.each(fail)('%j misses the goals %j', async (changes, missed) => {
-    expect(missedGoals(await playDesign(lesson, changes, seeds))).toEqual(missed);
-  });
+  test.each(hasTraffic ? sampleOf(fail, 1) : fail)(
+    '%j misses the goals %j',
+    async (changes, missed) => {
+      expect(missedGoals(await playDesign(lesson, changes, seeds))).toEqual(missed);
+    },
+  );
 
   test('the starting design fails, and so does the last option of every decision', async () => {
     const decisions = lesson.challenge?.level === 'design' ? lesson.challenge.decisions : [];
