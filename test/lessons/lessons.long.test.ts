@@ -72,8 +72,9 @@ describe.each(SMALL_LESSONS.map((lesson) => [lesson.name, lesson] as const))('%s
     }
   });
 
-  if (lesson === MOVING)
-    test('the metrics follow an operation that is stopped, and the one that finishes its work', () => {
+  test.each(lesson === MOVING ? [lesson] : [])(
+    'the metrics follow an operation that is stopped, and the one that finishes its work',
+    () => {
       const byStep = (metric: keyof typeof CLAIM_METRICS) =>
         states.map(({ facts }) => CLAIM_METRICS[metric].read(facts));
 
@@ -81,7 +82,8 @@ describe.each(SMALL_LESSONS.map((lesson) => [lesson.name, lesson] as const))('%s
       const left = byStep('slotsLeftToMigrate');
       expect([left[0], left[1], left[7]]).toEqual([null, 4096, 0]);
       for (const at of [3, 6]) expect(left[at]).toBeCloseTo(2048, -2);
-    });
+    },
+  );
 
   test('ends as described without user input', () => {
     expect(isTrue(lesson.idle!, idleFacts)).toBe(true);
