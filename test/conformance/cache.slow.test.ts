@@ -64,11 +64,16 @@ for (const server of sampleOf(['redis-7.0', 'valkey-9.1'] as const, 1))
     });
 
     // The LRU clock counts seconds, so with skewed keys its result would depend on this machine's speed.
-    test.each([
-      ['even', 'allkeys-lru'],
-      ['skewed', 'allkeys-lfu'],
-      ['skewed', 'allkeys-random'],
-    ] as const)('%s keys have the same hit rate under %s', async (keys, policy) => {
+    test.each(
+      sampleOf(
+        [
+          ['even', 'allkeys-lru'],
+          ['skewed', 'allkeys-lfu'],
+          ['skewed', 'allkeys-random'],
+        ] as const,
+        1,
+      ),
+    )('%s keys have the same hit rate under %s', async (keys, policy) => {
       const config = { 'maxmemory-policy': policy };
       const traffic = { ...DEFAULT_TRAFFIC, keys, fillsOnMiss: true };
       const run = new TrafficRun({

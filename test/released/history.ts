@@ -1,4 +1,4 @@
-import type { Summary } from '../../src/protocol/Summary.ts';
+import type { RunSummary } from '../../src/protocol/Summary.ts';
 import type { TraceEvent } from '../../src/protocol/Trace.ts';
 
 /**
@@ -12,7 +12,7 @@ export function historyOf(events: readonly TraceEvent[]): readonly string[] {
 }
 
 /** The results of a run's operations and of its application, one line for each. */
-export function resultsOf({ operations = [], application }: Summary): readonly string[] {
+export function resultsOf({ operations = [], application }: RunSummary): readonly string[] {
   const lines = operations.map((one) => `${one.endedAtUs} ${one.operation.kind} ${one.state}`);
   if (application === undefined) return lines;
   const { succeeded, failed, violationCount } = application;

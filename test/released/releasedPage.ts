@@ -1,7 +1,7 @@
 /** Reads links, histories and browser storage from the page of release 21bfdf26 or later. */
 import { expect, type Page } from '@playwright/test';
 import { engineApi } from '../../src/engine/engineApi.ts';
-import type { Summary } from '../../src/protocol/Summary.ts';
+import type { RunSummary } from '../../src/protocol/Summary.ts';
 import type { TraceEvent } from '../../src/protocol/Trace.ts';
 import { clockOf, openPage, seedOf } from '../e2e/controls.ts';
 import { HostBench } from '../support/hostBench.ts';
@@ -24,10 +24,10 @@ export async function openWith(
 }
 
 /** Runs in the page. Opens a link in a new worker of the release, and returns the run's trace and summary. */
-function traceOf([url, link]: readonly [string, string]): Promise<[TraceEvent[], Summary]> {
+function traceOf([url, link]: readonly [string, string]): Promise<[TraceEvent[], RunSummary]> {
   const worker = new Worker(url, { type: 'module' });
   let events: TraceEvent[] = [];
-  let summary: Summary | undefined;
+  let summary: RunSummary | undefined;
   let endUs = Infinity;
   worker.postMessage({ id: 1, name: 'run.openLink', payload: { link } });
   return new Promise((resolve) => {

@@ -15,9 +15,9 @@ const EXERCISES = [...STRAIGHT, ...ABORTED, ...PROTECTIONS];
 const SAMPLE = sampleOf(EXERCISES, 7);
 
 for (const server of [OLDEST, ...sampleOf(['redis-8.8', 'valkey-9.1'] as const, 1)] as const)
-  describe.concurrent.skipIf(isServerMissing(server) || isServerMissing(OLDEST))(
-    `on ${server}`,
-    () => {
+  describe
+    .skipIf(isServerMissing(server) || isServerMissing(OLDEST))
+    .concurrent(`on ${server}`, () => {
       for (const exercise of EXERCISES) {
         const { name, situation, play, verdict } = exercise;
         // An upgrade leads from the oldest server to this one.
@@ -43,5 +43,4 @@ for (const server of [OLDEST, ...sampleOf(['redis-8.8', 'valkey-9.1'] as const, 
           expect(judge(outcome, situation)).toBe(verdict);
         });
       }
-    },
-  );
+    });
