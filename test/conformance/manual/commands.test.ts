@@ -12,7 +12,7 @@ import { IS_DIST_PUBLISHED, PUBLISHED_ENV } from '../../published/publishedSite.
 import { listFiles, readText } from '../../support/tidy/SourceFile.ts';
 import { createClone, createUserProject } from './folders.ts';
 import { readCommands } from './readCommands.ts';
-import { runInShell } from './runInShell.ts';
+import { runInShell, type ShellResult } from './runInShell.ts';
 
 const PAGES = [
   'README.md',
@@ -42,7 +42,7 @@ beforeAll(async () => {
 }, 300_000);
 afterAll(() => rmSync(folder, { recursive: true }));
 
-async function expectToWork(command: string, cwd: string): Promise<string> {
+async function run(command: string, cwd: string): Promise<ShellResult> {
   // Another program may be using the bridge's default ports.
   const line = command.replace(/--control-port$/, '$& 0 --port 0');
   const { status, output } = await runInShell(line, cwd, {
@@ -55,11 +55,13 @@ async function expectToWork(command: string, cwd: string): Promise<string> {
     npm_config_audit: false,
     npm_config_update_notifier: false,
   });
-  const [, expected = 0, text = ''] = EXPECTED.find(([pattern]) => pattern.test(command)) ?? [];
-  expect(status, output).toBe(expected);
-  expect(output).toMatch(text);
   if (output.includes('built in')) builds++;
-  return output;
+  return { status, output };
+}
+
+function expectedOf(command: string): ShellResult {
+  const [, status = 0, text = /^/] = EXPECTED.find(([pattern]) => pattern.test(command)) ?? [];
+  return { status, output: expect.stringMatching(text) };
 }
 
 const STEPS = PAGES.flatMap((page) =>
@@ -70,7 +72,9 @@ const isInstallation = (command: string): boolean => command.startsWith('npm ins
 
 describe('in a clone', { timeout: 540_000 }, () => {
   test.each(COMMANDS.filter((command) => IN_CLONE.test(command)))('%s', async (command) => {
-    await expectToWork(command, clone);
+    const result = await run(command, clone);
+
+    expect(result, `It printed:\n${result.output}`).toEqual(expectedOf(command));
   });
 
   test("all commands share one build, which in the gate is the gate's own", () => {
@@ -89,7 +93,9 @@ describe("in a user's project", () => {
   });
 
   test.each(COMMANDS.filter(isInstallation))('%s', async (command) => {
-    await expectToWork(command, project);
+    const result = await run(command, project);
+
+    expect(result, `It printed:\n${result.output}`).toEqual(expectedOf(command));
   });
 
   for (const { page, command } of STEPS) {
@@ -100,7 +106,9 @@ describe("in a user's project", () => {
       ))
         writeFileSync(join(project, name), text);
 
-      await expectToWork(command, project);
+      const result = await run(command, project);
+
+      expect(result, `It printed:\n${result.output}`).toEqual(expectedOf(command));
     });
   }
 
@@ -109,6 +117,6 @@ describe("in a user's project", () => {
     writeFileSync(join(project, 'example.mjs'), program);
     symlinkSync(join(ROOT, 'node_modules/ioredis'), join(project, 'node_modules/ioredis'));
 
-    expect(await expectToWork('node example.mjs', project)).toBe('1 [] []\n');
+    expect(await run('node example.mjs', project)).toEqual({ status: 0, output: '1 [] []\n' });
   });
 });

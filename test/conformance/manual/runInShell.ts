@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { onTestFinished } from 'vitest';
 
-interface ShellResult {
+export interface ShellResult {
   /** The exit code, or `serving` for a server that has started. */
   readonly status: number | 'serving';
   readonly output: string;

@@ -12,6 +12,7 @@ const LEFT_OUT = SERVER_NAMES.filter(isServerMissing);
 
 // Only the experiments with Valkey 8.1, which has no package, can be left out separately.
 describe.skipIf(LEFT_OUT.some((server) => server !== 'valkey-8.1'))('mixed versions', () => {
+  // oxlint-disable-next-line vitest/expect-expect -- it only reports the experiments as skipped
   for (const server of LEFT_OUT) test(`the experiments with ${server}`, ({ skip }) => skip());
 
   test('real servers behave as they were recorded', { timeout: 550_000 }, async () => {
