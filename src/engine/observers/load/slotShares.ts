@@ -4,6 +4,7 @@ import type { Imbalance } from '../../../protocol/Load.ts';
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
 import type { World } from '../../kernel/World.ts';
 import { clusterAt, ownCell, replicationChain } from '../../topology/identity.ts';
+import { globalSlotCounts } from '../../topology/slotOwners.ts';
 import type { Measured } from './Measured.ts';
 
 /** One empty master beside six others leaves each of them with 1.17 times its even share. */
@@ -26,13 +27,18 @@ export function findUnevenSlots(
   affected: readonly Measured[],
   all: readonly Measured[],
 ): Imbalance | null {
-  const members = all.filter(
-    ({ server }) => !server.isReplica && (server.cluster?.known.length ?? 0) > 1,
+  // A replaced master may still claim its slots, so only the strongest claims count.
+  const owned = globalSlotCounts(world);
+  const empty = all.filter(
+    ({ node, server }) =>
+      !server.isReplica && (server.cluster?.known.length ?? 0) > 1 && countSlots(world, node) === 0,
   );
-  const masters = new Set(affected.map(({ node }) => topMasterOf(world, node)));
-  const counts = [...masters].map((master) => countSlots(world, master));
-  if (Math.min(...counts) * members.length < SLOT_COUNT * UNEVEN_FACTOR) return null;
+  const masters = owned.filter((count) => count > 0).length + empty.length;
+  const counts = [...new Set(affected.map(({ node }) => topMasterOf(world, node)))]
+    .map((master) => owned[master] ?? 0)
+    .filter((count) => count > 0);
+  if (counts.length === 0 || Math.min(...counts) * masters < SLOT_COUNT * UNEVEN_FACTOR)
+    return null;
   const slots = counts.reduce((sum, count) => sum + count, 0);
-  const percent = Math.round((100 * slots) / SLOT_COUNT);
-  return slots > SLOT_COUNT ? null : { kind: 'slots', percent, masters: members.length };
+  return { kind: 'slots', percent: Math.round((100 * slots) / SLOT_COUNT), masters };
 }
