@@ -12,7 +12,7 @@ import type { GuessedPart, SupervisionSetup } from './supervisor/Supervision.ts'
 import type { ServerSize } from './ServerSize.ts';
 
 /** Incremented whenever the same seed and inputs would produce a different history. */
-export const ENGINE_VERSION = 7;
+export const ENGINE_VERSION = 8;
 
 /** A machine. Its processes share its address, disk and power supply. */
 export interface HostSetup {

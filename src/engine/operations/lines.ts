@@ -117,9 +117,13 @@ export function untilText(test: string): string {
 function testText(
   command: string,
   name: Word | undefined,
-  { pattern, count = 1 }: Expectation,
+  { replica, pattern, count = 1 }: Expectation,
 ): string {
-  const lines = name === 'SENTINEL' ? `${command} | paste -d ' ' - -` : command;
+  const all = name === 'SENTINEL' ? `${command} | paste -d ' ' - -` : command;
+  const lines =
+    replica === undefined
+      ? all
+      : `${all} | awk -v name=${quote(replica)} '$1 == "name" { own = $2 == name } own'`;
   return count === 1
     ? `${lines} | grep -q ${quote(pattern)}`
     : `[ "$(${lines} | grep -c ${quote(pattern)})" -ge ${count} ]`;
@@ -128,7 +132,12 @@ function testText(
 /** Evaluates what `testText` writes. */
 export function meetsExpectation({ argv, expects }: ProgramAction, output: string): boolean {
   if (expects === undefined) return true;
-  const lines = argv.includes('SENTINEL') ? output.replaceAll(/(.*)\n(.*\n?)/g, '$1 $2') : output;
+  const all = argv.includes('SENTINEL') ? output.replaceAll(/(.*)\n(.*\n?)/g, '$1 $2') : output;
+  const { replica } = expects;
+  const lines =
+    replica === undefined
+      ? all
+      : (all.split(/^name /m).find((one) => one.startsWith(`${replica}\n`)) ?? '');
   const pattern = new RegExp(expects.pattern);
   return lines.split('\n').filter((line) => pattern.test(line)).length >= (expects.count ?? 1);
 }

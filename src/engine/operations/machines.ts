@@ -10,6 +10,7 @@ import type { World } from '../kernel/World.ts';
 import { reachabilityOf } from '../observers/reachability.ts';
 import { largestSide } from '../observers/settled/Side.ts';
 import { killServer } from '../server/lifecycle/process.ts';
+import { skipRemovedNodes } from '../supervisor/rollout.ts';
 import { stopProcess } from '../supervisor/supervisorInputs.ts';
 import { presentNodes } from '../topology/identity.ts';
 
@@ -83,6 +84,7 @@ export function retire(world: World, node: NodeIndex): void {
   }
   if (world.supervisor) stopProcess(world, process);
   process.isRemoved = true;
+  if (world.supervisor) skipRemovedNodes(world);
   emit(world, node, 'node.removed');
   world.nodeFaults = world.nodeFaults.filter((fault) => fault.node !== node);
 }

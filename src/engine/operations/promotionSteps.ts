@@ -6,12 +6,9 @@ import {
   PROMOTE_REPLICA,
   replicateFrom,
   sentinelFailover,
-  setPriority,
 } from '../../protocol/runbookCommands.ts';
 import type { World } from '../kernel/World.ts';
 import type { ClientTarget, Line, PlannedStep } from '../operator/OperationState.ts';
-import { configText } from '../server/config/config.ts';
-import type { ServerState } from '../server/ServerState.ts';
 import {
   canTalk,
   isAlive,
@@ -45,6 +42,7 @@ import {
 } from './nodes.ts';
 import { planClients } from './pointClients.ts';
 import { replicateLines } from './replicationSteps.ts';
+import { planPreference } from './preferReplica.ts';
 
 const IS_MASTER = { pattern: 'role:master' };
 
@@ -104,7 +102,6 @@ function promoteLines(
   ];
 }
 
-/** SENTINEL FAILOVER names no replica, so the chosen one has the best priority until it is promoted. */
 function planWithSentinel(
   world: World,
   node: NodeIndex,
@@ -116,25 +113,15 @@ function planWithSentinel(
   const [sentinel] = watchers.toSorted((a, b) => epochAt(b) - epochAt(a));
   if (sentinel === undefined) throw new Refused('noSentinel', node);
   const siblings = listReplicas(world, master).filter((one) => one !== node);
-  const priority = configText(world.servers[node] as ServerState, 'replica-priority');
   const isChained = isAlive(world, master) && masterNodeOf(world, node) !== master;
-  const known = findRecord(world, sentinel, name)?.replicas.length ?? 0;
-  const preferred = siblings.length > 0 || known > 1 || priority === '0' ? [node] : [];
+  const { prefer, restore } = planPreference(world, node, sentinel, target);
   const count = [master, ...siblings].filter(
     (one) => isAlive(world, one) && canTalk(world, one, node),
   ).length;
   const online = count + listConnectedReplicas(world, node).length;
   return [
     step('sync', node, ...replicateLines(world, isChained ? [node] : [], master)),
-    step(
-      'prefer',
-      node,
-      send(world, preferred, setPriority('1')),
-      waitFor(world, [sentinel], ['SENTINEL', 'REPLICAS', name], {
-        pattern: '^slave-priority 1$',
-        count: preferred.length,
-      }),
-    ),
+    prefer,
     step(
       'promote',
       node,
@@ -142,13 +129,7 @@ function planWithSentinel(
       send(world, [sentinel], sentinelFailover(name)),
       waitFor(world, [node], INFO_REPLICATION, IS_MASTER),
     ),
-    // The Sentinel has made the replica save its configuration, with the changed priority.
-    step(
-      'restorePriority',
-      node,
-      send(world, preferred, setPriority(priority)),
-      saveConfig(world, preferred),
-    ),
+    restore,
     step(
       'repoint',
       node,

@@ -67,6 +67,8 @@ export function enqueueOperation(world: World, operation: Operation): void {
 }
 
 export function stopOperation(world: World, run: OperationRun): void {
+  // An interrupted operation is already cleaning up, and must finish that.
+  if (run.interruption !== null) return;
   if (run.state === 'running') return interrupt(world, run, null);
   run.state = 'stopped';
   run.endedAtUs = world.nowUs;
@@ -188,13 +190,25 @@ function interrupt(world: World, run: OperationRun, failure: OperationFailure | 
   run.transfers = plannedTransfers(world, run);
   interruptOperator(world, OPERATION_CONSOLE);
   endStep(world, run);
-  if (run.interruption !== null) return finish(world, run);
-  run.interruption = { at: run.position, failure };
-  const step = prepareCleanUp(world, run, failure === null);
-  if (step < 0) return finish(world, run);
-  run.position = { step, line: 0, action: 0 };
+  const isFirst = run.interruption === null;
+  run.interruption ??= { at: run.position, failure };
+  const step = isFirst ? prepareCleanUp(world, run, failure === null) : run.position.step;
+  const line = isFirst ? 0 : findNextRestore(run);
+  if (step < 0 || line < 0) return finish(world, run);
+  run.position = { step, line, action: 0 };
   run.waitingSinceUs = world.nowUs;
   wakeAfter(world, 0);
+}
+
+/** After one replica's priority could not be restored, returns the line for the next replica, or -1. */
+function findNextRestore(run: OperationRun): number {
+  const { step, line } = run.position;
+  const planned = run.plan.shared[step];
+  if (planned?.kind !== 'restorePriority') return -1;
+  const { node } = currentAction(run) as ProgramAction;
+  return planned.lines.findIndex(
+    ({ actions }, at) => at > line && actions.some((one) => one.do === 'run' && one.node !== node),
+  );
 }
 
 /** Returns the step that an interrupted operation must still run, or -1. */
@@ -203,7 +217,7 @@ function prepareCleanUp(world: World, run: OperationRun, isStopped: boolean): nu
   const { step } = run.position;
   if (!isStopped || steps[step]?.kind !== 'moveSlots')
     return steps.findIndex(({ kind }, at) => kind === 'restorePriority' && at >= step);
-  const [fix] = planStoppedMove(world);
+  const [fix] = planStoppedMove(world, run.transfers);
   if (fix === undefined) return -1;
   run.plan = { shared: steps.toSpliced(step + 1, 0, fix) };
   run.stepTimes.push({ startedAtUs: -1, endedAtUs: -1 });

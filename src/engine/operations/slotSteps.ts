@@ -11,7 +11,7 @@ import { IGNORE_UNREACHABLE, type Line, type PlannedStep } from '../operator/Ope
 import { isAlive, everyNode } from '../topology/identity.ts';
 import { slotOwners } from '../topology/slotOwners.ts';
 import { findEntry, idOf, knows, listSlotOwners, requireClusterMaster } from './clusterNodes.ts';
-import { clusterTool, send, sleep, step, waitForAgreement } from './lines.ts';
+import { clusterTool, send, sleep, step, waitForAgreement, comment } from './lines.ts';
 import { addressOf, isResponsive, listReplicas, Refused, requireRunning } from './nodes.ts';
 import { atomicScript, keyByKeyScript } from './slotScripts.ts';
 
@@ -57,10 +57,25 @@ function planFix(world: World): readonly PlannedStep[] {
 }
 
 /** Cleans up after the user has stopped a move. The last command may still be in flight. */
-export function planStoppedMove(world: World): readonly PlannedStep[] {
-  const cancels = (atomicMigrations(world).atomicMigrations ?? []).flatMap(({ cancel }) =>
-    cancel === null ? [] : [send(world, [cancel.node], cancel.argv)],
+export function planStoppedMove(
+  world: World,
+  planned: readonly SlotTransfer[],
+): readonly PlannedStep[] {
+  const isPlanned = ({ first, last, target }: SlotTransfer): boolean =>
+    planned.some((one) => one.first === first && one.last === last && one.target === target);
+  const active = (atomicMigrations(world).atomicMigrations ?? []).flatMap(({ cancel, transfers }) =>
+    cancel === null
+      ? []
+      : { line: send(world, [cancel.node], cancel.argv), isOwn: transfers.every(isPlanned) },
   );
+  // Valkey's command cancels all migrations from a node.
+  const cancels = active
+    .filter(({ isOwn }) => isOwn)
+    .map(({ line }) =>
+      active.some((other) => !other.isOwn && other.line.text === line.text)
+        ? comment('This migration continues, because cancelling it would also cancel another one.')
+        : line,
+    );
   if (cancels.length > 0) return [step('fix', -1, ...cancels)];
   return planFix(world).map(({ lines }) => step('fix', -1, sleep(0.2), ...lines));
 }

@@ -13,6 +13,8 @@ export const IGNORE_UNREACHABLE = '--cluster-fix-with-unreachable-masters';
 
 /** The expected output of a program: at least `count` lines that match a regular expression. */
 export interface Expectation {
+  /** Limits a reply to SENTINEL REPLICAS to the replica with this name. */
+  readonly replica?: string;
   readonly pattern: string;
   readonly count?: number;
 }

@@ -63,6 +63,18 @@ function stepOf(world: World, pod: number): Step {
   return { pod, nodes, phase: 'pending', stoppedMaster: -1, ...times };
 }
 
+/** The open rollout must neither restart a node that an operation has removed, nor wait for it. */
+export function skipRemovedNodes(world: World): void {
+  const rollout = openRollout(world);
+  if (rollout === undefined) return;
+  const isPresent = (node: number): boolean => !world.processes[node]?.isRemoved;
+  const steps = rollout.steps.filter(
+    ({ phase, nodes }) => phase === 'done' || nodes.some(isPresent),
+  );
+  Object.assign(rollout, { steps, waitsFor: rollout.waitsFor.filter(isPresent) });
+  scheduleRollout(world, 0);
+}
+
 export function scheduleRollout(world: World, afterUs: number): void {
   const supervisor = supervisorOf(world);
   if (supervisor.isPollScheduled) return;
@@ -117,7 +129,9 @@ function isClear(world: World, rollout: Rollout): boolean {
     rollout.waitsFor = [];
     return whyNodesUnsettled(world, EVERY_SLOT) === null;
   }
-  const { containers } = supervisorOf(world);
+  const containers = supervisorOf(world).containers.filter(
+    ({ node }) => !world.processes[node]?.isRemoved,
+  );
   const unready = containers.filter(({ isReady }) => !isReady);
   rollout.waitsFor = unready.map(({ node }) => node);
   if (unready.length > 0) return false;

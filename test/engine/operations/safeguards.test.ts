@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { nodeStatuses } from '../../../src/engine/index.ts';
-import { SENTINEL_SETUP } from '../../../src/formats/setup/sentinelSetup.ts';
+import { SENTINEL_SETUP, STANDALONE_SETUP } from '../../../src/formats/setup/sentinelSetup.ts';
+import { DEFAULT_SETUP } from '../../../src/formats/setup/defaultSetup.ts';
+import { configText } from '../../../src/engine/server/config/config.ts';
 import { OperatedRun } from '../../support/OperatedRun.ts';
 
 /** Returns a run in which slot 0 is migrating from A to B. */
@@ -56,4 +58,74 @@ test('a removed node does not connect the sides of a network partition', () => {
   run.start('remove C/1').finish();
 
   expect(run.summary.reachability.sides).toEqual([[0, 1, 2, 4], [3]]);
+});
+
+const IDLE_SENTINELS = { base: SENTINEL_SETUP, workload: { clients: 0 } };
+const STOP = { type: 'operation.stop', id: 0 } as const;
+
+function priorities({ world }: OperatedRun): (string | null)[] {
+  return world.servers
+    .slice(1, 3)
+    .map((server) => server && configText(server, 'replica-priority'));
+}
+
+test.each(['A/1', 'A/2'])(
+  '%s is promoted although both replicas have the best priority',
+  (name) => {
+    const run = new OperatedRun(IDLE_SENTINELS)
+      .start('A/1,A/2> CONFIG SET replica-priority 1')
+      .wait(11_000);
+
+    expect(run.start(`promote ${name}`).finish().state).toBe('done');
+    expect(run.roles[name]).toBe('master');
+    expect(priorities(run)).toEqual(['1', '1']);
+  },
+);
+
+test('the other replica gets its priority back if the chosen one dies', () => {
+  const run = new OperatedRun(IDLE_SENTINELS).start('A/1> CONFIG SET replica-priority 1').wait(10);
+
+  expect(priorities(run.start('promote A/2').wait(100))).toEqual(['2', '1']);
+  expect(run.start('kill A/2').finish().state).toBe('failed');
+  expect(priorities(run)).toEqual(['1', null]);
+});
+
+test('a second Stop does not abandon the cleanup', () => {
+  const run = new OperatedRun(IDLE_SENTINELS).start('promote A/2').wait(100);
+
+  expect(run.give(STOP).give(STOP).finish().state).toBe('stopped');
+  expect(priorities(run)).toEqual(['100', '100']);
+});
+
+test.each([
+  ['another node', 2, 12_000, 'cancelled'],
+  ['the same node', 0, 4_000, 'done'],
+])('Stop does not cancel the user’s own migration from %s', (_, source, first, ownPhase) => {
+  const run = new OperatedRun({
+    base: { ...DEFAULT_SETUP, server: 'valkey-9.1' },
+    config: { 'rdb-key-save-delay': '20000' },
+  });
+  run.start('give slots 100-3000 to B atomically').wait(100);
+  run
+    .type(
+      source,
+      `CLUSTER MIGRATESLOTS SLOTSRANGE ${first} ${first + 1_000} NODE ${run.summary.nodes[1]?.id}`,
+    )
+    .wait(20);
+  run.give(STOP).finish();
+
+  expect(run.wait(6_000).summary.atomicMigrations).toMatchObject([
+    { transfers: [{ first }], phase: 'done' },
+    { transfers: [{ first: 100 }], phase: ownPhase },
+  ]);
+});
+
+test('a rollout neither restarts nor awaits a node that is removed meanwhile', () => {
+  const run = new OperatedRun({ base: STANDALONE_SETUP, workload: { clients: 0 } });
+  run.give({ type: 'rollout.start', failsOver: false }).start('remove A/1').wait(40_000);
+
+  expect(run.summary.supervisor?.rollouts).toMatchObject([
+    { state: 'done', steps: [{ nodes: [2] }, { nodes: [0] }] },
+  ]);
+  expect(run.roles).toEqual({ A: 'master', 'A/2': 'A' });
 });

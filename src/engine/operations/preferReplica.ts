@@ -1,0 +1,65 @@
+/** SENTINEL FAILOVER names no replica, so the chosen one alone has the best priority until it is promoted. */
+import type { NodeIndex } from '../../protocol/NodeIndex.ts';
+import { setPriority } from '../../protocol/runbookCommands.ts';
+import { nodeAt } from '../sentinel/addresses.ts';
+import type { ClientTarget, Line, PlannedStep } from '../operator/OperationState.ts';
+import type { ServerState } from '../server/ServerState.ts';
+import type { World } from '../kernel/World.ts';
+import { canTalk } from '../topology/identity.ts';
+import { configText } from '../server/config/config.ts';
+import { addressOf, isResponsive, listReplicas } from './nodes.ts';
+import { findRecord } from './monitoring.ts';
+import { saveConfig, send, step, waitFor } from './lines.ts';
+
+const BEST = '1';
+const SECOND_BEST = '2';
+
+export function planPreference(
+  world: World,
+  node: NodeIndex,
+  sentinel: NodeIndex,
+  { name, master }: ClientTarget,
+): Record<'prefer' | 'restore', PlannedStep> {
+  const known = new Map(
+    findRecord(world, sentinel, name)?.replicas.map((one) => [nodeAt(world, one), one]),
+  );
+  const others = [...new Set([...listReplicas(world, master), ...known.keys()])].filter(
+    (one) => one !== node,
+  );
+  const eligible = others.filter(
+    (one) => isResponsive(world, one) && canTalk(world, one, sentinel),
+  );
+  const priorityOf = (one: NodeIndex): string =>
+    configText(world.servers[one] as ServerState, 'replica-priority');
+  const chosen = others.length > 0 || priorityOf(node) === '0' ? [node] : [];
+  const tied = eligible.filter((one) => priorityOf(one) === BEST);
+  // A Sentinel reads the priorities only every 10 s, so it may remember an earlier promotion's.
+  const outdated = eligible.filter(
+    (one) => !tied.includes(one) && String(known.get(one)?.slavePriority) === BEST,
+  );
+  const waitUntilSeen = (one: NodeIndex, priority: string): Line =>
+    waitFor(world, [sentinel], ['SENTINEL', 'REPLICAS', name], {
+      replica: known.get(one)?.name ?? addressOf(world, one),
+      pattern: `^slave-priority ${priority}$`,
+    });
+  return {
+    prefer: step(
+      'prefer',
+      node,
+      send(world, tied, setPriority(SECOND_BEST)),
+      send(world, chosen, setPriority(BEST)),
+      ...chosen.map((one) => waitUntilSeen(one, BEST)),
+      ...tied.map((one) => waitUntilSeen(one, SECOND_BEST)),
+      ...outdated.map((one) => waitUntilSeen(one, priorityOf(one))),
+    ),
+    // The Sentinel has made the replicas save their configuration, with the changed priority.
+    restore: step(
+      'restorePriority',
+      node,
+      ...[...chosen, ...tied].flatMap((one) => [
+        send(world, [one], setPriority(priorityOf(one))),
+        saveConfig(world, [one]),
+      ]),
+    ),
+  };
+}
