@@ -97,6 +97,8 @@ export interface Instance {
   refreshUs: number;
   /** The connection of the refresh in progress, or -1. */
   refreshConn: number;
+  /** The replicas that a Sentinel last reported as reachable. */
+  replicas: readonly number[];
   /** The calls whose timers expired during a pause. */
   deferred: number[];
   succeeded: number;
@@ -122,6 +124,8 @@ export interface ApplicationState {
   arrivalUs: number;
   started: number;
   readonly instances: Instance[];
+  /** Whether the instances also ask the Sentinels for the replicas. */
+  readsReplicas: boolean;
   readonly running: Map<number, Request>;
   readonly pending: Map<number, PendingCall>;
   readonly records: Ring<ProgramRecord>;
@@ -154,6 +158,8 @@ export function createApplication(world: World, setup: ApplicationSetup): Applic
     arrivalUs: -1,
     started: 0,
     instances: [],
+    // A real client is configured for this before its first read.
+    readsReplicas: /\.\s*replica\b/.test(setup.source),
     running: new Map(),
     pending: new Map(),
     records: new Ring(),
@@ -175,6 +181,7 @@ export function createInstance(cursor: number): Instance {
     cursor,
     refreshUs: Infinity,
     refreshConn: -1,
+    replicas: [],
     deferred: [],
     succeeded: 0,
     failed: 0,

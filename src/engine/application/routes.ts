@@ -1,4 +1,4 @@
-/** Each instance's own knowledge of the masters, from CLUSTER SLOTS or from a Sentinel. */
+/** Each instance's own knowledge of the masters and replicas, from CLUSTER SLOTS or from a Sentinel. */
 import { nextBelow } from '../../base/random.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
@@ -15,6 +15,7 @@ import { hostOf } from '../kernel/Host.ts';
 import type { World } from '../kernel/World.ts';
 import { asCommand } from '../server/dispatch/Command.ts';
 import type { Reply } from '../server/resp/Reply.ts';
+import { replicasIn, replicasQuestion } from '../clients/sentinel/answers.ts';
 import { applicationOf, instanceAt, type Refusal } from './ApplicationState.ts';
 import { setTimer } from './setTimer.ts';
 
@@ -23,6 +24,8 @@ const AFTER_ERROR_US = 100_000;
 const TIMEOUT_US = 500_000;
 /** The routes grow by one for each MOVED until the next refresh, which may keep failing. */
 const ROUTES_MAX = 2 * SLOT_COUNT;
+const ROUTES_TAG = 0;
+const REPLICAS_TAG = 1;
 
 /** @returns the endpoint for a command, or the reason why there is none */
 export function findEndpoint(
@@ -38,9 +41,16 @@ export function findEndpoint(
   const route = known.find(({ first, last }) => first <= slot && slot <= last);
   const master = route?.master ?? firstMaster(world).written;
   if (target !== 'replica') return master;
-  const replicas = isCluster ? (route?.replicas ?? []) : findReaders(world, master);
+  const replicas = isCluster ? (route?.replicas ?? []) : listReaders(world, instance, master);
   if (replicas.length === 0) return { kind: 'unavailable', text: 'No replica is available.' };
   return replicas[nextBelow(world.random, applicationOf(world).stream, replicas.length)] as number;
+}
+
+function listReaders(world: World, instance: number, master: number): readonly number[] {
+  applicationOf(world).readsReplicas = true;
+  return world.clients.asksSentinels
+    ? instanceAt(world, instance).replicas
+    : findReaders(world, master);
 }
 
 function endpointNamed(world: World, name: string): number | Refusal {
@@ -81,7 +91,9 @@ function refresh(world: World, index: number): void {
   const argv = hasSlots(world.shared.setup)
     ? ['CLUSTER', 'SLOTS']
     : ['SENTINEL', 'get-master-addr-by-name', firstMaster(world).name];
-  queueOn(conn, asCommand(argv), 0);
+  if (!hasSlots(world.shared.setup) && applicationOf(world).readsReplicas)
+    queueOn(conn, replicasQuestion(firstMaster(world).name), REPLICAS_TAG);
+  queueOn(conn, asCommand(argv), ROUTES_TAG);
 }
 
 function sourcesOf(world: World): readonly number[] {
@@ -107,6 +119,13 @@ function readRoutes(world: World, reply: Reply, askedAt: number): readonly SlotR
   return [{ first: 0, last: SLOT_COUNT - 1, master, replicas: [] }];
 }
 
+function noteReplicas(world: World, index: number, reply: Reply): void {
+  if (!Array.isArray(reply)) return;
+  instanceAt(world, index).replicas = replicasIn(reply).map(({ ip, port }) =>
+    endpointAt(world.clients, ip, port),
+  );
+}
+
 function endRefresh(world: World, index: number, routes: readonly SlotRoute[]): void {
   const instance = instanceAt(world, index);
   instance.refreshConn = -1;
@@ -125,7 +144,8 @@ export function stopRefreshing(world: World): void {
 }
 
 serveConnections(ConnUse.applicationRoutes, {
-  onReply: (world: World, conn: Connection, _tag: number, reply: Reply): void => {
+  onReply: (world: World, conn: Connection, tag: number, reply: Reply): void => {
+    if (tag === REPLICAS_TAG) return noteReplicas(world, conn.owner, reply);
     releaseConnection(world, world.clients, conn);
     endRefresh(world, conn.owner, readRoutes(world, reply, conn.endpoint));
   },

@@ -110,3 +110,17 @@ test.each([0, 80, 160])('no failure is reported before a kill at %i ms past the 
   expect(run.summary.clients.failedWrites).toBe(run.application.failed);
   expect(failing?.fromUs).toBeGreaterThanOrEqual((4_000 + ms) * 1_000);
 });
+
+test('under Sentinel, reads from a silent replica fail until a Sentinel reports it as down', () => {
+  const source = "async function request(redis) { await redis.replica().get('k'); }";
+  const run = new ApplicationRun(applicationSetup(source, 'mode sentinel; replicas 2', 20));
+  expect(run.application.failed).toBe(0);
+
+  const { failed, succeeded } = run
+    .give({ type: 'host.powerCut', node: 1 })
+    .wait(6_000).application;
+
+  expect(failed).toBeGreaterThan(10);
+  expect(run.wait(2_000).application.failed).toBe(failed);
+  expect(run.application.succeeded).toBeGreaterThan(succeeded);
+});
