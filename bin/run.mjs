@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { constants, getPriority, setPriority } from 'node:os';
 import { fileURLToPath } from 'node:url';
 
 /** The project's root folder, regardless of the working directory. */
@@ -14,7 +15,7 @@ export const ROOT = fileURLToPath(new URL('..', import.meta.url));
  * - `tied`: for long-running programs. SIGINT is forwarded too (so the child may receive it twice),
  *   and an IPC channel lets the child detect that this process has exited for any reason.
  *
- * @typedef {{ env?: Record<string, string>, quiet?: boolean }} Manner
+ * @typedef {{ env?: Record<string, string>, quiet?: boolean, hasLowPriority?: boolean }} Manner
  *
  * @param {string} program
  * @param {readonly string[]} args
@@ -30,6 +31,8 @@ export function run(program, args, options = {}) {
       env: { ...process.env, ...env },
       stdio: [stream, stream, stream, ...(tied ? /** @type {const} */ (['ipc']) : [])],
     });
+    if (options.hasLowPriority && child.pid !== undefined)
+      setPriority(child.pid, Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL));
     const onInterrupt = () => {
       if (tied) child.kill('SIGINT');
     };

@@ -1,5 +1,5 @@
 /**
- * `npm run check`: runs every check that needs no browser, even after a failure, and lists the
+ * `npm run check`: runs the static checks and the quick unit tests, even after a failure, and lists the
  * failed checks at the end. `--static` leaves out the unit tests. `--types` and `--lint` select
  * the checks of `npm run typecheck` and `npm run lint`.
  */
@@ -27,7 +27,7 @@ const LINT = [
   ['knip/bin/knip.js', []],
 ];
 /** @type {Step} */
-const UNIT_TESTS = ['vitest/vitest.mjs', ['run', '--project=unit*', '--reporter=dot']];
+const UNIT_TESTS = ['vitest/vitest.mjs', ['run', '--project=unit', '--reporter=dot']];
 
 const options = readOptions(process.argv.slice(2), {
   static: { kind: 'flag' },

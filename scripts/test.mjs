@@ -6,8 +6,11 @@
  * folders or parts of their names. `-t` selects one test by name.
  */
 import { spawnSync } from 'node:child_process';
+import { randomInt } from 'node:crypto';
+import { run } from '../bin/run.mjs';
+import { tallyFreshSeeds } from './test/freshSeeds.mjs';
 import { NO_TESTS, printTally, tallyPlaywright, tallyVitest } from './test/tally.mjs';
-import { listTestFiles, planOf, STAGES, SUITES } from './test/testPlan.mjs';
+import { listTestFiles, planOf, SUITES } from './test/testPlan.mjs';
 
 const REDIS_VERSION = '7.0.15';
 
@@ -28,17 +31,18 @@ function readPlan() {
 
 const { stages, name, suite, allowsSkips } = readPlan();
 const isSelection = stages.size > 0;
-const tallies = [];
-// The stages never overlap. Conformance tests depend on the timers of real servers, and the other
-// stages use every core.
-for (const stage of isSelection ? stages.keys() : STAGES) {
+
+/**
+ * @param {import('./test/testPlan.mjs').Stage} stage
+ * @returns {Promise<import('./test/tally.mjs').Tally>}
+ */
+async function runStage(stage) {
   const projects = SUITES[isSelection ? 'full' : suite].filter((one) => one.startsWith(stage));
-  if (projects.length === 0) continue;
+  if (projects.length === 0 || (isSelection && !stages.has(stage))) return NO_TESTS;
   // Tests that the user has selected always run, and report a missing server themselves.
   if (stage === 'conformance' && !isSelection && !hasRedis()) {
     console.log(`left out: conformance, which needs redis-server ${REDIS_VERSION}`);
-    tallies.push({ ...NO_TESTS, skipped: [{ file: stage }] });
-    continue;
+    return { ...NO_TESTS, skipped: [{ file: stage }] };
   }
   const startMs = performance.now();
   const choice = {
@@ -46,8 +50,35 @@ for (const stage of isSelection ? stages.keys() : STAGES) {
     files: stages.get(stage) ?? [],
     name,
     label: isSelection ? 'selected' : suite,
+    hasLowPriority:
+      stage === 'unit' && (isSelection ? stages.has('conformance') : suite !== 'quick'),
   };
-  tallies.push(await (stage === 'e2e' ? tallyPlaywright(choice) : tallyVitest(stage, choice)));
+  const tally = await (stage === 'e2e' ? tallyPlaywright(choice) : tallyVitest(stage, choice));
   console.log(`time: ${Math.round((performance.now() - startMs) / 1_000)} s for ${stage}`);
+  return tally;
 }
+
+const seed =
+  !isSelection && suite === 'full'
+    ? (process.env['SLOTSCOPE_SEED'] ??= String(randomInt(1e9)))
+    : null;
+const seedNote = `SLOTSCOPE_SEED=${seed} repeats this run's samples and random seeds.`;
+if (seed !== null) {
+  console.log(seedNote);
+  // As in the gate, all tests share one build with a URL and a course.
+  process.loadEnvFile(new URL('../test/published/site.env', import.meta.url));
+  if ((await run(process.execPath, ['scripts/prepare.mjs'])) !== 0) process.exit(1);
+}
+// Conformance tests mostly wait for the timers of real servers. The unit tests use the cores meanwhile,
+// at a lower priority so that those timers stay accurate.
+const tallies = await Promise.all([runStage('unit'), runStage('conformance')]);
+tallies.push(await runStage('e2e'));
+if (seed !== null) {
+  tallies.push(await tallyFreshSeeds(seed));
+  console.log(seedNote);
+}
+if (!isSelection && suite === 'quick')
+  console.log(
+    'The quick suite uses no real server, and few browser tests. `npm run test:full` runs every test.',
+  );
 printTally(tallies, allowsSkips);

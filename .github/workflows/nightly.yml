@@ -1,4 +1,4 @@
-# Runs every test, including the files named *.slow.test.ts: the long random searches, Firefox and WebKit.
+# Runs every test, including the files named *.slow.test.ts: fresh random seeds, rotating samples, Firefox and WebKit.
 # A skipped test fails this job.
 name: Nightly
 

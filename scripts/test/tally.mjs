@@ -1,15 +1,14 @@
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { ROOT, run, runTool } from '../../bin/run.mjs';
-import { SHORT_RUN_FLAGS } from '../../bin/shortRunFlags.mjs';
 import { repeatCommand } from './testPlan.mjs';
 
 /**
  * A test is identified by its `file` and, unless the whole file or stage is meant, its `name`: the
  * titles of its groups and of the test, in the form that `-t` accepts. `error` describes a failure
- * that belongs to no test.
+ * that belongs to no test, and `command` repeats one that `npm test` cannot select.
  *
- * @typedef {{ file: string, name?: string, error?: string }} TestId
+ * @typedef {{ file: string, name?: string, error?: string, command?: string }} TestId
  * @typedef {{ passed: number, failures: readonly TestId[], skipped: readonly TestId[] }} Tally
  */
 
@@ -19,6 +18,7 @@ import { repeatCommand } from './testPlan.mjs';
  * @property {readonly string[]} files empty for all files of the projects
  * @property {string | undefined} [name] the one test to run
  * @property {string} label the suite or `selected`, which begins the report's file name
+ * @property {boolean} [hasLowPriority]
  */
 
 /** @type {Tally} */
@@ -45,7 +45,7 @@ export function brokenStage(stage, error, tally = NO_TESTS) {
  * @param {Choice} choice
  * @returns {Promise<Tally>}
  */
-export async function tallyVitest(stage, { projects, files, name, label }) {
+export async function tallyVitest(stage, { projects, files, name, label, hasLowPriority = false }) {
   const report = emptyReport(`${label}-${stage}.json`);
   const errors = emptyReport(`${label}-${stage}-errors.json`);
   const args = [
@@ -61,8 +61,7 @@ export async function tallyVitest(stage, { projects, files, name, label }) {
   ];
   // An exclusion in the caller's environment must not shorten a suite.
   const env = { SLOTSCOPE_UNHANDLED_ERRORS: errors, SLOTSCOPE_EXCLUDED_TESTS: '' };
-  const nodeFlags = label === 'quick' ? SHORT_RUN_FLAGS : [];
-  const code = await runTool('vitest/vitest.mjs', args, { env, nodeFlags });
+  const code = await runTool('vitest/vitest.mjs', args, { hasLowPriority, env });
   const result = readReport(report);
   const unhandled = unhandledFailures(stage, readReport(errors) ?? []);
   if (!result && unhandled.length === 0) return brokenStage(stage, 'vitest wrote no report');
@@ -215,7 +214,7 @@ export function summarize(tallies, allowsSkips) {
     ...(allowsSkips ? skipped : []).map((test) => `skipped: ${titleOf(test)}`),
     ...failures.flatMap((test) => [
       `failed: ${titleOf(test)}`,
-      `  ${repeatCommand(test.file, test.name)}`,
+      `  ${test.command ?? repeatCommand(test.file, test.name)}`,
     ]),
     `${passed} passed, ${failures.length} failed`,
   ];
