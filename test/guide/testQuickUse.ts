@@ -6,8 +6,7 @@ import { FigureRun } from '../../src/site/figure/FigureRun.ts';
 import { prepareCards } from '../../src/site/figure/prepareCards.ts';
 import { LocalHost } from '../../tools/build/site/LocalHost.ts';
 import { playFigure } from '../../tools/build/site/playFigure.ts';
-import { randomSourceOf } from '../../tools/simulation/drawFaults.ts';
-import { below } from '../../tools/simulation/RandomSource.ts';
+import { below, randomSourceOf } from '../../tools/simulation/RandomSource.ts';
 import { sampleOf } from '../support/sampleOf.ts';
 
 /** All figures share the code that this tests, so the gate needs only a few. */

@@ -3,13 +3,13 @@ import { describe, expect, test } from 'vitest';
 import { createRandomStreams, nextBelow } from '../../src/base/random.ts';
 import { SECOND_US as S } from '../../src/base/timeUnits.ts';
 import { engineApi } from '../../src/engine/engineApi.ts';
-import { drawSwarm } from '../../tools/simulation/drawSwarm.ts';
 import type { RunSetup } from '../../src/protocol/RunSetup.ts';
 import type { TimedInput } from '../../src/protocol/WorldInput.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import { SCRIPTED_SCENARIOS } from '../../src/scenarios/scripted.ts';
 import { HostBench } from '../support/hostBench.ts';
 import { DEFAULT_RUN } from '../support/defaultRun.ts';
+import { drawFaultedCluster } from '../support/randomRuns.ts';
 
 const END_US = 16 * S;
 
@@ -189,7 +189,7 @@ describe('a branch made in the past', () => {
 test.each([1, 2, 3, 4, 5, 6])(
   'going back, acting, and reopening by link lead to the same state, seed %i',
   (seed) => {
-    const { setup, inputs } = drawSwarm(seed);
+    const { setup, inputs } = drawFaultedCluster(seed);
     const bench = open(setup, inputs);
     const random = createRandomStreams(seed);
     const below = (bound: number): number => nextBelow(random, 0, bound);
@@ -198,6 +198,7 @@ test.each([1, 2, 3, 4, 5, 6])(
       // Seek far ahead, and also by so little that there may be no event in between.
       for (const aheadUs of [below(3 * S), below(300), 0])
         bench.get('transport.seek', { atUs: forkUs + aheadUs });
+      if (below(2) === 0) bench.host.session?.run.checkpoint();
       bench.ask('input.give', { type: below(2) === 0 ? 'node.kill' : 'node.pause', node: 0 });
       bench.get('transport.seek', { atUs: forkUs + below(2 * S) });
     }

@@ -3,12 +3,13 @@
  * counters.
  *
  * `npm run measure -- histories` also copies this file into an earlier checkout and compares
- * the output. It may therefore use only the engine's API and `drawSwarm`, and only the parts that
+ * the output. It may therefore use only the engine's API, and only the parts that
  * existed in the first release.
  *
- * `-- SEEDS` prints one line per seed. `-- --seed N` prints the whole history of one seed.
+ * `FILE` has a list of runs, and gives one line for each. `FILE --seed N` prints the whole Nth history.
  */
 import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
 import { readCommandLine } from '../../src/cli/arguments.mjs';
 import {
   createTraceSink,
@@ -19,7 +20,8 @@ import {
   runEvents,
   summarizeLedger,
 } from '../../src/engine/index.ts';
-import { drawSwarm } from '../../tools/simulation/drawSwarm.ts';
+import type { RunSetup } from '../../src/protocol/RunSetup.ts';
+import type { TimedInput } from '../../src/protocol/WorldInput.ts';
 import '../../src/engine/lua.ts';
 
 /**
@@ -47,11 +49,15 @@ const EVENTS_MAX = 50_000_000;
 /** The number of cluster bus message types, from PING to PUBLISHSHARD. */
 const MESSAGE_TYPES = 11;
 
-function historyOf(seed: number): readonly string[] {
-  const { setup, inputs, nodeTimeoutMs } = drawSwarm(seed);
+interface StoredRun {
+  readonly setup: RunSetup;
+  readonly inputs: readonly TimedInput[];
+}
+
+function historyOf({ setup, inputs }: StoredRun): readonly string[] {
   const sink = createTraceSink();
   const world = createWorld(setup, sink);
-  const endUs = (inputs.at(-1)?.atUs ?? 0) + nodeTimeoutMs * 10_000;
+  const endUs = inputs.at(-1)?.atUs ?? 0;
   const nodes = nodeStatuses(world).length;
   const questions = Array.from({ length: Math.floor(endUs / ASK_EVERY_US) }, (_, at) => ({
     atUs: (at + 1) * ASK_EVERY_US,
@@ -87,12 +93,13 @@ function historyOf(seed: number): readonly string[] {
 
 const SPECS = { seed: { kind: 'number', max: 2 ** 32 } } as const;
 const { options, positionals } = readCommandLine(process.argv.slice(2), SPECS, 1);
+const runs: StoredRun[] = JSON.parse(readFileSync(String(positionals[0]), 'utf8'));
 if ('seed' in options) {
-  for (const line of historyOf(Number(options['seed']))) console.log(line);
+  for (const line of historyOf(runs[Number(options['seed']) - 1] as StoredRun)) console.log(line);
 } else {
-  for (let seed = 1; seed <= Number(positionals[0]); seed++) {
-    const lines = historyOf(seed);
+  for (const [at, run] of runs.entries()) {
+    const lines = historyOf(run);
     const digest = createHash('sha256').update(lines.join('\n')).digest('hex').slice(0, 16);
-    console.log(`${seed} ${digest} ${lines.length}`);
+    console.log(`${at + 1} ${digest} ${lines.length}`);
   }
 }

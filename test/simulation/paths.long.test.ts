@@ -1,9 +1,12 @@
 /** Runs the check of `npm run paths` with a few seeds. */
+import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
+import { readFileSync, readdirSync } from 'node:fs';
+import { drawSupervisorFault, supervised } from '../../tools/simulation/draw/supervision.ts';
+import { randomSourceOf } from '../../tools/simulation/RandomSource.ts';
 import { firstDifference, looksOf, type Look } from '../support/paths/comparePaths.ts';
 import { FAST_PATHS } from '../support/paths/fastPaths.ts';
-import { drawMixedRun } from '../support/paths/mixedRun.ts';
-import { drawSkewedRun } from '../support/paths/skewedRun.ts';
+import { drawMixedRun, withFaults, type MixedRun } from '../support/paths/mixedRun.ts';
 
 const straight = new Map<number, Look[]>();
 
@@ -14,41 +17,36 @@ function looks(seed: number): Look[] {
   return known;
 }
 
-/** Seeds that once failed, each with a description of the bug. */
-const REPAIRED: readonly (readonly [number, string])[] = [
-  [7, 'an idle server ignored an increase of its cron frequency'],
-  [49, 'a node that was waiting for a failed node’s pong missed that the node had failed'],
-  [
-    191,
-    'a heartbeat delayed by a partition did not withdraw the failure reports that it had overtaken',
-  ],
-  [90, 'a pong timed by a slower clock than the gossiped timestamp delayed the next ping'],
-];
-
-test.each(REPAIRED)('regression seed %i passes: %s', (seed) => {
-  expect(firstDifference(seed, FAST_PATHS, looks(seed))).toBeNull();
-});
-
-test.each([
-  [2, 'a ping that was sent before a backward clock jump delayed the next ping'],
-  [3, 'a packet that arrived before a backward clock jump delayed a timeout'],
-  [10, 'a gossiped pong time in the future delayed the timeout of a ping'],
-  [64, 'a node that had just received a failure report ignored its withdrawal'],
-  [75, 'a node that had just received a failure report accepted a gossiped pong time'],
-])('with skewed clocks, regression seed %i passes: %s', (seed) => {
-  const run = drawSkewedRun(seed);
+function expectSameWithoutFastPaths(run: MixedRun): void {
   expect(looksOf(run, new Set())).toEqual(looksOf(run, new Set(FAST_PATHS)));
-});
+}
 
-test.each([2, 5, 6, 10])('without any fast path a run is the same, seed %i', (seed) => {
-  expect(firstDifference(seed, FAST_PATHS, looks(seed))).toBeNull();
+const FOLDER = new URL('pathRegressions/', import.meta.url);
+
+/** Runs that once failed. They are compressed, because some replay thousands of commands. */
+const REGRESSIONS: (MixedRun & { bug: string })[] = readdirSync(FOLDER).map((file) =>
+  JSON.parse(String(gunzipSync(readFileSync(new URL(file, FOLDER))))),
+);
+
+test.each(REGRESSIONS.map((run) => [run.bug, run] as const))('%s', (_, run) =>
+  expectSameWithoutFastPaths(run),
+);
+
+test('without any fast path a supervised run is the same', () => {
+  const random = randomSourceOf({ seed: 1 }, 'supervisor');
+  const run = drawMixedRun(1);
+  const setup = supervised(random, run.setup);
+
+  expectSameWithoutFastPaths(
+    withFaults({ ...run, setup }, random, () => drawSupervisorFault(random, setup)),
+  );
 });
 
 test.each([
+  ['redis-7.0', 6],
   ['redis-8.8', 2],
-  ['redis-8.8', 10],
   ['valkey-9.1', 5],
-  ['valkey-9.1', 49],
+  ['versions', 10],
 ] as const)('without any fast path a run on %s is the same, seed %i', (server, seed) => {
   const fast = looksOf(drawMixedRun(seed, server), new Set());
 

@@ -2,16 +2,7 @@ import { expect, test } from 'vitest';
 import { operationViews, summarizeLedger } from '../../src/engine/index.ts';
 import { NodeDirectory } from '../../src/formats/faults/NodeDirectory.ts';
 import { readAction } from '../../src/formats/faults/readFaults.ts';
-import { drawTraffic } from '../../tools/simulation/drawTraffic.ts';
-import { runDrawn } from '../../tools/simulation/runSwarm.ts';
 import { TrafficRun } from '../support/engine/trafficRun.ts';
-
-test.each([1, 3, 4, 5, 6, 7, 8])(
-  'a random run with traffic keeps every invariant, seed %i',
-  (seed) => {
-    expect(runDrawn(drawTraffic(seed)).broken).toEqual([]);
-  },
-);
 
 test(
   'a fourth shard ends the overload of three, without an outage or a lost write',

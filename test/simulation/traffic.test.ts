@@ -1,17 +1,11 @@
-/** A short version of `npm run sim -- --traffic`, with the checks of checkpoints and fast paths. */
+/** Checkpoints and fast paths under traffic. */
 import { expect, test } from 'vitest';
 import { copyWorld, hashWorld, runEvents } from '../../src/engine/index.ts';
-import { drawTraffic } from '../../tools/simulation/drawTraffic.ts';
-import { runDrawn } from '../../tools/simulation/runSwarm.ts';
 import { TrafficRun, trafficSetup, type WantedTraffic } from '../support/engine/trafficRun.ts';
 import { looksOf } from '../support/paths/comparePaths.ts';
 import { FAST_PATHS } from '../support/paths/fastPaths.ts';
 
 const ONE_SHARD: WantedTraffic = { rate: 6_000, topology: { masters: 1 } };
-
-test('a random run with traffic keeps every invariant', () => {
-  expect(runDrawn(drawTraffic(2)).broken).toEqual([]);
-});
 
 test('a checkpoint with queued requests and retries continues like the original', () => {
   const run = new TrafficRun({

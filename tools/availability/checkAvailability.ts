@@ -1,65 +1,39 @@
 /** Compares the availability observer, the headline and the timeline with the attempts of new clients. */
 import { unavailableNow } from '../../src/analysis/outcome.ts';
 import { serviceSpans } from '../../src/charts/failover/serviceSpans.ts';
-import { availabilityOf, type World } from '../../src/engine/index.ts';
+import { availabilityOf } from '../../src/engine/index.ts';
 import type { Availability } from '../../src/protocol/Availability.ts';
-import { hasSlots, isSentinel } from '../../src/protocol/deployment.ts';
-import type { ServerName } from '../../src/protocol/servers/serverNames.ts';
+import type { RecordedRun } from '../screen/evidence/RecordedRun.ts';
 import { checkPresent } from '../screen/headline/presentChecks.ts';
 import { readHeadline, type ShownHeadline } from '../screen/headline/readHeadline.ts';
-import { haltSwarm, type Halt } from '../simulation/haltSwarm.ts';
-import type { Extras } from '../simulation/withVersions.ts';
-import { drawAvailabilityRun, drawCheckedMoments } from './drawAvailabilityRun.ts';
+import { type Judgement, unless } from '../screen/Judgement.ts';
+import { type Checker, isOrdinaryPause, judgeProblems } from '../simulation/checkers/Checker.ts';
 import { probeShards, type Probe } from './probeShards.ts';
 
-export interface MomentCheck {
-  /** The observer's answers that a client confirmed: `available` or a reason. */
-  readonly confirmed: readonly string[];
-  /** The number of answers that differ from the client's result, but changed during its attempt. */
-  readonly changing: number;
-  readonly findings: readonly string[];
-}
+export const AVAILABILITY_CHECKER: Checker = {
+  onPause: (run, pause) => (isOrdinaryPause(pause) ? judgeAvailability(run) : []),
+};
 
-export interface AvailabilityResult {
-  readonly seed: number;
-  /** The run's server and mode. */
-  readonly kind: string;
-  readonly moments: readonly MomentCheck[];
-}
-
-export function checkAvailability(
-  seed: number,
-  server?: ServerName,
-  extras: Extras = {},
-): AvailabilityResult {
-  const swarm = drawAvailabilityRun(seed, server, extras);
-  const { setup } = swarm;
-  const moments: MomentCheck[] = [];
-  for (const halt of haltSwarm(swarm, drawCheckedMoments(swarm))) moments.push(checkMoment(halt));
-  const mode = setup.processes.some(isSentinel) ? 'sentinel' : 'replication';
-  return { seed, kind: `${setup.server}/${hasSlots(setup) ? 'cluster' : mode}`, moments };
-}
-
-export function checkMoment(halt: Halt): MomentCheck {
-  const world = halt.world as World;
-  const availability = availabilityOf(world);
-  const probes = probeShards(world);
-  const differing = probes.filter((probe) => !agrees(availability, probe));
-  const findings = [
-    ...differing.filter(({ hasChanged }) => !hasChanged).map(describeDisagreement),
-    ...unrecorded(availability),
-    ...falseHealth(
-      readHeadline({ world, events: halt.events, inputs: halt.given }),
-      probes.filter(({ unserved, hasChanged }) => unserved > 0 && !hasChanged),
-    ),
+function judgeAvailability(run: RecordedRun): readonly Judgement[] {
+  const availability = availabilityOf(run.world);
+  // The probing client has one machine, so it cannot confirm an outage of only some instances.
+  const probes = probeShards(run.world).filter(
+    ({ access, shard }) =>
+      !availability[access].some((one) => one.shard === shard && one.instances),
+  );
+  const failed = probes.filter(({ unserved, hasChanged }) => unserved > 0 && !hasChanged);
+  return [
+    // An answer that changed during the client's attempt cannot be refuted.
+    ...probes
+      .filter((probe) => !probe.hasChanged || agrees(availability, probe))
+      .map((probe) => ({
+        kind: `availability.${probe.predicted}`,
+        claim: '',
+        why: unless(agrees(availability, probe), describeDisagreement(probe)),
+      })),
+    ...judgeProblems('availability.record', unrecorded(availability)),
+    ...judgeProblems('availability.shown', falseHealth(readHeadline(run), failed)),
   ];
-  return {
-    confirmed: probes
-      .filter((probe) => !differing.includes(probe))
-      .map(({ predicted }) => predicted),
-    changing: differing.filter(({ hasChanged }) => hasChanged).length,
-    findings: findings.map((finding) => `${(world.nowUs / 1e6).toFixed(6)} s: ${finding}`),
-  };
 }
 
 function agrees(availability: Availability, probe: Probe): boolean {

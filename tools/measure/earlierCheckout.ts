@@ -37,8 +37,6 @@ const MOVED_MODULES = [
   ['src/formats/setup/expandSetup.ts', 'src/protocol/expandSetup.ts', '*'],
   ['src/formats/setup/sites.ts', 'src/protocol/sites.ts', '*'],
   ['tools/bench.ts', 'src/cli/bench.ts', '*'],
-  ['tools/simulation/drawSwarm.ts', 'src/lab/simulation/drawSwarm.ts', '*'],
-  ['tools/simulation/drawSwarm.ts', 'src/host/simulation/drawSwarm.ts', '*'],
 ];
 
 /** Runs a program and returns its output. @throws an Error that includes the program's stderr */

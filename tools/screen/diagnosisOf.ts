@@ -3,11 +3,22 @@ import { finish } from '../../src/analysis/Sandbox.ts';
 import { must } from '../../src/base/assert.ts';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import type { Diagnosis } from '../../src/protocol/Diagnosis.ts';
+import type { Deployment } from './evidence/Deployment.ts';
 import type { RecordedRun } from './evidence/RecordedRun.ts';
 
-/** Returns the finished diagnosis that the page would get for a run's present. */
-export function diagnosisOf({ setup, inputs, nowUs }: RecordedRun): Diagnosis {
-  const results: Diagnosis[] = [];
-  finish(diagnose(engineApi, { setup, inputs }, nowUs, (known) => results.push(known)));
-  return must(results.at(-1), 'a diagnosis reports at least once');
+/** Several checkers ask about the same moment. */
+const KNOWN = new WeakMap<Deployment, readonly Diagnosis[]>();
+
+/** Returns each report that the page would get while it diagnoses a run's present. */
+export function diagnosisReports({ setup, inputs, nowUs, now }: RecordedRun): readonly Diagnosis[] {
+  const known = KNOWN.get(now);
+  if (known !== undefined) return known;
+  const reports: Diagnosis[] = [];
+  finish(diagnose(engineApi, { setup, inputs }, nowUs, (report) => reports.push(report)));
+  KNOWN.set(now, reports);
+  return reports;
+}
+
+export function diagnosisOf(run: RecordedRun): Diagnosis {
+  return must(diagnosisReports(run).at(-1), 'a diagnosis reports at least once');
 }

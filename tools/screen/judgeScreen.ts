@@ -22,8 +22,6 @@ import { judgeSlotsTab } from './tabs/judgeSlotsTab.ts';
 import { judgeSentinels } from './tabs/judgeSentinels.ts';
 import { openPage } from './openPage.ts';
 import { PhraseBook } from './PhraseBook.ts';
-import { judgePersistenceTab } from './tabs/judgePersistenceTab.ts';
-import { judgeReplicationTab } from './tabs/judgeReplicationTab.ts';
 import { judgeTimeline } from './timeline/judgeTimeline.ts';
 import { readShownTimeline, textsOfTimeline } from './timeline/readShownTimeline.ts';
 import { judgeLoad } from './judgeLoad.ts';
@@ -32,7 +30,9 @@ import { judgeLoad } from './judgeLoad.ts';
 export type Sentence = readonly [part: string, english: string, chinese: string];
 
 export interface Screen {
-  readonly judgements: readonly Judgement[];
+  readonly judges: Readonly<
+    Record<'headline' | 'cards' | 'timeline' | 'tabs', () => readonly Judgement[]>
+  >;
   readonly sentences: readonly Sentence[];
 }
 
@@ -48,7 +48,7 @@ export interface Viewing {
 /** Labels with fewer words than this are not sentences. */
 const SENTENCE_WORDS_MIN = 4;
 
-export function judgeScreen(run: RecordedRun, { followed, hasRoles, diagnosis }: Viewing): Screen {
+export function readScreen(run: RecordedRun, { followed, hasRoles, diagnosis }: Viewing): Screen {
   const page = openPage(run, followed);
   const { summary } = page;
   const cards = readCards(page);
@@ -66,26 +66,31 @@ export function judgeScreen(run: RecordedRun, { followed, hasRoles, diagnosis }:
   };
   const english = read(new PhraseBook('en'));
   const chinese = read(new PhraseBook('zh-CN'));
-  const judgements = [
-    ...judgeSentinels(summary, run),
-    ...judgeLoad(summary.load, run),
-    ...judgeHeadline(shown, english.texts.headline[0] ?? '', evidenceOf(run, summary)),
-    ...buttons.flatMap((button) => judgeButton(button, run, diagnosis, english.book.t)),
-    ...judgeCards(cards, run),
-    ...judgeSlotsTab(summary, run),
-    ...judgeKeyBrowser(run),
-    ...judgeTotals(cards, summary, run),
-    ...judgeReplicationTab(run),
-    ...judgePersistenceTab(run, followed),
-    ...(english.timeline ? judgeTimeline(english.timeline, summary, run, english.book) : []),
-    ...[english, chinese].map(({ book, texts }) => {
-      const claim =
-        Object.values(texts)
-          .flat()
-          .find((text) => book.flawIn(text) !== null) ?? '';
-      return { kind: 'wholeTexts', claim, why: book.flawIn(claim) };
-    }),
-  ];
+  const judges: Screen['judges'] = {
+    headline: () => [
+      ...judgeHeadline(shown, english.texts.headline[0] ?? '', evidenceOf(run, summary)),
+      ...buttons.flatMap((button) => judgeButton(button, run, diagnosis, english.book.t)),
+      ...[english, chinese].map(({ book, texts }) => {
+        const claim =
+          Object.values(texts)
+            .flat()
+            .find((text) => book.flawIn(text) !== null) ?? '';
+        return { kind: 'wholeTexts', claim, why: book.flawIn(claim) };
+      }),
+    ],
+    cards: () => [
+      ...judgeLoad(summary.load, run),
+      ...judgeCards(cards, run),
+      ...judgeTotals(cards, summary, run),
+    ],
+    timeline: () =>
+      english.timeline ? judgeTimeline(english.timeline, summary, run, english.book) : [],
+    tabs: () => [
+      ...judgeSentinels(summary, run),
+      ...judgeSlotsTab(summary, run),
+      ...judgeKeyBrowser(run),
+    ],
+  };
   // Each language sorts the labels of a bar by their width, so the timeline's texts are paired by key.
   const [ownKeys = [], otherKeys = []] = [english, chinese].map(({ book, texts }) =>
     texts.timeline.map((text) => book.phraseOf(text).key),
@@ -99,7 +104,7 @@ export function judgeScreen(run: RecordedRun, { followed, hasRoles, diagnosis }:
         : [],
     ),
   );
-  return { judgements, sentences };
+  return { judges, sentences };
 }
 
 function placesOf(keys: readonly string[], wanted: string | undefined): readonly number[] {

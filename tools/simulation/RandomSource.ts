@@ -2,7 +2,12 @@
  * Random sampling helpers for generating random test runs. Each aspect of a run uses its own random
  * stream.
  */
-import { nextBelow, type RandomStreams } from '../../src/base/random.ts';
+import {
+  nextBelow,
+  type RandomStreams,
+  createRandomStreams,
+  randomStream,
+} from '../../src/base/random.ts';
 
 /** One random number stream, derived from the seed of a random test run. */
 export interface RandomSource {
@@ -20,4 +25,9 @@ export function pick<T>(random: RandomSource, from: readonly T[]): T {
 
 export function chance(random: RandomSource, percent: number): boolean {
   return below(random, 100) < percent;
+}
+
+export function randomSourceOf({ seed }: { readonly seed: number }, name: string): RandomSource {
+  const streams = createRandomStreams(seed);
+  return { streams, stream: randomStream(streams, name) };
 }

@@ -1,51 +1,87 @@
-/** The parts that the tallies of all kinds of random run share. */
+/** Adds up the results of random runs. */
+import { SECOND_US } from '../../src/base/timeUnits.ts';
+import { MODES } from '../../src/protocol/deployment.ts';
+import { SERVER_NAMES } from '../../src/protocol/servers/serverNames.ts';
+import { CHECKER_NAMES } from './checkers/scopes.ts';
+import type { RunResult } from './checkRun.ts';
+import { Counts } from './Counts.ts';
+import { FEATURES, type RunShape, WORKLOADS } from './RunShape.ts';
+import { MAIN_SITUATIONS } from './situations.ts';
 
-/** Number of findings printed for one failed seed. */
-const FINDINGS_SHOWN = 4;
+/** The groups of the summary, by the prefix of their names. Each figure is a number of runs. */
+const GROUPS = {
+  mode: 'modes',
+  server: 'servers',
+  workload: 'workloads',
+  feature: 'features',
+  checker: 'checkers',
+  main: 'situations',
+  outage: 'reasons for outages',
+  loss: 'loss reasons',
+  cause: 'causes',
+  operation: 'operations',
+  stuck: 'stuck states that real Redis also has',
+};
 
-/** Adds up the results of one kind of random run. */
-export abstract class Tally<Result> {
+export class Tally {
   passed = 0;
   failed = 0;
-  protected readonly options: string;
+  private simulatedUs = 0;
+  private readonly reached = new Counts();
+  private readonly claims = new Counts();
+  /** Sentences that differ only in their figures and node names are the same sentence. */
+  private readonly sentences = new Map<string, string>();
 
-  /** @param options the command-line options that reproduce a seed */
-  constructor(options: string) {
-    this.options = options;
+  add(shape: RunShape, result: RunResult): void {
+    this[result.failures.length === 0 ? 'passed' : 'failed']++;
+    this.simulatedUs += result.endUs;
+    for (const name of [
+      ...(['mode', 'server', 'workload'] as const).map((part) => `${part}.${shape[part]}`),
+      ...[...shape.features].map((feature) => `feature.${feature}`),
+
+      ...result.situations.keys(),
+      ...[...result.claims.keys()].filter((kind) => kind.startsWith('stuck.')),
+    ])
+      this.reached.add(name);
+    for (const [kind, count] of result.claims) this.claims.add(kind, count);
+    for (const line of result.sentences.map((parts) => parts.join('\t'))) {
+      const pattern = line.replaceAll(/\b[A-Z](\/?\d)?\b|\d[\d.,]*( (µs|ms|s)\b)?/g, '#');
+      // The first in sort order is kept, so that the file does not depend on the threads' timing.
+      if (line <= (this.sentences.get(pattern) ?? line)) this.sentences.set(pattern, line);
+    }
   }
 
-  /** Returns the lines to print immediately, which are none for a seed that passed. */
-  abstract add(result: Result): string[];
-
-  abstract summary(): string[];
-
-  /** Counts a seed as passed if it has no findings, and otherwise describes its failure. */
-  protected judge(seed: number, findings: readonly string[]): string[] {
-    this[findings.length === 0 ? 'passed' : 'failed']++;
-    if (findings.length === 0) return [];
-    const more = findings.length - FINDINGS_SHOWN;
-    const shown = [...findings.slice(0, FINDINGS_SHOWN), ...(more > 0 ? [`and ${more} more`] : [])];
-    const command = `npm run sim -- --seed ${seed}${this.options}`;
-    return [`seed ${seed} FAILED, repeat it with: ${command}`, ...shown.map((line) => `  ${line}`)];
+  listUnreached(): readonly string[] {
+    return [
+      ...MODES.map((name) => `mode.${name}`),
+      ...SERVER_NAMES.map((name) => `server.${name}`),
+      ...WORKLOADS.map((name) => `workload.${name}`),
+      ...FEATURES.map((name) => `feature.${name}`),
+      ...CHECKER_NAMES.map((name) => `checker.${name}`),
+      ...Object.keys(MAIN_SITUATIONS).map((name) => `main.${name}`),
+    ]
+      .filter((name) => !this.reached.has(name))
+      .map((name) => name.replace('main.', '').replace('.', ' '));
   }
 
-  protected get totals(): string {
-    return `${this.passed} passed, ${this.failed} failed`;
-  }
-}
-
-/** How often each name has occurred. */
-export class Counts extends Map<string, number> {
-  total = 0;
-
-  add(name: string, times = 1): void {
-    this.set(name, (this.get(name) ?? 0) + times);
-    this.total += times;
+  /** One sentence a line, with tabs between the languages. */
+  formatSentences(): string {
+    return [...this.sentences.values()]
+      .toSorted()
+      .map((line) => `${line}\n`)
+      .join('');
   }
 
-  /** Lists the names with their counts, the commonest first. */
-  list(): string {
-    const sorted = [...this].toSorted(([a, x], [b, y]) => y - x || (a < b ? -1 : 1));
-    return sorted.map((pair) => pair.join(' ')).join(', ') || 'none';
+  summarize(): readonly string[] {
+    const { reached, claims } = this;
+    return [
+      'Numbers of runs:',
+      ...Object.entries(GROUPS).map(
+        ([prefix, title]) => `  ${title}: ${reached.list(`${prefix}.`)}`,
+      ),
+      `not reached: ${this.listUnreached().join(', ') || 'nothing'}`,
+      `${claims.total} claims of ${claims.size} kinds checked in ${Math.round(this.simulatedUs / SECOND_US)} virtual seconds`,
+      `${this.passed} passed, ${this.failed} failed`,
+    ];
   }
 }

@@ -3,6 +3,7 @@
  * benchmarks.
  */
 import { giveInput, type World } from '../../src/engine/index.ts';
+import type { WorldInput } from '../../src/protocol/WorldInput.ts';
 
 export interface OperatorOptions {
   /** The ID of the console to run the `redis-cli --cluster` job in. */
@@ -10,6 +11,8 @@ export interface OperatorOptions {
   readonly limitUs: number;
   /** Advances time by a small step. */
   readonly advance: () => void;
+  /** Replaces `giveInput`, for a caller that records its inputs. */
+  readonly give?: (input: WorldInput) => void;
 }
 
 /** The redis-cli prompt that requires an interactive reply even with `--cluster-yes`. */
@@ -23,11 +26,11 @@ const QUESTION = "(type 'yes' to accept): ";
 export function runOperator(
   world: World,
   line: string,
-  { console, limitUs, advance }: OperatorOptions,
+  { console, limitUs, advance, give = (input) => giveInput(world, input) }: OperatorOptions,
 ): string | null {
   const before = world.trace.replies.length;
   const argv = ['redis-cli', '--cluster', ...line.split(' ')];
-  giveInput(world, { type: 'console.command', console, node: 0, argv, follow: false });
+  give({ type: 'console.command', console, node: 0, argv, follow: false });
   const untilUs = world.nowUs + limitUs;
   const replies = () => world.trace.replies.slice(before).map(({ reply }) => reply);
   const isOver = (): boolean => replies().some(({ kind }) => kind === 'ended');
@@ -36,7 +39,7 @@ export function runOperator(
     advance();
     if (replies().filter(({ text }) => text.endsWith(QUESTION)).length === answers) continue;
     answers++;
-    giveInput(world, { type: 'console.command', console, node: 0, argv: ['yes'], follow: false });
+    give({ type: 'console.command', console, node: 0, argv: ['yes'], follow: false });
   }
   if (!isOver()) return null;
   return replies()

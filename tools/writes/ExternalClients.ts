@@ -2,7 +2,9 @@
  * Clients that send RESP commands to a running simulation from outside, as an application would,
  * while simulated time advances.
  */
-import type { LiveWorld } from '../../src/host/live/LiveWorld.ts';
+import type { OutsideEvent } from '../../src/protocol/Outside.ts';
+import type { RunSetup } from '../../src/protocol/RunSetup.ts';
+import type { WorldInput } from '../../src/protocol/WorldInput.ts';
 
 /** A decoded RESP reply. An error reply is represented as an `Error`. */
 export type Reply = string | number | null | Error | readonly Reply[];
@@ -12,69 +14,64 @@ interface Connection {
   readonly listeners: ((reply: Reply) => void)[];
 }
 
-/** The maximum interval between deliveries of replies, in simulated µs. */
-const STEP_US = 100_000;
-const REPLY_MS = 2;
-const TIMEOUT_MS = 150;
+/** The simulation that the clients connect to. */
+interface Simulation {
+  readonly setup: RunSetup;
+  readonly give: (input: WorldInput) => void;
+  readonly wait: (us: number) => void;
+  readonly takeOutside: () => readonly OutsideEvent[];
+}
+
+const REPLY_US = 2_000;
+const TIMEOUT_US = 150_000;
 
 export class ExternalClients {
-  private readonly live: LiveWorld;
-  private readonly password: string | null;
+  private readonly simulation: Simulation;
   private readonly connections = new Map<number, Connection>();
-  private opened = 0;
+  private nextConn: number;
 
-  constructor(live: LiveWorld, password: string | null) {
-    this.live = live;
-    this.password = password;
-  }
-
-  /** Sends a pipeline on a new connection. `onReply` may be called much later, or never. */
-  send(
-    node: number,
-    commands: readonly (readonly string[])[],
-    onReply: (reply: Reply, index: number) => void,
-  ): void {
-    const conn = ++this.opened;
-    const login = this.password === null ? [] : [['AUTH', this.password]];
-    const listeners = [
-      ...login.map(() => (): void => undefined),
-      ...commands.map((_, index) => (reply: Reply) => onReply(reply, index)),
-    ];
-    this.connections.set(conn, { received: '', listeners });
-    this.live.give({ type: 'outside.open', conn, node, caller: `127.0.0.1:${20_000 + conn}` });
-    const bytes = [...login, ...commands].map(encode).join('');
-    this.live.give({ type: 'outside.data', conn, bytes });
+  constructor(simulation: Simulation, firstConn = 1) {
+    this.simulation = simulation;
+    this.nextConn = firstConn;
   }
 
   /**
-   * Returns the replies that arrive promptly. There are fewer replies than commands if the node is
-   * down or unresponsive.
+   * Sends a pipeline on a new connection, and returns the replies that arrive promptly. There are
+   * fewer replies than commands if the node is down or unresponsive.
    */
   ask(node: number, ...commands: readonly (readonly string[])[]): readonly Reply[] {
+    const { setup, give, wait } = this.simulation;
+    const conn = this.nextConn++;
+    const { requirepass } = setup.config;
+    const login = requirepass === undefined ? [] : [['AUTH', requirepass]];
     const replies: Reply[] = [];
-    this.send(node, commands, (reply) => replies.push(reply));
-    const conn = this.opened;
-    for (let ms = 0; ms < TIMEOUT_MS && this.connections.has(conn); ms += REPLY_MS)
-      this.wait(REPLY_MS);
-    return [...replies];
-  }
-
-  wait(ms: number): void {
-    this.waitUntil(this.live.nowUs + ms * 1_000);
-  }
-
-  waitUntil(untilUs: number): void {
-    const { live } = this;
-    while (live.nowUs < untilUs) {
-      const stopUs = Math.min(untilUs, live.nowUs + STEP_US);
-      while (!live.advance(stopUs, 1_000_000));
-      for (const event of live.takeOutside())
-        if (event.kind === 'data') this.receive(event.conn, event.pieces.join(''));
-        else if (event.kind !== 'full') this.connections.delete(event.conn);
+    this.listen(conn, login.length + commands.length, (reply) => replies.push(reply));
+    give({ type: 'outside.open', conn, node, caller: `127.0.0.1:${20_000 + conn}` });
+    give({ type: 'outside.data', conn, bytes: [...login, ...commands].map(encode).join('') });
+    for (let us = 0; us < TIMEOUT_US && this.connections.has(conn); us += REPLY_US) {
+      wait(REPLY_US);
+      this.receive();
     }
+    return replies.slice(login.length);
   }
 
-  private receive(conn: number, bytes: string): void {
+  /** `onReply` may be called much later, or never. */
+  listen(conn: number, replies: number, onReply: (reply: Reply, index: number) => void): void {
+    const listeners = Array.from(
+      { length: replies },
+      (_, index) => (reply: Reply) => onReply(reply, index),
+    );
+    this.connections.set(conn, { received: '', listeners });
+  }
+
+  /** Passes the replies that have arrived to their listeners. */
+  receive(): void {
+    for (const event of this.simulation.takeOutside())
+      if (event.kind === 'data') this.read(event.conn, event.pieces.join(''));
+      else if (event.kind !== 'full') this.connections.delete(event.conn);
+  }
+
+  private read(conn: number, bytes: string): void {
     const connection = this.connections.get(conn);
     if (connection === undefined) return;
     const text = connection.received + bytes;
@@ -90,6 +87,13 @@ export class ExternalClients {
 
 function encode(argv: readonly string[]): string {
   return `*${argv.length}\r\n${argv.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`;
+}
+
+export function decodeCommands(bytes: string): readonly (readonly string[])[] {
+  const commands: string[][] = [];
+  for (let next = decode(bytes, 0); next !== null; next = decode(bytes, next.end))
+    commands.push(next.reply as string[]);
+  return commands;
 }
 
 /** Decodes one RESP reply. Returns null if the reply is not complete yet. */

@@ -6,9 +6,6 @@ import { writeData } from '../../src/bridge/control/unsafeWrites.ts';
 import type { World } from '../../src/engine/index.ts';
 import type { LiveWorld } from '../../src/host/live/LiveWorld.ts';
 import type { WriteStatus } from '../../src/protocol/Writes.ts';
-import type { RecordedWrite } from './Application.ts';
-import type { Deployment } from './drawDeployment.ts';
-import type { ExternalClients } from './ExternalClients.ts';
 import {
   allDataSets,
   answeringMasters,
@@ -16,15 +13,8 @@ import {
   isPresent,
   runningServers,
 } from './findWrites.ts';
-import type { Operator } from './Operator.ts';
-
-export interface Scene {
-  readonly live: LiveWorld;
-  readonly clients: ExternalClients;
-  readonly deployment: Deployment;
-  readonly operator: Operator;
-  readonly writes: readonly RecordedWrite[];
-}
+import type { JobCommand } from './jobs.ts';
+import type { LibraryRun } from './LibraryRun.ts';
 
 const STATUSES: readonly WriteStatus[] = ['safe', 'atRisk', 'lost'];
 
@@ -32,13 +22,16 @@ const STATUSES: readonly WriteStatus[] = ['safe', 'atRisk', 'lost'];
  * @param depth `held` checks only where each write is stored, not whether a running node serves it;
  *   `readable` also reads every key as a client, in a deployment that has been repaired
  */
-export function compareWithData(scene: Scene, depth: 'held' | 'readable'): readonly string[] {
-  const { live, writes } = scene;
-  const allowedFor = statusesByData(scene, depth);
-  const at = `${(live.nowUs / 1e6).toFixed(3)} s`;
+export function compareWithData(
+  library: LibraryRun,
+  depth: 'held' | 'readable',
+): readonly string[] {
+  const { live, writes } = library;
+  const allowedFor = statusesByData(library, depth);
+
   const counts = live.engine.observers.countWrites(live.world);
   if (counts.acked !== writes.length)
-    return [`${at}: ${writes.length} writes were acknowledged, the ledger has ${counts.acked}`];
+    return [`${writes.length} writes were acknowledged, the ledger has ${counts.acked}`];
   const listed = listedWrites(live);
   const problems: string[] = [];
   for (const write of writes.filter(({ argv }) => argv.length > 0)) {
@@ -47,7 +40,7 @@ export function compareWithData(scene: Scene, depth: 'held' | 'readable'): reado
     const allowed = allowedFor(write, reason === 'slotSteal');
     if (!allowed.includes(status) || reason === 'unexplained')
       problems.push(
-        `${at}: ${line} is ${status} ${reason}, but the stored data implies ${allowed.join(' or ')}`,
+        `${line} is ${status} ${reason}, but the stored data implies ${allowed.join(' or ')}`,
       );
   }
   // Writes from the built-in simulated clients cannot be identified individually, so only their
@@ -60,7 +53,7 @@ export function compareWithData(scene: Scene, depth: 'held' | 'readable'): reado
     const most = possible.length;
     if (counts[status] < least || counts[status] > most)
       problems.push(
-        `${at}: ${counts[status]} are ${status}, but the stored data implies ${least} to ${most}`,
+        `${counts[status]} are ${status}, but the stored data implies ${least} to ${most}`,
       );
   }
   return problems;
@@ -81,15 +74,15 @@ function listedWrites(
  * contradicting the nodes' data. `mayBeStray` means that the write's master has given up the key's
  * slot, so copies of the key in that master's replicas and files do not count.
  */
-type Allowed = (write: RecordedWrite, mayBeStray: boolean) => readonly WriteStatus[];
+type Allowed = (write: JobCommand, mayBeStray: boolean) => readonly WriteStatus[];
 
-function statusesByData(scene: Scene, depth: 'held' | 'readable'): Allowed {
-  const { live, clients, deployment, writes } = scene;
-  const keysOf = ({ effects }: RecordedWrite): string[] => effects.flat().map(({ key }) => key);
+function statusesByData(library: LibraryRun, depth: 'held' | 'readable'): Allowed {
+  const { live, clients, writes } = library;
+  const keysOf = ({ effects }: JobCommand): string[] => effects.flat().map(({ key }) => key);
   const keys = [...new Set(writes.flatMap(keysOf))];
   const masters = answeringMasters(live, clients, depth === 'readable' ? keys : []);
   const world = live.world as World;
-  const anywhere = allDataSets(world, deployment);
+  const anywhere = allDataSets(world);
   const running = runningServers(world);
   const workloadKeys = writes.filter(({ argv }) => argv.length === 0).flatMap(keysOf);
   return (write, mayBeStray) => {
@@ -98,9 +91,7 @@ function statusesByData(scene: Scene, depth: 'held' | 'readable'): Allowed {
     // last write.
     if (workloadKeys.indexOf(key) !== workloadKeys.lastIndexOf(key)) return STATUSES;
     if (!isPresent(write, (trace) => anywhere.some((one) => hasTrace(one, trace))))
-      return keysOf(write).some((one) => scene.operator.isInTransit(one))
-        ? ['atRisk', 'lost']
-        : ['lost'];
+      return keysOf(write).some((one) => library.isInTransit(one)) ? ['atRisk', 'lost'] : ['lost'];
     const unsafe: readonly WriteStatus[] = mayBeStray ? ['atRisk', 'lost'] : ['atRisk'];
     if (!isPresent(write, (trace) => running.some((one) => hasTrace(one, trace)))) return unsafe;
     const isAnswered = keysOf(write).every((one) => masters.get(one)?.length);

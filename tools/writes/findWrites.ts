@@ -2,21 +2,25 @@
  * Finds recorded writes in the data itself: in memory, in files, and on the nodes that answer a
  * client's read.
  */
-import type { World } from '../../src/engine/index.ts';
-import { copyWorld, createTraceSink, giveInput, runEvents } from '../../src/engine/index.ts';
+import {
+  type World,
+  copyWorld,
+  createTraceSink,
+  giveInput,
+  runEvents,
+} from '../../src/engine/index.ts';
 import { hasOtherServers } from '../../src/engine/kernel/Installation.ts';
 import type { ServerState } from '../../src/engine/server/ServerState.ts';
 import { supervisionOf } from '../../src/formats/setup/supervisionOf.ts';
 import type { LiveWorld } from '../../src/host/live/LiveWorld.ts';
+import { holdsData } from '../../src/protocol/deployment.ts';
 import { SERVER_NAMES } from '../../src/protocol/servers/serverNames.ts';
-import type { RecordedWrite } from './Application.ts';
-import type { Deployment } from './drawDeployment.ts';
 import type { ExternalClients } from './ExternalClients.ts';
-import type { Trace } from './jobs.ts';
+import type { Trace, JobCommand } from './jobs.ts';
 
 const LOAD_US = 100_000;
 
-export function isPresent({ effects }: RecordedWrite, has: (trace: Trace) => boolean): boolean {
+export function isPresent({ effects }: JobCommand, has: (trace: Trace) => boolean): boolean {
   return effects.every((traces) => traces.some(has));
 }
 
@@ -34,10 +38,12 @@ export function runningServers(world: World): readonly ServerState[] {
 /**
  * Returns every dataset that exists now, or that a node would have after executing the commands
  * that it has received or after loading one of its files.
+ *
+ * @param servers by default also the removed nodes, whose files stay on their disks
  */
 export function allDataSets(
   world: World,
-  { servers }: Pick<Deployment, 'servers'>,
+  servers = world.processes.filter(holdsData).map(({ index }) => index),
 ): readonly (ServerState | null)[] {
   // Nodes on one machine cannot be partitioned from each other and would change each other's data,
   // so let only one node per machine run at a time.

@@ -130,3 +130,20 @@ export const NEWER_JOBS: readonly Job[] = [
   },
   (a) => steps(command(`SET ${a} first IFNE other`, [equals(a, 'first')])),
 ];
+
+/** The keys' hash tags, two for each of three masters. With so few slots, a migrated slot has many keys. */
+export const TAGS: readonly string[] = ['b', 'f', 'c', 'g', 'a', 'd'];
+
+/**
+ * Returns null if no job sends this command. If several kinds of job send it, the trace of any of them
+ * counts, because no two jobs share a key.
+ */
+export function findJobCommand(argv: readonly string[]): JobCommand | null {
+  const line = argv.join(' ');
+  const name = /\{\w\}\d+/.exec(line)?.[0];
+  const same = [...JOBS, ...NEWER_JOBS]
+    .flatMap((job) => job(`${name}a`, `${name}b`).flatMap(({ commands }) => commands))
+    .filter((one) => one.argv.join(' ') === line);
+  const effects = same[0]?.effects.map((_, at) => same.flatMap((one) => one.effects[at] ?? []));
+  return effects === undefined ? null : { argv, effects };
+}

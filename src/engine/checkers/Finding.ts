@@ -13,8 +13,7 @@ export interface Finding {
     | 'bounds'
     | 'openSlots'
     | 'strayKeys'
-    | 'sentinels'
-    | 'promises';
+    | 'sentinels';
   /** The name of the known Redis limitation, or null if the finding is an invariant violation. */
   readonly exception: ExceptionName | null;
   /** Debugging detail in English. It is never shown on the page. */

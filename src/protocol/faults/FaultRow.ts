@@ -22,14 +22,12 @@ export type Field =
     }
   /**
    * A choice between options. Randomized tests pick the second option with a probability of
-   * `drawn` percent. If `isRare` is set, they pick it only in tests that allow a node's files to be
-   * lost.
+   * `drawn` percent.
    */
   | {
       readonly is: 'choice';
       readonly of: readonly [string, string, ...string[]];
       readonly drawn: number;
-      readonly isRare?: true;
       readonly isOptional?: true;
     }
   | { readonly is: 'flag'; readonly drawn: number }
@@ -165,12 +163,11 @@ export interface FaultRow extends FaultEventText {
    */
   readonly lasts?: 'once' | 'adds';
   readonly trace: string;
-  /**
-   * How randomized tests choose this fault. For the default set of faults, a test draws a random
-   * integer and picks the fault whose `faces` list contains it. A fault that tests must opt in to
-   * has a relative `weight` instead.
-   */
-  readonly storm?: { readonly faces: readonly number[] } | { readonly weight: number };
+  /** How often `npm run sim` draws this fault, relative to the others, and the feature that a run needs for it. */
+  readonly random?: {
+    readonly weight: number;
+    readonly feature?: 'links' | 'machines' | 'instances';
+  };
   readonly offers: Readonly<Record<string, FaultActionRow>>;
   readonly forms: readonly FaultForm[];
 }

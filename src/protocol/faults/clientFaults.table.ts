@@ -29,6 +29,7 @@ export const CLIENT_FAULTS = {
     trace: 'fault.loseReply',
     event: 'the reply to the next write on {{node}} is set to be lost',
     mark: 'lose reply {{node}}',
+    random: { weight: 2, feature: 'instances' },
     offers: {
       loseReply: {
         name: 'Lose its next reply',

@@ -24,7 +24,7 @@ const FAULTS = {
     trace: 'fault.kill',
     event: '{{node}} is killed (kill -9)',
     mark: 'kill {{node}}',
-    storm: { faces: [0, 1] },
+    random: { weight: 5 },
     offers: {
       kill: {
         name: 'Kill',
@@ -50,6 +50,7 @@ const FAULTS = {
     trace: 'fault.shutdown',
     event: '{{node}} is told to shut down (SIGTERM)',
     mark: 'shut down {{node}}',
+    random: { weight: 1 },
     offers: {
       shutdown: {
         name: 'Shut down gracefully',
@@ -70,7 +71,7 @@ const FAULTS = {
     fields: {
       node: NODE,
       /** `dataLost` deletes the snapshot and the AOF, and keeps nodes.conf and the configuration. */
-      files: { is: 'choice', of: ['kept', 'lost', 'dataLost'], drawn: 30, isRare: true },
+      files: { is: 'choice', of: ['kept', 'lost', 'dataLost'], drawn: 20 },
       /** The server that the node runs from now on, also after later restarts. */
       server: SERVER,
       /** `repaired` removes whatever the server cannot read from its configuration and nodes.conf. */
@@ -90,7 +91,7 @@ const FAULTS = {
     trace: 'fault.restart',
     event: '{{node}} is restarted{{server}} {{files}}{{config}}{{address}}{{directives}}',
     mark: 'restart {{node}}',
-    storm: { faces: [11] },
+    random: { weight: 1 },
     offers: {
       restart: {
         name: 'Restart',
@@ -156,7 +157,7 @@ const FAULTS = {
     trace: 'fault.pause',
     event: '{{node}} is paused (SIGSTOP)',
     mark: 'pause {{node}}',
-    storm: { faces: [2, 3] },
+    random: { weight: 2 },
     offers: {
       pause: {
         name: 'Pause',
@@ -204,7 +205,7 @@ const FAULTS = {
     trace: 'fault.powerCut',
     event: '{{node}} loses power',
     mark: 'power cut {{node}}',
-    storm: { faces: [4] },
+    random: { weight: 2 },
     offers: {
       powerCut: {
         name: 'Cut power',
@@ -272,7 +273,7 @@ const FAULTS = {
     trace: 'fault.cut',
     event: 'the network is partitioned between {{from}} and {{to}}',
     mark: 'isolate {{node}}',
-    storm: { faces: [5, 6, 7] },
+    random: { weight: 7 },
     offers: {
       /**
        * Clients can still reach the isolated nodes, as when only the network between the nodes
@@ -319,7 +320,7 @@ const FAULTS = {
     trace: 'fault.slow',
     event: 'the network between {{from}} and {{to}} becomes slow',
     mark: 'slow link {{node}}',
-    storm: { faces: [8] },
+    random: { weight: 2, feature: 'links' },
     offers: {
       slow: {
         name: 'Slow its links (+200 ms)',
@@ -344,7 +345,7 @@ const FAULTS = {
     trace: 'fault.lossy',
     event: 'the network between {{from}} and {{to}} starts dropping packets',
     mark: 'lossy link {{node}}',
-    storm: { faces: [9] },
+    random: { weight: 2, feature: 'links' },
     offers: {
       lossy: {
         name: 'Lose 30 % of packets',
@@ -392,6 +393,7 @@ const FAULTS = {
     trace: 'fault.replicaSlow',
     event: 'replication to {{node}} is delayed ({{amount}})',
     mark: 'slow replica {{node}}',
+    random: { weight: 1 },
     offers: {
       slowReplica: {
         name: 'Slow this replica (+2 s)',
@@ -441,7 +443,7 @@ const FAULTS = {
     trace: 'fault.diskFull',
     event: 'the disk of {{node}} is full',
     mark: 'disk full {{node}}',
-    storm: { weight: 2 },
+    random: { weight: 3, feature: 'machines' },
     offers: {
       fillDisk: {
         name: 'Fill its disk',
@@ -471,7 +473,7 @@ const FAULTS = {
     trace: 'fault.diskSlow',
     event: 'the disk of {{node}} becomes slow ({{amount}} for each fsync)',
     mark: 'slow disk {{node}}',
-    storm: { weight: 2 },
+    random: { weight: 3, feature: 'machines' },
     offers: {
       slowDisk: {
         name: 'Slow its disk (+1 s)',
@@ -578,7 +580,7 @@ const FAULTS = {
     trace: 'fault.clockJump',
     event: 'the clock of {{node}} jumps by {{amount}}',
     mark: 'clock {{node}}',
-    storm: { weight: 2 },
+    random: { weight: 3, feature: 'machines' },
     offers: {
       clockAhead: {
         name: 'Clock +1 h',
@@ -697,7 +699,6 @@ const FAULTS = {
     trace: 'fault.heal',
     event: 'a network fault is healed',
     mark: 'heal',
-    storm: { faces: [10] },
     offers: {
       heal: {
         name: 'Heal',

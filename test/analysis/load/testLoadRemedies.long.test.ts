@@ -8,8 +8,11 @@ import type { LoadRemedy } from '../../../src/protocol/LoadRemedy.ts';
 import type { WorldInput } from '../../../src/protocol/WorldInput.ts';
 import { describeLoadEffect } from '../../../src/sentences/loadRemedies/describeLoadEffect.ts';
 import { nodeEnglish } from '../../../src/sentences/nodeEnglish.ts';
-import { drawLoadRun, PLANTED } from '../../../tools/load/drawLoadRun.ts';
+import { NO_WORKLOAD, type RunSetup } from '../../../src/protocol/RunSetup.ts';
+import { drawLoad } from '../../../tools/simulation/draw/plantLoad.ts';
+import { randomSourceOf } from '../../../tools/simulation/RandomSource.ts';
 import { trafficSetup, type WantedTraffic } from '../../support/engine/trafficRun.ts';
+import { DEFAULT_RUN } from '../../support/defaultRun.ts';
 
 const t = nodeEnglish();
 
@@ -48,7 +51,8 @@ test.each([
 });
 
 test('a rebalance is the first remedy for uneven slots', () => {
-  const { setup, inputs } = drawLoadRun(PLANTED.indexOf('unevenSlots'));
+  const even: RunSetup = { ...DEFAULT_RUN, serverSize: 'small', workload: NO_WORKLOAD };
+  const { setup, inputs } = drawLoad(randomSourceOf({ seed: 4 }, 'load'), even, 'unevenSlots');
   const run = play(play(Sandbox.ofSetup(engineApi, setup)), inputs);
 
   expect(buttonsOf(remediesFor(run))[0]).toBe(

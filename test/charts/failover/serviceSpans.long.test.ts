@@ -6,15 +6,15 @@ import {
   whatIfSpans,
   type ServiceFacts,
 } from '../../../src/charts/failover/serviceSpans.ts';
-import { summarize, type World } from '../../../src/engine/index.ts';
+import { summarize } from '../../../src/engine/index.ts';
 import { unsafeWrites } from '../../../src/engine/ledger/countWrites.ts';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import type { Availability, Outage } from '../../../src/protocol/Availability.ts';
 import type { UnsafePeriod } from '../../../src/protocol/Writes.ts';
 import { SCENARIO_GROUPS } from '../../../src/scenarios/scenarioGroups.ts';
-import { drawSwarm } from '../../../tools/simulation/drawSwarm.ts';
-import { drawMoments, haltSwarm, type Halt } from '../../../tools/simulation/haltSwarm.ts';
+import type { RecordedRun } from '../../../tools/screen/evidence/RecordedRun.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
+import { drawFaultedCluster, pauseAt } from '../../support/randomRuns.ts';
 
 function outage(shard: number, fromS: number, toS: number, isOver = true): Outage {
   const [fromUs, toUs] = [fromS * SECOND_US, toS * SECOND_US];
@@ -105,10 +105,10 @@ test('lost writes are marked even if they form more groups than the summary list
  *
  * @returns the number of outages and unsafe writes that were compared
  */
-function expectNoFalseHealth({ world, events }: Omit<Halt, 'given'>): number {
-  const summary = summarize(world as World, events);
+function expectNoFalseHealth({ world, events }: Pick<RecordedRun, 'world' | 'events'>): number {
+  const summary = summarize(world, events);
   const { outages, startupEndUs, judgedBy } = summary.availability;
-  const writes = summary.ledger.acked === 0 ? [] : unsafeWrites(world as World);
+  const writes = summary.ledger.acked === 0 ? [] : unsafeWrites(world);
   const all = [...summary.shards.keys()];
   for (const shards of [all, ...all.map((shard) => [shard])].map((list) => new Set(list))) {
     const spans = serviceSpans(summary, shards);
@@ -144,7 +144,7 @@ function expectNoFalseHealth({ world, events }: Omit<Halt, 'given'>): number {
   return outages.length + writes.length;
 }
 
-function countCompared(halts: Iterable<Halt>): number {
+function countCompared(halts: Iterable<RecordedRun>): number {
   let compared = 0;
   for (const halt of halts) compared += expectNoFalseHealth(halt);
   return compared;
@@ -153,8 +153,9 @@ function countCompared(halts: Iterable<Halt>): number {
 describe('no served span overlaps an outage, a startup or an unsafe write', () => {
   test('in random runs', () => {
     const compared = [1, 2, 3, 4].map((seed) => {
-      const swarm = drawSwarm(seed);
-      return countCompared(haltSwarm(swarm, drawMoments(swarm, 6)));
+      const run = drawFaultedCluster(seed);
+      const moments = run.inputs.slice(0, 6).map(({ atUs }) => atUs + 3 * SECOND_US);
+      return countCompared(pauseAt(run, moments));
     });
 
     expect(compared.filter((count) => count > 0).length).toBeGreaterThanOrEqual(2);
@@ -171,9 +172,7 @@ describe('no served span overlaps an outage, a startup or an unsafe write', () =
       const lastUs = (inputs.at(-1)?.atUs ?? 0) + 8 * SECOND_US;
       const moments = [0.05, 0.4, 0.6, 0.8, 1].map((share) => Math.round(share * lastUs));
 
-      expect(countCompared(haltSwarm({ ...drawSwarm(1), setup, inputs }, moments))).toBeGreaterThan(
-        0,
-      );
+      expect(countCompared(pauseAt({ setup, inputs }, moments))).toBeGreaterThan(0);
     },
   );
 });

@@ -7,8 +7,8 @@ import {
   type World,
 } from '../../../src/engine/index.ts';
 import { countWrites } from '../../../src/engine/ledger/countWrites.ts';
-import { drawSwarm } from '../../../tools/simulation/drawSwarm.ts';
 import { OperatedRun } from '../../support/OperatedRun.ts';
+import { drawFaultedCluster } from '../../support/randomRuns.ts';
 
 /** The counts are cached for each log, so a copy of the log is counted from its first entry. */
 function countAfresh(world: World) {
@@ -18,7 +18,7 @@ function countAfresh(world: World) {
 test('incremental counts equal a count of the whole log, during random faults', () => {
   const seen = { atRisk: 0, lost: 0 };
   for (let seed = 1; seed <= 8; seed++) {
-    const { setup, inputs } = drawSwarm(seed);
+    const { setup, inputs } = drawFaultedCluster(seed);
     const world = createWorld(setup, createTraceSink(false));
     for (const { atUs, input } of inputs) {
       while (world.nowUs < atUs) {

@@ -8,12 +8,20 @@ import type { CountedSetup } from '../../../src/protocol/CountedSetup.ts';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import type { ReplayCommand, RunSetup, WorkloadSetup } from '../../../src/protocol/RunSetup.ts';
 import type { TimedInput, WorldInput } from '../../../src/protocol/WorldInput.ts';
-import { drawSwarm } from '../../../tools/simulation/drawSwarm.ts';
-import { withVersions } from '../../../tools/simulation/withVersions.ts';
 import { countSetup } from '../../../src/formats/setup/countSetup.ts';
+import type { ServerName } from '../../../src/protocol/servers/serverNames.ts';
+import {
+  type RandomSource,
+  below,
+  chance,
+  randomSourceOf,
+} from '../../../tools/simulation/RandomSource.ts';
+import { drawUpgrade, withOwnServers } from '../../../tools/simulation/draw/versions.ts';
+import { isFault } from '../../../src/engine/faults/faultHandlers.ts';
+import { overSites } from '../../../src/formats/setup/sites.ts';
 import { Draw } from '../../conformance/Draw.ts';
 import { FAMILIES } from '../../conformance/families.ts';
-import type { ServerName } from '../../../src/protocol/servers/serverNames.ts';
+import { drawFaultedCluster } from '../randomRuns.ts';
 
 export interface MixedRun {
   readonly setup: RunSetup;
@@ -36,20 +44,34 @@ export type ServerChoice = ServerName | 'versions' | undefined;
 export function drawMixedRun(seed: number, server?: ServerChoice): MixedRun {
   if (server !== 'versions') return drawOnServer(seed, server);
   const run = drawOnServer(seed, undefined);
-  const { setup, inputs } = withVersions({ ...run, seed, faultsEndUs: FAULTS_END_US });
-  return { ...run, setup, inputs };
+  const random = randomSourceOf({ seed }, 'versions');
+  const setup = chance(random, 50) ? withOwnServers(random, run.setup) : run.setup;
+  return withFaults({ ...run, setup }, random, () =>
+    drawUpgrade(random, below(random, setup.processes.length)),
+  );
+}
+
+/** Adds four inputs at random times during the other faults. */
+export function withFaults(run: MixedRun, random: RandomSource, draw: () => WorldInput): MixedRun {
+  const more = Array.from({ length: 4 }, () => ({
+    atUs: STORM_US + below(random, FAULTS_END_US - STORM_US),
+    input: draw(),
+  }));
+  return { ...run, inputs: [...run.inputs, ...more].toSorted((a, b) => a.atUs - b.atUs) };
 }
 
 function drawOnServer(seed: number, server: ServerName | undefined): MixedRun {
-  const swarm = drawSwarm(seed);
+  const base = drawFaultedCluster(seed);
+  const faults = base.inputs.filter(({ input }) => isFault(input));
   const draw = new Draw(seed);
-  const mixed = expandSetup(mixSetup(draw, countSetup(swarm.setup)));
-  // Derived from the seed directly, because another random draw would change all regression runs.
-  const config = seed % 11 === 10 ? { ...mixed.config, appendonly: 'yes' } : mixed.config;
-  const setup = { ...mixed, config, ...(server && { server }) };
+  const mixed = expandSetup(mixSetup(draw, countSetup(overSites(base.setup, 1, 0))));
+  const setup = { ...mixed, ...(server && { server }) };
   const nodes = setup.processes.length;
-  const pace = Math.min(1, (FAULTS_END_US - STORM_US) / (swarm.faultsEndUs - STORM_US));
-  const storm = swarm.inputs.map(({ atUs, input }) => ({
+  const pace = Math.min(
+    1,
+    (FAULTS_END_US - STORM_US) / (Math.max(...faults.map(({ atUs }) => atUs)) - STORM_US),
+  );
+  const storm = faults.map(({ atUs, input }) => ({
     atUs: STORM_US + Math.floor((atUs - STORM_US) * pace),
     input,
   }));

@@ -62,7 +62,7 @@ function onDisk({ run, now, node }: CardClaim): { had: number; saved: number } {
   const had = run.acknowledged.filter((write) => holds(before, write));
   const world = copyWorld(run.world, createTraceSink(false));
   for (const other of now.all) giveInput(world, { type: 'node.kill', node: other });
-  const loaded = allDataSets(world, { servers: [node] });
+  const loaded = allDataSets(world, [node]);
   const saved = had.filter((write) => loaded.some((server) => holds(server, write)));
   return { had: had.length, saved: saved.length };
 }

@@ -4,7 +4,6 @@
  * the inputs from a checkpoint, and at any future one, in a copy.
  */
 import { SECOND_US } from '../../../src/base/timeUnits.ts';
-import { observeWrites, writeObserver } from '../../../src/engine/clients/writeObserver.ts';
 import {
   copyWorld,
   createTraceSink,
@@ -17,7 +16,8 @@ import type { ServerState } from '../../../src/engine/server/ServerState.ts';
 import type { RunSetup } from '../../../src/protocol/RunSetup.ts';
 import type { TraceEvent } from '../../../src/protocol/Trace.ts';
 import type { TimedInput, WorldInput } from '../../../src/protocol/WorldInput.ts';
-import { advance } from '../../simulation/runSwarm.ts';
+import { advance } from '../../simulation/advance.ts';
+import { watchAcknowledgements } from '../../writes/watchAcknowledgements.ts';
 import { Deployment } from './Deployment.ts';
 import { acknowledgement, StoredWrites, type Acknowledgement } from './StoredWrites.ts';
 
@@ -106,6 +106,8 @@ export class RecordedRun {
 
   /** @returns whether the engine accepted the input */
   give(input: WorldInput): boolean {
+    // As in the page, an input follows all events of its microsecond.
+    this.runTo(this.nowUs);
     const { ok } = giveInput(this.world, input);
     if (ok) this.inputs.push({ atUs: this.nowUs, input });
     for (const known of [this.instants, this.stored]) known.delete(this.nowUs);
@@ -114,24 +116,17 @@ export class RecordedRun {
   }
 
   runTo(untilUs: number, checkpointUs = CHECKPOINT_US): this {
-    const ledger = writeObserver.current;
-    observeWrites({
-      ...ledger,
-      acked: (world, write, key) => {
-        this.acknowledged.push(acknowledgement(world, write, key));
-        ledger.acked(world, write, key);
-      },
-    });
-    try {
+    const onAcked = (write: number, key: number): void =>
+      void this.acknowledged.push(acknowledgement(this.world, write, key));
+    watchAcknowledgements(onAcked, () => {
+      advance(this.world, this.nowUs);
       while (this.nowUs < untilUs) {
         const dueUs = (this.checkpoints.at(-1) as Checkpoint).world.nowUs + checkpointUs;
         advance(this.world, Math.min(untilUs, Math.max(dueUs, this.nowUs + 1)));
         if (this.nowUs >= dueUs) this.keepCheckpoint();
         this.futures.clear();
       }
-    } finally {
-      observeWrites(ledger);
-    }
+    });
     return this;
   }
 
@@ -187,7 +182,7 @@ export class RecordedRun {
     const copy = copyWorld(start.world, createTraceSink(false));
     for (const { atUs: givenUs, input } of this.inputs.slice(start.given)) {
       if (givenUs > atUs) break;
-      if (givenUs > copy.nowUs) advance(copy, givenUs);
+      advance(copy, givenUs);
       giveInput(copy, input);
     }
     if (atUs > copy.nowUs) advance(copy, atUs);

@@ -6,7 +6,6 @@ import { keySlotOf, type World } from '../../../src/engine/index.ts';
 import { segmentOf } from '../../../src/engine/clients/AvailabilityState.ts';
 import { writeOf } from '../../../src/engine/keyspace/workloadValues.ts';
 import type { ServerState } from '../../../src/engine/server/ServerState.ts';
-import { holdsData } from '../../../src/protocol/deployment.ts';
 import type { WriteStatus } from '../../../src/protocol/Writes.ts';
 import { allDataSets, hasTrace } from '../../writes/findWrites.ts';
 import type { Deployment } from './Deployment.ts';
@@ -91,7 +90,11 @@ export class StoredWrites {
   hasMigrated(write: Acknowledgement): boolean {
     const { now } = this;
     const slot = keySlotOf(write.key);
-    const isOpen = (node: number): boolean => now.targetOf(node, slot) >= 0;
+    const isOpen = (node: number): boolean =>
+      now.targetOf(node, slot) >= 0 ||
+      (now.world.servers[node]?.slotMigration?.jobs ?? []).some(({ ranges }) =>
+        ranges.some(([first, last]) => first <= slot && slot <= last),
+      );
     return now.isCluster && (now.shardOfSlot(slot) !== write.shard || now.dataNodes.some(isOpen));
   }
 
@@ -145,10 +148,12 @@ export class StoredWrites {
       now.currentMasters(shard).length === 0 && holders.some((node) => now.isRunning(node));
     if (holders.length > 0) return isOrphan ? ['safe', 'atRisk'] : ['atRisk'];
     if ((this.lostAtUs.get(write) ?? Infinity) <= now.nowUs) return ['lost'];
-    // The files of a removed node stay on its disk.
-    const servers = now.world.processes.filter(holdsData).map(({ index }) => index);
-    this.dataSets ??= allDataSets(this.copyWorld(), { servers });
-    if (this.dataSets.some((server) => holds(server, write))) return ['atRisk'];
+    this.dataSets ??= allDataSets(this.copyWorld());
+    const keepers = this.dataSets.filter((server) => holds(server, write));
+    // An unacknowledged write to the same key does not show whether the node had this one.
+    const later = { ...write, write: write.write + 1 };
+    if (keepers.length > 0)
+      return keepers.every((server) => holds(server, later)) ? ['atRisk', 'lost'] : ['atRisk'];
     if (this.mayBeInFlight(write)) return ['atRisk', 'lost'];
     this.lostAtUs.set(write, now.nowUs);
     return ['lost'];

@@ -122,7 +122,7 @@ function wrongProgress({ rollout }: StatementOf<'rollout'>, { run, now }: Eviden
   return (
     differs(state === 'done', since('rollout.done').length > 0, '"it has finished"') ??
     unless(
-      done <= restarted.size && total <= now.all.length,
+      done <= restarted.size && total <= new Set([...now.all, ...restarted]).size,
       `it has restarted ${restarted.size} nodes`,
     )
   );

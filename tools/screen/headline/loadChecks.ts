@@ -2,10 +2,11 @@
 import { SLOT_COUNT } from '../../../src/base/slotCount.ts';
 import type { Imbalance, LoadProblem, SlowWork } from '../../../src/protocol/Load.ts';
 import { commandStat, cpuSeconds, evictedKeys, Readings } from '../evidence/counters.ts';
+import type { Deployment } from '../evidence/Deployment.ts';
 import type { RecordedRun } from '../evidence/RecordedRun.ts';
+import { type Fields, countSlots } from '../evidence/replies.ts';
 import { differs, firstOf, isLabel, unless, type Verdict } from '../Judgement.ts';
 import type { StatementChecks } from './StatementClaim.ts';
-import type { Fields } from '../evidence/replies.ts';
 
 const PERCENT_SLACK = 10;
 
@@ -40,18 +41,45 @@ function wrongWork({ kind, command }: SlowWork, leastUs: number, info: Fields): 
   return unless(us >= leastUs, `that work has taken ${us} µs in all`);
 }
 
+function listMasters({ nodes }: LoadProblem, now: Deployment): readonly number[] {
+  return [...new Set(nodes.map((node) => (now.isMaster(node) ? node : now.masterOf(node))))];
+}
+
+function slotShare(masters: readonly number[], now: Deployment): number {
+  return now.isCluster
+    ? countSlots(masters.flatMap((node) => now.slotsOwnedBy(node))) / SLOT_COUNT
+    : 1;
+}
+
+/** Uneven slots mean that each affected master owns 15 % more than a rebalance would give it. */
+export function wrongSlotShare(problem: LoadProblem, now: Deployment): Verdict {
+  if (!('imbalance' in problem) || problem.imbalance?.kind !== 'slots') return null;
+  const { percent, masters: count } = problem.imbalance;
+  const masters = listMasters(problem, now).filter((node) => now.owners().includes(node));
+  const empty = now.dataNodes.filter(
+    (node) =>
+      now.isMaster(node) &&
+      now.myself(node)?.slots.length === 0 &&
+      now.clusterNodes(node).length > 1,
+  );
+  return (
+    differs(count, now.owners().length + empty.length, 'the number of masters') ??
+    differs(percent, Math.round(slotShare(masters, now) * 100), 'their share of the slots') ??
+    unless(
+      masters.every((node) => slotShare([node], now) * count >= 1.15),
+      'the slots are even',
+    )
+  );
+}
+
 function wrongImbalance(
   imbalance: Imbalance,
-  { nodes, kind }: LoadProblem,
+  problem: LoadProblem,
   { now, world }: RecordedRun,
 ): Verdict {
-  const masters = new Set(nodes.map((node) => (now.isMaster(node) ? node : now.masterOf(node))));
-  const ranges = [...masters].flatMap((node) => now.slotsOwnedBy(node));
-  const share = now.isCluster
-    ? ranges.reduce((sum, { first, last }) => sum + last - first + 1, 0) / SLOT_COUNT
-    : 1;
-  if (imbalance.kind === 'slots')
-    return differs(imbalance.percent, Math.round(share * 100), 'their share of the slots');
+  if (imbalance.kind === 'slots') return wrongSlotShare(problem, now);
+  const { nodes, kind } = problem;
+  const share = slotShare(listMasters(problem, now), now);
   if (kind !== 'overload') {
     const [node = -1] = nodes;
     const slot = String(Number(now.ask(node, 'CLUSTER', 'KEYSLOT', imbalance.name)));

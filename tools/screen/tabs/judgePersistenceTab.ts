@@ -1,15 +1,7 @@
 /** Compares the Persistence tab with the node's replies, and its predictions with the keys that a restart loads. */
-import { SECOND_US } from '../../../src/base/timeUnits.ts';
-import {
-  copyWorld,
-  createTraceSink,
-  durabilityView,
-  giveInput,
-  type World,
-} from '../../../src/engine/index.ts';
+import { durabilityView } from '../../../src/engine/index.ts';
 import type { ServerState } from '../../../src/engine/server/ServerState.ts';
 import type { DurabilityView } from '../../../src/protocol/DurabilityView.ts';
-import { NO_WORKLOAD } from '../../../src/protocol/RunSetup.ts';
 import {
   describeCopies,
   describeKept,
@@ -22,16 +14,11 @@ import {
   groupWrites,
   PLACES,
 } from '../../../src/views/tabs/persistence/placeWords.ts';
-import { advance } from '../../simulation/runSwarm.ts';
-import { disableSupervisor } from '../../writes/findWrites.ts';
 import type { RecordedRun } from '../evidence/RecordedRun.ts';
+import { restartAlone } from '../evidence/restartAlone.ts';
 import { holds, type Bounds } from '../evidence/StoredWrites.ts';
 import { differs, firstOf, outside, unless, type Judgement, type Verdict } from '../Judgement.ts';
 import { judgeWording } from './judgeWording.ts';
-
-const STEP_US = SECOND_US / 10;
-/** This covers `shutdown-timeout` and a slow disk. */
-const WAIT_US = 30 * SECOND_US;
 
 /** Bounds the number of the described node's writes that a server lacks. */
 type CountMissing = (server: ServerState | null | undefined) => Bounds;
@@ -104,39 +91,13 @@ function checkFigures(view: DurabilityView, { now }: RecordedRun, count: CountMi
 }
 
 function checkPrediction(
-  { action, keeper: node, kept }: KeptRow,
+  { action, keeper, kept }: KeptRow,
   run: RecordedRun,
   count: CountMissing,
 ): Verdict {
-  const copy = copyWorld(run.world, createTraceSink(false));
-  disableSupervisor(copy);
-  giveInput(copy, { type: 'workload.set', workload: NO_WORKLOAD });
-  if (action === 'powerCut') giveInput(copy, { type: 'host.powerCut', node });
-  // The other nodes would send the missing writes again.
-  for (const one of copy.processes.keys())
-    if (one !== node || action === 'kill') giveInput(copy, { type: 'node.kill', node: one });
-  if (action === 'shutdown') {
-    giveInput(copy, { type: 'node.resume', node });
-    giveInput(copy, { type: 'node.shutdown', node });
-    const hasExited = runUntil(copy, () => !copy.servers[node]);
-    if (kept.kind === 'refused' || !hasExited)
-      return differs(kept.kind !== 'refused', hasExited, 'the exit');
-  }
-  // Powering on would also start the other nodes of the machine.
-  for (const host of copy.hosts) host.isUp = true;
-  giveInput(copy, { type: 'disk.free', node });
-  giveInput(copy, { type: 'node.restart', node, files: 'kept' });
-  if (!runUntil(copy, () => copy.servers[node]?.isLoading === false))
-    return 'the node does not start';
-  return outside(
-    'missing' in kept && kept.missing,
-    count(copy.servers[node]),
-    'the number of missing writes',
-  );
-}
-
-function runUntil(world: World, isDone: () => boolean): boolean {
-  const endUs = world.nowUs + WAIT_US;
-  while (!isDone() && world.nowUs < endUs) advance(world, world.nowUs + STEP_US);
-  return isDone();
+  const server = restartAlone(run.worldAt(run.nowUs), keeper, action);
+  if (server === 'noStart') return 'the node does not start';
+  if (kept.kind === 'refused' || server === 'noExit')
+    return differs(kept.kind !== 'refused', server !== 'noExit', 'the exit');
+  return outside('missing' in kept && kept.missing, count(server), 'the number of missing writes');
 }

@@ -9,7 +9,7 @@ import { NO_WORKLOAD } from '../../../src/protocol/RunSetup.ts';
 import { pastOf } from '../../../src/protocol/TracePast.ts';
 import { chooseAnswer, explainAnswer } from '../../../src/views/tabs/replication/catchUpWords.ts';
 import { replicaBar, sourceBar } from '../../../src/views/tabs/replication/offsetBars.ts';
-import { advance } from '../../simulation/runSwarm.ts';
+import { advance } from '../../simulation/advance.ts';
 import { disableSupervisor } from '../../writes/findWrites.ts';
 import type { RecordedRun } from '../evidence/RecordedRun.ts';
 import { textOf } from '../evidence/replies.ts';

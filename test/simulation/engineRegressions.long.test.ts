@@ -1,0 +1,3 @@
+import { isAboutPage, testRegressions } from './testRegressions.ts';
+
+testRegressions((regression) => !isAboutPage(regression));

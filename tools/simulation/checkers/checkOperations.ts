@@ -1,0 +1,96 @@
+/**
+ * Every operation must end, and show no password. Until the first fault or typed command, it must
+ * also reach its goal and damage nothing. One that reports success must have reached its goal.
+ */
+import { SECOND_US } from '../../../src/base/timeUnits.ts';
+import type { World } from '../../../src/engine/kernel/World.ts';
+import { operationViews } from '../../../src/engine/observers/operationViews.ts';
+import { rulesOf } from '../../../src/engine/server/profile.ts';
+import type { OperationView } from '../../../src/protocol/Operation.ts';
+import type { Deployment } from '../../screen/evidence/Deployment.ts';
+import type { RecordedRun } from '../../screen/evidence/RecordedRun.ts';
+import { type Judgement, type Verdict, differs, unless } from '../../screen/Judgement.ts';
+import { RUN_PASSWORD } from '../draw/drawConfig.ts';
+import { OPERATION_US_MAX } from '../draw/operate.ts';
+import { type Checker, judgeProblems } from './Checker.ts';
+import { findDamage, whyGoalMissed } from './judgeOperations.ts';
+
+export function startOperationsChecker(): Checker {
+  const judged = new Set<number>();
+  const judgeEnded = (run: RecordedRun): readonly Judgement[] =>
+    operationViews(run.world).flatMap((view) => {
+      const isOverdue = view.state === 'running' && run.nowUs - view.startedAtUs > OPERATION_US_MAX;
+      if (judged.has(view.id) || (view.endedAtUs < 0 && !isOverdue)) return [];
+      judged.add(view.id);
+      const { operation, state } = view;
+      const why = isOverdue ? 'it does not end' : wrongOperation(run, view);
+      return [
+        { kind: `operations.${operation.kind}.${state}`, claim: JSON.stringify(operation), why },
+      ];
+    });
+  return {
+    onTick: judgeEnded,
+    onPause: (run, { stage }) => {
+      const isDone = operationViews(run.world).at(-1)?.state === 'done';
+      const isIntact = stage === 'operated' && isDone && !wasDisturbed(run, 0);
+      return [
+        ...judgeEnded(run),
+        ...(isIntact ? judgeProblems('operations.noDamage', findDamage(run)) : []),
+      ];
+    },
+  };
+}
+
+function wasDisturbed({ inputs }: RecordedRun, sinceUs: number): boolean {
+  return inputs.some(
+    ({ atUs, input }) =>
+      atUs >= sinceUs && !/^(operation\.|process\.add|replication\.delay)/.test(input.type),
+  );
+}
+
+/** A fault's failovers and restarts are over after this time. */
+const AFTERMATH_US = 15 * SECOND_US;
+
+function wrongOperation(run: RecordedRun, view: OperationView): Verdict {
+  const { operation, state, failure, command, startedAtUs, endedAtUs } = view;
+  if (JSON.stringify(view).includes(RUN_PASSWORD)) return 'it shows a password';
+  const isCalm = !wasDisturbed(run, startedAtUs - AFTERMATH_US + 1);
+  const missed =
+    state === 'done' && isCalm ? whyGoalMissed(run.worldAt(endedAtUs), operation) : null;
+  if (missed !== null || wasDisturbed(run, 0)) return missed;
+  // The generator does not work out which replicas descend from a node.
+  const isExpected =
+    failure === null || failure.reason === 'cycle' || isInterruptedByReplica(run.world, view);
+  return (
+    unless(isExpected, `it fails without a fault: ${JSON.stringify(failure)} at ${command}`) ??
+    wrongPriorities(run, view)
+  );
+}
+
+/** A promotion changes `replica-priority` only while it runs, even if it is stopped. */
+function wrongPriorities(
+  run: RecordedRun,
+  { operation, startedAtUs, endedAtUs }: OperationView,
+): Verdict {
+  if (operation.kind !== 'promote' || startedAtUs < 0) return null;
+  const before = run.at(startedAtUs);
+  const priorities = (at: Deployment): string =>
+    before.dataNodes.map((node) => at.config(node, 'replica-priority')).join();
+  return differs(priorities(before), priorities(run.at(endedAtUs)), 'replica-priority afterwards');
+}
+
+/**
+ * On a real Valkey too, a replica that changes its master while slots move can fail SETSLOT, or keep a
+ * slot open. The generator then repeats the operation.
+ */
+function isInterruptedByReplica(world: World, { failure, steps, step }: OperationView): boolean {
+  const failed = steps[step];
+  return (
+    failed?.kind === 'moveSlots' &&
+    /NOREPLICAS|slots are open/.test(failure?.text ?? '') &&
+    world.servers.some((server) => server && rulesOf(server).replicatesSlotMarks) &&
+    world.trace.events.some(
+      ({ kind, atUs }) => kind === 'role.replica' && atUs > failed.startedAtUs,
+    )
+  );
+}

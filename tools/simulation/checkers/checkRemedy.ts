@@ -1,0 +1,84 @@
+/**
+ * Checks the remedies that the diagnosis recommends for a random incident. The incident is replayed
+ * from its start with the remedy, with no action, and with its undoing. These replays share no state
+ * with the diagnosis, take none of its shortcuts, and last longer than its what-if simulations.
+ */
+import {
+  hasOnlyLossyRemedies,
+  recommendedRemedy,
+} from '../../../src/analysis/headline/predictions.ts';
+import { Sandbox, finish } from '../../../src/analysis/Sandbox.ts';
+import { engineApi } from '../../../src/engine/engineApi.ts';
+import type { Diagnosis, RemedyResult } from '../../../src/protocol/Diagnosis.ts';
+import type { WorldInput } from '../../../src/protocol/WorldInput.ts';
+import { diagnosisReports } from '../../screen/diagnosisOf.ts';
+import type { RecordedRun } from '../../screen/evidence/RecordedRun.ts';
+import { type Checker, judgeProblems } from './Checker.ts';
+
+type Action = Pick<RemedyResult, 'inputs' | 'secondStep'>;
+
+interface Replayed {
+  readonly lost: number;
+  readonly atRisk: number;
+  readonly errors: readonly string[];
+}
+
+const REPLAYED_US = 45_000_000;
+
+export const REMEDIES_CHECKER: Checker = {
+  onPause: (run, { diagnoses, undo = [] }) => {
+    if (diagnoses !== true) return [];
+    const reports = diagnosisReports(run);
+    // The page also shows a recommendation while the search is running, so check those too.
+    const all = reports.flatMap((known) => recommendedRemedy(known) ?? []);
+    const recommended = [...new Map(all.map((one) => [JSON.stringify(one.remedy), one])).values()];
+    const problems = recommended.length === 0 ? [] : compare(run, undo, recommended);
+    return judgeProblems(`remedies.${adviceOf(reports.at(-1))}`, problems);
+  },
+};
+
+function adviceOf(known: Diagnosis | undefined): string {
+  if (known === undefined || known.trials.length === 0) return 'no lasting symptom';
+  if (recommendedRemedy(known) !== null) return 'remedy recommended';
+  return hasOnlyLossyRemedies(known) ? 'only lossy remedies' : 'no remedy';
+}
+
+function compare(
+  incident: RecordedRun,
+  undo: readonly WorldInput[],
+  remedies: readonly RemedyResult[],
+): readonly string[] {
+  const baselines = Object.entries({
+    'doing nothing': replay(incident, { inputs: [] }),
+    'undoing the incident': replay(incident, { inputs: undo }),
+  });
+  return remedies.flatMap((trial) => {
+    const name = JSON.stringify(trial.remedy);
+    const own = replay(incident, trial);
+    const worse = baselines.filter(
+      ([, other]) => own.lost > other.lost || own.lost + own.atRisk > other.lost + other.atRisk,
+    );
+    return [
+      ...own.errors.map((error) => `${name} was rejected: ${error}`),
+      ...worse.map(([what, other]) => `${name}: ${describe(own)}; ${what}: ${describe(other)}`),
+    ];
+  });
+}
+
+function describe({ lost, atRisk }: Replayed): string {
+  return `${lost} writes lost and ${atRisk} at risk`;
+}
+
+function replay({ setup, inputs, nowUs: atUs }: RecordedRun, action: Action): Replayed {
+  const { afterUs = 0, inputs: later = [] } = action.secondStep ?? {};
+  const sandbox = Sandbox.ofSetup(engineApi, setup);
+  sandbox.schedule([
+    ...inputs,
+    ...action.inputs.map((input) => ({ atUs, input })),
+    ...later.map((input) => ({ atUs: atUs + afterUs, input })),
+  ]);
+  finish(sandbox.runTo(atUs + REPLAYED_US));
+  const { lost, atRisk } = engineApi.observers.countWrites(sandbox.world);
+  const refusals = sandbox.refusals().filter(({ input }) => input >= inputs.length);
+  return { lost, atRisk, errors: refusals.map(({ text }) => text) };
+}

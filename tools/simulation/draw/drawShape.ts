@@ -1,0 +1,102 @@
+import { MODES, type Mode } from '../../../src/protocol/deployment.ts';
+import { SERVER_NAMES } from '../../../src/protocol/servers/serverNames.ts';
+import { CHECKER_NAMES, SCOPES } from '../checkers/scopes.ts';
+import { type RandomSource, chance, pick, randomSourceOf } from '../RandomSource.ts';
+import {
+  FEATURES,
+  FEATURE_PERCENTS,
+  type Feature,
+  type RunFilter,
+  type RunShape,
+  WORKLOADS,
+  type WorkloadKind,
+  matchesFilter,
+} from '../RunShape.ts';
+
+/** Cheap workloads, and those that many checkers can judge, are listed more often. */
+const WEIGHTED_WORKLOADS: readonly WorkloadKind[] = [
+  ...WORKLOADS,
+  ...WORKLOADS.filter((one) => one !== 'strain'),
+  'traced',
+  'traced',
+  'batches',
+  'batches',
+];
+const WEIGHTED_MODES: readonly Mode[] = [...MODES, 'cluster', 'cluster', 'sentinel'];
+
+const LARGE: RunFilter = {
+  modes: ['cluster'],
+  workloads: ['batches'],
+  without: ['operations', 'supervised', 'shared', 'versions', 'commands', 'mistakes'],
+};
+const NOT_LOAD = WORKLOADS.filter((one) => one !== 'load');
+
+/** The runs in which a feature can occur. A planted cause needs a deployment that has no other problem. */
+const PRECONDITIONS: Readonly<Partial<Record<Feature, RunFilter>>> = {
+  slowRetries: { modes: ['sentinel'] },
+  trees: { modes: ['replication', 'sentinel'] },
+  operations: { workloads: ['traced', 'batches', 'traffic', 'application'] },
+  // The check of real clients' writes expects packets to arrive promptly, and keys not to be evicted.
+  links: {
+    workloads: NOT_LOAD.filter((one) => one !== 'external' && one !== 'strain'),
+    without: ['operations'],
+  },
+  mistakes: { workloads: WORKLOADS.filter((one) => one !== 'external') },
+  disks: { workloads: NOT_LOAD.filter((one) => one !== 'strain') },
+  tuning: { workloads: NOT_LOAD },
+  sizes: { workloads: NOT_LOAD.filter((one) => one !== 'strain') },
+  instances: { workloads: ['traced', 'batches', 'traffic', 'application'] },
+  probes: { workloads: NOT_LOAD, needs: ['supervised'] },
+  versions: { workloads: NOT_LOAD },
+  addresses: {
+    modes: ['cluster'],
+    workloads: NOT_LOAD.filter((one) => one !== 'external'),
+    without: ['shared'],
+  },
+  settled: { modes: ['cluster'], without: ['versions'] },
+  dozens: LARGE,
+  hundreds: LARGE,
+};
+
+const ATTEMPTS_MAX = 2_000;
+
+/**
+ * Each seed aims at the scope of one checker, so that checkers with a narrow scope also get runs.
+ *
+ * @returns null if no run matches all the filters
+ */
+export function drawShape(seed: number, filters: readonly RunFilter[]): RunShape | null {
+  const random = randomSourceOf({ seed }, 'shape');
+  const scope = SCOPES[pick(random, CHECKER_NAMES)];
+  return drawMatching(random, [...filters, scope]) ?? drawMatching(random, filters);
+}
+
+function drawMatching(random: RandomSource, filters: readonly RunFilter[]): RunShape | null {
+  const needs = filters.flatMap((one) => one.needs ?? []);
+  const without = [...filters, ...needs.map((one) => PRECONDITIONS[one])].flatMap(
+    (one) => one?.without ?? [],
+  );
+  for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+    const features = new Set(
+      FEATURES.filter(
+        (one) =>
+          needs.includes(one) || (!without.includes(one) && chance(random, FEATURE_PERCENTS[one])),
+      ),
+    );
+    const shape = {
+      mode: pick(random, WEIGHTED_MODES),
+      server: filters.find(({ server }) => server)?.server ?? pick(random, SERVER_NAMES),
+      workload: pick(random, WEIGHTED_WORKLOADS),
+      features,
+      timeoutMs: pick(
+        random,
+        features.has('tuning') ? [500, 1_000, 2_000, 5_000] : [1_000, 1_000, 2_000],
+      ),
+    };
+    for (const one of features)
+      if (!matchesFilter(shape, PRECONDITIONS[one] ?? {})) features.delete(one);
+    if (features.has('hundreds')) shape.timeoutMs = 5_000;
+    if (filters.every((filter) => matchesFilter(shape, filter))) return shape;
+  }
+  return null;
+}
