@@ -37,8 +37,11 @@ export function openCluster(page: Page): Promise<void> {
 
 /** The virtual clock in seconds. */
 export async function clockOf(page: Page): Promise<number> {
-  const text = (await page.getByTestId('clock').textContent()) ?? '';
-  const [, minutes = '0', seconds = '0'] = /(\d+):(\d+\.\d+)/.exec(text) ?? [];
+  return secondsIn(await page.getByTestId('clock').textContent());
+}
+
+function secondsIn(text: string | null): number {
+  const [, minutes = '0', seconds = '0'] = /(\d+):(\d+\.\d+)/.exec(text ?? '') ?? [];
   return Number(minutes) * 60 + Number(seconds);
 }
 
@@ -367,13 +370,13 @@ export function cursorOf(page: Page): Locator {
 export async function scrubBack(page: Page, beforeS: number): Promise<void> {
   await rangeButton(page, 'whole').click();
   await cursorOf(page).focus();
-  const cursorMs = async (): Promise<number> => Number(await cursorOf(page).inputValue());
+  const cursorS = async () => secondsIn(await cursorOf(page).getAttribute('aria-valuetext'));
   while ((await clockOf(page)) >= beforeS) {
-    const fromMs = await cursorMs();
+    const fromS = await cursorS();
     await page.keyboard.press('Shift+ArrowLeft');
     // The cursor shows the target at once, whereas the clock replays from an earlier checkpoint.
-    await expect.poll(cursorMs).toBeLessThan(fromMs);
-    await expect.poll(() => clockOf(page)).toBeCloseTo((await cursorMs()) / 1_000, 2);
+    await expect.poll(cursorS).toBeLessThan(fromS);
+    await expect.poll(() => clockOf(page)).toBeCloseTo(await cursorS(), 2);
   }
   await expect(page.getByText(like('timeline.past'))).toBeVisible();
 }
