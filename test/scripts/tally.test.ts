@@ -71,6 +71,15 @@ describe('the summary of a run', () => {
     });
   });
 
+  it('only names a skipped test of the server that has no package', () => {
+    const own = { ...tally, skipped: [{ file: 'a', name: 'on valkey-8.1' }] };
+
+    expect(summarize([own], false).lines).toEqual([
+      'skipped: a › on valkey-8.1',
+      '1 passed, 0 failed',
+    ]);
+  });
+
   it('counts a skipped test as a failure if skips are not allowed', () => {
     const { lines, isPassed } = summarize([tally], false);
 
