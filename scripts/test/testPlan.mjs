@@ -16,7 +16,7 @@ import { ROOT } from '../../bin/run.mjs';
  */
 
 /** @type {readonly Stage[]} */
-export const STAGES = ['unit', 'e2e', 'conformance'];
+const STAGES = ['unit', 'e2e', 'conformance'];
 /**
  * The projects of vitest.config.ts and playwright.config.ts that each suite runs.
  *

@@ -153,9 +153,6 @@ export { addPacedWriter, writerOutcomes } from './clients/PacedWriter.ts';
 export { writeHeld } from './observers/survivors.ts';
 
 // Invariant checkers for simulation tests. Like the observers, they are read-only.
-export { findMemberWithDisownedSlot } from './checkers/disowned.ts';
-export { broken, excepted, type Finding } from './checkers/Finding.ts';
-export { checkElections } from './checkers/elections.ts';
 export { checkInvariants, checkConvergedInvariants } from './checkers/invariants.ts';
 export { summarizeLedger, unsafeWrites } from './ledger/countWrites.ts';
 export { supervisorActivity, supervisorView } from './observers/supervisorView.ts';

@@ -40,7 +40,7 @@ export async function clockOf(page: Page): Promise<number> {
   return secondsIn(await page.getByTestId('clock').textContent());
 }
 
-function secondsIn(text: string | null): number {
+export function secondsIn(text: string | null): number {
   const [, minutes = '0', seconds = '0'] = /(\d+):(\d+\.\d+)/.exec(text ?? '') ?? [];
   return Number(minutes) * 60 + Number(seconds);
 }
@@ -364,21 +364,6 @@ export async function paste(page: Page, text: string): Promise<void> {
 /** The timeline's scrubber. */
 export function cursorOf(page: Page): Locator {
   return page.getByRole('slider', { name: t('failover.cursor') });
-}
-
-/** Scrubs back by a tenth of the run at a time, until the clock shows a time before `beforeS`. */
-export async function scrubBack(page: Page, beforeS: number): Promise<void> {
-  await rangeButton(page, 'whole').click();
-  await cursorOf(page).focus();
-  const cursorS = async () => secondsIn(await cursorOf(page).getAttribute('aria-valuetext'));
-  while ((await clockOf(page)) >= beforeS) {
-    const fromS = await cursorS();
-    await page.keyboard.press('Shift+ArrowLeft');
-    // The cursor shows the target at once, whereas the clock replays from an earlier checkpoint.
-    await expect.poll(cursorS).toBeLessThan(fromS);
-    await expect.poll(() => clockOf(page)).toBeCloseTo(await cursorS(), 2);
-  }
-  await expect(page.getByText(like('timeline.past'))).toBeVisible();
 }
 
 /**

@@ -1,4 +1,4 @@
-import { expect } from '@playwright/test';
+import { type Page, expect } from '@playwright/test';
 import {
   chooseFault,
   clickNode,
@@ -13,7 +13,7 @@ import {
   rangeButton,
   rowOf,
   runUntil,
-  scrubBack,
+  secondsIn,
   timelineOf,
   waitForClock,
 } from './controls.ts';
@@ -109,3 +109,18 @@ test('a step by message shows the next one before it arrives; back and again rep
   await press(',');
   await expect(next).toHaveText(first);
 });
+
+/** Scrubs back by a tenth of the run at a time, until the clock shows a time before `beforeS`. */
+async function scrubBack(page: Page, beforeS: number): Promise<void> {
+  await rangeButton(page, 'whole').click();
+  await cursorOf(page).focus();
+  const cursorS = async () => secondsIn(await cursorOf(page).getAttribute('aria-valuetext'));
+  while ((await clockOf(page)) >= beforeS) {
+    const fromS = await cursorS();
+    await page.keyboard.press('Shift+ArrowLeft');
+    // The cursor shows the target at once, whereas the clock replays from an earlier checkpoint.
+    await expect.poll(cursorS).toBeLessThan(fromS);
+    await expect.poll(() => clockOf(page)).toBeCloseTo(await cursorS(), 2);
+  }
+  await expect(page.getByText(like('timeline.past'))).toBeVisible();
+}

@@ -98,7 +98,7 @@ describe('the suites', () => {
     const files = [
       'e2e/browsers',
       'e2e/manyRunsMemory',
-      'simulation/swarm',
+      'simulation/largeClusters',
       'conformance/differ',
     ].map((name) => `test/${name}.slow.test.ts`);
 

@@ -17,10 +17,6 @@ function looks(seed: number): Look[] {
   return known;
 }
 
-function expectSameWithoutFastPaths(run: MixedRun): void {
-  expect(looksOf(run, new Set())).toEqual(looksOf(run, new Set(FAST_PATHS)));
-}
-
 const FOLDER = new URL('pathRegressions/', import.meta.url);
 
 /** Runs that once failed. They are compressed, because some replay thousands of commands. */
@@ -28,18 +24,17 @@ const REGRESSIONS: (MixedRun & { bug: string })[] = readdirSync(FOLDER).map((fil
   JSON.parse(String(gunzipSync(readFileSync(new URL(file, FOLDER))))),
 );
 
-test.each(REGRESSIONS.map((run) => [run.bug, run] as const))('%s', (_, run) =>
-  expectSameWithoutFastPaths(run),
-);
+test.each(REGRESSIONS.map((run) => [run.bug, run] as const))('%s', (_, run) => {
+  expect(looksOf(run, new Set())).toEqual(looksOf(run, new Set(FAST_PATHS)));
+});
 
 test('without any fast path a supervised run is the same', () => {
   const random = randomSourceOf({ seed: 1 }, 'supervisor');
   const run = drawMixedRun(1);
   const setup = supervised(random, run.setup);
+  const faulted = withFaults({ ...run, setup }, random, () => drawSupervisorFault(random, setup));
 
-  expectSameWithoutFastPaths(
-    withFaults({ ...run, setup }, random, () => drawSupervisorFault(random, setup)),
-  );
+  expect(looksOf(faulted, new Set())).toEqual(looksOf(faulted, new Set(FAST_PATHS)));
 });
 
 test.each([

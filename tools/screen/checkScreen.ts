@@ -24,7 +24,7 @@ import type { Diagnosis } from '../../src/protocol/Diagnosis.ts';
 import { type Checker, isOrdinaryPause } from '../simulation/checkers/Checker.ts';
 import type { Pause } from '../simulation/RunPlan.ts';
 import { diagnosisOf } from './diagnosisOf.ts';
-import { RecordedRun } from './evidence/RecordedRun.ts';
+import type { RecordedRun } from './evidence/RecordedRun.ts';
 import { type Screen, type Sentence, readScreen } from './judgeScreen.ts';
 import { judgePersistenceTab } from './tabs/judgePersistenceTab.ts';
 import { judgeReplicationTab } from './tabs/judgeReplicationTab.ts';

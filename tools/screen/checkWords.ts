@@ -4,7 +4,7 @@ import type { RunSummary } from '../../src/protocol/Summary.ts';
 import { probeShards, type Probe } from '../availability/probeShards.ts';
 import { type Checker, isOrdinaryPause } from '../simulation/checkers/Checker.ts';
 import { checkDiagnosis, unservedSlots } from './checkDiagnosis.ts';
-import { RecordedRun } from './evidence/RecordedRun.ts';
+import type { RecordedRun } from './evidence/RecordedRun.ts';
 import { evidenceOf, kindOf, wrongStatement } from './headline/judgeStatement.ts';
 import { checkPresent, pageHeadline } from './headline/presentChecks.ts';
 import { readHeadline, type ShownHeadline } from './headline/readHeadline.ts';

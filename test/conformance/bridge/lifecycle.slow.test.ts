@@ -48,7 +48,8 @@ test.each([
   [['--mode', 'raft'], "--mode must be one of cluster, standalone, sentinel, not 'raft'"],
   [['--config', 'maxmemory=lots'], 'maxmemory takes a whole number, as in "maxmemory 100mb"'],
   [['--config', 'nonsense=1'], 'nonsense: '],
-  [['--host', 'no.such.host.invalid'], '--host no.such.host.invalid is neither an IP address'],
+  // The resolver rejects an empty label without sending a query.
+  [['--host', 'no..host'], '--host no..host is neither an IP address'],
 ])('%j is refused with a reason', async (args, reason) => {
   const { code, text } = await outcomeOf(args);
 

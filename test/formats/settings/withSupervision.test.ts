@@ -8,7 +8,7 @@ import { readSettings } from '../../../src/formats/settings/readSettings.ts';
 import { supervisionValues } from '../../../src/formats/settings/supervisionValues.ts';
 import { supervisionOf } from '../../../src/formats/setup/supervisionOf.ts';
 import { checkSetup } from '../../../src/formats/validation/checkSetup.ts';
-import { supervised } from '../../../tools/simulation/withSupervisor.ts';
+import { supervised } from '../../../tools/simulation/draw/supervision.ts';
 import { DEFAULT_CLUSTER } from '../../support/manyRuns.ts';
 
 const setupOf = (text: string) => readSettings(DEFAULT_CLUSTER, text).setup;

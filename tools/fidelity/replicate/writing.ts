@@ -2,13 +2,8 @@
  * Runs sixteen writing clients for a while, and measures how many of their writes a server still
  * has.
  */
-import {
-  ackedWrites,
-  giveInput,
-  summarizeLedger,
-  writeHeld,
-  type World,
-} from '../../../src/engine/index.ts';
+import { giveInput, summarizeLedger, writeHeld, type World } from '../../../src/engine/index.ts';
+import { KeyField } from '../../../src/engine/ledger/LedgerKeys.ts';
 import { NO_WORKLOAD, type WorkloadSetup } from '../../../src/protocol/RunSetup.ts';
 import { advance } from '../trialWorld.ts';
 
@@ -49,10 +44,11 @@ export function beginCount(world: World): Begun {
 /** Stops the clients once they have received the replies sent up to `endUs`. */
 export function stopWriting(world: World, begun: Begun, endUs: number): Written {
   advance(world, ANSWERS_US);
-  const nothing = Array.from({ length: KEY_SPACE }, () => 0);
   const count = summarizeLedger(world).acked - begun.acked;
   const written = {
-    acked: ackedWrites(world, nothing, 0),
+    acked: Array.from({ length: KEY_SPACE }, (_, key) =>
+      Math.max(0, world.ledger.keys.get(key, KeyField.acked)),
+    ),
     perMs: (count * 1000) / (endUs - begun.atUs),
   };
   giveInput(world, { type: 'workload.set', workload: NO_WORKLOAD });
