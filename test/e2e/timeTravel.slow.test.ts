@@ -18,7 +18,7 @@ import {
   waitForClock,
 } from './controls.ts';
 import { test } from './fixtures.ts';
-import { t } from './strings.ts';
+import { like, t } from './strings.ts';
 
 test('scrubbing back and acting there makes a branch; the old future stays', async ({ page }) => {
   await openCluster(page);
@@ -121,6 +121,9 @@ async function scrubBack(page: Page, beforeS: number): Promise<void> {
     // The cursor shows the target at once, whereas the clock replays from an earlier checkpoint.
     await expect.poll(cursorS).toBeLessThan(fromS);
     await expect.poll(() => clockOf(page)).toBeCloseTo(await cursorS(), 2);
+    await expect
+      .poll(async () => Number(await cursorOf(page).inputValue()) / 1_000)
+      .toBeCloseTo(await cursorS(), 2);
   }
   await expect(page.getByText(like('timeline.past'))).toBeVisible();
 }

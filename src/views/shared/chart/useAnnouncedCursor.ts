@@ -8,13 +8,16 @@ import { runClock } from '../../../store/time/runClock.ts';
 export function useAnnouncedCursor(slider: RefObject<HTMLInputElement | null>): void {
   useEffect(() => {
     let announced = '';
+    let value = '';
     return onFrame(() => {
       const { cursorUs, headUs } = runClock();
       const key = `${Math.floor(cursorUs / 100_000)}/${Math.floor(headUs / 100_000)}`;
-      if (key === announced || slider.current === null) return;
+      // React resets the value whenever it renders the input again.
+      if (slider.current === null || (key === announced && slider.current.value === value)) return;
       announced = key;
       slider.current.max = String(Math.round(headUs / 1_000));
       slider.current.value = String(Math.round(cursorUs / 1_000));
+      ({ value } = slider.current);
       slider.current.setAttribute('aria-valuetext', formatClock(cursorUs));
     });
   }, [slider]);
