@@ -1,6 +1,7 @@
 /** Tests the dialog of lessons and scenarios: search, every screen size, keyboard and touch. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { sampleOf } from '../support/sampleOf.ts';
+import { IS_DIST_PUBLISHED } from '../published/publishedSite.ts';
 import { axeOf } from './axeOf.ts';
 import { SLOTS } from '../../src/lessons/cluster/slots.ts';
 import { CUT_OFF } from '../../src/lessons/failover/cutOff.ts';
@@ -119,7 +120,7 @@ for (const [width, height, colorScheme, locale] of sampleOf(SCREENS, 1))
       await page.keyboard.press('g');
       const sheet = page.getByRole('dialog');
       await expect(sheet.locator('[aria-current=step]')).toContainText(
-        /What is a replica|什么是副本/,
+        IS_DIST_PUBLISHED ? 'What is <Redis>?' : /What is a replica|什么是副本/,
       );
       await expect(sheet.getByRole('button', { expanded: true })).toHaveCount(1);
       expect(await flawsIn(page)).toEqual([]);
