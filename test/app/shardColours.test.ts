@@ -6,7 +6,13 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { shardMark } from '../../src/charts/shardMark.ts';
-import { colourDistance, EYES, seenBy, type Eyes } from '../support/colourDistance.ts';
+import {
+  colourDistance,
+  contrastRatio,
+  EYES,
+  seenBy,
+  type Eyes,
+} from '../support/colourDistance.ts';
 
 const CSS = readFileSync('src/app/theme.css', 'utf8');
 const THEMES = ['light', 'dark'] as const;
@@ -77,4 +83,13 @@ test.each(THEMES)('in the %s theme shards differ by hue or by pattern', (theme) 
   expect(tooNear(named(pairs), theme, ['all'], 14)).toEqual([]);
   expect(samePattern.length).toBeGreaterThan(0);
   expect(tooNear(named(samePattern), theme, BLIND, 9)).toEqual([]);
+});
+
+test.each(THEMES)('text in the colour of a state has enough contrast in the %s theme', (theme) => {
+  const isFaint = (name: string) =>
+    ['paper', 'backdrop'].some(
+      (ground) => contrastRatio(token(name, theme), token(ground, theme)) < 4.5,
+    );
+
+  expect(['suspect', 'failed', 'lost', ...OTHERS].filter(isFaint)).toEqual([]);
 });

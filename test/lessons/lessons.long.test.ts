@@ -14,6 +14,7 @@ import { ANSWERS } from '../support/lessonAnswers.ts';
 import { LessonBench } from '../support/LessonBench.ts';
 import type { RunFacts } from '../../src/protocol/claims/RunFacts.ts';
 import { CLAIM_METRICS } from '../../src/analysis/claims/claimMetrics.ts';
+import { FORMING_A_CLUSTER } from '../../src/lessons/cluster/formingACluster.ts';
 import { MOVING } from '../../src/lessons/cluster/moving.ts';
 import { TAKEOVER } from '../../src/lessons/failover/takeover.ts';
 import { isUnread } from '../support/lessonWalk/claimsIn.ts';
@@ -125,4 +126,20 @@ test('a sentence about the wrong node is found, in either language', async () =>
 test('an unrecognized statement about a node is detected', () => {
   expect(isUnread('They say that A was elected.', 'en')).toBe(true);
   expect(isUnread('If A was elected, we would know.', 'en')).toBe(false);
+});
+
+test('the lesson says that B and C know each other only after each has met the other', async () => {
+  const bench = new LessonBench();
+  await bench.solve(FORMING_A_CLUSTER);
+  const state = bench.states.find((one) => textOf(one, 'en').includes('B and C know each other'));
+  const met = state?.facts.events
+    .filter(({ kind }) => kind === 'node.met')
+    .map(({ node, facts }) => [node, facts['subject']]);
+
+  expect(met).toEqual(
+    expect.arrayContaining([
+      [1, 2],
+      [2, 1],
+    ]),
+  );
 });

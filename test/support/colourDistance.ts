@@ -45,6 +45,18 @@ export function seenBy(eyes: Eyes, colour: string): Three {
   return [116 * y - 16, 500 * (x - y), 200 * (y - z)];
 }
 
+/** The contrast ratio of WCAG 2. */
+export function contrastRatio(first: string, second: string): number {
+  const sums = [first, second].map((colour) =>
+    [0.2126, 0.7152, 0.0722].reduce(
+      (sum, weight, at) =>
+        sum + weight * linear(Number.parseInt(colour.slice(1 + 2 * at, 3 + 2 * at), 16) / 255),
+      0.05,
+    ),
+  );
+  return Math.max(...sums) / Math.min(...sums);
+}
+
 function linear(part: number): number {
   return part <= 0.04045 ? part / 12.92 : ((part + 0.055) / 1.055) ** 2.4;
 }

@@ -132,3 +132,9 @@ test('[SU11] a Sentinel outlives the hook of the master in its pod', () => {
   expect(sentinelS).toBeGreaterThanOrEqual(serverS);
   expect(run.writes.lost).toBe(0);
 });
+
+test('[SU8] a cluster node in a new pod lists itself at its new address', () => {
+  const run = new SupervisedRun(K8S).do('delete pod A/1').finish();
+
+  expect(run.ask('A/1', 'CLUSTER NODES')).toMatch(/ 10\.244\.0\.1:\S+ myself/);
+});
