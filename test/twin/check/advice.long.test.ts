@@ -113,3 +113,13 @@ spec: { template: { spec: { containers: [{ name: proxy, image: haproxy }] } } }
 
   expect(notes.join(' ')).toContain('--purpose development');
 });
+
+test('version v1beta1 of OT-Container-Kit’s resources is read too', async () => {
+  const text = resource(
+    'Redis',
+    '  kubernetesConfig:\n    image: quay.io/opstree/redis:v7.0.15',
+    'redis.redis.opstreelabs.in/v1beta1',
+  );
+
+  expect((await check({ 'db.yaml': text })).findings[0]?.id).toBe('no-failover/db');
+});
