@@ -11,7 +11,7 @@ import { INSPECTOR_TABS } from '../../src/store/layout.ts';
 import { HostBench } from '../support/hostBench.ts';
 import { runOf } from '../support/pairs/pairBench.ts';
 import { listFiles, readText } from '../support/tidy/SourceFile.ts';
-import { IS_DIST_PUBLISHED } from '../published/publishedSite.ts';
+import { LEARN_START } from '../published/publishedSite.ts';
 import {
   chooseHeadlineAction,
   clickNode,
@@ -188,13 +188,7 @@ testViews('the dialogs describe the open run', FAILOVER, [
     'The other masters, by vote. Writes back in ~3 s (timeout 2 s)',
   ],
   ['ShareDialog', dialog(t('topbar.share')), /State hash at this moment [\da-f]{16} 2 actions/],
-  [
-    'StartSheet',
-    dialog(t('topbar.lessons')),
-    IS_DIST_PUBLISHED
-      ? /Start: What is <Redis>\? 0 of \d+ steps done/
-      : /Start: What is a replica\? 0 of \d+ steps done/,
-  ],
+  ['StartSheet', dialog(t('topbar.lessons')), LEARN_START],
   [
     'HelpDialog',
     dialog(t('topbar.help')),

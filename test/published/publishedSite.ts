@@ -10,3 +10,8 @@ export const PUBLISHED_ENV = parseEnv(readText('test/published/site.env')) as Re
 export const IS_DIST_PUBLISHED = Object.entries(PUBLISHED_ENV).every(
   ([name, value]) => process.env[name] === value,
 );
+
+/** The beginning of the Learn dialog, which lists a course first. */
+export const LEARN_START = IS_DIST_PUBLISHED
+  ? /Start: What is <Redis>\? 0 of \d+ steps done/
+  : /Start: What is a replica\? 0 of \d+ steps done/;
