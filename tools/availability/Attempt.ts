@@ -2,9 +2,10 @@
  * A new, correctly configured client that tries one command on a group of slots. It knows the address
  * of every node, and otherwise uses only the nodes' replies.
  */
-import { listenerAt } from '../../src/engine/kernel/Host.ts';
 import type { World } from '../../src/engine/index.ts';
+import { listenerAt } from '../../src/engine/kernel/Host.ts';
 import { resolveName } from '../../src/engine/network/names.ts';
+import { masterSeenBy, ownerSeenBy } from '../../src/engine/observers/clusterViews.ts';
 import type { Access } from '../../src/protocol/Availability.ts';
 import { hasSlots, holdsData, isSentinel } from '../../src/protocol/deployment.ts';
 import type { ConsoleReply } from '../../src/protocol/messages.ts';
@@ -57,13 +58,16 @@ export class Attempt {
     return this.world.processes.filter(holdsData).map(({ index }) => index);
   }
 
-  /** In a large cluster, the client saves time by trying only the nodes that claim the slots. */
+  /** In a large cluster, the client saves time by trying only the nodes that claim the slots, and their replicas. */
   private entries(): readonly number[] {
     const servers = this.servers();
     if (servers.length <= ENTRIES_MAX) return servers;
     return servers.filter((node) => {
-      const cluster = this.world.servers[node]?.cluster;
-      return cluster && cluster.owner[this.group.firstSlot] === cluster.myself;
+      const owner = ownerSeenBy(this.world, node, this.group.firstSlot);
+      return (
+        owner === node ||
+        (this.readsReplicas && owner >= 0 && owner === masterSeenBy(this.world, node, node))
+      );
     });
   }
 
