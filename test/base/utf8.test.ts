@@ -73,3 +73,10 @@ test('strict decoding rejects invalid bytes, and removes a leading byte-order ma
     RUNS,
   );
 });
+
+test('toBytes ignores the index that map passes to it', () => {
+  const encode = () => ['a', '\uD800'].map(toBytes);
+
+  expect(encode).not.toThrow();
+  expect(encode()).toEqual(['a', '\xEF\xBF\xBD']);
+});

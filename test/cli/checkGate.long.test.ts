@@ -223,3 +223,22 @@ test('values that fit no chart are refused with advice that makes them readable'
 
   expect(deployments).toHaveLength(1);
 });
+
+test('a single proxy is accepted if every deployment is for development', async () => {
+  const deployment = (name: string, image: string): string => `kind: Deployment
+metadata: { name: ${name} }
+spec: { template: { spec: { containers: [{ name: main, image: "${image}" }] } } }
+`;
+  const documents = [
+    deployment('db', 'redis:7.0'),
+    deployment('queue', 'redis:7.0'),
+    deployment('redis-proxy', 'haproxy'),
+  ];
+
+  const { deployments, accepted } = await check(documents.join('---\n'), {
+    purpose: 'development',
+  });
+
+  expect(deployments).toHaveLength(2);
+  expect(accepted.map(({ id }) => id)).toContain('one-proxy/redis-proxy');
+});

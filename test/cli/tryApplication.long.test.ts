@@ -35,3 +35,12 @@ test.each([
   });
   expect(result).toEqual([status, expect.stringMatching(text)]);
 });
+
+test('slotscope merge accepts the program of a question', async () => {
+  const flags = ['--question', 'question.json', '--application', 'program.js'];
+  const words = [join(program, '../merge.cjs'), ...flags];
+  const error = await new Promise((resolve) => {
+    execFile(process.execPath, words, (_error, _out, err) => resolve(err));
+  });
+  expect(error).toContain("the shards' files are required");
+});

@@ -118,3 +118,8 @@ test.each([
     line: 1,
   });
 });
+
+test('a recursion of 140 calls overflows, which keeps QuickJS within the stack of a browser’s worker', () => {
+  const { application } = runOnce('const f = (n) => n && 1 + f(n - 1); f(140);');
+  expect(application.error).toMatchObject({ text: expect.stringContaining('stack overflow') });
+});

@@ -136,3 +136,8 @@ test('a rollout needs no selection, and only a node in a pod offers to delete it
   run.do('pause the rollout');
   expect(menu().rollout.slice(2)).toEqual(['resumeRollout']);
 });
+
+test('menus offer to lose a reply only if an application is running', () => {
+  expect(isWorthShowing('loseReply', context({ hasApplication: true }))).toBe(true);
+  expect(isWorthShowing('loseReply', context())).toBe(false);
+});

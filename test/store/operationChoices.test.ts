@@ -63,3 +63,19 @@ test('plain replicas can form a chain, but no cycle', () => {
   expect(listSources(now, 1)).toEqual([3]);
   expect(listSources(now, 2)).toEqual([0, 3]);
 });
+
+test('under Sentinel, a replica of another node can only return to the monitored master', () => {
+  const now = deploymentOf('mode sentinel', ['1 A/2> REPLICAOF 10.0.0.2 7001'], 2);
+
+  expect(listSources(now, 2)).toEqual([0]);
+});
+
+test('a replaced master can be removed only once its process has ended', () => {
+  const removalAfter = (fault: string) => {
+    const faults = [`1 ${fault} A`, '1 A/1> REPLICAOF NO ONE'];
+    return findRemoval(deploymentOf('mode replication; masters 1; replicas 1', faults, 2), 0);
+  };
+
+  expect(removalAfter('pause')).toBeNull();
+  expect(removalAfter('kill')).toEqual({ nodes: [0], whyNot: null });
+});

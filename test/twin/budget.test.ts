@@ -1,11 +1,20 @@
+import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
 import { ENGINE_KNOWLEDGE } from '../../src/cli/check/engineKnowledge.ts';
 import { redact } from '../../src/formats/redact.ts';
+import { CommandReader } from '../../src/formats/replay/CommandReader.ts';
 import { Budget } from '../../src/twin/deployment/Budget.ts';
+import { readDockerfile } from '../../src/twin/deployment/compose/dockerfile.ts';
 import { optionLines } from '../../src/twin/deployment/container/serverLines.ts';
 import { readDeployments } from '../../src/twin/deployment/readDeployments.ts';
+import { Refusal } from '../../src/twin/deployment/Refusal.ts';
+import { parseEmbedded, parseYaml } from '../../src/twin/deployment/yaml/parseYaml.ts';
+import { emptyVolume } from '../../src/twin/shell/Files.ts';
 import { gather, NOTHING } from '../../src/twin/texts/gather.ts';
+import { InputText } from '../../src/twin/texts/InputText.ts';
+import { LOG_CAUSES } from '../../src/twin/texts/logs/logCauses.table.ts';
 import { readTexts } from '../../src/twin/texts/readTexts.ts';
+import { splitSession } from '../../src/twin/texts/splitSession.ts';
 
 const SERVICE = 'services:\n  cache:\n    image: redis:7.0\n';
 
@@ -73,4 +82,48 @@ test('an option with very many words is joined in linear time', () => {
   const words = ['--bind', ...Array.from({ length: 200_000 }, () => 'a')];
   const [line] = optionLines(words, { file: 'a.sh', line: 1 });
   expect(line?.text).toBe(`bind${' a'.repeat(200_000)}`);
+});
+
+/** Each input takes milliseconds in linear time, and minutes if a pattern backtracks. */
+test.each([
+  [
+    'a command with many escaped quotes',
+    () => new CommandReader('commands').read(`SET k ${String.raw`\"`.repeat(200_000)}`),
+  ],
+  [
+    'a log line with many client flags',
+    () => LOG_CAUSES.find(({ message }) => message.test(`flags=${'S'.repeat(400_000)}`)),
+  ],
+  [
+    'a Dockerfile with many wildcards',
+    () => {
+      const text = `FROM redis\nCOPY ${'*'.repeat(20_000)}/a /b`;
+      const at = { file: 'Dockerfile', line: 1 };
+      return readDockerfile({ text, at }, new Map(), new Budget(), emptyVolume);
+    },
+  ],
+])('%s is read in linear time', (_, read) => {
+  // The timeout of a script also interrupts a regular expression.
+  expect(() => runInNewContext('read()', { read }, { timeout: 5_000 })).not.toThrow();
+});
+
+test('a template expression of any length in embedded YAML is one unknown value', () => {
+  const [tree] = parseYaml('a.yaml', `values: "name: {{ ${'a'.repeat(2_000)} }}"`);
+  const read = () => parseEmbedded(tree!.get('values')).get('name').peek;
+
+  expect(read).not.toThrow();
+  expect(read()).toMatch(/^\uEBFF+$/);
+});
+
+test('a prompt with very long options still separates two replies', () => {
+  const prompt = `$ redis-cli -h ${'a'.repeat(2_000)} INFO`;
+  const text = new InputText([prompt, 'role:master', prompt, 'role:slave']);
+
+  expect(splitSession(text)).toHaveLength(2);
+});
+
+test.each(['child', 'has'] as const)('a YAML lookup with %s costs several steps', (method) => {
+  const [tree] = parseYaml('a.yaml', 'name: a', budgetOf(2_000));
+
+  expect(() => Array.from({ length: 1_000 }, () => tree?.[method]('name'))).toThrow(Refusal);
 });

@@ -15,6 +15,7 @@ test.each([
   'requirepass "one\nZq7wxy two"',
   'sentinel auth-pass main Zq7wxy',
   'user app on >Zq7wxy ~* +@all',
+  String.raw`conf: "port 1\nuser app on >Zq7wxy ~*"`,
   'command: >\n  redis-server --requirepass\n  Zq7wxy',
   'args:\n  - --masterauth\n  - "Zq7wxy"',
   'test: ["CMD", "redis-cli", "-a", "Zq7wxy", "ping"]',

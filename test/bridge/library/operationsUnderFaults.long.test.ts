@@ -156,3 +156,24 @@ test('a removed node is forgotten although no master is running', async () => {
 
   expect(await redis.cluster('INFO')).toContain('cluster_known_nodes:5');
 });
+
+test('a removal that fails still leaves 30 s between the resets of two Sentinels', async () => {
+  const world = await kept(startSentinel(MANUAL));
+  const resetMsOf = async (sentinel: Address) => {
+    const resets = (await world.log(sentinel)).matchAll(/^(\S+) # \+reset-master/gm);
+    return Math.round(1_000 * Number([...resets].at(-1)?.[1]));
+  };
+  await world.cut(world.sentinels[0]!, world.nodes[0]);
+
+  await world.removeNode(world.nodes[2]!);
+
+  const pauseMs = (await resetMsOf(world.sentinels[2]!)) - (await resetMsOf(world.sentinels[1]!));
+  expect(pauseMs).toBeGreaterThanOrEqual(30_000);
+});
+
+test('a Sentinel failover to a partitioned replica reports how long it waited', async () => {
+  const world = await kept(startSentinel(MANUAL));
+  await world.cut(world.nodes[1]!);
+
+  await expect(world.failover(world.nodes[1]!)).rejects.toThrow('within 60 s of simulated time');
+});

@@ -124,3 +124,11 @@ test('under Sentinel, reads from a silent replica fail until a Sentinel reports 
   expect(run.wait(2_000).application.failed).toBe(failed);
   expect(run.application.succeeded).toBeGreaterThan(succeeded);
 });
+
+test('a command that fails in a transaction has an error and no value, as in ioredis', () => {
+  const run = runOnce(
+    `const results = await redis.multi().set('k', 'x').incr('k').exec();
+    record('lengths', results.map((result) => result.length));`,
+  );
+  expect(run.values).toEqual([[2, 1]]);
+});

@@ -164,3 +164,13 @@ test('masters with the same problem share a sentence', () => {
     'If A failed now, it would have no replica to take over. The same applies to B, C. Restart its replica, or add a new replica.',
   ]);
 });
+
+test('Sentinels that were removed are not reported as down', () => {
+  const run = new ObservedRun({ ...GUARDED, workload: { clients: 0 } }).to(1_000);
+  run.kill(3).kill(4).kill(5).to(1_100);
+  expect(run.summary.exposed).toMatchObject([{ masters: [0] }]);
+
+  for (const sentinel of run.world.processes.slice(3)) sentinel.isRemoved = true;
+
+  expect(run.to(1_200).summary.exposed).toEqual([]);
+});

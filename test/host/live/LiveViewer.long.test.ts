@@ -258,3 +258,11 @@ test('the messages of a live cluster can be captured, but not previewed', () => 
   });
   expect(page.ask('messages.preview', {})).toMatchObject({ error: { code: 'liveNoForesight' } });
 });
+
+test('publishing the clock to an attached page does not end the bridge', () => {
+  expect(() => {
+    const page = new Page();
+    page.ask('run.attach');
+    page.turn();
+  }).not.toThrow();
+});

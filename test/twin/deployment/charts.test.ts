@@ -247,3 +247,12 @@ test.each([
 
   expect([supervisionOf(setup!, setup?.processes[0]).restartDelayMs, codes]).toEqual([delayMs, []]);
 });
+
+test.each([
+  ['bitnami/valkey', true],
+  ['bitnami/redis', false],
+])('the hook of the %s chart asks any Sentinel: %s', async (chart, asksAny) => {
+  const { setup } = await read('architecture: replication\nsentinel: { enabled: true }', chart);
+
+  expect(supervisionOf(setup!, setup!.processes[0]).preStopSentinel === 'any').toBe(asksAny);
+});

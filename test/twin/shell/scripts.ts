@@ -89,4 +89,5 @@ export const UNSUPPORTED: readonly string[] = [
   'echo a | grep -n a',
   'basename /a/b.conf .conf',
   'date +%s',
+  'x=$(date); if [ $x = $x ]; then echo a; else echo b; fi',
 ];

@@ -1,5 +1,9 @@
-import { expect, test } from 'vitest';
-import { newlyTroubled } from '../../../../src/views/picture/cards/followShard.ts';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { connectHost, disconnectHost } from '../../../../src/store/link/link.ts';
+import type { WorkerPort } from '../../../../src/store/link/WorkerLink.ts';
+import { runStore } from '../../../../src/store/run.ts';
+import { selectNode } from '../../../../src/store/selection.ts';
+import { followShard, newlyTroubled } from '../../../../src/views/picture/cards/followShard.ts';
 import { momentOf } from '../../../support/cardsOf.ts';
 import { ObservedRun } from '../../../support/observedRun.ts';
 
@@ -22,4 +26,20 @@ test('the picture turns to the shard of a typed write', () => {
   run.give({ type: 'console.command', console: 0, node: 0, argv, follow: true }).to(5_100);
 
   expect(run.summary.nodes[newlyTroubled(before, momentOf(run).summary) ?? -1]?.name).toBe('B');
+});
+
+test('the picture stops following a node that is removed', () => {
+  const postMessage = vi.fn<WorkerPort['postMessage']>();
+  void connectHost({ postMessage, onmessage: null, onerror: null });
+  onTestFinished(disconnectHost);
+  const { summary } = new ObservedRun().to(100);
+  runStore.setState({ summary });
+  selectNode(2);
+  onTestFinished(followShard());
+  expect(postMessage.mock.lastCall?.[0]).toMatchObject({ payload: { writesOf: 2 } });
+
+  const nodes = summary.nodes.with(2, { ...summary.nodes[2]!, membership: 'removed' });
+  runStore.setState({ summary: { ...summary, nodes } });
+
+  expect(postMessage.mock.lastCall?.[0]).toMatchObject({ payload: { writesOf: 0 } });
 });
