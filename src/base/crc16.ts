@@ -1,3 +1,5 @@
+import { codeAt } from './codeAt.ts';
+
 /** CRC16/XMODEM: width 16, polynomial 0x1021, initial 0, no reflection, no final xor. */
 const TABLE = buildTable();
 
@@ -5,7 +7,7 @@ const TABLE = buildTable();
 export function crc16(text: string, from = 0, to = text.length): number {
   let crc = 0;
   for (let i = from; i < to; i++) {
-    crc = ((crc << 8) & 0xffff) ^ (TABLE[((crc >>> 8) ^ text.charCodeAt(i)) & 0xff] as number);
+    crc = ((crc << 8) & 0xffff) ^ (TABLE[((crc >>> 8) ^ codeAt(text, i)) & 0xff] as number);
   }
   return crc;
 }

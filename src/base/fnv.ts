@@ -1,9 +1,10 @@
+import { codeAt } from './codeAt.ts';
+
 /** FNV-1a over the low bytes of a string's code units, 32 bit, finished with an avalanche step. */
 export function fnv1a(text: string, basis = 0x811c9dc5): number {
   let hash = basis | 0;
-  for (let i = 0; i < text.length; i++) {
-    hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
-  }
+  const { length } = text;
+  for (let i = 0; i < length; i++) hash = Math.imul(hash ^ codeAt(text, i), 0x01000193);
   return mix32(hash);
 }
 

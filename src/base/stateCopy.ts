@@ -6,6 +6,7 @@
  * listed in `SHARED_FIELDS` is not state, so it is copied by reference and left out of the hash.
  */
 import { assert } from './assert.ts';
+import { codeAt } from './codeAt.ts';
 import { mix32 } from './fnv.ts';
 
 export interface TypedArray extends ArrayBufferView {
@@ -242,8 +243,9 @@ class StateHasher {
   }
 
   private text(text: string): void {
-    this.word(text.length);
-    for (let i = 0; i < text.length; i++) this.word(text.charCodeAt(i));
+    const { length } = text;
+    this.word(length);
+    for (let i = 0; i < length; i++) this.word(codeAt(text, i));
   }
 
   private number(value: number): void {

@@ -77,7 +77,7 @@ export class Attempt {
     this.send(node, [['CLUSTER', 'NODES'], ...first, this.command], ([nodes, ...rest]) => {
       const reply = rest[first.length];
       if (nodes === undefined || reply === undefined) return;
-      const [, ip = '', port] = /(\S*):(\d+)@\S+ myself,master/.exec(nodes.text) ?? [];
+      const [, ip = '', port] = / (\S*):(\d+)@\S+ myself,master/.exec(nodes.text) ?? [];
       const own = this.world.hosts[this.world.processes[node]?.host ?? -1]?.ip ?? '';
       const isListed = port === undefined || this.nodeAt(ip || own, Number(port)) === node;
       this.isServed ||= reply.node !== node || isListed;

@@ -7,6 +7,8 @@
  * stack, but on 7.0.15 an earlier string was never seen to affect a later one's output. Source:
  * redis 7.0.15, lzf_c.c, lzf_compress (VERY_FAST, HLOG 16); lzf_d.c, lzf_decompress.
  */
+import { codeAt } from '../../base/codeAt.ts';
+
 const TABLE_BITS = 16;
 const LITERALS_MAX = 32;
 const OFFSET_MAX = 8192;
@@ -66,7 +68,7 @@ function compress(text: string, start: number, room: number): number {
     const match = findMatch(text, at, start);
     if (match < 0) {
       if (op >= room) return 0;
-      out[op++] = text.charCodeAt(at++);
+      out[op++] = codeAt(text, at++);
       if (++literals < LITERALS_MAX) continue;
       out[op++ - literals - 1] = literals - 1;
       literals = 0;
@@ -113,7 +115,7 @@ function finish(text: string, from: number, at: number, open: number): number {
   let op = at;
   let literals = open;
   for (let i = from; i < text.length; i++) {
-    out[op++] = text.charCodeAt(i);
+    out[op++] = codeAt(text, i);
     if (++literals < LITERALS_MAX) continue;
     out[op++ - literals - 1] = literals - 1;
     literals = 0;
@@ -122,8 +124,7 @@ function finish(text: string, from: number, at: number, open: number): number {
 }
 
 function tripleHash(text: string, at: number): number {
-  const value =
-    (text.charCodeAt(at) << 16) | (text.charCodeAt(at + 1) << 8) | text.charCodeAt(at + 2);
+  const value = (codeAt(text, at) << 16) | (codeAt(text, at + 1) << 8) | codeAt(text, at + 2);
   // The hash function of liblzf's VERY_FAST mode (the IDX macro).
   return ((value >> (3 * 8 - TABLE_BITS)) - value * 5) & ((1 << TABLE_BITS) - 1);
 }
@@ -138,8 +139,7 @@ function findMatch(text: string, at: number, start: number): number {
   table[hash] = start + at;
   // As in liblzf, a back reference never points to the first byte.
   if (before <= 0 || before >= at || at - before - 1 >= OFFSET_MAX) return -1;
-  for (let i = 0; i < 3; i++)
-    if (text.charCodeAt(before + i) !== text.charCodeAt(at + i)) return -1;
+  for (let i = 0; i < 3; i++) if (codeAt(text, before + i) !== codeAt(text, at + i)) return -1;
   return before;
 }
 
@@ -150,13 +150,9 @@ function findMatch(text: string, at: number, start: number): number {
  */
 function runLength(text: string, from: number, at: number): number {
   const max = Math.min(REFERENCE_MAX, text.length - at - 2);
-  const agrees = (i: number): boolean => text.charCodeAt(from + i) === text.charCodeAt(at + i);
-  let run = 2;
-  if (max > UNROLLED) {
-    for (let i = 0; i < UNROLLED; i++) if (!agrees(++run)) return run;
-  }
-  do run++;
-  while (run < max && agrees(run));
+  const end = max > UNROLLED ? Math.max(max, 3 + UNROLLED) : max;
+  let run = 3;
+  while (run < end && codeAt(text, from + run) === codeAt(text, at + run)) run++;
   return run;
 }
 
@@ -165,8 +161,8 @@ function runLength(text: string, from: number, at: number): number {
  * positions.
  */
 function noteAfterRun(text: string, next: number, start: number): void {
-  for (const at of [next - 2, next - 1])
-    if (at + 2 < text.length) table[tripleHash(text, at)] = start + at;
+  const end = Math.min(next, text.length - 2);
+  for (let at = next - 2; at < end; at++) table[tripleHash(text, at)] = start + at;
 }
 
 /** Decompresses to `length` bytes, or returns null if the input is invalid. */

@@ -35,7 +35,7 @@ import {
   updateMarksOfTaken,
 } from './slotMarks.ts';
 import { clearNotClaiming, moveSlots, isNotClaiming } from './slots.ts';
-import { bitmapOfOwner, EMPTY_SET, spanOf } from './slotSets.ts';
+import { bitmapOfOwner, hasSoleOwner, ownerPairs, spanOf, spanOfBoth } from './slotSets.ts';
 import { kit } from '../../server/kit.ts';
 import type { OwnedRange } from './ownedRanges.ts';
 
@@ -187,8 +187,7 @@ function newlyClaimed(
   const binds = known === NONE ? bitmapOfOwner(owner, claimant) : bus.sets.bitmaps[known];
   const ranges: OwnedRange[] = [];
   let open: { first: number; last: number; owner: number } | null = null;
-  const isEmpty = known === EMPTY_SET;
-  const [first, end] = isEmpty ? spanOf(bus.sets, set) : [0, claims.length];
+  const [first, end] = known === NONE ? [0, claims.length] : spanOfBoth(bus.sets, set, known);
   for (let byte = first; byte < end; byte++) {
     const claimed = claims[byte] as number;
     const bound = (binds as Uint8Array)[byte] as number;
@@ -304,12 +303,16 @@ function newerOwner(bus: BusTable, server: ServerState, { sender, heading }: Hea
   const base = firstCellOf(bus, server.process);
   const bitmap = sets.bitmaps[heading.slotSet] as Uint8Array;
   const [first, end] = spanOf(sets, heading.slotSet);
+  const pairs = ownerPairs(owner);
+  let older = sender;
   for (let byte = first; byte < end; byte++) {
+    if (hasSoleOwner(pairs, byte, older)) continue;
     const claimed = (bitmap[byte] as number) & ~(notClaiming[byte] as number);
     for (let bit = 0; claimed >> bit !== 0; bit++) {
       const column = owner[byte * 8 + bit] as number;
       if (column === sender || column === NONE || (claimed & (1 << bit)) === 0) continue;
       if ((configEpoch[base + column] as number) > heading.configEpoch) return column;
+      older = column;
     }
   }
   return NONE;

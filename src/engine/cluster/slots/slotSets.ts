@@ -37,8 +37,11 @@ export function internSet(sets: SlotSets, bitmap: Uint8Array): number {
   const set = sets.bitmaps.length;
   sets.bitmaps.push(bitmap);
   sets.counts.push(countBits(bitmap));
-  const isUsed = (byte: number): boolean => byte !== 0;
-  sets.spans.push(Math.max(0, bitmap.findIndex(isUsed)), bitmap.findLastIndex(isUsed) + 1);
+  let first = 0;
+  let end = BYTES;
+  while (end > 0 && bitmap[end - 1] === 0) end--;
+  while (first < end && bitmap[first] === 0) first++;
+  sets.spans.push(first, end);
   sets.byHash.set(hash, [...sameHash, set]);
   return set;
 }
@@ -49,6 +52,17 @@ export function internSet(sets: SlotSets, bitmap: Uint8Array): number {
  */
 export function spanOf({ spans }: SlotSets, set: number): readonly [first: number, end: number] {
   return [spans[2 * set] as number, spans[2 * set + 1] as number];
+}
+
+/** The byte range that contains the slots of two sets. */
+export function spanOfBoth(
+  sets: SlotSets,
+  set: number,
+  other: number,
+): readonly [first: number, end: number] {
+  const [first, end] = spanOf(sets, set);
+  const [otherFirst, otherEnd] = spanOf(sets, other === EMPTY_SET ? set : other);
+  return [Math.min(first, otherFirst), Math.max(end, otherEnd)];
 }
 
 export function hasSlot(sets: SlotSets, set: number, slot: number): boolean {
@@ -62,7 +76,7 @@ export function setOfOwner(sets: SlotSets, owners: Int16Array, column: number): 
 
 export function bitmapOfOwner(owners: Int16Array, column: number): Uint8Array {
   const bitmap = new Uint8Array(BYTES);
-  const pairs = new Int32Array(owners.buffer, owners.byteOffset, SLOT_COUNT / 2);
+  const pairs = ownerPairs(owners);
   for (let byte = 0; byte < BYTES; byte++) {
     const at = byte * 4;
     const pair = pairs[at] as number;
@@ -74,6 +88,20 @@ export function bitmapOfOwner(owners: Int16Array, column: number): Uint8Array {
     bitmap[byte] = bits;
   }
   return bitmap;
+}
+
+/** A view of the slots' owners with two of them in each number. */
+export function ownerPairs(owners: Int16Array): Int32Array {
+  return new Int32Array(owners.buffer, owners.byteOffset, SLOT_COUNT / 2);
+}
+
+/** Whether one node owns all eight slots that a bitmap's byte stands for. */
+export function hasSoleOwner(pairs: Int32Array, byte: number, column: number): boolean {
+  const pair = (column << 16) | column;
+  const at = byte * 4;
+  return (
+    pairs[at] === pair && pairs[at + 1] === pair && pairs[at + 2] === pair && pairs[at + 3] === pair
+  );
 }
 
 function hashBitmap(bitmap: Uint8Array): number {
@@ -89,7 +117,10 @@ function equals(a: Uint8Array, b: Uint8Array): boolean {
 
 function countBits(bitmap: Uint8Array): number {
   let count = 0;
-  for (const byte of bitmap) for (let bits = byte; bits !== 0; bits &= bits - 1) count++;
+  for (let i = 0; i < BYTES; i++) {
+    if (bitmap[i] === 255) count += 8;
+    else for (let bits = bitmap[i] as number; bits !== 0; bits &= bits - 1) count++;
+  }
   return count;
 }
 

@@ -7,6 +7,12 @@ import { rangesOfSet } from '../../cluster/slots/slotSets.ts';
 import type { World } from '../../kernel/World.ts';
 import { ownCell } from '../../topology/identity.ts';
 
+/** A segment that is being built. */
+interface Piece extends Segment {
+  last: number;
+  readonly nodes: number[];
+}
+
 /** A node's own slots, as pairs of the first slot and the slot after the last. */
 export function claimsOf(world: World, cluster: ClusterState, slotSet: number): readonly number[] {
   if (slotSet !== NONE) return rangesOfSet(world.bus.sets, slotSet);
@@ -25,34 +31,49 @@ export function rebuildSegments(world: World): readonly Segment[] {
   const { segments, nodes } = world.availability;
   const epochOf = (node: number): number => world.bus.configEpoch[ownCell(world, node)] ?? 0;
   const owners = [...nodes.keys()].filter((node) => nodes[node]?.claims.length !== 0);
-  const starts = new Set(segments.map(({ first }) => first));
-  for (const node of owners) for (const slot of nodes[node]?.claims ?? []) starts.add(slot);
-  const bounds = Int32Array.from(starts.add(SLOT_COUNT)).toSorted();
-  const pieces = Array.from(bounds.subarray(0, -1), (first, at) => ({
-    first,
-    last: (bounds[at + 1] as number) - 1,
-    shard: segmentOf(segments, first).shard,
-    nodes: [] as number[],
-  }));
-  for (const node of owners) {
+  const pieces = splitSegments(
+    segments,
+    owners.map((node) => nodes[node]?.claims ?? []),
+  );
+  for (const node of owners.toSorted((a, b) => epochOf(b) - epochOf(a))) {
     const claims = nodes[node]?.claims ?? [];
     for (let at = 0; at < claims.length; at += 2)
       for (let slot = claims[at] as number; slot < (claims[at + 1] as number);) {
-        const piece = segmentOf(pieces, slot) as (typeof pieces)[number];
+        const piece = segmentOf(pieces, slot) as Piece;
         piece.nodes.push(node);
         slot = piece.last + 1;
       }
   }
-  for (const piece of pieces) piece.nodes.sort((a, b) => epochOf(b) - epochOf(a));
   return joinEqual(pieces);
 }
 
-function joinEqual(pieces: readonly Segment[]): readonly Segment[] {
-  const joined: Segment[] = [];
+/** Splits the segments wherever a claim begins or ends. The pieces have no nodes yet. */
+function splitSegments(
+  segments: readonly Segment[],
+  allClaims: readonly (readonly number[])[],
+): readonly Piece[] {
+  const bounds = new Int32Array(allClaims.flat()).toSorted();
+  const pieces: Piece[] = [];
+  let at = 0;
+  for (const segment of segments)
+    for (let { first } = segment; first <= segment.last;) {
+      while (at < bounds.length && (bounds[at] as number) <= first) at++;
+      const last = Math.min(segment.last, (bounds[at] ?? SLOT_COUNT) - 1);
+      pieces.push({ first, last, shard: segment.shard, nodes: [] });
+      first = last + 1;
+    }
+  return pieces;
+}
+
+function joinEqual(pieces: readonly Piece[]): readonly Segment[] {
+  const joined: Piece[] = [];
   for (const piece of pieces) {
     const last = joined.at(-1);
-    if (last?.shard === piece.shard && last.nodes.join() === piece.nodes.join())
-      joined[joined.length - 1] = { ...last, last: piece.last };
+    const isEqual =
+      last?.shard === piece.shard &&
+      last.nodes.length === piece.nodes.length &&
+      last.nodes.every((node, at) => node === piece.nodes[at]);
+    if (isEqual) last.last = piece.last;
     else joined.push(piece);
   }
   return joined;

@@ -140,8 +140,7 @@ function findReturn({ text, at }: QueryBuffer): number {
 
 /** Whether the range contains a NUL, which would end Redis's search of the C string. */
 function hasNul(text: string, from: number, to: number): boolean {
-  for (let i = from; i < to; i++) if (text.charCodeAt(i) === 0) return true;
-  return false;
+  return text.slice(from, to).includes('\0');
 }
 
 /**

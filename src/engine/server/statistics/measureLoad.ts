@@ -25,9 +25,13 @@ const STILL_BUSY_SHARE = 0.85;
 const COMMANDS_US_MIN = 10_000;
 
 const NO_SLOT_REQUESTS = Array.from({ length: SLOT_BUCKETS }, () => 0);
-const NO_COUNTS = { commands: 0, reads: 0, writes: 0, evictions: 0, staleReads: 0, slots: null };
 const IDLE: ClosedSecond = {
-  ...NO_COUNTS,
+  commands: 0,
+  reads: 0,
+  writes: 0,
+  evictions: 0,
+  staleReads: 0,
+  slots: null,
   cpuShare: 0,
   busySeconds: 0,
   hotspot: null,
@@ -43,7 +47,12 @@ export function currentMeter(world: World, server: ServerState): LoadMeter {
 function beginSecond(world: World, server: ServerState): LoadMeter {
   const closed = lastSecond(world, server);
   const open = withCopyLayout<OpenSecond>({
-    ...NO_COUNTS,
+    commands: 0,
+    reads: 0,
+    writes: 0,
+    evictions: 0,
+    staleReads: 0,
+    slots: null,
     endUs: (Math.floor(world.nowUs / SECOND_US) + 1) * SECOND_US,
     openedUs: world.nowUs,
     cpuBeforeUs: usedCpuUs(world, server),
