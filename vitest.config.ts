@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { stripVTControlCharacters } from 'node:util';
 import { setFlagsFromString } from 'node:v8';
 import { configDefaults, defineConfig, type TestProjectConfiguration } from 'vitest/config';
+import { LongFilesFirst } from './scripts/test/LongFilesFirst.mjs';
 import { TEST_FLAGS } from './scripts/test/testFlags.mjs';
 
 // A worker thread accepts no V8 flags of its own, and uses those of the process.
@@ -121,6 +122,7 @@ export default defineConfig({
   test: {
     // Use every core. By default vitest leaves one unused.
     maxWorkers: '100%',
+    sequence: { sequencer: LongFilesFirst },
     // Cache transformed modules, so that types are stripped once per edit rather than once per run.
     experimental: { fsModuleCache: true, fsModuleCachePath: '.build/vitest' },
     // Vitest does not see the imports of the folders that Node loads, so it cannot tell which tests an edit affects.
