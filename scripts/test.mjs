@@ -8,6 +8,7 @@
 import { spawnSync } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { run } from '../bin/run.mjs';
+import { bundleEngine } from './test/bundleEngine.mjs';
 import { tallyFreshSeeds } from './test/freshSeeds.mjs';
 import { NO_TESTS, printTally, tallyPlaywright, tallyVitest } from './test/tally.mjs';
 import { listTestFiles, planOf, SUITES } from './test/testPlan.mjs';
@@ -69,6 +70,8 @@ if (seed !== null) {
   process.loadEnvFile(new URL('../test/published/site.env', import.meta.url));
   if ((await run(process.execPath, ['scripts/prepare.mjs'])) !== 0) process.exit(1);
 }
+// Selected tests load the engine's own files, so that their stack traces name those files.
+if (!isSelection) process.env['SLOTSCOPE_ENGINE_BUNDLE'] = await bundleEngine();
 // Conformance tests mostly wait for the timers of real servers. The unit tests use the cores meanwhile,
 // at a lower priority so that those timers stay accurate.
 const tallies = await Promise.all([runStage('unit'), runStage('conformance')]);

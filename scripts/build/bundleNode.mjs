@@ -1,30 +1,10 @@
-import {
-  copyFileSync,
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { basename, join } from 'node:path';
-import { CONSTANTS, constantFunctions } from '../../tools/vite/constantFunctions.mjs';
-import { fingerprintOf, readStamp, writeStamp } from './fingerprint.mjs';
-import { foldConstants } from '../../tools/vite/foldConstants.mjs';
 import { ROOT } from '../../bin/run.mjs';
-import { webMediaTypes } from '../../tools/vite/webMediaTypes.mjs';
+import { cachedBundle } from './cachedBundle.mjs';
 
-const SOURCES = [
-  'package-lock.json',
-  'scripts/build/bundleNode.mjs',
-  'bin',
-  'src',
-  'tools/vite/constantFunctions.mjs',
-  'tools/vite/foldConstants.mjs',
-  'tools/vite/webMediaTypes.mjs',
-];
+const SOURCES = ['scripts/build/bundleNode.mjs', 'bin', 'src'];
 /** The further folders that an entry point outside src and bin may import. */
 const TOOL_SOURCES = ['test/support', 'test/conformance', 'test/lessons/challenges', 'tools'];
 
@@ -52,7 +32,11 @@ const PACKAGE_ENTRIES = {
  */
 export async function bundleNode(entry) {
   const name = basename(entry, '.ts');
-  const folder = await bundle(name, { [name]: entry }, { codeSplitting: false }, []);
+  const folder = await cachedBundle(name, {
+    entries: { [name]: entry },
+    sources: /^(src|bin)\//.test(entry) ? SOURCES : [...SOURCES, ...TOOL_SOURCES],
+    output: { codeSplitting: false },
+  });
   return join(folder, `${name}.mjs`);
 }
 
@@ -65,7 +49,7 @@ export async function bundleNode(entry) {
  */
 export function bundlePackage() {
   const minify = { compress: true, mangle: true, codegen: { removeWhitespace: true } };
-  /** @type {Output} */
+  /** @type {import('vite').Rolldown.OutputOptions} */
   const output = {
     minify,
     comments: false,
@@ -75,7 +59,13 @@ export function bundlePackage() {
     entryFileNames: '[name].cjs',
     chunkFileNames: 'shared-[hash].cjs',
   };
-  return bundle('package', PACKAGE_ENTRIES, output, true, addLibraryFiles);
+  return cachedBundle('package', {
+    entries: PACKAGE_ENTRIES,
+    sources: SOURCES,
+    output,
+    includesDependencies: true,
+    complete: addLibraryFiles,
+  });
 }
 
 /**
@@ -100,76 +90,4 @@ async function addLibraryFiles(folder) {
     const text = readFileSync(join(LIBRARY, file), 'utf8').replaceAll(".js';", ".cjs';");
     writeFileSync(join(folder, file.replace('.d.ts', '.d.cts')), text);
   }
-}
-
-/**
- * @typedef {import('vite').Rolldown.OutputOptions} Output
- *
- * @param {string} name the name of the output folder
- * @param {Record<string, string>} entries
- * @param {Output} output
- * @param {string[] | true} noExternal the dependencies to include, or true for all
- * @param {(folder: string) => Promise<void>} complete adds further files to the built folder
- */
-async function bundle(name, entries, output, noExternal, complete = async () => {}) {
-  const folder = join(ROOT, '.build/node', name);
-  const stamp = `.build/node/${name}.fingerprint`;
-  const paths = Object.values(entries);
-  const isShipped = paths.every((path) => /^(src|bin)\//.test(path));
-  const fingerprint = fingerprintOf([...paths, ...SOURCES, ...(isShipped ? [] : TOOL_SOURCES)]);
-  const extension = output.format === 'cjs' ? 'cjs' : 'mjs';
-  const isFresh = () =>
-    readStamp(stamp) === fingerprint &&
-    Object.keys(entries).every((file) => existsSync(join(folder, `${file}.${extension}`)));
-  if (isFresh()) return folder;
-
-  // Build in a temporary folder and rename it, so that a concurrent run never sees a partial
-  // bundle.
-  const aside = `${folder}.${process.pid}`;
-  await build(entries, aside, output, noExternal);
-  await complete(aside);
-  // A concurrent run may have finished the same bundle, and may be using it now.
-  if (isFresh()) {
-    rmSync(aside, { recursive: true });
-    return folder;
-  }
-  rmSync(folder, { recursive: true, force: true });
-  mkdirSync(join(folder, '..'), { recursive: true });
-  renameSync(aside, folder);
-  writeStamp(stamp, fingerprint);
-  return folder;
-}
-
-/**
- * @param {Record<string, string>} input
- * @param {string} outDir
- * @param {Output} output
- * @param {string[] | true} noExternal
- */
-async function build(input, outDir, output, noExternal) {
-  const vite = await import('vite');
-  await vite.build({
-    configFile: false,
-    root: ROOT,
-    logLevel: 'warn',
-    plugins: [foldConstants(), constantFunctions(), webMediaTypes()],
-    ssr: { noExternal },
-    build: {
-      ssr: true,
-      outDir,
-      target: 'node20',
-      sourcemap: true,
-      minify: false,
-      license: { fileName: 'licenses.md' },
-      copyPublicDir: false,
-      rolldownOptions: {
-        ...CONSTANTS,
-        input,
-        output: { ...CONSTANTS.output, entryFileNames: '[name].mjs', ...output },
-        // Disable plugin timing warnings, which on a busy machine would be mixed into the program's
-        // own output.
-        checks: { pluginTimings: false },
-      },
-    },
-  });
 }

@@ -4,9 +4,12 @@
  */
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { readEngineBundle } from './readEngineBundle.mjs';
 import { stripWithCache } from './stripWithCache.mjs';
 
 const CACHE = fileURLToPath(new URL('../../.build/stripped', import.meta.url));
+const BUNDLE = process.env['SLOTSCOPE_ENGINE_BUNDLE'];
+const BUNDLED = BUNDLE ? readEngineBundle(BUNDLE) : undefined;
 const RELATIVE_TYPESCRIPT = /^\.\.?\/.*\.ts$/;
 
 /**
@@ -25,6 +28,8 @@ export function resolve(specifier, context, nextResolve) {
 
 /** @type {import('node:module').LoadHook} */
 export function load(url, context, nextLoad) {
+  const bundled = BUNDLED?.get(url);
+  if (bundled !== undefined) return { format: 'module', source: bundled, shortCircuit: true };
   if (!url.startsWith('file:') || !url.endsWith('.ts')) return nextLoad(url, context);
   // Playwright compiles its test files anyway, and applies their source maps to stack traces.
   if (url.endsWith('.test.ts')) return nextLoad(url, context);

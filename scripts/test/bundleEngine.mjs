@@ -1,0 +1,46 @@
+/**
+ * Bundles the engine for the test suites. The bundle loads ten times as fast as the engine's files, and
+ * simulates faster, because it gets the same optimizations as the page and the package.
+ * `scripts/typescript/stripTypes.mjs` then replaces each of those files by its exports from the bundle.
+ */
+import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { ROOT } from '../../bin/run.mjs';
+import { cachedBundle } from '../build/cachedBundle.mjs';
+
+/** These folders import only each other, so no module exists both inside and outside the bundle. */
+const FOLDERS = ['src/base', 'src/protocol', 'src/formats/setup', 'src/engine'];
+const ENTRY = '.build/engineModules.ts';
+
+/** @returns {Promise<string>} the bundle's folder, which is the value for `SLOTSCOPE_ENGINE_BUNDLE` */
+export function bundleEngine() {
+  writeEntry();
+  return cachedBundle('engine', {
+    entries: { engine: ENTRY },
+    sources: ['scripts/test/bundleEngine.mjs', ...FOLDERS],
+    output: { codeSplitting: false },
+    complete: listExports,
+  });
+}
+
+/** The entry point exports one table of modules, because V8 does not treat an exported function as a constant. */
+function writeEntry() {
+  const paths = FOLDERS.flatMap((folder) =>
+    readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' })
+      .filter((file) => file.endsWith('.ts'))
+      .map((file) => `${folder}/${file.replaceAll('\\', '/')}`),
+  ).toSorted();
+  const imports = paths.map((path, index) => `import * as m${index} from '../${path}';`);
+  const table = paths.map((path, index) => `'${path}': m${index}`).join(',\n');
+  mkdirSync(join(ROOT, '.build'), { recursive: true });
+  writeFileSync(join(ROOT, ENTRY), `${imports.join('\n')}\nexport const modules = {${table}};\n`);
+}
+
+/** @param {string} folder */
+async function listExports(folder) {
+  /** @type {{ modules: Record<string, object> }} */
+  const { modules } = await import(pathToFileURL(join(folder, 'engine.mjs')).href);
+  const names = Object.entries(modules).map(([path, module]) => [path, Object.keys(module)]);
+  writeFileSync(join(folder, 'exports.json'), JSON.stringify(Object.fromEntries(names)));
+}
