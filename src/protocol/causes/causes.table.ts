@@ -4,7 +4,7 @@
  * healthy nodes mark each other as failing, or an external client is not served.
  *
  * To add a cause, add a row here, its text in `english.table.ts` and `chinese.table.ts`, and a test
- * that triggers it (`causes.long.test.ts`, `electionCauses.slow.test.ts` and `earlyWarnings.slow.test.ts` in
+ * that triggers it (`causes.long.test.ts`, `electionCauses.long.test.ts` and `earlyWarnings.long.test.ts` in
  * `test/engine/observers`). Each row's comment gives the place in redis 7.0.15 that makes the decision, and the reply or log line
  * that identifies it.
  */
