@@ -27,6 +27,11 @@ function hangingLink(): string {
 test('after an early reload, a link does not run its program until the user allows it', async ({
   page,
 }) => {
+  // The watchdog does not count time in a hidden tab, so the offer to stop stays until the test uses it.
+  await page.addInitScript((busy) => {
+    const get = () => document.body.textContent.includes(busy);
+    Object.defineProperty(document, 'hidden', { get });
+  }, t('program.busy'));
   await openPage(page, hangingLink());
   await play(page);
   await expect(page.getByText(t('program.busy'))).toBeVisible();
