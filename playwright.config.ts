@@ -19,7 +19,9 @@ export default defineConfig({
   // A file's suffix selects its project; see docs/developing.md.
   projects: [
     { name: 'e2e-smoke', testMatch: '*.smoke.test.*' },
-    { name: 'e2e', testIgnore: '*.{smoke,slow}.test.*' },
+    // This file takes minutes in one worker, so it starts before the others.
+    { name: 'e2e-package', testMatch: 'package.test.ts' },
+    { name: 'e2e', testIgnore: ['*.{smoke,slow}.test.*', 'package.test.ts'] },
     { name: 'e2e-slow', testMatch: '*.slow.test.*' },
   ],
   workers: '100%',

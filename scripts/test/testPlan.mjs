@@ -24,8 +24,8 @@ const STAGES = ['unit', 'e2e', 'conformance'];
  */
 export const SUITES = {
   quick: ['unit', 'e2e-smoke'],
-  gate: ['unit-long', 'e2e', 'conformance'],
-  slow: ['unit-long', 'unit-slow', 'e2e', 'e2e-slow', 'conformance*'],
+  gate: ['unit-long', 'e2e-package', 'e2e', 'conformance'],
+  slow: ['unit-long', 'unit-slow', 'e2e-package', 'e2e', 'e2e-slow', 'conformance*'],
   full: ['unit*', 'e2e*', 'conformance*'],
 };
 /** Maximum number of files that are listed in the error for an ambiguous name. */
