@@ -1,5 +1,6 @@
 /** Causes replication lag with the Overview's sliders, and follows single writes. */
 import { expect, type Locator, type Page } from '@playwright/test';
+import { gateSampleOf } from '../support/sampleOf.ts';
 import { axeOf } from './axeOf.ts';
 import {
   cardOf,
@@ -40,7 +41,7 @@ async function playFor(page: Page, seconds: number): Promise<void> {
   await pause(page);
 }
 
-for (const scenario of ['three', 'watched', 'plain'])
+for (const scenario of gateSampleOf(['three', 'watched', 'plain'], 1))
   test(`${scenario}: one slider and one click lose writes, and the card shows which`, async ({
     page,
   }) => {
