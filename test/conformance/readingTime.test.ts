@@ -1,22 +1,30 @@
-/** This test depends on the real clock, so it belongs to the stage that runs in real time. */
+/** This test measures the CPU time of its process, which the threads of the unit tests would share. */
 import { beforeEach, expect, test } from 'vitest';
 import { engineChecks } from '../../src/files/engineChecks.ts';
 import { readTexts } from '../../src/twin/texts/readTexts.ts';
 import { connectReadingHost } from '../support/readingHost.ts';
 
+const ROWS = 600_000;
+/** A shorter time depends mostly on garbage collection. */
+const MEASURABLE_US = 50_000;
+
 beforeEach(connectReadingHost);
 
-test('the time to read a text grows with its size, not with its square', async () => {
-  const rows = 600_000;
-  const texts = [
-    `SET a 1\n${'\n'.repeat(rows)}GET a`,
-    `${' '.repeat(rows)}\nSET a 1`,
-    `${'  \\\n'.repeat(rows / 4)}SET a 1`,
-  ];
-  for (const text of texts) {
-    const from = performance.now();
-    await readTexts(text, engineChecks);
-    // A parser that scans backwards from each row would take minutes.
-    expect(performance.now() - from).toBeLessThan(5_000);
-  }
+async function cpuUsToRead(text: string): Promise<number> {
+  const before = process.cpuUsage();
+  await readTexts(text, engineChecks);
+  const { user, system } = process.cpuUsage(before);
+  return Math.max(MEASURABLE_US, user + system);
+}
+
+test.each([
+  ['empty lines', (rows: number) => `SET a 1\n${'\n'.repeat(rows)}GET a`],
+  ['spaces', (rows: number) => `${' '.repeat(rows)}\nSET a 1`],
+  ['continued lines', (rows: number) => `${'  \\\n'.repeat(rows / 4)}SET a 1`],
+])('the time to read %s grows with their number, not with its square', async (_, textOf) => {
+  const shortUs = await cpuUsToRead(textOf(ROWS / 10));
+  const longUs = await cpuUsToRead(textOf(ROWS));
+
+  // Linear growth gives a ratio of 10. A parser that scans backwards from each row gives 100.
+  expect(longUs / shortUs).toBeLessThan(40);
 });

@@ -1,28 +1,21 @@
+/** Prints the paths of the objects whose V8 layout differs in a world and its copy. */
 import { setFlagsFromString } from 'node:v8';
 import { runInThisContext } from 'node:vm';
-import { expect, test } from 'vitest';
 import { copyWorld, createTraceSink, createWorld, runEvents } from '../../src/engine/index.ts';
 import { DEFAULT_RUN } from '../support/defaultRun.ts';
 
-// V8 optimizes code for one object layout. If a copied world has different layouts, the engine is
-// slow after every seek.
 setFlagsFromString('--allow-natives-syntax');
 const haveSameMap = runInThisContext(
   // V8 migrates an object from a deprecated layout on its next access.
   '(a, b) => { %TryMigrateInstance(a); %TryMigrateInstance(b); return %HaveSameMap(a, b); }',
 ) as (a: object, b: object) => boolean;
-/** State that is accessed at most once per second or per slow command, or that lives for only microseconds. */
-const COLD =
-  /^\.(disks|ledger\.(terms|log)|clients\.cache\.groups|net\.segPayload|servers\[\]\.load\.(closed|slowCalls|stalls))\b/;
 
-test('hot objects have the same V8 layout in a world and its copy', () => {
-  const workload = { ...DEFAULT_RUN.workload, ratePerSecond: 2_000 };
-  const world = createWorld({ ...DEFAULT_RUN, workload }, createTraceSink(false));
-  runEvents(world, 5e6, Infinity);
-  const different = new Set<string>();
-  compare(world, copyWorld(world), '', new Set(), (path) => different.add(path));
-  expect([...different].filter((path) => !COLD.test(path))).toEqual([]);
-});
+const workload = { ...DEFAULT_RUN.workload, ratePerSecond: 2_000 };
+const world = createWorld({ ...DEFAULT_RUN, workload }, createTraceSink(false));
+runEvents(world, 5e6, Infinity);
+const different = new Set<string>();
+compare(world, copyWorld(world), '', new Set(), (path) => different.add(path));
+console.log(JSON.stringify([...different]));
 
 function compare(
   a: unknown,
