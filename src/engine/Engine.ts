@@ -30,7 +30,7 @@ import type { RunOutcome } from '../protocol/RunOutcome.ts';
 import type { RunSetup, ProcessSetup } from '../protocol/RunSetup.ts';
 import type { RecoverySummary } from '../protocol/RecoverySummary.ts';
 import type { RunSummary } from '../protocol/Summary.ts';
-import type { LedgerSummary } from '../protocol/Writes.ts';
+import type { EarlierWrites, LedgerSummary } from '../protocol/Writes.ts';
 import type { SupervisorActivity, SupervisorView } from '../protocol/supervisor/SupervisorView.ts';
 import type { VersionSummary } from '../protocol/servers/VersionSummary.ts';
 import type { TraceEvent } from '../protocol/Trace.ts';
@@ -195,6 +195,7 @@ export interface Observers {
   slotCountOf(world: EngineWorld, shard: number): number;
   sentinelViews(world: EngineWorld): RunSummary['sentinels'];
   countWrites(world: EngineWorld): LedgerSummary;
+  earlierWrites(before: EngineWorld, after: EngineWorld): EarlierWrites;
   /** Counts the keys that no acknowledged write created, and that `after` has lost since `before`. */
   countLostKeys(before: EngineWorld, after: EngineWorld): number;
   serviceStatusOf(world: EngineWorld): ServiceStatus;

@@ -155,6 +155,7 @@ export { writeHeld } from './observers/survivors.ts';
 // Invariant checkers for simulation tests. Like the observers, they are read-only.
 export { checkInvariants, checkConvergedInvariants } from './checkers/invariants.ts';
 export { summarizeLedger, unsafeWrites } from './ledger/countWrites.ts';
+export { earlierWrites } from './ledger/earlierWrites.ts';
 export { supervisorActivity, supervisorView } from './observers/supervisorView.ts';
 export { versionSummary } from './observers/versionSummary.ts';
 export { consoleStateOf, onlyReads } from './observers/inspector/consoleReads.ts';

@@ -209,7 +209,7 @@ export interface WhatIfOutcome {
  * cost that is shown to a user comes from here.
  */
 export interface Effect {
-  /** How many more acknowledged writes are lost, and how many fewer. */
+  /** The acknowledged writes that only the remedy loses, and those that only waiting loses. */
   readonly lostWrites: number;
   readonly savedWrites: number;
   /** How many more acknowledged writes end up at risk, and how many become safe again. */

@@ -56,6 +56,14 @@ export interface UnsafeWrite {
   readonly reason: WriteLossReason | null;
 }
 
+/** The serial numbers of the writes that a what-if simulation started with, and that are not safe at its end. */
+export interface EarlierWrites {
+  /** The write log has dropped the writes before this one, so they are not listed. */
+  readonly firstSerial: number;
+  readonly lost: readonly number[];
+  readonly atRisk: readonly number[];
+}
+
 /**
  * A group of writes that the same node acknowledged during one period as master or replica. They
  * are either all at risk, or all lost for the same reason.

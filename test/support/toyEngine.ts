@@ -183,6 +183,7 @@ export const toyEngine: Engine = {
     typedKeys: () => [],
     sentinelViews: () => [],
     slotCountOf: () => 0,
+    earlierWrites: () => ({ firstSerial: 1, lost: [], atRisk: [] }),
     countLostKeys: () => 0,
     countWrites: () => emptySummary.ledger,
     supervisorActivity: () => ({ isAtWork: false, actedAtUs: -1, advancedAtUs: -1 }),

@@ -1,44 +1,31 @@
 /** Compares the simulation of a remedy with that of doing nothing, and with the other remedies. */
 import type { Effect, RemedyResult } from '../../protocol/Diagnosis.ts';
 import { isHarmful } from '../headline/predictions.ts';
+import { compareLosses, unsafeOf, type Losses } from './compareLosses.ts';
 
 /** The figures of one simulation. */
-export interface Measured extends Omit<RemedyResult, 'remedy' | 'effect' | 'helps' | 'keepsData'> {
+export interface Measured
+  extends Omit<RemedyResult, 'remedy' | 'effect' | 'helps' | 'keepsData'>, Losses {
   /** Whether a master was replaced while writes are at risk. */
   readonly abandonsWrites: boolean;
 }
 
 /** @param hasOutage whether there is an outage at the start of both simulations */
 export function effectOf(own: Measured, waited: Measured, hasOutage: boolean): Effect {
-  const { lostWrites, riskedWrites } = addedLosses(own, waited);
+  const { lostWrites, riskedWrites } = compareLosses(own, waited);
   const isAbandoning = own.abandonsWrites && !waited.abandonsWrites;
   return {
     lostWrites,
-    savedWrites: Math.max(0, waited.lost - own.lost),
+    savedWrites: compareLosses(waited, own).lostWrites,
     riskedWrites,
     recoveredWrites: Math.max(0, Math.min(own.recovered, waited.atRisk - own.atRisk)),
     abandonedWrites: isAbandoning ? own.atRisk - riskedWrites : 0,
     lostKeys: Math.max(0, own.keysLost - waited.keysLost),
     addsMaster: own.addsMaster === true && waited.addsMaster !== true,
     downtimeUs: downtimeOf(own) - downtimeOf(waited),
-    lostAnyway: Math.min(own.newlyLost, waited.newlyLost),
+    lostAnyway: Math.max(0, Math.min(own.newlyLost - lostWrites, waited.newlyLost)),
     recoveryByWaitingUs: hasOutage ? waited.servedAfterUs : null,
   };
-}
-
-type Losses = Pick<RemedyResult, 'lost' | 'atRisk'>;
-
-/** Returns the writes that a simulation loses or endangers, beyond those that doing nothing does. */
-export function addedLosses(
-  own: Losses,
-  waited: Losses,
-): Pick<Effect, 'lostWrites' | 'riskedWrites'> {
-  const lostWrites = Math.max(0, own.lost - waited.lost);
-  return { lostWrites, riskedWrites: Math.max(0, unsafeOf(own) - unsafeOf(waited) - lostWrites) };
-}
-
-function unsafeOf({ lost, atRisk }: Losses): number {
-  return lost + atRisk;
 }
 
 function downtimeOf({ outages }: Measured): number {

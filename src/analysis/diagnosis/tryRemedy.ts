@@ -58,7 +58,7 @@ export function* tryRemedy(
   });
   const { world, eventCount } = watched;
   const measured = measureFuture(incident, watched);
-  const { abandonsWrites, ...figures } = measured;
+  const { abandonsWrites, earlier: _earlier, ...figures } = measured;
   const { newlyLost, newlyAtRisk, keysLost, addsMaster, recovered } = figures;
   const hasOutage = !isFullyServed(engine.observers.availability(at.world));
   const effect = effectOf(measured, waited?.measured ?? measured, hasOutage);
@@ -91,6 +91,7 @@ function measureFuture({ at, measure }: Incident, watched: Observation): Measure
     abandonsWrites: replacesUnsafeMaster(watched),
     keysLost: lostKeys > future.newlyLost + future.atRisk ? lostKeys : 0,
     lost: writes.lost,
+    earlier: at.engine.observers.earlierWrites(at.world, world),
     recovered: Math.max(0, before.lost + before.atRisk - writes.lost - writes.atRisk),
     refusal,
   };

@@ -10,7 +10,7 @@ import type { Engine } from '../../engine/Engine.ts';
 import { hasLightWorkload } from '../IdleSkipper.ts';
 import { measureImpact, type Impact } from '../measureImpact.ts';
 import { serviceOf } from '../serviceOf.ts';
-import { addedLosses } from '../diagnosis/effectOf.ts';
+import { compareCounts } from '../diagnosis/compareLosses.ts';
 import { configOf } from '../diagnosis/Scene.ts';
 import { watchFuture, type Present } from '../watchFuture.ts';
 import { playRun, resumeRun, type Snapshot, type WhatIfRun } from '../WhatIfRun.ts';
@@ -182,7 +182,7 @@ function* lossesBeyondWaiting(present: Settled, own: Losses, watchedUs: number):
     known.get(watchedUs) ??
     (yield* watchFuture(at.engine, present, [], watchedUs, { maySkip })).future;
   waitedOutcomes.set(present, known.set(watchedUs, waited));
-  const { lostWrites, riskedWrites } = addedLosses(
+  const { lostWrites, riskedWrites } = compareCounts(
     { lost: newlyLost, atRisk: newlyAtRisk },
     { lost: waited.newlyLost, atRisk: waited.newlyAtRisk },
   );

@@ -131,6 +131,7 @@ export const chinese: Translated<typeof english> = {
   lostMeanwhile_other: '等待期间会有 {{many}} 次写入丢失。',
   avoidable: '另一项补救措施可以避免这一损失。',
   briefLoses_other: '会丢失 {{many}} 次写入',
+  briefTrades_other: '会丢失 {{many}} 次写入，但保住另外 {{saved}} 次',
   briefDestroys_other: '会丢失 {{many}} 个键',
   briefSplits: '会造成脑裂',
   briefRisks_other: '{{many}} 次写入会有丢失风险',

@@ -64,7 +64,10 @@ function describeData(
 export function describeBriefly(trial: RemedyResult, t: T): string {
   const { effect, servedAfterUs } = trial;
   const { recoveryByWaitingUs: waitedUs, downtimeUs } = effect;
-  if (effect.lostWrites > 0) return t('diagnosis.briefLoses', countOf(effect.lostWrites));
+  if (effect.lostWrites > 0) {
+    const counts = { ...countOf(effect.lostWrites), saved: formatInteger(effect.savedWrites) };
+    return t(effect.savedWrites > 0 ? 'diagnosis.briefTrades' : 'diagnosis.briefLoses', counts);
+  }
   if (effect.lostKeys > 0) return t('diagnosis.briefDestroys', countOf(effect.lostKeys));
   if (effect.addsMaster) return t('diagnosis.briefSplits');
   const atRisk = effect.riskedWrites + effect.abandonedWrites;

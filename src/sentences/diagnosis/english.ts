@@ -152,6 +152,8 @@ export const english = {
   avoidable: 'Another remedy avoids that loss.',
   briefLoses_one: 'loses {{many}} write',
   briefLoses_other: 'loses {{many}} writes',
+  briefTrades_one: 'loses {{many}} write, but saves {{saved}}',
+  briefTrades_other: 'loses {{many}} writes, but saves {{saved}}',
   briefDestroys_one: 'destroys {{many}} key',
   briefDestroys_other: 'destroys {{many}} keys',
   briefSplits: 'causes a split brain',

@@ -71,6 +71,12 @@ const CASES: readonly (readonly [Partial<RemedyResult>, Partial<Effect>, string,
     'This loses 12 acknowledged writes. 3 other writes will be lost with or without this action.',
   ],
   [
+    { lost: 5, newlyLost: 5 },
+    { lostWrites: 5, savedWrites: 12 },
+    'loses 5 writes, but saves 12',
+    'This loses 5 acknowledged writes. This saves 12 writes that would be lost if you waited.',
+  ],
+  [
     { servedAfterUs: 518_000 },
     { downtimeUs: 518_000 },
     'adds 518 ms of downtime',

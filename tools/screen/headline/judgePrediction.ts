@@ -1,7 +1,6 @@
 /** Takes a predicted action in a copy of the run, does nothing in another, and compares the two. */
 import type { Effect, RemedyResult } from '../../../src/protocol/Diagnosis.ts';
 import { OBSERVATION_US } from '../../../src/protocol/Diagnosis.ts';
-import type { WriteStatus } from '../../../src/protocol/Writes.ts';
 import { isInterrupted } from '../evidence/isInterrupted.ts';
 import { EDGE_US } from '../evidence/outages.ts';
 import type { RecordedRun } from '../evidence/RecordedRun.ts';
@@ -25,13 +24,19 @@ function act(run: RecordedRun, { inputs, secondStep }: Prediction): RecordedRun 
     .later(OBSERVATION_US - secondStep.afterUs, ...secondStep.inputs);
 }
 
-/** How many more writes have a status in one run than in the other. */
-function excess(status: WriteStatus, run: RecordedRun, other: RecordedRun): Bounds {
-  const own = run.writes.count(status);
-  const others = other.writes.count(status);
+/** How many writes one continuation of a run loses, and the other does not. */
+function lostOnlyIn(own: RecordedRun, other: RecordedRun, start: RecordedRun): Bounds {
+  const earlier = start.writes.all;
+  const laterLosses = ({ writes }: RecordedRun): Bounds =>
+    writes.count('lost', writes.all.slice(earlier.length));
+  const mayBeLost = earlier.filter((one) => own.writes.statusesOf(one).includes('lost'));
+  const lostInBoth = other.writes.count('lost', mayBeLost).least;
+  const kept = mayBeLost.filter((one) => !other.writes.statusesOf(one).includes('lost'));
+  const ownLater = laterLosses(own);
+  const otherLater = laterLosses(other);
   return {
-    least: Math.max(0, own.least - others.most),
-    most: Math.max(0, own.most - others.least),
+    least: own.writes.count('lost', kept).least + Math.max(0, ownLater.least - otherLater.most),
+    most: mayBeLost.length - lostInBoth + Math.max(0, ownLater.most - otherLater.least),
   };
 }
 
@@ -65,12 +70,12 @@ export function wrongPrediction(prediction: Prediction, run: RecordedRun): Verdi
   return (
     outside(
       effect.lostWrites,
-      excess('lost', acted, waited),
+      lostOnlyIn(acted, waited, run),
       'the number of writes that it loses',
     ) ??
     outside(
       effect.savedWrites,
-      excess('lost', waited, acted),
+      lostOnlyIn(waited, acted, run),
       'the number of writes that it saves',
     ) ??
     outside(lost, acted.writes.count('lost'), 'the number of lost writes after it') ??
@@ -90,7 +95,7 @@ export function wrongPrediction(prediction: Prediction, run: RecordedRun): Verdi
  * its figures may have grown. Whether the action loses writes must not have changed.
  */
 export function wrongOldPrediction(prediction: Prediction, run: RecordedRun): Verdict {
-  const { least, most } = excess('lost', act(run, prediction), run.later(OBSERVATION_US));
+  const { least, most } = lostOnlyIn(act(run, prediction), run.later(OBSERVATION_US), run);
   return prediction.effect.lostWrites > 0
     ? unless(most > 0, 'it now loses no write')
     : unless(least === 0, `it now loses ${least} writes`);
