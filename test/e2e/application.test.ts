@@ -22,7 +22,7 @@ import {
   press,
   runProgram,
 } from './programs.ts';
-import { t } from './strings.ts';
+import { like, t } from './strings.ts';
 import { textFaultsOf } from './textFaults.ts';
 
 test.use({ openDocks: [], viewport: LAPTOP.size });
@@ -57,6 +57,18 @@ test('a link reopens a violation, which leaves an outage visible, marks its line
   await press(page, t('overview.tab'));
   await expect(page.getByTestId('violation')).toBeVisible();
   expect(await textFaultsOf(page)).toEqual([]);
+});
+
+test('the editor explains why an action cannot be repeated in another topology', async ({
+  page,
+}) => {
+  await openPage(page, saleLink(2, ['1 A/2> REPLICAOF 10.0.0.2 6379']));
+  await openEditor(page);
+  await page.getByRole('button', { name: like('program.menu') }).click();
+  await page.getByRole('menu').getByText('Lock', { exact: true }).click();
+  await press(page, 'Redlock');
+  await press(page, t('program.runAgain'));
+  await expect(page.getByRole('alert')).toHaveText(like('compare.error_otherTopology'));
 });
 
 /** `test/sandbox/limits.test.ts` has more programs for each limit. */

@@ -12,6 +12,8 @@ import {
   pause,
 } from './controls.ts';
 import { test } from './fixtures.ts';
+import { PHONE } from './layout/layoutFaults.ts';
+import { t } from './strings.ts';
 
 const CONTROLS =
   'button, a[href], input, select, textarea, summary, [role="button"], [role="slider"], [role="separator"][tabindex]';
@@ -66,4 +68,39 @@ test('a mode keeps its run, whose actions can be undone and redone', async ({ pa
   await chooseMore(page, 'Start with one server');
   await expect(page.getByTestId('node-card')).toHaveCount(1);
   await expect(mode('Replication')).toHaveAttribute('aria-pressed', 'true');
+});
+
+/** Runs in the page. Makes the worker report a rewound run that plays slower than real time. */
+function reportSlowReplay(): void {
+  globalThis.Worker = class extends Worker {
+    constructor(url: string | URL, options?: WorkerOptions) {
+      super(url, options);
+      this.addEventListener(
+        'message',
+        ({ data }: MessageEvent<{ name?: string; payload: object }>) => {
+          if (data.name === 'transport.state')
+            Object.assign(data.payload, { playing: true, behind: true, pace: 0.5, headUs: 60e6 });
+        },
+      );
+    }
+  };
+}
+
+/** Runs in the page. */
+function measureText(element: Element): { left: number; right: number } {
+  const range = document.createRange();
+  range.selectNodeContents(element);
+  const { left, right } = range.getBoundingClientRect();
+  return { left, right };
+}
+
+test('the captions of the clock and the speed are apart on a phone', async ({ page }) => {
+  const measure = (text: string) => page.getByText(text, { exact: true }).evaluate(measureText);
+  await page.setViewportSize(PHONE.size);
+  await page.addInitScript(reportSlowReplay);
+  await openCluster(page);
+
+  const past = await measure(t('topbar.lookingBack'));
+  const slow = await measure(t('topbar.slow'));
+  expect(slow.left - past.right).toBeGreaterThanOrEqual(6);
 });

@@ -77,6 +77,12 @@ test('"How many shards?" first writes data that may not fit', () => {
   );
 });
 
+test('traffic that reads from replicas gets time to drain its queues before it is measured', () => {
+  const startUs = (settings: string) => planRuns(readSettings(BASE, settings), [[]], 1).faultUs;
+
+  expect(startUs('traffic even; read-from both') - startUs('traffic even')).toBe(5_000_000);
+});
+
 test.each(['read-from both', 'server-size full', 'traffic even', 'ttl 5', 'masters 6'])(
   'Compare varies only "%s" in a run whose load was changed, and Many runs can repeat it',
   (setting) => {

@@ -121,5 +121,8 @@ test('version v1beta1 of OT-Container-Kit’s resources is read too', async () =
     'redis.redis.opstreelabs.in/v1beta1',
   );
 
-  expect((await check({ 'db.yaml': text })).findings[0]?.id).toBe('no-failover/db');
+  await expect(check({ 'db.yaml': text })).resolves.toHaveProperty(
+    'findings.0.id',
+    'no-failover/db',
+  );
 });

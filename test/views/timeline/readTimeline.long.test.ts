@@ -138,10 +138,11 @@ describe('in a cluster', () => {
   });
 
   test('the recovery of a partitioned client is not the new master’s first write', () => {
-    const faults = ['3 cut A, client 1 from all, client 2', '16 heal'];
-    const timeline = timelineOf(scriptedRun('instances 2', faults, 20));
+    // A serves both clients at first, so the outage begins later than the failover.
+    const faults = ['3 cut A from all', '3 cut client 1 from A/1', '10 heal'];
+    const timeline = timelineOf(scriptedRun('instances 2', faults, 12));
 
-    expect(marksOf(timeline)[0]).toMatch(/^Writes resume, \+1\d/);
+    expect(marksOf(timeline)[0]).toMatch(/^Writes resume, \+7\./);
   });
 
   test('an ongoing outage begins with its first reason, also if that reason has returned', () => {

@@ -102,3 +102,13 @@ test('a replica shows what its master sent, from the address of the master', () 
   expect(list.text).toContain(` addr=${address} laddr=${s.world.hosts[1]?.ip ?? ''}:`);
   expect(list.text).toMatch(/ flags=M .* cmd=set user=\(superuser\) /);
 });
+
+test('CLIENT KILL matches the link to the master neither by user nor by the listening port', () => {
+  const s = new Servers();
+  s.follow(1, 0);
+  const listening = `${s.world.hosts[1]?.ip ?? ''}:${s.process(1).port}`;
+
+  expect(s.ask(1, 'CLIENT KILL TYPE master USER default')).toBe(0);
+  expect(s.ask(1, `CLIENT KILL TYPE master LADDR ${listening}`)).toBe(0);
+  expect(s.ask(1, 'CLIENT KILL TYPE master')).toBe(1);
+});

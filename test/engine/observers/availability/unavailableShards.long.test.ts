@@ -184,11 +184,11 @@ test('a node that imports a slot does not serve it while the slot has no owner i
     at(6, typed(1, `CLUSTER SETSLOT 5 IMPORTING ${source?.id}`)),
     at(6.1, typed(0, `CLUSTER SETSLOT 5 MIGRATING ${target?.id}`)),
   ];
-  // DELSLOTS leaves the importing mark, and an importing node ignores other nodes' claims.
-  const unassigned = at(6.5, typed(1, 'CLUSTER DELSLOTS 5'));
+  // DELSLOTS clears the importing mark, so it comes first. An importing node ignores other nodes' claims.
+  const unassigned = at(5.999, typed(1, 'CLUSTER DELSLOTS 5'));
 
   expect(play(setup, 8, ...opening).writes).toEqual([]);
-  const run = play(setup, 8, ...opening, unassigned);
+  const run = play(setup, 8, unassigned, ...opening);
 
   expect(run.writes).toEqual([{ shard: 0, reason: 'stuckMigration', node: 0, slots: 1 }]);
   expectConfirmed(run);
