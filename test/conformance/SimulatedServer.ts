@@ -62,7 +62,22 @@ function setupOf(seed: number, config: Readonly<Record<string, string>>): Counte
   };
 }
 
+/** The engine's listeners serve every world of the process, and are never removed. */
+const BY_WORLD = new WeakMap<World, SimulatedServer>();
+
 export class SimulatedServer implements Looking {
+  static readonly #onPropagate: (typeof kit.onPropagate)[number] = (
+    world,
+    _server,
+    db,
+    { argv },
+  ) => {
+    const own = BY_WORLD.get(world);
+    if (own === undefined) return;
+    if (db !== ANY_DATABASE) own.#streamDb = db;
+    own.#propagated.push({ db: own.#streamDb, argv });
+  };
+
   readonly #world: World;
   #server: ServerState;
   #client: Client;
@@ -86,10 +101,9 @@ export class SimulatedServer implements Looking {
     host.wallOffsetUs = Date.now() * 1000 - world.startWallUs;
     runEvents(world, START_US, Infinity);
     this.#server = this.#running();
-    kit.onPropagate.push((_world, _server, db, { argv }) => {
-      if (db !== ANY_DATABASE) this.#streamDb = db;
-      this.#propagated.push({ db: this.#streamDb, argv });
-    });
+    BY_WORLD.set(world, this);
+    if (!kit.onPropagate.includes(SimulatedServer.#onPropagate))
+      kit.onPropagate.push(SimulatedServer.#onPropagate);
     this.#client = this.#connect();
   }
 
