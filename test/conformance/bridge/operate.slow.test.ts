@@ -108,7 +108,12 @@ test('redis-cli --cluster operates twelve nodes under load, and nothing acknowle
   const ends = ['--cluster-from', first, '--cluster-to', eighth];
   await operate('reshard', at(0), ...ends, '--cluster-slots', '300', '--cluster-yes');
   await settle();
-  expect(await operate('rebalance', at(0), '--cluster-use-empty-masters')).toContain('Moving');
+  // Small weights keep the number of moved slots low.
+  const ninth = await idOf(9);
+  const weights = ['--cluster-weight', `${eighth}=0.1`];
+  expect(
+    await operate('rebalance', at(0), ...weights, `${ninth}=0.1`, '--cluster-use-empty-masters'),
+  ).toContain('Moving');
   await settle();
   expect(await operate('info', at(0))).toContain('in 6 masters');
 
@@ -138,8 +143,7 @@ test('redis-cli --cluster operates twelve nodes under load, and nothing acknowle
   source.stop();
 
   // Remove the last added master and its replica.
-  const ninth = await idOf(9);
-  await operate('rebalance', at(0), '--cluster-weight', `${ninth}=0`);
+  await operate('rebalance', at(0), ...weights, `${ninth}=0`);
   await settle();
   await operate('del-node', at(0), ninth);
   members.delete(9);

@@ -89,7 +89,8 @@ const HAZARDS: readonly Hazard[] = [
   },
   {
     name: 'misconf, with a crash during the rewrite',
-    situation: SITUATIONS['misconf (AOF flush)'],
+    // A real server could otherwise finish rewriting these few keys before it is killed.
+    situation: { ...SITUATIONS['misconf (AOF flush)'], directives: ['rdb-key-save-delay 10000'] },
     protection: /min-replicas-to-write 99/,
     verdict: 'loses writes',
     async play(drill) {
