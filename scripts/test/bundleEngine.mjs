@@ -1,6 +1,6 @@
 /**
- * Bundles the engine for the test suites. The bundle loads ten times as fast as the engine's files, and
- * simulates faster, because it gets the same optimizations as the page and the package.
+ * Bundles the engine for the test suites. The bundle loads faster than the engine's files, and
+ * simulates faster too, because it gets the same optimizations as the page and the package.
  * `scripts/typescript/stripTypes.mjs` then replaces each of those files by its exports from the bundle.
  */
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';

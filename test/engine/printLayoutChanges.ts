@@ -15,7 +15,7 @@ const world = createWorld({ ...DEFAULT_RUN, workload }, createTraceSink(false));
 runEvents(world, 5e6, Infinity);
 const different = new Set<string>();
 compare(world, copyWorld(world), '', new Set(), (path) => different.add(path));
-console.log(JSON.stringify([...different]));
+process.stdout.write(JSON.stringify([...different]));
 
 function compare(
   a: unknown,

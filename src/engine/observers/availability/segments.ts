@@ -52,7 +52,8 @@ function splitSegments(
   segments: readonly Segment[],
   allClaims: readonly (readonly number[])[],
 ): readonly Piece[] {
-  const bounds = new Int32Array(allClaims.flat()).toSorted();
+  // `flat` is many times slower, and `--cluster fix` can leave thousands of claims.
+  const bounds = new Int32Array(([] as number[]).concat(...allClaims)).toSorted();
   const pieces: Piece[] = [];
   let at = 0;
   for (const segment of segments)
