@@ -16,13 +16,14 @@ export function listUnended(run: RecordedRun): readonly Operation[] {
   return listOperations(run).filter((_, id) => !ended.has(id));
 }
 
-/** Whether an unfinished reshard or operation asks for slots to move between two nodes. */
+/** Whether a typed command or an unfinished operation asks for slots to move between two nodes. */
 export function isMoveRequested(run: RecordedRun, from: number, to: number): boolean {
   const { now } = run;
   const isTyped = run.inputs.some(({ input }) => {
-    if (input.type !== 'console.command' || !input.argv.includes('reshard')) return false;
-    const named = input.argv.map((word) => now.nodeWithId(word));
-    return String(named.filter((node) => node >= 0)) === String([from, to]);
+    if (input.type !== 'console.command') return false;
+    const named = String(input.argv.map((word) => now.nodeWithId(word)).filter((one) => one >= 0));
+    if (input.argv[0] === 'move-slots') return input.node === from && named === String(to);
+    return input.argv.includes('reshard') && named === String([from, to]);
   });
   const [operation] = listUnended(run);
   if (isTyped || operation === undefined) return isTyped;

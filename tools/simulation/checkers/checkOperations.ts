@@ -48,6 +48,8 @@ function wasDisturbed({ inputs }: RecordedRun, sinceUs: number): boolean {
   );
 }
 
+/** A rejected move leaves its slot open, which the next attempt then reports. */
+const REJECTED_MOVE = /NOREPLICAS|slots are open/;
 /** A fault's failovers and restarts are over after this time. */
 const AFTERMATH_US = 15 * SECOND_US;
 
@@ -60,10 +62,24 @@ function wrongOperation(run: RecordedRun, view: OperationView): Verdict {
   if (missed !== null || wasDisturbed(run, 0)) return missed;
   // The generator does not work out which replicas descend from a node.
   const isExpected =
-    failure === null || failure.reason === 'cycle' || isInterruptedByReplica(run.world, view);
+    failure === null ||
+    failure.reason === 'cycle' ||
+    isInterruptedByReplica(run.world, view) ||
+    (REJECTED_MOVE.test(failure.text) && lacksRequiredReplica(run.at(endedAtUs)));
   return (
     unless(isExpected, `it fails without a fault: ${JSON.stringify(failure)} at ${command}`) ??
     wrongPriorities(run, view)
+  );
+}
+
+/** MIGRATE is a write, so a master rejects it if it requires a replica and the last one was removed. */
+function lacksRequiredReplica(then: Deployment): boolean {
+  const running = then.dataNodes.filter((node) => then.isRunning(node));
+  return running.some(
+    (node) =>
+      then.isMaster(node) &&
+      Number(then.config(node, 'min-replicas-to-write')) > 0 &&
+      !running.some((one) => then.masterOf(one) === node),
   );
 }
 
@@ -87,7 +103,7 @@ function isInterruptedByReplica(world: World, { failure, steps, step }: Operatio
   const failed = steps[step];
   return (
     failed?.kind === 'moveSlots' &&
-    /NOREPLICAS|slots are open/.test(failure?.text ?? '') &&
+    REJECTED_MOVE.test(failure?.text ?? '') &&
     world.servers.some((server) => server && rulesOf(server).replicatesSlotMarks) &&
     world.trace.events.some(
       ({ kind, atUs }) => kind === 'role.replica' && atUs > failed.startedAtUs,
