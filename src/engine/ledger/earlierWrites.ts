@@ -3,7 +3,7 @@ import type { World } from '../kernel/World.ts';
 import { unsafeWrites } from './countWrites.ts';
 import { EntryFlag } from './WriteLog.ts';
 
-/** Of the writes that were acknowledged in `before`, lists those that are not safe in its later state `after`. */
+/** Lists the writes that were acknowledged in `before`, and are not safe in the later state `after`. */
 export function earlierWrites(before: World, after: World): EarlierWrites {
   const { log } = before.ledger;
   const lost: number[] = [];

@@ -46,6 +46,7 @@ export function currentMeter(world: World, server: ServerState): LoadMeter {
 
 function beginSecond(world: World, server: ServerState): LoadMeter {
   const closed = lastSecond(world, server);
+  // The counts are written out, because spreading an object here is slow.
   const open = withCopyLayout<OpenSecond>({
     commands: 0,
     reads: 0,
