@@ -113,7 +113,8 @@ function conformanceProject(
       // Vitest needs a separate group for projects with their own number of workers.
       sequence: { groupOrder: 1 },
       testTimeout: 180_000,
-      hookTimeout: 60_000,
+      // Copying or removing an installed project takes minutes on a slow, busy disk.
+      hookTimeout: 600_000,
     },
   };
 }

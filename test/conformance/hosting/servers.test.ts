@@ -50,7 +50,7 @@ beforeAll(async () => {
     (path) => statSync(join(site, path)).size < 50_000,
   );
   requests = generateRequests(10_000, SEED, files, project);
-}, 300_000);
+});
 afterAll(() => rmSync(project, { recursive: true }));
 
 function get(path: string, headers = '', abort: RawRequest['abort'] = 'never'): RawRequest {

@@ -39,7 +39,7 @@ let builds = 0;
 beforeAll(async () => {
   await createClone(clone);
   createUserProject(project);
-}, 300_000);
+});
 afterAll(() => rmSync(folder, { recursive: true }));
 
 async function run(command: string, cwd: string): Promise<ShellResult> {
