@@ -95,6 +95,7 @@ export class FailoverCases {
         return this.onHeal(event);
       case 'node.started':
         this.scene.down.delete(event.node);
+        this.orderedUs.delete(event.node);
         return;
       case 'node.busy':
         return noteBusy(this.scene.busy, event);
@@ -292,9 +293,12 @@ export class FailoverCases {
   private onWon(event: TraceEvent): void {
     const master = num(event, 'master');
     const one = this.open.get(master);
+    const orderedUs = this.orderedUs.get(event.node) ?? -Infinity;
+    // One command causes one promotion, so the node's next failover is automatic.
+    this.orderedUs.delete(event.node);
     if (one === undefined) return;
     one.won = event;
-    one.isForced = event.atUs - (this.orderedUs.get(event.node) ?? -Infinity) <= MANUAL_US;
+    one.isForced = event.atUs - orderedUs <= MANUAL_US;
     one.accepted.add(event.node);
     this.open.delete(master);
     this.wins.set(event.node, [...(this.wins.get(event.node) ?? []), one]);
