@@ -18,7 +18,16 @@ interface ChunkIndex {
   readonly version: number;
   /** For each history that has a write in the chunk, the number of its acknowledged writes. */
   readonly acked: ReadonlyMap<number, number>;
+  /** For each history, the number of its entries that a slot migration brought. */
+  readonly received: ReadonlyMap<number, number>;
 }
+
+const RECEIVED_KINDS: ReadonlySet<number> = new Set([
+  EntryKind.restore,
+  EntryKind.restoreOver,
+  EntryKind.importKey,
+  EntryKind.importWrite,
+]);
 
 const indexes = new WeakMap<WriteLog, Map<number, ChunkIndex>>();
 
@@ -49,8 +58,22 @@ export class Lineage {
     let count = 0;
     for (const stretch of this.#stretches(false)) {
       const { history, first, last } = stretch;
-      if (isWholeChunk(stretch)) count += this.#indexAt(first).get(history) ?? 0;
+      if (isWholeChunk(stretch)) count += this.#indexAt(first).acked.get(history) ?? 0;
       else for (let at = first; at <= last; at++) if (this.#isAcked(at, history)) count++;
+    }
+    return count;
+  }
+
+  /** Counts the keys, and the writes to them, that other masters have migrated to this dataset. */
+  countReceived(): number {
+    const log = this.#log;
+    let count = 0;
+    for (const stretch of this.#stretches(false)) {
+      const { history, first, last } = stretch;
+      if (isWholeChunk(stretch)) count += this.#indexAt(first).received.get(history) ?? 0;
+      else
+        for (let at = first; at <= last; at++)
+          if (log.historyOf(at) === history && RECEIVED_KINDS.has(log.kind(at))) count++;
     }
     return count;
   }
@@ -74,7 +97,7 @@ export class Lineage {
     const found: number[] = [];
     for (const stretch of this.#stretches(isForward)) {
       const { history, first, last } = stretch;
-      const acked = isWholeChunk(stretch) ? this.#indexAt(first).get(history) : 1;
+      const acked = isWholeChunk(stretch) ? this.#indexAt(first).acked.get(history) : 1;
       if (acked === undefined || (needsAck && acked === 0)) continue;
       for (let step = 0; step <= last - first && found.length < count; step++) {
         const at = isForward ? first + step : last - step;
@@ -113,21 +136,24 @@ export class Lineage {
     return this.#isWrite(serial, history) && this.#log.has(serial, EntryFlag.acked);
   }
 
-  #indexAt(start: number): ChunkIndex['acked'] {
+  #indexAt(start: number): ChunkIndex {
     const log = this.#log;
     const known = indexes.get(log) ?? new Map<number, ChunkIndex>();
     const version = log.versionAt(start);
     const index = known.get(start);
-    if (index?.version === version) return index.acked;
+    if (index?.version === version) return index;
     const acked = new Map<number, number>();
+    const received = new Map<number, number>();
     for (let at = start; at < start + CHUNK_ENTRIES; at++) {
-      if (log.kind(at) !== EntryKind.write) continue;
-      const history = log.historyOf(at);
-      acked.set(history, (acked.get(history) ?? 0) + Number(log.has(at, EntryFlag.acked)));
+      const [kind, history] = [log.kind(at), log.historyOf(at)];
+      if (kind === EntryKind.write)
+        acked.set(history, (acked.get(history) ?? 0) + Number(log.has(at, EntryFlag.acked)));
+      else if (RECEIVED_KINDS.has(kind)) received.set(history, (received.get(history) ?? 0) + 1);
     }
     for (const old of known.keys()) if (old < log.start) known.delete(old);
-    indexes.set(log, known.set(start, { version, acked }));
-    return acked;
+    const fresh = { version, acked, received };
+    indexes.set(log, known.set(start, fresh));
+    return fresh;
   }
 }
 

@@ -1,4 +1,5 @@
 /** Compares the Persistence tab with the node's replies, and its predictions with the keys that a restart loads. */
+import { sum } from 'd3-array';
 import { durabilityView } from '../../../src/engine/index.ts';
 import type { ServerState } from '../../../src/engine/server/ServerState.ts';
 import type { DurabilityView } from '../../../src/protocol/DurabilityView.ts';
@@ -55,15 +56,21 @@ export function judgePersistenceTab(run: RecordedRun, node: number): readonly Ju
   ];
 }
 
-/** The value of an overwritten or migrated key does not show which node applied the write. */
+/**
+ * The value of an overwritten or migrated key does not show which node applied the write, and a key
+ * counts again each time that a migration brings it.
+ */
 function missingCounter(run: RecordedRun, node: number): CountMissing {
   const { writes } = run;
   const own = run.lastServer(node);
-  const clear = writes.all.filter((one) => !writes.isOverwritten(one) && !writes.hasMigrated(one));
-  const held = clear.filter((one) => holds(own, one));
+  const held = writes.all.filter((one) => !writes.isOverwritten(one) && holds(own, one));
+  const unclear = writes.all.filter((one) => writes.isOverwritten(one) || writes.hasMigrated(one));
+  const migrated = sum(run.logged('keys.migrating', 'migration.started'), ({ facts }) =>
+    Number(facts['keys']),
+  );
   return (server) => {
     const least = held.filter((one) => !holds(server, one)).length;
-    return { least, most: least + writes.all.length - clear.length };
+    return { least, most: least + unclear.length + migrated };
   };
 }
 

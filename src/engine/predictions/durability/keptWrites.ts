@@ -11,9 +11,13 @@ import type { ServerState } from '../../server/ServerState.ts';
 import { configurationRefusal } from '../../setup/foreignConfig.ts';
 import { restartFiles, restartSettings, type Medium, type StoredFile } from './restartFiles.ts';
 
-/** Counts the writes that the dataset at `position` has and the one at `other` lacks. */
+/**
+ * Counts the writes that the dataset at `position` has and the one at `other` lacks. A key that a slot
+ * migration brought counts as a write, because its former master no longer has it.
+ */
 export function countMissing({ ledger: { log } }: World, position: number, other: number): number {
-  return new Lineage(log, position, commonPosition(log, position, other)).countAcked();
+  const missing = new Lineage(log, position, commonPosition(log, position, other));
+  return missing.countAcked() + missing.countReceived();
 }
 
 export function loadedPosition(files: readonly StoredFile[] | null): number {

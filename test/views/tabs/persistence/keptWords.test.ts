@@ -112,3 +112,22 @@ test('a sync is offered as a recovery only while the master has the writes', () 
     expect(readNote()).toContain('could erase them');
   }
 });
+
+test.each([
+  ['redis-7.0', 'move slots 15495 to A'],
+  ['valkey-9.1', 'move slots 15495 to A atomically'],
+])('on %s, a snapshot from before "%s" lacks the migrated keys', (server, migration) => {
+  const run = new SupervisedRun(`replicas 0; server ${server}`, 1, (setup) => ({
+    ...setup,
+    workload: NO_WORKLOAD,
+  }));
+  run.wait(3).ask('C', 'SET {a}1 x', 'SET {a}2 x');
+  run.ask('A', 'SET b 1', 'SAVE');
+  expect(readTab(run).kept[1]).toBe('all of its writes');
+
+  run.do(migration).wait(5);
+
+  expect(run.ask('A', 'DBSIZE')).toContain('3');
+  expect(readTab(run).kept[1]).toBe('all but the last 2');
+  expect(run.do('kill A').do('restart A').wait(1).ask('A', 'DBSIZE')).toContain('1');
+});
