@@ -91,6 +91,8 @@ export type CauseFactor =
     }
   /** Nodes run another server than that of the setup. `nodes` is empty if only a rollout changed it. */
   | { readonly kind: 'version'; readonly server: ServerName; readonly nodes: readonly NodeIndex[] }
+  /** The buffers of clients use much of the node's `maxmemory`. */
+  | { readonly kind: 'clientBuffers'; readonly node: NodeIndex }
   /** Clients use a hard-coded address. */
   | { readonly kind: 'fixedAddress' }
   | { readonly kind: 'setting'; readonly name: string; readonly value: string }
@@ -232,6 +234,12 @@ export interface Effect {
   readonly recoveryByWaitingUs: number | null;
 }
 
+/** A directive that a remedy turns off, and what that directive protects. */
+export interface RemovedSafeguard {
+  readonly name: string;
+  readonly protects: 'memory' | 'replication' | 'election' | 'persistence' | 'access';
+}
+
 /** The figures outside `effect` describe the remedy's own simulation, whatever caused them. */
 export interface RemedyResult extends WhatIfOutcome {
   readonly remedy: Remedy;
@@ -240,6 +248,10 @@ export interface RemedyResult extends WhatIfOutcome {
   readonly secondStep?: SecondStep;
   /** Whether the remedy ended the symptom, and no node rejected any of its commands. */
   readonly helps: boolean;
+  /** Present if the outage continues, but affects fewer slots than it does after waiting. */
+  readonly partialRecovery?: { readonly unserved: number; readonly unservedByWaiting: number };
+  /** Present if the remedy turns off a limit or a protection. Such a remedy is never recommended. */
+  readonly removedSafeguard?: RemovedSafeguard;
   /**
    * Whether the remedy keeps all data: it destroys no write and no key, puts no write at risk, and
    * does not replace a master whose writes are at risk. A loss that waiting would also cause counts

@@ -25,6 +25,26 @@ export interface Hotspot {
   readonly share: number;
 }
 
+/** The latest series of writes by real clients that a node rejected with OOM. */
+export interface RejectedWrites {
+  readonly perSecond: number;
+  /** The mean size of a write's arguments. */
+  readonly bytes: number;
+  /** False if the writes would only have replaced values. */
+  readonly addsData: boolean;
+}
+
+/** The memory that the buffers of a node's clients use. */
+export interface ClientBuffers {
+  readonly bytes: number;
+  /** The client whose unread replies are at least half of that memory, if there is one. */
+  readonly largest: {
+    readonly id: number;
+    readonly address: string;
+    readonly command: string;
+  } | null;
+}
+
 export interface NodeLoad {
   readonly node: NodeIndex;
   /** The share of the time for which the main thread was busy, 0..1. */
@@ -35,6 +55,7 @@ export interface NodeLoad {
   readonly memory: MemoryUse;
   /** Whether the node rejects writes with OOM. */
   readonly isFull: boolean;
+  readonly rejectedWrites?: RejectedWrites;
   readonly evictedKeys: number;
   readonly evictionsPerSecond: number;
   readonly staleReadsPerSecond: number;
@@ -84,6 +105,10 @@ export type LoadProblem = { readonly nodes: readonly NodeIndex[] } & (
       readonly kind: 'full' | 'evicting';
       readonly imbalance: Imbalance | null;
       readonly policy: string;
+      /** Present if the policy evicts only keys with a TTL, and the first node has none. */
+      readonly hasNoTtls?: true;
+      /** Present if client buffers use much of the first node's `maxmemory`. */
+      readonly clientBuffers?: ClientBuffers;
     }
   /** The work is repeated. If `isSaturated`, it leaves the node hardly any idle time. */
   | {

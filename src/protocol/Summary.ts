@@ -205,6 +205,8 @@ export interface SentinelWait {
   readonly missing: NodeIndex;
   readonly have: number;
   readonly need: number;
+  /** With the block `commandRefused`, the command that the replica does not accept. */
+  readonly command?: string;
   /** During `odown`, the number of Sentinels that have marked the master SDOWN. */
   readonly suspecting?: number;
   /** During `retry`, whether `untilUs` does not hold for another Sentinel that could be elected. */

@@ -2,9 +2,8 @@
  * Puts a deployment's state, its causes and the tested remedies into words, for output outside the
  * page. The sentences are those of the page's headline and Diagnosis view.
  */
-import { hasOnlyLossyRemedies, recommendedRemedy } from '../analysis/headline/predictions.ts';
+import { drawbackOf, isUseful, recommendedRemedy } from '../analysis/headline/predictions.ts';
 import { unreachable } from '../base/assert.ts';
-import { formatDuration } from '../charts/time/formatTime.ts';
 import {
   currentProblems,
   factsOfSituation,
@@ -25,7 +24,7 @@ import {
   describeFactor,
   describeRemedy,
 } from './diagnosis/diagnosisWords.ts';
-import { describeOutcome } from './diagnosis/effectWords.ts';
+import { describeOutcome, describePassing } from './diagnosis/effectWords.ts';
 import { factsOfCause } from './diagnosis/factsOfCause.ts';
 import { findFailoverCause } from './headline/failoverWords.ts';
 import { describeRestart } from './headline/activityWords.ts';
@@ -41,14 +40,14 @@ import {
   factsOfExposed,
   formatCause,
 } from './headline/warningWords.ts';
-import { adviseRebalance, explainLoad } from './loadRemedies/explainLoad.ts';
+import { adviseOnStalls, adviseRebalance, explainLoad } from './loadRemedies/explainLoad.ts';
 
 export interface Explanation {
   /** The headline, followed by everything else that the page shows about the present state. */
   readonly state: string;
   /** What is wrong now. The list is empty for a healthy deployment. */
   readonly causes: readonly ExplainedCause[];
-  /** The remedies that helped in a what-if simulation, best first. */
+  /** The remedies that helped fully or partly in a what-if simulation, best first. */
   readonly remedies: readonly ExplainedRemedy[];
   /** Other results of the search, and the numbers of lost and at-risk writes. */
   readonly notes: readonly string[];
@@ -70,7 +69,7 @@ export interface ExplainedRemedy {
   readonly cost: string;
   readonly lostWrites: number;
   readonly keepsData: boolean;
-  /** True for at most one remedy, and never for one that loses data. */
+  /** True for at most one remedy, and never for one that loses data or removes a safeguard. */
   readonly isRecommended: boolean;
 }
 
@@ -80,37 +79,26 @@ export interface ExplainedRemedy {
  */
 export function explainWords(situation: Situation, diagnosis: Diagnosis | null, t: T): Explanation {
   const cast = castOf(situation.summary);
-  const isUneven = situation.summary.load.problems.some(
-    (problem) => problem.kind === 'full' && problem.imbalance !== null,
-  );
-  const tested = diagnosis !== null && isUneven ? withoutUnlimitedMemory(diagnosis) : diagnosis;
-  const others = currentProblems(situation, tested).map((problem) => ({
+  const all = currentProblems(situation, diagnosis).map((problem) => ({
     code: problem.code,
     severity: problem.severity,
     ...describeCurrentProblem(problem, cast, t),
   }));
-  const load = explainLoad(situation.summary, t).filter(({ code }) =>
-    others.every((one) => one.code !== code),
-  );
-  const isLoadFirst = others[0]?.code === 'outOfMemory';
+  const load = explainLoad(situation.summary, t);
+  // The measurements of load describe a full server more precisely.
+  const others = all.filter(({ code }) => load.every((one) => one.code !== code));
+  const isLoadFirst = all[0]?.code === 'outOfMemory';
   return {
     state: describeState(situation, cast, t),
     causes: isLoadFirst ? [...load, ...others] : [...others, ...load],
-    remedies: tested === null ? [] : explainRemedies(tested, cast, t),
+    remedies: diagnosis === null ? [] : explainRemedies(diagnosis, cast, t),
     notes: [
       ...notesOn(situation.summary, diagnosis, t),
       ...adviseRebalance(situation, t),
+      ...adviseOnStalls(situation, t),
       ...(load.length > 0 ? [t('loadRemedies.untested')] : []),
     ],
   };
-}
-
-/** Removing the limit does not spread uneven data, and lets one master exhaust its machine's memory. */
-function withoutUnlimitedMemory(diagnosis: Diagnosis): Diagnosis {
-  const trials = diagnosis.trials.filter(
-    ({ remedy }) => !(remedy.kind === 'set' && remedy.name === 'maxmemory' && remedy.value === '0'),
-  );
-  return { ...diagnosis, trials };
 }
 
 /** @param isTwin true for the twin of a real deployment, which does not know how long an outage has lasted */
@@ -174,10 +162,11 @@ function describeStall(rollout: RolloutReport, cast: Cast, t: T): string {
 }
 
 function describeWaitingFailover(
-  { failover, wait, voteless, isClusterDown }: Extract<CurrentProblem, { kind: 'failover' }>,
+  problem: Extract<CurrentProblem, { kind: 'failover' }>,
   cast: Cast,
   t: T,
 ): ProblemWords {
+  const { failover, wait, voteless, isClusterDown, needsCoverage } = problem;
   const about = { names: formatNames(voteless, cast.nameOf, t), count: voteless.length };
   const title = joinSentences([
     // Unlike the headline, a finding has no sentence before it that reports the outage.
@@ -189,7 +178,7 @@ function describeWaitingFailover(
   ]);
   const obstacle = findFailoverCause(failover, cast.nameOf);
   const fix = obstacle === null ? '' : adviceFor(t, obstacle.id, obstacle.facts);
-  return { title, detail: '', fix };
+  return { title, detail: needsCoverage ? t('diagnosis.needsCoverage') : '', fix };
 }
 
 function describeLastingSymptom(diagnosis: Diagnosis, { nameOf }: Cast, t: T): ProblemWords {
@@ -212,16 +201,14 @@ export function explainRemedies(
   t: T,
 ): readonly ExplainedRemedy[] {
   const best = recommendedRemedy(diagnosis);
-  return [...diagnosis.trials, ...diagnosis.repairs]
-    .filter(({ helps }) => helps)
-    .map((trial) => ({
-      title: describeRemedy(trial.remedy, nameOf, t),
-      commands: describeCommands(trial, nameOf, t),
-      cost: describeOutcome(trial, t),
-      lostWrites: trial.effect.lostWrites,
-      keepsData: trial.keepsData && trial.hasUnavoidableLoss !== true,
-      isRecommended: trial === best,
-    }));
+  return [...diagnosis.trials, ...diagnosis.repairs].filter(isUseful).map((trial) => ({
+    title: describeRemedy(trial.remedy, nameOf, t),
+    commands: describeCommands(trial, nameOf, t),
+    cost: describeOutcome(trial, t),
+    lostWrites: trial.effect.lostWrites,
+    keepsData: trial.keepsData && trial.hasUnavoidableLoss !== true,
+    isRecommended: trial === best,
+  }));
 }
 
 function notesOn({ ledger }: RunSummary, diagnosis: Diagnosis | null, t: T): readonly string[] {
@@ -232,13 +219,12 @@ function notesOn({ ledger }: RunSummary, diagnosis: Diagnosis | null, t: T): rea
     );
   if (diagnosis === null) return unsafe;
   const { trials, passesAfterUs, untried } = diagnosis;
-  const passes = t('diagnosis.passes', { length: formatDuration(passesAfterUs) });
+  const drawback = drawbackOf(diagnosis);
+  const passes = describePassing(passesAfterUs, t);
   return [
     ...(passesAfterUs >= 0 ? [t('diagnosis.unexplained', { symptom: passes })] : []),
-    ...(trials.length > 0 && !trials.some(({ helps }) => helps)
-      ? [t('diagnosis.nothingHelps')]
-      : []),
-    ...(hasOnlyLossyRemedies(diagnosis) ? [t('diagnosis.onlyLossy')] : []),
+    ...(trials.length > 0 && !trials.some(isUseful) ? [t('diagnosis.nothingHelps')] : []),
+    ...(drawback === null ? [] : [t(`diagnosis.only_${drawback}`)]),
     ...(untried > 0 ? [t('diagnosis.untried', { count: untried })] : []),
     ...unsafe,
   ];

@@ -157,6 +157,11 @@ const CAUSE_CHECKS: Checks<CauseClaim> = {
         !now.isMaster(node),
       'it was not selected, or is a master',
     ),
+  commandRefused: ({ run, now, node }) =>
+    unless(
+      run.logged('+selected-slave').length > 0 && !now.isMaster(node),
+      'no replica was selected, or it is a master',
+    ),
   emptyReplica: hasNotSynced,
   waitingRetry: (claim) =>
     unless(

@@ -49,6 +49,13 @@ const failedWith = (reason: string): Check =>
     run.logged('repl.failed').some((one) => one.node === node && one.facts['reason'] === reason),
   );
 
+const isAtMaxclients: Check = ({ now, node, need }) => {
+  const info = now.info(node);
+  const fields = ['connected_clients', 'connected_slaves', 'cluster_connections'];
+  const connections = fields.reduce((sum, field) => sum + Number(info[field] ?? 0), 0);
+  return unless(connections >= need, `it has only ${connections} connections`);
+};
+
 const hasWrongPassword = outOfSync(
   (now, node, master) => now.config(node, 'masterauth') !== now.config(master, 'requirepass'),
 );
@@ -154,6 +161,11 @@ export const PROBLEM_CHECKS: Checks<CauseClaim> = {
   streamStalled: outOfSync(
     (_, __, ___, run) => run.logged('fault.cut', 'fault.lossy', 'fault.powerCut').length > 0,
   ),
+  connectPending: outOfSync(
+    (now, node, master) => !now.isLinkUp(node) && now.areConnected(node, master),
+  ),
+  connectionLimit: isAtMaxclients,
+  sentinelConnectionLimit: isAtMaxclients,
   noAuthPass: ({ now }) =>
     unless(
       now.dataNodes.some((node) => Boolean(now.latest(node).config(node, 'requirepass'))),

@@ -25,6 +25,13 @@ export function runOn(nodes: readonly NodeIndex[], line: string): readonly Propo
   return [{ remedy: { kind: 'command', line, nodes }, inputs }];
 }
 
+export function restart(nodes: readonly NodeIndex[]): Proposal {
+  return {
+    remedy: { kind: 'restart', nodes },
+    inputs: nodes.map((node) => ({ type: 'node.restart', node, files: 'kept' })),
+  };
+}
+
 export function setEverywhere(name: string, value: string, { servers }: Scene): Proposal {
   const inputs = servers.map((node) => consoleCommand(node, configSet(name, value)));
   return { remedy: { kind: 'set', name, value }, inputs };

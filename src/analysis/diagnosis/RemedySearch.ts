@@ -4,6 +4,7 @@
  */
 import type { RemedyResult } from '../../protocol/Diagnosis.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
+import { isRecommendable } from '../headline/predictions.ts';
 import type { Steps } from '../Sandbox.ts';
 import { withoutRejected } from './withoutRejected.ts';
 import { losesOnlyTheUnavoidable, withAvoidableLoss } from './effectOf.ts';
@@ -16,6 +17,7 @@ import {
   remediesOf,
   type Findings,
 } from './remediesOf.ts';
+import { findRemovedSafeguard } from './removedSafeguard.ts';
 import { runBudget } from './runBudget.ts';
 import { sceneOf, type Scene } from './Scene.ts';
 import { tryRemedy, type Incident, type Trial } from './tryRemedy.ts';
@@ -112,7 +114,7 @@ export class RemedySearch {
     const waited = yield* this.wait();
     const isInert = ({ stateKey }: Trial): number => Number(stateKey === waited.stateKey);
     const firsts = this.trials
-      .filter(({ result }) => result.inputs.length > 0 && result.refusal === '')
+      .filter(({ result }) => mayBeStep(result) && result.refusal === '')
       .toSorted((a, b) => isInert(a) - isInert(b));
     let left = Math.min(this.budget, Math.max(2, Math.floor(PAIR_EVENTS_MAX / waited.eventCount)));
     for (const afterUs of WAITS_US)
@@ -122,7 +124,7 @@ export class RemedySearch {
         if (between === null) continue;
         const scene = this.sceneAt(between);
         const all = [...remediesOf(scene, findings), ...fallbacksOf(scene, findings)];
-        const seconds = distinct(all, [first]).filter(({ inputs }) => inputs.length > 0);
+        const seconds = distinct(all, [first]).filter(mayBeStep);
         left -= yield* this.trySeconds(first, between, seconds, Math.min(left, SECOND_STEPS_MAX));
         if (this.solution()) return;
       }
@@ -193,9 +195,9 @@ export class RemedySearch {
       : sandbox;
   }
 
-  /** The best remedy so far, if it helps and keeps the data. */
+  /** The best remedy so far that can be recommended. */
   private solution(): Trial | undefined {
-    return rankTrials(this.trials).find(({ result }) => result.helps && result.keepsData);
+    return rankTrials(this.trials).find(({ result }) => isRecommendable(result));
   }
 
   /** Stops blaming the remedies for a loss that neither waiting nor any of them reduces. */
@@ -211,4 +213,9 @@ export class RemedySearch {
   private sceneAt({ engine, world }: Snapshot): Scene {
     return sceneOf(world, this.setup, engine.observers);
   }
+}
+
+/** A pair of steps is only worth testing if it could be recommended. */
+function mayBeStep(proposal: Proposal): boolean {
+  return proposal.inputs.length > 0 && findRemovedSafeguard(proposal) === null;
 }

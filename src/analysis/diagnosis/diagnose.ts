@@ -5,8 +5,8 @@
  * (`RemedySearch`).
  */
 import type { ExternalClientCause } from '../../protocol/causes/causes.table.ts';
-import type { Diagnosis, Symptom } from '../../protocol/Diagnosis.ts';
-import type { ActiveCause } from '../../protocol/Summary.ts';
+import type { Cause, Diagnosis, Symptom } from '../../protocol/Diagnosis.ts';
+import type { ActiveCause, RunSummary } from '../../protocol/Summary.ts';
 import type { Engine, EngineWorld } from '../../engine/Engine.ts';
 import { situationKeyOf } from '../headline/predictions.ts';
 import { situationOf } from '../headline/Situation.ts';
@@ -18,6 +18,7 @@ import { operatorChanges } from './operatorChanges.ts';
 import { RemedySearch } from './RemedySearch.ts';
 import { repairsOf } from './repairs.ts';
 import { sceneOf } from './Scene.ts';
+import { standInWorkload } from './standInWorkload.ts';
 import type { Sandbox, Steps } from '../Sandbox.ts';
 import { playRun, type WhatIfRun } from '../WhatIfRun.ts';
 import { tryClientFixes } from './tryClientFixes.ts';
@@ -55,23 +56,31 @@ export function* diagnose(
     atUs,
     situationKey: situationKeyOf(situationOf(now)),
   };
-  const measure = measureImpact(run.setup, now);
+  const summary = now.summarize();
+  const measure = measureImpact(run.setup, now, summary);
   const refused = measure.unserved > 0 ? undefined : refusedProgram(engine, now.world);
   if (refused !== undefined)
     return report({
       ...known,
       ...(yield* diagnoseExternalClient(engine, run, now.world, refused)),
     });
-  if (needsRealTraffic(run, now, measure)) return report({ ...known, isComplete: true });
-  const isLight = hasLightWorkload(run);
+  const start = needsRealTraffic(run, summary, measure) ? null : withStandIns(run, now, summary);
+  if (start === null) return report({ ...known, isComplete: true });
+  const isLight = hasLightWorkload(run) && start === now;
   const maySkip = isLight && !symptomsIn(measure).slice(0, 1).some(isLoadDependent);
   const later = yield* runAhead(now.fork(), atUs + AHEAD_US, maySkip);
   const measureLater = measureImpact(run.setup, later);
-  const symptom = lastingSymptom(measure, measureLater);
-  const incident = { at: now, measure, symptom, maySkip: isLight && symptom?.kind !== 'flapping' };
+  const loaded = start === now ? null : yield* runAhead(start.fork(), later.nowUs, false);
+  const symptom = lastingSymptom(measure, loaded ? measureImpact(run.setup, loaded) : measureLater);
+  const incident = {
+    at: start,
+    measure,
+    symptom,
+    maySkip: isLight && symptom?.kind !== 'flapping',
+  };
   if (symptom === null) return report({ ...known, ...(yield* diagnoseTransient(run, incident)) });
   report({ ...known, symptom });
-  const cause = yield* findCause(engine, {
+  const replays = {
     run,
     played: { end: later, snapshots },
     measure: measureLater,
@@ -79,7 +88,11 @@ export function* diagnose(
     trials: runBudget(engine.observers.nodeCount(now.world)),
     atUs,
     maySkip: maySkip && !isLoadDependent(symptom),
-  });
+  };
+  // The replays have no stand-ins, so they cannot explain a symptom that lasts only with them.
+  const isReplayable = amountOf(measureLater, symptom) > 0;
+  const cause =
+    crowdedBuffers(symptom, summary) ?? (isReplayable ? yield* findCause(engine, replays) : null);
   const found = { ...known, symptom, cause };
   const search = new RemedySearch(incident, run.setup, (part) => report({ ...found, ...part }));
   yield* search.run({ symptom, cause, changes: yield* operatorChanges(engine, run, snapshots) });
@@ -90,12 +103,29 @@ export function* diagnose(
  * Real clients send nothing in a what-if simulation. A full-sync loop that their writes cause would
  * therefore seem to end, whatever is tried.
  */
-function needsRealTraffic({ setup }: WhatIfRun, now: Sandbox, measure: Impact): boolean {
+function needsRealTraffic({ setup }: WhatIfRun, { causes }: RunSummary, measure: Impact): boolean {
   const kind = symptomsIn(measure)[0]?.kind;
   if (setup.live === undefined || (kind !== 'flapping' && kind !== 'unreplicated')) return false;
-  return now
-    .summarize()
-    .causes.some(({ id }) => id === 'outputOverflow' || id === 'repeatedOverflow');
+  return causes.some(({ id }) => id === 'outputOverflow' || id === 'repeatedOverflow');
+}
+
+/** Returns the state from which remedies are tested, or null if the real clients' writes are too heavy. */
+function withStandIns({ setup }: WhatIfRun, now: Sandbox, summary: RunSummary): Sandbox | null {
+  const hasOnlyRealClients = setup.live !== undefined && summary.clients.clients === 0;
+  const workload = hasOnlyRealClients ? standInWorkload(summary) : null;
+  if (workload === null) return now;
+  if (workload === 'tooHeavy') return null;
+  const start = now.fork();
+  start.apply({ type: 'workload.set', workload });
+  return start;
+}
+
+/** A replay without `maxmemory` would blame that limit, although a client's buffer would fill any limit. */
+function crowdedBuffers({ answer }: Symptom, { load }: RunSummary): Cause | null {
+  const [node] = load.problems.find((problem) => 'clientBuffers' in problem)?.nodes ?? [];
+  if (node === undefined || answer !== 'OOM') return null;
+  const named = [{ kind: 'clientBuffers', node } as const];
+  return { named, chain: named };
 }
 
 /** Whether the magnitude of a symptom depends on how long the clients keep writing. */

@@ -28,19 +28,15 @@ const EFFORT_S: Readonly<Record<Exclude<Remedy['kind'], 'sequence'>, number>> = 
   revertAll: 20,
 };
 
-/**
- * Stopgaps, which help but create a new problem: serving with missing slots, or granting a user all
- * permissions.
- */
-const STOPGAP = /^(?:cluster-require-full-coverage|ACL SETUSER)/;
+/** A setting that helps, but lets a cluster serve with missing slots. */
+const STOPGAP = 'cluster-require-full-coverage';
 const STOPGAP_S = 5;
 /** The cost of each replica that a remedy leaves without a link to its running master. */
 const DETACHED_S = 15;
 
 function effortOf(remedy: Remedy): number {
   if (remedy.kind === 'sequence') return effortOf(remedy.first) + effortOf(remedy.second);
-  const words = remedy.kind === 'set' ? remedy.name : remedy.kind === 'command' ? remedy.line : '';
-  return STOPGAP.test(words) ? STOPGAP_S : EFFORT_S[remedy.kind];
+  return remedy.kind === 'set' && remedy.name === STOPGAP ? STOPGAP_S : EFFORT_S[remedy.kind];
 }
 
 /** The criteria by which remedies are compared, most important first. Lower values are better. */
@@ -49,7 +45,9 @@ function criteriaOf({ result, detached }: Trial): readonly number[] {
   const destroyed = Math.max(newlyLost, keysLost);
   return [
     Number(!helps),
+    Number(result.partialRecovery === undefined),
     Number(!keepsData),
+    Number(result.removedSafeguard !== undefined),
     destroyed + atRisk,
     destroyed,
     // Fractions of a second depend on the timing of the clients' retries, and not on the remedy.

@@ -7,13 +7,14 @@ import { withoutFixedAddress } from '../../protocol/RunSetup.ts';
 import type { WorldInput, SettingInput } from '../../protocol/WorldInput.ts';
 import { clusterRemedies, reattachInCluster } from './clusterRemedies.ts';
 import { configSet, ALL_PERMISSIONS, consoleCommand, USER } from './consoleCommands.ts';
-import { distinct, FEW, runOn, setEverywhere, WAIT, type Proposal } from './Proposal.ts';
-import { repairsOf, restart, undoAll } from './repairs.ts';
+import { distinct, FEW, restart, runOn, setEverywhere, WAIT, type Proposal } from './Proposal.ts';
+import { repairsOf, undoAll } from './repairs.ts';
 import { reattachReplicas, replicationRemedies } from './replicationRemedies.ts';
 import { revertOf, type OperatorChange } from './revertOf.ts';
 import type { Scene } from './Scene.ts';
 import { directivesOf, settingInstead } from './settingCandidates.ts';
 import { versionRemedies } from './versionRemedies.ts';
+import { unavailableNow } from '../outcome.ts';
 import { settingIn } from '../withSettingsInSetup.ts';
 import { settingOf } from '../compare/differences.ts';
 import { isDetectionTimeout, SENTINEL_DEFAULTS } from '../../formats/setup/sharedSettings.ts';
@@ -35,9 +36,17 @@ export function remediesOf(scene: Scene, findings: Findings): readonly Proposal[
     ...factors.flatMap((one) => remediesFor(one, scene, findings)),
     ...undoAll(scene, []),
     ...repairsOf(scene),
-    ...(scene.isCluster ? clusterRemedies(scene, symptom) : replicationRemedies(scene, symptom)),
+    ...topologyRemedies(scene, symptom),
   ];
   return distinct([likeliest, WAIT, ...others]);
+}
+
+function topologyRemedies(scene: Scene, symptom: Symptom): readonly Proposal[] {
+  const unavailable = unavailableNow(scene.summary.availability);
+  // After a failover, real clients would fill the new master's connections, which no simulation shows.
+  if (unavailable.length > 0 && unavailable.every(({ reason }) => reason === 'maxClients'))
+    return [];
+  return scene.isCluster ? clusterRemedies(scene, symptom) : replicationRemedies(scene, symptom);
 }
 
 /**

@@ -4,13 +4,14 @@ import { FAULT_ROWS } from '../../protocol/faults/faults.table.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { nodesAtRisk } from '../../protocol/servers/nodesAtRisk.ts';
 import type { NodeIndex, WorldInput } from '../../protocol/WorldInput.ts';
-import { FEW, type Proposal } from './Proposal.ts';
+import { limitRemedies } from './limitRemedies.ts';
+import { FEW, restart, type Proposal } from './Proposal.ts';
 import type { Scene } from './Scene.ts';
 import { versionRemedies } from './versionRemedies.ts';
 
-/** Proposes undoing each active fault, and ending the risks of mixed versions. */
+/** Proposes undoing each active fault, and ending the risks of mixed versions and of reached limits. */
 export function repairsOf(scene: Scene): readonly Proposal[] {
-  return [...versionRemedies(scene), ...restarts(scene), ...undos(scene)];
+  return [...versionRemedies(scene), ...restarts(scene), ...undos(scene), ...limitRemedies(scene)];
 }
 
 /**
@@ -24,13 +25,6 @@ export function undoAll(scene: Scene, reverts: readonly Proposal[]): readonly Pr
   if (all.length < 2) return [];
   const kind = reverts.length > 0 ? 'revertAll' : 'undoAll';
   return [{ remedy: { kind }, inputs: all.flatMap(({ inputs }) => inputs) }];
-}
-
-export function restart(nodes: readonly NodeIndex[]): Proposal {
-  return {
-    remedy: { kind: 'restart', nodes },
-    inputs: nodes.map((node) => ({ type: 'node.restart', node, files: 'kept' })),
-  };
 }
 
 function restarts(scene: Scene): readonly Proposal[] {

@@ -7,9 +7,12 @@ import { isFullyServed } from '../outcome.ts';
 import { effectOf, type Measured } from './effectOf.ts';
 import { stateKeyOf } from '../IdleSkipper.ts';
 import { hasReplica } from '../measureImpact.ts';
+import { listCrowdedNodes } from './limitRemedies.ts';
 import type { Proposal } from './Proposal.ts';
+import { findRemovedSafeguard } from './removedSafeguard.ts';
 import { detachedReplicas } from './Scene.ts';
 import type { Steps } from '../Sandbox.ts';
+import { serviceOf } from '../serviceOf.ts';
 import type { Snapshot } from '../WhatIfRun.ts';
 import { watchFuture, type Present, type Observation } from '../watchFuture.ts';
 
@@ -37,6 +40,8 @@ export interface Trial {
   readonly measured: Measured;
   /** Number of replicas that end up without a link to their running master. */
   readonly detached: number;
+  /** Number of slots that are not served at the end. */
+  readonly unserved: number;
   /** A fingerprint of the final state. */
   readonly stateKey: string;
   readonly eventCount: number;
@@ -64,20 +69,47 @@ export function* tryRemedy(
   const effect = effectOf(measured, waited?.measured ?? measured, hasOutage);
   const settledUs = at.nowUs + (secondStep?.afterUs ?? 0) + SETTLING_US;
   const isHarmless = addsMaster !== true && !abandonsWrites && !isHarmful(effect);
+  const { unserved } = serviceOf(engine, world);
+  const removedSafeguard = findRemovedSafeguard(proposal);
   const result = {
     ...figures,
     ...steps,
+    ...(figures.refusal === '' && creditPartialRecovery(incident, unserved, waited)),
+    ...(removedSafeguard && { removedSafeguard }),
     remedy,
     effect,
     helps:
       figures.servedAfterUs >= 0 &&
       figures.refusal === '' &&
       !failsByVersion(at, proposal, watched) &&
+      !staysCrowded(at, proposal, watched) &&
       isEnded(incident, watched, recovered, settledUs),
     keepsData: newlyLost + newlyAtRisk + keysLost === 0 && isHarmless,
   };
   const detached = detachedReplicas(engine.observers.serviceStatusOf(world)).length;
-  return { result, measured, detached, stateKey: stateKeyOf(engine, world), eventCount };
+  return { result, measured, detached, unserved, stateKey: stateKeyOf(engine, world), eventCount };
+}
+
+function creditPartialRecovery(
+  { measure }: Incident,
+  unserved: number,
+  waited: Trial | null,
+): Pick<RemedyResult, 'partialRecovery'> {
+  const unservedByWaiting = waited?.unserved ?? 0;
+  const isPartial = unserved > 0 && unserved < Math.min(measure.unserved, unservedByWaiting);
+  return isPartial ? { partialRecovery: { unserved, unservedByWaiting } } : {};
+}
+
+/** Whether the remedy changes a node whose connections or client buffers are still at a limit afterwards. */
+function staysCrowded(at: Snapshot, { inputs }: Proposal, { world }: Observation): boolean {
+  const { observers } = at.engine;
+  const changed = listCrowdedNodes(observers.summarize(at.world, [])).filter((node) =>
+    inputs.some(
+      (input) => input.type === 'setting.set' || ('node' in input && input.node === node),
+    ),
+  );
+  if (changed.length === 0) return false;
+  return listCrowdedNodes(observers.summarize(world, [])).some((node) => changed.includes(node));
 }
 
 function measureFuture({ at, measure }: Incident, watched: Observation): Measured {

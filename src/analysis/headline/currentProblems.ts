@@ -26,6 +26,8 @@ type ProblemDetails =
       /** The running masters that have no vote, because they own no slots. */
       readonly voteless: readonly number[];
       readonly isClusterDown: boolean;
+      /** Whether the other masters reject requests because they require full coverage. */
+      readonly needsCoverage: boolean;
     }
   | { readonly kind: 'cause'; readonly cause: ActiveCause; readonly isOfVersions: boolean }
   | { readonly kind: 'hazard'; readonly hazard: Headline['hazards'][number] }
@@ -105,14 +107,18 @@ const RESTART_CODES: Partial<Record<RestartNote['state'], string>> = {
 
 function unsafeStates(facts: HeadlineFacts, headline: Headline): readonly CurrentProblem[] {
   const { hazards, rollout, versionWarnings } = headline;
-  const { ledger, lagging } = facts.summary;
+  const { ledger, lagging, causes } = facts.summary;
+  const hasFullSentinel = causes.some(({ id }) => id === 'sentinelConnectionLimit');
   const warn = (code: string, details: ProblemDetails): CurrentProblem => ({
     code,
     severity: 'warning',
     ...details,
   });
   return [
-    ...hazards.map((hazard) => warn(hazard.id, { kind: 'hazard', hazard })),
+    ...hazards
+      // The cause has the right advice for a Sentinel that is reachable but full.
+      .filter(({ id }) => id !== 'noSentinelReachable' || !hasFullSentinel)
+      .map((hazard) => warn(hazard.id, { kind: 'hazard', hazard })),
     ...versionWarnings.map((warning) => warn(warning.id, { kind: 'version', warning })),
     ...exposedMasters(facts.summary).map((exposed) =>
       warn(exposed.id, { kind: 'exposed', exposed }),
@@ -146,6 +152,7 @@ function waitingFailover(facts: HeadlineFacts, { failover }: Headline): readonly
       wait,
       voteless,
       isClusterDown: isClusterDown(facts.summary.availability),
+      needsCoverage: facts.summary.causes.some(({ id }) => id === 'slotsUncovered'),
     },
   ];
 }

@@ -12,7 +12,14 @@ export type LoadCause =
   | 'eviction'
   | 'staleReads';
 
-/** The cause of a problem, which selects its advice and is its code in EXPLAIN. */
+/** Selects a problem's explanation and advice, which can be more specific than its cause. */
+export function loadReason(problem: LoadProblem): LoadCause | 'clientBuffers' | 'noTtls' {
+  const cause = loadCause(problem);
+  if ('clientBuffers' in problem) return 'clientBuffers';
+  return 'hasNoTtls' in problem && cause === 'outOfMemory' ? 'noTtls' : cause;
+}
+
+/** The cause of a problem, which is its code in EXPLAIN. */
 export function loadCause(problem: LoadProblem): LoadCause {
   if (problem.kind === 'staleReads') return 'staleReads';
   if (problem.kind === 'slow') return 'slowCommands';

@@ -66,21 +66,38 @@ export function needsRemedy(diagnosis: Diagnosis | null): boolean {
   return hasLastingSymptom(diagnosis) && kind !== undefined && ACUTE.has(kind);
 }
 
+/** Whether a remedy helps, keeps the data and removes no safeguard. */
+export function isRecommendable({ helps, keepsData, removedSafeguard }: RemedyResult): boolean {
+  return helps && keepsData && removedSafeguard === undefined;
+}
+
+/** Whether a remedy ends the symptom, or restores service for some of the slots. */
+export function isUseful({ helps, partialRecovery }: RemedyResult): boolean {
+  return helps || partialRecovery !== undefined;
+}
+
 /**
- * Returns the remedy to recommend, or null if there is none. A remedy that loses data is never
- * recommended. While the search is running, neither is one that leaves writes at risk, because a
- * later result may save them.
+ * Returns the remedy to recommend, or null if there is none. While the search is running, a remedy
+ * that leaves writes at risk is not recommended, because a later result may save them.
  */
 export function recommendedRemedy({ trials, isComplete }: Diagnosis): RemedyResult | null {
   const [best] = trials;
-  if (best?.helps !== true || !best.keepsData) return null;
+  if (best === undefined || !isRecommendable(best)) return null;
   return isComplete || best.atRisk === 0 ? best : null;
 }
 
-/** Whether the search has finished, and every remedy that helped loses data or leaves it at risk. */
-export function hasOnlyLossyRemedies({ trials, isComplete }: Diagnosis): boolean {
-  const helpful = trials.filter(({ helps }) => helps);
-  return isComplete && helpful.length > 0 && helpful.every(({ keepsData }) => !keepsData);
+/**
+ * Why a finished search recommends none of its useful remedies: they lose data or leave it at risk,
+ * they remove a safeguard, or they restore only some slots. Returns null in every other case.
+ */
+export function drawbackOf({
+  trials,
+  isComplete,
+}: Diagnosis): 'lossy' | 'unguarded' | 'partial' | null {
+  const [best] = trials;
+  if (!isComplete || best === undefined || !isUseful(best) || isRecommendable(best)) return null;
+  if (!best.helps) return 'partial';
+  return best.keepsData ? 'unguarded' : 'lossy';
 }
 
 /** Returns the worst single failure that leaves slots unserved, or null if none is known. */

@@ -2,7 +2,13 @@
 import type { Diagnosis, Remedy, RemedyResult } from '../../protocol/Diagnosis.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { Headline } from './headline.ts';
-import { isCurrent, hasLastingSymptom, needsRemedy, recommendedRemedy } from './predictions.ts';
+import {
+  isCurrent,
+  isRecommendable,
+  hasLastingSymptom,
+  needsRemedy,
+  recommendedRemedy,
+} from './predictions.ts';
 import type { Situation } from './Situation.ts';
 import type { Suggestion } from './suggestions.ts';
 
@@ -124,7 +130,9 @@ function versionFix(
   { trials, repairs }: Diagnosis,
 ): RemedyResult | null {
   const isWarned = (node: NodeIndex): boolean => warnings.some(({ nodes }) => nodes.includes(node));
-  const isFix = ({ remedy, helps, keepsData }: RemedyResult): boolean =>
-    helps && keepsData && remedy.kind === 'restartAs' && remedy.nodes.some(isWarned);
+  const isFix = (trial: RemedyResult): boolean =>
+    isRecommendable(trial) &&
+    trial.remedy.kind === 'restartAs' &&
+    trial.remedy.nodes.some(isWarned);
   return [...trials, ...repairs].find(isFix) ?? null;
 }

@@ -3,6 +3,7 @@
  * reads. The search then works on copies, while the simulation continues.
  */
 import type { WhatIfRun } from '../../analysis/WhatIfRun.ts';
+import { listCrowdedNodes } from '../../analysis/diagnosis/limitRemedies.ts';
 import { ongoingOutage } from '../../analysis/headline/downtime.ts';
 import { situationOf, type Situation } from '../../analysis/headline/Situation.ts';
 import { isUp } from '../../analysis/headline/headlineNodes.ts';
@@ -55,7 +56,7 @@ function needsSearch(live: LiveWorld, { summary, nodes }: Situation): boolean {
   return (
     hasUnsafeState(summary) ||
     (ongoingOutage(availability) !== null && !isSaturated(summary)) ||
-    causes.length > 0 ||
+    causes.length + listCrowdedNodes(summary).length > 0 ||
     faults.length + nodeFaults.length + openSlots.length + ledger.lost + ledger.atRisk > 0 ||
     !nodes.every(({ state }) => isUp(state)) ||
     (!isSaturated(summary) && live.whyUnsettled() !== null)

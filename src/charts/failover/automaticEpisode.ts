@@ -98,6 +98,7 @@ function blockedUnderSentinel({ waitingFor, quorum }: SentinelFailover): PhaseNa
     case 'noGoodReplica':
       return 'choose';
     case 'orderRefused':
+    case 'commandRefused':
     case 'chosenGone':
       return 'promote';
     default:

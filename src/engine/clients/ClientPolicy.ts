@@ -63,6 +63,11 @@ export interface ClientPolicy {
    */
   readonly waitsForLoading?: true;
   /**
+   * Whether every request reaches the server, however long it has waited. Such a library has no limit
+   * on waiting requests, and its timeout only fails the call.
+   */
+  readonly sendsEverything?: true;
+  /**
    * Where retries are sent: to the slot's owner according to the client's slot map, or to a random
    * master.
    */

@@ -23,7 +23,7 @@ const ONE_SERVER = {
 
 /**
  * Source: ioredis 6.0.0, cluster/index.js, handleError, tryConnection; redis/event_handler.js;
- * connectors/SentinelConnector.
+ * connectors/SentinelConnector; Command.js, setTimeout.
  */
 const IOREDIS_STANDALONE: ClientPolicy = {
   ...ONE_SERVER,
@@ -32,6 +32,7 @@ const IOREDIS_STANDALONE: ClientPolicy = {
   lost: { tries: 21, pause: { fixed: 0, growing: 50, most: 5000, spread: 200 } },
   resends: 'everything',
   waitsForLoading: true,
+  sendsEverything: true,
 };
 const IOREDIS: Library = {
   cluster: {
@@ -45,6 +46,7 @@ const IOREDIS: Library = {
       CLUSTERDOWN: { tries: 17, pause: SHORTLY, refreshes: true },
     },
     waitsForLoading: true,
+    sendsEverything: true,
     retriesAt: 'anyMaster',
     awaitsMap: true,
     map: { moved: 1, gapMs: 5 },

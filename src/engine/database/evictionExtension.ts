@@ -30,6 +30,7 @@ import {
 import { clientBytes } from '../server/buffers/buffers.ts';
 import { extendEpisode } from '../server/statistics/Episode.ts';
 import { currentMeter } from '../server/statistics/measureLoad.ts';
+import { extendSeries } from '../server/statistics/rejectedWrites.ts';
 
 export const OUT_OF_MEMORY = error("OOM command not allowed when used memory > 'maxmemory'.");
 
@@ -55,7 +56,16 @@ function maxmemoryGate(call: Call, spec: CommandSpec): ErrorReply | Held | null 
   if (outcome !== 'failed') return null;
   const isQueued = client.multi !== null && !NOT_QUEUED.has(spec.name);
   if (!isQueued && !callHasFlag(call, spec, 'denyoom')) return null;
-  extendEpisode(currentMeter(world, server).rejectedWrites, world.nowUs);
+  const meter = currentMeter(world, server);
+  extendEpisode(meter.rejectedWrites, world.nowUs);
+  if (client.outside !== null)
+    meter.rejectedOutside = extendSeries(
+      meter.rejectedOutside,
+      spec.name,
+      call.argv,
+      db,
+      world.nowUs,
+    );
   return OUT_OF_MEMORY;
 }
 

@@ -14,6 +14,7 @@ export interface CachedTarget {
 /** One MIGRATE command in progress. */
 export interface Migration {
   readonly client: number;
+  readonly startedUs: number;
   readonly ip: string;
   readonly port: number;
   readonly db: number;

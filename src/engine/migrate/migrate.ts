@@ -16,6 +16,7 @@ import {
   serveConnections,
 } from '../connections/connections.ts';
 import { dumpPayload } from '../commands/dump/dump.ts';
+import { noteSynchronousWait } from '../commands/monitoring/synchronousWait.ts';
 import { database, selected } from '../database/keyspaceSlice.ts';
 import { signalModifiedKey, lookupKeyRead } from '../database/lookup.ts';
 import { notifyKeyspaceEvent, NotifyClass } from '../database/notify.ts';
@@ -70,6 +71,7 @@ export function migrateCommand(call: Call): Reply | NoReply {
     ...order,
     keys,
     client: client.id,
+    startedUs: serverNowUs(server),
     fromDb: selected(call).index,
     preamble: 0,
     answered: 0,
@@ -168,7 +170,11 @@ function finish(
       : failedAt !== null
         ? failedWhile(failedAt)
         : OK;
+  const argv = client.blocked?.call?.argv;
   unblockClient(server, client, answer);
+  if (argv === undefined) return;
+  const call = { world, server, client, command: asCommand(argv), argv };
+  noteSynchronousWait(call, 'migrate', migration.keys, serverNowUs(server) - migration.startedUs);
 }
 
 function onReply(world: World, conn: Connection, _tag: number, reply: Reply): void {

@@ -14,9 +14,9 @@ import type { World } from '../kernel/World.ts';
 import { passesBothWays } from '../network/faults.ts';
 import { isLoopback } from '../network/routes.ts';
 import { isMisconfigured } from '../persistence/save.ts';
-import { configBool, configNumber, configText } from '../server/config/config.ts';
+import { configBool, configText } from '../server/config/config.ts';
 import { tablesOf } from '../server/tables.ts';
-import { ownLinks } from '../server/clients/ownLinks.ts';
+import { refusesConnections } from '../server/clients/refusesConnections.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { masterProcess } from './masterProcess.ts';
 import { snapshotProblem } from './syncVersions.ts';
@@ -69,11 +69,10 @@ function sourceNow(
   master: ServerState,
 ): Omit<ReplicaLinkState, 'master' | 'isCut' | 'isTargetFull'> {
   const { masterHost, link } = master.replication;
-  const connections = master.clients.size + ownLinks(world, master).connections;
   return {
     login: loginNow(server, master),
     isProtectedMode: isProtectedMode(world, server, master),
-    isFull: connections >= configNumber(master, 'maxclients'),
+    isFull: refusesConnections(world, master),
     isMisconfigured: isMisconfigured(master),
     isOrphan: masterHost !== null && link !== 'connected',
     isSourceFull: !configBool(master, 'repl-diskless-sync') && isDiskFull(world, master),

@@ -9,7 +9,7 @@ const USUAL = DEFAULT_SETUP.workload;
 /** With values of this size, a small server's memory fills within seconds. */
 const VALUE_BYTES = 1_000;
 /** The approximate memory of a key's name, object header and hash table entries. */
-const KEY_OVERHEAD_BYTES = 100;
+export const KEY_OVERHEAD_BYTES = 100;
 const KEYS_MAX = 10_000_000;
 
 /**

@@ -119,6 +119,13 @@ export const CHINESE_CAUSES: Words = {
       loses: null,
     },
   },
+  connectPending: {
+    why: '它在 {{master}} 不可达时发起的连接没有得到应答，至今仍在等待',
+    advice: {
+      do: '{{node}} 会在 TCP 重传时连上，或在 repl-timeout（{{need}} 秒）之后重新发起连接。要立即重连，请重启 {{node}}。',
+      loses: null,
+    },
+  },
   busy: { why: '它正忙于执行 {{command}}，无法响应' },
   passwordWanted: { why: '它要求密码认证，而模拟客户端没有正确的密码' },
   filesGone: {
@@ -283,6 +290,13 @@ export const CHINESE_CAUSES: Words = {
       loses: null,
     },
   },
+  commandRefused: {
+    why: '{{node}} 不接受 {{command}}，因此丢弃了 {{sentinel}} 用来提升它的整个事务',
+    advice: {
+      do: '如果该命令被重命名，请在每个哨兵上执行 SENTINEL SET {{name}} rename-command，并给出原名和新名。否则请在所有服务器上启用该命令，并在哨兵所用用户的 ACL 中允许它。',
+      loses: null,
+    },
+  },
   chosenGone: {
     why: '{{sentinel}} 选中了 {{node}}，但收不到它的响应',
     advice: { do: '恢复 {{node}}。', loses: null },
@@ -429,6 +443,20 @@ export const CHINESE_CAUSES: Words = {
     why: '{{others}} 将它标记为故障后又重新连通，这在 60 秒内至少发生了 3 次',
     advice: {
       do: '检查 {{node}} 与 {{others}} 之间的网络，包括集群总线端口。若要容忍短暂中断，可在所有节点上调大 cluster-node-timeout。',
+      loses: null,
+    },
+  },
+  connectionLimit: {
+    why: '连接数已达到 maxclients（{{need}}）',
+    advice: {
+      do: '通过已建立的连接调大 {{node}} 的 maxclients，或用 CLIENT LIST 找出空闲连接并用 CLIENT KILL 关闭。配置项 timeout 可以自动关闭空闲连接。',
+      loses: null,
+    },
+  },
+  sentinelConnectionLimit: {
+    why: '连接数已达到 maxclients（{{need}}）',
+    advice: {
+      do: '请找出连接 {{node}} 后不关闭连接的应用。要允许更多连接，请在 sentinel.conf 中调大 maxclients 并重启 {{node}}，重启也会关闭这些连接。',
       loses: null,
     },
   },

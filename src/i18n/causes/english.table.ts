@@ -120,6 +120,13 @@ export const ENGLISH_CAUSES = {
       loses: null,
     },
   },
+  connectPending: {
+    why: 'its connection attempt got no answer while {{master}} was unreachable, and is still pending',
+    advice: {
+      do: '{{node}} connects when TCP retransmits the attempt, or starts a new attempt after repl-timeout ({{need}} s). To reconnect immediately, restart {{node}}.',
+      loses: null,
+    },
+  },
   busy: { why: 'it is busy running {{command}} and does not respond' },
   passwordWanted: {
     why: 'it requires a password that the simulated clients do not have',
@@ -297,6 +304,13 @@ export const ENGLISH_CAUSES = {
       loses: null,
     },
   },
+  commandRefused: {
+    why: '{{node}} does not accept {{command}}, so it discards the transaction in which {{sentinel}} promotes it',
+    advice: {
+      do: 'If the command is renamed, run SENTINEL SET {{name}} rename-command with its old and new names on every Sentinel. Otherwise enable it on all servers, and allow it in the ACL of the Sentinels’ user.',
+      loses: null,
+    },
+  },
   chosenGone: {
     why: '{{sentinel}} gets no reply from {{node}}, which it selected for promotion',
     advice: { do: 'Bring {{node}} back online.', loses: null },
@@ -448,6 +462,20 @@ export const ENGLISH_CAUSES = {
     why: '{{others}} marked it as failing and then reached it again, at least 3 times within 60 s',
     advice: {
       do: 'Check the network between {{node}} and {{others}}, including the cluster bus port. To tolerate short interruptions, raise cluster-node-timeout on every node.',
+      loses: null,
+    },
+  },
+  connectionLimit: {
+    why: 'it has reached maxclients ({{need}})',
+    advice: {
+      do: 'On a connection that is already open, raise maxclients on {{node}}, or find idle connections with CLIENT LIST and close them with CLIENT KILL. The directive timeout closes idle connections automatically.',
+      loses: null,
+    },
+  },
+  sentinelConnectionLimit: {
+    why: 'it has reached maxclients ({{need}})',
+    advice: {
+      do: 'Find the application that leaves its connections to {{node}} open. To allow more, raise maxclients in sentinel.conf and restart {{node}}, which also closes them.',
       loses: null,
     },
   },

@@ -117,6 +117,8 @@ export type EarlyWarning =
   /** A replication link or a cluster bus link keeps dropping. */
   | 'link'
   | 'busLink'
+  /** A node refuses new connections. */
+  | 'connection'
   /** A manual failover timed out. */
   | 'handover';
 

@@ -125,6 +125,12 @@ const CAUSES = {
     // tcp_retransmit_timer; replication.c, repl-timeout.
     holds: () => false,
   },
+  connectPending: {
+    stops: 'sync',
+    // The replica's SYN was dropped while its master was unreachable. Like `streamStalled`, this is
+    // detected in `ongoingCauses.ts`. Source: replication.c, replicationCron: Timeout connecting to the MASTER
+    holds: () => false,
+  },
 
   // Why a running master rejects writes, in the order of the checks in Redis's processCommand. The
   // first row is for a server that is blocked by a slow command and sends no reply at all.
@@ -336,6 +342,10 @@ const CAUSES = {
     stops: 'failover',
     // Source: sentinel.c, sentinelSendSlaveOf: replies are ignored; -failover-abort-slave-timeout
   },
+  commandRefused: {
+    stops: 'failover',
+    // Source: sentinel.c, sentinelSendSlaveOf; multi.c, execCommand: -EXECABORT
+  },
   chosenGone: {
     stops: 'failover',
     // Source: sentinel.c, sentinelFailoverWaitPromotion: -failover-abort-slave-timeout
@@ -436,6 +446,14 @@ const CAUSES = {
   pingsUnanswered: {
     stops: 'busLink',
     // Source: cluster.c, clusterCron: the link is closed after node_timeout / 2 without an answer
+  },
+  connectionLimit: {
+    stops: 'connection',
+    // Source: networking.c, acceptCommonHandler: max number of clients reached
+  },
+  sentinelConnectionLimit: {
+    stops: 'connection',
+    // Source: networking.c, acceptCommonHandler: max number of clients reached
   },
   handoverWithoutSlots: {
     stops: 'handover',

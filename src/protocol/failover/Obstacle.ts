@@ -46,6 +46,7 @@ const SENTINEL_OBSTACLES: Partial<Record<SentinelWait['block'], Obstacle>> = {
   emptyReplica: 'emptyReplica',
   chosenGone: 'unfinished',
   orderRefused: 'unfinished',
+  commandRefused: 'unfinished',
 };
 
 /** Returns null if the failover has ended or is making progress. */

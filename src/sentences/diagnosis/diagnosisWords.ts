@@ -98,6 +98,8 @@ export function describeFactor(element: CauseFactor, nameOf: NameOf, t: T): stri
       });
     case 'supervision':
       return t(`diagnosis.supervision_${element.what}`);
+    case 'clientBuffers':
+      return t('diagnosis.clientBuffers', { node: nameOf(element.node) });
     case 'fixedAddress':
       return t('diagnosis.fixedAddress');
     case 'setting':

@@ -1,5 +1,6 @@
 /** Describes what a remedy changes, compared with doing nothing. */
 import { isHarmful } from '../../analysis/headline/predictions.ts';
+import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { formatInteger } from '../../charts/formatQuantity.ts';
 import { formatClock, formatDuration } from '../../charts/time/formatTime.ts';
 import type { T } from '../../i18n/translate.ts';
@@ -13,13 +14,31 @@ export function describeOutcome(trial: RemedyResult, t: T): string {
   const sentences = [
     describeService(trial, t),
     ...(data.length > 0 ? data : [t('diagnosis.keeps')]),
+    describeRisk(trial, t),
   ];
   return joinSentences(sentences);
 }
 
+/** Describes a risk that 30 s of simulation cannot show, or returns an empty string. */
+function describeRisk({ remedy, removedSafeguard }: RemedyResult, t: T): string {
+  if (removedSafeguard !== undefined)
+    return t(`diagnosis.unguarded_${removedSafeguard.protects}`, { name: removedSafeguard.name });
+  return remedy.kind === 'set' && remedy.name === 'maxmemory' ? t('diagnosis.needsMemory') : '';
+}
+
+function percentOfSlots(slots: number): number {
+  return Number(((100 * slots) / SLOT_COUNT).toPrecision(2));
+}
+
 /** Returns an empty string if there is no outage, and the remedy causes none. */
-function describeService({ remedy, servedAfterUs, effect }: RemedyResult, t: T): string {
+function describeService(trial: RemedyResult, t: T): string {
+  const { remedy, servedAfterUs, effect, partialRecovery } = trial;
   const { recoveryByWaitingUs: waitedUs, downtimeUs } = effect;
+  if (partialRecovery !== undefined)
+    return t('diagnosis.servedPartly', {
+      left: percentOfSlots(partialRecovery.unserved),
+      waited: percentOfSlots(partialRecovery.unservedByWaiting),
+    });
   if (waitedUs === null) {
     if (downtimeUs < STALL_US) return '';
     if (servedAfterUs < 0) return t('diagnosis.causesOutage');
@@ -60,6 +79,12 @@ function describeData(
   ];
 }
 
+/** @param outageUs how long the outage continues, which is 0 if the problem is not an outage */
+export function describePassing(outageUs: number, t: T): string {
+  if (outageUs === 0) return t('diagnosis.passesSoon');
+  return t('diagnosis.passes', { length: formatDuration(outageUs) });
+}
+
 /** Returns the most important effect of a remedy, as a phrase that follows the remedy's name. */
 export function describeBriefly(trial: RemedyResult, t: T): string {
   const { effect, servedAfterUs } = trial;
@@ -77,6 +102,7 @@ export function describeBriefly(trial: RemedyResult, t: T): string {
     return servedAfterUs < 0
       ? t('diagnosis.briefOutage')
       : t('diagnosis.briefDowntime', { length: formatDuration(downtimeUs) });
+  if (trial.partialRecovery !== undefined) return t('diagnosis.briefPartly');
   if (waitedUs !== null && servedAfterUs < 0) return t('diagnosis.briefUseless');
   if (waitedUs !== null && downtimeUs <= -STALL_US)
     return servedAfterUs === 0

@@ -49,6 +49,7 @@ export const english = {
   supervision_noFailover: 'the rollout stopped a master without a failover first',
   supervision_volume: 'a node restarted without its files, which are not on a persistent volume',
   supervision_restart: 'the supervisor restarted the master before a replica could take over',
+  clientBuffers: 'client buffers fill the memory of {{node}}',
   fixedAddress: 'clients use a fixed address and never look up the master',
   setting: '{{name}} is {{value}}',
   unlike: 'only some nodes have a value for {{names}}',
@@ -116,12 +117,27 @@ export const english = {
   waitFor: 'Wait {{seconds}} s',
   destroysKeys_one: 'This destroys {{many}} key.',
   destroysKeys_other: 'This destroys {{many}} keys.',
-  onlyLossy:
+  needsCoverage:
+    'With cluster-require-full-coverage yes, the healthy masters reject all requests while any slot has no working master.',
+  unguarded_memory:
+    'Without {{name}}, memory use can grow until the operating system kills the process.',
+  unguarded_replication:
+    'Without {{name}}, a master accepts writes that no replica has, and a failover loses them.',
+  unguarded_election: 'Without {{name}}, a replica with outdated data can be elected.',
+  unguarded_persistence: 'Without {{name}}, a crash loses the writes that could not be saved.',
+  unguarded_access: 'This removes an access restriction ({{name}}).',
+  needsMemory:
+    'Each machine needs that much free memory, and the new limit is reached too if the data keeps growing.',
+  only_unguarded: 'Every remedy that keeps the data removes a safeguard, so none is recommended.',
+  only_partial: 'No tested remedy restores service for all keys.',
+  only_lossy:
     'Data is lost or stays at risk with every remedy that was found, so none is recommended.',
   atOnce: 'Service recovers immediately.',
   servedAfter: 'Service recovers after {{length}}.',
   servedAnyway: 'Service recovers after {{length}}, with or without this action.',
   servedInstead: 'Service recovers after {{length}}, compared with {{waited}} if you wait.',
+  servedPartly:
+    'Service recovers partly: {{left}} % of the key space stays unavailable, compared with {{waited}} % if you wait.',
   staysDown: 'The outage continues.',
   blocksRecovery: 'The outage continues, although it would end if you waited.',
   causesOutage: 'This causes a lasting outage.',
@@ -163,6 +179,7 @@ export const english = {
   briefUnsaved_other: 'does not save {{many}} writes',
   briefOutage: 'causes a lasting outage',
   briefDowntime: 'adds {{length}} of downtime',
+  briefPartly: 'restores service for some keys',
   briefUseless: 'does not end the outage',
   briefAtOnce: 'restores service immediately',
   briefRestores: 'restores service in {{length}}',
@@ -178,7 +195,9 @@ export const english = {
   testingAgain:
     'The deployment has changed, so the remedies are being tested again. If it keeps changing, pause the run.',
   searching: 'Looking for a remedy…',
-  noneKeeps: 'No tested remedy keeps all the data',
+  none_unguarded: 'Only removing a safeguard helps',
+  none_partial: 'No tested remedy restores all keys',
+  none_lossy: 'No tested remedy keeps all the data',
   noneHelps: 'No tested remedy helps',
   refusal: 'Rejected: {{text}}',
   promote: 'Promote {{node}}',
@@ -206,6 +225,7 @@ export const english = {
   noHelp: 'no effect',
   nothingHelps: 'None of the tested remedies helps.',
   passes: 'Tested: the problem clears by itself after {{length}}',
+  passesSoon: 'Tested: the problem clears by itself',
   why: 'Why?',
   nodes: '{{count}} nodes',
   known: 'Findings so far',

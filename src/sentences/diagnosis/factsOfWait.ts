@@ -5,12 +5,13 @@ import type { SentinelFailover, SentinelWait } from '../../protocol/Summary.ts';
 import type { CauseFacts } from './describeCause.ts';
 
 export function factsOfWait(
-  { missing, candidate, sentinel, have, need, keys }: SentinelWait,
+  { missing, candidate, sentinel, have, need, keys, command = '' }: SentinelWait,
   { master, name }: Pick<SentinelFailover, 'master' | 'name'>,
   nameOf: (node: number) => string,
 ): CauseFacts {
   const node = nameOf(candidate < 0 ? missing : candidate);
-  return { node, master: nameOf(master), sentinel: nameOf(sentinel), name, have, need, keys };
+  const names = { node, master: nameOf(master), sentinel: nameOf(sentinel) };
+  return { ...names, name, have, need, keys, command };
 }
 
 /**

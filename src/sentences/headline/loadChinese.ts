@@ -11,6 +11,9 @@ export const loadChinese: Translated<typeof loadEnglish> = {
   load_staleReads: '从副本读取时，部分请求读到了旧数据。',
   limit_requests_other: '{{clause}}：请求几乎占满了 CPU。',
   limit_memory_other: '{{clause}}：内存已达到 maxmemory。',
+  buffersOfAll: '{{clause}}：客户端缓冲区占用了 maxmemory 中的 {{size}}。',
+  bufferOfOne:
+    '{{clause}}：客户端缓冲区占用 {{size}}，主要是 {{address}}（{{command}}）的输出缓冲区。',
   imbalance_key_other: '{{clause}}：其约 {{percent}}% 的请求集中在一个键 {{name}} 上。',
   imbalance_tag_other: '{{clause}}：其约 {{percent}}% 的请求集中在哈希标签 {{name}} 上。',
   imbalance_data: '{{clause}}：它的大多数键都带有哈希标签 {{name}}。',
@@ -22,6 +25,8 @@ export const loadChinese: Translated<typeof loadEnglish> = {
   why_unevenSlots: '重新平衡后，每个主节点负责 {{percent}}%。',
   why_slowCommands: '服务器一次只执行一条命令，其他命令只能等待。',
   why_outOfMemory: 'maxmemory-policy 为 {{policy}}，无法通过淘汰腾出空间。',
+  why_noTtls: '策略 {{policy}} 只淘汰带 TTL 的键，而所有键都没有 TTL。',
+  why_clientBuffers: '客户端尚未读取的回复也计入 maxmemory。',
   why_eviction: '策略 {{policy}} 会删除已有的键，为新键腾出空间。',
   why_connectionPool: 'CPU 仍有余量，但每个连接都必须等待回复。',
   why_staleReads: '复制是异步的，副本可能还没有收到主节点已确认的写入。',

@@ -15,6 +15,9 @@ export const loadEnglish = {
   limit_requests_other: '{{clause}}: requests use nearly all their CPU time.',
   limit_memory_one: '{{clause}}: it has reached maxmemory.',
   limit_memory_other: '{{clause}}: they have reached maxmemory.',
+  buffersOfAll: '{{clause}}: client buffers use {{size}} of maxmemory.',
+  bufferOfOne:
+    '{{clause}}: client buffers use {{size}}, mostly the output buffer of {{address}} ({{command}}).',
   imbalance_key_one: '{{clause}}: one key, {{name}}, gets about {{percent}} % of its requests.',
   imbalance_key_other: '{{clause}}: one key, {{name}}, gets about {{percent}} % of their requests.',
   imbalance_tag_one: '{{clause}}: the hash tag {{name}} gets about {{percent}} % of its requests.',
@@ -30,6 +33,8 @@ export const loadEnglish = {
   why_unevenSlots: 'A rebalance would give each master {{percent}} %.',
   why_slowCommands: 'All other commands wait meanwhile, because a server runs one at a time.',
   why_outOfMemory: 'With maxmemory-policy {{policy}}, eviction cannot make room.',
+  why_noTtls: 'The policy {{policy}} evicts only keys with a TTL, and no key has one.',
+  why_clientBuffers: 'Replies that a client has not read count towards maxmemory.',
   why_eviction: 'The policy {{policy}} deletes existing keys to make room for new ones.',
   why_connectionPool: 'There is CPU time to spare, but each connection must wait for its replies.',
   why_staleReads:

@@ -1,7 +1,7 @@
 /** The sentences about problems that the workload causes. */
-import { loadCause } from '../../analysis/headline/loadCause.ts';
+import { loadReason } from '../../analysis/headline/loadCause.ts';
 import type { LoadStatement } from '../../analysis/headline/Statement.ts';
-import { formatInteger } from '../../charts/formatQuantity.ts';
+import { formatBytes, formatInteger } from '../../charts/formatQuantity.ts';
 import { formatDuration, formatShortTime } from '../../charts/time/formatTime.ts';
 import type { T } from '../../i18n/translate.ts';
 import type { LoadProblem, SlowWork } from '../../protocol/Load.ts';
@@ -54,6 +54,11 @@ export function describeLoadProblem(problem: LoadProblem, { nameOf }: Cast, t: T
   if (imbalance === null && kind === 'overload' && problem.isEveryShard)
     return t('headline.load_everyShard');
   const clause = t(`headline.load_${kind}`, about);
+  const buffers = kind === 'overload' ? undefined : problem.clientBuffers;
+  if (buffers !== undefined) {
+    const facts = { ...buffers.largest, clause, size: formatBytes(buffers.bytes) };
+    return t(buffers.largest === null ? 'headline.buffersOfAll' : 'headline.bufferOfOne', facts);
+  }
   const resource = kind === 'overload' ? 'requests' : 'memory';
   if (imbalance === null) return t(`headline.limit_${resource}`, { ...about, clause });
   const isOfData = resource === 'memory' && imbalance.kind === 'tag';
@@ -66,7 +71,7 @@ export function describeLoadProblem(problem: LoadProblem, { nameOf }: Cast, t: T
 
 export function describeLoadReason(problem: LoadProblem, t: T): string {
   const imbalance = 'imbalance' in problem ? problem.imbalance : null;
-  return t(`headline.why_${loadCause(problem)}`, {
+  return t(`headline.why_${loadReason(problem)}`, {
     policy: 'policy' in problem ? problem.policy : '',
     percent: imbalance?.kind === 'slots' ? Number((100 / imbalance.masters).toPrecision(2)) : 0,
   });

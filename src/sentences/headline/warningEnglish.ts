@@ -33,6 +33,11 @@ export const warningEnglish = {
     '{{node}} is one of {{count}} nodes whose cluster bus links keep dropping: {{reason}}.',
   busLinkDroppingManyShort:
     'The cluster bus links of {{count}} nodes keep dropping, including {{node}}.',
+  refusesConnections: '{{node}} refuses new connections: {{reason}}.',
+  refusesConnectionsShort: '{{node}} refuses new connections.',
+  refusesConnectionsMany:
+    '{{node}} is one of {{count}} nodes that refuse new connections: {{reason}}.',
+  refusesConnectionsManyShort: '{{count}} nodes refuse new connections, including {{node}}.',
   wronglyFailed: 'Running nodes are marked as failed: {{reason}}.',
   wronglyFailedShort: 'Running nodes are marked as failed, because the timeout is too short.',
   timeoutTooShort: 'A running master can be marked as failed: {{reason}}.',

@@ -22,6 +22,7 @@ const CAUSE_KEYS = {
   agreement: 'sentinelsDisagree',
   link: 'linkDropping',
   busLink: 'busLinkDropping',
+  connection: 'refusesConnections',
   handover: 'handoverTimedOut',
 } as const;
 

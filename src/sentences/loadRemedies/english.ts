@@ -35,13 +35,20 @@ export const english = {
     'Find the clients with SLOWLOG GET and CLIENT LIST on {{node}}. Split large keys, read them in parts with HSCAN or a similar command, use SCAN instead of KEYS, and free them with UNLINK or the lazyfree settings.',
   fix_outOfMemory:
     'Raise maxmemory, spread the keys over more masters, or choose a maxmemory-policy that evicts keys.',
+  fix_noTtls:
+    'Give a TTL to the keys that may be evicted, raise maxmemory, or spread the keys over more masters. The policy allkeys-lru also makes room, but can delete any key.',
+  fix_clientBuffers:
+    'Find the clients with the largest omem in CLIENT LIST on {{node}}, and close them with CLIENT KILL. To prevent this, set maxmemory-clients or client-output-buffer-limit.',
+  avoid_keys: 'Use SCAN instead of KEYS, which reads every key while all other commands wait.',
+  avoid_migrate:
+    'MIGRATE blocks its source and its target until the whole key is restored. Split a large key before you move its slot.',
   fix_eviction:
     'Eviction is normal for a cache. Otherwise raise maxmemory, spread the keys over more masters, or use a volatile policy, which evicts only keys with a TTL.',
   fix_connectionPool: 'Use more connections, or pipeline the requests.',
   fix_staleReads:
     'Read from the master when a client must see the latest write, or wait for every replica with WAIT after the write.',
   untested:
-    'The advice about load is not tested, because what-if simulations do not include your clients’ future requests.',
+    'A Fix for load is not tested, because what-if simulations do not include your clients’ future requests.',
 } as const;
 
 declare module '../../i18n/translate.ts' {

@@ -1,6 +1,7 @@
 /** EXPLAIN's causes and advice for the problems that the workload causes. */
 import { factsOfSituation } from '../../analysis/headline/currentProblems.ts';
-import { loadCause } from '../../analysis/headline/loadCause.ts';
+import { loadCause, loadReason } from '../../analysis/headline/loadCause.ts';
+import { listLoadStatements } from '../../analysis/headline/loadStatements.ts';
 import { slotlessMaster } from '../../analysis/headline/problemStatements.ts';
 import type { Situation } from '../../analysis/headline/Situation.ts';
 import type { T } from '../../i18n/translate.ts';
@@ -22,13 +23,12 @@ export function explainLoad(summary: RunSummary, t: T): readonly ExplainedLoad[]
   const cast = castOf(summary);
   return summary.load.problems.map((problem) => {
     const [node = -1] = problem.nodes;
-    const code = loadCause(problem);
     return {
-      code,
+      code: loadCause(problem),
       severity: isHarmful(problem) ? 'error' : 'warning',
       title: describeLoadProblem(problem, cast, t),
       detail: describeLoadReason(problem, t),
-      fix: t(`loadRemedies.fix_${code}`, {
+      fix: t(`loadRemedies.fix_${loadReason(problem)}`, {
         node: cast.nameOf(node),
         address: addressOf(summary, node),
       }),
@@ -40,6 +40,21 @@ function isHarmful(problem: LoadProblem): boolean {
   return problem.kind === 'slow'
     ? problem.isSaturated
     : ['overload', 'full', 'pool'].includes(problem.kind);
+}
+
+/** Says how to avoid the slow work that has recently blocked a node. */
+export function adviseOnStalls(situation: Situation, t: T): readonly string[] {
+  const { nameOf } = castOf(situation.summary);
+  const advice = listLoadStatements(factsOfSituation(situation)).flatMap((statement) => {
+    if (statement.kind !== 'stall') return [];
+    const { work, node } = statement.stall;
+    if (work.command === 'KEYS') return t('loadRemedies.avoid_keys');
+    if (/^(?:MIGRATE|RESTORE-ASKING)$/.test(work.command)) return t('loadRemedies.avoid_migrate');
+    // Other stalls, such as those of DEBUG SLEEP, have nothing to do with the size of a key.
+    const isOfKey = work.kind !== 'command' || work.key !== '';
+    return isOfKey ? t('loadRemedies.fix_slowCommands', { node: nameOf(node) }) : [];
+  });
+  return [...new Set(advice)];
 }
 
 /** A master without slots is unused capacity, unless it has lost them in a failure. */

@@ -125,6 +125,7 @@ const EARLY_WARNINGS: ReadonlySet<ActiveCause['stops']> = new Set([
   'agreement',
   'link',
   'busLink',
+  'connection',
   'handover',
 ]);
 

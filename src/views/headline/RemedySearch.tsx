@@ -1,11 +1,7 @@
-import {
-  hasOnlyLossyRemedies,
-  needsRemedy,
-  recommendedRemedy,
-} from '../../analysis/headline/predictions.ts';
-import { formatDuration } from '../../charts/time/formatTime.ts';
+import { drawbackOf, needsRemedy, recommendedRemedy } from '../../analysis/headline/predictions.ts';
 import { useT, type T } from '../../i18n/useT.ts';
 import type { Diagnosis } from '../../protocol/Diagnosis.ts';
+import { describePassing } from '../../sentences/diagnosis/effectWords.ts';
 import { useIsDiagnosisCurrent } from '../../store/headline/situation.ts';
 import { useRun } from '../../store/run.ts';
 
@@ -20,9 +16,9 @@ export function RemedySearch() {
 function describeSearch(diagnosis: Diagnosis, t: T): string | null {
   if (!needsRemedy(diagnosis)) return null;
   const best = recommendedRemedy(diagnosis);
-  if (best?.remedy.kind === 'wait')
-    return t('diagnosis.passes', { length: formatDuration(best.servedAfterUs) });
+  if (best?.remedy.kind === 'wait') return describePassing(best.servedAfterUs, t);
   if (best !== null) return null;
   if (!diagnosis.isComplete) return t('diagnosis.searching');
-  return t(hasOnlyLossyRemedies(diagnosis) ? 'diagnosis.noneKeeps' : 'diagnosis.noneHelps');
+  const drawback = drawbackOf(diagnosis);
+  return t(drawback === null ? 'diagnosis.noneHelps' : `diagnosis.none_${drawback}`);
 }

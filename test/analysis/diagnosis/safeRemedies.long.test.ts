@@ -1,9 +1,6 @@
 /** Incidents in which the obvious remedy loses data, is rejected, or needs a second step. */
 import { expect, test } from 'vitest';
-import {
-  hasOnlyLossyRemedies,
-  recommendedRemedy,
-} from '../../../src/analysis/headline/predictions.ts';
+import { drawbackOf, recommendedRemedy } from '../../../src/analysis/headline/predictions.ts';
 import { finish, Sandbox } from '../../../src/analysis/Sandbox.ts';
 import { engineApi } from '../../../src/engine/engineApi.ts';
 import { withServer } from '../../../src/formats/setup/withServer.ts';
@@ -92,7 +89,7 @@ test('if each Sentinel has its own master and all took writes, every remedy stat
   const one = divided(0, 1, 2);
   const known = last(one);
   expect(known.symptom).toMatchObject({ kind: 'divided', amount: 3 });
-  expect([recommendedRemedy(known), hasOnlyLossyRemedies(known)]).toEqual([null, true]);
+  expect([recommendedRemedy(known), drawbackOf(known)]).toEqual([null, 'lossy']);
   expect(known.trials[0]).toMatchObject({ remedy: { kind: 'unite' }, helps: true, newlyLost: 2 });
   expect(applied(one, known.trials[0])).toMatchObject({ masters: [0], unlinkedReplicas: [] });
 });

@@ -19,7 +19,7 @@ test('a hash tag that fills one master is named, and an idle client is no recove
   expect(text).toContain('State: A rejects writes (OOM): most of its keys have the hash tag {b}.');
   expect(text).not.toMatch(/by itself|available again/);
   expect(text).toContain('Use a more specific hash tag');
-  expect(text).not.toMatch(/maxmemory (to )?0/);
+  expect(text).toMatch(/1\. Set maxmemory to \d+mb \(recommended\)/);
   expect(codesOf(bench)).toEqual(['crowdedHashTag', 'outOfMemory']);
   expect(client.ask(encoded(`SET {b}:last ${VALUE}`))).toMatch(/^-OOM/);
   bench.cli(0, 'FLUSHALL');

@@ -51,6 +51,19 @@ describe('overload', () => {
     },
   );
 
+  test('ioredis keeps sending after its timeouts, so an overloaded server serves nothing until it has caught up', () => {
+    const workload = { library: 'ioredis', timeoutMs: 500 } as const;
+    const run = new TrafficRun({ base: ONE_SERVER_SETUP, rate: 10_000, workload });
+
+    expect(run.run(4)).toMatchObject({ offered: 10_000, served: 0, rejected: 0, failed: 0 });
+    expect(run.summary.load.nodes[0]?.cpuShare).toBeGreaterThan(0.97);
+    expect(run.outages).toEqual([]);
+    run.change({ ratePerSecond: 777 });
+    expect(run.run(2).served).toBe(0);
+    expect(run.run(6)).toMatchObject({ offered: 777, served: 777, timedOut: 0 });
+    expect(run.unaccounted).toBe(0);
+  });
+
   test('without a timeout, a full queue rejects requests and the state stops growing', () => {
     const run = new TrafficRun({
       base: ONE_SERVER_SETUP,

@@ -144,6 +144,18 @@ const SITUATIONS: Partial<Record<CauseId, () => ObservedRun>> = {
     run.give({ type: 'link.cut', from: [3], to: [0, 1, 2, 4, 5], ways: 'both', clients: false });
     return run.to(38_000).give({ type: 'link.heal', fault: 'all' }).to(44_000);
   },
+  connectPending: () => {
+    const run = plain().to(6_000).kill(0).to(6_200);
+    run.give({ type: 'link.cut', from: [0], to: [1], ways: 'both', clients: false }).to(24_000);
+    run.give({ type: 'node.restart', node: 0, files: 'kept' });
+    return run.give({ type: 'link.heal', fault: 'all' }).to(25_000);
+  },
+  connectionLimit: () => plain().to(6_000).type(0, 'CONFIG SET maxclients 2').to(7_000),
+  sentinelConnectionLimit: () =>
+    guarded()
+      .to(6_000)
+      .give({ type: 'node.restart', node: 3, files: 'kept', directives: '--maxclients 2' })
+      .to(10_000),
   busy: () => {
     const run = new ObservedRun({ config: { 'enable-debug-command': 'yes' } }).to(8_000);
     return run.type(0, 'DEBUG SLEEP 1.5').to(9_000);
@@ -235,6 +247,8 @@ const SITUATIONS: Partial<Record<CauseId, () => ObservedRun>> = {
     sendToSentinels(guarded().to(12_000), 'SENTINEL SET mymaster rename-command SLAVEOF none')
       .kill(0)
       .to(16_000),
+  commandRefused: () =>
+    guarded({ 'rename-command CONFIG': 'hidden' }).to(12_000).kill(0).to(16_000),
   chosenGone: () => {
     const run = guarded().to(12_000).kill(1).kill(0);
     run.until(({ sentinels }) => sentinels.some(({ promoted }) => promoted === 2), 4_000);

@@ -3,21 +3,22 @@
  * from its start with the remedy, with no action, and with its undoing. These replays share no state
  * with the diagnosis, take none of its shortcuts, and last longer than its what-if simulations.
  */
-import {
-  hasOnlyLossyRemedies,
-  recommendedRemedy,
-} from '../../../src/analysis/headline/predictions.ts';
+import { drawbackOf, recommendedRemedy } from '../../../src/analysis/headline/predictions.ts';
+import { serviceOf } from '../../../src/analysis/serviceOf.ts';
 import { Sandbox, finish } from '../../../src/analysis/Sandbox.ts';
 import { engineApi } from '../../../src/engine/engineApi.ts';
+import type { World } from '../../../src/engine/index.ts';
 import type { Diagnosis, RemedyResult } from '../../../src/protocol/Diagnosis.ts';
 import type { WorldInput } from '../../../src/protocol/WorldInput.ts';
 import { diagnosisReports } from '../../screen/diagnosisOf.ts';
 import type { RecordedRun } from '../../screen/evidence/RecordedRun.ts';
 import { type Checker, judgeProblems } from './Checker.ts';
+import { listDestroyedKeys } from './destroyedKeys.ts';
 
 type Action = Pick<RemedyResult, 'inputs' | 'secondStep'>;
 
 interface Replayed {
+  readonly world: World;
   readonly lost: number;
   readonly atRisk: number;
   readonly errors: readonly string[];
@@ -40,7 +41,8 @@ export const REMEDIES_CHECKER: Checker = {
 function adviceOf(known: Diagnosis | undefined): string {
   if (known === undefined || known.trials.length === 0) return 'no lasting symptom';
   if (recommendedRemedy(known) !== null) return 'remedy recommended';
-  return hasOnlyLossyRemedies(known) ? 'only lossy remedies' : 'no remedy';
+  const drawback = drawbackOf(known);
+  return drawback === null ? 'no remedy' : `only ${drawback} remedies`;
 }
 
 function compare(
@@ -48,8 +50,9 @@ function compare(
   undo: readonly WorldInput[],
   remedies: readonly RemedyResult[],
 ): readonly string[] {
+  const waited = replay(incident, { inputs: [] });
   const baselines = Object.entries({
-    'doing nothing': replay(incident, { inputs: [] }),
+    'doing nothing': waited,
     'undoing the incident': replay(incident, { inputs: undo }),
   });
   return remedies.flatMap((trial) => {
@@ -58,7 +61,13 @@ function compare(
     const worse = baselines.filter(
       ([, other]) => own.lost > other.lost || own.lost + own.atRisk > other.lost + other.atRisk,
     );
+    const destroyed = listDestroyedKeys(incident.world, waited.world, own.world);
+    const { unserved } = serviceOf(engineApi, own.world);
     return [
+      ...(unserved > 0 ? [`${name} leaves ${unserved} slots unserved`] : []),
+      ...destroyed
+        .slice(0, 1)
+        .map((key) => `${name} destroys ${destroyed.length} keys, such as ${key}`),
       ...own.errors.map((error) => `${name} was rejected: ${error}`),
       ...worse.map(([what, other]) => `${name}: ${describe(own)}; ${what}: ${describe(other)}`),
     ];
@@ -80,5 +89,5 @@ function replay({ setup, inputs, nowUs: atUs }: RecordedRun, action: Action): Re
   finish(sandbox.runTo(atUs + REPLAYED_US));
   const { lost, atRisk } = engineApi.observers.countWrites(sandbox.world);
   const refusals = sandbox.refusals().filter(({ input }) => input >= inputs.length);
-  return { lost, atRisk, errors: refusals.map(({ text }) => text) };
+  return { world: sandbox.world as World, lost, atRisk, errors: refusals.map(({ text }) => text) };
 }

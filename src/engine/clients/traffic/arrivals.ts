@@ -3,6 +3,7 @@ import { nextBelow } from '../../../base/random.ts';
 import { onTimer, TimerKind } from '../../connections/timers.ts';
 import type { World } from '../../kernel/World.ts';
 import { awaitsSlotMap, POLL_US, retry, routeOperation } from '../operations.ts';
+import { policyOf } from '../policyOf.ts';
 import { parkedOperations } from '../sentinel/parked.ts';
 import { usesReaderEndpoint } from '../Workload.ts';
 import { drawKey } from './drawKey.ts';
@@ -78,9 +79,10 @@ function expireRequests(world: World, traffic: TrafficState): void {
   for (let op = 0; op < arrivedUs.length; op++)
     if ((arrivedUs[op] as number) <= limitUs) reportFailure(world, traffic, op, 'timedOut');
   const hasEnded = (op: number): boolean => (arrivedUs[op] as number) < 0;
+  const dropsExpired = policyOf(world).sendsEverything !== true;
   for (const pool of pools) {
     const { queue } = pool;
-    while (pool.head < queue.length && hasEnded(queue[pool.head] as number))
+    while (dropsExpired && pool.head < queue.length && hasEnded(queue[pool.head] as number))
       failRequest(world, traffic, queue[pool.head++] as number, 'timedOut');
     queue.splice(0, pool.head);
     pool.head = 0;

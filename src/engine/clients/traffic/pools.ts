@@ -2,10 +2,12 @@
  * The pool of connections to each node, and its queue. With `places` independent masters, connection
  * `n` of a pool belongs to the workload's client `place + n * places`.
  */
+import { DEFAULT_TRAFFIC } from '../../../protocol/Traffic.ts';
 import type { Connection } from '../../connections/Connection.ts';
 import type { World } from '../../kernel/World.ts';
 import { LARGE_KEY } from '../../keyspace/workloadKeys.ts';
 import { NO_WRITE } from '../keys.ts';
+import { policyOf } from '../policyOf.ts';
 import { clientConnection, writeOperation } from '../writeOperation.ts';
 import { writeObserver } from '../writeObserver.ts';
 import { failRequest, requestTimeoutUs, timeLeftUs, trafficSetupOf } from './requests.ts';
@@ -37,8 +39,15 @@ export function submitRequest(
   load.startedUs[op] = -1;
   // The large key is written in many consecutive requests, which would take minutes in a full queue.
   if (load.key[op] === LARGE_KEY) queue.splice(head, 0, op);
-  else if (queue.length - head < trafficSetupOf(world).queueMax) queue.push(op);
+  else if (queue.length - head < queueLimitOf(world)) queue.push(op);
   else failRequest(world, traffic, op, 'rejected');
+}
+
+/** If the library has no limit of its own, only one that the user has chosen applies. */
+function queueLimitOf(world: World): number {
+  const { queueMax } = trafficSetupOf(world);
+  const isUnlimited = queueMax === DEFAULT_TRAFFIC.queueMax && policyOf(world).sendsEverything;
+  return isUnlimited ? Infinity : queueMax;
 }
 
 /** The client whose connection has the fewest pending commands, or -1 if all pipelines are full. */
@@ -78,7 +87,8 @@ export function serveQueue(world: World, traffic: TrafficState, conn: Connection
   while (pool.head < pool.queue.length && pendingOn(conn) < load.setup.pipeline) {
     const op = pool.queue[pool.head++] as number;
     load.startedUs[op] = world.nowUs;
-    if (timeLeftUs(world, traffic, op) >= neededUs(world, pool)) send(world, traffic, op, conn);
+    const isInTime = timeLeftUs(world, traffic, op) >= neededUs(world, pool);
+    if (isInTime || policyOf(world).sendsEverything) send(world, traffic, op, conn);
     else failRequest(world, traffic, op, 'timedOut');
   }
 }

@@ -16,8 +16,8 @@ import { passesBothWays } from '../../network/faults.ts';
 import { isAofStuck, isMisconfigured } from '../../persistence/save.ts';
 import { lacksGoodReplicas } from '../../replication/replicas.ts';
 import type { CommandSpec } from '../../server/dispatch/CommandSpec.ts';
-import { configBool, configNumber } from '../../server/config/config.ts';
-import { ownLinks } from '../../server/clients/ownLinks.ts';
+import { configBool } from '../../server/config/config.ts';
+import { refusesConnections } from '../../server/clients/refusesConnections.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { tablesOf } from '../../server/tables.ts';
 import { hostOfInstance, instanceCount } from '../../clients/instances.ts';
@@ -83,7 +83,7 @@ function connectionRefusal(
   server: ServerState,
   access: Access,
 ): UnavailableReason | null {
-  if (isFull(world, server)) return 'maxClients';
+  if (refusesConnections(world, server)) return 'maxClients';
   // The credentials and addresses of real clients are not known.
   if (world.outside !== null) return null;
   if (isRejectedByProtectedMode(world, server, world.net.clientHost)) return 'protectedMode';
@@ -101,12 +101,6 @@ function connectionRefusal(
 function mayUseSomeKey({ selectors }: AclUser, access: Access): boolean {
   const right = access === 'writes' ? 'mayWrite' : 'mayRead';
   return selectors.some(({ keys }) => keys === null || keys.some((pattern) => pattern[right]));
-}
-
-function isFull(world: World, server: ServerState): boolean {
-  const free = configNumber(server, 'maxclients') - server.clients.size;
-  // A node has at most two cluster bus links for each node ID, and counting them is slow.
-  return free <= 2 * world.bus.stride && free <= ownLinks(world, server).connections;
 }
 
 function writeRefusal(world: World, server: ServerState): UnavailableReason | null {

@@ -35,6 +35,7 @@ import { clusterAt, isAlive, masterNodeOf, nodeCountOf, ownCell } from '../../to
 import { hasForgottenOwners } from './ownersForgotten.ts';
 import { havePeersMoved } from './peersMoved.ts';
 import { clientErrorCauses } from './clientErrorCauses.ts';
+import { connectionLimitCauses } from './connectionLimits.ts';
 import { redirectCauses } from './redirectCauses.ts';
 import { replicationLag } from '../replicationLag.ts';
 import { droppingLinkCauses } from './droppingLinks.ts';
@@ -72,6 +73,7 @@ export function ongoingCauses(
     ...cycles,
     ...disagreementCauses(world, sentinels, history),
     ...ofNodes,
+    ...connectionLimitCauses(world),
     ...redirectCauses(world, ofNodes),
     ...clientErrorCauses(world, ofNodes),
     ...droppingLinkCauses(world, history).filter((cause) => !isOutOfSync(cause)),
@@ -115,6 +117,7 @@ const RANK: readonly ActiveCause['stops'][] = [
   'replication',
   'agreement',
   'write',
+  'connection',
   'redirect',
   'program',
   'sync',
@@ -130,12 +133,13 @@ const RANK: readonly ActiveCause['stops'][] = [
 export function syncFailureOf(world: World, server: ServerState): SyncCause | null {
   const { link, syncProblem } = server.replication;
   if (link === 'connected') return isStalled(world, server) ? 'streamStalled' : null;
+  if (isConnectPending(world, server)) return 'connectPending';
   if (syncProblem === null || isKnown(syncProblem)) return null;
   const cause = syncCause(world, server);
   return cause !== null && isKnown(cause) ? syncProblem : cause;
 }
 
-/** The margin, in seconds, after which a master's periodic ping counts as late. */
+/** The margin, in seconds, after which a master's periodic ping or a connection counts as late. */
 const LATE_SECONDS = 2;
 
 /**
@@ -154,6 +158,13 @@ function isStalled(world: World, server: ServerState): boolean {
   return isLate && replicationLag(world, server).bytes > 0 && syncCause(world, server) === null;
 }
 
+/** Whether a replica still waits for its connection, although its master would accept a new one. */
+function isConnectPending(world: World, server: ServerState): boolean {
+  const { link, linkIoUnix } = server.replication;
+  const isLate = link === 'connecting' && server.unixtime - linkIoUnix > LATE_SECONDS;
+  return isLate && syncCause(world, server) === null;
+}
+
 function factsOf(
   world: World,
   server: ServerState,
@@ -165,7 +176,10 @@ function factsOf(
     master: masterNodeOf(world, server.process),
     command: commandOf(server.process) ?? '',
     have: server.replication.goodReplicas,
-    need: configNumber(server, 'min-replicas-to-write'),
+    need: configNumber(
+      server,
+      cause === 'connectPending' ? 'repl-timeout' : 'min-replicas-to-write',
+    ),
     error: '',
     name: '',
   };

@@ -15,6 +15,7 @@ import type { Master } from '../../sentinel/SentinelState.ts';
 import { canTalk, isAlive, isMasterNode, everyNode, virtualUs } from '../../topology/identity.ts';
 import { abortOf, type SentinelCase } from './SentinelCase.ts';
 import { ineligibleReplicas } from './ineligibleReplicas.ts';
+import { findRefusedCommand } from './refusedCommand.ts';
 
 const NONE = -1;
 const NEVER = -1;
@@ -74,7 +75,8 @@ export function sentinelWait(
     leader === undefined
       ? missingToAll(world, one, view, there)
       : replicasMissing(world, one, leader);
-  const found = obstacle ?? ineligible ?? normalWait(world, one, there);
+  const found =
+    obstacle ?? ineligible ?? repeatedRefusal(world, one, view) ?? normalWait(world, one, there);
   return BYPASSED_BY_MANUAL_FAILOVER.has(found.block)
     ? { ...found, ...unsyncedCandidate(world, view) }
     : found;
@@ -253,7 +255,27 @@ function promotion(world: World, leader: SentinelView): SentinelWait {
     return blocked('chosenGone', facts);
   const isLate = step === 'wait_promotion' && world.nowUs - stepSinceUs > PROMOTION_US;
   const hasRefused = isLate && !isMasterNode(world, candidate);
-  return hasRefused ? blocked('orderRefused', facts) : wait('promotion', facts);
+  if (!hasRefused) return wait('promotion', facts);
+  const command = refusedCommand(world, leader, candidate);
+  return command === null
+    ? blocked('orderRefused', facts)
+    : blocked('commandRefused', { ...facts, command });
+}
+
+/** After a promotion has timed out, reports that every replica would refuse the next one too. */
+function repeatedRefusal(world: World, one: SentinelCase, view: SentinelView): SentinelWait | null {
+  if (!one.tries.some((attempt) => abortOf(attempt) === 'slave-timeout')) return null;
+  const running = view.replicas.map(({ node }) => node).filter((node) => isAlive(world, node));
+  const commands = running.map((node) => refusedCommand(world, view, node));
+  const [command = null] = commands;
+  if (command === null || commands.includes(null)) return null;
+  return blocked('commandRefused', { sentinel: view.node, candidate: running[0] ?? NONE, command });
+}
+
+function refusedCommand(world: World, view: SentinelView, replica: NodeIndex): string | null {
+  const master = masterSeen(world, view);
+  const server = world.servers[replica];
+  return master && server ? findRefusedCommand(master, server) : null;
 }
 
 export function deadSentinel(world: World): NodeIndex {

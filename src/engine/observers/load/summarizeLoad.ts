@@ -14,6 +14,7 @@ import type { World } from '../../kernel/World.ts';
 import { bufferBytes } from '../../server/buffers/buffers.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { lastSecond } from '../../server/statistics/measureLoad.ts';
+import { describeSeries } from '../../server/statistics/rejectedWrites.ts';
 import { isAlive, nodeCountOf } from '../../topology/identity.ts';
 import { isOverloaded, type Measured } from './Measured.ts';
 import { isFull } from './memoryProblems.ts';
@@ -47,6 +48,7 @@ export function summarizeLoad(world: World): LoadSummary {
 
 function describeNode(world: World, measured: Measured): NodeLoad {
   const { node, server, second } = measured;
+  const rejected = server.load?.rejectedOutside;
   return {
     node,
     cpuShare: second.cpuShare,
@@ -55,6 +57,7 @@ function describeNode(world: World, measured: Measured): NodeLoad {
     writesPerSecond: second.writes,
     memory: describeMemory(server),
     isFull: isFull(world, server),
+    ...(rejected && { rejectedWrites: describeSeries(rejected) }),
     evictedKeys: server.stats.evictedKeys,
     evictionsPerSecond: second.evictions,
     staleReadsPerSecond: second.staleReads,

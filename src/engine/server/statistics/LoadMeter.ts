@@ -4,6 +4,7 @@
  */
 import type { Hotspot, NodeLoad, SlowWork, Stall } from '../../../protocol/Load.ts';
 import type { Episode } from './Episode.ts';
+import type { RejectedSeries } from './rejectedWrites.ts';
 
 export interface Counts {
   /** All commands of ordinary clients, including those without a key. */
@@ -46,6 +47,8 @@ export interface LoadMeter {
   closed: ClosedSecond;
   readonly evictions: Episode;
   readonly rejectedWrites: Episode;
+  /** Those of the rejected writes that came from real clients. Absent until there is one. */
+  rejectedOutside?: RejectedSeries;
   readonly staleReads: Episode;
   lastStaleRead: NodeLoad['lastStaleRead'];
   /** Has at most two entries for each command of the command table. */

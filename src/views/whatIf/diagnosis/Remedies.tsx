@@ -1,4 +1,9 @@
-import { isHarmful, hasOnlyLossyRemedies } from '../../../analysis/headline/predictions.ts';
+import {
+  drawbackOf,
+  isHarmful,
+  isRecommendable,
+  isUseful,
+} from '../../../analysis/headline/predictions.ts';
 import { useT, type T } from '../../../i18n/useT.ts';
 import { OBSERVATION_US, type Diagnosis, type RemedyResult } from '../../../protocol/Diagnosis.ts';
 import { applyRemedy } from '../../../store/headline/applyRemedy.ts';
@@ -11,20 +16,21 @@ import { TriedNote } from '../WhatIfColumn.tsx';
 import { WhatIfRows, type WhatIfRow } from '../WhatIfRows.tsx';
 
 /**
- * Lists the remedies that were tried in what-if simulations: first those that helped, with their
+ * Lists the remedies that were tried in what-if simulations: first those that helped fully or partly, with their
  * side effects, then those that did not.
  */
 export function Remedies({ diagnosis }: { readonly diagnosis: Diagnosis }) {
   const t = useT();
   const { trials } = diagnosis;
+  const drawback = drawbackOf(diagnosis);
   if (!useIsDiagnosisCurrent()) return <TriedNote>{t('diagnosis.testingAgain')}</TriedNote>;
   return (
     <>
-      {hasOnlyLossyRemedies(diagnosis) && <TriedNote>{t('diagnosis.onlyLossy')}</TriedNote>}
+      {drawback !== null && <TriedNote>{t(`diagnosis.only_${drawback}`)}</TriedNote>}
       <WhatIfRows
-        rows={trials.filter(({ helps }) => helps).map((trial) => helpfulRow(trial, t))}
+        rows={trials.filter(isUseful).map((trial) => helpfulRow(trial, t))}
         noRows={t('diagnosis.nothingHelps')}
-        rest={trials.filter(({ helps }) => !helps).map((trial) => uselessRow(trial, t))}
+        rest={trials.filter((trial) => !isUseful(trial)).map((trial) => uselessRow(trial, t))}
         restTitle={t('diagnosis.useless')}
         watchedUs={OBSERVATION_US}
         progress={diagnosis}
@@ -35,14 +41,14 @@ export function Remedies({ diagnosis }: { readonly diagnosis: Diagnosis }) {
 }
 
 function helpfulRow(trial: RemedyResult, t: T): WhatIfRow {
-  const { remedy, effect, atRisk, keepsData, inputs, secondStep } = trial;
+  const { remedy, effect, atRisk, inputs, secondStep } = trial;
   const hasCommands = [...inputs, ...(secondStep?.inputs ?? [])].some((input) => 'argv' in input);
   const name = describeRemedy(remedy, nameOf, t);
   return {
     name,
     future: trial,
     outcome: describeOutcome(trial, t),
-    isBad: !keepsData || atRisk > 0,
+    isBad: !isRecommendable(trial) || atRisk > 0,
     ...(hasCommands && { commands: describeCommands(trial, nameOf, t) }),
     action: remedy.kind !== 'wait' && (
       <RemedyButton action={name} prediction={trial} onApply={() => void applyRemedy(trial)}>

@@ -1,0 +1,71 @@
+/** Proposes remedies for a node that has reached a limit. None of them removes the limit. */
+import { SECOND_US } from '../../base/timeUnits.ts';
+import { dataBytesOf } from '../../formats/setup/trafficWorkload.ts';
+import { OBSERVATION_US } from '../../protocol/Diagnosis.ts';
+import type { ActiveCause, RunSummary } from '../../protocol/Summary.ts';
+import type { NodeIndex } from '../../protocol/WorldInput.ts';
+import { restart, runOn, setEverywhere, type Proposal } from './Proposal.ts';
+import type { Scene } from './Scene.ts';
+
+const MB = 1024 * 1024;
+
+export function limitRemedies(scene: Scene): readonly Proposal[] {
+  const { causes } = scene.summary;
+  return [...memoryRemedies(scene), ...causes.flatMap((cause) => remediesFor(cause, scene))];
+}
+
+/** The nodes whose connections or client buffers are at a limit. */
+export function listCrowdedNodes({ causes, load }: RunSummary): readonly NodeIndex[] {
+  return [
+    ...causes.filter(({ stops }) => stops === 'connection'),
+    ...load.problems.filter((one) => 'clientBuffers' in one),
+  ].flatMap(({ nodes }) => nodes);
+}
+
+function remediesFor({ id, nodes, have, need }: ActiveCause, scene: Scene): readonly Proposal[] {
+  switch (id) {
+    case 'connectionLimit': {
+      const setting = { name: 'maxclients', value: String(need * 2) };
+      // A console could not connect to send CONFIG SET.
+      return [
+        { remedy: { kind: 'set', ...setting }, inputs: [{ type: 'setting.set', ...setting }] },
+      ];
+    }
+    // A Sentinel has no CONFIG SET maxclients, and no command ends a replica's connection attempt.
+    case 'sentinelConnectionLimit':
+    case 'connectPending':
+      return [restart(nodes)];
+    case 'tooFewReplicas':
+      return have > 0 ? [setEverywhere('min-replicas-to-write', String(have), scene)] : [];
+    default:
+      return [];
+  }
+}
+
+function memoryRemedies(scene: Scene): readonly Proposal[] {
+  const { problems, serverSize } = scene.summary.load;
+  return problems.flatMap((problem) => {
+    if (problem.kind !== 'full' && problem.kind !== 'evicting') return [];
+    const { clientBuffers, nodes, kind } = problem;
+    // A buffer that keeps growing would fill any limit.
+    if (clientBuffers !== undefined)
+      return clientBuffers.largest === null
+        ? []
+        : runOn(nodes.slice(0, 1), `CLIENT KILL ID ${clientBuffers.largest.id}`);
+    // A small server's limit is its size.
+    if (kind !== 'full' || serverSize !== 'full') return [];
+    return [setEverywhere('maxmemory', `${sufficientBytes(scene) / MB}mb`, scene)];
+  });
+}
+
+/** Twice the memory that the fullest node needs at the end of a what-if simulation, as a power of two. */
+function sufficientBytes({ summary, observers, world }: Scene): number {
+  const { workload } = observers.workloadData(world, 0);
+  const writes = (workload.ratePerSecond * OBSERVATION_US) / SECOND_US || Infinity;
+  const addedBytes = dataBytesOf({ ...workload, keySpace: Math.min(workload.keySpace, writes) });
+  const usedBytes = summary.load.nodes.map(
+    ({ memory }) => memory.dataBytes + memory.bufferBytes + memory.overheadBytes,
+  );
+  const neededBytes = Math.max(MB, ...usedBytes) + addedBytes / Math.max(1, summary.shards.length);
+  return 2 ** Math.ceil(Math.log2(2 * neededBytes));
+}

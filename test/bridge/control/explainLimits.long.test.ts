@@ -1,0 +1,140 @@
+/** Incidents in which a node reaches a limit, with real clients that send nothing in a what-if simulation. */
+import { expect, test } from 'vitest';
+import type { Explained } from '../../../src/bridge/explain/explainIncident.ts';
+import { CLUSTER, encoded, IncidentBench, WITH_SENTINELS } from '../../support/IncidentBench.ts';
+
+const titlesOf = ({ remedies }: Explained) => remedies.map(({ title }) => title);
+const recommendedIn = ({ remedies }: Explained) => remedies.find((one) => one.isRecommended);
+
+/** Writes 100 values a second, and returns the number of errors. */
+function write(bench: IncidentBench, count: number, keyOf: (at: number) => string, bytes: number) {
+  const client = bench.connect(0);
+  let errors = 0;
+  for (let at = 0; at < count; at++) {
+    if (client.ask(encoded(`SET ${keyOf(at)} ${'x'.repeat(bytes)}`)).startsWith('-')) errors++;
+    bench.skip(9);
+  }
+  return errors;
+}
+
+test('a full master gets more memory, which lasts at the rate of its writes, and no failover', async () => {
+  const config = { maxmemory: '3mb', 'maxmemory-policy': 'volatile-lru' };
+  const bench = new IncidentBench({ ...WITH_SENTINELS, replicas: 1, config });
+  expect(write(bench, 600, (at) => `a${at}`, 3_000)).toBeGreaterThan(100);
+
+  const explained = await bench.explain();
+
+  expect(explained.text).toContain('evicts only keys with a TTL, and no key has one');
+  expect(titlesOf(explained).join()).not.toMatch(/FAILOVER|Promote/);
+  expect(explained.remedies.find(({ title }) => title === 'Set maxmemory to 0')).toMatchObject({
+    isRecommended: false,
+    cost: expect.stringContaining('until the operating system kills the process'),
+  });
+  const [, limit] = /^Set maxmemory to (\d+mb)$/.exec(recommendedIn(explained)?.title ?? '') ?? [];
+  expect(bench.cli(0, `CONFIG SET maxmemory ${limit}`)).toBe('+OK\r\n');
+  expect(write(bench, 3_000, (at) => `b${at}`, 3_000)).toBe(0);
+});
+
+test.each(['allkeys-lru', 'noeviction'])(
+  'under %s, a client that reads no replies is named and closed',
+  async (policy) => {
+    const bench = new IncidentBench({ config: { maxmemory: '4mb', 'maxmemory-policy': policy } });
+    const monitor = bench.connect(0);
+    monitor.ask(encoded('MONITOR'));
+    monitor.setReading(false);
+    expect(write(bench, 500, () => 'scratch', 20_000)).toBeGreaterThan(0);
+
+    const explained = await bench.explain();
+
+    expect(explained.state).toMatch(/the output buffer of 127\.0\.0\.1:50001 \(MONITOR\)/);
+    expect(explained.text).not.toMatch(/policy that evicts|maxmemory is 4mb/);
+    const [, line = ''] = /^Run (.+) on A$/.exec(recommendedIn(explained)?.title ?? '') ?? [];
+    expect(bench.cli(0, line)).toBe(':1\r\n');
+    expect(write(bench, 100, () => 'scratch', 20_000)).toBe(0);
+  },
+);
+
+test('a master without free connections gets a higher limit, and no failover', async () => {
+  const bench = new IncidentBench({ ...WITH_SENTINELS, config: { maxclients: '20' } });
+  for (let count = 0; count < 25; count++) bench.connect(0);
+
+  const explained = await bench.skip(2_000).explain();
+
+  expect(explained.text).toContain('A refuses new connections: it has reached maxclients (20)');
+  expect(recommendedIn(explained)?.title).toBe('Set maxclients to 40');
+  expect(titlesOf(explained).join()).not.toMatch(/FAILOVER|Promote/);
+});
+
+test('the healthy shards of a cluster that requires full coverage are credited', async () => {
+  const bench = new IncidentBench(CLUSTER);
+  for (const node of [0, 3]) bench.give({ type: 'node.kill', node });
+
+  const { text, remedies } = await bench.skip(8_000).explain();
+
+  expect(text).toContain('With cluster-require-full-coverage yes');
+  expect(remedies.find(({ title }) => title.includes('full-coverage'))).toMatchObject({
+    isRecommended: false,
+    cost: expect.stringContaining('33 % of the key space stays unavailable, compared with 100 %'),
+  });
+});
+
+test.each([
+  [{ 'rename-command CONFIG': 'hidden' }, 'CONFIG REWRITE'],
+  [{ 'user default': 'on nopass ~* &* +@all -client|kill' }, 'CLIENT KILL'],
+])('with %o, the command that stops a Sentinel failover is named', (config, command) => {
+  const bench = new IncidentBench({ ...WITH_SENTINELS, replicas: 1, config });
+  bench.give({ type: 'node.kill', node: 0 });
+
+  // The failover also times out, and is tried again.
+  for (const ms of [6_000, 30_000, 30_000, 150_000])
+    expect(JSON.stringify(bench.skip(ms).words)).toContain(`A/1 does not accept ${command}`);
+});
+
+test('a command that the Sentinels know under its new name stops no failover', () => {
+  const config = { 'rename-command CONFIG': 'hidden' };
+  const bench = new IncidentBench({ ...WITH_SENTINELS, replicas: 1, config });
+  for (const node of [2, 3, 4])
+    bench.cli(node, 'SENTINEL SET mymaster rename-command CONFIG hidden');
+  bench.give({ type: 'node.kill', node: 0 });
+
+  expect(bench.skip(8_000).cli(1, 'ROLE')).toContain('master');
+});
+
+test('a pending connection is named after its partition has healed', async () => {
+  const bench = new IncidentBench({ replicas: 1, config: { appendonly: 'yes' } });
+  bench.give({ type: 'node.kill', node: 0 });
+  bench.skip(200).give({ type: 'link.cut', from: [0], to: [1], ways: 'both', clients: false });
+  bench.skip(40_000).give({ type: 'node.restart', node: 0, files: 'kept' });
+  bench.give({ type: 'link.heal', fault: 'all' });
+
+  const explained = await bench.skip(3_000).explain();
+
+  expect(bench.causeIds).toEqual(['connectPending']);
+  expect(explained.text).toContain('repl-timeout (60 s)');
+  expect(titlesOf(explained)).toContain('Restart A/1');
+  expect(bench.skip(30_000).causeIds).toEqual([]);
+});
+
+test('KEYS that has blocked a master gets the advice to use SCAN', () => {
+  const bench = new IncidentBench();
+  bench.cli(0, `MSET ${Array.from({ length: 20_000 }, (_, key) => `k${key} 1`).join(' ')}`);
+  bench.connect(0).send(encoded('KEYS cart*').repeat(100));
+
+  expect(bench.skip(15_000).words.notes.join()).toContain('Use SCAN instead of KEYS');
+});
+
+test('a large MIGRATE is in the slow log of its source, and blocks both nodes', () => {
+  const bench = new IncidentBench({ replicas: 1 });
+  bench.cli(1, 'REPLICAOF NO ONE');
+  bench.cli(0, `HSET big ${Array.from({ length: 300_000 }, (_, at) => `f${at} v`).join(' ')}`);
+  bench.skip(1_000).cli(0, 'SLOWLOG RESET');
+
+  expect(bench.cli(0, 'MIGRATE 127.0.0.1 7001 big 0 5000')).toBe('+OK\r\n');
+
+  const durationOn = (node: number) =>
+    Number(bench.cli(node, 'SLOWLOG GET 1').split('\r\n')[4]?.slice(1));
+  expect(bench.cli(0, 'SLOWLOG GET')).toContain('MIGRATE');
+  expect(durationOn(0)).toBeGreaterThan(durationOn(1));
+  expect(bench.words.state).toMatch(/A was blocked for .* by MIGRATE on the key big/);
+  expect(bench.words.notes.join()).toContain('Split a large key');
+});

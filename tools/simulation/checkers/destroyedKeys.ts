@@ -1,0 +1,40 @@
+/** Compares the keys of two simulations from one state, without using the engine's record of writes. */
+import type { World } from '../../../src/engine/index.ts';
+import { writeOf } from '../../../src/engine/keyspace/workloadValues.ts';
+import type { ServerState } from '../../../src/engine/server/ServerState.ts';
+import { runningServers } from '../../writes/findWrites.ts';
+
+/**
+ * Lists the keys whose value existed at the start and is on a master after waiting, whereas no master
+ * has that value, or a later one, after the remedy.
+ */
+export function listDestroyedKeys(start: World, waited: World, remedied: World): readonly string[] {
+  const remaining = mastersOf(remedied);
+  return mastersOf(waited).flatMap(({ keyspace }) =>
+    keyspace.databases.flatMap((db) =>
+      [...db.keys.keys()].filter((key) => {
+        const valueOn = (server: ServerState | null): unknown =>
+          server?.keyspace.databases[db.index]?.get(key)?.value;
+        const value = db.get(key)?.value;
+        const isKeptBy = (server: ServerState | null): boolean => keeps(valueOn(server), value);
+        const existed = start.servers.some((server) => isSame(valueOn(server), value));
+        return existed && !remaining.some(isKeptBy);
+      }),
+    ),
+  );
+}
+
+function mastersOf(world: World): readonly ServerState[] {
+  return runningServers(world).filter(({ isReplica }) => !isReplica);
+}
+
+/** Only strings are compared. Any other value counts as the same while its key exists. */
+function isSame(found: unknown, value: unknown): boolean {
+  return typeof value === 'string' ? found === value : found !== undefined;
+}
+
+function keeps(found: unknown, value: unknown): boolean {
+  if (isSame(found, value)) return true;
+  if (typeof found !== 'string' || typeof value !== 'string') return false;
+  return writeOf(value) >= 0 && writeOf(found) > writeOf(value);
+}
