@@ -17,7 +17,6 @@ import {
   remediesOf,
   type Findings,
 } from './remediesOf.ts';
-import { findRemovedSafeguard } from './removedSafeguard.ts';
 import { runBudget } from './runBudget.ts';
 import { sceneOf, type Scene } from './Scene.ts';
 import { tryRemedy, type Incident, type Trial } from './tryRemedy.ts';
@@ -114,7 +113,8 @@ export class RemedySearch {
     const waited = yield* this.wait();
     const isInert = ({ stateKey }: Trial): number => Number(stateKey === waited.stateKey);
     const firsts = this.trials
-      .filter(({ result }) => mayBeStep(result) && result.refusal === '')
+      .filter(({ result }) => result.inputs.length > 0 && result.refusal === '')
+      .filter(({ result }) => result.removedSafeguard === undefined)
       .toSorted((a, b) => isInert(a) - isInert(b));
     let left = Math.min(this.budget, Math.max(2, Math.floor(PAIR_EVENTS_MAX / waited.eventCount)));
     for (const afterUs of WAITS_US)
@@ -124,7 +124,7 @@ export class RemedySearch {
         if (between === null) continue;
         const scene = this.sceneAt(between);
         const all = [...remediesOf(scene, findings), ...fallbacksOf(scene, findings)];
-        const seconds = distinct(all, [first]).filter(mayBeStep);
+        const seconds = distinct(all, [first]).filter(({ inputs }) => inputs.length > 0);
         left -= yield* this.trySeconds(first, between, seconds, Math.min(left, SECOND_STEPS_MAX));
         if (this.solution()) return;
       }
@@ -169,18 +169,19 @@ export class RemedySearch {
       const isKept = trial.detached < detachedLimit && this.isImprovement(trial);
       if (isKept) this.trials.push(trial);
       if (isKept) this.report(this.progress);
-      if (++tested === limit || (isKept && trial.result.keepsData)) break;
+      if (++tested === limit || (isKept && isRecommendable(trial.result))) break;
     }
     return tested;
   }
 
-  /** Whether a pair of steps helps, and keeps the data or at least loses less than the others. */
+  /** Whether a pair of steps helps, and can be recommended or at least loses less than the others. */
   private isImprovement({ result }: Trial): boolean {
     const lossOf = ({ newlyLost, atRisk, keysLost }: RemedyResult): number =>
       newlyLost + atRisk + keysLost;
     const others = this.trials.map((trial) => trial.result).filter(({ helps }) => helps);
     return (
-      result.helps && (result.keepsData || others.every((one) => lossOf(result) < lossOf(one)))
+      result.helps &&
+      (isRecommendable(result) || others.every((one) => lossOf(result) < lossOf(one)))
     );
   }
 
@@ -213,9 +214,4 @@ export class RemedySearch {
   private sceneAt({ engine, world }: Snapshot): Scene {
     return sceneOf(world, this.setup, engine.observers);
   }
-}
-
-/** A pair of steps is only worth testing if it could be recommended. */
-function mayBeStep(proposal: Proposal): boolean {
-  return proposal.inputs.length > 0 && findRemovedSafeguard(proposal) === null;
 }

@@ -4,6 +4,7 @@ import { dataBytesOf } from '../../formats/setup/trafficWorkload.ts';
 import { OBSERVATION_US } from '../../protocol/Diagnosis.ts';
 import type { ActiveCause, RunSummary } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
+import { configSet } from './consoleCommands.ts';
 import { restart, runOn, setEverywhere, type Proposal } from './Proposal.ts';
 import type { Scene } from './Scene.ts';
 
@@ -36,26 +37,30 @@ function remediesFor({ id, nodes, have, need }: ActiveCause, scene: Scene): read
     case 'connectPending':
       return [restart(nodes)];
     case 'tooFewReplicas':
-      return have > 0 ? [setEverywhere('min-replicas-to-write', String(have), scene)] : [];
+      return have > 0 ? runOn(nodes, configSet('min-replicas-to-write', String(have))) : [];
     default:
       return [];
   }
 }
 
 function memoryRemedies(scene: Scene): readonly Proposal[] {
-  const { problems, serverSize } = scene.summary.load;
-  return problems.flatMap((problem) => {
-    if (problem.kind !== 'full' && problem.kind !== 'evicting') return [];
-    const { clientBuffers, nodes, kind } = problem;
-    // A buffer that keeps growing would fill any limit.
-    if (clientBuffers !== undefined)
-      return clientBuffers.largest === null
-        ? []
-        : runOn(nodes.slice(0, 1), `CLIENT KILL ID ${clientBuffers.largest.id}`);
-    // A small server's limit is its size.
-    if (kind !== 'full' || serverSize !== 'full') return [];
-    return [setEverywhere('maxmemory', `${sufficientBytes(scene) / MB}mb`, scene)];
-  });
+  const { problems, nodes, serverSize } = scene.summary.load;
+  const [crowded] = problems.flatMap((one) => ('clientBuffers' in one ? one : []));
+  // A buffer that keeps growing would fill any limit.
+  if (crowded !== undefined) {
+    const id = crowded.clientBuffers?.largest?.id;
+    return id === undefined ? [] : runOn(crowded.nodes.slice(0, 1), `CLIENT KILL ID ${id}`);
+  }
+  // A small server's limit is its size.
+  if (serverSize !== 'full' || !nodes.some(({ isFull }) => isFull)) return [];
+  const bytes = sufficientBytes(scene);
+  const value = `${bytes / MB}mb`;
+  const limited = nodes
+    .filter(({ node, memory }) => scene.servers.includes(node) && memory.limitBytes > 0)
+    .filter(({ memory }) => memory.limitBytes < bytes)
+    .map(({ node }) => node);
+  if (limited.length < scene.servers.length) return runOn(limited, configSet('maxmemory', value));
+  return [setEverywhere('maxmemory', value, scene)];
 }
 
 /** Twice the memory that the fullest node needs at the end of a what-if simulation, as a power of two. */

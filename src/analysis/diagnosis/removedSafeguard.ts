@@ -1,43 +1,46 @@
-/** Recognizes the remedies that end a symptom by turning off the limit which reports it. */
+/**
+ * Recognizes the remedies that end a symptom by turning off the limit which reports it. It compares
+ * the servers' settings, because a restart also turns off a limit that only CONFIG SET had set.
+ */
 import type { RemovedSafeguard } from '../../protocol/Diagnosis.ts';
-import type { WorldInput } from '../../protocol/WorldInput.ts';
 import type { Proposal } from './Proposal.ts';
 
-type Row = readonly [protects: RemovedSafeguard['protects'], off: RegExp];
+type Settings = ReadonlyMap<string, string>;
+type Row = readonly [name: string, protects: RemovedSafeguard['protects'], off: RegExp];
 
-/** For each directive, what it protects and the values that turn it off. */
-const SAFEGUARDS: ReadonlyMap<string, Row> = new Map<string, Row>([
-  ['maxmemory', ['memory', /^0$/]],
-  ['maxmemory-clients', ['memory', /^0$/]],
-  ['client-output-buffer-limit', ['memory', /(?:slave|replica|pubsub) 0 0 /]],
-  ['cluster-link-sendbuf-limit', ['memory', /^0$/]],
-  ['min-replicas-to-write', ['replication', /^0$/]],
-  ['min-replicas-max-lag', ['replication', /^0$/]],
-  ['cluster-replica-validity-factor', ['election', /^0$/]],
-  ['stop-writes-on-bgsave-error', ['persistence', /^no$/i]],
-  ['appendonly', ['persistence', /^no$/i]],
-  ['save', ['persistence', /^$/]],
-  ['requirepass', ['access', /^$/]],
-  ['protected-mode', ['access', /^no$/i]],
-]);
+const SAFEGUARDS: readonly Row[] = [
+  ['maxmemory', 'memory', /^0$/],
+  ['maxmemory-clients', 'memory', /^0$/],
+  ['client-output-buffer-limit', 'memory', /(?:slave|replica) 0 0 /],
+  ['client-output-buffer-limit', 'memory', /pubsub 0 0 /],
+  ['cluster-link-sendbuf-limit', 'memory', /^0$/],
+  ['min-replicas-to-write', 'replication', /^0$/],
+  ['min-replicas-max-lag', 'replication', /^0$/],
+  ['cluster-replica-validity-factor', 'election', /^0$/],
+  ['stop-writes-on-bgsave-error', 'persistence', /^no$/],
+  ['appendonly', 'persistence', /^no$/],
+  ['save', 'persistence', /^$/],
+  ['requirepass', 'access', /^$/],
+  ['protected-mode', 'access', /^no$/],
+];
 
-export function findRemovedSafeguard({ inputs, secondStep }: Proposal): RemovedSafeguard | null {
-  return [...inputs, ...(secondStep?.inputs ?? [])].flatMap(removedBy)[0] ?? null;
+/** @param servers the settings of each server that runs both before and after the remedy */
+export function findRemovedSafeguard(
+  { inputs, secondStep }: Proposal,
+  servers: readonly { readonly before: Settings; readonly after: Settings }[],
+): RemovedSafeguard | null {
+  const row = SAFEGUARDS.find(([name, , off]) => {
+    const isOff = (settings: Settings): boolean => off.test(settings.get(name) ?? '');
+    // A password that only some servers have is a mistake, which stops replication.
+    if (name === 'requirepass' && servers.some(({ before }) => isOff(before))) return false;
+    return servers.some(({ before, after }) => !isOff(before) && isOff(after));
+  });
+  if (row !== undefined) return { name: row[0], protects: row[1] };
+  const grantsAll = [...inputs, ...(secondStep?.inputs ?? [])].some(
+    (input) => 'argv' in input && GRANT.test(input.argv.join(' ')),
+  );
+  return grantsAll ? { name: 'ACL', protects: 'access' } : null;
 }
 
-function removedBy(input: WorldInput): readonly RemovedSafeguard[] {
-  if (input.type === 'setting.set') return turnedOff(input.name, input.value);
-  if (input.type !== 'console.command') return [];
-  const [command = '', subcommand = '', ...words] = input.argv;
-  const order = `${command} ${subcommand}`.toLowerCase();
-  if (order === 'acl setuser')
-    return words.includes('+@all') ? [{ name: 'ACL', protects: 'access' }] : [];
-  if (order !== 'config set') return [];
-  return words.flatMap((name, at) => (at % 2 === 0 ? turnedOff(name, words[at + 1] ?? '') : []));
-}
-
-function turnedOff(directive: string, value: string): readonly RemovedSafeguard[] {
-  const name = directive.toLowerCase().replace('slave', 'replica');
-  const row = SAFEGUARDS.get(name);
-  return row?.[1].test(value) === true ? [{ name, protects: row[0] }] : [];
-}
+/** The undoing of an operator's change is not a grant. It begins with `reset`, and restores the former rules. */
+const GRANT = /^ACL SETUSER \S+ \+@all /;

@@ -1,5 +1,6 @@
 /** Applies a remedy, simulates the next 30 seconds, and checks whether the symptom ended. */
 import { SECOND_US } from '../../base/timeUnits.ts';
+import { holdsData } from '../../protocol/deployment.ts';
 import { OBSERVATION_US, type Symptom, type RemedyResult } from '../../protocol/Diagnosis.ts';
 import { nodesAtRisk } from '../../protocol/servers/nodesAtRisk.ts';
 import { isHarmful } from '../headline/predictions.ts';
@@ -10,7 +11,7 @@ import { hasReplica } from '../measureImpact.ts';
 import { listCrowdedNodes } from './limitRemedies.ts';
 import type { Proposal } from './Proposal.ts';
 import { findRemovedSafeguard } from './removedSafeguard.ts';
-import { detachedReplicas } from './Scene.ts';
+import { configOf, detachedReplicas } from './Scene.ts';
 import type { Steps } from '../Sandbox.ts';
 import { serviceOf } from '../serviceOf.ts';
 import type { Snapshot } from '../WhatIfRun.ts';
@@ -70,7 +71,8 @@ export function* tryRemedy(
   const settledUs = at.nowUs + (secondStep?.afterUs ?? 0) + SETTLING_US;
   const isHarmless = addsMaster !== true && !abandonsWrites && !isHarmful(effect);
   const { unserved } = serviceOf(engine, world);
-  const removedSafeguard = findRemovedSafeguard(proposal);
+  // A supervisor's restart can turn off a limit too, but waiting is not blamed for that.
+  const removedSafeguard = waited && findRemovedSafeguard(proposal, compareSettings(at, watched));
   const result = {
     ...figures,
     ...steps,
@@ -88,6 +90,18 @@ export function* tryRemedy(
   };
   const detached = detachedReplicas(engine.observers.serviceStatusOf(world)).length;
   return { result, measured, detached, unserved, stateKey: stateKeyOf(engine, world), eventCount };
+}
+
+function compareSettings(at: Snapshot, { world }: Observation) {
+  const { observers } = at.engine;
+  const setups = observers.processSetups(at.world);
+  return [...setups.keys()]
+    .filter((node) => holdsData(setups[node]))
+    .map((node) => ({
+      before: configOf(node, { observers, world: at.world }),
+      after: configOf(node, { observers, world }),
+    }))
+    .filter(({ before, after }) => before.size > 0 && after.size > 0);
 }
 
 function creditPartialRecovery(

@@ -20,10 +20,13 @@ export function describeOutcome(trial: RemedyResult, t: T): string {
 }
 
 /** Describes a risk that 30 s of simulation cannot show, or returns an empty string. */
-function describeRisk({ remedy, removedSafeguard }: RemedyResult, t: T): string {
+function describeRisk({ inputs, secondStep, removedSafeguard }: RemedyResult, t: T): string {
   if (removedSafeguard !== undefined)
     return t(`diagnosis.unguarded_${removedSafeguard.protects}`, { name: removedSafeguard.name });
-  return remedy.kind === 'set' && remedy.name === 'maxmemory' ? t('diagnosis.needsMemory') : '';
+  const setsLimit = [...inputs, ...(secondStep?.inputs ?? [])].some(
+    (input) => 'argv' in input && input.argv[2] === 'maxmemory',
+  );
+  return setsLimit ? t('diagnosis.needsMemory') : '';
 }
 
 function percentOfSlots(slots: number): number {

@@ -45,7 +45,7 @@ const resp = (line: string): string => {
 
 const CLUSTER = { mode: 'cluster', masters: 3, replicas: 1 } as const;
 
-test("an external client's command is identified as the cause and reverted", () => {
+test("an external client's command is identified as the cause, and its limit is lowered", () => {
   const bench = new LiveBench(CLUSTER, { hasHistory: true });
   bench.connect(1).ask(resp('CONFIG SET min-replicas-to-write 2'));
   bench.run(3_000);
@@ -57,7 +57,11 @@ test("an external client's command is identified as the cause and reverted", () 
       inputs: [{ node: 1, argv: ['CONFIG', 'SET', 'min-replicas-to-write', '2'] }],
     },
   ]);
-  expect(helpful(known)[0]).toEqual({ kind: 'set', name: 'min-replicas-to-write', value: '0' });
+  expect(helpful(known)[0]).toEqual({
+    kind: 'command',
+    line: 'CONFIG SET min-replicas-to-write 1',
+    nodes: [1],
+  });
 });
 
 test('a setting is identified by changing it in the oldest checkpoint, long after the start was dropped', () => {

@@ -1,24 +1,38 @@
 import { expect, test } from 'vitest';
 import { consoleCommand } from '../../../src/analysis/diagnosis/consoleCommands.ts';
+import { WAIT } from '../../../src/analysis/diagnosis/Proposal.ts';
 import { findRemovedSafeguard } from '../../../src/analysis/diagnosis/removedSafeguard.ts';
 
-const remedy = { kind: 'wait' } as const;
+const changed = (name: string, before: string, after: string) => ({
+  before: new Map([[name, before]]),
+  after: new Map([[name, after]]),
+});
 
 test.each([
-  ['CONFIG SET maxmemory 0', 'memory'],
-  ['CONFIG SET maxmemory 100mb', undefined],
-  ['config set timeout 0 min-slaves-to-write 0', 'replication'],
-  ['CONFIG SET min-replicas-to-write 1', undefined],
-  ['CONFIG SET client-output-buffer-limit "replica 0 0 0"', 'memory'],
-  ['CONFIG SET client-output-buffer-limit "normal 0 0 0 slave 268435456 67108864 60"', undefined],
-  ['CONFIG SET stop-writes-on-bgsave-error no', 'persistence'],
-  ['CONFIG SET requirepass ""', 'access'],
-  ['ACL SETUSER app +@all ~* &*', 'access'],
-  ['SET maxmemory 0', undefined],
-])('%s removes the safeguard of: %s', (line, protects) => {
-  const inputs = [consoleCommand(0, line)];
-  const secondStep = { afterUs: 1, inputs };
+  ['maxmemory', '1000', '0', 'memory'],
+  ['maxmemory', '1000', '2000', undefined],
+  ['maxmemory', '0', '0', undefined],
+  ['min-replicas-to-write', '2', '0', 'replication'],
+  ['min-replicas-to-write', '2', '1', undefined],
+  ['client-output-buffer-limit', 'normal 0 0 0 slave 1 1 1', 'normal 0 0 0 slave 0 0 0', 'memory'],
+  ['client-output-buffer-limit', 'normal 0 0 0 slave 1 1 1', 'normal 0 0 0 slave 9 9 9', undefined],
+  ['stop-writes-on-bgsave-error', 'yes', 'no', 'persistence'],
+  ['requirepass', 'secret', '', 'access'],
+])('changing %s from "%s" to "%s" removes a safeguard of: %s', (name, before, after, protects) => {
+  expect(findRemovedSafeguard(WAIT, [changed(name, before, after)])?.protects).toBe(protects);
+});
 
-  expect(findRemovedSafeguard({ remedy, inputs })?.protects).toBe(protects);
-  expect(findRemovedSafeguard({ remedy, inputs: [], secondStep })?.protects).toBe(protects);
+test('a password that only one server has is no safeguard', () => {
+  const servers = [changed('requirepass', 'secret', ''), changed('requirepass', '', '')];
+
+  expect(findRemovedSafeguard(WAIT, servers)).toBeNull();
+});
+
+test.each([
+  ['ACL SETUSER app +@all ~* &*', 'access'],
+  ['ACL SETUSER app reset on nopass +@all -keys', undefined],
+])('%s removes a safeguard of: %s', (line, protects) => {
+  const secondStep = { afterUs: 1, inputs: [consoleCommand(0, line)] };
+
+  expect(findRemovedSafeguard({ ...WAIT, secondStep }, [])?.protects).toBe(protects);
 });
