@@ -147,7 +147,7 @@ test('REPLICAOF on a master is undone with REPLICAOF NO ONE', () => {
 
 test('two independent problems are fixed in two steps', () => {
   const problems = at(5, typed(0, 'CONFIG SET maxmemory 1'), typed(0, 'ACL SETUSER default -set'));
-  const one = incident(idle(plain(1)), 8, FIVE_KEYS, problems);
+  const one = incident(idle(plain(0)), 8, FIVE_KEYS, problems);
   const best = recommendedRemedy(last(one));
   const lines = [...linesOf(best?.inputs), ...linesOf(best?.secondStep?.inputs)];
   expect(new Set(lines.map((line) => line.split(' ')[1]))).toEqual(new Set(['ACL', 'CONFIG']));
