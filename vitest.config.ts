@@ -14,7 +14,7 @@ const EXCLUDED = process.env['SLOTSCOPE_EXCLUDED_TESTS']?.split(',').filter(Bool
 
 /** The folders of `src` that need neither JSX nor Vite. */
 const NATIVE_FOLDERS = [
-  ...'base protocol formats scenarios engine sandbox analysis lessons host'.split(' '),
+  ...'base protocol formats scenarios engine quickjs analysis lessons host'.split(' '),
   ...'twin guide charts i18n sentences store files bridge cli'.split(' '),
 ];
 /** Matches the project's folder, whatever punctuation and separators its path has. */
@@ -79,7 +79,7 @@ function unitProject(name: string, stem: string, exclude: string[] = []): TestPr
       isolate: false,
       setupFiles: [
         'src/engine/lua.ts',
-        'test/support/withSandbox.ts',
+        'test/support/withQuickJs.ts',
         'test/support/emptyTables.ts',
         'test/support/freshStores.ts',
         'test/support/seedProperties.ts',

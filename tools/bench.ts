@@ -34,9 +34,9 @@ import {
 import { measureScripts } from './benchmarks/benchScripts.ts';
 import { median } from './measure/results.ts';
 import { readOptions, type OptionSpec } from '../src/cli/arguments.mjs';
-import { loadSandboxInNode } from '../src/sandbox/loadSandboxInNode.ts';
+import { loadQuickJsInNode } from '../src/quickjs/loadQuickJsInNode.ts';
 
-await loadSandboxInNode();
+await loadQuickJsInNode();
 
 const SPECS: Readonly<Record<string, OptionSpec>> = {
   json: { kind: 'flag' },

@@ -6,7 +6,7 @@ import { availableParallelism } from 'node:os';
 import { Worker, isMainThread, parentPort, workerData } from 'node:worker_threads';
 import { type OptionSpec, type Options, readOptions } from '../src/cli/arguments.mjs';
 import { SERVER_NAMES } from '../src/protocol/servers/serverNames.ts';
-import { loadSandboxInNode } from '../src/sandbox/loadSandboxInNode.ts';
+import { loadQuickJsInNode } from '../src/quickjs/loadQuickJsInNode.ts';
 import { startWords } from './screen/startWords.ts';
 import { type RunResult, checkRun, describeFailure } from './simulation/checkRun.ts';
 import { type DrawnRun, drawRun } from './simulation/draw/drawRun.ts';
@@ -153,7 +153,7 @@ function replay(path: string): number {
   return problems.length === 0 ? 0 : 1;
 }
 
-await Promise.all([startWords(), loadSandboxInNode()]);
+await Promise.all([startWords(), loadQuickJsInNode()]);
 if (isMainThread) {
   const options = readOptions(process.argv.slice(2), SPECS);
   process.exitCode =

@@ -29,7 +29,7 @@ export interface HostPort {
    */
   readonly fetchLua?: (done: (isThere: boolean) => void) => void;
   /** The same for QuickJS, which runs applications. */
-  readonly fetchSandbox?: (done: (isThere: boolean) => void) => void;
+  readonly fetchQuickJs?: (done: (isThere: boolean) => void) => void;
   /** Creates a file for a large run's checkpoints. `use` is not called if that is impossible. */
   readonly createCheckpointFile?: (use: (file: CheckpointFile) => void) => void;
 }

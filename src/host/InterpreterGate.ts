@@ -46,7 +46,7 @@ const NO_LUA: RequestError = {
   text: 'The Lua interpreter could not be downloaded. Check your connection and reload the page.',
 };
 
-const NO_SANDBOX: RequestError = {
+const NO_QUICKJS: RequestError = {
   code: 'noSandbox',
   text: "Applications need QuickJS, which could not be loaded. Check your connection. The site's content security policy must allow 'wasm-unsafe-eval'.",
 };
@@ -55,16 +55,16 @@ type Go = (refusal: RequestError | null) => void;
 
 export class InterpreterGate {
   private readonly lua: Download;
-  private readonly sandbox: Download;
+  private readonly quickJs: Download;
 
-  constructor({ fetchLua, fetchSandbox }: HostPort) {
+  constructor({ fetchLua, fetchQuickJs }: HostPort) {
     this.lua = new Download(fetchLua, mayNeedLua, NO_LUA);
-    this.sandbox = new Download(fetchSandbox, hasApplication, NO_SANDBOX);
+    this.quickJs = new Download(fetchQuickJs, hasApplication, NO_QUICKJS);
   }
 
   /** Calls `go` once everything that `payload` may need is loaded, which is usually immediately. */
   pass(payload: unknown, go: Go): void {
-    this.sandbox.pass(payload, (first) => this.lua.pass(payload, (second) => go(first ?? second)));
+    this.quickJs.pass(payload, (first) => this.lua.pass(payload, (second) => go(first ?? second)));
   }
 }
 

@@ -19,7 +19,7 @@ export const APPLICATION_LIMITS = {
   checkSteps: 20_000_000,
   /** Promise callbacks in one request. */
   jobs: 20_000,
-  /** The sandbox's whole memory, of which QuickJS itself takes 6 MB. */
+  /** The interpreter's whole memory, of which QuickJS itself takes 6 MB. */
   memoryMb: 32,
   /** Commands, sleeps, database calls, records and log lines in one request. */
   calls: 1_000,

@@ -33,9 +33,9 @@ function hostOn(channel: Channel, engine: Engine): Host {
       post,
       codec: streamCodec,
       createCheckpointFile,
-      fetchSandbox: (done) =>
-        void import('./fetchSandbox.ts')
-          .then(({ fetchSandbox }) => fetchSandbox())
+      fetchQuickJs: (done) =>
+        void import('./fetchQuickJs.ts')
+          .then(({ fetchQuickJs }) => fetchQuickJs())
           .then(
             () => done(true),
             () => done(false),

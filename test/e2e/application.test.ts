@@ -71,7 +71,7 @@ test('the editor explains why an action cannot be repeated in another topology',
   await expect(page.getByRole('alert')).toHaveText(like('compare.error_otherTopology'));
 });
 
-/** `test/sandbox/limits.test.ts` has more programs for each limit. */
+/** `test/quickjs/limits.long.test.ts` has more programs for each limit. */
 const ENDLESS = [
   ['for (;;);', /steps for one request/],
 
@@ -88,7 +88,7 @@ test('the editor loads on demand, keeps its keys, and the output stays text', as
 }) => {
   const fetched: string[] = [];
   context.on('request', (request) =>
-    fetched.push(...(/createEditor|fetchSandbox|\.wasm/.exec(request.url()) ?? [])),
+    fetched.push(...(/createEditor|fetchQuickJs|\.wasm/.exec(request.url()) ?? [])),
   );
   await openCluster(page);
   await page.waitForFunction(() => performance.getEntriesByName('prefetched').length > 0);

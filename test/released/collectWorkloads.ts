@@ -8,7 +8,7 @@ import { dropFile, openCluster, openPage, pause, waitForClock } from '../e2e/con
 import { test } from '../e2e/fixtures.ts';
 import { editorOf, HANGING, openEditor, press, runProgram } from '../e2e/programs.ts';
 import { t } from '../e2e/strings.ts';
-import '../support/withSandbox.ts';
+import '../support/withQuickJs.ts';
 import { keep } from './keep.ts';
 import { readKept } from './keptRuns.ts';
 import { keepLink, openWith, storageOf } from './releasedPage.ts';

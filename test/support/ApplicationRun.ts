@@ -2,12 +2,12 @@ import { applicationSummary } from '../../src/engine/index.ts';
 import { readSettings } from '../../src/formats/settings/readSettings.ts';
 import type { ApplicationSummary } from '../../src/protocol/Application.ts';
 import type { RunSetup } from '../../src/protocol/RunSetup.ts';
-import { loadSandboxInNode } from '../../src/sandbox/loadSandboxInNode.ts';
+import { loadQuickJsInNode } from '../../src/quickjs/loadQuickJsInNode.ts';
 import { EXAMPLE_VERSIONS } from '../../src/scenarios/applications/examples.ts';
 import { DEFAULT_RUN } from './defaultRun.ts';
 import { OperatedRun } from './OperatedRun.ts';
 
-await loadSandboxInNode();
+await loadQuickJsInNode();
 
 export function applicationSetup(
   source: string,

@@ -10,7 +10,7 @@ import { LessonPlayer } from '../../src/lessons/LessonPlayer.ts';
 import { isAsked, needsPrediction, type LessonState } from '../../src/lessons/LessonState.ts';
 import type { RunFacts } from '../../src/protocol/claims/RunFacts.ts';
 import { HostBench } from './hostBench.ts';
-import './withSandbox.ts';
+import './withQuickJs.ts';
 
 export class LessonBench {
   readonly bench = new HostBench(engineApi);

@@ -5,11 +5,11 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { playCourse, type CourseJob } from './playCourse.ts';
-import { loadSandboxInNode } from '../../src/sandbox/loadSandboxInNode.ts';
+import { loadQuickJsInNode } from '../../src/quickjs/loadQuickJsInNode.ts';
 
 const [file] = process.argv.slice(2);
 if (file === undefined) throw new Error('name the file to read and write');
-await loadSandboxInNode();
+await loadQuickJsInNode();
 writeFileSync(
   file,
   JSON.stringify(playCourse(JSON.parse(readFileSync(file, 'utf8')) as CourseJob)),

@@ -8,7 +8,7 @@ import { readScript } from '../../src/formats/faults/readFaults.ts';
 import { readSettings } from '../../src/formats/settings/readSettings.ts';
 import { DEFAULT_SETUP } from '../../src/formats/setup/defaultSetup.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
-import { loadSandboxInNode } from '../../src/sandbox/loadSandboxInNode.ts';
+import { loadQuickJsInNode } from '../../src/quickjs/loadQuickJsInNode.ts';
 import { localRun } from '../build/site/localRun.ts';
 import { waitForClock } from './drivePage.ts';
 import type { Harness } from './Harness.ts';
@@ -24,7 +24,7 @@ export async function takeManualPictures(
   _numbers: number[],
   names: string[],
 ): Promise<void> {
-  await loadSandboxInNode();
+  await loadQuickJsInNode();
   for (const name of names.length > 0 ? names : Object.keys(MANUAL_PICTURES)) {
     const picture = MANUAL_PICTURES[name];
     if (picture === undefined) throw new Error(`the manual has no picture "${name}"`);

@@ -24,12 +24,12 @@ export interface JobCommand {
 }
 
 /** The commands of one pipeline or transaction. A job's steps may go to different nodes, seconds apart. */
-export interface Step {
+export interface JobBatch {
   readonly commands: readonly JobCommand[];
   readonly isTransaction?: true;
 }
 
-export type Job = (a: string, b: string) => readonly Step[];
+export type Job = (a: string, b: string) => readonly JobBatch[];
 
 function exists(key: string, db = 0): Trace {
   return { db, key, isIn: () => true };
@@ -43,7 +43,7 @@ function command(line: string, ...effects: JobCommand['effects']): JobCommand {
   return { argv: line.split(' '), effects };
 }
 
-function steps(...commands: readonly JobCommand[]): readonly Step[] {
+function steps(...commands: readonly JobCommand[]): readonly JobBatch[] {
   return commands.map((one) => ({ commands: [one] }));
 }
 

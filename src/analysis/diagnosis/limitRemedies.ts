@@ -12,7 +12,7 @@ const MB = 1024 * 1024;
 
 export function limitRemedies(scene: Scene): readonly Proposal[] {
   const { causes } = scene.summary;
-  return [...memoryRemedies(scene), ...causes.flatMap((cause) => remediesFor(cause, scene))];
+  return [...memoryRemedies(scene), ...causes.flatMap(remediesFor)];
 }
 
 /** The nodes whose connections or client buffers are at a limit. */
@@ -23,7 +23,7 @@ export function listCrowdedNodes({ causes, load }: RunSummary): readonly NodeInd
   ].flatMap(({ nodes }) => nodes);
 }
 
-function remediesFor({ id, nodes, have, need }: ActiveCause, scene: Scene): readonly Proposal[] {
+function remediesFor({ id, nodes, have, need }: ActiveCause): readonly Proposal[] {
   switch (id) {
     case 'connectionLimit': {
       const setting = { name: 'maxclients', value: String(need * 2) };

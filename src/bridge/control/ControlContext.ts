@@ -1,4 +1,4 @@
-/** The operations that control-port commands use to act on the simulation. */
+/** The functions that control-port commands use to act on the simulation. */
 import type { Result } from '../../base/Result.ts';
 import type { Awaitable } from '../../base/whenResolved.ts';
 import type { LiveWorld } from '../../host/live/LiveWorld.ts';

@@ -1,11 +1,11 @@
 /** Control commands for what an operator does: failovers, resharding, membership and restarts. */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { isErrorReply, type NodeReply } from '../../host/live/readReply.ts';
-import { failover } from '../operations/failover.ts';
-import { addNode, addSentinel, removeNode } from '../operations/membership.ts';
-import { Operator } from '../operations/Operator.ts';
-import { moveSlot, rebalance } from '../operations/resharding.ts';
-import { awaitExit, awaitRollout, rollingRestart, shutdown } from '../operations/restarts.ts';
+import { failover } from '../procedures/failover.ts';
+import { addNode, addSentinel, removeNode } from '../procedures/membership.ts';
+import { Operator } from '../procedures/Operator.ts';
+import { moveSlot, rebalance } from '../procedures/resharding.ts';
+import { awaitExit, awaitRollout, rollingRestart, shutdown } from '../procedures/restarts.ts';
 import { textOf } from './bytes.ts';
 import { OK, type ControlCommand } from './ControlCommand.ts';
 import { groupAt, nodeAt, Refusal, type ControlContext } from './ControlContext.ts';

@@ -5,7 +5,7 @@
 import { SECOND_US } from '../../base/timeUnits.ts';
 import type { Loss, Wave } from './Losses.ts';
 
-export interface Step {
+export interface WavePhase {
   /**
    * Number of failed masters whose failover has completed this step (detection, agreement or
    * replacement).
@@ -23,9 +23,9 @@ export interface WaveStats {
    * The durations from the master's failure to the first PFAIL, from PFAIL to FAIL, and from FAIL
    * to the promotion of a new master.
    */
-  readonly detect: Step;
-  readonly agree: Step;
-  readonly replace: Step;
+  readonly detect: WavePhase;
+  readonly agree: WavePhase;
+  readonly replace: WavePhase;
   readonly returned: number;
   /** The masters that have been neither replaced nor restored. */
   readonly open: readonly number[];
@@ -50,7 +50,7 @@ export function waveStats(waves: readonly Wave[], nowUs: number): WaveStats | nu
   const losses = wave.losses.filter(({ lostAtUs }) => lostAtUs <= nowUs);
   const ended = losses.filter(({ endAtUs }) => endAtUs <= nowUs);
   const replaced = ended.filter(({ isReplaced }) => isReplaced);
-  const step = (of: readonly Loss[], from: Moment, to: Moment): Step => {
+  const step = (of: readonly Loss[], from: Moment, to: Moment): WavePhase => {
     // Clamp durations at 0. A manual takeover skips a failover step, so the timestamps can be out
     // of order.
     const tookUs = of

@@ -5,7 +5,7 @@ import type { Workers } from '../../analysis/experiments/Workers.ts';
 import { onProgramActivity } from '../../engine/index.ts';
 import { hasApplication } from '../../host/InterpreterGate.ts';
 import { ProgramSignals } from '../../host/ProgramSignals.ts';
-import { loadSandboxInNode } from '../../sandbox/loadSandboxInNode.ts';
+import { loadQuickJsInNode } from '../../quickjs/loadQuickJsInNode.ts';
 import { postSignal, serveJobs, ThreadPool } from '../ThreadPool.ts';
 
 type Measured = Awaited<ReturnType<Workers['measure']>>;
@@ -32,7 +32,7 @@ export class Threads extends ThreadPool<unknown, Measured> implements Workers {
 export function servePlans(): void {
   serveJobs(async (plan) => {
     if (!hasApplication(plan)) return measureRuns(engineApi, plan);
-    await loadSandboxInNode();
+    await loadQuickJsInNode();
     // The answer ends the watch, so no timer has to withdraw the last signal.
     const clock = { nowMs: (): number => performance.now(), schedule: (): void => undefined };
     const signals = new ProgramSignals(clock, postSignal);

@@ -23,7 +23,7 @@ export interface ProgramRecord {
 }
 
 /** One call of a request. */
-export interface Step {
+export interface RequestCall {
   /** Identifies the call in timers, on connections and in the ledger. */
   readonly id: number;
   readonly call: ProgramCall;
@@ -46,7 +46,7 @@ export interface RequestHistory {
   readonly number: number;
   readonly instance: number;
   readonly startUs: number;
-  readonly steps: Step[];
+  readonly steps: RequestCall[];
   outcome: string | null;
   isFailed: boolean;
 }
@@ -71,7 +71,7 @@ export interface Request extends RequestHistory {
 /** A call that has no result yet. */
 export interface PendingCall {
   readonly request: Request;
-  readonly step: Step;
+  readonly step: RequestCall;
   link: Link | null;
   repliesLeft: number;
   redirectsLeft: number;
@@ -85,7 +85,7 @@ export interface PendingCall {
 
 /** The reason why a command cannot be sent. */
 export interface Refusal {
-  readonly kind: Step['error'];
+  readonly kind: RequestCall['error'];
   readonly text: string;
 }
 

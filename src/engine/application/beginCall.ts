@@ -1,7 +1,12 @@
 import { TimerKind } from '../connections/timers.ts';
 import type { World } from '../kernel/World.ts';
 import { trackCall } from '../ledger/executions.ts';
-import { applicationOf, type PendingCall, type Request, type Step } from './ApplicationState.ts';
+import {
+  applicationOf,
+  type PendingCall,
+  type Request,
+  type RequestCall,
+} from './ApplicationState.ts';
 import { queueDatabaseCall } from './database.ts';
 import { identityOf } from './program/identityOf.ts';
 import type { ProgramCall, RedisCall } from './program/readCall.ts';
@@ -48,12 +53,12 @@ function beginRedisCall(world: World, pending: PendingCall, call: RedisCall): nu
   return UNSENT_US;
 }
 
-function createStep(id: number, call: ProgramCall, line: number | null, atUs: number): Step {
+function createStep(id: number, call: ProgramCall, line: number | null, atUs: number): RequestCall {
   const open = { endUs: -1, reply: null, error: null, node: -1, isStale: false, pause: null };
   return { id, call, line, atUs, keys: [], ...open };
 }
 
-function createPendingCall(request: Request, step: Step): PendingCall {
+function createPendingCall(request: Request, step: RequestCall): PendingCall {
   const unsent = { link: null, repliesLeft: 0, redirectsLeft: 0, firstError: null };
   return { request, step, expected: [], result: null, ...unsent };
 }

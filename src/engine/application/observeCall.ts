@@ -9,7 +9,7 @@ import { keyId } from '../ledger/keyIds.ts';
 import { EntryKind } from '../ledger/WriteLog.ts';
 import { masterNodeOf } from '../topology/identity.ts';
 import { countEvent } from '../server/statistics/measureLoad.ts';
-import { applicationOf, type PendingCall, type Step } from './ApplicationState.ts';
+import { applicationOf, type PendingCall, type RequestCall } from './ApplicationState.ts';
 import { callHasFlag } from './commandFacts.ts';
 import type { RedisCall } from './program/readCall.ts';
 
@@ -25,7 +25,7 @@ export function unavailableCode(error: string): string | null {
 }
 
 /** Without Cluster, slot 0 stands for the first master. */
-export function slotOf(world: World, { keys: [key] }: Step): number {
+export function slotOf(world: World, { keys: [key] }: RequestCall): number {
   return key !== undefined && hasSlots(world.shared.setup) ? keySlot(key) : 0;
 }
 
@@ -74,13 +74,13 @@ function isWrite(world: World, call: RedisCall): boolean {
 }
 
 /** Only a command that a shard's master should answer at once says whether that shard is available. */
-function isMeasured(world: World, { call, keys, pause }: Step): boolean {
+function isMeasured(world: World, { call, keys, pause }: RequestCall): boolean {
   if (call.kind !== 'redis' || call.target !== 'master') return false;
   return keys.length > 0 && pause === null && !callHasFlag(world, call, 'blocking');
 }
 
 /** The keys that a step changed, each with its last entry in the write log. */
-export function writtenKeys(world: World, { id, keys }: Step): ReadonlyMap<string, number> {
+export function writtenKeys(world: World, { id, keys }: RequestCall): ReadonlyMap<string, number> {
   const { log } = world.ledger;
   const byId = new Map<number, number>();
   for (const serial of executionOf(world, id).serials.filter((one) => one >= log.start))

@@ -8,7 +8,7 @@ import { applicationOf, type PendingCall, type Request } from './ApplicationStat
 import { beginCall } from './beginCall.ts';
 import { countOutcome, keepRequest } from './history.ts';
 import { limitReached, plainText, type Answer, type Ending } from './program/Invocation.ts';
-import { releaseSandbox, runRequest } from './program/RequestInvocation.ts';
+import { releaseInterpreter, runRequest } from './program/RequestInvocation.ts';
 import { closeLinks } from './redisCalls.ts';
 import { replyText } from './report/stepText.ts';
 import { stopRefreshing } from './routes.ts';
@@ -116,7 +116,7 @@ function endSetup(world: World, { isFailed }: Request): void {
 
 function endRequest(world: World, request: Request): void {
   applicationOf(world).running.delete(request.number);
-  releaseSandbox(request);
+  releaseInterpreter(request);
   closeLinks(world, request);
   keepRequest(world, request);
 }

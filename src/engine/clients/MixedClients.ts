@@ -1,6 +1,6 @@
 /**
  * Clients that reproduce the resharding experiments on real Redis. Each client reads and writes one
- * or two keys of a single slot, one operation at a time. Each has its own slot map; after MOVED it
+ * or two keys of a single slot, one request at a time. Each has its own slot map; after MOVED it
  * updates either that slot or the whole map.
  */
 import { nextBelow, randomStream } from '../../base/random.ts';
@@ -17,14 +17,14 @@ import type { Reply } from '../server/resp/Reply.ts';
 import { ASKING } from './keys.ts';
 import { connectClient } from './logins.ts';
 
-/** Delay before a rejected operation is retried. */
+/** Delay before a rejected request is retried. */
 const RETRY_US = 1_000;
 
 export interface MixedOptions {
   readonly clients: number;
-  /** Time from a reply to the next operation, in µs. */
+  /** Time from a reply to the next request, in µs. */
   readonly thinkUs: number;
-  /** Operations are spread uniformly over this many slots, starting at slot 0. */
+  /** Requests are spread uniformly over this many slots, starting at slot 0. */
   readonly slots: number;
   readonly keysPerSlot: number;
   readonly valueBytes: number;
@@ -42,10 +42,10 @@ interface MixedClient {
   startedUs: number;
 }
 
-/** The outcomes of the operations. */
+/** The outcomes of the requests. */
 export interface MixedTally {
   done: number;
-  /** Number of completed operations that used two keys. */
+  /** Number of completed requests that used two keys. */
   multiKey: number;
   /** The times of redirections and errors, by error code. */
   readonly errors: Map<string, number[]>;
@@ -141,13 +141,13 @@ function drawCommand({ random }: World, state: MixedState, slot: number): readon
   return draw === 8 ? ['MGET', key, other] : ['MSET', key, value, other, value];
 }
 
-const OPERATION = 0;
+const REQUEST = 0;
 const MAP = 1;
 
 function sendTo(world: World, index: number, endpoint: number, isAsking = false): void {
   const conn = connectionTo(world, index, endpoint);
   if (isAsking) queueOn(conn, ASKING, NO_TAG);
-  queueOn(conn, asCommand((stateOf(world).clients[index] as MixedClient).argv), OPERATION);
+  queueOn(conn, asCommand((stateOf(world).clients[index] as MixedClient).argv), REQUEST);
   flushConnections(world);
 }
 
@@ -168,7 +168,7 @@ function onReply(world: World, conn: Connection, tag: number, reply: Reply): voi
     learnMap(world, client, reply);
     return sendTo(world, index, client.map[client.slot] as number);
   }
-  if (tag !== OPERATION) return;
+  if (tag !== REQUEST) return;
   if (typeof reply === 'object' && reply !== null && 'error' in reply)
     return onError(world, index, conn.endpoint, reply.error);
   state.done++;
@@ -206,7 +206,7 @@ function learnMap({ clients }: World, { map }: MixedClient, reply: Reply): void 
 }
 
 /**
- * Handles a lost connection by retrying the operation on the slot's owner according to the client's
+ * Handles a lost connection by retrying the request on the slot's owner according to the client's
  * slot map.
  */
 function onDown(world: World, conn: Connection, _reason: unknown, lost: readonly number[]): void {

@@ -1,7 +1,7 @@
 /**
  * The state of the configured workload, and functions to start, change and stop it.
  *
- * The state of each operation is stored in parallel arrays, at index `client * pipeline +
+ * The state of each request is stored in parallel arrays, at index `client * pipeline +
  * position`. Each batch of pipelined commands reuses the same indexes. With traffic, the arrays grow
  * with the number of unfinished requests.
  */
@@ -34,7 +34,7 @@ const TRAFFIC_REPLICAS_PERIOD_US = 1_000_000;
 
 export interface Workload {
   setup: WorkloadSetup;
-  /** Random stream for choosing keys and operation types. */
+  /** Random stream for choosing keys and request types. */
   readonly stream: number;
   /** Counts restarts of the workload. Timers from an earlier generation are ignored. */
   generation: number;
@@ -42,7 +42,7 @@ export interface Workload {
   isStarted: boolean;
   /** Interval between a client's batches at the target rate, in µs; 0 for no delay. */
   intervalUs: number;
-  // The key number of each operation. This array and the following ones are indexed by operation.
+  // The key number of each request. This array and the following ones are indexed by request.
   key: Int32Array;
   isWrite: Uint8Array;
   tries: Uint8Array;
@@ -51,18 +51,18 @@ export interface Workload {
    * to see.
    */
   write: Int32Array;
-  /** Start time, or -1 if the operation is not in progress. */
+  /** Start time, or -1 if the request is not in progress. */
   startedUs: Float64Array;
   /**
    * For a write that is waiting for the reply to its WAIT command, the index of the write's
    * connection plus one; otherwise 0.
    */
   waited: Int32Array;
-  // The number of unfinished operations in each client's current batch. This array and the
+  // The number of unfinished requests in each client's current batch. This array and the
   // following ones are indexed by client.
   left: Int32Array;
   dueUs: Float64Array;
-  /** For each client, the operations that are waiting to be retried. */
+  /** For each client, the requests that are waiting to be retried. */
   waiting: number[][];
   /**
    * For each client, its connection to each endpoint, by endpoint index; -1 or missing if there is
@@ -200,7 +200,7 @@ function prepareClients(load: Workload, masters: number): void {
   load.conns = Array.from({ length: clients }, () => []);
 }
 
-/** Closes every connection and abandons pending operations. */
+/** Closes every connection and abandons pending requests. */
 function stopClients(world: World): void {
   const { load, conns, asksSentinels } = world.clients;
   load.generation++;

@@ -18,7 +18,7 @@ interface ApplicationRuntime {
 }
 
 export const applicationRuntime: ApplicationRuntime = {
-  set: (_world, setup) => assert(setup === undefined, 'the sandbox for applications is loaded'),
+  set: (_world, setup) => assert(setup === undefined, 'the interpreter for applications is loaded'),
   summarize: () => undefined,
   shownWrites: () => [],
   onActivity: () => undefined,

@@ -1,6 +1,6 @@
 /**
  * Closed-loop clients: each sends a batch, waits for all its replies, and sends the next when the
- * target rate allows. Keys and operation types come from the workload's own random stream.
+ * target rate allows. Keys and request types come from the workload's own random stream.
  */
 import { nextBelow } from '../../base/random.ts';
 import { EventKind } from '../kernel/EventKind.ts';
@@ -25,10 +25,10 @@ export function scheduleBatch(world: World, client: number): void {
   world.wheel.push(at, EventKind.clientTimer, process, slot, load.generation);
 }
 
-/** The function that routes an operation. Set by `operations.ts`. */
+/** The function that routes a request. Set by `requestLifeCycle.ts`. */
 let route: (world: World, op: number) => void = () => undefined;
 
-export function routeOperationsWith(run: (world: World, op: number) => void): void {
+export function routeRequestsWith(run: (world: World, op: number) => void): void {
   route = run;
 }
 
@@ -38,12 +38,12 @@ function startBatch(world: World, client: number): void {
   load.left[client] = pipeline;
   const first = client * pipeline;
   for (let op = first; op < first + pipeline; op++) {
-    drawOperation(world, load, op);
+    drawRequest(world, load, op);
     route(world, op);
   }
 }
 
-function drawOperation(world: World, load: Workload, op: number): void {
+function drawRequest(world: World, load: Workload, op: number): void {
   const { readPercent } = load.setup;
   const key = drawKey(world, load, op);
   const isRead = nextBelow(world.random, load.stream, 100) < readPercent;
@@ -60,7 +60,7 @@ function drawOperation(world: World, load: Workload, op: number): void {
 }
 
 /**
- * Picks a random key for an operation. If there are several independent masters, the keys are
+ * Picks a random key for a request. If there are several independent masters, the keys are
  * divided among them by slot, as in a Cluster, so each key is used only by the clients of one
  * master. If no key in the configured range belongs to the client's master, the first matching key
  * after that range is used.

@@ -1,7 +1,7 @@
 import type { ClientsState } from './ClientsState.ts';
 
 /**
- * Returns the index of the client that routes operation `op`. Each client has one operation index
+ * Returns the index of the client that routes request `op`. Each client has one request index
  * for each position in its pipeline. With traffic, the first client of a pool routes all requests.
  */
 export function clientOf({ setup, traffic }: ClientsState['load'], op: number): number {

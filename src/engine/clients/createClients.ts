@@ -16,7 +16,7 @@ import type { Logins } from './logins.ts';
 import './BoundClients.ts';
 import './console.ts';
 import './driver.ts';
-import './operations.ts';
+import './requestLifeCycle.ts';
 import './PacedWriter.ts';
 import './traffic/arrivals.ts';
 

@@ -28,11 +28,11 @@ import { summarizeInstances } from './summarizeInstances.ts';
 /** Client counters for one second of simulated time. */
 export interface SecondCounts {
   ok: number;
-  /** The successful operations in each `SAMPLE_US` of the second. */
+  /** The successful requests in each `SAMPLE_US` of the second. */
   okSamples: Uint32Array;
   errors: number;
   redirects: number;
-  /** Number of operations in each latency bucket (`latencyClass`). */
+  /** Number of requests in each latency bucket (`latencyClass`). */
   latency: Uint32Array;
   requests?: RequestCounts;
   okByInstance?: number[];
@@ -62,11 +62,11 @@ export interface Metrics {
   /** Writes that were reported to their callers as failed. */
   failedWrites: number;
   /**
-   * For each shard: 1 if its last operation succeeded, 0 if it failed, or -1 if there has been
+   * For each shard: 1 if its last request succeeded, 0 if it failed, or -1 if there has been
    * none.
    */
   shardOk: Int8Array;
-  /** With several instances, a bit for each instance whose last operation failed, by shard. */
+  /** With several instances, a bit for each instance whose last request failed, by shard. */
   failingInstances?: Uint8Array;
   /** For each shard, the time of the first failure after a success. */
   failingSinceUs: Float64Array;
@@ -264,7 +264,7 @@ function classMiddleUs(at: number): number {
 
 /**
  * The latency at quantile `share` (between 0 and 1) of a histogram, in µs, or 0 if there were no
- * operations.
+ * requests.
  */
 function quantileUs(latency: Uint32Array, share: number): number {
   let total = 0;
@@ -293,13 +293,13 @@ function masterPaths(world: World): readonly MasterPath[] {
   }));
 }
 
-/** The counters of the last full second, or null if no operation ended in it. */
+/** The counters of the last full second, or null if no request ended in it. */
 function lastFullSecond({ clients: { metrics }, nowUs }: World): SecondCounts | null {
   const age = Math.floor(nowUs / 1_000_000) - metrics.second;
   return age === 0 ? metrics.last : age === 1 ? metrics.now : null;
 }
 
-/** The successful operations in each `SAMPLE_US` of the last full second. */
+/** The successful requests in each `SAMPLE_US` of the last full second. */
 export function okSamplesOf(world: World): readonly number[] {
   return [...(lastFullSecond(world)?.okSamples ?? new Uint32Array(SAMPLES))];
 }

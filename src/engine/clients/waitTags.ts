@@ -16,8 +16,8 @@ export function waitTag(op: number): number {
 }
 
 /**
- * Finds the write operation that a WAIT reply belongs to, from the reply's tag. Returns -1 if that
- * operation is not waiting for a WAIT reply on this connection.
+ * Finds the write request that a WAIT reply belongs to, from the reply's tag. Returns -1 if that
+ * request is not waiting for a WAIT reply on this connection.
  *
  * @param waited `Workload.waited`
  */

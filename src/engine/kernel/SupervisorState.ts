@@ -69,13 +69,13 @@ export interface Container {
 
 type Mutable<T> = { -readonly [Field in keyof T]: T[Field] };
 
-export interface Step extends Mutable<RolloutStep> {
+export interface PodReplacement extends Mutable<RolloutStep> {
   /** Only a rollout that waits for convergence hands over before the pod terminates. */
   phase: 'pending' | 'handingOver' | 'handedOver' | 'replacing' | 'done';
 }
 
 export interface Rollout extends Mutable<Omit<RolloutView, 'steps'>> {
-  readonly steps: Step[];
+  readonly steps: PodReplacement[];
   readonly awaitsSettled: boolean;
   /** For an upgrade, the command-line directives that are installed with the server. */
   readonly directives?: Directives;

@@ -6,7 +6,7 @@
 import { bulkText, type Reply } from '../server/resp/Reply.ts';
 import type { Member } from './Member.ts';
 
-export type Step =
+export type Instruction =
   | { readonly do: 'connect'; readonly ip: string; readonly port: number }
   | { readonly do: 'hangUp'; readonly line: number }
   | { readonly do: 'ask'; readonly line: number; readonly argv: readonly string[] }
@@ -34,7 +34,7 @@ export interface PlannedMove {
  */
 export type Answer = Reply | undefined;
 
-export type Program<T> = Generator<Step, T, Answer>;
+export type Program<T> = Generator<Instruction, T, Answer>;
 
 export function* print(text: string): Program<void> {
   yield { do: 'print', text };

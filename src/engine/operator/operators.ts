@@ -35,7 +35,7 @@ import { commandBytes } from '../server/dispatch/Command.ts';
 import { runMoveSlots } from './moveChosen.ts';
 import { createOperator, forgetOperator, operatorOf, type Job, type Operator } from './Operator.ts';
 import { IGNORE_UNREACHABLE } from './OperationState.ts';
-import { isFine, type Answer, type Program, type Step } from './Program.ts';
+import { isFine, type Answer, type Program, type Instruction } from './Program.ts';
 import { sendCommand } from './sendCommand.ts';
 import { countMovedSlots, slotTransfers } from './slotTransfers.ts';
 import { runRedisCli } from './subcommands.ts';
@@ -147,7 +147,7 @@ function follow(
   world: World,
   operator: Operator,
   program: Program<number>,
-  first: IteratorResult<Step, number>,
+  first: IteratorResult<Instruction, number>,
 ): void {
   const { console, job } = operator;
   let text = '';
@@ -176,7 +176,7 @@ function follow(
 
 const WAIT = Symbol('wait');
 
-function take(world: World, operator: Operator, step: Step): Answer | typeof WAIT {
+function take(world: World, operator: Operator, step: Instruction): Answer | typeof WAIT {
   switch (step.do) {
     case 'connect':
       return connect(world, operator, step);
@@ -209,7 +209,7 @@ function take(world: World, operator: Operator, step: Step): Answer | typeof WAI
  * Whether a program step has a result that must be recorded for replay. Printing, disconnecting and
  * reporting slot moves have no result.
  */
-function isRemembered({ do: what }: Step): boolean {
+function isRemembered({ do: what }: Instruction): boolean {
   return what !== 'print' && what !== 'hangUp' && what !== 'plan' && what !== 'moved';
 }
 
@@ -242,7 +242,7 @@ function programOf(world: World, operator: Operator): Program<number> {
 function connect(
   world: World,
   operator: Operator,
-  { ip, port }: Extract<Step, { do: 'connect' }>,
+  { ip, port }: Extract<Instruction, { do: 'connect' }>,
 ): typeof WAIT {
   const { clients } = world;
   const endpoint = endpointAt(clients, ip, port);
@@ -262,7 +262,7 @@ function hangUp(world: World, { lines }: Operator, line: number): undefined {
 function ask(
   world: World,
   operator: Operator,
-  { line, argv }: Extract<Step, { do: 'ask' }>,
+  { line, argv }: Extract<Instruction, { do: 'ask' }>,
 ): undefined | typeof WAIT {
   const conn = world.clients.conns[operator.lines[line] ?? -1];
   noteRequest(world, operator, line);

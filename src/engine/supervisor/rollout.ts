@@ -5,7 +5,7 @@ import {
   SupervisorTimer,
   type Container,
   type Rollout,
-  type Step,
+  type PodReplacement,
 } from '../kernel/SupervisorState.ts';
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
@@ -57,7 +57,7 @@ export function beginRollout(world: World, plan: RolloutPlan, pods: readonly num
   scheduleRollout(world, 0);
 }
 
-function stepOf(world: World, pod: number): Step {
+function stepOf(world: World, pod: number): PodReplacement {
   const nodes = containersOf(world, pod).map(({ node }) => node);
   const times = { beganAtUs: -1, stoppedAtUs: -1, startedAtUs: -1, readyAtUs: -1 };
   return { pod, nodes, phase: 'pending', stoppedMaster: -1, ...times };
@@ -101,7 +101,7 @@ export function advanceRollout(world: World): void {
 }
 
 /** @returns whether the step is done */
-function advance(world: World, rollout: Rollout, step: Step): boolean {
+function advance(world: World, rollout: Rollout, step: PodReplacement): boolean {
   if (step.phase === 'replacing') {
     // `stop` cancels the replacement of a terminating pod, so the step must begin again.
     const isReplaced = (node: number): boolean => containerOf(world, node).afterExit === 'replace';
@@ -140,7 +140,7 @@ function isClear(world: World, rollout: Rollout): boolean {
   return !isEarly;
 }
 
-function finishIfReady(world: World, rollout: Rollout, step: Step): boolean {
+function finishIfReady(world: World, rollout: Rollout, step: PodReplacement): boolean {
   const containers = step.nodes.map((node) => containerOf(world, node));
   if (step.stoppedAtUs < 0 || containers.some(({ phase }) => phase !== 'running')) return false;
   if (step.startedAtUs < 0) step.startedAtUs = world.nowUs;
@@ -162,7 +162,7 @@ function mannerOf({ awaitsSettled, failsOver }: Rollout, { options }: Container)
  * A rollout that waits for convergence lets the handover settle before it stops the old master. The
  * first reachable replica is promoted, and a master without one is restarted in place.
  */
-function beginHandOver(world: World, rollout: Rollout, step: Step): boolean {
+function beginHandOver(world: World, rollout: Rollout, step: PodReplacement): boolean {
   if (!rollout.awaitsSettled || !rollout.failsOver) return false;
   const master = serviceStatusOf(world).masters.find((node) => step.nodes.includes(node));
   if (master === undefined) return false;

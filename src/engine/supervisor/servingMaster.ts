@@ -1,6 +1,6 @@
 /** Finds the master that clients use among the nodes of a rollout's step. */
 import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
-import { openRollout, type Step } from '../kernel/SupervisorState.ts';
+import { openRollout, type PodReplacement } from '../kernel/SupervisorState.ts';
 import type { World } from '../kernel/World.ts';
 import { serviceStatusOf } from '../observers/service.ts';
 
@@ -11,7 +11,7 @@ export function noteSigterm(world: World, node: number): void {
 }
 
 /** The step's master that clients are sent to, or -1 if it has none. */
-function servingMasterIn(world: World, { nodes }: Step): number {
+function servingMasterIn(world: World, { nodes }: PodReplacement): number {
   const { masters } = serviceStatusOf(world);
   const master = nodes.find((node) => masters.includes(node)) ?? -1;
   if (hasSlots(world.shared.setup) || !world.processes.some(isSentinel)) return master;

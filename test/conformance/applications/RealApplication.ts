@@ -1,4 +1,4 @@
-/** Runs an application's source in Node, through ioredis, on three real servers. It shares no code with the sandbox. */
+/** Runs an application's source in Node, through ioredis, on three real servers. It shares no code with the simulated client. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -3,7 +3,7 @@ import { EXAMPLE_VERSIONS } from '../../../src/scenarios/applications/examples.t
 import { unflattenState } from '../../../src/base/flatState.ts';
 import { createRandomStreams, nextBelow, randomStream } from '../../../src/base/random.ts';
 import { sliceArray } from '../../../src/base/stateCopy.ts';
-import { releaseSandbox } from '../../../src/engine/application/program/RequestInvocation.ts';
+import { releaseInterpreter } from '../../../src/engine/application/program/RequestInvocation.ts';
 import { copyWorld, flattenWorld } from '../../../src/engine/copyWorld.ts';
 import {
   applicationSummary,
@@ -76,7 +76,7 @@ export function playThreeWays(seed: number) {
       : (unflattenState(flattenWorld(world, sliceArray), sliceArray) as World);
   });
   const rebuilt = play(1, (world) => {
-    world.application?.running.forEach(releaseSandbox);
+    world.application?.running.forEach(releaseInterpreter);
     return world;
   });
   return { straight, restored, rebuilt };

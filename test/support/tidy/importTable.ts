@@ -38,12 +38,12 @@ const IMPORT_TABLE: Readonly<Record<string, FolderRule>> = {
     packages: [],
   },
   // This folder runs applications in QuickJS.
-  sandbox: {
+  quickjs: {
     folders: ['protocol', 'engine'],
     packages: [NODE, 'quickjs-emscripten-core', QUICKJS],
   },
   worker: {
-    folders: ['host', 'protocol', 'scenarios', 'engine', 'formats', 'sandbox'],
+    folders: ['host', 'protocol', 'scenarios', 'engine', 'formats', 'quickjs'],
     packages: [QUICKJS],
   },
   // This folder turns results into text, for the page and for Node. It formats numbers with `charts`.
@@ -66,7 +66,7 @@ const IMPORT_TABLE: Readonly<Record<string, FolderRule>> = {
       'formats',
       'analysis',
       'twin',
-      'sandbox',
+      'quickjs',
       'host',
       'i18n',
       'sentences',

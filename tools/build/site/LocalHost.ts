@@ -8,7 +8,7 @@ import { streamCodec } from '../../../src/formats/runs/streamCodec.ts';
 import { answerDiagnosis } from '../../../src/host/answerDiagnosis.ts';
 import { Host } from '../../../src/host/Host.ts';
 import type { ToHost, ToPage } from '../../../src/protocol/messages.ts';
-import { loadSandboxInNode } from '../../../src/sandbox/loadSandboxInNode.ts';
+import { loadQuickJsInNode } from '../../../src/quickjs/loadQuickJsInNode.ts';
 import type { WorkerPort } from '../../../src/store/link/WorkerLink.ts';
 
 interface Turn {
@@ -34,8 +34,8 @@ export class LocalHost implements WorkerPort {
         },
         post: (message) => this.deliver(structuredClone(message)),
         codec,
-        fetchSandbox: (done) =>
-          void loadSandboxInNode().then(
+        fetchQuickJs: (done) =>
+          void loadQuickJsInNode().then(
             () => done(true),
             () => done(false),
           ),

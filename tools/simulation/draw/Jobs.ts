@@ -1,7 +1,7 @@
 /** Real clients that send short command sequences (jobs), and an operator who migrates their keys. */
 import { nodePorts } from '../../../src/engine/observers/liveNodes.ts';
 import { ExternalClients } from '../../writes/ExternalClients.ts';
-import { JOBS, NEWER_JOBS, type Step, TAGS } from '../../writes/jobs.ts';
+import { JOBS, NEWER_JOBS, type JobBatch, TAGS } from '../../writes/jobs.ts';
 import { below, chance, pick } from '../RandomSource.ts';
 import { KeyMigrations } from './KeyMigrations.ts';
 import type { Recorder } from './Recorder.ts';
@@ -10,7 +10,7 @@ export class Jobs {
   private readonly run: Recorder;
   private readonly clients: ExternalClients;
   private readonly migrations: KeyMigrations;
-  private readonly open: Step[][] = [];
+  private readonly open: JobBatch[][] = [];
   private started = 0;
 
   constructor(run: Recorder) {
@@ -48,7 +48,7 @@ export class Jobs {
   }
 
   /** Follows redirections, unless a part of the pipeline or transaction has been executed. */
-  private send({ commands, isTransaction }: Step, first: number): void {
+  private send({ commands, isTransaction }: JobBatch, first: number): void {
     const argvs = commands.map(({ argv }) => argv);
     const sent = isTransaction ? [['MULTI'], ...argvs, ['EXEC']] : argvs;
     let node = first;

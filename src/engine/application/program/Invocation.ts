@@ -1,4 +1,4 @@
-/** One call of `setup`, `request` or `check` in the sandbox, with its limits. */
+/** One call of `setup`, `request` or `check` in the interpreter, with its limits. */
 import { must } from '../../../base/assert.ts';
 import { groupDigits } from '../../../base/groupDigits.ts';
 import { isRecord } from '../../../base/isRecord.ts';
@@ -12,7 +12,12 @@ import {
 } from '../../../protocol/Application.ts';
 import { applicationRuntime } from '../../clients/applicationRuntime.ts';
 import { loopLine } from './loopLine.ts';
-import { PROGRAM_FILE, type Sandbox, type SandboxHost, type SandboxImage } from './Sandbox.ts';
+import {
+  PROGRAM_FILE,
+  type JsInterpreter,
+  type InterpreterHost,
+  type InterpreterImage,
+} from './JsInterpreter.ts';
 
 /** A message of the prelude. The program can have altered it. */
 export type Message = Readonly<Record<string, unknown>>;
@@ -43,15 +48,15 @@ const LIMIT_TEXTS: Readonly<Record<ApplicationLimit, string>> = {
   historyMb: 'MB of recorded requests and database values',
 };
 
-let loaded: Sandbox | null = null;
-/** The unfinished invocation whose state is in the sandbox. */
-const sandboxUser: { current: Invocation | null } = { current: null };
+let loaded: JsInterpreter | null = null;
+/** The unfinished invocation whose state is in the interpreter. */
+const interpreterUser: { current: Invocation | null } = { current: null };
 /** The images of other unfinished invocations, oldest first. */
-const kept = new Map<Invocation, SandboxImage>();
+const kept = new Map<Invocation, InterpreterImage>();
 let keptBytes = 0;
 
-export function setSandbox(sandbox: Sandbox): void {
-  loaded = sandbox;
+export function setInterpreter(interpreter: JsInterpreter): void {
+  loaded = interpreter;
 }
 
 export function limitReached(limit: ApplicationLimit, line: number | null): ProgramError {
@@ -75,7 +80,7 @@ export function plainText(text: unknown): string {
   return ownCopy(short.replaceAll(/[\p{Cc}\p{Bidi_Control}\p{Zl}\p{Zp}\p{Cs}]/gu, ' '));
 }
 
-export abstract class Invocation implements SandboxHost {
+export abstract class Invocation implements InterpreterHost {
   nowMs = 0;
   ending: Ending | null = null;
   /** The error after which the program cannot continue. */
@@ -88,24 +93,24 @@ export abstract class Invocation implements SandboxHost {
 
   /** Whether `resume` is possible. */
   get isKept(): boolean {
-    return sandboxUser.current === this || kept.has(this);
+    return interpreterUser.current === this || kept.has(this);
   }
 
   start(source: string, seed: number, entry: Message): void {
     this.source = source;
-    this.enter((sandbox) => {
-      sandbox.send(JSON.stringify({ seed }), this);
-      sandbox.load(source, this);
-      if (this.ending === null) sandbox.send(JSON.stringify(entry), this);
+    this.enter((interpreter) => {
+      interpreter.send(JSON.stringify({ seed }), this);
+      interpreter.load(source, this);
+      if (this.ending === null) interpreter.send(JSON.stringify(entry), this);
     });
   }
 
   resume(json: string): void {
-    this.enter((sandbox) => sandbox.send(json, this));
+    this.enter((interpreter) => interpreter.send(json, this));
   }
 
   release(): void {
-    if (sandboxUser.current === this) sandboxUser.current = null;
+    if (interpreterUser.current === this) interpreterUser.current = null;
     keptBytes -= sizeOf(kept.get(this) ?? []);
     kept.delete(this);
   }
@@ -144,13 +149,13 @@ export abstract class Invocation implements SandboxHost {
 
   protected abstract answer(message: Message, json: string): Answer;
 
-  private enter(run: (sandbox: Sandbox) => void): void {
-    const sandbox = must(loaded, 'the sandbox is loaded');
-    if (sandboxUser.current !== this) this.takeOver(sandbox);
+  private enter(run: (interpreter: JsInterpreter) => void): void {
+    const interpreter = must(loaded, 'the interpreter is loaded');
+    if (interpreterUser.current !== this) this.takeOver(interpreter);
     applicationRuntime.onActivity(true, this.source);
     try {
-      run(sandbox);
-      this.runJobs(sandbox);
+      run(interpreter);
+      this.runJobs(interpreter);
     } catch (thrown) {
       // QuickJS can trap when its heap is full. The next invocation restores its state.
       const text = isStackOverflow(thrown) ? 'InternalError: stack overflow' : 'QuickJS failed.';
@@ -160,31 +165,31 @@ export abstract class Invocation implements SandboxHost {
     if (this.fatal !== null) this.release();
   }
 
-  private takeOver(sandbox: Sandbox): void {
+  private takeOver(interpreter: JsInterpreter): void {
     const image = kept.get(this);
     this.release();
-    if (sandboxUser.current !== null) {
-      const saved = sandbox.save();
-      kept.set(sandboxUser.current, saved);
+    if (interpreterUser.current !== null) {
+      const saved = interpreter.save();
+      kept.set(interpreterUser.current, saved);
       keptBytes += sizeOf(saved);
       while (keptBytes > KEPT_BYTES_MAX) kept.keys().next().value?.release();
     }
-    sandbox.restore(image);
-    sandboxUser.current = this;
+    interpreter.restore(image);
+    interpreterUser.current = this;
   }
 
   /** Past a limit, the callbacks continue until the next interrupt, whose error carries the line. */
-  private runJobs(sandbox: Sandbox): void {
+  private runJobs(interpreter: JsInterpreter): void {
     while (!this.wasInterrupted && this.jobs < 2 * APPLICATION_LIMITS.jobs) {
-      const ran = sandbox.runJobs(JOBS_AT_ONCE, this);
+      const ran = interpreter.runJobs(JOBS_AT_ONCE, this);
       this.jobs += ran;
       if (this.jobs > APPLICATION_LIMITS.jobs) this.exceed('jobs');
       if (ran < JOBS_AT_ONCE) return;
     }
-    sandbox.runJobs(JOBS_AT_ONCE, this);
+    interpreter.runJobs(JOBS_AT_ONCE, this);
   }
 }
 
-function sizeOf(image: SandboxImage): number {
+function sizeOf(image: InterpreterImage): number {
   return image.reduce((sum, { length }) => sum + length, 0);
 }

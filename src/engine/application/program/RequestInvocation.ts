@@ -38,7 +38,7 @@ export class RequestInvocation extends Invocation {
   }
 }
 
-/** Fast path: a request's sandbox is kept between its results. */
+/** Fast path: a request's interpreter is kept between its results. */
 const invocations = new WeakMap<Request, RequestInvocation>();
 
 /** Runs a request until it waits for further results. */
@@ -56,6 +56,6 @@ export function runRequest(source: string, request: Request): RequestInvocation 
   return invocation;
 }
 
-export function releaseSandbox(request: Request): void {
+export function releaseInterpreter(request: Request): void {
   invocations.get(request)?.release();
 }

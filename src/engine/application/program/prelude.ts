@@ -1,5 +1,5 @@
 /**
- * The JavaScript that runs in the sandbox before the user's source, and defines its interface. It is
+ * The JavaScript that runs in the interpreter before the user's source, and defines its interface. It is
  * a string because a minifier would change its number of steps, and with it the history of a program
  * that reaches a limit. The program can alter the built-in functions that this code uses, so the
  * engine validates every message.

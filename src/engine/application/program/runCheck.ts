@@ -79,7 +79,7 @@ class CheckInvocation extends Invocation {
   }
 
   private idsOf(name: string): readonly number[] {
-    // The search runs outside the sandbox, but counts against its limit.
+    // The search runs outside the interpreter, but counts against its limit.
     this.onSteps(10 * this.records.length + name.length + 100);
     const ids = [...this.records.keys()].filter((id) => this.records[id]?.name === name);
     this.idsByName.set(name, ids);

@@ -7,7 +7,7 @@ import type { ViolationCause } from '../../../protocol/Application.ts';
 import type { WriteStatus } from '../../../protocol/Writes.ts';
 import type { World } from '../../kernel/World.ts';
 import { executionOf, type Execution } from '../../ledger/executions.ts';
-import type { RequestHistory, Step } from '../ApplicationState.ts';
+import type { RequestHistory, RequestCall } from '../ApplicationState.ts';
 import { callHasFlag } from '../commandFacts.ts';
 import { writtenKeys } from '../observeCall.ts';
 import { plainText } from '../program/Invocation.ts';
@@ -17,14 +17,14 @@ export type StatusOf = (serial: number) => WriteStatus | null;
 
 export interface Evidence {
   readonly cause: ViolationCause;
-  readonly step: Step;
+  readonly step: RequestCall;
   readonly requests: readonly RequestHistory[];
 }
 
 /** One executed command's use of one key. */
 interface Access {
   readonly request: RequestHistory;
-  readonly step: Step;
+  readonly step: RequestCall;
   readonly execution: Execution;
   readonly key: string;
   /** The entry in the write log, if the command changed the key. */

@@ -14,7 +14,7 @@ import {
   applicationOf,
   type ApplicationState,
   type RequestHistory,
-  type Step,
+  type RequestCall,
 } from '../ApplicationState.ts';
 import type { FailedExpectation } from '../program/runCheck.ts';
 import { checkResultOf, requestsOf } from './checkResultOf.ts';
@@ -111,7 +111,7 @@ function reportRequest(world: World, request: RequestHistory, statusOf: StatusOf
   return { number, instance, startUs, outcome, isFailed, steps };
 }
 
-function markOf(world: World, step: Step, statusOf: StatusOf): StepMark | null {
+function markOf(world: World, step: RequestCall, statusOf: StatusOf): StepMark | null {
   const { serials } = executionOf(world, step.id);
   if (step.error === 'connection' && serials.length > 0) return 'lostReply';
   const statuses = step.error === null && step.endUs >= 0 ? serials.map(statusOf) : [];

@@ -61,7 +61,7 @@ export interface MasterSearch {
   replicas: readonly number[];
   /** The connection subscribed to Sentinel events, or -1 if there is none. */
   events: number;
-  /** Indexes of the operations that are waiting for the master to be discovered. */
+  /** Indexes of the requests that are waiting for the master to be discovered. */
   parked: number[];
   /** The endpoint that each client writes to, or -1 if it must query Sentinel first. */
   ofClient: number[];

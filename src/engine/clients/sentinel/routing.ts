@@ -1,5 +1,5 @@
 /**
- * Routes the operations of Sentinel-aware clients. Each operation goes to its client's current
+ * Routes the requests of Sentinel-aware clients. Each request goes to its client's current
  * master or waits for discovery. Also handles connections after the master changes.
  */
 import { nextBelow } from '../../../base/random.ts';
@@ -10,7 +10,7 @@ import { discoveryPolicyOf } from '../policyOf.ts';
 import { learnReplicas } from '../slotCache.ts';
 import { listen, stopListening } from './events.ts';
 import { searchOf, type MasterSearch } from './MasterSearch.ts';
-import { parkedOperations } from './parked.ts';
+import { parkedRequests } from './parked.ts';
 import { dropSearch, endSearchesWith, searchMaster } from './search.ts';
 import { failRequest, trafficSetupOf } from '../traffic/requests.ts';
 import { onInstanceTick } from '../instances.ts';
@@ -18,12 +18,12 @@ import { onInstanceTick } from '../instances.ts';
 /** How often a client that lost its Sentinel subscription looks for another Sentinel, in µs. */
 const RESUBSCRIBE_US = 1_000_000;
 
-/** Sends an operation, or queues it until the master is known. */
+/** Sends a request, or queues it until the master is known. */
 export function routeViaSentinel(world: World, op: number): void {
   const search = searchFor(world, op);
   const isHeld = search.phase !== 'none' && discoveryPolicyOf(world).holds;
   const endpoint = isHeld ? -1 : connectedTo(world, op);
-  if (endpoint >= 0) return parkedOperations.current.send(world, op, endpoint);
+  if (endpoint >= 0) return parkedRequests.current.send(world, op, endpoint);
   const { traffic } = world.clients.load;
   if (traffic !== undefined && search.parked.length >= trafficSetupOf(world).queueMax)
     failRequest(world, traffic, op, 'rejected');
@@ -36,7 +36,7 @@ function searchFor(world: World, op: number): MasterSearch {
 }
 
 /**
- * The endpoint to which an operation can be sent without querying Sentinel: a known replica for a
+ * The endpoint to which a request can be sent without querying Sentinel: a known replica for a
  * read, or else the master that the client is still connected to. Returns -1 if there is none.
  */
 function connectedTo(world: World, op: number): number {
@@ -75,12 +75,12 @@ function onFound(world: World, search: MasterSearch, master: number): void {
 
 function resume(world: World, op: number, master: number): void {
   const replica = chooseReplica(world, op);
-  if (replica >= 0) return parkedOperations.current.send(world, op, replica);
+  if (replica >= 0) return parkedRequests.current.send(world, op, replica);
   const { ofClient } = searchFor(world, op);
   const client = clientOf(world.clients.load, op);
   while (ofClient.length <= client) ofClient.push(-1);
   ofClient[client] = master;
-  parkedOperations.current.send(world, op, master);
+  parkedRequests.current.send(world, op, master);
 }
 
 /**
@@ -89,7 +89,7 @@ function resume(world: World, op: number, master: number): void {
  * several times has already used its retries, so its waiting commands fail.
  */
 function onFailed(world: World, search: MasterSearch): void {
-  const { lose, giveUp } = parkedOperations.current;
+  const { lose, giveUp } = parkedRequests.current;
   const end = discoveryPolicyOf(world).rounds.tries === 1 ? lose : giveUp;
   for (const op of takeParked(search)) end(world, op);
 }
@@ -140,7 +140,7 @@ export function excludeReplica(world: World, client: number, endpoint: number): 
 /**
  * Stops all master discovery and all subscriptions to Sentinel events.
  *
- * @returns the operations that were still waiting for a master
+ * @returns the requests that were still waiting for a master
  */
 export function stopDiscovery(world: World): readonly number[] {
   return world.clients.searches.flatMap((search) => {

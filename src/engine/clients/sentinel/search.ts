@@ -3,7 +3,7 @@
  * reported master before they use it.
  *
  * All clients of a master share one search at a time, which follows their library's policy
- * (`DiscoveryPolicy`). Operations without a connection wait for the search to finish (`parked`).
+ * (`DiscoveryPolicy`). Requests without a connection wait for the search to finish (`parked`).
  * Differs from Redis: each query opens its own connection, whereas go-redis and redis-py reuse
  * theirs.
  */

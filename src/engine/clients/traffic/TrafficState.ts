@@ -1,6 +1,6 @@
 /**
- * The additional state of a workload with `traffic`. Each request is an operation of the workload,
- * so it shares the routing and the retries of `operations.ts`.
+ * The additional state of a workload with `traffic`. Each request has an index in the workload's arrays,
+ * so it shares the routing and the retries of `requestLifeCycle.ts`.
  */
 import { EventKind } from '../../kernel/EventKind.ts';
 import type { World } from '../../kernel/World.ts';
@@ -19,14 +19,14 @@ export interface Pool {
 }
 
 export interface TrafficState {
-  /** When each operation's request arrived, or -1 once it has been counted as ended. */
+  /** When each request arrived, or -1 once it has been counted as ended. */
   arrivedUs: Float64Array;
   sentUs: Float64Array;
-  /** For each operation, the index in `ClientsState.searches` of the master that has its key. */
+  /** For each request, the index in `ClientsState.searches` of the master that has its key. */
   place: Uint16Array;
-  /** The `Prefix` of each queued operation. */
+  /** The `Prefix` of each queued request. */
   prefix: Uint8Array;
-  /** The unused operation indexes. */
+  /** The unused request indexes. */
   readonly free: number[];
   /** The pools by endpoint. */
   readonly pools: Pool[];

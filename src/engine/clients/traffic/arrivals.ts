@@ -2,9 +2,9 @@
 import { nextBelow } from '../../../base/random.ts';
 import { onTimer, TimerKind } from '../../connections/timers.ts';
 import type { World } from '../../kernel/World.ts';
-import { awaitsSlotMap, POLL_US, retry, routeOperation } from '../operations.ts';
+import { awaitsSlotMap, POLL_US, retry, routeRequest } from '../requestLifeCycle.ts';
 import { policyOf } from '../policyOf.ts';
-import { parkedOperations } from '../sentinel/parked.ts';
+import { parkedRequests } from '../sentinel/parked.ts';
 import { usesReaderEndpoint } from '../Workload.ts';
 import { drawKey } from './drawKey.ts';
 import { findReaders } from './findReaders.ts';
@@ -45,7 +45,7 @@ function onArrivals(world: World, _index: number, generation: number): void {
     const key = drawKey(world, trafficSetupOf(world));
     const isWrite = nextBelow(world.random, load.stream, 100) >= setup.readPercent;
     const op = beginRequest(world, traffic, key, isWrite);
-    if (op >= 0) routeOperation(world, op);
+    if (op >= 0) routeRequest(world, op);
   }
   scheduleArrivals(world, traffic);
 }
@@ -68,11 +68,11 @@ function onTick(world: World): boolean {
   const hasReaders = setup.readFromReplicas && usesReaderEndpoint(world) && !setup.fixedAddress;
   traffic.readers = hasReaders ? cache.groups.map(({ master }) => findReaders(world, master)) : [];
   const op = currentInstance(world) === 0 ? beginLargeRequest(world, traffic) : -1;
-  if (op >= 0) routeOperation(world, op);
+  if (op >= 0) routeRequest(world, op);
   return true;
 }
 
-/** A request that was sent keeps its operation until the reply arrives or the connection closes. */
+/** A request that was sent keeps its index until the reply arrives or the connection closes. */
 function expireRequests(world: World, traffic: TrafficState): void {
   const { arrivedUs, pools } = traffic;
   const limitUs = world.nowUs - requestTimeoutUs(world);
@@ -90,7 +90,7 @@ function expireRequests(world: World, traffic: TrafficState): void {
   for (const search of world.clients.searches) {
     const ended = search.parked.filter(hasEnded);
     search.parked = search.parked.filter((op) => !hasEnded(op));
-    for (const op of ended) parkedOperations.current.giveUp(world, op);
+    for (const op of ended) parkedRequests.current.giveUp(world, op);
   }
 }
 

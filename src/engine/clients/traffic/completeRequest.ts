@@ -4,7 +4,7 @@ import { keySlotOf, LARGE_KEY } from '../../keyspace/workloadKeys.ts';
 import type { Reply } from '../../server/resp/Reply.ts';
 import { noteServed } from '../interruptions.ts';
 import { countRequest, noteRequestLatency, noteSuccess } from '../metrics.ts';
-import { reportResult } from '../writeOperation.ts';
+import { reportResult } from '../writeRequest.ts';
 import { beginLargeRequest, onLargeKeyReply } from './largeKey.ts';
 import { poolAt } from './pools.ts';
 import {
@@ -19,7 +19,7 @@ import type { TrafficState } from './TrafficState.ts';
 /**
  * Handles a successful reply. After the timeout, a reply shows only that the shard is available.
  *
- * @returns the operation of a request that follows from this one, or -1
+ * @returns the index of a request that follows from this one, or -1
  */
 export function completeRequest(
   world: World,

@@ -9,7 +9,7 @@ import type { TrafficState } from './TrafficState.ts';
 const FIELDS_PER_WRITE = 1_000;
 const READ_PERIOD_US = 1_000_000;
 
-/** @returns the operation of the next request for the large key, or -1 if none is due */
+/** @returns the index of the next request for the large key, or -1 if none is due */
 export function beginLargeRequest(world: World, traffic: TrafficState): number {
   const request = traffic.largeRequest === null ? nextRequest(world, traffic) : null;
   if (request === null) return -1;

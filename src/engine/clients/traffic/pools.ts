@@ -8,7 +8,7 @@ import type { World } from '../../kernel/World.ts';
 import { LARGE_KEY } from '../../keyspace/workloadKeys.ts';
 import { NO_WRITE } from '../keys.ts';
 import { policyOf } from '../policyOf.ts';
-import { clientConnection, writeOperation } from '../writeOperation.ts';
+import { clientConnection, writeRequest } from '../writeRequest.ts';
 import { writeObserver } from '../writeObserver.ts';
 import { failRequest, requestTimeoutUs, timeLeftUs, trafficSetupOf } from './requests.ts';
 import type { Pool, TrafficState } from './TrafficState.ts';
@@ -77,7 +77,7 @@ function send(world: World, traffic: TrafficState, op: number, conn: Connection)
   if (load.isWrite[op] === 0) load.write[op] = writeObserver.current.expected(world, key);
   else if (load.write[op] === NO_WRITE) load.write[op] = clients.nextWrite++;
   traffic.sentUs[op] = world.nowUs;
-  writeOperation(world, conn, op, traffic.prefix[op] as number);
+  writeRequest(world, conn, op, traffic.prefix[op] as number);
 }
 
 /** Gives a connection that has received a reply to the requests that have waited longest. */

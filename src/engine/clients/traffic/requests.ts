@@ -22,7 +22,7 @@ export function trafficSetupOf({ clients }: World): TrafficSetup {
   return clients.load.setup.traffic as TrafficSetup;
 }
 
-/** @returns the request's operation, or -1 if the request was rejected */
+/** @returns the request's index, or -1 if the request was rejected */
 export function beginRequest(
   world: World,
   traffic: TrafficState,
@@ -31,7 +31,7 @@ export function beginRequest(
 ): number {
   const { load, metrics } = world.clients;
   countRequest(world, 'offered');
-  if (traffic.free.length === 0 && load.key.length < REQUESTS_MAX) addOperations(load, traffic);
+  if (traffic.free.length === 0 && load.key.length < REQUESTS_MAX) addIndexes(load, traffic);
   const op = traffic.free.pop();
   if (op === undefined) {
     countRequest(world, 'rejected');
@@ -56,7 +56,7 @@ function placeOf({ clients: { searches, slotShard } }: World, key: number): numb
   return searches.find((search) => search.shard === shard)?.place ?? 0;
 }
 
-function addOperations(load: Workload, traffic: TrafficState): void {
+function addIndexes(load: Workload, traffic: TrafficState): void {
   const before = load.key.length;
   const length = Math.max(64, before * 2);
   load.key = copyInto(new Int32Array(length), load.key);

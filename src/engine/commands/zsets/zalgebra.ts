@@ -13,7 +13,7 @@ import {
   readOperands,
   type Aggregate,
   type Operands,
-  type Operation,
+  type Combination,
 } from './zalgebraArguments.ts';
 import type { Source } from './Source.ts';
 import { packedLimits, storeZset } from './zsetKeys.ts';
@@ -84,7 +84,7 @@ function chargeSources(call: Call, { sources }: Operands): void {
   for (const { size } of sources) chargeElements(call.server, size);
 }
 
-const COMPUTE: Readonly<Record<Operation, (operands: Operands) => Pairs>> = {
+const COMPUTE: Readonly<Record<Combination, (operands: Operands) => Pairs>> = {
   union,
   inter: intersection,
   diff: difference,
@@ -98,7 +98,7 @@ function compute(call: Call, operands: Operands): SortedSet {
   return SortedSet.of(pairs) ?? new SortedSet(false);
 }
 
-function shows(operation: Operation): CommandSpec['run'] {
+function shows(operation: Combination): CommandSpec['run'] {
   return (call) => {
     const operands = readOperands(call, operation, 'show');
     if ('error' in operands) return operands;
@@ -108,7 +108,7 @@ function shows(operation: Operation): CommandSpec['run'] {
   };
 }
 
-function stores(operation: Operation): CommandSpec['run'] {
+function stores(operation: Combination): CommandSpec['run'] {
   return (call) => {
     const operands = readOperands(call, operation, 'store');
     if ('error' in operands) return operands;

@@ -12,13 +12,13 @@ import { lookupKeyRead } from '../../database/lookup.ts';
 import { sourceOf, type Source } from './Source.ts';
 import { readDouble } from '../keys/readDouble.ts';
 
-export type Operation = 'union' | 'inter' | 'diff';
+export type Combination = 'union' | 'inter' | 'diff';
 export type Aggregate = 'sum' | 'min' | 'max';
 /** Whether the command returns, stores or counts the result. */
 export type Purpose = 'show' | 'store' | 'count';
 
 export interface Operands {
-  readonly operation: Operation;
+  readonly operation: Combination;
   readonly sources: readonly Source[];
   readonly aggregate: Aggregate;
   readonly withScores: boolean;
@@ -37,7 +37,7 @@ const NOT_A_WEIGHT = error('ERR weight value is not a float');
 
 export function readOperands(
   call: Call,
-  operation: Operation,
+  operation: Combination,
   purpose: Purpose,
 ): Operands | ErrorReply {
   const { argv } = call;
@@ -65,7 +65,7 @@ function readOptions(
   { server, argv }: Call,
   from: number,
   count: number,
-  operation: Operation,
+  operation: Combination,
   purpose: Purpose,
 ): Options | ErrorReply {
   const weights = Array.from({ length: count }, () => 1);

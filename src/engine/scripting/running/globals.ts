@@ -1,5 +1,5 @@
 /**
- * The sandbox: the globals of scripts, of functions, and of a library while it loads. They are
+ * The interpreter: the globals of scripts, of functions, and of a library while it loads. They are
  * read-only, so all servers of a profile share them. They are assigned in Redis's order, which determines the
  * order of `pairs`.
  *

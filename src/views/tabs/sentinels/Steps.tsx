@@ -2,7 +2,7 @@ import { useT, type T } from '../../../i18n/useT.ts';
 import { describeObstacle } from '../../../sentences/headline/obstacleWords.ts';
 import { hidesCause } from '../../../store/challenge/rules.ts';
 import { useNameOf } from '../../../store/nodeNames.ts';
-import { readSteps, type Monitored, type Step } from './readSteps.ts';
+import { readSteps, type Monitored, type FailoverStage } from './readSteps.ts';
 import styles from './Sentinels.module.css';
 
 /** Answers the tab's question in a sentence, and with a card for each step. */
@@ -39,7 +39,7 @@ export function Steps({ monitored }: { readonly monitored: Monitored }) {
 
 function describeProgress(
   { failover }: Monitored,
-  steps: readonly Step[],
+  steps: readonly FailoverStage[],
   nameOf: (node: number) => string,
   t: T,
 ): string {

@@ -15,7 +15,7 @@ export interface Line {
   readonly params: Readonly<Record<string, string | number>>;
 }
 
-export interface Step {
+export interface FailoverStage {
   readonly name: StepName;
   readonly state: StepState;
   /** The first line sums up the others. */
@@ -68,7 +68,7 @@ export function readMonitored(summary: RunSummary, name: string, wanted = -1): M
   return { summary, name, views, view, failover };
 }
 
-export function readSteps(monitored: Monitored): readonly Step[] {
+export function readSteps(monitored: Monitored): readonly FailoverStage[] {
   const states = readStates(monitored);
   return STEPS.map((name, at) => {
     const state = states[at] as StepState;

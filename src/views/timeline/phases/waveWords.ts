@@ -4,7 +4,7 @@
  */
 import { isCounted } from '../../../charts/large/isCounted.ts';
 import type { ClusterStatus } from '../../../charts/large/ClusterStatus.ts';
-import type { Step, WaveStats } from '../../../charts/history/waveStats.ts';
+import type { WavePhase, WaveStats } from '../../../charts/history/waveStats.ts';
 import { formatDuration, formatRange } from '../../../charts/time/formatTime.ts';
 import { translateOptional } from '../../../i18n/translate.ts';
 import type { T } from '../../../i18n/useT.ts';
@@ -35,9 +35,9 @@ interface WaveFacts {
 export function waveRows(wave: WaveStats, facts: WaveFacts, t: T): readonly WaveRow[] {
   const { status, timeoutMs, waiting } = facts;
   const all = wave.masters.length;
-  const counted = ({ count }: Step): string => t('phases.waveCount', { count, all });
+  const counted = ({ count }: WavePhase): string => t('phases.waveCount', { count, all });
   const isOver = waiting === 0;
-  const figureOf = (step: Step): string =>
+  const figureOf = (step: WavePhase): string =>
     step.count > 0 && (step.count === all || isOver) ? tookWords(step) : counted(step);
   return [
     {
@@ -62,7 +62,7 @@ export function waveRows(wave: WaveStats, facts: WaveFacts, t: T): readonly Wave
 }
 
 /** Formats the range from the fastest to the slowest duration. */
-function tookWords({ leastUs, mostUs }: Step): string {
+function tookWords({ leastUs, mostUs }: WavePhase): string {
   const [least, most] = [leastUs, mostUs].map((us) => (us / 1_000_000).toFixed(1));
   return least === most ? `${most} s` : `${least}–${most} s`;
 }

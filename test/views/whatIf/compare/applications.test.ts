@@ -2,14 +2,14 @@ import { expect, test } from 'vitest';
 import { pairQuestion } from '../../../../src/analysis/compare/pairQuestion.ts';
 import { suggestedSettings } from '../../../../src/analysis/compare/suggestedSettings.ts';
 import { translatorFor } from '../../../../src/i18n/translate.ts';
-import { loadSandboxInNode } from '../../../../src/sandbox/loadSandboxInNode.ts';
+import { loadQuickJsInNode } from '../../../../src/quickjs/loadQuickJsInNode.ts';
 import { describeOutcome } from '../../../../src/views/whatIf/compare/describeOutcome.ts';
 import { outcomeRows } from '../../../../src/views/whatIf/compare/outcomeRows.ts';
 import { startWords } from '../../../../tools/screen/startWords.ts';
 import { pairOf, runOf, sidesOf } from '../../../support/pairs/pairBench.ts';
 
 test('two versions of a program are compared by their violations', async () => {
-  await Promise.all([startWords(), loadSandboxInNode()]);
+  await Promise.all([startWords(), loadQuickJsInNode()]);
   const t = translatorFor('en');
   const run = runOf(
     ['5 lose next reply from A'],

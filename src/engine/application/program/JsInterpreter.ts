@@ -1,12 +1,12 @@
-/** The JavaScript interpreter as the engine sees it. `src/sandbox` implements it with QuickJS. */
+/** The JavaScript interpreter as the engine sees it. `src/quickjs` implements it with QuickJS. */
 
 /** The file name of the user's source in stack traces. */
 export const PROGRAM_FILE = 'program.js';
 
 /** A copy of the interpreter's whole state. */
-export type SandboxImage = readonly Uint8Array[];
+export type InterpreterImage = readonly Uint8Array[];
 
-export interface SandboxHost {
+export interface InterpreterHost {
   /** The value of `Date.now()`. */
   readonly nowMs: number;
   /** Answers a JSON message of the prelude with JSON. */
@@ -16,14 +16,14 @@ export interface SandboxHost {
   onOutOfMemory(): void;
 }
 
-export interface Sandbox {
+export interface JsInterpreter {
   /** Continues from an image, or from the state in which only the prelude has run. */
-  restore(image?: SandboxImage): void;
-  save(): SandboxImage;
+  restore(image?: InterpreterImage): void;
+  save(): InterpreterImage;
   /** Runs the source's top level. An exception is passed to the prelude's `fail`. */
-  load(source: string, host: SandboxHost): void;
+  load(source: string, host: InterpreterHost): void;
   /** Passes JSON to the prelude's `receive`. An exception is passed to its `fail`. */
-  send(json: string, host: SandboxHost): void;
+  send(json: string, host: InterpreterHost): void;
   /** Runs at most `count` promise callbacks, and returns how many ran. */
-  runJobs(count: number, host: SandboxHost): number;
+  runJobs(count: number, host: InterpreterHost): number;
 }

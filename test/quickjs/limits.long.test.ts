@@ -22,7 +22,7 @@ test.each([
   ["for (;;) try { redis.get('k'); } catch {}", 'calls'],
   ["await redis.set('k', 'x'.repeat(1e6));", 'dataChars'],
   ["await redis.setrange('k', 3e5, 'x'); await redis.get('k');", 'dataChars'],
-])('%s exceeds %s, and leaves the sandbox usable', (code, limit) => {
+])('%s exceeds %s, and leaves the interpreter usable', (code, limit) => {
   expect(runOnce(`\n${code}`).application).toMatchObject({
     phase: 'stopped',
     verdict: 'failed',

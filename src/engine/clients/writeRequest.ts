@@ -1,4 +1,4 @@
-/** Writes an operation's commands to a client's connection, and reports its result to the ledger. */
+/** Writes a request's commands to a client's connection, and reports its result to the ledger. */
 import { ConnUse, type Connection } from '../connections/Connection.ts';
 import { NO_TAG, queueOn } from '../connections/connections.ts';
 import type { World } from '../kernel/World.ts';
@@ -13,10 +13,10 @@ import { largeKeyCommand } from './traffic/largeKey.ts';
 import { waitCommand, waitTag } from './waitTags.ts';
 import { writeObserver } from './writeObserver.ts';
 
-/** The command that must precede an operation on its connection. */
+/** The command that must precede a request on its connection. */
 export const Prefix = { none: 0, readOnly: 1, asking: 2 } as const;
 
-export function writeOperation(world: World, conn: Connection, op: number, prefix: number): void {
+export function writeRequest(world: World, conn: Connection, op: number, prefix: number): void {
   if (prefix === Prefix.asking) queueOn(conn, ASKING, NO_TAG);
   if (prefix === Prefix.readOnly && !conn.isReadOnly) {
     conn.isReadOnly = true;

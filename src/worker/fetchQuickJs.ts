@@ -1,13 +1,13 @@
 import wasmUrl from '@jitl/quickjs-wasmfile-release-sync/wasm?url';
-import { loadSandbox } from '../sandbox/loadSandbox.ts';
+import { loadQuickJs } from '../quickjs/loadQuickJs.ts';
 
 let loaded: Promise<void> | undefined;
 
 /** Lets this worker run applications. After a failure, the next call tries again. */
-export function fetchSandbox(): Promise<void> {
+export function fetchQuickJs(): Promise<void> {
   return (loaded ??= fetch(wasmUrl)
     .then((response) => response.arrayBuffer())
-    .then(loadSandbox)
+    .then(loadQuickJs)
     .catch((error: unknown) => {
       loaded = undefined;
       throw error;

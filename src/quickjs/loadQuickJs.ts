@@ -4,8 +4,8 @@ import {
   PRELUDE,
   PROGRAM_FILE,
   runApplicationsIn,
-  type Sandbox,
-  type SandboxHost,
+  type JsInterpreter,
+  type InterpreterHost,
 } from '../engine/applications.ts';
 import { QuickJsMachine } from './QuickJsMachine.ts';
 
@@ -17,17 +17,17 @@ const STEPS_PER_POLL = 10_000;
  */
 const STACK_BYTES_MAX = 16 << 10;
 
-export async function loadSandbox(wasm: BufferSource): Promise<void> {
+export async function loadQuickJs(wasm: BufferSource): Promise<void> {
   const machine = new QuickJsMachine();
   const runtime = (await machine.start(wasm)).newRuntime({
     maxStackSizeBytes: STACK_BYTES_MAX,
     interruptHandler: () => machine.host?.onSteps(STEPS_PER_POLL) ?? false,
   });
-  runApplicationsIn(createSandbox(machine, runtime.newContext()));
+  runApplicationsIn(createInterpreter(machine, runtime.newContext()));
 }
 
 /** The handles that are created here are part of the first image, so they stay valid in every later one. */
-function createSandbox(machine: QuickJsMachine, context: QuickJSContext): Sandbox {
+function createInterpreter(machine: QuickJsMachine, context: QuickJSContext): JsInterpreter {
   const nothing = context.undefined;
   const onMessage = context.newFunction('host', (json) =>
     context.newString(machine.host?.onMessage(context.getString(json)) ?? '{}'),
@@ -43,17 +43,17 @@ function createSandbox(machine: QuickJsMachine, context: QuickJSContext): Sandbo
   return {
     restore: (image = fresh): void => machine.restore(image),
     save: () => machine.save(),
-    load: (source: string, host: SandboxHost): void => {
+    load: (source: string, host: InterpreterHost): void => {
       machine.host = host;
       report(context.evalCode(source, PROGRAM_FILE, { type: 'global' }));
     },
-    send: (json: string, host: SandboxHost): void => {
+    send: (json: string, host: InterpreterHost): void => {
       machine.host = host;
       report(
         context.newString(json).consume((text) => context.callFunction(receive, nothing, text)),
       );
     },
-    runJobs: (count: number, host: SandboxHost): number => {
+    runJobs: (count: number, host: InterpreterHost): number => {
       machine.host = host;
       const result = context.runtime.executePendingJobs(count);
       report(result);

@@ -1,5 +1,5 @@
 /**
- * The life cycle of one operation of a cluster-aware client: routing by the slot cache,
+ * The life cycle of one request of a cluster-aware client: routing by the slot cache,
  * redirections, errors and back-off, until it gets a reply or gives up.
  *
  * The reaction to each failure is defined by data (`ClientPolicy.ts`). In all clients, MOVED updates the
@@ -17,7 +17,7 @@ import { ConnUse, type Connection } from '../connections/Connection.ts';
 import { redirectedTo } from '../connections/endpoints.ts';
 import { NO_TAG, serveConnections, type DownReason } from '../connections/connections.ts';
 import { keySlotOf } from '../keyspace/workloadKeys.ts';
-import { routeOperationsWith, scheduleBatch } from './batches.ts';
+import { routeRequestsWith, scheduleBatch } from './batches.ts';
 import { noteError, noteOk, noteRedirect } from './metrics.ts';
 import type { ClientCommand } from './interruptions.ts';
 import {
@@ -28,7 +28,7 @@ import {
   slotGroup,
   type SlotGroup,
 } from './slotCache.ts';
-import { parkedOperations } from './sentinel/parked.ts';
+import { parkedRequests } from './sentinel/parked.ts';
 import { excludeReplica, leaveReplica, routeViaSentinel } from './sentinel/routing.ts';
 import { onTimer, timerSlot, TimerKind } from '../connections/timers.ts';
 import { waitingOp } from './waitTags.ts';
@@ -38,38 +38,38 @@ import { completeRequest } from './traffic/completeRequest.ts';
 import { poolAt, serveQueue, submitRequest, takeQueue } from './traffic/pools.ts';
 import { failRequest, retryRequestIn } from './traffic/requests.ts';
 import type { TrafficState } from './traffic/TrafficState.ts';
-import { clientConnection, Prefix, reportResult, writeOperation } from './writeOperation.ts';
+import { clientConnection, Prefix, reportResult, writeRequest } from './writeRequest.ts';
 
 /**
- * Delay before retrying an operation that was redirected to an unusable address or is in a
+ * Delay before retrying a request that was redirected to an unusable address or is in a
  * redirection loop.
  */
 const REDIRECTED: Pause = { fixed: 100 };
 /** How often a pending retry checks whether the slot map has been refreshed, in µs. */
 export const POLL_US = 5_000;
 /**
- * Maximum value of an operation's retry counter, which is stored in one byte (`Workload.tries`).
+ * Maximum value of a request's retry counter, which is stored in one byte (`Workload.tries`).
  */
 const TRIES_COUNTED = 255;
 
-/** Sends an operation to the node that serves its slot according to the slot cache. */
-export function routeOperation(world: World, op: number): void {
+/** Sends a request to the node that serves its slot according to the slot cache. */
+export function routeRequest(world: World, op: number): void {
   const { load, stream, asksSentinels } = world.clients;
   if (asksSentinels) return routeViaSentinel(world, op);
   if (load.setup.library !== undefined) refreshIfOld(world);
   const group = groupFor(world, op);
   if (group === undefined) {
     requestRefresh(world, -1);
-    return sendOperation(world, op, anyEndpoint(world, -1));
+    return sendRequest(world, op, anyEndpoint(world, -1));
   }
   if (load.isWrite[op] === 1 || !load.setup.readFromReplicas)
-    return sendOperation(world, op, group.master);
+    return sendRequest(world, op, group.master);
   const readers = load.traffic?.readers[clientOf(load, op)];
   const replicas = readers ?? group.replicas;
   const choices = replicas.length + (load.setup.traffic?.mastersShareReads === true ? 1 : 0);
   const replica = replicas[choices <= 1 ? 0 : nextBelow(world.random, stream, choices)];
-  if (replica === undefined) sendOperation(world, op, group.master);
-  else sendOperation(world, op, replica, readers === undefined ? Prefix.readOnly : Prefix.none);
+  if (replica === undefined) sendRequest(world, op, group.master);
+  else sendRequest(world, op, replica, readers === undefined ? Prefix.readOnly : Prefix.none);
 }
 
 /**
@@ -82,7 +82,7 @@ function groupFor(world: World, op: number): SlotGroup | undefined {
   return slotGroup(world, keySlotOf(load.key[op] as number));
 }
 
-function sendOperation(
+function sendRequest(
   world: World,
   op: number,
   endpoint: number,
@@ -90,7 +90,7 @@ function sendOperation(
 ): void {
   const { load } = world.clients;
   if (load.traffic !== undefined) submitRequest(world, load.traffic, op, endpoint, prefix);
-  else writeOperation(world, clientConnection(world, clientOf(load, op), endpoint), op, prefix);
+  else writeRequest(world, clientConnection(world, clientOf(load, op), endpoint), op, prefix);
 }
 
 function onReply(world: World, conn: Connection, op: number, reply: Reply): void {
@@ -107,7 +107,7 @@ function succeed(world: World, conn: Connection, op: number, reply: Reply): void
   const { load } = world.clients;
   if (load.traffic !== undefined) {
     const next = completeRequest(world, load.traffic, conn, op, reply);
-    if (next >= 0) routeOperation(world, next);
+    if (next >= 0) routeRequest(world, next);
     return;
   }
   const slot = keySlotOf(load.key[op] as number);
@@ -143,9 +143,9 @@ function onError(world: World, conn: Connection, op: number, text: string): void
 }
 
 /**
- * Adds `by` to an operation's failure count.
+ * Adds `by` to a request's failure count.
  *
- * @returns the operation's number of failures so far
+ * @returns the request's number of failures so far
  */
 function countTry({ clients: { load } }: World, op: number, by: number): number {
   const tries = Math.min((load.tries[op] as number) + by, TRIES_COUNTED);
@@ -172,10 +172,10 @@ function onRedirect(
   }
   const target = redirectedTo(world.clients, address, conn.endpoint);
   if (target < 0) return backOff(world, op, REDIRECTED, tries);
-  if (code === 'ASK') return sendOperation(world, op, target, Prefix.asking);
+  if (code === 'ASK') return sendRequest(world, op, target, Prefix.asking);
   applyMoved(world, Number(slotText), target, conn.endpoint);
   if (tries >= redirectionsPause) backOff(world, op, REDIRECTED, tries);
-  else sendOperation(world, op, target);
+  else sendRequest(world, op, target);
 }
 
 function onDown(world: World, conn: Connection, reason: DownReason, tags: readonly number[]): void {
@@ -213,11 +213,11 @@ function rerouteQueue(
   for (const op of takeQueue(poolAt(traffic, endpoint))) {
     world.clients.load.startedUs[op] = world.nowUs;
     if (reason === 'refused') onLost(world, op, endpoint, reason);
-    else routeOperation(world, op);
+    else routeRequest(world, op);
   }
 }
 
-/** Handles the loss of an operation's connection before a reply arrived. */
+/** Handles the loss of a request's connection before a reply arrived. */
 function onLost(world: World, op: number, endpoint: number, reason: DownReason): void {
   const { load } = world.clients;
   const { lost, resends } = policyOf(world);
@@ -241,7 +241,7 @@ function onLost(world: World, op: number, endpoint: number, reason: DownReason):
 }
 
 /**
- * Schedules the retry of a failed operation.
+ * Schedules the retry of a failed request.
  *
  * @param tries the number of failures so far; some client libraries wait longer after each failure
  */
@@ -263,16 +263,16 @@ function retryIn(world: World, client: number, waitUs: number): void {
 }
 
 /**
- * Retries the operation on the slot's owner or on a random master, depending on the client policy.
- * If the random master redirects the operation, that uses up one attempt.
+ * Retries the request on the slot's owner or on a random master, depending on the client policy.
+ * If the random master redirects the request, that uses up one attempt.
  */
 export function retry(world: World, op: number): void {
   const { cache, load, stream } = world.clients;
   if (policyOf(world).retriesAt === 'owner' || cache.groups.length === 0)
-    return routeOperation(world, op);
+    return routeRequest(world, op);
   const group = cache.groups[nextBelow(world.random, stream, cache.groups.length)] as SlotGroup;
   const isReadOnly = load.isWrite[op] === 0 && load.setup.readFromReplicas;
-  sendOperation(world, op, group.master, isReadOnly ? Prefix.readOnly : Prefix.none);
+  sendRequest(world, op, group.master, isReadOnly ? Prefix.readOnly : Prefix.none);
 }
 
 /** Whether retries must wait for a refresh of the slot map. */
@@ -312,9 +312,9 @@ onTimer(TimerKind.retry, (world, client, generation) => {
   load.waiting[client] = [];
   for (const op of ops) retry(world, op);
 });
-routeOperationsWith(routeOperation);
-parkedOperations.current = {
-  send: sendOperation,
+routeRequestsWith(routeRequest);
+parkedRequests.current = {
+  send: sendRequest,
   lose: (world, op) => onLost(world, op, -1, 'refused'),
   giveUp: (world, op) => {
     noteError(world, failedCommand(world, op), false);

@@ -5,9 +5,9 @@ import { join } from 'node:path';
 let loaded: Promise<void> | undefined;
 
 /** Lets this thread run applications. Further calls do nothing. */
-export function loadSandboxInNode(): Promise<void> {
-  return (loaded ??= import('./loadSandbox.ts').then(({ loadSandbox }) =>
-    loadSandbox(readFileSync(wasmPath())),
+export function loadQuickJsInNode(): Promise<void> {
+  return (loaded ??= import('./loadQuickJs.ts').then(({ loadQuickJs }) =>
+    loadQuickJs(readFileSync(wasmPath())),
   ));
 }
 

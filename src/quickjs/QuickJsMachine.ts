@@ -11,7 +11,7 @@ import {
   newVariant,
   type QuickJSWASMModule,
 } from 'quickjs-emscripten-core';
-import type { SandboxHost, SandboxImage } from '../engine/applications.ts';
+import type { InterpreterHost, InterpreterImage } from '../engine/applications.ts';
 import { APPLICATION_LIMITS } from '../protocol/Application.ts';
 
 const PAGES = APPLICATION_LIMITS.memoryMb * 16;
@@ -33,7 +33,7 @@ const IMPORTS = {
 } as const;
 
 export class QuickJsMachine {
-  host: SandboxHost | null = null;
+  host: InterpreterHost | null = null;
   private readonly memory = new WebAssembly.Memory({ initial: PAGES, maximum: PAGES });
   private readonly bytes = new Uint8Array(this.memory.buffer);
   private readonly words = new Uint32Array(this.memory.buffer);
@@ -64,14 +64,14 @@ export class QuickJsMachine {
     return module;
   }
 
-  save(): SandboxImage {
+  save(): InterpreterImage {
     return [
       this.bytes.slice(0, this.heapStart - STACK_BYTES),
       this.bytes.slice(this.heapStart, this.words[this.heapEndAt]),
     ];
   }
 
-  restore([statics, heap]: SandboxImage): void {
+  restore([statics, heap]: InterpreterImage): void {
     this.bytes.set(statics ?? []);
     this.bytes.set(heap ?? [], this.heapStart);
     // An exception that unwinds WebAssembly frames leaves the stack pointer where it was thrown.

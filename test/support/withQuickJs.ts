@@ -1,0 +1,4 @@
+/** Importing this file lets a test run applications, as some built-in lessons and scenarios do. */
+import { loadQuickJsInNode } from '../../src/quickjs/loadQuickJsInNode.ts';
+
+await loadQuickJsInNode();
