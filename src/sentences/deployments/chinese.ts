@@ -106,11 +106,15 @@ export const chinese: Translated<typeof english> = {
   noteContainerAddresses:
     '{{name}} 发布了端口，但提供给客户端的是容器地址，在 Docker 之外通常无法访问。同一网络内的客户端不受影响；如有外部客户端，请在每台服务器上设置 {{prefix}}-announce-ip 和 {{prefix}}-announce-port。',
   unknownNetworkPolicy_foreign:
-    '策略 {{policy}} 可能限制 {{name}} 的连接。只有标准的 Kubernetes NetworkPolicy 规则会被读取。',
+    '{{kind}} {{policy}} 可能限制 {{name}} 的连接。只有标准的 Kubernetes NetworkPolicy 规则会被读取。',
   unknownNetworkPolicy_fix_foreign: '请确认这些 Pod 的所有端口都能相互访问，然后接受此发现。',
   unknownNetworkPolicy_dns:
-    'NetworkPolicy {{policy}} 限制了 {{name}} 的出站流量，且没有规则允许 DNS，其 Pod 可能无法解析主节点的名称。',
-  unknownNetworkPolicy_fix_dns: '请允许访问 UDP 53 端口，或提供允许该端口的策略。',
+    'NetworkPolicy {{policy}} 限制了 {{name}} 的出站流量，无法确认有规则允许 DNS，其 Pod 可能无法解析其他节点的名称。',
+  unknownNetworkPolicy_fix_dns:
+    '请允许访问 kube-system 命名空间的 53 端口（UDP 和 TCP），或提供允许该端口的策略。如果 DNS 服务器在别处且已被允许，请接受此发现。',
+  unknownNetworkPolicy_host:
+    'NetworkPolicy {{policy}} 选中了 {{name}} 的 Pod，而这些 Pod 使用主机网络。该策略是否阻断它们的连接取决于网络插件。',
+  unknownNetworkPolicy_fix_host: '请确认这些 Pod 能相互访问并能访问 DNS，然后接受此发现。',
   unknownNetworkPolicy:
     'NetworkPolicy {{policy}} 限制了 {{name}} 的 Pod，无法确认文件中有规则允许它们与 {{peer}} 通过端口 {{port}} 连接。被阻断的连接不会被模拟。',
   unknownNetworkPolicy_fix: '请允许这些 Pod 之间访问该端口，或提供允许该端口的策略。',

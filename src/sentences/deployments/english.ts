@@ -133,13 +133,17 @@ export const english = {
   noteContainerAddresses:
     '{{name}} publishes ports, but gives clients container addresses, which are often unreachable from outside Docker. Clients in the same network work. For the others, set {{prefix}}-announce-ip and {{prefix}}-announce-port on each server.',
   unknownNetworkPolicy_foreign:
-    'The policy {{policy}} may restrict the connections of {{name}}. Only the rules of a plain Kubernetes NetworkPolicy are read.',
+    'The {{kind}} {{policy}} may restrict the connections of {{name}}. Only the rules of a plain Kubernetes NetworkPolicy are read.',
   unknownNetworkPolicy_fix_foreign:
     'Confirm that the pods reach each other on all their ports, and then accept this finding.',
   unknownNetworkPolicy_dns:
-    'The NetworkPolicy {{policy}} restricts the egress of {{name}}, and no rule allows DNS, so its pods may be unable to resolve their master’s name.',
+    'The NetworkPolicy {{policy}} restricts the egress of {{name}}, and no rule is known to allow DNS, so its pods may be unable to resolve the names of the other nodes.',
   unknownNetworkPolicy_fix_dns:
-    'Allow egress to UDP port 53, or provide the policy that allows it.',
+    'Allow egress to port 53 (UDP and TCP) in the namespace kube-system, or provide the policy that allows it. If your DNS server runs elsewhere and is allowed, accept this finding.',
+  unknownNetworkPolicy_host:
+    'The NetworkPolicy {{policy}} selects the pods of {{name}}, which use the host’s network. Whether it blocks their connections depends on the network plugin.',
+  unknownNetworkPolicy_fix_host:
+    'Confirm that the pods reach each other and DNS, and then accept this finding.',
   unknownNetworkPolicy:
     'The NetworkPolicy {{policy}} restricts the pods of {{name}}, and no rule in the files is known to allow their connections with {{peer}} on port {{port}}. Blocked connections are not simulated.',
   unknownNetworkPolicy_fix:

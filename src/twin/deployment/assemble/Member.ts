@@ -2,6 +2,7 @@
 import { splitWords } from '../../../base/splitWords.ts';
 import { holdsData, isSentinel } from '../../../protocol/deployment.ts';
 import { hasUnknown } from '../../shell/Unknowns.ts';
+import { imageOf } from '../container/images.ts';
 import type { Line, Pod, Process, Workload } from '../Workload.ts';
 
 export interface Member {
@@ -78,6 +79,11 @@ export function hasGap({ variants }: Member): boolean {
 
 export function isServer({ process }: Member): boolean {
   return holdsData(process);
+}
+
+/** Whether Bitnami's scripts start the member. */
+export function isOfBitnami({ workload, process }: Member): boolean {
+  return workload.product?.startsWith('bitnami/') ?? imageOf(process.image).family === 'bitnami';
 }
 
 export function membersOf(workload: Workload): readonly Member[] {

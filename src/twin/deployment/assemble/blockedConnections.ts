@@ -4,18 +4,20 @@
  */
 import { BUS_PORT_OFFSET } from '../../../protocol/busPort.ts';
 import type { Fact } from '../../texts/TextReading.ts';
-import type { NetworkPolicy } from '../kubernetes/networkPolicies.ts';
+import { DNS_NAMESPACE, type NetworkPolicy } from '../kubernetes/networkPolicies.ts';
 import { matchSelector, type Match } from '../kubernetes/selectors.ts';
 import { problemAt } from '../Refusal.ts';
 import type { Tree } from '../yaml/Tree.ts';
 import { membersIn, type Deployment } from './Deployment.ts';
-import { isServer, valueOf, type Chosen, type Member } from './Member.ts';
+import { isOfBitnami, isServer, valueOf, type Chosen, type Member } from './Member.ts';
 
 const INGRESS = { type: 'Ingress', rules: 'ingress', peers: 'from' } as const;
 const EGRESS = { type: 'Egress', rules: 'egress', peers: 'to' } as const;
 type Direction = typeof INGRESS | typeof EGRESS;
 
 const DNS_PORT = 53;
+/** CoreDNS keeps this label of its predecessor. The other labels of its pods differ between clusters. */
+const DNS_LABELS: ReadonlyMap<string, string> = new Map([['k8s-app', 'kube-dns']]);
 /** Kubernetes and network plugins add these labels to a pod. */
 const ADDED_LABEL = /-hash$|^io\.(?:kubernetes|cilium)\./;
 /** A chart or an operator may add such labels to those that its reader lists. */
@@ -29,8 +31,8 @@ export function findBlockedConnections(deployment: Deployment, chosen: Chosen): 
         ...checkPort(to, INGRESS, from, port),
         ...checkPort(from, EGRESS, to, port),
       ]),
-      // The nodes of a cluster connect to IP addresses.
-      ...(deployment.isCluster ? [] : checkDns(from)),
+      // The nodes of a cluster connect to IP addresses, but Bitnami's script first looks up their names.
+      ...(deployment.isCluster && !isOfBitnami(from) ? [] : checkDns(from)),
     ];
   });
   return [...new Map(facts.toReversed().map((one) => [one.subject, one])).values()].toReversed();
@@ -88,13 +90,12 @@ function checkPort(own: Member, direction: Direction, peer: Member, port: number
   return report(own, policy, { port: String(port || '?'), peer: peer.workload.name });
 }
 
-/** The DNS server is in another namespace, which the files do not describe. */
 function checkDns(own: Member): readonly Fact[] {
   const policy = findBlockingPolicy(
     own,
     EGRESS,
     (rule) =>
-      allows(rule.get('to'), (entry) => entry.has('namespaceSelector', 'ipBlock')) &&
+      allows(rule.get('to'), (entry) => selectsDns(entry, own)) &&
       allows(rule.get('ports'), (entry) =>
         hasPort(entry, 'UDP', DNS_PORT, new Map([['dns', DNS_PORT]])),
       ),
@@ -102,13 +103,23 @@ function checkDns(own: Member): readonly Fact[] {
   return report(own, policy, { variant: 'dns' });
 }
 
+function selectsDns(entry: Tree, { workload: { network } }: Member): boolean {
+  const namespaces = entry.get('namespaceSelector');
+  return (
+    namespaces.isMap &&
+    matchNamespace(namespaces, DNS_NAMESPACE, network?.dnsNamespace) === 'yes' &&
+    matchSelector(entry.get('podSelector'), (key) => DNS_LABELS.get(key) ?? null) === 'yes'
+  );
+}
+
 function report(
-  { workload: { name } }: Member,
+  { workload: { name }, pod }: Member,
   policy: NetworkPolicy | undefined,
   details: Fact['params'],
 ): readonly Fact[] {
   if (policy === undefined) return [];
-  const own = policy.isForeign ? { variant: 'foreign' } : details;
+  const ofPlain = pod.hasHostNetwork ? { variant: 'host' } : details;
+  const own = policy.isForeign ? { variant: 'foreign', kind: policy.kind } : ofPlain;
   const params = { name, policy: policy.name, ...own };
   return [problemAt('warning', 'unknownNetworkPolicy', name, policy.spec.at, params)];
 }
@@ -119,7 +130,6 @@ function findBlockingPolicy(
   { type, rules }: Direction,
   isAllowedBy: (rule: Tree) => boolean,
 ): NetworkPolicy | undefined {
-  if (member.pod.hasHostNetwork) return undefined;
   const selecting = (member.workload.network?.policies ?? []).filter(
     ({ selector }) => matchPod(selector, member) !== 'no',
   );
@@ -147,7 +157,7 @@ function selectsPeer(entry: Tree, own: Member, peer: Member): boolean {
   const pods = entry.get('podSelector');
   const scopes = new Set([own.workload.scope, peer.workload.scope].filter(Boolean));
   const isInNamespace = namespaces.isMap
-    ? matchNamespace(namespaces, peer) === 'yes'
+    ? matchNamespace(namespaces, peer.workload.scope, peer.workload.network?.namespace) === 'yes'
     : pods.isMap && namespaces.isEmpty && scopes.size <= 1;
   return isInNamespace && !peer.pod.hasHostNetwork && matchPod(pods, peer) === 'yes';
 }
@@ -161,11 +171,11 @@ function matchPod(selector: Tree, { pod, workload: { product, release = '' } }: 
   });
 }
 
-function matchNamespace(selector: Tree, { workload: { scope, network } }: Member): Match {
-  const labels = network?.namespace?.get('metadata.labels');
+function matchNamespace(selector: Tree, name: string, resource: Tree | undefined): Match {
+  const labels = resource?.get('metadata.labels');
   return matchSelector(
     selector,
-    (key) => (key === 'kubernetes.io/metadata.name' ? scope : labels?.child(key).peek) || null,
+    (key) => (key === 'kubernetes.io/metadata.name' ? name : labels?.child(key).peek) || null,
   );
 }
 

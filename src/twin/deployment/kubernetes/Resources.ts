@@ -45,6 +45,10 @@ export class Resources {
     return this.#visible(kind, from);
   }
 
+  inAnyNamespace(kind: string): readonly Tree[] {
+    return this.#index.get(kind) ?? [];
+  }
+
   /** If several resources have that name, as in two environments, this returns the one in the closest file. */
   find(kind: string, name: string, from: Tree): Tree | undefined {
     const named = this.#visible(`${kind}/${name}`, from);

@@ -1,5 +1,5 @@
 /** Builds the workloads that a Helm chart or an operator creates from the user's values. */
-import { readProductNetwork } from './productNetwork.ts';
+import { namedPortsOf, readProductNetwork } from './productNetwork.ts';
 import { quoteArgument } from '../../../base/splitWords.ts';
 import type { Place, PlacedText } from '../../shell/Origins.ts';
 import { fact, type Fact } from '../../texts/TextReading.ts';
@@ -252,13 +252,9 @@ export class Product {
     const workloads = sets
       .filter(({ count }) => count > 0)
       .map((set): Workload => {
-        const pods = Array.from({ length: checkedCount(set.count, set.at) }, (_, ordinal): Pod => ({
-          name: this.podName(set.suffix, ordinal),
-          hostnames: [],
-          labels: new Map(set.labels),
-          processes: set.processes(ordinal),
-          ...(set.shardOf && { shard: set.shardOf(ordinal) }),
-        }));
+        const pods = Array.from({ length: checkedCount(set.count, set.at) }, (_, ordinal) =>
+          this.#podOf(set, ordinal),
+        );
         const { at, placement, rollsFirst, isDeployment } = set;
         return {
           name: this.#nameOf(set.suffix),
@@ -276,6 +272,18 @@ export class Product {
         };
       });
     return { workloads, calls: [] };
+  }
+
+  #podOf(set: PodSet, ordinal: number): Pod {
+    const processes = set.processes(ordinal);
+    return {
+      name: this.podName(set.suffix, ordinal),
+      hostnames: [],
+      labels: new Map(set.labels),
+      processes,
+      namedPorts: namedPortsOf(this.label, processes),
+      ...(set.shardOf && { shard: set.shardOf(ordinal) }),
+    };
   }
 
   #chartFacts(): readonly Fact[] {
