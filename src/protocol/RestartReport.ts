@@ -36,6 +36,7 @@ export type RestartCause =
 export type RestartRemedy =
   | 'appendOnly'
   | 'volume'
+  | 'announceIp'
   | 'askSentinels'
   | 'failoverHook'
   | 'syncReadiness'

@@ -96,6 +96,8 @@ export const chinese: Translated<typeof english> = {
   cause_restartLosesWrites: '{{name}} 重启时丢失了已确认的写入，且无法用复制延迟解释。',
   remedy_appendOnly: '设置 appendonly yes。',
   remedy_volume: '在数据目录挂载持久卷。',
+  remedy_announceIp:
+    '每次启动时把 cluster-announce-ip 设为 Pod 的 IP 地址（status.podIP）。否则，新的 Pod 会把 nodes.conf 中的旧地址提供给客户端。',
   remedy_askSentinels: '为每个节点分配固定的地址或主机名，并让它每次启动时向哨兵查询主节点。',
   remedy_failoverHook: '使用 preStop 钩子：先暂停主节点的写入，再请求故障转移并等待其完成。',
   remedy_syncReadiness: '使用仅在副本完成同步后才通过的就绪探针。',

@@ -117,6 +117,8 @@ export const english = {
     'A restart of {{name}} loses acknowledged writes that replication lag does not explain.',
   remedy_appendOnly: 'Set appendonly yes.',
   remedy_volume: 'Mount a persistent volume at the data directory.',
+  remedy_announceIp:
+    'Set cluster-announce-ip to the pod’s IP address (status.podIP) at each start. Without it, a new pod gives clients the old address from its nodes.conf.',
   remedy_askSentinels:
     'Give each node a stable address or hostname, and have it ask the Sentinels for the master whenever it starts.',
   remedy_failoverHook:

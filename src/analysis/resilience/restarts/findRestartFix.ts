@@ -24,7 +24,7 @@ export const REMEDIES: Readonly<Record<RestartCause, readonly RestartRemedy[]>> 
   noDataVolume: ['volume'],
   noVolume: ['volume'],
   restartLoop: ['tolerantProbes'],
-  restartOutage: ['askSentinels', 'syncReadiness', 'failoverHook'],
+  restartOutage: ['announceIp', 'askSentinels', 'syncReadiness', 'failoverHook'],
   restartSplitBrain: ['askSentinels'],
   noRejoin: ['askSentinels', 'syncReadiness'],
   rolloutStuck: ['askSentinels'],
@@ -73,7 +73,8 @@ function isPossible(
   const hasSentinels =
     setup.processes.some(isSentinel) ||
     inputs.some(({ input }) => input.type === 'process.add' && isSentinel(input.process));
-  const { supervisor, preStop } = optionsOf(setup, nodes[0] ?? 0);
+  const { supervisor, preStop, address } = optionsOf(setup, nodes[0] ?? 0);
+  if (remedy === 'announceIp') return hasSlots(setup) && address === 'ip' && kind !== 'crash';
   if (remedy === 'askSentinels') return hasSentinels;
   if (remedy === 'syncReadiness') return kind === 'rollout';
   if (remedy !== 'failoverHook') return true;
@@ -92,6 +93,8 @@ function withRemedy(setup: RunSetup, remedy: RestartRemedy): RunSetup {
     }
     case 'volume':
       return withSupervisionOptions(setup, { volume: 'persistent' });
+    case 'announceIp':
+      return withSupervisionOptions(setup, { address: 'hostname' });
     case 'askSentinels':
       return withSupervisionOptions(setup, {
         startRole: 'sentinel',

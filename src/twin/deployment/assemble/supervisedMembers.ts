@@ -9,7 +9,7 @@ import type { Supervised } from '../../texts/topology/ServerGroup.ts';
 import { problemAt } from '../Refusal.ts';
 import type { Guess, Pod, Workload } from '../Workload.ts';
 import { membersIn, workloadsIn, type Deployment } from './Deployment.ts';
-import { hasAof, isGap, isServer, valueOf, type Chosen, type Member } from './Member.ts';
+import { hasAof, isGap, isOfBitnami, isServer, valueOf, type Chosen, type Member } from './Member.ts';
 
 const CODES: Readonly<Record<FilePart, string>> = {
   startup: 'unknownProbe',
@@ -104,7 +104,8 @@ function addressOf(
   const { pod, process } = member;
   const { supervisor, address: stated } = process.lifecycle?.options ?? {};
   if (supervisor !== 'kubernetes' || pod.hasHostNetwork || stated === 'fixed') return 'fixed';
-  if (sentinels.length === 0) return isCluster ? 'ip' : 'hostname';
+  if (isCluster) return givesNewAddress(member, chosen) ? 'hostname' : 'ip';
+  if (sentinels.length === 0) return 'hostname';
   if (pod.hasOwnService) return 'fixed';
   const host = valueOf(chosen.get(member) ?? [], '(?:replica-|slave-|sentinel )announce-ip');
   const isNamed =
@@ -113,4 +114,18 @@ function addressOf(
     (one) => valueOf(chosen.get(one.member) ?? [], 'sentinel resolve-hostnames') === 'yes',
   );
   return isNamed && areResolved ? 'hostname' : 'ip';
+}
+
+/**
+ * Whether a cluster node in a new pod gives clients an address that leads to it, and not the one in its
+ * nodes.conf. Bitnami's script updates that file. `announcedAddresses` reports an address that is wrong.
+ */
+function givesNewAddress(member: Member, chosen: Chosen): boolean {
+  const value = (name: string): string => valueOf(chosen.get(member) ?? [], name) ?? '';
+  const prefersHostname = value('cluster-preferred-endpoint-type').toLowerCase() === 'hostname';
+  return (
+    isOfBitnami(member) ||
+    value('cluster-announce-ip') !== '' ||
+    (prefersHostname && value('cluster-announce-hostname') !== '')
+  );
 }
