@@ -33,7 +33,7 @@ const FINDING_LINES_MAX = 24;
 const BRIEF_FINDINGS_MAX = 4;
 const SIMULATED_WRITES = '(the writes are those of the assumed workload)';
 const DEPLOYMENTS_MAX = 3;
-const NOTES_MAX = 2;
+const NOTES_MAX = 4;
 
 export function reportText(report: CheckReport, isVerbose = false): string {
   const { deployments, findings, accepted, remedies, notes } = report;

@@ -76,8 +76,10 @@ export class DeploymentWords {
 
   /** The twin always starts, so it must not report a failover for files that have an error. */
   verdict(): string {
-    const { tested, singlePoints, restarts, isBroken } = this.#result;
+    const { tested, singlePoints, restarts, isBroken, unreadImages } = this.#result;
     const [first] = singlePoints;
+    if (unreadImages.length > 0)
+      return this.#t('check.imageNotRead', { names: listNames(unreadImages) });
     if (tested === null || (isBroken && first === undefined)) return this.#t('check.notAsWritten');
     return paragraphOf([
       first ? this.#singlePointTitle(first) : describeVerdict(tested.report, this.#nameOf, this.#t),

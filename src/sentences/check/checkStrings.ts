@@ -14,6 +14,8 @@ export const english = {
   cannotSimulate: 'the deployment cannot be simulated: {{reason}}',
 
   notAsWritten: 'No failover can be relied on until the errors in the files are fixed.',
+  imageNotRead:
+    'No failure, restart or upgrade was tested for the deployment of {{names}}, whose image is not understood.',
   sources: 'Source: {{names}}.',
   unknownDeployment: 'The sources describe no deployment, so no failure was tested.',
   unknownDeployment_fix:
@@ -128,11 +130,19 @@ export const english = {
     'On a running deployment, this adds {{names}}, and each new replica needs a full sync.',
   effectNewSentinels: 'On a running deployment, this adds {{names}}.',
   effectNewNodes:
-    'On a running cluster, this adds {{names}}, which do not join by themselves. Join them with redis-cli --cluster add-node, and move slots to a new master with --cluster rebalance.',
+    'On a running cluster, this adds {{names}}, which do not join by themselves.',
+  effectJoinMasters_one:
+    'Join {{count}} as a master with redis-cli --cluster add-node, and give it slots with --cluster rebalance --cluster-use-empty-masters.',
+  effectJoinMasters_other:
+    'Join {{count}} as masters with redis-cli --cluster add-node, and give them slots with --cluster rebalance --cluster-use-empty-masters.',
+  effectJoinReplicas_one:
+    'Join {{count}} as a replica with redis-cli --cluster add-node --cluster-slave, which chooses a master with the fewest replicas.',
+  effectJoinReplicas_other:
+    'Join {{count}} as replicas with redis-cli --cluster add-node --cluster-slave, which chooses a master with the fewest replicas.',
   effectNewNodesByKey:
-    'On a running cluster, this adds {{names}}, which join only if you also set the keys under {{key}}. That was not tested.',
+    'On a running cluster, this adds {{names}}, which join only if you also set the keys under {{key}}. That was not tested, so check with CLUSTER NODES that every master has its replicas.',
   effectNewNodesByOperator:
-    'On a running cluster, this adds {{names}}. The operator must join them and move slots, which was not tested.',
+    'On a running cluster, this adds {{names}}. The operator must join them in their roles, which was not tested.',
   effectRestarts: 'The change takes effect through a restart of {{names}}.',
   effectEmpty:
     'A restarted master loses its data and empties any replicas, so back up the data first.',

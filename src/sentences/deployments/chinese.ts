@@ -105,6 +105,10 @@ export const chinese: Translated<typeof english> = {
   unknownStop_fix: '请删除该键，或在测试环境中确认滚动更新。',
   noteContainerAddresses:
     '{{name}} 发布了端口，但提供给客户端的是容器地址，在 Docker 之外通常无法访问。同一网络内的客户端不受影响；如有外部客户端，请在每台服务器上设置 {{prefix}}-announce-ip 和 {{prefix}}-announce-port。',
+  noteVanishingName:
+    '{{name}} 的哨兵监控名称 {{host}}，而该容器停止期间 Docker 不再解析这个名称。缓慢的查询可能使哨兵进入 TILT 模式，导致无法故障转移，这种情况未被模拟。请改为监控固定的 IP 地址，或停止该容器以确认故障转移能够完成。',
+  noteMountedFile:
+    '{{path}} 以单个文件的形式挂载，因此 {{name}} 的哨兵无法保存状态。重启后的哨兵会得到新的 ID，并监控最初的主节点，这种情况未被模拟。请为每个哨兵挂载单独的目录。',
   unknownNetworkPolicy_foreign:
     '{{kind}} {{policy}} 可能限制 {{name}} 的连接。只有标准的 Kubernetes NetworkPolicy 规则会被读取。',
   unknownNetworkPolicy_fix_foreign: '请确认这些 Pod 的所有端口都能相互访问，然后接受此发现。',
@@ -129,7 +133,10 @@ export const chinese: Translated<typeof english> = {
   unknownChain: '{{name}} 是副本的副本，按 {{master}} 的直接副本模拟。',
   unknownChain_fix: '哨兵只会提升直接副本，请让 replicaof 指向主节点。',
   unknownImage: '{{name}} 的镜像未知，因此没有检查它。',
-  unknownImage_fix: '如果它运行服务器，请提供构建该镜像的文件，或检查正在运行的服务器。',
+  unknownImage_fix: '如果它运行服务器，请提供构建该镜像的文件，或检查正在运行的服务器；否则请接受此发现。',
+  unknownBuildStep:
+    '无法理解构建 {{name}} 镜像的一个步骤（{{script}}），它可能修改容器使用的文件。',
+  unknownBuildStep_fix: '请检查正在运行的服务器。如果该步骤既不修改配置也不修改启动脚本，请接受此发现。',
   unknownPart: '{{name}} 似乎部署了 Redis 或 Valkey，但无法理解它的格式、chart 或 Operator。',
   unknownPart_fix:
     '请检查渲染后的清单、kubectl get all,configmaps -o yaml 的输出，或正在运行的服务器。',
@@ -258,7 +265,7 @@ export const chinese: Translated<typeof english> = {
     '{{name}} 设置了 REDIS_REPLICATION_MODE，但它在这里不起作用，因此会以主节点身份启动。',
   fileEnvironmentIgnored_fix:
     '请用 --replicaof HOST PORT 启动它。只有 Bitnami 的镜像会读取该变量，而且不能挂载 redis.conf。',
-  noteNotServer: '{{name}} 不启动服务器，因此没有包含在内。',
+  noteNotServer: '没有发现 {{name}} 会启动服务器，因此没有包含在内。',
   noteProfile:
     '{{name}} 的 profile 未启用，因此没有包含在内。如需包含，请传入 --profile {{profile}}。',
   assumeLayers: '这些文件按以下顺序应用：{{files}}。',

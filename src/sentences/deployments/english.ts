@@ -132,6 +132,10 @@ export const english = {
   unknownStop_fix: 'Remove the key, or confirm a rollout on a copy of the deployment.',
   noteContainerAddresses:
     '{{name}} publishes ports, but gives clients container addresses, which are often unreachable from outside Docker. Clients in the same network work. For the others, set {{prefix}}-announce-ip and {{prefix}}-announce-port on each server.',
+  noteVanishingName:
+    'The Sentinels of {{name}} monitor the name {{host}}, which Docker does not resolve while that container is stopped. Slow lookups can then put them into TILT mode and prevent the failover, which is not simulated. Monitor a fixed IP address, or confirm a failover by stopping that container.',
+  noteMountedFile:
+    'The Sentinels of {{name}} cannot save their state, because {{path}} is mounted as a single file. A restarted Sentinel gets a new ID and monitors the original master, which is not simulated. Mount a separate directory for each Sentinel.',
   unknownNetworkPolicy_foreign:
     'The {{kind}} {{policy}} may restrict the connections of {{name}}. Only the rules of a plain Kubernetes NetworkPolicy are read.',
   unknownNetworkPolicy_fix_foreign:
@@ -160,9 +164,13 @@ export const english = {
   unknownChain:
     '{{name}} is a replica of a replica, and is simulated as a direct replica of {{master}}.',
   unknownChain_fix: 'Sentinel promotes only direct replicas, so point replicaof at the master.',
-  unknownImage: 'The image of {{name}} is not known, so it was not checked.',
+  unknownImage:  'The image of {{name}} is not known, so it was not checked.',
   unknownImage_fix:
-    'If it runs a server, provide the files that build the image, or check the running server.',
+    'If it runs a server, provide the files that build the image, or check the running server. Otherwise accept this finding.',
+  unknownBuildStep:
+    'A step that builds the image of {{name}} is not understood ({{script}}), and may change a file that the container uses.',
+  unknownBuildStep_fix:
+    'Check the running servers. If the step changes neither the configuration nor a start-up script, accept this finding.',
   unknownPart:
     '{{name}} seems to deploy Redis or Valkey, but its form, chart or operator is not understood.',
   unknownPart_fix:
@@ -316,7 +324,7 @@ export const english = {
     '{{name}} sets REDIS_REPLICATION_MODE, which has no effect here, so it starts as a master.',
   fileEnvironmentIgnored_fix:
     'Start it with --replicaof HOST PORT. Only Bitnami’s images read that variable, and only without a mounted redis.conf.',
-  noteNotServer: '{{name}} was left out, because it starts no server.',
+  noteNotServer: '{{name}} was left out, because it is not known to start a server.',
   noteProfile:
     '{{name}} was left out, because its profile is not active. To include it, pass --profile {{profile}}.',
   assumeLayers: 'These files are applied in this order: {{files}}.',

@@ -29,7 +29,9 @@ export interface DeploymentResult {
   readonly machines: readonly string[];
   /** Whether the files have an error that the twin, which always starts, does not show. */
   readonly isBroken: boolean;
-  /** Null if those errors stop the twin too, so that no failure was tested. */
+  /** The containers whose images are not understood. With any, nothing is tested. */
+  readonly unreadImages: readonly string[];
+  /** Null if no failure was tested, because of those images or of errors that stop the twin too. */
   readonly tested: Tested | null;
   readonly singlePoints: readonly SinglePoint[];
   /** Null if no restart was simulated. */

@@ -5,7 +5,7 @@ import { supervisionOf } from '../../formats/setup/supervisionOf.ts';
 import type { RestartResult } from '../../protocol/RestartReport.ts';
 import { machineOf } from '../deployment/assemble/machines.ts';
 import type { ReadDeployment } from '../deployment/readDeployments.ts';
-import { baseName } from '../shell/paths.ts';
+import { baseName, folderOf, pathInside } from '../shell/paths.ts';
 import { gather, NOTHING, withPlan, type Gathered } from '../texts/gather.ts';
 import { problemsOf, type Problem } from '../texts/problemsOf.ts';
 import { fact, type Fact } from '../texts/TextReading.ts';
@@ -22,6 +22,7 @@ import { beginRestarts, type RestartTester } from './testRestarts.ts';
 import { testTwin } from './testTwin.ts';
 import { TwinCheck, type Editing } from './TwinCheck.ts';
 import type { DeploymentSite, FindingSite, TwinFinding } from './TwinFinding.ts';
+import type { AcceptedFiles } from './withAcceptedImages.ts';
 
 export interface CheckSettings extends UpgradeOptions {
   readonly restartTester?: RestartTester | undefined;
@@ -35,6 +36,8 @@ export interface Checked {
 
 type Simulated = Pick<DeploymentResult, 'tested' | 'singlePoints' | 'restarts' | 'findings'>;
 
+const UNTESTED: Simulated = { tested: null, singlePoints: [], restarts: null, findings: [] };
+
 /** These assumptions decide the verdict, so they are reported as warnings. */
 const GUESSES = /^assume(?:ClusterSize|ClusterFiles|Replicas|Sentinels|Quorum)$/;
 /** These findings hold even if the files have an error, because they concern missing nodes, placement or storage. */
@@ -47,7 +50,7 @@ const STRUCTURAL = /^(?:one|shared|no|old)[A-Z]/;
 export async function checkDeployment(
   read: ReadDeployment | null,
   sources: Sources,
-  files: Files,
+  files: AcceptedFiles,
   settings: CheckSettings,
 ): Promise<Checked> {
   const gatherWith = (own: ReadDeployment | null): Gathered =>
@@ -65,14 +68,16 @@ export async function checkDeployment(
   if (open === null)
     return { deployment: null, findings: await statedFindings(gathered, null, sources, null) };
   const deployed = read !== null && open.twin.members.length > 0 ? new Deployed(read, open) : null;
-  const editing = deployed && {
-    deployed,
-    fixer: new FileFixer(deployed, files, (again) => openTwin(gatherWith(again), settings, open)),
-  };
+  const unread = read?.unreadImages ?? unreadImagesAbove(source, sources, files);
+  const unreadImages = [...new Set(unread.flatMap(({ subject }) => subject ?? []))];
+  const isTestable = unreadImages.length === 0;
+  const reopen = (again: ReadDeployment) => openTwin(gatherWith(again), settings, open);
+  const editing =
+    deployed && isTestable ? { deployed, fixer: new FileFixer(deployed, files, reopen) } : null;
   const stated = await statedFindings(gathered, name, sources, editing);
-  const simulated = await simulate(open, site, editing, settings);
+  const simulated = isTestable ? await simulate(open, site, editing, settings) : UNTESTED;
   const { upgrade = null, findings: ofUpgrade = [] } =
-    checkUpgrade(open, site, deployed, settings) ?? {};
+    (isTestable ? checkUpgrade(open, site, deployed, settings) : null) ?? {};
   const findings = [
     ...stated,
     ...guesses(open, site),
@@ -88,8 +93,9 @@ export async function checkDeployment(
     open,
     machines: deployed?.members.map(machineOf) ?? [],
     isBroken: deployed?.isBroken === true,
+    unreadImages,
     upgrade,
-    eviction: findEviction(open, gathered, read),
+    eviction: isTestable ? findEviction(open, gathered, read) : null,
     assumptions: [
       ...unreadContainers(files),
       ...(sources.files.length > 1
@@ -116,7 +122,7 @@ async function simulate(
   // If those errors stop the twin too, every simulated finding would have the same cause.
   if (isBroken && !open.isServing) {
     const findings = await new RestartCheck([], editing).findings(null);
-    return { tested: null, singlePoints: [], restarts: null, findings };
+    return { ...UNTESTED, findings };
   }
   const finishRestarts = beginRestarts(open, restartTester);
   const tested = testTwin(open, onProgress);
@@ -141,6 +147,16 @@ async function simulate(
       ...ofElections.map((one) => findingOfFact(one, site)),
     ].filter(({ code }) => !isBroken || STRUCTURAL.test(code)),
   };
+}
+
+/** A configuration file may belong to a container that was not read. Running servers describe themselves. */
+function unreadImagesAbove(
+  source: string,
+  { servers }: Sources,
+  { unreadImages }: AcceptedFiles,
+): readonly Fact[] {
+  if (servers.size > 0) return [];
+  return unreadImages.filter(({ file = '' }) => pathInside(folderOf(file), source) !== null);
 }
 
 function unreadContainers({ facts }: Files): readonly Fact[] {

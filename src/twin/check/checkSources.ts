@@ -10,6 +10,7 @@ import type { Purpose } from './Purpose.ts';
 import { purposeHint, reasonToAccept, withPurpose } from './purposes.ts';
 import { listNames, Sources, type Files } from './Sources.ts';
 import type { TwinFinding } from './TwinFinding.ts';
+import { withAcceptedImages, type AcceptedFiles } from './withAcceptedImages.ts';
 
 /** The ignored findings and the purpose that the user gives on the command line. */
 export interface Intent {
@@ -26,8 +27,10 @@ export async function checkSources(
   { ignored, purpose }: Intent,
   settings: CheckSettings,
 ): Promise<CheckResult> {
-  const results = await checkEach(sources, files, settings);
   const comments = new Comments(files);
+  const isAccepted = (one: Fact, deployment: string | null): boolean =>
+    reasonOf(findingOfFact(one, { deployment, file: '', line: 1 }), ignored, comments, []) !== null;
+  const results = await checkEach(sources, withAcceptedImages(files, isAccepted), settings);
   const deployments = results.flatMap(({ deployment }) =>
     deployment ? withPurpose(deployment, purpose ?? comments.purposeOf(deployment.name)) : [],
   );
@@ -53,6 +56,7 @@ export async function checkSources(
     accepted,
     isComplete: !all.some(isUnknown),
     notes: [
+      ...deployments.flatMap(noteUntested),
       ...purposeHint(deployments, findings),
       ...sources.notes,
       ...files.facts.filter((one) => !isProblem(one)),
@@ -66,7 +70,7 @@ export async function checkSources(
 
 async function checkEach(
   sources: Sources,
-  files: Files,
+  files: AcceptedFiles,
   settings: CheckSettings,
 ): Promise<readonly Checked[]> {
   // Plain texts and servers add to a single deployment. Beside several, they describe their own.
@@ -119,6 +123,12 @@ function unusedIds(
       .map(({ value }) => value),
   ];
   return ids.map((id) => fact(id.includes('/') ? 'noteUnusedId' : 'noteUnusedKind', { id }));
+}
+
+function noteUntested({ unreadImages }: DeploymentResult): readonly Fact[] {
+  return unreadImages.length === 0
+    ? []
+    : [fact('imageNotRead', { names: listNames(unreadImages) })];
 }
 
 function isProblem({ severity }: Fact): boolean {

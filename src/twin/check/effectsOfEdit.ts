@@ -3,6 +3,7 @@
  * the edited files afresh, so it shows nothing of this. The effects follow from comparing the two readings.
  */
 import { membersIn, serversIn, workloadsIn } from '../deployment/assemble/Deployment.ts';
+import { noteVanishingName } from '../deployment/assemble/dockerRisks.ts';
 import { hasAof, isServer, type Member } from '../deployment/assemble/Member.ts';
 import { savesData, type Editable } from '../deployment/repairs.ts';
 import type { Workload } from '../deployment/Workload.ts';
@@ -26,7 +27,13 @@ export function effectsOfEdit(before: Editable, after: Editable): readonly Fact[
     ...(replacement(before, after) ?? growth(before, after)),
     ...restarts(before, after, pairs),
     ...(hasNewSentinels ? [fact('effectAskSentinels')] : []),
+    ...(resolvesNames(before) ? [] : noteVanishingName(after.deployment, after.chosen)),
   ];
+}
+
+/** The notes of the report already name this risk if the present files have it. */
+function resolvesNames({ deployment, chosen }: Editable): boolean {
+  return noteVanishingName(deployment, chosen).length > 0;
 }
 
 /** Returns null if every workload with servers remains. */
@@ -62,7 +69,14 @@ function growth(before: Editable, after: Editable): readonly Fact[] {
   if (!after.deployment.isCluster)
     return [fact(added.some(isServer) ? 'effectNewReplicas' : 'effectNewSentinels', { names })];
   if (key !== undefined) return [fact('effectNewNodesByKey', { names, key })];
-  return [fact(product === undefined ? 'effectNewNodes' : 'effectNewNodesByOperator', { names })];
+  if (product !== undefined) return [fact('effectNewNodesByOperator', { names })];
+  const masters = after.deployment.shards.length - before.deployment.shards.length;
+  const replicas = added.length - masters;
+  return [
+    fact('effectNewNodes', { names }),
+    ...(masters > 0 ? [fact('effectJoinMasters', { count: masters })] : []),
+    ...(replicas > 0 ? [fact('effectJoinReplicas', { count: replicas })] : []),
+  ];
 }
 
 function restarts(before: Editable, after: Editable, pairs: readonly Pair[]): readonly Fact[] {

@@ -29,14 +29,13 @@ export function kindOf(code: string): string {
   return code.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
 }
 
-/** Outside a deployment, these codes concern a container that may run a server or a Sentinel. */
+/** Outside a deployment, these codes concern a container whose command may start a server or a Sentinel. */
 export const UNREAD_CONTAINER: readonly string[] = [
   'scriptSyntax',
   'unknownCommand',
   'unknownScript',
   'unknownWrapper',
   'unknownServer',
-  'unknownImage',
   'unknownLoop',
   'unknownSteps',
   'unknownDepth',

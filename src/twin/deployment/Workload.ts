@@ -26,8 +26,10 @@ export interface Process {
   readonly memoryLimit?: MemoryLimit | undefined;
   /** Absent if it is not known where the server keeps its files. */
   readonly storage?: Storage | undefined;
-  /** The configuration file, if it is in a directory that other pods can mount. */
+  /** The configuration file, if the process rewrites it where other pods can mount it. */
   readonly sharedConf?: string | undefined;
+  /** The path of the configuration file, if it is a mount of its own, which the process cannot replace. */
+  readonly mountedConf?: string | undefined;
   /** The data directory, if other processes of the container or the script may use it. */
   readonly folder?: string | undefined;
   /** The key of a chart that would set `appendonly`. */

@@ -6,7 +6,6 @@
 import { notePublishedPorts } from './assemble/announcedAddresses.ts';
 import { isStackOverflow } from '../../base/isStackOverflow.ts';
 import { markDocument } from '../secrets/markDocument.ts';
-import type { DeploymentPlan } from '../plan/DeploymentPlan.ts';
 import { baseName } from '../shell/paths.ts';
 import { hasUnknown } from '../shell/Unknowns.ts';
 import { isRedisConf } from '../texts/isRedisConf.ts';
@@ -15,9 +14,11 @@ import type { ServerKnowledge } from '../texts/ServerKnowledge.ts';
 import type { Fact, TextReading } from '../texts/TextReading.ts';
 import { createsCluster } from './assemble/clusters.ts';
 import { deploymentsOf } from './assemble/deploymentsOf.ts';
+import { noteMountedFile, noteVanishingName } from './assemble/dockerRisks.ts';
 import { enablesCluster, membersOf } from './assemble/Member.ts';
 import { planDeployment } from './assemble/planDeployment.ts';
 import { Settings } from './assemble/Settings.ts';
+import { guardPlan, type GuardedPlan } from './assemble/unreadImages.ts';
 import { isCompose } from './compose/ComposeFile.ts';
 import { composeStacks } from './compose/composeStacks.ts';
 import { readCompose } from './compose/readCompose.ts';
@@ -43,9 +44,7 @@ export interface ReadFile extends SourceFile {
   readonly readings: readonly TextReading[];
 }
 
-export interface ReadDeployment extends Editable {
-  readonly plan: DeploymentPlan;
-}
+export interface ReadDeployment extends Editable, GuardedPlan {}
 
 export interface DeploymentFiles {
   readonly deployments: readonly ReadDeployment[];
@@ -111,7 +110,13 @@ async function readProject(
     const settings = new Settings(deployment, project.unknowns);
     const plan = await planDeployment(deployment, settings, knowledge);
     project.facts.push(...notePublishedPorts(deployment, settings.chosen));
-    deployments.push({ deployment, plan, chosen: settings.chosen, texts: project.used });
+    // The short report has room for only the first notes.
+    project.facts.unshift(
+      ...noteVanishingName(deployment, settings.chosen),
+      ...noteMountedFile(deployment),
+    );
+    const guarded = guardPlan(plan, deployment, settings.chosen, project.facts);
+    deployments.push({ ...guarded, deployment, chosen: settings.chosen, texts: project.used });
   }
   const isOnlySettings =
     deployments.length === 0 && project.facts.every(({ severity }) => !severity);

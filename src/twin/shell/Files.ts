@@ -38,6 +38,14 @@ export function emptyVolume(name: string, contents: Volume['contents'] = 'comple
   return { name, contents, fileAt: () => null };
 }
 
+/** The files that a step of an image's build may have changed in a way that is not modelled. */
+interface Suspicion {
+  readonly mounts: readonly Mount[];
+  /** The paths that were written after that step. */
+  readonly rewritten: Set<string>;
+  readonly onRead: () => void;
+}
+
 /** Every image has these folders. */
 const FOLDERS =
   /^\/(?:bin|data|dev|etc|home|opt|proc|run|sys|tmp|usr(?:\/local)?(?:\/bin)?|var(?:\/(?:lib|log|run))?)?$/;
@@ -55,6 +63,7 @@ export class Files {
   readonly #links = new Map<string, string>();
   /** The paths that a command with an unknown result may have created. */
   readonly #doubted = new Set<string>();
+  #suspicion: Suspicion | null = null;
 
   constructor(root: Volume, storage: Storage, steps: Steps) {
     this.#steps = steps;
@@ -77,6 +86,7 @@ export class Files {
   /** Returns the content of a file, which is an unknown if the file was not provided. */
   read(path: string): string {
     const [{ volume }, inner] = this.#locate(path);
+    this.noteRead(path);
     const name = volume.contents === 'complete' ? path : joinPath(volume.name, inner);
     const found = this.find(path) ?? this.#loaded(this.#storage.substitute(name || path));
     return this.#steps.text(found ?? `${this.#storage.unknowns.value(name || path)}\n`);
@@ -104,6 +114,21 @@ export class Files {
 
   doubt(path: string): void {
     this.#doubted.add(path);
+  }
+
+  /** From now on, `onRead` is called when the content of one of the present files is used. */
+  suspectAll(onRead: () => void): void {
+    this.#steps.add(this.#mounts.length / 8);
+    this.#suspicion = { mounts: [...this.#mounts], rewritten: new Set(), onRead };
+  }
+
+  /** Records that a result depends on the present content of a file. */
+  noteRead(path: string): void {
+    if (this.#suspicion === null) return;
+    const { mounts, rewritten, onRead } = this.#suspicion;
+    if (rewritten.has(path) || !mounts.includes(this.#locate(path)[0])) return;
+    // The files of the system are unknown anyway.
+    if (!SYSTEM.test(path) || (path !== '/dev/null' && this.find(path) !== null)) onRead();
   }
 
   isFolder(path: string): boolean {
@@ -161,11 +186,13 @@ export class Files {
     const { written } = this.#storage;
     written.set(volume, (written.get(volume) ?? new Map()).set(inner, text));
     this.#doubted.delete(path);
+    this.#suspicion?.rewritten.add(path);
     this.writes++;
     return true;
   }
 
   append(path: string, text: string): void {
+    this.noteRead(path);
     this.write(path, (this.find(path) ?? '') + this.#steps.text(text));
   }
 

@@ -9,6 +9,7 @@ import type { Place } from './Origins.ts';
  * - `wrapper`: a program that is not modelled got a server as an argument.
  * - `endless`: a loop does not end, so the commands after it never run.
  * - `cycle`: a configuration file includes itself.
+ * - `build`: a step of the image's build that is not understood may have changed a file that it uses.
  */
 export type Cause =
   | 'missing'
@@ -18,7 +19,8 @@ export type Cause =
   | 'endless'
   | 'steps'
   | 'depth'
-  | 'cycle';
+  | 'cycle'
+  | 'build';
 
 export interface Unread {
   readonly cause: Cause;

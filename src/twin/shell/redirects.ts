@@ -76,6 +76,7 @@ function outputOf(
   if (target === '' || files.isMadeFolder(path)) return null;
   checkFolder(shell, target);
   const isKept = operator.endsWith('>>') && files.has(path) !== false;
+  if (isKept) files.noteRead(path);
   if (!files.write(path, isKept ? (files.find(path) ?? files.read(path)) : '')) return null;
   let { writes } = files;
   let content = files.find(path);

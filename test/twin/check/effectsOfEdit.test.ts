@@ -116,3 +116,21 @@ test.each([
 
   expect(codesOf([...before, ...after])).toEqual(codes);
 });
+
+const pods = (count: number) => `kind: StatefulSet
+metadata: { name: db }
+spec:
+  replicas: ${count}
+  template: { spec: { containers: [{ name: db, image: redis, args: [--cluster-enabled, "yes"] }] } }
+`;
+
+test.each([
+  [3, 6, ['effectJoinReplicas 3']],
+  [2, 3, ['effectJoinMasters 1']],
+  [2, 6, ['effectJoinMasters 1', 'effectJoinReplicas 3']],
+])('a cluster that grows from %i to %i pods joins them in their roles', async (from, to, steps) => {
+  const facts = effectsOfEdit(await read(pods(from)), await read(pods(to)));
+
+  expect(codesOf(facts)[0]).toBe('effectNewNodes');
+  expect(facts.slice(1).map(({ code, params }) => `${code} ${params['count']}`)).toEqual(steps);
+});

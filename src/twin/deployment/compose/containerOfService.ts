@@ -2,7 +2,7 @@
 import { emptyVolume, type Mount, type Volume } from '../../shell/Files.ts';
 import type { PlacedText } from '../../shell/Origins.ts';
 import { baseName, joinPath } from '../../shell/paths.ts';
-import { memoryLimitOf, type Container, type Variable } from '../container/Container.ts';
+import { commandAfter, memoryLimitOf, type Container, type Variable } from '../container/Container.ts';
 import { imageOf } from '../container/images.ts';
 import type { Project } from '../Project.ts';
 import type { Storage } from '../Workload.ts';
@@ -30,10 +30,9 @@ export function containerOfService(
     name,
     at: service.at,
     image: image.image,
-    argv: [
-      ...(hasEntrypoint ? wordsOf(entrypoint) : image.entrypoint),
-      ...(!command.isEmpty ? wordsOf(command) : hasEntrypoint ? [] : image.command),
-    ],
+    ...(hasEntrypoint
+      ? { argv: [...wordsOf(entrypoint), ...wordsOf(command)] }
+      : commandAfter(image.entrypoint, command.isEmpty ? image.command : wordsOf(command))),
     environment: new Map([
       ...image.environment,
       ...filesOfVariables(service.get('env_file'), compose, project),
@@ -70,9 +69,9 @@ function imageOfService(service: Tree, compose: ComposeFile, project: Project): 
       : inline.placedText();
   if (file === null) return imageBeside(named, project) ?? named;
   const args = variablesOf(withMapOf(build.ignore(), 'args').get('args'), compose);
-  return readDockerfile(file, args, project.budget, (source) =>
-    hostVolume(compose.baseOf(build), joinPath(context, source), project),
-  );
+  const volumeAt = (source: string): Volume =>
+    hostVolume(compose.baseOf(build), joinPath(context, source), project);
+  return readDockerfile(file, args, project.budget, volumeAt, build.get('target').peek);
 }
 
 /** Swarm cannot build, so an image that is not known may come from a given folder with its name. */

@@ -16,8 +16,18 @@ export interface Variable {
 
 /** An instruction of a Dockerfile that changes the image's files. */
 export type BuildStep =
-  | { readonly run: readonly string[]; readonly folder: string; readonly at: Place }
-  | { readonly copy: Mount };
+  | RunStep
+  | { readonly copy: Mount }
+  /** `unread` names the syntax that is not understood. */
+  | { readonly unread: string; readonly at: Place };
+
+export interface RunStep {
+  readonly run: readonly string[];
+  readonly folder: string;
+  /** The build arguments and the environment of the image at this step. */
+  readonly variables: ReadonlyMap<string, Variable>;
+  readonly at: Place;
+}
 
 export interface Container {
   readonly name: string;
@@ -25,6 +35,8 @@ export interface Container {
   readonly image: string;
   /** The entrypoint and its arguments. The list is empty if the image's own command is not known. */
   readonly argv: readonly PlacedText[];
+  /** The options that the files pass to an entrypoint which is not known. `argv` is then empty. */
+  readonly options?: readonly PlacedText[];
   readonly environment: ReadonlyMap<string, Variable>;
   readonly mounts: readonly Mount[];
   /** The volumes that may hold a server's files, by their paths. */
@@ -51,6 +63,18 @@ export interface Launch {
   readonly written: readonly string[];
   /** The configuration file on the command line, if there is one. */
   readonly file?: { readonly path: string; readonly isReadOnly: boolean };
+}
+
+/**
+ * Returns the command of a container whose files state no entrypoint. That of an unknown image most
+ * likely runs its arguments, unless they are options or a configuration file.
+ */
+export function commandAfter(
+  entrypoint: readonly PlacedText[],
+  args: readonly PlacedText[],
+): Pick<Container, 'argv' | 'options'> {
+  const isOpaque = entrypoint.length === 0 && /^-|\.conf$/.test(args[0]?.text ?? '');
+  return isOpaque ? { argv: [], options: args } : { argv: [...entrypoint, ...args] };
 }
 
 const UNITS = 'bkmgt';

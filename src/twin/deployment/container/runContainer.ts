@@ -18,7 +18,8 @@ import { Steps } from '../../shell/Steps.ts';
 import type { Project } from '../Project.ts';
 import type { ClientCall, Line } from '../Workload.ts';
 import { bitnamiProgram, isBitnamiLibrary } from './bitnamiImage.ts';
-import { storageAt, type Container, type Launch } from './Container.ts';
+import { storageAt, type Container, type Launch, type RunStep } from './Container.ts';
+import { ImageBuild } from './ImageBuild.ts';
 import { imageOf } from './images.ts';
 import { launchOf, linesOfFile } from './serverLines.ts';
 
@@ -199,7 +200,7 @@ class Run {
   readonly #container: Container;
   readonly #pod: PodStart;
   readonly #machine: Machine;
-  #isBuilding = true;
+  readonly #build = new ImageBuild((unread) => this.outcome.unread.push(unread));
   #daemonStep = -1;
 
   constructor(
@@ -230,17 +231,17 @@ class Run {
       scripts: pod.project.scripts,
       run: runNode,
       programOf: (name) => programs(baseName(name), this.#programOf(name)),
-      // An image exists only if every step of its build has succeeded.
       ask: (question, fullText = question) => {
-        const answer = !this.#isBuilding && ask(question);
-        if (!this.#isBuilding) outcome.answers.set(question, answer);
+        const answer = !this.#build.isRunning && ask(question);
+        if (this.#build.isRunning) this.#build.noteQuestion(fullText);
+        else outcome.answers.set(question, answer);
         if (answer) outcome.affirmed.add(fullText);
         return answer;
       },
       onUnread: (unread) => this.#report(unread),
       progress: new Progress(),
     };
-    this.#build();
+    this.#createFiles();
   }
 
   get files(): Files {
@@ -255,18 +256,16 @@ class Run {
   }
 
   run(words: readonly PlacedText[]): ExitStatus {
-    const { folder, at } = this.#container;
+    const { folder, at, environment: variables } = this.#container;
     for (const word of words) this.#machine.origins.add(word);
-    return this.#evaluate(
-      words.map(({ text }) => text),
-      folder,
-      words.at(-1)?.at ?? at,
-    );
+    const run = words.map(({ text }) => text);
+    return this.#evaluate({ run, folder, variables, at: words.at(-1)?.at ?? at });
   }
 
-  #evaluate(argv: readonly string[], folder: string, at: Place): ExitStatus {
+  #evaluate({ run: argv, folder, variables, at }: RunStep): ExitStatus {
     const { files, steps } = this.#machine;
-    const shell = this.#shell(folder, at);
+    const values = [...variables].map(([name, { value }]): [string, string] => [name, value]);
+    const shell = new Shell(this.#machine, [['HOSTNAME', this.#pod.hostname], ...values], folder, at);
     files.assumeFolder(folder);
     const status = runLimited(shell, argv, { input: { text: '' }, write: () => {} });
     this.#pod.project.budget.spend(RUN_STEPS + shell.variables.size + steps.take(), at);
@@ -279,7 +278,8 @@ class Run {
     const isSidecar = this.#container.spec?.has('restartPolicy') === true;
     if (found.cause === 'endless' && (launches.length > 0 || isSidecar)) return;
     const isLimit = isStopped({ unread: [found] });
-    if (isLimit || (!this.#isBuilding && unread.length < UNREAD_MAX)) unread.push(found);
+    if (this.#build.isRunning && !isLimit) this.#build.noteUnread(found.name);
+    else if (isLimit || unread.length < UNREAD_MAX) unread.push(found);
   }
 
   #keep(texts: readonly string[], at: Place): void {
@@ -287,22 +287,12 @@ class Run {
     this.#pod.project.budget.hold(bytes, at);
   }
 
-  #build(): void {
+  #createFiles(): void {
     const { build = [], mounts, at } = this.#container;
     // A restart compares each mount with every other.
     this.#pod.project.budget.spend(mounts.length ** 2 / 4, at);
-    for (const step of build)
-      if ('copy' in step) this.files.mount(step.copy);
-      else this.#evaluate(step.run, step.folder, step.at);
-    this.#isBuilding = false;
+    this.#build.run(build, this.files, (step) => this.#evaluate(step));
     for (const mount of mounts) this.files.mount(mount);
-  }
-
-  #shell(folder: string, at: Place): Shell {
-    const variables = [...this.#container.environment].map(
-      ([name, { value }]): [string, string] => [name, value],
-    );
-    return new Shell(this.#machine, [['HOSTNAME', this.#pod.hostname], ...variables], folder, at);
   }
 
   #programOf(path: string): Program | undefined {
@@ -323,12 +313,13 @@ class Run {
       ? bitnamiProgram(path, folder, this.#container, this.#start.bind(this))
       : undefined;
     const program = own ?? commonProgram(path);
-    if (program === undefined && !this.#isBuilding) this.outcome.unmodelled.add(name);
+    if (program === undefined && this.#build.isRunning) this.#build.noteUnmodelled(name);
+    else if (program === undefined) this.outcome.unmodelled.add(name);
     return program;
   }
 
   #start(call: Call, generated: readonly Line[]): number {
-    if (this.#isBuilding || call.args.some((arg) => /^(?:-v|--version)$/.test(arg))) return 0;
+    if (this.#build.isRunning || call.args.some((arg) => /^(?:-v|--version)$/.test(arg))) return 0;
     const launch = launchOf(call, generated);
     const isDaemon = /yes/i.test(
       launch.lines.findLast(({ text }) => /^daemonize /i.test(text))?.text ?? '',
@@ -363,7 +354,7 @@ class Run {
   #send(call: Call): ReturnType<Program> {
     const args = call.name.includes('-trib') ? ['--cluster', ...call.args] : call.args;
     this.#keep(args, call.shell.at);
-    if (!this.#isBuilding)
+    if (!this.#build.isRunning)
       this.outcome.calls.push({ args, at: call.shell.at, from: this.#pod.hostname });
     return unknownResult(call);
   }

@@ -15,6 +15,7 @@ const CODES: Readonly<Record<Cause, string>> = {
   steps: 'unknownSteps',
   depth: 'unknownDepth',
   cycle: 'unknownInclude',
+  build: 'unknownBuildStep',
 };
 const SERVER = /(?:redis|valkey)-(?:server|sentinel)(?![\w.:-])/;
 

@@ -8,7 +8,8 @@ import { problemAt } from '../Refusal.ts';
 import type { ClientCall, Process } from '../Workload.ts';
 import { unknownVariables } from './bitnamiImage.ts';
 import { storageAt, type Container, type Launch } from './Container.ts';
-import { imageOf } from './images.ts';
+import { imageOf, isOlderThan } from './images.ts';
+import { CLIENT_NAME, leftOut, SERVER_NAME } from './leftOut.ts';
 import { scriptProblems, unstartedProblems } from './scriptProblems.ts';
 import { isStopped, runContainer, type Outcome, type PodStart } from './runContainer.ts';
 
@@ -22,12 +23,8 @@ export interface StartedPod {
 const PODS_EXPLORED = 8;
 const RUNS_MAX = 64;
 const LATER_RUNS_MAX = 2;
-/** Matches the names of containers that only run a client, although their image has a server. */
-const CLIENT_NAME =
-  /(?:^|[-_])(?:init\w*|creat\w+|setup|cli|client|bench\w*|backup|bootstrap|tests?|fix|entry|config\w*|health\w*)(?:[-_\d]|$)/i;
-
-const SERVER_NAME =
-  /^(?:redis|valkey|sentinel)(?:[-_]?(?:master|primary|slave|replica|node|server|sentinel|cluster|\d))*$/i;
+/** Since this series, a server saves its configuration by renaming a new file, which fails on a mount point. */
+const RENAMES_CONF_FROM = '6.0';
 
 /** @param workload the name that findings use */
 export function startPod(
@@ -79,6 +76,9 @@ export function startPod(
       ...runs
         .filter((run) => !serving.includes(run) && !guessedIn.has(run.container))
         .flatMap((run) => problemsOfIdle(workload, run, containers.length, processes.length)),
+      ...runs
+        .filter(({ container }) => guessedIn.has(container))
+        .flatMap(({ outcomes }) => buildProblems(workload, outcomes)),
       ...unknownSidecars(containers, processes),
     ],
   };
@@ -98,6 +98,11 @@ function recording(
       );
     return found;
   };
+}
+
+function buildProblems(workload: string, outcomes: readonly Outcome[]): readonly Fact[] {
+  const steps = outcomes.flatMap(({ unread }) => unread.filter(({ cause }) => cause === 'build'));
+  return scriptProblems(workload, steps);
 }
 
 /** A sidecar with an unknown image may be the server's Sentinel. */
@@ -127,27 +132,6 @@ function problemsOfIdle(
     outcomes,
     isClient ? 'client' : processes > 0 ? 'sidecar' : own,
   );
-}
-
-/**
- * Names a container that starts no server, if it could be taken for one. With an unknown image, one
- * that has a server's name or configuration file gives a warning.
- *
- * @param isUnseen whether the files that make the image were not provided
- */
-export function leftOut(
-  { name, image, at, argv, mounts }: Container,
-  isUnseen: boolean,
-): readonly Fact[] {
-  const hasConf = mounts.some(({ path }) =>
-    /(?:redis|valkey|sentinel)[^/]{0,255}\.conf$/.test(path),
-  );
-  const isNamed = /redis|valkey|sentinel/i.test(`${name} ${image}`);
-  const mayServe =
-    argv.length === 0 &&
-    (SERVER_NAME.test(name) || ((hasConf || (isNamed && isUnseen)) && !CLIENT_NAME.test(name)));
-  if (mayServe) return [problemAt('warning', 'unknownImage', name, at, { name })];
-  return isNamed ? [{ ...fact('noteNotServer', { name }), ...at }] : [];
 }
 
 /**
@@ -191,13 +175,20 @@ function processesOf(
       memoryLimit,
       variants: [...distinct.values()],
       storage: storageAt(folder, storage),
-      sharedConf:
-        file && !storage.has(file.path) && !file.isReadOnly
-          ? storageAt(file.path, storage)?.shared
-          : undefined,
+      ...(file && !file.isReadOnly && writtenConf(file.path, image, storage)),
       folder: most.length > 1 ? folderOf(written[0] ?? '') : undefined,
     };
   });
+}
+
+function writtenConf(
+  path: string,
+  image: string,
+  storage: Container['storage'],
+): Pick<Process, 'sharedConf' | 'mountedConf'> {
+  return storage.has(path) && !isOlderThan(image, RENAMES_CONF_FROM)
+    ? { mountedConf: path }
+    : { sharedConf: storageAt(path, storage)?.shared };
 }
 
 /** A server's image with a script that was not provided probably starts a server, with unknown settings. */
@@ -207,7 +198,7 @@ function guessedProcess(
   outcomes: readonly Outcome[],
   { project }: PodStart,
 ): Process | null {
-  const { name, image, at, argv, memoryLimit } = container;
+  const { name, image, at, argv, options = [], memoryLimit } = container;
   const { family, variant } = imageOf(image);
   const script =
     argv.length === 0
@@ -220,7 +211,9 @@ function guessedProcess(
     (one) => one.image === image && /sentinel/i.test(one.name),
   );
   const isServer = isBesideSentinel || /server|master|primary|slave|replica/i.test(name);
-  const isNamed = /sentinel/i.test(argv.length === 0 ? name : `${name} ${script.name}`);
+  const isNamed =
+    /sentinel/i.test(argv.length === 0 ? name : `${name} ${script.name}`) ||
+    options.some(({ text }) => text === '--sentinel');
   const kind = isNamed || (!isServer && /sentinel/i.test(image)) ? 'sentinel' : 'server';
   const lines = [
     project.unknowns.value(script.name),

@@ -4,7 +4,7 @@ import { emptyVolume, type Volume } from '../../shell/Files.ts';
 import { joinPath } from '../../shell/paths.ts';
 import { ipOfHost } from '../../shell/programs.ts';
 import type { Change } from '../Change.ts';
-import { expanded, memoryLimitOf, type Container, type Variable } from '../container/Container.ts';
+import { commandAfter, expanded, memoryLimitOf, type Container, type Variable } from '../container/Container.ts';
 import { commandOfImage, imageOf } from '../container/images.ts';
 import { secondsAt } from '../lifecycle/readProbe.ts';
 import type { Project } from '../Project.ts';
@@ -112,18 +112,13 @@ function containerOf(
       isReadOnly,
     };
   });
-  // The entrypoint of an unknown image receives the arguments, and most likely runs them.
-  const isOpaque =
-    command.length === 0 && entrypoint.length === 0 && /^-|\.conf$/.test(args[0]?.text ?? '');
   return {
     name: tree.get('name').text() ?? '',
     at: tree.at,
     image,
-    argv: isOpaque
-      ? []
-      : command.length > 0
-        ? [...command, ...args]
-        : [...entrypoint, ...(args.length > 0 ? args : own)],
+    ...(command.length > 0
+      ? { argv: [...command, ...args] }
+      : commandAfter(entrypoint, args.length > 0 ? args : own)),
     environment,
     mounts,
     storage: storageOf(tree, pod),

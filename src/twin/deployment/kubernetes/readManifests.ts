@@ -2,7 +2,8 @@
 import { NODES_MAX } from '../../../protocol/limits.ts';
 import type { Fact } from '../../texts/TextReading.ts';
 import { imageOf } from '../container/images.ts';
-import { leftOut, startPod, type StartedPod } from '../container/startPod.ts';
+import { leftOut } from '../container/leftOut.ts';
+import { startPod, type StartedPod } from '../container/startPod.ts';
 import { secondsAt } from '../lifecycle/readProbe.ts';
 import { delayedPodStartMs, isSplitBrainFix } from '../lifecycle/splitBrainFix.ts';
 import { ASSUMED_MACHINES, checkedCount, unknownKeys, type Project } from '../Project.ts';
