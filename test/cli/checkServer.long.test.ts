@@ -87,9 +87,56 @@ test('refused commands become assumptions, and other nodes are contacted only on
   expect(report.assumptions.join()).toMatch(/CONFIG GET was refused.*PUBSUB NUMSUB was refused/);
   expect(JSON.stringify(report)).not.toContain('hunter2');
 
-  const { assumptions } = await runCheck([address], { discover: true });
+  const { findings, isComplete } = await runCheck([address], { discover: true });
 
-  expect(assumptions[0]).toContain(`127.0.0.1:${replica.port} cannot be read`);
+  const unread = findings.find(({ id }) => id === 'unknown-nodes/discovered');
+  expect(unread?.detail).toContain(`127.0.0.1:${replica.port} cannot be read`);
+  expect(isComplete).toBe(false);
+});
+
+test('a node that has reached maxclients is an error, and its own address is refused', async () => {
+  const full = createServer((socket) => {
+    socket.on('error', () => {}).end('-ERR max number of clients reached\r\n');
+    socket.resume();
+  });
+  await new Promise<void>((resolve) => full.listen(0, '127.0.0.1', resolve));
+  onTestFinished(() => void full.close());
+  const { port } = full.address() as AddressInfo;
+  const master = await mockServer(managed(port));
+
+  const { findings } = await runCheck([`redis://127.0.0.1:${master.port}`], { discover: true });
+
+  expect(findings.map(({ severity, id }) => `${severity} ${id}`)).toEqual(
+    expect.arrayContaining([
+      `error info-client-limit/127.0.0.1:${port}`,
+      'warning unknown-nodes/discovered',
+    ]),
+  );
+  await expect(runCheck([`redis://127.0.0.1:${port}`], {})).rejects.toThrow('maxclients');
+});
+
+const UNKNOWN = '-ERR unknown command\r\n';
+const DENIED = '-NOPERM this user has no permissions\r\n';
+
+test.each([
+  [1, UNKNOWN, UNKNOWN, 'CONFIG'],
+  [1, DENIED, `*6\r\n$-1\r\n${'*0\r\n'.repeat(5)}`, 'SLAVEOF'],
+  [1, DENIED, DENIED, undefined],
+  [0, UNKNOWN, UNKNOWN, undefined],
+])('with %i Sentinels, the replies %j and %j show the renamed command %s', async (...row) => {
+  const [sentinels, config, command, renamed] = row;
+  const replies: Record<string, string> = {
+    INFO: bulk('redis_version:7.0.15\r\nredis_mode:standalone\r\nrole:master\r\n'),
+    CONFIG: config,
+    COMMAND: command,
+    PUBSUB: `*2\r\n${bulk('__sentinel__:hello')}:${sentinels}\r\n`,
+  };
+  const { port } = await mockServer((line) => replies[line.split(' ')[0]!.toUpperCase()]);
+
+  const { findings } = await runCheck([`redis://127.0.0.1:${port}`], {});
+
+  const found = findings.find(({ id }) => id === 'unknown-renamed/commands');
+  expect(found && /: (\w+)\.$/.exec(found.title)?.[1]).toBe(renamed);
 });
 
 test.each<[string, Answer, string]>([

@@ -16,7 +16,8 @@ import { ROTATED_SERVERS } from './rotatedServers.ts';
 const PASSWORD = 'hunter2';
 const LOGIN = [`requirepass ${PASSWORD}`, `masterauth ${PASSWORD}`, 'repl-diskless-sync-delay 0'];
 const POLLING = { timeout: 90_000, interval: 50 };
-const READS = /^"(?:auth|info|cluster" "(?:nodes|info)|config" "get|pubsub" "numsub)"/i;
+const READS =
+  /^"(?:auth|info|cluster" "(?:nodes|info)|config" "get|command" "info|pubsub" "numsub)"/i;
 
 async function start(server: ServerName, port: number, lines: readonly string[]) {
   const folder = mkdtempSync(join(tmpdir(), 'slotscope-check-'));

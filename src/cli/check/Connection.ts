@@ -12,6 +12,7 @@ type Query =
   | readonly ['INFO']
   | readonly ['CLUSTER', 'NODES' | 'INFO']
   | readonly ['CONFIG', 'GET', '*']
+  | readonly ['COMMAND', 'INFO', ...string[]]
   | readonly ['PUBSUB', 'NUMSUB', '__sentinel__:hello']
   | readonly ['SENTINEL', 'MASTERS']
   | readonly ['SENTINEL', 'REPLICAS' | 'SENTINELS', string];
@@ -23,6 +24,11 @@ export interface ConnectionSettings {
 }
 
 const NO_PASSWORD_SET = /without any password configured|no password is set/;
+
+const TOO_MANY_CLIENTS = /max number of clients/;
+
+/** The server has answered, but only to refuse the connection. */
+export class ClientLimitError extends InputError {}
 
 export class Connection {
   readonly #address: ServerAddress;
@@ -85,6 +91,10 @@ export class Connection {
   }
 
   #failure(thrown: Error, context = ''): InputError {
+    if (TOO_MANY_CLIENTS.test(`${this.#cause?.message} ${thrown.message}`))
+      return new ClientLimitError(
+        `${formatAddress(this.#address)} cannot be read: it has reached maxclients, and refuses every new connection.`,
+      );
     const { message, code } = (this.#cause ?? thrown) as NodeJS.ErrnoException;
     const reason = this.#explain(message || (code ?? ''), context);
     const text = redact(reason, [this.#address.password]).trimEnd().replace(/\.?$/, '.');

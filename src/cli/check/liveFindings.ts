@@ -1,13 +1,20 @@
 /** Finds the problems that only a comparison of running servers shows. */
 import { about, fact, type Fact } from '../../twin/texts/TextReading.ts';
 import { isIp } from '../../twin/texts/topology/Address.ts';
+import { ClientLimitError } from './Connection.ts';
 import type { ServerReplies } from './readServer.ts';
 import { formatAddress } from './ServerAddress.ts';
 import { listNames, type Sources } from '../../twin/check/Sources.ts';
 
+export interface UnreadNode {
+  readonly address: string;
+  readonly error: Error;
+}
+
 export function addLiveFindings(all: readonly ServerReplies[], sources: Sources): void {
   for (const [source, found] of sentinelFacts(all))
     sources.add(source, [{ kind: 'sentinelAnswer', facts: [found] }]);
+  addRenamedCommands(all, sources);
   const stale = all.filter((one) => hasStaleLogin(one, all));
   for (const { address } of stale)
     sources.add(formatAddress(address), [{ kind: 'info', hasStaleLogin: true }]);
@@ -23,6 +30,34 @@ export function addLiveFindings(all: readonly ServerReplies[], sources: Sources)
     const facts = [about(fact(code, { names: listNames(names) }, severity), 'masterauth')];
     if (names[0] !== undefined) sources.add(names[0], [{ kind: 'info', facts }]);
   }
+}
+
+/** No reply of a Sentinel shows its `sentinel rename-command` lines, so the result is unknown. */
+function addRenamedCommands(all: readonly ServerReplies[], sources: Sources): void {
+  const hasSentinel = all.some(({ isSentinel }) => isSentinel);
+  const servers = all.filter(
+    ({ renamed, sentinels }) =>
+      renamed.length > 0 && (sentinels === null ? hasSentinel : sentinels > 0),
+  );
+  const names = servers.map(({ address }) => formatAddress(address));
+  const commands = [...new Set(servers.flatMap(({ renamed }) => renamed))].join(', ');
+  const found = fact('unknownRenamed', { names: listNames(names), commands }, 'warning');
+  if (names[0] !== undefined)
+    sources.add(names[0], [{ kind: 'info', facts: [about(found, 'commands')] }]);
+}
+
+/** Reports the nodes that other nodes list, but that could not be read. */
+export function unreadFacts(unread: readonly UnreadNode[]): readonly Fact[] {
+  const [first] = unread;
+  if (first === undefined) return [];
+  const names = listNames(unread.map(({ address }) => address));
+  const full = unread.filter(({ error }) => error instanceof ClientLimitError);
+  return [
+    ...full.map(({ address }) =>
+      about(fact('infoClientLimit', { address, variant: 'refused' }, 'error'), address),
+    ),
+    about(fact('unknownNodes', { names, error: first.error.message }, 'warning'), 'discovered'),
+  ];
 }
 
 /** Reports each name for which the Sentinels give different masters, with one of these Sentinels. */

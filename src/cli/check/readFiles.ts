@@ -177,7 +177,11 @@ async function readStream(
   const bad = readings.find(({ badLine }) => badLine !== undefined)?.badLine;
   if (bad !== undefined)
     throw new InputError(`line ${bad.line} of ${name} is not valid CLUSTER NODES output.`);
-  return { name, text, readings: readings.filter(({ kind }) => !USELESS.has(kind)) };
+  const useful = readings.filter(({ kind }) => !USELESS.has(kind));
+  const errors = readings.some(({ kind }) => kind === 'traffic')
+    ? (await import('../../twin/texts/logs/readMessages.ts')).readSessionErrors(text)
+    : null;
+  return { name, text, readings: errors ? [...useful, { kind: 'messages', ...errors }] : useful };
 }
 
 /** Stops reading as soon as the size limit is exceeded. */

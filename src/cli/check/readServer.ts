@@ -21,6 +21,8 @@ export interface ServerReplies {
    * refused to say.
    */
   readonly sentinels: number | null;
+  /** The commands that a Sentinel sends, and that the server does not know by their usual names. */
+  readonly renamed: readonly string[];
 }
 
 type Replies = Omit<ServerReplies, 'address' | 'info'>;
@@ -35,6 +37,9 @@ const DIRECTIVES: ReadonlySet<string> = new Set(
 );
 /** These are read only to check that replicas can log in. They do not become part of the twin. */
 const LOGINS: ReadonlySet<string> = new Set(['requirepass', 'masterauth', 'masteruser']);
+
+/** Without one of these, Sentinels cannot agree on a failover or carry it out. */
+const SENTINEL_COMMANDS = ['SLAVEOF', 'CONFIG', 'CLIENT', 'EXEC', 'PUBLISH', 'PING'];
 
 /** @param listsNodes whether to read a cluster node's list of all nodes, or only its own line */
 export async function readServer(
@@ -99,7 +104,13 @@ async function readSentinel(connection: Connection, address: ServerAddress): Pro
       replies.push(listOf(await connection.require('SENTINEL', kind, name)));
   }
   const readings = await Promise.all(replies.filter(({ length }) => length > 0).map(read));
-  return { isSentinel: true, readings: readings.flat(), config: new Map(), sentinels: 0 };
+  return {
+    isSentinel: true,
+    readings: readings.flat(),
+    config: new Map(),
+    sentinels: 0,
+    renamed: [],
+  };
 }
 
 async function readDataServer(
@@ -116,7 +127,8 @@ async function readDataServer(
     const state = await connection.ask('CLUSTER', 'INFO');
     if (typeof state === 'string') readings.push(...(await read(state)));
   }
-  const config = configOf(await connection.ask('CONFIG', 'GET', '*'));
+  const configReply = await connection.ask('CONFIG', 'GET', '*');
+  const config = configOf(configReply);
   const lines = [...(config ?? [])]
     .filter(([name]) => DIRECTIVES.has(name) && (isCluster || !name.startsWith('cluster-')))
     .map(([name, value]) => `${name} ${quoteArgument(value)}`);
@@ -125,7 +137,16 @@ async function readDataServer(
     readings.push({ ...reading, confs: confs.map((conf) => ({ ...conf, isReply: true })) });
   }
   const sentinels = isCluster ? 0 : await countSentinels(connection);
-  return { isSentinel: false, readings, config, sentinels };
+  const listed = sentinels ? await findRenamed(connection) : null;
+  const lacksConfig = configReply instanceof Error && /unknown command/.test(configReply.message);
+  const renamed = listed ?? (lacksConfig ? ['CONFIG'] : []);
+  return { isSentinel: false, readings, config, sentinels, renamed };
+}
+
+/** Returns null if the server refuses to describe its commands. */
+async function findRenamed(connection: Connection): Promise<readonly string[] | null> {
+  const reply = await connection.ask('COMMAND', 'INFO', ...SENTINEL_COMMANDS);
+  return Array.isArray(reply) ? SENTINEL_COMMANDS.filter((_, at) => reply[at] === null) : null;
 }
 
 function configOf(reply: unknown): ServerReplies['config'] {

@@ -5,7 +5,7 @@ import { membersOf } from '../../twin/texts/topology/ServerGroup.ts';
 import { NODES_MAX } from '../../protocol/limits.ts';
 import type { ConnectionSettings } from './Connection.ts';
 import { InputError } from './InputError.ts';
-import { addLiveFindings } from './liveFindings.ts';
+import { addLiveFindings, unreadFacts, type UnreadNode } from './liveFindings.ts';
 import { readServer, type ServerReplies } from './readServer.ts';
 import { formatAddress, type ServerAddress } from './ServerAddress.ts';
 import { listNames, type Sources } from '../../twin/check/Sources.ts';
@@ -27,26 +27,29 @@ export async function readServers(
     settings.onProgress(`Reading ${formatAddress(address)}`);
     given.push(await readServer(address, settings, true));
   }
+  const { found = [], unread = [] } = settings.discovers ? await discover(given, settings) : {};
   // Where the replies disagree the later one decides, so the given servers come last.
-  const all = [...(settings.discovers ? await discover(given, settings, sources) : []), ...given];
+  const all = [...found, ...given];
   for (const { address, readings } of all) {
     sources.servers.add(formatAddress(address));
     sources.add(formatAddress(address), readings);
   }
   addLiveFindings(all, sources);
+  const [first] = addresses;
+  if (first !== undefined && unread.length > 0)
+    sources.add(formatAddress(first), [{ kind: 'info', facts: unreadFacts(unread) }]);
   assumeSettings(all, settings, sources);
   if (sources.gathered.watched === null) assumeSentinels(all, sources);
 }
 
-/** A node that cannot be reached from here may well be running, so it only becomes an assumption. */
+/** A node that cannot be reached from here may well be running, so it does not end the check. */
 async function discover(
   given: readonly ServerReplies[],
   settings: LiveSettings,
-  sources: Sources,
-): Promise<readonly ServerReplies[]> {
+): Promise<{ readonly found: readonly ServerReplies[]; readonly unread: readonly UnreadNode[] }> {
   const seen = new Set(given.map(({ address }) => formatAddress(address)));
   const found: ServerReplies[] = [];
-  const failures: string[] = [];
+  const unread: UnreadNode[] = [];
   const isNew = (address: ServerAddress): boolean =>
     seen.size < NODES_MAX &&
     !seen.has(formatAddress(address)) &&
@@ -56,20 +59,20 @@ async function discover(
   while (waiting.length > 0) {
     settings.onProgress(`Reading ${seen.size} nodes: ${waiting.length} left`);
     const batch = waiting.splice(0, CONNECTIONS_MAX);
-    const reads = batch.map((address) => readServer(address, { ...settings, tls }, false));
-    for (const result of await Promise.allSettled(reads)) {
-      if (result.status === 'fulfilled') {
-        found.push(result.value);
-        waiting.push(...listedNodes(result.value).filter(isNew));
-      } else if (result.reason instanceof InputError) failures.push(result.reason.message);
-      else throw result.reason;
-    }
-  }
-  if (failures.length > 0)
-    sources.assumptions.push(
-      fact('assumeUnreadNodes', { count: failures.length, error: failures[0] ?? '' }),
+    const reads = batch.map((address) =>
+      readServer(address, { ...settings, tls }, false).catch((error: unknown): UnreadNode => {
+        if (!(error instanceof InputError)) throw error;
+        return { address: formatAddress(address), error };
+      }),
     );
-  return found;
+    for (const result of await Promise.all(reads))
+      if ('error' in result) unread.push(result);
+      else {
+        found.push(result);
+        waiting.push(...listedNodes(result).filter(isNew));
+      }
+  }
+  return { found, unread };
 }
 
 /** Nodes are listed by IP address, whereas their certificate usually has the given hostname. */

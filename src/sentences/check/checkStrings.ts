@@ -129,8 +129,7 @@ export const english = {
   effectNewReplicas:
     'On a running deployment, this adds {{names}}, and each new replica needs a full sync.',
   effectNewSentinels: 'On a running deployment, this adds {{names}}.',
-  effectNewNodes:
-    'On a running cluster, this adds {{names}}, which do not join by themselves.',
+  effectNewNodes: 'On a running cluster, this adds {{names}}, which do not join by themselves.',
   effectJoinMasters_one:
     'Join {{count}} as a master with redis-cli --cluster add-node, and give it slots with --cluster rebalance --cluster-use-empty-masters.',
   effectJoinMasters_other:
@@ -200,8 +199,6 @@ export const english = {
     'Probes, hooks and start-up scripts are assumed to have the passwords and certificates that they need.',
   assumeRollout:
     'A rollout replaces one pod at a time and one workload after another, and waits until each pod is ready.',
-  assumeUnreadNodes:
-    'The nodes that could not be read ({{count}}) are assumed to be as the others describe them. {{error}}',
   assumeConfigDefaults:
     'CONFIG GET was refused by {{names}}, so default settings are assumed. Pass a redis.conf with the real ones. A managed service may also fail over by its own means, which is not simulated.',
   assumeConfigFrom:
@@ -227,6 +224,20 @@ export const english = {
     'The purpose “{{value}}” in this comment is not understood, so it was not applied.',
   unknownPurpose_fix:
     'Write cache, development or durable. In a file with several deployments, add a slash and the name of one, as in cache/sessions.',
+  infoClientLimit_refused:
+    '{{address}} has reached maxclients, and refuses every new connection, including those of replicas and Sentinels.',
+  infoClientLimit_fix_refused:
+    'Close idle connections with CLIENT KILL from a connection that is still open, or raise maxclients. Then find the application that opens them, and use a connection pool.',
+  unknownNodes: 'These nodes could not be read, so their problems were not checked: {{names}}.',
+  unknownNodes_detail: '{{error}} The twin assumes that they are as the other nodes describe them.',
+  unknownNodes_fix:
+    'Run the check from a machine that reaches every node. If a node has another password, also pass its address with that password.',
+  unknownRenamed:
+    'Commands that Sentinel needs for a failover are renamed or disabled on {{names}}: {{commands}}.',
+  unknownRenamed_detail:
+    'No failover can finish unless the Sentinels know the new names, which their replies do not show. The simulated failovers assume that they do.',
+  unknownRenamed_fix:
+    'Give every Sentinel a sentinel rename-command line for each of these commands, and then accept this finding. A disabled command has no new name, so enable it again, and restrict it with an ACL instead.',
   mixedSources:
     'Only some of the sources describe a cluster, so these were checked as a separate deployment: {{names}}.',
   mixedSources_fix:

@@ -133,10 +133,12 @@ export const chinese: Translated<typeof english> = {
   unknownChain: '{{name}} 是副本的副本，按 {{master}} 的直接副本模拟。',
   unknownChain_fix: '哨兵只会提升直接副本，请让 replicaof 指向主节点。',
   unknownImage: '{{name}} 的镜像未知，因此没有检查它。',
-  unknownImage_fix: '如果它运行服务器，请提供构建该镜像的文件，或检查正在运行的服务器；否则请接受此发现。',
+  unknownImage_fix:
+    '如果它运行服务器，请提供构建该镜像的文件，或检查正在运行的服务器；否则请接受此发现。',
   unknownBuildStep:
     '无法理解构建 {{name}} 镜像的一个步骤（{{script}}），它可能修改容器使用的文件。',
-  unknownBuildStep_fix: '请检查正在运行的服务器。如果该步骤既不修改配置也不修改启动脚本，请接受此发现。',
+  unknownBuildStep_fix:
+    '请检查正在运行的服务器。如果该步骤既不修改配置也不修改启动脚本，请接受此发现。',
   unknownPart: '{{name}} 似乎部署了 Redis 或 Valkey，但无法理解它的格式、chart 或 Operator。',
   unknownPart_fix:
     '请检查渲染后的清单、kubectl get all,configmaps -o yaml 的输出，或正在运行的服务器。',

@@ -164,7 +164,7 @@ export const english = {
   unknownChain:
     '{{name}} is a replica of a replica, and is simulated as a direct replica of {{master}}.',
   unknownChain_fix: 'Sentinel promotes only direct replicas, so point replicaof at the master.',
-  unknownImage:  'The image of {{name}} is not known, so it was not checked.',
+  unknownImage: 'The image of {{name}} is not known, so it was not checked.',
   unknownImage_fix:
     'If it runs a server, provide the files that build the image, or check the running server. Otherwise accept this finding.',
   unknownBuildStep:

@@ -26,13 +26,13 @@ export const chinese: Translated<typeof english> = {
     "要打开这个集群，请粘贴 CLUSTER NODES 的输出；要导入全部配置，请粘贴 CONFIG GET '*' 的输出。",
   logWatches: '该哨兵监控位于 {{address}} 的 {{name}}。',
   logWatchesQuorum: '该哨兵监控位于 {{address}} 的 {{name}}，法定人数为 {{quorum}}。',
-  logSwitched: '{{at}}：{{name}} 切换到了 {{address}}。',
+  logSwitched: '主节点 {{name}} 切换到了 {{address}}。',
   abortNoGoodReplica:
-    '{{at}}：{{name}} 的故障转移已中止（{{event}}）。所有副本都不符合条件：已下线、5 秒没有响应、replica-priority 为 0，或在主节点被判定下线前已断开超过 10 × down-after-milliseconds。',
+    '{{name}} 的故障转移已中止（{{event}}）。所有副本都不符合条件：已下线、5 秒没有响应、replica-priority 为 0，或在主节点被判定下线前已断开超过 10 × down-after-milliseconds。',
   abortNotElected:
-    '{{at}}：{{name}} 的故障转移已中止（{{event}}）。该哨兵没有在 10 秒（或更短的 failover-timeout）内获得足够票数。其他哨兵无法连通，或已投给别的哨兵。',
+    '{{name}} 的故障转移已中止（{{event}}）。该哨兵没有在 10 秒（或更短的 failover-timeout）内获得足够票数。其他哨兵无法连通，或已投给别的哨兵。',
   abortReplicaTimeout:
-    '{{at}}：{{name}} 的故障转移已中止（{{event}}）。选中的副本没有在 failover-timeout 内成为主节点：它无法连通，或不允许哨兵执行 SLAVEOF NO ONE。',
+    '{{name}} 的故障转移已中止（{{event}}）。选中的副本没有在 failover-timeout 内成为主节点：它无法连通，或不允许哨兵执行 SLAVEOF NO ONE。',
   logNoReplica: '这些日志没有提到该主节点的任何副本，哨兵可能从未发现副本。',
   logReplicasDown: '根据此日志，以下副本已下线：{{replicas}}。',
   confRefused: '服务器拒绝第 {{line}} 行的 {{name}}（{{reason}}）。',
@@ -137,11 +137,14 @@ export const chinese: Translated<typeof english> = {
     '如果该节点持有哈希槽，请先把它们转给运行中的主节点，然后在其他所有节点上执行 CLUSTER FORGET {{id}}。',
   is_serverLog:
     '这是服务器日志。要模拟该部署，请同时提供 redis.conf、INFO 或 CLUSTER NODES 的输出。',
+  is_messages:
+    '这些是错误消息。要模拟该部署，请同时提供 redis.conf、INFO 或 CLUSTER NODES 的输出。',
   is_deployment: '这是部署文件。',
   is_refused: '无法从该文件中读出部署。',
   is_commandLine: '这是服务器的启动命令。',
   is_sentinelAnswer: '这是 SENTINEL 命令的输出。',
   seenToo: '{{others}} 也是如此。',
+  loggedAt: '记录时间为 {{at}}。',
   seen_other: '共记录 {{count}} 次，最后一次在 {{at}}。',
   replyDown: '哨兵已将 {{address}} 标记为下线。',
   replyDown_fix:
@@ -166,6 +169,39 @@ export const chinese: Translated<typeof english> = {
   infoEvicted: '服务器为了不超过 maxmemory 已淘汰过键（evicted_keys:{{evicted}}）。',
   infoEvicted_fix:
     '对缓存来说这是正常的。否则请增加内存或分片，并把 maxmemory-policy 设为 noeviction。',
+  infoMemoryFull_noTtl:
+    '服务器已使用 maxmemory 的 {{percent}}%，达到上限时会拒绝写入（OOM），因为 {{policy}} 只淘汰设置了 TTL 的键，而没有任何键设置 TTL。',
+  infoMemoryFull_fix_noTtl:
+    '请调高 maxmemory、删除键或为键设置 TTL。只有在任何键都可以丢失时，才选择 allkeys- 策略。',
+  infoMemoryFull_clients:
+    '服务器已使用 maxmemory 的 {{percent}}%，其中很大一部分是客户端缓冲区；达到上限时会拒绝写入（OOM）。',
+  infoMemoryFull_fix_clients: '请先减小客户端的缓冲区，否则增加的内存也会被它们占满。',
+  infoOomErrors: '服务器启动以来曾因达到 maxmemory 而拒绝命令（errorstat_OOM:count={{errors}}）。',
+  infoOomErrors_fix:
+    '如果该计数仍在增长，请调高 maxmemory 或删除键。volatile- 策略只能淘汰设置了 TTL 的键。',
+  infoOomErrors_clients:
+    '服务器曾因达到 maxmemory 而拒绝命令（errorstat_OOM:count={{errors}}），而客户端缓冲区占用了其中很大一部分内存。',
+  infoOomErrors_fix_clients: '请先减小客户端的缓冲区，否则增加的内存也会被它们占满。',
+  infoEvicted_clients:
+    '服务器为了不超过 maxmemory 已淘汰过键（evicted_keys:{{evicted}}），而客户端缓冲区占用了其中很大一部分内存。',
+  infoEvicted_fix_clients: '请先减小客户端的缓冲区，否则增加的内存也会被它们占满。',
+  infoClientBuffers: '客户端缓冲区占用了 maxmemory 的 {{percent}}%，留给键的内存因此减少。',
+  infoClientBuffers_detail:
+    '常见原因是某个客户端不读取回复（例如停滞的 MONITOR 或订阅者），其输出缓冲区不断增长。',
+  infoClientBuffers_fix:
+    '请在 CLIENT LIST 中找出 omem 或 tot-mem 最大的客户端，并用 CLIENT KILL 关闭。可用 client-output-buffer-limit 或（Redis 7.0 起）maxmemory-clients 限制其缓冲区。',
+  infoClientBuffers_list:
+    '一个客户端的输出缓冲区中有 {{blocks}} 个尚未发送的回复块（client_longest_output_list）。',
+  infoClientBuffers_fix_list:
+    '请在 CLIENT LIST 中找出 oll 最大的客户端。如果它不是副本，请用 CLIENT KILL 关闭它，并为其类别设置 client-output-buffer-limit。',
+  infoClientBuffers_largest:
+    '一个客户端的输出缓冲区最近达到过 {{mebibytes}} MiB（client_recent_max_output_buffer）。',
+  infoClientBuffers_fix_largest:
+    '请在 CLIENT LIST 中找出 omem 最大的客户端。如果其缓冲区持续增长且它不是副本，请用 CLIENT KILL 关闭它，并为其类别设置 client-output-buffer-limit。',
+  infoClientLimit:
+    '服务器有 {{connections}} 个连接（包括发出查询的连接），而 maxclients 为 {{maxclients}}，因此会拒绝更多连接。',
+  infoClientLimit_fix:
+    '请通过仍然打开的连接用 CLIENT KILL 关闭空闲连接，或调高 maxclients。然后找出建立这些连接的应用，并使用连接池。',
   infoEmptyMaster: '主节点 {{address}} 没有哈希槽，因此不存放键，也没有投票权。',
   infoEmptyMaster_fix:
     '请用 redis-cli --cluster rebalance {{address}} --cluster-use-empty-masters 为它分配槽，或把它设为副本。',
@@ -278,6 +314,38 @@ export const chinese: Translated<typeof english> = {
     '请使用固定的 IP 地址，或使用节点下线时仍可解析的名称并设置 resolve-hostnames yes。',
   logConfNotSaved: '哨兵无法保存其配置。',
   logConfNotSaved_fix: '请确保 sentinel.conf 及其所在目录可写。',
+  replyOom: '服务器拒绝了写入，因为它已达到 maxmemory 且无法淘汰任何键（OOM）。',
+  replyOom_fix:
+    '请提供 INFO 的输出，它能显示占用内存的是键还是客户端缓冲区。如果是键，请调高 maxmemory 或删除一些键。volatile- 策略只能淘汰设置了 TTL 的键。',
+  replyReadOnly:
+    '客户端向副本发送了写入（READONLY）。故障转移之后，仍在使用旧主节点的客户端会遇到这种情况。',
+  replyReadOnly_fix:
+    '请让客户端向哨兵或集群查询主节点，并在遇到该错误后重新连接。固定地址或同时选中副本的 Service 不会跟随故障转移。',
+  replyMaxClients: '服务器拒绝了连接，因为它已达到 maxclients。',
+  replyMaxClients_fix:
+    '请通过仍然打开的连接用 CLIENT KILL 关闭空闲连接，或调高 maxclients。然后找出建立这些连接的应用，并使用连接池。',
+  replyMisconf: '服务器拒绝了写入，因为它无法保存快照或 AOF（MISCONF）。',
+  replyMisconf_fix: '服务器日志会给出原因。请释放磁盘空间或内存，并检查 dir 的权限。',
+  replyClusterDown:
+    '节点拒绝了命令，因为有哈希槽没有正在运行的主节点，或该节点无法连通多数主节点（CLUSTERDOWN）。',
+  replyClusterDown_fix: '请提供 CLUSTER NODES 的输出，它能显示故障的主节点和已分配的槽。',
+  replyNoReplicas: '主节点拒绝了写入，因为保持同步的副本少于 min-replicas-to-write（NOREPLICAS）。',
+  replyNoReplicas_fix: '请让副本恢复同步。主节点的 INFO replication 会显示它们的状态和延迟。',
+  replyMasterDown:
+    '副本拒绝了命令，因为它与主节点的连接已断开，且 replica-serve-stale-data 为 no（MASTERDOWN）。',
+  replyMasterDown_fix: '请在副本的日志中查看无法同步的原因。',
+  replyLoading: '服务器在启动或全量同步之后加载数据期间拒绝了命令（LOADING）。',
+  replyLoading_fix:
+    '请让客户端重试。如果该错误反复出现，请在服务器日志中查找重启或反复的全量同步。',
+  replyBusy: '服务器拒绝了命令，因为有脚本的运行时间超过了 busy-reply-threshold（BUSY）。',
+  replyBusy_fix:
+    'SCRIPT KILL 或 FUNCTION KILL 可以终止尚未写入的脚本。请把脚本的工作拆分为较小的调用。',
+  replyLogin: '服务器拒绝了没有用有效的用户和密码登录的客户端。',
+  replyLogin_fix: '请检查客户端的凭据。服务器和哨兵的密码可能不同。',
+  replyProtected: '服务器运行在保护模式下，因此拒绝了来自其他机器的客户端（DENIED）。',
+  replyProtected_fix: '请设置 requirepass 和 masterauth，或在可信网络中设置 protected-mode no。',
+  replyCrossSlot: '集群节点拒绝了键位于不同哈希槽的命令（CROSSSLOT）。',
+  replyCrossSlot_fix: '请为一起使用的键加上相同的哈希标签，或为每个槽单独发送命令。',
   assumeServer: '未给出服务器版本，因此模拟 {{server}}。',
   assumeNearestServer: '{{given}} 按最接近的受支持版本 {{server}} 模拟。',
   assumeFloatingTag:

@@ -31,13 +31,13 @@ export const english = {
     "To open this cluster, paste the output of CLUSTER NODES. To import all of its settings, paste the output of CONFIG GET '*'.",
   logWatches: 'This Sentinel monitors {{name}} at {{address}}.',
   logWatchesQuorum: 'This Sentinel monitors {{name}} at {{address}} with a quorum of {{quorum}}.',
-  logSwitched: '{{at}}: {{name}} switched to {{address}}.',
+  logSwitched: 'The master {{name}} switched to {{address}}.',
   abortNoGoodReplica:
-    '{{at}}: the failover of {{name}} was aborted ({{event}}). Every replica was down, had not responded for 5 s, had replica-priority 0, or had lost its link more than 10 × down-after-milliseconds before the master was marked as down.',
+    'The failover of {{name}} was aborted ({{event}}). Every replica was down, had not responded for 5 s, had replica-priority 0, or had lost its link more than 10 × down-after-milliseconds before the master was marked as down.',
   abortNotElected:
-    '{{at}}: the failover of {{name}} was aborted ({{event}}). This Sentinel did not get enough votes within 10 s (or failover-timeout, if shorter). The others were unreachable or had voted for another Sentinel.',
+    'The failover of {{name}} was aborted ({{event}}). This Sentinel did not get enough votes within 10 s (or failover-timeout, if shorter). The others were unreachable or had voted for another Sentinel.',
   abortReplicaTimeout:
-    '{{at}}: the failover of {{name}} was aborted ({{event}}). The selected replica did not become a master within failover-timeout. It was unreachable, or the Sentinel was not allowed to run SLAVEOF NO ONE on it.',
+    'The failover of {{name}} was aborted ({{event}}). The selected replica did not become a master within failover-timeout. It was unreachable, or the Sentinel was not allowed to run SLAVEOF NO ONE on it.',
   logNoReplica:
     'These lines do not mention any replica of this master, so the Sentinel may not have known of any.',
   logReplicasDown: 'According to this log, these replicas are down: {{replicas}}.',
@@ -158,11 +158,14 @@ export const english = {
     'If the node owns slots, move them to a running master. Then run CLUSTER FORGET {{id}} on every other node.',
   is_serverLog:
     'This is a server log. To simulate the deployment, also provide its redis.conf, INFO or CLUSTER NODES output.',
+  is_messages:
+    'These are error messages. To simulate the deployment, also provide its redis.conf, INFO or CLUSTER NODES output.',
   is_deployment: 'This is a deployment file.',
   is_refused: 'No deployment could be read from this file.',
   is_commandLine: 'These are commands that start servers.',
   is_sentinelAnswer: 'This is the output of a SENTINEL command.',
   seenToo: 'The same applies to {{others}}.',
+  loggedAt: 'Logged at {{at}}.',
   seen_one: 'Logged at {{at}}.',
   seen_other: 'Logged {{count}} times, last at {{at}}.',
   replyDown: 'Sentinel has marked {{address}} as down.',
@@ -191,6 +194,44 @@ export const english = {
   infoEvicted: 'The server has evicted keys to stay within maxmemory (evicted_keys:{{evicted}}).',
   infoEvicted_fix:
     'That is normal for a cache. Otherwise, add memory or shards, and set maxmemory-policy to noeviction.',
+  infoMemoryFull_noTtl:
+    'The server uses {{percent}} % of maxmemory, and rejects writes at the limit (OOM), because {{policy}} evicts only keys with a TTL and no key has one.',
+  infoMemoryFull_fix_noTtl:
+    'Raise maxmemory, delete keys, or give keys a TTL. Choose an allkeys- policy only if any key may be lost.',
+  infoMemoryFull_clients:
+    'The server uses {{percent}} % of maxmemory, much of it for the buffers of clients, and rejects writes at the limit (OOM).',
+  infoMemoryFull_fix_clients:
+    'Reduce the buffers of the clients first, because they also fill any memory that you add.',
+  infoOomErrors:
+    'The server has rejected commands at maxmemory since it started (errorstat_OOM:count={{errors}}).',
+  infoOomErrors_fix:
+    'If the count still grows, raise maxmemory or delete keys. A volatile- policy can evict only the keys that have a TTL.',
+  infoOomErrors_clients:
+    'The server has rejected commands at maxmemory (errorstat_OOM:count={{errors}}), and the buffers of clients use much of that memory.',
+  infoOomErrors_fix_clients:
+    'Reduce the buffers of the clients first, because they also fill any memory that you add.',
+  infoEvicted_clients:
+    'The server has evicted keys to stay within maxmemory (evicted_keys:{{evicted}}), and the buffers of clients use much of that memory.',
+  infoEvicted_fix_clients:
+    'Reduce the buffers of the clients first, because they also fill any memory that you add.',
+  infoClientBuffers:
+    'The buffers of clients use {{percent}} % of maxmemory, which leaves less for keys.',
+  infoClientBuffers_detail:
+    'A common cause is a client that does not read its replies, such as a stalled MONITOR or subscriber, whose output buffer keeps growing.',
+  infoClientBuffers_fix:
+    'Find the clients with the largest omem or tot-mem in CLIENT LIST, and close them with CLIENT KILL. Limit their buffers with client-output-buffer-limit or, since Redis 7.0, maxmemory-clients.',
+  infoClientBuffers_list:
+    'The output buffer of one client holds {{blocks}} unsent blocks of replies (client_longest_output_list).',
+  infoClientBuffers_fix_list:
+    'Find the client with the largest oll in CLIENT LIST. Unless it is a replica, close it with CLIENT KILL, and set client-output-buffer-limit for its class.',
+  infoClientBuffers_largest:
+    'The output buffer of one client has recently held {{mebibytes}} MiB (client_recent_max_output_buffer).',
+  infoClientBuffers_fix_largest:
+    'Find the client with the largest omem in CLIENT LIST. If its buffer keeps growing and it is not a replica, close it with CLIENT KILL, and set client-output-buffer-limit for its class.',
+  infoClientLimit:
+    'The server has {{connections}} connections, including the one that asked, and maxclients is {{maxclients}}, so it refuses further ones.',
+  infoClientLimit_fix:
+    'Close idle connections with CLIENT KILL from a connection that is still open, or raise maxclients. Then find the application that opens them, and use a connection pool.',
   infoEmptyMaster: 'The master {{address}} has no slots, so it gets no keys and has no vote.',
   infoEmptyMaster_fix:
     'Give it slots with redis-cli --cluster rebalance {{address}} --cluster-use-empty-masters, or make it a replica.',
@@ -333,6 +374,51 @@ export const english = {
     'Use stable IP addresses. Alternatively, set resolve-hostnames to yes and use hostnames that still resolve while a node is down.',
   logConfNotSaved: 'The Sentinel could not save its configuration.',
   logConfNotSaved_fix: 'Make sentinel.conf and its directory writable.',
+  replyOom:
+    'A server rejected a write, because it had reached maxmemory and could evict no key (OOM).',
+  replyOom_fix:
+    'Provide the output of INFO, which shows whether keys or the buffers of clients use the memory. If keys do, raise maxmemory or delete some. A volatile- policy can evict only the keys that have a TTL.',
+  replyReadOnly:
+    'A client sent a write to a replica (READONLY). After a failover, this happens to a client that still uses the old master.',
+  replyReadOnly_fix:
+    'Have the client ask the Sentinels or the cluster for the master, and reconnect after this error. A fixed address, or a Service that also selects replicas, does not follow a failover.',
+  replyMaxClients: 'A server refused a connection, because it had reached maxclients.',
+  replyMaxClients_fix:
+    'Close idle connections with CLIENT KILL from a connection that is still open, or raise maxclients. Then find the application that opens them, and use a connection pool.',
+  replyMisconf:
+    'A server rejected a write, because it could not save its snapshot or its append-only file (MISCONF).',
+  replyMisconf_fix:
+    'The server’s log states the cause. Free disk space or memory, and check the permissions of dir.',
+  replyClusterDown:
+    'A node rejected a command, because a slot has no running master or the node cannot reach a majority of the masters (CLUSTERDOWN).',
+  replyClusterDown_fix:
+    'Provide the output of CLUSTER NODES, which shows the failed masters and the assigned slots.',
+  replyNoReplicas:
+    'A master rejected a write, because fewer replicas than min-replicas-to-write were in sync (NOREPLICAS).',
+  replyNoReplicas_fix:
+    'Bring the replicas back in sync. INFO replication on the master shows their state and lag.',
+  replyMasterDown:
+    'A replica rejected a command, because its link to the master was down and replica-serve-stale-data is no (MASTERDOWN).',
+  replyMasterDown_fix: 'Check the replica’s log for the reason why it cannot sync.',
+  replyLoading:
+    'A server rejected a command while it was loading its data, after a start or a full sync (LOADING).',
+  replyLoading_fix:
+    'Have the client retry. If the error keeps returning, check the server’s log for restarts or repeated full syncs.',
+  replyBusy:
+    'A server rejected a command, because a script had run for longer than busy-reply-threshold (BUSY).',
+  replyBusy_fix:
+    'SCRIPT KILL or FUNCTION KILL stops a script that has not written yet. Split the script’s work into smaller calls.',
+  replyLogin: 'A server rejected a client that had not logged in with a valid user and password.',
+  replyLogin_fix:
+    'Check the client’s credentials. The servers and the Sentinels can have different passwords.',
+  replyProtected:
+    'A server rejected a client on another machine, because it runs in protected mode (DENIED).',
+  replyProtected_fix:
+    'Set requirepass and masterauth, or set protected-mode no on a trusted network.',
+  replyCrossSlot:
+    'A cluster node rejected a command whose keys are in different slots (CROSSSLOT).',
+  replyCrossSlot_fix:
+    'Give keys that are used together the same hash tag, or send one command for each slot.',
   assumeServer: 'The server version is not given, so {{server}} is simulated.',
   assumeNearestServer: '{{given}} is simulated as {{server}}, the nearest supported version.',
   assumeFloatingTag:

@@ -6,9 +6,11 @@ import { translateOptional, type Params, type T } from '../../i18n/translate.ts'
 /** States an observation, an assumption or a problem. */
 export function describeFact(t: T, { code, params }: Fact): string {
   const sentence = lookUp(t, code, params) ?? code;
-  const { times, at, others } = params;
+  const { times, at, loggedAt, others } = params;
   if (others !== undefined) return `${sentence} ${t('texts.seenToo', { others })}`;
-  return times === undefined ? sentence : `${sentence} ${t('texts.seen', { count: times, at })}`;
+  // A line whose beginning was cut off has no time.
+  if (loggedAt) return `${sentence} ${t('texts.loggedAt', { at: loggedAt })}`;
+  return times && at ? `${sentence} ${t('texts.seen', { count: times, at })}` : sentence;
 }
 
 /** Says how to fix a problem. Returns null for a fact that needs no action. */

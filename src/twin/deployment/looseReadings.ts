@@ -12,8 +12,12 @@ export function looseReadings(
   read: Pick<DeploymentFiles, 'deployments' | 'settings' | 'used'>,
 ): readonly TextReading[] {
   const settings = read.settings.get(name);
+  // Notes in a folder may quote an error message that is not about this deployment.
+  const isQuoted = (kind: KindName): boolean =>
+    kind === 'messages' && isFound === true && !/\.log(?:\.\d+)?$/.test(name);
   const own = readings.filter(
-    ({ kind }) => !READ_TOGETHER.has(kind) && !(kind === 'conf' && read.used.has(name)),
+    ({ kind }) =>
+      !READ_TOGETHER.has(kind) && !isQuoted(kind) && !(kind === 'conf' && read.used.has(name)),
   );
   if (!isFound || read.deployments.length === 0)
     return settings === undefined ? own : [...own, settings];

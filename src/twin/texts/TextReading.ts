@@ -23,6 +23,7 @@ export type KindName =
   | 'sentinelAnswer'
   | 'sentinelLog'
   | 'serverLog'
+  | 'messages'
   | 'slowlog'
   | 'info'
   | 'answer'

@@ -110,6 +110,11 @@ export const KINDS: readonly TextKind[] = [
     },
   },
   {
+    name: 'messages',
+    isLike: ({ lines }) => lines.some(hasContent),
+    read: async (text) => (await import('./logs/readMessages.ts')).readMessages(text),
+  },
+  {
     name: 'answer',
     isLike: ({ lines }) => ANSWER_LINE.test(lines.find(isAnswering) ?? ''),
     read: async () => ({}),

@@ -157,3 +157,12 @@ test('the fix that adds volumes to a cluster says how its nodes rejoin', async (
   const { fix } = findings.find(({ id }) => id.startsWith('no-volume'))!;
   expect(fix).toMatch(/copy its nodes\.conf.*CLUSTER FORGET/);
 });
+
+test('an error reply in a redis-cli session is explained, but not one in the notes of a folder', async () => {
+  const session = '127.0.0.1:6379> SET a 1\n(error) OOM command not allowed when used memory\n';
+  const folder = folderOf({ 'notes.txt': session, 'app.log': 'max number of clients reached\n' });
+  const idsOf = async (path: string) => (await runCheck([path], {})).findings.map(({ id }) => id);
+
+  expect(await idsOf(`${folder}/notes.txt`)).toEqual(['reply-oom']);
+  expect(await idsOf(folder)).toEqual(['reply-max-clients']);
+});

@@ -24,7 +24,10 @@ test.each([
   ['a build argument', built(`ARG HZ\n${COPY}${SED}`)],
   ['the default of an argument', built(`ARG HZ=20\n${COPY}${SED}`, '')],
   ['the environment at that step', built(`ENV HZ=20\n${COPY}${SED}ENV HZ=30\n`, '')],
-  ['no variable of the container', built(`ARG HZ\n${COPY}${SED}`, undefined, 'environment: [HZ=30]')],
+  [
+    'no variable of the container',
+    built(`ARG HZ\n${COPY}${SED}`, undefined, 'environment: [HZ=30]'),
+  ],
   ['an argument of its base stage', built(`ARG HZ\nFROM first\n${COPY}${SED}`)],
   [
     'only the steps of its target',
@@ -82,7 +85,7 @@ test('a deployment with an unknown image is tested only once that finding is acc
   const folder = folderOf(beside('image: example/store, command: /w/s.conf --sentinel'));
 
   const open = await runCheck([folder], {});
-  const accepted = await runCheck([folder], { ignore: ['unknown-image/other'] });
+  const accepted = await runCheck([folder], { ignore: 'unknown-image/other' });
 
   expect(open.findings.map(({ id }) => id)).toEqual(['unknown-image/other']);
   expect([open.isComplete, open.failures, open.restarts]).toEqual([false, [], []]);
@@ -93,7 +96,7 @@ test('a deployment with an unknown image is tested only once that finding is acc
 test('an accepted build step brings back the errors of its file', async () => {
   const folder = folderOf(built(`${COPY}RUN render\n`));
 
-  const { findings } = await runCheck([folder], { ignore: ['unknown-build-step'] });
+  const { findings } = await runCheck([folder], { ignore: 'unknown-build-step' });
 
   expect(findings.map(({ id }) => id)).toContain('conf-refused/hz');
 });

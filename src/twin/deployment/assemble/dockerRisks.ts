@@ -5,7 +5,10 @@ import type { Deployment } from './Deployment.ts';
 import { monitorsIn, valueOf, wordsOf, type Chosen } from './Member.ts';
 
 /** Docker's DNS answers only for running containers, and passes any other name on to the host's resolver. */
-export function noteVanishingName({ name, sentinels }: Deployment, chosen: Chosen): readonly Fact[] {
+export function noteVanishingName(
+  { name, sentinels }: Deployment,
+  chosen: Chosen,
+): readonly Fact[] {
   const [host] = sentinels.flatMap(({ member, masters }) => {
     const lines = chosen.get(member) ?? [];
     const { networks = [], mappedHosts } = member.pod;

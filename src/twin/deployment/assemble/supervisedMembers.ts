@@ -9,7 +9,15 @@ import type { Supervised } from '../../texts/topology/ServerGroup.ts';
 import { problemAt } from '../Refusal.ts';
 import type { Guess, Pod, Workload } from '../Workload.ts';
 import { membersIn, workloadsIn, type Deployment } from './Deployment.ts';
-import { hasAof, isGap, isOfBitnami, isServer, valueOf, type Chosen, type Member } from './Member.ts';
+import {
+  hasAof,
+  isGap,
+  isOfBitnami,
+  isServer,
+  valueOf,
+  type Chosen,
+  type Member,
+} from './Member.ts';
 
 const CODES: Readonly<Record<FilePart, string>> = {
   startup: 'unknownProbe',

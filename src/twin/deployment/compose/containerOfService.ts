@@ -2,7 +2,12 @@
 import { emptyVolume, type Mount, type Volume } from '../../shell/Files.ts';
 import type { PlacedText } from '../../shell/Origins.ts';
 import { baseName, joinPath } from '../../shell/paths.ts';
-import { commandAfter, memoryLimitOf, type Container, type Variable } from '../container/Container.ts';
+import {
+  commandAfter,
+  memoryLimitOf,
+  type Container,
+  type Variable,
+} from '../container/Container.ts';
 import { imageOf } from '../container/images.ts';
 import type { Project } from '../Project.ts';
 import type { Storage } from '../Workload.ts';

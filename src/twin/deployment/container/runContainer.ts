@@ -265,7 +265,12 @@ class Run {
   #evaluate({ run: argv, folder, variables, at }: RunStep): ExitStatus {
     const { files, steps } = this.#machine;
     const values = [...variables].map(([name, { value }]): [string, string] => [name, value]);
-    const shell = new Shell(this.#machine, [['HOSTNAME', this.#pod.hostname], ...values], folder, at);
+    const shell = new Shell(
+      this.#machine,
+      [['HOSTNAME', this.#pod.hostname], ...values],
+      folder,
+      at,
+    );
     files.assumeFolder(folder);
     const status = runLimited(shell, argv, { input: { text: '' }, write: () => {} });
     this.#pod.project.budget.spend(RUN_STEPS + shell.variables.size + steps.take(), at);

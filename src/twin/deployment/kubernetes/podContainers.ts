@@ -4,7 +4,13 @@ import { emptyVolume, type Volume } from '../../shell/Files.ts';
 import { joinPath } from '../../shell/paths.ts';
 import { ipOfHost } from '../../shell/programs.ts';
 import type { Change } from '../Change.ts';
-import { commandAfter, expanded, memoryLimitOf, type Container, type Variable } from '../container/Container.ts';
+import {
+  commandAfter,
+  expanded,
+  memoryLimitOf,
+  type Container,
+  type Variable,
+} from '../container/Container.ts';
 import { commandOfImage, imageOf } from '../container/images.ts';
 import { secondsAt } from '../lifecycle/readProbe.ts';
 import type { Project } from '../Project.ts';

@@ -2,9 +2,8 @@
 import { about, fact, type Fact } from '../TextReading.ts';
 import { addressOf, addressText } from '../topology/Address.ts';
 import { entriesOf, isOnline, replicasIn, type ServerFields } from './InfoFields.ts';
+import { limitFacts } from './limitFacts.ts';
 
-/** Memory use from which a server that cannot evict keys is about to reject writes. */
-const MEMORY_FULL_SHARE = 0.95;
 /** The default of min-replicas-max-lag, after which Redis no longer counts a replica as good. */
 const LAG_MAX_S = 10;
 
@@ -14,6 +13,7 @@ export function infoFacts(fields: ServerFields, isCluster: boolean): readonly Fa
     ...replicaFacts(fields),
     ...monitoredFacts(fields),
     ...serverFacts(fields),
+    ...limitFacts(fields),
     ...(isCluster ? [fact('infoOfCluster')] : []),
   ];
 }
@@ -59,20 +59,11 @@ function monitoredFacts(fields: ServerFields): readonly Fact[] {
 }
 
 function serverFacts(fields: ServerFields): readonly Fact[] {
-  const number = (name: string): number => Number(fields.get(name) ?? 0);
-  const share = number('maxmemory') > 0 ? number('used_memory') / number('maxmemory') : 0;
-  const isFull = share >= MEMORY_FULL_SHARE && fields.get('maxmemory_policy') === 'noeviction';
-  const percent = Math.floor(share * 100);
-  const rejected = number('rejected_connections');
-  const evicted = number('evicted_keys');
   const has = (field: string, value: string) => [field, fields.get(field) === value] as const;
   const checks: readonly (readonly [field: string, applies: boolean, Fact])[] = [
     [...has('rdb_last_bgsave_status', 'err'), fact('infoSaveFailed', {}, 'error')],
     [...has('aof_last_write_status', 'err'), fact('infoAofFailed', {}, 'error')],
     [...has('aof_last_bgrewrite_status', 'err'), fact('infoRewriteFailed', {}, 'warning')],
-    ['used_memory', isFull, fact('infoMemoryFull', { percent }, share >= 1 ? 'error' : 'warning')],
-    ['evicted_keys', evicted > 0, fact('infoEvicted', { evicted }, 'warning')],
-    ['rejected_connections', rejected > 0, fact('infoRejected', { rejected }, 'warning')],
     [...has('sentinel_tilt', '1'), fact('logTilt', {}, 'error')],
   ];
   return checks.flatMap(([field, applies, found]) =>

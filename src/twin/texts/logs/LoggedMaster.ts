@@ -70,7 +70,7 @@ export class LoggedMaster {
 
   /** Explains an aborted failover: the general reason, and the evidence in this log. */
   whyAborted(code: string, event: string, { at, line }: LogEntry): readonly Fact[] {
-    const params = { name: this.#name, event, at };
+    const params = { name: this.#name, event, loggedAt: at };
     const isOfReplicas = code === 'abortNoGoodReplica';
     const down = [...this.#replicas].filter((one) => this.#down.has(one));
     const aborted = about(fact(code, params, 'error'), this.#name, line);

@@ -20,13 +20,16 @@ interface Sighting {
 }
 
 /** Returns one fact for each cause, in the order of their first appearance. */
-export function causesInLog(entries: readonly LogEntry[]): readonly Fact[] {
+export function causesInLog(
+  entries: readonly LogEntry[],
+  causes: readonly LogCause[] = LOG_CAUSES,
+): readonly Fact[] {
   const seen = new Map<LogCause, Sighting>();
   for (const { at, line, message: whole } of entries) {
     const message = whole.slice(0, MESSAGE_CHARS_MAX);
     for (const [cause, sighting] of seen)
       if (cause.recovery?.test(message)) seen.set(cause, { ...sighting, isOver: true });
-    const cause = LOG_CAUSES.find((one) => one.message.test(message));
+    const cause = causes.find((one) => one.message.test(message));
     if (cause === undefined) continue;
     const { times = 0, episodes = 0, isOver = true } = seen.get(cause) ?? {};
     const detail = cause.message.exec(message)?.slice(1).find(Boolean) ?? '–';

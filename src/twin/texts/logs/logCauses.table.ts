@@ -124,3 +124,22 @@ export const LOG_CAUSES: readonly LogCause[] = [
   warning('logUnresolved', /Failed to resolve hostname '([\w.-]+)'/),
   warning('logConfNotSaved', /Sentinel was not able to save the new configuration/),
 ];
+
+/**
+ * The error replies that an application reports. Client libraries add a prefix, and some drop the
+ * error's code. A server's log quotes some of them in harmless lines, so they do not apply to one.
+ */
+export const ERROR_REPLIES: readonly LogCause[] = [
+  error('replyOom', /command not allowed when used memory/),
+  error('replyReadOnly', /You can.t write against a read only (?:replica|slave)/),
+  error('replyMaxClients', /max number of clients (?:\+ cluster connections )?reached/),
+  error('replyMisconf', /MISCONF (?:\w+ is configured to save RDB|Errors writing to the AOF)/),
+  error('replyClusterDown', /CLUSTERDOWN (?:The cluster is down|Hash slot not served)/),
+  error('replyNoReplicas', /NOREPLICAS Not enough good/),
+  error('replyMasterDown', /MASTERDOWN Link with \w+ is down/),
+  warning('replyLoading', /(?:Redis|Valkey) is loading the dataset in memory/),
+  error('replyBusy', /BUSY (?:Redis|Valkey) is busy running a script/),
+  error('replyLogin', /NOAUTH Authentication required|WRONGPASS invalid username-password/),
+  error('replyProtected', /DENIED (?:Redis is r|R)unning in protected mode/),
+  error('replyCrossSlot', /Keys in request don.t hash to the same slot/),
+];

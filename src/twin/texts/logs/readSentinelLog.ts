@@ -46,7 +46,7 @@ export async function readSentinelLog(
     if (switched) {
       const [, name = '', , , ip = '', port = ''] = switched;
       masterOf(name).moveTo(`${ip} ${port}`);
-      outcome = [{ code: 'logSwitched', params: { name, at, address: `${ip}:${port}` } }];
+      outcome = [{ code: 'logSwitched', params: { name, loggedAt: at, address: `${ip}:${port}` } }];
     }
     const [, role, own = '', ip = '', port = '', masterName, masterIp, masterPort, more = ''] =
       ABOUT.exec(rest.trim()) ?? [];
