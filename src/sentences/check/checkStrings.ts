@@ -15,7 +15,7 @@ export const english = {
 
   notAsWritten: 'No failover can be relied on until the errors in the files are fixed.',
   imageNotRead:
-    'No failure, restart or upgrade was tested for the deployment of {{names}}, whose image is not understood.',
+    'No failure, restart or upgrade was tested in the deployment with these containers, because their images are not understood: {{names}}.',
   sources: 'Source: {{names}}.',
   unknownDeployment: 'The sources describe no deployment, so no failure was tested.',
   unknownDeployment_fix:

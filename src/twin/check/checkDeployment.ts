@@ -97,11 +97,7 @@ export async function checkDeployment(
     upgrade,
     eviction: isTestable ? findEviction(open, gathered, read) : null,
     assumptions: [
-      ...unreadContainers(files),
-      ...(sources.files.length > 1
-        ? [fact('assumeOneDeployment', { names: listNames(sources.files) })]
-        : []),
-      ...sources.assumptions,
+      ...sourceAssumptions(sources, files),
       ...open.twin.assumptions,
       ...(settings.siteOf ? [fact('assumeSites', { rtt: DEFAULT_SITE_LATENCY_US / 500 })] : []),
       ...restartAssumptions(open, simulated.restarts?.results ?? []),
@@ -157,6 +153,15 @@ function unreadImagesAbove(
 ): readonly Fact[] {
   if (servers.size > 0) return [];
   return unreadImages.filter(({ file = '' }) => pathInside(folderOf(file), source) !== null);
+}
+
+function sourceAssumptions(sources: Sources, files: Files): readonly Fact[] {
+  const names = listNames(sources.files);
+  return [
+    ...unreadContainers(files),
+    ...(sources.files.length > 1 ? [fact('assumeOneDeployment', { names })] : []),
+    ...sources.assumptions,
+  ];
 }
 
 function unreadContainers({ facts }: Files): readonly Fact[] {

@@ -13,6 +13,7 @@ import { readConfLines } from '../texts/readConf.ts';
 import type { ServerKnowledge } from '../texts/ServerKnowledge.ts';
 import type { Fact, TextReading } from '../texts/TextReading.ts';
 import { createsCluster } from './assemble/clusters.ts';
+import type { Deployment } from './assemble/Deployment.ts';
 import { deploymentsOf } from './assemble/deploymentsOf.ts';
 import { noteMountedFile, noteVanishingName } from './assemble/dockerRisks.ts';
 import { enablesCluster, membersOf } from './assemble/Member.ts';
@@ -106,18 +107,8 @@ async function readProject(
   for (const deployment of deploymentsOf(
     { workloads, calls: [...calls, ...creations] },
     files.map(({ name }) => name),
-  )) {
-    const settings = new Settings(deployment, project.unknowns);
-    const plan = await planDeployment(deployment, settings, knowledge);
-    project.facts.push(...notePublishedPorts(deployment, settings.chosen));
-    // The short report has room for only the first notes.
-    project.facts.unshift(
-      ...noteVanishingName(deployment, settings.chosen),
-      ...noteMountedFile(deployment),
-    );
-    const guarded = guardPlan(plan, deployment, settings.chosen, project.facts);
-    deployments.push({ ...guarded, deployment, chosen: settings.chosen, texts: project.used });
-  }
+  ))
+    deployments.push(await readDeployment(deployment, project, knowledge));
   const isOnlySettings =
     deployments.length === 0 && project.facts.every(({ severity }) => !severity);
   const settings = await settingsOf(
@@ -135,6 +126,20 @@ async function readProject(
     facts: project.facts,
     used: new Set([...used, ...settings.keys()]),
   };
+}
+
+async function readDeployment(
+  deployment: Deployment,
+  { facts, unknowns, used }: Project,
+  knowledge: ServerKnowledge,
+): Promise<ReadDeployment> {
+  const settings = new Settings(deployment, unknowns);
+  const { chosen } = settings;
+  const plan = await planDeployment(deployment, settings, knowledge);
+  // The short report has room for only the first notes.
+  facts.unshift(...noteVanishingName(deployment, chosen), ...noteMountedFile(deployment));
+  facts.push(...notePublishedPorts(deployment, chosen));
+  return { ...guardPlan(plan, deployment, chosen, facts), deployment, chosen, texts: used };
 }
 
 /** @throws a Refusal if a file that its kustomization does not list may describe a deployment */

@@ -11,6 +11,7 @@ import { storageAt, type Container, type Launch } from './Container.ts';
 import { imageOf, isOlderThan } from './images.ts';
 import { CLIENT_NAME, leftOut, SERVER_NAME } from './leftOut.ts';
 import { scriptProblems, unstartedProblems } from './scriptProblems.ts';
+import { optionLines } from './serverLines.ts';
 import { isStopped, runContainer, type Outcome, type PodStart } from './runContainer.ts';
 
 export interface StartedPod {
@@ -219,13 +220,14 @@ function guessedProcess(
     project.unknowns.value(script.name),
     ...(variant === 'cluster' ? ['cluster-enabled yes'] : []),
   ];
-  return {
-    kind,
-    image,
-    at,
-    memoryLimit,
-    variants: [lines.map((text) => ({ text, at: script.at }))],
-  };
+  // Options take precedence over any file that the image has.
+  const words = options.map(({ text }) => text).filter((text) => text !== '--sentinel');
+  const stated = optionLines(
+    words.slice(words[0]?.endsWith('.conf') ? 1 : 0),
+    options[0]?.at ?? at,
+  );
+  const all = [...lines.map((text) => ({ text, at: script.at })), ...stated];
+  return { kind, image, at, memoryLimit, variants: [all] };
 }
 
 function callsOf(outcomes: readonly Outcome[]): readonly ClientCall[] {
