@@ -112,7 +112,7 @@ function addressOf(
   const { pod, process } = member;
   const { supervisor, address: stated } = process.lifecycle?.options ?? {};
   if (supervisor !== 'kubernetes' || pod.hasHostNetwork || stated === 'fixed') return 'fixed';
-  if (isCluster) return givesNewAddress(member, chosen) ? 'hostname' : 'ip';
+  if (isCluster) return stated ?? (givesNewAddress(member, chosen) ? 'hostname' : 'ip');
   if (sentinels.length === 0) return 'hostname';
   if (pod.hasOwnService) return 'fixed';
   const host = valueOf(chosen.get(member) ?? [], '(?:replica-|slave-|sentinel )announce-ip');

@@ -61,6 +61,8 @@ export interface Launch {
   readonly folder: string;
   /** The files that a server writes while it runs. */
   readonly written: readonly string[];
+  /** The one of these files in which a cluster node keeps its own address. */
+  readonly nodesConf?: string | undefined;
   /** The configuration file on the command line, if there is one. */
   readonly file?: { readonly path: string; readonly isReadOnly: boolean };
 }

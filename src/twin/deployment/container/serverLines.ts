@@ -45,13 +45,14 @@ export function launchOf(
       ? [aof, `${pathOf('appenddirname', 'appendonlydir')}/${aof}.manifest`]
       : []),
     ...(isOn('cluster-enabled') ? [pathOf('cluster-config-file', 'nodes.conf')] : []),
-  ];
+  ].map((one) => joinPath(shell.pathOf(pathOf('dir')), one));
   return {
     kind: isSentinel ? 'sentinel' : 'server',
     at,
     lines: all,
     folder: joinPath(shell.pathOf(pathOf('dir')), folderOf(pathOf('cluster-config-file'))),
-    written: isSentinel ? [] : written.map((one) => joinPath(shell.pathOf(pathOf('dir')), one)),
+    written: isSentinel ? [] : written,
+    nodesConf: isOn('cluster-enabled') ? written.at(-1) : undefined,
     ...(path !== null && { file: { path, isReadOnly: shell.machine.files.isReadOnly(path) } }),
   };
 }

@@ -13,7 +13,12 @@ import { restartContainer, type Outcome, type PodStart } from '../container/runC
 import { joinLifecycles, type Lifecycle, type Process } from '../Workload.ts';
 import type { Tree } from '../yaml/Tree.ts';
 import type { Target } from './execute.ts';
-import { asksSentinel, mayRestartAsOwnReplica, restartProblem } from './laterStarts.ts';
+import {
+  asksSentinel,
+  mayRestartAsOwnReplica,
+  restartProblem,
+  updatesOwnAddress,
+} from './laterStarts.ts';
 import { readHook } from './readHook.ts';
 import { readProbe } from './readProbe.ts';
 
@@ -81,7 +86,8 @@ function laterStartOf(
       ? 'unknownOwnReplica'
       : restartProblem(container, pod, outcomes);
   const guesses = code === null ? [] : [{ part: 'startRole', at: process.at, code } as const];
-  const lifecycle = { options: {}, guesses };
+  const isUpdated = code === null && updatesOwnAddress(container, pod, outcomes);
+  const lifecycle: Lifecycle = { options: isUpdated ? { address: 'hostname' } : {}, guesses };
   if (spec) RESTARTED.set(spec, [...earlier, lifecycle]);
   return lifecycle;
 }

@@ -56,6 +56,17 @@ export function restartProblem(
   return null;
 }
 
+/** Whether a script writes the address of a new pod into nodes.conf. */
+export function updatesOwnAddress(
+  container: Container,
+  pod: PodStart,
+  outcomes: readonly Outcome[],
+): boolean {
+  const first = outcomes.find(({ launches }) => launches[0]?.nodesConf !== undefined);
+  if (first === undefined || container.supervision?.supervisor !== 'kubernetes') return false;
+  return startAgain(container, pod, first, true, () => false).updatesAddress;
+}
+
 /** A line that a script has appended twice counts once. */
 function settingsOf(launch: Launch, hasRole: boolean): string {
   const { kind, lines } = launch;
