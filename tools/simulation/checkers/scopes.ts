@@ -58,7 +58,7 @@ export const SCOPES: Readonly<Record<CheckerName, RunFilter>> = {
   operations: { needs: ['operations'], without: ['probes', 'versions'] },
   load: { workloads: ['load', 'traffic'] },
   application: { workloads: ['application'] },
-  remedies: { workloads: ['traced'], without: [...LARGE, 'sizes', 'links'] },
+  remedies: { workloads: ['traced', 'external'], without: [...LARGE, 'sizes', 'links'] },
 };
 
 export const CHECKER_NAMES = Object.keys(SCOPES) as readonly CheckerName[];
