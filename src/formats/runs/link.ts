@@ -23,8 +23,11 @@ import {
 const FORMAT = 2;
 /** Maximum length of a link. Chat applications and address bars truncate longer links. */
 export const LINK_CHARS_MAX = 64_000;
-/** Maximum decompressed size of a link, which guards against decompression bombs. */
-const INFLATED_BYTES_MAX = 4 * 1024 * 1024;
+/**
+ * Maximum decompressed size of a link, which guards against decompression bombs. It is twice the
+ * traffic that the bridge records, because repetitive traffic compresses into a short link.
+ */
+export const LINK_INFLATED_BYTES_MAX = 16 * 2 ** 20;
 
 /** The URL at which `npx slotscope` serves the web UI, unless that port is taken. */
 export const OWN_PAGE = 'http://127.0.0.1:4173/';
@@ -40,6 +43,7 @@ export function encodeLink(
   done: (link: Result<string, RequestError>) => void,
 ): void {
   const json = asciiJson(packRun(run));
+  if (json.length > LINK_INFLATED_BYTES_MAX) return done(fail(tooLarge(json.length)));
   codec.deflate(toAsciiBytes(json), (bytes) => {
     const link = `s${FORMAT}.${checksum(json)}.${toBase64Url(bytes)}`;
     done(link.length <= LINK_CHARS_MAX ? ok(link) : fail(tooLong(link.length)));
@@ -59,7 +63,7 @@ export function decodeLink(
   const [, check = '', data = ''] = /^s[12]\.(\w+)\.([\w-]+)/.exec(link) ?? [];
   const bytes = data === '' ? null : fromBase64Url(data);
   if (bytes === null) return done(fail(damaged('it is not a Slotscope link')));
-  codec.inflate(bytes, INFLATED_BYTES_MAX, (inflated) => {
+  codec.inflate(bytes, LINK_INFLATED_BYTES_MAX, (inflated) => {
     if (inflated === null) return done(fail(damaged('its data cannot be decompressed')));
     const json = fromAsciiBytes(inflated);
     if (checksum(json) !== check) return done(fail(damaged('its checksum does not match')));
@@ -105,4 +109,10 @@ export function damaged(reason: string): RequestError {
 function tooLong(length: number): RequestError {
   const text = `This run is too long for a link: it needs ${length} characters, but the limit is ${LINK_CHARS_MAX}.`;
   return { code: 'linkTooLong', text, params: { length, max: LINK_CHARS_MAX } };
+}
+
+function tooLarge(length: number): RequestError {
+  const max = LINK_INFLATED_BYTES_MAX;
+  const text = `This run is too large for a link: it has ${length} bytes before compression, but the limit is ${max}.`;
+  return { code: 'linkTooLong', text, params: { length, max } };
 }

@@ -2,7 +2,7 @@ import { deflateRawSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { fnv1a } from '../../../src/base/fnv.ts';
 import { fromBase64Url, toBase64Url } from '../../../src/formats/runs/base64Url.ts';
-import { decodeLink, encodeLink } from '../../../src/formats/runs/link.ts';
+import { decodeLink, encodeLink, LINK_INFLATED_BYTES_MAX } from '../../../src/formats/runs/link.ts';
 import type { OpenedRun, SharedRun } from '../../../src/formats/runs/packedRun.ts';
 import { evenSlots } from '../../../src/formats/setup/evenSlots.ts';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
@@ -152,10 +152,24 @@ describe('links', () => {
   });
 
   test('a decompression bomb and an oversized link are rejected', () => {
-    const bomb = linkOf({ hash: 'a'.repeat(5_000_000) });
+    const bomb = linkHolding('s2', 'a'.repeat(LINK_INFLATED_BYTES_MAX));
     expect(bomb.length).toBeLessThan(64_000);
     expect(read(bomb)).toMatchObject({ code: 'linkDamaged' });
     expect(read('x'.repeat(70_000))).toMatchObject({ code: 'linkTooLong' });
+  });
+
+  test('a short link opens although it holds megabytes, and a larger run gets no link', () => {
+    const command = { type: 'console.command', console: 0, node: 0, follow: false } as const;
+    const input = { ...command, argv: ['SET', 'key', 'x'.repeat(50_000)] };
+    const inputsOf = (length: number) => Array.from({ length }, () => ({ atUs: 1, input }));
+    const errors: RequestError[] = [];
+
+    encodeLink(sharedRun({ inputs: inputsOf(400) }), nodeCodec, (given) => {
+      if (!given.ok) errors.push(given.error);
+    });
+
+    expect(errors).toMatchObject([{ code: 'linkTooLong' }]);
+    expect(read(linkOf({ inputs: inputsOf(94) }))).toHaveProperty('run.inputs.length', 94);
   });
 
   test("a link's content is validated like any other request", () => {
