@@ -1,6 +1,8 @@
 /** The console replies of one branch, so that its commands can be listed at any earlier time. */
 import { shorten } from '../base/shorten.ts';
 import type { NumberedReply } from '../engine/Engine.ts';
+import { isOperatorLine } from '../protocol/isOperatorLine.ts';
+import { SUBSCRIBE_NOTICE } from '../protocol/subscribeNotice.ts';
 import type { TypedCommand } from '../protocol/TypedData.ts';
 import type { TimedInput } from '../protocol/WorldInput.ts';
 
@@ -14,10 +16,21 @@ const ERROR_CHARS_MAX = 400;
 interface Answer {
   /** The sequence number of the reply that completed the command, or Infinity. */
   endSeq: number;
+  /** Set for a line that started a `redis-cli --cluster` job, or was typed while that job ran. */
+  readonly isOfJob?: true;
   readonly replies: (TypedCommand['replies'][number] & {
     readonly seq: number;
     readonly redirectedTo: number;
   })[];
+}
+
+/** The lines of one console since its last interrupt, by their indexes among the inputs. */
+interface ConsoleLines {
+  /** The unanswered commands for a server, oldest first. */
+  readonly commands: readonly number[];
+  /** The line that started the running job, and those that were typed after it. */
+  readonly ofJob: readonly number[];
+  readonly lastAnswered: number | null;
 }
 
 export class ConsoleLog {
@@ -27,6 +40,8 @@ export class ConsoleLog {
   #nextSeq = 0;
 
   /**
+   * Must be called before each input is applied, because a job may end at the instant of the next line.
+   *
    * @param count the number of replies that the simulation has produced so far
    * @param applied how many of `inputs` have been applied
    */
@@ -40,19 +55,26 @@ export class ConsoleLog {
     for (const one of emitted.slice(this.#nextSeq - count)) {
       // A redis-cli job prints thousands of lines.
       if (one.seq < this.#nextSeq || one.reply.kind === 'output') continue;
-      const command = this.#findCommand(one, inputs, applied);
-      if (command !== null) this.#add(command, one);
+      const { commands, ofJob, lastAnswered } = this.#listLines(one, inputs, applied);
+      // A console answers its commands in order. Messages follow the reply to the last command.
+      const command = commands[0] ?? lastAnswered;
+      if (one.reply.kind === 'ended')
+        for (const line of ofJob)
+          this.#answers.set(line, { endSeq: one.seq, isOfJob: true, replies: [] });
+      else if (command !== null) this.#add(command, one);
     }
     this.#nextSeq = count;
   }
 
   forkBefore(seq: number): ConsoleLog {
     const fork = new ConsoleLog();
-    for (const [command, { endSeq, replies }] of this.#answers)
-      fork.#answers.set(command, {
-        endSeq: endSeq < seq ? endSeq : Infinity,
-        replies: replies.filter((one) => one.seq < seq),
-      });
+    for (const [command, answer] of this.#answers) {
+      const replies = answer.replies.filter((one) => one.seq < seq);
+      fork.#answers.set(
+        command,
+        answer.endSeq < seq ? { ...answer, replies } : { endSeq: Infinity, replies },
+      );
+    }
     fork.#nextSeq = seq;
     return fork;
   }
@@ -75,33 +97,31 @@ export class ConsoleLog {
       });
   }
 
-  /**
-   * A console answers its commands in order, so a reply belongs to its oldest unanswered command
-   * since the last interrupt, or else to its last command.
-   */
-  #findCommand(
+  #listLines(
     { atUs, reply }: NumberedReply,
     inputs: readonly TimedInput[],
     applied: number,
-  ): number | null {
-    let oldest: number | null = null;
-    let isInterrupted = false;
+  ): ConsoleLines {
+    const commands: number[] = [];
+    const ofJob: number[] = [];
     for (let at = applied - 1; at >= 0; at--) {
       const { input, atUs: typedUs } = inputs[at] as TimedInput;
       if (typedUs > atUs || !('console' in input) || input.console !== reply.console) continue;
-      if (input.type === 'console.interrupt') isInterrupted = true;
-      if (input.type !== 'console.command') continue;
-      if (isInterrupted || Number.isFinite(this.#answers.get(at)?.endSeq)) return oldest ?? at;
-      oldest = at;
+      if (input.type === 'console.interrupt' && input.how === undefined) break;
+      const { endSeq = Infinity, isOfJob } = this.#answers.get(at) ?? {};
+      if (input.type !== 'console.command' || isOfJob) continue;
+      if (Number.isFinite(endSeq)) return { commands, ofJob, lastAnswered: at };
+      commands.unshift(at);
+      if (isOperatorLine(input.argv)) ofJob.unshift(...commands.splice(0));
     }
-    return oldest;
+    return { commands, ofJob, lastAnswered: null };
   }
 
   #add(command: number, { seq, reply: { kind, text, node } }: NumberedReply): void {
     const answer = this.#answers.get(command) ?? { endSeq: Infinity, replies: [] };
     this.#answers.set(command, answer);
-    if (kind !== 'redirect') answer.endSeq = Math.min(answer.endSeq, seq);
-    if (kind === 'ended') return;
+    const isFinal = kind !== 'redirect' && text !== SUBSCRIBE_NOTICE;
+    if (isFinal) answer.endSeq = Math.min(answer.endSeq, seq);
     const charsMax = kind === 'error' ? ERROR_CHARS_MAX : REPLY_CHARS_MAX;
     const isError = kind === 'error' || kind === 'connection';
     const redirectedTo = kind === 'redirect' ? node : -1;

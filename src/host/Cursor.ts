@@ -57,7 +57,7 @@ export class Cursor {
    * @returns whether `untilUs` was reached
    */
   advance(untilUs: number, eventsMax: number): boolean {
-    const { engine, world, branch } = this;
+    const { branch } = this;
     // Do not record trace events while replaying a part of the history that has already been
     // recorded. Their sequence numbers still advance.
     this.sink.isOn = this.events + eventsMax >= branch.head.events;
@@ -67,11 +67,7 @@ export class Cursor {
       left -= isDue ? this.approach(next, left) : this.handle(untilUs, left);
       if (left === 0) break;
       if (!isDue) return this.arrive(true);
-      // The result can be ignored, because it is the same in every replay: an input that was
-      // accepted before is accepted again, and an invalid input from a shared link is always
-      // rejected.
-      engine.giveInput(world, next.input);
-      this.inputs++;
+      this.apply(next);
     }
     return this.arrive(false);
   }
@@ -84,12 +80,25 @@ export class Cursor {
     while (this.inputs < inputs) {
       const next = must(this.branch.inputs[this.inputs], 'the branch has a record of its inputs');
       this.approach(next, Infinity);
-      this.engine.giveInput(this.world, next.input);
-      this.inputs++;
+      this.apply(next);
     }
     if (this.events < events) this.handle(nowUs, events - this.events);
     this.handle(nowUs - 1, 1);
     this.arrive(false);
+  }
+
+  private apply({ input }: TimedInput): void {
+    this.noteReplies();
+    // The result can be ignored, because it is the same in every replay: an input that was
+    // accepted before is accepted again, and an invalid input from a shared link is always
+    // rejected.
+    this.engine.giveInput(this.world, input);
+    this.inputs++;
+  }
+
+  private noteReplies(): void {
+    const { branch, sink, world } = this;
+    branch.console.note(sink.replies, world.replySeq, branch.inputs, this.inputs);
   }
 
   /** @returns the number of events processed */
@@ -121,7 +130,7 @@ export class Cursor {
       branch.trace.append(sink.events);
       sink.events = [];
     }
-    branch.console.note(sink.replies, this.world.replySeq, branch.inputs, this.inputs);
+    this.noteReplies();
     if (!isBefore(this.moment, branch.head)) {
       branch.head = this.moment;
       const { engine, world } = this;

@@ -11,6 +11,7 @@
  */
 import { decodeUtf8 } from '../../base/utf8.ts';
 import type { ConsoleReply } from '../../protocol/messages.ts';
+import { SUBSCRIBE_NOTICE } from '../../protocol/subscribeNotice.ts';
 import type { ConsoleCommand } from '../../protocol/WorldInput.ts';
 import { emitReply } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
@@ -37,7 +38,6 @@ const NOT_SENT = { hasFailed: true } as const;
 
 /** Commands after which redis-cli only prints incoming messages. */
 const SUBSCRIBING: ReadonlySet<string> = new Set(['subscribe', 'psubscribe', 'ssubscribe']);
-const READING = 'Reading messages... (press Ctrl-C to quit)';
 
 /** The state of one redis-cli session. */
 export interface ConsoleSession {
@@ -135,7 +135,7 @@ function issue(world: World, session: ConsoleSession): void {
   session.isAsking = false;
   queueOn(conn, { argv: input.argv, bytes: commandBytes(input.argv) }, 0);
   const word = input.argv[0]?.toLowerCase() ?? '';
-  if (SUBSCRIBING.has(word)) print(world, session, 'reply', READING);
+  if (SUBSCRIBING.has(word)) print(world, session, 'reply', SUBSCRIBE_NOTICE);
   session.isListening = SUBSCRIBING.has(word) || word === 'monitor';
 }
 
