@@ -8,7 +8,7 @@ import { isOut, isPaused } from './headlineNodes.ts';
 import { longFullSync } from './longFullSync.ts';
 import { rolloutOutages, rolloutWait } from './operationIncidents.ts';
 import { restartNotes } from './restartNotes.ts';
-import type { Statement } from './Statement.ts';
+import type { Statement, WritesStatement } from './Statement.ts';
 import { unsafeWritesStatement } from './writesStatement.ts';
 import { listLoadStatements } from './loadStatements.ts';
 
@@ -21,7 +21,7 @@ export function otherStatements(facts: HeadlineFacts, headline: Headline): reado
   const sync = longFullSync(summary);
   const rollback = summary.versions?.rollback;
   const all: readonly (Statement | null)[] = [
-    unsafeWritesStatement(facts, 0),
+    withoutStatedRisk(unsafeWritesStatement(facts, 0), headline),
     ...stoppedNodes(facts),
     ...listLoadStatements(facts),
     ...hazards
@@ -40,6 +40,19 @@ export function otherStatements(facts: HeadlineFacts, headline: Headline): reado
     rollback?.blockedBy.length ? { kind: 'noRollback', server: rollback.to } : null,
   ];
   return all.filter((statement) => statement !== null);
+}
+
+/** Some sentences of the headline end with the number of writes at risk. */
+function withoutStatedRisk(
+  writes: WritesStatement | null,
+  { lead, support }: Headline,
+): WritesStatement | null {
+  const isStated = [lead, support].some((one) =>
+    // The headline's sentence about all lost writes is the same as this one, and is printed once.
+    one?.kind === 'lost' ? one.earlier > 0 : one?.kind === 'atRisk' || 'atRisk' in (one ?? {}),
+  );
+  if (!isStated) return writes;
+  return writes?.kind === 'lost' ? { ...writes, atRisk: 0 } : null;
 }
 
 function stoppedNodes(facts: HeadlineFacts): readonly Statement[] {

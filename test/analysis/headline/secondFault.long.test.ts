@@ -4,6 +4,8 @@ import { toneOf } from '../../../src/analysis/headline/toneOf.ts';
 import { lengthUs, outcomeOf } from '../../../src/analysis/outcome.ts';
 import { formatInteger } from '../../../src/charts/formatQuantity.ts';
 import { formatDuration } from '../../../src/charts/time/formatTime.ts';
+import { translatorFor } from '../../../src/i18n/translate.ts';
+import { explainWords } from '../../../src/sentences/explainWords.ts';
 import { headlineIn, headlineTextIn, situationIn, textOf } from '../../support/headlineOf.ts';
 import { IDLE, PLAIN, SENTINEL, titlesOf } from '../../support/headlineRuns.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
@@ -117,6 +119,8 @@ test('a second failover under Sentinel names the new master, and an old loss is 
   expect(textOf(run)).toBe(
     `Split brain: ${next} replaced ${old} as master, but ${old} still accepts writes. ${old} stays a master until the partition heals; ${atRisk} acknowledged writes are at risk.`,
   );
+  const { state } = explainWords(situationIn(run), null, translatorFor('en'));
+  expect(state.match(/at risk/g)).toHaveLength(1);
 
   expect(headlineIn(situationIn(run)).offers).toEqual([{ action: 'heal', node: -1 }]);
   expect(textOf(run.give(HEAL).to(33_000))).toContain('until a Sentinel demotes it');
