@@ -25,7 +25,9 @@ export function replacedMasters(
   for (const record of newestRecords(world).values()) {
     const current = currentMaster(world, record);
     if (current >= 0) named.add(current);
-    for (const node of [record, ...record.replicas].map((one) => nodeAt(world, one))) {
+    for (const node of [record, ...listKnownReplicas(world, record)].map((one) =>
+      nodeAt(world, one),
+    )) {
       if (node < 0) continue;
       monitored.add(node);
       if (node !== current) replaced.add(node);
@@ -43,6 +45,14 @@ export function replacedMasters(
     if ((latest.get(shard) ?? (namedShards.has(shard) ? -1 : index)) !== index) replaced.add(index);
   }
   return replaced;
+}
+
+/** After SENTINEL RESET, a Sentinel lacks replicas that the others with its configuration know. */
+function listKnownReplicas({ servers }: World, { name, configEpoch }: Master): Master['replicas'] {
+  return servers
+    .flatMap((server) => server?.sentinel?.masters ?? [])
+    .filter((record) => record.name === name && record.configEpoch === configEpoch)
+    .flatMap(({ replicas }) => replicas);
 }
 
 /**
