@@ -54,7 +54,7 @@ test('the feed reads as redis-cli prints it, explains its events and leads to th
   page,
 }) => {
   await openPage(page, linkAfter(8));
-  await expect(sentinelRow(page, 'S1')).toContainText('A/1: healthy');
+  await expect(sentinelRow(page, 'S1')).toContainText('A/1: no SDOWN');
   await page.keyboard.press('7');
   await expect(
     page.getByRole('row', { name: 'S2 A/1 is not marked as down – A/1 1' }),

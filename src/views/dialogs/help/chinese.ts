@@ -23,7 +23,7 @@ export const chinese: Translated<typeof english> = {
   mark_master: '实心圆：主节点。弧长表示它在 16\u202f384 个槽中的占比',
   mark_replica: '圆环：副本，与主节点相连。连线上较粗的部分表示复制延迟',
   mark_belief:
-    '节点周围的刻度：该节点眼中其他各节点的状态。灰色短线为正常，橙色为 PFAIL，红色长线为 FAIL',
+    '节点周围的刻度：该节点眼中其他各节点的状态。灰色短线为未标记故障，橙色为 PFAIL，红色长线为 FAIL',
   mark_timeout: '逐渐缩短的外圈弧线：该节点正在等待响应。超时后，它会将对方标记为 PFAIL 或主观下线',
   mark_messages:
     '消息：灰点为心跳，橙点为故障报告，红色菱形为 FAIL，绿点为复制流，深色点为客户端流量。选中节点后才会显示它的常规心跳',

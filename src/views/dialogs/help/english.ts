@@ -24,7 +24,7 @@ export const english = {
   mark_replica:
     'Ring: a replica, linked to its master. The thick part of the link shows its replication lag',
   mark_belief:
-    'Ticks around a node: its view of each other node. A short grey tick is a healthy peer, an amber tick is PFAIL, and a long red tick is FAIL',
+    'Ticks around a node: its view of each other node. A short grey tick is a peer that it does not suspect, an amber tick is PFAIL, and a long red tick is FAIL',
   mark_timeout:
     'Shrinking outer arc: the node is waiting for a reply. When the timeout runs out, it marks that peer PFAIL or SDOWN',
   mark_messages:

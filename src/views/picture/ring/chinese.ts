@@ -69,7 +69,7 @@ export const chinese: Translated<typeof english> = {
   key: '环形图图例',
   key_fail: '已将对方标记为 FAIL',
   key_pfail: '已将对方标记为 PFAIL',
-  key_fine: '认为某节点正常',
+  key_fine: '认为某节点在线',
   key_timeout: '距超时的剩余时间',
   key_share: '负责的槽占比',
   bytes_other: '{{count}} 字节',
@@ -80,4 +80,6 @@ export const chinese: Translated<typeof english> = {
   realClients: '真实连接',
   aPeer: '某节点',
   masterDown: '主节点宕机',
+  waiting: '等待中',
+  masterPaused: '主节点暂停',
 };

@@ -153,6 +153,12 @@ function factsOf(scene: Scene, index: number): Label {
   if (link === ReplLink.sync) return { text: words.syncing, tone: 'suspect' };
   if (link !== ReplLink.connected)
     return { text: words.noLink, short: words.translate('shards.noLink'), tone: 'suspect' };
+  if (field(scene, master, NodeField.state) === ProcessState.paused)
+    return {
+      text: words.translate('stage.masterPaused'),
+      short: words.translate('stage.waiting'),
+      tone: 'suspect',
+    };
   const lag = describeLag(words.translate, scene.lagUsOf(index), scene.lagOf(index));
   return { text: lag ?? words.translate('stage.upToDate'), tone: 'ink-2' };
 }

@@ -79,6 +79,8 @@ export const english = {
   realClients: 'real connections',
   aPeer: 'a peer',
   masterDown: 'master down',
+  waiting: 'waiting',
+  masterPaused: 'master paused',
 } as const;
 
 declare module '../../../i18n/translate.ts' {

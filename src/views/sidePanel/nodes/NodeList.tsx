@@ -269,6 +269,10 @@ export function liveFact(t: ReturnType<typeof useT>, node: number): string {
   const link = read(NodeField.replLink);
   if (link === ReplLink.sync) return t('stage.syncing');
   if (link !== ReplLink.connected) return t('shards.noLink');
+  // The link stays connected until it times out, although a stopped master sends nothing.
+  const source = nodes?.[read(NodeField.master) * NodeField.size + NodeField.state];
+  if (isOut(source ?? ProcessState.up))
+    return t(source === ProcessState.paused ? 'stage.masterPaused' : 'stage.masterDown');
   return shownLag(node) === 0
     ? t('stage.upToDate')
     : t('shards.lag', { bytes: describeBytes(t, shownLag(node)) });

@@ -15,7 +15,7 @@ export const chinese: Translated<typeof english> = {
   help: '方向键逐格移动；Enter 打开产生该标记的事件。',
   axes: '行：观察者 · 列：被观察节点',
   unknown: '未知',
-  fine: '正常',
+  fine: '未标记故障',
   pfail: 'PFAIL',
   fail: 'FAIL',
   handshake: '握手中',
@@ -53,5 +53,5 @@ export const chinese: Translated<typeof english> = {
   cellHint: '选择格子以查看详情。',
   axisObservers: '观察者',
   axisObserved: '被观察节点',
-  keyHealthy: '视为正常',
+  keyUnsuspected: '未标记故障',
 };

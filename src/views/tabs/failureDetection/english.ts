@@ -13,7 +13,7 @@ export const english = {
   help: 'Arrow keys move from cell to cell; Enter opens the event that set the flag.',
   axes: 'row: observer · column: observed node',
   unknown: 'unknown',
-  fine: 'healthy',
+  fine: 'not suspected',
   pfail: 'PFAIL',
   fail: 'FAIL',
   handshake: 'handshake',
@@ -58,7 +58,7 @@ export const english = {
   cellHint: 'Select a cell for details.',
   axisObservers: 'Observers',
   axisObserved: 'Observed nodes',
-  keyHealthy: 'seen as healthy',
+  keyUnsuspected: 'not suspected',
 } as const;
 
 declare module '../../../i18n/translate.ts' {

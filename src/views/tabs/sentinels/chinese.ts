@@ -60,7 +60,7 @@ export const chinese: Translated<typeof english> = {
   notDown: '{{name}} 未被标记为下线',
   feed: '哨兵事件',
   itThinks: '视图',
-  up: '{{name}}：正常',
+  up: '{{name}}：无 SDOWN',
   sdown: '{{name}} 下线（SDOWN）',
   odown: '{{name}} 下线（ODOWN）',
   waits: '等待 {{name}}：{{past}}/{{all}} 秒',

@@ -57,7 +57,7 @@ export const english = {
   notDown: '{{name}} is not marked as down',
   feed: 'Sentinel events',
   itThinks: 'View',
-  up: '{{name}}: healthy',
+  up: '{{name}}: no SDOWN',
   sdown: '{{name}} is down (SDOWN)',
   odown: '{{name}} is down (ODOWN)',
   waits: 'waiting for {{name}}: {{past}} of {{all}} s',

@@ -120,7 +120,7 @@ export const chinese: Translated<typeof english> = {
     '{{fault}}{{odown}} 后，{{agreed}} 个哨兵（需要 {{quorum}} 个）一致认为 {{master}} 已下线；{{leader}} 获得 {{votes}} 票（需要 {{votesNeeded}} 票），并将 {{winner}} 提升为主节点。',
   sentinelOrdered:
     '运维人员在 {{leader}} 上执行 SENTINEL FAILOVER 来切换 {{master}}。{{leader}} 没有询问其他哨兵，直接将 {{winner}} 提升为主节点。',
-  sentinelHealthyMaster: '{{master}} 本身正常：{{reason}}。',
+  sentinelRunningMaster: '{{master}} 本身一直在运行：{{reason}}。',
   sentinelWrites: '写入在 {{outage}} 后恢复。',
   sentinelFirst: '网络分区开始 {{outage}} 后，客户端已切换到新的主节点。',
   sentinelNoWrites: '客户端尚未恢复：请求仍然失败，或仍然发往 {{master}}。',

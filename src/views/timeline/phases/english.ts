@@ -127,7 +127,7 @@ export const english = {
     '{{fault}} After {{odown}}, {{agreed}} Sentinels agreed that {{master}} was down ({{quorum}} needed). {{leader}} won {{votes}} votes ({{votesNeeded}} needed) and promoted {{winner}}.',
   sentinelOrdered:
     'An operator ran SENTINEL FAILOVER on {{leader}} to replace {{master}}. {{leader}} promoted {{winner}} without asking the other Sentinels.',
-  sentinelHealthyMaster: '{{master}} itself was healthy: {{reason}}.',
+  sentinelRunningMaster: '{{master}} itself was running: {{reason}}.',
   sentinelWrites: 'Writes resumed after {{outage}}.',
   sentinelFirst: 'The clients had switched to the new master {{outage}} after the partition began.',
   sentinelNoWrites:

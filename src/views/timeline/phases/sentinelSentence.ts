@@ -36,7 +36,7 @@ function wonSentence({ failover, hasClients, nameOf }: Facts, params: Params, t:
     const about = factsOfNeedlessFailover(failover, nameOf);
     const reason = describeCause(causeTranslator(t), needlessCause, about);
     parts.push(
-      translateKey(t, 'sentinelHealthyMaster', { ...params, reason }),
+      translateKey(t, 'sentinelRunningMaster', { ...params, reason }),
       adviceFor(causeTranslator(t), needlessCause, about),
     );
   }

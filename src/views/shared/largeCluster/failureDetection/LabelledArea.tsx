@@ -15,7 +15,7 @@ export function LabelledArea({ now }: { readonly now: Disagreement }) {
       <GroupArea now={now} className={styles.area} />
       <span>{t('beliefs.axisObserved')}</span>
       <span>
-        <i /> {t('beliefs.keyHealthy')}
+        <i /> {t('beliefs.keyUnsuspected')}
       </span>
     </div>
   );
