@@ -71,6 +71,8 @@ export interface ClientsSummary {
   readonly library: ClientLibrary | null;
   /** Whether the clients use a hard-coded master address. */
   readonly hasFixedAddress: boolean;
+  /** Set if the clients and the consoles send AUTH to a server when they connect. */
+  readonly logsIn?: true;
   /** Whether the workload has no writes. */
   readonly isReadOnly?: boolean;
   /** One entry for each master that has clients. Empty if there are no clients or no Sentinels. */

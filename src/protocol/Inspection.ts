@@ -28,6 +28,8 @@ export interface InspectAnswer {
    * file `[path, bytes]`.
    */
   readonly rows: readonly (readonly (string | number)[])[];
+  /** For the topic `config`, the directives that CONFIG SET can never change. */
+  readonly immutable?: readonly string[];
   /** Present for the topic `streams` if the process is running. */
   readonly streams?: QueueViews;
   /** Present for the topic `scripts` if the process is running and holds data. */

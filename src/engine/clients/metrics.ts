@@ -317,6 +317,7 @@ export function summarizeClients(world: World): ClientsSummary {
     clients: load.setup.clients * instanceCount(world),
     library: load.setup.library ?? null,
     hasFixedAddress: load.setup.fixedAddress === true,
+    ...(world.clients.logins.servers !== null && { logsIn: true }),
     isReadOnly: accessOf(load.setup) === 'reads',
     masters: masterPaths(world),
     okPerSecond: full?.ok ?? 0,

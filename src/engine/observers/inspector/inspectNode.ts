@@ -20,6 +20,8 @@ import { queueViews } from './queueViews.ts';
 import { savedFiles } from './savedFiles.ts';
 import { savedNodesText } from './savedNodesText.ts';
 import { topKeys } from './topKeys.ts';
+import { findConfig } from '../../server/config/config.ts';
+import { tablesOf } from '../../server/tables.ts';
 
 /** Maximum number of libraries to show, and of functions for each. */
 const NAMES_SHOWN = 12;
@@ -59,7 +61,13 @@ export function inspectNode(world: World, node: NodeIndex, topic: InspectTopic):
       : topic === 'info'
         ? infoText(world, reader, []).replaceAll('\r\n', '\n')
         : '';
-  return { topic, text, rows: rowsOf(world, reader, topic) };
+  const rows = rowsOf(world, reader, topic);
+  return { topic, text, rows, ...(topic === 'config' && { immutable: listImmutable(server) }) };
+}
+
+function listImmutable(server: ServerState): readonly string[] {
+  const { configs } = tablesOf(server);
+  return [...server.config.keys()].filter((name) => findConfig(configs, name)?.mutable === false);
 }
 
 /**

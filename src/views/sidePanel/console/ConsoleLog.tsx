@@ -3,10 +3,13 @@ import { formatDuration } from '../../../charts/time/formatTime.ts';
 import { bidiIsolate } from '../../../base/bidiIsolate.ts';
 import { useT } from '../../../i18n/useT.ts';
 import { useConsole } from '../../../store/console/consoleLog.ts';
+import { isLessonOpen, useLesson } from '../../../store/lesson/lesson.ts';
 import { isClusterRun, useRun } from '../../../store/run.ts';
 import styles from './ConsoleLog.module.css';
 import { listServers } from '../../shared/labels/listServers.ts';
 import { allowedNow } from '../../../store/challenge/rules.ts';
+
+const DEBUG_REFUSED = '(error) ERR DEBUG command not allowed';
 
 /** The commands and their replies, in a live region that screen readers announce. */
 export function ConsoleLog() {
@@ -18,6 +21,9 @@ export function ConsoleLog() {
     return `${first?.ip}:${first?.port}`;
   });
   const entries = useConsole((log) => log.entries);
+  const isInLesson = useLesson(isLessonOpen);
+  const logsIn = useRun(({ summary }) => summary?.clients.logsIn === true) && !isInLesson;
+  const canStartAgain = useRun(({ isLive }) => !isLive) && !isInLesson;
   useEffect(() => {
     const box = element.current;
     if (box === null) return undefined;
@@ -41,6 +47,7 @@ export function ConsoleLog() {
               : t('console.welcomeAlone')}
         </p>
       )}
+      {logsIn && <p className={styles.welcome}>{t('console.loggedIn')}</p>}
       {(entries[0]?.id ?? 1) > 1 && <p className={styles.welcome}>{t('console.dropped')}</p>}
       {entries.map((entry) => (
         <pre key={entry.id} className={styles.entry} data-kind={entry.kind}>
@@ -51,6 +58,9 @@ export function ConsoleLog() {
             : bidiIsolate(entry.text.replace(/\r$/, ''))}
           {entry.kind === 'silence' && t('console.silence')}
           {entry.kind === 'help' && t('console.help')}
+          {canStartAgain && entry.text.startsWith(DEBUG_REFUSED) && (
+            <span className={styles.hint}>{t('console.enableDebug')}</span>
+          )}
           {entry.hint && (
             <span className={styles.hint}>
               {t('console.hint', {

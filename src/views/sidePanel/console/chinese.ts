@@ -23,6 +23,9 @@ export const chinese: Translated<typeof english> = {
   moreChoices: '还有 {{more}} 项',
   log: '回复',
   hint: '{{servers}} 支持 {{subject}}，可以在顶栏切换服务器。',
+  enableDebug: '如需使用 DEBUG，请选中一个节点，在“配置”标签页中把 enable-debug-command 设为 yes。',
+  loggedIn:
+    'redis-cli 会像使用 -a 那样，用初始密码登录服务器。发送 RESET 退出登录后，即可尝试 AUTH。',
   dropped: '更早的内容已被丢弃。',
   unanswered: '还没有回复，命令可能被阻塞了。',
   listening: '收到的消息会实时显示。',

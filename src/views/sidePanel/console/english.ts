@@ -21,6 +21,10 @@ export const english = {
   moreChoices: '{{more}} more',
   log: 'Replies',
   hint: '{{subject}} is available in {{servers}}. You can switch the server in the top bar.',
+  enableDebug:
+    'To allow DEBUG, select a node and set enable-debug-command to yes in its Config tab.',
+  loggedIn:
+    'redis-cli logs in to the servers with their initial password, as with -a. RESET logs it out, so that you can try AUTH.',
   dropped: 'Older lines were dropped.',
   unanswered: 'No reply yet. The command may be blocked.',
   listening: 'Incoming messages are printed as they arrive.',

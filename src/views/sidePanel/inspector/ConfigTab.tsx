@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { useT } from '../../../i18n/useT.ts';
 import { isSentinel } from '../../../protocol/deployment.ts';
 import { offers, useAllows } from '../../../store/challenge/rules.ts';
+import { useConsole } from '../../../store/console/consoleLog.ts';
 import { setConfig } from '../../../store/console/setConfig.ts';
 import { useRun } from '../../../store/run.ts';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
@@ -11,18 +12,25 @@ import styles from './RowsTab.module.css';
 import { Silent } from './Silent.tsx';
 import { useInspect } from './useInspect.ts';
 import { KeepChange, type ConfigChange } from './KeepChange.tsx';
+import { StartupChange } from './StartupChange.tsx';
+
+interface Edit extends ConfigChange {
+  readonly before: string;
+}
 
 /**
  * Lists the node's directives. Editing a value in place sends a CONFIG SET, which the console
- * shows.
+ * shows. An immutable directive needs a new run instead.
  */
 export function ConfigTab({ node }: { readonly node: number }) {
   const t = useT();
   const [filter, setFilter] = useState('');
   const [edited, setEdited] = useState<string | null>(null);
-  const [changed, setChanged] = useState<ConfigChange | null>(null);
+  const [changed, setChanged] = useState<Edit | null>(null);
   const card = useRun((run) => run.summary?.nodes[node]);
   const allows = useAllows();
+  const isPaused = useRun(({ transport }) => !transport.playing);
+  const isUnanswered = useConsole(({ underWay }) => underWay === 'answer') && isPaused;
   const { answer, error } = useInspect(node, 'config');
   if (error) return <EmptyState>{t('inspector.refused', { text: error.text })}</EmptyState>;
   if (!answer) return null;
@@ -32,15 +40,22 @@ export function ConfigTab({ node }: { readonly node: number }) {
   const all = mainFirst(answer.rows.map((row) => row.map(String)));
   if (all.length === 0) return <Silent node={node} />;
   const rows = all.filter((row) => row.join(' ').toLowerCase().includes(wanted));
-  const change = (name: string, value: string): void => {
-    void setConfig(node, name, value);
-    setChanged({ node, name, value });
+  const isImmutable = (name: string): boolean => answer.immutable?.includes(name) === true;
+  const change = (name: string, value: string, before: string): void => {
+    if (!isImmutable(name)) void setConfig(node, name, value);
+    setChanged({ node, name, value, before });
   };
+  const own = changed?.node === node ? changed : null;
+  // The node may have rejected the value, or a restart may have discarded it.
+  const isApplied = all.some(([name, value]) => name === own?.name && value !== own?.before);
   return (
     <>
       <div className={styles.filter}>
         <FilterInput value={filter} onChange={setFilter} />
-        {changed?.node === node && <KeepChange change={changed} onEnd={() => setChanged(null)} />}
+        {own && isImmutable(own.name) && !isApplied && <StartupChange change={own} />}
+        {own && !isImmutable(own.name) && (isApplied || isUnanswered) && (
+          <KeepChange change={own} onEnd={() => setChanged(null)} />
+        )}
       </div>
       {rows.length === 0 && <EmptyState>{t('inspector.noDirective')}</EmptyState>}
       <table className={styles.values}>
@@ -57,11 +72,15 @@ export function ConfigTab({ node }: { readonly node: number }) {
                   <ValueInput
                     name={name}
                     value={value}
-                    onEnter={(next) => change(name, next)}
+                    onEnter={(next) => change(name, next, value)}
                     onEnd={() => setEdited(null)}
                   />
                 ) : (
-                  <ValueButton name={name} value={value} onClick={() => setEdited(name)} />
+                  <ValueButton
+                    {...{ name, value }}
+                    isImmutable={isImmutable(name)}
+                    onClick={() => setEdited(name)}
+                  />
                 )}
               </td>
             </tr>
@@ -97,18 +116,19 @@ function FilterInput({ value, onChange }: FilterInputProps) {
 interface ValueButtonProps {
   readonly name: string;
   readonly value: string;
+  readonly isImmutable: boolean;
   readonly onClick: () => void;
 }
 
-function ValueButton({ name, value, onClick }: ValueButtonProps) {
-  const t = useT();
+function ValueButton({ name, value, isImmutable, onClick }: ValueButtonProps) {
+  const title = useT()(isImmutable ? 'inspector.editAtStartup' : 'inspector.edit');
   const shown = value === '' ? '""' : value;
   return (
     <button
       type="button"
       className={styles.edit}
-      title={t('inspector.edit')}
-      aria-label={`${name}: ${shown}. ${t('inspector.edit')}`}
+      title={title}
+      aria-label={`${name}: ${shown}. ${title}`}
       onClick={onClick}
     >
       <span>{shown}</span>

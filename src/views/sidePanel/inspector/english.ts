@@ -51,6 +51,9 @@ export const english = {
   filter: 'Filter',
   edit: 'Change it with CONFIG SET',
   untilRestart: 'CONFIG SET changes {{name}} only on this node, and only until it restarts.',
+  editAtStartup: 'Change it for a new run',
+  onlyAtStartup: 'A server reads {{name}} only at startup, so CONFIG SET cannot change it.',
+  startWith: 'Start a new run with {{value}} on all servers',
   rewrite: 'Save with CONFIG REWRITE',
   noDirective: 'No directive matches.',
   refused: 'Not available: {{text}}',
@@ -96,7 +99,7 @@ export const english = {
   more: 'and {{more}} more: {{command}}',
   findLine: 'Find a line',
   findLineHint: '{{count}} lines: name, ID or address',
-  linesFine: 'healthy',
+  linesFine: 'not suspected',
   whole: 'Cluster',
   sharesHint:
     'Each shard’s area is proportional to its slot count, and its colour shows its original site.',
