@@ -36,7 +36,16 @@ export async function dropFiles(files: readonly File[]): Promise<void> {
   }
   if (texts.length === 0) return;
   const read = texts.map(async (file) =>
-    readImportedText(file.name, decodeText(new Uint8Array(await file.arrayBuffer()))),
+    readImportedText(sourceOf(file, texts), decodeText(new Uint8Array(await file.arrayBuffer()))),
   );
   await importTexts((await Promise.all(read)).flat());
+}
+
+/**
+ * A browser does not reveal a file's folder, and a text replaces an earlier one with the same source.
+ * Files with the same name therefore get numbered folders.
+ */
+function sourceOf(file: File, all: readonly File[]): string {
+  const alike = all.filter(({ name }) => name === file.name);
+  return alike.length > 1 ? `#${alike.indexOf(file) + 1}/${file.name}` : file.name;
 }

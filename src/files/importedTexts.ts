@@ -48,12 +48,18 @@ interface ImportedTexts extends Imported {
    * identified by `RunState.generation` (the count of runs opened).
    */
   readonly generation: number;
+  /** The texts that were imported since a run was last created from them. */
+  readonly fresh: readonly ImportedText[];
+  /** The sources of the open run's texts, which are combined with the fresh ones. */
+  readonly inherited: readonly string[];
 }
 
 const NONE: ImportedTexts = {
   ...combined({ plain: NOTHING, deployments: NO_DEPLOYMENTS }),
   isShown: false,
   generation: -1,
+  fresh: [],
+  inherited: [],
 };
 const importedTextsStore = createStore<ImportedTexts>()(() => NONE);
 
@@ -65,7 +71,7 @@ export function useGathered(): Gathered {
   return useStore(importedTextsStore, shownOf);
 }
 
-function combined({ plain, deployments }: Imported): Omit<ImportedTexts, 'isShown' | 'generation'> {
+function combined({ plain, deployments }: Imported): Imported & Pick<ImportedTexts, 'gathered'> {
   return {
     plain,
     deployments,
@@ -143,14 +149,32 @@ async function withTexts(before: Imported, texts: readonly ImportedText[]): Prom
 export async function importTexts(texts: readonly ImportedText[]): Promise<void> {
   const badLine = texts.find((one) => one.badLine !== undefined)?.badLine;
   if (badLine !== undefined) return notify('nodesLine', 'bad', { ...badLine });
-  const imported = combined(await withTexts(importedBefore(texts), texts));
+  const before = importedBefore(texts);
+  const imported = combined(await withTexts(before, texts));
+  const isKept = (name: string): boolean => texts.every(({ source }) => source !== name);
+  const inherited = before.inherited.filter(isKept);
   if (texts.every(({ nodes }) => nodes !== undefined)) {
-    if (await openNodes(imported.gathered)) keep(imported);
+    if (!(await openNodes(imported.gathered))) return;
+    keep(imported);
+    if (inherited.length > 0) notify('importInherited', 'info', { names: inherited.join(', ') });
     return;
   }
   const { generation } = runStore.getState();
-  importedTextsStore.setState({ ...imported, isShown: true, generation });
+  const fresh = [...before.fresh.filter(({ source }) => isKept(source)), ...texts];
+  importedTextsStore.setState({ ...imported, isShown: true, generation, fresh, inherited });
   openDialog('setup');
+}
+
+/** Returns the sources of the open run's texts that the setup form combines with the new ones. */
+export function useInherited(): readonly string[] {
+  return useStore(importedTextsStore, ({ isShown, inherited }) =>
+    isShown ? inherited : NONE.inherited,
+  );
+}
+
+export async function discardInherited(): Promise<void> {
+  const imported = combined(await withTexts(NONE, importedTextsStore.getState().fresh));
+  importedTextsStore.setState({ ...imported, inherited: [] });
 }
 
 /**
@@ -158,8 +182,9 @@ export async function importTexts(texts: readonly ImportedText[]): Promise<void>
  * texts in the setup form, or the texts from which the open run was created. The latter are left
  * out if the new texts contain only client traffic.
  */
-function importedBefore(texts: readonly ImportedText[]): Imported {
-  const { isShown, generation, ...imported } = importedTextsStore.getState();
+function importedBefore(texts: readonly ImportedText[]): ImportedTexts {
+  const imported = importedTextsStore.getState();
+  const { isShown, generation } = imported;
   const isOfRun = generation === runStore.getState().generation;
   const isTraffic = texts.every(({ traffic }) => traffic !== undefined);
   return isShown || (isOfRun && !isTraffic) ? imported : NONE;
@@ -189,7 +214,8 @@ export function keepGathered(): void {
 
 function keep(imported: ReturnType<typeof combined>): void {
   const { generation } = runStore.getState();
-  importedTextsStore.setState({ ...imported, isShown: false, generation });
+  const inherited = imported.deployments.files.map(({ name }) => name);
+  importedTextsStore.setState({ ...imported, isShown: false, generation, fresh: [], inherited });
   openDialog(null);
 }
 
@@ -222,9 +248,11 @@ export async function importFieldText(field: TextField, text: string): Promise<v
   const deployments = await readImportedFiles(files.filter(({ name }) => name !== field));
   // Discard this result if the user typed more while the text was being parsed.
   if (serial !== lastTyped) return;
-  importedTextsStore.setState(({ plain }) =>
-    combined({ plain: withoutSource(plain, field), deployments }),
-  );
+  importedTextsStore.setState(({ plain, fresh, inherited }) => ({
+    ...combined({ plain: withoutSource(plain, field), deployments }),
+    fresh: fresh.filter(({ source }) => source !== field),
+    inherited: inherited.filter((source) => source !== field),
+  }));
   if (all.length > 0) await importTexts(withSource(all, field, text));
 }
 

@@ -1,7 +1,7 @@
 /** Tests importing deployment descriptions as they appear in tickets and repositories. */
 import { expect } from '@playwright/test';
 import { clusterNodesText } from '../../tools/benchmarks/clusterNodesText.ts';
-import { dropAll, dropFile, openCluster, paste } from './controls.ts';
+import { cardOf, dropAll, dropFile, openCluster, paste, replies, type } from './controls.ts';
 import { test } from './fixtures.ts';
 import { like, t } from './strings.ts';
 
@@ -43,6 +43,42 @@ test('texts of one deployment are dropped and pasted, and each is understood or 
     await dropFile(page, `On Monday the operator wrote:\n${nodes.join('\n')}\n`);
     await expect(page.locator('[data-node]')).toHaveCount(2);
   });
+});
+
+test('files with one name all count, and a later import names them and can leave them out', async ({
+  page,
+}) => {
+  await openCluster(page);
+  const form = page.getByRole('dialog', { name: 'New deployment' });
+  const imported = form.getByRole('region', { name: t('setup.importedTitle') });
+  const inherited = form.getByRole('region', { name: t('setup.inheritedTitle') });
+  const monitor = 'sentinel monitor orders 127.0.0.1 6379 2';
+  await dropAll(
+    page,
+    [5_000, 5_001, 5_002].map((port) => ['sentinel.conf', `port ${port}\n${monitor}\n`]),
+  );
+  await expect(imported).toContainText('127.0.0.1:6379 is A');
+  await expect(inherited).toBeHidden();
+  await form.getByRole('button', { name: t('setup.start'), exact: true }).click();
+  await expect(cardOf(page, 'S3')).toBeVisible();
+  await expect(page.getByRole('combobox', { name: t('console.endpoint') })).toContainText(
+    /:5000.*:5001.*:5002/,
+  );
+
+  await dropAll(page, [
+    ['primary.conf', 'port 6379\nrequirepass secret\n'],
+    ['replica.conf', 'port 6380\nreplicaof 127.0.0.1 6379\nmasterauth secret\n'],
+  ]);
+  await expect(inherited).toContainText('#3/sentinel.conf');
+  await inherited.getByRole('button', { name: t('setup.inheritedRemove') }).click();
+  await expect(imported).not.toContainText('S1');
+  await form.getByRole('button', { name: t('setup.start'), exact: true }).click();
+  await expect(cardOf(page, 'S3')).toBeHidden();
+
+  await expect(replies(page)).toContainText(t('console.loggedIn'));
+  await type(page, 'RESET');
+  await type(page, 'GET foo');
+  await expect(replies(page)).toContainText('NOAUTH');
 });
 
 test('one of two imported deployments is chosen, and a broken file is refused', async ({

@@ -51,6 +51,7 @@ export const chinese: Translated<typeof english> = {
   fileResultsTooLarge: '{{name}} 的大小为 {{size}} MB。结果文件最大为 {{max}} MB。',
   fileTooManyResults: '班级表最多容纳 {{max}} 份结果，因此没有添加这些结果。',
   fileTooLarge: '{{name}} 的大小为 {{size}} MB。命令文件和配置文件最大为 {{max}} MB。',
+  importInherited: '节点列表已与之前导入的内容合并：{{names}}。',
   nodesAssumed:
     '节点列表不含配置，因此按 {{server}} 的默认配置（{{name}} {{value}}）模拟，每个地址对应一台机器。粘贴 redis.conf 可更改配置。',
   file_redis:

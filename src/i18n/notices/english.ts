@@ -59,6 +59,7 @@ export const english = {
     'The class table is limited to {{max}} results, so these results were not added.',
   fileTooLarge:
     '{{name}} is {{size}} MB. Command and configuration files are limited to {{max}} MB.',
+  importInherited: 'The node list was combined with your earlier imports: {{names}}.',
   nodesAssumed:
     'A node list contains no settings, so {{server}} is simulated with its defaults ({{name}} {{value}}) and one machine for each address. Paste a redis.conf to change the settings.',
   file_redis:

@@ -18,6 +18,7 @@ import { canSettle, configOf, formOnServer, rowsOf, type SetupForm } from './set
 import { NETWORK_ROWS, START_ROWS, WORKLOAD_ROWS } from './setupRows.ts';
 import { DeploymentChoice } from './DeploymentChoice.tsx';
 import { ImportedDeployment } from './ImportedDeployment.tsx';
+import { InheritedTexts } from './InheritedTexts.tsx';
 import { ServerField } from './ServerField.tsx';
 import { SupervisorFields } from './SupervisorFields.tsx';
 
@@ -54,6 +55,7 @@ export function SetupParts(props: SetupPartsProps) {
   const setConfig = (config: SetupForm['config']) => onChange({ config });
   return (
     <>
+      <InheritedTexts />
       <DeploymentChoice />
       <TextFeedbackList feedback={gathered.feedback} />
       <ModeChoice form={form} onChange={(chosen) => onChange({ mode: chosen })} />

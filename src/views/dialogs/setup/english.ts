@@ -137,6 +137,9 @@ export const english = {
   noteCold: 'cold start',
   noteSites: '{{sites}} sites',
   importedChoice: 'Deployment ({{deployments}} in these files)',
+  inheritedTitle: 'Earlier imports',
+  inherited: 'The new text is combined with what you imported for the open run: {{names}}.',
+  inheritedRemove: 'Leave them out',
   importedTitle: 'Your deployment',
   assumptions: 'Assumptions',
   introNoDeployment:
