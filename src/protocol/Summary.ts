@@ -26,6 +26,7 @@ import type { StreamView } from './replication/StreamView.ts';
 import type { SentinelView } from './sentinel/SentinelView.ts';
 import type { FailoverBlock } from './Trace.ts';
 import type { Availability } from './Availability.ts';
+import type { Formation } from './Formation.ts';
 import type { HazardSummary } from './Hazard.ts';
 import type { PictureData } from './PictureData.ts';
 import type { LiveSettings } from './LiveSettings.ts';
@@ -49,7 +50,7 @@ export interface NodeSummary {
   readonly machine: number;
   readonly ip: string;
   readonly port: number;
-  /** The node's shard, or -1 for a Sentinel. */
+  /** The node's shard, or -1 for a Sentinel. Only a node that started separately changes its shard. */
   readonly shard: number;
   /**
    * `joining` and `leaving`: an operation has yet to finish adding or removing the node. `removed`:
@@ -374,6 +375,8 @@ export interface RunSummary extends HazardSummary, PictureData {
   /** Traffic on the cluster bus. Absent outside Cluster. */
   readonly bus?: BusTraffic;
   readonly slots?: SlotOwnership;
+  /** Present in a cluster whose nodes all started separately. */
+  readonly formation?: Formation;
   /** Number of open connections of real clients. Absent in a simulation without real clients. */
   readonly externalConnections?: number;
   /** External clients that are failing, waiting or subscribed, most affected first. */

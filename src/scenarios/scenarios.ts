@@ -4,6 +4,7 @@
  */
 import type { CountedSetup, TopologySetup } from '../protocol/CountedSetup.ts';
 import { DEFAULT_SETUP } from '../formats/setup/defaultSetup.ts';
+import { separateTopology } from '../formats/setup/separateNodes.ts';
 
 export const SCENARIOS: readonly CountedSetup[] = [
   DEFAULT_SETUP,
@@ -11,7 +12,7 @@ export const SCENARIOS: readonly CountedSetup[] = [
   variant('noReplicas', { masters: 3, replicasPerMaster: 0 }),
   variant('oneShard', { masters: 1, replicasPerMaster: 2 }),
   variant('twoMasters', { masters: 2, replicasPerMaster: 1 }),
-  variant('strangers', { masters: 3, replicasPerMaster: 1, start: 'strangers' }),
+  variant('strangers', separateTopology(DEFAULT_SETUP.topology)),
   variant('ten', { masters: 10, replicasPerMaster: 2 }),
   variant('fifty', { masters: 50, replicasPerMaster: 3 }),
 ];

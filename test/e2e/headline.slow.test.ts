@@ -12,6 +12,7 @@ import {
   rowOf,
   runUntil,
   waitForClock,
+  type,
 } from './controls.ts';
 import { test } from './fixtures.ts';
 import { A_REPLACED, like, t } from './strings.ts';
@@ -76,7 +77,24 @@ test('three suggestions turn empty nodes into a cluster, and the console shows t
   await headlineBarOf(page).getByRole('button', { name: 'Add replicas' }).click();
 
   await expect(headlineBarOf(page).getByRole('button', { name: 'Kill A' })).toBeVisible();
-  await expect(rowOf(page, 'C/1')).toContainText('replica');
+  await expect(rowOf(page, 'F')).toContainText('replica');
+});
+
+test('after a typed --cluster create, the headline moves on and each command has its reply', async ({
+  page,
+}) => {
+  await openRunning(page);
+  await command(page, 'Scenario: Separate nodes');
+  await expect(headlineOf(page)).toContainText(t('headline.forming_alone'));
+  const addresses = [1, 2, 3, 4, 5, 6].map((host) => `10.0.0.${host}:${6_999 + host}`).join(' ');
+
+  await type(page, `redis-cli --cluster create ${addresses} --cluster-replicas 1`);
+  await type(page, 'yes');
+  await expect(replies(page)).toContainText('All 16384 slots covered');
+  await expect(headlineBarOf(page).getByRole('button', { name: 'Kill A' })).toBeVisible();
+  for (const line of ['set foo bar', 'ping', 'get foo', 'dbsize']) await type(page, line);
+
+  await expect(page.getByTestId('console-card')).toContainText(/set foo bar.*OK.*get foo"bar"/);
 });
 
 test('by keyboard one suggestion leads to the next', async ({ page }) => {

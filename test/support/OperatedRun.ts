@@ -62,7 +62,6 @@ export class OperatedRun extends ObservedRun {
       isScripted: false,
       wasBroken: false,
       wasCut: false,
-      formation: null,
     });
   }
 }

@@ -11,7 +11,7 @@ import { formatHeadline } from '../../src/sentences/headline/headlineWords.ts';
 import type { ObservedRun } from './observedRun.ts';
 
 export function headlineIn({ summary, nodes }: Situation): Headline {
-  const page = { selected: null, isScripted: false, formation: null, wasBroken: true };
+  const page = { selected: null, isScripted: false, wasBroken: true };
   const isCluster = summary.slots !== undefined;
   return chooseHeadline({ summary, nodes, isCluster, ...faultKindIn([], summary), ...page });
 }

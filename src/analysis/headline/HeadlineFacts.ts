@@ -3,9 +3,10 @@
  * suggests.
  */
 import { ProcessState } from '../../protocol/Frame.ts';
+import { pausedInstances } from '../../protocol/ClientsSummary.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
-import type { HeadlineNode } from './headlineNodes.ts';
+import { isUp, type HeadlineNode } from './headlineNodes.ts';
 
 export interface HeadlineFacts {
   readonly summary: Pick<
@@ -32,6 +33,7 @@ export interface HeadlineFacts {
     | 'availability'
     | 'nodes'
     | 'slots'
+    | 'formation'
     | 'exposed'
     | 'hazards'
     | 'lagging'
@@ -50,8 +52,6 @@ export interface HeadlineFacts {
   /** Whether this run has had any fault, and whether it has had a partition. */
   readonly wasBroken: boolean;
   readonly wasCut: boolean;
-  /** The progress of forming a cluster, or null if the run started with a formed cluster. */
-  readonly formation: { readonly haveMet: boolean; readonly wantReplicas: boolean } | null;
 }
 
 /** Whether the deployment is a Cluster or has Sentinels. */
@@ -65,4 +65,13 @@ export function hasAutomaticFailover({ isCluster, nodes }: HeadlineFacts): boole
 /** Whether a node reports cluster_state:ok, or is not part of a Cluster. */
 export function isClusterOkAt({ isCluster, nodes }: HeadlineFacts, node: number): boolean {
   return !isCluster || nodes[node]?.isClusterOk === true;
+}
+
+/** Whether every node is running, and no fault is active. */
+export function isWhole({ nodes, summary }: HeadlineFacts): boolean {
+  const faults =
+    summary.reachability.faults.length +
+    summary.nodeFaults.length +
+    pausedInstances(summary.clients).length;
+  return faults === 0 && nodes.every(({ state }) => isUp(state) || state === ProcessState.removed);
 }

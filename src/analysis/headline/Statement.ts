@@ -17,7 +17,6 @@ import type {
 } from '../../protocol/Summary.ts';
 import type { LinkFault, NodeIndex, NodeFault } from '../../protocol/WorldInput.ts';
 import type { WriteLossReason } from '../../protocol/Writes.ts';
-import type { FormStep } from './formCommands.ts';
 import type { LongFullSync } from './longFullSync.ts';
 import type { MoveStatement } from './moveHeadline.ts';
 import type { RestartNote } from './restartNotes.ts';
@@ -221,10 +220,25 @@ export type WritesStatement =
       readonly evictedKeys?: number;
     };
 
+/** The progress of creating a cluster from separate nodes. */
+export interface FormingStatement {
+  readonly kind: 'forming';
+  readonly stage:
+    | 'alone' // No two nodes know each other.
+    | 'someNodes' // The largest group has `have` of `all` nodes.
+    | 'noSlots' // `all` nodes are in one group, and no slot has an owner.
+    | 'someSlots' // `have` of `all` slots have an owner.
+    | 'allSlots' // `have` of the group's `all` nodes report cluster_state:ok.
+    | 'noReplicas'; // Every shard is available, and every node is a master.
+  readonly have: number;
+  readonly all: number;
+}
+
 /** Work that an operator or a supervisor has started. */
 export type ActivityStatement =
-  /** `step` is the next step of forming a cluster. */
-  | { readonly kind: 'forming'; readonly step: FormStep }
+  | FormingStatement
+  /** `node` is trying to meet an address at which there is no node. */
+  | { readonly kind: 'strayMeet'; readonly node: NodeIndex; readonly address: string }
   | MoveStatement
   /** The progress of a rollout. */
   | { readonly kind: 'rollout'; readonly rollout: RolloutReport }

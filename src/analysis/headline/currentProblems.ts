@@ -81,7 +81,6 @@ export function factsOfSituation(situation: Situation): HeadlineFacts {
     isCluster: summary.slots !== undefined,
     isScripted: false,
     selected: null,
-    formation: null,
   };
 }
 

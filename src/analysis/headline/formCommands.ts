@@ -3,9 +3,11 @@
  * uses.
  */
 import { SLOT_COUNT } from '../../base/slotCount.ts';
-import type { TopologySetup } from '../../protocol/CountedSetup.ts';
-import type { NodeSummary } from '../../protocol/Summary.ts';
+import type { Formation } from '../../protocol/Formation.ts';
+import type { SlotRange } from '../../protocol/SlotOwnership.ts';
+import type { NodeSummary, RunSummary } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
+import type { HeadlineNode } from './headlineNodes.ts';
 
 export const FORM_STEPS = ['meet', 'slots', 'replicas'] as const;
 export type FormStep = (typeof FORM_STEPS)[number];
@@ -15,37 +17,73 @@ export interface FormCommand {
   readonly line: string;
 }
 
+interface FormingCluster {
+  readonly summary: Pick<RunSummary, 'nodes' | 'formation' | 'slots'>;
+  readonly nodes: readonly HeadlineNode[];
+}
+
+/** The fewest masters with which a failover can get a majority. */
+const MASTERS_MIN = 3;
+
 /**
- * Returns the commands for one step of forming a cluster. `cards` must list the masters first, then
- * each master's first replica, then each master's second replica.
+ * Returns the commands that complete one step. They leave out what an operator has already done.
+ *
+ * @param shards the number of masters that the setup asks for, or 0 if it leaves that open
  */
 export function formCommands(
   step: FormStep,
-  cards: readonly Pick<NodeSummary, 'id' | 'ip' | 'port'>[],
-  { masters, replicasPerMaster }: Pick<TopologySetup, 'masters' | 'replicasPerMaster'>,
+  { summary, nodes }: FormingCluster,
+  shards: number,
 ): readonly FormCommand[] {
-  const nodes = [...cards.keys()];
-  const [first] = cards;
-  if (first === undefined) return [];
+  const { formation, slots } = summary;
+  if (formation === undefined) return [];
+  const masters = formation.members.filter((node) => nodes[node]?.isMaster);
   switch (step) {
     case 'meet':
-      // Set the config epochs before CLUSTER MEET, because an epoch can be set only while a node
-      // knows no other nodes. Giving each node a distinct epoch avoids epoch collisions.
-      return [
-        ...nodes.map((node) => ({ node, line: `CLUSTER SET-CONFIG-EPOCH ${node + 1}` })),
-        ...nodes.slice(1).map((node) => ({ node, line: `CLUSTER MEET ${first.ip} ${first.port}` })),
-      ];
+      return meetCommands(formation, summary.nodes);
     case 'slots':
-      return nodes.slice(0, masters).map((node) => ({
-        node,
-        line: `CLUSTER ADDSLOTSRANGE ${edge(node, masters)} ${edge(node + 1, masters) - 1}`,
-      }));
-    case 'replicas':
-      return nodes.slice(masters, masters * (1 + replicasPerMaster)).map((node) => ({
-        node,
-        line: `CLUSTER REPLICATE ${cards[node % masters]?.id}`,
-      }));
+      return slotCommands(masters.slice(0, shards || MASTERS_MIN), slots?.ranges ?? []);
+    case 'replicas': {
+      const owners = masters.filter((node) => nodes[node]?.slots !== 0);
+      const idOf = (at: number): string =>
+        summary.nodes[owners[at % owners.length] ?? -1]?.id ?? '';
+      return masters
+        .filter((node) => !owners.includes(node))
+        .map((node, at) => ({ node, line: `CLUSTER REPLICATE ${idOf(at)}` }));
+    }
   }
+}
+
+/**
+ * Distinct config epochs avoid epoch collisions. They come first, because an epoch can be set only
+ * while a node knows no other node.
+ */
+function meetCommands(
+  { members, outsiders }: Formation,
+  nodes: readonly NodeSummary[],
+): readonly FormCommand[] {
+  const { ip, port } = nodes[members[0] ?? -1] ?? {};
+  const alone = members.length > 1 ? [] : [...members, ...outsiders];
+  return [
+    ...alone.map((node) => ({ node, line: `CLUSTER SET-CONFIG-EPOCH ${node + 1}` })),
+    ...outsiders.map((node) => ({ node, line: `CLUSTER MEET ${ip} ${port}` })),
+  ];
+}
+
+/** Gives each master the unassigned slots of its even share. */
+function slotCommands(
+  masters: readonly NodeIndex[],
+  ranges: readonly SlotRange[],
+): readonly FormCommand[] {
+  const unassigned = ranges.filter(({ owner }) => owner < 0);
+  return masters.flatMap((node, at) => {
+    const bounds = unassigned.flatMap((range) => {
+      const first = Math.max(range.first, edge(at, masters.length));
+      const last = Math.min(range.last, edge(at + 1, masters.length) - 1);
+      return first <= last ? [first, last] : [];
+    });
+    return bounds.length === 0 ? [] : { node, line: `CLUSTER ADDSLOTSRANGE ${bounds.join(' ')}` };
+  });
 }
 
 /** Returns a master's first slot when the slots are divided evenly. */

@@ -9,9 +9,8 @@ import { isObstacle } from '../../protocol/failover/Obstacle.ts';
 import { failoverToReport } from './currentFailover.ts';
 import { downtimeOf, type Downtime } from './downtime.ts';
 import { explainOutage } from './explainOutage.ts';
-import type { FormStep } from './formCommands.ts';
+import { formingHeadline } from './formingHeadline.ts';
 import type { HeadlineFacts } from './HeadlineFacts.ts';
-import { isOut } from './headlineNodes.ts';
 import { describeLatestIncident } from './latestIncident.ts';
 import { outageStatement } from './outageStatement.ts';
 import { describePendingFailover, pendingFailovers } from './pendingFailover.ts';
@@ -54,13 +53,13 @@ const OWN_LIMITS: ReadonlySet<OutageReason> = new Set([
 
 export function chooseHeadline(facts: HeadlineFacts): Headline {
   const { summary, nodes } = facts;
-  const step = summary.failovers.length === 0 ? nextFormStep(facts) : null;
-  if (step !== null) return formingHeadline(step, facts);
+  const statements = withoutRepeatedReason(chooseStatements(facts));
   const failover = failoverToReport(summary.failovers, nodes);
   return {
     ...NO_HEADLINE,
-    ...withoutRepeatedReason(chooseStatements(facts)),
+    ...statements,
     offers: chooseSuggestions(facts, failover),
+    ...formingHeadline(facts, statements?.lead),
     failover,
     rollout: reportRollout(facts),
     hazards: summary.hazards ?? [],
@@ -120,22 +119,4 @@ function describeStartup(facts: HeadlineFacts, downtime: Downtime): StatementPai
   const isHeldUp = downtime.reason === 'noOwner' || pendingFailovers(facts.summary).length > 0;
   const support = isHeldUp ? explainOutage(facts, downtime) : null;
   return { lead: { kind: 'starting', access: downtime.access }, support };
-}
-
-/**
- * CLUSTER REPLICATE fails until a node has learned of its master through gossip, so check whether
- * it is too early for that step. Once a node sees all slots as served, it knows all masters.
- */
-function formingHeadline(step: FormStep, { nodes }: HeadlineFacts): Headline {
-  const isEarly =
-    step === 'replicas' && nodes.some(({ state, isClusterOk }) => !isOut(state) && !isClusterOk);
-  const offers = isEarly ? [] : [{ action: step, node: -1 }];
-  return { ...NO_HEADLINE, lead: { kind: 'forming', step }, offers };
-}
-
-function nextFormStep({ formation, nodes }: HeadlineFacts): FormStep | null {
-  if (formation === null) return null;
-  if (!formation.haveMet) return 'meet';
-  if (nodes.every(({ slots }) => slots === 0)) return 'slots';
-  return formation.wantReplicas && nodes.every(({ isMaster }) => isMaster) ? 'replicas' : null;
 }

@@ -1,11 +1,9 @@
 /** Describes a deployment whose shards are all available, by the outcome of its latest incident. */
 import { SECOND_US } from '../../base/timeUnits.ts';
-import { ProcessState } from '../../protocol/Frame.ts';
 import { lengthUs, longestOutage, outagesOf } from '../outcome.ts';
 import { failoverIncidents } from './failoverIncidents.ts';
 import { faultIncidents } from './faultIncidents.ts';
-import type { HeadlineFacts } from './HeadlineFacts.ts';
-import { isUp } from './headlineNodes.ts';
+import { isWhole, type HeadlineFacts } from './HeadlineFacts.ts';
 import type { Incident } from './Incident.ts';
 import { longFullSync } from './longFullSync.ts';
 import { operationIncidents } from './operationIncidents.ts';
@@ -22,7 +20,6 @@ import { noLossStatement, unsafeWritesStatement } from './writesStatement.ts';
 import { stallDuring } from './loadStatements.ts';
 import type { LoadProblem } from '../../protocol/Load.ts';
 import { listPendingOperations } from './operationReport.ts';
-import { pausedInstances } from '../../protocol/ClientsSummary.ts';
 
 /** A lasting problem has no known start, so it becomes the lead once the latest incident is this old. */
 const RECENT_US = 15 * SECOND_US;
@@ -133,12 +130,4 @@ function laterRepair(facts: HeadlineFacts, afterUs: number): Incident | null {
 function allUp(facts: HeadlineFacts): Statement | null {
   const isSafe = facts.wasBroken && isWhole(facts) && !hasUnsafeState(facts.summary);
   return isSafe ? { kind: 'allUp' } : null;
-}
-
-function isWhole({ nodes, summary }: HeadlineFacts): boolean {
-  const faults =
-    summary.reachability.faults.length +
-    summary.nodeFaults.length +
-    pausedInstances(summary.clients).length;
-  return faults === 0 && nodes.every(({ state }) => isUp(state) || state === ProcessState.removed);
 }

@@ -2,33 +2,67 @@
 import {
   findNextMove,
   type OpenSlot,
-  type OperatorView,
   type SlotMove,
+  type SlotTransfer,
 } from '../../protocol/SlotMigration.ts';
+import type { RunSummary } from '../../protocol/Summary.ts';
 
 export interface MoveStatement {
-  readonly kind: 'moving' | 'leftOpen';
+  /** `moving` is the work of a job, and `slotOpen` that of typed commands or of a real client. */
+  readonly kind: 'moving' | 'slotOpen' | 'leftOpen';
   readonly move: SlotMove;
 }
+
+type Jobs = Pick<RunSummary, 'operators' | 'operations'>;
 
 /**
  * Returns the statement about a slot migration, or null if no slot is open and no migration is
  * running.
  */
 export function migrationStatement(
-  operators: readonly OperatorView[],
-  openSlots: readonly OpenSlot[],
+  summary: Jobs & Pick<RunSummary, 'openSlots'>,
 ): MoveStatement | null {
+  const { operators, openSlots } = summary;
   const atWork = operators.findLast(({ state }) => state !== 'ended');
   if (atWork !== undefined) {
     const move = findNextMove(atWork.transfers, atWork.done);
     return move && { kind: 'moving', move };
   }
-  for (const open of openSlots) {
+  const all = openSlots.flatMap((open): MoveStatement[] => {
     const move = moveOf(open);
-    if (move !== null) return { kind: 'leftOpen', move };
+    return move ? [{ kind: isInterrupted(open, summary) ? 'leftOpen' : 'slotOpen', move }] : [];
+  });
+  return all.find(({ kind }) => kind === 'leftOpen') ?? all[0] ?? null;
+}
+
+/**
+ * Whether the job that opened a slot has ended, or one of its two masters no longer takes part.
+ * Otherwise an operator is migrating the slot command by command.
+ */
+export function isInterrupted(open: OpenSlot, { operators, operations = [] }: Jobs): boolean {
+  const move = moveOf(open);
+  const takesPart = (node: number): boolean => open.sides.some((side) => side.node === node);
+  if (move === null || !takesPart(move.source) || !takesPart(move.target)) return true;
+  return (
+    operators.some(
+      ({ state, transfers, done }) => state === 'ended' && placeOf(move, transfers) <= done,
+    ) ||
+    operations.some(
+      ({ leftOpen, transfers }) =>
+        leftOpen.includes(move.slot) && Number.isFinite(placeOf(move, transfers)),
+    )
+  );
+}
+
+/** The number of slots that a job moves before this one, or Infinity if it does not make this move. */
+function placeOf({ slot, source, target }: SlotMove, transfers: readonly SlotTransfer[]): number {
+  let before = 0;
+  for (const one of transfers) {
+    const isSame = one.source === source && one.target === target;
+    if (isSame && slot >= one.first && slot <= one.last) return before + slot - one.first;
+    before += one.last - one.first + 1;
   }
-  return null;
+  return Infinity;
 }
 
 /** Returns the source and target of an open slot, or null if no node records them any more. */

@@ -9,9 +9,9 @@ import type { Statement } from './Statement.ts';
 
 /** Work that is still running has the present as its time, so it precedes every finished incident. */
 export function operationIncidents(facts: HeadlineFacts): readonly Incident[] {
-  const { operators, openSlots, mergers, recent, nowUs } = facts.summary;
+  const { mergers, recent, nowUs } = facts.summary;
   const rollout = reportRollout(facts);
-  const move = migrationStatement(operators, openSlots);
+  const move = migrationStatement(facts.summary);
   return [
     ...reportOperation(facts),
     ...(rollout === null ? [] : [rolloutIncident(facts, rollout)]),

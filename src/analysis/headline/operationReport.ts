@@ -30,7 +30,7 @@ export function listUnfinishedOperations(summary: Operations): readonly Operatio
 
 export function reportOperation({ summary }: HeadlineFacts): readonly Incident[] {
   const view = findLatestOperation(summary);
-  if (view === undefined) return [];
+  if (view === undefined || isSuperseded(view, summary)) return [];
   const atUs = view.endedAtUs < 0 ? summary.nowUs : view.endedAtUs;
   const sinceUs = view.startedAtUs < 0 ? atUs : view.startedAtUs;
   const incident = { lead: { kind: 'operation', view }, atUs, sinceUs } as const;
@@ -45,4 +45,15 @@ export function reportOperation({ summary }: HeadlineFacts): readonly Incident[]
       detail: { kind: 'operationClients', view, outageUs: outage ? lengthUs(outage) : 0 },
     },
   ];
+}
+
+/** A job that was typed after an operation has moved slots, so the operation's result is outdated. */
+function isSuperseded(
+  { endedAtUs }: OperationView,
+  { operators }: Pick<RunSummary, 'operators'>,
+): boolean {
+  return (
+    endedAtUs >= 0 &&
+    operators.some(({ startedAtUs, transfers }) => startedAtUs > endedAtUs && transfers.length > 0)
+  );
 }

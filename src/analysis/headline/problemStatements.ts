@@ -26,14 +26,14 @@ export function clusterWideProblem({ summary }: HeadlineFacts): Statement | null
 
 /** Returns a problem that affects clients or replication now, or null if there is none. */
 export function activeProblem(facts: HeadlineFacts): Statement | null {
-  const { causes, operators, openSlots } = facts.summary;
+  const { causes } = facts.summary;
   // Every shard is available here, so a node that rejects writes is not one that clients need.
   const cause = causes.find(({ stops }) => stops !== 'write' && stops !== 'handover');
   // An operation reports its own migration.
   if (cause === undefined)
     return listPendingOperations(facts.summary).length > 0
       ? null
-      : migrationStatement(operators, openSlots);
+      : migrationStatement(facts.summary);
   // A version warning describes the same problem more precisely.
   const warning = versionWarnings(facts).find(({ id, nodes }) =>
     id === 'invalidAddresses'
@@ -71,8 +71,8 @@ export function greatestDanger({ summary }: HeadlineFacts): Statement | null {
 }
 
 /** Reports a master that joined a running cluster and has no slots yet. */
-export function slotlessMaster({ nodes, isCluster, formation }: HeadlineFacts): Statement | null {
-  if (!isCluster || formation !== null) return null;
+export function slotlessMaster({ nodes, isCluster }: HeadlineFacts): Statement | null {
+  if (!isCluster) return null;
   const node = nodes.findIndex((one) => isMasterUp(one) && one.slots === 0);
   return node < 0 ? null : { kind: 'slotless', node };
 }

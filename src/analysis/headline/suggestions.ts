@@ -48,7 +48,7 @@ export function chooseSuggestions(
     facts.summary.ledger.lost > 0 ? [{ action: 'why', node: -1 }] : [];
   const isInProgress = failover?.outcome === 'running' && !isStuck(failover);
   if (facts.isScripted || isInProgress) return why;
-  const move = migrationStatement(facts.summary.operators, facts.summary.openSlots);
+  const move = migrationStatement(facts.summary);
   // Suggest no fault during an operation or a slot migration, so that the user can watch it. For a slot that is
   // stuck in migration, suggest opening the panel that repairs it.
   const [operation] = listPendingOperations(facts.summary);

@@ -134,12 +134,12 @@ export function currentShardOf({ nodes }: AvailabilityState, node: number): numb
   return nodes[node]?.shard ?? -1;
 }
 
-export function startedShard(): ShardRecord {
+export function startedShard(atUs = 0): ShardRecord {
   return {
     open: null,
-    availableSinceUs: 0,
-    unavailableSinceUs: 0,
-    startupEndUs: 0,
+    availableSinceUs: atUs,
+    unavailableSinceUs: atUs,
+    startupEndUs: atUs,
     graceEndUs: 0,
     startupPhases: [],
   };

@@ -3,11 +3,13 @@ import type { NodeSummary, ShardSummary } from '../../protocol/Summary.ts';
 import { nodeId } from '../cluster/nodeTable/BusTable.ts';
 import type { World } from '../kernel/World.ts';
 import { columnAt } from '../topology/identity.ts';
+import { listShownShards } from '../topology/shownShard.ts';
 import { listChangingMembers } from './operationViews.ts';
 
 export function nodeSummaries(world: World): readonly NodeSummary[] {
   const changing = listChangingMembers(world);
-  return world.shared.processes.map(({ kind, shard }, index) => {
+  const shards = listShownShards(world);
+  return world.shared.processes.map(({ kind }, index) => {
     const process = world.processes[index];
     const membership = process?.isRemoved ? 'removed' : changing.get(index);
     return {
@@ -18,21 +20,22 @@ export function nodeSummaries(world: World): readonly NodeSummary[] {
       machine: process?.host ?? -1,
       ip: world.hosts[process?.host ?? -1]?.ip ?? '',
       port: process?.port ?? 0,
-      shard,
+      shard: shards[index] ?? -1,
       ...(membership && { membership }),
     };
   });
 }
 
-/** The shards of the initial layout. A node that belongs to no shard forms a shard of its own. */
+/**
+ * The shards of the initial layout, each named after its first node. A node that belongs to no shard
+ * forms a shard of its own, which is empty once that node is listed under another.
+ */
 export function shardSummaries(world: World): readonly ShardSummary[] {
-  const nodes: number[][] = [];
-  world.shared.processes.forEach(({ shard }, index) => {
-    if (shard >= 0) (nodes[shard] ??= []).push(index);
+  const shards: { index: number; letter: string; nodes: number[] }[] = [];
+  world.shared.processes.forEach(({ shard }, node) => {
+    if (shard >= 0)
+      shards[shard] ??= { index: shard, letter: world.processes[node]?.name ?? '', nodes: [] };
   });
-  return nodes.map((members, index) => ({
-    index,
-    letter: world.processes[members[0] ?? -1]?.name ?? '',
-    nodes: members,
-  }));
+  listShownShards(world).forEach((shard, node) => shards[shard]?.nodes.push(node));
+  return shards;
 }

@@ -27,10 +27,12 @@ import { exposedMasters } from './failover/exposedMasters.ts';
 import { failoverPhases } from './failover/failoverPhases.ts';
 import type { FailoverCase } from './failover/FailoverCase.ts';
 import { FailoverCases } from './failover/failoverCases.ts';
+import { formationOf } from './formationOf.ts';
 import { hazardsOf } from './causes/hazards.ts';
 import { liveSettings } from './liveSettings.ts';
 import { listManualFailovers } from './failover/manualFailovers.ts';
 import { ownCell } from '../topology/identity.ts';
+import { listShownShards } from '../topology/shownShard.ts';
 import { lastMerger } from './causes/mergers.ts';
 import { namedMasters } from './failover/namedMasters.ts';
 import { programGroups } from './programGroups.ts';
@@ -129,6 +131,7 @@ export function summarize(world: World, trace: TracePast | readonly TraceEvent[]
     clients: summarizeClients(world),
     availability: availabilityOf(world),
     ...(slots !== undefined && { bus: busTraffic(world), slots }),
+    ...formationOf(world),
     ...hazardsOf(world, slots, named),
     ...(world.outside !== null && { externalConnections: world.outside.conns.size }),
     programs: programGroups(world, named, cases.list.length > 0 || isWatched),
@@ -188,16 +191,17 @@ function allFailovers(
 
 function casesOf(world: World, past: TracePast): FailoverCases {
   const { processes, setup } = world.shared;
+  const shardOf = listShownShards(world);
   const begin = (): FailoverCases => {
     const nodes = [...processes.keys()];
     return new FailoverCases(
-      { shardOf: processes.map(({ shard }) => shard), machineOf: listMachines(world) },
+      { shardOf, machineOf: listMachines(world) },
       nodes.filter((node) => ownsFirstSlots(processes[node])),
       (seq) => past.bySeq(seq),
       nodes.slice(setup.processes.length),
     );
   };
-  return readTrace(past, 'failovers', world.traceSeq, String(processes.length), begin);
+  return readTrace(past, 'failovers', world.traceSeq, shardOf.join(), begin);
 }
 
 function failoversOf(

@@ -12,14 +12,14 @@ const MET: Claim = {
 export const FORMING_A_CLUSTER: Lesson = {
   name: 'strangers',
   title: { en: 'How do six nodes form a cluster?', zh: '六个节点怎样组成集群？' },
-  world: { unjoined: true, workload: { clients: 0 } },
+  world: { unjoined: true, replicas: 0, emptyNodes: 3, workload: { clients: 0 } },
   script: [
     '3 A> CLUSTER SET-CONFIG-EPOCH 1',
     '3 B> CLUSTER SET-CONFIG-EPOCH 2',
     '3 C> CLUSTER SET-CONFIG-EPOCH 3',
-    '3 A/1> CLUSTER SET-CONFIG-EPOCH 4',
-    '3 B/1> CLUSTER SET-CONFIG-EPOCH 5',
-    '3 C/1> CLUSTER SET-CONFIG-EPOCH 6',
+    '3 D> CLUSTER SET-CONFIG-EPOCH 4',
+    '3 E> CLUSTER SET-CONFIG-EPOCH 5',
+    '3 F> CLUSTER SET-CONFIG-EPOCH 6',
   ],
   opensAtS: 3.1,
   steps: [
@@ -55,9 +55,9 @@ export const FORMING_A_CLUSTER: Lesson = {
           commands: [
             'B> CLUSTER MEET 10.0.0.1 7000',
             'C> CLUSTER MEET 10.0.0.1 7000',
-            'A/1> CLUSTER MEET 10.0.0.1 7000',
-            'B/1> CLUSTER MEET 10.0.0.1 7000',
-            'C/1> CLUSTER MEET 10.0.0.1 7000',
+            'D> CLUSTER MEET 10.0.0.1 7000',
+            'E> CLUSTER MEET 10.0.0.1 7000',
+            'F> CLUSTER MEET 10.0.0.1 7000',
           ],
           solves: true,
         },

@@ -2,6 +2,7 @@
 import type { RestartNote } from '../../analysis/headline/restartNotes.ts';
 import type { RolloutOutages, RolloutReport } from '../../analysis/headline/rolloutReport.ts';
 import type { ActivityStatement } from '../../analysis/headline/Statement.ts';
+import { formatInteger } from '../../charts/formatQuantity.ts';
 import { formatCountdown, formatDuration } from '../../charts/time/formatTime.ts';
 import type { T } from '../../i18n/translate.ts';
 import { SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
@@ -12,9 +13,15 @@ import { withReason } from './withClause.ts';
 export function describeActivity(statement: ActivityStatement, cast: Cast, t: T): string {
   const { nameOf } = cast;
   switch (statement.kind) {
-    case 'forming':
-      return t(`headline.forming_${statement.step}`);
+    case 'forming': {
+      const { stage, have, all } = statement;
+      const counts = { have: formatInteger(have), all: formatInteger(all), count: all };
+      return t(`headline.forming_${stage}`, counts);
+    }
+    case 'strayMeet':
+      return t('headline.strayMeet', { name: nameOf(statement.node), address: statement.address });
     case 'moving':
+    case 'slotOpen':
     case 'leftOpen': {
       const { source, target, slot } = statement.move;
       const ends = { source: nameOf(source), target: nameOf(target) };

@@ -73,12 +73,20 @@ export const outcomeEnglish = {
   loss_replicaWrite: 'a writable replica does not replicate its own writes',
   loss_rejectedSnapshot: 'the promoted replica could not load its master’s snapshot',
   loss_skippedByReplica: 'the promoted replica had rejected the replicated commands',
-  forming_meet: 'These nodes have not joined a cluster, so each knows only itself.',
-  forming_slots: 'The nodes are discovering each other by gossip, but no slots are assigned yet.',
-  forming_replicas: 'The slots are assigned, but no master has a replica yet.',
+  forming_alone: 'These nodes have not joined a cluster, so each knows only itself.',
+  forming_someNodes: 'Cluster creation is in progress: {{have}} of {{all}} nodes have joined.',
+  forming_noSlots_one: 'No slots are assigned yet.',
+  forming_noSlots_other: 'The nodes have joined one cluster, but no slots are assigned yet.',
+  forming_someSlots: 'Slot assignment is in progress, with an owner for {{have}} of {{all}} slots.',
+  forming_allSlots: 'All slots are assigned, but not every node reports cluster_state:ok yet.',
+  forming_noReplicas: 'All slots are assigned, but no master has a replica yet.',
+  strayMeet: '{{name}} is trying to meet {{address}}, but no simulated node has that address.',
   moving:
     '{{source}} is migrating slots to {{target}}, and redirects requests for keys that have moved (ASK).',
   movingShort: '{{source}} is migrating slots to {{target}}.',
+  slotOpen:
+    'The migration of slot {{slot}} from {{source}} to {{target}} is in progress, so its keys may be on both nodes.',
+  slotOpenShort: 'The migration of slot {{slot}} from {{source}} to {{target}} is in progress.',
   leftOpen:
     'Slot {{slot}} is stuck in migration from {{source}} to {{target}}, so its keys may be on both nodes.',
   leftOpenShort: 'Slot {{slot}} is stuck in migration from {{source}} to {{target}}.',

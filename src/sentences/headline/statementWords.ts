@@ -44,7 +44,9 @@ export function formatStatement(statement: Statement, cast: Cast, t: T): string 
     case 'noLoss':
       return describeWrites(statement, t);
     case 'forming':
+    case 'strayMeet':
     case 'moving':
+    case 'slotOpen':
     case 'leftOpen':
     case 'rollout':
     case 'rolloutWait':

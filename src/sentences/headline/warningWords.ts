@@ -26,10 +26,11 @@ const CAUSE_KEYS = {
   handover: 'handoverTimedOut',
 } as const;
 
-function keyOf({ id, stops, have, need }: ActiveCause) {
+function keyOf({ id, stops, have, need, master }: ActiveCause) {
   // If the response time exceeds down-after-milliseconds, a Sentinel always times out. If it is
   // below that value, the Sentinel times out only occasionally, when it happens to be reconnecting.
   if (id === 'downAfterTooShort' && have <= need) return 'timeoutTooShort';
+  if (stops === 'sync' && master < 0) return 'cannotSync';
   return id === 'clientsPaused' ? 'blocksWrites' : CAUSE_KEYS[stops];
 }
 

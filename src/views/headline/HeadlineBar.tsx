@@ -259,6 +259,7 @@ function useIntro({ isUntouched, lead }: PageHeadline): string | null {
       : t('headline.introOn', { server: SERVER_LABELS[server] });
   const plain = isSingle ? 'headline.introSingle' : 'headline.introAlone';
   const alone = isWatched ? 'headline.introWatched' : plain;
-  const general = isScripted ? t('headline.introRecorded') : isCluster ? cluster : t(alone);
-  return translateCode(`headline.intro_${scenario}`, {}, general);
+  if (!isScripted) return isCluster ? cluster : t(alone);
+  // A scenario announces its fault, which a new branch of the run no longer has.
+  return translateCode(`headline.intro_${scenario}`, {}, t('headline.introRecorded'));
 }

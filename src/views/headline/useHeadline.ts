@@ -1,12 +1,10 @@
 import type { TimedInput, WorldInput } from '../../protocol/WorldInput.ts';
-import { topologyOf } from '../../formats/setup/countSetup.ts';
 import { useT } from '../../i18n/useT.ts';
 import { factsOfNow, useNodeFacts } from '../../store/nodeFacts.ts';
 import { pickInputs } from '../../store/pickInputs.ts';
 import { isClusterRun, runStore, useRun, type RunState } from '../../store/run.ts';
 import { selectionStore, useSelection } from '../../store/selection.ts';
 import { NO_HEADLINE, chooseHeadline, type Headline } from '../../analysis/headline/headline.ts';
-import type { HeadlineFacts } from '../../analysis/headline/HeadlineFacts.ts';
 import { isBreaking, faultKindIn } from '../../analysis/headline/faultKindIn.ts';
 import { formatHeadline, withoutMeasurements } from '../../sentences/headline/headlineWords.ts';
 import { currentCast } from './cast.ts';
@@ -55,48 +53,16 @@ export function headlineNow(): PageHeadline {
   const nodes = factsOfNow();
   const selected = selectionStore.getState().node;
   const { given, hasMore } = faultsApplied(run);
-  const formation = formingStateOf(run);
-  const key = [summary, nodes, selected, given.length, hasMore, formation?.haveMet, run.setup];
+  const key = [summary, nodes, selected, given.length, hasMore, run.setup];
   if (latest?.key.every((part, at) => part === key[at]) === true) return latest.headline;
   const faultKind = faultKindIn(given, summary);
-  const facts = { summary, nodes, selected, isCluster: isClusterRun(run), formation };
+  const facts = { summary, nodes, selected, isCluster: isClusterRun(run) };
   const chosen = chooseHeadline({ ...facts, isScripted: hasMore, ...faultKind });
   latest = { key, headline: { ...chosen, isUntouched: !faultKind.wasBroken } };
   return latest.headline;
 }
 
 const EMPTY_HEADLINE: PageHeadline = { ...NO_HEADLINE, isUntouched: false };
-
-/**
- * Caches each setup's node counts, because counting a thousand nodes on every status update is too
- * slow.
- */
-const topologies = new WeakMap<object, ReturnType<typeof topologyOf>>();
-
-/**
- * Returns the progress of creating a cluster from separate nodes. It is null when the simulation
- * serves real clients, because those clients create the cluster themselves.
- */
-function formingStateOf({
-  setup,
-  isLive,
-  branches,
-  transport,
-}: RunState): HeadlineFacts['formation'] {
-  if (isLive || setup === null) return null;
-  const topology = topologies.get(setup) ?? topologyOf(setup);
-  topologies.set(setup, topology);
-  const { start, replicasPerMaster } = topology;
-  if (start !== 'strangers') return null;
-  const inputs = branches.find(({ id }) => id === transport.branch)?.inputs ?? [];
-  const haveMet = inputs.some(
-    ({ atUs, input }) =>
-      atUs <= transport.nowUs &&
-      input.type === 'console.command' &&
-      input.argv[1]?.toLowerCase() === 'meet',
-  );
-  return { haveMet, wantReplicas: replicasPerMaster > 0 };
-}
 
 const NO_INPUTS: readonly TimedInput[] = [];
 const faultsAmong = pickInputs(isBreaking);

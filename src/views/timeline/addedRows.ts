@@ -21,7 +21,7 @@ import {
   type LaneRow,
   type LaneSpan,
 } from './failover/laneRows.ts';
-import { shardRow } from './failover/requestRows.ts';
+import { listShardLanes, shardRow } from './failover/requestRows.ts';
 import { serviceLabels } from '../shared/labels/serviceWords.ts';
 import { emptyModel, FollowedModel } from '../shared/runData/FollowedModel.ts';
 import { electionSpans, flagRows } from './nodeActivity.ts';
@@ -188,7 +188,7 @@ function shardRows(facts: LaneFacts): readonly LaneRow[] {
   const { model, summary } = facts;
   if (model.shards.length < 2 || isLargeCluster(summary.nodes.length)) return [];
   const initial = runStore.getState().setup?.shards ?? 0;
-  return model.shards.map((lane) =>
+  return listShardLanes(facts).map((lane) =>
     shardRow(facts, lane, lane.shard < initial ? 0 : lane.firstSlotsUs),
   );
 }

@@ -24,28 +24,32 @@ const OPEN = {
   ],
 } as unknown as OpenSlot;
 
+function statementOf(operators: readonly OperatorView[], openSlots: readonly OpenSlot[]) {
+  return migrationStatement({ operators, openSlots });
+}
+
 test('reports the source and target of the next slot migration', () => {
-  expect(migrationStatement([PROGRAM], [OPEN])).toEqual({
+  expect(statementOf([PROGRAM], [OPEN])).toEqual({
     kind: 'moving',
     move: { source: 2, target: 4, slot: 6_000 },
   });
-  expect(migrationStatement([{ ...PROGRAM, done: 20 }], [])).toBeNull();
+  expect(statementOf([{ ...PROGRAM, done: 20 }], [])).toBeNull();
 });
 
 test('reports the source and target of a slot that redis-cli left open', () => {
   const ended = { ...PROGRAM, state: 'ended' } as const;
 
-  expect(migrationStatement([ended], [OPEN])).toEqual({
+  expect(statementOf([ended], [OPEN])).toEqual({
     kind: 'leftOpen',
     move: { source: 2, target: 4, slot: 6_003 },
   });
-  expect(migrationStatement([ended], [])).toBeNull();
+  expect(statementOf([ended], [])).toBeNull();
 });
 
 test('reports the later of two jobs, at its current slot', () => {
   const transfers = [{ first: 20, last: 29, source: 1, target: 4 }];
 
-  expect(migrationStatement([PROGRAM, { ...PROGRAM, transfers, done: 4 }], [])?.move).toEqual({
+  expect(statementOf([PROGRAM, { ...PROGRAM, transfers, done: 4 }], [])?.move).toEqual({
     source: 1,
     target: 4,
     slot: 24,
@@ -56,5 +60,18 @@ test('takes the target of an open slot from the side that knows its peer', () =>
   const sides = [{ ...SIDE, node: 2, state: 'migrating', other: -1 }, ...OPEN.sides];
   const open = { ...OPEN, sides } as OpenSlot;
 
-  expect(migrationStatement([], [open])?.move).toEqual({ source: 2, target: 4, slot: 6_003 });
+  expect(statementOf([], [open])?.move).toEqual({ source: 2, target: 4, slot: 6_003 });
+});
+
+test.each<[string, Partial<OperatorView> | null, string]>([
+  ['no job has run', null, 'slotOpen'],
+  ['a job ended before it reached the slot', { done: 10 }, 'slotOpen'],
+  ['a job moved other slots', { transfers: [] }, 'slotOpen'],
+  ['a job ended at the slot', { done: 13 }, 'leftOpen'],
+  ['a job ended when only the target had taken the slot', { done: 14 }, 'leftOpen'],
+])('a slot that both masters have open, if %s', (_, job, kind) => {
+  const sides = [{ ...SIDE, node: 2, state: 'migrating', other: 4 }, ...OPEN.sides];
+  const jobs = job === null ? [] : [{ ...PROGRAM, state: 'ended', ...job } as const];
+
+  expect(statementOf(jobs, [{ ...OPEN, sides } as OpenSlot])?.kind).toBe(kind);
 });

@@ -48,7 +48,6 @@ function offersOf(facts: Partial<HeadlineFacts>, change: Partial<RunSummary> = {
     selected: null,
     isCluster: true,
     isScripted: false,
-    formation: null,
     wasBroken: summary.failovers.length > 0,
     wasCut: summary.faults.length > 0,
     ...facts,
@@ -146,22 +145,6 @@ describe('in a cluster', () => {
 
     expect(offersOf({}, { ledger, failovers: [waiting('votes')] })).toEqual(['why']);
     expect(offersOf({ isScripted: true }, { ledger })).toEqual(['why']);
-  });
-
-  test('empty nodes become a cluster step by step', () => {
-    const alone = nodes().map((node) => ({ ...node, ...PROMOTED, slots: 0 }));
-    const owners = alone.map((one, node) => ({ ...one, slots: node < 3 ? 5_461 : 0 }));
-    const uninformed = owners.map((one, node) => ({ ...one, isClusterOk: node !== 5 }));
-    const met = { haveMet: true, wantReplicas: true };
-
-    expect(offersOf({ formation: { ...met, haveMet: false }, nodes: alone })).toEqual(['meet']);
-    expect(offersOf({ formation: met, nodes: alone })).toEqual(['slots']);
-    expect(offersOf({ formation: met, nodes: owners })).toEqual(['replicas']);
-    expect(offersOf({ formation: met, nodes: uninformed })).toEqual([]);
-    expect(offersOf({ formation: met })).toEqual([`kill ${A}`]);
-    expect(offersOf({ formation: { ...met, wantReplicas: false }, nodes: owners })).toEqual([
-      `kill ${A}`,
-    ]);
   });
 });
 

@@ -6,6 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { FailoverCases } from '../../../src/engine/observers/failover/failoverCases.ts';
 import { sinceUs } from '../../../src/engine/observers/causes/activeFaults.ts';
 import { formCommands } from '../../../src/analysis/headline/formCommands.ts';
+import { situationIn } from '../../support/headlineOf.ts';
 import { TraceWriter } from '../../support/traceFixtures.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 
@@ -15,7 +16,8 @@ const SHAPE = { masters: 3, replicasPerMaster: 1 };
 function joinedByHand(run: ObservedRun): ObservedRun {
   run.to(1_000);
   for (const step of ['meet', 'slots', 'replicas'] as const) {
-    for (const { node, line } of formCommands(step, run.summary.nodes, SHAPE)) run.type(node, line);
+    const commands = formCommands(step, situationIn(run), SHAPE.masters);
+    for (const { node, line } of commands) run.type(node, line);
     run.to(run.world.nowUs / 1_000 + 4_000);
   }
   return run.to(25_000);

@@ -30,7 +30,6 @@ export function readHeadline(
   const page = {
     selected: null,
     isScripted: false,
-    formation: null,
     isCluster: summary.slots !== undefined,
   };
   return {

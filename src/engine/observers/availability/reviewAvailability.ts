@@ -16,6 +16,7 @@ import { NONE } from '../../cluster/nodeTable/BusTable.ts';
 import { noteChange, reviewChanges } from '../../kernel/changes.ts';
 import { IN_CALL, type Process } from '../../kernel/Process.ts';
 import type { World } from '../../kernel/World.ts';
+import { startedSeparately } from '../../topology/shownShard.ts';
 import { recordShards, STARTUP_US_MAX } from './recordShards.ts';
 import { Changed, createNodeRecord, reviewNode } from './reviewNode.ts';
 import { rebuildSegments } from './segments.ts';
@@ -92,7 +93,7 @@ function reviewShards(world: World, access: Access, atUs: number): void {
   const refusals: Refusals = (node) => (nodes[node] as NodeRecord).refusal;
   for (const segment of segments) {
     const [owner] = segment.nodes;
-    if (owner !== undefined && refusals(owner) === null) attribute(world, segment, owner);
+    if (owner !== undefined && refusals(owner) === null) attribute(world, segment, owner, atUs);
   }
   recordShards(world, unavailableShards(world, access, refusals), atUs);
 }
@@ -101,8 +102,8 @@ function reviewShards(world: World, access: Access, atUs: number): void {
  * Moves a segment to the shard of the node that serves it. If that shard already has another master,
  * the node is a replica that changed its master and was promoted, and it joins the segment's shard.
  */
-function attribute({ availability }: World, segment: Segment, owner: number): void {
-  const { segments, shards, nodes } = availability;
+function attribute(world: World, segment: Segment, owner: number, atUs: number): void {
+  const { segments, shards, nodes } = world.availability;
   const record = nodes[owner] as NodeRecord;
   if (segment.shard === record.shard) return;
   const hasOtherMaster = segments.some(
@@ -115,6 +116,9 @@ function attribute({ availability }: World, segment: Segment, owner: number): vo
   if (hasOtherMaster) record.shard = segment.shard;
   else segment.shard = record.shard;
   while (shards.length <= segment.shard) shards.push(startedShard());
+  // A separate node's shard begins with its first slots, and has served no client before.
+  if (shards[segment.shard]?.startupEndUs === 0 && startedSeparately(world))
+    shards[segment.shard] = startedShard(atUs);
 }
 
 /** The next time at which the availability can change without an event. */

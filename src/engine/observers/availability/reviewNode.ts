@@ -9,7 +9,8 @@ import type { World } from '../../kernel/World.ts';
 import { masterIndex } from '../../replication/role.ts';
 import { configText } from '../../server/config/config.ts';
 import type { ServerState } from '../../server/ServerState.ts';
-import { shardOf } from '../../topology/identity.ts';
+import { masterNodeOf, shardOf } from '../../topology/identity.ts';
+import { startedSeparately } from '../../topology/shownShard.ts';
 import { misdirects } from './addresses.ts';
 import { refusalOf } from './refusalOf.ts';
 import { claimsOf } from './segments.ts';
@@ -41,6 +42,7 @@ export function reviewNode(world: World, node: number, access: Access, atUs: num
   const changed = refusal === record.refusal ? Changed.nothing : Changed.service;
   record.refusal = refusal;
   if (server === null || isSentinel(server)) return changed;
+  if (server.cluster !== null && server.isReplica) joinShardOfMaster(world, node, record);
   if (server.cluster !== null) return changed | reviewSlots(world, server, server.cluster, record);
   if (!server.isReplica && record.masterSinceUs < 0) record.masterSinceUs = atUs;
   if (server.isReplica && world.traceSeq !== world.availability.traceSeq)
@@ -57,6 +59,12 @@ function reviewReplica(world: World, server: ServerState, record: NodeRecord): v
   if (master !== undefined && master.shard < world.shared.setup.shards) record.shard = master.shard;
   else if (master !== undefined && record.masterSinceUs >= 0) master.shard = record.shard;
   record.masterSinceUs = -1;
+}
+
+/** A node that started separately had no shard of its own, so a failover to it must not create one. */
+function joinShardOfMaster(world: World, node: number, record: NodeRecord): void {
+  const { shard = record.shard } = world.availability.nodes[masterNodeOf(world, node)] ?? {};
+  if (shard !== record.shard && startedSeparately(world)) record.shard = shard;
 }
 
 /** Notes when a node began to work for so long, or for an unknown time, that its clients wait. */

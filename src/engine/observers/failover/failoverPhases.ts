@@ -11,7 +11,7 @@ import { isReplaced, type Attempt, type FailoverCase } from './FailoverCase.ts';
 import { failoverWait, isCleared, mostReports } from './failoverWait.ts';
 import { num, outSinceUs } from '../causes/activeFaults.ts';
 import type { ClusterSnapshot } from '../ClusterSnapshot.ts';
-import { shardOf } from '../../topology/identity.ts';
+import { listShownShards } from '../../topology/shownShard.ts';
 import { hasMasterEnded } from './hasMasterEnded.ts';
 import { recoveredAtUs, winnerWriteOf } from './newMasterWrite.ts';
 import { serverOf } from '../../kernel/Installation.ts';
@@ -41,7 +41,7 @@ export function failoverPhases(
     by: 'cluster',
     id: one.id,
     master: one.master,
-    shard: shardOf(roll.world, one.master),
+    shard: listShownShards(roll.world)[one.master] ?? -1,
     hasMasterEnded: hasMasterEnded(roll.world, one.master, one, nodeTimeoutMs),
     isForced: one.isForced,
     winner: one.won?.node ?? -1,

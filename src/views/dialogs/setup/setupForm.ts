@@ -15,6 +15,7 @@ import type {
   TopologySetup,
 } from '../../../protocol/CountedSetup.ts';
 import type { RunSetup, SitesSetup } from '../../../protocol/RunSetup.ts';
+import { separateTopology, withSeparateNodes } from '../../../formats/setup/separateNodes.ts';
 import { DEFAULT_SITE_LATENCY_US } from '../../../formats/setup/sites.ts';
 import { inSites, siteCount } from '../../../store/sites.ts';
 import { configInMode } from '../../../twin/plan/configInMode.ts';
@@ -185,20 +186,21 @@ export function setupOf(form: SetupForm): CountedSetup {
  * cluster.
  */
 export function canSettle(form: SetupForm): boolean {
-  return form.mode === 'cluster' && (!form.startsUnjoined || layoutOf(form) !== null);
+  return form.mode === 'cluster' && !form.startsUnjoined;
 }
 
 function topologyOf(form: SetupForm): TopologySetup {
   const { mode, hasShards, numbers, startsUnjoined } = form;
   const isCluster = mode === 'cluster';
-  return {
+  const topology: TopologySetup = {
     masters: isCluster || hasShards ? Number(numbers.masters) : 1,
     replicasPerMaster: Number(isCluster ? numbers.replicas : numbers.copies),
     emptyNodes: Number(numbers.emptyNodes),
-    start: isCluster && startsUnjoined ? 'strangers' : 'formed',
+    start: 'formed',
     ...(isCluster ? {} : { mode: 'standalone' }),
     ...(mode === 'sentinel' ? { sentinels: sentinelsOf(form) } : {}),
   };
+  return isCluster && startsUnjoined ? separateTopology(topology) : topology;
 }
 
 /** Returns the form's Sentinel settings, omitting those that have Redis's default value. */
@@ -264,7 +266,18 @@ export function runInOnePlace(form: SetupForm): CountedSetup | RunSetup {
 /** Returns the user's imported deployment with the form's settings. */
 export function twinRunOf(form: SetupForm): TwinRun | null {
   const layout = layoutOf(form);
-  return layout && runOfLayout(setupOf(form), layout);
+  const twin = layout && runOfLayout(setupOf(form), layout);
+  return twin && form.mode === 'cluster' && form.startsUnjoined ? separateTwin(twin) : twin;
+}
+
+/** The twin's inputs reproduce the state of a formed cluster, so they do not apply. */
+function separateTwin(twin: TwinRun): TwinRun {
+  const setup = withSeparateNodes(twin.setup);
+  const names = new Map(twin.setup.processes.map(({ name }, at) => [name, setup.processes[at]]));
+  const places = twin.places.map(
+    ([address, old]) => [address, names.get(old)?.name ?? ''] as const,
+  );
+  return { ...twin, setup, places, inputs: [], atUs: 0 };
 }
 
 /** The imported nodes are ignored while another mode is chosen. */

@@ -60,11 +60,13 @@ export type SetupWarning =
 
 /** Returns warnings about the deployment's limitations. */
 export function warningsOf(form: SetupForm): readonly SetupWarning[] {
-  const { mode, numbers } = form;
+  const { mode, numbers, startsUnjoined } = form;
+  const replicas = mode === 'cluster' ? numbers.replicas : numbers.copies;
+  const hasFutureReplicas = mode === 'cluster' && startsUnjoined && Number(numbers.emptyNodes) > 0;
   const warnings: readonly (readonly [SetupWarning, boolean])[] = [
     ...(mode === 'cluster' ? clusterWarnings(form) : []),
     ...(mode === 'sentinel' ? sentinelWarnings(form) : []),
-    ['warnNoReplicas', (mode === 'cluster' ? numbers.replicas : numbers.copies).trim() === '0'],
+    ['warnNoReplicas', replicas.trim() === '0' && !hasFutureReplicas],
   ];
   return warnings.filter(([, isSo]) => isSo).map(([warning]) => warning);
 }

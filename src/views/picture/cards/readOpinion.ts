@@ -25,7 +25,6 @@ export function flaggedBy({ run, facts }: Moment, node: number, belief: number):
 
 /** An opinion about a master that owns slots comes before one about any other node. */
 export function clusterOpinion(moment: Moment, node: number): CardLine {
-  if (moment.isStaged && moment.owners.size === 0) return news(describeKnown(moment, node));
   const { failSeen, pfailSeen } = moment.factsOf(node);
   const failed = flaggedBy(moment, node, Belief.fail);
   const suspects = flaggedBy(moment, node, Belief.pfail);
@@ -41,18 +40,21 @@ export function clusterOpinion(moment: Moment, node: number): CardLine {
   if (suspects.some(isOwner)) return news(flag('suspects', 'warning', suspects.filter(isOwner)));
   if (pfailSeen > 0) return routine(flag('suspects', 'warning', suspects));
   if (wait !== null) return (isOwner(wait.peer) ? news : routine)(describeWait(moment, wait));
-  return routine(
-    failSeen > 0 ? flag('seesFail', 'quiet', failed) : say('cards.suspectsNone', 'quiet'),
-  );
+  if (failSeen > 0) return routine(flag('seesFail', 'quiet', failed));
+  return describeKnown(moment, node) ?? routine(say('cards.suspectsNone', 'quiet'));
 }
 
-/** Before any slots are assigned, a lesson is about which nodes have met. */
-function describeKnown(moment: Moment, node: number): Phrase {
+/** Lists a node's peers while a cluster is being created, and marks a node that has joined none. */
+function describeKnown(moment: Moment, node: number): CardLine | null {
+  if (moment.run.frame.beliefs.length === 0) return null;
   const known = [Belief.fine, Belief.pfail, Belief.fail]
     .flatMap((belief) => flaggedBy(moment, node, belief))
     .filter((peer) => peer !== node);
+  const isForming = moment.summary.formation?.hasServed === false;
+  const isOutsider = known.length === 0 && moment.present.length > 1 && !moment.membershipOf(node);
+  if (!isForming && !isOutsider) return null;
   const names = known.map((peer) => moment.nameOf(peer));
-  return say('cards.knows', 'plain', { count: known.length, names });
+  return news(say('cards.knows', 'plain', { count: known.length, names }));
 }
 
 export function sentinelOpinion(moment: Moment, view: SentinelView): CardLine {

@@ -33,7 +33,9 @@ export class FollowedModel {
     if (summary === null) return null;
     const { nodes, shards } = summary;
     const laned = lanedNodes(summary, focus)?.join();
-    const wanted = [generation, epoch, nodes.length, shards.length, laned].join('/');
+    // A node that started separately joins the shard of its master.
+    const placed = summary.formation && nodes.map(({ shard }) => shard);
+    const wanted = [generation, epoch, nodes.length, shards.length, placed, laned].join('/');
     const known = list.dropped + list.events.length;
     if (this.#model === null || wanted !== this.#builtFor || known < this.#fed) {
       this.#model = emptyModel(summary, focus);

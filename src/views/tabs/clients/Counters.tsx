@@ -53,12 +53,14 @@ function Shards({ services }: { readonly services: readonly ShardService[] }) {
   const shards = useRun((run) => run.summary?.shards) ?? [];
   return (
     <ul className={styles.shards} aria-label={t('clients.shards')}>
-      {shards.map(({ letter }, shard) => (
-        <li key={letter} className={styles.shard} style={hueOfShard(shard)}>
-          <b>{letter}</b>
-          <ShardOutcome service={services[shard] ?? 'unused'} />
-        </li>
-      ))}
+      {shards
+        .filter(({ nodes }) => nodes.length > 0)
+        .map(({ letter, index: shard }) => (
+          <li key={letter} className={styles.shard} style={hueOfShard(shard)}>
+            <b>{letter}</b>
+            <ShardOutcome service={services[shard] ?? 'unused'} />
+          </li>
+        ))}
     </ul>
   );
 }

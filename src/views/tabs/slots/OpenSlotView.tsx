@@ -1,5 +1,7 @@
+import { isInterrupted } from '../../../analysis/headline/moveHeadline.ts';
 import { useT } from '../../../i18n/useT.ts';
 import type { OpenSlot } from '../../../protocol/SlotMigration.ts';
+import { useRun } from '../../../store/run.ts';
 import { FixPlan } from './FixPlan.tsx';
 import styles from './OpenSlotView.module.css';
 import { SlotSides } from './SlotSides.tsx';
@@ -12,7 +14,8 @@ import { WayOfAsk } from './WayOfAsk.tsx';
  */
 export function OpenSlotView({ moves, open }: { readonly moves: Moves; readonly open: OpenSlot }) {
   const t = useT();
-  const isLeft = !moves.isAtWork;
+  const { isAtWork } = moves;
+  const isLeft = useRun(({ summary }) => !isAtWork && !!summary && isInterrupted(open, summary));
   const count = open.sides.reduce((sum, side) => sum + side.keyCount, 0);
   return (
     <section
@@ -27,8 +30,8 @@ export function OpenSlotView({ moves, open }: { readonly moves: Moves; readonly 
         </span>
       </h3>
       <SlotSides open={open} />
-      {isLeft ? <FixPlan open={open} all={moves.open.length} /> : <WayOfAsk open={open} />}
-      {moves.isAtWork && moves.operator !== null && <Answers moves={moves} />}
+      {isAtWork ? <WayOfAsk open={open} /> : <FixPlan open={open} all={moves.open.length} />}
+      {isAtWork && moves.operator !== null && <Answers moves={moves} />}
     </section>
   );
 }

@@ -33,7 +33,10 @@ export function requestRows(facts: LaneFacts): readonly LaneRow[] {
   const shard =
     shards[episode?.outage?.shard ?? nodes[episode?.master ?? -1]?.shard ?? longest?.shard ?? -1];
   const own = new Set([shard?.index ?? -1, findInheritingShard(facts)]);
-  const others = [...summary.availability.startupEndUs.keys()].filter((one) => !own.has(one));
+  // The shard of a separate node has no startup until that node serves slots.
+  const others = summary.availability.startupEndUs.flatMap((endUs, one) =>
+    own.has(one) || (endUs === 0 && summary.formation !== undefined) ? [] : one,
+  );
   const groups = groupShards(summary, others, view);
   if (groups.length + (shard === undefined ? 0 : 1) <= 1)
     return [allShardsRow(facts), ...externalRows(facts)];
@@ -85,6 +88,11 @@ export function shardRow(
   }));
   const spans = spansOf(facts, new Set([lane.shard]), brief, usedFromUs);
   return { title: titleOf(facts, [lane.shard]), spans: [...spans, ...pauses] };
+}
+
+/** A node that started separately leaves its own shard empty when it becomes a replica. */
+export function listShardLanes({ model, summary }: LaneFacts): readonly ShardLane[] {
+  return model.shards.filter(({ shard }) => summary.shards[shard]?.nodes.length !== 0);
 }
 
 /** @param isRest whether no other row has too many shards to name them all */

@@ -10,7 +10,7 @@ import { hasPods } from '../../../formats/setup/supervisionOf.ts';
 import type { T } from '../../../i18n/useT.ts';
 import type { RolloutStep } from '../../../protocol/supervisor/SupervisorView.ts';
 import { nodeRow, type LaneFacts, type LaneRow, type LaneSpan } from './laneRows.ts';
-import { allShardsRow, shardRow } from './requestRows.ts';
+import { listShardLanes, allShardsRow, shardRow } from './requestRows.ts';
 
 /** An outage below this fraction of the range has no room for its length, on a wide or narrow page. */
 const NARROW_BAR = { wide: 0.05, narrow: 0.22 } as const;
@@ -82,7 +82,7 @@ export function rolloutWriteRows(
   episodes: readonly Episode[],
   isCombined: boolean,
 ): readonly LaneRow[] {
-  const { shards } = facts.model;
+  const shards = listShardLanes(facts);
   const linked = (row: LaneRow, shard: number): LaneRow => ({
     ...row,
     spans: row.spans.map((span, at) => {

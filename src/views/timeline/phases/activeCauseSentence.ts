@@ -31,7 +31,7 @@ export function activeCauseSentence(
   const translate: TranslateCause = (key, params) => t(key, params);
   const others = nodes.slice(1);
   const about = factsOfCause(cause, nameOf);
-  const key = KEYS[stops];
+  const key = stops === 'sync' && cause.master < 0 ? 'headline.cannotSync' : KEYS[stops];
   const advice = adviceFor(translate, id, about);
   if (key === undefined) return joinSentences([formatCause(cause, nameOf, t), advice]);
   const opening = t(key, { ...about, reason: describeCause(translate, id, about) });

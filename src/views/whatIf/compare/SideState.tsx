@@ -48,7 +48,6 @@ function statusOf(t: T, { setup, inputs }: Side, { summary, nodes }: SideMoment)
     selected: null,
     isCluster: hasSlots(setup),
     isScripted: true,
-    formation: null,
     ...faultKindIn(faults, summary),
   });
   return formatHeadline(headline, castOf(summary), t);

@@ -238,3 +238,25 @@ test.each([
   // Choosing another mode ignores the file.
   expect(runOf({ ...form, mode: 'replication' })).toHaveProperty('topology');
 });
+
+test('nodes that start separately are named by letters, also if they were imported', async () => {
+  const form = formOf(DEFAULT_SETUP);
+  const files = [1, 2, 3, 4, 5, 6].map((host) => [
+    `${host}.conf`,
+    `cluster-enabled yes\nport 700${host}\nreplica-announce-ip 10.1.0.${host}\n`,
+  ]);
+  const imported = withTexts(form, await gatherTexts(Object.fromEntries(files)), NOTHING);
+  const [counted, twin] = [form, imported].map((one) => {
+    const run = runOf({ ...one, startsUnjoined: true });
+    return 'topology' in run ? expandSetup(run) : run;
+  });
+
+  for (const setup of [counted, twin]) {
+    expect(setup?.processes.map(({ name }) => name).join('')).toBe('ABCDEF');
+    expect(setup?.processes.filter((one) => one.files !== undefined)).toEqual([]);
+    expect(setup?.settled).toBeUndefined();
+  }
+  expect(twin?.processes.map(({ port }) => port).toSorted((a, b) => a - b)).toEqual([
+    7_001, 7_002, 7_003, 7_004, 7_005, 7_006,
+  ]);
+});

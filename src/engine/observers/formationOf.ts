@@ -1,0 +1,67 @@
+/** Reports how far nodes that started separately have formed a cluster. Has no side effects. */
+import { holdsData } from '../../protocol/deployment.ts';
+import type { Formation } from '../../protocol/Formation.ts';
+import type { RunSummary } from '../../protocol/Summary.ts';
+import type { ShardRecord } from '../clients/AvailabilityState.ts';
+import type { Address } from '../cluster/membership/addresses.ts';
+import { cellOf, NONE, NodeFlag } from '../cluster/nodeTable/BusTable.ts';
+import { serverAt } from '../kernel/Host.ts';
+import type { World } from '../kernel/World.ts';
+import { clusterAt, columnAt, isAlive, isVoter, presentNodes } from '../topology/identity.ts';
+import { startedSeparately } from '../topology/shownShard.ts';
+import { knownCount } from './clusterViews.ts';
+
+export function formationOf(world: World): Pick<RunSummary, 'formation'> {
+  if (!startedSeparately(world)) return {};
+  const nodes = presentNodes(world).filter((node) => holdsData(world.processes[node]));
+  const owners = (group: readonly number[]): number =>
+    group.filter((node) => isVoter(world, node)).length;
+  const [members = [], ...others] = listGroups(world, nodes).toSorted(
+    (a, b) => b.length - a.length || owners(b) - owners(a),
+  );
+  return {
+    formation: {
+      members: members.toSorted((a, b) => a - b),
+      outsiders: others.flat().toSorted((a, b) => a - b),
+      isGossipDone: members.every((node) => knownCount(world, node) >= members.length),
+      hasServed: world.availability.shards.every(hasBeenAvailable),
+      strayMeet: findStrayMeet(world, nodes),
+    },
+  };
+}
+
+function listGroups(world: World, nodes: readonly number[]): readonly (readonly number[])[] {
+  const left = new Set(nodes);
+  const groups: number[][] = [];
+  for (const first of left) {
+    const group = [first];
+    left.delete(first);
+    for (const node of group)
+      for (const other of left)
+        if (knows(world, node, other) && knows(world, other, node) && left.delete(other))
+          group.push(other);
+    groups.push(group);
+  }
+  return groups;
+}
+
+/** A node that is down keeps the table that it had when it exited. */
+function knows(world: World, node: number, other: number): boolean {
+  const column = columnAt(world, other);
+  if (column === NONE) return false;
+  return ((world.bus.flags[cellOf(world.bus, node, column)] as number) & NodeFlag.known) !== 0;
+}
+
+/** A startup that takes too long ends with an outage that begins at the same time. */
+function hasBeenAvailable({ startupEndUs, open, unavailableSinceUs }: ShardRecord): boolean {
+  return startupEndUs >= 0 && (open === null || unavailableSinceUs > startupEndUs);
+}
+
+function findStrayMeet(world: World, nodes: readonly number[]): Formation['strayMeet'] {
+  for (const node of nodes.filter((one) => isAlive(world, one)))
+    for (const { address } of clusterAt(world, node)?.handshakes ?? []) {
+      const { ip, port } = world.bus.addresses.rows[address] as Address;
+      if (serverAt(world, ip, port) < 0) return { node, address: `${ip}:${port}` };
+    }
+  return null;
+}
