@@ -4,6 +4,7 @@ import { serviceSpans } from '../../src/charts/failover/serviceSpans.ts';
 import { availabilityOf } from '../../src/engine/index.ts';
 import type { Availability } from '../../src/protocol/Availability.ts';
 import type { RecordedRun } from '../screen/evidence/RecordedRun.ts';
+import { isUnfinished } from '../screen/headline/judgeHeadline.ts';
 import { checkPresent } from '../screen/headline/presentChecks.ts';
 import { readHeadline, type ShownHeadline } from '../screen/headline/readHeadline.ts';
 import { type Judgement, unless } from '../screen/Judgement.ts';
@@ -54,10 +55,12 @@ function falseHealth(shown: ShownHeadline, failed: readonly Probe[]): readonly s
     access === summary.availability.judgedBy &&
     serviceSpans(summary, new Set([shard])).findLast(({ fromUs }) => fromUs <= summary.nowUs)
       ?.look === 'served';
+  const { lead } = headline;
+  const isStated = isUnfinished(lead) || lead?.kind === 'outage' || lead?.kind === 'starting';
   const mistake = checkPresent(shown);
   return [
     ...(mistake === null ? [] : [mistake]),
-    ...(failed.length > 0 && !['outage', 'starting'].includes(headline.lead?.kind ?? '')
+    ...(failed.length > 0 && !isStated
       ? ['a client failed, but the headline does not say so']
       : []),
     ...failed

@@ -11,6 +11,7 @@ import type { CardsModel } from '../../src/views/picture/cards/CardsModel.ts';
 import { wordingsOf } from '../../src/views/picture/cards/Phrase.ts';
 import { readCards } from '../../src/views/picture/cards/readCards.ts';
 import { judgeCards, phrasesOfCard, placedPhrases } from './cards/judgeCards.ts';
+import { judgeReplies } from './cards/judgeReplies.ts';
 import type { RecordedRun } from './evidence/RecordedRun.ts';
 import { judgeHeadline } from './headline/judgeHeadline.ts';
 import { wrongOldPrediction, wrongPrediction } from './headline/judgePrediction.ts';
@@ -81,6 +82,7 @@ export function readScreen(run: RecordedRun, { followed, hasRoles, diagnosis }: 
     cards: () => [
       ...judgeLoad(summary.load, run),
       ...judgeCards(cards, run),
+      ...judgeReplies(run),
       ...judgeTotals(cards, summary, run),
     ],
     timeline: () =>

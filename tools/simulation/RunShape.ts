@@ -39,6 +39,7 @@ export const FEATURE_PERCENTS = {
   settled: 15,
   dozens: 3,
   hundreds: 1,
+  typed: 0, // Empty servers, from which typed commands build the deployment. See `drawShape`.
 } as const;
 
 export type Feature = keyof typeof FEATURE_PERCENTS;

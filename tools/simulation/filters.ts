@@ -7,7 +7,7 @@ import { type RunFilter, FEATURES } from './RunShape.ts';
 const CLUSTER: RunFilter = { modes: ['cluster'] };
 
 export const FLAG_FILTERS: Readonly<Record<string, RunFilter>> = {
-  faults: { ...CLUSTER, without: ['commands', 'mistakes', 'operations'] },
+  faults: { ...CLUSTER, without: ['commands', 'mistakes', 'operations', 'typed'] },
   sentinels: { modes: ['sentinel'] },
   trees: { modes: ['replication'], needs: ['trees'] },
   strain: { workloads: ['strain'] },
@@ -23,6 +23,7 @@ export const FLAG_FILTERS: Readonly<Record<string, RunFilter>> = {
         'hundreds',
         'supervised',
         'versions',
+        'typed',
       ] as const
     ).map((feature) => [feature, { needs: [feature] }]),
   ),
@@ -38,8 +39,8 @@ export const FLAG_FILTERS: Readonly<Record<string, RunFilter>> = {
 
 /** `--generator` 1 and 2 select simpler runs. */
 const GENERATORS: readonly RunFilter[] = [
-  { without: ['operations', 'shared'] },
-  { without: ['operations'] },
+  { without: ['operations', 'typed', 'shared'] },
+  { without: ['operations', 'typed'] },
   {},
 ];
 

@@ -11,6 +11,7 @@ import {
 } from '../evidence/elections.ts';
 import { hasFlag } from '../evidence/replies.ts';
 import type { SentinelReport } from '../evidence/Servers.ts';
+import { listKnown } from '../headline/formingChecks.ts';
 import {
   differs,
   parseDuration,
@@ -130,6 +131,14 @@ export const OPINION_CHECKS: Checks<CardClaim> = {
   'cards.suspectsMany': flagsMany('fail?'),
   'cards.seesFailMany': flagsMany('fail'),
   'cards.suspectsNone': (claim) => flagsMany('fail?')(claim) ?? flagsMany('fail')(claim),
+  'cards.knows': ({ now, node, params }) => {
+    const known = listKnown(now, node).toSorted((a, b) => a - b);
+    return differs(
+      params['names'],
+      known.map((one) => now.nameOf(one)),
+      'its CLUSTER NODES',
+    );
+  },
   'cards.waits': waits,
   'cards.epoch': ({ now, node, params }) =>
     differs(params['epoch'], now.myself(node)?.epoch, 'its config epoch'),

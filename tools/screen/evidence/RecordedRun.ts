@@ -80,6 +80,10 @@ export class RecordedRun {
     return this.sink.events;
   }
 
+  get replies(): TraceSink['replies'] {
+    return this.sink.replies;
+  }
+
   get now(): Deployment {
     return this.at(this.nowUs);
   }

@@ -20,6 +20,7 @@ import type { Evidence, StatementChecks, StatementOf } from './StatementClaim.ts
 
 type Kinds =
   | 'moving'
+  | 'slotOpen'
   | 'leftOpen'
   | 'rollout'
   | 'rolloutWait'
@@ -152,6 +153,22 @@ function isOpen({ now }: Pick<Evidence, 'now'>, slot: number): boolean {
   );
 }
 
+function wasOpenedByHand({ run }: Evidence, slot: number): boolean {
+  return run.inputs.some(
+    ({ input }) =>
+      input.type === 'console.command' &&
+      input.argv.join(' ').startsWith(`CLUSTER SETSLOT ${slot} `),
+  );
+}
+
+/** Whether the run has had no fault and no operation, and the last line continued a migration. */
+function isUndisturbed({ inputs }: Evidence['run']): boolean {
+  const lines = inputs.map(({ input }) => ('argv' in input ? input.argv.join(' ') : null));
+  const isOfMigration = (line: string | null): boolean => /SETSLOT|^MIGRATE/.test(line ?? '');
+  const own = lines.slice(lines.findIndex(isOfMigration));
+  return !lines.includes(null) && own.every(isOfMigration) && /IMPORTING/.test(own[0] ?? '');
+}
+
 export const ACTIVITY_CHECKS: StatementChecks<Kinds> = {
   moving: ({ move }, { run, now }) =>
     unless(
@@ -162,11 +179,14 @@ export const ACTIVITY_CHECKS: StatementChecks<Kinds> = {
         run.logged('migration.started').length > 0,
       'no migration has begun',
     ),
+  slotOpen: ({ move }, evidence) =>
+    unless(isOpen(evidence, move.slot), `slot ${move.slot} is not open`) ??
+    unless(wasOpenedByHand(evidence, move.slot), 'no typed command has opened it'),
   leftOpen: ({ move }, { run }) =>
     unless(
       isOpen(run.later(STUCK_US), move.slot),
       `slot ${move.slot} is closed a few seconds later`,
-    ),
+    ) ?? unless(!isUndisturbed(run), 'an operator is migrating it by hand'),
   rollout: wrongProgress,
   rolloutWait: ({ rollout: { failedHandover, awaited } }, { run, now }) =>
     unless(

@@ -1,5 +1,7 @@
 /** Judges the headline's statements, its length, what it leaves out, its buttons and its count of writes. */
+import type { Statement } from '../../../src/analysis/headline/Statement.ts';
 import type { Suggestion } from '../../../src/analysis/headline/suggestions.ts';
+import { SLOT_COUNT } from '../../../src/base/slotCount.ts';
 import { formatDuration } from '../../../src/charts/time/formatTime.ts';
 import {
   differs,
@@ -10,6 +12,7 @@ import {
   type Judgement,
   type Verdict,
 } from '../Judgement.ts';
+import { countAssigned, countJoined, listKnown } from './formingChecks.ts';
 import { kindOf, wrongStatement } from './judgeStatement.ts';
 import type { ShownHeadline } from './readHeadline.ts';
 import type { Evidence } from './StatementClaim.ts';
@@ -29,6 +32,18 @@ const OFFER_CHECKS: Checks<Evidence & Suggestion> = {
   resume: ({ now, node }) => differs('paused', now.stateOf(node), 'it'),
   powerOn: ({ now, node }) => unless(!now.hasPower(node), 'it has power'),
   heal: ({ now }) => unless(now.faults.length > 0, 'there is no network fault'),
+  meet: ({ now }) => unless(countJoined(now) < now.dataNodes.length, 'all nodes have joined'),
+  slots: ({ now }) => unless(countAssigned(now) < SLOT_COUNT, 'all slots are assigned'),
+  replicas: ({ now }) =>
+    unless(
+      now
+        .owners()
+        .flatMap((owner) => listKnown(now, owner))
+        .every((node) =>
+          now.owners().every((owner) => owner === node || listKnown(now, node).includes(owner)),
+        ),
+      'a member does not know every master',
+    ),
   openSlot: ({ now }) =>
     unless(
       now.dataNodes.some((node) => now.latest(node).myself(node)?.open.length),
@@ -37,6 +52,11 @@ const OFFER_CHECKS: Checks<Evidence & Suggestion> = {
   why: ({ summary, countWrites }) =>
     outside(summary.ledger.lost, countWrites('lost'), 'the number of lost writes'),
 };
+
+/** Whether a statement says that the cluster has not been created yet, which explains failing writes. */
+export function isUnfinished(lead: Statement | null): boolean {
+  return lead?.kind === 'forming' && lead.stage !== 'noReplicas';
+}
 
 /** @param text the headline in English */
 export function judgeHeadline(
@@ -49,7 +69,8 @@ export function judgeHeadline(
   const claim = `"${text}"`;
   const failing = now.shards.find((shard) => !now.isWritable(shard));
   const saysOutage =
-    ['outage', 'starting'].includes(headline.lead?.kind ?? '') && SAYS_OUTAGE.test(text);
+    isUnfinished(headline.lead) ||
+    (['outage', 'starting'].includes(headline.lead?.kind ?? '') && SAYS_OUTAGE.test(text));
   const [rival] = now.splitBrain();
   // An operation without an outage has a length of 0, which its sentence does not give.
   const lengths = statements

@@ -5,6 +5,7 @@ import { isInterrupted } from '../evidence/isInterrupted.ts';
 import type { RecordedRun } from '../evidence/RecordedRun.ts';
 import { NO_CHECK, type Verdict } from '../Judgement.ts';
 import { ACTIVITY_CHECKS } from './activityChecks.ts';
+import { FORMING_CHECKS } from './formingChecks.ts';
 import { OPERATION_CHECKS } from './operationChecks.ts';
 import { OUTAGE_CHECKS } from './outageChecks.ts';
 import { OUTCOME_CHECKS } from './outcomeChecks.ts';
@@ -18,6 +19,7 @@ const CHECKS: Readonly<Partial<Record<Statement['kind'], Check>>> = {
   ...OUTCOME_CHECKS,
   ...OPERATION_CHECKS,
   ...ACTIVITY_CHECKS,
+  ...FORMING_CHECKS,
   ...LOAD_CHECKS,
 };
 
@@ -29,6 +31,7 @@ export function wrongStatement(statement: Statement, evidence: Evidence): Verdic
 /** The name under which a statement is counted, such as `wait.noMajority`. */
 export function kindOf(statement: Statement): string {
   if (statement.kind === 'wait') return `wait.${statement.step}`;
+  if (statement.kind === 'forming') return `forming.${statement.stage}`;
   if (statement.kind === 'cause') return `cause.${statement.cause.id}`;
   if (statement.kind === 'hazard') return `hazard.${statement.hazard.id}`;
   if (statement.kind === 'restart') return `restart.${statement.note.state}`;

@@ -8,10 +8,11 @@ import { explainWords } from '../../../src/sentences/explainWords.ts';
 import { castOf } from '../../../src/sentences/headline/Cast.ts';
 import { formatHeadline } from '../../../src/sentences/headline/headlineWords.ts';
 import { nodeEnglish } from '../../../src/sentences/nodeEnglish.ts';
-import { wrongLength } from './judgeHeadline.ts';
+import { isUnfinished, wrongLength } from './judgeHeadline.ts';
 import type { ShownHeadline } from './readHeadline.ts';
 
 const HEALTHY = /network links are up|no outage|still serves|still available/;
+const REPEATED_RISK = /(?:is|are) at risk.*(?:is|are) at risk/;
 const UNAVAILABLE =
   /^[^.]*(?:have been (?:failing|blocked|unavailable)|would fail|are starting|have an outage|cluster is down)/;
 
@@ -32,11 +33,13 @@ export function checkPresent(shown: ShownHeadline): string | null {
   if (isOngoing && causes.every(({ severity }) => severity !== 'error'))
     return 'EXPLAIN lists no error';
   // During the startup, a failover or a split brain comes first, because the startup is no outage.
-  const mustLead = isOngoing || (isDown && !startupEndUs.includes(-1));
+  const mustLead =
+    !isUnfinished(shown.headline.lead) && (isOngoing || (isDown && !startupEndUs.includes(-1)));
   for (const [where, text] of Object.entries({ headline: pageHeadline(shown), EXPLAIN: state })) {
-    if (/\{\{|undefined|headline\./.test(text)) return `${where} lacks a part: ${text}`;
+    if (/\{\{|undefined|headline\.| –[ :.,]/.test(text)) return `${where} lacks a part: ${text}`;
     if (mustLead && !UNAVAILABLE.test(text))
       return `${where} does not begin with the outage: ${text}`;
+    if (REPEATED_RISK.test(text)) return `${where} repeats the writes at risk: ${text}`;
     if (isDown && HEALTHY.test(text)) return `${where} reports health: ${text}`;
   }
   const isListed =

@@ -30,10 +30,11 @@ const PAGE: RunFilter = {
 export const SCOPES: Readonly<Record<CheckerName, RunFilter>> = {
   invariants: {},
   // A file may be unreadable after a change of version, and a probe may restart a node for ever.
+  // Once built, a typed deployment converges like any other.
   // Real clients keep their connections open, which would exceed the bounds on growth.
   convergence: {
     workloads: WORKLOADS.filter((one) => one !== 'external'),
-    without: ['slowRetries', 'mistakes', 'versions', 'supervised', 'operations'],
+    without: ['slowRetries', 'mistakes', 'versions', 'supervised', 'operations', 'typed'],
   },
   // A probing client would wait behind the requests of an overloaded server.
   availability: { workloads: ['traced', 'batches', 'strain', 'application', 'external'] },

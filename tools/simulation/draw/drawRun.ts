@@ -1,6 +1,6 @@
 /**
- * Draws a whole run from a seed. It has up to four parts: operations or a planted load in the healthy
- * deployment; faults, typed commands and further operations; the repair; and an idle minute.
+ * Draws a whole run from a seed. It has up to four parts: typed commands that build the deployment,
+ * operations or a planted load; faults, typed commands and further operations; the repair; and an idle minute.
  */
 import { must } from '../../../src/base/assert.ts';
 import { SECOND_US } from '../../../src/base/timeUnits.ts';
@@ -11,6 +11,7 @@ import { CHECKER_NAMES, SCOPES } from '../checkers/scopes.ts';
 import { below, chance, pick, randomSourceOf } from '../RandomSource.ts';
 import type { CheckerName, Pause, RunPlan } from '../RunPlan.ts';
 import { type RunFilter, type RunShape, matchesFilter } from '../RunShape.ts';
+import { buildByTyping } from './buildByTyping.ts';
 import { listCommands } from './commands.ts';
 import { type DrawDisturbance, drawAim } from './Disturbance.ts';
 import { drawSetup } from './drawSetup.ts';
@@ -50,8 +51,10 @@ export function drawRun(seed: number, filters: readonly RunFilter[] = []): Drawn
     filters.some((one) => one.isDiagnosed) ||
     (checkers.includes('remedies') && chance(random, DIAGNOSED_PERCENT));
   if (load !== null) plantLoad(run, load);
+  else if (run.has('typed')) buildByTyping(run);
   else begin(run);
-  end(run, disturb(run, isDiagnosed), checkers);
+  // Outside Cluster, the checkers assume that a server stays in the shard in which it started.
+  if (!run.has('typed') || shape.mode === 'cluster') end(run, disturb(run, isDiagnosed), checkers);
   return { shape, checkers, setup: run.setup, entries: run.entries };
 }
 

@@ -2,6 +2,7 @@
 import { DEFAULT_SETUP } from '../../../src/formats/setup/defaultSetup.ts';
 import { expandSetup } from '../../../src/formats/setup/expandSetup.ts';
 import { SENTINEL_SETUP, STANDALONE_SETUP } from '../../../src/formats/setup/sentinelSetup.ts';
+import { separateTopology } from '../../../src/formats/setup/separateNodes.ts';
 import { overSites } from '../../../src/formats/setup/sites.ts';
 import { withServer } from '../../../src/formats/setup/withServer.ts';
 import { configureSentinels } from '../../../src/host/live/configureSentinels.ts';
@@ -29,11 +30,12 @@ export function drawSetup(random: RandomSource, shape: RunShape): RunSetup {
     workload === 'external' ||
     (features.has('shared') && !sharesMachines && workload !== 'application');
   const isMixed = features.has('versions') && chance(random, 50);
+  const topology = { ...base.topology, ...drawTopology(random, shape) };
   let setup = withServer(
     expandSetup({
       ...base,
       seed: random.streams.seed,
-      topology: { ...base.topology, ...drawTopology(random, shape) },
+      topology: features.has('typed') ? separateTopology(topology) : topology,
       config: {
         ...base.config,
         ...(isBridge && { 'protected-mode': 'no' }),
@@ -67,6 +69,9 @@ export function drawSetup(random: RandomSource, shape: RunShape): RunSetup {
 function drawTopology(random: RandomSource, shape: RunShape): Partial<TopologySetup> {
   const { mode, features, workload } = shape;
   const isAnySize = features.has('sizes');
+  // The page is checked after every typed line, so each further node is expensive.
+  if (mode === 'cluster' && features.has('typed'))
+    return { masters: 3, replicasPerMaster: pick(random, [0, 1, 1]) };
   if (mode === 'cluster') {
     const replicasPerMaster = pick(random, isAnySize ? [0, 1, 2, 3] : [0, 1, 1, 1, 1, 1, 2]);
     const nodes = features.has('hundreds')

@@ -56,7 +56,15 @@ const PRECONDITIONS: Readonly<Partial<Record<Feature, RunFilter>>> = {
   settled: { modes: ['cluster'], without: ['versions'] },
   dozens: LARGE,
   hundreds: LARGE,
+  typed: {
+    ...SCOPES.headline,
+    modes: ['cluster', 'replication'],
+    without: [...(SCOPES.headline.without ?? []), 'operations', 'supervised'],
+  },
 };
+
+/** Typed deployments exclude most features, so a seed chooses them first, or they would be very rare. */
+const TYPED_PERCENT = 5;
 
 const ATTEMPTS_MAX = 2_000;
 
@@ -66,6 +74,9 @@ const ATTEMPTS_MAX = 2_000;
  * @returns null if no run matches all the filters
  */
 export function drawShape(seed: number, filters: readonly RunFilter[]): RunShape | null {
+  const own = randomSourceOf({ seed }, 'typed');
+  const typed = chance(own, TYPED_PERCENT) && drawMatching(own, [...filters, { needs: ['typed'] }]);
+  if (typed) return typed;
   const random = randomSourceOf({ seed }, 'shape');
   const scope = SCOPES[pick(random, CHECKER_NAMES)];
   return drawMatching(random, [...filters, scope]) ?? drawMatching(random, filters);
@@ -76,13 +87,10 @@ function drawMatching(random: RandomSource, filters: readonly RunFilter[]): RunS
   const without = [...filters, ...needs.map((one) => PRECONDITIONS[one])].flatMap(
     (one) => one?.without ?? [],
   );
+  const isDrawn = (one: Feature): boolean =>
+    !without.includes(one) && FEATURE_PERCENTS[one] > 0 && chance(random, FEATURE_PERCENTS[one]);
   for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-    const features = new Set(
-      FEATURES.filter(
-        (one) =>
-          needs.includes(one) || (!without.includes(one) && chance(random, FEATURE_PERCENTS[one])),
-      ),
-    );
+    const features = new Set(FEATURES.filter((one) => needs.includes(one) || isDrawn(one)));
     const shape = {
       mode: pick(random, WEIGHTED_MODES),
       server: filters.find(({ server }) => server)?.server ?? pick(random, SERVER_NAMES),
