@@ -55,8 +55,8 @@ export type OperationInput =
 export interface RiskyPromotion {
   readonly node: NodeIndex;
   /**
-   * `sentinel`: SENTINEL FAILOVER does not pause the master's writes. Otherwise the master is
-   * down or unreachable, and this is the `how` that the promotion needs.
+   * The master is down or unreachable, so its writes cannot be paused. With `sentinel`, SENTINEL
+   * FAILOVER does not need it. Otherwise this is the `how` that the promotion needs.
    */
   readonly how: 'sentinel' | ForcedPromotion;
 }
@@ -71,9 +71,12 @@ export type StepKind =
   | 'quorum'
   | 'pointClients' // The clients get the node's address, or without a node those of the Sentinels.
   | 'prefer' // The replica gets the best priority, and a Sentinel learns of that.
+  | 'pause' // The master pauses its writes, until its replicas have caught up.
   | 'promote'
+  | 'demote' // The paused master becomes a replica, and the settings are restored.
   | 'repoint' // The other nodes follow the promoted replica.
   | 'restorePriority'
+  | 'undo' // The temporary changes of an interrupted operation are undone.
   | 'forget' // The cluster forgets the node.
   | 'shutdown'
   | 'reset'; // The Sentinel forgets the removed nodes, at least 30 s after the previous one did.
@@ -82,8 +85,10 @@ export interface StepView {
   readonly kind: StepKind;
   /** The node that the step is about, or -1. */
   readonly node: NodeIndex;
-  /** Lines for a POSIX shell. A line that begins with `#` describes a change outside Redis. */
+  /** Lines for Bash, which may call the functions that `formatScript` defines. */
   readonly commands: readonly string[];
+  /** The step was added after an interruption, and is no part of the operation's script. */
+  readonly isCleanUp?: true;
   /** These times are -1 until the step has started or ended. */
   readonly startedAtUs: number;
   readonly endedAtUs: number;

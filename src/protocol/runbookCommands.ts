@@ -8,9 +8,12 @@ type Argv = readonly string[];
 const CATCH_UP_MS = 5_000;
 
 export const PING_PERIOD = 'repl-ping-replica-period';
+export const SUSPENDED_PING_PERIOD = '3600';
 export const ENABLE_AOF: Argv = ['CONFIG', 'SET', 'appendonly', 'yes'];
 export const SAVE_CONFIG: Argv = ['CONFIG', 'REWRITE'];
 export const PROMOTE_REPLICA: Argv = ['REPLICAOF', 'NO', 'ONE'];
+export const DISCONNECT_CLIENTS: Argv = ['CLIENT', 'KILL', 'TYPE', 'normal'];
+export const END_PAUSE: Argv = ['CLIENT', 'UNPAUSE'];
 
 export function replicateFrom(host: string, port: number | string): Argv {
   return ['REPLICAOF', host, String(port)];
@@ -33,15 +36,16 @@ export function setPriority(priority: string): Argv {
   return ['CONFIG', 'SET', 'replica-priority', priority];
 }
 
+export function pauseWrites(pauseMs: number): Argv {
+  return ['CLIENT', 'PAUSE', String(pauseMs), 'WRITE'];
+}
+
 /**
  * Sentinel would leave the old master writable for about 10 s, and those writes would be lost. A
  * paused master still replicates pings, and one after the promotion would force a full sync.
  */
 export function pauseMaster(pauseMs: number): readonly Argv[] {
-  return [
-    ['CONFIG', 'SET', PING_PERIOD, '3600'],
-    ['CLIENT', 'PAUSE', String(pauseMs), 'WRITE'],
-  ];
+  return [['CONFIG', 'SET', PING_PERIOD, SUSPENDED_PING_PERIOD], pauseWrites(pauseMs)];
 }
 
 /** The pause blocks Sentinel's own commands, so the operator demotes the master. */
@@ -52,8 +56,8 @@ export function demotePausedMaster(
 ): readonly Argv[] {
   return [
     replicateFrom(host, port),
-    ['CLIENT', 'KILL', 'TYPE', 'normal'],
-    ['CLIENT', 'UNPAUSE'],
+    DISCONNECT_CLIENTS,
+    END_PAUSE,
     ['CONFIG', 'SET', PING_PERIOD, pingPeriod],
   ];
 }

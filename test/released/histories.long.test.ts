@@ -21,13 +21,13 @@ function newBench(): HostBench {
 
 test.each(KEPT_RUNS.filter(({ history }) => history !== undefined))(
   'a link gives the recorded history: $name',
-  ({ link, history }) => {
+  ({ link, history, changedCounts }) => {
     const bench = newBench();
 
     const { shared, summary } = bench.get('run.openLink', { link });
 
     expect([...historyIn(bench), ...resultsOf(summary)]).toEqual(history);
-    expect(shared?.found).toEqual(shared?.expected);
+    expect(shared?.found).toEqual(shared?.expected && { ...shared.expected, ...changedCounts });
   },
 );
 

@@ -14,6 +14,8 @@ export interface KeptRun {
   readonly facts: ShownFacts;
   /** The run's `historyOf` and `resultsOf` in the released engine, since 21bfdf26. */
   readonly history?: readonly string[];
+  /** The counts in the link that the present engine does not reproduce. */
+  readonly changedCounts?: Readonly<Record<'acked' | 'lost', number>>;
 }
 
 export interface KeptCompare {
@@ -59,6 +61,7 @@ export interface KeptBrowser {
  * and counted QUEUED in a recorded transaction as an acknowledgement even if the transaction never
  * ran. Clients that should read from replicas found none until one of their connections broke.
  * `appendonly yes`, as in ownCluster, had no effect, whereas writes now wait for the disk.
+ * Under Sentinel, Promote did not pause the writes, and lost those that the old master accepted.
  */
 const COUNTED_SINCE: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   '49606f0/links/oddBytes': { acknowledged: '3331' },
@@ -67,6 +70,20 @@ const COUNTED_SINCE: Readonly<Record<string, Readonly<Record<string, string>>>> 
     'stale reads': '14',
   },
   '49606f0/files/commands': { acknowledged: '739' },
+  'effdfecd8/links/sentinelPromotion': { acknowledged: '846', lost: '0', 'stale reads': '0' },
+};
+
+/** The present history of each run that one of those corrections has changed. */
+const REPLAYED_SINCE: Readonly<Record<string, Pick<KeptRun, 'history' | 'changedCounts'>>> = {
+  'effdfecd8/links/sentinelPromotion': {
+    history: [
+      '11470265 role.master 2',
+      '12321942 role.replica 1',
+      '12493206 role.replica 0',
+      '22579508 promote done',
+    ],
+    changedCounts: { acked: 846, lost: 0 },
+  },
 };
 
 /**
@@ -136,7 +153,7 @@ function namesIn(folder: string): readonly string[] {
 function corrected(name: string, run: Omit<KeptRun, 'name'>): Omit<KeptRun, 'name'> {
   const rows = Object.entries({ ...run.facts.ledger, ...COUNTED_SINCE[name] });
   const ledger = Object.fromEntries(rows.filter(([row]) => COMPARED_ROWS.includes(row)));
-  return { ...run, facts: { ...run.facts, ledger } };
+  return { ...run, ...REPLAYED_SINCE[name], facts: { ...run.facts, ledger } };
 }
 
 export function readKept(path: string): string {

@@ -44,12 +44,12 @@ test('a replaced master still belongs to its shard', () => {
   expect(findRemoval(now, 0)).toEqual({ nodes: [0], whyNot: null });
 });
 
-test('under Sentinel, a promotion can lose writes, and replicas keep their master', () => {
+test('under Sentinel, a promotion is safe, and replicas keep their master', () => {
   const now = deploymentOf('mode sentinel');
 
   expect(findPromotion(now, 1)).toEqual({
     operation: { kind: 'promote', node: 1 },
-    canLoseWrites: true,
+    canLoseWrites: false,
   });
   expect(listSources(now, 1)).toEqual([]);
   expect(findRemoval(now, 0)?.whyNot).toBe('isMaster');

@@ -30,12 +30,14 @@ export async function failover(
   );
   const step = view.steps[view.step]?.kind;
   if (view.state === 'failed' && step !== 'repoint') {
+    const error = commandError(operator, view);
+    if (step === 'demote' || step === 'restorePriority')
+      throw new Refusal(`${port} was promoted, but ${error ?? 'a later step timed out or failed'}`);
     const why = isMonitored
       ? ' within 60 s of simulated time'
       : ', because the manual failover timed out or was aborted';
     const what =
       step === 'prefer' ? `the Sentinel did not find ${port} eligible` : `${port} was not promoted`;
-    const error = commandError(operator, view);
     throw new Refusal(error === null ? what + why : `${error} (${what})`);
   }
   const isAnnounced = (world: LiveWorld): boolean =>

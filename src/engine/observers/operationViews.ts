@@ -34,10 +34,11 @@ export function operationViews(world: World): readonly OperationView[] {
       state,
       startedAtUs,
       endedAtUs,
-      steps: steps.map(({ kind, node, lines }, at) => ({
+      steps: steps.map(({ kind, node, lines, isCleanUp }, at) => ({
         kind,
         node,
         commands: lines.map((one) => one.text).filter((shown) => shown !== ''),
+        ...(isCleanUp && { isCleanUp }),
         startedAtUs: run.stepTimes[at]?.startedAtUs ?? -1,
         endedAtUs: run.stepTimes[at]?.endedAtUs ?? -1,
       })),

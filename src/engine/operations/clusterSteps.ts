@@ -24,11 +24,13 @@ import {
   requireClusterMaster,
 } from './clusterNodes.ts';
 import {
+  check,
+  checkRole,
   clusterTool,
   INFO_REPLICATION,
-  onlyIf,
+  scriptOnly,
   send,
-  shutdownStep,
+  sendTolerating,
   sleep,
   startComment,
   step,
@@ -45,9 +47,9 @@ import {
   Refused,
   requireRunning,
 } from './nodes.ts';
+import { shutdownStep } from './shutdownStep.ts';
 import { planPreparation, rebalanceStep } from './slotSteps.ts';
 
-const USE_EMPTY_MASTERS = ['--cluster-use-empty-masters'];
 /** Redis abandons a manual failover after this time. */
 const MANUAL_FAILOVER_US = 5 * SECOND_US;
 
@@ -124,12 +126,23 @@ export function planShard(
     ...preparation,
     ...(listSlotOwners(world).includes(master) ? [] : [join]),
     ...missing.map((replica) => syncStep(world, replica, master, peers)),
-    rebalanceStep(world, entry, master, USE_EMPTY_MASTERS),
+    spreadStep(world, entry, master),
   ];
 }
 
+/** redis-cli leaves out an empty master that it cannot reach, and still reports success. */
+function spreadStep(world: World, entry: NodeIndex, subject: NodeIndex): PlannedStep {
+  const owners = listSlotOwners(world);
+  const empty = (subject < 0 ? listPeers(world, entry) : [subject]).filter(
+    (node) => isMasterNode(world, node) && !owners.includes(node),
+  );
+  const hasSlots = check(world, empty, ['CLUSTER', 'NODES'], 'myself.*connected [0-9]');
+  const { lines } = rebalanceStep(world, entry, subject, ['--cluster-use-empty-masters']);
+  return step('moveSlots', subject, ...lines, scriptOnly(hasSlots));
+}
+
 export function planRebalance(world: World): readonly PlannedStep[] {
-  return [...planPreparation(world), rebalanceStep(world, findEntry(world), -1, USE_EMPTY_MASTERS)];
+  return [...planPreparation(world), spreadStep(world, findEntry(world), -1)];
 }
 
 export function planClusterReplica(
@@ -236,27 +249,33 @@ function planDeparture(
   const isRunning = isResponsive(world, node);
   const shutdown = shutdownStep(world, node);
   // Like `del-node`, this check spares a node that a failover has given slots in the meantime.
-  const hasNoSlots = onlyIf(
+  const hasNoSlots = check(
     world,
     isRunning ? [node] : [],
     ['CLUSTER', 'NODES'],
     'myself.*connected$',
   );
+  // Without its master, a replica may have the only copy of the data.
+  const masters = [masterNodeOf(world, node)].filter(
+    (one) => isRunning && !leaving.includes(one) && isResponsive(world, one),
+  );
+  const hasMaster = scriptOnly(checkRole(world, masters, 'master'));
   if (isRunning && knows(world, entry, node) && !presentNodes(world).some(isSilent))
     return [
-      step('forget', node, clusterTool(world, entry, ['del-node', addressOf(world, entry), id])),
+      step(
+        'forget',
+        node,
+        hasMaster,
+        clusterTool(world, entry, ['del-node', addressOf(world, entry), id]),
+      ),
       // Only the script needs the check, because the operation ends if `del-node` refuses.
-      step('shutdown', node, { ...hasNoSlots, actions: [] }, ...shutdown.lines),
+      step('shutdown', node, scriptOnly(hasNoSlots), ...shutdown.lines),
     ];
   const others = listServers(world).filter(
     (one) => !leaving.includes(one) && knows(world, one, node),
   );
   return [
-    step('shutdown', node, hasNoSlots, ...shutdown.lines),
-    step(
-      'forget',
-      node,
-      send(world, others, ['CLUSTER', 'FORGET', id], { tolerates: 'Unknown node' }),
-    ),
+    step('shutdown', node, hasMaster, hasNoSlots, ...shutdown.lines),
+    step('forget', node, sendTolerating(world, others, ['CLUSTER', 'FORGET', id], 'Unknown node')),
   ];
 }

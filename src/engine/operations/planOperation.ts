@@ -11,6 +11,7 @@ import {
   planRebalance,
   planShard,
 } from './clusterSteps.ts';
+import { finalCheck } from './finalCheck.ts';
 import { planPromotion } from './promotionSteps.ts';
 import { planNewReplica, planRemoval, planReplication } from './replicationSteps.ts';
 import { planSentinel } from './sentinelSteps.ts';
@@ -29,7 +30,8 @@ export function planOperation(world: World, operation: Operation): readonly Plan
     unshown = isShown ? [] : lines;
   }
   const last = shown.pop();
-  return last ? [...shown, { ...last, lines: [...last.lines, ...unshown] }] : [];
+  if (last === undefined) return [];
+  return [...shown, { ...last, lines: [...last.lines, ...unshown, finalCheck(world, operation)] }];
 }
 
 function listSteps(world: World, operation: Operation): readonly PlannedStep[] {

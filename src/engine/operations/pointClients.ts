@@ -5,7 +5,7 @@ import { restartClients } from '../clients/Workload.ts';
 import { endpointAt } from '../connections/endpoints.ts';
 import type { World } from '../kernel/World.ts';
 import type { ClientTarget, PlannedStep } from '../operator/OperationState.ts';
-import { comment, quote, step, unshown } from './lines.ts';
+import { byHand, step, unshown } from './lines.ts';
 import { addressOf, endpointOf, listReplicas } from './nodes.ts';
 import { forEveryInstance } from '../clients/instances.ts';
 
@@ -16,10 +16,10 @@ export function planClients(
 ): readonly PlannedStep[] {
   const shown = world.clients.load.setup.fixedAddress ? [] : targets;
   const lines = shown.map(({ name, master, sentinels }) =>
-    comment(
+    byHand(
       sentinels.length === 0
         ? `Configure the clients to connect to ${addressOf(world, master)}.`
-        : `Configure the clients to ask ${sentinels.map((node) => addressOf(world, node)).join(', ')} for the address of ${quote(name)}.`,
+        : `Configure the clients to ask ${sentinels.map((node) => addressOf(world, node)).join(', ')} for the address of ${name}.`,
     ),
   );
   const [first] = targets;

@@ -1,6 +1,5 @@
 /** SENTINEL FAILOVER names no replica, so the chosen one alone has the best priority until it is promoted. */
 import type { NodeIndex } from '../../protocol/NodeIndex.ts';
-import { setPriority } from '../../protocol/runbookCommands.ts';
 import { nodeAt } from '../sentinel/addresses.ts';
 import type { ClientTarget, Line, PlannedStep } from '../operator/OperationState.ts';
 import type { ServerState } from '../server/ServerState.ts';
@@ -9,7 +8,8 @@ import { canTalk } from '../topology/identity.ts';
 import { configText } from '../server/config/config.ts';
 import { addressOf, isResponsive, listReplicas } from './nodes.ts';
 import { findRecord } from './monitoring.ts';
-import { saveConfig, send, step, waitFor } from './lines.ts';
+import { step, waitFor } from './lines.ts';
+import { setTemporaryConfig } from './undo.ts';
 
 const BEST = '1';
 const SECOND_BEST = '2';
@@ -42,24 +42,19 @@ export function planPreference(
       replica: known.get(one)?.name ?? addressOf(world, one),
       pattern: `^slave-priority ${priority}$`,
     });
+  const priorities = [
+    ...tied.map((one) => setTemporaryConfig(world, one, 'replica-priority', SECOND_BEST)),
+    ...chosen.map((one) => setTemporaryConfig(world, one, 'replica-priority', BEST)),
+  ];
   return {
     prefer: step(
       'prefer',
       node,
-      send(world, tied, setPriority(SECOND_BEST)),
-      send(world, chosen, setPriority(BEST)),
+      ...priorities.flatMap(({ change }) => change),
       ...chosen.map((one) => waitUntilSeen(one, BEST)),
       ...tied.map((one) => waitUntilSeen(one, SECOND_BEST)),
       ...outdated.map((one) => waitUntilSeen(one, priorityOf(one))),
     ),
-    // The Sentinel has made the replicas save their configuration, with the changed priority.
-    restore: step(
-      'restorePriority',
-      node,
-      ...[...chosen, ...tied].flatMap((one) => [
-        send(world, [one], setPriority(priorityOf(one))),
-        saveConfig(world, [one]),
-      ]),
-    ),
+    restore: step('restorePriority', node, ...priorities.flatMap(({ restore }) => restore)),
   };
 }

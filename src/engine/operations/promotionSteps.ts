@@ -8,6 +8,7 @@ import {
   sentinelFailover,
 } from '../../protocol/runbookCommands.ts';
 import type { World } from '../kernel/World.ts';
+import { canPauseWrites } from '../observers/failover/riskyPromotions.ts';
 import type { ClientTarget, Line, PlannedStep } from '../operator/OperationState.ts';
 import {
   canTalk,
@@ -17,11 +18,13 @@ import {
   replicationChain,
 } from '../topology/identity.ts';
 import {
+  check,
+  checkRole,
   INFO_REPLICATION,
   saveConfig,
+  scriptOnly,
   send,
   step,
-  SYNC_US,
   waitFor,
   waitForSync,
 } from './lines.ts';
@@ -33,6 +36,7 @@ import {
   waitForReplicas,
 } from './monitoring.ts';
 import {
+  addressOf,
   endpointOf,
   isSameShard,
   listReplicas,
@@ -40,9 +44,12 @@ import {
   Refused,
   requireRunning,
 } from './nodes.ts';
+import { planPause } from './pauseWrites.ts';
 import { planClients } from './pointClients.ts';
 import { replicateLines } from './replicationSteps.ts';
 import { planPreference } from './preferReplica.ts';
+import { cliText, quote, SHORT_US, SYNC_US } from './shellText.ts';
+import { KEEP_CHANGES } from './undo.ts';
 
 const IS_MASTER = { pattern: 'role:master' };
 
@@ -75,6 +82,7 @@ export function planPromotion(
     step(
       'repoint',
       node,
+      scriptOnly(checkRole(world, followers.length > 0 ? [node] : [], 'master')),
       send(world, followers, replicateFrom(ip, port)),
       saveConfig(world, followers),
       waitForSync(
@@ -90,16 +98,49 @@ function promoteLines(
   { node, how }: OperationOf<'promote'>,
   old: NodeIndex,
 ): readonly Line[] {
-  if (how === 'takeover') return [send(world, [node], PROMOTE_REPLICA)];
+  if (how === 'takeover') return takeoverLines(world, node, old);
   if (!isAlive(world, old)) throw new Refused('noMaster', node);
   const { ip, port } = endpointOf(world, node);
+  const hasEnded = { pattern: 'master_failover_state:no-failover' };
   return [
     ...replicateLines(world, masterNodeOf(world, node) === old ? [] : [node], old),
-    waitFor(world, [old], INFO_REPLICATION, { pattern: `port=${port},state=online` }),
+    scriptOnly(checkRole(world, [old], 'master')),
+    waitFor(world, [old], INFO_REPLICATION, { pattern: `ip=${ip},port=${port},state=online` }),
+    scriptOnly(check(world, [old], INFO_REPLICATION, hasEnded.pattern)),
+    abortOnFailure(world, node, old),
     send(world, [old], failoverTo(ip, port, how === 'force')),
-    waitFor(world, [old], INFO_REPLICATION, { pattern: 'master_failover_state:no-failover' }),
-    waitFor(world, [node], INFO_REPLICATION, IS_MASTER, 0),
+    {
+      ...waitFor(world, [old], INFO_REPLICATION, hasEnded),
+      // Writes are paused meanwhile, so the script aborts as early as the runbook does.
+      text: waitFor(world, [old], INFO_REPLICATION, hasEnded, SHORT_US).text,
+    },
+    checkRole(world, [node], 'master'),
+    scriptOnly(checkRole(world, [old], 'slave')),
+    KEEP_CHANGES,
   ];
+}
+
+function takeoverLines(world: World, node: NodeIndex, old: NodeIndex): readonly Line[] {
+  const isLinkDown = world.servers[node]?.replication.link !== 'connected';
+  return [
+    scriptOnly(old === node ? '' : `stop_old_master ${quote(addressOf(world, old))}`),
+    scriptOnly(check(world, isLinkDown ? [node] : [], INFO_REPLICATION, 'master_link_status:down')),
+    send(world, [node], PROMOTE_REPLICA),
+  ];
+}
+
+/** The replica may have been promoted. It is demoted only if the old master has its role again. */
+function abortOnFailure(world: World, node: NodeIndex, old: NodeIndex): Line {
+  const { ip, port } = endpointOf(world, old);
+  const lines = [
+    'abort_failover() {',
+    `  allow 'No failover in progress' ${cliText(world, old)} FAILOVER ABORT`,
+    `  ${checkRole(world, [old], 'master').text}`,
+    `  ${send(world, [node], replicateFrom(ip, port)).text}`,
+    '}',
+    'on_failure abort_failover',
+  ];
+  return scriptOnly(lines.join('\n'));
 }
 
 function planWithSentinel(
@@ -115,6 +156,12 @@ function planWithSentinel(
   const siblings = listReplicas(world, master).filter((one) => one !== node);
   const isChained = isAlive(world, master) && masterNodeOf(world, node) !== master;
   const { prefer, restore } = planPreference(world, node, sentinel, target);
+  const paused = canPauseWrites(world, node, master)
+    ? planPause(world, node, sentinel, target)
+    : null;
+  const hasReplica = waitFor(world, [sentinel], ['SENTINEL', 'REPLICAS', name], {
+    pattern: '^runid .',
+  });
   const count = [master, ...siblings].filter(
     (one) => isAlive(world, one) && canTalk(world, one, node),
   ).length;
@@ -122,17 +169,20 @@ function planWithSentinel(
   return [
     step('sync', node, ...replicateLines(world, isChained ? [node] : [], master)),
     prefer,
+    ...(paused ? [{ ...paused.pause, lines: [hasReplica, ...paused.pause.lines] }] : []),
     step(
       'promote',
       node,
-      waitFor(world, [sentinel], ['SENTINEL', 'REPLICAS', name], { pattern: '^runid .' }),
+      ...(paused ? [] : [hasReplica]),
       send(world, [sentinel], sentinelFailover(name)),
       waitFor(world, [node], INFO_REPLICATION, IS_MASTER),
     ),
+    ...(paused ? [paused.demote] : []),
     restore,
     step(
       'repoint',
       node,
+      KEEP_CHANGES,
       waitFor(world, [node], INFO_REPLICATION, { pattern: 'state=online', count: online }, SYNC_US),
       waitFor(world, watchers, ['SENTINEL', 'MASTER', name], { pattern: '^flags master$' }),
       ...waitForReplicas(world, watchers, name, count),

@@ -6,11 +6,10 @@ import type { World } from '../kernel/World.ts';
 import type { Line, PlannedStep } from '../operator/OperationState.ts';
 import { isAlive, isMasterNode, replicationChain } from '../topology/identity.ts';
 import {
-  INFO_REPLICATION,
-  onlyIf,
+  checkRole,
   saveConfig,
+  scriptOnly,
   send,
-  shutdownStep,
   startComment,
   step,
   waitForSync,
@@ -34,14 +33,23 @@ import {
 } from './nodes.ts';
 import { planClients } from './pointClients.ts';
 import { planQuorum, planResets } from './sentinelSteps.ts';
+import { shutdownStep } from './shutdownStep.ts';
 
+/** After a failover that the plan did not foresee, REPLICAOF could demote the only master. */
 export function replicateLines(
   world: World,
   nodes: readonly NodeIndex[],
   source: NodeIndex,
 ): readonly Line[] {
+  const replicas = nodes.filter((node) => !isMasterNode(world, node));
+  return [scriptOnly(checkRole(world, replicas, 'slave')), ...syncLines(world, nodes, source)];
+}
+
+function syncLines(world: World, nodes: readonly NodeIndex[], source: NodeIndex): readonly Line[] {
   const { ip, port } = endpointOf(world, source);
+  const sourceRole = isMasterNode(world, source) ? 'master' : 'slave';
   return [
+    scriptOnly(checkRole(world, nodes.length > 0 ? [source] : [], sourceRole)),
     send(world, nodes, ['REPLICAOF', ip, port]),
     saveConfig(world, nodes),
     waitForSync(world, nodes),
@@ -56,12 +64,7 @@ export function planNewReplica(
   requireRunning(world, node);
   const master = requireMaster(world, member);
   if (master === node) return [];
-  const sync = step(
-    'sync',
-    node,
-    startComment(world, node),
-    ...replicateLines(world, [node], master),
-  );
+  const sync = step('sync', node, startComment(world, node), ...syncLines(world, [node], master));
   return [sync, ...planDiscovery(world, node, master)];
 }
 
@@ -118,8 +121,20 @@ export function planRemoval(
   const shutdowns = nodes.map((node) => {
     // A failover may have promoted the replica in the meantime.
     const checked = servers.includes(node) && isResponsive(world, node) ? [node] : [];
-    const isReplica = onlyIf(world, checked, INFO_REPLICATION, 'role:slave');
-    return step('shutdown', node, isReplica, ...shutdownStep(world, node).lines);
+    return step(
+      'shutdown',
+      node,
+      // Without its master, the replica may have the only copy of the data.
+      scriptOnly(
+        checkRole(
+          world,
+          checked.map((one) => requireMaster(world, one)),
+          'master',
+        ),
+      ),
+      checkRole(world, checked, 'slave'),
+      ...shutdownStep(world, node).lines,
+    );
   });
   return [
     ...rehomed,

@@ -21,6 +21,7 @@ import {
   type Action,
   type OperationRun,
   type Operations,
+  type Position,
   type ProgramAction,
 } from '../operator/OperationState.ts';
 import { answersSince, operatorOf, type Job } from '../operator/Operator.ts';
@@ -28,13 +29,16 @@ import { interruptOperator, onJobEnd, startJob } from '../operator/operators.ts'
 import { COULD_NOT_CONNECT } from '../operator/sendCommand.ts';
 import { countLastSlot } from '../operator/slotTransfers.ts';
 import { errorText } from './errorText.ts';
-import { meetsExpectation, POLL_SECONDS, SYNC_US } from './lines.ts';
 import { recordConfig, retire } from './machines.ts';
 import { Refused } from './nodes.ts';
 import { planOperation } from './planOperation.ts';
 import { pointClients } from './pointClients.ts';
+import { expandArguments, meetsExpectation, saveValue } from './replies.ts';
+import { SHORT_US, SYNC_US } from './shellText.ts';
 import { planStoppedMove } from './slotSteps.ts';
+import { planUndo } from './undo.ts';
 
+const POLL_SECONDS = 0.2;
 /** redis-cli waits for ever. The operator gives up a little after MIGRATE's own timeout of 60 s. */
 const REPLY_US = 70 * SECOND_US;
 /** An operation is planned once its new processes have started and have their node IDs. */
@@ -56,6 +60,7 @@ export function enqueueOperation(world: World, operation: Operation): void {
     plan: { shared: [] },
     stepTimes: [],
     position: { step: 0, line: 0, action: 0 },
+    variables: {},
     waitingSinceUs: -1,
     interruption: null,
     transfers: [],
@@ -140,7 +145,7 @@ function endStep({ nowUs, operations }: World, { position, stepTimes, plan }: Op
 function perform(world: World, run: OperationRun, action: Action): void {
   if (action.do === 'run') {
     wakeAfter(world, SECOND_US);
-    return startJob(world, action.node, action.argv);
+    return startJob(world, action.node, expandArguments(action, run.variables));
   }
   if (action.do === 'sleep') {
     const leftUs = run.waitingSinceUs + action.seconds * SECOND_US - world.nowUs;
@@ -167,9 +172,12 @@ onJobEnd((world, job, exitCode, transfers) => {
   const text = exitCode === 0 ? '' : errorText(job.output);
   const isDone =
     exitCode === 0
-      ? meetsExpectation(action, job.output)
+      ? meetsExpectation(action, job.output, run.variables)
       : tolerates !== undefined && new RegExp(tolerates).test(text);
-  if (isDone) return completeAction(world, run);
+  if (isDone) {
+    run.variables = saveValue(action, job.output, run.variables);
+    return completeAction(world, run);
+  }
   if (pollsForUs === 0 || text.startsWith(COULD_NOT_CONNECT))
     return interrupt(world, run, { reason: 'error', node: job.failedNode, text });
   if (world.nowUs - run.waitingSinceUs < pollsForUs)
@@ -181,7 +189,9 @@ function checkPatience(world: World, run: OperationRun, job: Job): void {
   // The target of an atomic migration may retry for ever, while it keeps replying.
   const { argv } = currentAction(run) as ProgramAction;
   const isOverdue = argv.includes(ATOMIC_FLAG) && world.nowUs - run.waitingSinceUs >= SYNC_US;
-  if (!isOverdue && world.nowUs - job.askedAtUs < REPLY_US) wakeAfter(world, SECOND_US);
+  // A node that does not reply must not delay the end of a pause, or the other nodes' settings.
+  const limitUs = isUndoing(run) ? SHORT_US : REPLY_US;
+  if (!isOverdue && world.nowUs - job.askedAtUs < limitUs) wakeAfter(world, SECOND_US);
   else interrupt(world, run, { reason: 'timeout', node: job.askedNode, text: '' });
 }
 
@@ -190,38 +200,38 @@ function interrupt(world: World, run: OperationRun, failure: OperationFailure | 
   run.transfers = plannedTransfers(world, run);
   interruptOperator(world, OPERATION_CONSOLE);
   endStep(world, run);
-  const isFirst = run.interruption === null;
+  const next = run.interruption === null ? addCleanUp(world, run, failure) : skipFailedUndo(run);
   run.interruption ??= { at: run.position, failure };
-  const step = isFirst ? prepareCleanUp(world, run, failure === null) : run.position.step;
-  const line = isFirst ? 0 : findNextRestore(run);
-  if (step < 0 || line < 0) return finish(world, run);
-  run.position = { step, line, action: 0 };
+  if (next === null) return finish(world, run);
+  run.position = next;
   run.waitingSinceUs = world.nowUs;
   wakeAfter(world, 0);
 }
 
-/** After one replica's priority could not be restored, returns the line for the next replica, or -1. */
-function findNextRestore(run: OperationRun): number {
-  const { step, line } = run.position;
-  const planned = run.plan.shared[step];
-  if (planned?.kind !== 'restorePriority') return -1;
-  const { node } = currentAction(run) as ProgramAction;
-  return planned.lines.findIndex(
-    ({ actions }, at) => at > line && actions.some((one) => one.do === 'run' && one.node !== node),
-  );
+function isUndoing({ plan, position }: OperationRun): boolean {
+  return plan.shared[position.step]?.kind === 'undo';
 }
 
-/** Returns the step that an interrupted operation must still run, or -1. */
-function prepareCleanUp(world: World, run: OperationRun, isStopped: boolean): number {
+/** A change that cannot be undone does not keep the others from being undone. */
+function skipFailedUndo(run: OperationRun): Position | null {
+  const { step, line } = run.position;
+  return isUndoing(run) ? { step, line: line + 1, action: 0 } : null;
+}
+
+/** Adds the step that an interrupted operation must still run, if any, and returns its start. */
+function addCleanUp(
+  world: World,
+  run: OperationRun,
+  failure: OperationFailure | null,
+): Position | null {
   const steps = run.plan.shared;
   const { step } = run.position;
-  if (!isStopped || steps[step]?.kind !== 'moveSlots')
-    return steps.findIndex(({ kind }, at) => kind === 'restorePriority' && at >= step);
-  const [fix] = planStoppedMove(world, run.transfers);
-  if (fix === undefined) return -1;
-  run.plan = { shared: steps.toSpliced(step + 1, 0, fix) };
+  const isStoppedMove = failure === null && steps[step]?.kind === 'moveSlots';
+  const [cleanUp] = isStoppedMove ? planStoppedMove(world, run.transfers) : planUndo(run);
+  if (cleanUp === undefined) return null;
+  run.plan = { shared: steps.toSpliced(step + 1, 0, { ...cleanUp, isCleanUp: true }) };
   run.stepTimes.push({ startedAtUs: -1, endedAtUs: -1 });
-  return step + 1;
+  return { step: step + 1, line: 0, action: 0 };
 }
 
 function finish(world: World, run: OperationRun): void {

@@ -7,16 +7,7 @@ import { DEFAULT_NAME } from '../acl/AclUser.ts';
 import type { World } from '../kernel/World.ts';
 import type { ClientTarget, Line, PlannedStep } from '../operator/OperationState.ts';
 import { nodeAt } from '../sentinel/addresses.ts';
-import {
-  INFO_REPLICATION,
-  onlyIf,
-  send,
-  sleep,
-  startComment,
-  step,
-  unshown,
-  waitFor,
-} from './lines.ts';
+import { checkRole, send, sleep, startComment, step, unshown, waitFor } from './lines.ts';
 import {
   findChosenQuorum,
   findRecord,
@@ -68,6 +59,9 @@ function monitorLines(world: World, node: NodeIndex, target: ClientTarget): read
     ...Object.fromEntries(options.map(([option, value]) => [`sentinel ${option} ${name}`, value])),
   };
   const watchers = listWatchers(world, target, master);
+  const set = send(world, [node], ['SENTINEL', 'SET', name, ...words]);
+  // Real servers may need a password although the simulated ones do not.
+  const login = words.includes('auth-pass') ? '' : ' ${REDISCLI_AUTH:+auth-pass "$REDISCLI_AUTH"}';
   return [
     send(world, findRecord(world, node, name) ? [] : [node], [
       'SENTINEL',
@@ -77,7 +71,7 @@ function monitorLines(world: World, node: NodeIndex, target: ClientTarget): read
       port,
       quorumFor(world, target),
     ]),
-    send(world, [node], ['SENTINEL', 'SET', name, ...words]),
+    { ...set, text: set.text + login },
     unshown({ do: 'record', node, config }),
     waitFor(world, [node], ['SENTINEL', 'MASTER', name], { pattern: '^runid .' }),
     ...waitForReplicas(world, [node], name, listConnectedReplicas(world, master).length),
@@ -168,7 +162,7 @@ function resetLines(
   const replicas = listConnectedReplicas(world, master).filter((one) => !leaving.includes(one));
   return [
     waitFor(world, [node], ['SENTINEL', 'MASTER', name], { pattern: '^flags master$' }),
-    onlyIf(world, [master], INFO_REPLICATION, 'role:master'),
+    checkRole(world, [master], 'master'),
     send(world, [node], ['SENTINEL', 'RESET', name]),
     ...waitForReplicas(world, [node], name, replicas.length),
     waitForPeers(world, [node], name, Math.max(0, listWatchers(world, target, master).length - 1)),

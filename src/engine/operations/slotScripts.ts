@@ -1,52 +1,59 @@
 /** The shell equivalents of `move-slots`. redis-cli itself cannot move a chosen range of slots. */
 import type { SlotTransfer } from '../../protocol/SlotMigration.ts';
 import { profileNamed } from '../../protocol/servers/profiles.ts';
+import { DEFAULT_NAME } from '../acl/AclUser.ts';
 import { serverOf } from '../kernel/Installation.ts';
 import type { World } from '../kernel/World.ts';
-import { DEFAULTS } from '../operator/readOptions.ts';
 import { idOf, listSlotOwners } from './clusterNodes.ts';
-import { cliText, forEachText, PASSWORD, quote, untilText } from './lines.ts';
 import { endpointOf } from './nodes.ts';
+import { cliText, forEachText, limitText, quote, SYNC_US } from './shellText.ts';
 
-/** The script stops at an error, so that a slot never changes its owner before its keys have moved. */
+/** The command that starts a move, and the lines that follow it. */
+type Script = readonly [string, ...string[]];
+
 export function keyByKeyScript(
   world: World,
   { first, last, source, target }: SlotTransfer,
-): string {
-  const from = `${cliText(world, source)} -e`;
-  const to = `${cliText(world, target)} -e`;
-  const { ip, port } = endpointOf(world, target);
-  const login = world.clients.logins.servers;
-  const auth = login === null ? '' : ` AUTH2 ${quote(login.user)} ${PASSWORD}`;
-  const assign = `CLUSTER SETSLOT $slot NODE ${idOf(world, target)}`;
-  const others = listSlotOwners(world).filter((node) => node !== source && node !== target);
-  return [
-    `for slot in $(seq ${first} ${last}); do`,
-    `  ${to} CLUSTER SETSLOT $slot IMPORTING ${idOf(world, source)} || break`,
-    `  ${from} CLUSTER SETSLOT $slot MIGRATING ${idOf(world, target)} || break`,
-    `  until [ "$(${from} CLUSTER COUNTKEYSINSLOT $slot)" = 0 ]; do`,
-    String.raw`    ${from} CLUSTER GETKEYSINSLOT $slot ${DEFAULTS.pipeline} | tr '\n' '\0' |`,
-    `      xargs -0 ${from} MIGRATE ${quote(ip)} ${port} '' 0 ${DEFAULTS.timeoutMs}${auth} KEYS || break 2`,
-    '  done',
-    `  ${to} ${assign} || break`,
-    `  ${forEachText(world, [source, ...others], (cli) => `${cli} ${assign}`)}`,
-    'done',
-  ].join('\n');
-}
-
-export function atomicScript(world: World, { first, last, source, target }: SlotTransfer): string {
+): Script {
   const from = cliText(world, source);
   const to = cliText(world, target);
-  const lines = profileNamed(serverOf(world, source)).rules.sourceStartsMigration
-    ? [
-        `${from} CLUSTER MIGRATESLOTS SLOTSRANGE ${first} ${last} NODE ${idOf(world, target)}`,
-        untilText(
-          `${from} CLUSTER GETSLOTMIGRATIONS | paste -d ' ' - - | grep -m 1 '^state ' | grep -E 'success|failed|cancelled'`,
-        ),
-      ]
-    : [
-        `task=$(${to} CLUSTER MIGRATION IMPORT ${first} ${last})`,
-        untilText(`${to} CLUSTER MIGRATION STATUS ID "$task" | grep -E '^(completed|canceled)$'`),
-      ];
-  return lines.join('\n');
+  const { ip, port } = endpointOf(world, target);
+  const user = world.clients.logins.servers?.user ?? DEFAULT_NAME;
+  const assign = `CLUSTER SETSLOT $slot NODE ${idOf(world, target)}`;
+  const others = listSlotOwners(world).filter((node) => node !== source && node !== target);
+  // A master that has lost its last slot becomes a replica, and then rejects SETSLOT.
+  const inform = (cli: string): string => `allow 'SETSLOT only with' ${cli} ${assign}`;
+  const loop = [
+    `for slot in $(seq ${first} ${last}); do`,
+    `  ${to} CLUSTER SETSLOT $slot IMPORTING ${idOf(world, source)}`,
+    `  ${from} CLUSTER SETSLOT $slot MIGRATING ${idOf(world, target)}`,
+    `  migrate_keys $slot ${quote(ip)} ${port} ${quote(user)} ${from}`,
+    `  ${to} ${assign}`,
+    `  ${forEachText(world, [source, ...others], inform)}`,
+    'done >/dev/null',
+  ];
+  return [loop.join('\n')];
+}
+
+export function atomicScript(world: World, { first, last, source, target }: SlotTransfer): Script {
+  const from = cliText(world, source);
+  const to = cliText(world, target);
+  const wait = `wait_for ${limitText(SYNC_US)}`;
+  if (profileNamed(serverOf(world, source)).rules.sourceStartsMigration) {
+    // Valkey lists the newest migration first.
+    const state = `value_of state ${from} CLUSTER GETSLOTMIGRATIONS`;
+    return [
+      `${from} CLUSTER MIGRATESLOTS SLOTSRANGE ${first} ${last} NODE ${idOf(world, target)}`,
+      `${wait} '^(success|failed|cancelled)$' ${state}`,
+      `check success ${state}`,
+    ];
+  }
+  const state = `value_of state ${to} CLUSTER MIGRATION STATUS ID "$task"`;
+  return [
+    `task=$(${to} CLUSTER MIGRATION IMPORT ${first} ${last})`,
+    // Redis retries a failed task for ever.
+    `on_failure ${to} CLUSTER MIGRATION CANCEL ID "$task"`,
+    `${wait} '^(completed|canceled)$' ${state}`,
+    `check completed ${state}`,
+  ];
 }

@@ -11,9 +11,11 @@ import { IGNORE_UNREACHABLE, type Line, type PlannedStep } from '../operator/Ope
 import { isAlive, everyNode } from '../topology/identity.ts';
 import { slotOwners } from '../topology/slotOwners.ts';
 import { findEntry, idOf, knows, listSlotOwners, requireClusterMaster } from './clusterNodes.ts';
-import { clusterTool, send, sleep, step, waitForAgreement, comment } from './lines.ts';
+import { clusterTool, comment, scriptOnly, send, sleep, step, waitForAgreement } from './lines.ts';
 import { addressOf, isResponsive, listReplicas, Refused, requireRunning } from './nodes.ts';
+import { quote, SYNC_US } from './shellText.ts';
 import { atomicScript, keyByKeyScript } from './slotScripts.ts';
+import { KEEP_CHANGES } from './undo.ts';
 
 /** redis-cli moves no slot while one is open or has no running owner. */
 export function planPreparation(world: World): readonly PlannedStep[] {
@@ -50,10 +52,12 @@ function planFix(world: World): readonly PlannedStep[] {
     (node) => !isAlive(world, node) && knows(world, entry, node),
   );
   const flags = hasDeadNode ? [IGNORE_UNREACHABLE] : [];
-  const fix = clusterTool(world, entry, ['fix', addressOf(world, entry), ...flags]);
+  const fix = clusterTool(world, entry, ['fix', addressOf(world, entry), ...flags], SYNC_US);
   // `fix` also fails while gossip is still spreading a change, so the check decides.
   const actions = fix.actions.map((action) => ({ ...action, tolerates: "don't agree" }));
-  return [step('fix', -1, { ...fix, actions }, waitForAgreement(world, entry))];
+  return [
+    step('fix', -1, { text: `(${fix.text}) || true`, actions }, waitForAgreement(world, entry)),
+  ];
 }
 
 /** Cleans up after the user has stopped a move. The last command may still be in flight. */
@@ -87,8 +91,24 @@ export function rebalanceStep(
   flags: readonly string[],
 ): PlannedStep {
   const agreement = waitForAgreement(world, entry);
-  const rebalance = clusterTool(world, entry, ['rebalance', addressOf(world, entry), ...flags]);
-  return step('moveSlots', subject, agreement, rebalance, agreement);
+  const rebalance = clusterTool(
+    world,
+    entry,
+    ['rebalance', addressOf(world, entry), ...flags],
+    SYNC_US,
+  );
+  return step(
+    'moveSlots',
+    subject,
+    agreement,
+    ...withRepairAdvice(world, entry, [rebalance, agreement]),
+  );
+}
+
+/** A script leaves an open slot to its user, because the repair needs every master to reply. */
+function withRepairAdvice(world: World, entry: NodeIndex, moves: readonly Line[]): readonly Line[] {
+  const advice = scriptOnly(`on_failure advise_repair ${quote(addressOf(world, entry))}`);
+  return [advice, ...moves, KEEP_CHANGES];
 }
 
 export function planMove(
@@ -115,11 +135,14 @@ export function planMove(
       owned.find(({ owner }) => owner === transfer.source)?.first === transfer.first;
     const isAtomic = operation.isAtomic === true;
     return [
-      isLowest && !isAtomic ? reshard(world, transfer) : scriptedMove(world, transfer, isAtomic),
+      ...(isLowest && !isAtomic
+        ? [reshard(world, transfer)]
+        : scriptedMove(world, transfer, isAtomic)),
       agreement,
     ];
   });
-  return [...preparation, { ...step('moveSlots', target, agreement, ...moves), transfers }];
+  const lines = [agreement, ...withRepairAdvice(world, target, moves)];
+  return [...preparation, { ...step('moveSlots', target, ...lines), transfers }];
 }
 
 /** The open slots of a master, each with the other master to which a fix may give it. */
@@ -133,16 +156,18 @@ function listLeavingSlots(world: World, master: NodeIndex) {
 
 function reshard(world: World, { first, last, source, target }: SlotTransfer): Line {
   const flags = `--cluster-from ${idOf(world, source)} --cluster-to ${idOf(world, target)} --cluster-slots ${last - first + 1} --cluster-yes`;
-  return clusterTool(world, target, ['reshard', addressOf(world, target), ...flags.split(' ')]);
+  return clusterTool(
+    world,
+    target,
+    ['reshard', addressOf(world, target), ...flags.split(' ')],
+    SYNC_US,
+  );
 }
 
-function scriptedMove(world: World, transfer: SlotTransfer, isAtomic: boolean): Line {
+function scriptedMove(world: World, transfer: SlotTransfer, isAtomic: boolean): readonly Line[] {
   const { first, last, target } = transfer;
   const words = [addressOf(world, target), idOf(world, target), `${first}-${last}`];
-  return {
-    text: (isAtomic ? atomicScript : keyByKeyScript)(world, transfer),
-    actions: [
-      { do: 'run', node: target, argv: [MOVE_SLOTS, ...(isAtomic ? [ATOMIC_FLAG] : []), ...words] },
-    ],
-  };
+  const argv = [MOVE_SLOTS, ...(isAtomic ? [ATOMIC_FLAG] : []), ...words];
+  const [text, ...rest] = (isAtomic ? atomicScript : keyByKeyScript)(world, transfer);
+  return [{ text, actions: [{ do: 'run', node: target, argv }] }, ...rest.map(scriptOnly)];
 }

@@ -16,6 +16,8 @@ export interface Expectation {
   /** Limits a reply to SENTINEL REPLICAS to the replica with this name. */
   readonly replica?: string;
   readonly pattern: string;
+  /** A variable whose value must follow the pattern, and end the line. */
+  readonly endsWith?: string;
   readonly count?: number;
 }
 
@@ -28,6 +30,10 @@ export interface ProgramAction {
   readonly pollsForUs?: number;
   /** A regular expression for the errors that do not fail the operation. */
   readonly tolerates?: string;
+  /** Stores the word that follows `field` in the output, or else the whole output. */
+  readonly saves?: { readonly variable: string; readonly field?: string };
+  /** A variable whose words are the last arguments. */
+  readonly appends?: string;
 }
 
 export type Action =
@@ -57,12 +63,15 @@ export interface Line {
   /** Empty if the actions have no equivalent on a real deployment. */
   readonly text: string;
   readonly actions: readonly Action[];
+  /** Lines that run if the operation is interrupted later. Null discards those of earlier lines. */
+  readonly undo?: readonly Line[] | null;
 }
 
 export interface PlannedStep {
   readonly kind: StepKind;
   readonly node: NodeIndex;
   readonly lines: readonly Line[];
+  readonly isCleanUp?: true;
   readonly quorum?: number;
   /** The slots that the step moves, unless redis-cli chooses them. */
   readonly transfers?: readonly SlotTransfer[];
@@ -85,6 +94,8 @@ export interface OperationRun {
   plan: { readonly shared: readonly PlannedStep[] };
   stepTimes: { startedAtUs: number; endedAtUs: number }[];
   position: Position;
+  /** The values that earlier actions have saved from their replies. */
+  variables: Readonly<Record<string, string>>;
   /** When the present action began. */
   waitingSinceUs: number;
   /** Where the operation failed or was stopped. It may still run a step that cleans up. */

@@ -8,8 +8,9 @@ import { useNameOf } from '../../store/nodeNames.ts';
 import { stopOperation } from '../../store/operations.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Modal } from '../../ui/Modal.tsx';
+import { formatScript } from './formatScript.ts';
 import styles from './Operations.module.css';
-import { describeInterruption, formatScript } from './operationText.ts';
+import { describeInterruption, withoutScriptFunctions } from './operationText.ts';
 import { RetryButton } from './RetryButton.tsx';
 
 interface CommandsDialogProps {
@@ -41,7 +42,7 @@ function Entry({ view, canRetry }: { readonly view: OperationView; readonly canR
   const t = useT();
   const nameOf = useNameOf();
   const { id, state, failure, command } = view;
-  const script = formatScript(view, nameOf, t);
+  const { opening, steps, closing } = formatScript(view, nameOf, t);
   return (
     <section className={styles.entry}>
       <header>
@@ -50,14 +51,24 @@ function Entry({ view, canRetry }: { readonly view: OperationView; readonly canR
         {state === 'queued' && (
           <Button onClick={() => void stopOperation(id)}>{t('headline.cancel')}</Button>
         )}
-        {script !== '' && (
-          <Button onClick={() => void copyText(script)}>{t('operations.copy')}</Button>
+        {steps !== '' && (
+          <Button onClick={() => void copyText(opening + steps + closing)}>
+            {t('operations.copy')}
+          </Button>
         )}
       </header>
       {failure !== null && command !== '' && (
-        <pre data-failed>{`$ ${command}\n${failure.text}`}</pre>
+        <pre data-failed>{`$ ${withoutScriptFunctions(command)}\n${failure.text}`}</pre>
       )}
-      {script !== '' && <pre>{script}</pre>}
+      {steps !== '' && (
+        <>
+          <pre>{steps}</pre>
+          <details>
+            <summary>{t('operations.wholeScript')}</summary>
+            <pre>{opening + steps + closing}</pre>
+          </details>
+        </>
+      )}
     </section>
   );
 }

@@ -1,11 +1,7 @@
 import type { T } from '../../i18n/useT.ts';
 import type { OperationView } from '../../protocol/Operation.ts';
 import type { Cast } from '../../sentences/headline/Cast.ts';
-import {
-  describeFailure,
-  describeOperation,
-  formatStep,
-} from '../../sentences/headline/operationWords.ts';
+import { describeFailure, describeOperation } from '../../sentences/headline/operationWords.ts';
 import { joinSentences } from '../../sentences/joinSentences.ts';
 
 /** Says where an operation was interrupted, why, and which slots it left open. */
@@ -22,13 +18,28 @@ export function describeInterruption(view: OperationView, nameOf: Cast['nameOf']
   ]);
 }
 
+/** A line of the script that only checks, waits, reads a value or prepares for a failure. */
+const PRECAUTION =
+  /^(?:for node in [^;]*; do )?(?:sleep |check |wait_|matches=|try_saving |on_failure |keep_changes|stop_old_master |\w+=\$\(value_of |\w+\(\))/;
+
+function listChanges(lines: readonly string[]): readonly string[] {
+  return lines.filter((line) => !PRECAUTION.test(line)).map(withoutScriptFunctions);
+}
+
+/** Returns a command as an operator would type it outside the script. */
+export function withoutScriptFunctions(line: string): string {
+  return line
+    .replace(/^by_hand '(.*)'$/, '# $1')
+    .replace(/^\((.*)\) \|\| true$/, '$1')
+    .replaceAll(/within \$\w+ |allow '[^']*' |try_saving | \$\{REDISCLI_AUTH:.*\}/g, '')
+    .replaceAll('sentinel-cli ', 'redis-cli ');
+}
+
 /** The latest command that changes something. The waits between those are shown only in the full list. */
 export function findMainCommand({ steps, step, command }: OperationView): string {
   const lines = steps.slice(0, step + 1).flatMap(({ commands }) => commands);
   const begun = lines.slice(0, lines.lastIndexOf(command) + 1 || undefined);
-  return (
-    begun.findLast((line) => !/^(?:sleep|until) |grep -[qc]|CONFIG REWRITE/.test(line)) ?? command
-  );
+  return listChanges(begun).at(-1) ?? withoutScriptFunctions(command);
 }
 
 const COMMAND_CHARS_MAX = 100;
@@ -48,16 +59,7 @@ export function findDefiningCommand(view: OperationView): string {
   const lines = view.steps.flatMap(({ commands, startedAtUs }) =>
     startedAtUs < 0 ? [] : commands,
   );
-  return lines.findLast((line) => DEFINING_COMMAND.test(line)) ?? findMainCommand(view);
-}
-
-/** The commands of an operation as a shell script, with a comment for each step. */
-export function formatScript({ steps }: OperationView, nameOf: Cast['nameOf'], t: T): string {
-  return steps
-    .map((step, at) => {
-      // A node's name comes from the user's files, and must not end the comment.
-      const title = formatStep(step, nameOf, t).replaceAll(/[^\p{L}\p{N}/._-]+/gu, ' ');
-      return [`# ${at + 1}. ${title}`, ...step.commands, ''].join('\n');
-    })
-    .join('\n');
+  return (
+    listChanges(lines).findLast((line) => DEFINING_COMMAND.test(line)) ?? findMainCommand(view)
+  );
 }

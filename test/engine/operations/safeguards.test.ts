@@ -3,6 +3,7 @@ import { nodeStatuses } from '../../../src/engine/index.ts';
 import { SENTINEL_SETUP, STANDALONE_SETUP } from '../../../src/formats/setup/sentinelSetup.ts';
 import { DEFAULT_SETUP } from '../../../src/formats/setup/defaultSetup.ts';
 import { configText } from '../../../src/engine/server/config/config.ts';
+import { SupervisedRun } from '../../../tools/simulation/SupervisedRun.ts';
 import { OperatedRun } from '../../support/OperatedRun.ts';
 
 /** Returns a run in which slot 0 is migrating from A to B. */
@@ -40,14 +41,25 @@ test('giving away a slot that has no owner fails', () => {
 });
 
 test('a script shuts a cluster node down only if it has no slots', () => {
-  expect(scriptOf(new OperatedRun(), 'remove A')).toMatch(/connected\$' &&\n.* SHUTDOWN NOSAVE/);
+  expect(scriptOf(new OperatedRun(), 'remove A')).toMatch(
+    /^check .*connected\$' .*\n.* SHUTDOWN NOSAVE/m,
+  );
 });
 
 test('a script shuts down only a replica, and resets a Sentinel only while the master is up', () => {
   const script = scriptOf(new OperatedRun({ base: SENTINEL_SETUP }).wait(8_000), 'remove A/1');
 
-  expect(script).toMatch(/role:slave &&\n.* SHUTDOWN NOSAVE/);
-  expect(script).toMatch(/role:master &&\n.* SENTINEL RESET/);
+  expect(script).toMatch(/check role:slave .*\n.* SHUTDOWN NOSAVE/);
+  expect(script).toMatch(/check role:master .*\n.* SENTINEL RESET/);
+});
+
+test('a script does not send SHUTDOWN to a node that a supervisor would restart', () => {
+  const run = new SupervisedRun('mode replication; supervisor systemd').wait(3);
+  const [view] = run.do('remove A/1').wait(1).sandbox.summarize().operations ?? [];
+  const script = view?.steps.flatMap(({ commands }) => commands).join('\n');
+
+  expect(script).toMatch(/through its supervisor.*\nwait_until_stopped/);
+  expect(script).not.toContain('SHUTDOWN');
 });
 
 test('a removed node does not connect the sides of a network partition', () => {

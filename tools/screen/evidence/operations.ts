@@ -45,6 +45,7 @@ const EFFECTS: Readonly<Partial<Record<StepKind, Effect>>> = {
   sync: (then, node) => !then.wasMaster(node),
   monitor: (then, node) => then.latest(node).sentinel(node) !== null,
   promote: (then, node) => then.wasMaster(node),
+  demote: (then, node) => !then.wasMaster(node),
   shutdown: (then, node) => then.isDead(node),
 };
 
@@ -59,6 +60,9 @@ const COMMANDS: Readonly<Record<StepKind, RegExp>> = {
   quorum: /SENTINEL SET \S+ quorum/,
   pointClients: /Configure the clients/,
   prefer: /replica-priority 1/,
+  pause: /CLIENT PAUSE/,
+  demote: /REPLICAOF[^]*CLIENT UNPAUSE/,
+  undo: /CONFIG SET|SENTINEL SET|CONFIG REWRITE/,
   promote: /FAILOVER|NO ONE|CONFIG REWRITE/,
   repoint: /REPLICAOF|INFO replication|SENTINEL MASTER/,
   restorePriority: /replica-priority/,

@@ -88,21 +88,11 @@ export function findDamage(run: RecordedRun): readonly string[] {
   const isRestricted = !isLight || 'min-replicas-to-write' in config;
   const isBusy =
     workload.ratePerSecond >= 10 * workload.pipeline * workload.clients && workload.clients > 0;
-  const {
-    ledger,
-    sentinels,
-    clients,
-    operations = [],
-    causes,
-    hazards = [],
-  } = summarize(world, world.trace.events);
+  const { ledger, sentinels, clients, causes, hazards = [] } = summarize(world, world.trace.events);
   const statuses = nodeStatuses(world);
   const masters = statuses.filter(({ role }) => role === 'master');
   const missing = [...keys].filter(
     (key) => !masters.some(({ index }) => holdsKey(world, index, `key:${key}`)),
-  );
-  const mayLose = operations.some(({ steps }) =>
-    steps.some(({ commands }) => commands.join().includes('SENTINEL FAILOVER')),
   );
   const count = statuses.filter(({ role }) => role === 'sentinel').length;
   const isStale = sentinels.some(
@@ -114,7 +104,7 @@ export function findDamage(run: RecordedRun): readonly string[] {
   return [
     missing.length > ledger.lost &&
       `${missing.length} keys are missing, but ${ledger.lost} lost writes are reported`,
-    !mayLose && ledger.lost + ledger.atRisk > 0 && `writes are not safe: ${JSON.stringify(ledger)}`,
+    ledger.lost + ledger.atRisk > 0 && `writes are not safe: ${JSON.stringify(ledger)}`,
     isStale && 'a Sentinel has the wrong quorum, or knows a removed node',
     !isRestricted &&
       ((isBusy && clients.okPerSecond === 0) || clients.errorsPerSecond > 0) &&

@@ -8,9 +8,11 @@ import {
   clusterAt,
   everyNode,
   isAlive,
+  isMasterNode,
   isVoter,
   replicationChain,
 } from '../../topology/identity.ts';
+import { reachabilityOf } from '../reachability.ts';
 
 /** @param named for each node, the master that the Sentinels name */
 export function riskyPromotions(
@@ -22,7 +24,8 @@ export function riskyPromotions(
   let voters: readonly NodeIndex[] | undefined;
   return nodes.flatMap((node): RiskyPromotion[] => {
     if (!isAlive(world, node) || world.servers[node]?.isReplica !== true) return [];
-    if (hasSentinel && (named[node] ?? -1) >= 0) return [{ node, how: 'sentinel' }];
+    const master = hasSentinel ? (named[node] ?? -1) : -1;
+    if (master >= 0) return canPauseWrites(world, node, master) ? [] : [{ node, how: 'sentinel' }];
     if (reachesMaster(world, node)) return [];
     if (!hasSlots(world.shared.setup)) return [{ node, how: 'takeover' }];
     voters ??= nodes.filter((one) => isVoter(world, one));
@@ -32,6 +35,12 @@ export function riskyPromotions(
         : voters.filter((one) => canTalk(world, node, one)).length;
     return [{ node, how: votes * 2 > (clusterAt(world, node)?.size ?? 0) ? 'force' : 'takeover' }];
   });
+}
+
+/** Whether the operator can pause the master that the Sentinels name, until a replica has caught up. */
+export function canPauseWrites(world: World, replica: NodeIndex, master: NodeIndex): boolean {
+  if (!isAlive(world, master) || !isMasterNode(world, master)) return false;
+  return canTalk(world, replica, master) && !reachabilityOf(world).cutFromClients.includes(master);
 }
 
 function reachesMaster(world: World, node: NodeIndex): boolean {

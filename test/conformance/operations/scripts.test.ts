@@ -1,0 +1,128 @@
+/** Copied scripts on real servers that differ from the simulated ones. */
+import { spawn } from 'node:child_process';
+import { text } from 'node:stream/consumers';
+import { describe, test, type TestContext } from 'vitest';
+import { SENTINEL_SETUP, STANDALONE_SETUP } from '../../../src/formats/setup/sentinelSetup.ts';
+import { isServerMissing } from '../../../tools/realServers/serverPrograms.ts';
+import type { ObservedOptions } from '../../support/observedRun.ts';
+import { copyScript, startRun } from './compareOperations.ts';
+import { POLL, RealTwin } from './RealTwin.ts';
+import { countKeys, listLeftovers, realRoles, simulatedRoles } from './topologies.ts';
+
+const PLAIN = { base: STANDALONE_SETUP, topology: { replicasPerMaster: 1 } };
+const PASSWORDS = { REDISCLI_AUTH: String.raw`hunter2 "a' \$b`, SENTINEL_AUTH: 'hunter3' };
+const SHORT = { SHORT_WAIT: '3' };
+
+async function deploy(
+  { onTestFinished }: TestContext,
+  options: ObservedOptions,
+  passwords: Record<string, string> = {},
+) {
+  const run = startRun('redis-7.0', options);
+  const twin = new RealTwin(run, 'redis-7.0', passwords);
+  onTestFinished(() => twin.close());
+  await twin.create(10);
+  return { run, twin };
+}
+
+describe.skipIf(isServerMissing('redis-7.0'))('a script', { concurrent: true }, () => {
+  test('aborts a promotion whose replica is suspended, and keeps the master', async (context) => {
+    const { expect } = context;
+    const { run, twin } = await deploy(context, PLAIN);
+    twin.processes[1]?.signal('SIGSTOP');
+    await twin.ask(0, 'SET late x');
+
+    const { status, stderr } = await twin.shell(copyScript(run, 'promote A/1'), SHORT);
+    twin.processes[1]?.signal('SIGCONT');
+
+    expect(status).toBe(1);
+    expect(stderr).toContain('master_failover_state:no-failover');
+    expect(await twin.ask(0, 'SET later x')).toBe('OK');
+    await expect.poll(() => twin.ask(1, 'GET later'), POLL).toBe('x');
+    expect(await realRoles(twin)).toEqual(['master', 'replica of 0']);
+  });
+
+  test('that is pasted into a shell stops at a failure, and the shell goes on', async (context) => {
+    const { run, twin } = await deploy(context, PLAIN);
+    await twin.processes[0]?.kill();
+    const input = `${twin.localize(copyScript(run, 'remove A/1', 'zh-CN'))}echo "status $?"\n`;
+
+    // An interactive shell must get neither the test's terminal nor its user's history file.
+    const env = { PATH: process.env['PATH'], HISTFILE: '' };
+    const shell = spawn('bash', ['--norc', '--noediting', '-i'], { env, detached: true });
+    shell.stdin.end(input);
+    const [stdout, stderr] = await Promise.all([text(shell.stdout), text(shell.stderr)]);
+
+    context.expect(stdout).toBe('status 1\n');
+    context.expect(stderr).toContain('Connection refused\n脚本失败');
+    context.expect(await twin.ask(1, 'DBSIZE')).toBe('10');
+  });
+
+  test('moves keys with any bytes, although the servers need a password', async (context) => {
+    const { run, twin } = await deploy(context, { topology: { replicasPerMaster: 0 } }, PASSWORDS);
+    // Every key has the slot of "f".
+    const store = String.raw`for byte = 0, 255 do redis.call('SET', KEYS[1] .. string.char(byte) .. ') "', 1) end
+      return redis.call('SET', KEYS[1] .. string.rep('x', 200000), 1)`;
+    await twin.cli(0, ['EVAL', store, '1', '{f}']);
+
+    const result = await twin.shell(copyScript(run, 'give slot 3168 to C'));
+
+    context.expect(result).toMatchObject({ status: 0, stderr: '' });
+    context.expect(await twin.ask(2, 'CLUSTER COUNTKEYSINSLOT 3168')).toBe('257');
+    context.expect(await countKeys(twin)).toBe(267);
+  });
+
+  test('uses the password of the Sentinels, and restores the real settings', async (context) => {
+    const { run, twin } = await deploy(context, { base: SENTINEL_SETUP }, PASSWORDS);
+
+    const result = await twin.shell(copyScript(run, 'promote A/2'));
+
+    context.expect(result).toMatchObject({ status: 0, stderr: '' });
+    context.expect(result.stdout).not.toContain('hunter');
+    context.expect(await realRoles(twin)).toEqual(simulatedRoles(run));
+    for (const node of twin.processes.keys())
+      context.expect(await listLeftovers(twin, node)).toEqual([]);
+  });
+
+  test('ends the pause when it is interrupted', async (context) => {
+    const { run, twin } = await deploy(context, { base: SENTINEL_SETUP });
+    const script = copyScript(run, 'promote A/2').replace(/^# \d\. Demote/m, 'kill -INT $$$$\n$&');
+
+    const { status, stderr } = await twin.shell(script);
+
+    context.expect(status).toBe(1);
+    context.expect(stderr).toContain('CLIENT UNPAUSE');
+    context.expect((await realRoles(twin)).slice(0, 3)).toEqual(simulatedRoles(run).slice(0, 3));
+    for (const node of twin.processes.keys())
+      context.expect(await listLeftovers(twin, node)).toEqual([]);
+  });
+
+  test('does not print a password that a server repeats in an error', async (context) => {
+    const { run, twin } = await deploy(context, PLAIN, {
+      ...PASSWORDS,
+      SENTINEL_AUTH: PASSWORDS.REDISCLI_AUTH,
+    });
+    // SENTINEL SET goes to the master, which does not know the command.
+    const script = copyScript(run, 'add sentinel')
+      .replace(/^.* SENTINEL MONITOR .*$/m, '')
+      .replace(/-h \S+ -p \d+ SENTINEL SET/, '-h 10.0.0.1 -p 7000 SENTINEL SET');
+
+    const { status, stdout, stderr } = await twin.shell(script);
+
+    context.expect(status).toBe(1);
+    context.expect(stderr).toContain('unknown command');
+    context.expect(stdout + stderr).not.toContain('hunter');
+  });
+
+  test('fails if a supervisor keeps a removed node running', async (context) => {
+    const { run, twin } = await deploy(context, PLAIN);
+
+    const ended = twin.shell(copyScript(run, 'remove A/1'), { SHORT_WAIT: '8', LONG_WAIT: '1' });
+    await twin.until(1, 'PING', /^$/);
+    await twin.processes[1]?.start();
+    const { status, stderr } = await ended;
+
+    context.expect(status).toBe(1);
+    context.expect(stderr).toContain('Stop it through its supervisor');
+  });
+});
