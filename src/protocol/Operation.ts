@@ -107,6 +107,12 @@ export type OperationRefusal =
   | 'monitored' // The Sentinels would undo the change.
   | 'noSentinel'; // No running Sentinel monitors the node's master.
 
+/** A node whose removal would be refused now. */
+export interface RefusedRemoval {
+  readonly node: NodeIndex;
+  readonly reason: Extract<OperationRefusal, 'isMaster' | 'noMaster' | 'ownsSlots' | 'lastMaster'>;
+}
+
 export interface OperationFailure {
   /** `error`: a command failed. `timeout`: a reply or an awaited state did not come in time. */
   readonly reason: OperationRefusal | 'error' | 'timeout';

@@ -30,7 +30,7 @@ import type { Formation } from './Formation.ts';
 import type { HazardSummary } from './Hazard.ts';
 import type { PictureData } from './PictureData.ts';
 import type { LiveSettings } from './LiveSettings.ts';
-import type { OperationView, RiskyPromotion } from './Operation.ts';
+import type { OperationView, RefusedRemoval, RiskyPromotion } from './Operation.ts';
 import type { RecentEvents } from './RecentEvents.ts';
 import type { OpenSlot, OperatorView, AtomicMigrationView } from './SlotMigration.ts';
 import type { SupervisorView } from './supervisor/SupervisorView.ts';
@@ -388,6 +388,8 @@ export interface RunSummary extends HazardSummary, PictureData {
   readonly operations?: readonly OperationView[];
   /** Absent if there are none. */
   readonly riskyPromotions?: readonly RiskyPromotion[];
+  /** Absent if there are none. */
+  readonly refusedRemovals?: readonly RefusedRemoval[];
   /** The slots that are in migration, in ascending order. A very long list is truncated. */
   readonly openSlots: readonly OpenSlot[];
   /** The running and the recently ended atomic slot migrations. Absent if there are none. */

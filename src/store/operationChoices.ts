@@ -1,7 +1,7 @@
-/** Decides which operations the menus offer for a node. The engine decides again when one starts. */
+/** Lists the operations that the menus offer for a node, with the refusals that the engine reports. */
 import { holdsData, isRemoved, isSentinel } from '../protocol/deployment.ts';
-import { ENDED, ProcessState } from '../protocol/Frame.ts';
-import type { Operation } from '../protocol/Operation.ts';
+import { ProcessState } from '../protocol/Frame.ts';
+import type { Operation, RefusedRemoval } from '../protocol/Operation.ts';
 import type { RunSummary } from '../protocol/Summary.ts';
 import type { NodeIndex } from '../protocol/WorldInput.ts';
 import { isRunningMaster, type NodeFacts } from './nodeFacts.ts';
@@ -19,7 +19,7 @@ export interface Promotion {
 
 export interface Removal {
   readonly nodes: readonly NodeIndex[];
-  readonly whyNot: 'isMaster' | 'ownsSlots' | 'lastMaster' | null;
+  readonly whyNot: RefusedRemoval['reason'] | null;
 }
 
 /** Returns the running masters that can be given a replica or slots. */
@@ -60,7 +60,7 @@ export function listSources(now: Deployment, node: NodeIndex): readonly NodeInde
     return [];
   const isOther = (source: NodeIndex): boolean => source !== node && source !== own.master;
   if (summary.slots !== undefined)
-    return own.isMaster && own.slots > 0 ? [] : listMasters(now).filter(isOther);
+    return slotOwners(now).has(node) ? [] : listMasters(now).filter(isOther);
   // The Sentinels would undo a change to any other source.
   const named = namedMasterOf(now, node);
   if (named >= 0) return isOther(named) && isRunningMaster(facts[named]) ? [named] : [];
@@ -78,22 +78,19 @@ export function findRemoval(now: Deployment, node: NodeIndex): Removal | null {
   const { summary, facts } = now;
   const member = summary.nodes[node];
   if (member === undefined || member.membership === 'leaving' || isRemoved(member)) return null;
-  if (isSentinel(member) || !facts[node]?.isMaster || sourceOf(now, node) >= 0)
-    return { nodes: [node], whyNot: null };
-  if (summary.slots === undefined) {
-    const canGo = namedMasterOf(now, node) >= 0 ? isReplaced(now, node) : hasOtherMaster(now, node);
-    // A replaced master that still has a process must become a replica first.
-    if (canGo && !ENDED.includes(facts[node]?.state)) return null;
-    return { nodes: [node], whyNot: canGo ? null : 'isMaster' };
-  }
+  // The removal of a joining node is planned only after the node has joined.
+  const refusals = member.membership === 'joining' ? [] : (summary.refusedRemovals ?? []);
+  const whyNot = refusals.find((refusal) => refusal.node === node)?.reason ?? null;
+  const own = facts[node];
+  if (isSentinel(member) || !own?.isMaster || sourceOf(now, node) >= 0)
+    return { nodes: [node], whyNot };
+  // A replaced master that is only paused may hold unreplicated writes in its memory.
+  if (summary.slots === undefined)
+    return whyNot === null && own.state === ProcessState.paused ? null : { nodes: [node], whyNot };
   const servers = listServers(now);
-  const owners = slotOwners(now);
-  const shard = [node, ...servers.filter((one) => sourceOf(now, one) === node)];
-  if (!owners.has(node)) return { nodes: shard, whyNot: null };
-  const nodes = [...shard, ...formerMastersOf(now, node, servers)];
-  if (!isRunningMaster(facts[node])) return { nodes, whyNot: 'ownsSlots' };
-  const hasOtherOwner = servers.some((one) => one !== node && owners.has(one));
-  return { nodes, whyNot: hasOtherOwner ? null : 'lastMaster' };
+  const replicas = servers.filter((one) => sourceOf(now, one) === node);
+  const former = slotOwners(now).has(node) ? formerMastersOf(now, node, servers) : [];
+  return { nodes: [node, ...replicas, ...former], whyNot };
 }
 
 /** The servers that are members of the deployment or are joining it. */

@@ -79,3 +79,21 @@ test('a replaced master can be removed only once its process has ended', () => {
   expect(removalAfter('pause')).toBeNull();
   expect(removalAfter('kill')).toEqual({ nodes: [0], whyNot: null });
 });
+
+test.each([
+  ['mode replication; masters 1; replicas 1', [], ['isMaster', null]],
+  ['mode replication; masters 1; replicas 1', ['1 kill A'], ['noMaster', 'noMaster']],
+  [
+    'mode replication; masters 1; replicas 1',
+    ['1 A/1> REPLICAOF NO ONE'],
+    ['isMaster', 'isMaster'],
+  ],
+  ['masters 1; replicas 1', ['1 kill A'], ['lastMaster', null]],
+])('with "%s" and %j, the menu gives the reason of the planner', (settings, faults, reasons) => {
+  const now = deploymentOf(settings, faults, 2);
+  const refusalOf = (name: string) =>
+    deploymentOf(settings, [...faults, `1.9 remove ${name}`], 2).summary.operations?.[0];
+
+  expect([0, 1].map((node) => findRemoval(now, node)?.whyNot)).toEqual(reasons);
+  expect(refusalOf('A')?.failure?.reason).toBe(reasons[0]);
+});

@@ -2,6 +2,7 @@
 import { computeReachability } from '../../protocol/network/computeReachability.ts';
 import { ALL_REACHABLE, type Reachability } from '../../protocol/network/Reachability.ts';
 import type { World } from '../kernel/World.ts';
+import { isAlive } from '../topology/identity.ts';
 import { linkFaults } from '../network/faults.ts';
 
 /** A heal replaces the list of faults, and a new fault or node or a removal changes `key`. */
@@ -31,4 +32,9 @@ export function hasUndeliveredCommand(world: World): boolean {
   return world.clients.consoles.some(({ queue }) =>
     queue.some(({ node }) => cutFromClients.includes(node)),
   );
+}
+
+/** Whether a node would reply to the operator, who works on the clients' machine. */
+export function isResponsive(world: World, node: number): boolean {
+  return isAlive(world, node) && !reachabilityOf(world).cutFromClients.includes(node);
 }

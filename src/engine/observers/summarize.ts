@@ -38,6 +38,7 @@ import { namedMasters } from './failover/namedMasters.ts';
 import { programGroups } from './programGroups.ts';
 import { readTrace } from './readTrace.ts';
 import { recentEvents } from './recentEvents.ts';
+import { refusedRemovals } from './refusedRemovals.ts';
 import { ClusterSnapshot } from './ClusterSnapshot.ts';
 import { openSlots } from './openSlots.ts';
 import { riskyPromotions } from './failover/riskyPromotions.ts';
@@ -103,6 +104,7 @@ export function summarize(world: World, trace: TracePast | readonly TraceEvent[]
   const versions = versionSummary(world);
   const load = summarizeLoad(world);
   const application = applicationSummary(world);
+  const open = openSlots(world);
   const commandOf = blockingCommands(world, cases, load);
   return {
     nowUs: world.nowUs,
@@ -135,9 +137,9 @@ export function summarize(world: World, trace: TracePast | readonly TraceEvent[]
     ...hazardsOf(world, slots, named),
     ...(world.outside !== null && { externalConnections: world.outside.conns.size }),
     programs: programGroups(world, named, cases.list.length > 0 || isWatched),
-    ...summarizeOperations(world, named),
+    ...summarizeOperations(world, named, open),
     ...(hasUndeliveredCommand(world) && { hasUndeliveredCommand: true }),
-    openSlots: openSlots(world),
+    openSlots: open,
     ...atomicMigrations(world),
     ...(supervisor !== undefined && { supervisor }),
     ...(versions !== undefined && { versions }),
@@ -153,12 +155,15 @@ function blockingCommands(world: World, cases: FailoverCases, load: RunSummary['
 function summarizeOperations(
   world: World,
   named: readonly number[],
-): Pick<RunSummary, 'operators' | 'operations' | 'riskyPromotions'> {
+  open: RunSummary['openSlots'],
+): Pick<RunSummary, 'operators' | 'operations' | 'riskyPromotions' | 'refusedRemovals'> {
   const risky = riskyPromotions(world, named);
+  const refused = refusedRemovals(world, open);
   return {
     operators: operatorViews(world),
     ...(world.operations !== undefined && { operations: operationViews(world) }),
     ...(risky.length > 0 && { riskyPromotions: risky }),
+    ...(refused.length > 0 && { refusedRemovals: refused }),
   };
 }
 

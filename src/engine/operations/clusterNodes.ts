@@ -2,6 +2,7 @@
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { nodeId } from '../cluster/nodeTable/BusTable.ts';
 import type { World } from '../kernel/World.ts';
+import { isResponsive } from '../observers/reachability.ts';
 import { largestSide } from '../observers/settled/Side.ts';
 import {
   canTalk,
@@ -14,7 +15,7 @@ import {
   replicationChain,
 } from '../topology/identity.ts';
 import { globalSlotCounts } from '../topology/slotOwners.ts';
-import { isResponsive, listServers, Refused } from './nodes.ts';
+import { listServers, Refused } from './nodes.ts';
 
 export function idOf(world: World, node: NodeIndex): string {
   return nodeId(world, columnAt(world, node));

@@ -5,7 +5,9 @@ import { clusterFailover } from '../../protocol/runbookCommands.ts';
 import { SECOND_US } from '../../base/timeUnits.ts';
 import { policyOf } from '../clients/policyOf.ts';
 import type { World } from '../kernel/World.ts';
+import { isResponsive } from '../observers/reachability.ts';
 import { openSlots } from '../observers/openSlots.ts';
+import { listSlotHolders } from '../observers/refusedRemovals.ts';
 import type { Line, PlannedStep } from '../operator/OperationState.ts';
 import {
   canTalk,
@@ -41,7 +43,6 @@ import {
 import {
   addressOf,
   endpointOf,
-  isResponsive,
   listReplicas,
   listServers,
   Refused,
@@ -197,12 +198,8 @@ export function planClusterRemoval(
 ): readonly PlannedStep[] {
   const owners = listSlotOwners(world);
   const staying = owners.filter((node) => !nodes.includes(node));
-  const open = openSlots(world).flatMap(({ sides }) => sides.map(({ node }) => node));
-  const drained = nodes.filter((node) => owners.includes(node) || open.includes(node));
-  for (const node of drained) {
-    if (staying.length === 0) throw new Refused('lastMaster', node);
-    if (!isAlive(world, node)) throw new Refused('ownsSlots', node);
-  }
+  const holders = listSlotHolders(owners, openSlots(world));
+  const drained = nodes.filter((node) => holders.has(node));
   const entry = findEntry(world, nodes);
   const orphans = nodes
     .flatMap((node) => listReplicas(world, node))

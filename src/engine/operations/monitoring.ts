@@ -5,18 +5,13 @@ import { masterName } from '../../formats/setup/sentinelProcesses.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { currentShardOf } from '../clients/AvailabilityState.ts';
 import type { World } from '../kernel/World.ts';
+import { findMaster } from '../observers/failover/findMaster.ts';
+import { isResponsive } from '../observers/reachability.ts';
 import type { ClientTarget, Line } from '../operator/OperationState.ts';
 import type { Master } from '../sentinel/SentinelState.ts';
 import { canTalk, presentNodes } from '../topology/identity.ts';
 import { waitFor } from './lines.ts';
-import {
-  findMaster,
-  findNamedMaster,
-  isResponsive,
-  isSameShard,
-  listReplicas,
-  listSentinels,
-} from './nodes.ts';
+import { findNamedMaster, isSameShard, listReplicas, listSentinels } from './nodes.ts';
 
 export function findRecord(world: World, sentinel: NodeIndex, name: string): Master | undefined {
   return world.servers[sentinel]?.sentinel?.masters.find((master) => master.name === name);

@@ -7,15 +7,10 @@ import type { Endpoint } from '../connections/ConnectionTable.ts';
 import { hostOf } from '../kernel/Host.ts';
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
+import { findMaster } from '../observers/failover/findMaster.ts';
 import { namedMasters } from '../observers/failover/namedMasters.ts';
-import { reachabilityOf } from '../observers/reachability.ts';
-import {
-  isAlive,
-  isMasterNode,
-  masterNodeOf,
-  presentNodes,
-  replicationChain,
-} from '../topology/identity.ts';
+import { isResponsive } from '../observers/reachability.ts';
+import { isAlive, masterNodeOf, presentNodes } from '../topology/identity.ts';
 
 /** Thrown while an operation is planned, before it has changed anything. */
 export class Refused extends Error {
@@ -37,11 +32,6 @@ export function endpointOf(world: World, node: NodeIndex): Endpoint {
 export function addressOf(world: World, node: NodeIndex): string {
   const { ip, port } = endpointOf(world, node);
   return `${ip}:${port}`;
-}
-
-/** Whether a node would reply to the operator, who works on the clients' machine. */
-export function isResponsive(world: World, node: NodeIndex): boolean {
-  return isAlive(world, node) && !reachabilityOf(world).cutFromClients.includes(node);
 }
 
 export function requireRunning(world: World, node: NodeIndex): void {
@@ -70,14 +60,6 @@ export function findNamedMaster(world: World, node: NodeIndex): NodeIndex {
 
 export function isSameShard({ availability }: World, a: NodeIndex, b: NodeIndex): boolean {
   return currentShardOf(availability, a) === currentShardOf(availability, b);
-}
-
-/** Outside Cluster, the running master of a node's shard, or -1. */
-export function findMaster(world: World, node: NodeIndex): NodeIndex {
-  const named = findNamedMaster(world, node);
-  const shard = listServers(world).filter((one) => isSameShard(world, one, node));
-  const candidates = named >= 0 ? [named] : [...replicationChain(world, node), ...shard];
-  return candidates.find((one) => isAlive(world, one) && isMasterNode(world, one)) ?? -1;
 }
 
 export function requireMaster(world: World, node: NodeIndex): NodeIndex {

@@ -2,6 +2,8 @@
 import { hasSlots } from '../../protocol/deployment.ts';
 import type { Operation } from '../../protocol/Operation.ts';
 import type { World } from '../kernel/World.ts';
+import { openSlots } from '../observers/openSlots.ts';
+import { refusedRemovals } from '../observers/refusedRemovals.ts';
 import type { PlannedStep } from '../operator/OperationState.ts';
 import {
   planClusterPromotion,
@@ -12,6 +14,7 @@ import {
   planShard,
 } from './clusterSteps.ts';
 import { finalCheck } from './finalCheck.ts';
+import { Refused } from './nodes.ts';
 import { planPromotion } from './promotionSteps.ts';
 import { planNewReplica, planRemoval, planReplication } from './replicationSteps.ts';
 import { planSentinel } from './sentinelSteps.ts';
@@ -61,7 +64,10 @@ function listSteps(world: World, operation: Operation): readonly PlannedStep[] {
       return planMove(world, operation);
     case 'rebalance':
       return planRebalance(world);
-    case 'remove':
+    case 'remove': {
+      const [refusal] = refusedRemovals(world, openSlots(world), operation.nodes);
+      if (refusal !== undefined) throw new Refused(refusal.reason, refusal.node);
       return isCluster ? planClusterRemoval(world, operation.nodes) : planRemoval(world, operation);
+    }
   }
 }

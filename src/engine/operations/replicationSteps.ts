@@ -3,8 +3,9 @@ import { isSentinel } from '../../protocol/deployment.ts';
 import type { OperationOf } from '../../protocol/Operation.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { World } from '../kernel/World.ts';
+import { isResponsive } from '../observers/reachability.ts';
 import type { Line, PlannedStep } from '../operator/OperationState.ts';
-import { isAlive, isMasterNode, replicationChain } from '../topology/identity.ts';
+import { isMasterNode, replicationChain } from '../topology/identity.ts';
 import {
   checkRole,
   saveConfig,
@@ -24,7 +25,6 @@ import {
 import {
   endpointOf,
   findNamedMaster,
-  isResponsive,
   isSameShard,
   listReplicas,
   Refused,
@@ -107,7 +107,6 @@ export function planRemoval(
   const isStaying = (node: NodeIndex): boolean => !nodes.includes(node);
   const servers = nodes.filter((node) => !isSentinel(world.processes[node]));
   const rehomed = servers.flatMap((node) => {
-    if (isAlive(world, node) && isMasterNode(world, node)) throw new Refused('isMaster', node);
     const master = requireMaster(world, node);
     return listReplicas(world, node)
       .filter(isStaying)

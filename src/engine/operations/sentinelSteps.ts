@@ -5,6 +5,7 @@ import { RESET_PAUSE_SECONDS } from '../../protocol/Operation.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { DEFAULT_NAME } from '../acl/AclUser.ts';
 import type { World } from '../kernel/World.ts';
+import { isResponsive } from '../observers/reachability.ts';
 import type { ClientTarget, Line, PlannedStep } from '../operator/OperationState.ts';
 import { nodeAt } from '../sentinel/addresses.ts';
 import { checkRole, send, sleep, startComment, step, unshown, waitFor } from './lines.ts';
@@ -18,7 +19,7 @@ import {
   waitForPeers,
   waitForReplicas,
 } from './monitoring.ts';
-import { endpointOf, isResponsive, listSentinels, requireMaster, requireRunning } from './nodes.ts';
+import { endpointOf, listSentinels, requireMaster, requireRunning } from './nodes.ts';
 import { planClients } from './pointClients.ts';
 
 export function planSentinel(world: World, node: NodeIndex): readonly PlannedStep[] {

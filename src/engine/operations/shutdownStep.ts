@@ -1,10 +1,11 @@
 /** Plans the step that stops a node for good. */
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { World } from '../kernel/World.ts';
+import { isResponsive } from '../observers/reachability.ts';
 import type { PlannedStep } from '../operator/OperationState.ts';
 import { CONNECTION_CLOSED } from '../operator/sendCommand.ts';
 import { byHand, commandAction, send, step } from './lines.ts';
-import { addressOf, endpointOf, isResponsive } from './nodes.ts';
+import { addressOf, endpointOf } from './nodes.ts';
 import { quote } from './shellText.ts';
 
 const SHUTDOWN = ['SHUTDOWN', 'NOSAVE'];

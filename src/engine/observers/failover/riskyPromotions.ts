@@ -12,7 +12,7 @@ import {
   isVoter,
   replicationChain,
 } from '../../topology/identity.ts';
-import { reachabilityOf } from '../reachability.ts';
+import { isResponsive } from '../reachability.ts';
 
 /** @param named for each node, the master that the Sentinels name */
 export function riskyPromotions(
@@ -39,8 +39,9 @@ export function riskyPromotions(
 
 /** Whether the operator can pause the master that the Sentinels name, until a replica has caught up. */
 export function canPauseWrites(world: World, replica: NodeIndex, master: NodeIndex): boolean {
-  if (!isAlive(world, master) || !isMasterNode(world, master)) return false;
-  return canTalk(world, replica, master) && !reachabilityOf(world).cutFromClients.includes(master);
+  return (
+    isResponsive(world, master) && isMasterNode(world, master) && canTalk(world, replica, master)
+  );
 }
 
 function reachesMaster(world: World, node: NodeIndex): boolean {

@@ -23,7 +23,10 @@ export const english = {
   rebalance: 'Rebalance the slots',
   remove: 'Remove {{name}}',
   removeShard: 'Remove the shard ({{names}})',
-  whyNot_isMaster: 'A master cannot be removed. Promote a replica first.',
+  whyNot_isMaster:
+    'A master cannot be removed. Promote a replica first, or make this node a replica.',
+  whyNot_noMaster:
+    'Its shard has no running master. Restore the master, or promote a replica first.',
   whyNot_ownsSlots:
     'Its slots cannot move while it is down. Restart it or promote a replica first.',
   whyNot_lastMaster: 'No other shard can take its slots.',

@@ -10,5 +10,6 @@ export function useDeployment(): Deployment | null {
   useRun(({ summary }) => summary?.slots);
   useRun(({ summary }) => summary?.namedMasters);
   useRun(({ summary }) => summary?.riskyPromotions);
+  useRun(({ summary }) => summary?.refusedRemovals);
   return deploymentNow();
 }
