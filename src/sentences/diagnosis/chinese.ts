@@ -17,7 +17,7 @@ export const chinese: Translated<typeof english> = {
   flapping: '{{node}} 反复与主节点断开',
   abandoned: '切换到 {{node}} 的手动故障转移已中止',
   divided: '各哨兵对同一个名称报告了 {{count}} 个不同的主节点',
-  open: '槽 {{slot}} 卡在迁移中',
+  open: '槽 {{slot}} 的迁移不会自行完成',
   orphaned: '{{node}} 没有副本，也没有多余的副本迁移过来',
   alike: '在每个节点上设置 {{names}}',
   answer: '客户端收到 {{answer}}。',

@@ -21,7 +21,7 @@ export const english = {
   flapping: '{{node}} repeatedly loses the link to its master',
   abandoned: 'The manual failover to {{node}} was aborted',
   divided: 'The Sentinels report {{count}} different masters for the same master name',
-  open: 'Slot {{slot}} is stuck in migration',
+  open: 'The migration of slot {{slot}} does not finish by itself',
   orphaned: '{{node}} has no replica, and no spare replica migrates to it',
   alike: 'Set {{names}} on every node',
   answer: 'Clients receive {{answer}}.',
