@@ -5,7 +5,7 @@ import type { ServerName } from '../../../src/protocol/servers/serverNames.ts';
 import { isServerMissing } from '../../../tools/realServers/serverPrograms.ts';
 import type { ObservedOptions } from '../../support/observedRun.ts';
 import { copyScript, startRun } from './compareOperations.ts';
-import { POLL, RealTwin } from './RealTwin.ts';
+import { POLL, RealTwin, type ShellResult } from './RealTwin.ts';
 import { countKeys, listLeftovers, realRole, realRoles, simulatedRoles } from './topologies.ts';
 
 const KEYS = 50;
@@ -80,7 +80,7 @@ type Plan = ReturnType<typeof plan>;
 
 async function withTwin(
   { server, run, isKill, preparation }: Plan,
-  use: (twin: RealTwin) => Promise<void>,
+  check: (twin: RealTwin) => Promise<void>,
 ): Promise<void> {
   const twin = new RealTwin(run, server);
   try {
@@ -89,27 +89,37 @@ async function withTwin(
     if (isKill) await twin.processes[0]?.kill();
     const prepared = preparation === '' ? null : await twin.shell(preparation);
     if (prepared?.status) throw new Error(prepared.stderr);
-    await use(twin);
+    await check(twin);
   } finally {
     await twin.close();
   }
+}
+
+interface Fault {
+  readonly at: number;
+  readonly victim: number;
+  readonly signal: string;
+}
+
+async function runWithFault(
+  twin: RealTwin,
+  script: string,
+  { at, victim, signal }: Fault,
+): Promise<ShellResult> {
+  const pid = /process_id:(\d+)/.exec(await twin.ask(victim, 'INFO server'))?.[1];
+  // The limits become short only at the fault, so that a busy machine cannot end the script earlier.
+  const limits = Object.entries(LIMITS).map((pair) => pair.join('='));
+  const injection = `kill -${signal} ${pid}; ${limits.join(' ')}; echo injected\n`;
+  return twin.shell(script.slice(0, at) + injection + script.slice(at), FIRST_LIMITS);
 }
 
 async function expectSafeEnd(
   expect: ExpectStatic,
   twin: RealTwin,
   { run, script }: Plan,
-  fault: { readonly at: number; readonly victim: number; readonly signal: string },
+  { victim, signal }: Fault,
+  { status, stdout, stderr }: ShellResult,
 ): Promise<void> {
-  const { at, victim, signal } = fault;
-  const pid = /process_id:(\d+)/.exec(await twin.ask(victim, 'INFO server'))?.[1];
-  // The limits become short only at the fault, so that a busy machine cannot end the script earlier.
-  const limits = Object.entries(LIMITS).map((pair) => pair.join('='));
-  const injection = `kill -${signal} ${pid}; ${limits.join(' ')}; echo injected\n`;
-  const faulty = script.slice(0, at) + injection + script.slice(at);
-  const { status, stdout, stderr } = await twin.shell(faulty, FIRST_LIMITS);
-
-  expect(stdout, stderr).toContain('injected');
   if (status === 0) {
     const goal = simulatedRoles(run);
     expect(goal[victim]).not.toBe('master');
@@ -137,27 +147,33 @@ async function expectSafeEnd(
 }
 
 for (const server of ['redis-7.0', 'valkey-9.1'] as const)
-  describe.skipIf(isServerMissing(server))(server, { concurrent: true }, () => {
+  describe.skipIf(isServerMissing(server))(`on ${server}`, { concurrent: true }, () => {
     for (const [name, scenario] of Object.entries(SCENARIOS)) {
       if (server === 'redis-7.0' && scenario.line.endsWith('atomically')) continue;
       const planned = plan(server, scenario);
       const names = planned.run.summary.nodes.map((node) => node.name);
 
-      if (!scenario.movesManySlots)
+      const goals = scenario.movesManySlots ? [] : [simulatedRoles(planned.run)];
+
+      for (const goal of goals)
         test(`${name} reaches its goal without a fault`, ({ expect }) =>
           withTwin(planned, async (twin) => {
             const { status, stderr } = await twin.shell(planned.script, FIRST_LIMITS);
 
             expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
-            expect(await realRoles(twin)).toEqual(simulatedRoles(planned.run));
+            expect(await realRoles(twin)).toEqual(goal);
           }));
 
       for (const [place, { index: at }] of planned.places.entries())
         for (const victim of scenario.victims)
           for (const signal of ['STOP', 'KILL'])
             test(`${name}, with SIG${signal} for ${victim} at place ${place + 1}`, ({ expect }) =>
-              withTwin(planned, (twin) =>
-                expectSafeEnd(expect, twin, planned, { at, signal, victim: names.indexOf(victim) }),
-              ));
+              withTwin(planned, async (twin) => {
+                const fault = { at, signal, victim: names.indexOf(victim) };
+                const result = await runWithFault(twin, planned.script, fault);
+
+                expect(result.stdout).toContain('injected');
+                await expectSafeEnd(expect, twin, planned, fault, result);
+              }));
     }
   });

@@ -1,7 +1,7 @@
 /** Copied scripts on real servers that differ from the simulated ones. */
 import { spawn } from 'node:child_process';
 import { text } from 'node:stream/consumers';
-import { describe, test, type TestContext } from 'vitest';
+import { describe, test, vi, type TestContext } from 'vitest';
 import { SENTINEL_SETUP, STANDALONE_SETUP } from '../../../src/formats/setup/sentinelSetup.ts';
 import { isServerMissing } from '../../../tools/realServers/serverPrograms.ts';
 import type { ObservedOptions } from '../../support/observedRun.ts';
@@ -14,7 +14,7 @@ const PASSWORDS = { REDISCLI_AUTH: String.raw`hunter2 "a' \$b`, SENTINEL_AUTH: '
 const SHORT = { SHORT_WAIT: '3' };
 
 async function deploy(
-  { onTestFinished }: TestContext,
+  onTestFinished: TestContext['onTestFinished'],
   options: ObservedOptions,
   passwords: Record<string, string> = {},
 ) {
@@ -26,9 +26,11 @@ async function deploy(
 }
 
 describe.skipIf(isServerMissing('redis-7.0'))('a script', { concurrent: true }, () => {
-  test('aborts a promotion whose replica is suspended, and keeps the master', async (context) => {
-    const { expect } = context;
-    const { run, twin } = await deploy(context, PLAIN);
+  test('aborts a promotion whose replica is suspended, and keeps the master', async ({
+    expect,
+    onTestFinished,
+  }) => {
+    const { run, twin } = await deploy(onTestFinished, PLAIN);
     twin.processes[1]?.signal('SIGSTOP');
     await twin.ask(0, 'SET late x');
 
@@ -42,8 +44,11 @@ describe.skipIf(isServerMissing('redis-7.0'))('a script', { concurrent: true }, 
     expect(await realRoles(twin)).toEqual(['master', 'replica of 0']);
   });
 
-  test('that is pasted into a shell stops at a failure, and the shell goes on', async (context) => {
-    const { run, twin } = await deploy(context, PLAIN);
+  test('that is pasted into a shell stops at a failure, and the shell goes on', async ({
+    expect,
+    onTestFinished,
+  }) => {
+    const { run, twin } = await deploy(onTestFinished, PLAIN);
     await twin.processes[0]?.kill();
     const input = `${twin.localize(copyScript(run, 'remove A/1', 'zh-CN'))}echo "status $?"\n`;
 
@@ -53,13 +58,20 @@ describe.skipIf(isServerMissing('redis-7.0'))('a script', { concurrent: true }, 
     shell.stdin.end(input);
     const [stdout, stderr] = await Promise.all([text(shell.stdout), text(shell.stderr)]);
 
-    context.expect(stdout).toBe('status 1\n');
-    context.expect(stderr).toContain('Connection refused\n脚本失败');
-    context.expect(await twin.ask(1, 'DBSIZE')).toBe('10');
+    expect(stdout).toBe('status 1\n');
+    expect(stderr).toContain('Connection refused\n脚本失败');
+    expect(await twin.ask(1, 'DBSIZE')).toBe('10');
   });
 
-  test('moves keys with any bytes, although the servers need a password', async (context) => {
-    const { run, twin } = await deploy(context, { topology: { replicasPerMaster: 0 } }, PASSWORDS);
+  test('moves keys with any bytes, although the servers need a password', async ({
+    expect,
+    onTestFinished,
+  }) => {
+    const { run, twin } = await deploy(
+      onTestFinished,
+      { topology: { replicasPerMaster: 0 } },
+      PASSWORDS,
+    );
     // Every key has the slot of "f".
     const store = String.raw`for byte = 0, 255 do redis.call('SET', KEYS[1] .. string.char(byte) .. ') "', 1) end
       return redis.call('SET', KEYS[1] .. string.rep('x', 200000), 1)`;
@@ -67,38 +79,52 @@ describe.skipIf(isServerMissing('redis-7.0'))('a script', { concurrent: true }, 
 
     const result = await twin.shell(copyScript(run, 'give slot 3168 to C'));
 
-    context.expect(result).toMatchObject({ status: 0, stderr: '' });
-    context.expect(await twin.ask(2, 'CLUSTER COUNTKEYSINSLOT 3168')).toBe('257');
-    context.expect(await countKeys(twin)).toBe(267);
+    expect(result).toMatchObject({ status: 0, stderr: '' });
+    expect(await twin.ask(2, 'CLUSTER COUNTKEYSINSLOT 3168')).toBe('257');
+    expect(await countKeys(twin)).toBe(267);
   });
 
-  test('uses the password of the Sentinels, and restores the real settings', async (context) => {
-    const { run, twin } = await deploy(context, { base: SENTINEL_SETUP }, PASSWORDS);
+  test('loses no write under Sentinels with their own password, and restores the settings', async ({
+    expect,
+    onTestFinished,
+  }) => {
+    const { run, twin } = await deploy(onTestFinished, { base: SENTINEL_SETUP }, PASSWORDS);
 
-    const result = await twin.shell(copyScript(run, 'promote A/2'));
+    let acknowledged = 0;
+    const isRefused = async (): Promise<boolean> => {
+      const count = Number(await twin.ask(0, 'INCR count'));
+      acknowledged = count || acknowledged;
+      return !count;
+    };
 
-    context.expect(result).toMatchObject({ status: 0, stderr: '' });
-    context.expect(result.stdout).not.toContain('hunter');
-    context.expect(await realRoles(twin)).toEqual(simulatedRoles(run));
-    for (const node of twin.processes.keys())
-      context.expect(await listLeftovers(twin, node)).toEqual([]);
+    const ended = twin.shell(copyScript(run, 'promote A/2'));
+    await vi.waitUntil(isRefused, { ...POLL, interval: 50 });
+    const result = await ended;
+
+    expect(result).toMatchObject({ status: 0, stderr: '' });
+    expect(await twin.ask(2, 'GET count')).toBe(String(acknowledged));
+    expect(result.stdout).not.toContain('hunter');
+    expect(await realRoles(twin)).toEqual(simulatedRoles(run));
+    for (const node of twin.processes.keys()) expect(await listLeftovers(twin, node)).toEqual([]);
   });
 
-  test('ends the pause when it is interrupted', async (context) => {
-    const { run, twin } = await deploy(context, { base: SENTINEL_SETUP });
+  test('ends the pause when it is interrupted', async ({ expect, onTestFinished }) => {
+    const { run, twin } = await deploy(onTestFinished, { base: SENTINEL_SETUP });
     const script = copyScript(run, 'promote A/2').replace(/^# \d\. Demote/m, 'kill -INT $$$$\n$&');
 
     const { status, stderr } = await twin.shell(script);
 
-    context.expect(status).toBe(1);
-    context.expect(stderr).toContain('CLIENT UNPAUSE');
-    context.expect((await realRoles(twin)).slice(0, 3)).toEqual(simulatedRoles(run).slice(0, 3));
-    for (const node of twin.processes.keys())
-      context.expect(await listLeftovers(twin, node)).toEqual([]);
+    expect(status).toBe(1);
+    expect(stderr).toContain('CLIENT UNPAUSE');
+    expect((await realRoles(twin)).slice(0, 3)).toEqual(simulatedRoles(run).slice(0, 3));
+    for (const node of twin.processes.keys()) expect(await listLeftovers(twin, node)).toEqual([]);
   });
 
-  test('does not print a password that a server repeats in an error', async (context) => {
-    const { run, twin } = await deploy(context, PLAIN, {
+  test('does not print a password that a server repeats in an error', async ({
+    expect,
+    onTestFinished,
+  }) => {
+    const { run, twin } = await deploy(onTestFinished, PLAIN, {
       ...PASSWORDS,
       SENTINEL_AUTH: PASSWORDS.REDISCLI_AUTH,
     });
@@ -109,20 +135,20 @@ describe.skipIf(isServerMissing('redis-7.0'))('a script', { concurrent: true }, 
 
     const { status, stdout, stderr } = await twin.shell(script);
 
-    context.expect(status).toBe(1);
-    context.expect(stderr).toContain('unknown command');
-    context.expect(stdout + stderr).not.toContain('hunter');
+    expect(status).toBe(1);
+    expect(stderr).toContain('unknown command');
+    expect(stdout + stderr).not.toContain('hunter');
   });
 
-  test('fails if a supervisor keeps a removed node running', async (context) => {
-    const { run, twin } = await deploy(context, PLAIN);
+  test('fails if a supervisor keeps a removed node running', async ({ expect, onTestFinished }) => {
+    const { run, twin } = await deploy(onTestFinished, PLAIN);
 
     const ended = twin.shell(copyScript(run, 'remove A/1'), { SHORT_WAIT: '8', LONG_WAIT: '1' });
     await twin.until(1, 'PING', /^$/);
     await twin.processes[1]?.start();
     const { status, stderr } = await ended;
 
-    context.expect(status).toBe(1);
-    context.expect(stderr).toContain('Stop it through its supervisor');
+    expect(status).toBe(1);
+    expect(stderr).toContain('Stop it through its supervisor');
   });
 });
