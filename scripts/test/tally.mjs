@@ -57,6 +57,7 @@ export async function tallyVitest(stage, { projects, files, name, label, hasLowP
     '--reporter=dot',
     '--reporter=json',
     '--reporter=./scripts/test/stallReporter.mjs',
+    '--reporter=./scripts/test/failureReporter.mjs',
     `--outputFile.json=${report}`,
     ...(name === undefined ? [] : ['-t', `^${literally(name)}$`]),
     ...files,
