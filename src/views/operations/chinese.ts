@@ -47,7 +47,7 @@ export const chinese: Translated<typeof english> = {
   say_notSaved: '警告：重启会还原这项更改。请同时修改配置。',
   say_byHand: '手动步骤：',
   say_pressEnter: '完成后请按回车。',
-  say_stopOldMaster: '请停止旧主节点 {{address}} 的服务，以免它被重启。',
+  say_stopOldMaster: '请停止旧主节点 {{address}} 的服务，并保持停止状态。',
   say_stillRunning:
     '{{address}} 仍在运行。请通过它的进程管理器（如 systemd 或 Kubernetes）停止它。',
   say_keysLeft: '槽 {{slot}} 中仍有键。',

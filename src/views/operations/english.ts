@@ -49,7 +49,7 @@ export const english = {
   say_notSaved: 'Warning: a restart would revert the change. Make it in the configuration too.',
   say_byHand: 'Manual step:',
   say_pressEnter: 'Press Enter when it is done.',
-  say_stopOldMaster: 'Stop the service of the old master {{address}}, so that nothing restarts it.',
+  say_stopOldMaster: 'Stop the service of the old master {{address}}, and keep it stopped.',
   say_stillRunning:
     '{{address}} is running. Stop it through its supervisor, such as systemd or Kubernetes.',
   say_keysLeft: 'Slot {{slot}} still has keys.',

@@ -4,11 +4,14 @@ import { SENTINEL_SETUP, STANDALONE_SETUP } from '../../../src/formats/setup/sen
 import type { ServerName } from '../../../src/protocol/servers/serverNames.ts';
 import { isServerMissing } from '../../../tools/realServers/serverPrograms.ts';
 import type { ObservedOptions } from '../../support/observedRun.ts';
+import { sampleOf } from '../../support/sampleOf.ts';
 import { copyScript, startRun } from './compareOperations.ts';
 import { POLL, RealTwin, type ShellResult } from './RealTwin.ts';
 import { countKeys, listLeftovers, realRole, realRoles, simulatedRoles } from './topologies.ts';
 
 const KEYS = 50;
+/** For each script and server. All faults take nine minutes, and run with SLOTSCOPE_SWEEP=1. */
+const SAMPLED_FAULTS = 3;
 const FIRST_LIMITS = { SHORT_WAIT: '4', NORMAL_WAIT: '20' };
 const LIMITS = { SHORT_WAIT: '2', NORMAL_WAIT: '3', LONG_WAIT: '3' };
 const PLAIN = { base: STANDALONE_SETUP };
@@ -164,16 +167,20 @@ for (const server of ['redis-7.0', 'valkey-9.1'] as const)
             expect(await realRoles(twin)).toEqual(goal);
           }));
 
-      for (const [place, { index: at }] of planned.places.entries())
-        for (const victim of scenario.victims)
-          for (const signal of ['STOP', 'KILL'])
-            test(`${name}, with SIG${signal} for ${victim} at place ${place + 1}`, ({ expect }) =>
-              withTwin(planned, async (twin) => {
-                const fault = { at, signal, victim: names.indexOf(victim) };
-                const result = await runWithFault(twin, planned.script, fault);
+      const faults = planned.places.flatMap(({ index: at }, place) =>
+        scenario.victims.flatMap((victim) =>
+          ['STOP', 'KILL'].map((signal) => ({ at, place, victim, signal })),
+        ),
+      );
 
-                expect(result.stdout).toContain('injected');
-                await expectSafeEnd(expect, twin, planned, fault, result);
-              }));
+      for (const { at, place, victim, signal } of sampleOf(faults, SAMPLED_FAULTS))
+        test(`${name}, with SIG${signal} for ${victim} at place ${place + 1}`, ({ expect }) =>
+          withTwin(planned, async (twin) => {
+            const fault = { at, signal, victim: names.indexOf(victim) };
+            const result = await runWithFault(twin, planned.script, fault);
+
+            expect(result.stdout).toContain('injected');
+            await expectSafeEnd(expect, twin, planned, fault, result);
+          }));
     }
   });

@@ -12,7 +12,7 @@ import { engineChecks } from '../../../src/files/engineChecks.ts';
 const PROBLEM = /problemAt\(\s*'(?:error|warning)',\s*'(\w+)'/g;
 /** An expression chooses these codes, so they are recognized by their names. A restart's result words its own finding. */
 const CHOSEN =
-  /'(sentinelReadOnly|sentinelWithoutFile|containerEnds|scriptSyntax|unknownScript|wrongHost|(?:ignored|misplaced)Key|unknown(?:Effect|Stop|ProtectedMode|Operator|Takeover|Size|Command|Wrapper|Loop|Steps|Depth|Include|Host|Folder|Hook|Probe|Start|IncludedFile|OwnReplica|DataVolume|Restart(?:Exit|Files|Script)|Version(?!Restart)\w*))'/g;
+  /'(sentinelReadOnly|sentinelWithoutFile|containerEnds|scriptSyntax|unknownScript|wrongHost|(?:ignored|misplaced)Key|unknown(?:Effect|Stop|ProtectedMode|Operator|Takeover|Size|Command|Wrapper|Loop|Steps|BuildStep|Depth|Include|Host|Folder|Hook|Probe|Start|IncludedFile|OwnReplica|DataVolume|Restart(?:Exit|Files|Script)|Version(?!Restart)\w*))'/g;
 
 /** The parsers refer to messages by key, as plain strings. */
 test('every message key that a parser uses has a string, and no string is unused', () => {
@@ -25,14 +25,14 @@ test('every message key that a parser uses has a string, and no string is unused
   const named = [prefixed, PROBLEM, CHOSEN].flatMap((code) => [...sources.matchAll(code)]);
   const written = Object.keys(english).map((key) =>
     key.replace(
-      /(?:_(?:one|other|fix|detail|image|comment|dns|foreign|masterauth|masteruser))+$/,
+      /(?:_(?:one|other|fix|detail|image|comment|dns|foreign|host|list|largest|clients|noTtl|masterauth|masteruser))+$/,
       '',
     ),
   );
   const codes = named.map(([, code = '']) => code).filter((code) => !(code in check));
 
   expect(new Set(codes)).toEqual(
-    new Set(written.filter((key) => !/^(?:is_|seen(?:Too)?$)/.test(key))),
+    new Set(written.filter((key) => !/^(?:is_|seen(?:Too)?$|loggedAt$)/.test(key))),
   );
 });
 

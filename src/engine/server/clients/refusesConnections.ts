@@ -9,8 +9,9 @@ export function refusesConnections(world: World, server: ServerState): boolean {
   const limit = configNumber(server, 'maxclients');
   const { size } = server.clients;
   // A node has at most two cluster bus links for each node ID, and counting them is slow.
+  const linksMax = server.cluster ? 2 * world.bus.stride : 0;
   return (
-    isAtClientLimit(size + 2 * world.bus.stride, limit) &&
+    isAtClientLimit(size + linksMax, limit) &&
     isAtClientLimit(size + ownLinks(world, server).connections, limit)
   );
 }

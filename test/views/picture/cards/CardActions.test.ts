@@ -11,7 +11,7 @@ import { cardNamed, modelOf, momentOf, scriptedRun } from '../../../support/card
 beforeAll(startWords);
 
 test('a card keeps the later buttons that fit if Promote does not', () => {
-  const run = scriptedRun('mode sentinel; no clients', [], 1);
+  const run = scriptedRun('mode sentinel; no clients', ['0.5 pause A'], 1);
   const { summary, facts } = new Moment(momentOf(run));
   runStore.setState({ summary });
   nodeFactsStore.setState({ facts });
