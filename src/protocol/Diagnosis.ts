@@ -142,7 +142,7 @@ export type Remedy =
   | { readonly kind: 'undoAll' }
   /** Undoes all faults and all of the operator's recent commands. */
   | { readonly kind: 'revertAll' }
-  /** Runs CONFIG SET or SENTINEL SET on every node that has the setting. */
+  /** Runs CONFIG SET or SENTINEL SET on every node whose value must change. */
   | { readonly kind: 'set'; readonly name: string; readonly value: string }
   /** Copies to all nodes the directives that only some nodes have. */
   | { readonly kind: 'alike'; readonly names: readonly string[] }

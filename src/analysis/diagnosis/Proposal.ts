@@ -33,7 +33,11 @@ export function restart(nodes: readonly NodeIndex[]): Proposal {
 }
 
 export function setEverywhere(name: string, value: string, { servers }: Scene): Proposal {
-  const inputs = servers.map((node) => consoleCommand(node, configSet(name, value)));
+  return setOn(servers, name, value);
+}
+
+export function setOn(nodes: readonly NodeIndex[], name: string, value: string): Proposal {
+  const inputs = nodes.map((node) => consoleCommand(node, configSet(name, value)));
   return { remedy: { kind: 'set', name, value }, inputs };
 }
 

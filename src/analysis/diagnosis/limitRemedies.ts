@@ -4,8 +4,7 @@ import { dataBytesOf } from '../../formats/setup/trafficWorkload.ts';
 import { OBSERVATION_US } from '../../protocol/Diagnosis.ts';
 import type { ActiveCause, RunSummary } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
-import { configSet } from './consoleCommands.ts';
-import { restart, runOn, setEverywhere, type Proposal } from './Proposal.ts';
+import { restart, runOn, setOn, type Proposal } from './Proposal.ts';
 import type { Scene } from './Scene.ts';
 
 const MB = 1024 * 1024;
@@ -37,7 +36,7 @@ function remediesFor({ id, nodes, have, need }: ActiveCause): readonly Proposal[
     case 'connectPending':
       return [restart(nodes)];
     case 'tooFewReplicas':
-      return have > 0 ? runOn(nodes, configSet('min-replicas-to-write', String(have))) : [];
+      return have > 0 ? [setOn(nodes, 'min-replicas-to-write', String(have))] : [];
     default:
       return [];
   }
@@ -54,13 +53,11 @@ function memoryRemedies(scene: Scene): readonly Proposal[] {
   // A small server's limit is its size.
   if (serverSize !== 'full' || !nodes.some(({ isFull }) => isFull)) return [];
   const bytes = sufficientBytes(scene);
-  const value = `${bytes / MB}mb`;
   const limited = nodes
     .filter(({ node, memory }) => scene.servers.includes(node) && memory.limitBytes > 0)
     .filter(({ memory }) => memory.limitBytes < bytes)
     .map(({ node }) => node);
-  if (limited.length < scene.servers.length) return runOn(limited, configSet('maxmemory', value));
-  return [setEverywhere('maxmemory', value, scene)];
+  return limited.length === 0 ? [] : [setOn(limited, 'maxmemory', `${bytes / MB}mb`)];
 }
 
 /** Twice the memory that the fullest node needs at the end of a what-if simulation, as a power of two. */

@@ -57,11 +57,7 @@ test("an external client's command is identified as the cause, and its limit is 
       inputs: [{ node: 1, argv: ['CONFIG', 'SET', 'min-replicas-to-write', '2'] }],
     },
   ]);
-  expect(helpful(known)[0]).toEqual({
-    kind: 'command',
-    line: 'CONFIG SET min-replicas-to-write 1',
-    nodes: [1],
-  });
+  expect(helpful(known)[0]).toEqual({ kind: 'set', name: 'min-replicas-to-write', value: '1' });
 });
 
 test('a setting is identified by changing it in the oldest checkpoint, long after the start was dropped', () => {

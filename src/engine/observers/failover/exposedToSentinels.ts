@@ -63,8 +63,9 @@ function exposureOf(
   if (possibleLeaders(world, there).some(knowsCandidate)) return null;
   const { ineligible, hasNoCandidate } = ineligibleReplicas(world, master, view);
   if (ineligible.length === 0 && view.replicas.length === 0) return { ...about, id: 'noReplica' };
-  const [first] = ineligible.toSorted((a, b) => a.node - b.node);
-  if (!hasNoCandidate || first === undefined) return null;
+  if (!hasNoCandidate) return null;
+  const [first] = ineligible.filter(({ node }) => node >= 0).toSorted((a, b) => a.node - b.node);
+  if (first === undefined) return { ...about, id: 'noReplica' };
   return { ...about, id: first.reason, node: first.node };
 }
 

@@ -210,7 +210,11 @@ function replicasMissing(world: World, one: SentinelCase, view: SentinelView): S
   if (ineligible.length === 0 && view.replicas.length === 0) return blocked('noReplica', {});
   const isStuck = hasNoCandidate || (hasFailed && ineligible.length >= view.replicas.length);
   const { node: sentinel, nextTryUs: untilUs } = view;
-  return isStuck ? blocked('noGoodReplica', { sentinel, untilUs, ineligible }) : null;
+  if (!isStuck) return null;
+  // A Sentinel keeps the old address of a replaced pod, at which there is no replica to name.
+  const named = ineligible.filter(({ node }) => node !== NONE);
+  if (named.length === 0) return blocked('noReplica', {});
+  return blocked('noGoodReplica', { sentinel, untilUs, ineligible: named });
 }
 
 /** Describes the step that a failover is waiting for when nothing is blocking it. */
