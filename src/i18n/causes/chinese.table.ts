@@ -291,9 +291,9 @@ export const CHINESE_CAUSES: Words = {
     },
   },
   commandRefused: {
-    why: '{{node}} 不接受 {{command}}，因此丢弃了 {{sentinel}} 用来提升它的整个事务',
+    why: '{{node}} 不接受提升所需的 {{command}}',
     advice: {
-      do: '如果该命令被重命名，请在每个哨兵上执行 SENTINEL SET {{name}} rename-command，并给出原名和新名。否则请在所有服务器上启用该命令，并在哨兵所用用户的 ACL 中允许它。',
+      do: '哨兵会把该命令和 SLAVEOF 放在同一个事务中发送。如果它被重命名，请在每个哨兵上执行 SENTINEL SET {{name}} rename-command，并给出原名和新名。否则请在所有服务器上启用该命令，并在哨兵所用用户的 ACL 中允许它。',
       loses: null,
     },
   },

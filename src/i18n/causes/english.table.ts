@@ -305,9 +305,9 @@ export const ENGLISH_CAUSES = {
     },
   },
   commandRefused: {
-    why: '{{node}} does not accept {{command}}, so it discards the transaction in which {{sentinel}} promotes it',
+    why: '{{node}} does not accept {{command}}, which a promotion requires',
     advice: {
-      do: 'If the command is renamed, run SENTINEL SET {{name}} rename-command with its old and new names on every Sentinel. Otherwise enable it on all servers, and allow it in the ACL of the Sentinels’ user.',
+      do: 'A Sentinel sends that command in one transaction with SLAVEOF. If it is renamed, run SENTINEL SET {{name}} rename-command with its old and new names on every Sentinel. Otherwise enable it on all servers, and allow it in the ACL of the Sentinels’ user.',
       loses: null,
     },
   },

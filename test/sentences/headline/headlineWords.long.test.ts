@@ -37,7 +37,14 @@ const inCluster = (change: object = {}) =>
   });
 const bySentinels = (change: object = {}) =>
   recordedBySentinels({
-    waitingFor: { ...NO_SENTINEL_WAIT, kind: 'blocked', sentinel: 3, candidate: 1, ...change },
+    waitingFor: {
+      ...NO_SENTINEL_WAIT,
+      command: 'CONFIG REWRITE',
+      kind: 'blocked',
+      sentinel: 3,
+      candidate: 1,
+      ...change,
+    },
   });
 
 const TIMEOUTS = ['timeoutDown', 'timeoutPaused', 'timeoutSilent'] as const;
