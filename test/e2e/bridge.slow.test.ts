@@ -177,9 +177,9 @@ test('a client that uses only one node gets advice, and one that breaks a settin
 
     clearInterval(asking);
     await single.config('SET', 'min-replicas-to-write', '2');
-    await expect(headlineBarOf(page)).toContainText('Set min-replicas-to-write to 0');
+    await expect(headlineBarOf(page)).toContainText('Set min-replicas-to-write to 1');
     await headlineBarOf(page)
-      .getByRole('button', { name: 'Set min-replicas-to-write to 0' })
+      .getByRole('button', { name: 'Set min-replicas-to-write to 1' })
       .click();
     await expect.poll(() => single.set('b', 'x').catch(String)).toBe('OK');
   } finally {

@@ -24,7 +24,7 @@ async function expectAccessible(page: Page, name: string): Promise<void> {
   expect(violations.map(({ id }) => id)).toEqual([]);
 }
 
-test("a setting that blocks writes is identified, and the tested remedy's button reverts it", async ({
+test("a setting that blocks writes is identified, and the tested remedy's button raises it", async ({
   page,
 }) => {
   await openCluster(page);
@@ -32,7 +32,7 @@ test("a setting that blocks writes is identified, and the tested remedy's button
   await play(page);
   const headline = headlineOf(page);
   await expect(headline).toContainText('A rejects writes: it has reached maxmemory');
-  const remedy = headlineBarOf(page).getByRole('button', { name: 'Set maxmemory to 0' });
+  const remedy = headlineBarOf(page).getByRole('button', { name: 'Set maxmemory to 8mb' });
   await expect(remedy).toBeVisible();
   await expect(page.getByRole('navigation', { name: 'Nodes' })).toContainText('rejects writes');
 
@@ -43,7 +43,7 @@ test("a setting that blocks writes is identified, and the tested remedy's button
   await expect(diagnosis).toContainText('writes fail: CONFIG SET maxmemory 1mb was run on A.');
   await expect(diagnosis).toContainText(t('diagnosis.answer', { answer: 'OOM' }));
   await expect(diagnosis).toContainText(
-    joined('Set maxmemory to 0', /.*/, atOnceOrSoon, ` ${t('diagnosis.keeps')}`),
+    joined('Set maxmemory to 8mb', /.*/, atOnceOrSoon, ` ${t('diagnosis.keeps')}`),
   );
   await expect(diagnosis.getByRole('listitem').filter({ hasText: 'Wait' })).toContainText(
     'still failing',
@@ -59,7 +59,7 @@ test("a setting that blocks writes is identified, and the tested remedy's button
     ]);
     expect(panel?.height).toBeCloseTo(main?.height ?? 0, -1);
     await expect(timeline).toContainText(t('timeline.whatIf'));
-    await expect(timeline).toContainText('what-if: Set maxmemory to 0');
+    await expect(timeline).toContainText('what-if: Set maxmemory to 8mb');
     await diagnosis.locator('[data-tried]').first().focus();
     await page.keyboard.press('ArrowDown');
     const second = diagnosis.locator('[data-tried]').nth(1);
@@ -72,7 +72,7 @@ test("a setting that blocks writes is identified, and the tested remedy's button
   // The diagnosis closes, and the panels that it covered are visible again.
   await expect(diagnosis).toBeHidden();
   await expect(remedy).toBeHidden();
-  await expect(replies(page)).toContainText('CONFIG SET maxmemory 0');
+  await expect(replies(page)).toContainText('CONFIG SET maxmemory 8mb');
 });
 
 test('when the obvious remedy would lose every key, another is offered and the loss needs confirmation', async ({

@@ -271,8 +271,7 @@ export function liveFact(t: ReturnType<typeof useT>, node: number): string {
   if (link !== ReplLink.connected) return t('shards.noLink');
   // The link stays connected until it times out, although a stopped master sends nothing.
   const source = nodes?.[read(NodeField.master) * NodeField.size + NodeField.state];
-  if (isOut(source ?? ProcessState.up))
-    return t(source === ProcessState.paused ? 'stage.masterPaused' : 'stage.masterDown');
+  if (isOut(source ?? ProcessState.up)) return t('stage.waiting');
   return shownLag(node) === 0
     ? t('stage.upToDate')
     : t('shards.lag', { bytes: describeBytes(t, shownLag(node)) });
