@@ -58,7 +58,8 @@ export function isInterrupted(open: OpenSlot, { operators, operations = [] }: Jo
 function placeOf({ slot, source, target }: SlotMove, transfers: readonly SlotTransfer[]): number {
   let before = 0;
   for (const one of transfers) {
-    const isSame = one.source === source && one.target === target;
+    // After a failover, a promoted replica continues the migration for one of the two masters.
+    const isSame = one.source === source || one.target === target;
     if (isSame && slot >= one.first && slot <= one.last) return before + slot - one.first;
     before += one.last - one.first + 1;
   }

@@ -68,6 +68,11 @@ test.each<[string, Partial<OperatorView> | null, string]>([
   ['a job ended before it reached the slot', { done: 10 }, 'slotOpen'],
   ['a job moved other slots', { transfers: [] }, 'slotOpen'],
   ['a job ended at the slot', { done: 13 }, 'leftOpen'],
+  [
+    'a job ended at the slot, and its source has been replaced since',
+    { done: 13, transfers: PROGRAM.transfers.map((one) => ({ ...one, source: 5 })) },
+    'leftOpen',
+  ],
   ['a job ended when only the target had taken the slot', { done: 14 }, 'leftOpen'],
 ])('a slot that both masters have open, if %s', (_, job, kind) => {
   const sides = [{ ...SIDE, node: 2, state: 'migrating', other: 4 }, ...OPEN.sides];
