@@ -18,6 +18,7 @@ import { LoadingScreen } from './notices/LoadingScreen.tsx';
 import { MissingParts } from './notices/MissingParts.tsx';
 import { PhoneLayout } from './layouts/PhoneLayout.tsx';
 import { listenForDrops } from './drops.ts';
+import { holdKeysWhileLoading } from './keyboard/holdKeysWhileLoading.ts';
 import { listenForKeys } from './keyboard/shortcuts.ts';
 import { hangStore } from '../store/application/blockedPrograms.ts';
 
@@ -68,6 +69,7 @@ export function App({ onRestart }: { readonly onRestart: () => void }) {
     document.documentElement.toggleAttribute('data-presenting', isPresenting);
   }, [isPresenting]);
   useEffect(() => listenForKeys(), []);
+  useEffect(() => holdKeysWhileLoading(), []);
   useEffect(() => listenForDrops(), []);
   // A lesson needs some lazy-loaded components for its first paint, so fetch them while the
   // lesson's run is being simulated.

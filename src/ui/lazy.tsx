@@ -9,6 +9,8 @@ type Fetch = () => Promise<void>;
 
 const fetches: Fetch[] = [];
 const failed = new Set<Fetch>();
+/** The fetch of each component that is shown but has not loaded. */
+const awaited = new Set<{ readonly fetch: Fetch }>();
 const listeners = new Set<() => void>();
 
 let loadCommon: Fetch = async () => {};
@@ -88,12 +90,33 @@ export function lazyComponent<Props extends object>(
   return function Later(props) {
     const View = useSyncExternalStore(listen, now, now);
     const isNeeded = useIsNeeded();
+    const isAwaited = isNeeded && View === null;
     useEffect(() => {
+      if (!isAwaited) return undefined;
       // Starting a fetch changes the document's head, which would delay the paint of this render.
-      if (isNeeded && now() === null) whenIdle(() => void fetch());
-    }, [isNeeded]);
+      whenIdle(() => void fetch());
+      const entry = { fetch };
+      awaited.add(entry);
+      return () => void awaited.delete(entry);
+    }, [isAwaited]);
     return View && <View {...props} />;
   };
+}
+
+/**
+ * Waits until every component that is shown has loaded, including those that it shows in turn.
+ *
+ * @returns false if one of them failed to load
+ */
+export async function whenShownPartsLoaded(): Promise<boolean> {
+  for (;;) {
+    // A component is known to be missing only after it has been rendered.
+    await new Promise(requestAnimationFrame);
+    const missing = [...awaited].map(({ fetch }) => fetch);
+    if (missing.length === 0) return true;
+    await Promise.all(missing.map((fetch) => fetch()));
+    if (missing.some((fetch) => failed.has(fetch))) return false;
+  }
 }
 
 /** Fetches every part that has not loaded yet. */

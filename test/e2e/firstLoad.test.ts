@@ -128,6 +128,37 @@ test('the simulation plays before the engine has loaded, and the engine then app
   expect(await clockOf(page)).toBeGreaterThanOrEqual(stoodAtS);
 });
 
+test('a shortcut and a command that are typed before the page has loaded are not lost', async ({
+  page,
+}) => {
+  const releasePage = await holdBack(page, /\/index-[^/]+\.js$/);
+  const releaseConsole = await holdBack(page, /\/ConsoleView-[^/]+\.js$/);
+  const started = page.waitForEvent('worker');
+  await page.goto('./', { waitUntil: 'commit' });
+  await started;
+
+  await page.keyboard.type('/ECHO kk');
+  releasePage();
+  await waitForClock(page, 4.5);
+  await page.keyboard.press('Backspace');
+  await page.keyboard.type('ept\n');
+  releaseConsole();
+
+  await expect(page.getByRole('log')).toContainText('"kept"');
+  await expect(page.locator('[data-node]').filter({ hasText: 'killed' })).toHaveCount(0);
+});
+
+test('a search that is typed while the command palette loads is not lost', async ({ page }) => {
+  const release = await holdBack(page, /\/Palette-[^/]+\.js$/);
+  await openPage(page);
+
+  await page.keyboard.press('Control+k');
+  await page.keyboard.type('share');
+  release();
+
+  await expect(page.getByRole('combobox', { name: 'Commands' })).toHaveValue('share');
+});
+
 test('dialogs and panels are there before the user opens them', async ({ page, context }) => {
   const files = ['HelpDialog', 'Slots'].map((name) =>
     page.waitForEvent('requestfinished', (request) => request.url().includes(`/${name}-`)),

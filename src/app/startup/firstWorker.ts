@@ -5,6 +5,7 @@
  * its imports must stay small.
  */
 import type { Opening } from '../../protocol/Opening.ts';
+import { holdKeys } from '../../store/heldKeys.ts';
 import { fetchOpening } from '../../store/link/opening/fetchOpening.ts';
 import { trustOwnScripts } from './trustOwnScripts.ts';
 
@@ -22,6 +23,9 @@ const START_WAIT_MS_MAX = 250;
 let first: Prepared | null = null;
 /** Resolves when the latest worker from `takeWorker` is running and its recording is decoded. */
 let started: Promise<unknown> = Promise.resolve();
+
+/** Ends the hold on the shortcuts that the user presses before the first run is shown. */
+export const releaseFirstKeys = holdKeys(({ target }) => target === document.body);
 
 trustOwnScripts();
 if (LIVE_META === null) prepareFirst();

@@ -3,6 +3,8 @@ import { setConsoleNode } from './consoleLog.ts';
 import { coverSide, layoutStore, setDockOpen, showSheetTab } from '../layout.ts';
 import { allowedNow } from '../challenge/rules.ts';
 
+let isFocusWanted = false;
+
 /** Opens redis-cli connected to this node, and focuses it. */
 export function openConsole(node: NodeIndex): void {
   setConsoleNode(node);
@@ -16,7 +18,14 @@ export function showConsole(): void {
   if (allowedNow() === undefined || layoutStore.getState().showsCharts)
     setDockOpen('console', true);
   showSheetTab('console');
-  // Focus the input in the next animation frame, because the console panel may not be rendered
-  // until then.
-  requestAnimationFrame(() => document.getElementById('console-input')?.focus());
+  isFocusWanted = true;
+  // A menu or a panel that is closing may hold the focus until the next animation frame.
+  requestAnimationFrame(() => focusConsole(document.getElementById('console-input')));
+}
+
+/** Gives the console's input the focus that `showConsole` has asked for. The input may load later. */
+export function focusConsole(input: HTMLElement | null): void {
+  if (input === null || !isFocusWanted) return;
+  input.focus();
+  isFocusWanted = document.activeElement !== input;
 }

@@ -5,6 +5,7 @@ import { useT } from '../../../i18n/useT.ts';
 import { hintFor, type Completion } from '../../../store/console/completeCommand.ts';
 import { useConsole } from '../../../store/console/consoleLog.ts';
 import { interruptConsole } from '../../../store/console/interruptConsole.ts';
+import { focusConsole } from '../../../store/console/openConsole.ts';
 import { promptOf } from '../../../store/console/promptOf.ts';
 import {
   isTooLong,
@@ -62,6 +63,7 @@ export function ConsoleInput({ showsChoices }: { readonly showsChoices: boolean 
         <span className={styles.prompt}>{prompt}</span>
         <span className={styles.field}>
           <input
+            ref={focusConsole}
             id="console-input"
             className={styles.input}
             aria-label={t('console.input', { endpoint: prompt.slice(0, -2) })}

@@ -1,0 +1,47 @@
+import { holdKeys } from '../../store/heldKeys.ts';
+import { layoutStore, type LayoutState } from '../../store/layout.ts';
+import { nodeFactsStore } from '../../store/nodeFacts.ts';
+import { runStore } from '../../store/run.ts';
+import { whenShownPartsLoaded } from '../../ui/lazy.tsx';
+import { releaseFirstKeys } from '../startup/firstWorker.ts';
+
+/**
+ * Replays the keys of the first moments once the first run is shown. From then on, the keys that are
+ * typed into a dialog or into redis-cli wait until that part has loaded. They would otherwise be lost,
+ * or act as shortcuts.
+ *
+ * @returns a function that stops doing so
+ */
+export function holdKeysWhileLoading(): () => void {
+  const stops = [
+    runStore.subscribe(releaseWhenShown),
+    nodeFactsStore.subscribe(releaseWhenShown),
+    layoutStore.subscribe((layout, before) => {
+      if (hasOpenedField(layout, before)) void holdUntilLoaded();
+    }),
+  ];
+  releaseWhenShown();
+  return () => stops.forEach((stop) => stop());
+}
+
+function releaseWhenShown(): void {
+  const { phase, summary } = runStore.getState();
+  if (phase === 'loading') return;
+  if (phase !== 'running') releaseFirstKeys(false);
+  else if (summary !== null && nodeFactsStore.getState().facts.length > 0) releaseFirstKeys(true);
+}
+
+function hasOpenedField(layout: LayoutState, before: LayoutState): boolean {
+  const hasOpened = (isOpen: (state: LayoutState) => boolean): boolean =>
+    isOpen(layout) && !isOpen(before);
+  return (
+    hasOpened(({ dialog }) => dialog === 'palette' || dialog === 'start') ||
+    hasOpened(({ openDocks }) => openDocks.includes('console')) ||
+    hasOpened(({ sheetTab }) => sheetTab === 'console')
+  );
+}
+
+async function holdUntilLoaded(): Promise<void> {
+  const release = holdKeys(({ target }) => !(target instanceof HTMLInputElement));
+  release(await whenShownPartsLoaded());
+}
