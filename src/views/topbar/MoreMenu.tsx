@@ -20,7 +20,7 @@ export function MoreMenu({ isNarrow }: { readonly isNarrow: boolean }) {
   return (
     <DropMenu look="quiet" label={t('topbar.more')} trigger={<Ellipsis size={16} aria-hidden />}>
       <RunItems isNarrow={isNarrow} />
-      <DropItem keys="Ctrl K" onSelect={() => openDialog('palette')}>
+      <DropItem keys="Mod K" onSelect={() => openDialog('palette')}>
         {t('topbar.palette')}
       </DropItem>
       <DropItem keys="?" onSelect={() => openDialog('help')}>

@@ -59,12 +59,12 @@ function pageKeys(t: T, panels: readonly Panel[]): Rows {
     ['D', t('help.key_wall')],
     ['/', t('help.key_console')],
     ['Ctrl C', t('help.key_interrupt')],
-    ['Ctrl Z', t('undo.undo')],
-    ['Ctrl Shift Z', t('undo.redo')],
+    ['Mod Z', t('undo.undo')],
+    ['Mod Shift Z', t('undo.redo')],
     ['G', t('topbar.start')],
     ['Z', t('topbar.present')],
     ['Esc', t('help.key_escape')],
-    ['Ctrl K', t('help.key_palette')],
+    ['Mod K', t('help.key_palette')],
   ];
 }
 

@@ -54,8 +54,8 @@ export function undoCommands(
         };
   const undone = nextRedo(transport.branch, inputsOfBranch())?.action;
   return [
-    { ...describe('undo', lastAction()), keys: 'Ctrl Z', run: () => void undo(scriptOfRun()) },
-    { ...describe('redo', undone), keys: 'Ctrl Shift Z', run: () => void redo() },
+    { ...describe('undo', lastAction()), keys: 'Mod Z', run: () => void undo(scriptOfRun()) },
+    { ...describe('redo', undone), keys: 'Mod Shift Z', run: () => void redo() },
     { name: t('undo.startOver'), whyNot: null, run: () => void startOver(scriptOfRun()) },
   ];
 }
