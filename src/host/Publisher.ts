@@ -4,10 +4,9 @@
  *
  * Each is sent only when it has changed, and is rate-limited: at most one `Frame` per animation
  * frame and ten `RunSummary` updates per second, or fewer when they are expensive to build
- * (`UpdateThrottle`).
+ * (`UpdateThrottle`), when the run records no events, or when the user cannot watch it.
  */
 import type {
-  ConsoleReply,
   EventName,
   TransportState,
   ViewSubscription,
@@ -18,7 +17,7 @@ import type { TracePast } from '../protocol/TracePast.ts';
 import { branchSummary } from './Branch.ts';
 import { UpdateThrottle } from './UpdateThrottle.ts';
 import type { ClientLog } from './ClientLog.ts';
-import type { Engine, NumberedReply } from '../engine/Engine.ts';
+import type { Engine } from '../engine/Engine.ts';
 import type { HostPort } from './HostPort.ts';
 import type { FramePool } from './FramePool.ts';
 import type { PublishedRun } from './PublishedRun.ts';
@@ -27,6 +26,7 @@ import type { TraceLog } from './TraceLog.ts';
 import { readFrame } from '../protocol/Frame.ts';
 import { readLagSnapshot, type LagSnapshot } from '../protocol/LagSnapshot.ts';
 import { ObserverError } from './guardObservers.ts';
+import { ReplyQueue } from './ReplyQueue.ts';
 import { readTypedData } from './readTypedData.ts';
 
 const FRAME_MS = 15;
@@ -37,6 +37,11 @@ const SUMMARY_MS = 100;
  */
 const LARGE_SUMMARY_MS = 250;
 const CLOCK_MS = 50;
+/** While a run plays and records no event, its summaries differ only in figures that are being read. */
+const STEADY_SUMMARY_MS = 270;
+/** The page samples the replication lag from frames, ten times in a simulated second. */
+const STEADY_FRAME_MS = 95;
+const COVERED_SUMMARY_MS = 1_000;
 
 export const EMPTY_SUBSCRIPTION: ViewSubscription = {
   beliefs: false,
@@ -58,8 +63,12 @@ export class Publisher {
   private past: { readonly log: TraceLog; readonly read: TracePast } | null = null;
   private readonly frames = new UpdateThrottle();
   private readonly summaries = new UpdateThrottle();
+  private readonly replies = new ReplyQueue();
   private feed: TraceFeed | null = null;
   private wasPlaying = false;
+  private frameRestsUntilMs = -Infinity;
+  /** When the last summary was sent, and what it described. */
+  private summarized = { atMs: -Infinity, state: '', wants: EMPTY_SUBSCRIPTION, nextSeq: -1 };
   private sentCards: readonly NodeSummary[] = [];
   private sentBranch = -1;
   private sentSecond = 0;
@@ -130,7 +139,10 @@ export class Publisher {
   /** Sends the updates that are due, except for frames and summaries. */
   publishProgress(nowMs: number, transport: TransportState): void {
     this.publishHistory(nowMs, transport.playing || transport.seeking);
-    for (const reply of joinOutput(this.run.takeReplies())) this.post('console.reply', reply);
+    this.publishReplies(
+      nowMs,
+      !transport.playing || this.stateOf(transport) !== this.sentTransport,
+    );
     // Send a new display frame when playback pauses, because frames are built with more precision
     // for a paused run.
     if (this.wasPlaying && !transport.playing) this.frames.isWanted = true;
@@ -152,8 +164,12 @@ export class Publisher {
     }
   }
 
+  private get clockDueMs(): number {
+    return this.clockMs + (this.wants.isSteady && this.wasPlaying ? STEADY_FRAME_MS : CLOCK_MS);
+  }
+
   private get frameDueMs(): number {
-    return this.pool.hasRoom ? this.frames.dueMs : Infinity;
+    return this.pool.hasRoom ? Math.max(this.frames.dueMs, this.frameRestsUntilMs) : Infinity;
   }
 
   /**
@@ -161,15 +177,26 @@ export class Publisher {
    * the UI uses the two together.
    */
   private get summaryDueMs(): number {
-    const { frameDueMs, summaries } = this;
-    return frameDueMs === Infinity ? summaries.dueMs : Math.max(summaries.dueMs, frameDueMs);
+    const dueMs = Math.max(this.summaries.dueMs, this.summarized.atMs + this.summaryRestMs);
+    return this.frameDueMs === Infinity ? dueMs : Math.max(dueMs, this.frameDueMs);
+  }
+
+  /** The time for which a summary of a playing run stays valid, unless the user acts. */
+  private get summaryRestMs(): number {
+    const { state, wants, nextSeq } = this.summarized;
+    if (!this.wasPlaying || state !== this.sentTransport || wants !== this.wants) return 0;
+    if (wants.isCovered) return COVERED_SUMMARY_MS;
+    return nextSeq === this.run.branch.trace.nextSeq ? STEADY_SUMMARY_MS : 0;
   }
 
   /** Returns the ms until the next postponed update is due, or Infinity if there is none. */
   waitMs(nowMs: number): number {
     const trace = this.feed?.dueMs ?? Infinity;
-    const clock = this.isClockDue ? this.clockMs + CLOCK_MS : Infinity;
-    return Math.max(1, Math.min(this.frameDueMs, trace, this.summaryDueMs, clock) - nowMs);
+    const clock = this.isClockDue ? this.clockDueMs : Infinity;
+    return Math.max(
+      1,
+      Math.min(this.frameDueMs, trace, this.summaryDueMs, clock, this.replies.dueMs) - nowMs,
+    );
   }
 
   summarize(): RunSummary {
@@ -200,9 +227,16 @@ export class Publisher {
     };
   }
 
+  private publishReplies(nowMs: number, isUrgent: boolean): void {
+    this.replies.add(this.run.takeReplies());
+    for (const reply of this.replies.take(nowMs, isUrgent)) this.post('console.reply', reply);
+  }
+
   private publishSummary({ playing, behind }: TransportState): void {
-    const { isLarge } = this.run.branch.trace;
-    this.summaries.noteBegun(this.port.nowMs(), isLarge && playing ? LARGE_SUMMARY_MS : SUMMARY_MS);
+    const { isLarge, nextSeq } = this.run.branch.trace;
+    const atMs = this.port.nowMs();
+    this.summarized = { atMs, state: this.sentTransport, wants: this.wants, nextSeq };
+    this.summaries.noteBegun(atMs, isLarge && playing ? LARGE_SUMMARY_MS : SUMMARY_MS);
     const summary = this.summarize();
     const isKnown = isLarge && areSame(summary.nodes, this.sentCards);
     this.sentCards = summary.nodes;
@@ -214,6 +248,11 @@ export class Publisher {
   }
 
   private sendFrame(transport: TransportState): void {
+    const { playing, speed } = transport;
+    const isSteady = playing && speed > 0 && this.wants.isSteady === true;
+    this.frameRestsUntilMs = isSteady
+      ? this.port.nowMs() + STEADY_FRAME_MS / Math.max(1, speed)
+      : -Infinity;
     this.frames.noteBegun(this.port.nowMs(), FRAME_MS);
     const { observers } = this.engine;
     const take = (byteLength: number): ArrayBuffer => this.pool.take(byteLength);
@@ -226,16 +265,23 @@ export class Publisher {
    * Sends state changes immediately, and throttles updates in which only the clock has advanced.
    */
   private publishTransport(nowMs: number, transport: TransportState): void {
-    const { nowUs, headUs, pace: _pace, ...state } = transport;
-    // With an outdated clock, the page would take a new input for one that is still scheduled.
-    const text = JSON.stringify([state, this.run.branches.map((one) => one.inputs.length)]);
+    const { nowUs, headUs } = transport;
+    const text = this.stateOf(transport);
     const isStateSame = text === this.sentTransport;
     this.isClockDue = nowUs !== this.sentNowUs || headUs !== this.sentHeadUs;
-    if (isStateSame && (!this.isClockDue || nowMs - this.clockMs < CLOCK_MS)) return;
+    if (isStateSame && (!this.isClockDue || nowMs < this.clockDueMs)) return;
+    // The effect of the user's action is shown at once.
+    if (!isStateSame) this.frameRestsUntilMs = -Infinity;
     this.isClockDue = false;
     this.clockMs = nowMs;
     [this.sentTransport, this.sentNowUs, this.sentHeadUs] = [text, nowUs, headUs];
     this.post('transport.state', transport);
+  }
+
+  /** Returns a text that changes with each action of the user, but not with the clock. */
+  private stateOf({ nowUs: _now, headUs: _head, pace: _pace, ...state }: TransportState): string {
+    // With an outdated clock, the page would take a new input for one that is still scheduled.
+    return JSON.stringify([state, this.run.branches.map((one) => one.inputs.length)]);
   }
 
   private publishBranches(): void {
@@ -296,20 +342,4 @@ function areSame(cards: readonly NodeSummary[], previous: readonly NodeSummary[]
   const isSame = (card: NodeSummary, at: number): boolean =>
     fields.every((field) => card[field] === previous[at]?.[field]);
   return cards.length === previous.length && cards.every(isSame);
-}
-
-/**
- * Merges consecutive output chunks from the same redis-cli job, which can print thousands of short
- * chunks per second.
- */
-function joinOutput(replies: readonly NumberedReply[]): readonly ConsoleReply[] {
-  const joined: ConsoleReply[] = [];
-  for (const { reply } of replies) {
-    const last = joined.at(-1);
-    const isMore = reply.kind === 'output' && last?.kind === 'output';
-    if (isMore && last.console === reply.console)
-      joined[joined.length - 1] = { ...last, text: last.text + reply.text };
-    else joined.push(reply);
-  }
-  return joined;
 }

@@ -36,6 +36,10 @@ export function readWants(check: Checker, payload: unknown): ViewSubscription {
       durabilityOf: check.whole(given['durabilityOf'], 'durabilityOf', 0, NODES_MAX),
     }),
     ...(given['typed'] !== undefined && { typed: check.flag(given['typed'], 'typed') }),
+    ...(given['isSteady'] !== undefined && { isSteady: check.flag(given['isSteady'], 'isSteady') }),
+    ...(given['isCovered'] !== undefined && {
+      isCovered: check.flag(given['isCovered'], 'isCovered'),
+    }),
     ...(given['writesOf'] !== undefined && {
       writesOf: check.whole(given['writesOf'], 'writesOf', 0, NODES_MAX),
     }),

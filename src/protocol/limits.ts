@@ -51,3 +51,6 @@ export const REPLICATION_DELAY_US_MAX = 60_000_000;
 
 /** The maximum number of instances of the simulated clients. */
 export const INSTANCES_MAX = 3;
+
+/** The entries that the console keeps. It drops older ones, and says so in a note at its top. */
+export const CONSOLE_ENTRIES_MAX = 500;

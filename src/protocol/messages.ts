@@ -269,6 +269,10 @@ export interface ViewSubscription {
   readonly writesOf?: NodeIndex;
   /** Whether summaries include all typed commands, and the values of their keys in each node's files. */
   readonly typed?: boolean;
+  /** Whether ten frames for each simulated second are enough while the run plays. */
+  readonly isSteady?: boolean;
+  /** Whether the user cannot watch the run. While it plays, the page then needs few updates. */
+  readonly isCovered?: boolean;
 }
 
 export interface ConsoleReply {

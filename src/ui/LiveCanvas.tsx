@@ -41,41 +41,32 @@ export function LiveCanvas({
 }: LiveCanvasProps) {
   const box = useRef<HTMLDivElement>(null);
   const canvas = useRef<HTMLCanvasElement>(null);
-  const size = useSize(box);
+  const { width, height } = useSize(box);
   const isSeen = useIsSeen(box);
-  const scale = useTextScale(box);
-  const latest = useRef({ stamp, draw, size, scale: 1 });
-  useEffect(() => {
-    latest.current = { stamp, draw, size, scale: hasText ? scale : 1 };
-  });
-  useEffect(() => {
-    let drawn = '';
-    return subscribe(() => {
-      const now = latest.current;
-      const { width, height } = now.size;
+  const textScale = useTextScale(box);
+  const scale = hasText ? textScale : 1;
+  const drawn = useRef('');
+  // Subscribing again after each render also wakes the animation loop.
+  useEffect(() =>
+    subscribe(() => {
       if (canvas.current === null || !isSeen.current || width === 0 || height === 0) return;
       const theme = palette();
-      const key = `${now.stamp()}|${width}×${height}×${devicePixelRatio}×${now.scale}|${theme.version}`;
-      if (key === drawn) return;
-      drawn = key;
+      const key = `${stamp()}|${width}×${height}×${devicePixelRatio}×${scale}|${theme.version}`;
+      if (key === drawn.current) return;
+      drawn.current = key;
       const context = fitCanvas(canvas.current, width, height);
       if (context === null) return;
       const paint: Painter = (on) => {
         on.save();
-        on.scale(now.scale, now.scale);
-        now.draw({
-          context: on,
-          palette: theme,
-          width: width / now.scale,
-          height: height / now.scale,
-        });
+        on.scale(scale, scale);
+        draw({ context: on, palette: theme, width: width / scale, height: height / scale });
         on.restore();
       };
       context.clearRect(0, 0, width, height);
       paint(context);
       painters.set(canvas.current, paint);
-    });
-  }, [subscribe, isSeen]);
+    }),
+  );
   return (
     <div ref={box} className={[styles.box, className].filter(Boolean).join(' ')}>
       <canvas ref={canvas} className={styles.canvas} aria-hidden />

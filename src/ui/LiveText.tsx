@@ -1,4 +1,5 @@
 import { useEffect, useRef } from 'react';
+import { setText } from './setText.ts';
 
 interface LiveTextProps {
   /** Registers a callback for every animation frame and returns a function that unsubscribes. */
@@ -10,23 +11,18 @@ interface LiveTextProps {
 }
 
 /** Text that changes many times a second. It is written directly to the DOM, bypassing React. */
-export function LiveText({ subscribe, read, className, everyMs = 100 }: LiveTextProps) {
+export function LiveText({ subscribe, read, className, everyMs = 250 }: LiveTextProps) {
   const element = useRef<HTMLSpanElement>(null);
-  const reader = useRef(read);
-  useEffect(() => {
-    reader.current = read;
-  });
-  useEffect(() => {
-    let text = '';
-    let lastMs = -Infinity;
-    return subscribe((timeMs) => {
-      if (timeMs - lastMs < everyMs) return;
-      lastMs = timeMs;
-      const next = reader.current();
-      if (next === text || !element.current) return;
-      text = next;
-      element.current.textContent = next;
-    });
-  }, [subscribe, everyMs]);
+  const readAtMs = useRef(-Infinity);
+  // Subscribing again for each new `read` also wakes the animation loop.
+  useEffect(
+    () =>
+      subscribe((timeMs) => {
+        if (timeMs - readAtMs.current < everyMs || element.current === null) return;
+        readAtMs.current = timeMs;
+        setText(element.current, read());
+      }),
+    [subscribe, read, everyMs],
+  );
   return <span ref={element} className={className} />;
 }

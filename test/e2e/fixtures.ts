@@ -51,6 +51,14 @@ export function limitFrameRate(): void {
     return lastId;
   };
   window.cancelAnimationFrame = (id) => void waiting.delete(id);
+  // The compositor's animations move in steps, and those of the dots all at the same moments.
+  const STEPS = 10;
+  const animate = Reflect.get(Element.prototype, 'animate');
+  Element.prototype.animate = function (keyframes, options) {
+    const timing = typeof options === 'object' ? options : { duration: options ?? 0 };
+    const iterationStart = Math.round((timing.iterationStart ?? 0) * STEPS) / STEPS;
+    return animate.call(this, keyframes, { ...timing, iterationStart, easing: `steps(${STEPS})` });
+  };
 }
 
 /** Playwright's console message for `serviceWorkers: 'block'`. */

@@ -142,18 +142,18 @@ for (const [reducedMotion, gliding] of [
     expect(await glides()).toEqual(gliding);
   });
 
-/** Runs in the page. Returns where the canvas has its first dot on an arrow, in percent of its length. */
+/** Runs in the page. Returns where an arrow has the centre of a dot, in percent of its length. */
 function findFirstDot(path: SVGPathElement): number | undefined {
-  const canvas = document.querySelector('#stage') as HTMLCanvasElement;
-  const box = canvas.getBoundingClientRect();
-  const copy = new OffscreenCanvas(box.width, box.height).getContext('2d', {
-    willReadFrequently: true,
-  });
-  copy?.drawImage(canvas, 0, 0, box.width, box.height);
+  const dots = Array.from(
+    document.querySelectorAll(`[data-dot="${path.dataset['arrow']}"]`),
+    (dot) => dot.getBoundingClientRect(),
+  );
   return Array.from({ length: 100 }, (_, percent) => percent).find((percent) => {
     const point = path.getPointAtLength((percent / 100) * path.getTotalLength());
     const { x, y } = DOMPoint.fromPoint(point).matrixTransform(path.getScreenCTM() ?? undefined);
-    return copy?.getImageData(x - box.x, y - box.y, 1, 1).data[3] === 255;
+    return dots.some(
+      (dot) => Math.hypot(dot.x + dot.width / 2 - x, dot.y + dot.height / 2 - y) < 2,
+    );
   });
 }
 

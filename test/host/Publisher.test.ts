@@ -22,3 +22,37 @@ test('expensive summaries of a run with traffic leave most of the time to the si
   expect(bench.events('summary').length).toBeGreaterThan(4);
   expect(bench.events('summary').length * SUMMARY_COST_MS).toBeLessThan(5_000 / 4);
 });
+
+const SECTIONS = { beliefs: false, slots: false, packets: false, seenBy: -1 };
+
+function playing(wants: object, speed = 1) {
+  const bench = new HostBench(engineApi);
+  bench.get('run.open', { setup: DEFAULT_RUN, inputs: [], atUs: 5_000_000 });
+  bench.get('view.subscribe', { ...SECTIONS, ...wants });
+  bench.get('transport.speed', { speed });
+  bench.get('transport.play', null);
+  bench.wait(100);
+  const countIn = (name: 'frame' | 'summary', ms: number): number => {
+    const before = bench.events(name).length;
+    bench.wait(ms);
+    return bench.events(name).length - before;
+  };
+  return { bench, countIn };
+}
+
+test('a steady view gets about ten frames for each simulated second, and any other over fifty', () => {
+  expect(playing({}).countIn('frame', 1_000)).toBeGreaterThan(50);
+  expect(playing({ isSteady: true }).countIn('frame', 1_000)).toBeOneOf([9, 10, 11]);
+  expect(playing({ isSteady: true }, 2).countIn('frame', 1_000)).toBeGreaterThan(16);
+});
+
+test('summaries are rare while nothing happens, but an action is shown at once', () => {
+  const { bench, countIn } = playing({ isSteady: true });
+  expect(countIn('summary', 2_000)).toBeOneOf([6, 7]);
+  expect(playing({ isSteady: true, isCovered: true }).countIn('summary', 2_000)).toBeLessThan(3);
+
+  while (countIn('summary', 1) === 0);
+  bench.get('input.give', { type: 'node.kill', node: 0 });
+
+  expect(countIn('summary', 120)).toBe(1);
+});

@@ -15,7 +15,7 @@ import { FIRST_RUN } from '../../src/scenarios/firstRun.ts';
  */
 const LASTS_MS = 3_000;
 /** The optional simulation data that the topology view needs in each state snapshot. */
-const WANTS = { beliefs: true, slots: false, packets: true, seenBy: -1 };
+const WANTS = { beliefs: true, slots: false, packets: true, seenBy: -1, isSteady: true };
 
 const [file] = process.argv.slice(2);
 if (file === undefined) throw new Error('name the file to write');

@@ -88,3 +88,14 @@ export async function playUntil(page: Page, expression: string): Promise<object>
     ...spreadOf(frames),
   };
 }
+
+const WARM_UP_S = 5;
+
+/** Sends small servers the highest rate of requests, or the rate that many stops below it. */
+export async function startTraffic(page: Page, stopsBack = 0): Promise<void> {
+  await page.getByRole('button', { name: 'Change the traffic' }).click();
+  await page.getByRole('button', { name: 'Small', exact: true }).click();
+  await page.getByRole('slider', { name: 'Requests' }).press('End');
+  for (let stop = 0; stop < stopsBack; stop++) await page.keyboard.press('ArrowLeft');
+  await waitForClock(page, (await clockOf(page)) + WARM_UP_S);
+}

@@ -9,6 +9,7 @@ import { compareCheckpoints } from './compareCheckpoints.ts';
 import { compareHistories } from './compareHistories.ts';
 import { compareScenario } from './compareScenario.ts';
 import { Harness } from './Harness.ts';
+import { measureBusy } from './measureBusy.ts';
 import { measureClassTable } from './measureClassTable.ts';
 import { measureCompare } from './measureCompare.ts';
 import { measureLargeCluster } from './measureLargeCluster.ts';
@@ -39,6 +40,7 @@ const MEASUREMENTS: readonly (readonly [usage: string, subject: string, run: Mea
   ['first-answer', 'the time until Many runs has an answer', measureFirstAnswer],
   ['class-table [STUDENTS]', "the time to replay a class's results", measureClassTable],
   ['reactions', 'the time from a key press to its effect', measureReactions],
+  ['busy [REVISION] [PART…]', "the main thread's load in each view", measureBusy],
   ['frames [NODES…]', 'the time between frames during a failover', measureFrames],
   ['load', 'speed and frames under load, and adding a shard', measureLoad],
   ['saturated [TURNS] [REVISION]', 'the speed of three saturated masters', measureSaturated],

@@ -2,12 +2,10 @@
  * Measures the page on small servers: the speed and the time between frames with twelve nodes at
  * 30,000 requests a second, and the real time that adding a shard takes with six overloaded nodes.
  */
-import type { Page } from '@playwright/test';
-import { clockOf, command, fillSetup, playUntil, SECONDS, waitForClock } from './drivePage.ts';
+import { clockOf, command, fillSetup, playUntil, SECONDS, startTraffic } from './drivePage.ts';
 import type { Harness } from './Harness.ts';
 import { report } from './results.ts';
 
-const WARM_UP_S = 5;
 const MEASURED_S = 20;
 /** The slider's lowest and highest rates that overload three masters, as stops from its end. */
 const OVERLOADS = [2, 0];
@@ -36,12 +34,4 @@ export async function measureLoad(harness: Harness): Promise<void> {
     });
     await six.close();
   }
-}
-
-async function startTraffic(page: Page, stopsBack = 0): Promise<void> {
-  await page.getByRole('button', { name: 'Change the traffic' }).click();
-  await page.getByRole('button', { name: 'Small', exact: true }).click();
-  await page.getByRole('slider', { name: 'Requests' }).press('End');
-  for (let stop = 0; stop < stopsBack; stop++) await page.keyboard.press('ArrowLeft');
-  await waitForClock(page, (await clockOf(page)) + WARM_UP_S);
 }

@@ -21,6 +21,7 @@ import { App } from '../App.tsx';
 import { applyAppearance } from './applyAppearance.ts';
 import { Boundary } from '../notices/Boundary.tsx';
 import { waitForWorker } from './firstWorker.ts';
+import { redrawOnChange } from './redrawOnChange.ts';
 import { keepAddressBar } from '../navigation/addressBar.ts';
 import { PANELS } from '../panels/panels.ts';
 import { reopenWithoutProgram } from '../../store/application/reopenWithoutProgram.ts';
@@ -41,6 +42,7 @@ export async function startPage(makePort: () => WorkerPort, isLive = false): Pro
   const root = document.getElementById('root');
   if (!root) return;
   const restart = () => start(makePort, isLive ? attachRun : () => openScenario(DEFAULT_SETUP));
+  redrawOnChange();
   onFrame(readOverdueFacts);
   for (const panel of PANELS) panel.startSampling?.();
   const opened = start(makePort, () => shown.then(isLive ? attachRun : keepAddressBar));

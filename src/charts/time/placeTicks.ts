@@ -18,10 +18,15 @@ export interface AxisScale {
    * The ticks in order of priority. If two labels collide, the earlier one in this list is kept.
    */
   readonly ticks: readonly AxisTick[];
+  /** The domain and the value of the `now` tick after `NEXT_MS`, if they move at a known speed. */
+  readonly next?: { readonly domain: readonly [number, number]; readonly now: number };
 }
+
+export const NEXT_MS = 100;
 
 export interface PlacedTick extends AxisTick {
   readonly xPx: number;
+  readonly pxPerMs: number;
   /**
    * The label's alignment. It is centred on its tick unless it would then extend past the end of
    * the axis. Null if there is no space for the label.
@@ -31,13 +36,16 @@ export interface PlacedTick extends AxisTick {
 
 /** Padding around each label, and inside the box of the `now` label. */
 const PADDING_EM = 0.4;
+/** A tick that moves less than this in `NEXT_MS` needs no animation. */
+const STILL_PX = 1;
 
 export function placeTicks(
-  { domain, ticks }: AxisScale,
+  { domain, ticks, next }: AxisScale,
   widthPx: number,
   fontPx: number,
 ): readonly PlacedTick[] {
   const x = scaleLinear(domain, [0, widthPx]);
+  const nextX = next && scaleLinear(next.domain, [0, widthPx]);
   const taken: (readonly [number, number])[] = [];
   return ticks.flatMap((tick) => {
     const xPx = x(tick.value);
@@ -47,6 +55,8 @@ export function placeTicks(
     const left = Math.max(0, Math.min(widthPx - labelPx, xPx - labelPx / 2));
     const isFree = taken.every(([from, to]) => left >= to || left + labelPx <= from);
     if (isFree) taken.push([left, left + labelPx]);
-    return [{ ...tick, xPx, anchor: isFree ? anchor : null }];
+    const movedPx = next && nextX ? nextX(tick.look === 'now' ? next.now : tick.value) - xPx : 0;
+    const pxPerMs = Math.abs(movedPx) < STILL_PX ? 0 : movedPx / NEXT_MS;
+    return [{ ...tick, xPx, pxPerMs, anchor: isFree ? anchor : null }];
   });
 }

@@ -6,7 +6,8 @@ import { trustOwnScripts } from '../../app/startup/trustOwnScripts.ts';
 import { figureNamed } from '../../guide/chapters.ts';
 import type { WorkerPort } from '../../store/link/WorkerLink.ts';
 import { isMotionReduced } from '../../store/settings.ts';
-import { refreshPalette } from '../../ui/palette.ts';
+import { requestRedraw } from '../../store/link/redraw.ts';
+import { onPaletteChange, refreshPalette } from '../../ui/palette.ts';
 import { CardsSampler } from '../../views/picture/cards/CardsSampler.ts';
 import { useRoom } from '../../views/picture/cards/useRoom.ts';
 import { pageLanguage } from '../words.ts';
@@ -27,6 +28,7 @@ trustOwnScripts(root);
 const worker = new Worker(root + workerPath, { type: 'module' });
 const hasFailed = new Promise<ErrorEvent>((resolve) => (worker.onerror = resolve));
 const prepared = prepareCards(language);
+onPaletteChange(requestRedraw);
 matchMedia('(prefers-color-scheme: dark)').addEventListener('change', refreshPalette);
 
 export async function startFigure(element: HTMLElement): Promise<void> {

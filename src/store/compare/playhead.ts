@@ -4,6 +4,7 @@
  */
 import type { Both } from '../../protocol/RunPair.ts';
 import { onTick } from '../link/frameLoop.ts';
+import { requestRedraw } from '../link/redraw.ts';
 import { compareStore } from './compare.ts';
 import type { SimulatedRun } from './simulatePair.ts';
 
@@ -15,6 +16,8 @@ interface Range {
 
 /** The most wall-clock time that one step covers, so that playback does not jump after a stall. */
 const STEP_MS_MAX = 200;
+
+compareStore.subscribe(requestRedraw);
 
 export function clampOffset(offsetUs: number, { fromUs, toUs }: Range): number {
   return Math.round(Math.max(fromUs, Math.min(toUs, offsetUs)));

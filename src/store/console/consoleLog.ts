@@ -4,6 +4,7 @@
  */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
+import { CONSOLE_ENTRIES_MAX } from '../../protocol/limits.ts';
 import type { ConsoleReply } from '../../protocol/messages.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { ServerHint } from '../../protocol/servers/ServerHint.ts';
@@ -38,11 +39,6 @@ export interface ConsoleState {
  */
 export type PendingCommand = 'nothing' | 'answer' | 'messages' | 'program';
 
-/**
- * Maximum number of console entries. Older entries are dropped, and a note at the top of the
- * console reports this.
- */
-const ENTRIES_MAX = 500;
 const HISTORY_MAX = 200;
 /**
  * The output of a redis-cli job is appended to a single console entry until that entry exceeds this
@@ -71,7 +67,10 @@ export function appendEntry(
   const { entries } = consoleStore.getState();
   const id = (entries[entries.length - 1]?.id ?? 0) + 1;
   consoleStore.setState({
-    entries: [...entries.slice(1 - ENTRIES_MAX), { id, kind, prompt, text, ...(hint && { hint }) }],
+    entries: [
+      ...entries.slice(1 - CONSOLE_ENTRIES_MAX),
+      { id, kind, prompt, text, ...(hint && { hint }) },
+    ],
   });
 }
 

@@ -13,9 +13,15 @@ export class FrameBuffer {
    */
   serial = 0;
   readonly #giveBack: (buffer: ArrayBuffer) => void;
+  readonly #listeners: ((frame: FrameView) => void)[] = [];
 
   constructor(giveBack: (buffer: ArrayBuffer) => void) {
     this.#giveBack = giveBack;
+  }
+
+  /** Calls the listener with every frame, including those that are never drawn. */
+  listen(listener: (frame: FrameView) => void): void {
+    this.#listeners.push(listener);
   }
 
   receive(buffer: ArrayBuffer): void {
@@ -23,6 +29,7 @@ export class FrameBuffer {
     this.latest = readFrame(buffer);
     this.serial += 1;
     if (previous) this.#giveBack(previous.buffer);
+    for (const listener of this.#listeners) listener(this.latest);
   }
 
   clear(): void {

@@ -18,6 +18,7 @@ import type {
 import { PROGRAM_BLOCKED, PROGRAM_HUNG } from '../../protocol/programWatch.ts';
 import { hangStore, noteRefusedProgram } from '../application/blockedPrograms.ts';
 import { Watchdog } from '../application/Watchdog.ts';
+import { requestRedraw } from './redraw.ts';
 
 /** The subset of Worker that `WorkerLink` uses, so that a MessagePort or a test fake also works. */
 export interface WorkerPort {
@@ -97,6 +98,8 @@ export class WorkerLink {
   }
 
   #onMessage(message: ToPage, sink: EventSink): void {
+    // A playing run reports its clock more often than it sends frames.
+    if (message.kind !== 'event' || message.name !== 'transport.state') requestRedraw();
     if (message.kind === 'event') {
       if (message.name !== 'program.signal') deliver(sink, message);
       else if (this.#failure === null) this.#watchdog.receive(message.payload);

@@ -1,5 +1,5 @@
 /**
- * Throttles the playback state updates, which arrive 60 times per second, before they reach React.
+ * Throttles the playback state updates, which arrive up to 20 times per second, before they reach React.
  * Changes such as play, pause and speed apply immediately. Updates that only advance the clock
  * apply at most ten times per second, and the last one is never dropped.
  */

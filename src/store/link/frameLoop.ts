@@ -1,10 +1,18 @@
 /**
  * A single requestAnimationFrame loop for the whole page. Panels register a draw callback and
  * unregister it when hidden. Other code must not start its own animation loop.
+ *
+ * The loop stops when nothing has changed for a while, and `requestRedraw` starts it again. While the
+ * open run plays, the loop draws once for each request, unless a view needs smooth motion. It does not
+ * follow a run that plays behind a dialog.
  */
 import type { FrameView } from '../../protocol/Frame.ts';
+import { isRunCovered } from '../isRunCovered.ts';
 import { notify } from '../notices.ts';
+import { runStore } from '../run.ts';
 import { frames } from './link.ts';
+import { onRedrawRequest } from './redraw.ts';
+import { beginFrame } from './smoothMotion.ts';
 
 export interface Draw {
   /**
@@ -14,6 +22,9 @@ export interface Draw {
   (frame: FrameView | null, timeMs: number, serial: number): void;
 }
 
+/** The time for which the loop outlasts a change. A callback may postpone its update for this long. */
+const AWAKE_MS = 600;
+
 const draws = new Set<Draw>();
 /**
  * Draw callbacks that have thrown an error. Each callback's error is reported once, not on every
@@ -22,16 +33,38 @@ const draws = new Set<Draw>();
 const reported = new WeakSet<Draw>();
 let lastError: string | null = null;
 let handle = 0;
+let isChanged = false;
+let awakeUntilMs = 0;
+let wasSuspended = false;
+
+onRedrawRequest(() => {
+  // One more turn lets the views stop their animations.
+  if (!wasSuspended || !isSuspended()) wake();
+});
 
 /** @returns a function that unregisters the callback */
 export function onFrame(draw: Draw): () => void {
   draws.add(draw);
-  if (handle === 0) handle = requestAnimationFrame(turn);
+  wake();
   return () => draws.delete(draw);
 }
 
+function wake(): void {
+  isChanged = true;
+  if (handle === 0 && draws.size > 0) handle = requestAnimationFrame(turn);
+}
+
+function isSuspended(): boolean {
+  return runStore.getState().transport.playing && isRunCovered();
+}
+
 function turn(timeMs: number): void {
-  handle = draws.size > 0 ? requestAnimationFrame(turn) : 0;
+  if (isChanged) awakeUntilMs = timeMs + AWAKE_MS;
+  isChanged = false;
+  wasSuspended = isSuspended();
+  const isContinuous = beginFrame() || !runStore.getState().transport.playing;
+  const isAwake = isContinuous && !wasSuspended && draws.size > 0 && timeMs < awakeUntilMs;
+  handle = isAwake ? requestAnimationFrame(turn) : 0;
   for (const draw of draws) {
     try {
       draw(frames.latest, timeMs, frames.serial);

@@ -4,9 +4,13 @@
  */
 import type { ViewSubscription } from '../../protocol/messages.ts';
 import { askHost } from './link.ts';
+import { isRunCovered } from '../isRunCovered.ts';
 import { layoutStore } from '../layout.ts';
 
-export type FrameSections = Partial<Omit<ViewSubscription, 'seenBy'>>;
+export type FrameSections = Partial<Omit<ViewSubscription, 'seenBy' | 'isCovered' | 'isSteady'>> & {
+  /** Whether the panel needs sixty frames a second. */
+  readonly isSmooth?: boolean;
+};
 
 const wants = new Set<FrameSections>();
 let sent = '';
@@ -29,7 +33,10 @@ export function subscribeToSections(what: FrameSections): () => void {
  *   started worker
  */
 export function sendSubscription(isForced = false): void {
-  const sum = mergeSubscriptions([...wants], layoutStore.getState().seenBy);
+  const sum = {
+    ...mergeSubscriptions([...wants], layoutStore.getState().seenBy),
+    ...(isRunCovered() && { isCovered: true }),
+  };
   const text = JSON.stringify(sum);
   if (text === sent && !isForced) return;
   sent = text;
@@ -48,6 +55,7 @@ export function mergeSubscriptions(
     ...(durabilityOf === undefined ? {} : { durabilityOf }),
     ...(writesOf === undefined ? {} : { writesOf }),
     ...(all.some((one) => one.typed) && { typed: true }),
+    ...(!all.some((one) => one.isSmooth) && { isSteady: true }),
     beliefs: all.some((one) => one.beliefs),
     slots: all.some((one) => one.slots),
     packets: all.some((one) => one.packets),
@@ -56,5 +64,5 @@ export function mergeSubscriptions(
 }
 
 layoutStore.subscribe((state, previous) => {
-  if (state.seenBy !== previous.seenBy) sendSubscription();
+  if (state.seenBy !== previous.seenBy || state.dialog !== previous.dialog) sendSubscription();
 });

@@ -1,33 +1,27 @@
-import {
-  useCallback,
-  useEffect,
-  useLayoutEffect,
-  useRef,
-  type ReactNode,
-  type RefObject,
-} from 'react';
-import { SECOND_US } from '../../base/timeUnits.ts';
+import { useCallback, useEffect, useRef, type ReactNode, type RefObject } from 'react';
 import { formatClock, formatDelta } from '../../charts/time/formatTime.ts';
-import type { AxisScale, AxisTick } from '../../charts/time/placeTicks.ts';
+import { NEXT_MS, type AxisScale, type AxisTick } from '../../charts/time/placeTicks.ts';
 import { spanUs } from '../../charts/time/TimeView.ts';
 import { timeTicks } from '../../charts/time/timeTicks.ts';
 import { useT, type T } from '../../i18n/useT.ts';
-import { onTick } from '../../store/link/frameLoop.ts';
+import { isRunCovered } from '../../store/isRunCovered.ts';
+import { runStore } from '../../store/run.ts';
 import { selectionStore } from '../../store/selection.ts';
+import { isMotionReduced } from '../../store/settings.ts';
 import { cursorStore } from '../../store/time/cursor.ts';
-import { futureStore } from '../../store/time/future.ts';
 import { runClock } from '../../store/time/runClock.ts';
 import { DrawnSlider } from '../../ui/DrawnSlider.tsx';
 import { useWidthEm } from '../../ui/useSize.ts';
 import { TimeAxis } from '../shared/chart/TimeAxis.tsx';
 import { useAnnouncedCursor } from '../shared/chart/useAnnouncedCursor.ts';
-import { currentView, knownUs, reveal, setFraming } from './camera.ts';
+import { currentView, reveal, viewAfter } from './camera.ts';
 import { chosenChain, originMoment } from './origin.ts';
 import type { TimelineData, TimelineLook } from './readTimeline.ts';
 import styles from './Timeline.module.css';
 import { onTimelineKey, scrubTo } from './timelineKeys.ts';
 import { Tracks } from './Tracks.tsx';
 import { useGestures } from './useGestures.ts';
+import { useMovingView } from './useMovingView.ts';
 import { useTooltip } from './useTooltip.ts';
 
 /** The minimum distance between two regular ticks. */
@@ -109,37 +103,6 @@ function revealSelectedEvents(): () => void {
 }
 
 /**
- * Writes the visible time range and the current time, in seconds, to the CSS properties that
- * position the bars.
- */
-function useMovingView(plot: RefObject<HTMLElement | null>, data: TimelineData): void {
-  useLayoutEffect(() => {
-    let written = '';
-    const write = (): void => {
-      const view = currentView();
-      const endUs = knownUs();
-      const { shown } = futureStore.getState();
-      const times = {
-        from: view.fromUs,
-        span: spanUs(view),
-        known: Math.min(endUs, view.toUs),
-        cursor: Math.min(runClock().cursorUs, view.toUs),
-        'future-from': shown === null ? 0 : view.fromUs - (endUs - shown.atUs),
-        'future-known': shown === null ? 0 : shown.atUs + shown.forUs,
-      };
-      const text = Object.entries(times)
-        .map(([name, us]) => `--${name}:${us / SECOND_US}`)
-        .join(';');
-      if (text !== written) setStyle(plot.current, text);
-      written = text;
-    };
-    setFraming(data);
-    write();
-    return onTick(write);
-  }, [plot, data]);
-}
-
-/**
  * Times count from the framed failover or rollout, as its marks do. Without one, they count from the
  * selected event's fault, and otherwise from the start.
  */
@@ -160,9 +123,16 @@ function scaleOf(t: T, { framed, marks }: TimelineData, widthEm: number): AxisSc
     { value: cursorUs, label, look: 'now' },
     ...timeTicks(view, widthEm, options).map((tick) => ({ value: tick.atUs, label: tick.label })),
   ];
-  return { domain: [view.fromUs, view.toUs], ticks };
+  return { domain: [view.fromUs, view.toUs], ticks, ...motionOf(cursorUs) };
 }
 
-function setStyle(element: HTMLElement | null, cssText: string): void {
-  if (element !== null) element.style.cssText = cssText;
+/** The axis moves by itself between two frames, if the run plays at a known speed. */
+function motionOf(cursorUs: number): Pick<AxisScale, 'next'> {
+  const { playing, speed, behind, seeking } = runStore.getState().transport;
+  const isDragged = cursorStore.getState().atUs !== null;
+  if (!playing || speed === 0 || behind || seeking || isDragged || isRunCovered()) return {};
+  if (isMotionReduced()) return {};
+  const aheadUs = speed * NEXT_MS * 1_000;
+  const { fromUs, toUs } = viewAfter(aheadUs);
+  return { next: { domain: [fromUs, toUs], now: cursorUs + aheadUs } };
 }

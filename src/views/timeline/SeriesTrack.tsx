@@ -1,6 +1,7 @@
 import type { PointerEvent, ReactNode } from 'react';
 import { pxToTime, timeToPx, type TimeView } from '../../charts/time/TimeView.ts';
 import { onFrame, onTick } from '../../store/link/frameLoop.ts';
+import { preferSmoothMotion } from '../../store/link/smoothMotion.ts';
 import { runClock } from '../../store/time/runClock.ts';
 import { LiveCanvas, type Surface } from '../../ui/LiveCanvas.tsx';
 import { LiveText } from '../../ui/LiveText.tsx';
@@ -48,7 +49,10 @@ export function SeriesTrack(props: SeriesTrackProps) {
         <LiveCanvas
           subscribe={onFrame}
           stamp={stampOfView}
-          draw={(surface) => draw(surface, currentView())}
+          draw={(surface) => {
+            draw(surface, currentView());
+            preferSmoothMotion();
+          }}
         />
       </div>
       {children}

@@ -99,7 +99,14 @@ export function knownUs(): number {
 
 /** Returns the time range that is visible in the current animation frame. */
 export function currentView(): TimeView {
-  return viewOf(framing, cameraStore.getState().zoom, runClock().cursorUs, knownUs());
+  return viewAfter(0);
+}
+
+/** Returns the time range that will be visible once the run has played for this much longer. */
+export function viewAfter(aheadUs: number): TimeView {
+  const { cursorUs, nowUs } = runClock();
+  const endUs = Math.max(knownUs(), nowUs + aheadUs);
+  return viewOf(framing, cameraStore.getState().zoom, cursorUs + aheadUs, endUs);
 }
 
 export function viewOf(

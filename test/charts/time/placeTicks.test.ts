@@ -34,3 +34,17 @@ test('a label that is moved in from the edge takes its whole width', () => {
   // The second label is hidden, because it would begin at 23 px and overlap the first.
   expect(placed(0, 4)[1]).toEqual([40, null]);
 });
+
+test('on a scrolling axis the ticks move and the cursor stands, and on a fixed one the reverse', () => {
+  const ticks = [
+    { value: 40, label: 'now', look: 'now' },
+    { value: 10, label: '10 s' },
+  ] as const;
+  const speeds = (domain: readonly [number, number]) =>
+    placeTicks({ domain: [0, 50], ticks, next: { domain, now: 41 } }, 500, 10).map(({ pxPerMs }) =>
+      Number(pxPerMs.toFixed(3)),
+    );
+
+  expect(speeds([1, 51])).toEqual([0, -0.1]);
+  expect(speeds([0, 50])).toEqual([0.1, 0]);
+});

@@ -1,6 +1,6 @@
 /**
  * Keeps the model that a picture shows. While the run plays at real speed or faster, figures stay
- * for long enough to be read. Any other change, such as a new role or badge, is shown at once.
+ * for long enough to be read, and behind a dialog until it closes. Any other change, such as a new role or badge, is shown at once.
  */
 import { NodeField } from '../../../protocol/Frame.ts';
 import type { LastWrites } from '../../../protocol/LastWrites.ts';
@@ -10,7 +10,7 @@ import type { CardsModel } from './CardsModel.ts';
 import type { PictureSource } from './PictureSource.ts';
 import { readCards } from './readCards.ts';
 
-const HOLD_MS = 500;
+const HOLD_MS = 900;
 /** The fields of the model that change with almost every write. */
 const FIGURES: ReadonlySet<string> = new Set([
   'params',
@@ -69,7 +69,7 @@ export class CardsSampler {
     // The node counts differ briefly when another run is opened or a node is added.
     if (run === null || run.frame.nodes.length !== run.summary.nodes.length * NodeField.size)
       return false;
-    const { isPlaying, speed } = this.#source.playback();
+    const { isPlaying, speed, isCovered } = this.#source.playback();
     const { lastWrites } = run.summary;
     const isHeld =
       isPlaying && this.#holdsWrites && statesOf(lastWrites) === statesOf(this.#writes);
@@ -83,7 +83,8 @@ export class CardsSampler {
       statesOf(lastWrites) +
       JSON.stringify(next, (key, value: unknown) => (isFigure(key) ? 0 : value));
     const isFast = isPlaying && (speed === 0 || speed >= 1);
-    if (isFast && outline === this.#outline && nowMs - this.#takenMs < HOLD_MS) return false;
+    const isHolding = (isFast && nowMs - this.#takenMs < HOLD_MS) || (isPlaying && isCovered);
+    if (isHolding && outline === this.#outline) return false;
     const before = this.#model;
     [this.#model, this.#outline, this.#takenMs] = [shareUnchanged(before, next), outline, nowMs];
     return this.#model !== before;

@@ -3,6 +3,7 @@ import type { CardsLayout } from '../../../charts/cards/CardsLayout.ts';
 import { Router } from '../../../charts/cards/Router.ts';
 import { Arrows } from './Arrows.tsx';
 import type { CardsModel } from './CardsModel.ts';
+import { Dots } from './Dots.tsx';
 import { Messages } from './Messages.tsx';
 import styles from './Picture.module.css';
 import type { PictureSource } from './PictureSource.ts';
@@ -22,6 +23,7 @@ export function Links({ source, model, layout, isMain, motionKey }: LinksProps) 
   return (
     <div key={motionKey} className={styles.links} data-links>
       <Arrows {...{ layout, router, model }} isInteractive={source.isInteractive} />
+      <Dots {...{ source, router }} links={model.links} fontPx={layout.fontPx} />
       <Messages {...{ source, layout, router, isMain }} links={model.links} />
     </div>
   );

@@ -2,15 +2,15 @@ import { useEffect, useRef } from 'react';
 import type { CardsLayout } from '../../../charts/cards/CardsLayout.ts';
 import type { Router } from '../../../charts/cards/Router.ts';
 import { onTick } from '../../../store/link/frameLoop.ts';
+import { requireSmoothMotion } from '../../../store/link/smoothMotion.ts';
 import { selectionStore } from '../../../store/selection.ts';
-import { isMotionReduced } from '../../../store/settings.ts';
 import { fitCanvas } from '../../../ui/fitCanvas.ts';
 import { painters } from '../../../ui/painters.ts';
 import { palette } from '../../../ui/palette.ts';
 import { packetsOf } from '../ring/packetsOf.ts';
 import styles from './Arrows.module.css';
 import type { Link } from './CardsModel.ts';
-import { drawMessages, type Traffic } from './drawMessages.ts';
+import { drawMessages, messagesOf, type Traffic } from './drawMessages.ts';
 import type { PictureSource } from './PictureSource.ts';
 import { useFit } from './useFit.ts';
 
@@ -22,7 +22,7 @@ interface MessagesProps {
   readonly isMain: boolean;
 }
 
-/** The canvas on which requests, writes and votes travel along their links. */
+/** The canvas on which single packets travel along their links. */
 export function Messages({ source, layout, router, links, isMain }: MessagesProps) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const fit = useFit();
@@ -31,17 +31,15 @@ export function Messages({ source, layout, router, links, isMain }: MessagesProp
   ) as [number, number];
   useEffect(() => {
     let drawn: readonly unknown[] = [];
-    return onTick((timeMs) => {
-      const run = source.read();
+    return onTick(() => {
       const playback = source.playback();
       const selected = source.isInteractive ? selectionStore.getState().group : NO_NODES;
       const shown = [source.frames.serial, palette(), selected, playback.isPlaying];
-      const isAnimated = playback.isPlaying && !isMotionReduced();
-      if (!run || !canvas.current || (!isAnimated && shown.every((one, at) => one === drawn[at])))
-        return;
+      const run = shown.every((one, at) => one === drawn[at]) ? null : source.read();
+      if (!run || !canvas.current) return;
       drawn = shown;
-      const context = fitCanvas(canvas.current, widthPx, heightPx);
-      const traffic: Traffic = {
+      const packets = packetsOf(run, playback.speed, playback.isPlaying);
+      const traffic = {
         layout,
         router,
         links,
@@ -50,11 +48,9 @@ export function Messages({ source, layout, router, links, isMain }: MessagesProp
         isMain,
         ...run,
         ...playback,
-        ...packetsOf(run, playback.speed, playback.isPlaying),
-        timeMs: isAnimated ? timeMs : null,
+        ...packets,
       };
-      if (context !== null) drawMessages(context, traffic);
-      painters.set(canvas.current, (other) => drawMessages(other, traffic));
+      paint(canvas.current, widthPx, heightPx, traffic);
     });
   }, [source, layout, router, links, fit, isMain, widthPx, heightPx]);
   return (
@@ -69,3 +65,21 @@ export function Messages({ source, layout, router, links, isMain }: MessagesProp
 }
 
 const NO_NODES: readonly number[] = [];
+
+function paint(
+  canvas: HTMLCanvasElement,
+  widthPx: number,
+  heightPx: number,
+  traffic: Traffic,
+): void {
+  const messages = messagesOf(traffic);
+  painters.set(canvas, (context) => drawMessages(context, traffic, messages));
+  if (messages.length > 0 || traffic.hasSinglePackets) requireSmoothMotion();
+  if (messages.length > 0) {
+    const context = fitCanvas(canvas, widthPx, heightPx);
+    if (context !== null) drawMessages(context, traffic, messages);
+  } else if (canvas.width > 0) {
+    // Without pixels, the browser need not blend the canvas into every frame.
+    canvas.width = 0;
+  }
+}

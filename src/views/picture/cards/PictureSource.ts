@@ -10,6 +10,7 @@ import { runStore } from '../../../store/run.ts';
 import { slowSegmentNow } from '../../../store/time/slowMotion.ts';
 import { traceStore } from '../../../store/trace.ts';
 import type { RunAtMoment } from './Moment.ts';
+import { isRunCovered } from '../../../store/isRunCovered.ts';
 import { layoutStore } from '../../../store/layout.ts';
 import { wantedSubject } from '../../../store/subject.ts';
 import { consoleStore, type ConsoleState } from '../../../store/console/consoleLog.ts';
@@ -20,6 +21,8 @@ export interface Playback {
   /** Virtual seconds per real second, or 0 for as fast as possible. */
   readonly speed: number;
   readonly slowSegment: SlowSegmentName | null;
+  /** Whether the user cannot watch the picture, in which case nothing in it needs to move. */
+  readonly isCovered?: boolean;
 }
 
 export interface PictureSource {
@@ -62,7 +65,7 @@ export const OPEN_RUN: PictureSource = {
   },
   playback: () => {
     const { playing, speed } = runStore.getState().transport;
-    return { isPlaying: playing, speed, slowSegment: slowSegmentNow() };
+    return { isPlaying: playing, speed, slowSegment: slowSegmentNow(), isCovered: isRunCovered() };
   },
   subscribe: (listener) => {
     const stops = [

@@ -85,7 +85,7 @@ export function WriteCells(props: WriteCellsProps) {
         }}
       >
         {all.map((cell, at) => (
-          <Fragment key={cell.serial}>
+          <Fragment key={at}>
             {isForked && at === shared.length && <i className={styles.fork} aria-hidden />}
             {cell.followsGap && <i aria-hidden>…</i>}
             <span

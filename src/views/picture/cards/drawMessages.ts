@@ -1,14 +1,11 @@
-/**
- * Draws what travels between the cards. At real speed, dots show the rate on each link. When the run
- * is slow or paused, each packet is drawn where it is.
- */
+/** Draws each packet where it is, which is possible when the run is slow or paused, or a link is slow. */
 import type { Box } from '../../../charts/cards/Box.ts';
 import type { CardsLayout } from '../../../charts/cards/CardsLayout.ts';
 import { freePlaceOn, lengthOf, pointAlong, type Route } from '../../../charts/cards/route.ts';
 import type { Router } from '../../../charts/cards/Router.ts';
 import { nameAt } from '../../../protocol/deployment.ts';
-import { PacketField, PacketKind, CLIENT_END } from '../../../protocol/Frame.ts';
-import { palette, type ColourName } from '../../../ui/palette.ts';
+import { PacketField, PacketKind } from '../../../protocol/Frame.ts';
+import { palette } from '../../../ui/palette.ts';
 import { ALWAYS_NEWS, isHeartbeat } from '../ring/heartbeats.ts';
 import { messageWords } from '../ring/messageWords.ts';
 import { nextPacketAt } from '../ring/nextPacketAt.ts';
@@ -17,9 +14,7 @@ import { packetName } from '../ring/packetWords.ts';
 import type { Scene } from '../ring/Scene.ts';
 import type { Link } from './CardsModel.ts';
 import { placeLabels } from './placeLabels.ts';
-import { rateOf } from './readLinks.ts';
 import type { Fit } from './useFit.ts';
-import { CONSOLE_END } from '../../../charts/cards/clientEnds.ts';
 
 type Played = 'frame' | 'summary' | 'isPlaying' | 'slowSegment' | 'hasSinglePackets' | 'isSlow';
 
@@ -31,30 +26,19 @@ export interface Traffic extends Pick<Scene, Played> {
   readonly selected: readonly number[];
   /** Whether the next message to arrive is named while the run is paused. */
   readonly isMain: boolean;
-  /** The animation's clock, or null if nothing may move by itself. */
-  readonly timeMs: number | null;
 }
 
-/** The colour of the dots on each kind of link, and the messages whose rate they show. */
-const DOTS: Partial<Record<Link['kind'], readonly [colour: ColourName, counted?: number]>> = {
-  client: ['client', PacketKind.request],
-  replication: ['repl', PacketKind.replication],
-  vote: ['vote'],
-  report: ['suspect-mark'],
-  migration: ['ink'],
-};
-const DOT_RADIUS = 0.27;
-const DOT_SPACING_MIN = 2;
-const TRAVEL_MS = 1_100;
 /** The packet symbols are designed for text of this size. */
 const SYMBOL_PX = 10;
 const LABELS_MAX = 4;
 
-export function drawMessages(c: CanvasRenderingContext2D, traffic: Traffic): void {
+export function drawMessages(
+  c: CanvasRenderingContext2D,
+  traffic: Traffic,
+  messages: readonly Message[],
+): void {
   const { width, height, fontPx } = traffic.layout;
   c.clearRect(0, 0, width * fontPx, height * fontPx);
-  if (traffic.timeMs !== null && !traffic.hasSinglePackets) drawDots(c, traffic, traffic.timeMs);
-  const messages = messagesOf(traffic);
   for (const message of messages) drawPacket(c, traffic, message);
   const labelled = messages.filter(({ says }) => says !== '');
   if (labelled.length > 0 && labelled.length <= LABELS_MAX) drawLabels(c, traffic, labelled);
@@ -75,29 +59,6 @@ function drawLabels(
   for (const message of messages) if (!isLabelled(message)) drawLabel(c, traffic, message, taken);
 }
 
-function drawDots(c: CanvasRenderingContext2D, traffic: Traffic, timeMs: number): void {
-  const { frame, router, links, layout, isSlow } = traffic;
-  for (const { from, to, kind, state } of links) {
-    const [colour, counted] = DOTS[kind] ?? [];
-    const route = router.route(from, to);
-    const isIdle = state === 'broken' || state === 'connecting' || from === CONSOLE_END;
-    // The packets of a slow link are drawn one by one, so dots would look like further packets.
-    if (colour === undefined || route === null || isIdle || isSlow(from, to)) continue;
-    const rate = counted === undefined ? 1 : rateOf(frame, Math.max(from, CLIENT_END), to, counted);
-    const count = Math.ceil(
-      Math.min(Math.log2(1 + rate) / 3, lengthOf(route) / DOT_SPACING_MIN, 5),
-    );
-    c.fillStyle = palette().colour[colour];
-    c.beginPath();
-    for (let dot = 0; dot < count; dot++) {
-      const { x, y } = pointAlong(route, (timeMs / TRAVEL_MS + to * 0.37 + dot / count) % 1);
-      c.moveTo(x * layout.fontPx, y * layout.fontPx);
-      c.arc(x * layout.fontPx, y * layout.fontPx, DOT_RADIUS * layout.fontPx, 0, 2 * Math.PI);
-    }
-    c.fill();
-  }
-}
-
 interface Message {
   readonly from: number;
   readonly to: number;
@@ -112,7 +73,7 @@ interface Message {
 }
 
 /** A routine heartbeat is drawn only for a selected node, or if it is the next message to arrive. */
-function messagesOf(traffic: Traffic): readonly Message[] {
+export function messagesOf(traffic: Traffic): readonly Message[] {
   const { frame, selected, slowSegment, hasSinglePackets, isSlow, isMain, fit } = traffic;
   const next = isMain && slowSegment === null ? nextPacketAt(traffic) : -1;
   const messages: Message[] = [];

@@ -1,3 +1,4 @@
+import { requestRedraw } from '../../../store/link/redraw.ts';
 import type { Scene } from './Scene.ts';
 
 /**
@@ -14,12 +15,14 @@ export class RingInteraction {
 
   invalidate(): void {
     this.isDirty = true;
+    requestRedraw();
   }
 
   /** @param isMoving whether an animation is running, so that the next frame must be drawn too */
   drawn(scene: Scene, isMoving: boolean): void {
     this.scene = scene;
     this.isDirty = isMoving;
+    if (isMoving) requestRedraw();
   }
 
   draw(stroke: Scene['stroke']): void {

@@ -4,6 +4,7 @@ import type { RingLayout } from '../../../charts/ring/ringLayout.ts';
 import { useT } from '../../../i18n/useT.ts';
 import { FrameHeader, NodeField, ProcessState, type FrameView } from '../../../protocol/Frame.ts';
 import { onFrame } from '../../../store/link/frameLoop.ts';
+import { requireSmoothMotion } from '../../../store/link/smoothMotion.ts';
 import { layoutStore } from '../../../store/layout.ts';
 import { isClusterRun, runStore } from '../../../store/run.ts';
 import { selectionStore } from '../../../store/selection.ts';
@@ -84,6 +85,7 @@ export function useRingCanvas(
           slowSegment: slowSegmentNow(),
           ...packetsOf(runStore.getState(), transport.speed, isPlaying),
         };
+        requireSmoothMotion();
         const isMoving = ease(scene);
         drawOn(element, scene, painter?.draw);
         interaction.drawn(scene, isMoving);

@@ -42,8 +42,10 @@ export function LagLines({ lines, unit, spanUs, widthPx, heightPx, onScale }: La
     const lagMax = unit === 'bytes' ? niceByteTop(peak, SCALE_BYTES_MIN) : lagScaleUs(peak);
     for (const [line, samples] of series.entries()) {
       const paths = lagPaths(samples, { widthPx, heightPx, fromUs: toUs - spanUs, toUs, lagMax });
-      for (const [at, name] of PATHS.entries())
-        svg.current?.children[line]?.children[at]?.setAttribute('d', paths[name]);
+      for (const [at, name] of PATHS.entries()) {
+        const path = svg.current?.children[line]?.children[at];
+        if (path?.getAttribute('d') !== paths[name]) path?.setAttribute('d', paths[name]);
+      }
     }
     onScale(lagMax);
   });

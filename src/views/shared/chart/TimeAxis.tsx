@@ -2,6 +2,8 @@ import { select } from 'd3-selection';
 import { useEffect, useRef } from 'react';
 import { placeTicks, type AxisScale, type PlacedTick } from '../../../charts/time/placeTicks.ts';
 import { onTick } from '../../../store/link/frameLoop.ts';
+import { glide, stopGlide } from '../../../ui/glide.ts';
+import { setText } from '../../../ui/setText.ts';
 import { useSize } from '../../../ui/useSize.ts';
 import styles from './TimeAxis.module.css';
 
@@ -33,7 +35,7 @@ export function TimeAxis({ scale, isLive = false, hasGrid = false, className }: 
     const draw = (): void => {
       const current = scale(width / fontPx);
       const stamp = JSON.stringify(current);
-      if (stamp !== drawn) drawTicks(element, placeTicks(current, width, fontPx), hasGrid);
+      if (stamp !== drawn) drawTicks(element, placeTicks(current, width, fontPx), width, hasGrid);
       drawn = stamp;
     };
     draw();
@@ -42,21 +44,42 @@ export function TimeAxis({ scale, isLive = false, hasGrid = false, className }: 
   return <div ref={box} className={[styles.axis, className].filter(Boolean).join(' ')} />;
 }
 
-function drawTicks(element: HTMLElement, ticks: readonly PlacedTick[], hasGrid: boolean): void {
-  const axis = select(element);
-  axis
-    .selectAll('i')
-    .data(hasGrid ? ticks : [])
-    .join('i')
-    .attr('data-look', ({ look }) => look ?? null)
-    .style('left', ({ xPx }) => `${Math.round(xPx)}px`);
-  const labelled = ticks.filter(({ anchor }) => anchor !== null);
-  axis
-    .selectAll('span')
-    .data(labelled.toSorted((a, b) => a.xPx - b.xPx))
-    .join('span')
-    .attr('data-look', ({ look }) => look ?? null)
-    .attr('data-anchor', ({ anchor }) => anchor)
-    .style('--x', ({ xPx }) => `${Math.round(xPx)}px`)
-    .text(({ label }) => label);
+/** A tick keeps its elements while it is on the axis, and moving them causes no layout. */
+function drawTicks(
+  element: HTMLElement,
+  ticks: readonly PlacedTick[],
+  widthPx: number,
+  hasGrid: boolean,
+): void {
+  const lines = hasGrid ? ticks : [];
+  const labels = ticks.filter(({ anchor }) => anchor !== null).toSorted((a, b) => a.xPx - b.xPx);
+  join(element, 'i', lines, (line, { xPx, pxPerMs }) =>
+    glide(line, xPx, pxPerMs, (px) => `translateX(${px}px)`),
+  );
+  join(element, 'span', labels, (label, tick) => drawLabel(label, tick, widthPx));
+}
+
+function join(
+  axis: HTMLElement,
+  tag: 'i' | 'span',
+  ticks: readonly PlacedTick[],
+  draw: (element: HTMLElement, tick: PlacedTick) => void,
+): void {
+  const kept = select(axis).selectAll<HTMLElement, PlacedTick>(tag).data(ticks, keyOf);
+  for (const gone of kept.exit().nodes()) stopGlide(gone);
+  kept
+    .join((added) => added.append(tag).attr('data-look', ({ look }) => look ?? null))
+    .each((tick, at, elements) => draw(elements[at] as HTMLElement, tick));
+}
+
+function keyOf({ look, value }: PlacedTick): string {
+  return look === 'now' ? look : `${look}/${value}`;
+}
+
+/** A label is centred on its tick. At an edge it is shifted inwards just enough to fit. */
+function drawLabel(element: HTMLElement, tick: PlacedTick, widthPx: number): void {
+  const { label, anchor, xPx, pxPerMs } = tick;
+  setText(element, label);
+  if (anchor === 'middle') glide(element, xPx, pxPerMs, (px) => `translateX(calc(${px}px - 50%))`);
+  else glide(element, xPx, 0, (px) => `translateX(clamp(0px, ${px}px - 50%, ${widthPx}px - 100%))`);
 }

@@ -1,17 +1,25 @@
 import { useEffect } from 'react';
 import type { RefObject } from 'react';
+import { SECOND_US } from '../../../base/timeUnits.ts';
 import { formatClock } from '../../../charts/time/formatTime.ts';
 import { onFrame } from '../../../store/link/frameLoop.ts';
+import { runStore } from '../../../store/run.ts';
 import { runClock } from '../../../store/time/runClock.ts';
 
-/** Reports the cursor's position to assistive technology without rendering on every frame. */
+/**
+ * Reports the cursor's position to assistive technology without rendering on every frame. Each report
+ * causes a layout, so a playing run reports only whole seconds until the slider has the focus.
+ */
 export function useAnnouncedCursor(slider: RefObject<HTMLInputElement | null>): void {
   useEffect(() => {
     let announced = '';
     let value = '';
     return onFrame(() => {
       const { cursorUs, headUs } = runClock();
-      const key = `${Math.floor(cursorUs / 100_000)}/${Math.floor(headUs / 100_000)}`;
+      const isRough =
+        runStore.getState().transport.playing && document.activeElement !== slider.current;
+      const stepUs = isRough ? SECOND_US : 100_000;
+      const key = `${Math.floor(cursorUs / stepUs)}/${Math.floor(headUs / stepUs)}`;
       // React resets the value whenever it renders the input again.
       if (slider.current === null || (key === announced && slider.current.value === value)) return;
       announced = key;

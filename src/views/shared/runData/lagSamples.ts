@@ -1,6 +1,6 @@
 /**
  * Records every node's replication lag over the last minute of virtual time. Samples come from the
- * state snapshots that are drawn and, during a seek, directly from the simulation worker. They are
+ * state snapshots as they arrive and, during a seek, directly from the simulation worker. They are
  * stored outside React and sampling never stops, so a panel opened later can show the past minute.
  */
 import { SECOND_US } from '../../../base/timeUnits.ts';
@@ -9,7 +9,6 @@ import { RingSeries } from '../../../charts/series/RingSeries.ts';
 import { FrameHeader, NodeField, type FrameView } from '../../../protocol/Frame.ts';
 import { LAG_STEP_US, LagField, type LagSnapshot } from '../../../protocol/LagSnapshot.ts';
 import type { HostEvents } from '../../../protocol/messages.ts';
-import { onFrame } from '../../../store/link/frameLoop.ts';
 import { onPassedLag, readLagSnapshot } from '../../../store/passedLag.ts';
 import { frames } from '../../../store/link/link.ts';
 import { HeldLag } from '../../../charts/replication/HeldLag.ts';
@@ -22,7 +21,6 @@ const series: RingSeries[] = [];
 /** The timeline also needs each replica's lag for an hour, which a large cluster has no memory for. */
 const LONG_SERIES = { stepUs: SECOND_US, buckets: 3_600, fields: 1 };
 const longSeries: (RingSeries | undefined)[] = [];
-let lastSerial = -1;
 const shown = {
   bytes: new HeldLag(),
   us: new HeldLag(NodeField.lagUs),
@@ -30,7 +28,7 @@ const shown = {
 };
 
 export function startLagSampling(): void {
-  onFrame(sampleFrame);
+  frames.listen(sampleFrame);
   onPassedLag(samplePassed);
 }
 
@@ -59,21 +57,15 @@ export function shownLag(node: number, unit: keyof typeof shown = 'bytes'): numb
 }
 
 function samplePassed({ moments, validUntilUs }: HostEvents['lag.passed']): void {
-  if (validUntilUs !== null) {
+  if (validUntilUs !== null)
     for (const one of [...series, ...longSeries]) one?.forgetAfter(validUntilUs);
-    // Do not sample a state snapshot that is still waiting to be drawn, because it belongs to the
-    // previous run or to a discarded history.
-    lastSerial = frames.serial;
-  }
   for (const moment of moments) keep(moment);
 }
 
-function sampleFrame(frame: FrameView | null, timeMs: number, serial: number): void {
-  if (frame === null || serial === lastSerial) return;
-  lastSerial = serial;
+function sampleFrame(frame: FrameView): void {
   keep(readLagSnapshot(frame));
   const isPlaying = frame.header[FrameHeader.playing] === 1;
-  for (const held of Object.values(shown)) held.update(frame, timeMs, isPlaying);
+  for (const held of Object.values(shown)) held.update(frame, performance.now(), isPlaying);
 }
 
 function keep({ atUs, nodes }: LagSnapshot): void {

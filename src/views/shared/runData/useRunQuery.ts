@@ -1,11 +1,11 @@
 import { useEffect, useState } from 'react';
 import type { Requests } from '../../../protocol/messages.ts';
 import { askHost } from '../../../store/link/link.ts';
-import { runStore } from '../../../store/run.ts';
+import { pollRun } from '../../../store/pollRun.ts';
 
 type QueryName = 'inspect.keys' | 'inspect.slotReport' | 'inspect.distribution';
 
-const PAUSE_MS_MIN = 200;
+const PAUSE_MS_MIN = 500;
 const PAUSE_MS_MAX = 2_000;
 /** The pause after a query, as a multiple of its duration, so that a slow query does not slow the run. */
 const PAUSE_FACTOR = 10;
@@ -21,28 +21,18 @@ export function useRunQuery<Name extends QueryName>(
   const [answer, setAnswer] = useState<Requests[Name][1]>();
   const json = JSON.stringify(payload);
   useEffect(() => {
-    let isWanted = true;
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    let answeredFor: unknown;
-    const poll = async (): Promise<void> => {
-      const startMs = performance.now();
-      const { summary } = runStore.getState();
-      if (summary !== answeredFor) {
-        const result = await askHost(name, JSON.parse(json) as Requests[Name][0]);
-        if (!isWanted) return;
-        if (result.ok) {
-          answeredFor = summary;
-          setAnswer(result.value);
-        }
-      }
-      const pauseMs = Math.min(PAUSE_MS_MAX, PAUSE_FACTOR * (performance.now() - startMs));
-      timer = setTimeout(() => void poll(), Math.max(PAUSE_MS_MIN, pauseMs));
-    };
-    void poll();
-    return () => {
-      isWanted = false;
-      clearTimeout(timer);
-    };
+    let startMs = 0;
+    return pollRun(
+      () => {
+        startMs = performance.now();
+        return askHost(name, JSON.parse(json) as Requests[Name][0]);
+      },
+      (result) => {
+        if (result.ok) setAnswer(result.value);
+        const pauseMs = Math.min(PAUSE_MS_MAX, PAUSE_FACTOR * (performance.now() - startMs));
+        return Math.max(PAUSE_MS_MIN, pauseMs);
+      },
+    );
   }, [name, json]);
   return answer;
 }

@@ -1,8 +1,8 @@
-import { useEffect, useRef } from 'react';
+import { memo, useDeferredValue, useEffect, useRef } from 'react';
 import { formatDuration } from '../../../charts/time/formatTime.ts';
 import { bidiIsolate } from '../../../base/bidiIsolate.ts';
-import { useT } from '../../../i18n/useT.ts';
-import { useConsole } from '../../../store/console/consoleLog.ts';
+import { useT, type T } from '../../../i18n/useT.ts';
+import { useConsole, type ConsoleEntry } from '../../../store/console/consoleLog.ts';
 import { isLessonOpen, useLesson } from '../../../store/lesson/lesson.ts';
 import { isClusterRun, useRun } from '../../../store/run.ts';
 import styles from './ConsoleLog.module.css';
@@ -20,7 +20,8 @@ export function ConsoleLog() {
     const first = summary?.nodes[0];
     return `${first?.ip}:${first?.port}`;
   });
-  const entries = useConsole((log) => log.entries);
+  // A batch of replies arrives as many messages, which need only one render.
+  const entries = useDeferredValue(useConsole((log) => log.entries));
   const isInLesson = useLesson(isLessonOpen);
   const logsIn = useRun(({ summary }) => summary?.clients.logsIn === true) && !isInLesson;
   const canStartAgain = useRun(({ isLive }) => !isLive) && !isInLesson;
@@ -49,28 +50,49 @@ export function ConsoleLog() {
       )}
       {logsIn && <p className={styles.welcome}>{t('console.loggedIn')}</p>}
       {(entries[0]?.id ?? 1) > 1 && <p className={styles.welcome}>{t('console.dropped')}</p>}
-      {entries.map((entry) => (
-        <pre key={entry.id} className={styles.entry} data-kind={entry.kind}>
-          {entry.kind === 'prompt' && <span className={styles.prompt}>{entry.prompt}</span>}
-          {/* INFO ends with a carriage return, which a terminal does not show. */}
-          {entry.kind === 'late'
-            ? t('console.late', { time: formatDuration(Number(entry.text)) })
-            : bidiIsolate(entry.text.replace(/\r$/, ''))}
-          {entry.kind === 'silence' && t('console.silence')}
-          {entry.kind === 'help' && t('console.help')}
-          {canStartAgain && entry.text.startsWith(DEBUG_REFUSED) && (
-            <span className={styles.hint}>{t('console.enableDebug')}</span>
-          )}
-          {entry.hint && (
-            <span className={styles.hint}>
-              {t('console.hint', {
-                subject: entry.hint.subject,
-                servers: listServers(t, entry.hint.servers),
-              })}
-            </span>
-          )}
-        </pre>
-      ))}
+      <Entries entries={entries} canStartAgain={canStartAgain} />
     </div>
   );
+}
+
+interface EntriesProps {
+  readonly entries: readonly ConsoleEntry[];
+  readonly canStartAgain: boolean;
+}
+
+const Entries = memo(function Entries({ entries, canStartAgain }: EntriesProps) {
+  return entries.map((entry) => <Entry key={entry.id} {...{ entry, canStartAgain }} />);
+});
+
+interface EntryProps extends Omit<EntriesProps, 'entries'> {
+  readonly entry: ConsoleEntry;
+}
+
+const Entry = memo(function Entry({ entry, canStartAgain }: EntryProps) {
+  const t = useT();
+  return (
+    <pre className={styles.entry} data-kind={entry.kind}>
+      {entry.kind === 'prompt' && <span className={styles.prompt}>{entry.prompt}</span>}
+      {textOf(t, entry)}
+      {entry.kind === 'silence' && t('console.silence')}
+      {entry.kind === 'help' && t('console.help')}
+      {canStartAgain && entry.text.startsWith(DEBUG_REFUSED) && (
+        <span className={styles.hint}>{t('console.enableDebug')}</span>
+      )}
+      {entry.hint && (
+        <span className={styles.hint}>
+          {t('console.hint', {
+            subject: entry.hint.subject,
+            servers: listServers(t, entry.hint.servers),
+          })}
+        </span>
+      )}
+    </pre>
+  );
+});
+
+function textOf(t: T, { kind, text }: ConsoleEntry): string {
+  if (kind === 'late') return t('console.late', { time: formatDuration(Number(text)) });
+  // INFO ends with a carriage return, which a terminal does not show.
+  return bidiIsolate(text.replace(/\r$/, ''));
 }

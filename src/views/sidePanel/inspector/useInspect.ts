@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react';
 import type { InspectAnswer, InspectTopic } from '../../../protocol/Inspection.ts';
 import type { RequestError } from '../../../protocol/messages.ts';
 import { askHost } from '../../../store/link/link.ts';
+import { pollRun } from '../../../store/pollRun.ts';
 
 export interface Inspected {
   readonly answer: InspectAnswer | null;
@@ -17,30 +18,24 @@ const KEYS_PER_PERIOD = 100_000;
 const NOTHING: Inspected = { answer: null, error: null };
 
 /**
- * Polls a node's inspector data twice a second while the tab is visible. An unchanged response does
+ * Polls a node's inspector data twice a second while the run changes. An unchanged response does
  * not cause a render.
  */
 export function useInspect(node: number, topic: InspectTopic): Inspected {
   const key = `${node} ${topic}`;
   const [state, setState] = useState({ key, inspected: NOTHING });
   useEffect(() => {
-    let isStale = false;
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    const look = async () => {
-      const answer = await askHost('inspect.node', { node, topic });
-      if (isStale) return;
-      const inspected = answer.ok
-        ? { answer: answer.value, error: null }
-        : { answer: null, error: answer.error };
-      setState((previous) => keepEqual(previous, { key, inspected }));
-      const keys = inspected.answer?.topKeys?.count ?? inspected.answer?.streams?.keyCount ?? 0;
-      timer = setTimeout(() => void look(), PERIOD_MS * (1 + keys / KEYS_PER_PERIOD));
-    };
-    void look();
-    return () => {
-      isStale = true;
-      clearTimeout(timer);
-    };
+    return pollRun(
+      () => askHost('inspect.node', { node, topic }),
+      (answer) => {
+        const inspected = answer.ok
+          ? { answer: answer.value, error: null }
+          : { answer: null, error: answer.error };
+        setState((previous) => keepEqual(previous, { key, inspected }));
+        const keys = inspected.answer?.topKeys?.count ?? inspected.answer?.streams?.keyCount ?? 0;
+        return PERIOD_MS * (1 + keys / KEYS_PER_PERIOD);
+      },
+    );
   }, [key, node, topic]);
   // Never show the previous node's answer under this node's name, even briefly.
   return state.key === key ? state.inspected : NOTHING;

@@ -7,6 +7,7 @@ import { outagesOf } from '../../../analysis/outcome.ts';
 import { useT, type T } from '../../../i18n/useT.ts';
 import type { RunSummary } from '../../../protocol/Summary.ts';
 import { runStore } from '../../../store/run.ts';
+import { setText } from '../../../ui/setText.ts';
 import { outageLabels } from '../../shared/labels/serviceWords.ts';
 import type { LaneRow, LaneSpan } from './laneRows.ts';
 
@@ -40,7 +41,7 @@ export function useRunningLabels(bar: RefObject<HTMLElement | null>, span: LaneS
       const labels = labelsAt(t, span, runStore.getState().summary);
       element.setAttribute('data-tip', labels[0] ?? '');
       for (const [at, child] of [...element.children].entries())
-        child.textContent = labels[at] ?? labels.at(-1) ?? '';
+        setText(child, labels[at] ?? labels.at(-1) ?? '');
     };
     write();
     return runStore.subscribe(({ summary }, previous) => {

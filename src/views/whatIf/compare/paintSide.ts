@@ -6,6 +6,7 @@ import { FrameHeader, NodeField } from '../../../protocol/Frame.ts';
 import { compareStore } from '../../../store/compare/compare.ts';
 import { ACTUAL_STATE } from '../../../store/layout.ts';
 import { onTick } from '../../../store/link/frameLoop.ts';
+import { requestRedraw } from '../../../store/link/redraw.ts';
 import { isMotionReduced } from '../../../store/settings.ts';
 import { fitCanvas } from '../../../ui/fitCanvas.ts';
 import { palette } from '../../../ui/palette.ts';
@@ -80,5 +81,6 @@ export function paintSide(
     const isMoving = ease(scene);
     drawRingScene(scene);
     drawn = isMoving ? [] : content;
+    if (isMoving) requestRedraw();
   });
 }

@@ -27,8 +27,8 @@ function samplerOf(run: ObservedRun, speed = 1) {
   return { sampler, playback, play, writes };
 }
 
-test('figures change twice a second at real speed, and with every summary in slow motion', () => {
-  expect(samplerOf(new ObservedRun().to(5_000)).play(20)).toBe(4);
+test('figures change once a second at real speed, and with every summary in slow motion', () => {
+  expect(samplerOf(new ObservedRun().to(5_000)).play(20)).toBe(2);
   expect(samplerOf(new ObservedRun().to(5_000), 0.1).play(20)).toBe(20);
 });
 

@@ -3,7 +3,7 @@ import { Router } from '../../../../src/charts/cards/Router.ts';
 import { refreshPalette } from '../../../../src/ui/palette.ts';
 import { arrangeAll, shapesOf } from '../../../../src/views/picture/cards/arrangeCards.ts';
 import type { Link } from '../../../../src/views/picture/cards/CardsModel.ts';
-import { drawMessages } from '../../../../src/views/picture/cards/drawMessages.ts';
+import { drawMessages, messagesOf } from '../../../../src/views/picture/cards/drawMessages.ts';
 import { fitIn, modelOf, scriptedRun } from '../../../support/cardsOf.ts';
 import { sceneOf } from '../../../support/runScene.ts';
 import { startWords } from '../../../../tools/screen/startWords.ts';
@@ -33,15 +33,8 @@ test('a vote in flight has a label only if its arrow has none', () => {
   const labelsWith = (links: readonly Link[]): string => {
     const [scene, log] = sceneOf(run, { slowSegment: 'vote' });
     const router = new Router(layout, new Map());
-    drawMessages(scene.context, {
-      ...scene,
-      layout,
-      router,
-      links,
-      fit,
-      selected: [],
-      isMain: true,
-    });
+    const traffic = { ...scene, layout, router, links, fit, selected: [], isMain: true };
+    drawMessages(scene.context, traffic, messagesOf(traffic));
     return log.of('fillText').join();
   };
 

@@ -1,0 +1,37 @@
+import { frames } from './link/link.ts';
+import { runStore } from './run.ts';
+
+/**
+ * Sends a query about the open run, and repeats it after a pause, but not before the run has changed.
+ * A paused run therefore causes no work.
+ *
+ * @param receive is not called once the polling has stopped. It returns the pause in ms
+ * @returns a function that stops the polling
+ */
+export function pollRun<T>(ask: () => Promise<T>, receive: (answer: T) => number): () => void {
+  let isStopped = false;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  /** The frame at the time of the last query, or null while a query or its pause is in progress. */
+  let askedAt: number | null = null;
+  const poll = async (): Promise<void> => {
+    const { serial } = frames;
+    askedAt = null;
+    const answer = await ask();
+    if (isStopped) return;
+    timer = setTimeout(() => {
+      askedAt = serial;
+      pollIfChanged();
+    }, receive(answer));
+  };
+  const pollIfChanged = (): void => {
+    if (askedAt !== null && askedAt !== frames.serial) void poll();
+  };
+  // Every change of the run brings a frame, and then a summary.
+  const unsubscribe = runStore.subscribe(pollIfChanged);
+  void poll();
+  return () => {
+    isStopped = true;
+    clearTimeout(timer);
+    unsubscribe();
+  };
+}

@@ -1,0 +1,66 @@
+/**
+ * The dots that travel along the links. Each is animated by a transform, which the browser's
+ * compositor runs without the main thread.
+ */
+import { memo, useLayoutEffect, useRef, useSyncExternalStore } from 'react';
+import { lengthOf, type Route } from '../../../charts/cards/route.ts';
+import type { Router } from '../../../charts/cards/Router.ts';
+import styles from './Arrows.module.css';
+import type { Link } from './CardsModel.ts';
+import { listDots, type LinkDots } from './listDots.ts';
+import type { PictureSource } from './PictureSource.ts';
+
+const TRAVEL_MS = 1_100;
+/** The dots of neighbouring links are this share of the way apart, so that they do not move in step. */
+const STAGGER = 0.37;
+
+interface DotsProps {
+  readonly source: PictureSource;
+  readonly router: Router;
+  readonly links: readonly Link[];
+  readonly fontPx: number;
+}
+
+export function Dots({ source, router, links, fontPx }: DotsProps) {
+  // The dots are compared as text, so that they render only when their number changes.
+  const read = (): string => JSON.stringify(listDots(source, links, router));
+  const listed = useSyncExternalStore(source.subscribe, read, () => '[]');
+  return (JSON.parse(listed) as readonly LinkDots[]).flatMap(({ from, to, kind, count }) =>
+    Array.from({ length: count }, (_, dot) => (
+      <Dot
+        key={`${kind} ${from} ${to} ${dot}`}
+        {...{ router, from, to, kind, fontPx }}
+        phase={Math.abs(to) * STAGGER + dot / count}
+      />
+    )),
+  );
+}
+
+interface DotProps extends Omit<LinkDots, 'count'>, Pick<DotsProps, 'router' | 'fontPx'> {
+  /** The share of the way that the dot has come at the start of the document's timeline. */
+  readonly phase: number;
+}
+
+const Dot = memo(function Dot({ router, from, to, kind, fontPx, phase }: DotProps) {
+  const dot = useRef<HTMLElement>(null);
+  useLayoutEffect(() => {
+    const timing = { duration: TRAVEL_MS, iterations: Infinity, iterationStart: phase };
+    const animation = dot.current?.animate(
+      keyframesOf(router.route(from, to) ?? [], fontPx),
+      timing,
+    );
+    // A common start keeps the dots of a link evenly spaced, whenever each of them was added.
+    if (animation) animation.startTime = 0;
+    return () => animation?.cancel();
+  }, [router, from, to, fontPx, phase]);
+  return <i ref={dot} className={styles.dot} data-dot={`${kind} ${from} ${to}`} aria-hidden />;
+});
+
+/** Returns the keyframes that follow a route at a constant speed. */
+function keyframesOf(route: Route, fontPx: number): Keyframe[] {
+  const length = lengthOf(route) || 1;
+  return route.map(({ x, y }, at) => ({
+    transform: `translate(${x * fontPx}px, ${y * fontPx}px)`,
+    offset: lengthOf(route.slice(0, at + 1)) / length,
+  }));
+}

@@ -1,0 +1,121 @@
+/** Counts the page's work in a steady run, in a paused one, behind a dialog and under a flood. */
+import { expect, test, type Page } from '@playwright/test';
+import { clockOf, openPaused, pause, play, playButton, waitForClock } from './controls.ts';
+
+interface Counts {
+  /** The animation frames that the page has requested. */
+  frames: number;
+  changes: number;
+  /** Waits for this many frames, without counting them. */
+  pass(frames: number): Promise<void>;
+}
+
+declare const counts: Counts;
+
+/** Runs in the page. */
+function startCounting(): void {
+  const request = requestAnimationFrame.bind(window);
+  const pass = async (frames: number): Promise<void> => {
+    for (let frame = 0; frame < frames; frame++) await new Promise(request);
+  };
+  const counted: Counts = { frames: 0, changes: 0, pass };
+  window.requestAnimationFrame = (draw) => ((counted.frames += 1), request(draw));
+  const all = { subtree: true, childList: true, attributes: true, characterData: true };
+  new MutationObserver(({ length }) => (counted.changes += length)).observe(document, all);
+  Object.assign(window, { counts: counted });
+}
+
+async function countDuring(page: Page, work: () => Promise<unknown>) {
+  const session = await page.context().newCDPSession(page);
+  await session.send('Performance.enable');
+  const read = async () => {
+    const { metrics } = await session.send('Performance.getMetrics');
+    const layouts = metrics.find(({ name }) => name === 'LayoutCount')!.value;
+    return { layouts, ...(await page.evaluate(() => ({ ...counts, pass: undefined }))) };
+  };
+  const before = await read();
+  await work();
+  const after = await read();
+  return {
+    layouts: after.layouts - before.layouts,
+    changes: after.changes - before.changes,
+    frames: after.frames - before.frames,
+  };
+}
+
+/** The page finishes what it has begun, and then does nothing for more than two of its polling periods. */
+async function expectRest(page: Page, expected: Record<string, number>): Promise<void> {
+  const count = () => countDuring(page, () => page.evaluate(() => counts.pass(75)));
+  await expect.poll(count, { intervals: [0] }).toMatchObject(expected);
+  expect(await page.evaluate(() => document.getAnimations().length)).toBe(0);
+}
+
+test.beforeEach(async ({ page }) => {
+  await page.addInitScript(startCounting);
+  // The timeline scrolls from this time on.
+  await openPaused(page, 'three', 15);
+  await expect
+    .poll(() => page.evaluate(() => performance.getEntriesByName('prefetched').length))
+    .toBe(1);
+});
+
+test('a steady run causes few layouts and DOM changes, and none behind a dialog', async ({
+  page,
+}) => {
+  await play(page);
+  await waitForClock(page, 16);
+  const fromS = await clockOf(page);
+  const counted = await countDuring(page, () => waitForClock(page, fromS + 3));
+  const seconds = (await clockOf(page)) - fromS;
+
+  // A page that redraws its timeline in every frame has 60 layouts and 2,000 changes a second.
+  expect(counted.layouts / seconds).toBeLessThan(25);
+  expect(counted.changes / seconds).toBeLessThan(200);
+  await expect(page.locator('[data-dot]').first()).toBeAttached();
+
+  await page.keyboard.press('?');
+  await expect(page.getByRole('dialog')).toBeVisible();
+  await expectRest(page, { layouts: 0, changes: 0 });
+  const coveredS = await clockOf(page);
+  await page.keyboard.press('Escape');
+  await waitForClock(page, coveredS + 1);
+});
+
+test('a paused run causes no work, even with a panel that polls it', async ({ page }) => {
+  await play(page);
+  await page.getByRole('button', { name: 'Settings', exact: true }).click();
+  await pause(page);
+
+  await expectRest(page, { layouts: 0, changes: 0, frames: 0 });
+
+  await page.keyboard.press('Space');
+  await expect(playButton(page)).toBeHidden();
+  await waitForClock(page, (await clockOf(page)) + 0.5);
+});
+
+test('MONITOR under traffic keeps the last lines, and stops at Ctrl-C', async ({ page }) => {
+  await page.keyboard.type('/MONITOR\n');
+  const log = page.getByRole('log');
+  await expect(log).toContainText('MONITOR');
+  await page.getByRole('button', { name: /^Speed:/ }).click();
+  await page.getByRole('menuitemcheckbox', { name: /^10×/ }).click();
+  if (await playButton(page).isVisible()) await play(page);
+  await expect(log).toContainText('Older lines were dropped.');
+
+  await page.locator('#console-input').press('Control+c');
+  await page.keyboard.type('ECHO after\n');
+
+  await expect(log.locator('pre').last()).toHaveText('"after"');
+  await expect(log.locator('pre')).toHaveCount(500);
+});
+
+test.describe('on a Mac', () => {
+  test.use({ userAgent: 'Mozilla/5.0 (Macintosh; Intel Mac OS X 10_15_7) AppleWebKit/537.36' });
+
+  test('the shortcuts name the Command key, except for Ctrl-C', async ({ page }) => {
+    await page.keyboard.press('?');
+    const keys = page.getByRole('dialog').locator('dt');
+
+    await expect(keys.filter({ hasText: /⌘|Ctrl/ })).toHaveText(['CtrlC', '⌘Z', '⌘ShiftZ', '⌘K']);
+  });
+});
