@@ -32,6 +32,7 @@ export const WRITE_LOSS_REASONS = [
   'replicaWrite', // A writable replica accepted the write, which is never propagated.
   'rejectedSnapshot', // The promoted replica could not load the snapshot of its master's version.
   'skippedByReplica', // The promoted replica had rejected the replicated command.
+  'becameReplica', // REPLICAOF attached a master that no promotion had replaced, and erased its data.
   'unexplained', // No reason was found, which indicates a bug in the simulator.
 ] as const;
 

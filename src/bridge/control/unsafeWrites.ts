@@ -30,6 +30,7 @@ const WHY: Readonly<Record<WriteLossReason | 'atRisk', string>> = {
   clustersMet: 'two clusters were merged, and its master lost the slot',
   overwrittenByOlder: 'MIGRATE overwrote its key with a value that does not include it',
   replicaWrite: 'a writable replica accepted it, and replicas do not propagate their own writes',
+  becameReplica: 'REPLICAOF made its master a replica, and the full sync replaced the data',
   unexplained: 'the reason is not known',
 };
 

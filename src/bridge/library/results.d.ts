@@ -31,6 +31,7 @@ export type LossReason =
   | 'clustersMet'
   | 'overwrittenByOlder'
   | 'replicaWrite'
+  | 'becameReplica'
   | 'unexplained'
   | 'atRisk'
   | 'unnamed';

@@ -9,7 +9,7 @@ import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { clusterAt, columnAt, isAlive, masterNodeOf, shardOf } from '../topology/identity.ts';
 import { isRecognised, slotClaims, strongestClaims } from '../topology/slotOwners.ts';
-import { replacedMasters } from './replacedMasters.ts';
+import { currentMaster, newestRecords, replacedMasters } from './replacedMasters.ts';
 import { NO_OWNER, type SlotMap } from '../topology/SlotMap.ts';
 
 export class ServingNodes {
@@ -126,8 +126,20 @@ export class ServingNodes {
   private addStandalone(servers: readonly ServerState[], successors: readonly number[]): void {
     const { world } = this;
     const replaced = replacedMasters(world, servers);
+    const named = [...newestRecords(world).values()].map((record) => currentMaster(world, record));
+    const current = servers
+      .filter(
+        ({ process, isReplica }) =>
+          named.includes(process) || (!isReplica && !replaced.has(process)),
+      )
+      .map(({ process }) => process);
+    const hasOtherMaster = (node: number): boolean =>
+      !current.includes(node) &&
+      current.some((one) => shardOf(world, one) === shardOf(world, node));
     for (const { process } of servers) {
       const top = topOfChain(world, process);
+      // A replica in a cycle, or of an unknown address, is no standby for a master that is running.
+      if (top < 0 && hasOtherMaster(process)) continue;
       const successor = successors.find((one) => shardOf(world, one) === shardOf(world, process));
       if (successor === undefined ? replaced.has(top) : top !== successor) continue;
       const master = world.servers[top] ?? null;
@@ -153,7 +165,7 @@ function knows(world: World, observer: number, node: number): boolean {
 
 /**
  * Follows a chain of running replicas up to the first node that is a master or down. Returns -1 for
- * an unknown address.
+ * an unknown address or a cycle.
  */
 function topOfChain(world: World, start: number): number {
   let node = start;

@@ -12,7 +12,8 @@ import { hasSkipped } from './skippedWrites.ts';
 import type { WriteClassifier } from './WriteClassifier.ts';
 import { EntryFlag, EntryKind } from './WriteLog.ts';
 import type { Stay } from './KeyMoves.ts';
-import { masterNodeOf } from '../topology/identity.ts';
+import { commonPosition } from './Lineage.ts';
+import { masterNodeOf, shardOf } from '../topology/identity.ts';
 
 export interface LossExplanation {
   readonly reason: WriteLossReason;
@@ -91,6 +92,8 @@ function reasonWithMaster(
   if (restart !== null) return restart;
   if (!term.isMaster) return 'replicaWrite';
   if (term === successor) return 'unexplained';
+  if (master.cluster === null && hasJoinedUnreplaced(world, write, term, master))
+    return 'becameReplica';
   if (isMasterToSentinels(world, master)) return sentinelLossReason(world, write, term, successor);
   if (term.ended === 'died' && successor.began === 'boot' && !write.isCut)
     return restartReason(master);
@@ -99,6 +102,34 @@ function reasonWithMaster(
   // Without Cluster or Sentinel, only an operator can replace a master.
   if (master.cluster === null) return wasReplaced ? 'promotedByHand' : 'asyncReplication';
   return clusterReason(world, write, term, successor);
+}
+
+/**
+ * Whether the master that executed a write was made a replica although no promotion had replaced it.
+ * It was either a separate server, or an additional master that an operator attached again.
+ */
+function hasJoinedUnreplaced(
+  world: World,
+  write: ExecutedWrite,
+  term: RoleTerm,
+  master: ServerState,
+): boolean {
+  const terms = [...world.ledger.terms.known.values()];
+  const isLater = ({ process, number }: RoleTerm): boolean =>
+    process === term.process && number > term.number;
+  if (!terms.some((one) => isLater(one) && one.began === 'demoted')) return false;
+  const pair = [term.process, master.process];
+  const promotion = terms.findLast(
+    (one) => one.began === 'promoted' && pair.includes(one.process) && !isLater(one),
+  );
+  const wasSeparate =
+    shardOf(world, term.process) !== shardOf(world, master.process) &&
+    !pair.includes(promotion?.promotedFrom ?? -1) &&
+    commonPosition(world.ledger.log, provenanceOf(master).position, write.serial) === 0;
+  // The Sentinels also replace a master by returning to the earlier one, without a promotion.
+  return (
+    wasSeparate || (promotion?.process !== master.process && !isMasterToSentinels(world, master))
+  );
 }
 
 /**

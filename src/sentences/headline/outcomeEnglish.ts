@@ -68,6 +68,7 @@ export const outcomeEnglish = {
   loss_neverSynced: 'a replica that had never synced was promoted',
   loss_behindCopy: 'a node with outdated data became the master',
   loss_slotSteal: 'another master took over slots without their keys',
+  loss_becameReplica: 'REPLICAOF made their master a replica, and the full sync replaced its data',
   loss_clustersMet: 'the other cluster took over the slots',
   loss_overwrittenByOlder: 'MIGRATE overwrote keys with older values',
   loss_replicaWrite: 'a writable replica does not replicate its own writes',

@@ -61,3 +61,25 @@ test('of two monitored masters without replicas, only the one that dies loses it
   expect(ledger.safe).toBeGreaterThan(500);
   expect(ledger.lostByReason).toEqual({ notPersisted: ledger.acked - ledger.safe });
 });
+
+test.each([
+  ['a separate server', { replicasPerMaster: 0, emptyNodes: 1 }, 'PING'],
+  ['a promoted replica', { replicasPerMaster: 1 }, 'REPLICAOF NO ONE'],
+])('REPLICAOF erases the writes of %s, which no promotion has replaced', (_, counts, line) => {
+  const topology = { ...PLAIN.topology, ...counts };
+  const run = new ObservedRun({ ...PLAIN, topology, workload: { clients: 0 } }).to(1_500);
+  run.type(1, line).to(1_600).type(1, 'SET order 1').to(1_700);
+  const { ledger } = run.type(1, 'REPLICAOF 10.0.0.1 7000').to(3_000).summary;
+
+  expect(ledger.lostByReason).toEqual({ becameReplica: 1 });
+});
+
+test('a replica of an unknown address does not make the writes safe that its running master lacks', () => {
+  const run = new ObservedRun(PLAIN).to(2_000);
+  run.type(1, 'REPLICAOF 127.0.0.1 1').to(2_100).kill(2).kill(0).to(2_200);
+  const { safe } = run.summary.ledger;
+  run.give({ type: 'node.restart', node: 0, files: 'lost' }).to(2_201);
+
+  expect(safe).toBeGreaterThan(0);
+  expect(run.summary.ledger.atRisk).toBe(safe);
+});

@@ -70,6 +70,7 @@ const LOSS_EVENTS: Readonly<Record<WriteLossReason, readonly string[]>> = {
   replicaWrite: ['role.replica', 'repl.loaded'],
   rejectedSnapshot: ['repl.failed'],
   skippedByReplica: ['role.master'],
+  becameReplica: ['repl.loaded'],
   unexplained: [],
 };
 

@@ -205,6 +205,7 @@ export const english = {
     'a replica whose server version could not load the snapshot of its master became the master',
   because_skippedByReplica: 'a replica that had rejected the replicated command became the master',
   because_slotSteal: 'another master took over the slot without its keys',
+  because_becameReplica: 'REPLICAOF made the master a replica, and the full sync replaced its data',
   because_clustersMet: 'the master was joined to another cluster, which took over its slots',
   because_overwrittenByOlder: 'MIGRATE replaced the key with a value that did not include the data',
   because_replicaWrite: 'a writable replica does not send its own writes to other nodes',
