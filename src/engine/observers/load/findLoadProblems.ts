@@ -44,11 +44,13 @@ function findOverload(
   const masters = new Set(busy.map(({ node }) => topMasterOf(world, node)));
   const owners = all.filter(({ node, server }) => !server.isReplica && countSlots(world, node) > 0);
   const isEveryShard = owners.length > 1 && owners.every(({ node }) => masters.has(node));
-  const hot = busy.find(({ second }) => second.hotPercent > (isEveryShard ? DOMINANT_PERCENT : 0));
+  const hot = busy.find(
+    ({ second }) => second.hotShare.percent > (isEveryShard ? DOMINANT_PERCENT : 0),
+  );
   if (hot?.second.hotspot) {
     const { kind, name } = hot.second.hotspot;
     const nodes = listNodes(busy.filter(({ second }) => second.hotspot?.name === name));
-    const imbalance = { kind, name, percent: hot.second.hotPercent };
+    const imbalance = { kind, name, percent: hot.second.hotShare.percent };
     return { kind: 'overload', nodes, isEveryShard: false, imbalance };
   }
   const imbalance = findUnevenSlots(world, busy, all);

@@ -31,8 +31,15 @@ export interface ClosedSecond extends Readonly<Counts> {
   /** The number of consecutive seconds in which requests have used nearly all the CPU time. */
   readonly busySeconds: number;
   readonly hotspot: Hotspot | null;
+  readonly hotShare: HotShare;
+}
+
+export interface HotShare {
   /** The hotspot's share in steps of 5 %. It ignores changes within the sampling error. */
-  readonly hotPercent: number;
+  readonly percent: number;
+  readonly meanPercent: number;
+  /** The number of full seconds in the mean. It is 0 for the second in which the share jumped. */
+  readonly seconds: number;
 }
 
 /** The recent slow calls of one command. `work` describes the longest of them. */

@@ -4,6 +4,7 @@ import { decodeUtf8Lossily } from '../../../base/utf8.ts';
 import type { Hotspot } from '../../../protocol/Load.ts';
 import { keySlot } from '../../keyspace/keySlot.ts';
 import { keyText } from '../../keyspace/workloadKeys.ts';
+import type { HotShare } from './LoadMeter.ts';
 
 const REQUESTS_MIN = 50;
 /** A key becomes hot at the first share, and stays hot down to the second. */
@@ -11,6 +12,7 @@ const HOT_SHARE = 0.3;
 const STILL_HOT_SHARE = 0.2;
 const PERCENT_STEP = 5;
 const PERCENT_NOISE = 7;
+const MEAN_SECONDS_MAX = 4;
 const SHOWN_BYTES_MAX = 40;
 
 export function findHotspot(
@@ -61,7 +63,19 @@ export function displayedKey(key: string): string {
   return text.replaceAll(/[\p{Cc}\p{Cf}]/gu, '?') + (isLong ? '…' : '');
 }
 
-export function steadyPercent(share: number, previous: number): number {
-  if (share < 1 && Math.abs(share * 100 - previous) <= PERCENT_NOISE) return previous;
-  return Math.round((share * 100) / PERCENT_STEP) * PERCENT_STEP;
+/**
+ * Updates a hotspot's share with one second's sample. The second in which the share jumps mixes the
+ * old and the new traffic, so the next second replaces its result. Later samples are compared with
+ * their mean, because the rounded figure may be almost as far from the true share as the noise.
+ */
+export function updateHotShare(share: number, previous: HotShare): HotShare {
+  const sampled = share * 100;
+  const rounded = Math.round(sampled / PERCENT_STEP) * PERCENT_STEP;
+  const hasJumped = Math.abs(sampled - previous.meanPercent) > PERCENT_NOISE;
+  if (hasJumped || share === 1 || previous.seconds === 0)
+    return { percent: rounded, meanPercent: sampled, seconds: hasJumped ? 0 : 1 };
+  const seconds = Math.min(previous.seconds + 1, MEAN_SECONDS_MAX);
+  const meanPercent = previous.meanPercent + (sampled - previous.meanPercent) / seconds;
+  const hasDrifted = Math.abs(meanPercent - previous.percent) > PERCENT_NOISE;
+  return { percent: hasDrifted ? rounded : previous.percent, meanPercent, seconds };
 }

@@ -11,7 +11,7 @@ import { keySlotOf } from '../../keyspace/workloadKeys.ts';
 import { simpleCommandUs } from '../MachineProfile.ts';
 import type { ServerState } from '../ServerState.ts';
 import { createEpisode, extendEpisode } from './Episode.ts';
-import { findHotspot, steadyPercent } from './hotspots.ts';
+import { findHotspot, updateHotShare } from './hotspots.ts';
 import type { ClosedSecond, LoadMeter, OpenSecond } from './LoadMeter.ts';
 
 /** A share in a sample of this size has a standard error of at most 1.6 percentage points. */
@@ -35,7 +35,7 @@ const IDLE: ClosedSecond = {
   cpuShare: 0,
   busySeconds: 0,
   hotspot: null,
-  hotPercent: 0,
+  hotShare: { percent: 0, meanPercent: 0, seconds: 0 },
 };
 
 /** Returns the server's meter, with the current second open. */
@@ -104,7 +104,7 @@ export function lastSecond(world: World, server: ServerState): ClosedSecond {
     cpuShare >= (closed.busySeconds > 0 ? STILL_BUSY_SHARE : BUSY_SHARE) &&
     commands * simpleCommandUs(server.machine) >= COMMANDS_US_MIN;
   const hotspot = findHotspot(keys, slots !== null, closed.hotspot);
-  const hotPercent = steadyPercent(hotspot?.share ?? 0, closed.hotPercent);
+  const hotShare = updateHotShare(hotspot?.share ?? 0, closed.hotShare);
   return {
     commands,
     reads,
@@ -115,7 +115,7 @@ export function lastSecond(world: World, server: ServerState): ClosedSecond {
     cpuShare,
     busySeconds: isBusy ? closed.busySeconds + 1 : 0,
     hotspot,
-    hotPercent,
+    hotShare,
   };
 }
 
