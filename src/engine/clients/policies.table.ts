@@ -86,6 +86,7 @@ const NODE_REDIS: Library = {
     replyMs: 0,
     lost: NODE_REDIS_LOST,
     resends: 'nothing',
+    sendsEverything: true,
     redirections: 17,
     replies: {},
     retriesAt: 'owner',
@@ -98,6 +99,7 @@ const NODE_REDIS: Library = {
     replyMs: 0,
     lost: NODE_REDIS_LOST,
     resends: 'nothing',
+    sendsEverything: true,
   },
   watched: {
     ...ONE_SERVER,
@@ -105,6 +107,7 @@ const NODE_REDIS: Library = {
     replyMs: 0,
     lost: { tries: 17, pause: AT_ONCE },
     resends: 'everything',
+    sendsEverything: true,
     replies: { READONLY: { tries: 17, pause: AT_ONCE, refreshes: true } },
     asking: {
       order: 'first',

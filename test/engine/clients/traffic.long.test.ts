@@ -64,6 +64,13 @@ describe('overload', () => {
     expect(run.unaccounted).toBe(0);
   });
 
+  test('node-redis keeps sending too', () => {
+    const workload = { library: 'node-redis', timeoutMs: 100 } as const;
+    const run = new TrafficRun({ base: ONE_SERVER_SETUP, rate: 10_000, workload });
+
+    expect(run.run(2)).toMatchObject({ offered: 10_000, served: 0 });
+  });
+
   test('without a timeout, a full queue rejects requests and the state stops growing', () => {
     const run = new TrafficRun({
       base: ONE_SERVER_SETUP,
