@@ -12,10 +12,11 @@ import { configBool, configNumber, configText } from '../server/config/config.ts
 import { log, serverNowUs, type ServerState } from '../server/ServerState.ts';
 import { delHistoryFiles, type RawFile } from './aof/aofFiles.ts';
 import { loadAppendOnlyFiles } from './aof/loadAof.ts';
-import { loadManifestFromDisk } from './aof/loadManifestFromDisk.ts';
+import { upgradePrepare } from './aof/oldFile.ts';
 import { restartAofAfterSync, stopAppendOnly } from './aof/switching.ts';
 import { dropExpired, loadDataset } from './dataset.ts';
 import { scheduleNextLoadPart, haltTimers, leaveLoading, finishStartup } from './loadingTurns.ts';
+import { prepareLoad } from './prepareLoad.ts';
 import { exitWithLog, openRawRdb } from './rawRdb.ts';
 import { persistenceWatcher, type Loading, type RdbImage } from './PersistenceState.ts';
 import { loadWorkUs } from './rdbImage.ts';
@@ -29,8 +30,9 @@ import { readerOf } from '../server/snapshotReader.ts';
  * Loads the AOF or RDB file at startup, before the first cron. Source: server.c, loadDataFromDisk.
  */
 export function loadDataFromDisk(world: World, server: ServerState): void {
-  if (!loadManifestFromDisk(world, server)) return;
-  if (configBool(server, 'appendonly')) return loadAppendOnlyFiles(world, server);
+  const source = prepareLoad(world, server);
+  if (source === null || (source === 'oldAof' && !upgradePrepare(world, server))) return;
+  if (source !== 'rdb') return loadAppendOnlyFiles(world, server);
   const image = savedImage(world, server);
   if (world.servers[server.process] !== server) return;
   if (image === null) {

@@ -11,7 +11,7 @@ import { log } from '../../server/ServerState.ts';
 import { clearDataset } from '../dataset.ts';
 import { flushAppendOnlyFile } from './flushAppendOnlyFile.ts';
 import { loadAtOnce } from './loadAof.ts';
-import { loadManifestFromDisk } from './loadManifestFromDisk.ts';
+import { prepareLoad } from '../prepareLoad.ts';
 
 function loadaof({ world, server }: Call): Reply | NoReply {
   flushAppendOnlyFile(world, server, true);
@@ -21,7 +21,7 @@ function loadaof({ world, server }: Call): Reply | NoReply {
   // The loaded commands must not be appended to the AOF again.
   server.keepsAof = false;
   server.isLoading = true;
-  if (!loadManifestFromDisk(world, server) || !loadAtOnce(world, server)) return NO_REPLY;
+  if (prepareLoad(world, server) === null || !loadAtOnce(world, server)) return NO_REPLY;
   server.isLoading = false;
   server.keepsAof = keepsAof;
   server.dirty = 0;

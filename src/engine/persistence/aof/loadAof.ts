@@ -21,11 +21,10 @@ import { aofOf } from './AofState.ts';
 import { aofFileSize, isOldStyle } from './aofFiles.ts';
 import { missingFile } from './damage.ts';
 import { commandAt, openFile, partsOf } from './openFile.ts';
-import type { Manifest } from './manifest.ts';
+import { namesOf } from './manifest.ts';
 import { openIfNeededOnServerStart } from './openIfNeededOnServerStart.ts';
 import type { OpenFile, Replay } from './Replay.ts';
 import { runLoaded } from './runLoaded.ts';
-import { upgradePrepare } from './oldFile.ts';
 import { endFile } from './truncate.ts';
 
 const COMMANDS_PER_TURN = 1024;
@@ -35,7 +34,6 @@ const COMMANDS_PER_TURN = 1024;
  */
 export function loadAppendOnlyFiles(world: World, server: ServerState): void {
   const aof = aofOf(server);
-  if (!upgradePrepare(world, server, aof)) return;
   const names = namesOf(aof.manifest);
   const missing = missingFile(world, server, names);
   if (missing !== null) return exitWithLog(world, server, missing);
@@ -67,10 +65,6 @@ export function loadAtOnce(world: World, server: ServerState): boolean {
     loadPart(world, server, replay, file);
   }
   return world.servers[server.process] === server;
-}
-
-export function namesOf({ base, incrs }: Manifest): string[] {
-  return [...(base === null ? [] : [base]), ...incrs].map(({ name }) => name);
 }
 
 function beginReplay(

@@ -23,6 +23,11 @@ export interface Manifest {
 
 export const NO_FILES: Manifest = { base: null, history: [], incrs: [], baseSeq: 0, incrSeq: 0 };
 
+/** The files to load, in order. */
+export function namesOf({ base, incrs }: Manifest): string[] {
+  return [...(base === null ? [] : [base]), ...incrs].map(({ name }) => name);
+}
+
 /**
  * Adds a new base file and marks the previous one as a history file. Source: aof.c,
  * getNewBaseFileNameAndMarkPreAsHistory.

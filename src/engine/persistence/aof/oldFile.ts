@@ -4,25 +4,25 @@
  *
  * Source: redis 7.0.15, aof.c, loadAppendOnlyFiles, aofUpgradePrepare.
  */
-import { pathOf, readFile, renameFile } from '../../disk/Disk.ts';
+import { pathOf, renameFile } from '../../disk/Disk.ts';
 import type { World } from '../../kernel/World.ts';
 import { configText } from '../../server/config/config.ts';
 import { log, type ServerState } from '../../server/ServerState.ts';
 import { exitWithLog } from '../rawRdb.ts';
-import { hostOfServer, type AofState } from './AofState.ts';
+import { aofOf, hostOfServer } from './AofState.ts';
 import { aofPath, persistAofManifest, UNWRITTEN_MANIFEST } from './aofFiles.ts';
 
 /**
- * Moves an old-style single AOF into the AOF directory, if necessary. Source: aof.c,
+ * Moves an old-style single AOF into the AOF directory. Source: aof.c,
  * aofUpgradePrepare.
  *
  * @returns false if the disk is full and the server has exited
  */
-export function upgradePrepare(world: World, server: ServerState, aof: AofState): boolean {
+export function upgradePrepare(world: World, server: ServerState): boolean {
+  const aof = aofOf(server);
   const host = hostOfServer(world, server);
   const name = configText(server, 'appendfilename');
   const path = pathOf(server.process, name);
-  if (readFile(world, host, path) === null || !isAwaited(world, server, aof, name)) return true;
   const manifest = { ...aof.manifest, base: { name, seq: 1 }, baseSeq: 1 };
   if (!persistAofManifest(world, server, manifest)) {
     exitWithLog(world, server, [UNWRITTEN_MANIFEST]);
@@ -34,23 +34,4 @@ export function upgradePrepare(world: World, server: ServerState, aof: AofState)
   const text = `Successfully migrated an old-style AOF file (${name}) into the AOF directory (${folder}).`;
   log(world, server, 'notice', text);
   return true;
-}
-
-/**
- * Whether the single-file AOF of a Redis version before 7.0 still has to be moved into the AOF
- * directory. That is the case if the manifest lists no files, or if the server exited after writing
- * the manifest but before moving the file.
- */
-function isAwaited(
-  world: World,
-  server: ServerState,
-  { manifest: { base, incrs } }: AofState,
-  name: string,
-): boolean {
-  if (incrs.length > 0) return false;
-  if (base === null) return true;
-  return (
-    base.name === name &&
-    readFile(world, hostOfServer(world, server), aofPath(server, name)) === null
-  );
 }

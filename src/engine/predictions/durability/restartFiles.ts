@@ -1,23 +1,14 @@
-/** Finds the files that a node would load, as `loadDataFromDisk` does, without starting the node. */
+/** Reads the files that the server's loader would choose, without starting the node. */
 import { writtenBack } from '../../disk/appending.ts';
 import { diskOf, pathOf, type Inode } from '../../disk/Disk.ts';
 import { survivingContent, survivingNames } from '../../disk/durable.ts';
 import { serverOf } from '../../kernel/Installation.ts';
 import type { Process } from '../../kernel/Process.ts';
 import type { World } from '../../kernel/World.ts';
-import { isRaw } from '../../persistence/aof/aofFiles.ts';
-import { namesOf } from '../../persistence/aof/loadAof.ts';
-import { loadManifestFromFile } from '../../persistence/aof/manifest.ts';
 import { fileProvenance } from '../../persistence/fileProvenance.ts';
+import { planLoad, type FileSettings } from '../../persistence/planLoad.ts';
 import { configOf } from '../../server/config/configFile.ts';
 import { acceptedDirectivesOf } from '../../setup/foreignConfig.ts';
-
-export interface FileSettings {
-  readonly hasAof: boolean;
-  readonly dbfilename: string;
-  readonly appenddirname: string;
-  readonly appendfilename: string;
-}
 
 /** A crash leaves the files as the page cache has them, and a power failure as the disk has them. */
 export type Medium = 'cache' | 'disk';
@@ -43,25 +34,25 @@ export function restartSettings(world: World, process: Process): FileSettings {
   };
 }
 
-/** Returns the files in the order of loading, or null if the AOF's manifest does not match them. */
+/** Returns the files in the order of loading, or null if the server would exit instead. */
 export function restartFiles(
   world: World,
   { host, index }: Process,
-  { hasAof, dbfilename, appenddirname, appendfilename }: FileSettings,
+  settings: FileSettings,
   medium: Medium,
 ): readonly StoredFile[] | null {
   const names = medium === 'cache' ? diskOf(world, host).names : survivingNames(world, host);
-  const read = (name: string): readonly StoredFile[] => {
-    const inode = names.get(pathOf(index, name));
-    return inode === undefined ? [] : [readStored(world, inode, medium)];
+  const read = (path: string): StoredFile | null => {
+    const inode = names.get(pathOf(index, path));
+    return inode === undefined ? null : readStored(world, inode, medium);
   };
-  if (!hasAof) return read(dbfilename).filter(({ content }) => content !== null);
-  const content = read(`${appenddirname}/${appendfilename}.manifest`)[0]?.content;
-  if (!isRaw(content)) return read(appendfilename);
-  const manifest = loadManifestFromFile(content.text);
-  if ('fault' in manifest) return null;
-  const files = namesOf(manifest).map((name) => read(`${appenddirname}/${name}`));
-  return files.some(({ length }) => length === 0) ? null : files.flat();
+  const { manifest, paths } = planLoad(settings, (path) => {
+    const file = read(path);
+    return file && { shared: file.content };
+  });
+  const files = paths.map(read);
+  const isCorrupt = manifest !== null && 'fault' in manifest;
+  return !isCorrupt && files.every((file) => file !== null) ? files : null;
 }
 
 function readStored(world: World, inode: Inode, medium: Medium): StoredFile {
