@@ -18,20 +18,20 @@ import type { WorldInput } from '../../src/protocol/WorldInput.ts';
 import { largeSetup } from '../../tools/benchmarks/largeBenchmarks.ts';
 import { DEFAULT_RUN } from '../support/defaultRun.ts';
 
-type Step = readonly [input: WorldInput, thenSeconds: number];
+type TimedInput = readonly [input: WorldInput, thenSeconds: number];
 
-const HEAL: Step = [{ type: 'link.heal', fault: 'all' }, 0.1];
+const HEAL: TimedInput = [{ type: 'link.heal', fault: 'all' }, 0.1];
 
 function command(line: string): WorldInput {
   return { type: 'console.command', console: 0, node: 0, argv: line.split(' '), follow: false };
 }
 
-function partition(setup: RunSetup): Step {
+function partition(setup: RunSetup): TimedInput {
   const [from = [], ...others] = nodesBySite(setup);
   return [{ type: 'link.cut', from, to: others.flat(), ways: 'both', clients: false }, 25];
 }
 
-function play(world: World, [input, seconds]: Step): string {
+function play(world: World, [input, seconds]: TimedInput): string {
   expect(giveInput(world, input).ok).toBe(true);
   runEvents(world, world.nowUs + seconds * 1e6, Infinity);
   return hashWorld(world);
@@ -52,7 +52,7 @@ const WAYS = {
 };
 
 /** Checks before each step that a restored world has the same state and future, and is independent. */
-function expectExact(way: keyof typeof WAYS, setup: RunSetup, steps: readonly Step[]): void {
+function expectExact(way: keyof typeof WAYS, setup: RunSetup, steps: readonly TimedInput[]): void {
   const neverCopied = createWorld(setup, createTraceSink(false));
   const world = createWorld(setup, createTraceSink(false));
   let before = hashWorld(neverCopied);

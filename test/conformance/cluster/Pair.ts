@@ -11,7 +11,7 @@ import { NODE_TIMEOUT_MS, type Scene } from './Scene.ts';
 import type { NodeAction, Side } from './Side.ts';
 import { SimulatedCluster } from './SimulatedCluster.ts';
 import type { ClusterSnapshot, State } from './ClusterSnapshot.ts';
-import { readStep } from './Step.ts';
+import { readScriptLine } from './ScriptLine.ts';
 import { lineText, QUESTIONS, readLines, readTable, type Table } from './Table.ts';
 
 const LOOK_MS = 50;
@@ -68,7 +68,7 @@ export class Pair {
 
   /** Applies one step to both clusters and compares the replies immediately. */
   async step(text: string): Promise<Difference | null> {
-    const step = readStep(text, { firstPort: this.#firstPort, ids: this.#ids });
+    const step = readScriptLine(text, { firstPort: this.#firstPort, ids: this.#ids });
     if (step.kind === 'command') return this.#ask(step.node, step.argv);
     if (step.action !== 'blink') await this.#do(step.action, step.node);
     else {

@@ -31,13 +31,13 @@ const CONFIG = {
   'repl-timeout': '3600',
 };
 
-type Step = (tree: Tree) => Promise<string>;
+type TreeAction = (tree: Tree) => Promise<string>;
 
 /** Generates the next step, and updates which servers are running. */
-function drawStep(draw: Draw, alive: boolean[], masters: (number | null)[]): [string, Step] {
+function drawStep(draw: Draw, alive: boolean[], masters: (number | null)[]): [string, TreeAction] {
   const at = draw.below(COUNT);
   const other = (at + 1 + draw.below(COUNT - 1)) % COUNT;
-  const send = (line: (tree: Tree) => string): Step => {
+  const send = (line: (tree: Tree) => string): TreeAction => {
     return async (tree) => (await tree.ask(at, line(tree))).split(/\r| \(/)[0] ?? '';
   };
   if (alive[at] !== true) {
@@ -79,7 +79,7 @@ function drawStep(draw: Draw, alive: boolean[], masters: (number | null)[]): [st
 
 interface NamedStep {
   readonly name: string;
-  readonly take: Step;
+  readonly take: TreeAction;
   /** Which servers are running after the step. */
   readonly alive: readonly boolean[];
 }

@@ -26,7 +26,7 @@ function pairsOf(set: SortedSet, from = 0, count = set.size): Pair[] {
   return members.map((member, i) => [member, scores[i] as number]);
 }
 
-interface Step {
+interface Change {
   readonly what: 'add' | 'delete' | 'cut' | 'copy' | 'ask';
   readonly member: string;
   readonly score: number;
@@ -37,7 +37,7 @@ interface Step {
  * Uses few members and scores, so that they collide. `many` members are added at once to fill
  * chunks.
  */
-function steps(members: number): Arbitrary<Step[]> {
+function steps(members: number): Arbitrary<Change[]> {
   return array(
     record({
       what: constantFrom('add', 'add', 'add', 'delete', 'cut', 'copy', 'ask'),
@@ -51,7 +51,7 @@ function steps(members: number): Arbitrary<Step[]> {
 
 /** Runs the steps on the set and on the model, and passes the ranks and counts of both to `ask`. */
 function run(
-  list: readonly Step[],
+  list: readonly Change[],
   limits: PackedLimits,
   ask: (ours: unknown, theirs: unknown) => void,
 ): void {

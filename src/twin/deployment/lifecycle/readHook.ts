@@ -13,7 +13,7 @@ import { answer, CLIENT, requestOf } from './mockClient.ts';
 import { secondsAt } from './readProbe.ts';
 
 /** A command that the hook sends, the seconds that it sleeps, or null for an unknown program. */
-type Step = string | number | null;
+type HookAction = string | number | null;
 
 const FAILOVER = /^(?:sentinel|cluster) failover/;
 const QUERY =
@@ -36,11 +36,11 @@ export function readHook(key: Tree, target: Target): Lifecycle {
   if (key.ignore().isEmpty) return hook('none');
   if (key.has('sleep')) return hook('none', secondsAt(key.get('sleep.seconds')));
   const runs = execute(key.get('exec.command'), target, () => {
-    const steps: Step[] = [];
+    const steps: HookAction[] = [];
     return [recording(steps, hosts), steps];
   });
   const paths = runs.map(({ log }) => log);
-  const isKnown = (step: Step): boolean =>
+  const isKnown = (step: HookAction): boolean =>
     typeof step === 'number' || [FAILOVER, QUERY, OTHER].some((known) => is(known)(step));
   // A loop that queries a server may end in a state that the mock client does not reach.
   const isOpen = runs.some(
@@ -67,11 +67,11 @@ export function readHook(key: Tree, target: Target): Lifecycle {
   return hook(isPaused ? 'failover' : 'failover-without-pause', 0, until);
 }
 
-function is(pattern: RegExp): (step: Step) => boolean {
+function is(pattern: RegExp): (step: HookAction) => boolean {
   return (step) => typeof step === 'string' && pattern.test(step);
 }
 
-function sleepMsIn(steps: readonly Step[]): number {
+function sleepMsIn(steps: readonly HookAction[]): number {
   const seconds = steps.reduce<number>((sum, one) => sum + (typeof one === 'number' ? one : 0), 0);
   return Math.min(SUPERVISION_MS_MAX, Math.round(seconds * 1_000));
 }
@@ -81,7 +81,7 @@ function sleepMsIn(steps: readonly Step[]): number {
  *
  * @param hosts receives, for each SENTINEL FAILOVER, whether it goes to the hook's own pod
  */
-function recording(steps: Step[], hosts: Set<boolean | null>): Programs {
+function recording(steps: HookAction[], hosts: Set<boolean | null>): Programs {
   return (name, usual) => {
     if (usual === undefined) steps.push(null);
     if (name === 'sleep')

@@ -28,7 +28,7 @@ import { sampleOf } from '../../../support/sampleOf.ts';
  * One step of a test script. An input is applied while a heartbeat is in flight to or from node 0.
  * A number means waiting that many ms.
  */
-type Step = WorldInput | number | ((world: World) => WorldInput);
+type Action = WorldInput | number | ((world: World) => WorldInput);
 
 const range = (from: number, to: number): number[] =>
   Array.from({ length: to - from }, (_, at) => from + at);
@@ -51,7 +51,7 @@ function fliesAtFirst({ socketless: { beats } }: World): boolean {
   });
 }
 
-function expectSame(options: SettledOptions, steps: readonly Step[]): World {
+function expectSame(options: SettledOptions, steps: readonly Action[]): World {
   const bare = settledWorld(options);
   const twin = keepSockets(settledWorld(options));
   runFor(bare, 1_500);
@@ -89,7 +89,7 @@ const ALL_RUNS = [
 const RUNS = sampleOf(ALL_RUNS, 1);
 
 describe.each(RUNS)('with latency jitter, seed %i on %s', (seed, server) => {
-  const cases: Record<string, readonly Step[]> = {
+  const cases: Record<string, readonly Action[]> = {
     idle: [8_000],
     'a pause that is shorter than the node timeout': [
       on('node.pause', 0),
@@ -159,7 +159,7 @@ const UNEVEN = range(0, 24).map((node): WorldInput => ({
 describe.each(RUNS)('with unreachable peers, seed %i on %s', (seed, server) => {
   const third = range(0, 24).filter((node) => node % 3 === 0);
   const rest = range(0, 24).filter((node) => node % 3 !== 0);
-  const cases: Record<string, readonly Step[]> = {
+  const cases: Record<string, readonly Action[]> = {
     'a partition that heals before links are dropped': [cut(third, rest), 900, HEAL, 4_000],
     'a partition that heals just after links are dropped': [cut(third, rest), 2_300, HEAL, 6_000],
     'a long partition': [cut(third, rest), 9_000, HEAL, 9_000],

@@ -8,7 +8,7 @@ import type { Argv } from '../Family.ts';
 import type { NodeAction } from './Side.ts';
 
 /** `blink` is a pause that is shorter than the node timeout. */
-export type Step =
+export type ScriptLine =
   | { readonly kind: 'action'; readonly action: NodeAction | 'blink'; readonly node: number }
   | { readonly kind: 'command'; readonly node: number; readonly argv: Argv };
 
@@ -20,7 +20,7 @@ export interface Names {
 
 const UNKNOWN_ID = '0'.repeat(40);
 
-export function readStep(text: string, { firstPort, ids }: Names): Step {
+export function readScriptLine(text: string, { firstPort, ids }: Names): ScriptLine {
   const [first = '', ...words] = text.split(' ');
   if (!first.endsWith(':'))
     return { kind: 'action', action: first as NodeAction | 'blink', node: Number(words[0]) };
