@@ -33,6 +33,7 @@ import type { LiveSettings } from './LiveSettings.ts';
 import type { OperationView, RefusedRemoval, RiskyPromotion } from './Operation.ts';
 import type { RecentEvents } from './RecentEvents.ts';
 import type { OpenSlot, OperatorView, AtomicMigrationView } from './SlotMigration.ts';
+import type { SourceLimit } from './SourceLimit.ts';
 import type { SupervisorView } from './supervisor/SupervisorView.ts';
 import type { SlotOwnership } from './SlotOwnership.ts';
 
@@ -390,6 +391,8 @@ export interface RunSummary extends HazardSummary, PictureData {
   readonly riskyPromotions?: readonly RiskyPromotion[];
   /** Absent if there are none. */
   readonly refusedRemovals?: readonly RefusedRemoval[];
+  /** Absent if there are none. */
+  readonly sourceLimits?: readonly SourceLimit[];
   /** The slots that are in migration, in ascending order. A very long list is truncated. */
   readonly openSlots: readonly OpenSlot[];
   /** The running and the recently ended atomic slot migrations. Absent if there are none. */

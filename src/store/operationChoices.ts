@@ -2,6 +2,7 @@
 import { holdsData, isRemoved, isSentinel } from '../protocol/deployment.ts';
 import { ProcessState } from '../protocol/Frame.ts';
 import type { Operation, RefusedRemoval } from '../protocol/Operation.ts';
+import { whySourceRefused } from '../protocol/SourceLimit.ts';
 import type { RunSummary } from '../protocol/Summary.ts';
 import type { NodeIndex } from '../protocol/WorldInput.ts';
 import { isRunningMaster, type NodeFacts } from './nodeFacts.ts';
@@ -58,18 +59,13 @@ export function listSources(now: Deployment, node: NodeIndex): readonly NodeInde
   const own = facts[node];
   if (own?.state !== ProcessState.up || own.isSentinel || summary.nodes[node]?.membership)
     return [];
-  const isOther = (source: NodeIndex): boolean => source !== node && source !== own.master;
-  if (summary.slots !== undefined)
-    return slotOwners(now).has(node) ? [] : listMasters(now).filter(isOther);
-  // The Sentinels would undo a change to any other source.
-  const named = namedMasterOf(now, node);
-  if (named >= 0) return isOther(named) && isRunningMaster(facts[named]) ? [named] : [];
-  if (own.isMaster && !hasOtherMaster(now, node)) return [];
-  return listServers(now).filter(
+  // A replica cannot have replicas in a cluster.
+  const candidates = summary.slots === undefined ? listServers(now) : listMasters(now);
+  return candidates.filter(
     (source) =>
-      isOther(source) &&
+      source !== own.master &&
       facts[source]?.state === ProcessState.up &&
-      !replicatesFrom(now, source, node),
+      whySourceRefused(summary.sourceLimits ?? [], node, source) === null,
   );
 }
 
@@ -135,16 +131,4 @@ function isReplaced(now: Deployment, node: NodeIndex): boolean {
   if (named >= 0) return named !== node;
   const ranges = now.summary.slots?.ranges ?? [];
   return ranges.some(({ rival }) => rival === node) && !ranges.some(({ owner }) => owner === node);
-}
-
-function hasOtherMaster(now: Deployment, node: NodeIndex): boolean {
-  const { nodes } = now.summary;
-  return listMasters(now).some((one) => one !== node && nodes[one]?.shard === nodes[node]?.shard);
-}
-
-/** Whether a node gets its data from `source`, directly or through other replicas. */
-function replicatesFrom(now: Deployment, node: NodeIndex, source: NodeIndex): boolean {
-  const chain = new Set<NodeIndex>();
-  for (let at = node; at >= 0 && !chain.has(at); at = sourceOf(now, at)) chain.add(at);
-  return chain.has(source);
 }

@@ -70,6 +70,16 @@ test('under Sentinel, a replica of another node can only return to the monitored
   expect(listSources(now, 2)).toEqual([0]);
 });
 
+test('the only master is not offered a detached replica, which the planner would refuse', () => {
+  const settings = 'mode replication; masters 1; replicas 2';
+  const faults = ['1 A/2> REPLICAOF 127.0.0.1 1'];
+  const run = scriptedRun(`${settings}; no clients`, faults, 2);
+  run.give({ type: 'operation.start', operation: { kind: 'replicate', node: 0, source: 2 } });
+
+  expect(listSources(deploymentOf(settings, faults, 2), 0)).toEqual([]);
+  expect(run.to(2_100).summary.operations?.[0]?.failure?.reason).toBe('isMaster');
+});
+
 test('a replaced master can be removed only once its process has ended', () => {
   const removalAfter = (fault: string) => {
     const faults = [`1 ${fault} A`, '1 A/1> REPLICAOF NO ONE'];

@@ -39,6 +39,7 @@ import { programGroups } from './programGroups.ts';
 import { readTrace } from './readTrace.ts';
 import { recentEvents } from './recentEvents.ts';
 import { refusedRemovals } from './refusedRemovals.ts';
+import { sourceLimits } from './sourceLimits.ts';
 import { ClusterSnapshot } from './ClusterSnapshot.ts';
 import { openSlots } from './openSlots.ts';
 import { riskyPromotions } from './failover/riskyPromotions.ts';
@@ -156,14 +157,19 @@ function summarizeOperations(
   world: World,
   named: readonly number[],
   open: RunSummary['openSlots'],
-): Pick<RunSummary, 'operators' | 'operations' | 'riskyPromotions' | 'refusedRemovals'> {
+): Pick<
+  RunSummary,
+  'operators' | 'operations' | 'riskyPromotions' | 'refusedRemovals' | 'sourceLimits'
+> {
   const risky = riskyPromotions(world, named);
   const refused = refusedRemovals(world, open);
+  const limits = sourceLimits(world);
   return {
     operators: operatorViews(world),
     ...(world.operations !== undefined && { operations: operationViews(world) }),
     ...(risky.length > 0 && { riskyPromotions: risky }),
     ...(refused.length > 0 && { refusedRemovals: refused }),
+    ...(limits.length > 0 && { sourceLimits: limits }),
   };
 }
 

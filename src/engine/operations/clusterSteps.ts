@@ -47,7 +47,9 @@ import {
   listServers,
   Refused,
   requireRunning,
+  requireSource,
 } from './nodes.ts';
+import { SYNC_US } from './shellText.ts';
 import { shutdownStep } from './shutdownStep.ts';
 import { planPreparation, rebalanceStep } from './slotSteps.ts';
 
@@ -152,7 +154,7 @@ export function planClusterReplica(
   source: NodeIndex,
 ): readonly PlannedStep[] {
   requireRunning(world, node);
-  if (listSlotOwners(world).includes(node)) throw new Refused('ownsSlots', node);
+  requireSource(world, node, source);
   const master = requireClusterMaster(world, source);
   if (master === node) throw new Refused('cycle', source);
   // A replica cannot have replicas in a cluster, so those of an empty master move with it.
@@ -174,13 +176,19 @@ export function planClusterPromotion(
     (one) => one !== node && (one === old || masterNodeOf(world, one) === old),
   );
   const waitsForMaster = how === undefined && isAlive(world, old) && canTalk(world, node, old);
+  const isReady = { pattern: 'master_link_status:up|role:master' };
   return [
+    // An election that is already under way may promote the replica before any of these lines.
     step(
       'promote',
       node,
-      waitForSync(world, waitsForMaster ? [node] : []),
-      waitForView(world, waitsForMaster ? peers : [], `^${id} .* ${idOf(world, old)}`),
-      send(world, [node], clusterFailover(how)),
+      waitFor(world, waitsForMaster ? [node] : [], INFO_REPLICATION, isReady, SYNC_US),
+      waitForView(
+        world,
+        waitsForMaster ? peers : [],
+        `^${id} .*( ${idOf(world, old)}|master.* - )`,
+      ),
+      sendTolerating(world, [node], clusterFailover(how), 'to a replica'),
       waitFor(world, [node], INFO_REPLICATION, { pattern: 'role:master' }, MANUAL_FAILOVER_US),
     ),
     step(

@@ -1,6 +1,7 @@
 /** Reads the node state that is needed to plan an operation. */
 import { holdsData, isSentinel } from '../../protocol/deployment.ts';
 import type { OperationRefusal } from '../../protocol/Operation.ts';
+import { whySourceRefused } from '../../protocol/SourceLimit.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { currentShardOf } from '../clients/AvailabilityState.ts';
 import type { Endpoint } from '../connections/ConnectionTable.ts';
@@ -10,6 +11,7 @@ import type { World } from '../kernel/World.ts';
 import { findMaster } from '../observers/failover/findMaster.ts';
 import { namedMasters } from '../observers/failover/namedMasters.ts';
 import { isResponsive } from '../observers/reachability.ts';
+import { sourceLimits } from '../observers/sourceLimits.ts';
 import { isAlive, masterNodeOf, presentNodes } from '../topology/identity.ts';
 
 /** Thrown while an operation is planned, before it has changed anything. */
@@ -37,6 +39,11 @@ export function addressOf(world: World, node: NodeIndex): string {
 export function requireRunning(world: World, node: NodeIndex): void {
   if (world.processes[node]?.isRemoved) throw new Refused('removed', node);
   if (!isAlive(world, node)) throw new Refused('notRunning', node);
+}
+
+export function requireSource(world: World, node: NodeIndex, source: NodeIndex): void {
+  const reason = whySourceRefused(sourceLimits(world), node, source);
+  if (reason !== null) throw new Refused(reason, reason === 'cycle' ? source : node);
 }
 
 export function listServers(world: World): readonly NodeIndex[] {

@@ -24,6 +24,7 @@ import {
   saveConfig,
   scriptOnly,
   send,
+  sendTolerating,
   step,
   waitFor,
   waitForSync,
@@ -63,12 +64,14 @@ export function planPromotion(
   if (how === undefined && target?.sentinels.some((one) => isAlive(world, one)))
     return isMasterNode(world, node) ? [] : planWithSentinel(world, node, target);
   const old = replicationChain(world, node).at(-1) as NodeIndex;
+  // An interrupted promotion may have left the other replicas attached to the demoted master.
+  const former = isMasterNode(world, node) ? world.servers[node]?.replication.syncedWith : old;
   // After a takeover, a running old master keeps its data, which may include unreplicated writes.
   const followers = listServers(world).filter((one) => {
     if (one === node || !isSameShard(world, one, node)) return false;
     if (isMasterNode(world, one)) return one === old && how !== 'takeover';
     const source = masterNodeOf(world, one);
-    return source === old || !isAlive(world, source);
+    return source === old || source === former || !isAlive(world, source);
   });
   const { ip, port } = endpointOf(world, node);
   return [
@@ -102,13 +105,22 @@ function promoteLines(
   if (!isAlive(world, old)) throw new Refused('noMaster', node);
   const { ip, port } = endpointOf(world, node);
   const hasEnded = { pattern: 'master_failover_state:no-failover' };
-  return [
+  const failover = failoverTo(ip, port, how === 'force');
+  const start = [
     ...replicateLines(world, masterNodeOf(world, node) === old ? [] : [node], old),
     scriptOnly(checkRole(world, [old], 'master')),
     waitFor(world, [old], INFO_REPLICATION, { pattern: `ip=${ip},port=${port},state=online` }),
     scriptOnly(check(world, [old], INFO_REPLICATION, hasEnded.pattern)),
     abortOnFailure(world, node, old),
-    send(world, [old], failoverTo(ip, port, how === 'force')),
+    // The command of a stopped promotion may still be in flight.
+    {
+      ...sendTolerating(world, [old], failover, 'already in progress'),
+      text: send(world, [old], failover).text,
+    },
+  ];
+  const running = world.servers[old]?.replication.failover;
+  return [
+    ...(running?.host === ip && running.port === port ? [abortOnFailure(world, node, old)] : start),
     {
       ...waitFor(world, [old], INFO_REPLICATION, hasEnded),
       // Writes are paused meanwhile, so the script aborts as early as the runbook does.

@@ -5,7 +5,7 @@ import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { World } from '../kernel/World.ts';
 import { isResponsive } from '../observers/reachability.ts';
 import type { Line, PlannedStep } from '../operator/OperationState.ts';
-import { isMasterNode, replicationChain } from '../topology/identity.ts';
+import { isMasterNode } from '../topology/identity.ts';
 import {
   checkRole,
   saveConfig,
@@ -22,15 +22,7 @@ import {
   listWatchers,
   waitForReplicas,
 } from './monitoring.ts';
-import {
-  endpointOf,
-  findNamedMaster,
-  isSameShard,
-  listReplicas,
-  Refused,
-  requireMaster,
-  requireRunning,
-} from './nodes.ts';
+import { endpointOf, listReplicas, requireMaster, requireRunning, requireSource } from './nodes.ts';
 import { planClients } from './pointClients.ts';
 import { planQuorum, planResets } from './sentinelSteps.ts';
 import { shutdownStep } from './shutdownStep.ts';
@@ -89,11 +81,7 @@ export function planReplication(
 ): readonly PlannedStep[] {
   requireRunning(world, node);
   requireRunning(world, source);
-  if (replicationChain(world, source).includes(node)) throw new Refused('cycle', source);
-  const named = findNamedMaster(world, node);
-  if (named >= 0 && named !== source) throw new Refused('monitored', node);
-  const isServing = listTargets(world).some(({ master }) => master === node);
-  if (isServing && !isSameShard(world, node, source)) throw new Refused('isMaster', node);
+  requireSource(world, node, source);
   return [
     step('sync', node, ...replicateLines(world, [node], source)),
     ...planDiscovery(world, node, source),

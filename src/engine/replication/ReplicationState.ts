@@ -201,7 +201,7 @@ export interface ReplicationState {
   newlineUnix: number;
   /**
    * The process with which this replica has synced since its master was set, or -1 if there is
-   * none. The value is kept after a promotion. It is used only to analyze lost writes.
+   * none. The value is kept after a promotion. The server itself never reads it.
    */
   syncedWith: number;
   /** When the last sync with that process ended, in ms of simulated time. */

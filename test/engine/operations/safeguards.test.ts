@@ -141,3 +141,14 @@ test('a rollout neither restarts nor awaits a node that is removed meanwhile', (
   ]);
   expect(run.roles).toEqual({ A: 'master', 'A/2': 'A' });
 });
+
+test.each([
+  ['is in progress', 5],
+  ['has ended', 208],
+])('a promotion that is stopped when its FAILOVER %s can be repeated at once', (_, afterMs) => {
+  const run = new OperatedRun({ base: STANDALONE_SETUP, workload: { ratePerSecond: 5 } });
+  run.start('promote A/1').wait(afterMs).give({ type: 'operation.stop', id: 0 });
+
+  expect(run.retry().state).toBe('done');
+  expect(run.roles).toEqual({ A: 'A/1', 'A/1': 'master', 'A/2': 'A/1' });
+});

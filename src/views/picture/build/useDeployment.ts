@@ -11,5 +11,6 @@ export function useDeployment(): Deployment | null {
   useRun(({ summary }) => summary?.namedMasters);
   useRun(({ summary }) => summary?.riskyPromotions);
   useRun(({ summary }) => summary?.refusedRemovals);
+  useRun(({ summary }) => summary?.sourceLimits);
   return deploymentNow();
 }
