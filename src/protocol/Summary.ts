@@ -279,6 +279,8 @@ export interface ActiveCause {
    * report, or the other end of a cluster bus link.
    */
   readonly others?: readonly NodeIndex[];
+  /** The reported addresses that no node has. The explanation lists them after `others`. */
+  readonly unknownAddresses?: readonly string[];
   /** Present in cluster mode, in which the nodes accept different commands. */
   readonly isCluster?: true;
   /**

@@ -31,12 +31,15 @@ function viewOf(me: Sentinel, master: Master): SentinelView {
   const { world, server, state } = me;
   const known = master.sentinels.length + 1;
   const agreeing = master.sentinels.filter((peer) => has(peer, Flag.masterDown));
+  const given = getCurrentMasterAddress(master);
+  const address = nodeAt(world, given);
   const isSdown = has(master, Flag.sDown);
   return {
     node: server.process,
     isRunning: world.processes[server.process]?.state === 'running',
     name: master.name,
-    address: nodeAt(world, getCurrentMasterAddress(master)),
+    address,
+    ...(address < 0 && { unknownAddress: `${given.hostname}:${given.port}` }),
     master: nodeAt(world, master),
     silentSinceUs: silentSinceUs(me, master),
     isSdown,

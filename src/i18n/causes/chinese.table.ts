@@ -398,7 +398,7 @@ export const CHINESE_CAUSES: Words = {
     },
   },
   differentMasters: {
-    why: '它们为 {{name}} 报告了不同的主节点（{{others}}），因此询问不同哨兵的客户端会写入不同的服务器',
+    why: '它们为 {{name}} 报告了不同的主节点（{{others}}），因此询问不同哨兵的客户端会把写入发往不同的地址',
     advice: {
       do: '选定要保留数据的主节点，用 REPLICAOF 把其他服务器设为它的副本。在每个报告其他主节点的哨兵上执行 SENTINEL REMOVE {{name}}，再执行 SENTINEL MONITOR {{name}}，指定所选主节点的地址和 quorum。',
       loses: '只被其他主节点接受的写入随后会丢失，请先把它们复制出来。',

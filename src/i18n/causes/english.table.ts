@@ -417,7 +417,7 @@ export const ENGLISH_CAUSES = {
     },
   },
   differentMasters: {
-    why: 'they report different masters for {{name}} ({{others}}), so clients that ask different Sentinels write to different servers',
+    why: 'they report different masters for {{name}} ({{others}}), so clients that ask different Sentinels send their writes to different addresses',
     advice: {
       do: 'Choose the master whose data you want to keep, and make the other servers its replicas with REPLICAOF. On each Sentinel that reports another master, run SENTINEL REMOVE {{name}}, and then SENTINEL MONITOR {{name}} with the address of the chosen master and the quorum.',
       loses: 'Writes that only the other masters accepted are then lost, so copy them first.',

@@ -55,6 +55,8 @@ export interface SentinelView {
   readonly name: string;
   /** The node whose address this Sentinel gives to clients, or -1 if no node has that address. */
   readonly address: NodeIndex;
+  /** That address as `host:port`. Present only if no node has it. */
+  readonly unknownAddress?: string;
   /**
    * The node that this Sentinel monitors as the master. Near the end of a failover, this is still
    * the old master, while `address` is already the promoted replica.

@@ -7,13 +7,24 @@ import { safeTimeoutMs } from '../../analysis/headline/safeTimeoutMs.ts';
 import type { CauseFacts } from './describeCause.ts';
 
 export function factsOfCause(
-  { nodes, master, command, have, need, error, name, others = [], isCluster }: ActiveCause,
+  {
+    nodes,
+    master,
+    command,
+    have,
+    need,
+    error,
+    name,
+    others = [],
+    unknownAddresses = [],
+    isCluster,
+  }: ActiveCause,
   nameOf: (node: number) => string,
 ): CauseFacts {
   return {
     node: nameOf(nodes[0] ?? -1),
     master: nameOf(master),
-    others: others.map(nameOf),
+    others: [...others.map(nameOf), ...unknownAddresses],
     isCluster: isCluster === true,
     command,
     have,

@@ -154,6 +154,8 @@ export const OPINION_CHECKS: Checks<CardClaim> = {
     unless(!claim.now.currentMasters(0).includes(claim.named), 'no Sentinel has a newer master'),
   'cards.namesNone': ({ now, node }) =>
     unless((now.sentinel(node)?.named ?? -1) < 0, 'it names a master'),
+  'cards.monitorsUnknown': seesMaster('s_down', false),
+  'cards.unknownDown': seesMaster('s_down'),
   'cards.seesUp': seesMaster('s_down', false),
   'cards.odown': seesMaster('o_down'),
   'cards.sdown': (claim) =>

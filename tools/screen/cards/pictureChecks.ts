@@ -175,7 +175,11 @@ export const PICTURE_CHECKS: Checks<PictureClaim> = {
   'cards.agreed': (claim) =>
     differs(claim.params['name'], namedBySentinels(claim), 'the named master'),
   'cards.disputed': (claim) => unless(namedBySentinels(claim).length > 1, 'they agree'),
-  'cards.noneNamed': (claim) => differs('', namedBySentinels(claim), 'the named master'),
+  'cards.noneNamed': ({ now }) =>
+    unless(
+      now.sentinelReports().every(({ named }) => named < 0),
+      'a Sentinel names a node',
+    ),
   'cards.noAutomaticFailover': ({ now }) => unless(votersOf(now).length === 0, 'there is one'),
   'cards.servers': ({ now, params }) => differs(params['count'], now.all.length, 'their number'),
   'cards.side_majority': hasMajority(true),

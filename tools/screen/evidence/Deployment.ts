@@ -123,7 +123,8 @@ export class Deployment extends Servers {
     const saved = this.namedBy(this.sentinels, shard);
     const announced = this.announcedMasters(shard);
     const isUndone = announced.length > 0 && !saved.some((node) => this.wasMaster(node));
-    if (saved.length > 0) return isUndone ? announced : saved;
+    // An address that no node has does not replace a master.
+    if (saved.some((node) => node >= 0)) return isUndone ? announced : saved;
     const masters = this.serversOf(shard).filter((node) => this.wasMaster(node));
     const isAnyRunning = masters.some((node) => this.isRunning(node));
     return masters.filter((node) => !isAnyRunning || !this.isDead(node));

@@ -173,7 +173,9 @@ export class Servers {
   /** The node that ROLE names as a replica's master, or -1. */
   masterOf(node: number): number {
     const [role, host, port] = itemsOf(this.ask(node, 'ROLE')).map(textOf);
-    return role === 'slave' ? this.nodeAt(host, port) : -1;
+    // A loopback address leads to the replica's own machine.
+    const ip = host === '127.0.0.1' ? this.world.hosts[this.hostOf(node)]?.ip : host;
+    return role === 'slave' ? this.nodeAt(ip, port) : -1;
   }
 
   isLinkUp(node: number): boolean {

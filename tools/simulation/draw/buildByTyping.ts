@@ -1,9 +1,11 @@
 /** Builds a deployment from empty servers as a tutorial does, and pauses after each typed line. */
 import { SLOT_COUNT } from '../../../src/base/slotCount.ts';
 import { SECOND_US } from '../../../src/base/timeUnits.ts';
+import { majorityOf } from '../../../src/engine/operations/monitoring.ts';
 import { operatorOf } from '../../../src/engine/operator/Operator.ts';
 import { slotSides } from '../../../src/engine/observers/openSlots.ts';
 import { slotOwners } from '../../../src/engine/topology/slotOwners.ts';
+import { masterName } from '../../../src/formats/setup/sentinelProcesses.ts';
 import { NO_WORKLOAD } from '../../../src/protocol/RunSetup.ts';
 import { below, chance, pick, type RandomSource } from '../RandomSource.ts';
 import { addressOf, idOf } from '../runOperator.ts';
@@ -12,6 +14,7 @@ import type { Recorder } from './Recorder.ts';
 
 /** All lines go to the page's own console, so that a reply can be given to the wrong command. */
 const CONSOLE = 0;
+const MASTER_NAME = masterName(0);
 /** A script's pace, and a person's. */
 const GAPS_US = [20_000, 300_000, 300_000, 1_500_000];
 /** This exceeds the time after which an unfinished startup becomes an outage. */
@@ -28,7 +31,7 @@ export function buildByTyping(run: Recorder): void {
   if (shape.mode !== 'cluster') run.give({ type: 'workload.set', workload: NO_WORKLOAD });
   run.wait(SECOND_US / 5 + below(random, 3 * SECOND_US));
   run.pause({});
-  if (shape.mode !== 'cluster') return attachReplicas(run, nodes);
+  if (shape.mode !== 'cluster') return buildWithoutCluster(run, nodes);
   // Tutorials use this address, which no simulated node has.
   if (chance(random, 30)) type(run, pick(random, nodes), 'CLUSTER MEET 127.0.0.1 7001');
   (chance(random, 35) ? createWithCli : createByHand)(run, shuffled(random, nodes));
@@ -49,15 +52,40 @@ function shuffled<T>(random: RandomSource, items: readonly T[]): readonly T[] {
   return items.flatMap(() => left.splice(below(random, left.length), 1));
 }
 
-function attachReplicas(run: Recorder, [master = 0, ...others]: readonly number[]): void {
-  for (const node of others) {
-    if (chance(run.random, 30)) type(run, node, 'REPLICAOF 127.0.0.1 7000');
-    type(run, node, `REPLICAOF ${hostAndPort(run, master)}`);
-    type(run, node, `ECHO ${node}`);
-  }
+/** The Sentinels may begin to monitor the master before it has its replicas. */
+function buildWithoutCluster(run: Recorder, [master = 0, ...others]: readonly number[]): void {
+  const { random } = run;
+  const sentinels = run.nodes.filter(({ role }) => role === 'sentinel').map(({ index }) => index);
+  const steps = [
+    ...others.map((node) => () => attachReplica(run, node, master)),
+    ...sentinels.map((node) => () => monitor(run, node, master, majorityOf(sentinels.length))),
+  ];
+  for (const step of chance(random, 50) ? steps : shuffled(random, steps)) step();
   run.give({ type: 'workload.set', workload: run.setup.workload });
   run.wait(GOSSIP_US);
   run.pause({});
+  if (sentinels.length === 0) return;
+  // A Sentinel discovers new replicas only every ten seconds.
+  run.wait(BREAK_US);
+  type(run, pick(random, sentinels), `SENTINEL CKQUORUM ${MASTER_NAME}`);
+}
+
+function attachReplica(run: Recorder, node: number, master: number): void {
+  if (chance(run.random, 30)) type(run, node, 'REPLICAOF 127.0.0.1 7000');
+  type(run, node, `REPLICAOF ${hostAndPort(run, master)}`);
+  type(run, node, `ECHO ${node}`);
+}
+
+function monitor(run: Recorder, sentinel: number, master: number, quorum: number): void {
+  const { requirepass } = run.setup.config;
+  const send = (words: string): void => type(run, sentinel, `SENTINEL ${words}`);
+  if (chance(run.random, 20)) {
+    send(`MONITOR ${MASTER_NAME} 127.0.0.1 6379 ${quorum}`);
+    send(`REMOVE ${MASTER_NAME}`);
+  }
+  send(`MONITOR ${MASTER_NAME} ${hostAndPort(run, master)} ${quorum}`);
+  if (requirepass !== undefined) send(`SET ${MASTER_NAME} auth-pass ${requirepass}`);
+  send(`SET ${MASTER_NAME} down-after-milliseconds ${run.shape.timeoutMs + 500}`);
 }
 
 function createWithCli(run: Recorder, nodes: readonly number[]): void {

@@ -53,6 +53,7 @@ export function drawSetup(random: RandomSource, shape: RunShape): RunSetup {
     server,
   );
   if (features.has('password')) setup = configureSentinels(setup, null);
+  if (features.has('typed')) setup = withIdleSentinels(setup);
   if (mode === 'sentinel' && chance(random, 40)) setup = withPriorities(random, setup);
   if (isMixed) setup = withOwnServers(random, setup);
   if (sharesMachines) setup = onSharedMachines(random, setup, pick(random, [3, 4, 6]));
@@ -121,6 +122,11 @@ function drawNetwork(random: RandomSource): RunSetup['network'] {
     bandwidthBps: pick(random, [0, 0, 0, 0, 100_000_000]),
     clientLatencyUs: pick(random, [50, 250, 1000, 10_000]),
   };
+}
+
+function withIdleSentinels(setup: RunSetup): RunSetup {
+  const processes = setup.processes.map((one) => (holdsData(one) ? one : { ...one, config: {} }));
+  return { ...setup, processes };
 }
 
 function withPriorities(random: RandomSource, setup: RunSetup): RunSetup {

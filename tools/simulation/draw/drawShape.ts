@@ -58,7 +58,6 @@ const PRECONDITIONS: Readonly<Partial<Record<Feature, RunFilter>>> = {
   hundreds: LARGE,
   typed: {
     ...SCOPES.headline,
-    modes: ['cluster', 'replication'],
     without: [...(SCOPES.headline.without ?? []), 'operations', 'supervised'],
   },
 };

@@ -37,9 +37,10 @@ export function disagreementCauses(
     );
     if (!isDivided) return [];
     const nodes = views.map(({ node }) => node);
-    const others = [...new Set(views.map(({ address }) => address))];
+    const others = [...new Set(views.map(({ address }) => address))].filter((node) => node >= 0);
+    const unknownAddresses = [...new Set(views.flatMap((view) => view.unknownAddress ?? []))];
     const command = monitorCommand(world, monitored.get(name));
-    return [activeCause('differentMasters', nodes, { name, others, ...command })];
+    return [activeCause('differentMasters', nodes, { name, others, unknownAddresses, ...command })];
   });
 }
 

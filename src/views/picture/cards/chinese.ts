@@ -131,6 +131,8 @@ export const chinese: Translated<typeof english> = {
   names: '{{group}} 的主节点：{{name}} | 主节点：{{name}} | {{name}}',
   namesOutdated: '主节点：{{name}}（已过时） | 主节点：{{name}} | {{name}}',
   namesNone: '不知道任何主节点 | 无主节点',
+  monitorsUnknown: '监控的地址不属于任何节点 | 未知地址',
+  unknownDown: '已将未知地址标记为下线 | 地址：下线',
   seesUp: '认为 {{name}} 在线 | {{name}}：在线',
   sdown:
     '{{name}} 主观下线（SDOWN），{{have}} 个同意，需 {{need}} 个 | {{name}} 主观下线（SDOWN） | {{name}}：SDOWN | SDOWN',

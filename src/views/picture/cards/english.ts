@@ -155,6 +155,8 @@ export const english = {
   names: 'Master of {{group}}: {{name}} | Master: {{name}} | {{name}}',
   namesOutdated: 'Master: {{name}} (outdated) | Master: {{name}} | {{name}}',
   namesNone: 'Knows no master | No master',
+  monitorsUnknown: 'Monitors an address that no node has | Unknown address',
+  unknownDown: 'Marked an unknown address as down | Address: down',
   seesUp: 'Sees {{name}} as up | {{name}}: up',
   sdown:
     'Sees {{name}} as down (SDOWN), with {{have}} agreeing ({{need}} needed) | Sees {{name}} as down (SDOWN) | {{name}}: SDOWN | SDOWN',

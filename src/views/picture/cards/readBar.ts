@@ -107,14 +107,13 @@ function readNamed(moment: Moment): MasterBar {
     ({ master }) => moment.shardOf(master) === summary.lastWrites?.shard,
   );
   const group = (followed ?? mostUrgentView(sentinels, sentinels[0]?.node ?? -1))?.name;
-  const [master, other] = new Set(
-    sentinels.flatMap(({ name, address }) => (name === group && address >= 0 ? address : [])),
-  );
+  const named = new Set(sentinels.flatMap(({ name, address }) => (name === group ? address : [])));
+  const master = [...named].find((node) => node >= 0);
   const isStarting = summary.nodes.filter(isSentinel).every(({ membership }) => membership);
   const verdict =
     master === undefined
       ? say('cards.noneNamed', isStarting ? 'quiet' : 'warning')
-      : other === undefined
+      : named.size === 1
         ? say('cards.agreed', 'plain', { group, name: moment.nameOf(master) })
         : say('cards.disputed', 'warning', { group });
   return { kind: 'master', verdict, successor: -1 };

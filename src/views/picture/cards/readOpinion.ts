@@ -66,6 +66,8 @@ export function sentinelOpinion(moment: Moment, view: SentinelView): CardLine {
   if (view.step === 'reconf_slaves' || view.step === 'update_config')
     return news(say('cards.repoints', 'vote', promoted));
   if (view.promoted >= 0) return news(say('cards.promotes', 'vote', promoted));
+  if (view.master < 0)
+    return news(say(view.isSdown ? 'cards.unknownDown' : 'cards.monitorsUnknown', 'warning'));
   if (view.isOdown) return news(say('cards.odown', 'warning', { name }));
   if (view.isSdown)
     return news(say('cards.sdown', 'warning', { name, have: view.agreed, need: view.quorum }));

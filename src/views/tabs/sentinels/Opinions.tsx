@@ -32,7 +32,7 @@ export function Opinions({ views }: { readonly views: readonly SentinelView[] })
               </th>
               <td>
                 {t(`sentinels.${view.isOdown ? 'odown' : view.isSdown ? 'sdown' : 'notDown'}`, {
-                  name: nameOf(view.master),
+                  name: view.unknownAddress ?? nameOf(view.master),
                 })}
               </td>
               <td>
@@ -40,7 +40,7 @@ export function Opinions({ views }: { readonly views: readonly SentinelView[] })
                   ? '–'
                   : t('sentinels.inEpoch', { name: nameOf(view.votedFor), epoch: view.voteEpoch })}
               </td>
-              <td>{nameOf(view.address)}</td>
+              <td>{view.unknownAddress ?? nameOf(view.address)}</td>
               <td>{view.configEpoch}</td>
             </tr>
           ))}
