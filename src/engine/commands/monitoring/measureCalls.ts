@@ -10,6 +10,7 @@ import {
 import { kit } from '../../server/kit.ts';
 import { countRequest, currentMeter } from '../../server/statistics/measureLoad.ts';
 import { isSlow, noteSlowWork } from '../../server/statistics/slowWork.ts';
+import { typedName } from '../../server/table/typedName.ts';
 
 /** As in INFO commandstats, each command of a script or a transaction counts. */
 export function measureCall(call: Call, spec: CommandSpec, durationUs: number): void {
@@ -32,7 +33,7 @@ export function measureDuration(call: Call, spec: CommandSpec, durationUs: numbe
   const key = firstKey(call, spec) ?? '';
   const value = server.keyspace.databases[client.db]?.get(key)?.value;
   const elements = value === undefined || isString(value) ? 0 : value.size;
-  const command = spec.name.replace('|', ' ').toUpperCase();
+  const command = typedName(spec.name);
   noteSlowWork(world, server, { kind: 'command', command, key, elements }, durationUs);
 }
 

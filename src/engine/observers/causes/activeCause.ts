@@ -2,6 +2,7 @@ import { CAUSE_ROWS } from '../../../protocol/causes/causes.table.ts';
 import type { ActiveCause } from '../../../protocol/Summary.ts';
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
 import type { World } from '../../kernel/World.ts';
+import { typedName } from '../../server/table/typedName.ts';
 
 type Details = Partial<Omit<ActiveCause, 'id' | 'stops' | 'nodes'>>;
 
@@ -35,11 +36,6 @@ export function mergedById(causes: readonly ActiveCause[]): readonly ActiveCause
     else first.nodes.push(...cause.nodes);
   }
   return [...merged.values()];
-}
-
-/** Formats a name from the command table, such as `client|kill`, as it is typed. */
-function typedName(name: string): string {
-  return name.replace('|', ' ').toUpperCase();
 }
 
 /**

@@ -25,6 +25,7 @@ import {
   SERVER_NAMES,
   type ServerName,
 } from '../../../protocol/servers/serverNames.ts';
+import { typedName } from '../../server/table/typedName.ts';
 
 /** Every simulated command and subcommand in upper case, sorted. */
 export function commandHelp(
@@ -35,7 +36,7 @@ export function commandHelp(
     .filter(({ isSimulated }) => isSimulated !== false)
     .map((spec) => {
       const { syntax, summary } = commandTextsOn(server, spec);
-      return { name: spec.name.replace('|', ' ').toUpperCase(), syntax, summary };
+      return { name: typedName(spec.name), syntax, summary };
     })
     .toSorted((a, b) => (a.name < b.name ? -1 : 1));
 }

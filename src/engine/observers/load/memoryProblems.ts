@@ -14,6 +14,7 @@ import { displayedKey, hashTagOf } from '../../server/statistics/hotspots.ts';
 import { listNodes, type Measured } from './Measured.ts';
 import { countSlots, findUnevenSlots } from './slotShares.ts';
 import { startupBytes } from '../../database/snapshot.ts';
+import { typedName } from '../../server/table/typedName.ts';
 
 /** A hash tag is crowded if its slot has at least this share and this number of a node's keys. */
 const CROWDED_SHARE = 0.5;
@@ -83,7 +84,7 @@ function describeBuffers(world: World, server: ServerState): ClientBuffers {
   const bytes = clientBytes(server);
   const client = [...server.clients.values()].find(({ outputBytes }) => outputBytes * 2 >= bytes);
   if (client === undefined) return { bytes, largest: null };
-  const command = client.lastCommand.replace('|', ' ').toUpperCase();
+  const command = typedName(client.lastCommand);
   return { bytes, largest: { id: client.id, address: clientAddress(world, client), command } };
 }
 

@@ -11,6 +11,7 @@ import { parseConfig } from '../config/configValue.ts';
 import type { ServerType } from '../profile.ts';
 import { newKeywordsOf } from '../table/newerCommandTexts.table.ts';
 import { tablesOf } from '../tables.ts';
+import { typedName } from '../table/typedName.ts';
 
 /** The errors with which a server rejects a command, option or directive that it does not know. */
 const NOT_KNOWN =
@@ -37,7 +38,7 @@ export function hintForRejection(
   const found = PROFILES.flatMap(({ name, index }) => {
     const spec = simulatedCommand({ kind: server.kind, profile: index }, argv);
     if (spec === undefined || spec.name === SENT_BY_LIBRARIES) return [];
-    const command = spec.name.replace('|', ' ').toUpperCase();
+    const command = typedName(spec.name);
     if (own === undefined) return [{ name, subject: command }];
     const known = newKeywordsOf(nameOf(server), spec.name);
     const keyword = newKeywordsOf(name, spec.name).find(

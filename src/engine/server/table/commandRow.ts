@@ -10,6 +10,7 @@ import { error } from '../resp/Reply.ts';
 import { commandFacts, firstFacts, type CommandFacts } from './commandFacts.ts';
 import { helpReply } from './helpReply.ts';
 import { movableKeys } from './movableKeys.ts';
+import { typedName } from './typedName.ts';
 
 /** Flags that COMMAND INFO does not print. */
 const HIDDEN_FLAGS: Readonly<Record<string, readonly CommandFlag[]>> = {
@@ -67,7 +68,7 @@ export function withFacts(
 
 /** The command table entry of a command that the real server has and the simulator lacks. */
 export function notSimulatedRow(name: string, { name: server, label }: ServerProfile): CommandSpec {
-  const typed = name.replace('|', ' ').toUpperCase();
+  const typed = typedName(name);
   const reply = error(`ERR ${typed} is a command of ${label} that Slotscope does not simulate`);
   const row = withFacts({ name, run: () => reply }, must(commandFacts(name, server), name));
   return { ...row, isSimulated: false };
