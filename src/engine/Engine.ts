@@ -4,6 +4,7 @@
  *
  * `engineApi.ts` implements it from `engine/index.ts`; the time travel tests use a minimal stub.
  */
+import type { MissingRename } from './setup/missingRenames.ts';
 import type { FlatState } from '../base/flatState.ts';
 import type { CopyArray } from '../base/stateCopy.ts';
 import type { Result } from '../base/Result.ts';
@@ -194,6 +195,7 @@ export interface Observers {
   /** The number of slots whose outages are attributed to a shard. */
   slotCountOf(world: EngineWorld, shard: number): number;
   sentinelViews(world: EngineWorld): RunSummary['sentinels'];
+  missingRenames(world: EngineWorld): readonly MissingRename[];
   countWrites(world: EngineWorld): LedgerSummary;
   earlierWrites(before: EngineWorld, after: EngineWorld): EarlierWrites;
   /** Counts the keys that no acknowledged write created, and that `after` has lost since `before`. */

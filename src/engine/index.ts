@@ -77,6 +77,7 @@ export { countLostKeys } from './observers/countLostKeys.ts';
 export { openSlots } from './observers/openSlots.ts';
 export { outcomeOf } from './observers/outcome.ts';
 export { serviceStatusOf, type ServiceStatus } from './observers/service.ts';
+export { missingRenames } from './setup/missingRenames.ts';
 export { sentinelViews } from './observers/sentinelViews.ts';
 export { clientSecond, summarize, summarizeRecovery } from './observers/summarize.ts';
 export { wasStep } from './observers/lastStep.ts';

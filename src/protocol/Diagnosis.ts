@@ -168,9 +168,11 @@ export type Remedy =
   | { readonly kind: 'unite'; readonly node: NodeIndex }
   /** Runs CLUSTER REPLICATE on these replicas, each with the ID of its current master. */
   | { readonly kind: 'reattach'; readonly nodes: readonly NodeIndex[] }
+  /** Tells the Sentinels the new names of these renamed commands, and completes their failover. */
+  | { readonly kind: 'renameCommands'; readonly commands: readonly string[] }
   /** Restores what an operator's command changed on these nodes. `line` is that command. */
   | { readonly kind: 'revert'; readonly line: string; readonly nodes: readonly NodeIndex[] }
-  /** Two remedies, one after the other. `RemedyResult.secondStep` has the time between them. */
+  /** Two remedies, one after the other. If they need a wait, `RemedyResult.secondStep` has it. */
   | { readonly kind: 'sequence'; readonly first: Remedy; readonly second: Remedy };
 
 /** The inputs of a remedy's second step, and the time from the first step to the second. */
@@ -240,6 +242,11 @@ export interface RemovedSafeguard {
   readonly protects: 'memory' | 'replication' | 'election' | 'persistence' | 'access';
 }
 
+export interface AssumedWrites {
+  readonly perSecond: number;
+  readonly bytes: number;
+}
+
 /** The figures outside `effect` describe the remedy's own simulation, whatever caused them. */
 export interface RemedyResult extends WhatIfOutcome {
   readonly remedy: Remedy;
@@ -252,6 +259,10 @@ export interface RemedyResult extends WhatIfOutcome {
   readonly partialRecovery?: { readonly unserved: number; readonly unservedByWaiting: number };
   /** Present if the remedy turns off a limit or a protection. Such a remedy is never recommended. */
   readonly removedSafeguard?: RemovedSafeguard;
+  /** Present if no real client's write was recorded, so that the test assumed these writes to each master. */
+  readonly assumedWrites?: AssumedWrites;
+  /** Present if the remedy frees what real clients had used up. The test omits their next connections. */
+  readonly mayRecur?: true;
   /**
    * Whether the remedy keeps all data: it destroys no write and no key, puts no write at risk, and
    * does not replace a master whose writes are at risk. A loss that waiting would also cause counts

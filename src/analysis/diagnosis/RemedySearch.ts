@@ -8,6 +8,7 @@ import { isRecommendable } from '../headline/predictions.ts';
 import type { Steps } from '../Sandbox.ts';
 import { withoutRejected } from './withoutRejected.ts';
 import { losesOnlyTheUnavoidable, withAvoidableLoss } from './effectOf.ts';
+import { withLongerTimeout } from './largeMigrations.ts';
 import { distinct, WAIT, type Proposal } from './Proposal.ts';
 import { rankTrials } from './rankTrials.ts';
 import {
@@ -66,6 +67,7 @@ export class RemedySearch {
     const scene = this.sceneAt(this.incident.at);
     const proposals = remediesOf(scene, findings);
     yield* this.tryEach(proposals);
+    yield* this.protectMigration(scene);
     if (!this.solution()) yield* this.tryEach(distinct(fallbacksOf(scene, findings), proposals));
     // If masters have diverged, a second step cannot save the writes of those that are demoted.
     const isFinal =
@@ -103,6 +105,16 @@ export class RemedySearch {
     const trial = yield* tryRemedy(this.incident, accepted, waited);
     const { result } = trial;
     return result.helps || refusal === '' ? trial : { ...trial, result: { ...result, refusal } };
+  }
+
+  /** If a remedy's MIGRATE caused a failover, tests it with longer node timeouts until one avoids that. */
+  private *protectMigration(scene: Scene): Steps<void> {
+    const blocked = rankTrials(this.trials).find((trial) => trial.blockingMigrationUs > 0);
+    if (blocked === undefined) return;
+    for (const proposal of withLongerTimeout(blocked.result, blocked.blockingMigrationUs, scene)) {
+      if (this.solution()?.blockingMigrationUs === 0) return;
+      yield* this.tryEach([proposal]);
+    }
   }
 
   /**

@@ -18,17 +18,17 @@ import { operatorChanges } from './operatorChanges.ts';
 import { RemedySearch } from './RemedySearch.ts';
 import { repairsOf } from './repairs.ts';
 import { sceneOf } from './Scene.ts';
-import { standInWorkload } from './standInWorkload.ts';
+import { assumedWritesOf, standInWorkload } from './standInWorkload.ts';
 import type { Sandbox, Steps } from '../Sandbox.ts';
 import { playRun, type WhatIfRun } from '../WhatIfRun.ts';
 import { tryClientFixes } from './tryClientFixes.ts';
-import type { Incident } from './tryRemedy.ts';
+import { serverSettings, type Incident } from './tryRemedy.ts';
 
 /**
  * An outage that ends within this time is treated as a normal failover and is not diagnosed
  * further.
  */
-const AHEAD_US = 15_000_000;
+export const AHEAD_US = 15_000_000;
 
 const NOTHING_KNOWN: Omit<Diagnosis, 'atUs' | 'situationKey'> = {
   symptom: null,
@@ -58,7 +58,8 @@ export function* diagnose(
   };
   const summary = now.summarize();
   const measure = measureImpact(run.setup, now, summary);
-  const refused = measure.unserved > 0 ? undefined : refusedProgram(engine, now.world);
+  const refused =
+    measure.unserved > 0 ? undefined : summary.causes.find(({ stops }) => stops === 'program');
   if (refused !== undefined)
     return report({
       ...known,
@@ -77,6 +78,10 @@ export function* diagnose(
     measure,
     symptom,
     maySkip: isLight && symptom?.kind !== 'flapping',
+    summary,
+    settings: serverSettings(start),
+    hasRealClients: run.setup.live !== undefined,
+    assumedWrites: start === now ? null : assumedWritesOf(summary),
   };
   if (symptom === null) return report({ ...known, ...(yield* diagnoseTransient(run, incident)) });
   report({ ...known, symptom });
@@ -159,10 +164,6 @@ function* diagnoseTransient({ setup }: WhatIfRun, incident: Incident): Steps<Par
   yield* search.tryEach(repairsOf(sceneOf(world, setup, engine.observers)));
   const passesAfterUs = waited?.result.servedAfterUs ?? -1;
   return { symptom, passesAfterUs, repairs: search.progress.trials, isComplete: true };
-}
-
-function refusedProgram({ observers }: Engine, world: EngineWorld): ActiveCause | undefined {
-  return observers.summarize(world, []).causes.find(({ stops }) => stops === 'program');
 }
 
 /**

@@ -4,6 +4,7 @@ import { dataBytesOf } from '../../formats/setup/trafficWorkload.ts';
 import { OBSERVATION_US } from '../../protocol/Diagnosis.ts';
 import type { ActiveCause, RunSummary } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
+import { raisedLimit } from './limits.ts';
 import { restart, runOn, setOn, type Proposal } from './Proposal.ts';
 import type { Scene } from './Scene.ts';
 
@@ -11,7 +12,7 @@ const MB = 1024 * 1024;
 
 export function limitRemedies(scene: Scene): readonly Proposal[] {
   const { causes } = scene.summary;
-  return [...memoryRemedies(scene), ...causes.flatMap(remediesFor)];
+  return [...memoryRemedies(scene), ...causes.flatMap((cause) => remediesFor(cause, scene))];
 }
 
 /** The nodes whose connections or client buffers are at a limit. */
@@ -22,10 +23,13 @@ export function listCrowdedNodes({ causes, load }: RunSummary): readonly NodeInd
   ].flatMap(({ nodes }) => nodes);
 }
 
-function remediesFor({ id, nodes, have, need }: ActiveCause): readonly Proposal[] {
+function remediesFor({ id, nodes, have, need }: ActiveCause, scene: Scene): readonly Proposal[] {
   switch (id) {
     case 'connectionLimit': {
-      const setting = { name: 'maxclients', value: String(need * 2) };
+      const setting = {
+        name: 'maxclients',
+        value: raisedLimit('maxclients', String(need * 2), scene),
+      };
       // A console could not connect to send CONFIG SET.
       return [
         { remedy: { kind: 'set', ...setting }, inputs: [{ type: 'setting.set', ...setting }] },

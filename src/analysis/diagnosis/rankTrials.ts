@@ -10,6 +10,8 @@ import type { Trial } from './tryRemedy.ts';
  */
 const EFFORT_S: Readonly<Record<Exclude<Remedy['kind'], 'sequence'>, number>> = {
   wait: -3,
+  // A promotion by hand is as quick, but leaves the Sentinels unable to reconfigure any server.
+  renameCommands: -2,
   restart: 0,
   restartAs: 0,
   set: 0,
@@ -33,6 +35,8 @@ const STOPGAP = 'cluster-require-full-coverage';
 const STOPGAP_S = 5;
 /** The cost of each replica that a remedy leaves without a link to its running master. */
 const DETACHED_S = 15;
+/** The cost of a failover that a remedy causes by migrating a large key. */
+const FAILOVER_S = 15;
 
 function effortOf(remedy: Remedy): number {
   if (remedy.kind === 'sequence') return effortOf(remedy.first) + effortOf(remedy.second);
@@ -40,8 +44,9 @@ function effortOf(remedy: Remedy): number {
 }
 
 /** The criteria by which remedies are compared, most important first. Lower values are better. */
-function criteriaOf({ result, detached }: Trial): readonly number[] {
+function criteriaOf({ result, detached, blockingMigrationUs }: Trial): readonly number[] {
   const { helps, keepsData, newlyLost, keysLost, atRisk, servedAfterUs, remedy } = result;
+  const sideEffectsS = detached * DETACHED_S + (blockingMigrationUs > 0 ? FAILOVER_S : 0);
   const destroyed = Math.max(newlyLost, keysLost);
   return [
     Number(!helps),
@@ -51,7 +56,7 @@ function criteriaOf({ result, detached }: Trial): readonly number[] {
     destroyed + atRisk,
     destroyed,
     // Fractions of a second depend on the timing of the clients' retries, and not on the remedy.
-    Math.floor(servedAfterUs / SECOND_US) + effortOf(remedy) + detached * DETACHED_S,
+    Math.floor(servedAfterUs / SECOND_US) + effortOf(remedy) + sideEffectsS,
   ];
 }
 

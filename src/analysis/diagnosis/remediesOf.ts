@@ -2,11 +2,13 @@
  * Lists the remedies that an operator could try now, the likeliest first. What-if simulations then
  * show which ones help.
  */
-import type { Cause, CauseFactor, Symptom, TimeoutSetting } from '../../protocol/Diagnosis.ts';
+import type { Cause, CauseFactor, Symptom } from '../../protocol/Diagnosis.ts';
 import { withoutFixedAddress } from '../../protocol/RunSetup.ts';
 import type { WorldInput, SettingInput } from '../../protocol/WorldInput.ts';
 import { clusterRemedies, reattachInCluster } from './clusterRemedies.ts';
 import { configSet, ALL_PERMISSIONS, consoleCommand, USER } from './consoleCommands.ts';
+import { lowersLimit, raisedLimit, replaceValue } from './limits.ts';
+import { longerTimeouts } from './longerTimeouts.ts';
 import { distinct, FEW, restart, runOn, setEverywhere, WAIT, type Proposal } from './Proposal.ts';
 import { repairsOf, undoAll } from './repairs.ts';
 import { reattachReplicas, replicationRemedies } from './replicationRemedies.ts';
@@ -82,11 +84,11 @@ function remediesFor(
     case 'version':
       return versionRemedies(scene);
     case 'unlike':
-      return [alignDirectives(element.names, scene)];
+      return alignDirectives(element.names, scene);
     case 'setting':
       if (element.name.startsWith(USER))
         return runOn(scene.servers, configSet(element.name, ALL_PERMISSIONS));
-      return [setEverywhere(element.name, settingInstead(element.name, scene), scene)];
+      return replaceValue(element.name, element.value, settingInstead(element.name, scene), scene);
     case 'unset':
       return [setEverywhere(element.name, element.value, scene)];
     case 'fixedAddress': {
@@ -122,38 +124,18 @@ function restoreInitial(change: SettingInput, scene: Scene): readonly Proposal[]
   const { name } = change;
   const { setup, observers, sentinels } = scene;
   const option = name === 'quorum' ? String((sentinels.length >> 1) + 1) : SENTINEL_DEFAULTS[name];
-  const value = settingOf(setup, name) ?? option ?? observers.initialOf(name, setup.server);
-  if (value === null || value === change.value) return [];
+  const initial = settingOf(setup, name) ?? option ?? observers.initialOf(name, setup.server);
+  if (initial === null || initial === change.value) return [];
+  const value = raisedLimit(name, initial, scene);
   return [{ remedy: { kind: 'set', name, value }, inputs: [{ ...change, value }] }];
 }
 
-/** Proposes copying to all servers the directives that only some servers have. */
-function alignDirectives(names: readonly string[], { setup, servers }: Scene): Proposal {
+/** Proposes copying to all servers the directives that only some servers have, except lower limits. */
+function alignDirectives(unlike: readonly string[], scene: Scene): readonly Proposal[] {
+  const { setup, servers } = scene;
   const values = directivesOf(setup);
+  const names = unlike.filter((name) => !lowersLimit(name, values.get(name) ?? '', scene));
   const lines = names.map((name) => configSet(name, values.get(name) ?? ''));
   const inputs = servers.flatMap((node) => lines.map((line) => consoleCommand(node, line)));
-  return { remedy: { kind: 'alike', names }, inputs };
-}
-
-/**
- * Commonly used values for the failure detection timeout. Only values above twice the nodes'
- * response time are tried as remedies. Shorter ones are tried first, because they give a faster
- * failover.
- */
-const TIMEOUTS_MS = [1_000, 2_000, 5_000, 15_000, 60_000];
-
-function longerTimeouts(
-  { setting, answerMs }: { readonly setting: TimeoutSetting; readonly answerMs: number },
-  scene: Scene,
-): readonly Proposal[] {
-  const values = TIMEOUTS_MS.filter((ms) => ms > answerMs * 2).slice(0, 3);
-  if (setting === 'cluster-node-timeout')
-    return values.map((ms) => setEverywhere(setting, String(ms), scene));
-  const names = [...new Set(scene.summary.sentinels.map(({ name }) => name))];
-  return values.map((ms) => ({
-    remedy: { kind: 'set', name: setting, value: String(ms) },
-    inputs: scene.sentinels.flatMap((node) =>
-      names.map((name) => consoleCommand(node, `SENTINEL SET ${name} ${setting} ${ms}`)),
-    ),
-  }));
+  return names.length === 0 ? [] : [{ remedy: { kind: 'alike', names }, inputs }];
 }

@@ -4,6 +4,7 @@
  */
 import type { RemovedSafeguard } from '../../protocol/Diagnosis.ts';
 import type { Proposal } from './Proposal.ts';
+import { allInputsOf } from './allInputsOf.ts';
 
 type Settings = ReadonlyMap<string, string>;
 type Row = readonly [name: string, protects: RemovedSafeguard['protects'], off: RegExp];
@@ -26,7 +27,7 @@ const SAFEGUARDS: readonly Row[] = [
 
 /** @param servers the settings of each server that runs both before and after the remedy */
 export function findRemovedSafeguard(
-  { inputs, secondStep }: Proposal,
+  proposal: Proposal,
   servers: readonly { readonly before: Settings; readonly after: Settings }[],
 ): RemovedSafeguard | null {
   const row = SAFEGUARDS.find(([name, , off]) => {
@@ -36,7 +37,7 @@ export function findRemovedSafeguard(
     return servers.some(({ before, after }) => !isOff(before) && isOff(after));
   });
   if (row !== undefined) return { name: row[0], protects: row[1] };
-  const grantsAll = [...inputs, ...(secondStep?.inputs ?? [])].some(
+  const grantsAll = allInputsOf(proposal).some(
     (input) => 'argv' in input && GRANT.test(input.argv.join(' ')),
   );
   return grantsAll ? { name: 'ACL', protects: 'access' } : null;

@@ -20,6 +20,7 @@ export function replicationRemedies(scene: Scene, symptom: Symptom): readonly Pr
   return [
     ...(symptom.kind === 'abandoned' ? [promote(symptom.node, scene)] : []),
     ...(views.length === 0 ? [] : runOn(barred, 'CONFIG SET replica-priority 100')),
+    ...renameCommands(scene),
     ...sentinelFailover(scene),
     ...reattachReplicas(scene),
     ...candidates.slice(0, PROMOTIONS).map((node) => promote(node, scene)),
@@ -95,6 +96,38 @@ function sentinelFailover({ views, masters }: Scene): readonly Proposal[] {
     views.find(({ address }) => !masters.includes(address)) ??
     views[0];
   return view ? runOn([view.node], `SENTINEL FAILOVER ${quoteArgument(view.name)}`) : [];
+}
+
+/**
+ * Proposes telling the Sentinels the new names of the commands that their failover needs. The failed
+ * attempt would be repeated only after twice the failover-timeout, so the remedy also completes it.
+ */
+function renameCommands(scene: Scene): readonly Proposal[] {
+  const { views, observers, world, sentinels } = scene;
+  const down = views.filter(({ isSdown }) => isSdown);
+  const missing = observers
+    .missingRenames(world)
+    .filter(({ sentinel, name }) => sentinels.includes(sentinel) && name === down[0]?.name);
+  const [first] = missing;
+  if (first === undefined) return [];
+  const name = quoteArgument(first.name);
+  const inputs = missing.map(({ sentinel, command, newName }) =>
+    consoleCommand(
+      sentinel,
+      `SENTINEL SET ${name} rename-command ${command} ${quoteArgument(newName)}`,
+    ),
+  );
+  const own = down.filter((view) => view.name === first.name);
+  const idle = own.find(({ step }) => step === 'none');
+  // A Sentinel rejects SENTINEL FAILOVER while it waits for the replica that it has chosen.
+  const completion = idle
+    ? [consoleCommand(idle.node, `SENTINEL FAILOVER ${name}`)]
+    : own
+        .filter(({ promoted }) => promoted >= 0)
+        .slice(0, 1)
+        .map(({ promoted }) => consoleCommand(promoted, PROMOTE_REPLICA.join(' ')));
+  const commands = [...new Set(missing.map(({ command }) => command))];
+  return [{ remedy: { kind: 'renameCommands', commands }, inputs: [...inputs, ...completion] }];
 }
 
 /** Proposes promoting a replica and making the other replicas of its master replicate from it. */

@@ -2,7 +2,8 @@
  * Real clients send nothing in a what-if simulation, so a full server would seem cured by any remedy
  * that frees a few bytes. Simulated clients therefore repeat the writes that the server has rejected.
  */
-import { KEY_OVERHEAD_BYTES } from '../../formats/setup/trafficWorkload.ts';
+import { KEY_OVERHEAD_BYTES, KEYS_MAX } from '../../formats/setup/trafficWorkload.ts';
+import type { AssumedWrites } from '../../protocol/Diagnosis.ts';
 import type { RejectedWrites } from '../../protocol/Load.ts';
 import { NO_WORKLOAD, type WorkloadSetup } from '../../protocol/RunSetup.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
@@ -14,7 +15,12 @@ const WRITES_PER_SECOND_MAX = 500;
 /** Above this rate, each what-if simulation would take several seconds. */
 const BYTES_PER_SECOND_MAX = 4 * 1024 * 1024;
 const VALUE_BYTES_MAX = 1024 * 1024;
-const KEYS_MAX = 10_000_000;
+
+/** Returns the writes that `standInWorkload` assumes, or null if it repeats recorded ones. */
+export function assumedWritesOf({ load }: RunSummary): AssumedWrites | null {
+  const isRecorded = load.nodes.some(({ isFull, rejectedWrites }) => isFull && rejectedWrites);
+  return isRecorded ? null : { perSecond: ASSUMED.perSecond, bytes: ASSUMED.bytes };
+}
 
 /** Returns null if no server is full, and `tooHeavy` if the writes cannot be repeated. */
 export function standInWorkload({ load, shards }: RunSummary): WorkloadSetup | 'tooHeavy' | null {

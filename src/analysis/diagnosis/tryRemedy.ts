@@ -1,13 +1,21 @@
 /** Applies a remedy, simulates the next 30 seconds, and checks whether the symptom ended. */
 import { SECOND_US } from '../../base/timeUnits.ts';
 import { holdsData } from '../../protocol/deployment.ts';
-import { OBSERVATION_US, type Symptom, type RemedyResult } from '../../protocol/Diagnosis.ts';
+import {
+  OBSERVATION_US,
+  type AssumedWrites,
+  type Symptom,
+  type RemedyResult,
+} from '../../protocol/Diagnosis.ts';
 import { nodesAtRisk } from '../../protocol/servers/nodesAtRisk.ts';
+import type { RunSummary } from '../../protocol/Summary.ts';
+import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { isHarmful } from '../headline/predictions.ts';
 import { isFullyServed } from '../outcome.ts';
 import { effectOf, type Measured } from './effectOf.ts';
 import { stateKeyOf } from '../IdleSkipper.ts';
 import { hasReplica } from '../measureImpact.ts';
+import { measureBlockingMigration } from './largeMigrations.ts';
 import { listCrowdedNodes } from './limitRemedies.ts';
 import type { Proposal } from './Proposal.ts';
 import { findRemovedSafeguard } from './removedSafeguard.ts';
@@ -16,6 +24,7 @@ import type { Steps } from '../Sandbox.ts';
 import { serviceOf } from '../serviceOf.ts';
 import type { Snapshot } from '../WhatIfRun.ts';
 import { watchFuture, type Present, type Observation } from '../watchFuture.ts';
+import { allInputsOf } from './allInputsOf.ts';
 
 /** The fraction of lost writes that a remedy must recover to count as helping. */
 const RECOVERED_FRACTION_MIN = 0.1;
@@ -33,7 +42,14 @@ export interface Incident extends Present {
   readonly symptom: Symptom | null;
   /** Whether the what-if simulations may use an `IdleSkipper`. */
   readonly maySkip: boolean;
+  /** The state at the start, with which every trial is compared. */
+  readonly summary: RunSummary;
+  readonly settings: ServerSettings;
+  readonly hasRealClients: boolean;
+  readonly assumedWrites: AssumedWrites | null;
 }
+
+type ServerSettings = ReadonlyMap<NodeIndex, ReadonlyMap<string, string>>;
 
 /** A tested remedy, with the facts that only the search needs. */
 export interface Trial {
@@ -43,6 +59,8 @@ export interface Trial {
   readonly detached: number;
   /** Number of slots that are not served at the end. */
   readonly unserved: number;
+  /** How long the remedy's MIGRATE blocked a master that was then replaced, in µs, or 0. */
+  readonly blockingMigrationUs: number;
   /** A fingerprint of the final state. */
   readonly stateKey: string;
   readonly eventCount: number;
@@ -54,7 +72,7 @@ export function* tryRemedy(
   proposal: Proposal,
   waited: Trial | null,
 ): Steps<Trial> {
-  const { at, maySkip } = incident;
+  const { at, maySkip, assumedWrites } = incident;
   const { engine } = at;
   const { remedy, inputs, secondStep } = proposal;
   const steps = secondStep === undefined ? {} : { secondStep };
@@ -72,36 +90,49 @@ export function* tryRemedy(
   const isHarmless = addsMaster !== true && !abandonsWrites && !isHarmful(effect);
   const { unserved } = serviceOf(engine, world);
   // A supervisor's restart can turn off a limit too, but waiting is not blamed for that.
-  const removedSafeguard = waited && findRemovedSafeguard(proposal, compareSettings(at, watched));
+  const removedSafeguard =
+    waited && findRemovedSafeguard(proposal, compareSettings(incident, watched));
+  const relieved = listRelievedNodes(incident, proposal);
   const result = {
     ...figures,
     ...steps,
     ...(figures.refusal === '' && creditPartialRecovery(incident, unserved, waited)),
     ...(removedSafeguard && { removedSafeguard }),
+    ...(assumedWrites && { assumedWrites }),
+    ...(incident.hasRealClients && relieved.length > 0 && { mayRecur: true as const }),
     remedy,
     effect,
     helps:
       figures.servedAfterUs >= 0 &&
       figures.refusal === '' &&
-      !failsByVersion(at, proposal, watched) &&
-      !staysCrowded(at, proposal, watched) &&
+      !failsByVersion(incident, proposal, watched) &&
+      !staysCrowded(incident, relieved, watched) &&
       isEnded(incident, watched, recovered, settledUs),
     keepsData: newlyLost + newlyAtRisk + keysLost === 0 && isHarmless,
   };
   const detached = detachedReplicas(engine.observers.serviceStatusOf(world)).length;
-  return { result, measured, detached, unserved, stateKey: stateKeyOf(engine, world), eventCount };
+  const blockingMigrationUs = waited === null ? 0 : measureBlockingMigration(at, watched);
+  const stateKey = stateKeyOf(engine, world);
+  return { result, measured, detached, unserved, blockingMigrationUs, stateKey, eventCount };
 }
 
-function compareSettings(at: Snapshot, { world }: Observation) {
-  const { observers } = at.engine;
-  const setups = observers.processSetups(at.world);
-  return [...setups.keys()]
+/** The directives of each running server. */
+export function serverSettings({
+  engine: { observers },
+  world,
+}: Pick<Snapshot, 'engine' | 'world'>): ServerSettings {
+  const setups = observers.processSetups(world);
+  const all = [...setups.keys()]
     .filter((node) => holdsData(setups[node]))
-    .map((node) => ({
-      before: configOf(node, { observers, world: at.world }),
-      after: configOf(node, { observers, world }),
-    }))
-    .filter(({ before, after }) => before.size > 0 && after.size > 0);
+    .map((node) => [node, configOf(node, { observers, world })] as const);
+  return new Map(all.filter(([, config]) => config.size > 0));
+}
+
+function compareSettings({ at, settings }: Incident, { world }: Observation) {
+  return [...serverSettings({ engine: at.engine, world })].flatMap(([node, after]) => {
+    const before = settings.get(node);
+    return before === undefined ? [] : { before, after };
+  });
 }
 
 function creditPartialRecovery(
@@ -114,16 +145,24 @@ function creditPartialRecovery(
   return isPartial ? { partialRecovery: { unserved, unservedByWaiting } } : {};
 }
 
-/** Whether the remedy changes a node whose connections or client buffers are still at a limit afterwards. */
-function staysCrowded(at: Snapshot, { inputs }: Proposal, { world }: Observation): boolean {
-  const { observers } = at.engine;
-  const changed = listCrowdedNodes(observers.summarize(at.world, [])).filter((node) =>
-    inputs.some(
+/** The nodes that the remedy changes, and whose connections or client buffers were at a limit. */
+function listRelievedNodes({ summary }: Incident, proposal: Proposal): readonly NodeIndex[] {
+  return listCrowdedNodes(summary).filter((node) =>
+    allInputsOf(proposal).some(
       (input) => input.type === 'setting.set' || ('node' in input && input.node === node),
     ),
   );
-  if (changed.length === 0) return false;
-  return listCrowdedNodes(observers.summarize(world, [])).some((node) => changed.includes(node));
+}
+
+/** Whether any of these nodes is still at its limit after the remedy. */
+function staysCrowded(
+  { at }: Incident,
+  nodes: readonly NodeIndex[],
+  { world }: Observation,
+): boolean {
+  if (nodes.length === 0) return false;
+  const summary = at.engine.observers.summarize(world, []);
+  return listCrowdedNodes(summary).some((node) => nodes.includes(node));
 }
 
 function measureFuture({ at, measure }: Incident, watched: Observation): Measured {
@@ -144,11 +183,15 @@ function measureFuture({ at, measure }: Incident, watched: Observation): Measure
 }
 
 /** Whether an emptied replica was promoted, or a node is still at risk after a change of server. */
-function failsByVersion(at: Snapshot, { remedy }: Proposal, { world }: Observation): boolean {
+function failsByVersion(
+  { at, summary }: Incident,
+  { remedy }: Proposal,
+  { world }: Observation,
+): boolean {
   const { observers } = at.engine;
-  const { versions } = observers.summarize(world, []);
+  const versions = observers.versionSummary(world);
   if (versions === undefined) return false;
-  const before = observers.summarize(at.world, []).versions?.promotedEmpty ?? [];
+  const before = summary.versions?.promotedEmpty ?? [];
   if (versions.promotedEmpty.some((node) => !before.includes(node))) return true;
   if (remedy.kind !== 'restartAs') return false;
   const { states } = observers.serviceStatusOf(world);
@@ -193,13 +236,12 @@ function addsRivalMaster(at: Snapshot, { events, world }: Observation): boolean 
   );
 }
 
-function isMonitored({ engine, world }: Snapshot): boolean {
-  const { slots, sentinels } = engine.observers.summarize(world, []);
+function isMonitored({ slots, sentinels }: RunSummary): boolean {
   return slots !== undefined || sentinels.length > 0;
 }
 
 function isEnded(
-  { at, measure, symptom }: Incident,
+  { at, measure, symptom, summary }: Incident,
   watched: Observation,
   recovered: number,
   settledUs: number,
@@ -215,7 +257,7 @@ function isEnded(
       return true;
     case 'unserved':
       // Clients do not leave a master that answers them, unless Cluster or Sentinel replaces it.
-      return measure.answer === '' || isMonitored(at) || !addsRivalMaster(at, watched);
+      return measure.answer === '' || isMonitored(summary) || !addsRivalMaster(at, watched);
     case 'restless':
       return isAbsent('role.master');
     case 'flapping':

@@ -79,7 +79,7 @@ function groupByValue(all: readonly NodeValues[], name: string): readonly Settin
 }
 
 /** The directives with which a stopped node would start. */
-function fileOf(world: World, node: number): Directives {
+export function fileOf(world: World, node: number): Directives {
   const process = world.processes[node] as Process;
   const { detectionTimeoutMs } = world;
   return {

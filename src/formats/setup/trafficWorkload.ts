@@ -10,7 +10,7 @@ const USUAL = DEFAULT_SETUP.workload;
 const VALUE_BYTES = 1_000;
 /** The approximate memory of a key's name, object header and hash table entries. */
 export const KEY_OVERHEAD_BYTES = 100;
-const KEYS_MAX = 10_000_000;
+export const KEYS_MAX = 10_000_000;
 
 /**
  * Returns running traffic with the workload's rate, keys and client library. The default data set

@@ -104,6 +104,7 @@ export const chinese: Translated<typeof english> = {
   askForAddress: '让客户端自动发现当前主节点',
   unite: '让 {{node}} 成为唯一的主节点',
   reattach: '在 {{nodes}} 上执行 CLUSTER REPLICATE',
+  renameCommands: '在哨兵上为 {{commands}} 设置 rename-command，并完成故障转移',
   revert: '撤销 {{nodes}} 上的 {{line}}',
   sequence: '{{first}}，然后{{second}}',
   commandOn: '{{node}}：{{line}}',
@@ -118,6 +119,13 @@ export const chinese: Translated<typeof english> = {
   unguarded_persistence: '关闭 {{name}} 后，一旦宕机，未能保存的写入就会丢失。',
   unguarded_access: '这会取消一项访问限制（{{name}}）。',
   needsMemory: '每台机器都需要有这么多空闲内存；如果数据继续增长，新的上限也会被用满。',
+  restoreTimeout:
+    '较长的超时可以避免在 MIGRATE 阻塞主节点期间发生故障转移。完成后请恢复原值，因为它会推迟每一次故障转移。',
+  mayRecur: '验证不包含真实客户端的重连和新建连接。如果它们这样做，问题可能再次出现。',
+  assumedWrites:
+    '没有记录到被拒绝的写入，因此验证时假设每个主节点每秒收到 {{perSecond}} 次写入，每次 {{bytes}} 字节。',
+  briefAssumed: '{{effect}}（假设每秒 {{perSecond}} 次写入）',
+  briefMayRecur: '{{effect}}（未验证新建连接）',
   only_unguarded: '能保住数据的措施都会取消一项保护，因此不推荐其中任何一项。',
   only_partial: '验证过的措施都不能让所有键恢复服务。',
   only_lossy: '无论采用哪项补救措施，都有数据丢失或面临丢失风险，因此不推荐其中任何一项。',

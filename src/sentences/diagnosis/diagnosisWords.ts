@@ -133,12 +133,13 @@ function shownValue(name: string, value: string): string {
   return value !== '' && isSecretDirective(name) ? REDACTED : value;
 }
 
-/** Returns a command as it is typed in redis-cli, without its passwords. */
+/** Returns a command as it is typed in redis-cli, without its passwords and secret command names. */
 function shownCommand(argv: readonly string[]): string {
   const isSecret = (word: string, at: number): boolean =>
     word !== '' &&
     at > 1 &&
-    /^(?:requirepass|(?:master|primary)auth|auth-pass)$/i.test(argv[at - 1] ?? '');
+    (/^(?:requirepass|(?:master|primary)auth|auth-pass)$/i.test(argv[at - 1] ?? '') ||
+      /^rename-command$/i.test(argv[at - 2] ?? ''));
   const words = argv.map((word, at) => (isSecret(word, at) ? REDACTED : quoteArgument(word)));
   return /^(?:config|sentinel) set /i.test(words.join(' '))
     ? words.join(' ')
@@ -250,6 +251,8 @@ function nameRemedy(remedy: Remedy, nameOf: NameOf, t: T): string {
       });
     case 'alike':
       return t('diagnosis.alike', { names: remedy.names });
+    case 'renameCommands':
+      return t('diagnosis.renameCommands', { commands: remedy.commands });
     case 'promote':
     case 'unite':
       return t(`diagnosis.${remedy.kind}`, { node: nameOf(remedy.node) });

@@ -5,8 +5,9 @@ import { formatInteger } from '../../charts/formatQuantity.ts';
 import { formatClock, formatDuration } from '../../charts/time/formatTime.ts';
 import type { T } from '../../i18n/translate.ts';
 import { STALL_US } from '../../protocol/Availability.ts';
-import type { RemedyResult } from '../../protocol/Diagnosis.ts';
+import type { Remedy, RemedyResult } from '../../protocol/Diagnosis.ts';
 import { joinSentences } from '../joinSentences.ts';
+import { allInputsOf } from '../../analysis/diagnosis/allInputsOf.ts';
 
 /** Describes the effect of a remedy on service and on data, in whole sentences. */
 export function describeOutcome(trial: RemedyResult, t: T): string {
@@ -15,18 +16,29 @@ export function describeOutcome(trial: RemedyResult, t: T): string {
     describeService(trial, t),
     ...(data.length > 0 ? data : [t('diagnosis.keeps')]),
     describeRisk(trial, t),
+    trial.assumedWrites ? t('diagnosis.assumedWrites', { ...trial.assumedWrites }) : '',
+    trial.mayRecur ? t('diagnosis.mayRecur') : '',
   ];
   return joinSentences(sentences);
 }
 
 /** Describes a risk that 30 s of simulation cannot show, or returns an empty string. */
-function describeRisk({ inputs, secondStep, removedSafeguard }: RemedyResult, t: T): string {
+function describeRisk(trial: RemedyResult, t: T): string {
+  const { remedy, removedSafeguard } = trial;
   if (removedSafeguard !== undefined)
     return t(`diagnosis.unguarded_${removedSafeguard.protects}`, { name: removedSafeguard.name });
-  const setsLimit = [...inputs, ...(secondStep?.inputs ?? [])].some(
+  if (raisesTimeoutForFix(remedy)) return t('diagnosis.restoreTimeout');
+  const setsLimit = allInputsOf(trial).some(
     (input) => 'argv' in input && input.argv[2] === 'maxmemory',
   );
   return setsLimit ? t('diagnosis.needsMemory') : '';
+}
+
+function raisesTimeoutForFix(remedy: Remedy): boolean {
+  if (remedy.kind !== 'sequence') return false;
+  const { first, second } = remedy;
+  const isFix = second.kind === 'command' && second.line.includes('--cluster fix');
+  return isFix && first.kind === 'set' && first.name === 'cluster-node-timeout';
 }
 
 function percentOfSlots(slots: number): number {
@@ -109,9 +121,19 @@ export function describeBriefly(trial: RemedyResult, t: T): string {
   if (waitedUs !== null && servedAfterUs < 0) return t('diagnosis.briefUseless');
   if (waitedUs !== null && downtimeUs <= -STALL_US)
     return servedAfterUs === 0
-      ? t('diagnosis.briefAtOnce')
-      : t('diagnosis.briefRestores', { length: formatDuration(servedAfterUs) });
+      ? withCondition(t('diagnosis.briefAtOnce'), trial, t)
+      : withCondition(
+          t('diagnosis.briefRestores', { length: formatDuration(servedAfterUs) }),
+          trial,
+          t,
+        );
   return t(trial.lost > 0 ? 'diagnosis.briefNoMore' : 'diagnosis.briefKeeps');
+}
+
+/** Adds what the test assumed about real clients to a promise of recovery. */
+function withCondition(effect: string, { assumedWrites, mayRecur }: RemedyResult, t: T): string {
+  if (mayRecur) return t('diagnosis.briefMayRecur', { effect });
+  return assumedWrites ? t('diagnosis.briefAssumed', { effect, ...assumedWrites }) : effect;
 }
 
 /**

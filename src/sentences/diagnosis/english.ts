@@ -111,6 +111,7 @@ export const english = {
   askForAddress: 'Make clients discover the current master',
   unite: 'Make {{node}} the only master',
   reattach: 'Run CLUSTER REPLICATE on {{nodes}}',
+  renameCommands: 'Set rename-command for {{commands}} on the Sentinels, and complete the failover',
   revert: 'Undo {{line}} on {{nodes}}',
   sequence: '{{first}}, then {{second}}',
   commandOn: '{{node}}: {{line}}',
@@ -128,6 +129,14 @@ export const english = {
   unguarded_access: 'This removes an access restriction ({{name}}).',
   needsMemory:
     'Each machine needs that much free memory, and the new limit is reached too if the data keeps growing.',
+  restoreTimeout:
+    'The longer timeout prevents a failover while MIGRATE blocks a master. Restore it afterwards, because it delays every failover.',
+  mayRecur:
+    'The test does not include real clients that reconnect or open more connections. If they do, the problem can return.',
+  assumedWrites:
+    'No rejected write was recorded, so the test assumes {{perSecond}} writes a second of {{bytes}} bytes to each master.',
+  briefAssumed: '{{effect}} (assuming {{perSecond}} writes/s)',
+  briefMayRecur: '{{effect}} (not tested with new connections)',
   only_unguarded: 'Every remedy that keeps the data removes a safeguard, so none is recommended.',
   only_partial: 'No tested remedy restores service for all keys.',
   only_lossy:

@@ -30,6 +30,7 @@ test('a full master gets more memory, which lasts at the rate of its writes, and
     isRecommended: false,
     cost: expect.stringContaining('until the operating system kills the process'),
   });
+  expect(explained.text).not.toContain('the test assumes');
   const [, limit] = /^Set maxmemory to (\d+mb)$/.exec(recommendedIn(explained)?.title ?? '') ?? [];
   expect(bench.cli(0, `CONFIG SET maxmemory ${limit}`)).toBe('+OK\r\n');
   expect(write(bench, 3_000, (at) => `b${at}`, 3_000)).toBe(0);
@@ -49,6 +50,9 @@ test.each(['allkeys-lru', 'noeviction'])(
     expect(explained.state).toMatch(/the output buffer of 127\.0\.0\.1:50001 \(MONITOR\)/);
     expect(explained.text).not.toMatch(/policy that evicts|maxmemory is 4mb/);
     const [, line = ''] = /^Run (.+) on A$/.exec(recommendedIn(explained)?.title ?? '') ?? [];
+    expect(recommendedIn(explained)?.cost).toContain(
+      'does not include real clients that reconnect',
+    );
     expect(bench.cli(0, line)).toBe(':1\r\n');
     expect(write(bench, 100, () => 'scratch', 20_000)).toBe(0);
   },
@@ -63,6 +67,30 @@ test('a master without free connections gets a higher limit, and no failover', a
   expect(explained.text).toContain('A refuses new connections: it has reached maxclients (20)');
   expect(recommendedIn(explained)?.title).toBe('Set maxclients to 40');
   expect(titlesOf(explained).join()).not.toMatch(/FAILOVER|Promote/);
+});
+
+test('the higher limit of a stopped replica is not lowered', async () => {
+  const bench = new IncidentBench({ replicas: 1, config: { maxclients: '20' } });
+  for (const line of ['CONFIG SET maxclients 500', 'CONFIG REWRITE']) bench.cli(1, line);
+  bench.give({ type: 'node.kill', node: 1 });
+  bench.skip(100);
+  for (let count = 0; count < 25; count++) bench.connect(0);
+
+  const explained = await bench.skip(2_000).explain();
+
+  expect(recommendedIn(explained)).toMatchObject({
+    title: 'Set maxclients to 500',
+    cost: expect.stringContaining('open more connections'),
+  });
+});
+
+test('without a rejected write, the remedy for a full master states the writes that it assumes', async () => {
+  const bench = new IncidentBench({ config: { maxmemory: '2mb' } });
+  bench.cli(0, 'SETRANGE big 3000000 x');
+
+  const explained = await bench.skip(2_000).explain();
+
+  expect(recommendedIn(explained)?.cost).toContain('assumes 100 writes a second of 100 bytes');
 });
 
 test('the healthy shards of a cluster that requires full coverage are credited', async () => {
@@ -98,6 +126,24 @@ test('a command that the Sentinels know under its new name stops no failover', (
   bench.give({ type: 'node.kill', node: 0 });
 
   expect(bench.skip(8_000).cli(1, 'ROLE')).toContain('master');
+});
+
+test.each([
+  [3, 'SENTINEL FAILOVER mymaster'],
+  [1, 'A/1: REPLICAOF NO ONE'],
+])('%i Sentinels are told the new name of CONFIG, which stays secret', async (count, last) => {
+  const sentinels = { count, quorum: (count + 1) / 2, downAfterMs: 1_000 };
+  const config = { 'rename-command CONFIG': 'hidden' };
+  const bench = new IncidentBench({ ...WITH_SENTINELS, sentinels, replicas: 1, config });
+  bench.give({ type: 'node.kill', node: 0 });
+
+  const explained = await bench.skip(5_000).explain();
+
+  const { commands = [] } = recommendedIn(explained) ?? {};
+  expect(commands).toHaveLength(count + 1);
+  expect(commands[0]).toBe('S1: SENTINEL SET mymaster rename-command CONFIG ***');
+  expect(commands.at(-1)).toContain(last);
+  expect(explained.text).not.toContain('hidden');
 });
 
 test('a pending connection is named after its partition has healed', async () => {

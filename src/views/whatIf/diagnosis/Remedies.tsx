@@ -14,6 +14,7 @@ import { describeBriefly, describeOutcome } from '../../../sentences/diagnosis/e
 import { RemedyButton, TestedAt } from '../RemedyButton.tsx';
 import { TriedNote } from '../WhatIfColumn.tsx';
 import { WhatIfRows, type WhatIfRow } from '../WhatIfRows.tsx';
+import { allInputsOf } from '../../../analysis/diagnosis/allInputsOf.ts';
 
 /**
  * Lists the remedies that were tried in what-if simulations: first those that helped fully or partly, with their
@@ -41,8 +42,8 @@ export function Remedies({ diagnosis }: { readonly diagnosis: Diagnosis }) {
 }
 
 function helpfulRow(trial: RemedyResult, t: T): WhatIfRow {
-  const { remedy, effect, atRisk, inputs, secondStep } = trial;
-  const hasCommands = [...inputs, ...(secondStep?.inputs ?? [])].some((input) => 'argv' in input);
+  const { remedy, effect, atRisk } = trial;
+  const hasCommands = allInputsOf(trial).some((input) => 'argv' in input);
   const name = describeRemedy(remedy, nameOf, t);
   return {
     name,
