@@ -62,7 +62,7 @@ export interface RunFilter {
   readonly workloads?: readonly WorkloadKind[];
   readonly needs?: readonly Feature[];
   readonly without?: readonly Feature[];
-  /** Whether every run gets a diagnosis, which is otherwise rare. */
+  /** Whether each run ends with a diagnosis of its first lasting problem. A diagnosis is otherwise rare. */
   readonly isDiagnosed?: true;
 }
 

@@ -20,6 +20,7 @@ const GROUPS = {
   loss: 'loss reasons',
   cause: 'causes',
   operation: 'operations',
+  remedies: 'diagnoses',
   stuck: 'stuck states that real Redis also has',
 };
 
@@ -40,7 +41,7 @@ export class Tally {
       ...[...shape.features].map((feature) => `feature.${feature}`),
 
       ...result.situations.keys(),
-      ...[...result.claims.keys()].filter((kind) => kind.startsWith('stuck.')),
+      ...[...result.claims.keys()].filter((kind) => /^(?:stuck|remedies)\./.test(kind)),
     ])
       this.reached.add(name);
     for (const [kind, count] of result.claims) this.claims.add(kind, count);

@@ -15,6 +15,7 @@ import {
   listUnreached,
 } from '../../../tools/simulation/Regression.ts';
 import { FEATURES, type RunFilter, matchesFilter } from '../../../tools/simulation/RunShape.ts';
+import { Tally } from '../../../tools/simulation/Tally.ts';
 import { DEFAULT_RUN } from '../../support/defaultRun.ts';
 
 beforeAll(startWords);
@@ -31,6 +32,16 @@ test('a seed always draws the same run, which several checkers examine', () => {
   expect([...situations.keys()]).toEqual(
     expect.arrayContaining(['checker.convergence', 'checker.availability', 'checker.cards']),
   );
+});
+
+test('a run for the remedies ends at its first lasting problem, which the summary counts', () => {
+  const plan = drawRun(9, [SMALL, { isDiagnosed: true }]);
+  const tally = new Tally();
+
+  tally.add(plan.shape, checkRun(plan));
+
+  expect(plan.entries.at(-1)).toMatchObject({ pause: { diagnoses: true } });
+  expect(tally.summarize().join('\n')).toMatch(/diagnoses: .*with a problem 1/);
 });
 
 const RELEASED_FLAGS =

@@ -13,7 +13,7 @@ import type { WorldInput } from '../../../src/protocol/WorldInput.ts';
 import { diagnosisReports } from '../../screen/diagnosisOf.ts';
 import type { RecordedRun } from '../../screen/evidence/RecordedRun.ts';
 import { type Checker, judgeProblems } from './Checker.ts';
-import { listDestroyedKeys } from './destroyedKeys.ts';
+import { hasDivergedMasters, listDestroyedKeys } from './destroyedKeys.ts';
 
 type Action = Pick<RemedyResult, 'inputs' | 'secondStep'>;
 
@@ -34,12 +34,31 @@ export const REMEDIES_CHECKER: Checker = {
     const all = reports.flatMap((known) => recommendedRemedy(known) ?? []);
     const recommended = [...new Map(all.map((one) => [JSON.stringify(one.remedy), one])).values()];
     const problems = recommended.length === 0 ? [] : compare(run, undo, recommended);
-    return judgeProblems(`remedies.${adviceOf(reports.at(-1))}`, problems);
+    const last = reports.at(-1);
+    return [
+      ...judgeProblems(`remedies.${adviceOf(last)}`, problems),
+      ...(hasProblem(last) ? describeIncident(run) : []).flatMap((name) =>
+        judgeProblems(`remedies.${name}`, []),
+      ),
+    ];
   },
 };
 
+function hasProblem(known: Diagnosis | undefined): known is Diagnosis {
+  return known !== undefined && known.trials.length > 0;
+}
+
+/** The names under which the summary counts a run with a problem. */
+function describeIncident({ setup, world }: RecordedRun): readonly string[] {
+  return [
+    'with a problem',
+    ...(setup.live === undefined ? [] : ['with a problem and real clients']),
+    ...(hasDivergedMasters(world) ? ['with writes on both sides of a split brain'] : []),
+  ];
+}
+
 function adviceOf(known: Diagnosis | undefined): string {
-  if (known === undefined || known.trials.length === 0) return 'no lasting symptom';
+  if (!hasProblem(known)) return 'no lasting symptom';
   if (recommendedRemedy(known) !== null) return 'remedy recommended';
   const drawback = drawbackOf(known);
   return drawback === null ? 'no remedy' : `only ${drawback} remedies`;
@@ -55,13 +74,14 @@ function compare(
     'doing nothing': waited,
     'undoing the incident': replay(incident, { inputs: undo }),
   });
+  const acknowledged = incident.acknowledged.map(({ key }) => key);
   return remedies.flatMap((trial) => {
     const name = JSON.stringify(trial.remedy);
     const own = replay(incident, trial);
     const worse = baselines.filter(
       ([, other]) => own.lost > other.lost || own.lost + own.atRisk > other.lost + other.atRisk,
     );
-    const destroyed = listDestroyedKeys(incident.world, waited.world, own.world);
+    const destroyed = listDestroyedKeys(incident.world, waited.world, own.world, acknowledged);
     const { unserved } = serviceOf(engineApi, own.world);
     return [
       ...(unserved > 0 ? [`${name} leaves ${unserved} slots unserved`] : []),

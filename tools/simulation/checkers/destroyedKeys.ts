@@ -1,18 +1,30 @@
 /** Compares the keys of two simulations from one state, without using the engine's record of writes. */
 import type { World } from '../../../src/engine/index.ts';
+import { keyText } from '../../../src/engine/keyspace/workloadKeys.ts';
 import { writeOf } from '../../../src/engine/keyspace/workloadValues.ts';
+import { summarize } from '../../../src/engine/observers/summarize.ts';
 import type { ServerState } from '../../../src/engine/server/ServerState.ts';
 import { runningServers } from '../../writes/findWrites.ts';
 
 /**
  * Lists the keys whose value existed at the start and is on a master after waiting, whereas no master
  * has that value, or a later one, after the remedy.
+ *
+ * @param acknowledged the numbers of the simulated clients' keys that have an acknowledged write. A
+ *   master can also execute a write whose reply never arrives, and no remedy promises to keep that.
  */
-export function listDestroyedKeys(start: World, waited: World, remedied: World): readonly string[] {
+export function listDestroyedKeys(
+  start: World,
+  waited: World,
+  remedied: World,
+  acknowledged: readonly number[],
+): readonly string[] {
+  const promised = new Set(acknowledged.map((key) => keyText(key)));
+  const isPromised = (key: string): boolean => !/^key:\d+$/.test(key) || promised.has(key);
   const remaining = mastersOf(remedied);
   return mastersOf(waited).flatMap(({ keyspace }) =>
     keyspace.databases.flatMap((db) =>
-      [...db.keys.keys()].filter((key) => {
+      [...db.keys.keys()].filter(isPromised).filter((key) => {
         const valueOn = (server: ServerState | null): unknown =>
           server?.keyspace.databases[db.index]?.get(key)?.value;
         const value = db.get(key)?.value;
@@ -20,6 +32,22 @@ export function listDestroyedKeys(start: World, waited: World, remedied: World):
         const existed = start.servers.some((server) => isSame(valueOn(server), value));
         return existed && !remaining.some(isKeptBy);
       }),
+    ),
+  );
+}
+
+/** Whether two running masters of one shard each have a value that the other lacks. */
+export function hasDivergedMasters(world: World): boolean {
+  const { hazards = [] } = summarize(world, []);
+  const nodes = hazards.find(({ id }) => id === 'rivalMasters')?.nodes ?? [];
+  const rivals = mastersOf(world).filter(({ process }) => nodes.includes(process));
+  return rivals.some((one) => rivals.some((other) => isAhead(one, other) && isAhead(other, one)));
+}
+
+function isAhead({ keyspace }: ServerState, other: ServerState): boolean {
+  return keyspace.databases.some((db) =>
+    [...db.keys.keys()].some(
+      (key) => !keeps(other.keyspace.databases[db.index]?.get(key)?.value, db.get(key)?.value),
     ),
   );
 }

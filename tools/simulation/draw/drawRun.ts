@@ -17,6 +17,7 @@ import { type DrawDisturbance, drawAim } from './Disturbance.ts';
 import { drawSetup } from './drawSetup.ts';
 import { drawShape } from './drawShape.ts';
 import { listFaults } from './faults.ts';
+import { hasLastingProblem } from './hasLastingProblem.ts';
 import { Jobs } from './Jobs.ts';
 import { awaitOperations, changeOperations, operateAlone, repeatOperation } from './operate.ts';
 import { drawLoad, plantLoad } from './plantLoad.ts';
@@ -47,15 +48,20 @@ export function drawRun(seed: number, filters: readonly RunFilter[] = []): Drawn
   const load = shape.workload === 'load' ? drawLoad(random, plain) : null;
   const run = new Recorder(random, shape, load?.setup ?? plain);
   const checkers = CHECKER_NAMES.filter((name) => matchesFilter(shape, SCOPES[name]));
-  const isDiagnosed =
-    filters.some((one) => one.isDiagnosed) ||
-    (checkers.includes('remedies') && chance(random, DIAGNOSED_PERCENT));
+  const seeksProblem = filters.some((one) => one.isDiagnosed);
+  const isSampled =
+    !seeksProblem && checkers.includes('remedies') && chance(random, DIAGNOSED_PERCENT);
   if (load !== null) plantLoad(run, load);
   else if (run.has('typed')) buildByTyping(run);
   else begin(run);
+  const plan = { shape, checkers, setup: run.setup, entries: run.entries };
   // Outside Cluster, the checkers assume that a server stays in the shard in which it started.
-  if (!run.has('typed') || shape.mode === 'cluster') end(run, disturb(run, isDiagnosed), checkers);
-  return { shape, checkers, setup: run.setup, entries: run.entries };
+  if (run.has('typed') && shape.mode !== 'cluster') return plan;
+  const undo = disturb(run, seeksProblem ? 'atProblem' : isSampled ? 'early' : 'never');
+  // The other checkers and the repair would take more time than the diagnosis.
+  if (seeksProblem) return { ...plan, checkers: ['remedies'] };
+  end(run, undo, checkers);
+  return plan;
 }
 
 function begin(run: Recorder): void {
@@ -74,8 +80,11 @@ function begin(run: Recorder): void {
   operateAlone(run);
 }
 
-/** @returns the inputs that undo all the disturbances */
-function disturb(run: Recorder, isDiagnosed: boolean): readonly WorldInput[] {
+/**
+ * @param diagnosis with `atProblem`, the run ends with a diagnosis as soon as it has a lasting problem
+ * @returns the inputs that undo all the disturbances
+ */
+function disturb(run: Recorder, diagnosis: 'never' | 'early' | 'atProblem'): readonly WorldInput[] {
   const { random, shape } = run;
   const clients = shape.workload === 'external' ? new Jobs(run) : null;
   const groups = listDisturbances(run);
@@ -86,7 +95,7 @@ function disturb(run: Recorder, isDiagnosed: boolean): readonly WorldInput[] {
   const failoverUs = 2_000 * shape.timeoutMs + SECOND_US;
   const isHeavy = shape.workload === 'load' || shape.workload === 'strain';
   const rounds = isHeavy ? 2 : 3 + below(random, clients === null ? 6 : 12);
-  const diagnosedRound = isDiagnosed ? below(random, 3) : -1;
+  const diagnosedRound = diagnosis === 'early' ? below(random, 3) : -1;
   for (let round = 0; round < rounds; round++) {
     clients?.work();
     if (active.length > 0 && chance(random, 35))
@@ -101,8 +110,11 @@ function disturb(run: Recorder, isDiagnosed: boolean): readonly WorldInput[] {
     const gapUs =
       1 + below(random, failoverUs * pick(random, isHeavy ? [2] : [0.01, 0.1, 1, 1, 2]));
     run.wait(gapUs);
-    if (round === diagnosedRound) pause(run, { diagnoses: true, undo: active.toReversed().flat() });
+    const isLast = diagnosis === 'atProblem' && hasLastingProblem(run);
+    if (isLast || round === diagnosedRound)
+      pause(run, { diagnoses: true, undo: active.toReversed().flat() });
     else if (isHeavy || chance(random, 55)) pause(run);
+    if (isLast) return all;
   }
   if (isHeavy)
     run.give({
