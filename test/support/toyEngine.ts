@@ -182,6 +182,7 @@ export const toyEngine: Engine = {
     firstKeyOf: () => undefined,
     typedKeys: () => [],
     sentinelViews: () => [],
+    missingRenames: () => [],
     slotCountOf: () => 0,
     earlierWrites: () => ({ firstSerial: 1, lost: [], atRisk: [] }),
     countLostKeys: () => 0,
