@@ -30,10 +30,10 @@ import type { Formation } from './Formation.ts';
 import type { HazardSummary } from './Hazard.ts';
 import type { PictureData } from './PictureData.ts';
 import type { LiveSettings } from './LiveSettings.ts';
-import type { OperationView, RefusedRemoval, RiskyPromotion } from './Operation.ts';
+import type { OperationView } from './Operation.ts';
 import type { RecentEvents } from './RecentEvents.ts';
 import type { OpenSlot, OperatorView, AtomicMigrationView } from './SlotMigration.ts';
-import type { SourceLimit } from './SourceLimit.ts';
+import type { OperationLimits } from './OperationLimits.ts';
 import type { SupervisorView } from './supervisor/SupervisorView.ts';
 import type { SlotOwnership } from './SlotOwnership.ts';
 
@@ -336,7 +336,7 @@ export interface Merger {
   readonly winners: readonly NodeIndex[];
 }
 
-export interface RunSummary extends HazardSummary, PictureData {
+export interface RunSummary extends OperationLimits, HazardSummary, PictureData {
   readonly nowUs: number;
   readonly nodes: readonly NodeSummary[];
   readonly shards: readonly ShardSummary[];
@@ -389,12 +389,6 @@ export interface RunSummary extends HazardSummary, PictureData {
   readonly operators: readonly OperatorView[];
   /** The recent, running and queued operations, oldest first. Absent if there are none. */
   readonly operations?: readonly OperationView[];
-  /** Absent if there are none. */
-  readonly riskyPromotions?: readonly RiskyPromotion[];
-  /** Absent if there are none. */
-  readonly refusedRemovals?: readonly RefusedRemoval[];
-  /** Absent if there are none. */
-  readonly sourceLimits?: readonly SourceLimit[];
   /** The slots that are in migration, in ascending order. A very long list is truncated. */
   readonly openSlots: readonly OpenSlot[];
   /** The running and the recently ended atomic slot migrations. Absent if there are none. */
