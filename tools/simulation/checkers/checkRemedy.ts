@@ -49,10 +49,11 @@ function hasProblem(known: Diagnosis | undefined): known is Diagnosis {
 }
 
 /** The names under which the summary counts a run with a problem. */
-function describeIncident({ setup, world }: RecordedRun): readonly string[] {
+function describeIncident({ inputs, world }: RecordedRun): readonly string[] {
+  const hasRealClients = inputs.some(({ input }) => input.type === 'outside.data');
   return [
     'with a problem',
-    ...(setup.live === undefined ? [] : ['with a problem and real clients']),
+    ...(hasRealClients ? ['with a problem and real clients'] : []),
     ...(hasDivergedMasters(world) ? ['with writes on both sides of a split brain'] : []),
   ];
 }
