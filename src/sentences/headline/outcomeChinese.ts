@@ -61,7 +61,7 @@ export const outcomeChinese: Translated<typeof outcomeEnglish> = {
   loss_neverSynced: '被提升的副本从未完成同步',
   loss_behindCopy: '数据过时的节点成了主节点',
   loss_slotSteal: '另一个主节点接管了槽，却没有其中的键',
-  loss_becameReplica: 'REPLICAOF 把接受写入的主节点变成了副本，全量同步覆盖了它的数据',
+  loss_becameReplica: 'REPLICAOF 把接受写入的主节点变成了从节点，全量同步覆盖了它的数据',
   loss_clustersMet: '另一个集群接管了这些槽',
   loss_overwrittenByOlder: '旧值通过 MIGRATE 覆盖了这些键',
   loss_replicaWrite: '可写副本不会复制自己接受的写入',

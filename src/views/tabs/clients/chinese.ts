@@ -179,7 +179,7 @@ export const chinese: Translated<typeof english> = {
   because_rejectedSnapshot: '某个副本因服务器版本不同而无法加载主节点的快照，后来却成为了主节点',
   because_skippedByReplica: '某个副本拒绝了这条复制过来的命令，后来却成为了主节点',
   because_slotSteal: '另一个主节点接管了该槽，却没有得到其中的键',
-  because_becameReplica: 'REPLICAOF 把该主节点变成了副本，全量同步覆盖了它的数据',
+  because_becameReplica: 'REPLICAOF 把该主节点变成了从节点，全量同步覆盖了它的数据',
   because_clustersMet: '主节点被并入另一个集群，它的槽被该集群接管',
   because_overwrittenByOlder: '执行 MIGRATE 时，键被不含这些数据的值覆盖',
   because_replicaWrite: '可写副本不会把自己的写入发送给其他节点',
