@@ -5,7 +5,8 @@
  * The Web Worker, the Node server for real clients and the tests each provide their own
  * implementation, so the playback layer can run in any of them.
  */
-import type { ToPage } from '../protocol/messages.ts';
+import type { Sandbox } from '../analysis/Sandbox.ts';
+import type { ConsoleReply, ToPage } from '../protocol/messages.ts';
 import type { Codec } from '../formats/runs/Codec.ts';
 import type { CheckpointFile } from './storage/CheckpointFile.ts';
 
@@ -32,4 +33,6 @@ export interface HostPort {
   readonly fetchQuickJs?: (done: (isThere: boolean) => void) => void;
   /** Creates a file for a large run's checkpoints. `use` is not called if that is impossible. */
   readonly createCheckpointFile?: (use: (file: CheckpointFile) => void) => void;
+  /** Receives the sandbox of each finished look-ahead, so that the site's build need not simulate that period again. */
+  readonly keepLookAhead?: (sandbox: Sandbox, replies: readonly ConsoleReply[]) => void;
 }

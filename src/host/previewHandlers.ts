@@ -161,7 +161,7 @@ export function onConsoleRead(
  */
 export function onLookAhead(
   { run }: Session,
-  { engine, port }: HostContext,
+  context: HostContext,
   payload: unknown,
   reply: Reply<'run.ahead'>,
 ): void {
@@ -175,11 +175,12 @@ export function onLookAhead(
   });
   const withinUs = check.whole(given['withinUs'], 'withinUs', 0, RUN_US_MAX);
   if (check.error !== null) return reply(fail(check.error));
-  runInSlices(lookAhead(engine, run, claims, withinUs), { port, sliceMs: SLICE_MS }, reply);
+  const { port } = context;
+  runInSlices(lookAhead(context, run, claims, withinUs), { port, sliceMs: SLICE_MS }, reply);
 }
 
 function* lookAhead(
-  engine: Engine,
+  { engine, port }: HostContext,
   { cursor, setup }: Run,
   claims: readonly Claim[],
   withinUs: number,
@@ -193,6 +194,7 @@ function* lookAhead(
   const search = new ClaimSearch(sandbox, setup);
   yield* search.run(claims, Math.min(RUN_US_MAX, moment.nowUs + withinUs));
   const { foundUs, replies } = search;
+  port.keepLookAhead?.(sandbox, replies);
   const { nowUs, traceSeq } = sandbox.world;
   const events = trace.isLarge
     ? groupSimilarEvents(trace, startSeq, traceSeq)

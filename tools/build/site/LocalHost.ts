@@ -2,12 +2,13 @@
  * The real host in this thread, in place of a worker. Its clock never waits, so hours of playback
  * pass as fast as they can be computed.
  */
+import type { Sandbox } from '../../../src/analysis/Sandbox.ts';
 import { engineApi } from '../../../src/engine/engineApi.ts';
 import type { Codec } from '../../../src/formats/runs/Codec.ts';
 import { streamCodec } from '../../../src/formats/runs/streamCodec.ts';
 import { answerDiagnosis } from '../../../src/host/answerDiagnosis.ts';
 import { Host } from '../../../src/host/Host.ts';
-import type { ToHost, ToPage } from '../../../src/protocol/messages.ts';
+import type { ConsoleReply, ToHost, ToPage } from '../../../src/protocol/messages.ts';
 import { loadQuickJsInNode } from '../../../src/quickjs/loadQuickJsInNode.ts';
 import type { WorkerPort } from '../../../src/store/link/WorkerLink.ts';
 
@@ -34,6 +35,7 @@ export class LocalHost implements WorkerPort {
         },
         post: (message) => this.deliver(structuredClone(message)),
         codec,
+        keepLookAhead: (sandbox, replies) => this.keepLookAhead?.(sandbox, replies),
         fetchQuickJs: (done) =>
           void loadQuickJsInNode().then(
             () => done(true),
@@ -52,6 +54,8 @@ export class LocalHost implements WorkerPort {
   terminate(): void {
     this.#isOver = true;
   }
+
+  protected keepLookAhead?(sandbox: Sandbox, replies: readonly ConsoleReply[]): void;
 
   protected deliver(message: ToPage): void {
     queueMicrotask(() => this.onmessage?.({ data: message } as MessageEvent<ToPage>));

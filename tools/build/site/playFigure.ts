@@ -19,8 +19,12 @@ export interface PlayedFigure {
 }
 
 /** @param value the index of the setting's value; by default the one with which the figure opens */
-export async function playFigure(figure: Lesson, value?: number): Promise<PlayedFigure> {
-  const run = new FigureRun(figure, new LocalHost(), () => true);
+export async function playFigure(
+  figure: Lesson,
+  value?: number,
+  host = new LocalHost(),
+): Promise<PlayedFigure> {
+  const run = new FigureRun(figure, host, () => true);
   const steps: PlayedStep[] = [];
   await run.start(value);
   for (;;) {

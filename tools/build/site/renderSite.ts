@@ -19,6 +19,7 @@ import { playErrorRuns } from './playErrorRuns.ts';
 import { playFigure, type PlayedFigure } from './playFigure.ts';
 import { renderDocument } from './renderDocument.tsx';
 import { sitemapOf } from './sitemapOf.ts';
+import { StillHost } from './StillHost.ts';
 
 export interface SiteOptions extends Pick<PageProps, 'url'> {
   /** The built scripts and styles, which are needed only after the figures have been simulated. */
@@ -44,7 +45,8 @@ export async function renderSite(
 ): Promise<ReadonlyMap<string, string | Uint8Array>> {
   const { url, drawPreview } = options;
   const figures = new Map<string, PlayedFigure>();
-  for (const figure of FIGURES) figures.set(figure.name, await playFigure(figure));
+  for (const figure of FIGURES)
+    figures.set(figure.name, await playFigure(figure, undefined, new StillHost()));
   const simulated = { figures, errorLinks: await playErrorRuns() };
   const assets = await options.assets;
   const files = new Map<string, string | Uint8Array>([['teaching.html', TEACHING_REDIRECT]]);
