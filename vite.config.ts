@@ -11,12 +11,14 @@ import { offlineFiles, SERVICE_WORKER } from './tools/vite/offlineFiles.mjs';
 import { openingFile } from './tools/vite/openingFile.mjs';
 import { loadCourse } from './tools/vite/ownCourse.mjs';
 import { packJson } from './tools/vite/packJson.mjs';
+import { Renderer } from './tools/vite/Renderer.mjs';
 import { runPictures } from './tools/vite/runPictures.mjs';
 import { sitePages } from './tools/vite/sitePages.mjs';
 import { withOwnCourses } from './src/lessons/courses.ts';
 import { thumbnailRuns } from './src/scenarios/picturedRuns.ts';
 
 const course = await loadCourse();
+const renderer = new Renderer();
 
 /** `base: './'` lets one build be served under any path; the worker is an ES module like the page. */
 export default defineConfig({
@@ -25,13 +27,13 @@ export default defineConfig({
     mergeLicenses('licenses.md'),
     react(),
     contentSecurityPolicy(),
-    openingFile(),
+    openingFile(renderer),
     packJson(),
     earlyScript(),
     runPictures(thumbnailRuns()),
     course.plugin,
     lessonPages(withOwnCourses(course.courses).exercises),
-    sitePages(),
+    sitePages(renderer),
     errorPages(),
     offlineFiles(),
   ],

@@ -1,6 +1,8 @@
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fingerprintOf, readStamp, writeStamp } from './fingerprint.mjs';
 import { ROOT, runTool } from '../../bin/run.mjs';
+import { SHORT_RUN_FLAGS } from '../../bin/shortRunFlags.mjs';
 import { courseFolder, ROOT_DOCUMENTS, siteUrl } from '../../tools/vite/siteDocuments.mjs';
 
 /** The files and folders that the page is built from. */
@@ -21,6 +23,12 @@ const SOURCES = [
   'vite.config.ts',
 ];
 const STAMP = '.build/page.fingerprint';
+const BUILD_ENV = {
+  // Test runners set NODE_ENV to `test`, which would select React's development build.
+  NODE_ENV: 'production',
+  // Vite would otherwise parse every file that its configuration imports, only to print warnings.
+  VITE_CONFIG_NATIVE_IGNORE_WARNING: 'true',
+};
 
 /** The output folder of the built page. */
 export const DIST = join(ROOT, 'dist');
@@ -29,15 +37,20 @@ export const DIST = join(ROOT, 'dist');
  * Builds the page into dist, unless an up-to-date build exists. A build with another URL or course is
  * out of date, and so is one whose files have been edited.
  *
+ * @param {{ needsSourceMaps?: boolean }} [options] source maps take a large part of the build's time
  * @returns {Promise<boolean>} false when the build failed
  */
-export async function ensurePageIsBuilt() {
+export async function ensurePageIsBuilt({ needsSourceMaps = false } = {}) {
   const inputs = [fingerprintOf(SOURCES), fingerprintOf(['.'], courseFolder()), siteUrl()];
   const fingerprint = () => [...inputs, fingerprintOf(['dist'])].join('\n');
-  if (readStamp(STAMP) === fingerprint()) return true;
-  // Test runners set NODE_ENV to `test`, which would select React's development build.
-  const env = { NODE_ENV: 'production' };
-  if ((await runTool('vite/bin/vite.js', ['build'], { env })) !== 0) return false;
+  if (readStamp(STAMP) === fingerprint() && (!needsSourceMaps || hasSourceMaps())) return true;
+  const args = ['build', '--sourcemap', String(needsSourceMaps)];
+  const options = { env: BUILD_ENV, nodeFlags: SHORT_RUN_FLAGS };
+  if ((await runTool('vite/bin/vite.js', args, options)) !== 0) return false;
   writeStamp(STAMP, fingerprint());
   return true;
+}
+
+function hasSourceMaps() {
+  return readdirSync(join(DIST, 'assets')).some((name) => name.endsWith('.map'));
 }

@@ -36,6 +36,7 @@ export async function bundleNode(entry) {
     entries: { [name]: entry },
     sources: /^(src|bin)\//.test(entry) ? SOURCES : [...SOURCES, ...TOOL_SOURCES],
     output: { codeSplitting: false },
+    hasSourceMaps: true,
   });
   return join(folder, `${name}.mjs`);
 }

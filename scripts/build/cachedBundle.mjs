@@ -9,7 +9,9 @@ import { fingerprintOf, readStamp, writeStamp } from './fingerprint.mjs';
 const BUNDLER_SOURCES = [
   'package-lock.json',
   'scripts/build/cachedBundle.mjs',
+  'tools/vite/blankBodies.mjs',
   'tools/vite/constantFunctions.mjs',
+  'tools/vite/editedCode.mjs',
   'tools/vite/foldConstants.mjs',
   'tools/vite/webMediaTypes.mjs',
 ];
@@ -20,6 +22,7 @@ const BUNDLER_SOURCES = [
  * @property {readonly string[]} sources the files and folders that the entry points may import
  * @property {import('vite').Rolldown.OutputOptions} output
  * @property {boolean} [includesDependencies]
+ * @property {boolean} [hasSourceMaps]
  * @property {(folder: string) => Promise<void>} [complete] adds further files to the built folder
  */
 
@@ -62,7 +65,10 @@ export async function cachedBundle(name, recipe) {
  * @param {Recipe} recipe
  * @param {string} outDir
  */
-async function build({ entries: input, output, includesDependencies }, outDir) {
+async function build(
+  { entries: input, output, includesDependencies, hasSourceMaps = false },
+  outDir,
+) {
   const vite = await import('vite');
   await vite.build({
     configFile: false,
@@ -74,7 +80,7 @@ async function build({ entries: input, output, includesDependencies }, outDir) {
       ssr: true,
       outDir,
       target: 'node20',
-      sourcemap: true,
+      sourcemap: hasSourceMaps,
       minify: false,
       license: { fileName: 'licenses.md' },
       copyPublicDir: false,

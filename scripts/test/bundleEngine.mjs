@@ -20,6 +20,7 @@ export function bundleEngine() {
     entries: { engine: ENTRY },
     sources: ['scripts/test/bundleEngine.mjs', ...FOLDERS],
     output: { codeSplitting: false },
+    hasSourceMaps: true,
     complete: listExports,
   });
 }

@@ -8,6 +8,8 @@
  * while the bundle loads.
  */
 import MagicString from 'magic-string';
+import { blankBodies } from './blankBodies.mjs';
+import { editedCode } from './editedCode.mjs';
 
 /**
  * Related bundler options: inline constant values, and keep top-level `const` instead of converting
@@ -25,7 +27,7 @@ export function constantFunctions() {
     apply: 'build',
     renderChunk(code) {
       const moved = new MagicString(code);
-      const { body } = this.parse(code);
+      const { body } = this.parse(blankBodies(code));
       // In CommonJS, 'use strict' must stay the first statement.
       const top = body[0] !== undefined && 'directive' in body[0] ? body[0].end : 0;
       for (const node of body) {
@@ -36,7 +38,7 @@ export function constantFunctions() {
         moved.appendLeft(end, ';\n');
         if (start > top) moved.move(start, end, top);
       }
-      return { code: moved.toString(), map: moved.generateMap({ hires: 'boundary' }) };
+      return editedCode(moved, this.environment);
     },
   };
 }

@@ -13,6 +13,8 @@ import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import MagicString from 'magic-string';
 import { parseAst } from 'vite';
+import { blankBodies } from './blankBodies.mjs';
+import { editedCode } from './editedCode.mjs';
 
 const TABLE = /^(?:export )?const (\w+) = \{([^}]*)\} as const;/gm;
 const COMMENT = /\/\*[\s\S]*?\*\/|\/\/.*$/gm;
@@ -40,11 +42,16 @@ export function foldConstants() {
       handler(code, id) {
         const tables = tablesInSight(code, id, tablesIn);
         if (tables.size === 0) return null;
+        const names = [...tables.keys()];
+        const mentionsTable = (/** @type {string} */ text) =>
+          names.some((name) => text.includes(name));
         const folded = new MagicString(code);
-        const found = this.parse(code).body.flatMap((statement) => readingsIn(statement, tables));
+        const found = this.parse(blankBodies(code, mentionsTable))
+          .body.filter(({ start, end }) => mentionsTable(code.slice(start, end)))
+          .flatMap((statement) => readingsIn(statement, tables));
         for (const { start, end, number } of found)
           folded.overwrite(start, end, number < 0 ? `(${number})` : String(number));
-        return { code: folded.toString(), map: folded.generateMap({ hires: 'boundary' }) };
+        return editedCode(folded, this.environment);
       },
     },
   };

@@ -3,39 +3,25 @@
  * so that it shares no chunk with the playground and cannot slow down its first load. The figures use
  * the playground's worker.
  */
-import { once } from 'node:events';
 import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { Worker } from 'node:worker_threads';
 import react from '@vitejs/plugin-react';
 import { build } from 'vite';
 import { mergeLicenses } from './mergeLicenses.mjs';
 import { ROOT } from '../../bin/run.mjs';
 
-const COMMON = /** @type {const} */ ({
-  configFile: false,
-  root: ROOT,
-  base: './',
-  logLevel: 'warn',
-  publicDir: false,
-});
-
 /**
- * @typedef {import('../build/site/Page.tsx').PageProps['assets']} Assets
- * @typedef {(assets: Assets) => Promise<ReadonlyMap<string, string | Uint8Array>>} FinishSite
+ * @param {import('./Renderer.mjs').Renderer} renderer
+ * @returns {import('vite').Plugin}
  */
-
-/** @returns {import('vite').Plugin} */
-export function sitePages() {
-  /** @type {FinishSite} */
-  let finishSite;
+export function sitePages(renderer) {
   return {
     name: 'slotscope:site-pages',
     apply: 'build',
     buildStart: {
       order: 'pre',
       async handler() {
-        finishSite = await startRenderer();
+        await renderer.start();
       },
     },
     writeBundle: {
@@ -49,7 +35,7 @@ export function sitePages() {
           fonts: files.filter((file) => file.endsWith('.woff2')),
         };
         cpSync(join(ROOT, 'docs/pictures'), join(dir, 'manual/pictures'), { recursive: true });
-        for (const [path, content] of await finishSite(assets)) {
+        for (const [path, content] of await renderer.finishSite(assets)) {
           mkdirSync(dirname(join(dir, path)), { recursive: true });
           writeFileSync(join(dir, path), content);
         }
@@ -64,7 +50,11 @@ export function sitePages() {
  */
 async function buildScript(dist) {
   const result = await build({
-    ...COMMON,
+    configFile: false,
+    root: ROOT,
+    base: './',
+    logLevel: 'warn',
+    publicDir: false,
     plugins: [react(), mergeLicenses('licenses.md')],
     build: {
       outDir: join(dist, 'guide'),
@@ -80,34 +70,6 @@ async function buildScript(dist) {
   });
   const { output } = /** @type {import('vite').Rolldown.RolldownOutput} */ (result);
   return output.map(({ fileName }) => `guide/${fileName}`);
-}
-
-/**
- * Starts the renderer's thread. The renderer is bundled, because it imports the cards with their CSS modules.
- *
- * @returns {Promise<FinishSite>}
- */
-async function startRenderer() {
-  const outDir = join(ROOT, `.build/site.${process.pid}`);
-  await build({
-    ...COMMON,
-    build: {
-      ssr: 'tools/build/site/renderSite.ts',
-      outDir,
-      target: 'node20',
-      rolldownOptions: { output: { codeSplitting: false }, checks: { pluginTimings: false } },
-    },
-  });
-  const worker = new Worker(join(ROOT, 'tools/vite/sitePages.worker.mjs'), { workerData: outDir });
-  const rendered = once(worker, 'message');
-  // The build reports a failure of the thread when it asks for the files.
-  rendered.catch(() => {});
-  return async (assets) => {
-    worker.postMessage(assets);
-    const [files] = await rendered;
-    await worker.terminate();
-    return files;
-  };
 }
 
 /** @param {readonly string[]} files @param {RegExp} pattern */

@@ -89,6 +89,20 @@ test('the folded bundle behaves like the source', async () => {
   expect(code.match(/^const late = function/m)?.index).toBeLessThan(code.indexOf('early ='));
 });
 
+test('a function inside a template literal stays text', async () => {
+  const text = '\nfunction inner() {\n\treturn Word.bits;\n}\n';
+  const main = `
+    import { Word } from './tables.ts';
+    export const program = \`${text}\`;
+    export function wrapped() { return \`${text}\${Word.hex}\`; }
+  `;
+
+  const code = await bundle({ 'main.ts': main, 'tables.ts': TABLES });
+
+  const built = await load<{ program: string; wrapped: () => string }>(code);
+  expect([built.program, built.wrapped()]).toEqual([text, `${text}16`]);
+});
+
 const SHADOWING: Readonly<Record<string, string>> = {
   parameter: '(function (Word) { return Word.bits; })(other)',
   'arrow parameter': '((Word) => Word.bits)(other)',

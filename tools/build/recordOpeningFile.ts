@@ -1,8 +1,3 @@
-/**
- * A build step. `node scripts/runNode.mjs tools/build/opening.ts FILE` records the first seconds of
- * the default run, which the page plays while the engine loads.
- */
-import { writeFileSync } from 'node:fs';
 import { deflateRawSync } from 'node:zlib';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import { recordOpening } from '../../src/host/recordOpening.ts';
@@ -17,9 +12,10 @@ const LASTS_MS = 3_000;
 /** The optional simulation data that the topology view needs in each state snapshot. */
 const WANTS = { beliefs: true, slots: false, packets: true, seenBy: -1, isSteady: true };
 
-const [file] = process.argv.slice(2);
-if (file === undefined) throw new Error('name the file to write');
-writeFileSync(file, packOpening(recordOpening(engineApi, FIRST_RUN, WANTS, LASTS_MS)));
+/** Records the first seconds of the default run, which the page plays while the engine loads. */
+export function recordOpeningFile(): Uint8Array {
+  return packOpening(recordOpening(engineApi, FIRST_RUN, WANTS, LASTS_MS));
+}
 
 /**
  * Serializes the recording of the default run's first seconds, in the file format described in
