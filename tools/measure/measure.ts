@@ -22,6 +22,7 @@ import { measureLoad } from './measureLoad.ts';
 import { measureMemory } from './measureMemory.ts';
 import { measureReactions } from './measureReactions.ts';
 import { measureSaturated } from './measureSaturated.ts';
+import { measureStart } from './measureStart.ts';
 import { takeManualPictures } from './takeManualPictures.ts';
 import { takeScreenshots } from './takeScreenshots.ts';
 
@@ -34,6 +35,7 @@ const MEASUREMENTS: readonly (readonly [usage: string, subject: string, run: Mea
   ['checkpoints REVISION [MASTERS]', 'the CPU time of a checkpoint', compareCheckpoints],
   ['heal REVISION [MASTERS]', 'the CPU time after a partition heals', compareScenario('heal', 500)],
   ['runs REVISION [SEEDS]', 'the CPU time of an experiment', compareScenario('runs', 100)],
+  ['start REVISION [TURNS]', 'the time of npm ci and npm start', measureStart],
   ['applications', 'breaking each example, and playback of an application', measureApplications],
   ['first-load [VISITS] [REVISION]', 'the times of a first visit', measureFirstLoad],
   ['guide', 'loading and scrolling each chapter of the guide', measureGuide],
