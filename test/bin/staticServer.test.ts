@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { request, type IncomingHttpHeaders } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -66,4 +66,22 @@ test('a font has its content type, and is not compressed again', async () => {
   expect(headers['content-type']).toBe('font/woff2');
   expect(headers['content-encoding']).toBeUndefined();
   expect(body.toString()).toBe(TEXT);
+});
+
+test('a page is sent again after an upgrade that keeps its size and modification time', async () => {
+  const install = (text: string): void => {
+    writeFileSync(join(folder, 'index.html'), text);
+    utimesSync(join(folder, 'index.html'), 1, 1);
+  };
+  install('release 1');
+  const etag = (await get('', '')).headers.etag ?? '';
+  // Without its own Cache-Control header, `fetch` would forbid the answer 304.
+  const headers = { 'if-none-match': etag, 'cache-control': 'max-age=0' };
+
+  const unchanged = await fetch(server.url, { headers });
+  install('release 2');
+  const upgraded = await fetch(server.url, { headers });
+
+  expect([unchanged.status, upgraded.status]).toEqual([304, 200]);
+  expect(await upgraded.text()).toBe('release 2');
 });

@@ -2,7 +2,8 @@
  * Serves the files of the built site, for `npm start`, the `slotscope` command and the bridge. This
  * file is JavaScript because `npm start` runs it without a build step.
  */
-import { readFile } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { readFile, readFileSync } from 'node:fs';
 import { createServer, STATUS_CODES } from 'node:http';
 import { basename, dirname, join } from 'node:path';
 import { constants } from 'node:zlib';
@@ -109,6 +110,24 @@ function setFileHeaders(response, file) {
   const isImmutable = basename(dirname(file)) === 'assets';
   response.setHeader('Cache-Control', isImmutable ? 'max-age=31536000, immutable' : 'no-cache');
   response.setHeader('X-Content-Type-Options', 'nosniff');
+  if (!isImmutable) setContentTag(response, file);
+}
+
+/**
+ * Sets the ETag from the file's content. The default uses the size and the modification time, but
+ * index.html keeps its size between builds, and some installers give all files a fixed time.
+ *
+ * @param {Response} response
+ * @param {string} file
+ */
+function setContentTag(response, file) {
+  try {
+    const hash = createHash('sha256').update(readFileSync(file)).digest('base64url');
+    // The tag is weak, because it is the same for every compression of the file.
+    response.setHeader('ETag', `W/"${hash}"`);
+  } catch {
+    // Sending the file fails too, and that failure is reported to the client.
+  }
 }
 
 /**
