@@ -36,12 +36,12 @@ export async function measureStart({ revision }: Harness, [turns = 1]: number[])
 }
 
 /** The copy is outside the project, so that it cannot find the project's packages. */
-async function inFreshCopy<T>(commit: string, use: (folder: string) => Promise<T>): Promise<T> {
+async function inFreshCopy<T>(commit: string, work: (folder: string) => Promise<T>): Promise<T> {
   const folder = mkdtempSync(join(tmpdir(), 'slotscope-start-'));
   try {
     outputOf('git', ['archive', '--output', join(folder, 'sources.tar'), commit], ROOT);
     outputOf('tar', ['-xf', 'sources.tar'], folder);
-    return await use(folder);
+    return await work(folder);
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
