@@ -11,7 +11,7 @@ const REPLAY_MS = 30;
  * The same while playback cannot keep up. A checkpoint costs more than its copy, because each key is
  * copied again at its next write. A seek into such a gap adds the missing checkpoints.
  */
-const BEHIND_REPLAY_MS = 500;
+const BEHIND_REPLAY_MS = 1_500;
 /**
  * Copying the simulation state for checkpoints may use at most 1/`COPY_SHARE` of the wall-clock
  * time.

@@ -141,6 +141,16 @@ export class Player {
     return this.pace.targetUs(nowMs) - this.run.nowUs > TURN_MS * 1_000 * this.speed ? 0 : TURN_MS;
   }
 
+  /**
+   * Whether playback has not kept up with its target speed. `Pace.isBehind` says so only after it has
+   * measured for a while, and it starts again at every input.
+   */
+  isLate(nowMs: number): boolean {
+    if (this.pace.isBehind) return true;
+    const hasTarget = this.isPlaying && Number.isFinite(this.pace.targetUs(nowMs));
+    return hasTarget && this.waitMs(nowMs) === 0;
+  }
+
   /** Advances the run, and stops as soon as the `until` condition is met. */
   private watch(until: RunUntil, untilUs: number): void {
     const { run } = this;

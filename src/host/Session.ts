@@ -286,7 +286,7 @@ export class Session {
   }
 
   private isCopyDue(events: number, nowMs: number): boolean {
-    const isBehind = this.job === null && this.player.pace.isBehind;
+    const isBehind = this.job === null && this.player.isLate(nowMs);
     if (!this.run.isHeavy) return this.policy.isDue(events, nowMs, isBehind);
     if (this.run.nowUs < this.copyAtUs)
       return this.policy.isDueInHeavyRun(events, this.run.branch.head.events, nowMs);

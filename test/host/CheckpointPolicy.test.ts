@@ -6,5 +6,5 @@ test('playback that cannot keep up takes fewer checkpoints, but still some', () 
 
   expect(policy.isDue(10_000, 0, false)).toBe(true);
   expect(policy.isDue(10_000, 0, true)).toBe(false);
-  expect(policy.isDue(100_000, 0, true)).toBe(true);
+  expect(policy.isDue(300_000, 0, true)).toBe(true);
 });
