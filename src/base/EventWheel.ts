@@ -187,9 +187,14 @@ export class EventWheel {
         visit(timeOf(event), kind, at(event + 1), at(event + 2), at(event + 3), payload);
       }
     };
-    for (let slot = 0; slot < WHEEL_SIZE; slot++) {
-      walk(at(LISTS0 + slot * 2), () => this.start0 + slot);
-      walk(at(LISTS1 + slot * 2), (event) => this.start1 + at(event | OFFSET));
+    let slot = 0;
+    const soonTime = (): number => this.start0 + slot;
+    const laterTime = (event: number): number => this.start1 + at(event | OFFSET);
+    for (; slot < WHEEL_SIZE; slot++) {
+      const soon = cells[LISTS0 + slot * 2] as number;
+      const later = cells[LISTS1 + slot * 2] as number;
+      if (soon !== NONE) walk(soon, soonTime);
+      if (later !== NONE) walk(later, laterTime);
     }
     walk(this.overflowHead, (event) => overflowTime(cells, event));
   }
