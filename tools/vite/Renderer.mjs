@@ -49,7 +49,7 @@ async function startThread() {
     logLevel: 'warn',
     publicDir: false,
     build: {
-      ssr: 'tools/build/renderer.ts',
+      ssr: 'tools/build/renderFiles.ts',
       outDir,
       target: 'node20',
       rolldownOptions: {

@@ -11,17 +11,17 @@ import { readDocuments, siteUrl } from './siteDocuments.mjs';
 
 /** @type {string} */
 const rendererFolder = workerData;
-/** @type {typeof import('../build/renderer.ts')} */
-const { recordOpeningFile, renderSite } = await import(
-  pathToFileURL(join(rendererFolder, 'renderer.js')).href
+/** @type {typeof import('../build/renderFiles.ts')} */
+const { renderFiles } = await import(
+  pathToFileURL(join(rendererFolder, 'renderFiles.js')).href
 ).finally(() => rmSync(rendererFolder, { recursive: true }));
-
-parentPort?.postMessage(recordOpeningFile());
 
 const assets = new Promise((resolve) => parentPort?.once('message', resolve));
 const url = siteUrl();
 const drawPreview = url === null ? null : await loadDrawPreview();
-parentPort?.postMessage(await renderSite(readDocuments(), { assets, url, drawPreview }));
+await renderFiles(readDocuments(), { assets, url, drawPreview }, (result) =>
+  parentPort?.postMessage(result),
+);
 
 /** Vite does not bundle this thread, and the previews import TypeScript, which Node 20 cannot load. */
 async function loadDrawPreview() {
