@@ -53,7 +53,6 @@ export default defineConfig({
   },
   build: {
     target: 'es2023',
-    sourcemap: true,
     reportCompressedSize: false,
     license: { fileName: 'licenses.md' },
     // Suppresses the size warning for users who only want to start the app.

@@ -24,5 +24,5 @@ if (course !== '' && statSync(course, { throwIfNoEntry: false })?.isDirectory() 
 }
 if (url !== '') process.env['SLOTSCOPE_URL_OF'] = url;
 if (course !== '') process.env['SLOTSCOPE_COURSE'] = course;
-if (!(await ensurePageIsBuilt({ needsSourceMaps: true }))) process.exit(1);
+if (!(await ensurePageIsBuilt())) process.exit(1);
 console.log(`The site in ${DIST} is up to date.`);

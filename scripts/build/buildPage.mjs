@@ -1,4 +1,3 @@
-import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fingerprintOf, readStamp, writeStamp } from './fingerprint.mjs';
 import { ROOT, runTool } from '../../bin/run.mjs';
@@ -37,20 +36,14 @@ export const DIST = join(ROOT, 'dist');
  * Builds the page into dist, unless an up-to-date build exists. A build with another URL or course is
  * out of date, and so is one whose files have been edited.
  *
- * @param {{ needsSourceMaps?: boolean }} [options] source maps take a large part of the build's time
  * @returns {Promise<boolean>} false when the build failed
  */
-export async function ensurePageIsBuilt({ needsSourceMaps = false } = {}) {
+export async function ensurePageIsBuilt() {
   const inputs = [fingerprintOf(SOURCES), fingerprintOf(['.'], courseFolder()), siteUrl()];
   const fingerprint = () => [...inputs, fingerprintOf(['dist'])].join('\n');
-  if (readStamp(STAMP) === fingerprint() && (!needsSourceMaps || hasSourceMaps())) return true;
-  const args = ['build', '--sourcemap', String(needsSourceMaps)];
+  if (readStamp(STAMP) === fingerprint()) return true;
   const options = { env: BUILD_ENV, nodeFlags: SHORT_RUN_FLAGS };
-  if ((await runTool('vite/bin/vite.js', args, options)) !== 0) return false;
+  if ((await runTool('vite/bin/vite.js', ['build'], options)) !== 0) return false;
   writeStamp(STAMP, fingerprint());
   return true;
-}
-
-function hasSourceMaps() {
-  return readdirSync(join(DIST, 'assets')).some((name) => name.endsWith('.map'));
 }
