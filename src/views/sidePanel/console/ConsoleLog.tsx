@@ -1,8 +1,8 @@
-import { memo, useDeferredValue, useEffect, useRef } from 'react';
+import { memo, useEffect, useRef, useSyncExternalStore } from 'react';
 import { formatDuration } from '../../../charts/time/formatTime.ts';
 import { bidiIsolate } from '../../../base/bidiIsolate.ts';
 import { useT, type T } from '../../../i18n/useT.ts';
-import { useConsole, type ConsoleEntry } from '../../../store/console/consoleLog.ts';
+import { consoleStore, type ConsoleEntry } from '../../../store/console/consoleLog.ts';
 import { isLessonOpen, useLesson } from '../../../store/lesson/lesson.ts';
 import { isClusterRun, useRun } from '../../../store/run.ts';
 import styles from './ConsoleLog.module.css';
@@ -20,8 +20,7 @@ export function ConsoleLog() {
     const first = summary?.nodes[0];
     return `${first?.ip}:${first?.port}`;
   });
-  // A batch of replies arrives as many messages, which need only one render.
-  const entries = useDeferredValue(useConsole((log) => log.entries));
+  const entries = useSyncExternalStore(subscribeByFrame, () => consoleStore.getState().entries);
   const isInLesson = useLesson(isLessonOpen);
   const logsIn = useRun(({ summary }) => summary?.clients.logsIn === true) && !isInLesson;
   const canStartAgain = useRun(({ isLive }) => !isLive) && !isInLesson;
@@ -50,22 +49,31 @@ export function ConsoleLog() {
       )}
       {logsIn && <p className={styles.welcome}>{t('console.loggedIn')}</p>}
       {(entries[0]?.id ?? 1) > 1 && <p className={styles.welcome}>{t('console.dropped')}</p>}
-      <Entries entries={entries} canStartAgain={canStartAgain} />
+      {entries.map((entry) => (
+        <Entry key={entry.id} {...{ entry, canStartAgain }} />
+      ))}
     </div>
   );
 }
 
-interface EntriesProps {
-  readonly entries: readonly ConsoleEntry[];
-  readonly canStartAgain: boolean;
+/** A batch of replies arrives as many messages, which need only one render. */
+function subscribeByFrame(listener: () => void): () => void {
+  let frame = 0;
+  const stop = consoleStore.subscribe(() => {
+    frame ||= requestAnimationFrame(() => {
+      frame = 0;
+      listener();
+    });
+  });
+  return () => {
+    cancelAnimationFrame(frame);
+    stop();
+  };
 }
 
-const Entries = memo(function Entries({ entries, canStartAgain }: EntriesProps) {
-  return entries.map((entry) => <Entry key={entry.id} {...{ entry, canStartAgain }} />);
-});
-
-interface EntryProps extends Omit<EntriesProps, 'entries'> {
+interface EntryProps {
   readonly entry: ConsoleEntry;
+  readonly canStartAgain: boolean;
 }
 
 const Entry = memo(function Entry({ entry, canStartAgain }: EntryProps) {
