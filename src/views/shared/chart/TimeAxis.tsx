@@ -1,5 +1,5 @@
 import { select } from 'd3-selection';
-import { useEffect, useRef } from 'react';
+import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { placeTicks, type AxisScale, type PlacedTick } from '../../../charts/time/placeTicks.ts';
 import { onTick } from '../../../store/link/frameLoop.ts';
 import { glide, stopGlide } from '../../../ui/glide.ts';
@@ -27,10 +27,15 @@ interface TimeAxisProps {
 export function TimeAxis({ scale, isLive = false, hasGrid = false, className }: TimeAxisProps) {
   const box = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(box);
+  const [fontPx, setFontPx] = useState(0);
+  // Reading a style makes the browser compute it, so this is not repeated for each new scale.
+  useLayoutEffect(() => {
+    if (box.current && width * height > 0)
+      setFontPx(Number.parseFloat(getComputedStyle(box.current).fontSize));
+  }, [width, height]);
   useEffect(() => {
     const element = box.current;
-    if (element === null || width === 0) return undefined;
-    const fontPx = Number.parseFloat(getComputedStyle(element).fontSize);
+    if (element === null || width === 0 || fontPx === 0) return undefined;
     let drawn = '';
     const draw = (): void => {
       const current = scale(width / fontPx);
@@ -40,7 +45,7 @@ export function TimeAxis({ scale, isLive = false, hasGrid = false, className }: 
     };
     draw();
     return isLive ? onTick(draw) : undefined;
-  }, [scale, isLive, hasGrid, width, height]);
+  }, [scale, isLive, hasGrid, width, fontPx]);
   return <div ref={box} className={[styles.axis, className].filter(Boolean).join(' ')} />;
 }
 
