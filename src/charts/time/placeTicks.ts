@@ -24,9 +24,12 @@ export interface AxisScale {
 
 export const NEXT_MS = 100;
 
-export interface PlacedTick extends AxisTick {
+export interface Motion {
   readonly xPx: number;
   readonly pxPerMs: number;
+}
+
+export interface PlacedTick extends AxisTick, Motion {
   /**
    * The label's alignment. It is centred on its tick unless it would then extend past the end of
    * the axis. Null if there is no space for the label.
@@ -59,4 +62,14 @@ export function placeTicks(
     const pxPerMs = Math.abs(movedPx) < STILL_PX ? 0 : movedPx / NEXT_MS;
     return [{ ...tick, xPx, pxPerMs, anchor: isFree ? anchor : null }];
   });
+}
+
+/** Returns a point that moves with the ticks if the axis scrolls, and otherwise its still left edge. */
+export function placeScroll({ domain: [from, to], next }: AxisScale, widthPx: number): Motion {
+  const [nextFrom, nextTo] = next?.domain ?? [from, to];
+  const span = Math.round(to - from);
+  const movedPx = ((from - nextFrom) / span) * widthPx;
+  const isScrolling = Math.round(nextTo - nextFrom) === span && Math.abs(movedPx) >= STILL_PX;
+  if (!isScrolling) return { xPx: 0, pxPerMs: 0 };
+  return { xPx: -((from / span) % 1) * widthPx, pxPerMs: movedPx / NEXT_MS };
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { placeTicks } from '../../../src/charts/time/placeTicks.ts';
+import { placeScroll, placeTicks } from '../../../src/charts/time/placeTicks.ts';
 
 /** The axis has 10 px for each unit. In a font of 10 px each label is 33 px wide with its padding. */
 function placed(...values: readonly number[]) {
@@ -47,4 +47,15 @@ test('on a scrolling axis the ticks move and the cursor stands, and on a fixed o
 
   expect(speeds([1, 51])).toEqual([0, -0.1]);
   expect(speeds([0, 50])).toEqual([0.1, 0]);
+});
+
+test('the ticks of a scrolling axis keep their distance from its moving point', () => {
+  const offsetAt = (from: number): number => {
+    const next = { domain: [from + 1, from + 51], now: 0 } as const;
+    const scale = { domain: [from, from + 50], ticks: [{ value: 95, label: '' }], next } as const;
+    return placeTicks(scale, 500, 10)[0]!.xPx - placeScroll(scale, 500).xPx;
+  };
+
+  expect(offsetAt(63.7)).toBeCloseTo(offsetAt(52));
+  expect(placeScroll({ domain: [0, 50], ticks: [] }, 500).pxPerMs).toBe(0);
 });

@@ -1,6 +1,12 @@
 import { select } from 'd3-selection';
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
-import { placeTicks, type AxisScale, type PlacedTick } from '../../../charts/time/placeTicks.ts';
+import {
+  placeScroll,
+  placeTicks,
+  type AxisScale,
+  type Motion,
+  type PlacedTick,
+} from '../../../charts/time/placeTicks.ts';
 import { onTick } from '../../../store/link/frameLoop.ts';
 import { glide, stopGlide } from '../../../ui/glide.ts';
 import { setText } from '../../../ui/setText.ts';
@@ -19,6 +25,14 @@ interface TimeAxisProps {
   readonly hasGrid?: boolean;
   readonly className?: string | undefined;
 }
+
+interface AxisSize {
+  readonly widthPx: number;
+  readonly fontPx: number;
+  readonly hasGrid: boolean;
+}
+
+type DrawTick = (element: HTMLElement, tick: PlacedTick) => void;
 
 /**
  * The horizontal axis that all charts share. Its labels are rendered as text elements and never
@@ -40,37 +54,60 @@ export function TimeAxis({ scale, isLive = false, hasGrid = false, className }: 
     const draw = (): void => {
       const current = scale(width / fontPx);
       const stamp = JSON.stringify(current);
-      if (stamp !== drawn) drawTicks(element, placeTicks(current, width, fontPx), width, hasGrid);
+      if (stamp !== drawn) drawAxis(element, current, { widthPx: width, fontPx, hasGrid });
       drawn = stamp;
     };
     draw();
     return isLive ? onTick(draw) : undefined;
   }, [scale, isLive, hasGrid, width, fontPx]);
-  return <div ref={box} className={[styles.axis, className].filter(Boolean).join(' ')} />;
+  return (
+    <div ref={box} className={[styles.axis, className].filter(Boolean).join(' ')}>
+      <div />
+    </div>
+  );
+}
+
+/**
+ * The ticks of a scrolling axis are on a strip, which moves as a whole. The browser recomputes the
+ * style of every animated element in each of its frames, so one animation costs less than twenty.
+ */
+function drawAxis(axis: HTMLElement, scale: AxisScale, size: AxisSize): void {
+  const { widthPx, fontPx, hasGrid } = size;
+  const ticks = placeTicks(scale, widthPx, fontPx);
+  const scroll = placeScroll(scale, widthPx);
+  const strip = axis.firstElementChild as HTMLElement;
+  const draw = (tag: 'i' | 'span', all: readonly PlacedTick[], drawOne: DrawTick): void => {
+    const isOnStrip = ({ look, anchor }: PlacedTick): boolean =>
+      scroll.pxPerMs !== 0 && look !== 'now' && (tag === 'i' || anchor === 'middle');
+    const carried = all
+      .filter(isOnStrip)
+      .map((tick) => ({ ...tick, xPx: tick.xPx - scroll.xPx, pxPerMs: 0 }));
+    join(strip, tag, carried, drawOne);
+    join(
+      axis,
+      tag,
+      all.filter((tick) => !isOnStrip(tick)),
+      drawOne,
+    );
+  };
+  drawLine(strip, scroll);
+  draw('i', hasGrid ? ticks : [], drawLine);
+  const labels = ticks.filter(({ anchor }) => anchor !== null).toSorted((a, b) => a.xPx - b.xPx);
+  draw('span', labels, (label, tick) => drawLabel(label, tick, widthPx));
+}
+
+function drawLine(element: HTMLElement, { xPx, pxPerMs }: Motion): void {
+  glide(element, xPx, pxPerMs, (px) => `translateX(${px}px)`);
 }
 
 /** A tick keeps its elements while it is on the axis, and moving them causes no layout. */
-function drawTicks(
-  element: HTMLElement,
-  ticks: readonly PlacedTick[],
-  widthPx: number,
-  hasGrid: boolean,
-): void {
-  const lines = hasGrid ? ticks : [];
-  const labels = ticks.filter(({ anchor }) => anchor !== null).toSorted((a, b) => a.xPx - b.xPx);
-  join(element, 'i', lines, (line, { xPx, pxPerMs }) =>
-    glide(line, xPx, pxPerMs, (px) => `translateX(${px}px)`),
-  );
-  join(element, 'span', labels, (label, tick) => drawLabel(label, tick, widthPx));
-}
-
 function join(
-  axis: HTMLElement,
+  parent: HTMLElement,
   tag: 'i' | 'span',
   ticks: readonly PlacedTick[],
-  draw: (element: HTMLElement, tick: PlacedTick) => void,
+  draw: DrawTick,
 ): void {
-  const kept = select(axis).selectAll<HTMLElement, PlacedTick>(tag).data(ticks, keyOf);
+  const kept = select(parent).selectChildren<HTMLElement, PlacedTick>(tag).data(ticks, keyOf);
   for (const gone of kept.exit().nodes()) stopGlide(gone);
   kept
     .join((added) => added.append(tag).attr('data-look', ({ look }) => look ?? null))
