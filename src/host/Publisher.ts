@@ -68,7 +68,13 @@ export class Publisher {
   private wasPlaying = false;
   private frameRestsUntilMs = -Infinity;
   /** When the last summary was sent, and what it described. */
-  private summarized = { atMs: -Infinity, state: '', wants: EMPTY_SUBSCRIPTION, nextSeq: -1 };
+  private summarized = {
+    atMs: -Infinity,
+    state: '',
+    wants: EMPTY_SUBSCRIPTION,
+    nextSeq: -1,
+    isSlow: false,
+  };
   private sentCards: readonly NodeSummary[] = [];
   private sentBranch = -1;
   private sentSecond = 0;
@@ -183,10 +189,10 @@ export class Publisher {
 
   /** The time for which a summary of a playing run stays valid, unless the user acts. */
   private get summaryRestMs(): number {
-    const { state, wants, nextSeq } = this.summarized;
+    const { state, wants, nextSeq, isSlow } = this.summarized;
     if (!this.wasPlaying || state !== this.sentTransport || wants !== this.wants) return 0;
     if (wants.isCovered) return COVERED_SUMMARY_MS;
-    return nextSeq === this.run.branch.trace.nextSeq ? STEADY_SUMMARY_MS : 0;
+    return !isSlow && nextSeq === this.run.branch.trace.nextSeq ? STEADY_SUMMARY_MS : 0;
   }
 
   /** Returns the ms until the next postponed update is due, or Infinity if there is none. */
@@ -232,10 +238,12 @@ export class Publisher {
     for (const reply of this.replies.take(nowMs, isUrgent)) this.post('console.reply', reply);
   }
 
-  private publishSummary({ playing, behind }: TransportState): void {
+  private publishSummary({ playing, speed, behind }: TransportState): void {
     const { isLarge, nextSeq } = this.run.branch.trace;
     const atMs = this.port.nowMs();
-    this.summarized = { atMs, state: this.sentTransport, wants: this.wants, nextSeq };
+    // In slow motion, single writes can be followed.
+    const isSlow = speed > 0 && speed < 1;
+    this.summarized = { atMs, state: this.sentTransport, wants: this.wants, nextSeq, isSlow };
     this.summaries.noteBegun(atMs, isLarge && playing ? LARGE_SUMMARY_MS : SUMMARY_MS);
     const summary = this.summarize();
     const isKnown = isLarge && areSame(summary.nodes, this.sentCards);

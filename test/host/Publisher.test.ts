@@ -49,6 +49,7 @@ test('a steady view gets about ten frames for each simulated second, and any oth
 test('summaries are rare while nothing happens, but an action is shown at once', () => {
   const { bench, countIn } = playing({ isSteady: true });
   expect(countIn('summary', 2_000)).toBeOneOf([6, 7]);
+  expect(playing({}, 0.1).countIn('summary', 2_000)).toBeGreaterThan(16);
   expect(playing({ isSteady: true, isCovered: true }).countIn('summary', 2_000)).toBeLessThan(3);
 
   while (countIn('summary', 1) === 0);

@@ -35,7 +35,7 @@ export function subscribeToSections(what: FrameSections): () => void {
 export function sendSubscription(isForced = false): void {
   const sum = {
     ...mergeSubscriptions([...wants], layoutStore.getState().seenBy),
-    ...(isRunCovered() && { isCovered: true }),
+    ...(isRunCovered() && { isCovered: true, isSteady: true }),
   };
   const text = JSON.stringify(sum);
   if (text === sent && !isForced) return;
