@@ -3,7 +3,7 @@
  * so that it shares no chunk with the playground and cannot slow down its first load. The figures use
  * the playground's worker.
  */
-import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import react from '@vitejs/plugin-react';
 import { build } from 'vite';
@@ -32,7 +32,7 @@ export function sitePages(renderer) {
           worker: only(Object.keys(bundle), /\/engine\.worker-.*\.js$/),
           script: only(files, /\/main-.*\.js$/),
           styles: only(files, /\.css$/),
-          fonts: files.filter((file) => file.endsWith('.woff2')),
+          fonts: Object.keys(bundle).filter(isFont),
         };
         cpSync(join(ROOT, 'docs/pictures'), join(dir, 'manual/pictures'), { recursive: true });
         for (const [path, content] of await renderer.finishSite(assets)) {
@@ -56,6 +56,10 @@ async function buildScript(dist) {
     logLevel: 'warn',
     publicDir: false,
     plugins: [react(), mergeLicenses('licenses.md')],
+    // The style sheet uses the playground's fonts, so that a visitor downloads them once.
+    experimental: {
+      renderBuiltUrl: (file) => (isFont(file) ? `../../${file}` : { relative: true }),
+    },
     build: {
       outDir: join(dist, 'guide'),
       emptyOutDir: false,
@@ -69,7 +73,14 @@ async function buildScript(dist) {
     },
   });
   const { output } = /** @type {import('vite').Rolldown.RolldownOutput} */ (result);
-  return output.map(({ fileName }) => `guide/${fileName}`);
+  const files = output.map(({ fileName }) => `guide/${fileName}`);
+  for (const font of files.filter(isFont)) rmSync(join(dist, font));
+  return files;
+}
+
+/** @param {string} file */
+function isFont(file) {
+  return file.endsWith('.woff2');
 }
 
 /** @param {readonly string[]} files @param {RegExp} pattern */
