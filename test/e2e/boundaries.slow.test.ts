@@ -56,6 +56,7 @@ test('a drawing that throws is reported once, and the other panels go on', async
   const errors: string[] = [];
   page.on('pageerror', ({ message }) => errors.push(message));
   await openPage(page);
+  await page.getByRole('tab', { name: 'Clients' }).click();
   await page
     .locator('[role="tabpanel"] canvas')
     .first()
