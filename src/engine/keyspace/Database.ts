@@ -99,11 +99,6 @@ export class Database {
     return this.table.getNumbered(number);
   }
 
-  /** Reads the record of `key:<number>` into the CPU caches. The result has no meaning. */
-  prefetchNumbered(number: number): number {
-    return this.table.prefetchNumbered(number);
-  }
-
   /** Adds `key:<number>` without a TTL, with the value of one of the workload's writes. */
   addNumbered(number: number, write: number, valueLength: number, lru: number): void {
     const slot = this.isCluster ? keySlotOf(number) : -1;

@@ -97,11 +97,6 @@ export class KeyTable {
     return record;
   }
 
-  prefetchNumbered(number: number): number {
-    const record = number < this.byNumber.length ? this.byNumber[number] : undefined;
-    return record === undefined ? 0 : record.lru ^ record.textLength;
-  }
-
   /** Returns false if too few of the numbers are in use, as on one node of a large cluster. */
   private cache(number: number, record: KeyRecord): boolean {
     if (number >= this.byNumber.length) {

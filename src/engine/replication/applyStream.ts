@@ -11,7 +11,6 @@ import type { Client } from '../server/clients/Client.ts';
 import { dropFirst, READ_BYTES } from '../server/clients/clients.ts';
 import type { Command } from '../server/dispatch/Command.ts';
 import { runCommand } from '../server/dispatch/dispatch.ts';
-import { prefetchCommands } from '../server/dispatch/prefetch.ts';
 import { machineProfile } from '../server/MachineProfile.ts';
 import { wordsOf } from '../server/profile.ts';
 import { log, serverNowUs, type ServerState } from '../server/ServerState.ts';
@@ -70,7 +69,6 @@ function takeCommands(payload: unknown): void {
 export function executeQueue(world: World, server: ServerState, master: Client): void {
   const { replication } = server;
   const { queue } = master;
-  prefetchCommands(server, queue);
   let done = 0;
   while (done < queue.length && master.blocked === null && replication.master === master) {
     const command = queue[done++] as Command;

@@ -32,7 +32,6 @@ import { SleepOrder, SocketRole, type ServerStep } from '../Extension.ts';
 import { hzOf } from './hz.ts';
 import { kit, kitOf } from '../kit.ts';
 import { machineProfile, type MachineProfile } from '../MachineProfile.ts';
-import { prefetchRequests } from '../dispatch/prefetch.ts';
 import { serveRequest } from '../dispatch/requests.ts';
 import { serverNowUs, type ServerState } from '../ServerState.ts';
 import { takeFewSteps } from './stepRow.ts';
@@ -186,7 +185,6 @@ function handleReady(world: World, server: ServerState, process: Process, socket
   if (socket < 0 && ready.length === 0) return;
   chargeWake(world, server, machineProfile(server.machine));
   if (socket >= 0) return handleIfOurs(world, server, socket);
-  prefetchRequests(world.net, server, ready);
   const count = Math.min(ready.length, EVENTS_PER_LOOP);
   for (let i = 0; i < count; i++) {
     // Stop if the process exited while handling an earlier socket.
