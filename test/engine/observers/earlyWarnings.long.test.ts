@@ -213,7 +213,7 @@ describe('replicas that replicate from each other', () => {
       bench.control('RESTART 7000 --replicaof 127.0.0.1 7001');
 
       expect(bench.skip(60_000).words.state).toBe(
-        'Writes have been unavailable for 60.0 s. Replication forms a cycle: the nodes (A, A/1) replicate from each other, so none of them is a master.',
+        'Writes have been unavailable for 60.0 s. Replication forms a cycle: the nodes (A, A/1) replicate from each other, so none of them is a master. 5 acknowledged writes are at risk.',
       );
       expect(adviceOf(bench)).toMatch(
         /^Run REPLICAOF NO ONE on A\/1,.* SENTINEL FAILOVER mymaster/,

@@ -22,7 +22,7 @@ import {
   ReplLink,
   type FrameView,
 } from '../../../src/protocol/Frame.ts';
-import type { ViewSubscription } from '../../../src/protocol/messages.ts';
+import type { ViewSubscription } from '../../../src/protocol/ViewSubscription.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
 
 const ALL: ViewSubscription = { beliefs: true, slots: true, packets: true, seenBy: -1 };
