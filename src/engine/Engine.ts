@@ -18,9 +18,9 @@ import type {
   ClientSecond,
   ConsoleReply,
   DryRunResult,
-  ViewSubscription,
   RequestError,
 } from '../protocol/messages.ts';
+import type { ViewSubscription } from '../protocol/ViewSubscription.ts';
 import type { CaptureQuery } from '../protocol/Capture.ts';
 import type { LastWrites } from '../protocol/LastWrites.ts';
 import type { TypedNode, TypedCommand } from '../protocol/TypedData.ts';

@@ -17,9 +17,9 @@ import {
   type Answer,
   type CrashReport,
   type RequestName,
-  type ViewSubscription,
   type RequestError,
 } from '../protocol/messages.ts';
+import type { ViewSubscription } from '../protocol/ViewSubscription.ts';
 import type { Engine } from '../engine/Engine.ts';
 import { FramePool } from './FramePool.ts';
 import { guardObservers, ObserverError } from './guardObservers.ts';

@@ -4,9 +4,9 @@ import type {
   DiagnosisRequest,
   RequestName,
   Requests,
-  ViewSubscription,
   RequestError,
 } from '../protocol/messages.ts';
+import type { ViewSubscription } from '../protocol/ViewSubscription.ts';
 import type { RunSetup } from '../protocol/RunSetup.ts';
 import type { TimedInput } from '../protocol/WorldInput.ts';
 import type { Engine } from '../engine/Engine.ts';

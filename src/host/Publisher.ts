@@ -6,12 +6,8 @@
  * frame and ten `RunSummary` updates per second, or fewer when they are expensive to build
  * (`UpdateThrottle`), when the run records no events, or when the user cannot watch it.
  */
-import type {
-  EventName,
-  TransportState,
-  ViewSubscription,
-  HostEvents,
-} from '../protocol/messages.ts';
+import type { EventName, TransportState, HostEvents } from '../protocol/messages.ts';
+import type { ViewSubscription } from '../protocol/ViewSubscription.ts';
 import type { NodeSummary, RunSummary } from '../protocol/Summary.ts';
 import type { TracePast } from '../protocol/TracePast.ts';
 import { branchSummary } from './Branch.ts';

@@ -12,9 +12,9 @@ import type {
   RunUntil,
   SeekState,
   TransportState,
-  ViewSubscription,
   RequestError,
 } from '../protocol/messages.ts';
+import type { ViewSubscription } from '../protocol/ViewSubscription.ts';
 import { ok, type Result } from '../base/Result.ts';
 import type { TimedInput, WorldInput } from '../protocol/WorldInput.ts';
 import { branchSummary, reachedUs } from './Branch.ts';

@@ -2,7 +2,7 @@
  * Validates the payloads of the simple requests that the page sends at startup: seek target, speed
  * and view subscription. Other simple requests are validated in `checkLaterRequest.ts`.
  */
-import type { ViewSubscription } from '../protocol/messages.ts';
+import type { ViewSubscription } from '../protocol/ViewSubscription.ts';
 import type { Checker } from '../formats/validation/Checker.ts';
 import { NODES_MAX, RUN_US_MAX } from '../protocol/limits.ts';
 

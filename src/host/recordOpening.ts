@@ -4,13 +4,8 @@
  */
 import { assert } from '../base/assert.ts';
 import { FrameHeader, readFrame } from '../protocol/Frame.ts';
-import type {
-  Requests,
-  RequestName,
-  RunOpened,
-  ToPage,
-  ViewSubscription,
-} from '../protocol/messages.ts';
+import type { Requests, RequestName, RunOpened, ToPage } from '../protocol/messages.ts';
+import type { ViewSubscription } from '../protocol/ViewSubscription.ts';
 import type { Opening, EventMessage } from '../protocol/Opening.ts';
 import type { Engine } from '../engine/Engine.ts';
 import { Host } from './Host.ts';

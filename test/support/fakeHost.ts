@@ -8,8 +8,8 @@ import type {
   ToHost,
   ToPage,
   TransportState,
-  ViewSubscription,
 } from '../../src/protocol/messages.ts';
+import type { ViewSubscription } from '../../src/protocol/ViewSubscription.ts';
 import { ENGINE_VERSION, type RunSetup } from '../../src/protocol/RunSetup.ts';
 import type { WorkerPort } from '../../src/store/link/WorkerLink.ts';
 import { fakeFrame, fakeSummary } from './fake/fakeFrame.ts';

@@ -2,7 +2,7 @@
  * Tracks which optional simulation data the visible panels need. When the combined set changes, it
  * tells the simulation worker what to include in its state snapshots (frames).
  */
-import type { ViewSubscription } from '../../protocol/messages.ts';
+import type { ViewSubscription } from '../../protocol/ViewSubscription.ts';
 import { askHost } from './link.ts';
 import { isRunCovered } from '../isRunCovered.ts';
 import { layoutStore } from '../layout.ts';

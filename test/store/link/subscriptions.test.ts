@@ -7,8 +7,9 @@ test('a section is wanted as long as one panel wants it', () => {
     slots: true,
     packets: true,
     seenBy: 4,
+    isSteady: true,
   });
-  expect(mergeSubscriptions([], -1)).toEqual({
+  expect(mergeSubscriptions([{}, { isSmooth: true }], -1)).toEqual({
     beliefs: false,
     slots: false,
     packets: false,

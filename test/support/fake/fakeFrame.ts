@@ -13,7 +13,8 @@ import {
   PacketKind,
   ReplLink,
 } from '../../../src/protocol/Frame.ts';
-import type { TransportState, ViewSubscription } from '../../../src/protocol/messages.ts';
+import type { TransportState } from '../../../src/protocol/messages.ts';
+import type { ViewSubscription } from '../../../src/protocol/ViewSubscription.ts';
 import type { RunSummary } from '../../../src/protocol/Summary.ts';
 import type { FakeWorld } from './FakeWorld.ts';
 

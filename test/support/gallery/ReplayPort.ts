@@ -19,8 +19,8 @@ import type {
   ToHost,
   ToPage,
   TransportState,
-  ViewSubscription,
 } from '../../../src/protocol/messages.ts';
+import type { ViewSubscription } from '../../../src/protocol/ViewSubscription.ts';
 import type { RunSetup } from '../../../src/protocol/RunSetup.ts';
 import type { FailoverPhases, RunSummary } from '../../../src/protocol/Summary.ts';
 import type { TraceEvent } from '../../../src/protocol/Trace.ts';

@@ -11,7 +11,7 @@ import {
   type FrameClock,
   type FrameShape,
 } from '../../../protocol/Frame.ts';
-import type { ViewSubscription } from '../../../protocol/messages.ts';
+import type { ViewSubscription } from '../../../protocol/ViewSubscription.ts';
 import type { World } from '../../kernel/World.ts';
 import { beliefDifferences } from './beliefDifferences.ts';
 import { fillBeliefs } from './beliefs.ts';

@@ -1,0 +1,21 @@
+import type { NodeIndex } from './WorldInput.ts';
+
+/** The optional data that the page wants in each `Frame`. It never affects the simulation. */
+export interface ViewSubscription {
+  readonly beliefs: boolean;
+  readonly slots: boolean;
+  /** The node whose view of slot ownership is shown, or -1 for the actual ownership. */
+  readonly seenBy: NodeIndex;
+  readonly packets: boolean;
+  /** The nodes that `catchUp` (-1 for all shards) and `durability` describe in summaries. */
+  readonly replicasOf?: number;
+  readonly durabilityOf?: number;
+  /** A node of the shard whose last writes are included in summaries. The default is node 0. */
+  readonly writesOf?: NodeIndex;
+  /** Whether summaries include all typed commands, and the values of their keys in each node's files. */
+  readonly typed?: boolean;
+  /** Whether ten frames for each simulated second are enough while the run plays. */
+  readonly isSteady?: boolean;
+  /** Whether the user cannot watch the run. While it plays, the page then needs few updates. */
+  readonly isCovered?: boolean;
+}
