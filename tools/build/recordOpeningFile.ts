@@ -10,7 +10,7 @@ import { FIRST_RUN } from '../../src/scenarios/firstRun.ts';
  */
 const LASTS_MS = 3_000;
 /** The optional simulation data that the topology view needs in each state snapshot. */
-const WANTS = { beliefs: true, slots: false, packets: true, seenBy: -1, isSteady: true };
+const WANTS = { beliefs: true, slots: false, packets: true, seenBy: -1 };
 
 /** Records the first seconds of the default run, which the page plays while the engine loads. */
 export function recordOpeningFile(): Uint8Array {
