@@ -32,7 +32,14 @@ test.each<[string, Call, unknown]>([
   const world = await kept(startServer({ replicas: 1 }));
 
   await expect(call(world, options as never)).rejects.toThrow(text);
-  expect(await world.status()).toMatchObject({ faults: [], waitingFor: null });
+  // Time keeps passing, so the replica may lag by its master's periodic PING.
+  expect(await world.status()).toMatchObject({
+    faults: [],
+    nodes: [
+      { state: 'up', role: 'master' },
+      { state: 'up', link: 'up' },
+    ],
+  });
 });
 
 test('a directive whose value is undefined is not set', async () => {

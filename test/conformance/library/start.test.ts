@@ -143,7 +143,10 @@ test('reset() restores the initial world on the same ports, at the current real 
   await world.reset();
 
   expect(world.nodes).toEqual(nodes);
-  expect(await world.status()).toMatchObject({ waitingFor: null, latencyMs: 0.025 });
+  expect(await world.status()).toMatchObject({
+    latencyMs: 0.025,
+    nodes: nodes.map(() => ({ state: 'up', clusterState: 'ok' })),
+  });
   expect(await redis.get('order')).toBeNull();
   expect(await world.lost()).toEqual([]);
   await expect(openSocket(a + 6)).rejects.toThrow('ECONNREFUSED');
