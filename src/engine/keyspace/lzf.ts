@@ -151,6 +151,9 @@ function findMatch(text: string, at: number, start: number): number {
 function runLength(text: string, from: number, at: number): number {
   const max = Math.min(REFERENCE_MAX, text.length - at - 2);
   const end = max > UNROLLED ? Math.max(max, 3 + UNROLLED) : max;
+  // Padded values have only matches of the greatest length, which one comparison of strings finds.
+  const mayBeWhole = end > UNROLLED && codeAt(text, from + end - 1) === codeAt(text, at + end - 1);
+  if (mayBeWhole && text.slice(from, from + end) === text.slice(at, at + end)) return end;
   let run = 3;
   while (run < end && codeAt(text, from + run) === codeAt(text, at + run)) run++;
   return run;

@@ -90,7 +90,10 @@ export function saveConfig(world: World, server: ServerState): boolean {
   const { host } = world.processes[server.process] as Process;
   const path = pathOf(server.process, CONFIG_FILE);
   for (const extension of kitOf(server).extensions) extension.beforeConfigSaved?.(server);
-  const directives = { ...Object.fromEntries(server.config), ...server.fileLines };
+  // A Sentinel saves at every change, and spreading an object with 200 fields is slow.
+  const directives: Record<string, string> = {};
+  for (const [name, value] of server.config) directives[name] = value;
+  Object.assign(directives, server.fileLines);
   // Omit `replicaof` in Cluster mode, where the replication topology is stored in nodes.conf.
   if (server.config.get('cluster-enabled') === 'yes') delete directives['replicaof'];
   const shared: RewrittenFile = { directives, writtenBy: profileOf(server).name };
