@@ -7,7 +7,10 @@ import { listCrowdedNodes } from '../../analysis/diagnosis/limitRemedies.ts';
 import { ongoingOutage } from '../../analysis/headline/downtime.ts';
 import { situationOf, type Situation } from '../../analysis/headline/Situation.ts';
 import { isUp } from '../../analysis/headline/headlineNodes.ts';
+import { findNodeBlockedByKeys } from '../../analysis/load/tryScan.ts';
 import { tooLargeToTry } from '../../analysis/tooLargeToTry.ts';
+import type { EngineWorld } from '../../engine/Engine.ts';
+import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { LiveWorld } from '../../host/live/LiveWorld.ts';
 import { hasUnsafeState } from '../../analysis/headline/toneOf.ts';
 
@@ -17,6 +20,8 @@ export interface Incident {
   readonly run: WhatIfRun | null;
   /** Why no search is possible although something is wrong. Otherwise it is empty. */
   readonly obstacle: string;
+  /** Present if KEYS has blocked a node. `world` is a copy of the present state. */
+  readonly blockedByKeys?: { readonly node: NodeIndex; readonly world: EngineWorld };
 }
 
 /**
@@ -30,13 +35,18 @@ export function captureIncident(live: LiveWorld): Incident {
   const { engine, world, history } = live;
   const summarize = () => engine.observers.summarize(world, history.trace.past());
   const situation = situationOf({ engine, world, summarize });
-  if (!needsSearch(live, situation)) return { situation, run: null, obstacle: '' };
+  const isTroubled = needsSearch(live, situation);
   const refusal = tooLargeToTry(situation.nodes.length);
-  if (refusal === null) return { situation, run: historyOf(live, situation), obstacle: '' };
+  if (refusal !== null) {
+    const obstacle = isTroubled ? `This deployment is too large to test. ${refusal.text}` : '';
+    return { situation, run: null, obstacle };
+  }
+  const node = findNodeBlockedByKeys(situation);
   return {
     situation,
-    run: null,
-    obstacle: `This deployment is too large to test. ${refusal.text}`,
+    run: isTroubled ? historyOf(live, situation) : null,
+    obstacle: '',
+    ...(node !== undefined && { blockedByKeys: { node, world: engine.copyWorld(world) } }),
   };
 }
 
@@ -44,7 +54,7 @@ export function captureIncident(live: LiveWorld): Incident {
  * Returns an incident that can be sent to another process. A checkpoint cannot be sent, because it
  * contains class instances.
  */
-export function withoutCheckpoint(incident: Incident): Incident {
+export function withoutCheckpoint({ blockedByKeys: _copy, ...incident }: Incident): Incident {
   if (incident.run?.since === undefined) return incident;
   const obstacle = 'The run is too long to replay after close(). Call explain() before close().';
   return { ...incident, run: null, obstacle };

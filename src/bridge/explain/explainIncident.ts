@@ -1,5 +1,6 @@
 /** Searches for an incident's cause and remedies between the iterations of the bridge's loop. */
 import { diagnose } from '../../analysis/diagnosis/diagnose.ts';
+import { tryScan, type ScanTrial } from '../../analysis/load/tryScan.ts';
 import { playRun, type WhatIfRun } from '../../analysis/WhatIfRun.ts';
 import type { Steps } from '../../analysis/Sandbox.ts';
 import { ok } from '../../base/Result.ts';
@@ -11,6 +12,8 @@ import { runInSlices } from '../../host/runInSlices.ts';
 import type { Diagnosis } from '../../protocol/Diagnosis.ts';
 import type { Answer } from '../../protocol/messages.ts';
 import { explainWords, type Explanation } from '../../sentences/explainWords.ts';
+import { castOf } from '../../sentences/headline/Cast.ts';
+import { explainScanTrial } from '../../sentences/loadRemedies/explainScanTrial.ts';
 import { nodeEnglish } from '../../sentences/nodeEnglish.ts';
 import { monotonicMs, setImmediate } from '../realTime.ts';
 import { explanationText } from './explanationText.ts';
@@ -26,28 +29,50 @@ const SLICE_MS = 2;
 /** The clock is read after this many events, because a real client's command can be slow. */
 const EVENTS_PER_CHECK = 8;
 
+interface Findings {
+  readonly diagnosis: Diagnosis | null;
+  readonly scan: ScanTrial | null;
+}
+
+const NO_FINDINGS: Findings = { diagnosis: null, scan: null };
+
 /** Never rejects. If the search fails, the explanation says so. */
-export function explainIncident({ situation, run, obstacle }: Incident): Awaitable<Explained> {
-  const found = run === null ? ok(null) : search(run, situation.summary.nowUs);
-  return whenResolved<Answer<Diagnosis | null>, Explained>(found, (answer) => {
-    const words = explainWords(situation, answer.ok ? answer.value : null, nodeEnglish());
+export function explainIncident(incident: Incident): Awaitable<Explained> {
+  const { situation, run, obstacle, blockedByKeys } = incident;
+  const found = run === null && blockedByKeys === undefined ? ok(NO_FINDINGS) : search(incident);
+  return whenResolved<Answer<Findings>, Explained>(found, (answer) => {
+    const { diagnosis, scan } = answer.ok ? answer.value : NO_FINDINGS;
+    const t = nodeEnglish();
+    const words = explainWords(situation, diagnosis, t);
+    const forKeys = scan === null ? [] : [explainScanTrial(scan, castOf(situation.summary), t)];
     const notes = [...words.notes, answer.ok ? obstacle : answer.error.text];
-    const explanation = { ...words, notes: notes.filter((note) => note !== '') };
+    const explanation = {
+      ...words,
+      remedies: [...words.remedies, ...forKeys],
+      notes: notes.filter((note) => note !== ''),
+    };
     return { ...explanation, text: explanationText(explanation, situation.summary.nodes) };
   });
 }
 
-function search(run: WhatIfRun, atUs: number): Promise<Answer<Diagnosis | null>> {
+function search(incident: Incident): Promise<Answer<Findings>> {
   const port = {
     nowMs: monotonicMs,
     schedule: (_: number, next: () => void) => void setImmediate(next),
   };
   return new Promise((resolve) =>
-    runInSlices(diagnosis(run, atUs), { port, sliceMs: SLICE_MS }, resolve),
+    runInSlices(runTrials(incident), { port, sliceMs: SLICE_MS }, resolve),
   );
 }
 
-function* diagnosis(run: WhatIfRun, atUs: number): Steps<Answer<Diagnosis | null>> {
+function* runTrials({ situation, run, blockedByKeys: blocked }: Incident): Steps<Answer<Findings>> {
+  return ok({
+    diagnosis: run && (yield* diagnoseLive(run, situation.summary.nowUs)),
+    scan: blocked ? yield* tryScan(SLICED_ENGINE, blocked.world, blocked.node) : null,
+  });
+}
+
+function* diagnoseLive(run: WhatIfRun, atUs: number): Steps<Diagnosis | null> {
   const { setup } = run;
   // A live deployment already exists, so the search must not try other setups. It does not try them
   // for a run that begins at a checkpoint.
@@ -57,7 +82,7 @@ function* diagnosis(run: WhatIfRun, atUs: number): Steps<Answer<Diagnosis | null
   };
   let last: Diagnosis | null = null;
   yield* diagnose(SLICED_ENGINE, { ...run, since }, atUs, (known) => (last = known));
-  return ok(last);
+  return last;
 }
 
 /** An engine that reports its event budget as spent when the time slice is over. */

@@ -38,6 +38,9 @@ export const chinese: Translated<typeof english> = {
   fix_clientBuffers:
     '在 {{node}} 上用 CLIENT LIST 找出 omem 最大的客户端，再用 CLIENT KILL 关闭它们。设置 maxmemory-clients 或 client-output-buffer-limit 可以预防。',
   avoid_keys: '请用 SCAN 代替 KEYS。KEYS 会遍历所有键，其间其他命令都只能等待。',
+  useScan: '在应用中用 SCAN 代替 KEYS',
+  scanCost:
+    '有 {{keys}} 个键时，每次调用阻塞 {{node}} 的时间从 {{before}} 降到 {{after}}。完整遍历约需 {{total}} 次调用，可能重复返回同一个键，也不会节省 CPU 时间。如果查找很频繁，请把键名保存在集合中。',
   avoid_migrate:
     '在整个键恢复完成之前，MIGRATE 会同时阻塞源节点和目标节点。迁移槽之前请先拆分大键。',
   fix_eviction:

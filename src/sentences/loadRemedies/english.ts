@@ -40,6 +40,9 @@ export const english = {
   fix_clientBuffers:
     'Find the clients with the largest omem in CLIENT LIST on {{node}}, and close them with CLIENT KILL. To prevent this, set maxmemory-clients or client-output-buffer-limit.',
   avoid_keys: 'Use SCAN instead of KEYS, which reads every key while all other commands wait.',
+  useScan: 'Replace KEYS with SCAN in the application',
+  scanCost:
+    'With {{keys}} keys, each call blocks {{node}} for {{after}} instead of {{before}}. A full iteration takes about {{total}} calls, can return a key twice, and saves no CPU time. For a frequent search, keep the key names in a set.',
   avoid_migrate:
     'MIGRATE blocks its source and its target until the whole key is restored. Split a large key before you move its slot.',
   fix_eviction:

@@ -161,13 +161,48 @@ test('a pending connection is named after its partition has healed', async () =>
   expect(bench.skip(30_000).causeIds).toEqual([]);
 });
 
-test('KEYS that has blocked a master gets the advice to use SCAN', () => {
-  const bench = new IncidentBench();
-  bench.cli(0, `MSET ${Array.from({ length: 20_000 }, (_, key) => `k${key} 1`).join(' ')}`);
-  bench.connect(0).send(encoded('KEYS cart*').repeat(100));
+function blockWithKeys(bench: IncidentBench, ...first: string[]): IncidentBench {
+  const fill = `MSET ${Array.from({ length: 20_000 }, (_, key) => `{b}${key} 1`).join(' ')}`;
+  const client = bench.connect(0).send([...first, fill].map(encoded).join(''));
+  bench.run(200);
+  client.send(encoded('KEYS cart*').repeat(100));
+  return bench.skip(15_000);
+}
 
-  expect(bench.skip(15_000).words.notes.join()).toContain('Use SCAN instead of KEYS');
+test.each([
+  ['one server', {}, []],
+  ['a cluster', { ...CLUSTER, server: 'valkey-9.1' }, []],
+  ['another database', { config: { requirepass: 'pw' } }, ['AUTH pw', 'SELECT 3']],
+] as const)('after KEYS has blocked %s, SCAN is tested on a copy', async (_, options, first) => {
+  const bench = blockWithKeys(new IncidentBench(options), ...first);
+
+  const { remedies } = await bench.explain();
+
+  const client = bench.connect(0);
+  for (const line of first) client.ask(encoded(line));
+  expect(client.ask(encoded('INFO commandstats'))).not.toContain('cmdstat_scan');
+  client.ask(encoded('SCAN 0 MATCH cart* COUNT 100'));
+  const stats = client.ask(encoded('INFO commandstats'));
+  const measuredUs = (name: string) =>
+    Number(new RegExp(`cmdstat_${name}:.*usec_per_call=([\\d.]+)`).exec(stats)?.[1]);
+  const [, scanUs, keysMs] = /for (\d+) µs instead of ([\d.]+) ms/.exec(remedies[0]!.cost)!;
+  expect(remedies).toMatchObject([{ title: 'Replace KEYS with SCAN in the application' }]);
+  expect(Number(scanUs) / measuredUs('scan')).toBeCloseTo(1, 1);
+  expect((Number(keysMs) * 1_000) / measuredUs('keys')).toBeCloseTo(1, 1);
 });
+
+test.each(['FLUSHALL', 'ACL SETUSER default -scan'])(
+  'after %s, SCAN is advised but not called tested',
+  async (line) => {
+    const bench = blockWithKeys(new IncidentBench());
+    bench.cli(0, line);
+
+    const explained = await bench.explain();
+
+    expect(explained.notes.join()).toContain('Use SCAN instead of KEYS');
+    expect(titlesOf(explained).join()).not.toContain('SCAN');
+  },
+);
 
 test('a large MIGRATE is in the slow log of its source, and blocks both nodes', () => {
   const bench = new IncidentBench({ replicas: 1 });
