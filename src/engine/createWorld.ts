@@ -58,7 +58,11 @@ function withLayoutOfCopies(world: World): World {
   return copyState(world, largeArraysOf(world));
 }
 
-/** Creates every field of the state, without running the code that handles events. */
+/**
+ * Creates every field of the state, without running the code that handles events. Even an unused field
+ * exists, so that all worlds have one hidden class. Almost every function reads the world, so V8 would
+ * discard the optimized engine for each new class, and use slow lookups from the fifth one on.
+ */
 function createState(setup: RunSetup, trace: TraceSink): World {
   const world = createKernel(setup.seed, trace, setup.live?.startWallUs);
   const { processes } = setup;
@@ -78,17 +82,18 @@ function createState(setup: RunSetup, trace: TraceSink): World {
   world.bus = createBusTable(world, nodes, nodes);
   world.socketless = createSocketlessLinks(usesSocketlessLinks(setup));
   world.logFiles = [];
-  // A field that is added during a run changes the hidden class, and V8 discards the optimized code.
   world.lastMasters = new Map();
   world.nodesConf = processes.map(() => ({ shared: null }));
   writeFirstNodesConf(world, processes);
   scheduleStarts(world, nodes);
   startClients(world, clientHost);
   world.outside = null;
-  if (setup.serverSize === 'small') world.serverSize = 'small';
-  if (setup.sentinelSettings !== undefined) world.settings = { ...setup.sentinelSettings };
-  // `ensureSupervisor` fills this field once the clients have their first events.
-  return isSupervised(setup) ? Object.assign(world, { supervisor: undefined }) : world;
+  world.serverSize = setup.serverSize === 'small' ? 'small' : undefined;
+  world.settings = setup.sentinelSettings && { ...setup.sentinelSettings };
+  world.evictedKeys = 0;
+  world.supervisor = world.operations = world.application = world.installations = undefined;
+  world.runtimeValues = world.replicationDelayUs = world.detectionTimeoutMs = undefined;
+  return world;
 }
 
 /** The node tables (86 MB with 1000 nodes), and the owner tables, which nodes share. */

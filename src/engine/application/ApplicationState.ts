@@ -145,7 +145,7 @@ export interface ApplicationState {
 
 declare module '../kernel/World.ts' {
   interface World {
-    application?: ApplicationState | undefined;
+    application: ApplicationState | undefined;
   }
 }
 

@@ -61,8 +61,8 @@ interface MixedState extends MixedTally {
 
 declare module './ClientsState.ts' {
   interface ClientsState {
-    /** Absent until an experiment starts these clients. */
-    mixed?: MixedState;
+    /** Undefined until an experiment starts these clients. */
+    mixed: MixedState | undefined;
   }
 }
 

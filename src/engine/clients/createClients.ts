@@ -51,6 +51,12 @@ export function createClients(
     bound: [],
     boundGroups: [],
     replay: createReplay(),
+    operators: undefined,
+    previousOperator: undefined,
+    instances: undefined,
+    pauses: undefined,
+    replyFaults: undefined,
+    mixed: undefined,
   };
   world.clients = state;
   world.availability = createAvailability(slotShard);

@@ -27,10 +27,10 @@ export interface InstancePause {
 
 declare module './ClientsState.ts' {
   interface ClientsState {
-    /** Absent until there are several instances. A removed instance keeps its entry. */
-    instances?: InstanceState[];
+    /** Undefined until there are several instances. A removed instance keeps its entry. */
+    instances: InstanceState[] | undefined;
     /** The current pauses by instance. */
-    pauses?: Map<number, InstancePause>;
+    pauses: Map<number, InstancePause> | undefined;
   }
 }
 

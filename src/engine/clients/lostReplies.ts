@@ -14,7 +14,7 @@ import type { ServerState } from '../server/ServerState.ts';
 declare module './ClientsState.ts' {
   interface ClientsState {
     /** The faults that are waiting for a write, each with its trace event. */
-    replyFaults?: { readonly node: number; readonly seq: number }[];
+    replyFaults: { readonly node: number; readonly seq: number }[] | undefined;
   }
 }
 

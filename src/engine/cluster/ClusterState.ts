@@ -97,7 +97,7 @@ export interface ClusterState {
   /** Cached value of `cluster-node-timeout`, for hot paths. */
   nodeTimeoutMs: number;
   /** Cached value of `cluster-ping-interval`, if it is set. */
-  pingIntervalMs?: number;
+  pingIntervalMs: number | undefined;
   /**
    * The interned address that this node announces in its packet headers. If it has no IP, receivers
    * use the connection's source IP.
@@ -188,7 +188,7 @@ export interface ClusterState {
   isStarting: boolean;
   minorityMs: number;
   /** The reason for state fail that was last logged, on the servers that log it. */
-  loggedReason?: 'ok' | 'slots' | 'minority';
+  loggedReason: 'ok' | 'slots' | 'minority' | undefined;
   /**
    * Whether this replica may migrate to an orphaned master; see `replicaMigration.ts`. `orphanedMs`
    * holds the wall-clock ms since which each master has been orphaned.
@@ -324,6 +324,15 @@ function emptyDict(seed: number): ClusterState['dict'] {
   return { isStale: true, seed, buckets: 4, shared };
 }
 
+const UNSET = {
+  pingIntervalMs: undefined,
+  loggedReason: undefined,
+  missingInLinks: undefined,
+  debug: undefined,
+  trafficAtReset: undefined,
+  exceedsLimitWhenIdle: undefined,
+};
+
 export function createClusterState(dictSeed: number): ClusterState {
   return {
     // Keep the fields that every heartbeat reads next to each other. The state of a large cluster
@@ -381,5 +390,6 @@ export function createClusterState(dictSeed: number): ClusterState {
     todo: { ...NOTHING_TO_DO },
     linksBufferLimitExceeded: 0,
     failureCause: new ColumnMap(),
+    ...UNSET,
   };
 }

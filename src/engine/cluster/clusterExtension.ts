@@ -164,7 +164,7 @@ function readTimeouts(server: ServerState): void {
   cluster.nodeTimeoutMs = configNumber(server, 'cluster-node-timeout');
   const pingIntervalMs = server.numbers['cluster-ping-interval'] ?? 0;
   if (pingIntervalMs > 0) cluster.pingIntervalMs = pingIntervalMs;
-  else delete cluster.pingIntervalMs;
+  else cluster.pingIntervalMs = undefined;
 }
 
 /** Whether our own line in nodes.conf has the `slave` flag. */

@@ -63,7 +63,7 @@ const NODE_HANDLERS: {
     if (server) onSigterm(world, server);
   },
   'node.restart': (world, process, input) => {
-    if (process.isRemoved) delete process.isRemoved;
+    process.isRemoved = false;
     restart(world, process, input);
   },
   'node.stop': stopProcess,

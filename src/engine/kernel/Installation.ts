@@ -13,8 +13,8 @@ export interface Installation {
 
 declare module './World.ts' {
   interface World {
-    /** By node index. Absent until an input installs a server. */
-    installations?: Map<number, Installation>;
+    /** By node index. Undefined until an input installs a server. */
+    installations: Map<number, Installation> | undefined;
   }
 }
 

@@ -7,6 +7,7 @@
  * became ready, as epoll reports it.
  */
 import { must } from '../../base/assert.ts';
+import { withCopyLayout } from '../../base/stateCopy.ts';
 import { nameAt, type ProcessKind } from '../../protocol/deployment.ts';
 import type { UnreadableFile } from '../../protocol/servers/VersionSummary.ts';
 import { EventKind } from './EventKind.ts';
@@ -23,9 +24,9 @@ export interface Process {
   /** Whether the process last ended by itself, as opposed to being killed. */
   hasExited: boolean;
   /** Whether an operation has removed the node from the deployment. Only a restart brings it back. */
-  isRemoved?: true;
+  isRemoved: boolean;
   /** The file for which the process exited at its last start, if its server could not read it. */
-  unreadable?: UnreadableFile | undefined;
+  unreadable: UnreadableFile | undefined;
   /** Counts starts of the process. Events from an earlier incarnation are ignored. */
   incarnation: number;
   busyUntilUs: number;
@@ -136,7 +137,7 @@ export function createProcess(
   host: number,
   port: number,
 ): Process {
-  return {
+  return withCopyLayout<Process>({
     index,
     name,
     kind,
@@ -144,12 +145,14 @@ export function createProcess(
     port,
     state: 'dead',
     hasExited: false,
+    isRemoved: false,
+    unreadable: undefined,
     incarnation: 0,
     busyUntilUs: 0,
     wakeAtUs: -1,
     ready: [],
     awaits: NOT_WAITING,
-  };
+  });
 }
 
 /** Reports a socket event to a process, whose loop runs now or as soon as it is free. */

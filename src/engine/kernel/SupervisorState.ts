@@ -101,8 +101,8 @@ export interface SupervisorState {
 
 declare module './World.ts' {
   interface World {
-    /** Absent until the setup or an input needs a supervisor. */
-    supervisor?: SupervisorState;
+    /** Undefined until the setup or an input needs a supervisor. */
+    supervisor: SupervisorState | undefined;
   }
 }
 

@@ -118,8 +118,8 @@ export interface Operations {
 
 declare module '../kernel/World.ts' {
   interface World {
-    /** Absent until the first operation. */
-    operations?: Operations;
+    /** Undefined until the first operation. */
+    operations: Operations | undefined;
   }
 }
 

@@ -76,11 +76,11 @@ export interface FinishedOperator {
 declare module '../clients/ClientsState.ts' {
   interface ClientsState {
     /**
-     * The running operator programs (such as `redis-cli --cluster`). Absent until the first one is
+     * The running operator programs (such as `redis-cli --cluster`). Undefined until the first one is
      * started.
      */
-    operators?: Operator[];
-    previousOperator?: FinishedOperator;
+    operators: Operator[] | undefined;
+    previousOperator: FinishedOperator | undefined;
   }
 }
 

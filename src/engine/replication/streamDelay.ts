@@ -16,7 +16,7 @@ import { replicaOf, type DelayedStream, type ReplicaOfUs } from './ReplicaOfUs.t
 declare module '../kernel/World.ts' {
   interface World {
     /** The delay of every replication stream, once a `replication.delay` input has set it. */
-    replicationDelayUs?: number;
+    replicationDelayUs: number | undefined;
   }
 }
 

@@ -4,6 +4,7 @@
  * Source: redis 7.0.15, sentinel.c, createSentinelRedisInstance, releaseSentinelRedisInstance,
  * getSentinelRedisInstanceByAddrAndRunID.
  */
+import { withCopyLayout } from '../../base/stateCopy.ts';
 import { nextUint32 } from '../../base/random.ts';
 import { createAddress, announceAddressAndPort, type Address } from './addresses.ts';
 import { createInstanceLink, releaseInstanceLink, tryConnectionSharing } from './links.ts';
@@ -36,7 +37,7 @@ export function addMaster(
   const { state } = me;
   if (state.masters.some((other) => other.name === name)) return 'Duplicate master name.';
   const { defaultDownAfter, defaultFailoverTimeout } = state.periods;
-  const master: Master = {
+  const master = withCopyLayout<Master>({
     kind: 'master',
     ...instance(me, name, address, defaultDownAfter),
     ...initialInfoFields(me, 'master'),
@@ -63,7 +64,7 @@ export function addMaster(
     replicas: [],
     sentinels: [],
     eventSeq: -1,
-  };
+  });
   return place(me, state.masters, master);
 }
 
@@ -78,13 +79,14 @@ export function addReplica(
   const name = announceAddressAndPort(me.state, address);
   if (master.replicas.some((other) => other.name === name))
     return 'Duplicate hostname and port for replica.';
-  return place(me, master.replicas, {
+  const replica = withCopyLayout<Replica>({
     kind: 'slave',
     ...instance(me, name, address, master.downAfterMs),
     ...initialInfoFields(me, 'slave'),
     master,
     reconfSentMs: 0,
   });
+  return place(me, master.replicas, replica);
 }
 
 export function addPeer(
@@ -97,7 +99,7 @@ export function addPeer(
   const address = addressFor(me, hostname, port);
   if (typeof address === 'string') return address;
   if (master.sentinels.some(({ name }) => name === id)) return 'Duplicate runid for sentinel.';
-  const peer: Peer = {
+  const peer = withCopyLayout<Peer>({
     kind: 'sentinel',
     ...instance(me, id, address, master.downAfterMs),
     runId: id,
@@ -107,7 +109,7 @@ export function addPeer(
     lastMasterDownReplyMs: nowMs(me),
     leader: null,
     leaderEpoch: 0,
-  };
+  });
   tryConnectionSharing(me, peer);
   return place(me, master.sentinels, peer);
 }

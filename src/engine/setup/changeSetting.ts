@@ -44,7 +44,7 @@ export function changeSetting(world: World, input: SettingInput): Result<null, R
   world.settings = { ...world.settings, [name]: input.value };
   emit(world, -1, 'setting.changed', { setting: name, value: quoteArgument(input.value) });
   const targets = world.processes.filter(isSentinelOption(name) ? isSentinel : holdsData);
-  if (isDetectionTimeout(name) && targets.length > 0) delete world.detectionTimeoutMs;
+  if (isDetectionTimeout(name) && targets.length > 0) world.detectionTimeoutMs = undefined;
   for (const process of targets) {
     editFile(world, process, name, input.value);
     forgetRuntimeValue(world, process.index, name);

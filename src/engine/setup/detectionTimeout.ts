@@ -10,7 +10,7 @@ import { isDetectionTimeout } from '../../formats/setup/sharedSettings.ts';
 declare module '../kernel/World.ts' {
   interface World {
     /** The timeout that a `timeout.set` input gave. Every process that starts later gets it. */
-    detectionTimeoutMs?: number;
+    detectionTimeoutMs: number | undefined;
   }
 }
 

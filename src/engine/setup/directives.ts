@@ -14,7 +14,7 @@ import { SMALL_MAXMEMORY } from '../../protocol/ServerSize.ts';
 declare module '../kernel/World.ts' {
   interface World {
     /** The values that `setting.set` inputs gave to all nodes, by directive or Sentinel option. */
-    settings?: Readonly<Record<string, string>>;
+    settings: Readonly<Record<string, string>> | undefined;
   }
 }
 

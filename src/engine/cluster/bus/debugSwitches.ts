@@ -19,7 +19,7 @@ export interface DebugSwitches {
 
 declare module '../ClusterState.ts' {
   interface ClusterState {
-    debug?: DebugSwitches;
+    debug: DebugSwitches | undefined;
   }
 }
 

@@ -27,8 +27,8 @@ const BLOCK_HEADER_BYTES = 16;
 
 declare module '../ClusterState.ts' {
   interface ClusterState {
-    /** Present while even an empty queue exceeds `cluster-link-sendbuf-limit`. */
-    exceedsLimitWhenIdle?: true;
+    /** Set while even an empty queue exceeds `cluster-link-sendbuf-limit`. */
+    exceedsLimitWhenIdle: true | undefined;
   }
 }
 
@@ -36,7 +36,7 @@ export function readLinkLimit(server: ServerState): void {
   const limitBytes = configNumber(server, 'cluster-link-sendbuf-limit');
   if (limitBytes > 0 && limitBytes < unsentMemory(server, undefined))
     clusterOf(server).exceedsLimitWhenIdle = true;
-  else delete clusterOf(server).exceedsLimitWhenIdle;
+  else clusterOf(server).exceedsLimitWhenIdle = undefined;
 }
 
 /** The bytes that count against a link's limit. */

@@ -9,7 +9,7 @@ import { MESSAGE_NAMES } from './message.ts';
 declare module '../ClusterState.ts' {
   interface ClusterState {
     /** The counters at the last reset, by message type. Observers need them to keep growing. */
-    trafficAtReset?: readonly (readonly number[])[];
+    trafficAtReset: readonly (readonly number[])[] | undefined;
   }
 }
 

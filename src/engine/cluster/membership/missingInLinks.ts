@@ -12,7 +12,7 @@ export interface MissingInLinks {
 
 declare module '../ClusterState.ts' {
   interface ClusterState {
-    missingInLinks?: MissingInLinks;
+    missingInLinks: MissingInLinks | undefined;
   }
 }
 

@@ -12,8 +12,8 @@ interface RuntimeValues {
 
 declare module '../../kernel/World.ts' {
   interface World {
-    /** By node index. Absent until the first CONFIG SET. */
-    runtimeValues?: Map<number, RuntimeValues>;
+    /** By node index. Undefined until the first CONFIG SET. */
+    runtimeValues: Map<number, RuntimeValues> | undefined;
   }
 }
 

@@ -11,8 +11,8 @@ import type { CommandSpec } from './CommandSpec.ts';
 
 declare module '../../kernel/World.ts' {
   interface World {
-    /** The current size of all data nodes. If absent, they are full-size. */
-    serverSize?: ServerSize;
+    /** The current size of all data nodes. If undefined, they are full-size. */
+    serverSize: ServerSize | undefined;
   }
 }
 
