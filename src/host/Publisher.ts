@@ -4,7 +4,7 @@
  *
  * Each is sent only when it has changed, and is rate-limited: at most one `Frame` per animation
  * frame and ten `RunSummary` updates per second, or fewer when they are expensive to build
- * (`UpdateThrottle`), when the run records no events, or when the user cannot watch it.
+ * (`UpdateThrottle`), when the run records no events, or when the user cannot watch it (`RestPeriods`).
  */
 import type { EventName, TransportState, HostEvents } from '../protocol/messages.ts';
 import type { ViewSubscription } from '../protocol/ViewSubscription.ts';
@@ -23,6 +23,7 @@ import { readFrame } from '../protocol/Frame.ts';
 import { readLagSnapshot, type LagSnapshot } from '../protocol/LagSnapshot.ts';
 import { ObserverError } from './guardObservers.ts';
 import { ReplyQueue } from './ReplyQueue.ts';
+import { RestPeriods, STEADY_FRAME_MS } from './RestPeriods.ts';
 import { readTypedData } from './readTypedData.ts';
 
 const FRAME_MS = 15;
@@ -33,11 +34,6 @@ const SUMMARY_MS = 100;
  */
 const LARGE_SUMMARY_MS = 250;
 const CLOCK_MS = 50;
-/** While a run plays and records no event, its summaries differ only in figures that are being read. */
-const STEADY_SUMMARY_MS = 270;
-/** The page samples the replication lag from frames, ten times in a simulated second. */
-const STEADY_FRAME_MS = 95;
-const COVERED_SUMMARY_MS = 1_000;
 
 export const EMPTY_SUBSCRIPTION: ViewSubscription = {
   beliefs: false,
@@ -60,17 +56,9 @@ export class Publisher {
   private readonly frames = new UpdateThrottle();
   private readonly summaries = new UpdateThrottle();
   private readonly replies = new ReplyQueue();
+  private readonly rests = new RestPeriods();
   private feed: TraceFeed | null = null;
   private wasPlaying = false;
-  private frameRestsUntilMs = -Infinity;
-  /** When the last summary was sent, and what it described. */
-  private summarized = {
-    atMs: -Infinity,
-    state: '',
-    wants: EMPTY_SUBSCRIPTION,
-    nextSeq: -1,
-    isSlow: false,
-  };
   private sentCards: readonly NodeSummary[] = [];
   private sentBranch = -1;
   private sentSecond = 0;
@@ -141,15 +129,13 @@ export class Publisher {
   /** Sends the updates that are due, except for frames and summaries. */
   publishProgress(nowMs: number, transport: TransportState): void {
     this.publishHistory(nowMs, transport.playing || transport.seeking);
-    this.publishReplies(
-      nowMs,
-      !transport.playing || this.stateOf(transport) !== this.sentTransport,
-    );
+    const state = this.stateOf(transport);
+    this.publishReplies(nowMs, !transport.playing || state !== this.sentTransport);
     // Send a new display frame when playback pauses, because frames are built with more precision
     // for a paused run.
     if (this.wasPlaying && !transport.playing) this.frames.isWanted = true;
     this.wasPlaying = transport.playing;
-    this.publishTransport(nowMs, transport);
+    this.publishTransport(nowMs, transport, state);
     this.publishBranches();
   }
 
@@ -171,7 +157,7 @@ export class Publisher {
   }
 
   private get frameDueMs(): number {
-    return this.pool.hasRoom ? Math.max(this.frames.dueMs, this.frameRestsUntilMs) : Infinity;
+    return this.pool.hasRoom ? Math.max(this.frames.dueMs, this.rests.frameEndMs) : Infinity;
   }
 
   /**
@@ -179,16 +165,9 @@ export class Publisher {
    * the UI uses the two together.
    */
   private get summaryDueMs(): number {
-    const dueMs = Math.max(this.summaries.dueMs, this.summarized.atMs + this.summaryRestMs);
+    const restEndMs = this.rests.summaryEndMs(this.wants, this.run.branch.trace.nextSeq);
+    const dueMs = Math.max(this.summaries.dueMs, restEndMs);
     return this.frameDueMs === Infinity ? dueMs : Math.max(dueMs, this.frameDueMs);
-  }
-
-  /** The time for which a summary of a playing run stays valid, unless the user acts. */
-  private get summaryRestMs(): number {
-    const { state, wants, nextSeq, isSlow } = this.summarized;
-    if (!this.wasPlaying || state !== this.sentTransport || wants !== this.wants) return 0;
-    if (wants.isCovered) return COVERED_SUMMARY_MS;
-    return !isSlow && nextSeq === this.run.branch.trace.nextSeq ? STEADY_SUMMARY_MS : 0;
   }
 
   /** Returns the ms until the next postponed update is due, or Infinity if there is none. */
@@ -234,12 +213,11 @@ export class Publisher {
     for (const reply of this.replies.take(nowMs, isUrgent)) this.post('console.reply', reply);
   }
 
-  private publishSummary({ playing, speed, behind }: TransportState): void {
+  private publishSummary(transport: TransportState): void {
+    const { playing, behind } = transport;
     const { isLarge, nextSeq } = this.run.branch.trace;
     const atMs = this.port.nowMs();
-    // In slow motion, single writes can be followed.
-    const isSlow = speed > 0 && speed < 1;
-    this.summarized = { atMs, state: this.sentTransport, wants: this.wants, nextSeq, isSlow };
+    this.rests.noteSummary(transport, { atMs, wants: this.wants, nextSeq });
     this.summaries.noteBegun(atMs, isLarge && playing ? LARGE_SUMMARY_MS : SUMMARY_MS);
     const summary = this.summarize();
     const isKnown = isLarge && areSame(summary.nodes, this.sentCards);
@@ -252,11 +230,7 @@ export class Publisher {
   }
 
   private sendFrame(transport: TransportState): void {
-    const { playing, speed } = transport;
-    const isSteady = playing && speed > 0 && this.wants.isSteady === true;
-    this.frameRestsUntilMs = isSteady
-      ? this.port.nowMs() + STEADY_FRAME_MS / Math.max(1, speed)
-      : -Infinity;
+    this.rests.noteFrame(this.port.nowMs(), transport, this.wants);
     this.frames.noteBegun(this.port.nowMs(), FRAME_MS);
     const { observers } = this.engine;
     const take = (byteLength: number): ArrayBuffer => this.pool.take(byteLength);
@@ -268,17 +242,15 @@ export class Publisher {
   /**
    * Sends state changes immediately, and throttles updates in which only the clock has advanced.
    */
-  private publishTransport(nowMs: number, transport: TransportState): void {
+  private publishTransport(nowMs: number, transport: TransportState, state: string): void {
     const { nowUs, headUs } = transport;
-    const text = this.stateOf(transport);
-    const isStateSame = text === this.sentTransport;
+    const isStateSame = state === this.sentTransport;
     this.isClockDue = nowUs !== this.sentNowUs || headUs !== this.sentHeadUs;
     if (isStateSame && (!this.isClockDue || nowMs < this.clockDueMs)) return;
-    // The effect of the user's action is shown at once.
-    if (!isStateSame) this.frameRestsUntilMs = -Infinity;
+    if (!isStateSame) this.rests.noteAction();
     this.isClockDue = false;
     this.clockMs = nowMs;
-    [this.sentTransport, this.sentNowUs, this.sentHeadUs] = [text, nowUs, headUs];
+    [this.sentTransport, this.sentNowUs, this.sentHeadUs] = [state, nowUs, headUs];
     this.post('transport.state', transport);
   }
 
