@@ -85,6 +85,25 @@ test('a steady run causes few layouts and DOM changes, and almost none behind a 
   await waitForClock(page, coveredS + 1);
 });
 
+test('a hidden tab draws nothing while its run continues', async ({ page }) => {
+  // Headless Chromium treats every tab as visible.
+  const setHidden = (isHidden: boolean) =>
+    page.evaluate((value) => {
+      Object.defineProperty(document, 'hidden', { value, configurable: true });
+      document.dispatchEvent(new Event('visibilitychange'));
+    }, isHidden);
+  await play(page);
+  await waitForClock(page, 16);
+
+  await setHidden(true);
+  await expectRest(page, 2);
+
+  const hiddenS = await clockOf(page);
+  await setHidden(false);
+  await waitForClock(page, hiddenS + 1);
+  await expect.poll(() => page.evaluate(() => document.getAnimations().length)).toBeGreaterThan(0);
+});
+
 test('a paused run causes no work, even with a panel that polls it', async ({ page }) => {
   await play(page);
   await page.getByRole('button', { name: 'Settings', exact: true }).click();

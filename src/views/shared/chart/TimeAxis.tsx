@@ -60,6 +60,10 @@ export function TimeAxis({ scale, isLive = false, hasGrid = false, className }: 
     draw();
     return isLive ? onTick(draw) : undefined;
   }, [scale, isLive, hasGrid, width, fontPx]);
+  useEffect(() => {
+    const element = box.current;
+    return () => element?.querySelectorAll<HTMLElement>('*').forEach(stopGlide);
+  }, []);
   return (
     <div ref={box} className={[styles.axis, className].filter(Boolean).join(' ')}>
       <div />
