@@ -12,3 +12,7 @@ test('accented and Cyrillic letters are narrower than Chinese characters', () =>
   expect(textEm('é')).toBeCloseTo(textEm('e'), 1);
   expect(textEm('узел')).toBeLessThan(0.7 * textEm('主从节点'));
 });
+
+test('the space between groups of digits is no wider than an ordinary space', () => {
+  expect(textEm('16\u202f384')).toBeLessThanOrEqual(textEm('16 384'));
+});

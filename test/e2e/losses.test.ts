@@ -84,6 +84,7 @@ test('other settings are compared with the run as it was, alone and together, an
   const before = await lostWith('original settings');
   expect(before).toBeGreaterThan(0);
   await expect(table.getByRole('columnheader', { name: 'lost' })).toBeInViewport({ ratio: 1 });
+  await expect(table.getByRole('columnheader', { name: 'longest failover outage' })).toBeAttached();
   expect(await lostWith('min-replicas-to-write 1')).toBeLessThan(before);
   expect(await lostWith('cluster-node-timeout 1000')).toBeLessThan(before);
   expect(await lostWith(t('clients.waitOf', { ms: 500 }))).toBe(0);
