@@ -147,3 +147,9 @@ export function findJobCommand(argv: readonly string[]): JobCommand | null {
   const effects = same[0]?.effects.map((_, at) => same.flatMap((one) => one.effects[at] ?? []));
   return effects === undefined ? null : { argv, effects };
 }
+
+/** The places to which a job may move the value of a key, with RENAME, MOVE or BLMOVE. */
+export function listDestinations(key: string): readonly Trace[] {
+  const name = /^(\{\w\}\d+)a$/.exec(key)?.[1];
+  return name === undefined ? [] : [exists(`${name}b`), exists(key, 1)];
+}

@@ -5,6 +5,7 @@ import { writeOf } from '../../../src/engine/keyspace/workloadValues.ts';
 import { summarize } from '../../../src/engine/observers/summarize.ts';
 import type { ServerState } from '../../../src/engine/server/ServerState.ts';
 import { runningServers } from '../../writes/findWrites.ts';
+import { listDestinations } from '../../writes/jobs.ts';
 
 /**
  * Lists the keys whose value existed at the start and is on a master after waiting, whereas no master
@@ -22,18 +23,28 @@ export function listDestroyedKeys(
   const promised = new Set(acknowledged.map((key) => keyText(key)));
   const isPromised = (key: string): boolean => !/^key:\d+$/.test(key) || promised.has(key);
   const remaining = mastersOf(remedied);
-  return mastersOf(waited).flatMap(({ keyspace }) =>
-    keyspace.databases.flatMap((db) =>
+  return mastersOf(waited).flatMap((holder) =>
+    holder.keyspace.databases.flatMap((db) =>
       [...db.keys.keys()].filter(isPromised).filter((key) => {
         const valueOn = (server: ServerState | null): unknown =>
           server?.keyspace.databases[db.index]?.get(key)?.value;
         const value = db.get(key)?.value;
-        const isKeptBy = (server: ServerState | null): boolean => keeps(valueOn(server), value);
+        const isKeptBy = (server: ServerState): boolean =>
+          keeps(valueOn(server), value) || hasMoved(key, holder, server);
         const existed = start.servers.some((server) => isSame(valueOn(server), value));
         return existed && !remaining.some(isKeptBy);
       }),
     ),
   );
+}
+
+/** A replaced master still has a key under its old name after a client has moved it on the new master. */
+function hasMoved(key: string, stale: ServerState, current: ServerState): boolean {
+  return listDestinations(key).some((to) => {
+    const isOn = ({ keyspace }: ServerState): boolean =>
+      keyspace.databases[to.db]?.get(to.key) !== undefined;
+    return isOn(current) && !isOn(stale);
+  });
 }
 
 /** Whether two running masters of one shard each have a value that the other lacks. */

@@ -12,6 +12,11 @@ import { drawOperation } from './drawOperation.ts';
 import type { Recorder } from './Recorder.ts';
 
 export const OPERATION_US_MAX = 900 * SECOND_US;
+/**
+ * With mixed versions, a new replica may repeat its full sync ten times a second until the operation
+ * times out. That takes minutes to simulate, and no checker judges the operations of such a run.
+ */
+const MIXED_VERSIONS_WAIT_US = 15 * SECOND_US;
 /** Moving a shard's slots takes seconds in each replay, so only this share of such draws is kept. */
 const WHOLE_SHARD_PERCENT = 15;
 
@@ -44,8 +49,9 @@ export function repeatOperation(run: Recorder, afterUs = 0): void {
 }
 
 export function awaitOperations(run: Recorder): void {
+  const waitUs = run.has('versions') ? MIXED_VERSIONS_WAIT_US : OPERATION_US_MAX + SECOND_US;
   const isAwaited = ({ state, startedAtUs }: OperationView): boolean =>
-    state === 'queued' || run.nowUs - startedAtUs <= OPERATION_US_MAX + SECOND_US;
+    state === 'queued' || run.nowUs - startedAtUs <= waitUs;
   for (;;) {
     const current = operationViews(run.world).find(({ endedAtUs }) => endedAtUs < 0);
     if (current === undefined || !isAwaited(current)) return;
