@@ -3,6 +3,7 @@
  * failed checks at the end. `--static` leaves out the unit tests. `--types` and `--lint` select
  * the checks of `npm run typecheck` and `npm run lint`.
  */
+import { availableParallelism } from 'node:os';
 import { readOptions } from '../src/cli/arguments.mjs';
 import { runTool } from '../bin/run.mjs';
 
@@ -15,10 +16,18 @@ const PROJECTS = [
   'tsconfig.node.json',
 ];
 
+/** TypeScript starts four checkers by default, and each repeats some of the others' work. */
+const CHECKERS = String(Math.min(4, availableParallelism()));
+/** The type checkers are Go programs, which are faster if they collect garbage less often. */
+const env = { GOGC: '400', GOMEMLIMIT: '4GiB' };
+
 /** @typedef {readonly [tool: string, args: readonly string[]]} Step */
 
 /** @type {readonly Step[]} */
-const TYPES = PROJECTS.map((project) => ['typescript/bin/tsc', ['-p', project]]);
+const TYPES = PROJECTS.map((project) => [
+  'typescript/bin/tsc',
+  ['-p', project, '--checkers', CHECKERS],
+]);
 /** @type {readonly Step[]} */
 const LINT = [
   // Pass the folders explicitly, because oxlint would otherwise lint node_modules too.
@@ -42,7 +51,7 @@ const failed = [];
 for (const [tool, args] of chosen.length > 0 ? chosen : [...TYPES, ...LINT, UNIT_TESTS]) {
   const label = [tool.split('/', 1)[0], ...args].join(' ');
   console.log(`\n> ${label}`);
-  if ((await runTool(tool, args)) !== 0) failed.push(label);
+  if ((await runTool(tool, args, { env })) !== 0) failed.push(label);
 }
 console.log(failed.length === 0 ? '\nAll checks passed.' : `\nFailed:\n  ${failed.join('\n  ')}`);
 process.exitCode = failed.length === 0 ? 0 : 1;
