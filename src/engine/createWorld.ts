@@ -90,7 +90,7 @@ function createState(setup: RunSetup, trace: TraceSink): World {
   world.outside = null;
   world.serverSize = setup.serverSize === 'small' ? 'small' : undefined;
   world.settings = setup.sentinelSettings && { ...setup.sentinelSettings };
-  world.evictedKeys = 0;
+  world.evictedKeys = undefined;
   world.supervisor = world.operations = world.application = world.installations = undefined;
   world.runtimeValues = world.replicationDelayUs = world.detectionTimeoutMs = undefined;
   return world;

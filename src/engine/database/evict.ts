@@ -67,10 +67,10 @@ declare module '../server/ServerState.ts' {
 declare module '../kernel/World.ts' {
   interface World {
     /**
-     * The number of keys that all nodes have evicted. Unlike `evicted_keys`
+     * The number of keys that all nodes have evicted, or undefined if it is 0. Unlike `evicted_keys`
      * in INFO, it survives restarts and CONFIG RESETSTAT.
      */
-    evictedKeys: number;
+    evictedKeys: number | undefined;
   }
 }
 
@@ -317,7 +317,7 @@ function evict(world: World, server: ServerState, { db, key }: Choice): number {
   server.stats.evictedKeys++;
   countEvent(world, server, 'evictions');
   kit.dataListener.onKeyEvicted(world, db.index, key);
-  world.evictedKeys++;
+  world.evictedKeys = (world.evictedKeys ?? 0) + 1;
   signalModifiedKey(server, db, key);
   notifyKeyspaceEvent(world, server, NotifyClass.evicted, 'evicted', db.index, key);
   propagateNow(world, server, db.index, [isLazy ? 'UNLINK' : 'DEL', key]);

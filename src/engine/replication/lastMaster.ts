@@ -12,14 +12,14 @@ declare module '../kernel/World.ts' {
      * For each process that was a replica when it last exited: its master's process, or -1 if that
      * was unknown.
      */
-    lastMasters: Map<number, number>;
+    lastMasters: Map<number, number> | undefined;
   }
 }
 
 export function noteLastMaster(world: World, server: ServerState): void {
   if (server.cluster === null && server.isReplica)
-    world.lastMasters.set(server.process, masterIndex(world, server));
-  else world.lastMasters.delete(server.process);
+    (world.lastMasters ??= new Map()).set(server.process, masterIndex(world, server));
+  else world.lastMasters?.delete(server.process);
 }
 
 /**
@@ -27,5 +27,5 @@ export function noteLastMaster(world: World, server: ServerState): void {
  * replica.
  */
 export function lastMasterOf(world: World, node: number): number | undefined {
-  return world.servers[node] ? undefined : world.lastMasters.get(node);
+  return world.servers[node] ? undefined : world.lastMasters?.get(node);
 }

@@ -31,7 +31,7 @@ export function summarizeLoad(world: World): LoadSummary {
     serverSize: world.serverSize ?? 'full',
     nodes: hasCards ? all.map((one) => describeNode(world, one)) : [],
     slotRequests: hasCards && hasSlots(world.shared.setup) ? sumSlotRequests(all) : [],
-    evictedKeys: world.evictedKeys,
+    evictedKeys: world.evictedKeys ?? 0,
     staleReads: world.ledger.staleReads,
     droppedClients: all.reduce((sum, { server }) => sum + (server.load?.droppedClients ?? 0), 0),
     problems: findLoadProblems(
