@@ -55,7 +55,8 @@ async function runStage(stage) {
       stage === 'unit' && (isSelection ? stages.has('conformance') : suite !== 'quick'),
   };
   const tally = await (stage === 'e2e' ? tallyPlaywright(choice) : tallyVitest(stage, choice));
-  console.log(`time: ${Math.round((performance.now() - startMs) / 1_000)} s for ${stage}`);
+  // Another stage may be in the middle of a line, and .ci/run reads only whole lines.
+  console.log(`\ntime: ${Math.round((performance.now() - startMs) / 1_000)} s for ${stage}`);
   return tally;
 }
 

@@ -21,6 +21,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { ensurePageIsBuilt } from '../../../scripts/build/buildPage.mjs';
 import { bundlePackage } from '../../../scripts/build/bundleNode.mjs';
 import { ROOT } from '../../../bin/run.mjs';
+import { gateSampleOf } from '../../support/sampleOf.ts';
 import { freePorts, lineOf } from '../bridge/RunningBridge.ts';
 import { generateRequests, MARKER_FILE, type RawRequest } from './generatedRequests.ts';
 import { sendRaw } from './sendRaw.ts';
@@ -49,7 +50,7 @@ beforeAll(async () => {
   const files = readdirSync(site, { recursive: true, encoding: 'utf8' }).filter(
     (path) => statSync(join(site, path)).size < 50_000,
   );
-  requests = generateRequests(10_000, SEED, files, project);
+  requests = gateSampleOf(generateRequests(10_000, SEED, files, project), 2_000);
 });
 afterAll(() => rmSync(project, { recursive: true }));
 
@@ -107,7 +108,7 @@ describe.each([
     return [...statuses].toSorted();
   }
 
-  test('10,000 generated requests leave it running, and none returns a file from outside the site', async () => {
+  test('generated requests leave it running, and none returns a file from outside the site', async () => {
     const statuses = await sendAll(requests);
 
     expect(statuses).toEqual(
