@@ -263,6 +263,8 @@ export interface RemedyResult extends WhatIfOutcome {
   readonly assumedWrites?: AssumedWrites;
   /** Present if the remedy frees what real clients had used up. The test omits their next connections. */
   readonly mayRecur?: true;
+  /** Present if a rollout is still running at the end of the test, which omits its later restarts. */
+  readonly hasUnfinishedRollout?: true;
   /**
    * Whether the remedy keeps all data: it destroys no write and no key, puts no write at risk, and
    * does not replace a master whose writes are at risk. A loss that waiting would also cause counts

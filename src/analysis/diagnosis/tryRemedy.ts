@@ -100,6 +100,7 @@ export function* tryRemedy(
     ...(removedSafeguard && { removedSafeguard }),
     ...(assumedWrites && { assumedWrites }),
     ...(incident.hasRealClients && relieved.length > 0 && { mayRecur: true as const }),
+    ...(isRollingOut(at, watched) && { hasUnfinishedRollout: true as const }),
     remedy,
     effect,
     helps:
@@ -114,6 +115,10 @@ export function* tryRemedy(
   const blockingMigrationUs = waited === null ? 0 : measureBlockingMigration(at, watched);
   const stateKey = stateKeyOf(engine, world);
   return { result, measured, detached, unserved, blockingMigrationUs, stateKey, eventCount };
+}
+
+function isRollingOut({ engine }: Snapshot, { world }: Observation): boolean {
+  return engine.observers.supervisorView(world)?.rollouts.at(-1)?.state === 'running';
 }
 
 /** The directives of each running server. */

@@ -121,6 +121,7 @@ export const chinese: Translated<typeof english> = {
   needsMemory: '每台机器都需要有这么多空闲内存；如果数据继续增长，新的上限也会被用满。',
   restoreTimeout:
     '较长的超时可以避免在 MIGRATE 阻塞主节点期间发生故障转移。完成后请恢复原值，因为它会推迟每一次故障转移。',
+  unfinishedRollout: '验证结束时滚动重启仍在进行。之后的重启可能中断服务或丢失写入。',
   mayRecur: '验证不包含真实客户端的重连和新建连接。如果它们这样做，问题可能再次出现。',
   assumedWrites:
     '没有记录到被拒绝的写入，因此验证时假设每个主节点每秒收到 {{perSecond}} 次写入，每次 {{bytes}} 字节。',

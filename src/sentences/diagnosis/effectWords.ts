@@ -18,6 +18,7 @@ export function describeOutcome(trial: RemedyResult, t: T): string {
     describeRisk(trial, t),
     trial.assumedWrites ? t('diagnosis.assumedWrites', { ...trial.assumedWrites }) : '',
     trial.mayRecur ? t('diagnosis.mayRecur') : '',
+    trial.hasUnfinishedRollout ? t('diagnosis.unfinishedRollout') : '',
   ];
   return joinSentences(sentences);
 }

@@ -131,6 +131,8 @@ export const english = {
     'Each machine needs that much free memory, and the new limit is reached too if the data keeps growing.',
   restoreTimeout:
     'The longer timeout prevents a failover while MIGRATE blocks a master. Restore it afterwards, because it delays every failover.',
+  unfinishedRollout:
+    'The rollout was still running when the test ended. Its later restarts can interrupt service or lose writes.',
   mayRecur:
     'The test does not include real clients that reconnect or open more connections. If they do, the problem can return.',
   assumedWrites:

@@ -8,7 +8,11 @@ import { serviceOf } from '../../../src/analysis/serviceOf.ts';
 import { Sandbox, finish } from '../../../src/analysis/Sandbox.ts';
 import { engineApi } from '../../../src/engine/engineApi.ts';
 import type { World } from '../../../src/engine/index.ts';
-import type { Diagnosis, RemedyResult } from '../../../src/protocol/Diagnosis.ts';
+import {
+  OBSERVATION_US,
+  type Diagnosis,
+  type RemedyResult,
+} from '../../../src/protocol/Diagnosis.ts';
 import type { WorldInput } from '../../../src/protocol/WorldInput.ts';
 import { diagnosisReports } from '../../screen/diagnosisOf.ts';
 import type { RecordedRun } from '../../screen/evidence/RecordedRun.ts';
@@ -83,7 +87,9 @@ function compare(
       ([, other]) => own.lost > other.lost || own.lost + own.atRisk > other.lost + other.atRisk,
     );
     const destroyed = listDestroyedKeys(incident.world, waited.world, own.world, acknowledged);
-    const { unserved } = serviceOf(engineApi, own.world);
+    // Such a remedy says that the rollout can interrupt service after the test.
+    const served = trial.hasUnfinishedRollout ? replay(incident, trial, OBSERVATION_US) : own;
+    const { unserved } = serviceOf(engineApi, served.world);
     return [
       ...(unserved > 0 ? [`${name} leaves ${unserved} slots unserved`] : []),
       ...destroyed
@@ -99,7 +105,11 @@ function describe({ lost, atRisk }: Replayed): string {
   return `${lost} writes lost and ${atRisk} at risk`;
 }
 
-function replay({ setup, inputs, nowUs: atUs }: RecordedRun, action: Action): Replayed {
+function replay(
+  { setup, inputs, nowUs: atUs }: RecordedRun,
+  action: Action,
+  forUs = REPLAYED_US,
+): Replayed {
   const { afterUs = 0, inputs: later = [] } = action.secondStep ?? {};
   const sandbox = Sandbox.ofSetup(engineApi, setup);
   sandbox.schedule([
@@ -107,7 +117,7 @@ function replay({ setup, inputs, nowUs: atUs }: RecordedRun, action: Action): Re
     ...action.inputs.map((input) => ({ atUs, input })),
     ...later.map((input) => ({ atUs: atUs + afterUs, input })),
   ]);
-  finish(sandbox.runTo(atUs + REPLAYED_US));
+  finish(sandbox.runTo(atUs + forUs));
   const { lost, atRisk } = engineApi.observers.countWrites(sandbox.world);
   const refusals = sandbox.refusals().filter(({ input }) => input >= inputs.length);
   return { world: sandbox.world as World, lost, atRisk, errors: refusals.map(({ text }) => text) };
