@@ -267,6 +267,8 @@ export interface RunSetup {
   readonly unboundClients?: true;
   /** How all processes are supervised. If absent, a process that ends stays down. */
   readonly supervision?: SupervisionSetup;
+  /** A lab starts without processes. The user starts them in a terminal, on one machine. */
+  readonly lab?: true;
   /** Present only in a simulation that serves real clients. */
   readonly live?: LiveSetup;
 }

@@ -9,6 +9,7 @@ import type { OperationInput } from './Operation.ts';
 import type { ForcedError } from './Outside.ts';
 import type { ProcessSetup, WorkloadSetup } from './RunSetup.ts';
 import type { ServerSize } from './ServerSize.ts';
+import type { TerminalInput } from './terminal/TerminalInput.ts';
 
 export type { NodeIndex };
 
@@ -33,6 +34,7 @@ export type WorldInput =
       readonly console: number;
       readonly how?: 'stop' | 'continue';
     }
+  | TerminalInput
   | FilesInput
   | ProcessAddInput
   | OperationInput

@@ -29,6 +29,7 @@ import type { SettingsView } from './SettingsView.ts';
 import type { LoadRemedy } from './LoadRemedy.ts';
 import type { ProgramSignal } from './programWatch.ts';
 import type { InspectRequests } from './Inspection.ts';
+import type { TerminalRequests, TerminalUpdate } from './terminal/TerminalView.ts';
 
 export const PROTOCOL_VERSION = 1;
 
@@ -145,7 +146,7 @@ export interface RunPosition {
 }
 
 /** Maps each request name to its payload type and its response type. */
-export interface Requests extends InspectRequests, CaptureRequests {
+export interface Requests extends InspectRequests, CaptureRequests, TerminalRequests {
   /** Starts a new run, discarding the old one. `inputs` replay a shared run up to `atUs`. */
   'run.open': [RunPosition, RunOpened];
   /** Like `run.open`, for a run that has several branches or was rewound. */
@@ -341,6 +342,8 @@ export interface HostEvents {
   resilience: ResilienceReport;
   upgrade: UpgradeReport;
   'console.reply': ConsoleReply;
+  /** All open terminals, sent when one has changed. */
+  terminals: readonly TerminalUpdate[];
   /** An English message explaining why something could not be displayed. The run continues. */
   problem: { readonly text: string };
   crashed: CrashReport;

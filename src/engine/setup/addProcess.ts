@@ -6,13 +6,14 @@
 import { fail, ok, type Result } from '../../base/Result.ts';
 import { isSentinel } from '../../protocol/deployment.ts';
 import type { RequestError } from '../../protocol/messages.ts';
+import type { ProcessSetup } from '../../protocol/RunSetup.ts';
 import type { ProcessAddInput } from '../../protocol/WorldInput.ts';
 import { admitToLedger } from '../ledger/Ledger.ts';
 import { addRow } from '../cluster/nodeTable/BusTable.ts';
 import { diskOf } from '../disk/Disk.ts';
 import { EventKind } from '../kernel/EventKind.ts';
 import { listenerAt } from '../kernel/Host.ts';
-import { createProcess } from '../kernel/Process.ts';
+import { createProcess, type Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { addHostLink } from '../network/Network.ts';
 import { configRefusal } from '../observers/inspector/tableHelp.ts';
@@ -23,19 +24,25 @@ export function addProcess(world: World, input: ProcessAddInput): Result<null, R
   const refusal = validateAddition(world, input);
   if (refusal !== null) return fail(refusal);
   const host = 'node' in on ? hostOfNode(world, on.node) : addHost(world, on.ip);
-  const index = world.processes.length;
+  const { index } = admitProcess(world, { ...process, host });
+  if ('node' in on) shareFaults(world, on.node, index);
+  world.wheel.push(world.nowUs, EventKind.processStart, index, 0);
+  return ok(null);
+}
+
+/** Creates a process that has not started, with its entry in every table of nodes. */
+export function admitProcess(world: World, added: ProcessSetup): Process {
   const { setup, processes } = world.shared;
-  world.shared = { setup, processes: [...processes, { ...process, host }] };
-  world.processes.push(createProcess(index, process.name, process.kind, host, process.port));
+  const process = createProcess(processes.length, added.name, added.kind, added.host, added.port);
+  world.shared = { setup, processes: [...processes, added] };
+  world.processes.push(process);
   world.servers.push(null);
   world.faultSeq.push(-1);
   world.orderSeq.push(-1);
-  if ('node' in on) shareFaults(world, on.node, index);
   world.nodesConf.push({ shared: null });
   addRow(world.bus);
   admitToLedger(world);
-  world.wheel.push(world.nowUs, EventKind.processStart, index, 0);
-  return ok(null);
+  return process;
 }
 
 /**
@@ -53,7 +60,7 @@ function hostOfNode(world: World, node: number): number {
   return world.processes[node]?.host ?? -1;
 }
 
-function addHost(world: World, ip: string): number {
+export function addHost(world: World, ip: string): number {
   const index = world.hosts.length;
   world.hosts.push({ index, ip, isUp: true, wallOffsetUs: 0 });
   // The external clients' host has no disk yet, and the list of disks must have no gap.

@@ -20,13 +20,14 @@ const IMPORT_TABLE: Readonly<Record<string, FolderRule>> = {
   protocol: { folders: [], vocabulary: ['base'], packages: [] },
   // The defaults of a setup are a layer of their own, below the engine and the scenarios.
   'formats/setup': { folders: ['base', 'protocol'], packages: [] },
-  engine: { folders: ['base', 'protocol', 'formats/setup'], packages: [] },
+  shell: { folders: ['base', 'protocol'], packages: ['re2js', 'unbash'] },
+  engine: { folders: ['base', 'protocol', 'formats/setup', 'shell'], packages: [] },
   scenarios: { folders: ['base', 'protocol', 'formats/setup'], packages: [] },
   formats: { folders: ['base', 'protocol'], packages: [] },
   analysis: { folders: ['base', 'protocol', 'engine', 'scenarios', 'formats'], packages: [] },
   // This folder reads deployments, and judges their simulated twins.
   twin: {
-    folders: ['base', 'protocol', 'engine', 'scenarios', 'formats', 'analysis'],
+    folders: ['base', 'protocol', 'engine', 'scenarios', 'formats', 'analysis', 'shell'],
     packages: ['yaml', 're2js', 'unbash', 'semver', 'diff'],
   },
   // This folder has the lesson data and the player. The page and the tests supply the host.
@@ -203,6 +204,7 @@ const ENGINE_ORDER: readonly string[] = [
   'supervisor',
   'faults',
   'operations',
+  'terminal',
 ];
 /**
  * Alternative subsystems that must not import each other, although the layer order would allow it.
@@ -260,7 +262,7 @@ const ARGUMENTS = 'src/cli/arguments.mjs';
  * The engine's entry points. `lua.ts` exports nothing, because importing it adds Lua support to the
  * engine.
  */
-const ENGINE_ENTRIES = /^src\/engine\/(index|Engine|engineApi|RespReader|lua|applications)\.ts$/;
+const ENGINE_ENTRIES = /^src\/engine\/(index|Engine|engineApi|RespReader|lua|applications|terminals)\.ts$/;
 
 /** Why this import is not allowed, or undefined. `path` is the importing file, below src. */
 export function checkImport(path: string, fact: ImportFact): string | undefined {

@@ -1,0 +1,64 @@
+/** Slotscope's own remarks in a terminal. The page words them, and shows them apart from the output. */
+import type { ServerHint } from '../servers/ServerHint.ts';
+import type { WorldInput } from '../WorldInput.ts';
+
+export type TerminalHint = HintSubject & {
+  /** A line that one click types in the same terminal. */
+  readonly line?: string;
+  /** Inputs that one click gives to the run, as one action. */
+  readonly inputs?: readonly WorldInput[];
+};
+
+type HintSubject =
+  /** A real program, or an option of one, that the terminal does not simulate. */
+  | { readonly code: 'unsupported'; readonly name: string }
+  /** A package manager, a download or a build. Redis is already installed. */
+  | { readonly code: 'installed'; readonly name: string }
+  /** Docker, Compose, Helm or kubectl, whose files Import reads. */
+  | { readonly code: 'containers'; readonly name: string }
+  /** A job was ended because it reached one of the terminal's limits. */
+  | { readonly code: 'limit'; readonly limit: 'steps' | 'text' | 'depth' | 'processes' }
+  /** The line has a placeholder such as `<node-id>`, which the shell reads as a redirection. */
+  | { readonly code: 'placeholder'; readonly name: string }
+  /** A script lacks the execute permission. `line` adds it. */
+  | { readonly code: 'notExecutable'; readonly name: string }
+  /** A file does not exist, but `name` is similar. `line` uses it. */
+  | { readonly code: 'similarFile'; readonly name: string }
+  /** A Redis command was typed at the shell's prompt. */
+  | { readonly code: 'redisCommand'; readonly name: string }
+  /** A shell line was typed at the redis-cli prompt. `line` exits and runs it. */
+  | { readonly code: 'shellLine'; readonly name: string }
+  /** A server runs in the foreground, so it ignores what is typed. */
+  | { readonly code: 'foreground' }
+  /** `redis-server` was typed outside a lab. */
+  | { readonly code: 'needsLab' }
+  | { readonly code: 'portInUse'; readonly port: number; readonly pid: number }
+  /** `name` is not a directive. `similar` is empty if no directive has a similar name. */
+  | { readonly code: 'unknownDirective'; readonly name: string; readonly similar: string }
+  /** A directive is followed by a comment on the same line, which Redis rejects. */
+  | { readonly code: 'trailingComment' }
+  /** The directory `name` of `dir` or `logfile` does not exist. `line` creates it. */
+  | { readonly code: 'missingDirectory'; readonly name: string }
+  /** The server on `port` has locked the nodes.conf with the path `name`. */
+  | { readonly code: 'sharedNodesConf'; readonly name: string; readonly port: number }
+  /** A daemon has exited during its start, although its exit status was 0. `reason` is its last log line. */
+  | { readonly code: 'daemonExited'; readonly reason: string }
+  /** The master rejects the replica on `port`, whose `masterauth` is missing or wrong. */
+  | { readonly code: 'masterauth'; readonly port: number }
+  /** The server needs a password, from `-a` or AUTH. */
+  | { readonly code: 'needsPassword' }
+  /** A MOVED reply to a redis-cli without `-c`. */
+  | { readonly code: 'moved' }
+  /** DEBUG is disabled. `inputs` restart the node `name` with it enabled, which loses unsaved data. */
+  | { readonly code: 'debugDisabled'; readonly name: string }
+  /** Outside a lab, 127.0.0.1 is the clients' machine. The node `name` is at `address`. */
+  | { readonly code: 'nodeAddress'; readonly name: string; readonly address: string }
+  /** No server of the lab listens on `port`. `ports` lists those that do, and may be empty. */
+  | { readonly code: 'noListener'; readonly port: number; readonly ports: readonly number[] }
+  /** The server on `port` listens only on the addresses of its `bind` directive. */
+  | { readonly code: 'notBound'; readonly port: number; readonly bind: string }
+  /** The lab has one machine, which does not have this address. */
+  | { readonly code: 'unknownAddress'; readonly address: string }
+  /** `line` is the `redis-cli --cluster` line that replaces a redis-trib.rb line. */
+  | { readonly code: 'redisTrib' }
+  | ({ readonly code: 'otherServers' } & ServerHint);

@@ -1,0 +1,15 @@
+/** The limits of the terminal. docs/terminal.md states them. */
+
+export const TERMINALS_MAX = 12;
+/** The limit for one paste, and for a file that the editor saves. Both become part of the link. */
+export const TYPED_CHARS_MAX = 256 * 1024;
+export const PATH_CHARS_MAX = 4_096;
+export const FILE_CHARS_MAX = 4 * 2 ** 20;
+export const DISK_CHARS_MAX = 32 * 2 ** 20;
+/** The number of files and directories. */
+export const FILES_MAX = 2_000;
+export const PROCESSES_MAX = 256;
+/** The number of ports on which a lab can start servers. */
+export const LAB_NODES_MAX = 60;
+/** The lines that a terminal keeps. It drops older ones. */
+export const SCROLLBACK_LINES_MAX = 2_000;
