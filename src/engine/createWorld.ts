@@ -26,6 +26,7 @@ import { slotShards } from './setup/slotShards.ts';
 import { ensureSupervisor } from './supervisor/createSupervisor.ts';
 import { observeAvailability } from './observers/availability/reviewAvailability.ts';
 import { assembleEngine } from './assemble.ts';
+import { LAB_IP } from '../formats/setup/labSetup.ts';
 
 declare module './kernel/World.ts' {
   interface World {
@@ -70,7 +71,8 @@ function createState(setup: RunSetup, trace: TraceSink): World {
   world.shared = { setup, processes };
   world.hosts = setup.hosts.map(({ ip }, index) => ({ index, ip, isUp: true, wallOffsetUs: 0 }));
   const clientHost = world.hosts.length;
-  world.hosts.push({ index: clientHost, ip: '10.255.0.1', isUp: true, wallOffsetUs: 0 });
+  const clientIp = setup.lab ? LAB_IP : '10.255.0.1';
+  world.hosts.push({ index: clientHost, ip: clientIp, isUp: true, wallOffsetUs: 0 });
   world.processes = processes.map(({ name, kind, host, port }, index) =>
     createProcess(index, name, kind, host, port),
   );
@@ -79,7 +81,8 @@ function createState(setup: RunSetup, trace: TraceSink): World {
   world.orderSeq = processes.map(() => -1);
   world.net = createNetwork(world, { ...setup.network }, clientHost);
   world.disks = createDisks(world.hosts.length);
-  world.bus = createBusTable(world, nodes, nodes);
+  // A table grows by the width of its rows, so even a lab's has one.
+  world.bus = createBusTable(world, Math.max(1, nodes), nodes);
   world.socketless = createSocketlessLinks(usesSocketlessLinks(setup));
   world.logFiles = [];
   world.lastMasters = new Map();

@@ -16,6 +16,7 @@ import { settingsStore } from '../../store/settings.ts';
 import { restoreVisit } from '../../store/restoreVisit.ts';
 import { overlayOf, readShown } from './readShown.ts';
 import { isSameView, type Destination, type View } from './Screen.ts';
+import { LAB_LINK, openLab } from '../../store/openLab.ts';
 
 const inTurn = oneAtATime();
 let latest: Destination | null = null;
@@ -92,6 +93,7 @@ async function openView({ kind, id, link: known }: View): Promise<boolean> {
 /** Restores a run with all its branches if this tab still has it, and otherwise opens its link. */
 async function openVisit(id: string, link: string): Promise<boolean> {
   if (await restoreVisit(id)) return true;
+  if (link === LAB_LINK) return openLab();
   return link === '' ? openScenario(DEFAULT_SETUP) : openLink(link, id || undefined);
 }
 

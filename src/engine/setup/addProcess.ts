@@ -40,7 +40,7 @@ export function admitProcess(world: World, added: ProcessSetup): Process {
   world.faultSeq.push(-1);
   world.orderSeq.push(-1);
   world.nodesConf.push({ shared: null });
-  addRow(world.bus);
+  if (world.bus.rows <= process.index) addRow(world.bus);
   admitToLedger(world);
   return process;
 }

@@ -51,9 +51,8 @@ const PARTS = ['topology', 'network', 'workload'] as const;
 
 export function packSetup(setup: RunSetup): Fields {
   const counted = countSetup(setup);
-  const { engineVersion: _version, ...whole } = isMadeOf(setup, expandSetup(counted))
-    ? counted
-    : setup;
+  const { engineVersion: _version, ...whole } =
+    !setup.lab && isMadeOf(setup, expandSetup(counted)) ? counted : setup;
   const parts = PARTS.flatMap((name) => {
     const part = (whole as Fields)[name];
     return part === undefined

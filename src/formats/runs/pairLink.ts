@@ -13,6 +13,7 @@ import { damaged, LINK_CHARS_MAX, parseJson } from './link.ts';
 import { laterVersion, readSetup } from './packedRun.ts';
 import { migrateSetup } from './migrateSetup.ts';
 import { packSetup, unpackSetup } from './packedSetup.ts';
+import { nodeCountOf } from '../validation/checkSetup.ts';
 
 const FORMAT = 1;
 
@@ -59,6 +60,6 @@ function readRun(check: Checker, value: unknown, engineVersion: number): PairedR
     engineVersion: ENGINE_VERSION,
   };
   const { setup } = unwrapOrThrow(readSetup(fields, () => null));
-  const inputs = unwrapOrThrow(checkInputs(run['inputs'], setup.processes.length));
+  const inputs = unwrapOrThrow(checkInputs(run['inputs'], nodeCountOf(setup)));
   return { setup: migrateSetup(setup, engineVersion), inputs };
 }

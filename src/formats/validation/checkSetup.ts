@@ -31,6 +31,7 @@ import {
 import { SENTINEL_DEFAULTS } from '../setup/sharedSettings.ts';
 import { SERVER_SIZES } from '../../protocol/ServerSize.ts';
 import { checkTraffic } from './checkTraffic.ts';
+import { LAB_NODES_MAX } from '../../protocol/terminal/terminalLimits.ts';
 
 export function checkSetup(
   setup: unknown,
@@ -40,6 +41,8 @@ export function checkSetup(
   const given = check.record(setup, 'setup');
   const { live } = given;
   const common = checkCommon(check, given);
+  if (given['lab'] !== undefined && check.flag(given['lab'], 'lab'))
+    return checkLab(check, given, common);
   const hosts = checkHosts(check, given['hosts']);
   const validator = validatorFor(given, refuseConfig);
   const checked: RunSetup = {
@@ -51,6 +54,20 @@ export function checkSetup(
     ...(live === undefined ? {} : { live: checkLive(check, live) }),
   };
   return check.error === null ? ok(checked) : fail(check.error);
+}
+
+function checkLab(
+  check: Checker,
+  given: Readonly<Record<string, unknown>>,
+  common: CommonSetup,
+): Result<RunSetup, RequestError> {
+  check.list(given['hosts'], 'hosts', 0, 0);
+  check.list(given['processes'], 'processes', 0, 0);
+  check.list(Object.keys(check.record(given['config'], 'config')), 'config', 0, 0);
+  for (const name of ['live', 'supervision', 'settled'])
+    if (given[name] !== undefined) check.refuse('notInLab', `A lab cannot have "${name}".`);
+  if (check.error !== null) return fail(check.error);
+  return ok({ ...common, config: {}, hosts: [], processes: [], shards: 0, lab: true });
 }
 
 type CommonSetup = Pick<
@@ -118,9 +135,9 @@ function checkSentinelSettings(check: Checker, given: unknown): RunSetup['config
   return Object.fromEntries(options);
 }
 
-/** Returns the number of nodes at the start of a run. */
-export function nodeCountOf({ processes }: RunSetup): number {
-  return processes.length;
+/** Returns the number of nodes that a run's first input may name. Only running a lab shows its nodes. */
+export function nodeCountOf({ processes, lab }: RunSetup): number {
+  return lab ? LAB_NODES_MAX : processes.length;
 }
 
 /** The error for a run from another engine version, which cannot be reproduced by this one. */

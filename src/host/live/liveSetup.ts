@@ -15,6 +15,7 @@ import type { ServerName } from '../../protocol/servers/serverNames.ts';
 import type { SupervisionSetup } from '../../protocol/supervisor/Supervision.ts';
 import { withSupervisionOptions } from '../../formats/settings/withSupervision.ts';
 import { withServer } from '../../formats/setup/withServer.ts';
+import { LOOPBACK_NETWORK } from '../../formats/setup/labSetup.ts';
 
 export interface LiveOptions {
   readonly mode: 'cluster' | 'standalone' | 'sentinel';
@@ -55,15 +56,6 @@ export interface LiveOptions {
  */
 export const WARM_UP_US = 30_000_000;
 
-/** Network parameters for processes on the same machine. */
-const NETWORK = {
-  latencyUs: 25,
-  jitterUs: 8,
-  lossPermille: 0,
-  bandwidthBps: 0,
-  clientLatencyUs: 25,
-};
-
 export function liveSetup(
   options: LiveOptions,
   refuseConfig: DirectiveValidator,
@@ -86,7 +78,7 @@ export function liveSetup(
       ...(sentinels === null ? {} : { sentinels }),
     },
     config: { ...own, ...config },
-    network: NETWORK,
+    network: LOOPBACK_NETWORK,
     machine: options.cpu === 'free' ? 'free' : 'typical',
     workload: NO_WORKLOAD,
     ...(options.start === 'settled' && { settled: true }),
