@@ -25,6 +25,7 @@ import { showViewOf, ACTUAL_STATE } from './layout.ts';
 import { newVisitId, saveVisit } from './visits.ts';
 import { breaksRules } from './challenge/rules.ts';
 import { HANG_CODES } from '../protocol/programWatch.ts';
+import { resetWorkbench } from './terminal/openWorkbench.ts';
 
 /** Requests that start or stop playback. */
 const PLAYBACK_REQUESTS: ReadonlySet<RequestName> = new Set([
@@ -233,6 +234,7 @@ export function applyOpenedRun(opened: RunOpened, visitId = newVisitId()): void 
     generation: state.generation + 1,
     visitId,
   }));
+  resetWorkbench();
   // A link or a file can open the run of a challenge before any lesson code is loaded.
   if (opened.setup.scenario.startsWith('lesson-')) void import('./challenge/watchDiagnosis.ts');
 }

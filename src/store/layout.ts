@@ -41,6 +41,7 @@ export const OVERLAYS = ['runs', 'compare', 'assignment', 'classTable'] as const
 /** The docked panels, which are initially closed. `nodes` shows one of `NODE_PANES`. */
 const DOCKS = ['nodes', 'console'] as const;
 const NODE_PANES = ['list', 'inspector', 'settings', 'traffic'] as const;
+export const WORKBENCH_PARTS = ['terminal', 'application'] as const;
 export const CLIENTS_MODES = ['traffic', 'application'] as const;
 
 /** The tracks and panes that the user can add to the timeline. */
@@ -65,6 +66,7 @@ const TRACKS_OF_PANELS: Readonly<Record<string, readonly TrackName[]>> = {
 export type DockName = (typeof DOCKS)[number];
 export type TrackName = (typeof TRACKS)[number];
 export type NodePane = (typeof NODE_PANES)[number];
+export type WorkbenchPart = (typeof WORKBENCH_PARTS)[number];
 export type StartPart = 'scenarios' | 'lessons';
 export type InspectorTab = (typeof INSPECTOR_TABS)[number];
 export type DialogName = (typeof DIALOGS)[number];
@@ -83,6 +85,7 @@ export interface LayoutState {
   readonly nodePane: NodePane;
   /** The part of the Clients panel that is shown. */
   readonly clientsMode: (typeof CLIENTS_MODES)[number];
+  readonly workbenchPart: WorkbenchPart;
   /** The subject that the user has chosen for the cards and the timeline. */
   readonly subject: Subject;
   readonly tracks: readonly TrackName[];
@@ -118,6 +121,7 @@ export const layoutStore = createStore<LayoutState>()(() => ({
   openDocks: recallSome('openDocks', DOCKS),
   nodePane: recallOneOf('nodePane', NODE_PANES, 'inspector'),
   clientsMode: recallOneOf('clientsMode', CLIENTS_MODES, 'traffic'),
+  workbenchPart: 'terminal',
   subject: 'automatic',
   startPart: 'lessons',
   seenBy: ACTUAL_STATE,
@@ -145,7 +149,7 @@ export function showCharts(): void {
   layoutStore.setState({ showsCharts: true, centreTab: 'overview', sheetTab: 'overview' });
 }
 
-export function showWorkbench(): void {
+export function hideCharts(): void {
   layoutStore.setState({ showsCharts: false, sheetTab: 'overview' });
 }
 
@@ -232,6 +236,13 @@ runStore.subscribe(({ setup }, previous) => {
   if (setup?.workload.application) layoutStore.setState({ clientsMode: 'application' });
   else if (!isTrafficOpen(layoutStore.getState())) layoutStore.setState({ clientsMode: 'traffic' });
 });
+
+export function showWorkbench(workbenchPart: WorkbenchPart): void {
+  remember('workbenchPart', workbenchPart);
+  layoutStore.setState({ workbenchPart });
+  setDockOpen('console', true);
+  showSheetTab('console');
+}
 
 /** Whether the side panel shows the clients' traffic. */
 export function isTrafficOpen({ openDocks, nodePane, cover }: LayoutState): boolean {

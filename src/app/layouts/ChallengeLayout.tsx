@@ -45,14 +45,14 @@ export function ChallengeLayout() {
         </Boundary>
       )}
       <div className={styles.main}>
-        {showsCharts ? charts : <Workbench lesson={lesson} challenge={challenge} />}
+        {showsCharts ? charts : <MainArea lesson={lesson} challenge={challenge} />}
       </div>
     </div>
   );
 }
 
 /** The level's main area, above the strip that shows the writes. */
-function Workbench({ lesson, challenge }: AreaProps) {
+function MainArea({ lesson, challenge }: AreaProps) {
   // In Fix it, the terminal needs the room of the failover's phases.
   const look = useIsPresenting() && challenge.level !== 'fix' ? 'presented' : 'strip';
   // A design's timeline has nothing to show until its run has a fault.

@@ -4,6 +4,7 @@ import type { english } from './english.ts';
 export const chinese: Translated<typeof english> = {
   fileBadQuestion: '无法打开这个问题。{{why}}',
   lessonBad: '无法打开这个课程：{{why}}。',
+  tooManyTerminals: '最多只能打开 {{max}} 个终端，请先关闭一个。',
   branched: '你在较早的时刻执行了操作，因此产生了新分支。原来的分支仍然保留。',
   copied: '已复制',
   copyFailed: '浏览器阻止了剪贴板访问，请手动复制。',

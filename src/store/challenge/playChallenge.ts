@@ -41,7 +41,7 @@ import {
 } from '../console/consoleLog.ts';
 import { restoreConsole } from '../console/restoreConsole.ts';
 import { countActions } from '../../lessons/challenges/allowedActions.ts';
-import { showWorkbench } from '../layout.ts';
+import { hideCharts } from '../layout.ts';
 import { isTestShown, NO_TEST, testStore } from './shownTest.ts';
 import { SECOND_US } from '../../base/timeUnits.ts';
 import { userActions } from '../undo/userActions.ts';
@@ -98,7 +98,7 @@ async function begin(state: LessonState): Promise<void> {
   const { lesson, seed } = state;
   const { hintsShown, draft } = challengeRecord(lesson, seed);
   attemptStore.setState({ hintsShown, showsTestRun: false });
-  showWorkbench();
+  hideCharts();
   const { challenge } = lesson;
   if (challenge?.level === 'design') {
     const isKnown = draft !== null && 'options' in draft && Array.isArray(draft.options);

@@ -8,6 +8,7 @@ import { CONSOLE_ENTRIES_MAX } from '../../protocol/limits.ts';
 import type { ConsoleReply } from '../../protocol/messages.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { ServerHint } from '../../protocol/servers/ServerHint.ts';
+import { countEntries } from '../terminal/terminals.ts';
 
 export interface ConsoleEntry {
   readonly id: number;
@@ -20,6 +21,8 @@ export interface ConsoleEntry {
   readonly text: string;
   /** Names the servers that have the command that this error rejects. */
   readonly hint?: ServerHint;
+  /** The number of the shell's entries that precede this one in Terminal 1, if there are any. */
+  readonly after?: number;
 }
 
 export interface ConsoleState {
@@ -66,18 +69,31 @@ export function appendEntry(
 ): void {
   const { entries } = consoleStore.getState();
   const id = (entries[entries.length - 1]?.id ?? 0) + 1;
+  const after = countEntries(1);
   consoleStore.setState({
     entries: [
       ...entries.slice(1 - CONSOLE_ENTRIES_MAX),
-      { id, kind, prompt, text, ...(hint && { hint }) },
+      { id, kind, prompt, text, ...(hint && { hint }), ...(after > 0 && { after }) },
     ],
   });
 }
 
+/** After a rewind has shortened the shell's log, keeps the console's entries above its next line. */
+export function keepEntriesAbove(): void {
+  const after = countEntries(1);
+  consoleStore.setState(({ entries }) => ({
+    entries: entries.map((entry) => ((entry.after ?? 0) > after ? { ...entry, after } : entry)),
+  }));
+}
+
 export function rememberLine(line: string): void {
-  const { history } = consoleStore.getState();
-  if (line === '' || history[history.length - 1] === line) return;
-  consoleStore.setState({ history: [...history.slice(1 - HISTORY_MAX), line] });
+  consoleStore.setState(({ history }) => ({ history: withLine(history, line) }));
+}
+
+export function withLine(history: readonly string[], line: string): readonly string[] {
+  return line === '' || history.at(-1) === line
+    ? history
+    : [...history.slice(1 - HISTORY_MAX), line];
 }
 
 /**

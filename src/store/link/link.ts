@@ -18,6 +18,7 @@ import { WorkerLink, type EventSink, type WorkerPort } from './WorkerLink.ts';
 import { readNodeFacts } from '../nodeFacts.ts';
 import { applyPassedLag } from '../passedLag.ts';
 import { withoutHiddenCauses } from '../challenge/rules.ts';
+import { applyTerminals } from '../terminal/terminals.ts';
 
 const OPENING_REQUESTS: ReadonlySet<RequestName> = new Set([
   'run.open',
@@ -115,6 +116,7 @@ const SINK: EventSink = {
   branches: (branches) => runStore.setState({ branches }),
   ...FINDINGS,
   'console.reply': applyConsoleReply,
+  terminals: applyTerminals,
   problem: ({ text }) => notify('problem', 'bad', { text }, text),
   crashed: (crash) => runStore.setState({ phase: 'crashed', crash }),
 };

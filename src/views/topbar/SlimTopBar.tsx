@@ -6,7 +6,7 @@ import {
   openStart,
   setPresenting,
   showCharts,
-  showWorkbench,
+  hideCharts,
   useLayout,
 } from '../../store/layout.ts';
 import { useShownTest } from '../../store/challenge/shownTest.ts';
@@ -62,7 +62,7 @@ export function SlimTopBar({ leave }: { readonly leave: ReactNode }) {
           <Button
             look="quiet"
             aria-pressed={showsCharts}
-            onClick={showsCharts ? showWorkbench : showCharts}
+            onClick={showsCharts ? hideCharts : showCharts}
           >
             {!isNarrow && <ChartSpline size={16} aria-hidden />}
             {t('challenge.charts')}
