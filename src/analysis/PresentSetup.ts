@@ -19,7 +19,11 @@ export function presentSetup(
   const { states } = observers.serviceStatusOf(world);
   const added = observers.processSetups(world).slice(setup.processes.length);
   const removed = [...states.keys()].filter((node) => states[node] === 'removed');
-  return { ...setup, processes: [...setup.processes, ...added], removed };
+  const present = { ...setup, processes: [...setup.processes, ...added], removed };
+  if (!setup.lab) return present;
+  const { slots, availability } = observers.summarize(world, []);
+  const config = slots ? { 'cluster-enabled': 'yes' } : {};
+  return { ...present, config, shards: availability.startupEndUs.length };
 }
 
 export function remainingNodes({ processes, removed = [] }: PresentSetup): readonly NodeIndex[] {

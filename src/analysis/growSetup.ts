@@ -24,8 +24,10 @@ const FIRST_EPOCH = 10_000;
 export function canGrow(run: {
   readonly inputs: readonly TimedInput[];
   readonly since?: unknown;
+  readonly setup: RunSetup;
 }): boolean {
   return (
+    !run.setup.lab &&
     run.since === undefined &&
     run.inputs.every(
       ({ input }) => input.type !== 'process.add' && input.type !== 'operation.start',

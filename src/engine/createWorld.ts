@@ -27,6 +27,7 @@ import { ensureSupervisor } from './supervisor/createSupervisor.ts';
 import { observeAvailability } from './observers/availability/reviewAvailability.ts';
 import { assembleEngine } from './assemble.ts';
 import { LAB_IP } from '../formats/setup/labSetup.ts';
+import { createLabDeployment } from './kernel/LabDeployment.ts';
 
 declare module './kernel/World.ts' {
   interface World {
@@ -69,6 +70,7 @@ function createState(setup: RunSetup, trace: TraceSink): World {
   const { processes } = setup;
   const nodes = processes.length;
   world.shared = { setup, processes };
+  world.labDeployment = setup.lab && createLabDeployment();
   world.hosts = setup.hosts.map(({ ip }, index) => ({ index, ip, isUp: true, wallOffsetUs: 0 }));
   const clientHost = world.hosts.length;
   const clientIp = setup.lab ? LAB_IP : '10.255.0.1';

@@ -28,6 +28,7 @@ import {
 } from './importedDeployments.ts';
 import { DEFAULT_SERVER, SERVER_LABELS } from '../protocol/servers/serverNames.ts';
 import { openSupported } from '../store/switchServer.ts';
+import { templateFor } from '../formats/setup/labSetup.ts';
 
 interface Imported {
   /** The texts that are read one at a time, such as a redis.conf. */
@@ -193,7 +194,7 @@ function importedBefore(texts: readonly ImportedText[]): ImportedTexts {
 async function openNodes(gathered: Gathered): Promise<boolean> {
   const open = runStore.getState().setup;
   const { twinOf } = await import('../twin/plan/twinOf.ts');
-  const twin = open && twinOf(gathered, open);
+  const twin = open && twinOf(gathered, templateFor(open));
   if (twin === null) return false;
   const { setup, inputs, atUs, assumptions } = twin;
   if (!(await openSupported(setup, (supported) => openRun(supported, inputs, atUs)))) return false;

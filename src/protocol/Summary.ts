@@ -36,6 +36,7 @@ import type { OpenSlot, OperatorView, AtomicMigrationView } from './SlotMigratio
 import type { OperationLimits } from './OperationLimits.ts';
 import type { SupervisorView } from './supervisor/SupervisorView.ts';
 import type { SlotOwnership } from './SlotOwnership.ts';
+import type { LabSummary } from './LabSummary.ts';
 
 export interface NodeSummary {
   readonly index: NodeIndex;
@@ -380,6 +381,8 @@ export interface RunSummary extends OperationLimits, HazardSummary, PictureData 
   readonly slots?: SlotOwnership;
   /** Present in a cluster whose nodes all started separately. */
   readonly formation?: Formation;
+  /** Present only in a lab. */
+  readonly lab?: LabSummary;
   /** Number of open connections of real clients. Absent in a simulation without real clients. */
   readonly externalConnections?: number;
   /** External clients that are failing, waiting or subscribed, most affected first. */

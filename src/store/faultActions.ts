@@ -21,6 +21,7 @@ import {
 } from '../protocol/faults/FaultRow.ts';
 import type { SupervisorView } from '../protocol/supervisor/SupervisorView.ts';
 import type { LinkFault, NodeFault, NodeIndex, WorldInput } from '../protocol/WorldInput.ts';
+import { worksInLab } from '../protocol/worksInLab.ts';
 
 interface FaultActionSpec extends FaultActionRow {
   readonly type: FaultType;
@@ -79,6 +80,7 @@ export interface FaultContext {
   readonly nodeFaults: readonly NodeFault[];
   readonly supervisor?: SupervisorView | undefined;
   readonly hasApplication?: boolean;
+  readonly isLab?: boolean;
   /** The actions that the open challenge allows. Absent if every action is allowed. */
   readonly allows?: readonly string[] | undefined;
 }
@@ -122,7 +124,8 @@ export function decideFault(action: FaultAction, context: FaultContext): FaultPl
   const able = group.filter((node) => fit.includes(STATES[states[node] ?? -1] ?? ''));
   if (able.length === 0) return no(whyNotIn(needs, context));
   const left = able.filter((node) => hasEffect(type, node, context.nodeFaults));
-  if (left.length > 0) return yes(left.map((node) => input(action, { node })));
+  const targets = affectsWholeLab(action, context) ? left.slice(0, 1) : left;
+  if (targets.length > 0) return yes(targets.map((node) => input(action, { node })));
   return no(FAULT_ROWS[type].lasts === undefined ? 'notInForce' : 'inForce');
 }
 
@@ -135,9 +138,15 @@ function decideRollout(action: FaultAction, { supervisor }: FaultContext): Fault
 
 export function isAllowedIn(
   action: FaultAction,
-  { allows }: Pick<FaultContext, 'allows'>,
+  { allows, isLab }: Pick<FaultContext, 'allows' | 'isLab'>,
 ): boolean {
+  if (isLab && !worksInLab(input(action, {}))) return false;
   return allows?.includes(FAULT_ACTION_SPECS[action].type) ?? true;
+}
+
+/** All nodes of a lab share one machine. */
+export function affectsWholeLab(action: FaultAction, { isLab }: FaultContext): boolean {
+  return isLab === true && FAULT_ROWS[FAULT_ACTION_SPECS[action].type].isOfMachine === true;
 }
 
 function isUndoing(action: FaultAction): boolean {

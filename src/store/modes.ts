@@ -1,14 +1,14 @@
 /** The top bar's modes. Each returns to the run that the page last showed in that mode. */
 import { DEFAULT_SETUP } from '../formats/setup/defaultSetup.ts';
 import { SENTINEL_SETUP, STANDALONE_SETUP } from '../formats/setup/sentinelSetup.ts';
-import { hasSlots, isRemoved, isSentinel, type Mode } from '../protocol/deployment.ts';
+import { isRemoved, isSentinel, type Mode } from '../protocol/deployment.ts';
 import { requestOrNotify } from './actions.ts';
 import { openScenario } from './chosenServer.ts';
 import { isLessonOpen, lessonStore } from './lesson/lesson.ts';
 import { isReplacingRun, whenRunIsReplaced } from './link/link.ts';
 import { oneAtATime } from './oneAtATime.ts';
 import { restoreVisit } from './restoreVisit.ts';
-import { runStore, type RunState } from './run.ts';
+import { runStore, type RunState, isClusterRun } from './run.ts';
 
 const SETUPS = {
   replication: STANDALONE_SETUP,
@@ -20,10 +20,10 @@ const SETUPS = {
 const shown = new Map<string, { readonly mode: Mode | null; readonly isPlaying: boolean }>();
 const inTurn = oneAtATime();
 
-/** Returns the mode of the current topology, or null while no run is open. */
+/** Returns the mode of the current topology, or null while there is no node. */
 export function currentMode({ setup, summary }: RunState): Mode | null {
-  if (setup === null || summary === null) return null;
-  if (hasSlots(setup)) return 'cluster';
+  if (setup === null || summary === null || summary.nodes.length === 0) return null;
+  if (isClusterRun({ setup, summary })) return 'cluster';
   return summary.nodes.some((node) => isSentinel(node) && !isRemoved(node))
     ? 'sentinel'
     : 'replication';

@@ -2,7 +2,7 @@
 import { hasPart, shownAt } from '../formats/lessons/stepParts.ts';
 import { EMBEDDING } from './embedding.ts';
 import { isLessonOpen, lessonStore, useLesson, type OpenLesson } from './lesson/lesson.ts';
-import { runStore, useRun } from './run.ts';
+import { runStore, useRun, isLabRun, type RunState } from './run.ts';
 
 /** A lesson has the controls if its step names the part `add`, and a challenge never has them. */
 export function offersOperations(open: OpenLesson = lessonStore.getState()): boolean {
@@ -18,7 +18,7 @@ export function offersOperations(open: OpenLesson = lessonStore.getState()): boo
  */
 export function offersAdding(open: OpenLesson = lessonStore.getState()): boolean {
   const isEmbeddedRun = EMBEDDING !== null && !isLessonOpen(open);
-  return offersOperations(open) && !runStore.getState().isLive && !isEmbeddedRun;
+  return offersOperations(open) && !hasFixedNodes(runStore.getState()) && !isEmbeddedRun;
 }
 
 export function useOffersOperations(): boolean {
@@ -26,6 +26,11 @@ export function useOffersOperations(): boolean {
 }
 
 export function useOffersAdding(): boolean {
-  const isLive = useRun((run) => run.isLive);
-  return useLesson(offersAdding) && !isLive;
+  const isFixed = useRun(hasFixedNodes);
+  return useLesson(offersAdding) && !isFixed;
+}
+
+/** A lab's nodes are started in its terminals. */
+function hasFixedNodes(run: RunState): boolean {
+  return run.isLive || isLabRun(run);
 }

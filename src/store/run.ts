@@ -115,6 +115,11 @@ export function useRun<T>(select: (state: RunState) => T): T {
 }
 
 /** Whether the run uses Redis Cluster. If not, the page hides slots, gossip and elections. */
-export function isClusterRun({ setup }: Pick<RunState, 'setup'>): boolean {
+export function isClusterRun({ setup, summary }: Pick<RunState, 'setup' | 'summary'>): boolean {
+  if (setup?.lab) return summary?.slots !== undefined;
   return setup === null || hasSlots(setup);
+}
+
+export function isLabRun({ setup }: Pick<RunState, 'setup'>): boolean {
+  return setup?.lab === true;
 }

@@ -13,7 +13,7 @@ import {
 import { frames } from './link/link.ts';
 import { notify } from './notices.ts';
 import { readFacts } from './nodeFacts.ts';
-import { runStore } from './run.ts';
+import { runStore, isLabRun } from './run.ts';
 import { targetsOf, selectionStore } from './selection.ts';
 import { allowedNow } from './challenge/rules.ts';
 import { isTestShown } from './challenge/shownTest.ts';
@@ -46,6 +46,7 @@ export function faultContext(
     nodeFaults,
     supervisor,
     hasApplication: application !== undefined,
+    isLab: isLabRun(runStore.getState()),
     allows: allowedNow(),
   };
 }

@@ -1,7 +1,7 @@
 /** The state of a deployment, in the form in which remedies are chosen for it. */
 import type { EngineWorld, Observers } from '../../engine/Engine.ts';
 import type { ServiceStatus } from '../../engine/index.ts';
-import { hasSlots, holdsData } from '../../protocol/deployment.ts';
+import { holdsData } from '../../protocol/deployment.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
 import { nodesAtRisk } from '../../protocol/servers/nodesAtRisk.ts';
@@ -36,8 +36,8 @@ export function sceneOf(world: EngineWorld, setup: RunSetup, observers: Observer
     setup: presentSetup(setup, { engine: { observers }, world }),
     summary,
     observers,
-    isCluster: hasSlots(setup),
-    servers: up.filter(isServer),
+    isCluster: summary.slots !== undefined,
+    servers: up.filter((node) => summary.lab?.members.includes(node) ?? isServer(node)),
     sentinels: up.filter((node) => !isServer(node)),
     dead: nodes.filter((node) => service.states[node] === 'dead'),
     views: summary.sentinels.filter(({ node }) => up.includes(node)),

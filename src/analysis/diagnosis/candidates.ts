@@ -48,6 +48,15 @@ export function candidatesOf(
   answerMs: number,
   observers: Observers,
 ): readonly Candidate[] {
+  // A lab's settings and nodes come from its terminals, and its traffic only reveals a problem.
+  if (run.setup.lab) {
+    const inputs = run.inputs.filter(({ input }) => input.type !== 'workload.set');
+    return [
+      ...actionCandidates({ ...run, inputs }),
+      ...directiveCandidates(run),
+      ...optionCandidates(run),
+    ];
+  }
   return [
     ...actionCandidates(run),
     ...directiveCandidates(run),

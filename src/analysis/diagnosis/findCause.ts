@@ -13,6 +13,7 @@ import { amountOf, measureImpact, type Impact } from '../measureImpact.ts';
 import type { Steps } from '../Sandbox.ts';
 import { playRun, resumeRun, type Played, type WhatIfRun } from '../WhatIfRun.ts';
 import { presentSetup } from '../PresentSetup.ts';
+import { isBreaking } from '../headline/faultKindIn.ts';
 
 /**
  * A symptom counts as gone if its magnitude (such as the number of lost writes) falls below this
@@ -39,6 +40,7 @@ export interface CauseSearch {
 
 export function* findCause(engine: Engine, file: CauseSearch): Steps<Cause | null> {
   const { run, played, measure, symptom } = file;
+  if (hasTypedFault(file)) return null;
   const answerMs = engine.observers.longestAnswerMs(played.end.world);
   const all = candidatesOf(
     { ...run, setup: presentSetup(run.setup, played.end) },
@@ -68,6 +70,25 @@ export function* findCause(engine: Engine, file: CauseSearch): Steps<Cause | nul
     (yield* findMissingPart(engine, file, all, core)) ??
     (chain.length === 0 ? null : { named: namedAmong(core), chain })
   );
+}
+
+/**
+ * Whether a terminal has stopped a node that is still down. No replay can leave that out, so the search
+ * would blame only the other factors.
+ */
+function hasTypedFault({ run: { inputs }, played: { end } }: CauseSearch): boolean {
+  if (!inputs.some(({ input }) => input.type === 'terminal.type')) return false;
+  const { states } = end.engine.observers.serviceStatusOf(end.world);
+  const events = end.eventsFrom(0);
+  return states.some((state, node) => {
+    if (state !== 'dead' && state !== 'paused') return false;
+    const startedUs =
+      events.findLast((one) => one.node === node && one.kind === 'node.started')?.atUs ?? 0;
+    return !inputs.some(
+      ({ atUs, input }) =>
+        atUs > startedUs && isBreaking(input) && 'node' in input && input.node === node,
+    );
+  });
 }
 
 /** A routine operation is named as the cause only if nothing else contributed. */

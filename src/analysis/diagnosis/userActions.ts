@@ -4,6 +4,7 @@
  */
 import type { NodeIndex, TimedInput, WorldInput } from '../../protocol/WorldInput.ts';
 import { RespReader } from '../../engine/RespReader.ts';
+import { TERMINAL_INPUT } from '../../protocol/terminal/TerminalInput.ts';
 
 export interface UserAction {
   readonly timed: TimedInput;
@@ -66,6 +67,8 @@ function findAdminCommands(bytes: string, node: NodeIndex | undefined): readonly
 
 function isHarmless(input: WorldInput): boolean {
   if (input.type === 'console.command') return HARMLESS.test(input.argv.join(' '));
+  // A terminal's lines depend on each other, so a replay without one of them would prove nothing.
+  if (TERMINAL_INPUT.test(input.type)) return true;
   // Inputs that only repair something cannot cause a symptom.
   return input.type === 'console.interrupt' || input.type === 'link.heal' || isTraffic(input);
 }

@@ -33,6 +33,7 @@ export type Statement =
   | WritesStatement
   | ActivityStatement
   | OperationStatement
+  | LabStatement
   | LoadStatement
   | WarningStatement;
 
@@ -192,7 +193,7 @@ export type OutcomeStatement =
   | { readonly kind: 'available'; readonly shards: number }
   | { readonly kind: 'link'; readonly fault: LinkFault }
   | { readonly kind: 'clientPaused'; readonly instance: number }
-  | { readonly kind: 'nodeFault'; readonly fault: NodeFault }
+  | { readonly kind: 'nodeFault'; readonly fault: NodeFault; readonly isOfLab?: true }
   | { readonly kind: 'merged'; readonly merger: Merger };
 
 /** The status of the acknowledged writes. */
@@ -232,6 +233,31 @@ export interface FormingStatement {
     | 'noReplicas'; // Every shard is available, and every node is a master.
   readonly have: number;
   readonly all: number;
+}
+
+/** What the user has built in a lab. */
+export interface LabStatement {
+  readonly kind: 'lab';
+  readonly state:
+    | 'empty' // No server has started.
+    | 'stopped' // No server and no Sentinel is running.
+    | 'powerOff' // The machine has no power.
+    | 'onlySentinels' // The Sentinels `nodes` are the only running processes.
+    | 'noMaster' // The replicas `nodes` are running, but their master is not.
+    | 'masters' // `nodes` are running standalone masters without a running replica.
+    | 'connecting' // `nodes` are replicas of `master`, and their link is not up.
+    | 'replicas' // `nodes` are the replicas of `master`, and their link is up.
+    | 'chain' // The same, but some replicate through another replica.
+    | 'unmonitored' // No running Sentinel monitors `master`.
+    | 'monitored' // The Sentinels `nodes` monitor `master`.
+    | 'straySentinels' // The Sentinels `nodes` monitor no server of the lab.
+    | 'loneNode' // The only cluster node has no slots.
+    | 'cluster' // The masters `nodes` serve all slots.
+    | 'outsiders' // The cluster nodes `nodes` are not members of the cluster.
+    | 'besideCluster' // `nodes` are running without cluster mode.
+    | 'besideMaster'; // `nodes` are running, and do not replicate from `master`.
+  readonly nodes: readonly NodeIndex[];
+  readonly master: NodeIndex;
 }
 
 /** Work that an operator or a supervisor has started. */

@@ -21,6 +21,7 @@ import { isTimeoutStep, type Statement, type StatementPair } from './Statement.t
 import { chooseSuggestions, type Suggestion } from './suggestions.ts';
 import { versionWarnings, type VersionWarning } from './versionWarnings.ts';
 import { isAboutLoad } from './isAboutLoad.ts';
+import { labHeadline } from './labHeadline.ts';
 
 export interface Headline {
   /** The main statement, or null if nothing has happened and nothing is wrong. */
@@ -55,7 +56,7 @@ export function chooseHeadline(facts: HeadlineFacts): Headline {
   const { summary, nodes } = facts;
   const statements = withoutRepeatedReason(chooseStatements(facts));
   const failover = failoverToReport(summary.failovers, nodes);
-  return {
+  const ordinary = {
     ...NO_HEADLINE,
     ...statements,
     offers: chooseSuggestions(facts, failover),
@@ -65,6 +66,7 @@ export function chooseHeadline(facts: HeadlineFacts): Headline {
     hazards: summary.hazards ?? [],
     versionWarnings: versionWarnings(facts),
   };
+  return summary.lab ? { ...ordinary, ...labHeadline(facts, summary.lab, ordinary) } : ordinary;
 }
 
 function chooseStatements(facts: HeadlineFacts): StatementPair | null {

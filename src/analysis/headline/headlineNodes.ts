@@ -16,6 +16,8 @@ export interface HeadlineNode {
   readonly isClusterOk: boolean;
   /** False for a replica that has not synced with its master since it started. */
   readonly hasCopy?: boolean;
+  /** A `ReplLink` value. */
+  readonly replLink?: number;
 }
 
 export function isMasterUp(node: HeadlineNode | undefined): boolean {

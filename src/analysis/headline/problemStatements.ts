@@ -71,8 +71,10 @@ export function greatestDanger({ summary }: HeadlineFacts): Statement | null {
 }
 
 /** Reports a master that joined a running cluster and has no slots yet. */
-export function slotlessMaster({ nodes, isCluster }: HeadlineFacts): Statement | null {
+export function slotlessMaster({ nodes, isCluster, summary }: HeadlineFacts): Statement | null {
   if (!isCluster) return null;
-  const node = nodes.findIndex((one) => isMasterUp(one) && one.slots === 0);
+  const node = nodes.findIndex(
+    (one, at) => isMasterUp(one) && one.slots === 0 && !summary.lab?.others.includes(at),
+  );
   return node < 0 ? null : { kind: 'slotless', node };
 }

@@ -13,9 +13,10 @@ export function hasUnsafeState(summary: Pick<RunSummary, 'hazards' | 'versions'>
  * write is safe, no key was evicted, every shard is available and there is no unsafe state.
  */
 export function toneOf(
-  summary: Pick<RunSummary, 'ledger' | 'availability' | 'hazards' | 'versions' | 'load'>,
+  summary: Pick<RunSummary, 'ledger' | 'availability' | 'hazards' | 'versions' | 'load' | 'lab'>,
 ): Tone {
   const { ledger, availability } = summary;
+  if (summary.lab?.stage === 'shutDown') return 'neutral';
   if (ledger.lost > 0) return 'lost';
   if (ledger.atRisk > 0) return 'risk';
   if (summary.load.evictedKeys > 0) return 'neutral';

@@ -2,7 +2,7 @@
 import { SLOT_COUNT } from '../../base/slotCount.ts';
 import type { Engine, EngineWorld } from '../../engine/Engine.ts';
 import type { ServiceStatus } from '../../engine/index.ts';
-import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
+import { isSentinel } from '../../protocol/deployment.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import type { SentinelView } from '../../protocol/sentinel/SentinelView.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
@@ -50,7 +50,7 @@ export function layoutOf({ observers }: Engine, setup: RunSetup, world: EngineWo
   const summary = observers.summarize(world, []);
   const service = observers.serviceStatusOf(world);
   const configOf = (node: NodeIndex): Config => configOfNode(node, { observers, world });
-  const isCluster = hasSlots(setup);
+  const isCluster = summary.slots !== undefined;
   const configs = service.masters.map(configOf);
   const shards = service.masters.map((master, at): Shard => {
     const config = configs[at] as Config;

@@ -34,7 +34,7 @@ import {
 } from '../../store/homework/openHomework.ts';
 import { planFault, runFault } from '../../store/runFault.ts';
 import { SITE_ACTIONS, sitesOfRun } from '../../store/sites.ts';
-import { isClusterRun, runStore } from '../../store/run.ts';
+import { isClusterRun, runStore, isLabRun } from '../../store/run.ts';
 import { UNTIL, runUntilNext } from '../../store/time/runUntilNext.ts';
 import { selectNode, selectionStore } from '../../store/selection.ts';
 import { saveRunFile } from '../../files/sharedRuns.ts';
@@ -108,7 +108,8 @@ function replayCommands(t: T): readonly Command[] {
 
 function faultCommands(t: T): readonly Command[] {
   const allows = allowedNow();
-  const isOffered = (action: FaultAction): boolean => isAllowedIn(action, { allows });
+  const isOffered = (action: FaultAction): boolean =>
+    isAllowedIn(action, { allows, isLab: isLabRun(runStore.getState()) });
   return [
     ...FAULT_ACTIONS.filter(isOffered).map((action) => {
       const plan = planFault(action);
@@ -135,7 +136,7 @@ function faultCommands(t: T): readonly Command[] {
           { name: `${t('faults.partitionNetwork')}…`, run: () => openDialog('partition') },
         ]
       : []),
-    ...(allows === undefined
+    ...(allows === undefined && !isLabRun(runStore.getState())
       ? [{ name: `${t('faults.upgrade')}…`, run: () => openDialog('upgrade') }]
       : []),
   ];
@@ -188,6 +189,7 @@ function setupCommands(t: T): readonly Command[] {
 }
 
 function whatIfCommands(t: T): readonly Command[] {
+  if (isLabRun(runStore.getState())) return [];
   return [
     {
       name: t('runs.title'),

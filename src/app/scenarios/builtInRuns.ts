@@ -14,6 +14,7 @@ import { notify } from '../../store/notices.ts';
 import { scenarioTitle } from '../../views/shared/labels/scenarioTitle.ts';
 import type { BuiltInRun } from '../../views/dialogs/scenarios/BuiltInRun.ts';
 import { OWN_RUNS, type OwnRun } from './ownRuns.ts';
+import { openLab } from '../../store/openLab.ts';
 
 const THUMBNAILS = pictureLines
   .split('\n')
@@ -55,7 +56,26 @@ export function builtInRuns(): readonly BuiltInRun[] {
   );
   const placeOf = ({ name, kind }: BuiltInRun): number =>
     FIRST.includes(name) ? FIRST.indexOf(name) : FIRST.length + Number(kind === 'toBreak');
-  return [...OWN_RUNS.map(offerOwn), ...all.toSorted((a, b) => placeOf(a) - placeOf(b))];
+  return [
+    offerLab(),
+    ...OWN_RUNS.map(offerOwn),
+    ...all.toSorted((a, b) => placeOf(a) - placeOf(b)),
+  ];
+}
+
+function offerLab(): BuiltInRun {
+  return {
+    name: 'lab',
+    title: scenarioTitle('lab'),
+    kind: 'toBreak',
+    group: 'toBreak',
+    about: undefined,
+    lesson: undefined,
+    picture: null,
+    nodes: [],
+    runs: ['terminal shell tutorial 终端 教程'],
+    open: openLab,
+  };
 }
 
 function offerOwn({ load, ...card }: OwnRun): BuiltInRun {
@@ -80,7 +100,7 @@ function offerOwn({ load, ...card }: OwnRun): BuiltInRun {
  * unmodified setup.
  */
 export function isBuiltInRun({ scenario, seed }: RunSetup, inputCount: number): boolean {
-  if (scenario.startsWith('lesson-')) return inputCount === 0;
+  if (scenario === 'lab' || scenario.startsWith('lesson-')) return inputCount === 0;
   return SCENARIO_GROUPS.flatMap(({ scenarios }) => scenarios)
     .flatMap(({ choices }) => choices)
     .some(

@@ -7,6 +7,7 @@ import type { WhatIfOutcome } from '../../protocol/Diagnosis.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import type { Period } from './laneSpans.ts';
 import { usedShards } from './serviceNow.ts';
+import type { LabSummary } from '../../protocol/LabSummary.ts';
 
 /**
  * The looks from best to worst. If several apply at one time, the worst is shown. A period is
@@ -30,7 +31,7 @@ export interface ServiceSpan extends Period {
 
 export type ServiceFacts = Pick<
   RunSummary,
-  'nowUs' | 'availability' | 'unsafeTimes' | 'shards' | 'slots'
+  'nowUs' | 'availability' | 'unsafeTimes' | 'shards' | 'slots' | 'lab'
 >;
 
 /** @returns spans in time order, without gaps or overlaps, from 0 to Infinity */
@@ -45,13 +46,12 @@ export function serviceSpans(
     ? Math.max(availability.completeFromUs, unsafeTimes.completeFromUs)
     : Infinity;
   const startups = availability.startupEndUs.filter((_, shard) => shards.has(shard));
+  const startedUs = startups.includes(-1) ? Infinity : Math.max(0, ...startups);
   const spans = overlaid([
     { look: 'unknown', fromUs: 0, toUs: knownFromUs },
-    {
-      look: 'starting',
-      fromUs: 0,
-      toUs: startups.includes(-1) ? Infinity : Math.max(0, ...startups),
-    },
+    ...(summary.lab
+      ? outOfService(summary.lab)
+      : [{ look: 'starting', fromUs: 0, toUs: startedUs } as const]),
     ...unsafeTimes.periods
       .filter(isOwn)
       .map(({ status, fromUs, toUs }) => ({ look: status, fromUs, toUs })),
@@ -63,6 +63,14 @@ export function serviceSpans(
     })),
   ]);
   return joined(spans.map((span, at) => withoutSliver(span, spans[at - 1], nowUs)));
+}
+
+/** Nothing is measured while a lab is being built, or after it has been shut down. */
+function outOfService({ serviceFromUs, serviceUntilUs }: LabSummary): readonly ServiceSpan[] {
+  return [
+    { look: 'unknown', fromUs: 0, toUs: serviceFromUs < 0 ? Infinity : serviceFromUs },
+    { look: 'unknown', fromUs: serviceUntilUs < 0 ? Infinity : serviceUntilUs, toUs: Infinity },
+  ];
 }
 
 /**

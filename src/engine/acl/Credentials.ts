@@ -54,9 +54,13 @@ const ANY_PASSWORD = 'nopass';
  * @returns null if clients do not log in, because the default user needs no password or no user is
  *   usable
  */
-export function chooseCredentials(server: ServerType, directives: Directives): Credentials | null {
+export function chooseCredentials(
+  server: ServerType,
+  directives: Directives,
+  users: readonly AclUser[] = usersAtStart(server, directives),
+): Credentials | null {
   const passwords = plainPasswords(directives);
-  const ranked = usersAtStart(server, directives).flatMap((user) => {
+  const ranked = users.flatMap((user) => {
     const password = passwordOf(user, passwords);
     return password === undefined
       ? []

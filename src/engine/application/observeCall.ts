@@ -1,5 +1,4 @@
 /** Reports the end of an application's commands to the ledger and to the clients' metrics. */
-import { hasSlots } from '../../protocol/deployment.ts';
 import { noteError, noteOk } from '../clients/metrics.ts';
 import type { World } from '../kernel/World.ts';
 import { keySlot } from '../keyspace/keySlot.ts';
@@ -12,6 +11,7 @@ import { countEvent } from '../server/statistics/measureLoad.ts';
 import { applicationOf, type PendingCall, type RequestCall } from './ApplicationState.ts';
 import { callHasFlag } from './commandFacts.ts';
 import type { RedisCall } from './program/readCall.ts';
+import { isClusterWorld } from '../kernel/LabDeployment.ts';
 
 /** The last writes of this many keys are remembered. A stale read of a forgotten key is not detected. */
 const ACKED_KEYS_MAX = 50_000;
@@ -26,7 +26,7 @@ export function unavailableCode(error: string): string | null {
 
 /** Without Cluster, slot 0 stands for the first master. */
 export function slotOf(world: World, { keys: [key] }: RequestCall): number {
-  return key !== undefined && hasSlots(world.shared.setup) ? keySlot(key) : 0;
+  return key !== undefined && isClusterWorld(world) ? keySlot(key) : 0;
 }
 
 export function observeSuccess(world: World, { step, expected }: PendingCall): void {

@@ -1,5 +1,4 @@
 /** Sends a request's commands over its own connections. It follows redirects, and repeats nothing else. */
-import { hasSlots } from '../../protocol/deployment.ts';
 import { ASKING } from '../clients/keys.ts';
 import { connectClient } from '../clients/logins.ts';
 import { noteRedirect } from '../clients/metrics.ts';
@@ -23,6 +22,7 @@ import type { Answer } from './program/Invocation.ts';
 import type { RedisCall } from './program/readCall.ts';
 import { resultOf } from './resultOf.ts';
 import { doubtRoutes, findEndpoint, noteMoved } from './routes.ts';
+import { isClusterWorld } from '../kernel/LabDeployment.ts';
 
 /** ioredis's default for `maxRedirections`. */
 const REDIRECTS_MAX = 16;
@@ -73,7 +73,7 @@ function sendTo(world: World, pending: PendingCall, endpoint: number, isAsking: 
   const call = step.call as RedisCall;
   const link = linkTo(world, request, endpoint);
   const conn = world.clients.conns[link.conn] as Connection;
-  if (call.target === 'replica' && hasSlots(world.shared.setup) && !conn.isReadOnly) {
+  if (call.target === 'replica' && isClusterWorld(world) && !conn.isReadOnly) {
     conn.isReadOnly = true;
     queueOn(conn, asCommand(['READONLY']), NO_TAG);
   }

@@ -1,7 +1,7 @@
 /** Each instance's own knowledge of the masters and replicas, from CLUSTER SLOTS or from a Sentinel. */
 import { nextBelow } from '../../base/random.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
-import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
+import { isSentinel } from '../../protocol/deployment.ts';
 import { instanceCount, isInstancePaused } from '../clients/instances.ts';
 import { connectClient } from '../clients/logins.ts';
 import type { MasterSearch } from '../clients/sentinel/MasterSearch.ts';
@@ -18,6 +18,7 @@ import type { Reply } from '../server/resp/Reply.ts';
 import { replicasIn, replicasQuestion } from '../clients/sentinel/answers.ts';
 import { applicationOf, instanceAt, type Refusal } from './ApplicationState.ts';
 import { setTimer } from './setTimer.ts';
+import { isClusterWorld, isMember } from '../kernel/LabDeployment.ts';
 
 const PERIOD_US = 1_000_000;
 const AFTER_ERROR_US = 100_000;
@@ -36,7 +37,7 @@ export function findEndpoint(
 ): number | Refusal {
   if (target.startsWith('node ')) return endpointNamed(world, target.slice('node '.length));
   const { routes } = instanceAt(world, instance);
-  const isCluster = hasSlots(world.shared.setup);
+  const isCluster = isClusterWorld(world);
   const known = isCluster || world.clients.asksSentinels ? routes : [];
   const route = known.find(({ first, last }) => first <= slot && slot <= last);
   const master = route?.master ?? firstMaster(world).written;
@@ -88,17 +89,19 @@ function refresh(world: World, index: number): void {
     return refreshWithin(world, index, PERIOD_US);
   const conn = connectClient(world, ConnUse.applicationRoutes, index, asked, index);
   instance.refreshConn = conn.index;
-  const argv = hasSlots(world.shared.setup)
+  const argv = isClusterWorld(world)
     ? ['CLUSTER', 'SLOTS']
     : ['SENTINEL', 'get-master-addr-by-name', firstMaster(world).name];
-  if (!hasSlots(world.shared.setup) && applicationOf(world).readsReplicas)
+  if (!isClusterWorld(world) && applicationOf(world).readsReplicas)
     queueOn(conn, replicasQuestion(firstMaster(world).name), REPLICAS_TAG);
   queueOn(conn, asCommand(argv), ROUTES_TAG);
 }
 
 function sourcesOf(world: World): readonly number[] {
   const { asksSentinels, endpoints } = world.clients;
-  if (!hasSlots(world.shared.setup)) return asksSentinels ? firstMaster(world).sentinels : [];
+  if (!isClusterWorld(world)) return asksSentinels ? firstMaster(world).sentinels : [];
+  if (world.labDeployment !== undefined)
+    return [...endpoints.keys()].filter((at) => isMember(world, nodeAt(world, at)));
   return [...endpoints.keys()].filter((at) => !isSentinel(world.processes[nodeAt(world, at)]));
 }
 

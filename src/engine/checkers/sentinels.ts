@@ -10,6 +10,7 @@ import { addressNamed } from '../network/names.ts';
 import { nodeAt } from '../sentinel/addresses.ts';
 import type { Master } from '../sentinel/SentinelState.ts';
 import { broken, excepted, type Finding } from './Finding.ts';
+import { shardOf } from '../topology/identity.ts';
 
 interface SentinelView {
   readonly sentinel: string;
@@ -48,10 +49,10 @@ function checkRoles(world: World, master: number, opinions: readonly SentinelVie
   const seen = new Set(
     opinions.flatMap((one) => one.master.replicas.map((replica) => nodeAt(world, replica))),
   );
-  const shard = world.shared.processes[master]?.shard;
+  const shard = shardOf(world, master);
   const wrong = world.servers.flatMap((server, node) => {
     if (server === null || !holdsData(server)) return [];
-    if (world.shared.processes[node]?.shard !== shard) return [];
+    if (shardOf(world, node) !== shard) return [];
     const { masterHost, masterPort } = server.replication;
     const follows =
       masterHost === null ? -1 : listenerAt(world, addressNamed(world, masterHost), masterPort);

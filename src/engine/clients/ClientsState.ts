@@ -11,6 +11,7 @@ import { isSentinel } from '../../protocol/deployment.ts';
 import type { World } from '../kernel/World.ts';
 import type { ConnectionTable } from '../connections/ConnectionTable.ts';
 import { nodeAt } from '../connections/endpoints.ts';
+import { isMember } from '../kernel/LabDeployment.ts';
 
 export interface ClientsState extends ConnectionTable {
   /** The process of the current instance (`instances.ts`). */
@@ -49,7 +50,9 @@ export function anyEndpoint(world: World, avoid: number): number {
 }
 
 /** Each replaced pod or removed node leaves an address in the list, which a real client would have dropped. */
-function isUseless({ processes, supervisor }: World, node: number): boolean {
+function isUseless(world: World, node: number): boolean {
+  const { processes, supervisor, labDeployment } = world;
+  if (labDeployment !== undefined) return !isMember(world, node);
   if (processes[node]?.isRemoved) return true;
   return node < 0 ? (supervisor?.addresses ?? 0) > 0 : isSentinel(processes[node]);
 }

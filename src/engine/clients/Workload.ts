@@ -10,7 +10,12 @@ import { nextBelow, randomStream } from '../../base/random.ts';
 import { NO_WORKLOAD, type WorkloadSetup } from '../../protocol/RunSetup.ts';
 import { EventKind } from '../kernel/EventKind.ts';
 import type { World } from '../kernel/World.ts';
-import { armTick, flushConnections, releaseConnection } from '../connections/connections.ts';
+import {
+  armTick,
+  flushConnections,
+  releaseConnection,
+  onEveryTick,
+} from '../connections/connections.ts';
 import { noteDiscovery, endInterruptions } from './interruptions.ts';
 import { startReplay } from './Replay.ts';
 import { askReplicas } from './sentinel/search.ts';
@@ -23,6 +28,7 @@ import { createTraffic, scheduleArrivals, type TrafficState } from './traffic/Tr
 import { addInstance } from './addInstance.ts';
 import { forEveryInstance, currentInstance, onInstanceTick } from './instances.ts';
 import { resumeInstance } from './pauses.ts';
+import { areClientsOutdated, configureLabClients } from './labClients.ts';
 
 /**
  * How often clients that read from replicas look for new replicas, in µs (ioredis:
@@ -106,7 +112,16 @@ export function createWorkload(world: World, setup: WorkloadSetup): Workload {
  * unknown.
  */
 export function setWorkload(world: World, setup: WorkloadSetup): void {
-  const { clients } = world;
+  const { clients, labDeployment: lab } = world;
+  if (
+    lab &&
+    hasRequests(setup) &&
+    (!hasRequests(clients.load.setup) || areClientsOutdated(world, lab))
+  ) {
+    setWorkload(world, NO_WORKLOAD);
+    configureLabClients(world, lab);
+    armTick(world, clients);
+  }
   const { instances: count = 1 } = setup;
   const { asksSentinels } = clients;
   while ((clients.instances?.length ?? 1) < count)
@@ -120,6 +135,10 @@ export function setWorkload(world: World, setup: WorkloadSetup): void {
     if (instance >= count) resumeInstance(world, instance);
   });
   applicationRuntime.set(world, setup.application);
+}
+
+export function hasRequests({ clients, application, replay }: WorkloadSetup): boolean {
+  return clients > 0 || application !== undefined || replay !== null;
 }
 
 function setInstanceWorkload(world: World, setup: WorkloadSetup): void {
@@ -246,6 +265,12 @@ function startClients(world: World): void {
 }
 
 onSlotsLearnt(startClients);
+onEveryTick((world) => {
+  const { labDeployment: lab, clients } = world;
+  if (lab === undefined || !hasRequests(clients.load.setup)) return false;
+  if (areClientsOutdated(world, lab)) setWorkload(world, clients.load.setup);
+  return true;
+});
 onInstanceTick((world) => {
   const { load, cache, searches, asksSentinels } = world.clients;
   const periodUs = load.traffic === undefined ? REPLICAS_PERIOD_US : TRAFFIC_REPLICAS_PERIOD_US;

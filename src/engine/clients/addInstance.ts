@@ -5,6 +5,7 @@ import type { InstanceState } from './instances.ts';
 import { createInterruptions } from './interruptions.ts';
 import { createMasterSearch, type MasterSearch } from './sentinel/MasterSearch.ts';
 import { createSlotCache } from './slotCache.ts';
+import { LAB_IP } from '../../formats/setup/labSetup.ts';
 
 /** Adds a host with the next instance of the clients, which is configured like the first. */
 export function addInstance(world: World, idleLoad: InstanceState['load']): void {
@@ -13,7 +14,8 @@ export function addInstance(world: World, idleLoad: InstanceState['load']): void
   clients.instances ??= [{ process, load, cache, searches, interruptions: metrics.interruptions }];
   const instance = clients.instances.length;
   const host = hosts.length;
-  hosts.push({ index: host, ip: `10.255.0.${instance + 1}`, isUp: true, wallOffsetUs });
+  const ip = world.labDeployment ? LAB_IP : `10.255.0.${instance + 1}`;
+  hosts.push({ index: host, ip, isUp: true, wallOffsetUs });
   addHostLink(world);
   (net.instanceHosts ??= [net.clientHost]).push(host);
   startClientProcess(world, processOfInstance(instance), 'clients', host);

@@ -17,6 +17,7 @@ import { asCommand } from '../server/dispatch/Command.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { serverType } from '../server/profile.ts';
 import { currentInstance, withInstance } from './instances.ts';
+import { configText } from '../server/config/config.ts';
 
 /** Credentials for each kind of node; null if clients do not log in to that kind. */
 export interface Logins {
@@ -66,8 +67,26 @@ export function connectClient(
 
 function credentialsAt(world: World, endpoint: number): Credentials | null {
   const { servers, sentinels } = world.clients.logins;
-  if (servers === null && sentinels === null) return null;
-  return isSentinel(world.processes[nodeAt(world, endpoint)]) ? sentinels : servers;
+  if (servers === null && sentinels === null && !world.labDeployment) return null;
+  return credentialsFor(world, nodeAt(world, endpoint));
+}
+
+/** The credentials for each table of users, which a server replaces whenever a password changes. */
+const labCredentials = new WeakMap<object, Credentials | null>();
+
+/** A lab has no setup to take them from, so its clients use each server's present password. */
+export function credentialsFor(world: World, node: number): Credentials | null {
+  if (world.labDeployment === undefined)
+    return world.clients.logins[isSentinel(world.processes[node]) ? 'sentinels' : 'servers'];
+  const server = world.servers[node];
+  if (!server || (server.acl.isFree && !server.needsLogin)) return null;
+  const users = server.acl.shared;
+  if (!labCredentials.has(users)) {
+    const requirepass = configText(server, 'requirepass');
+    const directives = { ...world.shared.processes[node]?.config, requirepass };
+    labCredentials.set(users, chooseCredentials(server, directives, [...users.values()]));
+  }
+  return labCredentials.get(users) ?? null;
 }
 
 /** Whether a data node would reply NOAUTH to a new connection from the simulated clients. */
@@ -79,8 +98,8 @@ export function rejectsClients(world: World, server: ServerState): boolean {
 const digests = new WeakMap<Credentials, string>();
 
 /** The user as which the simulated clients would log in, or null if they cannot or do not. */
-export function loginAt({ clients: { logins } }: World, server: ServerState): AclUser | null {
-  const credentials = isSentinel(server) ? logins.sentinels : logins.servers;
+export function loginAt(world: World, server: ServerState): AclUser | null {
+  const credentials = credentialsFor(world, server.process);
   if (credentials === null) return null;
   if (!digests.has(credentials)) digests.set(credentials, sha256(credentials.password));
   return userWithDigest(server, credentials.user, digests.get(credentials) as string);

@@ -339,3 +339,10 @@ export function summarizeClients(world: World): ClientsSummary {
     ...(metrics.requests && { trafficTotals: summarizeRequests(metrics.requests) }),
   };
 }
+
+/** Forgets each shard's last result, because a lab has a new deployment. */
+export function resetShardResults(metrics: Metrics, shards: number): void {
+  metrics.shardOk = new Int8Array(shards).fill(-1);
+  metrics.failingSinceUs = new Float64Array(shards);
+  metrics.failingInstances &&= new Uint8Array(shards);
+}

@@ -208,9 +208,10 @@ function learnStandalone(world: World, reply: Reply, askedAt: number): boolean {
   cache.isStandalone = true;
   cache.slots.fill(0);
   // A real client library is configured with one master's address. The built-in client
-  // uses whichever server replied, but its traffic begins at the configured master.
+  // uses whichever server replied, but its traffic, and a lab's clients, begin at the configured master.
   const { library, traffic } = world.clients.load.setup;
-  const isConfigured = library !== undefined || (traffic !== undefined && !cache.isLoaded);
+  const beginsAtMaster = traffic !== undefined || world.labDeployment !== undefined;
+  const isConfigured = library !== undefined || (beginsAtMaster && !cache.isLoaded);
   const master = isConfigured ? (world.clients.searches[0]?.written ?? 0) : askedAt;
   cache.groups = [{ master, replicas: [] }];
   return true;

@@ -12,7 +12,7 @@ import { noteNetChange } from '../cluster/socketless/unanswered.ts';
 import { noteConfigBlocks } from '../cluster/savedConfig.ts';
 import { diskOf } from '../disk/Disk.ts';
 import { losePower } from '../disk/durable.ts';
-import { clockErrorUs, hostOf } from '../kernel/Host.ts';
+import { clockErrorUs, hostOf, type Host } from '../kernel/Host.ts';
 import type { Process } from '../kernel/Process.ts';
 import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
@@ -39,6 +39,7 @@ import { nodeState } from '../observers/liveNodes.ts';
 import { killServer, pauseServer, resumeServer } from '../server/lifecycle/process.ts';
 import { applyClientPause, checkInstancesExist } from './clientFaults.ts';
 import { loseNextReply } from '../clients/lostReplies.ts';
+import { NOT_IN_LAB, worksInLab } from '../../protocol/worksInLab.ts';
 
 type Outcome = Result<null, RequestError>;
 
@@ -64,6 +65,7 @@ const NODE_HANDLERS: {
   },
   'node.restart': (world, process, input) => {
     process.isRemoved = false;
+    world.labDeployment?.restarting.add(process.index);
     restart(world, process, input);
   },
   'node.stop': stopProcess,
@@ -74,11 +76,14 @@ const NODE_HANDLERS: {
   'host.powerCut': (world, process) => {
     for (const each of onMachineOf(world, process)) killServer(world, each, true);
     losePower(world, process.host);
-    hostOf(world, process).isUp = false;
+    for (const host of hostsOf(world, process)) host.isUp = false;
   },
   'host.powerOn': (world, process) => {
-    hostOf(world, process).isUp = true;
-    for (const each of onMachineOf(world, process)) if (!each.isRemoved) startByHand(world, each);
+    for (const host of hostsOf(world, process)) host.isUp = true;
+    for (const each of onMachineOf(world, process).filter(({ isRemoved }) => !isRemoved)) {
+      world.labDeployment?.restarting.add(each.index);
+      startByHand(world, each);
+    }
   },
   // The replication stream reads the active faults directly (`replication/streamDelay.ts`).
   'replica.slow': reviewStreamDelays,
@@ -105,9 +110,13 @@ const NODE_HANDLERS: {
   // (`network/names.ts`).
   'name.lose': () => undefined,
   'name.back': () => undefined,
-  'clock.jump': (world, process, { byUs }) => moveClock(world, hostOf(world, process), byUs),
-  'clock.right': (world, process) =>
-    moveClock(world, hostOf(world, process), -clockErrorUs(world, process.host)),
+  'clock.jump': (world, process, { byUs }) => {
+    for (const host of hostsOf(world, process)) moveClock(world, host, byUs);
+  },
+  'clock.right': (world, process) => {
+    for (const host of hostsOf(world, process))
+      moveClock(world, host, -clockErrorUs(world, host.index));
+  },
 };
 
 const OTHER_HANDLERS: {
@@ -146,6 +155,7 @@ const NO_NODE = -1;
 
 /** Applies a fault now, or returns why it cannot be applied. */
 export function applyFault(world: World, input: FaultInput): Outcome {
+  if (world.labDeployment && !worksInLab(input)) return fail(NOT_IN_LAB);
   const outcome = 'node' in input ? applyToNode(world, input) : changeOther(world, input);
   if (outcome.ok && !('message' in input)) noteNetChange(world);
   return outcome;
@@ -202,6 +212,8 @@ function factsOf(input: NodeChange): TraceEvent['facts'] {
  * there is no such reason.
  */
 function whyNot(world: World, process: Process, input: NodeChange): string | null {
+  if (input.type === 'node.restart' && process.port === 0)
+    return `another server has taken port ${process.name}`;
   if (input.type === 'disk.tear') return lacksFile(world, process, 'aof');
   if (input.type === 'disk.spoil') return lacksFile(world, process, input.file);
   if (input.type === 'host.drain') return whyNotDrain(world, input);
@@ -252,9 +264,16 @@ function holds(world: World, process: Process, needs: Need): boolean {
 }
 
 /** All processes on this process's machine, starting with the process itself. */
-function onMachineOf({ processes }: World, process: Process): readonly Process[] {
-  const others = processes.filter((other) => other !== process && other.host === process.host);
+function onMachineOf({ processes, labDeployment }: World, process: Process): readonly Process[] {
+  const others = processes.filter(
+    (other) => other !== process && (labDeployment !== undefined || other.host === process.host),
+  );
   return [process, ...others];
+}
+
+/** A lab's one machine has an entry in `world.hosts` for each node. */
+function hostsOf(world: World, process: Process): ReadonlySet<Host> {
+  return new Set(onMachineOf(world, process).map((each) => hostOf(world, each)));
 }
 
 const AMOUNT_MAX: Readonly<Record<LinkFault['kind'], number>> = {

@@ -99,3 +99,11 @@ export function createLedger(world: World): void {
 export function admitToLedger(world: World): void {
   admitToRoleTerms(world.ledger.terms);
 }
+
+/** Stops counting the writes so far, because the user of a lab has abandoned their deployment. */
+export function forgetWrites({ ledger }: World): void {
+  const { log } = ledger;
+  for (let serial = log.start; serial < log.end; serial++) log.unmarkAcked(serial);
+  Object.assign(ledger.retired, emptyCounts());
+  ledger.acked = ledger.staleReads = ledger.typed.length = ledger.executed.length = 0;
+}

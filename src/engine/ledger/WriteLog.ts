@@ -241,6 +241,11 @@ export class WriteLog {
     numbers[at + Column.ackUs] = Math.min(INT_MAX, afterUs);
   }
 
+  unmarkAcked(serial: number): void {
+    const bits = this.read(serial, Column.bits);
+    this.writable(serial)[offsetOf(serial) + Column.bits] = bits & ~EntryFlag.acked;
+  }
+
   markLeftOut(serial: number): void {
     this.addBits(serial, EntryFlag.leftOut);
   }

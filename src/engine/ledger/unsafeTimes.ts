@@ -1,11 +1,11 @@
 /** Reports when the writes that are now lost or at risk were executed, so that charts can mark them. */
-import { hasSlots } from '../../protocol/deployment.ts';
 import type { UnsafePeriod, UnsafeTimes } from '../../protocol/Writes.ts';
 import { currentShardOf } from '../clients/AvailabilityState.ts';
 import type { World } from '../kernel/World.ts';
 import type { WriteSpan } from './WriteSpan.ts';
 import type { WriteCounts } from './countWrites.ts';
 import { EntryKind } from './WriteLog.ts';
+import { isClusterWorld } from '../kernel/LabDeployment.ts';
 
 export function unsafeTimes(world: World, counts: WriteCounts | null): UnsafeTimes {
   if (counts === null || counts.total.lost + counts.total.atRisk === 0)
@@ -26,7 +26,7 @@ export function unsafeTimes(world: World, counts: WriteCounts | null): UnsafeTim
 
 /** In a cluster, a slot may have moved away from its initial shard, so the writer's shard counts. */
 export function reportedShardOf(world: World, { history, shard }: WriteSpan): number {
-  return hasSlots(world.shared.setup)
+  return isClusterWorld(world)
     ? currentShardOf(world.availability, world.ledger.log.history(history).process)
     : shard;
 }

@@ -1,15 +1,22 @@
 /** Describes the deployment as it has been built so far. */
 import { withSentinelValues, withServerValues } from '../../formats/setup/sharedSettings.ts';
 import { mastersNamed } from '../../formats/setup/mastersNamed.ts';
-import { hasSlots, holdsData, isRemoved, isSentinel } from '../../protocol/deployment.ts';
+import { holdsData, isRemoved, isSentinel } from '../../protocol/deployment.ts';
 import type { Directives } from '../../protocol/Directives.ts';
 import type { MemberSetup, ProcessSetup, RunSetup } from '../../protocol/RunSetup.ts';
 import type { World } from '../kernel/World.ts';
-import { isMasterNode, masterNodeOf, replicationChain, isAlive } from '../topology/identity.ts';
+import {
+  isMasterNode,
+  masterNodeOf,
+  replicationChain,
+  isAlive,
+  shardOf,
+} from '../topology/identity.ts';
 import type { SlotMap } from '../topology/SlotMap.ts';
 import { slotOwners } from '../topology/slotOwners.ts';
 import { dataShardOf } from './lastWrites/shardHistories.ts';
 import { nodeSummaries } from './summaries.ts';
+import { isClusterWorld } from '../kernel/LabDeployment.ts';
 
 interface Topology {
   readonly world: World;
@@ -24,16 +31,23 @@ interface Topology {
 /** Matches the lines that describe an earlier topology. */
 const TOPOLOGY_LINE = /^(?:replicaof$|slaveof$|sentinel known-)/;
 
-/** The initial configuration of every node by index, including added and removed nodes. */
+/**
+ * The initial configuration of every node by index, including added and removed nodes. A lab has its
+ * present shards.
+ */
 export function processSetups(world: World): readonly ProcessSetup[] {
-  return world.shared.processes;
+  const { processes } = world.shared;
+  if (world.labDeployment === undefined) return processes;
+  return processes.map((one, node) => ({ ...one, shard: shardOf(world, node) }));
 }
 
 /**
  * Returns a setup that starts with the present members, roles, slots and shared settings, and with
- * no faults. Nodes keep their names but not their indices. Null if there is no master.
+ * no faults. Nodes keep their names but not their indices. Null if there is no master, and for a lab,
+ * whose servers depend on its files.
  */
 export function builtSetup(world: World): RunSetup | null {
+  if (world.labDeployment !== undefined) return null;
   const topology = readTopology(world);
   const { nodes, masters, settings } = topology;
   if (masters.length === 0) return null;
@@ -61,7 +75,7 @@ function readTopology(world: World): Topology {
   const sentinels = members
     .filter(({ index }) => mastersNamed(world.shared.processes[index]?.config).length > 0)
     .map(({ index }) => index);
-  const owners = hasSlots(world.shared.setup) ? slotOwners(world, -1) : null;
+  const owners = isClusterWorld(world) ? slotOwners(world, -1) : null;
   const owning = new Set(owners?.ranges.map(({ owner }) => owner));
   const masters = (
     owners ? servers.filter((node) => owning.has(node)) : chooseMasters(world, servers)

@@ -1,5 +1,4 @@
 /** Reports how far nodes that started separately have formed a cluster. Has no side effects. */
-import { holdsData } from '../../protocol/deployment.ts';
 import type { Formation } from '../../protocol/Formation.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import type { ShardRecord } from '../clients/AvailabilityState.ts';
@@ -10,10 +9,11 @@ import type { World } from '../kernel/World.ts';
 import { clusterAt, columnAt, isAlive, isVoter, presentNodes } from '../topology/identity.ts';
 import { startedSeparately } from '../topology/shownShard.ts';
 import { knownCount } from './clusterViews.ts';
+import { isMember } from '../kernel/LabDeployment.ts';
 
 export function formationOf(world: World): Pick<RunSummary, 'formation'> {
   if (!startedSeparately(world)) return {};
-  const nodes = presentNodes(world).filter((node) => holdsData(world.processes[node]));
+  const nodes = presentNodes(world).filter((node) => isMember(world, node));
   const owners = (group: readonly number[]): number =>
     group.filter((node) => isVoter(world, node)).length;
   const [members = [], ...others] = listGroups(world, nodes).toSorted(
@@ -46,7 +46,7 @@ function listGroups(world: World, nodes: readonly number[]): readonly (readonly 
 }
 
 /** A node that is down keeps the table that it had when it exited. */
-function knows(world: World, node: number, other: number): boolean {
+export function knows(world: World, node: number, other: number): boolean {
   const column = columnAt(world, other);
   if (column === NONE) return false;
   return ((world.bus.flags[cellOf(world.bus, node, column)] as number) & NodeFlag.known) !== 0;

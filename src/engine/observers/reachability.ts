@@ -11,9 +11,10 @@ const cache = new WeakMap<object, { readonly key: string; readonly value: Reacha
 export function reachabilityOf(world: World): Reachability {
   const { faults } = world.net;
   if (faults.length === 0) return ALL_REACHABLE;
-  const removed = world.operations
-    ? world.processes.filter(({ isRemoved }) => isRemoved).map(({ index }) => index)
-    : [];
+  const removed =
+    (world.operations ?? world.labDeployment)
+      ? world.processes.filter(({ isRemoved }) => isRemoved).map(({ index }) => index)
+      : [];
   const key = `${faults.length + world.processes.length} ${removed.join()}`;
   const known = cache.get(faults);
   if (known?.key === key) return known.value;

@@ -32,9 +32,15 @@ class RecentEventsReader {
   private lostEarlier = 0;
   private repairedAtUs = -1;
   private unsettledSinceUs = -1;
+  private readonly fromUs: number;
+
+  constructor(fromUs: number) {
+    this.fromUs = fromUs;
+  }
 
   take(event: TraceEvent): void {
     const { kind, node, atUs } = event;
+    if (atUs < this.fromUs) return;
     if (kind === 'write.lost') return this.addLoss(event);
     if (kind === 'write.judged') return void (this.unsettledSinceUs = -1);
     const isRestart = kind === 'node.started' && this.changes.has(node);
@@ -60,6 +66,13 @@ class RecentEventsReader {
   }
 }
 
-export function recentEvents({ traceSeq }: World, past: TracePast): RecentEvents {
-  return readTrace(past, 'recent', traceSeq, '', () => new RecentEventsReader()).result();
+export function recentEvents({ traceSeq, labDeployment }: World, past: TracePast): RecentEvents {
+  const fromUs = labDeployment?.beganUs ?? 0;
+  return readTrace(
+    past,
+    'recent',
+    traceSeq,
+    `${fromUs}`,
+    () => new RecentEventsReader(fromUs),
+  ).result();
 }

@@ -1,5 +1,5 @@
 /** Decides which nodes cannot be removed. The planners refuse them, and the menus say why. */
-import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
+import { isSentinel } from '../../protocol/deployment.ts';
 import type { RefusedRemoval } from '../../protocol/Operation.ts';
 import type { OpenSlot } from '../../protocol/SlotMigration.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
@@ -8,6 +8,7 @@ import { isAlive, isMasterNode, presentNodes } from '../topology/identity.ts';
 import { globalSlotCounts } from '../topology/slotOwners.ts';
 import { findMaster } from './failover/findMaster.ts';
 import { namedMasters } from './failover/namedMasters.ts';
+import { isClusterWorld } from '../kernel/LabDeployment.ts';
 
 type Reason = RefusedRemoval['reason'] | null;
 type Rule = (node: NodeIndex, leaving: readonly NodeIndex[]) => Reason;
@@ -18,7 +19,7 @@ export function refusedRemovals(
   open: readonly OpenSlot[],
   leaving?: readonly NodeIndex[],
 ): readonly RefusedRemoval[] {
-  const rule = hasSlots(world.shared.setup) ? clusterRule(world, open) : replicationRule(world);
+  const rule = isClusterWorld(world) ? clusterRule(world, open) : replicationRule(world);
   return (leaving ?? presentNodes(world)).flatMap((node) => {
     const reason = rule(node, leaving ?? [node]);
     return reason === null ? [] : { node, reason };

@@ -7,6 +7,7 @@ import { isLinkUp } from '../replication/role.ts';
 import { clusterAt, isAlive, isMasterNode, everyNode, masterNodeOf } from '../topology/identity.ts';
 import { nodeState } from './liveNodes.ts';
 import { openSlots } from './openSlots.ts';
+import { isMember } from '../kernel/LabDeployment.ts';
 
 /**
  * A summary of the deployment's roles: the masters that are serving, and the replicas that should
@@ -29,7 +30,9 @@ export interface ServiceStatus {
 export function serviceStatusOf(world: World): ServiceStatus {
   const nodes = everyNode(world);
   const servers = nodes.filter((node) => isAlive(world, node) && holdsData(world.processes[node]));
-  const masters = servers.filter((node) => isMasterNode(world, node) && holdsSlots(world, node));
+  const masters = servers.filter(
+    (node) => isMember(world, node) && isMasterNode(world, node) && holdsSlots(world, node),
+  );
   return {
     states: nodes.map((node) =>
       world.processes[node]?.isRemoved ? 'removed' : nodeState(world, node),

@@ -1,5 +1,5 @@
 /** Decides from which nodes a node cannot replicate. The planners refuse them, and the menus omit them. */
-import { hasSlots, holdsData } from '../../protocol/deployment.ts';
+import { holdsData } from '../../protocol/deployment.ts';
 import type { SourceLimit } from '../../protocol/SourceLimit.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { currentShardOf } from '../clients/AvailabilityState.ts';
@@ -8,10 +8,11 @@ import { isAlive, isMasterNode, presentNodes, replicationChain } from '../topolo
 import { globalSlotCounts } from '../topology/slotOwners.ts';
 import { findMaster } from './failover/findMaster.ts';
 import { namedMasters } from './failover/namedMasters.ts';
+import { isClusterWorld } from '../kernel/LabDeployment.ts';
 
 export function sourceLimits(world: World): readonly SourceLimit[] {
   const servers = presentNodes(world).filter((node) => holdsData(world.processes[node]));
-  if (hasSlots(world.shared.setup)) {
+  if (isClusterWorld(world)) {
     const counts = globalSlotCounts(world);
     const nodes = servers.filter((node) => (counts[node] as number) > 0);
     return [{ reason: 'ownsSlots', nodes, allowed: [] }];

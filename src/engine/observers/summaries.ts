@@ -5,6 +5,7 @@ import type { World } from '../kernel/World.ts';
 import { columnAt } from '../topology/identity.ts';
 import { listShownShards } from '../topology/shownShard.ts';
 import { listChangingMembers } from './operationViews.ts';
+import { labShardSummaries } from './lab/summarizeLab.ts';
 
 export function nodeSummaries(world: World): readonly NodeSummary[] {
   const changing = listChangingMembers(world);
@@ -31,6 +32,7 @@ export function nodeSummaries(world: World): readonly NodeSummary[] {
  * forms a shard of its own, which is empty once that node is listed under another.
  */
 export function shardSummaries(world: World): readonly ShardSummary[] {
+  if (world.labDeployment !== undefined) return labShardSummaries(world, world.labDeployment);
   const shards: { index: number; letter: string; nodes: number[] }[] = [];
   world.shared.processes.forEach(({ shard }, node) => {
     if (shard >= 0)

@@ -3,7 +3,7 @@
  * metrics, and counts of lost and at-risk writes. Has no side effects.
  */
 import { applicationSummary } from '../clients/applicationRuntime.ts';
-import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
+import { isSentinel } from '../../protocol/deployment.ts';
 import type { ClientSecond } from '../../protocol/messages.ts';
 import type { ProcessSetup } from '../../protocol/RunSetup.ts';
 import type { RecoverySummary } from '../../protocol/RecoverySummary.ts';
@@ -56,6 +56,8 @@ import { supervisorView } from './supervisorView.ts';
 import { versionSummary } from './versionSummary.ts';
 import { withExternalWrite } from './failover/externalWrites.ts';
 import { summarizeLoad } from './load/summarizeLoad.ts';
+import { isClusterWorld } from '../kernel/LabDeployment.ts';
+import { isRelevantFailover, summarizeLab } from './lab/summarizeLab.ts';
 
 /**
  * Maximum number of failovers that are described in detail for the UI; older ones appear only on
@@ -95,7 +97,7 @@ export function summarize(world: World, trace: TracePast | readonly TraceEvent[]
   const sentinels = isWatched ? sentinelViews(world) : [];
   const roll = new ClusterSnapshot(world);
   const reachability = reachabilityOf(world);
-  const slots = hasSlots(world.shared.setup) ? slotOwnership(world, reachability) : undefined;
+  const slots = isClusterWorld(world) ? slotOwnership(world, reachability) : undefined;
   const saved = newestSavedMasters(world);
   const unannounced = unannouncedMasters(world, saved);
   const named = isWatched ? namedMasters(world, saved) : [];
@@ -135,6 +137,7 @@ export function summarize(world: World, trace: TracePast | readonly TraceEvent[]
     availability: availabilityOf(world),
     ...(slots !== undefined && { bus: busTraffic(world), slots }),
     ...formationOf(world),
+    ...summarizeLab(world),
     ...hazardsOf(world, slots, named),
     ...(world.outside !== null && { externalConnections: world.outside.conns.size }),
     programs: programGroups(world, named, cases.list.length > 0 || isWatched),
@@ -196,6 +199,7 @@ function allFailovers(
     ...failoversOf(roll, casesOf(world, past), (seq) => past.bySeq(seq)),
     ...(world.processes.some(isSentinel) ? sentinelFailovers(world, past, sentinels) : []),
   ]
+    .filter((one) => isRelevantFailover(world, one))
     .slice(-failoversMax(world))
     .map((one) => withExternalWrite(world, one));
 }

@@ -1,6 +1,6 @@
 /** Validates the inputs that start and stop operations. */
 import { fail, ok, type Result } from '../../base/Result.ts';
-import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
+import { isSentinel } from '../../protocol/deployment.ts';
 import type { RequestError } from '../../protocol/messages.ts';
 import type { Operation, OperationInput } from '../../protocol/Operation.ts';
 import { listNamedNodes, listNewNodes } from '../../protocol/operationNodes.ts';
@@ -9,6 +9,8 @@ import type { World } from '../kernel/World.ts';
 import { isPending } from '../operator/OperationState.ts';
 import { placeInPartition, provision } from './machines.ts';
 import { enqueueOperation, stopOperation } from './runOperations.ts';
+import { NOT_IN_LAB, worksInLab } from '../../protocol/worksInLab.ts';
+import { isClusterWorld } from '../kernel/LabDeployment.ts';
 
 const CLUSTER_ONLY: readonly Operation['kind'][] = ['addShard', 'join', 'moveSlots', 'rebalance'];
 
@@ -22,6 +24,7 @@ export function applyOperationInput(
     if (run !== undefined && isPending(run)) stopOperation(world, run);
     return ok(null);
   }
+  if (world.labDeployment && !worksInLab(input)) return fail(NOT_IN_LAB);
   const { operation } = input;
   const missing = listNamedNodes(operation).find((node) => world.processes[node] === undefined);
   if (missing !== undefined) return noSuchNode(world, missing);
@@ -36,9 +39,10 @@ export function applyOperationInput(
 }
 
 /** Checks only what cannot change while the operation waits for its turn. */
-function whyImpossible({ shared, processes }: World, operation: Operation): string | null {
+function whyImpossible(world: World, operation: Operation): string | null {
+  const { processes } = world;
   const { kind } = operation;
-  const isCluster = hasSlots(shared.setup);
+  const isCluster = isClusterWorld(world);
   if (!isCluster && CLUSTER_ONLY.includes(kind)) return 'only a cluster has shards and slots';
   if (isCluster && kind === 'addSentinel') return 'a cluster does not use Sentinels';
   if (kind === 'remove') return null;

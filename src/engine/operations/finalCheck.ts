@@ -1,5 +1,4 @@
 /** A script's last line, which keeps it from reporting success while a shard has no master. */
-import { hasSlots } from '../../protocol/deployment.ts';
 import type { Operation } from '../../protocol/Operation.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { World } from '../kernel/World.ts';
@@ -9,9 +8,10 @@ import { listSlotOwners } from './clusterNodes.ts';
 import { checkRole, scriptOnly } from './lines.ts';
 import { listTargets } from './monitoring.ts';
 import { isSameShard } from './nodes.ts';
+import { isClusterWorld } from '../kernel/LabDeployment.ts';
 
 export function finalCheck(world: World, operation: Operation): Line {
-  const listMasters = hasSlots(world.shared.setup) ? listFinalOwners : listFinalMasters;
+  const listMasters = isClusterWorld(world) ? listFinalOwners : listFinalMasters;
   return scriptOnly(checkRole(world, [...new Set(listMasters(world, operation))], 'master'));
 }
 

@@ -1,5 +1,4 @@
 /** Turns an operation into the steps that reach its goal from the present state. */
-import { hasSlots } from '../../protocol/deployment.ts';
 import type { Operation } from '../../protocol/Operation.ts';
 import type { World } from '../kernel/World.ts';
 import { openSlots } from '../observers/openSlots.ts';
@@ -19,6 +18,7 @@ import { planPromotion } from './promotionSteps.ts';
 import { planNewReplica, planRemoval, planReplication } from './replicationSteps.ts';
 import { planSentinel } from './sentinelSteps.ts';
 import { planMove } from './slotSteps.ts';
+import { isClusterWorld } from '../kernel/LabDeployment.ts';
 
 /** @throws Refused */
 export function planOperation(world: World, operation: Operation): readonly PlannedStep[] {
@@ -38,7 +38,7 @@ export function planOperation(world: World, operation: Operation): readonly Plan
 }
 
 function listSteps(world: World, operation: Operation): readonly PlannedStep[] {
-  const isCluster = hasSlots(world.shared.setup);
+  const isCluster = isClusterWorld(world);
   switch (operation.kind) {
     case 'addShard':
       return planShard(world, operation);

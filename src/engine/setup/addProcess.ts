@@ -17,6 +17,7 @@ import { createProcess, type Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { addHostLink } from '../network/Network.ts';
 import { configRefusal } from '../observers/inspector/tableHelp.ts';
+import { NOT_IN_LAB } from '../../protocol/worksInLab.ts';
 
 /** Validates the whole input, then creates the process, which starts immediately. */
 export function addProcess(world: World, input: ProcessAddInput): Result<null, RequestError> {
@@ -48,7 +49,7 @@ export function admitProcess(world: World, added: ProcessSetup): Process {
 /**
  * Applies the faults that are active on a machine to a process that was just added to that machine.
  */
-function shareFaults(world: World, node: number, newcomer: number): void {
+export function shareFaults(world: World, node: number, newcomer: number): void {
   const shared = world.nodeFaults.filter((one) => one.node === node && one.type !== 'replica.slow');
   world.nodeFaults = [
     ...world.nodeFaults,
@@ -70,6 +71,7 @@ export function addHost(world: World, ip: string): number {
 }
 
 function validateAddition(world: World, { process, on }: ProcessAddInput): RequestError | null {
+  if (world.labDeployment !== undefined) return NOT_IN_LAB;
   const { name, shard, port, config = {} } = process;
   const host = 'node' in on ? world.hosts[hostOfNode(world, on.node)] : { ip: on.ip, isUp: true };
   if (host === undefined) return refusal('noMachine', 'there is no such node to share a machine');

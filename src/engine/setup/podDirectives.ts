@@ -3,10 +3,11 @@
  * which a replaced pod does not keep. Rules SU8 and SU9 in supervisor/SPEC.md.
  */
 import { hostnameOf } from '../../formats/setup/hostnameOf.ts';
-import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
+import { isSentinel } from '../../protocol/deployment.ts';
 import { hostOf } from '../kernel/Host.ts';
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
+import { isClusterWorld } from '../kernel/LabDeployment.ts';
 
 type Directives = Readonly<Record<string, string>>;
 
@@ -19,7 +20,7 @@ export function podDirectives(world: World, process: Process, given: Directives)
   const container = world.supervisor?.containers[process.index];
   if (container === undefined) return given;
   const { options, chosenMasters } = container;
-  if (hasSlots(world.shared.setup))
+  if (isClusterWorld(world))
     return options.address === 'hostname' ? withAnnouncedIp(world, process, given) : given;
   const addressed = options.address === 'fixed' ? given : withPodAddresses(world, given);
   const own = options.address === 'hostname' ? hostnameDirectives(process) : {};

@@ -6,7 +6,7 @@ import {
   SENTINEL_DEFAULTS,
 } from '../../formats/setup/sharedSettings.ts';
 import { mastersNamed } from '../../formats/setup/mastersNamed.ts';
-import { hasSlots, holdsData, isRemoved, isSentinel } from '../../protocol/deployment.ts';
+import { holdsData, isRemoved, isSentinel } from '../../protocol/deployment.ts';
 import type { Directives } from '../../protocol/Directives.ts';
 import type { SettingsView, SettingValue, SettingView } from '../../protocol/SettingsView.ts';
 import { serverOf } from '../kernel/Installation.ts';
@@ -18,6 +18,7 @@ import { parseConfig } from '../server/config/configValue.ts';
 import { tablesNamed } from '../server/tables.ts';
 import { directivesOf } from './directives.ts';
 import { nodeSummaries } from '../observers/summaries.ts';
+import { isClusterWorld } from '../kernel/LabDeployment.ts';
 
 /** A server's directives, or a Sentinel's options for one master. */
 interface NodeValues {
@@ -56,7 +57,7 @@ function directiveViews(world: World, servers: readonly NodeValues[]): readonly 
   const { specs } = tablesNamed(serverOf(world, servers[0]?.node ?? 0)).configs;
   return [...specs.values()]
     .filter((spec) => spec.mutable !== false && !spec.isProtected && !spec.isHidden)
-    .filter(({ name }) => hasSlots(world.shared.setup) || !name.startsWith('cluster-'))
+    .filter(({ name }) => isClusterWorld(world) || !name.startsWith('cluster-'))
     .filter(({ name }) => isShareable(name) && servers.every(({ values }) => values.has(name)))
     .map(({ name, kind, values = [], remark }) => ({
       name,

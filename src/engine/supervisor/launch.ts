@@ -1,5 +1,5 @@
 /** Starts a process again, after the script that chooses its role. Rule SU9 in SPEC.md. */
-import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
+import { isSentinel } from '../../protocol/deployment.ts';
 import { hostOf } from '../kernel/Host.ts';
 import type { Container } from '../kernel/SupervisorState.ts';
 import { emit } from '../kernel/trace.ts';
@@ -10,6 +10,7 @@ import { masterNamesOf } from './masterNames.ts';
 import { enterPhase, memberOf, processOf, sentinelsFor, setTimer } from './phases.ts';
 import { NOWHERE } from './scripts/Script.ts';
 import { startTask, supervisorOf } from './tasks.ts';
+import { isClusterWorld } from '../kernel/LabDeployment.ts';
 
 export function scheduleStart(world: World, container: Container, afterUs: number): void {
   enterPhase(world, container, 'waiting');
@@ -20,7 +21,7 @@ export function scheduleStart(world: World, container: Container, afterUs: numbe
 export function onStartDue(world: World, container: Container): void {
   const process = processOf(world, container);
   const { startRole, startRetryMs } = container.options;
-  if (!container.needsRole || startRole === 'configured' || hasSlots(world.shared.setup))
+  if (!container.needsRole || startRole === 'configured' || isClusterWorld(world))
     return launch(world, container, {});
   const names = masterNamesOf(world, process);
   if (startRole === 'master' || startRole === 'replica') {

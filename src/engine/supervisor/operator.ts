@@ -1,5 +1,5 @@
 /** Runs an operator's passes over the deployment. Rules SU14 and SU15 in SPEC.md. */
-import { hasSlots, holdsData, isSentinel } from '../../protocol/deployment.ts';
+import { holdsData, isSentinel } from '../../protocol/deployment.ts';
 import { EventKind } from '../kernel/EventKind.ts';
 import type { Process } from '../kernel/Process.ts';
 import { SupervisorTimer } from '../kernel/SupervisorState.ts';
@@ -10,6 +10,7 @@ import { containerOf, memberOf } from './phases.ts';
 import type { ReconcileJob } from './scripts/reconcile.ts';
 import type { ReplicationGroup } from './scripts/reconcileReplication.ts';
 import { OPERATOR, startTask, supervisorOf } from './tasks.ts';
+import { isClusterWorld } from '../kernel/LabDeployment.ts';
 
 /** The options of a master that the operator sets again after SENTINEL MONITOR. */
 const OPTION = /^sentinel (down-after-milliseconds|failover-timeout|parallel-syncs|auth-\w+) (.+)$/;
@@ -38,7 +39,7 @@ export function onReconcileResult(world: World, wasInOrder: boolean): void {
 
 function jobOf(world: World): ReconcileJob {
   const servers = world.processes.filter(holdsData);
-  if (hasSlots(world.shared.setup))
+  if (isClusterWorld(world))
     return {
       cluster: servers.map((one) => ({ ...memberOf(world, one), shard: shardOf(world, one) })),
     };

@@ -1,5 +1,5 @@
 /** Replaces pods, and decides which files outlive a container or a pod. Rule SU8 in SPEC.md. */
-import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
+import { isSentinel } from '../../protocol/deployment.ts';
 import type { Volume } from '../../protocol/supervisor/Supervision.ts';
 import { repointEndpoints } from '../connections/endpoints.ts';
 import { hostOf } from '../kernel/Host.ts';
@@ -13,6 +13,7 @@ import { scheduleStart } from './launch.ts';
 import { containersOf, enterPhase, processOf } from './phases.ts';
 import { supervisorOf } from './tasks.ts';
 import { terminate, type Manner } from './terminate.ts';
+import { isClusterWorld } from '../kernel/LabDeployment.ts';
 
 /** Begins to end the processes of a pod. A new pod starts when all of them have ended. */
 export function deletePod(
@@ -88,8 +89,7 @@ function changeAddress(world: World, containers: readonly Container[]): void {
     if (world.processes.some((one) => one.host === host && !processes.includes(one))) continue;
     const ip = nextPodIp(world);
     // Clients are configured with hostnames. Cluster clients then use the IPs that nodes give them.
-    if (!hasSlots(world.shared.setup))
-      repointEndpoints(world.clients, hostOf(world, { host }).ip, ip);
+    if (!isClusterWorld(world)) repointEndpoints(world.clients, hostOf(world, { host }).ip, ip);
     moveHost(world, host, ip);
   }
 }

@@ -1,6 +1,6 @@
 /** Schedules a container's probes and acts on their results. Rules SU5 to SU7 in SPEC.md. */
 import { SECOND_US } from '../../base/timeUnits.ts';
-import { hasSlots, holdsData } from '../../protocol/deployment.ts';
+import { holdsData } from '../../protocol/deployment.ts';
 import { PROBE_KINDS, type ProbeKind } from '../../protocol/supervisor/Supervision.ts';
 import { residentBytes } from '../commands/info/infoMemory.ts';
 import type { Container } from '../kernel/SupervisorState.ts';
@@ -9,6 +9,7 @@ import type { World } from '../kernel/World.ts';
 import { memberOf, processOf, setTimer } from './phases.ts';
 import { hasTask, startTask } from './tasks.ts';
 import { kill, noteEnd, terminate } from './terminate.ts';
+import { isClusterWorld } from '../kernel/LabDeployment.ts';
 
 /** The interval at which the resident memory is compared with the limit. */
 const MEMORY_CHECK_US = 100_000;
@@ -49,7 +50,7 @@ export function onProbeDue(world: World, container: Container, kind: ProbeKind):
   setTimer(world, container, kind, world.nowUs + probe.periodMs * 1_000);
   if ((kind !== 'startup' && !hasPassedStartup) || hasTask(world, node, kind)) return;
   const process = processOf(world, container);
-  const target = { hasData: holdsData(process), isInCluster: hasSlots(world.shared.setup) };
+  const target = { hasData: holdsData(process), isInCluster: isClusterWorld(world) };
   const check = (container.wasReady ? probe.laterCheck : undefined) ?? probe.check;
   const job = { probe: { ...probe, check }, self: memberOf(world, process), ...target };
   startTask(world, node, { is: kind, with: job });

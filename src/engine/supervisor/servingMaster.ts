@@ -1,8 +1,9 @@
 /** Finds the master that clients use among the nodes of a rollout's step. */
-import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
+import { isSentinel } from '../../protocol/deployment.ts';
 import { openRollout, type PodReplacement } from '../kernel/SupervisorState.ts';
 import type { World } from '../kernel/World.ts';
 import { serviceStatusOf } from '../observers/service.ts';
+import { isClusterWorld } from '../kernel/LabDeployment.ts';
 
 /** Records whether a master that still serves clients gets SIGTERM in the current step. */
 export function noteSigterm(world: World, node: number): void {
@@ -14,7 +15,7 @@ export function noteSigterm(world: World, node: number): void {
 function servingMasterIn(world: World, { nodes }: PodReplacement): number {
   const { masters } = serviceStatusOf(world);
   const master = nodes.find((node) => masters.includes(node)) ?? -1;
-  if (hasSlots(world.shared.setup) || !world.processes.some(isSentinel)) return master;
+  if (isClusterWorld(world) || !world.processes.some(isSentinel)) return master;
   const shardOf = (node: number): number | undefined => world.shared.processes[node]?.shard;
   // After SENTINEL FAILOVER, the old master keeps its role for some seconds beside its successor.
   const hasSuccessor = masters.some((one) => one !== master && shardOf(one) === shardOf(master));

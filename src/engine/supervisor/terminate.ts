@@ -3,7 +3,7 @@
  * period. Rules SU7 and SU10 in SPEC.md.
  */
 import { SECOND_US } from '../../base/timeUnits.ts';
-import { hasSlots, isSentinel } from '../../protocol/deployment.ts';
+import { isSentinel } from '../../protocol/deployment.ts';
 import type {
   EndReason,
   PreStopHook,
@@ -19,6 +19,7 @@ import { containersOf, enterPhase, memberOf, processOf, sentinelsFor, setTimer }
 import type { HandOverJob } from './scripts/handOver.ts';
 import { noteSigterm } from './servingMaster.ts';
 import { cancelTasks, startTask, supervisorOf } from './tasks.ts';
+import { isClusterWorld } from '../kernel/LabDeployment.ts';
 
 /** The kubelet allows this long after SIGTERM, even if the hook has used up the grace period. */
 const AFTER_HOOK_US = 2 * SECOND_US;
@@ -72,7 +73,7 @@ export function handOverJob(
 ): HandOverJob | null {
   const process = processOf(world, container);
   const sentinels = sentinelsFor(world, container, preStopSentinel === 'own');
-  const canFailOver = hasSlots(world.shared.setup) || sentinels.length > 0;
+  const canFailOver = isClusterWorld(world) || sentinels.length > 0;
   if (!canFailOver || isSentinel(process) || world.servers[process.index]?.isReplica !== false)
     return null;
   world.cause = emit(world, container.node, 'pod.handingOver');

@@ -106,7 +106,8 @@ export function canTalk(world: World, a: number, b: number): boolean {
   return passesBothWays(world, from, to, 'data');
 }
 
-/** The shard in which the setup placed a process, or -1 if there is none. */
+/** The shard in which the setup, or the user of a lab, placed a process; -1 if there is none. */
 export function shardOf(world: World, node: number): number {
-  return world.shared.processes[node]?.shard ?? -1;
+  const record = world.labDeployment && world.availability.nodes[node];
+  return record?.shard ?? world.shared.processes[node]?.shard ?? -1;
 }

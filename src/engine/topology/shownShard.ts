@@ -1,12 +1,14 @@
 /** The shard under which the page lists a node. */
-import { hasSlots } from '../../protocol/deployment.ts';
 import type { World } from '../kernel/World.ts';
 import { shardOf } from './identity.ts';
+import { isClusterWorld } from '../kernel/LabDeployment.ts';
 
 /** Whether the run is a cluster in which no node knew another at the start. */
-export function startedSeparately({ shared: { setup } }: World): boolean {
+export function startedSeparately(world: World): boolean {
+  const { setup } = world.shared;
   return (
-    hasSlots(setup) && !setup.processes.some(({ files }) => typeof files?.nodesConf === 'object')
+    isClusterWorld(world) &&
+    !setup.processes.some(({ files }) => typeof files?.nodesConf === 'object')
   );
 }
 

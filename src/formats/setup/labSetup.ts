@@ -2,6 +2,7 @@
 import { ENGINE_VERSION, type NetworkSetup, type RunSetup } from '../../protocol/RunSetup.ts';
 import type { ServerName } from '../../protocol/servers/serverNames.ts';
 import { DEFAULT_SETUP } from './defaultSetup.ts';
+import { expandSetup } from './expandSetup.ts';
 
 export const LAB_IP = '127.0.0.1';
 
@@ -29,4 +30,11 @@ export function labSetup(server?: ServerName): RunSetup {
     shards: 0,
     lab: true,
   };
+}
+
+/** The setup on which a new deployment is based while this run is open. A lab's has no nodes or traffic. */
+export function templateFor(open: RunSetup): RunSetup {
+  return open.lab
+    ? expandSetup({ ...DEFAULT_SETUP, ...(open.server && { server: open.server }) })
+    : open;
 }

@@ -8,8 +8,10 @@ import { warningChinese } from './warningChinese.ts';
 import { supervisorChinese } from './supervisorChinese.ts';
 import { versionChinese } from './versionChinese.ts';
 import { loadChinese } from './loadChinese.ts';
+import { labChinese } from './labChinese.ts';
 
 export const chinese: Translated<typeof english> = {
+  ...labChinese,
   ...loadChinese,
   ...obstacleChinese,
   ...operationChinese,

@@ -6,12 +6,14 @@ import { warningEnglish } from './warningEnglish.ts';
 import { supervisorEnglish } from './supervisorEnglish.ts';
 import { versionEnglish } from './versionEnglish.ts';
 import { loadEnglish } from './loadEnglish.ts';
+import { labEnglish } from './labEnglish.ts';
 
 /**
  * The headline's strings, written for a reader who has never seen a cluster. The string of a statement
  * is one sentence. Its variant with the suffix `Short` is used if the headline would be too long.
  */
 export const english = {
+  ...labEnglish,
   ...loadEnglish,
   ...obstacleEnglish,
   ...operationEnglish,

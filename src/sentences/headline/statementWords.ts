@@ -1,5 +1,6 @@
 /** Turns one statement into one sentence. */
 import type {
+  LabStatement,
   OutcomeStatement,
   Statement,
   WarningStatement,
@@ -20,6 +21,7 @@ import {
   describeUnreplicated,
 } from './warningWords.ts';
 import { describeLoad } from './loadWords.ts';
+import { formatNames } from './formatNames.ts';
 
 export function formatStatement(statement: Statement, cast: Cast, t: T): string {
   switch (statement.kind) {
@@ -69,8 +71,21 @@ export function formatStatement(statement: Statement, cast: Cast, t: T): string 
   }
 }
 
-function describeState(statement: WarningStatement | OutcomeStatement, cast: Cast, t: T): string {
+function describeState(
+  statement: WarningStatement | OutcomeStatement | LabStatement,
+  cast: Cast,
+  t: T,
+): string {
   switch (statement.kind) {
+    case 'lab': {
+      const { state, nodes, master } = statement;
+      const names = formatNames(nodes, cast.nameOf, t);
+      return t(`headline.lab_${state}`, {
+        count: nodes.length,
+        names,
+        master: cast.nameOf(master),
+      });
+    }
     case 'cause':
       return describeProblem(statement.cause, cast.nameOf, t, statement.isOfOldMaster);
     case 'hazard':

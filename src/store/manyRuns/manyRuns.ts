@@ -18,6 +18,7 @@ import { acquirePool, releasePool } from './experimentPool.ts';
 import type { WorkerPool } from './WorkerPool.ts';
 import { askHost } from '../link/link.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
+import { templateFor } from '../../formats/setup/labSetup.ts';
 
 type OwnSeeds = Partial<Pick<Question, 'seeds' | 'firstSeed'>>;
 
@@ -122,7 +123,10 @@ export function chooseTopic(topic: Topic): void {
   const isOfAnswer = generation === openedGeneration && topic !== 'incident';
   const setup = isOfAnswer ? (previous?.setup ?? open) : open;
   if (setup === null) return;
-  const run = withSettingsInSetup({ setup, inputs: inputsOfBranch() });
+  const run = withSettingsInSetup({
+    setup: templateFor(setup),
+    inputs: setup.lab ? [] : inputsOfBranch(),
+  });
   // An incident repeats the run's own operations, so it begins with the initial nodes.
   const built = isOfAnswer || topic === 'incident' ? null : builtSetup;
   const full = builtInQuestion(topic, built ?? run.setup, run.inputs);

@@ -251,7 +251,8 @@ function useIntro({ isUntouched, lead }: PageHeadline): string | null {
   const isLive = useRun((run) => run.isLive);
   const server = useRun(serverOfRun);
   const isScripted = useRun((run) => upcomingFault(run) !== null);
-  if (!isUntouched || (lead !== null && lead.kind !== 'starting')) return null;
+  if (scenario === 'lab' || !isUntouched || (lead !== null && lead.kind !== 'starting'))
+    return null;
   if (isLive) return t('headline.introLive');
   const cluster =
     server === DEFAULT_SERVER

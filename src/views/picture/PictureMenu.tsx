@@ -11,6 +11,7 @@ import {
   LINK_ACTIONS,
   linkFault,
   FAULT_ACTION_SPECS,
+  affectsWholeLab,
 } from '../../store/faultActions.ts';
 import { manualFailoverOf } from '../../store/headline/manualFailover.ts';
 import { typeAt } from '../../store/console/submitConsoleLine.ts';
@@ -114,7 +115,7 @@ function NodeItems({ group, endsOf }: Ends & { readonly group: readonly number[]
       </PointHead>
       {group.length === 1 && hasOperations && <OperationItems node={first} />}
       {common.map(item)}
-      {allows === undefined && (
+      {allows === undefined && !faultContext().isLab && (
         <PointItem onSelect={() => openDialog('upgrade')}>{t('faults.upgrade')}…</PointItem>
       )}
       {rare.length > 0 && <PointSub title={t('faults.rare')}>{rare.map(item)}</PointSub>}
@@ -168,6 +169,7 @@ function FaultItem({ action }: { readonly action: FaultAction }) {
       onSelect={() => void runFault(action)}
     >
       {t(`fault.name_${action}`)}
+      {affectsWholeLab(action, faultContext()) && ` (${t('faults.allNodes')})`}
     </PointItem>
   );
 }

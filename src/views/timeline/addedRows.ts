@@ -187,7 +187,7 @@ function faultRows({ t, model, view }: LaneFacts, { faultLabel }: RunWords): rea
 function shardRows(facts: LaneFacts): readonly LaneRow[] {
   const { model, summary } = facts;
   if (model.shards.length < 2 || isLargeCluster(summary.nodes.length)) return [];
-  const initial = runStore.getState().setup?.shards ?? 0;
+  const initial = summary.lab && !summary.slots ? 1 : (runStore.getState().setup?.shards ?? 0);
   return listShardLanes(facts).map((lane) =>
     shardRow(facts, lane, lane.shard < initial ? 0 : lane.firstSlotsUs),
   );

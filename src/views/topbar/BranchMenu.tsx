@@ -55,6 +55,7 @@ export function BranchItems() {
         </DropItem>
       ))}
       {setup !== null &&
+        !setup.lab &&
         branches
           .filter(({ id }) => id !== current)
           .map(({ id, inputs }) => (

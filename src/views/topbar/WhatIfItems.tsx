@@ -3,7 +3,7 @@ import { useT } from '../../i18n/useT.ts';
 import { compareOpenRun } from '../../store/compare/compareOpenRun.ts';
 import { showResilienceCheck } from '../../store/headline/resilienceCheck.ts';
 import { openDialog } from '../../store/layout.ts';
-import { useRun } from '../../store/run.ts';
+import { useRun, isLabRun } from '../../store/run.ts';
 import { useManyRuns } from '../../store/manyRuns/manyRuns.ts';
 import { DropItem } from '../../ui/DropMenu.tsx';
 import { hidesCause } from '../../store/challenge/rules.ts';
@@ -14,18 +14,19 @@ export function WhatIfItems() {
   const t = useT();
   const isLive = useRun((run) => run.isLive);
   const hidden = useLesson(hidesCause) ? t('notices.challengeHidesCause') : null;
+  const whyNot = useRun(isLabRun) ? t('topbar.notInLab') : hidden;
   return (
     <>
       <DropItem
         description={t('help.whatIf_compare')}
-        whyNot={isLive ? t('topbar.compareLive') : hidden}
+        whyNot={isLive ? t('topbar.compareLive') : whyNot}
         onSelect={() => compareOpenRun()}
       >
         {t('topbar.compare')}
       </DropItem>
       <DropItem
         description={t('help.whatIf_runs')}
-        whyNot={isLive ? t('live.noOpen') : hidden}
+        whyNot={isLive ? t('live.noOpen') : whyNot}
         onSelect={() => openDialog('runs')}
       >
         {t('runs.title')} <ExperimentProgress />

@@ -7,6 +7,7 @@ import { segmentOf } from '../../../src/engine/clients/AvailabilityState.ts';
 import type { World } from '../../../src/engine/index.ts';
 import { countSlots, hasFlag, overlap, type Slots } from './replies.ts';
 import { Servers } from './Servers.ts';
+import { shardOf } from '../../../src/engine/topology/identity.ts';
 
 /** Slots that the same nodes claim. */
 export interface ClaimedSlots extends Slots {
@@ -110,7 +111,7 @@ export class Deployment extends Servers {
 
   /** The shard in which a node started. */
   homeOf(node: number): number {
-    return this.world.shared.processes[node]?.shard ?? -1;
+    return shardOf(this.world, node);
   }
 
   /**

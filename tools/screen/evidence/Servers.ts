@@ -13,7 +13,7 @@ import { runCommand } from '../../../src/engine/server/dispatch/dispatch.ts';
 import { isError, type Reply } from '../../../src/engine/server/resp/Reply.ts';
 import { masterName } from '../../../src/formats/setup/sentinelProcesses.ts';
 import { STALL_US } from '../../../src/protocol/Availability.ts';
-import { hasSlots, holdsData, isSentinel } from '../../../src/protocol/deployment.ts';
+import { holdsData, isSentinel } from '../../../src/protocol/deployment.ts';
 import type { RunSetup } from '../../../src/protocol/RunSetup.ts';
 import type { LinkFault, CutPlane } from '../../../src/protocol/WorldInput.ts';
 import { deliversPacket } from './deliversPacket.ts';
@@ -26,6 +26,7 @@ import {
   type Fields,
   type ListedNode,
 } from './replies.ts';
+import { isClusterWorld } from '../../../src/engine/kernel/LabDeployment.ts';
 
 /** One Sentinel's report about one master. Each instance has its process's index as `node`. */
 export interface SentinelReport {
@@ -61,7 +62,7 @@ export class Servers {
     this.world = world;
     this.setup = world.shared.setup;
     this.nowUs = world.nowUs;
-    this.isCluster = hasSlots(this.setup);
+    this.isCluster = isClusterWorld(world);
     this.all = [...world.processes.keys()].filter((node) => !world.processes[node]?.isRemoved);
     this.dataNodes = this.all.filter((node) => holdsData(world.processes[node]));
     this.sentinels = this.all.filter((node) => isSentinel(world.processes[node]));

@@ -5,6 +5,7 @@ import { isInterrupted } from '../evidence/isInterrupted.ts';
 import type { RecordedRun } from '../evidence/RecordedRun.ts';
 import { NO_CHECK, type Verdict } from '../Judgement.ts';
 import { ACTIVITY_CHECKS } from './activityChecks.ts';
+import { LAB_CHECKS } from './labChecks.ts';
 import { FORMING_CHECKS } from './formingChecks.ts';
 import { OPERATION_CHECKS } from './operationChecks.ts';
 import { OUTAGE_CHECKS } from './outageChecks.ts';
@@ -20,6 +21,7 @@ const CHECKS: Readonly<Partial<Record<Statement['kind'], Check>>> = {
   ...OPERATION_CHECKS,
   ...ACTIVITY_CHECKS,
   ...FORMING_CHECKS,
+  ...LAB_CHECKS,
   ...LOAD_CHECKS,
 };
 

@@ -17,7 +17,7 @@ import type { World } from '../../kernel/World.ts';
  */
 export const STARTUP_US_MAX = 10 * SECOND_US;
 /** The time that clients get after the startup, because they may try a replica before the master. */
-const GRACE_US = SECOND_US;
+export const GRACE_US = SECOND_US;
 
 const NORMAL_AT_STARTUP: ReadonlySet<UnavailableReason> = new Set([
   'loading',

@@ -1,10 +1,10 @@
 /**
  * The availability observer. After each event that may have changed a node, it decides from the
  * simulation's state whether each shard would serve a client, and records the changes. It writes
- * only to `world.availability` and `world.changes`, which no simulated process reads.
+ * only to `world.availability` and `world.changes`, which no simulated process reads. In a lab,
+ * it also derives the deployment (`observers/lab`).
  */
 import { STALL_US, type Access } from '../../../protocol/Availability.ts';
-import { hasSlots } from '../../../protocol/deployment.ts';
 import {
   accessOf,
   startedShard,
@@ -21,15 +21,19 @@ import { recordShards, STARTUP_US_MAX } from './recordShards.ts';
 import { Changed, createNodeRecord, reviewNode } from './reviewNode.ts';
 import { rebuildSegments } from './segments.ts';
 import { unavailableShards, type Refusals } from './unavailableShards.ts';
+import { isClusterWorld } from '../../kernel/LabDeployment.ts';
+import { beginService, reviewLab } from '../lab/reviewLab.ts';
 
 /** Starts to observe a simulation whose nodes and clients have been created. */
 export function observeAvailability(world: World): void {
   world.changes.isObserved = true;
-  if (!hasSlots(world.shared.setup)) beginStartup(world, 0);
+  if (!isClusterWorld(world)) beginStartup(world, 0);
   reviewEveryNode(world);
 }
 
-function beginStartup({ availability }: World, atUs: number): void {
+/** A lab has no deadline, because the user builds it by hand. */
+function beginStartup({ availability, labDeployment }: World, atUs: number): void {
+  if (labDeployment !== undefined) return;
   availability.firstClaimUs = atUs;
   availability.startupDueUs = atUs + STARTUP_US_MAX;
 }
@@ -63,7 +67,8 @@ export function reviewAvailability(world: World): void {
   }
   if (world.traceSeq !== state.traceSeq) {
     // Outside Cluster, a trace event shows that a Sentinel may name another master.
-    if (state.traceSeq < 0 || !hasSlots(world.shared.setup)) changed |= Changed.service;
+    if (state.traceSeq < 0 || world.labDeployment || !isClusterWorld(world))
+      changed |= Changed.service;
     changed |= reviewViews(state);
     state.traceSeq = world.traceSeq;
   }
@@ -89,8 +94,14 @@ function reviewClaims(world: World, atUs: number): void {
 }
 
 function reviewShards(world: World, access: Access, atUs: number): void {
+  const lab = world.labDeployment;
+  if (lab !== undefined) reviewLab(world, lab, atUs);
   const { segments, nodes } = world.availability;
   const refusals: Refusals = (node) => (nodes[node] as NodeRecord).refusal;
+  if (lab !== undefined && lab.stage !== 'inService') {
+    if (unavailableShards(world, access, refusals).size === 0) beginService(world, lab, atUs);
+    return;
+  }
   for (const segment of segments) {
     const [owner] = segment.nodes;
     if (owner !== undefined && refusals(owner) === null) attribute(world, segment, owner, atUs);

@@ -45,7 +45,7 @@ export function reviewNode(world: World, node: number, access: Access, atUs: num
   if (server.cluster !== null && server.isReplica) joinShardOfMaster(world, node, record);
   if (server.cluster !== null) return changed | reviewSlots(world, server, server.cluster, record);
   if (!server.isReplica && record.masterSinceUs < 0) record.masterSinceUs = atUs;
-  if (server.isReplica && world.traceSeq !== world.availability.traceSeq)
+  if (server.isReplica && !world.labDeployment && world.traceSeq !== world.availability.traceSeq)
     reviewReplica(world, server, record);
   return changed | setClaims(record, []);
 }

@@ -6,6 +6,7 @@ import type { ClusterState } from '../../cluster/ClusterState.ts';
 import { rangesOfSet } from '../../cluster/slots/slotSets.ts';
 import type { World } from '../../kernel/World.ts';
 import { ownCell } from '../../topology/identity.ts';
+import { isMember } from '../../kernel/LabDeployment.ts';
 
 /** A segment that is being built. */
 interface Piece extends Segment {
@@ -30,7 +31,9 @@ export function claimsOf(world: World, cluster: ClusterState, slotSet: number): 
 export function rebuildSegments(world: World): readonly Segment[] {
   const { segments, nodes } = world.availability;
   const epochOf = (node: number): number => world.bus.configEpoch[ownCell(world, node)] ?? 0;
-  const owners = [...nodes.keys()].filter((node) => nodes[node]?.claims.length !== 0);
+  const owners = [...nodes.keys()].filter(
+    (node) => nodes[node]?.claims.length !== 0 && isMember(world, node),
+  );
   const pieces = splitSegments(
     segments,
     owners.map((node) => nodes[node]?.claims ?? []),

@@ -2,7 +2,6 @@
  * Finds the shards that a correctly configured client could not use now. Such a client knows the
  * address of every node, and tries them all. Has no side effects.
  */
-import { hasSlots } from '../../../protocol/deployment.ts';
 import type {
   Access,
   UnavailableReason,
@@ -19,6 +18,8 @@ import { clusterAt, columnAt, ownCell } from '../../topology/identity.ts';
 import { masterLocator, misdirects } from './addresses.ts';
 import { isAnswering, isReachedBy } from './refusalOf.ts';
 import { instanceCount } from '../../clients/instances.ts';
+import { isClusterWorld } from '../../kernel/LabDeployment.ts';
+import { findLabSentinels } from '../../clients/labClients.ts';
 
 /** Why each node would not serve a command, or null if it would. */
 export type Refusals = (node: number) => UnavailableReason | null;
@@ -77,7 +78,7 @@ function findUnavailable(
     found.set(shard, { shard, reason, node, slots: unserved + (known?.slots ?? 0) });
   };
   const { segments } = world.availability;
-  const isCluster = hasSlots(world.shared.setup);
+  const isCluster = isClusterWorld(world);
   const refusalOf = (isCluster ? clusterRouter : standaloneRouter)(world, access, refusals);
   for (const segment of segments)
     add(segment.shard, segment.last - segment.first + 1, refusalOf(segment));
@@ -192,6 +193,7 @@ function standaloneRouter(world: World, access: Access, refusals: Refusals): Rou
   const rank = (node: number): number => (records[node] as NodeRecord).masterSinceUs;
   const located: Refusals = (node) => (node < 0 ? 'wrongAddress' : refusals(node));
   const { searches } = world.clients;
+  const labName = world.labDeployment && findLabSentinels(world).name;
   const answersAt = (endpoint: number): boolean => {
     const node = nodeAt(world, endpoint);
     return node >= 0 && isAnswering(refusals(node));
@@ -200,9 +202,9 @@ function standaloneRouter(world: World, access: Access, refusals: Refusals): Rou
     const all = (members.get(shard) ?? []).toSorted((a, b) => rank(b) - rank(a));
     // A master's shard is not known if the Sentinels monitor it at a wrong address.
     const search = searches.find((one) => (one.shard < 0 ? one.place : one.shard) === shard);
-    const named = namedMasters(world, search?.name ?? '', refusals);
+    const named = namedMasters(world, labName ?? search?.name ?? '', refusals);
     if (named.length === 0)
-      return search?.sentinels.some(answersAt) === true
+      return labName === undefined && search?.sentinels.some(answersAt) === true
         ? { reason: 'unknownMaster', node: all[0] ?? -1 }
         : firstRefusal(all, refusals);
     const nodes = readsReplicas(world, access) ? [...named, ...all] : named;

@@ -7,6 +7,7 @@ import type { TracePast } from '../../../protocol/TracePast.ts';
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
 import type { World } from '../../kernel/World.ts';
 import { readTrace } from '../readTrace.ts';
+import { everyNode, shardOf } from '../../topology/identity.ts';
 
 /** The times at which one link came back, oldest first. */
 export interface Reconnections {
@@ -64,13 +65,9 @@ export class LinkHistory {
   private readonly startUs: number;
 
   static of(world: World, past: TracePast): LinkHistory {
-    const { processes } = world.shared;
-    const begin = (): LinkHistory =>
-      new LinkHistory(
-        processes.map(({ shard }) => shard),
-        past.droppedBefore === 0 ? 0 : -1,
-      );
-    return readTrace(past, 'links', world.traceSeq, String(processes.length), begin);
+    const shards = everyNode(world).map((node) => shardOf(world, node));
+    const begin = (): LinkHistory => new LinkHistory(shards, past.droppedBefore === 0 ? 0 : -1);
+    return readTrace(past, 'links', world.traceSeq, shards.join(), begin);
   }
 
   private constructor(shards: readonly number[], startUs: number) {

@@ -15,7 +15,7 @@ import type { SentinelView } from '../../../protocol/sentinel/SentinelView.ts';
 import type { ActiveCause, ManualFailover } from '../../../protocol/Summary.ts';
 import type { TracePast } from '../../../protocol/TracePast.ts';
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
-import { hasSlots, holdsData } from '../../../protocol/deployment.ts';
+import { holdsData } from '../../../protocol/deployment.ts';
 import { rejectsClients } from '../../clients/logins.ts';
 import { nodeAt } from '../../connections/endpoints.ts';
 import { whyDown } from '../../cluster/clusterStatus.ts';
@@ -44,6 +44,7 @@ import { timedOutCauses } from '../failover/manualFailovers.ts';
 import { cycleCauses } from './replicationCycles.ts';
 import { disagreementCauses } from './sentinelDisagreement.ts';
 import { mapInstances } from '../../clients/instances.ts';
+import { isClusterWorld } from '../../kernel/LabDeployment.ts';
 
 /** The command that is blocking a node, or undefined if the node is responsive. */
 export type CommandOf = (node: NodeIndex) => string | undefined;
@@ -79,7 +80,7 @@ export function ongoingCauses(
     ...droppingLinkCauses(world, history).filter((cause) => !isOutOfSync(cause)),
     ...timedOutCauses(world, handovers),
   ].toSorted((a, b) => RANK.indexOf(a.stops) - RANK.indexOf(b.stops));
-  if (causes.length === 0 || !hasSlots(world.shared.setup)) return causes;
+  if (causes.length === 0 || !isClusterWorld(world)) return causes;
   return causes.map((cause) => ({ ...cause, isCluster: true }));
 }
 

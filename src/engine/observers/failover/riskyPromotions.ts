@@ -1,5 +1,4 @@
 /** Lists the replicas whose promotion cannot pause their master's writes first. */
-import { hasSlots } from '../../../protocol/deployment.ts';
 import type { RiskyPromotion } from '../../../protocol/Operation.ts';
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
 import type { World } from '../../kernel/World.ts';
@@ -13,6 +12,7 @@ import {
   replicationChain,
 } from '../../topology/identity.ts';
 import { isResponsive } from '../reachability.ts';
+import { isClusterWorld } from '../../kernel/LabDeployment.ts';
 
 /** @param named for each node, the master that the Sentinels name */
 export function riskyPromotions(
@@ -27,7 +27,7 @@ export function riskyPromotions(
     const master = hasSentinel ? (named[node] ?? -1) : -1;
     if (master >= 0) return canPauseWrites(world, node, master) ? [] : [{ node, how: 'sentinel' }];
     if (reachesMaster(world, node)) return [];
-    if (!hasSlots(world.shared.setup)) return [{ node, how: 'takeover' }];
+    if (!isClusterWorld(world)) return [{ node, how: 'takeover' }];
     voters ??= nodes.filter((one) => isVoter(world, one));
     const votes =
       world.net.faults.length === 0

@@ -21,6 +21,7 @@ import { SentinelCases } from './SentinelCases.ts';
 import { sentinelWait } from './sentinelWait.ts';
 import { shardOf } from '../../topology/identity.ts';
 import { hasMasterEnded } from './hasMasterEnded.ts';
+import { listShownShards } from '../../topology/shownShard.ts';
 
 /**
  * Lists the Sentinel failovers of a run, for display.
@@ -33,16 +34,17 @@ export function sentinelFailovers(
   views: readonly SentinelView[],
 ): readonly SentinelFailover[] {
   const bySeq: BySeq = (seq) => past.bySeq(seq);
-  const { processes, setup } = world.shared;
+  const { setup } = world.shared;
+  const shards = listShownShards(world);
   const watched = initialMasters(world, past, views);
   const begin = (): SentinelCases => {
     const placement = {
-      shardOf: processes.map(({ shard }) => shard),
+      shardOf: shards,
       machineOf: listMachines(world),
     };
     return new SentinelCases(new Map(watched), placement, bySeq, setup.processes.length);
   };
-  const key = `${processes.length} ${JSON.stringify([...watched])}`;
+  const key = `${shards.join()} ${JSON.stringify([...watched])}`;
   const cases = readTrace(past, 'sentinelFailovers', world.traceSeq, key, begin);
   return cases.list.map((one, at) => {
     const own = views.filter(({ name }) => name === one.name);

@@ -1,6 +1,6 @@
 /** Builds `summary.load` from the servers' load meters. Has no side effects. */
 import { STALL_US } from '../../../protocol/Availability.ts';
-import { hasSlots, holdsData } from '../../../protocol/deployment.ts';
+import { holdsData } from '../../../protocol/deployment.ts';
 import { FEW_NODES_MAX } from '../../../protocol/Frame.ts';
 import {
   SLOT_BUCKETS,
@@ -19,6 +19,7 @@ import { isAlive, nodeCountOf } from '../../topology/identity.ts';
 import { isOverloaded, type Measured } from './Measured.ts';
 import { isFull } from './memoryProblems.ts';
 import { findLoadProblems } from './findLoadProblems.ts';
+import { isClusterWorld } from '../../kernel/LabDeployment.ts';
 
 const STALLS_MAX = 32;
 
@@ -30,7 +31,7 @@ export function summarizeLoad(world: World): LoadSummary {
   return {
     serverSize: world.serverSize ?? 'full',
     nodes: hasCards ? all.map((one) => describeNode(world, one)) : [],
-    slotRequests: hasCards && hasSlots(world.shared.setup) ? sumSlotRequests(all) : [],
+    slotRequests: hasCards && isClusterWorld(world) ? sumSlotRequests(all) : [],
     evictedKeys: world.evictedKeys ?? 0,
     staleReads: world.ledger.staleReads,
     droppedClients: all.reduce((sum, { server }) => sum + (server.load?.droppedClients ?? 0), 0),

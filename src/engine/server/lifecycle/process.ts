@@ -181,6 +181,7 @@ export function exitServer(world: World, index: number): void {
 export function exitCleanly(world: World, index: number): void {
   const container = world.supervisor?.containers[index];
   if (container !== undefined) container.hasExitedCleanly = true;
+  world.labDeployment?.shutdownsUs.set(index, world.nowUs);
   exitServer(world, index);
 }
 

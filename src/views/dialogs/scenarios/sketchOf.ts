@@ -81,7 +81,7 @@ export function sketchOfRun({ nodes, inputs = [] }: Pick<BuiltInRun, 'nodes' | '
     slotOwners: 0,
     showsDisk: false,
     tools: [],
-    code: fits(rows) ? code : '',
+    code: nodes.length === 0 ? '$ redis-server' : fits(rows) ? code : '',
   };
 }
 

@@ -23,6 +23,7 @@ import { findProblems } from './setupProblems.ts';
 import { formToBegin, formToRepeat } from './setupStart.ts';
 import { withTexts } from './withTexts.ts';
 import { openSupported } from '../../../store/switchServer.ts';
+import { templateFor } from '../../../formats/setup/labSetup.ts';
 
 /** The dialog for a custom run: topology, settings, network, and workload or recorded traffic. */
 export function SetupDialog() {
@@ -75,7 +76,7 @@ function OnlyFeedback({ gathered }: { readonly gathered: Gathered }) {
 
 function SetupBody() {
   const opened = useRun((run) => run.setup);
-  const setup = opened && countSetup(opened);
+  const setup = opened && countSetup(templateFor(opened));
   const [form, setForm] = useState<SetupForm | null>(setup && formToBegin(setup));
   // Whether the commands to replay failed to parse. If so, the run must not start, because the
   // commands would be dropped silently.

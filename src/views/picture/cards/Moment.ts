@@ -125,6 +125,11 @@ export class Moment {
     return nameAt(this.summary.nodes, node, '?');
   }
 
+  /** A lab can have standalone servers beside its cluster. */
+  isClusterNode(node: number): boolean {
+    return this.isCluster && !this.summary.lab?.others.includes(node);
+  }
+
   membershipOf(node: number): NodeSummary['membership'] {
     return this.summary.nodes[node]?.membership;
   }

@@ -19,6 +19,7 @@ import { useFit } from './useFit.ts';
 import { useRoom } from './useRoom.ts';
 
 const Topology = lazyComponent(() => import('../Topology.tsx').then((part) => part.Topology));
+const EmptyLab = lazyComponent(() => import('./EmptyLab.tsx').then((part) => part.EmptyLab));
 const ConsoleCard = lazyComponent(() =>
   import('./ConsoleCard.tsx').then((part) => part.ConsoleCard),
 );
@@ -37,6 +38,7 @@ interface Staged extends Pick<SurfaceProps, 'Console'> {
 export function RunPicture(props: Pick<PictureProps, 'isCompact' | 'staged'>) {
   const generation = useRun((run) => run.generation);
   const isLarge = useRun(({ summary }) => isLargeCluster(summary?.nodes.length ?? 0));
+  const isEmpty = useRun(({ summary }) => summary?.nodes.length === 0);
   const isNodeView = useLayout(({ seenBy }) => seenBy >= 0);
   const canAdd = useOffersAdding() && props.staged === undefined;
   useEffect(followShard, [generation]);
@@ -45,6 +47,7 @@ export function RunPicture(props: Pick<PictureProps, 'isCompact' | 'staged'>) {
     () => (isLarge ? undefined : subscribeToSections({ beliefs: true, packets: true })),
     [isLarge],
   );
+  if (isEmpty) return <EmptyLab />;
   return (
     <Picture
       key={generation}

@@ -35,7 +35,9 @@ export function readServer(moment: Moment, node: number): Omit<Card, 'node' | 'n
       ...(isServing ? serviceLines(moment, node) : []),
       ...warningLines(moment, node),
       ...(hasOpinions ? eligibilityLines(moment, node) : []),
-      ...(hasOpinions && moment.isCluster && !isRemoved ? [clusterOpinion(moment, node)] : []),
+      ...(hasOpinions && moment.isClusterNode(node) && !isRemoved
+        ? [clusterOpinion(moment, node)]
+        : []),
     ],
   };
   return { ...card, ...withLoad(moment, node, withMigration(moment, node, card)) };
@@ -63,6 +65,7 @@ function replicaRole(moment: Moment, node: number): Phrase {
 function masterRole(moment: Moment, node: number): Phrase {
   const { isCluster, owners, summary } = moment;
   const hasEnded = moment.hasEnded(node);
+  if (isCluster && !moment.isClusterNode(node)) return say('cards.role_standalone');
   if (moment.factsOf(node).isRemoved) return say('cards.role_removed');
   if (isCluster && summary.unannouncedMasters?.includes(node)) return say('cards.role_master');
   const claims = !isCluster || moment.factsOf(node).slots > 0;
@@ -104,15 +107,16 @@ function electionBadges(moment: Moment, node: number, role: Phrase): readonly Ra
 
 /** The first word of the error with which a running master rejects writes, or an empty string. */
 export function refusalOf(moment: Moment, node: number): string {
-  if (moment.isCluster && !moment.factsOf(node).isClusterOk) return 'CLUSTERDOWN';
+  if (moment.isClusterNode(node) && !moment.factsOf(node).isClusterOk) return 'CLUSTERDOWN';
   const reason = moment.summary.availability.writes.find((one) => one.node === node)?.reason;
   return reason === undefined || reason === 'stuckMigration' ? '' : UNAVAILABLE_ERRORS[reason];
 }
 
 function serviceLines(moment: Moment, node: number): readonly CardLine[] {
   const { slots, openSlots } = moment.summary;
-  const hasKeys = !moment.isCluster || moment.factsOf(node).slots > 0;
+  const hasKeys = !moment.isClusterNode(node) || moment.factsOf(node).slots > 0;
   const error = hasKeys ? refusalOf(moment, node) : '';
+  const tone = moment.summary.lab?.stage === 'building' ? 'warning' : 'failed';
   const claimed = slots?.ranges.filter(({ rival }) => rival === node) ?? [];
   const open = openSlots.flatMap(({ slot, sides }) =>
     sides.flatMap(({ node: side, state }) =>
@@ -122,7 +126,7 @@ function serviceLines(moment: Moment, node: number): readonly CardLine[] {
   const isMoving = moment.summary.operators.some(({ state }) => state === 'running');
   const claim = say('cards.stillClaims', 'warning', { slots: claimed.map(formatSlots).join(', ') });
   return [
-    ...(error === '' ? [] : [textLine(Rank.trouble, say('cards.refuses', 'failed', { error }))]),
+    ...(error === '' ? [] : [textLine(Rank.trouble, say('cards.refuses', tone, { error }))]),
     ...(claimed.length > 0 ? [textLine(Rank.detail, claim)] : []),
     // While redis-cli is moving slots, the arrow between the masters shows the open slot.
     ...(isMoving ? [] : open.slice(0, 1).map((phrase) => textLine(Rank.warning, phrase))),

@@ -3,7 +3,7 @@ import { ArrowUpDown } from 'lucide-react';
 import { byShard } from '../../../charts/byShard.ts';
 import { useT, type T } from '../../../i18n/useT.ts';
 import type { FaultAction } from '../../../protocol/faults/faults.table.ts';
-import { decideFault, FAULT_ACTION_SPECS } from '../../../store/faultActions.ts';
+import { decideFault, FAULT_ACTION_SPECS, affectsWholeLab } from '../../../store/faultActions.ts';
 import { openDialog, setDrawingPartition, showCentreTab } from '../../../store/layout.ts';
 import { menuFaults } from '../../../store/menuFaults.ts';
 import { roleOf, useNodeFacts } from '../../../store/nodeFacts.ts';
@@ -105,7 +105,7 @@ export function MoreItems() {
   return (
     <>
       {rollout.map(item)}
-      {context.allows === undefined && (
+      {context.allows === undefined && !context.isLab && (
         <>
           <DropItem onSelect={() => openDialog('upgrade')}>
             <ArrowUpDown size={14} aria-hidden style={ICON_STYLE} />
@@ -137,6 +137,7 @@ function FaultItem({ action, title }: { readonly action: FaultAction; readonly t
     <DropItem
       keys={FAULT_ACTION_SPECS[action].keys}
       leadsTo="main"
+      {...(affectsWholeLab(action, faultContext()) && { note: t('faults.allNodes') })}
       whyNot={plan.canAct ? null : t(`notices.whyNot_${plan.whyNot}`)}
       onSelect={() => void runFault(action, group)}
     >

@@ -9,7 +9,7 @@ import {
   LINK_ACTIONS,
 } from '../../../store/faultActions.ts';
 import { useIsHealOffered } from '../../../store/headline/healOffer.ts';
-import { useRun } from '../../../store/run.ts';
+import { useRun, isLabRun } from '../../../store/run.ts';
 import { runFault } from '../../../store/runFault.ts';
 import { useSelection } from '../../../store/selection.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -23,6 +23,9 @@ import { SettingsButton } from '../../shared/controls/SettingsButton.tsx';
 
 const LinkPalette = lazyComponent(() =>
   import('./LinkPalette.tsx').then((part) => part.LinkPalette),
+);
+const TrafficButton = lazyComponent(() =>
+  import('./TrafficButton.tsx').then((part) => part.TrafficButton),
 );
 
 const SIZE = 16;
@@ -40,6 +43,7 @@ export function FaultPalette() {
 
 function NodePalette() {
   const t = useT();
+  const isLab = useRun(isLabRun);
   const isNarrow = useIsNarrow();
   const allows = useAllows();
   const isHealOffered = useIsHealOffered() && allows === undefined;
@@ -89,6 +93,7 @@ function NodePalette() {
       )}
       {!isNarrow && <SettingsButton />}
       <UndoButtons />
+      {isLab && !isNarrow && <TrafficButton />}
       {canHeal && !isHealOffered && !(isNarrow && canCut) && (
         <Button
           aria-keyshortcuts={FAULT_ACTION_SPECS.heal.keys}

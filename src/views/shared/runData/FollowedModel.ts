@@ -34,7 +34,10 @@ export class FollowedModel {
     const { nodes, shards } = summary;
     const laned = lanedNodes(summary, focus)?.join();
     // A node that started separately joins the shard of its master.
-    const placed = summary.formation && nodes.map(({ shard }) => shard);
+    const placed = (summary.formation ?? summary.lab) && [
+      summary.slots !== undefined,
+      ...nodes.map(({ shard }) => shard),
+    ];
     const wanted = [generation, epoch, nodes.length, shards.length, placed, laned].join('/');
     const known = list.dropped + list.events.length;
     if (this.#model === null || wanted !== this.#builtFor || known < this.#fed) {

@@ -5,7 +5,7 @@ import type { SettingsView } from '../../../protocol/SettingsView.ts';
 import { copyText } from '../../../store/clipboard.ts';
 import { compareSettings } from '../../../store/compare/compareOpenRun.ts';
 import { challengeOf, useLesson } from '../../../store/lesson/lesson.ts';
-import { inputsOfBranch, useRun } from '../../../store/run.ts';
+import { inputsOfBranch, useRun, isLabRun } from '../../../store/run.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { IconButton } from '../../../ui/IconButton.tsx';
@@ -66,7 +66,7 @@ function SettingList({ view }: { readonly view: SettingsView }) {
 
 function Changes({ view: { serverCommands, sentinelCommands } }: { readonly view: SettingsView }) {
   const t = useT();
-  const isLive = useRun((run) => run.isLive);
+  const canCompare = useRun((run) => !run.isLive && !isLabRun(run));
   const hasChanges = useRun(() =>
     inputsOfBranch().some(({ input }) => ['setting.set', 'timeout.set'].includes(input.type)),
   );
@@ -76,8 +76,8 @@ function Changes({ view: { serverCommands, sentinelCommands } }: { readonly view
         <Commands title={t('settings.onServers')} lines={serverCommands} />
         <Commands title={t('settings.onSentinels')} lines={sentinelCommands} />
       </section>
-      {!isLive && !hasChanges && <p className={styles.note}>{t('settings.runAgainHint')}</p>}
-      {!isLive && (
+      {canCompare && !hasChanges && <p className={styles.note}>{t('settings.runAgainHint')}</p>}
+      {canCompare && (
         <Button disabled={!hasChanges} onClick={compareSettings}>
           {t('settings.runAgain')}
         </Button>

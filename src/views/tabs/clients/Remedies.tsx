@@ -29,7 +29,7 @@ export function Remedies({ reasons }: { readonly reasons: readonly string[] }) {
   const setup = useComparison()?.tried[0]?.setup ?? open;
   const isLive = useRun((run) => run.isLive);
   const [chosen, setChosen] = useState<readonly string[]>([]);
-  if (setup === null || isLive) return null;
+  if (setup === null || setup.lab || isLive) return null;
   const { failovers = [], nodes = [] } = runStore.getState().summary ?? {};
   const beside = replicasBeside(failovers, inputsOfBranch(), nodes);
   const remedies = lostWriteRemedies(reasons, setup, beside).map(

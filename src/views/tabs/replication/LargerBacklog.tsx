@@ -7,7 +7,7 @@ import {
   reopen,
   useComparison,
 } from '../../../store/compare/comparisonRunner.ts';
-import { useRun } from '../../../store/run.ts';
+import { useRun, isLabRun } from '../../../store/run.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { backlogSizeForPartialResync } from '../../../charts/replication/backlogSizeForPartialResync.ts';
 import styles from './Replication.module.css';
@@ -23,10 +23,10 @@ interface LargerBacklogProps {
 /** Offers to rerun the simulation with a backlog large enough for a partial resync. */
 export function LargerBacklog({ node, verdict, name }: LargerBacklogProps) {
   const t = useT();
-  const isLive = useRun((run) => run.isLive);
+  const canCompare = useRun((run) => !run.isLive && !isLabRun(run));
   const comparison = useComparison();
   const bytes = backlogSizeForPartialResync(verdict);
-  if (bytes === null || isLive) return null;
+  if (bytes === null || !canCompare) return null;
   const size = formatBytes(bytes);
   const value = String(bytes);
   const tried = comparison?.tried.find(({ setup }) => setup.config[DIRECTIVE] === value);

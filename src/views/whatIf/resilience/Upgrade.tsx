@@ -11,7 +11,7 @@ import { UpgradeWords } from '../../../sentences/resilience/UpgradeWords.ts';
 import { requestUpgradeReport } from '../../../store/headline/requestUpgradeReport.ts';
 import { nameOf } from '../../../store/nodeNames.ts';
 import { commonServer } from '../../../store/nodeServers.ts';
-import { useRun } from '../../../store/run.ts';
+import { useRun, isLabRun } from '../../../store/run.ts';
 import { Button } from '../../../ui/Button.tsx';
 import styles from '../Tried.module.css';
 import { TriedNote, TriedTitle } from '../WhatIfColumn.tsx';
@@ -20,7 +20,7 @@ import own from './Upgrade.module.css';
 /** Rehearses an upgrade to the server that the user chooses. Any action in the run unmounts it. */
 export function Upgrade() {
   const t = useT();
-  const setup = useRun((run) => (run.isLive ? null : run.setup));
+  const setup = useRun((run) => (run.isLive || isLabRun(run) ? null : run.setup));
   const current = useRun(commonServer);
   const [chosen, setChosen] = useState<ServerName | null>(null);
   const [report, setReport] = useState<UpgradeReport | null>(null);

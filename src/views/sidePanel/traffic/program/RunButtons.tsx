@@ -3,7 +3,7 @@ import { findFirstAction } from '../../../../analysis/applicationRuns.ts';
 import { InputError } from '../../../../formats/InputError.ts';
 import { useT } from '../../../../i18n/useT.ts';
 import { APPLICATION_LIMITS } from '../../../../protocol/Application.ts';
-import { inputsOfBranch, useRun } from '../../../../store/run.ts';
+import { inputsOfBranch, useRun, isLabRun } from '../../../../store/run.ts';
 import { Button } from '../../../../ui/Button.tsx';
 import { describeInputError } from '../../../shared/labels/describeInputError.ts';
 import { BreakButton, BreakResult } from './breaking/Breaking.tsx';
@@ -13,7 +13,8 @@ import { runDraft } from './runDraft.ts';
 
 export function RunButtons({ source }: { readonly source: string }) {
   const t = useT();
-  const hasFaults = useRun(() => findFirstAction(inputsOfBranch()) !== undefined);
+  const isLab = useRun(isLabRun);
+  const hasFaults = useRun(() => !isLab && findFirstAction(inputsOfBranch()) !== undefined);
   const [error, setError] = useState<InputError['refusal'] | null>(null);
   const chars = APPLICATION_LIMITS.sourceChars;
   const report = (started: Promise<void>): void => {
@@ -38,7 +39,7 @@ export function RunButtons({ source }: { readonly source: string }) {
         {hasFaults && (
           <Button onClick={() => report(runDraft(false))}>{t('program.runWithout')}</Button>
         )}
-        <BreakButton start={() => report(tryToBreak())} />
+        {!isLab && <BreakButton start={() => report(tryToBreak())} />}
       </div>
       <BreakResult />
       {error && (

@@ -1,0 +1,69 @@
+/** Sorts a lab's servers into shards. Each starts in its own, and joins that of its master. */
+import type { NodeRecord } from '../../clients/AvailabilityState.ts';
+import { CLUSTER_GROUP, labGroupOf, type LabDeployment } from '../../kernel/LabDeployment.ts';
+import type { World } from '../../kernel/World.ts';
+import { currentMaster } from '../../ledger/replacedMasters.ts';
+import type { ServerState } from '../../server/ServerState.ts';
+import { canTalk, everyNode, isAlive, replicationChain, shardOf } from '../../topology/identity.ts';
+import { knownCount } from '../clusterViews.ts';
+
+/** Returns the first shard that has neither nodes nor keys, and names it after `founder`. */
+export function createShard(world: World, lab: LabDeployment, founder: number): number {
+  const used = new Set(everyNode(world).map((node) => shardOf(world, node)));
+  let shard = lab.stage === 'inService' ? world.availability.shards.length : 0;
+  while (used.has(shard)) shard++;
+  lab.founders[shard] = founder;
+  return shard;
+}
+
+export function swapShards(world: World, { founders }: LabDeployment, a: number, b: number): void {
+  for (const record of world.availability.nodes)
+    if (record.shard === a || record.shard === b) record.shard = a + b - record.shard;
+  [founders[a], founders[b]] = [founders[b] ?? -1, founders[a] ?? -1];
+}
+
+export function reviewLabShards(world: World, lab: LabDeployment, atUs: number): void {
+  const { nodes } = world.availability;
+  for (const server of world.servers) {
+    const record = nodes[server?.process ?? -1];
+    if (server === null || record === undefined || record.shard < 0) continue;
+    if (!server.isReplica) {
+      if (hasLeftShard(world, server, record, atUs))
+        record.shard = createShard(world, lab, server.process);
+    } else if (server.cluster === null) {
+      const top = replicationChain(world, server.process).findLast(
+        (node) => labGroupOf(world, node) >= 0,
+      );
+      record.shard = shardOf(world, top ?? server.process);
+      record.masterSinceUs = -1;
+    }
+  }
+}
+
+/**
+ * A cluster node leaves its shard by a reset. A standalone replica leaves it by becoming a master
+ * while its own master is healthy, unless Sentinels monitor the shard and will correct that.
+ */
+function hasLeftShard(
+  world: World,
+  { process: node }: ServerState,
+  { shard, claims, masterSinceUs }: NodeRecord,
+  atUs: number,
+): boolean {
+  const peers = everyNode(world).filter((one) => one !== node && shardOf(world, one) === shard);
+  if (labGroupOf(world, node) === CLUSTER_GROUP)
+    return peers.length > 0 && claims.length === 0 && knownCount(world, node) <= 1;
+  if (masterSinceUs !== atUs || isMonitored(world, shard)) return false;
+  const isHealthyMaster = (peer: number): boolean =>
+    isAlive(world, peer) &&
+    world.servers[peer]?.isReplica === false &&
+    !world.availability.blockedSinceUs.has(peer) &&
+    canTalk(world, node, peer);
+  return peers.some(isHealthyMaster);
+}
+
+export function isMonitored(world: World, group: number): boolean {
+  return world.servers.some((server) =>
+    server?.sentinel?.masters.some((one) => labGroupOf(world, currentMaster(world, one)) === group),
+  );
+}

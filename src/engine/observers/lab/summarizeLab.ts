@@ -1,0 +1,34 @@
+/** Reports what the user has built in a lab. Has no side effects. */
+import { holdsData } from '../../../protocol/deployment.ts';
+import type { FailoverPhases, RunSummary, ShardSummary } from '../../../protocol/Summary.ts';
+import { isMember, listMembers, type LabDeployment } from '../../kernel/LabDeployment.ts';
+import { nameOf } from '../../kernel/Process.ts';
+import type { World } from '../../kernel/World.ts';
+import { everyNode, presentNodes, shardOf } from '../../topology/identity.ts';
+
+export function summarizeLab(world: World): Pick<RunSummary, 'lab'> {
+  if (world.labDeployment === undefined) return {};
+  const { stage, serviceFromUs, serviceUntilUs } = world.labDeployment;
+  const others = presentNodes(world).filter(
+    (node) => holdsData(world.processes[node]) && !isMember(world, node),
+  );
+  return { lab: { stage, members: listMembers(world), others, serviceFromUs, serviceUntilUs } };
+}
+
+export function labShardSummaries(world: World, lab: LabDeployment): readonly ShardSummary[] {
+  const shards = presentNodes(world).map((node) => shardOf(world, node));
+  const length = Math.max(world.availability.shards.length, ...shards.map((shard) => shard + 1));
+  return Array.from({ length }, (_, index) => {
+    const nodes = everyNode(world).filter((node) => shardOf(world, node) === index);
+    const founder = lab.founders[index] ?? -1;
+    const named = nodes.includes(founder) ? founder : (nodes[0] ?? founder);
+    return { index, letter: nameOf(world, named), nodes };
+  });
+}
+
+/** A master that stops while a lab is being built or shut down needs no failover. */
+export function isRelevantFailover({ labDeployment: lab }: World, one: FailoverPhases): boolean {
+  if (lab === undefined) return true;
+  if (one.outcome === 'won') return one.wonAtUs >= Math.max(lab.beganUs, lab.serviceFromUs);
+  return lab.stage === 'inService' && one.faultAtUs >= lab.serviceFromUs;
+}

@@ -1,0 +1,19 @@
+/** What the user has built in a lab. */
+import type { NodeIndex } from './WorldInput.ts';
+
+/**
+ * Outages are counted only while a lab is `inService`. That stage begins when the deployment first
+ * serves all keys, and ends when its last server is shut down or another deployment replaces it.
+ */
+export type LabStage = 'building' | 'inService' | 'shutDown';
+
+export interface LabSummary {
+  readonly stage: LabStage;
+  /** The servers that the clients use: the cluster nodes, or else one master with its replicas. */
+  readonly members: readonly NodeIndex[];
+  /** The servers that are independent of the members. */
+  readonly others: readonly NodeIndex[];
+  /** The start and the end of the latest period in service, each -1 until it has occurred. */
+  readonly serviceFromUs: number;
+  readonly serviceUntilUs: number;
+}
