@@ -381,7 +381,6 @@ export interface RunSummary extends OperationLimits, HazardSummary, PictureData 
   readonly slots?: SlotOwnership;
   /** Present in a cluster whose nodes all started separately. */
   readonly formation?: Formation;
-  /** Present only in a lab. */
   readonly lab?: LabSummary;
   /** Number of open connections of real clients. Absent in a simulation without real clients. */
   readonly externalConnections?: number;

@@ -6,12 +6,12 @@ import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { downtimeOf } from './downtime.ts';
 import { explainOutage } from './explainOutage.ts';
 import { faultIncidents } from './faultIncidents.ts';
-import type { Headline } from './headline.ts';
 import { isWhole, type HeadlineFacts } from './HeadlineFacts.ts';
 import { isMasterUp, isPaused, isUp } from './headlineNodes.ts';
 import { outageStatement } from './outageStatement.ts';
 import type { LabStatement, Statement, StatementPair } from './Statement.ts';
 import { unsafeWritesStatement } from './writesStatement.ts';
+import type { FormingHeadline } from './formingHeadline.ts';
 
 /** These statements say less than a description of the deployment. */
 const QUIET = new Set<Statement['kind'] | undefined>([undefined, 'allUp', 'lost', 'atRisk']);
@@ -28,8 +28,8 @@ const OUTCOME_US = 30 * SECOND_US;
 export function labHeadline(
   facts: HeadlineFacts,
   lab: LabSummary,
-  { lead, support }: Headline,
-): Partial<Headline> {
+  { lead, support }: Readonly<Record<keyof StatementPair, Statement | null>>,
+): Partial<FormingHeadline> {
   if (facts.nodes.some(({ state }) => state === ProcessState.powerCut))
     return lead?.kind === 'outage'
       ? { support: say('powerOff') }

@@ -20,9 +20,8 @@ export const labEnglish = {
   lab_straySentinels_one: 'The Sentinel {{names}} monitors no server of this lab.',
   lab_straySentinels_other: '{{count}} Sentinels monitor no server of this lab.',
   lab_loneNode: '{{names}} is running in cluster mode, and has no slots yet.',
-  lab_cluster_one:
-    'The cluster is up, and its only master with slots, {{names}}, serves all of them.',
-  lab_cluster_other: 'The cluster is up, and {{count}} masters serve its 16384 slots.',
+  lab_cluster_one: 'The cluster is up, and {{names}} serves all its slots.',
+  lab_cluster_other: 'The cluster is up, and {{count}} masters serve all its slots.',
   lab_outsiders_one: '{{names}} is running, but is not a member of the cluster.',
   lab_outsiders_other: '{{names}} are running, but are not members of the cluster.',
   lab_besideCluster_one: '{{names}} is running without cluster mode.',

@@ -206,6 +206,8 @@ export class Servers {
 
   /** The name under which the clients ask the Sentinels for a shard's master. */
   groupOf(shard: number): string {
+    if (this.setup.lab)
+      return this.world.servers.flatMap((one) => one?.sentinel?.masters ?? [])[0]?.name ?? '';
     const search = this.world.clients.searches.find(
       (one) => (one.shard < 0 ? one.place : one.shard) === shard,
     );
@@ -266,7 +268,7 @@ export class Servers {
 
   /** The clients know only the password with which the deployment started. */
   rejectsLogin(node: number): boolean {
-    if (this.world.servers[node]?.needsLogin !== true) return false;
+    if (this.setup.lab || this.world.servers[node]?.needsLogin !== true) return false;
     return this.config(node, 'requirepass') !== (this.setup.config['requirepass'] ?? '');
   }
 

@@ -53,8 +53,12 @@ const OFFER_CHECKS: Checks<Evidence & Suggestion> = {
     outside(summary.ledger.lost, countWrites('lost'), 'the number of lost writes'),
 };
 
-/** Whether a statement says that the cluster has not been created yet, which explains failing writes. */
+/** Whether a statement says that the deployment is not complete, which explains failing writes. */
 export function isUnfinished(lead: Statement | null): boolean {
+  if (lead?.kind === 'lab')
+    return ['empty', 'stopped', 'powerOff', 'onlySentinels', 'noMaster', 'loneNode'].includes(
+      lead.state,
+    );
   return lead?.kind === 'forming' && lead.stage !== 'noReplicas';
 }
 

@@ -4,7 +4,7 @@ import type { CountedSetup } from '../../../protocol/CountedSetup.ts';
 import { holdsData } from '../../../protocol/deployment.ts';
 import { setWorkload } from '../../../store/actions.ts';
 import { Button } from '../../../ui/Button.tsx';
-import { inputsOfBranch } from '../../../store/run.ts';
+import { inputsOfBranch, isLabRun, useRun } from '../../../store/run.ts';
 import styles from './SetupDialog.module.css';
 import {
   canSettle,
@@ -37,7 +37,7 @@ export function SetupFoot(props: FootProps) {
   const isInRange = findProblems(form).length === 0;
   const isRight = isInRange && !isReplayWrong;
   const wrong = isInRange ? t('setup.replayWrong') : <FirstProblem form={form} />;
-  const inputCount = inputsOfBranch().length;
+  const inputCount = useRun(isLabRun) ? 0 : inputsOfBranch().length;
   const total = isRight ? describeTotal(form, t) : '';
   return (
     <footer className={styles.foot}>

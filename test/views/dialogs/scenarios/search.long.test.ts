@@ -73,8 +73,9 @@ test('every scenario has a card, and is found by its title', () => {
   const scenarios = SCENARIO_GROUPS.flatMap((group) => group.scenarios);
 
   expect(RUNS.map(({ name }) => name).toSorted()).toEqual(
-    scenarios.map(({ name }) => name).toSorted(),
+    ['lab', ...scenarios.map(({ name }) => name)].toSorted(),
   );
+  expect(RUNS[0]?.name).toBe('lab');
   expect(RUNS.filter(({ name, title }) => !runsFor(title).includes(name))).toEqual([]);
   expect(RUNS.find(({ name }) => name === 'minority')?.picture?.miniature.outcome.lost).toBe(110);
   expect(RUNS.find(({ name }) => name === 'three')?.picture).toBeNull();
