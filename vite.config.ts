@@ -78,7 +78,8 @@ export default defineConfig({
             { name: 'styles', test: /\.module\.css$|[\\/]lucide-react[\\/]/ },
             {
               name: 'shared',
-              test: /[\\/]src[\\/](base|charts|protocol|sentences|ui|views)[\\/]/,
+              // The workbench's modules would bring CodeMirror into this chunk.
+              test: /[\\/]src[\\/](base|charts|protocol|sentences|ui|views)[\\/](?!workbench)/,
               minShareCount: 2,
               maxModuleSize: 3_000,
             },

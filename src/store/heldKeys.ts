@@ -61,12 +61,16 @@ function replay(event: KeyboardEvent): void {
   replayed = new KeyboardEvent('keydown', event);
   if (!target.dispatchEvent(replayed)) return;
   // A browser takes no default action for an event that a script has dispatched.
-  if (target instanceof HTMLInputElement) edit(target, event.key);
+  if (isTextBox(target)) edit(target, event.key);
   else if (target instanceof HTMLButtonElement && ['Enter', ' '].includes(event.key))
     target.click();
 }
 
-function edit(field: HTMLInputElement, key: string): void {
+export function isTextBox(target: unknown): target is HTMLInputElement | HTMLTextAreaElement {
+  return target instanceof HTMLInputElement || target instanceof HTMLTextAreaElement;
+}
+
+function edit(field: HTMLInputElement | HTMLTextAreaElement, key: string): void {
   const { selectionStart: start, selectionEnd: end } = field;
   if (start === null || end === null) return;
   if (key.length === 1) field.setRangeText(key, start, end, 'end');

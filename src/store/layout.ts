@@ -6,7 +6,7 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { NodeIndex } from '../protocol/WorldInput.ts';
 import { EMBEDDING } from './embedding.ts';
-import { recall, recallOneOf, recallText, remember } from './remembered.ts';
+import { forgetAll, recall, recallOneOf, recallText, remember } from './remembered.ts';
 import { runStore } from './run.ts';
 import type { Subject } from '../analysis/headline/showsLoad.ts';
 
@@ -38,11 +38,10 @@ export const DIALOGS = [
 ] as const;
 /** The dialogs that fill the window. Each has an address and an entry in the browser's history. */
 export const OVERLAYS = ['runs', 'compare', 'assignment', 'classTable'] as const;
-/** The docked panels, which are initially closed. `nodes` shows one of `NODE_PANES`. */
+/** The docked panels, which are initially closed. `nodes` shows one of `NODE_PANES`, and `console` is the workbench. */
 const DOCKS = ['nodes', 'console'] as const;
 const NODE_PANES = ['list', 'inspector', 'settings', 'traffic'] as const;
 export const WORKBENCH_PARTS = ['terminal', 'application'] as const;
-export const CLIENTS_MODES = ['traffic', 'application'] as const;
 
 /** The tracks and panes that the user can add to the timeline. */
 export const TRACKS = [
@@ -83,8 +82,6 @@ export interface LayoutState {
   readonly openDocks: readonly DockName[];
   /** The pane of the `nodes` dock. While no node is selected, the list replaces the inspector. */
   readonly nodePane: NodePane;
-  /** The part of the Clients panel that is shown. */
-  readonly clientsMode: (typeof CLIENTS_MODES)[number];
   readonly workbenchPart: WorkbenchPart;
   /** The subject that the user has chosen for the cards and the timeline. */
   readonly subject: Subject;
@@ -118,10 +115,8 @@ export const layoutStore = createStore<LayoutState>()(() => ({
   inspectorTab: recallOneOf('inspectorTab', INSPECTOR_TABS, 'overview'),
   sheetTab: 'overview',
   ...recallTimeline(),
-  openDocks: recallSome('openDocks', DOCKS),
+  ...recallDocks(),
   nodePane: recallOneOf('nodePane', NODE_PANES, 'inspector'),
-  clientsMode: recallOneOf('clientsMode', CLIENTS_MODES, 'traffic'),
-  workbenchPart: 'terminal',
   subject: 'automatic',
   startPart: 'lessons',
   seenBy: ACTUAL_STATE,
@@ -179,6 +174,19 @@ function recallTimeline(): Pick<LayoutState, 'tracks' | 'isTimelineExpanded'> {
   };
 }
 
+function recallDocks(): Pick<LayoutState, 'openDocks' | 'workbenchPart'> {
+  // Earlier releases had the application's editor in the side panel.
+  if (recall('clientsMode') === 'application' && recall('nodePane') === 'traffic') {
+    if (recallSome('openDocks', DOCKS).includes('nodes')) remember('openDocks', ['console']);
+    remember('workbenchPart', 'application');
+  }
+  forgetAll(/^clientsMode$/);
+  return {
+    openDocks: recallSome('openDocks', DOCKS),
+    workbenchPart: recallOneOf('workbenchPart', WORKBENCH_PARTS, 'terminal'),
+  };
+}
+
 export function showTrack(track: TrackName, isShown: boolean): void {
   const { tracks: previous } = layoutStore.getState();
   const tracks = TRACKS.filter((one) => (one === track ? isShown : previous.includes(one)));
@@ -200,9 +208,11 @@ export function showTimelineDetails(): void {
 export function setDockOpen(dock: DockName, isOpen: boolean): void {
   const { openDocks: previous } = layoutStore.getState();
   if (previous.includes(dock) === isOpen) return;
-  const openDocks = DOCKS.filter((one) => (one === dock ? isOpen : previous.includes(one)));
-  remember('openDocks', openDocks);
-  layoutStore.setState({ openDocks });
+  const change = (docks: readonly DockName[]): readonly DockName[] =>
+    DOCKS.filter((one) => (one === dock ? isOpen : docks.includes(one)));
+  // A workbench that a lab has opened is not stored.
+  remember('openDocks', change(recallSome('openDocks', DOCKS)));
+  layoutStore.setState({ openDocks: change(previous) });
 }
 
 export function openNodePanel(nodePane: NodePane): void {
@@ -221,21 +231,9 @@ export function showSettings(): void {
   showPane('settings');
 }
 
-function showTraffic(): void {
+export function showTraffic(): void {
   showPane('traffic');
 }
-
-export function showClients(clientsMode: LayoutState['clientsMode']): void {
-  remember('clientsMode', clientsMode);
-  layoutStore.setState({ clientsMode });
-  showTraffic();
-}
-
-runStore.subscribe(({ setup }, previous) => {
-  if (setup === previous.setup) return;
-  if (setup?.workload.application) layoutStore.setState({ clientsMode: 'application' });
-  else if (!isTrafficOpen(layoutStore.getState())) layoutStore.setState({ clientsMode: 'traffic' });
-});
 
 export function showWorkbench(workbenchPart: WorkbenchPart): void {
   remember('workbenchPart', workbenchPart);

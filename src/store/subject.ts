@@ -4,6 +4,7 @@ import { hidesCause } from './challenge/rules.ts';
 import { isTrafficOpen, layoutStore, useLayout } from './layout.ts';
 import { isLessonOpen, lessonStore, shownParts, useLesson } from './lesson/lesson.ts';
 import { runStore } from './run.ts';
+import { presentWorkload } from './presentWorkload.ts';
 
 export function wantedSubject(): Subject {
   const lesson = lessonStore.getState();
@@ -14,7 +15,7 @@ export function wantedSubject(): Subject {
     return runStore.getState().setup?.serverSize === 'small' ? 'automatic' : 'writes';
   if (isLessonOpen(lesson)) return 'automatic';
   const layout = layoutStore.getState();
-  return layout.subject === 'automatic' && isTrafficOpen(layout) && layout.clientsMode === 'traffic'
+  return layout.subject === 'automatic' && isTrafficOpen(layout) && !presentWorkload()?.application
     ? 'load'
     : layout.subject;
 }

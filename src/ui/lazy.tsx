@@ -49,7 +49,10 @@ export interface LazyPart<Part> {
 }
 
 /** @param load imports the part's code; it is called again after a failure */
-export function lazyPart<Part>(load: () => Promise<Part>): LazyPart<Part> & {
+export function lazyPart<Part>(
+  load: () => Promise<Part>,
+  isPrefetched = true,
+): LazyPart<Part> & {
   readonly fetch: Fetch;
 } {
   let part: Part | null = null;
@@ -69,7 +72,7 @@ export function lazyPart<Part>(load: () => Promise<Part>): LazyPart<Part> & {
     failed.add(fetch);
     notify();
   };
-  fetches.push(fetch);
+  if (isPrefetched) fetches.push(fetch);
   const fetchAndListen = (listener: () => void): (() => void) => {
     whenIdle(() => void fetch());
     return listen(listener);
@@ -85,8 +88,9 @@ export function lazyPart<Part>(load: () => Promise<Part>): LazyPart<Part> & {
 export function lazyComponent<Props extends object>(
   load: () => Promise<ComponentType<Props>>,
   useIsNeeded: () => boolean = () => true,
+  isPrefetched = true,
 ): ComponentType<Props> {
-  const { now, fetch } = lazyPart(load);
+  const { now, fetch } = lazyPart(load, isPrefetched);
   return function Later(props) {
     const View = useSyncExternalStore(listen, now, now);
     const isNeeded = useIsNeeded();
@@ -101,6 +105,13 @@ export function lazyComponent<Props extends object>(
     }, [isAwaited]);
     return View && <View {...props} />;
   };
+}
+
+/** Like `lazyComponent`, but it is never fetched before it is shown. */
+export function onDemandComponent<Props extends object>(
+  load: () => Promise<ComponentType<Props>>,
+): ComponentType<Props> {
+  return lazyComponent(load, undefined, false);
 }
 
 /**
@@ -121,7 +132,7 @@ export async function whenShownPartsLoaded(): Promise<boolean> {
 
 /** Fetches every part that has not loaded yet. */
 export function fetchLazyParts(): void {
-  for (const fetch of fetches) void fetch();
+  for (const fetch of [...fetches, ...failed]) void fetch();
 }
 
 /**

@@ -57,7 +57,6 @@ test('presentation mode shows only the cluster, with larger text, until it is tu
   await openRunning(page);
   await page.keyboard.press('z');
   await expect(page.getByRole('navigation', { name: 'Nodes' })).toBeHidden();
-  await expect(consoleLine(page)).toBeHidden();
   await expect(nodeOf(page, 'A')).toBeVisible();
 
   await page.getByRole('button', { name: t('topbar.presenterMenu') }).click();
@@ -92,7 +91,7 @@ test.describe('on a phone', () => {
     await expect(page.getByText(t('phases.faultKill', { master: 'B' }))).toBeVisible();
     await expect(page.getByText(like('phases.whyWonIdle', { votes: 2 }))).toBeVisible();
     await showView(page, 'redis-cli');
-    await expect(page.locator('#console-input')).toBeVisible();
+    await expect(consoleLine(page)).toBeVisible();
 
     const overflow = await page.evaluate(
       () => (document.scrollingElement?.scrollWidth ?? 0) - innerWidth,

@@ -88,7 +88,9 @@ test('the editor loads on demand, keeps its keys, and the output stays text', as
 }) => {
   const fetched: string[] = [];
   context.on('request', (request) =>
-    fetched.push(...(/createEditor|fetchQuickJs|\.wasm/.exec(request.url()) ?? [])),
+    fetched.push(
+      ...(/Workbench|createEditor|editorTheme|fetchQuickJs|\.wasm/.exec(request.url()) ?? []),
+    ),
   );
   await openCluster(page);
   await page.waitForFunction(() => performance.getEntriesByName('prefetched').length > 0);
@@ -110,7 +112,7 @@ test('the editor loads on demand, keeps its keys, and the output stays text', as
   await expect(headlineOf(page)).toContainText(`“${markup}”`);
   await expect(page.getByTestId('violation')).toContainText(markup);
   await expect(page.locator('#own')).toHaveCount(0);
-  expect(new Set(fetched).size).toBe(3);
+  expect(new Set(fetched).size).toBe(5);
 });
 
 test('a limit or an error ends a faulty program', async ({ page }) => {

@@ -1,7 +1,9 @@
 import { expect } from '@playwright/test';
 import { clickNode, consoleLine, openCluster, openRunning, replies, type } from './controls.ts';
-import { test } from './fixtures.ts';
+import { test, WITH_CONSOLE } from './fixtures.ts';
 import { like, t } from './strings.ts';
+
+test.use(WITH_CONSOLE);
 
 test('redis-cli follows MOVED with -c and shows it without', async ({ page }) => {
   await openRunning(page);

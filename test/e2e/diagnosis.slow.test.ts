@@ -16,8 +16,10 @@ import {
   timelineOf,
   type,
 } from './controls.ts';
-import { test } from './fixtures.ts';
+import { test, WITH_CONSOLE } from './fixtures.ts';
 import { joined, like, t } from './strings.ts';
+
+test.use(WITH_CONSOLE);
 
 async function expectAccessible(page: Page, name: string): Promise<void> {
   const { violations } = await axeOf(page).include(`section[aria-label="${name}"]`).analyze();

@@ -2,8 +2,10 @@
 import { expect, type Page } from '@playwright/test';
 import { gzipSync } from 'node:zlib';
 import { dropFile, headlineOf, openCluster, replies, type } from './controls.ts';
-import { test } from './fixtures.ts';
+import { test, WITH_CONSOLE } from './fixtures.ts';
 import { joined, like, t } from './strings.ts';
+
+test.use(WITH_CONSOLE);
 
 const form = (page: Page) => page.getByRole('dialog', { name: 'New deployment' });
 

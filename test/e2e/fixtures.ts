@@ -21,6 +21,12 @@ interface Options {
   readonly openDocks: readonly (DockName | 'lanes')[];
 }
 
+/** A window with room for a narrow workbench, the picture and the side panel beside each other. */
+export const WITH_CONSOLE = {
+  openDocks: ['nodes', 'console', 'lanes'],
+  viewport: { width: 1800, height: 900 },
+} as const;
+
 /** Stores the settings that are not set yet. A blank page has no storage. */
 function storeDefaults(settings: Options & { readonly nodePane: NodePane }): void {
   if (location.protocol === 'about:') return;
@@ -68,9 +74,9 @@ const BLOCKED = 'Service Worker registration blocked';
 export const test = testInReusedTab.extend<{ complaints: string[] } & Options>({
   // Slow motion is off unless a test is about it.
   slowMotion: ['never', { option: true }],
-  // Most tests use the node list, redis-cli or the timeline's node tracks and details, which are all
+  // Most tests use the node list or the timeline's node tracks and details, which are all
   // closed on a first visit. `lanes` is the dock of earlier releases, which opens those tracks.
-  openDocks: [['nodes', 'console', 'lanes'], { option: true }],
+  openDocks: [['nodes', 'lanes'], { option: true }],
   complaints: [
     async ({ context, slowMotion, openDocks }, use) => {
       const complaints: string[] = [];
@@ -91,6 +97,7 @@ export const test = testInReusedTab.extend<{ complaints: string[] } & Options>({
         slowMotion,
         openDocks,
         nodePane: 'list' as const,
+        ...(openDocks.includes('nodes') && { 'panels.workbench': { left: 20, rest: 80 } }),
       });
       await use(complaints);
       expect(complaints).toEqual([]);

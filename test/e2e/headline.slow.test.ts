@@ -14,8 +14,10 @@ import {
   waitForClock,
   type,
 } from './controls.ts';
-import { test } from './fixtures.ts';
+import { test, WITH_CONSOLE } from './fixtures.ts';
 import { A_REPLACED, like, t } from './strings.ts';
+
+test.use(WITH_CONSOLE);
 
 test('following the suggestions kills a master, restores it and demonstrates lost writes', async ({
   page,

@@ -1,7 +1,9 @@
 import { expect } from '@playwright/test';
 import { clickNode, openCluster, openRunning, replies, type } from './controls.ts';
-import { test } from './fixtures.ts';
+import { test, WITH_CONSOLE } from './fixtures.ts';
 import { t } from './strings.ts';
+
+test.use(WITH_CONSOLE);
 
 test('a directive is changed in the inspector by a CONFIG SET that the console shows', async ({
   page,

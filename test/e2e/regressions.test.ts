@@ -24,9 +24,10 @@ test('the console’s line is cleared before the engine answers, so the next com
   page,
 }) => {
   await openRunning(page);
+  await page.keyboard.press('/');
   await consoleLine(page).fill('PING');
   // No message from the worker can arrive between the key and the microtask that reads the line.
-  const left = await consoleLine(page).evaluate(async (input: HTMLInputElement) => {
+  const left = await consoleLine(page).evaluate(async (input: HTMLTextAreaElement) => {
     input.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));
     await Promise.resolve();
     return input.value;

@@ -49,12 +49,11 @@ function percentOf(page: Page, panel: string, other: string, side: 'width' | 'he
   );
 }
 
-/** The node list no longer has a column, so its stored width is the only size that has no effect. */
+/** The stored sizes of the node list and the console have no effect, because both have moved. */
 const KEPT_SIZES = [
   ['rows', 'lower', 'upper', 'height'],
   ['columns', 'side', 'centre', 'width'],
   ['columns-side', 'side', 'centre', 'width'],
-  ['side', 'console', 'inspector', 'height'],
 ] as const;
 
 for (const { release, storage, shown } of KEPT_SETTINGS) {
@@ -73,6 +72,8 @@ for (const { release, storage, shown } of KEPT_SETTINGS) {
     const sizes = expect.any(Array);
     await expect.poll(() => shownSettings(page)).toEqual({ ...shown, tabs, sizes });
     await expect(consoleLine(page)).toBeVisible();
+    await page.getByRole('button', { name: /^(Close the workbench|关闭工作台)$/ }).click();
+    await expect(page.locator('#side')).toBeVisible();
     for (const [group, panel, other, side] of KEPT_SIZES) {
       const kept =
         storage[`slotscope.panels.${group}`] ?? storage[`react-resizable-panels:${group}`];

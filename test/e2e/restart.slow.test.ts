@@ -12,7 +12,9 @@ import {
   runUntil,
   type,
 } from './controls.ts';
-import { test } from './fixtures.ts';
+import { test, WITH_CONSOLE } from './fixtures.ts';
+
+test.use(WITH_CONSOLE);
 
 test('a node restarted without files is a new node: its old ID fails and the new one joins', async ({
   page,

@@ -8,7 +8,9 @@ import {
   replies,
   type,
 } from './controls.ts';
-import { test } from './fixtures.ts';
+import { test, WITH_CONSOLE } from './fixtures.ts';
+
+test.use(WITH_CONSOLE);
 
 test('Lua is fetched with the first script, whose effects the inspector shows', async ({
   page,

@@ -11,9 +11,11 @@ import {
   waitForClock,
   type as typeLine,
 } from './controls.ts';
-import { test } from './fixtures.ts';
+import { test, WITH_CONSOLE } from './fixtures.ts';
 import { linkTo } from './linkTo.ts';
 import { likeChinese } from './strings.ts';
+
+test.use(WITH_CONSOLE);
 
 const KILLED_S = 14;
 

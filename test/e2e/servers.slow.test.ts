@@ -1,7 +1,9 @@
 /** Choosing the simulated server in the top bar. */
 import { expect, type Page } from '@playwright/test';
 import { kill, nodeOf, openPage, openPaused } from './controls.ts';
-import { test } from './fixtures.ts';
+import { test, WITH_CONSOLE } from './fixtures.ts';
+
+test.use(WITH_CONSOLE);
 
 const menuOf = (page: Page) => page.getByRole('button', { name: /^Server:/ });
 

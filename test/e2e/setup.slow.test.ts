@@ -12,8 +12,10 @@ import {
   type,
   waitForClock,
 } from './controls.ts';
-import { test } from './fixtures.ts';
+import { test, WITH_CONSOLE } from './fixtures.ts';
 import { like, t } from './strings.ts';
+
+test.use(WITH_CONSOLE);
 
 async function openForm(page: Page): Promise<Locator> {
   await page

@@ -1,7 +1,7 @@
 /** The side panel holds the node list or the inspector, above redis-cli. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { axeOf } from './axeOf.ts';
-import { clickNode, nodeOf, openCluster, replies, rowOf } from './controls.ts';
+import { clickNode, nodeOf, openCluster, rowOf } from './controls.ts';
 import { test } from './fixtures.ts';
 import { t } from './strings.ts';
 
@@ -61,5 +61,5 @@ test('with redis-cli open, the list, the inspector and the replies all have room
   const heightOf = async (part: Locator) => (await part.boundingBox())?.height ?? 0;
   // These heights hold 16 and 10 lines of monospaced text.
   expect(await heightOf(inspectorOf(page).getByRole('tabpanel'))).toBeGreaterThan(270);
-  expect(await heightOf(replies(page))).toBeGreaterThan(170);
+  expect(await heightOf(page.getByRole('region', { name: 'Terminal 1' }))).toBeGreaterThan(170);
 });

@@ -4,8 +4,10 @@
  */
 import { expect } from '@playwright/test';
 import { command, openRunning, pause, playButton, type } from './controls.ts';
-import { test } from './fixtures.ts';
+import { test, WITH_CONSOLE } from './fixtures.ts';
 import { like, t } from './strings.ts';
+
+test.use(WITH_CONSOLE);
 
 test.beforeEach(async ({ page }) => {
   await openRunning(page);

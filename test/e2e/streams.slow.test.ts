@@ -8,8 +8,10 @@ import {
   speedUp,
   type,
 } from './controls.ts';
-import { test } from './fixtures.ts';
+import { test, WITH_CONSOLE } from './fixtures.ts';
 import { t } from './strings.ts';
+
+test.use(WITH_CONSOLE);
 
 async function showStreams(page: Page, node: string): Promise<Locator> {
   await clickNode(page, node);

@@ -2,8 +2,10 @@
 import { expect } from '@playwright/test';
 import { clusterNodesText } from '../../tools/benchmarks/clusterNodesText.ts';
 import { cardOf, dropAll, dropFile, openCluster, paste, replies, type } from './controls.ts';
-import { test } from './fixtures.ts';
+import { test, WITH_CONSOLE } from './fixtures.ts';
 import { like, t } from './strings.ts';
+
+test.use(WITH_CONSOLE);
 
 const LOG = '9:X 02 Jan 2024 10:00:00.100 #';
 

@@ -24,10 +24,11 @@ import {
   timelineOf,
   type,
 } from './controls.ts';
-import { test } from './fixtures.ts';
+import { test, WITH_CONSOLE } from './fixtures.ts';
 import { like, t } from './strings.ts';
 
 test.use({
+  ...WITH_CONSOLE,
   openDocks: ['nodes', 'console'],
   reducedMotion: 'reduce',
   permissions: ['clipboard-read', 'clipboard-write'],

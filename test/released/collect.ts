@@ -16,10 +16,12 @@ import {
   type,
   waitForClock,
 } from '../e2e/controls.ts';
-import { test } from '../e2e/fixtures.ts';
+import { test, WITH_CONSOLE } from '../e2e/fixtures.ts';
 import { keep } from './keep.ts';
 import { rowOf, scrubBackUntil } from './releasedControls.ts';
 import { shownRun } from './shown.ts';
+
+test.use(WITH_CONSOLE);
 
 /** Collects one link. `act` brings the run to the point at which it is shared. */
 function collect(name: string, act: (page: Page) => Promise<void>): void {

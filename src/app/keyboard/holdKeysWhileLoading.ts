@@ -1,4 +1,4 @@
-import { holdKeys } from '../../store/heldKeys.ts';
+import { holdKeys, isTextBox } from '../../store/heldKeys.ts';
 import { layoutStore, type LayoutState } from '../../store/layout.ts';
 import { nodeFactsStore } from '../../store/nodeFacts.ts';
 import { runStore } from '../../store/run.ts';
@@ -42,6 +42,6 @@ function hasOpenedField(layout: LayoutState, before: LayoutState): boolean {
 }
 
 async function holdUntilLoaded(): Promise<void> {
-  const release = holdKeys(({ target }) => !(target instanceof HTMLInputElement));
+  const release = holdKeys(({ target }) => !isTextBox(target));
   release(await whenShownPartsLoaded());
 }

@@ -15,7 +15,7 @@ import { useIsNarrow } from '../../ui/useMedia.ts';
 import { RunPicture } from '../../views/picture/cards/Picture.tsx';
 import { AllowedCommands } from '../../views/learn/challenge/AllowedCommands.tsx';
 import { TestCaption } from '../../views/learn/challenge/TestCaption.tsx';
-import { ConsoleView } from '../../views/sidePanel/console/ConsoleView.tsx';
+import { ConsoleView } from '../../views/workbench/console/ConsoleView.tsx';
 import { NodeSelect } from '../../views/shared/controls/NodeSelect.tsx';
 import { FaultPalette } from '../../views/picture/faults/FaultPalette.tsx';
 import { ConfigTab } from '../../views/sidePanel/inspector/ConfigTab.tsx';
@@ -103,7 +103,7 @@ function NodeTools() {
   const [tab, setTab] = useState<NodeTab | 'console'>('console');
   const terminal = (
     <Boundary>
-      <ConsoleView isTerminal />
+      <ConsoleView />
     </Boundary>
   );
   const panes = NODE_TABS.map((name) => ({

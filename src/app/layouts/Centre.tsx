@@ -13,6 +13,7 @@ import { asTab } from '../panels/PanelPane.tsx';
 import { CENTRE_PANELS } from '../panels/panels.ts';
 import { useIsShown } from '../panels/shownPanels.ts';
 import { StatusBar } from './StatusBar.tsx';
+import { UnderSidePanel } from '../panels/Docks.tsx';
 
 const PresenterControls = lazyComponent(() =>
   import('./PresenterControls.tsx').then((part) => part.PresenterControls),
@@ -40,7 +41,7 @@ export function Centre() {
   const isPresenting = useLayout((layout) => layout.isPresenting);
   const isInChallenge = useLesson(challengeOf) !== undefined;
   const around = (pane: ReactNode): ReactNode => (
-    <>
+    <UnderSidePanel>
       {pane}
       {/* Omit the fault toolbar on the Overview, which has its own toolbar below the picture. */}
       {tab !== 'overview' && !isPresenting && (
@@ -50,7 +51,7 @@ export function Centre() {
           </Boundary>
         </div>
       )}
-    </>
+    </UnderSidePanel>
   );
   return (
     <TabPanes

@@ -14,6 +14,7 @@ import styles from './DesktopLayout.module.css';
 import { WithSidePanel } from '../panels/Docks.tsx';
 import { panelStorage } from '../panels/panelStorage.ts';
 import { useMedia } from '../../ui/useMedia.ts';
+import { WithWorkbench } from '../panels/WithWorkbench.tsx';
 
 /**
  * The desktop layout, with the selected view above the timeline. Outside the Overview the timeline
@@ -40,19 +41,21 @@ export function DesktopLayout() {
     </Boundary>
   );
   return (
-    <WithSidePanel>
-      {isPresenting ? (
-        <div className={styles.room} data-room data-strip={isStrip || undefined}>
-          <Centre />
-          {timeline}
-        </div>
-      ) : (
-        <div className={styles.centre}>
-          <Rows rolloutRows={rolloutRows}>{!isStrip && timeline}</Rows>
-          {isStrip && timeline}
-        </div>
-      )}
-    </WithSidePanel>
+    <WithWorkbench>
+      <WithSidePanel>
+        {isPresenting ? (
+          <div className={styles.room} data-room data-strip={isStrip || undefined}>
+            <Centre />
+            {timeline}
+          </div>
+        ) : (
+          <div className={styles.centre}>
+            <Rows rolloutRows={rolloutRows}>{!isStrip && timeline}</Rows>
+            {isStrip && timeline}
+          </div>
+        )}
+      </WithSidePanel>
+    </WithWorkbench>
   );
 }
 

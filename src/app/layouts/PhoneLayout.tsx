@@ -19,6 +19,8 @@ import { PANELS } from '../panels/panels.ts';
 import styles from './PhoneLayout.module.css';
 import { useIsShown } from '../panels/shownPanels.ts';
 import { StatusBar } from './StatusBar.tsx';
+import { showConsole } from '../../store/console/openConsole.ts';
+import { useRun } from '../../store/run.ts';
 
 /**
  * The phone layout. It is a single column with the headline, then the Overview or
@@ -86,12 +88,10 @@ export function PhoneLayout() {
 
 function OtherView({ panel }: { readonly panel: Panel }) {
   const t = useT();
-  const isEditing =
-    useLayout(({ clientsMode }) => clientsMode === 'application') && panel.name === 'traffic';
-  const title = t(isEditing ? 'program.title' : `${panel.name}.tab`);
+  const title = t(panel.name === 'console' ? 'app.workbench' : `${panel.name}.tab`);
   return (
     <div className={styles.other}>
-      {panel.isTall !== true && !isEditing && (
+      {panel.isTall !== true && (
         <div className={styles.picture}>
           <Boundary>
             <RunPicture />
@@ -121,6 +121,7 @@ function ViewsMenu({
   readonly shown: Panel;
 }) {
   const t = useT();
+  const isLab = useRun(({ setup }) => setup?.lab === true);
   const trigger = (
     <>
       {t('app.centre')}
@@ -135,9 +136,9 @@ function ViewsMenu({
           <DropItem
             key={panel.name}
             isChosen={panel === shown}
-            onSelect={() => showSheetTab(panel.name)}
+            onSelect={panel.name === 'console' ? showConsole : () => showSheetTab(panel.name)}
           >
-            {t(`${panel.name}.tab`)}
+            {t(isLab && panel.name === 'console' ? 'app.terminal' : `${panel.name}.tab`)}
           </DropItem>
         ))}
       <WhatIfGroup />

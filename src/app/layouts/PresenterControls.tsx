@@ -20,6 +20,7 @@ import { Transport } from '../../views/topbar/Transport.tsx';
 import { WhatIfMenu } from '../../views/topbar/WhatIfMenu.tsx';
 import styles from './PresenterControls.module.css';
 import { ScenarioLine } from '../scenarios/ScenarioLine.tsx';
+import { showConsole } from '../../store/console/openConsole.ts';
 
 interface ViewsProps {
   readonly panes: readonly { readonly name: string; readonly label: string }[];
@@ -44,7 +45,7 @@ export function PresenterControls(views: ViewsProps) {
     setOpen(false);
     // If the button kept the focus, Space would reopen the panel instead of pausing the run.
     requestAnimationFrame(() => {
-      if (document.querySelector('[role="dialog"]') === null)
+      if (document.querySelector('[role="dialog"], textarea:focus') === null)
         document.getElementById('main')?.focus();
     });
   };
@@ -88,6 +89,9 @@ function Panel({ panes, tab }: ViewsProps) {
           </Button>
         ))}
         <WhatIfMenu />
+        <Button look="quiet" onClick={showConsole}>
+          {t('app.terminal')}
+        </Button>
       </fieldset>
       <ScenarioLine />
       {!isInChallenge && <RunStatus />}

@@ -4,6 +4,8 @@ import { copyText } from '../../store/clipboard.ts';
 import { useRun } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
 import styles from './Screens.module.css';
+import { redactTerminalInputs } from '../../formats/typedPasswords.ts';
+import type { CrashReport } from '../../protocol/messages.ts';
 
 /**
  * Shown when the engine has stopped or its worker has died. It explains what happened and offers a
@@ -33,7 +35,7 @@ export function CrashScreen({ onRestart }: { readonly onRestart: () => void }) {
       )}
       <div className={styles.actions}>
         {crash && (
-          <Button onClick={() => void copyText(JSON.stringify(crash, null, 1))}>
+          <Button onClick={() => void copyText(writeReport(crash))}>
             {t('app.copyReproduction')}
           </Button>
         )}
@@ -43,4 +45,8 @@ export function CrashScreen({ onRestart }: { readonly onRestart: () => void }) {
       </div>
     </div>
   );
+}
+
+function writeReport(crash: CrashReport): string {
+  return JSON.stringify({ ...crash, inputs: redactTerminalInputs(crash.inputs) }, null, 1);
 }

@@ -4,10 +4,10 @@ import { useT } from '../../i18n/useT.ts';
 import { PROGRAM_BLOCKED } from '../../protocol/programWatch.ts';
 import { allowProgram, hangStore } from '../../store/application/blockedPrograms.ts';
 import { EMBEDDING } from '../../store/embedding.ts';
-import { showClients } from '../../store/layout.ts';
+import { showWorkbench } from '../../store/layout.ts';
 import { runStore } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
-import { followSource, showSource } from '../../views/sidePanel/traffic/program/drafts.ts';
+import { followSource, showSource } from '../../views/workbench/program/drafts.ts';
 import styles from './LinkNotice.module.css';
 
 /** Offers to stop a busy program, and explains why a program was stopped or not started. */
@@ -43,7 +43,7 @@ export function HangNotice() {
 
 function edit(source: string): void {
   showSource(source);
-  showClients('application');
+  showWorkbench('application');
 }
 
 function allow(source: string): void {

@@ -7,13 +7,20 @@ import { WhatIfMenu } from '../../views/topbar/WhatIfMenu.tsx';
 import styles from '../layouts/DesktopLayout.module.css';
 import { useCover } from './Docks.tsx';
 import { NODES_BUTTON_ID } from './NodePanel.tsx';
+import { useRun } from '../../store/run.ts';
+import { listTerminals, useTerminals } from '../../store/terminal/terminals.ts';
 
 /** The end of the tab bar: the What if menu, and the buttons that toggle the docked panels. */
 export function DockButtons() {
   const t = useT();
   const open = useLayout((layout) => layout.openDocks);
   const isCovered = useCover() !== undefined;
-  const hasConsole = open.includes('console') && !isCovered;
+  const isLab = useRun(({ setup }) => setup?.lab === true);
+  const isAtConsole = useTerminals(
+    (state) => state.isAtConsole && !state.showsFiles && listTerminals()[0] === 1,
+  );
+  const showsTerminal = useLayout(({ workbenchPart }) => workbenchPart === 'terminal');
+  const hasConsole = open.includes('console') && showsTerminal && isAtConsole;
   const showsNodes = useLayout(({ nodePane }) => nodePane === 'list' || nodePane === 'inspector');
   const hasNodes = open.includes('nodes') && !isCovered && showsNodes;
   const showNodes = (): void => {
@@ -23,15 +30,17 @@ export function DockButtons() {
   return (
     <div className={styles.dockButtons}>
       <WhatIfMenu />
-      <Button
-        look="quiet"
-        aria-pressed={hasConsole}
-        aria-keyshortcuts="/"
-        onClick={() => (hasConsole ? setDockOpen('console', false) : showConsole())}
-      >
-        <Terminal size={15} aria-hidden />
-        <span>redis-cli</span>
-      </Button>
+      {!(isLab && open.includes('console')) && (
+        <Button
+          look="quiet"
+          aria-pressed={hasConsole}
+          aria-keyshortcuts="/"
+          onClick={() => (hasConsole ? setDockOpen('console', false) : showConsole())}
+        >
+          <Terminal size={15} aria-hidden />
+          <span>{isLab ? t('app.terminal') : 'redis-cli'}</span>
+        </Button>
+      )}
       <Button
         look="quiet"
         id={NODES_BUTTON_ID}

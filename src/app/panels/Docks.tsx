@@ -2,10 +2,10 @@
  * The side panel on the right of the desktop layout. It is initially closed, and its open state and
  * sizes are stored in the browser.
  */
-import { Fragment, useEffect, type ReactNode } from 'react';
+import { createContext, use, useEffect, type ReactNode } from 'react';
 import { Group, Panel, Separator, useDefaultLayout } from 'react-resizable-panels';
 import { useT } from '../../i18n/useT.ts';
-import { openNodePanel, useLayout, type DockName } from '../../store/layout.ts';
+import { openNodePanel, useLayout } from '../../store/layout.ts';
 import { onNodeClick } from '../../store/selection.ts';
 import type { Panel as PanelSpec } from '../../views/shared/panels/Panel.ts';
 import styles from '../layouts/DesktopLayout.module.css';
@@ -22,6 +22,9 @@ const WIDTHS = {
   docks: { group: 'columns-side', page: 'centre', side: 'side', defaultPx: 376 },
 } as const;
 
+/** Whether the workbench leaves no room for the side panel beside the selected view. */
+export const SidePanelOverlaps = createContext(false);
+
 /** Returns the open covering panel, such as the diagnosis, if it applies to the run. */
 export function useCover(): PanelSpec | undefined {
   const wanted = useLayout((layout) => layout.cover);
@@ -31,14 +34,13 @@ export function useCover(): PanelSpec | undefined {
 
 /**
  * Places the side panel beside the rest of the page, at its full height. It holds either a covering
- * panel or the open docks.
+ * panel or the node panel.
  */
 export function WithSidePanel({ children }: { readonly children: ReactNode }) {
   const t = useT();
-  const cover = useCover();
   const isPresenting = useLayout((layout) => layout.isPresenting);
-  const open = useLayout((layout) => layout.openDocks);
-  const content = cover ? 'cover' : open.length > 0 && !isPresenting ? 'docks' : 'closed';
+  const wanted = useSideContent();
+  const content = use(SidePanelOverlaps) ? 'closed' : wanted;
   const { group, page, side, defaultPx } = WIDTHS[content];
   const sizes = useDefaultLayout({
     id: group,
@@ -65,13 +67,9 @@ export function WithSidePanel({ children }: { readonly children: ReactNode }) {
             maxSize={620}
             groupResizeBehavior="preserve-pixel-size"
           >
-            {cover ? (
-              <div className={styles.panel}>
-                <PanelPane panel={cover} />
-              </div>
-            ) : (
-              <Docks open={open} />
-            )}
+            <div className={styles.panel}>
+              <SidePanel />
+            </div>
           </Panel>
         </>
       )}
@@ -79,31 +77,29 @@ export function WithSidePanel({ children }: { readonly children: ReactNode }) {
   );
 }
 
-/** The panels of the open docks, with draggable separators between them. */
-function Docks({ open }: { readonly open: readonly DockName[] }) {
-  const t = useT();
-  const sizes = useDefaultLayout({
-    id: 'side',
-    storage: panelStorage,
-    onlySaveAfterUserInteractions: true,
-  });
-  const docked = PANELS.flatMap((panel) =>
-    panel.place.at === 'right' && open.includes(panel.place.dock)
-      ? [{ panel, ...panel.place }]
-      : [],
-  );
+/** Beside the workbench, the side panel covers a part of the selected view. */
+export function UnderSidePanel({ children }: { readonly children: ReactNode }) {
+  const isOpen = useSideContent() !== 'closed';
   return (
-    <Group {...sizes} orientation="vertical" className={styles.group}>
-      {docked.map(({ panel, size, resize }, place) => (
-        <Fragment key={panel.name}>
-          {resize && place > 0 && <Separator className={styles.level} aria-label={resize(t)} />}
-          <Panel id={panel.name} {...size}>
-            <div className={styles.panel}>
-              {panel.name === 'inspector' ? <NodePanel /> : <PanelPane panel={panel} />}
-            </div>
-          </Panel>
-        </Fragment>
-      ))}
-    </Group>
+    <div className={styles.view}>
+      {children}
+      {use(SidePanelOverlaps) && isOpen && (
+        <div className={styles.overlap}>
+          <SidePanel />
+        </div>
+      )}
+    </div>
   );
+}
+
+function useSideContent(): keyof typeof WIDTHS {
+  const isDocked = useLayout(
+    (layout) => layout.openDocks.includes('nodes') && !layout.isPresenting,
+  );
+  return useCover() ? 'cover' : isDocked ? 'docks' : 'closed';
+}
+
+function SidePanel() {
+  const cover = useCover();
+  return cover ? <PanelPane panel={cover} /> : <NodePanel />;
 }

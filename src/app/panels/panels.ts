@@ -5,10 +5,7 @@
  */
 import type { Panel, PanelName } from '../../views/shared/panels/Panel.ts';
 
-/**
- * The order of the panels, both as tabs on a phone and as adjacent docked panels on a desktop.
- * Unlisted panels come last.
- */
+/** The order of the panels in a phone's menu. Unlisted panels come last. */
 const ORDER: readonly PanelName[] = [
   'overview',
   'diagnosis',

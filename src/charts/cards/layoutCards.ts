@@ -13,6 +13,8 @@ export interface Room {
   /** The size of the surrounding text, and the smallest size that may be used. */
   readonly basePx: number;
   readonly leastPx: number;
+  /** Whether cards that do not fit scroll, as on a phone, instead of giving way to the ring. */
+  readonly canScroll?: boolean;
 }
 
 /** Below this width in em, a picture has rows instead of columns. */
@@ -31,7 +33,8 @@ export function layoutCards(shape: CardsShape, room: Room): CardsLayout | null {
   if (isPhoneRoom(room)) return layoutPhone(shape, areaOf(room, Math.max(room.leastPx, 13)));
   const [largest] = areasOf(room);
   const pair = largest && isPair(shape, largest) ? layoutPair(shape, largest) : null;
-  return pair ?? layoutInColumns(shape, room) ?? layoutInRows(shape, room);
+  const fitted = pair ?? layoutInColumns(shape, room) ?? layoutInRows(shape, room);
+  return fitted ?? (room.canScroll ? layoutPhone(shape, areaOf(room, room.leastPx)) : null);
 }
 
 export function layoutInRows(shape: CardsShape, room: Room): CardsLayout | null {

@@ -7,7 +7,8 @@ export const chinese: Translated<typeof english> = {
   loadingNote: '所有计算都在本标签页内完成，不会向外发送任何数据。',
   centre: '视图',
   inspector: '节点详情',
-  console: '控制台',
+  workbench: '工作台',
+  terminal: '终端',
   seenBy: '视角',
   everyone: '实际状态',
   close: '关闭',
@@ -43,7 +44,7 @@ export const chinese: Translated<typeof english> = {
   allNodes: '所有节点',
   closePanel: '关闭面板',
   resizeSidePanel: '调整侧边面板的宽度',
-  resizeConsole: '调整控制台高度',
+  resizeWorkbench: '调整工作台的宽度',
   resizeTimeline: '调整时间线高度',
   resilience: '容灾检查',
 };

@@ -4,7 +4,8 @@ export const english = {
   loadingNote: 'Everything runs in this tab. Nothing is sent anywhere.',
   centre: 'Views',
   inspector: 'Inspector',
-  console: 'Console',
+  workbench: 'Workbench',
+  terminal: 'Terminal',
   seenBy: 'View',
   everyone: 'Actual state',
   close: 'Close',
@@ -47,7 +48,7 @@ export const english = {
   allNodes: 'All nodes',
   closePanel: 'Close panel',
   resizeSidePanel: 'Resize side panel',
-  resizeConsole: 'Resize console',
+  resizeWorkbench: 'Resize workbench',
   resizeTimeline: 'Resize timeline',
   resilience: 'Resilience check',
 } as const;

@@ -8,7 +8,9 @@ import { CONSOLE_ENTRIES_MAX } from '../../protocol/limits.ts';
 import type { ConsoleReply } from '../../protocol/messages.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { ServerHint } from '../../protocol/servers/ServerHint.ts';
-import { countEntries } from '../terminal/terminals.ts';
+import { countEntries, revealTerminal } from '../terminal/terminals.ts';
+import { runStore } from '../run.ts';
+import { promptOf } from './promptOf.ts';
 
 export interface ConsoleEntry {
   readonly id: number;
@@ -34,6 +36,8 @@ export interface ConsoleState {
   /** The node that the console is connected to. It changes on a redirect, as in redis-cli. */
   readonly node: NodeIndex;
   readonly underWay: PendingCommand;
+  /** The pasted commands that wait behind the pending one, and have not been echoed. */
+  readonly unread: readonly string[];
 }
 
 /**
@@ -55,6 +59,7 @@ export const consoleStore = createStore<ConsoleState>()(() => ({
   isFollowing: true,
   node: 0,
   underWay: 'nothing',
+  unread: [],
 }));
 
 export function useConsole<T>(select: (state: ConsoleState) => T): T {
@@ -70,6 +75,7 @@ export function appendEntry(
   const { entries } = consoleStore.getState();
   const id = (entries[entries.length - 1]?.id ?? 0) + 1;
   const after = countEntries(1);
+  if (kind === 'prompt') revealTerminal(1);
   consoleStore.setState({
     entries: [
       ...entries.slice(1 - CONSOLE_ENTRIES_MAX),
@@ -104,11 +110,22 @@ export function applyConsoleReply(reply: ConsoleReply): void {
   printReply(reply);
   // Output from a background job does not affect the pending foreground command.
   if (reply.console !== 0) return;
-  const { isFollowing, node, underWay } = consoleStore.getState();
-  if (underWay !== 'nothing' && isLast(reply, underWay))
-    consoleStore.setState({ underWay: 'nothing' });
+  const { isFollowing, node, underWay, unread } = consoleStore.getState();
   if (isFollowing && reply.node >= 0 && reply.node !== node)
     consoleStore.setState({ node: reply.node });
+  if (underWay === 'nothing' || !isLast(reply, underWay)) return;
+  if (unread.length > 0) echoUnread(1);
+  else consoleStore.setState({ underWay: 'nothing' });
+}
+
+export function echoUnread(count = Infinity): void {
+  const { unread } = consoleStore.getState();
+  consoleStore.setState({ unread: unread.slice(count) });
+  for (const line of unread.slice(0, count)) appendEntry('prompt', line, presentPrompt());
+}
+
+export function presentPrompt(): string {
+  return promptOf(runStore.getState().summary?.nodes[consoleStore.getState().node]);
 }
 
 export function printReply({ kind, text, hint }: ConsoleReply): void {
@@ -151,7 +168,7 @@ export function clearConsole(): void {
  * Resets the console for a new run: no output, no pending command, and connected to the first node.
  */
 export function resetConsole(): void {
-  consoleStore.setState({ entries: [], underWay: 'nothing', node: 0 });
+  consoleStore.setState({ entries: [], underWay: 'nothing', unread: [], node: 0 });
 }
 
 export function setConsoleNode(node: NodeIndex): void {

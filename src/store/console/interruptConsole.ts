@@ -1,5 +1,5 @@
 import { giveInput } from '../actions.ts';
-import { appendEntry, consoleStore, setPendingCommand } from './consoleLog.ts';
+import { appendEntry, consoleStore } from './consoleLog.ts';
 
 /**
  * Handles Ctrl-C: cancels the pending command or message stream. Does nothing if the console is
@@ -8,6 +8,6 @@ import { appendEntry, consoleStore, setPendingCommand } from './consoleLog.ts';
 export function interruptConsole(): void {
   if (consoleStore.getState().underWay === 'nothing') return;
   appendEntry('note', '^C');
-  setPendingCommand('nothing');
+  consoleStore.setState({ underWay: 'nothing', unread: [] });
   void giveInput({ type: 'console.interrupt', console: 0 });
 }

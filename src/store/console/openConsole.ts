@@ -1,31 +1,32 @@
+import { isSentinel } from '../../protocol/deployment.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
-import { setConsoleNode } from './consoleLog.ts';
-import { coverSide, layoutStore, setDockOpen, showSheetTab } from '../layout.ts';
 import { allowedNow } from '../challenge/rules.ts';
-
-let isFocusWanted = false;
+import { layoutStore, showSheetTab } from '../layout.ts';
+import { isClusterRun, runStore } from '../run.ts';
+import { openWorkbench, requestInputFocus, typeInTerminal } from '../terminal/openWorkbench.ts';
+import { activateTerminal, terminalStore } from '../terminal/terminals.ts';
+import { setConsoleNode } from './consoleLog.ts';
 
 /** Opens redis-cli connected to this node, and focuses it. */
 export function openConsole(node: NodeIndex): void {
+  const run = runStore.getState();
+  const card = run.summary?.nodes[node];
+  if (run.setup?.lab && card !== undefined)
+    return typeInTerminal(
+      `redis-cli ${isClusterRun(run) && !isSentinel(card) ? '-c ' : ''}-p ${card.port}`,
+    );
   setConsoleNode(node);
   showConsole();
 }
 
-/** Opens redis-cli and moves the focus into it. */
+/** Opens Terminal 1 at the console's prompt, or the terminals of a lab, and moves the focus there. */
 export function showConsole(): void {
-  coverSide(null);
-  // The workbench of a challenge has its own redis-cli, outside the dock.
-  if (allowedNow() === undefined || layoutStore.getState().showsCharts)
-    setDockOpen('console', true);
+  if (!runStore.getState().setup?.lab) {
+    activateTerminal(1);
+    terminalStore.setState({ isAtConsole: true });
+  }
+  if (allowedNow() === undefined || layoutStore.getState().showsCharts) return openWorkbench();
+  // The main area of a challenge has its own redis-cli.
   showSheetTab('console');
-  isFocusWanted = true;
-  // A menu or a panel that is closing may hold the focus until the next animation frame.
-  requestAnimationFrame(() => focusConsole(document.getElementById('console-input')));
-}
-
-/** Gives the console's input the focus that `showConsole` has asked for. The input may load later. */
-export function focusConsole(input: HTMLElement | null): void {
-  if (input === null || !isFocusWanted) return;
-  input.focus();
-  isFocusWanted = document.activeElement !== input;
+  requestInputFocus();
 }

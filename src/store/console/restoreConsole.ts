@@ -7,5 +7,5 @@ import { consoleStore, type ConsoleState } from './consoleLog.ts';
  */
 export async function restoreConsole(state: Partial<ConsoleState>): Promise<void> {
   await askHost('branch.list', null);
-  consoleStore.setState(state);
+  consoleStore.setState({ unread: [], ...state });
 }

@@ -8,6 +8,7 @@ import {
   appendEntry,
   clearConsole,
   consoleStore,
+  echoUnread,
   rememberLine,
   setConsoleNode,
   setPendingCommand,
@@ -23,7 +24,7 @@ import { printHelp } from './printHelp.ts';
 
 const REPEATS_MAX = 100;
 /** Commands that stream messages until they are interrupted. */
-const LISTENING = ['monitor', 'subscribe', 'psubscribe', 'ssubscribe'];
+export const LISTENING = ['monitor', 'subscribe', 'psubscribe', 'ssubscribe'];
 
 /** A read in a paused run can take longer than the next line, which must not overtake it. */
 let lastDelivery: Promise<void> = Promise.resolve();
@@ -38,6 +39,7 @@ export async function submitConsoleLine(line: string, prompt: string): Promise<L
   if (isTooLong(line)) return 'tooLong';
   if (line.trim() === '') return null;
   rememberLine(line);
+  echoUnread();
   appendEntry('prompt', line, prompt);
   const argv = splitWords(toBytes(line));
   if (!argv) appendEntry('note', 'Invalid argument(s)');

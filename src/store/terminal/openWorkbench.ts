@@ -49,19 +49,20 @@ export function takeInputFocus(input: HTMLElement | null): void {
 
 /** Prepares the terminals for a run that has just been opened, and shows them if the run uses them. */
 export function resetWorkbench(): void {
-  const { setup } = runStore.getState();
-  const inputs = inputsOfBranch().flatMap(({ input }) =>
-    TERMINAL_INPUT.test(input.type) ? input : [],
-  );
-  const typed = inputs.flatMap((input) => (input.type === 'terminal.type' ? input.text : []));
+  const { setup, transport } = runStore.getState();
+  const inputs = inputsOfBranch().filter(({ input }) => TERMINAL_INPUT.test(input.type));
+  const typed = inputs.flatMap(({ input }) => (input.type === 'terminal.type' ? input.text : []));
   const usesShell = offersShell() && (setup?.lab === true || inputs.length > 0);
   terminalStore.setState({
     recent: [1],
     sent: [],
     showsFiles: false,
     isAtConsole: !usesShell,
-    // The worker may have reported the new run's terminals already.
-    ...(inputs.length === 0 ? { views: [] } : { history: typed }),
+    // The worker reports only terminals that are open, and may already have done so for this run.
+    ...(!inputs.some(({ atUs, input }) => 'terminal' in input && atUs <= transport.nowUs) && {
+      views: [],
+    }),
+    ...(typed.length > 0 && { history: typed }),
   });
   if (!usesShell || EMBEDDING !== null) return;
   // This is not remembered, so the next visit begins without the workbench.

@@ -47,6 +47,12 @@ export function activateTerminal(terminal: number): void {
   terminalStore.setState({ recent, showsFiles: false });
 }
 
+/** Makes a terminal the second visible one, unless it is the active one. */
+export function revealTerminal(terminal: number): void {
+  const [active = 1, ...others] = terminalStore.getState().recent;
+  terminalStore.setState({ recent: [...new Set([active, terminal, ...others])] });
+}
+
 /** The number that the terminal's next entry will have. */
 export function countEntries(terminal: number): number {
   const view = findView(terminal);

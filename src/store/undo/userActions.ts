@@ -47,5 +47,10 @@ export function userActions(
     if (continuesAction && last?.atUs === atUs) last.inputs.push(input);
     else actions.push({ index, atUs, inputs: [input] });
   }
-  return actions.filter((action) => !action.inputs.every(isInspection));
+  return actions.filter((action) => !action.inputs.every(changesNothing));
+}
+
+function changesNothing(input: WorldInput): boolean {
+  if (input.type === 'terminal.key') return input.key === 'clear' || input.key === 'closeEditor';
+  return isInspection(input);
 }

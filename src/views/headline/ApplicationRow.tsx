@@ -9,7 +9,7 @@ import {
 import { joinSentences } from '../../sentences/joinSentences.ts';
 import { replayViolation, useViolation } from '../../store/application/violations.ts';
 import { EMBEDDING } from '../../store/embedding.ts';
-import { showClients } from '../../store/layout.ts';
+import { showWorkbench } from '../../store/layout.ts';
 import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
 import { useNameOf } from '../../store/nodeNames.ts';
 import { useRun } from '../../store/run.ts';
@@ -77,7 +77,7 @@ export function ApplicationRow({ notes, children, ...usual }: HeadlineRowProps) 
         <Action
           rank={isUrgent ? 'extra' : 'main'}
           label={t('program.edit')}
-          onSelect={() => showClients('application')}
+          onSelect={() => showWorkbench('application')}
         />
       )}
       {children}

@@ -243,6 +243,7 @@ const VIEW_IMPORTS: Readonly<Record<string, readonly string[]>> = {
   'tabs/overview': [...OVERVIEW_PARTS, 'operations'],
   timeline: ['timeline/failover', 'timeline/phases'],
   'timeline/phases': ['timeline/failover'],
+  workbench: ['sidePanel/traffic'],
   'whatIf/compare': [...OVERVIEW_PARTS, 'tabs/overview'],
 };
 
@@ -262,7 +263,8 @@ const ARGUMENTS = 'src/cli/arguments.mjs';
  * The engine's entry points. `lua.ts` exports nothing, because importing it adds Lua support to the
  * engine.
  */
-const ENGINE_ENTRIES = /^src\/engine\/(index|Engine|engineApi|RespReader|lua|applications|terminals)\.ts$/;
+const ENGINE_ENTRIES =
+  /^src\/engine\/(index|Engine|engineApi|RespReader|lua|applications|terminals)\.ts$/;
 
 /** Why this import is not allowed, or undefined. `path` is the importing file, below src. */
 export function checkImport(path: string, fact: ImportFact): string | undefined {

@@ -3,7 +3,7 @@ import { useT } from '../../../i18n/useT.ts';
 import type { RequestError } from '../../../protocol/messages.ts';
 import { copyText } from '../../../store/clipboard.ts';
 import { openDialog, useLayout } from '../../../store/layout.ts';
-import { useRun } from '../../../store/run.ts';
+import { inputsOfBranch, useRun } from '../../../store/run.ts';
 import { saveRunFile } from '../../../files/sharedRuns.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Modal } from '../../../ui/Modal.tsx';
@@ -19,6 +19,7 @@ import {
   type Shared,
   type Start,
 } from './shareFrom.ts';
+import { hasTypedPassword } from '../../../formats/typedPasswords.ts';
 
 const FORMS = ['link', 'embed', 'picture'] as const;
 type Form = (typeof FORMS)[number];
@@ -46,6 +47,7 @@ export function ShareDialog() {
 function ShareForms() {
   const t = useT();
   const [form, setForm] = useState<Form>('link');
+  const hasPassword = hasTypedPassword(inputsOfBranch());
   return (
     <>
       <div className={styles.forms}>
@@ -57,6 +59,11 @@ function ShareForms() {
           onChange={setForm}
         />
       </div>
+      {hasPassword && form !== 'picture' && (
+        <p className={styles.password} role="note">
+          {t('share.password')}
+        </p>
+      )}
       <ShareBody form={form} />
     </>
   );

@@ -27,6 +27,9 @@ const LargeDeploymentPicture = lazyComponent(() =>
   import('./LargeDeploymentPicture.tsx').then((part) => part.LargeDeploymentPicture),
 );
 
+/** Beside the workbench, this many nodes stay cards even if they have to scroll. */
+const BESIDE_WORKBENCH_NODES_MAX = 9;
+
 /** The parts that only a lesson needs, which the first screen does not load. */
 interface Staged extends Pick<SurfaceProps, 'Console'> {
   readonly arrange: typeof arrangeAll;
@@ -120,9 +123,13 @@ function useAllCards(
   const expanded = useSelection(({ group }) => (canExpand && group.length === 1 ? group[0] : -1));
   const isWhole = model !== null && !model.isOneShard;
   const shapes = isWhole ? shapesOf(model, fit, expanded ?? -1, !isCompact) : null;
+  const isBesideWorkbench =
+    useLayout(({ openDocks }) => openDocks.includes('console')) && source.isInteractive && !staged;
+  const canScroll =
+    isBesideWorkbench && isWhole && model.cards.length <= BESIDE_WORKBENCH_NODES_MAX;
   return useArranged(
     shapes,
-    room,
+    useMemo(() => room && { ...room, canScroll }, [room, canScroll]),
     staged?.arrange ?? (canAdd ? arrangeWithPlaceholders : arrangeAll),
   );
 }

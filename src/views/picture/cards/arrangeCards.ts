@@ -76,7 +76,7 @@ export function arrangeWithPlaceholders(shapes: Shapes, room: Room): Arranged | 
   const banded = bare.hasPlaceBands ? shapes.places : null;
   const layoutOf = banded === null ? layoutCards : layoutInColumns;
   const layout = addPlaceholders(banded ?? shapes.plain, bare.layout, (shape) =>
-    isPhoneRoom(room) ? null : layoutOf(shape, room),
+    isPhoneRoom(room) ? null : layoutOf(shape, { ...room, canScroll: false }),
   );
   return { ...bare, layout };
 }

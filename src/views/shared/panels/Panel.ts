@@ -4,7 +4,6 @@ import type { T } from '../../../i18n/useT.ts';
 import type { RunState } from '../../../store/run.ts';
 import type { FrameSections } from '../../../store/link/subscriptions.ts';
 import type { CommandRow } from '../../../ui/CommandBox.tsx';
-import type { DockName } from '../../../store/layout.ts';
 
 /**
  * The names of all panels. A part of the page counts as a panel if its UI strings include a `tab`
@@ -63,31 +62,14 @@ export type PanelPlacement =
    * are ordered by key.
    */
   | { readonly at: 'centre'; readonly key: string }
-  /** The panel takes turns with the inspector in its place, as the node list and the settings do. */
+  /** The panel takes turns in the side panel, as the inspector, the node list and the settings do. */
   | { readonly at: 'inspector' }
   /** The panel is shown over the right-hand panels while it is open. See `coverSide`. */
   | { readonly at: 'cover' }
   /** The panel is below the main view, which only the timeline uses. */
   | { readonly at: 'bottom' }
-  /** The panel is docked on the right, below the previous panel in the list. */
-  | {
-      readonly at: 'right';
-      /**
-       * The collapsible page area (dock) that contains the panel. The panel is visible while that
-       * area is open.
-       */
-      readonly dock: DockName;
-      readonly size: PanelSize;
-      readonly resize?: (t: T) => string;
-    };
-
-/** A panel's sizes in the format of react-resizable-panels, where numbers are pixels. */
-interface PanelSize {
-  readonly minSize: number;
-  readonly defaultSize?: number | string;
-  readonly collapsible?: boolean;
-  readonly groupResizeBehavior?: 'preserve-pixel-size';
-}
+  /** The panel is on the left of the page, which only the workbench uses. */
+  | { readonly at: 'left' };
 
 export interface KeyGroup {
   readonly title: string;

@@ -3,7 +3,7 @@ import type { Requests } from '../../../protocol/messages.ts';
 import { askHost } from '../../../store/link/link.ts';
 import { pollRun } from '../../../store/pollRun.ts';
 
-type QueryName = 'inspect.keys' | 'inspect.slotReport' | 'inspect.distribution';
+type QueryName = 'inspect.keys' | 'inspect.slotReport' | 'inspect.distribution' | 'terminal.files';
 
 const PAUSE_MS_MIN = 500;
 const PAUSE_MS_MAX = 2_000;

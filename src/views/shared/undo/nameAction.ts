@@ -9,6 +9,12 @@ import type { WorldInput } from '../../../protocol/WorldInput.ts';
 
 const NAMED_NODES_MAX = 3;
 
+const KEYS: Readonly<Record<string, string>> = {
+  interrupt: 'Ctrl-C',
+  suspend: 'Ctrl-Z',
+  endOfFile: 'Ctrl-D',
+};
+
 const NAMES: Partial<Record<WorldInput['type'], StringKey>> = {
   'client.pause': 'fault.name_pause',
   'client.resume': 'fault.name_resume',
@@ -32,6 +38,8 @@ export function nameAction(
   const last = inputs.at(-1);
   if (last === undefined) return '';
   if (last.type === 'operation.start') return t(`undo.operation_${last.operation.kind}`);
+  if (last.type === 'file.save') return t('undo.save', { name: last.path.split('/').at(-1) });
+  if ('terminal' in last) return nameTerminalAction(last, t);
   const action = t(NAMES[last.type] ?? faultName(last) ?? 'undo.setting');
   const targets = new Set(
     inputs.flatMap((one) =>
@@ -46,6 +54,13 @@ export function nameAction(
       ? t('faults.onMany', { count: targets.size })
       : [...targets].join(', ');
   return t('undo.onNodes', { action, names });
+}
+
+function nameTerminalAction(input: Extract<WorldInput, { terminal: number }>, t: T): string {
+  const number = input.terminal;
+  if (input.type === 'terminal.close') return t('undo.closeTerminal', { number });
+  if (input.type === 'terminal.key') return t('undo.key', { number, keys: KEYS[input.key] });
+  return t(input.text.includes('\n') ? 'undo.paste' : 'undo.type', { number });
 }
 
 /** Returns the name of the most specific menu item that gives this input, or null if it is no fault. */

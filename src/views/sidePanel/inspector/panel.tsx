@@ -8,6 +8,6 @@ const InspectorView = lazyComponent(() =>
 export const panel: Panel = {
   name: 'inspector',
   tab: 'Inspector',
-  place: { at: 'right', dock: 'nodes', size: { minSize: 200 } },
+  place: { at: 'inspector' },
   render: () => <InspectorView />,
 };

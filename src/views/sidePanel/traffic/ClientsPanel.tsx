@@ -2,28 +2,21 @@ import { useEffect, useRef } from 'react';
 import { withoutApplication } from '../../../formats/setup/withoutApplication.ts';
 import { useT } from '../../../i18n/useT.ts';
 import { setWorkload } from '../../../store/actions.ts';
-import { CLIENTS_MODES, showClients, useLayout } from '../../../store/layout.ts';
+import { showWorkbench } from '../../../store/layout.ts';
 import { challengeOf, useLesson } from '../../../store/lesson/lesson.ts';
 import { presentWorkload } from '../../../store/presentWorkload.ts';
 import { useRun } from '../../../store/run.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
-import { lazyComponent } from '../../../ui/lazy.tsx';
 import { TRAFFIC_BUTTON } from '../../shared/controls/useTrafficButton.ts';
-import { Choices } from './controls.tsx';
 import styles from './Traffic.module.css';
 import { Traffic } from './Traffic.tsx';
 
-const Program = lazyComponent(() => import('./program/Program.tsx').then((part) => part.Program));
-
-const TITLES = { traffic: 'traffic.tab', application: 'program.title' } as const;
-
-/** The Clients panel, which changes the traffic or runs an application. A challenge allows neither. */
+/** The Clients panel, which changes the traffic or leads to an application. A challenge allows neither. */
 export function ClientsPanel() {
   const t = useT();
   const workload = useRun(presentWorkload);
   const isLive = useRun((run) => run.isLive);
-  const mode = useLayout(({ clientsMode }) => (isLive ? 'traffic' : clientsMode));
   const isInChallenge = useLesson(challengeOf) !== undefined;
   const section = useRef<HTMLElement>(null);
   useEffect(() => {
@@ -33,28 +26,20 @@ export function ClientsPanel() {
   if (workload === null) return null;
   const hasApplication = workload.application !== undefined;
   return (
-    <section ref={section} className={styles.traffic} aria-label={t(TITLES[mode])} tabIndex={-1}>
+    <section ref={section} className={styles.traffic} aria-label={t('traffic.tab')} tabIndex={-1}>
       {!isLive && (
-        <Choices
-          label={t('program.mode')}
-          hidesLabel
-          values={CLIENTS_MODES}
-          chosen={mode}
-          nameOf={(one) => t(TITLES[one])}
-          apply={showClients}
-        />
-      )}
-      {mode === 'application' && <Program />}
-      {mode === 'traffic' && hasApplication && (
-        <p className={styles.size}>
-          <Button onClick={() => void setWorkload(withoutApplication(workload))}>
-            {t('program.backToTraffic')}
+        <p className={styles.application}>
+          <Button onClick={() => showWorkbench('application')}>
+            {t(hasApplication ? 'program.edit' : 'program.write')}
           </Button>
+          {hasApplication && (
+            <Button onClick={() => void setWorkload(withoutApplication(workload))}>
+              {t('program.backToTraffic')}
+            </Button>
+          )}
         </p>
       )}
-      {mode === 'traffic' && (!hasApplication || workload.clients > 0) && (
-        <Traffic workload={workload} />
-      )}
+      {(!hasApplication || workload.clients > 0) && <Traffic workload={workload} />}
     </section>
   );
 }

@@ -1,4 +1,4 @@
-import { showClients } from '../../../store/layout.ts';
+import { showTraffic, showWorkbench } from '../../../store/layout.ts';
 import { isLessonOpen, lessonStore } from '../../../store/lesson/lesson.ts';
 import { lazyComponent } from '../../../ui/lazy.tsx';
 import type { Panel } from '../../shared/panels/Panel.ts';
@@ -18,9 +18,9 @@ export const panel: Panel = {
     isLessonOpen(lessonStore.getState())
       ? []
       : [
-          { name: t('traffic.open'), run: () => showClients('traffic') },
+          { name: t('traffic.open'), run: showTraffic },
           ...(runStore.getState().isLive
             ? []
-            : [{ name: t('program.open'), run: () => showClients('application') }]),
+            : [{ name: t('program.open'), run: () => showWorkbench('application') }]),
         ],
 };

@@ -1,0 +1,46 @@
+import { useState, type ReactNode } from 'react';
+import { Group, Panel, Separator, useDefaultLayout } from 'react-resizable-panels';
+import { useT } from '../../i18n/useT.ts';
+import { useLayout } from '../../store/layout.ts';
+import { panel as workbench } from '../../views/workbench/console/panel.tsx';
+import styles from '../layouts/DesktopLayout.module.css';
+import { SidePanelOverlaps } from './Docks.tsx';
+import { PanelPane } from './PanelPane.tsx';
+import { panelStorage } from './panelStorage.ts';
+
+/** The least width beside the workbench at which a side panel leaves enough room for the picture. */
+const BESIDE_PX_MIN = 940;
+
+/** Places the workbench, while it is open, on the left of the rest of the page. */
+export function WithWorkbench({ children }: { readonly children: ReactNode }) {
+  const t = useT();
+  const isOpen = useLayout(({ openDocks }) => openDocks.includes('console'));
+  const isPresenting = useLayout((layout) => layout.isPresenting);
+  const [isNarrow, setNarrow] = useState(false);
+  const sizes = useDefaultLayout({
+    id: isOpen ? 'workbench' : 'workbench-closed',
+    storage: panelStorage,
+    onlySaveAfterUserInteractions: true,
+  });
+  return (
+    <Group {...sizes} className={styles.group}>
+      {isOpen && (
+        <>
+          <Panel id="left" defaultSize="50%" minSize={340}>
+            <div className={styles.panel} data-room={isPresenting || undefined}>
+              <PanelPane panel={workbench} />
+            </div>
+          </Panel>
+          <Separator className={styles.upright} aria-label={t('app.resizeWorkbench')} />
+        </>
+      )}
+      <Panel
+        id="rest"
+        minSize={480}
+        onResize={({ inPixels }) => setNarrow(inPixels < BESIDE_PX_MIN)}
+      >
+        <SidePanelOverlaps value={isOpen && isNarrow}>{children}</SidePanelOverlaps>
+      </Panel>
+    </Group>
+  );
+}

@@ -1,0 +1,85 @@
+import { Plus, Rows2 } from 'lucide-react';
+import { useEffect, useRef, type KeyboardEvent } from 'react';
+import { useT } from '../../i18n/useT.ts';
+import { openTerminal, showTerminal } from '../../store/terminal/terminalActions.ts';
+import { findView, terminalStore, useTerminals } from '../../store/terminal/terminals.ts';
+import { Button } from '../../ui/Button.tsx';
+import { IconButton } from '../../ui/IconButton.tsx';
+import { useIsNarrow } from '../../ui/useMedia.ts';
+import styles from './Workbench.module.css';
+
+interface TerminalTabsProps {
+  /** The open terminals, the active one first. */
+  readonly open: readonly number[];
+  readonly shown: readonly number[];
+}
+
+/** With more terminals than this, a tab has no room for the name of its program. */
+const NAMED_MAX = 3;
+
+export function TerminalTabs({ open, shown }: TerminalTabsProps) {
+  const t = useT();
+  const isSplit = useTerminals((state) => state.isSplit);
+  const isNarrow = useIsNarrow();
+  const list = useRef<HTMLDivElement>(null);
+  const [active] = open;
+  useEffect(() => {
+    list.current?.querySelector('[tabindex="0"]')?.scrollIntoView({ block: 'nearest' });
+  }, [active]);
+  return (
+    <>
+      {open.length > 1 && (
+        <div
+          ref={list}
+          className={styles.tabs}
+          role="tablist"
+          aria-label={t('workbench.terminals')}
+          aria-multiselectable
+        >
+          {open
+            .toSorted((a, b) => a - b)
+            .map((terminal) => (
+              <Button
+                key={terminal}
+                look="quiet"
+                role="tab"
+                aria-label={t('workbench.terminal', { number: terminal })}
+                aria-selected={shown.includes(terminal)}
+                tabIndex={terminal === active ? 0 : -1}
+                onClick={() => showTerminal(terminal)}
+                onKeyDown={moveFocus}
+              >
+                {terminal}
+                {!shown.includes(terminal) && !isNarrow && open.length <= NAMED_MAX && (
+                  <ProgramName terminal={terminal} />
+                )}
+              </Button>
+            ))}
+        </div>
+      )}
+      <IconButton label={t('workbench.new')} icon={<Plus size={16} />} onClick={openTerminal} />
+      {open.length > 1 && !isNarrow && (
+        <IconButton
+          label={t('workbench.split')}
+          icon={<Rows2 size={16} />}
+          pressed={isSplit}
+          onClick={() => terminalStore.setState({ isSplit: !isSplit })}
+        />
+      )}
+    </>
+  );
+}
+
+function ProgramName({ terminal }: { readonly terminal: number }) {
+  const name = useTerminals(
+    () => /^(?:\S*\/)?([\w.-]{1,16})/.exec(findView(terminal)?.command ?? '')?.[1],
+  );
+  return name && <span>{name}</span>;
+}
+
+function moveFocus({ key, currentTarget }: KeyboardEvent): void {
+  const next = { ArrowLeft: currentTarget.previousSibling, ArrowRight: currentTarget.nextSibling }[
+    key
+  ];
+  if (next instanceof HTMLElement) next.focus();
+}

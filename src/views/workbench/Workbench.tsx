@@ -1,0 +1,90 @@
+import { X } from 'lucide-react';
+import { useT } from '../../i18n/useT.ts';
+import { EMBEDDING } from '../../store/embedding.ts';
+import { setDockOpen, showWorkbench, useLayout, WORKBENCH_PARTS } from '../../store/layout.ts';
+import { useLesson } from '../../store/lesson/lesson.ts';
+import { offersShell, openWorkbench } from '../../store/terminal/openWorkbench.ts';
+import { listTerminals, terminalStore, useTerminals } from '../../store/terminal/terminals.ts';
+import { Button } from '../../ui/Button.tsx';
+import { IconButton } from '../../ui/IconButton.tsx';
+import { lazyComponent } from '../../ui/lazy.tsx';
+import { Segmented } from '../../ui/Segmented.tsx';
+import { useIsNarrow } from '../../ui/useMedia.ts';
+import { useShallow } from 'zustand/react/shallow';
+import { ConsoleView } from './console/ConsoleView.tsx';
+import { Files } from './files/Files.tsx';
+import { ShellView } from './ShellView.tsx';
+import { TerminalTabs } from './TerminalTabs.tsx';
+import styles from './Workbench.module.css';
+
+const Program = lazyComponent(() => import('./program/Program.tsx').then((part) => part.Program));
+
+/** Holds whatever the user types: the terminals, a file or an application. */
+export function Workbench() {
+  const t = useT();
+  const hasShell = useLesson(offersShell);
+  const hasParts = hasShell && EMBEDDING === null;
+  const part = useLayout(({ workbenchPart }) => (hasParts ? workbenchPart : 'terminal'));
+  const showsFiles = useTerminals((state) => state.showsFiles);
+  const isAtConsole = useTerminals((state) => state.isAtConsole);
+  const isNarrow = useIsNarrow();
+  const count = useTerminals(({ isSplit }) => (isSplit && !isNarrow ? 2 : 1));
+  const open = useTerminals(useShallow(listTerminals));
+  const shown = showsFiles ? [] : open.slice(0, count).toSorted((a, b) => a - b);
+  const close = !isNarrow && EMBEDDING === null && (
+    <IconButton label={t('workbench.close')} icon={<X size={16} />} onClick={closeWorkbench} />
+  );
+  if (!hasShell) return <ConsoleView extra={close} />;
+  return (
+    <div className={styles.workbench} data-testid="workbench">
+      <div className={styles.bar}>
+        {hasParts && (
+          <Segmented
+            label={t('app.workbench')}
+            options={WORKBENCH_PARTS}
+            value={part}
+            nameOf={(one) => t(one === 'terminal' ? 'app.terminal' : 'program.title')}
+            onChange={(one) => (one === 'terminal' ? openWorkbench() : showWorkbench(one))}
+          />
+        )}
+        <div className={styles.middle}>
+          {part === 'terminal' && <TerminalTabs {...{ open, shown }} />}
+        </div>
+        {part === 'terminal' && (
+          <Button
+            look="quiet"
+            aria-pressed={showsFiles}
+            onClick={showsFiles ? openWorkbench : showFiles}
+          >
+            {t('files.title')}
+          </Button>
+        )}
+        {close}
+      </div>
+      {part === 'application' ? (
+        <section className={styles.application} aria-label={t('program.title')}>
+          <Program />
+        </section>
+      ) : showsFiles ? (
+        <Files />
+      ) : (
+        shown.map((terminal) =>
+          terminal === 1 && isAtConsole ? (
+            <ConsoleView key={terminal} />
+          ) : (
+            <ShellView key={terminal} terminal={terminal} hasTitle={open.length > 1} />
+          ),
+        )
+      )}
+    </div>
+  );
+}
+
+function showFiles(): void {
+  terminalStore.setState({ showsFiles: true });
+}
+
+function closeWorkbench(): void {
+  document.getElementById('main')?.focus();
+  setDockOpen('console', false);
+}

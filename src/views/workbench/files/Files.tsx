@@ -1,0 +1,82 @@
+import { useState } from 'react';
+import { useStore } from 'zustand';
+import { escapeHidden } from '../../../base/bidiIsolate.ts';
+import { formatBytes } from '../../../charts/formatQuantity.ts';
+import { useT } from '../../../i18n/useT.ts';
+import { PATH_CHARS_MAX } from '../../../protocol/terminal/terminalLimits.ts';
+import { HOME_DIRECTORY } from '../../../protocol/terminal/TerminalView.ts';
+import { fileDraftStore } from '../../../store/terminal/fileDrafts.ts';
+import { openWorkbench } from '../../../store/terminal/openWorkbench.ts';
+import { findView, listTerminals } from '../../../store/terminal/terminals.ts';
+import { Button } from '../../../ui/Button.tsx';
+import { useRunQuery } from '../../shared/runData/useRunQuery.ts';
+import frame from '../Terminal.module.css';
+import { FileEditor } from './FileEditor.tsx';
+import styles from './Files.module.css';
+
+/** The list of the machine's files, or the editor for the chosen one. */
+export function Files() {
+  const t = useT();
+  const [path, setPath] = useState<string | null>(null);
+  return (
+    <section className={frame.terminal} aria-label={t('files.title')} data-terminal>
+      {path === null ? (
+        <FileList onOpen={setPath} />
+      ) : (
+        <FileEditor path={path} onClose={openWorkbench} />
+      )}
+    </section>
+  );
+}
+
+function FileList({ onOpen }: { readonly onOpen: (path: string) => void }) {
+  const t = useT();
+  const listed = useRunQuery('terminal.files', null);
+  const files = new Map(listed?.map((file) => [file.path, file]));
+  const { drafts } = useStore(fileDraftStore);
+  const [name, setName] = useState('');
+  const paths = [...new Set([...drafts.keys(), ...files.keys()])];
+  const whyNot = (path: string): string | null =>
+    files.get(path)?.isText === false ? t('files.notText') : null;
+  const newPath = toAbsolutePath(name.trim() || 'redis.conf');
+  return (
+    <>
+      <form className={styles.row} action={() => void (whyNot(newPath) ?? onOpen(newPath))}>
+        <input
+          aria-label={t('files.name')}
+          placeholder="redis.conf"
+          maxLength={PATH_CHARS_MAX}
+          autoCapitalize="off"
+          spellCheck={false}
+          value={name}
+          onChange={(event) => setName(event.target.value)}
+        />
+        <Button type="submit" whyNot={whyNot(newPath)}>
+          {t('files.new')}
+        </Button>
+      </form>
+      <ul className={styles.list}>
+        {listed !== undefined && paths.length === 0 && <li>{t('files.none')}</li>}
+        {paths.map((path) => (
+          <li key={path}>
+            <Button look="quiet" whyNot={whyNot(path)} onClick={() => onOpen(path)}>
+              <code>{escapeHidden(path)}</code>
+            </Button>
+            {drafts.has(path) ? t('files.unsaved') : formatBytes(files.get(path)?.bytes ?? 0)}
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
+/** Resolves a name in the active terminal's directory. */
+function toAbsolutePath(name: string): string {
+  const directory = findView(listTerminals()[0] ?? 1)?.directory ?? HOME_DIRECTORY;
+  const path = name.replace(/^~(?=\/)/, HOME_DIRECTORY);
+  const parts: string[] = [];
+  for (const part of (path.startsWith('/') ? path : `${directory}/${path}`).split('/'))
+    if (part === '..') parts.pop();
+    else if (part !== '' && part !== '.') parts.push(part);
+  return `/${parts.join('/')}`;
+}

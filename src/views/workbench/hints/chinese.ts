@@ -1,0 +1,47 @@
+import type { Translated } from '../../../i18n/Translated.ts';
+import type { english } from './english.ts';
+
+export const chinese: Translated<typeof english> = {
+  from: 'Slotscope：{{text}}',
+  run: '运行 {{text}}',
+  exitAndRun: '退出并运行 {{text}}',
+  apply: '应用修复',
+  enableDebug: '启用 DEBUG 并重启',
+  openLab: '打开空白实验环境',
+  openTerminal: '再打开一个终端',
+  import: '导入文件',
+  unsupported: '此终端不模拟 {{name}}。',
+  installed: '{{name}} 未执行。Redis 已经安装好，可以跳过安装步骤。',
+  containers: '此终端不模拟 {{name}}。你可以改为导入 Compose、Helm 和 Kubernetes 文件。',
+  limit_steps: '作业达到了终端的步数上限，已被结束。',
+  limit_text: '作业达到了终端的文本大小上限，已被结束。',
+  limit_depth: '作业达到了终端的嵌套深度上限，已被结束。',
+  limit_processes: '作业达到了终端的进程数上限，已被结束。',
+  placeholder: '{{name}} 看起来是占位符。请替换为实际的值，并去掉尖括号。',
+  notExecutable: '脚本 {{name}} 没有执行权限。',
+  similarFile: '该文件不存在，但有一个名为 {{name}} 的文件。',
+  redisCommand: '{{name}} 是 Redis 命令，请通过 redis-cli 发送。',
+  shellLine: '{{name}} 应在 shell 中使用，而这里是 redis-cli 提示符。',
+  foreground: '服务器正在前台运行，不会读取你的输入。按 Ctrl-C 可停止它。',
+  needsLab: '此终端位于客户端所在的机器上。你可以在实验环境中启动自己的服务器。',
+  portInUse: '进程 {{pid}} 已在监听端口 {{port}}。请停止它，或换一个端口。',
+  unknownDirective: '此服务器没有名为 {{name}} 的配置项。',
+  misspeltDirective: '此服务器没有名为 {{name}} 的配置项。你是想写 {{similar}} 吗？',
+  trailingComment: 'Redis 不允许在配置项后面写注释。请把注释单独写成一行。',
+  missingDirectory: '目录 {{name}} 不存在，Redis 也不会创建它。',
+  sharedNodesConf:
+    '端口 {{port}} 上的服务器已在使用 {{name}}。请为每个节点设置各自的 dir 或 cluster-config-file。',
+  daemonExited: '服务器在启动过程中退出了。它的最后一行日志是：{{reason}}',
+  masterauth: '主节点拒绝了端口 {{port}} 上的从节点。请把从节点的 masterauth 设为主节点的密码。',
+  needsPassword: '此服务器需要密码。请用 redis-cli -a 提供密码，或先发送 AUTH。',
+  moved: '这个键所在的槽由另一个节点负责。加上 -c，redis-cli 就会跟随重定向。',
+  debugDisabled:
+    'DEBUG 需要 enable-debug-command，而它只能在启动时设置。重启 {{name}} 会丢失其未保存的数据。',
+  nodeAddress: '这里的 127.0.0.1 是客户端所在的机器。节点 {{name}} 的地址是 {{address}}。',
+  noListener: '没有服务器在监听端口 {{port}}。以下端口上有服务器：{{ports}}。',
+  noServer: '没有正在运行的服务器。请用 redis-server 启动一个。',
+  notBound: '端口 {{port}} 上的服务器只监听 bind 配置项中的地址（{{bind}}）。',
+  unknownAddress:
+    '实验环境只有一台机器，它没有地址 {{address}}。请使用 127.0.0.1，并为每个服务器指定不同的端口。',
+  redisTrib: '从 Redis 5 起，redis-cli --cluster 取代了 redis-trib.rb。',
+};

@@ -1,0 +1,15 @@
+import type { T } from '../../../i18n/useT.ts';
+import type { TerminalHint } from '../../../protocol/terminal/TerminalHint.ts';
+import { listServers } from '../../shared/labels/listServers.ts';
+
+export function describeHint(t: T, hint: TerminalHint): string {
+  if (hint.code === 'limit') return t(`hints.limit_${hint.limit}`);
+  if (hint.code === 'otherServers')
+    return t('console.hint', { subject: hint.subject, servers: listServers(t, hint.servers) });
+  if (hint.code === 'unknownDirective' && hint.similar !== '')
+    return t('hints.misspeltDirective', { name: hint.name, similar: hint.similar });
+  if (hint.code === 'noListener' && hint.ports.length === 0) return t('hints.noServer');
+  // Ports and PIDs are passed as text, because a number's digits would be grouped.
+  const params = Object.entries(hint).map(([name, value]) => [name, [value].flat().map(String)]);
+  return t(`hints.${hint.code}`, Object.fromEntries(params));
+}

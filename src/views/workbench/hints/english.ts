@@ -1,0 +1,57 @@
+export const english = {
+  from: 'Slotscope: {{text}}',
+  run: 'Run {{text}}',
+  exitAndRun: 'Exit and run {{text}}',
+  apply: 'Apply the fix',
+  enableDebug: 'Enable DEBUG and restart',
+  openLab: 'Open an empty lab',
+  openTerminal: 'Open another terminal',
+  import: 'Import the files',
+  unsupported: 'This terminal does not simulate {{name}}.',
+  installed: '{{name}} was not run. Redis is already installed, so skip the installation steps.',
+  containers:
+    'This terminal does not simulate {{name}}. You can import Compose, Helm and Kubernetes files instead.',
+  limit_steps: 'The job was ended because it reached the terminal’s limit on steps.',
+  limit_text: 'The job was ended because it reached the terminal’s limit on text size.',
+  limit_depth: 'The job was ended because it reached the terminal’s limit on nesting.',
+  limit_processes: 'The job was ended because it reached the terminal’s limit on processes.',
+  placeholder:
+    '{{name}} looks like a placeholder. Replace it with a real value, without the angle brackets.',
+  notExecutable: 'The script {{name}} does not have the execute permission.',
+  similarFile: 'That file does not exist, but {{name}} does.',
+  redisCommand: '{{name}} is a Redis command. Send it with redis-cli.',
+  shellLine: '{{name}} is for the shell, but this is the redis-cli prompt.',
+  foreground:
+    'The server is running in the foreground, and does not read what you type. Ctrl-C stops it.',
+  needsLab: 'This terminal is on the clients’ machine. You can start your own servers in a lab.',
+  portInUse:
+    'Process {{pid}} is already listening on port {{port}}. Stop it, or choose another port.',
+  unknownDirective: 'This server has no directive named {{name}}.',
+  misspeltDirective: 'This server has no directive named {{name}}. Did you mean {{similar}}?',
+  trailingComment:
+    'Redis does not allow a comment after a directive. Move the comment to its own line.',
+  missingDirectory: 'The directory {{name}} does not exist, and Redis does not create it.',
+  sharedNodesConf:
+    'The server on port {{port}} is already using {{name}}. Give each node its own dir or cluster-config-file.',
+  daemonExited: 'The server exited while it was starting. Its last log line was: {{reason}}',
+  masterauth:
+    'The master rejects the replica on port {{port}}. Set the replica’s masterauth to the master’s password.',
+  needsPassword: 'This server requires a password. Give it with redis-cli -a, or send AUTH first.',
+  moved: 'Another node serves this key’s slot. With -c, redis-cli follows the redirection.',
+  debugDisabled:
+    'DEBUG needs enable-debug-command, which can only be set at startup. Restarting {{name}} loses its unsaved data.',
+  nodeAddress: 'Here, 127.0.0.1 is the clients’ machine. The node {{name}} is at {{address}}.',
+  noListener: 'No server is listening on port {{port}}. These ports have a server: {{ports}}.',
+  noServer: 'No server is running. Start one with redis-server.',
+  notBound:
+    'The server on port {{port}} listens only on the addresses of its bind directive ({{bind}}).',
+  unknownAddress:
+    'The lab has one machine, which does not have the address {{address}}. Use 127.0.0.1, with a different port for each server.',
+  redisTrib: 'redis-cli --cluster replaced redis-trib.rb in Redis 5.',
+} as const;
+
+declare module '../../../i18n/translate.ts' {
+  interface PageWords {
+    readonly hints: typeof english;
+  }
+}

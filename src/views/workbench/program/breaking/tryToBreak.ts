@@ -1,0 +1,66 @@
+/** Runs the search for a violation of the program in the editor. */
+import { createStore } from 'zustand/vanilla';
+import {
+  searchViolation,
+  type ViolationSearch,
+} from '../../../../analysis/experiments/searchViolation.ts';
+import { openRun, requestOrNotify } from '../../../../store/actions.ts';
+import { WorkerPool } from '../../../../store/manyRuns/WorkerPool.ts';
+import { inputsOfBranch, runStore } from '../../../../store/run.ts';
+import { chosenDraft, draftStore } from '../drafts.ts';
+import { prepareDraftRun } from '../runDraft.ts';
+
+interface Breaking {
+  /** The workers, while the search is running. */
+  readonly pool: WorkerPool | null;
+  readonly search: ViolationSearch | null;
+}
+
+const IDLE: Breaking = { pool: null, search: null };
+export const breakingStore = createStore<Breaking>(() => IDLE);
+
+/** A search and its result apply only while none of these changes. */
+function readSubject(): readonly unknown[] {
+  const drafts = draftStore.getState();
+  const program = [chosenDraft(drafts).source, drafts.ratePerSecond];
+  // The editor adopts the number of instances of the run that a search opens.
+  const instances = breakingStore.getState().search?.last ? 0 : drafts.instances;
+  return [...program, instances, runStore.getState().setup, inputsOfBranch().length];
+}
+
+let subject: readonly unknown[] = [];
+
+function show(state: Breaking): void {
+  breakingStore.setState(state);
+  subject = readSubject();
+}
+
+function discardIfOutdated(): void {
+  const { pool, search } = breakingStore.getState();
+  if ((pool ?? search) === null || readSubject().every((part, at) => part === subject[at])) return;
+  breakingStore.setState(IDLE);
+  pool?.close();
+}
+
+draftStore.subscribe(discardIfOutdated);
+runStore.subscribe(discardIfOutdated);
+
+/** @throws InputError as `prepareDraftRun` does */
+export async function tryToBreak(): Promise<void> {
+  const run = await prepareDraftRun(false);
+  if (run === null) return;
+  // The search gets every core.
+  void requestOrNotify('transport.pause', null);
+  const pool = new WorkerPool(() => 0);
+  const isWanted = (): boolean => breakingStore.getState().pool === pool;
+  breakingStore.getState().pool?.close();
+  show({ pool, search: null });
+  pool.startAll();
+  const search = await searchViolation(run, pool, (progress) => {
+    if (isWanted()) show({ pool, search: progress });
+  }).finally(() => pool.close());
+  if (!isWanted()) return;
+  const { last } = search;
+  if (last !== null) await openRun(last.run.setup, last.run.inputs, last.endUs);
+  show({ pool: null, search });
+}

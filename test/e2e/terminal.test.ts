@@ -1,0 +1,63 @@
+import { expect } from '@playwright/test';
+import { cursorOf, openCluster, pause, play, playButton, share } from './controls.ts';
+import { test } from './fixtures.ts';
+import { press } from './programs.ts';
+import { t } from './strings.ts';
+import { enter, expectOutput, openLab, playTranscript, terminalOf } from './terminals.ts';
+
+test.use({ openDocks: [], viewport: { width: 1366, height: 650 } });
+
+for (const file of ['replica-in-three-terminals.json', 'mistake-port-in-use.json'])
+  test(`the transcript ${file} passes`, ({ page }) => playTranscript(page, file));
+
+test('an edited file and the output follow Undo, a reload, a rewind and a link', async ({
+  page,
+}) => {
+  const terminal = await openLab(page);
+  await enter(terminal, 'vi a.conf');
+  await expect(terminal.getByRole('textbox', { name: '/home/lab/a.conf' })).toBeFocused();
+  await page.keyboard.insertText('requirepass 密码<b>');
+  await press(page, t('files.saveAndClose'));
+  await expect(terminal.getByRole('textbox', { name: t('workbench.input') })).toBeFocused();
+  await page.keyboard.type('cat a.\t');
+  await expect(terminal.getByRole('textbox')).toHaveValue('cat a.conf ');
+  await page.keyboard.press('Enter');
+  const file = /^requirepass 密码<b>\n$/;
+  await expectOutput(terminal, file);
+
+  await pause(page);
+  await enter(terminal, 'rm a.conf\necho removed');
+  await expectOutput(terminal, /removed\n$/);
+  await expect(playButton(page)).toBeVisible();
+  await press(page, 'Undo: Paste into terminal 1');
+  await expectOutput(terminal, file);
+
+  const { link } = await share(page);
+  await page.reload();
+  await expectOutput(terminal, file);
+  await cursorOf(page).press('Home');
+  await expectOutput(terminal, /^$/);
+  await page.goto('about:blank');
+  await page.goto(`./#${link}`);
+  await expectOutput(terminal, file);
+  await press(page, 'Share this run');
+  await expect(page.getByRole('dialog')).toContainText(t('share.password'));
+});
+
+test('the redis-cli prompt takes a copied session, and leads to the shell and back', async ({
+  page,
+}) => {
+  await openCluster(page);
+  await play(page);
+  await page.keyboard.press('/');
+  const terminal = terminalOf(page);
+  await enter(terminal, '127.0.0.1:6379> SET hello \\\n1\nOK\n127.0.0.1:6379> INCR hello\n');
+  await expect(terminal.getByRole('log')).toContainText(/SET hello 1\nOK\n.*INCR hello\n.* 2\n/);
+
+  await enter(terminal, 'pwd');
+  await press(page, t('hints.exitAndRun', { text: 'pwd' }));
+  await expectOutput(terminal, /unknown command 'pwd'.*\/home\/lab\n$/s);
+  await press(page, 'redis-cli');
+  await page.keyboard.type('PING\n');
+  await expectOutput(terminal, /\/home\/lab\n10.0.0.1:7000> PONG\n10.0.0.1:7000> $/);
+});

@@ -1,0 +1,62 @@
+/** Operates the workbench's terminals through their roles. */
+import { readFileSync } from 'node:fs';
+import { expect, type Locator, type Page } from '@playwright/test';
+import { clockOf, speedUp } from './controls.ts';
+
+export const TRANSCRIPTS = new URL('../terminal/transcripts/', import.meta.url);
+
+interface Step {
+  readonly terminal: number;
+  readonly type: string;
+  readonly waitS: number;
+  readonly expect: string;
+}
+
+export function terminalOf(page: Page, number = 1): Locator {
+  return page.getByRole('region', { name: `Terminal ${number}`, exact: true });
+}
+
+export async function openLab(page: Page): Promise<Locator> {
+  await page.goto('./#lab');
+  await expect(terminalOf(page).getByRole('textbox')).toBeFocused();
+  return terminalOf(page);
+}
+
+export async function enter(terminal: Locator, text: string): Promise<void> {
+  await terminal.getByRole('textbox').fill(text);
+  await terminal.getByRole('textbox').press('Enter');
+}
+
+export async function outputOf(terminal: Locator): Promise<string> {
+  return (await terminal.getByRole('log').locator('[data-output]').allTextContents()).join('');
+}
+
+export function expectOutput(terminal: Locator, text: RegExp): Promise<void> {
+  return expect.poll(() => outputOf(terminal), { intervals: [100] }).toMatch(text);
+}
+
+/** Types each step, and matches what its terminal has printed since that terminal's previous step. */
+export async function playTranscript(page: Page, file: string): Promise<void> {
+  const steps: readonly Step[] = JSON.parse(readFileSync(new URL(file, TRANSCRIPTS), 'utf8')).steps;
+  await openLab(page);
+  await speedUp(page);
+  const seen = [''];
+  for (const step of steps) {
+    for (; seen.length < step.terminal; seen.push(''))
+      await page.getByRole('button', { name: 'New terminal' }).click();
+    const terminal = terminalOf(page, step.terminal);
+    if (await terminal.isHidden())
+      await page.getByRole('tab', { name: `Terminal ${step.terminal}` }).click();
+    if (step.type === '\x03') await terminal.getByRole('textbox').press('Control+c');
+    else if (step.type !== '') await enter(terminal, step.type);
+    const untilS = (await clockOf(page)) + step.waitS;
+    await expect.poll(() => clockOf(page), { intervals: [100] }).toBeGreaterThan(untilS);
+    const before = seen[step.terminal - 1] ?? '';
+    const readNew = async (): Promise<string> => {
+      const output = (seen[step.terminal - 1] = await outputOf(terminal));
+      // `watch` replaces its screen, so the earlier text may be gone.
+      return output.startsWith(before) ? output.slice(before.length) : output;
+    };
+    await expect.poll(readNew, step.type).toMatch(new RegExp(step.expect));
+  }
+}
