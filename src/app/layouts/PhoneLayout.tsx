@@ -20,7 +20,7 @@ import styles from './PhoneLayout.module.css';
 import { useIsShown } from '../panels/shownPanels.ts';
 import { StatusBar } from './StatusBar.tsx';
 import { showConsole } from '../../store/console/openConsole.ts';
-import { useRun } from '../../store/run.ts';
+import { isLabRun, useRun } from '../../store/run.ts';
 
 /**
  * The phone layout. It is a single column with the headline, then the Overview or
@@ -121,7 +121,7 @@ function ViewsMenu({
   readonly shown: Panel;
 }) {
   const t = useT();
-  const isLab = useRun(({ setup }) => setup?.lab === true);
+  const isLab = useRun(isLabRun);
   const trigger = (
     <>
       {t('app.centre')}

@@ -7,7 +7,7 @@ import { WhatIfMenu } from '../../views/topbar/WhatIfMenu.tsx';
 import styles from '../layouts/DesktopLayout.module.css';
 import { useCover } from './Docks.tsx';
 import { NODES_BUTTON_ID } from './NodePanel.tsx';
-import { useRun } from '../../store/run.ts';
+import { isLabRun, useRun } from '../../store/run.ts';
 import { listTerminals, useTerminals } from '../../store/terminal/terminals.ts';
 
 /** The end of the tab bar: the What if menu, and the buttons that toggle the docked panels. */
@@ -15,7 +15,7 @@ export function DockButtons() {
   const t = useT();
   const open = useLayout((layout) => layout.openDocks);
   const isCovered = useCover() !== undefined;
-  const isLab = useRun(({ setup }) => setup?.lab === true);
+  const isLab = useRun(isLabRun);
   const isAtConsole = useTerminals(
     (state) => state.isAtConsole && !state.showsFiles && listTerminals()[0] === 1,
   );

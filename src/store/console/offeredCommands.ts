@@ -15,6 +15,7 @@ const TOOLS: readonly CommandHelp[] = ['check', 'fix', 'info', 'rebalance', 'res
 
 /** Whether any node of the deployment can run a command, which is given by its first words. */
 export function appliesTo(setup: RunSetup, command: string): boolean {
+  if (setup.lab) return !command.startsWith('redis-cli');
   if (/^SENTINEL( |$)/.test(command)) return setup.processes.some(isSentinel);
   return !(hasSlots(setup) ? OUTSIDE_CLUSTER : OF_CLUSTER).test(command);
 }

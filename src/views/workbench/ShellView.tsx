@@ -2,7 +2,7 @@ import { X } from 'lucide-react';
 import { useEffect } from 'react';
 import { escapeHidden } from '../../base/bidiIsolate.ts';
 import { useT } from '../../i18n/useT.ts';
-import { useRun } from '../../store/run.ts';
+import { isLabRun, useRun } from '../../store/run.ts';
 import { INPUT_ID } from '../../store/terminal/openWorkbench.ts';
 import { closeTerminal, pressKey } from '../../store/terminal/terminalActions.ts';
 import { findView, useTerminals } from '../../store/terminal/terminals.ts';
@@ -25,7 +25,7 @@ export function ShellView({ terminal, hasTitle }: ShellViewProps) {
   const command = useTerminals(() => findView(terminal)?.command ?? '');
   const editing = useTerminals(() => findView(terminal)?.editing ?? null);
   const isUnused = useTerminals(() => findView(terminal) === undefined);
-  const isLab = useRun(({ setup }) => setup?.lab === true);
+  const isLab = useRun(isLabRun);
   useEffect(() => restoreLostFocus, [editing]);
   // This query makes the worker load the shell before the first line is typed.
   useEffect(() => void askHost('terminal.files', null), []);

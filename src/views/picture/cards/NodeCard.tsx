@@ -66,6 +66,7 @@ export const NodeCard = memo(function NodeCard(props: NodeCardProps) {
       data-look={card.look}
       data-buttons={buttons}
       data-selected={isSelected || undefined}
+      data-hovered={isHovered || undefined}
       data-dragged={offset !== null || undefined}
       onPointerEnter={({ pointerType }) =>
         isInteractive && pointerType !== 'touch' && hoverNode(node)

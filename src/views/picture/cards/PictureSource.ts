@@ -15,6 +15,7 @@ import { layoutStore } from '../../../store/layout.ts';
 import { wantedSubject } from '../../../store/subject.ts';
 import { consoleStore, type ConsoleState } from '../../../store/console/consoleLog.ts';
 import { isNarrowNow } from '../../../ui/useMedia.ts';
+import { terminalStore } from '../../../store/terminal/terminals.ts';
 
 export interface Playback {
   readonly isPlaying: boolean;
@@ -75,6 +76,9 @@ export const OPEN_RUN: PictureSource = {
       }),
       lessonStore.subscribe(listener),
       layoutStore.subscribe(listener),
+      terminalStore.subscribe(
+        (state, before) => state.isAtConsole !== before.isAtConsole && listener(),
+      ),
       consoleStore.subscribe((state, before) => hasTyped(state) !== hasTyped(before) && listener()),
     ];
     return () => stops.forEach((stop) => stop());
@@ -83,7 +87,8 @@ export const OPEN_RUN: PictureSource = {
 
 function isConsoleInUse(): boolean {
   if (!hasTyped(consoleStore.getState())) return false;
-  const { openDocks, sheetTab } = layoutStore.getState();
+  const { openDocks, sheetTab, workbenchPart } = layoutStore.getState();
+  if (workbenchPart !== 'terminal' || !terminalStore.getState().isAtConsole) return false;
   return isNarrowNow() ? sheetTab === 'console' : openDocks.includes('console');
 }
 
