@@ -89,12 +89,29 @@ export class ConsoleLog {
     return inputs
       .flatMap(({ input }, at) => (input.type === 'console.command' ? [{ input, at }] : []))
       .slice(-COMMANDS_MAX)
-      .map(({ input: { node, argv }, at }) => {
+      .map(({ input, at }) => {
+        const { argv } = input;
+        const node = this.#findEarlierRedirect(inputs, at, count) ?? input.node;
         const printed = this.#answers.get(at)?.replies.filter(({ seq }) => seq < count) ?? [];
         const replies = printed.map(({ text, isError }) => ({ text, isError }));
         const redirect = printed.findLast(({ redirectedTo }) => redirectedTo >= 0);
         return { node, argv, replies, ...(redirect && { redirectedTo: redirect.redirectedTo }) };
       });
+  }
+
+  /** A pasted command is sent to the node to which an earlier line of the paste was redirected. */
+  #findEarlierRedirect(
+    inputs: readonly TimedInput[],
+    command: number,
+    count: number,
+  ): number | undefined {
+    for (let at = command; inputs[at]?.continuesAction; at--) {
+      const redirect = this.#answers
+        .get(at - 1)
+        ?.replies.findLast(({ seq, redirectedTo }) => seq < count && redirectedTo >= 0);
+      if (redirect) return redirect.redirectedTo;
+    }
+    return undefined;
   }
 
   #listLines(

@@ -25,7 +25,7 @@ import { showViewOf, ACTUAL_STATE } from './layout.ts';
 import { newVisitId, saveVisit } from './visits.ts';
 import { breaksRules } from './challenge/rules.ts';
 import { HANG_CODES } from '../protocol/programWatch.ts';
-import { resetWorkbench } from './terminal/openWorkbench.ts';
+import { resetWorkbench } from './terminal/resetWorkbench.ts';
 
 /** Requests that start or stop playback. */
 const PLAYBACK_REQUESTS: ReadonlySet<RequestName> = new Set([

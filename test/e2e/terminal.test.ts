@@ -54,6 +54,9 @@ test('the redis-cli prompt takes a copied session, and leads to the shell and ba
   await enter(terminal, '127.0.0.1:6379> SET hello \\\n1\nOK\n127.0.0.1:6379> INCR hello\n');
   await expect(terminal.getByRole('log')).toContainText(/SET hello 1\nOK\n.*INCR hello\n.* 2\n/);
 
+  await enter(terminal, 'GET a\nGET hello');
+  await expect(page.getByTestId('console-card')).toContainText('C> GET hello');
+
   await enter(terminal, 'pwd');
   await press(page, t('hints.exitAndRun', { text: 'pwd' }));
   await expectOutput(terminal, /unknown command 'pwd'.*\/home\/lab\n$/s);

@@ -3,7 +3,8 @@ import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { allowedNow } from '../challenge/rules.ts';
 import { layoutStore, showSheetTab } from '../layout.ts';
 import { isClusterRun, runStore } from '../run.ts';
-import { openWorkbench, requestInputFocus, typeInTerminal } from '../terminal/openWorkbench.ts';
+import { openWorkbench, typeInTerminal } from '../terminal/openWorkbench.ts';
+import { requestInputFocus } from '../terminal/inputFocus.ts';
 import { activateTerminal, terminalStore } from '../terminal/terminals.ts';
 import { setConsoleNode } from './consoleLog.ts';
 

@@ -6,7 +6,8 @@ import { keepEntriesAbove, withLine } from '../console/consoleLog.ts';
 import { nextSummary } from '../nextSummary.ts';
 import { notify } from '../notices.ts';
 import { endSlowMotion } from '../time/slowMotion.ts';
-import { offersShell, requestInputFocus } from './openWorkbench.ts';
+import { offersShell } from './offersShell.ts';
+import { requestInputFocus } from './inputFocus.ts';
 import { playUntilWaiting } from './playUntilWaiting.ts';
 import { activateTerminal, findView, listTerminals, terminalStore } from './terminals.ts';
 

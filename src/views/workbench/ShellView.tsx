@@ -3,7 +3,7 @@ import { useEffect } from 'react';
 import { escapeHidden } from '../../base/bidiIsolate.ts';
 import { useT } from '../../i18n/useT.ts';
 import { isLabRun, useRun } from '../../store/run.ts';
-import { INPUT_ID } from '../../store/terminal/openWorkbench.ts';
+import { INPUT_ID } from '../../store/terminal/inputFocus.ts';
 import { closeTerminal, pressKey } from '../../store/terminal/terminalActions.ts';
 import { findView, useTerminals } from '../../store/terminal/terminals.ts';
 import { IconButton } from '../../ui/IconButton.tsx';

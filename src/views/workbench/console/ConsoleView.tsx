@@ -11,7 +11,7 @@ import {
 import { promptOf } from '../../../store/console/promptOf.ts';
 import { isLessonOpen, useLesson } from '../../../store/lesson/lesson.ts';
 import { isClusterRun, useRun } from '../../../store/run.ts';
-import { offersShell } from '../../../store/terminal/openWorkbench.ts';
+import { offersShell } from '../../../store/terminal/offersShell.ts';
 import { IconButton } from '../../../ui/IconButton.tsx';
 import { NodeSelect } from '../../shared/controls/NodeSelect.tsx';
 import { Log } from '../log/Log.tsx';

@@ -3,7 +3,7 @@ import { useT } from '../../../i18n/useT.ts';
 import type { TerminalKey } from '../../../protocol/terminal/TerminalInput.ts';
 import { completionsOf, hintFor, type Completion } from '../../../store/console/completeCommand.ts';
 import { useRun } from '../../../store/run.ts';
-import { INPUT_ID, takeInputFocus } from '../../../store/terminal/openWorkbench.ts';
+import { INPUT_ID, takeInputFocus } from '../../../store/terminal/inputFocus.ts';
 import { listTerminals, useTerminals } from '../../../store/terminal/terminals.ts';
 import { isPast } from '../../../store/time/toNow.ts';
 import { useIsNarrow } from '../../../ui/useMedia.ts';

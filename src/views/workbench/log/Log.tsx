@@ -1,7 +1,7 @@
 import { memo, useSyncExternalStore, type ReactNode } from 'react';
 import { useT } from '../../../i18n/useT.ts';
 import { consoleStore } from '../../../store/console/consoleLog.ts';
-import { offersShell } from '../../../store/terminal/openWorkbench.ts';
+import { offersShell } from '../../../store/terminal/offersShell.ts';
 import { findView, terminalStore } from '../../../store/terminal/terminals.ts';
 import { Hint } from './Hint.tsx';
 import { listConsoleRows } from './listConsoleRows.ts';
