@@ -3,10 +3,10 @@ import { emptyVolume, Files } from '../../src/twin/shell/Files.ts';
 import { Progress, type Cause } from '../../src/twin/shell/Progress.ts';
 import { Origins } from '../../src/twin/shell/Origins.ts';
 import { commonProgram } from '../../src/twin/shell/programs.ts';
-import { runLimited } from '../../src/twin/shell/runCommand.ts';
-import { runNode } from '../../src/twin/shell/runNode.ts';
-import { Shell, type Machine } from '../../src/twin/shell/Shell.ts';
-import { Steps } from '../../src/twin/shell/Steps.ts';
+import { runLimited } from '../../src/shell/interpreter/runCommand.ts';
+import { runNode } from '../../src/shell/interpreter/runNode.ts';
+import { Shell, type Machine } from '../../src/shell/interpreter/Shell.ts';
+import { Steps } from '../../src/shell/Steps.ts';
 import { hasUnknown, Unknowns } from '../../src/twin/shell/Unknowns.ts';
 
 export const ENVIRONMENT = { HOSTNAME: 'cache-node-12', EMPTY: '' };

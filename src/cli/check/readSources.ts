@@ -9,7 +9,7 @@ import { CHART_OPTIONS } from '../../twin/deployment/products/charts.ts';
 import { Refusal } from '../../twin/deployment/Refusal.ts';
 import type { ProjectOptions } from '../../twin/deployment/Project.ts';
 import { looseReadings } from '../../twin/deployment/looseReadings.ts';
-import { baseName, folderOf, joinPath, pathInside } from '../../twin/shell/paths.ts';
+import { baseName, folderOf, joinPath, pathInside } from '../../shell/paths.ts';
 import { fact, type Fact } from '../../twin/texts/TextReading.ts';
 import type { T } from '../../i18n/translate.ts';
 import { describeAdvice, describeFact } from '../../sentences/texts/textWords.ts';

@@ -5,7 +5,7 @@ import { supervisionOf } from '../../formats/setup/supervisionOf.ts';
 import type { RestartResult } from '../../protocol/RestartReport.ts';
 import { machineOf } from '../deployment/assemble/machines.ts';
 import type { ReadDeployment } from '../deployment/readDeployments.ts';
-import { baseName, folderOf, pathInside } from '../shell/paths.ts';
+import { baseName, folderOf, pathInside } from '../../shell/paths.ts';
 import { gather, NOTHING, withPlan, type Gathered } from '../texts/gather.ts';
 import { problemsOf, type Problem } from '../texts/problemsOf.ts';
 import { fact, type Fact } from '../texts/TextReading.ts';

@@ -3,7 +3,7 @@ import { findUnmodelledValues } from './unmodelledValues.ts';
 import type { ParsedScript } from 'unbash';
 import { NODES_MAX } from '../../protocol/limits.ts';
 import type { Place, PlacedText } from '../shell/Origins.ts';
-import { baseName, folderOf, joinPath } from '../shell/paths.ts';
+import { baseName, folderOf, joinPath } from '../../shell/paths.ts';
 import { Unknowns } from '../shell/Unknowns.ts';
 import { isRedisConf } from '../texts/isRedisConf.ts';
 import { Secrets } from '../secrets/Secrets.ts';

@@ -1,5 +1,5 @@
 /** Finds the Helm templates among the files, which are not rendered here. */
-import { baseName, folderOf, pathInside } from '../shell/paths.ts';
+import { baseName, folderOf, pathInside } from '../../shell/paths.ts';
 import type { Fact } from '../texts/TextReading.ts';
 import type { SourceFile } from './Project.ts';
 import { problemAt, Refusal } from './Refusal.ts';

@@ -1,5 +1,5 @@
 /** Recognizes the inputs that are not read, so that the refusal can name them and say what to provide. */
-import { baseName, folderOf, joinPath, pathInside } from '../shell/paths.ts';
+import { baseName, folderOf, joinPath, pathInside } from '../../shell/paths.ts';
 import type { Fact } from '../texts/TextReading.ts';
 import type { SourceFile } from './Project.ts';
 import { problemAt, Refusal } from './Refusal.ts';

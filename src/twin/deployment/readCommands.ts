@@ -1,7 +1,7 @@
 /** Reads the commands that start servers on one machine: a script, a systemd unit, `docker run` or `ps`. */
 import { splitWords } from '../../base/splitWords.ts';
 import type { Place } from '../shell/Origins.ts';
-import { baseName, joinPath, pathInside } from '../shell/paths.ts';
+import { baseName, joinPath, pathInside } from '../../shell/paths.ts';
 import { hasUnknown } from '../shell/Unknowns.ts';
 import { textsIn } from '../texts/textsIn.ts';
 import { portOf, valueOf } from './assemble/Member.ts';

@@ -6,7 +6,7 @@
 import { notePublishedPorts } from './assemble/announcedAddresses.ts';
 import { isStackOverflow } from '../../base/isStackOverflow.ts';
 import { markDocument } from '../secrets/markDocument.ts';
-import { baseName } from '../shell/paths.ts';
+import { baseName } from '../../shell/paths.ts';
 import { hasUnknown } from '../shell/Unknowns.ts';
 import { isRedisConf } from '../texts/isRedisConf.ts';
 import { readConfLines } from '../texts/readConf.ts';

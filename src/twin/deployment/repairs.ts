@@ -1,5 +1,5 @@
 /** Proposes edits of the user's files. A caller reads and simulates the edited files before it calls one tested. */
-import { escapeRegExp } from '../shell/patterns.ts';
+import { escapeRegExp } from '../../shell/patterns.ts';
 import type { Fact } from '../texts/TextReading.ts';
 import { MASTERS_MIN } from './assemble/clusters.ts';
 import {

@@ -1,5 +1,5 @@
 /** Decides which files are layers of one deployment. */
-import { baseName, folderOf, pathInside } from '../shell/paths.ts';
+import { baseName, folderOf, pathInside } from '../../shell/paths.ts';
 import { fact, type Fact } from '../texts/TextReading.ts';
 import type { Tree } from './yaml/Tree.ts';
 

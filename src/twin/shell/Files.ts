@@ -1,7 +1,7 @@
 /** The file system that a container sees when it starts for the first time. */
 import type { Origins, PlacedText } from './Origins.ts';
-import { baseName, folderOf, joinPath, pathInside } from './paths.ts';
-import type { Steps } from './Steps.ts';
+import { baseName, folderOf, joinPath, pathInside } from '../../shell/paths.ts';
+import type { Steps } from '../../shell/Steps.ts';
 import type { Unknowns } from './Unknowns.ts';
 
 /** An image, a ConfigMap, a folder of the host or an empty volume. */

@@ -1,12 +1,12 @@
 /** The shell's own commands. One that is not modelled is reported, because it may change any variable. */
-import { makeOpaque } from './assignments.ts';
-import { testArguments } from './conditions.ts';
-import { splitFields, textOf } from './fields.ts';
-import { optionOf, withOptions, type Options } from './options.ts';
+import { makeOpaque } from '../../shell/interpreter/assignments.ts';
+import { testArguments } from '../../shell/interpreter/conditions.ts';
+import { splitFields, textOf } from '../../shell/interpreter/fields.ts';
+import { optionOf, withOptions, type Options } from '../../shell/options.ts';
 import { checkFolder } from './redirects.ts';
 import { consume, failure, succeeding, unknownResult, unsupported } from './results.ts';
-import { runArguments, runFile, runProgram, runScript } from './runCommand.ts';
-import type { Call, Option, Program, Shell, ExitStatus } from './Shell.ts';
+import { runArguments, runFile, runProgram, runScript } from '../../shell/interpreter/runCommand.ts';
+import type { Call, Option, Program, Shell, ExitStatus } from '../../shell/interpreter/Shell.ts';
 import { hasUnknown, hasUnknownOutput, mayBeEmpty } from './Unknowns.ts';
 
 const NOT_MODELLED =

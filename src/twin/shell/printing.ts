@@ -1,6 +1,6 @@
 /** `echo` and `printf`. An escape or a conversion that is not supported prints an unknown. */
 import { unknownResult, unsupported } from './results.ts';
-import type { Call, Shell, ExitStatus } from './Shell.ts';
+import type { Call, Shell, ExitStatus } from '../../shell/interpreter/Shell.ts';
 
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', '\\': '\\' };
 

@@ -1,15 +1,15 @@
 /** The programs that are modelled. docs/reference/untrusted-input.md lists them. */
 import { BUILTINS, locate } from './builtins.ts';
-import { OPERATORS } from './calculate.ts';
-import { sequence } from './expand.ts';
+import { OPERATORS } from '../../shell/interpreter/calculate.ts';
+import { sequence } from '../../shell/interpreter/expand.ts';
 import { FILE_PROGRAMS } from './filePrograms.ts';
 import { FILTERS } from './filters.ts';
-import { neverEnd } from './loops.ts';
-import { baseName, folderOf } from './paths.ts';
+import { neverEnd } from '../../shell/interpreter/loops.ts';
+import { baseName, folderOf } from '../../shell/paths.ts';
 import { echo, print, printf } from './printing.ts';
 import { consume, succeeding, unknownResult } from './results.ts';
 import { sed } from './sed.ts';
-import type { Call, Program, ExitStatus } from './Shell.ts';
+import type { Call, Program, ExitStatus } from '../../shell/interpreter/Shell.ts';
 import { hasUnknown } from './Unknowns.ts';
 import { WRAPPERS } from './wrappers.ts';
 

@@ -1,7 +1,7 @@
 /** Connects a command's input and output to files and here-documents. */
 import type { HereDoc, Redirect, Redirection } from 'unbash';
-import { folderOf } from './paths.ts';
-import type { Shell, ExitStatus, Streams, Words } from './Shell.ts';
+import { folderOf } from '../../shell/paths.ts';
+import type { Shell, ExitStatus, Streams, Words } from '../../shell/interpreter/Shell.ts';
 
 type Write = Streams['write'];
 

@@ -1,6 +1,6 @@
 /** The results of commands that are not modelled, or that fail. */
-import { baseName } from './paths.ts';
-import type { Call, Program, ExitStatus } from './Shell.ts';
+import { baseName } from '../../shell/paths.ts';
+import type { Call, Program, ExitStatus } from '../../shell/interpreter/Shell.ts';
 import { digestOf } from './Unknowns.ts';
 
 const SERVER = /(?:^|[\s/])(?:redis|valkey)-(?:server|sentinel|stack-server)(?:\s|$)/;

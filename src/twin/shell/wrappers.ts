@@ -1,8 +1,8 @@
 /** The programs that only start another program. With any other option, they are not modelled. */
-import { withOptions, type Options } from './options.ts';
+import { withOptions, type Options } from '../../shell/options.ts';
 import { runUnknown } from './results.ts';
-import { runArguments } from './runCommand.ts';
-import type { Call, Program, ExitStatus } from './Shell.ts';
+import { runArguments } from '../../shell/interpreter/runCommand.ts';
+import type { Call, Program, ExitStatus } from '../../shell/interpreter/Shell.ts';
 import { hasUnknown } from './Unknowns.ts';
 
 /** @param operand matches the argument between the options and the command, if there is one */

@@ -1,6 +1,6 @@
 /** Finds the faults of access in plain configuration files that their twin does not show. */
 import type { TwinLayout } from '../plan/TwinLayout.ts';
-import { baseName } from '../shell/paths.ts';
+import { baseName } from '../../shell/paths.ts';
 import { configOfAll, includesFile, type NamedConf } from './gather.ts';
 import { findMissingLogin, requiresLogin, type DirectiveWords } from './returningMaster.ts';
 import { about, fact, type SourceFacts } from './TextReading.ts';

@@ -1,5 +1,5 @@
 /** Decides which nodes form a cluster, and their roles. */
-import { folderOf } from '../../shell/paths.ts';
+import { folderOf } from '../../../shell/paths.ts';
 import { hasUnknownOutput } from '../../shell/Unknowns.ts';
 import { fact, type Fact } from '../../texts/TextReading.ts';
 import { nearest } from '../Project.ts';

@@ -1,6 +1,6 @@
 /** Sorts the workloads of all files into deployments, which are then checked separately. */
 import { quoteArgument } from '../../../base/splitWords.ts';
-import { baseName, folderOf } from '../../shell/paths.ts';
+import { baseName, folderOf } from '../../../shell/paths.ts';
 import { hasUnknown } from '../../shell/Unknowns.ts';
 import { checkedCount } from '../Project.ts';
 import type { ClientCall, Resolved, Workload } from '../Workload.ts';

@@ -3,7 +3,7 @@
  * with such an image therefore has no verdict, and none of the findings that could depend on the image.
  */
 import type { DeploymentPlan } from '../../plan/DeploymentPlan.ts';
-import { folderOf } from '../../shell/paths.ts';
+import { folderOf } from '../../../shell/paths.ts';
 import type { Fact } from '../../texts/TextReading.ts';
 import { workloadsIn, type Deployment } from './Deployment.ts';
 import { isGap, type Chosen } from './Member.ts';

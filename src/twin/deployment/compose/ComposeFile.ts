@@ -1,5 +1,5 @@
 /** Combines Compose files as Compose does: `.env`, overrides, `include`, `extends` and profiles. */
-import { joinPath } from '../../shell/paths.ts';
+import { joinPath } from '../../../shell/paths.ts';
 import { fact } from '../../texts/TextReading.ts';
 import type { Variable } from '../container/Container.ts';
 import type { Project } from '../Project.ts';

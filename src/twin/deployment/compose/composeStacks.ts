@@ -1,5 +1,5 @@
 /** Decides which Compose files are layers of one project. */
-import { baseName, folderOf } from '../../shell/paths.ts';
+import { baseName, folderOf } from '../../../shell/paths.ts';
 import { stacksOf } from '../stacks.ts';
 import type { Tree } from '../yaml/Tree.ts';
 

@@ -1,7 +1,7 @@
 /** Reads the container of a Compose service: its image, command, environment and files. */
 import { emptyVolume, type Mount, type Volume } from '../../shell/Files.ts';
 import type { PlacedText } from '../../shell/Origins.ts';
-import { baseName, joinPath } from '../../shell/paths.ts';
+import { baseName, joinPath } from '../../../shell/paths.ts';
 import {
   commandAfter,
   memoryLimitOf,

@@ -1,7 +1,7 @@
 /** Reads the stage of a Dockerfile that is built: its base image, files, environment and command. */
 import { emptyVolume, type Volume } from '../../shell/Files.ts';
 import type { Place, PlacedText } from '../../shell/Origins.ts';
-import { baseName, joinPath } from '../../shell/paths.ts';
+import { baseName, joinPath } from '../../../shell/paths.ts';
 import type { Budget } from '../Budget.ts';
 import type { BuildStep, Variable } from '../container/Container.ts';
 import { commandOfImage, imageOf } from '../container/images.ts';

@@ -1,5 +1,5 @@
 /** Resolves a Compose project into workloads. */
-import { baseName, folderOf } from '../../shell/paths.ts';
+import { baseName, folderOf } from '../../../shell/paths.ts';
 import { hasUnknown } from '../../shell/Unknowns.ts';
 import { fact, type Fact } from '../../texts/TextReading.ts';
 import type { Change } from '../Change.ts';

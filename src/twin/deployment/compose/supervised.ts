@@ -1,6 +1,6 @@
 /** Reads how Docker restarts and stops the container of a service. A health check restarts nothing. */
 import { SUPERVISION_MS_MAX, type Supervision } from '../../../protocol/supervisor/Supervision.ts';
-import { joinPath } from '../../shell/paths.ts';
+import { joinPath } from '../../../shell/paths.ts';
 import type { Change } from '../Change.ts';
 import type { Container } from '../container/Container.ts';
 import { imageOf } from '../container/images.ts';

@@ -2,7 +2,7 @@
 import type { SupervisionSetup } from '../../../protocol/supervisor/Supervision.ts';
 import type { Mount } from '../../shell/Files.ts';
 import type { Place, PlacedText } from '../../shell/Origins.ts';
-import { joinPath, pathInside } from '../../shell/paths.ts';
+import { joinPath, pathInside } from '../../../shell/paths.ts';
 import { hasUnknown } from '../../shell/Unknowns.ts';
 import type { Line, MemoryLimit, Storage } from '../Workload.ts';
 import type { Tree } from '../yaml/Tree.ts';

@@ -1,5 +1,5 @@
 /** Decides whether a container in which no server was found may run one nevertheless. */
-import { baseName } from '../../shell/paths.ts';
+import { baseName } from '../../../shell/paths.ts';
 import { fact, type Fact } from '../../texts/TextReading.ts';
 import { problemAt } from '../Refusal.ts';
 import type { Container } from './Container.ts';

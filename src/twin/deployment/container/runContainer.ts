@@ -2,19 +2,19 @@
 import { emptyVolume, Files, type Storage } from '../../shell/Files.ts';
 import { Progress, type Unread } from '../../shell/Progress.ts';
 import { Origins, type Place, type PlacedText } from '../../shell/Origins.ts';
-import { baseName } from '../../shell/paths.ts';
+import { baseName } from '../../../shell/paths.ts';
 import { commonProgram, ipOfHost } from '../../shell/programs.ts';
 import { unknownResult } from '../../shell/results.ts';
-import { runArguments, runLimited } from '../../shell/runCommand.ts';
-import { runNode } from '../../shell/runNode.ts';
+import { runArguments, runLimited } from '../../../shell/interpreter/runCommand.ts';
+import { runNode } from '../../../shell/interpreter/runNode.ts';
 import {
   Shell,
   type Call,
   type Machine,
   type Program,
   type ExitStatus,
-} from '../../shell/Shell.ts';
-import { Steps } from '../../shell/Steps.ts';
+} from '../../../shell/interpreter/Shell.ts';
+import { Steps } from '../../../shell/Steps.ts';
 import type { Project } from '../Project.ts';
 import type { ClientCall, Line } from '../Workload.ts';
 import { bitnamiProgram, isBitnamiLibrary } from './bitnamiImage.ts';

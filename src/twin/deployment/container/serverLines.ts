@@ -4,8 +4,8 @@
  */
 import { quoteArgument } from '../../../base/splitWords.ts';
 import type { Place, PlacedText } from '../../shell/Origins.ts';
-import { baseName, folderOf, joinPath } from '../../shell/paths.ts';
-import type { Call, Shell } from '../../shell/Shell.ts';
+import { baseName, folderOf, joinPath } from '../../../shell/paths.ts';
+import type { Call, Shell } from '../../../shell/interpreter/Shell.ts';
 import { trimLine } from '../../texts/characters.ts';
 import type { Line } from '../Workload.ts';
 import type { Launch } from './Container.ts';

@@ -1,7 +1,7 @@
 /** Finds the servers and Sentinels that the containers of one pod start. */
 import { isSentinel } from '../../../protocol/deployment.ts';
 import { explorePaths } from '../../shell/explorePaths.ts';
-import { folderOf } from '../../shell/paths.ts';
+import { folderOf } from '../../../shell/paths.ts';
 import { fact, type Fact } from '../../texts/TextReading.ts';
 import { containerLifecycle } from '../lifecycle/containerLifecycle.ts';
 import { problemAt } from '../Refusal.ts';

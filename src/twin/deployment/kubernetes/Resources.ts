@@ -2,7 +2,7 @@
 import { fromBase64 } from '../../../formats/fromBase64.ts';
 import { emptyVolume, type Volume } from '../../shell/Files.ts';
 import type { PlacedText } from '../../shell/Origins.ts';
-import { baseName } from '../../shell/paths.ts';
+import { baseName } from '../../../shell/paths.ts';
 import { nearest } from '../Project.ts';
 import type { Tree } from '../yaml/Tree.ts';
 

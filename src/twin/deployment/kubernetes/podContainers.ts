@@ -1,7 +1,7 @@
 /** Reads the containers of a pod, with their environment and their files. */
 import type { SupervisionSetup } from '../../../protocol/supervisor/Supervision.ts';
 import { emptyVolume, type Volume } from '../../shell/Files.ts';
-import { joinPath } from '../../shell/paths.ts';
+import { joinPath } from '../../../shell/paths.ts';
 import { ipOfHost } from '../../shell/programs.ts';
 import type { Change } from '../Change.ts';
 import {

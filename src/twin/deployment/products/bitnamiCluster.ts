@@ -1,5 +1,5 @@
 /** Bitnami's redis-cluster and valkey-cluster charts. Source: their templates, at 13.0.5 and 3.0.25. */
-import { pathInside } from '../../shell/paths.ts';
+import { pathInside } from '../../../shell/paths.ts';
 import { valueOf } from '../assemble/Member.ts';
 import type { Line, Resolved, Size, Storage } from '../Workload.ts';
 import { setKeys } from '../yaml/setKeys.ts';

@@ -1,5 +1,5 @@
 /** Finds the Helm releases that Argo CD, Flux, k3s and helmfile install. */
-import { baseName } from '../../shell/paths.ts';
+import { baseName } from '../../../shell/paths.ts';
 import type { Fact } from '../../texts/TextReading.ts';
 import { imageOf } from '../container/images.ts';
 import { kindOf, nameOf, namespaceOf, type Resources } from '../kubernetes/Resources.ts';

@@ -1,5 +1,5 @@
 /** Finds the Helm releases in values files and umbrella charts. */
-import { baseName, folderOf, pathInside } from '../../shell/paths.ts';
+import { baseName, folderOf, pathInside } from '../../../shell/paths.ts';
 import type { Fact } from '../../texts/TextReading.ts';
 import type { Project } from '../Project.ts';
 import { problemAt } from '../Refusal.ts';

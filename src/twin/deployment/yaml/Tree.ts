@@ -3,7 +3,7 @@
  * and it records whether it was read, so that no key is passed over in silence.
  */
 import type { Place, PlacedText } from '../../shell/Origins.ts';
-import { escapeRegExp } from '../../shell/patterns.ts';
+import { escapeRegExp } from '../../../shell/patterns.ts';
 import type { Budget } from '../Budget.ts';
 
 /** The position of a value in the text of its file, as offsets. */

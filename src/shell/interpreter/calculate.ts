@@ -1,7 +1,7 @@
 /** Evaluates the shell's integer arithmetic. NaN stands for an unknown number. */
 import { parse, type ArithmeticExpression } from 'unbash';
 import type { Shell, Words } from './Shell.ts';
-import { hasUnknown } from './Unknowns.ts';
+import { hasUnknown } from '../../twin/shell/Unknowns.ts';
 
 type Operator = (a: number, b: number) => number | boolean;
 

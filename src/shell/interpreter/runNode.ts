@@ -4,7 +4,7 @@ import { calculate } from './calculate.ts';
 import { matches, testExpression } from './conditions.ts';
 import { Expander } from './expand.ts';
 import { runLoop } from './loops.ts';
-import { withRedirects } from './redirects.ts';
+import { withRedirects } from '../../twin/shell/redirects.ts';
 import { runCommand } from './runCommand.ts';
 import type { Runnable, Shell, ExitStatus, Streams } from './Shell.ts';
 

@@ -1,5 +1,5 @@
 /** Parses a program's options. Each program lists those that are modelled, and no other one is accepted. */
-import type { Call, Program, ExitStatus } from './Shell.ts';
+import type { Call, Program, ExitStatus } from './interpreter/Shell.ts';
 
 export interface Options {
   /** The values of each option that was given, by its first name. A flag has an empty value. */

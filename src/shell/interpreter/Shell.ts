@@ -3,12 +3,12 @@
  * function that acts on a simulated file system, and any other program has an unknown result.
  */
 import type { AndOr, CompoundList, ParsedScript, PipelineNode, Word } from 'unbash';
-import type { Files } from './Files.ts';
-import type { Origins, Place } from './Origins.ts';
-import { joinPath } from './paths.ts';
-import type { Cause, Progress, Unread } from './Progress.ts';
-import { ScriptLimit, type Steps } from './Steps.ts';
-import { digestOf, hasUnknownOutput, type Unknowns } from './Unknowns.ts';
+import type { Files } from '../../twin/shell/Files.ts';
+import type { Origins, Place } from '../../twin/shell/Origins.ts';
+import { joinPath } from '../paths.ts';
+import type { Cause, Progress, Unread } from '../../twin/shell/Progress.ts';
+import { ScriptLimit, type Steps } from '../Steps.ts';
+import { digestOf, hasUnknownOutput, type Unknowns } from '../../twin/shell/Unknowns.ts';
 
 /** A command's exit status. If that is unknown, a string names the condition under which it fails. */
 export type ExitStatus = number | string;

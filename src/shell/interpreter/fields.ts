@@ -1,8 +1,8 @@
 /** Splits an expanded word into fields, and replaces file patterns by the names that they match. */
-import { baseName, folderOf } from './paths.ts';
-import { Pattern } from './Pattern.ts';
+import { baseName, folderOf } from '../paths.ts';
+import { Pattern } from '../Pattern.ts';
 import type { Shell } from './Shell.ts';
-import { hasUnknown, hasUnknownOutput } from './Unknowns.ts';
+import { hasUnknown, hasUnknownOutput } from '../../twin/shell/Unknowns.ts';
 
 /** Only `expanded` text is split, and `quoted` text is no pattern. A `break` separates the elements of `"$@"`. */
 export interface Piece {

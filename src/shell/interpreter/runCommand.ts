@@ -3,12 +3,12 @@ import { parse, type Command } from 'unbash';
 import { isStackOverflow } from '../../base/isStackOverflow.ts';
 import { DECLARATION, declare, expandAssignment } from './assignments.ts';
 import { Expander } from './expand.ts';
-import { baseName } from './paths.ts';
-import { withRedirects } from './redirects.ts';
-import { runUnknown, unknownResult } from './results.ts';
+import { baseName } from '../paths.ts';
+import { withRedirects } from '../../twin/shell/redirects.ts';
+import { runUnknown, unknownResult } from '../../twin/shell/results.ts';
 import type { Call, Shell, ExitStatus, Streams } from './Shell.ts';
-import { ScriptLimit } from './Steps.ts';
-import { hasUnknown } from './Unknowns.ts';
+import { ScriptLimit } from '../Steps.ts';
+import { hasUnknown } from '../../twin/shell/Unknowns.ts';
 
 const SEARCH_PATH = ['/usr/local/bin', '/usr/bin', '/bin'];
 const COMMAND_STEPS = 10;

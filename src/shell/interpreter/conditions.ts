@@ -2,9 +2,9 @@
 import type { TestExpression } from 'unbash';
 import { calculateText, OPERATORS } from './calculate.ts';
 import { isEmpty } from './parameters.ts';
-import { Pattern } from './Pattern.ts';
+import { Pattern } from '../Pattern.ts';
 import type { Shell, Words } from './Shell.ts';
-import { hasUnknown } from './Unknowns.ts';
+import { hasUnknown } from '../../twin/shell/Unknowns.ts';
 
 const COMPARISONS: ReadonlyMap<string, string> = new Map(
   Object.entries({ '-eq': '==', '-ne': '!=', '-lt': '<', '-le': '<=', '-gt': '>', '-ge': '>=' }),

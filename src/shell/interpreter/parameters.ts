@@ -1,9 +1,9 @@
 /** Expands `$name` and `${name…}`. Source: the Bash manual, "Shell Parameter Expansion". */
 import type { ParameterExpansionPart, ParameterOperation, Word } from 'unbash';
 import { calculateText } from './calculate.ts';
-import { Pattern } from './Pattern.ts';
+import { Pattern } from '../Pattern.ts';
 import type { Shell, Words } from './Shell.ts';
-import { hasUnknown, mayBeEmpty } from './Unknowns.ts';
+import { hasUnknown, mayBeEmpty } from '../../twin/shell/Unknowns.ts';
 
 type Operation<Type> = Extract<ParameterOperation, { type: Type }>;
 
