@@ -16,6 +16,10 @@ export class ScriptLimit extends Error {
 export class Steps {
   #count = 0;
 
+  get count(): number {
+    return this.#count;
+  }
+
   /** @throws a ScriptLimit if the script has taken too many steps */
   spend(steps: number): void {
     this.add(steps);

@@ -3,16 +3,33 @@
  * everything outside itself through steps, whose results are recorded. In a copy, the program starts
  * again and receives the recorded results, without running the steps.
  */
-import type { StepContext } from './system/Platform.ts';
+import { assert } from '../base/assert.ts';
+import { BLOCKED, type Step, type Task } from './system/Platform.ts';
 
-/** The result of a step that must wait. The step runs again whenever its process is woken. */
-export const BLOCKED = Symbol('blocked');
-
-/** A step must not change the program's variables, and its result must be immutable plain data. */
-export type Step<T = unknown> = (context: StepContext) => T | typeof BLOCKED;
-
-export type Task<T> = Generator<Step, T, unknown>;
+export { BLOCKED, type Step, type Task };
 
 export function* step<T>(act: Step<T>): Task<T> {
   return (yield act) as T;
+}
+
+/** Returns a task that takes no step. */
+// oxlint-disable-next-line require-yield
+export function* finished<T>(result: T): Task<T> {
+  return result;
+}
+
+/** Runs a task that takes no step. */
+export function runToEnd<T>(task: Task<T>): T {
+  const next = task.next();
+  assert(next.done === true, 'only a process takes steps');
+  return next.value;
+}
+
+export function* flatMapTasks<T, R>(
+  items: readonly T[],
+  run: (item: T) => Task<readonly R[]>,
+): Task<R[]> {
+  const results: R[] = [];
+  for (const item of items) for (const result of yield* run(item)) results.push(result);
+  return results;
 }

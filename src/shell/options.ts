@@ -1,5 +1,4 @@
 /** Parses a program's options. Each program lists those that are modelled, and no other one is accepted. */
-import type { Call, Program, ExitStatus } from './interpreter/Shell.ts';
 
 export interface Options {
   /** The values of each option that was given, by its first name. A flag has an empty value. */
@@ -12,11 +11,11 @@ export interface Options {
  *   value. A leading `+` ends the options at the first operand.
  * @param otherwise runs if another option is given
  */
-export function withOptions(
+export function withOptions<Given extends { readonly args: readonly string[] }, Result>(
   supported: string,
-  otherwise: Program,
-  run: (call: Call, options: Options) => ExitStatus,
-): Program {
+  otherwise: (call: Given, option: string, lacksValue: boolean) => Result,
+  run: (call: Given, options: Options) => Result,
+): (call: Given) => Result {
   const specs = new Map(
     (supported.match(/[^\s+]+/g) ?? []).flatMap((spec) => {
       const names = spec.replace('=', '').split('|');
@@ -25,7 +24,9 @@ export function withOptions(
   );
   return (call) => {
     const options = parse(call.args, specs, supported.startsWith('+'));
-    return options === null ? otherwise(call) : run(call, options);
+    return 'option' in options
+      ? otherwise(call, options.option, options.lacksValue)
+      : run(call, options);
   };
 }
 
@@ -33,7 +34,7 @@ function parse(
   args: readonly string[],
   specs: ReadonlyMap<string, { readonly key: string; readonly hasValue: boolean }>,
   endsAtOperand: boolean,
-): Options | null {
+): Options | { readonly option: string; readonly lacksValue: boolean } {
   const given = new Map<string, string[]>();
   const operands = [] as string[];
   const rest = args.toReversed();
@@ -46,10 +47,11 @@ function parse(
     const [, long, attached] = /^--([^=]{2,})(?:=(.*))?$/s.exec(arg) ?? [];
     for (let at = 1; at < arg.length; at++) {
       const spec = specs.get(long ?? arg.charAt(at));
-      if (spec === undefined) return null;
+      const option = long === undefined ? `-${arg.charAt(at)}` : `--${long}`;
+      if (spec === undefined) return { option, lacksValue: false };
       const own = long === undefined ? arg.slice(at + 1) || undefined : attached;
       const value = spec.hasValue ? (own ?? rest.pop()) : '';
-      if (value === undefined) return null;
+      if (value === undefined) return { option, lacksValue: true };
       if (given.get(spec.key)?.push(value) === undefined) given.set(spec.key, [value]);
       if (spec.hasValue || long !== undefined) break;
     }

@@ -3,9 +3,9 @@ import { emptyVolume, Files } from '../../src/twin/shell/Files.ts';
 import { Progress, type Cause } from '../../src/twin/shell/Progress.ts';
 import { Origins } from '../../src/twin/shell/Origins.ts';
 import { commonProgram } from '../../src/twin/shell/programs.ts';
-import { runLimited } from '../../src/shell/interpreter/runCommand.ts';
-import { runNode } from '../../src/shell/interpreter/runNode.ts';
-import { Shell, type Machine } from '../../src/shell/interpreter/Shell.ts';
+import { runLimited } from '../../src/twin/shell/runProgram.ts';
+import { ContainerShell } from '../../src/twin/shell/ContainerShell.ts';
+import type { Machine } from '../../src/twin/shell/TwinShell.ts';
 import { Steps } from '../../src/shell/Steps.ts';
 import { hasUnknown, Unknowns } from '../../src/twin/shell/Unknowns.ts';
 
@@ -31,13 +31,15 @@ export function evaluateScript(script: string): Evaluated {
     steps,
     scripts: new Map(),
     hasDash: true,
-    run: runNode,
     programOf: commonProgram,
     ask: () => false,
     onUnread: ({ cause }) => void unread.push(cause),
     progress: new Progress(),
   };
-  const shell = new Shell(machine, Object.entries(ENVIRONMENT), '/data', { file: 'sh', line: 1 });
+  const shell = new ContainerShell(machine, Object.entries(ENVIRONMENT), '/data', {
+    file: 'sh',
+    line: 1,
+  });
   let output = '';
   const write = (text: string): void => void (output += text);
   runLimited(shell, ['bash', '-c', script], { input: { text: '' }, write });

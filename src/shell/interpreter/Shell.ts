@@ -1,34 +1,23 @@
 /**
- * The state of one shell that evaluates a start-up script. Nothing is executed: each program is a
- * function that acts on a simulated file system, and any other program has an unknown result.
+ * The state of one shell. The interpreter reaches files, programs and streams only through the
+ * abstract methods, which the twin implements for a container and a terminal for its processes.
  */
-import type { AndOr, CompoundList, ParsedScript, PipelineNode, Word } from 'unbash';
-import type { Files } from '../../twin/shell/Files.ts';
-import type { Origins, Place } from '../../twin/shell/Origins.ts';
+import type {
+  AndOr,
+  CommandNode,
+  CompoundList,
+  ParsedScript,
+  Pipeline,
+  PipelineNode,
+  Redirection,
+  Word,
+} from 'unbash';
 import { joinPath } from '../paths.ts';
-import type { Cause, Progress, Unread } from '../../twin/shell/Progress.ts';
 import { ScriptLimit, type Steps } from '../Steps.ts';
-import { digestOf, hasUnknownOutput, type Unknowns } from '../../twin/shell/Unknowns.ts';
+import type { Task } from '../Task.ts';
 
 /** A command's exit status. If that is unknown, a string names the condition under which it fails. */
 export type ExitStatus = number | string;
-
-export interface Streams {
-  /** A program consumes what it reads. */
-  readonly input: { text: string };
-  readonly write: (text: string) => void;
-  /** Absent unless standard error was redirected. */
-  readonly writeError?: ((text: string) => void) | undefined;
-  readonly isBackground?: boolean | undefined;
-}
-
-export interface Call extends Streams {
-  readonly name: string;
-  readonly args: readonly string[];
-  readonly shell: Shell;
-}
-
-export type Program = (call: Call) => ExitStatus;
 
 export type Runnable = ParsedScript | CompoundList | AndOr | PipelineNode;
 
@@ -36,39 +25,24 @@ export type Runnable = ParsedScript | CompoundList | AndOr | PipelineNode;
 export interface Words {
   readonly shell: Shell;
   /** Expands a word without splitting it, as in an assignment. */
-  text(word: Pick<Word, 'value' | 'parts'> | undefined, isQuoted?: boolean): string;
+  text(word: Pick<Word, 'value' | 'parts'> | undefined, isQuoted?: boolean): Task<string>;
   /** Expands a word to a pattern, in which a backslash precedes each quoted special character. */
-  pattern(word: Word): string;
-  fields(word: Word): readonly string[];
+  pattern(word: Word): Task<string>;
+  fields(word: Word): Task<readonly string[]>;
 }
 
-/** The parts of a container that all its shells share. */
-export interface Machine {
-  readonly files: Files;
-  readonly origins: Origins;
-  readonly unknowns: Unknowns;
-  readonly steps: Steps;
-  readonly scripts: Map<string, ParsedScript>;
-  /** Whether `sh` is dash, whose `echo` expands escapes without `-e`. */
-  readonly hasDash: boolean;
-  /** Statements, words and commands contain each other, so each reaches the others through this. */
-  readonly run: (shell: Shell, node: Runnable, streams: Streams) => ExitStatus;
-  readonly programOf: (name: string) => Program | undefined;
-  /** Decides a condition that depends on an unknown. The same question gets the same answer. */
-  readonly ask: (question: string, fullText?: string) => boolean;
-  readonly onUnread: (unread: Unread) => void;
-  readonly progress: Progress;
-}
+export type Option = 'errexit' | 'nounset' | 'pipefail' | 'noglob' | 'allexport' | 'xtrace';
 
-export type Option = 'errexit' | 'nounset' | 'pipefail' | 'noglob' | 'allexport';
+export type Loop = Extract<CommandNode, { type: 'For' | 'ArithmeticFor' | 'While' }>;
+/** Prepares an iteration, and says whether it takes place. */
+export type NextIteration = (iteration: number) => Task<boolean>;
 
 const DEPTH_MAX = 40;
-/** The shell or the image sets these variables, with values that the files do not show. */
-const PROVIDED =
-  /^(?:[$!_-]|S?RANDOM|E?UID|PPID|HOME|PATH|SHELL|SHLVL|SECONDS|LINENO|OLDPWD|OSTYPE|OPTIND|FUNCNAME|PIPESTATUS|EPOCH\w+|BASH(?:PID|_VERS\w+)?)$/;
 
-export class Shell {
-  readonly machine: Machine;
+export abstract class Shell {
+  readonly steps: Steps;
+  /** Whether the shell is known to be GNU bash in UTF-8. If not, whatever differs between shells is unknown. */
+  abstract readonly isGnu: boolean;
   variables: Map<string, readonly string[]>;
   exported: Set<string>;
   /** An `opaque` variable, such as an associative array, has an unknown value whatever is assigned to it. */
@@ -79,7 +53,6 @@ export class Shell {
   /** `$0`, followed by the positional parameters. */
   parameters: readonly string[] = ['sh'];
   options = new Set<Option>();
-  isBash = true;
   folder: string;
   status: ExitStatus = 0;
   jump: 'exit' | 'return' | 'break' | 'continue' | null = null;
@@ -96,34 +69,87 @@ export class Shell {
   /** The running script, and the offset of the running command in it. */
   source = '';
   offset = 0;
-  /** The place of the command that started the script. */
-  caller: Place;
 
-  constructor(
-    machine: Machine,
-    environment: Iterable<[string, string]>,
-    folder: string,
-    at: Place,
-  ) {
-    this.machine = machine;
+  constructor(steps: Steps, environment: Iterable<[string, string]>, folder: string) {
+    this.steps = steps;
     this.variables = new Map([...environment].map(([name, value]) => [name, [value]]));
     this.exported = new Set(this.variables.keys());
     this.variables.set('IFS', [' \t\n']);
     this.folder = folder;
-    this.caller = at;
   }
 
-  /** The place of the running command in the user's files. */
-  get at(): Place {
-    const start = this.source.lastIndexOf('\n', this.offset) + 1;
-    const end = this.source.indexOf('\n', this.offset);
-    const line = this.source.slice(start, end < 0 ? undefined : end);
-    this.machine.steps.add(line.length / 256);
-    return (line.trim() === '' ? undefined : this.machine.origins.placeOf(line)) ?? this.caller;
+  /** Statements, words and commands contain each other, so each reaches the others through this. */
+  abstract run(node: Runnable): Task<ExitStatus>;
+  /** Runs a builtin, a program or a script. */
+  abstract runProgram(name: string, args: readonly string[]): Task<ExitStatus>;
+  abstract runSubshell(node: Runnable, isBackground: boolean): Task<ExitStatus>;
+  abstract runPipeline(pipeline: Pipeline): Task<readonly ExitStatus[]>;
+  abstract runTimed(node: Runnable): Task<ExitStatus>;
+  /** Runs a command substitution, sets `status`, and returns the output. */
+  abstract capture(script: ParsedScript): Task<string>;
+  /** @param argv the words of a simple command, which are empty if it consists only of redirections */
+  abstract redirect(
+    words: Words,
+    redirects: readonly Redirection[],
+    run: () => Task<ExitStatus>,
+    argv?: readonly string[],
+  ): Task<ExitStatus>;
+  /** Returns the paths that match `glob`, or else `text`, which is the same word without its quotes. */
+  abstract matchFiles(glob: string, text: string): Task<readonly string[]>;
+  abstract testFile(operator: string, operand: string): Task<boolean>;
+  /** Is called before each statement, which waits for the returned task. */
+  abstract beforeStatement(): Task<void> | null;
+  /** Returns a variable that the shell itself provides, such as `RANDOM`, or the value of a word such as `~`. */
+  abstract provided(name: string): string | undefined;
+
+  // In the twin, the evaluation continues after these calls. In a terminal, they end it with an error.
+
+  /** Returns an unknown text, which may have any number of words. */
+  abstract unknown(name: string, identity?: string): string;
+  /** Returns an unknown word that is not empty. */
+  abstract unknownValue(name: string): string;
+  /** Decides a condition that the interpreter cannot evaluate. */
+  abstract ask(question: string): boolean;
+  /** Reports a construct that is not supported. `error` is the message of bash, if bash also rejects it. */
+  abstract refuse(name: string, error?: string): void;
+  /** Exits because a variable is not set, unless the answer to `question` is no. */
+  abstract exitUnset(error: string, question?: string): void;
+
+  // The twin overrides these methods, because its texts may contain unknown values.
+
+  hasUnknown(_text: string): boolean {
+    return false;
+  }
+
+  isEmpty(text: string): boolean {
+    return text === '';
+  }
+
+  /** Names the first unknown in a text. */
+  nameIn(_text: string): string {
+    return '';
+  }
+
+  /** Returns the first element that may stand for any number of words. */
+  listIn(_all: readonly string[]): string | undefined {
+    return undefined;
+  }
+
+  /** Records that a text is split into words. */
+  noteSplit(_text: string): void {}
+
+  /** Records that `set -e` has met an unknown status. */
+  assumeSuccess(): void {}
+
+  noteCommand(): void {}
+
+  /** Can end a loop whose condition still holds. */
+  guardLoop(_loop: Loop, holds: NextIteration): NextIteration {
+    return holds;
   }
 
   get isStopped(): boolean {
-    return this.jump !== null || this.machine.progress.isBlocked;
+    return this.jump !== null;
   }
 
   get(name: string): string | undefined {
@@ -133,14 +159,14 @@ export class Shell {
   set(name: string, values: readonly string[]): void {
     const attribute = this.attributes.get(name);
     this.assignments++;
-    if (attribute === 'readonly') this.report('unsupported', 'readonly');
+    if (attribute === 'readonly') this.refuse('readonly', `${name}: readonly variable`);
     else this.variables.set(name, attribute ? [this.unknown(`$${name}`, values.join())] : values);
     if (this.options.has('allexport')) this.exported.add(name);
   }
 
   /** Returns the elements of a variable or a special parameter, or undefined if it is not set. */
   valuesOf(name: string): readonly string[] | undefined {
-    const { parameters, machine } = this;
+    const { parameters } = this;
     if (name === '@' || name === '*') return parameters.slice(1);
     if (name === '#') return [this.countOf(parameters.slice(1))];
     if (name === '?') return [this.isSuccess(this.status) ? '0' : String(Number(this.status) || 1)];
@@ -149,7 +175,8 @@ export class Shell {
     if (own !== undefined) return own;
     if (name === 'PWD') return [this.folder];
     if (name === 'BASH_SOURCE') return parameters.slice(0, 1);
-    return PROVIDED.test(name) ? [machine.unknowns.value(`$${name}`)] : undefined;
+    const value = this.provided(name);
+    return value === undefined ? undefined : [value];
   }
 
   /** An unknown output that was split into words shifts all elements after it by an unknown number. */
@@ -162,26 +189,7 @@ export class Shell {
 
   countOf(all: readonly string[]): string {
     const list = this.listIn(all);
-    return list === undefined
-      ? String(all.length)
-      : this.machine.unknowns.value(this.machine.unknowns.nameIn(list));
-  }
-
-  /** Returns the first element that may stand for any number of words. */
-  listIn(all: readonly string[]): string | undefined {
-    const { lists } = this.machine.progress;
-    this.machine.steps.spend(all.length / 8);
-    return all.find((one) => hasUnknownOutput(one) && one.split('').some((at) => lists.has(at)));
-  }
-
-  /** Returns an unknown text, which may have any number of words. */
-  unknown(name: string, identity = ''): string {
-    this.machine.steps.spend(30);
-    return this.machine.unknowns.output(name, this.machine.steps.text(identity));
-  }
-
-  report(cause: Cause, name: string): void {
-    this.machine.onUnread({ cause, name, at: this.at });
+    return list === undefined ? String(all.length) : this.unknownValue(this.nameIn(list));
   }
 
   leave(kind: 'exit' | 'return', status: ExitStatus): ExitStatus {
@@ -190,7 +198,7 @@ export class Shell {
   }
 
   pathOf(path: string): string {
-    this.machine.steps.spend((this.folder.length + path.length) / 8);
+    this.steps.spend((this.folder.length + path.length) / 8);
     return joinPath(this.folder, path);
   }
 
@@ -198,45 +206,12 @@ export class Shell {
     return typeof status === 'number' ? status === 0 : !this.ask(status);
   }
 
-  ask(question: string): boolean {
-    this.machine.progress.asked++;
-    return this.machine.ask(digestOf(this.machine.steps.text(question)), question);
-  }
-
   /** Runs a function, a program or a script one level deeper. */
-  nested(run: () => ExitStatus): ExitStatus {
+  *nested<T>(run: () => Task<T>): Task<T> {
     if (++this.depth > DEPTH_MAX) throw new ScriptLimit('depth');
-    const status = run();
+    const status = yield* run();
     this.depth--;
     return status;
-  }
-
-  subshell(): Shell {
-    const { source, offset, status, isInCondition, canReturn, hidden } = this;
-    return Object.assign(this.child(this.parameters), {
-      source,
-      offset,
-      status,
-      isInCondition,
-      canReturn,
-      hidden: hidden && new Map(hidden),
-      options: new Set(this.options),
-      variables: new Map(this.variables),
-      attributes: new Map(this.attributes),
-      functions: new Map(this.functions),
-    });
-  }
-
-  /** Returns the shell of another process, which has only the exported variables. */
-  child(parameters: readonly string[]): Shell {
-    const { variables, exported, functions, isBash, depth } = this;
-    this.machine.steps.spend(5 + (variables.size + exported.size + functions.size) / 4);
-    const child = new Shell(this.machine, [], this.folder, this.at);
-    for (const name of exported) {
-      const values = variables.get(name);
-      if (values !== undefined && name !== 'IFS') child.variables.set(name, values);
-    }
-    return Object.assign(child, { exported: new Set(exported), parameters, isBash, depth });
   }
 
   save(name: string): SavedVariable {

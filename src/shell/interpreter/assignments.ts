@@ -1,33 +1,36 @@
 /** Assigns variables, directly or with `export`, `local`, `declare` and `readonly`. */
 import type { Assignment, Command } from 'unbash';
+import { flatMapTasks, type Task } from '../Task.ts';
 import { calculateText } from './calculate.ts';
-import type { Shell, ExitStatus, Words } from './Shell.ts';
+import type { ExitStatus, Shell, Words } from './Shell.ts';
 
 export const DECLARATION = /^(?:export|local|declare|readonly|typeset)$/;
 
 /** Expands an assignment, and returns the function that applies it. */
-export function expandAssignment(
+export function* expandAssignment(
   words: Words,
   { name, value, append, index }: Assignment,
-): () => void {
+): Task<() => void> {
   const { shell } = words;
   const old = (): readonly string[] => shell.variables.get(name) ?? [];
   if (value.type === 'ArrayValue') {
-    const elements = value.elements.flatMap((one) => words.fields(one));
+    const elements = yield* flatMapTasks(value.elements, (one) => words.fields(one));
     const hasKeys = value.elements.some(({ text }) => /^\[[^\]]*\]\+?=/.test(text));
     return () => {
       if (hasKeys) makeOpaque(shell, name);
-      shell.machine.steps.spend(old().length / 16);
+      shell.steps.spend(old().length / 16);
       shell.set(name, append ? old().concat(elements) : elements);
     };
   }
   const isHome = /^~(?:\/|$)/.test(value.text);
-  const text = isHome ? shell.machine.unknowns.value(value.text) : words.text(value);
+  const given = isHome && !shell.isGnu ? shell.unknownValue(value.text) : yield* words.text(value);
+  const text = isHome && shell.isGnu ? (shell.provided(given) ?? given) : given;
   const isOpaque = shell.attributes.get(name) === 'opaque';
-  const at = index === undefined || isOpaque ? 0 : calculateText(words, words.text(index));
+  const at =
+    index === undefined || isOpaque ? 0 : yield* calculateText(words, yield* words.text(index));
   return () => {
     const all = old();
-    shell.machine.steps.spend(all.length / 16);
+    shell.steps.spend(all.length / 16);
     // An array with gaps is not modelled.
     if (at === null || at < 0 || at > all.length || (at > 0 && shell.listIn(all.slice(0, at + 1))))
       makeOpaque(shell, name);
@@ -36,23 +39,27 @@ export function expandAssignment(
 }
 
 export function makeOpaque(shell: Shell, name: string): void {
+  if (shell.isGnu) shell.refuse('an associative, sparse or typed variable');
   if (!shell.attributes.has(name)) shell.attributes.set(name, 'opaque');
   shell.set(name, []);
 }
 
 /** As for any command, all arguments are expanded before the first takes effect. */
-export function declare(words: Words, keyword: string, args: Command['args']): ExitStatus {
+export function* declare(words: Words, keyword: string, args: Command['args']): Task<ExitStatus> {
   const { shell } = words;
-  const items = args.flatMap((arg) => {
+  const items = yield* flatMapTasks(args, function* (arg): Task<
+    { name: string; apply: (() => void) | null }[]
+  > {
     // Unlike a plain assignment, an argument undergoes brace expansion.
     if (
       arg.type === 'Assignment' &&
       arg.value.type === 'Word' &&
       arg.value.parts?.some(({ type }) => type === 'BraceExpansion')
     )
-      shell.report('unsupported', keyword);
-    if (arg.type === 'Assignment') return [{ name: arg.name, apply: expandAssignment(words, arg) }];
-    return words.fields(arg).map((text) => {
+      shell.refuse(keyword);
+    if (arg.type === 'Assignment')
+      return [{ name: arg.name, apply: yield* expandAssignment(words, arg) }];
+    return (yield* words.fields(arg)).map((text) => {
       const [, name = text, value] = /^(\w+)=(.*)$/s.exec(text) ?? [];
       return { name, apply: value === undefined ? null : () => shell.set(name, [value]) };
     });
@@ -62,7 +69,8 @@ export function declare(words: Words, keyword: string, args: Command['args']): E
   const isLocal = !/^(?:export|readonly)$/.test(keyword) && !flags.includes('g');
   const isListed = (keyword === 'export' ? /^$/ : /^[aAgilrux]*$/).test(flags);
   if (!isListed || named.length === 0 || named.some(({ name }) => !/^[A-Za-z_]\w*$/.test(name))) {
-    shell.report('unsupported', keyword);
+    const invalid = named.find(({ name }) => !/^[A-Za-z_+]\w*$/.test(name));
+    shell.refuse(keyword, invalid && `${keyword}: \`${invalid.name}': not a valid identifier`);
     return `${keyword} fails`;
   }
   if (keyword === 'local' && shell.hidden === null) return 1;

@@ -1,6 +1,13 @@
 /** The interface between the terminals' processes and the machine on which they run. */
 import type { TerminalHint } from '../../protocol/terminal/TerminalHint.ts';
-import type { BLOCKED, Task } from '../Task.ts';
+
+/** The result of a step that must wait. The step runs again whenever its process is woken. */
+export const BLOCKED = Symbol('blocked');
+
+/** A step must not change the program's variables, and its result must be immutable plain data. */
+export type Step<T = unknown> = (context: StepContext) => T | typeof BLOCKED;
+
+export type Task<T> = Generator<Step, T, unknown>;
 
 /** The texts of `strerror`. */
 export type FileError =

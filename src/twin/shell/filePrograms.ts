@@ -1,9 +1,10 @@
 /** The programs that read, copy and remove files. With any other option, a change of files is reported. */
+import type { ExitStatus } from '../../shell/interpreter/Shell.ts';
 import { withOptions, type Options } from '../../shell/options.ts';
 import { baseName, folderOf, joinPath } from '../../shell/paths.ts';
 import { checkFolder } from './redirects.ts';
 import { consume, failure, unknownResult, unsupported } from './results.ts';
-import type { Call, Program, ExitStatus } from '../../shell/interpreter/Shell.ts';
+import type { Call, Program } from './TwinShell.ts';
 
 /** Returns the content of a file, or the input for `-`. */
 export function contentOf(call: Call, operand: string): string {

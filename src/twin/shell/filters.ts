@@ -1,11 +1,11 @@
 /** The programs that select parts of their input. Any other option, or an unknown input, gives an unknown output. */
-import { contentOf, statusOf } from './filePrograms.ts';
 import { optionOf, withOptions, type Options } from '../../shell/options.ts';
 import { Pattern } from '../../shell/Pattern.ts';
 import { escapeRegExp, withClasses } from '../../shell/patterns.ts';
-import { failure, unknownResult } from './results.ts';
-import type { Call, Program } from '../../shell/interpreter/Shell.ts';
 import type { Steps } from '../../shell/Steps.ts';
+import { contentOf, statusOf } from './filePrograms.ts';
+import { failure, unknownResult } from './results.ts';
+import type { Call, Program } from './TwinShell.ts';
 import { hasUnknown, hasUnknownOutput } from './Unknowns.ts';
 
 /** Returns the output, with the exit status if it is not 0. Null means that it is not known. */

@@ -1,6 +1,7 @@
 /** `echo` and `printf`. An escape or a conversion that is not supported prints an unknown. */
+import type { ExitStatus } from '../../shell/interpreter/Shell.ts';
 import { unknownResult, unsupported } from './results.ts';
-import type { Call, Shell, ExitStatus } from '../../shell/interpreter/Shell.ts';
+import type { Call, TwinShell } from './TwinShell.ts';
 
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', '\\': '\\' };
 
@@ -11,7 +12,7 @@ export function print({ shell, write }: Call, text: string): ExitStatus {
   return 0;
 }
 
-function unescaped(shell: Shell, text: string): string {
+function unescaped(shell: TwinShell, text: string): string {
   return text.replaceAll(
     /\\[\\a-cefnrtvxuEU0-7]/g,
     (escape) => ESCAPES[escape.charAt(1)] ?? shell.unknown(escape),
@@ -53,7 +54,7 @@ export function printf(call: Call): ExitStatus {
   return isKnown ? print(call, text) : unknownResult(call);
 }
 
-function converted(shell: Shell, conversion: string, given: string): string | null {
+function converted(shell: TwinShell, conversion: string, given: string): string | null {
   const [, flag, width = '', kind] = /^%([-0]?)(\d{0,4})([sdbq%])$/.exec(conversion) ?? [];
   const isNumber = /^(?:0|[1-9]\d{0,15}|[\uE000-\uF7FF])?$/.test(given);
   if (kind === undefined || (kind === 'd' ? !isNumber : flag === '0')) return null;

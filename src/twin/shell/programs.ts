@@ -1,15 +1,16 @@
 /** The programs that are modelled. docs/reference/untrusted-input.md lists them. */
-import { BUILTINS, locate } from './builtins.ts';
+import { sequence } from '../../shell/interpreter/braces.ts';
 import { OPERATORS } from '../../shell/interpreter/calculate.ts';
-import { sequence } from '../../shell/interpreter/expand.ts';
+import type { ExitStatus } from '../../shell/interpreter/Shell.ts';
+import { baseName, folderOf } from '../../shell/paths.ts';
+import { BUILTINS, locate } from './builtins.ts';
+import { neverEnd } from './endlessLoops.ts';
 import { FILE_PROGRAMS } from './filePrograms.ts';
 import { FILTERS } from './filters.ts';
-import { neverEnd } from '../../shell/interpreter/loops.ts';
-import { baseName, folderOf } from '../../shell/paths.ts';
 import { echo, print, printf } from './printing.ts';
 import { consume, succeeding, unknownResult } from './results.ts';
 import { sed } from './sed.ts';
-import type { Call, Program, ExitStatus } from '../../shell/interpreter/Shell.ts';
+import type { Call, Program } from './TwinShell.ts';
 import { hasUnknown } from './Unknowns.ts';
 import { WRAPPERS } from './wrappers.ts';
 
@@ -67,9 +68,11 @@ function envsubst(call: Call): ExitStatus {
 function expr(call: Call): ExitStatus {
   const [a = '', operator = '', b = '', more] = call.args;
   const isListed = more === undefined && /^(?:[-+*/%<>]|[<>!]=)$/.test(operator);
-  const result = Number(OPERATORS.get(operator)?.(Number(a), Number(b)));
-  if (!isListed || !INTEGER.test(a) || !INTEGER.test(b) || !Number.isSafeInteger(result))
-    return unknownResult(call);
+  const isValid = isListed && INTEGER.test(a) && INTEGER.test(b);
+  const result = Number(
+    (isValid ? OPERATORS.get(operator)?.(BigInt(a), BigInt(b)) : null) ?? Number.NaN,
+  );
+  if (!Number.isSafeInteger(result)) return unknownResult(call);
   print(call, `${result}\n`);
   return Number(result === 0);
 }
@@ -77,7 +80,7 @@ function expr(call: Call): ExitStatus {
 const seq = printing((args, { shell }) => {
   const [from = 1, step = 1] = args.slice(0, -1).map(Number);
   return args.length > 0 && args.length < 4 && step !== 0 && args.every((arg) => INTEGER.test(arg))
-    ? sequence(shell, from, step, Number(args.at(-1)))
+    ? sequence(shell.steps, from, step, Number(args.at(-1)))
     : null;
 });
 

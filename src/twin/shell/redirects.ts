@@ -1,38 +1,56 @@
 /** Connects a command's input and output to files and here-documents. */
-import type { HereDoc, Redirect, Redirection } from 'unbash';
+import type { Redirect, Redirection } from 'unbash';
+import { expandHereDocument } from '../../shell/interpreter/expandHereDocument.ts';
+import type { ExitStatus, Words } from '../../shell/interpreter/Shell.ts';
 import { folderOf } from '../../shell/paths.ts';
-import type { Shell, ExitStatus, Streams, Words } from '../../shell/interpreter/Shell.ts';
+import { runToEnd, type Task } from '../../shell/Task.ts';
+import type { Streams, TwinShell } from './TwinShell.ts';
 
 type Write = Streams['write'];
 
 const DISCARD: Write = () => {};
 
 export function withRedirects(
+  shell: TwinShell,
   words: Words,
   redirects: readonly Redirection[],
-  outer: Streams,
-  run: (streams: Streams) => ExitStatus,
+  run: () => Task<ExitStatus>,
+  argv?: readonly string[],
 ): ExitStatus {
+  const outer = shell.streams;
+  const name = argv?.[0] ?? '';
+  // Some programs refuse to read the file that they append to.
+  const isAppended = (path: string): boolean =>
+    redirects.some((one) => one.operator === '>>' && one.target?.value === path);
+  if (/^(?:cat|grep)$/.test(name) && argv?.some(isAppended)) shell.refuse(name);
   let streams: Streams | null = outer;
-  for (const redirect of redirects) streams &&= redirected(words, redirect, streams);
-  return streams === null ? 1 : run(streams);
+  for (const redirect of redirects) streams &&= redirected(shell, words, redirect, streams);
+  if (streams === null) return 1;
+  if (name === 'exec' && argv?.length === 1) return keepRedirects(shell, outer, streams);
+  // `$(< file)` prints the file.
+  if (argv?.length === 0 && streams.input !== outer.input) streams.write(streams.input.text);
+  return shell.complete(run(), streams);
 }
 
 /** Returns null if the file cannot be opened. */
-function redirected(words: Words, redirect: Redirection, streams: Streams): Streams | null {
-  const { shell } = words;
+function redirected(
+  shell: TwinShell,
+  words: Words,
+  redirect: Redirection,
+  streams: Streams,
+): Streams | null {
   const { descriptor, operator } = redirect;
   const isInput = operator.startsWith('<');
   const number = descriptor ? ('value' in descriptor ? descriptor.value : 3) : Number(!isInput);
   if (isInput) {
     const { assignments } = shell;
-    const text = inputOf(words, redirect);
+    const text = inputOf(shell, words, redirect);
     // Whether such an assignment lasts depends on whether the command is built into the shell.
     if (shell.assignments > assignments) shell.report('unsupported', operator);
     return text === null ? null : number === 0 ? { ...streams, input: { text } } : streams;
   }
   if (redirect.type !== 'Redirect') return streams;
-  const target = words.text(redirect.target);
+  const target = runToEnd(words.text(redirect.target));
   const write = outputOf(shell, redirect, target, streams);
   if (write === null) return null;
   if (operator.startsWith('&') || (operator === '>&' && !/^(?:\d+|-)$/.test(target)))
@@ -44,10 +62,12 @@ function redirected(words: Words, redirect: Redirection, streams: Streams): Stre
   return streams;
 }
 
-function inputOf(words: Words, redirect: Redirection): string | null {
-  const { shell } = words;
+function inputOf(shell: TwinShell, words: Words, redirect: Redirection): string | null {
   const { files, origins, steps } = shell.machine;
-  const text = redirect.type === 'HereDoc' ? bodyOf(words, redirect) : words.text(redirect.target);
+  const text =
+    redirect.type === 'HereDoc'
+      ? runToEnd(expandHereDocument(words, redirect))
+      : runToEnd(words.text(redirect.target));
   if (redirect.type !== 'Redirect') {
     steps.spend(text.length / 4);
     origins.note(text, shell.at);
@@ -62,7 +82,7 @@ function inputOf(words: Words, redirect: Redirection): string | null {
 }
 
 function outputOf(
-  shell: Shell,
+  shell: TwinShell,
   { operator }: Redirect,
   target: string,
   { write, writeError = DISCARD }: Streams,
@@ -90,7 +110,7 @@ function outputOf(
 }
 
 /** An absolute path's folder is assumed to exist in the image. A script must create that of a relative path. */
-export function checkFolder(shell: Shell, target: string): void {
+export function checkFolder(shell: TwinShell, target: string): void {
   const folder = folderOf(target);
   if (
     !target.startsWith('/') &&
@@ -100,14 +120,13 @@ export function checkFolder(shell: Shell, target: string): void {
     shell.report('unsupported', target);
 }
 
-function bodyOf(words: Words, { body, delimiter, operator }: HereDoc): string {
-  const withoutTabs = (text: string, isStart: boolean): string =>
-    operator === '<<-' ? text.replaceAll(isStart ? /(?<=^|\n)\t+/g : /(?<=\n)\t+/g, '') : text;
-  if (delimiter?.quoted) return words.text({ value: withoutTabs(body.text, true) });
-  const texts = (body.parts ?? [{ ...body, type: 'Literal', value: '' } as const]).map((part, at) =>
-    part.type === 'Literal'
-      ? withoutTabs(part.text.replaceAll(/\\(?:([$`\\])|\n)/g, '$1'), at === 0)
-      : words.text({ value: '', parts: [part] }, true),
-  );
-  return texts.join('');
+/** After `exec > file`, the old and the new destination of the output both have unknown content. */
+function keepRedirects(shell: TwinShell, outer: Streams, inner: Streams): ExitStatus {
+  outer.input.text = inner.input.text;
+  const changed = [
+    ...(inner.write === outer.write ? [] : [outer.write, inner.write]),
+    ...(inner.writeError === outer.writeError ? [] : [inner.writeError]),
+  ];
+  for (const write of changed) write?.(`${shell.unknown('exec')}\n`);
+  return 0;
 }

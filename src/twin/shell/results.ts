@@ -1,6 +1,7 @@
 /** The results of commands that are not modelled, or that fail. */
+import type { ExitStatus } from '../../shell/interpreter/Shell.ts';
 import { baseName } from '../../shell/paths.ts';
-import type { Call, Program, ExitStatus } from '../../shell/interpreter/Shell.ts';
+import type { Call, Program } from './TwinShell.ts';
 import { digestOf } from './Unknowns.ts';
 
 const SERVER = /(?:^|[\s/])(?:redis|valkey)-(?:server|sentinel|stack-server)(?:\s|$)/;

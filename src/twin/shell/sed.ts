@@ -1,11 +1,12 @@
 /** The part of sed that start-up scripts use: `s`, `d`, `p`, `a`, `i` and `c`, with one address. */
-import { contentOf, statusOf } from './filePrograms.ts';
-import { linesOf } from './filters.ts';
+import type { ExitStatus } from '../../shell/interpreter/Shell.ts';
 import { withOptions, type Options } from '../../shell/options.ts';
 import { Pattern } from '../../shell/Pattern.ts';
-import { unknownResult, unsupported } from './results.ts';
-import type { Call, ExitStatus } from '../../shell/interpreter/Shell.ts';
 import type { Steps } from '../../shell/Steps.ts';
+import { contentOf, statusOf } from './filePrograms.ts';
+import { linesOf } from './filters.ts';
+import { unknownResult, unsupported } from './results.ts';
+import type { Call } from './TwinShell.ts';
 import { hasUnknown, hasUnknownOutput } from './Unknowns.ts';
 
 /** The state of one line while the commands run. `text` is null once it is deleted. */

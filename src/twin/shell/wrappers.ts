@@ -1,8 +1,9 @@
 /** The programs that only start another program. With any other option, they are not modelled. */
+import type { ExitStatus } from '../../shell/interpreter/Shell.ts';
 import { withOptions, type Options } from '../../shell/options.ts';
 import { runUnknown } from './results.ts';
-import { runArguments } from '../../shell/interpreter/runCommand.ts';
-import type { Call, Program, ExitStatus } from '../../shell/interpreter/Shell.ts';
+import { runArguments } from './runProgram.ts';
+import type { Call, Program } from './TwinShell.ts';
 import { hasUnknown } from './Unknowns.ts';
 
 /** @param operand matches the argument between the options and the command, if there is one */

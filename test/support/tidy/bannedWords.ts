@@ -7,6 +7,7 @@ export const DETERMINISTIC = [
   'src/formats/setup',
   'src/protocol',
   'src/scenarios',
+  'src/shell',
 ];
 
 const BANNED_GLOBALS = new Set(['Date', 'Intl', 'performance', 'globalThis']);

@@ -28,7 +28,7 @@ const IMPORT_TABLE: Readonly<Record<string, FolderRule>> = {
   // This folder reads deployments, and judges their simulated twins.
   twin: {
     folders: ['base', 'protocol', 'engine', 'scenarios', 'formats', 'analysis', 'shell'],
-    packages: ['yaml', 're2js', 'unbash', 'semver', 'diff'],
+    packages: ['yaml', 'unbash', 'semver', 'diff'],
   },
   // This folder has the lesson data and the player. The page and the tests supply the host.
   lessons: { folders: ['base', 'protocol', 'scenarios', 'formats', 'analysis'], packages: [] },
@@ -67,6 +67,7 @@ const IMPORT_TABLE: Readonly<Record<string, FolderRule>> = {
       'formats',
       'analysis',
       'twin',
+      'shell',
       'quickjs',
       'host',
       'i18n',

@@ -4,8 +4,8 @@
  */
 import { quoteArgument } from '../../../base/splitWords.ts';
 import { succeeding } from '../../shell/results.ts';
-import { runArguments } from '../../../shell/interpreter/runCommand.ts';
-import type { Call, Program } from '../../../shell/interpreter/Shell.ts';
+import { runArguments } from '../../shell/runProgram.ts';
+import type { Call, Program } from '../../shell/TwinShell.ts';
 import { hasUnknown } from '../../shell/Unknowns.ts';
 import type { Line } from '../Workload.ts';
 import type { Container, Variable } from './Container.ts';

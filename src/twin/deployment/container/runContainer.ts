@@ -5,15 +5,10 @@ import { Origins, type Place, type PlacedText } from '../../shell/Origins.ts';
 import { baseName } from '../../../shell/paths.ts';
 import { commonProgram, ipOfHost } from '../../shell/programs.ts';
 import { unknownResult } from '../../shell/results.ts';
-import { runArguments, runLimited } from '../../../shell/interpreter/runCommand.ts';
-import { runNode } from '../../../shell/interpreter/runNode.ts';
-import {
-  Shell,
-  type Call,
-  type Machine,
-  type Program,
-  type ExitStatus,
-} from '../../../shell/interpreter/Shell.ts';
+import { runArguments, runLimited } from '../../shell/runProgram.ts';
+import type { ExitStatus } from '../../../shell/interpreter/Shell.ts';
+import { ContainerShell } from '../../shell/ContainerShell.ts';
+import type { Call, Machine, Program } from '../../shell/TwinShell.ts';
 import { Steps } from '../../../shell/Steps.ts';
 import type { Project } from '../Project.ts';
 import type { ClientCall, Line } from '../Workload.ts';
@@ -240,7 +235,6 @@ class Run {
       origins: storage.origins,
       unknowns: storage.unknowns,
       scripts: pod.project.scripts,
-      run: runNode,
       programOf: (name) => programs(baseName(name), this.#programOf(name)),
       ask: (question, fullText = question) => {
         const answer = !this.#build.isRunning && ask(question);
@@ -276,7 +270,7 @@ class Run {
   #evaluate({ run: argv, folder, variables, at }: RunStep): ExitStatus {
     const { files, steps } = this.#machine;
     const values = [...variables].map(([name, { value }]): [string, string] => [name, value]);
-    const shell = new Shell(
+    const shell = new ContainerShell(
       this.#machine,
       [['HOSTNAME', this.#pod.hostname], ...values],
       folder,

@@ -5,7 +5,7 @@
 import { quoteArgument } from '../../../base/splitWords.ts';
 import type { Place, PlacedText } from '../../shell/Origins.ts';
 import { baseName, folderOf, joinPath } from '../../../shell/paths.ts';
-import type { Call, Shell } from '../../../shell/interpreter/Shell.ts';
+import type { Call, TwinShell } from '../../shell/TwinShell.ts';
 import { trimLine } from '../../texts/characters.ts';
 import type { Line } from '../Workload.ts';
 import type { Launch } from './Container.ts';
@@ -80,7 +80,7 @@ function quoteValue(line: string, word: string): string {
     : quoteArgument(word);
 }
 
-export function linesOfFile(shell: Shell, path: string, at: Place): readonly Line[] {
+export function linesOfFile(shell: TwinShell, path: string, at: Place): readonly Line[] {
   return linesOfText(shell, shell.machine.files.read(path), at);
 }
 
@@ -95,7 +95,7 @@ export function linesIn({ text, at, isPacked }: PlacedText): readonly Line[] {
     .filter((line) => !/^(?:#|$)/.test(line.text));
 }
 
-function linesOfText({ machine }: Shell, text: string, at: Place): readonly Line[] {
+function linesOfText({ machine }: TwinShell, text: string, at: Place): readonly Line[] {
   machine.steps.spend(text.length / 32);
   return text
     .split('\n')
@@ -108,7 +108,7 @@ function linesOfText({ machine }: Shell, text: string, at: Place): readonly Line
 
 /** @param outer the files that are being read */
 function withIncludes(
-  shell: Shell,
+  shell: TwinShell,
   lines: readonly Line[],
   outer: readonly string[],
 ): readonly Line[] {

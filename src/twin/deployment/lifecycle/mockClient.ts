@@ -1,7 +1,8 @@
 /** A redis-cli that answers a probe or a hook as a server in a given state would. */
 import { ipOfHost } from '../../shell/programs.ts';
 import { unknownResult } from '../../shell/results.ts';
-import type { Call, ExitStatus } from '../../../shell/interpreter/Shell.ts';
+import type { ExitStatus } from '../../../shell/interpreter/Shell.ts';
+import type { Call } from '../../shell/TwinShell.ts';
 import { hasUnknown } from '../../shell/Unknowns.ts';
 
 /** A `syncing` replica receives a full sync, and an `unlinked` one cannot reach its master. */

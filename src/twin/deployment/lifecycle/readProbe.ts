@@ -9,7 +9,7 @@ import {
 } from '../../../protocol/supervisor/Supervision.ts';
 import { probeOf } from '../../../formats/setup/supervisionOf.ts';
 import { unknownResult } from '../../shell/results.ts';
-import type { Program } from '../../../shell/interpreter/Shell.ts';
+import type { Program } from '../../shell/TwinShell.ts';
 import type { Lifecycle } from '../Workload.ts';
 import type { Tree } from '../yaml/Tree.ts';
 import { execute, type Target } from './execute.ts';
