@@ -4,10 +4,12 @@
 const STEPS_MAX = 1_000_000;
 const CHARACTERS_PER_STEP = 32;
 
-export class ScriptLimit extends Error {
-  readonly limit: 'steps' | 'depth';
+export type Limit = 'steps' | 'depth' | 'text' | 'processes';
 
-  constructor(limit: 'steps' | 'depth') {
+export class ScriptLimit extends Error {
+  readonly limit: Limit;
+
+  constructor(limit: Limit) {
     super(limit);
     this.limit = limit;
   }

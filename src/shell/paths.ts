@@ -25,3 +25,9 @@ export function pathInside(folder: string, path: string): string | null {
   const start = folder === '' || folder === '/' ? folder : `${folder}/`;
   return path.startsWith(start) ? path.slice(start.length) : null;
 }
+
+/** Returns the absolute path that a process means. An empty path names no file, and none can be created there. */
+export function resolvePath(directory: string, path: string): string {
+  if (path === '') return '/dev/null/none';
+  return joinPath(directory, path).replace(/^(?:\/\.\.(?=\/|$))+/, '') || '/';
+}

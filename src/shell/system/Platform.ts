@@ -15,6 +15,7 @@ export type FileError =
   | 'Not a directory'
   | 'Is a directory'
   | 'File exists'
+  | 'File name too long'
   | 'File too large'
   | 'No space left on device';
 
@@ -79,7 +80,8 @@ export interface Platform {
    * Called before a process of an installed program gets a signal, such as `TERM`, `KILL` or `STOP`.
    *
    * @param sender the terminal that the signal comes from, or 0
-   * @returns true if the program handles the signal, which cancels its default action
+   * @returns true if the program handles the signal, which cancels its default action. KILL, STOP
+   *   and CONT always take effect, and Ctrl-Z arrives as STOP.
    */
   onSignal(pid: number, signal: string, sender: number): boolean;
   /** Called when a process of an installed program ends, for any reason. */

@@ -24,7 +24,10 @@ export function runLimited(
     return runArguments(shell, argv, streams);
   } catch (thrown) {
     if (!(thrown instanceof ScriptLimit) && !isStackOverflow(thrown)) throw thrown;
-    (progress.shell ?? shell).report(thrown instanceof ScriptLimit ? thrown.limit : 'depth', '');
+    (progress.shell ?? shell).report(
+      thrown instanceof ScriptLimit && thrown.limit === 'steps' ? 'steps' : 'depth',
+      '',
+    );
     return 1;
   }
 }

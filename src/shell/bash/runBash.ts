@@ -1,0 +1,39 @@
+/** `bash` and `sh`, which run a file, the argument of `-c` or their input. */
+import { Failure, Unsupported } from '../Failure.ts';
+import { setOptions } from '../interpreter/stateBuiltins.ts';
+import { readWhole } from '../programs/input.ts';
+import type { Call } from '../programs/Program.ts';
+import { systemCall } from '../system/ProcessContext.ts';
+import { step, type Task } from '../Task.ts';
+import { BUILTINS } from './builtins.ts';
+import { firstSnapshot } from './snapshots.ts';
+import { TerminalShell } from './TerminalShell.ts';
+
+export function* runBash(call: Call): Task<number> {
+  const { name, args, steps } = call;
+  const [pid, nowUs, isTyped] = yield* step(
+    (context) => [context.pid, context.platform.nowUs(), context.isTerminal(0)] as const,
+  );
+  const shell = new TerminalShell(
+    steps,
+    BUILTINS,
+    firstSnapshot({ ...call, argv: [name] }, pid, nowUs),
+  );
+  const rest = setOptions(shell, args, 'c');
+  if (rest === null || /^--./.test(rest[0] ?? '')) throw new Unsupported(args[0] ?? '');
+  const [first, ...others] = rest.slice(Number(rest[0] === '--'));
+  const isCommand = args.slice(0, args.length - rest.length).some((arg) => /^-\w*c/.test(arg));
+  if (first === undefined && isCommand) throw new Failure('-c: option requires an argument', 2);
+  if (first === undefined && isTyped) throw new Unsupported('a nested interactive shell');
+  const text = isCommand ? (first ?? '') : yield* readWhole(call, first ?? '-');
+  if (text === null) return 127;
+  if (!isCommand) shell.parameters = [first ?? name, ...others];
+  else if (others.length > 0) shell.parameters = others;
+  shell.script = shell.parameters[0] ?? name;
+  try {
+    return yield* shell.main(text);
+  } catch (thrown) {
+    if (!(thrown instanceof Failure)) throw thrown;
+    return yield* systemCall((context) => context.report(name, thrown, shell.errorPrefix));
+  }
+}

@@ -1,0 +1,108 @@
+/** `cp` and `mv`. */
+import { Failure } from '../Failure.ts';
+import { optionOf } from '../options.ts';
+import { baseName, pathInside, resolvePath } from '../paths.ts';
+import {
+  childName,
+  isDirectory,
+  listDirectory,
+  NO_SUCH_FILE,
+  walkFiles,
+  writeText,
+} from '../system/files.ts';
+import type { FileSystem } from '../system/Platform.ts';
+import type { ProcessContext } from '../system/ProcessContext.ts';
+import { immediate, usageFailure, type Call, type Program } from './Program.ts';
+
+/** Returns the error message, or null. */
+type Transfer = (context: ProcessContext, call: Call, from: string, to: string) => string | null;
+
+function transferring(supported: string, transfer: Transfer): Program {
+  return immediate(`f|force n|no-clobber v|verbose t= ${supported}`, (context, call, options) => {
+    const { given, operands } = options;
+    const sources = given.has('t') ? operands : operands.slice(0, -1);
+    const target = optionOf(options, 't') ?? operands.at(-1);
+    if (target === undefined) throw usageFailure(call, 'missing file operand');
+    if (sources.length === 0)
+      throw usageFailure(call, `missing destination file operand after '${target}'`);
+    const kindOf = (name: string): string | undefined =>
+      context.files.status(resolvePath(call.directory, name))?.kind;
+    const isInto = kindOf(target) === 'directory';
+    if (!isInto && (sources.length > 1 || given.has('t')))
+      throw new Failure(`target '${target}': ${kindOf(target) ? 'Not a directory' : NO_SUCH_FILE}`);
+    let status = 0;
+    for (const from of sources) {
+      const to = isInto ? childName(target, baseName(from.replace(/\/$/, ''))) : target;
+      if (given.has('n') && kindOf(to) && kindOf(from)) continue;
+      const isOmitted = call.name === 'cp' && !given.has('r') && kindOf(from) === 'directory';
+      const error = isOmitted
+        ? `-r not specified; omitting directory '${from}'`
+        : (findConflict(context.files, call, from, to) ?? transfer(context, call, from, to));
+      if (error !== null) status = context.fail(`${call.name}: ${error}`);
+      else if (given.has('v'))
+        context.write(1, `${call.name === 'mv' ? 'renamed ' : ''}'${from}' -> '${to}'\n`);
+    }
+    return status;
+  });
+}
+
+function findConflict(
+  files: FileSystem,
+  { name, directory }: Call,
+  from: string,
+  to: string,
+): string | null {
+  const source = resolvePath(directory, from);
+  const target = resolvePath(directory, to);
+  if (files.status(source) === null && source !== '/dev/null')
+    return `cannot stat '${from}': ${NO_SUCH_FILE}`;
+  if (source === target) return `'${from}' and '${to}' are the same file`;
+  if (pathInside(source, target) !== null)
+    return name === 'mv'
+      ? `cannot move '${from}' to a subdirectory of itself, '${to}'`
+      : `cannot copy a directory, '${from}', into itself, '${to}'`;
+  if (files.status(target) === null || isDirectory(files, source) === isDirectory(files, target))
+    return null;
+  return isDirectory(files, source)
+    ? `cannot overwrite non-directory '${to}' with directory '${from}'`
+    : `cannot overwrite directory '${to}' with non-directory`;
+}
+
+export const cp = transferring('r|R|a|recursive p', ({ files }, { directory, steps }, from, to) => {
+  const root = resolvePath(directory, from);
+  for (const source of walkFiles(files, '/', root)) {
+    const name = to + source.slice(root.length);
+    const target = resolvePath(directory, name);
+    steps.spend(20);
+    if (isDirectory(files, source)) {
+      const error = isDirectory(files, target) ? null : files.makeDirectory(target);
+      if (error !== null) return `cannot create directory '${name}': ${error}`;
+    } else {
+      const error = name.endsWith('/')
+        ? 'Not a directory'
+        : [source, target].includes('/dev/null')
+          ? writeText(files, target, '')
+          : files.copy(source, target);
+      if (error !== null) return `cannot create regular file '${name}': ${error}`;
+    }
+  }
+  return null;
+});
+
+export const mv = transferring('', ({ files, system }, { directory }, from, to) => {
+  const source = resolvePath(directory, from);
+  const target = resolvePath(directory, to);
+  const error =
+    listDirectory(files, target).length > 0
+      ? 'Directory not empty'
+      : to.endsWith('/') && !isDirectory(files, source)
+        ? 'Not a directory'
+        : files.rename(source, target);
+  if (error !== null) return `cannot move '${from}' to '${to}': ${error}`;
+  // An open file stays open under its new name.
+  for (const { descriptors, saved } of system.processes.values())
+    for (const one of descriptors.concat(...saved))
+      if (one.kind === 'file' && pathInside(source, one.path) !== null)
+        one.path = target + one.path.slice(source.length);
+  return null;
+});

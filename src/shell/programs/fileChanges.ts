@@ -1,0 +1,138 @@
+/** The programs that create and remove files, and change their permissions. */
+import { Failure } from '../Failure.ts';
+import type { Options } from '../options.ts';
+import { resolvePath } from '../paths.ts';
+import { isDirectory, NO_SUCH_FILE, walkFiles, writeText } from '../system/files.ts';
+import type { ProcessContext } from '../system/ProcessContext.ts';
+import { immediate, usageFailure, type Call, type Program } from './Program.ts';
+
+interface Target {
+  readonly context: ProcessContext;
+  readonly call: Call;
+  readonly options: Options;
+  readonly name: string;
+  readonly path: string;
+}
+
+/**
+ * @param change returns the error, or null
+ * @param leading the number of operands before the first file
+ */
+function onEachFile(
+  supported: string,
+  action: string,
+  change: (target: Target) => string | null,
+  leading = 0,
+): Program {
+  return immediate(supported, (context, call, options) => {
+    if (options.operands.length <= leading && !options.given.has('f')) throw usageFailure(call);
+    let status = 0;
+    for (const name of options.operands.slice(leading)) {
+      const path = resolvePath(call.directory, name);
+      call.steps.spend(20 + path.length);
+      const error = change({ context, call, options, name, path });
+      if (error !== null) status = context.fail(`${call.name}: ${action} '${name}': ${error}`);
+    }
+    return status;
+  });
+}
+
+const mkdir = onEachFile(
+  'p|parents v',
+  'cannot create directory',
+  ({ context, call, options: { given }, name }) => {
+    const ends =
+      given.has('p') && name !== ''
+        ? [...name.matchAll(/[^/](?=\/|$)/g)].map(({ index }) => index + 1)
+        : [name.length];
+    for (const end of ends) {
+      const path = resolvePath(call.directory, call.steps.text(name.slice(0, end)));
+      if (given.has('p') && isDirectory(context.files, path)) continue;
+      const error = context.files.makeDirectory(path);
+      if (error !== null) return error;
+      if (given.has('v')) context.write(1, `mkdir: created directory '${name.slice(0, end)}'\n`);
+    }
+    return null;
+  },
+);
+
+const rmdir = onEachFile('', 'failed to remove', ({ context: { files }, path }) => {
+  if (!isDirectory(files, path)) return files.status(path) ? 'Not a directory' : NO_SUCH_FILE;
+  if (path === '/' || files.list(path).length > 0) return 'Directory not empty';
+  files.remove(path);
+  return null;
+});
+
+const rm = onEachFile(
+  'f|force r|R|recursive v',
+  'cannot remove',
+  ({ context, call, options: { given }, name, path }) => {
+    const { files } = context;
+    if (files.status(path) === null) return given.has('f') ? null : NO_SUCH_FILE;
+    if (isDirectory(files, path) && !given.has('r')) return 'Is a directory';
+    if (path === '/') throw new Failure("it is dangerous to operate recursively on '/'");
+    if (/(?:^|\/)\.\.?\/?$/.test(name))
+      throw new Failure(`refusing to remove '.' or '..' directory: skipping '${name}'`);
+    for (const one of given.has('v') ? walkFiles(files, call.directory, name).toReversed() : [])
+      context.write(
+        1,
+        `removed ${isDirectory(files, resolvePath(call.directory, one)) ? 'directory ' : ''}'${one}'\n`,
+      );
+    files.remove(path);
+    return null;
+  },
+);
+
+const touch = onEachFile('', 'cannot touch', ({ context: { files }, path }) =>
+  (files.status(path)?.kind ?? 'text') === 'text' ? writeText(files, path, '', true) : null,
+);
+
+const changeMode = onEachFile(
+  'R|recursive',
+  'cannot access',
+  ({ context: { files }, call, options, path }) => {
+    for (const one of walkFiles(files, '/', path, options.given.has('R') ? Infinity : 0)) {
+      const status = files.status(one);
+      if (status === null) return NO_SUCH_FILE;
+      files.setMode(one, changedMode(call, options.operands[0] ?? '', status.mode));
+    }
+    return null;
+  },
+  1,
+);
+
+function changedMode(call: Call, text: string, old: number): number {
+  if (/^[0-7]{1,4}$/.test(call.steps.text(text))) return Number.parseInt(text, 8);
+  const bitsOf = (letters: string, values: Record<string, number>): number =>
+    letters.split('').reduce((bits, one) => bits | (values[one] ?? 0), 0);
+  return text.split(',').reduce((mode, clause) => {
+    const [, who = '', operator, what = ''] = /^([ugoa]*)([-+=])([rwx]*)$/.exec(clause) ?? [];
+    if (operator === undefined) throw usageFailure(call, `invalid mode: '${text}'`);
+    const mask = bitsOf(who, { u: 0o700, g: 0o070, o: 0o007, a: 0o777 }) || 0o755;
+    const bits = bitsOf(what, { r: 0o444, w: 0o222, x: 0o111 }) & mask;
+    return operator === '-' ? mode & ~bits : (operator === '+' ? mode : mode & ~mask) | bits;
+  }, old);
+}
+
+/** Every file belongs to `lab`. Tutorials give their files to `redis`, which is skipped with a note. */
+const chown = onEachFile(
+  'R|recursive',
+  'cannot access',
+  ({ context, options, name, path }) => {
+    if (context.files.status(path) === null) return NO_SUCH_FILE;
+    if (!/^lab(?::(?:lab)?)?$/.test(options.operands[0] ?? ''))
+      context.fail(`chown: skipped '${name}': this terminal has only the user lab`);
+    return null;
+  },
+  1,
+);
+
+export const FILE_CHANGES: Readonly<Record<string, Program>> = {
+  chmod: (call) =>
+    changeMode({ ...call, args: call.args.map((arg) => arg.replace(/^(?=-[rwx]+$)/, 'a')) }),
+  chown,
+  mkdir,
+  rm,
+  rmdir,
+  touch,
+};

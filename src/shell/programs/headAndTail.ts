@@ -1,0 +1,134 @@
+/** `head`, `tail` and `tail -f`. */
+import { decodeUtf8, toBytes } from '../../base/utf8.ts';
+import { optionOf, type Options } from '../options.ts';
+import { resolvePath } from '../paths.ts';
+import { hasOpenEnd } from '../system/descriptors.ts';
+import { print, systemCall, type ProcessContext } from '../system/ProcessContext.ts';
+import { signalStatus } from '../system/signals.ts';
+import { BLOCKED, type Task } from '../Task.ts';
+import { splitLines } from '../text/lines.ts';
+import { filterLines, inputNames, readNamedFile, readWhole } from './input.ts';
+import { command, parseCount, type Call, type Program } from './Program.ts';
+
+const POLL_US = 100_000;
+
+/** How much of each file `tail -f` has printed, and the index of the file that it printed last. */
+interface Following {
+  readonly lengths: (number | null)[];
+  last: number;
+}
+
+const head = command('n|lines= c|bytes= q', function* (call, options) {
+  const [given, count] = countOf(options);
+  const isBytes = options.given.has('c');
+  let status = 0;
+  for (const [at, name] of inputNames(options.operands).entries()) {
+    let left = count;
+    const take = (line: string): string => {
+      const part = isBytes ? toBytes(line).slice(0, left) : line;
+      left -= isBytes ? part.length : 1;
+      return isBytes ? decodeUtf8(part) : part;
+    };
+    if (name === '-' && !given.startsWith('-')) yield* filterLines(call, [], take, () => left <= 0);
+    else
+      status |= yield* printPart(
+        call,
+        options,
+        at,
+        0,
+        given.startsWith('-') ? -count || Infinity : count,
+      );
+  }
+  return status;
+});
+
+const tail = command('n|lines= c|bytes= q f|follow F', function* (call, options) {
+  const [given, count] = countOf(options);
+  const from = given.startsWith('+') ? Math.max(0, count - 1) : -count || Infinity;
+  if ((options.given.has('f') || options.given.has('F')) && options.operands.length > 0)
+    return yield* systemCall((context) => follow(context, call, options, from));
+  let status = 0;
+  for (const at of inputNames(options.operands).keys())
+    status |= yield* printPart(call, options, at, from);
+  return status;
+});
+
+function countOf(options: Options): readonly [given: string, count: number] {
+  const given = optionOf(options, 'c') ?? optionOf(options, 'n') ?? '10';
+  return [given, parseCount(given, `number of ${options.given.has('c') ? 'bytes' : 'lines'}`)];
+}
+
+function partOf(text: string, { given }: Options, from: number, to?: number): string {
+  return given.has('c')
+    ? decodeUtf8(toBytes(text).slice(from, to))
+    : splitLines(text).slice(from, to).join('');
+}
+
+function headerOf({ given, operands }: Options, at: number, isFirst: boolean): string {
+  return operands.length < 2 || given.has('q')
+    ? ''
+    : `${isFirst ? '' : '\n'}==> ${operands[at]} <==\n`;
+}
+
+function* printPart(
+  call: Call,
+  options: Options,
+  at: number,
+  from: number,
+  to?: number,
+): Task<number> {
+  const text = yield* readWhole(call, options.operands[at] ?? '-');
+  return text === null
+    ? 1
+    : yield* print(headerOf(options, at, at === 0) + partOf(text, options, from, to));
+}
+
+function follow(
+  context: ProcessContext,
+  call: Call,
+  options: Options,
+  from: number,
+): number | typeof BLOCKED {
+  const state = (context.scratch ??= { lengths: [], last: -1 }) as Following;
+  for (const [at, name] of options.operands.entries()) {
+    const length = state.lengths[at];
+    const text =
+      length === undefined
+        ? readNamedFile(context, call, name)
+        : context.files.read(resolvePath(call.directory, name));
+    state.lengths[at] = text?.length ?? null;
+    if (text === null || text.length === length) continue;
+    const isTruncated = text.length < (length ?? 0);
+    if (isTruncated) context.fail(`tail: ${name}: file truncated`);
+    if (state.last !== at) context.write(1, headerOf(options, at, state.last < 0));
+    context.write(
+      1,
+      length === undefined
+        ? partOf(text, options, from)
+        : text.slice(isTruncated ? 0 : (length ?? 0)),
+    );
+    state.last = at;
+  }
+  if (state.last < 0 && !options.given.has('F')) return context.fail('tail: no files remaining');
+  // GNU tail notices that its reader has ended, even if it has nothing to write.
+  const output = context.process.descriptors[1];
+  if (output?.kind === 'writer' && !hasOpenEnd(context.system, output.pipe, 'reader'))
+    return signalStatus('PIPE');
+  context.markEndless();
+  context.wakeAt(context.platform.nowUs() + POLL_US);
+  return BLOCKED;
+}
+
+/** Accepts the old forms `-5` and `-100f`. */
+function withOldCount(program: Program): Program {
+  return (call) =>
+    program({
+      ...call,
+      args: call.args.map((arg, at) => (at === 0 ? arg.replace(/^-(\d+)(f?)$/, '-$2n$1') : arg)),
+    });
+}
+
+export const HEAD_AND_TAIL: Readonly<Record<string, Program>> = {
+  head: withOldCount(head),
+  tail: withOldCount(tail),
+};

@@ -1,0 +1,85 @@
+/** Reads the files that a program names. `-` stands for its standard input. */
+import { FILE_CHARS_MAX } from '../../protocol/terminal/terminalLimits.ts';
+import { resolvePath } from '../paths.ts';
+import { ScriptLimit } from '../Steps.ts';
+import { readDescriptor } from '../system/descriptors.ts';
+import { readText } from '../system/files.ts';
+import { print, systemCall, type ProcessContext } from '../system/ProcessContext.ts';
+import type { Task } from '../Task.ts';
+import { splitLines } from '../text/lines.ts';
+import type { Call } from './Program.ts';
+
+/** A filter handles this many lines before the other processes get their turns. */
+const BATCH_LINES = 500;
+
+const OPEN_ERRORS: Readonly<Record<string, readonly [before: string, after: string]>> = {
+  head: ["cannot open '", "' for reading"],
+  tail: ["cannot open '", "' for reading"],
+  sed: ["can't read ", ''],
+  sort: ['cannot read: ', ''],
+  awk: ['cannot open ', ''],
+};
+
+export function inputNames(operands: readonly string[]): readonly string[] {
+  return operands.length > 0 ? operands : ['-'];
+}
+
+/** Returns whatever has arrived on standard input, or null at its end. */
+export function readChunk(): Task<string | null> {
+  return systemCall((context) => readDescriptor(context, context.process, false, 'program'));
+}
+
+/** Returns null after printing an error. */
+export function readNamedFile(context: ProcessContext, call: Call, name: string): string | null {
+  const text = readText(context.files, resolvePath(call.directory, name));
+  if (typeof text === 'string') return call.steps.text(text);
+  const [before, after] = OPEN_ERRORS[call.name] ?? ['', ''];
+  context.fail(`${call.name}: ${before}${name}${after}: ${text.error}`);
+  return null;
+}
+
+export function* readWhole(call: Call, name: string): Task<string | null> {
+  if (name !== '-') return yield* systemCall((context) => readNamedFile(context, call, name));
+  let text = '';
+  for (let chunk = yield* readChunk(); chunk !== null; chunk = yield* readChunk())
+    text = checkLength(text + chunk);
+  return call.steps.text(text);
+}
+
+export function checkLength(text: string): string {
+  if (text.length > FILE_CHARS_MAX) throw new ScriptLimit('text');
+  return text;
+}
+
+/**
+ * Prints what `change` returns for each line, as soon as the line has arrived.
+ *
+ * @param change receives the line with its line feed
+ * @returns false if a file could not be read
+ */
+export function* filterLines(
+  call: Call,
+  names: readonly string[],
+  change: (line: string) => string,
+  isDone = (): boolean => false,
+): Task<boolean> {
+  let isRead = true;
+  for (const name of inputNames(names)) {
+    let rest = '';
+    for (let isOpen = true; isOpen && !isDone();) {
+      const chunk = yield* name === '-' ? readChunk() : readWhole(call, name);
+      isRead &&= name === '-' || chunk !== null;
+      isOpen = name === '-' && chunk !== null;
+      const lines = splitLines(call.steps.text(checkLength(rest + (chunk ?? ''))));
+      rest = isOpen && !chunk?.endsWith('\n') ? (lines.pop() ?? '') : '';
+      for (let at = 0; at < lines.length && !isDone(); at += BATCH_LINES)
+        yield* print(
+          lines
+            .slice(at, at + BATCH_LINES)
+            .map((line) => (isDone() ? '' : call.steps.text(change(line))))
+            .join(''),
+        );
+    }
+  }
+  return isRead;
+}

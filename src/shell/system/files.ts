@@ -1,0 +1,55 @@
+/** Adds /dev/null and error texts to the platform's file system. */
+import { PATH_CHARS_MAX } from '../../protocol/terminal/terminalLimits.ts';
+import { Unsupported } from '../Failure.ts';
+import { resolvePath } from '../paths.ts';
+import type { FileSystem } from './Platform.ts';
+
+export const NO_SUCH_FILE = 'No such file or directory';
+
+export function isDirectory(files: FileSystem, path: string): boolean {
+  return files.status(path)?.kind === 'directory';
+}
+
+export function listDirectory(files: FileSystem, path: string): readonly string[] {
+  return isDirectory(files, path) ? files.list(path) : [];
+}
+
+export function readText(files: FileSystem, path: string): string | { readonly error: string } {
+  const text = path === '/dev/null' ? '' : files.read(path);
+  if (text !== null) return text;
+  if (files.status(path)?.kind === 'data')
+    return { error: new Unsupported('Reading a binary file').message };
+  return { error: isDirectory(files, path) ? 'Is a directory' : NO_SUCH_FILE };
+}
+
+/** Returns the error, or null. */
+export function writeText(
+  files: FileSystem,
+  path: string,
+  text: string,
+  isAppended = false,
+): string | null {
+  if (path === '/dev/null') return null;
+  if (path.length > PATH_CHARS_MAX) return 'File name too long';
+  const kind = files.status(path)?.kind;
+  if (isAppended && kind === 'data') return new Unsupported('Changing a binary file').message;
+  return isAppended && kind !== undefined ? files.append(path, text) : files.write(path, text);
+}
+
+export function childName(folder: string, name: string): string {
+  return folder.endsWith('/') ? folder + name : `${folder}/${name}`;
+}
+
+/** Lists `name` and everything below it, with each directory before its content. */
+export function walkFiles(
+  files: FileSystem,
+  directory: string,
+  name: string,
+  depthMax = Infinity,
+): readonly string[] {
+  const inside = depthMax > 0 ? listDirectory(files, resolvePath(directory, name)) : [];
+  return [
+    name,
+    ...inside.flatMap((one) => walkFiles(files, directory, childName(name, one), depthMax - 1)),
+  ];
+}

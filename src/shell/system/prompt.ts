@@ -1,0 +1,105 @@
+/** A terminal's shell while it waits for a command. */
+import { TYPED_CHARS_MAX } from '../../protocol/terminal/terminalLimits.ts';
+import { HOME_DIRECTORY } from '../../protocol/terminal/TerminalView.ts';
+import { firstSnapshot } from '../bash/snapshots.ts';
+import { findContinuation } from '../bash/syntax.ts';
+import { joinPath, pathInside } from '../paths.ts';
+import { takeJobNotices } from './jobs.ts';
+import type { Platform } from './Platform.ts';
+import { createProcess, replaceCode, wake } from './processes.ts';
+import { emptyList, pushItem, shiftItem, sizeOf } from './SharedList.ts';
+import { closeTerminal } from './signals.ts';
+import type { Descriptor, Kernel, Process, ShellSnapshot, Terminal } from './SystemState.ts';
+import { logHint, logOutput, logTyped } from './terminalLog.ts';
+
+const HISTORY_MAX = 500;
+const COPIED_PROMPT =
+  /^\s*(?:\$(?: |$)|[\w.-]+@[\w.-]+: ?[~/][^\s$#]* ?[$#] ?|\[[\w.-]+@[^\]]+\] ?[$#] ?|[\w-]+:[~/][^\s$]*\$ )/;
+
+export function startShell(kernel: Kernel, terminal: number): Process {
+  const environment = {
+    HOME: HOME_DIRECTORY,
+    HOSTNAME: kernel.platform.hostname,
+    LANG: 'C.UTF-8',
+    PATH: '/usr/local/bin:/usr/bin:/bin',
+    SHELL: '/bin/bash',
+    USER: 'lab',
+  };
+  const snapshot = {
+    ...firstSnapshot(
+      { argv: ['bash'], directory: HOME_DIRECTORY, environment },
+      kernel.system.nextPid,
+      kernel.platform.nowUs(),
+    ),
+    aliases: new Map([['ll', 'ls -l']]),
+  };
+  const tty: Descriptor = { kind: 'terminal' };
+  return createProcess(
+    kernel,
+    { kind: 'prompt', snapshot },
+    { terminal, descriptors: [tty, tty, tty] },
+  );
+}
+
+export function directoryOf({ shell: { shared } }: Terminal): string {
+  return shared.kind === 'program' ? shared.invocation.directory : shared.snapshot.folder;
+}
+
+/** Is empty while a command line runs. */
+export function promptOf(platform: Platform, terminal: Terminal): string {
+  if (terminal.shell.shared.kind !== 'prompt') return '';
+  if (terminal.partial !== '') return '> ';
+  const directory = directoryOf(terminal);
+  const inside = pathInside(HOME_DIRECTORY, directory);
+  return `${platform.hostname}:${inside === null ? directory : joinPath('~', inside)}$ `;
+}
+
+/** Ends a command line. Ctrl-C may have left it inside a function or a redirection. */
+export function showPrompt(kernel: Kernel, terminal: Terminal, last: ShellSnapshot): void {
+  const { shell } = terminal;
+  Object.assign(terminal, { abortStatus: 0, partial: '', delimiter: null });
+  shell.descriptors = shell.saved[0] ?? shell.descriptors;
+  shell.foreground = null;
+  replaceCode(kernel, shell, {
+    kind: 'prompt',
+    snapshot: { ...last, depth: 0, canReturn: false, isInCondition: false, script: null },
+  });
+  logOutput(terminal, takeJobNotices(kernel.system, shell));
+}
+
+/** Reads one typed line, and starts the command if that completes it. */
+export function readCommand(kernel: Kernel, terminal: Terminal): void {
+  const { shell, partial, delimiter } = terminal;
+  if (shell.shared.kind !== 'prompt') return;
+  const typed = shiftItem(terminal.unread);
+  if (typed === undefined) return;
+  if (typed === null && partial === '') return closeTerminal(kernel, terminal);
+  if (typed !== null) {
+    const line = partial === '' ? typed.replace(COPIED_PROMPT, '') : typed;
+    logTyped(terminal, promptOf(kernel.platform, terminal), line);
+    terminal.partial += `${line}\n`;
+    wake(kernel, shell.pid);
+    if (terminal.partial.length > TYPED_CHARS_MAX + 1) {
+      logHint(terminal, { code: 'limit', limit: 'text' });
+      terminal.unread = emptyList();
+      return showPrompt(kernel, terminal, { ...shell.shared.snapshot, status: 1 });
+    }
+    if (delimiter !== null && line.replace(/^\t+/, '') !== delimiter) return;
+    kernel.system.work += terminal.partial.length / 32;
+    const open = findContinuation(terminal.partial);
+    terminal.delimiter = open?.delimiter ?? null;
+    if (open !== null) return;
+  }
+  startLine(kernel, terminal, shell.shared.snapshot);
+}
+
+function startLine(kernel: Kernel, terminal: Terminal, snapshot: ShellSnapshot): void {
+  const { partial: text, history } = terminal;
+  Object.assign(terminal, { partial: '', delimiter: null, hinted: [] });
+  if (text.trim() !== '') {
+    pushItem(history, text);
+    terminal.commandCount++;
+    if (sizeOf(history) > HISTORY_MAX) shiftItem(history);
+  }
+  replaceCode(kernel, terminal.shell, { kind: 'line', snapshot, text });
+}

@@ -1,0 +1,107 @@
+/** Delivers signals, with the default actions of Linux. */
+import type { Limit } from '../Steps.ts';
+import type { Platform } from './Platform.ts';
+import {
+  endProcess,
+  groupMembers,
+  isInstalled,
+  ownTerminal,
+  programName,
+  wake,
+} from './processes.ts';
+import type { Kernel, Process, Terminal } from './SystemState.ts';
+import { logHint } from './terminalLog.ts';
+
+/** The names by number. */
+export const SIGNALS: readonly string[] =
+  '0 HUP INT QUIT ILL TRAP ABRT BUS FPE KILL USR1 SEGV USR2 PIPE ALRM TERM STKFLT CHLD CONT STOP TSTP TTIN TTOU URG XCPU XFSZ VTALRM PROF WINCH IO PWR SYS'.split(
+    ' ',
+  );
+
+export function parseSignal(text: string): string | undefined {
+  return /^\d+$/.test(text)
+    ? SIGNALS[Number(text)]
+    : SIGNALS.find((one) => one === text.toUpperCase().replace(/^SIG/, ''));
+}
+
+export function signalStatus(signal: string): number {
+  return 128 + SIGNALS.indexOf(signal);
+}
+
+export function sendSignal(kernel: Kernel, process: Process, given: string, sender: number): void {
+  const { system, platform } = kernel;
+  const signal = /^T(?:STP|TIN|TOU)$/.test(given) ? 'STOP' : given;
+  if (!system.processes.has(process.pid) || /^(?:0|CHLD|URG|WINCH)$/.test(signal)) return;
+  const terminal = ownTerminal(system, process);
+  if (terminal !== undefined) {
+    if (signal === 'INT') abortLine(kernel, terminal, signalStatus(signal));
+    else if (!/^(?:TERM|QUIT|STOP|CONT|PIPE)$/.test(signal)) closeTerminal(kernel, terminal);
+    return;
+  }
+  const canCatch = !/^(?:KILL|STOP|CONT)$/.test(signal);
+  if (canCatch && process.isStopped) return deferSignal(kernel, process, signal);
+  const isHandled =
+    isInstalled(platform, process) && platform.onSignal(process.pid, signal, sender);
+  if (canCatch && (isHandled || process.ignored.includes(signal))) return;
+  if (signal === 'STOP' || signal === 'CONT') {
+    process.isStopped = signal === 'STOP';
+    wake(kernel, process.isStopped ? process.parent : process.pid);
+  }
+  // A script continues if the program that it waits for has handled Ctrl-C.
+  else if (
+    signal !== 'INT' ||
+    !/^(?:ba)?sh$/.test(programName(process)) ||
+    !process.foreground?.statuses.includes(null)
+  )
+    endProcess(kernel, process, signalStatus(signal), signal);
+}
+
+export function deferSignal(kernel: Kernel, process: Process, signal: string): void {
+  if (!process.pending.includes(signal)) process.pending.push(signal);
+  wake(kernel, process.pid);
+}
+
+/** Children get the signal before their parents. */
+export function signalGroup(kernel: Kernel, group: number, signal: string, sender: number): void {
+  for (const one of groupMembers(kernel.system, group).toReversed())
+    sendSignal(kernel, one, signal, sender);
+}
+
+export function abortLine(kernel: Kernel, terminal: Terminal, status: number): void {
+  if (terminal.shell.shared.kind !== 'line') return;
+  terminal.abortStatus = status;
+  wake(kernel, terminal.shell.pid);
+}
+
+/** Ends the job of a process that has reached a limit. The servers that the job has started keep running. */
+export function endAtLimit(kernel: Kernel, process: Process, limit: Limit): void {
+  const { system, platform } = kernel;
+  const terminal = system.terminals.get(process.terminal);
+  const foreground = terminal?.shell.foreground?.group;
+  const group = terminal?.shell === process ? foreground : process.group;
+  logHint(terminal, { code: 'limit', limit });
+  for (const one of groupMembers(system, group))
+    if (one === process || !isServer(platform, one)) sendSignal(kernel, one, 'KILL', 0);
+  if (terminal !== undefined && group === foreground)
+    abortLine(kernel, terminal, signalStatus('KILL'));
+}
+
+export function isServer(platform: Platform, process: Process): boolean {
+  return isInstalled(platform, process) && /-(?:server|sentinel)$/.test(programName(process));
+}
+
+export function closeTerminal(kernel: Kernel, { number, shell }: Terminal): void {
+  const { system } = kernel;
+  system.terminals.delete(number);
+  endProcess(kernel, shell, 0);
+  for (const { group } of shell.jobs.concat(shell.foreground ?? [])) {
+    signalGroup(kernel, group, 'HUP', number);
+    for (const one of groupMembers(system, group))
+      if (one.isStopped) sendSignal(kernel, one, 'CONT', number);
+  }
+  for (const process of system.processes.values()) {
+    if (process.terminal !== number) continue;
+    process.terminal = 0;
+    if (process.reader !== 'none') wake(kernel, process.pid);
+  }
+}
