@@ -36,7 +36,6 @@ export type Builtin = (call: BuiltinCall) => Task<ExitStatus>;
 
 /** After this many steps of work, the other processes get their turns. */
 const PAUSE_STEPS = 200;
-const VARIABLES_MAX = 10_000;
 
 export class TerminalShell extends Shell {
   readonly isGnu = true;
@@ -57,6 +56,7 @@ export class TerminalShell extends Shell {
   }
 
   get errorPrefix(): string {
+    this.steps.add(this.offset / 256);
     return this.script === null
       ? 'bash: '
       : `${this.script}: line ${this.source.slice(0, this.offset).split('\n').length}: `;
@@ -235,6 +235,7 @@ export class TerminalShell extends Shell {
   }
 
   beforeStatement(): Task<void> | null {
+    this.steps.add(this.source.length / 4_096);
     return this.steps.count > PAUSE_STEPS || this.source.includes('SECONDS')
       ? this.#readClock()
       : null;
@@ -243,8 +244,7 @@ export class TerminalShell extends Shell {
   override set(name: string, values: readonly string[]): void {
     if (name === 'SECONDS') this.startedUs = this.#nowUs - (Number(values[0]) || 0) * 1e6;
     else if (name === 'RANDOM') this.#random = Number(values[0]) | 0;
-    else if ((values[0]?.length ?? 0) > FILE_CHARS_MAX || this.variables.size > VARIABLES_MAX)
-      throw new ScriptLimit('text');
+    else if ((values[0]?.length ?? 0) > FILE_CHARS_MAX) throw new ScriptLimit('text');
     else super.set(name, values);
   }
 

@@ -69,3 +69,17 @@ export function copySnapshot(from: ShellSnapshot): ShellSnapshot {
     startedUs,
   };
 }
+
+/** Estimates the memory of the variables, in characters. */
+export function snapshotChars({
+  variables,
+  aliases,
+  functions,
+  parameters,
+}: ShellSnapshot): number {
+  const sources = new Set([...functions.values()].map(({ source }) => source));
+  let chars = 0;
+  for (const texts of [parameters, sources, variables.keys(), ...variables.values(), ...aliases])
+    for (const text of texts) chars += 32 + text.length;
+  return chars;
+}

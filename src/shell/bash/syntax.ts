@@ -57,12 +57,7 @@ export function findContinuation(text: string): { readonly delimiter: string | n
           .toSorted((a, b) => a.pos - b.pos)[0]
       : undefined;
     if (open?.delimiter) return { delimiter: open.delimiter.value };
-    // A backslash in a comment joins no lines, so a word on the next line would begin a command.
-    if (
-      text.endsWith('\\\n') &&
-      (text === '\\\n' || parse(`${text} x`).commands.at(-1)?.pos !== text.length + 1)
-    )
-      return { delimiter: null };
+    if (endsWithContinuation(text, script)) return { delimiter: null };
     const error = firstError(script);
     return error && isAtEnd(error, text) ? { delimiter: null } : null;
   } catch (thrown) {
@@ -70,6 +65,13 @@ export function findContinuation(text: string): { readonly delimiter: string | n
     if (thrown instanceof ScriptLimit || isStackOverflow(thrown)) return null;
     throw thrown;
   }
+}
+
+/** A backslash joins no lines if it is quoted by another, or is in a comment. */
+function endsWithContinuation(text: string, { commands }: ParsedScript): boolean {
+  let count = 0;
+  while (text.at(-2 - count) === '\\') count++;
+  return count % 2 === 1 && !text.includes('#', commands.at(-1)?.end);
 }
 
 /** The parser reports an open group as empty before it reports the missing end. */

@@ -30,7 +30,10 @@ export function immediate(
   run: (context: ProcessContext, call: Call, options: Options) => number | typeof BLOCKED,
 ): Program {
   return command(supported, (call, options) =>
-    systemCall((context) => run(context, call, options)),
+    systemCall((context) => {
+      call.steps.spend(4 * call.args.length);
+      return run(context, call, options);
+    }),
   );
 }
 

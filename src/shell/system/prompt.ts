@@ -1,18 +1,20 @@
 /** A terminal's shell while it waits for a command. */
 import { TYPED_CHARS_MAX } from '../../protocol/terminal/terminalLimits.ts';
 import { HOME_DIRECTORY } from '../../protocol/terminal/TerminalView.ts';
-import { firstSnapshot } from '../bash/snapshots.ts';
+import { firstSnapshot, snapshotChars } from '../bash/snapshots.ts';
 import { findContinuation } from '../bash/syntax.ts';
 import { joinPath, pathInside } from '../paths.ts';
 import { takeJobNotices } from './jobs.ts';
 import type { Platform } from './Platform.ts';
-import { createProcess, replaceCode, wake } from './processes.ts';
+import { awaitedProcesses, createProcess, replaceCode, wake } from './processes.ts';
 import { emptyList, pushItem, shiftItem, sizeOf } from './SharedList.ts';
-import { closeTerminal } from './signals.ts';
+import { closeTerminal, isServer } from './signals.ts';
 import type { Descriptor, Kernel, Process, ShellSnapshot, Terminal } from './SystemState.ts';
 import { logHint, logOutput, logTyped } from './terminalLog.ts';
 
 const HISTORY_MAX = 500;
+/** A command line that leaves more than this in the shell's variables loses its changes to them. */
+const VARIABLE_CHARS_MAX = 8 * 2 ** 20;
 const COPIED_PROMPT =
   /^\s*(?:\$(?: |$)|[\w.-]+@[\w.-]+: ?[~/][^\s$#]* ?[$#] ?|\[[\w.-]+@[^\]]+\] ?[$#] ?|[\w-]+:[~/][^\s$]*\$ )/;
 
@@ -60,9 +62,14 @@ export function showPrompt(kernel: Kernel, terminal: Terminal, last: ShellSnapsh
   Object.assign(terminal, { abortStatus: 0, partial: '', delimiter: null });
   shell.descriptors = shell.saved[0] ?? shell.descriptors;
   shell.foreground = null;
+  const chars = snapshotChars(last);
+  const kept =
+    chars > VARIABLE_CHARS_MAX && 'snapshot' in shell.shared ? shell.shared.snapshot : last;
+  if (kept !== last) logHint(terminal, { code: 'limit', limit: 'text' });
+  kernel.system.work += chars / 1_024;
   replaceCode(kernel, shell, {
     kind: 'prompt',
-    snapshot: { ...last, depth: 0, canReturn: false, isInCondition: false, script: null },
+    snapshot: { ...kept, depth: 0, canReturn: false, isInCondition: false, script: null },
   });
   logOutput(terminal, takeJobNotices(kernel.system, shell));
 }
@@ -102,4 +109,16 @@ function startLine(kernel: Kernel, terminal: Terminal, snapshot: ShellSnapshot):
     if (sizeOf(history) > HISTORY_MAX) shiftItem(history);
   }
   replaceCode(kernel, terminal.shell, { kind: 'line', snapshot, text });
+}
+
+/** Explains why a typed line stays unread, if a server runs in the foreground. */
+export function hintAtForegroundServer(
+  { system, platform }: Kernel,
+  terminal: Terminal | undefined,
+): void {
+  if (terminal === undefined || sizeOf(terminal.unread) === 0) return;
+  if (
+    awaitedProcesses(system, terminal.shell).some((one) => isServer(platform, one) && one.isEndless)
+  )
+    logHint(terminal, { code: 'foreground' });
 }

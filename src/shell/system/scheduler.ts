@@ -15,7 +15,7 @@ import {
   requestRun,
   wake,
 } from './processes.ts';
-import { readCommand, showPrompt } from './prompt.ts';
+import { hintAtForegroundServer, readCommand, showPrompt } from './prompt.ts';
 import { resumeProcess, type Running } from './resumeProcess.ts';
 import { pushItem } from './SharedList.ts';
 import { closeTerminal, endAtLimit, sendSignal, signalStatus } from './signals.ts';
@@ -67,6 +67,7 @@ function takeTurn(context: ProcessContext): void {
   const running = resumeProcess(context, process.shared);
   const status = terminal?.abortStatus || advanceOrFail(context, running);
   system.work += running.steps.take();
+  if (process.isEndless) hintAtForegroundServer(context, context.tty);
   if (status === null) return;
   deliverPending(context);
   if (!system.processes.has(process.pid)) return;

@@ -3,10 +3,10 @@ import type { TerminalInput, TerminalKey } from '../../protocol/terminal/Termina
 import { TYPED_CHARS_MAX } from '../../protocol/terminal/terminalLimits.ts';
 import { hasEnded } from './jobs.ts';
 import type { Platform } from './Platform.ts';
-import { awaitedProcesses, wake } from './processes.ts';
-import { promptOf, readCommand, showPrompt, startShell } from './prompt.ts';
+import { wake } from './processes.ts';
+import { hintAtForegroundServer, promptOf, readCommand, showPrompt, startShell } from './prompt.ts';
 import { emptyList, pushItem, sizeOf } from './SharedList.ts';
-import { abortLine, closeTerminal, isServer, signalGroup, signalStatus } from './signals.ts';
+import { abortLine, closeTerminal, signalGroup, signalStatus } from './signals.ts';
 import type { Kernel, SystemState, Terminal } from './SystemState.ts';
 import { clearLog, logHint, logTyped } from './terminalLog.ts';
 
@@ -22,13 +22,10 @@ export function giveTerminalInput(
   if (input.type === 'terminal.close') return open && closeTerminal(kernel, open);
   const terminal = open ?? openTerminal(kernel, input.terminal);
   if (input.type === 'terminal.key') return pressKey(kernel, terminal, input.key);
-  if (
-    awaitedProcesses(system, terminal.shell).some((one) => isServer(platform, one) && one.isEndless)
-  )
-    logHint(terminal, { code: 'foreground' });
   // Web pages put non-breaking and zero-width spaces into their examples.
   const text = input.text.replaceAll(/[\u00A0\u202F]/g, ' ').replaceAll(/[\u200B\uFEFF]/g, '');
   addUnread(kernel, terminal, text.split(/\r\n?|\n/));
+  hintAtForegroundServer(kernel, terminal);
 }
 
 function openTerminal(kernel: Kernel, number: number): Terminal {

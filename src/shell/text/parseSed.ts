@@ -64,6 +64,8 @@ class SedParser {
       const to =
         from && this.#take(/^,/) ? (this.#address() ?? this.#fail("unexpected `,'")) : undefined;
       const [, negation, name = ''] = this.#take(/^[ \t]*(!?)[ \t]*(.?)/) ?? [];
+      if (to === undefined && typeof from === 'string' && /^(?:0$|\+)/.test(from))
+        this.#fail(`invalid usage of line address ${from}`);
       const command = { from, to, isNegated: negation === '!', name, ...this.#operands(name) };
       if (name === '}') (blocks.pop() ?? this.#fail("unexpected `}'")).end = commands.length;
       if (name === '{') blocks.push(command);

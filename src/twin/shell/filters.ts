@@ -1,8 +1,15 @@
 /** The programs that select parts of their input. Any other option, or an unknown input, gives an unknown output. */
 import { optionOf, withOptions, type Options } from '../../shell/options.ts';
 import { Pattern } from '../../shell/Pattern.ts';
-import { escapeRegExp, withClasses } from '../../shell/patterns.ts';
+import { escapeRegExp } from '../../shell/patterns.ts';
 import type { Steps } from '../../shell/Steps.ts';
+import {
+  cutLine,
+  expandSet,
+  parseRanges,
+  translateCharacters,
+} from '../../shell/text/characters.ts';
+import { joinLines, linesOf, reverseLines, splitLines } from '../../shell/text/lines.ts';
 import { contentOf, statusOf } from './filePrograms.ts';
 import { failure, unknownResult } from './results.ts';
 import type { Call, Program } from './TwinShell.ts';
@@ -43,14 +50,6 @@ function filter(supported: string, leading: number, select: Select): Program {
   });
 }
 
-export function linesOf(text: string): readonly string[] {
-  return text === '' ? [] : text.replace(/\n$/, '').split('\n');
-}
-
-function joined(lines: readonly string[]): string {
-  return lines.map((line) => `${line}\n`).join('');
-}
-
 function grep(syntax: string): Program {
   const supported = 'E F P c i o q|quiet s v w x e= m=';
   return filter(supported, 1, (text, options, steps) => {
@@ -75,7 +74,7 @@ function grep(syntax: string): Program {
     const parts = (line: string): readonly string[] =>
       [...pattern.matches(line)].flatMap(({ groups: [whole] }) => whole || []);
     const lines = has('c') ? [String(found.length)] : has('o') ? found.flatMap(parts) : found;
-    return [has('q') ? '' : joined(lines), Number(found.length === 0)];
+    return [has('q') ? '' : joinLines(lines), Number(found.length === 0)];
   });
 }
 
@@ -93,21 +92,13 @@ function patternOf(given: string, has: (flag: string) => boolean, steps: Steps):
 
 const cut: Select = (text, options) => {
   const [fields, characters, delimiter] = ['f', 'c', 'd'].map((name) => optionOf(options, name));
-  const [, from, dash, to] =
-    /^([1-9]\d*)(?:(-)([1-9]\d*)?)?$/.exec(fields ?? characters ?? '') ?? [];
+  const list = fields ?? characters ?? '';
+  const ranges = /^[1-9][^,]*$/.test(list) ? parseRanges(list) : null;
   const separator = fields === undefined ? '' : (delimiter ?? '\t');
-  const end = dash ? Number(to ?? Infinity) : Number(from);
   const isValid =
     fields === undefined ? delimiter === undefined : !characters && /^.$/.test(separator);
-  if (from === undefined || end < Number(from) || !isValid || /[^\0-\x7F]/.test(text)) return null;
-  const part = (line: string): string =>
-    line.includes(separator)
-      ? line
-          .split(separator)
-          .slice(Number(from) - 1, end)
-          .join(separator)
-      : line;
-  return [joined(linesOf(text).map(part))];
+  if (ranges === null || !isValid || /[^\0-\x7F]/.test(text)) return null;
+  return [joinLines(linesOf(text).map((line) => cutLine(line, separator, ranges)))];
 };
 
 const AWK = /^(?:\/((?:\\.|[^/\\])+)\/ ?)?\{ ?print \$(\d{1,3}|NF) ?(?:; ?(exit ?;? ?)?)?\}$/;
@@ -126,36 +117,16 @@ const awk: Select = (text, options, steps) => {
     const all = separator === ' ' ? (line.match(/[^ \t]+/g) ?? []) : line.split(separator);
     return [line].concat(all).at(field === 'NF' ? -1 : Number(field)) ?? '';
   };
-  return [joined(lines.slice(0, exit ? 1 : undefined).map(fieldOf))];
+  return [joinLines(lines.slice(0, exit ? 1 : undefined).map(fieldOf))];
 };
 
 const tr: Select = (text, { given, operands }, steps) => {
-  const [from, to] = operands.map(charactersOf);
+  const [from, to] = operands.map((set) => (/\\(?![nrt])/.test(set) ? null : expandSet(set)));
   const isValid = operands.length === (given.has('d') ? 1 : 2) && (given.has('d') || Boolean(to));
   if (!isValid || from === undefined || from === null) return null;
   steps.spend((text.length * (16 + from.length)) / 64);
-  const changed = text.replaceAll(/./gs, (one) => {
-    const at = from.lastIndexOf(one);
-    return at < 0 ? one : (to?.charAt(Math.min(at, to.length - 1)) ?? '');
-  });
-  return [changed];
+  return [translateCharacters(text, from, to ?? '')];
 };
-
-/** Supports ranges, classes and the escapes `\n`, `\r` and `\t`. */
-function charactersOf(set: string): string | null {
-  const plain = withClasses(set).replaceAll(
-    /\\([nrt])/g,
-    (_, code: string) => ({ n: '\n', r: '\r' })[code] ?? '\t',
-  );
-  if (plain.length > 200 || /\\|\[(?:[:=]|.\*)|[^\0-\x7F]/.test(plain)) return null;
-  let isValid = true;
-  const all = plain.replaceAll(/(.)-(.)/gs, (_, from: string, to: string) => {
-    const length = to.charCodeAt(0) - from.charCodeAt(0) + 1;
-    isValid &&= length > 0;
-    return String.fromCharCode(...Array.from({ length }, (_one, at) => from.charCodeAt(0) + at));
-  });
-  return isValid ? all : null;
-}
 
 /** @param choose returns null for a sign that is not supported */
 function lineRange(
@@ -163,10 +134,7 @@ function lineRange(
 ): Program {
   const program = filter('n|lines=', 0, (text, options) => {
     const [, sign = '', count] = /^([-+]?)(\d+)$/.exec(optionOf(options, 'n') ?? '10') ?? [];
-    const lines =
-      count === undefined
-        ? null
-        : choose(text.match(/[^\n]*\n|[^\n]+/g) ?? [], Number(count), sign);
+    const lines = count === undefined ? null : choose(splitLines(text), Number(count), sign);
     return lines && [lines.join('')];
   });
   return (call: Call) =>
@@ -187,7 +155,5 @@ export const FILTERS: Readonly<Record<string, Program>> = {
   tail: lineRange((lines, count, sign) =>
     lines.slice(Math.max(0, sign === '+' ? count - 1 : lines.length - count)),
   ),
-  rev: filter('', 0, (text) => [
-    text.replaceAll(/[^\n]+/g, (line) => Array.from(line).toReversed().join('')),
-  ]),
+  rev: filter('', 0, (text) => [reverseLines(text)]),
 };
