@@ -41,6 +41,7 @@ import type { DirectiveValidator, DirectiveVerdict } from '../protocol/Directive
 import type { ServerName } from '../protocol/servers/serverNames.ts';
 import type { SettingsView } from '../protocol/SettingsView.ts';
 import type { WorkloadData } from '../protocol/LoadRemedy.ts';
+import type { Completion, ListedFile, TerminalView } from '../protocol/terminal/TerminalView.ts';
 import type { KeyPage, KeyQuery } from '../protocol/KeyPage.ts';
 import type {
   DistributionQuery,
@@ -48,6 +49,7 @@ import type {
   SlotReport,
   SlotSubject,
 } from '../protocol/SlotReport.ts';
+import type { TerminalCommands } from './kernel/LabState.ts';
 
 /** The fields of the simulation state that code outside the engine may read. */
 export interface EngineWorld {
@@ -214,6 +216,12 @@ export interface Observers {
   /** Whether a console command changes nothing but statistics. */
   onlyReads(world: EngineWorld, command: ConsoleCommand): boolean;
   consoleStateOf(world: EngineWorld, console: number): ConsoleState;
+  terminalViews(world: EngineWorld): readonly TerminalView[];
+  terminalCommands(world: EngineWorld): TerminalCommands | undefined;
+  /** This observer and the next two need `terminals.ts`. */
+  completeShellLine(world: EngineWorld, terminal: number, line: string): Completion;
+  listTerminalFiles(world: EngineWorld): readonly ListedFile[];
+  readTerminalFile(world: EngineWorld, path: string): string | null;
   readDirective(name: string, value: string): DirectiveVerdict;
   /** Why a directive cannot have this value, or null if it can; see `DirectiveValidator`. */
   refuseConfig(...directive: Parameters<DirectiveValidator>): string | null;

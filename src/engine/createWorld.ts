@@ -93,6 +93,8 @@ function createState(setup: RunSetup, trace: TraceSink): World {
   scheduleStarts(world, nodes);
   startClients(world, clientHost);
   world.outside = null;
+  world.lab = setup.lab && new Map();
+  world.terminals = undefined;
   world.serverSize = setup.serverSize === 'small' ? 'small' : undefined;
   world.settings = setup.sentinelSettings && { ...setup.sentinelSettings };
   world.evictedKeys = undefined;

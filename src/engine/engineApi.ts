@@ -57,6 +57,8 @@ import type { Engine } from './Engine.ts';
 import { listKeys } from './observers/browse/listKeys.ts';
 import { reportSlot } from './observers/browse/reportSlot.ts';
 import { slotDistribution } from './observers/browse/slotDistribution.ts';
+import { loadedTerminals, terminalRuntime } from './kernel/LabState.ts';
+import type { World } from './kernel/World.ts';
 
 // The implementation of `Engine`. Its methods declare the opaque `EngineWorld` type and must be
 // given a simulation that this object created; the underlying functions take the full `World` type.
@@ -113,6 +115,11 @@ export const engineApi: Engine = {
     commandHelp,
     onlyReads,
     consoleStateOf,
+    terminalViews: (world: World) => loadedTerminals.runtime?.views(world) ?? [],
+    terminalCommands: (world: World) => loadedTerminals.runtime?.commands(world),
+    completeShellLine: (world: World, terminal, line) => terminalRuntime().complete(world, terminal, line),
+    listTerminalFiles: (world: World) => terminalRuntime().listFiles(world),
+    readTerminalFile: (world: World, path) => terminalRuntime().readFile(world, path),
     readDirective,
     refuseConfig,
     remarkOnConfig,

@@ -41,6 +41,8 @@ import { canBeForced } from './server/dispatch/forcedErrors.ts';
 import { addProcess } from './setup/addProcess.ts';
 import { ensureSupervisor, superviseNewProcesses } from './supervisor/createSupervisor.ts';
 import { setServerSize } from './setup/serverSize.ts';
+import { terminalRuntime } from './kernel/LabState.ts';
+import { isTerminalInput } from '../protocol/terminal/TerminalInput.ts';
 
 type Outcome = Result<null, RequestError>;
 
@@ -83,6 +85,7 @@ function ownerOf(input: WorldInput): number {
 
 function dispatchInput(world: World, input: WorldInput): Outcome {
   if (isFault(input)) return applyFault(world, input);
+  if (isTerminalInput(input)) return terminalRuntime().giveInput(world, input);
   switch (input.type) {
     case 'console.command':
       return onNode(world, input.node, () => {

@@ -31,6 +31,8 @@ export interface HostPort {
   readonly fetchLua?: (done: (isThere: boolean) => void) => void;
   /** The same for QuickJS, which runs applications. */
   readonly fetchQuickJs?: (done: (isThere: boolean) => void) => void;
+  /** The same for the shell of the terminals. */
+  readonly fetchShell?: (done: (isThere: boolean) => void) => void;
   /** Creates a file for a large run's checkpoints. `use` is not called if that is impossible. */
   readonly createCheckpointFile?: (use: (file: CheckpointFile) => void) => void;
   /** Receives the sandbox of each finished look-ahead, so that the site's build need not simulate that period again. */

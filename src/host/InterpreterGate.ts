@@ -1,10 +1,11 @@
 /**
- * Delays requests that may run a Lua script or an application until the engine has loaded the
+ * Delays requests that may run a Lua script, an application or the shell until the engine has loaded the
  * interpreter. The order of requests is preserved.
  */
 import { isRecord } from '../base/isRecord.ts';
 import type { RequestError } from '../protocol/messages.ts';
 import type { HostPort } from './HostPort.ts';
+import { TERMINAL_INPUT } from '../protocol/terminal/TerminalInput.ts';
 
 /**
  * Matches anything that may need Lua: scripting commands, `rename-command` (which can alias them),
@@ -25,6 +26,13 @@ export function mayNeedLua(payload: unknown): boolean {
 
 export function hasApplication(payload: unknown): boolean {
   return hasField(payload, (name, value) => name === 'application' && isRecord(value));
+}
+
+function needsShell(payload: unknown): boolean {
+  return hasField(
+    payload,
+    (name, value) => name === 'type' && typeof value === 'string' && TERMINAL_INPUT.test(value),
+  );
 }
 
 /** Whether a field or an element at any depth of the payload matches. */
@@ -51,20 +59,27 @@ const NO_QUICKJS: RequestError = {
   text: "Applications need QuickJS, which could not be loaded. Check your connection. The site's content security policy must allow 'wasm-unsafe-eval'.",
 };
 
+const NO_SHELL: RequestError = {
+  code: 'noShell',
+  text: 'The terminal could not be downloaded. Check your connection and reload the page.',
+};
+
 type Go = (refusal: RequestError | null) => void;
 
 export class InterpreterGate {
   private readonly lua: Download;
   private readonly quickJs: Download;
+  private readonly shell: Download;
 
-  constructor({ fetchLua, fetchQuickJs }: HostPort) {
+  constructor({ fetchLua, fetchQuickJs, fetchShell }: HostPort) {
+    this.shell = new Download(fetchShell, needsShell, NO_SHELL);
     this.lua = new Download(fetchLua, mayNeedLua, NO_LUA);
     this.quickJs = new Download(fetchQuickJs, hasApplication, NO_QUICKJS);
   }
 
   /** Calls `go` once everything that `payload` may need is loaded, which is usually immediately. */
   pass(payload: unknown, go: Go): void {
-    this.quickJs.pass(payload, (first) => this.lua.pass(payload, (second) => go(first ?? second)));
+    this.quickJs.pass(payload, (first) => this.lua.pass(payload, (second) => this.shell.pass(payload, (third) => go(first ?? second ?? third))));
   }
 }
 

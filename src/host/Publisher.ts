@@ -25,6 +25,7 @@ import { ObserverError } from './guardObservers.ts';
 import { ReplyQueue } from './ReplyQueue.ts';
 import { RestPeriods, STEADY_FRAME_MS } from './RestPeriods.ts';
 import { readTypedData } from './readTypedData.ts';
+import { TerminalFeed } from './TerminalFeed.ts';
 
 const FRAME_MS = 15;
 const SUMMARY_MS = 100;
@@ -56,6 +57,7 @@ export class Publisher {
   private readonly frames = new UpdateThrottle();
   private readonly summaries = new UpdateThrottle();
   private readonly replies = new ReplyQueue();
+  private readonly terminals = new TerminalFeed();
   private readonly rests = new RestPeriods();
   private feed: TraceFeed | null = null;
   private wasPlaying = false;
@@ -130,7 +132,9 @@ export class Publisher {
   publishProgress(nowMs: number, transport: TransportState): void {
     this.publishHistory(nowMs, transport.playing || transport.seeking);
     const state = this.stateOf(transport);
-    this.publishReplies(nowMs, !transport.playing || state !== this.sentTransport);
+    const isUrgent = !transport.playing || state !== this.sentTransport;
+    this.publishReplies(nowMs, isUrgent);
+    if (!transport.seeking) this.publishTerminals(nowMs, isUrgent);
     // Send a new display frame when playback pauses, because frames are built with more precision
     // for a paused run.
     if (this.wasPlaying && !transport.playing) this.frames.isWanted = true;
@@ -211,6 +215,13 @@ export class Publisher {
   private publishReplies(nowMs: number, isUrgent: boolean): void {
     this.replies.add(this.run.takeReplies());
     for (const reply of this.replies.take(nowMs, isUrgent)) this.post('console.reply', reply);
+  }
+
+  private publishTerminals(nowMs: number, isUrgent: boolean): void {
+    if (!isUrgent && nowMs < this.terminals.restEndMs) return;
+    const views = this.engine.observers.terminalViews(this.run.cursor.world);
+    const updates = this.terminals.take(views, nowMs);
+    if (updates !== null) this.post('terminals', updates);
   }
 
   private publishSummary(transport: TransportState): void {

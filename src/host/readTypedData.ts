@@ -14,7 +14,10 @@ export function readTypedData(
   isSubscribed: boolean,
   hasApplication: boolean,
 ): Pick<PictureData, 'typed'> {
-  const all = (cursor.typedCommands?.() ?? []).map((command) => {
+  const ofConsole = cursor.typedCommands?.() ?? [];
+  const { commands: ofTerminals = [], areLatest } = observers.terminalCommands(cursor.world) ?? {};
+  const typed = areLatest ? [...ofConsole, ...ofTerminals] : [...ofTerminals, ...ofConsole];
+  const all = typed.map((command) => {
     // The arguments of MIGRATE can include a password.
     const target = /^migrate$/i.test(command.argv[0] ?? '')
       ? undefined

@@ -24,6 +24,14 @@ const CLOCK: Pick<HostPort, 'nowMs' | 'schedule'> = {
   },
 };
 
+function download(load: () => Promise<unknown>): NonNullable<HostPort['fetchLua']> {
+  return (done) =>
+    void load().then(
+      () => done(true),
+      () => done(false),
+    );
+}
+
 function hostOn(channel: Channel, engine: Engine): Host {
   const post = (message: ToPage, transfer: readonly ArrayBuffer[]): void =>
     channel.postMessage(message, [...transfer]);
@@ -33,18 +41,9 @@ function hostOn(channel: Channel, engine: Engine): Host {
       post,
       codec: streamCodec,
       createCheckpointFile,
-      fetchQuickJs: (done) =>
-        void import('./fetchQuickJs.ts')
-          .then(({ fetchQuickJs }) => fetchQuickJs())
-          .then(
-            () => done(true),
-            () => done(false),
-          ),
-      fetchLua: (done) =>
-        void import('../engine/lua.ts').then(
-          () => done(true),
-          () => done(false),
-        ),
+      fetchQuickJs: download(async () => (await import('./fetchQuickJs.ts')).fetchQuickJs()),
+      fetchLua: download(() => import('../engine/lua.ts')),
+      fetchShell: download(() => import('../engine/terminals.ts')),
     },
     engine,
     (done) =>

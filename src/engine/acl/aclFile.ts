@@ -20,10 +20,11 @@ import { PROBLEMS } from './problems.ts';
 import { ruleBookOf } from './ruleBookOf.ts';
 import { hasSpaces, type RuleBook } from './selectorRules.ts';
 import { changeUser, mergeSelectorArguments, newUser } from './userRules.ts';
+import { isRecord } from '../../base/isRecord.ts';
 
 function aclFileLocation(world: World, server: ServerState): readonly [host: number, path: string] {
   const { host } = world.processes[server.process] as Process;
-  return [host, pathOf(server.process, configText(server, 'aclfile'))];
+  return [host, pathOf(world, server.process, configText(server, 'aclfile'))];
 }
 
 /** Formats a user as the line `user NAME …` that ACL LIST prints. */
@@ -45,11 +46,12 @@ export function saveAclFile(world: World, server: ServerState): boolean {
 }
 
 /**
- * Differs from Redis: if the ACL file is missing at a node's first start, an empty one is created.
+ * Differs from Redis: outside a lab, if the ACL file is missing at a node's first start, an empty one is created.
  */
 export function provideAclFile(world: World, server: ServerState): void {
   const [host, path] = aclFileLocation(world, server);
-  if (readFile(world, host, path) === null) writeFile(world, host, path, { bytes: 0, shared: '' });
+  if (world.lab === undefined && readFile(world, host, path) === null)
+    writeFile(world, host, path, { bytes: 0, shared: '' });
 }
 
 /**
@@ -65,7 +67,9 @@ export function loadAclFile(
   current: Client | null,
 ): string | null {
   const name = configText(server, 'aclfile');
-  const text = readFile(world, ...aclFileLocation(world, server))?.shared;
+  const content = readFile(world, ...aclFileLocation(world, server))?.shared;
+  // A file that was written in a terminal has its text in a field.
+  const text = isRecord(content) ? content['text'] : content;
   if (typeof text !== 'string')
     return `Error loading ACLs, opening file '${name}': No such file or directory`;
   const read = readUsers(ruleBookOf(server), name, text);

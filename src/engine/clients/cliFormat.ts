@@ -39,7 +39,7 @@ export function isRawOutput(argv: readonly string[]): boolean {
  * determines how types such as maps and sets are printed.
  */
 export function formatReply(reply: Reply, argv: readonly string[], resp: 2 | 3): string {
-  const text = isRawOutput(argv) ? rawText(reply, resp) : terminalText(reply, '', resp);
+  const text = isRawOutput(argv) ? formatRaw(reply, resp) : terminalText(reply, '', resp);
   return text.endsWith('\n') ? text.slice(0, -1) : text;
 }
 
@@ -86,7 +86,7 @@ function isArray(reply: Reply): reply is readonly Reply[] {
  * The elements of an aggregate reply as the client receives them. In RESP2, maps and sets are
  * arrays.
  */
-function itemsOf(reply: Exclude<Reply, string | number | null>, resp: 2 | 3): Items | null {
+export function itemsOf(reply: Exclude<Reply, string | number | null>, resp: 2 | 3): Items | null {
   if (isArray(reply)) return { shape: 'array', list: reply };
   if ('map' in reply) return { shape: resp === 3 ? 'hash' : 'array', list: reply.map };
   if ('set' in reply) return { shape: resp === 3 ? 'set' : 'array', list: reply.set };
@@ -123,17 +123,13 @@ function aggregateText({ shape, list }: Items, prefix: string, resp: 2 | 3): str
  * Formats a reply in redis-cli's raw mode, which is used for output to a file and by `--cluster
  * call`.
  */
-export function formatRaw(reply: Reply): string {
-  return rawText(reply, 2);
-}
-
-function rawText(reply: Reply, resp: 2 | 3): string {
-  if (reply === null) return '\n';
+export function formatRaw(reply: Reply, resp: 2 | 3 = 2, delimiter = '\n'): string {
+  if (reply === null) return '';
   if (typeof reply === 'string') return reply;
   if (typeof reply === 'number') return String(reply);
-  if ('attribute' in reply) return rawText(reply.reply, resp);
+  if ('attribute' in reply) return formatRaw(reply.reply, resp, delimiter);
   const items = itemsOf(reply, resp);
-  if (items !== null) return items.list.map((item) => rawText(item, resp)).join('\n');
+  if (items !== null) return items.list.map((item) => formatRaw(item, resp, delimiter)).join(delimiter);
   if ('error' in reply) return `${reply.error}\n`;
   if ('simple' in reply) return reply.simple;
   if ('integer' in reply) return reply.integer;

@@ -33,11 +33,11 @@ import { writeObserver } from './writeObserver.ts';
 import { connectClient } from './logins.ts';
 import { hintForRejection } from '../server/dispatch/serverHints.ts';
 
-const SERVER_CLOSED = 'Error: Server closed the connection';
+export const SERVER_CLOSED = 'Error: Server closed the connection';
 const NOT_SENT = { hasFailed: true } as const;
 
 /** Commands after which redis-cli only prints incoming messages. */
-const SUBSCRIBING: ReadonlySet<string> = new Set(['subscribe', 'psubscribe', 'ssubscribe']);
+export const SUBSCRIBING: ReadonlySet<string> = new Set(['subscribe', 'psubscribe', 'ssubscribe']);
 
 /** The state of one redis-cli session. */
 export interface ConsoleSession {

@@ -6,10 +6,12 @@ import { closeConnections, flushConnections } from '../connections/connections.t
 import type { World } from '../kernel/World.ts';
 import { setWorkload } from './Workload.ts';
 import { mapInstances } from './instances.ts';
+import { loadedTerminals } from '../kernel/LabState.ts';
 
 export function stopClients(world: World): void {
   const { application: _stopped, ...workload } = world.clients.load.setup;
   setWorkload(world, { ...workload, clients: 0, replay: null });
+  loadedTerminals.runtime?.endProcesses(world);
   mapInstances(world, () => closeConnections(world, world.clients));
   flushConnections(world);
 }

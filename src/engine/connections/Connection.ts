@@ -30,6 +30,8 @@ export const ConnUse = {
   /** A request of the user's application, and an instance's search for its masters. */
   application: 16,
   applicationRoutes: 17,
+  /** A redis-cli process in a terminal. */
+  terminal: 18,
 } as const;
 
 /** One TCP connection to one endpoint. The table entry is reused after the connection closes. */
@@ -76,5 +78,10 @@ export interface Connection {
 
 /** Whether a connection belongs to a console or an operation, which a pause of the clients does not affect. */
 export function isOfRedisCli({ use }: Connection): boolean {
-  return use === ConnUse.console || use === ConnUse.operator;
+  return isTyped(use) || use === ConnUse.operator;
+}
+
+/** Whether connections with this use carry the commands that the user types. */
+export function isTyped(use: number): boolean {
+  return use === ConnUse.console || use === ConnUse.terminal;
 }

@@ -59,6 +59,8 @@ export const TimerKind = {
   applicationCall: 17,
   /** An instance of the application asks for its masters. The stamp is the instance. */
   applicationRoutes: 18,
+  /** A process of the terminals is due. */
+  terminal: 19,
 } as const;
 
 const INDEX_BITS = 20;

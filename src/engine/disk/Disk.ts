@@ -12,6 +12,7 @@
  */
 import type { World } from '../kernel/World.ts';
 import type { Extent, Tail } from './Tail.ts';
+import { launchOf } from '../kernel/LabState.ts';
 
 /** The content of a file. `shared` is immutable, so copies of the simulation share it. */
 export interface FileValue {
@@ -82,15 +83,47 @@ function createDisk(): Disk {
   };
 }
 
-/** A host's disk, which is created on demand if the simulation was created without disks. */
+/**
+ * A host's disk, which is created on demand if the simulation was created without disks. All hosts of a
+ * lab are one machine, and share the disk of the terminals.
+ */
 export function diskOf(world: World, host: number): Disk {
   world.disks ??= [];
-  return (world.disks[host] ??= createDisk());
+  return (world.disks[world.lab === undefined ? host : world.net.clientHost] ??= createDisk());
 }
 
-/** The path of a process's file. Each process on a host has its own directory. */
-export function pathOf(process: number, name: string): string {
-  return `${process}/${name}`;
+/** The path of a process's file. Outside a lab, each process on a host has its own directory. */
+export function pathOf(world: World, process: number, name: string): string {
+  const directory = launchOf(world, process)?.directory;
+  if (directory === undefined) return `${process}/${name}`;
+  if (name.startsWith('/')) return name;
+  return `${directory === '/' ? '' : directory}/${name.replace(/^\.\//, '')}`;
+}
+
+function isFileOf(world: World, process: number, path: string): boolean {
+  const launch = launchOf(world, process);
+  if (launch === undefined) return path.startsWith(`${process}/`);
+  return (
+    path === pathOf(world, process, launch.rdbName) ||
+    path.startsWith(pathOf(world, process, launch.aofPrefix))
+  );
+}
+
+export interface OwnFile {
+  readonly path: string;
+  /** The path within the process's directory. */
+  readonly name: string;
+  readonly inode: Inode;
+}
+
+/** The files in a process's own directory or, in a lab, its data files. */
+export function filesOf(world: World, process: number): readonly OwnFile[] {
+  const host = world.processes[process]?.host;
+  if (host === undefined) return [];
+  const start = pathOf(world, process, '').length;
+  return [...diskOf(world, host).names]
+    .filter(([path]) => isFileOf(world, process, path))
+    .map(([path, inode]) => ({ path, name: path.slice(start), inode }));
 }
 
 /** Replaces a file's content in the page cache. Returns false if the disk is full. */
@@ -179,8 +212,7 @@ export function wipeFiles(
   isLost: (path: string) => boolean = () => true,
 ): void {
   const disk = diskOf(world, host);
-  const prefix = pathOf(process, '');
   for (const names of [disk.names, disk.durableNames])
     for (const path of names.keys())
-      if (path.startsWith(prefix) && isLost(path)) names.delete(path);
+      if (isFileOf(world, process, path) && isLost(path)) names.delete(path);
 }

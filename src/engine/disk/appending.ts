@@ -49,7 +49,9 @@ export function appendToFile(
 ): boolean {
   const disk = diskOf(world, host);
   const inode = disk.names.get(path);
-  if (disk.isFull || inode === undefined || inode.tail === null) return false;
+  if (disk.isFull) return false;
+  // In a lab, the user can remove or replace an open file. Writes to it succeed, and are lost.
+  if (inode === undefined || inode.tail === null) return world.lab !== undefined;
   const { tail } = inode;
   markNow(tail, inode.writtenUs);
   for (const item of items) tail.items.push(item);

@@ -2,7 +2,7 @@
  * Corrupts the data files of a node that is not running. It either cuts off the end of a file, as a
  * power failure does on a disk that does not honour fsync, or overwrites a few bytes.
  */
-import { diskOf, type Inode } from '../disk/Disk.ts';
+import { filesOf } from '../disk/Disk.ts';
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { fileText, isOfRedis } from '../persistence/aof/aofText.ts';
@@ -11,17 +11,12 @@ import { overwriteWithBytes } from '../persistence/fileProvenance.ts';
 const GARBAGE = 'XXXX';
 
 /** Path of the node's newest incremental AOF or of its RDB file; null if it has none. */
-function fileOf(world: World, { host, index }: Process, kind: 'aof' | 'rdb'): string | null {
-  const prefix = `${index}/`;
-  const isWanted = kind === 'aof' ? /\/.*\.(\d+)\.incr\.aof$/ : /^\d+\/[^/]+$/;
-  const paths = [...diskOf(world, host).names.keys()].filter(
-    (path) => path.startsWith(prefix) && isWanted.test(path),
-  );
-  const { names } = diskOf(world, host);
-  if (kind === 'rdb')
-    return paths.find((path) => isOfRedis(path, names.get(path) as Inode)) ?? null;
-  const numberIn = (path: string): number => Number(isWanted.exec(path)?.[1]);
-  return paths.toSorted((a, b) => numberIn(b) - numberIn(a))[0] ?? null;
+function fileOf(world: World, { index }: Process, kind: 'aof' | 'rdb'): string | null {
+  const isWanted = kind === 'aof' ? /\.(\d+)\.incr\.aof$/ : /^[^/]+$/;
+  const files = filesOf(world, index).filter(({ name }) => isWanted.test(name));
+  if (kind === 'rdb') return files.find(({ path, inode }) => isOfRedis(path, inode))?.path ?? null;
+  const numberIn = (name: string): number => Number(isWanted.exec(name)?.[1]);
+  return files.toSorted((a, b) => numberIn(b.name) - numberIn(a.name))[0]?.path ?? null;
 }
 
 const NAMES = { aof: 'append-only file', rdb: 'dump' } as const;

@@ -133,12 +133,12 @@ function placeFolder(
 function putFiles(world: World, process: Process, server: ServerState, placed: Placed): void {
   const { host, index } = process;
   const { isAof, files } = placed;
-  const old = pathOf(index, `${configText(server, 'appenddirname')}/`);
+  const old = pathOf(world, index, `${configText(server, 'appenddirname')}/`);
   if (isAof)
     for (const path of diskOf(world, host).names.keys())
       if (path.startsWith(old)) removeFile(world, host, path);
   for (const { name, text } of files) {
-    const path = pathOf(index, name);
+    const path = pathOf(world, index, name);
     writeFile(world, host, path, { bytes: text.length, shared: { text } });
     syncFile(world, host, path);
   }

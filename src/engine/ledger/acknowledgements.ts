@@ -4,7 +4,7 @@
  */
 import { FIRST_CALL_ID, noteExecution } from './executions.ts';
 import type { ReplayEnd, WriteObserver } from '../clients/writeObserver.ts';
-import { ConnUse } from '../connections/Connection.ts';
+import { ConnUse, isTyped } from '../connections/Connection.ts';
 import type { World } from '../kernel/World.ts';
 import { SOCKET_FIELDS, SocketField } from '../network/Network.ts';
 import type { Call } from '../server/dispatch/CommandSpec.ts';
@@ -30,7 +30,7 @@ export function senderOf({ world: { net, clients }, client, command }: Call): nu
   // A command that was blocked has lost its ID, but it is the oldest one on its connection.
   if (conn.use === ConnUse.application)
     return conn.expect.slice(conn.head).find((tag) => tag >= 0) ?? null;
-  if (conn.use === ConnUse.console) return consoleSender(conn.owner);
+  if (isTyped(conn.use)) return consoleSender(conn.owner);
   return conn.use === ConnUse.replay ? conn.owner : null;
 }
 

@@ -8,7 +8,7 @@
  * nothing about how a client uses its server.
  */
 import { withCopyLayout } from '../../base/stateCopy.ts';
-import { ConnUse } from '../connections/Connection.ts';
+import { ConnUse, isTyped } from '../connections/Connection.ts';
 import { keySlot } from '../keyspace/keySlot.ts';
 import type { World } from '../kernel/World.ts';
 import { SOCKET_FIELDS, SocketField } from '../network/Network.ts';
@@ -99,7 +99,7 @@ function callerOf({ world, client }: Call): Caller {
   if (client.socket < 0 || instanceOfProcess(net.words[row + SocketField.process] as number) < 0)
     return 'none';
   const use = clients.conns[net.words[row + SocketField.ref] as number]?.use ?? -1;
-  if (use === ConnUse.console) return 'person';
+  if (isTyped(use)) return 'person';
   return APPLICATION_USES.has(use) ? 'simulated' : 'none';
 }
 

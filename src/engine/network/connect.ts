@@ -26,6 +26,7 @@ import { hostAt, ipNumber } from './routes.ts';
 import { generationOf, isOpen, raise } from './sockets.ts';
 import { freeConnection, takeConnection } from './table.ts';
 import { releaseHeld } from './transmit.ts';
+import { launchOf, terminalRuntime } from '../kernel/LabState.ts';
 
 /** The initial timeout of a SYN. */
 const SYN_TIMEOUT_US = 1_000_000;
@@ -174,10 +175,18 @@ function refuseAtOnce({ net, wheel }: World, conn: number, atUs: number): void {
 
 /** The host that currently has the destination address. */
 function wantedHost(world: World, from: Process, conn: number): number {
-  const { ips, words } = world.net;
-  const wanted = (conn * 2 + 1) * SOCKET_FIELDS;
-  const ip = ips[words[wanted + SocketField.role] as number] as string;
-  return hostAt(world, from.host, ip, words[wanted + SocketField.ref] as number);
+  const port = world.net.words[(conn * 2 + 1) * SOCKET_FIELDS + SocketField.ref] as number;
+  return hostAt(world, from.host, wantedIp(world.net, conn), port);
+}
+
+function wantedIp({ ips, words }: Network, conn: number): string {
+  return ips[words[(conn * 2 + 1) * SOCKET_FIELDS + SocketField.role] as number] as string;
+}
+
+/** `bind` takes effect only in a lab. */
+function isBound(world: World, { index }: Process, conn: number): boolean {
+  if (launchOf(world, index) === undefined) return true;
+  return terminalRuntime().isBoundTo(world, index, wantedIp(world.net, conn));
 }
 
 /** The socket bits that mark a connection with simulated or external clients. */
@@ -228,7 +237,7 @@ export function onNetSyn(world: World, conn: number, generation: number, attempt
   }
   const back = handshakeDelayUs(world, from, host, from.host);
   const listener = acceptorAt(world, host, port);
-  const established = listener !== undefined;
+  const established = listener !== undefined && isBound(world, listener, conn);
   world.wheel.push(
     world.nowUs + back,
     EventKind.netConnected,

@@ -16,6 +16,7 @@ export interface Resolved {
   readonly waitUs: number;
 }
 
+export const LAB_HOSTNAME = 'lab-1';
 const LOOPBACK = '127.0.0.1';
 
 /** Resolves a host name or IP address string. */
@@ -34,6 +35,7 @@ export function resolveName(world: World, name: string): Resolved {
  * resolving. It is used for the trace and for display. An unknown name is returned unchanged.
  */
 export function addressNamed(world: World, name: string): string {
+  if (world.lab !== undefined && (name === '0.0.0.0' || name === LAB_HOSTNAME)) return LOOPBACK;
   if (isIp(name)) return name;
   if (name.toLowerCase() === 'localhost') return LOOPBACK;
   const process = processNamed(world, name);

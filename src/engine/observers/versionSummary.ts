@@ -113,7 +113,7 @@ function unreadableFile(world: World, node: number): UnreadableFile | null {
       : (config['dbfilename'] ?? 'dump.rdb');
   for (const [path, { cached }] of diskOf(world, process.host).names) {
     const content = cached.shared as Partial<RdbContent> | null;
-    if (!path.startsWith(pathOf(node, loaded)) || content?.dataset === undefined) continue;
+    if (!path.startsWith(pathOf(world, node, loaded)) || content?.dataset === undefined) continue;
     const format = formatOf(content as RdbContent);
     if (snapshotRefusal(reader, format) !== null) return 'data';
     if (loaded.endsWith('/') && !knowsSignature(rules, format.version.signature)) return 'data';

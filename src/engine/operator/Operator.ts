@@ -44,6 +44,8 @@ export interface Operator {
   transfers: readonly SlotTransfer[];
   /** Present if an operation runs the program, and not the user. */
   job?: Job;
+  /** Present if the program is a process in a terminal. */
+  readonly pid?: number;
 }
 
 /** The interface between an operation and its program. */

@@ -40,6 +40,10 @@ import { sendCommand } from './sendCommand.ts';
 import { countMovedSlots, slotTransfers } from './slotTransfers.ts';
 import { runRedisCli } from './subcommands.ts';
 import { programResult } from './programResult.ts';
+import { terminalRuntime } from '../kernel/LabState.ts';
+
+/** The exit status after SIGINT. */
+const INTERRUPTED = 130;
 
 const programs = new WeakMap<Operator, Program<number>>();
 
@@ -53,7 +57,7 @@ export function isForOperator(world: World, { console, argv }: ConsoleCommand): 
 
 export function onOperatorLine(world: World, { console, argv }: ConsoleCommand): void {
   const running = operatorOf(world, console);
-  if (running === undefined) start(world, createOperator(world, console, argv));
+  if (running === undefined) startOperator(world, createOperator(world, console, argv));
   else if (running.waitsFor === 'typing' && running.pendingResult === null)
     deliverAnswer(world, running, argv.join(' '));
   else running.typed.push(argv.join(' '));
@@ -63,7 +67,9 @@ export function onOperatorLine(world: World, { console, argv }: ConsoleCommand):
 /** Ctrl-C: ends the program immediately and leaves the cluster as it is. */
 export function interruptOperator(world: World, console: number): void {
   const running = operatorOf(world, console);
-  if (running !== undefined) end(world, running);
+  if (running === undefined) return;
+  end(world, running);
+  if (running.pid) terminalRuntime().onOperatorOutput(world, running.pid, '', INTERRUPTED);
 }
 
 /** Ctrl-Z and `fg`: suspends or resumes the program. */
@@ -108,10 +114,10 @@ export function startJob(world: World, node: number, argv: readonly string[]): v
     failedNode: -1,
   };
   const operator = createOperator(world, OPERATION_CONSOLE, argv);
-  start(world, { ...operator, server: serverOf(world, node), job });
+  startOperator(world, { ...operator, server: serverOf(world, node), job });
 }
 
-function start(world: World, operator: Operator): void {
+export function startOperator(world: World, operator: Operator): void {
   (world.clients.operators ??= []).push(operator);
   const program = runProgram(world, operator);
   programs.set(operator, program);
@@ -125,7 +131,7 @@ function runProgram(world: World, operator: Operator): Program<number> {
     world.clients.logins[isSentinel(world.processes[job?.node ?? -1]) ? 'sentinels' : 'servers'];
   if (job !== undefined && argv[0] === '-h') return sendCommand(argv, credentials);
   const { rules } = profileNamed(operator.server);
-  return (name === MOVE_SLOTS ? runMoveSlots : runRedisCli)(argv, credentials, rules);
+  return (name === MOVE_SLOTS ? runMoveSlots : runRedisCli)(argv, operator.pid ? null : credentials, rules);
 }
 
 /** Passes a reply or an input line to the program, or holds it while the program is suspended. */
@@ -165,6 +171,11 @@ function follow(
     if (result.done !== true) return;
     end(world, operator);
     return jobListener(world, job, result.value, operator.transfers);
+  }
+  if (operator.pid) {
+    if (result.done === true) end(world, operator);
+    const status = result.done === true ? result.value : null;
+    return terminalRuntime().onOperatorOutput(world, operator.pid, decodeUtf8(text), status);
   }
   if (text !== '') emitReply(world, { console, node: -1, text: decodeUtf8(text), kind: 'output' });
   if (result.done === true) {

@@ -56,7 +56,7 @@ export function* runRedisCli(
   }
   const { command, words } = read.value;
   const options = withCredentials(read.value.options, credentials);
-  const subcommand = SUBCOMMANDS[command];
+  const subcommand = Object.hasOwn(SUBCOMMANDS, command) ? SUBCOMMANDS[command] : undefined;
   if (subcommand === undefined) {
     yield* print(
       ELSEWHERE.includes(command)

@@ -147,8 +147,8 @@ export function logCopied(world: World, server: ServerState): void {
  */
 export function storeImage(world: World, server: ServerState, image: RdbImage): boolean {
   const { host, index } = world.processes[server.process] as Process;
-  const temp = pathOf(index, `temp-${index}.rdb`);
-  const path = pathOf(index, configText(server, 'dbfilename'));
+  const temp = pathOf(world, index, `temp-${index}.rdb`);
+  const path = pathOf(world, index, configText(server, 'dbfilename'));
   if (!writeFile(world, host, temp, image)) return false;
   syncFile(world, host, temp);
   renameFile(world, host, temp, path);

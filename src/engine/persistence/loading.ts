@@ -50,7 +50,7 @@ export function loadDataFromDisk(world: World, server: ServerState): void {
  */
 export function savedImage(world: World, server: ServerState): RdbImage | null {
   const { index, host } = world.processes[server.process] as Process;
-  const file = readFile(world, host, pathOf(index, configText(server, 'dbfilename')));
+  const file = readFile(world, host, pathOf(world, index, configText(server, 'dbfilename')));
   if (file === null || file.shared === null) return null;
   if ('text' in (file.shared as object)) return openRawRdb(world, server, file.shared as RawFile);
   const refusal = snapshotRefusal(readerOf(server), formatOf((file as RdbImage).shared));

@@ -24,7 +24,7 @@ export function prepareLoad(world: World, server: ServerState): LoadPlan['source
   };
   const host = hostOfServer(world, server);
   const { manifest, source } = planLoad(settings, (path) =>
-    readFile(world, host, pathOf(server.process, path)),
+    readFile(world, host, pathOf(world, server.process, path)),
   );
   if (manifest === null) return source;
   if ('fault' in manifest) {

@@ -36,6 +36,8 @@ import { routineLevel } from './routineLevel.ts';
 import { failOverOnShutdown, isUnsafeToExit } from './shutdownFailover.ts';
 import { shutdownOptions } from './shutdownOptions.ts';
 import { GETACK } from './wire.ts';
+import { launchOf } from '../kernel/LabState.ts';
+import { removePidFile } from '../server/lifecycle/removePidFile.ts';
 
 const FAILED = error('ERR Errors trying to SHUTDOWN. Check logs.');
 export const NONE_IN_PROGRESS = error('ERR No shutdown in progress.');
@@ -91,7 +93,7 @@ function prepareForShutdown(
 export function onSigterm(world: World, server: ServerState): void {
   const text = server.isLoading
     ? 'Received shutdown signal during loading, scheduling shutdown.'
-    : 'Received SIGTERM scheduling shutdown...';
+    : `Received ${signalName(world, server)} scheduling shutdown...`;
   log(world, server, 'warning', text);
   markActive(server);
   if (!server.isLoading) {
@@ -101,6 +103,10 @@ export function onSigterm(world: World, server: ServerState): void {
   server.loopStartUs = Math.max(world.nowUs, serverNowUs(server));
   server.cpuUs = 0;
   prepareForShutdown(world, server, new Set(['now']), world.cause);
+}
+
+function signalName(world: World, { process }: ServerState): string {
+  return `SIG${launchOf(world, process)?.signal ?? 'TERM'}`;
 }
 
 export function isNotShuttingDown({ replication }: ServerState): boolean {
@@ -151,7 +157,8 @@ export function pollShutdown(world: World, server: ServerState): void {
   const { shutdown: plan, sigtermCause } = server.replication;
   if (plan === null) {
     if (sigtermCause === null) return;
-    const words = new Set(configText(server, 'shutdown-on-sigterm').split(' '));
+    const directive = `shutdown-on-${signalName(world, server).toLowerCase()}`;
+    const words = new Set(configText(server, directive).split(' '));
     const hasFailed = prepareForShutdown(world, server, words, sigtermCause) === 'failed';
     return hasFailed ? cancelShutdown(world, server) : undefined;
   }
@@ -178,6 +185,7 @@ export function finishShutdown(world: World, server: ServerState, plan: Shutdown
     log(world, server, 'notice', 'Saving the final RDB snapshot before exiting.');
     if (!rdbSave(world, server) && !mayExitUnsaved(world, server, plan)) return false;
   }
+  removePidFile(world, server);
   if (plan.failsOver === true) failOverOnShutdown(world, server);
   // Make a last attempt to flush the replicas' output buffers.
   writePending(world, server);

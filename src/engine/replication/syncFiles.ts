@@ -58,7 +58,7 @@ export function removeFileOfMaster(world: World, server: ServerState): void {
 
 function removeDump(world: World, server: ServerState, why: string): boolean {
   const { host, index } = world.processes[server.process] as Process;
-  const isRemoved = removeFile(world, host, pathOf(index, configText(server, 'dbfilename')));
+  const isRemoved = removeFile(world, host, pathOf(world, index, configText(server, 'dbfilename')));
   if (isRemoved) log(world, server, 'notice', `Removing the RDB file ${why}`);
   return isRemoved;
 }

@@ -11,6 +11,7 @@ import { exitCleanly } from '../server/lifecycle/process.ts';
 import { NO_REPLY, type NoReply, type Reply } from '../server/resp/Reply.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
 import { sentinelTimer } from './timer.ts';
+import { removePidFile } from '../server/lifecycle/removePidFile.ts';
 
 export function shutdown(call: Call): Reply | NoReply {
   const words = shutdownOptions(call);
@@ -31,6 +32,7 @@ export function exitOrRunTimer(world: World, server: ServerState): void {
 
 function exit(world: World, server: ServerState): void {
   log(world, server, routineLevel(server), 'User requested shutdown...');
+  removePidFile(world, server);
   writePending(world, server);
   log(world, server, 'warning', 'Sentinel is now ready to exit, bye bye...');
   exitCleanly(world, server.process);

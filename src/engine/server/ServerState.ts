@@ -13,6 +13,7 @@ import type { CallStats } from './statistics/CallStats.ts';
 import type { Client } from './clients/Client.ts';
 import type { Renamed } from './dispatch/renamed.ts';
 import type { ServerProvenance } from './propagation/provenance.ts';
+import { launchOf, terminalRuntime } from '../kernel/LabState.ts';
 
 /**
  * The subsystems' parts of the server state. Each subsystem adds its own field by declaration
@@ -169,6 +170,8 @@ export interface ServerState extends ServerSlices {
   stats: ServerStats;
   /** The most recent log lines. Copy-on-write. */
   log: readonly LogLine[];
+  /** The number of lines that this process has logged. */
+  logCount: number;
 }
 
 /** A log line: its time in virtual µs, its level and its text. */
@@ -201,6 +204,7 @@ export function log(world: World, server: ServerState, level: LogLevel, text: st
   const atUs = Math.max(world.nowUs, serverNowUs(server));
   // Log timestamps use the host's clock, including any clock skew.
   logAt(server, atUs + clockErrorUs(world, host), level, text);
+  if (launchOf(world, server.process)) terminalRuntime().printLog(world, server.process);
 }
 
 /** Like `log`, for code that runs in the server's loop and has no access to the `World`. */
@@ -209,5 +213,6 @@ export function logAt(server: ServerState, atUs: number, level: LogLevel, text: 
   if (first === 'nothing' || LEVELS.indexOf(level) < LEVELS.indexOf(first as LogLevel)) return;
   const lines = (server.log = writable(server.log));
   lines.push([atUs, level, text]);
+  server.logCount++;
   if (lines.length > LOG_LINES * 2) lines.splice(0, LOG_LINES);
 }

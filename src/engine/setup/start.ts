@@ -8,6 +8,7 @@ import { acceptedDirectivesOf, configurationRefusal } from './foreignConfig.ts';
 import { loseNodesConf } from './loseFiles.ts';
 import { applyDetectionTimeout, NODE_TIMEOUT } from './detectionTimeout.ts';
 import { noteDiscardedValues } from '../server/config/runtimeValues.ts';
+import { launchOf, terminalRuntime } from '../kernel/LabState.ts';
 
 /**
  * Starts the server with the configuration directives from the simulation's setup.
@@ -19,6 +20,7 @@ export function start(
   process: Process,
   once: Readonly<Record<string, string>> = {},
 ): void {
+  if (launchOf(world, process.index)) return terminalRuntime().restart(world, process.index, once);
   const { machine } = world.shared.setup;
   const server = serverOf(world, process.index);
   if (world.supervisor?.containers[process.index]?.hasLostFiles === true)

@@ -4,7 +4,7 @@ import { DOWN_AFTER_MS_MAX } from '../../protocol/limits.ts';
 import type { ProcessSetup, RunSetup } from '../../protocol/RunSetup.ts';
 import { inLine, InputError, shortened } from '../InputError.ts';
 import { mastersNamed, type NamedMaster } from '../setup/mastersNamed.ts';
-import { OWN_OPTIONS, sentinelDirective } from './sentinelDirective.ts';
+import { OWN_OPTIONS, sentinelDirective } from '../setup/sentinelDirective.ts';
 import { argumentsOf, MILLISECONDS, integerOf, type Setting } from './Setting.ts';
 
 interface SentinelOption {

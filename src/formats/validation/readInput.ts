@@ -27,6 +27,8 @@ import { keepWithin } from './keepWithin.ts';
 import { checkArgv, checkWorkload } from './checkSetup.ts';
 import { readOperation } from './readOperation.ts';
 import { SERVER_SIZES } from '../../protocol/ServerSize.ts';
+import { readTerminalInput } from './readTerminalInput.ts';
+import { FIRST_TERMINAL_CONSOLE, PROCESSES_MAX } from '../../protocol/terminal/terminalLimits.ts';
 
 /**
  * A directive validator that accepts everything, because the engine validates the directives later.
@@ -60,10 +62,12 @@ const CONSOLES_MAX = 16;
 
 export function readInput(check: Checker, input: unknown, nodeCount: number): WorldInput {
   const given = check.record(input, 'input');
+  const ofTerminal = readTerminalInput(check, given);
+  if (ofTerminal !== null) return ofTerminal;
   const type = check.choice(given['type'], 'input.type', TYPES);
   switch (type) {
     case 'console.interrupt': {
-      const console = check.whole(given['console'], 'console', 0, CONSOLES_MAX - 1);
+      const console = readJobConsole(check, given['console']);
       if (given['how'] === undefined) return { type, console };
       return { type, console, how: check.choice(given['how'], 'how', ['stop', 'continue']) };
     }
@@ -106,6 +110,13 @@ export function readInput(check: Checker, input: unknown, nodeCount: number): Wo
     default:
       return readFault(check, type, given, nodeCount);
   }
+}
+
+/** The page can also stop a `redis-cli --cluster` job that runs in a terminal. */
+function readJobConsole(check: Checker, given: unknown): number {
+  const isOfTerminal = typeof given === 'number' && given >= FIRST_TERMINAL_CONSOLE;
+  const end = isOfTerminal ? FIRST_TERMINAL_CONSOLE + PROCESSES_MAX : CONSOLES_MAX;
+  return check.whole(given, 'console', 0, end - 1);
 }
 
 const NAME_CHARS_MAX = 255;

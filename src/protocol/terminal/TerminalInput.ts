@@ -14,3 +14,7 @@ export type TerminalInput =
   | { readonly type: 'file.save'; readonly path: string; readonly text: string };
 
 export const TERMINAL_INPUT = /^(?:terminal\.(?:type|key|close)|file\.save)$/;
+
+export function isTerminalInput(input: { readonly type: string }): input is TerminalInput {
+  return TERMINAL_INPUT.test(input.type);
+}

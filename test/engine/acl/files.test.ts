@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { pathOf, writeFile } from '../../../src/engine/disk/Disk.ts';
+import { writeFile } from '../../../src/engine/disk/Disk.ts';
 import { Servers } from '../../support/replicationPair.ts';
 
 const OK = { simple: 'OK' };
@@ -61,7 +61,7 @@ describe('[AC19] user lines', () => {
 
 describe('[AC20] an ACL file', () => {
   const write = (servers: Servers, text: string): boolean =>
-    writeFile(servers.world, 0, pathOf(0, 'users.acl'), { bytes: text.length, shared: text });
+    writeFile(servers.world, 0, '0/users.acl', { bytes: text.length, shared: text });
 
   test('keeps saved users across a restart', () => {
     const servers = one({ aclfile: 'users.acl' });

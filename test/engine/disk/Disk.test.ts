@@ -7,7 +7,6 @@ import {
 } from '../../../src/engine/disk/appending.ts';
 import {
   createDisks,
-  pathOf,
   readFile,
   renameFile,
   syncDirectory,
@@ -30,7 +29,7 @@ function oneHost(): World {
 }
 
 const value = (text: string) => ({ bytes: text.length, shared: text });
-const path = pathOf(0, 'dump.rdb');
+const path = '0/dump.rdb';
 
 test('[DK1] written data survives the process', () => {
   const world = oneHost();
@@ -46,12 +45,12 @@ test('[DK2] a power failure loses content and file names that were not synced', 
   syncFile(world, 0, path);
   syncDirectory(world, 0);
   writeFile(world, 0, path, value('newer'));
-  writeFile(world, 0, pathOf(0, 'other'), value('x'));
+  writeFile(world, 0, '0/other', value('x'));
 
   losePower(world, 0);
 
   expect(readFile(world, 0, path)).toEqual(value('old'));
-  expect(readFile(world, 0, pathOf(0, 'other'))).toBeNull();
+  expect(readFile(world, 0, '0/other')).toBeNull();
 });
 
 test('[DK2] a rename is durable once its directory is synced', () => {
@@ -59,7 +58,7 @@ test('[DK2] a rename is durable once its directory is synced', () => {
   writeFile(world, 0, path, value('old'));
   syncFile(world, 0, path);
   syncDirectory(world, 0);
-  const temp = pathOf(0, 'temp');
+  const temp = '0/temp';
   const replace = (text: string): void => {
     writeFile(world, 0, temp, value(text));
     syncFile(world, 0, temp);
@@ -118,13 +117,13 @@ test('[DK3] a background fsync is not durable if power fails first', () => {
 
 test('[DK4] wiping one process leaves the others alone', () => {
   const world = oneHost();
-  writeFile(world, 0, pathOf(0, 'a'), value('x'));
-  writeFile(world, 0, pathOf(1, 'a'), value('y'));
+  writeFile(world, 0, '0/a', value('x'));
+  writeFile(world, 0, '1/a', value('y'));
 
   wipeFiles(world, 0, 0);
 
-  expect(readFile(world, 0, pathOf(0, 'a'))).toBeNull();
-  expect(readFile(world, 0, pathOf(1, 'a'))).toEqual(value('y'));
+  expect(readFile(world, 0, '0/a')).toBeNull();
+  expect(readFile(world, 0, '1/a')).toEqual(value('y'));
 });
 
 test('[DK2] a failing disk rejects all writes', () => {
@@ -176,7 +175,7 @@ test('[DK2] the 30 s writeback delay counts from the last write and the last ren
   writeFile(world, 0, path, value('old'));
   world.nowUs = 31_000_000;
   writeFile(world, 0, path, value('newer'));
-  writeFile(world, 0, pathOf(0, 'other'), value('x'));
+  writeFile(world, 0, '0/other', value('x'));
   losePower(world, 0);
   expect(readFile(world, 0, path)).toBeNull();
 
@@ -196,7 +195,7 @@ test('[DK2] recently overwritten data does not count as written back, nor does d
   losePower(world, 0);
   expect(readFile(world, 0, path)).toEqual(value('old'));
 
-  const log = pathOf(0, 'log');
+  const log = '0/log';
   openToAppend(world, 0, log, new StreamEntries());
   syncDirectory(world, 0);
   const appendAt = (seconds: number): void => {

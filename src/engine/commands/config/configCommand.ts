@@ -28,6 +28,7 @@ import { commandRow, containerRow, helpRow } from '../../server/table/commandRow
 import { resetStats } from '../info/resetStats.ts';
 import type { World } from '../../kernel/World.ts';
 import { noteRuntimeValue } from '../../server/config/runtimeValues.ts';
+import { launchOf } from '../../kernel/LabState.ts';
 
 /**
  * CONFIG GET. Matching ignores case and lists each name once. A name without wildcards is echoed in
@@ -186,12 +187,11 @@ function resetstat({ world, server }: Call): Reply {
   return OK;
 }
 
-/**
- * CONFIG REWRITE. Every simulated server has a configuration file, to which the changes of CONFIG
- * SET are saved.
- */
+/** CONFIG REWRITE. Outside a lab, every server has a configuration file. */
 function rewrite(call: Call): Reply {
   const { world, server } = call;
+  if (launchOf(world, server.process)?.configPath === '')
+    return error('ERR The server is running without a config file');
   if (!saveConfig(world, server)) {
     log(world, server, 'warning', 'CONFIG REWRITE failed: No space left on device');
     return error('ERR Rewriting config file: No space left on device');

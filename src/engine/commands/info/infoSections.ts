@@ -25,6 +25,8 @@ import { rate } from './metrics.ts';
 import { countExpiringHashes } from '../../database/expiringHashes.ts';
 import type { Database } from '../../keyspace/Database.ts';
 import { firstVisibleKeys, hiddenKeyTest, visibleKeyCount } from '../../database/hiddenSlots.ts';
+import { launchOf } from '../../kernel/LabState.ts';
+import { toBytes } from '../../../base/utf8.ts';
 
 const LRU_CLOCK_MAX = 2 ** 24;
 
@@ -49,7 +51,7 @@ function serverLines(world: World, server: ServerState): string[] {
     'multiplexing_api:epoll',
     'atomicvar_api:c11-builtin',
     'gcc_version:12.2.0',
-    `process_id:${processId(server)}`,
+    `process_id:${processId(world, server)}`,
     'process_supervised:no',
     `run_id:${server.runId}`,
     `tcp_port:${process?.port ?? 0}`,
@@ -60,7 +62,7 @@ function serverLines(world: World, server: ServerState): string[] {
     `configured_hz:${configNumber(server, 'hz')}`,
     `lru_clock:${Math.floor(wallMs / 1000) % LRU_CLOCK_MAX}`,
     `executable:/usr/bin/${profileOf(server).product.toLowerCase()}-server`,
-    `config_file:/etc/redis/${process?.port ?? 0}.conf`,
+    `config_file:${toBytes(launchOf(world, server.process)?.configPath ?? `/etc/redis/${process?.port ?? 0}.conf`)}`,
     'io_threads_active:0',
     ...shutdownLines(server, wallMs),
   ];

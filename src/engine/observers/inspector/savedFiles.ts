@@ -1,5 +1,5 @@
 /** A node's RDB and AOF files on disk, with the bytes that a real server would find. */
-import { diskOf } from '../../disk/Disk.ts';
+import { filesOf } from '../../disk/Disk.ts';
 import type { Process } from '../../kernel/Process.ts';
 import type { World } from '../../kernel/World.ts';
 import { fileText, isOfRedis } from '../../persistence/aof/aofText.ts';
@@ -7,11 +7,7 @@ import { fileText, isOfRedis } from '../../persistence/aof/aofText.ts';
 /** Returns each file's path within the node's directory and its content as a binary string. */
 export function savedFiles(world: World, node: number): (readonly [string, string])[] {
   const { host } = world.processes[node] as Process;
-  const prefix = `${node}/`;
-  const found: (readonly [string, string])[] = [];
-  for (const [path, inode] of diskOf(world, host).names) {
-    if (!path.startsWith(prefix) || !isOfRedis(path, inode)) continue;
-    found.push([path.slice(prefix.length), fileText(world, host, path) ?? '']);
-  }
-  return found;
+  return filesOf(world, node)
+    .filter(({ path, inode }) => isOfRedis(path, inode))
+    .map(({ path, name }) => [name, fileText(world, host, path) ?? '']);
 }

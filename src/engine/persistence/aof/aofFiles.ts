@@ -52,8 +52,8 @@ export function isRaw(shared: unknown): shared is RawFile {
   return typeof shared === 'object' && shared !== null && 'text' in shared;
 }
 
-export function aofPath(server: ServerState, name: string): string {
-  return pathOf(server.process, `${configText(server, 'appenddirname')}/${name}`);
+export function aofPath(world: World, server: ServerState, name: string): string {
+  return pathOf(world, server.process, `${configText(server, 'appenddirname')}/${name}`);
 }
 
 /**
@@ -70,7 +70,7 @@ export function manifestName(server: ServerState): string {
 
 /** Size of a file in the AOF directory, or 0 if it is missing. */
 export function aofFileSize(world: World, server: ServerState, name: string): number {
-  return fileSize(world, hostOfServer(world, server), aofPath(server, name)) ?? 0;
+  return fileSize(world, hostOfServer(world, server), aofPath(world, server, name)) ?? 0;
 }
 
 /**
@@ -80,14 +80,14 @@ export function aofFileSize(world: World, server: ServerState, name: string): nu
 export function persistAofManifest(world: World, server: ServerState, manifest: Manifest): boolean {
   const host = hostOfServer(world, server);
   const name = manifestName(server);
-  const temp = aofPath(server, `temp-${name}`);
+  const temp = aofPath(world, server, `temp-${name}`);
   const text = getAofManifestAsString(manifest);
   if (!writeFile(world, host, temp, { bytes: text.length, shared: { text } })) {
     log(world, server, 'warning', `Can't open the AOF manifest file temp-${name}: ${NO_SPACE}`);
     return false;
   }
   syncFile(world, host, temp);
-  renameFile(world, host, temp, aofPath(server, name));
+  renameFile(world, host, temp, aofPath(world, server, name));
   syncDirectory(world, host);
   server.cpuUs += machineProfile(server.machine).fsyncUs * 2 + diskOf(world, host).addedSyncUs * 2;
   return true;
@@ -100,7 +100,7 @@ export function delHistoryFiles(world: World, server: ServerState): void {
   if (history.length === 0 || configBool(server, 'aof-disable-auto-gc')) return;
   for (const { name } of history) {
     log(world, server, 'notice', `Removing the history file ${name} in the background`);
-    removeFile(world, hostOfServer(world, server), aofPath(server, name));
+    removeFile(world, hostOfServer(world, server), aofPath(world, server, name));
   }
   aof.manifest = { ...aof.manifest, history: [] };
   persistAofManifest(world, server, aof.manifest);

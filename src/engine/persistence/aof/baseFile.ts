@@ -30,7 +30,7 @@ export function rewriteAppendOnlyFile(
   name: string,
 ): boolean {
   const host = hostOfServer(world, server);
-  const temp = aofPath(server, 'temp-rewriteaof.aof');
+  const temp = aofPath(world, server, 'temp-rewriteaof.aof');
   const isWritten =
     baseFormat(server) === 'rdb'
       ? writeFile(world, host, temp, image)
@@ -40,7 +40,7 @@ export function rewriteAppendOnlyFile(
     return false;
   }
   syncFile(world, host, temp);
-  renameFile(world, host, temp, aofPath(server, name));
+  renameFile(world, host, temp, aofPath(world, server, name));
   syncDirectory(world, host);
   return true;
 }

@@ -25,7 +25,7 @@ export function missingFile(
   names: readonly string[],
 ): string[] | null {
   const host = hostOfServer(world, server);
-  const name = names.find((each) => fileSize(world, host, aofPath(server, each)) === null);
+  const name = names.find((each) => fileSize(world, host, aofPath(world, server, each)) === null);
   if (name === undefined) return null;
   return [`Unable to obtain the AOF file ${name} length. stat: No such file or directory`];
 }

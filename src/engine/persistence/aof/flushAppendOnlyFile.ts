@@ -104,7 +104,7 @@ function write(world: World, server: ServerState, aof: AofState): boolean {
   waitForSync(server, aof);
   server.cpuUs += writeUs + (aof.bufferBytes * perKilobyteUs) / 1024;
   aof.postponedUnix = 0;
-  const path = aofPath(server, aof.file as string);
+  const path = aofPath(world, server, aof.file as string);
   const host = hostOfServer(world, server);
   if (!appendToFile(world, host, path, aof.buffer, aof.bufferBytes)) return false;
   if (!aof.lastWriteOk)
@@ -164,7 +164,7 @@ export function syncNow(world: World, server: ServerState, aof: AofState): void 
   waitForSync(server, aof);
   noteFsync(server, aof);
   server.cpuUs += syncUs(world, server, aof);
-  syncFile(world, hostOfServer(world, server), aofPath(server, aof.file));
+  syncFile(world, hostOfServer(world, server), aofPath(world, server, aof.file));
   aof.lastIncrFsyncOffset = aof.lastIncrSize;
   aof.lastFsyncUnix = server.unixtime;
 }
@@ -201,7 +201,7 @@ export function closeInBackground(world: World, server: ServerState, aof: AofSta
 function syncLater(world: World, server: ServerState, aof: AofState, freeUs: number): number {
   const durationUs = Math.ceil(syncUs(world, server, aof));
   const endsUs = Math.max(world.nowUs, serverNowUs(server), freeUs) + durationUs;
-  const path = aofPath(server, aof.file as string);
+  const path = aofPath(world, server, aof.file as string);
   syncFileLater(world, server.process, path, 0, endsUs - world.nowUs);
   return endsUs;
 }
@@ -210,7 +210,7 @@ function syncLater(world: World, server: ServerState, aof: AofState, freeUs: num
 function syncUs(world: World, server: ServerState, { file }: AofState): number {
   const { appendSyncUs, syncPerKilobyteUs } = machineProfile(server.machine);
   const host = hostOfServer(world, server);
-  const own = unsyncedBytes(world, host, aofPath(server, file as string));
+  const own = unsyncedBytes(world, host, aofPath(world, server, file as string));
   const child = server.persistence.child?.image.bytes ?? 0;
   const kilobytes = (own + Math.min(child, CHILD_DIRTY_BYTES_MAX)) / 1024;
   return appendSyncUs + diskOf(world, host).addedSyncUs + kilobytes * syncPerKilobyteUs;

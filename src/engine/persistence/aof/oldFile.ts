@@ -22,14 +22,14 @@ export function upgradePrepare(world: World, server: ServerState): boolean {
   const aof = aofOf(server);
   const host = hostOfServer(world, server);
   const name = configText(server, 'appendfilename');
-  const path = pathOf(server.process, name);
+  const path = pathOf(world, server.process, name);
   const manifest = { ...aof.manifest, base: { name, seq: 1 }, baseSeq: 1 };
   if (!persistAofManifest(world, server, manifest)) {
     exitWithLog(world, server, [UNWRITTEN_MANIFEST]);
     return false;
   }
   aof.manifest = manifest;
-  renameFile(world, host, path, aofPath(server, name));
+  renameFile(world, host, path, aofPath(world, server, name));
   const folder = configText(server, 'appenddirname');
   const text = `Successfully migrated an old-style AOF file (${name}) into the AOF directory (${folder}).`;
   log(world, server, 'notice', text);

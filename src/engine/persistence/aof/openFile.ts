@@ -42,7 +42,7 @@ export function openFile(world: World, server: ServerState, name: string): OpenF
 }
 
 function contentOf(world: World, server: ServerState, name: string): AofContent | null {
-  const value = readFile(world, hostOfServer(world, server), aofPath(server, name));
+  const value = readFile(world, hostOfServer(world, server), aofPath(world, server, name));
   const kept = value?.shared ?? null;
   if (isRaw(kept) ? beginsWithRdb(kept.text) : kept !== null) {
     const part = isOldStyle(server, name)
@@ -64,6 +64,6 @@ export function commandAt(world: World, server: ServerState, file: OpenFile): Co
   const { commands } = file.shared.text;
   if (file.commands < commands.length) return commands[file.commands];
   const { names } = diskOf(world, hostOfServer(world, server));
-  const items = names.get(aofPath(server, file.name))?.tail?.items as StreamEntries | undefined;
+  const items = names.get(aofPath(world, server, file.name))?.tail?.items as StreamEntries | undefined;
   return items?.at(file.commands - commands.length);
 }

@@ -47,7 +47,7 @@ export function openIfNeededOnServerStart(world: World, server: ServerState): bo
   const isNew = incrs.length === 0;
   if (isNew) aof.manifest = withNewIncr(aof.manifest, fileName);
   const name = aof.manifest.incrs.at(-1)?.name as string;
-  const path = aofPath(server, name);
+  const path = aofPath(world, server, name);
   if (!openToAppend(world, hostOfServer(world, server), path, new StreamEntries()))
     return refuse(world, server, `Can't open the append-only file ${name}: ${NO_SPACE}`);
   if (isNew && !persistAofManifest(world, server, aof.manifest))
@@ -77,7 +77,7 @@ function refuse(world: World, server: ServerState, reason: string): false {
  * users notice it only from the missing data.
  */
 function noteIgnoredDump(world: World, server: ServerState): void {
-  const path = pathOf(server.process, configText(server, 'dbfilename'));
+  const path = pathOf(world, server.process, configText(server, 'dbfilename'));
   const dump = readFile(world, hostOfServer(world, server), path);
   const keys = (dump?.shared as Partial<RdbContent> | null | undefined)?.dataset?.keys ?? 0;
   if (keys > 0) emit(world, server.process, 'aof.dumpIgnored', { keys });

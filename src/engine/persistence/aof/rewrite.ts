@@ -86,8 +86,8 @@ function openNewIncrAofForAppend(world: World, server: ServerState, aof: AofStat
     : withNewIncr(aof.manifest, configText(server, 'appendfilename'));
   const name = isTemp ? tempIncrName(server) : (manifest.incrs.at(-1)?.name as string);
   const host = hostOfServer(world, server);
-  removeFile(world, host, aofPath(server, name));
-  if (!openToAppend(world, host, aofPath(server, name), new StreamEntries())) {
+  removeFile(world, host, aofPath(world, server, name));
+  if (!openToAppend(world, host, aofPath(world, server, name), new StreamEntries())) {
     log(world, server, 'warning', `Can't open the append-only file ${name}: ${NO_SPACE}`);
     return false;
   }
@@ -147,7 +147,7 @@ function putInPlace(world: World, server: ServerState, aof: AofState): boolean {
   }
   next = withoutRewritten(next, aof.file !== null);
   if (!persistAofManifest(world, server, next)) {
-    removeFile(world, hostOfServer(world, server), aofPath(server, base));
+    removeFile(world, hostOfServer(world, server), aofPath(world, server, base));
     return false;
   }
   aof.manifest = next;
@@ -161,7 +161,7 @@ function putInPlace(world: World, server: ServerState, aof: AofState): boolean {
 
 function rename(world: World, server: ServerState, from: string, to: string): void {
   const host = hostOfServer(world, server);
-  renameFile(world, host, aofPath(server, from), aofPath(server, to));
+  renameFile(world, host, aofPath(world, server, from), aofPath(world, server, to));
 }
 
 function renamed(what: string, from: string, to: string): string {
@@ -187,7 +187,7 @@ function endRewrite(
     aof.bufferBytes = 0;
     const name = tempIncrName(server);
     log(world, server, 'notice', `Removing the temp incr aof file ${name} in the background`);
-    removeFile(world, hostOfServer(world, server), aofPath(server, name));
+    removeFile(world, hostOfServer(world, server), aofPath(world, server, name));
     aof.file = null;
     aof.isRewriteScheduled = true;
   }

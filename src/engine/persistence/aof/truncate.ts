@@ -57,7 +57,7 @@ export function endFile(
  * bytes do not carry it.
  */
 function takeFilePosition(world: World, server: ServerState, name: string): void {
-  const inode = diskOf(world, hostOfServer(world, server)).names.get(aofPath(server, name));
+  const inode = diskOf(world, hostOfServer(world, server)).names.get(aofPath(world, server, name));
   const { position, skipped } = inode === undefined ? NO_PROVENANCE : fileProvenance(inode);
   if (position !== 0) server.provenance.position = position;
   if (skipped) server.provenance.skipped ??= { shared: skipped };
@@ -70,7 +70,7 @@ function refuse(world: World, server: ServerState, lines: readonly string[]): fa
 
 function cut(world: World, server: ServerState, name: string, bytes: number): void {
   const host = hostOfServer(world, server);
-  const path = aofPath(server, name);
+  const path = aofPath(world, server, name);
   const text = (fileText(world, host, path) ?? '').slice(0, bytes);
   overwriteWithBytes(world, host, path, text);
   for (const line of [

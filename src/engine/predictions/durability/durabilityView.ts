@@ -8,7 +8,7 @@ import type {
   PersistenceMethod,
   PersistingProcess,
 } from '../../../protocol/DurabilityView.ts';
-import { diskOf, pathOf } from '../../disk/Disk.ts';
+import { diskOf, filesOf } from '../../disk/Disk.ts';
 import type { Process } from '../../kernel/Process.ts';
 import type { World } from '../../kernel/World.ts';
 import { hostOfServer } from '../../persistence/aof/AofState.ts';
@@ -108,12 +108,11 @@ function timeToSnapshotUs(
   return Math.max(0, virtualUs(world, process, dueUnix * 1_000) + SECOND_US - world.nowUs);
 }
 
-function listFiles(world: World, { host, index }: Process): readonly DataFileView[] {
-  const prefix = pathOf(index, '');
-  return [...diskOf(world, host).names]
-    .filter(([path, inode]) => path.startsWith(prefix) && isOfRedis(path, inode))
-    .map(([path, { cached, tail, writtenUs }]) => ({
-      path: path.slice(prefix.length),
+function listFiles(world: World, { index }: Process): readonly DataFileView[] {
+  return filesOf(world, index)
+    .filter(({ path, inode }) => isOfRedis(path, inode))
+    .map(({ name, inode: { cached, tail, writtenUs } }) => ({
+      path: name,
       bytes: cached.bytes + (tail?.bytes ?? 0),
       writtenUs,
     }))

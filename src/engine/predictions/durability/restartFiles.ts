@@ -43,7 +43,7 @@ export function restartFiles(
 ): readonly StoredFile[] | null {
   const names = medium === 'cache' ? diskOf(world, host).names : survivingNames(world, host);
   const read = (path: string): StoredFile | null => {
-    const inode = names.get(pathOf(index, path));
+    const inode = names.get(pathOf(world, index, path));
     return inode === undefined ? null : readStored(world, inode, medium);
   };
   const { manifest, paths } = planLoad(settings, (path) => {

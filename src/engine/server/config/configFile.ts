@@ -9,7 +9,7 @@ import { isSentinel } from '../../../protocol/deployment.ts';
 import type { Directives } from '../../../protocol/Directives.ts';
 import { directiveHistory } from '../../../protocol/servers/directives.ts';
 import type { ServerName } from '../../../protocol/servers/serverNames.ts';
-import { diskOf, pathOf, readFile, syncDirectory, syncFile, writeFile } from '../../disk/Disk.ts';
+import { diskOf, readFile, syncDirectory, syncFile, writeFile } from '../../disk/Disk.ts';
 import type { Process } from '../../kernel/Process.ts';
 import type { World } from '../../kernel/World.ts';
 import { findConfig } from './config.ts';
@@ -17,8 +17,12 @@ import { kitOf } from '../kit.ts';
 import { profileOf } from '../profile.ts';
 import { tablesNamed, tablesOf } from '../tables.ts';
 import { log, type ServerState } from '../ServerState.ts';
+import { launchOf, terminalRuntime } from '../../kernel/LabState.ts';
 
-export const CONFIG_FILE = 'redis.conf';
+/** The file holds directives as data. A lab's terminals do not see it, and get a text file as well. */
+export function rewrittenPath(process: number): string {
+  return `${process}/redis.conf`;
+}
 
 interface RewrittenFile {
   /** Every directive of the server, including those that have their default values. */
@@ -27,7 +31,7 @@ interface RewrittenFile {
 }
 
 function rewrittenFile(world: World, { host, index }: Process): RewrittenFile | null {
-  return (readFile(world, host, pathOf(index, CONFIG_FILE))?.shared ??
+  return (readFile(world, host, rewrittenPath(index))?.shared ??
     null) as RewrittenFile | null;
 }
 
@@ -76,7 +80,8 @@ export function amendSavedConfig(
   process: Process,
   amend: (directives: Directives) => Directives,
 ): void {
-  const path = pathOf(process.index, CONFIG_FILE);
+  if (launchOf(world, process.index) !== undefined) amendTextFile(world, process, amend);
+  const path = rewrittenPath(process.index);
   const file = readFile(world, process.host, path);
   if (file === null) return;
   const { directives, writtenBy } = file.shared as RewrittenFile;
@@ -85,10 +90,20 @@ export function amendSavedConfig(
   syncFile(world, process.host, path);
 }
 
+function amendTextFile(
+  world: World,
+  { index }: Process,
+  amend: (directives: Directives) => Directives,
+): void {
+  const before = terminalRuntime().readDirectives(world, index) ?? {};
+  const changed = Object.entries(amend(before)).filter(([name, value]) => before[name] !== value);
+  terminalRuntime().writeDirectives(world, index, Object.fromEntries(changed), false);
+}
+
 /** Writes all directives. Returns false if the disk is full. */
 export function saveConfig(world: World, server: ServerState): boolean {
   const { host } = world.processes[server.process] as Process;
-  const path = pathOf(server.process, CONFIG_FILE);
+  const path = rewrittenPath(server.process);
   for (const extension of kitOf(server).extensions) extension.beforeConfigSaved?.(server);
   // A Sentinel saves at every change, and spreading an object with 200 fields is slow.
   const directives: Record<string, string> = {};
@@ -97,7 +112,10 @@ export function saveConfig(world: World, server: ServerState): boolean {
   // Omit `replicaof` in Cluster mode, where the replication topology is stored in nodes.conf.
   if (server.config.get('cluster-enabled') === 'yes') delete directives['replicaof'];
   const shared: RewrittenFile = { directives, writtenBy: profileOf(server).name };
-  if (!writeFile(world, host, path, { bytes: fileBytes(server), shared })) {
+  const isTextSaved =
+    !launchOf(world, server.process)?.configPath ||
+    terminalRuntime().writeDirectives(world, server.process, directives, true);
+  if (!isTextSaved || !writeFile(world, host, path, { bytes: fileBytes(server), shared })) {
     const text = 'Failed after writing (0) bytes to tmp config file (No space left on device)';
     log(world, server, 'warning', text);
     return false;
@@ -134,6 +152,8 @@ export function configOf(
   first: Directives,
   reader: ServerName,
 ): Directives {
+  if (launchOf(world, process.index) !== undefined)
+    return terminalRuntime().readDirectives(world, process.index) ?? first;
   const saved = savedConfig(rewrittenFile(world, process), first, reader);
   if (Object.keys(saved).length === 0) return first;
   if (isSentinel(process)) return saved;

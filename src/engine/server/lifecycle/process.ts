@@ -30,6 +30,7 @@ import type { ServerState } from '../ServerState.ts';
 import { createPubsub } from '../clients/subscriptions.ts';
 import { tablesOf } from '../tables.ts';
 import { createProvenance } from '../propagation/provenance.ts';
+import { launchOf, terminalRuntime } from '../../kernel/LabState.ts';
 
 type Directives = Readonly<Record<string, string>>;
 
@@ -129,6 +130,7 @@ function createServer(world: World, process: Process, options: StartOptions): Se
     pauseEndMs: LARGE_NUMBER,
     pauseKind: 'none',
     log: [...loggedBefore(world, process.index)],
+    logCount: 0,
   } as unknown as ServerState);
   server.cronAtUs = server.pauseEndMs = 0;
   applyConfig(server, configOf(world, process, options.config, profileNamed(options.server).name));
@@ -160,6 +162,7 @@ export function killServer(world: World, process: Process, silent: boolean): voi
   if (server)
     for (const extension of kitOf(server).extensions) extension.onExit?.(world, server, silent);
   if (server) saveLogOnExit(world, server, silent);
+  if (launchOf(world, process.index)) terminalRuntime().onServerExit(world, process.index);
   process.state = 'dead';
   process.hasExited = false;
   process.incarnation++;
@@ -179,9 +182,9 @@ export function exitServer(world: World, index: number): void {
 
 /** Ends a process with exit status 0, which the restart policy `on-failure` does not restart. */
 export function exitCleanly(world: World, index: number): void {
-  const container = world.supervisor?.containers[index];
-  if (container !== undefined) container.hasExitedCleanly = true;
   world.labDeployment?.shutdownsUs.set(index, world.nowUs);
+  const parent = launchOf(world, index) ?? world.supervisor?.containers[index];
+  if (parent !== undefined) parent.hasExitedCleanly = true;
   exitServer(world, index);
 }
 

@@ -9,26 +9,42 @@ import { tablesOf } from '../tables.ts';
 import { modeOf } from '../mode.ts';
 import { log, type LogLevel, type ServerState } from '../ServerState.ts';
 import { profileOf, rulesOf } from '../profile.ts';
+import { launchOf } from '../../kernel/LabState.ts';
+import type { ServerProfile } from '../../../protocol/servers/profiles.ts';
+
+/** These directives take effect only in a lab. */
+const OF_A_LAB = /^(?:bind|logfile|pidfile|daemonize|cluster-config-file)$/;
+export const CLOCK_LINE = 'monotonic clock: POSIX clock_gettime';
 
 /** The process ID shown in INFO and the log. */
-export function processId(server: ServerState): number {
-  return 1000 + server.process;
+export function processId(world: World, server: ServerState): number {
+  return launchOf(world, server.process)?.pid ?? 1000 + server.process;
+}
+
+/** @param argv the command line, if the server was started in a terminal */
+export function firstLogLines(
+  { product, version }: ServerProfile,
+  pid: number,
+  argv: readonly string[] = [],
+): readonly string[] {
+  return [
+    `oO0OoO0OoO0Oo ${product} is starting oO0OoO0OoO0Oo`,
+    `${product} version=${version}, bits=64, commit=00000000, modified=0, pid=${pid}, just started`,
+    argv.length === 1
+      ? `Warning: no config file specified, using the default config. In order to specify a config file use ${argv[0]} /path/to/${product.toLowerCase()}.conf`
+      : 'Configuration loaded',
+  ];
 }
 
 export function logStart(world: World, server: ServerState): void {
-  const build = 'bits=64, commit=00000000, modified=0';
-  const { product, version } = profileOf(server);
-  const lines = [
-    `oO0OoO0OoO0Oo ${product} is starting oO0OoO0OoO0Oo`,
-    `${product} version=${version}, ${build}, pid=${processId(server)}, just started`,
-    'Configuration loaded',
-  ];
+  const launch = launchOf(world, server.process);
+  const lines = firstLogLines(profileOf(server), processId(world, server), launch?.argv);
   for (const line of lines) log(world, server, startLevel(server), line);
   for (const spec of tablesOf(server).configs.specs.values()) {
     const remark = remarkOn(spec, configText(server, spec.name));
-    if (remark !== null) log(world, server, 'warning', remark);
+    if (remark !== null && !(launch && OF_A_LAB.test(spec.name))) log(world, server, 'warning', remark);
   }
-  log(world, server, 'notice', 'monotonic clock: POSIX clock_gettime');
+  log(world, server, 'notice', CLOCK_LINE);
 }
 
 export function logInitialized(world: World, server: ServerState): void {

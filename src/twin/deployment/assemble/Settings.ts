@@ -3,7 +3,7 @@ import { hasTrailingComment } from '../../texts/trailingComment.ts';
 import { quoteArgument } from '../../../base/splitWords.ts';
 import { currentName } from '../../../formats/settings/directives.ts';
 import { hasUnknown, hasUnknownOutput, type Unknowns } from '../../shell/Unknowns.ts';
-import { OWN_OPTIONS } from '../../../formats/settings/sentinelDirective.ts';
+import { OWN_OPTIONS } from '../../../formats/setup/sentinelDirective.ts';
 import { fact, type Fact } from '../../texts/TextReading.ts';
 import { ANY_HOST } from '../../texts/topology/Address.ts';
 import { problemAt } from '../Refusal.ts';

@@ -5,7 +5,7 @@
  */
 import { splitWords } from '../../../base/splitWords.ts';
 import { toBytes } from '../../../base/utf8.ts';
-import { sentinelDirective } from '../../../formats/settings/sentinelDirective.ts';
+import { sentinelDirective } from '../../../formats/setup/sentinelDirective.ts';
 import type { SourceLine } from '../InputText.ts';
 
 export interface FileLine {

@@ -1,0 +1,90 @@
+/**
+ * The servers that were started in a lab's terminals, and the hooks of `engine/terminal`, which is
+ * loaded only for a run that has terminal inputs.
+ */
+import { must } from '../../base/assert.ts';
+import type { Result } from '../../base/Result.ts';
+import type { Directives } from '../../protocol/Directives.ts';
+import type { RequestError } from '../../protocol/messages.ts';
+import type { TerminalInput } from '../../protocol/terminal/TerminalInput.ts';
+import type { Completion, ListedFile, TerminalView } from '../../protocol/terminal/TerminalView.ts';
+import type { TypedCommand } from '../../protocol/TypedData.ts';
+import type { World } from './World.ts';
+
+/** How a node was last started. All paths are absolute, or empty if there is no such file. */
+export interface Launch {
+  readonly pid: number;
+  readonly terminal: number;
+  readonly isDaemon: boolean;
+  /** Whether the log goes to a terminal. */
+  readonly showsBanner: boolean;
+  argv: readonly string[];
+  /** The directory in which the command was typed. */
+  readonly startDirectory: string;
+  /** The directory that `dir` has chosen. */
+  readonly directory: string;
+  readonly configPath: string;
+  readonly logPath: string;
+  readonly pidPath: string;
+  readonly nodesConfPath: string;
+  /** The name of the RDB file and the start of the AOFs' paths, because servers can share a directory. */
+  readonly rdbName: string;
+  readonly aofPrefix: string;
+  /** The number of lines of `ServerState.logCount` that have been printed. */
+  printedLines: number;
+  /** The signal that has asked the server to shut down. */
+  signal: 'TERM' | 'INT' | null;
+  hasExitedCleanly: boolean;
+  hasHinted: boolean;
+}
+
+declare module './World.ts' {
+  interface World {
+    /** The launch of each node, by its index. Undefined outside a lab. */
+    lab: Map<number, Launch> | undefined;
+  }
+}
+
+/** The commands that redis-cli has sent from the terminals. */
+export interface TerminalCommands {
+  readonly commands: readonly TypedCommand[];
+  /** Whether they are newer than the console's. */
+  readonly areLatest: boolean;
+}
+
+export interface TerminalRuntime {
+  giveInput(world: World, input: TerminalInput): Result<null, RequestError>;
+  /** Starts a node with its last command line. */
+  restart(world: World, node: number, once: Directives): void;
+  /** The directives with which a node would start now, or null if its files have an error. */
+  readDirectives(world: World, node: number): Directives | null;
+  /** Writes directives into a node's configuration. `isComplete` also removes all other lines. */
+  writeDirectives(world: World, node: number, directives: Directives, isComplete: boolean): boolean;
+  /** Whether a running server's `bind` directive includes this address. */
+  isBoundTo(world: World, node: number, ip: string): boolean;
+  printLog(world: World, node: number): void;
+  onServerExit(world: World, node: number): void;
+  /** Receives the output of `redis-cli --cluster`, and its exit status once it has ended. */
+  onOperatorOutput(world: World, pid: number, text: string, status: number | null): void;
+  endProcesses(world: World): void;
+  views(world: World): readonly TerminalView[];
+  commands(world: World): TerminalCommands;
+  complete(world: World, terminal: number, line: string): Completion;
+  listFiles(world: World): readonly ListedFile[];
+  readFile(world: World, path: string): string | null;
+}
+
+export const loadedTerminals: { runtime: TerminalRuntime | null } = { runtime: null };
+
+export function terminalRuntime(): TerminalRuntime {
+  return must(loadedTerminals.runtime, 'the shell is loaded');
+}
+
+export function launchOf({ lab }: World, node: number): Launch | undefined {
+  return lab?.get(node);
+}
+
+/** Ends everything that runs in the terminals. */
+export function onLabPowerCut(world: World): void {
+  loadedTerminals.runtime?.endProcesses(world);
+}
