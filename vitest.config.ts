@@ -78,7 +78,7 @@ function unitProject(name: string, stem: string, exclude: string[] = []): TestPr
       // reset between files.
       isolate: false,
       setupFiles: [
-        'src/engine/lua.ts',
+        'src/engine/terminals.ts',
         'test/support/withQuickJs.ts',
         'test/support/emptyTables.ts',
         'test/support/freshStores.ts',
@@ -105,7 +105,7 @@ function conformanceProject(
       expect,
       include: [`test/conformance/**/${stem}.test.{ts,tsx}`],
       exclude,
-      setupFiles: ['src/engine/lua.ts'],
+      setupFiles: ['src/engine/terminals.ts'],
       pool: 'forks',
       isolate: false,
       maxWorkers: 4,

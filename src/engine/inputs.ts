@@ -85,7 +85,10 @@ function ownerOf(input: WorldInput): number {
 
 function dispatchInput(world: World, input: WorldInput): Outcome {
   if (isFault(input)) return applyFault(world, input);
-  if (isTerminalInput(input)) return terminalRuntime().giveInput(world, input);
+  if (isTerminalInput(input))
+    return world.outside === null
+      ? terminalRuntime().giveInput(world, input)
+      : fail({ code: 'input.impossible', text: 'a run with real clients has no shell' });
   switch (input.type) {
     case 'console.command':
       return onNode(world, input.node, () => {

@@ -42,6 +42,7 @@ import {
   onTryRun,
 } from './previewHandlers.ts';
 import { answerDistribution, answerKeys, answerSlotReport } from './browseRequests.ts';
+import { onCompleteLine, onListFiles, onReadFile } from './terminalHandlers.ts';
 
 type Handler<K extends RequestName> = (
   context: HostContext,
@@ -128,6 +129,9 @@ export const HANDLERS: { readonly [K in RequestName]: Handler<K> } = {
   'inspect.builtSetup': withRun((session, context, _payload, reply) =>
     reply(ok(context.engine.observers.builtSetup(session.run.cursor.world))),
   ),
+  'terminal.complete': withRun(onCompleteLine),
+  'terminal.files': withRun(onListFiles),
+  'terminal.readFile': withRun(onReadFile),
   'inspect.keys': withRun(({ run }, { engine }, payload, reply) =>
     reply(answerKeys(engine, run.cursor.world, payload)),
   ),

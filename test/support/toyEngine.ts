@@ -145,6 +145,11 @@ export const toyEngine: Engine = {
     },
     nodeCount: () => 6,
     onlyReads: () => false,
+    terminalViews: () => [],
+    terminalCommands: () => undefined,
+    completeShellLine: () => ({ start: 0, words: [] }),
+    listTerminalFiles: () => [],
+    readTerminalFile: () => null,
     consoleStateOf: () => 'idle',
     clientSecond: (world) => ({
       second: Math.floor(world.nowUs / 1_000_000),

@@ -55,7 +55,7 @@ export function isForOperator(world: World, { console, argv }: ConsoleCommand): 
   return isOperatorLine(argv) || operatorOf(world, console) !== undefined;
 }
 
-export function onOperatorLine(world: World, { console, argv }: ConsoleCommand): void {
+export function onOperatorLine(world: World, { console, argv }: Pick<ConsoleCommand, 'console' | 'argv'>): void {
   const running = operatorOf(world, console);
   if (running === undefined) startOperator(world, createOperator(world, console, argv));
   else if (running.waitsFor === 'typing' && running.pendingResult === null)

@@ -1,0 +1,182 @@
+/**
+ * The terminals' view of their machine's disk, on which a lab's servers also keep their files.
+ *
+ * Differs from Linux: whatever the user changes is durable at once.
+ */
+import { copyState } from '../../base/stateCopy.ts';
+import { decodeUtf8, toBytes } from '../../base/utf8.ts';
+import { DISK_CHARS_MAX, FILE_CHARS_MAX, FILES_MAX, PATH_CHARS_MAX } from '../../protocol/terminal/terminalLimits.ts';
+import type { ListedFile } from '../../protocol/terminal/TerminalView.ts';
+import { folderOf, pathInside } from '../../shell/paths.ts';
+import type { FileError, FileStatus, FileSystem } from '../../shell/system/Platform.ts';
+import { diskOf, syncFile, writeFile, type Disk, type FileValue, type Inode } from '../disk/Disk.ts';
+import { wallMs } from '../kernel/Host.ts';
+import type { World } from '../kernel/World.ts';
+import { isRaw } from '../persistence/aof/aofFiles.ts';
+import { fileText } from '../persistence/aof/aofText.ts';
+import { isNodesConf, nodesConfText, presentNodesConf } from './servers/nodesConfFile.ts';
+import { FIRST_DIRECTORIES, terminalsOf } from './TerminalsState.ts';
+
+const NO_SPACE = 'No space left on device';
+const MISSING = 'No such file or directory';
+
+export class DiskFiles implements FileSystem {
+  readonly #world: World;
+  readonly #host: number;
+  readonly #disk: Disk;
+
+  constructor(world: World) {
+    this.#world = world;
+    this.#host = world.net.clientHost;
+    this.#disk = diskOf(world, this.#host);
+  }
+
+  status(path: string): FileStatus | null {
+    const inode = this.#disk.names.get(path);
+    if (inode === undefined && !this.isDirectory(path)) return null;
+    const mode = this.#world.terminals?.modes.get(path) ?? (inode ? 0o644 : 0o755);
+    const modifiedMs = wallMs(this.#world, this.#host, inode?.writtenUs ?? this.#directories.get(path) ?? 0);
+    if (inode === undefined) return { kind: 'directory', bytes: 4_096, mode, modifiedMs };
+    const bytes = isNodesConf(inode.cached.shared) ? (this.readBytes(path)?.length ?? 0) : sizeOf(inode);
+    return { kind: isText(inode) ? 'text' : 'data', bytes, mode, modifiedMs };
+  }
+
+  /** A server makes the directory of its AOFs without recording it. */
+  isDirectory(path: string): boolean {
+    if (this.#directories.has(path)) return true;
+    const start = `${path}/`;
+    for (const one of this.#disk.names.keys()) if (one.startsWith(start)) return true;
+    return false;
+  }
+
+  list(path: string): readonly string[] {
+    const names = [...this.#directories.keys(), ...this.#disk.names.keys()].flatMap(
+      (one) => pathInside(path, one)?.split('/', 1)[0] || [],
+    );
+    return [...new Set(names)].toSorted();
+  }
+
+  listAll(): readonly ListedFile[] {
+    const paths = [...this.#disk.names.keys()].filter((path) => path.startsWith('/'));
+    return paths.toSorted().map((path) => {
+      const { bytes, kind } = this.status(path) as FileStatus;
+      return { path, bytes, isText: kind === 'text' };
+    });
+  }
+
+  read(path: string): string | null {
+    const bytes = this.readBytes(path);
+    return bytes === null ? null : decodeUtf8(bytes);
+  }
+
+  /** Returns a text file as a binary string. */
+  readBytes(path: string): string | null {
+    const inode = this.#disk.names.get(path);
+    if (inode === undefined || !isText(inode)) return null;
+    const { shared } = inode.cached;
+    if (isNodesConf(shared)) return nodesConfText(this.#world, path, shared);
+    return typeof shared === 'string' ? shared : fileText(this.#world, this.#host, path);
+  }
+
+  write(path: string, text: string): FileError | null {
+    return this.writeBytes(path, toBytes(text));
+  }
+
+  append(path: string, text: string): FileError | null {
+    const old = this.readBytes(path) ?? fileText(this.#world, this.#host, path);
+    return old !== null && text === '' ? null : this.writeBytes(path, (old ?? '') + toBytes(text));
+  }
+
+  writeBytes(path: string, text: string): FileError | null {
+    if (text.length > FILE_CHARS_MAX) return 'File too large';
+    return this.store(path, { bytes: text.length, shared: { text } });
+  }
+
+  store(path: string, value: FileValue): FileError | null {
+    const known = this.#disk.names.get(path);
+    const refusal = known ? null : this.isDirectory(path) ? 'Is a directory' : this.#whyNotCreate(path);
+    if (refusal !== null) return refusal;
+    if (isRaw(value.shared) && this.#textBytesBeside(known) + value.bytes > DISK_CHARS_MAX) return NO_SPACE;
+    if (!writeFile(this.#world, this.#host, path, value)) return NO_SPACE;
+    syncFile(this.#world, this.#host, path);
+    this.#disk.durableNames.set(path, this.#disk.names.get(path) as Inode);
+    return null;
+  }
+
+  makeDirectory(path: string): FileError | null {
+    const refusal = this.status(path) ? 'File exists' : this.#whyNotCreate(path);
+    if (refusal === null) terminalsOf(this.#world).directories.set(path, this.#world.nowUs);
+    return refusal;
+  }
+
+  copy(from: string, to: string): FileError | null {
+    const source = this.#disk.names.get(from);
+    if (source === undefined) return this.isDirectory(from) ? 'Is a directory' : MISSING;
+    const { cached, tail } = source;
+    const shared = isNodesConf(cached.shared) ? presentNodesConf(this.#world, from, cached.shared) : cached.shared;
+    const refusal = this.store(to, { ...cached, shared });
+    if (refusal !== null) return refusal;
+    (this.#disk.names.get(to) as Inode).tail = tail && copyState(tail);
+    syncFile(this.#world, this.#host, to);
+    return null;
+  }
+
+  rename(from: string, to: string): FileError | null {
+    if (this.status(from) === null) return MISSING;
+    if (from === to) return null;
+    if (!this.isDirectory(folderOf(to)) || pathInside(from, to) !== null) return MISSING;
+    if (this.list(to).length > 0) return 'File exists';
+    this.remove(to);
+    for (const [table, path] of this.#entriesIn(from)) {
+      table.set(to + path.slice(from.length), table.get(path));
+      table.delete(path);
+    }
+    return null;
+  }
+
+  remove(path: string): void {
+    const parent = folderOf(path);
+    const hasParent = this.isDirectory(parent);
+    for (const [table, one] of this.#entriesIn(path)) table.delete(one);
+    if (hasParent) terminalsOf(this.#world).directories.set(parent, this.#world.nowUs);
+  }
+
+  setMode(path: string, mode: number): void {
+    terminalsOf(this.#world).modes.set(path, mode);
+  }
+
+  get #directories(): ReadonlyMap<string, number> {
+    return this.#world.terminals?.directories ?? FIRST_DIRECTORIES;
+  }
+
+  #entriesIn(root: string): readonly (readonly [table: Map<string, unknown>, path: string])[] {
+    const { directories, modes } = terminalsOf(this.#world);
+    return [this.#disk.names, this.#disk.durableNames, directories, modes].flatMap((table) =>
+      [...table.keys()].filter((path) => pathInside(root, path) !== null).map((path) => [table, path] as const),
+    );
+  }
+
+  #whyNotCreate(path: string): FileError | null {
+    const { names, isFull } = this.#disk;
+    if (path.length > PATH_CHARS_MAX) return 'File name too long';
+    if (!this.isDirectory(folderOf(path))) return names.has(folderOf(path)) ? 'Not a directory' : MISSING;
+    return isFull || names.size + this.#directories.size >= FILES_MAX ? NO_SPACE : null;
+  }
+
+  #textBytesBeside(replaced: Inode | undefined): number {
+    let bytes = 0;
+    for (const inode of this.#disk.names.values())
+      if (inode !== replaced && isRaw(inode.cached.shared)) bytes += inode.cached.bytes;
+    return bytes;
+  }
+}
+
+function sizeOf({ cached, tail }: Inode): number {
+  return cached.bytes + (tail?.bytes ?? 0);
+}
+
+function isText(inode: Inode): boolean {
+  const { shared } = inode.cached;
+  const hasText = shared === null || typeof shared === 'string' || isRaw(shared) || isNodesConf(shared);
+  return hasText && sizeOf(inode) <= FILE_CHARS_MAX;
+}

@@ -1,0 +1,81 @@
+/** Connects the shell's processes to a simulated machine: a lab's, or that of the clients. */
+import { nextBelow, randomStream } from '../../base/random.ts';
+import type { TerminalHint } from '../../protocol/terminal/TerminalHint.ts';
+import type { InstalledProgram, Listener } from '../../shell/system/Platform.ts';
+import { timerSlot, TimerKind } from '../connections/timers.ts';
+import { EventKind } from '../kernel/EventKind.ts';
+import { wallMs } from '../kernel/Host.ts';
+import { CLIENTS } from '../kernel/Process.ts';
+import type { World } from '../kernel/World.ts';
+import { LAB_HOSTNAME } from '../network/names.ts';
+import { tablesNamed } from '../server/tables.ts';
+import { closeLink } from './cli/links.ts';
+import { redisCli } from './cli/redisCli.ts';
+import { redisTrib } from './cli/redisTrib.ts';
+import { endClusterTool, signalClusterTool } from './cli/runClusterTool.ts';
+import { DiskFiles } from './DiskFiles.ts';
+import { listListeners } from './servers/listeners.ts';
+import { redisServer } from './servers/redisServer.ts';
+import { signalServer } from './servers/serverProcess.ts';
+import type { WorldPlatform } from './TerminalsState.ts';
+
+/** Both products' names run the server that the run simulates. */
+export const INSTALLED_PROGRAMS: ReadonlyMap<string, InstalledProgram> = new Map([
+  ['redis-server', redisServer],
+  ['redis-sentinel', redisServer],
+  ['redis-cli', redisCli],
+  ['valkey-server', redisServer],
+  ['valkey-sentinel', redisServer],
+  ['valkey-cli', redisCli],
+  ['redis-trib.rb', redisTrib],
+]);
+
+export class MachinePlatform implements WorldPlatform {
+  readonly world: World;
+  readonly hostname: string;
+  readonly files: DiskFiles;
+  readonly programs = INSTALLED_PROGRAMS;
+
+  constructor(world: World) {
+    this.world = world;
+    this.hostname = world.lab ? LAB_HOSTNAME : 'clients';
+    this.files = new DiskFiles(world);
+  }
+
+  nowUs(): number {
+    return this.world.nowUs;
+  }
+
+  wallMs(): number {
+    return wallMs(this.world, this.world.net.clientHost, this.world.nowUs);
+  }
+
+  randomBelow(limit: number): number {
+    return nextBelow(this.world.random, randomStream(this.world.random, 'shell'), limit);
+  }
+
+  schedule(atUs: number): void {
+    this.world.wheel.push(atUs, EventKind.clientTimer, CLIENTS, timerSlot(TimerKind.terminal, 0));
+  }
+
+  listeners(): readonly Listener[] {
+    return listListeners(this.world);
+  }
+
+  onSignal(pid: number, signal: string): boolean {
+    signalClusterTool(this.world, pid, signal);
+    return signalServer(this.world, pid, signal);
+  }
+
+  onExit(pid: number): void {
+    closeLink(this.world, pid);
+    endClusterTool(this.world, pid);
+    signalServer(this.world, pid, 'KILL');
+  }
+
+  hintForUnknownCommand([name = '']: readonly string[]): TerminalHint | null {
+    const { commands } = tablesNamed(this.world.shared.setup.server);
+    const isCommand = commands.has(name.toLowerCase()) || /^sentinel$/i.test(name);
+    return isCommand ? { code: 'redisCommand', name } : null;
+  }
+}

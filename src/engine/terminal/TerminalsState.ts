@@ -1,0 +1,86 @@
+/** The state of a run's terminals. A run without terminal inputs has none. */
+import { must } from '../../base/assert.ts';
+import { HOME_DIRECTORY } from '../../protocol/terminal/TerminalView.ts';
+import type { TypedCommand } from '../../protocol/TypedData.ts';
+import type { Platform, StepContext } from '../../shell/system/Platform.ts';
+import { wakeProcess } from '../../shell/system/scheduler.ts';
+import { createSystem, type SystemState } from '../../shell/system/SystemState.ts';
+import { step, type BLOCKED, type Task } from '../../shell/Task.ts';
+import type { World } from '../kernel/World.ts';
+import type { Reply } from '../server/resp/Reply.ts';
+
+/** The connection of one redis-cli process. */
+export interface CliLink {
+  /** The index in the clients' connection table, or -1 once the connection has ended. */
+  conn: number;
+  readonly endpoint: number;
+  /** Why the connection could not be made, or empty. */
+  error: string;
+  replies: Reply[];
+}
+
+export interface TerminalsState {
+  readonly system: SystemState;
+  /** The time at which each directory was made, in µs. The files are on the machine's `Disk`. */
+  readonly directories: Map<string, number>;
+  /** The permissions that `chmod` has set. */
+  readonly modes: Map<string, number>;
+  /** By PID. */
+  readonly links: Map<number, CliLink>;
+  /** The exit status of each `redis-cli --cluster` job whose process has not ended yet, by PID. */
+  readonly exitStatuses: Map<number, number>;
+  /** The latest commands, whose keys the cards show, and the number of console replies before them. */
+  commands: { readonly shared: readonly TypedCommand[]; readonly replySeq: number };
+}
+
+declare module '../kernel/World.ts' {
+  interface World {
+    terminals: TerminalsState | undefined;
+  }
+}
+
+export const FIRST_DIRECTORIES: ReadonlyMap<string, number> = new Map(
+  `/ /etc /home ${HOME_DIRECTORY} /opt /root /run /srv /tmp /usr /usr/bin /usr/local /usr/local/bin /usr/local/etc /usr/local/src /var /var/lib /var/log /var/run /var/tmp`
+    .split(' ')
+    .map((path) => [path, 0]),
+);
+
+/** Creates the state if necessary, so an observer must not call it. */
+export function terminalsOf(world: World): TerminalsState {
+  return (world.terminals ??= {
+    system: createSystem(),
+    directories: new Map(FIRST_DIRECTORIES),
+    modes: new Map(),
+    links: new Map(),
+    exitStatuses: new Map(),
+    commands: { shared: [], replySeq: 0 },
+  });
+}
+
+export interface WorldPlatform extends Platform {
+  readonly world: World;
+}
+
+let createPlatform: ((world: World) => WorldPlatform) | undefined;
+
+/** The platform lists the programs, which in turn need the platform. */
+export function createPlatformsWith(create: typeof createPlatform): void {
+  createPlatform = create;
+}
+
+export function platformOf(world: World): WorldPlatform {
+  return must(createPlatform, 'terminals.ts is loaded')(world);
+}
+
+export function wake(world: World, pid: number): void {
+  wakeProcess(terminalsOf(world).system, platformOf(world), pid);
+}
+
+/** Runs a step of a program in the world in which its process now lives. */
+export function inWorld<T>(act: (world: World, context: StepContext) => T | typeof BLOCKED): Task<T> {
+  return step((context) => act((context.platform as WorldPlatform).world, context));
+}
+
+export function print(descriptor: 1 | 2, text: string): Task<void> {
+  return step((context) => context.write(descriptor, text));
+}

@@ -1,0 +1,92 @@
+/** The connection of each redis-cli process. It has no timeout, and carries one command at a time. */
+import { BLOCKED, type Task } from '../../../shell/Task.ts';
+import { connectError } from '../../clients/console.ts';
+import { writeObserver } from '../../clients/writeObserver.ts';
+import { ConnUse, type Connection } from '../../connections/Connection.ts';
+import { openConnection, queueOn, releaseConnection, serveConnections, type DownReason } from '../../connections/connections.ts';
+import { endpointAt } from '../../connections/endpoints.ts';
+import type { World } from '../../kernel/World.ts';
+import { resolveName } from '../../network/names.ts';
+import { commandBytes } from '../../server/dispatch/Command.ts';
+import { isError, type Reply } from '../../server/resp/Reply.ts';
+import { hintForAddress } from '../hintForAddress.ts';
+import { inWorld, terminalsOf, wake } from '../TerminalsState.ts';
+
+/** A suspended redis-cli keeps this many messages. */
+const UNREAD_MAX = 10_000;
+
+/** Replaces the process's connection. Returns the reason if that fails, and otherwise an empty text. */
+export function connectLink(host: string, port: number): Task<string> {
+  return inWorld((world, context) => {
+    const { clients } = world;
+    const { links } = terminalsOf(world);
+    const { pid } = context;
+    if (context.scratch === undefined) {
+      context.scratch = true;
+      closeLink(world, pid);
+      const hint = hintForAddress(world, [host]);
+      if (hint !== null) context.hint(hint);
+      if (resolveName(world, host).ip === '') return 'Name or service not known';
+      const endpoint = endpointAt(clients, host, port);
+      const conn = openConnection(world, clients, ConnUse.terminal, pid, endpoint).index;
+      links.set(pid, { conn, endpoint, error: '', replies: [] });
+    }
+    const { conn = -1, error = '' } = links.get(pid) ?? {};
+    return conn < 0 || clients.conns[conn]?.isUp ? error : BLOCKED;
+  });
+}
+
+/** Sends a command, and returns its reply, or undefined if the connection has closed. */
+export function ask(argv: readonly string[]): Task<Reply | undefined> {
+  return inWorld((world, context) => {
+    const link = terminalsOf(world).links.get(context.pid);
+    const conn = world.clients.conns[link?.conn ?? -1];
+    if (conn !== undefined && context.scratch === undefined) queueOn(conn, { argv, bytes: commandBytes(argv) }, 0);
+    context.scratch = true;
+    return conn === undefined || link?.replies.length ? link?.replies.shift() : BLOCKED;
+  });
+}
+
+/** Prints every message until the connection closes. */
+export function printMessages(format: (message: Reply) => string): Task<void> {
+  return inWorld((world, context) => {
+    const { replies = [], conn = -1 } = terminalsOf(world).links.get(context.pid) ?? {};
+    if (replies.length > 0) context.write(1, replies.splice(0).map(format).join(''));
+    context.markEndless();
+    return conn < 0 ? undefined : BLOCKED;
+  });
+}
+
+export function closeLink(world: World, pid: number): void {
+  const { links } = terminalsOf(world);
+  const conn = world.clients.conns[links.get(pid)?.conn ?? -1];
+  if (conn !== undefined) releaseConnection(world, world.clients, conn);
+  if (links.delete(pid)) writeObserver.current.onConsoleResult(world, pid, 'unanswered');
+}
+
+function receive(world: World, { owner }: Connection, reply: Reply): void {
+  const replies = terminalsOf(world).links.get(owner)?.replies;
+  if (replies !== undefined && replies.length < UNREAD_MAX) replies.push(reply);
+  wake(world, owner);
+}
+
+function onReply(world: World, conn: Connection, _tag: number, reply: Reply): void {
+  writeObserver.current.onConsoleResult(world, conn.owner, isError(reply) ? 'refused' : 'acked');
+  receive(world, conn, reply);
+}
+
+function onDown(world: World, conn: Connection, reason: DownReason): void {
+  const link = terminalsOf(world).links.get(conn.owner);
+  if (link === undefined) return;
+  link.conn = -1;
+  if (reason !== 'closed') link.error = connectError(world, conn);
+  wake(world, conn.owner);
+}
+
+serveConnections(ConnUse.terminal, {
+  onUp: (world, { owner }) => wake(world, owner),
+  onReply,
+  onMessage: receive,
+  onDown,
+  timeoutUs: 0,
+});

@@ -1,0 +1,31 @@
+import { shorten } from '../../../base/shorten.ts';
+import { decodeUtf8 } from '../../../base/utf8.ts';
+import { formatReply } from '../../clients/cliFormat.ts';
+import type { Endpoint } from '../../connections/ConnectionTable.ts';
+import { endpointAt, nodeAt } from '../../connections/endpoints.ts';
+import type { World } from '../../kernel/World.ts';
+import { keyPositions } from '../../server/dispatch/commandKeys.ts';
+import { findCommand } from '../../server/dispatch/dispatch.ts';
+import { isError, type Reply } from '../../server/resp/Reply.ts';
+import { terminalsOf } from '../TerminalsState.ts';
+
+const COMMANDS_MAX = 20;
+const REPLY_CHARS_MAX = 200;
+
+/**
+ * Records an answered command that has a key, so that the cards can show that key.
+ *
+ * @param first the address to which the command was sent before any redirection
+ * @returns the node that has replied, or -1
+ */
+export function noteCommand(world: World, pid: number, first: Endpoint, argv: readonly string[], reply: Reply): number {
+  const terminals = terminalsOf(world);
+  const last = nodeAt(world, terminals.links.get(pid)?.endpoint ?? -1);
+  const node = nodeAt(world, endpointAt(world.clients, first.ip, first.port));
+  const spec = findCommand(argv);
+  if (node < 0 || last < 0 || 'error' in spec || keyPositions(spec, argv).length === 0) return last;
+  const text = shorten(decodeUtf8(formatReply(reply, argv, 2)), REPLY_CHARS_MAX);
+  const command = { node, argv, replies: [{ text, isError: isError(reply) }], ...(last !== node && { redirectedTo: last }) };
+  terminals.commands = { shared: [...terminals.commands.shared.slice(1 - COMMANDS_MAX), command], replySeq: world.replySeq };
+  return last;
+}

@@ -1,0 +1,40 @@
+/** A lab's nodes.conf files. Like `World.nodesConf`, they hold data, which becomes text when it is read. */
+import { isRecord } from '../../../base/isRecord.ts';
+import { genNodesDescription } from '../../cluster/commands/describe.ts';
+import { captureConfig, type SavedConfig } from '../../cluster/savedConfig.ts';
+import { launchOf } from '../../kernel/LabState.ts';
+import type { World } from '../../kernel/World.ts';
+import { savedText } from '../../observers/inspector/savedNodesText.ts';
+import type { ServerState } from '../../server/ServerState.ts';
+
+export interface NodesConfFile {
+  /** The node that wrote the file. */
+  readonly node: number;
+  readonly saved: SavedConfig;
+}
+
+export function isNodesConf(content: unknown): content is NodesConfFile {
+  return isRecord(content) && 'saved' in content;
+}
+
+/** The running server that has locked a nodes.conf, and keeps it up to date. */
+export function findLockHolder(world: World, path: string): ServerState | null {
+  return world.servers.find((one) => one && launchOf(world, one.process)?.nodesConfPath === path) ?? null;
+}
+
+export function presentNodesConf(world: World, path: string, stored: NodesConfFile): NodesConfFile {
+  const server = findLockHolder(world, path);
+  return server ? { node: server.process, saved: captureConfig(world, server) } : stored;
+}
+
+export function nodesConfText(world: World, path: string, stored: NodesConfFile): string {
+  const text = savedText(world, presentNodesConf(world, path, stored).saved);
+  const server = findLockHolder(world, path);
+  if (server === null) return text;
+  // A running node also knows its links' states and its open slots, which follow the flags and the master.
+  const described = genNodesDescription(world, server).split('\n');
+  return text.replaceAll(/^(\w{40}) \S+ \S+ \S+ (.*)$/gm, (line, id: string, rest: string) => {
+    const fields = described.find((one) => one.startsWith(id))?.split(' ');
+    return line.slice(0, -rest.length) + (fields?.slice(4).join(' ') ?? rest);
+  });
+}

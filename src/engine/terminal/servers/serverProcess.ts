@@ -1,0 +1,106 @@
+/** Keeps a lab's node and its operating system process in step: signals, exits and restarts. */
+import type { Directives } from '../../../protocol/Directives.ts';
+import type { Invocation } from '../../../shell/system/Platform.ts';
+import { showHint, startDaemon } from '../../../shell/system/services.ts';
+import { diskOf } from '../../disk/Disk.ts';
+import { applyFault } from '../../faults/faultHandlers.ts';
+import { serverOf } from '../../kernel/Installation.ts';
+import { launchOf, type Launch } from '../../kernel/LabState.ts';
+import type { Process } from '../../kernel/Process.ts';
+import type { World } from '../../kernel/World.ts';
+import { noteEveryNode } from '../../observers/availability/reviewAvailability.ts';
+import { markActive } from '../../server/eventLoop/activity.ts';
+import { failToStart } from '../../server/lifecycle/fatalExit.ts';
+import { platformOf, terminalsOf, wake } from '../TerminalsState.ts';
+import { checkResources } from './checkResources.ts';
+import { launchServer, placeServer } from './launchServer.ts';
+import { isNodesConf, type NodesConfFile } from './nodesConfFile.ts';
+import { readConfiguration, type CommandLine } from './readConfiguration.ts';
+import { printLog } from './serverLog.ts';
+import { unsupportedStart, type StartFailure } from './StartFailure.ts';
+
+/** Marks the process of a daemon, whose server its parent has started. No variable can have this name. */
+const FORKED = '=forked';
+/** Redis ignores the first two, and every process ignores the others. */
+const IGNORED_SIGNAL = /^(?:HUP|PIPE|CHLD|URG|WINCH)$/;
+
+export function forkDaemon(world: World, { argv, startDirectory }: CommandLine, terminal: number): number | null {
+  const invocation = { argv, directory: startDirectory, environment: { [FORKED]: 'yes' } };
+  return startDaemon(terminalsOf(world).system, platformOf(world), invocation, terminal);
+}
+
+export function isForked({ environment }: Invocation): boolean {
+  return FORKED in environment;
+}
+
+export function findLaunch({ lab }: World, pid: number): readonly [node: number, Launch] | undefined {
+  for (const entry of lab ?? []) if (entry[1].pid === pid) return entry;
+  return undefined;
+}
+
+/** A program starts and stops servers between two events, so it needs the same care as an input. */
+export function prepareForChange(world: World): void {
+  world.cause = -1;
+  for (const server of world.servers) if (server !== null) markActive(server);
+  noteEveryNode(world);
+}
+
+/** @returns whether the server handles the signal, so that its process goes on as before */
+export function signalServer(world: World, pid: number, signal: string): boolean {
+  const [node = -1, launch] = findLaunch(world, pid) ?? [];
+  if (launch === undefined || !world.servers[node]) return false;
+  if (IGNORED_SIGNAL.test(signal)) return true;
+  prepareForChange(world);
+  switch (signal) {
+    case 'TERM':
+    case 'INT':
+      launch.signal = signal;
+      applyFault(world, { type: 'node.shutdown', node });
+      return true;
+    case 'STOP':
+    case 'TSTP':
+      applyFault(world, { type: 'node.pause', node });
+      return launch.isDaemon;
+    case 'CONT':
+      // A stopped process receives its pending signal when it continues.
+      if (applyFault(world, { type: 'node.resume', node }).ok && launch.signal !== null)
+        applyFault(world, { type: 'node.shutdown', node });
+      return false;
+    default:
+      applyFault(world, { type: 'node.kill', node });
+      return false;
+  }
+}
+
+export function onServerExit(world: World, node: number): void {
+  const { pid, nodesConfPath } = launchOf(world, node) as Launch;
+  printLog(world, node);
+  const inode = diskOf(world, world.net.clientHost).names.get(nodesConfPath);
+  const saved = world.nodesConf[node]?.shared;
+  if (saved && inode && isNodesConf(inode.cached.shared))
+    inode.durable = inode.cached = { bytes: 0, shared: { node, saved } satisfies NodesConfFile };
+  wake(world, pid);
+}
+
+/**
+ * Repeats a node's last command line. A server that was running in a terminal stays there, and any other
+ * becomes a daemon.
+ */
+export function restartServer(world: World, node: number, once: Directives): void {
+  const last = launchOf(world, node) as Launch;
+  const { system } = terminalsOf(world);
+  const refuse = ({ lines, hint }: StartFailure): void => {
+    failToStart(world, world.processes[node] as Process, lines);
+    showHint(system, last.terminal, hint ?? { code: 'daemonExited', reason: lines.at(-1) ?? '' });
+  };
+  const read = readConfiguration(world, last, serverOf(world, node));
+  if (!read.ok) return refuse(read.error);
+  const failure = checkResources(world, read.value);
+  if (failure !== null) return refuse(failure);
+  const isSameNode = read.value.port === world.processes[node]?.port;
+  const isDaemon = last.isDaemon || !isSameNode || !system.processes.has(last.pid);
+  const pid = isDaemon ? forkDaemon(world, last, last.terminal) : last.pid;
+  if (pid === null) return refuse(unsupportedStart('so many processes'));
+  const hint = launchServer(world, placeServer(world, read.value), { ...last, pid, isDaemon }, read.value, once);
+  if (hint !== null) showHint(system, last.terminal, hint);
+}

@@ -1,0 +1,45 @@
+/** Importing this file adds the terminals to the engine. The worker loads it for their first input. */
+import { completeLine } from '../shell/system/completeLine.ts';
+import { runSystem } from '../shell/system/scheduler.ts';
+import { endAllProcesses } from '../shell/system/services.ts';
+import { createSystem } from '../shell/system/SystemState.ts';
+import { viewTerminals } from '../shell/system/viewTerminals.ts';
+import { onTimer, TimerKind } from './connections/timers.ts';
+import { loadedTerminals } from './kernel/LabState.ts';
+import { applyTerminalInput } from './terminal/applyTerminalInput.ts';
+import { onOperatorOutput } from './terminal/cli/runClusterTool.ts';
+import { DiskFiles } from './terminal/DiskFiles.ts';
+import { MachinePlatform } from './terminal/MachinePlatform.ts';
+import { isBoundTo } from './terminal/servers/listeners.ts';
+import { readNextDirectives } from './terminal/servers/readConfiguration.ts';
+import { onServerExit, restartServer } from './terminal/servers/serverProcess.ts';
+import { printLog } from './terminal/servers/serverLog.ts';
+import { writeDirectives } from './terminal/servers/writeDirectives.ts';
+import { createPlatformsWith, platformOf, terminalsOf } from './terminal/TerminalsState.ts';
+// A typed line can build the name of a scripting command, so the host cannot tell whether it needs Lua.
+import './lua.ts';
+
+createPlatformsWith((world) => new MachinePlatform(world));
+
+onTimer(TimerKind.terminal, (world) => runSystem(terminalsOf(world).system, platformOf(world)));
+
+loadedTerminals.runtime = {
+  giveInput: applyTerminalInput,
+  restart: restartServer,
+  readDirectives: readNextDirectives,
+  writeDirectives,
+  isBoundTo,
+  printLog,
+  onServerExit,
+  onOperatorOutput,
+  endProcesses: (world) => world.terminals && endAllProcesses(world.terminals.system, platformOf(world)),
+  views: (world) => (world.terminals ? viewTerminals(world.terminals.system, platformOf(world)) : []),
+  commands: ({ terminals, replySeq }) => ({
+    commands: terminals?.commands.shared ?? [],
+    areLatest: terminals?.commands.replySeq === replySeq,
+  }),
+  complete: (world, terminal, line) =>
+    completeLine(world.terminals?.system ?? createSystem(), platformOf(world), terminal, line),
+  listFiles: (world) => new DiskFiles(world).listAll(),
+  readFile: (world, path) => new DiskFiles(world).read(path),
+};
