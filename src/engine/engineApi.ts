@@ -117,7 +117,8 @@ export const engineApi: Engine = {
     consoleStateOf,
     terminalViews: (world: World) => loadedTerminals.runtime?.views(world) ?? [],
     terminalCommands: (world: World) => loadedTerminals.runtime?.commands(world),
-    completeShellLine: (world: World, terminal, line) => terminalRuntime().complete(world, terminal, line),
+    completeShellLine: (world: World, terminal, line) =>
+      terminalRuntime().complete(world, terminal, line),
     listTerminalFiles: (world: World) => terminalRuntime().listFiles(world),
     readTerminalFile: (world: World, path) => terminalRuntime().readFile(world, path),
     readDirective,

@@ -32,8 +32,10 @@ loadedTerminals.runtime = {
   printLog,
   onServerExit,
   onOperatorOutput,
-  endProcesses: (world) => world.terminals && endAllProcesses(world.terminals.system, platformOf(world)),
-  views: (world) => (world.terminals ? viewTerminals(world.terminals.system, platformOf(world)) : []),
+  endProcesses: (world) =>
+    world.terminals && endAllProcesses(world.terminals.system, platformOf(world)),
+  views: (world) =>
+    world.terminals ? viewTerminals(world.terminals.system, platformOf(world)) : [],
   commands: ({ terminals, replySeq }) => ({
     commands: terminals?.commands.shared ?? [],
     areLatest: terminals?.commands.replySeq === replySeq,

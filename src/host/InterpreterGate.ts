@@ -79,7 +79,11 @@ export class InterpreterGate {
 
   /** Calls `go` once everything that `payload` may need is loaded, which is usually immediately. */
   pass(payload: unknown, go: Go): void {
-    this.quickJs.pass(payload, (first) => this.lua.pass(payload, (second) => this.shell.pass(payload, (third) => go(first ?? second ?? third))));
+    this.quickJs.pass(payload, (first) =>
+      this.lua.pass(payload, (second) =>
+        this.shell.pass(payload, (third) => go(first ?? second ?? third)),
+      ),
+    );
   }
 }
 

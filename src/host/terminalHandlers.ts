@@ -3,12 +3,21 @@ import { fail, ok } from '../base/Result.ts';
 import type { EngineWorld, Observers } from '../engine/Engine.ts';
 import { Checker } from '../formats/validation/Checker.ts';
 import type { Answer } from '../protocol/messages.ts';
-import { PATH_CHARS_MAX, TERMINALS_MAX, TYPED_CHARS_MAX } from '../protocol/terminal/terminalLimits.ts';
+import {
+  PATH_CHARS_MAX,
+  TERMINALS_MAX,
+  TYPED_CHARS_MAX,
+} from '../protocol/terminal/terminalLimits.ts';
 import type { HostContext } from './HostContext.ts';
 import type { Session } from './Session.ts';
 
 type Query<T> = (observers: Observers, world: EngineWorld, check: Checker, payload: unknown) => T;
-type Handler<T> = (session: Session, context: HostContext, payload: unknown, reply: (answer: Answer<T>) => void) => void;
+type Handler<T> = (
+  session: Session,
+  context: HostContext,
+  payload: unknown,
+  reply: (answer: Answer<T>) => void,
+) => void;
 
 function withShell<T>(query: Query<T>): Handler<T> {
   return ({ run }, context, payload, reply) =>

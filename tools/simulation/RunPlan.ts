@@ -18,7 +18,8 @@ export type CheckerName =
   | 'operations'
   | 'load'
   | 'application'
-  | 'remedies';
+  | 'remedies'
+  | 'terminals';
 
 /** A moment at which the checkers examine the run. */
 export interface Pause {

@@ -40,6 +40,7 @@ export const FEATURE_PERCENTS = {
   dozens: 3,
   hundreds: 1,
   typed: 0, // Empty servers, from which typed commands build the deployment. See `drawShape`.
+  lab: 0, // No servers at first. Shell lines start, join and kill them.
 } as const;
 
 export type Feature = keyof typeof FEATURE_PERCENTS;

@@ -20,6 +20,7 @@ import { SCOPES } from './checkers/scopes.ts';
 import { Counts } from './Counts.ts';
 import type { CheckerName, PlanEntry, RunPlan } from './RunPlan.ts';
 import { listEventKinds, listSituations } from './situations.ts';
+import { TERMINALS_CHECKER } from './checkers/checkTerminals.ts';
 
 export interface Failure extends Judgement {
   readonly checker: CheckerName;
@@ -103,6 +104,7 @@ const STARTS: Readonly<Record<CheckerName, (page: PageReader) => Checker>> = {
   operations: startOperationsChecker,
   load: startLoadChecker,
   application: () => APPLICATION_CHECKER,
+  terminals: () => TERMINALS_CHECKER,
   remedies: () => REMEDIES_CHECKER,
 };
 

@@ -7,7 +7,7 @@ import { type RunFilter, FEATURES } from './RunShape.ts';
 const CLUSTER: RunFilter = { modes: ['cluster'] };
 
 export const FLAG_FILTERS: Readonly<Record<string, RunFilter>> = {
-  faults: { ...CLUSTER, without: ['commands', 'mistakes', 'operations', 'typed'] },
+  faults: { ...CLUSTER, without: ['commands', 'mistakes', 'operations', 'typed', 'lab'] },
   sentinels: { modes: ['sentinel'] },
   trees: { modes: ['replication'], needs: ['trees'] },
   strain: { workloads: ['strain'] },
@@ -24,6 +24,7 @@ export const FLAG_FILTERS: Readonly<Record<string, RunFilter>> = {
         'supervised',
         'versions',
         'typed',
+        'lab',
       ] as const
     ).map((feature) => [feature, { needs: [feature] }]),
   ),
@@ -39,8 +40,8 @@ export const FLAG_FILTERS: Readonly<Record<string, RunFilter>> = {
 
 /** `--generator` 1 and 2 select simpler runs. */
 const GENERATORS: readonly RunFilter[] = [
-  { without: ['operations', 'typed', 'shared'] },
-  { without: ['operations', 'typed'] },
+  { without: ['operations', 'typed', 'lab', 'shared'] },
+  { without: ['operations', 'typed', 'lab'] },
   {},
 ];
 

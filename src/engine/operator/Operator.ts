@@ -8,12 +8,16 @@ import type { World } from '../kernel/World.ts';
 import type { Answer } from './Program.ts';
 import { serverOf } from '../kernel/Installation.ts';
 import type { ServerName } from '../../protocol/servers/serverNames.ts';
+import { credentialsFor } from '../clients/logins.ts';
+import type { Credentials } from '../acl/Credentials.ts';
 
 export interface Operator {
   readonly console: number;
   readonly argv: readonly string[];
   /** The release that the program comes from, which is that of the first node. */
   readonly server: ServerName;
+  /** Used unless the command line has its own. */
+  readonly credentials: Credentials | null;
   /**
    * The results of the program's steps so far, such as server replies and user input. Copies of a
    * simulation share the list, and `count` is the number of entries that belong to this copy.
@@ -91,6 +95,10 @@ export function createOperator(world: World, console: number, argv: readonly str
     console,
     argv,
     server: serverOf(world, 0),
+    credentials: credentialsFor(
+      world,
+      world.servers.findIndex((one) => one?.cluster),
+    ),
     answers: { shared: [], count: 0 },
     lines: [],
     waitsFor: 'time',

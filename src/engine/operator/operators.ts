@@ -9,7 +9,6 @@
 import { nextBelow, randomStream } from '../../base/random.ts';
 import { fail, ok, type Result } from '../../base/Result.ts';
 import { decodeUtf8 } from '../../base/utf8.ts';
-import { isSentinel } from '../../protocol/deployment.ts';
 import { isOperatorLine, MOVE_SLOTS } from '../../protocol/isOperatorLine.ts';
 import type { RequestError } from '../../protocol/messages.ts';
 import { OPERATION_CONSOLE } from '../../protocol/Operation.ts';
@@ -41,6 +40,7 @@ import { countMovedSlots, slotTransfers } from './slotTransfers.ts';
 import { runRedisCli } from './subcommands.ts';
 import { programResult } from './programResult.ts';
 import { terminalRuntime } from '../kernel/LabState.ts';
+import { credentialsFor } from '../clients/logins.ts';
 
 /** The exit status after SIGINT. */
 const INTERRUPTED = 130;
@@ -55,7 +55,10 @@ export function isForOperator(world: World, { console, argv }: ConsoleCommand): 
   return isOperatorLine(argv) || operatorOf(world, console) !== undefined;
 }
 
-export function onOperatorLine(world: World, { console, argv }: Pick<ConsoleCommand, 'console' | 'argv'>): void {
+export function onOperatorLine(
+  world: World,
+  { console, argv }: Pick<ConsoleCommand, 'console' | 'argv'>,
+): void {
   const running = operatorOf(world, console);
   if (running === undefined) startOperator(world, createOperator(world, console, argv));
   else if (running.waitsFor === 'typing' && running.pendingResult === null)
@@ -114,24 +117,27 @@ export function startJob(world: World, node: number, argv: readonly string[]): v
     failedNode: -1,
   };
   const operator = createOperator(world, OPERATION_CONSOLE, argv);
-  startOperator(world, { ...operator, server: serverOf(world, node), job });
+  startOperator(world, {
+    ...operator,
+    server: serverOf(world, node),
+    credentials: credentialsFor(world, node),
+    job,
+  });
 }
 
 export function startOperator(world: World, operator: Operator): void {
   (world.clients.operators ??= []).push(operator);
-  const program = runProgram(world, operator);
+  const program = runProgram(operator);
   programs.set(operator, program);
   follow(world, operator, program, program.next());
 }
 
-function runProgram(world: World, operator: Operator): Program<number> {
+function runProgram(operator: Operator): Program<number> {
   const [name, ...argv] = operator.argv;
-  const { job } = operator;
-  const credentials =
-    world.clients.logins[isSentinel(world.processes[job?.node ?? -1]) ? 'sentinels' : 'servers'];
+  const { job, credentials } = operator;
   if (job !== undefined && argv[0] === '-h') return sendCommand(argv, credentials);
   const { rules } = profileNamed(operator.server);
-  return (name === MOVE_SLOTS ? runMoveSlots : runRedisCli)(argv, operator.pid ? null : credentials, rules);
+  return (name === MOVE_SLOTS ? runMoveSlots : runRedisCli)(argv, credentials, rules);
 }
 
 /** Passes a reply or an input line to the program, or holds it while the program is suspended. */
@@ -141,7 +147,7 @@ function deliverAnswer(world: World, operator: Operator, answer: Answer): void {
 }
 
 function resumeProgram(world: World, operator: Operator, answer: Answer): void {
-  const program = programOf(world, operator);
+  const program = programOf(operator);
   const { job } = operator;
   if (job !== undefined && isFine(answer)) job.failedNode = -1;
   remember(operator, answer);
@@ -234,10 +240,10 @@ function remember({ answers }: Operator, answer: Answer): void {
 }
 
 /** The program's generator, positioned at the step that is waiting for its result. */
-function programOf(world: World, operator: Operator): Program<number> {
+function programOf(operator: Operator): Program<number> {
   const known = programs.get(operator);
   if (known !== undefined) return known;
-  const program = runProgram(world, operator);
+  const program = runProgram(operator);
   programs.set(operator, program);
   const { shared, count } = operator.answers;
   let replayed = 0;

@@ -29,10 +29,7 @@ export function placeLabProcess(
   const lab = must(world.labDeployment, 'only a lab starts servers from a terminal');
   reviewChanges(world, world.nowUs);
   const { setup, processes } = world.shared;
-  const index = processes.findIndex(
-    ({ config: own = {}, ...one }) =>
-      one.port === port && one.kind === kind && hasSlots({ config: own }) === hasSlots({ config }),
-  );
+  const index = findLabNode(world, kind, port, config);
   const known = world.processes[index];
   const isAddition = !holdsData({ kind }) || 'replicaof' in config || 'slaveof' in config;
   if (known === undefined && !isAddition) beginDeployment(world, lab);
@@ -53,6 +50,19 @@ export function placeLabProcess(
   if (!lab.restarting.delete(index))
     world.cause = emit(world, index, 'fault.restart', { files: 'kept' });
   return known;
+}
+
+/** The index of the node that these directives would start again, or -1. */
+export function findLabNode(
+  world: World,
+  kind: NodeKind,
+  port: number,
+  config: Directives,
+): number {
+  return world.shared.processes.findIndex(
+    ({ config: own = {}, ...one }) =>
+      one.port === port && one.kind === kind && hasSlots({ config: own }) === hasSlots({ config }),
+  );
 }
 
 /** A new master that starts while no other server runs begins a deployment with its own history. */

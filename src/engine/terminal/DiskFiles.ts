@@ -5,11 +5,23 @@
  */
 import { copyState } from '../../base/stateCopy.ts';
 import { decodeUtf8, toBytes } from '../../base/utf8.ts';
-import { DISK_CHARS_MAX, FILE_CHARS_MAX, FILES_MAX, PATH_CHARS_MAX } from '../../protocol/terminal/terminalLimits.ts';
+import {
+  DISK_CHARS_MAX,
+  FILE_CHARS_MAX,
+  FILES_MAX,
+  PATH_CHARS_MAX,
+} from '../../protocol/terminal/terminalLimits.ts';
 import type { ListedFile } from '../../protocol/terminal/TerminalView.ts';
 import { folderOf, pathInside } from '../../shell/paths.ts';
 import type { FileError, FileStatus, FileSystem } from '../../shell/system/Platform.ts';
-import { diskOf, syncFile, writeFile, type Disk, type FileValue, type Inode } from '../disk/Disk.ts';
+import {
+  diskOf,
+  syncFile,
+  writeFile,
+  type Disk,
+  type FileValue,
+  type Inode,
+} from '../disk/Disk.ts';
 import { wallMs } from '../kernel/Host.ts';
 import type { World } from '../kernel/World.ts';
 import { isRaw } from '../persistence/aof/aofFiles.ts';
@@ -35,9 +47,15 @@ export class DiskFiles implements FileSystem {
     const inode = this.#disk.names.get(path);
     if (inode === undefined && !this.isDirectory(path)) return null;
     const mode = this.#world.terminals?.modes.get(path) ?? (inode ? 0o644 : 0o755);
-    const modifiedMs = wallMs(this.#world, this.#host, inode?.writtenUs ?? this.#directories.get(path) ?? 0);
+    const modifiedMs = wallMs(
+      this.#world,
+      this.#host,
+      inode?.writtenUs ?? this.#directories.get(path) ?? 0,
+    );
     if (inode === undefined) return { kind: 'directory', bytes: 4_096, mode, modifiedMs };
-    const bytes = isNodesConf(inode.cached.shared) ? (this.readBytes(path)?.length ?? 0) : sizeOf(inode);
+    const bytes = isNodesConf(inode.cached.shared)
+      ? (this.readBytes(path)?.length ?? 0)
+      : sizeOf(inode);
     return { kind: isText(inode) ? 'text' : 'data', bytes, mode, modifiedMs };
   }
 
@@ -94,9 +112,14 @@ export class DiskFiles implements FileSystem {
 
   store(path: string, value: FileValue): FileError | null {
     const known = this.#disk.names.get(path);
-    const refusal = known ? null : this.isDirectory(path) ? 'Is a directory' : this.#whyNotCreate(path);
+    const refusal = known
+      ? null
+      : this.isDirectory(path)
+        ? 'Is a directory'
+        : this.#whyNotCreate(path);
     if (refusal !== null) return refusal;
-    if (isRaw(value.shared) && this.#textBytesBeside(known) + value.bytes > DISK_CHARS_MAX) return NO_SPACE;
+    if (isRaw(value.shared) && this.#textBytesBeside(known) + value.bytes > DISK_CHARS_MAX)
+      return NO_SPACE;
     if (!writeFile(this.#world, this.#host, path, value)) return NO_SPACE;
     syncFile(this.#world, this.#host, path);
     this.#disk.durableNames.set(path, this.#disk.names.get(path) as Inode);
@@ -113,7 +136,9 @@ export class DiskFiles implements FileSystem {
     const source = this.#disk.names.get(from);
     if (source === undefined) return this.isDirectory(from) ? 'Is a directory' : MISSING;
     const { cached, tail } = source;
-    const shared = isNodesConf(cached.shared) ? presentNodesConf(this.#world, from, cached.shared) : cached.shared;
+    const shared = isNodesConf(cached.shared)
+      ? presentNodesConf(this.#world, from, cached.shared)
+      : cached.shared;
     const refusal = this.store(to, { ...cached, shared });
     if (refusal !== null) return refusal;
     (this.#disk.names.get(to) as Inode).tail = tail && copyState(tail);
@@ -152,14 +177,17 @@ export class DiskFiles implements FileSystem {
   #entriesIn(root: string): readonly (readonly [table: Map<string, unknown>, path: string])[] {
     const { directories, modes } = terminalsOf(this.#world);
     return [this.#disk.names, this.#disk.durableNames, directories, modes].flatMap((table) =>
-      [...table.keys()].filter((path) => pathInside(root, path) !== null).map((path) => [table, path] as const),
+      [...table.keys()]
+        .filter((path) => pathInside(root, path) !== null)
+        .map((path) => [table, path] as const),
     );
   }
 
   #whyNotCreate(path: string): FileError | null {
     const { names, isFull } = this.#disk;
     if (path.length > PATH_CHARS_MAX) return 'File name too long';
-    if (!this.isDirectory(folderOf(path))) return names.has(folderOf(path)) ? 'Not a directory' : MISSING;
+    if (!this.isDirectory(folderOf(path)))
+      return names.has(folderOf(path)) ? 'Not a directory' : MISSING;
     return isFull || names.size + this.#directories.size >= FILES_MAX ? NO_SPACE : null;
   }
 
@@ -177,6 +205,7 @@ function sizeOf({ cached, tail }: Inode): number {
 
 function isText(inode: Inode): boolean {
   const { shared } = inode.cached;
-  const hasText = shared === null || typeof shared === 'string' || isRaw(shared) || isNodesConf(shared);
+  const hasText =
+    shared === null || typeof shared === 'string' || isRaw(shared) || isNodesConf(shared);
   return hasText && sizeOf(inode) <= FILE_CHARS_MAX;
 }

@@ -77,7 +77,9 @@ export function wake(world: World, pid: number): void {
 }
 
 /** Runs a step of a program in the world in which its process now lives. */
-export function inWorld<T>(act: (world: World, context: StepContext) => T | typeof BLOCKED): Task<T> {
+export function inWorld<T>(
+  act: (world: World, context: StepContext) => T | typeof BLOCKED,
+): Task<T> {
   return step((context) => act((context.platform as WorldPlatform).world, context));
 }
 

@@ -13,7 +13,9 @@ export function applyTerminalInput(world: World, input: TerminalInput): Result<n
   const platform = platformOf(world);
   if (input.type === 'file.save') {
     const error = platform.files.write(joinPath('/', input.path), input.text);
-    return error === null ? ok(null) : fail({ code: 'input.badFile', text: `${input.path}: ${error}` });
+    return error === null
+      ? ok(null)
+      : fail({ code: 'input.badFile', text: `${input.path}: ${error}` });
   }
   giveTerminalInput(terminalsOf(world).system, platform, input);
   flushConnections(world);

@@ -6,5 +6,7 @@ import { isLoopback } from '../network/routes.ts';
 /** Returns a hint if one of these hosts is not the lab's machine. */
 export function hintForAddress(world: World, hosts: readonly string[]): TerminalHint | null {
   const address = hosts.find((host) => host !== '' && !isLoopback(addressNamed(world, host)));
-  return world.lab === undefined || address === undefined ? null : { code: 'unknownAddress', address };
+  return world.lab === undefined || address === undefined
+    ? null
+    : { code: 'unknownAddress', address };
 }

@@ -1,5 +1,9 @@
 import { TERMINAL_KEYS, type TerminalInput } from '../../protocol/terminal/TerminalInput.ts';
-import { PATH_CHARS_MAX, TERMINALS_MAX, TYPED_CHARS_MAX } from '../../protocol/terminal/terminalLimits.ts';
+import {
+  PATH_CHARS_MAX,
+  TERMINALS_MAX,
+  TYPED_CHARS_MAX,
+} from '../../protocol/terminal/terminalLimits.ts';
 import type { Checker } from './Checker.ts';
 
 /** Validates an untrusted input of the workbench. Returns null for any other type of input. */

@@ -14,4 +14,4 @@ export const LAB_NODES_MAX = 60;
 /** The lines that a terminal keeps. It drops older ones. */
 export const SCROLLBACK_LINES_MAX = 2_000;
 /** The console numbers of the terminals' `redis-cli --cluster` jobs start here. */
-export const FIRST_TERMINAL_CONSOLE = 100;
+export const FIRST_TERMINAL_CONSOLE = 50_000;

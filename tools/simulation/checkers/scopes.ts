@@ -24,6 +24,7 @@ const PAGE: RunFilter = {
     'addresses',
     'sizes',
     'settled',
+    'lab',
   ],
 };
 
@@ -34,7 +35,7 @@ export const SCOPES: Readonly<Record<CheckerName, RunFilter>> = {
   // Real clients keep their connections open, which would exceed the bounds on growth.
   convergence: {
     workloads: WORKLOADS.filter((one) => one !== 'external'),
-    without: ['slowRetries', 'mistakes', 'versions', 'supervised', 'operations', 'typed'],
+    without: ['slowRetries', 'mistakes', 'versions', 'supervised', 'operations', 'typed', 'lab'],
   },
   // A probing client would wait behind the requests of an overloaded server.
   availability: { workloads: ['traced', 'batches', 'strain', 'application', 'external'] },
@@ -59,7 +60,8 @@ export const SCOPES: Readonly<Record<CheckerName, RunFilter>> = {
   operations: { needs: ['operations'], without: ['probes', 'versions'] },
   load: { workloads: ['load', 'traffic'] },
   application: { workloads: ['application'] },
-  remedies: { workloads: ['traced', 'external'], without: [...LARGE, 'sizes', 'links'] },
+  remedies: { workloads: ['traced', 'external'], without: [...LARGE, 'sizes', 'links', 'lab'] },
+  terminals: { needs: ['lab'] },
 };
 
 export const CHECKER_NAMES = Object.keys(SCOPES) as readonly CheckerName[];

@@ -25,6 +25,7 @@ import { Recorder } from './Recorder.ts';
 import { repair } from './repair.ts';
 import { drawSupervisorFault } from './supervision.ts';
 import { drawUpgrade, upgraded } from './versions.ts';
+import { drawLab } from './drawLab.ts';
 
 export interface DrawnRun extends RunPlan {
   readonly shape: RunShape;
@@ -44,10 +45,11 @@ const DIAGNOSED_PERCENT = 8;
 export function drawRun(seed: number, filters: readonly RunFilter[] = []): DrawnRun {
   const shape = must(drawShape(seed, filters), 'a run matches the filters');
   const random = randomSourceOf({ seed }, 'run');
+  const checkers = CHECKER_NAMES.filter((name) => matchesFilter(shape, SCOPES[name]));
+  if (shape.features.has('lab')) return { shape, checkers, ...drawLab(random, shape) };
   const plain = drawSetup(random, shape);
   const load = shape.workload === 'load' ? drawLoad(random, plain) : null;
   const run = new Recorder(random, shape, load?.setup ?? plain);
-  const checkers = CHECKER_NAMES.filter((name) => matchesFilter(shape, SCOPES[name]));
   const seeksProblem = filters.some((one) => one.isDiagnosed);
   const isSampled =
     !seeksProblem && checkers.includes('remedies') && chance(random, DIAGNOSED_PERCENT);

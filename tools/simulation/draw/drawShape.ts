@@ -56,14 +56,20 @@ const PRECONDITIONS: Readonly<Partial<Record<Feature, RunFilter>>> = {
   settled: { modes: ['cluster'], without: ['versions'] },
   dozens: LARGE,
   hundreds: LARGE,
+  lab: {
+    workloads: ['traced'],
+    without: FEATURES.filter((one) => one !== 'lab' && one !== 'password'),
+  },
   typed: {
     ...SCOPES.headline,
     without: [...(SCOPES.headline.without ?? []), 'operations', 'supervised'],
   },
 };
 
-/** Typed deployments exclude most features, so a seed chooses them first, or they would be very rare. */
-const TYPED_PERCENT = 5;
+/** These features exclude most others, so a seed chooses them first, or they would be very rare. */
+const BUILT_BY_HAND = ['typed', 'lab'] as const;
+const BUILT_PERCENT = 5;
+const AIMED_AT = CHECKER_NAMES.filter((name) => name !== 'terminals');
 
 const ATTEMPTS_MAX = 2_000;
 
@@ -73,11 +79,14 @@ const ATTEMPTS_MAX = 2_000;
  * @returns null if no run matches all the filters
  */
 export function drawShape(seed: number, filters: readonly RunFilter[]): RunShape | null {
-  const own = randomSourceOf({ seed }, 'typed');
-  const typed = chance(own, TYPED_PERCENT) && drawMatching(own, [...filters, { needs: ['typed'] }]);
-  if (typed) return typed;
+  for (const feature of BUILT_BY_HAND) {
+    const own = randomSourceOf({ seed }, feature);
+    const built =
+      chance(own, BUILT_PERCENT) && drawMatching(own, [...filters, { needs: [feature] }]);
+    if (built) return built;
+  }
   const random = randomSourceOf({ seed }, 'shape');
-  const scope = SCOPES[pick(random, CHECKER_NAMES)];
+  const scope = SCOPES[pick(random, AIMED_AT)];
   return drawMatching(random, [...filters, scope]) ?? drawMatching(random, filters);
 }
 

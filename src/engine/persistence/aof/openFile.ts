@@ -64,6 +64,8 @@ export function commandAt(world: World, server: ServerState, file: OpenFile): Co
   const { commands } = file.shared.text;
   if (file.commands < commands.length) return commands[file.commands];
   const { names } = diskOf(world, hostOfServer(world, server));
-  const items = names.get(aofPath(world, server, file.name))?.tail?.items as StreamEntries | undefined;
+  const items = names.get(aofPath(world, server, file.name))?.tail?.items as
+    | StreamEntries
+    | undefined;
   return items?.at(file.commands - commands.length);
 }

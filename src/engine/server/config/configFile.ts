@@ -31,8 +31,7 @@ interface RewrittenFile {
 }
 
 function rewrittenFile(world: World, { host, index }: Process): RewrittenFile | null {
-  return (readFile(world, host, rewrittenPath(index))?.shared ??
-    null) as RewrittenFile | null;
+  return (readFile(world, host, rewrittenPath(index))?.shared ?? null) as RewrittenFile | null;
 }
 
 /** Every directive that the process had at its last rewrite, or none if it never rewrote the file. */

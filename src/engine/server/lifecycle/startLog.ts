@@ -42,7 +42,8 @@ export function logStart(world: World, server: ServerState): void {
   for (const line of lines) log(world, server, startLevel(server), line);
   for (const spec of tablesOf(server).configs.specs.values()) {
     const remark = remarkOn(spec, configText(server, spec.name));
-    if (remark !== null && !(launch && OF_A_LAB.test(spec.name))) log(world, server, 'warning', remark);
+    if (remark !== null && !(launch && OF_A_LAB.test(spec.name)))
+      log(world, server, 'warning', remark);
   }
   log(world, server, 'notice', CLOCK_LINE);
 }

@@ -110,7 +110,8 @@ export class CliSession {
     const { options } = this;
     for (;;) {
       const reply = yield* ask(argv);
-      const [, code, slot, host, port = ''] = /^(MOVED|ASK) (\d+) (.*):(\d+)$/.exec(errorIn(reply) ?? '') ?? [];
+      const [, code, slot, host, port = ''] =
+        /^(MOVED|ASK) (\d+) (.*):(\d+)$/.exec(errorIn(reply) ?? '') ?? [];
       if (code === undefined || !options.flags.has('-c')) return reply;
       options.host = host || options.host;
       options.port = atoi(port) & 0xffff;
@@ -129,9 +130,11 @@ export class CliSession {
 
   #noteAccepted([first = '', argument = '']: readonly string[]): void {
     const name = first.toLowerCase();
-    if (name === 'select' || name === 'reset') this.#database = this.options.database = atoi(argument);
+    if (name === 'select' || name === 'reset')
+      this.#database = this.options.database = atoi(argument);
     if (name === 'multi' || name === 'reset') this.#isInMulti = name === 'multi';
-    if ((name === 'hello' && argument !== '') || name === 'reset') this.#resp = argument === '3' ? 3 : 2;
+    if ((name === 'hello' && argument !== '') || name === 'reset')
+      this.#resp = argument === '3' ? 3 : 2;
   }
 }
 

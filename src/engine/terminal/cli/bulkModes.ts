@@ -28,7 +28,12 @@ export function* scanKeys({ pattern, format }: CliOptions): Task<number> {
       return 1;
     }
     const show = format === 'terminal' ? quoteBytes : decodeUtf8;
-    yield* print(1, listIn(keys).map((key) => `${show(textIn(key))}\n`).join(''));
+    yield* print(
+      1,
+      listIn(keys)
+        .map((key) => `${show(textIn(key))}\n`)
+        .join(''),
+    );
     cursor = textIn(next);
   } while (cursor !== '0');
   return 0;
@@ -50,7 +55,10 @@ export function* pipeCommands(): Task<number> {
     if (reply === undefined) return 1;
     errors += Number(error !== null);
   }
-  yield* print(1, `Last reply received from server.\nerrors: ${errors}, replies: ${commands.length}\n`);
+  yield* print(
+    1,
+    `Last reply received from server.\nerrors: ${errors}, replies: ${commands.length}\n`,
+  );
   return Number(errors > 0);
 }
 

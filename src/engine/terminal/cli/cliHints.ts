@@ -29,11 +29,17 @@ export function hintForRefusal(world: World, host: string, port: number): Termin
   if (world.lab === undefined) {
     const node = meant ?? running[0];
     if (node === undefined) return null;
-    return { code: 'nodeAddress', name: node.name, address: `${hostOf(world, node).ip}:${node.port}` };
+    return {
+      code: 'nodeAddress',
+      name: node.name,
+      address: `${hostOf(world, node).ip}:${node.port}`,
+    };
   }
   const server = world.servers[meant?.index ?? -1];
   if (!server) return { code: 'noListener', port, ports: running.map((one) => one.port) };
-  return isBoundTo(world, server.process, ip) ? null : { code: 'notBound', port, bind: configText(server, 'bind') };
+  return isBoundTo(world, server.process, ip)
+    ? null
+    : { code: 'notBound', port, bind: configText(server, 'bind') };
 }
 
 export function hintForReply(
@@ -42,12 +48,14 @@ export function hintForReply(
   { argv, typedLine }: { readonly argv: readonly string[]; readonly typedLine: string },
   error: string | null,
 ): TerminalHint | null {
-  if (error === null) return hintForAddress(world, NAMED_HOST.exec(argv.slice(0, 5).join(' '))?.slice(1) ?? []);
+  if (error === null)
+    return hintForAddress(world, NAMED_HOST.exec(argv.slice(0, 5).join(' '))?.slice(1) ?? []);
   const name = decodeUtf8(argv[0] ?? '');
   const isShellLine = error.startsWith('ERR unknown command')
     ? isProgram(world, name)
     : /^watch$/.test(name) && argv.some((word) => word.includes('redis-cli'));
-  if (typedLine !== '' && isShellLine) return { code: 'shellLine', name, line: `exit\n${typedLine}` };
+  if (typedLine !== '' && isShellLine)
+    return { code: 'shellLine', name, line: `exit\n${typedLine}` };
   if (error.startsWith('NOAUTH')) return { code: 'needsPassword' };
   if (error.startsWith('MOVED')) return { code: 'moved' };
   const server = world.servers[node];
@@ -66,10 +74,17 @@ function isProgram(world: World, name: string): boolean {
 function enableDebug(world: World, server: ServerState): readonly WorldInput[] {
   const { process: node } = server;
   const value = world.lab === undefined ? 'yes' : 'local';
-  const restart: WorldInput = { type: 'node.restart', node, files: 'kept', directives: `--enable-debug-command ${value}` };
+  const restart: WorldInput = {
+    type: 'node.restart',
+    node,
+    files: 'kept',
+    directives: `--enable-debug-command ${value}`,
+  };
   const path = launchOf(world, node)?.configPath ?? '';
   const old = new DiskFiles(world).readBytes(path);
   if (old === null) return [restart];
-  const text = decodeUtf8(rewriteText(tablesOf(server).configs, old, { 'enable-debug-command': value }, false));
+  const text = decodeUtf8(
+    rewriteText(tablesOf(server).configs, old, { 'enable-debug-command': value }, false),
+  );
   return [{ type: 'file.save', path, text }, restart];
 }

@@ -7,7 +7,12 @@ import type { Reply } from '../../server/resp/Reply.ts';
 import type { CliOptions } from './readCliOptions.ts';
 
 /** Returns what redis-cli prints for a reply, with its line feed. */
-export function formatOutput(options: CliOptions, resp: 2 | 3, argv: readonly string[], reply: Reply): string {
+export function formatOutput(
+  options: CliOptions,
+  resp: 2 | 3,
+  argv: readonly string[],
+  reply: Reply,
+): string {
   const isSeveral = typeof reply === 'object' && reply !== null && 'several' in reply;
   if (isSeveral && SUBSCRIBING.has(argv[0]?.toLowerCase() ?? ''))
     return reply.several.map((one) => formatOutput(options, resp, [], one)).join('');

@@ -3,7 +3,13 @@ import { BLOCKED, type Task } from '../../../shell/Task.ts';
 import { connectError } from '../../clients/console.ts';
 import { writeObserver } from '../../clients/writeObserver.ts';
 import { ConnUse, type Connection } from '../../connections/Connection.ts';
-import { openConnection, queueOn, releaseConnection, serveConnections, type DownReason } from '../../connections/connections.ts';
+import {
+  openConnection,
+  queueOn,
+  releaseConnection,
+  serveConnections,
+  type DownReason,
+} from '../../connections/connections.ts';
 import { endpointAt } from '../../connections/endpoints.ts';
 import type { World } from '../../kernel/World.ts';
 import { resolveName } from '../../network/names.ts';
@@ -41,7 +47,8 @@ export function ask(argv: readonly string[]): Task<Reply | undefined> {
   return inWorld((world, context) => {
     const link = terminalsOf(world).links.get(context.pid);
     const conn = world.clients.conns[link?.conn ?? -1];
-    if (conn !== undefined && context.scratch === undefined) queueOn(conn, { argv, bytes: commandBytes(argv) }, 0);
+    if (conn !== undefined && context.scratch === undefined)
+      queueOn(conn, { argv, bytes: commandBytes(argv) }, 0);
     context.scratch = true;
     return conn === undefined || link?.replies.length ? link?.replies.shift() : BLOCKED;
   });

@@ -18,14 +18,28 @@ const REPLY_CHARS_MAX = 200;
  * @param first the address to which the command was sent before any redirection
  * @returns the node that has replied, or -1
  */
-export function noteCommand(world: World, pid: number, first: Endpoint, argv: readonly string[], reply: Reply): number {
+export function noteCommand(
+  world: World,
+  pid: number,
+  first: Endpoint,
+  argv: readonly string[],
+  reply: Reply,
+): number {
   const terminals = terminalsOf(world);
   const last = nodeAt(world, terminals.links.get(pid)?.endpoint ?? -1);
   const node = nodeAt(world, endpointAt(world.clients, first.ip, first.port));
   const spec = findCommand(argv);
   if (node < 0 || last < 0 || 'error' in spec || keyPositions(spec, argv).length === 0) return last;
   const text = shorten(decodeUtf8(formatReply(reply, argv, 2)), REPLY_CHARS_MAX);
-  const command = { node, argv, replies: [{ text, isError: isError(reply) }], ...(last !== node && { redirectedTo: last }) };
-  terminals.commands = { shared: [...terminals.commands.shared.slice(1 - COMMANDS_MAX), command], replySeq: world.replySeq };
+  const command = {
+    node,
+    argv,
+    replies: [{ text, isError: isError(reply) }],
+    ...(last !== node && { redirectedTo: last }),
+  };
+  terminals.commands = {
+    shared: [...terminals.commands.shared.slice(1 - COMMANDS_MAX), command],
+    replySeq: world.replySeq,
+  };
   return last;
 }

@@ -33,7 +33,9 @@ const VALUES: ReadonlyMap<string, (value: string) => Partial<CliOptions> | null>
     '-u': readUri,
     '-n': (database) => ({ database: atoi(database) }),
     '-r': (repeat) => ({ repeat: atoi(repeat) }),
-    '-i': (seconds) => ({ intervalUs: Math.round(Math.min(Number.parseFloat(seconds) || 0, 1e7) * 1e6) }),
+    '-i': (seconds) => ({
+      intervalUs: Math.round(Math.min(Number.parseFloat(seconds) || 0, 1e7) * 1e6),
+    }),
     '-d': (delimiter) => ({ delimiter }),
     '-D': (replyDelimiter) => ({ replyDelimiter }),
     '--pattern': (pattern) => ({ pattern }),
@@ -49,7 +51,11 @@ const FLAG = /^(?:-[23cehvx]|--(?:no-auth-warning|scan|pipe|version|help))$/;
 const UNSUPPORTED =
   /^(?:-[stX46]|--(?:askpass|tls.*|sni|cacert.*|insecure|cert|key|(?:quoted-)?json|quoted-.*|show-pushes|stat|(?:intrinsic-)?latency.*|lru-test|slave|replica|(?:functions-)?rdb|pipe-timeout|(?:big|mem|hot)keys.*|keystats.*|count|ldb.*))$/;
 
-export const SUPPORTED_OPTIONS = [...VALUES.keys(), ...FORMATS.keys(), '-c -e -x -2 -3 --scan --pipe --cluster --no-auth-warning --version'].join(' ');
+export const SUPPORTED_OPTIONS = [
+  ...VALUES.keys(),
+  ...FORMATS.keys(),
+  '-c -e -x -2 -3 --scan --pipe --cluster --no-auth-warning --version',
+].join(' ');
 
 /** On failure, the error is the message that is printed. */
 export function readCliOptions(args: readonly string[]): Result<CliOptions> {
@@ -67,7 +73,8 @@ export function readCliOptions(args: readonly string[]): Result<CliOptions> {
     else if (FLAG.test(arg)) options.flags.add(arg);
     else if (UNSUPPORTED.test(arg)) return fail(`Slotscope does not simulate redis-cli ${arg}.`);
     else if (isClusterTool && (words.length > 0 || arg.startsWith('--'))) words.push(arg);
-    else if (arg.startsWith('-')) return fail(`Unrecognized option or bad number of args for: '${arg}'`);
+    else if (arg.startsWith('-'))
+      return fail(`Unrecognized option or bad number of args for: '${arg}'`);
     else return ok({ ...options, words: args.slice(at) });
   }
   if (isClusterTool) options.flags.add('--cluster');
@@ -94,10 +101,13 @@ function defaultOptions(): CliOptions {
 }
 
 function readUri(uri: string): Partial<CliOptions> | null {
-  const parts = /^(?:redis|valkey):\/\/(?:(?:([^:@]*):)?([^@]*)@)?([^:/]*)(?::(\d*))?(?:\/(\d*))?/i.exec(uri);
+  const parts =
+    /^(?:redis|valkey):\/\/(?:(?:([^:@]*):)?([^@]*)@)?([^:/]*)(?::(\d*))?(?:\/(\d*))?/i.exec(uri);
   if (parts === null) return null;
   const [, user, password, host, port, database] = parts.map((part: string | undefined) =>
-    part?.replaceAll(/%([\da-f]{2})/gi, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16))),
+    part?.replaceAll(/%([\da-f]{2})/gi, (_, hex: string) =>
+      String.fromCharCode(Number.parseInt(hex, 16)),
+    ),
   );
   return {
     ...(user !== undefined && { user }),

@@ -30,11 +30,15 @@ export function* redisCli({ argv, directory, environment }: Invocation): Task<nu
       context.write(1, isHelp ? USAGE : `${product.toLowerCase()}-cli ${version}\n`);
       return 0;
     });
-  if (options.password !== null && !flags.has('--no-auth-warning')) yield* print(2, PASSWORD_WARNING);
+  if (options.password !== null && !flags.has('--no-auth-warning'))
+    yield* print(2, PASSWORD_WARNING);
   const inherited = environment['REDISCLI_AUTH'];
   options.password ??= inherited === undefined ? null : toBytes(inherited);
   options.format ??= (yield* step((context) => context.isTerminal(1))) ? 'terminal' : 'raw';
-  return yield* flags.has('--cluster') ? runClusterTool(options) : runSession(options, directory);
+  if (!flags.has('--cluster')) return yield* runSession(options, directory);
+  if (environment['REDISCLI_CLUSTER_YES'] === '1')
+    options.words = [...options.words, '--cluster-yes'];
+  return yield* runClusterTool(options);
 }
 
 function* runSession(options: CliOptions, directory: string): Task<number> {
@@ -47,11 +51,17 @@ function* runSession(options: CliOptions, directory: string): Task<number> {
   if (session.isInteractive) return yield* runPrompt(session);
   const argv = script === null ? words : yield* readScript(directory, decodeUtf8(script), words);
   if (argv === null) return 1;
-  return (yield* session.run(flags.has('-x') ? [...argv, yield* readInput()] : argv, repeat)) ? 0 : 1;
+  return (yield* session.run(flags.has('-x') ? [...argv, yield* readInput()] : argv, repeat))
+    ? 0
+    : 1;
 }
 
 /** Builds the EVAL command of `--eval`, whose keys and arguments a comma separates. */
-function* readScript(directory: string, name: string, words: readonly string[]): Task<readonly string[] | null> {
+function* readScript(
+  directory: string,
+  name: string,
+  words: readonly string[],
+): Task<readonly string[] | null> {
   const source = yield* step(({ platform }) => platform.files.read(joinPath(directory, name)));
   if (source === null) {
     yield* print(2, `Can't open file '${name}': No such file or directory\n`);

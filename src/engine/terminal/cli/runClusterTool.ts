@@ -6,22 +6,41 @@ import { BLOCKED, type Task } from '../../../shell/Task.ts';
 import type { World } from '../../kernel/World.ts';
 import { readAddress } from '../../operator/Member.ts';
 import { createOperator, operatorOf, type Operator } from '../../operator/Operator.ts';
-import { interruptOperator, onOperatorLine, startOperator, stopOperator } from '../../operator/operators.ts';
+import {
+  interruptOperator,
+  onOperatorLine,
+  startOperator,
+  stopOperator,
+} from '../../operator/operators.ts';
 import { hintForAddress } from '../hintForAddress.ts';
 import { inWorld, platformOf, terminalsOf, wake } from '../TerminalsState.ts';
 import { hintForRefusal } from './cliHints.ts';
 import type { CliOptions } from './readCliOptions.ts';
 
 export function* runClusterTool({ words, user, password }: CliOptions): Task<number> {
-  const argv = ['redis-cli', ...words, ...(user === null ? [] : ['--user', user]), ...(password === null ? [] : ['-a', password])];
-  const named = words.filter((word) => /^[\w.-]+:\d+$/.test(word)).slice(0, words.includes('call') ? 1 : undefined);
+  const argv = [
+    'redis-cli',
+    ...words,
+    ...(user === null ? [] : ['--user', user]),
+    ...(password === null ? [] : ['-a', password]),
+  ];
+  const named = words
+    .filter((word) => /^[\w.-]+:\d+$/.test(word))
+    .slice(0, words.includes('call') ? 1 : undefined);
   const addresses = named.flatMap((word) => readAddress(word) ?? []);
   yield* inWorld((world, context) => {
-    const hint = hintForAddress(world, addresses.map(({ ip }) => ip));
+    const hint = hintForAddress(
+      world,
+      addresses.map(({ ip }) => ip),
+    );
     if (hint !== null) context.hint(hint);
     let console = FIRST_TERMINAL_CONSOLE;
     while (operatorOf(world, console) !== undefined) console++;
-    startOperator(world, { ...createOperator(world, console, argv), pid: context.pid });
+    startOperator(world, {
+      ...createOperator(world, console, argv),
+      credentials: null,
+      pid: context.pid,
+    });
   });
   const status = yield* inWorld(answerPrompts);
   return yield* inWorld((world, context) => {
@@ -50,7 +69,12 @@ function findOperator({ clients }: World, pid: number): Operator | undefined {
   return clients.operators?.find((one) => one.pid === pid);
 }
 
-export function onOperatorOutput(world: World, pid: number, text: string, status: number | null): void {
+export function onOperatorOutput(
+  world: World,
+  pid: number,
+  text: string,
+  status: number | null,
+): void {
   const { system, exitStatuses } = terminalsOf(world);
   if (text !== '') writeOutput(system, platformOf(world), pid, 1, text);
   if (status !== null) exitStatuses.set(pid, status);
@@ -59,7 +83,8 @@ export function onOperatorOutput(world: World, pid: number, text: string, status
 
 export function signalClusterTool(world: World, pid: number, signal: string): void {
   const operator = findOperator(world, pid);
-  if (operator && /^(?:STOP|TSTP|CONT)$/.test(signal)) stopOperator(world, operator.console, signal !== 'CONT');
+  if (operator && /^(?:STOP|TSTP|CONT)$/.test(signal))
+    stopOperator(world, operator.console, signal !== 'CONT');
 }
 
 export function endClusterTool(world: World, pid: number): void {

@@ -8,7 +8,8 @@ import { inWorld, print } from '../TerminalsState.ts';
 import type { CliSession } from './CliSession.ts';
 
 /** A prompt that was copied from a tutorial, such as `redis 127.0.0.1:7000[1]> `. */
-const COPIED_PROMPT = /^ {0,8}(?:(?:redis |valkey )?[\w.-]+:\d+(?:\[\d+\])?(?:\(TX\))?|redis|valkey)?>\s*/;
+const COPIED_PROMPT =
+  /^ {0,8}(?:(?:redis |valkey )?[\w.-]+:\d+(?:\[\d+\])?(?:\(TX\))?|redis|valkey)?>\s*/;
 /** redis-cli prints the duration of a command that takes at least this long. */
 const SLOW_US = 500_000;
 
@@ -38,22 +39,30 @@ function* runLine(session: CliSession, argv: readonly string[]): Task<unknown> {
     return yield* session.connect();
   }
   const isRepeated = args.length > 0 && /^-?\d+$/.test(first);
-  if (isRepeated && Number(first) <= 0) return yield* print(1, 'Invalid redis-cli repeat command option value.\n');
+  if (isRepeated && Number(first) <= 0)
+    return yield* print(1, 'Invalid redis-cli repeat command option value.\n');
   const run = isRepeated ? session.run(args, Number(first)) : session.run(argv, 1);
   if (session.options.format !== 'terminal') return yield* run;
   const startUs = yield* inWorld(({ nowUs }) => nowUs);
   yield* run;
   return yield* inWorld(({ nowUs }, context) => {
-    if (nowUs - startUs >= SLOW_US && !session.mustExit) context.write(1, `(${((nowUs - startUs) / 1e6).toFixed(2)}s)\n`);
+    if (nowUs - startUs >= SLOW_US && !session.mustExit)
+      context.write(1, `(${((nowUs - startUs) / 1e6).toFixed(2)}s)\n`);
   });
 }
 
 function printHelp(topic: readonly string[]): Task<void> {
   const start = `${topic.join(' ').toUpperCase()} `;
   return inWorld(({ shared }, context) => {
-    const texts = commandHelp(shared.setup.server, start.startsWith('SENTINEL') ? 'sentinel' : 'server')
+    const texts = commandHelp(
+      shared.setup.server,
+      start.startsWith('SENTINEL') ? 'sentinel' : 'server',
+    )
       .filter(({ name }) => `${name} `.startsWith(start))
       .map(({ name, syntax, summary }) => `\n  ${name} ${syntax}\n  summary: ${summary}\n`);
-    context.write(1, `${texts.join('') || 'Type "help <command>" for its syntax, or "quit" to exit.'}\n`);
+    context.write(
+      1,
+      `${texts.join('') || 'Type "help <command>" for its syntax, or "quit" to exit.'}\n`,
+    );
   });
 }

@@ -54,7 +54,8 @@ export class ConfigurationReader {
     for (const [at, raw] of whole.split('\n').entries()) {
       const text = trimLine(raw);
       if (text === '' || text.startsWith('#')) continue;
-      if (++this.#lines > CONFIG_LINES_MAX) return unsupportedStart(`more than ${CONFIG_LINES_MAX} directives`);
+      if (++this.#lines > CONFIG_LINES_MAX)
+        return unsupportedStart(`more than ${CONFIG_LINES_MAX} directives`);
       const failure = this.#readLine({ number: at + 1, text });
       if (failure !== null) return failure;
     }
@@ -77,21 +78,31 @@ export class ConfigurationReader {
     const { name, value } = directiveOf(this.#configs, words);
     if (name === 'include' && words.length === 2) return this.#include(decodeUtf8(value));
     if (name === 'loadmodule') return unsupportedStart('modules');
-    if (isSentinelDirective(name)) return words.length === 1 ? null : this.#queue(line, name, value);
+    if (isSentinelDirective(name))
+      return words.length === 1 ? null : this.#queue(line, name, value);
     const isMiscounted = MULTI_WORD.test(name) ? words.length < 2 : words.length !== 2;
-    if (this.#configs.specs.has(name) && isMiscounted) return rejectLine(line, 'wrong number of arguments');
+    if (this.#configs.specs.has(name) && isMiscounted)
+      return rejectLine(line, 'wrong number of arguments');
     if (name === 'dir') return this.#changeDirectory(line, decodeUtf8(value));
     const reason = lineRefusal(name, value, this.#server, this.#kind);
     if (reason === NO_SUCH_DIRECTIVE)
-      return rejectLine(line, 'Bad directive or wrong number of arguments', this.#hintFor(name, value));
+      return rejectLine(
+        line,
+        'Bad directive or wrong number of arguments',
+        this.#hintFor(name, value),
+      );
     if (reason !== null) return rejectLine(line, reason);
     const isAdded = value !== '' && (name === 'save' || name === 'client-output-buffer-limit');
-    this.directives.set(name, isAdded ? `${this.directives.get(name) ?? ''} ${value}`.trim() : value);
+    this.directives.set(
+      name,
+      isAdded ? `${this.directives.get(name) ?? ''} ${value}`.trim() : value,
+    );
     return null;
   }
 
   #queue(line: Line, name: string, value: string): StartFailure | null {
-    if (this.#kind !== 'sentinel') return rejectLine(line, 'sentinel directive while not in sentinel mode');
+    if (this.#kind !== 'sentinel')
+      return rejectLine(line, 'sentinel directive while not in sentinel mode');
     if (name.startsWith('sentinel monitor ') && this.directives.has(name))
       return rejectLine(line, 'Duplicate master name.');
     this.#sentinelLines.set(name, line);
@@ -114,7 +125,8 @@ export class ConfigurationReader {
       ? this.#files.list(folderOf(path)).filter((name) => matchGlob(baseName(path), name, false))
       : [baseName(path)];
     for (const name of names) {
-      if (++this.#includes > INCLUDES_MAX) return unsupportedStart(`more than ${INCLUDES_MAX} included files`);
+      if (++this.#includes > INCLUDES_MAX)
+        return unsupportedStart(`more than ${INCLUDES_MAX} included files`);
       const text = this.#files.readBytes(joinPath(folderOf(path), name));
       const failure = text === null ? missingFile(given) : this.readText(text);
       if (failure !== null) return failure;
@@ -125,8 +137,17 @@ export class ConfigurationReader {
   #hintFor(name: string, value: string): TerminalHint {
     const servers = serversAccepting(name, value);
     if (servers.length > 0) return { code: 'otherServers', subject: name, servers };
-    const known = [...this.#configs.specs.keys(), ...this.#configs.aliases.keys(), 'sentinel', 'include'];
-    return { code: 'unknownDirective', name: decodeUtf8(name), similar: nearestWord(name, known) ?? '' };
+    const known = [
+      ...this.#configs.specs.keys(),
+      ...this.#configs.aliases.keys(),
+      'sentinel',
+      'include',
+    ];
+    return {
+      code: 'unknownDirective',
+      name: decodeUtf8(name),
+      similar: nearestWord(name, known) ?? '',
+    };
   }
 }
 
@@ -138,12 +159,24 @@ export function trimLine(line: string): string {
 }
 
 function rejectLine({ number, text }: Line, reason: string, hint?: TerminalHint): StartFailure {
-  const lines = [`Reading the configuration file, at line ${number}`, `>>> '${decodeUtf8(text)}'`, reason];
-  return { kind: 'config', lines, hint: hint ?? (/\s(?:#|\/\/)/.test(text) ? { code: 'trailingComment' } : undefined) };
+  const lines = [
+    `Reading the configuration file, at line ${number}`,
+    `>>> '${decodeUtf8(text)}'`,
+    reason,
+  ];
+  return {
+    kind: 'config',
+    lines,
+    hint: hint ?? (/\s(?:#|\/\/)/.test(text) ? { code: 'trailingComment' } : undefined),
+  };
 }
 
 export function missingFile(path: string, hint?: TerminalHint): StartFailure {
-  return { kind: 'log', lines: [`Fatal error, can't open config file '${path}': No such file or directory`], hint };
+  return {
+    kind: 'log',
+    lines: [`Fatal error, can't open config file '${path}': No such file or directory`],
+    hint,
+  };
 }
 
 export function hintForDirectory(path: string): TerminalHint {

@@ -13,6 +13,7 @@ import { bindableIp, coversAddress, listListeners } from './listeners.ts';
 import { findLockHolder, isNodesConf } from './nodesConfFile.ts';
 import type { Configuration } from './readConfiguration.ts';
 import { unsupportedStart, type StartFailure } from './StartFailure.ts';
+import { findLabNode } from '../../setup/placeLabProcess.ts';
 
 export function checkResources(world: World, configuration: Configuration): StartFailure | null {
   const { kind, port, directives, paths, server } = configuration;
@@ -20,21 +21,33 @@ export function checkResources(world: World, configuration: Configuration): Star
     return unsupportedStart('a server without a plain TCP port');
   if (port === 0 || directives['bind'] === '')
     return { kind: 'log', lines: ['Configured to not listen anywhere, exiting.'] };
-  const isKnown = world.processes.some((one) => one.port === port && one.kind === kind);
+  const isKnown = findLabNode(world, kind, port, directives) >= 0;
   if (!isKnown && world.processes.length >= LAB_NODES_MAX)
     return unsupportedStart(`more than ${LAB_NODES_MAX} servers in a lab`);
-  const failure = checkPort(world, configuration, port, profileNamed(server).rules.connectionInfo ? 'tcp' : 'TCP');
+  const failure = checkPort(
+    world,
+    configuration,
+    port,
+    profileNamed(server).rules.connectionInfo ? 'tcp' : 'TCP',
+  );
   if (failure !== null || paths.nodesConfPath === '') return failure;
   const busPort = Number(directives['cluster-port']) || port + BUS_PORT_OFFSET;
   if (busPort > PORT_MAX) return { kind: 'log', lines: [PORT_TOO_HIGH] };
-  return checkNodesConf(world, configuration) ?? checkPort(world, configuration, busPort, 'cluster');
+  return (
+    checkNodesConf(world, configuration) ?? checkPort(world, configuration, busPort, 'cluster')
+  );
 }
 
 const PORT_TOO_HIGH =
   'Redis port number too high. Cluster communication port is 10,000 port numbers higher than your Redis port. Your Redis port number must be 55535 or less.';
 
 /** Source: redis 7.0.15, server.c, listenToPort. */
-function checkPort(world: World, { directives }: Configuration, port: number, use: string): StartFailure | null {
+function checkPort(
+  world: World,
+  { directives }: Configuration,
+  port: number,
+  use: string,
+): StartFailure | null {
   const others = listListeners(world).filter((one) => one.port === port);
   for (const word of (directives['bind'] ?? '*').split(' ')) {
     const address = word.replace(/^-/, '');
@@ -45,20 +58,32 @@ function checkPort(world: World, { directives }: Configuration, port: number, us
     ];
     if (ip === null && word.startsWith('-')) continue;
     if (ip === null) {
-      const error = isIp(address) ? 'bind: Cannot assign requested address' : 'Name or service not known';
-      const hint = word.startsWith('#') ? ({ code: 'trailingComment' } as const) : ({ code: 'unknownAddress', address } as const);
+      const error = isIp(address)
+        ? 'bind: Cannot assign requested address'
+        : 'Name or service not known';
+      const hint = word.startsWith('#')
+        ? ({ code: 'trailingComment' } as const)
+        : ({ code: 'unknownAddress', address } as const);
       return { kind: 'log', lines: lines(error), hint };
     }
     const other = others.find((one) => coversAddress(one.ip, ip) || coversAddress(ip, one.ip));
     if (other !== undefined)
-      return { kind: 'log', lines: lines('bind: Address already in use'), hint: { code: 'portInUse', port, pid: other.pid } };
+      return {
+        kind: 'log',
+        lines: lines('bind: Address already in use'),
+        hint: { code: 'portInUse', port, pid: other.pid },
+      };
   }
-  const isTaken = others.length > 0 || world.processes.some((one) => one.port === port && one.state !== 'dead');
+  const isTaken =
+    others.length > 0 || world.processes.some((one) => one.port === port && one.state !== 'dead');
   return isTaken ? unsupportedStart('two servers with the same port on different addresses') : null;
 }
 
 /** Source: redis 7.0.15, cluster.c, clusterLockConfig, clusterLoadConfig. */
-function checkNodesConf(world: World, { port, directives, paths, server }: Configuration): StartFailure | null {
+function checkNodesConf(
+  world: World,
+  { port, directives, paths, server }: Configuration,
+): StartFailure | null {
   const { nodesConfPath: path } = paths;
   const name = directives['cluster-config-file'] ?? 'nodes.conf';
   const files = new DiskFiles(world);
@@ -76,8 +101,12 @@ function checkNodesConf(world: World, { port, directives, paths, server }: Confi
   }
   const content = readFile(world, world.net.clientHost, path)?.shared;
   if (isNodesConf(content)) {
-    const writer = world.processes[content.node]?.port;
-    return writer === port ? null : unsupportedStart(`a node that takes over the ID of ${writer} from ${path}. Remove that file to start a new node`);
+    const writer = world.shared.processes[content.node]?.port;
+    return writer === port
+      ? null
+      : unsupportedStart(
+          `a node that takes over the ID of ${writer} from ${path}. Remove that file to start a new node`,
+        );
   }
   const text = files.status(path) === null ? '' : files.read(path)?.trim();
   if (text === '') return null;

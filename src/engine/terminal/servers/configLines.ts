@@ -8,8 +8,15 @@ import { quoteBytes } from '../../server/resp/quoteBytes.ts';
 export const MULTI_WORD =
   /^(?:save|(?:rdma-)?bind|replicaof|client-output-buffer-limit|oom-score-adj-values|shutdown-on-sig\w+|latency-tracking-info-percentiles)$/;
 /** The number of words on each line of a directive that is written as several lines. */
-const WORDS_PER_LINE: Readonly<Record<string, number>> = { save: 2, 'client-output-buffer-limit': 4 };
-const UNITS = [['gb', 2 ** 30], ['mb', 2 ** 20], ['kb', 2 ** 10]] as const;
+const WORDS_PER_LINE: Readonly<Record<string, number>> = {
+  save: 2,
+  'client-output-buffer-limit': 4,
+};
+const UNITS = [
+  ['gb', 2 ** 30],
+  ['mb', 2 ** 20],
+  ['kb', 2 ** 10],
+] as const;
 
 export function directiveOf(
   configs: ConfigTable,
@@ -19,14 +26,17 @@ export function directiveOf(
   const [second = '', ...rest] = args;
   if (name === 'sentinel')
     return sentinelDirective(second.toLowerCase().replace('known-slave', 'known-replica'), rest);
-  if (name === 'user' || name === 'rename-command') return { name: `${name} ${second}`, value: rest.join(' ') };
+  if (name === 'user' || name === 'rename-command')
+    return { name: `${name} ${second}`, value: rest.join(' ') };
   return { name: findConfig(configs, name)?.name ?? name, value: args.join(' ') };
 }
 
 /** Returns the lines that CONFIG REWRITE writes. Source: redis 7.0.15, config.c, rewriteConfig. */
 export function linesOf(configs: ConfigTable, name: string, value: string): readonly string[] {
   if (isSentinelDirective(name)) {
-    const words = argumentsOf(name, value).map((word) => (/[\s"']/.test(word) ? quoteBytes(word) : word));
+    const words = argumentsOf(name, value).map((word) =>
+      /[\s"']/.test(word) ? quoteBytes(word) : word,
+    );
     return [`sentinel ${words.join(' ')}`];
   }
   const spec = findConfig(configs, name);
@@ -35,7 +45,9 @@ export function linesOf(configs: ConfigTable, name: string, value: string): read
   const count = WORDS_PER_LINE[name];
   if (count === undefined) return [`${name} ${formatValue(spec, value)}`];
   const words = value.split(' ');
-  return words.flatMap((_, at) => (at % count === 0 ? [name, ...words.slice(at, at + count)].join(' ') : []));
+  return words.flatMap((_, at) =>
+    at % count === 0 ? [name, ...words.slice(at, at + count)].join(' ') : [],
+  );
 }
 
 function formatValue({ name, kind }: ConfigSpec, value: string): string {

@@ -5,9 +5,7 @@ import type { Directives } from '../../../protocol/Directives.ts';
 import { profileNamed } from '../../../protocol/servers/profiles.ts';
 import type { TerminalHint } from '../../../protocol/terminal/TerminalHint.ts';
 import { readFile, removeFile } from '../../disk/Disk.ts';
-import { install, serverOf } from '../../kernel/Installation.ts';
 import type { Launch } from '../../kernel/LabState.ts';
-import type { Process } from '../../kernel/Process.ts';
 import type { World } from '../../kernel/World.ts';
 import { writableConfig } from '../../server/config/config.ts';
 import { rewrittenPath } from '../../server/config/configFile.ts';
@@ -22,26 +20,24 @@ import { isNodesConf, type NodesConfFile } from './nodesConfFile.ts';
 import type { CommandLine, Configuration } from './readConfiguration.ts';
 import { formatLogLine, writeLog } from './serverLog.ts';
 import type { StartFailure } from './StartFailure.ts';
+import { noteEveryNode } from '../../observers/availability/reviewAvailability.ts';
 
 /** The operating system's process in which a server runs. */
-export type ServerParent = CommandLine & Pick<Launch, 'pid' | 'terminal' | 'isDaemon' | 'showsBanner'>;
+export type ServerParent = CommandLine &
+  Pick<Launch, 'pid' | 'terminal' | 'isDaemon' | 'showsBanner'>;
 
-/** Returns the stopped node for a configuration that `checkResources` has accepted. */
-export function placeServer(world: World, { kind, port, directives, server }: Configuration): Process {
-  const process = placeLabProcess(world, kind, port, directives);
-  if (serverOf(world, process.index) !== server)
-    install(world, process.index, { server, directives: {}, isRepaired: false });
-  return process;
-}
-
-/** @returns a hint if the server has a problem that its terminal would not show */
+/**
+ * Starts a server that `checkResources` has accepted.
+ *
+ * @returns a hint if the server has a problem that its terminal would not show
+ */
 export function launchServer(
   world: World,
-  process: Process,
   parent: ServerParent,
-  { directives, paths, server }: Configuration,
+  { kind, port, directives, paths, server }: Configuration,
   once: Directives = {},
 ): TerminalHint | null {
+  const process = placeLabProcess(world, kind, port, directives);
   const { index, host } = process;
   const launch = createLaunch(parent, paths, { ...directives, ...once });
   world.lab?.set(index, launch);
@@ -51,8 +47,11 @@ export function launchServer(
   if (paths.pidPath !== '') new DiskFiles(world).write(paths.pidPath, `${parent.pid}\n`);
   const { machine } = world.shared.setup;
   const started = startServer(world, process, { machine, server, config: directives, given: once });
+  noteEveryNode(world);
   if (world.servers[index] !== started)
-    return parent.isDaemon ? { code: 'daemonExited', reason: loggedBefore(world, index).at(-1)?.[2] ?? '' } : null;
+    return parent.isDaemon
+      ? { code: 'daemonExited', reason: loggedBefore(world, index).at(-1)?.[2] ?? '' }
+      : null;
   writableConfig(started).set('dir', toBytes(paths.directory));
   storeNodesConf(world, index, launch);
   noteDiscardedValues(world, started);
@@ -60,8 +59,16 @@ export function launchServer(
   return hintForAddress(world, [master, ...mastersNamed(directives).map(({ ip }) => ip)]);
 }
 
-function createLaunch(parent: ServerParent, paths: Configuration['paths'], directives: Directives): Launch {
-  const { dbfilename = 'dump.rdb', appenddirname = 'appendonlydir', appendfilename = 'appendonly.aof' } = directives;
+function createLaunch(
+  parent: ServerParent,
+  paths: Configuration['paths'],
+  directives: Directives,
+): Launch {
+  const {
+    dbfilename = 'dump.rdb',
+    appenddirname = 'appendonlydir',
+    appendfilename = 'appendonly.aof',
+  } = directives;
   return {
     ...parent,
     ...paths,
@@ -76,7 +83,11 @@ function createLaunch(parent: ServerParent, paths: Configuration['paths'], direc
 
 function storeNodesConf(world: World, node: number, { nodesConfPath }: Launch): void {
   const saved = world.nodesConf[node]?.shared;
-  if (saved) new DiskFiles(world).store(nodesConfPath, { bytes: 0, shared: { node, saved } satisfies NodesConfFile });
+  if (saved)
+    new DiskFiles(world).store(nodesConfPath, {
+      bytes: 0,
+      shared: { node, saved } satisfies NodesConfFile,
+    });
 }
 
 /** Logs the start of a server up to the point at which `checkResources` has failed. */
@@ -88,7 +99,18 @@ export function logFailedStart(
 ): void {
   const profile = profileNamed(server);
   const format = (level: string, texts: readonly string[]): string =>
-    texts.map((text) => formatLogLine(world, pid, kind === 'sentinel' ? 'X' : 'M', [world.nowUs, level, text])).join('');
-  const first = format(profile.rules.startLogAsNotice ? 'notice' : 'warning', firstLogLines(profile, pid, argv));
-  writeLog(world, { ...paths, pid }, first + format('notice', [CLOCK_LINE]) + format('warning', lines));
+    texts
+      .map((text) =>
+        formatLogLine(world, pid, kind === 'sentinel' ? 'X' : 'M', [world.nowUs, level, text]),
+      )
+      .join('');
+  const first = format(
+    profile.rules.startLogAsNotice ? 'notice' : 'warning',
+    firstLogLines(profile, pid, argv),
+  );
+  writeLog(
+    world,
+    { ...paths, pid },
+    first + format('notice', [CLOCK_LINE]) + format('warning', lines),
+  );
 }

@@ -19,7 +19,9 @@ export function isNodesConf(content: unknown): content is NodesConfFile {
 
 /** The running server that has locked a nodes.conf, and keeps it up to date. */
 export function findLockHolder(world: World, path: string): ServerState | null {
-  return world.servers.find((one) => one && launchOf(world, one.process)?.nodesConfPath === path) ?? null;
+  return (
+    world.servers.find((one) => one && launchOf(world, one.process)?.nodesConfPath === path) ?? null
+  );
 }
 
 export function presentNodesConf(world: World, path: string, stored: NodesConfFile): NodesConfFile {

@@ -25,7 +25,10 @@ export interface Configuration {
   /** All directives except `dir`. */
   readonly directives: Directives;
   readonly isDaemon: boolean;
-  readonly paths: Pick<Launch, 'directory' | 'configPath' | 'logPath' | 'pidPath' | 'nodesConfPath'>;
+  readonly paths: Pick<
+    Launch,
+    'directory' | 'configPath' | 'logPath' | 'pidPath' | 'nodesConfPath'
+  >;
 }
 
 const SENTINEL_DEFAULTS: Directives = { port: '26379', 'protected-mode': 'no' };
@@ -37,16 +40,21 @@ export function readConfiguration(
 ): Result<Configuration, StartFailure> {
   const files = new DiskFiles(world);
   const [program = '', ...args] = command.argv;
-  if (args[0] === '-' || args.at(-1) === '-') return fail(unsupportedStart('a configuration on standard input'));
+  if (args[0] === '-' || args.at(-1) === '-')
+    return fail(unsupportedStart('a configuration on standard input'));
   const kind = program.endsWith('-sentinel') || args.includes('--sentinel') ? 'sentinel' : 'server';
   const file = args[0]?.startsWith('-') ? undefined : args.shift();
   const configPath = file === undefined ? '' : joinPath(command.startDirectory, file);
-  const text = file === undefined || files.isDirectory(configPath) ? '' : files.readBytes(configPath);
+  const text =
+    file === undefined || files.isDirectory(configPath) ? '' : files.readBytes(configPath);
   if (text === null) return fail(missingFile(configPath, hintForFile(files, command, configPath)));
   const reader = new ConfigurationReader(files, command.startDirectory, server, kind);
   const failure = reader.readText(`${text}\n${optionLines(args)}`) ?? reader.checkSentinelLines();
   if (failure !== null) return fail(failure);
-  const directives = { ...(kind === 'sentinel' && SENTINEL_DEFAULTS), ...Object.fromEntries(reader.directives) };
+  const directives = {
+    ...(kind === 'sentinel' && SENTINEL_DEFAULTS),
+    ...Object.fromEntries(reader.directives),
+  };
   for (const name of ['daemonize', 'cluster-enabled', 'appendonly'])
     if (directives[name]) directives[name] = directives[name].toLowerCase();
   const configuration: Configuration = {
@@ -68,22 +76,36 @@ export function readNextDirectives(world: World, node: number): Directives | nul
 
 /** Redis appends the options to the file's text, so an error names a line after the file's end. */
 function optionLines(args: readonly string[]): string {
-  const words = args.map(toBytes).map((arg) => (arg.startsWith('--') ? `\n${arg.slice(2)}` : ` ${quoteBytes(arg)}`));
-  return words.join('').slice(1).replaceAll(/^save$/gm, 'save ""');
+  const words = args
+    .map(toBytes)
+    .map((arg) => (arg.startsWith('--') ? `\n${arg.slice(2)}` : ` ${quoteBytes(arg)}`));
+  return words
+    .join('')
+    .slice(1)
+    .replaceAll(/^save$/gm, 'save ""');
 }
 
-function pathsOf(directives: Directives, directory: string): Omit<Configuration['paths'], 'configPath'> {
-  const resolve = (name: string | undefined): string => (name ? joinPath(directory, decodeUtf8(name)) : '');
+function pathsOf(
+  directives: Directives,
+  directory: string,
+): Omit<Configuration['paths'], 'configPath'> {
+  const resolve = (name: string | undefined): string =>
+    name ? joinPath(directory, decodeUtf8(name)) : '';
   const isOn = (name: string): boolean => directives[name] === 'yes';
   return {
     directory,
     logPath: resolve(directives['logfile']).replace(/^\/dev\/std(?:out|err)$/, ''),
     pidPath: resolve(directives['pidfile'] || (isOn('daemonize') ? '/var/run/redis.pid' : '')),
-    nodesConfPath: isOn('cluster-enabled') ? resolve(directives['cluster-config-file'] || 'nodes.conf') : '',
+    nodesConfPath: isOn('cluster-enabled')
+      ? resolve(directives['cluster-config-file'] || 'nodes.conf')
+      : '',
   };
 }
 
-function checkWhole(files: DiskFiles, { kind, directives, paths }: Configuration): StartFailure | null {
+function checkWhole(
+  files: DiskFiles,
+  { kind, directives, paths }: Configuration,
+): StartFailure | null {
   const { logPath, nodesConfPath, configPath } = paths;
   if (logPath && logPath !== '/dev/null' && !files.isDirectory(folderOf(logPath))) {
     const lines = ["Can't open the log file: No such file or directory"];
@@ -95,10 +117,16 @@ function checkWhole(files: DiskFiles, { kind, directives, paths }: Configuration
     return { kind: 'config', lines: ['replicaof directive not allowed in cluster mode'] };
   if (kind === 'sentinel' && files.readBytes(configPath) === null)
     return { kind: 'log', lines: ['Sentinel needs config file on disk to save state. Exiting...'] };
-  return kind === 'sentinel' && nodesConfPath ? unsupportedStart('a Sentinel in cluster mode') : null;
+  return kind === 'sentinel' && nodesConfPath
+    ? unsupportedStart('a Sentinel in cluster mode')
+    : null;
 }
 
-function hintForFile(files: DiskFiles, { argv }: CommandLine, path: string): TerminalHint | undefined {
+function hintForFile(
+  files: DiskFiles,
+  { argv }: CommandLine,
+  path: string,
+): TerminalHint | undefined {
   const [program = '', typed = '', ...options] = argv;
   const name = nearestWord(baseName(path), files.list(folderOf(path)));
   if (name === null || name === baseName(path)) return undefined;

@@ -2,14 +2,12 @@
 import { profileNamed } from '../../../protocol/servers/profiles.ts';
 import type { Invocation, StepContext } from '../../../shell/system/Platform.ts';
 import { BLOCKED, type Task } from '../../../shell/Task.ts';
-import { noteNetChange } from '../../cluster/socketless/unanswered.ts';
-import { emit } from '../../kernel/trace.ts';
 import type { World } from '../../kernel/World.ts';
 import { configText } from '../../server/config/config.ts';
 import { modeOf } from '../../server/mode.ts';
 import { inWorld } from '../TerminalsState.ts';
 import { checkResources } from './checkResources.ts';
-import { launchServer, logFailedStart, placeServer } from './launchServer.ts';
+import { launchServer, logFailedStart } from './launchServer.ts';
 import { readConfiguration, type CommandLine } from './readConfiguration.ts';
 import { formatLogLine } from './serverLog.ts';
 import { findLaunch, forkDaemon, isForked, prepareForChange } from './serverProcess.ts';
@@ -20,7 +18,9 @@ const KILLED = 137;
 
 export function* redisServer(invocation: Invocation): Task<number> {
   const command = { argv: invocation.argv, startDirectory: invocation.directory };
-  const status = isForked(invocation) ? null : yield* inWorld((world, context) => begin(world, context, command));
+  const status = isForked(invocation)
+    ? null
+    : yield* inWorld((world, context) => begin(world, context, command));
   return status ?? (yield* inWorld(waitForExit));
 }
 
@@ -29,13 +29,19 @@ function begin(world: World, context: StepContext, command: CommandLine): number
   const { name, product, version } = profileNamed(world.shared.setup.server);
   const [, first = ''] = command.argv;
   if (first === '-v' || first === '--version') {
-    context.write(1, `${product} server v=${version} sha=00000000:0 malloc=jemalloc-5.3.0 bits=64 build=ae4d7c971a948f0\n`);
+    context.write(
+      1,
+      `${product} server v=${version} sha=00000000:0 malloc=jemalloc-5.3.0 bits=64 build=ae4d7c971a948f0\n`,
+    );
     return 0;
   }
   if (/^(?:-h|--help|--test-memory|--check-system)$/.test(first))
     return report(world, context, unsupportedStart(`the option ${first}`));
   if (world.lab === undefined)
-    return report(world, context, { ...unsupportedStart("a server on the clients' machine"), hint: { code: 'needsLab' } });
+    return report(world, context, {
+      ...unsupportedStart("a server on the clients' machine"),
+      hint: { code: 'needsLab' },
+    });
   const read = readConfiguration(world, command, name);
   if (!read.ok) return report(world, context, read.error);
   const { isDaemon, paths } = read.value;
@@ -52,11 +58,8 @@ function begin(world: World, context: StepContext, command: CommandLine): number
     if (failure.hint) context.hint(failure.hint);
     return isDaemon ? 0 : 1;
   }
-  const process = placeServer(world, read.value);
   prepareForChange(world);
-  if (process.incarnation > 0) world.cause = emit(world, process.index, 'fault.restart', { files: 'kept' });
-  const hint = launchServer(world, process, parent, read.value);
-  noteNetChange(world);
+  const hint = launchServer(world, parent, read.value);
   if (hint !== null) context.hint(hint);
   return isDaemon ? 0 : null;
 }
@@ -66,7 +69,15 @@ function report(world: World, context: StepContext, { kind, lines, hint }: Start
   const title = `\n*** FATAL CONFIG FILE ERROR (${product === 'Redis' ? product : 'Version'} ${version}) ***\n`;
   const text = lines.join('\n');
   if (kind !== 'log') context.write(2, `${kind === 'config' ? title : ''}${text}\n`);
-  else context.write(1, formatLogLine(world, context.pid, text.startsWith('Sentinel') ? 'X' : 'C', [world.nowUs, 'warning', text]));
+  else
+    context.write(
+      1,
+      formatLogLine(world, context.pid, text.startsWith('Sentinel') ? 'X' : 'C', [
+        world.nowUs,
+        'warning',
+        text,
+      ]),
+    );
   if (hint) context.hint(hint);
   return 1;
 }

@@ -11,21 +11,37 @@ import { profileOf } from '../../server/profile.ts';
 import type { LogLine, ServerState } from '../../server/ServerState.ts';
 import { platformOf, terminalsOf } from '../TerminalsState.ts';
 
-const MARKS: Readonly<Record<string, string>> = { debug: '.', verbose: '-', notice: '*', warning: '#' };
+const MARKS: Readonly<Record<string, string>> = {
+  debug: '.',
+  verbose: '-',
+  notice: '*',
+  warning: '#',
+};
 /** Redis marks these lines as a child's, as it does all lines before it has stored its own PID. */
-const OF_A_CHILD = /^(?:oO0Oo|\w+ version=|Configuration loaded|Warning: no config|Fatal error, can't|Fork CoW)/;
+const OF_A_CHILD =
+  /^(?:oO0Oo|\w+ version=|Configuration loaded|Warning: no config|Fatal error, can't|Fork CoW)/;
 const REJECTED_BY_MASTER = /^Unable to AUTH to \w+: -WRONGPASS|PSYNC from \w+: -NOAUTH/;
 
-export function formatLogLine(world: World, pid: number, role: string, [atUs, level, text]: LogLine): string {
+export function formatLogLine(
+  world: World,
+  pid: number,
+  role: string,
+  [atUs, level, text]: LogLine,
+): string {
   const wallMs = Math.floor((world.startWallUs + atUs) / 1_000);
-  if (text.startsWith('Received SIG')) return `${pid}:signal-handler (${Math.floor(wallMs / 1_000)}) ${text}\n`;
+  if (text.startsWith('Received SIG'))
+    return `${pid}:signal-handler (${Math.floor(wallMs / 1_000)}) ${text}\n`;
   const date = new Date(wallMs);
   const time = `${date.toUTCString().slice(5, 17)}${date.toISOString().slice(11, 23)}`;
   return `${pid}:${role !== 'X' && OF_A_CHILD.test(text) ? 'C' : role} ${time} ${MARKS[level]} ${text}\n`;
 }
 
 /** As in Redis, a line that cannot be written is dropped. */
-export function writeLog(world: World, { pid, logPath }: Pick<Launch, 'pid' | 'logPath'>, text: string): void {
+export function writeLog(
+  world: World,
+  { pid, logPath }: Pick<Launch, 'pid' | 'logPath'>,
+  text: string,
+): void {
   const platform = platformOf(world);
   if (logPath === '') writeOutput(terminalsOf(world).system, platform, pid, 1, text);
   else platform.files.append(logPath, text);
@@ -40,7 +56,9 @@ export function printLog(world: World, node: number): void {
   const role = isSentinel(server) ? 'X' : configText(server, 'replicaof') ? 'S' : 'M';
   for (const line of server.log.slice(launch.printedLines - server.logCount)) {
     const isBanner = launch.showsBanner && line[2].startsWith('Running mode=');
-    const text = isBanner ? banner(server, port, launch.pid) : formatLogLine(world, launch.pid, role, line);
+    const text = isBanner
+      ? banner(server, port, launch.pid)
+      : formatLogLine(world, launch.pid, role, line);
     writeLog(world, launch, decodeUtf8(text));
     if (launch.hasHinted || !REJECTED_BY_MASTER.test(line[2])) continue;
     launch.hasHinted = true;
@@ -52,6 +70,11 @@ export function printLog(world: World, node: number): void {
 /** Differs from Redis: the logo beside these lines is left out. */
 function banner(server: ServerState, port: number, pid: number): string {
   const { product, version } = profileOf(server);
-  const lines = [`${product} ${version} (00000000/0) 64 bit`, `Running in ${modeOf(server)} mode`, `Port: ${port}`, `PID: ${pid}`];
+  const lines = [
+    `${product} ${version} (00000000/0) 64 bit`,
+    `Running in ${modeOf(server)} mode`,
+    `Port: ${port}`,
+    `PID: ${pid}`,
+  ];
   return `\n${lines.map((line) => `    ${line}\n`).join('')}\n`;
 }

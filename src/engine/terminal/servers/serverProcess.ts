@@ -13,18 +13,23 @@ import { markActive } from '../../server/eventLoop/activity.ts';
 import { failToStart } from '../../server/lifecycle/fatalExit.ts';
 import { platformOf, terminalsOf, wake } from '../TerminalsState.ts';
 import { checkResources } from './checkResources.ts';
-import { launchServer, placeServer } from './launchServer.ts';
+import { launchServer } from './launchServer.ts';
 import { isNodesConf, type NodesConfFile } from './nodesConfFile.ts';
 import { readConfiguration, type CommandLine } from './readConfiguration.ts';
 import { printLog } from './serverLog.ts';
 import { unsupportedStart, type StartFailure } from './StartFailure.ts';
+import { findLabNode } from '../../setup/placeLabProcess.ts';
 
 /** Marks the process of a daemon, whose server its parent has started. No variable can have this name. */
 const FORKED = '=forked';
 /** Redis ignores the first two, and every process ignores the others. */
 const IGNORED_SIGNAL = /^(?:HUP|PIPE|CHLD|URG|WINCH)$/;
 
-export function forkDaemon(world: World, { argv, startDirectory }: CommandLine, terminal: number): number | null {
+export function forkDaemon(
+  world: World,
+  { argv, startDirectory }: CommandLine,
+  terminal: number,
+): number | null {
   const invocation = { argv, directory: startDirectory, environment: { [FORKED]: 'yes' } };
   return startDaemon(terminalsOf(world).system, platformOf(world), invocation, terminal);
 }
@@ -33,7 +38,10 @@ export function isForked({ environment }: Invocation): boolean {
   return FORKED in environment;
 }
 
-export function findLaunch({ lab }: World, pid: number): readonly [node: number, Launch] | undefined {
+export function findLaunch(
+  { lab }: World,
+  pid: number,
+): readonly [node: number, Launch] | undefined {
   for (const entry of lab ?? []) if (entry[1].pid === pid) return entry;
   return undefined;
 }
@@ -90,6 +98,7 @@ export function restartServer(world: World, node: number, once: Directives): voi
   const last = launchOf(world, node) as Launch;
   const { system } = terminalsOf(world);
   const refuse = ({ lines, hint }: StartFailure): void => {
+    world.labDeployment?.restarting.delete(node);
     failToStart(world, world.processes[node] as Process, lines);
     showHint(system, last.terminal, hint ?? { code: 'daemonExited', reason: lines.at(-1) ?? '' });
   };
@@ -97,10 +106,11 @@ export function restartServer(world: World, node: number, once: Directives): voi
   if (!read.ok) return refuse(read.error);
   const failure = checkResources(world, read.value);
   if (failure !== null) return refuse(failure);
-  const isSameNode = read.value.port === world.processes[node]?.port;
+  const isSameNode =
+    findLabNode(world, read.value.kind, read.value.port, read.value.directives) === node;
   const isDaemon = last.isDaemon || !isSameNode || !system.processes.has(last.pid);
   const pid = isDaemon ? forkDaemon(world, last, last.terminal) : last.pid;
   if (pid === null) return refuse(unsupportedStart('so many processes'));
-  const hint = launchServer(world, placeServer(world, read.value), { ...last, pid, isDaemon }, read.value, once);
+  const hint = launchServer(world, { ...last, pid, isDaemon }, read.value, once);
   if (hint !== null) showHint(system, last.terminal, hint);
 }

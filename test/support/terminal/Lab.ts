@@ -1,0 +1,64 @@
+/** A simulation whose terminals a test types in. */
+import {
+  createTraceSink,
+  createWorld,
+  giveInput,
+  runEvents,
+  type World,
+} from '../../../src/engine/index.ts';
+import { terminalRuntime } from '../../../src/engine/kernel/LabState.ts';
+import { labSetup } from '../../../src/formats/setup/labSetup.ts';
+import type { RunSetup } from '../../../src/protocol/RunSetup.ts';
+import type { TerminalHint } from '../../../src/protocol/terminal/TerminalHint.ts';
+import type { TerminalView } from '../../../src/protocol/terminal/TerminalView.ts';
+import type { TimedInput, WorldInput } from '../../../src/protocol/WorldInput.ts';
+import '../../../src/engine/terminals.ts';
+
+export const CTRL_C = '\u0003';
+
+export class Lab {
+  readonly world: World;
+  readonly inputs: TimedInput[] = [];
+  /** The hints that came with the output that `type` has last returned. */
+  hints: readonly TerminalHint[] = [];
+  readonly #seen = new Map<number, number>();
+
+  constructor(setup: RunSetup = labSetup()) {
+    this.world = createWorld(setup, createTraceSink());
+  }
+
+  give(...inputs: readonly WorldInput[]): void {
+    for (const input of inputs) {
+      const given = giveInput(this.world, input);
+      if (!given.ok) throw new Error(given.error.text);
+      this.inputs.push({ atUs: this.world.nowUs, input });
+    }
+  }
+
+  wait(seconds: number): void {
+    runEvents(this.world, this.world.nowUs + Math.round(seconds * 1e6), Infinity);
+  }
+
+  view(terminal = 1): TerminalView | undefined {
+    return terminalRuntime()
+      .views(this.world)
+      .find((one) => one.terminal === terminal);
+  }
+
+  /** Types a text unless it is empty, waits, and returns what the terminal has printed since the last call. */
+  type(text: string, seconds = 1, terminal = 1): string {
+    if (text === CTRL_C) this.give({ type: 'terminal.key', terminal, key: 'interrupt' });
+    else if (text !== '') this.give({ type: 'terminal.type', terminal, text });
+    this.wait(seconds);
+    const { firstEntry = 0, entries = [], screen } = this.view(terminal) ?? {};
+    const added = entries.slice(Math.max(0, (this.#seen.get(terminal) ?? 0) - firstEntry));
+    this.#seen.set(terminal, firstEntry + entries.length);
+    this.hints = added.flatMap((one) => (one.kind === 'hint' ? one.hint : []));
+    return added.map((one) => (one.kind === 'output' ? one.text : '')).join('') + (screen ?? '');
+  }
+
+  /** Writes a file of the home directory with the editor. */
+  save(name: string, ...lines: readonly string[]): void {
+    this.give({ type: 'file.save', path: `/home/lab/${name}`, text: `${lines.join('\n')}\n` });
+  }
+}

@@ -1,0 +1,79 @@
+/** A lab has one history, whether it is played, rewound or opened from its link. */
+import { expect, test } from 'vitest';
+import { engineApi } from '../../src/engine/engineApi.ts';
+import { labSetup } from '../../src/formats/setup/labSetup.ts';
+import type { TerminalEntry } from '../../src/protocol/terminal/TerminalView.ts';
+import { HostBench } from '../support/hostBench.ts';
+import { Lab } from '../support/terminal/Lab.ts';
+
+const END_US = 6_000_000;
+
+function playStraight() {
+  const lab = new Lab();
+  lab.save('a.conf', 'daemonize yes', 'appendonly yes');
+  lab.type(
+    'redis-server a.conf\nwhile :; do redis-cli incrby n $RANDOM | tee -a sums; sleep 0.1; done',
+    3,
+  );
+  lab.give({ type: 'node.restart', node: 0, files: 'kept' });
+  lab.wait(3);
+  return lab;
+}
+
+/** Applies the host's updates as the page does. */
+function shownEntries(host: HostBench) {
+  host.wait(500);
+  let entries: readonly TerminalEntry[] = [];
+  for (const [update] of host.events('terminals'))
+    entries = update ? [...entries.slice(0, update.keptUntil), ...update.added] : [];
+  return entries;
+}
+
+test('rewinding cuts the output and the files, and the loop then continues as before', () => {
+  const lab = playStraight();
+  const host = new HostBench(engineApi);
+  host.lookMs = 5;
+  host.get('run.open', { setup: labSetup(), inputs: lab.inputs, atUs: END_US });
+  const sums = () =>
+    host.get('terminal.readFile', { path: '/home/lab/sums' })?.match(/\n/g)?.length;
+  const whole = shownEntries(host);
+
+  host.get('transport.seek', { atUs: 1_000_000 });
+  expect(sums()).toBe(10);
+  expect(shownEntries(host)).toEqual(whole.slice(0, 12));
+  host.get('transport.seek', { atUs: END_US });
+
+  expect(shownEntries(host)).toEqual(lab.view()?.entries);
+  expect(host.get('run.hash', null)).toBe(engineApi.hashWorld(lab.world));
+});
+
+test('a link loads the shell first, and shows the same output', () => {
+  const lab = playStraight();
+  const sender = new HostBench(engineApi);
+  sender.get('run.open', { setup: labSetup(), inputs: lab.inputs, atUs: END_US });
+  const downloads: ((isThere: boolean) => void)[] = [];
+  const host = new HostBench(engineApi, { fetchShell: (done) => void downloads.push(done) });
+
+  const opened = host.send('run.openLink', { link: sender.get('run.link', null) });
+  host.wait(100);
+  expect(opened()).toBeUndefined();
+  downloads[0]?.(true);
+
+  expect(shownEntries(host)).toEqual(lab.view()?.entries);
+  expect(host.get('run.hash', null)).toBe(engineApi.hashWorld(lab.world));
+});
+
+test('completing and listing files leave a run without terminals unchanged', () => {
+  const host = new HostBench(engineApi);
+  host.get('run.open', { setup: labSetup(), inputs: [], atUs: 0 });
+  const hash = host.get('run.hash', null);
+
+  expect(host.get('terminal.complete', { terminal: 1, line: 'redis-ser' }).words).toEqual([
+    'redis-server',
+  ]);
+  expect(host.get('terminal.files', null)).toEqual([]);
+  expect(host.ask('input.give', { type: 'file.save', path: '/no/file', text: '' }).ok).toBe(false);
+  expect(host.ask('input.give', { type: 'terminal.type', terminal: 13, text: '' }).ok).toBe(false);
+
+  expect(host.get('run.hash', null)).toBe(hash);
+});

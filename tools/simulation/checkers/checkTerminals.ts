@@ -1,0 +1,32 @@
+/** A running shell job is a generator, which a restored simulation must rebuild exactly. */
+import { hashWorld, type World } from '../../../src/engine/index.ts';
+import { terminalRuntime } from '../../../src/engine/kernel/LabState.ts';
+import { advance } from '../advance.ts';
+import { judgeProblems, type Checker } from './Checker.ts';
+
+export const TERMINALS_CHECKER: Checker = {
+  onPause: (run) => {
+    const restored = run.worldAt(run.nowUs - 1);
+    advance(restored, run.nowUs);
+    const isSame = describe(restored) === describe(run.world);
+    return [
+      ...judgeProblems('terminals.restored', isSame ? [] : ['a replay from a checkpoint differs']),
+      ...judgeProblems('terminals.processes', listOrphans(run.world)),
+    ];
+  },
+};
+
+/** The hash leaves out the output and the files' text. */
+function describe(world: World): string {
+  const runtime = terminalRuntime();
+  const texts = runtime.listFiles(world).map(({ path }) => runtime.readFile(world, path));
+  return JSON.stringify([hashWorld(world), runtime.views(world), texts]);
+}
+
+function listOrphans({ lab = new Map(), servers, terminals }: World): readonly string[] {
+  return [...lab].flatMap(([node, { pid }]) =>
+    servers[node] && !terminals?.system.processes.has(pid)
+      ? `node ${node} runs, but ps does not list it`
+      : [],
+  );
+}

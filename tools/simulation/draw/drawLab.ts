@@ -1,0 +1,120 @@
+/** Builds a deployment with shell lines as a learner does, with mistakes, and then breaks it. */
+import { SECOND_US } from '../../../src/base/timeUnits.ts';
+import { labSetup } from '../../../src/formats/setup/labSetup.ts';
+import { TERMINAL_KEYS } from '../../../src/protocol/terminal/TerminalInput.ts';
+import type { WorldInput } from '../../../src/protocol/WorldInput.ts';
+import { below, chance, pick, type RandomSource } from '../RandomSource.ts';
+import type { RunPlan } from '../RunPlan.ts';
+import type { RunShape } from '../RunShape.ts';
+import { drawWorkload } from './drawWorkload.ts';
+import { Recorder } from './Recorder.ts';
+
+/** The terminal whose jobs never end, so that every checkpoint is taken in the middle of one. */
+const WATCHER = 2;
+const WATCHER_LINES = [
+  'while true; do redis-cli -c -p 7000 incr n | tee -a counts; sleep 0.$((RANDOM % 5 + 1)); done',
+  "watch -n 1 'redis-cli -p 7001 info replication | grep role'",
+  'tail -f 7001/log | grep -v Connecting',
+  'redis-cli -p 7001 monitor | cut -c1-60',
+  'redis-cli -c -p 7002 -r -1 -i 0.3 rpush list x > /dev/null & wait',
+];
+
+export function drawLab(random: RandomSource, shape: RunShape): Pick<RunPlan, 'setup' | 'entries'> {
+  const run = new Recorder(random, shape, {
+    ...labSetup(shape.server),
+    seed: below(random, 2 ** 31),
+  });
+  if (run.has('password'))
+    for (const terminal of [1, WATCHER]) run.give(typed('export REDISCLI_AUTH=fig', terminal));
+  for (const line of listBuildLines(run)) {
+    run.give(typed(line));
+    run.wait(pick(random, [3_000, 300_000, 3 * SECOND_US]));
+    run.pause({});
+  }
+  run.wait(12 * SECOND_US);
+  run.give(typed(pick(random, WATCHER_LINES), WATCHER), {
+    type: 'workload.set',
+    workload: drawWorkload(random, shape),
+  });
+  for (let rounds = 4 + below(random, 6); rounds > 0; rounds--) {
+    run.give(drawDisturbance(run));
+    run.wait(1 + below(random, shape.timeoutMs * pick(random, [10, 1_000, 5_000])));
+    run.pause({ followed: pick(random, run.servers).index });
+  }
+  return { setup: run.setup, entries: run.entries };
+}
+
+function typed(text: string, terminal = 1): WorldInput {
+  return { type: 'terminal.type', terminal, text };
+}
+
+function listBuildLines(run: Recorder): readonly string[] {
+  const { mode, timeoutMs } = run.shape;
+  const start = (ports: string, directives: readonly string[], options = ''): string => {
+    const lines = ['port $p', 'dir $p', 'pidfile pid', 'logfile log', ...directives].join('\n');
+    const how = pick(run.random, ['--daemonize yes', '&']);
+    return `for p in ${ports}; do mkdir $p; cat > $p.conf <<END\n${lines}\nEND\nredis-server $p.conf ${options} ${how}\ndone; sleep 0.1`;
+  };
+  const shared = [
+    `appendonly ${pick(run.random, ['yes', 'no'])}`,
+    `repl-diskless-sync-delay ${pick(run.random, [0, 5])}`,
+    ...(run.has('password') ? ['requirepass fig', 'masterauth fig'] : []),
+  ];
+  if (mode === 'cluster')
+    return [
+      start('{7000..7005}', [
+        ...shared,
+        'cluster-enabled yes',
+        `cluster-node-timeout ${timeoutMs}`,
+      ]),
+      'redis-cli --cluster create 127.0.0.1:700{0..5} --cluster-replicas 1',
+      'yes',
+    ];
+  const replication = [
+    start('7000 7001', shared),
+    'redis-cli -p 7001 replicaof 127.0.0.1 7000',
+    start('7002', [
+      ...shared,
+      `replicaof 127.0.0.1 ${mode === 'replication' && chance(run.random, 50) ? 7001 : 7000}`,
+    ]),
+  ];
+  const sentinel = [
+    'sentinel monitor shop 127.0.0.1 7000 2',
+    `sentinel down-after-milliseconds shop ${timeoutMs + 500}`,
+    'sentinel failover-timeout shop 10000',
+    ...(run.has('password') ? ['sentinel auth-pass shop fig'] : []),
+  ];
+  return mode === 'sentinel'
+    ? [...replication, start('{5000..5002}', sentinel, '--sentinel')]
+    : replication;
+}
+
+function drawDisturbance(run: Recorder): WorldInput {
+  const { random, nodes } = run;
+  const stopped = nodes.filter(({ state }) => state !== 'up');
+  const { index: node, role } = pick(
+    random,
+    stopped.length > 0 && chance(random, 60) ? stopped : nodes,
+  );
+  const port = run.world.processes[node]?.port;
+  const start = `redis-server ${port}.conf ${port === undefined || port < 7000 ? '--sentinel' : ''} --daemonize yes`;
+  const others = nodes.map(({ index }) => index).filter((one) => one !== node);
+  return pick<WorldInput>(random, [
+    ...['9', '9', 'TERM', 'STOP', 'CONT'].map((signal) =>
+      typed(`kill -${signal} $(cat ${port}/pid)`),
+    ),
+    typed(start),
+    typed(start),
+    typed(`rm -rf ${port}/{dump.rdb,appendonlydir}; ${start}`),
+    typed(
+      `redis-cli -p ${port} ${role === 'sentinel' ? 'sentinel failover shop' : 'config rewrite'} &`,
+    ),
+    typed(`redis-cli -p ${port} shutdown &`),
+    { type: 'terminal.key', terminal: WATCHER, key: pick(random, TERMINAL_KEYS) },
+    { type: 'node.kill', node },
+    { type: 'node.restart', node, files: pick(random, ['kept', 'kept', 'lost']) },
+    { type: 'link.cut', from: [node], to: others, ways: 'both', clients: chance(random, 50) },
+    { type: 'link.heal', fault: 'all' },
+    { type: chance(random, 30) ? 'host.powerCut' : 'host.powerOn', node },
+  ]);
+}
