@@ -2,7 +2,7 @@
 import { decodeUtf8 } from '../../../base/utf8.ts';
 import type { TerminalHint } from '../../../protocol/terminal/TerminalHint.ts';
 import type { WorldInput } from '../../../protocol/WorldInput.ts';
-import { PROGRAM_NAMES } from '../../../shell/system/programNames.ts';
+import { PROGRAM_NAMES } from '../../../shell/programs/programs.ts';
 import { hostOf } from '../../kernel/Host.ts';
 import { launchOf } from '../../kernel/LabState.ts';
 import { nameOf } from '../../kernel/Process.ts';
