@@ -14,7 +14,7 @@ const EXCLUDED = process.env['SLOTSCOPE_EXCLUDED_TESTS']?.split(',').filter(Bool
 
 /** The folders of `src` that need neither JSX nor Vite. */
 const NATIVE_FOLDERS = [
-  ...'base protocol formats scenarios engine quickjs analysis lessons host'.split(' '),
+  ...'base protocol formats scenarios shell engine quickjs analysis lessons host'.split(' '),
   ...'twin guide charts i18n sentences store files bridge cli'.split(' '),
 ];
 /** Matches the project's folder, whatever punctuation and separators its path has. */
@@ -78,7 +78,7 @@ function unitProject(name: string, stem: string, exclude: string[] = []): TestPr
       // reset between files.
       isolate: false,
       setupFiles: [
-        'src/engine/terminals.ts',
+        'src/engine/lua.ts',
         'test/support/withQuickJs.ts',
         'test/support/emptyTables.ts',
         'test/support/freshStores.ts',
@@ -105,7 +105,7 @@ function conformanceProject(
       expect,
       include: [`test/conformance/**/${stem}.test.{ts,tsx}`],
       exclude,
-      setupFiles: ['src/engine/terminals.ts'],
+      setupFiles: ['src/engine/lua.ts'],
       pool: 'forks',
       isolate: false,
       maxWorkers: 4,

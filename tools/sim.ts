@@ -22,7 +22,7 @@ import {
 import { listInputs } from './simulation/RunPlan.ts';
 import type { RunShape } from './simulation/RunShape.ts';
 import { Tally } from './simulation/Tally.ts';
-import '../src/engine/terminals.ts';
+import '../src/engine/lua.ts';
 
 const SPECS: Readonly<Record<string, OptionSpec>> = {
   seconds: { kind: 'number', min: 1, max: 1e6 },

@@ -12,7 +12,7 @@ import { DiskFiles } from './terminal/DiskFiles.ts';
 import { MachinePlatform } from './terminal/MachinePlatform.ts';
 import { isBoundTo } from './terminal/servers/listeners.ts';
 import { readNextDirectives } from './terminal/servers/readConfiguration.ts';
-import { onServerExit, restartServer } from './terminal/servers/serverProcess.ts';
+import { continueProcess, onServerExit, restartServer } from './terminal/servers/serverProcess.ts';
 import { printLog } from './terminal/servers/serverLog.ts';
 import { writeDirectives } from './terminal/servers/writeDirectives.ts';
 import { createPlatformsWith, platformOf, terminalsOf } from './terminal/TerminalsState.ts';
@@ -30,10 +30,15 @@ loadedTerminals.runtime = {
   writeDirectives,
   isBoundTo,
   printLog,
+  continueProcess,
   onServerExit,
   onOperatorOutput,
-  endProcesses: (world) =>
-    world.terminals && endAllProcesses(world.terminals.system, platformOf(world)),
+  endProcesses: (world) => {
+    if (world.terminals === undefined) return;
+    // A crash of the clients takes the place of the timer that was due.
+    world.terminals.system.dueUs = Infinity;
+    endAllProcesses(world.terminals.system, platformOf(world));
+  },
   views: (world) =>
     world.terminals ? viewTerminals(world.terminals.system, platformOf(world)) : [],
   commands: ({ terminals, replySeq }) => ({

@@ -63,6 +63,7 @@ export interface TerminalRuntime {
   /** Whether a running server's `bind` directive includes this address. */
   isBoundTo(world: World, node: number, ip: string): boolean;
   printLog(world: World, node: number): void;
+  continueProcess(world: World, node: number): void;
   onServerExit(world: World, node: number): void;
   /** Receives the output of `redis-cli --cluster`, and its exit status once it has ended. */
   onOperatorOutput(world: World, pid: number, text: string, status: number | null): void;

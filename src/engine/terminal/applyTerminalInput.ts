@@ -1,7 +1,7 @@
 import { fail, ok, type Result } from '../../base/Result.ts';
 import type { RequestError } from '../../protocol/messages.ts';
 import type { TerminalInput } from '../../protocol/terminal/TerminalInput.ts';
-import { joinPath } from '../../shell/paths.ts';
+import { resolvePath } from '../../shell/paths.ts';
 import { giveTerminalInput } from '../../shell/system/terminalInput.ts';
 import { flushConnections } from '../connections/connections.ts';
 import type { World } from '../kernel/World.ts';
@@ -12,7 +12,7 @@ export function applyTerminalInput(world: World, input: TerminalInput): Result<n
     return fail({ code: 'input.noPower', text: 'that machine has no power' });
   const platform = platformOf(world);
   if (input.type === 'file.save') {
-    const error = platform.files.write(joinPath('/', input.path), input.text);
+    const error = platform.files.write(resolvePath('/', input.path), input.text);
     return error === null
       ? ok(null)
       : fail({ code: 'input.badFile', text: `${input.path}: ${error}` });

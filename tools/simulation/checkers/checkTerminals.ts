@@ -3,6 +3,7 @@ import { hashWorld, type World } from '../../../src/engine/index.ts';
 import { terminalRuntime } from '../../../src/engine/kernel/LabState.ts';
 import { advance } from '../advance.ts';
 import { judgeProblems, type Checker } from './Checker.ts';
+import '../../../src/engine/terminals.ts';
 
 export const TERMINALS_CHECKER: Checker = {
   onPause: (run) => {

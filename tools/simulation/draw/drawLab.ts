@@ -8,6 +8,7 @@ import type { RunPlan } from '../RunPlan.ts';
 import type { RunShape } from '../RunShape.ts';
 import { drawWorkload } from './drawWorkload.ts';
 import { Recorder } from './Recorder.ts';
+import '../../../src/engine/terminals.ts';
 
 /** The terminal whose jobs never end, so that every checkpoint is taken in the middle of one. */
 const WATCHER = 2;

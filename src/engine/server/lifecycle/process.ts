@@ -199,6 +199,7 @@ export function resumeServer(world: World, process: Process): void {
   process.state = 'running';
   process.wakeAtUs = -1;
   const server = world.servers[process.index];
+  if (launchOf(world, process.index)) terminalRuntime().continueProcess(world, process.index);
   const queueUs = server ? machineProfile(server.machine).resumeJitterUs : 0;
   if (server && queueUs > 0 && process.awaits === NOT_WAITING)
     process.busyUntilUs = world.nowUs + sampleWakeJitter(world, server, queueUs);

@@ -1,7 +1,7 @@
 /** The program `redis-cli`. Source: redis 7.0.15, redis-cli.c, main. */
 import { decodeUtf8, toBytes } from '../../../base/utf8.ts';
 import { profileNamed } from '../../../protocol/servers/profiles.ts';
-import { joinPath } from '../../../shell/paths.ts';
+import { resolvePath } from '../../../shell/paths.ts';
 import type { Invocation } from '../../../shell/system/Platform.ts';
 import { step, type Task } from '../../../shell/Task.ts';
 import { inWorld, print } from '../TerminalsState.ts';
@@ -62,7 +62,7 @@ function* readScript(
   name: string,
   words: readonly string[],
 ): Task<readonly string[] | null> {
-  const source = yield* step(({ platform }) => platform.files.read(joinPath(directory, name)));
+  const source = yield* step(({ platform }) => platform.files.read(resolvePath(directory, name)));
   if (source === null) {
     yield* print(2, `Can't open file '${name}': No such file or directory\n`);
     return null;

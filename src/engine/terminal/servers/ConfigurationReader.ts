@@ -10,7 +10,7 @@ import type { NodeKind } from '../../../protocol/deployment.ts';
 import { CONFIG_LINES_MAX } from '../../../protocol/limits.ts';
 import type { ServerName } from '../../../protocol/servers/serverNames.ts';
 import type { TerminalHint } from '../../../protocol/terminal/TerminalHint.ts';
-import { baseName, folderOf, joinPath } from '../../../shell/paths.ts';
+import { baseName, folderOf, resolvePath } from '../../../shell/paths.ts';
 import { matchGlob } from '../../keyspace/glob.ts';
 import { lineRefusal, NO_SUCH_DIRECTIVE } from '../../observers/inspector/tableHelp.ts';
 import { directiveError } from '../../sentinel/directiveError.ts';
@@ -111,7 +111,7 @@ export class ConfigurationReader {
   }
 
   #changeDirectory(line: Line, given: string): StartFailure | null {
-    const path = joinPath(this.directory, given);
+    const path = resolvePath(this.directory, given);
     if (this.#files.status(path) === null)
       return rejectLine(line, 'No such file or directory', hintForDirectory(path));
     if (!this.#files.isDirectory(path)) return rejectLine(line, 'Not a directory');
@@ -120,14 +120,14 @@ export class ConfigurationReader {
   }
 
   #include(given: string): StartFailure | null {
-    const path = joinPath(this.directory, given);
+    const path = resolvePath(this.directory, given);
     const names = /[*?[]/.test(baseName(path))
       ? this.#files.list(folderOf(path)).filter((name) => matchGlob(baseName(path), name, false))
       : [baseName(path)];
     for (const name of names) {
       if (++this.#includes > INCLUDES_MAX)
         return unsupportedStart(`more than ${INCLUDES_MAX} included files`);
-      const text = this.#files.readBytes(joinPath(folderOf(path), name));
+      const text = this.#files.readBytes(resolvePath(folderOf(path), name));
       const failure = text === null ? missingFile(given) : this.readText(text);
       if (failure !== null) return failure;
     }

@@ -6,7 +6,7 @@ import type { NodeKind } from '../../../protocol/deployment.ts';
 import type { Directives } from '../../../protocol/Directives.ts';
 import type { ServerName } from '../../../protocol/servers/serverNames.ts';
 import type { TerminalHint } from '../../../protocol/terminal/TerminalHint.ts';
-import { baseName, folderOf, joinPath } from '../../../shell/paths.ts';
+import { baseName, folderOf, resolvePath } from '../../../shell/paths.ts';
 import { serverOf } from '../../kernel/Installation.ts';
 import { launchOf, type Launch } from '../../kernel/LabState.ts';
 import type { World } from '../../kernel/World.ts';
@@ -44,7 +44,7 @@ export function readConfiguration(
     return fail(unsupportedStart('a configuration on standard input'));
   const kind = program.endsWith('-sentinel') || args.includes('--sentinel') ? 'sentinel' : 'server';
   const file = args[0]?.startsWith('-') ? undefined : args.shift();
-  const configPath = file === undefined ? '' : joinPath(command.startDirectory, file);
+  const configPath = file === undefined ? '' : resolvePath(command.startDirectory, file);
   const text =
     file === undefined || files.isDirectory(configPath) ? '' : files.readBytes(configPath);
   if (text === null) return fail(missingFile(configPath, hintForFile(files, command, configPath)));
@@ -90,7 +90,7 @@ function pathsOf(
   directory: string,
 ): Omit<Configuration['paths'], 'configPath'> {
   const resolve = (name: string | undefined): string =>
-    name ? joinPath(directory, decodeUtf8(name)) : '';
+    name ? resolvePath(directory, decodeUtf8(name)) : '';
   const isOn = (name: string): boolean => directives[name] === 'yes';
   return {
     directory,

@@ -19,12 +19,10 @@ import { readConfiguration, type CommandLine } from './readConfiguration.ts';
 import { printLog } from './serverLog.ts';
 import { unsupportedStart, type StartFailure } from './StartFailure.ts';
 import { findLabNode } from '../../setup/placeLabProcess.ts';
+import { onSigterm } from '../../replication/shutdown.ts';
 
 /** Marks the process of a daemon, whose server its parent has started. No variable can have this name. */
 const FORKED = '=forked';
-/** Redis ignores the first two, and every process ignores the others. */
-const IGNORED_SIGNAL = /^(?:HUP|PIPE|CHLD|URG|WINCH)$/;
-
 export function forkDaemon(
   world: World,
   { argv, startDirectory }: CommandLine,
@@ -56,23 +54,22 @@ export function prepareForChange(world: World): void {
 /** @returns whether the server handles the signal, so that its process goes on as before */
 export function signalServer(world: World, pid: number, signal: string): boolean {
   const [node = -1, launch] = findLaunch(world, pid) ?? [];
-  if (launch === undefined || !world.servers[node]) return false;
-  if (IGNORED_SIGNAL.test(signal)) return true;
+  const server = world.servers[node];
+  if (!launch || !server) return false;
+  if (signal === 'HUP' || signal === 'PIPE') return true;
   prepareForChange(world);
   switch (signal) {
     case 'TERM':
     case 'INT':
       launch.signal = signal;
-      applyFault(world, { type: 'node.shutdown', node });
+      // A server that the page has paused shuts down once it is resumed.
+      if (!applyFault(world, { type: 'node.shutdown', node }).ok) onSigterm(world, server);
       return true;
     case 'STOP':
-    case 'TSTP':
       applyFault(world, { type: 'node.pause', node });
-      return launch.isDaemon;
+      return false;
     case 'CONT':
-      // A stopped process receives its pending signal when it continues.
-      if (applyFault(world, { type: 'node.resume', node }).ok && launch.signal !== null)
-        applyFault(world, { type: 'node.shutdown', node });
+      applyFault(world, { type: 'node.resume', node });
       return false;
     default:
       applyFault(world, { type: 'node.kill', node });
@@ -81,12 +78,20 @@ export function signalServer(world: World, pid: number, signal: string): boolean
 }
 
 export function onServerExit(world: World, node: number): void {
-  const { pid, nodesConfPath } = launchOf(world, node) as Launch;
+  const { nodesConfPath } = launchOf(world, node) as Launch;
   printLog(world, node);
   const inode = diskOf(world, world.net.clientHost).names.get(nodesConfPath);
   const saved = world.nodesConf[node]?.shared;
   if (saved && inode && isNodesConf(inode.cached.shared))
     inode.durable = inode.cached = { bytes: 0, shared: { node, saved } satisfies NodesConfFile };
+  continueProcess(world, node);
+}
+
+/** The page can resume or kill a node that a signal has stopped. */
+export function continueProcess(world: World, node: number): void {
+  const { pid } = launchOf(world, node) as Launch;
+  const process = terminalsOf(world).system.processes.get(pid);
+  if (process !== undefined) process.isStopped = false;
   wake(world, pid);
 }
 
