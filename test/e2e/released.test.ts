@@ -59,6 +59,7 @@ const KEPT_SIZES = [
 for (const { release, storage, shown } of KEPT_SETTINGS) {
   test(`the page looks as it was left in release ${release}`, async ({ page }) => {
     await page.addInitScript((kept) => {
+      localStorage.removeItem('slotscope.panels.workbench');
       for (const [key, value] of Object.entries(kept)) localStorage.setItem(key, value);
     }, storage);
     await page.goto('./');
@@ -71,6 +72,7 @@ for (const { release, storage, shown } of KEPT_SETTINGS) {
     // The sizes in pixels depend on the height of the bars, so the stored shares are compared below.
     const sizes = expect.any(Array);
     await expect.poll(() => shownSettings(page)).toEqual({ ...shown, tabs, sizes });
+    if (!('slotscope.openDocks' in storage)) await page.keyboard.press('/');
     await expect(consoleLine(page)).toBeVisible();
     await page.getByRole('button', { name: /^(Close the workbench|关闭工作台)$/ }).click();
     await expect(page.locator('#side')).toBeVisible();

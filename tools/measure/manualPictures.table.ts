@@ -28,6 +28,28 @@ function showTab(name: string): Act {
   return (page) => page.getByRole('tab', { name }).click();
 }
 
+async function buildClusterInLab(page: Page): Promise<void> {
+  const type = async (terminal: number, text: string, until: string): Promise<void> => {
+    const region = page.getByRole('region', { name: `Terminal ${terminal}` });
+    await region.getByRole('textbox').fill(text);
+    await region.getByRole('textbox').press('Enter');
+    await region.locator('[data-output]', { hasText: until }).last().waitFor();
+  };
+  const lines = [
+    'for port in {7000..7005}; do',
+    '  mkdir $port',
+    '  redis-server --port $port --dir $port --cluster-enabled yes \\',
+    '    --cluster-node-timeout 5000 --daemonize yes --logfile redis.log',
+    'done',
+    'redis-cli --cluster create 127.0.0.1:700{0..5} --cluster-replicas 1 --cluster-yes',
+    'sleep 10; redis-cli -c -p 7000 set city Oslo',
+    'sleep 1; redis-cli -p 7002 shutdown',
+  ];
+  await type(1, lines.join('\n'), 'slots covered');
+  await press('New terminal')(page);
+  await type(2, `watch 'redis-cli -p 7000 cluster nodes | cut -d" " -f2,3,8,9'`, 'myself');
+}
+
 const TESTED_REMEDY = '[data-main][aria-describedby]';
 const DELAY = '3 delay replication by 500 ms';
 const FAILOVER: PicturedRun = { faults: [DELAY, '8 kill A'], atS: 14 };
@@ -112,6 +134,11 @@ export const MANUAL_PICTURES: Readonly<Record<string, ManualPicture>> = {
       atS: 11,
     },
     act: (page) => command(page, 'Application'),
+  },
+  terminal: {
+    opens: '#lab',
+    act: buildClusterInLab,
+    shows: '[data-output]:has-text("master,fail ")',
   },
   embed: { opens: '?embed#takeover' },
   lesson: {

@@ -36,7 +36,7 @@ export async function takeManualPictures(
     );
     if (typeof opens !== 'string') await waitForClock(page, opens.atS - 0.2);
     await page
-      .locator('[data-node="0"], [data-testid="node-card"]')
+      .locator('[data-node="0"], [data-testid="node-card"], [data-terminal]')
       .first()
       .waitFor({ state: 'attached' });
     await act?.(page);

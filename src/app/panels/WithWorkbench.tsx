@@ -16,7 +16,9 @@ export function WithWorkbench({ children }: { readonly children: ReactNode }) {
   const t = useT();
   const isOpen = useLayout(({ openDocks }) => openDocks.includes('console'));
   const isPresenting = useLayout((layout) => layout.isPresenting);
-  const [isNarrow, setNarrow] = useState(false);
+  const [room, setRoom] = useState<'whole' | 'wide' | 'narrow'>('whole');
+  // Until the new room has been measured, the side panel overlaps, because squeezing it would lose its width.
+  const overlaps = room === 'narrow' || (isOpen && room === 'whole');
   const sizes = useDefaultLayout({
     id: isOpen ? 'workbench' : 'workbench-closed',
     storage: panelStorage,
@@ -37,9 +39,11 @@ export function WithWorkbench({ children }: { readonly children: ReactNode }) {
       <Panel
         id="rest"
         minSize={480}
-        onResize={({ inPixels }) => setNarrow(inPixels < BESIDE_PX_MIN)}
+        onResize={({ inPixels }) =>
+          setRoom(!isOpen ? 'whole' : inPixels < BESIDE_PX_MIN ? 'narrow' : 'wide')
+        }
       >
-        <SidePanelOverlaps value={isOpen && isNarrow}>{children}</SidePanelOverlaps>
+        <SidePanelOverlaps value={overlaps}>{children}</SidePanelOverlaps>
       </Panel>
     </Group>
   );
