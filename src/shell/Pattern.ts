@@ -8,7 +8,7 @@ const SOURCE_MAX = 2_000;
 const CACHE_STEPS_MAX = 200_000;
 const cache = { programs: new Map<string, RE2JS | null>(), steps: 0 };
 
-export interface Match {
+interface Match {
   readonly from: number;
   readonly to: number;
   /** Group 0 is the whole match. */

@@ -28,7 +28,7 @@ mkdir d; mkdir z/y; mkdir -pv p/q d; mkdir; rmdir d c z p/q; rm d z; rm -f z; rm
 cp c d; cp -v c n d/e/; cp d k; cp -r d k; cp -r d k; cp z y; cp c c; cp c z/; cp c z/y; cp c n z; cp c; cp -r d/. p; find . | sort
 mv c m; mv -v m d; mv d k; mv z y; mv k k/e; mv n z/y; mv k n; find . -type f | sort
 find . -name 'f' -o -name c | sort; find d -mindepth 1 -maxdepth 1 ! -type d | sort; find z; find . -iname N -exec wc -l {} \; ; find d -name f -exec cat {} +; find . \( -name c -o -name n \) -delete; ls
-cat c z d d/f; cat -n d/f; printf 'a\r\n\t' | cat -A; echo a | tee o z/p | tee -a o; cat o; rev d/f
+cat c z d d/f; cat -n d/f; printf 'a\r\n\t' | cat -A; echo a | tee o z/p; echo b | tee -a o; cat o; rev d/f; cat c >> c; basename a b c
 grep port c; grep -in port c; grep -v '^#' c | grep -vc '^$'; grep -Ev '^(#|$)' c; grep 'dir\|bind' c n; grep -o '[0-9]\+@' n; grep -w master n; grep -x 'dir ./' c; grep q z c
 grep -A1 -n port c; grep -i -B1 port c; grep -C1 -e note -e dir c; grep -r x .; grep -rl 7000 . | sort; grep -c a c n; grep -q a n; echo $?; grep -F . c; grep --color=auto '\<dir\>' c; grep -oP '\d+$' n; grep -s a z
 echo '*:7000 +sdown {a}' > o; grep '*:7000' o; grep +sdown o; grep -E '\+sdown|x' o; grep '{a}' o; grep -h '[[:space:]]7001' c n; grep -L port c n

@@ -8,7 +8,7 @@ import { asNumber, asText, type AwkState, type AwkValue } from './AwkState.ts';
 export interface AwkExpression {
   (): AwkValue;
   /** Evaluates the subscripts once, and returns the access to a variable, an element or a field. */
-  readonly locate?: () => { get(): AwkValue; set(value: AwkValue): void };
+  readonly locate?: () => { get: () => AwkValue; set: (value: AwkValue) => void };
   readonly variable?: string;
   readonly pattern?: Pattern;
   /** The items of a list in parentheses. */

@@ -228,7 +228,7 @@ export abstract class Shell {
   }
 }
 
-export interface SavedVariable {
+interface SavedVariable {
   readonly values: readonly string[] | undefined;
   readonly attribute: 'readonly' | 'opaque' | undefined;
   readonly isExported: boolean;

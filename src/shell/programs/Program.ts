@@ -4,7 +4,7 @@ import { withOptions, type Options } from '../options.ts';
 import type { Steps } from '../Steps.ts';
 import type { Invocation } from '../system/Platform.ts';
 import { systemCall, type ProcessContext } from '../system/ProcessContext.ts';
-import { BLOCKED, type Task } from '../Task.ts';
+import type { BLOCKED, Task } from '../Task.ts';
 
 export interface Call extends Invocation {
   readonly name: string;

@@ -138,7 +138,8 @@ export const VALUE_PROGRAMS: Readonly<Record<string, Program>> = {
   // A space keeps a negative number from being read as an option.
   seq: (call) =>
     printSequence({ ...call, args: call.args.map((arg) => arg.replace(/^(?=-\d)/, ' ')) }),
-  basename: command('', (call, { operands: [path, suffix] }) => {
+  basename: command('', (call, { operands: [path, suffix, more] }) => {
+    if (more !== undefined) throw usageFailure(call, `extra operand '${more}'`);
     const name = baseName(pathOperand(call, path)) || (path ? '/' : '');
     return print(
       `${suffix && name !== suffix && name.endsWith(suffix) ? name.slice(0, -suffix.length) : name}\n`,

@@ -30,6 +30,9 @@ const cat = command('n A', function* (call, { given, operands }) {
       ? copyInput(() => {})
       : systemCall((context) => {
           const text = readNamedFile(context, call, name);
+          const output = context.process.descriptors[1];
+          if (text && output?.kind === 'file' && output.path === resolvePath(call.directory, name))
+            return context.fail(`cat: ${name}: input file is output file`);
           context.write(1, text ?? '');
           return Number(text === null);
         });

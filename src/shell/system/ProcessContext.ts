@@ -1,7 +1,7 @@
 /** The shell and its own programs see the whole system in a step, whereas installed programs see `StepContext`. */
 import type { TerminalHint } from '../../protocol/terminal/TerminalHint.ts';
 import { Unsupported, type Failure } from '../Failure.ts';
-import { BLOCKED, step, type Step, type Task } from '../Task.ts';
+import { step, type BLOCKED, type Step, type Task } from '../Task.ts';
 import { readDescriptor, writeDescriptor } from './descriptors.ts';
 import type { FileSystem, Platform, StepContext } from './Platform.ts';
 import { deferSignal } from './signals.ts';

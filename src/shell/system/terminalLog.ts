@@ -9,8 +9,8 @@ import type { Terminal } from './SystemState.ts';
 const LINE_CHARS = 200;
 /** Long output becomes several entries, because only whole entries are dropped. */
 const ENTRY = /(?:[^\n]{1,2000}\n?|\n){1,50}/gu;
-// oxlint-disable-next-line no-control-regex
 const CONTROL =
+  // oxlint-disable-next-line no-control-regex
   /\x1B(?:\[[0-?]*[ -/]*[@-~]|\][^\x07\x1B\n]*\x07?|[ -/]*[0-~])|[\0-\x08\x0B-\x1F\x7F]/g;
 const HINTS_MAX = 12;
 

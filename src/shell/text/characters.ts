@@ -2,7 +2,7 @@
 import { withClasses } from '../patterns.ts';
 import { expandFormatEscapes } from './printing.ts';
 
-export type Ranges = readonly (readonly [from: number, to: number])[];
+type Ranges = readonly (readonly [from: number, to: number])[];
 
 /** Parses a list such as `1,3-5,8-`, or returns null. */
 export function parseRanges(list: string): Ranges | null {
