@@ -1,7 +1,7 @@
 /** `strftime` in UTC and the C locale. */
+import { DAY_MS } from '../../base/timeUnits.ts';
 import { Unsupported } from '../Failure.ts';
 
-const DAY_MS = 86_400_000;
 const WEEKDAYS = 'Thursday Friday Saturday Sunday Monday Tuesday Wednesday'.split(' ');
 const MONTHS =
   'January February March April May June July August September October November December'.split(
