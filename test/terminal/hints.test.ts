@@ -42,9 +42,9 @@ test.each([
 ])('%s prints %s, and then gets a hint', (line, error, hint) => {
   const lab = new Lab();
 
-  expect(lab.type(line, 3)).toContain(error);
+  expect(lab.type(line, 0.05)).toContain(error);
 
-  expect(lab.hints).toMatchObject([hint]);
+  expect(lab.hints.at(-1)).toMatchObject(hint);
 });
 
 test.each([

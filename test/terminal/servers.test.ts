@@ -72,7 +72,10 @@ test.each(SERVER_NAMES)(
 
     lab.give(RESTART);
 
-    expect(describe()).toBe(before);
+    // Redis 7.0 adds this flag when it reads the default user from a file.
+    expect(describe().replaceAll(' sanitize-payload', '')).toBe(
+      before.replaceAll(' sanitize-payload', ''),
+    );
     expect(before).toMatch(/user app on[^]*unknown command 'keys'/);
   },
 );

@@ -32,6 +32,8 @@ export interface Launch {
   readonly aofPrefix: string;
   /** The number of lines of `ServerState.logCount` that have been printed. */
   printedLines: number;
+  /** How often each message has been logged in one second. */
+  readonly repeats: { second: number; readonly counts: Map<string, number> };
   /** The signal that has asked the server to shut down. */
   signal: 'TERM' | 'INT' | null;
   hasExitedCleanly: boolean;

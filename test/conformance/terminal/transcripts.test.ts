@@ -13,17 +13,17 @@ const LOG_LINE = /^\d+:(?:[MSC] \d\d \w+ \d+ [\d:.]+|signal-handler \(\d+\)) (.*
 const SENTINEL_LOG = /^\d+:X .*\n/gm;
 /** The real machine's kernel settings cause these warnings. */
 const OF_THE_HOST = /WARNING|open files|file descriptors/;
-const BANNER = /\n?(?:^ {4}Redis \d[^]*?PID: \d+|^ +_\._ [^]*?^ +`-\.__\.-' *)\n\n/gm;
+const BANNER = /(?:^\n {4}Redis \d[^]*?PID: \d+|^ +_\._ [^]*?^ +`-\.__\.-' *)\n\n/gm;
 
 /** Everything but the logs, without IDs, times, offsets and the order of nodes. */
 function plainOutput(text: string): readonly string[] {
   const masked = text
-    .replaceAll(BANNER, '\n')
+    .replaceAll(BANNER, '')
     .replaceAll(LOG_LINE, '')
     .replaceAll(SENTINEL_LOG, '')
     .replaceAll(/\b[\da-f]{40}\b/g, 'ID')
     .replaceAll(/(offset[=:]|lag=|histlen:|^\[\d+\] )\d+/gm, '$1N')
-    .replaceAll(/^\w+ +\d+ +\d+ +\d+ \S+ (\S+) +[\d:]+ /gm, 'PROCESS $1 ');
+    .replaceAll(/^\w+ +\d+ +\d+ +\S+ \S+ (\S+) +\S+ /gm, 'PROCESS $1 ');
   // `--cluster create` prints a dot for each second, and lists the nodes in the order of their random IDs.
   if (masked.includes('>>> Performing Cluster Check'))
     return masked.replace(/^\.+$/m, '').split('\n').toSorted();

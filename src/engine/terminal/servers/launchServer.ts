@@ -75,6 +75,7 @@ function createLaunch(
     rdbName: dbfilename,
     aofPrefix: `${appenddirname}/${appendfilename}.`,
     printedLines: 0,
+    repeats: { second: 0, counts: new Map() },
     signal: null,
     hasExitedCleanly: false,
     hasHinted: false,

@@ -10,6 +10,7 @@ import { modeOf } from '../../server/mode.ts';
 import { profileOf } from '../../server/profile.ts';
 import type { LogLine, ServerState } from '../../server/ServerState.ts';
 import { platformOf, terminalsOf } from '../TerminalsState.ts';
+import { SECOND_US } from '../../../base/timeUnits.ts';
 
 const MARKS: Readonly<Record<string, string>> = {
   debug: '.',
@@ -21,6 +22,11 @@ const MARKS: Readonly<Record<string, string>> = {
 const OF_A_CHILD =
   /^(?:oO0Oo|\w+ version=|Configuration loaded|Warning: no config|Fatal error, can't|Fork CoW)/;
 const REJECTED_BY_MASTER = /^Unable to AUTH to \w+: -WRONGPASS|PSYNC from \w+: -NOAUTH/;
+/**
+ * Differs from Redis: one message is printed at most this many times a second. A replica without its
+ * master's password reconnects thousands of times a second.
+ */
+const REPEATS_MAX = 10;
 
 export function formatLogLine(
   world: World,
@@ -36,7 +42,7 @@ export function formatLogLine(
   return `${pid}:${role !== 'X' && OF_A_CHILD.test(text) ? 'C' : role} ${time} ${MARKS[level]} ${text}\n`;
 }
 
-/** As in Redis, a line that cannot be written is dropped. */
+/** A full log file loses its older half. As in Redis, any other error drops the line. */
 export function writeLog(
   world: World,
   { pid, logPath }: Pick<Launch, 'pid' | 'logPath'>,
@@ -44,7 +50,10 @@ export function writeLog(
 ): void {
   const platform = platformOf(world);
   if (logPath === '') writeOutput(terminalsOf(world).system, platform, pid, 1, text);
-  else platform.files.append(logPath, text);
+  else if (platform.files.append(logPath, text) === 'File too large') {
+    const old = platform.files.read(logPath) ?? '';
+    platform.files.write(logPath, old.slice(old.indexOf('\n', old.length / 2) + 1) + text);
+  }
 }
 
 /** Prints the lines that a server has logged since the last call. */
@@ -55,16 +64,35 @@ export function printLog(world: World, node: number): void {
   const { port } = world.processes[node] as Process;
   const role = isSentinel(server) ? 'X' : configText(server, 'replicaof') ? 'S' : 'M';
   for (const line of server.log.slice(launch.printedLines - server.logCount)) {
-    const isBanner = launch.showsBanner && line[2].startsWith('Running mode=');
-    const text = isBanner
-      ? banner(server, port, launch.pid)
-      : formatLogLine(world, launch.pid, role, line);
-    writeLog(world, launch, decodeUtf8(text));
-    if (launch.hasHinted || !REJECTED_BY_MASTER.test(line[2])) continue;
-    launch.hasHinted = true;
-    showHint(terminalsOf(world).system, launch.terminal, { code: 'masterauth', port });
+    const repeats = countRepeats(launch, line);
+    if (repeats <= REPEATS_MAX) {
+      const isBanner = launch.showsBanner && line[2].startsWith('Running mode=');
+      const text = isBanner
+        ? banner(server, port, launch.pid)
+        : formatLogLine(world, launch.pid, role, line);
+      writeLog(world, launch, decodeUtf8(text));
+    }
+    // A terminal that shows the log gets the hint again after each burst, which has scrolled it away.
+    const isHintDue = !launch.hasHinted || (launch.showsBanner && repeats === REPEATS_MAX + 1);
+    if (isHintDue && REJECTED_BY_MASTER.test(line[2])) hintAtPassword(world, launch, port);
   }
   launch.printedLines = server.logCount;
+}
+
+function countRepeats({ repeats }: Launch, [atUs, , text]: LogLine): number {
+  const second = Math.floor(atUs / SECOND_US);
+  if (second !== repeats.second) repeats.counts.clear();
+  repeats.second = second;
+  const count = (repeats.counts.get(text) ?? 0) + 1;
+  repeats.counts.set(text, count);
+  return count;
+}
+
+function hintAtPassword(world: World, launch: Launch, port: number): void {
+  const { system } = terminalsOf(world);
+  launch.hasHinted = true;
+  system.terminals.get(launch.terminal)?.hinted.splice(0);
+  showHint(system, launch.terminal, { code: 'masterauth', port });
 }
 
 /** Differs from Redis: the logo beside these lines is left out. */
