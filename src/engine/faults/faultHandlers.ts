@@ -40,6 +40,7 @@ import { killServer, pauseServer, resumeServer } from '../server/lifecycle/proce
 import { applyClientPause, checkInstancesExist } from './clientFaults.ts';
 import { loseNextReply } from '../clients/lostReplies.ts';
 import { NOT_IN_LAB, worksInLab } from '../../protocol/worksInLab.ts';
+import { onLabPowerCut } from '../kernel/LabState.ts';
 
 type Outcome = Result<null, RequestError>;
 
@@ -75,6 +76,7 @@ const NODE_HANDLERS: {
   'node.resume': resumeServer,
   'host.powerCut': (world, process) => {
     for (const each of onMachineOf(world, process)) killServer(world, each, true);
+    if (world.labDeployment !== undefined) onLabPowerCut(world);
     losePower(world, process.host);
     for (const host of hostsOf(world, process)) host.isUp = false;
   },
