@@ -139,10 +139,12 @@ export class DiskFiles implements FileSystem {
     const shared = isNodesConf(cached.shared)
       ? presentNodesConf(this.#world, from, cached.shared)
       : cached.shared;
+    const mode = (this.status(to) ?? this.status(from))?.mode ?? 0;
     const refusal = this.store(to, { ...cached, shared });
     if (refusal !== null) return refusal;
     (this.#disk.names.get(to) as Inode).tail = tail && copyState(tail);
     syncFile(this.#world, this.#host, to);
+    this.setMode(to, mode);
     return null;
   }
 

@@ -9,7 +9,7 @@ import { CLIENTS } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { LAB_HOSTNAME } from '../network/names.ts';
 import { tablesNamed } from '../server/tables.ts';
-import { closeLink } from './cli/links.ts';
+import { closeLink, interruptMessages } from './cli/links.ts';
 import { redisCli } from './cli/redisCli.ts';
 import { redisTrib } from './cli/redisTrib.ts';
 import { endClusterTool, signalClusterTool } from './cli/runClusterTool.ts';
@@ -63,6 +63,7 @@ export class MachinePlatform implements WorldPlatform {
   }
 
   onSignal(pid: number, signal: string): boolean {
+    if (signal === 'INT' && interruptMessages(this.world, pid)) return true;
     signalClusterTool(this.world, pid, signal);
     return signalServer(this.world, pid, signal);
   }

@@ -17,6 +17,8 @@ export interface CliLink {
   /** Why the connection could not be made, or empty. */
   error: string;
   replies: Reply[];
+  /** Whether Ctrl-C would only end MONITOR or SUBSCRIBE, and return to the prompt of redis-cli. */
+  catchesInterrupt: boolean;
 }
 
 export interface TerminalsState {

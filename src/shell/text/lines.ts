@@ -28,6 +28,11 @@ export function quoteWord(word: string): string {
   return /^[\p{L}\w./:=,@%+-]+$/u.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 }
 
+/** Writes arguments as a line that the shell reads back unchanged. */
+export function shellLine(argv: readonly string[]): string {
+  return argv.map(quoteWord).join(' ');
+}
+
 export function compareValues<T extends string | number>(a: T, b: T): number {
   return a < b ? -1 : Number(a > b);
 }

@@ -21,6 +21,7 @@ function plainOutput(text: string): readonly string[] {
     .replaceAll(BANNER, '')
     .replaceAll(LOG_LINE, '')
     .replaceAll(SENTINEL_LOG, '')
+    .replaceAll(/^\(\d+\.\d\ds\)\n/gm, '')
     .replaceAll(/\b[\da-f]{40}\b/g, 'ID')
     .replaceAll(/(offset[=:]|lag=|histlen:|^\[\d+\] )\d+/gm, '$1N')
     .replaceAll(/^\w+ +\d+ +\d+ +\S+ \S+ (\S+) +\S+ /gm, 'PROCESS $1 ');

@@ -101,7 +101,8 @@ export class CliSession {
       if (hint !== null) context.hint(hint);
     });
     if (error !== null || !(SUBSCRIBING.has(name) || name === 'monitor')) return !isFatal;
-    yield* printMessages(format);
+    if ((yield* printMessages(format, this.isInteractive)) === 'interrupted')
+      return yield* this.connect();
     this.mustExit = true;
     return yield* this.#onClosed(name);
   }

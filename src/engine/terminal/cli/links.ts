@@ -35,7 +35,7 @@ export function connectLink(host: string, port: number): Task<string> {
       if (resolveName(world, host).ip === '') return 'Name or service not known';
       const endpoint = endpointAt(clients, host, port);
       const conn = openConnection(world, clients, ConnUse.terminal, pid, endpoint).index;
-      links.set(pid, { conn, endpoint, error: '', replies: [] });
+      links.set(pid, { conn, endpoint, error: '', replies: [], catchesInterrupt: false });
     }
     const { conn = -1, error = '' } = links.get(pid) ?? {};
     return conn < 0 || clients.conns[conn]?.isUp ? error : BLOCKED;
@@ -54,14 +54,27 @@ export function ask(argv: readonly string[]): Task<Reply | undefined> {
   });
 }
 
-/** Prints every message until the connection closes. */
-export function printMessages(format: (message: Reply) => string): Task<void> {
+/** Prints every message until the connection closes, or until Ctrl-C. */
+export function printMessages(
+  format: (message: Reply) => string,
+  catchesInterrupt: boolean,
+): Task<'closed' | 'interrupted'> {
   return inWorld((world, context) => {
-    const { replies = [], conn = -1 } = terminalsOf(world).links.get(context.pid) ?? {};
-    if (replies.length > 0) context.write(1, replies.splice(0).map(format).join(''));
+    const link = terminalsOf(world).links.get(context.pid);
+    if (link === undefined) return 'interrupted';
+    link.catchesInterrupt = catchesInterrupt;
+    context.write(1, link.replies.splice(0).map(format).join(''));
     context.markEndless();
-    return conn < 0 ? undefined : BLOCKED;
+    return link.conn < 0 ? 'closed' : BLOCKED;
   });
+}
+
+/** @returns whether the process has handled SIGINT */
+export function interruptMessages(world: World, pid: number): boolean {
+  if (!terminalsOf(world).links.get(pid)?.catchesInterrupt) return false;
+  closeLink(world, pid);
+  wake(world, pid);
+  return true;
 }
 
 export function closeLink(world: World, pid: number): void {

@@ -1,7 +1,7 @@
 /** Since Redis 5, redis-trib.rb only prints the `redis-cli --cluster` line that replaces it. */
 import type { Invocation } from '../../../shell/system/Platform.ts';
 import { step, type Task } from '../../../shell/Task.ts';
-import { shellLine } from '../shellLine.ts';
+import { shellLine } from '../../../shell/text/lines.ts';
 
 const SUBCOMMAND =
   /^(?:create|check|info|fix|reshard|rebalance|add-node|del-node|set-timeout|call|import)$/;

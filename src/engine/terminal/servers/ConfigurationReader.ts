@@ -6,7 +6,7 @@
 import { nearestWord } from '../../../base/nearestWord.ts';
 import { splitWords } from '../../../base/splitWords.ts';
 import { decodeUtf8 } from '../../../base/utf8.ts';
-import type { NodeKind } from '../../../protocol/deployment.ts';
+import { isSentinel, type NodeKind } from '../../../protocol/deployment.ts';
 import { CONFIG_LINES_MAX } from '../../../protocol/limits.ts';
 import type { ServerName } from '../../../protocol/servers/serverNames.ts';
 import type { TerminalHint } from '../../../protocol/terminal/TerminalHint.ts';
@@ -19,7 +19,7 @@ import type { ConfigTable } from '../../server/config/config.ts';
 import { serversAccepting } from '../../server/dispatch/serverHints.ts';
 import { tablesNamed } from '../../server/tables.ts';
 import type { DiskFiles } from '../DiskFiles.ts';
-import { shellLine } from '../shellLine.ts';
+import { shellLine } from '../../../shell/text/lines.ts';
 import { directiveOf, MULTI_WORD } from './configLines.ts';
 import { unsupportedStart, type StartFailure } from './StartFailure.ts';
 
@@ -101,7 +101,7 @@ export class ConfigurationReader {
   }
 
   #queue(line: Line, name: string, value: string): StartFailure | null {
-    if (this.#kind !== 'sentinel')
+    if (!isSentinel({ kind: this.#kind }))
       return rejectLine(line, 'sentinel directive while not in sentinel mode');
     if (name.startsWith('sentinel monitor ') && this.directives.has(name))
       return rejectLine(line, 'Duplicate master name.');

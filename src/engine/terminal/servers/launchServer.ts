@@ -21,6 +21,7 @@ import type { CommandLine, Configuration } from './readConfiguration.ts';
 import { formatLogLine, writeLog } from './serverLog.ts';
 import type { StartFailure } from './StartFailure.ts';
 import { noteEveryNode } from '../../observers/availability/reviewAvailability.ts';
+import { isSentinel } from '../../../protocol/deployment.ts';
 
 /** The operating system's process in which a server runs. */
 export type ServerParent = CommandLine &
@@ -102,7 +103,7 @@ export function logFailedStart(
   const format = (level: string, texts: readonly string[]): string =>
     texts
       .map((text) =>
-        formatLogLine(world, pid, kind === 'sentinel' ? 'X' : 'M', [world.nowUs, level, text]),
+        formatLogLine(world, pid, isSentinel({ kind }) ? 'X' : 'M', [world.nowUs, level, text]),
       )
       .join('');
   const first = format(

@@ -2,7 +2,7 @@
 import { nearestWord } from '../../../base/nearestWord.ts';
 import { fail, ok, type Result } from '../../../base/Result.ts';
 import { decodeUtf8, toBytes } from '../../../base/utf8.ts';
-import type { NodeKind } from '../../../protocol/deployment.ts';
+import { isSentinel, type NodeKind } from '../../../protocol/deployment.ts';
 import type { Directives } from '../../../protocol/Directives.ts';
 import type { ServerName } from '../../../protocol/servers/serverNames.ts';
 import type { TerminalHint } from '../../../protocol/terminal/TerminalHint.ts';
@@ -12,7 +12,7 @@ import { launchOf, type Launch } from '../../kernel/LabState.ts';
 import type { World } from '../../kernel/World.ts';
 import { quoteBytes } from '../../server/resp/quoteBytes.ts';
 import { DiskFiles } from '../DiskFiles.ts';
-import { shellLine } from '../shellLine.ts';
+import { shellLine } from '../../../shell/text/lines.ts';
 import { ConfigurationReader, hintForDirectory, missingFile } from './ConfigurationReader.ts';
 import { unsupportedStart, type StartFailure } from './StartFailure.ts';
 
@@ -52,7 +52,7 @@ export function readConfiguration(
   const failure = reader.readText(`${text}\n${optionLines(args)}`) ?? reader.checkSentinelLines();
   if (failure !== null) return fail(failure);
   const directives = {
-    ...(kind === 'sentinel' && SENTINEL_DEFAULTS),
+    ...(isSentinel({ kind }) && SENTINEL_DEFAULTS),
     ...Object.fromEntries(reader.directives),
   };
   for (const name of ['daemonize', 'cluster-enabled', 'appendonly'])
@@ -115,9 +115,9 @@ function checkWhole(
     return { kind: 'config', lines: ["Can't open the log file: Is a directory"] };
   if (nodesConfPath && directives['replicaof'])
     return { kind: 'config', lines: ['replicaof directive not allowed in cluster mode'] };
-  if (kind === 'sentinel' && files.readBytes(configPath) === null)
+  if (isSentinel({ kind }) && files.readBytes(configPath) === null)
     return { kind: 'log', lines: ['Sentinel needs config file on disk to save state. Exiting...'] };
-  return kind === 'sentinel' && nodesConfPath
+  return isSentinel({ kind }) && nodesConfPath
     ? unsupportedStart('a Sentinel in cluster mode')
     : null;
 }

@@ -11,6 +11,7 @@ import { profileOf } from '../../server/profile.ts';
 import type { LogLine, ServerState } from '../../server/ServerState.ts';
 import { platformOf, terminalsOf } from '../TerminalsState.ts';
 import { SECOND_US } from '../../../base/timeUnits.ts';
+import { formatTime } from '../../../shell/text/formatTime.ts';
 
 const MARKS: Readonly<Record<string, string>> = {
   debug: '.',
@@ -37,8 +38,7 @@ export function formatLogLine(
   const wallMs = Math.floor((world.startWallUs + atUs) / 1_000);
   if (text.startsWith('Received SIG'))
     return `${pid}:signal-handler (${Math.floor(wallMs / 1_000)}) ${text}\n`;
-  const date = new Date(wallMs);
-  const time = `${date.toUTCString().slice(5, 17)}${date.toISOString().slice(11, 23)}`;
+  const time = formatTime('%d %b %Y %T.%3N', wallMs);
   return `${pid}:${role !== 'X' && OF_A_CHILD.test(text) ? 'C' : role} ${time} ${MARKS[level]} ${text}\n`;
 }
 
