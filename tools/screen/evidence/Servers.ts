@@ -174,8 +174,9 @@ export class Servers {
   /** The node that ROLE names as a replica's master, or -1. */
   masterOf(node: number): number {
     const [role, host, port] = itemsOf(this.ask(node, 'ROLE')).map(textOf);
-    // A loopback address leads to the replica's own machine.
-    const ip = host === '127.0.0.1' ? this.world.hosts[this.hostOf(node)]?.ip : host;
+    // A loopback address leads to the replica's own machine, unless the nodes have it, as in the bridge.
+    const isOwn = host === '127.0.0.1' && this.nodeAt(host, port) < 0;
+    const ip = isOwn ? this.world.hosts[this.hostOf(node)]?.ip : host;
     return role === 'slave' ? this.nodeAt(ip, port) : -1;
   }
 
