@@ -7,10 +7,13 @@ import { listenerAt } from '../../src/engine/kernel/Host.ts';
 import { resolveName } from '../../src/engine/network/names.ts';
 import { masterSeenBy, ownerSeenBy } from '../../src/engine/observers/clusterViews.ts';
 import type { Access } from '../../src/protocol/Availability.ts';
-import { hasSlots, holdsData, isSentinel } from '../../src/protocol/deployment.ts';
+import { isSentinel } from '../../src/protocol/deployment.ts';
 import type { ConsoleReply } from '../../src/protocol/messages.ts';
 import type { Sessions } from './Sessions.ts';
 import type { SlotGroup } from './slotGroups.ts';
+import { isClusterWorld, listMembers } from '../../src/engine/kernel/LabDeployment.ts';
+import { shardOf } from '../../src/engine/topology/identity.ts';
+import { findLabSentinels } from '../../src/engine/clients/labClients.ts';
 
 const ENTRIES_MAX = 40;
 
@@ -30,8 +33,10 @@ export class Attempt {
     this.sessions = sessions;
     this.group = group;
     this.access = access;
-    const name = world.clients.searches.find(({ shard }) => shard === group.shard)?.name ?? '';
-    if (hasSlots(world.shared.setup)) for (const node of this.entries()) this.tryClusterNode(node);
+    const name = world.labDeployment
+      ? findLabSentinels(world).name
+      : (world.clients.searches.find(({ shard }) => shard === group.shard)?.name ?? '');
+    if (isClusterWorld(world)) for (const node of this.entries()) this.tryClusterNode(node);
     else if (name === '') this.tryEveryServer();
     else this.askSentinels(name);
   }
@@ -55,7 +60,7 @@ export class Attempt {
   }
 
   private servers(): readonly number[] {
-    return this.world.processes.filter(holdsData).map(({ index }) => index);
+    return listMembers(this.world);
   }
 
   /** In a large cluster, the client saves time by trying only the nodes that claim the slots, and their replicas. */
@@ -99,7 +104,7 @@ export class Attempt {
 
   private tryEveryServer(): void {
     for (const node of this.servers())
-      if (this.world.shared.processes[node]?.shard === this.group.shard) this.tryServer(node);
+      if (shardOf(this.world, node) === this.group.shard) this.tryServer(node);
   }
 
   private tryServer(node: number): void {

@@ -252,6 +252,7 @@ export interface LabStatement {
     | 'monitored' // The Sentinels `nodes` monitor `master`.
     | 'straySentinels' // The Sentinels `nodes` monitor no server of the lab.
     | 'loneNode' // The only cluster node has no slots.
+    | 'incomplete' // Some slots of the cluster are not served.
     | 'cluster' // The masters `nodes` serve all slots.
     | 'outsiders' // The cluster nodes `nodes` are not members of the cluster.
     | 'besideCluster' // `nodes` are running without cluster mode.

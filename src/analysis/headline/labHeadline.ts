@@ -103,8 +103,10 @@ function describeUnfinished(
   const downtime = downtimeOf(summary);
   if (ordinary?.lead.kind !== 'starting' || downtime === null) return {};
   // The deployment does not finish its start by waiting, so the headline says what it lacks.
-  const reason = isCluster && fault ? fault : explainOutage(facts, downtime);
-  return { lead: outageStatement(facts, downtime), support: reason };
+  const reason = explainOutage(facts, downtime);
+  return isCluster
+    ? { lead: say('incomplete'), support: fault ?? reason }
+    : { lead: outageStatement(facts, downtime), support: reason };
 }
 
 function describeCluster(

@@ -99,6 +99,8 @@ function onEvent(model: TimelineModel, event: TraceEvent, lane: NodeLane | undef
     case 'node.started':
       // A node that was added during the run has no history before its first start.
       if (lane?.process.count === 0) lane.role.beginAt(event.atUs);
+      // Without a node ID, it is a lab's server, whose file may have made it a replica.
+      if (lane && event.facts['id'] === '') inferRole(model, event, lane);
       return lane?.process.close(event.atUs);
     case 'node.removed':
       return lane && markRemoved(lane, event);

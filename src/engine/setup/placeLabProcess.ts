@@ -39,7 +39,8 @@ export function placeLabProcess(
     other.port = 0;
     other.isRemoved = true;
   }
-  if (known === undefined) return addNode(world, lab, kind, port, config);
+  if (known === undefined)
+    return traceStart(world, addNode(world, lab, kind, port, config), config);
   world.shared = {
     setup,
     processes: processes.map((one, at) => (at === index ? { ...one, config } : one)),
@@ -49,7 +50,13 @@ export function placeLabProcess(
   lab.shutdownsUs.delete(index);
   if (!lab.restarting.delete(index))
     world.cause = emit(world, index, 'fault.restart', { files: 'kept' });
-  return known;
+  return traceStart(world, known, config);
+}
+
+/** A cluster node traces its own start, with its node ID. */
+function traceStart(world: World, process: Process, config: Directives): Process {
+  if (!hasSlots({ config })) emit(world, process.index, 'node.started', { id: '' });
+  return process;
 }
 
 /** The index of the node that these directives would start again, or -1. */
@@ -73,14 +80,17 @@ function beginDeployment(world: World, lab: LabDeployment): void {
   forgetWrites(world);
 }
 
-/** Removes the groups in which no server runs, and a removed deployment's stopped Sentinels. */
+/** Removes the groups in which no server runs, and the Sentinels that are no longer in use. */
 function removeStopped(world: World, lab: LabDeployment): void {
   const stopped = [...listLabGroups(world).values()].filter((one) => areStopped(world, one)).flat();
   const isOver = areStopped(world, listMembers(world));
   if (isOver) endService(world, lab, 'building', world.nowUs);
+  const areShutDown = world.processes.every(
+    (one) => !isSentinel(one) || one.isRemoved || lab.shutdownsUs.has(one.index),
+  );
   for (const process of world.processes)
     process.isRemoved ||= isSentinel(process)
-      ? isOver && process.state === 'dead'
+      ? (isOver || areShutDown) && process.state === 'dead'
       : stopped.includes(process.index);
 }
 

@@ -15,6 +15,7 @@ export const labChinese: Translated<typeof labEnglish> = {
   lab_monitored_other: '有 {{count}} 个哨兵在监控 {{master}}。',
   lab_straySentinels_other: '有 {{count}} 个哨兵没有监控本实验环境中的任何服务器。',
   lab_loneNode: '{{names}} 正以集群模式运行，还没有分配哈希槽。',
+  lab_incomplete: '集群还不能为全部哈希槽接受写入。',
   lab_cluster_other: '集群已就绪，全部哈希槽由 {{count}} 个主节点负责。',
   lab_outsiders_other: '{{names}} 正在运行，但不是集群的成员。',
   lab_besideCluster_other: '{{names}} 正在运行，但未启用集群模式。',

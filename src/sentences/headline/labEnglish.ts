@@ -20,6 +20,7 @@ export const labEnglish = {
   lab_straySentinels_one: 'The Sentinel {{names}} monitors no server of this lab.',
   lab_straySentinels_other: '{{count}} Sentinels monitor no server of this lab.',
   lab_loneNode: '{{names}} is running in cluster mode, and has no slots yet.',
+  lab_incomplete: 'The cluster does not accept writes for all its slots yet.',
   lab_cluster_one: 'The cluster is up, and {{names}} serves all its slots.',
   lab_cluster_other: 'The cluster is up, and {{count}} masters serve all its slots.',
   lab_outsiders_one: '{{names}} is running, but is not a member of the cluster.',

@@ -117,6 +117,9 @@ export const ROLE_CHECKS: Checks<CardClaim> = {
     differs(claim.params['all'], claim.now.owners().length, 'the number of masters with slots'),
   'cards.role_noSlots': (claim) =>
     isMaster(claim) ?? unless(!claim.now.owners().includes(claim.node), 'it owns slots'),
+  'cards.role_standalone': (claim) =>
+    isMaster(claim) ??
+    unless(claim.now.config(claim.node, 'cluster-enabled') !== 'yes', 'it is a cluster node'),
   'cards.role_replica': isReplica,
   'cards.role_replicaOf': ({ now, node, params }) =>
     differs(params['name'], now.nameOf(now.latest(node).masterOf(node)), 'its master in ROLE'),

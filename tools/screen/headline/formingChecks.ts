@@ -5,6 +5,7 @@ import type { Deployment } from '../evidence/Deployment.ts';
 import { countSlots, textOf } from '../evidence/replies.ts';
 import { differs, unless, type Verdict } from '../Judgement.ts';
 import type { StatementChecks } from './StatementClaim.ts';
+import { isMember } from '../../../src/engine/kernel/LabDeployment.ts';
 
 /** The other nodes in a node's CLUSTER NODES, without those whose handshake is pending. */
 export function listKnown(now: Deployment, node: number): readonly number[] {
@@ -31,7 +32,11 @@ export function countAssigned(now: Deployment): number {
 }
 
 const joined = ({ have, all }: FormingStatement, now: Deployment): Verdict =>
-  differs([have, all], [countJoined(now), now.dataNodes.length], 'joined nodes and all nodes');
+  differs(
+    [have, all],
+    [countJoined(now), now.dataNodes.filter((node) => isMember(now.world, node)).length],
+    'joined nodes and all nodes',
+  );
 
 const assigned = (slots: number, now: Deployment): Verdict =>
   differs(slots, countAssigned(now), 'the number of assigned slots');

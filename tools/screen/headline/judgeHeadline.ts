@@ -56,9 +56,15 @@ const OFFER_CHECKS: Checks<Evidence & Suggestion> = {
 /** Whether a statement says that the deployment is not complete, which explains failing writes. */
 export function isUnfinished(lead: Statement | null): boolean {
   if (lead?.kind === 'lab')
-    return ['empty', 'stopped', 'powerOff', 'onlySentinels', 'noMaster', 'loneNode'].includes(
-      lead.state,
-    );
+    return [
+      'empty',
+      'stopped',
+      'powerOff',
+      'onlySentinels',
+      'noMaster',
+      'loneNode',
+      'incomplete',
+    ].includes(lead.state);
   return lead?.kind === 'forming' && lead.stage !== 'noReplicas';
 }
 

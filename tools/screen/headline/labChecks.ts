@@ -33,6 +33,7 @@ const STATES: Readonly<Record<LabStatement['state'], Check>> = {
   monitored: each((now, node, master) => monitoredBy(now, node).includes(master)),
   straySentinels: each((now, node) => monitoredBy(now, node).every((master) => master < 0)),
   loneNode: each((now, node) => now.clusterInfo(node)['cluster_slots_assigned'] === '0'),
+  incomplete: (now) => now.unwritableSlots() > 0,
   cluster: each((now, node) => now.clusterInfo(node)['cluster_state'] === 'ok'),
   outsiders: each((now, node) =>
     now

@@ -68,9 +68,11 @@ function missingCounter(run: RecordedRun, node: number): CountMissing {
   const migrated = sum(run.logged('keys.migrating', 'migration.started'), ({ facts }) =>
     Number(facts['keys']),
   );
+  // The run has no record of the writes that a terminal has sent.
+  const typed = run.setup.lab ? run.world.ledger.acked - run.acknowledged.length : 0;
   return (server) => {
     const least = held.filter((one) => !holds(server, one)).length;
-    return { least, most: least + unclear.length + migrated };
+    return { least, most: least + unclear.length + migrated + typed };
   };
 }
 

@@ -30,5 +30,5 @@ export function labShardSummaries(world: World, lab: LabDeployment): readonly Sh
 export function isRelevantFailover({ labDeployment: lab }: World, one: FailoverPhases): boolean {
   if (lab === undefined) return true;
   if (one.outcome === 'won') return one.wonAtUs >= Math.max(lab.beganUs, lab.serviceFromUs);
-  return lab.stage === 'inService' && one.faultAtUs >= lab.serviceFromUs;
+  return lab.stage === 'inService' && one.faultAtUs > lab.serviceFromUs;
 }

@@ -54,8 +54,9 @@ export function keptAfterShutdown(
   if (!options.has('force') && (isUnsafe || (saves && isFull))) return { kind: 'refused' };
   if (server.aof?.state === 'waitRewrite') return { kind: 'firstAof' };
   const { hasAof, dbfilename } = restartSettings(world, world.processes[server.process] as Process);
+  // A server keeps writing to an AOF that has been deleted, but cannot load it.
   const isWritten = hasAof
-    ? server.aof?.state === 'on'
+    ? server.aof?.state === 'on' && afterCrash.kind !== 'empty'
     : saves && dbfilename === configText(server, 'dbfilename');
   const isComplete = isWritten && !isFull && afterCrash.kind !== 'unknown';
   return isComplete ? { kind: 'loaded', missing: 0 } : afterCrash;

@@ -42,15 +42,21 @@ function readSlots(moment: Moment): SlotsBar {
     segments: segments.map((segment) => ({
       ...segment,
       shard: moment.shardOf(segment.owner),
-      says: describeOwner(moment, segment),
+      says: softened(moment, describeOwner(moment, segment)),
     })),
     moving: moving.map(({ first, last, target }) => ({
       first,
       last,
       shard: moment.shardOf(target),
     })),
-    verdict: describeSlots(moment, segments),
+    verdict: softened(moment, describeSlots(moment, segments)),
   };
+}
+
+/** Slots without service do no harm in a lab that is being built or has been shut down. */
+function softened({ summary: { lab } }: Moment, phrase: Phrase): Phrase {
+  const isHarmless = lab !== undefined && lab.stage !== 'inService';
+  return isHarmless && phrase.tone === 'failed' ? { ...phrase, tone: 'quiet' } : phrase;
 }
 
 /**
@@ -127,7 +133,8 @@ function readPlain(moment: Moment): MasterBar {
       ![node, ...moment.rivalsOf(node)].some((master) => isMasterUp(facts[master])) &&
       syncedReplicaOf(facts, node) >= 0,
   );
-  const canAdvise = run.withheld === 'nothing' && present.length > 1;
+  const canAdvise =
+    run.withheld === 'nothing' && (moment.summary.lab?.members ?? present).length > 1;
   return {
     kind: 'master',
     verdict: canAdvise
