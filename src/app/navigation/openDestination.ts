@@ -93,7 +93,11 @@ async function openView({ kind, id, link: known }: View): Promise<boolean> {
 /** Restores a run with all its branches if this tab still has it, and otherwise opens its link. */
 async function openVisit(id: string, link: string): Promise<boolean> {
   if (await restoreVisit(id)) return true;
-  if (link === LAB_LINK) return openLab();
+  const address = readLessonAddress(link);
+  if (address?.name === LAB_LINK) {
+    if (address.language !== null) settingsStore.setState({ language: address.language });
+    return openLab();
+  }
   return link === '' ? openScenario(DEFAULT_SETUP) : openLink(link, id || undefined);
 }
 
