@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { TYPED_CHARS_MAX } from '../../src/protocol/terminal/terminalLimits.ts';
 import { axeOf } from './axeOf.ts';
-import { cardOf, clickNode, openPaused } from './controls.ts';
+import { cardOf, clickNode, headlineOf, play, openPaused } from './controls.ts';
 import { test } from './fixtures.ts';
 import { press } from './programs.ts';
 import { like, t } from './strings.ts';
@@ -15,6 +15,7 @@ import {
   terminalOf,
   TRANSCRIPTS,
 } from './terminals.ts';
+import { textFaultsOf } from './textFaults.ts';
 
 test.use({ openDocks: [], viewport: { width: 1366, height: 650 } });
 
@@ -104,4 +105,15 @@ test('an address highlights its card, and a selected card marks its line', async
   await expect(terminalOf(page).locator('[data-marked]')).toHaveText([/ slave /]);
   await press(page, t('workbench.new'));
   expect((await axeOf(page).analyze()).violations).toEqual([]);
+});
+
+test('a presented failover fits beside the workbench', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await openPaused(page, 'three', 4);
+  await play(page);
+  await page.keyboard.type('kz/');
+  await expect(terminalOf(page)).toBeVisible();
+  await expect(headlineOf(page)).toContainText('A/1 replaced A');
+  await expect(cardOf(page, 'C/1')).toBeInViewport({ ratio: 1 });
+  await expect.poll(() => textFaultsOf(page)).toEqual([]);
 });

@@ -19,7 +19,8 @@ test('an edited file and the output follow Undo, a reload, a rewind and a link',
   await page.keyboard.insertText('requirepass 密码<b>');
   await press(page, t('files.saveAndClose'));
   await expect(terminal.getByRole('textbox', { name: t('workbench.input') })).toBeFocused();
-  await page.keyboard.type('cat a.\t');
+  await page.keyboard.type('cat a.');
+  await page.keyboard.press('Tab');
   await expect(terminal.getByRole('textbox')).toHaveValue('cat a.conf ');
   await page.keyboard.press('Enter');
   const file = /^requirepass 密码<b>\n$/;

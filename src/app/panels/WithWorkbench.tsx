@@ -25,7 +25,7 @@ export function WithWorkbench({ children }: { readonly children: ReactNode }) {
     onlySaveAfterUserInteractions: true,
   });
   return (
-    <Group {...sizes} className={styles.group}>
+    <Group {...sizes} className={styles.group} data-workbench={isOpen || undefined}>
       {isOpen && (
         <>
           <Panel id="left" defaultSize="50%" minSize={340}>

@@ -47,7 +47,8 @@ function findAction(
   if (code === 'needsLab') return { label: t('hints.openLab'), run: openLab };
   if (code === 'foreground') return { label: t('hints.openTerminal'), run: openTerminal };
   if (code === 'containers') return { label: t('hints.import'), run: () => openDialog('setup') };
-  if (inputs !== undefined)
+  // An older hint would save a file without the changes that were made since.
+  if (inputs !== undefined && (isLatest || inputs.every(({ type }) => type !== 'file.save')))
     return {
       label: t(code === 'debugDisabled' ? 'hints.enableDebug' : 'hints.apply'),
       run: () => giveTogether(inputs),
