@@ -122,6 +122,7 @@ export function setWorkload(world: World, setup: WorkloadSetup): void {
     configureLabClients(world, lab);
     armTick(world, clients);
   }
+  if (lab && hasRequests(clients.load.setup) && !hasRequests(setup)) lab.trafficEndUs = world.nowUs;
   const { instances: count = 1 } = setup;
   const { asksSentinels } = clients;
   while ((clients.instances?.length ?? 1) < count)

@@ -10,6 +10,8 @@ export interface LabDeployment {
   serviceUntilUs: number;
   /** When the user began this deployment. Earlier events belong to one that was abandoned. */
   beganUs: number;
+  /** When the clients last stopped sending requests. */
+  trafficEndUs: number;
   /** For each shard, the node after which it is named. */
   readonly founders: number[];
   /** When each node that is still stopped exited with status 0. */
@@ -33,6 +35,7 @@ export function createLabDeployment(): LabDeployment {
     serviceFromUs: -1,
     serviceUntilUs: -1,
     beganUs: 0,
+    trafficEndUs: 0,
     founders: [],
     shutdownsUs: new Map(),
     restarting: new Set(),

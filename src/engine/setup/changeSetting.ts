@@ -64,7 +64,7 @@ function refusalOf(world: World, { name, value }: SettingInput): ErrorReply | nu
   if (isSentinelOption(name))
     return (parseInteger(value) ?? 0) < 1 ? invalidArgument(name, value) : null;
   const servers = world.processes.filter(holdsData).map(({ index }) => serverOf(world, index));
-  const errors = [...new Set(servers)].flatMap(
+  const errors = [...new Set(servers.length > 0 ? servers : [serverOf(world, 0)])].flatMap(
     (server) => configSetError(tablesNamed(server).configs, name, value) ?? [],
   );
   return errors[0] ?? null;

@@ -54,6 +54,7 @@ export function settingsView(world: World): SettingsView {
 }
 
 function directiveViews(world: World, servers: readonly NodeValues[]): readonly SettingView[] {
+  if (servers.length === 0) return [];
   const { specs } = tablesNamed(serverOf(world, servers[0]?.node ?? 0)).configs;
   return [...specs.values()]
     .filter((spec) => spec.mutable !== false && !spec.isProtected && !spec.isHidden)

@@ -16,6 +16,9 @@ export const chinese: Translated<typeof english> = {
   thenSome: '{{part}}的写入会失败',
   slots_other: '{{count}} 个槽',
   masters: '{{all}} 个主节点中 {{some}} 个',
+  idleLab: '实验环境中没有可供检查的正常部署。',
+  oneMachine:
+    '这里只测试单个节点的故障。实验环境的所有节点共用一台机器，这台机器故障会使它们全部停止。',
   once: '每种故障单独验证一次。换一个种子，耗时会有所不同，传输中的写入也可能丢失。',
   site: '机房 {{name}}',
   kill: '终止 {{place}}',

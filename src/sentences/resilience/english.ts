@@ -17,6 +17,9 @@ export const english = {
   slots_one: '{{count}} slot',
   slots_other: '{{count}} slots',
   masters: '{{some}} of the {{all}} masters',
+  idleLab: 'The lab has no working deployment to check.',
+  oneMachine:
+    'Only the failures of single nodes are tested. All nodes of a lab share one machine, whose failure would stop them all.',
   once: 'Each failure is tested once, in isolation. With another seed, the times will differ and an in-flight write may be lost.',
   site: 'site {{name}}',
   kill: 'Kill {{place}}',

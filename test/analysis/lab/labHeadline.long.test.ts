@@ -3,12 +3,9 @@ import { beforeAll, expect, test } from 'vitest';
 import { translatorFor } from '../../../src/i18n/translate.ts';
 import { castOf } from '../../../src/sentences/headline/Cast.ts';
 import { formatHeadline } from '../../../src/sentences/headline/headlineWords.ts';
-import { readCards } from '../../../src/views/picture/cards/readCards.ts';
-import { phrasesOfCard, placedPhrases } from '../../../tools/screen/cards/judgeCards.ts';
 import type { RecordedRun } from '../../../tools/screen/evidence/RecordedRun.ts';
 import { evidenceOf, wrongStatement } from '../../../tools/screen/headline/judgeStatement.ts';
 import { readHeadline } from '../../../tools/screen/headline/readHeadline.ts';
-import { openPage } from '../../../tools/screen/openPage.ts';
 import { TRANSCRIPTS } from '../../support/terminal/transcripts.ts';
 import { play } from './play.ts';
 import { WALKS, type Step } from './walks.ts';
@@ -24,12 +21,6 @@ function checkPage(run: RecordedRun): string {
     if (one?.kind === 'lab')
       expect(wrongStatement(one, evidenceOf(run, summary)), one.state).toBeNull();
   if (summary.lab?.stage !== 'inService') {
-    const model = readCards(openPage(run, 0));
-    const phrases = [
-      ...model.cards.flatMap(phrasesOfCard),
-      ...placedPhrases(model).map(([one]) => one),
-    ];
-    expect(phrases.filter(({ tone }) => tone === 'failed' || tone === 'lost')).toEqual([]);
     expect(outages.filter(({ isOver }) => !isOver)).toEqual([]);
   }
   const t = translatorFor('en');

@@ -63,7 +63,7 @@ function reviewStage(world: World, lab: LabDeployment, atUs: number): void {
   const outagesUs = world.availability.shards.map(({ open, unavailableSinceUs }) =>
     open === null ? atUs : unavailableSinceUs,
   );
-  endService(world, lab, 'shutDown', Math.max(firstUs, Math.min(...outagesUs)));
+  endService(world, lab, 'shutDown', Math.max(firstUs, Math.min(...outagesUs), lab.trafficEndUs));
 }
 
 /**

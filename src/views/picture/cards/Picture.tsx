@@ -42,6 +42,7 @@ export function RunPicture(props: Pick<PictureProps, 'isCompact' | 'staged'>) {
   const generation = useRun((run) => run.generation);
   const isLarge = useRun(({ summary }) => isLargeCluster(summary?.nodes.length ?? 0));
   const isEmpty = useRun(({ summary }) => summary?.nodes.length === 0);
+  const isHarmless = useRun(({ summary }) => (summary?.lab?.stage ?? 'inService') !== 'inService');
   const isNodeView = useLayout(({ seenBy }) => seenBy >= 0);
   const canAdd = useOffersAdding() && props.staged === undefined;
   useEffect(followShard, [generation]);
@@ -58,6 +59,7 @@ export function RunPicture(props: Pick<PictureProps, 'isCompact' | 'staged'>) {
       drawing={<Topology />}
       isNodeView={isNodeView || props.staged?.isRing === true}
       canAdd={canAdd}
+      isHarmless={isHarmless}
       {...props}
     />
   );
@@ -73,6 +75,8 @@ interface PictureProps {
   readonly isCompact?: boolean;
   /** Whether the picture has the buttons that add nodes. */
   readonly canAdd?: boolean;
+  /** Whether nothing is red, because a lab is being built or has been shut down. */
+  readonly isHarmless?: boolean;
   readonly staged?: Staged;
 }
 
@@ -97,6 +101,7 @@ export function Picture(props: PictureProps) {
       className={styles.picture}
       data-testid="picture"
       data-form={isReady ? form : undefined}
+      data-harmless={props.isHarmless || undefined}
       aria-busy={!isReady}
     >
       {isReady && arranged && (

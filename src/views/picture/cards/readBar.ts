@@ -42,21 +42,15 @@ function readSlots(moment: Moment): SlotsBar {
     segments: segments.map((segment) => ({
       ...segment,
       shard: moment.shardOf(segment.owner),
-      says: softened(moment, describeOwner(moment, segment)),
+      says: describeOwner(moment, segment),
     })),
     moving: moving.map(({ first, last, target }) => ({
       first,
       last,
       shard: moment.shardOf(target),
     })),
-    verdict: softened(moment, describeSlots(moment, segments)),
+    verdict: describeSlots(moment, segments),
   };
-}
-
-/** Slots without service do no harm in a lab that is being built or has been shut down. */
-function softened({ summary: { lab } }: Moment, phrase: Phrase): Phrase {
-  const isHarmless = lab !== undefined && lab.stage !== 'inService';
-  return isHarmless && phrase.tone === 'failed' ? { ...phrase, tone: 'quiet' } : phrase;
 }
 
 /**

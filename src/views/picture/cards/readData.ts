@@ -100,11 +100,10 @@ function writeLines({ summary }: Moment, node: number, listsKeys: boolean): read
 
 function unsafeLines(moment: Moment, node: number, countsRisks = true): readonly CardLine[] {
   const { lost = 0, atRisk = 0 } = moment.dataOf(node) ?? {};
-  const tone = moment.summary.lab?.stage === 'shutDown' ? 'quiet' : 'lost';
   return [
     ...(atRisk > 0 && countsRisks
-      ? [textLine(Rank.loss, sayCount('cards.atRisk', tone, atRisk))]
+      ? [textLine(Rank.loss, sayCount('cards.atRisk', 'lost', atRisk))]
       : []),
-    ...(lost > 0 ? [textLine(Rank.loss, sayCount('cards.lost', tone, lost))] : []),
+    ...(lost > 0 ? [textLine(Rank.loss, sayCount('cards.lost', 'lost', lost))] : []),
   ];
 }

@@ -116,7 +116,6 @@ function serviceLines(moment: Moment, node: number): readonly CardLine[] {
   const { slots, openSlots } = moment.summary;
   const hasKeys = !moment.isClusterNode(node) || moment.factsOf(node).slots > 0;
   const error = hasKeys ? refusalOf(moment, node) : '';
-  const tone = moment.summary.lab?.stage === 'building' ? 'warning' : 'failed';
   const claimed = slots?.ranges.filter(({ rival }) => rival === node) ?? [];
   const open = openSlots.flatMap(({ slot, sides }) =>
     sides.flatMap(({ node: side, state }) =>
@@ -126,7 +125,7 @@ function serviceLines(moment: Moment, node: number): readonly CardLine[] {
   const isMoving = moment.summary.operators.some(({ state }) => state === 'running');
   const claim = say('cards.stillClaims', 'warning', { slots: claimed.map(formatSlots).join(', ') });
   return [
-    ...(error === '' ? [] : [textLine(Rank.trouble, say('cards.refuses', tone, { error }))]),
+    ...(error === '' ? [] : [textLine(Rank.trouble, say('cards.refuses', 'failed', { error }))]),
     ...(claimed.length > 0 ? [textLine(Rank.detail, claim)] : []),
     // While redis-cli is moving slots, the arrow between the masters shows the open slot.
     ...(isMoving ? [] : open.slice(0, 1).map((phrase) => textLine(Rank.warning, phrase))),

@@ -18,6 +18,7 @@ import { useSettingsView } from './useSettingsView.ts';
 /** The settings of all nodes. A challenge hides them, because they could reveal its answer. */
 export function Settings() {
   const t = useT();
+  const isLab = useRun(isLabRun);
   const view = useSettingsView();
   const generation = useRun((run) => run.generation);
   const isInChallenge = useLesson(challengeOf) !== undefined;
@@ -40,7 +41,7 @@ function SettingList({ view }: { readonly view: SettingsView }) {
   return (
     <section ref={section} className={styles.settings} aria-label={t('settings.tab')} tabIndex={-1}>
       <div className={styles.list}>
-        <p className={styles.note}>{t('settings.intro')}</p>
+        <p className={styles.note}>{t(isLab ? 'settings.introLab' : 'settings.intro')}</p>
         <input
           type="search"
           className={styles.search}

@@ -4,6 +4,7 @@ import type { english } from './english.ts';
 export const chinese: Translated<typeof english> = {
   tab: '设置',
   open: '修改所有节点的设置',
+  introLab: '修改会应用到现有节点。之后启动的服务器使用它自己的配置文件和选项。',
   intro: '修改会应用到所有节点（包括之后添加的节点），重启后仍然有效。',
   inChallenge: '挑战期间不能统一修改所有节点的设置。',
   search: '搜索全部设置',

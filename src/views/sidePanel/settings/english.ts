@@ -1,6 +1,8 @@
 export const english = {
   tab: 'Settings',
   open: 'Change settings on all nodes',
+  introLab:
+    'A change applies to the existing nodes. A server that you start later uses its own file and options.',
   intro: 'A change applies to all nodes, including later ones, and survives a restart.',
   inChallenge: 'Settings for all nodes are not available during a challenge.',
   search: 'Search all settings',

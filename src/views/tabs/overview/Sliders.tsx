@@ -31,6 +31,10 @@ export function Sliders() {
       ((summary.clients.clients === 0 && summary.application === undefined) ||
         summary.nodes.length > CARD_NODES_MAX),
   );
+  // An idle lab has the button "Add traffic" instead.
+  const isIdleLab = useRun(
+    ({ summary }) => summary?.lab !== undefined && summary.clients.clients === 0,
+  );
   const button = useTrafficButton();
   const canDelay = useSummarized(hasReplicas) === true;
   const timeout = isCluster ? 'cluster-node-timeout' : 'down-after-milliseconds';
@@ -58,7 +62,7 @@ export function Sliders() {
           apply={(ms) => giveInput({ type: 'replication.delay', delayUs: ms * 1_000 })}
         />
       )}
-      {lacksClients && button && (
+      {lacksClients && !isIdleLab && button && (
         <Button look="quiet" {...button}>
           {t('traffic.tab')}
         </Button>

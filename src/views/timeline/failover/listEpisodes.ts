@@ -6,7 +6,7 @@ import { manualEpisode } from '../../../charts/failover/manualEpisode.ts';
 import { unmonitoredEpisodes } from '../../../charts/failover/unmonitoredEpisodes.ts';
 import { withLeadIn } from '../../../charts/failover/withLeadIn.ts';
 import type { NodeLane } from '../../../charts/timeline/TimelineModel.ts';
-import { isSentinel } from '../../../protocol/deployment.ts';
+import { isSentinel, isRemoved } from '../../../protocol/deployment.ts';
 import type { FailoverPhases, ManualFailover, RunSummary } from '../../../protocol/Summary.ts';
 import type { TraceEvent } from '../../../protocol/Trace.ts';
 import { recoveryOf } from '../../shared/runData/recoveryOf.ts';
@@ -24,7 +24,9 @@ export function listEpisodes({ summary, lanes, eventAt }: RunRecord): readonly E
   const manual = handovers
     .filter((handover) => !failovers.some((failover) => isPartOf(handover, failover)))
     .map(manualEpisode);
-  const isMonitored = summary.slots !== undefined || summary.nodes.some(isSentinel);
+  const isMonitored =
+    summary.slots !== undefined ||
+    summary.nodes.some((one) => isSentinel(one) && !(summary.lab && isRemoved(one)));
   const unmonitored = (isMonitored ? [] : unmonitoredEpisodes(lanes(), outages, nowUs)).map(
     (one) => {
       const { process, shard } = lanes().find(({ node }) => node === one.master) as NodeLane;
@@ -39,7 +41,15 @@ export function listEpisodes({ summary, lanes, eventAt }: RunRecord): readonly E
       );
     },
   );
-  return [...automatic, ...manual, ...unmonitored].toSorted((a, b) => a.startUs - b.startUs);
+  const byHand = [...manual, ...unmonitored].filter((one) => isOfDeployment(one, summary));
+  return [...automatic, ...byHand].toSorted((a, b) => a.startUs - b.startUs);
+}
+
+/** In a lab, only a master of the deployment in service waits for an operator. */
+function isOfDeployment({ master, startUs, isReplaced }: Episode, { lab }: RunSummary): boolean {
+  if (lab === undefined) return true;
+  const isOwn = lab.members.includes(master) && startUs > lab.serviceFromUs;
+  return isOwn && (isReplaced || lab.stage === 'inService');
 }
 
 /** A master that its supervisor restarts does not wait for an operator. */

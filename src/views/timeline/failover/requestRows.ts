@@ -105,7 +105,9 @@ function titleOf(
   const many = isRest
     ? t('failover.otherShards')
     : t('failover.shardAndMore', { letter: letters[0], more: letters.length - 1 });
-  const few = t('failover.shards', { count: letters.length, letters: joinNames(t, letters) });
+  // A lab's shards are named after ports, which leave no room for a conjunction.
+  const names = summary.lab ? letters.join('/') : joinNames(t, letters);
+  const few = t('failover.shards', { count: letters.length, letters: names });
   const shards = letters.length > LETTERS_MAX ? many : few;
   return t(`failover.${isNarrow ? 'toShort' : 'to'}_${summary.availability.judgedBy}`, { shards });
 }

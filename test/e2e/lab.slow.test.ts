@@ -1,0 +1,28 @@
+import { speedUp } from './controls.ts';
+import { expect, test } from './fixtures.ts';
+import { enter, openLab } from './terminals.ts';
+
+test('a recipe builds a cluster that fails over, and is not red once it is shut down', async ({
+  page,
+}) => {
+  const terminal = await openLab(page);
+  const headline = page.getByTestId('headline-bar');
+  const picture = page.getByTestId('picture');
+  await expect(headline).toContainText('no server is running yet');
+  await page.getByRole('button', { name: 'Create a cluster' }).click();
+  await speedUp(page);
+  await expect(picture.getByText(/^Lag/)).toHaveCount(3);
+
+  await enter(terminal, 'sleep 10; redis-cli -p 7002 shutdown');
+  await expect(headline).toContainText('replaced 7002 as master');
+  await expect(picture).not.toHaveAttribute('data-harmless');
+
+  await enter(terminal, 'pkill redis-server');
+  await expect(headline).toContainText('No server is running.');
+  await expect(picture).toHaveAttribute('data-harmless');
+
+  await enter(terminal, 'redis-server');
+  await page.getByRole('button', { name: 'Add traffic' }).click();
+  await expect(picture).toContainText(/[1-9]\d+ replies a second/);
+  await expect(page.getByText('Manual action')).toHaveCount(0);
+});
