@@ -1,5 +1,6 @@
+import { expect } from '@playwright/test';
 import { speedUp } from './controls.ts';
-import { expect, test } from './fixtures.ts';
+import { test } from './fixtures.ts';
 import { enter, openLab } from './terminals.ts';
 
 test('a recipe builds a cluster that fails over, and is not red once it is shut down', async ({
@@ -25,4 +26,13 @@ test('a recipe builds a cluster that fails over, and is not red once it is shut 
   await page.getByRole('button', { name: 'Add traffic' }).click();
   await expect(picture).toContainText(/[1-9]\d+ replies a second/);
   await expect(page.getByText('Manual action')).toHaveCount(0);
+});
+
+test('the side panels of an empty lab open', async ({ page }) => {
+  await openLab(page);
+  await page.getByRole('button', { name: 'Settings' }).click();
+  await expect(page.getByText('A change applies to the existing nodes.')).toBeVisible();
+  await page.getByRole('button', { name: 'Nodes', exact: true }).click();
+  await expect(page.getByText('A change applies to the existing nodes.')).toBeHidden();
+  await expect(page.getByText('internal error')).toHaveCount(0);
 });

@@ -18,7 +18,6 @@ import { useSettingsView } from './useSettingsView.ts';
 /** The settings of all nodes. A challenge hides them, because they could reveal its answer. */
 export function Settings() {
   const t = useT();
-  const isLab = useRun(isLabRun);
   const view = useSettingsView();
   const generation = useRun((run) => run.generation);
   const isInChallenge = useLesson(challengeOf) !== undefined;
@@ -28,6 +27,7 @@ export function Settings() {
 
 function SettingList({ view }: { readonly view: SettingsView }) {
   const t = useT();
+  const isLab = useRun(isLabRun);
   const [search, setSearch] = useState('');
   const [showsAll, setShowsAll] = useState(false);
   const section = useRef<HTMLElement>(null);
