@@ -1,5 +1,4 @@
-import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { ROOT } from '../../bin/run.mjs';
 import { cachedBundle } from './cachedBundle.mjs';
@@ -70,14 +69,12 @@ export function bundlePackage() {
 }
 
 /**
- * Adds the entry point for ES modules, the types and QuickJS's WebAssembly, and reformats the library's entry.
+ * Adds the entry point for ES modules and the types, and reformats the library's entry.
  *
  * @param {string} folder
  */
 async function addLibraryFiles(folder) {
   const { minifySync } = await import('vite');
-  const wasm = createRequire(import.meta.url).resolve('@jitl/quickjs-wasmfile-release-sync/wasm');
-  copyFileSync(wasm, join(folder, 'quickjs.wasm'));
   // Node prints the line that threw an uncaught error, so the library's own lines must be short.
   const entry = join(folder, 'index.cjs');
   const keepLines = { compress: false, mangle: false, codegen: { removeWhitespace: false } };

@@ -1,6 +1,6 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 
 let loaded: Promise<void> | undefined;
 
@@ -11,9 +11,14 @@ export function loadQuickJsInNode(): Promise<void> {
   ));
 }
 
-/** The package has no dependencies, so its build copies the file beside the bundle. */
+/** The package has no dependencies, so its programs in `.build/node/package` use the page's copy of the file. */
 function wasmPath(): string {
-  const bundled = join(import.meta.dirname, 'quickjs.wasm');
-  if (existsSync(bundled)) return bundled;
-  return createRequire(import.meta.filename).resolve('@jitl/quickjs-wasmfile-release-sync/wasm');
+  const root = join(import.meta.dirname, '../../..');
+  const isInstalled =
+    basename(import.meta.dirname) === 'package' &&
+    !existsSync(join(root, 'src/quickjs/loadQuickJs.ts'));
+  if (!isInstalled)
+    return createRequire(import.meta.filename).resolve('@jitl/quickjs-wasmfile-release-sync/wasm');
+  const assets = join(root, 'dist/assets');
+  return join(assets, readdirSync(assets).find((name) => name.endsWith('.wasm')) ?? 'quickjs.wasm');
 }
