@@ -92,6 +92,15 @@ test('it answers a question', async () => {
   ).not.toBe('');
 });
 
+test("it runs an application with the page's copy of QuickJS", async () => {
+  const question = resolve('test/released/effdfecd8/try/application.question.json');
+  const args = [join(installed, 'scripts/slotscope.mjs'), 'try', question, '--seeds=1', '--json'];
+
+  const { stdout } = await runProgram(process.execPath, args);
+
+  expect(stdout).toContain('"violations"');
+});
+
 test('it merges shards into the answer of a single run', async () => {
   writeFileSync(join(folder, 'q.json'), '{ "question": 1, "cases": [{ "faults": ["0 kill A"] }] }');
   const run = (...args: string[]): Promise<string> =>

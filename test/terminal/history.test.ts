@@ -63,6 +63,18 @@ test('a link loads the shell first, and shows the same output', () => {
   expect(host.get('run.hash', null)).toBe(engineApi.hashWorld(lab.world));
 });
 
+test('reading nodes.conf for the editor does not change the run', () => {
+  const lab = new Lab();
+  lab.type('redis-server --daemonize yes --cluster-enabled yes; redis-cli cluster addslots 5');
+  const hash = engineApi.hashWorld(lab.world);
+
+  expect(engineApi.observers.readTerminalFile(lab.world, '/home/lab/nodes.conf')).toContain(
+    'connected 5\n',
+  );
+
+  expect(engineApi.hashWorld(lab.world)).toBe(hash);
+});
+
 test('completing and listing files leave a run without terminals unchanged', () => {
   const host = new HostBench(engineApi);
   host.get('run.open', { setup: labSetup(), inputs: [], atUs: 0 });

@@ -90,8 +90,12 @@ declare module '../kernel/World.ts' {
   }
 }
 
-/** Captures the content of nodes.conf for an exiting process. */
-export function captureConfig(world: World, server: ServerState): SavedConfig {
+/**
+ * Captures the content of nodes.conf for an exiting process.
+ *
+ * @param hasSlots false for an observer, because interning a set of slots changes the state
+ */
+export function captureConfig(world: World, server: ServerState, hasSlots = true): SavedConfig {
   const cluster = clusterOf(server);
   const { bus } = world;
   const base = firstCellOf(bus, server.process);
@@ -101,7 +105,7 @@ export function captureConfig(world: World, server: ServerState): SavedConfig {
     master: bus.slaveOf[base + column] as number,
     address: bus.address[base + column] as number,
     epoch: bus.configEpoch[base + column] as number,
-    slotSet: slotSetOf(world, server, column),
+    slotSet: hasSlots ? slotSetOf(world, server, column) : EMPTY_SET,
     shardId: shardIdOf(world, server, column),
     hasPong: pongMsOf(bus, base + column) !== 0,
     wasPinged: bus.near[(base + column) * NEAR + Near.pingSentMs] !== 0,

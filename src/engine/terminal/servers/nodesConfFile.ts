@@ -30,10 +30,10 @@ export function presentNodesConf(world: World, path: string, stored: NodesConfFi
 }
 
 export function nodesConfText(world: World, path: string, stored: NodesConfFile): string {
-  const text = savedText(world, presentNodesConf(world, path, stored).saved);
   const server = findLockHolder(world, path);
-  if (server === null) return text;
-  // A running node also knows its links' states and its open slots, which follow the flags and the master.
+  if (server === null) return savedText(world, stored.saved);
+  const text = savedText(world, captureConfig(world, server, false));
+  // The times, the link's state and the slots come from CLUSTER NODES.
   const described = genNodesDescription(world, server).split('\n');
   return text.replaceAll(/^(\w{40}) \S+ \S+ \S+ (.*)$/gm, (line, id: string, rest: string) => {
     const fields = described.find((one) => one.startsWith(id))?.split(' ');
