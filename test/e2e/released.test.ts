@@ -72,7 +72,8 @@ for (const { release, storage, shown } of KEPT_SETTINGS) {
     // The sizes in pixels depend on the height of the bars, so the stored shares are compared below.
     const sizes = expect.any(Array);
     await expect.poll(() => shownSettings(page)).toEqual({ ...shown, tabs, sizes });
-    if (!('slotscope.openDocks' in storage)) await page.keyboard.press('/');
+    if (!('slotscope.openDocks' in storage))
+      await page.getByRole('button', { name: 'redis-cli', exact: true }).click();
     await expect(consoleLine(page)).toBeVisible();
     await page.getByRole('button', { name: /^(Close the workbench|关闭工作台)$/ }).click();
     await expect(page.locator('#side')).toBeVisible();
