@@ -35,5 +35,7 @@ function exit(world: World, server: ServerState): void {
   removePidFile(world, server);
   writePending(world, server);
   log(world, server, 'warning', 'Sentinel is now ready to exit, bye bye...');
+  // Released runs lack this event, and their histories must not change.
+  if (world.labDeployment) world.cause = emit(world, server.process, 'node.exited');
   exitCleanly(world, server.process);
 }

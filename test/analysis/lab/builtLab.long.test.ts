@@ -11,8 +11,10 @@ import { LAB_RECIPES } from '../../../src/scenarios/labRecipes.ts';
 import { diagnosisOf } from '../../../tools/screen/diagnosisOf.ts';
 import type { RecordedRun } from '../../../tools/screen/evidence/RecordedRun.ts';
 import { openPage } from '../../../tools/screen/openPage.ts';
+import '../../support/withQuickJs.ts';
 import { play } from './play.ts';
 import { server, traffic, WALKS } from './walks.ts';
+import { NO_WORKLOAD } from '../../../src/protocol/RunSetup.ts';
 
 const summaryOf = ({ world, events }: RecordedRun) => summarize(world, events);
 
@@ -54,6 +56,14 @@ test('traffic that starts first finds a later server, its password, and then a c
   const { availability } = summaryOf(play([LAB_RECIPES.cluster, 10], run));
   expect(run.now.keyCount(1)).toBeGreaterThan(0);
   expect(availability.outages).toEqual([]);
+});
+
+test.each(['sentinel', 'cluster'] as const)('an application finds the recipe "%s"', (name) => {
+  const source = 'async function request(redis, { number }) { await redis.set(`k${number}`, 1); }';
+  const workload = { ...NO_WORKLOAD, application: { source, ratePerSecond: 5 } };
+  const run = play([{ type: 'workload.set', workload }, 1, LAB_RECIPES[name], 15]);
+  const { acked } = summaryOf(run).ledger;
+  expect(summaryOf(play([4], run)).ledger.acked - acked).toBeGreaterThan(10);
 });
 
 test('the diagnosis blames a fault of the page, but not the lines or the traffic', () => {

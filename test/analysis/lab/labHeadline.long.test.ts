@@ -17,12 +17,9 @@ beforeAll(startWords);
 function checkPage(run: RecordedRun): string {
   const { headline, summary } = readHeadline(run);
   const { outages } = summary.availability;
-  for (const one of [headline.lead, headline.support])
-    if (one?.kind === 'lab')
-      expect(wrongStatement(one, evidenceOf(run, summary)), one.state).toBeNull();
-  if (summary.lab?.stage !== 'inService') {
-    expect(outages.filter(({ isOver }) => !isOver)).toEqual([]);
-  }
+  const own = [headline.lead, headline.support].filter((one) => one?.kind === 'lab');
+  expect(own.filter((one) => wrongStatement(one, evidenceOf(run, summary)))).toEqual([]);
+  expect(outages.filter(({ isOver }) => !isOver && summary.lab?.stage !== 'inService')).toEqual([]);
   const t = translatorFor('en');
   const text = formatHeadline(headline, castOf(summary), t).replaceAll(
     /[\d.]+\sm?s\b|\d+(?= ack)/g,

@@ -53,7 +53,9 @@ function SettingList({ view }: { readonly view: SettingsView }) {
         {shown.map((setting) => (
           <SettingRow key={setting.name} setting={setting} />
         ))}
-        {shown.length === 0 && <p className={styles.note}>{t('settings.noMatch')}</p>}
+        {shown.length === 0 && words.length > 0 && (
+          <p className={styles.note}>{t('settings.noMatch')}</p>
+        )}
         {words.length === 0 && (
           <Button onClick={() => setShowsAll(!showsAll)}>
             {t(showsAll ? 'settings.showMain' : 'settings.showAll')}
