@@ -79,7 +79,7 @@ test('a violation is replayed, a better version meets the same faults, and traff
   await press(page, t('program.runAgain'));
   await expect(headlineBarOf(page)).toContainText(/A\/\d.*No violation in/);
   await pause(page);
-  await press(page, t('traffic.tab'));
+  await page.locator('[data-opens-traffic]').first().click();
   await press(page, t('program.backToTraffic'));
   await expect(page.getByText(t('traffic.size'), { exact: true })).toBeVisible();
   await expect(headlineBarOf(page)).not.toContainText('violation');
