@@ -10,6 +10,7 @@ import { applyTerminalInput } from './terminal/applyTerminalInput.ts';
 import { onOperatorOutput } from './terminal/cli/runClusterTool.ts';
 import { DiskFiles } from './terminal/DiskFiles.ts';
 import { MachinePlatform } from './terminal/MachinePlatform.ts';
+import { restoreNodesConf } from './terminal/servers/launchServer.ts';
 import { isBoundTo } from './terminal/servers/listeners.ts';
 import { readNextDirectives } from './terminal/servers/readConfiguration.ts';
 import { continueProcess, onServerExit, restartServer } from './terminal/servers/serverProcess.ts';
@@ -29,6 +30,7 @@ loadedTerminals.runtime = {
   readDirectives: readNextDirectives,
   writeDirectives,
   isBoundTo,
+  restoreNodesConf,
   printLog,
   continueProcess,
   onServerExit,

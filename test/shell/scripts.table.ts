@@ -43,6 +43,9 @@ sort n; sort -k5n n; sort -rn -k5 n; sort -t: -k2,2r n; sort -u -k4,4 n; sort -f
 wc c; wc -l c n; wc -l < c; cat c | wc; wc -c z d/f; head -2 c; head -n -4 c; head -n1 c n; head z; tail -n +5 c; tail -n1 d/f c; tail -c3 c; tail -n0 c; tail -f z
 cat d/f | xargs; seq 5 | xargs -n2 echo a; xargs -I{} echo '<{}>' < c; echo d d/e | xargs -t -n 1 cp c; : | xargs echo a; : | xargs -r echo a; echo "'a b' c" | xargs -n1; xargs -L1 echo < n; seq 2 | xargs -i echo x{}; echo a | xargs false
 sed '1d;s/dir/log/;$a z' c > o; diff c o; diff c c; diff -q c o; diff -u c o | tail -n +3; diff d/f d/.h; seq 30 > a; sed '2d;20s/$/x/' a | diff -u a - | tail -n +3; diff c z
+grep -oP 'port \K\d+' c; grep -oP ':\d+@\K(1|2)\d|master' n; grep -P 'dir\K ' c
+bash -c 'trap "echo end \$?" EXIT; set -e; (echo a); false; echo b'; echo $?; bash -c 'trap "exit 4" 0; exit 3'; echo $?; bash -c 'trap "echo a" EXIT; trap - EXIT'
+bash -c 'trap "echo got" TERM; kill $$; echo a; trap "" TERM; kill $$; trap "echo end" EXIT; trap "exit 5" SIGTERM; kill $$; echo b'
 type cd z; command -v echo; which z; cd d; cd - > /dev/null; ls d; eval 'x=1; echo $x'; unset x; echo "<$x>"; set -- a b; shift; echo $@; kill x; kill -X 1x
 `
   .trim()

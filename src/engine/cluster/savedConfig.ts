@@ -44,6 +44,7 @@ import { nodeAddReplica } from './membership/roles.ts';
 import { recordShardId, shardIdOf } from './membership/shardIds.ts';
 import { slotSetOf } from './slots/slots.ts';
 import { EMPTY_SET, hasSlot, spanOf } from './slots/slotSets.ts';
+import { launchOf, terminalRuntime } from '../kernel/LabState.ts';
 
 const SAVED_FLAGS =
   NodeFlag.master |
@@ -136,6 +137,7 @@ export function saveConfigOrDie(world: World, server: ServerState): void {
   todo.saveConfig = todo.fsync = false;
   if (isFull && !fitsItsBlocks(world, server))
     return exitFatally(world, server, "Fatal: can't update cluster config file.");
+  if (launchOf(world, server.process)) terminalRuntime().restoreNodesConf(world, server.process);
   cluster.savedEpoch = cluster.currentEpoch;
 }
 

@@ -19,14 +19,18 @@ export interface Launch {
   /** Whether the log goes to a terminal. */
   readonly showsBanner: boolean;
   argv: readonly string[];
+  /** The configuration that `redis-server -` has read from standard input, as a binary string. */
+  readonly input: string;
   /** The directory in which the command was typed. */
   readonly startDirectory: string;
   /** The directory that `dir` has chosen. */
-  readonly directory: string;
+  directory: string;
+  /** A new directory with the same path does not replace a process's working directory. */
+  isDirectoryRemoved: boolean;
   readonly configPath: string;
-  readonly logPath: string;
-  readonly pidPath: string;
-  readonly nodesConfPath: string;
+  logPath: string;
+  pidPath: string;
+  nodesConfPath: string;
   /** The name of the RDB file and the start of the AOFs' paths, because servers can share a directory. */
   readonly rdbName: string;
   readonly aofPrefix: string;
@@ -37,6 +41,7 @@ export interface Launch {
   /** The signal that has asked the server to shut down. */
   signal: 'TERM' | 'INT' | null;
   hasExitedCleanly: boolean;
+  hasLoadedData: boolean;
   hasHinted: boolean;
 }
 
@@ -64,6 +69,8 @@ export interface TerminalRuntime {
   writeDirectives(world: World, node: number, directives: Directives, isComplete: boolean): boolean;
   /** Whether a running server's `bind` directive includes this address. */
   isBoundTo(world: World, node: number, ip: string): boolean;
+  /** Creates a running server's nodes.conf again if it was removed or overwritten. */
+  restoreNodesConf(world: World, node: number): void;
   printLog(world: World, node: number): void;
   continueProcess(world: World, node: number): void;
   onServerExit(world: World, node: number): void;

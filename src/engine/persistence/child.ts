@@ -9,6 +9,7 @@
 import { nextBelow, randomStream } from '../../base/random.ts';
 import { diskOf, pathOf, renameFile, syncDirectory, syncFile, writeFile } from '../disk/Disk.ts';
 import { EventKind } from '../kernel/EventKind.ts';
+import { launchOf } from '../kernel/LabState.ts';
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { noteChild } from '../database/keyspaceSlice.ts';
@@ -164,9 +165,15 @@ const STREAM_BYTES = 4_096;
 
 /**
  * Writes an RDB file to disk and logs the result. Unlike `rdbSave`, it adds no simulated CPU time
- * to the server. Returns false if the disk is full.
+ * to the server. Returns false if the disk is full or the server's directory was removed.
  */
 export function saveImage(world: World, server: ServerState, image: RdbImage): boolean {
+  const launch = launchOf(world, server.process);
+  if (launch?.isDirectoryRemoved) {
+    const text = `Failed opening the temp RDB file temp-${launch.pid}.rdb (in server root dir unknown) for saving: No such file or directory`;
+    log(world, server, 'warning', text);
+    return false;
+  }
   const isSaved = storeImage(world, server, image);
   if (isSaved) log(world, server, 'notice', 'DB saved on disk');
   else {

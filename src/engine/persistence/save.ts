@@ -19,7 +19,7 @@ const RETRY_SECONDS = 5;
 /** Minimum interval between warnings that a replica cannot persist its data. */
 const WARNING_MS = 10_000;
 /** The placeholder PID that log lines show for child processes. */
-const CHILD_PID = 4242;
+export const CHILD_PID = 4242;
 
 const AOF_MISCONF = error('MISCONF Errors writing to the AOF file: No space left on device');
 const MISCONF = error(

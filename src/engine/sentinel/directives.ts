@@ -187,6 +187,7 @@ function turnOf([option = '']: readonly string[]): number {
 export function handleConfiguration(me: Sentinel, words: readonly string[]): string | null {
   const [option = '', ...rest] = words;
   if (option === 'monitor') return monitor(me, rest);
+  if (option in Object.prototype) return UNKNOWN;
   const own = OWN[option];
   if (own !== undefined)
     return own.words.includes(rest.length) ? own.handle(me, me, rest) : UNKNOWN;

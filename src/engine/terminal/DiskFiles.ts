@@ -26,6 +26,7 @@ import { wallMs } from '../kernel/Host.ts';
 import type { World } from '../kernel/World.ts';
 import { isRaw } from '../persistence/aof/aofFiles.ts';
 import { fileText } from '../persistence/aof/aofText.ts';
+import { writableConfig } from '../server/config/config.ts';
 import { isNodesConf, nodesConfText, presentNodesConf } from './servers/nodesConfFile.ts';
 import { FIRST_DIRECTORIES, terminalsOf } from './TerminalsState.ts';
 
@@ -158,6 +159,7 @@ export class DiskFiles implements FileSystem {
       table.set(to + path.slice(from.length), table.get(path));
       table.delete(path);
     }
+    this.#moveServers(from, to);
     return null;
   }
 
@@ -165,6 +167,8 @@ export class DiskFiles implements FileSystem {
     const parent = folderOf(path);
     const hasParent = this.isDirectory(parent);
     for (const [table, one] of this.#entriesIn(path)) table.delete(one);
+    for (const launch of this.#world.lab?.values() ?? [])
+      launch.isDirectoryRemoved ||= pathInside(path, launch.directory) !== null;
     if (hasParent) terminalsOf(this.#world).directories.set(parent, this.#world.nowUs);
   }
 
@@ -183,6 +187,25 @@ export class DiskFiles implements FileSystem {
         .filter((path) => pathInside(root, path) !== null)
         .map((path) => [table, path] as const),
     );
+  }
+
+  /** A running server follows its working directory, and so do its relative paths. */
+  #moveServers(from: string, to: string): void {
+    for (const [node, launch] of this.#world.lab ?? []) {
+      const server = this.#world.servers[node];
+      if (!server || pathInside(from, launch.directory) === null) continue;
+      const move = (path: string, directive = ''): string =>
+        pathInside(from, path) === null || server.config.get(directive)?.startsWith('/')
+          ? path
+          : to + path.slice(from.length);
+      Object.assign(launch, {
+        directory: move(launch.directory),
+        logPath: move(launch.logPath, 'logfile'),
+        pidPath: move(launch.pidPath, 'pidfile'),
+        nodesConfPath: move(launch.nodesConfPath, 'cluster-config-file'),
+      });
+      writableConfig(server).set('dir', toBytes(launch.directory));
+    }
   }
 
   #whyNotCreate(path: string): FileError | null {

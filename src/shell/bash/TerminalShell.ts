@@ -14,6 +14,7 @@ import { awaitJob, startJob } from '../system/jobs.ts';
 import type { Invocation } from '../system/Platform.ts';
 import { print, systemCall, type ProcessContext } from '../system/ProcessContext.ts';
 import { ownTerminal } from '../system/processes.ts';
+import { signalStatus } from '../system/signals.ts';
 import type { Code, Job, ShellSnapshot } from '../system/SystemState.ts';
 import { BLOCKED, step, type Task } from '../Task.ts';
 import { quoteWord } from '../text/lines.ts';
@@ -42,6 +43,8 @@ export class TerminalShell extends Shell {
   readonly builtins: ReadonlyMap<string, Builtin>;
   aliases = new Map<string, string>();
   script: string | null = null;
+  /** The command for each signal and for `EXIT`. Null in a typed line and in a subshell. */
+  traps: Map<string, string> | null = null;
   startedUs = 0;
   #nowUs = 0;
   #epochUs = 0;
@@ -235,6 +238,7 @@ export class TerminalShell extends Shell {
   }
 
   beforeStatement(): Task<void> | null {
+    if (this.traps?.size) return this.runSignalTraps();
     this.steps.add(this.source.length / 4_096);
     return this.steps.count > PAUSE_STEPS || this.source.includes('SECONDS')
       ? this.#readClock()
@@ -277,6 +281,18 @@ export class TerminalShell extends Shell {
 
   exitUnset(error: string): never {
     throw new Failure(error);
+  }
+
+  /** A signal without a trap of its own was caught for the EXIT trap, and ends the script. */
+  *runSignalTraps(): Task<void> {
+    const { status } = this;
+    for (const signal of yield* systemCall(({ process }) => process.caught.splice(0))) {
+      const action = this.traps?.get(signal);
+      if (action === undefined) this.leave('exit', signalStatus(signal));
+      else yield* this.nested(() => this.runText(action));
+      this.status = status;
+    }
+    yield* this.#readClock();
   }
 
   *#readClock(): Task<void> {

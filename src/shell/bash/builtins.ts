@@ -15,11 +15,12 @@ import { execProgram, locateProgram } from '../system/findProgram.ts';
 import { print, systemCall } from '../system/ProcessContext.ts';
 import { ownTerminal } from '../system/processes.ts';
 import { emptyList, itemsOf } from '../system/SharedList.ts';
-import { signalStatus } from '../system/signals.ts';
+import { blockUnlessCaught, signalStatus } from '../system/signals.ts';
 import { BLOCKED, finished, step, type Task } from '../Task.ts';
 import { inColumns, joinLines, withoutLineFeed } from '../text/lines.ts';
 import { JOB_BUILTINS } from './jobBuiltins.ts';
 import type { Builtin, BuiltinCall } from './TerminalShell.ts';
+import { trap } from './traps.ts';
 
 const cd = command<BuiltinCall>('L P', function* ({ shell }, { operands: [given, more] }) {
   const name = given === '-' ? shell.get('OLDPWD') : (given ?? shell.get('HOME'));
@@ -45,9 +46,12 @@ const read = command<BuiltinCall>('+r a= p= t=', function* ({ shell }, options) 
   for (let isJoined = true; isJoined;) {
     const text = yield* systemCall((context) => {
       const next = context.readLine();
-      return next === BLOCKED && context.hasWaited(timeoutUs) ? false : next;
+      if (next !== BLOCKED) return next;
+      return context.hasWaited(timeoutUs)
+        ? signalStatus('ALRM')
+        : blockUnlessCaught(context.process);
     });
-    if (text === false) return signalStatus('ALRM');
+    if (typeof text === 'number') return text;
     const plain = (options.given.has('r') ? text : text?.replaceAll(/\\(?:\n|(.))/gs, '$1')) ?? '';
     isJoined = text?.endsWith('\n') === true && !plain.endsWith('\n');
     line += plain;
@@ -217,6 +221,7 @@ export const BUILTINS: ReadonlyMap<string, Builtin> = new Map(
     set,
     source,
     test,
+    trap,
     unalias,
   }),
 );

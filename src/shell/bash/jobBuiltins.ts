@@ -1,10 +1,17 @@
 /** Job control, and `kill`. */
 import { Failure, Unsupported } from '../Failure.ts';
 import { command, immediate, type Call } from '../programs/Program.ts';
-import { awaitJob, describeJob, hasEnded, isJobStopped, rankedJobs } from '../system/jobs.ts';
+import {
+  awaitJob,
+  describeJob,
+  hasEnded,
+  isJobStopped,
+  rankedJobs,
+  reportEndedJobs,
+} from '../system/jobs.ts';
 import { print, printError, systemCall, type ProcessContext } from '../system/ProcessContext.ts';
 import { groupMembers, ownTerminal } from '../system/processes.ts';
-import { parseSignal, sendSignal, SIGNALS } from '../system/signals.ts';
+import { blockUnlessCaught, parseSignal, sendSignal, SIGNALS } from '../system/signals.ts';
 import type { Job } from '../system/SystemState.ts';
 import { BLOCKED, type Task } from '../Task.ts';
 import { inColumns } from '../text/lines.ts';
@@ -80,20 +87,23 @@ function resume({ shell, name, args: [spec] }: BuiltinCall): Task<number> {
 }
 
 const wait = command<BuiltinCall>('', function* ({ shell }, { operands }) {
-  if (operands.length === 0)
-    return yield* systemCall(({ system, process }) =>
-      process.jobs.every((job) => hasEnded(job) || isJobStopped(system, job)) ? 0 : BLOCKED,
-    );
   let status = 0;
+  if (operands.length === 0)
+    status = yield* systemCall(({ system, process }) =>
+      process.jobs.every((job) => hasEnded(job) || isJobStopped(system, job))
+        ? 0
+        : blockUnlessCaught(process),
+    );
   for (const spec of operands)
     status = yield* systemCall((context) => {
       const job = findChild(context, spec);
-      if (job !== undefined) return job.statuses.at(-1) ?? BLOCKED;
+      if (job !== undefined) return job.statuses.at(-1) ?? blockUnlessCaught(context.process);
       return context.fail(
         `${shell.errorPrefix}wait: ${spec.startsWith('%') ? `${spec}: no such job` : `pid ${spec} is not a child of this shell`}`,
         127,
       );
     });
+  yield* systemCall(reportEndedJobs);
   return status;
 });
 

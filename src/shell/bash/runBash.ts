@@ -8,6 +8,7 @@ import { step, type Task } from '../Task.ts';
 import { BUILTINS } from './builtins.ts';
 import { firstSnapshot } from './snapshots.ts';
 import { TerminalShell } from './TerminalShell.ts';
+import { runExitTrap } from './traps.ts';
 
 export function* runBash(call: Call): Task<number> {
   const { name, args, steps } = call;
@@ -30,10 +31,13 @@ export function* runBash(call: Call): Task<number> {
   if (!isCommand) shell.parameters = [first ?? name, ...others];
   else if (others.length > 0) shell.parameters = others;
   shell.script = shell.parameters[0] ?? name;
+  shell.traps = new Map();
+  let status: number;
   try {
-    return yield* shell.main(text);
+    status = yield* shell.main(text);
   } catch (thrown) {
     if (!(thrown instanceof Failure)) throw thrown;
-    return yield* systemCall((context) => context.report(name, thrown, shell.errorPrefix));
+    status = yield* systemCall((context) => context.report(name, thrown, shell.errorPrefix));
   }
+  return yield* runExitTrap(shell, status);
 }

@@ -23,6 +23,7 @@ function* runList(shell: Shell, list: Pick<CompoundList, 'commands'>): Task<Exit
     shell.offset = pos;
     const pause = shell.beforeStatement();
     if (pause !== null) yield* pause;
+    if (pause !== null && shell.isStopped) break;
     if (background) yield* shell.runSubshell(command, true);
     status = shell.status = background ? 0 : yield* runOrExit(shell, command);
   }

@@ -15,6 +15,8 @@ import { command, parseCount, type Call } from './Program.ts';
 const OPTIONS =
   'E|extended-regexp F|fixed-strings P v|invert-match i|ignore-case c|count n|line-number o|only-matching ' +
   'w x r|R|recursive l L q|quiet s h H a e|regexp= m|max-count= A= B= C= color|colour line-buffered';
+/** The start of a Perl pattern up to `\K`, which `-o` does not print. It becomes the first group. */
+const KEPT_OUT = /^((?:[^|()\\]|\\[^K])*)\\K/;
 
 export const grep = command(OPTIONS, function* (call, options) {
   const { given, operands } = options;
@@ -69,7 +71,7 @@ function compile({ name, steps }: Call, { given }: Options, sources: readonly st
     isExtended || given.has('P') ? '|' : '\\|',
   );
   return given.has('P')
-    ? requirePattern(Pattern.perl(source, steps, given.has('i')), source)
+    ? requirePattern(Pattern.perl(source.replace(KEPT_OUT, '($1)'), steps, given.has('i')), source)
     : gnuPattern(source, steps, isExtended, given.has('i'));
 }
 
@@ -89,6 +91,7 @@ class Search {
   count = 0;
   readonly #pattern: Pattern;
   readonly #given: Options['given'];
+  readonly #hasPrefix: boolean;
   readonly #label: string;
   readonly #limits: { readonly before: number; readonly after: number; readonly count: number };
   readonly #before: string[] = [];
@@ -105,6 +108,8 @@ class Search {
       );
     this.#pattern = pattern;
     this.#given = options.given;
+    this.#hasPrefix =
+      this.#has('P') && KEPT_OUT.test((options.given.get('e') ?? options.operands)[0] ?? '');
     this.#label = label;
     this.#printed = hasPrinted ? -1 : null;
     this.#limits = {
@@ -149,7 +154,9 @@ class Search {
           ? to - from === line.length
           : !this.#has('w') || !/\w/.test(line.charAt(from - 1) + line.charAt(to)),
       )
-      .map(({ from, to }) => line.slice(from, to));
+      .map(({ groups: [whole = '', prefix = ''] }) =>
+        whole.slice(this.#hasPrefix ? prefix.length : 0),
+      );
   }
 
   #format(text: string, mark: string): string {

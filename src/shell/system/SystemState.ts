@@ -87,6 +87,9 @@ export interface Process {
   /** The signals that it gets when it next runs. */
   pending: string[];
   ignored: readonly string[];
+  /** The conditions for which a script has set a trap, and the signals whose traps have yet to run. */
+  trapped: readonly string[];
+  caught: string[];
   descriptors: readonly Descriptor[];
   /** The descriptors that the running commands' redirections have replaced. */
   saved: (readonly Descriptor[])[];

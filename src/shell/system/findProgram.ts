@@ -20,7 +20,7 @@ const NOT_SIMULATED: ReadonlySet<string> = new Set(
     'python python3 pip pip3 ruby perl node npm java go php man tmux screen emacs gedit crontab setsid bc jq od xxd hexdump ' +
     'strings md5sum sha1sum sha256sum base64 paste shuf nl cmp dd gzip whereis dos2unix unix2dos envsubst ' +
     'redis-benchmark redis-check-aof redis-check-rdb valkey-benchmark valkey-check-aof valkey-check-rdb ' +
-    'trap getopts shopt mapfile readarray pushd popd builtin declare typeset local readonly'
+    'getopts shopt mapfile readarray pushd popd builtin declare typeset local readonly'
   ).split(' '),
 );
 

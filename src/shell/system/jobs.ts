@@ -91,16 +91,19 @@ export function isJobStopped(system: SystemState, job: Job): boolean {
 export function awaitJob(context: ProcessContext, job: Job): readonly number[] | typeof BLOCKED {
   const { system, process } = context;
   const terminal = ownTerminal(system, process);
+  // A script that a signal ends runs its EXIT trap without waiting for the job.
+  const isExiting = process.caught.some((signal) => !process.trapped.includes(signal));
   if (terminal !== undefined && isJobStopped(system, job)) {
     addJob(process, job);
     logOutput(terminal, describeJob(system, process, job));
-  } else if (!hasEnded(job)) return BLOCKED;
+  } else if (!hasEnded(job) && !isExiting) return BLOCKED;
   else if (job.signal === 'INT' && terminal !== undefined)
     abortLine(context, terminal, signalStatus('INT'));
   else if (job.output !== null && hasOpenEnd(system, job.output, 'writer'))
     return waitForPipe(job.output, process);
   else if (terminal !== undefined && job.signal !== '' && job.signal !== 'PIPE')
     logOutput(terminal, `${stateOf(system, job)}\n`);
+  if (job.output === null) reportEndedJobs(context);
   process.foreground = null;
   return job.statuses.map((status) => status ?? signalStatus('TSTP'));
 }
@@ -125,6 +128,13 @@ export function takeJobNotices(system: SystemState, shell: Process): string {
   const text = ended.map((job) => describeJob(system, shell, job)).join('');
   for (const job of ended) job.number = 0;
   return text;
+}
+
+/** A terminal's shell does this whenever it has waited, which frees the jobs' numbers. */
+export function reportEndedJobs({ system, process }: ProcessContext): void {
+  const terminal = ownTerminal(system, process);
+  const text = terminal && takeJobNotices(system, process);
+  if (text) logOutput(terminal, text);
 }
 
 function stateOf(system: SystemState, job: Job): string {

@@ -59,6 +59,8 @@ export function createProcess(kernel: Kernel, code: Code, inherited: Partial<Pro
     isStopped: false,
     pending: [],
     ignored: [],
+    trapped: [],
+    caught: [],
     descriptors: [NULL_DEVICE, NULL_DEVICE, NULL_DEVICE],
     saved: [],
     foreground: null,
@@ -75,6 +77,7 @@ export function replaceCode(kernel: Kernel, process: Process, code: Code): void 
   kernel.system.cost -= process.cost;
   releaseDescriptors(kernel, process.saved.splice(0).flat());
   Object.assign(process, { shared: code, results: emptyList(), cost: 0, scratch: undefined });
+  Object.assign(process, { trapped: [], caught: [] });
   if (code.kind !== 'program') return wake(kernel, process.pid);
   process.title = code.invocation.argv.join(' ').slice(0, TITLE_CHARS_MAX);
   process.wakeUs = kernel.platform.nowUs() + PROGRAM_START_US;

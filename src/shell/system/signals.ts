@@ -1,5 +1,6 @@
 /** Delivers signals, with the default actions of Linux. */
 import type { Limit } from '../Steps.ts';
+import { BLOCKED } from '../Task.ts';
 import type { Platform } from './Platform.ts';
 import {
   endProcess,
@@ -43,6 +44,7 @@ export function sendSignal(kernel: Kernel, process: Process, given: string, send
   const isHandled =
     isInstalled(platform, process) && platform.onSignal(process.pid, signal, sender);
   if (canCatch && (isHandled || process.ignored.includes(signal))) return;
+  if (process.trapped.includes(signal)) return catchSignal(kernel, process, signal);
   if (signal === 'STOP' || signal === 'CONT') {
     process.isStopped = signal === 'STOP';
     wake(kernel, process.isStopped ? process.parent : process.pid);
@@ -52,8 +54,20 @@ export function sendSignal(kernel: Kernel, process: Process, given: string, send
     signal !== 'INT' ||
     !/^(?:ba)?sh$/.test(programName(process)) ||
     !process.foreground?.statuses.includes(null)
-  )
-    endProcess(kernel, process, signalStatus(signal), signal);
+  ) {
+    if (canCatch && process.trapped.includes('EXIT')) catchSignal(kernel, process, signal);
+    else endProcess(kernel, process, signalStatus(signal), signal);
+  }
+}
+
+function catchSignal(kernel: Kernel, process: Process, signal: string): void {
+  if (!process.caught.includes(signal)) process.caught.push(signal);
+  wake(kernel, process.pid);
+}
+
+/** A signal for a trap interrupts a builtin that waits, which then has this exit status. */
+export function blockUnlessCaught({ caught: [signal] }: Process): number | typeof BLOCKED {
+  return signal === undefined ? BLOCKED : signalStatus(signal);
 }
 
 export function deferSignal(kernel: Kernel, process: Process, signal: string): void {

@@ -57,6 +57,8 @@ export function logInitialized(world: World, server: ServerState): void {
 export function logReady(world: World, server: ServerState): void {
   const listener = rulesOf(server).connectionInfo ? ' tcp' : '';
   log(world, server, 'notice', `Ready to accept connections${listener}`);
+  const launch = launchOf(world, server.process);
+  if (launch) launch.hasLoadedData = true;
 }
 
 function startLevel(server: ServerState): LogLevel {

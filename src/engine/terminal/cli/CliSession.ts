@@ -100,6 +100,8 @@ export class CliSession {
       const hint = hintForReply(world, node, { argv, typedLine }, error);
       if (hint !== null) context.hint(hint);
     });
+    if (name === 'auth' && this.#database !== options.database)
+      yield* this.#prepare(['SELECT', String(options.database)]);
     if (error !== null || !(SUBSCRIBING.has(name) || name === 'monitor')) return !isFatal;
     if ((yield* printMessages(format, this.isInteractive)) === 'interrupted')
       return yield* this.connect();

@@ -4,13 +4,12 @@ import { mastersNamed } from '../../../formats/setup/mastersNamed.ts';
 import type { Directives } from '../../../protocol/Directives.ts';
 import { profileNamed } from '../../../protocol/servers/profiles.ts';
 import type { TerminalHint } from '../../../protocol/terminal/TerminalHint.ts';
-import { readFile, removeFile } from '../../disk/Disk.ts';
-import type { Launch } from '../../kernel/LabState.ts';
+import { filesOf, readFile, removeFile } from '../../disk/Disk.ts';
+import { launchOf, type Launch } from '../../kernel/LabState.ts';
 import type { World } from '../../kernel/World.ts';
 import { writableConfig } from '../../server/config/config.ts';
 import { rewrittenPath } from '../../server/config/configFile.ts';
 import { noteDiscardedValues } from '../../server/config/runtimeValues.ts';
-import { loggedBefore } from '../../server/lifecycle/logFile.ts';
 import { startServer } from '../../server/lifecycle/process.ts';
 import { CLOCK_LINE, firstLogLines } from '../../server/lifecycle/startLog.ts';
 import { placeLabProcess } from '../../setup/placeLabProcess.ts';
@@ -45,16 +44,14 @@ export function launchServer(
   removeFile(world, host, rewrittenPath(index));
   const content = readFile(world, host, paths.nodesConfPath)?.shared;
   world.nodesConf[index] = { shared: isNodesConf(content) ? content.saved : null };
+  convertMisplacedFiles(world, index);
   if (paths.pidPath !== '') new DiskFiles(world).write(paths.pidPath, `${parent.pid}\n`);
   const { machine } = world.shared.setup;
   const started = startServer(world, process, { machine, server, config: directives, given: once });
   noteEveryNode(world);
-  if (world.servers[index] !== started)
-    return parent.isDaemon
-      ? { code: 'daemonExited', reason: loggedBefore(world, index).at(-1)?.[2] ?? '' }
-      : null;
+  if (world.servers[index] !== started) return null;
   writableConfig(started).set('dir', toBytes(paths.directory));
-  storeNodesConf(world, index, launch);
+  restoreNodesConf(world, index);
   noteDiscardedValues(world, started);
   const [master = ''] = started.config.get('replicaof')?.split(' ') ?? [];
   return hintForAddress(world, [master, ...mastersNamed(directives).map(({ ip }) => ip)]);
@@ -75,17 +72,31 @@ function createLaunch(
     ...paths,
     rdbName: dbfilename,
     aofPrefix: `${appenddirname}/${appendfilename}.`,
+    isDirectoryRemoved: false,
     printedLines: 0,
     repeats: { second: 0, counts: new Map() },
     signal: null,
     hasExitedCleanly: false,
+    hasLoadedData: false,
     hasHinted: false,
   };
 }
 
-function storeNodesConf(world: World, node: number, { nodesConfPath }: Launch): void {
+/** A nodes.conf or an ACL file that has replaced a data file becomes plain text, which the server can reject. */
+function convertMisplacedFiles(world: World, node: number): void {
+  for (const { path, inode } of filesOf(world, node)) {
+    const { shared } = inode.cached;
+    if (typeof shared !== 'string' && !isNodesConf(shared)) continue;
+    const text = new DiskFiles(world).readBytes(path) ?? '';
+    inode.durable = inode.cached = { bytes: text.length, shared: { text } };
+  }
+}
+
+export function restoreNodesConf(world: World, node: number): void {
+  const { nodesConfPath, isDirectoryRemoved } = launchOf(world, node) as Launch;
+  const content = readFile(world, world.net.clientHost, nodesConfPath)?.shared;
   const saved = world.nodesConf[node]?.shared;
-  if (saved)
+  if (saved && !isDirectoryRemoved && !isNodesConf(content))
     new DiskFiles(world).store(nodesConfPath, {
       bytes: 0,
       shared: { node, saved } satisfies NodesConfFile,

@@ -16,7 +16,7 @@ import { shellLine } from '../../../shell/text/lines.ts';
 import { ConfigurationReader, hintForDirectory, missingFile } from './ConfigurationReader.ts';
 import { unsupportedStart, type StartFailure } from './StartFailure.ts';
 
-export type CommandLine = Pick<Launch, 'argv' | 'startDirectory'>;
+export type CommandLine = Pick<Launch, 'argv' | 'input' | 'startDirectory'>;
 
 export interface Configuration {
   readonly kind: NodeKind;
@@ -40,8 +40,7 @@ export function readConfiguration(
 ): Result<Configuration, StartFailure> {
   const files = new DiskFiles(world);
   const [program = '', ...args] = command.argv;
-  if (args[0] === '-' || args.at(-1) === '-')
-    return fail(unsupportedStart('a configuration on standard input'));
+  if (readsInput(command.argv)) args.splice(args[0] === '-' ? 0 : -1, 1);
   const kind = program.endsWith('-sentinel') || args.includes('--sentinel') ? 'sentinel' : 'server';
   const file = args[0]?.startsWith('-') ? undefined : args.shift();
   const configPath = file === undefined ? '' : resolvePath(command.startDirectory, file);
@@ -49,7 +48,8 @@ export function readConfiguration(
     file === undefined || files.isDirectory(configPath) ? '' : files.readBytes(configPath);
   if (text === null) return fail(missingFile(configPath, hintForFile(files, command, configPath)));
   const reader = new ConfigurationReader(files, command.startDirectory, server, kind);
-  const failure = reader.readText(`${text}\n${optionLines(args)}`) ?? reader.checkSentinelLines();
+  const failure =
+    reader.readText(`${text}${command.input}\n${optionLines(args)}`) ?? reader.checkSentinelLines();
   if (failure !== null) return fail(failure);
   const directives = {
     ...(isSentinel({ kind }) && SENTINEL_DEFAULTS),
@@ -67,6 +67,10 @@ export function readConfiguration(
   };
   const refusal = checkWhole(files, configuration);
   return refusal === null ? ok(configuration) : fail(refusal);
+}
+
+export function readsInput(argv: readonly string[]): boolean {
+  return argv[1] === '-' || argv.at(-1) === '-';
 }
 
 export function readNextDirectives(world: World, node: number): Directives | null {

@@ -4,11 +4,13 @@ import type { Invocation, StepContext } from '../../../shell/system/Platform.ts'
 import { BLOCKED, type Task } from '../../../shell/Task.ts';
 import type { World } from '../../kernel/World.ts';
 import { configText } from '../../server/config/config.ts';
+import { loggedBefore } from '../../server/lifecycle/logFile.ts';
 import { modeOf } from '../../server/mode.ts';
+import { readInput } from '../cli/bulkModes.ts';
 import { inWorld } from '../TerminalsState.ts';
 import { checkResources } from './checkResources.ts';
 import { launchServer, logFailedStart } from './launchServer.ts';
-import { readConfiguration, type CommandLine } from './readConfiguration.ts';
+import { readConfiguration, readsInput, type CommandLine } from './readConfiguration.ts';
 import { formatLogLine } from './serverLog.ts';
 import { findLaunch, forkDaemon, isForked, prepareForChange } from './serverProcess.ts';
 import { unsupportedStart, type StartFailure } from './StartFailure.ts';
@@ -17,7 +19,9 @@ import { unsupportedStart, type StartFailure } from './StartFailure.ts';
 const KILLED = 137;
 
 export function* redisServer(invocation: Invocation): Task<number> {
-  const command = { argv: invocation.argv, startDirectory: invocation.directory };
+  const { argv, directory } = invocation;
+  const input = readsInput(argv) ? yield* readInput() : '';
+  const command = { argv, input, startDirectory: directory };
   const status = isForked(invocation)
     ? null
     : yield* inWorld((world, context) => begin(world, context, command));
@@ -87,7 +91,10 @@ function waitForExit(world: World, context: StepContext): number | typeof BLOCKE
   const server = world.servers[node];
   if (!server || !launch) {
     if (launch?.hasExitedCleanly) return 0;
-    return world.processes[node]?.hasExited === false ? KILLED : 1;
+    if (world.processes[node]?.hasExited === false) return KILLED;
+    if (launch?.isDaemon && !launch.hasLoadedData)
+      context.hint({ code: 'daemonExited', reason: loggedBefore(world, node).at(-1)?.[2] ?? '' });
+    return 1;
   }
   const [address] = configText(server, 'bind').split(' ');
   const mode = modeOf(server) === 'standalone' ? '' : ` [${modeOf(server)}]`;

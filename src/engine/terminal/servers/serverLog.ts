@@ -5,6 +5,7 @@ import { showHint, writeOutput } from '../../../shell/system/services.ts';
 import { launchOf, type Launch } from '../../kernel/LabState.ts';
 import type { Process } from '../../kernel/Process.ts';
 import type { World } from '../../kernel/World.ts';
+import { CHILD_PID } from '../../persistence/save.ts';
 import { configText } from '../../server/config/config.ts';
 import { modeOf } from '../../server/mode.ts';
 import { profileOf } from '../../server/profile.ts';
@@ -19,9 +20,9 @@ const MARKS: Readonly<Record<string, string>> = {
   notice: '*',
   warning: '#',
 };
-/** Redis marks these lines as a child's, as it does all lines before it has stored its own PID. */
+/** Redis marks these lines as a child's, because it has not stored its own PID yet. */
 const OF_A_CHILD =
-  /^(?:oO0Oo|\w+ version=|Configuration loaded|Warning: no config|Fatal error, can't|Fork CoW)/;
+  /^(?:oO0Oo|\w+ version=|Configuration loaded|Warning: no config|Fatal error, can't)/;
 const REJECTED_BY_MASTER = /^Unable to AUTH to \w+: -WRONGPASS|PSYNC from \w+: -NOAUTH/;
 /**
  * Differs from Redis: one message is printed at most this many times a second. A replica without its
@@ -69,7 +70,9 @@ export function printLog(world: World, node: number): void {
       const isBanner = launch.showsBanner && line[2].startsWith('Running mode=');
       const text = isBanner
         ? banner(server, port, launch.pid)
-        : formatLogLine(world, launch.pid, role, line);
+        : isFromChild(server, line)
+          ? formatLogLine(world, CHILD_PID, 'C', line)
+          : formatLogLine(world, launch.pid, role, line);
       writeLog(world, launch, decodeUtf8(text));
     }
     // A terminal that shows the log gets the hint again after each burst, which has scrolled it away.
@@ -77,6 +80,13 @@ export function printLog(world: World, node: number): void {
     if (isHintDue && REJECTED_BY_MASTER.test(line[2])) hintAtPassword(world, launch, port);
   }
   launch.printedLines = server.logCount;
+}
+
+function isFromChild(server: ServerState, [, , text]: LogLine): boolean {
+  if (/^(?:Fork CoW|Successfully created the temporary AOF)/.test(text)) return true;
+  if (!/^(?:DB saved|Failed opening the temp|Write error saving)/.test(text)) return false;
+  const { child } = server.persistence;
+  return child?.target === 'disk' && child.outcome === 'ok' && !child.hasExited;
 }
 
 function countRepeats({ repeats }: Launch, [atUs, , text]: LogLine): number {

@@ -4,6 +4,7 @@
  */
 import { splitWords } from '../../../base/splitWords.ts';
 import { decodeUtf8, toBytes } from '../../../base/utf8.ts';
+import { isSentinel } from '../../../protocol/deployment.ts';
 import type { Directives } from '../../../protocol/Directives.ts';
 import { serverOf } from '../../kernel/Installation.ts';
 import { launchOf, type Launch } from '../../kernel/LabState.ts';
@@ -29,7 +30,9 @@ export function writeDirectives(
   if (!isComplete) launch.argv = amendOptions(launch, given);
   if (launch.configPath === '') return true;
   const files = new DiskFiles(world);
-  const directives = isComplete ? { ...given, dir: toBytes(launch.directory) } : given;
+  const directives: Record<string, string> = { ...given };
+  if (isComplete) directives['dir'] = toBytes(launch.directory);
+  if (isSentinel(world.processes[node])) delete directives['save'];
   const text = rewriteText(
     configs,
     files.readBytes(launch.configPath) ?? '',
@@ -42,7 +45,9 @@ export function writeDirectives(
 /** An option would override the file. Without a file, the options are the only configuration. */
 function amendOptions({ argv, configPath }: Launch, directives: Directives): readonly string[] {
   let isReplaced = false;
-  const kept = argv.filter((arg) => {
+  // A final `-` must stay the last argument.
+  const end = argv.at(-1) === '-' ? ['-'] : [];
+  const kept = argv.slice(0, argv.length - end.length).filter((arg) => {
     if (arg.startsWith('--')) isReplaced = Object.hasOwn(directives, arg.slice(2));
     return !isReplaced;
   });
@@ -50,7 +55,7 @@ function amendOptions({ argv, configPath }: Launch, directives: Directives): rea
     `--${name}`,
     decodeUtf8(value),
   ]);
-  return configPath === '' ? [...kept, ...added] : kept;
+  return [...kept, ...(configPath === '' ? added : []), ...end];
 }
 
 export function rewriteText(
