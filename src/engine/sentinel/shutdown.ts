@@ -18,7 +18,10 @@ export function shutdown(call: Call): Reply | NoReply {
   if (words === null) return Errors.syntax;
   if (words.has('failover')) return NEEDS_CLUSTER;
   if (words.has('abort')) return NONE_IN_PROGRESS;
-  exit(call.world, call.server);
+  const { world, server } = call;
+  // Released runs lack this event, and their histories must not change.
+  if (world.labDeployment) world.cause = emit(world, server.process, 'node.exited');
+  exit(world, server);
   return NO_REPLY;
 }
 
@@ -35,7 +38,5 @@ function exit(world: World, server: ServerState): void {
   removePidFile(world, server);
   writePending(world, server);
   log(world, server, 'warning', 'Sentinel is now ready to exit, bye bye...');
-  // Released runs lack this event, and their histories must not change.
-  if (world.labDeployment) world.cause = emit(world, server.process, 'node.exited');
   exitCleanly(world, server.process);
 }
