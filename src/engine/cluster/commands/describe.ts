@@ -128,3 +128,12 @@ function openSlots(world: World, cluster: ClusterState): string[] {
     open.push([slot, `[${slot}-<-${nodeId(world, from)}]`]);
   return open.sort((a, b) => a[0] - b[0]).map(([, text]) => text);
 }
+
+/** CLUSTER NODES for an observer, which must not refresh the server's own order of nodes. */
+export function observeNodesDescription(world: World, server: ServerState): string {
+  const { dict } = clusterOf(server);
+  const before = { ...dict };
+  const text = genNodesDescription(world, server);
+  Object.assign(dict, before);
+  return text;
+}

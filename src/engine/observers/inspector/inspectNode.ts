@@ -10,7 +10,7 @@ import type { InspectAnswer, InspectTopic } from '../../../protocol/Inspection.t
 import type { ScriptViews } from '../../../protocol/ScriptView.ts';
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
 import { unreachable } from '../../../base/assert.ts';
-import { genNodesDescription } from '../../cluster/commands/describe.ts';
+import { observeNodesDescription } from '../../cluster/commands/describe.ts';
 import { infoText } from '../../commands/info/info.ts';
 import type { World } from '../../kernel/World.ts';
 import { kitOf } from '../../server/kit.ts';
@@ -81,7 +81,7 @@ function withoutCaches(server: ServerState): ServerState {
 }
 
 function nodesText(world: World, server: ServerState): string {
-  return server.cluster === null ? '' : genNodesDescription(world, server);
+  return server.cluster === null ? '' : observeNodesDescription(world, server);
 }
 
 function rowsOf(

@@ -1,6 +1,6 @@
 /** A lab's nodes.conf files. Like `World.nodesConf`, they hold data, which becomes text when it is read. */
 import { isRecord } from '../../../base/isRecord.ts';
-import { genNodesDescription } from '../../cluster/commands/describe.ts';
+import { observeNodesDescription } from '../../cluster/commands/describe.ts';
 import { captureConfig, type SavedConfig } from '../../cluster/savedConfig.ts';
 import { launchOf } from '../../kernel/LabState.ts';
 import type { World } from '../../kernel/World.ts';
@@ -34,7 +34,7 @@ export function nodesConfText(world: World, path: string, stored: NodesConfFile)
   if (server === null) return savedText(world, stored.saved);
   const text = savedText(world, captureConfig(world, server, false));
   // The times, the link's state and the slots come from CLUSTER NODES.
-  const described = genNodesDescription(world, server).split('\n');
+  const described = observeNodesDescription(world, server).split('\n');
   return text.replaceAll(/^(\w{40}) \S+ \S+ \S+ (.*)$/gm, (line, id: string, rest: string) => {
     const fields = described.find((one) => one.startsWith(id))?.split(' ');
     return line.slice(0, -rest.length) + (fields?.slice(4).join(' ') ?? rest);
