@@ -23,7 +23,8 @@ import { gateSampleOf } from '../support/sampleOf.ts';
 
 /** After a change to the generator, choose cheap seeds that together reach everything again. */
 const SEEDS = [
-  16, 30, 232, 248, 265, 278, 279, 290, 295, 296, 300, 317, 336, 350, 356, 366, 409, 418, 422, 425,
+  14, 16, 21, 30, 232, 248, 265, 278, 279, 290, 295, 296, 300, 317, 336, 350, 356, 366, 409, 418,
+  422, 425,
 ];
 
 beforeAll(startWords);
