@@ -1,4 +1,4 @@
-/** Scripts whose output, errors and status must be those of bash and the GNU tools. `§` stands for `$` before a brace. */
+/** Scripts whose output, errors and status must be those of bash and the GNU tools. `¤` stands for `$` before a brace. */
 export const FIXTURE = String.raw`printf 'port 7000\n# note\nbind 127.0.0.1\n\ndir ./\nPort 7001\n' > c
 printf 'b2 h:7001@17001 slave a1 10\na1 h:7000@17000 myself,master - 9\nc3 h:7002@17002 master - 100\n' > n
 mkdir -p d/e; printf 'x\ny' > d/f; : > d/.h`;
@@ -6,18 +6,18 @@ mkdir -p d/e; printf 'x\ny' > d/f; : > d/.h`;
 export const SCRIPTS: readonly string[] = String.raw`
 echo {1..3} {03..1} {a..e..2} x{a,b{1,2},}y {"a b",c} {a} {1..9..4}; n=3; echo {1..$n} {a,$n}/z; echo {0..5461} | wc
 echo $((7/2)) $((1800000000123456789-1800000000000000000)) $((x+1)) $((2**63)); let i=1+2 i++; echo $i
-a=(x "y z"); a+=(w); echo §{#a[@]} "§{a[1]}" §{a[@]:1}; s=节点一; echo §{#s} §{s:1} §{u:-d} §{s%一}
+a=(x "y z"); a+=(w); echo ¤{#a[@]} "¤{a[1]}" ¤{a[@]:1}; s=节点一; echo ¤{#s} ¤{s:1} ¤{u:-d} ¤{s%一}
 f() { local v=$1; echo $v $#; return 3; }; v=o; f a b; echo $? $v; v=t f; (v=s; exit 4); echo $? $v
 for ((i=0;i<5;i++)); do case $i in 1) continue;; 3) break;; *) echo $i;; esac; done; if false; then :; else echo $?; fi
 while read a b; do echo "$b|$a"; done < c; cat n | while IFS=: read -r a b; do echo $a; done; read x <<< 'a\ b'; echo $x
-echo * d/* */ d/.h* */e z* "*" [cn]; [ ~/a = "$HOME/a" ]; echo $?; p=~/x; echo §{p#$HOME} "~"
+echo * d/* */ d/.h* */e z* "*" [cn]; [ ~/a = "$HOME/a" ]; echo $?; p=~/x; echo ¤{p#$HOME} "~"
 echo a > o; echo b >> o; cat < o; echo $(< o); ls z 2> o; cat o; ls z &> o; ls z 2>&1 >o | wc -l; ls z |& wc -l
 echo a > z/o; cat < z; echo a > d; echo a > $u; nothing; ./z; ./d; ./c; cd z; cd c; cd a b
 exec 3> o; echo a >&3; exec 3>&-; cat o; { echo a; echo b >&2; } 2>/dev/null | cat; x=$(echo a; exit 3); echo $? $x
-[ -f c -a -d d ]; echo $?; [ -s d/.h ]; echo $?; [ -x c ]; echo $?; [ a -eq 1 ]; [ $u = a ]; [ a; [[ a < b && ab =~ ^a(.) ]]; echo $? §{BASH_REMATCH[1]}
+[ -f c -a -d d ]; echo $?; [ -s d/.h ]; echo $?; [ -x c ]; echo $?; [ a -eq 1 ]; [ $u = a ]; [ a; [[ a < b && ab =~ ^a(.) ]]; echo $? ¤{BASH_REMATCH[1]}
 echo 'echo $0 $1 $A $B; nothing; exit 5' > s; chmod +x s; A=1; export B=2; ./s x; bash s y; A=3 ./s; echo 'z=$1' > t; . ./t q; echo $z
 bash -c 'set -e; echo $0 $1; false; echo no' a b; echo $?; echo 'echo in' | sh; bash z; (set -o pipefail; false | true); echo $?; env A=1 sh -c 'echo $A'
-yes | head -2; yes ab | head -c 5; seq 100000 | tail -1; seq 1000000 | head -1; seq -s, 30000 | { read x; echo §{#x}; }
+yes | head -2; yes ab | head -c 5; seq 100000 | tail -1; seq 1000000 | head -1; seq -s, 30000 | { read x; echo ¤{#x}; }
 (sleep 0.05 & p=$!; kill $p; wait $p; echo $?; (exit 3) & wait $!; echo $?; { sleep 0.05; echo b; } & echo a; wait) 2>/dev/null
 timeout 0.05 sleep 5; echo $?; timeout 5 false; echo $?; timeout 0.3 tail -1f c; tail -f c | grep -m1 bind
 echo -n a; echo -e 'a\tb\x41\0101\c z'; echo '\n' -n; echo -e '\xe4\xb8\xad'; printf '%5s|%-5s|%03d|%x|%.2f|%c|%b|%%|\101\n' a b -7 255 2.125 xy 'a\tb'; printf '%s=%d\n' a 1 b
@@ -49,5 +49,5 @@ bash -c 'trap "echo got" TERM; kill $$; echo a; trap "" TERM; kill $$; trap "ech
 type cd z; command -v echo; which z; cd d; cd - > /dev/null; ls d; eval 'x=1; echo $x'; unset x; echo "<$x>"; set -- a b; shift; echo $@; kill x; kill -X 1x
 `
   .trim()
-  .replaceAll('§', '$')
+  .replaceAll('¤', '$')
   .split('\n');
