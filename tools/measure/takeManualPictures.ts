@@ -44,7 +44,7 @@ export async function takeManualPictures(
     await page.mouse.move(0, 0);
     await page.waitForTimeout(SETTLE_MS);
     const session = await page.context().newCDPSession(page);
-    const { data } = await session.send('Page.captureScreenshot', { format: 'webp', quality: 65 });
+    const { data } = await session.send('Page.captureScreenshot', { format: 'webp', quality: 50 });
     const file = Buffer.from(data, 'base64');
     writeFileSync(join(ROOT, `docs/pictures/${name}.webp`), file);
     console.log(`${name}: ${file.length} bytes`);
