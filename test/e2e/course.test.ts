@@ -45,7 +45,8 @@ test("a course's lessons and runs are listed first, with links, thumbnails and t
     await sheet.getByRole('button', { name: 'Learn', exact: true }).click();
     await expect(first).toContainText(/Databases II.*What is <Redis>\?/);
     await sheet.getByRole('button', { name: 'Scenarios', exact: true }).click();
-    await expect(first).toContainText('The night B died');
+    await expect(first).toContainText('Empty lab');
+    await expect(sheet.getByRole('listitem').nth(1)).toContainText('The night B died');
     await sheet.getByRole('button', { name: /^The night B died .* of errors on B/ }).click();
     await expect(rowOf(page, 'B')).toContainText('killed');
 
