@@ -220,9 +220,9 @@ test('the help shows the version and leads to the manual, whose search finds an 
   const runs = site.getByRole('link', { name: 'Open a run that produces it' });
   await runs.first().click();
   await expect(
-    site.getByTestId('console').getByText('(error) CLUSTERDOWN The cluster is down'),
+    site.getByRole('log', { name: 'Replies' }).getByText('(error) CLUSTERDOWN The cluster is down'),
   ).toBeVisible();
-  await expect(site.getByTestId('console').getByText('GET user:1')).toBeVisible();
+  await expect(site.getByRole('log', { name: 'Replies' }).getByText('GET user:1')).toBeVisible();
   await site.goto('./guide/zh/errors.html');
   await site.getByRole('link', { name: '在实验场中复现' }).last().click();
   await expect(site.getByText("Can't handle RDB format version 12").last()).toBeVisible();
