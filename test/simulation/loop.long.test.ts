@@ -23,8 +23,8 @@ import { gateSampleOf } from '../support/sampleOf.ts';
 
 /** After a change to the generator, choose cheap seeds that together reach everything again. */
 const SEEDS = [
-  14, 16, 21, 30, 232, 248, 265, 278, 279, 290, 295, 296, 300, 317, 336, 350, 356, 366, 409, 418,
-  422, 425,
+  8, 16, 30, 72, 231, 232, 248, 265, 278, 279, 290, 295, 296, 300, 317, 336, 350, 356, 366, 409,
+  418, 422, 425,
 ];
 
 beforeAll(startWords);

@@ -67,7 +67,10 @@ const PRECONDITIONS: Readonly<Partial<Record<Feature, RunFilter>>> = {
 };
 
 /** These features exclude most others, so a seed chooses them first, or they would be very rare. */
-const BUILT_BY_HAND = ['typed', 'lab'] as const;
+const BUILT_BY_HAND = [
+  { feature: 'typed', stream: 'typed' },
+  { feature: 'lab', stream: 'labs' },
+] as const;
 const BUILT_PERCENT = 5;
 const AIMED_AT = CHECKER_NAMES.filter((name) => name !== 'terminals');
 
@@ -79,8 +82,8 @@ const ATTEMPTS_MAX = 2_000;
  * @returns null if no run matches all the filters
  */
 export function drawShape(seed: number, filters: readonly RunFilter[]): RunShape | null {
-  for (const feature of BUILT_BY_HAND) {
-    const own = randomSourceOf({ seed }, feature);
+  for (const { feature, stream } of BUILT_BY_HAND) {
+    const own = randomSourceOf({ seed }, stream);
     const built =
       chance(own, BUILT_PERCENT) && drawMatching(own, [...filters, { needs: [feature] }]);
     if (built) return built;
