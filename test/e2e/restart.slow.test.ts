@@ -24,7 +24,7 @@ test('a node restarted without files is a new node: its old ID fails and the new
   await type(page, 'CLUSTER MYID');
   await play(page);
   await expect(last).toHaveText(/"[0-9a-f]{40}"/);
-  const oldId = (await last.innerText()).replaceAll('"', '');
+  const oldId = (await last.innerText()).trim().replaceAll('"', '');
   await pause(page);
   await kill(page, 'A');
   await runUntil(page, 'promotion');
