@@ -3,7 +3,7 @@
  * simulates faster too, because it gets the same optimizations as the page and the package.
  * `scripts/typescript/stripTypes.mjs` then replaces each of those files by its exports from the bundle.
  */
-import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { ROOT } from '../../bin/run.mjs';
@@ -21,7 +21,10 @@ export function bundleEngine() {
     sources: ['scripts/test/bundleEngine.mjs', ...FOLDERS],
     output: { codeSplitting: false },
     hasSourceMaps: true,
-    complete: listExports,
+    complete: (folder) => {
+      storeNamespacesAsDictionaries(folder);
+      return listExports(folder);
+    },
   });
 }
 
@@ -36,6 +39,18 @@ function writeEntry() {
   const table = paths.map((path, index) => `'${path}': m${index}`).join(',\n');
   mkdirSync(join(ROOT, '.build'), { recursive: true });
   writeFileSync(join(ROOT, ENTRY), `${imports.join('\n')}\nexport const modules = {${table}};\n`);
+}
+
+/**
+ * The bundler builds each module's namespace from `{}`. V8 remembers only 1536 hidden classes that
+ * begin there, so the namespaces would leave none for the engine's objects to share.
+ *
+ * @param {string} folder
+ */
+function storeNamespacesAsDictionaries(folder) {
+  const path = join(folder, 'engine.mjs');
+  const code = readFileSync(path, 'utf8');
+  writeFileSync(path, code.replace('let target = {};', 'let target = Object.create(null);'));
 }
 
 /** @param {string} folder */
