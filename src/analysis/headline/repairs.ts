@@ -1,7 +1,9 @@
 /** The headline's buttons that undo a fault or apply a remedy, with their predictions. */
 import type { Diagnosis, Remedy, RemedyResult } from '../../protocol/Diagnosis.ts';
-import type { NodeIndex } from '../../protocol/WorldInput.ts';
+import { ProcessState } from '../../protocol/Frame.ts';
+import type { NodeIndex, WorldInput } from '../../protocol/WorldInput.ts';
 import type { Headline } from './headline.ts';
+import type { HeadlineNode } from './headlineNodes.ts';
 import {
   isCurrent,
   isRecommendable,
@@ -49,6 +51,8 @@ export interface RepairButton {
    * Its `effect` is what the button predicts.
    */
   readonly prediction: RemedyResult | null;
+  /** Whether the action has no prediction, and is of a kind that can lose data in the present state. */
+  readonly mayLoseData: boolean;
 }
 
 /**
@@ -83,6 +87,7 @@ export function repairButtons(
     does,
     isRecommended: isTested && trial !== null && trial === best,
     prediction: isTested ? trial : null,
+    mayLoseData: (!isTested || trial === null) && canLoseData(does, situation),
   });
   const buttons = proposed.map((repair, at) => buttonOf(repair, trials[at] ?? null));
   const isNoneTested = trials.length > 0 && trials.every((trial) => trial === null);
@@ -92,6 +97,29 @@ export function repairButtons(
   return isTested || STATE_INDEPENDENT.has(remedy.kind)
     ? [...buttons, buttonOf({ remedy, inputs, ...(secondStep && { secondStep }) }, added)]
     : buttons;
+}
+
+/**
+ * A full sync discards data in two cases. A master that restarts from an older file overwrites its
+ * replicas, and a replaced master that learns of the failover drops the writes that only it has.
+ */
+function canLoseData(does: RepairButton['does'], { nodes, summary }: Situation): boolean {
+  const started =
+    'inputs' in does
+      ? does.inputs.flatMap((input) => (isStart(input.type) && 'node' in input ? input.node : []))
+      : does.nodes.filter(() => isStart(REPAIR_INPUTS[does.action]));
+  const isOverwritten = ({ isMaster, master }: HeadlineNode): boolean =>
+    !isMaster && started.some((node) => startsWith(master, node));
+  // Restoring a host's power starts all of its nodes.
+  const startsWith = (other: NodeIndex, node: NodeIndex): boolean =>
+    other === node ||
+    (nodes[other]?.state === ProcessState.powerCut &&
+      summary.nodes[other]?.machine === summary.nodes[node]?.machine);
+  return summary.ledger.atRisk > 0 || nodes.some(isOverwritten);
+}
+
+function isStart(type: WorldInput['type']): boolean {
+  return type === 'node.restart' || type === 'host.powerOn';
 }
 
 /** Returns the what-if simulation that applied a repair to exactly its nodes, if there was one. */

@@ -43,8 +43,8 @@ export function Repairs({
   );
 }
 
-function isWarned({ prediction }: LabelledButton): boolean {
-  return prediction !== null && isHarmful(prediction.effect);
+function isWarned({ prediction, mayLoseData }: LabelledButton): boolean {
+  return prediction === null ? mayLoseData : isHarmful(prediction.effect);
 }
 
 function RepairAction({ button }: { readonly button: LabelledButton }) {
@@ -67,7 +67,11 @@ function RepairAction({ button }: { readonly button: LabelledButton }) {
         {...{ label, keys }}
         rank={isRecommended ? 'recommended' : isHelpful ? 'helpful' : 'repair'}
         look={isWarned(button) ? 'danger' : isHelpful && prediction ? 'strong' : 'plain'}
-        consequence={describeConsequence(prediction, testedAtUs, t)}
+        consequence={
+          button.mayLoseData
+            ? t('diagnosis.briefUntested')
+            : describeConsequence(prediction, testedAtUs, t)
+        }
         onSelect={request}
       />
       {dialog}

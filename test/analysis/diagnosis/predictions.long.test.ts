@@ -32,13 +32,33 @@ test('healing a partition is offered before its test, and then has its cost', ()
   const { atRisk } = situationAt(incident).summary.ledger;
 
   expect(buttonsOf(incident, HEAL, null)).toEqual([
-    { does: HEAL, isRecommended: false, prediction: null },
+    { does: HEAL, isRecommended: false, prediction: null, mayLoseData: true },
   ]);
   expect(atRisk).toBeGreaterThan(0);
   expect(buttonsOf(incident, HEAL)).toMatchObject([
     { does: HEAL, prediction: { keepsData: false, effect: { lostWrites: atRisk } } },
   ]);
 });
+
+test.each([
+  ['', ['3 kill A', '3 kill B'], RESTART_A, true],
+  ['mode standalone', ['3 kill A'], RESTART_A, true],
+  ['mode sentinel', ['3 kill S1', '3 kill S2', '3 kill A'], RESTART_A, true],
+  ['', ['3 kill A'], RESTART_A, false],
+  ['', ['3 kill A/1'], { action: 'restart', nodes: [3] }, false],
+  ['', ['3 cut A/1 from A'], HEAL, false],
+] as const)(
+  'an untested repair has a warning if its test would find harm: %s %j',
+  (settings, faults, repair, isRisky) => {
+    const incident = incidentOf(settings, faults, 10);
+
+    expect(buttonsOf(incident, repair, null)[0]?.mayLoseData).toBe(isRisky);
+    expect(buttonsOf(incident, repair)[0]).toMatchObject({
+      mayLoseData: false,
+      prediction: { keepsData: !isRisky },
+    });
+  },
+);
 
 test('a restart is not blamed for the writes that a stale master is about to lose', () => {
   const faults = ['8 kill A', '15 cut A/1 from A, A/2, S1, S2, S3', '22 heal'];
