@@ -18,7 +18,7 @@ export function applyTransport(next: TransportState): void {
     return;
   }
   pending = next;
-  timer ??= setTimeout(flush, CLOCK_PERIOD_MS);
+  timer ??= setTimeout(applyClockStep, CLOCK_PERIOD_MS);
 }
 
 /**
@@ -31,10 +31,11 @@ export function dropClockStep(): void {
   pending = null;
 }
 
-function flush(): void {
-  timer = null;
-  if (pending) runStore.setState({ transport: pending });
-  pending = null;
+/** Applies a pending clock update now. */
+export function applyClockStep(): void {
+  const transport = pending;
+  dropClockStep();
+  if (transport) runStore.setState({ transport });
 }
 
 function isStateChange(a: TransportState, b: TransportState): boolean {

@@ -6,7 +6,7 @@ import type { Answer, RequestName, Requests } from '../../protocol/messages.ts';
 import { applyTrace } from '../trace.ts';
 import { applyClientSeconds } from '../clientSeconds.ts';
 import { applyConsoleReply } from '../console/consoleLog.ts';
-import { applyTransport } from './applyTransport.ts';
+import { applyClockStep, applyTransport } from './applyTransport.ts';
 import { FINDINGS } from './findings.ts';
 import { FrameBuffer } from './FrameBuffer.ts';
 import { notify } from '../notices.ts';
@@ -113,7 +113,11 @@ const SINK: EventSink = {
     applyTrace(events, reset, droppedBefore, causes),
   'clients.seconds': applyClientSeconds,
   'lag.passed': applyPassedLag,
-  branches: (branches) => runStore.setState({ branches }),
+  branches: (branches) => {
+    // With an outdated clock, the user's new input would be shown as one that is still scheduled.
+    applyClockStep();
+    runStore.setState({ branches });
+  },
   ...FINDINGS,
   'console.reply': applyConsoleReply,
   terminals: applyTerminals,
