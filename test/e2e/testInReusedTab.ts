@@ -29,9 +29,11 @@ export const testInReusedTab = test.extend<Fixtures, { idleTabs: Map<string, Reu
       ]),
     ),
   tab: async ({ browser, baseURL, idleTabs, tabKind }, run, info) => {
+    // A tab that a later test opens gets the context's size, so that must not be this test's size.
+    const viewport = info.project.use.viewport ?? null;
     const tab =
       idleTabs.get(tabKind) ??
-      new ReusedTab(await (await browser.newContext()).newPage(), baseURL ?? '');
+      new ReusedTab(await (await browser.newContext({ viewport })).newPage(), baseURL ?? '');
     idleTabs.delete(tabKind);
     await run(tab);
     if (info.status !== 'passed' || !tab.canReset) return tab.page.context().close();
