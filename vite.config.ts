@@ -19,6 +19,16 @@ import { sitePages } from './tools/vite/sitePages.mjs';
 import { withOwnCourses } from './src/lessons/courses.ts';
 import { thumbnailRuns } from './src/scenarios/picturedRuns.ts';
 
+/** The lazy parts that every first visit shows. They and their imports arrive in one request. */
+const REST_OF_FIRST_SCREEN = new RegExp(
+  String.raw`[\\/]src[\\/](app|views)[\\/](.*[\\/])?(${[
+    'words ScenarioLine LinkNotice CrashNotice Notices SeekProgress ImpactMonitor UndoControls',
+    'LearnOffer SlowMotion Sliders Timeline Links SlotDrag LagPlot AddButtons',
+  ]
+    .join(' ')
+    .replaceAll(' ', '|')})\.tsx?$`,
+);
+
 const course = await loadCourse();
 const renderer = new Renderer();
 
@@ -84,6 +94,7 @@ export default defineConfig({
             // The later chunks' styles, icons and small shared modules would otherwise take over a
             // hundred requests of about a kilobyte each.
             { name: 'styles', test: /\.module\.css$|[\\/]lucide-react[\\/]/ },
+            { name: 'firstScreen', test: REST_OF_FIRST_SCREEN },
             {
               name: 'shared',
               // The workbench's modules would bring CodeMirror into this chunk.

@@ -6,6 +6,9 @@ import type { ViewSubscription } from '../protocol/ViewSubscription.ts';
 export const STEADY_FRAME_MS = 95;
 /** While a run plays and records no event, its summaries differ only in figures that are being read. */
 const STEADY_SUMMARY_MS = 270;
+/** The intervals for a page that renders slowly, with and without new events. */
+const SLOW_PAGE_EVENT_MS = 300;
+const SLOW_PAGE_STEADY_MS = 800;
 const COVERED_SUMMARY_MS = 1_000;
 
 interface SentSummary {
@@ -40,8 +43,12 @@ export class RestPeriods {
     const { summary } = this;
     if (summary?.wants !== wants) return -Infinity;
     if (wants.isCovered) return summary.atMs + COVERED_SUMMARY_MS;
+    const hasEvents = nextSeq !== summary.nextSeq;
+    // Above real speed, a longer interval would skip whole phases of a failover.
+    if (wants.isSlowPage && summary.speed > 0 && summary.speed <= 1)
+      return summary.atMs + (hasEvents ? SLOW_PAGE_EVENT_MS : SLOW_PAGE_STEADY_MS);
     // In slow motion, single writes can be followed.
     const isSlow = summary.speed > 0 && summary.speed < 1;
-    return !isSlow && nextSeq === summary.nextSeq ? summary.atMs + STEADY_SUMMARY_MS : -Infinity;
+    return !isSlow && !hasEvents ? summary.atMs + STEADY_SUMMARY_MS : -Infinity;
   }
 }

@@ -40,6 +40,9 @@ export function readWants(check: Checker, payload: unknown): ViewSubscription {
     ...(given['isCovered'] !== undefined && {
       isCovered: check.flag(given['isCovered'], 'isCovered'),
     }),
+    ...(given['isSlowPage'] !== undefined && {
+      isSlowPage: check.flag(given['isSlowPage'], 'isSlowPage'),
+    }),
     ...(given['writesOf'] !== undefined && {
       writesOf: check.whole(given['writesOf'], 'writesOf', 0, NODES_MAX),
     }),

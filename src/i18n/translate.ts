@@ -46,6 +46,8 @@ const FALLBACK = 'en';
 const languages = new Map<string, Language>();
 const translatorLanguages = new WeakMap<T, string>();
 const listFormats = new Map<string, Intl.ListFormat>();
+/** Whether any text may be incomplete, because its language lacked a string. */
+let hasMissedKey = false;
 
 /**
  * Adds strings to a language. Each top-level section in `words` replaces any existing section with
@@ -53,7 +55,10 @@ const listFormats = new Map<string, Intl.ListFormat>();
  */
 export function addStrings(name: string, words: Strings): void {
   const known = languages.get(name);
-  const t: T = (key, params = {}) => translate(name, key, params) ?? key;
+  const t: T =
+    known !== undefined && !hasMissedKey
+      ? known.t
+      : (key, params = {}) => translate(name, key, params) ?? key;
   translatorLanguages.set(t, name);
   languages.set(name, {
     words: { ...known?.words, ...words },
@@ -67,8 +72,8 @@ export function knowsLanguage(name: string): boolean {
 }
 
 /**
- * Returns a language's translate function. Its identity changes only when strings are added, so
- * that components re-render.
+ * Returns a language's translate function. Its identity changes only when strings are added after
+ * one was missing, so that components re-render.
  */
 export function translatorFor(name: string): T {
   const language = languages.get(name) ?? languages.get(FALLBACK);
@@ -86,7 +91,9 @@ export function translateOptional(t: T, key: string, params: Params = {}): strin
 
 /** Translates a key into the given language. Returns null if the key does not exist. */
 export function translate(name: string, key: string, params: Params): string | null {
-  const text = find(name, key, params) ?? find(FALLBACK, key, params);
+  const own = find(name, key, params);
+  hasMissedKey ||= own === undefined;
+  const text = own ?? find(FALLBACK, key, params);
   return (
     text?.replaceAll(/\{\{(\w+)\}\}/g, (_, param: string) => {
       const value = params[param] ?? '';
@@ -103,6 +110,8 @@ export function formatList(t: T, names: readonly string[]): string {
 }
 
 function joinList(language: string, names: readonly string[]): string {
+  // Creating the first formatter loads locale data, which would delay the picture of the first fault.
+  if (names.length < 2) return names[0] ?? '';
   const format = listFormats.get(language) ?? new Intl.ListFormat(language, { style: 'narrow' });
   listFormats.set(language, format);
   return format.format(names);

@@ -18,4 +18,6 @@ export interface ViewSubscription {
   readonly isSteady?: boolean;
   /** Whether the user cannot watch the run. While it plays, the page then needs few updates. */
   readonly isCovered?: boolean;
+  /** Whether the page is so slow to render a summary that it needs fewer of them. */
+  readonly isSlowPage?: boolean;
 }

@@ -132,3 +132,7 @@ export function isIdleLab({ summary }: RunState): boolean {
 export function isOneMachineLab({ summary }: RunState): boolean {
   return summary?.lab?.machines.length === 1;
 }
+
+export function isInSlowMotion({ transport }: Pick<RunState, 'transport'>): boolean {
+  return transport.playing && transport.legsLeft > 0;
+}

@@ -138,10 +138,13 @@ export function fetchLazyParts(): void {
 /**
  * Fetches the remaining parts, one in each idle period, so that user input is handled first.
  * Resolves when every part has loaded or failed.
+ *
+ * @param whenAllowed is awaited before each part
  */
-export async function prefetchLazyParts(): Promise<void> {
+export async function prefetchLazyParts(whenAllowed?: () => Promise<void>): Promise<void> {
   const started: Promise<void>[] = [];
   for (const fetch of fetches) {
+    await whenAllowed?.();
     await new Promise<void>(whenIdle);
     started.push(fetch());
   }
@@ -169,6 +172,14 @@ function listen(listener: () => void): () => void {
   return () => listeners.delete(listener);
 }
 
+let isNotifying = false;
+
+/** The parts of one chunk load in separate tasks. The timer lets React render them together. */
 function notify(): void {
-  for (const listener of listeners) listener();
+  if (isNotifying) return;
+  isNotifying = true;
+  setTimeout(() => {
+    isNotifying = false;
+    for (const listener of listeners) listener();
+  });
 }

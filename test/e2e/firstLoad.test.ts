@@ -19,6 +19,7 @@ const MAIN_STYLES = /href="\.\/assets\/([^"]+\.css)"/g;
  */
 const SIZE_LIMITS: readonly (readonly [part: string, kbMax: number, files: () => string[]])[] = [
   ['the first scripts', 315, () => linkedAssets(MAIN_SCRIPTS)],
+  ['the rest of the first screen', 260, () => assetsNamed(/^firstScreen-.*\.js$/)],
   ['the first styles', 12, () => linkedAssets(MAIN_STYLES)],
   ['the fonts', 61, () => assetsNamed(/\.woff2$/)],
   ['the recording of the first seconds', 31, () => assetsNamed(/^opening-.*\.bin$/)],
@@ -98,6 +99,7 @@ test('until the engine has loaded, a dialog is fetched only when it is opened', 
   expect(fetched.flatMap((url) => /\/(\w+Dialog|Slots)-/.exec(url)?.[1] ?? [])).toEqual([
     'HelpDialog',
   ]);
+  expect(fetched.filter((url) => /\/(playLesson|manyRuns)-/.test(url))).toEqual([]);
 });
 
 for (const [name, url] of [

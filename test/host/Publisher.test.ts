@@ -57,3 +57,14 @@ test('summaries are rare while nothing happens, but an action is shown at once',
 
   expect(countIn('summary', 120)).toBe(1);
 });
+
+test('a slow page gets fewer summaries up to real speed, but still sees an action at once', () => {
+  const { bench, countIn } = playing({ isSlowPage: true }, 0.1);
+  expect(countIn('summary', 2_000)).toBe(2);
+  expect(playing({ isSlowPage: true }, 2).countIn('summary', 2_000)).toBeOneOf([6, 7]);
+
+  while (countIn('summary', 1) === 0);
+  bench.get('input.give', { type: 'node.kill', node: 0 });
+
+  expect(countIn('summary', 120)).toBe(1);
+});

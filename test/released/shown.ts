@@ -31,6 +31,7 @@ export async function shownRun(
 ): Promise<{ link: string; hash: string; facts: ShownFacts }> {
   const { link, hash } = await share(page);
   await page.getByTestId('ledger').click();
+  await page.getByRole('tabpanel', { name: 'Clients' }).locator('p, h2').first().waitFor();
   let facts = await page.evaluate(readPage);
   // The page updates its numbers a few times per second, so wait until two reads agree.
   await expect(async () => {

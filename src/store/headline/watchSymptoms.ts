@@ -11,7 +11,7 @@ import type { RunSummary } from '../../protocol/Summary.ts';
 import { isLessonOpen, lessonStore } from '../lesson/lesson.ts';
 import { requestWhatIfs, canRunWhatIfs } from '../link/requestWhatIfs.ts';
 import { factsOfNow } from '../nodeFacts.ts';
-import { historyKeyOf, inputsOfBranch, runStore, type RunState } from '../run.ts';
+import { historyKeyOf, inputsOfBranch, isInSlowMotion, runStore, type RunState } from '../run.ts';
 import { isRemoved } from '../../protocol/deployment.ts';
 import { isAboutLoad } from '../../analysis/headline/isAboutLoad.ts';
 
@@ -88,6 +88,8 @@ function consider(run: RunState): void {
   // A bridge server's simulation can be diagnosed only in its current state, so skip the diagnosis
   // while the page shows an earlier time.
   if (run.isLive && !transport.playing) return;
+  // The headline offers no remedy during slow motion, and the animation needs the CPU.
+  if (isInSlowMotion(run)) return;
   const signs = symptomsKeyOf(summary);
   if (asked?.signs === signs && hasNoFindings(diagnosis)) return;
   const inputs = inputsOfBranch();

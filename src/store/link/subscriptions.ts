@@ -56,6 +56,7 @@ export function mergeSubscriptions(
     ...(writesOf === undefined ? {} : { writesOf }),
     ...(all.some((one) => one.typed) && { typed: true }),
     ...(!all.some((one) => one.isSmooth) && { isSteady: true }),
+    ...(all.some((one) => one.isSlowPage) && { isSlowPage: true }),
     beliefs: all.some((one) => one.beliefs),
     slots: all.some((one) => one.slots),
     packets: all.some((one) => one.packets),

@@ -1,7 +1,15 @@
 import { useT } from '../../i18n/useT.ts';
 import { useLesson } from '../../store/lesson/lesson.ts';
-import { openLesson, returnToLesson } from '../../store/lesson/playLesson.ts';
+import { lazyPart } from '../../ui/lazy.tsx';
 import { Action } from './Action.ts';
+
+/** The button is on the first screen, which must not wait for every lesson's text. */
+const lessons = lazyPart(() => import('../../store/lesson/playLesson.ts'));
+
+async function learn(hasLeft: boolean): Promise<void> {
+  await lessons.fetch();
+  await (hasLeft ? lessons.now()?.returnToLesson() : lessons.now()?.openLesson('one-server'));
+}
 
 /** A button that starts the lessons or resumes the last one. */
 export function LearnOffer() {
@@ -13,7 +21,7 @@ export function LearnOffer() {
     <Action
       rank={hasLeft ? 'control' : 'extra'}
       label={t(hasLeft ? back : 'lesson.learn')}
-      onSelect={() => void (hasLeft ? returnToLesson() : openLesson('one-server'))}
+      onSelect={() => void learn(hasLeft)}
     />
   );
 }

@@ -1,11 +1,16 @@
 import { ChevronDown, Columns2 } from 'lucide-react';
 import { useT } from '../../i18n/useT.ts';
+import { useLayout } from '../../store/layout.ts';
 import { DropHead, DropMenu, DropRule } from '../../ui/DropMenu.tsx';
 import { lazyComponent } from '../../ui/lazy.tsx';
 
 const Items = lazyComponent(() => import('./WhatIfItems.tsx').then((part) => part.WhatIfItems));
-const Progress = lazyComponent(() =>
-  import('./WhatIfItems.tsx').then((part) => part.ExperimentProgress),
+const Progress = lazyComponent(
+  () => import('./WhatIfItems.tsx').then((part) => part.ExperimentProgress),
+  // Every experiment starts in this dialog.
+  function useIsNeeded() {
+    return useLayout((layout) => layout.dialog === 'runs');
+  },
 );
 
 /** The menu of the views that simulate alternatives to the open run. */

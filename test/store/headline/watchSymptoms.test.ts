@@ -226,3 +226,15 @@ test('a new cause in a live simulation is diagnosed at once, and a recurring one
 
   expect(requestsAt).toEqual([13, 14]);
 });
+
+test('the diagnosis waits for the end of slow motion', () => {
+  open([KILLED]);
+  runStore.setState({ transport: { ...runStore.getState().transport, legsLeft: 2 } });
+  passTo(12);
+  passTo(14);
+  expect(asked).toEqual([]);
+
+  runStore.setState({ transport: { ...runStore.getState().transport, legsLeft: 0 } });
+  passTo(15);
+  expect(asked).toEqual([15_000_000]);
+});
