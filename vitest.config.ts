@@ -1,13 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { stripVTControlCharacters } from 'node:util';
-import { setFlagsFromString } from 'node:v8';
 import { configDefaults, defineConfig, type TestProjectConfiguration } from 'vitest/config';
 import { LongFilesFirst } from './scripts/test/LongFilesFirst.mjs';
 import { TOOL_FLAGS } from './scripts/build/toolFlags.mjs';
-
-// A worker thread accepts no V8 flags of its own, and uses those of the process.
-for (const flag of TOOL_FLAGS) setFlagsFromString(flag);
 
 /** Unit test files to leave out. Vitest's own `--exclude` does not apply to projects. */
 const EXCLUDED = process.env['SLOTSCOPE_EXCLUDED_TESTS']?.split(',').filter(Boolean) ?? [];
@@ -84,9 +80,9 @@ function unitProject(name: string, stem: string, exclude: string[] = []): TestPr
         'test/support/freshStores.ts',
         'test/support/seedProperties.ts',
       ],
-      // Node 20 can abort when worker threads end, which would fail `npm test` after its last test has passed.
-      pool: name === 'unit' ? 'forks' : 'threads',
-      execArgv: [...NATIVE_SIMULATION.execArgv, ...(name === 'unit' ? TOOL_FLAGS : [])],
+      // Node 20 can abort when worker threads end, which would fail a suite after its last test has passed.
+      pool: 'forks',
+      execArgv: [...NATIVE_SIMULATION.execArgv, ...TOOL_FLAGS],
       // Tests wait only for virtual time. This timeout allows for busy machines.
       testTimeout: 180_000,
       hookTimeout: 180_000,
@@ -137,6 +133,7 @@ export default defineConfig({
       ...configDefaults.forceRerunTriggers,
       `**/src/{${NATIVE_FOLDERS.join(',')}}/**/*.{ts,mjs}`,
     ],
+    tags: [{ name: 'slow', description: 'The gate leaves this test to `npm run test:full`.' }],
     onUnhandledError: saveUnhandledError,
     // A file's suffix selects its project; see docs/developing.md.
     projects: [

@@ -142,18 +142,22 @@ test.describe('embedded on a phone, with reduced motion', () => {
     reducedMotion: 'reduce',
   });
 
-  test('a missed goal names the shard, and a tap completes a command', async ({ page }) => {
-    await page.goto('./?embed#one-shard-fails');
-    await expect(nodeOf(page, 'B')).toBeVisible();
-    await expectReadable(page);
-    await button(page, t('challenge.test_fix')).tap();
-    await expect(column(page)).toContainText('Shard B still rejects writes.');
-    await expectReadable(page);
-    await button(page, t('challenge.goOn')).tap();
+  test(
+    'a missed goal names the shard, and a tap completes a command',
+    { tag: '@slow' },
+    async ({ page }) => {
+      await page.goto('./?embed#one-shard-fails');
+      await expect(nodeOf(page, 'B')).toBeVisible();
+      await expectReadable(page);
+      await button(page, t('challenge.test_fix')).tap();
+      await expect(column(page)).toContainText('Shard B still rejects writes.');
+      await expectReadable(page);
+      await button(page, t('challenge.goOn')).tap();
 
-    await consoleLine(page).fill('cluster inf');
-    await page.getByTestId('completions').getByText('INFO').tap();
+      await consoleLine(page).fill('cluster inf');
+      await page.getByTestId('completions').getByText('INFO').tap();
 
-    await expect(consoleLine(page)).toHaveValue('CLUSTER INFO ');
-  });
+      await expect(consoleLine(page)).toHaveValue('CLUSTER INFO ');
+    },
+  );
 });

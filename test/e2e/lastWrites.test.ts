@@ -67,27 +67,31 @@ for (const scenario of sampleOf(['three', 'watched', 'plain'], 1))
     expect((await axeOf(page).analyze()).violations).toEqual([]);
   });
 
-test('one drag is one input, and a link restores both sliders', async ({ page }) => {
-  await openCluster(page);
-  const box = await slider(page, 'Replication delay').boundingBox();
-  const { x = 0, y = 0, width = 0, height = 0 } = box ?? {};
-  await page.mouse.move(x + 8, y + height / 2);
-  await page.mouse.down();
-  await page.mouse.move(x + width, y + height / 2, { steps: 12 });
-  await page.mouse.up();
-  await slider(page, 'Node timeout').press('ArrowRight');
-  const { link } = await share(page);
+test(
+  'one drag is one input, and a link restores both sliders',
+  { tag: '@slow' },
+  async ({ page }) => {
+    await openCluster(page);
+    const box = await slider(page, 'Replication delay').boundingBox();
+    const { x = 0, y = 0, width = 0, height = 0 } = box ?? {};
+    await page.mouse.move(x + 8, y + height / 2);
+    await page.mouse.down();
+    await page.mouse.move(x + width, y + height / 2, { steps: 12 });
+    await page.mouse.up();
+    await slider(page, 'Node timeout').press('ArrowRight');
+    const { link } = await share(page);
 
-  await page.goto('about:blank');
-  await openPage(page, link);
+    await page.goto('about:blank');
+    await openPage(page, link);
 
-  await expect(slider(page, 'Replication delay')).toHaveAttribute('aria-valuetext', '5 s');
-  await expect(slider(page, 'Node timeout')).toHaveAttribute('aria-valuetext', '3 s');
-  expect(inputsIn(link).map(({ input }) => input.type)).toEqual([
-    'replication.delay',
-    'setting.set',
-  ]);
-});
+    await expect(slider(page, 'Replication delay')).toHaveAttribute('aria-valuetext', '5 s');
+    await expect(slider(page, 'Node timeout')).toHaveAttribute('aria-valuetext', '3 s');
+    expect(inputsIn(link).map(({ input }) => input.type)).toEqual([
+      'replication.delay',
+      'setting.set',
+    ]);
+  },
+);
 
 test('a cell shows its command, and on the selected card it rewinds to its acknowledgement', async ({
   page,
@@ -109,37 +113,43 @@ test('a cell shows its command, and on the selected card it rewinds to its ackno
   await expect(slider(page, 'Replication delay')).toHaveAttribute('aria-valuetext', '0 ms');
 });
 
-test('the keyboard chooses a write and goes to its acknowledgement', async ({ page }) => {
-  await openCluster(page);
-  await clickNode(page, 'A');
-  await page.keyboard.press('Tab');
-  const cells = writesOf(page, 'A').getByRole('option');
-  await expect(cells.last()).toHaveAttribute('aria-selected', 'true');
-  const title = (await cells.nth(1).getAttribute('title')) ?? '';
+test(
+  'the keyboard chooses a write and goes to its acknowledgement',
+  { tag: '@slow' },
+  async ({ page }) => {
+    await openCluster(page);
+    await clickNode(page, 'A');
+    await page.keyboard.press('Tab');
+    const cells = writesOf(page, 'A').getByRole('option');
+    await expect(cells.last()).toHaveAttribute('aria-selected', 'true');
+    const title = (await cells.nth(1).getAttribute('title')) ?? '';
 
-  for (const key of ['Home', 'ArrowLeft', 'ArrowRight', 'Enter']) await page.keyboard.press(key);
+    for (const key of ['Home', 'ArrowLeft', 'ArrowRight', 'Enter']) await page.keyboard.press(key);
 
-  await expect(cells.last()).toHaveAttribute('title', title);
-});
+    await expect(cells.last()).toHaveAttribute('title', title);
+  },
+);
 
-test('a typed write is followed to its shard, and reaches a slowed replica late', async ({
-  page,
-}) => {
-  await openCluster(page);
-  await cardOf(page, 'B/1').hover();
-  await page.getByRole('button', { name: 'Slow B/1' }).click();
-  await page.getByRole('button', { name: 'redis-cli' }).click();
-  await type(page, 'SET user:1 Ada');
-  await command(page, 'Show last writes and opinions');
-  await play(page);
+test(
+  'a typed write is followed to its shard, and reaches a slowed replica late',
+  { tag: '@slow' },
+  async ({ page }) => {
+    await openCluster(page);
+    await cardOf(page, 'B/1').hover();
+    await page.getByRole('button', { name: 'Slow B/1' }).click();
+    await page.getByRole('button', { name: 'redis-cli' }).click();
+    await type(page, 'SET user:1 Ada');
+    await command(page, 'Show last writes and opinions');
+    await play(page);
 
-  const cell = writesOf(page, 'B/1').locator('[data-typed]');
-  await expect(cell).toHaveAttribute('title', /^SET user:1 Ada .*not on B\/1/);
-  await expect(cell).toHaveAttribute('data-held', 'true');
-  await cardOf(page, 'B/1').hover();
-  await page.getByRole('button', { name: 'Stop slowing B/1' }).click();
-  await expect(lagOf(page, 'B/1')).toContainText(/Lag (0|< 1)\sms/);
-});
+    const cell = writesOf(page, 'B/1').locator('[data-typed]');
+    await expect(cell).toHaveAttribute('title', /^SET user:1 Ada .*not on B\/1/);
+    await expect(cell).toHaveAttribute('data-held', 'true');
+    await cardOf(page, 'B/1').hover();
+    await page.getByRole('button', { name: 'Stop slowing B/1' }).click();
+    await expect(lagOf(page, 'B/1')).toContainText(/Lag (0|< 1)\sms/);
+  },
+);
 
 test('a paused replica keeps its growing figure', async ({ page }) => {
   const inputs = [{ atUs: 5_000_000, input: { type: 'node.pause', node: 3 } }] as const;

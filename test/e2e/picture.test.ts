@@ -90,22 +90,26 @@ test('dragging cards across the line makes a partition, changes it and heals it'
   await expect(bandsOf(page)).toHaveCount(0);
 });
 
-test('the keyboard moves nodes across the line too, and keeps its place', async ({ page }) => {
-  await openPaused(page, 'watched', 12);
-  await nodeOf(page, 'A').focus();
+test(
+  'the keyboard moves nodes across the line too, and keeps its place',
+  { tag: '@slow' },
+  async ({ page }) => {
+    await openPaused(page, 'watched', 12);
+    await nodeOf(page, 'A').focus();
 
-  await page.keyboard.press('Shift+ArrowUp');
-  await expect(bandsOf(page).first()).toHaveText(/^Minority · 0 of 3 Sentinels: A$/);
-  await expect(nodeOf(page, 'A')).toBeFocused();
-  await nodeOf(page, 'S1').focus();
-  await page.keyboard.press('Shift+ArrowUp');
-  await expect(bandsOf(page).first()).toHaveText(/^Minority · 1 of 3 Sentinels: A, S1$/);
-  await page.keyboard.press('Shift+ArrowDown');
-  await expect(bandsOf(page).first()).toHaveText(/: A$/);
-  await nodeOf(page, 'A').focus();
-  await page.keyboard.press('Shift+ArrowDown');
-  await expect(bandsOf(page)).toHaveCount(0);
-});
+    await page.keyboard.press('Shift+ArrowUp');
+    await expect(bandsOf(page).first()).toHaveText(/^Minority · 0 of 3 Sentinels: A$/);
+    await expect(nodeOf(page, 'A')).toBeFocused();
+    await nodeOf(page, 'S1').focus();
+    await page.keyboard.press('Shift+ArrowUp');
+    await expect(bandsOf(page).first()).toHaveText(/^Minority · 1 of 3 Sentinels: A, S1$/);
+    await page.keyboard.press('Shift+ArrowDown');
+    await expect(bandsOf(page).first()).toHaveText(/: A$/);
+    await nodeOf(page, 'A').focus();
+    await page.keyboard.press('Shift+ArrowDown');
+    await expect(bandsOf(page)).toHaveCount(0);
+  },
+);
 
 /** Records the nodes whose cards glide. */
 async function watchGlides(page: Page): Promise<() => Promise<readonly string[]>> {
@@ -159,22 +163,26 @@ function findFirstDot(path: SVGPathElement): number | undefined {
   });
 }
 
-test('requests and writes travel along their arrows while the run plays', async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'no-preference' });
-  await openCluster(page);
-  await play(page);
+test(
+  'requests and writes travel along their arrows while the run plays',
+  { tag: '@slow' },
+  async ({ page }) => {
+    await page.emulateMedia({ reducedMotion: 'no-preference' });
+    await openCluster(page);
+    await play(page);
 
-  for (const kind of ['client', 'replication']) {
-    const arrow = page.locator(`[data-arrow^="${kind} "]`).first();
-    const positions = new Set<number>();
-    const countPositions = async (): Promise<number> => {
-      const percent = await arrow.evaluate(findFirstDot);
-      if (percent !== undefined) positions.add(percent);
-      return positions.size;
-    };
-    await expect.poll(countPositions, { message: kind, intervals: [70] }).toBeGreaterThan(3);
-  }
-});
+    for (const kind of ['client', 'replication']) {
+      const arrow = page.locator(`[data-arrow^="${kind} "]`).first();
+      const positions = new Set<number>();
+      const countPositions = async (): Promise<number> => {
+        const percent = await arrow.evaluate(findFirstDot);
+        if (percent !== undefined) positions.add(percent);
+        return positions.size;
+      };
+      await expect.poll(countPositions, { message: kind, intervals: [70] }).toBeGreaterThan(3);
+    }
+  },
+);
 
 test('the replica of a plain master that is down can be promoted from the bar', async ({
   page,
@@ -215,14 +223,18 @@ test('in a short window the timeline collapses, and still has the phases', async
   await expect(page.getByRole('heading', { name: 'Failover timeline' })).toBeVisible();
 });
 
-test('thirty nodes are a ring, beside the cards of the shard in trouble', async ({ page }) => {
-  const inputs = [{ atUs: 4_000_000, input: { type: 'node.kill', node: 7 } }] as const;
-  await openPage(page, linkTo({ scenario: 'ten', inputs }, 5));
+test(
+  'thirty nodes are a ring, beside the cards of the shard in trouble',
+  { tag: '@slow' },
+  async ({ page }) => {
+    const inputs = [{ atUs: 4_000_000, input: { type: 'node.kill', node: 7 } }] as const;
+    await openPage(page, linkTo({ scenario: 'ten', inputs }, 5));
 
-  await expect(page.getByTestId('picture')).toHaveAttribute('data-form', 'ring');
-  await expect(page.getByTestId('node-card')).toHaveText([/^H, .*killed/, /^H\/1, /, /^H\/2, /]);
-  await expect(page.getByTestId('slot-ownership')).toContainText('Master down: H');
-});
+    await expect(page.getByTestId('picture')).toHaveAttribute('data-form', 'ring');
+    await expect(page.getByTestId('node-card')).toHaveText([/^H, .*killed/, /^H\/1, /, /^H\/2, /]);
+    await expect(page.getByTestId('slot-ownership')).toContainText('Master down: H');
+  },
+);
 
 test('an embedded run has the picture, with or without the panel `overview`', async ({ page }) => {
   for (const query of ['embed', 'embed&panels=overview']) {

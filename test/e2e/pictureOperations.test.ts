@@ -23,20 +23,22 @@ async function endOfFirstRange(page: Page): Promise<Point> {
   return { x: x + width * 0.325, y: y + 10 };
 }
 
-test('a card’s menu gives a replica another master, promotes one and removes one', async ({
-  page,
-}) => {
-  await openPaused(page, 'plain', 12);
-  await chooseInMenu(page, 'A/2', 'Replicate from', 'A/1');
-  await expect(nodeOf(page, 'A/2')).toContainText('replica of A/1');
-  await chooseInMenu(page, 'A/1', 'Promote A/1 to master');
-  await expect(nodeOf(page, 'A')).toContainText('replica of A/1');
-  await chooseInMenu(page, 'A', 'Remove A');
-  await expect(cardOf(page, 'A')).toHaveCount(0);
+test(
+  'a card’s menu gives a replica another master, promotes one and removes one',
+  { tag: '@slow' },
+  async ({ page }) => {
+    await openPaused(page, 'plain', 12);
+    await chooseInMenu(page, 'A/2', 'Replicate from', 'A/1');
+    await expect(nodeOf(page, 'A/2')).toContainText('replica of A/1');
+    await chooseInMenu(page, 'A/1', 'Promote A/1 to master');
+    await expect(nodeOf(page, 'A')).toContainText('replica of A/1');
+    await chooseInMenu(page, 'A', 'Remove A');
+    await expect(cardOf(page, 'A')).toHaveCount(0);
 
-  await page.getByRole('button', { name: 'Add a Sentinel' }).press('Enter');
-  await expect(cardOf(page, 'S1')).toBeVisible();
-});
+    await page.getByRole('button', { name: 'Add a Sentinel' }).press('Enter');
+    await expect(cardOf(page, 'S1')).toBeVisible();
+  },
+);
 
 test('slots move by dragging, from a dialog and by rebalancing', async ({ page }) => {
   await openCluster(page);

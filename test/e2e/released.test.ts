@@ -11,6 +11,7 @@ import { shownLesson, shownSettings } from '../released/shown.ts';
 import { applicationSetup } from '../support/ApplicationRun.ts';
 import { applicationLink } from './applicationLink.ts';
 import { consoleLine, dropFile, openCluster, openPage, openSheet, rowOf } from './controls.ts';
+import { gateSampleOf } from '../support/sampleOf.ts';
 import { test } from './fixtures.ts';
 import { expectLinkOpens, isInGate } from './keptLinks.ts';
 import { editorOf, openEditor } from './programs.ts';
@@ -22,7 +23,8 @@ for (const run of KEPT_RUNS.filter(isInGate))
   test(`a link of a released page opens completely: ${run.name}`, ({ page }) =>
     expectLinkOpens(page, run));
 
-for (const { name, text, read } of KEPT_FILES) {
+// The gate reads every file and every saved run without a browser, in test/released.
+for (const { name, text, read } of gateSampleOf(KEPT_FILES, 1)) {
   test(`a file that a released page replayed is read the same way: ${name}`, async ({ page }) => {
     await openCluster(page);
     await dropFile(page, text);
@@ -102,7 +104,7 @@ test('a version 2 lesson file plays as it did in release 21bfdf26', async ({ pag
   expect(shown).toBe(readKept('21bfdf26/lesson.shown.txt').trim());
 });
 
-for (const { release, database } of KEPT_BROWSERS) {
+for (const { release, database } of gateSampleOf(KEPT_BROWSERS, 2)) {
   test(`runs that release ${release} saved in the browser are listed and open`, async ({
     page,
   }) => {

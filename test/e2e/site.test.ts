@@ -123,32 +123,40 @@ test('a figure works by keyboard, its numbers follow it, and the playground cont
   await expect(page.getByTestId('node-card').first()).toContainText(/killed.*3.* lost/);
 });
 
-test('figures share a worker, and move nothing when they load', async ({ page }) => {
-  let release = (): void => {};
-  const released = new Promise<void>((resolve) => (release = resolve));
-  await page.route('**/startFigure-*.js', (route) => released.then(() => route.continue()));
-  await page.goto('./guide/elections.html');
-  await page.evaluate(() => document.fonts.ready);
-  const before = await boxesOf(page);
-  release();
-  for (const figure of await page.locator('figure').all()) {
-    await figure.scrollIntoViewIfNeeded();
-    await expect(figure).toHaveAttribute('data-status', 'asking');
-  }
-  expect(await boxesOf(page)).toEqual(before);
-  expect(page.workers()).toHaveLength(1);
-});
+test(
+  'figures share a worker, and move nothing when they load',
+  { tag: '@slow' },
+  async ({ page }) => {
+    let release = (): void => {};
+    const released = new Promise<void>((resolve) => (release = resolve));
+    await page.route('**/startFigure-*.js', (route) => released.then(() => route.continue()));
+    await page.goto('./guide/elections.html');
+    await page.evaluate(() => document.fonts.ready);
+    const before = await boxesOf(page);
+    release();
+    for (const figure of await page.locator('figure').all()) {
+      await figure.scrollIntoViewIfNeeded();
+      await expect(figure).toHaveAttribute('data-status', 'asking');
+    }
+    expect(await boxesOf(page)).toEqual(before);
+    expect(page.workers()).toHaveLength(1);
+  },
+);
 
 test.describe('on a phone, in the dark', () => {
   test.use({ viewport: { width: 390, height: 844 }, colorScheme: 'dark' });
 
-  test('the widest pages fit the screen, and axe finds nothing in them', async ({ page }) => {
-    for (const address of ['guide/errors.html', 'guide/zh/errors.html', 'manual/bridge.html']) {
-      await page.goto(`./${address}`);
-      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
-      expect((await axeOf(page).analyze()).violations).toEqual([]);
-    }
-  });
+  test(
+    'the widest pages fit the screen, and axe finds nothing in them',
+    { tag: '@slow' },
+    async ({ page }) => {
+      for (const address of ['guide/errors.html', 'guide/zh/errors.html', 'manual/bridge.html']) {
+        await page.goto(`./${address}`);
+        expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+        expect((await axeOf(page).analyze()).violations).toEqual([]);
+      }
+    },
+  );
 });
 
 test('without JavaScript and in print, a figure is its last picture with its captions', async ({

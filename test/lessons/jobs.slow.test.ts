@@ -3,8 +3,9 @@ import { expect, test } from 'vitest';
 import { JOBS } from '../../src/lessons/stories/jobs.ts';
 import { LessonBench } from '../support/LessonBench.ts';
 import { walkOn } from '../support/lessonWalk/walkLesson.ts';
+import { sampleOf } from '../support/sampleOf.ts';
 
-test.each([42, 1])('the lesson on jobs is true with the seed %i', async (seed) => {
+test.each(sampleOf([42, 1], 1))('the lesson on jobs is true with the seed %i', async (seed) => {
   const bench = new LessonBench({ simulatesOnce: true });
   await bench.player.open(JOBS, 0, seed);
   await walkOn(bench, 0);

@@ -5,6 +5,7 @@
 import { expect, type Page } from '@playwright/test';
 import { advanceUntil } from '../e2e/advanceUntil.ts';
 import { dropFile, openPage, share } from '../e2e/controls.ts';
+import { t } from '../e2e/strings.ts';
 
 export interface ShownFacts {
   /** The virtual clock as the paused page shows it. */
@@ -31,7 +32,8 @@ export async function shownRun(
 ): Promise<{ link: string; hash: string; facts: ShownFacts }> {
   const { link, hash } = await share(page);
   await page.getByTestId('ledger').click();
-  await page.getByRole('tabpanel', { name: 'Clients' }).locator('p, h2').first().waitFor();
+  const heading = page.getByRole('heading', { name: 'Acknowledged writes', exact: true });
+  await heading.or(page.getByText(t('clients.empty'))).waitFor();
   let facts = await page.evaluate(readPage);
   // The page updates its numbers a few times per second, so wait until two reads agree.
   await expect(async () => {

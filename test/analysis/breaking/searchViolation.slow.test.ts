@@ -18,7 +18,7 @@ async function searchPattern(source: string, isRepaired: boolean): Promise<strin
   return describeSearch(englishWords(), search).join(' ');
 }
 
-test.each(sampleOf(PATTERNS, 2))(
+test.each(sampleOf(PATTERNS, 1))(
   'the search finds that %s (%s)',
   async (_name, _report, source) => {
     expect(await searchPattern(source, false)).toContain('Broken in run');

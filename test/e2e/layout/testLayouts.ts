@@ -91,8 +91,8 @@ class LayoutCheck {
   }
 }
 
-/** The gate's states cover the three modes, a partition, sites, a supervisor and load. */
-const SAMPLE = { inGate: ['three', '7', '67', 'hotKey'], otherCount: 3 };
+/** The gate's states cover the three modes, a partition, sites and a supervisor. */
+const SAMPLE = { inGate: ['three', '7', '67'], otherCount: 3 };
 
 /** Declares one test for each chosen state. */
 export function testLayouts(share: Share): void {

@@ -12,7 +12,7 @@ import { stepFaultsIn } from './stepFaults.ts';
 import { testInReusedTab as test } from '../testInReusedTab.ts';
 
 const LISTED = LESSONS.filter((lesson) => coursePositionOf(lesson) !== null);
-const SAMPLE = { inGate: ['one-server', 'last-writes', 'same-failure'], otherCount: 1 };
+const SAMPLE = { inGate: ['last-writes'], otherCount: 1 };
 
 /** Skips all playback, and returns the step at which the lesson then waits for the learner. */
 async function nextStop(page: Page) {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { FIGURES } from '../../../src/guide/chapters.ts';
 import { playFigure, type PlayedFigure } from '../../../tools/build/site/playFigure.ts';
 import { StillHost } from '../../../tools/build/site/StillHost.ts';
-import { gateSampleOf } from '../../support/sampleOf.ts';
+import { sampleOf } from '../../support/sampleOf.ts';
 
 /** Returns everything from which the build renders a figure. */
 function contentOf({ run, steps }: PlayedFigure): unknown {
@@ -13,7 +13,7 @@ function contentOf({ run, steps }: PlayedFigure): unknown {
   };
 }
 
-test.each(gateSampleOf(FIGURES, 4).map((figure) => [figure.name, figure] as const))(
+test.each(sampleOf(FIGURES, 4).map((figure) => [figure.name, figure] as const))(
   'the figure %s has the same steps with the fast host and the plain one',
   async (_, figure) => {
     const fast = await playFigure(figure, undefined, new StillHost());
