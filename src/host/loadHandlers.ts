@@ -13,12 +13,17 @@ import type { HostContext, Reply } from './HostContext.ts';
 
 export function onLoadPlan(
   { run }: Session,
-  { engine }: HostContext,
+  { engine, port }: HostContext,
   _payload: unknown,
   reply: Reply<'load.plan'>,
 ): void {
   if (run.nodeCount >= FEW_NODES_MAX) return reply(ok(null));
-  reply(ok(planLoadTests(Sandbox.ofWorld(engine, run.cursor.world))));
+  function* plan(): Steps<Answer<LoadTestPlan | null>> {
+    const present = Sandbox.ofWorld(engine, run.cursor.world);
+    yield;
+    return ok(planLoadTests(present));
+  }
+  runInSlices(plan(), { port, sliceMs: SLICE_MS }, reply);
 }
 
 const latestPlans = new WeakMap<HostContext, unknown>();
