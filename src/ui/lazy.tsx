@@ -135,16 +135,22 @@ export function fetchLazyParts(): void {
   for (const fetch of [...fetches, ...failed]) void fetch();
 }
 
+/** Loads every part now, including the parts that they declare in turn. */
+export async function loadAllParts(): Promise<void> {
+  fetchLazyParts();
+  for (const fetch of fetches) await fetch();
+}
+
 /**
  * Fetches the remaining parts, one in each idle period, so that user input is handled first.
  * Resolves when every part has loaded or failed.
  *
  * @param whenAllowed is awaited before each part
  */
-export async function prefetchLazyParts(whenAllowed?: () => Promise<void>): Promise<void> {
+export async function prefetchLazyParts(whenAllowed: () => Promise<void>): Promise<void> {
   const started: Promise<void>[] = [];
   for (const fetch of fetches) {
-    await whenAllowed?.();
+    await whenAllowed();
     await new Promise<void>(whenIdle);
     started.push(fetch());
   }

@@ -1,6 +1,6 @@
 import { addStrings } from '../../i18n/translate.ts';
 import { setCurrentLanguage } from '../../i18n/useT.ts';
-import { prefetchLazyParts } from '../../ui/lazy.tsx';
+import { loadAllParts } from '../../ui/lazy.tsx';
 import { chinese } from '../../views/picture/cards/chinese.ts';
 import { english } from '../../views/picture/cards/english.ts';
 import { LANGUAGE_TAGS, type SiteLanguage } from '../words.ts';
@@ -10,5 +10,5 @@ export async function prepareCards(language: SiteLanguage): Promise<void> {
   addStrings(LANGUAGE_TAGS.en, { cards: english });
   addStrings(LANGUAGE_TAGS.zh, { cards: chinese });
   setCurrentLanguage(LANGUAGE_TAGS[language]);
-  await prefetchLazyParts();
+  await loadAllParts();
 }
