@@ -1,4 +1,5 @@
 /** Collects the data that the timeline shows. */
+import { memoizeLast } from '../../base/memoizeLast.ts';
 import { aftermathOf } from '../../charts/failover/aftermathOf.ts';
 import { episodeKey, originOf, type Episode } from '../../charts/failover/Episode.ts';
 import { frameEpisode, leadingEpisode } from '../../charts/failover/frameEpisode.ts';
@@ -39,7 +40,6 @@ import { operationRows } from './failover/operationRows.ts';
 import { timeoutOf } from './failover/phaseWords.ts';
 import { allShardsRow, requestRows } from './failover/requestRows.ts';
 import { rolloutNodeRows, rolloutNote, rolloutWriteRows } from './failover/rolloutRows.ts';
-import { memoizeLast } from '../shared/largeCluster/largeClusterNow.ts';
 import { FollowedModel } from '../shared/runData/FollowedModel.ts';
 import {
   AUTOMATIC,

@@ -1,4 +1,5 @@
 /** Draws each packet where it is, which is possible when the run is slow or paused, or a link is slow. */
+import { memoizeLast } from '../../../base/memoizeLast.ts';
 import type { Box } from '../../../charts/cards/Box.ts';
 import type { CardsLayout } from '../../../charts/cards/CardsLayout.ts';
 import { freePlaceOn, lengthOf, pointAlong, type Route } from '../../../charts/cards/route.ts';
@@ -32,6 +33,8 @@ export interface Traffic extends Pick<Scene, Played> {
 const SYMBOL_PX = 10;
 const LABELS_MAX = 4;
 
+const memoizeLabels = memoizeLast<ReturnType<typeof placeLabels>>();
+
 export function drawMessages(
   c: CanvasRenderingContext2D,
   traffic: Traffic,
@@ -51,7 +54,9 @@ function drawLabels(
   messages: readonly Message[],
 ): void {
   const { links, layout, router, fit } = traffic;
-  const labels = placeLabels(links, layout, router, fit);
+  const labels = memoizeLabels([links, layout, router, fit], () =>
+    placeLabels(links, layout, router, fit),
+  );
   const taken = [...router.obstacles, ...labels.map(({ box }) => box)];
   const isLabelled = ({ kind, from, to }: Message): boolean =>
     (kind === PacketKind.vote || kind === PacketKind.sentinelVote) &&

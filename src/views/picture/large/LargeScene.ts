@@ -2,11 +2,11 @@
  * The scene for drawing a large cluster: the topology's scene plus the cluster's grouping and
  * status.
  */
+import { memoizeLast } from '../../../base/memoizeLast.ts';
 import type { LargeView } from '../../../charts/large/camera.ts';
 import { tintOf, type LargeCluster } from '../../../charts/large/groupLargeCluster.ts';
 import type { ClusterStatus } from '../../../charts/large/ClusterStatus.ts';
 import type { NodeSummary, RunSummary } from '../../../protocol/Summary.ts';
-import { memoizeLast } from '../../shared/largeCluster/largeClusterNow.ts';
 import type { Scene } from '../ring/Scene.ts';
 
 export interface LargeScene extends Scene {

@@ -1,8 +1,9 @@
+import { memoizeLast } from '../../../base/memoizeLast.ts';
 import type { LargeView } from '../../../charts/large/camera.ts';
 import { layoutLargePartitionLines } from '../../../charts/large/largePartitionLines.ts';
 import type { LargeCluster } from '../../../charts/large/groupLargeCluster.ts';
 import { selectionStore } from '../../../store/selection.ts';
-import { memoizeLast, clusterStatusNow } from '../../shared/largeCluster/largeClusterNow.ts';
+import { clusterStatusNow } from '../../shared/largeCluster/largeClusterNow.ts';
 import type { DrawnPartition, Scene } from '../ring/Scene.ts';
 import type { RingPainter } from '../ring/useRingCanvas.ts';
 import { DotLayer } from './DotLayer.ts';

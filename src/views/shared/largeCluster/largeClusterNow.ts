@@ -2,6 +2,7 @@
  * The open run's site grouping and status, computed once for all views and recomputed only after a
  * change.
  */
+import { memoizeLast } from '../../../base/memoizeLast.ts';
 import { groupLargeCluster, type LargeCluster } from '../../../charts/large/groupLargeCluster.ts';
 import type { ClusterStatus } from '../../../charts/large/ClusterStatus.ts';
 import { clusterStatusOf } from '../../../charts/large/clusterStatusOf.ts';
@@ -9,16 +10,6 @@ import { NodeField } from '../../../protocol/Frame.ts';
 import { frames } from '../../../store/link/link.ts';
 import { factsOfNow, useNodeFacts } from '../../../store/nodeFacts.ts';
 import { runStore, useRun } from '../../../store/run.ts';
-
-/** Returns a memoizer that keeps its last value while the keys are unchanged. */
-export function memoizeLast<T>(): (keys: readonly unknown[], make: () => T) => T {
-  let kept: { readonly keys: readonly unknown[]; readonly value: T } | null = null;
-  return (keys, make) => {
-    if (kept === null || kept.keys.some((key, at) => key !== keys[at]))
-      kept = { keys, value: make() };
-    return kept.value;
-  };
-}
 
 const memoizeCluster = memoizeLast<LargeCluster>();
 const memoizeStatus = memoizeLast<ClusterStatus>();

@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
+import { memoizeLast } from '../../../base/memoizeLast.ts';
 import type { RunSummary } from '../../../protocol/Summary.ts';
 import { factsOfNow, useNodeFacts, type NodeFacts } from '../../../store/nodeFacts.ts';
 import { useRun, type RunState } from '../../../store/run.ts';
 import { shareUnchanged } from '../../../store/shareUnchanged.ts';
-import { memoizeLast } from '../largeCluster/largeClusterNow.ts';
 
 type Derive<T> = (summary: RunSummary, nodes: readonly NodeFacts[]) => T;
 

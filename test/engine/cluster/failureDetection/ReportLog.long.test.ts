@@ -113,4 +113,3 @@ test(
     expect(listed?.kinds).toContain('node.reported');
   },
   60_000,
-);
