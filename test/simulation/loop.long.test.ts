@@ -76,22 +76,26 @@ test.each<[WriteStatus, WriteStatus]>([
   ['atRisk', 'safe'],
   ['atRisk', 'lost'],
   ['safe', 'atRisk'],
-])('the loop notices if writes that are %s are reported as %s', (actual, reported) => {
-  const statusOf = Reflect.get(WriteClassifier.prototype, 'statusOf');
-  const spy = vi.spyOn(WriteClassifier.prototype, 'statusOf');
-  onTestFinished(() => spy.mockRestore());
-  spy.mockImplementation(function (this: WriteClassifier, serial) {
-    const status = statusOf.call(this, serial);
-    return status === actual ? reported : status;
-  });
-  const isNoticed = (seed: number) =>
-    checkRun({
-      ...drawRun(seed, [SCOPES.writes, { modes: ['replication'] }]),
-      checkers: ['writes'],
-    }).failures.some(({ why }) => why?.includes('the stored data implies'));
+])(
+  'the loop notices if writes that are %s are reported as %s',
+  { tags: 'slow' },
+  (actual, reported) => {
+    const statusOf = Reflect.get(WriteClassifier.prototype, 'statusOf');
+    const spy = vi.spyOn(WriteClassifier.prototype, 'statusOf');
+    onTestFinished(() => spy.mockRestore());
+    spy.mockImplementation(function (this: WriteClassifier, serial) {
+      const status = statusOf.call(this, serial);
+      return status === actual ? reported : status;
+    });
+    const isNoticed = (seed: number) =>
+      checkRun({
+        ...drawRun(seed, [SCOPES.writes, { modes: ['replication'] }]),
+        checkers: ['writes'],
+      }).failures.some(({ why }) => why?.includes('the stored data implies'));
 
-  expect(Array.from({ length: 24 }, (_, seed) => seed).some(isNoticed)).toBe(true);
-});
+    expect(Array.from({ length: 24 }, (_, seed) => seed).some(isNoticed)).toBe(true);
+  },
+);
 
 test.each([
   ['a cluster', DEFAULT_RUN],

@@ -108,15 +108,20 @@ describe.each([
     return [...statuses].toSorted();
   }
 
-  test('generated requests leave it running, and none returns a file from outside the site', async () => {
-    const statuses = await sendAll(requests);
+  test(
+    'generated requests leave it running, and none returns a file from outside the site',
+    { tags: 'slow' },
+    async () => {
+      const statuses = await sendAll(requests);
 
-    expect(statuses).toEqual(
-      expect.arrayContaining(['200', '301', '400', '403', '404', '405', '431']),
-    );
-    expect(statuses).not.toContain('500');
-    expect(statuses.includes('101')).toBe(name === 'bridge --ui');
-  }, 120_000);
+      expect(statuses).toEqual(
+        expect.arrayContaining(['200', '301', '400', '403', '404', '405', '431']),
+      );
+      expect(statuses).not.toContain('500');
+      expect(statuses.includes('101')).toBe(name === 'bridge --ui');
+    },
+    120_000,
+  );
 
   test('aborted downloads leave it running', async () => {
     writeFileSync(join(site, 'large.txt'), Buffer.alloc(32_000_000));

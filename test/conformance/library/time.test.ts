@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { startCluster, startSentinel, startServer } from '../../../src/bridge/library/index.ts';
 import { clusterClient, kept, plainClient, sentinelClient } from './clients.ts';
 
-test('ten failovers of a cluster lose nothing that had settled', async () => {
+test('ten failovers of a cluster lose nothing that had settled', { tags: 'slow' }, async () => {
   const world = await kept(startCluster());
   const redis = clusterClient(world);
   for (let round = 1; round <= 10; round++) {
@@ -22,7 +22,7 @@ test('ten failovers of a cluster lose nothing that had settled', async () => {
   expect(await world.lost()).toEqual([]);
 });
 
-test('ten failovers by Sentinels lose nothing that had settled', async () => {
+test('ten failovers by Sentinels lose nothing that had settled', { tags: 'slow' }, async () => {
   const world = await kept(startSentinel());
   const redis = sentinelClient(world);
   for (let round = 1; round <= 10; round++) {

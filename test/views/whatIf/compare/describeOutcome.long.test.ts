@@ -14,7 +14,7 @@ import { outcomeRows } from '../../../../src/views/whatIf/compare/outcomeRows.ts
 import { checkPair } from '../../../support/pairs/checkPair.ts';
 import { pairOf, runOf, sidesOf } from '../../../support/pairs/pairBench.ts';
 import { startWords } from '../../../../tools/screen/startWords.ts';
-import { gateSampleOf } from '../../../support/sampleOf.ts';
+import { sampleOf } from '../../../support/sampleOf.ts';
 
 beforeAll(startWords);
 const t = translatorFor('en');
@@ -25,8 +25,9 @@ async function headlineOf(pair: RunPair): Promise<string> {
   return describeOutcome(t, await sidesOf(pair));
 }
 
-test.each(gateSampleOf([1, 2, 3], 1))(
+test.each(sampleOf([1, 2, 3], 1))(
   'random pair %i has the figures of its runs opened alone',
+  { tags: 'slow' },
   async (seed) => {
     await expect(checkPair(seed)).resolves.toHaveLength(2);
   },
