@@ -6,8 +6,13 @@ const SLOW_MS = 16;
 /** The gap between the two limits keeps the page from switching back and forth. */
 const FAST_MS = 8;
 
-/** Asks the worker for fewer summaries while the page is slow to render them. Call it before the first render. */
-export function adaptToSlowComputer(): void {
+/**
+ * Asks the worker for fewer summaries while the page is slow to render them. Call it before the
+ * first render.
+ *
+ * @returns a function that stops measuring
+ */
+export function adaptToSlowComputer(): () => void {
   let costsMs = [0, 0, 0];
   let unsubscribe: (() => void) | null = null;
   const noteCost = (costMs: number): void => {
@@ -17,7 +22,7 @@ export function adaptToSlowComputer(): void {
     unsubscribe?.();
     unsubscribe = null;
   };
-  runStore.subscribe(({ summary }, previous) => {
+  return runStore.subscribe(({ summary }, previous) => {
     if (summary === previous.summary) return;
     const startMs = performance.now();
     // React renders in a microtask, which a later subscriber queues.

@@ -16,12 +16,13 @@ import { settingsStore } from '../../store/settings.ts';
 import { sendSubscription } from '../../store/link/subscriptions.ts';
 import type { WorkerPort } from '../../store/link/WorkerLink.ts';
 import { loadFonts } from '../../ui/fonts.ts';
+import { prefetchLazyParts } from '../../ui/lazy.tsx';
 import { App } from '../App.tsx';
 import { adaptToSlowComputer } from './adaptToSlowComputer.ts';
 import { applyAppearance } from './applyAppearance.ts';
 import { Boundary } from '../notices/Boundary.tsx';
 import { waitForWorker } from './firstWorker.ts';
-import { prefetchWhenQuiet } from './prefetchWhenQuiet.ts';
+import { watchForQuiet } from './watchForQuiet.ts';
 import { redrawOnChange } from './redrawOnChange.ts';
 import { keepAddressBar } from '../navigation/addressBar.ts';
 import { PANELS } from '../panels/panels.ts';
@@ -53,7 +54,7 @@ export async function startPage(makePort: () => WorkerPort, isLive = false): Pro
   // The recorded opening answers no queries, so this reply means that the engine has taken over.
   // Until then, prefetching would compete with the engine for the network and the CPU.
   await askHost('branch.list', null);
-  await prefetchWhenQuiet();
+  await prefetchLazyParts(watchForQuiet(window));
   performance.mark('prefetched');
 }
 
