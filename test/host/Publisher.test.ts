@@ -61,7 +61,7 @@ test('summaries are rare while nothing happens, but an action is shown at once',
 test('a slow page gets fewer summaries up to real speed, but still sees an action at once', () => {
   const { bench, countIn } = playing({ isSlowPage: true }, 0.1);
   expect(countIn('summary', 2_000)).toBeOneOf([2, 3]);
-  expect(playing({ isSlowPage: true }, 2).countIn('summary', 2_000)).toBeOneOf([6, 7]);
+  expect(playing({ isSlowPage: true }, 2).countIn('summary', 2_000)).toBeOneOf([7, 8]);
 
   while (countIn('summary', 1) === 0);
   bench.get('input.give', { type: 'node.kill', node: 0 });

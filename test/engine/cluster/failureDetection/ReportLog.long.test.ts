@@ -112,4 +112,4 @@ test(
     expect(logged?.kinds).toContain('failover.won');
     expect(listed?.kinds).toContain('node.reported');
   },
-  60_000,
+);
