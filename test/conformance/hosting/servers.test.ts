@@ -110,7 +110,7 @@ describe.each([
 
   test(
     'generated requests leave it running, and none returns a file from outside the site',
-    { tags: 'slow' },
+    { tags: 'slow', timeout: 120_000 },
     async () => {
       const statuses = await sendAll(requests);
 
@@ -120,7 +120,6 @@ describe.each([
       expect(statuses).not.toContain('500');
       expect(statuses.includes('101')).toBe(name === 'bridge --ui');
     },
-    120_000,
   );
 
   test('aborted downloads leave it running', async () => {
