@@ -160,7 +160,9 @@ export const PacketField = {
   about: 6,
   /** 1 for a heartbeat or a Sentinel's command that can tell its receiver something new. */
   hasNews: 7,
-  size: 8,
+  /** The time from sending to arrival. */
+  travelUs: 8,
+  size: 9,
 } as const;
 
 export const PacketKind = {

@@ -115,6 +115,27 @@ test('a steady run causes little work, almost none behind a dialog or in a hidde
   await waitForClock(page, (await clockOf(page)) + 0.5);
 });
 
+test('slow messages move without the main thread, and stand on the canvas when paused', async ({
+  page,
+}) => {
+  const input = { type: 'link.slow', from: [0], to: [3], addedUs: 100_000 } as const;
+  await openPaused(page, 'three', 5, [{ atUs: 4_000_000, input }]);
+  // At a tenth of real speed, a write needs a second to reach A's replica.
+  for (const key of '---') await page.keyboard.press(key);
+  await play(page);
+
+  const travelMs = await page.waitForFunction(() => {
+    const [animation] = document.querySelector('[data-message="0 3"]')?.getAnimations() ?? [];
+    return animation?.playState === 'running' && animation.effect?.getTiming().duration;
+  });
+  expect(await travelMs.jsonValue()).toBeCloseTo(1_000, -2);
+  await expect(page.locator('#stage')).toHaveJSProperty('width', 0);
+
+  await pause(page);
+  await expect(page.locator('[data-message]')).toHaveCount(0);
+  await expect(page.locator('#stage')).not.toHaveJSProperty('width', 0);
+});
+
 test.describe('on a Mac', () => {
   test.use({ userAgent: 'Mozilla/5.0 (Macintosh; Intel Mac OS X 10_15_7) AppleWebKit/537.36' });
 

@@ -56,6 +56,9 @@ test('the message that arrives next is known, and in flight until it does', () =
   expect(next).toBeGreaterThanOrEqual(0);
   expect(packets[next + PacketField.progress]).toBeGreaterThan(0.98);
   expect(packets[next + PacketField.progress]).toBeLessThan(1);
+  expect(
+    (1 - packets[next + PacketField.progress]!) * packets[next + PacketField.travelUs]!,
+  ).toBeCloseTo(1);
 });
 
 test('a failure message in flight names its subject', () => {

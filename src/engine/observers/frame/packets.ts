@@ -106,6 +106,7 @@ function writePacket(
   scratch[at + PacketField.kind] = ballot || packetKind(payload, isReplication(world, socket));
   scratch[at + PacketField.progress] =
     arrivalUs > sentUs ? (nowUs - sentUs) / (arrivalUs - sentUs) : 1;
+  scratch[at + PacketField.travelUs] = arrivalUs - sentUs;
   scratch[at + PacketField.flagged] = isFlagged(payload) ? 1 : 0;
   scratch[at + PacketField.bytes] = net.segBytes[seg] as number;
   scratch[at + PacketField.about] = flaggedNodeOf(world, payload);
@@ -142,6 +143,7 @@ function writeHeartbeatPacket(
   scratch[at + PacketField.kind] =
     word(HeartbeatField.type) === MessageType.ping ? PacketKind.ping : PacketKind.pong;
   scratch[at + PacketField.progress] = (world.nowUs - sentUs) / (arrivalUs - sentUs);
+  scratch[at + PacketField.travelUs] = arrivalUs - sentUs;
   scratch[at + PacketField.flagged] = about < 0 ? 0 : 1;
   scratch[at + PacketField.bytes] = beats.templates[beat]?.bytes ?? 0;
   scratch[at + PacketField.about] = about;

@@ -3,10 +3,11 @@
  * compositor runs without the main thread.
  */
 import { memo, useLayoutEffect, useRef, useSyncExternalStore } from 'react';
-import { lengthOf, type Route } from '../../../charts/cards/route.ts';
+import { waypointsOf } from '../../../charts/cards/routeMotion.ts';
 import type { Router } from '../../../charts/cards/Router.ts';
 import styles from './Arrows.module.css';
 import type { Link } from './CardsModel.ts';
+import { keyframesOf } from './keyframesOf.ts';
 import { listDots, type LinkDots } from './listDots.ts';
 import type { PictureSource } from './PictureSource.ts';
 
@@ -46,7 +47,7 @@ const Dot = memo(function Dot({ router, from, to, kind, fontPx, phase }: DotProp
   useLayoutEffect(() => {
     const timing = { duration: TRAVEL_MS, iterations: Infinity, iterationStart: phase };
     const animation = dot.current?.animate(
-      keyframesOf(router.route(from, to) ?? [], fontPx),
+      keyframesOf(waypointsOf(router.route(from, to) ?? []), fontPx),
       timing,
     );
     // A common start keeps the dots of a link evenly spaced, whenever each of them was added.
@@ -55,12 +56,3 @@ const Dot = memo(function Dot({ router, from, to, kind, fontPx, phase }: DotProp
   }, [router, from, to, fontPx, phase]);
   return <i ref={dot} className={styles.dot} data-dot={`${kind} ${from} ${to}`} aria-hidden />;
 });
-
-/** Returns the keyframes that follow a route at a constant speed. */
-function keyframesOf(route: Route, fontPx: number): Keyframe[] {
-  const length = lengthOf(route) || 1;
-  return route.map(({ x, y }, at) => ({
-    transform: `translate(${x * fontPx}px, ${y * fontPx}px)`,
-    offset: lengthOf(route.slice(0, at + 1)) / length,
-  }));
-}

@@ -4,7 +4,7 @@ import { Router } from '../../../charts/cards/Router.ts';
 import { Arrows } from './Arrows.tsx';
 import type { CardsModel } from './CardsModel.ts';
 import { Dots } from './Dots.tsx';
-import { Messages } from './Messages.tsx';
+import { Messages } from './messages/Messages.tsx';
 import styles from './Picture.module.css';
 import type { PictureSource } from './PictureSource.ts';
 

@@ -56,6 +56,17 @@ export function tracePacket(
   }
 }
 
+/** Whether a packet's outline turns with its direction of travel. */
+export function isDirected(kind: number): boolean {
+  return (
+    kind === PacketKind.voteRequest ||
+    kind === PacketKind.vote ||
+    kind === PacketKind.sentinelRequest ||
+    kind === PacketKind.sentinelVote ||
+    kind === PacketKind.redirect
+  );
+}
+
 /**
  * The factor by which a packet's triangle is elongated at the front, so that its direction is
  * visible in a still frame.

@@ -1,12 +1,13 @@
 import { afterEach, beforeAll, expect, test, vi } from 'vitest';
-import { Router } from '../../../../src/charts/cards/Router.ts';
-import { refreshPalette } from '../../../../src/ui/palette.ts';
-import { arrangeAll, shapesOf } from '../../../../src/views/picture/cards/arrangeCards.ts';
-import type { Link } from '../../../../src/views/picture/cards/CardsModel.ts';
-import { drawMessages, messagesOf } from '../../../../src/views/picture/cards/drawMessages.ts';
-import { fitIn, modelOf, scriptedRun } from '../../../support/cardsOf.ts';
-import { sceneOf } from '../../../support/runScene.ts';
-import { startWords } from '../../../../tools/screen/startWords.ts';
+import { Router } from '../../../../../src/charts/cards/Router.ts';
+import { refreshPalette } from '../../../../../src/ui/palette.ts';
+import { arrangeAll, shapesOf } from '../../../../../src/views/picture/cards/arrangeCards.ts';
+import type { Link } from '../../../../../src/views/picture/cards/CardsModel.ts';
+import { drawMessages } from '../../../../../src/views/picture/cards/messages/drawMessages.ts';
+import { messagesOf } from '../../../../../src/views/picture/cards/messages/messagesOf.ts';
+import { fitIn, modelOf, scriptedRun } from '../../../../support/cardsOf.ts';
+import { sceneOf } from '../../../../support/runScene.ts';
+import { startWords } from '../../../../../tools/screen/startWords.ts';
 
 beforeAll(startWords);
 afterEach(() => {

@@ -1,0 +1,94 @@
+/** Lists the packets that can be seen, which they can when the run is slow or paused, or a link is slow. */
+import type { CardsLayout } from '../../../../charts/cards/CardsLayout.ts';
+import type { Route } from '../../../../charts/cards/route.ts';
+import type { Router } from '../../../../charts/cards/Router.ts';
+import { nameAt } from '../../../../protocol/deployment.ts';
+import { PacketField } from '../../../../protocol/Frame.ts';
+import { palette } from '../../../../ui/palette.ts';
+import { ALWAYS_NEWS, isHeartbeat } from '../../ring/heartbeats.ts';
+import { messageWords } from '../../ring/messageWords.ts';
+import { nextPacketAt } from '../../ring/nextPacketAt.ts';
+import { colourOfKind } from '../../ring/packetStyle.ts';
+import { packetName } from '../../ring/packetWords.ts';
+import type { Scene } from '../../ring/Scene.ts';
+import type { Link } from '../CardsModel.ts';
+import type { Fit } from '../useFit.ts';
+
+type Played = 'frame' | 'summary' | 'isPlaying' | 'slowSegment' | 'hasSinglePackets' | 'isSlow';
+
+export interface Traffic extends Pick<Scene, Played> {
+  readonly layout: CardsLayout;
+  readonly router: Router;
+  readonly links: readonly Link[];
+  readonly fit: Fit;
+  readonly selected: readonly number[];
+  /** Whether the next message to arrive is named while the run is paused. */
+  readonly isMain: boolean;
+}
+
+export interface Message {
+  readonly from: number;
+  readonly to: number;
+  readonly route: Route;
+  readonly kind: number;
+  readonly progress: number;
+  readonly travelUs: number;
+  readonly colour: string;
+  readonly isReport: boolean;
+  /** Whether the message is drawn with the way that it has come. */
+  readonly isNews: boolean;
+  readonly says: string;
+}
+
+/** A routine heartbeat is drawn only for a selected node, or if it is the next message to arrive. */
+export function messagesOf(traffic: Traffic): readonly Message[] {
+  const { frame, selected, slowSegment, hasSinglePackets, isSlow, isMain, fit } = traffic;
+  const next = isMain && slowSegment === null ? nextPacketAt(traffic) : -1;
+  const messages: Message[] = [];
+  for (let at = 0; at < frame.packets.length; at += PacketField.size) {
+    const read = (field: number): number => frame.packets[at + field] ?? 0;
+    const from = read(PacketField.from);
+    const to = read(PacketField.to);
+    const kind = read(PacketField.kind);
+    if (!hasSinglePackets && !isSlow(from, to)) continue;
+    const says = at === next ? nameMessage(traffic, at) : messageWords(traffic, at, fit.t);
+    const isNews = says !== null || read(PacketField.hasNews) === 1 || ALWAYS_NEWS.has(kind);
+    const isAsked = selected.includes(from) || selected.includes(to);
+    if (!isNews && !isAsked && isHeartbeat(traffic, { from, to }, kind)) continue;
+    const route = routeOfPacket(traffic, from, to);
+    const progress = read(PacketField.progress);
+    const isReport = read(PacketField.flagged) === 1;
+    const colour = colourOfKind(palette(), kind, isReport);
+    if (route)
+      messages.push({
+        from,
+        to,
+        route,
+        kind,
+        progress,
+        travelUs: read(PacketField.travelUs),
+        colour,
+        isReport,
+        isNews,
+        says: says ?? '',
+      });
+  }
+  return messages;
+}
+
+/** A frame does not name a packet's instance, so the packet is drawn only if one instance uses its node. */
+function routeOfPacket({ router, layout, links }: Traffic, from: number, to: number): Route | null {
+  if (!layout.instances?.length || (from >= 0 && to >= 0)) return router.route(from, to);
+  const [only, other] = links.filter(
+    (link) => link.kind === 'client' && link.to === Math.max(from, to),
+  );
+  if (only === undefined || other !== undefined) return null;
+  return from < 0 ? router.route(only.from, to) : router.route(from, only.from);
+}
+
+function nameMessage({ frame, summary: { nodes }, fit: { t } }: Traffic, at: number): string {
+  const read = (field: number): number => frame.packets[at + field] ?? 0;
+  const end = (field: number): string => nameAt(nodes, read(field), t('stage.clients'));
+  const name = packetName(t, read(PacketField.kind), nodes[read(PacketField.about)]?.name ?? null);
+  return `${end(PacketField.from)} → ${end(PacketField.to)}: ${name}`;
+}
