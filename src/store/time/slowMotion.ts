@@ -89,6 +89,8 @@ const FIRST_S_MAX = 12;
  */
 let lastPlan = 0;
 let plannedAt = '';
+/** Whether the segments were planned before the latest fault, which may prevent their failover. */
+let isOutdated = false;
 /**
  * Whether a seek between slow-motion segments is in progress. The simulation worker reports no
  * active segment during the seek, although slow motion has not ended.
@@ -126,7 +128,9 @@ export function watchForFailovers(): () => void {
     seen = list.events.at(-1)?.seq ?? -1;
     // A rollout has many steps, which the user follows at normal speed.
     const fault = fresh.find((event) => isUserFault(event) && !/rollout|drain/.test(event.kind));
-    if (fault !== undefined && isWatched()) void slowDown();
+    if (fault === undefined) return;
+    isOutdated = slowMotionStore.getState().segments.length > 0;
+    if (isWatched()) void slowDown();
   };
   look(traceStore.getState());
   const stops = [traceStore.subscribe(look), runStore.subscribe(follow)];
@@ -159,6 +163,7 @@ async function slowDown(): Promise<void> {
   // Stop if the user has used the playback controls in the meantime, because slow motion would
   // resume playback and override a pause.
   if (wasSteered()) return;
+  isOutdated = false;
   const [wonUs, writtenUs] = ahead.value.foundUs;
   if (wonUs === undefined) return endSlowMotion();
   const endUs = writtenUs ?? wonUs + PROPAGATION_US;
@@ -238,6 +243,7 @@ function follow(run: RunState, previous: RunState): void {
   const isSkipping = isPassing || run.transport.seeking || previous.transport.seeking;
   const isReal = isReplaying({ segments });
   const { legsLeft, playing, nowUs } = run.transport;
+  if (isOutdated && !isReal && !previous.transport.playing && isWatched()) void slowDown();
   // On a busy computer, the run may pass the whole failover before its segments reach the worker.
   const isMissed =
     !isReal &&

@@ -108,3 +108,28 @@ test('slow motion ends if the run has passed the failover before it could begin'
 
   expect(slowMotionStore.getState().segments).toEqual([]);
 });
+
+test('a fault during a paused slow motion makes it plan again when the run resumes, but only once', async () => {
+  const setPlaying = (playing: boolean) =>
+    runStore.setState({ transport: { ...runStore.getState().transport, playing } });
+  breakAt(5_800_000);
+  stop = watchForFailovers();
+  answerLookAhead();
+  await setImmediate();
+  setPlaying(false);
+  asked = [];
+  applyTrace(
+    [{ seq: 8, atUs: 6_000_000, node: 1, kind: 'fault.kill', cause: -1, facts: {} }],
+    false,
+    0,
+  );
+  expect(asked).toEqual([]);
+
+  setPlaying(true);
+  answerLookAhead();
+  await setImmediate();
+  setPlaying(false);
+  setPlaying(true);
+
+  expect(asked).toEqual(['run.ahead', 'transport.glide']);
+});
