@@ -1,5 +1,6 @@
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
+import { composedSources } from './tools/vite/composedSources.mjs';
 import { contentSecurityPolicy } from './tools/vite/contentSecurityPolicy.mjs';
 import { CONSTANTS, constantFunctions } from './tools/vite/constantFunctions.mjs';
 import { EARLY_CHUNK, earlyScript } from './tools/vite/earlyScript.mjs';
@@ -39,6 +40,7 @@ export default defineConfig({
     mergeLicenses('licenses.md'),
     react(),
     shortClassNames(),
+    composedSources(),
     sharedLibraries(),
     contentSecurityPolicy(),
     openingFile(renderer),

@@ -53,6 +53,8 @@ async function startThread() {
     logLevel: 'warn',
     publicDir: false,
     plugins: [shortClassNames()],
+    // Node would load all of these libraries, of which the thread uses very little.
+    ssr: { noExternal: ['lucide-react', 'radix-ui'] },
     build: {
       ssr: 'tools/build/renderFiles.ts',
       outDir,
@@ -60,7 +62,8 @@ async function startThread() {
       rolldownOptions: {
         ...CONSTANTS,
         output: { ...CONSTANTS.output, codeSplitting: false },
-        checks: { pluginTimings: false },
+        experimental: { lazyBarrel: true },
+        checks: { pluginTimings: false, moduleLevelDirective: false },
       },
     },
   });

@@ -64,33 +64,23 @@ export function foldConstants() {
  * @param {string} source
  */
 export function readTables(source) {
-  /** @type {Map<string, Table>} */
-  const tables = new Map();
-  for (const [, name = '', body = ''] of topLevelTables(source)) {
-    const entries = body
-      .replace(COMMENT, '')
-      .split(',')
-      .map((entry) => entry.trim());
-    const table = readTable(entries.filter((entry) => entry !== ''));
-    if (table !== null) tables.set(name, table);
-  }
-  return tables;
+  const found = [...source.matchAll(TABLE)].flatMap(({ 1: name = '', 2: body = '', index }) => {
+    const table = readTable(body);
+    return table === null ? [] : [{ name, table, index }];
+  });
+  // Text in a comment, string or function may only look like a top-level declaration.
+  const statements = found.length > 0 ? parseAst(source, { lang: 'ts' }).body : [];
+  const declared = found.filter(({ index }) => statements.some(({ start }) => start === index));
+  return new Map(declared.map(({ name, table }) => [name, table]));
 }
 
-/**
- * Finds the constant integer objects (tables) that are declared at the top level of a module. Text
- * that only looks like such a declaration, in a comment, string or function, is ignored.
- *
- * @param {string} source
- */
-function topLevelTables(source) {
-  const matches = [...source.matchAll(TABLE)];
-  const statements = matches.length > 0 ? parseAst(source, { lang: 'ts' }).body : [];
-  return matches.filter(({ index }) => statements.some(({ start }) => start === index));
-}
-
-/** @param {string[]} entries */
-function readTable(entries) {
+/** @param {string} body the text between the braces */
+function readTable(body) {
+  const entries = body
+    .replace(COMMENT, '')
+    .split(',')
+    .map((entry) => entry.trim())
+    .filter((entry) => entry !== '');
   /** @type {Table} */
   const table = new Map();
   for (const entry of entries) {
