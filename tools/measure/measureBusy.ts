@@ -10,7 +10,7 @@ import type { Harness } from './Harness.ts';
 import { report } from './results.ts';
 
 const LAPTOP = { viewport: { width: 1366, height: 650 } };
-/** By this time the page has loaded all of its parts, and the timeline scrolls. */
+/** By this time the timeline scrolls. */
 const SETTLED_S = 12;
 const MEASURED_MS = 8_000;
 /** The time that a view gets to render for the first time. */
@@ -60,6 +60,8 @@ async function visit(harness: Harness, url: string, states: readonly State[]): P
   const page = await harness.newPage(LAPTOP);
   await page.goto(url);
   await waitForClock(page, SETTLED_S);
+  // A first visit ends by prefetching the remaining parts and filling the offline cache.
+  await page.evaluate('navigator.serviceWorker.ready.then(() => true)');
   const results = [];
   for (const [, measure] of states) results.push(mapFigures(await measure(page), (value) => value));
   await page.close();
