@@ -16,13 +16,16 @@ const SENTINEL_LOG = /^\d+:X .*\n/gm;
 const OF_THE_HOST = /WARNING|open files|file descriptors/;
 /** If `masterauth` is set during a handshake, Redis takes the reply to REPLCONF for a reply to AUTH. */
 const OF_A_RACE = '# Unable to AUTH to MASTER: -NOAUTH Authentication required.';
+/** Bash reports a job's end before the next prompt, which may or may not be the one after SHUTDOWN. */
+const JOB_END = /^(\[\d+\])[+ -] +((?:Done|Exit|Killed|Terminated) .*)\n/gm;
 const BANNER = /(?:^\n {4}Redis \d[^]*?PID: \d+|^ +_\._ [^]*?^ +`-\.__\.-' *)\n\n/gm;
 
-/** Everything but the logs, without IDs, times, offsets and the order of nodes. */
+/** Everything but the logs and the ends of jobs, without IDs, times, offsets and the order of nodes. */
 function plainOutput(text: string): readonly string[] {
   const masked = text
     .replaceAll(BANNER, '')
     .replaceAll(LOG_LINE, '')
+    .replaceAll(JOB_END, '')
     .replaceAll(SENTINEL_LOG, '')
     .replaceAll(/^\(\d+\.\d\ds\)\n/gm, '')
     .replaceAll(/\b[\da-f]{40}\b/g, 'ID')
@@ -42,6 +45,10 @@ function logMessages(text: string): readonly string[] {
   return [...new Set(messages)]
     .filter((one) => !OF_THE_HOST.test(one) && one !== OF_A_RACE)
     .toSorted();
+}
+
+function endedJobs(text: string): readonly string[] {
+  return [...text.matchAll(JOB_END)].map(([, job, how]) => `${job} ${how}`).toSorted();
 }
 
 /** A transcript's ports are in one row of ten, whose last digits some patterns name. */
@@ -77,5 +84,13 @@ test
     }
 
     expect(logMessages(logs.simulated)).toEqual(logMessages(logs.real));
+
+    const terminals = [...new Set(transcript.steps.map(({ terminal }) => terminal))];
+    for (const terminal of terminals) logs.simulated += lab.type(' ', 0, terminal);
+    const afterPrompt = async () => {
+      for (const terminal of terminals) await real.type(terminal, ' ');
+      return endedJobs(logs.real + terminals.map((one) => real.output(one)).join('\n'));
+    };
+    await expect.poll(afterPrompt).toEqual(endedJobs(logs.simulated));
   },
 );
