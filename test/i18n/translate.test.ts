@@ -57,3 +57,12 @@ test('names are joined with the separator of the language', () => {
   expect(formatList(translatorFor('en'), ['A', 'B'])).toBe('A, B');
   expect(formatList(translatorFor('zh-SG'), ['A', 'B'])).toBe('A、B');
 });
+
+test('a translator is replaced when a missing string arrives, so that its users render again', () => {
+  const before = translatorFor('fr');
+  expect(translate('fr', 'late.word', {})).toBeNull();
+  addStrings('fr', { late: { word: 'tard' } });
+
+  expect(translatorFor('fr')).not.toBe(before);
+  expect(translatorFor('fr')('late.word' as never)).toBe('tard');
+});

@@ -102,6 +102,7 @@ export function repairButtons(
 /**
  * A full sync discards data in two cases. A master that restarts from an older file overwrites its
  * replicas, and a replaced master that learns of the failover drops the writes that only it has.
+ * Only a what-if simulation finds other harm, such as a second master, so false does not mean safe.
  */
 function canLoseData(does: RepairButton['does'], { nodes, summary }: Situation): boolean {
   const started =
