@@ -163,26 +163,22 @@ function findFirstDot(path: SVGPathElement): number | undefined {
   });
 }
 
-test(
-  'requests and writes travel along their arrows while the run plays',
-  { tag: '@slow' },
-  async ({ page }) => {
-    await page.emulateMedia({ reducedMotion: 'no-preference' });
-    await openCluster(page);
-    await play(page);
+test('requests and writes travel along their arrows while the run plays', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await openCluster(page);
+  await play(page);
 
-    for (const kind of ['client', 'replication']) {
-      const arrow = page.locator(`[data-arrow^="${kind} "]`).first();
-      const positions = new Set<number>();
-      const countPositions = async (): Promise<number> => {
-        const percent = await arrow.evaluate(findFirstDot);
-        if (percent !== undefined) positions.add(percent);
-        return positions.size;
-      };
-      await expect.poll(countPositions, { message: kind, intervals: [70] }).toBeGreaterThan(3);
-    }
-  },
-);
+  for (const kind of ['client', 'replication']) {
+    const arrow = page.locator(`[data-arrow^="${kind} "]`).first();
+    const positions = new Set<number>();
+    const countPositions = async (): Promise<number> => {
+      const percent = await arrow.evaluate(findFirstDot);
+      if (percent !== undefined) positions.add(percent);
+      return positions.size;
+    };
+    await expect.poll(countPositions, { message: kind, intervals: [70] }).toBeGreaterThan(3);
+  }
+});
 
 test('the replica of a plain master that is down can be promoted from the bar', async ({
   page,
