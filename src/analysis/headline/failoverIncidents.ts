@@ -61,12 +61,11 @@ function outcomeOfPromotion(facts: HeadlineFacts, failover: FailoverPhases): Out
   const { master: node, winner, wonAtUs, isForced } = failover;
   const old = facts.nodes[node];
   if (old === undefined) return null;
-  const isLeading = isMasterUp(facts.nodes[winner]);
   if (failover.by === 'sentinels' && failover.needlessCause !== null && isUp(old.state))
     return { lead: { kind: 'needless', failover }, atUs: wonAtUs, detail: null };
   const outageUs = outageDuringUs(facts.summary, failover) || null;
   const lead: Statement = { kind: 'replaced', master: node, winner, isManual: isForced, outageUs };
-  const replaced = isLeading ? { lead, atUs: wonAtUs } : null;
+  const replaced = isLeading(facts, winner) ? { lead, atUs: wonAtUs } : null;
   if (!isUp(old.state)) return replaced;
   const atUs = Math.max(wonAtUs, changedAtUs(facts, node));
   if (!old.isMaster) {
@@ -79,6 +78,13 @@ function outcomeOfPromotion(facts: HeadlineFacts, failover: FailoverPhases): Out
   if (facts.isCluster && old.slots === 0) return { lead: { kind: 'emptied', node }, atUs };
   if (replaced === null || acceptsWrites(facts, node)) return replaced;
   return { ...replaced, atUs, support: rejectionOf(facts, node) };
+}
+
+/** A promoted node behind a network partition can still claim slots that another master owns. */
+function isLeading({ nodes, summary }: HeadlineFacts, winner: NodeIndex): boolean {
+  const ranges = summary.slots?.ranges ?? [];
+  const isDisputed = ranges.some(({ rival }) => rival >= 0);
+  return isMasterUp(nodes[winner]) && (!isDisputed || ranges.some(({ owner }) => owner === winner));
 }
 
 /** A reason such as a full disk also explains the failover, unlike the cluster's own state. */
@@ -104,7 +110,7 @@ function handedOver(facts: HeadlineFacts, handover: ManualFailover): readonly In
   const failure = failedHandover(facts);
   if (timedOut !== undefined && failure !== null)
     return [{ lead: failure, atUs: timedOut.atUs, sinceUs, detail: null }];
-  if (wonAtUs < 0 || !isMasterUp(facts.nodes[winner])) return [];
+  if (wonAtUs < 0 || !isLeading(facts, winner)) return [];
   const outageUs = outageAround(facts, winner, wonAtUs);
   const lead = { kind: 'replaced', master, winner, isManual: true, outageUs } as const;
   return [{ lead, atUs: Math.max(wonAtUs, releasedAtUs), sinceUs }];
