@@ -14,10 +14,10 @@ import { SHORT_RUN_FLAGS } from '../bin/shortRunFlags.mjs';
 if (existsSync(join(ROOT, 'node_modules/vite'))) {
   for (const flag of SHORT_RUN_FLAGS) setFlagsFromString(flag);
   const { ensurePageIsBuilt } = await import('./build/buildPage.mjs');
-  const { bundlePackage } = await import('./build/bundleNode.mjs');
   const page = ensurePageIsBuilt();
   // The page's build, which has started in another process, takes longest and gets the CPU first.
   setPriority(Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL));
+  const { bundlePackage } = await import('./build/bundleNode.mjs');
   const [isPageBuilt] = await Promise.all([page, bundlePackage()]);
   if (!isPageBuilt) process.exit(1);
 }

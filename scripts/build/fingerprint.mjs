@@ -7,7 +7,7 @@ import { ROOT } from '../../bin/run.mjs';
  * Hashes a set of sources, to detect whether a build is out of date.
  *
  * It hashes contents rather than modification times, so it is correct after a fresh clone, a branch
- * switch or a deleted file. Reading all of src takes less than 50 ms.
+ * switch or a deleted file.
  *
  * @param {readonly string[]} paths files and folders of the project; missing ones are skipped
  * @param {string} [root] the folder that has these paths; its own location is not hashed

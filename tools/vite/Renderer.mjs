@@ -1,5 +1,7 @@
-import { on } from 'node:events';
+import { on, once } from 'node:events';
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
 import { Worker } from 'node:worker_threads';
 import { build } from 'vite';
@@ -9,16 +11,20 @@ import { ROOT } from '../../bin/run.mjs';
 import { TOOL_FLAGS } from '../../scripts/build/toolFlags.mjs';
 
 /** @typedef {import('../build/site/Page.tsx').PageProps['assets']} Assets */
+/** @typedef {{ bundleUrl: string, taken: Int32Array, assets?: Assets }} ThreadData */
+
+const THREAD = join(ROOT, 'tools/vite/Renderer.worker.mjs');
 
 /**
- * The thread that runs the engine during the page's build. It first records the opening of the default
- * run, and then renders the guide and the manual. Both jobs share one bundle of the engine.
+ * The two threads that run the engine during the page's build. While Vite bundles the page, the first
+ * records the opening of the default run, and then simulates the guide's figures. The second starts when
+ * Vite has finished. It renders the other pages, helps with the remaining figures, and assembles the site.
  */
 export class Renderer {
   /** @type {ReturnType<typeof startThread> | undefined} */
   #thread;
 
-  /** Starts the thread. Await this before other work, because the thread is the longest part of the build. */
+  /** Starts the first thread. Await this before other work, because the thread is the longest part of the build. */
   start() {
     return (this.#thread ??= startThread());
   }
@@ -33,11 +39,13 @@ export class Renderer {
    * @returns {Promise<ReadonlyMap<string, string | Uint8Array>>} the site's files, by path
    */
   async finishSite(assets) {
-    const { worker, site } = await this.start();
+    const { worker, workerData, texts } = await this.start();
     this.#thread = undefined;
-    worker.postMessage(assets);
-    const files = await site;
-    await worker.terminate();
+    const second = new Worker(THREAD, { workerData: { ...workerData, assets } });
+    const [[files]] = await Promise.all([
+      once(second, 'message'),
+      texts.then((rendered) => second.postMessage(rendered)),
+    ]).finally(() => Promise.all([worker.terminate(), second.terminate()]));
     return files;
   }
 }
@@ -46,6 +54,7 @@ export class Renderer {
 async function startThread() {
   for (const flag of TOOL_FLAGS) setFlagsFromString(flag);
   const outDir = join(ROOT, `.build/site.${process.pid}`);
+  process.once('exit', () => rmSync(outDir, { recursive: true, force: true }));
   await build({
     configFile: false,
     root: ROOT,
@@ -67,12 +76,16 @@ async function startThread() {
       },
     },
   });
-  const worker = new Worker(join(ROOT, 'tools/vite/Renderer.worker.mjs'), { workerData: outDir });
+  const workerData = {
+    bundleUrl: pathToFileURL(join(outDir, 'renderFiles.js')).href,
+    taken: new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT)),
+  };
+  const worker = new Worker(THREAD, { workerData });
   const messages = on(worker, 'message');
   const nextResult = async () => (await messages.next()).value?.[0];
   const opening = nextResult();
-  const site = opening.then(nextResult);
+  const texts = opening.then(nextResult);
   // The build reports a failure of the thread when it asks for a result.
-  site.catch(() => {});
-  return { worker, opening, site };
+  texts.catch(() => {});
+  return { worker, workerData, opening, texts };
 }

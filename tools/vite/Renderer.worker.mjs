@@ -1,27 +1,22 @@
-/**
- * The thread of `Renderer`. Simulating the guide's figures takes as long as bundling the playground, so
- * the two run at the same time. The thread sends the opening's file, receives the names of the built
- * assets, and answers with the files of the site.
- */
+/** A thread of `Renderer`. Only the second thread is given the names of the built assets. */
 import { parentPort, workerData } from 'node:worker_threads';
-import { rmSync } from 'node:fs';
-import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { readDocuments, siteUrl } from './siteDocuments.mjs';
 
-/** @type {string} */
-const rendererFolder = workerData;
+/** @type {import('./Renderer.mjs').ThreadData} */
+const { bundleUrl, taken, assets } = workerData;
 /** @type {typeof import('../build/renderFiles.ts')} */
-const { renderFiles } = await import(
-  pathToFileURL(join(rendererFolder, 'renderFiles.js')).href
-).finally(() => rmSync(rendererFolder, { recursive: true }));
+const { recordOpeningFile, renderFigureTexts, renderSite } = await import(bundleUrl);
 
-const assets = new Promise((resolve) => parentPort?.once('message', resolve));
-const url = siteUrl();
-const drawPreview = url === null ? null : await loadDrawPreview();
-await renderFiles(readDocuments(), { assets, url, drawPreview }, (result) =>
-  parentPort?.postMessage(result),
-);
+if (assets === undefined) {
+  parentPort?.postMessage(recordOpeningFile());
+  parentPort?.postMessage(await renderFigureTexts(readDocuments(), taken));
+} else {
+  const otherTexts = new Promise((resolve) => parentPort?.once('message', resolve));
+  const url = siteUrl();
+  const drawPreview = url === null ? null : await loadDrawPreview();
+  const options = { assets, url, drawPreview, taken, otherTexts };
+  parentPort?.postMessage(await renderSite(readDocuments(), options));
+}
 
 /** Vite does not bundle this thread, and the previews import TypeScript, which Node 20 cannot load. */
 async function loadDrawPreview() {

@@ -17,6 +17,11 @@ const FIGURE = /^<figure id="([a-z-]+)"><\/figure>/;
 /** The class plans name a lesson by its title and its address. */
 const LESSON = /\*([^*\n]+)\*\s\(`(#[a-z-]+)`\)/g;
 
+/** The names of the figures that a document places. */
+export function figuresIn(markdown: string): readonly string[] {
+  return markdown.split('\n').flatMap((line) => FIGURE.exec(line)?.[1] ?? []);
+}
+
 export function renderDocument(
   source: string,
   documents: ReadonlyMap<string, string>,

@@ -6,33 +6,30 @@ import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { shorten } from '../../../src/base/shorten.ts';
 import type { Lesson } from '../../../src/formats/lessons/Lesson.ts';
-import { CHAPTERS, figureNamed, FIGURES } from '../../../src/guide/chapters.ts';
-import { ERROR_RUNS } from '../../../src/guide/errorRuns.table.ts';
-import { QUESTION_RUNS } from '../../../src/guide/questionRuns.table.ts';
-import { prepareCards } from '../../../src/site/figure/prepareCards.ts';
+import { CHAPTERS, figureNamed } from '../../../src/guide/chapters.ts';
 import { addressOf, languageOf, findTranslation } from './addresses.ts';
 import { extractStyles } from './extractStyles.ts';
 import { navigationOf } from './navigation.ts';
 import { Page, type PageProps } from './Page.tsx';
-import { writeRunLinks } from './writeRunLinks.ts';
-import { playFigure, type PlayedFigure } from './playFigure.ts';
-import { renderDocument } from './renderDocument.tsx';
+import {
+  renderFigureTexts,
+  renderPlainTexts,
+  type Documents,
+  type PageText,
+} from './renderTexts.ts';
 import { runEntries } from './runEntries.ts';
 import { searchEntries } from './searchEntries.ts';
 import { sitemapOf } from './sitemapOf.ts';
-import { StillHost } from './StillHost.ts';
 import { renderRedirects } from './renderRedirects.ts';
 
-export interface SiteOptions extends Pick<PageProps, 'url'> {
-  /** The built scripts and styles, which are needed only after the figures have been simulated. */
-  readonly assets: Promise<PageProps['assets']>;
+export interface SiteOptions extends Pick<PageProps, 'url' | 'assets'> {
+  /** The counter of `renderFigureTexts`, and the texts that another thread renders with it. */
+  readonly taken: Int32Array;
+  readonly otherTexts: Promise<readonly PageText[]>;
   /** Null without `url`, because a preview needs an absolute address. */
   readonly drawPreview: ((lesson: Lesson) => Promise<Uint8Array>) | null;
 }
 
-type Documents = ReadonlyMap<string, string>;
-
-const LINKED_RUNS = { ...ERROR_RUNS, ...QUESTION_RUNS };
 const DESCRIPTION_CHARS_MAX = 200;
 
 /** @returns the content of each file, by its path in the site */
@@ -40,24 +37,17 @@ export async function renderSite(
   documents: Documents,
   options: SiteOptions,
 ): Promise<ReadonlyMap<string, string | Uint8Array>> {
-  const { url, drawPreview } = options;
-  const figures = new Map<string, PlayedFigure>();
-  for (const figure of FIGURES)
-    figures.set(figure.name, await playFigure(figure, undefined, new StillHost()));
-  const simulated = { figures, runLinks: await writeRunLinks(LINKED_RUNS) };
+  const { url, assets, drawPreview } = options;
   const entries = JSON.stringify([...searchEntries(documents), ...(await runEntries())]);
   // The service worker caches the files in assets/, so the playground's search works offline.
   const search = `assets/search-${hashOf(entries)}.bin`;
-  const assets = await options.assets;
   const files = new Map<string, string | Uint8Array>(renderRedirects());
   files.set(search, deflateRawSync(entries, { level: 9 }));
-  for (const source of documents.keys()) {
+  for await (const [source, { title, summary, html: withStyles }] of textsOf(documents, options)) {
     const address = addressOf(source);
     const language = languageOf(source);
     const isGuide = source.startsWith('guide/');
     const name = posix.basename(address, '.html');
-    if (isGuide) await prepareCards(language);
-    const { title, summary, html: withStyles } = renderDocument(source, documents, simulated);
     const { html, css } = extractStyles(withStyles);
     const figureStyles = css === '' ? null : `guide/assets/${name}-${hashOf(css)}.css`;
     const pictured = isGuide ? CHAPTERS[name]?.[0] : undefined;
@@ -83,6 +73,12 @@ export async function renderSite(
   }
   if (url !== null) files.set('sitemap.xml', sitemapOf(url, [...documents.keys()].map(addressOf)));
   return files;
+}
+
+async function* textsOf(documents: Documents, options: SiteOptions): AsyncGenerator<PageText> {
+  yield* await renderPlainTexts(documents);
+  yield* await renderFigureTexts(documents, options.taken);
+  yield* await options.otherTexts;
 }
 
 /** The page whose lists are the navigation beside a document. */
