@@ -42,11 +42,15 @@ export class Renderer {
     const { worker, workerData, texts } = await this.start();
     this.#thread = undefined;
     const second = new Worker(THREAD, { workerData: { ...workerData, assets } });
-    const [[files]] = await Promise.all([
-      once(second, 'message'),
-      texts.then((rendered) => second.postMessage(rendered)),
-    ]).finally(() => Promise.all([worker.terminate(), second.terminate()]));
-    return files;
+    try {
+      const [[files]] = await Promise.all([
+        once(second, 'message'),
+        texts.then((rendered) => second.postMessage(rendered)),
+      ]);
+      return files;
+    } finally {
+      await Promise.all([worker.terminate(), second.terminate()]);
+    }
   }
 }
 

@@ -5,11 +5,10 @@ import { readDocuments, siteUrl } from './siteDocuments.mjs';
 /** @type {import('./Renderer.mjs').ThreadData} */
 const { bundleUrl, taken, assets } = workerData;
 /** @type {typeof import('../build/renderFiles.ts')} */
-const { recordOpeningFile, renderFigureTexts, renderSite } = await import(bundleUrl);
+const { renderDuringBundling, renderSite } = await import(bundleUrl);
 
 if (assets === undefined) {
-  parentPort?.postMessage(recordOpeningFile());
-  parentPort?.postMessage(await renderFigureTexts(readDocuments(), taken));
+  await renderDuringBundling(readDocuments(), taken, (result) => parentPort?.postMessage(result));
 } else {
   const otherTexts = new Promise((resolve) => parentPort?.once('message', resolve));
   const url = siteUrl();
