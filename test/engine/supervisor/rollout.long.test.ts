@@ -128,6 +128,16 @@ test('[SU14] only an operator attaches the pods that start without a master', ()
   expect(run.sandbox.summarize().sentinels.map(({ known }) => known)).toEqual([3, 3, 3]);
 });
 
+test('[SU14] Sentinels that were all reset just before the master stopped cannot fail over', () => {
+  const run = new SupervisedRun(`mode sentinel; ${DETACHED}; operator-interval 10 s; rate 10`)
+    .do('rolling restart by role with failover')
+    .wait(60);
+
+  expect(run.sandbox.summarize().sentinels.map(({ known }) => known)).toEqual([1, 1, 1]);
+  expect(run.rollout).toMatchObject({ state: 'running', waitsFor: [0] });
+  expect(run.isWhole).toBe(false);
+});
+
 test('[SU15] an operator joins a cluster node that has lost its nodes.conf', () => {
   const run = new SupervisedRun(`${DETACHED}; operator-interval 2 s`).do('delete pod A/1').finish();
 
