@@ -4,10 +4,10 @@
  * does not count, and neither do its replicas.
  */
 import { holdsData } from '../../protocol/deployment.ts';
-import { cellOf, NodeFlag, processOf } from '../cluster/nodeTable/BusTable.ts';
+import { processOf } from '../cluster/nodeTable/BusTable.ts';
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { clusterAt, columnAt, isAlive, masterNodeOf, shardOf } from '../topology/identity.ts';
+import { clusterAt, hasInNodeTable, isAlive, masterNodeOf, shardOf } from '../topology/identity.ts';
 import { isRecognised, slotClaims, strongestClaims } from '../topology/slotOwners.ts';
 import { currentMaster, newestRecords, replacedMasters } from './replacedMasters.ts';
 import { NO_OWNER, type SlotMap } from '../topology/SlotMap.ts';
@@ -117,8 +117,9 @@ export class ServingNodes {
     if (!cluster || cluster.known.length >= world.servers.length) return false;
     return owners.ranges.some(
       ({ first, last, owner: rival }) =>
-        !knows(world, process, rival) &&
-        !knows(world, rival, process) &&
+        clusterAt(world, rival) !== null &&
+        !hasInNodeTable(world, process, rival) &&
+        !hasInNodeTable(world, rival, process) &&
         cluster.owner.subarray(first, last + 1).includes(cluster.myself),
     );
   }
@@ -154,13 +155,6 @@ function isServing(world: World, server: ServerState | null): server is ServerSt
   return (
     server !== null && holdsData(server) && isAlive(world, server.process) && !server.isLoading
   );
-}
-
-function knows(world: World, observer: number, node: number): boolean {
-  if (clusterAt(world, observer) === null) return true;
-  const { bus } = world;
-  const flags = bus.flags[cellOf(bus, observer, columnAt(world, node))] as number;
-  return (flags & NodeFlag.known) !== 0;
 }
 
 /**

@@ -3,9 +3,8 @@ import type { Formation } from '../../protocol/Formation.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import type { ShardRecord } from '../clients/AvailabilityState.ts';
 import type { Address } from '../cluster/membership/addresses.ts';
-import { cellOf, NONE, NodeFlag } from '../cluster/nodeTable/BusTable.ts';
 import type { World } from '../kernel/World.ts';
-import { clusterAt, columnAt, isAlive, isVoter, presentNodes } from '../topology/identity.ts';
+import { clusterAt, hasInNodeTable, isAlive, isVoter, presentNodes } from '../topology/identity.ts';
 import { startedSeparately } from '../topology/shownShard.ts';
 import { knownCount } from './clusterViews.ts';
 import { isMember } from '../kernel/LabDeployment.ts';
@@ -39,18 +38,15 @@ export function listGroups(world: World, nodes: readonly number[]): readonly (re
     left.delete(first);
     for (const node of group)
       for (const other of left)
-        if (knows(world, node, other) && knows(world, other, node) && left.delete(other))
+        if (
+          hasInNodeTable(world, node, other) &&
+          hasInNodeTable(world, other, node) &&
+          left.delete(other)
+        )
           group.push(other);
     groups.push(group);
   }
   return groups;
-}
-
-/** A node that is down keeps the table that it had when it exited. */
-export function knows(world: World, node: number, other: number): boolean {
-  const column = columnAt(world, other);
-  if (column === NONE) return false;
-  return ((world.bus.flags[cellOf(world.bus, node, column)] as number) & NodeFlag.known) !== 0;
 }
 
 /** A startup that takes too long ends with an outage that begins at the same time. */

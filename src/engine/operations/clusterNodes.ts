@@ -38,6 +38,7 @@ export function findEntry(world: World, excluded: readonly NodeIndex[] = []): No
   return entry;
 }
 
+/** Unlike `hasInNodeTable`, this is false once `node` has exited. */
 export function knows(world: World, node: NodeIndex, other: NodeIndex): boolean {
   return clusterAt(world, node)?.known.includes(columnAt(world, other)) === true;
 }

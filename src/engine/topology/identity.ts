@@ -111,3 +111,10 @@ export function shardOf(world: World, node: number): number {
   const record = world.labDeployment && world.availability.nodes[node];
   return record?.shard ?? world.shared.processes[node]?.shard ?? -1;
 }
+
+/** A node that is down keeps the table that it had when it exited. */
+export function hasInNodeTable(world: World, node: number, other: number): boolean {
+  const column = columnAt(world, other);
+  if (column === NONE) return false;
+  return ((world.bus.flags[cellOf(world.bus, node, column)] as number) & NodeFlag.known) !== 0;
+}

@@ -14,7 +14,7 @@ import { slotOwners } from '../../../src/engine/topology/slotOwners.ts';
 import type { Operation } from '../../../src/protocol/Operation.ts';
 import { giveInput } from '../../../src/engine/index.ts';
 import { RecordedRun } from '../../screen/evidence/RecordedRun.ts';
-import { knows } from '../../../src/engine/observers/formationOf.ts';
+import { hasInNodeTable } from '../../../src/engine/topology/identity.ts';
 
 /** Returns null if the deployment is as the operation should have left it. */
 export function whyGoalMissed(world: World, operation: Operation): string | null {
@@ -29,10 +29,7 @@ function isReached(world: World, operation: Operation): boolean {
   const owners = statuses.filter(
     ({ slots, state, clusterState }) => slots > 0 && state === 'up' && clusterState === 'ok',
   );
-  // redis-cli accepts a deviation of 2 %.
-  const isBalanced = owners.every(
-    ({ slots }) => Math.abs(1 - SLOT_COUNT / owners.length / slots) < 0.021,
-  );
+  const isBalanced = haveEqualShares(owners);
   switch (operation.kind) {
     case 'addShard':
       return (
@@ -44,7 +41,9 @@ function isReached(world: World, operation: Operation): boolean {
       // A new master reports cluster_state:fail for its first two seconds.
       return (
         owners.length > 0 &&
-        owners.every(({ index }) => index === operation.node || knows(world, index, operation.node))
+        owners.every(
+          ({ index }) => index === operation.node || hasInNodeTable(world, index, operation.node),
+        )
       );
     case 'addReplica':
       // After a fault, the Sentinels may have promoted the new replica.
@@ -80,6 +79,11 @@ function isReached(world: World, operation: Operation): boolean {
     case 'remove':
       return operation.nodes.every((node) => at(node).role === 'unknown');
   }
+}
+
+/** redis-cli accepts a deviation of 2 %. */
+function haveEqualShares(owners: readonly NodeStatus[]): boolean {
+  return owners.every(({ slots }) => Math.abs(1 - SLOT_COUNT / owners.length / slots) < 0.021);
 }
 
 /** Lists what is wrong with a deployment 15 s after its operations, in a copy of the run. */

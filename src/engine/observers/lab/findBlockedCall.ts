@@ -11,8 +11,7 @@ import { listenerAt } from '../../network/nodeAtAddress.ts';
 import { masterProcess } from '../../replication/masterProcess.ts';
 import { nodeAt } from '../../sentinel/addresses.ts';
 import type { ServerState } from '../../server/ServerState.ts';
-import { columnAt } from '../../topology/identity.ts';
-import { knows } from '../formationOf.ts';
+import { hasInNodeTable, columnAt } from '../../topology/identity.ts';
 
 interface Peer {
   readonly ip: string;
@@ -38,7 +37,7 @@ function listPeers(
 ): readonly Peer[] {
   if (caller.cluster)
     return running
-      .filter((one) => one !== caller && knows(world, caller.process, one.process))
+      .filter((one) => one !== caller && hasInNodeTable(world, caller.process, one.process))
       .map((meant) => ({
         ...addressOf(world.bus, caller.process, columnAt(world, meant.process)),
         meant,

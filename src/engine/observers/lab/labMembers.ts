@@ -3,8 +3,7 @@ import { holdsData } from '../../../protocol/deployment.ts';
 import { CLUSTER_GROUP, labGroupOf, type LabDeployment } from '../../kernel/LabDeployment.ts';
 import type { World } from '../../kernel/World.ts';
 import { nodeAt } from '../../sentinel/addresses.ts';
-import { masterNodeOf, presentNodes } from '../../topology/identity.ts';
-import { knows } from '../formationOf.ts';
+import { hasInNodeTable, masterNodeOf, presentNodes } from '../../topology/identity.ts';
 
 /** The servers of each group that have not been removed. */
 export function listLabGroups(world: World): ReadonlyMap<number, readonly number[]> {
@@ -40,7 +39,7 @@ export function reviewLabMembers(world: World, lab: LabDeployment): void {
 function isReferredTo(world: World, node: number): boolean {
   return world.servers.some((server) => {
     if (server === null) return false;
-    if (server.cluster) return knows(world, server.process, node);
+    if (server.cluster) return hasInNodeTable(world, server.process, node);
     const monitored = server.sentinel?.masters.flatMap((one) => [
       one,
       ...one.replicas,

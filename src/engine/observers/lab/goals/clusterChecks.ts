@@ -5,8 +5,7 @@ import { clusterOf } from '../../../cluster/ClusterState.ts';
 import { cellOf, NONE, processOf } from '../../../cluster/nodeTable/BusTable.ts';
 import type { World } from '../../../kernel/World.ts';
 import type { ServerState } from '../../../server/ServerState.ts';
-import { isAlive } from '../../../topology/identity.ts';
-import { knows } from '../../formationOf.ts';
+import { hasInNodeTable, isAlive } from '../../../topology/identity.ts';
 import type { Candidate } from './Candidate.ts';
 import { stoppedObstacle } from './replicaChecks.ts';
 import { addressOf, cliLine, clusterLine, startLines } from './shellLines.ts';
@@ -27,7 +26,9 @@ export function checkJoined(candidate: Candidate): LabObstacle | null {
         lines: joinLine(candidate, needed),
       }
     );
-  const late = members.find((a) => members.some((b) => !knows(world, a.process, b.process)));
+  const late = members.find((a) =>
+    members.some((b) => !hasInNodeTable(world, a.process, b.process)),
+  );
   return late ? gossipObstacle(world, late) : null;
 }
 
