@@ -13,6 +13,7 @@ import { namedMasters } from '../observers/failover/namedMasters.ts';
 import { isResponsive } from '../observers/reachability.ts';
 import { sourceLimits } from '../observers/sourceLimits.ts';
 import { isAlive, masterNodeOf, presentNodes } from '../topology/identity.ts';
+import { configText, configNumber } from '../server/config/config.ts';
 
 /** Thrown while an operation is planned, before it has changed anything. */
 export class Refused extends Error {
@@ -29,6 +30,17 @@ export class Refused extends Error {
 export function endpointOf(world: World, node: NodeIndex): Endpoint {
   const process = world.processes[node] as Process;
   return { ip: hostOf(world, process).ip, port: process.port };
+}
+
+/** The address by which a master lists this node as its replica. In Kubernetes, it has a hostname. */
+export function announcedEndpointOf(world: World, node: NodeIndex): Endpoint {
+  const own = endpointOf(world, node);
+  const server = world.servers[node];
+  if (!server) return own;
+  return {
+    ip: configText(server, 'replica-announce-ip') || own.ip,
+    port: configNumber(server, 'replica-announce-port') || own.port,
+  };
 }
 
 export function addressOf(world: World, node: NodeIndex): string {

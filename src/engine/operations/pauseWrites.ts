@@ -22,10 +22,11 @@ import {
   waitFor,
   waitForSync,
 } from './lines.ts';
-import { listConnectedReplicas, listWatchers } from './monitoring.ts';
-import { addressOf, endpointOf } from './nodes.ts';
+import { listConnectedReplicas, listWatchers, findRecord } from './monitoring.ts';
+import { addressOf, endpointOf, announcedEndpointOf } from './nodes.ts';
 import { cliText, programText, quote, SHORT_US } from './shellText.ts';
 import { onFailure, readValue, setTemporaryConfig, setTemporaryOption } from './undo.ts';
+import { nodeAt } from '../sentinel/addresses.ts';
 
 const PAUSE_MS = 300_000;
 /** A paused master looks down to the Sentinels, so their timeout must outlast the pause. */
@@ -54,7 +55,9 @@ export function planPause(
     setTemporaryConfig(world, master, PING_PERIOD, SUSPENDED_PING_PERIOD),
   ];
   const waitUntilNamed = (one: NodeIndex): Line =>
-    waitFor(world, watchers, askAddress(name), { pattern: `^${hostAndPort(world, one)}$` });
+    waitFor(world, watchers, askAddress(name), {
+      pattern: `^${anyOf(listAddresses(world, one, watchers, name))}$`,
+    });
   const quorumCheckers = watchers.length === sentinels.length ? [leader] : [];
   const hasOffset = { pattern: 'slave_repl_offset:', endsWith: 'offset' };
   const { ip, port } = endpointOf(world, node);
@@ -96,9 +99,24 @@ function askAddress(name: string): readonly string[] {
   return ['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name];
 }
 
-function hostAndPort(world: World, node: NodeIndex): string {
-  const { ip, port } = endpointOf(world, node);
-  return `${ip} ${port}`;
+/** The replies with which the Sentinels may name a node. With `announce-hostnames`, they use its hostname. */
+function listAddresses(
+  world: World,
+  node: NodeIndex,
+  watchers: readonly NodeIndex[],
+  name: string,
+): readonly string[] {
+  const own = [endpointOf(world, node), announcedEndpointOf(world, node)];
+  const known = watchers
+    .flatMap((one) => findRecord(world, one, name) ?? [])
+    .flatMap((master) => [master, ...master.replicas])
+    .filter((one) => nodeAt(world, one) === node)
+    .map(({ hostname, port }) => ({ ip: hostname, port }));
+  return [...new Set([...own, ...known].map(({ ip, port }) => `${ip} ${port}`))];
+}
+
+function anyOf(patterns: readonly string[]): string {
+  return patterns.length > 1 ? `(${patterns.join('|')})` : patterns.join('');
 }
 
 /** Once a Sentinel names another master, any write that the old master accepts would be lost. */
@@ -107,14 +125,14 @@ function demoteOnFailure(
   watchers: readonly NodeIndex[],
   { name, master }: ClientTarget,
 ): Line {
-  const old = hostAndPort(world, master);
+  const old = listAddresses(world, master, watchers, name);
   const cli = cliText(world, master);
   const program = programText(world, watchers[0] ?? -1);
   const text = [
     'demote_if_replaced() {',
     `  for node in ${watchers.map((one) => quote(addressOf(world, one))).join(' ')}; do`,
     `    named=$(${program} -u redis://$node ${askAddress(name).map(quote).join(' ')}) || continue`,
-    `    [ "$named" != ${quote(old)} ] || continue`,
+    ...old.map((address) => `    [ "$named" != ${quote(address)} ] || continue`),
     `    ${cli} REPLICAOF $named`,
     `    ${cli} ${DISCONNECT_CLIENTS.join(' ')}`,
     '    return',
@@ -126,7 +144,7 @@ function demoteOnFailure(
     unshown(
       {
         ...commandAction(world, one, askAddress(name)),
-        expects: { pattern: String.raw`^(?!${old}$)\S+ \d+$` },
+        expects: { pattern: String.raw`^(?!${anyOf(old)}$)\S+ \d+$` },
         saves: { variable: 'named' },
       },
       { ...commandAction(world, master, ['REPLICAOF']), appends: 'named' },

@@ -7,10 +7,11 @@ import type { World } from '../kernel/World.ts';
 import { isResponsive } from '../observers/reachability.ts';
 import { canTalk } from '../topology/identity.ts';
 import { configText } from '../server/config/config.ts';
-import { addressOf, listReplicas } from './nodes.ts';
+import { announcedEndpointOf, listReplicas } from './nodes.ts';
 import { findRecord } from './monitoring.ts';
 import { step, waitFor } from './lines.ts';
 import { setTemporaryConfig } from './undo.ts';
+import { resolveName } from '../network/names.ts';
 
 const BEST = '1';
 const SECOND_BEST = '2';
@@ -38,9 +39,14 @@ export function planPreference(
   const outdated = eligible.filter(
     (one) => !tied.includes(one) && String(known.get(one)?.slavePriority) === BEST,
   );
+  const futureNameOf = (one: NodeIndex): string => {
+    const { ip, port } = announcedEndpointOf(world, one);
+    const keepsHostname = world.servers[sentinel]?.sentinel?.announceHostnames === true;
+    return `${keepsHostname ? ip : resolveName(world, ip).ip}:${port}`;
+  };
   const waitUntilSeen = (one: NodeIndex, priority: string): Line =>
     waitFor(world, [sentinel], ['SENTINEL', 'REPLICAS', name], {
-      replica: known.get(one)?.name ?? addressOf(world, one),
+      replica: known.get(one)?.name ?? futureNameOf(one),
       pattern: `^slave-priority ${priority}$`,
     });
   const priorities = [

@@ -46,6 +46,7 @@ import {
   listServers,
   Refused,
   requireRunning,
+  announcedEndpointOf,
 } from './nodes.ts';
 import { planPause } from './pauseWrites.ts';
 import { planClients } from './pointClients.ts';
@@ -105,8 +106,8 @@ function promoteLines(
 ): readonly Line[] {
   if (how === 'takeover') return takeoverLines(world, node, old);
   if (!isAlive(world, old)) throw new Refused('noMaster', node);
-  const { ip, port } = endpointOf(world, node);
-  if (rejectsMaster(world, node, ip, old)) throw new Refused('rejectsMaster', node);
+  const { ip, port } = announcedEndpointOf(world, node);
+  if (rejectsMaster(world, node, old)) throw new Refused('rejectsMaster', node);
   const hasEnded = { pattern: 'master_failover_state:no-failover' };
   const failover = failoverTo(ip, port, how === 'force');
   const start = [
@@ -136,7 +137,8 @@ function promoteLines(
 }
 
 /** FAILOVER keeps writes paused for as long as the old master cannot connect to its replica. */
-function rejectsMaster(world: World, node: NodeIndex, ip: string, old: NodeIndex): boolean {
+function rejectsMaster(world: World, node: NodeIndex, old: NodeIndex): boolean {
+  const { ip } = endpointOf(world, node);
   const server = world.servers[node];
   const from = world.processes[old]?.host;
   if (world.lab === undefined || !server || from === undefined) return false;
