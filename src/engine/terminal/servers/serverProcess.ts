@@ -88,12 +88,15 @@ export function signalServer(world: World, pid: number, signal: string): boolean
 }
 
 export function onServerExit(world: World, node: number): void {
-  const { machine, nodesConfPath } = launchOf(world, node) as Launch;
+  const { machine, nodesConfPath, pid } = launchOf(world, node) as Launch;
   printLog(world, node);
   const inode = diskOf(world, hostOfMachine(world, machine)).names.get(nodesConfPath);
   const saved = world.nodesConf[node]?.shared;
   if (saved && inode && isNodesConf(inode.cached.shared))
     inode.durable = inode.cached = { bytes: 0, shared: { node, saved } satisfies NodesConfFile };
+  // A restart reuses the process, and the new server must not get the old one's signals.
+  const process = terminalsOf(world).system.processes.get(pid);
+  if (process?.isStopped === true) process.pending.length = 0;
   continueProcess(world, node);
 }
 
