@@ -14,6 +14,7 @@ import { isClusterWorld, listMembers } from '../../src/engine/kernel/LabDeployme
 import { shardOf } from '../../src/engine/topology/identity.ts';
 import { findLabSentinels } from '../../src/engine/clients/labClients.ts';
 import { listenerAt } from '../../src/engine/network/nodeAtAddress.ts';
+import { isConfiguredSentinel } from './isConfiguredSentinel.ts';
 
 const ENTRIES_MAX = 40;
 
@@ -94,7 +95,8 @@ export class Attempt {
     for (const { index } of this.world.processes.filter(isSentinel))
       this.send(index, [['SENTINEL', 'GET-MASTER-ADDR-BY-NAME', name]], ([reply]) => {
         const [, host, port] = /"(.*)"\n.*"(\d+)"/.exec(reply?.text ?? '') ?? [];
-        if (reply !== undefined) this.isWaitingForSentinels = false;
+        if (host !== undefined || (reply !== undefined && isConfiguredSentinel(this.world, index)))
+          this.isWaitingForSentinels = false;
         else if (this.pending === 0) this.giveUpOnSentinels();
         if (host === undefined) return;
         this.tryServer(this.nodeAt(host, Number(port)));

@@ -32,7 +32,7 @@ function missingOn(
   master = now.masterOf(node),
   then = now,
 ): readonly Acknowledgement[] {
-  const source = then.latest(master).world.servers[master];
+  const source = then === now ? run.lastServer(master) : then.latest(master).world.servers[master];
   return run.acknowledged.filter((write) => holds(source, write) && !run.writes.isOn(node, write));
 }
 

@@ -8,6 +8,7 @@ import type { World } from '../../../src/engine/index.ts';
 import { countSlots, hasFlag, overlap, type Slots } from './replies.ts';
 import { Servers } from './Servers.ts';
 import { shardOf } from '../../../src/engine/topology/identity.ts';
+import { isConfiguredSentinel } from '../../availability/isConfiguredSentinel.ts';
 
 /** Slots that the same nodes claim. */
 export interface ClaimedSlots extends Slots {
@@ -219,7 +220,11 @@ export class Deployment extends Servers {
   /** The nodes to which a new client would send a write of this range's first slot. */
   targets(shard: number, range: ClaimedSlots): readonly number[] {
     if (this.isCluster) return range.claimants;
-    const answering = this.sentinels.filter((node) => this.answersClients(node));
+    const answering = this.sentinels.filter(
+      (node) =>
+        this.answersClients(node) &&
+        (this.sentinel(node, shard) !== null || isConfiguredSentinel(this.world, node)),
+    );
     // The clients ask no Sentinel until an operation has pointed them at the first one.
     const isAsked = this.world.clients.searches.some(({ name }) => name !== '');
     if (answering.length === 0 || !isAsked) return this.serversOf(shard);

@@ -25,7 +25,8 @@ const BRIDGE = { ip: '127.0.0.1', firstPort: 30_001, startWallUs: 1.8e15 };
 export function drawSetup(random: RandomSource, shape: RunShape): RunSetup {
   const { mode, server, workload, features } = shape;
   const base = BASES[mode];
-  const sharesMachines = features.has('shared') && chance(random, 65);
+  // The bridge does not know its clients' credentials, so it cannot predict the effect of `mistakes`.
+  const sharesMachines = features.has('shared') && (chance(random, 65) || features.has('mistakes'));
   const isBridge =
     workload === 'external' ||
     (features.has('shared') && !sharesMachines && workload !== 'application');
