@@ -95,7 +95,7 @@ export const NodeField = {
   hasCopy: 22,
   /**
    * 1 for a Cluster replica that would not start an election, because of a setting or because its
-   * data is too old.
+   * data is too old, or will be when its election is due.
    */
   isBarred: 23,
   /** In the state `killed`, 1 if the process in fact shut down or failed by itself. */

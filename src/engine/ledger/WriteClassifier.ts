@@ -107,6 +107,16 @@ export class WriteClassifier {
     return (this.groupOf(part)?.route ?? this.moves.routeOf(part))?.stays ?? [];
   }
 
+  /** Whether a running node has deleted a write's key because it lost the slot. */
+  hasDropped(node: number, serial: number): boolean {
+    const copy = this.memories.get(node);
+    const stays = this.staysOf(serial);
+    const isDropped = stays.some(({ ends }) =>
+      ends.some((end) => this.log.kind(end) === EntryKind.drop),
+    );
+    return isDropped && copy !== undefined && !stays.some((stay) => this.hasStay(copy, stay));
+  }
+
   private statusOfKey(serial: number): WriteStatus {
     const status = this.currentStatusOfKey(serial);
     if (status !== 'safe' || this.ifAnnounced === null) return status;

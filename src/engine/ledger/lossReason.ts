@@ -95,7 +95,8 @@ function reasonWithMaster(
   if (master.cluster === null && hasJoinedUnreplaced(world, write, term, master))
     return 'becameReplica';
   if (isMasterToSentinels(world, master)) return sentinelLossReason(world, write, term, successor);
-  if (term.ended === 'died' && successor.began === 'boot' && !write.isCut)
+  const isLostInPartition = write.isCut && successor.process !== term.process;
+  if (term.ended === 'died' && successor.began === 'boot' && !isLostInPartition)
     return restartReason(master);
   const wasReplaced = successor.startMs <= write.atMs;
   if (!wasReplaced && !write.isCut && isUnreplicatedRestart(world, term)) return 'isolatedRestart';

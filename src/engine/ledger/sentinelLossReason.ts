@@ -38,7 +38,7 @@ export function sentinelLossReason(
   if (successor === undefined) return 'asyncReplication';
   if (term.began === 'boot' && successor.startMs <= term.startMs) return 'isolatedRestart';
   const pausedMs = world.ledger.terms.pausedMs[term.process] as number;
-  return pausedMs >= successor.startMs ? 'resumedMaster' : 'replacedMaster';
+  return pausedMs >= successor.startMs && pausedMs <= atMs ? 'resumedMaster' : 'replacedMaster';
 }
 
 /**

@@ -22,6 +22,7 @@ class RecentEventsReader {
     'node.exited',
     'node.crashed',
     'node.started',
+    'repl.loaded',
     'role.master',
     'role.replica',
     'write.lost',
@@ -48,6 +49,8 @@ class RecentEventsReader {
     // The first start of a node is not an incident.
     if (kind === 'fault.heal' || (kind === 'node.started' && !isRestart)) return;
     if (this.unsettledSinceUs < 0) this.unsettledSinceUs = atUs;
+    // A full sync can erase the last copy of a write, but it is not an incident either.
+    if (kind === 'repl.loaded') return;
     this.changes.delete(node);
     this.changes.set(node, { node, atUs, isPromotion: kind === 'role.master' });
   }

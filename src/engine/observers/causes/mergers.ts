@@ -13,6 +13,7 @@ import type { NodeIndex } from '../../../protocol/WorldInput.ts';
 import type { World } from '../../kernel/World.ts';
 import { num } from './activeFaults.ts';
 import { readTrace } from '../readTrace.ts';
+import { isVoter } from '../../topology/identity.ts';
 
 /**
  * If slots are taken over more than this many µs after the first takeover of a cluster merge, that
@@ -31,13 +32,14 @@ class Mergers {
     'node.handshakeDone',
     'role.master',
     'slot.migrating',
+    'slots.owned',
     'slots.taken',
   ]);
   list: Merger[] = [];
   private readonly met = new Set<number>();
   /** Nodes that were promoted to replace their master. */
   private readonly promoted = new Set<NodeIndex>();
-  /** Pairs of nodes between which slots are migrated. */
+  /** Pairs of nodes between which slots are migrated or reassigned by a command. */
   private readonly given = new Set<number>();
 
   take(event: TraceEvent): void {
@@ -46,6 +48,7 @@ class Mergers {
       this.met.add(pairOf(node, num(event, 'subject')));
     else if (kind === 'role.master') this.promoted.add(node);
     else if (kind === 'slot.migrating') this.given.add(pairOf(node, num(event, 'other')));
+    else if (kind === 'slots.owned') this.given.add(pairOf(node, num(event, 'from')));
     else if (kind === 'slots.taken' && num(event, 'from') === node) this.onTaken(event);
   }
 
@@ -66,7 +69,10 @@ class Mergers {
   }
 }
 
-/** The most recent merge of two clusters, if there was one. */
-export function lastMerger({ traceSeq }: World, past: TracePast): readonly Merger[] {
-  return readTrace(past, 'mergers', traceSeq, '', () => new Mergers()).list.slice(-1);
+/** The most recent merge of two clusters, if a master has lost all its slots in it. */
+export function lastMerger(world: World, past: TracePast): readonly Merger[] {
+  return readTrace(past, 'mergers', world.traceSeq, '', () => new Mergers())
+    .list.slice(-1)
+    .map((merger) => ({ ...merger, losers: merger.losers.filter((node) => !isVoter(world, node)) }))
+    .filter(({ losers }) => losers.length > 0);
 }

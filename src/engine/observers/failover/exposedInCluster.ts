@@ -74,7 +74,11 @@ function exposureOf(
     have: roll.electorate.votersSeenBy(node, master),
   }));
   const [best] = reach.toSorted((a, b) => b.have - a.have);
-  if (best === undefined) return { ...facts(master), id: 'noReplica' };
+  if (best === undefined) {
+    const awaitsSpare =
+      clusterAt(world, master)?.state === 'ok' && canGetReplica(roll, master, need);
+    return awaitsSpare ? null : { ...facts(master), id: 'noReplica' };
+  }
   if (best.have >= need) return noEligibleReplica(world, master, replicas);
   if (canGetReplica(roll, master, need)) return null;
   return { ...facts(master), id: 'mastersApart', node: best.node, have: best.have, need };
@@ -115,7 +119,7 @@ function noEligibleReplica(
   replicas: readonly NodeIndex[],
 ): Exposure | null {
   const servers = replicas.map((node) => world.servers[node] as ServerState);
-  const blocks = servers.map(ownBlock);
+  const blocks = servers.map((server) => ownBlock(server));
   const isHopeful = blocks.some(
     (block, at) =>
       block === 'none' ||

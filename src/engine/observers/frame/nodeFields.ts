@@ -39,6 +39,7 @@ import { replicationLag } from '../replicationLag.ts';
 import { globalSlotCounts } from '../../topology/slotOwners.ts';
 import { lastMasterOf } from '../../replication/lastMaster.ts';
 import { cpuShareOf } from '../../server/statistics/measureLoad.ts';
+import { PERIOD_MS } from '../../cluster/cron.ts';
 
 const LINKS: Readonly<Record<LinkState, number>> = {
   none: ReplLink.none,
@@ -179,7 +180,7 @@ function fillCluster(
   fields[at + NodeField.clusterOk] = cluster.state === 'ok' ? 1 : 0;
   fields[at + NodeField.currentEpoch] = cluster.currentEpoch;
   fields[at + NodeField.votesNeeded] = quorum(cluster.size);
-  fields[at + NodeField.isBarred] = server.isReplica && ownBlock(server) !== 'none' ? 1 : 0;
+  fields[at + NodeField.isBarred] = server.isReplica && isBarred(server, cluster) ? 1 : 0;
   fields[at + NodeField.isRemoved] = isRemoved(world, server, cluster) ? 1 : 0;
   fields[at + NodeField.pfailSeen] = cluster.pfailFlags;
   fields[at + NodeField.failSeen] = cluster.failTimeMs.size;
@@ -230,6 +231,12 @@ function fillElection(
   fields[at + NodeField.electionScheduledAtUs] = virtualUs(world, node, scheduledMs);
   fields[at + NodeField.electionStartsAtUs] = virtualUs(world, node, authTimeMs);
   fields[at + NodeField.votes] = authSent ? authCount : 0;
+}
+
+/** The data can become too old during the election's delay, or before the cron tick that follows it. */
+function isBarred(server: ServerState, { election }: ClusterState): boolean {
+  const startUnix = Math.floor((election.authTimeMs + PERIOD_MS) / 1000);
+  return ownBlock(server, Math.max(0, startUnix - server.unixtime)) !== 'none';
 }
 
 function opsPerSecond(world: World, server: ServerState): number {

@@ -118,7 +118,10 @@ function describeRow(world: World, counts: WriteCounts | null, row: Row, chart: 
     // A cell is an acknowledged write, so the counts exist.
     status: (counts as WriteCounts).classifier.statusOf(serial),
     isTyped: typed.includes(serial),
-    isHeld: log.holds(position, serial) && !skipped.includes(serial),
+    isHeld:
+      log.holds(position, serial) &&
+      !skipped.includes(serial) &&
+      !(server && counts?.classifier.hasDropped(node, serial)),
     followsGap,
   });
   const wanted = [...firstUnsafe(chart.rows), ...typed.toReversed()];

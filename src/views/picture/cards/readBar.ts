@@ -55,15 +55,16 @@ function readSlots(moment: Moment): SlotsBar {
 
 /**
  * Returns a predicate for whether a master's slots can be written. They cannot if the summary names
- * that master as unavailable, or if it considers the cluster down. The summary names only one node for
- * each shard, so they also count as unwritable if the master's shard has at least as many unwritable
+ * that master as unavailable, or if it considers the cluster down. A master may also announce a wrong
+ * address, so they count as unwritable too if the master's shard has at least as many unwritable
  * slots as the master owns.
  */
 function writableOwners(moment: Moment): (owner: number) => boolean {
   const writes = unwritableShards(moment);
-  const named = new Set(
-    writes.map(({ node, reason }) => (reason === 'stuckMigration' ? -1 : node)),
-  );
+  const named = new Set([
+    ...writes.map(({ node, reason }) => (reason === 'stuckMigration' ? -1 : node)),
+    ...(moment.summary.availability.otherRejecting ?? []),
+  ]);
   // While a cluster is being created, a shard still counts slots that other masters have taken.
   const counted = moment.summary.formation?.hasServed === false ? [] : writes;
   const slotsOf = new Map(counted.map(({ shard, slots }) => [shard, slots]));
