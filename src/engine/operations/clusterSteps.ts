@@ -116,12 +116,15 @@ export function planShard(
     addressOf(world, master),
     addressOf(world, entry),
   ]);
+  // A stopped `add-node` may have sent its CLUSTER MEET, and a second one would reject the node.
+  const isMeeting = clusterAt(world, master)?.handshakes.length !== 0;
+  const meet = isMeeting
+    ? meetLines(world, master, entry)
+    : [startComment(world, master), waitForAgreement(world, entry), addNode];
   const join = step(
     'join',
     master,
-    ...(isAlone(world, master)
-      ? [startComment(world, master), waitForAgreement(world, entry), addNode]
-      : []),
+    ...(isAlone(world, master) ? meet : []),
     waitForView(world, peers, `^${idOf(world, master)}`),
     waitFor(world, [master], ['CLUSTER', 'INFO'], { pattern: 'cluster_state:ok' }),
   );
