@@ -29,7 +29,10 @@ export function hasSynced(run: RecordedRun, node: number): boolean {
     'fault.restart',
     'fault.powerOn',
   );
-  return last === undefined ? run.setup.settled === true : last.kind.startsWith('repl.');
+  // With a password, even a settled replica must connect first.
+  return last === undefined
+    ? run.setup.settled === true && run.at(0).isLinkUp(node)
+    : last.kind.startsWith('repl.');
 }
 
 /** The Sentinels can promote a node that is still a master, which then logs no change of role. */

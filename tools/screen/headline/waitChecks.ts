@@ -107,8 +107,13 @@ const staysBarred: Check = ({ run, now, master, candidate, failover }) => {
       : untilUs < 0
         ? Infinity
         : untilUs;
+  // A master that has restarted can still complete the replica's first sync.
+  const sync = run.future.find(
+    ({ kind, node }) => node === candidate && (kind === 'repl.loaded' || kind === 'repl.continue'),
+  );
+  const syncUs = block === 'neverInSync' && now.isRunning(master) ? sync?.atUs : undefined;
   return unless(
-    successorOf(run, master, endUs) !== candidate,
+    successorOf(run, master, syncUs ?? endUs) !== candidate,
     `${now.nameOf(candidate)} does replace it`,
   );
 };

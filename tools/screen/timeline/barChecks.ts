@@ -105,11 +105,18 @@ export const LOOK_CHECKS: Checks<BarClaim> = {
   atRisk: hasWrites('atRisk'),
   lost: hasWrites('lost'),
   loss: hasWrites('lost'),
-  starting: ({ run, shards, samplesUs }) =>
-    unless(
-      samplesUs.every((atUs) => shards.some((shard) => isInterrupted(run, shard, atUs))),
+  starting: ({ run, now, shards, samplesUs }) => {
+    // In a cluster that is created by hand, slots belong to another shard until their owner serves them.
+    const ranges = now.isCluster ? shards.flatMap((shard) => now.rangesOf(shard)) : [];
+    const shardsAt = (atUs: number): readonly number[] => [
+      ...shards,
+      ...ranges.map(({ first }) => run.at(atUs).shardOfSlot(first)),
+    ];
+    return unless(
+      samplesUs.every((atUs) => shardsAt(atUs).some((shard) => isInterrupted(run, shard, atUs))),
       'writes succeed',
-    ),
+    );
+  },
   step: wrongStepBar,
   unknown: isLabel,
   master: throughout((then, { node }) => then.isRunning(node) && then.isMaster(node)),
