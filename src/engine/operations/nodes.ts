@@ -14,6 +14,8 @@ import { isResponsive } from '../observers/reachability.ts';
 import { sourceLimits } from '../observers/sourceLimits.ts';
 import { isAlive, masterNodeOf, presentNodes } from '../topology/identity.ts';
 import { configText, configNumber } from '../server/config/config.ts';
+import { resolveName } from '../network/names.ts';
+import { listenerAt } from '../network/nodeAtAddress.ts';
 
 /** Thrown while an operation is planned, before it has changed anything. */
 export class Refused extends Error {
@@ -32,15 +34,23 @@ export function endpointOf(world: World, node: NodeIndex): Endpoint {
   return { ip: hostOf(world, process).ip, port: process.port };
 }
 
-/** The address by which a master lists this node as its replica. In Kubernetes, it has a hostname. */
+/** Whether a host can be part of a pattern without escaping. */
+export function isPlainHost(host: string): boolean {
+  return /^[\w.:-]+$/.test(host);
+}
+
+/**
+ * The address by which a master lists this node as its replica. In Kubernetes, it has a hostname. An
+ * address that does not lead to the node is ignored, because FAILOVER TO it would keep writes paused.
+ */
 export function announcedEndpointOf(world: World, node: NodeIndex): Endpoint {
   const own = endpointOf(world, node);
   const server = world.servers[node];
   if (!server) return own;
-  return {
-    ip: configText(server, 'replica-announce-ip') || own.ip,
-    port: configNumber(server, 'replica-announce-port') || own.port,
-  };
+  const ip = configText(server, 'replica-announce-ip') || own.ip;
+  const port = configNumber(server, 'replica-announce-port') || own.port;
+  const isUsable = isPlainHost(ip) && listenerAt(world, resolveName(world, ip).ip, port) === node;
+  return isUsable ? { ip, port } : own;
 }
 
 export function addressOf(world: World, node: NodeIndex): string {

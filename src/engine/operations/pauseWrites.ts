@@ -23,7 +23,7 @@ import {
   waitForSync,
 } from './lines.ts';
 import { listConnectedReplicas, listWatchers, findRecord } from './monitoring.ts';
-import { addressOf, endpointOf, announcedEndpointOf } from './nodes.ts';
+import { addressOf, endpointOf, announcedEndpointOf, isPlainHost } from './nodes.ts';
 import { cliText, programText, quote, SHORT_US } from './shellText.ts';
 import { onFailure, readValue, setTemporaryConfig, setTemporaryOption } from './undo.ts';
 import { nodeAt } from '../sentinel/addresses.ts';
@@ -110,7 +110,7 @@ function listAddresses(
   const known = watchers
     .flatMap((one) => findRecord(world, one, name) ?? [])
     .flatMap((master) => [master, ...master.replicas])
-    .filter((one) => nodeAt(world, one) === node)
+    .filter((one) => nodeAt(world, one) === node && isPlainHost(one.hostname))
     .map(({ hostname, port }) => ({ ip: hostname, port }));
   return [...new Set([...own, ...known].map(({ ip, port }) => `${ip} ${port}`))];
 }

@@ -152,3 +152,15 @@ test.each([
   expect(run.retry().state).toBe('done');
   expect(run.roles).toEqual({ A: 'A/1', 'A/1': 'master', 'A/2': 'A/1' });
 });
+
+test.each(['10.9.9.9', 'a('])(
+  'a replica that announces %s is not promoted, and writes continue',
+  (host) => {
+    const run = new OperatedRun({ base: STANDALONE_SETUP });
+    run.type(1, `CONFIG SET replica-announce-ip ${host}`).wait(10);
+    run.type(1, 'CLIENT KILL TYPE master').wait(2_000);
+
+    expect(run.start('promote A/1').finish().state).toBe('failed');
+    expect(run.summary.availability.outages).toEqual([]);
+  },
+);
