@@ -39,3 +39,10 @@ export function wrongExposure(run: RecordedRun, node: number): Verdict {
   const successor = successorOf(run.later(0, { type: 'node.kill', node }), node);
   return unless(successor < 0, `if it is killed, ${run.now.nameOf(successor)} replaces it`);
 }
+
+export function wrongLackOfReplica({ now }: RecordedRun, node: number): Verdict {
+  return unless(
+    !now.replicasOf(node).some((one) => now.isRunning(one)),
+    'a running node replicates from it',
+  );
+}

@@ -66,7 +66,8 @@ export function greatestDanger({ summary }: HeadlineFacts): Statement | null {
     (summary.shards[summary.nodes[node]?.shard ?? -1]?.nodes.length ?? 0) > 1;
   const exposed = exposedMasters(summary).find(({ masters }) => masters.some(hasSiblings));
   const count = summary.unreplicated - summary.ledger.atRisk;
-  if (count > 0) return { kind: 'unreplicated', count, exposed: exposed?.masters ?? [] };
+  const irreplaceable = exposed === undefined || exposed.awaitsSpare ? [] : exposed.masters;
+  if (count > 0) return { kind: 'unreplicated', count, exposed: irreplaceable };
   return exposed === undefined ? null : { kind: 'exposed', exposed };
 }
 

@@ -22,4 +22,6 @@ export interface ExposedMaster {
   /** The replica's key count and the age of its data (-1 if the age is irrelevant). */
   readonly keys: number;
   readonly ageUs: number;
+  /** The masters have no replica, but replica migration may give them one in time for a failover. */
+  readonly awaitsSpare?: true;
 }

@@ -54,6 +54,7 @@ export const warningChinese: Translated<typeof warningEnglish> = {
   hazard_followsOldMaster_other:
     '{{names}} 仍从原主节点 {{master}} 复制，而不是从 {{successor}} 复制。',
   hazard_noSentinelReachable: '客户端连不上任何哨兵，无法查询主节点。',
+  awaitsSpare_other: '{{names}} 没有运行中的从节点，但其他分片多余的从节点可能会迁移过来。',
   exposedAlone_other: '如果 {{names}} 现在宕机，没有从节点可以接替。',
   exposed_other: '如果 {{names}} 现在宕机，将无法故障转移：{{reason}}。',
   exposedReplica: '如果 {{master}} 现在宕机，{{node}} 无法接替它：{{reason}}。',

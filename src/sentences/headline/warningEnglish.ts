@@ -68,6 +68,8 @@ export const warningEnglish = {
   hazard_followsOldMaster_other:
     '{{names}} still replicate from the old master {{master}}, not from {{successor}}.',
   hazard_noSentinelReachable: 'Clients cannot reach any Sentinel to look up the master.',
+  awaitsSpare_one: '{{names}} has no running replica, but a spare one may migrate to it.',
+  awaitsSpare_other: '{{names}} have no running replicas, but spare ones may migrate to them.',
   exposedAlone_one: 'If {{names}} failed now, it would have no replica to take over.',
   exposedAlone_other: 'If any of {{names}} failed now, it would have no replica to take over.',
   exposed_one: 'If {{names}} failed now, nothing could replace it: {{reason}}.',

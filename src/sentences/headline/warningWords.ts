@@ -91,6 +91,7 @@ export function describeExposed(
 ): string {
   const { id, masters } = exposed;
   const about = { names: formatNames(masters, nameOf, t), count: masters.length };
+  if (exposed.awaitsSpare) return t('headline.awaitsSpare', about);
   if (id === 'noReplica') return t('headline.exposedAlone', about);
   const facts = factsOfExposed(exposed, nameOf);
   const reason = describeCause(causeTranslator(t), id, facts);

@@ -22,7 +22,7 @@ import {
   type Verdict,
 } from '../Judgement.ts';
 import { replyUs } from '../evidence/replyUs.ts';
-import { wrongExposure } from '../faultChecks.ts';
+import { wrongExposure, wrongLackOfReplica } from '../faultChecks.ts';
 import { HAZARD_CHECKS } from '../headline/activityChecks.ts';
 import type { CardClaim } from './CardClaim.ts';
 
@@ -160,11 +160,7 @@ export const DATA_CHECKS: Checks<CardClaim> = {
     differs(params['error'], now.writeOwn(node), 'its reply to a write'),
   'cards.discardedConfig': hasDiscardedConfig,
   'cards.stillClaims': stillClaims,
-  'cards.noReplica': ({ now, node }) =>
-    unless(
-      !now.replicasOf(node).some((one) => now.isRunning(one)),
-      'a running node replicates from it',
-    ),
+  'cards.noReplica': ({ run, node }) => wrongLackOfReplica(run, node),
   'cards.irreplaceable': isIrreplaceable,
   'cards.irreplaceableToo': isIrreplaceable,
   ...Object.fromEntries(

@@ -1,7 +1,12 @@
 /** Checks for the statements about the outcome of an incident, and about acknowledged writes. */
 import type { WriteLossReason } from '../../../src/protocol/Writes.ts';
 import { differs, firstOf, outside, seconds, unless, type Verdict } from '../Judgement.ts';
-import { wrongExposure, wrongLinkFault, wrongNodeFault } from '../faultChecks.ts';
+import {
+  wrongExposure,
+  wrongLinkFault,
+  wrongNodeFault,
+  wrongLackOfReplica,
+} from '../faultChecks.ts';
 import { wrongAtRisk, wrongSuccession } from './outageChecks.ts';
 import type { Evidence, StatementChecks, StatementOf } from './StatementClaim.ts';
 import { hasObstacle } from './waitChecks.ts';
@@ -161,7 +166,12 @@ export const OUTCOME_CHECKS: StatementChecks<Kinds> = {
   clientPaused: ({ instance }, { run }) =>
     unless(run.world.clients.pauses?.has(instance) === true, 'the instance is running'),
   nodeFault: ({ fault }, { run }) => wrongNodeFault(run, fault),
-  exposed: ({ exposed }, { run }) => firstOf(exposed.masters.map((one) => wrongExposure(run, one))),
+  exposed: ({ exposed }, { run }) =>
+    firstOf(
+      exposed.masters.map((one) =>
+        exposed.awaitsSpare ? wrongLackOfReplica(run, one) : wrongExposure(run, one),
+      ),
+    ),
   unreplicated: ({ count, exposed }, { run, countUnreplicated }) =>
     outside(
       count,

@@ -77,7 +77,7 @@ function exposureOf(
   if (best === undefined) {
     const awaitsSpare =
       clusterAt(world, master)?.state === 'ok' && canGetReplica(roll, master, need);
-    return awaitsSpare ? null : { ...facts(master), id: 'noReplica' };
+    return { ...facts(master), id: 'noReplica', ...(awaitsSpare && { awaitsSpare }) };
   }
   if (best.have >= need) return noEligibleReplica(world, master, replicas);
   if (canGetReplica(roll, master, need)) return null;

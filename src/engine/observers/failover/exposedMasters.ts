@@ -19,8 +19,9 @@ export function exposedMasters(
   const all = isWatched ? exposedToSentinels(world, sentinels) : exposedInCluster(roll);
   const byReason = new Map<string, ExposedMaster & { readonly masters: NodeIndex[] }>();
   for (const { master, ...exposure } of all) {
-    const known = byReason.get(exposure.id);
-    if (known === undefined) byReason.set(exposure.id, { ...exposure, masters: [master] });
+    const reason = exposure.awaitsSpare ? 'awaitsSpare' : exposure.id;
+    const known = byReason.get(reason);
+    if (known === undefined) byReason.set(reason, { ...exposure, masters: [master] });
     else known.masters.push(master);
   }
   return [...byReason.values()];

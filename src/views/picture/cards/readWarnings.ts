@@ -51,7 +51,8 @@ function failoverWarning(moment: Moment, node: number): Phrase | null {
   const hasKeys = isMaster && !isSentinel && !isRemoved && (!isCluster || slots > 0);
   if (!hasKeys || !moment.isRunning(node) || moment.isReplaced(node)) return null;
   const exposed = exposedMasters(summary).find(({ masters }) => masters.includes(node));
-  if (hasNoReplica(moment, node, exposed !== undefined)) return say('cards.noReplica', 'warning');
+  if (exposed?.awaitsSpare || hasNoReplica(moment, node, exposed !== undefined))
+    return say('cards.noReplica', 'warning');
   const pending = summary.failovers.filter(({ waitingFor }) => waitingFor !== null);
   if (exposed === undefined || run.hidesCause || pending.some(({ master }) => master === node))
     return null;
