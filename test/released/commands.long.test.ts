@@ -1,6 +1,6 @@
 /**
  * The bundled commands still merge the shard files of release 21bfdf26, and `check --json` still
- * has the fields, findings and exit codes of that release. `try` gives the results of effdfecd8.
+ * has the fields, findings and exit codes of that release. `try` gives the results of later releases.
  */
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
@@ -75,6 +75,12 @@ const CHANGING = { answer: expect.any(Array), engineVersion: expect.any(Number) 
 
 test('try --json gives the recorded results for traffic', () => {
   const { released, now } = repeat('effdfecd8/try', 'traffic');
+
+  expect(now).toMatchObject({ ...released, output: { ...released.output, ...CHANGING } });
+});
+
+test('try --json gives the recorded results for a program with workers', () => {
+  const { released, now } = repeat('2683ac6fd/try', 'program');
 
   expect(now).toMatchObject({ ...released, output: { ...released.output, ...CHANGING } });
 });

@@ -1,4 +1,5 @@
 import type { RunSummary } from '../../src/protocol/Summary.ts';
+import type { TerminalUpdate } from '../../src/protocol/terminal/TerminalView.ts';
 import type { TraceEvent } from '../../src/protocol/Trace.ts';
 
 /**
@@ -17,4 +18,14 @@ export function resultsOf({ operations = [], application }: RunSummary): readonl
   if (application === undefined) return lines;
   const { succeeded, failed, violationCount } = application;
   return [...lines, `${succeeded} succeeded, ${failed} failed, ${violationCount} violations`];
+}
+
+/** What the programs of each terminal have printed, without the typed lines and the hints. */
+export function outputsOf(updates: readonly TerminalUpdate[]): Readonly<Record<number, string>> {
+  const outputs: Record<number, string> = {};
+  for (const { terminal, keptUntil, added } of updates) {
+    const text = added.map((entry) => (entry.kind === 'output' ? entry.text : '')).join('');
+    outputs[terminal] = (keptUntil === 0 ? '' : (outputs[terminal] ?? '')) + text;
+  }
+  return outputs;
 }

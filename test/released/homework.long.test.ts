@@ -36,6 +36,7 @@ const RELEASES = [
   { release: '962a6d75', engineVersion: 5, format: 1, lessonStatus: 'solved' },
   { release: '9998e34e', engineVersion: 6, format: 2, lessonStatus: 'viewed' },
   { release: 'effdfecd8', engineVersion: 7, format: 2, lessonStatus: 'viewed' },
+  { release: '2683ac6fd', engineVersion: 8, format: 2, lessonStatus: 'viewed' },
 ].map((one) => ({
   ...one,
   kept: JSON.parse(readKept(`${one.release}/homework.json`)) as KeptHomework,

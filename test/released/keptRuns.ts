@@ -18,6 +18,11 @@ export interface KeptRun {
   readonly changedCounts?: Readonly<Record<'acked' | 'lost', number>>;
 }
 
+export interface KeptLab extends Required<Pick<KeptRun, 'name' | 'link' | 'history'>> {
+  /** The run's `outputsOf` in the released engine. */
+  readonly outputs: Readonly<Record<number, string>>;
+}
+
 export interface KeptCompare {
   readonly link: string;
   /** The cells of the table's Detection row. */
@@ -141,6 +146,10 @@ export const KEPT_RUNS: readonly KeptRun[] = [
   ...KEPT_FILES,
 ];
 
+export const KEPT_LABS: readonly KeptLab[] = RELEASES.flatMap((release) =>
+  namesIn(`${release}/labs`).map((name) => ({ name, ...JSON.parse(readKept(`${name}.json`)) })),
+);
+
 export const KEPT_SETTINGS: readonly KeptSettings[] = RELEASES.filter((release) =>
   existsSync(join(FOLDER, release, 'settings.json')),
 ).map((release) => ({ release, ...JSON.parse(readKept(`${release}/settings.json`)) }));
@@ -159,6 +168,7 @@ export const KEPT_BROWSERS: readonly KeptBrowser[] = [
   readBrowser('21bfdf26', 4),
   readBrowser('9998e34e', 6),
   readBrowser('effdfecd8', 7),
+  readBrowser('2683ac6fd', 8),
 ];
 
 export const KEPT_COMPARE: KeptCompare = JSON.parse(readKept('21bfdf26/compare.json'));

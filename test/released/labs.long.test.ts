@@ -1,12 +1,17 @@
 /** Results of the labs keep their marks, whatever changes in the shell. `recordLabs.ts` recorded them. */
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import '../../src/engine/terminals.ts';
+import { contentIdOf } from '../../src/formats/lessons/contentIdOf.ts';
 import { EXERCISES } from '../../src/lessons/courses.ts';
 import { loadReleasedExercises } from '../../src/lessons/released/releasedExercises.ts';
+import { challengeRecord } from '../../src/store/challenge/challengeRecords.ts';
+import { lessonIn } from '../support/documentedChallenges.ts';
+import { stubStorage } from '../support/homework.ts';
 import { replayedTable } from '../support/replayedTable.ts';
+import { labNamed, LabStudent } from '../support/terminal/LabStudent.ts';
 import { readKept } from './keptRuns.ts';
 
-const RESULTS: Record<string, string> = JSON.parse(readKept('labResults.json'));
+const RESULTS: Record<string, string> = JSON.parse(readKept('2683ac6fd/labResults.json'));
 const KNOWN = [...EXERCISES, ...(await loadReleasedExercises())];
 
 test.each([
@@ -20,4 +25,26 @@ test.each([
   expect(cells.map((cell) => [cell.mark, cell.replay?.actions])).toEqual(
     steps.map((count) => [mark, count]),
   );
+});
+
+test("a lab's file keeps its ID, and its steps can be completed", () => {
+  const { contentId, file } = JSON.parse(readKept('2683ac6fd/labFile.json'));
+
+  const lesson = lessonIn(JSON.stringify(file));
+
+  expect(contentIdOf(lesson)).toBe(contentId);
+  expect(new LabStudent(lesson).followHints().progress.reached).toBe(file.challenge.goals.length);
+});
+
+test('the stored progress of an unfinished lab keeps its typed line', () => {
+  const storage: Record<string, string> = JSON.parse(readKept('2683ac6fd/labProgress.json'));
+  stubStorage();
+  onTestFinished(() => void vi.unstubAllGlobals());
+  for (const [key, value] of Object.entries(storage)) localStorage.setItem(key, value);
+
+  const { solution } = challengeRecord(labNamed('replication-lab'), 42);
+
+  expect(solution?.inputs).toMatchObject([
+    { input: { text: expect.stringMatching(/^for p in 6379 6380/) } },
+  ]);
 });

@@ -76,6 +76,7 @@ test.each(ADDRESSES)('a lesson address leads to its step: $address', ({ address,
 const STAGED_FILES: readonly { readonly contentId: string; readonly file: Lesson }[] = [
   '9998e34e',
   'effdfecd8',
+  '2683ac6fd',
 ].flatMap((release) => JSON.parse(readKept(`${release}/lessons.json`)));
 
 /** In a file, a plain string stands for the same text in both languages. */

@@ -12,7 +12,8 @@
  * `collectRollouts collectHomework` for 962a6d75, `collectServers collectCommands` for 21bfdf26, and
  * `collect.ts collectFiles collectStored` for earlier releases. For 9998e34e, run `collectSite`, and
  * the tests `homework`, `storedRuns` and (of `collectRollouts`) `storedSettings`. For effdfecd8, run
- * `collectWorkloads`, those three tests, and `lessonFiles`, `addresses` and `try`.
+ * `collectWorkloads`, those three tests, and `lessonFiles`, `addresses` and `try`. For 2683ac6fd,
+ * run `collectLabs`, the same tests with `try program`, and `recordLabs.ts`.
  */
 import { defineConfig } from '@playwright/test';
 import base from '../../playwright.config.ts';

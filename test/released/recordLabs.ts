@@ -1,9 +1,8 @@
 /**
- * Records `labResults.json`: node scripts/runNode.mjs test/released/recordLabs.ts
+ * Records `labResults.json`: RELEASE=2683ac6fd node scripts/runNode.mjs test/released/recordLabs.ts
  *
  * Students hold results like these, so never record them again to make a test of a released lab pass.
  */
-import { writeFileSync } from 'node:fs';
 import { assert } from '../../src/base/assert.ts';
 import { assignedSeed } from '../../src/formats/homework/Assignment.ts';
 import { writeResult } from '../../src/formats/homework/resultText.ts';
@@ -12,6 +11,7 @@ import { ENGINE_VERSION } from '../../src/protocol/RunSetup.ts';
 import { MISTAKES } from '../lessons/labs/mistakes.table.ts';
 import { OWN_SOLUTIONS } from '../lessons/labs/ownSolutions.ts';
 import { LABS, LabStudent } from '../support/terminal/LabStudent.ts';
+import { keep } from './keep.ts';
 
 const assignment = { title: 'Labs', exercises: LABS.map(({ name }) => name) };
 
@@ -41,4 +41,4 @@ for (const [name, work] of Object.entries(STUDENTS)) {
   const common = { engineVersion: ENGINE_VERSION, copiedAtS: 0, assignment };
   results[name] = await writeResult({ ...common, name, seedName: name, works });
 }
-writeFileSync('test/released/labResults.json', `${JSON.stringify(results, null, 2)}\n`);
+keep('labResults.json', results);

@@ -3,14 +3,15 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { formatInteger } from '../../src/charts/formatQuantity.ts';
 import { formatClock } from '../../src/charts/time/formatTime.ts';
 import { engineApi } from '../../src/engine/engineApi.ts';
+import '../../src/engine/terminals.ts';
 import { readPairLink } from '../../src/formats/runs/pairLink.ts';
 import { ProcessState, readFrame } from '../../src/protocol/Frame.ts';
 import type { RunOpened } from '../../src/protocol/messages.ts';
 import { readFacts, roleOf } from '../../src/store/nodeFacts.ts';
 import { HostBench } from '../support/hostBench.ts';
 import { parseReplay } from '../../src/formats/replay/parseReplay.ts';
-import { historyOf, resultsOf } from './history.ts';
-import { KEPT_COMPARE, KEPT_FILES, KEPT_RUNS } from './keptRuns.ts';
+import { historyOf, outputsOf, resultsOf } from './history.ts';
+import { KEPT_COMPARE, KEPT_FILES, KEPT_LABS, KEPT_RUNS } from './keptRuns.ts';
 import type { ShownFacts } from './shown.ts';
 
 const ROLES = {
@@ -104,6 +105,17 @@ describe.each(KEPT_RUNS)('the shared run $name', ({ link, facts, history, change
     expect([...historyIn(bench), ...resultsOf(summary)]).toEqual(history);
     expect(shared?.found).toEqual(shared?.expected && { ...shared.expected, ...changedCounts });
   });
+});
+
+test.each(KEPT_LABS)('the lab $name gives the recorded history and output', (kept) => {
+  const bench = newBench();
+
+  const { shared } = bench.get('run.openLink', { link: kept.link });
+
+  expect(shared?.dropped).toEqual([]);
+  expect(bench.get('branch.list', null)[0]?.inputs).toHaveLength(inputsIn(kept.link).length);
+  expect(historyIn(bench)).toEqual(kept.history);
+  expect(outputsOf(bench.events('terminals').flat())).toEqual(kept.outputs);
 });
 
 test.each([0, 1] as const)('side %i of a Compare link gives the recorded history', (side) => {

@@ -2,6 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import { engineApi } from '../../src/engine/engineApi.ts';
 import type { RunSummary } from '../../src/protocol/Summary.ts';
+import type { TerminalUpdate } from '../../src/protocol/terminal/TerminalView.ts';
 import type { TraceEvent } from '../../src/protocol/Trace.ts';
 import { clockOf, openPage, seedOf } from '../e2e/controls.ts';
 import { HostBench } from '../support/hostBench.ts';
@@ -23,28 +24,41 @@ export async function openWith(
   await expect.poll(() => clockOf(page)).toBe(atS);
 }
 
-/** Runs in the page. Opens a link in a new worker of the release, and returns the run's trace and summary. */
-function traceOf([url, link]: readonly [string, string]): Promise<[TraceEvent[], RunSummary]> {
+type Published = [TraceEvent[], RunSummary, TerminalUpdate[]];
+
+/** Runs in the page. Opens a link in a new worker of the release, and returns what the worker publishes. */
+function traceOf([url, link]: readonly [string, string]): Promise<Published> {
   const worker = new Worker(url, { type: 'module' });
   let events: TraceEvent[] = [];
   let summary: RunSummary | undefined;
+  let terminals: TerminalUpdate[] = [];
   let endUs = Infinity;
   worker.postMessage({ id: 1, name: 'run.openLink', payload: { link } });
   return new Promise((resolve) => {
     worker.onmessage = ({ data: { id, answer, name, payload } }) => {
       if (name === 'trace') events = [...(payload.reset ? [] : events), ...payload.events];
       if (name === 'summary') summary = payload;
+      if (name === 'terminals') terminals = [...terminals, ...payload];
       if (id === 1) endUs = answer.value.nowUs;
       // The worker publishes the trace before the summary of the same moment.
-      if (summary?.nowUs === endUs) resolve([events, summary]);
+      if (summary?.nowUs === endUs && (summary.lab === undefined || terminals.length > 0))
+        resolve([events, summary, terminals]);
     };
   });
 }
 
-export async function releasedHistory(page: Page, link: string): Promise<readonly string[]> {
+export async function releasedRun(
+  page: Page,
+  link: string,
+): Promise<{ history: readonly string[]; terminals: readonly TerminalUpdate[] }> {
   const url = page.workers()[0]?.url() ?? '';
-  const [events, summary] = await page.evaluate(traceOf, [url, link] as const);
+  const [events, summary, terminals] = await page.evaluate(traceOf, [url, link] as const);
   const history = [...historyOf(events), ...resultsOf(summary)];
+  return { history, terminals };
+}
+
+export async function releasedHistory(page: Page, link: string): Promise<readonly string[]> {
+  const { history } = await releasedRun(page, link);
   expect(history).not.toEqual([]);
   return history;
 }
