@@ -13,7 +13,7 @@ import type { ServerSize } from './ServerSize.ts';
 import type { LabGoals } from './LabGoals.ts';
 
 /** Incremented whenever the same seed and inputs would produce a different history. */
-export const ENGINE_VERSION = 8;
+export const ENGINE_VERSION = 9;
 
 /** A machine. Its processes share its address, disk and power supply. */
 export interface HostSetup {
