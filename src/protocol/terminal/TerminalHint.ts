@@ -30,7 +30,27 @@ export type ServiceProblem =
   | 'notSupervised'
   | 'pidFile';
 
+export type PromptHint = Extract<TerminalHint, { code: 'wrongPrompt' }>;
+
 type HintSubject =
+  /** The node `name` has loaded its AOF, and lacks `count` keys of the snapshot at `path`. `line` copies that file. */
+  | {
+      readonly code: 'snapshotIgnored';
+      readonly name: string;
+      readonly path: string;
+      readonly count: number;
+      readonly isEmpty: boolean;
+      readonly isForeground: boolean;
+    }
+  /** A paste was refused, because its prompt says `named` and it would run on `here`. `line` goes there and repeats it. */
+  | {
+      readonly code: 'wrongPrompt';
+      readonly problem: 'server' | 'noServer' | 'database' | 'transaction' | 'shell' | 'machine';
+      readonly named: string;
+      readonly here: string;
+    }
+  /** A pasted line has run on `here`, because the machine or server that its prompt names does not exist. */
+  | { readonly code: 'unknownPrompt'; readonly named: string; readonly here: string }
   /** A real program, or an option of one, that the terminal does not simulate. */
   | { readonly code: 'unsupported'; readonly name: string }
   /** A step that prepares a real machine. `path` is what it has left, and `server` is the label of the server that runs. */
@@ -42,6 +62,13 @@ type HintSubject =
       readonly server: string;
     }
   | { readonly code: 'service'; readonly name: string; readonly problem: ServiceProblem }
+  /** On a real machine, this setting of the unit `name` keeps its server from writing to `path`. */
+  | {
+      readonly code: 'protectedPath';
+      readonly name: string;
+      readonly path: string;
+      readonly setting: 'ProtectHome' | 'ProtectSystem';
+    }
   | { readonly code: 'oneUser' }
   | { readonly code: 'earlyRelease' }
   /** An installation would have created the path `name`. `line` creates it. */
@@ -52,6 +79,8 @@ type HintSubject =
   | { readonly code: 'containers'; readonly name: string }
   /** A job was ended because it reached one of the terminal's limits. */
   | { readonly code: 'limit'; readonly limit: 'steps' | 'text' | 'depth' | 'processes' }
+  /** redis-cli has printed only the start of a reply. */
+  | { readonly code: 'longReply' }
   /** The line has a placeholder such as `<node-id>`, which the shell reads as a redirection. */
   | { readonly code: 'placeholder'; readonly name: string }
   /** A script lacks the execute permission. `line` adds it. */

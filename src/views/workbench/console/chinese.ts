@@ -21,11 +21,20 @@ export const chinese: Translated<typeof english> = {
   welcomeChallenge: '选择一张卡片即可连接到它的节点，可以先试试 INFO。Tab 补全，↑ 查看历史命令。',
   tooManyRepeats: '一条命令最多重复 100 次。',
   tooManyLines: '一次最多粘贴 {{max}} 条命令。',
+  otherNode:
+    '粘贴的提示符指向另一个节点，因此没有发送任何命令。请先选择该节点，再只粘贴属于它的命令。',
+  severalServers:
+    '粘贴的提示符涉及多台服务器，因此没有发送任何命令。请为每台服务器选择一个节点，再只粘贴属于它的命令。',
+  otherDatabase:
+    '粘贴的提示符显示的数据库与此连接所选的不同，因此没有发送任何命令。请先发送 SELECT。',
+  noTransaction:
+    '粘贴的提示符显示正处于事务中，但当前没有开启事务，因此没有发送任何命令。请从 MULTI 开始粘贴整个事务。',
   exit: '输入 exit 可进入 shell。',
   moreChoices: '还有 {{more}} 项',
   log: '回复',
   hint: '{{servers}} 支持 {{subject}}，可以在顶栏切换服务器。',
-  enableDebug: '如需使用 DEBUG，请选中一个节点，在“配置”标签页中把 enable-debug-command 设为 yes。',
+  enableDebug:
+    '如需使用 DEBUG，请选中一个节点，在“配置”标签页中把 enable-debug-command 设为 yes。这需要重启节点，未保存的数据会丢失。',
   loggedIn:
     'redis-cli 会像使用 -a 那样，用初始密码登录服务器。发送 RESET 退出登录后，即可尝试 AUTH。',
   dropped: '更早的内容已被丢弃。',

@@ -19,12 +19,20 @@ export const english = {
     'Select a card to connect to its node, and try INFO. Tab completes; ↑ shows history.',
   tooManyRepeats: 'A command can be repeated at most 100 times.',
   tooManyLines: 'At most {{max}} commands can be pasted at once.',
+  otherNode:
+    'Nothing was sent, because a pasted prompt names another node. Select that node, and paste only its lines.',
+  severalServers:
+    'Nothing was sent, because the pasted prompts name several servers. Select a node for each server, and paste only its lines.',
+  otherDatabase:
+    'Nothing was sent, because a pasted prompt shows another database than this connection has selected. Send SELECT first.',
+  noTransaction:
+    'Nothing was sent, because a pasted prompt shows a transaction, and none is open. Paste the transaction from its MULTI.',
   exit: 'Type exit to go to the shell.',
   moreChoices: '{{more}} more',
   log: 'Replies',
   hint: '{{subject}} is available in {{servers}}. You can switch the server in the top bar.',
   enableDebug:
-    'To allow DEBUG, select a node and set enable-debug-command to yes in its Config tab.',
+    'To allow DEBUG, select a node and set enable-debug-command to yes in its Config tab. That needs a restart, which loses unsaved data.',
   loggedIn:
     'redis-cli logs in to the servers with their initial password, as with -a. RESET logs it out, so that you can try AUTH.',
   dropped: 'Older lines were dropped.',

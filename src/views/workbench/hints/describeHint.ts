@@ -11,6 +11,19 @@ export function describeHint(t: T, hint: TerminalHint): string {
       server: hint.server,
     });
   if (hint.code === 'service') return t(`hints.service_${hint.problem}`, { name: hint.name });
+  if (hint.code === 'protectedPath')
+    return t(`hints.protectedPath_${hint.setting}`, { name: hint.name, path: hint.path });
+  if (hint.code === 'wrongPrompt')
+    return t(`hints.wrongPrompt_${hint.problem}`, { named: hint.named, here: hint.here });
+  if (hint.code === 'snapshotIgnored')
+    return t('hints.snapshotIgnored', {
+      result: t(`hints.snapshotIgnored_${hint.isEmpty ? 'empty' : 'older'}`, {
+        name: hint.name,
+        path: hint.path,
+        keys: hint.count,
+      }),
+      backup: t(`hints.snapshotIgnored_${hint.isForeground ? 'foreground' : 'copy'}`),
+    });
   if (hint.code === 'otherServers')
     return t('console.hint', { subject: hint.subject, servers: listServers(t, hint.servers) });
   if (hint.code === 'unknownDirective' && hint.similar !== '')

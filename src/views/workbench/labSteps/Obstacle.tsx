@@ -3,6 +3,8 @@ import { bidiIsolate } from '../../../base/bidiIsolate.ts';
 import { useT } from '../../../i18n/useT.ts';
 import { useNameOf } from '../../../store/nodeNames.ts';
 import { useRun } from '../../../store/run.ts';
+import { RunbookLink } from '../RunbookLink.tsx';
+import { listRisks } from './listRisks.ts';
 import { StepLines } from '../steps/StepLines.tsx';
 import styles from './LabSteps.module.css';
 
@@ -23,6 +25,12 @@ export function Obstacle({ help }: { readonly help: Help }) {
         {t(`labSteps.reason_${reason}`, { ...names, ...counts })}
       </p>
       {help === 'lines' && lines.includes('$PASSWORD') && <p>{t('labSteps.password')}</p>}
+      {help === 'lines' &&
+        listRisks(obstacle).map(({ kind, runbook }) => (
+          <p key={kind} className={styles.prose}>
+            {t(`labSteps.risk_${kind}`)} {runbook && <RunbookLink runbook={runbook} />}
+          </p>
+        ))}
       {help === 'lines' && lines !== '' && <StepLines text={lines} />}
     </>
   );

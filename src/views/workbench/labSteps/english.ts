@@ -10,6 +10,13 @@ export const english = {
   restartTitle: 'Start this lab again?',
   restartWarning:
     'Your servers, files and commands are discarded. A mark that you have earned is kept.',
+  risk_promote: 'This promotion loses the writes that the replica has not received.',
+  risk_replicate: 'A server that becomes a replica replaces its own data with the master’s.',
+  risk_stop: 'Stopping a master interrupts writes. In production, switch masters first.',
+  risk_start: 'A master that starts without its latest data erases that data on its replicas too.',
+  risk_expose: 'Without a password, this gives every client on the network full access.',
+  risk_slots: 'If a slot’s owner is only unreachable, assigning that slot again loses its keys.',
+  risk_forget: 'SENTINEL REMOVE also discards that master’s settings, such as auth-pass.',
   reason_outOfTime:
     'A lab may take at most 4 simulated hours. Undo your last inputs, or start over.',
   reason_fewServers: 'Servers running outside cluster mode: {{found}} of {{needed}}.',

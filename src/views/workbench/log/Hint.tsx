@@ -7,6 +7,7 @@ import { submitConsoleText } from '../../../store/console/submitConsoleText.ts';
 import { openDialog } from '../../../store/layout.ts';
 import { openLab } from '../../../store/openLab.ts';
 import { openTerminal, typeText } from '../../../store/terminal/terminalActions.ts';
+import { RunbookLink } from '../RunbookLink.tsx';
 import { describeHint } from '../hints/describeHint.ts';
 import styles from './Log.module.css';
 import { showMachine } from '../../../store/terminal/machineActions.ts';
@@ -19,6 +20,13 @@ interface HintProps {
   readonly reader: TerminalStatus['reader'] | 'console';
   /** Whether no command has been entered since the hint. */
   readonly isLatest: boolean;
+}
+
+interface Action {
+  readonly label: string;
+  readonly run: () => unknown;
+  /** Set if the action shows another terminal, which takes the focus. */
+  readonly movesFocus?: true;
 }
 
 const FIX_LABELS: Partial<Record<TerminalHint['code'], StringKey>> = {
@@ -39,26 +47,29 @@ export function Hint(props: HintProps) {
       {action && (
         <button
           type="button"
-          data-keeps-focus={['foreground', 'machineAdded'].includes(props.hint.code) || undefined}
+          data-keeps-focus={action.movesFocus}
           onClick={() => void action.run()}
         >
           {action.label}
         </button>
-      )}
+      )}{' '}
+      {props.hint.code === 'snapshotIgnored' && <RunbookLink runbook="enable-aof" />}
     </div>
   );
 }
 
-function findAction(
-  t: T,
-  props: HintProps,
-): { readonly label: string; readonly run: () => unknown } | null {
+function findAction(t: T, props: HintProps): Action | null {
   const { code, line, inputs } = props.hint;
   const { hint, terminal, reader, isLatest } = props;
   if (hint.code === 'machineAdded')
-    return { label: t('hints.showMachine'), run: () => showMachine(hint.machine) };
+    return {
+      label: t('hints.showMachine'),
+      run: () => showMachine(hint.machine),
+      movesFocus: true,
+    };
   if (code === 'needsLab') return { label: t('hints.openLab'), run: openLab };
-  if (code === 'foreground') return { label: t('hints.openTerminal'), run: openTerminal };
+  if (code === 'foreground' || (hint.code === 'snapshotIgnored' && hint.isForeground))
+    return { label: t('hints.openTerminal'), run: openTerminal, movesFocus: true };
   if (code === 'containers') return { label: t('hints.import'), run: () => openDialog('setup') };
   if (inputs !== undefined && brokenRule(inputs) !== null) return null;
   // An older hint would overwrite later changes to a file, or refer to a machine's earlier state.
@@ -68,6 +79,13 @@ function findAction(
       run: () => giveTogether(inputs),
     };
   if (line === undefined) return null;
+  if (hint.code === 'wrongPrompt') {
+    const isForShell = hint.problem === 'shell' || hint.problem === 'machine';
+    if (!isLatest || reader !== (isForShell ? 'shell' : 'redis')) return null;
+    const label = t('hints.runAndPaste', { text: line.split('\n', 1).join() });
+    return { label, run: () => typeText(terminal, line) };
+  }
+  if (code === 'snapshotIgnored' && reader !== 'shell') return null;
   // A line is offered only to the program that it was written for. In the shell, `exit` closes the terminal.
   const isAtRedis = reader === 'redis' || reader === 'console';
   const fits = EXIT.test(line) ? isAtRedis : reader === 'shell' || (isLatest && reader === 'redis');

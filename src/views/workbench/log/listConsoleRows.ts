@@ -39,6 +39,8 @@ function toRow(t: T, { id, kind, prompt, text }: ConsoleEntry): LogRow {
       : { kind: 'typed', key, printed: prompt, prompt: '', text };
   if (kind === 'silence' || kind === 'help')
     return { kind: 'note', key, text: t(`console.${kind}`) };
+  if (kind === 'unknownPrompt')
+    return { kind: 'hint', key, hint: { code: kind, named: text, here: prompt.slice(0, -2) } };
   if (kind === 'late')
     return { kind: 'note', key, text: t('console.late', { time: formatDuration(Number(text)) }) };
   return { kind: 'output', key, tone: kind, text: kind === 'output' ? text : `${text}\n` };
