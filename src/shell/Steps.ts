@@ -17,6 +17,8 @@ export class ScriptLimit extends Error {
 
 export class Steps {
   #count = 0;
+  /** The steps that were requested beyond the limit. They were never done, so they take no time. */
+  #refused = 0;
 
   get count(): number {
     return this.#count;
@@ -24,8 +26,12 @@ export class Steps {
 
   /** @throws a ScriptLimit if the script has taken too many steps */
   spend(steps: number): void {
+    const before = this.#count;
     this.add(steps);
-    if (this.#count > STEPS_MAX) throw new ScriptLimit('steps');
+    if (this.#count > STEPS_MAX) {
+      this.#refused += this.#count - before;
+      throw new ScriptLimit('steps');
+    }
   }
 
   /** Pays for reading or making a text, and returns it. */
@@ -41,8 +47,9 @@ export class Steps {
 
   /** Returns the steps so far, and starts the next evaluation. */
   take(): number {
-    const count = this.#count;
+    const count = this.#count - this.#refused;
     this.#count = 0;
+    this.#refused = 0;
     return count;
   }
 }

@@ -47,6 +47,10 @@ grep -oP 'port \K\d+' c; grep -oP ':\d+@\K(1|2)\d|master' n; grep -P 'dir\K ' c
 bash -c 'trap "echo end \$?" EXIT; set -e; (echo a); false; echo b'; echo $?; bash -c 'trap "exit 4" 0; exit 3'; echo $?; bash -c 'trap "echo a" EXIT; trap - EXIT'
 bash -c 'trap "echo got" TERM; kill $$; echo a; trap "" TERM; kill $$; trap "echo end" EXIT; trap "exit 5" SIGTERM; kill $$; echo b'
 seq 5 | paste -d ' ' - -; seq 2 | paste c - c; seq 3 | paste -sd,; paste z; printf '%q ' a 'b c' '' "it's" '^(x|y)$' '#a#' a=b:c/d,e; bash /dev/fd/3 3<<< 'trap "" PIPE; cat' < c
+read a b <<< 'x\ y z'; echo "$a|$b"; read a b <<< '\ p  q\  r\\ s'; echo "$a|$b"; IFS=: read a b c <<< 'a\:b:c\::d:e'; echo "$a|$b|$c"; read -a v <<< 'a\ b c\d'; echo ¤{#v[@]} "¤{v[0]}"; read -r a b <<< 'x\ y'; echo "$a|$b"; printf 'a\\\nb\\ c d\n' | { read a b; echo "$a|$b"; }
+for a in 0~2 1~2 2~3 5~0 '0~3!' '2,~4' '4,~4' '2,0~3' '3,1~2' '0~4,+1'; do seq 9 | sed -n "$a"p | paste -sd,; done
+printf '%-8s|%7s|%.3s|%4b|\n' 中文 é 中文 '\xe4\xb8\xad'; echo 中文ab | cut -c1-3; echo 中文ab | cut -b4-7; echo 中:文 | cut -d: -f2
+grep port c > c; echo $?; grep b2 n d/f >> n; echo $?; grep -c b2 n >> n; grep -m1 b2 n >> n; wc -l < n
 type cd z; command -v echo; which z; cd d; cd - > /dev/null; ls d; eval 'x=1; echo $x'; unset x; echo "<$x>"; set -- a b; shift; echo $@; kill x; kill -X 1x
 `
   .trim()

@@ -59,6 +59,7 @@ const read = command<BuiltinCall>('+r a= p= t=', function* ({ shell }, options) 
   const prompt = optionOf(options, 'p');
   if (prompt) yield* step((context) => context.write(2, context.isTerminal(0) ? prompt : ''));
   let line = '';
+  const escaped = new Set<number>();
   for (let isJoined = true; isJoined;) {
     const text = yield* systemCall((context) => {
       const next = context.readLine();
@@ -68,11 +69,22 @@ const read = command<BuiltinCall>('+r a= p= t=', function* ({ shell }, options) 
         : blockUnlessCaught(context.process);
     });
     if (typeof text === 'number') return text;
-    const plain = (options.given.has('r') ? text : text?.replaceAll(/\\(?:\n|(.))/gs, '$1')) ?? '';
-    isJoined = text?.endsWith('\n') === true && !plain.endsWith('\n');
-    line += plain;
+    const parts = options.given.has('r') ? [text ?? ''] : (text ?? '').split(/\\(.|$)/s);
+    for (const [at, part] of parts.entries()) {
+      if (at % 2 === 1 && part === '\n') continue;
+      if (at % 2 === 1) escaped.add(line.length);
+      line += part;
+    }
+    isJoined = text?.endsWith('\n') === true && !line.endsWith('\n');
   }
-  assignLine(shell, withoutLineFeed(line), options.operands, optionOf(options, 'a'));
+  assignLine(
+    shell,
+    withoutLineFeed(line),
+    options.operands,
+    optionOf(options, 'a'),
+    false,
+    escaped,
+  );
   return Number(!line.endsWith('\n'));
 });
 

@@ -77,7 +77,10 @@ const printSequence = command('+w s= f=', function* (call, options) {
 
 const yes = immediate('', (context, _, { operands }) => {
   const line = `${operands.length > 0 ? operands.join(' ') : 'y'}\n`;
-  context.write(1, line.repeat(Math.ceil(512 / line.length)));
+  const output = context.process.descriptors[1];
+  // A file or a command substitution keeps everything, so larger writes reach its limit within a second.
+  const isKept = output?.kind === 'file' || (output?.kind === 'writer' && output.pipe.isUnbounded);
+  context.write(1, line.repeat(Math.ceil((isKept ? 131_072 : 512) / line.length)));
   context.markEndless();
   context.wakeAt(context.platform.nowUs() + 5_000);
   return BLOCKED;

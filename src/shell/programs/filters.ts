@@ -1,5 +1,5 @@
 /** The programs that copy, count and change lines. */
-import { toBytes } from '../../base/utf8.ts';
+import { decodeUtf8, toBytes } from '../../base/utf8.ts';
 import { Unsupported } from '../Failure.ts';
 import { optionOf } from '../options.ts';
 import { resolvePath } from '../paths.ts';
@@ -87,11 +87,16 @@ const cut = command('d|delimiter= f|fields= c|b= s', function* (call, options) {
   if (separator.length > 1) throw usageFailure(call, 'the delimiter must be a single character');
   const ranges = parseRanges(list);
   if (ranges === null) throw usageFailure(call, `invalid field value '${list}'`);
+  // GNU cut counts bytes, even with -c.
+  const select = (line: string): string =>
+    separator === ''
+      ? decodeUtf8(cutLine(toBytes(line), '', ranges))
+      : cutLine(line, separator, ranges);
   return Number(
     !(yield* filterLines(call, options.operands, (line) =>
       options.given.has('s') && !line.includes(separator)
         ? ''
-        : `${cutLine(withoutLineFeed(line), separator, ranges)}\n`,
+        : `${select(withoutLineFeed(line))}\n`,
     )),
   );
 });

@@ -9,7 +9,7 @@ import { print, printError, systemCall } from '../system/ProcessContext.ts';
 import { NULL_DEVICE } from '../system/processes.ts';
 import { gnuPattern, requirePattern } from '../text/gnuPattern.ts';
 import { withoutLineFeed } from '../text/lines.ts';
-import { filterLines, inputNames } from './input.ts';
+import { filterLines, inputNames, isOwnOutput } from './input.ts';
 import { command, parseCount, type Call } from './Program.ts';
 
 const OPTIONS =
@@ -37,6 +37,9 @@ export const grep = command(OPTIONS, function* (call, options) {
     : inputNames(named);
   const showsNames =
     given.has('H') || (!given.has('h') && (names.length > 1 || names[0] !== (named[0] ?? '-')));
+  const printsLines =
+    !['q', 'l', 'L', 'c'].some((flag) => given.has(flag)) &&
+    Number(optionOf(options, 'm') ?? 2) > 1;
   let isFound = false;
   let isRead = true;
   if (given.has('s'))
@@ -44,6 +47,11 @@ export const grep = command(OPTIONS, function* (call, options) {
       ({ process }) => void (process.descriptors = process.descriptors.with(2, NULL_DEVICE)),
     );
   for (const name of names) {
+    if (printsLines && (yield* systemCall((context) => isOwnOutput(context, call, name)))) {
+      isRead = false;
+      yield* printError(`grep: ${name}: input file is also the output`);
+      continue;
+    }
     const label = name === '-' ? '(standard input)' : name;
     const search: Search = new Search(pattern, options, showsNames ? label : '', isFound);
     if (

@@ -43,6 +43,13 @@ export function readNamedFile(context: ProcessContext, call: Call, name: string)
   return null;
 }
 
+/** Whether standard output goes to the file that a program is about to read. */
+export function isOwnOutput({ process, files }: ProcessContext, call: Call, name: string): boolean {
+  const output = process.descriptors[1];
+  if (name === '-' || output?.kind !== 'file' || output.machine !== process.machine) return false;
+  return files.realPath(output.path) === files.realPath(resolvePath(call.directory, name));
+}
+
 export function* readWhole(call: Call, name: string): Task<string | null> {
   if (name !== '-') return yield* systemCall((context) => readNamedFile(context, call, name));
   let text = '';

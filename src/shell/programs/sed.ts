@@ -3,6 +3,7 @@ import { Failure } from '../Failure.ts';
 import type { Options } from '../options.ts';
 import { resolvePath } from '../paths.ts';
 import { writeText } from '../system/files.ts';
+import type { FileSystem } from '../system/Platform.ts';
 import { print, printError, systemCall, type ProcessContext } from '../system/ProcessContext.ts';
 import type { Task } from '../Task.ts';
 import { gnuPattern } from '../text/gnuPattern.ts';
@@ -14,8 +15,9 @@ import { command, type Call } from './Program.ts';
 
 export function sed(call: Call): Task<number> {
   const { args, suffix } = splitBackupSuffix(call.args);
-  return command('n|quiet E|r|regexp-extended i|in-place u e|expression=', (_, options) =>
-    edit(call, options, suffix),
+  return command(
+    'n|quiet E|r|regexp-extended i|in-place follow-symlinks u e|expression=',
+    (_, options) => edit(call, options, suffix),
   )({ ...call, args });
 }
 
@@ -46,7 +48,12 @@ function* edit(call: Call, { given, operands }: Options, suffix: string | undefi
   if (names.length === 0) throw new Failure('no input files');
   let status = 0;
   for (const name of names)
-    status |= yield* systemCall((context) => editFile(context, call, name, createEditor(), suffix));
+    status |= yield* systemCall((context) =>
+      editFile(context, call, name, createEditor(), {
+        suffix,
+        followsLinks: given.has('follow-symlinks'),
+      }),
+    );
   return status;
 }
 
@@ -73,16 +80,35 @@ function editFile(
   call: Call,
   name: string,
   editor: SedEditor,
-  suffix: string | undefined,
+  { suffix, followsLinks }: { readonly suffix: string | undefined; readonly followsLinks: boolean },
 ): number {
   const text = readNamedFile(context, call, name);
   if (text === null) return 2;
-  const path = resolvePath(call.directory, name);
+  const { files } = context;
+  const named = resolvePath(call.directory, name);
+  const path = followsLinks ? files.realPath(named) : named;
   const edited = splitLines(text)
     .map((line, at, all) => editor.edit(line, at === all.length - 1))
     .join('');
+  const backup = suffix ? resolvePath('/', path + suffix) : null;
   const error =
-    (suffix ? writeText(context.files, resolvePath('/', path + suffix), text) : null) ??
-    writeText(context.files, path, edited);
+    files.readLink(path) === null
+      ? ((backup && writeText(files, backup, text)) ?? writeText(files, path, edited))
+      : replaceLink(files, path, backup, edited);
   return error === null ? 0 : context.fail(`sed: couldn't write ${name}: ${error}`, 4);
+}
+
+/** sed renames a new file over the old name, so a symbolic link's target stays unchanged. */
+function replaceLink(
+  files: FileSystem,
+  path: string,
+  backup: string | null,
+  text: string,
+): string | null {
+  const mode = files.status(path)?.mode ?? 0o644;
+  if (backup === null) files.remove(path);
+  const error =
+    (backup === null ? null : files.rename(path, backup)) ?? writeText(files, path, text);
+  if (error === null) files.setMode(path, mode);
+  return error;
 }

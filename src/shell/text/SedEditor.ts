@@ -60,14 +60,11 @@ export class SedEditor {
         ? address.test(text)
         : address === '$'
           ? isLast
-          : Number(address) === this.#number;
+          : isLineOf(address, this.#number);
     if (from === undefined || to === undefined) return from === undefined || isAt(from);
     const start = this.#ranges.get(command) ?? (isAt(from) ? this.#number : null);
     if (start === null) return false;
-    const last =
-      typeof to === 'string' && to !== '$'
-        ? Number(to) + (to.startsWith('+') ? start : 0)
-        : Infinity;
+    const last = typeof to === 'string' && to !== '$' ? lastLineOf(to, start) : Infinity;
     const isFirst = start === this.#number;
     if (this.#number >= last || (last === Infinity && (!isFirst || to === '$') && isAt(to)))
       this.#ranges.delete(command);
@@ -92,4 +89,21 @@ export class SedEditor {
     });
     return count < first ? null : result;
   }
+}
+
+function isLineOf(address: string, number: number): boolean {
+  const [first = 0, stride] = address.split('~').map(Number);
+  return stride === undefined
+    ? first === number
+    : number >= first && (number - first) % stride === 0;
+}
+
+/** The number of the line that ends a range which began at `start`. */
+function lastLineOf(address: string, start: number): number {
+  if (address.startsWith('+')) return start + Number(address);
+  const [first = 0, stride] = address.split('~').map(Number);
+  if (stride === undefined) return first;
+  if (stride === 0) return start;
+  if (address.startsWith('~')) return start + stride - (start % stride);
+  return first + Math.max(0, Math.ceil((start - first) / stride)) * stride;
 }

@@ -4,7 +4,7 @@ import type { Pattern } from '../Pattern.ts';
 import type { Steps } from '../Steps.ts';
 import { withControlCharacters } from './gnuPattern.ts';
 
-/** A pattern, a line number, `$`, or `+N` at the end of a range. */
+/** A pattern, a line number, `$`, `FIRST~STEP`, or `+N` or `~N` at the end of a range. */
 export type SedAddress = Pattern | string;
 
 export interface SedCommand {
@@ -23,7 +23,7 @@ export interface SedCommand {
 type Compile = (source: string, delimiter: string, ignoresCase: boolean) => Pattern;
 
 const SCRIPT_MAX = 20_000;
-const ADDRESS = /^[ \t]*(?:(\+?\d+|\$)|\/((?:\\.|[^/\\\n])*)\/(I?))/;
+const ADDRESS = /^[ \t]*(?:(\d+~\d+|[+~]?\d+|\$)|\/((?:\\.|[^/\\\n])*)\/(I?))/;
 const SUBSTITUTION = /^([^\\\n])((?:\\.|(?!\1)[^\\\n])*)\1((?:\\.|(?!\1)[^\\\n])*)\1([gIip\d]*)/s;
 const INSERTION = /^[ \t]*(?![ \t])(?:\\\n|\\(?![nt\\]))?((?:[^\\\n]|\\.)+)/s;
 
@@ -64,7 +64,7 @@ class SedParser {
       const to =
         from && this.#take(/^,/) ? (this.#address() ?? this.#fail("unexpected `,'")) : undefined;
       const [, negation, name = ''] = this.#take(/^[ \t]*(!?)[ \t]*(.?)/) ?? [];
-      if (to === undefined && typeof from === 'string' && /^(?:0$|\+)/.test(from))
+      if (to === undefined && typeof from === 'string' && /^(?:0$|[+~])/.test(from))
         this.#fail(`invalid usage of line address ${from}`);
       const command = { from, to, isNegated: negation === '!', name, ...this.#operands(name) };
       if (name === '}') (blocks.pop() ?? this.#fail("unexpected `}'")).end = commands.length;
@@ -97,7 +97,9 @@ class SedParser {
 
   #address(): SedAddress | undefined {
     const [, line, source, flag] = this.#take(ADDRESS) ?? [];
-    return source === undefined ? line : this.#pattern(source, '/', flag === 'I');
+    return source === undefined
+      ? line?.replace(/(?<=\d)~0+$/, '')
+      : this.#pattern(source, '/', flag === 'I');
   }
 
   #pattern(source: string, delimiter: string, ignoresCase: boolean): Pattern {

@@ -1,5 +1,5 @@
 /** The escapes and conversions of `echo`, `printf` and awk. */
-import { decodeUtf8 } from '../../base/utf8.ts';
+import { decodeUtf8, toBytes } from '../../base/utf8.ts';
 import { Unsupported } from '../Failure.ts';
 import { padWithZeros } from '../interpreter/braces.ts';
 import type { Steps } from '../Steps.ts';
@@ -88,18 +88,25 @@ export function convertValue(
   text: string,
   numberOf: () => number | bigint,
 ): string {
+  if (conversion === '%s') return text;
   if (conversion === '%q') return escapeWord(text);
   const [, flags = '', width, precision, kind] =
     /^%([-+ 0]*)(\d{0,6})(?:\.(\d{0,2}))?([sbcdiuoxXf])$/.exec(conversion) ?? [];
   if (kind === undefined) throw new Unsupported(`the conversion ${conversion}`);
   const digits = precision === undefined ? undefined : Number(precision);
-  let result = (kind === 'b' ? expandEscapes(text) : text).slice(0, kind === 'c' ? 1 : digits);
+  // As in C, the width and the precision count bytes.
+  let result = toBytes(kind === 'b' ? expandEscapes(text) : text).slice(
+    0,
+    kind === 'c' ? 1 : digits,
+  );
   if (!'sbc'.includes(kind)) {
     result = formatNumber(numberOf(), kind, digits);
     if (!result.startsWith('-')) result = (/[+ ]/.exec(flags)?.[0] ?? '') + result;
     if (flags.includes('0') && !flags.includes('-')) result = padWithZeros(result, Number(width));
   }
-  return flags.includes('-') ? result.padEnd(Number(width)) : result.padStart(Number(width));
+  return decodeUtf8(
+    flags.includes('-') ? result.padEnd(Number(width)) : result.padStart(Number(width)),
+  );
 }
 
 function escapeWord(word: string): string {
