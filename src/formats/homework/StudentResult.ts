@@ -5,6 +5,7 @@ import type { Answer } from '../../protocol/messages.ts';
 import type { Solution } from '../lessons/Challenge.ts';
 import { LATE, type Choice, type Choices, type FirstAnswer } from '../lessons/Moves.ts';
 import { SEED_MAX } from '../questions/Question.ts';
+import { migrateSolution } from '../runs/migrateInputs.ts';
 import { Checker } from '../validation/Checker.ts';
 import { checkInputs } from '../validation/checkInput.ts';
 import { readInput } from '../validation/readInput.ts';
@@ -63,20 +64,26 @@ const LIST_MAX = 1_000;
 export function checkResult(json: unknown): Answer<StudentResult> {
   const check = new Checker();
   const given = check.record(json, 'result');
+  const engineVersion = check.whole(given['engineVersion'], 'engineVersion', 0, COUNT_MAX);
   const result: StudentResult = {
-    engineVersion: check.whole(given['engineVersion'], 'engineVersion', 0, COUNT_MAX),
+    engineVersion,
     name: check.text(given['name'], 'name', NAME_CHARS_MAX),
     seedName: check.text(given['seedName'], 'seedName', NAME_CHARS_MAX),
     copiedAtS: check.whole(given['copiedAtS'], 'copiedAtS', 0, Number.MAX_SAFE_INTEGER),
     assignment: given['assignment'] === null ? null : checkAssignment(check, given['assignment']),
     works: check
       .list(given['works'], 'works', 0, EXERCISES_MAX)
-      .map((one) => checkWork(check, one)),
+      .map((one) => migrateWork(checkWork(check, one), engineVersion)),
   };
   if (normalizeName(result.name) === '') check.refuse('noName', 'The name is empty.');
   if (new Set(result.works.map(({ exercise }) => exercise)).size < result.works.length)
     check.refuse('exerciseTwice', 'An exercise is listed twice.');
   return check.error === null ? ok(result) : fail(check.error);
+}
+
+function migrateWork(work: Work, engineVersion: number): Work {
+  if (!('solution' in work) || work.solution === null) return work;
+  return { ...work, solution: migrateSolution(work.solution, engineVersion) };
 }
 
 function checkWork(check: Checker, value: unknown): Work {

@@ -19,6 +19,7 @@ import { checkInputs } from '../validation/checkInput.ts';
 import { checkSetup, nodeCountOf } from '../validation/checkSetup.ts';
 import type { Fields } from './difference.ts';
 import { INPUTS_MAX, NODES_MAX, RUN_US_MAX } from '../../protocol/limits.ts';
+import { migrateInputs } from './migrateInputs.ts';
 import { migrateSetup } from './migrateSetup.ts';
 import { packSetup, unpackSetup } from './packedSetup.ts';
 
@@ -114,7 +115,7 @@ export function readPackedRun(
   const run: SharedRun = {
     engineVersion,
     setup: migrateSetup(setup.value.setup, engineVersion),
-    inputs: inputs.value,
+    inputs: migrateInputs(inputs.value, engineVersion),
     atUs: check.whole(t, 'atUs', 0, RUN_US_MAX),
     hash: check.text(h, 'hash', 64),
     outcome: format === 1 || f === undefined ? null : readOutcome(check, f, d === 1),

@@ -90,6 +90,8 @@ export interface MachineControl {
   route(context: StepContext, host: string, isRemote: boolean): Route | typeof BLOCKED;
   /** Whether a server accepts connections to this address. */
   accepts(ip: string, port: number): boolean;
+  /** The machine that a shell's prompt means by this name, or -1. */
+  findMachine(name: string): number;
   setHostname(name: string): void;
   shutDown(isReboot: boolean): void;
 }
@@ -134,6 +136,8 @@ export interface StepContext {
   /** Plain data that a blocked step keeps between its runs. It is undefined in the first run. */
   scratch: unknown;
   isTerminal(descriptor: 0 | 1 | 2): boolean;
+  /** Whether the output goes to /dev/null. */
+  isDiscarded(descriptor: 1 | 2): boolean;
   /** Never blocks. If the pipe has no reader, the process gets SIGPIPE after this step. */
   write(descriptor: 1 | 2, text: string): void;
   /** Returns the next line of standard input with its line feed, if it has one, or null at the end. */

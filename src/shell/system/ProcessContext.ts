@@ -60,6 +60,10 @@ export class ProcessContext implements StepContext, Kernel {
     return this.process.descriptors[descriptor]?.kind === 'terminal';
   }
 
+  isDiscarded(descriptor: number): boolean {
+    return this.process.descriptors[descriptor]?.kind === 'null';
+  }
+
   write(descriptor: 1 | 2, text: string): void {
     this.system.work += text.length / (this.isTerminal(descriptor) ? 4 : 32);
     if (!writeDescriptor(this, this.process, descriptor, text))

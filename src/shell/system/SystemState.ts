@@ -120,6 +120,8 @@ export interface Terminal {
   commandCount: number;
   /** The hints that the present command line has caused, as JSON. */
   hinted: string[];
+  /** The unknown host name that a pasted prompt last had, with the machine that ran its line. */
+  promptHost: string;
   screen: { readonly pid: number; readonly text: string } | null;
   editor: { readonly pid: number; readonly path: string } | null;
 }

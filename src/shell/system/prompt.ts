@@ -1,10 +1,12 @@
 /** A terminal's shell while it waits for a command. */
+import { readShellPrompt } from '../../protocol/terminal/copiedPrompts.ts';
 import { TYPED_CHARS_MAX } from '../../protocol/terminal/terminalLimits.ts';
 import { HOME_DIRECTORY } from '../../protocol/terminal/TerminalView.ts';
 import { snapshotChars } from '../bash/snapshots.ts';
 import { findContinuation } from '../bash/syntax.ts';
 import { joinPath, pathInside } from '../paths.ts';
 import { takeJobNotices } from './jobs.ts';
+import { findWrongPrompt, hintAtUnknownMachine, refusePaste } from './pastedPrompts.ts';
 import type { Platform } from './Platform.ts';
 import { awaitedProcesses, replaceCode, wake } from './processes.ts';
 import { emptyList, pushItem, shiftItem, sizeOf } from './SharedList.ts';
@@ -16,8 +18,6 @@ import { enterShell } from './shells.ts';
 const HISTORY_MAX = 500;
 /** A command line that leaves more than this in the shell's variables loses its changes to them. */
 const VARIABLE_CHARS_MAX = 8 * 2 ** 20;
-const COPIED_PROMPT =
-  /^\s*(?:\$(?: |$)|[\w.-]+@[\w.-]+: ?[~/][^\s$#]* ?[$#] ?|\[[\w.-]+@[^\]]+\] ?[$#] ?|[\w-]+:[~/][^\s$]*\$ )/;
 
 export function directoryOf({ shell: { shared } }: Terminal): string {
   return shared.kind === 'program' ? shared.invocation.directory : shared.snapshot.folder;
@@ -59,8 +59,13 @@ export function readCommand(kernel: Kernel, terminal: Terminal): void {
   if (typed === undefined) return;
   if (typed === null && partial === '') return logOut(kernel, terminal);
   if (typed !== null) {
-    const line = partial === '' ? typed.replace(COPIED_PROMPT, '') : typed;
-    logTyped(terminal, promptOf(kernel.platform, terminal), line);
+    const platform = kernel.platform.on(shell.machine);
+    const refusal = partial === '' ? findWrongPrompt(platform, typed) : null;
+    const isPlain = partial !== '' || refusal !== null;
+    const line = isPlain ? typed : (readShellPrompt(typed)?.command ?? typed);
+    logTyped(terminal, promptOf(platform, terminal), line);
+    if (refusal !== null) return refusePaste(terminal, refusal);
+    if (!isPlain) hintAtUnknownMachine(platform, terminal, typed);
     terminal.partial += `${line}\n`;
     wake(kernel, shell.pid);
     if (terminal.partial.length > TYPED_CHARS_MAX + 1) {

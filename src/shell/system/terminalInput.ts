@@ -47,6 +47,7 @@ function openTerminal(kernel: Kernel, number: number): Terminal {
     history: emptyList(),
     commandCount: 0,
     hinted: [],
+    promptHost: '',
     screen: null,
     editor: null,
   };

@@ -4,6 +4,8 @@ import { EFFORTS, type Effort } from '../../formats/homework/Effort.ts';
 import { type Solution, countHints } from '../../formats/lessons/Challenge.ts';
 import { contentIdOf } from '../../formats/lessons/contentIdOf.ts';
 import type { Lesson } from '../../formats/lessons/Lesson.ts';
+import { migrateSolution } from '../../formats/runs/migrateInputs.ts';
+import { ENGINE_VERSION } from '../../protocol/RunSetup.ts';
 import { markOf, rankOf, type Mark } from '../../lessons/marks.ts';
 import { RELEASED_VERSIONS } from '../../lessons/released/releasedVersions.table.ts';
 import { bestMark, markDone } from '../lesson/lessonsDone.ts';
@@ -60,15 +62,19 @@ export function storedChallenge(
   content = contentIdOf(lesson),
 ): StoredChallenge {
   const stored = recall(keyOf(lesson, seed, content));
-  const { solution, solvedIn, effort, checks, hintsShown, draft } = isRecord(stored) ? stored : {};
+  const { solution, solvedIn, effort, checks, hintsShown, draft, engineVersion } = isRecord(stored)
+    ? stored
+    : {};
+  const read = (one: unknown): Solution | null =>
+    isRecord(one) ? migrateSolution(one as unknown as Solution, Number(engineVersion ?? 0)) : null;
   const known = EFFORTS.find((one) => one === effort);
   return {
-    solution: isRecord(solution) ? (solution as unknown as Solution) : null,
+    solution: read(solution),
     solvedIn: typeof solvedIn === 'number' ? solvedIn : null,
     ...(known !== undefined && { effort: known }),
     checks: typeof checks === 'number' ? checks : 0,
     hintsShown: typeof hintsShown === 'number' ? hintsShown : 0,
-    draft: isRecord(draft) ? (draft as unknown as Solution) : null,
+    draft: read(draft),
   };
 }
 
@@ -136,7 +142,8 @@ export function recordDiagnosisSeen(lesson: Lesson): void {
 function update(lesson: Lesson, seed: number, change: Partial<StoredChallenge>): void {
   const stored = storedChallenge(lesson, seed);
   const kept = stored.solvedIn !== null && { effort: effortOfStored(stored) };
-  remember(keyOf(lesson, seed, contentIdOf(lesson)), { ...stored, ...kept, ...change });
+  const version = lesson.challenge?.level === 'lab' && { engineVersion: ENGINE_VERSION };
+  remember(keyOf(lesson, seed, contentIdOf(lesson)), { ...stored, ...kept, ...change, ...version });
 }
 
 function helpWith(lesson: Lesson): Help {

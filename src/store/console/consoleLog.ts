@@ -10,6 +10,7 @@ import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { ServerHint } from '../../protocol/servers/ServerHint.ts';
 import { countEntries, revealTerminal } from '../terminal/terminals.ts';
 import { runStore } from '../run.ts';
+import { NEW_SESSION, sessionAfterEntry, type ConsoleSession } from './consoleSession.ts';
 import { promptOf } from './promptOf.ts';
 
 export interface ConsoleEntry {
@@ -17,8 +18,16 @@ export interface ConsoleEntry {
   /**
    * In a paused run, `silence` stands for a read that got no reply, and has no text. `late` follows a
    * reply that took long, and has that time in µs as its text. `help` stands for the general help.
+   * `unknownPrompt` precedes a paste, and has the address in its prompts, which is no node's, as its text.
    */
-  readonly kind: 'prompt' | ConsoleReply['kind'] | 'note' | 'silence' | 'late' | 'help';
+  readonly kind:
+    | 'prompt'
+    | ConsoleReply['kind']
+    | 'note'
+    | 'silence'
+    | 'late'
+    | 'help'
+    | 'unknownPrompt';
   readonly prompt: string;
   readonly text: string;
   /** Names the servers that have the command that this error rejects. */
@@ -38,6 +47,7 @@ export interface ConsoleState {
   readonly underWay: PendingCommand;
   /** The pasted commands that wait behind the pending one, and have not been echoed. */
   readonly unread: readonly string[];
+  readonly session: ConsoleSession;
 }
 
 /**
@@ -60,6 +70,7 @@ export const consoleStore = createStore<ConsoleState>()(() => ({
   node: 0,
   underWay: 'nothing',
   unread: [],
+  session: NEW_SESSION,
 }));
 
 export function useConsole<T>(select: (state: ConsoleState) => T): T {
@@ -72,11 +83,12 @@ export function appendEntry(
   prompt = '',
   hint?: ServerHint,
 ): void {
-  const { entries } = consoleStore.getState();
+  const { entries, session } = consoleStore.getState();
   const id = (entries[entries.length - 1]?.id ?? 0) + 1;
   const after = countEntries(1);
   if (kind === 'prompt') revealTerminal(1);
   consoleStore.setState({
+    session: sessionAfterEntry(session, { kind, prompt, text }),
     entries: [
       ...entries.slice(1 - CONSOLE_ENTRIES_MAX),
       { id, kind, prompt, text, ...(hint && { hint }), ...(after > 0 && { after }) },
@@ -168,7 +180,13 @@ export function clearConsole(): void {
  * Resets the console for a new run: no output, no pending command, and connected to the first node.
  */
 export function resetConsole(): void {
-  consoleStore.setState({ entries: [], underWay: 'nothing', unread: [], node: 0 });
+  consoleStore.setState({
+    entries: [],
+    underWay: 'nothing',
+    unread: [],
+    node: 0,
+    session: NEW_SESSION,
+  });
 }
 
 export function setConsoleNode(node: NodeIndex): void {

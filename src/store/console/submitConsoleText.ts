@@ -3,6 +3,7 @@ import { splitWords } from '../../base/splitWords.ts';
 import { toBytes } from '../../base/utf8.ts';
 import { isInspection } from '../../lessons/challenges/allowedActions.ts';
 import { isOperatorLine } from '../../protocol/isOperatorLine.ts';
+import { readRedisPrompt, type RedisPrompt } from '../../protocol/terminal/copiedPrompts.ts';
 import type { ConsoleCommand } from '../../protocol/WorldInput.ts';
 import { giveTogether } from '../actions.ts';
 import { brokenRule } from '../challenge/rules.ts';
@@ -11,39 +12,63 @@ import { offersShell } from '../terminal/offersShell.ts';
 import { requestInputFocus } from '../terminal/inputFocus.ts';
 import { typeText } from '../terminal/terminalActions.ts';
 import { terminalStore } from '../terminal/terminals.ts';
-import { consoleStore, echoUnread, presentPrompt, rememberLine } from './consoleLog.ts';
+import { checkPastedPrompts, type PromptRefusal } from './checkPastedPrompts.ts';
+import { sessionAt } from './consoleSession.ts';
+import {
+  appendEntry,
+  consoleStore,
+  echoUnread,
+  presentPrompt,
+  rememberLine,
+} from './consoleLog.ts';
 import { interruptConsole } from './interruptConsole.ts';
 import { isTooLong, LISTENING, submitConsoleLine, type LineRefusal } from './submitConsoleLine.ts';
 
 export const PASTED_LINES_MAX = 1_000;
 
-const COPIED_PROMPT =
-  /^\s*(?:(?:(?:redis )?[\w.-]+:\d+|redis|valkey)(?:\[\d+\])?(?:\(TX\))?>|[>$](?= ))\s*/;
+const NO_PROMPT = { label: '', address: null, database: null, isInMulti: false } as const;
 /** The lines that redis-cli handles itself, including a count of repetitions. */
 const OWN_WORD = /^(?:clear|help|\?|connect|exit|quit|\d+)$/;
 
 export async function submitConsoleText(
   text: string,
-): Promise<LineRefusal | 'tooManyLines' | null> {
+): Promise<LineRefusal | PromptRefusal | 'tooManyLines' | null> {
   if (isTooLong(text)) return 'tooLong';
   const exit = offersShell() ? /^(?:\S+> *| *)(?:exit|quit) *(?:\n|$)/im.exec(text) : null;
   const lines = splitPaste(text.slice(0, exit?.index));
   if (lines.length > PASTED_LINES_MAX) return 'tooManyLines';
-  const refusal = lines.length === 0 ? null : await submitLines(lines);
+  const refusal = lines.length === 0 ? null : await submitPaste(lines);
   if (refusal === null && exit !== null) exitToShell(text.slice(exit.index + exit[0].length));
   return refusal;
 }
 
 /** Joins continued lines. In a copied session, only the lines with a prompt are commands. */
-function splitPaste(text: string): readonly string[] {
+function splitPaste(text: string): readonly RedisPrompt[] {
   const lines = text
     .replaceAll('\\\n', '')
     .split('\n')
     .filter((line) => !/^\s*(?:#|$)/.test(line));
-  if (!COPIED_PROMPT.test(lines[0] ?? '')) return lines;
-  return lines.flatMap(
-    (line) => (COPIED_PROMPT.test(line) && line.replace(COPIED_PROMPT, '')) || [],
-  );
+  if (readPrompt(lines[0] ?? '') === null)
+    return lines.map((command) => ({ ...NO_PROMPT, command }));
+  return lines.flatMap((line) => readPrompt(line) ?? []).filter(({ command }) => command !== '');
+}
+
+/** A bare `>` or `$` is a prompt only before a space. */
+function readPrompt(line: string): RedisPrompt | null {
+  const prompt = readRedisPrompt(line.replace(/^\s*\$ /, '> '));
+  return prompt?.label || /^\s*[>$] /.test(line) ? prompt : null;
+}
+
+async function submitPaste(
+  prompts: readonly RedisPrompt[],
+): Promise<LineRefusal | PromptRefusal | null> {
+  const { node, session } = consoleStore.getState();
+  const nodes = runStore.getState().summary?.nodes ?? [];
+  const here = presentPrompt();
+  const { refusal, unknown } = checkPastedPrompts(prompts, nodes, node, sessionAt(session, here));
+  if (refusal !== null) return refusal;
+  if (unknown !== '') appendEntry('unknownPrompt', unknown, here);
+  return submitLines(prompts.map(({ command }) => command));
 }
 
 async function submitLines(lines: readonly string[]): Promise<LineRefusal | null> {

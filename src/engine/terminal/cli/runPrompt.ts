@@ -2,14 +2,15 @@
 import { atoi } from '../../../base/atoi.ts';
 import { splitWords } from '../../../base/splitWords.ts';
 import { toBytes } from '../../../base/utf8.ts';
+import { readRedisPrompt, type RedisPrompt } from '../../../protocol/terminal/copiedPrompts.ts';
+import { refusePaste } from '../../../shell/system/pastedPrompts.ts';
+import { systemCall } from '../../../shell/system/ProcessContext.ts';
 import { step, type Task } from '../../../shell/Task.ts';
 import { commandHelp } from '../../observers/inspector/tableHelp.ts';
-import { inWorld, print } from '../TerminalsState.ts';
+import { inWorld, print, worldOf } from '../TerminalsState.ts';
+import { checkPrompt } from './checkPrompt.ts';
 import type { CliSession } from './CliSession.ts';
 
-/** A prompt that was copied from a tutorial, such as `redis 127.0.0.1:7000[1]> `. */
-const COPIED_PROMPT =
-  /^ {0,8}(?:(?:redis |valkey )?[\w.-]+:\d+(?:\[\d+\])?(?:\(TX\))?|redis|valkey)?>\s*/;
 /** redis-cli prints the duration of a command that takes at least this long. */
 const SLOW_US = 500_000;
 
@@ -20,13 +21,25 @@ export function* runPrompt(session: CliSession): Task<number> {
     if (isTyped) yield* print(1, session.prompt);
     const read = yield* step((context) => context.readLine('redis'));
     if (read === null) return 0;
-    if (isTyped) session.typedLine = read.replace(COPIED_PROMPT, '').replace(/^\$ /, '').trim();
+    const prompt = isTyped ? readRedisPrompt(read.trimEnd()) : null;
+    if (prompt !== null && (yield* refusesPrompt(session, prompt))) continue;
+    if (isTyped) session.typedLine = (prompt?.command ?? read).replace(/^\$ /, '').trim();
     const argv = splitWords(toBytes(isTyped ? session.typedLine : read));
     if (argv === null) yield* print(1, 'Invalid argument(s)\n');
     else if (/^(?:quit|exit)$/i.test(argv[0] ?? '')) return 0;
     else if (argv.length > 0) yield* runLine(session, argv);
   }
   return 1;
+}
+
+function* refusesPrompt({ connection }: CliSession, prompt: RedisPrompt): Task<boolean> {
+  if (prompt.label === '' || /^(?:|quit|exit|clear|connect .*)$/i.test(prompt.command))
+    return false;
+  return yield* systemCall((context) => {
+    const refusal = checkPrompt(worldOf(context), context.platform.machine, connection, prompt);
+    if (refusal !== null && context.tty !== undefined) refusePaste(context.tty, refusal);
+    return refusal !== null;
+  });
 }
 
 function* runLine(session: CliSession, argv: readonly string[]): Task<unknown> {

@@ -6,7 +6,7 @@ import { listListeners, coversAddress } from '../servers/listeners.ts';
 import { machineReached } from '../../network/labRoutes.ts';
 import { setHostname, isFreeName } from './hostnames.ts';
 import { beginShutdown } from './power.ts';
-import { resolveName } from '../../network/names.ts';
+import { addressNamed, resolveName } from '../../network/names.ts';
 import { hintForHost } from './addressHints.ts';
 import { passesBothWays } from '../../network/faults.ts';
 
@@ -21,6 +21,7 @@ export function controlMachine(world: World, machine: number): MachineControl {
       listListeners(world, machineReached(world, from, ip)).some(
         (one) => one.port === port && coversAddress(one.ip, ip),
       ),
+    findMachine: (name) => machineReached(world, from, addressNamed(world, name, from)),
     setHostname: (name) => setHostname(world, machine, name),
     shutDown: (isReboot) => beginShutdown(world, machine, isReboot),
   };
