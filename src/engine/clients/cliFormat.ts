@@ -129,8 +129,13 @@ export function formatRaw(reply: Reply, resp: 2 | 3 = 2, delimiter = '\n'): stri
   if (typeof reply === 'number') return String(reply);
   if ('attribute' in reply) return formatRaw(reply.reply, resp, delimiter);
   const items = itemsOf(reply, resp);
-  if (items !== null)
-    return items.list.map((item) => formatRaw(item, resp, delimiter)).join(delimiter);
+  if (items !== null) {
+    const before = (at: number): string =>
+      items.shape === 'hash' && at % 2 === 1 ? ' ' : delimiter;
+    return items.list
+      .map((item, at) => (at > 0 ? before(at) : '') + formatRaw(item, resp, delimiter))
+      .join('');
+  }
   if ('error' in reply) return `${reply.error}\n`;
   if ('simple' in reply) return reply.simple;
   if ('integer' in reply) return reply.integer;

@@ -17,6 +17,7 @@ import { emitReply } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
 import { commandBytes } from '../server/dispatch/Command.ts';
 import type { Reply } from '../server/resp/Reply.ts';
+import { shortenReply, SHOWN_REPLY } from '../server/resp/shortenReply.ts';
 import { ConnUse, type Connection } from '../connections/Connection.ts';
 import { endpointAt, nodeAt, redirectedTo } from '../connections/endpoints.ts';
 import { formatReply } from './cliFormat.ts';
@@ -147,7 +148,13 @@ function stopListening(world: World, session: ConsoleSession): void {
 
 function onMessage(world: World, conn: Connection, message: Reply): void {
   const session = sessionOf(world, conn.owner);
-  if (session.isListening) print(world, session, 'reply', formatReply(message, [], session.resp));
+  if (session.isListening)
+    print(
+      world,
+      session,
+      'reply',
+      formatReply(shortenReply(message, SHOWN_REPLY), [], session.resp),
+    );
 }
 
 function moveTo(world: World, session: ConsoleSession, endpoint: number): void {
@@ -172,7 +179,7 @@ function onReply(world: World, conn: Connection, tag: number, reply: Reply): voi
   const isError = typeof reply === 'object' && reply !== null && 'error' in reply;
   if (isError) session.isListening = false;
   writeObserver.current.onConsoleResult(world, session.console, isError ? 'refused' : 'acked');
-  const text = formatReply(reply, input.argv, session.resp);
+  const text = formatReply(shortenReply(reply, SHOWN_REPLY), input.argv, session.resp);
   if (isError)
     print(world, session, 'error', text, hintFor(world, session, input.argv, reply.error));
   else print(world, session, 'reply', text);

@@ -127,15 +127,20 @@ export class ByteString implements Collection {
    */
   slice(from: number, to: number): string {
     let text = '';
+    // One `repeat` for a whole run of zeros keeps the text of a sparse bitmap small.
+    let zeros = 0;
     for (let at = from; at < to;) {
       const start = at % PIECE_BYTES;
       const count = Math.min(PIECE_BYTES - start, to - at);
       const piece = this.pieces[Math.floor(at / PIECE_BYTES)]?.subarray(start, start + count);
-      const part = piece === undefined ? '' : textOfBytes(piece);
-      text += part.length < count ? part + '\0'.repeat(count - part.length) : part;
+      if (piece !== undefined) {
+        text += '\0'.repeat(zeros) + textOfBytes(piece);
+        zeros = 0;
+      }
+      zeros += count - (piece?.length ?? 0);
       at += count;
     }
-    return text;
+    return text + '\0'.repeat(zeros);
   }
 
   text(): string {

@@ -51,6 +51,13 @@ export function textOf(value: Value): string {
   return value.text();
 }
 
+/** The first bytes of a string value. It does not build the text of a whole bitmap. */
+export function startOf(value: StringValue, bytesMax: number): string {
+  return value instanceof ByteString
+    ? value.slice(0, Math.min(value.size, bytesMax))
+    : textOf(value).slice(0, bytesMax);
+}
+
 /** A string value as modifiable bytes. */
 export function bytesOf(value: StringValue): ByteString {
   return value instanceof ByteString ? value : ByteString.of(textOf(value));

@@ -1,5 +1,6 @@
 /** `redis-cli -h HOST -p PORT COMMAND…`, as a script runs it: one command, and its raw reply. */
 import { authArguments, type Credentials } from '../acl/Credentials.ts';
+import { shortenReply, SHOWN_REPLY } from '../server/resp/shortenReply.ts';
 import { formatRaw } from '../clients/cliFormat.ts';
 import { errorIn, print, type Program } from './Program.ts';
 
@@ -20,6 +21,8 @@ export function* sendCommand(
   if (credentials !== null)
     yield { do: 'ask', line, argv: ['AUTH', ...authArguments(credentials)] };
   const answer = yield { do: 'ask', line, argv };
-  yield* print(answer === undefined ? CONNECTION_CLOSED : formatRaw(answer));
+  yield* print(
+    answer === undefined ? CONNECTION_CLOSED : formatRaw(shortenReply(answer, SHOWN_REPLY)),
+  );
   return answer === undefined || errorIn(answer) !== null ? 1 : 0;
 }

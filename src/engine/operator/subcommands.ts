@@ -1,6 +1,7 @@
 /** The subcommands of `redis-cli --cluster`. */
 import { atoi } from '../../base/atoi.ts';
 import type { Rules } from '../../protocol/servers/profiles.ts';
+import { shortenReply, SHOWN_REPLY } from '../server/resp/shortenReply.ts';
 import { formatRaw } from '../clients/cliFormat.ts';
 import type { Endpoint } from '../connections/ConnectionTable.ts';
 import { checkCluster } from './check.ts';
@@ -138,7 +139,7 @@ function* call(
     if (member.follows === null ? onlyReplicas : onlyMasters) continue;
     if (member.line < 0 && !(yield* connectMember(session, member))) continue;
     const answer = yield* ask(member, ...argv);
-    const text = answer === undefined ? 'Failed!' : formatRaw(answer);
+    const text = answer === undefined ? 'Failed!' : formatRaw(shortenReply(answer, SHOWN_REPLY));
     yield* print(`${placeOf(member)}: ${text}\n`);
   }
   return true;

@@ -19,6 +19,10 @@ type Operation = 'and' | 'or' | 'xor' | 'not';
 
 const OPERATIONS: ReadonlySet<string> = new Set(['and', 'or', 'xor', 'not']);
 
+/** Differs from Redis: the inverse of a sparse bitmap needs its whole length in the browser's memory. */
+const NOT_BYTES_MAX = 64 * 2 ** 20;
+const TOO_LONG = error('ERR Slotscope does not simulate BITOP NOT on a string of more than 64 MiB');
+
 function bitop(call: Call): Reply {
   const { argv, server } = call;
   const operation = optionOf(argv[1] as string);
@@ -28,6 +32,7 @@ function bitop(call: Call): Reply {
   const sources = readSources(call);
   if ('error' in sources) return sources;
   const size = sources.reduce((most, source) => Math.max(most, source.size), 0);
+  if (operation === 'not' && size > NOT_BYTES_MAX) return TOO_LONG;
   chargeBytes(server, size * sources.length);
   if (size > 0) storeResult(call, combine(operation as Operation, sources, size));
   else removeTarget(call);

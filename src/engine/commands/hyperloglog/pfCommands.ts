@@ -4,7 +4,7 @@
  * PFCOUNT of one key stores the cardinality in the value, so it counts as a change and is propagated.
  * Source: redis 7.0.15, hyperloglog.c, pfaddCommand, pfcountCommand, pfmergeCommand.
  */
-import { isString, NO_EXPIRE, textOf, type Entry } from '../../keyspace/Entry.ts';
+import { isString, NO_EXPIRE, startOf, textOf, type Entry } from '../../keyspace/Entry.ts';
 import { LongInteger } from '../../keyspace/LongInteger.ts';
 import type { Call, CommandSpec } from '../../server/dispatch/CommandSpec.ts';
 import { configNumber } from '../../server/config/config.ts';
@@ -41,6 +41,7 @@ export const CORRUPT = error('INVALIDOBJ Corrupted HLL object detected');
 export function readHyperLogLog({ value }: Entry): string | ErrorReply {
   if (!isString(value)) return Errors.wrongType;
   if (typeof value === 'number' || value instanceof LongInteger) return INVALID;
+  if (startOf(value, 4) !== 'HYLL') return INVALID;
   const text = textOf(value);
   return isHyperLogLog(text) ? text : INVALID;
 }

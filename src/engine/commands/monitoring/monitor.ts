@@ -19,6 +19,7 @@ import {
   type NoReply,
   type Reply,
 } from '../../server/resp/Reply.ts';
+import { shortenBytes } from '../../server/resp/shortenReply.ts';
 import { isScriptClient } from '../../server/clients/scriptClient.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { isSilent } from '../../server/clients/silence.ts';
@@ -28,6 +29,8 @@ import { clientAddress } from '../../server/clients/clientLine.ts';
 import { commandRow } from '../../server/table/commandRow.ts';
 import { redactedArguments } from './redactedArguments.ts';
 
+/** Differs from Redis: a longer argument is shortened, because quoting it would stall the simulation. */
+const ARGUMENT_BYTES_MAX = 2 ** 20;
 const NOT_IN_EXEC = error("ERR MONITOR isn't allowed for DENY BLOCKING client");
 
 function monitor(call: Call): Reply | NoReply {
@@ -90,7 +93,9 @@ function lineOf(call: Call, spec: CommandSpec): string {
   const { world, server, client, argv } = call;
   const us = serverWallUs(world, server);
   const time = `${Math.floor(us / 1e6)}.${String(us % 1e6).padStart(6, '0')}`;
-  const words = redactedArguments(spec.name, argv).map(quoteBytes).join(' ');
+  const words = redactedArguments(spec.name, argv)
+    .map((word) => quoteBytes(shortenBytes(word, ARGUMENT_BYTES_MAX)))
+    .join(' ');
   const caller = isScriptClient(client) ? 'lua' : clientAddress(world, client);
   return `${time} [${client.db} ${caller}] ${words}`;
 }

@@ -7,6 +7,7 @@
 import { configNumber } from '../../server/config/config.ts';
 import { hasFlag, type Call, type CommandSpec } from '../../server/dispatch/CommandSpec.ts';
 import { OK, type Reply } from '../../server/resp/Reply.ts';
+import { shortenBytes } from '../../server/resp/shortenReply.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { readInteger } from '../../server/table/arguments.ts';
 import { subcommandSyntaxError } from '../../server/table/subcommandSyntaxError.ts';
@@ -53,10 +54,7 @@ function trimSlowlog(server: ServerState): void {
 function shortened(server: ServerState, argv: readonly string[]): string[] {
   const wordsMax = configNumber(server, 'slowlog-entry-max-argc') || ARGUMENTS_MAX;
   const bytesMax = configNumber(server, 'slowlog-entry-max-string-len') || ARGUMENT_BYTES_MAX;
-  const words = argv.slice(0, wordsMax).map((word) => {
-    const more = word.length - bytesMax;
-    return more > 0 ? `${word.slice(0, bytesMax)}... (${more} more bytes)` : word;
-  });
+  const words = argv.slice(0, wordsMax).map((word) => shortenBytes(word, bytesMax));
   const left = argv.length - wordsMax + 1;
   if (left > 1) words[wordsMax - 1] = `... (${left} more arguments)`;
   return words;

@@ -3,12 +3,11 @@ import { shorten } from '../../../base/shorten.ts';
 import { SHOWN_BYTES_MAX, type ListedKey } from '../../../protocol/KeyPage.ts';
 import { wallMs } from '../../kernel/Host.ts';
 import type { World } from '../../kernel/World.ts';
-import { ByteString } from '../../keyspace/ByteString.ts';
 import {
   isString,
   lengthOf,
   NO_EXPIRE,
-  textOf,
+  startOf,
   typeName,
   type Entry,
   type Value,
@@ -56,8 +55,6 @@ export function describeKey(
 }
 
 function firstElements(value: Value, nowMs: number): ListedKey['elements'] {
-  if (value instanceof ByteString)
-    return [[value.slice(0, Math.min(value.size, SHOWN_BYTES_MAX + 1))]];
   if (value instanceof List) return takeFirst(value.entries()).map((element) => [element]);
   if (value instanceof SetValue)
     return takeFirst(value.table?.keys() ?? value.list()).map((member) => [member]);
@@ -77,7 +74,7 @@ function firstElements(value: Value, nowMs: number): ListedKey['elements'] {
         ...pairs.slice(0, ENTRY_WORDS_MAX),
         ...(pairs.length > ENTRY_WORDS_MAX ? ['…'] : []),
       ]);
-  return [[textOf(value)]];
+  return isString(value) ? [[startOf(value, SHOWN_BYTES_MAX + 1)]] : [];
 }
 
 function takeFirst(all: Iterable<string>): readonly string[] {

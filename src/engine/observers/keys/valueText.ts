@@ -2,7 +2,7 @@
 import { shorten } from '../../../base/shorten.ts';
 import { decodeUtf8 } from '../../../base/utf8.ts';
 import type { Database } from '../../keyspace/Database.ts';
-import { isString, textOf, typeName, type Entry } from '../../keyspace/Entry.ts';
+import { isString, startOf, typeName, type Entry } from '../../keyspace/Entry.ts';
 import { keyPositions } from '../../server/dispatch/commandKeys.ts';
 import { findCommand } from '../../server/dispatch/dispatch.ts';
 
@@ -15,7 +15,9 @@ export function readable(bytes: string): string {
 }
 
 export function entryText({ value }: Entry): string {
-  return isString(value) ? readable(textOf(value)) : `${typeName(value)} (${value.size})`;
+  return isString(value)
+    ? readable(startOf(value, TEXT_BYTES_MAX))
+    : `${typeName(value)} (${value.size})`;
 }
 
 /** Returns the value of a key in database 0, or null if the key does not exist. */
@@ -34,5 +36,6 @@ export function writtenValue(argv: readonly string[], key: string): string {
   const [name = '', ...rest] = argv;
   const at = rest.findIndex((word, place) => word === key && place % 2 === 0);
   if (/^m?set$/i.test(name)) return readable(rest[at + 1] ?? '');
-  return readable([name.toUpperCase(), ...rest.filter((word) => word !== key)].join(' '));
+  const words = rest.filter((word) => word !== key).map((word) => word.slice(0, TEXT_BYTES_MAX));
+  return readable([name.toUpperCase(), ...words].join(' '));
 }

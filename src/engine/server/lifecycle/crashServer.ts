@@ -10,10 +10,13 @@ import type { Process } from '../../kernel/Process.ts';
 import { emit } from '../../kernel/trace.ts';
 import type { World } from '../../kernel/World.ts';
 import { exitServer } from './process.ts';
+import { shortenBytes } from '../resp/shortenReply.ts';
 import { quoteBytes } from '../resp/quoteBytes.ts';
 import { log, type ServerState } from '../ServerState.ts';
 import { profileOf } from '../profile.ts';
 
+/** The report quotes this much of each argument. */
+const ARGUMENT_BYTES_MAX = 1_024;
 const ASSERTION = 'assertion failed: ';
 
 /**
@@ -46,7 +49,9 @@ function report(server: ServerState, error: string, words: readonly string[]): s
         `${product} ${version} crashed by signal: 11, si_code: 1`,
         `------ STACK TRACE ------ ${error}`,
       ];
-  const client = words.map((word, at) => `argv[${at}]: '${quoteBytes(word)}'`);
+  const client = words.map(
+    (word, at) => `argv[${at}]: '${quoteBytes(shortenBytes(word, ARGUMENT_BYTES_MAX))}'`,
+  );
   return [
     `${title} START: Cut & paste starting from here ===`,
     ...why,

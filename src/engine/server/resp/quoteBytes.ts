@@ -15,14 +15,12 @@ const ESCAPES: Readonly<Record<string, string>> = {
   '\b': '\\b',
 };
 
+const ESCAPED = /[^ !#-[\]-~]/g;
+const BY_BYTE = Array.from(
+  { length: 256 },
+  (_, code) => `\\x${code.toString(16).padStart(2, '0')}`,
+);
+
 export function quoteBytes(text: string): string {
-  let out = '"';
-  for (let i = 0; i < text.length; i++) {
-    const char = text.charAt(i);
-    const code = text.charCodeAt(i);
-    const isPrintable = code >= 32 && code < 127;
-    out +=
-      ESCAPES[char] ?? (isPrintable ? char : `\\x${(code & 255).toString(16).padStart(2, '0')}`);
-  }
-  return `${out}"`;
+  return `"${text.replaceAll(ESCAPED, (char) => ESCAPES[char] ?? (BY_BYTE[char.charCodeAt(0) & 255] as string))}"`;
 }

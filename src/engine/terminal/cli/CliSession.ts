@@ -11,9 +11,11 @@ import { SERVER_CLOSED, SUBSCRIBING } from '../../clients/console.ts';
 import { errorIn } from '../../operator/Program.ts';
 import type { Reply } from '../../server/resp/Reply.ts';
 import { inWorld, print } from '../TerminalsState.ts';
+import type { CliConnection } from './checkPrompt.ts';
 import { hintForRefusal, hintForReply } from './cliHints.ts';
 import { formatOutput } from './formatOutput.ts';
-import { ask, connectLink, printMessages } from './links.ts';
+import { fitReply, type FittedReply } from './fitReply.ts';
+import { ask, askAndRead, connectLink, printMessages } from './links.ts';
 import { noteCommand } from './noteCommand.ts';
 import type { CliOptions } from './readCliOptions.ts';
 
@@ -39,6 +41,18 @@ export class CliSession {
     if (!this.#isConnected) return 'not connected> ';
     const database = this.#database === 0 ? '' : `[${this.#database}]`;
     return `${this.options.host}:${this.options.port}${database}${this.#isInMulti ? '(TX)' : ''}> `;
+  }
+
+  /** Without a connection, the next command connects again and selects the last database. */
+  get connection(): CliConnection {
+    const { host, port, database, flags } = this.options;
+    return {
+      host,
+      port,
+      database: this.#isConnected ? this.#database : database,
+      isInMulti: this.#isConnected && this.#isInMulti,
+      isFollowing: flags.has('-c'),
+    };
   }
 
   *connect(): Task<boolean> {
@@ -87,8 +101,9 @@ export class CliSession {
     const name = argv[0]?.toLowerCase() ?? '';
     const first = { ip: options.host, port: options.port };
     if (SUBSCRIBING.has(name) && options.format !== 'raw') yield* print(1, `${SUBSCRIBE_NOTICE}\n`);
-    const reply = yield* this.#askFollowing(argv);
-    if (reply === undefined) return this.#isConnected && (yield* this.#onClosed(name));
+    const answer = yield* this.#askFollowing(argv);
+    if (answer === undefined) return this.#isConnected && (yield* this.#onClosed(name));
+    const { reply, isShortened } = answer;
     const error = errorIn(reply);
     if (error === null) this.#noteAccepted(argv);
     if (name === 'exec' || name === 'discard') this.#isInMulti = false;
@@ -99,6 +114,7 @@ export class CliSession {
       const node = noteCommand(world, context.pid, first, argv, reply);
       const hint = hintForReply(world, node, { argv, typedLine }, error);
       if (hint !== null) context.hint(hint);
+      if (isShortened) context.hint({ code: 'longReply' });
     });
     if (name === 'auth' && this.#database !== options.database)
       yield* this.#prepare(['SELECT', String(options.database)]);
@@ -109,13 +125,13 @@ export class CliSession {
     return yield* this.#onClosed(name);
   }
 
-  *#askFollowing(argv: readonly string[]): Task<Reply | undefined> {
+  *#askFollowing(argv: readonly string[]): Task<FittedReply | undefined> {
     const { options } = this;
     for (;;) {
-      const reply = yield* ask(argv);
+      const answer = yield* askAndRead(argv, fitReply);
       const [, code, slot, host, port = ''] =
-        /^(MOVED|ASK) (\d+) (.*):(\d+)$/.exec(errorIn(reply) ?? '') ?? [];
-      if (code === undefined || !options.flags.has('-c')) return reply;
+        /^(MOVED|ASK) (\d+) (.*):(\d+)$/.exec(errorIn(answer?.reply) ?? '') ?? [];
+      if (code === undefined || !options.flags.has('-c')) return answer;
       options.host = host || options.host;
       options.port = atoi(port) & 0xffff;
       if (this.isInteractive)

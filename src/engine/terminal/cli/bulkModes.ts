@@ -4,8 +4,9 @@ import { decodeUtf8, toBytes } from '../../../base/utf8.ts';
 import { step, type Task } from '../../../shell/Task.ts';
 import { errorIn, listIn, textIn } from '../../operator/Program.ts';
 import { quoteBytes } from '../../server/resp/quoteBytes.ts';
+import { shortenBytes, SHOWN_REPLY } from '../../server/resp/shortenReply.ts';
 import { print } from '../TerminalsState.ts';
-import { ask } from './links.ts';
+import { ask, askAndRead } from './links.ts';
 import type { CliOptions } from './readCliOptions.ts';
 
 /** Returns all of standard input as a binary string. */
@@ -27,7 +28,10 @@ export function* scanKeys({ pattern, format }: CliOptions): Task<number> {
       yield* print(2, reply === undefined ? '\nI/O error\n' : `SCAN error: ${errorIn(reply)}\n`);
       return 1;
     }
-    const show = format === 'terminal' ? quoteBytes : decodeUtf8;
+    const show = (key: string): string =>
+      format === 'terminal'
+        ? quoteBytes(shortenBytes(key, SHOWN_REPLY.stringBytesMax))
+        : decodeUtf8(key);
     yield* print(
       1,
       listIn(keys)
@@ -49,10 +53,10 @@ export function* pipeCommands(): Task<number> {
   yield* print(1, 'All data transferred. Waiting for the last reply...\n');
   let errors = 0;
   for (const argv of commands) {
-    const reply = yield* ask(argv);
-    const error = reply === undefined ? 'Error reading replies from server' : errorIn(reply);
+    const answer = yield* askAndRead(argv, (_, reply) => errorIn(reply));
+    const error = answer === undefined ? 'Error reading replies from server' : answer;
     if (error !== null) yield* print(2, `${decodeUtf8(error)}\n`);
-    if (reply === undefined) return 1;
+    if (answer === undefined) return 1;
     errors += Number(error !== null);
   }
   yield* print(

@@ -14,6 +14,7 @@ import { tablesOf } from '../../server/tables.ts';
 import { DiskFiles } from '../DiskFiles.ts';
 import { rewriteText } from '../servers/writeDirectives.ts';
 import { platformOf } from '../TerminalsState.ts';
+import { firstWords } from './links.ts';
 import { isLoopback } from '../../network/ip.ts';
 import { hostOfMachine, nodesOnMachine } from '../../kernel/Machines.ts';
 import { machineReached } from '../../network/labRoutes.ts';
@@ -59,11 +60,11 @@ export function hintForReply(
   error: string | null,
 ): TerminalHint | null {
   if (error === null) {
-    const [, ip, port] = NAMED_HOST.exec(argv.slice(0, 5).join(' ')) ?? [];
+    const [, ip, port] = NAMED_HOST.exec(firstWords(argv)) ?? [];
     const launch = launchOf(world, node);
     return ip && launch ? hintForCall(world, launch.machine, { ip, port: Number(port) }) : null;
   }
-  const name = decodeUtf8(argv[0] ?? '');
+  const name = decodeUtf8(argv[0]?.slice(0, 256) ?? '');
   const isShellLine = error.startsWith('ERR unknown command')
     ? isProgram(world, name)
     : /^watch$/.test(name) && argv.some((word) => word.includes('redis-cli'));

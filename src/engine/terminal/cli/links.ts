@@ -1,4 +1,5 @@
 /** The connection of each redis-cli process. It has no timeout, and carries one command at a time. */
+import type { StepContext } from '../../../shell/system/Platform.ts';
 import { BLOCKED, type Task } from '../../../shell/Task.ts';
 import { connectError } from '../../clients/console.ts';
 import { writeObserver } from '../../clients/writeObserver.ts';
@@ -16,6 +17,7 @@ import { resolveName } from '../../network/names.ts';
 import { commandBytes } from '../../server/dispatch/Command.ts';
 import { isError, type Reply } from '../../server/resp/Reply.ts';
 import { inWorld, terminalsOf, wake, shellOf } from '../TerminalsState.ts';
+import { fitReply } from './fitReply.ts';
 import { askAbout, findNamedHosts } from '../machines/questions.ts';
 import { hintForHost } from '../machines/addressHints.ts';
 
@@ -55,17 +57,34 @@ export function connectLink(host: string, port: number): Task<string> {
 
 /** Sends a command, and returns its reply, or undefined if the connection has closed. */
 export function ask(argv: readonly string[]): Task<Reply | undefined> {
+  return askAndRead(argv, (_, reply) => reply);
+}
+
+/** @param read reduces the reply to what the program needs, because its process records the result */
+export function askAndRead<T>(
+  argv: readonly string[],
+  read: (context: StepContext, reply: Reply) => T,
+): Task<T | undefined> {
   return inWorld((world, context) => {
     const link = terminalsOf(world).links.get(context.pid);
     const conn = world.clients.conns[link?.conn ?? -1];
     if (conn !== undefined && context.scratch === undefined) {
-      if (askAbout(world, context, findNamedHosts(argv.slice(0, 6).join(' '))))
-        return context.awaitAnswer();
+      if (askAbout(world, context, findNamedHosts(firstWords(argv)))) return context.awaitAnswer();
       queueOn(conn, { argv, bytes: commandBytes(argv) }, 0);
     }
     context.scratch = true;
-    return conn === undefined || link?.replies.length ? link?.replies.shift() : BLOCKED;
+    const reply = link?.replies.shift();
+    if (reply !== undefined) return read(context, reply);
+    return conn === undefined ? undefined : BLOCKED;
   });
+}
+
+/** A host name is among a command's first words, and is short. */
+export function firstWords(argv: readonly string[]): string {
+  return argv
+    .slice(0, 6)
+    .map((word) => word.slice(0, 256))
+    .join(' ');
 }
 
 /** Prints every message until the connection closes, or until Ctrl-C. */
@@ -77,7 +96,9 @@ export function printMessages(
     const link = terminalsOf(world).links.get(context.pid);
     if (link === undefined) return 'interrupted';
     link.catchesInterrupt = catchesInterrupt;
-    context.write(1, link.replies.splice(0).map(format).join(''));
+    const messages = link.replies.splice(0).map((one) => fitReply(context, one));
+    context.write(1, messages.map(({ reply }) => format(reply)).join(''));
+    if (messages.some(({ isShortened }) => isShortened)) context.hint({ code: 'longReply' });
     context.markEndless();
     return link.conn < 0 ? 'closed' : BLOCKED;
   });

@@ -1,7 +1,13 @@
 /** The conditions on keys, and on the errors that commands for keys have received. */
 import type { LabObstacle } from '../../../../protocol/LabGoals.ts';
 import type { KeptKey } from '../../../kernel/LabDeployment.ts';
-import { isString, NO_EXPIRE, textOf } from '../../../keyspace/Entry.ts';
+import {
+  isString,
+  lengthOf,
+  NO_EXPIRE,
+  startOf,
+  type StringValue,
+} from '../../../keyspace/Entry.ts';
 import { keySlot } from '../../../keyspace/keySlot.ts';
 import type { ServerState } from '../../../server/ServerState.ts';
 import { readable } from '../../keys/valueText.ts';
@@ -11,6 +17,7 @@ import { cliLine, shellWord } from './shellLines.ts';
 
 /** The number of each master's keys that `keepsKeys` follows, which bounds the cost of a check. */
 const KEYS_MAX = 1_000;
+const COMPARED_BYTES_MAX = 64 * 1024;
 /** Enough names to find one for a master that has only a few slots. */
 const NAMES_TRIED_MAX = 20_000;
 
@@ -22,7 +29,7 @@ export function listKeys(master: ServerState, limit = KEYS_MAX): readonly KeptKe
       for (const [key, { value, expireMs }] of keys.entriesOfChunk(chunk)) {
         if (found.length === limit) return found;
         if (expireMs === NO_EXPIRE && serves(master, key))
-          found.push({ database, key, value: isString(value) ? textOf(value) : null });
+          found.push({ database, key, value: isString(value) ? comparedText(value) : null });
       }
   return found;
 }
@@ -78,7 +85,13 @@ function serves({ cluster }: ServerState, key: string): boolean {
 function holds({ keyspace }: ServerState, { database, key, value }: KeptKey): boolean {
   const entry = keyspace.databases.find(({ index }) => index === database)?.get(key);
   if (entry === undefined) return false;
-  return value === null || (isString(entry.value) && textOf(entry.value) === value);
+  return value === null || (isString(entry.value) && comparedText(entry.value) === value);
+}
+
+/** A long value is compared by its start and its length, so that a large bitmap does not stall each check. */
+function comparedText(value: StringValue): string {
+  const start = startOf(value, COMPARED_BYTES_MAX);
+  return start.length < COMPARED_BYTES_MAX ? start : `${start}${lengthOf(value)}`;
 }
 
 function findNewKey(master: ServerState): string {
