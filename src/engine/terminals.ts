@@ -11,6 +11,7 @@ import { onOperatorOutput } from './terminal/cli/runClusterTool.ts';
 import { DiskFiles } from './terminal/DiskFiles.ts';
 import { MachinePlatform } from './terminal/MachinePlatform.ts';
 import { restoreNodesConf } from './terminal/servers/launchServer.ts';
+import { hintAtIgnoredSnapshot } from './terminal/servers/ignoredSnapshot.ts';
 import { isBoundTo } from './terminal/servers/listeners.ts';
 import { readNextDirectives } from './terminal/servers/readConfiguration.ts';
 import { continueProcess, onServerExit, restartServer } from './terminal/servers/serverProcess.ts';
@@ -51,6 +52,7 @@ loadedTerminals.runtime = {
   canBind,
   restoreNodesConf,
   printLog,
+  onDataLoaded: hintAtIgnoredSnapshot,
   realPath: (world, node, path) =>
     platformOf(world, launchOf(world, node)?.machine).files.realPath(path),
   continueProcess,

@@ -200,3 +200,76 @@ test.each([
 ])('on a new machine, the success of `%s` is %s', (line, succeeds) => {
   expect(new Lab().type(`${line} 2>/dev/null && echo true || echo false`)).toBe(`${succeeds}\n`);
 });
+
+test.each([
+  ['/data/redis', '', [{ path: '/data/redis', setting: 'ProtectSystem' }]],
+  ['/home/lab', 'ReadWritePaths=/home/lab', [{ setting: 'ProtectHome' }]],
+  ['/data/redis', 'ReadWritePaths=-/data', []],
+  ['/data/redis', 'ProtectSystem=full', []],
+  ['/var/lib/redis/6379', '', []],
+  ['/tmp', '', []],
+])("with dir %s and the drop-in %j, Debian's unit gives the hints %j", (dir, dropIn, hints) => {
+  const lab = new Lab();
+  const folder = '/etc/systemd/system/redis-server.service.d';
+  lab.type(`apt install redis-server; mkdir -p ${dir} ${folder}`);
+  lab.give({ type: 'file.save', path: `${folder}/a.conf`, text: `[Service]\n${dropIn}\n` });
+
+  lab.type(`echo dir ${dir} >> /etc/redis/redis.conf; systemctl restart redis-server`);
+
+  expect(lab.hints).toMatchObject(hints);
+});
+
+test.each([
+  ['[Unit]\nStartLimitIntervalSec=0', 8, RUNNING],
+  ['[Unit]\nStartLimitBurst=2', 2, 'failed\n0\n'],
+  ['StartLimitInterval=0', 8, RUNNING],
+])('with %j, %i kills leave %j', (limit, kills, state) => {
+  const loop = `for i in {1..${kills}}; do pkill -9 redis; sleep 0.2; done`;
+
+  expect(
+    withUnit(`${START}\nRestart=always\n${limit}`).type(`systemctl start db; ${loop}; ${STATE}`, 4),
+  ).toBe(state);
+});
+
+test.each([
+  ['start redis', '1\n'],
+  ['restart redis', '1\n'],
+  ['run redis', '0\n'],
+  ['start redis; brew services stop redis', '0\n'],
+])('after brew services %s and a reboot, the number of servers is %j', (words, count) => {
+  const lab = new Lab();
+  lab.type(`brew install redis; brew services ${words}; reboot`, 23);
+
+  expect(lab.type('pgrep -c redis-server')).toBe(count);
+});
+
+test("Homebrew's service has the formula's log, PID file and binaries", () => {
+  const lab = new Lab();
+  lab.type('brew install redis; brew services start redis; cd /opt/homebrew');
+
+  expect(
+    lab.type('grep -c Ready var/log/redis.log; ls var/run; ls $(brew --prefix redis)/bin/*-cli'),
+  ).toBe('1\nredis.pid\n/usr/local/opt/redis/bin/redis-cli\n');
+});
+
+test.each([
+  ['4.0.14', 'supervised no\n# slaveof\n'],
+  ['6.0.9', 'supervised no\n# replicaof\n'],
+  ['7.2.4', '# supervised auto\n# replicaof\n'],
+])("the archive of %s has its release's lines", (release, lines) => {
+  const search = `grep -oE '^(# )?(supervised .*|slaveof|replicaof)' redis-${release}/redis.conf`;
+
+  expect(new Lab().type(`tar xf redis-${release}.tar.gz; ${search}`)).toBe(lines);
+});
+
+test('since Redis 6.0, install_server.sh refuses systemd until its check is commented out', () => {
+  const lab = new Lab();
+  const install = 'yes "" | ./install_server.sh; echo $?';
+
+  expect(lab.type(`tar xf redis-7.2.4.tar.gz; cd redis-7.2.4/utils; ${install}`)).toMatch(
+    /systemd.*\n1\n$/,
+  );
+  expect(lab.type(`sed -i '/^if command/,/^fi/s/^/#/' install_server.sh; ${install}`, 3)).toMatch(
+    /Installed.*\n0\n$/,
+  );
+});

@@ -46,6 +46,8 @@ export interface Launch {
   signal: 'TERM' | 'INT' | null;
   hasExitedCleanly: boolean;
   hasLoadedData: boolean;
+  /** Whether the server loads its AOF although its snapshot is newer. */
+  ignoresSnapshot: boolean;
   hasHinted: boolean;
 }
 
@@ -84,6 +86,7 @@ export interface TerminalRuntime {
   /** Resolves the symbolic links in a path on a node's machine. */
   realPath(world: World, node: number, path: string): string;
   printLog(world: World, node: number): void;
+  onDataLoaded(world: World, node: number): void;
   continueProcess(world: World, node: number): void;
   onServerExit(world: World, node: number): void;
   /** Receives the output of `redis-cli --cluster`, and its exit status once it has ended. */

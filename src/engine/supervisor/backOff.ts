@@ -32,6 +32,11 @@ const RELIST_US = SECOND_US;
 /** The time to create a container. Kubernetes does not specify it, so this is an assumption. */
 const CREATION_US = 500_000;
 
+export interface StartLimit {
+  readonly burst: number;
+  readonly intervalUs: number;
+}
+
 /** RestartSec, StartLimitBurst and StartLimitIntervalSec. */
 export const SYSTEMD = { restartUs: 100_000, burst: 5, intervalUs: 10 * SECOND_US };
 
@@ -74,14 +79,19 @@ export function wantsRestart(policy: string, hasExitedCleanly: boolean): boolean
 export function exceedsStartLimit(
   { count, sinceUs }: Container['recentStarts'],
   atUs: number,
+  limit: StartLimit = SYSTEMD,
 ): boolean {
-  return atUs - sinceUs <= SYSTEMD.intervalUs && count >= SYSTEMD.burst;
+  return atUs - sinceUs <= limit.intervalUs && count >= limit.burst;
 }
 
 /** Counts a start towards systemd's start limit. */
-export function countStart({ nowUs }: World, container: Pick<Container, 'recentStarts'>): void {
+export function countStart(
+  { nowUs }: World,
+  container: Pick<Container, 'recentStarts'>,
+  limit: StartLimit = SYSTEMD,
+): void {
   const { count, sinceUs } = container.recentStarts;
-  const isNewInterval = count === 0 || nowUs - sinceUs > SYSTEMD.intervalUs;
+  const isNewInterval = count === 0 || nowUs - sinceUs > limit.intervalUs;
   container.recentStarts = isNewInterval
     ? { count: 1, sinceUs: nowUs }
     : { count: count + 1, sinceUs };

@@ -9,7 +9,7 @@ import { tablesOf } from '../tables.ts';
 import { modeOf } from '../mode.ts';
 import { log, type LogLevel, type ServerState } from '../ServerState.ts';
 import { profileOf, rulesOf } from '../profile.ts';
-import { launchOf } from '../../kernel/LabState.ts';
+import { launchOf, terminalRuntime } from '../../kernel/LabState.ts';
 import type { ServerProfile } from '../../../protocol/servers/profiles.ts';
 
 /** These directives take effect only in a lab. */
@@ -58,7 +58,9 @@ export function logReady(world: World, server: ServerState): void {
   const listener = rulesOf(server).connectionInfo ? ' tcp' : '';
   log(world, server, 'notice', `Ready to accept connections${listener}`);
   const launch = launchOf(world, server.process);
-  if (launch) launch.hasLoadedData = true;
+  if (launch === undefined) return;
+  launch.hasLoadedData = true;
+  terminalRuntime().onDataLoaded(world, server.process);
 }
 
 function startLevel(server: ServerState): LogLevel {

@@ -40,6 +40,13 @@ export function debianPackage(server: ServerName, isSentinel: boolean): Package 
       'Restart=always',
       ...USER,
       `RuntimeDirectory=${short}${instance}`,
+      'PrivateTmp=true',
+      'ProtectHome=true',
+      'ProtectSystem=strict',
+      'ReadWritePaths=-/var/lib/redis',
+      'ReadWritePaths=-/var/log/redis',
+      `ReadWritePaths=-/var/run/${short}${instance}`,
+      'ReadWriteDirectories=-/etc/redis',
     ]);
   const files = {
     ...COMMON,
@@ -92,14 +99,19 @@ export function homebrewPackage(server: ServerName): Package {
   const configPath = '/usr/local/etc/redis.conf';
   const files = {
     '/usr/local/var/db/redis/': '',
+    '/usr/local/var/log/': '',
+    '/usr/local/var/run/': '',
     [configPath]: stockServerFile(server, {
       bind: '127.0.0.1 ::1',
       dir: '/usr/local/var/db/redis/',
+      pidfile: '/usr/local/var/run/redis.pid',
     }),
     '/usr/local/etc/redis-sentinel.conf': stockSentinelFile(server),
     [`${PACKAGE_UNITS}/redis.service`]: unitText(`/usr/local/bin/redis-server ${configPath}`, [
       'Restart=always',
+      'StandardOutput=append:/usr/local/var/log/redis.log',
     ]),
   };
-  return { configPath, files, links: { '/opt/homebrew': '/usr/local' }, service: null };
+  const links = { '/opt/homebrew': '/usr/local', '/usr/local/opt/redis/bin': '/usr/local/bin' };
+  return { configPath, files, links, service: null };
 }

@@ -65,12 +65,30 @@ function choosePackage(manager: string, server: ServerName, isSentinel: boolean)
     : redHatPackage(server);
 }
 
-function brew(call: Call): Task<number> {
+/** `start` and `restart` also register a service for the next boot, and `stop` unregisters it. */
+const BREW_SERVICES: Readonly<Record<string, readonly string[]>> = {
+  list: ['list-units'],
+  info: ['status'],
+  start: ['-q', 'enable', '--now'],
+  stop: ['-q', 'disable', '--now'],
+  run: ['start'],
+  kill: ['stop'],
+};
+
+function* brew(call: Call): Task<number> {
   const [first, verb = 'list', ...names] = call.args;
-  if (first === '--prefix') return print('/usr/local\n');
-  if (first !== 'services') return managePackages(call);
-  const own = verb === 'list' ? 'list-units' : verb === 'info' ? 'status' : verb;
-  return execProgram(withArguments(call, ['systemctl', own, ...names]), '');
+  if (first === '--prefix')
+    return yield* print(call.args.length > 1 ? `/usr/local/opt/${verb}\n` : '/usr/local\n');
+  if (first !== 'services') return yield* managePackages(call);
+  if (verb === 'restart') {
+    const status = yield* runChild(
+      withArguments(call, ['systemctl', '-q', 'enable', ...names]),
+      '',
+    );
+    if (status !== 0) return status;
+  }
+  const own = (Object.hasOwn(BREW_SERVICES, verb) && BREW_SERVICES[verb]) || [verb];
+  return yield* execProgram(withArguments(call, ['systemctl', ...own, ...names]), '');
 }
 
 export const PACKAGE_MANAGERS: Readonly<Record<string, Program>> = {

@@ -13,8 +13,13 @@ import {
   withAnyOptions,
 } from './skipping.ts';
 import { sourceServerFile, stockSentinelFile } from './stockFiles.ts';
-import { CREATE_CLUSTER, INIT_SCRIPT, INSTALL_SERVER, unitText } from './stockScripts.table.ts';
-import { hintAtEarlyRelease } from './earlyReleases.ts';
+import {
+  CREATE_CLUSTER,
+  INIT_SCRIPT,
+  installServerScript,
+  unitText,
+} from './stockScripts.table.ts';
+import { hintAtEarlyRelease, isBefore } from './earlyReleases.ts';
 
 const MAKEFILE = '# Slotscope compiles nothing.\n';
 
@@ -42,7 +47,7 @@ export function createSources(
     'src/redis-trib.rb': binaryText('redis-trib.rb'),
     'src/mkreleasehdr.sh': binaryText('gcc'),
     'utils/create-cluster/create-cluster': named(CREATE_CLUSTER),
-    'utils/install_server.sh': named(INSTALL_SERVER),
+    'utils/install_server.sh': named(installServerScript(!isBefore(source, '6.0'))),
     [`utils/${product}_init_script`]: named(INIT_SCRIPT),
     [`utils/systemd-${product}_server.service`]: unitText(`/usr/local/bin/${product}-server`),
   });

@@ -16,7 +16,7 @@ export const SERVER_SECTIONS: readonly StockSection[] = [
   [
     'GENERAL',
     'A daemon without a log file discards its log.',
-    `daemonize, supervised, #supervised auto, pidfile /var/run/redis_6379.pid, loglevel, logfile, #syslog-enabled
+    `daemonize, #supervised auto, pidfile /var/run/redis_6379.pid, loglevel, logfile, #syslog-enabled
     #syslog-ident redis, #syslog-facility local0, databases, always-show-logo, set-proc-title, proc-title-template, locale-collate`,
   ],
   [
@@ -27,8 +27,8 @@ export const SERVER_SECTIONS: readonly StockSection[] = [
   ],
   [
     'REPLICATION',
-    "A replica needs its master's address and password. The first two lines are synonyms.",
-    `#replicaof <masterip> <masterport>, #slaveof <masterip> <masterport>, #masterauth <master-password>
+    "A replica needs its master's address and password.",
+    `#replicaof <masterip> <masterport>, #masterauth <master-password>
     #masteruser <username>, #primaryauth <primary-password>, replica-serve-stale-data, replica-read-only, repl-diskless-sync
     repl-diskless-sync-delay, repl-diskless-sync-max-replicas, repl-diskless-load, dual-channel-replication-enabled
     #repl-ping-replica-period, #repl-timeout, repl-disable-tcp-nodelay, #repl-backlog-size, #repl-backlog-ttl, replica-priority
@@ -101,6 +101,8 @@ export const EARLIER_LINES: readonly (readonly [before: string, now: RegExp, the
   ['7.0', /listpack/g, 'ziplist'],
   ['6.2', /^# save 3600 1\n.*\n.*/m, 'save 900 1\nsave 300 10\nsave 60 10000'],
   ['6.2', / -::1/, ''],
+  ['6.2', /^# supervised auto/m, 'supervised no'],
+  ['5.0', /^# replicaof/m, '# slaveof'],
   ['5.0', /replica(?=s?-(?:serve|read|period|priority|to|max-lag|announce|validity))/g, 'slave'],
   ['3.2', /^bind /m, '# $&'],
   ['3.2', /redis_6379\.pid/, 'redis.pid'],

@@ -46,11 +46,20 @@ case "$1" in
 esac
 `;
 
-export const INSTALL_SERVER = `#!/bin/bash
+/** Since Redis 6.0, the script refuses a machine with systemd. Tutorials comment these lines out. */
+const SYSTEMD_CHECK = `
+# Comment out this check to install an init script anyway.
+if command -v systemctl > /dev/null; then
+  echo "This machine uses systemd. Install the example unit from this directory instead, or comment out this check."
+  exit 1
+fi
+`;
+
+export const installServerScript = (checksSystemd: boolean): string => `#!/bin/bash
 # Installs one server with an init script. Enter accepts the value in brackets.
 set -e
 utils=$(dirname "$0")
-
+${checksSystemd ? SYSTEMD_CHECK : ''}
 ask() {
   [ -z "\${!1}" ] || return 0
   read -p "$2 [$3] " answer || true

@@ -14,6 +14,7 @@ import { startServer } from '../../server/lifecycle/process.ts';
 import { CLOCK_LINE, firstLogLines } from '../../server/lifecycle/startLog.ts';
 import { placeLabProcess } from '../../setup/placeLabProcess.ts';
 import { DiskFiles } from '../DiskFiles.ts';
+import { ignoresNewerSnapshot } from './ignoredSnapshot.ts';
 import { isNodesConf, type NodesConfFile } from './nodesConfFile.ts';
 import type { CommandLine, Configuration } from './readConfiguration.ts';
 import { formatLogLine, writeLog } from './serverLog.ts';
@@ -21,6 +22,7 @@ import type { StartFailure } from './StartFailure.ts';
 import { noteEveryNode } from '../../observers/availability/reviewAvailability.ts';
 import { isSentinel } from '../../../protocol/deployment.ts';
 import { listenAddressOf } from '../../cluster/membership/addresses.ts';
+import { hintAtProtectedPaths } from '../services/serviceServers.ts';
 import { labelNodes } from '../machines/labelNodes.ts';
 import { hintForCall } from '../machines/addressHints.ts';
 import { hostOfMachine } from '../../kernel/Machines.ts';
@@ -43,9 +45,12 @@ export function launchServer(
   const { directives, paths, server } = configuration;
   const process = placeLabProcess(world, configuration);
   const { index, host } = process;
-  const launch = createLaunch(parent, paths, { ...directives, ...once });
+  const given = { ...directives, ...once };
   const busPort = paths.nodesConfPath === '' ? 0 : listenAddressOf(world, index).busPort;
-  world.lab?.set(index, { ...launch, busPort });
+  const launch: Launch = { ...createLaunch(parent, paths, given), busPort };
+  world.lab?.set(index, launch);
+  launch.ignoresSnapshot = ignoresNewerSnapshot(world, index, given);
+  hintAtProtectedPaths(world, launch);
   labelNodes(world);
   removeFile(world, host, rewrittenPath(index));
   const content = readFile(world, host, paths.nodesConfPath)?.shared;
@@ -86,6 +91,7 @@ function createLaunch(
     signal: null,
     hasExitedCleanly: false,
     hasLoadedData: false,
+    ignoresSnapshot: false,
     hasHinted: false,
   };
 }

@@ -8,13 +8,14 @@ import { readDescriptor } from '../../../shell/system/descriptors.ts';
 import { isDirectory } from '../../../shell/system/files.ts';
 import { findProgram } from '../../../shell/system/findProgram.ts';
 import { systemCall, type ProcessContext } from '../../../shell/system/ProcessContext.ts';
-import { createProcess, groupMembers, NULL_DEVICE } from '../../../shell/system/processes.ts';
+import { createProcess, groupMembers } from '../../../shell/system/processes.ts';
 import { signalStatus } from '../../../shell/system/signals.ts';
 import type { Process } from '../../../shell/system/SystemState.ts';
 import type { BLOCKED, Task } from '../../../shell/Task.ts';
 import type { World } from '../../kernel/World.ts';
 import { worldOf } from '../TerminalsState.ts';
 import { readExecLine } from './execLine.ts';
+import { openDescriptors } from './openDescriptors.ts';
 import type { Service, ServiceResult } from './Service.ts';
 import { adopt, findServiceOf, writeJournal } from './serviceTable.ts';
 import { durationUs, type Unit } from './Unit.ts';
@@ -65,13 +66,12 @@ export class Manager {
         ? context.fail('Failed to fork: Resource temporarily unavailable')
         : findProgram(context, invocation, 'Failed to execute ');
     if (typeof code === 'number') return 0;
-    const descriptors = process.descriptors.with(0, NULL_DEVICE);
     const child = createProcess(context, code, {
       machine: service.machine,
       group: pid,
       terminal,
       isDaemon: true,
-      descriptors,
+      descriptors: openDescriptors(files, service, process),
     });
     adopt(process, child);
     return child.pid;

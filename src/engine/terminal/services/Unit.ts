@@ -6,6 +6,13 @@ import type { FileSystem } from '../../../shell/system/Platform.ts';
 export const LOCAL_UNITS = '/etc/systemd/system';
 export const PACKAGE_UNITS = '/usr/lib/systemd/system';
 
+/** The parent of the directories that systemd creates for each of these keys. */
+export const MANAGED_DIRECTORIES: Readonly<Record<string, string>> = {
+  RuntimeDirectory: '/run',
+  StateDirectory: '/var/lib',
+  LogsDirectory: '/var/log',
+};
+
 export interface Unit {
   /** Ends with `.service`, and is never an alias. */
   readonly name: string;
@@ -106,8 +113,8 @@ export function describeUnit(unit: Unit): string {
 }
 
 /** Reads a time span such as `5`, `500ms` or `1min 30s`. */
-export function durationUs(unit: Unit, key: string): number | undefined {
-  const text = settingOf(unit, key);
+export function durationUs(unit: Unit, key: string, section = 'Service'): number | undefined {
+  const text = settingOf(unit, key, section);
   if (!/^\d/.test(text)) return text === 'infinity' ? Infinity : undefined;
   return [...text.matchAll(/(\d{1,9}(?:\.\d+)?) *(ms|m|h|)/g)].reduce(
     (sum, [, number, suffix = '']) => sum + Math.round(Number(number) * (UNITS_US[suffix] ?? 1e6)),

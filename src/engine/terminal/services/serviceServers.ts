@@ -1,8 +1,11 @@
 /** Keeps a server in the service that has started it. */
 import { type Launch, launchOf } from '../../kernel/LabState.ts';
 import { endProcess } from '../../../shell/system/processes.ts';
+import { showHint } from '../../../shell/system/services.ts';
 import type { World } from '../../kernel/World.ts';
 import { platformOf, terminalsOf, wake } from '../TerminalsState.ts';
+import { openDescriptors } from './openDescriptors.ts';
+import { hintForProtectedPaths } from './protectedPaths.ts';
 import type { Service } from './Service.ts';
 import { adopt, findManager, startManager, requestStop, restartsAfter } from './serviceTable.ts';
 import { remainsAfterExit } from './Unit.ts';
@@ -19,6 +22,13 @@ export function joinService(world: World, service: Service | undefined, pid: num
     pid,
   ];
   wake(world, service.managerPid);
+}
+
+export function hintAtProtectedPaths(world: World, launch: Launch): void {
+  const { unit } = findLaunchingService(world, launch) ?? {};
+  if (unit === undefined) return;
+  for (const hint of hintForProtectedPaths(platformOf(world, launch.machine).files, unit, launch))
+    showHint(terminalsOf(world).system, launch.terminal, hint);
 }
 
 export function findLaunchingService(world: World, { pid }: Launch): Service | undefined {
@@ -39,7 +49,8 @@ export function rejoinService(world: World, service: Service, last: Launch, pid:
     adopt(manager, main);
     service.mainPid = pid;
     service.writer = service.writer.replace(/\d+\]$/, `${pid}]`);
-    if (!last.isDaemon) main.descriptors = manager.descriptors;
+    if (!last.isDaemon)
+      main.descriptors = openDescriptors(platformOf(world, machine).files, service, manager);
   }
   service.serverPids = serverPids.filter((one) => one !== last.pid);
   joinService(world, service, pid);

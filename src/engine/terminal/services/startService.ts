@@ -4,11 +4,23 @@ import { makeDirectories } from '../../../shell/system/files.ts';
 import { BLOCKED, type Task } from '../../../shell/Task.ts';
 import { configText } from '../../server/config/config.ts';
 import type { ServerState } from '../../server/ServerState.ts';
-import { countStart, exceedsStartLimit } from '../../supervisor/backOff.ts';
+import {
+  countStart,
+  exceedsStartLimit,
+  SYSTEMD,
+  type StartLimit,
+} from '../../supervisor/backOff.ts';
 import { findLaunch } from '../servers/serverProcess.ts';
 import { manage, type Manager } from './Manager.ts';
 import { adopt, enterPhase, writeJournal } from './serviceTable.ts';
-import { describeUnit, settingOf, valuesOf } from './Unit.ts';
+import {
+  describeUnit,
+  durationUs,
+  MANAGED_DIRECTORIES,
+  settingOf,
+  valuesOf,
+  type Unit,
+} from './Unit.ts';
 
 const POLL_US = 20_000;
 /** Differs from systemd: a shutdown takes at most 90 s, so a stop command must leave time for SIGTERM. */
@@ -47,22 +59,31 @@ function beginStart(manager: Manager): boolean {
   const { world, service, unit, context } = manager;
   service.result = 'success';
   if (!context.platform.isUp) return false;
-  if (exceedsStartLimit(service.recentStarts, world.nowUs)) {
+  const limit = startLimitOf(unit);
+  if (exceedsStartLimit(service.recentStarts, world.nowUs, limit)) {
     manager.log('Start request repeated too quickly.');
     manager.hint('startLimit');
     return manager.noteResult('start-limit-hit');
   }
-  countStart(world, service);
+  countStart(world, service, limit);
   enterPhase(world, service, 'start');
   writeJournal(world, service, `Starting ${describeUnit(unit)}...`);
-  for (const [key, parent] of Object.entries({
-    Runtime: '/run',
-    State: '/var/lib',
-    Logs: '/var/log',
-  }))
-    for (const name of valuesOf(unit, `${key}Directory`))
+  for (const [key, parent] of Object.entries(MANAGED_DIRECTORIES))
+    for (const name of valuesOf(unit, key))
       makeDirectories(context.files, resolvePath(parent, name));
   return true;
+}
+
+/** Older units have these settings in [Service], and without the suffix `Sec`. */
+function startLimitOf(unit: Unit): StartLimit {
+  const intervalUs =
+    durationUs(unit, 'StartLimitIntervalSec', 'Unit') ??
+    durationUs(unit, 'StartLimitInterval', 'Unit') ??
+    durationUs(unit, 'StartLimitInterval') ??
+    SYSTEMD.intervalUs;
+  const given = settingOf(unit, 'StartLimitBurst', 'Unit') || settingOf(unit, 'StartLimitBurst');
+  const burst = /^\d+$/.test(given) ? Number(given) : SYSTEMD.burst;
+  return { intervalUs, burst: intervalUs === 0 || burst === 0 ? Infinity : burst };
 }
 
 function spawnMain(manager: Manager): boolean {
