@@ -5,6 +5,8 @@
  * `engineApi.ts` implements it from `engine/index.ts`; the time travel tests use a minimal stub.
  */
 import type { ProgramCoverage } from '../protocol/ProgramSteps.ts';
+import type { RejectedLogin } from './observers/failover/rejectedLogins.ts';
+import type { RunningScript } from '../protocol/ScriptView.ts';
 import type { MissingRename } from './setup/missingRenames.ts';
 import type { FlatState } from '../base/flatState.ts';
 import type { CopyArray } from '../base/stateCopy.ts';
@@ -92,6 +94,8 @@ export interface Weight {
   readonly files: ReadonlyMap<unknown, number>;
 }
 
+export type { RejectedLogin };
+
 export interface Engine {
   /**
    * The engine version (`ENGINE_VERSION`). Saved runs store it, to identify the version of the
@@ -123,6 +127,11 @@ export interface Engine {
    */
   packPast(past: Iterable<EngineWorld>, present: EngineWorld): void;
   hashWorld(world: EngineWorld): string;
+  /**
+   * Only for what-if simulations. Each script that is running now gets this many more interpreter
+   * steps. After them it keeps its server busy until it is killed, but is no longer executed.
+   */
+  limitRunningScripts(world: EngineWorld, steps: number): void;
   readonly observers: Observers;
 }
 
@@ -199,6 +208,8 @@ export interface Observers {
   slotCountOf(world: EngineWorld, shard: number): number;
   sentinelViews(world: EngineWorld): RunSummary['sentinels'];
   missingRenames(world: EngineWorld): readonly MissingRename[];
+  rejectedLogins(world: EngineWorld): readonly RejectedLogin[];
+  runningScripts(world: EngineWorld): readonly RunningScript[];
   countWrites(world: EngineWorld): LedgerSummary;
   earlierWrites(before: EngineWorld, after: EngineWorld): EarlierWrites;
   /** Counts the keys that no acknowledged write created, and that `after` has lost since `before`. */

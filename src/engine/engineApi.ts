@@ -58,6 +58,8 @@ import type { Engine } from './Engine.ts';
 import { listKeys } from './observers/browse/listKeys.ts';
 import { reportSlot } from './observers/browse/reportSlot.ts';
 import { slotDistribution } from './observers/browse/slotDistribution.ts';
+import { listRejectedLogins } from './observers/failover/rejectedLogins.ts';
+import { limitRunningScripts, listRunningScripts } from './scripting/busy.ts';
 import { loadedTerminals, terminalRuntime } from './kernel/LabState.ts';
 import type { World } from './kernel/World.ts';
 
@@ -74,6 +76,7 @@ export const engineApi: Engine = {
   flattenWorld,
   packPast,
   hashWorld,
+  limitRunningScripts,
   observers: {
     wasStep,
     nextArrivalUs,
@@ -101,6 +104,8 @@ export const engineApi: Engine = {
     availability: availabilityOf,
     sentinelViews,
     missingRenames,
+    rejectedLogins: listRejectedLogins,
+    runningScripts: listRunningScripts,
     slotCountOf,
     countWrites: summarizeLedger,
     earlierWrites,

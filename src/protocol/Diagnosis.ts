@@ -93,6 +93,10 @@ export type CauseFactor =
   | { readonly kind: 'version'; readonly server: ServerName; readonly nodes: readonly NodeIndex[] }
   /** The buffers of clients use much of the node's `maxmemory`. */
   | { readonly kind: 'clientBuffers'; readonly node: NodeIndex }
+  /** A script blocks the node, and the what-if simulations assume that it never finishes. */
+  | { readonly kind: 'endlessScript'; readonly node: NodeIndex; readonly command: string }
+  /** The Sentinels mark each new master as down before they have connected to it. */
+  | { readonly kind: 'shortDownAfter'; readonly valueMs: number }
   /** Clients use a hard-coded address. */
   | { readonly kind: 'fixedAddress' }
   | { readonly kind: 'setting'; readonly name: string; readonly value: string }
@@ -168,6 +172,12 @@ export type Remedy =
   | { readonly kind: 'unite'; readonly node: NodeIndex }
   /** Runs CLUSTER REPLICATE on these replicas, each with the ID of its current master. */
   | { readonly kind: 'reattach'; readonly nodes: readonly NodeIndex[] }
+  /** Gives the replicas `nodes` and the Sentinels the password of their master. */
+  | {
+      readonly kind: 'alignPasswords';
+      readonly master: NodeIndex;
+      readonly nodes: readonly NodeIndex[];
+    }
   /** Tells the Sentinels the new names of these renamed commands, and completes their failover. */
   | { readonly kind: 'renameCommands'; readonly commands: readonly string[] }
   /** Restores what an operator's command changed on these nodes. `line` is that command. */

@@ -8,12 +8,14 @@ export interface Hazard {
     | 'wipedReplicas' // `nodes` replaced their data with that of `master`, which restarted empty.
     | 'rejectedWrites' // `nodes` have rejected writes from `master`, although they run the same server.
     | 'followsOldMaster' // `nodes` replicate from `master`, which is down and has been replaced.
+    | 'rejectedSentinels' // `nodes` do not accept the password of the `sentinels`.
     | 'noSentinelReachable'; // None of the Sentinels in `nodes` would answer a client.
   readonly nodes: readonly NodeIndex[];
   /** The master that the first of `nodes` replicates from, or -1. */
   readonly master: NodeIndex;
   /** The running master that has replaced `master`, or -1. */
   readonly successor: NodeIndex;
+  readonly sentinels?: readonly NodeIndex[];
 }
 
 /** A replica that is, or is kept, at least a second behind its running master. */

@@ -37,12 +37,21 @@ export interface RejectedWrites {
 /** The memory that the buffers of a node's clients use. */
 export interface ClientBuffers {
   readonly bytes: number;
-  /** The client whose unread replies are at least half of that memory, if there is one. */
+  /** The client whose unread replies, or whose unfinished command, are at least half of that memory, if there is one. */
   readonly largest: {
     readonly id: number;
     readonly address: string;
     readonly command: string;
+    /** Present if the memory is in the client's query buffer, and not in its output buffer. */
+    readonly isQuery?: true;
   } | null;
+}
+
+/** The keys that a node evicted while client buffers used much of its memory, and those buffers at their peak. */
+export interface BufferEvictions {
+  readonly node: NodeIndex;
+  readonly keys: number;
+  readonly buffers: ClientBuffers;
 }
 
 export interface NodeLoad {
@@ -130,6 +139,8 @@ export interface LoadSummary {
   readonly slotRequests: readonly number[];
   /** Totals since the start of the run. */
   readonly evictedKeys: number;
+  /** For the running server that has evicted the most keys in this way. Absent if none has. */
+  readonly bufferEvictions?: BufferEvictions;
   readonly staleReads: number;
   /** The clients that the running servers have disconnected for exceeding an output buffer limit. */
   readonly droppedClients: number;

@@ -19,7 +19,16 @@ export interface ReportedLoss {
   readonly earliestUs: number;
 }
 
+/** Keys that `source` deleted, because CLUSTER SETSLOT … NODE on `target` took their slots from it. */
+export interface EarlyAssignment {
+  readonly source: NodeIndex;
+  readonly target: NodeIndex;
+  readonly keys: number;
+}
+
 export interface RecentEvents {
+  /** The total for the last pair of nodes to which that happened. Absent if it never has. */
+  readonly earlyAssignment?: EarlyAssignment;
   /** The nodes that changed last, oldest first, with one entry for each. */
   readonly changes: readonly NodeChange[];
   /** The last time that a node was restarted or resumed or a network fault was healed, or -1. */

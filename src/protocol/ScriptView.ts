@@ -40,3 +40,13 @@ export interface ScriptViews {
   /** The latest script executions, newest first. */
   readonly runs: readonly ScriptRunView[];
 }
+
+/** A script or function that blocks its server. */
+export interface RunningScript {
+  readonly node: number;
+  readonly startUs: number;
+  /** The command that started it, with the function's name or the start of the script's SHA1. */
+  readonly command: string;
+  /** SCRIPT KILL or FUNCTION KILL, or null if it has written and therefore cannot be killed. */
+  readonly killCommand: string | null;
+}

@@ -14,11 +14,10 @@ import type {
   HandoverCause,
   PromotionCause,
   NeedlessFailoverCause,
-  StopperOf,
   SyncCause,
   VoteDenial,
 } from './causes/causes.table.ts';
-import type { EarlyWarning } from './causes/CauseRow.ts';
+import type { ActiveCause } from './causes/ActiveCause.ts';
 import type { NodeKind } from './deployment.ts';
 import type { ExposedMaster } from './failover/ExposedMaster.ts';
 import type { Reachability } from './network/Reachability.ts';
@@ -224,6 +223,8 @@ export interface SentinelWait {
 export interface IneligibleReplica {
   readonly node: NodeIndex;
   readonly reason: PromotionCause;
+  /** The error code with which the replica answers PING, if that is the reason. */
+  readonly error?: string;
 }
 
 export interface FailoverWait {
@@ -257,47 +258,6 @@ export interface FailoverWait {
   /** Why a master denied the candidate its vote, or null if none did. */
   readonly denial: VoteDenial | null;
   readonly denier: NodeIndex;
-}
-
-/**
- * The cause of a current problem, such as replicas being out of sync or masters rejecting writes.
- */
-export interface ActiveCause {
-  readonly id: StopperOf<ActiveCause['stops']>;
-  readonly stops: 'sync' | 'write' | 'trust' | 'redirect' | 'program' | EarlyWarning;
-  /** The affected nodes. The other fields describe the first node in this list. */
-  readonly nodes: readonly NodeIndex[];
-  readonly master: NodeIndex;
-  /**
-   * The command that blocks or saturates the node, or the operator's command that caused the
-   * problem. It is empty if there is none.
-   */
-  readonly command: string;
-  /** The node on which an operator ran `command`. Absent if the command is a client's. */
-  readonly commandNode?: NodeIndex;
-  /**
-   * Other nodes that the explanation names: the members of a cycle, the masters that Sentinels
-   * report, or the other end of a cluster bus link.
-   */
-  readonly others?: readonly NodeIndex[];
-  /** The reported addresses that no node has. The explanation lists them after `others`. */
-  readonly unknownAddresses?: readonly string[];
-  /** Present in cluster mode, in which the nodes accept different commands. */
-  readonly isCluster?: true;
-  /**
-   * A measured value (`have`) and its configured limit (`need`): either the number of good replicas
-   * and min-replicas-to-write, or the response time and the timeout in ms. The text of each other
-   * cause gives the meaning of its numbers.
-   */
-  readonly have: number;
-  readonly need: number;
-  /**
-   * First word of the error that an external client gets, or empty if the cause is not about
-   * external clients.
-   */
-  readonly error: string;
-  /** The Sentinels' name for the master, or empty if not applicable. */
-  readonly name: string;
 }
 
 /**

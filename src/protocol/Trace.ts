@@ -159,7 +159,8 @@ export type TraceKind =
   | 'migration.failed'
   /**
    * The node became the owner of the slots in `ranges`, such as '0-5460,7000'. `slots` is their
-   * number. `from` is the previous owner, or -1 if the slots were unassigned.
+   * number. `from` is the previous owner, or -1 if the slots were unassigned. `command` is present
+   * if CLUSTER SETSLOT … NODE assigned them.
    */
   | 'slots.owned'
   /**
@@ -167,7 +168,7 @@ export type TraceKind =
    * `slots` is the number of slots.
    */
   | 'slots.taken'
-  /** The node lost a slot that still had keys, and deleted them. `keys` is their count. */
+  /** The node lost slots to the node `to`, and deleted the `keys` keys that it still had in them. */
   | 'slots.lostKeys'
   /** The node had the same config epoch as the node `other`, and changed its own to `epoch`. */
   | 'epoch.collision'

@@ -40,7 +40,7 @@ import {
   factsOfExposed,
   formatCause,
 } from './headline/warningWords.ts';
-import { adviseOnStalls, adviseRebalance, explainLoad } from './loadRemedies/explainLoad.ts';
+import { adviseOnPastLoad, adviseRebalance, explainLoad } from './loadRemedies/explainLoad.ts';
 
 export interface Explanation {
   /** The headline, followed by everything else that the page shows about the present state. */
@@ -95,7 +95,7 @@ export function explainWords(situation: Situation, diagnosis: Diagnosis | null, 
     notes: [
       ...notesOn(situation.summary, diagnosis, t),
       ...adviseRebalance(situation, t),
-      ...adviseOnStalls(situation, t),
+      ...adviseOnPastLoad(situation, t),
       ...(load.length > 0 ? [t('loadRemedies.untested')] : []),
     ],
   };
@@ -142,6 +142,12 @@ export function describeCurrentProblem(problem: CurrentProblem, cast: Cast, t: T
       const { exposed } = problem;
       const fix = preventionFor(t, exposed.id, factsOfExposed(exposed, nameOf));
       return words(describeExposed(exposed, cast, t), fix);
+    }
+    case 'needless': {
+      const { failover } = problem;
+      const cause = findFailoverCause(failover, nameOf);
+      const fix = cause === null ? '' : adviceFor(t, cause.id, cause.facts);
+      return words(formatStatement({ kind: 'needless', failover }, cast, t), fix);
     }
     case 'restart':
       return words(describeRestart(problem.note, cast, t));
@@ -219,11 +225,14 @@ function notesOn({ ledger }: RunSummary, diagnosis: Diagnosis | null, t: T): rea
     );
   if (diagnosis === null) return unsafe;
   const { trials, passesAfterUs, untried } = diagnosis;
+  // No remedy is meant to undo a completed failover.
+  const isUnsolved =
+    trials.length > 0 && !trials.some(isUseful) && diagnosis.symptom?.kind !== 'replaced';
   const drawback = drawbackOf(diagnosis);
   const passes = describePassing(passesAfterUs, t);
   return [
     ...(passesAfterUs >= 0 ? [t('diagnosis.unexplained', { symptom: passes })] : []),
-    ...(trials.length > 0 && !trials.some(isUseful) ? [t('diagnosis.nothingHelps')] : []),
+    ...(isUnsolved ? [t('diagnosis.nothingHelps')] : []),
     ...(drawback === null ? [] : [t(`diagnosis.only_${drawback}`)]),
     ...(untried > 0 ? [t('diagnosis.untried', { count: untried })] : []),
     ...unsafe,

@@ -44,7 +44,7 @@ test('the stored progress of an unfinished lab keeps its typed line', () => {
 
   const { solution } = challengeRecord(labNamed('replication-lab'), 42);
 
-  expect(solution?.inputs).toMatchObject([
-    { input: { text: expect.stringMatching(/^for p in 6379 6380/) } },
-  ]);
+  expect(solution).toMatchObject({
+    inputs: [{ input: { text: expect.stringMatching(/^for p in 6379 6380/) } }],
+  });
 });

@@ -115,6 +115,7 @@ export const toyEngine: Engine = {
   copyWorld: (world) => copyState(toy(world)),
   flattenWorld: (world, copyArray) => flattenState(world, [], copyArray),
   packPast: () => undefined,
+  limitRunningScripts: () => undefined,
   hashWorld: (world) => hashState(toy(world)),
   recordMessages() {
     throw new Error('the toy engine sends no messages');
@@ -188,6 +189,8 @@ export const toyEngine: Engine = {
     typedKeys: () => [],
     sentinelViews: () => [],
     missingRenames: () => [],
+    rejectedLogins: () => [],
+    runningScripts: () => [],
     slotCountOf: () => 0,
     earlierWrites: () => ({ firstSerial: 1, lost: [], atRisk: [] }),
     countLostKeys: () => 0,

@@ -132,6 +132,12 @@ const hasReplied =
       'INFO counts no such error',
     );
 
+const exitedWith =
+  (lastLine: RegExp): Check =>
+  ({ now, node }) =>
+    differs('dead', now.stateOf(node), now.nameOf(node)) ??
+    unless(lastLine.test(now.lastLog(node).split('\n').at(-1) ?? ''), 'its log ends otherwise');
+
 const LOGGED_SYNC_FAILURES = [
   'masterFull',
   'masterNotBound',
@@ -172,6 +178,19 @@ export const PROBLEM_CHECKS: Checks<CauseClaim> = {
       now.dataNodes.some((node) => Boolean(now.latest(node).config(node, 'requirepass'))),
       'no node has a password',
     ),
+  rejectsPassword: hasReplied('NOAUTH'),
+  rejectsPing: ({ now, node }) =>
+    unless(
+      Object.keys(now.latest(node).info(node, 'errorstats')).length > 0,
+      'INFO counts no error',
+    ),
+  exitOnReplicatedWrite: exitedWith(/unable to write command to disk/),
+  exitOnAofWrite: exitedWith(/AOF|append.only/i),
+  exitOnNodesConfWrite: exitedWith(/can't update cluster config file/),
+  exitOnFailedCommand: exitedWith(/panicked sending an error/),
+  exitOnDataFile: exitedWith(/load|read|RDB|AOF|append.only|DB/i),
+  exitOnConfiguration: exitedWith(/ACL|CONFIG FILE/),
+  exitOnRequest: exitedWith(/simulate-failure/),
   timeoutTooShort: isWronglyFlagged,
   downAfterTooShort: ({ now, need }) =>
     unless(longestAnswerMs(now.world) * 2 > need, 'every reply arrives within half the timeout'),

@@ -13,6 +13,7 @@ import type { ClaimMetricName } from '../../protocol/claims/metricNames.table.ts
 import { lengthUs, outageDuringUs, outcomeOf, recoveryUs } from '../outcome.ts';
 import { changedDefault } from '../../formats/settings/serverFacts.ts';
 import { countFailures, hitRatePercent, unservedPercent } from '../requestShares.ts';
+import { listCountedHazards } from './countedHazards.ts';
 
 export interface ClaimMetric {
   readonly unit: 's' | 'ms' | 'count' | 'bytes';
@@ -188,7 +189,7 @@ export const CLAIM_METRICS = {
     read: ({ summary }) => new Set(summary.exposed.flatMap(({ masters }) => masters)).size,
   },
   /** Number of unsafe states, such as two masters for the same keys (see `Hazard.ts`). */
-  unsafeStates: { unit: 'count', read: ({ summary }) => summary.hazards?.length ?? 0 },
+  unsafeStates: { unit: 'count', read: ({ summary }) => listCountedHazards(summary).length },
   /** The violations of the application's rule. A rule that was not checked gives no value. */
   violations: { unit: 'count', read: ({ summary }) => knownViolations(summary.application) },
   /** The application's requests that ended with an error. There is no value unless it is running. */

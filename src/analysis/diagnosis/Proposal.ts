@@ -46,9 +46,10 @@ export function distinct(
   proposals: readonly Proposal[],
   known: readonly Proposal[] = [],
 ): readonly Proposal[] {
-  const seen = new Set(known.map(({ inputs }) => JSON.stringify(inputs)));
-  return proposals.filter(({ inputs }) => {
-    const text = JSON.stringify(inputs);
+  const textOf = ({ inputs, secondStep }: Proposal): string => JSON.stringify([inputs, secondStep]);
+  const seen = new Set(known.map(textOf));
+  return proposals.filter((proposal) => {
+    const text = textOf(proposal);
     return !seen.has(text) && seen.add(text);
   });
 }

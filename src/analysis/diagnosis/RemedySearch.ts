@@ -7,6 +7,7 @@ import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { isRecommendable } from '../headline/predictions.ts';
 import type { Steps } from '../Sandbox.ts';
 import { withoutRejected } from './withoutRejected.ts';
+import { disturbsPlannedFailover } from './disturbsPlannedFailover.ts';
 import { losesOnlyTheUnavoidable, withAvoidableLoss } from './effectOf.ts';
 import { withLongerTimeout } from './largeMigrations.ts';
 import { distinct, WAIT, type Proposal } from './Proposal.ts';
@@ -65,7 +66,7 @@ export class RemedySearch {
 
   *run(findings: Findings): Steps<void> {
     const scene = this.sceneAt(this.incident.at);
-    const proposals = remediesOf(scene, findings);
+    const proposals = this.remediesAt(scene, findings);
     yield* this.tryEach(proposals);
     yield* this.protectMigration(scene);
     if (!this.solution()) yield* this.tryEach(distinct(fallbacksOf(scene, findings), proposals));
@@ -119,15 +120,17 @@ export class RemedySearch {
 
   /**
    * Tests pairs of steps until one is a solution. A first step qualifies if it destroyed nothing.
-   * Those that had a visible effect go first.
+   * Those that had a visible effect go first. Those that lose data without a second step go last,
+   * because an operator could be too late with it.
    */
   private *tryPairs(findings: Findings): Steps<void> {
     const waited = yield* this.wait();
     const isInert = ({ stateKey }: Trial): number => Number(stateKey === waited.stateKey);
+    const isUrgent = ({ result }: Trial): number => Number(result.effect.lostWrites > 0);
     const firsts = this.trials
       .filter(({ result }) => result.inputs.length > 0 && result.refusal === '')
-      .filter(({ result }) => result.removedSafeguard === undefined)
-      .toSorted((a, b) => isInert(a) - isInert(b));
+      .filter(({ result }) => result.removedSafeguard === undefined && !result.secondStep)
+      .toSorted((a, b) => isUrgent(a) - isUrgent(b) || isInert(a) - isInert(b));
     let left = Math.min(this.budget, Math.max(2, Math.floor(PAIR_EVENTS_MAX / waited.eventCount)));
     for (const afterUs of WAITS_US)
       for (const { result: first } of firsts) {
@@ -135,9 +138,9 @@ export class RemedySearch {
         const between = yield* this.stateAfter(first, afterUs);
         if (between === null) continue;
         const scene = this.sceneAt(between);
-        const all = [...remediesOf(scene, findings), ...fallbacksOf(scene, findings)];
+        const all = [...this.remediesAt(scene, findings), ...fallbacksOf(scene, findings)];
         const seconds = distinct(all, [first]).filter(
-          (one) => one.inputs.length > 0 && !promotesTwice(scene, first, one),
+          (one) => one.inputs.length > 0 && !one.secondStep && !promotesTwice(scene, first, one),
         );
         left -= yield* this.trySeconds(first, between, seconds, Math.min(left, SECOND_STEPS_MAX));
         if (this.solution()) return;
@@ -222,6 +225,12 @@ export class RemedySearch {
       !trial.result.keepsData && losesOnlyTheUnavoidable(trial.result, all)
         ? { ...trial, result: { ...trial.result, keepsData: true, hasUnavoidableLoss: true } }
         : trial,
+    );
+  }
+
+  private remediesAt(scene: Scene, findings: Findings): readonly Proposal[] {
+    return remediesOf(scene, findings).filter(
+      (one) => !disturbsPlannedFailover(one, this.incident),
     );
   }
 

@@ -164,14 +164,19 @@ function groupSimilar(episodes: readonly Episode[]): readonly (readonly Episode[
 
 /**
  * Returns the key by which similar inputs are grouped into one user action. Each CLUSTER MEET gets
- * its own key, because it matters which two nodes it joins.
+ * its own key, because it matters which two nodes it joins. So does each step of CLUSTER SETSLOT.
  */
 function kindOf(input: WorldInput): string {
   if (input.type === 'setting.set') return `${input.type} ${input.name}`;
   if (input.type === 'operation.start') return `${input.type} ${input.operation.kind}`;
   if (input.type !== 'console.command') return input.type;
-  const words = input.argv.slice(0, /^config$/i.test(input.argv[0] ?? '') ? 3 : 2);
-  return /^cluster meet$/i.test(words.join(' ')) ? input.argv.join(' ') : words.join(' ');
+  const [first = '', second = '', third = '', fourth = ''] = input.argv;
+  const command = `${first} ${second}`.toLowerCase();
+  if (command === 'cluster meet') return input.argv.join(' ');
+  if (command === 'cluster setslot') return `${command} ${fourth.toLowerCase()}`;
+  if (command === 'sentinel set') return `${command} ${fourth.toLowerCase()}`;
+  const hasOption = command === 'cluster failover' || /^config$/i.test(first);
+  return hasOption ? `${command} ${third.toLowerCase()}` : command;
 }
 
 function isLoss(group: readonly Episode[]): boolean {

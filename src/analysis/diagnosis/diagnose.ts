@@ -5,16 +5,19 @@
  * (`RemedySearch`).
  */
 import type { ExternalClientCause } from '../../protocol/causes/causes.table.ts';
-import type { Cause, Diagnosis, Symptom } from '../../protocol/Diagnosis.ts';
-import type { ActiveCause, RunSummary } from '../../protocol/Summary.ts';
+import type { Diagnosis, Symptom } from '../../protocol/Diagnosis.ts';
+import type { ActiveCause } from '../../protocol/causes/ActiveCause.ts';
+import type { RunSummary } from '../../protocol/Summary.ts';
 import type { Engine, EngineWorld } from '../../engine/Engine.ts';
 import { situationKeyOf } from '../headline/predictions.ts';
 import { situationOf } from '../headline/Situation.ts';
 import { runBudget } from './runBudget.ts';
+import { assumeEndless, blameScripts, forkWithScriptLimit } from './endlessScripts.ts';
 import { findCause } from './findCause.ts';
 import { amountOf, symptomsIn, measureImpact, type Impact } from '../measureImpact.ts';
 import { hasLightWorkload, runAhead } from '../IdleSkipper.ts';
 import { operatorChanges } from './operatorChanges.ts';
+import { presentCause } from './presentCause.ts';
 import { RemedySearch } from './RemedySearch.ts';
 import { repairsOf } from './repairs.ts';
 import { sceneOf } from './Scene.ts';
@@ -58,9 +61,8 @@ export function* diagnose(
   };
   const summary = now.summarize();
   const measure = measureImpact(run.setup, now, summary);
-  const refused =
-    measure.unserved > 0 ? undefined : summary.causes.find(({ stops }) => stops === 'program');
-  if (refused !== undefined)
+  const refused = summary.causes.find(({ stops }) => stops === 'program');
+  if (refused !== undefined && measure.unserved === 0)
     return report({
       ...known,
       ...(yield* diagnoseExternalClient(engine, run, now.world, refused)),
@@ -69,19 +71,17 @@ export function* diagnose(
   if (start === null) return report({ ...known, isComplete: true });
   const isLight = hasLightWorkload(run) && start === now;
   const maySkip = isLight && !symptomsIn(measure).slice(0, 1).some(isLoadDependent);
-  const later = yield* runAhead(now.fork(), atUs + AHEAD_US, maySkip);
+  const later = yield* runAhead(forkWithScriptLimit(now), atUs + AHEAD_US, maySkip);
+  const scripts = assumeEndless(now, later);
+  if (start !== now) assumeEndless(start, later);
   const measureLater = measureImpact(run.setup, later);
   const loaded = start === now ? null : yield* runAhead(start.fork(), later.nowUs, false);
   const symptom = lastingSymptom(measure, loaded ? measureImpact(run.setup, loaded) : measureLater);
   const incident = {
-    at: start,
+    ...startOfTrials(run, now, start, summary),
     measure,
     symptom,
     maySkip: isLight && symptom?.kind !== 'flapping',
-    summary,
-    settings: serverSettings(start),
-    hasRealClients: run.setup.live !== undefined,
-    assumedWrites: start === now ? null : assumedWritesOf(summary),
   };
   if (symptom === null) return report({ ...known, ...(yield* diagnoseTransient(run, incident)) });
   report({ ...known, symptom });
@@ -95,13 +95,32 @@ export function* diagnose(
     maySkip: maySkip && !isLoadDependent(symptom),
   };
   // The replays have no stand-ins, so they cannot explain a symptom that lasts only with them.
-  const isReplayable = amountOf(measureLater, symptom) > 0;
+  // Every replay would also execute an endless script in full.
+  const isReplayable = amountOf(measureLater, symptom) > 0 && scripts.length === 0;
   const cause =
-    crowdedBuffers(symptom, summary) ?? (isReplayable ? yield* findCause(engine, replays) : null);
+    blameScripts(scripts, symptom, now) ??
+    presentCause(symptom, summary) ??
+    (isReplayable ? yield* findCause(engine, replays) : null);
   const found = { ...known, symptom, cause };
   const search = new RemedySearch(incident, run.setup, (part) => report({ ...found, ...part }));
   yield* search.run({ symptom, cause, changes: yield* operatorChanges(engine, run, snapshots) });
   report({ ...found, ...search.progress, isComplete: true });
+}
+
+/** @param start `now`, or its copy with stand-ins for the real clients */
+function startOfTrials(
+  { setup }: WhatIfRun,
+  now: Sandbox,
+  start: Sandbox,
+  summary: RunSummary,
+): Omit<Incident, 'measure' | 'symptom' | 'maySkip'> {
+  return {
+    at: start,
+    summary,
+    settings: serverSettings(start),
+    hasRealClients: setup.live !== undefined,
+    assumedWrites: start === now ? null : assumedWritesOf(summary),
+  };
 }
 
 /**
@@ -123,14 +142,6 @@ function withStandIns({ setup }: WhatIfRun, now: Sandbox, summary: RunSummary): 
   const start = now.fork();
   start.apply({ type: 'workload.set', workload });
   return start;
-}
-
-/** A replay without `maxmemory` would blame that limit, although a client's buffer would fill any limit. */
-function crowdedBuffers({ answer }: Symptom, { load }: RunSummary): Cause | null {
-  const [node] = load.problems.find((problem) => 'clientBuffers' in problem)?.nodes ?? [];
-  if (node === undefined || answer !== 'OOM') return null;
-  const named = [{ kind: 'clientBuffers', node } as const];
-  return { named, chain: named };
 }
 
 /** Whether the magnitude of a symptom depends on how long the clients keep writing. */

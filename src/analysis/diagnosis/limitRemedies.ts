@@ -2,7 +2,8 @@
 import { SECOND_US } from '../../base/timeUnits.ts';
 import { dataBytesOf } from '../../formats/setup/trafficWorkload.ts';
 import { OBSERVATION_US } from '../../protocol/Diagnosis.ts';
-import type { ActiveCause, RunSummary } from '../../protocol/Summary.ts';
+import type { ActiveCause } from '../../protocol/causes/ActiveCause.ts';
+import type { RunSummary } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { raisedLimit } from './limits.ts';
 import { restart, runOn, setOn, type Proposal } from './Proposal.ts';

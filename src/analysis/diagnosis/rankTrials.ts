@@ -17,6 +17,7 @@ const EFFORT_S: Readonly<Record<Exclude<Remedy['kind'], 'sequence'>, number>> = 
   set: 0,
   command: 0,
   alike: 0,
+  alignPasswords: 0,
   promote: 0,
   askForAddress: 0,
   meet: 0,

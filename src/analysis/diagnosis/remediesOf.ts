@@ -16,6 +16,7 @@ import { revertOf, type OperatorChange } from './revertOf.ts';
 import type { Scene } from './Scene.ts';
 import { directivesOf, settingInstead } from './settingCandidates.ts';
 import { versionRemedies } from './versionRemedies.ts';
+import { RECONNECT_MS } from '../headline/needlessFailover.ts';
 import { unavailableNow } from '../outcome.ts';
 import { settingIn } from '../withSettingsInSetup.ts';
 import { settingOf } from '../compare/differences.ts';
@@ -81,6 +82,11 @@ function remediesFor(
   switch (element.kind) {
     case 'shortTimeout':
       return longerTimeouts(element, scene);
+    case 'shortDownAfter':
+      return longerTimeouts(
+        { setting: 'down-after-milliseconds', answerMs: RECONNECT_MS / 2 },
+        scene,
+      );
     case 'version':
       return versionRemedies(scene);
     case 'unlike':

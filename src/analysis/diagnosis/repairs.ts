@@ -1,17 +1,29 @@
 /** Proposes undoing the active faults. */
+import { must } from '../../base/assert.ts';
 import type { NodeState } from '../../protocol/faults/FaultRow.ts';
 import { FAULT_ROWS } from '../../protocol/faults/faults.table.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import { nodesAtRisk } from '../../protocol/servers/nodesAtRisk.ts';
 import type { NodeIndex, WorldInput } from '../../protocol/WorldInput.ts';
+import { findLastingExit } from '../headline/lastingExit.ts';
+import { scriptRemedies } from './endlessScripts.ts';
+import { passwordRemedies } from './passwordRemedies.ts';
 import { limitRemedies } from './limitRemedies.ts';
-import { FEW, restart, type Proposal } from './Proposal.ts';
+import { distinct, FEW, restart, type Proposal } from './Proposal.ts';
 import type { Scene } from './Scene.ts';
 import { versionRemedies } from './versionRemedies.ts';
 
-/** Proposes undoing each active fault, and ending the risks of mixed versions and of reached limits. */
+/** Proposes undoing each active fault, and ending the problems that the present state shows. */
 export function repairsOf(scene: Scene): readonly Proposal[] {
-  return [...versionRemedies(scene), ...restarts(scene), ...undos(scene), ...limitRemedies(scene)];
+  return [
+    ...scriptRemedies(scene),
+    ...versionRemedies(scene),
+    ...restartsAfterRepair(scene),
+    ...restarts(scene),
+    ...undos(scene),
+    ...limitRemedies(scene),
+    ...passwordRemedies(scene),
+  ];
 }
 
 /**
@@ -20,16 +32,50 @@ export function repairsOf(scene: Scene): readonly Proposal[] {
  * @param reverts the operator's commands to undo at the same time
  */
 export function undoAll(scene: Scene, reverts: readonly Proposal[]): readonly Proposal[] {
-  // The first of the restarts covers all dead nodes.
-  const all = [...undos(scene), ...restarts(scene).slice(0, 1), ...reverts];
+  const dead = [...restartable(scene), ...exitedOnFullDisk(scene)].toSorted((a, b) => a - b);
+  const all = [...undos(scene), ...(dead.length > 0 ? [restart(dead)] : []), ...reverts];
   if (all.length < 2) return [];
   const kind = reverts.length > 0 ? 'revertAll' : 'undoAll';
-  return [{ remedy: { kind }, inputs: all.flatMap(({ inputs }) => inputs) }];
+  const proposal = { remedy: { kind }, inputs: all.flatMap(({ inputs }) => inputs) } as const;
+  return distinct([proposal], restartsAfterRepair(scene));
+}
+
+/** The dead nodes that would not exit again after a restart. */
+function restartable({ summary, dead }: Scene): readonly NodeIndex[] {
+  const unstartable = nodesAtRisk(summary.versions, 'cannotStart');
+  return dead.filter((node) => !unstartable.includes(node) && !findLastingExit(summary, node));
+}
+
+function exitedOnFullDisk(scene: Scene): readonly NodeIndex[] {
+  return scene.dead.filter(
+    (node) => findLastingExit(scene.summary, node) && diskRepairOf(node, scene),
+  );
+}
+
+/** The fault may have been injected on another node of the same machine. */
+function diskRepairOf(
+  node: NodeIndex,
+  { summary: { nodeFaults, nodes } }: Scene,
+): WorldInput | null {
+  const fault = nodeFaults.find(
+    (one) => one.type === 'disk.fill' && nodes[one.node]?.machine === nodes[node]?.machine,
+  );
+  return fault === undefined ? null : { type: 'disk.free', node: fault.node };
+}
+
+function restartsAfterRepair(scene: Scene): readonly Proposal[] {
+  return exitedOnFullDisk(scene)
+    .slice(0, FEW)
+    .map((node) => {
+      const input = must(diskRepairOf(node, scene), 'the node has a full disk');
+      const { remedy: second, inputs } = restart([node]);
+      const remedy = { kind: 'sequence', first: { kind: 'undo', input }, second } as const;
+      return { remedy, inputs: [input, ...inputs] };
+    });
 }
 
 function restarts(scene: Scene): readonly Proposal[] {
-  const unstartable = nodesAtRisk(scene.summary.versions, 'cannotStart');
-  const dead = scene.dead.filter((node) => !unstartable.includes(node));
+  const dead = restartable(scene);
   const together = dead.length > 1 ? [restart(dead)] : [];
   return [...together, ...(dead.length <= FEW ? dead.map((node) => restart([node])) : [])];
 }

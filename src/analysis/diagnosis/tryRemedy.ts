@@ -108,6 +108,7 @@ export function* tryRemedy(
       figures.refusal === '' &&
       !failsByVersion(incident, proposal, watched) &&
       !staysCrowded(incident, relieved, watched) &&
+      !staysRejected(incident, proposal, watched) &&
       isEnded(incident, watched, recovered, settledUs),
     keepsData: newlyLost + newlyAtRisk + keysLost === 0 && isHarmless,
   };
@@ -168,6 +169,11 @@ function staysCrowded(
   if (nodes.length === 0) return false;
   const summary = at.engine.observers.summarize(world, []);
   return listCrowdedNodes(summary).some((node) => nodes.includes(node));
+}
+
+/** Whether a server still rejects a Sentinel after the remedy for that. */
+function staysRejected({ at }: Incident, { remedy }: Proposal, { world }: Observation): boolean {
+  return remedy.kind === 'alignPasswords' && at.engine.observers.rejectedLogins(world).length > 0;
 }
 
 function measureFuture({ at, measure }: Incident, watched: Observation): Measured {
@@ -284,8 +290,11 @@ function isEnded(
     case 'lost':
     case 'atRisk':
       return !isSplit && recovered > symptom.amount * RECOVERED_FRACTION_MIN;
-    case 'unreplicated':
-      return !isSplit && unlinkedReplicas.length < symptom.amount;
+    case 'unreplicated': {
+      // A full sync may outlast the test. A remedy that saves the writes at risk has helped anyway.
+      const hasSavedAll = recovered > 0 && recovered >= measure.writes.atRisk;
+      return !isSplit && (unlinkedReplicas.length < symptom.amount || hasSavedAll);
+    }
     // No remedy undoes a completed failover or changes an external client's behaviour.
     case 'replaced':
     case 'refused':

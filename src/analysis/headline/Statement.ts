@@ -9,12 +9,8 @@ import type { ExposedMaster } from '../../protocol/failover/ExposedMaster.ts';
 import type { Obstacle } from '../../protocol/failover/Obstacle.ts';
 import type { OperationView } from '../../protocol/Operation.ts';
 import type { ServerName } from '../../protocol/servers/serverNames.ts';
-import type {
-  ActiveCause,
-  FailoverPhases,
-  Merger,
-  SentinelFailover,
-} from '../../protocol/Summary.ts';
+import type { ActiveCause } from '../../protocol/causes/ActiveCause.ts';
+import type { FailoverPhases, Merger, SentinelFailover } from '../../protocol/Summary.ts';
 import type { LinkFault, NodeIndex, NodeFault } from '../../protocol/WorldInput.ts';
 import type { WriteLossReason } from '../../protocol/Writes.ts';
 import type { LongFullSync } from './longFullSync.ts';
@@ -22,8 +18,9 @@ import type { MoveStatement } from './moveHeadline.ts';
 import type { RestartNote } from './restartNotes.ts';
 import type { RolloutOutages, RolloutReport } from './rolloutReport.ts';
 import type { VersionWarning } from './versionWarnings.ts';
-import type { Hotspot, LoadProblem, Stall } from '../../protocol/Load.ts';
+import type { BufferEvictions, Hotspot, LoadProblem, Stall } from '../../protocol/Load.ts';
 import type { BlockedCall } from '../../protocol/LabSummary.ts';
+import type { EarlyAssignment } from '../../protocol/RecentEvents.ts';
 
 export type Statement =
   | OutageStatement
@@ -287,21 +284,23 @@ export type OperationStatement =
   /** The effect of an operation on the clients. `outageUs` is the longest outage that began in it. */
   | { readonly kind: 'operationClients'; readonly view: OperationView; readonly outageUs: number };
 
-/** The effects of the workload. Only EXPLAIN uses `hotspot` and `loadTotal`. */
+/** The effects of the workload. Only EXPLAIN uses `hotspot`, `bufferEvictions` and `loadTotal`. */
 export type LoadStatement =
   | { readonly kind: 'load'; readonly problem: LoadProblem }
   /** The behaviour of Redis that explains the problem. */
   | { readonly kind: 'loadReason'; readonly problem: LoadProblem; readonly isScaleModel: boolean }
   | { readonly kind: 'stall'; readonly stall: Stall; readonly isOver: boolean }
   | { readonly kind: 'hotspot'; readonly node: NodeIndex; readonly hotspot: Hotspot }
+  | { readonly kind: 'bufferEvictions'; readonly evictions: BufferEvictions }
   | {
       readonly kind: 'loadTotal';
       readonly counter: 'evictedKeys' | 'staleReads' | 'droppedClients';
       readonly count: number;
     };
 
-/** A problem that lasts until it is repaired. Only EXPLAIN uses `lag` and `noRollback`. */
+/** A problem that lasts until it is repaired. Only EXPLAIN uses `lag`, `earlyAssignment` and `noRollback`. */
 export type WarningStatement =
+  | { readonly kind: 'earlyAssignment'; readonly assignment: EarlyAssignment }
   | { readonly kind: 'cause'; readonly cause: ActiveCause; readonly isOfOldMaster?: true }
   | { readonly kind: 'hazard'; readonly hazard: Hazard }
   | { readonly kind: 'version'; readonly warning: VersionWarning }

@@ -1,6 +1,7 @@
 /** Lists what is wrong with a deployment now, for output outside the page. */
 import type { Diagnosis } from '../../protocol/Diagnosis.ts';
-import type { ActiveCause } from '../../protocol/Summary.ts';
+import type { ActiveCause } from '../../protocol/causes/ActiveCause.ts';
+import type { SentinelFailover } from '../../protocol/Summary.ts';
 import { downtimeOf, isClusterDown } from './downtime.ts';
 import { reasonStatement } from './explainOutage.ts';
 import { exposedMasters } from './exposedMasters.ts';
@@ -8,6 +9,7 @@ import { faultKindIn } from './faultKindIn.ts';
 import { chooseHeadline, type Headline } from './headline.ts';
 import type { HeadlineFacts } from './HeadlineFacts.ts';
 import { isMasterUp, isUp } from './headlineNodes.ts';
+import { findNeedlessFailover } from './needlessFailover.ts';
 import { waitStatement } from './pendingFailover.ts';
 import { hasLastingSymptom, needsRemedy } from './predictions.ts';
 import { clusterWideProblem } from './problemStatements.ts';
@@ -33,6 +35,7 @@ type ProblemDetails =
   | { readonly kind: 'hazard'; readonly hazard: Headline['hazards'][number] }
   | { readonly kind: 'version'; readonly warning: Headline['versionWarnings'][number] }
   | { readonly kind: 'exposed'; readonly exposed: ReturnType<typeof exposedMasters>[number] }
+  | { readonly kind: 'needless'; readonly failover: SentinelFailover }
   | { readonly kind: 'restart'; readonly note: RestartNote }
   | { readonly kind: 'rollout'; readonly rollout: RolloutReport }
   | { readonly kind: 'lag'; readonly lagging: NonNullable<Situation['summary']['lagging']> }
@@ -108,6 +111,7 @@ function unsafeStates(facts: HeadlineFacts, headline: Headline): readonly Curren
   const { hazards, rollout, versionWarnings } = headline;
   const { ledger, lagging, causes } = facts.summary;
   const hasFullSentinel = causes.some(({ id }) => id === 'sentinelConnectionLimit');
+  const needless = findNeedlessFailover(facts.summary);
   const warn = (code: string, details: ProblemDetails): CurrentProblem => ({
     code,
     severity: 'warning',
@@ -117,6 +121,7 @@ function unsafeStates(facts: HeadlineFacts, headline: Headline): readonly Curren
     ...hazards
       // The cause has the right advice for a Sentinel that is reachable but full.
       .filter(({ id }) => id !== 'noSentinelReachable' || !hasFullSentinel)
+      .filter(({ id }) => id !== 'rejectedSentinels' || !namesPassword(facts.summary))
       .map((hazard) => warn(hazard.id, { kind: 'hazard', hazard })),
     ...versionWarnings.map((warning) => warn(warning.id, { kind: 'version', warning })),
     ...exposedMasters(facts.summary).map((exposed) =>
@@ -128,9 +133,22 @@ function unsafeStates(facts: HeadlineFacts, headline: Headline): readonly Curren
       const code = isHarmless ? undefined : RESTART_CODES[note.state];
       return code === undefined ? [] : warn(code, { kind: 'restart', note });
     }),
+    ...(needless
+      ? [warn('downAfterBelowReconnect', { kind: 'needless', failover: needless })]
+      : []),
     ...(rollout?.stalledUs ? [warn('rolloutStalled', { kind: 'rollout', rollout })] : []),
     ...(lagging === undefined ? [] : [warn('replicationLag', { kind: 'lag', lagging })]),
   ];
+}
+
+/** Whether the reason for an impossible failover already names the Sentinels' password. */
+function namesPassword({ exposed, failovers }: HeadlineFacts['summary']): boolean {
+  const waits = failovers.flatMap((one) => (one.by === 'sentinels' && one.waitingFor) || []);
+  const reasons = [
+    ...exposed.map(({ id }) => id),
+    ...waits.flatMap(({ block, ineligible }) => [block, ...ineligible.map(({ reason }) => reason)]),
+  ];
+  return reasons.includes('noAuthPass') || reasons.includes('rejectsPassword');
 }
 
 function waitingFailover(facts: HeadlineFacts, { failover }: Headline): readonly CurrentProblem[] {
@@ -162,6 +180,7 @@ const WARNINGS: ReadonlySet<ActiveCause['stops']> = new Set([
   'link',
   'busLink',
   'handover',
+  'process',
 ]);
 
 function problemOfCause(cause: ActiveCause, { versionWarnings }: Headline): CurrentProblem {
@@ -177,6 +196,10 @@ function problemOfCause(cause: ActiveCause, { versionWarnings }: Headline): Curr
 
 function lastingSymptom(diagnosis: Diagnosis | null): readonly CurrentProblem[] {
   if (diagnosis === null || !hasLastingSymptom(diagnosis)) return [];
+  // These diagnoses have no remedy, and only repeat a problem that is already listed.
+  const { symptom, cause } = diagnosis;
+  const isNeedless = symptom?.kind === 'replaced' && cause?.named[0]?.kind === 'shortDownAfter';
+  if (symptom?.kind === 'refused' || isNeedless) return [];
   const severity = needsRemedy(diagnosis) ? 'error' : 'warning';
   return [{ code: 'diagnosis', severity, kind: 'diagnosis', diagnosis }];
 }

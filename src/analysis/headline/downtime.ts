@@ -9,7 +9,8 @@ import {
   type OutageReason,
   type UnavailableShard,
 } from '../../protocol/Availability.ts';
-import type { ActiveCause, RunSummary } from '../../protocol/Summary.ts';
+import type { ActiveCause } from '../../protocol/causes/ActiveCause.ts';
+import type { RunSummary } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { longestOutage, unavailableNow } from '../outcome.ts';
 

@@ -7,6 +7,7 @@ import { firstWriteAtUs } from '../outcome.ts';
 import { isClusterDown, type Downtime } from './downtime.ts';
 import { hasAutomaticFailover, type HeadlineFacts } from './HeadlineFacts.ts';
 import { isMasterUp, isOut, isPaused, replicaOf, syncedReplicaOf } from './headlineNodes.ts';
+import { findLastingExit } from './lastingExit.ts';
 import { longFullSync } from './longFullSync.ts';
 import { isBlocked, pendingFailovers, waitStatement } from './pendingFailover.ts';
 import { clusterWideProblem } from './problemStatements.ts';
@@ -65,6 +66,8 @@ function awaitedRestart(facts: HeadlineFacts, node: NodeIndex): Statement | null
     ({ id, nodes }) => id === 'cannotStart' && nodes.includes(node),
   );
   if (warning !== undefined) return { kind: 'version', warning };
+  const cause = findLastingExit(facts.summary, node);
+  if (cause !== null) return { kind: 'cause', cause };
   const note = restartNoteOf(facts, node);
   const isRunningAgain = ['restarted', 'empty', 'stray'].includes(note?.state ?? '');
   return note === null || isRunningAgain ? null : { kind: 'restart', note };

@@ -54,11 +54,16 @@ export function listLoadStatements(facts: HeadlineFacts): readonly LoadStatement
       ? ({ kind: 'hotspot', node, hotspot } as const)
       : [],
   );
+  const evictions = load.bufferEvictions;
+  const isStillCrowded = load.problems.some(
+    (one) => 'clientBuffers' in one && one.nodes[0] === evictions?.node,
+  );
   return [
     ...load.problems.map((problem) => ({ kind: 'load', problem }) as const),
     ...failovers.slice(-1).flatMap((failover) => stallBefore(facts, failover) ?? []),
     ...(has('slow') ? [] : stalls.slice(-2).map((stall) => stallStatement(stall, nowUs))),
     ...(has('overload') || shards.length < 2 ? [] : hotspots),
+    ...(evictions && !isStillCrowded ? [{ kind: 'bufferEvictions', evictions } as const] : []),
     ...(['evictedKeys', 'staleReads', 'droppedClients'] as const)
       .filter((counter) => load[counter] > 0)
       .map((counter) => ({ kind: 'loadTotal', counter, count: load[counter] }) as const),

@@ -11,6 +11,8 @@ export interface MoveStatement {
   /** `moving` is the work of a job, and `slotOpen` that of typed commands or of a real client. */
   readonly kind: 'moving' | 'slotOpen' | 'leftOpen';
   readonly move: SlotMove;
+  /** Present if several masters hold keys of the open slot. */
+  readonly isSplit?: true;
 }
 
 type Jobs = Pick<RunSummary, 'operators' | 'operations'>;
@@ -30,7 +32,10 @@ export function migrationStatement(
   }
   const all = openSlots.flatMap((open): MoveStatement[] => {
     const move = moveOf(open);
-    return move ? [{ kind: isInterrupted(open, summary) ? 'leftOpen' : 'slotOpen', move }] : [];
+    if (move === null) return [];
+    const kind = isInterrupted(open, summary) ? 'leftOpen' : 'slotOpen';
+    const isSplit = open.sides.filter(({ keyCount }) => keyCount > 0).length > 1;
+    return [{ kind, move, ...(isSplit && { isSplit }) }];
   });
   return all.find(({ kind }) => kind === 'leftOpen') ?? all[0] ?? null;
 }

@@ -19,9 +19,11 @@ export function otherStatements(facts: HeadlineFacts, headline: Headline): reado
   const isSplit = lead?.kind === 'splitBrain' || support?.kind === 'splitBrain';
   const isAvailable = downtimeOf(summary) === null;
   const sync = longFullSync(summary);
+  const assignment = summary.recent.earlyAssignment;
   const rollback = summary.versions?.rollback;
   const all: readonly (Statement | null)[] = [
     withoutStatedRisk(unsafeWritesStatement(facts, 0), headline),
+    assignment && summary.ledger.lost > 0 ? { kind: 'earlyAssignment', assignment } : null,
     ...stoppedNodes(facts),
     ...listLoadStatements(facts),
     ...hazards

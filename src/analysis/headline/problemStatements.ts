@@ -1,5 +1,5 @@
 /** Finds the lasting problems that the headline states if there is no outage and no recent incident. */
-import type { ActiveCause } from '../../protocol/Summary.ts';
+import type { ActiveCause } from '../../protocol/causes/ActiveCause.ts';
 import type { HeadlineFacts } from './HeadlineFacts.ts';
 import { exposedMasters } from './exposedMasters.ts';
 import { isMasterUp } from './headlineNodes.ts';

@@ -9,6 +9,7 @@ import { ongoingOutage } from './downtime.ts';
 import type { FormStep } from './formCommands.ts';
 import type { HeadlineFacts } from './HeadlineFacts.ts';
 import { isMasterUp, isOut, isUp, type HeadlineNode } from './headlineNodes.ts';
+import { findLastingExit } from './lastingExit.ts';
 import { migrationStatement } from './moveHeadline.ts';
 import { listPendingOperations } from './operationReport.ts';
 import { reportRollout } from './rolloutReport.ts';
@@ -68,13 +69,14 @@ export function chooseSuggestions(
 }
 
 /**
- * A restart is useless if a supervisor is about to do it, or if the node cannot read its files and
+ * A restart is useless if a supervisor is about to do it, or if the node
  * would exit again. No fault is suggested while the headline reports a rollout.
  */
 function isUseful({ action, node }: Suggestion, facts: HeadlineFacts): boolean {
   const { supervisor, versions } = facts.summary;
   if (action === 'kill' || action === 'isolate') return reportRollout(facts) === null;
   if (action !== 'restart') return true;
+  if (findLastingExit(facts.summary, node) !== null) return false;
   const phase = supervisor?.containers[node]?.phase ?? 'stopped';
   return phase === 'stopped' && !nodesAtRisk(versions, 'cannotStart').includes(node);
 }

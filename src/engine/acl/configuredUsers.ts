@@ -56,15 +56,25 @@ export function loadUsers(world: World, server: ServerState): void {
   takeRequirePass(server);
   const lines = userLines(server.fileLines);
   const hasFile = configText(server, 'aclfile') !== '';
-  if (hasFile && lines.length > 0) return exitFatally(world, server, BOTH);
+  if (hasFile && lines.length > 0) return exitFatally(world, server, 'exitOnConfiguration', BOTH);
   for (const [name, text] of lines)
     if (!loadLine(world, server, name, text))
-      return exitFatally(world, server, 'Critical error while loading ACLs. Exiting.');
+      return exitFatally(
+        world,
+        server,
+        'exitOnConfiguration',
+        'Critical error while loading ACLs. Exiting.',
+      );
   if (!hasFile) return;
   provideAclFile(world, server);
   const errors = loadAclFile(world, server, null);
   if (errors !== null)
-    exitFatally(world, server, `Aborting Redis startup because of ACL errors: ${errors}`);
+    exitFatally(
+      world,
+      server,
+      'exitOnConfiguration',
+      `Aborting Redis startup because of ACL errors: ${errors}`,
+    );
 }
 
 /**

@@ -136,7 +136,12 @@ export function saveConfigOrDie(world: World, server: ServerState): void {
   server.cpuUs += profile.configWriteUs + (todo.fsync ? profile.fsyncUs + addedSyncUs : 0);
   todo.saveConfig = todo.fsync = false;
   if (isFull && !fitsItsBlocks(world, server))
-    return exitFatally(world, server, "Fatal: can't update cluster config file.");
+    return exitFatally(
+      world,
+      server,
+      'exitOnNodesConfWrite',
+      "Fatal: can't update cluster config file.",
+    );
   if (launchOf(world, server.process)) terminalRuntime().restoreNodesConf(world, server.process);
   cluster.savedEpoch = cluster.currentEpoch;
 }

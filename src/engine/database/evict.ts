@@ -23,6 +23,7 @@ import { signalModifiedKey } from './lookup.ts';
 import { notifyKeyspaceEvent, NotifyClass } from './notify.ts';
 import { databaseBytes, usedMemory } from './snapshot.ts';
 import { dbDelete } from './waitingKeys.ts';
+import { noteBufferEvictions } from '../server/buffers/crowdedBuffers.ts';
 import type { ClientUsage } from '../server/buffers/evictClients.ts';
 import { addCandidate, sampleKeys, type Candidate } from './evictionPool.ts';
 import { countEvent } from '../server/statistics/measureLoad.ts';
@@ -135,7 +136,10 @@ export function isOutOfMemory(world: World, server: ServerState, marginBytes = 0
 export function performEvictions(world: World, server: ServerState): EvictionOutcome {
   if (!isSafeToPerformEvictions(server)) return 'enough';
   const startUs = server.cpuUs;
+  const evictedBefore = server.stats.evictedKeys;
   const outcome = evictUntilWithinLimit(world, server);
+  if (server.stats.evictedKeys > evictedBefore)
+    noteBufferEvictions(world, server, server.stats.evictedKeys - evictedBefore);
   latencyAddSampleIfNeeded(world, server, 'eviction-cycle', server.cpuUs - startUs);
   const { eviction } = server;
   const isExceeded = outcome !== 'enough';

@@ -8,6 +8,7 @@
  */
 import { must } from '../../base/assert.ts';
 import { withCopyLayout } from '../../base/stateCopy.ts';
+import type { ExitCause } from '../../protocol/causes/causes.table.ts';
 import { nameAt, type ProcessKind } from '../../protocol/deployment.ts';
 import type { UnreadableFile } from '../../protocol/servers/VersionSummary.ts';
 import { EventKind } from './EventKind.ts';
@@ -24,6 +25,8 @@ export interface Process {
   state: 'running' | 'paused' | 'dead';
   /** Whether the process last ended by itself, as opposed to being killed. */
   hasExited: boolean;
+  /** Why the process last ended, if it exited because of an error. */
+  exitCause: ExitCause | null;
   /** Whether an operation has removed the node from the deployment. Only a restart brings it back. */
   isRemoved: boolean;
   /** The file for which the process exited at its last start, if its server could not read it. */
@@ -151,6 +154,7 @@ export function createProcess(
     port,
     state: 'dead',
     hasExited: false,
+    exitCause: null,
     isRemoved: false,
     unreadable: undefined,
     incarnation: 0,

@@ -6,6 +6,7 @@ import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { WriteLossReason } from '../../protocol/Writes.ts';
 import type { World } from '../kernel/World.ts';
 import { num } from './causes/activeFaults.ts';
+import { findEarlyAssignment } from './causes/earlyAssignments.ts';
 import { readTrace } from './readTrace.ts';
 
 /** These limits keep the summary small. The headline describes only the latest incident. */
@@ -69,13 +70,10 @@ class RecentEventsReader {
   }
 }
 
-export function recentEvents({ traceSeq, labDeployment }: World, past: TracePast): RecentEvents {
-  const fromUs = labDeployment?.beganUs ?? 0;
-  return readTrace(
-    past,
-    'recent',
-    traceSeq,
-    `${fromUs}`,
-    () => new RecentEventsReader(fromUs),
-  ).result();
+export function recentEvents(world: World, past: TracePast): RecentEvents {
+  const fromUs = world.labDeployment?.beganUs ?? 0;
+  const begin = (): RecentEventsReader => new RecentEventsReader(fromUs);
+  const recent = readTrace(past, 'recent', world.traceSeq, `${fromUs}`, begin).result();
+  const earlyAssignment = findEarlyAssignment(world, past);
+  return earlyAssignment === undefined ? recent : { ...recent, earlyAssignment };
 }

@@ -15,6 +15,7 @@ import {
   nowMs,
   sentinelAt,
   type Master,
+  type Monitored,
   type Peer,
   type Sentinel,
 } from '../sentinel/SentinelState.ts';
@@ -42,6 +43,7 @@ function viewOf(me: Sentinel, master: Master): SentinelView {
     ...(address < 0 && { unknownAddress: `${given.hostname}:${given.port}` }),
     master: nodeAt(world, master),
     silentSinceUs: silentSinceUs(me, master),
+    ...pingErrorOf(master),
     isSdown,
     isOdown: has(master, Flag.oDown),
     agreed: (isSdown ? 1 : 0) + agreeing.length,
@@ -63,6 +65,7 @@ function viewOf(me: Sentinel, master: Master): SentinelView {
     replicas: master.replicas.map((replica): ReplicaView => ({
       node: nodeAt(world, replica),
       isDown: has(replica, Flag.sDown),
+      ...pingErrorOf(replica),
       ineligible: whyIneligible(me, master, replica),
       priority: replica.slavePriority,
       offset: replica.slaveReplOffset,
@@ -71,6 +74,10 @@ function viewOf(me: Sentinel, master: Master): SentinelView {
     ...readRanking(me, master),
     peers: master.sentinels.map((peer) => peerView(me, peer)),
   };
+}
+
+function pingErrorOf({ link: { pingError } }: Monitored): Pick<SentinelView, 'pingError'> {
+  return pingError === '' ? {} : { pingError };
 }
 
 /**

@@ -25,5 +25,5 @@ export function openRawRdb(world: World, server: ServerState, file: RawFile): Rd
 /** Logs these lines and makes the server exit. */
 export function exitWithLog(world: World, server: ServerState, lines: readonly string[]): void {
   for (const line of lines.slice(0, -1)) log(world, server, 'warning', line);
-  exitFatally(world, server, lines.at(-1) ?? '');
+  exitFatally(world, server, 'exitOnDataFile', lines.at(-1) ?? '');
 }

@@ -67,7 +67,7 @@ export function loadWorkUs(server: ServerState, image: RdbImage): number {
  * The delay in µs that a testing directive such as `rdb-key-save-delay` adds for each key. A
  * negative setting -n means 1/n µs.
  */
-function delayUs(server: ServerState, name: string): number {
+export function delayUs(server: ServerState, name: string): number {
   const set = configNumber(server, name);
   return set < 0 ? -1 / set : set;
 }

@@ -139,7 +139,13 @@ export function diskErrorGate(call: Call, spec: CommandSpec): ErrorReply | Held 
   if (!callHasFlag(call, spec, 'write') && !isPing) return null;
   if (client.kind !== 'master') return isRdbStuck ? MISCONF : AOF_MISCONF;
   if (!isPing && !configBool(server, 'replica-ignore-disk-write-errors')) {
-    panic(world, server, 'Replica was unable to write command to disk.', 'server.c:3890');
+    panic(
+      world,
+      server,
+      'exitOnReplicatedWrite',
+      'Replica was unable to write command to disk.',
+      'server.c:3890',
+    );
     return HELD;
   }
   if (server.commandMs > persistence.warnedMs + WARNING_MS) {

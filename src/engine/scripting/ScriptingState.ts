@@ -83,6 +83,8 @@ export interface ScriptRun {
   /** Whether the script has exceeded busy-reply-threshold. */
   isTimedOut: boolean;
   isKilled: boolean;
+  /** The interpreter steps that a what-if simulation may still execute. Absent if there is no limit. */
+  stepsLeft?: number;
   /**
    * Simulated time in µs at which the script's most recent time slice ends. A long script is
    * executed in several slices.

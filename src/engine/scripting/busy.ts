@@ -4,6 +4,8 @@
  * Source: redis 7.0.15, server.c, processCommand; script.c, scriptKill; db.c, shutdownCommand.
  */
 import { must } from '../../base/assert.ts';
+import { holdsData } from '../../protocol/deployment.ts';
+import type { RunningScript } from '../../protocol/ScriptView.ts';
 import { UNTIL_FREE_US } from '../../protocol/Trace.ts';
 import { BUSY_US, SHOWN_MAX } from '../commands/monitoring/busy.ts';
 import { emit } from '../kernel/trace.ts';
@@ -50,6 +52,26 @@ const SHORT_SHA = 8;
 
 function shownName({ commandName, record: { name, isEval } }: ScriptRun): string {
   return `${commandName.toUpperCase()} ${name.slice(0, isEval ? SHORT_SHA : SHOWN_MAX)}`;
+}
+
+/** Describes the script that has been reported as blocking this server, if there is one. */
+export function describeRunningScript({ process, scripting }: ServerState): RunningScript | null {
+  const run = scripting.running;
+  if (run?.isReported !== true) return null;
+  const killCommand = run.hasWritten ? null : killCommandOf(run);
+  return { node: process, startUs: run.record.startUs, command: shownName(run), killCommand };
+}
+
+export function listRunningScripts({ servers }: World): readonly RunningScript[] {
+  return servers.flatMap((server) =>
+    server && holdsData(server) ? (describeRunningScript(server) ?? []) : [],
+  );
+}
+
+export function limitRunningScripts({ servers }: World, steps: number): void {
+  for (const server of servers)
+    if (server && holdsData(server) && server.scripting.running)
+      server.scripting.running.stepsLeft = steps;
 }
 
 /**

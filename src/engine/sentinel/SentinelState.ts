@@ -43,6 +43,8 @@ export interface Link {
    */
   lastAvailMs: number;
   lastPongMs: number;
+  /** The error code with which the latest PING was rejected, such as NOAUTH, or empty. */
+  pingError: string;
 }
 
 /** The flag bits of a monitored instance (`Instance.flags`). */

@@ -54,6 +54,7 @@ export function createInstanceLink(me: Sentinel): Link {
     lastPingMs: 0,
     lastAvailMs: now,
     lastPongMs: now,
+    pingError: '',
   };
   me.state.links.set(link.id, link);
   return link;

@@ -76,7 +76,9 @@ const AVAILABLE = /^(PONG|LOADING|MASTERDOWN)/;
 function onPingReply(me: Sentinel, instance: Monitored, status: string): void {
   const { link } = instance;
   link.lastPongMs = nowMs(me);
-  if (AVAILABLE.test(status)) {
+  const isAvailable = AVAILABLE.test(status);
+  link.pingError = isAvailable ? '' : (status.split(' ', 1)[0] ?? '');
+  if (isAvailable) {
     link.lastAvailMs = nowMs(me);
     link.actPingMs = 0;
     if (status.startsWith('PONG')) instance.flags &= ~Flag.masterReboot;
@@ -120,6 +122,7 @@ function whenDown(end: (link: Link) => void): ConnectionUser['onDown'] {
     if (link === undefined) return;
     end(link);
     link.isDisconnected = true;
+    if (link.commands < 0) link.pingError = '';
     link.pendingCommands -= tags.filter((tag) => readTag(tag).what === Tag.ignored).length;
   };
 }

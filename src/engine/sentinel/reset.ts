@@ -39,6 +39,7 @@ export function resetMaster(me: Sentinel, master: Master, keepsSentinels: boolea
   link.lastPingMs = 0;
   link.lastAvailMs = now;
   link.lastPongMs = now;
+  link.pingError = '';
 }
 
 /**

@@ -100,7 +100,7 @@ function boot(world: World, server: ServerState): void {
   const wrong = loadConfigFromQueue(me, server.config);
   if (wrong !== null) {
     const text = `FATAL CONFIG FILE ERROR: >>> '${wrong.line}' ${wrong.reason}`;
-    return exitFatally(world, server, text);
+    return exitFatally(world, server, 'exitOnConfiguration', text);
   }
   if (state.id === '') {
     state.id = nextHex(world.random, state.random, NEW_ID_DIGITS);

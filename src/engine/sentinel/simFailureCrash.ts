@@ -15,6 +15,11 @@ export function simFailureCrash(
   moment: 'crashAfterElection' | 'crashAfterPromotion',
 ): boolean {
   if (!state[moment]) return false;
-  exitFatally(world, server, 'Sentinel CRASH because of SENTINEL simulate-failure');
+  exitFatally(
+    world,
+    server,
+    'exitOnRequest',
+    'Sentinel CRASH because of SENTINEL simulate-failure',
+  );
   return true;
 }

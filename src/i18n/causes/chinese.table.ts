@@ -130,7 +130,17 @@ export const CHINESE_CAUSES: Words = {
       loses: null,
     },
   },
-  busy: { why: '它正忙于执行 {{command}}，无法响应' },
+  busy: {
+    why: '它正忙于执行 {{command}}，无法响应',
+    ofScript: {
+      do: '如果脚本一直不结束，在 {{node}} 上执行 {{killCommand}}。脚本尚未写入，终止它不会改变数据。',
+      loses: null,
+    },
+    ofWritingScript: {
+      do: '脚本已经写入数据，无法终止。如果它一直不结束，在 {{node}} 上执行 SHUTDOWN NOSAVE，并等从节点接替 {{node}} 之后再重启它。',
+      loses: '这会丢失所有从节点都没有的写入；如果没有从节点，则丢失所有未写入磁盘的写入。',
+    },
+  },
   passwordWanted: { why: '它要求密码认证，而模拟客户端没有正确的密码' },
   filesGone: {
     why: '它重启时丢失了 nodes.conf，因此没有其他节点的信息，也不负责任何槽',
@@ -252,7 +262,7 @@ export const CHINESE_CAUSES: Words = {
     advice: { do: '重启 {{node}}。', loses: null },
   },
   noAuthPass: {
-    why: '{{sentinel}} 没有配置所监控节点的密码（NOAUTH），因此把它们全部判定为下线',
+    why: '{{sentinel}} 没有 {{master}} 的正确密码（NOAUTH），因此无法监控该主节点',
     advice: {
       do: '在每个哨兵上执行 SENTINEL SET {{name}} auth-pass，设为 {{master}} 的密码（requirepass）。',
       loses: null,
@@ -284,7 +294,7 @@ export const CHINESE_CAUSES: Words = {
   noReplica: {
     why: '它没有从节点',
     advice: { do: '重启 {{master}}。', loses: null },
-    beforehand: '重启它的从节点，或添加新的从节点。',
+    beforehand: '添加从节点。',
   },
   noGoodReplica: { why: '它的从节点都不能被提升' },
   orderRefused: {
@@ -322,9 +332,54 @@ export const CHINESE_CAUSES: Words = {
   downAfterBelowReconnect: {
     why: '主节点 {{age}} 无响应，哨兵就判定它下线；但哨兵每秒只尝试连接一次，连上新主节点可能需要更久',
     advice: {
-      do: '在每个哨兵上执行 SENTINEL SET {{name}} down-after-milliseconds，设为 1000 或更大。',
+      do: '在每个哨兵上执行 SENTINEL SET {{name}} down-after-milliseconds，设为 2000 或更大。',
       loses: null,
     },
+  },
+  exitOnReplicatedWrite: {
+    why: '它无法把数据写入磁盘，此时从节点收到下一条复制的写命令就会退出',
+    advice: {
+      do: '先释放 {{node}} 的磁盘空间，再重启它。磁盘写满时，它还会再次退出。',
+      loses: null,
+    },
+  },
+  exitOnAofWrite: {
+    why: '它无法把 AOF 文件写入磁盘',
+    advice: {
+      do: '先释放 {{node}} 的磁盘空间，再重启它。磁盘写满时，它还会再次退出。',
+      loses: null,
+    },
+  },
+  exitOnNodesConfWrite: {
+    why: '它无法把 nodes.conf 写入磁盘',
+    advice: {
+      do: '先释放 {{node}} 的磁盘空间，再重启它。磁盘写满时，它还会再次退出。',
+      loses: null,
+    },
+  },
+  exitOnFailedCommand: {
+    why: '来自主节点或 AOF 的一条命令执行失败（propagation-error-behavior）',
+    advice: {
+      do: '在 {{node}} 的日志中找到这条命令，排除它出错的原因，再重启 {{node}}。',
+      loses: null,
+    },
+  },
+  exitOnDataFile: {
+    why: '它无法加载数据文件',
+    advice: {
+      do: '在 {{node}} 的日志中查看原因；文件不变，它还会再次退出。修复或替换文件之前，先复制一份。',
+      loses: '修复会丢弃损坏的部分；主节点带着较少的数据启动，还会覆盖从节点的数据。',
+    },
+  },
+  exitOnConfiguration: {
+    why: '它的配置有错误',
+    advice: {
+      do: '改正 {{node}} 的日志指出的那一行，再重启它。',
+      loses: null,
+    },
+  },
+  exitOnRequest: {
+    why: 'SENTINEL SIMULATE-FAILURE 要求它崩溃',
   },
   timeoutTooShort: {
     why: '一次响应需要 {{have}} ms，而节点的等待时间达到 cluster-node-timeout（{{need}} ms）的一半就会断开连接',
@@ -493,6 +548,20 @@ export const CHINESE_CAUSES: Words = {
     },
   },
   down: { why: '它已下线', advice: { do: '恢复 {{node}}。', loses: null } },
+  rejectsPassword: {
+    why: '它拒绝 {{sentinel}} 的密码（NOAUTH）',
+    advice: {
+      do: '哨兵对主节点及其从节点只使用一个密码。为 {{node}} 设置与 {{master}} 相同的 requirepass 或 ACL 用户，并写入配置文件。然后在每个哨兵上用 SENTINEL SET {{name}} auth-pass 设置该密码，这也会让哨兵立即重新登录。',
+      loses: null,
+    },
+  },
+  rejectsPing: {
+    why: '它对 {{sentinel}} 的 PING 回复 {{error}}',
+    advice: {
+      do: '以哨兵所用的用户向 {{node}} 发送 PING，并排除错误信息指出的原因。',
+      loses: null,
+    },
+  },
   disconnected: { why: '哨兵与该从节点的连接刚刚断开' },
   silent: { why: '该从节点已有 5 s 没有响应' },
   priorityZero: {

@@ -131,7 +131,18 @@ export const ENGLISH_CAUSES = {
       loses: null,
     },
   },
-  busy: { why: 'it is busy running {{command}} and does not respond' },
+  busy: {
+    why: 'it is busy running {{command}} and does not respond',
+    ofScript: {
+      do: 'If the script does not finish, run {{killCommand}} on {{node}}. The script has not written yet, so killing it changes no data.',
+      loses: null,
+    },
+    ofWritingScript: {
+      do: 'The script has written, so it cannot be killed. If it does not finish, run SHUTDOWN NOSAVE on {{node}}, and let a replica replace {{node}} before it restarts.',
+      loses:
+        'That loses every write that no replica has, or without a replica, every write that is not on disk.',
+    },
+  },
   passwordWanted: {
     why: 'it requires a password that the simulated clients do not have',
   },
@@ -263,7 +274,7 @@ export const ENGLISH_CAUSES = {
     advice: { do: 'Restart {{node}}.', loses: null },
   },
   noAuthPass: {
-    why: '{{sentinel}} has no password for the nodes that it monitors (NOAUTH), so it marks them all as down',
+    why: '{{sentinel}} lacks the password of {{master}} (NOAUTH), so it cannot monitor that master',
     advice: {
       do: 'On every Sentinel, run SENTINEL SET {{name}} auth-pass with {{master}}’s password (requirepass).',
       loses: null,
@@ -298,7 +309,7 @@ export const ENGLISH_CAUSES = {
   noReplica: {
     why: 'it has no replica',
     advice: { do: 'Restart {{master}}.', loses: null },
-    beforehand: 'Restart its replica, or add a new replica.',
+    beforehand: 'Add a replica.',
   },
   noGoodReplica: { why: 'none of its replicas can be promoted' },
   orderRefused: {
@@ -336,9 +347,55 @@ export const ENGLISH_CAUSES = {
   downAfterBelowReconnect: {
     why: 'the Sentinels mark a master as down after {{age}}, but connecting to a new master can take longer because they try only once a second',
     advice: {
-      do: 'On every Sentinel, run SENTINEL SET {{name}} down-after-milliseconds with a value of 1000 or more.',
+      do: 'On every Sentinel, run SENTINEL SET {{name}} down-after-milliseconds with a value of 2000 or more.',
       loses: null,
     },
+  },
+  exitOnReplicatedWrite: {
+    why: 'it could not save its data to disk, and a replica then exits at the next replicated write',
+    advice: {
+      do: 'First free up disk space on {{node}}, and then restart it. It exits again while its disk is full.',
+      loses: null,
+    },
+  },
+  exitOnAofWrite: {
+    why: 'it could not write its append-only file to disk',
+    advice: {
+      do: 'First free up disk space on {{node}}, and then restart it. It exits again while its disk is full.',
+      loses: null,
+    },
+  },
+  exitOnNodesConfWrite: {
+    why: 'it could not write its nodes.conf to disk',
+    advice: {
+      do: 'First free up disk space on {{node}}, and then restart it. It exits again while its disk is full.',
+      loses: null,
+    },
+  },
+  exitOnFailedCommand: {
+    why: 'a command from its master or its AOF failed (propagation-error-behavior)',
+    advice: {
+      do: 'Find the command in the log of {{node}}, and remove the reason for its error before you restart {{node}}.',
+      loses: null,
+    },
+  },
+  exitOnDataFile: {
+    why: 'it could not load its data files',
+    advice: {
+      do: 'Read the reason in the log of {{node}}, because it exits again with the same files. Copy the files before you repair or replace them.',
+      loses:
+        'A repair discards the damaged part, and a master that starts with less data also overwrites its replicas.',
+    },
+  },
+  exitOnConfiguration: {
+    why: 'its configuration has an error',
+    advice: {
+      do: 'Correct the line that the log of {{node}} names, and then restart it.',
+      loses: null,
+    },
+  },
+  exitOnRequest: {
+    why: 'SENTINEL SIMULATE-FAILURE told it to crash',
   },
   timeoutTooShort: {
     why: 'a reply takes {{have}} ms, but nodes drop the link after half of cluster-node-timeout ({{need}} ms)',
@@ -512,6 +569,20 @@ export const ENGLISH_CAUSES = {
     },
   },
   down: { why: 'it is down', advice: { do: 'Bring {{node}} back online.', loses: null } },
+  rejectsPassword: {
+    why: 'it rejects the password of {{sentinel}} (NOAUTH)',
+    advice: {
+      do: 'A Sentinel has one password for a master and its replicas. Give {{node}} the same requirepass or ACL user as {{master}}, also in its configuration file. Then set that password with SENTINEL SET {{name}} auth-pass on every Sentinel, which also makes them log in again at once.',
+      loses: null,
+    },
+  },
+  rejectsPing: {
+    why: 'it answers the PING of {{sentinel}} with {{error}}',
+    advice: {
+      do: 'Send PING to {{node}} as the Sentinels’ user, and remove the cause that its error names.',
+      loses: null,
+    },
+  },
   disconnected: { why: 'the connection to it has just dropped' },
   silent: { why: 'it has not responded for 5 s' },
   priorityZero: {
@@ -558,4 +629,6 @@ export type CauseKey =
   | `advice_${AdvisedCause}`
   | `inCluster_${CauseWith<'inCluster'>}`
   | `withSentinels_${CauseWith<'withSentinels'>}`
+  | `ofScript_${CauseWith<'ofScript'>}`
+  | `ofWritingScript_${CauseWith<'ofWritingScript'>}`
   | `beforehand_${ForeseeableCause}`;

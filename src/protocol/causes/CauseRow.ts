@@ -103,6 +103,9 @@ export interface CauseText {
    */
   readonly inCluster?: Advice;
   readonly withSentinels?: Advice;
+  /** The advice if a script blocks the node, before and after that script's first write. */
+  readonly ofScript?: Advice;
+  readonly ofWritingScript?: Advice;
   /**
    * A sentence that describes how to prevent the problem while the master is still running, if that
    * differs from the fix.
@@ -156,6 +159,8 @@ export type CauseRow =
   | { readonly stops: 'program'; readonly error: string }
   /** Why redirected clients do not reach a master that is running. */
   | { readonly stops: 'redirect' }
+  /** Why a process has exited by itself. It records the row's key when it exits. */
+  | { readonly stops: 'process' }
   /** Why healthy nodes mark each other as failing. */
   | { readonly stops: 'trust' }
   | { readonly stops: EarlyWarning };

@@ -1,10 +1,10 @@
 /**
  * Every known reason why a replica is out of sync, a write is rejected, a replica does not start an
  * election, a master denies its vote, Sentinels fail to replace a master or replace a healthy one,
- * healthy nodes mark each other as failing, or an external client is not served.
+ * a process has exited, healthy nodes mark each other as failing, or an external client is not served.
  *
  * To add a cause, add a row here, its text in `english.table.ts` and `chinese.table.ts`, and a test
- * that triggers it (`causes.long.test.ts`, `electionCauses.long.test.ts` and `earlyWarnings.long.test.ts` in
+ * that triggers it (`causes.long.test.ts`, `electionCauses.long.test.ts`, `exitCauses.long.test.ts` and `earlyWarnings.long.test.ts` in
  * `test/engine/observers`). Each row's comment gives the place in redis 7.0.15 that makes the decision, and the reply or log line
  * that identifies it.
  */
@@ -372,6 +372,36 @@ const CAUSES = {
     // sentinelResetMasterAndChangeAddress
   },
 
+  // Why a process has exited by itself.
+  exitOnReplicatedWrite: {
+    stops: 'process',
+    // Source: server.c, processCommand: Replica was unable to write command to disk
+  },
+  exitOnAofWrite: {
+    stops: 'process',
+    // Source: aof.c, flushAppendOnlyFile: Can't recover from AOF write error; aofOpenIfNeededOnServerStart
+  },
+  exitOnNodesConfWrite: {
+    stops: 'process',
+    // Source: cluster.c, clusterSaveConfigOrDie: Fatal: can't update cluster config file
+  },
+  exitOnFailedCommand: {
+    stops: 'process',
+    // Source: networking.c, afterErrorReply: panicked sending an error
+  },
+  exitOnDataFile: {
+    stops: 'process',
+    // Source: server.c, loadDataFromDisk: Fatal error loading the DB; aof.c, loadAppendOnlyFiles
+  },
+  exitOnConfiguration: {
+    stops: 'process',
+    // Source: acl.c, ACLLoadUsersAtStartup; sentinel.c, loadSentinelConfigFromQueue: FATAL CONFIG FILE ERROR
+  },
+  exitOnRequest: {
+    stops: 'process',
+    // Source: sentinel.c, sentinelSimFailureCrash
+  },
+
   // Why healthy nodes mark each other as failing.
   timeoutTooShort: {
     stops: 'trust',
@@ -482,6 +512,14 @@ const CAUSES = {
     stops: 'promotion',
     // Source: sentinel.c, sentinelSelectSlave: SRI_S_DOWN
   },
+  rejectsPassword: {
+    stops: 'promotion',
+    // Source: sentinel.c, sentinelPingReplyCallback: -NOAUTH is not a valid reply; sentinelSelectSlave: SRI_S_DOWN
+  },
+  rejectsPing: {
+    stops: 'promotion',
+    // Source: sentinel.c, sentinelPingReplyCallback: only PONG, LOADING and MASTERDOWN are valid replies
+  },
   disconnected: {
     stops: 'promotion',
     // Source: sentinel.c, sentinelSelectSlave: link->disconnected
@@ -528,6 +566,7 @@ export type PromotionCause = StopperOf<'promotion'>;
 /** Why a healthy master was failed over. */
 export type NeedlessFailoverCause = StopperOf<'masterRole'>;
 export type FalseFailureCause = StopperOf<'trust'>;
+export type ExitCause = StopperOf<'process'>;
 export type HandoverCause = StopperOf<'handover'>;
 export type ExternalClientCause = StopperOf<'program'>;
 /** The causes that can prevent a failover and can be detected before the master fails. */

@@ -7,7 +7,8 @@ export interface ExposedMaster {
   /** The affected masters. The other fields describe the first master in this list. */
   readonly masters: readonly NodeIndex[];
   /**
-   * The replica that could not be promoted, or a missing Sentinel; -1 if there is no specific node.
+   * The replica that could not be promoted or is stopped, or a missing Sentinel; -1 if there is no
+   * specific node.
    */
   readonly node: NodeIndex;
   /**
@@ -22,6 +23,8 @@ export interface ExposedMaster {
   /** The replica's key count and the age of its data (-1 if the age is irrelevant). */
   readonly keys: number;
   readonly ageUs: number;
+  /** The error code with which the replica answers PING, if that is the reason. */
+  readonly error?: string;
   /** The masters have no replica, but replica migration may give them one in time for a failover. */
   readonly awaitsSpare?: true;
 }

@@ -29,6 +29,8 @@ export const CRITERIA = ['priority', 'offset', 'runId'] as const;
 export interface ReplicaView {
   readonly node: NodeIndex;
   readonly isDown: boolean;
+  /** The error code of the replica's latest reply to PING. Absent if it was not an error. */
+  readonly pingError?: string;
   /** Why the replica cannot be promoted, or null if it is eligible. */
   readonly ineligible: IneligibleReason | null;
   readonly priority: number;
@@ -67,6 +69,8 @@ export interface SentinelView {
    * `downAfterMs`.
    */
   readonly silentSinceUs: number;
+  /** The error code of the master's latest reply to PING. Absent if it was not an error. */
+  readonly pingError?: string;
   readonly isSdown: boolean;
   readonly isOdown: boolean;
   /** The number of Sentinels that consider the master down, including this one, and the quorum. */

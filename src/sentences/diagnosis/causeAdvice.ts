@@ -12,6 +12,10 @@ import type { CauseFacts, TranslateCause } from './describeCause.ts';
  * only option is to wait.
  */
 export function adviceFor(translate: TranslateCause, id: CauseId, facts: CauseFacts): string {
+  if (facts.killCommand !== undefined && has(id, 'ofScript'))
+    return translate(`cause.${facts.killCommand === '' ? 'ofWritingScript' : 'ofScript'}_${id}`, {
+      ...facts,
+    });
   if (facts.isCluster === true && has(id, 'inCluster'))
     return translate(`cause.inCluster_${id}`, { ...facts });
   if (facts.name && has(id, 'withSentinels'))
@@ -21,6 +25,8 @@ export function adviceFor(translate: TranslateCause, id: CauseId, facts: CauseFa
 
 /** Returns advice on how to prevent a problem before any node has failed. */
 export function preventionFor(translate: TranslateCause, id: CauseId, facts: CauseFacts): string {
+  // For this cause, `node` is a stopped replica that a restart would bring back.
+  if (id === 'noReplica' && facts.node !== '') return adviceFor(translate, 'down', facts);
   return has(id, 'beforehand')
     ? translate(`cause.beforehand_${id}`, { ...facts })
     : adviceFor(translate, id, facts);

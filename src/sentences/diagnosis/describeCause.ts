@@ -17,6 +17,8 @@ export interface CauseFacts {
   /** The names of other nodes that the cause involves, as a list. */
   readonly others?: readonly string[];
   readonly command?: string;
+  /** The command that stops the script which blocks the node. Empty if that script has written. */
+  readonly killCommand?: string;
   readonly have?: number;
   readonly need?: number;
   readonly keys?: number;

@@ -50,7 +50,13 @@ export function describeDiagnosis({ symptom, cause }: Diagnosis, nameOf: NameOf,
 }
 
 function describeFactors({ named }: Cause, nameOf: NameOf, t: T): string {
-  const causes = withFaultsMerged(named).map((element) => describeFactor(element, nameOf, t));
+  return joinClauses(
+    withFaultsMerged(named).map((element) => describeFactor(element, nameOf, t)),
+    t,
+  );
+}
+
+function joinClauses(causes: readonly string[], t: T): string {
   const last = causes.at(-1) ?? '';
   const others = causes.slice(0, -1).join(t('diagnosis.comma'));
   return others === '' ? last : t('diagnosis.and', { first: others, second: last });
@@ -82,7 +88,7 @@ function withFaultsMerged(factors: readonly CauseFactor[]): readonly CauseFactor
 export function describeFactor(element: CauseFactor, nameOf: NameOf, t: T): string {
   switch (element.kind) {
     case 'action':
-      return describeAction(element, nameOf, t);
+      return describeActions(element, nameOf, t);
     case 'withoutFiles':
     case 'atNewAddress':
       return t(`diagnosis.${element.kind}`, { nodes: formatNames(element.nodes, nameOf, t) });
@@ -100,6 +106,10 @@ export function describeFactor(element: CauseFactor, nameOf: NameOf, t: T): stri
       return t(`diagnosis.supervision_${element.what}`);
     case 'clientBuffers':
       return t('diagnosis.clientBuffers', { node: nameOf(element.node) });
+    case 'endlessScript':
+      return t('diagnosis.endlessScript', { node: nameOf(element.node), command: element.command });
+    case 'shortDownAfter':
+      return t('diagnosis.shortDownAfter', { value: element.valueMs });
     case 'fixedAddress':
       return t('diagnosis.fixedAddress');
     case 'setting':
@@ -153,6 +163,31 @@ const LACKING = {
 } as const;
 
 type ActionFactor = Extract<CauseFactor, { readonly kind: 'action' }>;
+
+/** A sentence names at most this many of a factor's different commands or faults. */
+const VARIANTS_MAX = 3;
+
+/** A factor's inputs are only similar, so each clause names the nodes that got exactly its input. */
+function describeActions(factor: ActionFactor, nameOf: NameOf, t: T): string {
+  const variants = new Map<string, WorldInput[]>();
+  for (const input of factor.inputs) {
+    const key = variantOf(input);
+    if (variants.get(key)?.push(input) === undefined) variants.set(key, [input]);
+  }
+  const clauses = [...variants.values()]
+    .slice(0, VARIANTS_MAX)
+    .map((inputs) => describeAction({ ...factor, inputs }, nameOf, t));
+  const count = variants.size - VARIANTS_MAX;
+  const others = count > 0 ? [t('diagnosis.similarActions', { count })] : [];
+  return joinClauses([...new Set(clauses), ...others], t);
+}
+
+/** Returns a key that is equal for the inputs that one clause can describe. */
+function variantOf(input: WorldInput): string {
+  if (input.type === 'console.command') return input.argv.join(' ');
+  const hasOptions = input.type in FAULT_ROWS && !(input.type in STOPPED);
+  return hasOptions ? JSON.stringify({ ...input, node: undefined }) : input.type;
+}
 
 function describeAction(factor: ActionFactor, nameOf: NameOf, t: T): string {
   const { atUs, inputs } = factor;
@@ -251,6 +286,11 @@ function nameRemedy(remedy: Remedy, nameOf: NameOf, t: T): string {
       });
     case 'alike':
       return t('diagnosis.alike', { names: remedy.names });
+    case 'alignPasswords':
+      return t(remedy.nodes.length > 0 ? 'diagnosis.alignPasswords' : 'diagnosis.setAuthPass', {
+        nodes: formatNames(remedy.nodes, nameOf, t),
+        master: nameOf(remedy.master),
+      });
     case 'renameCommands':
       return t('diagnosis.renameCommands', { commands: remedy.commands });
     case 'promote':

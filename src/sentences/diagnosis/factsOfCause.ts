@@ -2,7 +2,7 @@
  * Returns the node names and numbers to interpolate into sentences about a currently active cause
  * of client errors.
  */
-import type { ActiveCause } from '../../protocol/Summary.ts';
+import type { ActiveCause } from '../../protocol/causes/ActiveCause.ts';
 import { safeTimeoutMs } from '../../analysis/headline/safeTimeoutMs.ts';
 import type { CauseFacts } from './describeCause.ts';
 
@@ -18,6 +18,7 @@ export function factsOfCause(
     others = [],
     unknownAddresses = [],
     isCluster,
+    script,
   }: ActiveCause,
   nameOf: (node: number) => string,
 ): CauseFacts {
@@ -27,6 +28,7 @@ export function factsOfCause(
     others: [...others.map(nameOf), ...unknownAddresses],
     isCluster: isCluster === true,
     command,
+    ...(script && { killCommand: script.killCommand ?? '' }),
     have,
     need,
     error,

@@ -25,7 +25,10 @@ export function describeActivity(statement: ActivityStatement, cast: Cast, t: T)
     case 'leftOpen': {
       const { source, target, slot } = statement.move;
       const ends = { source: nameOf(source), target: nameOf(target) };
-      return t(`headline.${statement.kind}`, { ...ends, slot });
+      const { kind, isSplit } = statement;
+      // The short sentence says nothing about the slot's keys.
+      const variant = kind === 'moving' || isSplit ? '' : 'Short';
+      return t(`headline.${kind}${variant}`, { ...ends, slot });
     }
     case 'rollout':
       return describeRollout(statement.rollout, t);

@@ -65,7 +65,10 @@ function sentinelCause(failover: SentinelFailover, nameOf: NameOf): NamedCause |
   const { ineligible } = waitingFor;
   const first = ineligible.find(({ reason }) => reason !== 'down') ?? ineligible[0];
   if (first !== undefined)
-    return { id: first.reason, facts: { ...facts, node: nameOf(first.node) } };
+    return {
+      id: first.reason,
+      facts: { ...facts, node: nameOf(first.node), error: first.error ?? '' },
+    };
   return waitingFor.block === 'none' ? null : { id: waitingFor.block, facts };
 }
 

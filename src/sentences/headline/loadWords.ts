@@ -4,7 +4,7 @@ import type { LoadStatement } from '../../analysis/headline/Statement.ts';
 import { formatBytes, formatInteger } from '../../charts/formatQuantity.ts';
 import { formatDuration, formatShortTime } from '../../charts/time/formatTime.ts';
 import type { T } from '../../i18n/translate.ts';
-import type { LoadProblem, SlowWork } from '../../protocol/Load.ts';
+import type { ClientBuffers, LoadProblem, SlowWork } from '../../protocol/Load.ts';
 import type { Cast } from './Cast.ts';
 import { formatNames } from './formatNames.ts';
 
@@ -34,6 +34,11 @@ export function describeLoad(statement: LoadStatement, cast: Cast, t: T): string
       const percent = Math.round(share * 100);
       return t(`headline.hotspot_${kind}`, { name, percent, node: cast.nameOf(statement.node) });
     }
+    case 'bufferEvictions': {
+      const { node, keys, buffers } = statement.evictions;
+      const about = { name: cast.nameOf(node), count: keys, many: formatInteger(keys) };
+      return describeBuffers(t('headline.evictedForBuffers', about), buffers, 'past', t);
+    }
     case 'loadTotal': {
       const { counter, count } = statement;
       return t(`headline.total_${counter}`, { count, many: formatInteger(count) });
@@ -55,10 +60,7 @@ export function describeLoadProblem(problem: LoadProblem, { nameOf }: Cast, t: T
     return t('headline.load_everyShard');
   const clause = t(`headline.load_${kind}`, about);
   const buffers = kind === 'overload' ? undefined : problem.clientBuffers;
-  if (buffers !== undefined) {
-    const facts = { ...buffers.largest, clause, size: formatBytes(buffers.bytes) };
-    return t(buffers.largest === null ? 'headline.buffersOfAll' : 'headline.bufferOfOne', facts);
-  }
+  if (buffers !== undefined) return describeBuffers(clause, buffers, 'present', t);
   const resource = kind === 'overload' ? 'requests' : 'memory';
   if (imbalance === null) return t(`headline.limit_${resource}`, { ...about, clause });
   const isOfData = resource === 'memory' && imbalance.kind === 'tag';
@@ -67,6 +69,22 @@ export function describeLoadProblem(problem: LoadProblem, { nameOf }: Cast, t: T
     ...imbalance,
     clause,
   });
+}
+
+function describeBuffers(
+  clause: string,
+  { bytes, largest }: ClientBuffers,
+  tense: 'present' | 'past',
+  t: T,
+): string {
+  const size = formatBytes(bytes);
+  if (largest === null) return t(`headline.buffersOfAll_${tense}`, { clause, size });
+  const { address, command, isQuery } = largest;
+  const buffer = t(isQuery ? 'headline.queryBuffer' : 'headline.outputBuffer', {
+    address,
+    command,
+  });
+  return t(`headline.bufferOfOne_${tense}`, { clause, size, buffer });
 }
 
 export function describeLoadReason(problem: LoadProblem, t: T): string {

@@ -86,10 +86,10 @@ export const outcomeEnglish = {
     '{{source}} is migrating slots to {{target}}, and redirects requests for keys that have moved (ASK).',
   movingShort: '{{source}} is migrating slots to {{target}}.',
   slotOpen:
-    'The migration of slot {{slot}} from {{source}} to {{target}} is in progress, so its keys may be on both nodes.',
+    'The migration of slot {{slot}} from {{source}} to {{target}} is in progress, and its keys are on both nodes.',
   slotOpenShort: 'The migration of slot {{slot}} from {{source}} to {{target}} is in progress.',
   leftOpen:
-    'Slot {{slot}} is stuck in migration from {{source}} to {{target}}, so its keys may be on both nodes.',
+    'Slot {{slot}} is stuck in migration from {{source}} to {{target}}, and its keys are on both nodes.',
   leftOpenShort: 'Slot {{slot}} is stuck in migration from {{source}} to {{target}}.',
   slotless: '{{name}} owns no slots, so no client depends on it.',
   fullSync:

@@ -14,6 +14,7 @@ import { describeActivity } from './activityWords.ts';
 import { describeOperationStatement } from './operationWords.ts';
 import { describeVersionWarning } from './versionWords.ts';
 import {
+  describeEarlyAssignment,
   describeExposed,
   describeHazard,
   describeLag,
@@ -64,6 +65,7 @@ export function formatStatement(statement: Statement, cast: Cast, t: T): string 
     case 'loadReason':
     case 'stall':
     case 'hotspot':
+    case 'bufferEvictions':
     case 'loadTotal':
       return describeLoad(statement, cast, t);
     default:
@@ -100,6 +102,8 @@ function describeState(
       return describeUnreplicated(statement.count, statement.exposed, cast, t);
     case 'lag':
       return describeLag(statement.lag, cast, t);
+    case 'earlyAssignment':
+      return describeEarlyAssignment(statement.assignment, cast, t);
     case 'noRollback':
       return t('headline.noRollback', { server: SERVER_LABELS[statement.server] });
     default:

@@ -36,6 +36,10 @@ export const warningChinese: Translated<typeof warningEnglish> = {
   refusesConnectionsShort: '{{node}} 拒绝新连接。',
   refusesConnectionsMany: '{{count}} 个节点拒绝新连接，其中包括 {{node}}：{{reason}}。',
   refusesConnectionsManyShort: '{{count}} 个节点拒绝新连接，其中包括 {{node}}。',
+  exited: '{{node}} 已退出，因为{{reason}}。',
+  exitedShort: '{{node}} 因错误退出。',
+  exitedMany: '{{node}} 是 {{count}} 个已退出的节点之一：{{reason}}。',
+  exitedManyShort: '{{count}} 个节点因错误退出，包括 {{node}}。',
   wronglyFailed: '有节点仍在运行，却被标记为故障：{{reason}}。',
   wronglyFailedShort: '超时时间过短，仍在运行的节点被标记为故障。',
   timeoutTooShort: '仍在运行的主节点可能被标记为故障：{{reason}}。',
@@ -53,6 +57,7 @@ export const warningChinese: Translated<typeof warningEnglish> = {
   hazard_rejectedWrites_other: '{{names}} 拒绝了复制来的写入，故障转移到该从节点会丢失这些写入。',
   hazard_followsOldMaster_other:
     '{{names}} 仍从原主节点 {{master}} 复制，而不是从 {{successor}} 复制。',
+  hazard_rejectedSentinels_other: '{{names}} 拒绝 {{sentinels}} 的密码（auth-pass）。',
   hazard_noSentinelReachable: '客户端连不上任何哨兵，无法查询主节点。',
   awaitsSpare_other: '{{names}} 没有运行中的从节点，但其他分片多余的从节点可能会迁移过来。',
   exposedAlone_other: '如果 {{names}} 现在宕机，没有从节点可以接替。',
@@ -64,11 +69,15 @@ export const warningChinese: Translated<typeof warningEnglish> = {
   andExposedShort: '{{clause}}。',
   andExposed: '{{clause}}，且 {{names}} 现在无法故障转移。',
   noVote_other: '{{names}} 没有槽，因此没有投票权。',
+  earlyAssignment_other:
+    '{{source}} 删除了 {{many}} 个键，因为这些键还没迁移，{{target}} 上就执行了 CLUSTER SETSLOT … NODE。',
   lag: '{{node}} 落后 {{master}} {{time}}（{{bytes}}）。',
   fix_rivalMasters:
     '保留持有数据的主节点，把其他主节点改为它的从节点。只存在于其他主节点上的写入会丢失。',
   fix_wipedReplicas: '为 {{master}} 启用持久化，或者在提升从节点之前不要以主节点身份重启它。',
   fix_rejectedWrites: '排除从节点日志中显示的错误，然后删除其数据文件并重启，以强制全量同步。',
   fix_followsOldMaster: '在 {{master}} 恢复之前，用 REPLICAOF 让从节点改从 {{successor}} 复制。',
+  fix_rejectedSentinels:
+    '哨兵无法登录某台服务器时，会判定它下线，也不会提升它。为 {{master}} 及其从节点设置相同的 requirepass 或 ACL 用户，再在每个哨兵上用 SENTINEL SET 设置该密码（auth-pass），让哨兵重新登录。',
   fix_noSentinelReachable: '重启一个哨兵，或者恢复客户端与哨兵之间的网络。',
 };

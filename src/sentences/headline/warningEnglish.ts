@@ -42,6 +42,10 @@ export const warningEnglish = {
   refusesConnectionsMany:
     '{{node}} is one of {{count}} nodes that refuse new connections: {{reason}}.',
   refusesConnectionsManyShort: '{{count}} nodes refuse new connections, including {{node}}.',
+  exited: '{{node}} exited, because {{reason}}.',
+  exitedShort: '{{node}} exited with an error.',
+  exitedMany: '{{node}} is one of {{count}} nodes that exited: {{reason}}.',
+  exitedManyShort: '{{count}} nodes exited with an error, including {{node}}.',
   wronglyFailed: 'Running nodes are marked as failed: {{reason}}.',
   wronglyFailedShort: 'Running nodes are marked as failed, because the timeout is too short.',
   timeoutTooShort: 'A running master can be marked as failed: {{reason}}.',
@@ -67,6 +71,8 @@ export const warningEnglish = {
     '{{names}} still replicates from the old master {{master}}, not from {{successor}}.',
   hazard_followsOldMaster_other:
     '{{names}} still replicate from the old master {{master}}, not from {{successor}}.',
+  hazard_rejectedSentinels_one: '{{names}} rejects the password (auth-pass) of {{sentinels}}.',
+  hazard_rejectedSentinels_other: '{{names}} reject the password (auth-pass) of {{sentinels}}.',
   hazard_noSentinelReachable: 'Clients cannot reach any Sentinel to look up the master.',
   awaitsSpare_one: '{{names}} has no running replica, but a spare one may migrate to it.',
   awaitsSpare_other: '{{names}} have no running replicas, but spare ones may migrate to them.',
@@ -83,6 +89,10 @@ export const warningEnglish = {
   andExposed: '{{clause}}, and {{names}} could not fail over now.',
   noVote_one: '{{names}} owns no slots, so it has no vote.',
   noVote_other: '{{names}} own no slots, so they have no vote.',
+  earlyAssignment_one:
+    '{{source}} deleted {{many}} key, because CLUSTER SETSLOT … NODE was run on {{target}} before it had been migrated.',
+  earlyAssignment_other:
+    '{{source}} deleted {{many}} keys, because CLUSTER SETSLOT … NODE was run on {{target}} before they had been migrated.',
   lag: '{{node}} is {{time}} ({{bytes}}) behind {{master}}.',
   fix_rivalMasters:
     'Keep the master that has the data, and make the others its replicas. Writes that only the others have are lost.',
@@ -92,6 +102,8 @@ export const warningEnglish = {
     'Fix the error that the replica’s log shows, and restart the replica without its data files to force a full sync.',
   fix_followsOldMaster:
     'Point the replicas at {{successor}} with REPLICAOF before {{master}} comes back.',
+  fix_rejectedSentinels:
+    'A Sentinel that cannot log in to a server marks it as down, and never promotes it. Give {{master}} and its replicas the same requirepass or ACL user. Then set that password with SENTINEL SET on every Sentinel (auth-pass), so that the Sentinels log in again.',
   fix_noSentinelReachable:
     'Restart a Sentinel, or restore the network between the clients and the Sentinels.',
 } as const;

@@ -4,7 +4,8 @@ import { formatDuration } from '../../charts/time/formatTime.ts';
 import { translateOptional, type T } from '../../i18n/translate.ts';
 import { CAUSE_ROWS } from '../../protocol/causes/causes.table.ts';
 import type { Hazard, LaggingReplica } from '../../protocol/Hazard.ts';
-import type { ActiveCause } from '../../protocol/Summary.ts';
+import type { EarlyAssignment } from '../../protocol/RecentEvents.ts';
+import type { ActiveCause } from '../../protocol/causes/ActiveCause.ts';
 import type { ExposedMaster } from '../../protocol/failover/ExposedMaster.ts';
 import { causeTranslator, describeCause, type CauseFacts } from '../diagnosis/describeCause.ts';
 import { factsOfCause } from '../diagnosis/factsOfCause.ts';
@@ -24,6 +25,7 @@ const CAUSE_KEYS = {
   busLink: 'busLinkDropping',
   connection: 'refusesConnections',
   handover: 'handoverTimedOut',
+  process: 'exited',
 } as const;
 
 function keyOf({ id, stops, have, need, master }: ActiveCause) {
@@ -62,25 +64,26 @@ export function formatCause(cause: ActiveCause, nameOf: Cast['nameOf'], t: T): s
   return t('headline.byCommand', { sentence, command, node: nameOf(commandNode) });
 }
 
-export function describeHazard({ id, nodes, master, successor }: Hazard, cast: Cast, t: T): string {
-  const { nameOf } = cast;
+export function describeHazard(hazard: Hazard, { nameOf }: Cast, t: T): string {
+  const { id, nodes, master, successor, sentinels = [] } = hazard;
   return t(id === 'rivalMasters' ? 'headline.splitBrain' : `headline.hazard_${id}`, {
     names: formatNames(nodes, nameOf, t),
     count: nodes.length,
     master: nameOf(master),
     successor: nameOf(successor),
+    sentinels: formatNames(sentinels, nameOf, t),
   });
 }
 
 export function factsOfExposed(exposed: ExposedMaster, nameOf: Cast['nameOf']): CauseFacts {
-  const { masters, node, sentinel, ageUs, name, have, need, keys } = exposed;
+  const { masters, node, sentinel, ageUs, name, have, need, keys, error = '' } = exposed;
   const age = formatDuration(Math.max(0, ageUs));
   const names = {
-    node: nameOf(node),
+    node: node < 0 ? '' : nameOf(node),
     master: nameOf(masters[0] ?? -1),
     sentinel: nameOf(sentinel),
   };
-  return { ...names, age, name, have, need, keys };
+  return { ...names, age, name, have, need, keys, error };
 }
 
 /** Says that masters could not be failed over if they went down now, and why. */
@@ -119,4 +122,13 @@ export function describeLag(lag: LaggingReplica, { nameOf }: Cast, t: T): string
     time: formatDuration(lag.us),
     bytes: formatBytes(lag.bytes),
   });
+}
+
+export function describeEarlyAssignment(
+  { source, target, keys }: EarlyAssignment,
+  { nameOf }: Cast,
+  t: T,
+): string {
+  const names = { source: nameOf(source), target: nameOf(target) };
+  return t('headline.earlyAssignment', { ...names, count: keys, many: formatInteger(keys) });
 }

@@ -36,7 +36,7 @@ export const chinese: Translated<typeof english> = {
   fix_noTtls:
     '给允许淘汰的键设置 TTL、调大 maxmemory，或把键分散到更多主节点。allkeys-lru 策略也能腾出空间，但可能删除任何键。',
   fix_clientBuffers:
-    '在 {{node}} 上用 CLIENT LIST 找出 omem 最大的客户端，再用 CLIENT KILL 关闭它们。设置 maxmemory-clients 或 client-output-buffer-limit 可以预防。',
+    '在 {{node}} 上用 CLIENT LIST 找出 tot-mem 最大的客户端，再用 CLIENT KILL 关闭它们。设置 maxmemory-clients 或 client-output-buffer-limit 可以预防。',
   avoid_keys: '请用 SCAN 代替 KEYS。KEYS 会遍历所有键，其间其他命令都只能等待。',
   useScan: '在应用中用 SCAN 代替 KEYS',
   scanCost:

@@ -38,7 +38,7 @@ export const english = {
   fix_noTtls:
     'Give a TTL to the keys that may be evicted, raise maxmemory, or spread the keys over more masters. The policy allkeys-lru also makes room, but can delete any key.',
   fix_clientBuffers:
-    'Find the clients with the largest omem in CLIENT LIST on {{node}}, and close them with CLIENT KILL. To prevent this, set maxmemory-clients or client-output-buffer-limit.',
+    'Find the clients with the largest tot-mem in CLIENT LIST on {{node}}, and close them with CLIENT KILL. To prevent this, set maxmemory-clients or client-output-buffer-limit.',
   avoid_keys: 'Use SCAN instead of KEYS, which reads every key while all other commands wait.',
   useScan: 'Replace KEYS with SCAN in the application',
   scanCost:

@@ -42,10 +42,12 @@ function isHarmful(problem: LoadProblem): boolean {
     : ['overload', 'full', 'pool'].includes(problem.kind);
 }
 
-/** Says how to avoid the slow work that has recently blocked a node. */
-export function adviseOnStalls(situation: Situation, t: T): readonly string[] {
+/** Says how to avoid the slow work that has recently blocked a node, and evictions for client buffers. */
+export function adviseOnPastLoad(situation: Situation, t: T): readonly string[] {
   const { nameOf } = castOf(situation.summary);
   const advice = listLoadStatements(factsOfSituation(situation)).flatMap((statement) => {
+    if (statement.kind === 'bufferEvictions')
+      return t('loadRemedies.fix_clientBuffers', { node: nameOf(statement.evictions.node) });
     if (statement.kind !== 'stall') return [];
     const { work, node } = statement.stall;
     if (work.command === 'KEYS') return t('loadRemedies.avoid_keys');

@@ -41,6 +41,7 @@ test('reports the source and target of a slot that redis-cli left open', () => {
 
   expect(statementOf([ended], [OPEN])).toEqual({
     kind: 'leftOpen',
+    isSplit: true,
     move: { source: 2, target: 4, slot: 6_003 },
   });
   expect(statementOf([ended], [])).toBeNull();

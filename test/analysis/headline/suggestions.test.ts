@@ -5,8 +5,8 @@ import type { HeadlineFacts } from '../../../src/analysis/headline/HeadlineFacts
 import type { HeadlineNode } from '../../../src/analysis/headline/headlineNodes.ts';
 import { ProcessState } from '../../../src/protocol/Frame.ts';
 import type { OpenSlot } from '../../../src/protocol/SlotMigration.ts';
+import type { ActiveCause } from '../../../src/protocol/causes/ActiveCause.ts';
 import type {
-  ActiveCause,
   ClusterFailover,
   FailoverWait,
   RunSummary,

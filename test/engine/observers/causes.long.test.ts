@@ -289,6 +289,17 @@ const SITUATIONS: Partial<Record<CauseId, () => ObservedRun>> = {
   unheeded: () =>
     insist(plain({ 'replica-serve-stale-data': 'no' }, IDLE).to(6_000).kill(0), 1, 'GET a'),
   down: () => guarded().to(12_000).kill(1).kill(2).to(16_000).kill(0).to(19_000),
+  rejectsPassword: () => {
+    const run = guarded().to(12_000);
+    for (const node of REPLICAS)
+      run.type(node, 'CONFIG SET requirepass other').type(node, 'CLIENT KILL TYPE normal');
+    return run.to(16_000).kill(0).to(19_000);
+  },
+  rejectsPing: () => {
+    const run = guarded().to(12_000);
+    for (const node of REPLICAS) run.type(node, 'ACL SETUSER default -ping');
+    return run.to(16_000).kill(0).to(19_000);
+  },
   silent: () => {
     const run = guarded({}, { downAfterMs: 9_000 }).to(12_000);
     for (const node of REPLICAS) run.give({ type: 'node.pause', node });
@@ -360,7 +371,7 @@ test('every cause of a failed sync, write or Sentinel failover has a test case',
   const expected = CAUSE_IDS.filter((id) => {
     const row = CAUSE_ROWS[id];
     const hasOwnTests =
-      /^(election|vote|replication|agreement|responsiveness|link|busLink|handover)$/;
+      /^(election|vote|replication|agreement|responsiveness|link|busLink|handover|process)$/;
     return !hasOwnTests.test(row.stops) && !('isKnown' in row);
   });
 

@@ -102,7 +102,7 @@ const DANGERS: readonly Danger[] = [
   },
   {
     id: 'noReplica',
-    says: 'Restart its replica',
+    says: 'Bring A/1 back online',
     happen: () => cluster().kill(3).to(9_000),
     clear: (run) => restart(run, 3).to(14_000),
   },
@@ -161,7 +161,7 @@ test('masters with the same problem share a sentence', () => {
   const run = cluster({ topology: { replicasPerMaster: 0 } });
 
   expect(pageTextsOf(run).warnings).toEqual([
-    'If A failed now, it would have no replica to take over. The same applies to B, C. Restart its replica, or add a new replica.',
+    'If A failed now, it would have no replica to take over. The same applies to B, C. Add a replica.',
   ]);
 });
 

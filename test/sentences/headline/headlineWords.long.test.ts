@@ -4,7 +4,8 @@ import type { Statement, WaitStep } from '../../../src/analysis/headline/Stateme
 import { translatorFor } from '../../../src/i18n/translate.ts';
 import { UNAVAILABLE_ERRORS, type OutageReason } from '../../../src/protocol/Availability.ts';
 import { CAUSE_IDS, CAUSE_ROWS } from '../../../src/protocol/causes/causes.table.ts';
-import type { ActiveCause, FailoverPhases } from '../../../src/protocol/Summary.ts';
+import type { ActiveCause } from '../../../src/protocol/causes/ActiveCause.ts';
+import type { FailoverPhases } from '../../../src/protocol/Summary.ts';
 import type { LinkFault } from '../../../src/protocol/WorldInput.ts';
 import { WRITE_LOSS_REASONS } from '../../../src/protocol/Writes.ts';
 import { isObstacle, obstacleOf } from '../../../src/protocol/failover/Obstacle.ts';
@@ -77,14 +78,16 @@ const WAITS = [
   ...causesThatStop('promotion').flatMap((reason) =>
     wait(
       'noEligibleReplica',
-      bySentinels({ block: 'noGoodReplica', ineligible: [{ node: 1, reason }] }),
+      bySentinels({ block: 'noGoodReplica', ineligible: [{ node: 1, reason, error: 'MISCONF' }] }),
     ),
   ),
   ...wait('wronglyDown', bySentinels({ block: 'noAuthPass' })),
 ];
 
 const PROBLEMS = causesThatStop(
-  ...'sync write trust redirect program replication agreement link busLink handover'.split(' '),
+  ...'sync write trust redirect program replication agreement link busLink handover process'.split(
+    ' ',
+  ),
 ).flatMap((id) =>
   GROUPS.map((nodes): Statement => {
     const facts = {
@@ -120,8 +123,20 @@ const OPERATOR = [true, false].flatMap((isPaused) =>
 );
 
 const WARNINGS = GROUPS.flatMap((nodes): readonly Statement[] => [
-  ...(['wipedReplicas', 'rejectedWrites', 'followsOldMaster', 'noSentinelReachable'] as const).map(
-    (id) => ({ kind: 'hazard', hazard: { id, nodes, master: 3, successor: 4 } }) as const,
+  ...(
+    [
+      'wipedReplicas',
+      'rejectedWrites',
+      'rejectedSentinels',
+      'followsOldMaster',
+      'noSentinelReachable',
+    ] as const
+  ).map(
+    (id) =>
+      ({
+        kind: 'hazard',
+        hazard: { id, nodes, master: 3, successor: 4, sentinels: [3, 4, 5] },
+      }) as const,
   ),
   ...(
     [

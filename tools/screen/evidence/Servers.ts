@@ -28,6 +28,7 @@ import {
 } from './replies.ts';
 import { isClusterWorld } from '../../../src/engine/kernel/LabDeployment.ts';
 import { listenerAt } from '../../../src/engine/network/nodeAtAddress.ts';
+import { loggedBefore } from '../../../src/engine/server/lifecycle/logFile.ts';
 
 /** One Sentinel's report about one master. Each instance has its process's index as `node`. */
 export interface SentinelReport {
@@ -271,6 +272,13 @@ export class Servers {
           : undefined;
       return second === undefined || isError(second) ? error : 'OK';
     });
+  }
+
+  /** The log of a process that is not running, one line after the other. */
+  lastLog(node: number): string {
+    return loggedBefore(this.world, node)
+      .map(([, , text]) => text)
+      .join('\n');
   }
 
   /** The clients know only the password with which the deployment started. */

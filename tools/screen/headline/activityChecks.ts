@@ -109,6 +109,12 @@ export const HAZARD_CHECKS: Checks<
     ),
   noSentinelReachable: ({ now, node }) =>
     unless(!now.answersClients(node), `${now.nameOf(node)} answers`),
+  rejectedSentinels: ({ now, node }) =>
+    unless(
+      now.isRunning(node) &&
+        !JSON.stringify(now.ask(node, 'ACL', 'GETUSER', 'default')).includes('nopass'),
+      'it needs no password',
+    ),
   rejectedWrites: ({ now, node }) =>
     unless(
       Number(now.info(node, 'stats')['unexpected_error_replies']) > 0,

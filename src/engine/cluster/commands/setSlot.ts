@@ -151,7 +151,8 @@ function assignSlot(world: World, server: ServerState, slot: number, column: num
   if (countKeysInSlot(server, slot) === 0) migratingTo.delete(slot);
   delSlot(world, server, slot);
   addSlot(world, server, column, slot);
-  if (column === myself && previous !== myself) traceOwnedSlots(world, server, [slot], previous);
+  if (column === myself && previous !== myself)
+    traceOwnedSlots(world, server, [slot], previous, 'CLUSTER SETSLOT');
   const isEmptied =
     previous === master && world.bus.numSlots[cellOf(world.bus, server.process, master)] === 0;
   if (isEmptied && configBool(server, 'cluster-allow-replica-migration')) {

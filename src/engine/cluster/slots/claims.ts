@@ -88,7 +88,7 @@ export function updateSlotsConfigWith(
     (followIfEmptied(world, server, claimant, current, outcome) ||
       followGrandmaster(world, server));
   if (server.slotMigration !== null) checkRunningJobs(world, server);
-  if (!hasNewMaster) deleteLostKeys(world, server, outcome.lostSlots);
+  if (!hasNewMaster) deleteLostKeys(world, server, claimant, outcome.lostSlots);
   if (!hasMovableMarks(server)) return;
   for (const slot of outcome.markedSlots) updateMarksOfTaken(world, server, claimant, slot);
   followTargetFailover(world, server, claimant, epoch);
@@ -96,7 +96,12 @@ export function updateSlotsConfigWith(
 }
 
 /** Deletes the keys of lost slots, except those that an atomic migration will delete. */
-function deleteLostKeys(world: World, server: ServerState, lostSlots: readonly number[]): void {
+function deleteLostKeys(
+  world: World,
+  server: ServerState,
+  claimant: number,
+  lostSlots: readonly number[],
+): void {
   const { propagatesLostKeys } = rulesOf(server);
   const isHidden = hiddenSlotTest(world, server);
   const slots = lostSlots.filter((slot) => isHidden?.(slot) !== true);
@@ -116,7 +121,7 @@ function deleteLostKeys(world: World, server: ServerState, lostSlots: readonly n
     logDetail(world, server, `Deleting keys in dirty slot ${slot} on ${myself}`);
     keys += propagatesLostKeys ? deleteLostSlot(world, server, slot) : delKeysInSlot(server, slot);
   }
-  emit(world, server.process, 'slots.lostKeys', { keys });
+  emit(world, server.process, 'slots.lostKeys', { keys, to: processOf(world, claimant) });
   if (!propagatesLostKeys) server.replication.lacksKeys = true;
 }
 

@@ -12,16 +12,18 @@ import { processOf } from '../nodeTable/BusTable.ts';
  *
  * @param slots the slots, in ascending order
  * @param from node-table index of the previous owner, or `NONE` if the slots were unassigned
+ * @param command the command that took the slots regardless of the previous owner's keys
  */
 export function traceOwnedSlots(
   world: World,
   server: ServerState,
   slots: readonly number[],
   from: number,
+  command?: 'CLUSTER SETSLOT',
 ): void {
   if (slots.length === 0) return;
   const facts = { from: processOf(world, from), slots: slots.length, ranges: rangesText(slots) };
-  emit(world, server.process, 'slots.owned', facts);
+  emit(world, server.process, 'slots.owned', { ...facts, ...(command && { command }) });
 }
 
 /** Formats slots as comma-separated ranges, as redis-cli and nodes.conf do: `0-5460,7000`. */

@@ -30,7 +30,7 @@ export function verifyConfigWithData(world: World, server: ServerState): void {
   const { cluster, keyspace } = server;
   if (cluster === null || !isMaster(world, server, cluster.myself)) return;
   if (keyspace.databases.some(({ index, size }) => index > 0 && size > 0))
-    return exitFatally(world, server, OTHER_DATABASES);
+    return exitFatally(world, server, 'exitOnDataFile', OTHER_DATABASES);
   const claimed: number[] = [];
   for (let slot = 0; slot < SLOT_COUNT; slot++) {
     if (countKeysInSlot(server, slot) > 0 && claimSlot(world, server, slot)) claimed.push(slot);

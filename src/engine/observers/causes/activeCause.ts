@@ -1,5 +1,5 @@
 import { CAUSE_ROWS } from '../../../protocol/causes/causes.table.ts';
-import type { ActiveCause } from '../../../protocol/Summary.ts';
+import type { ActiveCause } from '../../../protocol/causes/ActiveCause.ts';
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
 import type { World } from '../../kernel/World.ts';
 import { typedName } from '../../server/table/typedName.ts';

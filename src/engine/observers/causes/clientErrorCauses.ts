@@ -8,7 +8,7 @@ import {
   type ExternalClientCause,
   type WriteCause,
 } from '../../../protocol/causes/causes.table.ts';
-import type { ActiveCause } from '../../../protocol/Summary.ts';
+import type { ActiveCause } from '../../../protocol/causes/ActiveCause.ts';
 import { ongoingErrorSeries, type ErrorSeries } from '../../ledger/repeatedErrors.ts';
 import type { World } from '../../kernel/World.ts';
 import { masterNodeOf } from '../../topology/identity.ts';

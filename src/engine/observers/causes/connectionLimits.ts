@@ -1,4 +1,4 @@
-import type { ActiveCause } from '../../../protocol/Summary.ts';
+import type { ActiveCause } from '../../../protocol/causes/ActiveCause.ts';
 import type { World } from '../../kernel/World.ts';
 import { refusesConnections } from '../../server/clients/refusesConnections.ts';
 import { configNumber } from '../../server/config/config.ts';

@@ -2,7 +2,7 @@
  * Finds replication links and cluster bus links that keep dropping. Each drop is repaired within
  * moments, so the state of the link at one point in time does not show the problem.
  */
-import type { ActiveCause } from '../../../protocol/Summary.ts';
+import type { ActiveCause } from '../../../protocol/causes/ActiveCause.ts';
 import { nodeId, processOf } from '../../cluster/nodeTable/BusTable.ts';
 import { clockErrorUs } from '../../kernel/Host.ts';
 import type { World } from '../../kernel/World.ts';

@@ -21,6 +21,7 @@ import {
   presentNodes,
 } from '../../topology/identity.ts';
 import { isAnswering, refusalOf } from '../availability/refusalOf.ts';
+import { listRejectedLogins } from '../failover/rejectedLogins.ts';
 import { replicationLag } from '../replicationLag.ts';
 
 const NONE = -1;
@@ -46,6 +47,7 @@ export function hazardsOf(
     // A Cluster replica follows the new master as soon as it learns of the failover.
     slots === undefined ? followersOfOldMaster(world, servers, masters, namedMasters) : null,
     unreachableSentinels(world),
+    slots === undefined ? rejectedSentinels(world) : null,
   ].filter((found) => found !== null);
   const lagging = mostLagging(world);
   return { ...(hazards.length > 0 && { hazards }), ...(lagging !== null && { lagging }) };
@@ -143,6 +145,22 @@ function unreachableSentinels(world: World): Hazard | null {
   return sentinels.length === 0 || sentinels.some(mayAnswer)
     ? null
     : hazard('noSentinelReachable', sentinels);
+}
+
+/** Names only the Sentinels that every one of the named servers rejects. */
+function rejectedSentinels(world: World): Hazard | null {
+  const all = listRejectedLogins(world);
+  const [first] = all;
+  if (first === undefined) return null;
+  const nodesOf = (sentinel: NodeIndex): readonly NodeIndex[] =>
+    all
+      .filter((one) => one.sentinel === sentinel && one.name === first.name)
+      .map(({ node }) => node);
+  const nodes = [...new Set(nodesOf(first.sentinel))].toSorted((a, b) => a - b);
+  const sentinels = [...new Set(all.map(({ sentinel }) => sentinel))].filter((sentinel) =>
+    nodes.every((node) => nodesOf(sentinel).includes(node)),
+  );
+  return { ...hazard('rejectedSentinels', nodes, first.master), sentinels };
 }
 
 /** Only connected replicas count. `ongoingCauses` explains why the others are out of sync. */

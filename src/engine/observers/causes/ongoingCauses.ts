@@ -12,7 +12,8 @@ import {
 } from '../../../protocol/causes/causes.table.ts';
 import type { MasterState } from '../../../protocol/causes/CauseRow.ts';
 import type { SentinelView } from '../../../protocol/sentinel/SentinelView.ts';
-import type { ActiveCause, ManualFailover } from '../../../protocol/Summary.ts';
+import type { ActiveCause } from '../../../protocol/causes/ActiveCause.ts';
+import type { ManualFailover } from '../../../protocol/Summary.ts';
 import type { TracePast } from '../../../protocol/TracePast.ts';
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
 import { holdsData } from '../../../protocol/deployment.ts';
@@ -26,10 +27,12 @@ import { isStillLoading, syncCause } from '../../replication/linkNow.ts';
 import { lacksGoodReplicas } from '../../replication/replicas.ts';
 import { secondsSinceMasterInteraction } from '../../replication/role.ts';
 import { isKnown } from '../../replication/syncFailure.ts';
+import { describeRunningScript } from '../../scripting/busy.ts';
 import { configBool, configNumber } from '../../server/config/config.ts';
 import { isPaused } from '../../server/clients/pause.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { roundTripCauses } from './roundTripTimes.ts';
+import { exitCauses } from './exitCauses.ts';
 import { hasLostItsIdentity } from './filesGone.ts';
 import { clusterAt, isAlive, masterNodeOf, nodeCountOf, ownCell } from '../../topology/identity.ts';
 import { hasForgottenOwners } from './ownersForgotten.ts';
@@ -74,6 +77,7 @@ export function ongoingCauses(
     ...cycles,
     ...disagreementCauses(world, sentinels, history),
     ...ofNodes,
+    ...exitCauses(world),
     ...connectionLimitCauses(world),
     ...redirectCauses(world, ofNodes),
     ...clientErrorCauses(world, ofNodes),
@@ -117,6 +121,7 @@ const RANK: readonly ActiveCause['stops'][] = [
   'trust',
   'replication',
   'agreement',
+  'process',
   'write',
   'connection',
   'redirect',
@@ -172,7 +177,9 @@ function factsOf(
   cause: SyncCause | WriteCause,
   commandOf: CommandOf,
 ): Omit<ActiveCause, 'id' | 'nodes'> {
+  const script = cause === 'busy' ? describeRunningScript(server) : null;
   return {
+    ...(script && { script }),
     stops: CAUSE_ROWS[cause].stops === 'write' ? 'write' : 'sync',
     master: masterNodeOf(world, server.process),
     command: commandOf(server.process) ?? '',

@@ -4,7 +4,7 @@
  * Open connections keep working, so the workload may see no error, while every client that follows
  * a MOVED fails.
  */
-import type { ActiveCause } from '../../../protocol/Summary.ts';
+import type { ActiveCause } from '../../../protocol/causes/ActiveCause.ts';
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
 import type { World } from '../../kernel/World.ts';
 import { clusterAt, everyNode, isAlive, isVoter } from '../../topology/identity.ts';

@@ -1,6 +1,6 @@
 /** Finds replicas that replicate from each other, directly or through other replicas. */
 import type { SentinelView } from '../../../protocol/sentinel/SentinelView.ts';
-import type { ActiveCause } from '../../../protocol/Summary.ts';
+import type { ActiveCause } from '../../../protocol/causes/ActiveCause.ts';
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
 import type { World } from '../../kernel/World.ts';
 import { replicationOffset } from '../../replication/role.ts';

@@ -8,7 +8,7 @@
  */
 import type { FalseFailureCause } from '../../../protocol/causes/causes.table.ts';
 import type { SentinelView } from '../../../protocol/sentinel/SentinelView.ts';
-import type { ActiveCause } from '../../../protocol/Summary.ts';
+import type { ActiveCause } from '../../../protocol/causes/ActiveCause.ts';
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
 import type { World } from '../../kernel/World.ts';
 import { addedLatencyUs } from '../../network/faults.ts';

@@ -6,7 +6,7 @@
  * failover. Source: redis 7.0.15, sentinel.c, sentinelProcessHelloMessage.
  */
 import type { SentinelView } from '../../../protocol/sentinel/SentinelView.ts';
-import type { ActiveCause } from '../../../protocol/Summary.ts';
+import type { ActiveCause } from '../../../protocol/causes/ActiveCause.ts';
 import type { TraceEvent } from '../../../protocol/Trace.ts';
 import type { World } from '../../kernel/World.ts';
 import { canTalk, isAlive } from '../../topology/identity.ts';

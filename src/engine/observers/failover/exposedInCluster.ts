@@ -12,7 +12,7 @@ import { secondsSinceMasterInteraction } from '../../replication/role.ts';
 import { configBool, configNumber } from '../../server/config/config.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import type { Exposure } from './Exposure.ts';
-import { clusterAt, columnAt, isAlive } from '../../topology/identity.ts';
+import { clusterAt, columnAt, isAlive, masterNodeOf } from '../../topology/identity.ts';
 import type { ClusterSnapshot } from '../ClusterSnapshot.ts';
 
 const NONE = -1;
@@ -77,7 +77,8 @@ function exposureOf(
   if (best === undefined) {
     const awaitsSpare =
       clusterAt(world, master)?.state === 'ok' && canGetReplica(roll, master, need);
-    return { ...facts(master), id: 'noReplica', ...(awaitsSpare && { awaitsSpare }) };
+    const node = findStoppedReplica(world, master);
+    return { ...facts(master), id: 'noReplica', node, ...(awaitsSpare && { awaitsSpare }) };
   }
   if (best.have >= need) return noEligibleReplica(world, master, replicas);
   if (canGetReplica(roll, master, need)) return null;
@@ -101,6 +102,13 @@ function canGetReplica(roll: ClusterSnapshot, master: NodeIndex, need: number): 
   };
   return [...followers].some(
     ([other, replicas]) => voters.has(other) && replicas.some((node) => canMigrate(node, replicas)),
+  );
+}
+
+function findStoppedReplica(world: World, master: NodeIndex): NodeIndex {
+  return world.processes.findIndex(
+    ({ index, state, isRemoved }) =>
+      state !== 'running' && !isRemoved && masterNodeOf(world, index) === master,
   );
 }
 

@@ -66,7 +66,8 @@ function exposureOf(
   if (!hasNoCandidate) return null;
   const [first] = ineligible.filter(({ node }) => node >= 0).toSorted((a, b) => a.node - b.node);
   if (first === undefined) return { ...about, id: 'noReplica' };
-  return { ...about, id: first.reason, node: first.node };
+  const { reason, ...replica } = first;
+  return { ...about, ...replica, id: reason };
 }
 
 function consentOf({

@@ -2,11 +2,12 @@
  * Explains why the replicas of a failed master cannot be promoted. It lists the Sentinel's reason
  * for each known replica, and the replicas that the Sentinel has not discovered.
  */
-import type { SentinelView } from '../../../protocol/sentinel/SentinelView.ts';
+import type { ReplicaView, SentinelView } from '../../../protocol/sentinel/SentinelView.ts';
 import type { IneligibleReplica } from '../../../protocol/Summary.ts';
 import type { PromotionCause } from '../../../protocol/causes/causes.table.ts';
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
 import type { World } from '../../kernel/World.ts';
+import { isAofStuck, isMisconfigured } from '../../persistence/save.ts';
 import { configNumber } from '../../server/config/config.ts';
 import { canTalk, isAlive, masterNodeOf, everyNode } from '../../topology/identity.ts';
 
@@ -27,9 +28,7 @@ export function ineligibleReplicas(
   master: NodeIndex,
   view: SentinelView,
 ): Ineligibility {
-  const known = view.replicas.flatMap(({ node, ineligible: reason }) =>
-    reason === null ? [] : [{ node, reason }],
-  );
+  const known = view.replicas.flatMap((replica) => explainIneligible(replica) ?? []);
   const strangers = followersOf(world, master)
     .filter((node) => view.replicas.every((replica) => replica.node !== node))
     .map((node) => ({ node, reason: 'notKnown' as const }));
@@ -41,15 +40,25 @@ export function ineligibleReplicas(
   return { ineligible, hasNoCandidate };
 }
 
+/** A replica that answers PING with an error is running, although the Sentinel marks it as down. */
+function explainIneligible({ node, ineligible, pingError }: ReplicaView): IneligibleReplica | null {
+  if (ineligible === null) return null;
+  if (pingError === undefined || ineligible === 'priorityZero') return { node, reason: ineligible };
+  const reason = pingError === 'NOAUTH' ? 'rejectsPassword' : 'rejectsPing';
+  return { node, reason, error: pingError };
+}
+
 /** Whether the replica's next reply will remove the Sentinel's reason for not promoting it. */
 function isOutdated(
   world: World,
   sentinel: NodeIndex,
-  { node, reason }: IneligibleReplica,
+  { node, reason, error }: IneligibleReplica,
 ): boolean {
   const server = world.servers[node];
   if (!server || !isAlive(world, node) || !canTalk(world, sentinel, node)) return false;
   if (reason === 'priorityZero') return configNumber(server, 'replica-priority') > 0;
+  if (error === 'MISCONF') return !isMisconfigured(server) && !isAofStuck(server);
+  if (error === 'BUSY') return server.scripting.running === null;
   return reason === 'down' || reason === 'silent';
 }
 

@@ -1,6 +1,7 @@
 /** The manual failovers of a run, with the time of each step, read from the trace. */
 import type { HandoverCause } from '../../../protocol/causes/causes.table.ts';
-import type { ActiveCause, ManualFailover } from '../../../protocol/Summary.ts';
+import type { ActiveCause } from '../../../protocol/causes/ActiveCause.ts';
+import type { ManualFailover } from '../../../protocol/Summary.ts';
 import type { TraceEvent, TraceKind } from '../../../protocol/Trace.ts';
 import type { TracePast } from '../../../protocol/TracePast.ts';
 import { manualTimeoutMs, TIMEOUT_MS } from '../../cluster/failover/manualState.ts';

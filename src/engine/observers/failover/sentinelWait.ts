@@ -3,14 +3,13 @@
  * conditions in the same order as the Sentinels and reports the first that fails.
  */
 import { isSentinel } from '../../../protocol/deployment.ts';
-import type { SentinelView } from '../../../protocol/sentinel/SentinelView.ts';
+import type { ReplicaView, SentinelView } from '../../../protocol/sentinel/SentinelView.ts';
 import type { SentinelWait } from '../../../protocol/Summary.ts';
 import type { FailoverCause } from '../../../protocol/causes/causes.table.ts';
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
 import type { World } from '../../kernel/World.ts';
 import { keyCount } from '../../persistence/dataset.ts';
 import { wasEverInSync } from '../../replication/ReplicationState.ts';
-import { configText } from '../../server/config/config.ts';
 import type { Master } from '../../sentinel/SentinelState.ts';
 import { canTalk, isAlive, isMasterNode, everyNode, virtualUs } from '../../topology/identity.ts';
 import { abortOf, type SentinelCase } from './SentinelCase.ts';
@@ -291,20 +290,11 @@ function masterSeen(world: World, { node, name }: SentinelView): Master | undefi
   return world.servers[node]?.sentinel?.masters.find((master) => master.name === name);
 }
 
-/**
- * Whether the master, or every running replica, requires a password that the Sentinel lacks.
- * Returns false if the Sentinel logs in as a dedicated ACL user, whose password may be different.
- */
-function lacksPassword(world: World, view: SentinelView): boolean {
-  const master = masterSeen(world, view);
-  if (master === undefined || master.authUser !== null) return false;
-  const isLocked = (node: NodeIndex): boolean => {
-    const server = isAlive(world, node) ? world.servers[node] : null;
-    const wanted = server ? configText(server, 'requirepass') : '';
-    return wanted !== '' && wanted !== master.authPass;
-  };
-  const running = view.replicas.map(({ node }) => node).filter((node) => isAlive(world, node));
-  return isLocked(view.master) || (running.length > 0 && running.every(isLocked));
+/** Whether the master rejects the Sentinel's password, and no known replica accepts it. */
+function lacksPassword(world: World, { pingError, replicas }: SentinelView): boolean {
+  const accepts = (replica: ReplicaView): boolean =>
+    isAlive(world, replica.node) && replica.pingError !== 'NOAUTH';
+  return pingError === 'NOAUTH' && !replicas.some(accepts);
 }
 
 /** The earliest time at which some Sentinel's timeout for the master can expire. */

@@ -1,12 +1,11 @@
 /** Finds the masters that have reached maxmemory, and what fills their memory. */
-import type { ClientBuffers, Imbalance, LoadProblem } from '../../../protocol/Load.ts';
-import { hasNothingToEvict, isFilledByClients } from '../../../protocol/memory/memoryRules.ts';
+import type { Imbalance, LoadProblem } from '../../../protocol/Load.ts';
+import { hasNothingToEvict } from '../../../protocol/memory/memoryRules.ts';
 import { isOutOfMemory } from '../../database/evict.ts';
 import type { World } from '../../kernel/World.ts';
 import { keySlot } from '../../keyspace/keySlot.ts';
 import { keyText } from '../../keyspace/workloadKeys.ts';
-import { clientBytes } from '../../server/buffers/buffers.ts';
-import { clientAddress } from '../../server/clients/clientLine.ts';
+import { describeCrowdedBuffers } from '../../server/buffers/crowdedBuffers.ts';
 import { configText } from '../../server/config/config.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { isOngoing } from '../../server/statistics/Episode.ts';
@@ -14,7 +13,6 @@ import { displayedKey, hashTagOf } from '../../server/statistics/hotspots.ts';
 import { listNodes, type Measured } from './Measured.ts';
 import { countSlots, findUnevenSlots } from './slotShares.ts';
 import { startupBytes } from '../../database/snapshot.ts';
-import { typedName } from '../../server/table/typedName.ts';
 
 /** A hash tag is crowded if its slot has at least this share and this number of a node's keys. */
 const CROWDED_SHARE = 0.5;
@@ -60,11 +58,10 @@ export function findMemoryProblem(
   const server = affected[0]?.server;
   if (server === undefined) return null;
   const policy = configText(server, 'maxmemory-policy');
-  const crowded = affected.filter((one) => hasCrowdedBuffers(one.server));
-  if (crowded[0] !== undefined) {
-    const clientBuffers = describeBuffers(world, crowded[0].server);
+  const crowded = affected.filter((one) => describeCrowdedBuffers(world, one.server) !== null);
+  const clientBuffers = crowded[0] && describeCrowdedBuffers(world, crowded[0].server);
+  if (clientBuffers)
     return { kind, nodes: listNodes(crowded), imbalance: null, policy, clientBuffers };
-  }
   const tag = affected.length === 1 ? findCrowdedTag(server) : null;
   const expiringKeys = server.keyspace.databases.reduce((sum, db) => sum + db.expires.size, 0);
   return {
@@ -74,18 +71,6 @@ export function findMemoryProblem(
     policy,
     ...(kind === 'full' && hasNothingToEvict(policy, expiringKeys) && { hasNoTtls: true }),
   };
-}
-
-function hasCrowdedBuffers(server: ServerState): boolean {
-  return isFilledByClients(clientBytes(server), server.eviction.limitBytes);
-}
-
-function describeBuffers(world: World, server: ServerState): ClientBuffers {
-  const bytes = clientBytes(server);
-  const client = [...server.clients.values()].find(({ outputBytes }) => outputBytes * 2 >= bytes);
-  if (client === undefined) return { bytes, largest: null };
-  const command = typedName(client.lastCommand);
-  return { bytes, largest: { id: client.id, address: clientAddress(world, client), command } };
 }
 
 function findCrowdedTag({ keyspace, monitoring }: ServerState): Imbalance | null {

@@ -28,11 +28,15 @@ export function summarizeLoad(world: World): LoadSummary {
   const all = world.servers
     .filter((server): server is ServerState => server !== null && holdsData(server))
     .map((server) => ({ node: server.process, server, second: lastSecond(world, server) }));
+  const [bufferEvictions] = all
+    .flatMap(({ server }) => server.load?.bufferEvictions ?? [])
+    .toSorted((a, b) => b.keys - a.keys);
   return {
     serverSize: world.serverSize ?? 'full',
     nodes: hasCards ? all.map((one) => describeNode(world, one)) : [],
     slotRequests: hasCards && isClusterWorld(world) ? sumSlotRequests(all) : [],
     evictedKeys: world.evictedKeys ?? 0,
+    ...(bufferEvictions && { bufferEvictions }),
     staleReads: world.ledger.staleReads,
     droppedClients: all.reduce((sum, { server }) => sum + (server.load?.droppedClients ?? 0), 0),
     problems: findLoadProblems(

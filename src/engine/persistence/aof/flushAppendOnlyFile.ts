@@ -136,6 +136,7 @@ function onWriteError(world: World, server: ServerState, aof: AofState, policy: 
     exitFatally(
       world,
       server,
+      'exitOnAofWrite',
       "Can't recover from AOF write error when the AOF fsync policy is 'always'. Exiting...",
     );
 }

@@ -9,13 +9,13 @@
 import type { World } from '../../kernel/World.ts';
 import { AOF_CLIENT_ID, createClient, type Client } from '../../server/clients/Client.ts';
 import { updateClock } from '../../server/eventLoop/clock.ts';
-import { configNumber } from '../../server/config/config.ts';
 import { machineProfile } from '../../server/MachineProfile.ts';
 import { log, serverNowUs, type ServerState } from '../../server/ServerState.ts';
 import { firstInBoth, keyCount, loadDataset, mergeDataset } from '../dataset.ts';
 import { scheduleNextLoadPart, leaveLoading, finishStartup } from '../loadingTurns.ts';
 import { persistenceWatcher, type RdbImage } from '../PersistenceState.ts';
 import { exitWithLog } from '../rawRdb.ts';
+import { delayUs } from '../rdbImage.ts';
 import { logLoaded } from '../rdbLog.ts';
 import { aofOf } from './AofState.ts';
 import { aofFileSize, isOldStyle } from './aofFiles.ts';
@@ -127,14 +127,10 @@ function loadPart(world: World, server: ServerState, replay: Replay, file: OpenF
       replay.file = null;
       return endFile(world, server, replay, file);
     }
-    server.cpuUs += machineProfile(server.machine).commandUs + keyDelayUs(server);
+    server.cpuUs += machineProfile(server.machine).commandUs + delayUs(server, 'key-load-delay');
     if (!runLoaded(world, server, replay, file, command)) return false;
   }
   return true;
-}
-
-function keyDelayUs(server: ServerState): number {
-  return Math.max(0, configNumber(server, 'key-load-delay'));
 }
 
 /**
@@ -147,7 +143,8 @@ function loadBase(world: World, server: ServerState, replay: Replay, file: OpenF
   const { loadPerKeyUs, loadPerKilobyteUs } = machineProfile(server.machine);
   const { dataset } = base.shared;
   const parts = partsOf(server, base);
-  server.cpuUs += (dataset.keys * loadPerKeyUs + (base.bytes / 1024) * loadPerKilobyteUs) / parts;
+  const perKeyUs = loadPerKeyUs + delayUs(server, 'key-load-delay');
+  server.cpuUs += (dataset.keys * perKeyUs + (base.bytes / 1024) * loadPerKilobyteUs) / parts;
   replay.loadedBytes += base.bytes / parts;
   if (--file.partsLeft > 0) return true;
   if (keyCount(server) === 0) loadDataset(server, dataset);

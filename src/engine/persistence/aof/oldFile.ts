@@ -8,7 +8,7 @@ import { pathOf, renameFile } from '../../disk/Disk.ts';
 import type { World } from '../../kernel/World.ts';
 import { configText } from '../../server/config/config.ts';
 import { log, type ServerState } from '../../server/ServerState.ts';
-import { exitWithLog } from '../rawRdb.ts';
+import { exitFatally } from '../../server/lifecycle/fatalExit.ts';
 import { aofOf, hostOfServer } from './AofState.ts';
 import { aofPath, persistAofManifest, UNWRITTEN_MANIFEST } from './aofFiles.ts';
 
@@ -25,7 +25,7 @@ export function upgradePrepare(world: World, server: ServerState): boolean {
   const path = pathOf(world, server.process, name);
   const manifest = { ...aof.manifest, base: { name, seq: 1 }, baseSeq: 1 };
   if (!persistAofManifest(world, server, manifest)) {
-    exitWithLog(world, server, [UNWRITTEN_MANIFEST]);
+    exitFatally(world, server, 'exitOnAofWrite', UNWRITTEN_MANIFEST);
     return false;
   }
   aof.manifest = manifest;

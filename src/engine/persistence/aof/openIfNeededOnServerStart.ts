@@ -13,7 +13,7 @@ import { log, type ServerState } from '../../server/ServerState.ts';
 import { StreamEntries } from '../../server/propagation/StreamEntries.ts';
 import type { RdbContent } from '../PersistenceState.ts';
 import { captureRdb } from '../rdbImage.ts';
-import { exitWithLog } from '../rawRdb.ts';
+import { exitFatally } from '../../server/lifecycle/fatalExit.ts';
 import { aofOf, hostOfServer } from './AofState.ts';
 import {
   aofFileSize,
@@ -68,7 +68,7 @@ export function openIfNeededOnServerStart(world: World, server: ServerState): bo
 }
 
 function refuse(world: World, server: ServerState, reason: string): false {
-  exitWithLog(world, server, [reason]);
+  exitFatally(world, server, 'exitOnAofWrite', reason);
   return false;
 }
 

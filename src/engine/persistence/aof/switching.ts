@@ -130,5 +130,5 @@ export function restartAofAfterSync(world: World, server: ServerState): void {
   }
   const text =
     "FATAL: this replica instance finished the synchronization with its master, but the AOF can't be turned on. Exiting now.";
-  exitFatally(world, server, text);
+  exitFatally(world, server, 'exitOnAofWrite', text);
 }

@@ -56,6 +56,10 @@ export const FIRST_TURN_STEPS = 100_000;
  */
 const TURN_STEPS = 10_000;
 const EVENT_US_MAX = 100;
+/** The interval at which a script that is no longer executed (`stepsLeft`) lets its server answer. */
+const SKIPPED_TURN_US = 5_000;
+/** The cost of one simulation event, expressed in interpreter steps. */
+const EVENT_STEPS = 500;
 /**
  * Maximum number of time slices for a script from a master or an AOF, which cannot be interrupted.
  * Differs from Redis: a script that runs longer crashes the simulated server.
@@ -132,6 +136,8 @@ function takeTurn(
     runTurn(machine);
     const reply = machine.outcome === null ? undefined : replyOf(server, machine, run);
     chargeSteps(turn);
+    if (run.stepsLeft !== undefined)
+      run.stepsLeft -= EVENT_STEPS + Math.max(0, TURN_STEPS - meter.left - meter.uncomputed);
     if (usedBefore < Infinity && run.writtenBytes > writtenBefore)
       run.addedBytes += Math.max(0, usedMemory(server) - usedBefore);
     if (reply !== undefined) finish(server, run, reply);
@@ -201,6 +207,8 @@ export function goOn(world: World, server: ServerState): void {
   noteScriptSlow(world, server, run);
   scriptInterrupt(world, server, run);
   if (world.servers[server.process] !== server) return;
+  if ((run.stepsLeft ?? 1) <= 0 && !run.isKilled)
+    return awaitOwnWork(world, server, world.nowUs + SKIPPED_TURN_US);
   server.commandMs = run.snapshotMs;
   server.unixtime = Math.floor(run.snapshotMs / 1000);
   beginUnit(run.command.argv);

@@ -1,4 +1,5 @@
 /** Fatal exits of a server. It logs the reason, and the connections of its peers are reset. */
+import type { ExitCause } from '../../../protocol/causes/causes.table.ts';
 import { noteChange } from '../../kernel/changes.ts';
 import type { Process } from '../../kernel/Process.ts';
 import { notifySupervisor } from '../../kernel/SupervisorState.ts';
@@ -9,20 +10,32 @@ import { exitServer } from './process.ts';
 import { log, type ServerState } from '../ServerState.ts';
 
 /** Logs a message and terminates the simulated server process, as `exit(1)` does in Redis. */
-export function exitFatally(world: World, server: ServerState, message: string): void {
+export function exitFatally(
+  world: World,
+  server: ServerState,
+  cause: ExitCause,
+  message: string,
+): void {
   log(world, server, 'warning', message);
   world.cause = emit(world, server.process, 'node.exited');
   exitServer(world, server.process);
+  (world.processes[server.process] as Process).exitCause = cause;
 }
 
 /**
  * `serverPanic`: the process reports an internal error and aborts. Differs from Redis: the report
  * omits the stack trace, INFO and the registers.
  */
-export function panic(world: World, server: ServerState, claim: string, place: string): void {
+export function panic(
+  world: World,
+  server: ServerState,
+  cause: ExitCause,
+  claim: string,
+  place: string,
+): void {
   log(world, server, 'warning', '------------------------------------------------');
   log(world, server, 'warning', '!!! Software Failure. Press left mouse button to continue');
-  exitFatally(world, server, `Guru Meditation: ${claim} #${place}`);
+  exitFatally(world, server, cause, `Guru Meditation: ${claim} #${place}`);
 }
 
 /** A process starts, prints these lines and exits before it has created a server. */
@@ -32,6 +45,7 @@ export function failToStart(world: World, process: Process, lines: readonly stri
   // One increment stands for the start, and one for the exit.
   process.incarnation += 2;
   process.hasExited = true;
+  process.exitCause = null;
   noteChange(world, process.index);
   notifySupervisor(world, process.index);
 }

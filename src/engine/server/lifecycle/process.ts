@@ -165,6 +165,7 @@ export function killServer(world: World, process: Process, silent: boolean): voi
   if (launchOf(world, process.index)) terminalRuntime().onServerExit(world, process.index);
   process.state = 'dead';
   process.hasExited = false;
+  process.exitCause = null;
   process.incarnation++;
   process.wakeAtUs = -1;
   closeAllSockets(world, process, silent);

@@ -20,5 +20,5 @@ export function panicIfConfigured(world: World, server: ServerState, client: Cli
     ? 'server panicked sending an error to its AOF-loading-client'
     : `replica panicked sending an error to its ${wordsOf(server).master}`;
   const claim = `This ${ends} after processing the command '${client.lastCommand}'`;
-  panic(world, server, claim, 'networking.c:584');
+  panic(world, server, 'exitOnFailedCommand', claim, 'networking.c:584');
 }

@@ -2,7 +2,13 @@
  * The measurements behind `summary.load`. A simulated server never reads them. They are part of the
  * simulation state, so that they are the same after a rewind.
  */
-import type { Hotspot, NodeLoad, SlowWork, Stall } from '../../../protocol/Load.ts';
+import type {
+  BufferEvictions,
+  Hotspot,
+  NodeLoad,
+  SlowWork,
+  Stall,
+} from '../../../protocol/Load.ts';
 import type { Episode } from './Episode.ts';
 import type { RejectedSeries } from './rejectedWrites.ts';
 
@@ -53,6 +59,8 @@ export interface LoadMeter {
   open: OpenSecond;
   closed: ClosedSecond;
   readonly evictions: Episode;
+  /** Absent until the server evicts a key while its client buffers are crowded. */
+  bufferEvictions?: BufferEvictions;
   readonly rejectedWrites: Episode;
   /** Those of the rejected writes that came from real clients. Absent until there is one. */
   rejectedOutside?: RejectedSeries;

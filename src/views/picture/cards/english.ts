@@ -77,6 +77,7 @@ export const english = {
     'If {{name}} also failed, nothing could replace it | Nothing could replace it | No failover',
   discardedConfig:
     'The restart discarded CONFIG SET {{name}} | Restart reset {{name}} | Restart undid CONFIG SET | Config reset',
+  warning_rejectedSentinels: 'Rejects a Sentinel’s password | Wrong password',
   warning_rejectedWrites: 'Has rejected replicated writes | Lacks writes',
   warning_wipedReplicas: 'Wiped by a full sync from {{name}} | Wiped by a full sync | Wiped',
   warning_followsOldMaster:

@@ -3,7 +3,7 @@
  * why masters reject writes.
  */
 import { formatList, type StringKey, type T } from '../../../i18n/translate.ts';
-import type { ActiveCause } from '../../../protocol/Summary.ts';
+import type { ActiveCause } from '../../../protocol/causes/ActiveCause.ts';
 import { factsOfCause } from '../../../sentences/diagnosis/factsOfCause.ts';
 import { adviceFor } from '../../../sentences/diagnosis/causeAdvice.ts';
 import { describeCause, type TranslateCause } from '../../../sentences/diagnosis/describeCause.ts';

@@ -88,7 +88,7 @@ function blockedSentence(wait: SentinelWait, facts: Facts, params: Params, t: T)
   const named = findFailoverCause(failover, nameOf)?.facts.node;
   const isNamed = ({ node }: IneligibleReplica): boolean => nameOf(node) === named;
   for (const one of ineligible.toSorted((a, b) => Number(isNamed(b)) - Number(isNamed(a)))) {
-    const own = { ...about, node: nameOf(one.node) };
+    const own = { ...about, node: nameOf(one.node), error: one.error ?? '' };
     const reason = describeCause(words, one.reason, own);
     if (!isNamed(one)) parts.push(translateKey(t, 'ineligible', { node: own.node, reason }));
     parts.push(adviceFor(words, one.reason, own));

@@ -17,7 +17,9 @@ test("only a slot's new owner traces its previous owner", () => {
   const [a, b, d] = [c.node('A'), c.node('B'), c.node('C')];
   for (const node of [b, a, d, b])
     expect(node.ask('CLUSTER', 'SETSLOT', '7', 'NODE', b.id)).toBe('OK');
-  expect(ownedSlotEvents(c, 'B')).toEqual([{ from: a.index, slots: 1, ranges: '7' }]);
+  expect(ownedSlotEvents(c, 'B')).toEqual([
+    { from: a.index, slots: 1, ranges: '7', command: 'CLUSTER SETSLOT' },
+  ]);
   expect([...ownedSlotEvents(c, 'A'), ...ownedSlotEvents(c, 'C')]).toEqual([]);
 });
 

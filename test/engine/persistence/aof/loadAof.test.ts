@@ -113,3 +113,16 @@ test.each([
   expect(s.world.logFiles[0]?.shared.at(-1)?.[2]).toContain(reason);
   expect(aofNames(s)).toEqual(names);
 });
+
+test('[AO12] key-load-delay applies to the keys of a base file too', () => {
+  const s = new Servers({ count: 1, config: AOF });
+  for (let i = 0; i < 200; i++) s.ask(0, `SET k${i} ${'v'.repeat(50)}`);
+  s.ask(0, 'BGREWRITEAOF');
+  s.run(1_000);
+  s.kill(0);
+
+  s.start(0, { 'key-load-delay': '4000', 'loading-process-events-interval-bytes': '1024' });
+  s.run(1_000);
+
+  expect(s.log(0).join()).toMatch(/append only file: 0\.80\d seconds/);
+});

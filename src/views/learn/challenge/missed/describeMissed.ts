@@ -18,6 +18,7 @@ import { capitalized } from '../../../../sentences/manyRuns/describeSettings.ts'
 import { eventText } from '../../../shared/labels/eventText.ts';
 import { shardNamer } from '../../../shared/labels/shardNamer.ts';
 import { formatMetric } from '../../../shared/labels/useLocalized.ts';
+import { listCountedHazards } from '../../../../analysis/claims/countedHazards.ts';
 
 /** @param wanted the value that the goal needs the condition to have */
 export function describeMissed(
@@ -111,10 +112,10 @@ function serviceOf({ availability: { writes, outages } }: RunSummary, shard: num
   return outages.some((one) => one.shard === shard && !one.isOver) ? 'clientsFail' : 'accepts';
 }
 
-function describeHazards(t: T, { hazards = [], nodes: all }: RunSummary): readonly string[] {
-  return hazards.map(({ id, nodes }) =>
+function describeHazards(t: T, summary: RunSummary): readonly string[] {
+  return listCountedHazards(summary).map(({ id, nodes }) =>
     t(`missed.hazard_${id}`, {
-      nodes: nodes.map((node) => all[node]?.name ?? ''),
+      nodes: nodes.map((node) => summary.nodes[node]?.name ?? ''),
     }),
   );
 }

@@ -1,0 +1,21 @@
+import type { RunSummary, SentinelFailover } from '../../protocol/Summary.ts';
+import type { NodeIndex } from '../../protocol/WorldInput.ts';
+
+/** A Sentinel tries to connect once in this period. Source: sentinel.c, SENTINEL_PING_PERIOD. */
+export const RECONNECT_MS = 1_000;
+
+/**
+ * Returns the latest failover that a short down-after-milliseconds has caused, unless that timeout
+ * has been raised since.
+ */
+export function findNeedlessFailover(
+  { failovers, sentinels }: Pick<RunSummary, 'failovers' | 'sentinels'>,
+  master?: NodeIndex,
+): SentinelFailover | null {
+  const isStillShort = (wanted: string): boolean =>
+    sentinels.some(({ name, downAfterMs }) => name === wanted && downAfterMs <= RECONNECT_MS);
+  const needless = failovers.flatMap((one) =>
+    one.by === 'sentinels' && one.needlessCause !== null && isStillShort(one.name) ? one : [],
+  );
+  return needless.findLast((one) => master === undefined || one.master === master) ?? null;
+}

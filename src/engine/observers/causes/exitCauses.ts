@@ -1,0 +1,38 @@
+/** Reports why the nodes that are down have exited, from what each process recorded. */
+import type { ExitCause } from '../../../protocol/causes/causes.table.ts';
+import type { ActiveCause } from '../../../protocol/causes/ActiveCause.ts';
+import { diskOf } from '../../disk/Disk.ts';
+import type { Process } from '../../kernel/Process.ts';
+import type { World } from '../../kernel/World.ts';
+import { hasOtherServers } from '../../kernel/Installation.ts';
+import { activeCause, mergedById } from './activeCause.ts';
+
+export function exitCauses(world: World): readonly ActiveCause[] {
+  const causes = world.processes.flatMap((process) => {
+    const { index, state, exitCause, isRemoved, unreadable } = process;
+    // `versionSummary` names the server that could read the file.
+    const isOfVersions = unreadable !== undefined && hasOtherServers(world);
+    if (state !== 'dead' || exitCause === null || isRemoved || isOfVersions) return [];
+    const wouldExitAgain = stillHolds(world, process, exitCause);
+    return activeCause(exitCause, [index], wouldExitAgain ? { wouldExitAgain } : {});
+  });
+  return [true, false].flatMap((wanted) =>
+    mergedById(causes.filter(({ wouldExitAgain = false }) => wouldExitAgain === wanted)),
+  );
+}
+
+function stillHolds(world: World, { host }: Process, cause: ExitCause): boolean {
+  switch (cause) {
+    case 'exitOnReplicatedWrite':
+    case 'exitOnAofWrite':
+    case 'exitOnNodesConfWrite':
+      return diskOf(world, host).isFull;
+    // Only a lab's terminals can change the files of a stopped server.
+    case 'exitOnDataFile':
+    case 'exitOnConfiguration':
+      return world.lab === undefined;
+    case 'exitOnFailedCommand':
+    case 'exitOnRequest':
+      return false;
+  }
+}
