@@ -17,18 +17,22 @@ const BY_HAND: Advice = {
   loses: '但如果 {{master}} 仍在网络分区的另一侧运行，它在故障转移之后接受的写入会丢失。',
 };
 
+const RESTART_MASTER =
+  '只有 {{master}} 的数据已写入磁盘时才重启它，因为从节点会同步它启动时的数据。';
+const REPLACES_DATA = '随后 {{node}} 的键会被该主节点的键取代。';
+
 export const CHINESE_CAUSES: Words = {
   followsItself: {
     why: '它被配置成了自己的从节点',
-    advice: { do: '在 {{node}} 上用 REPLICAOF 指定另一个主节点。', loses: null },
+    advice: { do: '在 {{node}} 上用 REPLICAOF 指定另一个主节点。', loses: REPLACES_DATA },
     inCluster: {
       do: '在 {{node}} 上执行 CLUSTER REPLICATE，指定某个主节点的节点 ID。',
-      loses: null,
+      loses: REPLACES_DATA,
     },
   },
   nothingListens: {
     why: '它配置的主节点地址上没有服务器',
-    advice: { do: '在 {{node}} 上执行 REPLICAOF，指定正确的主机和端口。', loses: null },
+    advice: { do: '在 {{node}} 上执行 REPLICAOF，指定正确的主机和端口。', loses: REPLACES_DATA },
     inCluster: {
       do: '在 {{node}} 上执行 CLUSTER MEET，指定 {{master}} 的新地址。然后在 {{node}} 上执行 CLUSTER REPLICATE，指定 {{master}} 的节点 ID。',
       loses: null,
@@ -49,7 +53,7 @@ export const CHINESE_CAUSES: Words = {
   turnedAway: {
     why: '{{master}} 处于保护模式，只接受回环地址的连接',
     advice: {
-      do: '为所有节点设置密码（requirepass 与 masterauth），或在 {{master}} 上将 protected-mode 设为 no。',
+      do: '为所有节点设置密码（requirepass 与 masterauth），之后客户端也需要该密码。如果改为将 protected-mode 设为 no，任何能连上 {{master}} 的客户端都可以访问它。',
       loses: null,
     },
   },
@@ -74,7 +78,7 @@ export const CHINESE_CAUSES: Words = {
   needlessMasterauth: {
     why: '它发送了密码（masterauth），但 {{master}} 没有设置密码，因此握手失败',
     advice: {
-      do: '为 {{master}} 设置同样的 requirepass，或清空 {{node}} 的 masterauth。',
+      do: '清空 {{node}} 的 masterauth。如果改为给 {{master}} 设置同样的 requirepass，它的客户端也需要该密码。',
       loses: null,
     },
   },
@@ -159,8 +163,8 @@ export const CHINESE_CAUSES: Words = {
   slotsUncovered: {
     why: '部分槽没有可用的主节点（cluster_state:fail）',
     advice: {
-      do: '为每个槽分配主节点，或将 cluster-require-full-coverage 设为 no，让其余的槽保持可用。',
-      loses: null,
+      do: '恢复这些槽的主节点，或把它们分配给其他主节点。也可以将 cluster-require-full-coverage 设为 no，让其余的槽保持可用。',
+      loses: '重新分配的槽是空的，原主节点上这些槽的键会丢失。',
     },
   },
   peersMoved: {
@@ -219,7 +223,10 @@ export const CHINESE_CAUSES: Words = {
   masterWithoutSlots: { why: '它的主节点不负责任何槽，无需接管' },
   masterTakenForReplica: {
     why: '它还不知道 {{master}} 已成为主节点，因此看不到可接管的槽',
-    advice: { do: '恢复或重启 {{master}}，让它通告自己的新角色。', loses: null },
+    advice: {
+      do: '恢复或重启 {{master}}，让它通告自己的新角色。',
+      loses: '如果它重启后没有数据，从节点的数据也会丢失。',
+    },
   },
   neverInSync: {
     why: '它还没有完成与 {{master}} 的首次同步',
@@ -232,7 +239,7 @@ export const CHINESE_CAUSES: Words = {
   dataTooOld: {
     why: '它上次收到 {{master}} 的消息已是 {{age}} 前，超出了 cluster-replica-validity-factor 允许的时长',
     advice: {
-      do: '重启 {{master}}。也可以将 cluster-replica-validity-factor 设为 0，让 {{node}} 以现有数据发起选举。',
+      do: `${RESTART_MASTER}也可以将 cluster-replica-validity-factor 设为 0，让 {{node}} 以现有数据发起选举。`,
       loses: '但 {{master}} 在 {{node}} 断开之后接受的写入会丢失。',
     },
     beforehand: '让 {{node}} 重新连上 {{master}}。',
@@ -287,7 +294,7 @@ export const CHINESE_CAUSES: Words = {
   sentinelsStrange: {
     why: '哨兵还没有互相发现，而它们只能通过 {{master}} 及其从节点发现彼此',
     advice: {
-      do: '重启 {{master}}。主节点下线期间切勿执行 SENTINEL RESET。',
+      do: `${RESTART_MASTER}主节点下线期间切勿执行 SENTINEL RESET。`,
       loses: null,
     },
   },
@@ -318,7 +325,7 @@ export const CHINESE_CAUSES: Words = {
   emptyReplica: {
     why: '哨兵会提升 {{node}}，而它启动后从未完成同步，只有 {{keys}} 个键',
     advice: {
-      do: '重启 {{master}}，它的数据文件还在。不要执行 SENTINEL FAILOVER。',
+      do: '保留 {{master}} 的数据文件并重启它。不要执行 SENTINEL FAILOVER。',
       loses: '否则 {{node}} 会以现有数据成为主节点，其他键会全部丢失。',
     },
   },
@@ -575,7 +582,7 @@ export const CHINESE_CAUSES: Words = {
   longWithoutMaster: {
     why: '它此前与 {{master}} 断开的时间已超过 10 × down-after-milliseconds',
     advice: {
-      do: '重启 {{master}}。也可以在 {{node}} 上执行 REPLICAOF NO ONE，以现有数据提升它。',
+      do: `${RESTART_MASTER}也可以在 {{node}} 上执行 REPLICAOF NO ONE，以现有数据提升它。`,
       loses: '但 {{master}} 在 {{node}} 断开之后接受的写入会丢失。',
     },
     beforehand: '让 {{node}} 重新连上 {{master}}。',
@@ -583,7 +590,7 @@ export const CHINESE_CAUSES: Words = {
   notKnown: {
     why: '哨兵还没有发现它，因为哨兵每 10 s 才向 {{master}} 查询一次从节点列表',
     advice: {
-      do: '重启 {{master}}。也可以在 {{node}} 上执行 REPLICAOF NO ONE，手动提升它。',
+      do: `${RESTART_MASTER}也可以在 {{node}} 上执行 REPLICAOF NO ONE，手动提升它。`,
       loses: '但 {{master}} 尚未复制给 {{node}} 的数据会丢失。',
     },
     beforehand: '请等待哨兵发现该从节点。',

@@ -15,18 +15,29 @@ const BY_HAND = {
     'If {{master}} is still running behind a network partition, any writes that it accepts after the failover are lost.',
 } as const satisfies Advice;
 
+/** A master that restarts without its data also erases the replicas that still have that data. */
+const RESTART_MASTER =
+  'Restart {{master}} only if its data is on disk, because its replicas copy whatever it starts with.';
+const REPLACES_DATA = '{{node}} then replaces its keys with those of that master.';
+
 export const ENGLISH_CAUSES = {
   followsItself: {
     why: 'it is configured as a replica of itself',
-    advice: { do: 'Run REPLICAOF on {{node}} with the address of another master.', loses: null },
+    advice: {
+      do: 'Run REPLICAOF on {{node}} with the address of another master.',
+      loses: REPLACES_DATA,
+    },
     inCluster: {
       do: 'Run CLUSTER REPLICATE on {{node}} with the node ID of a master.',
-      loses: null,
+      loses: REPLACES_DATA,
     },
   },
   nothingListens: {
     why: 'there is no server at its configured master address',
-    advice: { do: 'Run REPLICAOF on {{node}} with the correct host and port.', loses: null },
+    advice: {
+      do: 'Run REPLICAOF on {{node}} with the correct host and port.',
+      loses: REPLACES_DATA,
+    },
     inCluster: {
       do: 'Run CLUSTER MEET on {{node}} with the new address of {{master}}. Then run CLUSTER REPLICATE on {{node}} with the node ID of {{master}}.',
       loses: null,
@@ -50,7 +61,7 @@ export const ENGLISH_CAUSES = {
   turnedAway: {
     why: '{{master}} is in protected mode and accepts only loopback connections',
     advice: {
-      do: 'Set a password on all nodes (requirepass and masterauth), or set protected-mode to no on {{master}}.',
+      do: 'Set a password on all nodes (requirepass and masterauth), which the clients then need too. With protected-mode no instead, {{master}} accepts every client that can reach it.',
       loses: null,
     },
   },
@@ -75,7 +86,7 @@ export const ENGLISH_CAUSES = {
   needlessMasterauth: {
     why: 'it sends a password (masterauth), but {{master}} has none set, so the handshake fails',
     advice: {
-      do: 'Set requirepass to the same password on {{master}}, or clear masterauth on {{node}}.',
+      do: 'Clear masterauth on {{node}}. If you set that password as requirepass on {{master}} instead, its clients need it too.',
       loses: null,
     },
   },
@@ -163,8 +174,9 @@ export const ENGLISH_CAUSES = {
   slotsUncovered: {
     why: 'some slots are not served by a working master (cluster_state:fail)',
     advice: {
-      do: 'Assign every slot to a master, or set cluster-require-full-coverage to no so that the other slots stay available.',
-      loses: null,
+      do: 'Bring back the master of those slots, or assign them to another master. Alternatively, set cluster-require-full-coverage to no so that the other slots stay available.',
+      loses:
+        'An assigned slot starts empty, and the keys that its former master still has are lost.',
     },
   },
   peersMoved: {
@@ -225,7 +237,7 @@ export const ENGLISH_CAUSES = {
     why: 'it has not yet learned that {{master}} became a master, so it sees no slots to take over',
     advice: {
       do: 'Resume or restart {{master}} so that it can announce its new role.',
-      loses: null,
+      loses: 'If it restarts without its data, its replicas lose that data too.',
     },
   },
   neverInSync: {
@@ -240,7 +252,7 @@ export const ENGLISH_CAUSES = {
   dataTooOld: {
     why: 'its last contact with {{master}} was {{age}} ago, longer than cluster-replica-validity-factor allows',
     advice: {
-      do: 'Restart {{master}}. Alternatively, set cluster-replica-validity-factor to 0 so that {{node}} can start an election with stale data.',
+      do: `${RESTART_MASTER} Alternatively, set cluster-replica-validity-factor to 0 so that {{node}} can start an election with stale data.`,
       loses: 'Writes that {{master}} accepted after {{node}} disconnected are then lost.',
     },
     beforehand: 'Restore the connection between {{node}} and {{master}}.',
@@ -302,7 +314,7 @@ export const ENGLISH_CAUSES = {
   sentinelsStrange: {
     why: 'the Sentinels have not discovered each other, which they can do only through {{master}} and its replicas',
     advice: {
-      do: 'Restart {{master}}. Never run SENTINEL RESET while the master is down.',
+      do: `${RESTART_MASTER} Never run SENTINEL RESET while the master is down.`,
       loses: null,
     },
   },
@@ -333,7 +345,7 @@ export const ENGLISH_CAUSES = {
   emptyReplica: {
     why: 'the Sentinels would promote {{node}}, which has not synced since it started and holds {{keys}} keys',
     advice: {
-      do: 'Restart {{master}}, which still has its data files. Do not run SENTINEL FAILOVER.',
+      do: 'Restart {{master}} with its data files. Do not run SENTINEL FAILOVER.',
       loses: 'That would promote {{node}} with its current data, and all other keys would be lost.',
     },
   },
@@ -596,7 +608,7 @@ export const ENGLISH_CAUSES = {
   longWithoutMaster: {
     why: 'it had already been disconnected from {{master}} for more than 10 × down-after-milliseconds',
     advice: {
-      do: 'Restart {{master}}. Alternatively, run REPLICAOF NO ONE on {{node}} to promote it with its current data.',
+      do: `${RESTART_MASTER} Alternatively, run REPLICAOF NO ONE on {{node}} to promote it with its current data.`,
       loses: 'Writes that {{master}} accepted after {{node}} disconnected are then lost.',
     },
     beforehand: 'Restore the connection between {{node}} and {{master}}.',
@@ -604,7 +616,7 @@ export const ENGLISH_CAUSES = {
   notKnown: {
     why: 'the Sentinels have not discovered it (they ask {{master}} for its replicas only every 10 s)',
     advice: {
-      do: 'Restart {{master}}. Alternatively, run REPLICAOF NO ONE on {{node}} to promote it manually.',
+      do: `${RESTART_MASTER} Alternatively, run REPLICAOF NO ONE on {{node}} to promote it manually.`,
       loses: 'Writes that {{master}} had not replicated to {{node}} are then lost.',
     },
     beforehand: 'Wait until the Sentinels have discovered the replica.',

@@ -97,9 +97,9 @@ export const warningEnglish = {
   fix_rivalMasters:
     'Keep the master that has the data, and make the others its replicas. Writes that only the others have are lost.',
   fix_wipedReplicas:
-    'Enable persistence on {{master}}, or do not restart it as a master before a replica has been promoted.',
+    'Turn on the AOF of {{master}} with CONFIG SET while it runs, or do not restart it as a master before a replica has been promoted.',
   fix_rejectedWrites:
-    'Fix the error that the replica’s log shows, and restart the replica without its data files to force a full sync.',
+    'Fix the error that the replica’s log shows. While the master is healthy, restart the replica without its data files to force a full sync.',
   fix_followsOldMaster:
     'Point the replicas at {{successor}} with REPLICAOF before {{master}} comes back.',
   fix_rejectedSentinels:

@@ -19,8 +19,8 @@ export const SETTINGS: Readonly<Record<string, LocalizedText & { readonly source
   },
   'cluster-replica-validity-factor': {
     source: 'guide/en/elections.md',
-    en: 'A replica starts no election if it has been disconnected from its master for longer than about this many node timeouts. 0 removes the limit.',
-    zh: '从节点与主节点断开的时间大约超过节点超时的这个倍数后，就不再发起选举。0 表示不限制。',
+    en: 'A replica starts no election if it has been disconnected from its master for longer than about this many node timeouts. 0 removes the limit, so an outdated or empty replica can be elected.',
+    zh: '从节点与主节点断开的时间大约超过节点超时的这个倍数后，就不再发起选举。0 表示不限制，数据过旧或没有数据的从节点也可能当选。',
   },
   'cluster-replica-no-failover': {
     source: 'guide/en/elections.md',
@@ -54,8 +54,8 @@ export const SETTINGS: Readonly<Record<string, LocalizedText & { readonly source
   },
   'replica-priority': {
     source: 'guide/en/sentinel.md',
-    en: 'Sentinel prefers to promote the replica with the lowest number, and never promotes one with 0.',
-    zh: '从节点的优先级。哨兵优先提升数值最小的从节点，但不会提升数值为 0 的从节点。',
+    en: 'Sentinel prefers to promote the replica with the lowest number, and never promotes one with 0. A cluster ignores this setting.',
+    zh: '从节点的优先级。哨兵优先提升数值最小的从节点，但不会提升数值为 0 的从节点。集群不使用这项配置。',
   },
   'min-replicas-to-write': {
     source: 'guide/en/lost-writes.md',
@@ -64,8 +64,8 @@ export const SETTINGS: Readonly<Record<string, LocalizedText & { readonly source
   },
   'min-replicas-max-lag': {
     source: 'guide/en/lost-writes.md',
-    en: 'A replica counts as healthy for min-replicas-to-write if its last acknowledgement is at most this many seconds old.',
-    zh: '从节点最近一次确认距今不超过这么多秒，min-replicas-to-write 才把它算作健康。',
+    en: 'A replica counts as healthy for min-replicas-to-write if its last acknowledgement is at most this many seconds old. 0 turns min-replicas-to-write off.',
+    zh: '从节点最近一次确认距今不超过这么多秒，min-replicas-to-write 才把它算作健康。设为 0 会使 min-replicas-to-write 失效。',
   },
   'repl-backlog-size': {
     source: 'guide/en/replication.md',
@@ -98,9 +98,9 @@ export const SETTINGS: Readonly<Record<string, LocalizedText & { readonly source
     zh: '客户端或从节点尚未发送的输出超过这个限制时，服务器断开它的连接。',
   },
   appendonly: {
-    source: 'guide/en/one-server.md',
-    en: 'With yes, a server appends every write to the AOF, and loads that file at startup.',
-    zh: '设为 yes 时，服务器把每次写入追加到 AOF，并在启动时加载该文件。',
+    source: 'guide/en/runbook-enable-aof.md',
+    en: 'With yes, a server appends every write to the AOF, and loads that file at startup. Turn it on while the server runs, because a restart without an AOF starts empty.',
+    zh: '设为 yes 时，服务器把每次写入追加到 AOF，并在启动时加载该文件。请在服务器运行时开启，因为还没有 AOF 就重启，启动后会没有数据。',
   },
   appendfsync: {
     source: 'guide/en/one-server.md',
