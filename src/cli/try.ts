@@ -44,7 +44,13 @@ the application failed.
 
 Without a question, the search injects faults at each step of the program, on the default Sentinel deployment with two
 instances, in at most ${SEARCH_RUNS_MAX} runs. It takes --json and --workers. The exit code is 1 for a lasting violation, 2 for an
-error or an unknown result, and otherwise 0, which does not prove that the program is correct.`;
+error or an unknown result, and otherwise 0, which does not prove that the program is correct. The search also
+reports what happens if the client resends a command after a lost reply, as ioredis does by default. Only the search takes:
+
+  --settings TEXT
+                 change the deployment, as with "mode cluster" or "mode replication; replicas 1"
+  --fail-on-resend
+                 let the result of a resent command also decide the exit code`;
 
 const SPECS = {
   ...OUTPUT_SPECS,
@@ -53,6 +59,8 @@ const SPECS = {
   application: { kind: 'text' },
   shard: { kind: 'text' },
   'until-decided': { kind: 'flag' },
+  settings: { kind: 'text' },
+  'fail-on-resend': { kind: 'flag' },
 } as const;
 
 async function main(words: readonly string[]): Promise<void> {
@@ -67,6 +75,8 @@ async function main(words: readonly string[]): Promise<void> {
   );
   if (positionals.length === 0 && 'application' in options)
     return searchProgram(command, options, threads);
+  for (const name of ['settings', 'fail-on-resend'])
+    if (name in options) command.refuse(`--${name} needs --application without a question`);
   const isShard = 'shard' in options;
   const share =
     readShare(String(options['shard'] ?? '1/1')) ??

@@ -64,6 +64,7 @@ export function isDeliberate({ text, isUnhandled }: ProgramError): boolean {
  * the program got an error. With `lostRequest`, no node executed the command. With `paused`, the instance
  * was paused before the program got the result, and with `crashed`, it crashed during or directly after the
  * step. With `unreceived`, no subscriber of the program received the message, and with `partlyReceived`, one did not.
+ * With `resent`, the client sent the command again after a lost reply.
  */
 export type StepMark =
   | 'lostWrite'
@@ -71,6 +72,7 @@ export type StepMark =
   | 'staleRead'
   | 'lostReply'
   | 'lostRequest'
+  | 'resent'
   | 'paused'
   | 'crashed'
   | 'unreceived'
@@ -119,8 +121,13 @@ export type ViolationCause =
       readonly writer: NodeIndex;
       readonly reader: NodeIndex;
     }
-  /** `node` executed a write of `key` whose reply did not arrive, and the request sent it again. */
-  | { readonly kind: 'lostReply'; readonly key: string; readonly node: NodeIndex }
+  /** `node` executed a write of `key` whose reply did not arrive, and the request or its client sent it again. */
+  | {
+      readonly kind: 'lostReply';
+      readonly key: string;
+      readonly node: NodeIndex;
+      readonly isResent?: true;
+    }
   /** `node` executed `command` on `key`, but the reply did not reach `instance`, or else no node executed it. */
   | {
       readonly kind: 'unanswered' | 'lostRequest';
@@ -163,7 +170,7 @@ export interface Violation {
 
 /**
  * The result of `check` on the records so far. Only `broken` and `unbroken` say anything about the
- * rule. With `nothingChecked`, `check` asked for no name, or for one without records. With `failed`, `check` threw an error, or an
+ * rule. With `nothingChecked`, `check` asked for no name, or a `MissingRecord` applies. With `failed`, `check` threw an error, or an
  * error or a limit stopped the application, or a background task failed. With `unfinished`, `finalCheck` has no result.
  */
 export type ApplicationVerdict =
@@ -173,6 +180,23 @@ export type ApplicationVerdict =
   | 'nothingChecked'
   | 'unfinished'
   | 'failed';
+
+/**
+ * A name without records that leaves a rule untested. With `misspelt`, no call of `record` spells it. With `idle`, the
+ * rule forbids the record, but the program has done no work.
+ */
+export type MissingRecord =
+  | { readonly kind: 'misspelt'; readonly name: string; readonly nearest: string | null }
+  | { readonly kind: 'unrecorded' | 'idle'; readonly name: string };
+
+/**
+ * An option, a listener or the class of a client that has no effect in the simulation. ioredis also ignores an
+ * `unknownOption`, and a `misplacedOption` in the first argument of a Cluster's `duplicate`.
+ */
+export interface UnappliedSetting {
+  readonly kind: 'option' | 'unknownOption' | 'misplacedOption' | 'event' | 'class';
+  readonly name: string;
+}
 
 /** The number of violations, or null if the rule was not checked. */
 export function knownViolations(
@@ -244,6 +268,8 @@ export interface ApplicationSummary {
   /** The latest requests that have ended, oldest first, and then each instance's latest background steps. */
   readonly recent: readonly RequestReport[];
   readonly verdict: ApplicationVerdict;
+  readonly missingRecord?: MissingRecord;
+  readonly unapplied: readonly UnappliedSetting[];
   /** The number of records that `check` saw, and the time of the latest. */
   readonly checked: number;
   readonly lastCheckedUs: number;

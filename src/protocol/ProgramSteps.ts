@@ -2,10 +2,14 @@
 import type { NodeIndex } from './NodeIndex.ts';
 
 /**
- * With `loseRequest` and `loseReply`, the connection closes. `crash` ends the instance before its next command
+ * With `loseRequest` and `loseReply`, the connection closes. `resend` is a lost reply after which the client reconnects
+ * and sends its unanswered commands again, unless its options prevent that. `crash` ends the instance before its next command
  * or database call, and `pause` pauses it before it gets the result, until a `client.resume`.
  */
-export type StepFaultKind = 'loseRequest' | 'loseReply' | 'crash' | 'pause';
+export type StepFaultKind = 'loseRequest' | 'loseReply' | 'resend' | 'crash' | 'pause';
+
+/** The classes of ioredis. */
+export type ClientClass = 'Redis' | 'Cluster';
 
 /** Affects the next matching step once: `loseRequest` when it is sent, and the others when its result arrives. */
 export interface StepFault {
@@ -32,12 +36,14 @@ export interface ProgramStep {
   /** Whether it changed data or published a message. */
   readonly isWrite: boolean;
   readonly isError: boolean;
+  /** The class of the client, if it would resend the command after a lost reply. */
+  readonly resender: ClientClass | null;
 }
 
 export interface ProgramCoverage {
   /** The ended steps of the requests and the background, in the order in which they began. */
   readonly steps: readonly ProgramStep[];
-  /** The first line of each statement that has not run, outside the checks. */
+  /** The lines of which nothing has run, outside the checks. */
   readonly linesNotRun: readonly number[];
   /** The number of step faults that no step has matched yet. */
   readonly waitingFaults: number;

@@ -47,12 +47,36 @@ test.each([
     2,
     /"result": "unknown".*warning: .*“seen”.* start/s,
   ],
+  [
+    "const request = (redis) => record('n', redis.isCluster);",
+    ['--settings', 'mode cluster; replicas 0'],
+    1,
+    /n true was recorded/,
+  ],
+  ['', ['--settings', 'application sale-decr'], 2, /another application/],
   ['', ['--seeds', '2'], 2, /--seeds needs a question/],
 ])('the search of %j with %j exits with %i', async (code, flags, status, text) => {
   const cwd = folderOf({
     'program.js': `${code}\nfunction check(history) { history.expectUnique('n'); }`,
   });
   expect(await runTry(cwd, flags)).toEqual([status, expect.stringMatching(text)]);
+});
+
+test.each([
+  [[], 0],
+  [['--fail-on-resend'], 1],
+])('with %j, a resent command gives the exit code %i', { tags: 'slow' }, async (flags, status) => {
+  const cwd = folderOf({
+    'program.js': `async function request(redis, { number }) { record('n', await redis.incr('k' + number)); }
+      function check(history) { for (const one of history.records('n')) history.expect(one.value === 1, 'twice', one); }`,
+  });
+  const settings = ['--settings', 'mode replication; replicas 0; application-rate 2'];
+  expect(await runTry(cwd, ['--json', ...settings, ...flags])).toEqual([
+    status,
+    expect.stringMatching(
+      /"result": "unbroken".*"resend": \{\s+"result": "broken",\s+"preventedBy": \{\s+"maxRetriesPerRequest": 0/s,
+    ),
+  ]);
 });
 
 test('slotscope merge accepts the program of a question', async () => {

@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { exampleSetup } from '../support/ApplicationRun.ts';
+import { applicationSetup, exampleSetup } from '../support/ApplicationRun.ts';
 import { applicationLink } from './applicationLink.ts';
 import { headlineOf, openPage } from './controls.ts';
 import { test } from './fixtures.ts';
@@ -27,6 +27,29 @@ test('the search opens the run that broke the rule, and claims nothing without r
   );
   await expect(result).toBeHidden();
   await press(page, t('breaking.start'));
-  await expect(result).toContainText(t('application.nothingChecked'));
+  await expect(result).toContainText(t('application.missing_misspelt', { name: 'n' }));
   await expect(headlineOf(page)).not.toContainText('was charged');
 });
+
+test(
+  'the search reports a resent command beside its verdict',
+  { tag: '@slow' },
+  async ({ page }) => {
+    const source = `async function request(redis, { number }) { record('n', await redis.incr('k' + number)); }
+    function check(history) { for (const one of history.records('n')) history.expect(one.value === 1, 'Counted twice', one); }`;
+    await openPage(
+      page,
+      applicationLink(applicationSetup(source, 'mode replication; replicas 0', 2), 3),
+    );
+    await openEditor(page);
+
+    await press(page, t('breaking.start'));
+    const resent = page.getByTestId('resend-result');
+    await expect(resent).toContainText(t('breaking.resendFix_Redis'));
+    await expect(page.getByTestId('break-result')).toContainText('No violation was found');
+
+    await press(page, t('breaking.openResend'));
+    await expect(headlineOf(page)).toContainText('Counted twice');
+    await expect(resent).toContainText(t('breaking.resend_broken'));
+  },
+);

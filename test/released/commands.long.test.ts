@@ -79,22 +79,23 @@ test('try --json gives the recorded results for traffic', () => {
   expect(now).toMatchObject({ ...released, output: { ...released.output, ...CHANGING } });
 });
 
-test('try --json gives the recorded results for a program with workers', () => {
-  const { released, now } = repeat('2683ac6fd/try', 'program');
-
-  expect(now).toMatchObject({ ...released, output: { ...released.output, ...CHANGING } });
-});
-
 /**
  * Since engine version 8, an application finds its master as the other clients do, so its requests have
- * other times. These are the figures that differ for each choice of settings. Each question has one run.
+ * other times. Since version 9, a command without a key goes to a random master, and `sale-wait` uses a pipeline.
+ * These are the figures that differ for each choice of settings. Each question has one run.
  */
 const MEASURED_SINCE = {
-  application: [
+  'effdfecd8/application': [
     { outage: 3.045544, longestOutageS: 3.045544, latency: 1.344, p99LatencyBeforeMs: 1.344 },
-    { outage: 3.044147, longestOutageS: 3.044147, slowest: 1.472, p99LatencyWorstMs: 1.472 },
+    {
+      outage: 3.047348,
+      longestOutageS: 3.047348,
+      slowest: 1.472,
+      p99LatencyWorstMs: 1.472,
+      failedRequests: 16,
+    },
   ],
-  program: [
+  'effdfecd8/program': [
     {
       outage: 3.849293,
       longestOutageS: 3.849293,
@@ -112,12 +113,28 @@ const MEASURED_SINCE = {
       failedRequests: 28,
     },
   ],
+  '2683ac6fd/program': [
+    {
+      outage: 4.143969,
+      longestOutageS: 4.143969,
+      unwritten: 10,
+      failedOrBlockedWrites: 10,
+      latency: 1.344,
+      p99LatencyBeforeMs: 1.344,
+      slowest: 1.728,
+      p99LatencyWorstMs: 1.728,
+      errors: 10,
+      failedCommands: 10,
+      failedRequests: 5,
+    },
+  ],
 };
 
 test.each(Object.entries(MEASURED_SINCE))(
   'try --json keeps its fields and verdicts: %s',
-  (name, changes) => {
-    const { released, now } = repeat('effdfecd8/try', name);
+  (path, changes) => {
+    const [release, name = ''] = path.split('/');
+    const { released, now } = repeat(`${release}/try`, name);
     const choices = released.output['choices'] as { cases: Record<string, object>[] }[];
     for (const [index, figures] of changes.entries())
       for (const [metric, value] of Object.entries(figures))

@@ -46,5 +46,5 @@ describe.each([
 test('the programs by which these lessons are judged are unchanged', () => {
   const used = EXAMPLE_VERSIONS.filter(({ id }) => /^(?:sale-(?:decr|wait)|payment-)/.test(id));
 
-  expect(fnv1a(used.map(({ source }) => source).join())).toMatchInlineSnapshot(`105426184`);
+  expect(fnv1a(used.map(({ source }) => source).join())).toMatchInlineSnapshot(`1363933481`);
 });

@@ -1,6 +1,8 @@
 /** What a search has found, and what it has covered. */
+import type { UnappliedSetting } from '../../protocol/Application.ts';
+import type { ClientClass } from '../../protocol/ProgramSteps.ts';
 import type { Trial } from './Attempt.ts';
-import type { ViolationSearch } from './searchViolation.ts';
+import type { SearchRuns, ViolationSearch } from './searchViolation.ts';
 
 const PRECEDENCE = ['broken', 'error', 'temporary', 'unknown'] as const;
 
@@ -12,11 +14,25 @@ export interface SearchCoverage {
 }
 
 /** Returns the run that decides the result, unless nothing was found. */
-export function findDecidingTrial({ trials }: ViolationSearch): Trial | undefined {
+export function findDecidingTrial({ trials }: SearchRuns): Trial | undefined {
   return PRECEDENCE.flatMap((wanted) => trials.filter(({ outcome }) => outcome === wanted))[0];
 }
 
-export function measureCoverage({ trials }: ViolationSearch): SearchCoverage {
+/** Returns the run that decides the result of resending, unless nothing was found or no command was resent. */
+export function findResendTrial({ resends }: ViolationSearch): Trial | undefined {
+  return resends === null ? undefined : findDecidingTrial(resends);
+}
+
+export function findResender({ faults: [fault] }: Trial): ClientClass {
+  return (fault !== undefined && 'step' in fault && fault.step.resender) || 'Redis';
+}
+
+/** Lists the options and listeners that had no effect in any run. */
+export function listUnapplied({ trials }: ViolationSearch): readonly UnappliedSetting[] {
+  return trials.flatMap(({ application }) => application.unapplied);
+}
+
+export function measureCoverage({ trials, resends }: ViolationSearch): SearchCoverage {
   const faults = trials.flatMap((trial) => (trial.outcome === 'skipped' ? [] : trial.faults));
   const tried = faults.flatMap((fault) => ('step' in fault ? fault.step.signature : []));
   const seen = trials.flatMap(({ steps }) =>
@@ -27,7 +43,7 @@ export function measureCoverage({ trials }: ViolationSearch): SearchCoverage {
     stepsWithFault: new Set(tried).size,
     linesNotRun:
       trials[0]?.linesNotRun.filter((line) =>
-        trials.every((one) => one.linesNotRun.includes(line)),
+        [...trials, ...(resends?.trials ?? [])].every((one) => one.linesNotRun.includes(line)),
       ) ?? [],
   };
 }

@@ -1,7 +1,13 @@
 /** Orders the runs of the search, so that likely bugs come first. */
 import type { Attempt, Target, Trial } from './Attempt.ts';
 import { listDeploymentAttempts } from './deploymentAttempts.ts';
-import { listSecondFaults, listStepAttempts, placeOf, type RankedAttempt } from './stepAttempts.ts';
+import {
+  listResendAttempts,
+  listSecondFaults,
+  listStepAttempts,
+  placeOf,
+  type RankedAttempt,
+} from './stepAttempts.ts';
 
 /** Further faults at steps wait until the deployment's faults have run, so that the bound omits none of those. */
 const EARLY_STEP_RUNS_MAX = 110;
@@ -51,6 +57,15 @@ export function listSecondAttempts(
     }
   }
   return byRank(attempts);
+}
+
+/** Resends each step that a run without faults took. */
+export function listResends({ application }: Trial, trials: readonly Trial[]): readonly Attempt[] {
+  const steps = trials.flatMap((trial) => (trial.faults.length === 0 ? trial.steps : []));
+  const distinct = steps.filter(
+    ({ signature }, at) => steps.findIndex((one) => one.signature === signature) === at,
+  );
+  return listResendAttempts(distinct, application);
 }
 
 function byRank(attempts: readonly RankedAttempt[]): readonly RankedAttempt[] {

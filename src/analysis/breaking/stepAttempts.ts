@@ -64,6 +64,24 @@ export function listStepAttempts(
   });
 }
 
+/** Resending a read matters only because the new connection lacks the WATCH of the old one. */
+export function listResendAttempts(
+  steps: readonly ProgramStep[],
+  { hasFinalCheck }: ApplicationSummary,
+): readonly Attempt[] {
+  const hasWatch = steps.some(({ name }) => name === 'WATCH');
+  const resent = steps
+    .filter(
+      ({ resender, node, name }) => resender !== null && node >= 0 && !name.endsWith('SUBSCRIBE'),
+    )
+    .filter(({ isWrite, isError }) => !isError && (isWrite || hasWatch))
+    .toSorted((a, b) => Number(b.isWrite) - Number(a.isWrite));
+  const watches = hasFinalCheck ? (['usual', 'brief'] as const) : (['usual'] as const);
+  return watches.flatMap((watch) =>
+    resent.map((step) => ({ faults: [inject({ kind: 'resend', step, seconds: 0 })], watch })),
+  );
+}
+
 /** A second fault is one that needs no undoing, so it cannot conflict with the first. */
 export function listSecondFaults(step: ProgramStep): readonly InjectedFault[] {
   return listKinds(step).map((kind) => inject({ kind, step, seconds: 0 }));
@@ -105,8 +123,9 @@ function listInputs({ kind, step, seconds }: FaultAtStep): readonly TimedInput[]
       { atUs: undoneUs, input: { type: 'replication.delay', delayUs: 0 } },
       { atUs: undoneUs, input: { type: 'node.restart', node, files: 'kept' } },
     ];
+  // A pipeline is resent at its first reply, which can precede this step's own.
   const armed: TimedInput = {
-    atUs: (kind === 'loseRequest' ? atUs : endUs) - 1,
+    atUs: (kind === 'loseRequest' || kind === 'resend' ? atUs : endUs) - 1,
     input: { type: 'step.fail', fault: kind, name, instance, ...(line !== null && { line }) },
   };
   return kind === 'pause'

@@ -1,9 +1,11 @@
 /** `slotscope try --application FILE`: searches for faults that break the program's rule. */
 import type { Trial } from '../../analysis/breaking/Attempt.ts';
 import { findDecidingTrial } from '../../analysis/breaking/findings.ts';
-import { searchViolation } from '../../analysis/breaking/searchViolation.ts';
+import { type SearchRuns, searchViolation } from '../../analysis/breaking/searchViolation.ts';
 import { finish, Sandbox } from '../../analysis/Sandbox.ts';
 import { engineApi } from '../../engine/engineApi.ts';
+import { reading } from '../../formats/InputError.ts';
+import { readSettings } from '../../formats/settings/readSettings.ts';
 import { OWN_PAGE } from '../../formats/runs/link.ts';
 import { withApplication } from '../../formats/settings/applicationSettings.ts';
 import { SENTINEL_SETUP } from '../../formats/setup/sentinelSetup.ts';
@@ -16,7 +18,8 @@ import { linkToRun } from '../linkToRun.ts';
 import { showProgress } from '../terminal.ts';
 import { englishWords } from './answerText.ts';
 import type { ExperimentCommand } from './ExperimentCommand.ts';
-import { searchJson, searchText } from './searchText.ts';
+import { createProgressLog } from './progressLine.ts';
+import { type Finding, searchJson, searchText } from './searchText.ts';
 import type { Threads } from './Threads.ts';
 
 const QUESTION_FLAGS = ['csv', 'each', 'seeds', 'shard', 'until-decided'];
@@ -31,24 +34,46 @@ export async function searchProgram(
     if (name in options) command.refuse(`--${name} needs a question`);
   const source = await command.readProgram(String(options['application']));
   const warnings = command.warnAboutVariables(source);
-  const workload = { ...withApplication(SENTINEL_SETUP.workload, source), instances: 2 };
-  const setup = expandSetup({ ...SENTINEL_SETUP, scenario: 'custom', workload });
+  const setup = readSetup(command, source, String(options['settings'] ?? ''));
   const t = englishWords();
+  const log = createProgressLog();
   const search = await searchViolation({ setup, inputs: [] }, threads, {
-    onProgress: (progress) => showProgress(describeSearchProgress(t, progress)),
+    onProgress: (progress) => {
+      const text = describeSearchProgress(t, progress);
+      showProgress(text);
+      log(text);
+    },
     // Such a program does not run as it would in Node.js, so faults would test another program.
     skipsFaults: warnings.length > 0,
   });
   showProgress('');
   await threads.close();
   if (search.failure !== null) command.refuse(search.failure.text);
-  const trial = findDecidingTrial(search);
-  const result = trial?.outcome ?? (warnings.length > 0 ? 'unknown' : 'unbroken');
-  const link = trial ? await linkToTrial(search.setup, trial) : null;
-  console.log(
-    (options['json'] ? searchJson : searchText)(t, { search, trial, result, warnings, link }),
-  );
-  process.exitCode = EXIT_CODES[result];
+  const finding = await findResult(search.setup, search);
+  const result = !finding.trial && warnings.length > 0 ? 'unknown' : finding.result;
+  const resend = search.resends && (await findResult(search.setup, search.resends));
+  const report = { ...finding, search, result, warnings, resend };
+  console.log((options['json'] ? searchJson : searchText)(t, report));
+  const counted = options['fail-on-resend'] && resend ? [result, resend.result] : [result];
+  process.exitCode = counted.includes('broken')
+    ? EXIT_CODES.broken
+    : Math.max(...counted.map((one) => EXIT_CODES[one]));
+}
+
+function readSetup(command: ExperimentCommand, source: string, settings: string): RunSetup {
+  const workload = { ...withApplication(SENTINEL_SETUP.workload, source), instances: 2 };
+  const base = expandSetup({ ...SENTINEL_SETUP, scenario: 'custom', workload });
+  if (settings === '') return base;
+  const { setup, isFilled } = command.taken(reading(() => readSettings(base, settings)));
+  if (isFilled || setup.workload.application?.source !== source)
+    command.refuse('--settings cannot fill the key space or choose another application');
+  return setup;
+}
+
+async function findResult(setup: RunSetup, runs: SearchRuns): Promise<Finding> {
+  const trial = findDecidingTrial(runs);
+  const link = trial ? await linkToTrial(setup, trial) : null;
+  return { trial, result: trial?.outcome ?? 'unbroken', link };
 }
 
 async function linkToTrial(setup: RunSetup, { inputs, atUs }: Trial): Promise<string | null> {

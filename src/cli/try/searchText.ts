@@ -1,6 +1,6 @@
 /** Formats the result of a search as text or JSON. */
 import type { Trial } from '../../analysis/breaking/Attempt.ts';
-import { measureCoverage } from '../../analysis/breaking/findings.ts';
+import { findResender, listUnapplied, measureCoverage } from '../../analysis/breaking/findings.ts';
 import type { ViolationSearch } from '../../analysis/breaking/searchViolation.ts';
 import { bidiIsolate, escapeHidden } from '../../base/bidiIsolate.ts';
 import { SECOND_US } from '../../base/timeUnits.ts';
@@ -10,6 +10,7 @@ import type { TrialOutcome } from '../../protocol/Trial.ts';
 import {
   describeBacklog,
   describeMark,
+  describeUnapplied,
   describeViolation,
   describeViolationCause,
   nameCaller,
@@ -17,18 +18,30 @@ import {
 import {
   describeCoverage,
   describeFaults,
+  describeResends,
   describeSearch,
 } from '../../sentences/breaking/searchWords.ts';
 import { textTable } from '../textTable.ts';
 
-interface SearchReport {
-  readonly search: ViolationSearch;
+export interface Finding {
   /** The run that decides the result. */
   readonly trial: Trial | undefined;
   readonly result: TrialOutcome;
-  readonly warnings: readonly string[];
   readonly link: string | null;
 }
+
+interface SearchReport extends Finding {
+  readonly search: ViolationSearch;
+  readonly warnings: readonly string[];
+  /** Null if the search did not try resent commands. */
+  readonly resend: Finding | null;
+}
+
+/** The options with which each class of ioredis resends nothing. */
+const NO_RESEND_OPTIONS = {
+  Redis: { maxRetriesPerRequest: 0 },
+  Cluster: { retryDelayOnFailover: 0 },
+} as const;
 
 const COLUMNS = ['time', 'caller', 'line', 'command', 'node', 'result', 'note'] as const;
 type EvidenceRow = Readonly<Record<(typeof COLUMNS)[number], string | number | null>>;
@@ -37,39 +50,73 @@ const UNSHARED =
   'The result is unknown, because the program relies on variables that are not shared. No fault was tried.';
 
 export function searchText(t: T, report: SearchReport): string {
-  const { search, link } = report;
-  const rows = listEvidence(t, report).map((row) =>
+  const { search, trial, link, resend } = report;
+  const resendSentences = listResendSentences(t, report).map(bidiIsolate);
+  const sentences = [...listSentences(t, report), ...describeUnapplied(t, listUnapplied(search))];
+  return [
+    sentences.map(bidiIsolate).join('\n'),
+    ...evidenceTable(t, search, trial),
+    ...(resend?.trial ? replayText(link) : []),
+    ...resendSentences,
+    ...evidenceTable(t, search, resend?.trial),
+    ...(resend?.trial ? replayText(resend.link) : []),
+    ...(search.planned > 1 ? [describeCoverage(t, search).join('\n')] : []),
+    ...(resend?.trial ? [] : replayText(link)),
+  ].join('\n\n');
+}
+
+function evidenceTable(t: T, search: ViolationSearch, trial: Trial | undefined): readonly string[] {
+  const rows = listEvidence(t, search, trial).map((row) =>
     COLUMNS.map((name) =>
       name === 'time' ? Number(row.time).toFixed(3) : String(row[name] ?? ''),
     ),
   );
-  return [
-    listSentences(t, report).map(bidiIsolate).join('\n'),
-    ...(rows.length > 0 ? [textTable([COLUMNS.map((name) => name.toUpperCase()), ...rows])] : []),
-    ...(search.planned > 1 ? [describeCoverage(t, search).join('\n')] : []),
-    ...(link === null ? [] : [`To replay this run, start "npx slotscope" and open:\n${link}`]),
-  ].join('\n\n');
+  return rows.length > 0 ? [textTable([COLUMNS.map((name) => name.toUpperCase()), ...rows])] : [];
+}
+
+function replayText(link: string | null): readonly string[] {
+  return link === null ? [] : [`To replay this run, start "npx slotscope" and open:\n${link}`];
 }
 
 export function searchJson(t: T, report: SearchReport): string {
-  const { search, trial, result, warnings, link } = report;
-  const [violation] = trial?.application.violations ?? [];
+  const { search, trial, result, warnings, link, resend } = report;
   const json = {
     result,
-    answer: listSentences(t, report),
-    warnings,
+    answer: [...listSentences(t, report), ...listResendSentences(t, report)],
+    warnings: [...warnings, ...describeUnapplied(t, listUnapplied(search))],
     link,
-    violation: violation
-      ? { message: violation.message, line: violation.line, evidence: listEvidence(t, report) }
-      : null,
-    coverage: { ...measureCoverage(search), omittedRuns: search.omitted },
-    runs: search.trials.map((one) => ({
-      faults: describeFaults(t, search.setup, one),
-      result: one.outcome,
-    })),
+    violation: violationJson(t, search, trial),
+    resend: resend && {
+      result: resend.result,
+      preventedBy: resend.trial ? NO_RESEND_OPTIONS[findResender(resend.trial)] : null,
+      link: resend.link,
+      violation: violationJson(t, search, resend.trial),
+      runs: runsJson(t, search, search.resends?.trials ?? []),
+    },
+    coverage: {
+      ...measureCoverage(search),
+      omittedRuns: search.omitted + (search.resends?.omitted ?? 0),
+    },
+    runs: runsJson(t, search, search.trials),
     engineVersion: ENGINE_VERSION,
   };
   return escapeHidden(JSON.stringify(json, null, 2));
+}
+
+function violationJson(t: T, search: ViolationSearch, trial: Trial | undefined): object | null {
+  const [violation] = trial?.application.violations ?? [];
+  if (violation === undefined) return null;
+  const { message, line } = violation;
+  return { message, line, evidence: listEvidence(t, search, trial) };
+}
+
+function runsJson(t: T, { setup }: ViolationSearch, trials: readonly Trial[]): readonly object[] {
+  return trials.map((one) => ({ faults: describeFaults(t, setup, one), result: one.outcome }));
+}
+
+function listResendSentences(t: T, { search }: SearchReport): readonly string[] {
+  const text = describeResends(t, search).join(' ').trim();
+  return text === '' ? [] : [text];
 }
 
 function listSentences(t: T, { search, trial, result }: SearchReport): readonly string[] {
@@ -85,7 +132,11 @@ function listSentences(t: T, { search, trial, result }: SearchReport): readonly 
   ].filter((sentence) => sentence !== '');
 }
 
-function listEvidence(t: T, { search, trial }: SearchReport): readonly EvidenceRow[] {
+function listEvidence(
+  t: T,
+  search: ViolationSearch,
+  trial: Trial | undefined,
+): readonly EvidenceRow[] {
   return (trial?.application.violations[0]?.requests ?? [])
     .flatMap((request) =>
       request.steps.map((step) => ({ ...step, caller: nameCaller(t, request) })),

@@ -7,6 +7,7 @@ import type {
   ApplicationSummary,
   ProgramError,
   ApplicationFinish,
+  UnappliedSetting,
 } from '../../protocol/Application.ts';
 import type { World } from '../kernel/World.ts';
 import type { Step } from './Step.ts';
@@ -41,6 +42,8 @@ export interface PendingCall {
   errors: [number, string][];
   /** The last acknowledged writes of the keys when the call was sent. */
   expected: readonly number[];
+  /** Whether the client sends the call again once it has failed. */
+  mayResend: boolean;
   /** The result that the call's timer delivers. */
   result: Answer | null;
 }
@@ -100,6 +103,7 @@ export interface ApplicationState {
   keepaliveUs: number;
   /** The commands that `setup` has defined. */
   readonly scripts: Map<string, ScriptCommand>;
+  readonly unapplied: Map<string, UnappliedSetting>;
   stepFaults: StepFault[];
   readonly records: Ring<ProgramRecord>;
   /** The steps from the ID `firstStep`, with null for a pending one. */
@@ -156,6 +160,7 @@ export function createApplication(world: World, setup: ApplicationSetup): Applic
     subscribersAdded: 0,
     keepaliveUs: -1,
     scripts: new Map(),
+    unapplied: new Map(),
     stepFaults: [],
     records: new Ring(),
     steps: new Ring(),

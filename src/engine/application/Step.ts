@@ -18,6 +18,8 @@ export interface Step {
   readonly atUs: number;
   /** When the program got the result, or -1. */
   endUs: number;
+  /** When the database ran the call, or -1. A pause delays only the result. */
+  servedUs: number;
   reply: string | null;
   /** A reply that the server sent, and that a step fault kept from the program. */
   lostReply: string | null;
@@ -45,6 +47,28 @@ export function nameOfCall(call: ProgramCall): string {
     return call.isTransaction ? 'EXEC' : (call.commands[0]?.[0]?.toUpperCase() ?? '');
   if (call.kind === 'database') return `database.${call.method}`;
   return call.kind === 'message' ? call.event : call.kind;
+}
+
+/** The delay before a client resends commands is not a call of the program. */
+export function isReconnect(call: ProgramCall): boolean {
+  return call.kind === 'sleep' && call.isReconnect;
+}
+
+export function isResent(call: ProgramCall): boolean {
+  return call.kind === 'redis' && call.isResent;
+}
+
+/** Pipelines are numbered within a sandbox, which has one instance and, without `start`, one caller. */
+export function isSamePipeline(one: Step, other: Step): boolean {
+  return (
+    one.call.kind === 'redis' &&
+    other.call.kind === 'redis' &&
+    one.call.pipeline !== 0 &&
+    one.call.pipeline === other.call.pipeline &&
+    one.caller === other.caller &&
+    one.instance === other.instance &&
+    one.atUs === other.atUs
+  );
 }
 
 export function argumentsOf(call: ProgramCall): readonly string[] {

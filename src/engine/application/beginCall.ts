@@ -24,12 +24,15 @@ import { commandTimeoutUs, closeClient } from './links.ts';
 import type { ClientAction } from './program/readClientAction.ts';
 import { beginStep, endStep } from './stepLog.ts';
 import { listSubscribers, failSubscriber, removeSubscriber } from './pubsub/subscribers.ts';
+import type { BatchRoute } from './batchRoutes.ts';
+import { reportError } from './reportError.ts';
 import type { Runner } from './Runner.ts';
 import { isClusterWorld } from '../kernel/LabDeployment.ts';
 
 /** The memory of a record without its texts. */
 const RECORD_BYTES = 150;
 const QUEUES_MAX = 8;
+const UNAPPLIED_MAX = 32;
 
 /** Adds a step to its request, or to the background. */
 export function addStep(world: World, call: ProgramCall, origin: StepOrigin): Step {
@@ -43,20 +46,19 @@ export function addStep(world: World, call: ProgramCall, origin: StepOrigin): St
   return step;
 }
 
-/** @param pipelineError the reason why the client refuses the call's pipeline or transaction */
+/** @param batch the route of the call's pipeline or transaction */
 export function beginCall(
   world: World,
   runner: Runner,
   step: Step,
-  pipelineError: string | null,
+  batch: BatchRoute | null,
 ): void {
   const { call, atUs } = step;
   if (call.kind === 'record') addRecord(world, step, call.name, call.json);
   if (call.kind === 'record' || call.kind === 'log') return endStep(world, step);
   const pending = addPendingCall(world, runner, step);
-  if (pipelineError !== null)
-    answerLater(world, pending, { error: pipelineError, isRejected: true }, 1_000);
-  else if (call.kind === 'redis') beginRedisCall(world, pending, call);
+  if (batch?.error) answerLater(world, pending, { error: batch.error, isRejected: true }, 1_000);
+  else if (call.kind === 'redis') beginRedisCall(world, pending, call, batch);
   else if (call.kind === 'sleep') answerLater(world, pending, {}, call.us);
   else {
     // `finalCheck` examines one moment, so its reads take no time.
@@ -93,9 +95,16 @@ export function clientWallMs(world: World): number {
   return wallMs(world, world.net.clientHost, world.nowUs);
 }
 
-function beginRedisCall(world: World, pending: PendingCall, call: RedisCall): void {
+function beginRedisCall(
+  world: World,
+  pending: PendingCall,
+  call: RedisCall,
+  batch: BatchRoute | null,
+): void {
   const { step } = pending;
   const { queues } = applicationOf(world);
+  if (call.rejection !== null)
+    return refuseCall(world, pending, { kind: 'connection', text: call.rejection });
   if (SUBSCRIPTION.test(nameOfCall(call))) return changeSubscriptions(world, pending, call);
   if (step.caller === CALLER.finalCheck && readsOneShard(world, call)) {
     const text = `${nameOfCall(call)} sees only one shard of a cluster. Read each key by its name, or use redis.node('A').`;
@@ -103,17 +112,14 @@ function beginRedisCall(world: World, pending: PendingCall, call: RedisCall): vo
   }
   step.keys = keysOfCall(world, call);
   if (takesJobs(call)) for (const key of step.keys) if (queues.size < QUEUES_MAX) queues.add(key);
-  const refusal = sendCall(world, pending, call);
+  const refusal = sendCall(world, pending, call, batch);
   if (refusal !== null) return refuseCall(world, pending, refusal);
   noteAudience(world, step, call);
-  const waitMs = blockingMs(call);
+  const { timeoutMs } = call.options;
+  const waitMs = timeoutMs ?? blockingMs(call);
+  const timeoutUs = waitMs * 1000 + (timeoutMs === null ? commandTimeoutUs(world) : 0);
   if (waitMs <= SLEEP_MS_MAX)
-    setTimer(
-      world,
-      TimerKind.applicationCall,
-      world.nowUs + waitMs * 1000 + commandTimeoutUs(world),
-      step.id,
-    );
+    setTimer(world, TimerKind.applicationCall, world.nowUs + timeoutUs, step.id);
 }
 
 function readsOneShard(world: World, call: RedisCall): boolean {
@@ -125,12 +131,17 @@ function readsOneShard(world: World, call: RedisCall): boolean {
 }
 
 export function applyClientAction(world: World, runner: Runner, action: ClientAction): void {
-  const { pending, scripts } = applicationOf(world);
+  const { pending, scripts, unapplied } = applicationOf(world);
   if (action.action === 'cancel') {
     const timer = pending.get(action.id);
     if (timer?.runner === runner) cancelStep(world, timer.step);
   } else if (action.action === 'define') {
-    if (runner.caller === CALLER.setup) scripts.set(action.name, action.script);
+    const { owner, name } = action.script;
+    if (runner.caller === CALLER.setup && owner !== null)
+      scripts.set(`${owner} ${name}`, action.script);
+  } else if (action.action === 'refused') reportError(world, action.error);
+  else if (action.action === 'unapplied') {
+    if (unapplied.size < UNAPPLIED_MAX) unapplied.set(action.setting.name, action.setting);
   } else if (action.action !== 'listen')
     disconnect(world, runner, action.client, action.action === 'reconnect');
   else if (runner.caller === CALLER.background)

@@ -8,11 +8,13 @@ import { connectionAt, failConnection, linksOf } from './links.ts';
 import { type Connection, ConnUse } from '../connections/Connection.ts';
 import { type Step, nameOfCall } from './Step.ts';
 import { takesJobs, blockingMs } from './commandFacts.ts';
-import { reportError } from './lifeCycle.ts';
+import { reportError } from './reportError.ts';
 import { setTimer } from './setTimer.ts';
 import { TimerKind } from '../connections/timers.ts';
 import type { Reply } from '../server/resp/Reply.ts';
 import { takeReply, observeReply, failUnanswered } from './redisCalls.ts';
+import { allowResends, takeResendFault } from './resends.ts';
+import type { RedisCall } from './program/readCall.ts';
 import { takeStepFault } from './pendingCalls.ts';
 import { replyText } from './report/stepText.ts';
 import type { DownReason } from '../connections/connections.ts';
@@ -31,13 +33,19 @@ export function onCallTimer(world: World, id: number): void {
   if (pending === undefined) return;
   const { step, link } = pending;
   // The database is outside the instance, so a pause delays only its result.
-  if (step.call.kind === 'database') pending.result ??= runDatabaseCall(world, step.call);
+  if (step.call.kind === 'database' && pending.result === null) {
+    pending.result = runDatabaseCall(world, step.call);
+    step.servedUs = world.nowUs;
+  }
   if (isInstancePaused(world, step.instance))
     return void instanceAt(world, step.instance).deferred.push(id);
   if (link === null) return deliver(world, pending, pending.result ?? {});
   const conn = connectionAt(world, link.conn);
   if (link.isCut) return failConnection(world, link.conn);
   reportBlockedConnection(world, conn, step);
+  // ioredis's `commandTimeout` leaves the connection open.
+  if ((step.call as RedisCall).options.timeoutMs !== null && conn.isUp)
+    return deliver(world, pending, failUnanswered(world, pending, 'timeout'));
   failConnection(world, link.conn, conn.isUp ? 'timeout' : 'connectTimeout');
 }
 
@@ -61,9 +69,11 @@ export function onCallReply(world: World, conn: Connection, id: number, reply: R
   const pending = applicationOf(world).pending.get(id);
   const result = pending && takeReply(world, pending, reply);
   if (!result) return;
-  if (takeStepFault(world, pending.step, 'loseReply')) {
+  const isResend = takeResendFault(world, conn, pending);
+  if (isResend || takeStepFault(world, pending.step, 'loseReply')) {
     pending.step.lostReply = replyText(pending.step.call, result);
     conn.expect.splice(conn.head, 0, id);
+    if (isResend) allowResends(world, conn, pending);
     return failConnection(world, conn.index);
   }
   observeReply(world, pending, result);

@@ -13,12 +13,18 @@ function specOf(world: World, argv: readonly string[]): CommandSpec | null {
   return 'error' in spec ? null : spec;
 }
 
+function keysOf(world: World, argv: readonly string[]): readonly string[] {
+  const spec = specOf(world, argv);
+  return spec === null ? [] : keyPositions(spec, argv).flatMap((at) => argv[at] ?? []);
+}
+
 export function keysOfCall(world: World, { commands }: RedisCall): readonly string[] {
-  const keys = commands.flatMap((argv) => {
-    const spec = specOf(world, argv);
-    return spec === null ? [] : keyPositions(spec, argv).flatMap((at) => argv[at] ?? []);
-  });
-  return [...new Set(keys)];
+  return [...new Set(commands.flatMap((argv) => keysOf(world, argv)))];
+}
+
+/** A shard channel selects a node as a key does. */
+export function routingKeysOf(world: World, argv: readonly string[]): readonly string[] {
+  return /^spublish$/i.test(argv[0] ?? '') ? argv.slice(1, 2) : keysOf(world, argv);
 }
 
 export function callHasFlag(world: World, { commands }: RedisCall, flag: CommandFlag): boolean {

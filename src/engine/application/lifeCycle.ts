@@ -4,8 +4,7 @@ import { applicationOf, instanceAt, type ApplicationState, programOf } from './A
 import { nextBelow } from '../../base/random.ts';
 import { setTimer } from './setTimer.ts';
 import { TimerKind } from '../connections/timers.ts';
-import { type ProgramError, CALLER, isDeliberate } from '../../protocol/Application.ts';
-import { withAdvice } from './program/programErrors.ts';
+import { type ProgramError, CALLER } from '../../protocol/Application.ts';
 import { cancelStep } from './beginCall.ts';
 import { closeClient, connectionAt } from './links.ts';
 import { settleRequest, keepRequest, requestAt } from './history.ts';
@@ -32,15 +31,6 @@ export function scheduleStart(world: World, index: number, delayUs: number): voi
     ++instanceAt(world, index).starts,
     index,
   );
-}
-
-/** The first unhandled error stays, because it decides the verdict. A request's own `Error` never hides a mistake. */
-export function reportError(world: World, error: ProgramError): void {
-  const application = applicationOf(world);
-  const { error: known } = application;
-  const isLesser = known !== null && isDeliberate(error) && !isDeliberate(known);
-  if (!known?.isUnhandled && !isLesser)
-    application.error = { ...error, text: withAdvice(error.text) };
 }
 
 export function listRunners({ runners, instances }: ApplicationState): readonly Runner[] {

@@ -26,7 +26,7 @@ export function unavailableCode(error: string): string | null {
 }
 
 /** Without Cluster, slot 0 stands for the first master. */
-export function slotOf(world: World, { keys: [key] }: Step): number {
+function slotOf(world: World, { keys: [key] }: Step): number {
   return key !== undefined && isClusterWorld(world) ? keySlot(key) : 0;
 }
 

@@ -21,6 +21,7 @@ export function addPendingCall(world: World, runner: Runner, step: Step): Pendin
     redirectsLeft: 0,
     errors: [],
     expected: [],
+    mayResend: false,
     result: null,
   };
   applicationOf(world).pending.set(step.id, pending);

@@ -8,23 +8,22 @@ import type { World } from '../kernel/World.ts';
 import { asCommand } from '../server/dispatch/Command.ts';
 import { isError, type Reply } from '../server/resp/Reply.ts';
 import { applicationOf, instanceAt, type PendingCall, type Refusal } from './ApplicationState.ts';
-import { keysOfCall } from './commandFacts.ts';
-import { observeFailure, observeSuccess, slotOf, unavailableCode } from './observeCall.ts';
+import type { BatchRoute } from './batchRoutes.ts';
+import { routingKeysOf } from './commandFacts.ts';
+import { observeFailure, observeSuccess, unavailableCode } from './observeCall.ts';
 import type { RedisCall } from './program/readCall.ts';
 import { resultOf, textOf } from './resultOf.ts';
-import { doubtRoutes, findEndpoint, noteMoved } from './routes.ts';
+import { doubtRoutes, drawSlot, findEndpoint, noteMoved } from './routes.ts';
 import { isClusterWorld } from '../kernel/LabDeployment.ts';
 import { linksOf, linkTo } from './links.ts';
-import { nameOfCall } from './Step.ts';
+import { nameOfCall, type Step } from './Step.ts';
 import { takeStepFault } from './pendingCalls.ts';
 import { setTimer } from './setTimer.ts';
 import { TimerKind } from '../connections/timers.ts';
 import type { Answer } from './program/messages.ts';
 import { keySlot } from '../keyspace/keySlot.ts';
-import type { Link } from './Runner.ts';
+import type { ClientLinks, Link } from './Runner.ts';
 
-/** ioredis's default for `maxRedirections`. */
-const REDIRECTS_MAX = 16;
 const CUT_US = 2_000;
 
 const REDIRECT = /^(MOVED|ASK) (\d+) (\S+)$/;
@@ -37,34 +36,53 @@ export const DOWN_TEXTS: Readonly<Record<DownReason, string>> = {
 };
 
 /** @returns null, or the reason why the call cannot be sent */
-export function sendCall(world: World, pending: PendingCall, call: RedisCall): Refusal | null {
+export function sendCall(
+  world: World,
+  pending: PendingCall,
+  call: RedisCall,
+  batch: BatchRoute | null,
+): Refusal | null {
   const { runner, step } = pending;
   const { target } = call;
-  const { watchLinks, lastLinks } = linksOf(runner, call.client);
   const { acked } = applicationOf(world);
   pending.expected = step.keys.flatMap((key) => acked.get(key) ?? []);
-  const watched = watchLinks.get(target);
-  const name = nameOfCall(call);
-  if (call.isTransaction || name === 'UNWATCH') watchLinks.delete(target);
-  const needsWatched = call.isTransaction || name === 'WATCH' || name === 'UNWATCH';
-  const last = step.keys.length === 0 ? lastLinks.get(target) : undefined;
-  // WAIT concerns the writes of its own connection, so on a new one it would confirm nothing.
-  const previous = last?.conn === -1 && !name.startsWith('WAIT') ? undefined : last;
-  const pinned = (needsWatched ? watched : undefined) ?? previous;
-  if (pinned !== undefined && pinned.conn < 0) {
-    // The program learns here that its WATCH was lost, so it can start again.
-    if (needsWatched) watchLinks.delete(target);
+  const isBySlot = isClusterWorld(world) && !target.startsWith('node ');
+  const needed = takeNeededLink(linksOf(runner, call.client), step, isBySlot);
+  if (needed !== undefined && needed.conn < 0)
     return { kind: 'connection', text: DOWN_TEXTS.closed };
-  }
-  const endpoint =
-    pinned?.endpoint ?? findEndpoint(world, step.instance, target, slotOf(world, step));
+  const endpoint = isBySlot
+    ? findEndpoint(world, step.instance, target, batch?.slot ?? chooseSlot(world, call))
+    : (needed?.endpoint ?? findEndpoint(world, step.instance, target, 0));
   if (typeof endpoint !== 'number') {
     doubtRoutes(world, step.instance);
     return endpoint;
   }
-  if (pinned === undefined && !target.startsWith('node ')) pending.redirectsLeft = REDIRECTS_MAX;
+  if (isBySlot && batch?.followsRedirects !== false)
+    pending.redirectsLeft = call.options.redirectsMax;
   sendTo(world, pending, endpoint, false);
   return null;
+}
+
+/** Returns the connection whose earlier commands the step depends on. It may have been lost. */
+function takeNeededLink(
+  { watchLinks, lastLinks }: ClientLinks,
+  { call, keys }: Step,
+  isBySlot: boolean,
+): Link | undefined {
+  const { target, isTransaction } = call as RedisCall;
+  const name = nameOfCall(call);
+  const endsWatch = isTransaction || name === 'UNWATCH';
+  const watched = endsWatch || name === 'WATCH' ? watchLinks.get(target) : undefined;
+  // The program learns here that its WATCH was lost, so it can start again.
+  if (endsWatch || watched?.conn === -1) watchLinks.delete(target);
+  const last = keys.length === 0 && !isBySlot ? lastLinks.get(target) : undefined;
+  // WAIT concerns the writes of its own connection, so on a new one it would confirm nothing.
+  return watched ?? (last?.conn === -1 && !name.startsWith('WAIT') ? undefined : last);
+}
+
+function chooseSlot(world: World, { commands: [argv = []] }: RedisCall): number {
+  const [key] = routingKeysOf(world, argv);
+  return key === undefined ? drawSlot(world) : keySlot(key);
 }
 
 function sendTo(world: World, pending: PendingCall, endpoint: number, isAsking: boolean): void {
@@ -120,7 +138,7 @@ export function observeReply(world: World, pending: PendingCall, result: Answer)
 
 function followRedirect(world: World, pending: PendingCall, error: string): boolean {
   const [, code, slot, address = ''] = REDIRECT.exec(error) ?? [];
-  if (code === undefined || pending.redirectsLeft === 0) return false;
+  if (code === undefined || pending.redirectsLeft <= 0) return false;
   const { endpoint } = pending.link as Link;
   const next = redirectedTo(world.clients, address, endpoint);
   if (next < 0) return false;
@@ -134,27 +152,5 @@ function followRedirect(world: World, pending: PendingCall, error: string): bool
 export function failUnanswered(world: World, pending: PendingCall, reason: DownReason): Answer {
   pending.step.error = 'connection';
   observeFailure(world, pending, '', reason === 'timeout' || reason === 'connectTimeout');
-  return { error: DOWN_TEXTS[reason] };
-}
-
-/** Returns ioredis's error if its Cluster client would refuse to send these calls together. */
-export function findPipelineError(
-  world: World,
-  instance: number,
-  calls: readonly RedisCall[],
-): string | null {
-  if (!isClusterWorld(world) || calls[0]?.target.startsWith('node ')) return null;
-  const slots = calls.flatMap((call) =>
-    call.commands.map((argv) =>
-      keysOfCall(world, { ...call, commands: [argv] }).map((key) => keySlot(key)),
-    ),
-  );
-  if (slots.some((ofCommand) => new Set(ofCommand).size > 1))
-    return 'All the keys in a pipeline command should belong to the same slot';
-  const masters = new Set(
-    slots.flat().map((slot) => findEndpoint(world, instance, 'master', slot)),
-  );
-  return masters.size > 1
-    ? 'All keys in the pipeline should belong to the same slots allocation group'
-    : null;
+  return { error: DOWN_TEXTS[reason], ...(pending.mayResend && { mayResend: true }) };
 }

@@ -18,6 +18,7 @@ import {
   stopApplication,
 } from './lifeCycle.ts';
 import { takesJobs, blockingMs } from './commandFacts.ts';
+import { isClusterWorld } from '../kernel/LabDeployment.ts';
 import type { Runner } from './Runner.ts';
 
 const PAUSED_START_US = 100_000;
@@ -27,7 +28,8 @@ const DEADLINE_US = 60_000_000;
 
 function createRunner(world: World, kind: SandboxKind, caller: number, instance: number): Runner {
   const { stream, scripts } = applicationOf(world);
-  const sandbox = createSandbox(kind, caller, nextUint32(world.random, stream), scripts);
+  const seed = nextUint32(world.random, stream);
+  const sandbox = createSandbox(kind, caller, seed, scripts, isClusterWorld(world));
   return { sandbox, instance, caller, clients: new Map(), openCalls: 0 };
 }
 

@@ -6,11 +6,22 @@ import type { Answer } from './program/messages.ts';
 import { isRecord } from '../../base/isRecord.ts';
 
 /** The value of a transaction is the list of its commands' results, or null if it was aborted. */
-export function resultOf({ commands, isTransaction }: RedisCall, reply: Reply): Answer {
+export function resultOf({ commands, isTransaction, options }: RedisCall, given: Reply): Answer {
+  const reply = options.hasStringNumbers ? withStringNumbers(given) : given;
   if (!isTransaction) return commandResult(commands[0]?.[0], reply);
   if (!Array.isArray(reply)) return commandResult('exec', reply);
   const replies = reply as readonly Reply[];
   return { value: replies.map((one, at) => commandResult(commands[at]?.[0], one)) };
+}
+
+function withStringNumbers(reply: Reply): Reply {
+  if (typeof reply === 'number') return String(reply);
+  if (typeof reply === 'string' || reply === null) return reply;
+  if ('length' in reply) return reply.map(withStringNumbers);
+  if ('map' in reply) return withStringNumbers(reply.map);
+  if ('set' in reply) return withStringNumbers(reply.set);
+  if ('reply' in reply) return withStringNumbers(reply.reply);
+  return 'integer' in reply ? String(reply.integer) : reply;
 }
 
 function commandResult(name: string | undefined, reply: Reply): Answer {

@@ -1,5 +1,6 @@
 /** Routes an application's commands with each instance's slot cache and Sentinel discovery (`engine/clients`). */
 import { nextBelow } from '../../base/random.ts';
+import { SLOT_COUNT } from '../../base/slotCount.ts';
 import { onInstanceTick, withInstance } from '../clients/instances.ts';
 import { searchOf } from '../clients/sentinel/MasterSearch.ts';
 import { searchFromNextSentinel } from '../clients/sentinel/search.ts';
@@ -32,6 +33,11 @@ export function findEndpoint(
   const replicas = hasDiscovery(world) ? (group?.replicas ?? []) : findReaders(world, master);
   if (replicas.length === 0) return { kind: 'unavailable', text: 'No replica is available.' };
   return replicas[nextBelow(world.random, applicationOf(world).stream, replicas.length)] as number;
+}
+
+/** ioredis's Cluster sends a command without a key to a random master. */
+export function drawSlot(world: World): number {
+  return nextBelow(world.random, applicationOf(world).stream, SLOT_COUNT);
 }
 
 function hasDiscovery(world: World): boolean {

@@ -32,6 +32,7 @@ export function beginStep(world: World, call: ProgramCall, origin: StepOrigin): 
     pathAfter: 0,
     atUs: world.nowUs,
     endUs: -1,
+    servedUs: -1,
     reply: null,
     lostReply: null,
     error: null,

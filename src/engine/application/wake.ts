@@ -6,7 +6,8 @@ import { isInstancePaused } from '../clients/instances.ts';
 import { takeStepFault } from './pendingCalls.ts';
 import { pauseInstance } from '../clients/pauses.ts';
 import { replyText } from './report/stepText.ts';
-import { reportError, stopApplication, endCaller, closeIfAbandoned } from './lifeCycle.ts';
+import { reportError } from './reportError.ts';
+import { stopApplication, endCaller, closeIfAbandoned } from './lifeCycle.ts';
 import { type Step, nameOfCall } from './Step.ts';
 import { clientWallMs, applyClientAction, addStep, beginCall, cancelStep } from './beginCall.ts';
 import { nextCallId } from '../ledger/executions.ts';
@@ -19,7 +20,7 @@ import { type Ending } from './program/WakeUp.ts';
 import { fnv1a } from '../../base/fnv.ts';
 import { countLoad, findExceededLimit } from './runLimits.ts';
 import { limitReached } from './program/programErrors.ts';
-import { findPipelineError } from './redisCalls.ts';
+import { type BatchRoute, routeBatch } from './batchRoutes.ts';
 import type { RedisCall } from './program/readCall.ts';
 import { settleRequest, keepRequest } from './history.ts';
 import { endStep, stepAt } from './stepLog.ts';
@@ -30,7 +31,7 @@ import { hasEffect } from './report/stepMarks.ts';
 
 /** These errors are reported even if the program catches them, or never awaits the command. */
 const MISTAKE =
-  /^(?:ERR (?:unknown (?:sub)?command|wrong number of arguments|syntax error)|All (?:the )?keys in)/;
+  /^(?:ERR (?:unknown (?:sub)?command|wrong number of arguments|syntax error)|All (?:the )?keys in|Too many Cluster redirections|Possible CROSSSLOT)/;
 const NEVER_SETTLED = 'The program waits for a promise that never settles.';
 
 export function deliver(world: World, pending: PendingCall, result: Answer): void {
@@ -68,12 +69,12 @@ export function wake(world: World, runner: Runner, message: Message, cause: Step
       ? new HistoryReader(records, records.length, finalFindings, cause?.id ?? -1)
       : null;
   const wakeUp = runSandbox(programOf(world), runner.sandbox, input, history);
+  markStatements(ran, wakeUp.ran);
   if (wakeUp.fatal !== null)
     return stopApplication(world, {
       ...wakeUp.fatal,
       line: wakeUp.fatal.line ?? cause?.line ?? null,
     });
-  markStatements(ran, wakeUp.ran);
   const overload = runner.caller === CALLER.background ? countLoad(world, runner) : undefined;
   if (overload) return stopApplication(world, limitReached(overload, cause?.line ?? null));
   const exceeded = carryOut(world, runner, addSteps(world, runner, wakeUp, cause));
@@ -123,7 +124,7 @@ function carryOut(
   runner: Runner,
   effects: readonly (Step | ClientAction)[],
 ): ProgramError | null {
-  const pipelineErrors = new Map<number, string | null>();
+  const routes = new Map<number, BatchRoute | null>();
   let exceeded: ProgramError | null = null;
   for (const effect of effects) {
     if ('action' in effect) {
@@ -134,12 +135,9 @@ function carryOut(
     const limit = findExceededLimit(world, runner, call);
     if (limit !== undefined) exceeded ??= limitReached(limit, line);
     const batch = call.kind === 'redis' ? (call.isTransaction ? -id : call.pipeline) : 0;
-    if (batch !== 0 && !pipelineErrors.has(batch))
-      pipelineErrors.set(
-        batch,
-        findPipelineError(world, runner.instance, listBatch(effects, call as RedisCall)),
-      );
-    if (exceeded === null) beginCall(world, runner, effect, pipelineErrors.get(batch) ?? null);
+    if (batch !== 0 && !routes.has(batch))
+      routes.set(batch, routeBatch(world, runner.instance, listBatch(effects, call as RedisCall)));
+    if (exceeded === null) beginCall(world, runner, effect, routes.get(batch) ?? null);
     else cancelStep(world, effect);
   }
   return exceeded;

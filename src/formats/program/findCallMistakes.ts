@@ -1,6 +1,7 @@
 /** Finds misspelt Redis commands, and calls whose promise is used as a condition. */
 import type { AnyNode, Program } from 'acorn';
 import { nearestWord } from '../../base/nearestWord.ts';
+import { CLIENT_METHODS } from './ioredis.table.ts';
 import { listNodes } from './syntaxTree.ts';
 
 export interface CallMistake {
@@ -10,11 +11,6 @@ export interface CallMistake {
   readonly name: string;
 }
 
-const CLIENT_METHODS = new Set(
-  'call send_command pipeline duplicate replica node defineCommand on once off connect disconnect'.split(
-    ' ',
-  ),
-);
 const CLIENT_VARIABLE =
   /([\w$]+)\s*=\s*(?:new Redis\b|[\w$]+\.(?:duplicate|replica|node|multi|pipeline)\([^()]*\)(?!\s*\.))/g;
 const CLIENT_PARAMETER = /function (?:setup|start|request)\s*\(([\w$]+)/g;
@@ -44,7 +40,7 @@ export function findCallMistakes(
   };
   const misspelt = nodes.flatMap((one): readonly CallMistake[] => {
     const call = readCall(one);
-    if (!call || commands.includes(call.name) || CLIENT_METHODS.has(call.name)) return [];
+    if (!call || commands.includes(call.name) || CLIENT_METHODS.includes(call.name)) return [];
     if (
       strings.has(call.name) ||
       /^(then|catch|finally)$/.test(call.name) ||

@@ -51,7 +51,11 @@ export const CLIENT_FAULTS = {
         isOptional: true,
       },
       instance: { ...INSTANCE, isOptional: true },
-      fault: { is: 'choice', of: ['loseRequest', 'loseReply', 'crash', 'pause'], drawn: 0 },
+      fault: {
+        is: 'choice',
+        of: ['loseRequest', 'loseReply', 'crash', 'pause', 'resend'],
+        drawn: 0,
+      },
       name: { is: 'stepName' },
     },
     trace: 'fault.step',
@@ -61,6 +65,7 @@ export const CLIENT_FAULTS = {
     forms: [
       { lesson: 'lose request {step}', with: { fault: 'loseRequest' } },
       { lesson: 'lose reply to {step}', with: { fault: 'loseReply' } },
+      { lesson: 'resend {step}', with: { fault: 'resend' } },
       { lesson: 'crash after {step}', with: { fault: 'crash' } },
       { lesson: 'pause after {step}', with: { fault: 'pause' } },
     ],

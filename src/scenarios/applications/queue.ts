@@ -65,8 +65,11 @@ async function work(redis, worker) {
 }
 
 async function request(redis, { number }) {
-  await redis.xadd('mails', '*', 'mail', \`mail-\${number}\`);
-  if ((await redis.wait(1, 800)) < 1) return 'not confirmed';
+  // A pipeline sends WAIT to the node of the write.
+  const [[error], [, replicas]] = await redis.pipeline()
+    .xadd('mails', '*', 'mail', \`mail-\${number}\`).wait(1, 800).exec();
+  if (error) throw error;
+  if (!replicas) return 'not confirmed';
   record('accepted', \`mail-\${number}\`);
 }
 

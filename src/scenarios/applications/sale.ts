@@ -60,10 +60,12 @@ ${CHECK}
       label: { en: 'DECR, WAIT', zh: 'DECR, WAIT' },
       source: `${SETUP}
 async function request(redis) {
-  const left = await redis.decr('stock');
+  // A pipeline sends WAIT to the node of the write.
+  const [[error, left], [, replicas]] = await redis
+    .pipeline().decr('stock').wait(1, 800).exec();
+  if (error) throw error;
   if (left < 0) return 'sold out';
-  const replicas = await redis.wait(1, 800);
-  if (replicas < 1) return 'not confirmed';
+  if (!replicas) return 'not confirmed';
   record('ticket', 10000 - left);
   return 'sold';
 }

@@ -8,15 +8,22 @@ import {
   CALLER,
   type ApplicationSummary,
   type JobBacklog,
+  type MissingRecord,
   type ProgramError,
   type RequestReport,
   type StepMark,
+  type UnappliedSetting,
   type Violation,
   type ViolationCause,
 } from '../../protocol/Application.ts';
 
 type VerdictFacts = Pick<ApplicationSummary, 'verdict' | 'phase' | 'checked' | 'violationCount'> &
-  Partial<Pick<ApplicationSummary, 'error' | 'finish' | 'hasFinalCheck' | 'unmatchedFaults'>>;
+  Partial<
+    Pick<
+      ApplicationSummary,
+      'error' | 'finish' | 'hasFinalCheck' | 'unmatchedFaults' | 'missingRecord'
+    >
+  >;
 
 export function describeVerdict(t: T, facts: VerdictFacts): string {
   const { verdict, phase, finish } = facts;
@@ -31,7 +38,25 @@ export function describeVerdict(t: T, facts: VerdictFacts): string {
   const [unmatched] = facts.unmatchedFaults ?? [];
   if (unmatched) return t('application.unmatchedFault', { name: unmatched.name });
   if (verdict === 'unbroken' && facts.hasFinalCheck) return t('application.finalUnbroken');
+  if (verdict === 'unbroken' && facts.checked === 0) return t('application.neverRecorded');
+  if (verdict === 'nothingChecked' && facts.missingRecord)
+    return describeMissingRecord(t, facts.missingRecord);
   return t(`application.${verdict}`, { count: facts.checked });
+}
+
+function describeMissingRecord(t: T, missing: MissingRecord): string {
+  const name = toQuotable(missing.name);
+  return missing.kind === 'misspelt' && missing.nearest !== null
+    ? t('application.missing_nearest', { name, nearest: toQuotable(missing.nearest) })
+    : t(`application.missing_${missing.kind}`, { name });
+}
+
+/** Returns one sentence for each kind of setting. */
+export function describeUnapplied(t: T, settings: readonly UnappliedSetting[]): readonly string[] {
+  return [...new Set(settings.map(({ kind }) => kind))].map((kind) => {
+    const names = settings.flatMap((one) => (one.kind === kind ? toQuotable(one.name) : []));
+    return t(`application.unapplied_${kind}`, { names: [...new Set(names)].join(', ') });
+  });
 }
 
 export function describeFailure(
@@ -77,7 +102,10 @@ export function describeViolationCause(
         reader: nameOf(cause.reader),
       });
     case 'lostReply':
-      return t('application.cause_lostReply', { key, node: nameOf(cause.node) });
+      return t(`application.cause_${cause.isResent ? 'resent' : 'lostReply'}`, {
+        key,
+        node: nameOf(cause.node),
+      });
     case 'unanswered':
     case 'lostRequest':
       return t(`application.cause_${cause.kind}`, {

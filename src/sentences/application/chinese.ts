@@ -17,6 +17,21 @@ export const chinese: Translated<typeof english> = {
   unbroken_other: '已检查的 {{count}} 条记录中未发现违规。',
   noCheck: '程序没有 check 函数，因此未检查任何规则。',
   nothingChecked: '程序的 check 尚未读到任何记录，因此结果未知。',
+  missing_misspelt:
+    '规则读取名为“{{name}}”的记录，但没有任何 record 调用直接写出这个名称，因此结果未知。请在两处使用相同的名称。',
+  missing_nearest:
+    '规则读取名为“{{name}}”的记录，但程序记录的是“{{nearest}}”，因此结果未知。请在两处使用相同的名称。',
+  missing_unrecorded:
+    "程序尚未记录“{{name}}”，因此结果未知。如果这条记录绝不应出现，请写 history.expectAtMost('{{name}}', 0)。",
+  missing_idle: '程序没有记录“{{name}}”，但也尚未完成任何工作，因此结果未知。',
+  neverRecorded: '程序没有产生规则所禁止的记录。',
+  unapplied_option: '模拟不会应用这些 ioredis 选项：{{names}}。',
+  unapplied_unknownOption: 'ioredis 的这个类没有以下选项，会忽略它们：{{names}}。',
+  unapplied_misplacedOption:
+    'ioredis 的 Cluster 会忽略 duplicate 第一个参数中的选项：{{names}}。请写 duplicate([], options)。',
+  unapplied_class:
+    '程序创建的 {{names}} 客户端与这个部署不匹配。模拟仍会正确路由它的命令，但 ioredis 会失败。',
+  unapplied_event: '模拟不会触发这些 ioredis 事件：{{names}}。',
   stopped: '程序因错误而停止。',
   ownErrors: '部分请求遇到了程序中的错误，因此结果不完整。',
   checkFailed: '程序的检查执行出错。',
@@ -35,6 +50,7 @@ export const chinese: Translated<typeof english> = {
     '{{writer}} 已确认一次对“{{key}}”的写入，但 {{reader}} 执行后续命令时没有该写入。',
   cause_staleRead: '{{reader}} 响应对“{{key}}”的读取时，还没有 {{writer}} 已确认的写入。',
   cause_lostReply: '{{node}} 执行了对“{{key}}”的写入，但回复未送达，请求又发送了一次。',
+  cause_resent: '{{node}} 执行了对“{{key}}”的写入，但回复没有到达，客户端重连后重发了这条命令。',
   cause_paused: '{{caller}} 被暂停了 {{pause}}，其间其他任务仍在运行。',
   cause_unanswered: '{{node}} 执行了 {{command}}，但回复未送达实例 {{number}}。',
   cause_lostRequest: '实例 {{number}} 调用了 {{command}}，但没有节点执行它。',
@@ -47,6 +63,7 @@ export const chinese: Translated<typeof english> = {
   mark_staleRead: '读到旧数据',
   mark_lostReply: '已执行，回复丢失',
   mark_lostRequest: '未执行',
+  mark_resent: '由客户端重发',
   mark_paused: '实例被暂停',
   mark_crashed: '实例崩溃',
   mark_unreceived: '没有订阅者收到',

@@ -20,6 +20,23 @@ export const english = {
   unbroken_other: 'No violation in {{count}} checked records.',
   noCheck: 'The program has no check function, so no rule was checked.',
   nothingChecked: 'The program’s check has seen no record, so the result is unknown.',
+  missing_misspelt:
+    'The result is unknown, because the rule reads the records named “{{name}}”, and no call of record spells out that name. Write the same name in both places.',
+  missing_nearest:
+    'The result is unknown, because the rule reads the records named “{{name}}”, but the program records “{{nearest}}”. Write the same name in both places.',
+  missing_unrecorded:
+    "The result is unknown, because the program has not recorded “{{name}}”. If that record must never occur, write history.expectAtMost('{{name}}', 0).",
+  missing_idle:
+    'The program has not recorded “{{name}}”, but it has not completed any work either, so the result is unknown.',
+  neverRecorded: 'The program has made no record that its rule forbids.',
+  unapplied_option: 'The simulation does not apply these ioredis options: {{names}}.',
+  unapplied_unknownOption:
+    'ioredis ignores these options, which its class does not have: {{names}}.',
+  unapplied_misplacedOption:
+    'ioredis’s Cluster ignores options in the first argument of duplicate: {{names}}. Write duplicate([], options).',
+  unapplied_class:
+    'The program creates a {{names}} client, which does not fit this deployment. The simulation routes its commands anyway, but ioredis would fail.',
+  unapplied_event: 'The simulation never emits these ioredis events: {{names}}.',
   stopped: 'An error stopped the program.',
   ownErrors: 'Some requests hit an error in the program, so the result is incomplete.',
   checkFailed: 'The program’s check failed with an error.',
@@ -40,6 +57,8 @@ export const english = {
     '{{reader}} answered a read of “{{key}}” without a write that {{writer}} had acknowledged.',
   cause_lostReply:
     '{{node}} executed a write to “{{key}}”, but its reply did not arrive, and the request sent it again.',
+  cause_resent:
+    '{{node}} executed a write to “{{key}}”, but its reply did not arrive, and the client resent it after reconnecting.',
   cause_paused: '{{caller}} was paused for {{pause}}, and other work continued in the meantime.',
   cause_unanswered:
     '{{node}} executed {{command}}, but its reply never reached instance {{number}}.',
@@ -55,6 +74,7 @@ export const english = {
   mark_staleRead: 'Stale read',
   mark_lostReply: 'Executed; reply lost',
   mark_lostRequest: 'Not executed',
+  mark_resent: 'Resent by the client',
   mark_paused: 'Instance paused',
   mark_crashed: 'Instance crashed',
   mark_unreceived: 'No subscriber received it',

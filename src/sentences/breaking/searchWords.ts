@@ -1,18 +1,32 @@
 /** Turns the search for a violation into text, for the page and the command line. */
 import type { InjectedFault, Trial } from '../../analysis/breaking/Attempt.ts';
-import { findDecidingTrial, measureCoverage } from '../../analysis/breaking/findings.ts';
-import { SEARCH_RUNS_MAX, type ViolationSearch } from '../../analysis/breaking/searchViolation.ts';
+import {
+  findDecidingTrial,
+  findResender,
+  findResendTrial,
+  measureCoverage,
+} from '../../analysis/breaking/findings.ts';
+import {
+  RESEND_RUNS_MAX,
+  SEARCH_RUNS_MAX,
+  type ViolationSearch,
+} from '../../analysis/breaking/searchViolation.ts';
 import type { T } from '../../i18n/translate.ts';
 import type { ProgramStep } from '../../protocol/ProgramSteps.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
 import {
   describeProgramError,
   describeVerdict,
+  describeViolation,
   describeWithdrawn,
 } from '../application/applicationWords.ts';
 import { describeSequence } from '../manyRuns/describeQuestion.ts';
 
 export function describeSearchProgress(t: T, search: ViolationSearch | null): string {
+  if (search?.resends) {
+    const { trials, planned } = search.resends;
+    return t('breaking.progressResends', { done: trials.length, planned });
+  }
   return search === null || search.planned === 1
     ? t('breaking.first')
     : t('breaking.progress', { done: search.trials.length, planned: search.planned });
@@ -28,7 +42,7 @@ export function describeSearch(
   if (trial === undefined || trial.outcome === 'unbroken' || trial.outcome === 'skipped')
     return [
       '',
-      t('breaking.nothing', {
+      t(findResendTrial(search) ? 'breaking.nothingWithoutResends' : 'breaking.nothing', {
         done: trials.filter(({ outcome }) => outcome === 'unbroken').length,
       }),
     ];
@@ -37,6 +51,28 @@ export function describeSearch(
     t(`breaking.lead_${trial.outcome}`, { number: trials.indexOf(trial) + 1, planned }),
     trial.outcome === 'broken' ? faults : `${faults} ${describeProblem(t, trial)}`,
   ];
+}
+
+/** Describes the runs with a resent command. Both parts are empty if the search has not finished them. */
+export function describeResends(
+  t: T,
+  search: ViolationSearch,
+): readonly [lead: string, text: string] {
+  const { setup, resends, failure } = search;
+  const trial = findResendTrial(search);
+  if (resends === null || (failure !== null && trial === undefined)) return ['', ''];
+  if (trial === undefined || trial.outcome === 'unbroken' || trial.outcome === 'skipped') {
+    const count = resends.trials.filter(({ outcome }) => outcome === 'unbroken').length;
+    return ['', count === 0 ? t('breaking.resendNone') : t('breaking.resendNothing', { count })];
+  }
+  const [violation] = trial.application.violations;
+  const isBroken = trial.outcome === 'broken' && violation !== undefined;
+  const sentences = [
+    t('breaking.sentence', { faults: describeFaults(t, setup, trial) }),
+    isBroken ? describeViolation(t, violation) : describeProblem(t, trial),
+    ...(isBroken ? [t(`breaking.resendFix_${findResender(trial)}`)] : []),
+  ];
+  return [t(`breaking.resend_${trial.outcome}`), sentences.join(' ')];
 }
 
 function describeProblem(t: T, { outcome, application }: Trial): string {
@@ -62,13 +98,18 @@ function describeProblem(t: T, { outcome, application }: Trial): string {
 
 export function describeCoverage(t: T, search: ViolationSearch): readonly string[] {
   const { steps, stepsWithFault, linesNotRun } = measureCoverage(search);
+  const omitted = search.omitted + (search.resends?.omitted ?? 0);
   return [
     t('breaking.coverage', { done: stepsWithFault, total: steps }),
     ...(linesNotRun.length > 0
       ? [t('breaking.linesNotRun', { lines: linesNotRun.join(', ') })]
       : []),
-    ...(search.omitted > 0 ? [t('breaking.omitted', { total: search.omitted })] : []),
-    t('breaking.method', { total: SEARCH_RUNS_MAX, seconds: search.faultS }),
+    ...(omitted > 0 ? [t('breaking.omitted', { total: omitted })] : []),
+    t('breaking.method', {
+      total: SEARCH_RUNS_MAX,
+      resends: RESEND_RUNS_MAX,
+      seconds: search.faultS,
+    }),
   ];
 }
 

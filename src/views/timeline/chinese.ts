@@ -48,6 +48,7 @@ export const chinese: Translated<typeof english> = {
   messageDelayed: '{{from}} 发往 {{node}} 的 {{message}} 消息被延迟 {{amount}}',
   step_loseRequest: '请求丢失',
   step_loseReply: '回复丢失',
+  step_resend: '被重发',
   step_crash: '之后崩溃',
   step_pause: '之后暂停',
   replyLost: '{{node}} 执行了客户端 {{instance}} 的一次写入，但连接在回复到达前断开',

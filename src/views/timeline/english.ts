@@ -48,6 +48,7 @@ export const english = {
   messageDelayed: 'the {{message}} message from {{from}} to {{node}} is delayed by {{amount}}',
   step_loseRequest: 'lose request',
   step_loseReply: 'lose reply to',
+  step_resend: 'resend',
   step_crash: 'crash after',
   step_pause: 'pause after',
   replyLost:

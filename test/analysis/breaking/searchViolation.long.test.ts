@@ -1,12 +1,17 @@
 import { expect, test } from 'vitest';
 import { findDecidingTrial, measureCoverage } from '../../../src/analysis/breaking/findings.ts';
 import { playTrial } from '../../../src/analysis/breaking/playTrial.ts';
-import { searchViolation } from '../../../src/analysis/breaking/searchViolation.ts';
+import {
+  searchViolation,
+  type ViolationSearch,
+} from '../../../src/analysis/breaking/searchViolation.ts';
 import { STOPPED } from '../../../src/analysis/experiments/Workers.ts';
 import { fail } from '../../../src/base/Result.ts';
 import { englishWords } from '../../../src/cli/try/answerText.ts';
 import { engineApi } from '../../../src/engine/engineApi.ts';
-import { describeSearch } from '../../../src/sentences/breaking/searchWords.ts';
+import type { Answer } from '../../../src/protocol/messages.ts';
+import type { TrialPlan, TrialResult } from '../../../src/protocol/Trial.ts';
+import { describeResends, describeSearch } from '../../../src/sentences/breaking/searchWords.ts';
 import { applicationSetup } from '../../support/ApplicationRun.ts';
 import { HostBench } from '../../support/hostBench.ts';
 import { searchHere } from '../../support/searchHere.ts';
@@ -50,6 +55,33 @@ test.each([
     atUs,
   });
   expect(summary.application?.violations).toEqual(application?.violations);
+});
+
+test('a resent command is reported beside the verdict, unless the options prevent it', async () => {
+  const program = (options: string): string => `const client = new (require('ioredis'))(${options});
+    async function request(_, { number }) { record('n', await client.incr('k' + number)); }
+    function check(history) { for (const one of history.records('n')) history.expect(one.value === 1, 'twice', one); }`;
+  const t = englishWords();
+  // Only the run without faults and those with a resent command matter here.
+  const searchResends = async (source: string): Promise<ViolationSearch> => {
+    let first: Answer<TrialResult> | undefined;
+    const play = (plan: TrialPlan): Answer<TrialResult> =>
+      JSON.stringify(plan.inputs).includes('resend')
+        ? playTrial(engineApi, plan)
+        : (first ??= playTrial(engineApi, plan));
+    const workers = { count: 1, playTrial: (plan: TrialPlan) => Promise.resolve(play(plan)) };
+    return searchViolation({ setup: setupOf(source), inputs: [] }, workers);
+  };
+
+  const resent = await searchResends(program(''));
+  const prevented = await searchResends(program('{ maxRetriesPerRequest: 0 }'));
+
+  expect(findDecidingTrial(resent)).toBeUndefined();
+  expect(describeSearch(t, resent)[1]).toContain('in which the client resent no command');
+  expect(describeResends(t, resent).join(' ')).toMatch(
+    /^A resent command breaks the rule: .*INCR on line 2.*“twice”.*maxRetriesPerRequest: 0/,
+  );
+  expect(describeResends(t, prevented)).toEqual(['', t('breaking.resendNone')]);
 });
 
 test('a stopped search keeps its finished runs', async () => {

@@ -1,6 +1,6 @@
 /** Compares the simulated client with ioredis, and checks the ioredis options that the manual names. */
-import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
@@ -11,30 +11,56 @@ import { formedNodesConf } from '../../../tools/realServers/formedNodesConf.mjs'
 import { freePorts } from '../../../tools/realServers/freePorts.ts';
 import { RealProcess } from '../../../tools/realServers/RealProcess.ts';
 import { isServerMissing } from '../../../tools/realServers/serverPrograms.ts';
+import {
+  caseProgram,
+  CLUSTER_CASES,
+  STANDALONE_CASES,
+} from '../../engine/application/ioredisCases.ts';
+import { CLUSTER_RESENDS, STANDALONE_RESENDS } from '../../engine/application/resendCases.ts';
 import { ApplicationRun, applicationSetup } from '../../support/ApplicationRun.ts';
 import { CLUSTER_SNIPPETS, programOf, STANDALONE_SNIPPETS } from './clientSnippets.ts';
 import { PATIENCE } from './RealApplication.ts';
-import { NO_RETRIES } from './RealInstance.ts';
 
 const HOST = '127.0.0.1';
-const NO_CLUSTER_RETRIES = {
-  enableOfflineQueue: false,
-  retryDelayOnFailover: 0,
-  retryDelayOnClusterDown: 0,
-};
 
 describe.skipIf(isServerMissing('redis-7.0')).each([
-  { mode: 'replication', masters: 1, snippets: STANDALONE_SNIPPETS, noRetries: NO_RETRIES },
-  { mode: 'cluster', masters: 3, snippets: CLUSTER_SNIPPETS, noRetries: NO_CLUSTER_RETRIES },
-])('in the mode $mode', ({ mode, masters, snippets, noRetries }) => {
+  {
+    mode: 'replication',
+    masters: 1,
+    snippets: STANDALONE_SNIPPETS,
+    cases: STANDALONE_CASES,
+    resends: STANDALONE_RESENDS,
+  },
+  {
+    mode: 'cluster',
+    masters: 3,
+    snippets: CLUSTER_SNIPPETS,
+    cases: CLUSTER_CASES,
+    resends: CLUSTER_RESENDS,
+  },
+])('in the mode $mode', ({ mode, masters, snippets, cases, resends }) => {
   const clients: (Redis | Cluster)[] = [];
   let real: Awaited<ReturnType<typeof startMasters>>;
+  const track = <Client extends Redis | Cluster>(client: Client): Client => {
+    const duplicate = client.duplicate.bind(client) as (...args: unknown[]) => Client;
+    clients.push(client);
+    return Object.assign(client, { duplicate: (...args: unknown[]) => track(duplicate(...args)) });
+  };
   const connect = (options = {}): Redis | Cluster => {
     const address = { host: HOST, port: real.port };
-    const client =
-      masters > 1 ? new Cluster([address], options) : new Redis({ ...address, ...options });
-    clients.push(client);
-    return Object.assign(client, { duplicate: () => connect(options) });
+    return track(
+      masters > 1 ? new Cluster([address], options) : new Redis({ ...address, ...options }),
+    );
+  };
+  const runOnIoredis = async (source: string): Promise<unknown> => {
+    const record = vi.fn<(name: string, value: unknown) => void>();
+    const require = createRequire(import.meta.url);
+    const globals = { record, sleep: setTimeout, ReplyError, require, redis: connect() };
+    await compileFunction(
+      `${source}\nreturn start(redis);`,
+      Object.keys(globals),
+    )(...Object.values(globals));
+    return record.mock.lastCall?.[1];
   };
   beforeAll(async () => {
     real = await startMasters(masters);
@@ -47,37 +73,28 @@ describe.skipIf(isServerMissing('redis-7.0')).each([
 
   test.each(Object.entries(snippets))('%s', async (_, snippet) => {
     const source = programOf(snippet);
-    const record = vi.fn<(name: string, value: string) => void>();
-    const globals = { record, sleep: setTimeout, ReplyError, redis: connect() };
-    await compileFunction(
-      `${source}\nreturn start(redis);`,
-      Object.keys(globals),
-    )(...Object.values(globals));
-
     const run = new ApplicationRun(applicationSetup(source, `mode ${mode}`)).wait(1_000);
 
-    expect(run.values[0] ?? run.application.error).toBe(record.mock.lastCall?.[1]);
+    expect(run.values[0] ?? run.application.error).toBe(await runOnIoredis(source));
   });
 
-  test.each([
-    [{}, ['fulfilled', 'fulfilled', '2']],
-    [noRetries, ['rejected', 'rejected', '1']],
-  ])(
-    'with %j, an early command, a lost reply and the counter are %j',
-    async (options, expected) => {
-      const client = connect(options);
-      const [early] = await Promise.allSettled([client.get('b'), once(client, 'ready')]);
-      await client.get('b');
-      const nodes = client instanceof Cluster ? client.nodes() : [client];
-      const { stream } = nodes.find((node) => node.options.port === real.port) as Redis;
-      stream.removeAllListeners('data').once('data', () => stream.destroy());
+  test.each(cases)('%s', async (_, snippet, expected) => {
+    expect(await runOnIoredis(caseProgram(snippet))).toEqual(expected);
+  });
 
-      const [lost] = await Promise.allSettled([client.incr('b')]);
+  test.each(resends)('after a lost reply, %s', async (_, options, calls, expected) => {
+    const client = connect(options);
+    await client.get('b');
+    const nodes = client instanceof Cluster ? client.nodes() : [client];
+    const { stream } = nodes.find((node) => node.options.port === real.port) as Redis;
+    const loseNextReply = (): void =>
+      void stream.removeAllListeners('data').once('data', () => stream.destroy());
+    const run = compileFunction(`return (async () => { ${calls} })();`, ['client', 'lose']);
 
-      const count = await vi.waitFor(() => client.get('b'), PATIENCE);
-      expect([early.status, lost.status, count]).toEqual(expected);
-    },
-  );
+    await (run(client, loseNextReply) as Promise<unknown>).catch(() => null);
+
+    expect(await vi.waitFor(() => client.get('b'), PATIENCE)).toBe(expected);
+  });
 });
 
 /** Several masters form a cluster. */

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { coverageOf } from '../../../src/engine/application/report/coverageOf.ts';
 import { ApplicationRun, applicationSetup, exampleSetup } from '../../support/ApplicationRun.ts';
 
 const SENTINEL = 'mode sentinel; down-after-milliseconds 2000';
@@ -102,6 +103,80 @@ test('of many reads in finalCheck, the one for the lost job is shown', () => {
     'record("job", "job-3")',
     'database.get("done:job-3")',
   ]);
+});
+
+const OUTBOX = `async function request() { record('order', await database.incr('last')); }
+  async function start(redis) {
+    for (let cursor = 0; ; await sleep(500)) {
+      const last = await database.get('last');
+      const batch = redis.pipeline();
+      while (cursor < last) batch.xadd('events', '*', 'id', ++cursor);
+      if (batch.length > 0) await batch.exec().then(() => database.set('cursor', last));
+    }
+  }
+  async function finalCheck(history, redis) {
+    const ids = (await redis.xrange('events', '-', '+')).map(([, fields]) => Number(fields[1]));
+    for (const one of history.records('order')) history.expect(ids.includes(one.value), 'no event', one);
+  }`;
+
+test.each([
+  [['lose request XADD', 4_000], 'lostRequest'],
+  [['delay replication by 900 ms', 1_000, 'kill A', 6_000], 'lostWrite'],
+])('after %j, the write for the missing order is shown, and no other order', (faults, mark) => {
+  const run = new ApplicationRun(applicationSetup(OUTBOX, SENTINEL)).play(2_000, ...faults);
+  const { steps, guilty } = firstViolation(run);
+  const id = steps.find(({ text }) => text.includes('incr'))?.reply;
+  expect(guilty).toMatchObject({ text: `XADD events * id ${id}`, mark });
+  expect(steps.map(({ text }) => text).filter((text) => !/sleep|get/.test(text))).toEqual([
+    'database.incr("last")',
+    `record("order", ${id})`,
+    guilty?.text,
+    expect.stringContaining('database.set("cursor"'),
+    'XRANGE events - +',
+  ]);
+});
+
+test('the last writer of a field is shown, and not that of another field', () => {
+  const source = `async function request(redis, { number }) {
+      await redis.hset('users', 'u' + number, number);
+      if (number === 9) record('user', await redis.duplicate().hget('users', 'u2'));
+    }
+    function check(history) { history.expectAtMost('user', 0); }`;
+  const { steps } = firstViolation(new ApplicationRun(applicationSetup(source, SENTINEL)));
+  expect(steps.filter(({ lastWriteOf }) => lastWriteOf)).toMatchObject([
+    { text: 'HSET users u2 2' },
+  ]);
+});
+
+test('a write during a pause is not the last write of a value that was read before it', () => {
+  const source = `async function start(_, { instance }) {
+      for (await sleep(instance * 200); ; await sleep(500)) {
+        const last = await database.get('n');
+        await database.set('n', last + 1);
+        record('n', last + 1);
+      }
+    }
+    function check(history) { history.expectUnique('n'); }`;
+  const run = new ApplicationRun(applicationSetup(source, 'mode replication', 1, 2));
+  run.play('pause after database.get in client 1', 3_000, 'resume client 1', 100);
+  const { steps } = firstViolation(run);
+  const read = steps.find(({ mark }) => mark === 'paused');
+  expect(steps.filter(({ lastWriteOf }) => lastWriteOf).map(({ text }) => text)).toEqual([
+    `database.set("n", ${read?.reply})`,
+  ]);
+});
+
+test('a line counts as never run only if nothing on it ran', () => {
+  const source = `async function request(redis) {
+      try { await redis.get('k'); } catch (error) { throw error; }
+      if (Date.now() > 0 &&
+        Date.now() < 0) return;
+      if (Date.now() < 0) {
+        return;
+      }
+    }`;
+  const { world } = new ApplicationRun(applicationSetup(source, 'mode replication'));
+  expect(coverageOf(world, 0)?.linesNotRun).toEqual([6]);
 });
 
 test('a timer that a pause has delayed is the cause', () => {

@@ -100,7 +100,7 @@ test.each([
   ['mode cluster', 'ssubscribe', 'news', 'smessage', 'spublish'],
 ])('in %s, %s is repeated after a lost connection', (mode, subscribe, name, event, publish) => {
   const played = start(
-    `const subscriber = redis.duplicate();
+    `const subscriber = redis.duplicate([], { shardedSubscribers: true });
     subscriber.on('${event}', (...args) => record('got', Number(args.at(-1))));
     await subscriber.${subscribe}('${name}');
     for (let n = 1; n <= 6; n++) { await redis.${publish}('news', n); await sleep(1000); }`,
@@ -125,7 +125,7 @@ test('a pasted module runs, and its errors keep their lines', () => {
     import { randomUUID } from 'node:crypto';
     const client = new Redis({ host: 'cache' });
     client.on('error', console.error);
-    export const setup = (redis) => redis.defineCommand('one', { numberOfKeys: 1, lua: 'return 1' });
+    export const setup = () => client.defineCommand('one', { numberOfKeys: 1, lua: 'return 1' });
     export async function start() {
       if (await client.one('k')) record('id', randomUUID()); else record('id', null)
       await client.hset('k', { a: 1 })
@@ -155,7 +155,7 @@ test.each([
   ["for (;;) await redis.brpop('jobs', 1)", 'function named start'],
   ['setInterval(() => {}, 100)', 'function named start'],
   ["await redis.subscribe('news')", 'function named start'],
-  ["require('bullmq')", 'Delete the import'],
+  ["require('bullmq')", 'test library'],
   ['redis.scanStream()', 'Call scan in a loop'],
   ["await Promise.allSettled([redis.brpop('jobs', 0), redis.get('k')])", 'redis.duplicate()'],
 ])('in setup, %s says what to write instead', (code, advice) => {

@@ -38,9 +38,9 @@ test('a command that times out is sent once, and may still be executed', () => {
   expect(run.summary.ledger.acked).toBe(0);
 });
 
-test('in a cluster, WAIT follows its write, and a client for one node follows no redirect', () => {
+test('in a cluster, WAIT follows the write of its pipeline, and a client for one node follows no redirect', () => {
   const run = runOnce(
-    `await redis.set('foo', 1); await redis.wait(1, 100); ${outcome("redis.node('A').get('foo')")}`,
+    `await redis.pipeline().set('foo', 1).wait(1, 100).exec(); ${outcome("redis.node('A').get('foo')")}`,
     '',
   );
   expect(run.application.recent[0]?.steps.map(({ node }) => node)).toEqual([2, 2, 0, -1]);

@@ -3,7 +3,7 @@ import { ApplicationRun, applicationSetup } from '../../support/ApplicationRun.t
 
 /** In Cluster, the first shard has the slot of `b`. */
 const WAITING = `async function start(redis) {
-  await redis.duplicate().on('smessage', (_, text) => record('got', text)).ssubscribe('b');
+  await redis.duplicate([], { shardedSubscribers: true }).on('smessage', (_, text) => record('got', text)).ssubscribe('b');
   while (true) await redis.brpop('b', 0).then(([, job]) => record('got', job), () => sleep(100));
 }`;
 

@@ -1,6 +1,8 @@
 /** Programs that could pass without evidence, or be blamed without a fault of their own. */
 import { expect, test } from 'vitest';
 import { copyWorld, giveInput, hashWorld, runEvents } from '../../../src/engine/index.ts';
+import { englishWords } from '../../../src/cli/try/answerText.ts';
+import { describeVerdict } from '../../../src/sentences/application/applicationWords.ts';
 import { ApplicationRun, applicationSetup, exampleSetup } from '../../support/ApplicationRun.ts';
 
 const run = (source: string, settings = 'mode replication; replicas 0') =>
@@ -56,14 +58,53 @@ test.each([
 
 test.each([
   [
-    "await redis.ping(); for (const one of history.records('job')) history.expect(false);",
+    "await redis.ping(); for (const one of history.records('job')) history.expect(one.value);",
     'nothingChecked',
   ],
+  ["for (const one of history.records('job')) history.expect(false);", 'unbroken'],
   ["history.expect((await redis.keys('lock:*')).length === 0);", 'failed'],
 ])('in Cluster, the finalCheck "%s" is %s', (body, verdict) => {
   const source = `async function request(redis) { if (!(await redis.set('lock:a', 1))) record('job', 1); }
     async function finalCheck(history, redis) { ${body} }`;
   expect(run(source, 'replicas 0').finishApplication().application.verdict).toBe(verdict);
+});
+
+const RARE = `const RARE = 'rare';
+  async function request(redis) { if (await redis.get('k')) record(RARE, 1); }`;
+
+test.each([
+  "for (const one of history.records('rare')) history.expect(false, 'seen', one);",
+  'history.records(RARE).forEach(({ value }) => { const text = `${value}`; history.expect(false, text); });',
+  "const found = history.records(`rare`); history.expect(found.length === 0, 'seen', found);",
+  "history.expect(!history.records('rare').length);",
+  "if (history.records('rare').length > 0) history.expect(false);",
+  "history.expectAtMost('rare', 0);",
+])('the rule "%s" holds until the record is made', (rule) => {
+  const played = run(`${RARE} function check(history) { ${rule} }`);
+  expect(describeVerdict(englishWords(), played.application)).toBe(
+    'The program has made no record that its rule forbids.',
+  );
+  expect(played.play('A> SET k 1', 500).application.verdict).toBe('broken');
+});
+
+test.each([
+  [RARE, "history.expectAtMost('raer', 0);", /named “raer”, but the program records “rare”/],
+  [RARE, "history.expectAtMost('phantom', 0);", /named “phantom”, and no call of record/],
+  [RARE, "history.expectUnique('rare');", /not recorded “rare”.*expectAtMost\('rare', 0\)/],
+  [
+    RARE,
+    "for (const one of history.records('rare')) if (one.value > 1) history.expect(false);",
+    /not recorded “rare”/,
+  ],
+  [
+    "async function request() { throw new Error('busy'); record('rare', 1); }",
+    "history.expectAtMost('rare', 0);",
+    /not completed any work/,
+  ],
+])('a rule without records is unknown, and says why (%#)', (code, rule, text) => {
+  const { application } = run(`${code} function check(history) { ${rule} }`);
+  expect(application.verdict).toBe('nothingChecked');
+  expect(describeVerdict(englishWords(), application)).toMatch(text);
 });
 
 test('a deliberate error does not hide an earlier mistake', () => {

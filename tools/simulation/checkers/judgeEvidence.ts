@@ -64,6 +64,8 @@ function refuteMark(run: RecordedRun, step: StepReport, instance: number): strin
       return unless(wasGiven('crash'), 'no input has crashed its instance');
     case 'paused':
       return unless(wasGiven('pause'), 'no input has paused its instance');
+    case 'resent':
+      return unless(wasGiven('resend'), 'no input has made its client resend');
     case 'lostReply':
     case 'lostRequest':
       return unless(step.isError || step.reply === null, `it returned ${step.reply}`);

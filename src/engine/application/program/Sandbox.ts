@@ -36,12 +36,14 @@ export function createSandbox(
   caller: number,
   seed: number,
   scripts: ReadonlyMap<string, object>,
+  isClusterMode: boolean,
 ): Sandbox {
   const opening = JSON.stringify({
     seed,
     caller,
     isInstance: kind === 'instance',
-    scripts: [...scripts],
+    isClusterMode,
+    scripts: [...scripts.values()],
   });
   return { kind, opening, shared: undefined, inputs: [], used: createUsage() };
 }

@@ -1,7 +1,7 @@
 /** A sandbox's response to one message, with its limits. It reads and changes nothing in the world. */
 import { type ProgramCall, readCall } from './readCall.ts';
 import type { InterpreterHost, JsInterpreter } from './JsInterpreter.ts';
-import { type ClientAction, readClientAction } from './readClientAction.ts';
+import { type ClientAction, readClientAction, refusalOf } from './readClientAction.ts';
 import { type ProgramError, APPLICATION_LIMITS, CALLER } from '../../../protocol/Application.ts';
 import type { CompiledProgram } from './compileProgram.ts';
 import type { SandboxKind, Usage, SandboxInput } from './Sandbox.ts';
@@ -33,6 +33,8 @@ export interface StartedCall {
 const JOBS_AT_ONCE = 50;
 /** `finalCheck` may read a key for each record, so its limits are this many times those of a request. */
 const FINAL_CHECK_FACTOR = 300;
+/** The top level also runs for `check`, and may create clients. */
+const IGNORED_IN_CHECK: ReadonlySet<unknown> = new Set(['log', 'define', 'refused', 'unapplied']);
 const ONLY_HISTORY =
   'check can only use history. Read Redis or the database in finalCheck(history, redis).';
 
@@ -140,15 +142,17 @@ export class WakeUp implements InterpreterHost {
     const { type, stack } = message;
     const fromHistory = this.history?.answer(message, (steps) => this.onSteps(steps));
     if (fromHistory !== undefined) return fromHistory;
-    if (this.kind === 'check')
-      return type === 'log' || type === 'define' ? {} : { error: ONLY_HISTORY };
+    if (this.kind === 'check') return IGNORED_IN_CHECK.has(type) ? {} : { error: ONLY_HISTORY };
     const lines = linesOf(message);
     this.use('dataChars', json.length - (typeof stack === 'string' ? stack.length : 0), lines[0]);
     const action = readClientAction(message);
     if (typeof action === 'string') return { error: action };
     if (action !== null) return { value: this.effects.push(action) };
     const call = readCall(message, this.kind);
-    if (typeof call === 'string') return { error: call };
+    if (typeof call === 'string') {
+      this.effects.push(refusalOf(message, `TypeError: ${call}`));
+      return { error: call };
+    }
     this.use('calls', 1, lines[0]);
     this.effects.push({ call, caller: callerOf(message), lines });
     return { value: this.nextId++ };

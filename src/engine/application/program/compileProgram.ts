@@ -2,9 +2,12 @@
  * Turns a user's source into the script that the interpreter runs. The script has no `import` or `export`,
  * notes which statements run, and keeps every line number.
  */
-import type { AnyNode, ImportDeclaration, Program } from 'acorn';
+import type { AnyNode, Identifier, ImportDeclaration, Program } from 'acorn';
 import { listNodes, parseProgram } from '../../../formats/program/syntaxTree.ts';
 import { HOOKS } from './prelude/prelude.ts';
+import { IOREDIS_COMMANDS } from '../../../formats/program/ioredis.table.ts';
+import { MISSING_GLOBALS } from './missingNames.table.ts';
+import { findRecordNames, type RecordNames } from './findRecordNames.ts';
 import type { ProgramError } from '../../../protocol/Application.ts';
 import {
   findEntryPoints,
@@ -20,8 +23,9 @@ export interface CompiledProgram {
   readonly hasFinalCheck: boolean;
   /** The line of each statement that the script notes. */
   readonly statementLines: readonly number[];
-  /** The literal names in calls of `record`. */
-  readonly recordNames: ReadonlySet<unknown>;
+  /** The lines that also hold code which can run without any statement that begins there. */
+  readonly continuedLines: ReadonlySet<number>;
+  readonly recordNames: RecordNames;
 }
 
 /** Surrounds a range of the source, or replaces it with `before` if `after` is null. */
@@ -31,6 +35,11 @@ interface Edit {
   readonly before: string;
   readonly after: string | null;
 }
+
+const MISSING_GLOBAL = new RegExp(`^(?:${MISSING_GLOBALS.map(([names]) => names).join('|')})$`);
+/** The text that can precede the first statement of a line without running by itself. */
+const LINE_OPENING =
+  /^[\s}]*(?:else|finally|catch\s*(?:\(.*\))?|default:|(?:export )?(?:async )?function [^{]*)?[\s{]*$/;
 
 const CACHED_MAX = 16;
 const cache = new Map<string, CompiledProgram>();
@@ -62,6 +71,8 @@ function compile(source: string, tree: Program): CompiledProgram {
   const edits = [
     ...tree.body.flatMap(editModuleSyntax),
     ...marks,
+    ...nodes.flatMap((node) => editMethodCall(source, node)),
+    ...nodes.flatMap(editMissingGlobal),
     ...(hasStart ? working.flatMap(editAwait) : []),
   ];
   return {
@@ -72,14 +83,21 @@ function compile(source: string, tree: Program): CompiledProgram {
     hasRequest: !hasStart || entries.has('request'),
     hasFinalCheck: entries.has('finalCheck'),
     statementLines: statements.map(({ node }) => node.loc?.start.line ?? 1),
-    recordNames: new Set(nodes.map(recordedName)),
+    continuedLines: findContinuedLines(
+      source,
+      statements.map(({ node }) => node),
+    ),
+    recordNames: findRecordNames(nodes),
   };
 }
 
-function recordedName(node: AnyNode): unknown {
-  if (node.type !== 'CallExpression' || node.callee.type !== 'Identifier') return undefined;
-  const [name] = node.arguments;
-  return node.callee.name === 'record' && name?.type === 'Literal' ? name.value : undefined;
+function findContinuedLines(source: string, statements: readonly AnyNode[]): ReadonlySet<number> {
+  const lineOf = ({ loc }: AnyNode): number => loc?.start.line ?? 1;
+  const opening = statements.filter(({ start, loc }) =>
+    LINE_OPENING.test(source.slice(start - (loc?.start.column ?? 0), start)),
+  );
+  const opened = new Set(opening.map(lineOf));
+  return new Set(statements.map(lineOf).filter((line) => !opened.has(line)));
 }
 
 function listStatements(parent: AnyNode): { node: AnyNode; needsBlock: boolean }[] {
@@ -103,6 +121,29 @@ function editAwait({ type, start, end }: AnyNode): readonly Edit[] {
     { start, end, before: `${HOOKS}.resume(`, after: ')' },
     { start: start + 'await'.length, end, before: ` ${HOOKS}.suspend(`, after: ')' },
   ];
+}
+
+/** Tells a client that its next property is called, so that the error for a missing method has its name. */
+function editMethodCall(source: string, node: AnyNode): readonly Edit[] {
+  if (node.type !== 'CallExpression' || node.optional) return [];
+  const { callee } = node;
+  if (callee.type !== 'MemberExpression' || callee.computed || callee.optional) return [];
+  const { type, start, end, name } = callee.property as Identifier;
+  if (type !== 'Identifier' || source[start - 1] !== '.' || IOREDIS_COMMANDS.includes(name))
+    return [];
+  return [{ start: start - 1, end, before: `[${HOOKS}.called='${name}']`, after: null }];
+}
+
+/** Refuses the use of a missing global even if the program catches the error. `typeof` still gives `undefined`. */
+function editMissingGlobal(parent: AnyNode): readonly Edit[] {
+  const isCall = parent.type === 'NewExpression' || parent.type === 'CallExpression';
+  const node = isCall ? parent.callee : parent.type === 'MemberExpression' ? parent.object : null;
+  if (node?.type !== 'Identifier' || !MISSING_GLOBAL.test(node.name)) return [];
+  const { start, end, name } = node;
+  const value = `typeof ${name}==='undefined'?${HOOKS}.refuseGlobal('${name}'):`;
+  // Outside `new`, a parenthesis could continue the statement of the previous line.
+  const before = `${parent.type === 'NewExpression' ? '' : `${HOOKS}.identity`}(${value}`;
+  return [{ start, end, before, after: ')' }];
 }
 
 function editModuleSyntax(node: AnyNode): readonly Edit[] {

@@ -15,6 +15,8 @@ export type Answer =
       readonly isReply?: true;
       /** Whether the client refused the whole pipeline. */
       readonly isRejected?: true;
+      /** Whether a step fault closed the connection so that the client resends the command. */
+      readonly mayResend?: true;
       /** The errors of a transaction's earlier commands, each with its position. */
       readonly previous?: readonly (readonly [number, string])[];
     };

@@ -25,12 +25,9 @@ const LIMIT_TEXTS: Readonly<Record<ApplicationLimit, string>> = {
 const ADVICE: readonly (readonly [RegExp, string])[] = [
   [/'redis' is not defined/, 'Pass on the argument of start or request'],
   [/'Redis' is not defined/, 'Use the argument redis, or redis.duplicate()'],
-  [/'process' is not defined/, 'Use a constant for a setting, and the argument instance for an ID'],
-  [/'(?:Buffer|TextEncoder)' is not defined/, 'Use strings, and JSON.stringify for objects'],
-  [/'(?:fetch|axios|db)' is not defined/, 'Use database for an outside system'],
-  [/'AbortController' is not defined/, 'Use a variable, or Promise.race with sleep(ms)'],
+  [/'(?:axios|db)' is not defined/, 'Use database for an outside system'],
+  [/'EventEmitter' is not defined/, "Import it from 'node:events'"],
   [/'exports' is not defined/, 'Declare the function at the top level'],
-  [/^ERR unknown command '[a-z]+[A-Z]/, "Use ioredis's lower-case method names, or defineCommand"],
 ];
 
 export function limitReached(limit: ApplicationLimit, line: number | null): ProgramError {

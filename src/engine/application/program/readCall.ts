@@ -1,7 +1,20 @@
 /** Validates the calls that a program makes. */
 import { toBytes } from '../../../base/utf8.ts';
+import { isRecord } from '../../../base/isRecord.ts';
+import type { ClientClass } from '../../../protocol/ProgramSteps.ts';
 import { type Message, plainText, wholeOr } from './messages.ts';
 import type { SandboxKind } from './Sandbox.ts';
+
+/** The options of a client that concern each of its commands. */
+export interface CommandOptions {
+  /** The class of a client that resends a command after a lost connection, or null. */
+  readonly resender: ClientClass | null;
+  /** ioredis's `commandTimeout`. */
+  readonly timeoutMs: number | null;
+  readonly redirectsMax: number;
+  readonly hasStringNumbers: boolean;
+  readonly hasShardedSubscribers: boolean;
+}
 
 export interface RedisCall {
   readonly kind: 'redis';
@@ -13,6 +26,11 @@ export interface RedisCall {
   /** Identifies the client object, and the pipeline or else 0, within the sandbox. */
   readonly client: number;
   readonly pipeline: number;
+  readonly options: CommandOptions;
+  /** Whether the client sends the call again, after a lost reply. */
+  readonly isResent: boolean;
+  /** The error of a client that is not connected and may not queue the call. */
+  readonly rejection: string | null;
 }
 
 export interface DatabaseCall {
@@ -35,12 +53,15 @@ export type ProgramCall =
   | ClientEvent
   | RedisCall
   | DatabaseCall
-  | { readonly kind: 'sleep'; readonly us: number }
+  /** With `isReconnect`, a client waits before it resends commands. */
+  | { readonly kind: 'sleep'; readonly us: number; readonly isReconnect: boolean }
   | { readonly kind: 'record'; readonly name: string; readonly json: string }
   | { readonly kind: 'log'; readonly text: string };
 
 /** The engine handles values recursively, and its stack differs between browsers. */
 const DEPTH_MAX = 50;
+/** ioredis's default for `maxRedirections`. */
+const REDIRECTS_MAX = 16;
 export const SLEEP_MS_MAX = 3_600_000;
 /** These commands break the rule of one reply for each command, or set state that a new connection would lack. */
 const UNAVAILABLE = /^(?:monitor|hello|select|reset|p?sync|replconf|client reply)(?= |$)/i;
@@ -61,7 +82,11 @@ export function readCall(message: Message, sandbox: SandboxKind): ProgramCall | 
       if (typeof ms !== 'number' || ms > SLEEP_MS_MAX)
         return 'sleep needs a number of milliseconds, of at most one hour.';
       // As in Node, a timer takes at least a millisecond.
-      return { kind: 'sleep', us: Math.round(Math.max(1, ms) * 1000) };
+      return {
+        kind: 'sleep',
+        us: Math.round(Math.max(1, ms) * 1000),
+        isReconnect: message['isReconnect'] === true,
+      };
     case 'record':
       if (sandbox === 'finalCheck') return 'finalCheck cannot record. Use history.expect.';
       if (typeof name !== 'string' || !isJson(json))
@@ -106,6 +131,23 @@ function readRedisCall(message: Message, sandbox: SandboxKind): RedisCall | stri
     isTransaction,
     client: wholeOr(message['client'], 0),
     pipeline: wholeOr(message['pipeline'], 0),
+    options: readCommandOptions(isRecord(message['options']) ? message['options'] : {}),
+    isResent: message['isResent'] === true,
+    rejection: plainText(message['rejection']) || null,
+  };
+}
+
+function readCommandOptions(options: Message): CommandOptions {
+  const { resender, timeoutMs } = options;
+  return {
+    resender: resender === 'Redis' || resender === 'Cluster' ? resender : null,
+    timeoutMs:
+      typeof timeoutMs === 'number'
+        ? Math.min(Math.max(1, Math.trunc(timeoutMs)), SLEEP_MS_MAX)
+        : null,
+    redirectsMax: wholeOr(options['redirectsMax'], REDIRECTS_MAX),
+    hasStringNumbers: options['hasStringNumbers'] === true,
+    hasShardedSubscribers: options['hasShardedSubscribers'] === true,
   };
 }
 

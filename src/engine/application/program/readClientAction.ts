@@ -1,7 +1,11 @@
 /** Validates the program's calls that have no result, and are not steps. */
-import { type Message, wholeOr, plainText } from './messages.ts';
+import type { ProgramError, UnappliedSetting } from '../../../protocol/Application.ts';
+import { type Message, wholeOr, plainText, linesOf } from './messages.ts';
 
 export interface ScriptCommand {
+  /** The client that has the command, or null if that client exists in only one sandbox. */
+  readonly owner: number | null;
+  readonly name: string;
   readonly lua: string;
   /** Null if each call gives the number. */
   readonly numberOfKeys: number | null;
@@ -9,25 +13,42 @@ export interface ScriptCommand {
 
 export type ClientAction =
   | { readonly action: 'cancel'; readonly id: number }
-  | { readonly action: 'define'; readonly name: string; readonly script: ScriptCommand }
+  | { readonly action: 'define'; readonly script: ScriptCommand }
+  | { readonly action: 'refused'; readonly error: ProgramError }
+  | { readonly action: 'unapplied'; readonly setting: UnappliedSetting }
   | {
       readonly action: 'listen' | 'disconnect' | 'reconnect';
       readonly client: number;
       readonly target: string;
     };
 
+const UNAPPLIED_KINDS = ['option', 'unknownOption', 'misplacedOption', 'event', 'class'] as const;
+
 /** @returns the action, the reason why it is invalid, or null for another kind of message */
 export function readClientAction(message: Message): ClientAction | string | null {
-  const { type: action, id, name, lua, numberOfKeys, client, target } = message;
+  const { type: action, id, name, client, target } = message;
   if (action === 'cancel') return { action, id: wholeOr(id, -1) };
   if (action === 'listen' || action === 'disconnect' || action === 'reconnect')
     return { action, client: wholeOr(client, 0), target: plainText(target) };
-  if (action !== 'define') return null;
+  if (action === 'refused') return refusalOf(message, plainText(message['text']));
+  if (action === 'unapplied') {
+    const kind = UNAPPLIED_KINDS.find((one) => one === message['kind']) ?? 'option';
+    return { action, setting: { kind, name: plainText(name) } };
+  }
+  return action === 'define' ? readDefinition(message) : null;
+}
+
+export function refusalOf(message: Message, text: string): ClientAction {
+  return { action: 'refused', error: { text, line: linesOf(message)[0] ?? null } };
+}
+
+function readDefinition({ owner, name, lua, numberOfKeys }: Message): ClientAction | string {
   if (
-    typeof name === 'string' &&
-    typeof lua === 'string' &&
-    (numberOfKeys === null || typeof numberOfKeys === 'number')
+    typeof name !== 'string' ||
+    typeof lua !== 'string' ||
+    (numberOfKeys !== null && typeof numberOfKeys !== 'number')
   )
-    return { action, name, script: { lua, numberOfKeys } };
-  return "Write redis.defineCommand('name', { numberOfKeys: 1, lua: '…' }).";
+    return "Write redis.defineCommand('name', { numberOfKeys: 1, lua: '…' }).";
+  const script = { owner: typeof owner === 'number' ? owner : null, name, lua, numberOfKeys };
+  return { action: 'define', script };
 }

@@ -14,6 +14,7 @@ import { withAdvice } from './programErrors.ts';
 import type { ProgramRecord } from './ProgramRecord.ts';
 
 export interface CheckResult extends Findings {
+  /** `checkResultOf` decides whether a name without records makes it unknown. */
   readonly verdict: ApplicationVerdict;
   readonly error: ProgramError | null;
   /** See `WakeUp`. */
@@ -32,7 +33,7 @@ export function runCheck(
     wallMs: records.at(count - 1)?.wallMs ?? 0,
     nextId: 0,
   };
-  const sandbox = createSandbox('check', CALLER.background, 0, new Map());
+  const sandbox = createSandbox('check', CALLER.background, 0, new Map(), false);
   const wakeUp = runSandbox(
     program,
     sandbox,
@@ -64,8 +65,5 @@ function verdictOf(
   if (violations.length > 0) return 'broken';
   if (hasFailed) return 'failed';
   if (endings[0]?.text === 'noCheck') return 'noCheck';
-  // One name without records is enough, because it may be misspelt.
-  return seen.size > 0 && [...seen.values()].every((count) => count > 0)
-    ? 'unbroken'
-    : 'nothingChecked';
+  return seen.size > 0 ? 'unbroken' : 'nothingChecked';
 }

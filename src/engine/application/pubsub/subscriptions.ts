@@ -3,8 +3,7 @@ import type { World } from '../../kernel/World.ts';
 import { applicationOf, instanceAt, type PendingCall } from '../ApplicationState.ts';
 import { type Subscriber } from './Subscriber.ts';
 import { isClusterWorld } from '../../kernel/LabDeployment.ts';
-import { SLOT_COUNT } from '../../../base/slotCount.ts';
-import { findEndpoint } from '../routes.ts';
+import { drawSlot, findEndpoint } from '../routes.ts';
 import { connectClient } from '../../clients/logins.ts';
 import { ConnUse } from '../../connections/Connection.ts';
 import { queueOn, NO_TAG } from '../../connections/connections.ts';
@@ -13,16 +12,21 @@ import { nextBelow } from '../../../base/random.ts';
 import { setTimer } from '../setTimer.ts';
 import { TimerKind } from '../../connections/timers.ts';
 import { isInstancePaused } from '../../clients/instances.ts';
-import { type RedisCall, SUBSCRIPTION } from '../program/readCall.ts';
+import { type CommandOptions, type RedisCall, SUBSCRIPTION } from '../program/readCall.ts';
 import { keySlot } from '../../keyspace/keySlot.ts';
 import { refuseCall, takeStepFault } from '../pendingCalls.ts';
 import { nodeAt } from '../../connections/endpoints.ts';
 import { connectionAt } from '../links.ts';
 import { listSubscribers, failSubscriber } from './subscribers.ts';
+import { OFFLINE } from '../program/prelude/connection.ts';
 import type { Runner } from '../Runner.ts';
 
-/** ioredis's error for a command that it may not queue. */
-const OFFLINE = "Stream isn't writeable and enableOfflineQueue options is false";
+/** These two errors begin as those of ioredis. */
+const UNSHARDED =
+  'Too many Cluster redirections. In Cluster, ioredis receives shard messages only on a client such as redis.duplicate([], { shardedSubscribers: true }).';
+const CROSS_SLOT = 'Possible CROSSSLOT error: All channels must hash to the same slot';
+/** ioredis throws a TypeError in this case. */
+const NO_CHANNEL = 'In Cluster, ioredis needs the names of the shard channels.';
 /** These values and the doubling are those of ioredis's `retryStrategy`. */
 const RETRY_MS = 50;
 const RETRY_MS_MAX = 5_000;
@@ -69,7 +73,7 @@ function connectSubscriber(world: World, subscriber: Subscriber): void {
     slot,
   } = subscriber;
   // In Cluster, any node delivers the messages of an ordinary channel.
-  const via = slot < 0 && isClusterWorld(world) ? drawBelow(world, SLOT_COUNT) : Math.max(0, slot);
+  const via = slot < 0 && isClusterWorld(world) ? drawSlot(world) : Math.max(0, slot);
   const endpoint = findEndpoint(world, instance, target, via);
   if (typeof endpoint !== 'number') return void scheduleReconnect(world, subscriber);
   const conn = connectClient(world, ConnUse.applicationSubscriber, id, endpoint, instance);
@@ -107,17 +111,20 @@ export function onReconnectTimer(world: World, id: number): void {
 export function changeSubscriptions(
   world: World,
   pending: PendingCall,
-  { client, target, commands }: RedisCall,
+  { client, target, commands, options }: RedisCall,
 ): void {
   const { runner, step } = pending;
   const [command = '', ...given] = commands[0] ?? [];
   const [, prefix, isLeaving] = SUBSCRIPTION.exec(command.toLowerCase()) ?? [];
+  const isSharded = prefix === 's' && isClusterWorld(world);
+  const error = isSharded && !target.startsWith('node ') ? findShardError(options, given) : null;
+  if (error !== null) return refuseCall(world, pending, { kind: 'command', text: error });
   const present = listSubscribers(world, runner, client).flatMap(({ subscriptions }) =>
     subscriptions.filter((one) => one.prefix === prefix),
   );
   const names = isLeaving && given.length === 0 ? present.map(({ name }) => name) : given;
   const parts = (names.length === 0 ? [[]] : names.map((name) => [name])).map((args) => {
-    const slot = prefix === 's' && isClusterWorld(world) ? keySlot(args[0] ?? '') : -1;
+    const slot = isSharded ? keySlot(args[0] ?? '') : -1;
     return { args, subscriber: findSubscriber(world, runner, client, target, slot) };
   });
   if (parts.some(({ subscriber }) => subscriber.conn < 0))
@@ -129,6 +136,12 @@ export function changeSubscriptions(
   }
   if (takeStepFault(world, step, 'loseRequest'))
     for (const { subscriber } of parts) failSubscriber(world, subscriber);
+}
+
+function findShardError(options: CommandOptions, channels: readonly string[]): string | null {
+  if (!options.hasShardedSubscribers) return UNSHARDED;
+  if (channels.length === 0) return NO_CHANNEL;
+  return new Set(channels.map((name) => keySlot(name))).size > 1 ? CROSS_SLOT : null;
 }
 
 export function sendSubscription(

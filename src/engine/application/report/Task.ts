@@ -1,5 +1,5 @@
 /** Groups the steps that belong together: a request, or one iteration of a worker. */
-import { type Step, nameOfCall } from '../Step.ts';
+import { type Step, isResent, isSamePipeline, nameOfCall } from '../Step.ts';
 import { APPLICATION_LIMITS, CALLER } from '../../../protocol/Application.ts';
 import type { ApplicationState, Request } from '../ApplicationState.ts';
 import { requestAt } from '../history.ts';
@@ -37,18 +37,35 @@ function taskOf(application: ApplicationState, step: Step, later: readonly Step[
   const request = step.caller >= 0 ? requestAt(application, step.caller) : undefined;
   if (request !== undefined) return requestTask(application, request);
   const steps = [step];
-  // An iteration begins with a message or a pop, and runs no call twice.
-  const fits = ({ site, call, caller }: Step): boolean =>
+  // An iteration begins with a message or a pop, and runs no call twice unless the client resends it.
+  const isRepeat = (one: Step, other: Step): boolean =>
+    one.site === other.site &&
+    nameOfCall(one.call) === nameOfCall(other.call) &&
+    isResent(one.call) === isResent(other.call);
+  const fits = (added: Step): boolean =>
     steps.length < ITERATION_STEPS_MAX &&
-    caller === step.caller &&
-    !steps.some((one) => one.site === site && nameOfCall(one.call) === nameOfCall(call));
+    added.caller === step.caller &&
+    !steps.some((one) => isRepeat(one, added));
+  // The iteration continues beyond a pipeline that has the same command for other jobs.
+  let last = step;
+  const extend = (accepts: (next: Step) => boolean): void => {
+    for (const next of later) {
+      if (next.previous !== last.id || takesJobs(next.call)) continue;
+      const isAdded = fits(next) && accepts(next);
+      if (isAdded) steps.push(next);
+      if (isAdded || isSamePipeline(last, next)) last = next;
+    }
+  };
+  // A loop without a pop has no visible start, so a write keeps the lines below it before the earlier steps are taken.
+  if (step.call.kind === 'redis')
+    extend(({ call, line }) => call.kind !== 'sleep' && (line ?? 0) >= (last.line ?? 0));
   for (let first = step; !takesJobs(first.call);) {
     const before = stepAt(application, first.previous);
-    if (before === undefined || !fits(before)) break;
-    steps.unshift((first = before));
+    if (before === undefined || !(fits(before) || isSamePipeline(before, first))) break;
+    if (fits(before)) steps.unshift(before);
+    first = before;
   }
-  for (const next of later)
-    if (next.previous === steps.at(-1)?.id && !takesJobs(next.call) && fits(next)) steps.push(next);
+  extend(() => true);
   return taskOfSteps(steps);
 }
 

@@ -3,7 +3,12 @@ import type { ApplicationState } from '../ApplicationState.ts';
 import { type CheckResult, runCheck } from '../program/runCheck.ts';
 import { compileProgram, type CompiledProgram } from '../program/compileProgram.ts';
 import { VIOLATIONS_MAX } from '../program/prelude/history.ts';
-import { type ApplicationVerdict, CALLER } from '../../../protocol/Application.ts';
+import {
+  type ApplicationVerdict,
+  CALLER,
+  type MissingRecord,
+} from '../../../protocol/Application.ts';
+import { findMissingInFinalCheck, findMissingRecord } from './missingRecords.ts';
 
 /** The latest result for each application, which holds until `check` is to see more records. */
 const results = new WeakMap<ApplicationState, { count: number; result: CheckResult }>();
@@ -12,13 +17,19 @@ const ALWAYS_CHECKED = 2_000;
 /** The first of these that applies is the verdict. */
 const PRECEDENCE = ['broken', 'failed', 'unfinished', 'nothingChecked', 'unbroken'] as const;
 
-export function checkResultOf(application: ApplicationState): CheckResult {
+interface CombinedResult extends CheckResult {
+  readonly missingRecord: MissingRecord | undefined;
+}
+
+export function checkResultOf(application: ApplicationState): CombinedResult {
   const { phase, error, finalFindings: final } = application;
   const program = compileProgram(application.setup.source);
   const check = runCheckOnce(application, program);
   const hasFailed = phase === 'stopped' || error?.isUnhandled === true;
+  const missing = findMissingRecord(application, program, check.seen);
   const verdicts = new Set([
     check.verdict,
+    check.verdict === 'unbroken' && missing !== undefined && 'nothingChecked',
     finalVerdict(application, program),
     hasFailed && 'failed',
   ]);
@@ -29,8 +40,16 @@ export function checkResultOf(application: ApplicationState): CheckResult {
     violations: [...check.violations, ...final.violations].slice(0, VIOLATIONS_MAX),
     violationCount: check.violationCount + final.violationCount,
     seen: new Map([...check.seen, ...final.seen]),
-    lastSeenUs: Math.max(check.lastSeenUs, final.lastSeenUs),
+    lastSeenUs: Math.max(lastJudgedUs(application, check), final.lastSeenUs),
+    missingRecord: missing ?? findMissingInFinalCheck(application, program),
   };
+}
+
+/** A rule that only forbids records sees none, so every other record shows that it still judges new work. */
+function lastJudgedUs({ records }: ApplicationState, { seen, lastSeenUs }: CheckResult): number {
+  return seen.size > 0 && lastSeenUs < 0
+    ? (records.at(records.length - 1)?.atUs ?? -1)
+    : lastSeenUs;
 }
 
 function runCheckOnce(application: ApplicationState, program: CompiledProgram): CheckResult {
@@ -56,21 +75,15 @@ function countCheckedRecords(
   return count;
 }
 
-function finalVerdict(
-  { finalFindings, otherCallers }: ApplicationState,
-  program: CompiledProgram,
-): ApplicationVerdict {
-  const { violations, expectations, seen } = finalFindings;
-  const ended = otherCallers.get(CALLER.finalCheck);
+function finalVerdict(application: ApplicationState, program: CompiledProgram): ApplicationVerdict {
+  const { violations, expectations, seen } = application.finalFindings;
+  const ended = application.otherCallers.get(CALLER.finalCheck);
   if (!program.hasFinalCheck) return 'noCheck';
   if (violations.length > 0) return 'broken';
   if (ended === undefined) return 'unfinished';
   if (ended.isFailed) return 'failed';
-  const counts = [...seen];
-  const isMisspelt = counts.some(([name, count]) => count === 0 && !program.recordNames.has(name));
-  const hasLooked =
-    expectations > 0 ||
-    (counts.length === 0 && ended.lastStep >= 0) ||
-    counts.some(([, count]) => count > 0);
-  return hasLooked && !isMisspelt ? 'unbroken' : 'nothingChecked';
+  const hasLooked = expectations > 0 || seen.size > 0 || ended.lastStep >= 0;
+  return hasLooked && findMissingInFinalCheck(application, program) === undefined
+    ? 'unbroken'
+    : 'nothingChecked';
 }

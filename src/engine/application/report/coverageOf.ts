@@ -3,7 +3,7 @@ import type { ProgramCoverage, ProgramStep } from '../../../protocol/ProgramStep
 import { markStatements } from '../wake.ts';
 import { checkResultOf } from './checkResultOf.ts';
 import { programOf } from '../ApplicationState.ts';
-import { type Step, nameOfCall } from '../Step.ts';
+import { type Step, isReconnect, nameOfCall } from '../Step.ts';
 import { CALLER } from '../../../protocol/Application.ts';
 import { hasEffect } from './stepMarks.ts';
 import { listSteps } from '../stepLog.ts';
@@ -14,7 +14,9 @@ export function coverageOf(world: World, fromUs: number): ProgramCoverage | unde
   if (application === undefined) return undefined;
   const ran = application.ran.slice();
   markStatements(ran, checkResultOf(application).ran);
-  const lines = programOf(world).statementLines.filter((_, index) => ran[index] === 0);
+  const { statementLines, continuedLines } = programOf(world);
+  const reached = new Set(statementLines.filter((_, index) => ran[index] === 1));
+  const lines = statementLines.filter((line) => !reached.has(line) && !continuedLines.has(line));
   return {
     steps: listSteps(application, 0)
       .filter(
@@ -32,7 +34,7 @@ export function coverageOf(world: World, fromUs: number): ProgramCoverage | unde
 function describeStep(world: World, step: Step): ProgramStep | null {
   const { call, line, instance, atUs, endUs, node, keys, error } = step;
   const { kind } = call;
-  if (kind === 'record' || kind === 'log') return null;
+  if (kind === 'record' || kind === 'log' || isReconnect(call)) return null;
   const name = nameOfCall(call);
   const isWrite = hasEffect(world, step);
   const signature = [
@@ -56,5 +58,6 @@ function describeStep(world: World, step: Step): ProgramStep | null {
     keys,
     isWrite,
     isError: error !== null,
+    resender: kind === 'redis' ? call.options.resender : null,
   };
 }

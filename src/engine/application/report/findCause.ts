@@ -8,7 +8,7 @@ import type { World } from '../../kernel/World.ts';
 import { executionOf, type Execution } from '../../ledger/executions.ts';
 import { callHasFlag } from '../commandFacts.ts';
 import { writtenKeys } from '../observeCall.ts';
-import type { Step } from '../Step.ts';
+import { isResent, type Step } from '../Step.ts';
 import type { Task } from './Task.ts';
 import type { StatusOf } from './stepMarks.ts';
 import { plainText } from '../program/messages.ts';
@@ -124,20 +124,26 @@ function findMissedWrite(
 
 function findRepeatedWrite(all: readonly Access[]): Evidence | null {
   const writes = all.filter(({ serial }) => serial !== undefined);
-  const first = writes.find(
-    ({ step, request }) =>
-      step.error === 'connection' &&
-      writes.some(
-        (again) =>
-          again.request === request &&
-          again.step.id > step.id &&
-          again.step.atUs >= step.endUs &&
-          JSON.stringify(again.step.call) === JSON.stringify(step.call),
-      ),
-  );
-  if (first === undefined) return null;
-  const cause = { kind: 'lostReply', key: keyText(first), node: first.execution.node } as const;
-  return { cause, steps: [first.step] };
+  for (const first of writes.filter(({ step }) => step.error === 'connection')) {
+    const again = writes.find(
+      ({ request, step }) =>
+        request === first.request &&
+        step.id > first.step.id &&
+        step.atUs >= first.step.endUs &&
+        commandsOf(step) === commandsOf(first.step),
+    );
+    if (again === undefined) continue;
+    const cause = { kind: 'lostReply', key: keyText(first), node: first.execution.node } as const;
+    return {
+      cause: isResent(again.step.call) ? { ...cause, isResent: true } : cause,
+      steps: [first.step],
+    };
+  }
+  return null;
+}
+
+function commandsOf({ call }: Step): string {
+  return JSON.stringify(call.kind === 'redis' ? call.commands : []);
 }
 
 function findPause(requests: readonly Task[], untilUs: number): Evidence | null {

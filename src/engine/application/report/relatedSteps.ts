@@ -6,12 +6,17 @@ import { hasEffect, timeOfEffect } from './stepMarks.ts';
 import { findPublish } from '../pubsub/audience.ts';
 import type { Task } from './Task.ts';
 import { takesJobs } from '../commandFacts.ts';
-import { writtenKeys } from '../observeCall.ts';
+import { mayWrite, writtenKeys } from '../observeCall.ts';
 
 /** A word that more steps contain does not identify a job. */
 const MENTIONS_MAX = 16;
 const WORD = /[^\s"\\:,{}[\]]+/g;
 const WORD_CHARS_MAX = 400;
+
+/** One write decides the result of these calls. The result of a counter or a range comes from many writes. */
+const READS_WHOLE_VALUE =
+  /^(?:M?GET|GET(?:EX|DEL|SET|RANGE)|SET(?:NX)?|EXISTS|P?TTL|TYPE|STRLEN|HGETALL|EVAL(?:SHA)?(?:_RO)?|FCALL(?:_RO)?|database\.(?:get|setIf))$/i;
+const READS_MEMBERS = /^(?:HM?GET|HEXISTS|HSETNX|SADD|SM?ISMEMBER|ZM?SCORE|Z(?:REV)?RANK)$/i;
 
 const knownWords = new WeakMap<Step, readonly string[]>();
 
@@ -34,14 +39,18 @@ export function subjectsOf({ call, keys }: Step): readonly string[] {
   return call.kind === 'database' ? [`→${call.key}`] : keys;
 }
 
-/** Finds the pops and messages that delivered a job which these steps recorded or wrote. */
+/**
+ * Finds the steps that handled a job which these steps recorded or wrote: its pops and messages, and the
+ * writes, failed or not, that were to store it under a key which `finalCheck` reads.
+ */
 export function findDeliveries(
   world: World,
   involved: readonly Step[],
   nearby: readonly Step[],
+  finalReads: readonly Step[],
 ): readonly Step[] {
   const named = involved.filter((step) => step.call.kind === 'record' || hasEffect(world, step));
-  const keys = new Set(involved.flatMap((step) => step.keys));
+  const keys = new Set([...involved, ...finalReads].flatMap((step) => step.keys));
   const channels = new Set(involved.map(({ call }) => textOf(findPublish(call)?.[1] ?? '')));
   const common = new Set([...keys, ...channels].join(' ').match(WORD));
   const mentions = new Map(
@@ -56,7 +65,7 @@ export function findDeliveries(
     const isOfQueue =
       call.kind === 'message'
         ? channels.has(call.args.at(-2) ?? ' ')
-        : step.keys.some((key) => keys.has(key)) && hasEffect(world, step);
+        : step.keys.some((key) => keys.has(key)) && isAttemptedWrite(world, step);
     if (isOfQueue && endUs >= fromUs)
       for (const word of wordsOf(step)) mentions.get(word)?.push(step);
   }
@@ -66,6 +75,14 @@ export function findDeliveries(
     .filter((steps) => steps.length <= MENTIONS_MAX)
     .map((steps) => steps.filter((step) => !own.has(step)));
   return found.filter(({ length }) => length > 0).toSorted((a, b) => a.length - b.length)[0] ?? [];
+}
+
+function isAttemptedWrite(world: World, step: Step): boolean {
+  const { call, error } = step;
+  return (
+    hasEffect(world, step) ||
+    (error !== null && call.kind === 'redis' && !takesJobs(call) && mayWrite(world, call))
+  );
 }
 
 /** Finds the read of `finalCheck` that concerns these records, which is not its last if it read many values at once. */
@@ -80,7 +97,7 @@ export function findFinalRead(
   return recording.length > 0 && reads.at(-2)?.site === last?.site ? named : last;
 }
 
-/** Finds, for each task's first use of each key, the step of another task that had written the key last. */
+/** Finds, for each task's first read of each value, the step of another task that had written the value last. */
 export function findLastWriters(
   world: World,
   tasks: readonly Task[],
@@ -99,7 +116,10 @@ export function findLastWriters(
         const readUs = timeOfEffect(world, read);
         const last = writes.findLast(
           ({ step, atUs }) =>
-            atUs < readUs && subjectsOf(step).includes(key) && hasWritten(world, step, key),
+            atUs < readUs &&
+            subjectsOf(step).includes(key) &&
+            hasWritten(world, step, key) &&
+            concernsReadPart(step, read),
         )?.step;
         if (last !== undefined && !steps.includes(last))
           writers.set(last, last.call.kind === 'database' ? last.call.key : textOf(key));
@@ -108,13 +128,32 @@ export function findLastWriters(
   return writers;
 }
 
-function readsValue({ call, error, reply }: Step): boolean {
+function listCommands({ call }: Step): readonly (readonly string[])[] {
+  return call.kind === 'redis' ? call.commands : [[nameOfCall(call)]];
+}
+
+function readsValue(step: Step): boolean {
+  const { error, reply } = step;
   return (
     error === null &&
     reply !== null &&
     reply !== 'OK' &&
-    !takesJobs(call) &&
-    !/^(?:[LR]PUSH|[XZ]ADD|XACK|DEL|S?PUBLISH)$/.test(nameOfCall(call))
+    listCommands(step).some(
+      ([name = '']) => READS_WHOLE_VALUE.test(name) || READS_MEMBERS.test(name),
+    )
+  );
+}
+
+/** A write of one field or member does not explain a read of another. */
+function concernsReadPart(write: Step, read: Step): boolean {
+  const commands = listCommands(read);
+  if (commands.some(([name = '']) => READS_WHOLE_VALUE.test(name))) return true;
+  const members = commands.flatMap((argv) =>
+    READS_MEMBERS.test(argv[0] ?? '') ? argv.slice(2) : [],
+  );
+  return listCommands(write).some(
+    ([name = '', ...args]) =>
+      /^(?:DEL|UNLINK)$/i.test(name) || args.some((word) => members.includes(word)),
   );
 }
 

@@ -1,7 +1,7 @@
 import type { World } from '../../kernel/World.ts';
 import type { Task } from './Task.ts';
 import { type StatusOf, markOf, timeOfEffect } from './stepMarks.ts';
-import type { Step } from '../Step.ts';
+import { isReconnect, type Step } from '../Step.ts';
 import type { RequestReport } from '../../../protocol/Application.ts';
 import { requestAt } from '../history.ts';
 import { applicationOf } from '../ApplicationState.ts';
@@ -18,18 +18,20 @@ export function reportTask(
 ): RequestReport {
   const { number, instance } = task;
   const { outcome = null, isFailed = false } = requestAt(applicationOf(world), number) ?? {};
-  const steps = task.steps.map((step) => ({
-    id: step.id,
-    kind: step.call.kind,
-    atUs: shownTimeOf(world, step),
-    line: step.line,
-    text: callText(step.call),
-    node: step.node,
-    reply: step.reply,
-    isError: step.error !== null && step.error !== 'cancelled',
-    mark: markOf(world, step, statusOf),
-    lastWriteOf: writers?.has(step) ? plainText(writers.get(step)) : null,
-  }));
+  const steps = task.steps
+    .filter(({ call }) => !isReconnect(call))
+    .map((step) => ({
+      id: step.id,
+      kind: step.call.kind,
+      atUs: shownTimeOf(world, step),
+      line: step.line,
+      text: callText(step.call),
+      node: step.node,
+      reply: step.reply,
+      isError: step.error !== null && step.error !== 'cancelled',
+      mark: markOf(world, step, statusOf),
+      lastWriteOf: writers?.has(step) ? plainText(writers.get(step)) : null,
+    }));
   return { number, instance, startUs: startOf(world, task), outcome, isFailed, steps };
 }
 

@@ -93,7 +93,7 @@ function gatherContext(world: World, { records, finalStep }: FailedExpectation):
   const own = [...recorded, ...listTasks(application, checking, [])];
   const hasJobs = finalStep !== null || programOf(world).hasStart || application.queues.size > 0;
   const handlers = hasJobs
-    ? listTasks(application, findDeliveries(world, stepsOf(recorded), nearby), nearby, own)
+    ? listTasks(application, findDeliveries(world, stepsOf(recorded), nearby, reads), nearby, own)
     : null;
   const subjects = new Set(stepsOf([...own, ...(handlers ?? [])]).flatMap(subjectsOf));
   const sameKeys = nearby.filter((step) => subjectsOf(step).some((key) => subjects.has(key)));

@@ -1,7 +1,7 @@
 /** The facts about a step that its reply does not show. */
 import type { WriteStatus } from '../../../protocol/Writes.ts';
 import type { World } from '../../kernel/World.ts';
-import { type Step, nameOfCall } from '../Step.ts';
+import { type Step, isResent, nameOfCall } from '../Step.ts';
 import { executionOf } from '../../ledger/executions.ts';
 import { takesJobs, blockingMs } from '../commandFacts.ts';
 import type { StepMark } from '../../../protocol/Application.ts';
@@ -32,11 +32,10 @@ export function hasEffect(
 
 /** When the step took effect, or else when it began. */
 export function timeOfEffect(world: World, step: Step): number {
-  const { call, atUs, endUs } = step;
+  const { call, atUs, endUs, servedUs } = step;
+  if (call.kind === 'database') return Math.max(atUs, servedUs);
   const execution = executionOf(world, step.id);
-  const isServedAtEnd =
-    call.kind === 'database' ||
-    (execution.serials.length === 0 && takesJobs(call) && blockingMs(call) > 0);
+  const isServedAtEnd = execution.serials.length === 0 && takesJobs(call) && blockingMs(call) > 0;
   return Math.max(atUs, isServedAtEnd ? endUs : execution.atUs);
 }
 
@@ -48,6 +47,7 @@ export function markOf(world: World, step: Step, statusOf: StatusOf): StepMark |
   if (statuses.includes('lost')) return 'lostWrite';
   if (statuses.includes('atRisk')) return 'writeAtRisk';
   if (step.isStale) return 'staleRead';
+  if (isResent(step.call)) return 'resent';
   return receptionOf(world, step) ?? (step.pause === null ? null : 'paused');
 }
 

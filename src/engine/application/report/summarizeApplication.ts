@@ -47,6 +47,8 @@ export function summarizeApplication(world: World): ApplicationSummary | undefin
     unmatchedFaults: [...(finish?.unmatchedFaults ?? []), ...application.stepFaults],
     verdict: check.verdict,
     error: check.error,
+    ...(check.missingRecord && { missingRecord: check.missingRecord }),
+    unapplied: [...application.unapplied.values()],
     checked: [...check.seen.values()].reduce((sum, count) => sum + count, 0),
     lastCheckedUs: check.lastSeenUs,
     violationCount: check.violationCount,

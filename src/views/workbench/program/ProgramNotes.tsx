@@ -3,6 +3,7 @@ import { useT } from '../../../i18n/useT.ts';
 import {
   describeBacklog,
   describeProgramError,
+  describeUnapplied,
   describeVerdict,
 } from '../../../sentences/application/applicationWords.ts';
 import { useWithdrawn } from '../../../store/application/useWithdrawn.ts';
@@ -72,6 +73,7 @@ function Status() {
     <p className={styles.note} data-testid="program-status">
       {phase === 'setup' ? t('program.inSetup') : verdict}{' '}
       {left.map((backlog) => `${describeBacklog(t, backlog)} `)}
+      {describeUnapplied(t, application.unapplied).map((sentence) => `${sentence} `)}
       {error && <span className={styles.error}>{describeProgramError(t, error)}</span>}
     </p>
   );

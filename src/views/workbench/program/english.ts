@@ -21,6 +21,7 @@ export const english = {
   line_writeAtRisk: 'write at risk',
   line_staleRead: 'stale read',
   line_lostReply: 'reply lost',
+  line_resent: 'resent by the client',
   line_lostRequest: 'not executed',
   line_paused: 'paused',
   line_crashed: 'crashed',
@@ -69,8 +70,8 @@ export const english = {
   ref_multi:
     'exec returns [error, result] pairs, or null if a watched key changed. Each request has its own connection.',
   ref_wait:
-    'Uses the previous command’s connection. A real cluster client may send it to another node.',
-  ref_script: 'Adds a script. The options are numberOfKeys and lua.',
+    'Confirms the writes of its own connection. In Cluster, put it in a pipeline with the write, or it goes to a random master.',
+  ref_script: 'Adds a script to this client. The options are numberOfKeys and lua.',
   ref_nodes:
     'Return a client with its own connections, a client for the replicas, or a client for one node.',
   ref_events:

@@ -1,4 +1,4 @@
-/** The part of the prelude that defines the global functions and the modules. */
+/** The part of the prelude that defines the global functions. */
 import { SLEEP_MS_MAX } from '../readCall.ts';
 
 export const GLOBALS = `
@@ -19,22 +19,24 @@ export const GLOBALS = `
   class Timeout {
     constructor(task, ms, isRepeated) {
       Object.assign(this, { task, ms: ms >= 1 && ms < 2 ** 31 ? Math.trunc(ms) : 1, isRepeated, stack: new Error().stack });
-      this.refresh();
+      this.#arm(this.ms);
     }
-    refresh(ms = this.ms) {
-      this.close();
+    #arm(ms) {
+      this.#disarm();
       this.id = begin('sleep', { ms: Math.min(ms, ${SLEEP_MS_MAX}), stack: this.stack }, () => {
-        if (ms > ${SLEEP_MS_MAX}) return this.refresh(ms - ${SLEEP_MS_MAX});
-        if (this.isRepeated) this.refresh();
+        if (ms > ${SLEEP_MS_MAX}) return this.#arm(ms - ${SLEEP_MS_MAX});
+        if (this.isRepeated) this.#arm(this.ms);
         else numberedTimeouts.delete(this.number);
         runTask(this.task);
       });
-      return this;
     }
-    close() { if (waiting.delete(this.id)) tell({ type: 'cancel', id: this.id }); }
+    #disarm() { if (waiting.delete(this.id)) tell({ type: 'cancel', id: this.id }); }
+    refresh() { return this.isCleared || this.#arm(this.ms), this; }
+    close() { return (this.isCleared = true), this.#disarm(), this; }
     [Symbol.toPrimitive]() { numberedTimeouts.set((this.number ??= this.id), this); return this.number; }
-    ref() { return this; }
-    unref() { return this; }
+    ref() { return (this.isUnreferenced = false), this; }
+    unref() { return (this.isUnreferenced = true), this; }
+    hasRef() { return !this.isUnreferenced; }
   }
   const timer = (isRepeated) => (callback, ms, ...args) => {
     refuseAtTopLevel();
@@ -65,26 +67,46 @@ export const GLOBALS = `
   });
   const stored = (method) => (key, ...values) =>
     call('database', { method, key: String(awaited(key)), values: values.map((value) => json(value) ?? 'null') });
-  const log = (...parts) =>
-    void ask('log', { text: parts.map((part) => (isObject(part) && !(part instanceof Error) ? stringify(part) : String(part))).join(' ') });
+  // Unlike JSON.stringify, Node's console accepts every value.
+  const inspect = (value) => {
+    const parents = [];
+    const replace = function (_, part) {
+      if (typeof part === 'bigint') return part + 'n';
+      if (part instanceof Error) return String(part);
+      if (!isObject(part)) return part;
+      parents.length = parents.findLastIndex(({ shown }) => shown === this) + 1;
+      if (parents.some((parent) => parent.part === part)) return '[Circular]';
+      parents.push({ part, shown: part instanceof Map || part instanceof Set ? [...part] : part });
+      return parents.at(-1).shown;
+    };
+    try { return isObject(value) && !(value instanceof Error) ? stringify(value, replace) : String(value); } catch { return '[Object]'; }
+  };
+  const log = (...parts) => void ask('log', { text: parts.map(inspect).join(' ') });
   const sleep = (ms) => call('sleep', { ms });
 
-  const missing = (text) => () => { throw new TypeError(text); };
-  const noRandom = missing('crypto has only randomUUID(). Use it, or Math.random().');
-  const crypto = { randomUUID, randomBytes: noRandom, randomInt: noRandom, getRandomValues: noRandom,
-    createHash: missing("crypto has no hashes. For a script's SHA-1, use redis.script('LOAD', lua).") };
-  const modules = new Map([['ioredis', Redis], ['crypto', crypto], ['timers/promises', { setTimeout: (ms = 1, value) => sleep(ms).then(() => value) }]]);
-  const require = (name) => {
-    const module = modules.get(String(name).replace(/^node:/, ''));
-    if (module === undefined)
-      throw new TypeError("The module '" + name + "' is not available. Delete the import, and use the argument redis, which is like ioredis.");
-    return Object.assign(module, { default: module });
-  };
+  const BASE64 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
+  const invalidCharacter = () => Object.assign(new Error('Invalid character'), { name: 'InvalidCharacterError' });
+  const btoa = (text) => String(text).replace(/[^]{1,3}/g, (part) => {
+    if (/[^\\0-\\xff]/.test(part)) throw invalidCharacter();
+    const bits = (part.charCodeAt(0) << 16) | (part.charCodeAt(1) << 8) | part.charCodeAt(2);
+    return [18, 12, 6, 0].map((shift, at) => (at > part.length ? '=' : BASE64[(bits >> shift) & 63])).join('');
+  });
+  const atob = (text) => String(text).replace(/\\s/g, '').replace(/==?$/, '').replace(/[^]{1,4}/g, (part) => {
+    if (!/^[A-Za-z0-9+/]{2,}$/.test(part)) throw invalidCharacter();
+    const bits = [...part.padEnd(4, 'A')].reduce((all, letter) => (all << 6) | BASE64.indexOf(letter), 0);
+    return String.fromCharCode(bits >> 16, (bits >> 8) & 255, bits & 255).slice(0, part.length - 1);
+  });
+
   Object.assign(globalThis, {
+    global: globalThis,
     sleep,
     record: (name, value) => void ask('record', { name, json: json(value) }),
     database: { get: stored('get'), set: stored('set'), incr: stored('incr'), setIf: stored('setIf') },
-    console: { log, info: log, warn: log, error: log, debug: log },
+    console: {
+      ...Object.fromEntries('log info warn error debug trace dir table group count time timeLog timeEnd'.split(' ').map((name) => [name, log])),
+      assert: (condition, ...parts) => void (condition || log('Assertion failed', ...parts)),
+      groupEnd() {},
+    },
     setTimeout: timer(false),
     setInterval: timer(true),
     setImmediate: (callback, ...args) => timer(false)(callback, 0, ...args),
@@ -95,7 +117,7 @@ export const GLOBALS = `
     structuredClone: (value) => clone(value, new Map()),
     performance: { now: Date.now },
     module: { exports: {} },
-    crypto,
-    require,
+    btoa,
+    atob,
     ReplyError,
   });`;

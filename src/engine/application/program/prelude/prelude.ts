@@ -6,8 +6,13 @@
  */
 import { CALLER } from '../../../../protocol/Application.ts';
 import { CLIENT } from './client.ts';
+import { COMMANDS } from './commands.ts';
+import { CONNECTION } from './connection.ts';
+import { EVENTS } from './events.ts';
 import { GLOBALS } from './globals.ts';
 import { HISTORY } from './history.ts';
+import { MODULES } from './modules.ts';
+import { OPTIONS } from './options.ts';
 
 /** The global object that `compileProgram` adds calls to. */
 export const HOOKS = '$slotscope';
@@ -18,6 +23,7 @@ export const PRELUDE = `(host) => {
   let caller = BACKGROUND;
   let isInstance = false;
   let isLoaded = false;
+  let isClusterMode = false;
   const tell = (message) => {
     const answer = parse(host(stringify(message)));
     if (answer.error !== undefined) throw new TypeError(answer.error);
@@ -43,13 +49,19 @@ export const PRELUDE = `(host) => {
     if (error !== undefined) throw callError(new Error(error), id);
     return value;
   };
+  // A program that catches such an error would otherwise pass without doing its work.
+  const refuse = (text) => {
+    ask('refused', { text: 'TypeError: ' + text });
+    throw new TypeError(text);
+  };
+  const isListed = (list, name) => name !== '' && !name.includes(',') && (',' + list + ',').includes(',' + name + ',');
   const refuseAtTopLevel = () => {
     if (!isLoaded) throw new TypeError('The top level also runs for setup and check. Move this call into a function named start.');
   };
   const isObject = (value) => typeof value === 'object' && value !== null;
   const awaited = (value) => {
-    if (value instanceof Promise) throw new TypeError('The value is a promise. Add await.');
-    if (typeof value === 'function') throw new TypeError('The value is a function. Use await instead of a callback.');
+    if (value instanceof Promise) refuse('The value is a promise. Add await.');
+    if (typeof value === 'function') refuse('The value is a function. Use await instead of a callback.');
     return value;
   };
   const unhandled = new Map();
@@ -57,8 +69,15 @@ export const PRELUDE = `(host) => {
   const runTask = (task) => {
     try { task(); } catch (error) { unhandled.set(task, error); }
   };
+  const STATE = Symbol();
+  const TARGET = Symbol();
+  ${EVENTS}
+  ${OPTIONS}
+  ${CONNECTION}
+  ${COMMANDS}
   ${CLIENT}
   ${GLOBALS}
+  ${MODULES}
   ${HISTORY}
 
   // The requests of an instance share one sandbox, so each continuation restores the number of its own.
@@ -66,7 +85,10 @@ export const PRELUDE = `(host) => {
   const bound = (callback, own = caller) => typeof callback === 'function' ? (value) => ((caller = own), callback(value)) : callback;
   const hooks = {
     ran: {},
+    called: '',
     require,
+    refuseGlobal,
+    identity: (value) => value,
     suspend: (promise, own = caller) => then.call(Promise.resolve(promise), (value) => [own, true, value], (error) => [own, false, error]),
     resume: (result) => {
       caller = result[0];
@@ -86,7 +108,7 @@ export const PRELUDE = `(host) => {
   const fail = (error) => report('failed', error);
   const end = (value) => tell({ type: 'returned', caller, text: value === undefined || isObject(value) ? '' : String(value) });
   const enter = async ({ entry, about }) => {
-    const redis = () => createClient(caller);
+    const redis = () => createArgument(entry === 'start');
     if (typeof request !== 'function' && typeof start !== 'function')
       throw new TypeError('The program must define a function named request or start.');
     if (entry === 'request') return await request(redis(), about);
@@ -97,8 +119,8 @@ export const PRELUDE = `(host) => {
       throw new TypeError(entry + ' must not return a result. Report it with history.expect.');
   };
   const open = (message) => {
-    ({ seed, caller, isInstance } = message);
-    for (const [name, script] of message.scripts) scripts.set(name, script);
+    ({ seed, caller, isInstance, isClusterMode } = message);
+    for (const script of message.scripts) scriptsOf(script.owner).set(script.name, script);
     if (isInstance) Promise.prototype.then = function (onValue, onError) { return then.call(this, bound(onValue), bound(onError)); };
   };
   const becomeIdle = () => {

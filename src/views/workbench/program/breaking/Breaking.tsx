@@ -1,17 +1,20 @@
 import { useStore } from 'zustand';
 import type { ViolationSearch } from '../../../../analysis/breaking/searchViolation.ts';
+import { findResendTrial, listUnapplied } from '../../../../analysis/breaking/findings.ts';
 import { STOPPED } from '../../../../analysis/experiments/Workers.ts';
 import { useT, type T } from '../../../../i18n/useT.ts';
+import { describeUnapplied } from '../../../../sentences/application/applicationWords.ts';
 import {
   describeCoverage,
   describeFaults,
+  describeResends,
   describeSearch,
   describeSearchProgress,
 } from '../../../../sentences/breaking/searchWords.ts';
 import { Button } from '../../../../ui/Button.tsx';
 import { describeInputError } from '../../../shared/labels/describeInputError.ts';
 import styles from './Breaking.module.css';
-import { breakingStore } from './tryToBreak.ts';
+import { breakingStore, openTrial } from './tryToBreak.ts';
 
 export function BreakButton({ start }: { readonly start: () => void }) {
   const t = useT();
@@ -34,12 +37,13 @@ export function BreakResult() {
       <output data-testid="break-result" aria-busy={pool !== null}>
         {lead && <strong>{lead}</strong>} {text}
       </output>{' '}
+      {pool === null && search !== null && <FurtherResults search={search} />}
       {search !== null && search.trials.length > 0 && (
         <details>
           <summary>{t('breaking.tried')}</summary>
           <p>{describeCoverage(t, search).join(' ')}</p>
           <ol>
-            {search.trials.map((trial, at) => (
+            {[...search.trials, ...(search.resends?.trials ?? [])].map((trial, at) => (
               <li key={`${at} ${trial.atUs}`}>
                 {t(`breaking.outcome_${trial.outcome}`, {
                   faults: describeFaults(t, search.setup, trial),
@@ -53,13 +57,32 @@ export function BreakResult() {
   );
 }
 
+/** The result of resending commands, and the client's settings that had no effect. */
+function FurtherResults({ search }: { readonly search: ViolationSearch }) {
+  const t = useT();
+  const [lead, text] = describeResends(t, search);
+  const trial = findResendTrial(search);
+  const notes = describeUnapplied(t, listUnapplied(search));
+  if (text === '' && notes.length === 0) return null;
+  return (
+    <p data-testid="resend-result">
+      {lead && <strong>{lead}</strong>} {[text, ...notes].join(' ')}{' '}
+      {trial && (
+        <Button onClick={() => void openTrial(search, trial)}>{t('breaking.openResend')}</Button>
+      )}
+    </p>
+  );
+}
+
 function describeEnd(t: T, search: ViolationSearch): readonly [string, string] {
-  const { failure, trials, planned } = search;
+  const { failure, resends } = search;
+  const done = search.trials.length + (resends?.trials.length ?? 0);
+  const planned = search.planned + (resends?.planned ?? 0);
   const [lead, text] = describeSearch(t, search);
   if (failure === null) return [lead, text];
   const end =
     failure.code === STOPPED.code
-      ? t('breaking.stopped', { done: trials.length, planned })
+      ? t('breaking.stopped', { done, planned })
       : describeInputError(failure);
   return [lead, lead === '' ? end : `${text} ${end}`];
 }

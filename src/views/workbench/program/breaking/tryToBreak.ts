@@ -5,7 +5,7 @@ import {
   type ViolationSearch,
 } from '../../../../analysis/breaking/searchViolation.ts';
 import type { Trial } from '../../../../analysis/breaking/Attempt.ts';
-import { findDecidingTrial } from '../../../../analysis/breaking/findings.ts';
+import { findDecidingTrial, findResendTrial } from '../../../../analysis/breaking/findings.ts';
 import { openRun, requestOrNotify } from '../../../../store/actions.ts';
 import { WorkerPool } from '../../../../store/manyRuns/WorkerPool.ts';
 import { inputsOfBranch, runStore } from '../../../../store/run.ts';
@@ -27,7 +27,10 @@ function readSubject(): readonly unknown[] {
   const program = [chosenDraft(drafts).source, drafts.ratePerSecond];
   // The editor adopts the number of instances of the run that a search opens.
   const { pool, search } = breakingStore.getState();
-  const instances = pool === null && search && findDecidingTrial(search) ? 0 : drafts.instances;
+  const instances =
+    pool === null && search && (findDecidingTrial(search) ?? findResendTrial(search))
+      ? 0
+      : drafts.instances;
   return [...program, instances, runStore.getState().setup, inputsOfBranch().length];
 }
 
@@ -69,6 +72,13 @@ export async function tryToBreak(): Promise<void> {
   const trial = findDecidingTrial(search);
   if (trial) await openRun(search.setup, listOpenedInputs(trial), trial.atUs);
   else void requestOrNotify('transport.play', null);
+  show({ pool: null, search });
+}
+
+/** Opens a run that the search has reported beside its verdict, and keeps the result. */
+export async function openTrial(search: ViolationSearch, trial: Trial): Promise<void> {
+  breakingStore.setState(IDLE);
+  await openRun(search.setup, listOpenedInputs(trial), trial.atUs);
   show({ pool: null, search });
 }
 
