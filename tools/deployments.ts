@@ -6,6 +6,9 @@
  * - `--charts` names a folder that contains the unpacked charts, at any depth. The seeds take turns
  *   through the charts.
  * - `--only helm` or `--only compose` runs one half.
+ * - `--only fixes` instead has the real tools judge each kind of edit that `slotscope check` proposes. It
+ *   starts servers on five ports of loopback, of which `--port` is the first. `--sample PATTERN` selects
+ *   the samples by their names.
  * - `--from 500` starts at another seed, and `--seed 42` runs one seed and keeps its files.
  */
 import { spawnSync } from 'node:child_process';
@@ -14,13 +17,17 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { readOptions } from '../src/cli/arguments.mjs';
 import { composeTrial } from './deployments/composeTrial.ts';
+import { checkFixes } from './deployments/fixes/checkFixes.ts';
+import { findPrograms } from './deployments/fixes/programs.ts';
 import { findCharts, helmTrial, type FoundChart } from './deployments/helmTrial.ts';
 import { differencesOf, summaryOf } from './deployments/summaryOf.ts';
 import type { Trial } from './deployments/Trial.ts';
 
 const options = readOptions(process.argv.slice(2), {
   charts: { kind: 'text' },
-  only: { kind: 'text', values: ['helm', 'compose'] },
+  only: { kind: 'text', values: ['helm', 'compose', 'fixes'] },
+  sample: { kind: 'text' },
+  port: { kind: 'number', min: 1 },
   seeds: { kind: 'number', min: 1 },
   from: { kind: 'number' },
   seed: { kind: 'number' },
@@ -38,7 +45,7 @@ function stop(message: string): never {
 }
 
 function requireProgram(name: string): void {
-  if (spawnSync(name, ['version']).error) stop(`${name} was not found on PATH.`);
+  if (findPrograms(name).length === 0) stop(`${name} was not found on PATH.`);
 }
 
 function record(title: string, problems: readonly string[]): void {
@@ -75,20 +82,37 @@ async function checkDefaults({ name, folder }: FoundChart): Promise<void> {
   record(`the default values of ${name}`, summary.has('1 mode') ? unknown : ['not recognized']);
 }
 
-async function runHelm(): Promise<void> {
+function requireCharts(): { folder: string; charts: readonly FoundChart[] } {
   const folder = options['charts'];
   if (typeof folder !== 'string')
     stop('Name the folder of charts with --charts, or use --only compose.');
   const { charts, missing } = findCharts(folder);
   if (missing.length > 0) stop(`These charts were not found in ${folder}: ${missing.join(', ')}.`);
+  return { folder, charts };
+}
+
+async function runHelm(): Promise<void> {
+  const { folder, charts } = requireCharts();
   for (const chart of isSingle ? [] : charts) await checkDefaults(chart);
   for (const seed of seeds) await runTrial(helmTrial(seed, charts, folder));
 }
 
-if (options['only'] !== 'compose') requireProgram('helm');
-if (options['only'] !== 'helm') requireProgram('docker-compose');
-if (options['only'] !== 'compose') await runHelm();
-for (const seed of options['only'] === 'helm' ? [] : seeds) await runTrial(composeTrial(seed));
-console.log(`${tally.rejected} inputs were rejected by both the real tool and Slotscope.`);
+async function compareTwins(): Promise<void> {
+  if (options['only'] !== 'compose') requireProgram('helm');
+  if (options['only'] !== 'helm') requireProgram('docker-compose');
+  if (options['only'] !== 'compose') await runHelm();
+  for (const seed of options['only'] === 'helm' ? [] : seeds) await runTrial(composeTrial(seed));
+  console.log(`${tally.rejected} inputs were rejected by both the real tool and Slotscope.`);
+}
+
+async function runFixes(): Promise<void> {
+  const programs = 'helm docker docker-compose kubectl kube-apiserver etcd redis-server redis-cli';
+  for (const name of programs.split(' ')) requireProgram(name);
+  const port = Number(options['port'] ?? 24_700);
+  const samples = new RegExp(String(options['sample'] ?? ''));
+  await checkFixes({ ...requireCharts(), port, samples, record });
+}
+
+await (options['only'] === 'fixes' ? runFixes() : compareTwins());
 console.log(`${tally.passed} passed, ${tally.failed} failed`);
 process.exitCode = tally.failed === 0 ? 0 : 1;

@@ -30,6 +30,9 @@ const TOO_MANY_CLIENTS = /max number of clients/;
 /** The server has answered, but only to refuse the connection. */
 export class ClientLimitError extends InputError {}
 
+/** The server has answered, but has rejected the login or demanded one. */
+export class LoginError extends InputError {}
+
 export class Connection {
   readonly #address: ServerAddress;
   readonly #timeoutMs: number;
@@ -98,7 +101,10 @@ export class Connection {
     const { message, code } = (this.#cause ?? thrown) as NodeJS.ErrnoException;
     const reason = this.#explain(message || (code ?? ''), context);
     const text = redact(reason, [this.#address.password]).trimEnd().replace(/\.?$/, '.');
-    return new InputError(`${formatAddress(this.#address)} cannot be read: ${text}`);
+    const Failure = /^(?:NOAUTH|WRONGPASS)|invalid password/.test(message)
+      ? LoginError
+      : InputError;
+    return new Failure(`${formatAddress(this.#address)} cannot be read: ${text}`);
   }
 
   #explain(message: string, context: string): string {

@@ -1,7 +1,8 @@
 /** Finds the problems that only a comparison of running servers shows. */
+import { replicasIn } from '../../twin/texts/answers/InfoFields.ts';
 import { about, fact, type Fact } from '../../twin/texts/TextReading.ts';
 import { isIp } from '../../twin/texts/topology/Address.ts';
-import { ClientLimitError } from './Connection.ts';
+import { ClientLimitError, LoginError } from './Connection.ts';
 import type { ServerReplies } from './readServer.ts';
 import { formatAddress } from './ServerAddress.ts';
 import { listNames, type Sources } from '../../twin/check/Sources.ts';
@@ -58,6 +59,24 @@ export function unreadFacts(unread: readonly UnreadNode[]): readonly Fact[] {
     ),
     about(fact('unknownNodes', { names, error: first.error.message }, 'warning'), 'discovered'),
   ];
+}
+
+/** Reports the replicas that reject the login which their master has accepted. */
+export function otherLoginFacts(
+  unread: readonly UnreadNode[],
+  all: readonly ServerReplies[],
+): readonly Fact[] {
+  return all.filter(isFailedOver).flatMap(({ address, info }) => {
+    const master = formatAddress(address);
+    const replicas = replicasIn(info).map((one) =>
+      formatAddress({ host: one.get('ip') ?? '', port: Number(one.get('port')) }),
+    );
+    return unread
+      .filter((one) => one.error instanceof LoginError && replicas.includes(one.address))
+      .map(({ address: name }) =>
+        about(fact('replicaPassword', { name, master, variant: 'refused' }, 'warning'), name),
+      );
+  });
 }
 
 /** Reports each name for which the Sentinels give different masters, with one of these Sentinels. */

@@ -84,8 +84,8 @@ async function read(reply: unknown): Promise<readonly TextReading[]> {
 }
 
 /** Reads only the line in which a node describes itself, which is the one with its open slots. */
-async function readOwnLine(connection: Connection): Promise<readonly TextReading[]> {
-  const lines = String(await connection.require('CLUSTER', 'NODES')).split('\n');
+async function readOwnLine(list: string): Promise<readonly TextReading[]> {
+  const lines = list.split('\n');
   const readings = await read(lines.find((line) => /^\S+ \S+ myself\b/.test(line)) ?? '');
   return readings.map(({ nodes: _onlyItself, ...reading }) => ({
     ...reading,
@@ -120,10 +120,11 @@ async function readDataServer(
 ): Promise<Replies> {
   const isCluster = info.get('cluster_enabled') === '1';
   const readings: TextReading[] = [];
-  if (isCluster && listsNodes)
-    readings.push(...(await read(await connection.require('CLUSTER', 'NODES'))));
-  else if (isCluster) readings.push(...(await readOwnLine(connection)));
   if (isCluster) {
+    // Some versions refuse CLUSTER NODES while they load, and INFO already shows that problem.
+    const isLoading = info.get('loading') === '1';
+    const list = await connection[isLoading ? 'ask' : 'require']('CLUSTER', 'NODES');
+    if (typeof list === 'string') readings.push(...(await (listsNodes ? read : readOwnLine)(list)));
     const state = await connection.ask('CLUSTER', 'INFO');
     if (typeof state === 'string') readings.push(...(await read(state)));
   }

@@ -5,7 +5,7 @@ import { membersOf } from '../../twin/texts/topology/ServerGroup.ts';
 import { NODES_MAX } from '../../protocol/limits.ts';
 import type { ConnectionSettings } from './Connection.ts';
 import { InputError } from './InputError.ts';
-import { addLiveFindings, unreadFacts, type UnreadNode } from './liveFindings.ts';
+import { addLiveFindings, otherLoginFacts, unreadFacts, type UnreadNode } from './liveFindings.ts';
 import { readServer, type ServerReplies } from './readServer.ts';
 import { formatAddress, type ServerAddress } from './ServerAddress.ts';
 import { listNames, type Sources } from '../../twin/check/Sources.ts';
@@ -37,7 +37,9 @@ export async function readServers(
   addLiveFindings(all, sources);
   const [first] = addresses;
   if (first !== undefined && unread.length > 0)
-    sources.add(formatAddress(first), [{ kind: 'info', facts: unreadFacts(unread) }]);
+    sources.add(formatAddress(first), [
+      { kind: 'info', facts: [...otherLoginFacts(unread, all), ...unreadFacts(unread)] },
+    ]);
   assumeSettings(all, settings, sources);
   if (sources.gathered.watched === null) assumeSentinels(all, sources);
 }

@@ -275,7 +275,7 @@ export class DeploymentWords {
   }
 
   #harmfulRestart(evidence: Of<'harmfulRestart'>): ProblemWords {
-    const { cause, workload, result, others: count, advice } = evidence;
+    const { cause, workload, result, others: count, advice, reason } = evidence;
     const t = this.#t;
     const title = describeRestartCause(cause, workload, t);
     const proof = t(result === null ? 'safety.fixUntested' : 'safety.restartFixTested');
@@ -285,7 +285,11 @@ export class DeploymentWords {
     ]);
     if (result === null) return wordsOf(title, t('check.fromSettings'), fix);
     const others = count > 0 ? t('check.otherRestarts', { count }) : '';
-    return wordsOf(title, paragraphOf([this.#restartEffect(result), others]), fix);
+    return wordsOf(
+      title,
+      paragraphOf([this.#restartEffect(result), others, reason && describeFact(t, reason)]),
+      fix,
+    );
   }
 }
 

@@ -108,21 +108,35 @@ export const english = {
 
   set: 'Set {{settings}}.',
   add: 'Add {{settings}}.',
-  testedMaster: 'Tested: writes then resume {{outage}} after the loss of a master.',
+  tested: 'Tested: {{result}}',
+  simulatedOnly: 'This fix was only simulated. In the simulation, {{result}}',
+  testedMaster: 'writes then resume {{outage}} after the loss of a master.',
   testedMasterOnly:
-    'Tested: writes then resume {{outage}} after the loss of a master, but not after the loss of the machine that the nodes share.',
+    'writes then resume {{outage}} after the loss of a master, but not after the loss of the machine that the nodes share.',
   testedMachine:
-    'Tested: writes then resume {{outage}} after the loss of a machine, in the worst placement that is still allowed.',
+    'writes then resume {{outage}} after the loss of a machine, in the worst placement that is still allowed.',
   testedZone:
-    'Tested: writes then resume {{outage}} after the loss of a zone, in the worst placement that is still allowed.',
-  testedSameFailure: 'Tested: writes then resume {{outage}} after the same failure.',
-  testedAcceptsWrites: 'Tested: the deployment then accepts writes.',
-  testedProblemGone:
-    'Tested: this edit removes the problem, and the deployment then accepts writes.',
-  testedOtherErrors:
-    'Tested: this edit removes the problem, but the other errors in the files remain.',
-  testedRestart: 'Tested: the same restart then does no harm.',
+    'writes then resume {{outage}} after the loss of a zone, in the worst placement that is still allowed.',
+  testedSameFailure: 'writes then resume {{outage}} after the same failure.',
+  testedAcceptsWrites: 'the deployment then accepts writes.',
+  testedProblemGone: 'this edit removes the problem, and the deployment then accepts writes.',
+  testedOtherErrors: 'this edit removes the problem, but the other errors in the files remain.',
+  testedRestart: 'the same restart then does no harm.',
+  conditionResolving:
+    'It needs Redis 6.2 or later, which the files do not show. An older Sentinel exits on resolve-hostnames, and accepts a hostname without it, so first run redis-server --version in the image.',
+  conditionWritable:
+    'The files do not show that the user of {{names}} may write to the data volume. Check its owner and mode first, because a server exits if it cannot create its append-only file, and rejects writes if it cannot save a snapshot.',
+  conditionUnexamined:
+    '{{version}} is not among the examined releases, so first start it with the edited configuration.',
+  conditionOperatorSentinel:
+    'It needs an operator whose RedisReplication has the field sentinel, so first run kubectl explain redisreplication.spec.sentinel.',
 
+  effectStackFormat:
+    'max_replicas_per_node needs file format {{format}}, and therefore Docker Engine 19.03 or later.',
+  effectClaimSize:
+    'Each claim requests {{size}} from the default StorageClass. Raise that to at least three times the size of the dataset, because a server with a full disk rejects writes.',
+  effectUnprotected:
+    'Every host that reaches the port then has full access. Unless the network is trusted, set requirepass and masterauth instead.',
   effectReplaced:
     'On a running deployment, this deletes {{removed}} and creates {{added}} with new, empty volumes and other Services. Back up the data first, migrate it, and give the clients the new host names.',
   effectUnusedKeys: 'Your settings under {{keys}} then no longer apply.',
@@ -152,10 +166,12 @@ export const english = {
     'Kubernetes rejects a new volume claim on an existing StatefulSet, so first delete the StatefulSet with --cascade=orphan.',
   effectNewVolume:
     'The new volume is empty, so back up the data first, or replace one server at a time and fail over a master before you replace it.',
+  effectVolumeOwner:
+    'A server that does not start as root, such as Bitnami’s, needs a volume that its user can write to: a named volume in Docker, or securityContext.fsGroup in Kubernetes.',
   effectNodesConf:
     'A node that restarts without its nodes.conf is no longer part of the cluster, and never syncs. Back up the data, take one node at a time, and fail over a master first. Either copy its nodes.conf to its new data directory before it starts, or join it again with redis-cli --cluster add-node --cluster-slave and run CLUSTER FORGET with its old ID on every other node. Wait for its full sync before you take the next node.',
   effectPending:
-    'A pod that the rule cannot place stays Pending, so check that you have enough machines.',
+    'A pod that the rule cannot place stays Pending, so check that you have enough machines. A rollout that starts a new pod before it stops the old one needs one more.',
   effectSentinelFile:
     'A Sentinel that keeps its rewritten configuration file ignores the change, and needs SENTINEL SET.',
   effectAskSentinels:
@@ -228,6 +244,12 @@ export const english = {
     '{{address}} has reached maxclients, and refuses every new connection, including those of replicas and Sentinels.',
   infoClientLimit_fix_refused:
     'Close idle connections with CLIENT KILL from a connection that is still open, or raise maxclients. Then find the application that opens them, and use a connection pool.',
+  replicaPassword_refused:
+    'The replica {{name}} rejects the login that its master {{master}} accepts.',
+  replicaPassword_detail_refused:
+    'If it is promoted, it rejects the clients and servers that use this login. Sentinels that use it mark the replica as down, and never promote it.',
+  replicaPassword_fix_refused:
+    'Give the master and all its replicas the same requirepass, masterauth and ACL users. Clients that read from {{name}} then need that password.',
   unknownNodes: 'These nodes could not be read, so their problems were not checked: {{names}}.',
   unknownNodes_detail: '{{error}} The twin assumes that they are as the other nodes describe them.',
   unknownNodes_fix:

@@ -27,7 +27,10 @@ export function describeStated(
   return wordsOf(describeFact(t, shown), detail, describeAdvice(t, shown) ?? '');
 }
 
-export function describeTestedFix({ settings, result, facts }: TestedFix, t: T): string {
+export function describeTestedFix(
+  { settings, result, conditions, facts }: TestedFix,
+  t: T,
+): string {
   const last = new Map(settings.map((setting) => [setting.replace(/:? \S+$/, ''), setting]));
   const steps = (['set', 'add'] as const).map((verb) => {
     // A setting without a value is a key whose content only the diff shows.
@@ -35,8 +38,10 @@ export function describeTestedFix({ settings, result, facts }: TestedFix, t: T):
     const list = [own.slice(0, -1).join(', '), own.at(-1)].filter(Boolean).join(' and ');
     return own.length === 0 ? '' : t(`check.${verb}`, { settings: list });
   });
-  const sentences = [result, ...facts].map((one) => describeFact(t, withDurations(one)));
-  return paragraphOf([...steps, ...sentences]);
+  const describe = (one: Fact): string => describeFact(t, withDurations(one));
+  const proof = conditions.length === 0 ? 'check.tested' : 'check.simulatedOnly';
+  const remarks = [...conditions, ...facts].map(describe);
+  return paragraphOf([...steps, t(proof, { result: describe(result) }), ...remarks]);
 }
 
 /** Formats each parameter in microseconds, such as `outageUs`, for the placeholder without the unit. */

@@ -108,7 +108,7 @@ export const chinese: Translated<typeof english> = {
   noteVanishingName:
     '{{name}} 的哨兵监控名称 {{host}}，而该容器停止期间 Docker 不再解析这个名称。缓慢的查询可能使哨兵进入 TILT 模式，导致无法故障转移，这种情况未被模拟。请改为监控固定的 IP 地址，或停止该容器以确认故障转移能够完成。',
   noteMountedFile:
-    '{{path}} 以单个文件的形式挂载，因此 {{name}} 的哨兵无法保存状态。重启后的哨兵会得到新的 ID，并监控最初的主节点，这种情况未被模拟。请为每个哨兵挂载单独的目录。',
+    '{{path}} 以单个文件的形式挂载，而 Redis 6.0 及更高版本无法替换这样的文件，因此 {{name}} 的哨兵无法保存状态。重启后的哨兵会得到新的 ID，并监控最初的主节点，这种情况未被模拟。请为每个哨兵挂载单独的目录。',
   unknownNetworkPolicy_foreign:
     '{{kind}} {{policy}} 可能限制 {{name}} 的连接。只有标准的 Kubernetes NetworkPolicy 规则会被读取。',
   unknownNetworkPolicy_fix_foreign: '请确认这些 Pod 的所有端口都能相互访问，然后接受此发现。',
@@ -199,8 +199,24 @@ export const chinese: Translated<typeof english> = {
   sentinelHostname:
     '{{name}} 的哨兵启动时就会退出，因为它们监控主机名 {{host}}，却没有启用 resolve-hostnames。',
   sentinelHostname_fix: '请添加 sentinel resolve-hostnames yes。',
+  sentinelHostname_detail: '从 Redis 6.2 起，哨兵只有设置了该指令才接受主机名。',
+  sentinelHostname_assumed:
+    '如果 {{name}} 的哨兵运行 Redis 6.2 或更高版本，它们会在启动时退出，因为它们监控主机名 {{host}}，却没有设置 resolve-hostnames。',
+  sentinelHostname_detail_assumed:
+    '文件没有说明它们的版本。更早版本的哨兵接受主机名，添加该指令反而会使它退出。',
+  sentinelHostname_fix_assumed:
+    '请在镜像中运行 redis-server --version。如果是 Redis 6.2 或更高版本，请添加 sentinel resolve-hostnames yes；如果是更早的版本，请接受此问题。',
   containerEnds: '{{name}} 的容器启动时就会退出，因为服务器转入了后台（daemonize yes）。',
   containerEnds_fix: '请不要设置 daemonize yes。',
+  repeatedDirective: '{{name}} 无法再次启动，因为届时它的配置中会有两行相同的 {{directive}}。',
+  repeatedDirective_possible:
+    '{{name}} 可能无法再次启动。在某个运行时才能确定的条件下，届时它的配置中会有两行相同的 {{directive}}。',
+  repeatedDirective_assumed:
+    '如果 {{name}} 运行 Redis {{since}} 或更高版本，它就无法再次启动，因为届时它的配置中会有两行相同的 {{directive}}。',
+  repeatedDirective_detail:
+    '文件 {{path}} 在重启后仍然保留，而每次启动都会再次添加这一行。服务器拒绝重复的行，因此之后每次启动都会退出。',
+  repeatedDirective_fix:
+    '请只把这一行写入文件一次：仅在文件不存在时创建文件，或仅在 grep 找不到该行时追加。不要再通过命令行选项或被包含的文件提供它。如果服务器已经无法启动，请从它的文件中删除重复的行。',
   announcesPlaceholder:
     '{{name}} 的 {{directive}} 是字面文本 {{value}}，因此其他节点无法连接它。服务器不会展开配置文件中的变量。',
   announcesPlaceholder_fix: '请通过命令行选项传入地址，或让启动脚本替换该占位符。',
@@ -214,11 +230,9 @@ export const chinese: Translated<typeof english> = {
   unknownProtectedMode_fix: '请设置密码，或提供启动该服务器的命令。',
   protectedMode: '{{name}} 处于保护模式且没有密码，因此会拒绝所有其他容器。',
   protectedMode_fix: '请设置 requirepass 和 masterauth；在可信网络中也可以设置 protected-mode no。',
-  noMasterPassword: '{{name}} 没有设置 {{directive}}，因此无法登录需要密码的 {{master}}。',
-  noMasterPassword_fix: '请把 {{directive}} 设为主节点的 requirepass。',
-  wrongMasterPassword:
-    '{{name}} 的 {{directive}} 与 {{master}} 的 requirepass 不同，因此登录会失败。',
-  wrongMasterPassword_fix: '请把 {{directive}} 设为主节点的 requirepass。',
+  protectedMode_assumed:
+    '如果 {{name}} 运行 Redis 7.0 或更高版本，它会拒绝所有其他容器，因为它处于保护模式且没有密码。',
+  protectedMode_detail_assumed: '文件没有说明它的版本。在更早的版本中，bind 会关闭保护模式。',
   wrongPort: '{{name}} 连接的是端口 {{port}}，但 {{master}} 监听的是端口 {{own}}。',
   wrongPort_fix: '请使用端口 {{own}}。发布的端口只在容器网络之外有效。',
   otherNetwork: '{{name}} 无法连接 {{master}}，因为它们不在同一个网络中。',
@@ -272,6 +286,7 @@ export const chinese: Translated<typeof english> = {
     '{{name}} 的 profile 未启用，因此没有包含在内。如需包含，请传入 --profile {{profile}}。',
   assumeLayers: '这些文件按以下顺序应用：{{files}}。',
   assumeNamesake: '{{path}} 不在所提供的任何卷中，因此假定它就是 {{source}} 处的同名文件。',
+  assumeImageBuild: '假定 {{name}} 的镜像由所提供的、基于 {{image}} 的 Dockerfile 构建。',
   assumeFirstStart: '角色和设置取自启动脚本在首次启动、卷为空时的选择。',
   assumeMasterVariable: '{{source}} 的值未知，假定它是主节点的地址。',
   assumeMachineAddress: '假定 {{host}} 是 {{master}} 发布端口所在机器的地址。',

@@ -135,7 +135,7 @@ export const english = {
   noteVanishingName:
     'The Sentinels of {{name}} monitor the name {{host}}, which Docker does not resolve while that container is stopped. Slow lookups can then put them into TILT mode and prevent the failover, which is not simulated. Monitor a fixed IP address, or confirm a failover by stopping that container.',
   noteMountedFile:
-    'The Sentinels of {{name}} cannot save their state, because {{path}} is mounted as a single file. A restarted Sentinel gets a new ID and monitors the original master, which is not simulated. Mount a separate directory for each Sentinel.',
+    'The Sentinels of {{name}} cannot save their state, because {{path}} is mounted as a single file, which Redis 6.0 and later cannot replace. A restarted Sentinel gets a new ID and monitors the original master, which is not simulated. Mount a separate directory for each Sentinel.',
   unknownNetworkPolicy_foreign:
     'The {{kind}} {{policy}} may restrict the connections of {{name}}. Only the rules of a plain Kubernetes NetworkPolicy are read.',
   unknownNetworkPolicy_fix_foreign:
@@ -244,9 +244,27 @@ export const english = {
   sentinelHostname:
     'The Sentinels of {{name}} exit at start-up, because they monitor the hostname {{host}} without resolve-hostnames.',
   sentinelHostname_fix: 'Add sentinel resolve-hostnames yes.',
+  sentinelHostname_detail:
+    'Since Redis 6.2, a Sentinel accepts a hostname only with that directive.',
+  sentinelHostname_assumed:
+    'If the Sentinels of {{name}} run Redis 6.2 or later, they exit at start-up, because they monitor the hostname {{host}} without resolve-hostnames.',
+  sentinelHostname_detail_assumed:
+    'The files do not state their version. An older Sentinel accepts the hostname, and exits if you add that directive.',
+  sentinelHostname_fix_assumed:
+    'Run redis-server --version in the image. With Redis 6.2 or later, add sentinel resolve-hostnames yes. With an older version, accept this finding.',
   containerEnds:
     'The container of {{name}} exits at start-up, because the server detaches from it (daemonize yes).',
   containerEnds_fix: 'Do not set daemonize yes.',
+  repeatedDirective:
+    '{{name}} cannot start a second time, because its configuration then has the same {{directive}} line twice.',
+  repeatedDirective_possible:
+    '{{name}} may be unable to start a second time. Under a condition that is decided at run time, its configuration then has the same {{directive}} line twice.',
+  repeatedDirective_assumed:
+    'If {{name}} runs Redis {{since}} or later, it cannot start a second time, because its configuration then has the same {{directive}} line twice.',
+  repeatedDirective_detail:
+    'The file {{path}} survives a restart, and each start adds that line again. The server rejects the duplicate, so it exits at every later start.',
+  repeatedDirective_fix:
+    'Put the line into the file only once: create the file only if it does not exist, or append the line only if grep does not find it. Do not also pass it as an option or in an included file. If a server already exits, delete the duplicate line from its file.',
   announcesPlaceholder:
     '{{directive}} of {{name}} is the literal text {{value}}, so other nodes cannot connect to it. A server does not expand variables in its configuration file.',
   announcesPlaceholder_fix:
@@ -264,12 +282,10 @@ export const english = {
     '{{name}} is in protected mode without a password, so it rejects all other containers.',
   protectedMode_fix:
     'Set requirepass and masterauth, or set protected-mode no on a trusted network.',
-  noMasterPassword:
-    '{{name}} has no {{directive}}, so it cannot log in to {{master}}, which requires a password.',
-  noMasterPassword_fix: 'Set {{directive}} to the master’s requirepass.',
-  wrongMasterPassword:
-    '{{directive}} of {{name}} differs from the requirepass of {{master}}, so its login fails.',
-  wrongMasterPassword_fix: 'Set {{directive}} to the master’s requirepass.',
+  protectedMode_assumed:
+    'If {{name}} runs Redis 7.0 or later, it rejects all other containers, because it is in protected mode without a password.',
+  protectedMode_detail_assumed:
+    'The files do not state its version. In an older one, bind switches protected mode off.',
   wrongPort: '{{name}} connects to port {{port}}, but {{master}} listens on port {{own}}.',
   wrongPort_fix: 'Use port {{own}}. A published port applies only outside the containers’ network.',
   otherNetwork: '{{name}} cannot reach {{master}}, because they share no network.',
@@ -330,6 +346,8 @@ export const english = {
   assumeLayers: 'These files are applied in this order: {{files}}.',
   assumeNamesake:
     '{{path}} is in no given volume, so it is assumed to be the file of that name at {{source}}.',
+  assumeImageBuild:
+    'The image of {{name}} is assumed to be built by the given Dockerfile that starts from {{image}}.',
   assumeFirstStart:
     'The roles and settings are those that the start-up scripts choose at the first start, with empty volumes.',
   assumeMasterVariable:

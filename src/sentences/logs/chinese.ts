@@ -61,6 +61,52 @@ export const chinese: Translated<typeof english> = {
     '请让从节点运行与主节点相同的服务器版本，并强制全量同步。在此之前不要提升该从节点。',
   logValkeyConfig: '配置文件被 Valkey 重写过，此服务器版本不接受其中的 ACL 规则 alldbs。',
   logValkeyConfig_fix: '请从 user 配置行中删除 alldbs，或改用 Valkey 启动。',
+  logReplicaDiskExit: '从节点已退出，因为它在上一次快照或 AOF 写入失败的情况下收到了主节点的写入。',
+  logReplicaDiskExit_fix:
+    '请先修复数据目录（dir）所在的磁盘或释放其空间，再重启从节点，否则它会再次退出。设置 replica-ignore-disk-write-errors yes 可以让它继续运行，但它的数据不会被保存。',
+  logReplicaDiskIgnored: '从节点正在执行无法保存到磁盘的写入。',
+  logReplicaDiskIgnored_fix:
+    '请修复数据目录（dir）所在的磁盘或释放其空间。在此之前，该从节点被提升后可能拒绝写入。',
+  logAofAlwaysExit: '服务器已退出，因为它在 appendfsync always 下无法写入 AOF 文件。',
+  logAofAlwaysExit_fix:
+    '请先修复数据目录（dir）所在的磁盘或释放其空间，再重启服务器，否则它会在下一次写入时再次退出。',
+  logNodesConfWrite: '节点已退出，因为它无法写入 nodes.conf。',
+  logNodesConfWrite_fix:
+    '请先释放该文件所在磁盘的空间，并确保其目录可写，再重启节点。请保留该文件，因为它保存着节点的 ID 和槽。',
+  logNodesConfDamaged: '节点无法启动，因为它无法解析 nodes.conf。',
+  logNodesConfDamaged_fix:
+    '如果该文件由更新的服务器版本写入，请启动那个版本；否则请先备份再修复该文件。没有该文件的节点不再属于集群。',
+  logNodesConfShared: '节点无法启动，因为另一个运行中的节点正在使用它的 nodes.conf。',
+  logNodesConfShared_fix:
+    '请检查该节点是否已在运行；否则请为每个节点设置各自的 dir 或 cluster-config-file。',
+  logRdbDamaged: '服务器无法加载快照，因为快照不完整或已损坏。',
+  logRdbDamaged_fix:
+    '请备份该文件，并用 redis-check-rdb 检查，然后从备份或从节点恢复。不要在没有数据的情况下启动主节点，否则它的从节点会复制空数据集。',
+  logFileAccess: '服务器无法打开它的某个文件或目录（{{detail}}）。',
+  logFileAccess_fix:
+    '请检查这一行中的路径是否存在，以及服务器的用户能否读写它。Docker 和 Kubernetes 新建的主机目录或卷属于 root，而 Bitnami 的镜像以用户 1001 运行。',
+  logSentinelFile: '哨兵已退出，因为它没有可写的配置文件。',
+  logSentinelFile_fix: '请把配置文件作为第一个参数传入，并确保哨兵的用户可以写入该文件及其目录。',
+  logDuplicateMaster: '哨兵无法启动，因为它的配置中有两行同名的 sentinel monitor。',
+  logDuplicateMaster_fix:
+    '请只保留含有当前主节点地址的那一行。如果启动脚本每次启动都追加这一行，请让它只追加一次。',
+  logConfigFatal: '服务器无法启动，因为它拒绝了配置的第 {{detail}} 行。',
+  logConfigFatal_fix:
+    '日志接下来的几行引用了该指令并说明了原因。请更正它，并检查该服务器版本是否支持它。',
+  logConfigMissing: '服务器无法启动，因为它无法打开配置文件。',
+  logConfigMissing_fix: '请检查文件的路径，以及服务器的用户能否读取它。',
+  logModule: '服务器无法启动，因为它无法加载某个模块。',
+  logModule_fix: '请检查 loadmodule 中的路径，并确认该模块支持此服务器版本且只加载一次。',
+  logAclFatal: '服务器无法启动，因为它的 ACL 规则有错误。',
+  logAclFatal_fix:
+    '请更正日志指出的规则。用户只能在配置文件或 aclfile 之一中定义，不能同时使用两者。',
+  logShutdownRefused: '服务器拒绝关闭，因为它无法保存快照。',
+  logShutdownRefused_fix:
+    '请释放磁盘空间，并确保 dir 可写。强制终止服务器会丢失既未保存也未复制的写入。',
+  logBindAddress: '服务器无法监听 bind 中的某个地址，因为本机没有该地址。',
+  logBindAddress_fix: '请在 bind 中只列出本机或本容器的地址。',
+  logFatal: '服务器因 Slotscope 无法识别的致命错误而退出。',
+  logFatal_fix: '请阅读这一行及其之前的几行，先消除原因，再重启服务器。',
   logOutOfMemory: '服务器内存耗尽并退出。',
   logOutOfMemory_fix: '请将 maxmemory 设为明显低于机器的内存。',
   logCrash: '服务器崩溃了。',
@@ -95,7 +141,7 @@ export const chinese: Translated<typeof english> = {
   logTilt_fix: '请排查缓慢的 DNS 解析（resolve-hostnames）、CPU 限流或时钟跳变。',
   logUnresolved: '无法解析主机名 {{detail}}。',
   logUnresolved_fix:
-    '请使用固定的 IP 地址，或使用节点下线时仍可解析的名称并设置 resolve-hostnames yes。',
+    '请使用固定的 IP 地址；如果是 Redis 6.2 或更高版本，也可以使用节点下线时仍可解析的名称并设置 resolve-hostnames yes。',
   logConfNotSaved: '哨兵无法保存其配置。',
   logConfNotSaved_fix: '请确保 sentinel.conf 及其所在目录可写。',
   replyOom: '服务器拒绝了写入，因为它已达到 maxmemory 且无法淘汰任何键（OOM）。',

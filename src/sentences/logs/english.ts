@@ -77,6 +77,60 @@ export const english = {
   logValkeyConfig:
     'The configuration file was rewritten by Valkey, and this server version rejects its ACL rule alldbs.',
   logValkeyConfig_fix: 'Remove alldbs from the user lines, or start Valkey.',
+  logReplicaDiskExit:
+    'The replica exited, because it received a write from its master while its last snapshot or its write to the append-only file had failed.',
+  logReplicaDiskExit_fix:
+    'Repair the disk that holds the data directory (dir), or free space on it, before you restart the replica. Otherwise it exits again. With replica-ignore-disk-write-errors yes, it keeps running, but its data is not saved.',
+  logReplicaDiskIgnored: 'The replica applies writes that it cannot save to its disk.',
+  logReplicaDiskIgnored_fix:
+    'Repair the disk that holds the data directory (dir), or free space on it. Until then, the replica may reject writes if it is promoted.',
+  logAofAlwaysExit:
+    'The server exited, because it could not write its append-only file with appendfsync always.',
+  logAofAlwaysExit_fix:
+    'Repair the disk that holds the data directory (dir), or free space on it, before you restart the server. Otherwise it exits again at the next write.',
+  logNodesConfWrite: 'The node exited, because it could not write its nodes.conf.',
+  logNodesConfWrite_fix:
+    'Free space on the disk that holds the file, and make its directory writable, before you restart the node. Keep the file, because it holds the node’s ID and slots.',
+  logNodesConfDamaged: 'The node could not start, because it cannot parse its nodes.conf.',
+  logNodesConfDamaged_fix:
+    'If a newer server version wrote the file, start that version. Otherwise back up the file and repair it. A node without that file is no longer part of the cluster.',
+  logNodesConfShared: 'The node could not start, because another running node uses its nodes.conf.',
+  logNodesConfShared_fix:
+    'Check whether this node is already running. Otherwise give each node its own dir or cluster-config-file.',
+  logRdbDamaged: 'The server could not load a snapshot, because it is truncated or damaged.',
+  logRdbDamaged_fix:
+    'Back up the file, and check it with redis-check-rdb. Restore it from a backup or a replica. Do not start a master without its data, because its replicas would copy the empty dataset.',
+  logFileAccess: 'The server could not open one of its files or directories ({{detail}}).',
+  logFileAccess_fix:
+    'Check that the path in this line exists, and that the server’s user may read and write it. Docker and Kubernetes create a new host folder or volume for root, but Bitnami’s images run as user 1001.',
+  logSentinelFile: 'The Sentinel exited, because it has no configuration file that it can write.',
+  logSentinelFile_fix:
+    'Pass a file as the first argument, and make that file and its directory writable for the Sentinel’s user.',
+  logDuplicateMaster:
+    'The Sentinel could not start, because its configuration has two sentinel monitor lines with the same name.',
+  logDuplicateMaster_fix:
+    'Keep only the line with the address of the current master. If a start-up script appends the line at each start, make it do so only once.',
+  logConfigFatal:
+    'The server could not start, because it rejects line {{detail}} of its configuration.',
+  logConfigFatal_fix:
+    'The next lines of the log quote the directive and state the reason. Correct it, and check that this server version has it.',
+  logConfigMissing: 'The server could not start, because it cannot open its configuration file.',
+  logConfigMissing_fix: 'Check the path of the file, and that the server’s user may read it.',
+  logModule: 'The server could not start, because it cannot load a module.',
+  logModule_fix:
+    'Check the path in loadmodule, and that the module supports this server version and is loaded only once.',
+  logAclFatal: 'The server could not start, because its ACL rules have an error.',
+  logAclFatal_fix:
+    'Correct the rule that the log names. Users must be defined either in the configuration file or in aclfile, and not in both.',
+  logShutdownRefused: 'The server refused to shut down, because it could not save its snapshot.',
+  logShutdownRefused_fix:
+    'Free space on the disk, and make dir writable. Killing the server loses the writes that it has neither saved nor replicated.',
+  logBindAddress:
+    'The server could not listen on an address in bind, because the machine does not have that address.',
+  logBindAddress_fix: 'List only addresses of this machine or container in bind.',
+  logFatal: 'The server exited with a fatal error that Slotscope does not recognize.',
+  logFatal_fix:
+    'Read this line and the ones before it, and remove the cause before you restart the server.',
   logOutOfMemory: 'The server ran out of memory and exited.',
   logOutOfMemory_fix: 'Set maxmemory well below the machine’s memory.',
   logCrash: 'The server crashed.',
@@ -119,7 +173,7 @@ export const english = {
     'Look for slow DNS lookups (resolve-hostnames), CPU throttling or a system clock change.',
   logUnresolved: 'The hostname {{detail}} could not be resolved.',
   logUnresolved_fix:
-    'Use stable IP addresses. Alternatively, set resolve-hostnames to yes and use hostnames that still resolve while a node is down.',
+    'Use stable IP addresses. Alternatively, with Redis 6.2 or later, set resolve-hostnames to yes and use hostnames that still resolve while a node is down.',
   logConfNotSaved: 'The Sentinel could not save its configuration.',
   logConfNotSaved_fix: 'Make sentinel.conf and its directory writable.',
   replyOom:

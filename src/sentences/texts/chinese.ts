@@ -1,10 +1,12 @@
 import type { Translated } from '../../i18n/Translated.ts';
 import { chinese as deployments } from '../deployments/chinese.ts';
+import { chinese as failoverSettings } from '../failoverSettings/chinese.ts';
 import { chinese as logs } from '../logs/chinese.ts';
 import type { english } from './english.ts';
 
 export const chinese: Translated<typeof english> = {
   ...deployments,
+  ...failoverSettings,
   ...logs,
   is_unknown:
     '无法识别这段文本：请提供 CLUSTER NODES 或 INFO 的输出、redis.conf、sentinel.conf、Compose、Kubernetes 或 Helm 文件，或日志。',
@@ -43,6 +45,10 @@ export const chinese: Translated<typeof english> = {
   unknownSize_fix: '请提供较短的文件，例如去掉其中的 ACL 用户。',
   confRefused_comment: '服务器拒绝第 {{line}} 行的 {{name}}，因为其后的注释会被当作参数。',
   confRefused_fix_comment: '请把注释移到单独的一行。',
+  confRefused_hostname:
+    'Redis 6.2 或更高版本的哨兵会拒绝第 {{line}} 行的 {{name}}，因为文件使用了主机名，却没有启用 resolve-hostnames（{{reason}}）。',
+  confRefused_fix_hostname:
+    '请使用 IP 地址，或添加 sentinel resolve-hostnames yes。更早版本的哨兵接受主机名，添加该指令反而会使它退出。',
   confRefusedSecret_comment: '服务器拒绝第 {{line}} 行的 {{name}}，因为其后的注释会被当作参数。',
   confRefusedSecret_fix_comment: '请把注释移到单独的一行。',
   confRefusedSecret: '服务器拒绝第 {{line}} 行的 {{name}}。',
@@ -50,6 +56,11 @@ export const chinese: Translated<typeof english> = {
   confNotInVersion: '第 {{line}} 行设置了 {{directive}}，但 {{version}} 不支持它。',
   confNotInVersion_fix:
     '请删除该行，或改用支持它的版本。配置中有未知的指令或取值时，服务器无法启动。',
+  confNotInVersion_assumed:
+    '第 {{line}} 行设置了 {{directive}}，因此服务器如果运行 {{version}} 就无法启动。',
+  confNotInVersion_detail_assumed: '该版本是假定的，因为镜像标签没有写明版本。',
+  confNotInVersion_fix_assumed:
+    '请在镜像中运行 redis-server --version 或 valkey-server --version。如果该版本没有此指令，请删除这一行；否则请把版本写入镜像标签。',
   unknownVersionDirective: '无法确定 {{version}} 是否接受第 {{line}} 行的 {{directive}}。',
   unknownVersionDirective_fix: '请用这一行配置启动该版本。如果它不接受该行，就会退出。',
   confUnknown: '第 {{line}} 行设置的 {{name}} 不是 Redis 或 Valkey 的指令。',
@@ -150,7 +161,7 @@ export const chinese: Translated<typeof english> = {
   seen_other: '共记录 {{count}} 次，最后一次在 {{at}}。',
   replyDown: '哨兵已将 {{address}} 标记为下线。',
   replyDown_fix:
-    '请重启该节点。已移除的节点仍会留在列表中。SENTINEL RESET 会让哨兵忘记它，但也会忘记从节点，所以重置间隔不足 30 s，或在主节点下线时重置，都可能导致无法故障转移。',
+    '如果该节点仍在运行，请检查它是否接受哨兵的 auth-pass；否则请重启它。已移除的节点仍会留在列表中。SENTINEL RESET 会让哨兵忘记它，但也会忘记从节点，所以重置间隔不足 30 s，或在主节点下线时重置，都可能导致无法故障转移。',
   replyLinkDown: '从节点 {{address}} 与主节点的连接已断开。',
   replyLinkDown_fix: '请在从节点的日志中查找原因。',
   infoLinkDown_fix: '请检查主节点是否可达、masterauth 是否正确。从节点的日志会给出原因。',
@@ -159,6 +170,11 @@ export const chinese: Translated<typeof english> = {
   infoSyncing_fix: '如果全量同步反复重试，请检查 client-output-buffer-limit 和 repl-timeout。',
   infoLag: '从节点 {{address}} 已有 {{seconds}} s 没有确认数据。',
   infoLag_fix: '请检查其负载和网络连接。',
+  infoLoading: '服务器正在加载数据集，加载完成前会拒绝所有读写（LOADING）。',
+  infoLoading_fix:
+    '请等到 INFO persistence 显示 loading:0。重启会使加载从头开始，因此不要让探针或进程管理器重启该服务器。默认情况下，哨兵和集群不会因为主节点正在加载而进行故障转移。',
+  infoLoading_detail: '服务器在启动后加载数据集，从节点在全量同步时也会加载。',
+  infoLoading_detail_progress: '它已加载 {{percent}} %，预计还需要 {{seconds}} s。',
   infoSaveFailed: '上一次后台保存失败，服务器默认会拒绝写入（MISCONF）。',
   infoSaveFailed_fix: '请释放磁盘空间或内存，检查 dir 的权限，然后执行 BGSAVE。',
   infoAofFailed: '上一次写入 AOF 失败，服务器会拒绝写入。',

@@ -3,10 +3,12 @@
  * `formats/texts` return these keys.
  */
 import { english as deployments } from '../deployments/english.ts';
+import { english as failoverSettings } from '../failoverSettings/english.ts';
 import { english as logs } from '../logs/english.ts';
 
 export const english = {
   ...deployments,
+  ...failoverSettings,
   ...logs,
   is_unknown:
     'This text was not recognized. Provide CLUSTER NODES or INFO output, a redis.conf, a sentinel.conf, a Compose, Kubernetes or Helm file, or a log.',
@@ -50,6 +52,10 @@ export const english = {
   confRefused_comment:
     'The server rejects {{name}} in line {{line}}, because it reads the comment after it as further arguments.',
   confRefused_fix_comment: 'Move the comment to a line of its own.',
+  confRefused_hostname:
+    'A Sentinel with Redis 6.2 or later rejects {{name}} in line {{line}}, because the file has a hostname without resolve-hostnames ({{reason}}).',
+  confRefused_fix_hostname:
+    'Use an IP address, or add sentinel resolve-hostnames yes. An older Sentinel accepts the hostname, and exits if you add that directive.',
   confRefusedSecret_comment:
     'The server rejects {{name}} in line {{line}}, because it reads the comment after it as further arguments.',
   confRefusedSecret_fix_comment: 'Move the comment to a line of its own.',
@@ -58,6 +64,12 @@ export const english = {
   confNotInVersion: 'Line {{line}} sets {{directive}}, which {{version}} does not have.',
   confNotInVersion_fix:
     'Remove the line, or use a version that has it. A server does not start with an unknown directive or value.',
+  confNotInVersion_assumed:
+    'Line {{line}} sets {{directive}}, so the server does not start if it runs {{version}}.',
+  confNotInVersion_detail_assumed:
+    'That version is assumed, because the image’s tag does not state it.',
+  confNotInVersion_fix_assumed:
+    'Run redis-server --version or valkey-server --version in the image. Remove the line if that version lacks the directive, and otherwise put the version into the image’s tag.',
   unknownVersionDirective:
     'It is not known whether {{version}} accepts {{directive}} in line {{line}}.',
   unknownVersionDirective_fix:
@@ -172,7 +184,7 @@ export const english = {
   seen_other: 'Logged {{count}} times, last at {{at}}.',
   replyDown: 'Sentinel has marked {{address}} as down.',
   replyDown_fix:
-    'Restart that node. A removed node stays listed. SENTINEL RESET forgets it but also the replicas, so resets less than 30 s apart, or while the master is down, can prevent a failover.',
+    'If that node is running, check that it accepts the Sentinels’ auth-pass. Otherwise restart it. A removed node stays listed. SENTINEL RESET forgets it but also the replicas, so resets less than 30 s apart, or while the master is down, can prevent a failover.',
   replyLinkDown: 'The replica {{address}} has no link to its master.',
   replyLinkDown_fix: 'Check the replica’s log for the cause.',
   infoLinkDown_fix:
@@ -183,6 +195,14 @@ export const english = {
     'If the full sync keeps restarting, check client-output-buffer-limit and repl-timeout.',
   infoLag: 'The replica {{address}} has not acknowledged any data for {{seconds}} s.',
   infoLag_fix: 'Check its load and its network link.',
+  infoLoading:
+    'The server is loading its dataset, and rejects every read and write until it has finished (LOADING).',
+  infoLoading_fix:
+    'Wait until INFO persistence shows loading:0. A restart begins the load again, so keep probes and supervisors from restarting the server. By default, Sentinel and Cluster do not fail over a master because it is loading.',
+  infoLoading_detail:
+    'A server loads its dataset after a start, and a replica also does so in a full sync.',
+  infoLoading_detail_progress:
+    'It has loaded {{percent}} %, and expects to need another {{seconds}} s.',
   infoSaveFailed:
     'The last background save failed, so by default the server rejects writes (MISCONF).',
   infoSaveFailed_fix: 'Free disk space or memory, check the permissions of dir, and run BGSAVE.',

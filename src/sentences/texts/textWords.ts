@@ -3,6 +3,9 @@ import type { TextFeedback } from '../../twin/texts/gather.ts';
 import type { Fact, KindName } from '../../twin/texts/TextReading.ts';
 import { translateOptional, type Params, type T } from '../../i18n/translate.ts';
 
+/** These variants only add a condition or a figure, so they keep the usual sentences unless they have their own. */
+const ADDITIONS: ReadonlySet<string> = new Set(['assumed', 'possible', 'progress']);
+
 /** States an observation, an assumption or a problem. */
 export function describeFact(t: T, { code, params }: Fact): string {
   const sentence = lookUp(t, code, params) ?? code;
@@ -46,7 +49,9 @@ function placeOf({ file, line, params }: Fact): string {
  * selects another sentence for the same kind of finding.
  */
 function lookUp(t: T, name: string, params: Params): string | null {
-  const key = params['variant'] ? `${name}_${String(params['variant'])}` : name;
-  const inTable = (table: string): string => translateOptional(t, `${table}.${key}`, params);
-  return inTable('texts') || inTable('check') || null;
+  const variant = String(params['variant'] ?? '');
+  const find = (key: string): string =>
+    translateOptional(t, `texts.${key}`, params) || translateOptional(t, `check.${key}`, params);
+  const own = find(variant === '' ? name : `${name}_${variant}`);
+  return own || (ADDITIONS.has(variant) && find(name)) || null;
 }

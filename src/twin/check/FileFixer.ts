@@ -21,7 +21,7 @@ import { fact, type Fact } from '../texts/TextReading.ts';
 import type { DomainFailure, Obstacle } from '../../protocol/ResilienceReport.ts';
 import type { RestartRemedy, RestartResult } from '../../protocol/RestartReport.ts';
 import { Deployed } from './Deployed.ts';
-import { effectsOfEdit } from './effectsOfEdit.ts';
+import { conditionsOfEdit, effectsOfEdit } from './effectsOfEdit.ts';
 import type { OpenTwin } from './OpenTwin.ts';
 import type { Files } from './Sources.ts';
 import type { TestedFix } from './TestedFix.ts';
@@ -115,16 +115,26 @@ export class FileFixer {
     });
   }
 
+  /** Tests whether a restart does harm only because of a problem that was found by reading. */
+  forRestartWithout(problem: Fact, failed: RestartResult): Promise<TestedFix | null> {
+    return this.#reach((now) => {
+      if (now === this.#start) return repairOf(now.read, problem);
+      const result = now.open.restart(failed);
+      if (result === null || !isHarmless(result)) return null;
+      return now.isBroken ? OTHER_ERRORS : fact('testedRestart');
+    });
+  }
+
   async #reach(goal: Goal): Promise<TestedFix | null> {
     const edited = new Map<string, string>();
-    const settings: string[] = [];
+    const steps: Change[] = [];
     let now: Deployed | null = this.#start;
     for (let edits = 0; now !== null; edits++) {
       const step = goal(now);
       if (step !== null && 'code' in step)
-        return edits === 0 ? null : this.#fixOf(settings, edited, step, now);
+        return edits === 0 ? null : this.#fixOf(steps, edited, step, now);
       if (step === null || edits === EDITS_MAX) return null;
-      settings.push(...step.settings);
+      steps.push(step);
       for (const file of new Set(step.edits.map((edit) => edit.file)))
         edited.set(
           file,
@@ -157,7 +167,7 @@ export class FileFixer {
   }
 
   #fixOf(
-    settings: readonly string[],
+    steps: readonly Change[],
     edited: ReadonlyMap<string, string>,
     result: Fact,
     { read }: Deployed,
@@ -166,12 +176,23 @@ export class FileFixer {
       diffOf(file, this.#start.read.texts.get(file) ?? '', text),
     );
     return {
-      settings,
+      settings: steps.flatMap(({ settings }) => settings),
       result,
-      facts: effectsOfEdit(this.#start.read, read),
+      conditions: distinctFacts([
+        ...steps.flatMap(({ conditions = [] }) => conditions),
+        ...conditionsOfEdit(this.#start.read, read),
+      ]),
+      facts: distinctFacts([
+        ...steps.flatMap(({ notes = [] }) => notes),
+        ...effectsOfEdit(this.#start.read, read),
+      ]),
       diff: diffs.join('\n'),
     };
   }
+}
+
+function distinctFacts(facts: readonly Fact[]): readonly Fact[] {
+  return [...new Map(facts.map((one) => [JSON.stringify(one), one])).values()];
 }
 
 function savesNothing(read: ReadDeployment): boolean {

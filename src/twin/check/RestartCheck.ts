@@ -13,6 +13,7 @@ import type {
   RestartResult,
 } from '../../protocol/RestartReport.ts';
 import { isVersionGap } from '../../protocol/supervisor/Supervision.ts';
+import type { Fact } from '../texts/TextReading.ts';
 import { findingOf } from './findings.ts';
 import { restartAdvice } from './restartAdvice.ts';
 import type { Editing } from './TwinCheck.ts';
@@ -44,9 +45,21 @@ export class RestartCheck {
 
   async #harmful(result: FailedRestart): Promise<TwinFinding> {
     const { fixer, deployed } = this.#editing;
-    const tested = await fixer.forRestart(result);
+    const timeout = deployed.problems.find(({ code }) => code === 'shortDownAfter');
+    // A longer timeout can hide a missing AOF or volume in one simulation, but does not remove that risk.
+    const ofFiles = await fixer.forRestart(result);
+    const isOfFiles = REMEDIES[result.cause].some(
+      (one) => one === 'appendOnly' || one === 'volume',
+    );
+    const ofTimeout =
+      timeout && !ofFiles && !isOfFiles ? await fixer.forRestartWithout(timeout, result) : null;
+    const tested = ofFiles ?? ofTimeout;
     const remedies = tested === null ? deployed.open.restartFix(result) : [];
-    return { ...this.#ofCause(result.cause, result, subjectOf(result), result, remedies), tested };
+    const reason = ofTimeout ? timeout : undefined;
+    return {
+      ...this.#ofCause(result.cause, result, subjectOf(result), result, remedies, reason),
+      tested,
+    };
   }
 
   /** A master that empties its replicas after a crash is an error. Every other cause is a warning. */
@@ -56,6 +69,7 @@ export class RestartCheck {
     node: number,
     result: RestartResult | null,
     remedies = REMEDIES[cause],
+    reason?: Fact,
   ): TwinFinding {
     const { members, read } = this.#editing.deployed;
     const member = must(members[node], 'each node of the twin has a member');
@@ -64,7 +78,15 @@ export class RestartCheck {
     const site = { deployment: read.deployment.name, ...this.#placeOf(cause, member) };
     const others = this.#results.filter((one) => one !== result && one.cause === cause).length;
     const advice = restartAdvice(remedies, member.workload, read.deployment.isCluster);
-    const evidence = { kind: 'harmfulRestart', cause, workload, result, others, advice } as const;
+    const evidence = {
+      kind: 'harmfulRestart',
+      cause,
+      workload,
+      result,
+      others,
+      advice,
+      reason,
+    } as const;
     return {
       ...findingOf(cause, isError ? 'error' : 'warning', site, evidence),
       subject: workload,

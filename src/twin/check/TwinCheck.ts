@@ -26,6 +26,13 @@ export interface Editing {
   readonly fixer: FileFixer;
 }
 
+/** These warnings can explain why a failover fails. */
+const BREAKS_FAILOVER: ReadonlySet<string> = new Set([
+  'replicaPassword',
+  'sentinelPassword',
+  'shortDownAfter',
+]);
+
 export class TwinCheck {
   readonly singlePoints: readonly SinglePoint[];
   readonly #open: OpenTwin;
@@ -140,7 +147,8 @@ export class TwinCheck {
   /** Explains a failure after which enough nodes remain, although writes do not resume. */
   #reasons(): Pick<SinglePointEvidence, 'fix' | 'problems' | 'reason'> {
     const renamed = this.#lineOf(RENAMED);
-    const reason = renamed && fact('renamedCommand', { ...renamed });
+    const stated = this.#editing?.deployed.problems.find(({ code }) => BREAKS_FAILOVER.has(code));
+    const reason = renamed ? fact('renamedCommand', { ...renamed }) : stated;
     return { fix: null, problems: this.#tested.now.problems, reason };
   }
 

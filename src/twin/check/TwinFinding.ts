@@ -71,6 +71,8 @@ export type Evidence =
       /** The number of further restarts with this cause. */
       readonly others: number;
       readonly advice: RestartAdvice;
+      /** The setting without which the same restart did no harm. */
+      readonly reason?: Fact | undefined;
     }
   | { readonly kind: 'slowRestart'; readonly result: RestartResult; readonly limitUs: number }
   | { readonly kind: 'unfinishedRestart'; readonly result: RestartResult }

@@ -82,7 +82,7 @@ export async function checkDeployment(
     ...stated,
     ...guesses(open, site),
     ...findDropped(open, sources, site),
-    ...simulated.findings,
+    ...withoutStated(simulated.findings, stated),
     ...ofUpgrade,
   ];
   const deployment = {
@@ -143,6 +143,15 @@ async function simulate(
       ...ofElections.map((one) => findingOfFact(one, site)),
     ].filter(({ code }) => !isBroken || STRUCTURAL.test(code)),
   };
+}
+
+/** The twin shows a replica's other password too, but without its file and line. */
+function withoutStated(
+  simulated: readonly TwinFinding[],
+  stated: readonly TwinFinding[],
+): readonly TwinFinding[] {
+  const isStated = stated.some(({ code }) => code === 'replicaPassword');
+  return simulated.filter(({ code }) => !isStated || code !== 'rejectsPassword');
 }
 
 /** A configuration file may belong to a container that was not read. Running servers describe themselves. */

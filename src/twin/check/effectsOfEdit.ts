@@ -5,10 +5,12 @@
 import { membersIn, serversIn, workloadsIn } from '../deployment/assemble/Deployment.ts';
 import { noteVanishingName } from '../deployment/assemble/dockerRisks.ts';
 import { hasAof, isServer, type Member } from '../deployment/assemble/Member.ts';
+import { statedRelease } from '../deployment/assemble/memberReleases.ts';
 import { savesData, type Editable } from '../deployment/repairs.ts';
 import type { Workload } from '../deployment/Workload.ts';
 import { hasUnknown } from '../shell/Unknowns.ts';
 import { fact, type Fact } from '../texts/TextReading.ts';
+import { isListed, releaseText } from '../texts/versions/NodeRelease.ts';
 import { PRODUCT_KEYS } from './productKeys.table.ts';
 import { listNames } from './Sources.ts';
 
@@ -16,11 +18,7 @@ import { listNames } from './Sources.ts';
 type Pair = readonly [old: Member, edited: Member];
 
 export function effectsOfEdit(before: Editable, after: Editable): readonly Fact[] {
-  const edited = new Map(membersIn(after.deployment).map((one) => [one.label, one]));
-  const pairs = membersIn(before.deployment).flatMap((old): Pair[] => {
-    const same = edited.get(old.label);
-    return same === undefined ? [] : [[old, same]];
-  });
+  const pairs = pairsOf(before, after);
   const hasNewSentinels =
     before.deployment.sentinels.length === 0 && after.deployment.sentinels.length > 0;
   return [
@@ -29,6 +27,39 @@ export function effectsOfEdit(before: Editable, after: Editable): readonly Fact[
     ...(hasNewSentinels ? [fact('effectAskSentinels')] : []),
     ...(resolvesNames(before) ? [] : noteVanishingName(after.deployment, after.chosen)),
   ];
+}
+
+/** Returns what the edited files need from their images and volumes, which the simulation takes for granted. */
+export function conditionsOfEdit(before: Editable, after: Editable): readonly Fact[] {
+  const olds = new Map(pairsOf(before, after).map(([old, now]) => [now, old]));
+  const refused = serversIn(after.deployment).filter((now) => {
+    const old = olds.get(now);
+    const startsWriting =
+      old !== undefined && !writesToVolume(before, old) && writesToVolume(after, now);
+    return startsWriting && now.process.storage?.mayRefuseWrites;
+  });
+  const unexamined = membersIn(after.deployment).flatMap((now) => {
+    const old = olds.get(now);
+    const release = statedRelease(now);
+    const isSame = old !== undefined && linesOf(before, old) === linesOf(after, now);
+    return isSame || release === undefined || isListed(release) ? [] : releaseText(release);
+  });
+  return [
+    ...(refused.length > 0 ? [fact('conditionWritable', { names: podNames(refused) })] : []),
+    ...unexamined.map((version) => fact('conditionUnexamined', { version })),
+  ];
+}
+
+function writesToVolume(editable: Editable, server: Member): boolean {
+  return isPersistent(server) && savesData(editable, server);
+}
+
+function pairsOf(before: Editable, after: Editable): readonly Pair[] {
+  const edited = new Map(membersIn(after.deployment).map((one) => [one.label, one]));
+  return membersIn(before.deployment).flatMap((old): Pair[] => {
+    const same = edited.get(old.label);
+    return same === undefined ? [] : [[old, same]];
+  });
 }
 
 /** The notes of the report already name this risk if the present files have it. */

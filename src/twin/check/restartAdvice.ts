@@ -22,8 +22,11 @@ export function restartAdvice(
   { product }: Pick<Workload, 'product'>,
   isCluster: boolean,
 ): RestartAdvice {
+  // A chart or an operator gives its volumes to the server's user.
+  const needsOwner = product === undefined && remedies.includes('volume');
   const effects = remedies
     .flatMap((one) => (isCluster && one === 'volume' ? 'effectNodesConf' : (EFFECTS[one] ?? [])))
+    .concat(needsOwner ? ['effectVolumeOwner'] : [])
     .map((code) => fact(code));
   const scripts = remedies.filter((one) => !(one in EFFECTS));
   if (scripts.length === 0) return { remedies, facts: effects };

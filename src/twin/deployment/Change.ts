@@ -2,6 +2,7 @@
 import { diffArrays } from 'diff/lib/diff/array.js';
 import { REDACTED } from '../../formats/redact.ts';
 import { hideSpans } from '../secrets/secretSpans.ts';
+import type { Fact } from '../texts/TextReading.ts';
 
 /** Replaces the text between two offsets of a cleaned file. */
 export interface TextEdit {
@@ -15,6 +16,16 @@ export interface Change {
   /** The keys and directives that are set, such as `replica.replicaCount: 3`. */
   readonly settings: readonly string[];
   readonly edits: readonly TextEdit[];
+  /** What the user must know about the edit, beyond its effect on the servers. */
+  readonly notes?: readonly Fact[];
+  /** What the edit needs, and the files do not show. An edit with a condition is not called tested. */
+  readonly conditions?: readonly Fact[];
+}
+
+export type Remarks = Pick<Change, 'notes' | 'conditions'>;
+
+export function withRemarks(change: Change | null, remarks: Remarks): Change | null {
+  return change && joinChanges([change, { settings: [], edits: [], ...remarks }]);
 }
 
 /** Returns null if there is no change. Equal edits, as for pods that share a file, count once. */
@@ -23,7 +34,10 @@ export function joinChanges(changes: readonly (Change | null | undefined)[]): Ch
     changes.flatMap((one) => one?.edits ?? []).map((edit) => [JSON.stringify(edit), edit]),
   );
   const settings = new Set(changes.flatMap((one) => one?.settings ?? []));
-  return edits.size === 0 ? null : { settings: [...settings], edits: [...edits.values()] };
+  const notes = changes.flatMap((one) => one?.notes ?? []);
+  const conditions = changes.flatMap((one) => one?.conditions ?? []);
+  if (edits.size === 0) return null;
+  return { settings: [...settings], edits: [...edits.values()], notes, conditions };
 }
 
 /** Like `joinChanges`, but returns null unless every change is possible. */

@@ -7,6 +7,7 @@ import type { FilePart, SupervisionSetup, Volume } from '../../protocol/supervis
 import type { Place } from '../shell/Origins.ts';
 import type { Fact } from '../texts/TextReading.ts';
 import type { Change } from './Change.ts';
+import type { Setting } from './yaml/setKeys.ts';
 import type { Tree } from './yaml/Tree.ts';
 
 /** One line of a server's configuration. Its text may contain unknowns. */
@@ -15,11 +16,15 @@ export interface Line {
   readonly at: Place;
   /** The key of a chart or an image from which the line's last word comes. */
   readonly key?: Tree;
+  /** Whether the schema of `key` accepts only a string, even for a number. */
+  readonly needsString?: boolean;
 }
 
 export interface Process {
   readonly kind: 'server' | 'sentinel';
   readonly image: string;
+  /** Whether `image` is the base of a Dockerfile that is only assumed to build the real image. */
+  readonly isImageAssumed?: boolean | undefined;
   readonly at: Place;
   /** The configurations with which the process may start. A script may choose among them at run time. */
   readonly variants: readonly (readonly Line[])[];
@@ -71,10 +76,18 @@ export function joinLifecycles(all: readonly Lifecycle[]): Lifecycle {
 export interface Storage {
   readonly at: Place;
   readonly volume: Volume;
-  /** Returns the edit that makes the volume persistent. */
-  readonly persist?: () => Change | null;
+  /** Returns the keys that make the volume persistent. */
+  readonly persist?: () => VolumeKeys | null;
+  /** Whether the files leave open that the server's user may write to the volume. */
+  readonly mayRefuseWrites?: boolean;
   /** The volume and the folder in it, if other pods can mount the same. */
   readonly shared?: string | undefined;
+}
+
+/** The keys of all servers are set together, because several may add entries to the same map. */
+export interface VolumeKeys {
+  readonly keys: readonly Setting[];
+  readonly notes?: readonly Fact[];
 }
 
 export interface MemoryLimit {
@@ -125,6 +138,8 @@ export interface Placement {
   readonly key: Tree | null;
   /** The values that each label of a pod's machine may have. */
   readonly allowed: ReadonlyMap<string, readonly string[]>;
+  /** The values that each label must not have. Null means that the machine must lack the label. */
+  readonly excluded?: ReadonlyMap<string, readonly string[] | null>;
   /** The line that restricts the pods to some machines. */
   readonly pinnedAt?: Place | undefined;
   readonly rules: readonly SpreadRule[];
@@ -175,8 +190,10 @@ export interface Workload {
   readonly rollsFirst?: boolean | undefined;
   /** Whether a chart creates a Deployment, and not a StatefulSet. */
   readonly isDeployment?: boolean | undefined;
-  /** The key that holds the number of pods. */
+  /** The key that holds the number of pods. It is absent if the workload cannot have more of them. */
   readonly count?: Tree;
+  /** The further keys to set with `count`, such as a file format that has that key. */
+  readonly keysForCount?: readonly Setting[];
   /** Returns the edit that gives the deployment another size, if more than `count` has to change. */
   readonly resize?: (size: Size, now: Size) => Change | null;
 }

@@ -1,6 +1,7 @@
 /** Proposes edits of the user's files. A caller reads and simulates the edited files before it calls one tested. */
 import { escapeRegExp } from '../../shell/patterns.ts';
-import type { Fact } from '../texts/TextReading.ts';
+import { isShortDownAfter, PROPOSED_DOWN_AFTER_MS } from '../texts/failoverSettings.ts';
+import { fact, type Fact } from '../texts/TextReading.ts';
 import { MASTERS_MIN } from './assemble/clusters.ts';
 import {
   membersIn,
@@ -18,7 +19,8 @@ import {
   type Member,
 } from './assemble/Member.ts';
 import { nameOf } from './assemble/Settings.ts';
-import { joinAll, joinChanges, type Change } from './Change.ts';
+import { joinAll, joinChanges, withRemarks, type Change } from './Change.ts';
+import { RESOLVING_FROM, runsAtLeast } from './container/images.ts';
 import type { Line, Size, Topology } from './Workload.ts';
 import { setKeys } from './yaml/setKeys.ts';
 
@@ -53,7 +55,8 @@ export function setDirective(
 
 function setValue({ texts }: Editable, line: Line, value: string | number): Change | null {
   if (line.key?.path.endsWith('ro_replicas')) return setKeys([[line.key, '']]);
-  if (line.key !== undefined) return setKeys([[line.key, value]]);
+  if (line.key !== undefined)
+    return setKeys([[line.key, line.needsString ? String(value) : value]]);
   if (line.text.length > EDITED_LENGTH_MAX) return null;
   const words = wordsOf(line);
   const option = words[Number(words[0] === 'sentinel')] ?? '';
@@ -75,12 +78,19 @@ function setValue({ texts }: Editable, line: Line, value: string | number): Chan
     file: line.at.file,
     from: from + found.index,
     to: from + found.index + found[0].length,
-    text: String(value),
+    text: isBareItem(area, found) ? JSON.stringify(String(value)) : String(value),
   };
   return {
     settings: [`${option === 'monitor' ? 'the quorum to' : option} ${value}`],
     edits: [edit],
   };
+}
+
+/** Whether a match is a whole item of a YAML list without quotes, where `0` or `yes` would be no string. */
+function isBareItem(area: string, { index, 0: old }: RegExpExecArray): boolean {
+  const before = area.slice(area.lastIndexOf('\n', index) + 1, index);
+  const after = area.slice(index + old.length);
+  return /^ *- +$|\[.*, *$/.test(before) && /^ *(?:[,\]#\n]|$)/.test(after);
 }
 
 /** A value that comes from a `.env` file is changed there. */
@@ -143,7 +153,10 @@ export function resize(editable: Editable, size: Size): Change | null {
   if (own !== null) return own;
   const grow = (member: Member | undefined, more: number): Change | null =>
     member?.workload.count && member.workload.count.unread().length === 0 && more > 0
-      ? setKeys([[member.workload.count, member.workload.pods.length + more]])
+      ? setKeys([
+          ...(member.workload.keysForCount ?? []),
+          [member.workload.count, member.workload.pods.length + more],
+        ])
       : null;
   const servers = serversIn(deployment);
   const sentinel = deployment.sentinels.at(-1)?.member;
@@ -214,9 +227,12 @@ export function savesData(editable: Editable, server: Member): boolean {
 /** Gives every server a persistent volume. */
 export function persistVolumes({ deployment }: Editable): Change | null {
   const all = serversIn(deployment).map(({ process }) => process.storage);
-  return joinAll(
-    all.flatMap((one) => (one?.volume === 'persistent' ? [] : (one?.persist?.() ?? null))),
+  const found = all.flatMap((one) =>
+    one?.volume === 'persistent' ? [] : (one?.persist?.() ?? null),
   );
+  if (found.includes(null)) return null;
+  const notes = found.flatMap((one) => one?.notes ?? []);
+  return withRemarks(setKeys(found.flatMap((one) => one?.keys ?? [])), { notes });
 }
 
 /** Repeats the line or the option that sets `requirepass`, with the value as the file writes it. */
@@ -236,6 +252,21 @@ function addMasterauth({ texts }: Editable, lines: readonly Line[]): Change | nu
   };
 }
 
+function resolveHostnames(editable: Editable): Change | null {
+  const conditions = editable.deployment.sentinels
+    .map(({ member }) => member.process)
+    .filter((process) => runsAtLeast(process, RESOLVING_FROM) === null)
+    .map(() => fact('conditionResolving'));
+  const change =
+    setDirective(editable, 'sentinel resolve-hostnames', 'yes') ??
+    joinChanges(
+      [...editable.chosen.values()]
+        .flatMap(monitorsIn)
+        .map((line) => insertBefore(editable, line, 'sentinel resolve-hostnames yes')),
+    );
+  return withRemarks(change, { conditions });
+}
+
 /** A limit for maxmemory that leaves a quarter of the container's memory for buffers and forks. */
 const MAXMEMORY_SHARE = 0.75;
 
@@ -249,20 +280,22 @@ export function repairOf(editable: Editable, { code, params }: Fact): Change | n
         `${Math.floor(Number(params['limit']) * MAXMEMORY_SHARE)}mb`,
       );
     case 'protectedMode':
-      return setDirective(editable, 'protected-mode', 'no');
+      return withRemarks(setDirective(editable, 'protected-mode', 'no'), {
+        notes: [fact('effectUnprotected')],
+      });
     case 'sentinelHostname':
-      return (
-        setDirective(editable, 'sentinel resolve-hostnames', 'yes') ??
-        joinChanges(
-          [...editable.chosen.values()]
-            .flatMap(monitorsIn)
-            .map((line) => insertBefore(editable, line, 'sentinel resolve-hostnames yes')),
-        )
-      );
+      return resolveHostnames(editable);
     case 'noMasterPassword':
     case 'masterWithoutMasterauth':
       return joinChanges(
         [...editable.chosen.values()].map((lines) => addMasterauth(editable, lines)),
+      );
+    case 'shortDownAfter':
+      return setDirective(
+        editable,
+        'sentinel down-after-milliseconds',
+        PROPOSED_DOWN_AFTER_MS,
+        isShortDownAfter,
       );
     case 'clusterTooSmall':
       return resize(editable, {

@@ -1,7 +1,12 @@
 /** Finds the faults of access in plain configuration files that their twin does not show. */
 import type { TwinLayout } from '../plan/TwinLayout.ts';
 import { baseName } from '../../shell/paths.ts';
-import { configOfAll, includesFile, type NamedConf } from './gather.ts';
+import { configOfAll, includesFile, type Gathered, type NamedConf } from './gather.ts';
+import {
+  findReplicaMismatches,
+  findSentinelMismatches,
+  type ServerLogin,
+} from './passwordMismatches.ts';
 import { findMissingLogin, requiresLogin, type DirectiveWords } from './returningMaster.ts';
 import { about, fact, type SourceFacts } from './TextReading.ts';
 import { isLoopback } from './topology/Address.ts';
@@ -14,7 +19,7 @@ interface ServerFile extends NamedConf {
 }
 
 export function findAccessProblems(
-  settings: readonly NamedConf[],
+  { settings, sentinelConfs }: Gathered,
   { mode, groups }: TwinLayout,
 ): readonly SourceFacts[] {
   const servers = listServerFiles(settings);
@@ -35,8 +40,62 @@ export function findAccessProblems(
   const refusing = isSpread ? servers.filter(isProtected) : [];
   return [
     ...(isHidden ? lacking : []),
+    ...(mode === 'sentinel' ? findOtherPasswords(peers, sentinelConfs) : []),
     ...refusing.map((one) => warn(one, 'unknownProtectedMode', /^protected-mode/)),
   ];
+}
+
+interface FileLogin extends ServerLogin {
+  readonly file: NamedConf;
+}
+
+/** @param servers the files of one master and of its replicas */
+function findOtherPasswords(
+  servers: readonly ServerFile[],
+  sentinelConfs: readonly NamedConf[],
+): readonly SourceFacts[] {
+  const files = sentinelConfs.filter(
+    ({ kind, conf }) => kind === 'conf' && conf.sentinels?.masters.length === 1,
+  );
+  const logins = servers.map((file) =>
+    loginOf(file, Object.fromEntries(file.words.map(([name, ...rest]) => [name, rest.join(' ')]))),
+  );
+  const master = logins.find(({ file }) => masterOf(file.conf) === null);
+  const authPasses = files.map(({ conf }) => {
+    const { name, options = {} } = conf.sentinels?.masters[0] ?? {};
+    return options[`sentinel auth-user ${name}`]
+      ? null
+      : (options[`sentinel auth-pass ${name}`] ?? '');
+  });
+  const replicas = logins.filter((one) => one !== master);
+  const sentinels = files.map((file) => {
+    const { own = {} } = file.conf.sentinels ?? {};
+    const sent = own['sentinel sentinel-user']
+      ? null
+      : (own['sentinel sentinel-pass'] ?? own['requirepass'] ?? '');
+    return { ...loginOf(file, own), sent };
+  });
+  // If the master rejects the Sentinels too, their own password is wrong, which the twin shows.
+  const isMonitored =
+    master !== undefined &&
+    authPasses.every((one) => !master.required || one === null || one === master.required);
+  return [
+    ...(isMonitored ? findReplicaMismatches({ master, replicas, authPasses }) : []),
+    ...findSentinelMismatches(sentinels),
+  ].map(({ node: { name, file }, found }) => {
+    const line = file.conf.directives.find((one) => one.name === 'requirepass')?.line;
+    return { source: file.source, facts: [about(found, name, line)] };
+  });
+}
+
+function loginOf(file: NamedConf, config: Readonly<Record<string, string>>): FileLogin {
+  const hasAcl = 'aclfile' in config || Object.keys(config).some((name) => /^user\b/.test(name));
+  return {
+    file,
+    name: file.source,
+    required: hasAcl ? null : (config['requirepass'] ?? ''),
+    sent: config['masteruser'] ? null : (config['masterauth'] ?? ''),
+  };
 }
 
 /** Leaves out a file that includes a missing one, which has a finding of its own. */

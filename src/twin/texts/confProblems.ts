@@ -15,6 +15,13 @@ const NOT_SIMULATED: ReadonlySet<string> = new Set(
 /** Matches `module.option`, and the options of the modules that Redis 8 includes. */
 const OF_MODULE = /^(?:search|json|ts|bf|cf|vset)-|\.\w/;
 
+const UNRESOLVED = "Can't resolve instance hostname";
+/** The reasons that have sentences of their own. Only Redis 6.2 and later reject a hostname. */
+const REASON_VARIANTS: readonly (readonly [start: string, variant: string])[] = [
+  [TRAILING_COMMENT, 'comment'],
+  [UNRESOLVED, 'hostname'],
+];
+
 function isAccepted({ name, isQuotable, dated }: ConfDirective): boolean {
   const exists = dated !== undefined || NOT_SIMULATED.has(name) || OF_MODULE.test(name);
   return isQuotable === true && exists;
@@ -44,7 +51,10 @@ export function confProblems(
 function rejectedLines({ directives, isReply }: ConfFile): readonly Fact[] {
   // A module may define any directive, and an included file may load a module.
   const mayHaveModule = directives.some(({ name }) => name === 'loadmodule' || name === 'include');
+  // The options of a master are rejected only because its `sentinel monitor` line is.
+  const hasHostname = directives.some(({ reason }) => reason?.startsWith(UNRESOLVED));
   return directives.flatMap((one) => {
+    if (hasHostname && one.reason?.startsWith('No such master')) return [];
     if (one.kind === 'wrong') return [refused(one)];
     if (one.kind !== 'unknown' || isReply || isAccepted(one)) return [];
     return [unknown(one, mayHaveModule && !isSecretDirective(one.name) ? 'warning' : 'error')];
@@ -55,7 +65,8 @@ function refused({ name: whole, line, reason = '' }: ConfDirective): Fact {
   // The name of a malformed Sentinel directive includes its arguments, and the server's message may
   // quote them.
   const name = whole.split(' ').slice(0, 2).join(' ');
-  const variant = reason === TRAILING_COMMENT ? { variant: 'comment' } : {};
+  const kind = REASON_VARIANTS.find(([start]) => reason.startsWith(start))?.[1];
+  const variant = kind === undefined ? {} : { variant: kind };
   const found =
     isSecretDirective(name) && !reason.startsWith('U+')
       ? fact('confRefusedSecret', { line, name, ...variant }, 'error')

@@ -28,7 +28,7 @@ export interface TextKind {
 const DIRECTIVES_MAX = 5_000;
 const CHECKED_NODE = /^\s*[MS]: [0-9a-f]{40} /;
 const INFO_LINE =
-  /^\s*(?:(?:redis|valkey)_version|role|master_replid|used_memory|connected_clients|sentinel_masters|master0|rdb_last_bgsave_status):\S/;
+  /^\s*(?:(?:redis|valkey)_version|role|master_replid|used_memory|connected_clients|sentinel_masters|master0|rdb_last_bgsave_status|loading_start_time):\S/;
 /** Matches other output: CLIENT LIST, `redis-cli --cluster info`, arrays and errors. */
 const ANSWER_LINE =
   /^\s*(?:id=\d+ addr=|\d+\) |\((?:error|integer|nil)\b|\S+:\d+ \([0-9a-f]{8}\.{3}\) ->)/;

@@ -4,6 +4,7 @@ import { findAccessProblems } from './accessProblems.ts';
 import { DEFAULT_SERVER } from '../../protocol/servers/serverNames.ts';
 import { isDown, type NodeLine } from './clusterNodes/NodeLine.ts';
 import type { Gathered } from './gather.ts';
+import { findSettingProblems } from './settingProblems.ts';
 import { about, fact, type Fact, type SourceFacts } from './TextReading.ts';
 import { addressOf, addressText } from './topology/Address.ts';
 import { membersOf } from './topology/ServerGroup.ts';
@@ -41,7 +42,8 @@ export function stateProblems(gathered: Gathered): readonly SourceFacts[] {
     { source: list?.source ?? '', facts: nodes.filter(isFailed).map(failedNode) },
     { source: list?.source ?? '', facts: replicasWithoutMaster(nodes) },
     { source: list?.source ?? '', facts: findUnevenSlots(nodes) },
-    ...(deployed === null ? findAccessProblems(gathered.settings, layout) : []),
+    ...(deployed === null ? findAccessProblems(gathered, layout) : []),
+    ...findSettingProblems(gathered, layout),
     ...openSlots(nodes, parts),
     ...unlisted,
     ...rivalMasters(layout, parts),

@@ -12,7 +12,7 @@ import { engineChecks } from '../../../src/files/engineChecks.ts';
 const PROBLEM = /problemAt\(\s*'(?:error|warning)',\s*'(\w+)'/g;
 /** An expression chooses these codes, so they are recognized by their names. A restart's result words its own finding. */
 const CHOSEN =
-  /'(sentinelReadOnly|sentinelWithoutFile|containerEnds|scriptSyntax|unknownScript|wrongHost|(?:ignored|misplaced)Key|unknown(?:Effect|Stop|ProtectedMode|Operator|Takeover|Size|Command|Wrapper|Loop|Steps|BuildStep|Depth|Include|Host|Folder|Hook|Probe|Start|IncludedFile|OwnReplica|DataVolume|Restart(?:Exit|Files|Script)|Version(?!Restart)\w*))'/g;
+  /'(sentinelReadOnly|sentinelWithoutFile|containerEnds|scriptSyntax|unknownScript|wrongHost|repeatedDirective|shortDownAfter|(?:replica|sentinel)Password|ignored(?:Priority|NoFailover)|(?:ignored|misplaced)Key|unknown(?:Effect|Stop|ProtectedMode|Operator|Takeover|Size|Command|Wrapper|Loop|Steps|BuildStep|Depth|Include|Host|Folder|Hook|Probe|Start|IncludedFile|OwnReplica|DataVolume|Restart(?:Exit|Files|Script)|Version(?!Restart)\w*))'/g;
 
 /** The parsers refer to messages by key, as plain strings. */
 test('every message key that a parser uses has a string, and no string is unused', () => {
@@ -25,7 +25,7 @@ test('every message key that a parser uses has a string, and no string is unused
   const named = [prefixed, PROBLEM, CHOSEN].flatMap((code) => [...sources.matchAll(code)]);
   const written = Object.keys(english).map((key) =>
     key.replace(
-      /(?:_(?:one|other|fix|detail|image|comment|dns|foreign|host|list|largest|clients|noTtl|masterauth|masteruser))+$/,
+      /(?:_(?:one|other|fix|detail|image|comment|dns|foreign|host|list|largest|clients|noTtl|masterauth|masteruser|assumed|possible|progress|hostname|never|none|failover))+$/,
       '',
     ),
   );

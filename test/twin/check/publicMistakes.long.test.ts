@@ -37,7 +37,6 @@ const CLUSTER = Object.fromEntries(
 
 test.each([
   ['requirepass a', 'masterauth a', 'masterauth'],
-  ['', 'requirepass a', 'masterauth'],
   ['user default on >a ~* &* +@all', 'masterauth a', 'masterauth'],
   ['aclfile u.acl', 'aclfile u.acl\nmasterauth a', 'masterauth'],
   ['masterauth a', 'user default off', 'masteruser'],
@@ -48,6 +47,13 @@ test.each([
   expect(await problemsIn(watched(master, replica))).toEqual(
     directive ? [`masterWithoutMasterauth ${directive}`] : [],
   );
+});
+
+test('a replica that alone requires a password rejects both its master and the Sentinels', async () => {
+  expect(await problemsIn(watched('', 'requirepass a'))).toEqual([
+    'replicaPassword',
+    'masterWithoutMasterauth masterauth',
+  ]);
 });
 
 test('protected mode without a password is unknown if the servers are on several machines', async () => {

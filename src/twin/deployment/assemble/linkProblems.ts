@@ -18,6 +18,7 @@ import {
   type Chosen,
   type Member,
 } from './Member.ts';
+import { passwordProblems } from './settingProblems.ts';
 
 /** A member with the lines that it starts with. */
 interface End extends Member {
@@ -65,6 +66,7 @@ export function linkProblems(deployment: Deployment, chosen: Chosen): readonly F
     ...(errors.length > 0
       ? []
       : [
+          ...passwordProblems(deployment, chosen),
           ...failingOver.flatMap(
             ({ master, replicas }) => returnProblem(endOf(master), replicas.map(endOf)) ?? [],
           ),

@@ -1,5 +1,5 @@
 /** Decides where the pods of a twin run, and which of them the files allow to run together. */
-import type { Pod, Topology, Workload } from '../Workload.ts';
+import type { Placement, Pod, Topology, Workload } from '../Workload.ts';
 import { membersIn, type Roles } from './Deployment.ts';
 import type { Member } from './Member.ts';
 
@@ -43,17 +43,20 @@ export function crowdOf(
 }
 
 function hasCommonLabels(crowd: readonly Placed[], topology: Topology): boolean {
-  const placements = [...new Set(crowd.map(({ workload }) => workload))].map(
-    ({ placement }) => placement.allowed,
-  );
+  const placements = [...new Set(crowd.map(({ workload }) => workload.placement))];
   const keys =
-    topology === 'zone' ? ['zone'] : placements.flatMap((allowed) => [...allowed.keys()]);
+    topology === 'zone' ? ['zone'] : placements.flatMap(({ allowed }) => [...allowed.keys()]);
+  // If a label's values are only excluded, a machine with yet another value suits every pod.
   return keys.every((key) => {
-    const [first, ...rest] = placements
-      .map((allowed) => allowed.get(key))
-      .filter((values) => values !== undefined);
-    return first?.some((value) => rest.every((values) => values.includes(value))) ?? true;
+    const values = placements.map(({ allowed }) => allowed.get(key)).find(Boolean);
+    return values?.some((value) => placements.every((one) => permits(one, key, value))) ?? true;
   });
+}
+
+function permits({ allowed, excluded }: Placement, label: string, value: string): boolean {
+  const banned = excluded?.get(label);
+  if (banned === null || banned?.includes(value)) return false;
+  return allowed.get(label)?.includes(value) ?? true;
 }
 
 /** A rule for zones also limits a machine, because a machine is in one zone. */

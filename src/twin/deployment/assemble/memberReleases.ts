@@ -22,11 +22,25 @@ export function readingRelease(member: Member): NodeRelease | undefined {
   return isPublished(image) ? releaseOfImage(image) : statedRelease(member);
 }
 
+/** Makes a finding that a release lacks a directive state its condition, unless the image's tag names that release. */
+export function withAssumedRelease(found: Fact, { process }: Member): Fact {
+  const isStated = versionInTag(process.image).includes('.') && !process.isImageAssumed;
+  return found.code !== 'confNotInVersion' || isStated
+    ? found
+    : { ...found, params: { ...found.params, variant: 'assumed' } };
+}
+
 export function originOfServers(servers: readonly Member[]): TextOrigin | undefined {
   const release = servers.map(statedRelease).find(Boolean);
   if (release !== undefined) return originOfRelease(release);
   const image = servers.map(({ process }) => process.image).find((one) => IMAGE.test(one));
   return image === undefined ? undefined : originOfProduct(releaseOfImage(image).product);
+}
+
+export function assumedBuilds(members: readonly Member[]): readonly Fact[] {
+  return members
+    .filter(({ process }) => process.isImageAssumed)
+    .map(({ workload: { name }, process: { image } }) => fact('assumeImageBuild', { name, image }));
 }
 
 export function floatingTags(members: readonly Member[]): readonly Fact[] {

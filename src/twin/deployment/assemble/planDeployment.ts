@@ -19,7 +19,15 @@ import { membersIn, serversIn, workloadsIn, type Deployment } from './Deployment
 import { linkProblems } from './linkProblems.ts';
 import { machineOf } from './machines.ts';
 import { isSentinelId, valueOf, type Chosen, type Member } from './Member.ts';
-import { floatingTags, originOfServers, readingRelease, statedRelease } from './memberReleases.ts';
+import {
+  assumedBuilds,
+  floatingTags,
+  originOfServers,
+  readingRelease,
+  statedRelease,
+  withAssumedRelease,
+} from './memberReleases.ts';
+import { settingProblems } from './settingProblems.ts';
 import type { Settings } from './Settings.ts';
 import { sharedFiles } from './sharedFiles.ts';
 import { startupProblems } from './startupProblems.ts';
@@ -69,10 +77,12 @@ export async function planDeployment(
     ...startupProblems(deployment, settings.chosen),
     ...announcedAddresses(deployment, settings.chosen),
     ...linkProblems(deployment, settings.chosen),
+    ...settingProblems(deployment, settings.chosen),
     ...findBlockedConnections(deployment, settings.chosen),
     ...sharedFiles(deployment, settings.chosen),
     ...lifecycleFacts(deployment, settings.chosen),
     ...placementFacts(deployment),
+    ...assumedBuilds(membersIn(deployment)),
     ...floatingTags(membersIn(deployment)),
   ]);
   return {
@@ -122,7 +132,11 @@ async function readConfs(
         lines.map(({ text }, at) => ({ text, line: at + 1 })),
         knowledge,
       );
-      rejected.push(...confProblems(conf, release).map((problem) => placed(problem, lines)));
+      rejected.push(
+        ...confProblems(conf, release).map((problem) =>
+          withAssumedRelease(placed(problem, lines), member),
+        ),
+      );
       byText.set(key, {
         ...conf,
         directives: conf.directives.filter(({ kind }) => kind !== 'wrong' && kind !== 'unknown'),

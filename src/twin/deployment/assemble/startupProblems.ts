@@ -4,7 +4,8 @@ import { hostOfIp } from '../../shell/programs.ts';
 import { hasUnknown } from '../../shell/Unknowns.ts';
 import { fact, type Fact } from '../../texts/TextReading.ts';
 import { isIp, isLoopback } from '../../texts/topology/Address.ts';
-import { isOlderThan } from '../container/images.ts';
+import { releaseText } from '../../texts/versions/NodeRelease.ts';
+import { RESOLVING_FROM, runsAtLeast } from '../container/images.ts';
 import { problemAt } from '../Refusal.ts';
 import type { Line } from '../Workload.ts';
 import { membersIn, type Deployment } from './Deployment.ts';
@@ -19,9 +20,13 @@ import {
   type Chosen,
   type Member,
 } from './Member.ts';
+import { statedRelease, withAssumedRelease } from './memberReleases.ts';
+import { nameOf } from './Settings.ts';
 
-/** Sentinel has rejected hostnames without `resolve-hostnames` since this version. */
-const RESOLVING_FROM = '6.2';
+/** The Sentinel options that came with `resolve-hostnames`. The table of directives begins with that version. */
+const RESOLVING_OPTIONS = 'sentinel (?:(?:resolve|announce)-hostnames|sentinel-(?:user|pass))';
+/** Before this version, `bind` switches protected mode off. */
+const ALWAYS_PROTECTED_FROM = '7.0';
 
 export function startupProblems(deployment: Deployment, chosen: Chosen): readonly Fact[] {
   const members = membersIn(deployment);
@@ -40,22 +45,30 @@ export function startupProblems(deployment: Deployment, chosen: Chosen): readonl
   ];
 }
 
-function hostnameProblems(
-  { workload: { name }, process }: Member,
-  lines: readonly Line[],
-): readonly Fact[] {
+function hostnameProblems(member: Member, lines: readonly Line[]): readonly Fact[] {
+  const { name } = member.workload;
+  const resolves = runsAtLeast(member.process, RESOLVING_FROM);
+  if (resolves === false) return laterOptions(member, lines);
   const isAllowed = valueOf(lines, 'sentinel resolve-hostnames')?.toLowerCase() ?? 'no';
-  if (isAllowed !== 'no' || isOlderThan(process.image, RESOLVING_FROM) || lines.some(isGap))
-    return [];
+  if (isAllowed !== 'no' || lines.some(isGap)) return [];
+  const condition: Fact['params'] = resolves ? {} : { variant: 'assumed' };
   return monitorsIn(lines).flatMap((line) => {
     const host = wordsOf(line)[3] ?? '';
     return isIp(host) || hostOfIp(host) !== host || hasUnknown(host)
       ? []
-      : [problemAt('error', 'sentinelHostname', name, line.at, { name, host })];
+      : [problemAt('error', 'sentinelHostname', name, line.at, { name, host, ...condition })];
   });
 }
 
-/** Before Redis 7, `bind` switches protected mode off. */
+function laterOptions(member: Member, lines: readonly Line[]): readonly Fact[] {
+  const line = lineOf(lines, RESOLVING_OPTIONS);
+  const release = statedRelease(member);
+  if (line === undefined || release === undefined) return [];
+  const params = { line: line.at.line, directive: nameOf(line), version: releaseText(release) };
+  const found = problemAt('error', 'confNotInVersion', 'sentinel', line.at, params);
+  return [withAssumedRelease(found, member)];
+}
+
 function listenerProblems(
   { workload: { name }, process }: Member,
   lines: readonly Line[],
@@ -71,11 +84,10 @@ function listenerProblems(
     return [problemAt('error', 'bindsLoopback', name, bind.at, { name })];
   const hasLogin =
     Boolean(valueOf(lines, 'requirepass')) || lineOf(lines, 'aclfile|user') !== undefined;
-  const isProtected =
-    /yes/i.test(mode?.text ?? '') &&
-    !hasLogin &&
-    (bind === undefined || !isOlderThan(process.image, '7.0'));
-  return mode && isProtected ? [problemAt('error', 'protectedMode', name, mode.at, { name })] : [];
+  const applies = bind === undefined || runsAtLeast(process, ALWAYS_PROTECTED_FROM);
+  if (mode === undefined || !/yes/i.test(mode.text) || hasLogin || applies === false) return [];
+  const params = { name, ...(applies === null && { variant: 'assumed' }) };
+  return [problemAt('error', 'protectedMode', name, mode.at, params)];
 }
 
 function maxmemoryOf(lines: readonly Line[]): number {

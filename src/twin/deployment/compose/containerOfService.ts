@@ -1,19 +1,21 @@
 /** Reads the container of a Compose service: its image, command, environment and files. */
 import { emptyVolume, type Mount, type Volume } from '../../shell/Files.ts';
 import type { PlacedText } from '../../shell/Origins.ts';
-import { baseName, joinPath } from '../../../shell/paths.ts';
+import { joinPath } from '../../../shell/paths.ts';
 import {
   commandAfter,
   memoryLimitOf,
   type Container,
   type Variable,
 } from '../container/Container.ts';
-import { imageOf } from '../container/images.ts';
+import { canWriteNamedVolume, startsAsRoot } from '../container/volumeAccess.ts';
 import type { Project } from '../Project.ts';
 import type { Storage } from '../Workload.ts';
 import type { Tree } from '../yaml/Tree.ts';
 import { listOf, servicesOf, withMapOf, type ComposeFile } from './ComposeFile.ts';
 import { readDockerfile, stockImage, type BuiltImage } from './dockerfile.ts';
+import { hostVolume } from './hostVolume.ts';
+import { imageBeside, imageOfFolder } from './imageBeside.ts';
 import { variablesIn } from './variables.ts';
 
 const WORD =
@@ -31,10 +33,12 @@ export function containerOfService(
   const command = service.get('command');
   const hasEntrypoint = entrypoint.isPresent && entrypoint.parts.content !== null;
   const limit = service.has('mem_limit') ? 'mem_limit' : 'deploy.resources.limits.memory';
+  const identity = { image: image.image, user: service.get('user').peek || image.user };
   return {
     name,
     at: service.at,
-    image: image.image,
+    ...identity,
+    isImageAssumed: image.isAssumed,
     ...(hasEntrypoint
       ? { argv: [...wordsOf(entrypoint), ...wordsOf(command)] }
       : commandAfter(image.entrypoint, command.isEmpty ? image.command : wordsOf(command))),
@@ -48,7 +52,9 @@ export function containerOfService(
       ...grantedFiles(service, 'configs', compose, project),
       ...grantedFiles(service, 'secrets', compose, project),
     ],
-    storage: new Map(service.get('volumes').items.map((item) => storageOf(item, compose))),
+    storage: new Map(
+      service.get('volumes').items.map((item) => storageOf(item, compose, identity)),
+    ),
     folder: service.get('working_dir').text() ?? image.folder,
     ...(image.build.length > 0 && { build: image.build }),
     memoryLimit: memoryLimitOf(service.get(limit), 1_024),
@@ -72,27 +78,14 @@ function imageOfService(service: Tree, compose: ComposeFile, project: Project): 
       ? // Docker also accepts the default name in lower case.
         (open(given) ?? open(given.replace(/(?<=^|\/)Dockerfile$/, 'dockerfile')))
       : inline.placedText();
-  if (file === null) return imageBeside(named, project) ?? named;
+  if (file === null)
+    return (
+      imageOfFolder(named.image, project) ?? imageBeside(named.image, service.at, project) ?? named
+    );
   const args = variablesOf(withMapOf(build.ignore(), 'args').get('args'), compose);
   const volumeAt = (source: string): Volume =>
     hostVolume(compose.baseOf(build), joinPath(context, source), project);
   return readDockerfile(file, args, project.budget, volumeAt, build.get('target').peek);
-}
-
-/** Swarm cannot build, so an image that is not known may come from a given folder with its name. */
-function imageBeside({ image }: BuiltImage, project: Project): BuiltImage | undefined {
-  const ending = `/${baseName(image).replace(/[:@].*/, '')}/Dockerfile`;
-  const [only, other] = project.files.filter(({ name }) => `/${name}`.endsWith(ending));
-  const isKnown = !['custom', 'other'].includes(imageOf(image).family);
-  const file =
-    only === undefined || other !== undefined || isKnown
-      ? null
-      : project.open(only.name, 'Dockerfile');
-  return file === null
-    ? undefined
-    : readDockerfile(file, new Map(), project.budget, (source) =>
-        hostVolume(file.at.file, source, project),
-      );
 }
 
 function unescaped(text: string): string {
@@ -145,17 +138,6 @@ function filesOfVariables(
   });
 }
 
-function hostVolume(from: string, given: string, project: Project): Volume {
-  const pwd = project.unknowns.value('$PWD');
-  const path = given.startsWith(pwd) ? `.${given.slice(pwd.length)}` : given;
-  const isFile = /\.(?:conf|sh|acl)$/.test(path);
-  return {
-    name: path,
-    contents: isFile ? 'missing' : 'partial',
-    fileAt: (inner) => project.open(from, joinPath(path, inner)),
-  };
-}
-
 /** Returns the source, the target and the mode of an entry of `volumes`. */
 function partsOf(item: Tree): readonly string[] {
   if (item.isMap)
@@ -168,17 +150,28 @@ function partsOf(item: Tree): readonly string[] {
   return parts.length === 1 ? ['', ...parts] : parts;
 }
 
-function storageOf(item: Tree, { root }: ComposeFile): readonly [string, Storage] {
-  const [source = '', path = ''] = partsOf(item);
+function isNamedVolume(item: Tree): boolean {
+  return /^(?:\w[\w.-]*)?$/.test(partsOf(item)[0] ?? '') && item.get('type').peek !== 'bind';
+}
+
+function storageOf(
+  item: Tree,
+  { root }: ComposeFile,
+  identity: Pick<Container, 'image' | 'user'>,
+): readonly [string, Storage] {
+  const [source = '', path = '', mode = ''] = partsOf(item);
   const types = [item.get('type'), root.get('volumes').child(source).get('driver_opts.type')];
   const volume = types.some(({ peek }) => peek === 'tmpfs') ? 'none' : 'persistent';
-  return [joinPath('/', path), { at: item.at, volume, shared: joinPath('', source) || undefined }];
+  const isPermitted = isNamedVolume(item) ? canWriteNamedVolume(identity) : startsAsRoot(identity);
+  const mayRefuseWrites = !isPermitted || mode.split(',').includes('ro');
+  const shared = joinPath('', source) || undefined;
+  return [joinPath('/', path), { at: item.at, volume, shared, mayRefuseWrites }];
 }
 
 function mountOf(item: Tree, compose: ComposeFile, project: Project): readonly Mount[] {
   const [source = '', path = '', mode = ''] = partsOf(item);
   if (path === '') return [];
-  const isNamed = /^(?:\w[\w.-]*)?$/.test(source) && item.get('type').peek !== 'bind';
+  const isNamed = isNamedVolume(item);
   const volume = isNamed ? emptyVolume(path) : hostVolume(compose.baseOf(item), source, project);
   item.ignore();
   // A named volume starts with the image's files at its path, so it hides nothing.

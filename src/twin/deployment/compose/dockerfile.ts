@@ -12,6 +12,9 @@ export interface BuiltImage {
   entrypoint: readonly PlacedText[];
   command: readonly PlacedText[];
   folder: string;
+  user?: string;
+  /** Whether the Dockerfile is only assumed to build the image that the files name. */
+  isAssumed?: boolean;
   readonly environment: Map<string, Variable>;
   /** The build arguments that the stage has declared. */
   readonly args: Map<string, Variable>;
@@ -86,6 +89,7 @@ function apply(
   if (delimiterOf(name, rest) !== undefined) build.push({ unread: `${name} <<`, at });
   else if (name === 'ENV')
     for (const [key, value] of pairsIn(expanded)) environment.set(key, { value, at });
+  else if (name === 'USER') built.user = expanded;
   else if (name === 'WORKDIR') built.folder = joinPath(folder, expanded);
   else if (name === 'RUN') {
     const run = argvOf(rest.replace(/^(?:--\S+\s+)+/, ''));

@@ -2,19 +2,19 @@
 import { baseName, folderOf } from '../../../shell/paths.ts';
 import { hasUnknown } from '../../shell/Unknowns.ts';
 import { fact, type Fact } from '../../texts/TextReading.ts';
-import type { Change } from '../Change.ts';
 import type { Container } from '../container/Container.ts';
-import { imageOf } from '../container/images.ts';
 import { leftOut } from '../container/leftOut.ts';
 import { startPod } from '../container/startPod.ts';
 import { ASSUMED_MACHINES, checkedCount, unknownKeys, type Project } from '../Project.ts';
 import { problemAt } from '../Refusal.ts';
 import { layerFacts } from '../stacks.ts';
 import { joinResolved, NO_RULES, type Pod, type Resolved, type Size } from '../Workload.ts';
-import { setKeys, type Setting } from '../yaml/setKeys.ts';
 import type { Tree } from '../yaml/Tree.ts';
+import { addSentinels } from './addSentinels.ts';
 import { ComposeFile, servicesOf } from './ComposeFile.ts';
 import { containerOfService } from './containerOfService.ts';
+import { countKeyOf, scalingOf } from './scaling.ts';
+import type { Stack } from './Stack.ts';
 import { supervised } from './supervised.ts';
 import { isForSwarm, swarmPlacement } from './swarmPlacement.ts';
 
@@ -29,16 +29,6 @@ const IRRELEVANT = `x-* annotations attach blkio_config cap_* cgroup* cpu* crede
 /** Only this many ports of a published range are read. */
 const RANGE_MAX = 32;
 
-interface Stack {
-  readonly project: Project;
-  readonly compose: ComposeFile;
-  readonly services: readonly (readonly [string, Tree])[];
-  readonly isSwarm: boolean;
-  /** Whether the files have the first format, which has neither `deploy` nor a shared network. */
-  readonly isVersion1: boolean;
-  readonly file: string;
-}
-
 export function readCompose(layers: readonly Tree[], project: Project): Resolved {
   const compose = new ComposeFile(layers, project);
   const services = compose.activeServices();
@@ -52,6 +42,7 @@ export function readCompose(layers: readonly Tree[], project: Project): Resolved
   const stack = {
     project,
     compose,
+    layers,
     services,
     isSwarm,
     isVersion1,
@@ -86,13 +77,9 @@ function networkOf(service: Tree): Pick<Pod, 'hasHostNetwork' | 'published' | 'n
 }
 
 function readService(name: string, service: Tree, stack: Stack): Resolved {
-  const { project, compose, isSwarm, isVersion1, file } = stack;
-  const container = supervised(
-    containerOfService(name, service, compose, project),
-    service,
-    isSwarm,
-  );
-  const count = service.get(service.has('scale') ? 'scale' : 'deploy.replicas');
+  const { project, compose, isSwarm, file } = stack;
+  const container = supervised(containerOfService(name, service, compose, project), service, stack);
+  const count = countKeyOf(service, stack);
   const isGlobal = isSwarm && service.get('deploy.mode').peek === 'global';
   const copies = count.count() ?? (isGlobal ? ASSUMED_MACHINES : 1);
   const hostname = service.get('hostname').text() ?? name;
@@ -122,7 +109,7 @@ function readService(name: string, service: Tree, stack: Stack): Resolved {
     ...networkOf(service),
     mappedHosts: mappedHosts(service.get('extra_hosts')),
   }));
-  const placement = isSwarm ? swarmPlacement(name, service) : NO_RULES;
+  const placement = isSwarm ? swarmPlacement(name, service, copies, stack.layers) : NO_RULES;
   service.get('deploy.mode').oneOf('replicated');
   const workload = {
     name,
@@ -130,11 +117,9 @@ function readService(name: string, service: Tree, stack: Stack): Resolved {
     scope: file,
     pods,
     placement,
-    // A service with a fixed name or port cannot be scaled.
-    ...((count.isPresent || !(isVersion1 || service.has('ports', 'container_name'))) && { count }),
+    ...scalingOf(service, stack),
     knowsAllHosts: !hasOutsideHosts(service, compose),
-    resize: (size: Size, now: Size) =>
-      now.sentinels === 0 && !isVersion1 ? addSentinels(name, container, stack, size, now) : null,
+    resize: (size: Size, now: Size) => addSentinels(container, service, stack, size, now),
     facts: [
       ...facts,
       ...(isGlobal ? [guessedCount(name, service, copies)] : []),
@@ -242,33 +227,4 @@ function unsetVariables(service: Tree, { unset }: ComposeFile): readonly Fact[] 
     unset.filter(({ file, line }) => own.has(`${file}:${line}`)).map(({ name }) => name),
   );
   return names.size === 0 ? [] : [fact('assumeVariableDefaults', { names: [...names].join(', ') })];
-}
-
-/** The new services have no passwords, so the test of this fix fails for a master that needs one. */
-function addSentinels(
-  master: string,
-  { image }: Container,
-  { compose }: Stack,
-  size: Size,
-  now: Size,
-): Change | null {
-  const services = servicesOf(compose.root);
-  const conf = [
-    'resolve-hostnames yes',
-    `monitor ${master} ${master} 6379 2`,
-    `down-after-milliseconds ${master} 5000`,
-  ];
-  const program = imageOf(image).product;
-  const script = `printf 'sentinel %s\\n' ${conf.map((line) => `'${line}'`).join(' ')} > /tmp/s.conf && ${program}-sentinel /tmp/s.conf`;
-  const replica: Setting = [
-    services.child(`${master}-replica`),
-    { image, command: `${program}-server --replicaof ${master} 6379` },
-  ];
-  const sentinel: Setting = [
-    services.child(`${master}-sentinel`),
-    { image, command: ['sh', '-c', script], deploy: { replicas: size.sentinels } },
-  ];
-  if (size.sentinels === 0 || !/^[\w.-]+$/.test(master) || imageOf(image).family !== 'official')
-    return null;
-  return setKeys(now.replicas === 0 ? [replica, sentinel] : [sentinel]);
 }

@@ -1,13 +1,12 @@
 /** Reads how Docker restarts and stops the container of a service. A health check restarts nothing. */
 import { SUPERVISION_MS_MAX, type Supervision } from '../../../protocol/supervisor/Supervision.ts';
 import { joinPath } from '../../../shell/paths.ts';
-import type { Change } from '../Change.ts';
 import type { Container } from '../container/Container.ts';
-import { imageOf } from '../container/images.ts';
 import type { Storage } from '../Workload.ts';
-import { setKeys } from '../yaml/setKeys.ts';
 import type { Tree } from '../yaml/Tree.ts';
+import { addVolume } from './addVolume.ts';
 import { listOf } from './ComposeFile.ts';
+import type { Stack } from './Stack.ts';
 
 const POLICIES: readonly (readonly [RegExp, Supervision['restart']])[] = [
   [/^(?:always|unless-stopped|any)$/, 'always'],
@@ -18,14 +17,15 @@ const SWARM_DELAY_MS = 5_000;
 const UNITS_MS: Readonly<Record<string, number>> = { us: 1e-3, ms: 1, s: 1e3, m: 6e4, h: 3.6e6 };
 
 /** Compose restarts a container with its files, whereas Swarm replaces it by a new one. */
-export function supervised(container: Container, service: Tree, isSwarm: boolean): Container {
+export function supervised(container: Container, service: Tree, stack: Stack): Container {
+  const { isSwarm } = stack;
   const gracePeriodMs = service.get('stop_grace_period').read(durationMs);
   // Only Swarm uses the delay.
   const delayMs = service.get('deploy.restart_policy.delay').read(durationMs) ?? SWARM_DELAY_MS;
   const own: Storage = {
     at: service.at,
     volume: isSwarm ? 'none' : 'ephemeral',
-    persist: () => (isSwarm ? null : mountFolder(container, service.get('volumes'))),
+    persist: () => addVolume(container, service, stack),
   };
   const inMemory = listOf(service.get('tmpfs'))
     .filter(({ isEmpty }) => !isEmpty)
@@ -42,13 +42,6 @@ export function supervised(container: Container, service: Tree, isSwarm: boolean
       ...(gracePeriodMs !== undefined && { gracePeriodMs }),
     },
   };
-}
-
-/** A folder of the host needs no declaration elsewhere in the file, as a named volume would. */
-function mountFolder({ name, image }: Container, volumes: Tree): Change | null {
-  const path = imageOf(image).family === 'bitnami' ? '/bitnami' : '/data';
-  const isPossible = volumes.isEmpty && /^[\w.-]+$/.test(name);
-  return isPossible ? setKeys([[volumes, [`./${name}-data:${path}`]]]) : null;
 }
 
 /** `deploy.restart_policy` overrides `restart`, which Swarm ignores. */

@@ -33,6 +33,10 @@ export interface Container {
   readonly name: string;
   readonly at: Place;
   readonly image: string;
+  /** Whether `image` is the base of a Dockerfile that is only assumed to build the real image. */
+  readonly isImageAssumed?: boolean | undefined;
+  /** The user that the files or the Dockerfile state, as `USER` or `USER:GROUP`. */
+  readonly user?: string | undefined;
   /** The entrypoint and its arguments. The list is empty if the image's own command is not known. */
   readonly argv: readonly PlacedText[];
   /** The options that the files pass to an entrypoint which is not known. `argv` is then empty. */

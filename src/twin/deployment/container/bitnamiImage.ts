@@ -126,7 +126,7 @@ class Settings {
       this.#container.environment.get(this.#nameOf(name)) ?? {};
     return value === undefined
       ? []
-      : [{ text: `${start} ${quoteArgument(value)}`, at, ...(key && { key }) }];
+      : [{ text: `${start} ${quoteArgument(value)}`, at, ...(key && { key, needsString: true }) }];
   }
 
   fixed(...texts: readonly string[]): readonly Line[] {

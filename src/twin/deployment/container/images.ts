@@ -63,13 +63,37 @@ export function isPublished(reference: string): boolean {
   return ['official', 'bitnami'].includes(imageOf(reference).family);
 }
 
-/** A digest, a variable, or a custom image's tag without a number can stand for any release. */
+/** Matches the makers' own repositories and their mirrors. In any other, `latest` may be of any age. */
+const MAKERS = /^(?:docker\.io\/)?[^/]+$|(?:^|\/)(?:library|valkey|valkey-io|bitnami\w*)\/[^/]+$/;
+
+/** A digest, a variable, or a private image's tag without a number can stand for any release. */
 export function statesRelease(reference: string): boolean {
   if (versionInTag(reference) !== '') return true;
   const tag = reference.slice(withoutTag(reference).length);
-  return isPublished(reference) && FOLLOWS_LATEST.test(tag);
+  return isPublished(reference) && MAKERS.test(reference) && FOLLOWS_LATEST.test(tag);
 }
 
-export function isOlderThan(reference: string, version: string): boolean {
-  return versionNumber(releaseOfImage(reference).version) < versionNumber(version);
+/** Since this version, Sentinel has `resolve-hostnames`, and rejects a hostname without it. */
+export const RESOLVING_FROM = '6.2';
+
+/** A tag with a lower number counts the image's own builds, or the releases of a module. */
+const OLDEST_TAGGED_REDIS = '2.8';
+
+/** Whether an image runs this version of Redis or a later one, or Valkey. Null means that the files do not say. */
+export function runsAtLeast(
+  {
+    image,
+    isImageAssumed,
+  }: { readonly image: string; readonly isImageAssumed?: boolean | undefined },
+  version: string,
+): boolean | null {
+  const release = releaseOfImage(image);
+  if (release.product === 'Valkey') return true;
+  const own = versionNumber(release.version);
+  const isStated =
+    imageOf(image).family !== 'other' &&
+    statesRelease(image) &&
+    own >= versionNumber(OLDEST_TAGGED_REDIS);
+  if (isStated && own < versionNumber(version)) return false;
+  return isStated && !isImageAssumed ? true : null;
 }

@@ -4,11 +4,12 @@ import { explorePaths } from '../../shell/explorePaths.ts';
 import { folderOf } from '../../../shell/paths.ts';
 import { fact, type Fact } from '../../texts/TextReading.ts';
 import { containerLifecycle } from '../lifecycle/containerLifecycle.ts';
+import { findRepeatedLine } from '../lifecycle/repeatedLines.ts';
 import { problemAt } from '../Refusal.ts';
-import type { ClientCall, Process } from '../Workload.ts';
+import { joinLifecycles, type ClientCall, type Lifecycle, type Process } from '../Workload.ts';
 import { unknownVariables } from './bitnamiImage.ts';
 import { storageAt, type Container, type Launch } from './Container.ts';
-import { imageOf, isOlderThan } from './images.ts';
+import { imageOf, runsAtLeast } from './images.ts';
 import { CLIENT_NAME, leftOut, SERVER_NAME } from './leftOut.ts';
 import { scriptProblems, unstartedProblems } from './scriptProblems.ts';
 import { optionLines } from './serverLines.ts';
@@ -27,6 +28,8 @@ const LATER_RUNS_MAX = 2;
 /** Since this series, a server saves its configuration by renaming a new file, which fails on a mount point. */
 const RENAMES_CONF_FROM = '6.0';
 
+const UNKNOWN_START: Lifecycle = { options: {}, guesses: [{ part: 'startRole' }] };
+
 /** @param workload the name that findings use */
 export function startPod(
   workload: string,
@@ -34,17 +37,11 @@ export function startPod(
   pod: PodStart,
   ordinal: number,
 ): StartedPod {
-  const runsMax = ordinal < PODS_EXPLORED ? RUNS_MAX : LATER_RUNS_MAX;
   const assumed = new Map<string, Fact>();
   const substitute = recording(pod.substitute, assumed);
-  const runs = containers.map((container) => ({
-    container,
-    outcomes: explorePaths(
-      (ask) => runContainer(container, { ...pod, substitute }, ask),
-      runsMax,
-      isStopped,
-    ),
-  }));
+  const runs = containers.map((container) =>
+    explore(workload, container, { ...pod, substitute }, ordinal),
+  );
   const started = runs.flatMap((run) =>
     supervised(processesOf(run.container, run.outcomes), run, pod),
   );
@@ -73,6 +70,7 @@ export function startPod(
     ),
     facts: [
       ...assumed.values(),
+      ...runs.flatMap(({ repeated }) => repeated ?? []),
       ...serving.flatMap(({ container, outcomes }) => factsOf(workload, container, outcomes)),
       ...runs
         .filter((run) => !serving.includes(run) && !guessedIn.has(run.container))
@@ -83,6 +81,27 @@ export function startPod(
       ...unknownSidecars(containers, processes),
     ],
   };
+}
+
+interface ContainerRuns {
+  readonly container: Container;
+  /** The paths through the first start. */
+  readonly outcomes: readonly Outcome[];
+  /** The line that stops the server at its second start. */
+  readonly repeated: Fact | null;
+}
+
+function explore(
+  workload: string,
+  container: Container,
+  pod: PodStart,
+  ordinal: number,
+): ContainerRuns {
+  const isExplored = ordinal < PODS_EXPLORED;
+  const runsMax = isExplored ? RUNS_MAX : LATER_RUNS_MAX;
+  const outcomes = explorePaths((ask) => runContainer(container, pod, ask), runsMax, isStopped);
+  const repeated = isExplored ? findRepeatedLine(workload, container, pod, outcomes) : null;
+  return { container, outcomes, repeated };
 }
 
 /** @param assumed receives an assumption for each file that stands for a missing one */
@@ -120,7 +139,7 @@ function unknownSidecars(
 /** Reports a container that starts no server. The two counts are those of its pod. */
 function problemsOfIdle(
   workload: string,
-  { container, outcomes }: { readonly container: Container; readonly outcomes: readonly Outcome[] },
+  { container, outcomes }: ContainerRuns,
   containers: number,
   processes: number,
 ): readonly Fact[] {
@@ -141,21 +160,23 @@ function problemsOfIdle(
  */
 function supervised(
   processes: readonly Process[],
-  { container, outcomes }: { readonly container: Container; readonly outcomes: readonly Outcome[] },
+  { container, outcomes, repeated }: ContainerRuns,
   pod: PodStart,
 ): readonly Process[] {
   const [only, other] = processes;
-  if (only !== undefined && other === undefined)
-    return [{ ...only, lifecycle: containerLifecycle(only, container, pod, outcomes) }];
+  if (only !== undefined && other === undefined) {
+    const own = containerLifecycle(only, container, pod, outcomes);
+    // The simulated process would start again, so no restart of it may pass.
+    const lifecycle = own && repeated ? joinLifecycles([own, UNKNOWN_START]) : own;
+    return [{ ...only, lifecycle }];
+  }
   container.spec?.ignore('*Probe lifecycle.preStop');
   return processes;
 }
 
 /** A path through a script that starts no server is an error path, and does not count. */
-function processesOf(
-  { image, memoryLimit, storage }: Container,
-  outcomes: readonly Outcome[],
-): readonly Process[] {
+function processesOf(container: Container, outcomes: readonly Outcome[]): readonly Process[] {
+  const { image, isImageAssumed, memoryLimit, storage } = container;
   const most = outcomes.reduce<readonly Launch[]>(
     (best, { launches }) => (launches.length > best.length ? launches : best),
     [],
@@ -172,11 +193,12 @@ function processesOf(
     return {
       kind,
       image,
+      isImageAssumed,
       at,
       memoryLimit,
       variants: [...distinct.values()],
       storage: storageAt(folder, storage),
-      ...(file && !file.isReadOnly && writtenConf(file.path, image, storage)),
+      ...(file && !file.isReadOnly && writtenConf(file.path, container)),
       folder: most.length > 1 ? folderOf(written[0] ?? '') : undefined,
     };
   });
@@ -184,10 +206,10 @@ function processesOf(
 
 function writtenConf(
   path: string,
-  image: string,
-  storage: Container['storage'],
+  container: Container,
 ): Pick<Process, 'sharedConf' | 'mountedConf'> {
-  return storage.has(path) && !isOlderThan(image, RENAMES_CONF_FROM)
+  const { storage } = container;
+  return storage.has(path) && runsAtLeast(container, RENAMES_CONF_FROM) !== false
     ? { mountedConf: path }
     : { sharedConf: storageAt(path, storage)?.shared };
 }

@@ -1,9 +1,9 @@
 /** Reads the containers of a pod, with their environment and their files. */
 import type { SupervisionSetup } from '../../../protocol/supervisor/Supervision.ts';
 import { emptyVolume, type Volume } from '../../shell/Files.ts';
-import { joinPath } from '../../../shell/paths.ts';
 import { ipOfHost } from '../../shell/programs.ts';
-import type { Change } from '../Change.ts';
+import { stockImage } from '../compose/dockerfile.ts';
+import { imageBeside } from '../compose/imageBeside.ts';
 import {
   commandAfter,
   expanded,
@@ -11,24 +11,16 @@ import {
   type Container,
   type Variable,
 } from '../container/Container.ts';
-import { commandOfImage, imageOf } from '../container/images.ts';
 import { secondsAt } from '../lifecycle/readProbe.ts';
 import type { Project } from '../Project.ts';
-import type { Storage } from '../Workload.ts';
-import { setKeys } from '../yaml/setKeys.ts';
 import type { Tree } from '../yaml/Tree.ts';
-import { kindOf, nameOf, namespaceOf, type Resources } from './Resources.ts';
+import { podStorage } from './podStorage.ts';
+import { nameOf, namespaceOf, type Resources } from './Resources.ts';
 
 const IRRELEVANT = `imagePullPolicy ports securityContext stdin* tty termination* resizePolicy restartPolicy volumeDevices
   lifecycle.stopSignal resources.requests resources.claims resources.limits.cpu resources.limits.*-* resources.limits.*/*`;
 
 const RESTART_POLICIES = { Always: 'always', OnFailure: 'on-failure', Never: 'never' } as const;
-
-/** The claim that a fix adds. */
-export const CLAIM_SPEC = {
-  accessModes: ['ReadWriteOnce'],
-  resources: { requests: { storage: '1Gi' } },
-};
 
 export interface PodContext {
   readonly project: Project;
@@ -93,15 +85,15 @@ function containerOf(
   volumes: ReadonlyMap<string, PodVolume>,
   pod: PodContext,
 ): Container {
-  const image = tree.ignore(IRRELEVANT).get('image').text() ?? '';
+  const key = tree.ignore(IRRELEVANT).get('image');
+  const named = key.text() ?? '';
+  const built = imageBeside(named, key.at, pod.project) ?? stockImage(named, key.at);
+  const { image, entrypoint, build } = built;
   const environment = environmentOf(tree, pod);
   const wordsAt = (path: string) =>
     tree
       .get(path)
       .items.map((item) => ({ ...item.placedText(), text: expanded(item, environment) }));
-  const [entrypoint = [], own = []] = commandOfImage(imageOf(image)).map((words) =>
-    words.map((text) => ({ text, at: tree.get('image').at })),
-  );
   const command = wordsAt('command');
   const args = wordsAt('args');
   const hook = wordsAt('lifecycle.postStart.exec.command');
@@ -122,13 +114,15 @@ function containerOf(
     name: tree.get('name').text() ?? '',
     at: tree.at,
     image,
+    isImageAssumed: built.isAssumed,
     ...(command.length > 0
       ? { argv: [...command, ...args] }
-      : commandAfter(entrypoint, args.length > 0 ? args : own)),
-    environment,
+      : commandAfter(entrypoint, args.length > 0 ? args : built.command)),
+    environment: new Map([...built.environment, ...environment]),
     mounts,
-    storage: storageOf(tree, pod),
-    folder: tree.get('workingDir').text() ?? '/data',
+    storage: podStorage(tree, built, pod.spec, pod.owner),
+    folder: tree.get('workingDir').text() ?? built.folder,
+    ...(build.length > 0 && { build }),
     ...(hook.length > 0 && { hook }),
     memoryLimit: memoryLimitOf(tree.get('resources.limits.memory'), 1_000),
     supervision: supervisionOf(pod),
@@ -144,48 +138,6 @@ function supervisionOf({ spec }: PodContext): SupervisionSetup {
     restart: RESTART_POLICIES[policy],
     ...(gracePeriodMs !== undefined && { gracePeriodMs }),
   };
-}
-
-/** A StatefulSet's claim replaces the volume of the same name in its pods. */
-function addClaim(owner: Tree, name: string, mounts?: Tree): Change | null {
-  const claims = owner.get('spec.volumeClaimTemplates');
-  if (kindOf(owner) !== 'StatefulSet' || !claims.isEmpty || mounts?.isEmpty === false) return null;
-  return setKeys([
-    ...(mounts ? [[mounts, [{ name, mountPath: '/data' }]] as const] : []),
-    [claims, [{ metadata: { name }, spec: CLAIM_SPEC }]],
-  ]);
-}
-
-/** A volume without a source is an emptyDir. */
-function isPersistent(volume: Tree): boolean {
-  return volume.entries.length > 1 && !volume.has('emptyDir', 'ephemeral');
-}
-
-/** A restarted container begins with the files of its image, so its own file system is no volume. */
-function storageOf(container: Tree, { spec, owner }: PodContext): Container['storage'] {
-  const claims = owner.get('spec.volumeClaimTemplates').items.map(nameOf);
-  const mounts = container.get('volumeMounts').items.map((mount) => {
-    const name = mount.get('name').peek;
-    const volume = claims.includes(name)
-      ? undefined
-      : spec.get('volumes').items.find((one) => one.get('name').peek === name);
-    const claim = mount.has('subPathExpr')
-      ? ''
-      : volume?.get('persistentVolumeClaim.claimName').peek;
-    const shared = claim ? joinPath(claim, mount.get('subPath').peek) : undefined;
-    const storage: Storage = {
-      at: (volume ?? mount).at,
-      volume: volume === undefined || isPersistent(volume) ? 'persistent' : 'ephemeral',
-      persist: () => addClaim(owner, name),
-      shared,
-    };
-    return [joinPath('/', mount.get('mountPath').peek), storage] as const;
-  });
-  const persist = (): Change | null => addClaim(owner, 'data', container.get('volumeMounts'));
-  return new Map<string, Storage>([
-    ['/', { at: container.at, volume: 'none', persist }],
-    ...mounts,
-  ]);
 }
 
 /** A dump of a whole namespace has thousands of other pods, which need not see every resource. */

@@ -59,6 +59,7 @@ export function podPlacement(
   return {
     key: affinity,
     allowed,
+    excluded: excludedNodes(rules.get(`nodeAffinity.${REQUIRED}`)),
     pinnedAt: [spec.get('nodeName'), spec.get('nodeSelector'), rules.get('nodeAffinity')].find(
       (one) => !one.isEmpty,
     )?.at,
@@ -101,13 +102,38 @@ function requiredNodes(required: Tree): readonly (readonly [string, readonly str
     .ignore()
     .get('nodeSelectorTerms')
     .items.map((term) => {
-      const expressions = [...term.get('matchExpressions').items, ...term.get('matchFields').items];
-      const lists = expressions.filter((one) => one.get('operator').peek === 'In');
+      const lists = expressionsOf(term, 'In');
       return new Map(lists.map((one) => [labelOf(one.get('key').peek), one.get('values').texts()]));
     });
   return [...(terms[0]?.keys() ?? [])]
     .filter((key) => terms.every((term) => term.has(key)))
     .map((key) => [key, [...new Set(terms.flatMap((term) => term.get(key) ?? []))]]);
+}
+
+/** The terms are alternatives, so a value is excluded only if each of them excludes it. */
+function excludedNodes(required: Tree): NonNullable<Placement['excluded']> {
+  const terms = required.get('nodeSelectorTerms').items.map((term) => {
+    const banned = new Map<string, readonly string[] | null>();
+    for (const one of expressionsOf(term, 'NotIn')) {
+      const label = labelOf(one.get('key').peek);
+      banned.set(label, [...(banned.get(label) ?? []), ...one.get('values').texts()]);
+    }
+    for (const one of expressionsOf(term, 'DoesNotExist'))
+      banned.set(labelOf(one.get('key').peek), null);
+    return banned;
+  });
+  return new Map(
+    [...(terms[0]?.keys() ?? [])].map((label) => {
+      const lists = terms.map((term) => term.get(label)).filter((values) => values !== null);
+      const isBanned = (value: string): boolean => lists.every((values) => values?.includes(value));
+      return [label, lists.length === 0 ? null : (lists[0] ?? []).filter(isBanned)];
+    }),
+  );
+}
+
+function expressionsOf(term: Tree, operator: string): readonly Tree[] {
+  const all = [...term.get('matchExpressions').items, ...term.get('matchFields').items];
+  return all.filter((one) => one.get('operator').peek === operator);
 }
 
 /** A label that no machine has keeps nothing apart, so an unknown key stays unread and is reported. */

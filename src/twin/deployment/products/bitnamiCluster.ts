@@ -41,7 +41,7 @@ function storageOf(key: Tree, lines: readonly Line[], name: 'redis' | 'valkey'):
   const path = key.get('path');
   const mounted = (path.peek || usual).replace(/\/$/, '');
   return mounted !== usual && pathInside(mounted, valueOf(lines, 'dir') ?? usual) === null
-    ? { at: path.at, volume: 'none', persist: () => setKeys([[path, usual]]) }
+    ? { at: path.at, volume: 'none', persist: () => ({ keys: [[path, usual]] }) }
     : claimUnlessOff(key.get('enabled'));
 }
 

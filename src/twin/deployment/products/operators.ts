@@ -211,15 +211,16 @@ export function valkeyOperator(release: Release): Resolved {
     key: modeOf('node.pods'),
     rules: [...own.rules, ...rules],
     hasZones: own.hasZones || scheduling.has('zone'),
-    spread: (topology) =>
-      setKeys(
-        (topology === 'zone' ? ['zone.shard', 'zone.primaries'] : ['node.pods']).map((path) => [
-          modeOf(path),
-          'Required',
-        ]),
-      ),
+    spread: (topology) => {
+      // The operator accepts only one required rule for the zones, and one for the machines.
+      const isTaken = rules.some((rule) => rule.topology === topology);
+      const key = modeOf(topology === 'zone' ? 'zone.shard' : 'node.pods');
+      return isTaken ? null : setKeys([[key, 'Required']]);
+    },
   };
-  const lines = product.entries(values.get('config'), VALKEY_DEFAULTS);
+  const lines = product
+    .entries(values.get('config'), VALKEY_DEFAULTS)
+    .map((line) => ({ ...line, needsString: true }));
   return shardedCluster(product, valkeyImage(values), lines, memoryAt(values), {
     shards: values.get('shards'),
     replicas: values.get('replicas'),

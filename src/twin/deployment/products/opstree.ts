@@ -4,8 +4,9 @@
  */
 import { ipOfHost } from '../../shell/programs.ts';
 import { fact } from '../../texts/TextReading.ts';
+import { withRemarks, type Change } from '../Change.ts';
 import { memoryLimitOf } from '../container/Container.ts';
-import { CLAIM_SPEC } from '../kubernetes/podContainers.ts';
+import { CLAIM_SPEC } from '../kubernetes/podStorage.ts';
 import { podPlacement, SHARD_APART } from '../kubernetes/podPlacement.ts';
 import { problemAt } from '../Refusal.ts';
 import type { Line, Process, Resolved, Size, Storage } from '../Workload.ts';
@@ -83,7 +84,7 @@ class Opstree {
     return {
       at: nodesConf.at,
       volume: 'none',
-      persist: () => setKeys([[nodesConf, true], ...added]),
+      persist: () => ({ keys: [[nodesConf, true], ...added] }),
     };
   }
 
@@ -175,7 +176,8 @@ class Opstree {
       product.setting(`sentinel parallel-syncs ${name}`, config.get('parallelSyncs'), 1),
       ...(isPartial ? [] : this.additional(config.get('additionalSentinelConfig'))),
     ];
-    return underOperator(product.process('sentinel', this.image, lines));
+    const quoted = lines.map((line) => ({ ...line, needsString: true }));
+    return underOperator(product.process('sentinel', this.image, quoted));
   }
 }
 
@@ -209,13 +211,16 @@ export function opstree(
     ? [{ ...own.podSet('s', block.get('size'), size, block), processes: () => [sentinel] }]
     : [];
   if (sentinel === null) block.ignore();
-  const resize = (wanted: Size, now: Size) =>
-    setKeys([
+  const resize = (wanted: Size, now: Size): Change | null => {
+    const addsSentinels = wanted.sentinels > now.sentinels && size === now.sentinels;
+    const change = setKeys([
       [key, Math.max(count, wanted.replicas + 1)],
-      ...(wanted.sentinels > now.sentinels && size === now.sentinels
-        ? addedSentinels(block, wanted.sentinels, isChart)
-        : []),
+      ...(addsSentinels ? addedSentinels(block, wanted.sentinels, isChart) : []),
     ]);
+    // The definition of an older operator lacks the field, and Kubernetes then drops or rejects it.
+    const conditions = addsSentinels && size === 0 ? [fact('conditionOperatorSentinel')] : [];
+    return withRemarks(change, { conditions });
+  };
   return own.product.finish([servers, ...watching], resize);
 }
 

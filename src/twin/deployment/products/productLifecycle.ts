@@ -9,7 +9,6 @@ import type { Target } from '../lifecycle/execute.ts';
 import { readHook } from '../lifecycle/readHook.ts';
 import { PROBE_HANDLERS, readProbe, secondsAt, withTiming } from '../lifecycle/readProbe.ts';
 import { joinLifecycles, type Lifecycle, type Process, type Storage } from '../Workload.ts';
-import { setKeys } from '../yaml/setKeys.ts';
 import type { Tree } from '../yaml/Tree.ts';
 import type { LifecycleRow } from './lifecycles.table.ts';
 import { isLeftOn, isRemoved, type Product } from './Product.ts';
@@ -73,7 +72,7 @@ export function underOperator(process: Process): Process {
 /** Returns the volume of a chart that has a claim unless a key turns it off. */
 export function claimUnlessOff(key: Tree): Storage {
   const volume = isLeftOn(key) ? 'persistent' : 'ephemeral';
-  return { at: key.at, volume, persist: () => setKeys([[key, true]]) };
+  return { at: key.at, volume, persist: () => ({ keys: [[key, true]] }) };
 }
 
 /** The products let the values switch a probe off, change its timing, or replace it as a whole. */

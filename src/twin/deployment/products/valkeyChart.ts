@@ -3,7 +3,7 @@ import { fact } from '../../texts/TextReading.ts';
 import { memoryLimitOf } from '../container/Container.ts';
 import { podPlacement } from '../kubernetes/podPlacement.ts';
 import type { Line, Process, Resolved, Storage } from '../Workload.ts';
-import { setKeys } from '../yaml/setKeys.ts';
+import { CLAIM_SIZE, CLAIM_SIZE_NOTE } from '../kubernetes/podStorage.ts';
 import type { Tree } from '../yaml/Tree.ts';
 import { CHARTS } from './charts.table.ts';
 import { LIFECYCLES } from './lifecycles.table.ts';
@@ -81,7 +81,16 @@ function storageOf(key: Tree, isReplicated: boolean): Storage {
   return {
     at: enabled.at,
     volume: isReplicated || (enabled.flag() && hasSource) ? 'persistent' : 'ephemeral',
-    persist: () => setKeys([[enabled, true], ...(hasSource ? [] : [[size, '1Gi'] as const])]),
+    persist: () =>
+      hasSource
+        ? { keys: [[enabled, true]] }
+        : {
+            keys: [
+              [enabled, true],
+              [size, CLAIM_SIZE],
+            ],
+            notes: [CLAIM_SIZE_NOTE],
+          },
   };
 }
 

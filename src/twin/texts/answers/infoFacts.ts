@@ -12,6 +12,7 @@ export function infoFacts(fields: ServerFields, isCluster: boolean): readonly Fa
     ...linkFacts(fields, isCluster),
     ...replicaFacts(fields),
     ...monitoredFacts(fields),
+    ...loadingFacts(fields),
     ...serverFacts(fields),
     ...limitFacts(fields),
     ...(isCluster ? [fact('infoOfCluster')] : []),
@@ -56,6 +57,17 @@ function monitoredFacts(fields: ServerFields): readonly Fact[] {
       const [address = '', field = ''] = [master.get('address'), master.get('field')];
       return about(fact('replyDown', { address }, 'error'), address, fields.lines.get(field));
     });
+}
+
+/** A replica that loads a snapshot beside its old data has `async_loading:1` instead, and serves reads. */
+function loadingFacts(fields: ServerFields): readonly Fact[] {
+  if (fields.get('loading') !== '1') return [];
+  const percent = Number.parseInt(fields.get('loading_loaded_perc') ?? '', 10);
+  const seconds = fields.get('loading_eta_seconds') ?? '';
+  // Redis reports an estimate of 1 s until it has measured any progress.
+  const progress: Fact['params'] =
+    Number(seconds) > 1 && percent >= 0 ? { percent, seconds, variant: 'progress' } : {};
+  return [about(fact('infoLoading', progress, 'error'), undefined, fields.lines.get('loading'))];
 }
 
 function serverFacts(fields: ServerFields): readonly Fact[] {

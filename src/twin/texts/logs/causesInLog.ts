@@ -1,12 +1,19 @@
 /** Finds the causes of trouble that a server's or a Sentinel's log states. */
 import { fact, type Fact } from '../TextReading.ts';
-import { LOG_CAUSES, type LogCause } from './logCauses.table.ts';
+import { LOG_CAUSES, OTHER_EXIT, type LogCause } from './logCauses.table.ts';
 import type { LogEntry } from './logEntries.ts';
 
 /** A problem that has returned this often is not over just because the last attempt succeeded. */
 const RECURRING_FROM = 3;
 /** Redis truncates messages to this length (LOG_MAX_LEN), which also bounds the matching time. */
 const MESSAGE_CHARS_MAX = 1_024;
+
+/** A server states the cause of its exit within this many lines of its last message. */
+const EXIT_LINES_MAX = 8;
+/** A configuration error takes several lines, and one of them may name its cause. */
+const MORE_PRECISE: Readonly<Record<string, RegExp>> = {
+  logConfigFatal: /^log(?:ValkeyConfig|DuplicateMaster)$/,
+};
 
 interface Sighting {
   readonly times: number;
@@ -24,6 +31,25 @@ export function causesInLog(
   entries: readonly LogEntry[],
   causes: readonly LogCause[] = LOG_CAUSES,
 ): readonly Fact[] {
+  const found = findCauses(entries, causes);
+  return found.filter(({ code }) => {
+    const precise = MORE_PRECISE[code];
+    return !found.some((other) => precise?.test(other.code));
+  });
+}
+
+/** Like `causesInLog`, for lines that certainly come from a server, so that any fatal one counts. */
+export function causesInServerLog(entries: readonly LogEntry[]): readonly Fact[] {
+  const found = causesInLog(entries);
+  const exits = findCauses(entries, [OTHER_EXIT]);
+  const isError = ({ code }: Fact): boolean =>
+    LOG_CAUSES.some((one) => one.code === code && one.severity === 'error');
+  const isExplained = ({ line = 0 }: Fact): boolean =>
+    found.some((one) => isError(one) && Math.abs((one.line ?? 0) - line) <= EXIT_LINES_MAX);
+  return [...found, ...exits.filter((one) => !isExplained(one))];
+}
+
+function findCauses(entries: readonly LogEntry[], causes: readonly LogCause[]): readonly Fact[] {
   const seen = new Map<LogCause, Sighting>();
   for (const { at, line, message: whole } of entries) {
     const message = whole.slice(0, MESSAGE_CHARS_MAX);

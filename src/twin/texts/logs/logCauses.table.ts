@@ -19,7 +19,7 @@ const SYNCED =
   /sync: Finished with success|accepted a Partial Resynchronization|Synchronization with \w+ \S+ succeeded/i;
 const SAVED =
   /Background saving terminated with success|DB saved on disk|AOF write error looks solved/;
-const STARTED = /ready to accept connections/i;
+const STARTED = /ready to accept connections|Sentinel ID is/i;
 /** A partial resync works between all versions, so it does not show that a snapshot is readable. */
 const SYNCED_FULLY = /sync: Finished with success|Synchronization with \w+ \S+ succeeded/i;
 const LOADED = /sync: Finished with success|DB loaded from/i;
@@ -44,6 +44,16 @@ export const LOG_CAUSES: readonly LogCause[] = [
     /This (?:replica|slave) (?:is|panicked) sending an error to its (?:master|primary).*(?:unknown command|syntax error|unknown subcommand)/i,
   ),
   error('logValkeyConfig', />>> 'user .* alldbs\b/, STARTED),
+  error('logDuplicateMaster', /^Duplicate master name/, STARTED),
+  error('logConfigFatal', /^Reading the configuration file, at line (\d+)/, STARTED),
+  error('logConfigMissing', /Fatal error, can't open config file/, STARTED),
+  error('logReplicaDiskExit', /Replica was unable to write command to disk/i, SAVED),
+  warning(
+    'logReplicaDiskIgnored',
+    /Replica is applying a command even though it is unable to write/i,
+  ),
+  error('logAofAlwaysExit', /when the AOF fsync policy is 'always'.*Exiting/, SAVED),
+  error('logNodesConfWrite', /Fatal: can't update cluster config file/, STARTED),
   error(
     'logReplicaBuffer',
     /(?:flags=\w{0,20}S|cmd=p?sync\b).* overcoming of output buffer limits/,
@@ -103,9 +113,45 @@ export const LOG_CAUSES: readonly LogCause[] = [
   error('logAofCommand', /Unknown command '([\w.]{1,32})' reading the append only file/, STARTED),
   error('logAofCommand', /append only file \S+, error: unknown command '([\w.]{1,32})'/, STARTED),
   error('logNodesConfAddress', /corrupted cluster config file .*client-ipv4=[0-9a-f]{40}/, STARTED),
-  error('logOutOfMemory', /Out Of Memory allocating/),
-  error('logCrash', /(?:Redis|Valkey) \S+ crashed by signal: (\d+)|=== ASSERTION FAILED/i),
+  error('logNodesConfDamaged', /corrupted cluster config file/, STARTED),
+  error(
+    'logNodesConfShared',
+    /cluster configuration file .* is already used by a different/,
+    STARTED,
+  ),
+  error(
+    'logRdbDamaged',
+    /Short read or OOM loading DB|Wrong RDB checksum|Internal error in RDB reading/,
+    LOADED,
+  ),
+  error(
+    'logFileAccess',
+    /(?:Can't open (?:or create append-only dir|the append-only file|the AOF manifest file|the log file|\S+ in order to acquire a lock)|can't open the (?:RDB|AOF manifest|append log) file|Can't chdir to|Fatal error loading the DB).*: (Permission denied|Read-only file system|No such file or directory|Is a directory)/,
+    STARTED,
+  ),
+  error(
+    'logSentinelFile',
+    /Sentinel config file .* is not writable|Sentinel needs config file on disk|Sentinel started without a config file/,
+    STARTED,
+  ),
+  error('logModule', /Can't load module from .*: server aborting/, STARTED),
+  error(
+    'logAclFatal',
+    /Aborting \w+ startup because of ACL errors|Critical error while loading ACLs/,
+    STARTED,
+  ),
+  error('logShutdownRefused', /Error trying to save the DB, can't exit/, SAVED),
+  error('logOutOfMemory', /Out Of Memory allocating|aborting for OUT OF MEMORY/),
+  error(
+    'logCrash',
+    /(?:Redis|Valkey) \S+ crashed by signal: (\d+)|=== ASSERTION FAILED|Guru Meditation: /i,
+  ),
   error('logPortInUse', /Address (?:already )?in use/, STARTED),
+  error(
+    'logBindAddress',
+    /(?:bind|socket).*(?:Cannot assign requested address|Address not available)/,
+    STARTED,
+  ),
   warning('logOvercommit', /overcommit must be enabled|overcommit_memory is set to 0/),
   warning('logOpenFiles', /maxclients has been reduced to (\d+)/),
   warning('logSlowScript', /(?:Lua slow script|Slow script) detected/),
@@ -124,6 +170,13 @@ export const LOG_CAUSES: readonly LogCause[] = [
   warning('logUnresolved', /Failed to resolve hostname '([\w.-]+)'/),
   warning('logConfNotSaved', /Sentinel was not able to save the new configuration/),
 ];
+
+/** Any other line with which a server ends. It counts only if no line near it states the cause. */
+export const OTHER_EXIT: LogCause = error(
+  'logFatal',
+  /^(?:\*\*\* FATAL|FATAL:|Fatal(?: error)?[:, ]|Unrecoverable error)|\bExiting(?: now)?\.*$|, (?:aborting|exiting)\.$/,
+  STARTED,
+);
 
 /**
  * The error replies that an application reports. Client libraries add a prefix, and some drop the

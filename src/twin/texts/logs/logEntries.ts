@@ -22,13 +22,21 @@ const JSON_LINE =
 /** Matches a Sentinel's event in a line whose beginning was cut off. */
 const BARE_EVENT =
   /() [#*] ([+-][a-z-]+ (?:master|primary|slave|replica|sentinel|\S+ \S+ \d+) \S+ \S+.*)/;
+/** Matches the lines that a server prints without a prefix when it cannot read its configuration. */
+const START_UP_ERROR =
+  /^(?:\S+ +\| )?()(\*\*\* FATAL (?:CONFIG|AOF MANIFEST) FILE ERROR.*|Reading the configuration file, at line \d+|>>> 'user .*|Duplicate master name\.)\s*$/;
 /** Matches a line in the files of Docker's json-file driver. */
 const DOCKER = /^\{"log":"(.*?)(?:\\r)?\\n","stream"/;
 
 export function entryOf(line: string): Omit<LogEntry, 'line'> | null {
   const text = DOCKER.exec(line)?.[1]?.replaceAll('\\"', '"') ?? line;
   const [, time = '', message] =
-    LOGFMT.exec(text) ?? JSON_LINE.exec(text) ?? LEGACY.exec(text) ?? BARE_EVENT.exec(text) ?? [];
+    LOGFMT.exec(text) ??
+    JSON_LINE.exec(text) ??
+    LEGACY.exec(text) ??
+    BARE_EVENT.exec(text) ??
+    START_UP_ERROR.exec(text) ??
+    [];
   return message === undefined ? null : { at: readableTime(time), message: message.trim() };
 }
 

@@ -7,7 +7,7 @@
 import type { InputText } from '../InputText.ts';
 import { readGeneratedConf } from '../sentinelConf/readGeneratedConf.ts';
 import type { Fact, TextContent } from '../TextReading.ts';
-import { causesInLog } from './causesInLog.ts';
+import { causesInServerLog } from './causesInLog.ts';
 import type { LogEntry } from './logEntries.ts';
 import { LoggedMaster } from './LoggedMaster.ts';
 import type { ServerKnowledge } from '../ServerKnowledge.ts';
@@ -69,7 +69,7 @@ export async function readSentinelLog(
         knowledge,
       ),
     ],
-    facts: [...watched.flatMap((one) => one.facts), ...outcome, ...causesInLog(logEntries)],
+    facts: [...watched.flatMap((one) => one.facts), ...outcome, ...causesInServerLog(logEntries)],
     assumptions: watched.flatMap((one) => one.assumptions),
   };
 }

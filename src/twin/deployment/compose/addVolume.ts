@@ -1,0 +1,31 @@
+/** The fix that gives a Compose service a persistent volume. */
+import type { Container } from '../container/Container.ts';
+import { imageOf } from '../container/images.ts';
+import type { VolumeKeys } from '../Workload.ts';
+import type { Setting } from '../yaml/setKeys.ts';
+import type { Tree } from '../yaml/Tree.ts';
+import type { Stack } from './Stack.ts';
+
+/**
+ * The volume is a named one. Docker creates a missing folder of the host for root, so a server that
+ * runs as another user, as Bitnami's does, could not write to it. A volume in Swarm stays on its machine.
+ */
+export function addVolume(
+  { name, image }: Container,
+  service: Tree,
+  { compose, layers, isSwarm, isVersion1 }: Stack,
+): VolumeKeys | null {
+  const volumes = service.get('volumes');
+  const { family, product } = imageOf(image);
+  const path = family === 'bitnami' ? `/bitnami/${product}/data` : '/data';
+  // A volume that the files already declare may hold other data.
+  const volume = [`${name}-data`, `${name}-${product}-data`].find(
+    (one) => !compose.root.get('volumes').child(one).isPresent,
+  );
+  // The file that mounts the volume also declares it, because it may be used without the others.
+  const layer = layers.find(({ at }) => at.file === volumes.at.file);
+  const isPossible = !isSwarm && volumes.isEmpty && /^[a-z\d][\w.-]*$/i.test(name);
+  if (!isPossible || volume === undefined || layer === undefined) return null;
+  const declaration: Setting = [layer.get('volumes').child(volume), {}];
+  return { keys: [[volumes, [`${volume}:${path}`]], ...(isVersion1 ? [] : [declaration])] };
+}
