@@ -54,11 +54,15 @@ export function writeIn(key: number, value: string): number {
   return recentValues[at] === value ? (recentWrites[at] as number) : writeOf(value);
 }
 
+/** No workload value is this long, and reading a bitmap's first character allocates its whole text. */
+const READ_BYTES_MAX = 16 * 2 ** 20;
+
 /**
  * Sequence number of the write that produced this value, or -1 if it is not a workload value. A
  * short value holds only the last digits of the number.
  */
 export function writeOf(value: string): number {
+  if (value.length > READ_BYTES_MAX) return -1;
   const digits = Math.min(IDENTITY, value.length);
   let write = 0;
   for (let i = 0; i < digits; i++) {

@@ -20,7 +20,7 @@ export const chinese: Translated<typeof english> = {
   snapshotIgnored_foreground:
     '请先在另一个终端里复制该文件，因为按 Ctrl-C 或保存快照都可能覆盖它。',
   snapshotIgnored:
-    '{{result}}{{backup}}然后依次停止从节点（如果有）和这台服务器，把副本放回原处，再以 appendonly no 启动。本次启动之后的写入会因此丢失。最后用 CONFIG SET 开启 AOF。',
+    '{{result}}{{backup}}然后依次停止从节点（如果有）和这台服务器，把复制出的文件放回原处，再以 appendonly no 启动。本次启动之后的写入会因此丢失。最后用 CONFIG SET 开启 AOF。',
   wrongPrompt_server:
     '这一行及其后粘贴的内容都没有执行。它的提示符指向 {{named}}，而 redis-cli 连接的是 {{here}}。',
   wrongPrompt_noServer:
