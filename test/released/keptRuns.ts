@@ -92,6 +92,10 @@ const REPLAYED_SINCE: Readonly<Record<string, Pick<KeptRun, 'history' | 'changed
     ],
     changedCounts: { acked: 846, lost: 0 },
   },
+  // The shell now does slightly different work for the same lines, which moves the failover by 1 ms.
+  '2683ac6fd/labs/sentinelServices': {
+    history: ['37250464 role.master 4', '38139419 role.replica 2', '55291495 role.replica 0'],
+  },
   'effdfecd8/links/lockProgram': {
     history: [
       '7016159 node.pfail 0',
@@ -147,7 +151,11 @@ export const KEPT_RUNS: readonly KeptRun[] = [
 ];
 
 export const KEPT_LABS: readonly KeptLab[] = RELEASES.flatMap((release) =>
-  namesIn(`${release}/labs`).map((name) => ({ name, ...JSON.parse(readKept(`${name}.json`)) })),
+  namesIn(`${release}/labs`).map((name) => ({
+    name,
+    ...JSON.parse(readKept(`${name}.json`)),
+    ...REPLAYED_SINCE[name],
+  })),
 );
 
 export const KEPT_SETTINGS: readonly KeptSettings[] = RELEASES.filter((release) =>
