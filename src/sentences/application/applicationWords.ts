@@ -40,12 +40,13 @@ export function describeVerdict(t: T, facts: VerdictFacts): string {
   if (verdict === 'unbroken' && facts.hasFinalCheck) return t('application.finalUnbroken');
   if (verdict === 'unbroken' && facts.checked === 0) return t('application.neverRecorded');
   if (verdict === 'nothingChecked' && facts.missingRecord)
-    return describeMissingRecord(t, facts.missingRecord);
+    return describeMissingRecord(t, facts.missingRecord, phase === 'setup' || phase === 'running');
   return t(`application.${verdict}`, { count: facts.checked });
 }
 
-function describeMissingRecord(t: T, missing: MissingRecord): string {
+function describeMissingRecord(t: T, missing: MissingRecord, isRunning: boolean): string {
   const name = toQuotable(missing.name);
+  if (isRunning && missing.kind !== 'misspelt') return t('application.missing_soFar', { name });
   return missing.kind === 'misspelt' && missing.nearest !== null
     ? t('application.missing_nearest', { name, nearest: toQuotable(missing.nearest) })
     : t(`application.missing_${missing.kind}`, { name });

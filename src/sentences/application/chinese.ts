@@ -23,6 +23,7 @@ export const chinese: Translated<typeof english> = {
     '规则读取名为“{{name}}”的记录，但程序记录的是“{{nearest}}”，因此结果未知。请在两处使用相同的名称。',
   missing_unrecorded:
     "程序尚未记录“{{name}}”，因此结果未知。如果这条记录绝不应出现，请写 history.expectAtMost('{{name}}', 0)。",
+  missing_soFar: '程序尚未记录“{{name}}”，因此结果未知。',
   missing_idle: '程序没有记录“{{name}}”，但也尚未完成任何工作，因此结果未知。',
   neverRecorded: '程序没有产生规则所禁止的记录。',
   unapplied_option: '模拟不会应用这些 ioredis 选项：{{names}}。',

@@ -26,6 +26,7 @@ export const english = {
     'The result is unknown, because the rule reads the records named “{{name}}”, but the program records “{{nearest}}”. Write the same name in both places.',
   missing_unrecorded:
     "The result is unknown, because the program has not recorded “{{name}}”. If that record must never occur, write history.expectAtMost('{{name}}', 0).",
+  missing_soFar: 'The result is unknown, because the program has not recorded “{{name}}” yet.',
   missing_idle:
     'The program has not recorded “{{name}}”, but it has not completed any work either, so the result is unknown.',
   neverRecorded: 'The program has made no record that its rule forbids.',

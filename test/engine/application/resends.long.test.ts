@@ -25,6 +25,16 @@ describe.each([
   });
 });
 
+test('a retryStrategy that gives up prevents the resend', () => {
+  const source = `async function start(redis) {
+    await sleep(2000);
+    await redis.duplicate({ retryStrategy: () => null }).incr('b').catch(() => sleep(500));
+    record('b', await redis.get('b'));
+  }`;
+  const run = new ApplicationRun(applicationSetup(source, STANDALONE));
+  expect(run.play('resend INCR', 1_500).values).toEqual(['1']);
+});
+
 test.each([
   ['a request', 'const request = credit;'],
   [

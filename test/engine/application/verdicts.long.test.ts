@@ -78,7 +78,7 @@ test.each([
   "const found = history.records(`rare`); history.expect(found.length === 0, 'seen', found);",
   "history.expect(!history.records('rare').length);",
   "if (history.records('rare').length > 0) history.expect(false);",
-  "history.expectAtMost('rare', 0);",
+  "for (const name of ['rare']) history.expectAtMost(name, 0);",
 ])('the rule "%s" holds until the record is made', (rule) => {
   const played = run(`${RARE} function check(history) { ${rule} }`);
   expect(describeVerdict(englishWords(), played.application)).toBe(
@@ -102,7 +102,7 @@ test.each([
     /not completed any work/,
   ],
 ])('a rule without records is unknown, and says why (%#)', (code, rule, text) => {
-  const { application } = run(`${code} function check(history) { ${rule} }`);
+  const { application } = run(`${code} function check(history) { ${rule} }`).finishApplication();
   expect(application.verdict).toBe('nothingChecked');
   expect(describeVerdict(englishWords(), application)).toMatch(text);
 });

@@ -17,11 +17,20 @@ export interface Findings {
   expectations: number;
   /** The number of records of each name that the check has asked for. */
   readonly seen: Map<string, number>;
+  /** The names that `expectAtMost` has limited to no record. */
+  readonly forbidden: Set<string>;
   lastSeenUs: number;
 }
 
 export function createFindings(): Findings {
-  return { violations: [], violationCount: 0, expectations: 0, seen: new Map(), lastSeenUs: -1 };
+  return {
+    violations: [],
+    violationCount: 0,
+    expectations: 0,
+    seen: new Map(),
+    forbidden: new Set(),
+    lastSeenUs: -1,
+  };
 }
 
 /** A search of the records runs outside the interpreter, but counts as at most this many of its steps. */
@@ -68,6 +77,7 @@ export class HistoryReader {
         value: this.ids.slice(from, from + RECORDS_PER_PAGE).map((id) => this.describe(id)),
       };
     if (typeof count !== 'number') return { error: 'expectAtMost needs a name and a count.' };
+    if (count === 0) this.findings.forbidden.add(name);
     return { value: this.findRepeated(count) };
   }
 

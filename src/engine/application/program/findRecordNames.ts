@@ -4,7 +4,7 @@ import type { AnyNode } from 'acorn';
 export interface RecordNames {
   /** The names that calls of `record` spell out. */
   readonly recorded: ReadonlySet<string>;
-  /** The names of which a single record, whatever its value, breaks a rule. */
+  /** The names of which a single record, whatever its value, fails a call of `history.expect`. */
   readonly forbidden: ReadonlySet<string>;
 }
 
@@ -64,10 +64,8 @@ function listForbidden(node: AnyNode, resolve: Resolve): readonly string[] {
     return alwaysFails(node.body) ? listRead(node.right, resolve) : [];
   if (node.type === 'IfStatement')
     return alwaysFails(node.consequent) ? listTested(node.test, false, resolve) : [];
-  const { name, receiver, args: [first, second] = [] } = readMethodCall(node) ?? {};
+  const { name, receiver, args: [first] = [] } = readMethodCall(node) ?? {};
   if (name === 'expect') return listTested(first, true, resolve);
-  if (name === 'expectAtMost')
-    return second?.type === 'Literal' && second.value === 0 ? listTexts(first, resolve) : [];
   const isLoop = (name === 'forEach' || name === 'map') && first !== undefined && 'body' in first;
   return isLoop && alwaysFails(first.body as AnyNode) ? listRead(receiver, resolve) : [];
 }

@@ -26,7 +26,7 @@ export function checkResultOf(application: ApplicationState): CombinedResult {
   const program = compileProgram(application.setup.source);
   const check = runCheckOnce(application, program);
   const hasFailed = phase === 'stopped' || error?.isUnhandled === true;
-  const missing = findMissingRecord(application, program, check.seen);
+  const missing = findMissingRecord(application, program, check);
   const verdicts = new Set([
     check.verdict,
     check.verdict === 'unbroken' && missing !== undefined && 'nothingChecked',

@@ -3,19 +3,19 @@ import { nearestWord } from '../../../base/nearestWord.ts';
 import type { MissingRecord } from '../../../protocol/Application.ts';
 import type { ApplicationState } from '../ApplicationState.ts';
 import type { CompiledProgram } from '../program/compileProgram.ts';
+import type { Findings } from '../program/HistoryReader.ts';
 import { plainText } from '../program/messages.ts';
 
 /**
  * Finds a name whose lack of records leaves a rule untested. That lack satisfies a rule which forbids the
  * record, if the program can make the record and has done some work.
- *
- * @param seen the number of records of each name that the check asked for
  */
 export function findMissingRecord(
   application: ApplicationState,
   program: CompiledProgram,
-  seen: ReadonlyMap<string, number>,
+  findings: Findings,
 ): MissingRecord | undefined {
+  const { seen } = findings;
   const { recorded, forbidden } = program.recordNames;
   const empty = [...seen.keys()].filter((name) => seen.get(name) === 0);
   const misspelt = empty.find((name) => !recorded.has(name));
@@ -23,7 +23,7 @@ export function findMissingRecord(
     const nearest = nearestWord(plainText(misspelt), [...recorded]);
     return { kind: 'misspelt', name: plainText(misspelt), nearest: nearest && plainText(nearest) };
   }
-  const awaited = empty.find((name) => !forbidden.has(name));
+  const awaited = empty.find((name) => !forbidden.has(name) && !findings.forbidden.has(name));
   if (awaited !== undefined) return { kind: 'unrecorded', name: plainText(awaited) };
   return empty[0] === undefined || hasWorked(application, program)
     ? undefined
@@ -36,7 +36,7 @@ export function findMissingInFinalCheck(
   program: CompiledProgram,
 ): MissingRecord | undefined {
   const { seen, expectations } = application.finalFindings;
-  const missing = findMissingRecord(application, program, seen);
+  const missing = findMissingRecord(application, program, application.finalFindings);
   const hasJudged = expectations > 0 || [...seen.values()].some((count) => count > 0);
   return hasJudged && missing?.kind !== 'misspelt' ? undefined : missing;
 }
