@@ -200,7 +200,7 @@ export const CLUSTER_CASES: readonly IoredisCase[] = [
       await redis.watch('a'); await redis.unwatch(); await redis.set('a', at);
       return (await redis.multi().get('a').exec()) === null;
     });
-    const sha = await redis.script('LOAD', 'return 1');
+    const sha = await redis.script('LOAD', 'return "loaded"');
     const errors = await Promise.all([...'abc'].map((key) => message(redis.evalsha(sha, 1, key))));
     return [[...new Set(aborted)].sort(), errors.filter((text) => text.startsWith('NOSCRIPT')).length];`,
     [[false, true], 2],
@@ -219,7 +219,7 @@ export const CLUSTER_CASES: readonly IoredisCase[] = [
     await once(sharded, 'ready');
     const received = await repeat(3, async (at) => {
       await sharded.ssubscribe('abc'[at]);
-      return (await Promise.all([once(sharded, 'smessage'), redis.spublish('abc'[at], at)]))[0].join();
+      return (await Promise.all([once(sharded, 'smessage'), redis.spublish('abc'[at], at)]))[0].slice(0, 2).join();
     });
     return [errors.filter((text) => text.startsWith('Too many Cluster redirections')).length >= 2, received,
       await message(sharded.ssubscribe('a', 'b')), (await message((async () => sharded.sunsubscribe())())) === 'fulfilled'];`,
