@@ -1,8 +1,11 @@
 /** Tests `check` against mock servers on loopback. `test/conformance` has the real ones. */
 import { createServer, type AddressInfo, type Socket } from 'node:net';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { readServers } from '../../src/cli/check/readServers.ts';
 import { runCheck } from '../../src/cli/check/runCheck.ts';
 import { parseAddress } from '../../src/cli/check/ServerAddress.ts';
+import { Sources } from '../../src/twin/check/Sources.ts';
+import { problemsOf } from '../../src/twin/texts/problemsOf.ts';
 
 type Answer = (line: string, socket: Socket) => string | undefined;
 
@@ -154,4 +157,48 @@ test.each<[string, Answer, string]>([
 
   expect(error).toContain(reason);
   expect(error).not.toContain('hunter2');
+});
+
+const list = (...words: readonly string[]): string =>
+  `*${words.length}\r\n${words.map(bulk).join('')}`;
+
+/** Reads a server and the nodes that it lists, without a simulation. */
+async function problemsAt(address: string): Promise<readonly string[]> {
+  const sources = new Sources();
+  const settings = { timeoutMs: 5_000, tls: {}, discovers: true, onProgress: () => {} };
+  await readServers([parseAddress(address)], settings, sources);
+  return problemsOf(sources.gathered).map(({ code, subject }) => `${code} ${subject}`);
+}
+
+test('a cluster node that refuses CLUSTER NODES while it loads is still checked', async () => {
+  const info = 'redis_version:7.0.15\r\nloading:1\r\nrole:master\r\ncluster_enabled:1\r\n';
+  const { port } = await mockServer((line) => {
+    if (/^config/i.test(line))
+      return list(
+        'cluster-enabled',
+        'yes',
+        'replica-priority',
+        '0',
+        'cluster-node-timeout',
+        '1000',
+      );
+    return /^info/i.test(line) ? bulk(info) : '-LOADING Redis is loading the dataset in memory\r\n';
+  });
+
+  expect(await problemsAt(`redis://127.0.0.1:${port}`)).toEqual(
+    expect.arrayContaining([`infoLoading 127.0.0.1:${port}`, `ignoredPriority 127.0.0.1:${port}`]),
+  );
+});
+
+test('a discovered replica that rejects the login of its master is named', async () => {
+  const replica = await mockServer(() => '-WRONGPASS invalid username-password pair\r\n');
+  const master = await mockServer((line, socket) =>
+    /^pubsub/i.test(line)
+      ? `*2\r\n${bulk('__sentinel__:hello')}:3\r\n`
+      : managed(replica.port)(line, socket),
+  );
+
+  expect(await problemsAt(`redis://:hunter2@127.0.0.1:${master.port}`)).toContain(
+    `replicaPassword 127.0.0.1:${replica.port}`,
+  );
 });

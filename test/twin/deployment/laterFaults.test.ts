@@ -162,6 +162,14 @@ test.each([
   expect(await found('repeatedDirective', files)).toEqual(expected);
 });
 
+test('an init container that appends to a claimed volume stops the next pod', async () => {
+  const init = `initContainers: [{ name: init, image: redis, ${shell(`echo ${MONITOR} >> /data/s.conf`)}, ${MOUNT} }], `;
+  const { 'pod.yaml': text = '' } = pod(`image: redis, ${shell(START)}, ${MOUNT}`, init);
+  const claimed = text.replace('emptyDir: {}', 'persistentVolumeClaim: { claimName: own }');
+
+  expect(await found('repeatedDirective', { 'pod.yaml': claimed })).toEqual(['error']);
+});
+
 const server = (options: string): string => `image: "redis:7.2", command: redis-server ${options}`;
 const sentinel = (more = ''): string =>
   `image: bitnami/redis-sentinel:7.2, environment: { REDIS_MASTER_HOST: db, REDIS_MASTER_PASSWORD: secret1, ${more} }`;
