@@ -151,8 +151,8 @@ export const CUT_OFF: Lesson = {
     },
   ],
   knows: {
-    en: 'A partitioned master accepts writes that a failover then discards. The usual setting, min-replicas-to-write 1 with min-replicas-max-lag 10, limits the loss to about 10 s.',
-    zh: '被隔离的主节点仍接受写入，故障转移后这些写入会丢失。通常配置 min-replicas-to-write 1 和 min-replicas-max-lag 10，可把损失限制在约 10 s。',
+    en: 'A partitioned master accepts writes that a failover then discards. The usual setting, min-replicas-to-write 1 with min-replicas-max-lag 10, limits the loss to about 10 s. With only one replica, it stops writes whenever that replica is down.',
+    zh: '被隔离的主节点仍接受写入，故障转移后这些写入会丢失。通常配置 min-replicas-to-write 1 和 min-replicas-max-lag 10，可把损失限制在约 10 s。如果只有一个从节点，它一宕机，写入就会停止。',
   },
   goal: {
     all: [

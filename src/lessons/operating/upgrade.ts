@@ -141,8 +141,8 @@ export const UPGRADE: Lesson = {
     },
   ],
   knows: {
-    en: 'Upgrade the replicas, fail over, and upgrade the old masters last. That last step ends the chance of a rollback.',
-    zh: '先升级从节点，再故障转移，最后升级旧主节点。最后一步之后就无法回滚了。',
+    en: 'Upgrade the replicas, fail over, and upgrade the old masters last. That last step ends the chance of a rollback. Under Sentinel, pause writes for the failover, or it loses some.',
+    zh: '先升级从节点，再故障转移，最后升级旧主节点。最后一步之后就无法回滚了。使用哨兵时，故障转移期间要暂停写入，否则会丢失写入。',
   },
   goal: WITHOUT_OUTAGE,
   idle: { not: { event: 'client.failing' } },

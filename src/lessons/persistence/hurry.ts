@@ -145,8 +145,8 @@ export const HURRY: Lesson = {
     },
   ],
   knows: {
-    en: 'A master that restarts with no data before a failover also wipes its replicas. With automatic restarts, a master needs persistence.',
-    zh: '没有数据的主节点如果在故障转移之前重启，它的从节点也会被清空。启用自动重启时，主节点必须持久化。',
+    en: 'A master that restarts with no data before a failover also wipes its replicas. With automatic restarts, a master needs persistence. Turn the AOF on with CONFIG SET first, because a restart that enables it starts empty.',
+    zh: '没有数据的主节点如果在故障转移之前重启，它的从节点也会被清空。启用自动重启时，主节点必须持久化。请先用 CONFIG SET 开启 AOF，因为靠重启来开启会以空数据启动。',
   },
   goal: {
     all: [{ metric: 'lostWrites', atMost: 0 }, { event: 'client.recovered' }],

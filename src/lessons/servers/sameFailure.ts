@@ -138,8 +138,8 @@ export const SAME_FAILURE: Lesson = {
     },
   ],
   knows: {
-    en: 'Both servers wait for the node timeout after a crash. Valkey 9.1 then elects sooner, and it also replaces a master that returns empty.',
-    zh: '宕机后两种服务器都要等待节点超时。此后 Valkey 9.1 选举更快，而且还会替换清空后重启的主节点。',
+    en: 'Both servers wait for the node timeout after a crash. Valkey 9.1 then elects sooner, and replaces a master that has lost its nodes.conf. An empty master that kept that file still wipes its replicas.',
+    zh: '宕机后两种服务器都要等待节点超时。此后 Valkey 9.1 选举更快，还会替换丢失了 nodes.conf 的主节点。保留该文件却没有数据的主节点仍会清空从节点。',
   },
   goal: {
     all: [

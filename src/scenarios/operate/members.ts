@@ -10,8 +10,8 @@ const ALL = [0, 1, 2, 3, 4, 5];
 export const HAND_OVER = operation(
   'handOver',
   {
-    en: 'A’s machine reboots at 10 s and is back at 16 s. A manual failover to A/1 beforehand loses no writes and causes almost no downtime.',
-    zh: 'A 所在的机器在第 10 秒重启，第 16 秒恢复。事先手动故障转移到 A/1，就不会丢失写入，也几乎没有中断。',
+    en: 'A’s machine reboots at 10 s and is back at 16 s. CLUSTER FAILOVER on A/1 beforehand loses no writes and causes almost no downtime.',
+    zh: 'A 所在的机器在第 10 秒重启，第 16 秒恢复。事先在 A/1 上执行 CLUSTER FAILOVER，就不会丢失写入，也几乎没有中断。',
   },
   { en: 'Before the reboot', zh: '重启之前' },
   [

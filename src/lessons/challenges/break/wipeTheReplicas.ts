@@ -75,7 +75,7 @@ export const WIPE_THE_REPLICAS: Lesson = {
     ],
   },
   knows: {
-    en: 'A master without persistence restarts empty. If it returns before a failover, its replicas replace their data with its empty dataset. Enable persistence on the master, or disable its automatic restart.',
-    zh: '没有持久化的主节点重启后是空的。如果它在故障转移之前恢复，从节点就会用它的空数据集替换自己的数据。请为主节点开启持久化，或者关闭它的自动重启。',
+    en: 'A master without persistence restarts empty. If it returns before a failover, its replicas replace their data with its empty dataset. Disable the master’s automatic restart, or enable persistence. Turn the AOF on with CONFIG SET first, because a restart that enables it starts empty.',
+    zh: '没有持久化的主节点重启后是空的。如果它在故障转移之前恢复，从节点就会用它的空数据集替换自己的数据。请关闭主节点的自动重启，或者开启持久化。请先用 CONFIG SET 开启 AOF，因为靠重启来开启会以空数据启动。',
   },
 };

@@ -117,7 +117,7 @@ export const SURVIVE_RESTARTS: Lesson = {
     ],
   },
   knows: {
-    en: 'An append-only file on a persistent volume survives both a process crash and a new pod, although appendfsync everysec can lose the last writes in a power failure. A liveness probe is a failure detection timeout: if it is too strict, it turns a short freeze into a restart.',
-    zh: '持久存储卷上的 AOF 在进程崩溃和更换 Pod 后都能保留，不过 appendfsync everysec 在断电时可能丢失最后的写入。存活探针也是一种故障检测超时：如果过于严格，短暂的冻结就会变成一次重启。',
+    en: 'An append-only file on a persistent volume survives both a process crash and a new pod, although appendfsync everysec can lose the last writes in a power failure. On a server that has data, turn the AOF on with CONFIG SET first, or it restarts empty. A liveness probe is a failure detection timeout: if it is too strict, it turns a short freeze into a restart.',
+    zh: '持久存储卷上的 AOF 在进程崩溃和更换 Pod 后都能保留，不过 appendfsync everysec 在断电时可能丢失最后的写入。服务器已有数据时，请先用 CONFIG SET 开启 AOF，否则它重启后没有数据。存活探针也是一种故障检测超时：如果过于严格，短暂的冻结就会变成一次重启。',
   },
 };

@@ -97,7 +97,7 @@ export const REPLICA_STAYS_EMPTY: Lesson = {
     ],
   },
   knows: {
-    en: 'The writes during each full sync exceeded client-output-buffer-limit (64 KiB), so A closed the connection and the sync started again. The buffer must hold all the writes that arrive while the snapshot is transferred and loaded. A larger repl-backlog-size also helps, because Redis raises this limit to the size of the backlog.',
-    zh: '每次全量同步期间的写入都超过了 client-output-buffer-limit（64 KiB），于是 A 关闭连接，同步重新开始。缓冲区必须能容纳快照传输和加载期间到达的全部写入。调大 repl-backlog-size 也有效，因为 Redis 会把这个上限提高到积压缓冲区的大小。',
+    en: 'The writes during each full sync exceeded client-output-buffer-limit (64 KiB), so A closed the connection and the sync started again. The buffer must hold all the writes that arrive while the snapshot is transferred and loaded. A larger repl-backlog-size also helps, because Redis raises this limit to the size of the backlog. Both need free memory on the master.',
+    zh: '每次全量同步期间的写入都超过了 client-output-buffer-limit（64 KiB），于是 A 关闭连接，同步重新开始。缓冲区必须能容纳快照传输和加载期间到达的全部写入。调大 repl-backlog-size 也有效，因为 Redis 会把这个上限提高到积压缓冲区的大小。两种做法都需要主节点有空闲内存。',
   },
 };
