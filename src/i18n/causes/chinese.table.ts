@@ -48,7 +48,10 @@ export const CHINESE_CAUSES: Words = {
   },
   masterNotBound: {
     why: '{{master}} 的 bind 配置项不包含从节点所连接的地址',
-    advice: { do: '把该地址加入 {{master}} 的 bind 配置项。', loses: null },
+    advice: {
+      do: '把该地址加入 {{master}} 的 bind 配置项。这样其他机器也能访问它，因此请保持保护模式开启或设置密码。',
+      loses: null,
+    },
   },
   turnedAway: {
     why: '{{master}} 处于保护模式，只接受回环地址的连接',
@@ -130,7 +133,7 @@ export const CHINESE_CAUSES: Words = {
   connectPending: {
     why: '它在 {{master}} 不可达时发起的连接没有得到应答，至今仍在等待',
     advice: {
-      do: '{{node}} 会在 TCP 重传时连上，或在 repl-timeout（{{need}} s）之后重新发起连接。要立即重连，请重启 {{node}}。',
+      do: '{{node}} 会在 TCP 重传时连上，或在 repl-timeout（{{need}} s）之后重新发起连接。重启 {{node}} 可以立即重连，但会丢弃它未保存的数据。',
       loses: null,
     },
   },
@@ -178,7 +181,7 @@ export const CHINESE_CAUSES: Words = {
   outOfMemory: {
     why: '内存已达到 maxmemory，且无法淘汰任何键',
     advice: {
-      do: '在 {{node}} 上调大 maxmemory，或改用会淘汰键的 maxmemory-policy。',
+      do: '如果机器有空闲内存，在 {{node}} 上调大 maxmemory；也可以改用会淘汰键的 maxmemory-policy。',
       loses: '淘汰会删除已有的键，为新键腾出空间。',
     },
   },
@@ -258,7 +261,7 @@ export const CHINESE_CAUSES: Words = {
   tooFewMasters: {
     why: '故障转移需要持有槽的主节点过半（{{need}} 个）同意，目前只有 {{have}} 个能投票',
     beforehand:
-      '自动故障转移至少需要三个正在运行且持有槽的主节点。请添加分片；如果有主节点宕机，请重启它。',
+      '自动故障转移至少需要三个正在运行且持有槽的主节点。请添加分片；如果有主节点宕机，请重启它。主节点重启后如果没有数据，它的从节点也会被清空。',
   },
   mastersApart: {
     why: '网络分区隔开了 {{node}} 与其他主节点：它需要 {{need}} 票，但只能连通 {{have}} 个主节点',
@@ -279,7 +282,8 @@ export const CHINESE_CAUSES: Words = {
   tooFewAgree: {
     why: '法定人数为 {{need}}，但只有 {{have}} 个哨兵能确认下线',
     advice: BY_HAND,
-    beforehand: '再启动一个哨兵，或在每个哨兵上执行 SENTINEL SET {{name}} quorum {{have}}。',
+    beforehand:
+      '再启动一个哨兵，或在每个哨兵上执行 SENTINEL SET {{name}} quorum {{have}}。法定人数越小，越容易发生误切换。',
   },
   tooFewVote: {
     why: '选举需要 {{need}} 票（过半数），但只有 {{have}} 个哨兵能投票',
@@ -455,7 +459,7 @@ export const CHINESE_CAUSES: Words = {
       loses: '其他节点随后会复制 {{node}} 的数据，只存在于它们上面的键会丢失。',
     },
     withSentinels: {
-      do: '在 {{node}} 上执行 REPLICAOF NO ONE，它的数据是环中最完整的。如果哨兵报告的是另一个主节点，等从节点完成同步后再执行 SENTINEL FAILOVER {{name}}。',
+      do: '在 {{node}} 上执行 REPLICAOF NO ONE，它的数据是环中最完整的。如果哨兵报告的是另一个主节点，等从节点完成同步后再执行 SENTINEL FAILOVER {{name}}。请先停止客户端的写入，因为这种故障转移会丢失约十秒的写入。',
       loses: '其他节点随后会复制 {{node}} 的数据，只存在于它们上面的键会丢失。',
     },
     inCluster: {
@@ -466,7 +470,7 @@ export const CHINESE_CAUSES: Words = {
   differentMasters: {
     why: '它们为 {{name}} 报告了不同的主节点（{{others}}），因此询问不同哨兵的客户端会把写入发往不同的地址',
     advice: {
-      do: '选定要保留数据的主节点，用 REPLICAOF 把其他服务器设为它的从节点。在每个报告其他主节点的哨兵上执行 SENTINEL REMOVE {{name}}，再执行 SENTINEL MONITOR {{name}}，指定所选主节点的地址和 quorum。',
+      do: '选定要保留数据的主节点，用 REPLICAOF 把其他服务器设为它的从节点。在每个报告其他主节点的哨兵上执行 SENTINEL REMOVE {{name}}，再执行 SENTINEL MONITOR {{name}}，指定所选主节点的地址和 quorum。然后重新设置 auth-pass 和各项超时，因为 SENTINEL REMOVE 会丢弃它们。',
       loses: '只被其他主节点接受的写入随后会丢失，请先把它们复制出来。',
     },
   },
@@ -558,7 +562,7 @@ export const CHINESE_CAUSES: Words = {
   rejectsPassword: {
     why: '它拒绝 {{sentinel}} 的密码（NOAUTH）',
     advice: {
-      do: '哨兵对主节点及其从节点只使用一个密码。为 {{node}} 设置与 {{master}} 相同的 requirepass 或 ACL 用户，并写入配置文件。然后在每个哨兵上用 SENTINEL SET {{name}} auth-pass 设置该密码，这也会让哨兵立即重新登录。',
+      do: '哨兵对主节点及其从节点只使用一个密码。为 {{node}} 设置与 {{master}} 相同的 requirepass 或 ACL 用户，并写入配置文件。之后它的客户端也需要该密码。然后在每个哨兵上用 SENTINEL SET {{name}} auth-pass 设置该密码，这也会让哨兵立即重新登录。',
       loses: null,
     },
   },

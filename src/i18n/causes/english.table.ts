@@ -56,7 +56,10 @@ export const ENGLISH_CAUSES = {
   },
   masterNotBound: {
     why: 'the bind directive of {{master}} does not include the address that the replica calls',
-    advice: { do: 'Add that address to bind on {{master}}.', loses: null },
+    advice: {
+      do: 'Add that address to bind on {{master}}. Other machines can then reach it, so keep protected mode on or require a password.',
+      loses: null,
+    },
   },
   turnedAway: {
     why: '{{master}} is in protected mode and accepts only loopback connections',
@@ -138,7 +141,7 @@ export const ENGLISH_CAUSES = {
   connectPending: {
     why: 'its connection attempt got no answer while {{master}} was unreachable, and is still pending',
     advice: {
-      do: '{{node}} connects when TCP retransmits the attempt, or starts a new attempt after repl-timeout ({{need}} s). To reconnect immediately, restart {{node}}.',
+      do: '{{node}} connects when TCP retransmits the attempt, or starts a new attempt after repl-timeout ({{need}} s). Restarting {{node}} reconnects it immediately, but discards its unsaved data.',
       loses: null,
     },
   },
@@ -190,7 +193,7 @@ export const ENGLISH_CAUSES = {
   outOfMemory: {
     why: 'it has reached maxmemory and cannot evict any keys',
     advice: {
-      do: 'Raise maxmemory on {{node}}, or choose a maxmemory-policy that evicts keys.',
+      do: 'Raise maxmemory on {{node}} if its machine has free memory, or choose a maxmemory-policy that evicts keys.',
       loses: 'Eviction deletes existing keys to make room for new ones.',
     },
   },
@@ -275,7 +278,7 @@ export const ENGLISH_CAUSES = {
   tooFewMasters: {
     why: 'a failover needs a majority of the masters that own slots, so {{need}} must vote, but only {{have}} can',
     beforehand:
-      'Automatic failover needs at least three running masters that own slots. Add a shard, or restart a master if one is down.',
+      'Automatic failover needs at least three running masters that own slots. Add a shard, or restart a master if one is down. A master that restarts without its data also empties its replicas.',
   },
   mastersApart: {
     why: '{{node}} is partitioned from other masters and can reach only {{have}} of the {{need}} whose votes it needs',
@@ -299,7 +302,7 @@ export const ENGLISH_CAUSES = {
     why: 'a quorum of {{need}} Sentinels must agree that it is down, but only {{have}} can',
     advice: BY_HAND,
     beforehand:
-      'Start another Sentinel, or run SENTINEL SET {{name}} quorum {{have}} on each Sentinel.',
+      'Start another Sentinel, or run SENTINEL SET {{name}} quorum {{have}} on each Sentinel. A lower quorum makes an unnecessary failover more likely.',
   },
   tooFewVote: {
     why: '{{need}} Sentinels (a majority) must vote for a leader, but only {{have}} can',
@@ -480,7 +483,7 @@ export const ENGLISH_CAUSES = {
         'The other nodes then copy the data of {{node}}, and lose any keys that only they have.',
     },
     withSentinels: {
-      do: 'Run REPLICAOF NO ONE on {{node}}, which has the most complete data in the cycle. If the Sentinels report another master, run SENTINEL FAILOVER {{name}} after the replicas have synced.',
+      do: 'Run REPLICAOF NO ONE on {{node}}, which has the most complete data in the cycle. If the Sentinels report another master, run SENTINEL FAILOVER {{name}} after the replicas have synced. Stop the clients’ writes first, because that failover loses those of about ten seconds.',
       loses:
         'The other nodes then copy the data of {{node}}, and lose any keys that only they have.',
     },
@@ -492,7 +495,7 @@ export const ENGLISH_CAUSES = {
   differentMasters: {
     why: 'they report different masters for {{name}} ({{others}}), so clients that ask different Sentinels send their writes to different addresses',
     advice: {
-      do: 'Choose the master whose data you want to keep, and make the other servers its replicas with REPLICAOF. On each Sentinel that reports another master, run SENTINEL REMOVE {{name}}, and then SENTINEL MONITOR {{name}} with the address of the chosen master and the quorum.',
+      do: 'Choose the master whose data you want to keep, and make the other servers its replicas with REPLICAOF. On each Sentinel that reports another master, run SENTINEL REMOVE {{name}}, and then SENTINEL MONITOR {{name}} with the address of the chosen master and the quorum. Then set auth-pass and the timeouts again, because SENTINEL REMOVE discards them.',
       loses: 'Writes that only the other masters accepted are then lost, so copy them first.',
     },
   },
@@ -584,7 +587,7 @@ export const ENGLISH_CAUSES = {
   rejectsPassword: {
     why: 'it rejects the password of {{sentinel}} (NOAUTH)',
     advice: {
-      do: 'A Sentinel has one password for a master and its replicas. Give {{node}} the same requirepass or ACL user as {{master}}, also in its configuration file. Then set that password with SENTINEL SET {{name}} auth-pass on every Sentinel, which also makes them log in again at once.',
+      do: 'A Sentinel has one password for a master and its replicas. Give {{node}} the same requirepass or ACL user as {{master}}, also in its configuration file. Its clients then need that password too. Then set that password with SENTINEL SET {{name}} auth-pass on every Sentinel, which also makes them log in again at once.',
       loses: null,
     },
   },

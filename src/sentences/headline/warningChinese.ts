@@ -75,11 +75,11 @@ export const warningChinese: Translated<typeof warningEnglish> = {
   fix_rivalMasters:
     '保留持有数据的主节点，把其他主节点改为它的从节点。只存在于其他主节点上的写入会丢失。',
   fix_wipedReplicas:
-    '在 {{master}} 运行时用 CONFIG SET 开启 AOF，或者在提升从节点之前不要以主节点身份重启它。',
+    '在 {{master}} 运行时用 CONFIG SET 开启 AOF 并执行 CONFIG REWRITE，或者在提升从节点之前不要以主节点身份重启它。',
   fix_rejectedWrites:
     '排除从节点日志中显示的错误，然后在主节点正常时删除从节点的数据文件并重启，以强制全量同步。',
   fix_followsOldMaster: '在 {{master}} 恢复之前，用 REPLICAOF 让从节点改从 {{successor}} 复制。',
   fix_rejectedSentinels:
-    '哨兵无法登录某台服务器时，会判定它下线，也不会提升它。为 {{master}} 及其从节点设置相同的 requirepass 或 ACL 用户，再在每个哨兵上用 SENTINEL SET 设置该密码（auth-pass），让哨兵重新登录。',
+    '哨兵无法登录某台服务器时，会判定它下线，也不会提升它。为 {{master}} 及其从节点设置相同的 requirepass 或 ACL 用户（它们的客户端也要使用），再在每个哨兵上用 SENTINEL SET 设置该密码（auth-pass），让哨兵重新登录。',
   fix_noSentinelReachable: '重启一个哨兵，或者恢复客户端与哨兵之间的网络。',
 };

@@ -97,13 +97,13 @@ export const warningEnglish = {
   fix_rivalMasters:
     'Keep the master that has the data, and make the others its replicas. Writes that only the others have are lost.',
   fix_wipedReplicas:
-    'Turn on the AOF of {{master}} with CONFIG SET while it runs, or do not restart it as a master before a replica has been promoted.',
+    'Turn on the AOF of {{master}} with CONFIG SET and CONFIG REWRITE while it runs, or do not restart it as a master before a replica has been promoted.',
   fix_rejectedWrites:
     'Fix the error that the replica’s log shows. While the master is healthy, restart the replica without its data files to force a full sync.',
   fix_followsOldMaster:
     'Point the replicas at {{successor}} with REPLICAOF before {{master}} comes back.',
   fix_rejectedSentinels:
-    'A Sentinel that cannot log in to a server marks it as down, and never promotes it. Give {{master}} and its replicas the same requirepass or ACL user. Then set that password with SENTINEL SET on every Sentinel (auth-pass), so that the Sentinels log in again.',
+    'A Sentinel that cannot log in to a server marks it as down, and never promotes it. Give {{master}} and its replicas the same requirepass or ACL user, which their clients then need too. Then set that password with SENTINEL SET on every Sentinel (auth-pass), so that the Sentinels log in again.',
   fix_noSentinelReachable:
     'Restart a Sentinel, or restore the network between the clients and the Sentinels.',
 } as const;

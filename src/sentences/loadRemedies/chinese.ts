@@ -32,11 +32,12 @@ export const chinese: Translated<typeof english> = {
     '用 redis-cli --cluster rebalance {{address}} --cluster-use-empty-masters 重新平衡槽。',
   fix_slowCommands:
     '在 {{node}} 上用 SLOWLOG GET 和 CLIENT LIST 找到这些客户端。拆分大键，用 HSCAN 等命令分批读取，用 SCAN 代替 KEYS，并用 UNLINK 或 lazyfree 配置释放大键。',
-  fix_outOfMemory: '调大 maxmemory、把键分散到更多主节点，或选择会淘汰键的 maxmemory-policy。',
+  fix_outOfMemory:
+    '调大 maxmemory、把键分散到更多主节点；如果允许丢失键，也可以选择会淘汰键的 maxmemory-policy。',
   fix_noTtls:
     '给允许淘汰的键设置 TTL、调大 maxmemory，或把键分散到更多主节点。allkeys-lru 策略也能腾出空间，但可能删除任何键。',
   fix_clientBuffers:
-    '在 {{node}} 上用 CLIENT LIST 找出 tot-mem 最大的客户端，再用 CLIENT KILL 关闭它们。设置 maxmemory-clients 或 client-output-buffer-limit 可以预防。',
+    '在 {{node}} 上用 CLIENT LIST 找出 tot-mem 最大的客户端，再用 CLIENT KILL 关闭它们。设置 maxmemory-clients 或 client-output-buffer-limit 可以预防，达到上限的客户端会被断开。',
   avoid_keys: '请用 SCAN 代替 KEYS。KEYS 会遍历所有键，其间其他命令都只能等待。',
   useScan: '在应用中用 SCAN 代替 KEYS',
   scanCost:
@@ -44,7 +45,7 @@ export const chinese: Translated<typeof english> = {
   avoid_migrate:
     '在整个键恢复完成之前，MIGRATE 会同时阻塞源节点和目标节点。迁移槽之前请先拆分大键。',
   fix_eviction:
-    '对缓存而言，淘汰是正常的。否则请调大 maxmemory、把键分散到更多主节点，或使用只淘汰带 TTL 的键的 volatile 策略。',
+    '对缓存而言，淘汰是正常的。否则请调大 maxmemory、把键分散到更多主节点，或使用只淘汰带 TTL 的键的 volatile 策略。这类键淘汰完之后，写入会被拒绝。',
   fix_connectionPool: '增加连接数，或用 pipeline 发送请求。',
   fix_staleReads: '需要读到最新写入时从主节点读取，或在写入后用 WAIT 等待所有从节点。',
   untested: '关于负载的建议未经验证，因为假设模拟不包含你的客户端之后发出的请求。',

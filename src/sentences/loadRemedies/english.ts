@@ -34,11 +34,11 @@ export const english = {
   fix_slowCommands:
     'Find the clients with SLOWLOG GET and CLIENT LIST on {{node}}. Split large keys, read them in parts with HSCAN or a similar command, use SCAN instead of KEYS, and free them with UNLINK or the lazyfree settings.',
   fix_outOfMemory:
-    'Raise maxmemory, spread the keys over more masters, or choose a maxmemory-policy that evicts keys.',
+    'Raise maxmemory, spread the keys over more masters, or, if keys may be lost, choose a maxmemory-policy that evicts them.',
   fix_noTtls:
     'Give a TTL to the keys that may be evicted, raise maxmemory, or spread the keys over more masters. The policy allkeys-lru also makes room, but can delete any key.',
   fix_clientBuffers:
-    'Find the clients with the largest tot-mem in CLIENT LIST on {{node}}, and close them with CLIENT KILL. To prevent this, set maxmemory-clients or client-output-buffer-limit.',
+    'Find the clients with the largest tot-mem in CLIENT LIST on {{node}}, and close them with CLIENT KILL. To prevent this, set maxmemory-clients or client-output-buffer-limit, which disconnect clients at the limit.',
   avoid_keys: 'Use SCAN instead of KEYS, which reads every key while all other commands wait.',
   useScan: 'Replace KEYS with SCAN in the application',
   scanCost:
@@ -46,7 +46,7 @@ export const english = {
   avoid_migrate:
     'MIGRATE blocks its source and its target until the whole key is restored. Split a large key before you move its slot.',
   fix_eviction:
-    'Eviction is normal for a cache. Otherwise raise maxmemory, spread the keys over more masters, or use a volatile policy, which evicts only keys with a TTL.',
+    'Eviction is normal for a cache. Otherwise raise maxmemory, spread the keys over more masters, or use a volatile policy, which evicts only keys with a TTL and rejects writes when none is left.',
   fix_connectionPool: 'Use more connections, or pipeline the requests.',
   fix_staleReads:
     'Read from the master when a client must see the latest write, or wait for every replica with WAIT after the write.',

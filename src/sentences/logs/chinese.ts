@@ -5,43 +5,48 @@ export const chinese: Translated<typeof english> = {
   logNoCause: '这些日志与 Slotscope 能识别的问题均不匹配。',
   logReplicaBuffer: '从节点的输出缓冲区超过 client-output-buffer-limit，连接被断开。',
   logReplicaBuffer_fix:
-    '请调高 replica 类别的 client-output-buffer-limit，使其能容纳全量同步期间的所有写入。',
+    '请调高 replica 类别的 client-output-buffer-limit，使其能容纳全量同步期间的所有写入。主节点需要有这么多空闲内存。',
   logClientBuffer: '客户端的输出缓冲区超过 client-output-buffer-limit，连接被断开。',
-  logClientBuffer_fix: '请让客户端更快地读取，或调高该类别的上限。',
+  logClientBuffer_fix: '请让客户端更快地读取，或在服务器有空闲内存时调高该类别的上限。',
   logQueryBuffer: '客户端超过 client-query-buffer-limit，连接被断开。',
   logQueryBuffer_fix: '请减小请求，或调高 client-query-buffer-limit。',
   logReplicationTimeout: '复制连接的静默时间超过了 repl-timeout。',
   logReplicationTimeout_fix:
     '请将主节点和从节点的 repl-timeout 调到大于全量同步所需的时间，并检查网络。',
   logBacklog: '复制积压缓冲区已不含从节点缺失的数据，从节点只能全量同步。',
-  logBacklog_fix: '请将 repl-backlog-size 至少调到写入速率与最长断开时间的乘积。',
+  logBacklog_fix:
+    '请将 repl-backlog-size 至少调到写入速率与最长断开时间的乘积。积压缓冲区计入 maxmemory。',
   logMasterAuth: '从节点无法通过主节点的身份验证。',
   logMasterAuth_fix:
     '请在每个节点上将 masterauth（使用 ACL 时还有 masteruser）设为主节点接受的凭据。',
   logProtectedMode: '主节点处于保护模式，拒绝了从节点。',
-  logProtectedMode_fix: '请设置 requirepass 和 masterauth，或在可信网络中设置 protected-mode no。',
+  logProtectedMode_fix:
+    '请设置 requirepass 和 masterauth，并为所有客户端和哨兵配置该密码。也可以在可信网络中设置 protected-mode no。',
   logMasterWithoutLink: '该从节点的主节点本身是一个连接已断开的从节点（NOMASTERLINK）。',
-  logMasterWithoutLink_fix: '请将 replicaof 指向当前的主节点。',
+  logMasterWithoutLink_fix:
+    '请将 replicaof 指向当前的主节点。从节点的数据随后会被该主节点的数据替换。',
   logMasterUnreachable: '从节点无法连接主节点（{{detail}}）。',
   logMasterUnreachable_fix: '请确认主节点正在运行，并检查 replicaof、主节点的 bind 和防火墙。',
   logDiskFull: '磁盘已满（{{detail}}）。',
   logDiskFull_fix:
     '请释放数据目录（dir）所在磁盘的空间。在此之前，如果启用了 AOF 或 stop-writes-on-bgsave-error，服务器会拒绝写入。',
   logFork: '服务器无法 fork 子进程来保存数据或同步从节点（{{detail}}）。',
-  logFork_fix: '请将 vm.overcommit_memory 设为 1，并调低 maxmemory 或增加内存。',
+  logFork_fix:
+    '请将 vm.overcommit_memory 设为 1，并调低 maxmemory 或增加内存。maxmemory 低于当前用量时，服务器会淘汰键或拒绝写入。',
   logChildKilled: '后台保存进程被信号 {{detail}} 终止。',
   logChildKilled_fix:
-    '信号 9 通常来自内核在内存耗尽时的终止操作。请调低 maxmemory 或提高内存上限。',
+    '信号 9 通常来自内核在内存耗尽时的终止操作。请调低 maxmemory 或提高内存上限。maxmemory 低于当前用量时，服务器会淘汰键或拒绝写入。',
   logSaveFailed: '服务器无法写入 RDB 文件（{{detail}}）。',
   logSaveFailed_fix: '请确保服务器的用户可以写入 dir，并检查 dbfilename。',
   logAofWrite: '服务器无法写入 AOF。',
   logAofWrite_fix:
     '请检查数据目录（dir）所在的磁盘。在能够重新写入该文件之前，服务器会拒绝写命令。',
   logSlowFsync: '磁盘过慢，未能及时对 AOF 执行 fsync。',
-  logSlowFsync_fix: '请使用更快的磁盘，或考虑 no-appendfsync-on-rewrite yes。',
+  logSlowFsync_fix:
+    '请使用更快的磁盘。no-appendfsync-on-rewrite yes 也有帮助，但保存或重写期间断电可能丢失约 30 s 的写入。',
   logAofDamaged: '服务器无法加载 AOF。',
   logAofDamaged_fix:
-    '如果该文件由其他服务器版本（如 Valkey 9）写入，请用该版本启动。否则请先备份该文件，再用 redis-check-aof --fix 修复。',
+    '如果该文件由其他服务器版本（如 Valkey 9）写入，请用该版本启动。否则请先备份该文件，再用 redis-check-aof --fix 修复。修复会丢弃损坏位置之后的所有写入，主节点随后还会覆盖从节点的数据，所以如果有从节点，请先提升它。',
   logRdbVersion: '服务器无法读取版本为 {{detail}} 的 RDB 格式。',
   logRdbVersion_fix: '请升级到写入该数据的版本。应先升级从节点，再升级主节点。',
   logRdbForeignType: '此服务器版本无法读取版本 {{detail}} 的 RDB 文件中的某种数据类型。',
@@ -108,11 +113,14 @@ export const chinese: Translated<typeof english> = {
   logFatal: '服务器因 Slotscope 无法识别的致命错误而退出。',
   logFatal_fix: '请阅读这一行及其之前的几行，先消除原因，再重启服务器。',
   logOutOfMemory: '服务器内存耗尽并退出。',
-  logOutOfMemory_fix: '请将 maxmemory 设为明显低于机器的内存。',
+  logOutOfMemory_fix:
+    '请将 maxmemory 设为明显低于机器的内存。maxmemory 低于当前用量时，服务器会淘汰键或拒绝写入。',
   logCrash: '服务器崩溃了。',
-  logCrash_fix: '请升级到最新的补丁版本；如果再次发生，请提交崩溃日志。',
+  logCrash_fix:
+    '如果它是没有 AOF 的主节点，请先提升从节点，再重启它。请升级到最新的补丁版本；如果再次发生，请提交崩溃日志。',
   logPortInUse: '端口已被占用，服务器无法监听。',
-  logPortInUse_fix: '请停止占用端口的进程，或改用其他端口。',
+  logPortInUse_fix:
+    '请改用其他端口，或停止占用端口的进程。停止之前，请确认它不是存有所需数据的服务器。',
   logOvercommit: '未启用内存 overcommit，内存不足时保存和全量同步可能失败。',
   logOvercommit_fix: '请将 vm.overcommit_memory 设为 1。',
   logOpenFiles: '受打开文件数限制，maxclients 被降为 {{detail}}。',
@@ -121,7 +129,7 @@ export const chinese: Translated<typeof english> = {
   logSlowScript_fix: '请将脚本的工作拆分成多次较小的调用。',
   logStaleReplica: '从节点断开时间过长，无法发起选举。',
   logStaleReplica_fix:
-    '可在该从节点上执行 CLUSTER FAILOVER FORCE，但它尚未收到的写入会丢失。要允许数据过旧的从节点发起选举，请将 cluster-replica-validity-factor 设为 0。',
+    '请先在该从节点上检查 DBSIZE，因为重启过的从节点也会记录这条消息，而它可能没有数据。之后可用 CLUSTER FAILOVER FORCE 提升它，但它尚未收到的写入会丢失。cluster-replica-validity-factor 为 0 时，没有数据的从节点也会自动当选。',
   logNoMajority: '从节点未获得多数主节点的投票，选举超时。',
   logNoMajority_fix:
     '请检查集群总线端口是否可达。如果有主节点崩溃，请先按指南中的“恢复失去多数主节点的集群”操作，再重启它们。',
@@ -174,7 +182,8 @@ export const chinese: Translated<typeof english> = {
   replyLogin: '服务器拒绝了没有用有效的用户和密码登录的客户端。',
   replyLogin_fix: '请检查客户端的凭据。服务器和哨兵的密码可能不同。',
   replyProtected: '服务器运行在保护模式下，因此拒绝了来自其他机器的客户端（DENIED）。',
-  replyProtected_fix: '请设置 requirepass 和 masterauth，或在可信网络中设置 protected-mode no。',
+  replyProtected_fix:
+    '请设置 requirepass 和 masterauth，并为所有客户端和哨兵配置该密码。也可以在可信网络中设置 protected-mode no。',
   replyCrossSlot: '集群节点拒绝了键位于不同哈希槽的命令（CROSSSLOT）。',
   replyCrossSlot_fix: '请为一起使用的键加上相同的哈希标签，或为每个槽单独发送命令。',
 };

@@ -4,10 +4,11 @@ export const english = {
   logReplicaBuffer:
     'A replica was disconnected because its output buffer exceeded client-output-buffer-limit.',
   logReplicaBuffer_fix:
-    'Raise client-output-buffer-limit for the replica class, so that it holds all writes during a full sync.',
+    'Raise client-output-buffer-limit for the replica class, so that it holds all writes during a full sync. The master needs that much free memory.',
   logClientBuffer:
     'A client was disconnected because its output buffer exceeded client-output-buffer-limit.',
-  logClientBuffer_fix: 'Make the client read faster, or raise the limit for its class.',
+  logClientBuffer_fix:
+    'Make the client read faster, or raise the limit for its class if the server has free memory.',
   logQueryBuffer: 'A client was disconnected because it exceeded client-query-buffer-limit.',
   logQueryBuffer_fix: 'Send smaller requests, or raise client-query-buffer-limit.',
   logReplicationTimeout: 'A replication link was silent for longer than repl-timeout.',
@@ -16,16 +17,17 @@ export const english = {
   logBacklog:
     'A replica needed a full sync because the replication backlog no longer held the data that it had missed.',
   logBacklog_fix:
-    'Raise repl-backlog-size to at least the write rate times the longest disconnection.',
+    'Raise repl-backlog-size to at least the write rate times the longest disconnection. The backlog counts towards maxmemory.',
   logMasterAuth: 'The replica could not authenticate with its master.',
   logMasterAuth_fix:
     'Set masterauth (and masteruser with ACLs) on every node to credentials that the master accepts.',
   logProtectedMode: 'The master rejected the replica because it runs in protected mode.',
   logProtectedMode_fix:
-    'Set requirepass and masterauth, or set protected-mode no on a trusted network.',
+    'Set requirepass and masterauth, and give every client and Sentinel that password. Alternatively, set protected-mode no on a trusted network.',
   logMasterWithoutLink:
     'This replica’s master is itself a replica whose link is down (NOMASTERLINK).',
-  logMasterWithoutLink_fix: 'Point replicaof at the current master.',
+  logMasterWithoutLink_fix:
+    'Point replicaof at the current master. Its data then replaces the replica’s.',
   logMasterUnreachable: 'The replica could not connect to its master ({{detail}}).',
   logMasterUnreachable_fix:
     'Check that the master is running, and check replicaof, the master’s bind and any firewall.',
@@ -33,20 +35,22 @@ export const english = {
   logDiskFull_fix:
     'Free up space on the disk that holds the data directory (dir). Until then, the server rejects writes if the AOF or stop-writes-on-bgsave-error is enabled.',
   logFork: 'The server could not fork to save or to sync a replica ({{detail}}).',
-  logFork_fix: 'Set vm.overcommit_memory to 1, and lower maxmemory or add memory.',
+  logFork_fix:
+    'Set vm.overcommit_memory to 1, and lower maxmemory or add memory. A maxmemory below the present use evicts keys or rejects writes.',
   logChildKilled: 'A background save was killed by signal {{detail}}.',
   logChildKilled_fix:
-    'Signal 9 usually comes from the out-of-memory killer. Lower maxmemory, or raise the memory limit.',
+    'Signal 9 usually comes from the out-of-memory killer. Lower maxmemory, or raise the memory limit. A maxmemory below the present use evicts keys or rejects writes.',
   logSaveFailed: 'The server could not write its RDB file ({{detail}}).',
   logSaveFailed_fix: 'Make dir writable for the server’s user, and check dbfilename.',
   logAofWrite: 'The server could not write its append-only file.',
   logAofWrite_fix:
     'Check the disk that holds the data directory (dir). The server rejects writes until it can write the file again.',
   logSlowFsync: 'The disk was too slow to fsync the append-only file in time.',
-  logSlowFsync_fix: 'Use a faster disk, or consider no-appendfsync-on-rewrite yes.',
+  logSlowFsync_fix:
+    'Use a faster disk. no-appendfsync-on-rewrite yes also helps, but a power failure during a save or a rewrite can then lose about 30 s of writes.',
   logAofDamaged: 'The server could not load its append-only file.',
   logAofDamaged_fix:
-    'If another server version wrote the file, such as Valkey 9, start that version. Otherwise back up the file, then repair it with redis-check-aof --fix.',
+    'If another server version wrote the file, such as Valkey 9, start that version. Otherwise back up the file, then repair it with redis-check-aof --fix. That discards every write after the damage, and a master then overwrites its replicas, so promote a replica first if you have one.',
   logRdbVersion: 'The server cannot read RDB format version {{detail}}.',
   logRdbVersion_fix:
     'Upgrade this server to the version that wrote the data. Upgrade replicas before their master.',
@@ -132,12 +136,14 @@ export const english = {
   logFatal_fix:
     'Read this line and the ones before it, and remove the cause before you restart the server.',
   logOutOfMemory: 'The server ran out of memory and exited.',
-  logOutOfMemory_fix: 'Set maxmemory well below the machine’s memory.',
+  logOutOfMemory_fix:
+    'Set maxmemory well below the machine’s memory. A maxmemory below the present use evicts keys or rejects writes.',
   logCrash: 'The server crashed.',
   logCrash_fix:
-    'Upgrade to the latest patch release, and report the crash log if it happens again.',
+    'If it was a master, promote a replica before you restart it, unless it has an AOF. Upgrade to the latest patch release, and report the crash log if it happens again.',
   logPortInUse: 'The server could not listen on its port, because the port is in use.',
-  logPortInUse_fix: 'Stop the process that uses the port, or configure a different port.',
+  logPortInUse_fix:
+    'Configure a different port, or stop the process that uses it. First check that it is not a server whose data you need.',
   logOvercommit:
     'Memory overcommit is disabled, so saves and full syncs can fail when memory is low.',
   logOvercommit_fix: 'Set vm.overcommit_memory to 1.',
@@ -148,7 +154,7 @@ export const english = {
   logStaleReplica:
     'The replica could not start an election, because it had been disconnected for too long.',
   logStaleReplica_fix:
-    'Run CLUSTER FAILOVER FORCE on the replica; writes that it has not received are lost. To allow elections with stale data, set cluster-replica-validity-factor to 0.',
+    'Check DBSIZE on the replica, because one that has restarted logs this too and may be empty. CLUSTER FAILOVER FORCE then promotes it, and writes that it has not received are lost. With cluster-replica-validity-factor 0, even an empty replica is elected automatically.',
   logNoMajority: 'The replica’s election expired without votes from a majority of masters.',
   logNoMajority_fix:
     'Check that the cluster bus port is reachable. If masters have crashed, follow “Recover a cluster without a majority” in the guide before you restart them.',
@@ -216,7 +222,7 @@ export const english = {
   replyProtected:
     'A server rejected a client on another machine, because it runs in protected mode (DENIED).',
   replyProtected_fix:
-    'Set requirepass and masterauth, or set protected-mode no on a trusted network.',
+    'Set requirepass and masterauth, and give every client and Sentinel that password. Alternatively, set protected-mode no on a trusted network.',
   replyCrossSlot:
     'A cluster node rejected a command whose keys are in different slots (CROSSSLOT).',
   replyCrossSlot_fix:

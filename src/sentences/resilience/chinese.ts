@@ -57,7 +57,8 @@ export const chinese: Translated<typeof english> = {
   addSentinels_other: '在其他机器上添加 {{count}} 个哨兵。',
   spreadOverSites: '把节点均匀分布到 {{count}} 个机房，并把从节点放在其主节点以外的机房。',
   restarts: '重启',
-  restartsHow: '进程管理器按照各节点的探针、钩子和卷重启节点。每次重启都会观察到部署收敛为止。',
+  restartsHow:
+    '进程管理器按照各节点的探针、钩子和卷重启节点。每次重启都会观察到部署收敛为止。在真实服务器上应用解决办法之前，请先备份数据并用 CONFIG SET 开启 AOF，因为换用新卷或还没有 AOF 的服务器启动后没有数据。',
   restartsTrying: '正在通过假设模拟测试重启。',
   restartsSkipped: '存在未恢复的故障、宕机的节点或未同步的从节点，因此没有测试重启。',
   restartsPassed_other: '已测试的 {{count}} 种重启最多使写入中断 {{length}}，没有造成其他损害。',

@@ -68,7 +68,7 @@ export const english = {
     'Spread the nodes evenly over {{count}} sites, with each replica in a different site from its master.',
   restarts: 'Restarts',
   restartsHow:
-    'The supervisor restarts each node with its probes, hooks and volumes. Each restart is observed until the deployment has converged.',
+    'The supervisor restarts each node with its probes, hooks and volumes. Each restart is observed until the deployment has converged. Before you apply a fix to real servers, back up their data and turn the AOF on with CONFIG SET, because a server starts empty with a new volume or without its AOF.',
   restartsTrying: 'Testing restarts in what-if simulations.',
   restartsSkipped:
     'Restarts were not tested, because a fault is active, a node is down or a replica is not in sync.',

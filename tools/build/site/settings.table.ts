@@ -109,8 +109,8 @@ export const SETTINGS: Readonly<Record<string, LocalizedText & { readonly source
   },
   save: {
     source: 'guide/en/one-server.md',
-    en: 'Each pair of seconds and changes triggers an RDB snapshot once both are reached. An empty value turns automatic snapshots off.',
-    zh: '每一对秒数和修改次数都达到时，就触发一次 RDB 快照。空值表示关闭自动快照。',
+    en: 'Each pair of seconds and changes triggers an RDB snapshot once both are reached. An empty value turns automatic snapshots off, and also the one at shutdown.',
+    zh: '每一对秒数和修改次数都达到时，就触发一次 RDB 快照。空值表示关闭自动快照，正常关闭时也不再保存。',
   },
   'stop-writes-on-bgsave-error': {
     source: 'guide/en/runbook-misconf.md',

@@ -115,7 +115,7 @@ export const english = {
   manual_vote: '{{replica}} needs the votes of a majority of the masters',
   manual_switch: '{{replica}} replaces {{master}} as master',
   operator_waiting:
-    '{{master}} has no automatic failover. Restart it, or send REPLICAOF NO ONE to a replica.',
+    '{{master}} has no automatic failover. Send REPLICAOF NO ONE to a replica, or restart the master if it has an AOF.',
   operator_promoted: 'An operator promotes {{replica}}',
   operator_returned: '{{master}} comes back',
   returned: '{{master}} is back before a replica is promoted',

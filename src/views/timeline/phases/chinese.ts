@@ -4,9 +4,10 @@ import type { english } from './english.ts';
 export const chinese: Translated<typeof english> = {
   empty: '还没有发生故障转移。终止一个带从节点的主节点，即可在这里看到各个阶段。',
   noReplicas: '还没有发生故障转移。这个集群没有从节点：请新建带从节点的集群。',
-  noCluster: '此部署没有自动故障转移。向从节点发送 REPLICAOF NO ONE 可以手动提升它。',
+  noCluster:
+    '此部署没有自动故障转移。向从节点发送 REPLICAOF NO ONE 可以手动提升它。请先停止原主节点，否则它之后接受的写入会丢失。',
   emptyWatched:
-    '还没有发生故障转移。终止主节点即可在这里看到哨兵故障转移的各个阶段；也可以向任一哨兵发送 SENTINEL FAILOVER 手动切换。',
+    '还没有发生故障转移。终止主节点即可在这里看到哨兵故障转移的各个阶段；也可以向任一哨兵发送 SENTINEL FAILOVER 手动切换，但不先暂停写入就会丢失写入。',
   which: '{{master}} → {{winner}}',
   whichRunning: '{{master}} → ?',
   place: '第 {{at}} 次，共 {{of}} 次',
@@ -166,7 +167,7 @@ export const chinese: Translated<typeof english> = {
   waveReplaceHint: '每个主节点在每个纪元只投一票，因此同时请求投票的从节点可能瓜分选票，只能重试。',
   stays: '无法故障转移：{{brief}}。',
   repair_noReplica: '请重启该分片的一个节点。',
-  repair_apart: '请重启主节点，或修复网络。',
+  repair_apart: '请修复网络；如果主节点有 AOF，也可以重启它。',
   repair_noMajority: '请恢复多数主节点。崩溃的主节点如果没有 AOF，需要先由从节点接管，再重启。',
   repair_unwatched: '请手动提升一个从节点。',
   waveRetry_other: '{{count}} 个从节点得票不足，最早的一个将在 {{seconds}} s 后重试。',

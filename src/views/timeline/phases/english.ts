@@ -3,9 +3,9 @@ export const english = {
   noReplicas:
     'No failover yet. This cluster has no replicas, so start one with replicas to see a failover.',
   noCluster:
-    'This deployment has no automatic failover. Send REPLICAOF NO ONE to a replica to promote it manually.',
+    'This deployment has no automatic failover. Send REPLICAOF NO ONE to a replica to promote it manually. Stop the old master first, or its further writes are lost.',
   emptyWatched:
-    'No failover yet. Kill the master to see each phase of a Sentinel failover here, or send SENTINEL FAILOVER to a Sentinel for a manual failover.',
+    'No failover yet. Kill the master to see each phase of a Sentinel failover here, or send SENTINEL FAILOVER to a Sentinel for a manual failover, which loses writes unless you pause them.',
   which: '{{master}} → {{winner}}',
   whichRunning: '{{master}} → ?',
   place: '{{at}} of {{of}}',
@@ -179,7 +179,7 @@ export const english = {
     'Each master votes once per epoch, so replicas that ask at the same time can split the vote and have to retry.',
   stays: 'cannot fail over, because {{brief}}.',
   repair_noReplica: 'Restart one of the shard’s nodes.',
-  repair_apart: 'Restart the master, or heal the partition.',
+  repair_apart: 'Heal the partition, or restart the master if it has an AOF.',
   repair_noMajority:
     'Restore a majority. A crashed master without an AOF needs a takeover by its replica before it restarts.',
   repair_unwatched: 'Promote a replica manually.',

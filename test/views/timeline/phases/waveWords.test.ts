@@ -45,7 +45,7 @@ test('masters that are not replaced are named, with one sentence per reason', ()
 
   expect(sentences.map((one) => one.names)).toEqual(['A', 'B, E, H, K and 1 more']);
   expect(sentences[0]?.why).toContain('no replica is running');
-  expect(sentences[1]?.why).toContain('heal the partition');
+  expect(sentences[1]?.why).toContain('Heal the partition');
 });
 
 test('replicas that split the vote retry four node timeouts after their request', () => {
