@@ -94,7 +94,7 @@ const REPLAYED_SINCE: Readonly<Record<string, Pick<KeptRun, 'history' | 'changed
   },
   // The shell now does slightly different work for the same lines, which moves the failover by 1 ms.
   '2683ac6fd/labs/sentinelServices': {
-    history: ['37250464 role.master 4', '38139419 role.replica 2', '55291495 role.replica 0'],
+    history: ['37250546 role.master 4', '38139501 role.replica 2', '55291495 role.replica 0'],
   },
   'effdfecd8/links/lockProgram': {
     history: [

@@ -3,21 +3,34 @@ import type { Solution } from '../lessons/Challenge.ts';
 import { readRedisPrompt, readShellPrompt } from '../../protocol/terminal/copiedPrompts.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
 
-/** Earlier engines ran a pasted line whichever server or machine its prompt named. */
-const CHECKS_PROMPTS_SINCE = 9;
+/** Earlier engines ran a pasted line whichever server or machine its prompt named, and needed no `REWRITES`. */
+const STRICTER_LAB_SINCE = 9;
+
+/** Each rewrite keeps the effect of a line that relied on a difference from real machines. */
+const REWRITES: readonly (readonly [RegExp, string])[] = [
+  // Every stock file had the lines `supervised no` and `# slaveof`.
+  [/(\bsed\b.*?\bs[^\w\s])\^?supervised no\b/, '$1^[# ]*supervised [a-z]*'],
+  [/(\bsed\b.*?\bs[^\w\s]\^?#[ *]*)slaveof\b/, '$1[a-z]*of'],
+  // `sed -i` followed the links of the Red Hat package.
+  [/\bsed (?=-i.* \/etc\/redis\/(?:redis|sentinel)\.conf)/, 'sed --follow-symlinks '],
+  // install_server.sh ran under systemd.
+  [/^(\$ |)(?=.*install_server\.sh)/, '$1export SKIP_SYSTEMD_CHECK=1; '],
+];
+/** A longer line is not a tutorial's, and would make the patterns slow. */
+const REWRITTEN_CHARS_MAX = 1_000;
 
 /** Rewrites an earlier engine's inputs so that they have the same effect, and a lab keeps its mark. */
 export function migrateInputs(
   inputs: readonly TimedInput[],
   engineVersion: number,
 ): readonly TimedInput[] {
-  if (engineVersion >= CHECKS_PROMPTS_SINCE) return inputs;
+  if (engineVersion >= STRICTER_LAB_SINCE) return inputs;
   return inputs.map((timed) => {
     const { input } = timed;
     if (input.type !== 'terminal.type' || typeof input.text !== 'string') return timed;
     return {
       ...timed,
-      input: { ...input, text: input.text.replaceAll(/[^\r\n]+/g, withBarePrompt) },
+      input: { ...input, text: input.text.replaceAll(/[^\r\n]+/g, migrateLine) },
     };
   });
 }
@@ -29,6 +42,12 @@ export function migrateSolution(solution: Solution, engineVersion: number): Solu
   return isWellFormed
     ? { ...solution, inputs: migrateInputs(solution.inputs, engineVersion) }
     : solution;
+}
+
+function migrateLine(typed: string): string {
+  const line = withBarePrompt(typed);
+  if (line.length > REWRITTEN_CHARS_MAX) return line;
+  return REWRITES.reduce((text, [pattern, instead]) => text.replace(pattern, instead), line);
 }
 
 function withBarePrompt(line: string): string {

@@ -49,7 +49,7 @@ esac
 /** Since Redis 6.0, the script refuses a machine with systemd. Tutorials comment these lines out. */
 const SYSTEMD_CHECK = `
 # Comment out this check to install an init script anyway.
-if command -v systemctl > /dev/null; then
+if command -v systemctl > /dev/null && [ -z "$SKIP_SYSTEMD_CHECK" ]; then
   echo "This machine uses systemd. Install the example unit from this directory instead, or comment out this check."
   exit 1
 fi
