@@ -67,7 +67,7 @@ export interface KeptBrowser {
  * ran. Clients that should read from replicas found none until one of their connections broke.
  * `appendonly yes`, as in ownCluster, had no effect, whereas writes now wait for the disk.
  * Under Sentinel, Promote did not pause the writes, and lost those that the old master accepted.
- * An application asked for its masters and replicas at other times.
+ * An application asked for its masters and replicas at other times, and sent WAIT to the master of its last write.
  */
 const COUNTED_SINCE: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   '49606f0/links/oddBytes': { acknowledged: '3331' },
@@ -79,6 +79,7 @@ const COUNTED_SINCE: Readonly<Record<string, Readonly<Record<string, string>>>> 
   'effdfecd8/links/sentinelPromotion': { acknowledged: '846', lost: '0', 'stale reads': '0' },
   'effdfecd8/links/ownProgram': { acknowledged: '148' },
   'effdfecd8/links/saleProgram': { acknowledged: '96' },
+  '2683ac6fd/links/streamWorkers': { acknowledged: '238' },
 };
 
 /** The present history of each run that one of those corrections has changed. */
@@ -95,6 +96,10 @@ const REPLAYED_SINCE: Readonly<Record<string, Pick<KeptRun, 'history' | 'changed
   // The shell now does slightly different work for the same lines, which moves the failover by 1 ms.
   '2683ac6fd/labs/sentinelServices': {
     history: ['37250546 role.master 4', '38139501 role.replica 2', '55291495 role.replica 0'],
+  },
+  '2683ac6fd/links/streamWorkers': {
+    history: ['79 succeeded, 0 failed, 0 violations'],
+    changedCounts: { acked: 238, lost: 0 },
   },
   'effdfecd8/links/lockProgram': {
     history: [
