@@ -34,7 +34,7 @@ export const english = {
   assumeNoOtherNodes:
     'The result assumes that no replica or Sentinel runs in {{names}}, which was not understood.',
   adviceIndependent:
-    'If these pods are meant to hold the same data, start all but one with replicaof, and let three Sentinels monitor the master. This fix was not simulated.',
+    'If these pods are meant to hold the same data, start all but one with replicaof, and let three Sentinels monitor the master. The new replicas discard their own keys. This fix was not simulated.',
   adviceOneHost:
     'Run the servers on separate machines, with Swarm, Kubernetes or a Compose file for each machine. If one machine is intended, pass --purpose development, or accept this finding by its ID.',
   advicePinned:
@@ -91,7 +91,7 @@ export const english = {
   unknownVersionOutage:
     'It is not known whether {{version}} stays within --max-outage, because its elections can take longer than those of the simulated {{server}}.',
   unknownVersionOutage_fix:
-    'Measure a failover on a copy of the deployment, or lower cluster-node-timeout.',
+    'Measure a failover on a copy of the deployment, or lower cluster-node-timeout, but keep it above the longest pause of a master.',
   slowUpgrade:
     'The upgrade stops writes for {{outage}}, which is longer than --max-outage ({{limit}}).',
   rolloutHarms: 'An upgrade that only changes the image does harm.',
@@ -263,7 +263,7 @@ export const english = {
   mixedSources:
     'Only some of the sources describe a cluster, so these were checked as a separate deployment: {{names}}.',
   mixedSources_fix:
-    'If all the servers belong to one cluster, set cluster-enabled yes on each. Otherwise, check each deployment with its own command.',
+    'If all the servers belong to one cluster, set cluster-enabled yes on each. Back up a server that has keys first, because only an empty one can join. Otherwise, check each deployment with its own command.',
   unknownOtherDeployment:
     '{{source}} describes another deployment or cluster, which was not checked.',
   unknownOtherDeployment_fix: 'Check the sources of each deployment separately.',

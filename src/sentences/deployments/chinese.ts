@@ -41,14 +41,14 @@ export const chinese: Translated<typeof english> = {
   unknownChartVersion:
     '{{product}} {{version}} 的探针、钩子和启动脚本未经核对，因此无法确认其重启是否安全。',
   unknownChartVersion_detail: '模拟的探针、钩子和启动脚本来自以下版本：{{versions}}。',
-  unknownChartVersion_fix: '请在真实部署上测试崩溃和滚动重启，然后接受此问题。',
+  unknownChartVersion_fix: '请在测试环境中测试崩溃和滚动重启，然后接受此问题。',
   unknownOperator:
     '{{name}} 的服务器重启后可能丢失部分或全部数据。其他节点能否保住数据取决于 Kubernetes Operator，而由它执行的重启未经测试。',
   unknownOperator_fix:
-    '请为每台服务器配置持久卷并设置 appendonly yes，或使用真实的 Operator 测试崩溃和滚动更新。',
+    '请为每台服务器配置持久卷并设置 appendonly yes，或在测试环境中使用真实的 Operator 测试崩溃和滚动更新。请先备份数据并用 CONFIG SET 开启 AOF，因为换用新卷或还没有 AOF 的服务器启动后没有数据。',
   unknownTakeover:
     '如果 {{name}} 的某个主节点发生故障，其余主节点无法构成多数来选举从节点。此时只有 Kubernetes Operator 能提升从节点，而这一点未经测试。',
-  unknownTakeover_fix: '请使用至少三个分片，或使用真实的 Operator 测试故障转移。',
+  unknownTakeover_fix: '请使用至少三个分片，或在测试环境中使用真实的 Operator 测试故障转移。',
   unknownTemplate: 'Helm 模板 {{name}} 未经渲染，因此没有检查它部署的内容。',
   unknownTemplate_fix: '请运行：helm template {{folder}} | slotscope check -',
   oneProxy: '{{name}} 只运行一个代理 Pod，这是单点故障。它宕机期间，其客户端无法访问任何服务器。',
@@ -106,7 +106,7 @@ export const chinese: Translated<typeof english> = {
   noteContainerAddresses:
     '{{name}} 发布了端口，但提供给客户端的是容器地址，在 Docker 之外通常无法访问。同一网络内的客户端不受影响；如有外部客户端，请在每台服务器上设置 {{prefix}}-announce-ip 和 {{prefix}}-announce-port。',
   noteVanishingName:
-    '{{name}} 的哨兵监控名称 {{host}}，而该容器停止期间 Docker 不再解析这个名称。缓慢的查询可能使哨兵进入 TILT 模式，导致无法故障转移，这种情况未被模拟。请改为监控固定的 IP 地址，或停止该容器以确认故障转移能够完成。',
+    '{{name}} 的哨兵监控名称 {{host}}，而该容器停止期间 Docker 不再解析这个名称。缓慢的查询可能使哨兵进入 TILT 模式，导致无法故障转移，这种情况未被模拟。请改为监控固定的 IP 地址，或在测试环境中停止该容器，以确认故障转移能够完成。',
   noteMountedFile:
     '{{path}} 以单个文件的形式挂载，而 Redis 6.0 及更高版本无法替换这样的文件，因此 {{name}} 的哨兵无法保存状态。重启后的哨兵会得到新的 ID，并监控最初的主节点，这种情况未被模拟。请为每个哨兵挂载单独的目录。',
   unknownNetworkPolicy_foreign:
@@ -157,7 +157,7 @@ export const chinese: Translated<typeof english> = {
     '请提供钩子运行的脚本。能够理解的操作包括：等待、保存数据、暂停客户端和请求故障转移。',
   unknownStart: '无法理解 {{name}} 的启动脚本如何选择角色，因此重启测试结果未知。',
   unknownStart_fix:
-    '请在真实部署上测试重启。能够理解的脚本包括：直接使用主节点的主机名而不先解析它，或向哨兵查询主节点。',
+    '请在测试环境中测试重启。能够理解的脚本包括：直接使用主节点的主机名而不先解析它，或向哨兵查询主节点。',
   unknownRestartExit:
     '一旦存在上次运行留下的文件（如 nodes.conf 或 dump.rdb），{{name}} 的启动脚本就不会启动服务器。重启很可能陷入崩溃循环，因此所有重启测试都不会通过。',
   unknownRestartExit_fix:
@@ -167,7 +167,7 @@ export const chinese: Translated<typeof english> = {
   unknownRestartFiles_fix: '除非确实希望服务器每次启动都丢弃数据或身份，否则请保留这些文件。',
   unknownRestartScript:
     '存在上次运行留下的文件时，{{name}} 的启动脚本行为会不同。模拟不包含这一差异，因此重启测试结果未知。',
-  unknownRestartScript_fix: '请在真实部署上测试重启。',
+  unknownRestartScript_fix: '请在测试环境中测试重启。',
   unknownOwnReplica:
     '{{name}} 的启动脚本会跟随哨兵给出的主节点，但未发现它检查该地址是否是自己。在故障转移之前重启的主节点可能成为自己的从节点，因此重启测试结果未知。',
   unknownOwnReplica_fix:
@@ -224,12 +224,15 @@ export const chinese: Translated<typeof english> = {
     '{{name}} 的 {{directive}} 是 {{value}}，因此其他容器中的节点会连接到自己，而不是它。',
   announcesLoopback_fix: '请通告其他容器可以访问的地址，或让所有节点使用主机网络。',
   bindsLoopback: '{{name}} 只监听回环地址，其他容器无法连接它。',
-  bindsLoopback_fix: '请删除 bind，或把它设为 0.0.0.0。',
+  bindsLoopback_fix:
+    '请删除 bind，或把它设为 0.0.0.0。这样其他机器也能访问该服务器，因此除非网络可信，否则请设置密码。',
   unknownProtectedMode:
     '{{name}} 设置了 protected-mode yes 且没有密码。从 Redis 7.0 起，这样的服务器会拒绝其他机器上的从节点、哨兵和客户端，此处未模拟这一点。',
-  unknownProtectedMode_fix: '请设置密码，或提供启动该服务器的命令。',
+  unknownProtectedMode_fix:
+    '请设置密码（客户端、从节点和哨兵也需要它），或提供启动该服务器的命令。',
   protectedMode: '{{name}} 处于保护模式且没有密码，因此会拒绝所有其他容器。',
-  protectedMode_fix: '请设置 requirepass 和 masterauth；在可信网络中也可以设置 protected-mode no。',
+  protectedMode_fix:
+    '请设置 requirepass 和 masterauth，并为所有客户端和哨兵配置该密码；在可信网络中也可以设置 protected-mode no。',
   protectedMode_assumed:
     '如果 {{name}} 运行 Redis 7.0 或更高版本，它会拒绝所有其他容器，因为它处于保护模式且没有密码。',
   protectedMode_detail_assumed: '文件没有说明它的版本。在更早的版本中，bind 会关闭保护模式。',
@@ -265,22 +268,23 @@ export const chinese: Translated<typeof english> = {
     '无法创建集群：{{servers}} 个节点、每个主节点 {{replicas}} 个从节点，只能得到 {{masters}} 个主节点，而 redis-cli 要求 3 个。',
   clusterTooSmall_fix: '请增加节点，或减少从节点数。',
   sharedVolume: '{{first}} 与 {{name}} 会写入共享的卷或目录 {{volume}} 中的同一批文件。',
-  sharedVolume_fix: '请为每台服务器提供独立的卷或目录。',
+  sharedVolume_fix: '请为每台服务器提供独立的卷或目录。服务器在新位置启动后没有数据，请先备份。',
   podNotRunning: 'Pod {{name}} 处于 {{phase}} 阶段。',
   podNotRunning_fix: 'kubectl describe pod {{name}} 会给出原因。',
   memoryLimit:
     '{{name}} 的 maxmemory 是 {{maxmemory}} MiB，但 {{key}} 把内存限制为 {{limit}} MiB，因此内核会先终止服务器。',
-  memoryLimit_fix: '请让 maxmemory 明显低于该限制，或提高限制。',
+  memoryLimit_fix:
+    '请让 maxmemory 明显低于该限制，或提高限制。maxmemory 低于当前用量时，服务器会淘汰键或拒绝写入。',
   replicaMemoryLimit:
     '{{key}} 把 {{name}} 的内存限制为 {{limit}} MiB，但其主节点可能保存 {{master}} MiB 的数据。',
   replicaMemoryLimit_fix: '请给从节点与主节点同样多的内存。',
   independentPods: '{{name}} 的 {{servers}} 个实例是互不相关的服务器，各自保存不同的键。',
   independentPods_fix:
-    '如果它们应保存相同的数据，请为除一个以外的所有实例设置 replicaof。否则请只运行一个实例，或配置集群。',
+    '如果它们应保存相同的数据，请为除一个以外的所有实例设置 replicaof，这会丢弃它们自己的键。否则请只运行一个实例，或配置集群。',
   fileEnvironmentIgnored:
     '{{name}} 设置了 REDIS_REPLICATION_MODE，但它在这里不起作用，因此会以主节点身份启动。',
   fileEnvironmentIgnored_fix:
-    '请用 --replicaof HOST PORT 启动它。只有 Bitnami 的镜像会读取该变量，而且不能挂载 redis.conf。',
+    '请用 --replicaof HOST PORT 启动它，这会丢弃它自己的键。只有 Bitnami 的镜像会读取该变量，而且不能挂载 redis.conf。',
   noteNotServer: '没有发现 {{name}} 会启动服务器，因此没有包含在内。',
   noteProfile:
     '{{name}} 的 profile 未启用，因此没有包含在内。如需包含，请传入 --profile {{profile}}。',

@@ -47,14 +47,15 @@ export const english = {
   unknownChartVersion_detail:
     'The simulated probes, hooks and start-up scripts are those of these versions: {{versions}}.',
   unknownChartVersion_fix:
-    'Test a crash and a rolling restart on a real deployment, and then accept this finding.',
+    'Test a crash and a rolling restart on a copy of the deployment, and then accept this finding.',
   unknownOperator:
     'A restarted server of {{name}} can return without some or all of its data. Whether the other nodes keep theirs depends on the Kubernetes operator, whose restarts were not tested.',
   unknownOperator_fix:
-    'Give each server a persistent volume and appendonly yes, or test a crash and a rollout with the real operator.',
+    'Give each server a persistent volume and appendonly yes, or test a crash and a rollout with the real operator on a copy of the deployment. Back up the data and turn the AOF on with CONFIG SET first, because a server starts empty with a new volume or without its AOF.',
   unknownTakeover:
     'If a master of {{name}} fails, the other masters have no majority to elect a replica. Only the Kubernetes operator can then promote one, which was not tested.',
-  unknownTakeover_fix: 'Use at least three shards, or test a failover with the real operator.',
+  unknownTakeover_fix:
+    'Use at least three shards, or test a failover with the real operator on a copy of the deployment.',
   unknownTemplate:
     'The Helm template {{name}} was not rendered, so what it deploys was not checked.',
   unknownTemplate_fix: 'Run: helm template {{folder}} | slotscope check -',
@@ -133,7 +134,7 @@ export const english = {
   noteContainerAddresses:
     '{{name}} publishes ports, but gives clients container addresses, which are often unreachable from outside Docker. Clients in the same network work. For the others, set {{prefix}}-announce-ip and {{prefix}}-announce-port on each server.',
   noteVanishingName:
-    'The Sentinels of {{name}} monitor the name {{host}}, which Docker does not resolve while that container is stopped. Slow lookups can then put them into TILT mode and prevent the failover, which is not simulated. Monitor a fixed IP address, or confirm a failover by stopping that container.',
+    'The Sentinels of {{name}} monitor the name {{host}}, which Docker does not resolve while that container is stopped. Slow lookups can then put them into TILT mode and prevent the failover, which is not simulated. Monitor a fixed IP address, or confirm a failover by stopping that container in a copy of the deployment.',
   noteMountedFile:
     'The Sentinels of {{name}} cannot save their state, because {{path}} is mounted as a single file, which Redis 6.0 and later cannot replace. A restarted Sentinel gets a new ID and monitors the original master, which is not simulated. Mount a separate directory for each Sentinel.',
   unknownNetworkPolicy_foreign:
@@ -194,7 +195,7 @@ export const english = {
   unknownStart:
     'It is not understood how the start-up script of {{name}} chooses a role, so the results of restarts are unknown.',
   unknownStart_fix:
-    'Test restarts on a real deployment. A script is understood if it gives the master’s host name without resolving it, or asks the Sentinels for the master.',
+    'Test restarts on a copy of the deployment. A script is understood if it gives the master’s host name without resolving it, or asks the Sentinels for the master.',
   unknownRestartExit:
     'The start-up script of {{name}} starts no server once the files of an earlier run exist, such as nodes.conf or dump.rdb. A restart probably ends in a crash loop, so no restart passes.',
   unknownRestartExit_fix:
@@ -205,7 +206,7 @@ export const english = {
     'Keep these files, unless the server is meant to lose its data or its identity at each start.',
   unknownRestartScript:
     'The start-up script of {{name}} behaves differently once the files of an earlier run exist. This is not simulated, so the results of restarts are unknown.',
-  unknownRestartScript_fix: 'Test restarts on a real deployment.',
+  unknownRestartScript_fix: 'Test restarts on a copy of the deployment.',
   unknownOwnReplica:
     'The start-up script of {{name}} follows the master that the Sentinels name, and no check for its own address was found. A master that restarts before a failover may become a replica of itself, so the results of restarts are unknown.',
   unknownOwnReplica_fix:
@@ -274,14 +275,16 @@ export const english = {
   announcesLoopback_fix:
     'Announce an address that the other containers can reach, or run all nodes in the host’s network.',
   bindsLoopback: '{{name}} listens only on loopback, so no other container can connect to it.',
-  bindsLoopback_fix: 'Remove bind, or set it to 0.0.0.0.',
+  bindsLoopback_fix:
+    'Remove bind, or set it to 0.0.0.0. Other machines can then reach the server, so require a password unless the network is trusted.',
   unknownProtectedMode:
     '{{name}} has protected-mode yes and no password. Since Redis 7.0, such a server refuses replicas, Sentinels and clients on other machines, which is not simulated here.',
-  unknownProtectedMode_fix: 'Set a password, or provide the command that starts the server.',
+  unknownProtectedMode_fix:
+    'Set a password, which the clients, replicas and Sentinels then need too, or provide the command that starts the server.',
   protectedMode:
     '{{name}} is in protected mode without a password, so it rejects all other containers.',
   protectedMode_fix:
-    'Set requirepass and masterauth, or set protected-mode no on a trusted network.',
+    'Set requirepass and masterauth, and give every client and Sentinel that password. Alternatively, set protected-mode no on a trusted network.',
   protectedMode_assumed:
     'If {{name}} runs Redis 7.0 or later, it rejects all other containers, because it is in protected mode without a password.',
   protectedMode_detail_assumed:
@@ -323,23 +326,25 @@ export const english = {
   clusterTooSmall_fix: 'Add nodes, or create fewer replicas.',
   sharedVolume:
     '{{first}} and {{name}} write the same files in the shared volume or directory {{volume}}.',
-  sharedVolume_fix: 'Give each server a volume or a directory of its own.',
+  sharedVolume_fix:
+    'Give each server a volume or a directory of its own. A server starts empty there, so back up the data first.',
   podNotRunning: 'The pod {{name}} is in the phase {{phase}}.',
   podNotRunning_fix: 'kubectl describe pod {{name}} states the reason.',
   memoryLimit:
     'maxmemory of {{name}} is {{maxmemory}} MiB, but {{key}} limits its memory to {{limit}} MiB, so the kernel kills the server first.',
-  memoryLimit_fix: 'Set maxmemory well below the limit, or raise the limit.',
+  memoryLimit_fix:
+    'Set maxmemory well below the limit, or raise the limit. A maxmemory below the present use evicts keys or rejects writes.',
   replicaMemoryLimit:
     '{{key}} limits the memory of {{name}} to {{limit}} MiB, but its master may hold {{master}} MiB.',
   replicaMemoryLimit_fix: 'Give the replicas as much memory as their master.',
   independentPods:
     'The {{servers}} instances of {{name}} are unrelated servers, so each has different keys.',
   independentPods_fix:
-    'If they are meant to hold the same data, start all but one with replicaof. Otherwise run one instance, or set up Cluster.',
+    'If they are meant to hold the same data, start all but one with replicaof, which discards their own keys. Otherwise run one instance, or set up Cluster.',
   fileEnvironmentIgnored:
     '{{name}} sets REDIS_REPLICATION_MODE, which has no effect here, so it starts as a master.',
   fileEnvironmentIgnored_fix:
-    'Start it with --replicaof HOST PORT. Only Bitnami’s images read that variable, and only without a mounted redis.conf.',
+    'Start it with --replicaof HOST PORT, which discards its own keys. Only Bitnami’s images read that variable, and only without a mounted redis.conf.',
   noteNotServer: '{{name}} was left out, because it is not known to start a server.',
   noteProfile:
     '{{name}} was left out, because its profile is not active. To include it, pass --profile {{profile}}.',

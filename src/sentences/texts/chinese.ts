@@ -78,11 +78,11 @@ export const chinese: Translated<typeof english> = {
   confStaleMasterauth_detail:
     '已建立的复制连接不受影响，但这些节点在重连或故障转移后无法通过认证。未读取 ACL 规则为 default 用户添加的其他密码。',
   confStaleMasterauth_fix:
-    '请用 CONFIG SET 为所有节点设置相同的 requirepass 和 masterauth，并用 CONFIG REWRITE 保存。',
+    '请用 CONFIG SET 为所有节点设置相同的 requirepass 和 masterauth，并用 CONFIG REWRITE 保存。如果 requirepass 有变化，客户端和哨兵也需要新密码。',
   replyMastersDiffer: '各哨兵报告的 {{name}} 主节点不一致。',
   replyMastersDiffer_detail: '各哨兵及其报告的主节点：{{list}}。',
   replyMastersDiffer_fix:
-    '故障转移期间这种情况会持续几秒，请再检查一次。如果仍然存在，请选定要保留数据的主节点，并在报告其他主节点的哨兵上对 {{name}} 执行 SENTINEL REMOVE 和 SENTINEL MONITOR。',
+    '故障转移期间这种情况会持续几秒，请再检查一次。如果仍然存在，请选定要保留数据的主节点，并在报告其他主节点的哨兵上对 {{name}} 执行 SENTINEL REMOVE 和 SENTINEL MONITOR。然后重新设置 auth-pass 和各项超时，因为 SENTINEL REMOVE 会丢弃它们。只被其他主节点接受的写入会丢失，请先把它们复制出来。',
   infoReplicaDown: '从节点 {{address}} 与主节点 {{master}} 的连接已断开 {{seconds}} s。',
   infoReplicaDown_fix:
     '请在从节点的日志中查找原因。常见原因有主节点不可达、masterauth 错误和全量同步失败。',
@@ -132,10 +132,12 @@ export const chinese: Translated<typeof english> = {
   infoUnlisted_fix: '请检查该从节点是否在运行，并在其日志中查找原因。',
   infoOpenSlot: '哈希槽 {{slot}} 从 {{from}} 到 {{to}} 的迁移尚未完成。',
   infoOpenSlot_detail: '该槽的键可能分布在两个主节点上；其中一个宕机时，部分键可能无法访问。',
-  infoOpenSlot_fix: '如果当前没有在重新分片，请执行 redis-cli --cluster fix {{address}}。',
+  infoOpenSlot_fix:
+    '如果当前没有在重新分片，且所有主节点都有响应，请执行 redis-cli --cluster fix {{address}}。',
   infoMasterFailing: '主节点 {{address}} 已被标记为故障。',
   infoMasterFailing_detail: '它仍然持有哈希槽，说明还没有从节点接替它。',
-  infoMasterFailing_fix: '请重启该节点。如果它的从节点没有接替，该从节点的日志会给出原因。',
+  infoMasterFailing_fix:
+    '如果它的从节点没有接替，该从节点的日志会给出原因。主节点没有 AOF 时，请先提升从节点再重启它，否则从节点会复制它的旧数据或空数据。',
   infoNodeFailing: '节点 {{address}} 已被标记为故障。',
   infoNodeFailing_detail: '它没有持有哈希槽。',
   infoNodeFailing_fix: '请重启该节点；如果它已永久下线，请在其他所有节点上执行 CLUSTER FORGET。',
@@ -147,7 +149,7 @@ export const chinese: Translated<typeof english> = {
   infoNoAddress_detail:
     '通常是因为该地址上现在是另一个 ID 的节点，例如节点在丢失 nodes.conf 后重启。',
   infoNoAddress_fix:
-    '如果该节点持有哈希槽，请先把它们转给运行中的主节点，然后在其他所有节点上执行 CLUSTER FORGET {{id}}。',
+    '如果该节点持有哈希槽，请先提升它的从节点，因为重新分配给其他主节点的槽是空的。然后在其他所有节点上执行 CLUSTER FORGET {{id}}。',
   is_serverLog:
     '这是服务器日志。要模拟该部署，请同时提供 redis.conf、INFO 或 CLUSTER NODES 的输出。',
   is_messages:
@@ -161,7 +163,7 @@ export const chinese: Translated<typeof english> = {
   seen_other: '共记录 {{count}} 次，最后一次在 {{at}}。',
   replyDown: '哨兵已将 {{address}} 标记为下线。',
   replyDown_fix:
-    '如果该节点仍在运行，请检查它是否接受哨兵的 auth-pass；否则请重启它。已移除的节点仍会留在列表中。SENTINEL RESET 会让哨兵忘记它，但也会忘记从节点，所以重置间隔不足 30 s，或在主节点下线时重置，都可能导致无法故障转移。',
+    '如果该节点仍在运行，请检查它是否接受哨兵的 auth-pass；否则请重启它。没有 AOF 的主节点要等故障转移之后再重启，因为从节点会同步它启动时的数据。已移除的节点仍会留在列表中。SENTINEL RESET 会让哨兵忘记它，但也会忘记从节点，所以重置间隔不足 30 s，或在主节点下线时重置，都可能导致无法故障转移。',
   replyLinkDown: '从节点 {{address}} 与主节点的连接已断开。',
   replyLinkDown_fix: '请在从节点的日志中查找原因。',
   infoLinkDown_fix: '请检查主节点是否可达、masterauth 是否正确。从节点的日志会给出原因。',
@@ -183,10 +185,11 @@ export const chinese: Translated<typeof english> = {
   infoRewriteFailed_fix: '请释放磁盘空间或内存，然后执行 BGREWRITEAOF。',
   infoMemoryFull:
     '服务器已使用 maxmemory 的 {{percent}}%；策略为 noeviction，达到上限时会拒绝写入。',
-  infoMemoryFull_fix: '请调高 maxmemory，或改用会淘汰键的 maxmemory-policy。',
+  infoMemoryFull_fix:
+    '如果机器有空闲内存，请调高 maxmemory。如果允许丢失键，也可以改用会淘汰键的 maxmemory-policy。',
   infoEvicted: '服务器为了不超过 maxmemory 已淘汰过键（evicted_keys:{{evicted}}）。',
   infoEvicted_fix:
-    '对缓存来说这是正常的。否则请增加内存或分片，并把 maxmemory-policy 设为 noeviction。',
+    '对缓存来说这是正常的。否则请增加内存或分片，并把 maxmemory-policy 设为 noeviction。此后内存用满时，服务器会拒绝写入。',
   infoMemoryFull_noTtl:
     '服务器已使用 maxmemory 的 {{percent}}%，达到上限时会拒绝写入（OOM），因为 {{policy}} 只淘汰设置了 TTL 的键，而没有任何键设置 TTL。',
   infoMemoryFull_fix_noTtl:

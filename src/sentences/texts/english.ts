@@ -92,11 +92,11 @@ export const english = {
   confStaleMasterauth_detail:
     'Replication links that are up stay up, but these nodes cannot authenticate when they reconnect or after a failover. Further passwords that an ACL rule gives the default user were not read.',
   confStaleMasterauth_fix:
-    'Give all nodes the same requirepass and masterauth with CONFIG SET, and save them with CONFIG REWRITE.',
+    'Give all nodes the same requirepass and masterauth with CONFIG SET, and save them with CONFIG REWRITE. If requirepass changes, the clients and Sentinels need the new password.',
   replyMastersDiffer: 'The Sentinels report different masters for {{name}}.',
   replyMastersDiffer_detail: 'Each Sentinel and the master that it reports: {{list}}.',
   replyMastersDiffer_fix:
-    'During a failover this lasts a few seconds, so check again. If it persists, choose the master whose data you want to keep, and run SENTINEL REMOVE and SENTINEL MONITOR for {{name}} on the Sentinels that report another.',
+    'During a failover this lasts a few seconds, so check again. If it persists, choose the master whose data you want to keep, and run SENTINEL REMOVE and SENTINEL MONITOR for {{name}} on the Sentinels that report another. Then set auth-pass and the timeouts again, because SENTINEL REMOVE discards them. Writes that only the other masters accepted are lost, so copy them first.',
   infoReplicaDown:
     'The replica {{address}} has had no link to its master {{master}} for {{seconds}} s.',
   infoReplicaDown_fix:
@@ -152,11 +152,12 @@ export const english = {
   infoOpenSlot: 'Slot {{slot}} is open: its migration from {{from}} to {{to}} has not finished.',
   infoOpenSlot_detail:
     'The slot’s keys may be split between the two masters, and some can become unreachable if one of them fails.',
-  infoOpenSlot_fix: 'If no resharding is in progress, run redis-cli --cluster fix {{address}}.',
+  infoOpenSlot_fix:
+    'If no resharding is in progress and every master replies, run redis-cli --cluster fix {{address}}.',
   infoMasterFailing: 'The master {{address}} is marked as failing.',
   infoMasterFailing_detail: 'It still owns slots, so no replica has replaced it yet.',
   infoMasterFailing_fix:
-    'Restart it. If it has a replica that does not take over, that replica’s log states the reason.',
+    'If it has a replica that does not take over, that replica’s log states the reason. Unless the master has an AOF, promote the replica before you restart the master, or the replica copies its old or empty data.',
   infoNodeFailing: 'The node {{address}} is marked as failing.',
   infoNodeFailing_detail: 'It owns no slots.',
   infoNodeFailing_fix:
@@ -169,7 +170,7 @@ export const english = {
   infoNoAddress_detail:
     'This usually means that a node with another ID now answers at its address, for example after a restart without nodes.conf.',
   infoNoAddress_fix:
-    'If the node owns slots, move them to a running master. Then run CLUSTER FORGET {{id}} on every other node.',
+    'If the node owns slots, promote its replica, because slots that you assign to another master start empty. Then run CLUSTER FORGET {{id}} on every other node.',
   is_serverLog:
     'This is a server log. To simulate the deployment, also provide its redis.conf, INFO or CLUSTER NODES output.',
   is_messages:
@@ -184,7 +185,7 @@ export const english = {
   seen_other: 'Logged {{count}} times, last at {{at}}.',
   replyDown: 'Sentinel has marked {{address}} as down.',
   replyDown_fix:
-    'If that node is running, check that it accepts the Sentinels’ auth-pass. Otherwise restart it. A removed node stays listed. SENTINEL RESET forgets it but also the replicas, so resets less than 30 s apart, or while the master is down, can prevent a failover.',
+    'If that node is running, check that it accepts the Sentinels’ auth-pass. Otherwise restart it, but a master without an AOF only after a failover, because its replicas copy whatever it starts with. A removed node stays listed. SENTINEL RESET forgets it but also the replicas, so resets less than 30 s apart, or while the master is down, can prevent a failover.',
   replyLinkDown: 'The replica {{address}} has no link to its master.',
   replyLinkDown_fix: 'Check the replica’s log for the cause.',
   infoLinkDown_fix:
@@ -212,10 +213,11 @@ export const english = {
   infoRewriteFailed_fix: 'Free disk space or memory, and run BGREWRITEAOF.',
   infoMemoryFull:
     'The server uses {{percent}} % of maxmemory, and with noeviction it rejects writes at the limit.',
-  infoMemoryFull_fix: 'Raise maxmemory, or choose a maxmemory-policy that evicts keys.',
+  infoMemoryFull_fix:
+    'Raise maxmemory if the machine has free memory. If keys may be lost, choose a maxmemory-policy that evicts them.',
   infoEvicted: 'The server has evicted keys to stay within maxmemory (evicted_keys:{{evicted}}).',
   infoEvicted_fix:
-    'That is normal for a cache. Otherwise, add memory or shards, and set maxmemory-policy to noeviction.',
+    'That is normal for a cache. Otherwise, add memory or shards, and set maxmemory-policy to noeviction. A full server then rejects writes.',
   infoMemoryFull_noTtl:
     'The server uses {{percent}} % of maxmemory, and rejects writes at the limit (OOM), because {{policy}} evicts only keys with a TTL and no key has one.',
   infoMemoryFull_fix_noTtl:
