@@ -51,7 +51,7 @@ export const english = {
     'Add a required rule that keeps the instances in different zones, and check that it selects them.',
   slowFailover: 'Writes fail for {{outage}}, which is longer than --max-outage ({{limit}}).',
   slowFailover_detail: 'The failure is: {{failure}}.',
-  slowFailover_fix: 'Lower {{directive}}.',
+  slowFailover_fix: 'Lower {{directive}}, but keep it above the longest pause of a healthy master.',
   unknownOutage:
     'The deployment is too large to simulate, so --max-outage ({{limit}}) could not be checked.',
   quorumOfAll:
