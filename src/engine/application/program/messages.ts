@@ -21,7 +21,7 @@ export type Answer =
       readonly previous?: readonly (readonly [number, string])[];
     };
 
-const TEXT_CHARS_MAX = 200;
+export const TEXT_CHARS_MAX = 200;
 const LINE = new RegExp(`${PROGRAM_FILE}:(\\d{1,5})`, 'g');
 
 /** The program's lines in a message's stack trace, the innermost first. */

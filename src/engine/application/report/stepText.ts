@@ -4,9 +4,11 @@ import { shorten } from '../../../base/shorten.ts';
 import { decodeUtf8 } from '../../../base/utf8.ts';
 import { redactedArgumentsOn } from '../../commands/monitoring/redactedArguments.ts';
 import type { ProgramCall } from '../program/readCall.ts';
-import { plainText, type Answer } from '../program/messages.ts';
+import { plainText, TEXT_CHARS_MAX, type Answer } from '../program/messages.ts';
 
 const WORD_CHARS_MAX = 32;
+/** A character has at most four bytes, so this many bytes always give more characters than are shown. */
+const WORD_BYTES_MAX = 4 * (WORD_CHARS_MAX + 1);
 /** The replies to these commands can contain passwords. */
 const SECRET_REPLIES = /^(?:config|acl|sentinel)$/i;
 
@@ -37,7 +39,7 @@ export function callText(call: ProgramCall): string {
 
 function commandText(argv: readonly string[]): string {
   const [name = '', ...words] = redactedArgumentsOn(null, argv).map((word) =>
-    shorten(decodeUtf8(word), WORD_CHARS_MAX),
+    shorten(decodeUtf8(word.slice(0, WORD_BYTES_MAX)), WORD_CHARS_MAX),
   );
   const quoted = words.map((word) => (/^$|\s/.test(word) ? JSON.stringify(word) : word));
   return [name.toUpperCase(), ...quoted].join(' ');
@@ -48,9 +50,16 @@ export function replyText(call: ProgramCall, result: Answer): string | null {
   const { value } = result;
   if (value === undefined || call.kind === 'message') return null;
   if (value === 'OK') return value;
-  if (call.kind !== 'redis') return plainText(JSON.stringify(value));
+  if (call.kind !== 'redis') return jsonText(value);
   if (call.commands.some(([name = '']) => SECRET_REPLIES.test(name))) return '(redacted)';
   const parts = call.isTransaction ? (value as readonly Answer[] | null) : null;
   const shown = parts?.map((part) => ('error' in part ? part.error : part.value)) ?? value;
-  return plainText(JSON.stringify(shown));
+  return jsonText(shown);
+}
+
+/** Drops the parts that cannot be shown before it formats a value, which may have many megabytes. */
+function jsonText(value: unknown): string {
+  const head = (_key: string, part: unknown): unknown =>
+    typeof part === 'string' || Array.isArray(part) ? part.slice(0, TEXT_CHARS_MAX + 1) : part;
+  return plainText(JSON.stringify(value, head));
 }
