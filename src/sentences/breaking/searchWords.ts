@@ -69,8 +69,9 @@ export function describeResends(
   const isBroken = trial.outcome === 'broken' && violation !== undefined;
   const sentences = [
     t('breaking.sentence', { faults: describeFaults(t, setup, trial) }),
-    isBroken ? describeViolation(t, violation) : describeProblem(t, trial),
     ...(isBroken ? [t(`breaking.resendFix_${findResender(trial)}`)] : []),
+    // The program's message comes last, because it may have no full stop.
+    isBroken ? describeViolation(t, violation) : describeProblem(t, trial),
   ];
   return [t(`breaking.resend_${trial.outcome}`), sentences.join(' ')];
 }

@@ -79,7 +79,7 @@ test('a resent command is reported beside the verdict, unless the options preven
   expect(findDecidingTrial(resent)).toBeUndefined();
   expect(describeSearch(t, resent)[1]).toContain('in which the client resent no command');
   expect(describeResends(t, resent).join(' ')).toMatch(
-    /^A resent command breaks the rule: .*INCR on line 2.*“twice”.*maxRetriesPerRequest: 0/,
+    /^A resent command breaks the rule: .*INCR on line 2.*maxRetriesPerRequest: 0.*“twice”/,
   );
   expect(describeResends(t, prevented)).toEqual(['', t('breaking.resendNone')]);
 });
