@@ -99,7 +99,7 @@ export function* diagnose(
   const isReplayable = amountOf(measureLater, symptom) > 0 && scripts.length === 0;
   const cause =
     blameScripts(scripts, symptom, now) ??
-    presentCause(symptom, summary) ??
+    presentCause(symptom, summary, engine.observers.longestAnswerMs(now.world)) ??
     (isReplayable ? yield* findCause(engine, replays) : null);
   const found = { ...known, symptom, cause };
   const search = new RemedySearch(incident, run.setup, (part) => report({ ...found, ...part }));

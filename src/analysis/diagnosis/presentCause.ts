@@ -2,9 +2,15 @@
 import type { Cause, CauseFactor, Symptom } from '../../protocol/Diagnosis.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import { findNeedlessFailover } from '../headline/needlessFailover.ts';
+import { isShortTimeout } from './settingCandidates.ts';
 
-export function presentCause(symptom: Symptom, summary: RunSummary): Cause | null {
-  const factor = crowdedBuffers(symptom, summary) ?? shortDownAfter(symptom, summary);
+/** @param answerMs the longest response time between two nodes */
+export function presentCause(
+  symptom: Symptom,
+  summary: RunSummary,
+  answerMs: number,
+): Cause | null {
+  const factor = crowdedBuffers(symptom, summary) ?? shortDownAfter(symptom, summary, answerMs);
   return factor && { named: [factor], chain: [factor] };
 }
 
@@ -14,9 +20,14 @@ function crowdedBuffers({ answer }: Symptom, { load }: RunSummary): CauseFactor 
   return node === undefined || answer !== 'OOM' ? null : { kind: 'clientBuffers', node };
 }
 
-/** A replay would blame the fault that began the first failover. */
-function shortDownAfter({ kind, node }: Symptom, summary: RunSummary): CauseFactor | null {
+/** A replay would blame the fault that began the first failover. On a slow network, it finds the timeout itself. */
+function shortDownAfter(
+  { kind, node }: Symptom,
+  summary: RunSummary,
+  answerMs: number,
+): CauseFactor | null {
   if (kind !== 'replaced' && kind !== 'restless') return null;
   const failover = findNeedlessFailover(summary, kind === 'replaced' ? node : undefined);
-  return failover && { kind: 'shortDownAfter', valueMs: failover.downAfterMs };
+  if (failover === null || isShortTimeout(failover.downAfterMs, answerMs)) return null;
+  return { kind: 'shortDownAfter', valueMs: failover.downAfterMs };
 }

@@ -156,6 +156,14 @@ function unlikeNodes(setup: RunSetup): readonly Candidate[] {
   return [changing({ kind: 'unlike', names }, 'setting', same)];
 }
 
+/**
+ * A timeout is a candidate cause if it is less than twice the response time. Part of the timeout
+ * passes before a ping is even sent: half of it in Cluster, and up to a second with Sentinel.
+ */
+export function isShortTimeout(valueMs: number, answerMs: number): boolean {
+  return valueMs < answerMs * 2;
+}
+
 function shortTimeoutCandidates(setup: RunSetup, answerMs: number): readonly Candidate[] {
   const ample = Math.max(LONG_TIMEOUT_MS, answerMs * 5);
   const compare = (
@@ -163,12 +171,9 @@ function shortTimeoutCandidates(setup: RunSetup, answerMs: number): readonly Can
     valueMs: number,
     change: (one: RunSetup) => RunSetup,
   ): readonly Candidate[] =>
-    // A timeout is a candidate cause if it is less than twice the response time. Part of the
-    // timeout passes before a ping is even sent: half of it in Cluster, and up to a second with
-    // Sentinel.
-    answerMs * 2 <= valueMs
-      ? []
-      : [changing({ kind: 'shortTimeout', setting, valueMs, answerMs }, 'shortTimeout', change)];
+    isShortTimeout(valueMs, answerMs)
+      ? [changing({ kind: 'shortTimeout', setting, valueMs, answerMs }, 'shortTimeout', change)]
+      : [];
   const isCluster = hasSlots(setup);
   const { sentinels } = countSentinels(setup.processes);
   return [
