@@ -79,7 +79,7 @@ const ENDLESS = [
 
   ['(function f() { f(); })();', /Line 2: .*stack overflow/],
   ["for (const all = []; ; ) all.push('x'.repeat(1e6));", /memory/],
-  ['fetch();', /Line 2: .*fetch.* is not defined/],
+  ['fetch();', /Line 2: .*fetch.* is not available/],
 
   ['const = 1;', /An error stopped the program. Line 2/],
 ] as const;
