@@ -26,14 +26,14 @@ slotscope try --application FILE  search for faults that break the rule of a Jav
 
 ${OUTPUT_HELP}
   --application FILE
-                 run this JavaScript program instead of the simulated clients (docs/applications.md)
+                 run this JavaScript program instead of the simulated clients (dist/manual/applications.html)
   --seeds N      number of seeds (default: as in the question)
   --workers N    number of worker threads (default: one per core)
   --shard I/N    simulate only part I of N, and print partial results for slotscope merge
   --until-decided
                  stop once the remaining seeds would not change the verdict, with ${CONFIDENCE_PERCENT} % confidence
 
-This question compares two timeouts when master A is killed. The format is in this package's docs/reference/questions.md.
+This question compares two timeouts when master A is killed. The format is in this package's dist/manual/reference/questions.html.
 
   { "question": 1, "choices": ["cluster-node-timeout 2000", "cluster-node-timeout 15000"],
     "cases": [{ "faults": ["0 kill A"] }], "seeds": 20, "requirements": [{ "metric": "outage", "atMost": 10 }] }

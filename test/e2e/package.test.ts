@@ -211,11 +211,11 @@ test('no link in its documents is broken', () => {
     .flatMap((file) =>
       linksIn(readFileSync(join(installed, file), 'utf8'))
         .map((link) => join(dirname(file), link.split('#')[0] ?? ''))
-        // The package has no source code, and has the guide, translations, pictures and playground only in the built site.
+        // The package has no source code, and has the guide, the manual and the playground only in the built site.
         .map((target) => target.replaceAll('\\', '/'))
         .filter((target) => !target.startsWith('src/'))
         .map((target) =>
-          /^(guide|docs\/zh)\//.test(target) ? `dist/${addressOf(target)}` : target,
+          /^(guide\/|docs\/.*\.md$)/.test(target) ? `dist/${addressOf(target)}` : target,
         )
         .map((target) => target.replace(/^docs(?=.pictures)/, 'dist/manual'))
         .map((target) => (target === 'index.html' ? 'dist/index.html' : target))
