@@ -5,6 +5,7 @@
 import type { RunSetup } from '../protocol/RunSetup.ts';
 import type { TraceEvent, TraceKind } from '../protocol/Trace.ts';
 import type { NodeIndex } from '../protocol/WorldInput.ts';
+import type { ManualFailover, RunSummary } from '../protocol/Summary.ts';
 
 /**
  * How many times an event, such as a failover or a broken replication link, occurred on one node or
@@ -33,13 +34,11 @@ const WINDOW_US = 30_000_000;
 const REPETITIONS_MIN = 3;
 /** Repeated failovers or link flapping count as over once they have not recurred for this long. */
 const STABLE_US = 15_000_000;
-/** Source: redis 7.0.15, cluster.h, CLUSTER_MF_TIMEOUT. */
-const MANUAL_FAILOVER_US = 5_000_000;
 
 /** @param follows each node's current master */
 export function instabilityIn(
   events: readonly TraceEvent[],
-  nowUs: number,
+  { nowUs, handovers }: Pick<RunSummary, 'nowUs' | 'handovers'>,
   { processes }: Pick<RunSetup, 'processes'>,
   follows: readonly NodeIndex[],
 ): Instability {
@@ -49,7 +48,7 @@ export function instabilityIn(
   return {
     restless: repeated(ofKind('role.master'), nowUs, ({ node }) => processes[node]?.shard),
     flapping: repeated(ofKind('repl.lost'), nowUs, linkOf),
-    abandoned: abandoned(recent, nowUs, follows),
+    abandoned: abandoned(handovers.at(-1), nowUs, follows),
   };
 }
 
@@ -71,20 +70,11 @@ function repeated(
 
 /** Returns the latest manual failover if it timed out without promoting its replica. */
 function abandoned(
-  events: readonly TraceEvent[],
+  handover: ManualFailover | undefined,
   nowUs: number,
   follows: readonly NodeIndex[],
 ): Repetition | null {
-  const ordered = events.findLast(({ kind }) => kind === 'failover.ordered');
-  const order = ordered ?? events.findLast(({ kind }) => kind === 'failover.paused');
-  if (order === undefined) return null;
-  const since = events.filter(({ seq }) => seq > order.seq);
-  const isOver =
-    ordered === undefined
-      ? since.some(({ kind, facts }) => kind === 'failover.aborted' && facts['reason'] !== 'byHand')
-      : nowUs - ordered.atUs > MANUAL_FAILOVER_US;
-  const named = ordered?.node ?? Number(order.facts['replica']);
-  const node = named >= 0 ? named : follows.indexOf(order.node);
-  const hasWon = since.some((event) => event.kind === 'role.master' && event.node === node);
-  return isOver && !hasWon && (follows[node] ?? -1) >= 0 ? { node, times: 1 } : null;
+  if (handover?.timedOut === undefined || handover.orderedAtUs <= nowUs - WINDOW_US) return null;
+  const node = handover.replica >= 0 ? handover.replica : follows.indexOf(handover.master);
+  return (follows[node] ?? -1) >= 0 ? { node, times: 1 } : null;
 }

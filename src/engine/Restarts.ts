@@ -3,7 +3,7 @@
  * the server's own loader knows which file it reads, and what the commands of an AOF add up to.
  */
 import type { TypedNode } from '../protocol/TypedData.ts';
-import { copyWorld } from './copyWorld.ts';
+import { copyWorld } from './kernel/copyWorld.ts';
 import { losePower } from './disk/durable.ts';
 import type { Process } from './kernel/Process.ts';
 import { createTraceSink } from './kernel/TraceSink.ts';
@@ -41,7 +41,7 @@ export class Restarts {
     if (keys.length === 0 || dataFilesOf(this.#world, node).length === 0) return nothing;
     const copy = (this.#copy ??= copyWorld(this.#world, createTraceSink(false)));
     const process = copy.processes[node] as Process;
-    killServer(copy, process, this.#losesPower);
+    killServer(copy, process, this.#losesPower ? 'powerCut' : 'killed');
     if (this.#losesPower) losePower(copy, process.host);
     dropUnrelatedSets(dataFilesOf(copy, node), keys);
     const server = startAndLoad(copy, process);

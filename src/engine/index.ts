@@ -13,7 +13,7 @@ import {
   isMonitored as isShown,
 } from './observers/inspector/tableHelp.ts';
 
-export { copyWorld, flattenWorld } from './copyWorld.ts';
+export { copyWorld, flattenWorld } from './kernel/copyWorld.ts';
 export { createWorld } from './createWorld.ts';
 export { giveInput } from './inputs.ts';
 export { failureIn, type Failure } from './failures.ts';

@@ -94,8 +94,6 @@ export interface Availability {
   readonly writes: readonly UnavailableShard[];
   /** The shards that would not answer a read now. */
   readonly reads: readonly UnavailableShard[];
-  /** The slot owners that would reject a write, apart from the nodes in `writes`. Absent if there are none. */
-  readonly otherRejecting?: readonly number[];
   /** The migrating slots in which writes of new keys fail. Absent if there are none. */
   readonly stuckSlots?: readonly number[];
   /** With several instances of the clients, the shards that each one cannot use now. */

@@ -41,7 +41,8 @@ export interface PersistingProcess {
   readonly addedSyncUs: number;
   /** Whether `no-appendfsync-on-rewrite` applies now. */
   readonly isFsyncSuspended: boolean;
-  readonly afterShutdown: KeptWrites;
+  /** Null if the run is too large to try a shutdown in a copy. */
+  readonly afterShutdown: KeptWrites | null;
   /** A replica's master, or -1. */
   readonly master: NodeIndex;
   /** The master's writes that a replica has not applied. */

@@ -6,8 +6,6 @@ import type { WriteLossReason } from './Writes.ts';
 export interface NodeChange {
   readonly node: NodeIndex;
   readonly atUs: number;
-  /** Whether the node was a replica, and became a master by this change. */
-  readonly isPromotion: boolean;
 }
 
 /** Acknowledged writes that a running master was found to lack. */

@@ -14,9 +14,17 @@ export interface Restart {
   readonly isShortened?: boolean;
 }
 
-/** Something that is still wrong at the end of the observation. */
+/** What can still be wrong at the end of the observation. An earlier one is the cause of the later ones. */
+export const HARMS = [
+  'restartLoop',
+  'restartSplitBrain',
+  'restartOutage',
+  'noRejoin',
+  'rolloutStuck',
+] as const;
+
 export interface Harm {
-  readonly kind: 'crashLoop' | 'unserved' | 'splitBrain' | 'notRejoined' | 'stuck';
+  readonly kind: (typeof HARMS)[number];
   readonly nodes: readonly NodeIndex[];
 }
 
@@ -26,11 +34,7 @@ export type RestartCause =
   | 'oldSnapshot'
   | 'noDataVolume'
   | 'noVolume'
-  | 'restartLoop'
-  | 'restartOutage'
-  | 'restartSplitBrain'
-  | 'noRejoin'
-  | 'rolloutStuck'
+  | Harm['kind']
   | 'restartLosesWrites';
 
 export type RestartRemedy =

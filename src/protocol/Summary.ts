@@ -36,6 +36,7 @@ import type { OperationLimits } from './OperationLimits.ts';
 import type { SupervisorView } from './supervisor/SupervisorView.ts';
 import type { SlotOwnership } from './SlotOwnership.ts';
 import type { LabSummary } from './LabSummary.ts';
+import type { ShardOwnership } from './Ownership.ts';
 
 export interface NodeSummary {
   readonly index: NodeIndex;
@@ -211,8 +212,6 @@ export interface SentinelWait {
   readonly command?: string;
   /** During `odown`, the number of Sentinels that have marked the master SDOWN. */
   readonly suspecting?: number;
-  /** During `retry`, whether `untilUs` does not hold for another Sentinel that could be elected. */
-  readonly canPeerStart?: boolean;
   readonly untilUs: number;
   /** Number of keys on the replica selected for promotion, if relevant to the wait. */
   readonly keys: number;
@@ -316,13 +315,7 @@ export interface RunSummary extends OperationLimits, HazardSummary, PictureData 
   readonly recent: RecentEvents;
   /** Each running Sentinel's view of each master that it monitors. */
   readonly sentinels: readonly SentinelView[];
-  /** The masters that only stopped processes name. Absent if there are none. */
-  readonly unannouncedMasters?: readonly NodeIndex[];
-  /**
-   * For each node, the master that the Sentinels name for its shard, or -1. While all Sentinels are
-   * stopped, their files decide. Absent without Sentinels.
-   */
-  readonly namedMasters?: readonly NodeIndex[];
+  readonly ownership: readonly ShardOwnership[];
   /** The replication streams of the first forty masters that have replicas. */
   readonly streams: readonly StreamView[];
   readonly ledger: LedgerSummary;

@@ -16,8 +16,12 @@ export type TraceKind =
    * event as the fault that does so, with the field `by` set to 'supervisor'.
    */
   | FaultTrace
-  /** The node started with the node ID `id`. */
+  /**
+   * The node started with the `role` from its files, and with the node ID `id`, which is empty outside
+   * Cluster. There, the first start of a setup's node is not traced.
+   */
   | 'node.started'
+  /** The process ended because of `reason` (an `ExitReason`). */
   | 'node.exited'
   | 'node.removed'
   | 'operation.ended'
@@ -113,7 +117,7 @@ export type TraceKind =
   | 'failover.rankRaised'
   /** The delay of a waiting candidate changed, on a server whose delay can also shrink. */
   | 'failover.rescheduled'
-  /** The replica requested votes in `epoch`. It must get `needed` votes to win. */
+  /** The replica requested votes in `epoch`. It must get `needed` votes to win. `by` is a `Promoter`. */
   | 'failover.started'
   /** The master voted for `candidate` in `epoch`. */
   | 'failover.voted'
@@ -137,9 +141,10 @@ export type TraceKind =
    * The master (`node`) aborted a FAILOVER command. `reason` is 'byHand', 'timeout' or 'rejected'.
    */
   | 'failover.aborted'
-  /** The replica won the election in `epoch` with `votes` votes, and replaces `master`. */
+  /** The replica won in `epoch` with `votes` votes, and replaces `master`. `by` is a `Promoter`. */
   | 'failover.won'
   // Configuration changes. `node` is the node whose state or view changed.
+  /** The node was promoted in place of `replaced`, on the order of `by` (a `Promoter`). */
   | 'role.master'
   /** The node became a replica of `master`. */
   | 'role.replica'
@@ -159,16 +164,16 @@ export type TraceKind =
   | 'migration.failed'
   /**
    * The node became the owner of the slots in `ranges`, such as '0-5460,7000'. `slots` is their
-   * number. `from` is the previous owner, or -1 if the slots were unassigned. `command` is present
-   * if CLUSTER SETSLOT … NODE assigned them.
+   * number. `from` is the previous owner, or -1 if the slots were unassigned. `reason` is a
+   * `TransferReason`, and `command` is present if that is CLUSTER SETSLOT … NODE.
    */
   | 'slots.owned'
   /**
    * The node updated its slot table because slots moved from the node `from` to the node `to`.
-   * `slots` is the number of slots.
+   * `slots` is their number, and `reason` is a `TransferReason`. A merge has the time `metAtUs`.
    */
   | 'slots.taken'
-  /** The node lost slots to the node `to`, and deleted the `keys` keys that it still had in them. */
+  /** The node lost slots to `to` because of `reason`, and deleted the `keys` keys that it had in them. */
   | 'slots.lostKeys'
   /** The node had the same config epoch as the node `other`, and changed its own to `epoch`. */
   | 'epoch.collision'

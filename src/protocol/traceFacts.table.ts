@@ -6,10 +6,11 @@ import { SENTINEL_EVENTS } from './sentinel/events.table.ts';
 import { END_REASONS } from './supervisor/Supervision.ts';
 import type { TraceKind } from './Trace.ts';
 import { WRITE_LOSS_REASONS } from './Writes.ts';
+import { PROMOTERS, TRANSFER_REASONS } from './causes/records.ts';
 
 const OWN: Readonly<Record<Exclude<TraceKind, FaultTrace>, string>> = {
-  'node.started': 'id',
-  'node.exited': '',
+  'node.started': 'id role',
+  'node.exited': 'reason',
   'node.removed': '',
   'operation.ended': 'id kind state',
   'node.filesGiven': 'files bytes',
@@ -38,13 +39,13 @@ const OWN: Readonly<Record<Exclude<TraceKind, FaultTrace>, string>> = {
   'node.failCleared': 'subject reason',
   'cluster.state': 'state reason',
   'sentinel.event':
-    'event text subject master agreed quorum votes needed epoch forced candidate to',
+    'event text subject master agreed quorum votes needed epoch forced candidate to silentMs hasNeverReplied',
   'sentinel.script': 'path words',
   'failover.blocked': 'reason master keys ageMs',
   'failover.scheduled': 'master delayMs rank offset masterRank isImmediate',
   'failover.rankRaised': 'rank addedMs',
   'failover.rescheduled': 'delayMs rank masterRank isImmediate',
-  'failover.started': 'epoch needed',
+  'failover.started': 'epoch needed by',
   'failover.voted': 'candidate epoch',
   'failover.denied': 'candidate reason',
   'failover.voteCounted': 'voter votes needed',
@@ -53,8 +54,8 @@ const OWN: Readonly<Record<Exclude<TraceKind, FaultTrace>, string>> = {
   'failover.paused': 'replica',
   'failover.released': '',
   'failover.aborted': 'reason',
-  'failover.won': 'epoch master votes',
-  'role.master': '',
+  'failover.won': 'epoch master votes by',
+  'role.master': 'by replaced',
   'role.replica': 'master',
   'slot.migrating': 'slot other',
   'slot.importing': 'slot other',
@@ -63,9 +64,9 @@ const OWN: Readonly<Record<Exclude<TraceKind, FaultTrace>, string>> = {
   'migration.paused': 'other ranges',
   'migration.completed': 'other ranges keys',
   'migration.failed': 'other ranges error',
-  'slots.owned': 'from slots ranges command',
-  'slots.taken': 'from to slots',
-  'slots.lostKeys': 'keys to',
+  'slots.owned': 'from slots ranges reason command',
+  'slots.taken': 'from to slots reason metAtUs',
+  'slots.lostKeys': 'keys to reason',
   'epoch.collision': 'epoch other',
   'epoch.bumped': 'epoch',
   'node.met': 'subject',
@@ -116,6 +117,11 @@ export const FACT_VALUES: Readonly<Record<string, readonly string[]>> = {
   'node.failCleared reason': ['replica', 'slotless', 'undo'],
   'failover.ordered how': ['default', 'force', 'takeover'],
   'supervisor.ending reason': END_REASONS,
+  'node.started role': ['master', 'replica'],
+  'role.master by': PROMOTERS,
+  'slots.owned reason': TRANSFER_REASONS,
+  'slots.taken reason': TRANSFER_REASONS,
+  'slots.lostKeys reason': TRANSFER_REASONS,
   'pod.started role': ['master', 'replica'],
   'pod.removed files': ['kept', 'lost'],
   'write.lost reason': WRITE_LOSS_REASONS,
@@ -125,7 +131,7 @@ export const FACT_VALUES: Readonly<Record<string, readonly string[]>> = {
  * Event fields that hold a node index, which a lesson's condition gives as a node name. In a
  * Sentinel event, `master` is instead the Sentinel's name for the master.
  */
-const NODES = 'subject reporter candidate voter replica master other from to'.split(' ');
+const NODES = 'subject reporter candidate voter replica master other from to replaced'.split(' ');
 
 export function isNodeFact(kind: string, name: string): boolean {
   if (kind.startsWith('fault.') || kind === 'message.missed') return false;

@@ -7,6 +7,7 @@ import type { RunSummary } from '../protocol/Summary.ts';
 import type { NodeIndex } from '../protocol/WorldInput.ts';
 import { isRunningMaster, type NodeFacts } from './nodeFacts.ts';
 import { plannedMasterOf } from './plannedMasterOf.ts';
+import { isOverruled, shardClaimedBy } from '../analysis/ownership.ts';
 
 export interface Deployment {
   readonly summary: RunSummary;
@@ -26,7 +27,10 @@ export interface Removal {
 /** Returns the running masters that can be given a replica or slots. */
 export function listMasters(now: Deployment): readonly NodeIndex[] {
   return listServers(now).filter(
-    (node) => isRunningMaster(now.facts[node]) && sourceOf(now, node) < 0 && !isReplaced(now, node),
+    (node) =>
+      isRunningMaster(now.facts[node]) &&
+      sourceOf(now, node) < 0 &&
+      !isOverruled(now.summary, node),
   );
 }
 
@@ -36,7 +40,7 @@ export function usualReplicaCount(now: Deployment): number {
   const sources = servers.map((node) => sourceOf(now, node));
   const counts = [...slotOwners(now)].map((owner) => {
     const replicas = sources.filter((source) => source === owner);
-    return replicas.length + formerMastersOf(now, owner, servers).length;
+    return replicas.length + formerMastersOf(now, owner).length;
   });
   const frequencyOf = (count: number): number => counts.filter((one) => one === count).length;
   return [...new Set(counts)].toSorted((a, b) => frequencyOf(b) - frequencyOf(a) || b - a)[0] ?? 0;
@@ -86,7 +90,7 @@ export function findRemoval(now: Deployment, node: NodeIndex): Removal | null {
     return whyNot === null && own.state === ProcessState.paused ? null : { nodes: [node], whyNot };
   const servers = listServers(now);
   const replicas = servers.filter((one) => sourceOf(now, one) === node);
-  const former = slotOwners(now).has(node) ? formerMastersOf(now, node, servers) : [];
+  const former = slotOwners(now).has(node) ? formerMastersOf(now, node) : [];
   return { nodes: [node, ...replicas, ...former], whyNot };
 }
 
@@ -105,31 +109,17 @@ function slotOwners({ summary }: Deployment): ReadonlySet<NodeIndex> {
 }
 
 /** The stopped masters that a node has replaced, which become its replicas when they return. */
-function formerMastersOf(
-  { summary: { nodes }, facts }: Deployment,
-  owner: NodeIndex,
-  servers: readonly NodeIndex[],
-): readonly NodeIndex[] {
-  return servers.filter((node) => {
-    const own = facts[node];
-    const isFormer = own?.isMaster && own.slots === 0 && own.state !== ProcessState.up;
-    return isFormer && !nodes[node]?.membership && nodes[node]?.shard === nodes[owner]?.shard;
-  });
+function formerMastersOf({ summary }: Deployment, owner: NodeIndex): readonly NodeIndex[] {
+  return (shardClaimedBy(summary, owner)?.claimants ?? [])
+    .filter(
+      ({ standing, refusal }) =>
+        standing === 'replaced' && (refusal === 'down' || refusal === 'frozen'),
+    )
+    .map(({ node }) => node)
+    .filter((node) => !summary.nodes[node]?.membership);
 }
 
 function sourceOf({ summary, facts }: Deployment, node: NodeIndex): NodeIndex {
   const master = facts[node]?.master ?? -1;
   return master < 0 ? plannedMasterOf(summary, node) : master;
-}
-
-function namedMasterOf({ summary }: Deployment, node: NodeIndex): NodeIndex {
-  return summary.namedMasters?.[node] ?? -1;
-}
-
-/** Whether the Sentinels name another master, or another master has won this one's slots. */
-function isReplaced(now: Deployment, node: NodeIndex): boolean {
-  const named = namedMasterOf(now, node);
-  if (named >= 0) return named !== node;
-  const ranges = now.summary.slots?.ranges ?? [];
-  return ranges.some(({ rival }) => rival === node) && !ranges.some(({ owner }) => owner === node);
 }

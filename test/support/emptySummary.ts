@@ -40,6 +40,7 @@ export const emptySummary: RunSummary = {
   exposed: [],
   handovers: [],
   mergers: [],
+  ownership: [],
   recent: { changes: [], repairedAtUs: -1, losses: [], lostEarlier: 0, unsettledSinceUs: -1 },
   sentinels: [],
   streams: [],

@@ -164,11 +164,11 @@ export class Servers {
   }
 
   kill(index: number): void {
-    killServer(this.world, this.process(index), false);
+    killServer(this.world, this.process(index), 'killed');
   }
 
   powerCut(index: number): void {
-    killServer(this.world, this.process(index), true);
+    killServer(this.world, this.process(index), 'powerCut');
     losePower(this.world, this.process(index).host);
   }
 

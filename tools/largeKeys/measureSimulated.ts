@@ -1,7 +1,7 @@
 import { assert } from '../../src/base/assert.ts';
 import { SECOND_US } from '../../src/base/timeUnits.ts';
 import { directClient } from '../../src/engine/clients/directClient.ts';
-import { copyWorld } from '../../src/engine/copyWorld.ts';
+import { copyWorld } from '../../src/engine/kernel/copyWorld.ts';
 import { createTraceSink, createWorld, runEvents, type World } from '../../src/engine/index.ts';
 import { expandSetup } from '../../src/formats/setup/expandSetup.ts';
 import { STANDALONE_SETUP } from '../../src/formats/setup/sentinelSetup.ts';

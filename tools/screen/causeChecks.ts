@@ -63,7 +63,11 @@ const reachesTooFew =
     unless(claim.have < claim.need, 'it reaches enough') ??
     differs(
       claim.have,
-      votersReachedBy(claim.now, claim[from]).filter((one) => one !== claim.master).length,
+      votersReachedBy(claim.now, claim[from]).filter(
+        (one) =>
+          one !== claim.master &&
+          (claim.now.isCluster || claim.now.sentinel(one, claim.now.homeOf(claim.master)) !== null),
+      ).length,
       'the number that it reaches',
     );
 

@@ -27,7 +27,7 @@ export interface HeadlineFacts {
     | 'mergers'
     | 'recent'
     | 'sentinels'
-    | 'unannouncedMasters'
+    | 'ownership'
     | 'shards'
     | 'nowUs'
     | 'availability'

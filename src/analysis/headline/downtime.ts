@@ -13,6 +13,7 @@ import type { ActiveCause } from '../../protocol/causes/ActiveCause.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { longestOutage, unavailableNow } from '../outcome.ts';
+import { refusalCausedBy, type CauseId } from '../../protocol/causes/causes.table.ts';
 
 /**
  * The state of the shard that has been unavailable for the longest time. A shard that is down only
@@ -126,21 +127,22 @@ function slotsIn(shards: readonly Pick<Failing, 'slots'>[]): number {
   return shards.reduce((sum, { slots }) => sum + slots, 0);
 }
 
-/** The causes that explain a reason in more detail. */
-const CAUSES: Partial<Record<OutageReason, readonly ActiveCause['id'][]>> = {
-  busy: ['busy'],
-  notMaster: ['writtenReplica'],
-  clusterDown: ['ownersForgotten', 'peersMoved', 'inMinority'],
-  outOfMemory: ['outOfMemory'],
-  diskError: ['misconfigured', 'aofStuck'],
-  tooFewReplicas: ['tooFewReplicas'],
-  wrongAddress: ['wrongAddress'],
-  clientErrors: ['writtenReplica'],
-};
+/** The reason already says all that these causes do. */
+const SELF_EVIDENT: readonly CauseId[] = ['passwordWanted', 'loading', 'clientsPaused'];
+/** `explainOutage` describes missing slots itself. */
+const OF_MISSING_SLOTS: readonly CauseId[] = ['filesGone', 'slotsUncovered'];
+
+/** Whether a cause explains a reason in more detail. */
+function explains(id: CauseId, reason: OutageReason): boolean {
+  if (SELF_EVIDENT.includes(id) || OF_MISSING_SLOTS.includes(id)) return false;
+  // Clients with an outdated address fail although the shard has a master.
+  return (refusalCausedBy(id) ?? id) === (reason === 'clientErrors' ? 'notMaster' : reason);
+}
 
 function causeOf({ reason, node, shard }: Failing, summary: Facts): ActiveCause | null {
   const isAffected = (one: NodeIndex): boolean =>
     node >= 0 ? one === node : summary.nodes[one]?.shard === shard;
-  const ids = CAUSES[reason] ?? [];
-  return summary.causes.find((one) => ids.includes(one.id) && one.nodes.some(isAffected)) ?? null;
+  return (
+    summary.causes.find((one) => explains(one.id, reason) && one.nodes.some(isAffected)) ?? null
+  );
 }

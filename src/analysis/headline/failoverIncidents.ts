@@ -6,7 +6,7 @@ import { hasAutomaticFailover, isClusterOkAt, type HeadlineFacts } from './Headl
 import { isMasterUp, isOut, isUp } from './headlineNodes.ts';
 import { changedAtUs, type Incident } from './Incident.ts';
 import { failedHandover } from './problemStatements.ts';
-import { acceptsWrites } from './splitBrain.ts';
+import { acceptsWrites, claimantOf } from '../ownership.ts';
 import type { Statement } from './Statement.ts';
 import { noLossStatement } from './writesStatement.ts';
 import { stallBefore } from './loadStatements.ts';
@@ -76,15 +76,12 @@ function outcomeOfPromotion(facts: HeadlineFacts, failover: FailoverPhases): Out
   }
   // With its files, a replaced master would still claim its slots until it learned of the failover.
   if (facts.isCluster && old.slots === 0) return { lead: { kind: 'emptied', node }, atUs };
-  if (replaced === null || acceptsWrites(facts, node)) return replaced;
+  if (replaced === null || acceptsWrites(facts.summary, node)) return replaced;
   return { ...replaced, atUs, support: rejectionOf(facts, node) };
 }
 
-/** A promoted node behind a network partition can still claim slots that another master owns. */
 function isLeading({ nodes, summary }: HeadlineFacts, winner: NodeIndex): boolean {
-  const ranges = summary.slots?.ranges ?? [];
-  const isDisputed = ranges.some(({ rival }) => rival >= 0);
-  return isMasterUp(nodes[winner]) && (!isDisputed || ranges.some(({ owner }) => owner === winner));
+  return isMasterUp(nodes[winner]) && claimantOf(summary, winner)?.standing === 'current';
 }
 
 /** A reason such as a full disk also explains the failover, unlike the cluster's own state. */
@@ -129,15 +126,15 @@ function outageAround({ summary }: HeadlineFacts, node: NodeIndex, atUs: number)
 function promotionsByHand(facts: HeadlineFacts): readonly Incident[] {
   if (hasAutomaticFailover(facts)) return [];
   const { summary, nodes } = facts;
-  return summary.shards.flatMap(({ nodes: members }) => {
-    const byTime = members.toSorted((a, b) => changedAtUs(facts, b) - changedAtUs(facts, a));
-    const winner = byTime.find((node) => isMasterUp(nodes[node])) ?? -1;
-    const master = byTime.find((node) => nodes[node]?.isMaster && isOut(nodes[node].state)) ?? -1;
-    const sinceUs = changedAtUs(facts, master);
-    const atUs = changedAtUs(facts, winner);
-    const isPromoted = summary.recent.changes.some((one) => one.node === winner && one.isPromotion);
-    if (master < 0 || !isPromoted || atUs < sinceUs) return [];
-    const outageUs = outageAround(facts, winner, atUs);
-    return { lead: { kind: 'replaced', master, winner, isManual: false, outageUs }, atUs, sinceUs };
-  });
+  return summary.ownership.flatMap(({ claimants }) =>
+    claimants.flatMap(({ node: winner, promotion }) => {
+      const master = promotion?.wasMasterOut ? promotion.replaced : -1;
+      if (!isOut(nodes[master]?.state ?? -1) || !isLeading(facts, winner)) return [];
+      const atUs = changedAtUs(facts, winner);
+      const outageUs = outageAround(facts, winner, atUs);
+      const lead = { kind: 'replaced', master, winner, isManual: false, outageUs } as const;
+      const sinceUs = changedAtUs(facts, master);
+      return atUs < sinceUs ? [] : { lead, atUs, sinceUs };
+    }),
+  );
 }

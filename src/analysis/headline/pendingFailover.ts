@@ -10,9 +10,10 @@ import { obstacleOf } from '../../protocol/failover/Obstacle.ts';
 import { isPartitioned } from '../../protocol/network/Reachability.ts';
 import { isFullyAvailable } from './downtime.ts';
 import type { HeadlineFacts } from './HeadlineFacts.ts';
-import { isMasterUp, isPaused, isUp, type HeadlineNode } from './headlineNodes.ts';
+import { isPaused, isUp, type HeadlineNode } from './headlineNodes.ts';
 import type { StatementPair, WaitStatement, WaitStep } from './Statement.ts';
 import { unsafeWritesStatement } from './writesStatement.ts';
+import { acceptsWrites } from '../ownership.ts';
 
 export function pendingFailovers({
   failovers,
@@ -27,14 +28,13 @@ export function isBlocked(failover: FailoverPhases): boolean {
 
 /** Describes a failover that is pending although there is no outage, as behind a network partition. */
 export function describePendingFailover(facts: HeadlineFacts): StatementPair | null {
-  const { summary, nodes } = facts;
+  const { summary } = facts;
   const failover = pendingFailovers(summary).at(-1);
   if (failover === undefined) return null;
   const { master } = failover;
   const wait = waitStatement(facts, failover);
   return isPartitioned(summary.reachability, master) &&
-    isMasterUp(nodes[master]) &&
-    (!facts.isCluster || nodes[master]?.isClusterOk === true) &&
+    acceptsWrites(summary, master) &&
     isFullyAvailable(summary.availability)
     ? { lead: { kind: 'partitionedMaster', master }, support: wait }
     : { lead: wait, support: unsafeWritesStatement(facts, failover.faultAtUs) };

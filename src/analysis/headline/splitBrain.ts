@@ -2,16 +2,17 @@
 import type { FailoverPhases } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { areConnected } from '../../protocol/network/Reachability.ts';
-import { isClusterOkAt, type HeadlineFacts } from './HeadlineFacts.ts';
-import { isMasterUp, isUp } from './headlineNodes.ts';
+import type { HeadlineFacts } from './HeadlineFacts.ts';
+import { isUp } from './headlineNodes.ts';
 import { isBlocked, pendingFailovers, waitStatement } from './pendingFailover.ts';
 import type { Statement, StatementPair } from './Statement.ts';
 import { unsafeWritesStatement } from './writesStatement.ts';
+import { acceptsWrites, shardClaimedBy } from '../ownership.ts';
 
 export function splitBrainStatements(facts: HeadlineFacts): StatementPair | null {
   const { summary } = facts;
   const claimants = summary.hazards?.find(({ id }) => id === 'rivalMasters')?.nodes ?? [];
-  const masters = claimants.filter((node) => acceptsWrites(facts, node));
+  const masters = claimants.filter((node) => acceptsWrites(summary, node));
   if (masters.length < 2) return null;
   const pending = pendingFailovers(summary).find(
     (one) => masters.includes(one.master) && !isBlocked(one),
@@ -32,27 +33,11 @@ function awaitedPromotion(facts: HeadlineFacts, failover: FailoverPhases): State
   return wait.step === 'promoting' ? wait : unsafeWritesStatement(facts, failover.faultAtUs);
 }
 
-/** Whether a master would acknowledge a write from a client that reaches it. */
-export function acceptsWrites(facts: HeadlineFacts, node: NodeIndex): boolean {
-  const isRejecting = facts.summary.causes.some(
-    ({ stops, nodes: affected }) => stops === 'write' && affected.includes(node),
-  );
-  return isMasterUp(facts.nodes[node]) && isClusterOkAt(facts, node) && !isRejecting;
-}
-
 /** Returns the one of `masters` that has the highest epoch, or -1 if no configuration decides. */
-function currentMaster(facts: HeadlineFacts, masters: readonly NodeIndex[]): NodeIndex {
-  const { slots, unannouncedMasters } = facts.summary;
-  if (slots !== undefined) return slots.ranges.find(({ rival }) => rival >= 0)?.owner ?? -1;
-  if (unannouncedMasters !== undefined) return -1;
-  const shardOf = (node: NodeIndex): number | undefined => facts.summary.nodes[node]?.shard;
-  const [newest, ...older] = runningSentinels(facts)
-    .filter(({ address }) => shardOf(address) === shardOf(masters[0] ?? -1))
-    .toSorted((a, b) => b.configEpoch - a.configEpoch);
-  const isTied = older.some(
-    ({ address, configEpoch }) => configEpoch === newest?.configEpoch && address !== newest.address,
-  );
-  return newest === undefined || isTied || !masters.includes(newest.address) ? -1 : newest.address;
+function currentMaster({ summary }: HeadlineFacts, masters: readonly NodeIndex[]): NodeIndex {
+  const disputed = summary.slots?.ranges.find(({ rival }) => rival >= 0);
+  const master = disputed?.owner ?? shardClaimedBy(summary, masters[0] ?? -1)?.master ?? -1;
+  return masters.includes(master) ? master : -1;
 }
 
 function runningSentinels({

@@ -39,18 +39,18 @@ export function harmsIn(
   const back = membersIn(now);
   const [old, service] = [before, now].map(({ world }) => observers.serviceStatusOf(world));
   const harms: readonly Harm[] = [
-    { kind: 'crashLoop', nodes: looping.map(({ node }) => node) },
+    { kind: 'restartLoop', nodes: looping.map(({ node }) => node) },
     {
-      kind: 'splitBrain',
+      kind: 'restartSplitBrain',
       nodes: old && service ? rivalsIn(presentSetup(setup, now), old, service) : [],
     },
-    { kind: 'notRejoined', nodes: [...members].filter((node) => !back.has(node)) },
-    { kind: 'stuck', nodes: rollouts.at(-1)?.waitsFor ?? [] },
+    { kind: 'noRejoin', nodes: [...members].filter((node) => !back.has(node)) },
+    { kind: 'rolloutStuck', nodes: rollouts.at(-1)?.waitsFor ?? [] },
   ];
   return [
     ...(isFullyServed(observers.availability(now.world))
       ? []
-      : [{ kind: 'unserved', nodes: [] } as const]),
+      : [{ kind: 'restartOutage', nodes: [] } as const]),
     ...harms.filter(({ nodes }) => nodes.length > 0),
   ];
 }

@@ -4,12 +4,12 @@ import { phaseBetween, type Episode } from './Episode.ts';
 
 /**
  * @param outages the outages of the failover's shard
- * @param hasExited whether the failover began because the master exited by itself
+ * @param hasShutDown whether the failover began with the master's shutdown
  */
 export function withLeadIn(
   episode: Episode,
   outages: readonly Outage[],
-  hasExited: boolean,
+  hasShutDown: boolean,
 ): Episode {
   const { startUs, master, phases } = episode;
   const outage = outages.find(({ fromUs, toUs }) => fromUs < startUs && toUs >= startUs);
@@ -21,7 +21,7 @@ export function withLeadIn(
   if (startUs - fromUs < STALL_US && before.every(({ node }) => node < 0) && first.startUs >= 0)
     return { ...episode, phases: [{ ...first, startUs: fromUs }, ...later] };
   const isShutdown =
-    hasExited &&
+    hasShutDown &&
     before.every(
       ({ reason, node }) =>
         node < 0 || (node === master && (reason === 'clientsPaused' || reason === 'busy')),

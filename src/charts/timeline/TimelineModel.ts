@@ -7,7 +7,6 @@
  */
 import { ProcessState } from '../../protocol/Frame.ts';
 import type { NodeSummary, RunSummary } from '../../protocol/Summary.ts';
-import type { TraceEvent } from '../../protocol/Trace.ts';
 import { holdsData } from '../../protocol/deployment.ts';
 import { MarkTrack } from './MarkTrack.ts';
 import { SpanTrack } from './SpanTrack.ts';
@@ -31,10 +30,6 @@ export interface NodeLane {
   readonly forgottenBy: Set<number>;
   /** The latest role that the node reported, which `role` hides while the node is removed. */
   ownRole: number;
-  /** Whether the node's initial configuration makes it a master. */
-  readonly startsAsMaster: boolean;
-  /** The restart at which `ownRole` was inferred, or null if an event has given the role. */
-  roleInferredAt: TraceEvent | null;
   /**
    * The node's `ProcessState` over time. Only the periods in which the process is not up are
    * stored.
@@ -237,8 +232,6 @@ function createLane({ index, name, shard }: NodeSummary, isMaster: boolean): Nod
     role,
     forgottenBy: new Set(),
     ownRole: roleValue(shard, isMaster),
-    startsAsMaster: isMaster,
-    roleInferredAt: null,
     process: new SpanTrack(),
     pfail: new SpanTrack(),
     sdown: new SpanTrack(),

@@ -13,7 +13,6 @@ import type { TraceEvent } from '../../protocol/Trace.ts';
 import { appendSentinelEvent } from './appendSentinelEvent.ts';
 import { Belief, recordFlag, numberFact, setBelief } from './beliefs.ts';
 import { eventSeverity, Severity } from './eventSeverity.ts';
-import { correctRole, inferRole } from './inferRole.ts';
 import { markRemoved, onForgotten, onMet, setRole } from './membership.ts';
 import { ElectionSpan, readRole, roleValue, VoteMark } from './TimelineModel.ts';
 import type { SpanTrack } from './SpanTrack.ts';
@@ -29,9 +28,6 @@ export function appendTrace(model: TimelineModel, events: readonly TraceEvent[],
     const severity = eventSeverity(event);
     if (severity > Severity.quiet) model.events.add(event.atUs, severity, event.seq);
     const lane = laneOf(model, event.node);
-    // REPLICAOF connects first, and reports the change of role in the next event.
-    if (lane && event.kind === 'repl.connecting' && events[at + 1]?.kind !== 'role.replica')
-      correctRole(lane);
     if (event.kind.startsWith('fault.')) onFault(model, event, lane);
     else onEvent(model, event, lane);
   }
@@ -56,7 +52,6 @@ function onFault(model: TimelineModel, event: TraceEvent, lane: NodeLane | undef
       if (event.facts['files'] === 'lost')
         for (let node = 0; node < model.nodeCount; node++)
           setBelief(model, event, node, event.node, Belief.fine);
-      if (lane !== undefined && event.kind !== 'fault.resume') inferRole(model, event, lane);
       return lane?.process.close(event.atUs);
     default:
       // After SIGTERM, the `node.exited` event shows when the process stops.
@@ -100,8 +95,7 @@ function onEvent(model: TimelineModel, event: TraceEvent, lane: NodeLane | undef
     case 'node.started':
       // A node that was added during the run has no history before its first start.
       if (lane?.process.count === 0) lane.role.beginAt(event.atUs);
-      // Without a node ID, it is a lab's server, whose file may have made it a replica.
-      if (lane && event.facts['id'] === '') inferRole(model, event, lane);
+      if (lane && 'role' in event.facts) onStartedAs(event, lane);
       return lane?.process.close(event.atUs);
     case 'node.removed':
       return lane && markRemoved(lane, event);
@@ -125,7 +119,6 @@ function onEvent(model: TimelineModel, event: TraceEvent, lane: NodeLane | undef
       return onMet(model, event);
     case 'role.master':
     case 'role.replica':
-    case 'pod.started':
       return onRole(model, event, lane);
     case 'cluster.state':
       return onClusterState(model, event);
@@ -211,9 +204,14 @@ function onElection(event: TraceEvent, lane: NodeLane | undefined): void {
   }
 }
 
+function onStartedAs(event: TraceEvent, lane: NodeLane): void {
+  const role = roleValue(readRole(lane.ownRole).shard, event.facts['role'] === 'master');
+  if (role !== lane.ownRole) setRole(lane, event, role);
+}
+
 function onRole(model: TimelineModel, event: TraceEvent, lane: NodeLane | undefined): void {
   if (lane === undefined) return;
-  if (event.kind === 'role.master' || event.facts['role'] === 'master') {
+  if (event.kind === 'role.master') {
     lane.fullSync.close(event.atUs);
     setRole(lane, event, roleValue(readRole(lane.ownRole).shard, true));
     return;
@@ -231,9 +229,8 @@ function onRole(model: TimelineModel, event: TraceEvent, lane: NodeLane | undefi
 function onOwned(model: TimelineModel, event: TraceEvent, lane: NodeLane | undefined): void {
   const shard = model.shards[lane?.shard ?? -1];
   if (shard !== undefined) shard.firstSlotsUs = Math.min(shard.firstSlotsUs, event.atUs);
-  if (lane === undefined || numberFact(event, 'from') < 0) return;
-  const isInOffice = lane.role.starts[lane.role.count - 1] !== event.atUs;
-  if (isInOffice) lane.arrivals.add(event.atUs, numberFact(event, 'slots'), event.seq);
+  if (numberFact(event, 'from') >= 0 && event.facts['reason'] !== 'failover')
+    lane?.arrivals.add(event.atUs, numberFact(event, 'slots'), event.seq);
 }
 
 function onLost(model: TimelineModel, event: TraceEvent): void {

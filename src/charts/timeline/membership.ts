@@ -15,7 +15,6 @@ import {
 
 export function setRole(lane: NodeLane, { atUs, seq }: TraceEvent, role: number): void {
   lane.ownRole = role;
-  lane.roleInferredAt = null;
   if (!isRemoved(lane)) lane.role.open(atUs, role, seq);
 }
 

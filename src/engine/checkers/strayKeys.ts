@@ -8,6 +8,7 @@ import { countKeysInSlot, keysInSlot } from '../database/slotKeys.ts';
 import type { World } from '../kernel/World.ts';
 import { broken, excepted, type Finding } from './Finding.ts';
 import { members, nameOf } from './members.ts';
+import { latestTerm } from '../ledger/roleTerms.ts';
 
 export function checkStrayKeys(world: World): Finding[] {
   const findings: Finding[] = [];
@@ -20,8 +21,7 @@ export function checkStrayKeys(world: World): Finding[] {
       const [key] = keysInSlot(server, slot, 1);
       const whose = owner < 0 ? 'no node' : nameOf(world, owner);
       const detail = `${nameOf(world, column)} has ${key} of slot ${slot}, which is ${whose}'s`;
-      const { known, current } = world.ledger.terms;
-      const wasReplica = known.get(current[server.process] as number)?.began === 'promoted';
+      const wasReplica = latestTerm(world, server.process)?.began === 'promoted';
       findings.push(
         wasReplica ? excepted('strayKeys', 'keptKeys', detail) : broken('strayKeys', detail),
       );

@@ -67,8 +67,8 @@ export interface AvailabilityState {
   readonly blockedSinceUs: Map<number, number>;
   /** The masters that give clients an address for themselves at which they do not listen. */
   readonly misannounced: Set<number>;
-  /** When a node first claimed a slot, or -1 if none has. It is 0 outside Cluster. */
-  firstClaimUs: number;
+  /** When the startup began, which in a cluster needs claimed slots, or -1 if it has not. */
+  startupFromUs: number;
   /** The time by which every shard must have started, or Infinity if no shard is waiting for it. */
   startupDueUs: number;
   /** The value of `World.traceSeq` at the last review. */
@@ -91,11 +91,11 @@ export function createAvailability(slotShard: Uint16Array): AvailabilityState {
   const shards = segments.reduce((most, { shard }) => Math.max(most, shard), 0) + 1;
   return {
     nodes: [],
-    shards: Array.from({ length: shards }, () => ({ ...startedShard(), startupEndUs: -1 })),
+    shards: Array.from({ length: shards }, startingShard),
     segments,
     blockedSinceUs: new Map(),
     misannounced: new Set(),
-    firstClaimUs: -1,
+    startupFromUs: -1,
     startupDueUs: Infinity,
     traceSeq: -1,
     ended: [],
@@ -143,4 +143,8 @@ export function startedShard(atUs = 0): ShardRecord {
     graceEndUs: 0,
     startupPhases: [],
   };
+}
+
+export function startingShard(): ShardRecord {
+  return { ...startedShard(), startupEndUs: -1 };
 }

@@ -185,7 +185,9 @@ export function loadOrCreate(world: World, server: ServerState): void {
     if (saved === null) cluster.todo.saveConfig = true;
     else noteConfigBlocks(world, server);
   }
-  emit(world, server.process, 'node.started', { id: nodeId(world, cluster.myself) });
+  const flags = world.bus.flags[cellOf(world.bus, server.process, cluster.myself)] as number;
+  const role = (flags & NodeFlag.slave) === 0 ? 'master' : 'replica';
+  emit(world, server.process, 'node.started', { id: nodeId(world, cluster.myself), role });
 }
 
 function createSelf(world: World, server: ServerState): void {

@@ -42,6 +42,7 @@ import { loseNextReply } from '../clients/lostReplies.ts';
 import { NOT_IN_LAB, worksInLab } from '../../protocol/worksInLab.ts';
 import { terminalRuntime } from '../kernel/LabState.ts';
 import { machineOnHost, hasOneMachine } from '../kernel/Machines.ts';
+import { cancelStart } from '../supervisor/launch.ts';
 
 type Outcome = Result<null, RequestError>;
 
@@ -60,7 +61,7 @@ const NODE_HANDLERS: {
     input: FaultInput<T>,
   ) => void;
 } = {
-  'node.kill': (world, process) => killServer(world, process, false),
+  'node.kill': (world, process) => killServer(world, process, 'killed'),
   'node.shutdown': (world, { index }) => {
     const server = world.servers[index];
     if (server) onSigterm(world, server);
@@ -77,7 +78,10 @@ const NODE_HANDLERS: {
   'node.pause': (_world, process) => pauseServer(process),
   'node.resume': resumeServer,
   'host.powerCut': (world, process) => {
-    for (const each of onMachineOf(world, process)) killServer(world, each, true);
+    for (const each of onMachineOf(world, process)) {
+      killServer(world, each, 'powerCut');
+      cancelStart(world, each.index);
+    }
     if (world.lab !== undefined)
       terminalRuntime().onPowerCut(world, machineOnHost(world, process.host));
     losePower(world, process.host);

@@ -47,7 +47,7 @@ export function installFiles(world: World, process: Process, { files }: FilesInp
   const bytes = files.reduce((sum, { text }) => sum + text.length, 0);
   if (diskOf(world, process.host).isFull) return fail('No space left on device');
   world.cause = emit(world, process.index, 'node.filesGiven', { files: files.length, bytes });
-  killServer(world, process, false);
+  killServer(world, process, 'killed');
   putFiles(world, process, server, placed.value);
   start(world, process, placed.value.isAof ? { appendonly: 'yes' } : {});
   const next = world.servers[process.index];

@@ -21,7 +21,7 @@ export function whyNotRestart(world: World, process: Process, input: Restart): s
 
 export function restart(world: World, process: Process, input: Restart): void {
   const { files, server, directives = '' } = input;
-  killServer(world, process, false);
+  killServer(world, process, 'killed');
   if (files === 'dataLost') deleteDataFiles(world, process);
   if (files === 'lost') {
     loseFiles(world, process, { data: true, config: true });

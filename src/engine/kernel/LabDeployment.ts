@@ -36,8 +36,8 @@ export interface GoalProgress {
   readonly promotions: Map<number, Promotion>;
   /** The promotion that ticked the latest step with `failover`. */
   failover: Promotion | null;
-  /** Each replica as it was last seen: the master with which it had synced, and whether it ran CLUSTER FAILOVER. */
-  readonly replicas: Map<number, { readonly from: number; readonly isManual: boolean }>;
+  /** The first of the ledger's terms that `promotions` does not include yet. */
+  nextTerm: number;
 }
 
 export interface Promotion {
@@ -80,7 +80,7 @@ export function createLabDeployment(goals: LabGoals | undefined): LabDeployment 
       keys: { shared: [] },
       promotions: new Map(),
       failover: null,
-      replicas: new Map(),
+      nextTerm: 0,
     },
   };
 }

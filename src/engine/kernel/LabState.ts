@@ -44,7 +44,6 @@ export interface Launch {
   readonly repeats: { second: number; readonly counts: Map<string, number> };
   /** The signal that has asked the server to shut down. */
   signal: 'TERM' | 'INT' | null;
-  hasExitedCleanly: boolean;
   hasLoadedData: boolean;
   /** Whether the server loads its AOF although its snapshot is newer. */
   ignoresSnapshot: boolean;

@@ -8,7 +8,7 @@
  */
 import { must } from '../../base/assert.ts';
 import { withCopyLayout } from '../../base/stateCopy.ts';
-import type { ExitCause } from '../../protocol/causes/causes.table.ts';
+import type { ExitReason } from '../../protocol/causes/records.ts';
 import { nameAt, type ProcessKind } from '../../protocol/deployment.ts';
 import type { UnreadableFile } from '../../protocol/servers/VersionSummary.ts';
 import { EventKind } from './EventKind.ts';
@@ -23,10 +23,8 @@ export interface Process {
   host: number;
   port: number;
   state: 'running' | 'paused' | 'dead';
-  /** Whether the process last ended by itself, as opposed to being killed. */
-  hasExited: boolean;
-  /** Why the process last ended, if it exited because of an error. */
-  exitCause: ExitCause | null;
+  /** Why the process last ended, or null if it never has. */
+  exitReason: ExitReason | null;
   /** Whether an operation has removed the node from the deployment. Only a restart brings it back. */
   isRemoved: boolean;
   /** The file for which the process exited at its last start, if its server could not read it. */
@@ -153,8 +151,7 @@ export function createProcess(
     host,
     port,
     state: 'dead',
-    hasExited: false,
-    exitCause: null,
+    exitReason: null,
     isRemoved: false,
     unreadable: undefined,
     incarnation: 0,

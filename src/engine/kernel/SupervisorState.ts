@@ -38,8 +38,6 @@ export interface Container {
   isInHook: boolean;
   /** Whether the preStop hook of a Sentinel waits for that of the server in its pod. */
   awaitsServer: boolean;
-  /** Whether the process last ended with exit status 0. */
-  hasExitedCleanly: boolean;
   /** Whether the files were lost since the last start. */
   hasLostFiles: boolean;
   restarts: number;

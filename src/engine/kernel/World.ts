@@ -10,6 +10,7 @@ import { createRandomStreams, type RandomStreams } from '../../base/random.ts';
 import { randomStream, nextBelow } from '../../base/random.ts';
 import type { NodeFault } from '../../protocol/WorldInput.ts';
 import type { TraceSink } from './TraceSink.ts';
+import type { PromotionOrder, SlotTransferRecord } from '../../protocol/causes/records.ts';
 
 /** The changes that the availability observer has yet to review; see `changes.ts`. */
 export interface Changes {
@@ -50,6 +51,10 @@ export interface World {
    * in the trace.
    */
   orderSeq: number[];
+  /** For each node, the latest promotion that a Sentinel has sent to it. */
+  readonly sentinelOrders: Map<number, PromotionOrder>;
+  /** The latest transfer of slots between each pair of nodes (`cluster/slots/transfers.ts`). */
+  readonly slotTransfers: Map<string, SlotTransferRecord>;
   /**
    * The injected machine faults that are currently active. The list is used only for display and
    * for hostname resolution.
@@ -93,6 +98,8 @@ export function createKernel(seed: number, trace: TraceSink, startWallUs?: numbe
     replySeq: 0,
     faultSeq: [],
     orderSeq: [],
+    sentinelOrders: new Map(),
+    slotTransfers: new Map(),
     nodeFaults: [],
     changes: { isObserved: false, nodes: [], dueUs: Infinity },
     clientProcesses: [],

@@ -15,13 +15,17 @@ import { createUnanswered, type Unanswered } from './Unanswered.ts';
 import { LedgerKeys } from './LedgerKeys.ts';
 import { emptyCounts, type LossCounts } from './LossCounts.ts';
 import { createRepeatedErrors, type RepeatedErrors } from './repeatedErrors.ts';
-import { admitToRoleTerms, createRoleTerms, type RoleTerms } from './roleTerms.ts';
+import { createRoleTerms, type RoleTerms } from './roleTerms.ts';
 import { WriteLog } from './WriteLog.ts';
+import type { Discard } from './discards.ts';
 
 export interface Ledger {
   readonly log: WriteLog;
   readonly unanswered: Unanswered;
   readonly terms: RoleTerms;
+  readonly discards: Discard[];
+  /** The write log position of each process's dataset when the process last exited. */
+  readonly exitPositions: number[];
   readonly refusals: RepeatedErrors;
   keys: LedgerKeys;
   /**
@@ -83,6 +87,8 @@ export function createLedger(world: World): void {
     log: new WriteLog(),
     unanswered: createUnanswered(),
     terms: createRoleTerms(world.processes.length),
+    discards: [],
+    exitPositions: world.processes.map(() => 0),
     refusals: createRepeatedErrors(),
     keys: new LedgerKeys(),
     lateWrites: new Map(),
@@ -97,7 +103,8 @@ export function createLedger(world: World): void {
 
 /** Registers a process that has joined the simulation. */
 export function admitToLedger(world: World): void {
-  admitToRoleTerms(world.ledger.terms);
+  world.ledger.terms.latest.push(0);
+  world.ledger.exitPositions.push(0);
 }
 
 /** Stops counting the writes so far, because the user of a lab has abandoned their deployment. */

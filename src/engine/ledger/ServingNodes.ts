@@ -7,9 +7,10 @@ import { holdsData } from '../../protocol/deployment.ts';
 import { processOf } from '../cluster/nodeTable/BusTable.ts';
 import type { World } from '../kernel/World.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { clusterAt, hasInNodeTable, isAlive, masterNodeOf, shardOf } from '../topology/identity.ts';
-import { isRecognised, slotClaims, strongestClaims } from '../topology/slotOwners.ts';
-import { currentMaster, newestRecords, replacedMasters } from './replacedMasters.ts';
+import { clusterAt, hasInNodeTable, isAlive, masterNodeOf } from '../topology/identity.ts';
+import { findTopMaster } from '../replication/lastMaster.ts';
+import { dataShardOf } from '../topology/dataShardOf.ts';
+import type { Ownership } from './ownership/Ownership.ts';
 import { NO_OWNER, type SlotMap } from '../topology/SlotMap.ts';
 
 export class ServingNodes {
@@ -32,21 +33,15 @@ export class ServingNodes {
   private readonly world: World;
   private readonly hasClaims: boolean;
 
-  /** @param successors nodes to treat as current masters, although no running process does */
-  constructor(world: World, successors: readonly number[] = []) {
+  constructor(world: World, ownership: Ownership) {
     this.world = world;
     const running = world.servers.filter((one): one is ServerState => isServing(world, one));
-    const claims = slotClaims(world);
-    this.owners = strongestClaims(
-      world,
-      claims,
-      (claim) => successors.includes(claim.node) || isRecognised(world, claim),
-    );
-    this.hasClaims = claims.length > 0;
-    const claimants = new Set(claims.map(({ node }) => node));
+    this.owners = ownership.owners;
+    const claimants = new Set(ownership.slotClaimants);
+    this.hasClaims = claimants.size > 0;
     for (const server of running) if (server.cluster) this.addClusterNode(server, claimants);
     const standalone = running.filter(({ cluster }) => !cluster);
-    if (standalone.length > 0) this.addStandalone(standalone, successors);
+    if (standalone.length > 0) this.addStandalone(standalone, ownership);
   }
 
   ownerOf(slot: number): number {
@@ -61,7 +56,7 @@ export class ServingNodes {
     const { world } = this;
     const owner = world.servers[this.ownerOf(slot)] ?? null;
     if (isServing(world, owner)) return owner;
-    return this.shardMasters.get(shardOf(world, writer)) ?? null;
+    return this.shardMasters.get(dataShardOf(world, writer)) ?? null;
   }
 
   /**
@@ -70,7 +65,8 @@ export class ServingNodes {
    */
   hasStandby(slot: number, writer: number): boolean {
     const { world } = this;
-    const isInShard = (node: number): boolean => shardOf(world, node) === shardOf(world, writer);
+    const isInShard = (node: number): boolean =>
+      dataShardOf(world, node) === dataShardOf(world, writer);
     return this.byOwner.has(this.ownerOf(slot)) || this.anySlot.some(isInShard);
   }
 
@@ -124,29 +120,22 @@ export class ServingNodes {
     );
   }
 
-  private addStandalone(servers: readonly ServerState[], successors: readonly number[]): void {
+  private addStandalone(servers: readonly ServerState[], ownership: Ownership): void {
     const { world } = this;
-    const replaced = replacedMasters(world, servers);
-    const named = [...newestRecords(world).values()].map((record) => currentMaster(world, record));
-    const current = servers
-      .filter(
-        ({ process, isReplica }) =>
-          named.includes(process) || (!isReplica && !replaced.has(process)),
-      )
-      .map(({ process }) => process);
-    const hasOtherMaster = (node: number): boolean =>
-      !current.includes(node) &&
-      current.some((one) => shardOf(world, one) === shardOf(world, node));
+    const current = servers.map(({ process }) => process).filter((one) => ownership.isCurrent(one));
     for (const { process } of servers) {
-      const top = topOfChain(world, process);
+      const top = findTopMaster(world, process);
+      const shard = dataShardOf(world, process);
       // A replica in a cycle, or of an unknown address, is no standby for a master that is running.
-      if (top < 0 && hasOtherMaster(process)) continue;
-      const successor = successors.find((one) => shardOf(world, one) === shardOf(world, process));
-      if (successor === undefined ? replaced.has(top) : top !== successor) continue;
+      const counts =
+        top >= 0
+          ? ownership.isCurrent(top)
+          : current.includes(process) || current.every((one) => dataShardOf(world, one) !== shard);
+      if (!counts) continue;
       const master = world.servers[top] ?? null;
-      const hasMaster = isServing(world, master) && !master.isReplica;
+      const hasMaster = isServing(world, master);
       if (top === process || !hasMaster) this.anySlot.push(process);
-      if (hasMaster) this.shardMasters.set(shardOf(world, process), master);
+      if (hasMaster) this.shardMasters.set(shard, master);
     }
   }
 }
@@ -155,20 +144,6 @@ function isServing(world: World, server: ServerState | null): server is ServerSt
   return (
     server !== null && holdsData(server) && isAlive(world, server.process) && !server.isLoading
   );
-}
-
-/**
- * Follows a chain of running replicas up to the first node that is a master or down. Returns -1 for
- * an unknown address or a cycle.
- */
-function topOfChain(world: World, start: number): number {
-  let node = start;
-  // Replicas can form a cycle, so the number of steps is bounded.
-  for (let steps = 0; steps < world.servers.length; steps++) {
-    if (world.servers[node]?.isReplica !== true) return node;
-    node = masterNodeOf(world, node);
-  }
-  return -1;
 }
 
 function addTo(lists: Map<number, number[]>, key: number, node: number): void {

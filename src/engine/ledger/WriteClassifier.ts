@@ -25,6 +25,7 @@ import { ServingNodes } from './ServingNodes.ts';
 import { hasSkipped } from './skippedWrites.ts';
 import { EntryFlag, EntryKind, type WriteLog } from './WriteLog.ts';
 import { SimilarWrites } from './SimilarWrites.ts';
+import { Ownership } from './ownership/Ownership.ts';
 
 /** The placeholder slot owner for a write without a key. Any serving node may hold such a write. */
 const ANY_OWNER = -2;
@@ -60,7 +61,8 @@ export class WriteClassifier {
   private readonly similar: SimilarWrites | null;
   private readonly groups = new Map<number, WriteGroup>();
 
-  constructor(world: World, unannounced: readonly number[], serving = new ServingNodes(world)) {
+  /** @param unannounced the masters that may still prevail, without which a write is not safe */
+  constructor(world: World, ownership: Ownership, unannounced = ownership.unannounced) {
     this.unread = unreadRestores(world);
     this.log = world.ledger.log;
     this.moves = keyMovesOf(this.log);
@@ -71,13 +73,13 @@ export class WriteClassifier {
         ? null
         : new SimilarWrites(this.log, this.moves, [
             ...this.copies.flatMap(({ position, localPositions }) => [position, ...localPositions]),
-            ...world.ledger.terms.exitPositions,
+            ...world.ledger.exitPositions,
           ]);
-    this.serving = serving;
+    this.serving = new ServingNodes(world, ownership);
     this.ifAnnounced =
       unannounced.length === 0
         ? null
-        : new WriteClassifier(world, [], new ServingNodes(world, unannounced));
+        : new WriteClassifier(world, new Ownership(world, unannounced));
     for (const copy of this.copies)
       if (copy.medium === 'memory') this.memories.set(copy.process, copy);
   }

@@ -9,7 +9,7 @@ import type { World } from '../kernel/World.ts';
 import { ChangedWrites } from './ChangedWrites.ts';
 import { addCounts, countLost, emptyCounts, type LossCounts } from './LossCounts.ts';
 import { explainLoss } from './lossReason.ts';
-import { unannouncedMasters } from './unannouncedMasters.ts';
+import { Ownership } from './ownership/Ownership.ts';
 import { WriteClassifier } from './WriteClassifier.ts';
 import { CHUNK_ENTRIES, EntryFlag, EntryKind, type WriteLog } from './WriteLog.ts';
 import { addSpan, type WriteSpan } from './WriteSpan.ts';
@@ -53,14 +53,18 @@ export function summarizeLedger(world: World, counts = countIfAny(world)): Ledge
  * @returns null if no write has been acknowledged yet, so that an idle cluster skips the
  *   classification
  */
-export function countIfAny(world: World, unannounced?: readonly number[]): WriteCounts | null {
-  return world.ledger.acked === 0 ? null : countWrites(world, unannounced);
+export function countIfAny(world: World, ownership?: Ownership): WriteCounts | null {
+  return world.ledger.acked === 0 ? null : countWrites(world, ownership);
 }
 
 /** @param unannounced the masters that only stopped processes name */
-export function countWrites(world: World, unannounced = unannouncedMasters(world)): WriteCounts {
+export function countWrites(
+  world: World,
+  ownership = new Ownership(world),
+  unannounced = ownership.unannounced,
+): WriteCounts {
   const { log, retired } = world.ledger;
-  const classifier = new WriteClassifier(world, unannounced);
+  const classifier = new WriteClassifier(world, ownership, unannounced);
   const layout = layoutOf(world, classifier);
   const before = cache.get(log);
   const isSame =

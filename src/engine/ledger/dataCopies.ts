@@ -101,7 +101,7 @@ function streamInFlight(world: World, server: ServerState): Provenance | undefin
   const { words } = world.net;
   if (((words[row + SocketField.bits] as number) & SocketBit.open) !== 0) return undefined;
   const position = isArriving(world, socket)
-    ? world.ledger.terms.exitPositions[words[row + SocketField.process] as number]
+    ? world.ledger.exitPositions[words[row + SocketField.process] as number]
     : (lastStamp(unreadCommands(world, socket)) ??
       lastStamp(master?.queue ?? mainChannel?.commands ?? []));
   const { skipped } = provenanceOf(server);

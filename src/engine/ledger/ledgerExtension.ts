@@ -12,6 +12,7 @@ import { noteArrival, noteRejection } from './repeatedErrors.ts';
 import { onLedgerTick, watchForLosses } from './reportLosses.ts';
 import { beginTerm, endTerm } from './roleTerms.ts';
 import { noteMaster } from './skippedWrites.ts';
+import { recordDiscard } from './discards.ts';
 
 /**
  * Registers the hooks through which clients report their writes for loss tracking. One call covers
@@ -45,18 +46,19 @@ export const ledgerExtension: ServerExtension = {
   onServed: recordScript,
   boot: (world, server) => {
     const isFirst = world.processes[server.process]?.incarnation === 1;
-    beginTerm(world, server, isFirst ? 'start' : 'boot', !server.isReplica);
+    beginTerm(world, server, isFirst ? 'start' : 'boot');
     watchForLosses(world);
   },
-  onExit: (world, { process, provenance }) => {
-    world.ledger.terms.exitPositions[process] = provenance.position;
-    endTerm(world, process, 'died');
+  onExit: (world, server) => {
+    recordDiscard(world, server, 'exit');
+    endTerm(world, server, 'died');
     watchForLosses(world);
   },
   onRoleChanged: (world, server) => {
     server.provenance.history = 0;
     noteMaster(world, server);
-    beginTerm(world, server, server.isReplica ? 'demoted' : 'promoted', !server.isReplica);
+    // `changeRecorder` begins the term of a promoted node, because it gets the order.
+    if (server.isReplica) beginTerm(world, server, 'demoted');
     watchForLosses(world);
   },
 };

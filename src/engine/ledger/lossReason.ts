@@ -1,19 +1,19 @@
 /**
- * Explains a lost write, based on the server that executed it, what happened to that server, and
- * the slot's current master.
+ * Explains a lost write from the records of its key, of the promotions and restarts, and of the
+ * discarded datasets. Every reason requires a record. If none applies, the loss is `unexplained`.
  */
 import { WRITE_LOSS_REASONS, type WriteLossReason } from '../../protocol/Writes.ts';
+import { transferBetween } from '../cluster/slots/transfers.ts';
 import type { World } from '../kernel/World.ts';
 import { provenanceOf } from '../server/propagation/provenance.ts';
 import type { ServerState } from '../server/ServerState.ts';
-import { isUnreplicatedRestart, type ExecutedWrite, type RoleTerm } from './roleTerms.ts';
-import { isMasterToSentinels, sentinelLossReason } from './sentinelLossReason.ts';
+import { findDiscard } from './discards.ts';
+import type { Stay } from './KeyMoves.ts';
+import { latestTerm, termNumbered, type RoleTerm } from './roleTerms.ts';
 import { hasSkipped } from './skippedWrites.ts';
+import { successionOf, type Succession } from './Succession.ts';
 import type { WriteClassifier } from './WriteClassifier.ts';
 import { EntryFlag, EntryKind } from './WriteLog.ts';
-import type { Stay } from './KeyMoves.ts';
-import { commonPosition } from './Lineage.ts';
-import { masterNodeOf, shardOf } from '../topology/identity.ts';
 
 export interface LossExplanation {
   readonly reason: WriteLossReason;
@@ -22,6 +22,16 @@ export interface LossExplanation {
    * one.
    */
   readonly isFinal: boolean;
+}
+
+interface LostWrite extends Succession {
+  readonly world: World;
+  /** The write's entry in the log or, if its key has been migrated, that of the last arrival. */
+  readonly serial: number;
+  /** Whether the server was behind a network partition when it executed the write. */
+  readonly isCut: boolean;
+  /** The current master of the write's key. */
+  readonly master: ServerState;
 }
 
 export function explainLoss(
@@ -44,166 +54,116 @@ export function explainLoss(
   if (stays.some((one) => hasEnd(one, EntryKind.drop)) || hasEnd(stay, EntryKind.trim))
     return { reason: 'slotSteal', isFinal: true };
   if (hasEnd(stay, EntryKind.restoreOver)) return { reason: 'overwrittenByOlder', isFinal: true };
-  const write = executedWrite(world, serial, stay?.since ?? serial);
-  const writer = log.history(log.historyOf(write.serial)).process;
+  const arrival = stay?.since ?? serial;
+  const writer = log.history(log.historyOf(arrival)).process;
   const master = classifier.serving.masterOf(log.slot(serial), writer);
   const isSkipped = (entry: number): boolean =>
     log.has(entry, EntryFlag.leftOut) ||
     (master !== null && hasSkipped(log, provenanceOf(master), entry));
   if (isSkipped(serial) || stays.some(({ since }) => isSkipped(since)))
     return { reason: 'skippedByReplica', isFinal: true };
-  if (master !== null) return { reason: reasonWithMaster(world, write, master), isFinal: true };
-  const restarted = world.servers.find((one) => one && heldAtExit(world, one.process, write));
-  if (restarted && !restarted.isLoading) return { reason: restartReason(restarted), isFinal: true };
-  const reason = classifier.serving.hasStandby(log.slot(serial), writer)
-    ? 'asyncReplication'
-    : 'notPersisted';
-  return { reason, isFinal: false };
+  if (master === null)
+    return withoutMaster(world, arrival, classifier.serving.hasStandby(log.slot(serial), writer));
+  const isCut =
+    log.historyOf(arrival) === log.historyOf(serial) && log.has(serial, EntryFlag.cutOff);
+  const succession = successionOf(world, log.history(log.historyOf(arrival)).term, master.process);
+  const write = succession && { ...succession, world, serial: arrival, isCut, master };
+  return { reason: (write && findReason(write)) ?? 'unexplained', isFinal: true };
 }
 
-/**
- * Describes where and when a write was executed. If its key has been migrated, the loss is
- * attributed to the last master that received the key.
- */
-function executedWrite({ ledger }: World, serial: number, since: number): ExecutedWrite {
-  const { log, terms } = ledger;
-  const { term } = log.history(log.historyOf(since));
-  const hasMoved = log.historyOf(since) !== log.historyOf(serial);
-  return {
-    serial: since,
-    term,
-    atMs: Math.max(log.detail(serial), terms.known.get(term)?.startMs ?? 0),
-    isCut: !hasMoved && log.has(serial, EntryFlag.cutOff),
-  };
-}
-
-function reasonWithMaster(
-  world: World,
-  write: ExecutedWrite,
-  master: ServerState,
-): WriteLossReason {
-  const { terms } = world.ledger;
-  const term = terms.known.get(write.term);
-  const successor = terms.known.get(terms.current[master.process] as number);
-  if (term === undefined || successor === undefined) return 'unexplained';
-  if (term.isStale || successor.isStale) return 'staleVote';
-  if (successor.hasRejectedSnapshot && term !== successor) return 'rejectedSnapshot';
-  const restart = reasonInRestart(world, write, master, successor);
-  if (restart !== null) return restart;
-  if (!term.isMaster) return 'replicaWrite';
-  if (term === successor) return 'unexplained';
-  if (master.cluster === null && hasJoinedUnreplaced(world, write, term, master))
-    return 'becameReplica';
-  if (isMasterToSentinels(world, master)) return sentinelLossReason(world, write, term, successor);
-  const isLostInPartition = write.isCut && successor.process !== term.process;
-  if (term.ended === 'died' && successor.began === 'boot' && !isLostInPartition)
-    return restartReason(master);
-  const wasReplaced = successor.startMs <= write.atMs;
-  if (!wasReplaced && !write.isCut && isUnreplicatedRestart(world, term)) return 'isolatedRestart';
-  // Without Cluster or Sentinel, only an operator can replace a master.
-  if (master.cluster === null) return wasReplaced ? 'promotedByHand' : 'asyncReplication';
-  return clusterReason(world, write, term, successor);
-}
-
-/**
- * Whether the master that executed a write was made a replica although no promotion had replaced it.
- * It was either a separate server, or an additional master that an operator attached again.
- */
-function hasJoinedUnreplaced(
-  world: World,
-  write: ExecutedWrite,
-  term: RoleTerm,
-  master: ServerState,
-): boolean {
-  const terms = [...world.ledger.terms.known.values()];
-  const isLater = ({ process, number }: RoleTerm): boolean =>
-    process === term.process && number > term.number;
-  if (!terms.some((one) => isLater(one) && one.began === 'demoted')) return false;
-  const pair = [term.process, master.process];
-  const promotion = terms.findLast(
-    (one) => one.began === 'promoted' && pair.includes(one.process) && !isLater(one),
+/** Until the shard has a master, the records show only that the write's last holder has exited. */
+function withoutMaster(world: World, serial: number, hasStandby: boolean): LossExplanation {
+  const { log, exitPositions } = world.ledger;
+  const restarted = world.servers.find(
+    (one) => one && log.holds(exitPositions[one.process] ?? 0, serial),
   );
-  const wasSeparate =
-    shardOf(world, term.process) !== shardOf(world, master.process) &&
-    !pair.includes(promotion?.promotedFrom ?? -1) &&
-    commonPosition(world.ledger.log, provenanceOf(master).position, write.serial) === 0;
-  // The Sentinels also replace a master by returning to the earlier one, without a promotion.
-  return (
-    wasSeparate || (promotion?.process !== master.process && !isMasterToSentinels(world, master))
+  const term = restarted && !restarted.isLoading && latestTerm(world, restarted.process);
+  if (term) return { reason: restartReason(world, term), isFinal: true };
+  return { reason: hasStandby ? 'asyncReplication' : 'notPersisted', isFinal: false };
+}
+
+/** The functions are in the order of precedence. Each returns null unless a record supports a reason. */
+const EXPLANATIONS: readonly ((write: LostWrite) => WriteLossReason | null)[] = [
+  byFaultyPromotion,
+  byRestart,
+  ({ term }) => (term.isMaster ? null : 'replicaWrite'),
+  byPromotion,
+  byMerge,
+  byDemotion,
+  byOutdatedRestart,
+  byOtherOwner,
+  ({ world, serial }) =>
+    findDiscard(world, serial, ({ reason }) => reason !== 'fullSync') ? 'notPersisted' : null,
+];
+
+function findReason(write: LostWrite): WriteLossReason | null {
+  for (const explain of EXPLANATIONS) {
+    const reason = explain(write);
+    if (reason !== null) return reason;
+  }
+  return null;
+}
+
+function byFaultyPromotion({ term, successor, branch }: LostWrite): WriteLossReason | null {
+  if (term.promotion?.hasStaleVotes || successor?.promotion?.hasStaleVotes) return 'staleVote';
+  return branch.some((one) => one.promotion?.hasRejectedSnapshot) ? 'rejectedSnapshot' : null;
+}
+
+/** The current master's data comes from a node that had the write until it restarted. */
+function byRestart({ world, serial, branch }: LostWrite): WriteLossReason | null {
+  const restart = branch.find(
+    ({ began, previous }) =>
+      began === 'boot' &&
+      world.ledger.log.holds(termNumbered(world, previous)?.end?.position ?? 0, serial),
   );
+  return restart === undefined ? null : restartReason(world, restart);
 }
 
-/**
- * Checks whether the current master, or the master that it replicated from, restarted without the
- * write.
- */
-function reasonInRestart(
-  world: World,
-  write: ExecutedWrite,
-  master: ServerState,
-  successor: RoleTerm,
-): WriteLossReason | null {
-  if (successor.began !== 'promoted')
-    return heldAtExit(world, master.process, write) ? restartReason(master) : null;
-  const bootedBetween = (process: number): boolean =>
-    [...world.ledger.terms.known.values()].some(
-      (one) =>
-        one.process === process &&
-        one.began === 'boot' &&
-        one.startMs >= write.atMs &&
-        one.number < successor.number,
-    );
-  const hadWrite = heldAtExit(world, successor.promotedFrom, write);
-  if (hadWrite && bootedBetween(successor.promotedFrom)) return 'emptyRestart';
-  return successor.promotedFrom < 0 && bootedBetween(master.process) ? 'behindCopy' : null;
+function restartReason({ servers }: World, { process, end }: RoleTerm): WriteLossReason {
+  return (end?.hadLoadedAof ?? servers[process]?.aof?.hasLoaded) ? 'notOnDisk' : 'emptyRestart';
 }
 
-function clusterReason(
-  world: World,
-  { atMs, isCut }: ExecutedWrite,
-  term: RoleTerm,
-  successor: RoleTerm,
-): WriteLossReason {
-  if (term.ended === 'no') return 'slotSteal';
-  const wasReplaced = successor.startMs <= atMs;
-  // Check that the demoted master now replicates from the slot's new owner. If it does not, the
-  // slot may have been migrated to that owner while the demoted master replicates from its own
-  // former replica.
-  const followsOwner = masterNodeOf(world, term.process) === successor.process;
-  // Do not attribute the loss to a cluster merge if this master was once a promoted replica. Its
-  // old master can demote it after an epoch collision, which does not involve a separate cluster.
-  const wasNeverMember = term.began !== 'promoted' && followsOwner;
-  if (term.ended === 'demoted' && wasNeverMember && wasAlwaysMaster(world, successor))
-    return 'clustersMet';
-  // If the master was partitioned when it executed the write, the loss reason is `minorityMaster`,
-  // unless the master died before it was replaced.
-  if (isCut && (wasReplaced || term.ended !== 'died')) return 'minorityMaster';
-  if (term.began === 'boot' && wasReplaced) return 'isolatedRestart';
-  const pausedMs = world.ledger.terms.pausedMs[term.process] as number;
-  if (pausedMs >= term.startMs && pausedMs <= atMs) return 'resumedMaster';
-  if (wasReplaced && term.ended === 'demoted') return 'replacedMaster';
-  const hasNeverSynced = successor.began === 'promoted' && successor.promotedFrom < 0;
-  return hasNeverSynced ? 'neverSynced' : 'asyncReplication';
+function byPromotion(write: LostWrite): WriteLossReason | null {
+  const { world, serial, term, successor, isCut } = write;
+  const replica = termNumbered(world, successor?.previous ?? 0);
+  if (!successor?.promotion || replica === undefined) return null;
+  const { by, replacedState } = successor.promotion;
+  const isUnsynced = !replica.isMaster && !replica.hasSynced && replica.began !== 'demoted';
+  if (isUnsynced && replica.startSerial > serial) return 'behindCopy';
+  const isAfter = serial >= successor.startSerial;
+  const isByHand = by === 'replicaof' || by === 'failover';
+  // Of two promotions from the same data, the later one may be the one that is given up.
+  const isReplaced = isAfter && (term.number < successor.number || term.began === 'boot');
+  if (isByHand && isReplaced) return 'promotedByHand';
+  const hadDied = term.end?.how === 'died' && term.end.atMs <= successor.startMs;
+  if (isCut && !isByHand && !hadDied) return 'minorityMaster';
+  if (term.began === 'boot' && successor.origin !== term.number) return 'isolatedRestart';
+  if (isReplaced) return replacedState === 'paused' ? 'resumedMaster' : 'replacedMaster';
+  if (isAfter) return null;
+  if (!write.isRelated) return 'neverSynced';
+  if (!isUnsynced) return 'asyncReplication';
+  return replica.end?.position === 0 ? 'neverSynced' : 'behindCopy';
 }
 
-/**
- * Whether the master that took over has never been a replica. Within a cluster only a replica can
- * replace a master, so such a master came from another cluster.
- */
-function wasAlwaysMaster({ ledger }: World, term: RoleTerm): boolean {
-  for (const { process, isMaster } of ledger.terms.known.values())
-    if (process === term.process && !isMaster) return false;
-  return true;
+function byMerge({ world, term, master }: LostWrite): WriteLossReason | null {
+  const { reason } = transferBetween(world, term.process, master.process);
+  return reason === 'merge' ? 'clustersMet' : null;
 }
 
-function heldAtExit({ ledger }: World, process: number, { serial }: ExecutedWrite): boolean {
-  return ledger.log.holds(ledger.terms.exitPositions[process] ?? 0, serial);
+/** Outside Cluster, only REPLICAOF demotes a master that no promotion has replaced. */
+function byDemotion({ world, serial, master }: LostWrite): WriteLossReason | null {
+  const isErased =
+    master.cluster === null && findDiscard(world, serial, () => true)?.reason === 'fullSync';
+  return isErased ? 'becameReplica' : null;
 }
 
-/**
- * The reason for a loss during a restart: either the server started with no data, or its files
- * lacked the unsynced writes.
- */
-function restartReason({ aof }: ServerState): WriteLossReason {
-  return aof?.hasLoaded === true ? 'notOnDisk' : 'emptyRestart';
+/** The current master's data comes from a node that was down when the write was executed. */
+function byOutdatedRestart({ serial, branch, isRelated }: LostWrite): WriteLossReason | null {
+  const wasDown = branch.some(({ began, startSerial }) => began === 'boot' && startSerial > serial);
+  return isRelated && wasDown ? 'behindCopy' : null;
+}
+
+/** The key was never migrated to the master that now has its slot. */
+function byOtherOwner({ term, master }: LostWrite): WriteLossReason | null {
+  return master.cluster !== null && master.process !== term.process ? 'slotSteal' : null;
 }

@@ -16,7 +16,9 @@ import { awaitReply, senderOf } from './acknowledgements.ts';
 import { describeCommand, describeWorkloadWrite } from './describeWrites.ts';
 import { keyId, NO_KEY } from './keyIds.ts';
 import { watchForLosses } from './reportLosses.ts';
-import { isPartitioned, nowMs } from './roleTerms.ts';
+import { recordDiscard } from './discards.ts';
+import { isPartitioned } from './isPartitioned.ts';
+import { nowMs, recordPromotion, recordSync } from './roleTerms.ts';
 import { noteMaster, onAppliedAfterSkip, onSkipped } from './skippedWrites.ts';
 import {
   checkExternalRead,
@@ -216,7 +218,7 @@ function append(
 }
 
 function addHistory({ ledger }: World, { process }: ServerState, parent: number): number {
-  return ledger.log.addHistory({ parent, process, term: ledger.terms.current[process] as number });
+  return ledger.log.addHistory({ parent, process, term: ledger.terms.latest[process] as number });
 }
 
 function setLocalPosition({ ledger }: World, { provenance }: ServerState, serial: number): void {
@@ -240,6 +242,12 @@ export const changeRecorder: DataListener = {
     append(world, server, EntryKind.send, keySlot(key), keyId(db, key), 0),
   onKeyRemoved: (world, server, db, key) =>
     void append(world, server, EntryKind.remove, keySlot(key), keyId(db, key), 0),
+  onDiscarded: recordDiscard,
+  onSynced: recordSync,
+  onPromoted: (world, server, order) => {
+    server.provenance.history = 0;
+    recordPromotion(world, server, order);
+  },
   onKeyEvicted: ({ ledger }, db, key) => noteVolatile(ledger, keyId(db, key)),
   onSlotReleased,
   onSlotDropped,

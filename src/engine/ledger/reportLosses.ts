@@ -9,9 +9,10 @@ import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
 import { countWrites, forEachUnsafe, type ChunkCounts, type WriteCounts } from './countWrites.ts';
 import { addCounts } from './LossCounts.ts';
-import { notePausedProcesses, nowMs } from './roleTerms.ts';
+import { latestTerm, nowMs } from './roleTerms.ts';
 import { forgetLostWrite } from './staleReads.ts';
 import { CHUNK_ENTRIES } from './WriteLog.ts';
+import { Ownership } from './ownership/Ownership.ts';
 
 /**
  * After a role change, restart or dataset replacement, the check for lost writes runs ten times a
@@ -58,7 +59,6 @@ export function watchForLateAck(world: World, serial: number): void {
 export function onLedgerTick(world: World): boolean {
   const { watch, log } = world.ledger;
   if (log.end === 1) return false;
-  notePausedProcesses(world);
   let replacements = 0;
   for (const server of world.servers) replacements += server?.provenance.replacements ?? 0;
   if (replacements !== watch.replacements) watchForLosses(world);
@@ -73,7 +73,7 @@ export function onLedgerTick(world: World): boolean {
  * stopped processes know of cannot make a write lost, so it matters only to queries.
  */
 function countForTrace(world: World): WriteCounts {
-  return countWrites(world, []);
+  return countWrites(world, new Ownership(world), []);
 }
 
 function check(world: World): void {
@@ -101,7 +101,7 @@ interface Loss {
 
 /** Emits one `write.lost` trace event for each shard and loss reason. */
 function recordNewLosses(world: World, { classifier, chunks }: WriteCounts): void {
-  const { log, terms } = world.ledger;
+  const { log } = world.ledger;
   const losses = new Map<string, Loss>();
   for (const chunk of chunks.filter(({ unrecorded }) => unrecorded > 0))
     forEachUnsafe(world, classifier, chunk, (serial, loss) => {
@@ -114,7 +114,7 @@ function recordNewLosses(world: World, { classifier, chunks }: WriteCounts): voi
       if (known !== undefined) return void known.writes++;
       const writer = log.history(log.historyOf(serial)).process;
       const master = classifier.serving.masterOf(log.slot(serial), writer);
-      const cause = terms.known.get(terms.current[master?.process ?? -1] ?? 0)?.cause ?? -1;
+      const cause = latestTerm(world, master?.process ?? -1)?.cause ?? -1;
       losses.set(`${shard} ${reason}`, { shard, reason, cause, writes: 1 });
     });
   for (const { shard, reason, writes, cause } of losses.values())

@@ -37,7 +37,7 @@ function groupOf(world: World, classifier: WriteClassifier, span: WriteSpan): Un
   const { log, terms } = world.ledger;
   const { shard, reason, writes, first, last } = span;
   const history = log.history(span.history);
-  const term = terms.known.get(history.term);
+  const end = terms.known.get(history.term)?.end;
   return {
     node: history.process,
     shard,
@@ -45,8 +45,7 @@ function groupOf(world: World, classifier: WriteClassifier, span: WriteSpan): Un
     writes,
     firstMs: log.detail(first),
     lastMs: log.detail(last),
-    roleEnd:
-      term === undefined || term.ended === 'no' ? null : { how: term.ended, atMs: term.endMs },
+    roleEnd: end ? { how: end.how, atMs: end.atMs } : null,
     master: classifier.serving.masterOf(log.slot(last), history.process)?.process ?? -1,
     holder: reason === null ? holderOf(world, classifier, span) : null,
   };

@@ -14,7 +14,7 @@ import {
 } from '../topology/identity.ts';
 import type { SlotMap } from '../topology/SlotMap.ts';
 import { slotOwners } from '../topology/slotOwners.ts';
-import { dataShardOf } from './lastWrites/shardHistories.ts';
+import { dataShardOf } from '../topology/dataShardOf.ts';
 import { nodeSummaries } from './summaries.ts';
 import { isClusterWorld } from '../kernel/LabDeployment.ts';
 import { terminalRuntime } from '../kernel/LabState.ts';

@@ -6,6 +6,7 @@ import { holdsData } from '../../protocol/deployment.ts';
 import type { World } from '../kernel/World.ts';
 import { ServingNodes } from '../ledger/ServingNodes.ts';
 import type { ServerState } from '../server/ServerState.ts';
+import { Ownership } from '../ledger/ownership/Ownership.ts';
 
 /**
  * Returns the number of keys without a TTL that clients could rely on in `before`, and cannot in
@@ -36,7 +37,7 @@ function keyCount({ keyspace }: ServerState): number {
 }
 
 function servingServers(world: World): readonly ServerState[] {
-  const { anySlot, byOwner } = new ServingNodes(world);
+  const { anySlot, byOwner } = new ServingNodes(world, new Ownership(world));
   const nodes = new Set([...anySlot, ...[...byOwner.values()].flat()]);
   return [...nodes].flatMap((node) => world.servers[node] ?? []);
 }

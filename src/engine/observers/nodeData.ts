@@ -14,7 +14,8 @@ import { everyNode } from '../topology/identity.ts';
 import { dataFilesOf } from './keys/dataFilesOf.ts';
 import { entryText, readable } from './keys/valueText.ts';
 import { countUnsafe } from './lastWrites/lastWrites.ts';
-import { dataShardOf, followedShard, hasOwnWrites } from './lastWrites/shardHistories.ts';
+import { followedShard, hasOwnWrites } from './lastWrites/shardHistories.ts';
+import { dataShardOf } from '../topology/dataShardOf.ts';
 
 /** @param followed in a large run, a node of the only shard that is described */
 export function nodeData(world: World, followed: number): readonly NodeData[] {
@@ -61,8 +62,8 @@ function fewKeysOf(server: ServerState): readonly StoredKey[] | null {
 function filesOf(world: World, node: number): NodeData['files'] {
   const files = dataFilesOf(world, node);
   if (files.length === 0) return 'none';
-  const { log, terms } = world.ledger;
-  const last = terms.exitPositions[node] ?? 0;
+  const { log, exitPositions } = world.ledger;
+  const last = exitPositions[node] ?? 0;
   if (files.some((file) => !hasOwnWrites(log, last, fileProvenance(file).position)))
     return 'complete';
   return files.every(isEmpty) ? 'empty' : 'older';

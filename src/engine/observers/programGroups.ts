@@ -2,7 +2,6 @@
 import { shorten } from '../../base/shorten.ts';
 import { holdsData } from '../../protocol/deployment.ts';
 import type { ExternalClientGroup, ExternalClientState } from '../../protocol/ExternalClients.ts';
-import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { ongoingErrorSeries } from '../ledger/repeatedErrors.ts';
 import { BUSY_US } from '../commands/monitoring/busy.ts';
 import type { SlowEntry } from '../commands/monitoring/MonitoringState.ts';
@@ -12,8 +11,8 @@ import type { Client } from '../server/clients/Client.ts';
 import { clientAddress } from '../server/clients/clientLine.ts';
 import { quoteBytes } from '../server/resp/quoteBytes.ts';
 import { serverNowUs, type ServerState } from '../server/ServerState.ts';
-import { everyNode, isAlive, isMasterNode, isVoter } from '../topology/identity.ts';
-import { globalSlotCounts } from '../topology/slotOwners.ts';
+import { everyNode, isAlive } from '../topology/identity.ts';
+import type { ShardOwnership } from '../../protocol/Ownership.ts';
 
 /** A slow command, and a client's last command, remain visible for this many seconds. */
 const RECENT_S = 10;
@@ -36,14 +35,10 @@ const ORDER: readonly ExternalClientState[] = [
 /**
  * Groups the client connections that are not being served normally, such as blocked, paused or
  * rejected ones.
- *
- * @param named for each node, the master that the Sentinels name; empty without Sentinels
- * @param mayBeReplaced false if no master has ever been flagged as failing
  */
 export function programGroups(
   world: World,
-  named: readonly NodeIndex[],
-  mayBeReplaced: boolean,
+  ownership: readonly ShardOwnership[],
 ): readonly ExternalClientGroup[] {
   const refused = ongoingErrorSeries(world).map(({ node, error, times }): ExternalClientGroup => ({
     node,
@@ -53,7 +48,8 @@ export function programGroups(
     callers: [],
     lastedUs: 0,
   }));
-  const replaced = new Set(mayBeReplaced ? replacedMasters(world, named) : []);
+  const claimants = ownership.flatMap((shard) => shard.claimants);
+  const replaced = new Set(claimants.filter((one) => one.isOverruled).map(({ node }) => node));
   const hostsOfNodes = new Set(world.processes.map(({ host }) => host));
   const others = everyNode(world).flatMap((node) => {
     const server = world.servers[node];
@@ -82,19 +78,6 @@ function applicationClientsAt(
       socket >= 0 &&
       (outside !== null || !hostsOfNodes.has(peerHost(world, socket))),
   );
-}
-
-/**
- * Nodes that still act as masters although a newer epoch owns their slots or the Sentinels report
- * another master.
- */
-function replacedMasters(world: World, named: readonly NodeIndex[]): readonly NodeIndex[] {
-  const masters = everyNode(world).filter((node) => isMasterNode(world, node));
-  if (named.length === 0) {
-    const slots = globalSlotCounts(world);
-    return masters.filter((node) => isVoter(world, node) && slots[node] === 0);
-  }
-  return masters.filter((node) => named[node] !== -1 && named[node] !== node);
 }
 
 /** Quotes arguments as they would be typed into redis-cli. */

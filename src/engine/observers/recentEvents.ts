@@ -1,12 +1,16 @@
 /** Reads from the trace when each node last changed, and when writes were lost. */
-import type { NodeChange, RecentEvents, ReportedLoss } from '../../protocol/RecentEvents.ts';
+import type {
+  EarlyAssignment,
+  NodeChange,
+  RecentEvents,
+  ReportedLoss,
+} from '../../protocol/RecentEvents.ts';
 import type { TraceEvent, TraceKind } from '../../protocol/Trace.ts';
 import type { TracePast } from '../../protocol/TracePast.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import type { WriteLossReason } from '../../protocol/Writes.ts';
 import type { World } from '../kernel/World.ts';
 import { num } from './causes/activeFaults.ts';
-import { findEarlyAssignment } from './causes/earlyAssignments.ts';
 import { readTrace } from './readTrace.ts';
 
 /** These limits keep the summary small. The headline describes only the latest incident. */
@@ -26,11 +30,13 @@ class RecentEventsReader {
     'repl.loaded',
     'role.master',
     'role.replica',
+    'slots.lostKeys',
     'write.lost',
     'write.judged',
   ]);
   private readonly changes = new Map<NodeIndex, NodeChange>();
   private readonly losses: ReportedLoss[] = [];
+  private earlyAssignment: EarlyAssignment | undefined;
   private lostEarlier = 0;
   private repairedAtUs = -1;
   private unsettledSinceUs = -1;
@@ -44,6 +50,7 @@ class RecentEventsReader {
     const { kind, node, atUs } = event;
     if (atUs < this.fromUs) return;
     if (kind === 'write.lost') return this.addLoss(event);
+    if (kind === 'slots.lostKeys') return this.addLostKeys(event);
     if (kind === 'write.judged') return void (this.unsettledSinceUs = -1);
     const isRestart = kind === 'node.started' && this.changes.has(node);
     if (isRestart || kind === 'fault.resume' || kind === 'fault.heal') this.repairedAtUs = atUs;
@@ -53,7 +60,7 @@ class RecentEventsReader {
     // A full sync can erase the last copy of a write, but it is not an incident either.
     if (kind === 'repl.loaded') return;
     this.changes.delete(node);
-    this.changes.set(node, { node, atUs, isPromotion: kind === 'role.master' });
+    this.changes.set(node, { node, atUs });
   }
 
   private addLoss(event: TraceEvent): void {
@@ -63,17 +70,30 @@ class RecentEventsReader {
     if (this.losses.length > LOSSES_MAX) this.lostEarlier += this.losses.shift()?.writes ?? 0;
   }
 
+  private addLostKeys(event: TraceEvent): void {
+    if (event.facts['reason'] !== 'setslot') return;
+    const pair = { source: event.node, target: num(event, 'to') };
+    const last = this.earlyAssignment;
+    const earlier = last?.source === pair.source && last.target === pair.target ? last.keys : 0;
+    this.earlyAssignment = { ...pair, keys: earlier + num(event, 'keys') };
+  }
+
   result(): RecentEvents {
-    const { repairedAtUs, lostEarlier, unsettledSinceUs } = this;
+    const { repairedAtUs, lostEarlier, unsettledSinceUs, earlyAssignment } = this;
     const changes = [...this.changes.values()].slice(-CHANGES_MAX);
-    return { changes, repairedAtUs, losses: [...this.losses], lostEarlier, unsettledSinceUs };
+    return {
+      changes,
+      repairedAtUs,
+      losses: [...this.losses],
+      lostEarlier,
+      unsettledSinceUs,
+      ...(earlyAssignment && { earlyAssignment }),
+    };
   }
 }
 
 export function recentEvents(world: World, past: TracePast): RecentEvents {
   const fromUs = world.labDeployment?.beganUs ?? 0;
   const begin = (): RecentEventsReader => new RecentEventsReader(fromUs);
-  const recent = readTrace(past, 'recent', world.traceSeq, `${fromUs}`, begin).result();
-  const earlyAssignment = findEarlyAssignment(world, past);
-  return earlyAssignment === undefined ? recent : { ...recent, earlyAssignment };
+  return readTrace(past, 'recent', world.traceSeq, `${fromUs}`, begin).result();
 }

@@ -7,7 +7,7 @@ import type { World } from '../kernel/World.ts';
 import { isAlive, isMasterNode, presentNodes } from '../topology/identity.ts';
 import { globalSlotCounts } from '../topology/slotOwners.ts';
 import { findMaster } from './failover/findMaster.ts';
-import { namedMasters } from './failover/namedMasters.ts';
+import { announcedMasters } from '../ledger/ownership/namedMasters.ts';
 import { isClusterWorld } from '../kernel/LabDeployment.ts';
 
 type Reason = RefusedRemoval['reason'] | null;
@@ -46,7 +46,7 @@ function clusterRule(world: World, open: readonly OpenSlot[]): Rule {
 }
 
 function replicationRule(world: World): Rule {
-  const named = namedMasters(world, []);
+  const named = announcedMasters(world);
   return (node) => {
     if (isSentinel(world.processes[node])) return null;
     if (isAlive(world, node) && isMasterNode(world, node)) return 'isMaster';

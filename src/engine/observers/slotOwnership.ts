@@ -17,8 +17,7 @@ const NONE = -1;
 /** Each view reads a whole slot table, and the picture has no room for more sides. */
 const VIEWS_MAX = 6;
 
-export function slotOwnership(world: World, network: Reachability): SlotOwnership {
-  const owners = slotOwners(world, NONE);
+export function slotOwnership(world: World, owners: SlotMap, network: Reachability): SlotOwnership {
   const sides =
     network.sides.length > VIEWS_MAX ? [] : network.sides.flatMap((side) => viewOf(world, side));
   return {

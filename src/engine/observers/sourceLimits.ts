@@ -7,7 +7,7 @@ import type { World } from '../kernel/World.ts';
 import { isAlive, isMasterNode, presentNodes, replicationChain } from '../topology/identity.ts';
 import { globalSlotCounts } from '../topology/slotOwners.ts';
 import { findMaster } from './failover/findMaster.ts';
-import { namedMasters } from './failover/namedMasters.ts';
+import { announcedMasters } from '../ledger/ownership/namedMasters.ts';
 import { isClusterWorld } from '../kernel/LabDeployment.ts';
 
 export function sourceLimits(world: World): readonly SourceLimit[] {
@@ -17,7 +17,7 @@ export function sourceLimits(world: World): readonly SourceLimit[] {
     const nodes = servers.filter((node) => (counts[node] as number) > 0);
     return [{ reason: 'ownsSlots', nodes, allowed: [] }];
   }
-  const named = namedMasters(world, []);
+  const named = announcedMasters(world);
   return [
     ...cycleLimits(world, servers),
     ...[...new Set(named)].flatMap((master): SourceLimit | [] => {

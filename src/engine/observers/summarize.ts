@@ -11,7 +11,8 @@ import type { RunSummary } from '../../protocol/Summary.ts';
 import type { TraceEvent } from '../../protocol/Trace.ts';
 import { pastOf, type TracePast } from '../../protocol/TracePast.ts';
 import { countIfAny, summarizeLedger } from '../ledger/countWrites.ts';
-import { newestSavedMasters, unannouncedMasters } from '../ledger/unannouncedMasters.ts';
+import { announcedMasters } from '../ledger/ownership/namedMasters.ts';
+import { Ownership } from '../ledger/ownership/Ownership.ts';
 import { unsafeGroups } from '../ledger/unsafeGroups.ts';
 import { unsafeTimes } from '../ledger/unsafeTimes.ts';
 import { servedSinceUs } from '../clients/interruptions.ts';
@@ -34,7 +35,7 @@ import { listManualFailovers } from './failover/manualFailovers.ts';
 import { ownCell } from '../topology/identity.ts';
 import { listShownShards } from '../topology/shownShard.ts';
 import { lastMerger } from './causes/mergers.ts';
-import { namedMasters } from './failover/namedMasters.ts';
+import { shardOwnership } from './shardOwnership.ts';
 import { programGroups } from './programGroups.ts';
 import { readTrace } from './readTrace.ts';
 import { recentEvents } from './recentEvents.ts';
@@ -97,11 +98,12 @@ export function summarize(world: World, trace: TracePast | readonly TraceEvent[]
   const sentinels = isWatched ? sentinelViews(world) : [];
   const roll = new ClusterSnapshot(world);
   const reachability = reachabilityOf(world);
-  const slots = isClusterWorld(world) ? slotOwnership(world, reachability) : undefined;
-  const saved = newestSavedMasters(world);
-  const unannounced = unannouncedMasters(world, saved);
-  const named = isWatched ? namedMasters(world, saved) : [];
-  const writes = countIfAny(world, unannounced);
+  const masters = new Ownership(world);
+  const ownership = shardOwnership(world, masters);
+  const slots = isClusterWorld(world)
+    ? slotOwnership(world, masters.owners, reachability)
+    : undefined;
+  const writes = countIfAny(world, masters);
   const handovers = listManualFailovers(world, past);
   const supervisor = supervisorView(world);
   const versions = versionSummary(world);
@@ -123,8 +125,7 @@ export function summarize(world: World, trace: TracePast | readonly TraceEvent[]
     recent: recentEvents(world, past),
     exposed: exposedMasters(roll, sentinels),
     sentinels,
-    ...(unannounced.length > 0 && { unannouncedMasters: unannounced }),
-    ...(isWatched && { namedMasters: named }),
+    ownership,
     streams: streamViews(world, past),
     ledger: summarizeLedger(world, writes),
     unsafeGroups: unsafeGroups(world, writes),
@@ -138,10 +139,10 @@ export function summarize(world: World, trace: TracePast | readonly TraceEvent[]
     ...(slots !== undefined && { bus: busTraffic(world), slots }),
     ...formationOf(world),
     ...summarizeLab(world),
-    ...hazardsOf(world, slots, named),
+    ...hazardsOf(world, slots, ownership),
     ...(world.outside !== null && { externalConnections: world.outside.conns.size }),
-    programs: programGroups(world, named, cases.list.length > 0 || isWatched),
-    ...summarizeOperations(world, named, open),
+    programs: programGroups(world, ownership),
+    ...summarizeOperations(world, open),
     ...(hasUndeliveredCommand(world) && { hasUndeliveredCommand: true }),
     openSlots: open,
     ...atomicMigrations(world),
@@ -158,13 +159,12 @@ function blockingCommands(world: World, cases: FailoverCases, load: RunSummary['
 
 function summarizeOperations(
   world: World,
-  named: readonly number[],
   open: RunSummary['openSlots'],
 ): Pick<
   RunSummary,
   'operators' | 'operations' | 'riskyPromotions' | 'refusedRemovals' | 'sourceLimits'
 > {
-  const risky = riskyPromotions(world, named);
+  const risky = riskyPromotions(world, announcedMasters(world));
   const refused = refusedRemovals(world, open);
   const limits = sourceLimits(world);
   return {

@@ -8,8 +8,6 @@ import type {
 import { openRollout, type Container, type Rollout } from '../kernel/SupervisorState.ts';
 import type { World } from '../kernel/World.ts';
 import { hasRestartedEmpty } from './causes/hazards.ts';
-import { hostOf } from '../kernel/Host.ts';
-import type { Process } from '../kernel/Process.ts';
 
 /** @returns undefined in a run that has had neither a supervisor nor a rollout */
 export function supervisorView(world: World): SupervisorView | undefined {
@@ -25,14 +23,13 @@ function containerView(world: World, container: Container): ContainerView {
   const { node, options, pod, phase, isReady, restarts, startAtUs, lastEnd, lastExit } = container;
   const server = world.servers[node];
   const isLoadedMaster = server && holdsData(server) && !server.isReplica && !server.isLoading;
-  const lacksPower = phase === 'waiting' && !hostOf(world, world.processes[node] as Process).isUp;
   return {
     node,
     pod,
-    phase: lacksPower ? 'stopped' : phase,
+    phase,
     isReady,
     restarts,
-    startAtUs: lacksPower ? -1 : startAtUs,
+    startAtUs,
     lastEnd,
     lastExit,
     supervisor: options.supervisor,

@@ -125,6 +125,12 @@ export function waitForAgreement(world: World, node: NodeIndex): Line {
   };
 }
 
+export function waitForFailoverEnd(world: World, sentinel: NodeIndex, name: string): Line {
+  // The flag failover_in_progress would come last.
+  const pattern = '^flags .*master(,disconnected)?$';
+  return waitFor(world, [sentinel], ['SENTINEL', 'MASTER', name], { pattern });
+}
+
 export function waitForSync(world: World, replicas: readonly NodeIndex[]): Line {
   return waitFor(world, replicas, INFO_REPLICATION, { pattern: 'master_link_status:up' }, SYNC_US);
 }

@@ -9,7 +9,7 @@ import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
 import { reachabilityOf } from '../observers/reachability.ts';
 import { largestSide } from '../observers/settled/Side.ts';
-import { killServer } from '../server/lifecycle/process.ts';
+import { exitServer } from '../server/lifecycle/process.ts';
 import { skipRemovedNodes } from '../supervisor/rollout.ts';
 import { stopProcess } from '../supervisor/supervisorInputs.ts';
 import { presentNodes } from '../topology/identity.ts';
@@ -78,8 +78,7 @@ export function placeInPartition(
 export function retire(world: World, node: NodeIndex): void {
   const process = world.processes[node] as Process;
   if (process.state !== 'dead') {
-    world.cause = emit(world, node, 'node.exited');
-    killServer(world, process, false);
+    exitServer(world, node, 'removed');
     noteNetChange(world);
   }
   if (world.supervisor) stopProcess(world, process);

@@ -9,7 +9,7 @@ import { hostOf } from '../kernel/Host.ts';
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import { findMaster } from '../observers/failover/findMaster.ts';
-import { namedMasters } from '../observers/failover/namedMasters.ts';
+import { announcedMasters } from '../ledger/ownership/namedMasters.ts';
 import { isResponsive } from '../observers/reachability.ts';
 import { sourceLimits } from '../observers/sourceLimits.ts';
 import { isAlive, masterNodeOf, presentNodes } from '../topology/identity.ts';
@@ -84,7 +84,7 @@ export function listReplicas(world: World, master: NodeIndex): readonly NodeInde
 
 /** The master that the running Sentinels name for a node's shard, or -1. */
 export function findNamedMaster(world: World, node: NodeIndex): NodeIndex {
-  return namedMasters(world, [])[node] ?? -1;
+  return announcedMasters(world)[node] ?? -1;
 }
 
 export function isSameShard({ availability }: World, a: NodeIndex, b: NodeIndex): boolean {

@@ -20,6 +20,7 @@ import {
   step,
   unshown,
   waitFor,
+  waitForFailoverEnd,
   waitForSync,
 } from './lines.ts';
 import { listConnectedReplicas, listWatchers, findRecord } from './monitoring.ts';
@@ -75,12 +76,7 @@ export function planPause(
       readValue(world, master, INFO_REPLICATION, 'master_repl_offset', 'offset'),
       waitFor(world, replicas, INFO_REPLICATION, hasOffset, SHORT_US),
       demoteOnFailure(world, watchers, target),
-      onFailure(
-        waitFor(world, [leader], ['SENTINEL', 'MASTER', name], {
-          // The flag failover_in_progress would come last.
-          pattern: '^flags .*master(,disconnected)?$',
-        }),
-      ),
+      onFailure(waitForFailoverEnd(world, leader, name)),
     ),
     demote: step(
       'demote',

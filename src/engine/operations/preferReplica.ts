@@ -9,7 +9,7 @@ import { canTalk } from '../topology/identity.ts';
 import { configText } from '../server/config/config.ts';
 import { announcedEndpointOf, listReplicas } from './nodes.ts';
 import { findRecord } from './monitoring.ts';
-import { step, waitFor } from './lines.ts';
+import { step, waitFor, waitForFailoverEnd } from './lines.ts';
 import { setTemporaryConfig } from './undo.ts';
 import { resolveName } from '../network/names.ts';
 
@@ -22,11 +22,12 @@ export function planPreference(
   sentinel: NodeIndex,
   { name, master }: ClientTarget,
 ): Record<'prefer' | 'restore', PlannedStep> {
-  const known = new Map(
-    findRecord(world, sentinel, name)?.replicas.map((one) => [nodeAt(world, one), one]),
-  );
+  const record = findRecord(world, sentinel, name);
+  const isFailingOver = (record?.failoverState ?? 'none') !== 'none';
+  const known = new Map(record?.replicas.map((one) => [nodeAt(world, one), one]));
   const others = [...new Set([...listReplicas(world, master), ...known.keys()])].filter(
-    (one) => one !== node,
+    // A Sentinel that is still finishing a failover lists the new master among the replicas.
+    (one) => one !== node && one !== master,
   );
   const eligible = others.filter(
     (one) => isResponsive(world, one) && canTalk(world, one, sentinel),
@@ -57,6 +58,7 @@ export function planPreference(
     prefer: step(
       'prefer',
       node,
+      ...(isFailingOver ? [waitForFailoverEnd(world, sentinel, name)] : []),
       ...priorities.flatMap(({ change }) => change),
       ...chosen.map((one) => waitUntilSeen(one, BEST)),
       ...tied.map((one) => waitUntilSeen(one, SECOND_BEST)),

@@ -26,6 +26,8 @@ import {
   replaceProvenance,
   type Provenance,
 } from '../server/propagation/provenance.ts';
+import type { DiscardReason } from '../../protocol/causes/records.ts';
+import { kit } from '../server/kit.ts';
 
 /** An immutable copy of every database and of the function libraries. */
 export interface DatasetSnapshot {
@@ -111,7 +113,8 @@ export function dropExpired(world: World, server: ServerState): ExpiredKey[] {
   return found;
 }
 
-export function clearDataset(server: ServerState): void {
+export function clearDataset(world: World, server: ServerState, reason: DiscardReason): void {
+  kit.dataListener.onDiscarded(world, server, reason);
   flushAll(server);
   flushLibraries(server);
   replaceProvenance(server, NO_PROVENANCE);

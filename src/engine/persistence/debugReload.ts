@@ -25,7 +25,7 @@ function reload({ world, server, argv }: Call): Reply {
   if (options.some((option) => !OPTIONS.includes(option))) return BAD_OPTION;
   if (!options.includes('nosave') && !rdbSave(world, server)) return error('ERR');
   const isMerging = options.includes('noflush');
-  if (!isMerging) clearDataset(server);
+  if (!isMerging) clearDataset(world, server, 'reload');
   const image = savedImage(world, server);
   if (image === null) return NOT_LOADED;
   logHeader(world, server, image);

@@ -25,6 +25,7 @@ import { formatOf, notLoadedLine, snapshotRefusal } from './snapshotVersions.ts'
 import { rulesOf } from '../server/profile.ts';
 import { logReady } from '../server/lifecycle/startLog.ts';
 import { readerOf } from '../server/snapshotReader.ts';
+import { kit } from '../server/kit.ts';
 
 /**
  * Loads the AOF or RDB file at startup, before the first cron. Source: server.c, loadDataFromDisk.
@@ -124,6 +125,7 @@ export function endLoading(world: World, server: ServerState, loading: Loading):
   const isBoot = loading.purpose === 'boot';
   const skipExpired = isBoot && !watcher.bootsAsReplica(server);
   const { dataset } = loading.image.shared;
+  if (!isBoot) kit.dataListener.onDiscarded(world, server, 'fullSync');
   loadDataset(server, dataset);
   const expired = skipExpired ? dropExpired(world, server) : [];
   stopLoading(server);

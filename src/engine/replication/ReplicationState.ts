@@ -204,8 +204,6 @@ export interface ReplicationState {
    * none. The value is kept after a promotion. The server itself never reads it.
    */
   syncedWith: number;
-  /** When the last sync with that process ended, in ms of simulated time. */
-  syncedMs: number;
   /**
    * True if the server deleted keys without propagating the deletion, and has not loaded another
    * node's data since. Used only by the simulation's consistency checks.
@@ -285,7 +283,6 @@ export function createReplication(world: World, server: ServerState): void {
     downUnix: 0,
     newlineUnix: 0,
     syncedWith: -1,
-    syncedMs: -1,
     lacksKeys: false,
     needsFullSync: false,
     rejection: null,

@@ -16,6 +16,7 @@ import { routineLevel } from './routineLevel.ts';
 import { noteSyncFailure } from './syncFailure.ts';
 import { announceAndConnect } from './masterAttempt.ts';
 import { causeNow, masterProcess, processOf } from './masterProcess.ts';
+import { kit } from '../server/kit.ts';
 
 /**
  * Turns the link's socket into a client whose commands we execute. Source: replication.c,
@@ -41,7 +42,7 @@ export function createMasterClient(
   replication.outbox = [];
   replication.link = 'connected';
   replication.syncedWith = processOf(world, client);
-  replication.syncedMs = Math.floor(world.nowUs / 1000);
+  kit.dataListener.onSynced(world, server);
   replication.syncProblem = null;
   replication.downUnix = 0;
   const { totals } = replication;

@@ -19,11 +19,11 @@ import { Errors } from '../server/resp/errors.ts';
 import { pauseClients, unpauseClients } from '../server/clients/pause.ts';
 import { error, OK, type ErrorReply, type Reply } from '../server/resp/Reply.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
-import { causeOfPeer, processOf } from './masterProcess.ts';
+import { causeOfPeer, masterProcess, processOf } from './masterProcess.ts';
 import { replicaIp } from './replicas.ts';
 import { replicaOf } from './ReplicaOfUs.ts';
 import type { Failover } from './ReplicationState.ts';
-import { followTraced, replicationUnsetMaster, tracePromotion } from './role.ts';
+import { followTraced, promote } from './role.ts';
 import { routineLevel } from './routineLevel.ts';
 
 const IN_CLUSTER = error(
@@ -173,8 +173,7 @@ export function acceptFailoverRequest(
   if (replication.masterHost === null) return TO_MASTER;
   if (id.toLowerCase() !== replication.replId) return OTHER_HISTORY;
   world.cause = causeOfPeer(world, client);
-  replicationUnsetMaster(world, server);
-  tracePromotion(world, server);
+  promote(world, server, { by: 'failover', replaced: masterProcess(world, server) });
   const who = catClientInfoString(world, server, client, argv);
   log(
     world,
@@ -206,10 +205,8 @@ export function abortFailover(
   log(world, server, 'notice', `FAILOVER to ${whom} aborted: ${ABORT_TEXTS[reason]}`);
   const cause = world.cause >= 0 ? world.cause : failover.cause;
   world.cause = emit(world, server.process, 'failover.aborted', { reason }, cause);
-  if (failover.state === 'inProgress') {
-    replicationUnsetMaster(world, server);
-    tracePromotion(world, server);
-  }
+  if (failover.state === 'inProgress')
+    promote(world, server, { by: 'abortedFailover', replaced: -1 });
   clearFailoverState(world, server);
 }
 

@@ -29,3 +29,16 @@ export function noteLastMaster(world: World, server: ServerState): void {
 export function lastMasterOf(world: World, node: number): number | undefined {
   return world.servers[node] ? undefined : world.lastMasters?.get(node);
 }
+
+/** Outside Cluster, the master at the top of a node's chain, or -1 if the chain has a gap or a cycle. */
+export function findTopMaster(world: World, start: number): number {
+  const seen = new Set<number>();
+  for (let node = start; node >= 0 && !seen.has(node);) {
+    seen.add(node);
+    const server = world.servers[node];
+    const master = server?.isReplica ? masterIndex(world, server) : lastMasterOf(world, node);
+    if (master === undefined) return node;
+    node = master;
+  }
+  return -1;
+}

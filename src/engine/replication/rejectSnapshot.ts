@@ -28,7 +28,7 @@ export function rejectSnapshot(world: World, server: ServerState, refusal: Snaps
   logSync(world, server, 'Loading DB in memory');
   if (flushes && isChecked)
     log(world, server, 'notice', 'RDB signature and version check passed. Flushing old data');
-  if (flushes) clearDataset(server);
+  if (flushes) clearDataset(world, server, 'fullSync');
   replication.rejection = flushes || replication.rejection === 'emptied' ? 'emptied' : 'kept';
   log(world, server, 'warning', refusal.line);
   const source = target === 'disk' ? 'disk' : 'socket';

@@ -7,7 +7,9 @@ import type { Call } from '../server/dispatch/CommandSpec.ts';
 import { configBool } from '../server/config/config.ts';
 import { error, OK, type Reply } from '../server/resp/Reply.ts';
 import { log } from '../server/ServerState.ts';
-import { followTraced, replicationUnsetMaster, tracePromotion } from './role.ts';
+import { followTraced, promote } from './role.ts';
+import { kit } from '../server/kit.ts';
+import { findTopMaster } from './lastMaster.ts';
 
 const PORT_MAX = 65_535;
 
@@ -21,9 +23,17 @@ export function replicaofCommand(call: Call): Reply {
   if (replication.failover !== null) return error('ERR REPLICAOF not allowed while failing over.');
   if (isSentinels(client)) world.cause = world.orderSeq[server.process] ?? -1;
   if (isOption(host, 'no') && isOption(portText, 'one')) {
-    if (replication.masterHost === null) return OK;
-    replicationUnsetMaster(world, server);
-    tracePromotion(world, server, !isSentinels(client));
+    const order = isSentinels(client) ? world.sentinelOrders.get(server.process) : undefined;
+    if (replication.masterHost === null) {
+      // The Sentinels can fail over to an old master that they have not demoted yet.
+      if (order !== undefined) kit.dataListener.onPromoted(world, server, order);
+      return OK;
+    }
+    promote(
+      world,
+      server,
+      order ?? { by: 'replicaof', replaced: findTopMaster(world, server.process) },
+    );
     const who = catClientInfoString(world, server, client, argv);
     log(
       world,

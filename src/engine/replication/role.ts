@@ -23,6 +23,7 @@ import { announceAndConnect, cancelReplicationHandshake } from './masterAttempt.
 import { masterProcess } from './masterProcess.ts';
 import { disconnectReplicas } from './replicas.ts';
 import type { LinkState } from './ReplicationState.ts';
+import type { PromotionOrder } from '../../protocol/causes/records.ts';
 
 /**
  * Makes the server a replica of `host:port`, or switches it to that master. It offers its
@@ -71,7 +72,11 @@ export function replicationSetMaster(
  * secondary ID. Its replicas are disconnected, so that they learn the new ID when they reconnect.
  * Source: replication.c, replicationUnsetMaster.
  */
-export function replicationUnsetMaster(world: World, server: ServerState): void {
+export function replicationUnsetMaster(
+  world: World,
+  server: ServerState,
+  order: PromotionOrder,
+): void {
   const { replication } = server;
   if (replication.masterHost === null) return;
   replication.masterHost = null;
@@ -88,6 +93,7 @@ export function replicationUnsetMaster(world: World, server: ServerState): void 
   replication.noReplicasUnix = server.unixtime;
   replication.downUnix = 0;
   for (const extension of kitOf(server).extensions) extension.onRoleChanged?.(world, server);
+  kitOf(server).dataListener.onPromoted(world, server, order);
 }
 
 /**
@@ -99,12 +105,21 @@ export function followTraced(world: World, server: ServerState, host: string, po
   emit(world, server.process, 'role.replica', { master: masterProcess(world, server) });
 }
 
-/** Emits the trace event for a promotion that an operator or a Sentinel requested. */
-export function tracePromotion(world: World, server: ServerState, isByHand = true): void {
+/** Promotes a replica outside Cluster, and traces who ordered that. */
+export function promote(world: World, server: ServerState, order: PromotionOrder): void {
+  replicationUnsetMaster(world, server, order);
   const { replId: replid, replId2: replid2, masterReplOffset: offset } = server.replication;
-  const cause = emit(world, server.process, 'role.master');
-  const byHand = isByHand ? 1 : 0;
+  const cause = tracePromotion(world, server, order);
+  const byHand = order.by === 'sentinel' || order.by === 'sentinelFailover' ? 0 : 1;
   emit(world, server.process, 'repl.promoted', { replid, replid2, offset, byHand }, cause);
+}
+
+export function tracePromotion(
+  world: World,
+  { process }: ServerState,
+  { by, replaced }: PromotionOrder,
+): number {
+  return emit(world, process, 'role.master', { by, replaced });
 }
 
 /**

@@ -9,7 +9,6 @@
  * finishShutdown.
  */
 import { holdsData } from '../../protocol/deployment.ts';
-import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
 import { killRdbChild } from '../persistence/child.ts';
 import { endAof } from '../persistence/aof/endAof.ts';
@@ -22,7 +21,7 @@ import { configNumber, configText } from '../server/config/config.ts';
 import { Errors } from '../server/resp/errors.ts';
 import { serverMs } from '../server/eventLoop/clock.ts';
 import { isPaused, pauseClients, unpauseClients } from '../server/clients/pause.ts';
-import { exitCleanly } from '../server/lifecycle/process.ts';
+import { exitServer } from '../server/lifecycle/process.ts';
 import { profileOf } from '../server/profile.ts';
 import { error, NO_REPLY, OK, type NoReply, type Reply } from '../server/resp/Reply.ts';
 import { log, serverNowUs, type ServerState } from '../server/ServerState.ts';
@@ -105,6 +104,16 @@ export function onSigterm(world: World, server: ServerState): void {
   prepareForShutdown(world, server, new Set(['now']), world.cause);
 }
 
+function optionsOnSignal(server: ServerState, signal: string): ReadonlySet<string> {
+  return new Set(configText(server, `shutdown-on-${signal.toLowerCase()}`).split(' '));
+}
+
+/** Shuts down as after SIGTERM, but without the wait for replicas. Returns whether the server exited. */
+export function shutDownAtOnce(world: World, server: ServerState): boolean {
+  const words = new Set([...optionsOnSignal(server, 'SIGTERM'), 'now']);
+  return prepareForShutdown(world, server, words) === 'exited';
+}
+
 function signalName(world: World, { process }: ServerState): string {
   return `SIG${launchOf(world, process)?.signal ?? 'TERM'}`;
 }
@@ -157,8 +166,7 @@ export function pollShutdown(world: World, server: ServerState): void {
   const { shutdown: plan, sigtermCause } = server.replication;
   if (plan === null) {
     if (sigtermCause === null) return;
-    const directive = `shutdown-on-${signalName(world, server).toLowerCase()}`;
-    const words = new Set(configText(server, directive).split(' '));
+    const words = optionsOnSignal(server, signalName(world, server));
     const hasFailed = prepareForShutdown(world, server, words, sigtermCause) === 'failed';
     return hasFailed ? cancelShutdown(world, server) : undefined;
   }
@@ -190,8 +198,7 @@ export function finishShutdown(world: World, server: ServerState, plan: Shutdown
   // Make a last attempt to flush the replicas' output buffers.
   writePending(world, server);
   log(world, server, 'warning', `${profileOf(server).product} is now ready to exit, bye bye...`);
-  world.cause = emit(world, server.process, 'node.exited', {}, plan.cause);
-  exitCleanly(world, server.process);
+  exitServer(world, server.process, 'shutdown', plan.cause);
   return true;
 }
 

@@ -95,7 +95,7 @@ function begin(world: World, server: ServerState, transfer: Transfer): Loading {
   if (transfer.target === 'memory') {
     attachToNewMaster(world, server);
     logSync(world, server, 'Flushing old data');
-    clearDataset(server);
+    clearDataset(world, server, 'fullSync');
   }
   logSync(world, server, 'Loading DB in memory');
   const { replId, initialId } = server.replication;
@@ -136,7 +136,7 @@ function fail(world: World, server: ServerState, problem: string): void {
   stopLoading(server);
   cancelReplicationHandshake(world, server, true);
   if (transfer?.target === 'swap') logSync(world, server, 'Discarding temporary DB in background');
-  else clearDataset(server);
+  else clearDataset(world, server, 'fullSync');
 }
 
 /** Resumes the load after a blocking read from the master has returned or timed out. */

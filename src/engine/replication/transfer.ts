@@ -161,7 +161,7 @@ function finishTransfer(world: World, server: ServerState, image: RdbImage): voi
   if (refusal === null) {
     logSync(world, server, 'Flushing old data');
     if (keyCount(server) > 0) sendNewlineToMaster(world, server);
-    clearDataset(server);
+    clearDataset(world, server, 'fullSync');
     logSync(world, server, 'Loading DB in memory');
   }
   const { child } = server.persistence;

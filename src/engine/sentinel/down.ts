@@ -39,14 +39,13 @@ export function checkSubjectivelyDown(me: Sentinel, instance: Monitored, now: nu
     instance.flags &= ~(Flag.sDown | Flag.scriptKillSent);
     return;
   }
-  const fault = me.world.faultSeq[nodeAt(me.world, instance)];
-  sentinelEvent(
-    me,
-    '+sdown',
-    instance,
-    instanceText(me, instance),
-    fault === undefined ? {} : { cause: fault },
-  );
+  const { link } = instance;
+  sentinelEvent(me, '+sdown', instance, instanceText(me, instance), {
+    cause: me.world.faultSeq[nodeAt(me.world, instance)] ?? -1,
+    silentMs,
+    // A change of address sets both times, and the first reply changes them.
+    ...(link.actPingMs === link.lastAvailMs && { hasNeverReplied: 1 }),
+  });
   instance.sDownSinceMs = now;
   instance.flags |= Flag.sDown;
 }

@@ -8,7 +8,7 @@
 import { nextBelow } from '../../base/random.ts';
 import { routineLevel } from '../replication/routineLevel.ts';
 import { log } from '../server/ServerState.ts';
-import { announceAddress } from './addresses.ts';
+import { announceAddress, nodeAt } from './addresses.ts';
 import { sendHandover } from './coordinatedFailover.ts';
 import { simFailureCrash } from './simFailureCrash.ts';
 import { ctime } from './ctime.ts';
@@ -125,6 +125,10 @@ function failoverSendSlaveOfNoOne(me: Sentinel, master: Master): void {
   const { promoted } = master;
   if (promoted === null || promoted.link.isDisconnected) return failoverWaitPromotion(me, master);
   if (!sendSlaveOf(me, promoted, null)) return;
+  me.world.sentinelOrders.set(nodeAt(me.world, promoted), {
+    by: has(master, Flag.forceFailover) ? 'sentinelFailover' : 'sentinel',
+    replaced: nodeAt(me.world, master),
+  });
   sentinelEvent(me, '+failover-state-wait-promotion', promoted);
   enterStep(me, master, 'wait_promotion');
 }

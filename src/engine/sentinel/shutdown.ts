@@ -1,5 +1,4 @@
 /** A Sentinel has no data to save and no replicas to wait for, so it shuts down without delay. */
-import { emit } from '../kernel/trace.ts';
 import type { World } from '../kernel/World.ts';
 import { routineLevel } from '../replication/routineLevel.ts';
 import { NEEDS_CLUSTER, NONE_IN_PROGRESS } from '../replication/shutdown.ts';
@@ -7,7 +6,7 @@ import { shutdownOptions } from '../replication/shutdownOptions.ts';
 import { writePending } from '../server/clients/clients.ts';
 import type { Call } from '../server/dispatch/CommandSpec.ts';
 import { Errors } from '../server/resp/errors.ts';
-import { exitCleanly } from '../server/lifecycle/process.ts';
+import { exitServer } from '../server/lifecycle/process.ts';
 import { NO_REPLY, type NoReply, type Reply } from '../server/resp/Reply.ts';
 import { log, type ServerState } from '../server/ServerState.ts';
 import { sentinelTimer } from './timer.ts';
@@ -19,9 +18,7 @@ export function shutdown(call: Call): Reply | NoReply {
   if (words.has('failover')) return NEEDS_CLUSTER;
   if (words.has('abort')) return NONE_IN_PROGRESS;
   const { world, server } = call;
-  // Released runs lack this event, and their histories must not change.
-  if (world.labDeployment) world.cause = emit(world, server.process, 'node.exited');
-  exit(world, server);
+  exit(world, server, world.cause);
   return NO_REPLY;
 }
 
@@ -29,14 +26,13 @@ export function shutdown(call: Call): Reply | NoReply {
 export function exitOrRunTimer(world: World, server: ServerState): void {
   const cause = server.sentinel?.sigtermCause ?? null;
   if (cause === null) return sentinelTimer(world, server);
-  world.cause = emit(world, server.process, 'node.exited', {}, cause);
-  exit(world, server);
+  exit(world, server, cause);
 }
 
-function exit(world: World, server: ServerState): void {
+function exit(world: World, server: ServerState, cause: number): void {
   log(world, server, routineLevel(server), 'User requested shutdown...');
   removePidFile(world, server);
   writePending(world, server);
   log(world, server, 'warning', 'Sentinel is now ready to exit, bye bye...');
-  exitCleanly(world, server.process);
+  exitServer(world, server.process, 'shutdown', cause);
 }

@@ -44,7 +44,7 @@ export function placeLabProcess(world: World, place: LabPlace): Process {
     other.port = 0;
     other.isRemoved = true;
   }
-  if (known === undefined) return traceStart(world, addNode(world, lab, place), config);
+  if (known === undefined) return addNode(world, lab, place);
   world.shared = {
     setup,
     processes: processes.map((one, at) => (at === index ? { ...one, config } : one)),
@@ -54,13 +54,7 @@ export function placeLabProcess(world: World, place: LabPlace): Process {
   lab.shutdownsUs.delete(index);
   if (!lab.restarting.delete(index))
     world.cause = emit(world, index, 'fault.restart', { files: 'kept' });
-  return traceStart(world, known, config);
-}
-
-/** A cluster node traces its own start, with its node ID. */
-function traceStart(world: World, process: Process, config: Directives): Process {
-  if (!hasSlots({ config })) emit(world, process.index, 'node.started', { id: '' });
-  return process;
+  return known;
 }
 
 /** The stopped node that would start again, or -1. Nodes that share a port differ in `bind`. */

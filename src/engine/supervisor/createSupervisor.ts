@@ -56,7 +56,6 @@ function createContainer(world: World, process: Process, pod: number): Container
     killAtUs: -1,
     isInHook: false,
     awaitsServer: false,
-    hasExitedCleanly: false,
     hasLostFiles: false,
     restarts: 0,
     backOffUs: -1,

@@ -13,9 +13,17 @@ import { startTask, supervisorOf } from './tasks.ts';
 import { isClusterWorld } from '../kernel/LabDeployment.ts';
 
 export function scheduleStart(world: World, container: Container, afterUs: number): void {
+  if (!hostOf(world, processOf(world, container)).isUp)
+    return enterPhase(world, container, 'stopped');
   enterPhase(world, container, 'waiting');
   container.startAtUs = world.nowUs + afterUs;
   setTimer(world, container, 'start', container.startAtUs);
+}
+
+/** A machine without power has no restart scheduled. Its processes start when it is powered on. */
+export function cancelStart(world: World, node: number): void {
+  const container = world.supervisor?.containers[node];
+  if (container?.phase === 'waiting') enterPhase(world, container, 'stopped');
 }
 
 export function onStartDue(world: World, container: Container): void {

@@ -29,7 +29,6 @@ export function review(world: World, container: Container): void {
   if (process.state !== 'dead' || !wasRunning) noteStart(world, container);
   if (process.state === 'dead') onExit(world, container);
   else onRunning(world, container);
-  container.hasExitedCleanly = false;
   // As after a fault, the fast paths and the observer must notice a new listener or address.
   noteNetChange(world);
   noteEveryNode(world);
@@ -73,8 +72,9 @@ function onExit(world: World, container: Container): void {
   const exit = exitOf(world, container);
   container.lastExit = afterExit === 'restart' ? exit : null;
   if (afterExit !== 'restart') return replaceIfEnded(world, container.pod);
-  const isWanted = wantsRestart(options.restart, container.hasExitedCleanly);
-  if (!isWanted || !hostOf(world, processOf(world, container)).isUp) return;
+  const process = processOf(world, container);
+  const isWanted = wantsRestart(options.restart, process.exitReason === 'shutdown');
+  if (!isWanted || !hostOf(world, process).isUp) return;
   const delayUs = nextRestartUs(world, container);
   if (delayUs === null) {
     container.lastExit = { ...exit, isFinal: true };

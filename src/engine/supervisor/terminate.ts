@@ -132,7 +132,7 @@ export function kill(world: World, container: Container, reason: EndReason): voi
   if (process.state === 'dead') return;
   noteEnd(world, container, reason);
   noteSignal(world, container, 'fault.kill');
-  killServer(world, process, false);
+  killServer(world, process, 'killed');
 }
 
 function noteSignal(

@@ -292,7 +292,7 @@ export const CHINESE_CAUSES: Words = {
       '再启动一个哨兵。已移除的哨兵仍会计入总数。SENTINEL RESET 会让哨兵忘记它，但也会忘记从节点，所以重置间隔不足 30 s，或在主节点下线时重置，都可能导致无法故障转移。',
   },
   sentinelsApart: {
-    why: '需要 {{need}} 个哨兵，但网络分区中 {{sentinel}} 所在的一侧只有 {{have}} 个',
+    why: '需要 {{need}} 个监控它的哨兵，但网络分区中 {{sentinel}} 所在的一侧只有 {{have}} 个',
     advice: { do: '修复网络。', loses: null },
   },
   sentinelsStrange: {

@@ -311,7 +311,7 @@ export const ENGLISH_CAUSES = {
       'Start another Sentinel. A removed Sentinel still counts. SENTINEL RESET forgets it but also the replicas, so resets less than 30 s apart, or while the master is down, can prevent a failover.',
   },
   sentinelsApart: {
-    why: '{{need}} Sentinels are needed, but {{sentinel}}’s side of the partition has only {{have}}',
+    why: '{{need}} of its Sentinels are needed, but {{sentinel}}’s side of the partition has only {{have}}',
     advice: { do: 'Heal the network.', loses: null },
   },
   sentinelsStrange: {

@@ -3,6 +3,7 @@
  * sync or a failover, does not happen. The status headline, the failover panel and the event list
  * all take their explanations from these rows.
  */
+import type { UnavailableReason } from '../Availability.ts';
 
 /**
  * `unreadable`: the replica cannot load the master's snapshot. `unwritable`: the master cannot write
@@ -47,15 +48,9 @@ export interface ReplicaLinkState {
   readonly hasOverflowed: boolean;
 }
 
-/** The current state of a running server that clients are trying to write to. */
+/** The facts that distinguish the causes of one `UnavailableReason` on a running server. */
 export interface MasterState {
-  /** The server was a master when its clients got its address, but is now a read-only replica. */
-  readonly isReplica: boolean;
-  /** A slow command is blocking the server. */
-  readonly isBusy: boolean;
-  readonly isLoading: boolean;
-  /** The server requires authentication and rejects the simulated clients' credentials. */
-  readonly wantsPassword: boolean;
+  readonly isReadOnly: boolean;
   /** `ok`, or the reason why cluster_state is fail. */
   readonly cluster: 'ok' | 'minority' | 'uncovered';
   /**
@@ -70,13 +65,8 @@ export interface MasterState {
    * no node serves those slots.
    */
   readonly hasLostNodesConf: boolean;
-  readonly isOutOfMemory: boolean;
+  /** The last snapshot has failed, and stop-writes-on-bgsave-error is set. */
   readonly isMisconfigured: boolean;
-  /** Writes to the append-only file are failing. */
-  readonly isAofStuck: boolean;
-  /** The server has fewer good replicas than min-replicas-to-write requires. */
-  readonly lacksReplicas: boolean;
-  readonly isPaused: boolean;
 }
 
 /** Advice on how to fix a cause. */
@@ -141,9 +131,10 @@ export type CauseRow =
     }
   | {
       readonly stops: 'write';
-      readonly holds: (now: MasterState) => boolean;
-      /** First word of the error that clients get. */
-      readonly error?: string;
+      /** The reason that the availability observer gives, of which this row is one cause. */
+      readonly refusal: UnavailableReason;
+      /** Absent if the reason alone identifies the cause. */
+      readonly holds?: (now: MasterState) => boolean;
     }
   /**
    * A cause that the replica, voter or Sentinel determines itself, so it needs no predicate. The

@@ -9,6 +9,7 @@
  * that identifies it.
  */
 import type { CauseRow } from './CauseRow.ts';
+import type { UnavailableReason } from '../Availability.ts';
 
 const CAUSES = {
   // Why a replica is not in sync, in the order in which the replica would encounter the problems.
@@ -142,84 +143,79 @@ const CAUSES = {
   busy: {
     stops: 'write',
     // Source: ae.c, aeProcessEvents: a single thread runs one command at a time
-    holds: ({ isBusy }) => isBusy,
+    refusal: 'busy',
   },
   passwordWanted: {
     stops: 'write',
     // Source: server.c, processCommand, authRequired
-    holds: ({ wantsPassword }) => wantsPassword,
-    error: 'NOAUTH',
+    refusal: 'noAuth',
   },
   filesGone: {
     stops: 'write',
     // Source: cluster.c, clusterLoadConfig: No cluster configuration found; getNodeByQuery: Hash slot not served
+    refusal: 'clusterDown',
     holds: ({ hasLostNodesConf }) => hasLostNodesConf,
-    error: 'CLUSTERDOWN',
   },
   ownersForgotten: {
     stops: 'write',
     // Source: cluster.c, clusterCommand: FORGET; clusterBlacklistAddNode
+    refusal: 'clusterDown',
     holds: ({ cluster, hasForgottenOwners }) => cluster === 'uncovered' && hasForgottenOwners,
-    error: 'CLUSTERDOWN',
   },
   slotsUncovered: {
     stops: 'write',
     // Source: cluster.c, clusterUpdateState, getNodeByQuery
+    refusal: 'clusterDown',
     holds: ({ cluster }) => cluster === 'uncovered',
-    error: 'CLUSTERDOWN',
   },
   peersMoved: {
     stops: 'write',
     // Source: cluster.c, clusterUpdateState, clusterNodeCronHandleReconnect
+    refusal: 'clusterDown',
     holds: ({ havePeersMoved }) => havePeersMoved,
-    error: 'CLUSTERDOWN',
   },
   inMinority: {
     stops: 'write',
     // Source: cluster.c, clusterUpdateState
+    refusal: 'clusterDown',
     holds: ({ cluster }) => cluster === 'minority',
-    error: 'CLUSTERDOWN',
   },
   outOfMemory: {
     stops: 'write',
     // Source: server.c, processCommand, performEvictions
-    holds: ({ isOutOfMemory }) => isOutOfMemory,
-    error: 'OOM',
+    refusal: 'outOfMemory',
   },
   misconfigured: {
     stops: 'write',
     // Source: server.c, processCommand, writeCommandsDeniedByDiskError
+    refusal: 'diskError',
     holds: ({ isMisconfigured }) => isMisconfigured,
-    error: 'MISCONF',
   },
   aofStuck: {
     stops: 'write',
     // Source: aof.c, flushAppendOnlyFile: aof_last_write_status; server.c, writeCommandsDeniedByDiskError
-    holds: ({ isAofStuck }) => isAofStuck,
-    error: 'MISCONF',
+    refusal: 'diskError',
   },
   writtenReplica: {
     stops: 'write',
     // Source: server.c, processCommand: server.masterhost && server.repl_slave_ro
-    holds: ({ isReplica }) => isReplica,
-    error: 'READONLY',
+    refusal: 'notMaster',
+    holds: ({ isReadOnly }) => isReadOnly,
   },
   tooFewReplicas: {
     stops: 'write',
     // Source: server.c, processCommand, checkGoodReplicasStatus
-    holds: ({ lacksReplicas }) => lacksReplicas,
-    error: 'NOREPLICAS',
+    refusal: 'tooFewReplicas',
   },
   loading: {
     stops: 'write',
     // Source: server.c, processCommand: server.loading
-    holds: ({ isLoading }) => isLoading,
-    error: 'LOADING',
+    refusal: 'loading',
   },
   clientsPaused: {
     stops: 'write',
     // Source: server.c, processCommand: server.client_pause_type
-    holds: ({ isPaused }) => isPaused,
+    refusal: 'clientsPaused',
   },
 
   // Why a replica does not start an election: the early returns of clusterHandleSlaveFailover.
@@ -574,3 +570,9 @@ export type PredictableCause = StopperOf<'election' | 'majority' | 'failover' | 
 
 export const CAUSE_ROWS: Readonly<Record<CauseId, CauseRow>> = CAUSES;
 export const CAUSE_IDS = Object.keys(CAUSES) as readonly CauseId[];
+
+/** The reason for an outage that a cause explains, or undefined if it is no cause of rejected writes. */
+export function refusalCausedBy(id: CauseId): UnavailableReason | undefined {
+  const row = CAUSE_ROWS[id];
+  return row.stops === 'write' ? row.refusal : undefined;
+}

@@ -19,7 +19,6 @@ const OBSTACLES = [
   'unfinished',
   'barred',
   'retrying',
-  'oneRetrying',
 ] as const;
 
 export type Obstacle = (typeof OBSTACLES)[number];
@@ -70,8 +69,7 @@ function clusterObstacle({ kind, syncProblem }: FailoverWait): Obstacle | null {
   return isObstacle(kind) ? kind : null;
 }
 
-function sentinelObstacle({ kind, block, canPeerStart }: SentinelWait): Obstacle | null {
+function sentinelObstacle({ kind, block }: SentinelWait): Obstacle | null {
   if (kind !== 'blocked' && kind !== 'retry') return null;
-  const retry = canPeerStart ? 'oneRetrying' : 'retrying';
-  return SENTINEL_OBSTACLES[block] ?? (kind === 'retry' ? retry : 'barred');
+  return SENTINEL_OBSTACLES[block] ?? (kind === 'retry' ? 'retrying' : 'barred');
 }

@@ -3,6 +3,7 @@
  * topology view.
  */
 import type { NodeIndex } from '../WorldInput.ts';
+import type { PromotionCause } from '../causes/causes.table.ts';
 
 /** Steps of a failover as SENTINEL MASTER names them. */
 export type FailoverStep =
@@ -14,17 +15,14 @@ export type FailoverStep =
   | 'reconf_slaves'
   | 'update_config';
 
-/** Why a replica cannot be promoted now. */
-export type IneligibleReason =
-  | 'down'
-  | 'disconnected'
-  | 'silent'
-  | 'priorityZero'
-  | 'oldInfo'
-  | 'longWithoutMaster';
-
 /** The criteria by which a Sentinel orders the eligible replicas. Each breaks the ties of the previous one. */
 export const CRITERIA = ['priority', 'offset', 'runId'] as const;
+
+/** The causes that a Sentinel can tell from its own records. */
+export type IneligibleReason = Exclude<
+  PromotionCause,
+  'rejectsPassword' | 'rejectsPing' | 'notKnown'
+>;
 
 export interface ReplicaView {
   readonly node: NodeIndex;

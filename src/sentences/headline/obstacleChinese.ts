@@ -26,11 +26,9 @@ export const obstacleChinese: Translated<typeof obstacleEnglish> = {
   brief_unfinished: '从节点的提升卡住了',
   obstacle_barred: '哨兵无法对 {{master}} 执行故障转移：{{reason}}。',
   brief_barred: '哨兵无法提升从节点',
-  obstacle_retrying: '哨兵要等满 2 × failover-timeout，才能再次对 {{master}} 发起故障转移。',
-  brief_retrying: '哨兵正在等待重试',
-  obstacle_oneRetrying:
+  obstacle_retrying:
     '{{sentinel}} 要等满 2 × failover-timeout，其他哨兵也还没有对 {{master}} 发起新的故障转移。',
-  brief_oneRetrying: '一个哨兵正在等待重试',
+  brief_retrying: '一个哨兵正在等待重试',
   brief_unwatched: '没有哨兵',
   brief_forgotten: '主节点丢失了文件',
   votes_other: '{{count}} 票',

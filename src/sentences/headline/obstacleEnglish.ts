@@ -31,11 +31,8 @@ export const obstacleEnglish = {
   obstacle_barred: 'The Sentinels cannot replace {{master}}: {{reason}}.',
   brief_barred: 'the Sentinels cannot promote a replica',
   obstacle_retrying:
-    'The Sentinels must wait 2 × failover-timeout before they can retry the failover of {{master}}.',
-  brief_retrying: 'the Sentinels are waiting to retry',
-  obstacle_oneRetrying:
     '{{sentinel}} must wait 2 × failover-timeout, and no other Sentinel has started a new failover of {{master}} yet.',
-  brief_oneRetrying: 'a Sentinel is waiting to retry',
+  brief_retrying: 'a Sentinel is waiting to retry',
   brief_unwatched: 'there is no Sentinel',
   brief_forgotten: 'the master has lost its files',
   votes_one: 'one vote',

@@ -48,7 +48,7 @@ export const outageChinese: Translated<typeof outageEnglish> = {
   wait_agreementBusy:
     '{{master}} 因执行 {{command}} 而被怀疑故障（PFAIL），正在等待多数主节点同意。',
   wait_schedule: '{{master}} 已被判定故障（FAIL），正在等待从节点发起选举。',
-  wait_delay: '{{master}} 已被判定故障（FAIL），其从节点 {{candidate}} 即将发起选举。',
+  wait_delay: '{{master}} 已被判定故障（FAIL），其从节点 {{candidate}} 已安排选举。',
   wait_votes: '从节点 {{candidate}} 正在请求各主节点投票，以接替 {{master}}。',
   wait_votesRefused: '{{candidate}} 正在等待投票，但 {{denier}} 拒绝了：{{reason}}。',
   wait_votesRefusedShort: '{{candidate}} 正在等待投票，但 {{denier}} 拒绝了。',

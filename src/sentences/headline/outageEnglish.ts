@@ -61,7 +61,7 @@ export const outageEnglish = {
   wait_schedule:
     '{{master}} is marked as failed (FAIL), and the cluster is waiting for a replica to start an election.',
   wait_delay:
-    '{{master}} is marked as failed (FAIL), and its replica {{candidate}} will start an election shortly.',
+    '{{master}} is marked as failed (FAIL), and its replica {{candidate}} has scheduled an election.',
   wait_votes: 'Replica {{candidate}} is requesting votes from the masters to replace {{master}}.',
   wait_votesRefused:
     '{{candidate}} is waiting for votes, but {{denier}} refused because {{reason}}.',

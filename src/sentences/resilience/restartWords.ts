@@ -39,7 +39,7 @@ export function describeRestartEffect(result: RestartResult, nameOf: NameOf, t: 
     return t(GAP_REASONS[part] ?? 'safety.restartGuessed');
   }
   return [
-    ...(harms.some(({ kind }) => kind === 'unserved') ? [] : [describeOutage(outageUs, t)]),
+    ...(harms.some(({ kind }) => kind === 'restartOutage') ? [] : [describeOutage(outageUs, t)]),
     ...harms.map(({ kind, nodes }) =>
       t(`safety.harm_${kind}`, { length, nodes: describeNodes(nodes, nameOf, t) }),
     ),

@@ -180,5 +180,5 @@ export function isUntested({ guessed }: RestartResult): boolean {
 
 /** Whether writes resume after a restart. */
 export function isServed({ harms }: RestartResult): boolean {
-  return harms.every(({ kind }) => kind !== 'unserved');
+  return harms.every(({ kind }) => kind !== 'restartOutage');
 }

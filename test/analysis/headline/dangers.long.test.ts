@@ -87,7 +87,7 @@ test('a split brain does not hide that the Sentinels are waiting to retry', () =
     .give({ type: 'node.resume', node: 0 });
 
   expect(textOf(run.to(31_000))).toMatch(
-    /A\/\d cannot fail over, because the Sentinels are waiting to retry; A and A\/\d act as masters \(split brain\)\.$/,
+    /A\/\d cannot fail over, because a Sentinel is waiting to retry; A and A\/\d act as masters \(split brain\)\.$/,
   );
 });
 

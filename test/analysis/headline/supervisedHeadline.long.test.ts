@@ -35,7 +35,7 @@ describe('a rollout', () => {
   test('has its progress, and then its outages with their cause', () => {
     const run = new SupervisedRun(K8S).do('rolling restart').wait(7);
     expect(textOf(run)).toMatch(
-      /^Rolling restart in progress: 1 of 6 pods completed\. B\/1 will start in a new pod in \d s\./,
+      /^Rolling restart in progress: 1 of 6 pods completed\. B\/1 is due to start in a new pod in \d s\./,
     );
     expect(headlineOf(run).offers).toEqual([]);
 
@@ -89,7 +89,7 @@ describe('outside a rollout', () => {
     const run = new SupervisedRun(`mode replication; ${K8S}; appendonly yes`);
     run.do('kill A').wait(5).do('kill A').wait(1);
 
-    expect(textOf(run)).toMatch(/^Writes .*\. Kubernetes will restart A in 1[01] s\.$/);
+    expect(textOf(run)).toMatch(/^Writes .*\. Kubernetes is due to restart A in 1[01] s\.$/);
     expect(headlineOf(run).offers).toEqual([]);
   });
 
@@ -118,7 +118,7 @@ describe('outside a rollout', () => {
   test.each([
     [
       'memory-limit 100kb',
-      'A is in a crash loop because it exceeded its memory limit, and will restart in',
+      'A is in a crash loop because it exceeded its memory limit, and is due to restart in',
       'crashLoop',
     ],
     [

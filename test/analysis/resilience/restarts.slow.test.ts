@@ -71,14 +71,14 @@ test('a former master that returns at a new address is a split brain', () => {
 
   expect(simulated(settings, 'deleteMaster')).toMatchObject({
     cause: 'restartSplitBrain',
-    harms: [{ kind: 'splitBrain', nodes: [0, expect.any(Number)] }],
+    harms: [{ kind: 'restartSplitBrain', nodes: [0, expect.any(Number)] }],
   });
 });
 
 test('a rollout is stuck at a cluster node that does not rejoin', () => {
   const { harms } = simulated(`${PODS}; volume ephemeral; readiness cluster`, 'rollout');
 
-  expect(harms.map(({ kind }) => kind)).toEqual(['notRejoined', 'stuck']);
+  expect(harms.map(({ kind }) => kind)).toEqual(['noRejoin', 'rolloutStuck']);
 });
 
 test('a part that was not understood keeps only the restarts that use it from passing', () => {

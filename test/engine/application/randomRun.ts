@@ -4,7 +4,7 @@ import { unflattenState } from '../../../src/base/flatState.ts';
 import { createRandomStreams, nextBelow, randomStream } from '../../../src/base/random.ts';
 import { sliceArray } from '../../../src/base/stateCopy.ts';
 import { releaseInterpreter } from '../../../src/engine/application/program/interpreters.ts';
-import { copyWorld, flattenWorld } from '../../../src/engine/copyWorld.ts';
+import { copyWorld, flattenWorld } from '../../../src/engine/kernel/copyWorld.ts';
 import {
   applicationSummary,
   createTraceSink,

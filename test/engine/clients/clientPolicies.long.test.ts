@@ -115,7 +115,7 @@ test('a library keeps reconnecting to a single server until it is back', () => {
   setWorkload(tiny.world, cleanWorkload(workload));
   tiny.run(2000);
   const process = processAt(tiny.world, 0) as Process;
-  killServer(tiny.world, process, false);
+  killServer(tiny.world, process, 'killed');
   tiny.run(3000);
   startServer(tiny.world, process, { machine: 'typical', config: {} });
   const { ok } = summarizeClients(tiny.world);

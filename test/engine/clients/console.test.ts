@@ -74,7 +74,7 @@ test('a dead server closes the connection, then refuses, then serves again', () 
   const { world } = tiny;
   const process = world.processes[0] as (typeof world.processes)[number];
   type(tiny, 0, 'GET key:1');
-  killServer(world, process, false);
+  killServer(world, process, 'killed');
   tiny.run(5000);
 
   const refused = '0 connection: Could not connect to Redis at 10.0.0.1:7000: Connection refused';

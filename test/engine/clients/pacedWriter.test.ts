@@ -33,7 +33,7 @@ test('a dead owner: MOVED is followed at once in the first tries, later after 5 
   const dead = owner(keySlotOf(1));
   addPacedWriter(tiny.world, [1], [dead]);
   tiny.run(100);
-  killServer(tiny.world, processOf(tiny, dead), false);
+  killServer(tiny.world, processOf(tiny, dead), 'killed');
   const before = outcomes(tiny).length;
   tiny.run(1000);
 

@@ -94,7 +94,7 @@ test('a write in flight on a connection that broke is not sent again; a refused 
   const { world } = tiny;
   setWorkload(world, cleanWorkload({ clients: 8, ratePerSecond: 2000 }));
   tiny.run(500);
-  killServer(world, world.processes[1] as (typeof world.processes)[number], false);
+  killServer(world, world.processes[1] as (typeof world.processes)[number], 'killed');
   tiny.run(500);
 
   const values = tiny.seen.map(([, words]) => words);

@@ -4,14 +4,15 @@ import { WriteClassifier } from '../../../src/engine/ledger/WriteClassifier.ts';
 import { EntryKind } from '../../../src/engine/ledger/WriteLog.ts';
 import { healthyCluster, type TestCluster } from '../../support/cluster.ts';
 import { SLOT } from '../../support/migrationScene.ts';
+import { Ownership } from '../../../src/engine/ledger/ownership/Ownership.ts';
 
 /** A new classifier has no groups yet, so it follows the route of the write itself. */
 function compareWithOwnRoutes({ world }: TestCluster, seen: Set<string>): void {
   const { log } = world.ledger;
-  const shared = new WriteClassifier(world, []);
+  const shared = new WriteClassifier(world, new Ownership(world), []);
   for (let serial = log.start; serial < log.end; serial++) {
     if (log.kind(serial) !== EntryKind.write) continue;
-    const own = new WriteClassifier(world, []);
+    const own = new WriteClassifier(world, new Ownership(world), []);
     const status = own.statusOf(serial);
     expect(shared.statusOf(serial)).toBe(status);
     if ((shared.staysOf(serial)[0]?.since ?? serial) !== serial) seen.add(status);

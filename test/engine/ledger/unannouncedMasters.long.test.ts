@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { unsafeWrites } from '../../../src/engine/ledger/countWrites.ts';
 import { SENTINEL_SETUP } from '../../../src/formats/setup/sentinelSetup.ts';
 import { ObservedRun } from '../../support/observedRun.ts';
+import type { ShardOwnership } from '../../../src/protocol/Ownership.ts';
 
 const cut = (from: number[], to: number[]) =>
   ({ type: 'link.cut', from, to, ways: 'both', clients: false }) as const;
@@ -15,37 +16,43 @@ function afterLeaderStopped() {
   return { run: run.kill(3).to(run.world.nowUs / 1_000 + 500), promoted };
 }
 
+function unannouncedIn(ownership: readonly ShardOwnership[]): readonly number[] {
+  return ownership
+    .flatMap(({ claimants }) => claimants)
+    .flatMap(({ node, standing }) => (standing === 'unannounced' ? node : []));
+}
+
 test('writes to a master are at risk while a stopped Sentinel knows of its successor', () => {
   const { run, promoted } = afterLeaderStopped();
-  const { ledger, unannouncedMasters } = run.summary;
+  const { ledger, ownership } = run.summary;
   run.give({ type: 'node.restart', node: 3, files: 'kept' });
   const later = run.give({ type: 'link.heal', fault: 'all' }).to(60_000).summary;
 
-  expect(unannouncedMasters).toEqual([promoted]);
+  expect(unannouncedIn(ownership)).toEqual([promoted]);
   expect(ledger.atRisk).toBeGreaterThan(0);
   expect(ledger.safe).toBeGreaterThan(0);
   expect(later.ledger.lost).toBeGreaterThanOrEqual(ledger.atRisk);
-  expect(later.unannouncedMasters).toBeUndefined();
+  expect(unannouncedIn(later.ownership)).toEqual([]);
 });
 
 test('the writes are safe again when the running Sentinels have demoted the successor', () => {
   const { run } = afterLeaderStopped();
   run.give({ type: 'link.heal', fault: 'all' });
-  const { ledger, unannouncedMasters } = run.to(90_000).summary;
+  const { ledger, ownership } = run.to(90_000).summary;
 
-  expect(unannouncedMasters).toBeUndefined();
+  expect(unannouncedIn(ownership)).toEqual([]);
   expect(ledger.atRisk).toBe(0);
 });
 
 test('writes are at risk while a stopped Cluster node has a takeover in its nodes.conf', () => {
   const run = new ObservedRun().to(8_000).give(cut([3], [0, 1, 2, 4, 5]));
   run.type(3, 'CLUSTER FAILOVER TAKEOVER').to(8_010).kill(3);
-  const { ledger, unannouncedMasters } = run.to(9_000).summary;
+  const { ledger, ownership } = run.to(9_000).summary;
   run
     .give({ type: 'link.heal', fault: 'all' })
     .give({ type: 'node.restart', node: 3, files: 'kept' });
 
-  expect(unannouncedMasters).toEqual([3]);
+  expect(unannouncedIn(ownership)).toEqual([3]);
   expect(ledger.atRisk).toBeGreaterThan(0);
   expect(run.to(40_000).summary.ledger.lost).toBeGreaterThanOrEqual(ledger.atRisk);
 });

@@ -86,7 +86,7 @@ test('a successful read is not the first write on a new master', () => {
   expect(firstWriteOnWinnerAtUs(failover)).toBe(-1);
 });
 
-test('a Sentinel that has restarted does not wait for the retry of the others', () => {
+test('the wait for a retry names a Sentinel that must wait, and not one that has restarted', () => {
   const run = new ObservedRun(GUARDED).to(12_000).kill(A);
   const leader = (): number => run.summary.sentinels.find((one) => one.promoted >= 0)?.node ?? -1;
   run.until(() => leader() >= 0, 10_000);
@@ -95,8 +95,8 @@ test('a Sentinel that has restarted does not wait for the retry of the others', 
   const before = run.sentinelFailover.waitingFor;
   restart(run, node).to(run.world.nowUs / 1_000 + 100);
 
-  expect([before?.kind, before?.canPeerStart]).toEqual(['retry', undefined]);
-  expect(run.sentinelFailover.waitingFor).toMatchObject({ kind: 'retry', canPeerStart: true });
+  expect([before?.kind, run.sentinelFailover.waitingFor?.kind]).toEqual(['retry', 'retry']);
+  expect([-1, node]).not.toContain(run.sentinelFailover.waitingFor?.sentinel);
 });
 
 test('a master whose replicas are isolated is exposed only if no replica can migrate to it', () => {

@@ -66,7 +66,6 @@ const WAITS = [
     wait(step as WaitStep, bySentinels()),
   ),
   ...wait('retrying', bySentinels({ kind: 'retry' })),
-  ...wait('oneRetrying', bySentinels({ kind: 'retry', canPeerStart: true })),
   ...causesThatStop('election').flatMap((block) => wait('blocked', inCluster({ block }))),
   ...causesThatStop('vote').flatMap((denial) =>
     wait('votesRefused', inCluster({ kind: 'votes', denial })),

@@ -114,6 +114,12 @@ function startsElection({ run, node, params }: CardClaim): Verdict {
       kind,
     ),
   );
+  // The card states the schedule. If the data is too old by then, the replica's log has the time.
+  const scheduled = lastLogged(run, node, 'failover.scheduled');
+  const dueInUs =
+    (scheduled?.atUs ?? NaN) + Number(scheduled?.facts['delayMs']) * 1_000 - run.nowUs;
+  const hasAged = own.some(({ facts }) => facts['reason'] === 'dataTooOld');
+  if (hasAged && Math.max(0, dueInUs) >= least - CRON_US && dueInUs <= most + CRON_US) return null;
   const found = start ? `after ${seconds(start.atUs - run.nowUs)}` : 'no election then';
   return unless(isOvertaken, `it starts ${found}`);
 }

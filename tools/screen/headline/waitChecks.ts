@@ -128,14 +128,15 @@ const isLeading: Check = ({ now, sentinel, shard }) => {
   );
 };
 
-/** The Sentinels must not begin an attempt well before the time that the statement has. */
-const mustWait: Check = ({ run, now, shard, failover }) => {
+/** The named Sentinel must not begin an attempt well before the time that the statement has. */
+const mustWait: Check = ({ run, now, shard, sentinel, failover }) => {
   const waitUs = (failover.waitingFor?.untilUs ?? 0) - now.nowUs - SECOND_US;
   const hasVoted = now.sentinels.some(
     (node) => lastLogged(run, node, '+vote-for-leader', '+try-failover') !== undefined,
   );
   const attempt = futureWithoutRestarts(run).find(
-    ({ atUs, facts }) =>
+    ({ node, atUs, facts }) =>
+      node === sentinel &&
       facts['event'] === '+elected-leader' &&
       atUs < now.nowUs + waitUs &&
       facts['master'] === now.groupOf(shard),
@@ -186,8 +187,7 @@ const CHECKS: Readonly<Record<WaitStep, Check>> = {
   },
   electing: isCollectingVotes,
   promoting: isLeading,
-  retrying: mustWait,
-  oneRetrying: ({ run, sentinel, shard }) => waitsAlone(run, sentinel, shard),
+  retrying: all(({ run, sentinel, shard }) => waitsAlone(run, sentinel, shard), mustWait),
   emptyReplica: all(hasObstacle, isNeverReplaced),
   fewSentinels: all(hasObstacle, isNeverReplaced),
   unfinished: all(hasObstacle, isNeverReplaced),

@@ -41,7 +41,6 @@ const PRECONDITIONS: Readonly<Partial<Record<Feature, RunFilter>>> = {
     workloads: NOT_LOAD.filter((one) => one !== 'external' && one !== 'strain'),
     without: ['operations'],
   },
-  mistakes: { workloads: WORKLOADS.filter((one) => one !== 'external') },
   disks: { workloads: NOT_LOAD.filter((one) => one !== 'strain') },
   tuning: { workloads: NOT_LOAD },
   sizes: { workloads: NOT_LOAD.filter((one) => one !== 'strain') },

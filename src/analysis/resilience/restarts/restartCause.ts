@@ -1,20 +1,16 @@
 /** Names the reason why a restart has done harm. */
 import { hasSlots, isSentinel } from '../../../protocol/deployment.ts';
-import type { Harm, Restart, RestartCause } from '../../../protocol/RestartReport.ts';
+import {
+  HARMS,
+  type Harm,
+  type Restart,
+  type RestartCause,
+} from '../../../protocol/RestartReport.ts';
 import type { RunSetup } from '../../../protocol/RunSetup.ts';
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
 import { configOf } from '../../diagnosis/Scene.ts';
 import type { Snapshot } from '../../WhatIfRun.ts';
 import { optionsOf } from './listRestarts.ts';
-
-/** If there are several harms, the first in this list is the cause of the others. */
-const CAUSES: readonly (readonly [Harm['kind'], RestartCause])[] = [
-  ['crashLoop', 'restartLoop'],
-  ['splitBrain', 'restartSplitBrain'],
-  ['unserved', 'restartOutage'],
-  ['notRejoined', 'noRejoin'],
-  ['stuck', 'rolloutStuck'],
-];
 
 /**
  * Returns the reason why a restarted server returns without all its data, or null if it keeps it.
@@ -53,7 +49,7 @@ export function causeOf(
   { harms, losesWrites, losesDataset }: Evidence,
   files: RestartCause | null,
 ): RestartCause | null {
-  const lasting = CAUSES.find(([kind]) => harms.some((harm) => harm.kind === kind))?.[1];
+  const lasting = HARMS.find((kind) => harms.some((harm) => harm.kind === kind));
   const lacksNodesConf = files === 'noVolume' && lasting !== undefined && lasting !== 'restartLoop';
   if (files !== null && (losesDataset || lacksNodesConf)) return files;
   return lasting ?? (losesWrites ? 'restartLosesWrites' : null);

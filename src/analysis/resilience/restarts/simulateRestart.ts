@@ -147,9 +147,9 @@ function* observe(setup: RunSetup, before: Snapshot, sandbox: Sandbox): Steps<Ob
   const supervisorUs = longestWaitUs(setup);
   const isHarmFinal = (): boolean => {
     const { actedAtUs } = sandbox.engine.observers.supervisorActivity(sandbox.world);
-    const patienceUs = supervisorUs + (watch.has('unserved') ? secondUs : firstUs);
+    const patienceUs = supervisorUs + (watch.has('restartOutage') ? secondUs : firstUs);
     const isOverdue = sandbox.nowUs - Math.max(actedAtUs, before.nowUs) > patienceUs;
-    return watch.has('crashLoop') || (isOverdue && watch.harms.length > 0);
+    return watch.has('restartLoop') || (isOverdue && watch.harms.length > 0);
   };
   const isOver = (): boolean => isHarmFinal() || sandbox.nowUs >= before.nowUs + OBSERVATION_US_MAX;
   const isFinished = (yield* watch.runUntilSettled(sandbox, isOver)) || isHarmFinal();

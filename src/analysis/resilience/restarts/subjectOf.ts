@@ -3,6 +3,6 @@ import type { NodeIndex } from '../../../protocol/WorldInput.ts';
 
 /** Returns the node that the sentence about a restart's cause names. */
 export function subjectOf({ nodes, harms, cause }: RestartResult): NodeIndex {
-  const kind = cause === 'restartLoop' ? 'crashLoop' : cause === 'rolloutStuck' ? 'stuck' : null;
-  return harms.find((harm) => harm.kind === kind)?.nodes[0] ?? nodes[0] ?? 0;
+  const isOfOneNode = cause === 'restartLoop' || cause === 'rolloutStuck';
+  return harms.find(({ kind }) => isOfOneNode && kind === cause)?.nodes[0] ?? nodes[0] ?? 0;
 }

@@ -63,7 +63,9 @@ export class Rehearsal {
     const isDone = (): boolean =>
       until === 'caughtUp' ? this.#isCaughtUp(node) : this.#isSwitched(node);
     yield* this.sandbox.runUntil(isDone, POLL_US, this.#patienceUs);
-    return isDone() ? null : { risk: null, harms: [{ kind: 'stuck', nodes: [node] }], error: '' };
+    return isDone()
+      ? null
+      : { risk: null, harms: [{ kind: 'rolloutStuck', nodes: [node] }], error: '' };
   }
 
   *#restart(nodes: readonly NodeIndex[], onDown?: OnDown): Steps<null> {

@@ -135,7 +135,7 @@ export function takeOver(world: World, server: ServerState, job: MigrationJob): 
     delSlot(world, server, slot);
     addSlot(world, server, myself, slot);
   }
-  traceOwnedSlots(world, server, slots, previous);
+  traceOwnedSlots(world, server, slots, previous, 'migration');
   bumpConfigEpochWithoutConsensus(world, server);
   todo.saveConfig = todo.fsync = todo.updateState = true;
   broadcastPong(world, server, 'all');

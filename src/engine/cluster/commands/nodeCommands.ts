@@ -59,6 +59,7 @@ import { optionOf, readInteger } from '../../server/table/arguments.ts';
 import { isLink } from '../socketless/Link.ts';
 import { NO_PROVENANCE, replaceProvenance } from '../../server/propagation/provenance.ts';
 import { runCleanups } from '../atomic/cleanups.ts';
+import { kit } from '../../server/kit.ts';
 
 const PORT_MAX = 65_535;
 
@@ -154,9 +155,10 @@ function becomeEmptyMaster(world: World, server: ServerState): void {
   const { migratingTo, importingFrom } = clusterOf(server);
   migratingTo.clear();
   importingFrom.clear();
-  becomeMaster(world, server);
+  becomeMaster(world, server, { by: 'reset', replaced: -1 });
   // The flush does not reach the AOF, but the deletion of imported keys does.
   runCleanups(world, server);
+  kit.dataListener.onDiscarded(world, server, 'reset');
   flushAll(server);
   replaceProvenance(server, NO_PROVENANCE);
 }
@@ -202,7 +204,7 @@ function orderFailover(
   if (how === 'takeover') {
     logEvent(world, server, `Taking over the ${profileOf(server).words.master} (user request).`);
     bumpConfigEpochWithoutConsensus(world, server);
-    failoverReplaceYourMaster(world, server, master);
+    failoverReplaceYourMaster(world, server, master, { by: 'clusterFailover' });
   } else if (how === 'force') {
     const isFromMaster = client.kind === 'master' && rulesOf(server).failoverOnShutdown;
     logEvent(

@@ -152,7 +152,7 @@ function assignSlot(world: World, server: ServerState, slot: number, column: num
   delSlot(world, server, slot);
   addSlot(world, server, column, slot);
   if (column === myself && previous !== myself)
-    traceOwnedSlots(world, server, [slot], previous, 'CLUSTER SETSLOT');
+    traceOwnedSlots(world, server, [slot], previous, 'setslot');
   const isEmptied =
     previous === master && world.bus.numSlots[cellOf(world.bus, server.process, master)] === 0;
   if (isEmptied && configBool(server, 'cluster-allow-replica-migration')) {

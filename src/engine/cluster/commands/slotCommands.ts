@@ -86,6 +86,7 @@ function changeSlots(call: Call, read: SlotReader, isAdding: boolean): Reply {
       server,
       [...slots].toSorted((a, b) => a - b),
       NONE,
+      'addslots',
     );
   cluster.todo.updateState = cluster.todo.saveConfig = true;
   return OK;

@@ -11,6 +11,8 @@ export interface Election {
   /** When the attempt was scheduled, in wall-clock ms. */
   scheduledMs: number;
   authEpoch: number;
+  /** The master that the counted votes are to replace, or -1 once they have won. For the record only. */
+  votesFor: number;
   /** The last recorded reason why a failover cannot proceed. */
   blockedReason: string;
   /**
@@ -60,6 +62,7 @@ export const NO_ELECTION: Election = {
   masterRank: 0,
   scheduledMs: 0,
   authEpoch: 0,
+  votesFor: -1,
   blockedReason: 'none',
   blockedLogMs: 0,
   scheduledCause: -1,

@@ -32,6 +32,7 @@ import { broadcastMessage, broadcastPong, buildMessage } from '../bus/send.ts';
 import { shardIdOf } from '../membership/shardIds.ts';
 import { moveSlots } from '../slots/slots.ts';
 import { ownedRanges } from '../slots/ownedRanges.ts';
+import type { Promoter, PromotionOrder } from '../../../protocol/causes/records.ts';
 
 /** Lower bound of the election timeout. */
 const AUTH_TIMEOUT_MS_MIN = 2_000;
@@ -131,6 +132,7 @@ function requestFailoverAuth(world: World, server: ServerState, needed: number):
   const { election } = cluster;
   cluster.currentEpoch++;
   election.authEpoch = cluster.currentEpoch;
+  election.votesFor = masterOf(world, server, cluster.myself);
   const { configEpoch } = headingOf(world, server);
   const detail = rulesOf(server).detailedClusterLog ? `, node config epoch is ${configEpoch}` : '.';
   logEvent(
@@ -142,7 +144,7 @@ function requestFailoverAuth(world: World, server: ServerState, needed: number):
     world,
     server.process,
     'failover.started',
-    { epoch: cluster.currentEpoch, needed },
+    { epoch: cluster.currentEpoch, needed, by: promoterOf(server) },
     election.scheduledCause,
   );
   world.cause = election.startedCause;
@@ -188,9 +190,19 @@ function win(world: World, server: ServerState): void {
     epoch: election.authEpoch,
     master: processOf(world, oldMaster),
     votes: election.authCount,
+    by: promoterOf(server),
   };
+  const hasStaleVotes = election.votesFor !== oldMaster;
+  election.votesFor = NONE;
   world.cause = emit(world, server.process, 'failover.won', facts, election.startedCause);
-  failoverReplaceYourMaster(world, server, oldMaster);
+  failoverReplaceYourMaster(world, server, oldMaster, {
+    by: facts.by,
+    ...(hasStaleVotes && { hasStaleVotes }),
+  });
+}
+
+function promoterOf(server: ServerState): Promoter {
+  return clusterOf(server).manual.endMs === 0 ? 'election' : 'clusterFailover';
 }
 
 /**
@@ -201,20 +213,21 @@ export function failoverReplaceYourMaster(
   world: World,
   server: ServerState,
   oldMaster: number,
+  order: Omit<PromotionOrder, 'replaced'>,
 ): void {
   const cluster = clusterOf(server);
   if (isMaster(world, server, cluster.myself) || oldMaster === NONE) return;
   const shard = shardIdOf(world, server, cluster.myself);
   const old = `my old primary is ${nameInLog(world, server, oldMaster)}`;
   logDetail(world, server, `Setting myself to primary in shard ${shard} after failover; ${old}`);
-  becomeMaster(world, server);
+  becomeMaster(world, server, { ...order, replaced: processOf(world, oldMaster) });
   const slots: number[] = [];
   for (const range of ownedRanges(world, server)) {
     if (range.owner !== oldMaster) continue;
     moveSlots(world, server, cluster.myself, range);
     for (let slot = range.first; slot <= range.last; slot++) slots.push(slot);
   }
-  traceOwnedSlots(world, server, slots, oldMaster);
+  traceOwnedSlots(world, server, slots, oldMaster, 'failover');
   updateClusterState(world, server);
   cluster.todo.saveConfig = cluster.todo.fsync = true;
   broadcastPong(world, server, 'all');

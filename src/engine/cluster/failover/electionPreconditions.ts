@@ -75,19 +75,19 @@ export function electionBlock(world: World, server: ServerState): FailoverBlock 
  *
  * @param afterSeconds predicts the answer after this much more time without contact with the master
  */
-export function ownBlock(server: ServerState, afterSeconds = 0): FailoverBlock {
+export function ownBlock(server: ServerState): FailoverBlock {
   if (configBool(server, 'cluster-replica-no-failover')) return 'noReplicaFailover';
-  if (!isDataTooOld(server, afterSeconds)) return 'none';
+  if (!isDataTooOld(server)) return 'none';
   // If the replica has never synced, Redis measures its data age from the Unix epoch. The failover
   // is therefore blocked and logged in the same way as for data that is too old.
   return wasEverInSync(server) ? 'dataTooOld' : 'neverInSync';
 }
 
 /** Whether our data is older than cluster-replica-validity-factor allows (0 allows any age). */
-function isDataTooOld(server: ServerState, afterSeconds: number): boolean {
+function isDataTooOld(server: ServerState): boolean {
   const timeout = configNumber(server, 'cluster-node-timeout');
   const factor = configNumber(server, 'cluster-replica-validity-factor');
-  let age = (secondsSinceMasterInteraction(server) + afterSeconds) * 1000;
+  let age = secondsSinceMasterInteraction(server) * 1000;
   if (age > timeout) age -= timeout;
   return (
     factor !== 0 && age > configNumber(server, 'repl-ping-replica-period') * 1000 + timeout * factor

@@ -24,6 +24,7 @@ import { createHandshakeNode, handshakeTimeoutMs } from './handshake.ts';
 import { meetLinkOf } from './meetLink.ts';
 import type { MissingInLinks } from './missingInLinks.ts';
 import { statedAddress } from './nodeAddress.ts';
+import { recordMeeting } from '../slots/transfers.ts';
 
 /** Starts a handshake with the sender of a MEET. */
 export function onMeetFromUnknownNode(
@@ -41,6 +42,7 @@ export function onMeetFromUnknownNode(
     const generation = generationOf(world.net, socket);
     if (repeatsMeet) handshake.meetLink = { socket, generation, sender: message.sender };
     todo.saveConfig = true;
+    recordMeeting(world, server, message.sender);
   }
   processGossipSection(world, server, message);
   if (repeatsMeet) discoverGossipedNodes(world, server, message);

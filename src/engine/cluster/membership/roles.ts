@@ -12,7 +12,11 @@ import { removeChannelsInSlot } from '../../pubsub/shardChannels.ts';
 import { markActive } from '../../server/eventLoop/activity.ts';
 import { rulesOf } from '../../server/profile.ts';
 import type { ServerState } from '../../server/ServerState.ts';
-import { replicationSetMaster, replicationUnsetMaster } from '../../replication/role.ts';
+import {
+  replicationSetMaster,
+  replicationUnsetMaster,
+  tracePromotion,
+} from '../../replication/role.ts';
 import {
   nodeId,
   addressOf,
@@ -26,6 +30,7 @@ import { invalidateCensus } from '../nodeTable/census.ts';
 import { clusterOf } from '../ClusterState.ts';
 import { forgetElection, resetManualFailover } from '../failover/manualState.ts';
 import { shardIdOf, updateShardId, areInSameShard } from './shardIds.ts';
+import type { PromotionOrder } from '../../../protocol/causes/records.ts';
 
 export function isMaster(world: World, server: ServerState, column: number): boolean {
   return (
@@ -174,9 +179,9 @@ export function attachMaster(
 }
 
 /** Makes this node a master, after a won election or a reset. */
-export function becomeMaster(world: World, server: ServerState): void {
+export function becomeMaster(world: World, server: ServerState, order: PromotionOrder): void {
   setNodeAsMaster(world, server, clusterOf(server).myself);
   markActive(server);
-  world.cause = emit(world, server.process, 'role.master', {});
-  replicationUnsetMaster(world, server);
+  world.cause = tracePromotion(world, server, order);
+  replicationUnsetMaster(world, server, order);
 }

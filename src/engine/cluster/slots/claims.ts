@@ -38,6 +38,7 @@ import { clearNotClaiming, moveSlots, isNotClaiming } from './slots.ts';
 import { bitmapOfOwner, hasSoleOwner, ownerPairs, spanOf, spanOfBoth } from './slotSets.ts';
 import { kit } from '../../server/kit.ts';
 import type { OwnedRange } from './ownedRanges.ts';
+import { transferBetween } from './transfers.ts';
 
 /**
  * The effects of one slot claim: which nodes lost slots, and which slots this node lost.
@@ -121,7 +122,9 @@ function deleteLostKeys(
     logDetail(world, server, `Deleting keys in dirty slot ${slot} on ${myself}`);
     keys += propagatesLostKeys ? deleteLostSlot(world, server, slot) : delKeysInSlot(server, slot);
   }
-  emit(world, server.process, 'slots.lostKeys', { keys, to: processOf(world, claimant) });
+  const to = processOf(world, claimant);
+  const { reason } = transferBetween(world, server.process, to);
+  emit(world, server.process, 'slots.lostKeys', { keys, to, reason });
   if (!propagatesLostKeys) server.replication.lacksKeys = true;
 }
 
@@ -224,11 +227,10 @@ function traceTaken(
     emit(world, server.process, 'slots.taken', { from: NONE, to, slots: outcome.taken });
   }
   for (const [loser, slots] of outcome.losers) {
-    world.cause = emit(world, server.process, 'slots.taken', {
-      from: processOf(world, loser),
-      to,
-      slots,
-    });
+    const from = processOf(world, loser);
+    const { reason, atUs } = transferBetween(world, from, to);
+    const facts = { from, to, slots, reason, ...(reason === 'merge' && { metAtUs: atUs }) };
+    world.cause = emit(world, server.process, 'slots.taken', facts);
   }
 }
 

@@ -6,24 +6,27 @@ import { emit } from '../../kernel/trace.ts';
 import type { World } from '../../kernel/World.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { processOf } from '../nodeTable/BusTable.ts';
+import type { TransferReason } from '../../../protocol/causes/records.ts';
+import { recordTransfer } from './transfers.ts';
 
 /**
- * Emits a trace event for slots that this node has acquired.
+ * Records and traces slots that this node has acquired.
  *
  * @param slots the slots, in ascending order
  * @param from node-table index of the previous owner, or `NONE` if the slots were unassigned
- * @param command the command that took the slots regardless of the previous owner's keys
  */
 export function traceOwnedSlots(
   world: World,
   server: ServerState,
   slots: readonly number[],
   from: number,
-  command?: 'CLUSTER SETSLOT',
+  reason: TransferReason,
 ): void {
   if (slots.length === 0) return;
   const facts = { from: processOf(world, from), slots: slots.length, ranges: rangesText(slots) };
-  emit(world, server.process, 'slots.owned', { ...facts, ...(command && { command }) });
+  const command = reason === 'setslot' && { command: 'CLUSTER SETSLOT' };
+  recordTransfer(world, facts.from, server.process, reason);
+  emit(world, server.process, 'slots.owned', { ...facts, reason, ...command });
 }
 
 /** Formats slots as comma-separated ranges, as redis-cli and nodes.conf do: `0-5460,7000`. */

@@ -107,7 +107,7 @@ export function takeUnclaimedImports(
     if (previous === myself) continue;
     delSlot(world, server, slot);
     addSlot(world, server, myself, slot);
-    traceOwnedSlots(world, server, [slot], previous);
+    traceOwnedSlots(world, server, [slot], previous, 'migration');
     bumpConfigEpochWithoutConsensus(world, server);
     todo.saveConfig = todo.fsync = todo.updateState = true;
   }

@@ -35,7 +35,7 @@ export function verifyConfigWithData(world: World, server: ServerState): void {
   for (let slot = 0; slot < SLOT_COUNT; slot++) {
     if (countKeysInSlot(server, slot) > 0 && claimSlot(world, server, slot)) claimed.push(slot);
   }
-  traceOwnedSlots(world, server, claimed, NONE);
+  traceOwnedSlots(world, server, claimed, NONE, 'storedKeys');
   if (cluster.todo.saveConfig) saveConfigOrDie(world, server);
 }
 

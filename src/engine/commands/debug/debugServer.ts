@@ -13,7 +13,7 @@ import { PEAK_RESET_MS } from '../../server/buffers/buffers.ts';
 import type { Call } from '../../server/dispatch/CommandSpec.ts';
 import { saveConfig } from '../../server/config/configFile.ts';
 import { parseMemory } from '../../server/config/memoryValue.ts';
-import { exitServer } from '../../server/lifecycle/process.ts';
+import { exitUntraced } from '../../server/lifecycle/process.ts';
 import { propagateNow } from '../../server/propagation/propagation.ts';
 import {
   error,
@@ -105,7 +105,7 @@ function setSkipChecksum(call: Call): Reply {
 function crash(call: Call): NoReply {
   const { world, server } = call;
   world.cause = emit(world, server.process, 'fault.kill');
-  exitServer(world, server.process);
+  exitUntraced(world, server.process, 'crash');
   return NO_REPLY;
 }
 

@@ -13,7 +13,6 @@ import { everyNode } from '../../topology/identity.ts';
 import { refusalOf } from './refusalOf.ts';
 import { unavailableShards, stuckSlots, type Refusals } from './unavailableShards.ts';
 import { mapInstances } from '../../clients/instances.ts';
-import { isClusterWorld } from '../../kernel/LabDeployment.ts';
 
 export function availabilityOf(world: World): Availability {
   const { ended, shards, completeFromUs } = world.availability;
@@ -26,13 +25,11 @@ export function availabilityOf(world: World): Availability {
     reads: unavailableNow(world, 'reads', currentRefusals(world, 'reads')),
   };
   const stuck = [...stuckSlots(world, 'writes', writeRefusals).keys()];
-  const otherRejecting = listOtherRejecting(world, unavailable.writes, writeRefusals);
   const judgedBy = accessOf(world.clients.load.setup);
   const unfinished = mapInstances(world, () => unfinishedInterruptions(world));
   const periods = [...ended, ...ongoing, ...unfinished.flat()];
   return {
     ...unavailable,
-    ...(otherRejecting.length > 0 && { otherRejecting }),
     ...(stuck.length > 0 && { stuckSlots: stuck }),
     ...(unfinished.length > 1 && {
       failingByInstance: unfinished.map((own, instance) =>
@@ -44,17 +41,6 @@ export function availabilityOf(world: World): Availability {
     startupEndUs: shards.map(({ startupEndUs }) => startupEndUs),
     completeFromUs,
   };
-}
-
-function listOtherRejecting(
-  world: World,
-  writes: readonly UnavailableShard[],
-  refusals: Refusals,
-): readonly number[] {
-  if (writes.length === 0 || !isClusterWorld(world)) return [];
-  const owners = new Set(world.availability.segments.flatMap(({ nodes }) => nodes));
-  for (const { node } of writes) owners.delete(node);
-  return [...owners].filter((node) => refusals(node) !== null);
 }
 
 function listFailing(

@@ -65,7 +65,7 @@ function endStartup(
 ): void {
   const record = availability.shards[shard] as ShardRecord;
   const isOverdue = found !== undefined && atUs >= availability.startupDueUs;
-  record.startupEndUs = isOverdue ? availability.firstClaimUs : atUs;
+  record.startupEndUs = isOverdue ? availability.startupFromUs : atUs;
   record.availableSinceUs = record.startupEndUs;
   record.unavailableSinceUs = record.startupEndUs;
   if (found === undefined) record.graceEndUs = atUs + GRACE_US;

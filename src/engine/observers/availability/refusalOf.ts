@@ -21,6 +21,7 @@ import { refusesConnections } from '../../server/clients/refusesConnections.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { tablesOf } from '../../server/tables.ts';
 import { hostOfInstance, instanceCount } from '../../clients/instances.ts';
+import { isAlive } from '../../topology/identity.ts';
 
 /** The reasons for which a node answers no command at all, not even a query for the master's address. */
 const SILENCING: ReadonlySet<UnavailableReason | null> = new Set<UnavailableReason>([
@@ -44,11 +45,21 @@ export function refusalOf(
   access: Access,
   atUs: number,
 ): UnavailableReason | null {
+  const isCut = world.net.faults.length > 0 && isAlive(world, node) && !isReached(world, node);
+  return isCut ? 'unreachable' : nodeRefusal(world, node, access, atUs);
+}
+
+/** Like `refusalOf`, for a client that reaches the node. */
+export function nodeRefusal(
+  world: World,
+  node: number,
+  access: Access = 'writes',
+  atUs = world.nowUs,
+): UnavailableReason | null {
   const process = world.processes[node] as Process;
   const server = world.servers[node] ?? null;
   if (server === null) return 'down';
   if (process.state === 'paused') return 'frozen';
-  if (world.net.faults.length > 0 && !isReachedByAnyInstance(world, node)) return 'unreachable';
   if (server.isLoading && server.persistence.loading?.isAsync !== true) return 'loading';
   // A small file is loaded in one step, which blocks the node before its first cron tick.
   if (!server.isLoading && isBlocked(world, process, atUs))
@@ -63,7 +74,8 @@ export function isReachedBy(world: World, instance: number, node: number): boole
   return passesBothWays(world, hostOfInstance(world, instance), host, 'data');
 }
 
-function isReachedByAnyInstance(world: World, node: number): boolean {
+/** Whether any instance of the clients reaches a node. */
+export function isReached(world: World, node: number): boolean {
   for (let instance = instanceCount(world) - 1; instance >= 0; instance--)
     if (isReachedBy(world, instance, node)) return true;
   return false;
@@ -103,7 +115,8 @@ function mayUseSomeKey({ selectors }: AclUser, access: Access): boolean {
   return selectors.some(({ keys }) => keys === null || keys.some((pattern) => pattern[right]));
 }
 
-function writeRefusal(world: World, server: ServerState): UnavailableReason | null {
+/** Why a node would reject the write of a client that is connected and logged in. */
+export function writeRefusal(world: World, server: ServerState): UnavailableReason | null {
   // A writable replica acknowledges a write, but the write is not part of the shard's data.
   if (server.isReplica) return 'notMaster';
   if (server.cluster !== null && server.cluster.state !== 'ok') return 'clusterDown';

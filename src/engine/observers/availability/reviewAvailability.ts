@@ -8,6 +8,7 @@ import { STALL_US, type Access } from '../../../protocol/Availability.ts';
 import {
   accessOf,
   startedShard,
+  startingShard,
   type AvailabilityState,
   type NodeRecord,
   type Segment,
@@ -35,7 +36,7 @@ export function observeAvailability(world: World): void {
 /** A lab has no deadline, because the user builds it by hand. */
 function beginStartup({ availability, labDeployment }: World, atUs: number): void {
   if (labDeployment !== undefined) return;
-  availability.firstClaimUs = atUs;
+  availability.startupFromUs = atUs;
   availability.startupDueUs = atUs + STARTUP_US_MAX;
 }
 
@@ -93,7 +94,21 @@ function reviewRedirections({ nodes }: AvailabilityState): number {
 function reviewClaims(world: World, atUs: number): void {
   const { availability: state } = world;
   state.segments = rebuildSegments(world);
-  if (state.firstClaimUs < 0) beginStartup(world, atUs);
+  if (isUnfinished(world)) {
+    for (const segment of state.segments) assignToClaimant(state, segment);
+    if (state.segments.some(({ nodes }) => nodes.length === 0)) return;
+  }
+  if (state.startupFromUs < 0) beginStartup(world, atUs);
+}
+
+/** Whether nodes that started separately have yet to claim every slot. Until then, there is no outage. */
+function isUnfinished(world: World): boolean {
+  return world.availability.startupFromUs < 0 && !world.labDeployment && startedSeparately(world);
+}
+
+function assignToClaimant({ nodes, shards }: AvailabilityState, segment: Segment): void {
+  segment.shard = nodes[segment.nodes[0] ?? -1]?.shard ?? segment.shard;
+  while (shards.length <= segment.shard) shards.push(startingShard());
 }
 
 function reviewShards(world: World, access: Access, atUs: number): void {
@@ -105,6 +120,7 @@ function reviewShards(world: World, access: Access, atUs: number): void {
     if (unavailableShards(world, access, refusals).size === 0) beginService(world, lab, atUs);
     return;
   }
+  if (isUnfinished(world)) return;
   for (const segment of segments) {
     const [owner] = segment.nodes;
     if (owner !== undefined && refusals(owner) === null) attribute(world, segment, owner, atUs);

@@ -15,7 +15,7 @@ import { resolveName } from '../../network/names.ts';
 import { announceAddress, getCurrentMasterAddress } from '../../sentinel/addresses.ts';
 import { clusterAt, columnAt, ownCell } from '../../topology/identity.ts';
 import { masterLocator, misdirects } from './addresses.ts';
-import { isAnswering, isReachedBy } from './refusalOf.ts';
+import { isAnswering, isReached, isReachedBy, refusalOf } from './refusalOf.ts';
 import { instanceCount } from '../../clients/instances.ts';
 import { isClusterWorld } from '../../kernel/LabDeployment.ts';
 import { findLabSentinels } from '../../clients/labClients.ts';
@@ -79,12 +79,12 @@ function findUnavailable(
   };
   const { segments } = world.availability;
   const isCluster = isClusterWorld(world);
-  const refusalOf = (isCluster ? clusterRouter : standaloneRouter)(world, access, refusals);
+  const route = (isCluster ? clusterRouter : standaloneRouter)(world, access, refusals);
   for (const segment of segments)
-    add(segment.shard, segment.last - segment.first + 1, refusalOf(segment));
+    add(segment.shard, segment.last - segment.first + 1, route(segment));
   for (const [slot, node] of isCluster ? stuckSlots(world, access, refusals) : []) {
     const segment = segmentOf(segments, slot);
-    if (refusalOf(segment) === null) add(segment.shard, 1, { reason: 'stuckMigration', node });
+    if (route(segment) === null) add(segment.shard, 1, { reason: 'stuckMigration', node });
   }
   return found;
 }
@@ -98,7 +98,20 @@ function firstRefusal(nodes: readonly number[], refusals: Refusals): Refusal | n
   return { reason: node < 0 ? 'noOwner' : (refusals(node) as UnavailableReason), node };
 }
 
-function clusterRouter(world: World, access: Access, refusals: Refusals): Router {
+/** Returns a test of whether new clients get a master's address, and no partition separates them from it. */
+export function clientTargets(world: World): (shard: number, node: number) => boolean {
+  const refusals: Refusals = (node) => refusalOf(world, node, 'writes', world.nowUs);
+  const isLocated = clusterLocator(world, refusals);
+  return (shard, node) => {
+    if (world.net.faults.length > 0 && !isReached(world, node)) return false;
+    if (ownCell(world, node) >= 0) return isLocated(node);
+    const named = namedMasters(world, masterNameOf(world, shard), refusals);
+    return named.length === 0 || named.includes(node);
+  };
+}
+
+/** Returns a test of whether some node gives clients an address at which a cluster's master listens. */
+function clusterLocator(world: World, refusals: Refusals): (node: number) => boolean {
   const { nodes: records, misannounced } = world.availability;
   // While the cluster is down, a node redirects only with `cluster-allow-reads-when-down`.
   const redirects = (node: number): boolean =>
@@ -106,11 +119,16 @@ function clusterRouter(world: World, access: Access, refusals: Refusals): Router
     (refusals(node) === null ||
       (isAnswering(refusals(node)) && clusterAt(world, node)?.state === 'ok'));
   let locate: ((master: number) => boolean) | undefined;
-  const isLocated = (node: number): boolean => {
+  return (node) => {
     if (!misannounced.has(node)) return true;
     locate ??= masterLocator(world, [...records.keys()].filter(redirects));
     return locate(node);
   };
+}
+
+function clusterRouter(world: World, access: Access, refusals: Refusals): Router {
+  const records = world.availability.nodes;
+  const isLocated = clusterLocator(world, refusals);
   const routed: Refusals = (node) => refusals(node) ?? (isLocated(node) ? null : 'wrongAddress');
   const readers = readsReplicas(world, access)
     ? [...records.keys()].filter((node) => refusals(node) === null)
@@ -192,19 +210,15 @@ function standaloneRouter(world: World, access: Access, refusals: Refusals): Rou
   }
   const rank = (node: number): number => (records[node] as NodeRecord).masterSinceUs;
   const located: Refusals = (node) => (node < 0 ? 'wrongAddress' : refusals(node));
-  const { searches } = world.clients;
-  const labName = world.labDeployment && findLabSentinels(world).name;
   const answersAt = (endpoint: number): boolean => {
     const node = nodeAt(world, endpoint);
     return node >= 0 && isAnswering(refusals(node));
   };
   return ({ shard }) => {
     const all = (members.get(shard) ?? []).toSorted((a, b) => rank(b) - rank(a));
-    // A master's shard is not known if the Sentinels monitor it at a wrong address.
-    const search = searches.find((one) => (one.shard < 0 ? one.place : one.shard) === shard);
-    const named = namedMasters(world, labName ?? search?.name ?? '', refusals);
+    const named = namedMasters(world, masterNameOf(world, shard), refusals);
     if (named.length === 0)
-      return labName === undefined && search?.sentinels.some(answersAt) === true
+      return !world.labDeployment && searchOf(world, shard)?.sentinels.some(answersAt) === true
         ? { reason: 'unknownMaster', node: all[0] ?? -1 }
         : firstRefusal(all, refusals);
     const nodes = readsReplicas(world, access) ? [...named, ...all] : named;
@@ -212,6 +226,19 @@ function standaloneRouter(world: World, access: Access, refusals: Refusals): Rou
     const [node = -1] = named;
     return { reason: located(node) as UnavailableReason, node };
   };
+}
+
+/** A master's shard is not known if the Sentinels monitor it at a wrong address. */
+function searchOf(
+  { clients }: World,
+  shard: number,
+): World['clients']['searches'][number] | undefined {
+  return clients.searches.find((one) => (one.shard < 0 ? one.place : one.shard) === shard);
+}
+
+/** The name under which the clients look up a shard's master, or empty if they ask no Sentinel. */
+function masterNameOf(world: World, shard: number): string {
+  return world.labDeployment ? findLabSentinels(world).name : (searchOf(world, shard)?.name ?? '');
 }
 
 /**

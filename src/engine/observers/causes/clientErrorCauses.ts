@@ -6,12 +6,13 @@ import {
   CAUSE_IDS,
   CAUSE_ROWS,
   type ExternalClientCause,
-  type WriteCause,
+  refusalCausedBy,
 } from '../../../protocol/causes/causes.table.ts';
 import type { ActiveCause } from '../../../protocol/causes/ActiveCause.ts';
 import { ongoingErrorSeries, type ErrorSeries } from '../../ledger/repeatedErrors.ts';
 import type { World } from '../../kernel/World.ts';
 import { masterNodeOf } from '../../topology/identity.ts';
+import { UNAVAILABLE_ERRORS } from '../../../protocol/Availability.ts';
 
 /**
  * Lists the causes of errors that clients get repeatedly.
@@ -35,12 +36,8 @@ export function clientErrorCauses(
 }
 
 function explains({ id, nodes }: ActiveCause, { error, node }: ErrorSeries): boolean {
-  return nodes.includes(node) && errorOf(id as WriteCause) === error;
-}
-
-function errorOf(id: WriteCause): string | undefined {
-  const row = CAUSE_ROWS[id];
-  return row.stops === 'write' ? row.error : undefined;
+  const refusal = refusalCausedBy(id);
+  return nodes.includes(node) && refusal !== undefined && UNAVAILABLE_ERRORS[refusal] === error;
 }
 
 function causeOf(world: World, { error, node }: ErrorSeries) {

@@ -1,24 +1,29 @@
 /** Reports why the nodes that are down have exited, from what each process recorded. */
-import type { ExitCause } from '../../../protocol/causes/causes.table.ts';
+import { CAUSE_ROWS, type ExitCause } from '../../../protocol/causes/causes.table.ts';
 import type { ActiveCause } from '../../../protocol/causes/ActiveCause.ts';
 import { diskOf } from '../../disk/Disk.ts';
 import type { Process } from '../../kernel/Process.ts';
 import type { World } from '../../kernel/World.ts';
 import { hasOtherServers } from '../../kernel/Installation.ts';
 import { activeCause, mergedById } from './activeCause.ts';
+import type { ExitReason } from '../../../protocol/causes/records.ts';
 
 export function exitCauses(world: World): readonly ActiveCause[] {
   const causes = world.processes.flatMap((process) => {
-    const { index, state, exitCause, isRemoved, unreadable } = process;
+    const { index, state, exitReason, isRemoved, unreadable } = process;
     // `versionSummary` names the server that could read the file.
     const isOfVersions = unreadable !== undefined && hasOtherServers(world);
-    if (state !== 'dead' || exitCause === null || isRemoved || isOfVersions) return [];
-    const wouldExitAgain = stillHolds(world, process, exitCause);
-    return activeCause(exitCause, [index], wouldExitAgain ? { wouldExitAgain } : {});
+    if (state !== 'dead' || !isExitCause(exitReason) || isRemoved || isOfVersions) return [];
+    const wouldExitAgain = stillHolds(world, process, exitReason);
+    return activeCause(exitReason, [index], wouldExitAgain ? { wouldExitAgain } : {});
   });
   return [true, false].flatMap((wanted) =>
     mergedById(causes.filter(({ wouldExitAgain = false }) => wouldExitAgain === wanted)),
   );
+}
+
+function isExitCause(reason: ExitReason | null): reason is ExitCause {
+  return reason !== null && reason in CAUSE_ROWS;
 }
 
 function stillHolds(world: World, { host }: Process, cause: ExitCause): boolean {

@@ -4,11 +4,10 @@ import { holdsData, isSentinel } from '../../../protocol/deployment.ts';
 import type { Hazard, HazardSummary, LaggingReplica } from '../../../protocol/Hazard.ts';
 import type { SlotOwnership } from '../../../protocol/SlotOwnership.ts';
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
-import { currentShardOf } from '../../clients/AvailabilityState.ts';
+import type { ShardOwnership } from '../../../protocol/Ownership.ts';
 import { hasOtherServers } from '../../kernel/Installation.ts';
 import type { World } from '../../kernel/World.ts';
 import { lacksWritesOfMaster } from '../../ledger/skippedWrites.ts';
-import { lastMasterOf } from '../../replication/lastMaster.ts';
 import { processOf } from '../../replication/masterProcess.ts';
 import { replicaOf } from '../../replication/ReplicaOfUs.ts';
 import { delayTo } from '../../replication/streamDelay.ts';
@@ -26,26 +25,23 @@ import { replicationLag } from '../replicationLag.ts';
 
 const NONE = -1;
 
-/**
- * @param slots the slot owners, if the deployment is a Cluster
- * @param namedMasters for each node, the master that the Sentinels name
- */
+/** @param slots the slot owners, if the deployment is a Cluster */
 export function hazardsOf(
   world: World,
   slots: SlotOwnership | undefined,
-  namedMasters: readonly NodeIndex[],
+  ownership: readonly ShardOwnership[],
 ): HazardSummary {
   const servers = everyNode(world).filter(
     (node) => isAlive(world, node) && holdsData(world.processes[node]),
   );
   const masters = servers.filter((node) => isMasterNode(world, node));
   const hazards = [
-    slots === undefined ? rivalsInShard(world, masters) : rivalsForSlots(world, slots),
+    slots === undefined ? rivalsInShard(world, ownership) : rivalsForSlots(world, slots),
     wipedReplicas(world, masters),
     // With mixed servers, `versionSummary` reports these replicas.
     hasOtherServers(world) ? null : rejectingReplicas(world, servers),
     // A Cluster replica follows the new master as soon as it learns of the failover.
-    slots === undefined ? followersOfOldMaster(world, servers, masters, namedMasters) : null,
+    slots === undefined ? followersOfOldMaster(world, servers, ownership) : null,
     unreachableSentinels(world),
     slots === undefined ? rejectedSentinels(world) : null,
   ].filter((found) => found !== null);
@@ -62,13 +58,10 @@ function rivalsForSlots(world: World, { ranges }: SlotOwnership): Hazard | null 
   return range === undefined ? null : hazard('rivalMasters', [range.rival, range.owner]);
 }
 
-function rivalsInShard(world: World, masters: readonly NodeIndex[]): Hazard | null {
-  const byShard = new Map<number, NodeIndex[]>();
-  for (const node of masters) {
-    const shard = currentShardOf(world.availability, node);
-    if (byShard.get(shard)?.push(node) === undefined) byShard.set(shard, [node]);
-  }
-  const rivals = [...byShard.values()].find((nodes) => nodes.length > 1);
+function rivalsInShard(world: World, ownership: readonly ShardOwnership[]): Hazard | null {
+  const rivals = ownership
+    .map(({ claimants }) => claimants.map(({ node }) => node).filter((one) => isAlive(world, one)))
+    .find((nodes) => nodes.length > 1);
   return rivals === undefined ? null : hazard('rivalMasters', rivals);
 }
 
@@ -116,23 +109,17 @@ function rejectingReplicas(world: World, servers: readonly NodeIndex[]): Hazard 
 function followersOfOldMaster(
   world: World,
   servers: readonly NodeIndex[],
-  masters: readonly NodeIndex[],
-  namedMasters: readonly NodeIndex[],
+  ownership: readonly ShardOwnership[],
 ): Hazard | null {
-  for (const node of servers) {
-    const old = masterNodeOf(world, node);
-    if (old < 0 || isAlive(world, old)) continue;
-    if (!isMasterNode(world, old) || lastMasterOf(world, old) !== undefined) continue;
-    // With Sentinel, a promotion counts only once a Sentinel has announced it.
-    const named = namedMasters[old] ?? NONE;
-    const successor = masters.find((one) =>
-      named === NONE
-        ? currentShardOf(world.availability, one) === currentShardOf(world.availability, old)
-        : one === named,
-    );
+  for (const { claimants } of ownership) {
+    const successor = claimants.find(
+      ({ node, standing }) => standing === 'current' && isAlive(world, node),
+    )?.node;
     if (successor === undefined) continue;
-    const followers = servers.filter((one) => masterNodeOf(world, one) === old);
-    return { ...hazard('followsOldMaster', followers, old), successor };
+    for (const { node: old } of claimants.filter(({ node }) => !isAlive(world, node))) {
+      const followers = servers.filter((one) => masterNodeOf(world, one) === old);
+      if (followers.length > 0) return { ...hazard('followsOldMaster', followers, old), successor };
+    }
   }
   return null;
 }

@@ -20,16 +20,13 @@ import { holdsData } from '../../../protocol/deployment.ts';
 import { rejectsClients } from '../../clients/logins.ts';
 import { nodeAt } from '../../connections/endpoints.ts';
 import { whyDown } from '../../cluster/clusterStatus.ts';
-import { isOutOfMemory } from '../../database/evict.ts';
 import type { World } from '../../kernel/World.ts';
-import { isAofStuck, isMisconfigured } from '../../persistence/save.ts';
+import { isMisconfigured } from '../../persistence/save.ts';
 import { isStillLoading, syncCause } from '../../replication/linkNow.ts';
-import { lacksGoodReplicas } from '../../replication/replicas.ts';
 import { secondsSinceMasterInteraction } from '../../replication/role.ts';
 import { isKnown } from '../../replication/syncFailure.ts';
 import { describeRunningScript } from '../../scripting/busy.ts';
 import { configBool, configNumber } from '../../server/config/config.ts';
-import { isPaused } from '../../server/clients/pause.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { roundTripCauses } from './roundTripTimes.ts';
 import { exitCauses } from './exitCauses.ts';
@@ -48,6 +45,8 @@ import { cycleCauses } from './replicationCycles.ts';
 import { disagreementCauses } from './sentinelDisagreement.ts';
 import { mapInstances } from '../../clients/instances.ts';
 import { isClusterWorld } from '../../kernel/LabDeployment.ts';
+import type { UnavailableReason } from '../../../protocol/Availability.ts';
+import { writeRefusal } from '../availability/refusalOf.ts';
 
 /** The command that is blocking a node, or undefined if the node is responsive. */
 export type CommandOf = (node: NodeIndex) => string | undefined;
@@ -199,10 +198,12 @@ function writeCause(
   command: string | undefined,
 ): WriteCause | null {
   if (!isWrittenTo(world, server)) return null;
-  const now = masterNow(world, server, command);
+  const refusal = command === undefined ? rejectionOf(world, server) : 'busy';
+  if (refusal === null) return null;
+  const now = masterNow(world, server);
   const cause = CAUSE_IDS.find((id) => {
     const row = CAUSE_ROWS[id];
-    return row.stops === 'write' && row.holds(now);
+    return row.stops === 'write' && row.refusal === refusal && (row.holds?.(now) ?? true);
   });
   return (cause as WriteCause | undefined) ?? null;
 }
@@ -229,23 +230,20 @@ function isReplicaWrittenTo(world: World, node: NodeIndex): boolean {
     .some(({ master }) => nodeAt(world, master) === node);
 }
 
-function masterNow(world: World, server: ServerState, command: string | undefined): MasterState {
+/** The simulated clients stay connected, and their password is known even if real clients can connect. */
+function rejectionOf(world: World, server: ServerState): UnavailableReason | null {
+  if (rejectsClients(world, server) && world.clients.load.setup.clients > 0) return 'noAuth';
+  return isStillLoading(world, server.process) ? 'loading' : writeRefusal(world, server);
+}
+
+function masterNow(world: World, server: ServerState): MasterState {
   const cluster = server.cluster === null ? 'ok' : whyDown(world, server);
-  // A Cluster node that has just started replies CLUSTERDOWN before it makes any other check.
-  const isUp = server.cluster === null || server.cluster.state === 'ok';
   return {
+    isReadOnly: configBool(server, 'replica-read-only'),
     hasLostNodesConf: server.cluster !== null && hasLostItsIdentity(world, server),
-    isReplica: server.isReplica && configBool(server, 'replica-read-only'),
-    isBusy: command !== undefined,
-    isLoading: isStillLoading(world, server.process),
-    wantsPassword: rejectsClients(world, server) && world.clients.load.setup.clients > 0,
     cluster,
     hasForgottenOwners: cluster === 'uncovered' && hasForgottenOwners(world, server),
     havePeersMoved: cluster === 'minority' && havePeersMoved(world, server),
-    isOutOfMemory: isUp && isOutOfMemory(world, server),
-    isMisconfigured: isUp && isMisconfigured(server),
-    isAofStuck: isUp && isAofStuck(server),
-    lacksReplicas: isUp && lacksGoodReplicas(server),
-    isPaused: isUp && isPaused(server),
+    isMisconfigured: isMisconfigured(server),
   };
 }

@@ -38,8 +38,6 @@ export interface FailoverCase {
   fail: TraceEvent | null;
   readonly attempts: Attempt[];
   won: TraceEvent | null;
-  /** Whether the winner was promoted by CLUSTER FAILOVER (a manual failover). */
-  isForced: boolean;
   /**
    * `lastAccepted` is the latest event in which a node accepted the election's winner as the new
    * master. `spread` is the event in which the last running node accepted it.
@@ -64,7 +62,6 @@ export function newCase(master: NodeIndex, fault: TraceEvent): FailoverCase {
     fail: null,
     attempts: [],
     won: null,
-    isForced: false,
     lastAccepted: null,
     accepted: new Set(),
     spread: null,

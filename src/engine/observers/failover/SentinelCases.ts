@@ -209,8 +209,12 @@ export class SentinelCases {
     const isMost = sdowns.size * 2 > this.sentinels.size;
     const one = this.open.get(name) ?? (isMost ? this.beginAtSdown(name, event) : undefined);
     if (one === undefined) return;
-    // An isolated Sentinel may have marked the master as down before this failure.
-    one.sdown ??= [...sdowns.values()].find(({ atUs }) => atUs >= one.fault.atUs) ?? event;
+    one.sdown ??= this.firstSdown(one) ?? event;
+  }
+
+  /** An isolated Sentinel may have marked the master as down before this failure. */
+  private firstSdown({ name, fault }: SentinelCase): TraceEvent | undefined {
+    return [...(this.sdowns.get(name)?.values() ?? [])].find(({ atUs }) => atUs >= fault.atUs);
   }
 
   private onCleared(name: string, event: TraceEvent): void {
@@ -222,7 +226,7 @@ export class SentinelCases {
 
   private onOdown(name: string, event: TraceEvent): void {
     const one = this.open.get(name) ?? this.beginAtSdown(name, event);
-    one.sdown ??= event;
+    one.sdown ??= this.firstSdown(one) ?? event;
     one.odown ??= event;
   }
 

@@ -27,9 +27,6 @@ import {
 } from '../causes/activeFaults.ts';
 import { stateLeftBy } from '../../../protocol/faults/stateLeftBy.ts';
 
-/** The timeout of a manual failover (CLUSTER_MF_TIMEOUT in Redis). */
-const MANUAL_US = 5_000_000;
-
 export class FailoverCases {
   readonly list: FailoverCase[] = [];
   private readonly scene: ActiveFaults;
@@ -40,7 +37,6 @@ export class FailoverCases {
   private readonly members: number;
   /** The failovers that each node has won. */
   private readonly wins = new Map<NodeIndex, FailoverCase[]>();
-  private readonly orderedUs = new Map<NodeIndex, number>();
   /** The record of each master's unfinished failover. */
   private readonly open = new Map<NodeIndex, FailoverCase>();
   private readonly attempts = new ElectionAttempts(this.open);
@@ -95,7 +91,6 @@ export class FailoverCases {
         return this.onHeal(event);
       case 'node.started':
         this.scene.down.delete(event.node);
-        this.orderedUs.delete(event.node);
         return;
       case 'node.busy':
         return noteBusy(this.scene.busy, event);
@@ -143,7 +138,8 @@ export class FailoverCases {
       case 'failover.denied':
         return this.attempts.onDenied(event);
       case 'failover.ordered':
-        return this.onOrdered(event);
+        // With TAKEOVER, the replica is promoted at once, without an election.
+        return event.facts['how'] === 'takeover' ? this.onWon(event) : undefined;
       case 'failover.won':
         return this.onWon(event);
       case 'slots.taken':
@@ -281,24 +277,11 @@ export class FailoverCases {
     if (one !== undefined) this.attempts.add(one, event);
   }
 
-  /**
-   * Handles a CLUSTER FAILOVER command. With TAKEOVER, the replica is promoted at once, without an
-   * election.
-   */
-  private onOrdered(event: TraceEvent): void {
-    this.orderedUs.set(event.node, event.atUs);
-    if (event.facts['how'] === 'takeover') this.onWon(event);
-  }
-
   private onWon(event: TraceEvent): void {
     const master = num(event, 'master');
     const one = this.open.get(master);
-    const orderedUs = this.orderedUs.get(event.node) ?? -Infinity;
-    // One command causes one promotion, so the node's next failover is automatic.
-    this.orderedUs.delete(event.node);
     if (one === undefined) return;
     one.won = event;
-    one.isForced = event.atUs - orderedUs <= MANUAL_US;
     one.accepted.add(event.node);
     this.open.delete(master);
     this.wins.set(event.node, [...(this.wins.get(event.node) ?? []), one]);

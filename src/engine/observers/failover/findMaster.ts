@@ -4,7 +4,7 @@ import { currentShardOf } from '../../clients/AvailabilityState.ts';
 import type { World } from '../../kernel/World.ts';
 import { isAlive, isMasterNode, presentNodes, replicationChain } from '../../topology/identity.ts';
 import { isResponsive } from '../reachability.ts';
-import { namedMasters } from './namedMasters.ts';
+import { announcedMasters } from '../../ledger/ownership/namedMasters.ts';
 
 /**
  * Outside Cluster, the running master of a node's shard, or -1.
@@ -14,7 +14,7 @@ import { namedMasters } from './namedMasters.ts';
 export function findMaster(
   world: World,
   node: NodeIndex,
-  named: readonly NodeIndex[] = namedMasters(world, []),
+  named: readonly NodeIndex[] = announcedMasters(world),
 ): NodeIndex {
   const isRunningMaster = (one: NodeIndex): boolean =>
     isAlive(world, one) && isMasterNode(world, one);

@@ -1,16 +1,11 @@
 import type { TraceEvent } from '../../../protocol/Trace.ts';
 import type { World } from '../../kernel/World.ts';
+import { termsOf } from '../../ledger/roleTerms.ts';
+import { num } from '../causes/activeFaults.ts';
 
 /**
- * A margin, in ms, for attributing a failover with no known cause to a restart of the master. The
- * restart counts as the cause if it preceded the first PFAIL or SDOWN by at most two
- * failure-detection timeouts plus this margin.
- */
-const SUSPICION_LAG_MS = 2_000;
-
-/**
- * Whether a master's process was down at any time between the fault and the promotion. This uses
- * the process's incarnations, so the reason for the exit does not matter.
+ * Whether a master's process was down at any time between its failure and the promotion. If only a
+ * timeout shows the failure, the failure began when the master stopped replying.
  *
  * @param won null if no replica has been promoted yet
  */
@@ -18,18 +13,13 @@ export function hasMasterEnded(
   world: World,
   master: number,
   { fault, won }: { readonly fault: TraceEvent; readonly won: TraceEvent | null },
-  timeoutMs: number,
 ): boolean {
-  const isSuspicion = /^(?:node\.p?fail|sentinel\.event)$/.test(fault.kind);
-  const fromMs =
-    Math.floor(fault.atUs / 1_000) - (isSuspicion ? 2 * timeoutMs + SUSPICION_LAG_MS : 0);
+  const fromMs = Math.floor(fault.atUs / 1_000) - Math.max(0, num(fault, 'silentMs'));
   const toMs = Math.floor((won?.atUs ?? world.nowUs) / 1_000);
-  let endedMs = -1;
-  let isDown = false;
-  for (const { process, startMs, endMs, ended } of world.ledger.terms.known.values()) {
-    if (process !== master || startMs > toMs) continue;
-    isDown = ended === 'died' && endMs <= toMs;
-    if (isDown) endedMs = endMs;
+  let backMs = Infinity;
+  for (const { startMs, end } of termsOf(world, master)) {
+    if (end?.how === 'died' && end.atMs <= toMs) return backMs >= fromMs;
+    backMs = startMs;
   }
-  return isDown || endedMs >= Math.max(0, fromMs);
+  return false;
 }

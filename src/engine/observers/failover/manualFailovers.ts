@@ -44,12 +44,8 @@ class ManualFailoverEvents {
 
 function concerns(list: readonly TraceEvent[], { kind, node, facts }: TraceEvent): boolean {
   const first = list[0] as TraceEvent;
-  if (first.kind === 'failover.paused') {
-    const isOver = list.some((one) => one.kind === 'failover.aborted' || one.kind === kind);
-    // The master becomes a replica before it asks for the promotion. An earlier one is an operator's.
-    const hasAsked = list.some((one) => one.kind === 'role.replica');
-    return node === first.node || (kind === 'repl.promoted' && hasAsked && !isOver);
-  }
+  if (first.kind === 'failover.paused')
+    return node === first.node || (facts['by'] === 'failover' && facts['replaced'] === first.node);
   if (kind === 'failover.paused') return facts['replica'] === first.node;
   return node === first.node || node === first.facts['master'];
 }
@@ -78,7 +74,7 @@ const STEPS: ReadonlySet<TraceKind> = new Set([
   'failover.released',
   'failover.started',
   'failover.won',
-  'repl.promoted',
+  'role.master',
   'role.replica',
 ]);
 
@@ -131,18 +127,16 @@ function clusterHandover(
   const since = pause < 0 ? [] : later.slice(pause);
   const server = world.servers[ordered.node];
   const deadlineUs = ordered.atUs + (server ? manualTimeoutMs(server) : TIMEOUT_MS) * 1_000;
-  // An election that starts after the deadline belongs to an automatic failover.
-  const hasStarted = timeOf(later, 'failover.started', ordered.node) <= deadlineUs + TICK_US;
-  const inTime = hasStarted ? later : [];
+  const own = later.filter(({ facts }) => facts['by'] === 'clusterFailover');
   const handover = {
     how,
     master,
     replica: ordered.node,
     orderedAtUs: ordered.atUs,
     pausedAtUs: since[0]?.atUs ?? -1,
-    startedAtUs: timeOf(inTime, 'failover.started', ordered.node),
+    startedAtUs: timeOf(own, 'failover.started', ordered.node),
     // With TAKEOVER the replica requests no votes.
-    wonAtUs: how === 'takeover' ? ordered.atUs : timeOf(inTime, 'failover.won', ordered.node),
+    wonAtUs: how === 'takeover' ? ordered.atUs : timeOf(own, 'failover.won', ordered.node),
     releasedAtUs: timeOf(since, 'failover.released', master),
   };
   if (handover.wonAtUs >= 0 || world.nowUs <= deadlineUs + TICK_US) return handover;
@@ -175,7 +169,7 @@ function standaloneManualFailover(
   later: readonly TraceEvent[],
 ): ManualFailover {
   const master = paused.node;
-  const promoted = later.find(({ kind, node }) => kind === 'repl.promoted' && node !== master);
+  const promoted = later.find(({ kind, node }) => kind === 'role.master' && node !== master);
   const aborted = later.find(({ kind }) => kind === 'failover.aborted');
   return {
     ...(aborted?.facts['reason'] === 'timeout' && {

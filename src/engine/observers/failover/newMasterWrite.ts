@@ -2,7 +2,7 @@
 import type { FailoverPhases } from '../../../protocol/Summary.ts';
 import type { TraceEvent } from '../../../protocol/Trace.ts';
 import type { World } from '../../kernel/World.ts';
-import type { RoleTerm, RoleTerms } from '../../ledger/roleTerms.ts';
+import { termsOf } from '../../ledger/roleTerms.ts';
 import { EntryFlag, EntryKind, type WriteLog } from '../../ledger/WriteLog.ts';
 import { num } from '../causes/activeFaults.ts';
 
@@ -45,24 +45,11 @@ export function newMasterWriteAtUs({ ledger }: World, promotion: Promotion): num
 export function winnerWriteOf(world: World, winner: number, wonAtUs: number): WinnerWrite {
   const { clients, readPercent } = world.clients.load.setup;
   if (wonAtUs < 0 || clients === 0 || readPercent === 100) return {};
-  const ended = findEndedTerm(world.ledger.terms, { winner, wonAtUs });
+  const end = [...termsOf(world, winner)].find(({ startMs }) => startMs * 1_000 <= wonAtUs)?.end;
   return {
     winnerWriteAtUs: newMasterWriteAtUs(world, { winner, wonAtUs }) ?? -1,
-    ...(ended && { winnerEndedAtUs: ended.endMs * 1_000 }),
+    ...(end && { winnerEndedAtUs: end.atMs * 1_000 }),
   };
-}
-
-function findEndedTerm(
-  { current, known }: RoleTerms,
-  { winner, wonAtUs }: Promotion,
-): RoleTerm | undefined {
-  // Most winners still have their role. Searching all terms for each would be quadratic in a mass
-  // failover.
-  const present = known.get(current[winner] ?? 0);
-  if (present !== undefined && present.startMs * 1_000 <= wonAtUs) return undefined;
-  for (const term of known.values())
-    if (term.process === winner && term.isMaster && term.endMs * 1_000 > wonAtUs) return term;
-  return undefined;
 }
 
 /**

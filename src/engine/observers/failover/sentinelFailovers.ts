@@ -97,7 +97,7 @@ function failoverOf(
     name: one.name,
     master: one.master,
     shard: shardOf(world, one.master),
-    hasMasterEnded: hasMasterEnded(world, one.master, one, settings.downAfterMs),
+    hasMasterEnded: hasMasterEnded(world, one.master, one),
     winner,
     epoch: attempt === undefined ? -1 : num(attempt.started, 'epoch'),
     outcome: won ? 'won' : returned ? 'returned' : cannot ? 'noFailover' : 'running',
@@ -147,29 +147,13 @@ function writeOkAtUs(world: World, { recovered, won }: SentinelCase): number {
   return newMasterWriteAtUs(world, { winner, wonAtUs: won.atUs }) ?? recovered?.atUs ?? -1;
 }
 
-/**
- * The time that Sentinels may need to connect to a newly promoted master, because they try to
- * connect only once a second.
- */
-const CONNECTING_US = 2_000_000;
-
-/**
- * Detects a master that was marked down right after its promotion without any fault, because no
- * Sentinel had reached it yet.
- */
+/** Whether a promoted master was marked down, without any fault, before a Sentinel had connected to it. */
 function flappingCauseOf(
   { master, fault, won }: SentinelCase,
   before: SentinelCase | undefined,
 ): NeedlessFailoverCause | null {
-  const promotion = before?.won ?? null;
-  const isNew =
-    promotion !== null &&
-    num(promotion, 'subject') === master &&
-    fault.atUs - promotion.atUs < CONNECTING_US;
-  return isNew &&
-    won !== null &&
-    fault.kind === 'sentinel.event' &&
-    fault.facts['event'] === '+sdown'
+  const isNew = before?.won?.facts['subject'] === master;
+  return isNew && won !== null && fault.facts['hasNeverReplied'] === 1
     ? 'downAfterBelowReconnect'
     : null;
 }

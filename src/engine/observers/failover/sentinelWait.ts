@@ -24,9 +24,6 @@ const NEVER = -1;
  */
 const PROMOTION_US = 1_000_000;
 
-/** The waits of the Sentinels that took part in one election differ by up to SENTINEL_MAX_DESYNC. */
-const DESYNC_US = 1_000_000;
-
 const NOTHING: Omit<SentinelWait, 'kind'> = {
   block: 'none',
   sentinel: NONE,
@@ -236,17 +233,7 @@ function normalWait(world: World, one: SentinelCase, there: readonly SentinelVie
   const suspecting = watching.filter(({ isSdown }) => isSdown).length;
   if (ready.length === 0) return wait('odown', { sentinel, have, need, suspecting });
   const next = ready.toSorted((a, b) => a.nextTryUs - b.nextTryUs)[0] as SentinelView;
-  // A Sentinel that has restarted or has not voted does not wait, and starts once it reaches ODOWN.
-  const canPeerStart = watching.some(
-    ({ node, nextTryUs, votesNeeded }) =>
-      Math.max(world.nowUs, nextTryUs) + DESYNC_US < next.nextTryUs &&
-      nearTo(world, node, there) >= votesNeeded,
-  );
-  const facts = {
-    sentinel: next.node,
-    untilUs: next.nextTryUs,
-    ...(canPeerStart && { canPeerStart }),
-  };
+  const facts = { sentinel: next.node, untilUs: next.nextTryUs };
   return { ...wait('retry', facts), block: 'waitingRetry' };
 }
 

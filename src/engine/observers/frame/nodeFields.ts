@@ -39,7 +39,7 @@ import { replicationLag } from '../replicationLag.ts';
 import { globalSlotCounts } from '../../topology/slotOwners.ts';
 import { lastMasterOf } from '../../replication/lastMaster.ts';
 import { cpuShareOf } from '../../server/statistics/measureLoad.ts';
-import { PERIOD_MS } from '../../cluster/cron.ts';
+import { isOwnExit } from '../../../protocol/causes/records.ts';
 
 const LINKS: Readonly<Record<LinkState, number>> = {
   none: ReplLink.none,
@@ -107,7 +107,7 @@ function fillEach(world: World, fields: Float64Array, isInTurn: (node: number) =
     if (server?.cluster) fillCluster(world, server, server.cluster, fields, at);
     if (server?.cluster && isRead) fillPingTimeout(world, node, server.cluster, fields, at);
     if (isAlive(world, node)) continue;
-    fields[at + NodeField.hasExited] = world.processes[node]?.hasExited ? 1 : 0;
+    fields[at + NodeField.hasExited] = isOwnExit(world.processes[node]?.exitReason ?? null) ? 1 : 0;
     // A dead node is shown with the slots that it last owned, except those that another node has
     // taken over.
     claimed ??= globalSlotCounts(world);
@@ -180,7 +180,7 @@ function fillCluster(
   fields[at + NodeField.clusterOk] = cluster.state === 'ok' ? 1 : 0;
   fields[at + NodeField.currentEpoch] = cluster.currentEpoch;
   fields[at + NodeField.votesNeeded] = quorum(cluster.size);
-  fields[at + NodeField.isBarred] = server.isReplica && isBarred(server, cluster) ? 1 : 0;
+  fields[at + NodeField.isBarred] = server.isReplica && ownBlock(server) !== 'none' ? 1 : 0;
   fields[at + NodeField.isRemoved] = isRemoved(world, server, cluster) ? 1 : 0;
   fields[at + NodeField.pfailSeen] = cluster.pfailFlags;
   fields[at + NodeField.failSeen] = cluster.failTimeMs.size;
@@ -231,12 +231,6 @@ function fillElection(
   fields[at + NodeField.electionScheduledAtUs] = virtualUs(world, node, scheduledMs);
   fields[at + NodeField.electionStartsAtUs] = virtualUs(world, node, authTimeMs);
   fields[at + NodeField.votes] = authSent ? authCount : 0;
-}
-
-/** The data can become too old during the election's delay, or before the cron tick that follows it. */
-function isBarred(server: ServerState, { election }: ClusterState): boolean {
-  const startUnix = Math.floor((election.authTimeMs + PERIOD_MS) / 1000);
-  return ownBlock(server, Math.max(0, startUnix - server.unixtime)) !== 'none';
 }
 
 function opsPerSecond(world: World, server: ServerState): number {

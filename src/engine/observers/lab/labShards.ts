@@ -2,7 +2,7 @@
 import type { NodeRecord } from '../../clients/AvailabilityState.ts';
 import { CLUSTER_GROUP, labGroupOf, type LabDeployment } from '../../kernel/LabDeployment.ts';
 import type { World } from '../../kernel/World.ts';
-import { currentMaster } from '../../ledger/replacedMasters.ts';
+import { currentMaster } from '../../ledger/ownership/namedMasters.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { canTalk, everyNode, isAlive, replicationChain, shardOf } from '../../topology/identity.ts';
 import { knownCount } from '../clusterViews.ts';

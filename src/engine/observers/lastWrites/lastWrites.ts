@@ -21,13 +21,13 @@ import { addSpan, type WriteSpan } from '../../ledger/WriteSpan.ts';
 import { chooseWrites, type Choice, type ChosenWrite } from './chooseWrites.ts';
 import { commandOf } from './commandOf.ts';
 import {
-  dataShardOf,
   discardedHistory,
   followedShard,
   forkOf,
   nodeHistories,
   type History,
 } from './shardHistories.ts';
+import { dataShardOf } from '../../topology/dataShardOf.ts';
 
 const ROWS_MAX = 6;
 /** A smaller lag comes and goes with every write, and would keep changing the choice of rows. */

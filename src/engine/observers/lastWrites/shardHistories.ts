@@ -1,24 +1,18 @@
 /** Decides which history of writes each node of a shard shows. */
 import { holdsData } from '../../../protocol/deployment.ts';
 import type { WriteRow } from '../../../protocol/LastWrites.ts';
-import { currentShardOf } from '../../clients/AvailabilityState.ts';
 import type { World } from '../../kernel/World.ts';
 import { commonPosition, Lineage } from '../../ledger/Lineage.ts';
 import type { WriteLog } from '../../ledger/WriteLog.ts';
 import type { WriteSpan } from '../../ledger/WriteSpan.ts';
-import { lastMasterOf } from '../../replication/lastMaster.ts';
-import { everyNode, masterNodeOf } from '../../topology/identity.ts';
+import { dataShardOf, topMasterOf } from '../../topology/dataShardOf.ts';
+import { everyNode } from '../../topology/identity.ts';
 
 export interface History extends Pick<WriteRow, 'node' | 'kind'> {
   /** The position of the node's data in the write log. */
   readonly position: number;
   /** The position at which the history that the row shows ends. */
   readonly tip: number;
-}
-
-/** The shard whose data a node holds. A replica may have moved to another shard's master. */
-export function dataShardOf(world: World, node: number): number {
-  return currentShardOf(world.availability, topMasterOf(world, node));
 }
 
 /** Like `dataShardOf`, but a Sentinel or an unknown node stands for the first shard. */
@@ -87,16 +81,5 @@ function kindOf({ servers }: World, node: number): History['kind'] {
 
 /** The position of a node's data in the write log, or the position that it had when it exited. */
 export function positionOf({ servers, ledger }: World, node: number): number {
-  return servers[node]?.provenance.position ?? ledger.terms.exitPositions[node] ?? 0;
-}
-
-function topMasterOf(world: World, start: number): number {
-  let node = start;
-  // Replicas can form a cycle, so the number of steps is bounded.
-  for (let steps = 0; steps < world.servers.length; steps++) {
-    const master = lastMasterOf(world, node) ?? masterNodeOf(world, node);
-    if (master < 0) return node;
-    node = master;
-  }
-  return start;
+  return servers[node]?.provenance.position ?? ledger.exitPositions[node] ?? 0;
 }

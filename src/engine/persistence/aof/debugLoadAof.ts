@@ -16,7 +16,7 @@ import { prepareLoad } from '../prepareLoad.ts';
 function loadaof({ world, server }: Call): Reply | NoReply {
   flushAppendOnlyFile(world, server, true);
   if (world.servers[server.process] !== server) return NO_REPLY;
-  clearDataset(server);
+  clearDataset(world, server, 'reload');
   const { keepsAof } = server;
   // The loaded commands must not be appended to the AOF again.
   server.keepsAof = false;

@@ -103,7 +103,9 @@ function isAboutToBeTrimmed(master: ServerState, { replId, offset }: ResumePoint
   );
 }
 
-function resumePoint({ replication }: ServerState): ResumePoint {
+/** Returns null for a cluster replica that has no address for its master, and so sends no PSYNC. */
+function resumePoint({ replication }: ServerState): ResumePoint | null {
+  if (replication.masterHost === null) return null;
   const { master, masterId, appliedOffset, cachedMaster } = replication;
   return master ? { replId: masterId, offset: appliedOffset } : (cachedMaster ?? NO_HISTORY);
 }

@@ -4,7 +4,6 @@ import { holdsData } from '../../../protocol/deployment.ts';
 import type {
   DataFileView,
   DurabilityView,
-  KeptWrites,
   PersistenceMethod,
   PersistingProcess,
 } from '../../../protocol/DurabilityView.ts';
@@ -26,7 +25,6 @@ export function durabilityView(world: World, node: number): DurabilityView | nul
   if (process === undefined || !holdsData(process)) return null;
   const server = world.servers[node];
   const position = positionOf(world, node);
-  const afterCrash = keptIn(world, node, 'cache', position);
   return {
     node,
     hasPower: world.hosts[process.host]?.isUp === true,
@@ -36,9 +34,9 @@ export function durabilityView(world: World, node: number): DurabilityView | nul
     notInCache: countUnstored(world, process, 'cache'),
     notOnDisk: countUnstored(world, process, 'disk'),
     restartsWithAof: restartSettings(world, process).hasAof,
-    afterCrash,
+    afterCrash: keptIn(world, node, 'cache', position),
     afterPowerFailure: keptIn(world, node, 'disk', position),
-    process: server ? describeProcess(world, server, afterCrash) : null,
+    process: server ? describeProcess(world, server) : null,
     replicas: everyNode(world)
       .filter((one) => one !== node && world.servers[one] && masterNodeOf(world, one) === node)
       .map((replica) => ({
@@ -64,11 +62,7 @@ function countUnstored(world: World, process: Process, medium: Medium): number {
   return server?.aof?.state === 'on' ? count(true) : Math.min(count(true), count(false));
 }
 
-function describeProcess(
-  world: World,
-  server: ServerState,
-  afterCrash: KeptWrites,
-): PersistingProcess {
+function describeProcess(world: World, server: ServerState): PersistingProcess {
   const { savePoints, child } = server.persistence;
   const hasSaveRules = savePoints.length > 0;
   const withoutAof = hasSaveRules ? 'snapshots' : 'off';
@@ -83,7 +77,7 @@ function describeProcess(
     snapshotInUs: timeToSnapshotUs(world, server),
     addedSyncUs: diskOf(world, hostOfServer(world, server)).addedSyncUs,
     isFsyncSuspended: hasAof && child !== null && configBool(server, 'no-appendfsync-on-rewrite'),
-    afterShutdown: keptAfterShutdown(world, server, afterCrash),
+    afterShutdown: keptAfterShutdown(world, server),
     master,
     behind: countMissing(world, masterPosition, position),
     isCoveredByMaster:

@@ -4,9 +4,10 @@ import type { Process } from '../../kernel/Process.ts';
 import type { World } from '../../kernel/World.ts';
 import { commonPosition, Lineage } from '../../ledger/Lineage.ts';
 import { isRaw } from '../../persistence/aof/aofFiles.ts';
-import { clusterViewOf } from '../../replication/clusterView.ts';
-import { isDiskFull } from '../../replication/linkNow.ts';
-import { configBool, configText } from '../../server/config/config.ts';
+import { shutDownAtOnce } from '../../replication/shutdown.ts';
+import { copyWorld } from '../../kernel/copyWorld.ts';
+import { createTraceSink } from '../../kernel/TraceSink.ts';
+import { configBool } from '../../server/config/config.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { configurationRefusal } from '../../setup/foreignConfig.ts';
 import { restartFiles, restartSettings, type Medium, type StoredFile } from './restartFiles.ts';
@@ -40,24 +41,15 @@ export function keptIn(world: World, node: number, medium: Medium, position: num
   return { kind: files.length === 0 ? 'empty' : 'loaded', missing };
 }
 
-/** Follows `finishShutdown` for SIGTERM. */
-export function keptAfterShutdown(
-  world: World,
-  server: ServerState,
-  afterCrash: KeptWrites,
-): KeptWrites {
-  const options = new Set(configText(server, 'shutdown-on-sigterm').split(' '));
-  const saves =
-    !options.has('nosave') && (options.has('save') || server.persistence.savePoints.length > 0);
-  const isFull = isDiskFull(world, server);
-  const isUnsafe = options.has('safe') && clusterViewOf(server)?.ownsSlots(world, server) === true;
-  if (!options.has('force') && (isUnsafe || (saves && isFull))) return { kind: 'refused' };
+/** The summary is built ten times a second, and a copy of a larger run takes too long for that. */
+const COPIED_NODES_MAX = 100;
+
+/** Shuts the node down in a copy of the run, and reads its files there. Returns null in a large run. */
+export function keptAfterShutdown(world: World, server: ServerState): KeptWrites | null {
   if (server.aof?.state === 'waitRewrite') return { kind: 'firstAof' };
-  const { hasAof, dbfilename } = restartSettings(world, world.processes[server.process] as Process);
-  // A server keeps writing to an AOF that has been deleted, but cannot load it.
-  const isWritten = hasAof
-    ? server.aof?.state === 'on' && afterCrash.kind !== 'empty'
-    : saves && dbfilename === configText(server, 'dbfilename');
-  const isComplete = isWritten && !isFull && afterCrash.kind !== 'unknown';
-  return isComplete ? { kind: 'loaded', missing: 0 } : afterCrash;
+  if (world.servers.length > COPIED_NODES_MAX) return null;
+  const { process: node, provenance } = server;
+  const copy = copyWorld(world, createTraceSink(false));
+  if (!shutDownAtOnce(copy, copy.servers[node] as ServerState)) return { kind: 'refused' };
+  return keptIn(copy, node, 'cache', provenance.position);
 }

@@ -9,7 +9,7 @@
 import type { Process } from '../../kernel/Process.ts';
 import { emit } from '../../kernel/trace.ts';
 import type { World } from '../../kernel/World.ts';
-import { exitServer } from './process.ts';
+import { exitUntraced } from './process.ts';
 import { shortenBytes } from '../resp/shortenReply.ts';
 import { quoteBytes } from '../resp/quoteBytes.ts';
 import { log, type ServerState } from '../ServerState.ts';
@@ -34,7 +34,7 @@ export function crashServer(
   if (server)
     for (const line of report(server, facts.error, words)) log(world, server, 'warning', line);
   world.cause = emit(world, process.index, 'node.crashed', facts);
-  exitServer(world, process.index);
+  exitUntraced(world, process.index, 'crash');
   // Increment the process's incarnation number, which invalidates its pending events. This also
   // cancels any scheduled start of the process.
   process.incarnation++;

@@ -17,9 +17,7 @@ export function exitFatally(
   message: string,
 ): void {
   log(world, server, 'warning', message);
-  world.cause = emit(world, server.process, 'node.exited');
-  exitServer(world, server.process);
-  (world.processes[server.process] as Process).exitCause = cause;
+  exitServer(world, server.process, cause);
 }
 
 /**
@@ -41,11 +39,10 @@ export function panic(
 /** A process starts, prints these lines and exits before it has created a server. */
 export function failToStart(world: World, process: Process, lines: readonly string[]): void {
   appendToLog(world, process, lines);
-  world.cause = emit(world, process.index, 'node.exited');
+  world.cause = emit(world, process.index, 'node.exited', { reason: 'failedStart' });
   // One increment stands for the start, and one for the exit.
   process.incarnation += 2;
-  process.hasExited = true;
-  process.exitCause = null;
+  process.exitReason = 'failedStart';
   noteChange(world, process.index);
   notifySupervisor(world, process.index);
 }

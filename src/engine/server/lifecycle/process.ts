@@ -14,7 +14,14 @@ import { closeAllSockets, listen } from '../../network/sockets.ts';
 import type { MachineName } from '../../../protocol/RunSetup.ts';
 import { profileNamed } from '../../../protocol/servers/profiles.ts';
 import type { ServerName } from '../../../protocol/servers/serverNames.ts';
-import { defaultConfig, findConfig, storeConfig, writableConfig } from '../config/config.ts';
+import {
+  configBool,
+  configText,
+  defaultConfig,
+  findConfig,
+  storeConfig,
+  writableConfig,
+} from '../config/config.ts';
 import { hzOf } from '../eventLoop/hz.ts';
 import { configOf } from '../config/configFile.ts';
 import { parseConfig } from '../config/configValue.ts';
@@ -31,6 +38,8 @@ import { createPubsub } from '../clients/subscriptions.ts';
 import { tablesOf } from '../tables.ts';
 import { createProvenance } from '../propagation/provenance.ts';
 import { launchOf, terminalRuntime } from '../../kernel/LabState.ts';
+import type { ExitReason } from '../../../protocol/causes/records.ts';
+import { emit } from '../../kernel/trace.ts';
 
 type Directives = Readonly<Record<string, string>>;
 
@@ -60,6 +69,7 @@ export function startServer(world: World, process: Process, options: StartOption
   for (const extension of kitOf(server).extensions) extension.create?.(world, server);
   layOutFields(server);
   logInitialized(world, server);
+  traceStart(world, process, server);
   listen(world, process, process.port);
   for (const extension of kitOf(server).extensions) {
     extension.boot?.(world, server);
@@ -70,6 +80,15 @@ export function startServer(world: World, process: Process, options: StartOption
   server.cronAtUs = world.nowUs + 1000;
   world.wheel.push(server.cronAtUs, EventKind.serverTimer, process.index, process.incarnation);
   return server;
+}
+
+/** A cluster node traces its own start, with its node ID. A setup's first start is no event. */
+function traceStart(world: World, { index, incarnation }: Process, server: ServerState): void {
+  if (incarnation === 1 && world.labDeployment === undefined) return;
+  if (isSentinel(server)) return void emit(world, index, 'node.started', { id: '' });
+  if (configBool(server, 'cluster-enabled')) return;
+  const role = configText(server, 'replicaof') === '' ? 'master' : 'replica';
+  emit(world, index, 'node.started', { id: '', role });
 }
 
 /**
@@ -153,19 +172,17 @@ function applyConfig(server: ServerState, config: Directives): void {
   }
 }
 
-/**
- * Ends the process immediately. `silent` means that its host lost power, so peers are not notified.
- */
-export function killServer(world: World, process: Process, silent: boolean): void {
+/** Ends the process immediately. After a power cut, its peers are not notified. */
+export function killServer(world: World, process: Process, reason: ExitReason): void {
   if (process.state === 'dead') return;
+  const silent = reason === 'powerCut';
+  process.exitReason = reason;
   const server = world.servers[process.index];
   if (server)
     for (const extension of kitOf(server).extensions) extension.onExit?.(world, server, silent);
   if (server) saveLogOnExit(world, server, silent);
   if (launchOf(world, process.index)) terminalRuntime().onServerExit(world, process.index);
   process.state = 'dead';
-  process.hasExited = false;
-  process.exitCause = null;
   process.incarnation++;
   process.wakeAtUs = -1;
   closeAllSockets(world, process, silent);
@@ -174,19 +191,20 @@ export function killServer(world: World, process: Process, silent: boolean): voi
   notifySupervisor(world, process.index);
 }
 
-/** Ends a process that shuts down or fails by itself. */
-export function exitServer(world: World, index: number): void {
-  const process = world.processes[index] as Process;
-  killServer(world, process, false);
-  process.hasExited = true;
+/** Ends a process that shuts down or fails by itself, and traces the reason. */
+export function exitServer(
+  world: World,
+  index: number,
+  reason: ExitReason,
+  cause = world.cause,
+): void {
+  world.cause = emit(world, index, 'node.exited', { reason }, cause);
+  exitUntraced(world, index, reason);
 }
 
-/** Ends a process with exit status 0, which the restart policy `on-failure` does not restart. */
-export function exitCleanly(world: World, index: number): void {
-  world.labDeployment?.shutdownsUs.set(index, world.nowUs);
-  const parent = launchOf(world, index) ?? world.supervisor?.containers[index];
-  if (parent !== undefined) parent.hasExitedCleanly = true;
-  exitServer(world, index);
+export function exitUntraced(world: World, index: number, reason: ExitReason): void {
+  if (reason === 'shutdown') world.labDeployment?.shutdownsUs.set(index, world.nowUs);
+  killServer(world, world.processes[index] as Process, reason);
 }
 
 /** SIGSTOP: the kernel still accepts connections and acknowledges data for the process. */

@@ -2,6 +2,7 @@ import type { World } from '../../kernel/World.ts';
 import type { Command } from '../dispatch/Command.ts';
 import type { Call, CommandSpec } from '../dispatch/CommandSpec.ts';
 import type { ServerState } from '../ServerState.ts';
+import type { DiscardReason, PromotionOrder } from '../../../protocol/causes/records.ts';
 
 /** A listener for changes to datasets. It never affects the server's behaviour. */
 export interface DataListener {
@@ -31,6 +32,12 @@ export interface DataListener {
   readonly onKeySent: (world: World, server: ServerState, db: number, key: string) => number;
   /** Called when MIGRATE has deleted a key that the target accepted. */
   readonly onKeyRemoved: (world: World, server: ServerState, db: number, key: string) => void;
+  /** Called before the server empties or replaces its whole dataset. */
+  readonly onDiscarded: (world: World, server: ServerState, reason: DiscardReason) => void;
+  /** Called when a replica has finished a full sync or a partial resync. */
+  readonly onSynced: (world: World, server: ServerState) => void;
+  /** Called when the server has been promoted, after the extensions' `onRoleChanged`. */
+  readonly onPromoted: (world: World, server: ServerState, order: PromotionOrder) => void;
   readonly onKeyEvicted: (world: World, db: number, key: string) => void;
   /**
    * Called when another master takes over one of this server's slots without a loss of data,
@@ -76,6 +83,9 @@ export const NO_DATA_LISTENER: DataListener = {
   onAppliedAfterSkip: () => undefined,
   onKeySent: () => 0,
   onKeyRemoved: () => undefined,
+  onDiscarded: () => undefined,
+  onSynced: () => undefined,
+  onPromoted: () => undefined,
   onKeyEvicted: () => undefined,
   onSlotReleased: () => undefined,
   onSlotDropped: () => undefined,

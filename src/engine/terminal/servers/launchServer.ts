@@ -89,7 +89,6 @@ function createLaunch(
     printedLines: 0,
     repeats: { second: 0, counts: new Map() },
     signal: null,
-    hasExitedCleanly: false,
     hasLoadedData: false,
     ignoresSnapshot: false,
     hasHinted: false,

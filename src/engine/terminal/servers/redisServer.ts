@@ -20,6 +20,7 @@ import { findServiceOf } from '../services/serviceTable.ts';
 import { notifiesSystemd } from '../services/startService.ts';
 import { earlyOptions } from '../install/earlyReleases.ts';
 import { systemCall } from '../../../shell/system/ProcessContext.ts';
+import { isOwnExit } from '../../../protocol/causes/records.ts';
 
 /** The exit status of a process that SIGKILL has ended. */
 const KILLED = 137;
@@ -113,8 +114,9 @@ function waitForExit(world: World, context: StepContext): number | typeof BLOCKE
   const [node = -1, launch] = findLaunch(world, context.pid) ?? [];
   const server = world.servers[node];
   if (!server || !launch) {
-    if (launch?.hasExitedCleanly) return 0;
-    if (world.processes[node]?.hasExited === false) return KILLED;
+    const reason = world.processes[node]?.exitReason;
+    if (launch && reason === 'shutdown') return 0;
+    if (reason !== undefined && !isOwnExit(reason)) return KILLED;
     if (launch?.isDaemon && !launch.hasLoadedData)
       context.hint({ code: 'daemonExited', reason: loggedBefore(world, node).at(-1)?.[2] ?? '' });
     return 1;

@@ -8,7 +8,9 @@ export function useDeployment(): Deployment | null {
   useNodeFacts();
   useRun(({ summary }) => summary?.nodes);
   useRun(({ summary }) => summary?.slots);
-  useRun(({ summary }) => summary?.namedMasters);
+  useRun(({ summary }) =>
+    summary?.ownership.flatMap(({ claimants }) => claimants.map(({ standing }) => standing)).join(),
+  );
   useRun(({ summary }) => summary?.riskyPromotions);
   useRun(({ summary }) => summary?.refusedRemovals);
   useRun(({ summary }) => summary?.sourceLimits);

@@ -24,6 +24,7 @@ import type { TraceList } from '../../../store/trace.ts';
 import { showsLoad, type Subject } from '../../../analysis/headline/showsLoad.ts';
 import type { LoadSummary } from '../../../protocol/Load.ts';
 import type { TypedCommand } from '../../../protocol/TypedData.ts';
+import { isOverruled } from '../../../analysis/ownership.ts';
 
 export interface RunAtMoment {
   readonly setup: RunSetup;
@@ -162,32 +163,8 @@ export class Moment {
     return ENDED.includes(this.facts[node]?.state);
   }
 
-  /** The other masters that hold the same shard's data. */
-  rivalsOf(node: number): readonly number[] {
-    return [...this.#data.keys()].filter(
-      (other) =>
-        other !== node &&
-        this.factsOf(other).isMaster &&
-        this.membershipOf(other) !== 'removed' &&
-        this.sourceOf(other) < 0 &&
-        this.shardOf(other) === this.shardOf(node),
-    );
-  }
-
-  /** The master that the Sentinels name for a node's shard, or -1. */
-  namedMasterOf(node: number): number {
-    return this.summary.namedMasters?.[node] ?? -1;
-  }
-
-  /**
-   * Whether another master has taken this one's place: it owns the shard's slots, the newest
-   * configuration of the Sentinels names it or, in plain replication, it runs and this one does not.
-   */
+  /** Whether another master has taken this one's place. */
   isReplaced(node: number): boolean {
-    const rivals = this.rivalsOf(node);
-    if (this.isCluster) return !this.owners.has(node) && rivals.some((one) => this.owners.has(one));
-    const named = this.namedMasterOf(node);
-    if (named >= 0) return named !== node;
-    return this.hasEnded(node) && rivals.some((one) => this.isRunning(one));
+    return isOverruled(this.summary, node);
   }
 }

@@ -41,7 +41,7 @@ export const chinese: Translated<typeof english> = {
   nextToRestart: '下一个重启 | 下一个',
   server: '{{server}} | {{version}}',
   epoch: '纪元 {{epoch}}',
-  electionIn: '{{time}} 后发起选举 | 候选者',
+  electionIn: '选举定于 {{time}} 后 | 候选者',
   candidate_other:
     '候选者：{{count}} 票（需要 {{need}} 票） | {{count}} 票（需 {{need}}） | {{count}} 票',
   votedFor: '已投票给 {{name}} | 已投票',

@@ -40,7 +40,7 @@ export const english = {
   nextToRestart: 'next to restart | next',
   server: '{{server}} | {{version}}',
   epoch: 'epoch {{epoch}}',
-  electionIn: 'election in {{time}} | candidate',
+  electionIn: 'election due in {{time}} | due in {{time}} | candidate',
   candidate_one: 'candidate: 1 vote ({{need}} needed) | 1 vote ({{need}} needed) | 1 vote',
   candidate_other:
     'candidate: {{count}} votes ({{need}} needed) | {{count}} votes ({{need}} needed) | {{count}} votes',

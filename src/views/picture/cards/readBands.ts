@@ -143,9 +143,7 @@ function describeVoters(moment: Moment, members: Side): readonly Phrase[] {
 }
 
 function isOldMaster(moment: Moment, node: number): boolean {
-  const { isMaster, slots } = moment.factsOf(node);
-  const claimsSlots = moment.isCluster && isMaster && slots > 0 && moment.isRunning(node);
-  return claimsSlots && !moment.owners.has(node) && moment.isReplaced(node);
+  return moment.isCluster && moment.isRunning(node) && moment.isReplaced(node);
 }
 
 function describeView(moment: Moment, members: Side): Phrase | null {

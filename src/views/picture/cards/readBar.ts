@@ -15,6 +15,7 @@ import type { Moment } from './Moment.ts';
 import { say, sayCount, type Phrase } from './Phrase.ts';
 import { refusalOf } from './readServer.ts';
 import type { UnavailableShard } from '../../../protocol/Availability.ts';
+import { servesWrites } from '../../../analysis/ownership.ts';
 
 export const PROMOTE = 'REPLICAOF NO ONE';
 
@@ -29,7 +30,7 @@ function readSlots(moment: Moment): SlotsBar {
   const { slots, operators, atomicMigrations = [] } = moment.summary;
   const segments = slotSegments(slots?.ranges ?? [], {
     isRunning: (node) => moment.isRunning(node),
-    isWritable: writableOwners(moment),
+    isWritable: (node) => servesWrites(moment.summary, node),
     previousOwners: moment.run.previousOwners,
   });
   const job = operators.findLast(({ state }) => state !== 'ended');
@@ -51,27 +52,6 @@ function readSlots(moment: Moment): SlotsBar {
     })),
     verdict: describeSlots(moment, segments),
   };
-}
-
-/**
- * Returns a predicate for whether a master's slots can be written. They cannot if the summary names
- * that master as unavailable, or if it considers the cluster down. A master may also announce a wrong
- * address, so they count as unwritable too if the master's shard has at least as many unwritable
- * slots as the master owns.
- */
-function writableOwners(moment: Moment): (owner: number) => boolean {
-  const writes = unwritableShards(moment);
-  const named = new Set([
-    ...writes.map(({ node, reason }) => (reason === 'stuckMigration' ? -1 : node)),
-    ...(moment.summary.availability.otherRejecting ?? []),
-  ]);
-  // While a cluster is being created, a shard still counts slots that other masters have taken.
-  const counted = moment.summary.formation?.hasServed === false ? [] : writes;
-  const slotsOf = new Map(counted.map(({ shard, slots }) => [shard, slots]));
-  return (owner) =>
-    !named.has(owner) &&
-    moment.factsOf(owner).isClusterOk &&
-    (slotsOf.get(moment.shardOf(owner)) ?? -1) < moment.factsOf(owner).slots;
 }
 
 /** A shard that any instance of the clients can write to counts as served. */
@@ -122,12 +102,11 @@ function readNamed(moment: Moment): MasterBar {
 
 function readPlain(moment: Moment): MasterBar {
   const { facts, run, present } = moment;
-  const failed = facts.findIndex(
-    (one, node) =>
-      one.isMaster &&
-      ![node, ...moment.rivalsOf(node)].some((master) => isMasterUp(facts[master])) &&
-      syncedReplicaOf(facts, node) >= 0,
-  );
+  const failed =
+    moment.summary.ownership
+      .filter(({ claimants }) => !claimants.some(({ node }) => isMasterUp(facts[node])))
+      .flatMap(({ claimants }) => claimants)
+      .find(({ node }) => syncedReplicaOf(facts, node) >= 0)?.node ?? -1;
   const canAdvise =
     run.withheld === 'nothing' && (moment.summary.lab?.members ?? present).length > 1;
   return {

@@ -84,8 +84,11 @@ function describeClients(moment: Moment): readonly Phrase[] {
 function describeFailure({ summary }: Moment): Phrase | null {
   const { judgedBy, outages } = summary.availability;
   const services = serviceNow(summary);
-  const failing = services.flatMap((service, shard) => (service === 'failing' ? shard : []));
-  if (failing.length === 0) return null;
+  if (!services.includes('failing')) return null;
+  // A shard that is still starting has no outage, but its commands fail too.
+  const failing = services.flatMap((one, shard) =>
+    one === 'failing' || one === 'starting' ? shard : [],
+  );
   const { extent, shard: partial = -1 } = outages.find((one) => one.extent !== undefined) ?? {};
   if (extent !== undefined) {
     const about = {

@@ -15,6 +15,7 @@ import { clusterOpinion } from './readOpinion.ts';
 import { masterLines, replicaLines } from './readReplication.ts';
 import { describeSizes } from './readStaging.ts';
 import { warningLines } from './readWarnings.ts';
+import { claimantOf } from '../../../analysis/ownership.ts';
 
 export function readServer(moment: Moment, node: number): Omit<Card, 'node' | 'name'> {
   const { isMaster, isRemoved } = moment.factsOf(node);
@@ -67,22 +68,19 @@ function masterRole(moment: Moment, node: number): Phrase {
   const hasEnded = moment.hasEnded(node);
   if (isCluster && !moment.isClusterNode(node)) return say('cards.role_standalone');
   if (moment.factsOf(node).isRemoved) return say('cards.role_removed');
-  if (isCluster && summary.unannouncedMasters?.includes(node)) return say('cards.role_master');
-  const claims = !isCluster || moment.factsOf(node).slots > 0;
+  const standing = claimantOf(summary, node)?.standing;
+  if (isCluster && standing === undefined) return say('cards.role_noSlots');
+  if (standing === 'promoted') return say('cards.role_promoted');
+  if (standing === 'unannounced' && isCluster) return say('cards.role_master');
+  if (standing === 'unnamed' || standing === 'unannounced') return say('cards.role_unnamed');
+  // A paused master has lost its slots for good, but under Sentinel it keeps its role when it resumes.
+  const isStopped = hasEnded || (isCluster && !moment.isRunning(node));
+  if (standing === 'replaced')
+    return say(isStopped ? 'cards.role_replacedMaster' : 'cards.role_oldMaster');
+  if (isStopped && standing === 'rival' && isCluster) return say('cards.role_noSlots');
   const last = summary.failovers.findLast(
     ({ outcome, master, winner }) => outcome === 'won' && (master === node || winner === node),
   );
-  // The frame gives no slots to a paused master whose slots another node has taken.
-  const isStopped = hasEnded || (!claims && !moment.isRunning(node));
-  if (moment.isReplaced(node) && (isStopped || claims)) {
-    // A replica becomes a master before the Sentinels name it, and they may never do so.
-    if (moment.sentinels.some(({ promoted }) => promoted === node))
-      return say('cards.role_promoted');
-    const isMonitored = moment.namedMasterOf(node) >= 0;
-    if (isMonitored && last?.master !== node) return say('cards.role_unnamed');
-    return say(isStopped ? 'cards.role_replacedMaster' : 'cards.role_oldMaster');
-  }
-  if (!claims) return say('cards.role_noSlots');
   if (hasEnded && owners.size > 1)
     return say('cards.role_stoppedMaster', 'plain', { all: owners.size });
   return say(last?.winner === node && !hasEnded ? 'cards.role_newMaster' : 'cards.role_master');
@@ -107,9 +105,8 @@ function electionBadges(moment: Moment, node: number, role: Phrase): readonly Ra
 
 /** The first word of the error with which a running master rejects writes, or an empty string. */
 export function refusalOf(moment: Moment, node: number): string {
-  if (moment.isClusterNode(node) && !moment.factsOf(node).isClusterOk) return 'CLUSTERDOWN';
-  const reason = moment.summary.availability.writes.find((one) => one.node === node)?.reason;
-  return reason === undefined || reason === 'stuckMigration' ? '' : UNAVAILABLE_ERRORS[reason];
+  const refusal = claimantOf(moment.summary, node)?.refusal;
+  return refusal ? UNAVAILABLE_ERRORS[refusal] : '';
 }
 
 function serviceLines(moment: Moment, node: number): readonly CardLine[] {

@@ -34,7 +34,7 @@ export const chinese: Translated<typeof english> = {
   noLink: '连接断开',
   syncing: '全量同步',
   asksNow: '即将发起选举',
-  electionIn: '{{time}} 后发起选举',
+  electionIn: '选举定于 {{time}} 后',
   votes_other: '{{count}} 票（需要 {{need}} 票）',
   clients: '客户端',
   packet_replication: '复制流',

@@ -31,7 +31,7 @@ export const english = {
   noLink: 'link down',
   syncing: 'full sync',
   asksNow: 'election begins',
-  electionIn: 'election in {{time}}',
+  electionIn: 'election due in {{time}}',
   votes_one: '1 vote ({{need}} needed)',
   votes_other: '{{count}} votes ({{need}} needed)',
   clients: 'clients',

@@ -20,8 +20,9 @@ export function listFailures(view: DurabilityView): readonly KeptRow[] {
   if (process === null)
     return [{ ...own, action: view.hasPower ? 'restart' : 'powerOn', kept: afterCrash }];
   if (process.activity === 'loading') return [];
+  const { afterShutdown } = process;
   const rows: readonly KeptRow[] = [
-    { ...own, action: 'shutdown', kept: process.afterShutdown },
+    ...(afterShutdown ? [{ ...own, action: 'shutdown', kept: afterShutdown } as const] : []),
     { ...own, action: 'kill', kept: afterCrash },
     { ...own, action: 'powerCut', kept: afterPowerFailure },
   ];

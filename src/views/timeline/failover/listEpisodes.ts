@@ -37,7 +37,7 @@ export function listEpisodes({ summary, lanes, eventAt }: RunRecord): readonly E
       return withLeadIn(
         { ...withRestart(one, summary), source },
         own,
-        stop?.kind === 'node.exited',
+        stop?.facts['reason'] === 'shutdown',
       );
     },
   );
@@ -79,7 +79,7 @@ function episodeOf(
   failover: FailoverPhases,
   { summary, eventAt }: Omit<RunRecord, 'lanes'>,
 ): Episode {
-  const { outcome, wonAtUs, faultAtUs, faultKind, chain } = failover;
+  const { outcome, wonAtUs, faultAtUs, chain } = failover;
   const outages = outagesDuring(summary, failover);
   const last = chain.findLast((seq) => eventAt(seq)?.kind.startsWith('client.') === false);
   // A master that came back serves its clients before the other nodes clear their failure flags.
@@ -88,8 +88,8 @@ function episodeOf(
   const decidedUs = outcome === 'returned' ? returnedUs : wonAtUs;
   const { awaitsWrite, writeOkAtUs, outage } = recoveryOf(summary, failover, decidedUs);
   const episode = automaticEpisode({ ...failover, writeOkAtUs }, { awaitsWrite, returnedUs });
-  const hasExited = faultKind === 'node.exited';
-  return withLeadIn({ ...episode, ...(outage && { outage }) }, outages, hasExited);
+  const isShutdown = eventAt(failover.id)?.facts['reason'] === 'shutdown';
+  return withLeadIn({ ...episode, ...(outage && { outage }) }, outages, isShutdown);
 }
 
 /**

@@ -139,7 +139,7 @@ export const chinese: Translated<typeof english> = {
   waitPromotion:
     '{{sentinel}} 正在将 {{candidate}} 提升为主节点（SLAVEOF NO ONE），并每秒查询一次 INFO 以确认新角色。',
   ineligible: '{{node}} 不符合条件：{{reason}}。',
-  nextTry: '下一次尝试在 {{left}} 之后。',
+  nextTry: '{{sentinel}} 在 {{left}} 后才能再次尝试。',
   abortNotElected: '没有选出领导者。',
   abortNoGoodSlave: '没有可以提升的从节点。',
   abortSlaveTimeout: '选定的从节点没有成为主节点。',

@@ -147,7 +147,7 @@ export const english = {
   waitPromotion:
     '{{sentinel}} is promoting {{candidate}} (SLAVEOF NO ONE), and checks its INFO every second to confirm the new role.',
   ineligible: '{{node}} is not eligible: {{reason}}.',
-  nextTry: 'The next attempt is in {{left}}.',
+  nextTry: '{{sentinel}} may start its next attempt in {{left}}.',
   abortNotElected: 'No leader was elected.',
   abortNoGoodSlave: 'There was no replica to promote.',
   abortSlaveTimeout: 'The selected replica did not become a master.',

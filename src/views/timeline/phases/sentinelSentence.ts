@@ -94,8 +94,7 @@ function blockedSentence(wait: SentinelWait, facts: Facts, params: Params, t: T)
     parts.push(adviceFor(words, one.reason, own));
   }
   parts.push(adviceFor(words, block, about));
-  const isLater =
-    (block === 'noGoodReplica' || (kind === 'retry' && !wait.canPeerStart)) && untilUs > nowUs;
+  const isLater = (block === 'noGoodReplica' || kind === 'retry') && untilUs > nowUs;
   if (isLater) parts.push(translateKey(t, 'nextTry', params));
   return joinSentences(parts);
 }

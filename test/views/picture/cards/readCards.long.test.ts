@@ -91,7 +91,7 @@ describe('a failover in a cluster', () => {
       9_000,
     );
     const waiting = modelOf(run.to(run.world.nowUs / 1_000 + 200));
-    expect(saidBy(waiting, 'A/1')[1]).toMatch(/^election in \d+ ms$/);
+    expect(saidBy(waiting, 'A/1')[1]).toMatch(/^election due in \d+ ms$/);
     expect(ownersOf(waiting)).toEqual(['A is down', 'B: CLUSTERDOWN', 'C: CLUSTERDOWN']);
 
     const won = modelOf(run.until(({ failovers }) => failovers[0]?.outcome === 'won', 2_000));

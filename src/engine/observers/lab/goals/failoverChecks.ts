@@ -1,13 +1,14 @@
-/** Records how each master was promoted, and checks the conditions on failovers. */
+/** Collects the recorded promotions, and checks the conditions on failovers. */
 import type { LabObstacle } from '../../../../protocol/LabGoals.ts';
 import type { GoalProgress, Promotion } from '../../../kernel/LabDeployment.ts';
 import type { World } from '../../../kernel/World.ts';
 import { nodeAt } from '../../../sentinel/addresses.ts';
-import { Flag, has } from '../../../sentinel/SentinelState.ts';
+import { termNumbered } from '../../../ledger/roleTerms.ts';
+import { isAutomatic } from '../../../../protocol/causes/records.ts';
 import { votesNeeded } from '../../../sentinel/votes.ts';
 import type { ServerState } from '../../../server/ServerState.ts';
-import { isAlive, masterNodeOf, ownCell } from '../../../topology/identity.ts';
-import { listRunning, listSynced, type Candidate } from './Candidate.ts';
+import { isAlive, masterNodeOf } from '../../../topology/identity.ts';
+import { listSynced, type Candidate } from './Candidate.ts';
 import { listStoppedOwners } from './clusterChecks.ts';
 import {
   checkHasMaster,
@@ -23,44 +24,32 @@ import { secondsSinceMasterInteraction } from '../../../replication/role.ts';
 /** With the default timeouts, a failover that is not blocked has ended by this time. */
 const FAILOVER_S_MAX = 60;
 
-/** Must run directly after a promotion, while the state still shows who ordered it. */
-export function notePromotions(world: World, { replicas, promotions }: GoalProgress): void {
-  for (const server of listRunning(world)) {
-    const { process: node, cluster, replication } = server;
-    const { from = -1, isManual = false } = replicas.get(node) ?? {};
-    if (server.isReplica) {
-      replicas.set(node, { from: replication.syncedWith, isManual: !!cluster?.manual.endMs });
-      promotions.delete(node);
-    } else if (replicas.delete(node) && from >= 0) {
-      const isAutomatic = !isManual && wasElected(world, server);
-      promotions.set(node, { node, from, isAutomatic, wasDown: !isAlive(world, from) });
-    }
+/** Adds the ledger's new promotions. A synced replica that is restarted as a master counts as a manual one. */
+export function notePromotions(world: World, progress: GoalProgress): void {
+  for (; progress.nextTerm < world.ledger.terms.next; progress.nextTerm++) {
+    const term = termNumbered(world, progress.nextTerm);
+    if (term === undefined) continue;
+    const { process: node, promotion } = term;
+    const from = termNumbered(world, term.previous)?.end?.syncedWith ?? -1;
+    if (!term.isMaster) progress.promotions.delete(node);
+    else if (from >= 0)
+      progress.promotions.set(node, {
+        node,
+        from,
+        isAutomatic: promotion !== null && isAutomatic(promotion.by),
+        wasDown: !isAlive(world, from),
+      });
   }
-}
-
-function wasElected(world: World, { process: node, cluster }: ServerState): boolean {
-  if (cluster !== null) {
-    const { authCount, authEpoch } = cluster.election;
-    const epoch = world.bus.configEpoch[ownCell(world, node)];
-    return authCount > cluster.size / 2 && authEpoch === epoch;
-  }
-  return listMonitors(world).some(
-    ({ record }) =>
-      record.failoverState === 'wait_promotion' &&
-      !has(record, Flag.forceFailover | Flag.coordinatedFailover) &&
-      record.promoted !== null &&
-      nodeAt(world, record.promoted) === node,
-  );
 }
 
 /** Finds the promotion that the step asks for. After a manual one, the old master may stop later. */
 export function findFailover({ world, goal, progress, masters }: Candidate): Promotion | undefined {
   return masters
     .flatMap(({ process }) => progress.promotions.get(process) ?? [])
-    .find(({ isAutomatic, wasDown, from }) =>
+    .find((one) =>
       goal.failover === 'automatic'
-        ? isAutomatic
-        : !isAutomatic && (wasDown || !isAlive(world, from)),
+        ? one.isAutomatic
+        : !one.isAutomatic && (one.wasDown || !isAlive(world, one.from)),
     );
 }
 
@@ -71,7 +60,7 @@ export function checkFailover(candidate: Candidate): LabObstacle | null {
     const master = masterNodeOf(world, process);
     return master >= 0 && master === syncedWith && !isAlive(world, master);
   });
-  const byHand = [...progress.promotions.values()].find(({ isAutomatic }) => !isAutomatic);
+  const byHand = [...progress.promotions.values()].find((one) => !one.isAutomatic);
   if (orphan && !(byHand && byHand.from === orphan.replication.syncedWith))
     return orphanObstacle(candidate, orphan);
   const master =

@@ -1,9 +1,9 @@
 /** Copies a simulation. The servers' large tables that seldom change are shared, not cloned. */
-import { flattenState, type FlatState } from '../base/flatState.ts';
-import { isShared, share } from '../base/copyOnWrite.ts';
-import { copyState, type CopyArray } from '../base/stateCopy.ts';
-import type { TraceSink } from './kernel/TraceSink.ts';
-import type { World } from './kernel/World.ts';
+import { flattenState, type FlatState } from '../../base/flatState.ts';
+import { isShared, share } from '../../base/copyOnWrite.ts';
+import { copyState, type CopyArray } from '../../base/stateCopy.ts';
+import type { TraceSink } from './TraceSink.ts';
+import type { World } from './World.ts';
 
 /** How many different owner tables a changed table is compared with. */
 const COMPARED_TABLES_MAX = 8;

@@ -3,15 +3,16 @@
  * have not heard of, or the master in the Sentinels' files while all Sentinels are stopped. Such a
  * master prevails only if those processes restart, so a safe write must survive both cases.
  */
-import { isSentinel } from '../../protocol/deployment.ts';
-import { cellOf, NodeFlag } from '../cluster/nodeTable/BusTable.ts';
-import type { Process } from '../kernel/Process.ts';
-import type { World } from '../kernel/World.ts';
-import { isIp } from '../network/ip.ts';
-import { nodeAt } from '../sentinel/addresses.ts';
-import { rewrittenDirectives } from '../server/config/configFile.ts';
-import { columnAt, ownCell } from '../topology/identity.ts';
-import { isRecognised } from '../topology/slotOwners.ts';
+import { isSentinel } from '../../../protocol/deployment.ts';
+import { cellOf, NodeFlag } from '../../cluster/nodeTable/BusTable.ts';
+import type { Process } from '../../kernel/Process.ts';
+import type { World } from '../../kernel/World.ts';
+import { isIp } from '../../network/ip.ts';
+import { nodeAt } from '../../sentinel/addresses.ts';
+import { rewrittenDirectives } from '../../server/config/configFile.ts';
+import { columnAt, ownCell } from '../../topology/identity.ts';
+import { isRecognised } from '../../topology/slotOwners.ts';
+import { latestTerm } from '../roleTerms.ts';
 
 const MONITOR = 'sentinel monitor ';
 
@@ -21,10 +22,7 @@ export interface SavedMaster {
   readonly node: number;
 }
 
-export function unannouncedMasters(
-  world: World,
-  saved: readonly SavedMaster[] = newestSavedMasters(world),
-): readonly number[] {
+export function unannouncedMasters(world: World, saved: readonly SavedMaster[]): readonly number[] {
   const newest = saved.filter((one) => isUnknownToSentinels(world, one));
   const winners = stoppedProcesses(world)
     .map(({ index }) => index)
@@ -69,9 +67,8 @@ function isUnknownToSentinels({ servers }: World, { name, epoch }: SavedMaster):
 }
 
 /** Once the running Sentinels have demoted the node, it has their master's data again. */
-function wasLastMaster({ ledger }: World, node: number): boolean {
-  const terms = [...ledger.terms.known.values()];
-  return terms.findLast(({ process }) => process === node)?.isMaster === true;
+function wasLastMaster(world: World, node: number): boolean {
+  return latestTerm(world, node)?.isMaster === true;
 }
 
 /** Whether a stopped Cluster node owns slots, while running nodes still take it for a replica. */

@@ -1,0 +1,42 @@
+/** Decides whether a server is behind a network partition when it executes a write. */
+import { isSentinel } from '../../protocol/deployment.ts';
+import type { World } from '../kernel/World.ts';
+import type { NetworkFault } from '../network/Network.ts';
+
+/**
+ * Whether a partition separates this process's host from another server or from the clients, in
+ * either direction.
+ */
+export function isPartitioned(world: World, process: number): boolean {
+  if (world.net.faults.length === 0) return false;
+  const host = world.processes[process]?.host ?? -1;
+  for (const fault of world.net.faults)
+    if (fault.kind === 'cut' && hostsCutBy(world, fault).has(host)) return true;
+  return false;
+}
+
+/**
+ * Cache of the hosts that are cut off by each network fault, which are looked up for every write.
+ * An entry is valid until a process is added.
+ */
+const knownCuts = new WeakMap<
+  NetworkFault,
+  { readonly processes: number; readonly hosts: ReadonlySet<number> }
+>();
+
+function hostsCutBy({ processes }: World, fault: NetworkFault): ReadonlySet<number> {
+  const known = knownCuts.get(fault);
+  if (known?.processes === processes.length) return known.hosts;
+  const { fromHosts, toHosts, clients } = fault;
+  const ofSentinels = new Set(processes.filter(isSentinel).map(({ host }) => host));
+  for (const process of processes) if (!isSentinel(process)) ofSentinels.delete(process.host);
+  const matters = (others: readonly number[]): boolean =>
+    clients || !others.every((other) => ofSentinels.has(other));
+  const from = new Set(fromHosts);
+  const hosts = new Set([
+    ...(matters(toHosts) ? from : []),
+    ...(matters(fromHosts) ? toHosts.filter((host) => !from.has(host)) : []),
+  ]);
+  knownCuts.set(fault, { processes: processes.length, hosts });
+  return hosts;
+}
