@@ -18,10 +18,12 @@ export const AVAILABILITY_CHECKER: Checker = {
 function judgeAvailability(run: RecordedRun): readonly Judgement[] {
   const availability = availabilityOf(run.world);
   // The probing client has one machine, so it cannot confirm an outage of only some instances.
-  const probes = probeShards(run.world).filter(
-    ({ access, shard }) =>
-      !availability[access].some((one) => one.shard === shard && one.instances),
-  );
+  const probes = probeShards(run.world)
+    .filter(
+      ({ access, shard }) =>
+        !availability[access].some((one) => one.shard === shard && one.instances),
+    )
+    .filter((probe) => agrees(availability, probe) || !isMisconfigured(run));
   const failed = probes.filter(({ unserved, hasChanged }) => unserved > 0 && !hasChanged);
   return [
     // An answer that changed during the client's attempt cannot be refuted.
@@ -35,6 +37,21 @@ function judgeAvailability(run: RecordedRun): readonly Judgement[] {
     ...judgeProblems('availability.record', unrecorded(availability)),
     ...judgeProblems('availability.shown', falseHealth(readHeadline(run), failed)),
   ];
+}
+
+const OF_CLIENTS = /^CONFIG SET (?:requirepass|protected-mode|cluster-announce-port) |^ACL /;
+
+/**
+ * A real client may have a password, an address or a port forwarding that the probing client lacks, so
+ * the latter is no evidence in a bridge whose operator has changed what clients need.
+ */
+function isMisconfigured({ world, inputs }: RecordedRun): boolean {
+  return (
+    world.outside !== null &&
+    inputs.some(
+      ({ input }) => input.type === 'console.command' && OF_CLIENTS.test(input.argv.join(' ')),
+    )
+  );
 }
 
 function agrees(availability: Availability, probe: Probe): boolean {

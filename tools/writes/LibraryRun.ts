@@ -16,6 +16,8 @@ export class LibraryRun {
   readonly clients: ExternalClients;
   /** A write of the simulated clients has no `argv`. */
   readonly writes: JobCommand[] = [];
+  /** Whether an operator has allowed some node to evict keys. */
+  mayEvict = false;
   private given = 0;
   /** The keys that MIGRATE has sent to a node while it was paused. */
   private readonly sentToPaused: (readonly [key: string, target: number])[] = [];
@@ -40,6 +42,7 @@ export class LibraryRun {
     for (const { atUs, input } of inputs.slice(this.given)) {
       this.runTo(atUs);
       if (input.type === 'outside.data') this.watch(input.conn, decodeCommands(input.bytes));
+      if (input.type === 'console.command') this.mayEvict ||= input.argv.includes('allkeys-lru');
       this.live.give(input);
     }
     this.given = inputs.length;

@@ -85,11 +85,15 @@ function statusesByData(library: LibraryRun, depth: 'held' | 'readable'): Allowe
   const anywhere = allDataSets(world);
   const running = runningServers(world);
   const workloadKeys = writes.filter(({ argv }) => argv.length === 0).flatMap(keysOf);
+  // An evicted key is not a loss, and the stored data does not show why a key is absent.
+  const { mayEvict } = library;
   return (write, mayBeStray) => {
     const [key = ''] = keysOf(write);
     // If the workload wrote a key twice, allow any status, because the key's value shows only the
     // last write.
     if (workloadKeys.indexOf(key) !== workloadKeys.lastIndexOf(key)) return STATUSES;
+    const isEverywhere = isPresent(write, (trace) => anywhere.every((one) => hasTrace(one, trace)));
+    if (mayEvict && !isEverywhere) return STATUSES;
     if (!isPresent(write, (trace) => anywhere.some((one) => hasTrace(one, trace))))
       return keysOf(write).some((one) => library.isInTransit(one)) ? ['atRisk', 'lost'] : ['lost'];
     const unsafe: readonly WriteStatus[] = mayBeStray ? ['atRisk', 'lost'] : ['atRisk'];

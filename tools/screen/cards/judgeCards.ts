@@ -85,11 +85,11 @@ export function placedPhrases({ bar, bands, places, clients }: CardsModel): read
 function judgeCard(card: Card, run: RecordedRun): readonly Judgement[] {
   const { now } = run;
   const { node, name, look, lines } = card;
-  // A node that joins as a replica is drawn as one while it is still a master without slots.
-  const isJoining = card.role.key === 'cards.role_joiningReplica';
+  // A node that joins as a replica or has been removed is a master without slots, and is not drawn as one.
+  const isOutside = ['cards.role_joiningReplica', 'cards.role_removed'].includes(card.role.key);
   const role = now.sentinels.includes(node)
     ? 'sentinel'
-    : now.isMaster(node) && !isJoining
+    : now.isMaster(node) && !isOutside
       ? 'master'
       : 'replica';
   return [

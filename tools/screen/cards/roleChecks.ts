@@ -117,6 +117,12 @@ export const ROLE_CHECKS: Checks<CardClaim> = {
     differs(claim.params['all'], claim.now.owners().length, 'the number of masters with slots'),
   'cards.role_noSlots': (claim) =>
     isMaster(claim) ?? unless(!claim.now.owners().includes(claim.node), 'it owns slots'),
+  'cards.role_removed': ({ now, node }) =>
+    differs(
+      [1, 0],
+      [now.clusterNodes(node).length, now.myself(node)?.slots.length],
+      'its nodes and slots',
+    ),
   'cards.role_standalone': (claim) =>
     isMaster(claim) ??
     unless(claim.now.config(claim.node, 'cluster-enabled') !== 'yes', 'it is a cluster node'),

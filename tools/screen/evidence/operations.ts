@@ -53,7 +53,7 @@ const EFFECTS: Readonly<Partial<Record<StepKind, Effect>>> = {
 const COMMANDS: Readonly<Record<StepKind, RegExp>> = {
   join: /add-node|CLUSTER (MEET|NODES)/,
   sync: /master_link_status/,
-  fix: /--cluster fix|CANCEL/,
+  fix: /--cluster fix|CANCEL|SETSLOT \d+ STABLE/,
   moveSlots: /rebalance|reshard|MIGRAT/,
   monitor: /SENTINEL SET/,
   discover: /SENTINEL REPLICAS/,
@@ -75,7 +75,10 @@ export function wrongStep(run: RecordedRun, step: StepView, hasSucceeded: boolea
   const { kind, node, commands, endedAtUs } = step;
   const effect = hasSucceeded ? EFFECTS[kind] : undefined;
   return (
-    unless(COMMANDS[kind].test(commands.join('\n')), `the step ${kind} has other commands`) ??
+    unless(
+      COMMANDS[kind].test(commands.join('\n')),
+      `the step ${kind} has other commands: ${commands.join('; ')}`,
+    ) ??
     unless(
       effect?.(run.at(endedAtUs), node) ?? true,
       `the step ${kind} has had no effect at ${seconds(endedAtUs)}`,

@@ -8,8 +8,8 @@ import { advance } from '../../simulation/advance.ts';
 import { disableSupervisor } from '../../writes/findWrites.ts';
 
 const STEP_US = SECOND_US / 10;
-/** This covers `shutdown-timeout` and a slow disk. */
-const WAIT_US = 30 * SECOND_US;
+/** This covers `shutdown-timeout`, a slow disk and the 60 s for which a MIGRATE can block the node. */
+const WAIT_US = 90 * SECOND_US;
 
 /** Ends a node's process in a copy of a run, and returns its server once it has loaded its files again. */
 export function restartAlone(

@@ -174,7 +174,7 @@ export function stuckSlots(
       const owners = segmentOf(segments, slot).nodes.filter(isServing);
       const answering = [...owners, ...readers.filter((node) => replicatesSlot(world, node, slot))];
       const isStuck = (node: number): boolean => redirectsInVain(world, node, slot, refusals);
-      if (owners.length <= 1 && answering.includes(source) && answering.every(isStuck))
+      if (answering.includes(source) && answering.every(isStuck))
         stuck.set(slot, owners[0] ?? source);
     }
   }

@@ -108,9 +108,11 @@ function votingMastersOf({ world }: ClusterSnapshot, { fail }: FailoverCase): nu
  * The winner's last election attempt (none after TAKEOVER) or, if there is no winner yet, the most
  * advanced attempt in progress.
  */
-function attemptOf({ attempts, won }: FailoverCase): Attempt | undefined {
+function attemptOf({ attempts: all, won, fail }: FailoverCase): Attempt | undefined {
   if (won?.kind === 'failover.ordered') return undefined;
-  if (won !== null) return attempts.findLast(({ candidate }) => candidate === won.node);
+  if (won !== null) return all.findLast(({ candidate }) => candidate === won.node);
+  // A forced election that began before the FAIL is no step of the failover that the FAIL starts.
+  const attempts = all.filter((one) => (one.started?.atUs ?? Infinity) >= (fail?.atUs ?? 0));
   const started = attempts.findLast((one) => one.started !== null);
   if (started !== undefined) return started;
   const startsUs = (one: Attempt): number => one.scheduled.atUs + one.delayMs * 1_000;
