@@ -20,7 +20,7 @@ export function resultsOf({ operations = [], application }: RunSummary): readonl
   return [...lines, `${succeeded} succeeded, ${failed} failed, ${violationCount} violations`];
 }
 
-/** What the programs of each terminal have printed, without the typed lines and the hints. */
+/** The output of each terminal's programs, without the typed lines and the hints. */
 export function outputsOf(updates: readonly TerminalUpdate[]): Readonly<Record<number, string>> {
   const outputs: Record<number, string> = {};
   for (const { terminal, keptUntil, added } of updates) {

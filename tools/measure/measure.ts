@@ -6,6 +6,7 @@ import { measureApplications } from './measureApplications.ts';
 import { parseCommandLine, UsageError, type Specs } from '../../src/cli/arguments.mjs';
 import { compareBenchmarks } from './compareBenchmarks.ts';
 import { compareCheckpoints } from './compareCheckpoints.ts';
+import { compareExplanations } from './compareExplanations.ts';
 import { compareHistories } from './compareHistories.ts';
 import { compareScenario } from './compareScenario.ts';
 import { Harness } from './Harness.ts';
@@ -31,6 +32,7 @@ type Measurement = (harness: Harness, numbers: number[], parts: string[]) => Pro
 /** Every argument other than REVISION and PART is a positive whole number. */
 const MEASUREMENTS: readonly (readonly [usage: string, subject: string, run: Measurement])[] = [
   ['histories REVISION [SEEDS]', 'the events of random runs', compareHistories],
+  ['explanations REVISION [FROM] [SEEDS]', 'causes and remedies found', compareExplanations],
   ['benchmarks REVISION [TURNS] [PART…]', "the engine's speed and memory", compareBenchmarks],
   ['checkpoints REVISION [MASTERS]', 'the CPU time of a checkpoint', compareCheckpoints],
   ['heal REVISION [MASTERS]', 'the CPU time after a partition heals', compareScenario('heal', 500)],

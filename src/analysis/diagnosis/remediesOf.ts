@@ -16,11 +16,14 @@ import { revertOf, type OperatorChange } from './revertOf.ts';
 import type { Scene } from './Scene.ts';
 import { directivesOf, settingInstead } from './settingCandidates.ts';
 import { versionRemedies } from './versionRemedies.ts';
-import { RECONNECT_MS } from '../headline/needlessFailover.ts';
 import { unavailableNow } from '../outcome.ts';
 import { settingIn } from '../withSettingsInSetup.ts';
 import { settingOf } from '../compare/differences.ts';
-import { isDetectionTimeout, SENTINEL_DEFAULTS } from '../../formats/setup/sharedSettings.ts';
+import {
+  isDetectionTimeout,
+  SENTINEL_DEFAULTS,
+  SENTINEL_RECONNECT_MS,
+} from '../../formats/setup/sharedSettings.ts';
 
 /** What the diagnosis has found so far. */
 export interface Findings {
@@ -84,7 +87,7 @@ function remediesFor(
       return longerTimeouts(element, scene);
     case 'shortDownAfter':
       return longerTimeouts(
-        { setting: 'down-after-milliseconds', answerMs: RECONNECT_MS / 2 },
+        { setting: 'down-after-milliseconds', answerMs: SENTINEL_RECONNECT_MS / 2 },
         scene,
       );
     case 'version':

@@ -1,8 +1,6 @@
 import type { RunSummary, SentinelFailover } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
-
-/** A Sentinel tries to connect once in this period. Source: sentinel.c, SENTINEL_PING_PERIOD. */
-export const RECONNECT_MS = 1_000;
+import { SENTINEL_RECONNECT_MS } from '../../formats/setup/sharedSettings.ts';
 
 /**
  * Returns the latest failover that a short down-after-milliseconds has caused, unless that timeout
@@ -13,7 +11,9 @@ export function findNeedlessFailover(
   master?: NodeIndex,
 ): SentinelFailover | null {
   const isStillShort = (wanted: string): boolean =>
-    sentinels.some(({ name, downAfterMs }) => name === wanted && downAfterMs <= RECONNECT_MS);
+    sentinels.some(
+      ({ name, downAfterMs }) => name === wanted && downAfterMs <= SENTINEL_RECONNECT_MS,
+    );
   const needless = failovers.flatMap((one) =>
     one.by === 'sentinels' && one.needlessCause !== null && isStillShort(one.name) ? one : [],
   );

@@ -3,6 +3,9 @@ import type { Directives } from '../../protocol/Directives.ts';
 import { isSecretDirective } from './secretDirectives.ts';
 import { mastersNamed } from './mastersNamed.ts';
 
+/** A Sentinel connects to a server at most once in this period. Source: sentinel.c, SENTINEL_PING_PERIOD. */
+export const SENTINEL_RECONNECT_MS = 1_000;
+
 export const SENTINEL_DEFAULTS: Directives = {
   quorum: '1',
   'down-after-milliseconds': '30000',

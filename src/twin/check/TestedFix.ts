@@ -6,7 +6,7 @@ export interface TestedFix {
   readonly settings: readonly string[];
   /** The result of simulating the edited files. The parameter `outageUs` is printed as `{{outage}}`. */
   readonly result: Fact;
-  /** What the edit needs, and the files do not show. With any, the fix is only simulated, and not called tested. */
+  /** The edit's requirements that the files do not show. With any, the fix is only simulated, and not called tested. */
   readonly conditions: readonly Fact[];
   /** Further statements about the edit. Each is printed as a sentence after the result. */
   readonly facts: readonly Fact[];

@@ -16,9 +16,9 @@ export interface Change {
   /** The keys and directives that are set, such as `replica.replicaCount: 3`. */
   readonly settings: readonly string[];
   readonly edits: readonly TextEdit[];
-  /** What the user must know about the edit, beyond its effect on the servers. */
+  /** The edit's consequences, other than its effect on the servers. */
   readonly notes?: readonly Fact[];
-  /** What the edit needs, and the files do not show. An edit with a condition is not called tested. */
+  /** The edit's requirements that the files do not show. An edit with a condition is not called tested. */
   readonly conditions?: readonly Fact[];
 }
 

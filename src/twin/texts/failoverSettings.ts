@@ -1,8 +1,7 @@
 /** Finds the settings that every server accepts, but that do not do to a failover what they seem to. */
 import { fact, type Fact } from './TextReading.ts';
+import { SENTINEL_RECONNECT_MS } from '../../formats/setup/sharedSettings.ts';
 
-/** A Sentinel connects to a server at most once in this time (SENTINEL_PING_PERIOD). */
-const DOWN_AFTER_MS_MIN = 1_000;
 /** The value that a fix proposes. It is that of the examples in Sentinel's documentation. */
 export const PROPOSED_DOWN_AFTER_MS = 5_000;
 
@@ -38,7 +37,7 @@ export function findIgnoredSetting(
 }
 
 export function isShortDownAfter(value: string): boolean {
-  return Number(value) > 0 && Number(value) < DOWN_AFTER_MS_MIN;
+  return Number(value) > 0 && Number(value) < SENTINEL_RECONNECT_MS;
 }
 
 export function shortDownAfter(master: string, value: string): Fact {

@@ -1,8 +1,9 @@
 /** The timeline's rows for a rollout: its nodes in order, and the writes to the shards. */
 import { originOf, episodeKey, type Episode } from '../../../charts/failover/Episode.ts';
 import { fullSyncs } from '../../../charts/failover/fullSyncs.ts';
-import { isIn } from '../../../charts/failover/laneSpans.ts';
+import { isIn, type Period } from '../../../charts/failover/laneSpans.ts';
 import type { RolloutPart } from '../../../charts/failover/rolloutParts.ts';
+import { serviceSpans } from '../../../charts/failover/serviceSpans.ts';
 import { formatDuration } from '../../../charts/time/formatTime.ts';
 import { spanUs } from '../../../charts/time/TimeView.ts';
 import type { NodeLane } from '../../../charts/timeline/TimelineModel.ts';
@@ -83,24 +84,33 @@ export function rolloutWriteRows(
   isCombined: boolean,
 ): readonly LaneRow[] {
   const shards = listShardLanes(facts);
-  const linked = (row: LaneRow, shard: number): LaneRow => ({
-    ...row,
-    spans: row.spans.map((span, at) => {
-      const earlier = row.spans[at - 2];
-      const before = row.spans[at - 1];
-      const isContinued = earlier?.look === 'served' && earlier.toUs - earlier.fromUs < GAP_US;
-      if (span.look === 'served' && before?.look === 'failing' && !isContinued)
-        return afterOutage(facts, span, before);
+  const linked = (row: LaneRow, shard: number): LaneRow => {
+    const outages = outagesByEnd(facts, shard);
+    const spans = row.spans.map((span) => {
+      const before = span.look === 'served' ? outages.get(span.fromUs) : undefined;
+      if (before !== undefined) return afterOutage(facts, span, before);
       const episode = span.look === 'failing' ? episodeDuring(span, episodes, shard) : undefined;
       return episode === undefined ? span : { ...span, episode: episodeKey(episode) };
-    }),
-  });
+    });
+    return { ...row, spans };
+  };
   if (isCombined || shards.length === 1) return [linked(allShardsRow(facts), -1)];
   return shards.map((lane) => linked(shardRow(facts, lane, 0, 'length'), lane.shard));
 }
 
+/** The bars cannot give an outage's length, because a row merges those that are too narrow to draw. */
+function outagesByEnd({ summary }: LaneFacts, shard: number): ReadonlyMap<number, Period> {
+  const spans = serviceSpans(summary, new Set(shard < 0 ? summary.shards.keys() : [shard]));
+  const outages = spans.filter(({ look }, at) => {
+    const earlier = spans[at - 1];
+    const isContinued = earlier?.look === 'served' && earlier.toUs - earlier.fromUs < GAP_US;
+    return look === 'failing' && !isContinued;
+  });
+  return new Map(outages.map((outage) => [outage.toUs, outage]));
+}
+
 /** Gives the length of a short outage in the bar that follows it. */
-function afterOutage({ t, view, isNarrow }: LaneFacts, span: LaneSpan, outage: LaneSpan): LaneSpan {
+function afterOutage({ t, view, isNarrow }: LaneFacts, span: LaneSpan, outage: Period): LaneSpan {
   const lengthUs = outage.toUs - outage.fromUs;
   if (lengthUs > spanUs(view) * NARROW_BAR[isNarrow ? 'narrow' : 'wide']) return span;
   const about = { length: formatDuration(lengthUs) };
