@@ -220,7 +220,7 @@ export type TraceKind =
   | 'repl.online'
   /**
    * The replica became a master with the replication IDs `replid` and `replid2` at `offset`.
-   * `byHand` is 0 if a Sentinel promoted it.
+   * `byHand` is 0 if a Sentinel sent it REPLICAOF NO ONE.
    */
   | 'repl.promoted'
   /**

@@ -22,7 +22,7 @@ export const WRITE_LOSS_REASONS = [
   'isolatedRestart', // The old master restarted and accepted the write; its successor never resynced.
   'emptyRestart', // The master restarted without its data.
   'notOnDisk', // The master's append-only file lacked the newest writes.
-  'notPersisted', // The write was never persisted, and the last node that had it is down.
+  'notPersisted', // No file has the write, and the last node that had it stopped or discarded it.
   'staleVote', // A replica won an election with votes from an earlier election.
   'neverSynced', // A replica that had never synced with its master was promoted.
   'behindCopy', // The promoted replica had missed the write because it was down at the time.

@@ -113,7 +113,13 @@ export class FakeLargeCluster {
   elect(replica: number): this {
     const master = this.read(replica, 'master');
     const slots = this.read(master, 'slots');
-    this.set(replica, { role: NodeRole.master, master: -1, slots, configEpoch: 5_000 });
+    this.set(replica, { role: NodeRole.master, master: -1, slots });
+    const claimants = [
+      { node: replica, standing: 'current', isOverruled: false, refusal: null },
+      { node: master, standing: 'replaced', isOverruled: true, refusal: null },
+    ] as const;
+    const shard = { shard: master, claimants, master: replica, named: -1, reached: [replica] };
+    this.summary = { ...this.summary, ownership: [...this.summary.ownership, shard] };
     return this.read(master, 'state') === ProcessState.up ? this : this.set(master, { slots: 0 });
   }
 }

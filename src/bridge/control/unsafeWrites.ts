@@ -20,7 +20,7 @@ const WHY: Readonly<Record<WriteLossReason | 'atRisk', string>> = {
   isolatedRestart: 'its master accepted it after a restart, and the new master never received it',
   emptyRestart: 'its master restarted without it, and no replica has it any more',
   notOnDisk: 'it had not reached the append-only file on disk when its master stopped',
-  notPersisted: 'the last node that held it is down, and no file has it',
+  notPersisted: 'the last node that held it stopped or discarded it, and no file has it',
   staleVote: 'its master was elected with stale votes',
   neverSynced: 'a replica that never had the data became the master',
   rejectedSnapshot: "a replica that could not load its master's snapshot became the master",

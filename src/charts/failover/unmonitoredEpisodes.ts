@@ -4,8 +4,11 @@
  */
 import type { Outage } from '../../protocol/Availability.ts';
 import { ProcessState } from '../../protocol/Frame.ts';
+import type { TraceEvent } from '../../protocol/Trace.ts';
 import { readRole, type NodeLane } from '../timeline/TimelineModel.ts';
 import { phaseBetween, type Episode } from './Episode.ts';
+
+type EventAt = (seq: number) => TraceEvent | undefined;
 
 /**
  * The time span that the timeline shows while a failed master is waiting for an operator to promote
@@ -26,13 +29,14 @@ export function unmonitoredEpisodes(
   lanes: readonly NodeLane[],
   outages: readonly Outage[],
   nowUs: number,
+  eventAt: EventAt,
 ): readonly Episode[] {
   return lanes.flatMap((lane) =>
     [...lane.process.starts.subarray(0, lane.process.count)].flatMap((startUs, at) => {
       const role = readRole(lane.role.values[lane.role.indexAt(startUs)] ?? 0);
       if (!role.isMaster || startUs > nowUs) return [];
       const backUs = lane.process.ends[at] ?? Infinity;
-      const [promotedUs, successor] = firstPromotion(lanes, lane, startUs);
+      const [promotedUs, successor] = firstPromotion(lanes, lane, startUs, eventAt);
       const actedUs = Math.min(backUs, promotedUs) <= nowUs ? Math.min(backUs, promotedUs) : -1;
       const outage = outages.find(
         (one) => one.shard === role.shard && one.fromUs <= actedUs && one.toUs > actedUs,
@@ -59,10 +63,12 @@ export function unmonitoredEpisodes(
   );
 }
 
+/** A replica that is restarted as a master has no record of whom it replaces, and counts too. */
 function firstPromotion(
   lanes: readonly NodeLane[],
   master: NodeLane,
   afterUs: number,
+  eventAt: EventAt,
 ): readonly [atUs: number, node: number] {
   let first: readonly [number, number] = [Infinity, -1];
   for (const { node, shard, role } of lanes) {
@@ -70,7 +76,8 @@ function firstPromotion(
     for (let at = role.firstEndingAfter(afterUs); at < role.count; at++) {
       const atUs = role.starts[at] ?? 0;
       const isPromotion = atUs >= afterUs && readRole(role.values[at] ?? 0).isMaster;
-      if (isPromotion && atUs < first[0]) first = [atUs, node];
+      const { replaced = master.node } = eventAt(role.refs[at] ?? -1)?.facts ?? {};
+      if (isPromotion && replaced === master.node && atUs < first[0]) first = [atUs, node];
     }
   }
   return first;

@@ -1,5 +1,5 @@
 /**
- * Reconstructs from the trace events the node states and partitions that `clusterStatusOf` needs.
+ * Reconstructs from the trace events the node states and partitions that `statusOfNodes` needs.
  * The same function can then compute a large cluster's status for both past times and the current
  * time.
  */
@@ -33,6 +33,8 @@ export class TracedNodes {
   /** The state of every node, as a flat array in the format of `FrameView.nodes`. */
   readonly fields: Float64Array;
   network: TracedNetwork;
+  /** Outside Cluster, the masters that a promotion has replaced. */
+  readonly replaced = new Set<number>();
   private readonly isCluster: boolean;
 
   constructor(setup: TracedSetup, cluster: LargeCluster) {
@@ -49,7 +51,9 @@ export class TracedNodes {
   resume({ fields, cuts, replaced }: Present): void {
     this.fields.set(fields.subarray(0, this.fields.length));
     this.network = new TracedNetwork(this.network.machineOf, cuts);
-    for (const node of replaced) this.write(node, NodeField.slots, 0);
+    for (const node of replaced)
+      if (this.isCluster) this.write(node, NodeField.slots, 0);
+      else this.replaced.add(node);
   }
 
   /** @returns whether the event may have changed a shard's status */
@@ -66,6 +70,8 @@ export class TracedNodes {
           this.write(one, NodeField.clusterOk, facts['state'] === 'ok' ? 1 : 0);
         return true;
       case 'role.master':
+        this.replaced.delete(node);
+        if (!this.isCluster) this.replaced.add(numberFact(event, 'replaced'));
         return this.follow(node, null);
       case 'role.replica':
         return this.follow(node, numberFact(event, 'master'));

@@ -2,6 +2,7 @@
  * Computes the actual status of a large cluster from the node states in a snapshot and the active
  * network partitions. It takes time linear in the node count.
  */
+import { claimantOf } from '../../analysis/ownership.ts';
 import type { UnavailableShard } from '../../protocol/Availability.ts';
 import { isRemoved } from '../../protocol/deployment.ts';
 import { ElectionPhase, NodeField } from '../../protocol/Frame.ts';
@@ -11,7 +12,6 @@ import type { LargeCluster, SiteGroup } from './groupLargeCluster.ts';
 import { isCounted } from './isCounted.ts';
 import { evaluateShards, type ShardFacts } from './evaluateShards.ts';
 import { majorityOf } from './majorityOf.ts';
-import { ownersOf } from './ownersOf.ts';
 import { NodeMark, type SiteStatus, type ClusterStatus } from './ClusterStatus.ts';
 
 const MASTER_MARKS = {
@@ -21,19 +21,37 @@ const MASTER_MARKS = {
   stuck: NodeMark.stuck,
 } as const;
 
+type Situation = Pick<RunSummary, 'reachability' | 'failovers' | 'nowUs'>;
+
 /**
  * @param fields the state of every node, from `FrameView.nodes`
- * @param unavailable the shards that would not accept a write, if they are known for this time
+ * @param unavailable the shards that would not accept a write
  */
 export function clusterStatusOf(
   cluster: LargeCluster,
   fields: Float64Array,
-  summary: Pick<RunSummary, 'reachability' | 'failovers' | 'nowUs'>,
+  summary: Situation & Pick<RunSummary, 'ownership'>,
+  unavailable: readonly UnavailableShard[] = [],
+): ClusterStatus {
+  // The summary can be older than the frame, and then lacks a master that has just been promoted.
+  const isCurrent = (node: number): boolean =>
+    (claimantOf(summary, node)?.standing ?? 'current') === 'current';
+  return statusOfNodes(cluster, fields, summary, isCurrent, unavailable);
+}
+
+/** The past has no summary, so its caller takes `isCurrent` from the recorded promotions. */
+export function statusOfNodes(
+  cluster: LargeCluster,
+  fields: Float64Array,
+  summary: Situation,
+  isCurrent: ShardFacts['isCurrent'],
   unavailable: readonly UnavailableShard[] = [],
 ): ClusterStatus {
   const nodes = new NodeFields(fields, cluster.cards.length);
+  const isOwner = (node: number): boolean =>
+    nodes.isMaster(node) && nodes.slots(node) > 0 && (nodes.isOut(node) || isCurrent(node));
   const voters = cluster.isCluster
-    ? ownersOf(cluster, nodes, summary.failovers)
+    ? nodes.all.filter(isOwner)
     : nodes.all.filter((node) => nodes.isSentinel(node) && !isRemoved(cluster.cards[node]));
   const majority = majorityOf(
     nodes,
@@ -51,6 +69,7 @@ export function clusterStatusOf(
     followers,
     failovers,
     refusing,
+    isCurrent,
     isWatched: voters.length > 0,
   };
   const shards = evaluateShards(facts, voters);

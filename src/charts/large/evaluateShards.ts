@@ -25,6 +25,8 @@ export interface ShardFacts {
   readonly failovers: ReadonlyMap<number, FailoverPhases>;
   /** The masters that are known not to accept writes now. */
   readonly refusing: ReadonlySet<number>;
+  /** Whether a master still has its place, according to the engine's record of ownership. */
+  readonly isCurrent: (node: number) => boolean;
 }
 
 /** @param owners in a Cluster, the masters with slots */
@@ -34,22 +36,9 @@ export function evaluateShards(facts: ShardFacts, owners: readonly number[]): Sh
   return [...shards, ...forgotten(facts, shards)].toSorted((a, b) => a.master - b.master);
 }
 
-/**
- * Picks each shard's master when Cluster is not enabled. In order of priority, it prefers a master
- * that is running, has not been replaced, is reachable, and has replicas.
- */
-function standaloneMasters({
-  cluster,
-  nodes,
-  majority,
-  followers,
-  failovers,
-}: ShardFacts): number[] {
-  const worth = (node: number): number =>
-    (nodes.isOut(node) ? 0 : 8) +
-    (failovers.get(node)?.outcome === 'won' && !followers.has(node) ? 0 : 4) +
-    (majority.cutOff[node] === 1 ? 0 : 2) +
-    (followers.has(node) ? 1 : 0);
+/** Outside Cluster, a shard can have several current masters, of which a running one is shown. */
+function standaloneMasters({ cluster, nodes, isCurrent }: ShardFacts): number[] {
+  const worth = (node: number): number => (isCurrent(node) ? 2 : 0) + (nodes.isOut(node) ? 0 : 1);
   return cluster.shards.flatMap((shard) =>
     shard.nodes
       .filter((node) => node < nodes.all.length && nodes.isMaster(node))

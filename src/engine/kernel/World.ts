@@ -53,8 +53,8 @@ export interface World {
   orderSeq: number[];
   /** For each node, the latest promotion that a Sentinel has sent to it. */
   readonly sentinelOrders: Map<number, PromotionOrder>;
-  /** The latest transfer of slots between each pair of nodes (`cluster/slots/transfers.ts`). */
-  readonly slotTransfers: Map<string, SlotTransferRecord>;
+  /** The latest transfers of each slot, oldest first (`cluster/slots/transfers.ts`). */
+  slotTransfers: readonly SlotTransferRecord[];
   /**
    * The injected machine faults that are currently active. The list is used only for display and
    * for hostname resolution.
@@ -99,7 +99,7 @@ export function createKernel(seed: number, trace: TraceSink, startWallUs?: numbe
     faultSeq: [],
     orderSeq: [],
     sentinelOrders: new Map(),
-    slotTransfers: new Map(),
+    slotTransfers: [],
     nodeFaults: [],
     changes: { isObserved: false, nodes: [], dueUs: Infinity },
     clientProcesses: [],

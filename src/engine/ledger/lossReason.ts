@@ -1,9 +1,10 @@
 /**
  * Explains a lost write from the records of its key, of the promotions and restarts, and of the
- * discarded datasets. Every reason requires a record. If none applies, the loss is `unexplained`.
+ * discarded datasets, and from the key's present owner. Without evidence, the loss is `unexplained`.
  */
+import { isAutomatic } from '../../protocol/causes/records.ts';
 import { WRITE_LOSS_REASONS, type WriteLossReason } from '../../protocol/Writes.ts';
-import { transferBetween } from '../cluster/slots/transfers.ts';
+import { transferTo } from '../cluster/slots/transfers.ts';
 import type { World } from '../kernel/World.ts';
 import { provenanceOf } from '../server/propagation/provenance.ts';
 import type { ServerState } from '../server/ServerState.ts';
@@ -127,16 +128,18 @@ function byPromotion(write: LostWrite): WriteLossReason | null {
   const { world, serial, term, successor, isCut } = write;
   const replica = termNumbered(world, successor?.previous ?? 0);
   if (!successor?.promotion || replica === undefined) return null;
-  const { by, replacedState } = successor.promotion;
+  const { by, replacedState, wasPartitioned } = successor.promotion;
   const isUnsynced = !replica.isMaster && !replica.hasSynced && replica.began !== 'demoted';
   if (isUnsynced && replica.startSerial > serial) return 'behindCopy';
   const isAfter = serial >= successor.startSerial;
   const isByHand = by === 'replicaof' || by === 'failover';
   // Of two promotions from the same data, the later one may be the one that is given up.
   const isReplaced = isAfter && (term.number < successor.number || term.began === 'boot');
-  if (isByHand && isReplaced) return 'promotedByHand';
+  if (by === 'replicaof' && isReplaced) return 'promotedByHand';
   const hadDied = term.end?.how === 'died' && term.end.atMs <= successor.startMs;
-  if (isCut && !isByHand && !hadDied) return 'minorityMaster';
+  // A running master can also be failed over because a partition separates it from the voters.
+  const isLoser = wasPartitioned || (isAutomatic(by) && replacedState !== 'paused');
+  if (isCut && isLoser && !isByHand && !hadDied) return 'minorityMaster';
   if (term.began === 'boot' && successor.origin !== term.number) return 'isolatedRestart';
   if (isReplaced) return replacedState === 'paused' ? 'resumedMaster' : 'replacedMaster';
   if (isAfter) return null;
@@ -145,9 +148,9 @@ function byPromotion(write: LostWrite): WriteLossReason | null {
   return replica.end?.position === 0 ? 'neverSynced' : 'behindCopy';
 }
 
-function byMerge({ world, term, master }: LostWrite): WriteLossReason | null {
-  const { reason } = transferBetween(world, term.process, master.process);
-  return reason === 'merge' ? 'clustersMet' : null;
+function byMerge({ world, serial, term, master: { process } }: LostWrite): WriteLossReason | null {
+  const { reason } = transferTo(world, process, world.ledger.log.slot(serial));
+  return reason === 'merge' && process !== term.process ? 'clustersMet' : null;
 }
 
 /** Outside Cluster, only REPLICAOF demotes a master that no promotion has replaced. */

@@ -6,11 +6,14 @@
 import type { PromotionOrder } from '../../protocol/causes/records.ts';
 import type { Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
+import { passesBothWays } from '../network/faults.ts';
 import type { ServerState } from '../server/ServerState.ts';
 
 export interface Promotion extends PromotionOrder {
-  /** The state of the replaced master's process at that moment. */
-  readonly replacedState: Process['state'];
+  /** The state of the replaced master's process at that moment, if there is such a master. */
+  readonly replacedState: Process['state'] | null;
+  /** Whether a network partition separated the two nodes. */
+  readonly wasPartitioned: boolean;
   /** Whether the node had failed to load its master's snapshot. */
   readonly hasRejectedSnapshot: boolean;
 }
@@ -113,9 +116,13 @@ export function endTerm(world: World, server: ServerState, how: TermEnd['how']):
 }
 
 export function recordPromotion(world: World, server: ServerState, order: PromotionOrder): void {
+  const { host } = world.processes[server.process] as Process;
+  const replaced = world.processes[order.replaced];
+  const plane = server.cluster === null ? 'data' : 'bus';
   beginTerm(world, server, 'promoted', {
     ...order,
-    replacedState: world.processes[order.replaced]?.state ?? 'dead',
+    replacedState: replaced?.state ?? null,
+    wasPartitioned: replaced !== undefined && !passesBothWays(world, host, replaced.host, plane),
     hasRejectedSnapshot: server.replication.rejection !== null,
   });
 }
@@ -142,6 +149,15 @@ export function ancestryOf(world: World, term: RoleTerm): readonly RoleTerm[] {
 /** A process's terms, from the latest to the earliest that is still known. */
 export function* termsOf(world: World, node: number): Generator<RoleTerm> {
   for (let one = latestTerm(world, node); one; one = termNumbered(world, one.previous)) yield one;
+}
+
+/** The term in which a node was promoted, if it has been a master since then, also across restarts. */
+export function promotedTerm(world: World, node: number): RoleTerm | undefined {
+  for (const term of termsOf(world, node)) {
+    if (!term.isMaster) return undefined;
+    if (term.promotion !== null) return term;
+  }
+  return undefined;
 }
 
 export function nowMs(world: World): number {

@@ -33,7 +33,7 @@ function describeClaimant(world: World, node: number, standing: Standing): Claim
   const promotion = recorded && {
     by: recorded.by,
     replaced: recorded.replaced,
-    wasMasterOut: recorded.replacedState !== 'running',
+    wasMasterOut: recorded.replacedState !== null && recorded.replacedState !== 'running',
   };
   const isOverruled = standing !== 'current' && standing !== 'rival';
   return {

@@ -45,6 +45,10 @@ export const TRANSFER_REASONS = [
 export type TransferReason = (typeof TRANSFER_REASONS)[number];
 
 export interface SlotTransferRecord {
+  readonly first: number;
+  readonly last: number;
+  /** The master that acquired the slots or, in a merge, all that claim them. */
+  readonly masters: readonly NodeIndex[];
   readonly reason: TransferReason;
   readonly atUs: number;
 }

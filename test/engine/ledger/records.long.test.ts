@@ -61,7 +61,7 @@ test('two members that claim the same slot are not reported as a merge of cluste
   const { mergers, ledger } = run.to(15_000).summary;
 
   expect(new Set(factsOf(run, 'slots.taken').map(({ reason }) => reason))).toEqual(
-    new Set(['newerEpoch']),
+    new Set(['addslots']),
   );
   expect(mergers).toEqual([]);
   expect(Object.keys(ledger.lostByReason)).toEqual(['slotSteal']);
@@ -102,4 +102,51 @@ test('a reload without saving loses the writes that no file has', () => {
   run.type(0, 'SET order 1').to(1_200).type(0, 'DEBUG RELOAD NOSAVE').to(2_000);
 
   expect(run.summary.ledger.lostByReason).toEqual({ notPersisted: 1 });
+});
+
+test('an earlier SETSLOT between the same masters is not blamed for a slot that ADDSLOTS takes', () => {
+  const run = new ObservedRun(SETUPS.cluster).to(8_000);
+  const target = run.summary.nodes[2]?.id;
+  for (const node of [2, 0, 1]) run.type(node, `CLUSTER SETSLOT 1 NODE ${target}`);
+  run.to(13_000).type(0, 'SET b 1').to(13_100);
+  for (const line of ['DELSLOTS 3300', 'ADDSLOTS 3300', 'BUMPEPOCH'])
+    run.type(2, `CLUSTER ${line}`).to(run.world.nowUs / 1_000 + 1);
+
+  expect(factsOf(run.to(20_000), 'slots.lostKeys')).toEqual([
+    { keys: 1, to: 2, reason: 'addslots' },
+  ]);
+  expect(run.summary.recent.earlyAssignment).toBeUndefined();
+});
+
+test('a master that has missed two failovers loses its slots to a failover', () => {
+  const run = new ObservedRun({ ...SETUPS.cluster, topology: { replicasPerMaster: 2 } }).to(8_000);
+  run
+    .kill(0)
+    .type(3, 'CLUSTER FAILOVER TAKEOVER')
+    .to(14_000)
+    .type(6, 'CLUSTER FAILOVER')
+    .to(18_000);
+  run.give({ type: 'node.restart', node: 0, files: 'kept' }).to(20_000);
+
+  const own = run.sink.events.filter(({ kind, node }) => kind === 'slots.taken' && node === 0);
+  expect(own.map(({ facts }) => facts)).toMatchObject([{ from: 0, to: 6, reason: 'failover' }]);
+});
+
+test('a promoted replica that restarts as a master still outranks its old master', () => {
+  const run = new ObservedRun(PLAIN).to(2_000).type(1, 'REPLICAOF NO ONE').to(2_100);
+  run.type(1, 'CONFIG REWRITE').type(0, 'SET order 1').to(2_200);
+  expect(run.summary.ledger.atRisk).toBe(1);
+
+  run.kill(1).to(2_300).give({ type: 'node.restart', node: 1, files: 'kept' }).to(3_000);
+  expect(run.summary.ledger.atRisk).toBe(1);
+});
+
+test('a partition from another replica is not blamed for the writes of a replaced master', () => {
+  const run = new ObservedRun(SETUPS.sentinel).to(12_000);
+  run.type(2, 'CONFIG SET replica-priority 0').to(24_000);
+  run.give({ type: 'link.cut', from: [0], to: [2], ways: 'both', clients: false });
+  run.type(3, 'SENTINEL FAILOVER mymaster').to(25_000).type(0, 'SET order 1').to(25_100);
+  run.give({ type: 'link.heal', fault: 'all' });
+
+  expect(run.to(60_000).summary.ledger.lostByReason).toEqual({ replacedMaster: 1 });
 });

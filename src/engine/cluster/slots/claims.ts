@@ -38,7 +38,7 @@ import { clearNotClaiming, moveSlots, isNotClaiming } from './slots.ts';
 import { bitmapOfOwner, hasSoleOwner, ownerPairs, spanOf, spanOfBoth } from './slotSets.ts';
 import { kit } from '../../server/kit.ts';
 import type { OwnedRange } from './ownedRanges.ts';
-import { transferBetween } from './transfers.ts';
+import { transferTo } from './transfers.ts';
 
 /**
  * The effects of one slot claim: which nodes lost slots, and which slots this node lost.
@@ -51,7 +51,8 @@ interface ClaimOutcome {
   lostSlots: number[];
   /** The slots that changed their owner and that this node has marked as migrating or importing. */
   markedSlots: number[];
-  losers: Map<number, number>;
+  /** For each previous owner, the number of its slots that were taken, and the first of them. */
+  losers: Map<number, { slots: number; readonly first: number }>;
 }
 
 /**
@@ -123,7 +124,7 @@ function deleteLostKeys(
     keys += propagatesLostKeys ? deleteLostSlot(world, server, slot) : delKeysInSlot(server, slot);
   }
   const to = processOf(world, claimant);
-  const { reason } = transferBetween(world, server.process, to);
+  const { reason } = transferTo(world, to, dirtySlots[0] as number);
   emit(world, server.process, 'slots.lostKeys', { keys, to, reason });
   if (!propagatesLostKeys) server.replication.lacksKeys = true;
 }
@@ -163,7 +164,9 @@ function rebindClaimed(
     if (cluster.migratingTo.has(slot) || cluster.importingFrom.has(slot))
       outcome.markedSlots.push(slot);
     if (owner === current) outcome.fromCurrent += count;
-    if (owner !== NONE) outcome.losers.set(owner, (outcome.losers.get(owner) ?? 0) + count);
+    const loss = outcome.losers.get(owner);
+    if (loss !== undefined) loss.slots += count;
+    else if (owner !== NONE) outcome.losers.set(owner, { slots: count, first: slot });
     moveSlots(world, server, claimant, range);
     clearNotClaiming(cluster, slot);
     outcome.taken += count;
@@ -226,9 +229,9 @@ function traceTaken(
   if (outcome.losers.size === 0) {
     emit(world, server.process, 'slots.taken', { from: NONE, to, slots: outcome.taken });
   }
-  for (const [loser, slots] of outcome.losers) {
+  for (const [loser, { slots, first }] of outcome.losers) {
     const from = processOf(world, loser);
-    const { reason, atUs } = transferBetween(world, from, to);
+    const { reason, atUs } = transferTo(world, to, first);
     const facts = { from, to, slots, reason, ...(reason === 'merge' && { metAtUs: atUs }) };
     world.cause = emit(world, server.process, 'slots.taken', facts);
   }

@@ -23,20 +23,22 @@ export function traceOwnedSlots(
   reason: TransferReason,
 ): void {
   if (slots.length === 0) return;
-  const facts = { from: processOf(world, from), slots: slots.length, ranges: rangesText(slots) };
+  const ranges = rangesOf(slots);
+  for (const [first, last] of ranges)
+    recordTransfer(world, { first, last, masters: [server.process], reason });
+  // The format is that of redis-cli and nodes.conf: `0-5460,7000`.
+  const text = ranges.map(([first, last]) => (first === last ? first : `${first}-${last}`)).join();
+  const facts = { from: processOf(world, from), slots: slots.length, ranges: text };
   const command = reason === 'setslot' && { command: 'CLUSTER SETSLOT' };
-  recordTransfer(world, facts.from, server.process, reason);
   emit(world, server.process, 'slots.owned', { ...facts, reason, ...command });
 }
 
-/** Formats slots as comma-separated ranges, as redis-cli and nodes.conf do: `0-5460,7000`. */
-function rangesText(slots: readonly number[]): string {
-  const ranges: string[] = [];
-  for (let at = 0; at < slots.length; at++) {
-    const from = slots[at] as number;
-    while (slots[at + 1] === (slots[at] as number) + 1) at++;
-    const to = slots[at] as number;
-    ranges.push(from === to ? String(from) : `${from}-${to}`);
+function rangesOf(slots: readonly number[]): readonly (readonly [number, number])[] {
+  const ranges: [first: number, last: number][] = [];
+  for (const slot of slots) {
+    const open = ranges.at(-1);
+    if (open?.[1] === slot - 1) open[1] = slot;
+    else ranges.push([slot, slot]);
   }
-  return ranges.join(',');
+  return ranges;
 }

@@ -12,7 +12,7 @@ import { dataShardOf } from '../../topology/dataShardOf.ts';
 import { everyNode, isAlive, ownCell } from '../../topology/identity.ts';
 import type { SlotMap } from '../../topology/SlotMap.ts';
 import { isRecognised, slotClaims, strongestClaims } from '../../topology/slotOwners.ts';
-import { latestTerm } from '../roleTerms.ts';
+import { latestTerm, promotedTerm } from '../roleTerms.ts';
 import { listNamedMasters } from './namedMasters.ts';
 import { newestSavedMasters, unannouncedMasters } from './unannouncedMasters.ts';
 
@@ -114,8 +114,7 @@ function rankUnmonitored(
 ): readonly (readonly [number, Standing])[] {
   const running = masters.filter((node) => isAlive(world, node));
   const [promoted] = running
-    .flatMap((node) => latestTerm(world, node) ?? [])
-    .filter(({ promotion }) => promotion !== null)
+    .flatMap((node) => promotedTerm(world, node) ?? [])
     .toSorted((a, b) => b.number - a.number);
   return masters.map((node) => {
     if (world.servers[node] === null) return [node, running.length > 0 ? 'replaced' : 'current'];

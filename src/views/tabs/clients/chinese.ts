@@ -172,7 +172,7 @@ export const chinese: Translated<typeof english> = {
   because_isolatedRestart: '原主节点重启过，新主节点从未收到这些数据',
   because_emptyRestart: '主节点重启后没有这些数据',
   because_notOnDisk: '主节点重启时加载的 AOF 文件还没有包含这些数据',
-  because_notPersisted: '最后一个持有这些数据的节点已宕机，且没有文件保存它们',
+  because_notPersisted: '最后一个持有这些数据的节点已停止或已将其丢弃，且没有文件保存它们',
   because_staleVote: '某个从节点凭上一轮选举的选票当选，当前主节点从未收到这些数据',
   because_neverSynced: '从未完成同步的从节点成为了主节点',
   because_behindCopy: '某个节点因宕机而没有这些数据，后来却成为了主节点',

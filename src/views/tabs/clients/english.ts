@@ -196,7 +196,8 @@ export const english = {
   because_emptyRestart: 'the master restarted without the data',
   because_notOnDisk:
     'the master restarted from an append-only file that did not contain the data yet',
-  because_notPersisted: 'the last node that had the data is down, and no file contains it',
+  because_notPersisted:
+    'the last node that had the data stopped or discarded it, and no file contains it',
   because_staleVote:
     'a replica won with votes from an earlier election, and the current master never received the data',
   because_neverSynced: 'a replica that had never completed a sync became the master',

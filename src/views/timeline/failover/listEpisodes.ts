@@ -27,20 +27,20 @@ export function listEpisodes({ summary, lanes, eventAt }: RunRecord): readonly E
   const isMonitored =
     summary.slots !== undefined ||
     summary.nodes.some((one) => isSentinel(one) && !(summary.lab && isRemoved(one)));
-  const unmonitored = (isMonitored ? [] : unmonitoredEpisodes(lanes(), outages, nowUs)).map(
-    (one) => {
-      const { process, shard } = lanes().find(({ node }) => node === one.master) as NodeLane;
-      const stop = eventAt(process.refs[process.indexAt(one.startUs)] ?? -1);
-      const own = outages.filter((outage) => outage.shard === shard);
-      // The lane does not distinguish a process that was killed from one that exited.
-      const source = stop ? ({ kind: 'unmonitored', faultKind: stop.kind } as const) : one.source;
-      return withLeadIn(
-        { ...withRestart(one, summary), source },
-        own,
-        stop?.facts['reason'] === 'shutdown',
-      );
-    },
-  );
+  const unmonitored = (
+    isMonitored ? [] : unmonitoredEpisodes(lanes(), outages, nowUs, eventAt)
+  ).map((one) => {
+    const { process, shard } = lanes().find(({ node }) => node === one.master) as NodeLane;
+    const stop = eventAt(process.refs[process.indexAt(one.startUs)] ?? -1);
+    const own = outages.filter((outage) => outage.shard === shard);
+    // The lane does not distinguish a process that was killed from one that exited.
+    const source = stop ? ({ kind: 'unmonitored', faultKind: stop.kind } as const) : one.source;
+    return withLeadIn(
+      { ...withRestart(one, summary), source },
+      own,
+      stop?.facts['reason'] === 'shutdown',
+    );
+  });
   const byHand = [...manual, ...unmonitored].filter((one) => isOfDeployment(one, summary));
   return [...automatic, ...byHand].toSorted((a, b) => a.startUs - b.startUs);
 }
