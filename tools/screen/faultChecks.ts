@@ -4,6 +4,7 @@ import type { LinkFault, NodeFault } from '../../src/protocol/WorldInput.ts';
 import type { Deployment } from './evidence/Deployment.ts';
 import { lastLogged } from './evidence/elections.ts';
 import type { RecordedRun } from './evidence/RecordedRun.ts';
+import { replyUs } from './evidence/replyUs.ts';
 import { successorOf } from './evidence/successorOf.ts';
 import { differs, unless, type Verdict } from './Judgement.ts';
 
@@ -36,8 +37,20 @@ export function wrongLinkFault(now: Deployment, shown: LinkFault): Verdict {
 }
 
 export function wrongExposure(run: RecordedRun, node: number): Verdict {
-  const successor = successorOf(run.later(0, { type: 'node.kill', node }), node);
-  return unless(successor < 0, `if it is killed, ${run.now.nameOf(successor)} replaces it`);
+  const killed = run.later(0, { type: 'node.kill', node });
+  const successor = successorOf(killed, node);
+  // A REPLICAOF NO ONE that was typed a moment ago is not a failover.
+  const isTyped = run.inputs.some(
+    ({ atUs, input }) =>
+      input.type === 'console.command' &&
+      input.node === successor &&
+      input.argv.join(' ') === 'REPLICAOF NO ONE' &&
+      run.nowUs - atUs <= replyUs(run.now),
+  );
+  return unless(
+    successor < 0 || isTyped,
+    `if it is killed, ${run.now.nameOf(successor)} replaces it`,
+  );
 }
 
 export function wrongLackOfReplica({ now }: RecordedRun, node: number): Verdict {

@@ -1,4 +1,5 @@
 /** Lists the finished failovers whose results still hold. */
+import { UNAVAILABLE_ERRORS } from '../../protocol/Availability.ts';
 import type { FailoverPhases, ManualFailover } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
 import { lengthUs, outageDuringUs, outagesOf } from '../outcome.ts';
@@ -85,13 +86,15 @@ function isLeading({ nodes, summary }: HeadlineFacts, winner: NodeIndex): boolea
 }
 
 /** A reason such as a full disk also explains the failover, unlike the cluster's own state. */
-function rejectionOf(facts: HeadlineFacts, node: NodeIndex): Statement {
+function rejectionOf(facts: HeadlineFacts, node: NodeIndex): Statement | null {
   const { summary } = facts;
   const { atRisk } = summary.ledger;
   const cause = summary.causes.find((one) => one.stops === 'write' && one.nodes[0] === node);
-  return cause !== undefined && isClusterOkAt(facts, node) && atRisk === 0
-    ? { kind: 'cause', cause, isOfOldMaster: true }
-    : { kind: 'oldMasterRejects', node, atRisk };
+  if (cause !== undefined && isClusterOkAt(facts, node) && atRisk === 0)
+    return { kind: 'cause', cause, isOfOldMaster: true };
+  // A blocked master rejects nothing, and executes the writes later.
+  const refusal = claimantOf(summary, node)?.refusal;
+  return refusal && UNAVAILABLE_ERRORS[refusal] ? { kind: 'oldMasterRejects', node, atRisk } : null;
 }
 
 /** A manual failover of a running master has no other record. */

@@ -17,7 +17,8 @@ export function situationKeyOf({ summary, nodes }: Situation): string {
     nodeFaults.map(({ type, node }) => [type, node]),
     availability.writes.map(({ shard, reason, node }) => [shard, reason, node]),
     isFullyServed(availability),
-    sentinels.map(({ node, address }) => [node, address]),
+    // A Sentinel that is asking for votes can still get them after a heal.
+    sentinels.map(({ node, address, step }) => [node, address, step !== 'none']),
     ledger.lost,
     ledger.atRisk > 0,
     // After a heal, the command arrives with TCP's next retry, so its effect depends on the moment.

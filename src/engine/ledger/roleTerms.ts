@@ -160,6 +160,11 @@ export function promotedTerm(world: World, node: number): RoleTerm | undefined {
   return undefined;
 }
 
+/** The master that a node replaced when it was promoted, or -1. */
+export function replacedBy(world: World, node: number): number {
+  return promotedTerm(world, node)?.promotion?.replaced ?? -1;
+}
+
 export function nowMs(world: World): number {
   return Math.floor(world.nowUs / 1000);
 }

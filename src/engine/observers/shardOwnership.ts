@@ -4,7 +4,7 @@ import { currentShardOf } from '../clients/AvailabilityState.ts';
 import type { World } from '../kernel/World.ts';
 import { isTied } from '../ledger/ownership/namedMasters.ts';
 import type { Ownership } from '../ledger/ownership/Ownership.ts';
-import { latestTerm } from '../ledger/roleTerms.ts';
+import { latestTerm, replacedBy } from '../ledger/roleTerms.ts';
 import { dataShardOf } from '../topology/dataShardOf.ts';
 import { nodeRefusal } from './availability/refusalOf.ts';
 import { clientTargets } from './availability/unavailableShards.ts';
@@ -14,7 +14,10 @@ export function shardOwnership(world: World, ownership: Ownership): readonly Sha
     ownership.named.map((node) => [dataShardOf(world, node), []]),
   );
   for (const [node, standing] of ownership.standings) {
-    const shard = currentShardOf(world.availability, node);
+    // A replica that came from another shard belongs with the master that it has replaced.
+    const replaced = replacedBy(world, node);
+    const isHeir = ownership.standings.get(replaced) === 'replaced';
+    const shard = currentShardOf(world.availability, isHeir ? replaced : node);
     const claimant = describeClaimant(world, node, standing);
     if (byShard.get(shard)?.push(claimant) === undefined) byShard.set(shard, [claimant]);
   }

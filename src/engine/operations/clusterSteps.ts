@@ -189,7 +189,8 @@ export function planClusterPromotion(
       waitForView(
         world,
         waitsForMaster ? peers : [],
-        `^${id} .*( ${idOf(world, old)}|master.* - )`,
+        // A peer may still list a recently demoted node as a master without slots.
+        `^${id} .*( ${idOf(world, old)}|master.* - .*connected [0-9])`,
       ),
       sendTolerating(world, [node], clusterFailover(how), 'to a replica'),
       waitFor(world, [node], INFO_REPLICATION, { pattern: 'role:master' }, MANUAL_FAILOVER_US),

@@ -30,6 +30,8 @@ export interface SourceStream {
   readonly backlogBytes: number;
   /** The growth of the stream in the last few seconds, or 0 if there are no writes. */
   readonly bytesPerSecond: number;
+  /** For a master without connected replicas, the time until repl-backlog-ttl has expired. */
+  readonly expiresInUs?: number;
 }
 
 /**

@@ -202,8 +202,9 @@ export class StoredWrites {
   private followsOtherMaster(node: number): boolean {
     const { now } = this;
     const chain = [node];
-    for (let at = node; !now.isDead(at) && !now.isMaster(at); chain.push(at)) {
-      at = now.masterOf(at);
+    if (now.isDead(node)) return false;
+    for (let at = node; !now.wasMaster(at); chain.push(at)) {
+      at = now.latest(at).masterOf(at);
       if (at < 0 || chain.includes(at)) return false;
     }
     return chain.length > 1;

@@ -107,7 +107,7 @@ function judgePrediction(
  * Lets the replica reach its master, without further writes and with all other nodes paused.
  *
  * @returns the kind of sync, or null if the prediction's condition was not met: the two nodes changed
- *   roles, the open connection closed first, or the replica never got an answer
+ *   roles, the open connection closed first, the stated time ran out, or the replica got no answer
  */
 function reconnect(
   run: RecordedRun,
@@ -135,6 +135,7 @@ function reconnect(
     if ((isOpen && hasClosed) || sink.events.some(({ kind }) => kind === 'repl.promoted'))
       return null;
     if (sync && sync.facts['master'] !== master) return null;
+    if (sync && sync.atUs - run.nowUs > (stream?.expiresInUs ?? Infinity)) return null;
     if (sync) return sync.kind === 'repl.continue' ? 'partial' : 'full';
     const info = isOpen ? new Servers(copyWorld(copy, createTraceSink(false))).info(node) : {};
     if (Number(info['slave_repl_offset']) >= Number(stream?.offset)) return 'none';

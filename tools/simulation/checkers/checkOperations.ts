@@ -31,7 +31,8 @@ export function startOperationsChecker(): Checker {
   return {
     onTick: judgeEnded,
     onPause: (run, { stage }) => {
-      const isDone = operationViews(run.world).at(-1)?.state === 'done';
+      const views = operationViews(run.world);
+      const isDone = views.at(-1)?.state === 'done' && !hasUnfinishedMove(views);
       const isIntact = stage === 'operated' && isDone && !wasDisturbed(run, 0);
       return [
         ...judgeEnded(run),
@@ -39,6 +40,12 @@ export function startOperationsChecker(): Checker {
       ];
     },
   };
+}
+
+/** Whether an operation has reported a slot as open, and has not been repeated with success. */
+function hasUnfinishedMove(views: readonly OperationView[]): boolean {
+  const latest = new Map(views.map((view) => [JSON.stringify(view.operation), view]));
+  return [...latest.values()].some(({ failure }) => REJECTED_MOVE.test(failure?.text ?? ''));
 }
 
 function wasDisturbed({ inputs }: RecordedRun, sinceUs: number): boolean {

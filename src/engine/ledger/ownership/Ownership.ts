@@ -12,7 +12,7 @@ import { dataShardOf } from '../../topology/dataShardOf.ts';
 import { everyNode, isAlive, ownCell } from '../../topology/identity.ts';
 import type { SlotMap } from '../../topology/SlotMap.ts';
 import { isRecognised, slotClaims, strongestClaims } from '../../topology/slotOwners.ts';
-import { latestTerm, promotedTerm } from '../roleTerms.ts';
+import { latestTerm, promotedTerm, replacedBy } from '../roleTerms.ts';
 import { listNamedMasters } from './namedMasters.ts';
 import { newestSavedMasters, unannouncedMasters } from './unannouncedMasters.ts';
 
@@ -66,10 +66,12 @@ export class Ownership {
     const { availability } = this.world;
     const current = new Set(this.owners.ranges.map(({ owner }) => owner));
     const taken = new Set([...current].map((node) => currentShardOf(availability, node)));
+    const replaced = new Set([...current].map((node) => replacedBy(this.world, node)));
     return this.slotClaimants.map((node) => {
       if (current.has(node)) return [node, 'current'];
       if (this.unannounced.includes(node)) return [node, 'unannounced'];
-      return [node, taken.has(currentShardOf(availability, node)) ? 'replaced' : 'rival'];
+      const isReplaced = replaced.has(node) || taken.has(currentShardOf(availability, node));
+      return [node, isReplaced ? 'replaced' : 'rival'];
     });
   }
 

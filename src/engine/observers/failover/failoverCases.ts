@@ -280,12 +280,12 @@ export class FailoverCases {
   private onWon(event: TraceEvent): void {
     const master = num(event, 'master');
     const one = this.open.get(master);
+    this.setMaster(master, false);
     if (one === undefined) return;
     one.won = event;
     one.accepted.add(event.node);
     this.open.delete(master);
     this.wins.set(event.node, [...(this.wins.get(event.node) ?? []), one]);
-    this.setMaster(master, false);
     this.noteSpread(one, event);
   }
 

@@ -37,9 +37,18 @@ export function failoverWait(snapshot: ClusterSnapshot, one: FailoverCase): Fail
   // Detecting the failure needs at least one other running member.
   if (snapshot.running.every((node) => node === one.master)) return wait('alone');
   const { obstacle, ...candidacy } = judgeElection(snapshot, one.master);
-  if (obstacle !== null) return wait(obstacle, candidacy);
+  const mayEnd = obstacle === 'noReplica' && one.fail === null && awaitsSpare(snapshot, one.master);
+  if (obstacle !== null && !mayEnd) return wait(obstacle, candidacy);
   if (one.fail === null) return detection(snapshot, one, candidacy.need);
   return election(snapshot, one);
+}
+
+/** Whether a replica of another master has started the delay after which it migrates to this one. */
+function awaitsSpare({ world, running, clusters }: ClusterSnapshot, master: NodeIndex): boolean {
+  const column = columnAt(world, master);
+  return running.some(
+    (node) => clusters[node]?.mayMigrate && clusters[node].orphanedMs.has(column),
+  );
 }
 
 function wait(kind: FailoverWait['kind'], facts: Partial<FailoverWait> = {}): FailoverWait {

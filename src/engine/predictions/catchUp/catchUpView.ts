@@ -9,7 +9,13 @@ import { nextSeqOf, type Backlog } from '../../replication/backlog.ts';
 import { lastMasterOf } from '../../replication/lastMaster.ts';
 import { configNumber } from '../../server/config/config.ts';
 import type { ServerState } from '../../server/ServerState.ts';
-import { everyNode, isMasterNode, masterNodeOf, shardOf } from '../../topology/identity.ts';
+import {
+  everyNode,
+  isMasterNode,
+  masterNodeOf,
+  shardOf,
+  virtualUs,
+} from '../../topology/identity.ts';
 import { followedShard } from '../../observers/lastWrites/shardHistories.ts';
 import { dataShardOf } from '../../topology/dataShardOf.ts';
 import { readSyncSteps } from '../../observers/streamViews.ts';
@@ -60,7 +66,17 @@ function describeStream(world: World, server: ServerState): SourceStream {
     heldBytes: backlog?.histlen ?? null,
     backlogBytes: configNumber(server, 'repl-backlog-size'),
     bytesPerSecond: backlog === null ? 0 : measureRate(world, backlog),
+    ...describeExpiry(world, server),
   };
+}
+
+/** Redis compares whole seconds, and frees the backlog when the limit has been exceeded. */
+function describeExpiry(world: World, server: ServerState): Pick<SourceStream, 'expiresInUs'> {
+  const { backlog, replicas, noReplicasUnix } = server.replication;
+  const ttl = configNumber(server, 'repl-backlog-ttl');
+  if (backlog === null || server.isReplica || replicas.length > 0 || ttl === 0) return {};
+  const atUs = virtualUs(world, server.process, (noReplicasUnix + ttl + 1) * 1_000);
+  return { expiresInUs: Math.max(0, atUs - world.nowUs) };
 }
 
 function measureRate(world: World, backlog: Backlog): number {

@@ -78,14 +78,11 @@ function describePosition(
       t('replication.reason', { reason: t(`replication.why_${psync}`, { master }) }),
       sync !== null && describeStep(sync, master, t),
     ];
-  if (answer === 'partial') {
-    const roomBytes = stream.backlogBytes + BLOCK_BYTES / 2 - missing;
-    const leftUs = (roomBytes / stream.bytesPerSecond) * SECOND_US;
+  if (answer === 'partial')
     return [
       missing > 0 && t('replication.stillHeld', { bytes }),
-      leftUs > 0 && leftUs < Infinity && t('replication.fullIn', { time: formatCountdown(leftUs) }),
+      describeDeadline(stream, missing, master, t),
     ];
-  }
   if (connection === null || answer === 'diverged') return [];
   return [
     missing > 0 && t('replication.behindBy', { bytes, master }),
@@ -93,6 +90,21 @@ function describePosition(
       t('replication.timeoutIn', { time: formatCountdown(connection.timeoutInUs) }),
     missing > stream.backlogBytes && t('replication.fullAfterClose'),
   ];
+}
+
+/** The backlog overflows or expires, whichever comes first. */
+function describeDeadline(
+  { backlogBytes, bytesPerSecond, expiresInUs = Infinity }: SourceStream,
+  missing: number,
+  master: string,
+  t: T,
+): string | false {
+  const leftUs = ((backlogBytes + BLOCK_BYTES / 2 - missing) / bytesPerSecond) * SECOND_US;
+  if (expiresInUs < leftUs)
+    return t('replication.expiresIn', { master, time: formatCountdown(expiresInUs) });
+  return (
+    leftUs > 0 && leftUs < Infinity && t('replication.fullIn', { time: formatCountdown(leftUs) })
+  );
 }
 
 function describeStep(sync: FullSyncView, master: string, t: T): string {

@@ -106,6 +106,8 @@ export const chinese: Translated<typeof english> = {
   behindBy: '缺少的 {{bytes}} 在 TCP 缓冲区或 {{master}} 的输出缓冲区中。',
   stillHeld: '它缺少的 {{bytes}} 仍在积压缓冲区中。',
   fullIn: '按当前写入速率，约 {{time}} 后将需要全量同步。',
+  expiresIn:
+    '若一直没有从节点连接，{{master}} 将在约 {{time}} 后释放积压缓冲区（repl-backlog-ttl）。',
   timeoutIn: '连接将在约 {{time}} 后超时（repl-timeout）。',
   fullAfterClose: '如果连接关闭，它可能需要全量同步。',
   output: '它的输出缓冲区已用 {{bytes}}，上限为 {{limit}}。',

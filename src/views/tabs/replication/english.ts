@@ -107,6 +107,8 @@ export const english = {
   behindBy: 'The missing {{bytes}} are in TCP’s buffers or in {{master}}’s output buffer.',
   stillHeld: 'The backlog still has the {{bytes}} that it lacks.',
   fullIn: 'At this write rate, it will need a full sync in about {{time}}.',
+  expiresIn:
+    'Without a replica, {{master}} frees its backlog in about {{time}} (repl-backlog-ttl).',
   timeoutIn: 'The connection times out in about {{time}} (repl-timeout).',
   fullAfterClose: 'If the connection closes, it may need a full sync.',
   output: 'The output buffer holds {{bytes}} of at most {{limit}}.',

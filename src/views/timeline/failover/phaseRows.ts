@@ -118,10 +118,16 @@ export function startMark(
 function startWord(source: Episode['source']) {
   if (source.kind === 'manual') return 'manual';
   const { faultKind } = source.kind === 'automatic' ? source.failover : source;
-  const isOrdered = source.kind === 'automatic' && source.failover.isForced;
+  const isOrdered = source.kind === 'automatic' && beganWithOrder(source.failover);
   const words: Partial<Record<string, (typeof FAULT_WORDS)[keyof typeof FAULT_WORDS]>> =
     FAULT_WORDS;
   return words[faultKind] ?? (isOrdered ? 'manual' : 'silent');
+}
+
+/** Any other failover began with its master's silence, even if an operator completed it. */
+function beganWithOrder(failover: FailoverPhases): boolean {
+  if (failover.by !== 'sentinels' || !failover.isForced) return false;
+  return failover.sdownAtUs < 0 || failover.sdownAtUs > failover.startedAtUs;
 }
 
 /** Returns the axis label for the start of an outage that precedes the fault, if there is one. */
