@@ -99,9 +99,14 @@ export function onSigterm(world: World, server: ServerState): void {
     (server.sentinel ?? server.replication).sigtermCause = world.cause;
     return;
   }
+  resumeClock(world, server);
+  prepareForShutdown(world, server, new Set(['now']), world.cause);
+}
+
+/** Outside its event loop, a server still has the time of its last iteration. */
+function resumeClock(world: World, server: ServerState): void {
   server.loopStartUs = Math.max(world.nowUs, serverNowUs(server));
   server.cpuUs = 0;
-  prepareForShutdown(world, server, new Set(['now']), world.cause);
 }
 
 function optionsOnSignal(server: ServerState, signal: string): ReadonlySet<string> {
@@ -111,6 +116,7 @@ function optionsOnSignal(server: ServerState, signal: string): ReadonlySet<strin
 /** Shuts down as after SIGTERM, but without the wait for replicas. Returns whether the server exited. */
 export function shutDownAtOnce(world: World, server: ServerState): boolean {
   const words = new Set([...optionsOnSignal(server, 'SIGTERM'), 'now']);
+  resumeClock(world, server);
   return prepareForShutdown(world, server, words) === 'exited';
 }
 
