@@ -73,8 +73,8 @@ export function allDataSets(
         // might immediately rewrite a file.
         for (const host of copy.hosts) host.isUp = true;
         for (const node of copy.processes.keys()) giveInput(copy, { type: 'node.kill', node });
-        // With nodes.conf, the only server that can read a file may delete the keys of a moved slot.
-        if (hasOtherServers(world)) copy.nodesConf = copy.nodesConf.map(() => ({ shared: null }));
+        // With nodes.conf, a server may delete the keys of a moved slot after it has loaded them.
+        copy.nodesConf = copy.nodesConf.map(() => ({ shared: null }));
         for (const node of turn)
           giveInput(copy, { type: 'node.restart', node, files: 'kept', ...start });
       }),

@@ -4,6 +4,7 @@
  */
 import { countSentinels } from '../../../formats/setup/sentinelProcesses.ts';
 import type { NeedlessFailoverCause } from '../../../protocol/causes/causes.table.ts';
+import { isSentinel } from '../../../protocol/deployment.ts';
 import type { SentinelView } from '../../../protocol/sentinel/SentinelView.ts';
 import type { SentinelFailover, SentinelWait } from '../../../protocol/Summary.ts';
 import type { TraceEvent } from '../../../protocol/Trace.ts';
@@ -11,6 +12,8 @@ import type { TracePast } from '../../../protocol/TracePast.ts';
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
 import { nodeAt } from '../../connections/endpoints.ts';
 import type { World } from '../../kernel/World.ts';
+import { PERIODS } from '../../sentinel/periods.ts';
+import { rewrittenDirectives } from '../../server/config/configFile.ts';
 import { listMachines } from '../reachability.ts';
 import { chainOf, type BySeq } from './chainOf.ts';
 import { GRADUAL_FAULTS, num } from '../causes/activeFaults.ts';
@@ -87,7 +90,7 @@ function failoverOf(
   const waitingFor = won === null && returned === null ? sentinelWait(world, one, views) : null;
   const cannot = waitingFor?.kind === 'blocked';
   const attempt = decisiveAttemptOf(one, waitingFor);
-  const settings = settingsOf(world, views, attempt);
+  const settings = settingsOf(world, one.name, views, attempt);
   const aborted = one.tries.filter((each) => each.aborted !== null);
   const last = aborted.at(-1);
   const winner = won === null ? -1 : num(won, 'subject');
@@ -181,8 +184,22 @@ function lacksReplica(wait: SentinelWait | null): boolean {
   return wait?.block === 'noReplica' || wait?.block === 'noGoodReplica';
 }
 
+function savedSettings(
+  world: World,
+  name: string,
+): Pick<SentinelView, 'downAfterMs' | 'quorum'> | undefined {
+  const saved = world.processes
+    .filter((one) => isSentinel(one) && !one.isRemoved)
+    .map((one) => rewrittenDirectives(world, one))
+    .find((directives) => `sentinel monitor ${name}` in directives);
+  const downAfter = saved?.[`sentinel down-after-milliseconds ${name}`] ?? PERIODS.defaultDownAfter;
+  const quorum = saved?.[`sentinel monitor ${name}`]?.split(' ').at(-1);
+  return saved && { downAfterMs: Number(downAfter), quorum: Number(quorum) };
+}
+
 function settingsOf(
-  { shared }: World,
+  world: World,
+  name: string,
   views: readonly SentinelView[],
   attempt: SentinelAttempt | undefined,
 ): Pick<
@@ -190,8 +207,9 @@ function settingsOf(
   'downAfterMs' | 'failoverTimeoutMs' | 'parallelSyncs' | 'quorum' | 'votesNeeded'
 > {
   const view = views.find(({ node }) => node === attempt?.sentinel) ?? views[0];
-  // While no Sentinel has a process, only the setup has their settings.
-  const settings = view ?? countSentinels(shared.processes).sentinels;
+  // While no Sentinel has a process, only their files and the setup have their settings.
+  const settings =
+    view ?? savedSettings(world, name) ?? countSentinels(world.shared.processes).sentinels;
   return {
     downAfterMs: settings?.downAfterMs ?? -1,
     failoverTimeoutMs: view?.failoverTimeoutMs ?? -1,
