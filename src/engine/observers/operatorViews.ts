@@ -1,7 +1,8 @@
 import type { OperatorView, SlotTransfer } from '../../protocol/SlotMigration.ts';
 import type { World } from '../kernel/World.ts';
+import { replacedBy } from '../ledger/roleTerms.ts';
 import { answersSince } from '../operator/Operator.ts';
-import { clusterAt } from '../topology/identity.ts';
+import { clusterAt, masterNodeOf } from '../topology/identity.ts';
 
 /**
  * Lists the operator programs (such as `redis-cli --cluster`): the last finished program that moved
@@ -31,11 +32,13 @@ export function operatorViews(world: World): OperatorView[] {
   return [...previous, ...running];
 }
 
-/** Number of slots in these transfers that their target node already considers its own. */
+/** Number of slots in these transfers that their target, or the replica that has replaced it, has. */
 function doneOf(world: World, transfers: readonly SlotTransfer[]): number {
   let done = 0;
   for (const { first, last, target } of transfers) {
-    const cluster = clusterAt(world, target);
+    const master = masterNodeOf(world, target);
+    const isReplaced = master >= 0 && replacedBy(world, master) === target;
+    const cluster = clusterAt(world, isReplaced ? master : target);
     if (cluster === null) continue;
     for (let slot = first; slot <= last; slot++) if (cluster.owner[slot] === cluster.myself) done++;
   }

@@ -17,7 +17,9 @@ export function wrongStepBar(claim: TimelineClaim): Verdict {
   const at = view.steps.findIndex((one) => isShown(one, claim));
   const start = run.inputs.filter(({ input }) => input.type === 'operation.start')[view.id];
   const end = run.logged('operation.ended').find(({ facts }) => facts['id'] === view.id);
-  const hasSucceeded = view.state === 'done' || (at < view.step && view.failure === null);
+  const wasStopped = view.steps[at + 1]?.isCleanUp === true;
+  const hasSucceeded =
+    view.state === 'done' || (at < view.step && view.failure === null && !wasStopped);
   return (
     unless(
       fromUs >= (start?.atUs ?? Infinity) && toUs <= (end?.atUs ?? Infinity),
