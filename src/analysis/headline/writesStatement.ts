@@ -14,8 +14,9 @@ export function unsafeWritesStatement(
   const earlier = lostBefore(facts, sinceUs);
   const count = ledger.lost - earlier;
   if (count === 0) return atRisk === 0 ? null : { kind: 'atRisk', count: atRisk };
-  const own = recent.losses.filter(({ atUs }) => atUs >= sinceUs);
-  const [main, writes = 0] = (isAmbiguous(facts, sinceUs) ? null : mainReason(own)) ?? [];
+  // Without earlier losses, the count is the run's total, and so is the reason.
+  const own = recent.losses.filter(({ atUs }) => earlier === 0 || atUs >= sinceUs);
+  const [main, writes = 0] = mainReason(own) ?? [];
   const reason = main !== undefined && main !== 'unexplained' && writes * 2 > count ? main : null;
   return { kind: 'lost', count, earlier, sinceUs, reason, isOnlyReason: writes >= count, atRisk };
 }

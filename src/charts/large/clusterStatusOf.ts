@@ -2,7 +2,6 @@
  * Computes the actual status of a large cluster from the node states in a snapshot and the active
  * network partitions. It takes time linear in the node count.
  */
-import { claimantOf } from '../../analysis/ownership.ts';
 import type { UnavailableShard } from '../../protocol/Availability.ts';
 import { isRemoved } from '../../protocol/deployment.ts';
 import { ElectionPhase, NodeField } from '../../protocol/Frame.ts';
@@ -34,9 +33,12 @@ export function clusterStatusOf(
   unavailable: readonly UnavailableShard[] = [],
 ): ClusterStatus {
   // The summary can be older than the frame, and then lacks a master that has just been promoted.
-  const isCurrent = (node: number): boolean =>
-    (claimantOf(summary, node)?.standing ?? 'current') === 'current';
-  return statusOfNodes(cluster, fields, summary, isCurrent, unavailable);
+  const former = new Set(
+    summary.ownership
+      .flatMap(({ claimants }) => claimants)
+      .flatMap(({ node, standing }) => (standing === 'current' ? [] : node)),
+  );
+  return statusOfNodes(cluster, fields, summary, (node) => !former.has(node), unavailable);
 }
 
 /** The past has no summary, so its caller takes `isCurrent` from the recorded promotions. */
