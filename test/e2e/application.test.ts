@@ -128,7 +128,7 @@ test('a limit or an error ends a faulty program', { tag: '@slow' }, async ({ pag
   await expect(headlineOf(page)).toContainText(t('application.stopped'));
 });
 
-test('a program that hangs is stopped, and keeps its text', async ({ page }) => {
+test('a program that hangs is stopped, and keeps its text', { tag: '@slow' }, async ({ page }) => {
   await openCluster(page);
   await openEditor(page);
   await withFastWatchdog(page, async () => {

@@ -179,18 +179,20 @@ test(
   },
 );
 
-test('the page works without a part that cannot be loaded, says so and tries again', async ({
-  page,
-}) => {
-  await page.route('**/HelpDialog-*.js', (route) => route.abort());
-  await openPage(page);
-  const notice = page.getByRole('alert').filter({ hasText: t('app.partsMissing') });
-  await expect(notice).toBeVisible();
-  await kill(page, 'A');
+test(
+  'the page works without a part that cannot be loaded, says so and tries again',
+  { tag: '@slow' },
+  async ({ page }) => {
+    await page.route('**/HelpDialog-*.js', (route) => route.abort());
+    await openPage(page);
+    const notice = page.getByRole('alert').filter({ hasText: t('app.partsMissing') });
+    await expect(notice).toBeVisible();
+    await kill(page, 'A');
 
-  await page.unroute('**/HelpDialog-*.js');
-  await notice.getByRole('button', { name: 'Try again' }).click();
-  await expect(notice).toBeHidden();
-  await page.keyboard.press('?');
-  await expect(page.getByRole('dialog')).toBeVisible();
-});
+    await page.unroute('**/HelpDialog-*.js');
+    await notice.getByRole('button', { name: 'Try again' }).click();
+    await expect(notice).toBeHidden();
+    await page.keyboard.press('?');
+    await expect(page.getByRole('dialog')).toBeVisible();
+  },
+);
