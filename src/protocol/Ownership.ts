@@ -1,5 +1,5 @@
 /**
- * Who the master of each shard is. `engine/ledger/ownership/Ownership.ts` decides that once for the
+ * The master of each shard. `engine/ledger/ownership/Ownership.ts` decides that once for the
  * ledger and the summary, and no view works it out again.
  */
 import type { UnavailableReason } from './Availability.ts';

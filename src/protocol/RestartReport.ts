@@ -14,7 +14,7 @@ export interface Restart {
   readonly isShortened?: boolean;
 }
 
-/** What can still be wrong at the end of the observation. An earlier one is the cause of the later ones. */
+/** The problems that can remain after the observation. Each can cause those that follow it. */
 export const HARMS = [
   'restartLoop',
   'restartSplitBrain',

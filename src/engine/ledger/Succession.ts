@@ -33,10 +33,10 @@ function findSuccession(world: World, term: RoleTerm, current: RoleTerm): Succes
   const direct = compareTerms(world, term, current);
   if (direct.isRelated || direct.successor !== undefined) return direct;
   // The slot may have moved to another shard, or the write may have arrived in a migration.
-  const heir = [...world.ledger.terms.known.values()].find(
+  const next = [...world.ledger.terms.known.values()].find(
     ({ origin, isMaster }) => isMaster && origin === term.number,
   );
-  return heir === undefined ? direct : compareTerms(world, term, heir);
+  return next === undefined ? direct : compareTerms(world, term, next);
 }
 
 function compareTerms(world: World, term: RoleTerm, current: RoleTerm): Succession {

@@ -133,7 +133,7 @@ function byPromotion(write: LostWrite): WriteLossReason | null {
   if (isUnsynced && replica.startSerial > serial) return 'behindCopy';
   const isAfter = serial >= successor.startSerial;
   const isByHand = by === 'replicaof' || by === 'failover';
-  // Of two promotions from the same data, the later one may be the one that is given up.
+  // If two replicas were promoted from the same data, the later master may be the one that is demoted.
   const isReplaced = isAfter && (term.number < successor.number || term.began === 'boot');
   if (by === 'replicaof' && isReplaced) return 'promotedByHand';
   const hadDied = term.end?.how === 'died' && term.end.atMs <= successor.startMs;

@@ -16,8 +16,8 @@ export function shardOwnership(world: World, ownership: Ownership): readonly Sha
   for (const [node, standing] of ownership.standings) {
     // A replica that came from another shard belongs with the master that it has replaced.
     const replaced = replacedBy(world, node);
-    const isHeir = ownership.standings.get(replaced) === 'replaced';
-    const shard = currentShardOf(world.availability, isHeir ? replaced : node);
+    const hasReplaced = ownership.standings.get(replaced) === 'replaced';
+    const shard = currentShardOf(world.availability, hasReplaced ? replaced : node);
     const claimant = describeClaimant(world, node, standing);
     if (byShard.get(shard)?.push(claimant) === undefined) byShard.set(shard, [claimant]);
   }

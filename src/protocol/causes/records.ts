@@ -5,7 +5,7 @@
 import type { NodeIndex } from '../NodeIndex.ts';
 import type { ExitCause } from './causes.table.ts';
 
-/** Who ordered a replica to become a master. */
+/** The source of the order that promotes a replica. */
 export const PROMOTERS = [
   'election', // The replica won an election after its master was marked FAIL.
   'sentinel', // The Sentinels agreed that the master was down.

@@ -72,8 +72,6 @@ export function electionBlock(world: World, server: ServerState): FailoverBlock 
 /**
  * Why a replica would not start an election even if its master failed: a setting, or the age of its
  * data.
- *
- * @param afterSeconds predicts the answer after this much more time without contact with the master
  */
 export function ownBlock(server: ServerState): FailoverBlock {
   if (configBool(server, 'cluster-replica-no-failover')) return 'noReplicaFailover';
