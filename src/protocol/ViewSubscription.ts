@@ -12,6 +12,8 @@ export interface ViewSubscription {
   readonly durabilityOf?: number;
   /** A node of the shard whose last writes are included in summaries. The default is node 0. */
   readonly writesOf?: NodeIndex;
+  /** The serial of the write that the picture follows, in place of the latest typed write. */
+  readonly followedWrite?: number;
   /** Whether summaries include all typed commands, and the values of their keys in each node's files. */
   readonly typed?: boolean;
   /** Whether ten frames for each simulated second are enough while the run plays. */
