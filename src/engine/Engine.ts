@@ -203,6 +203,7 @@ export interface Observers {
     readsFiles: boolean,
   ): readonly TypedNode[];
   firstKeyOf(argv: readonly string[]): TypedCommand['target'];
+  redactCommand(world: EngineWorld, command: TypedCommand): TypedCommand;
   availability(world: EngineWorld): Availability;
   /** The number of slots whose outages are attributed to a shard. */
   slotCountOf(world: EngineWorld, shard: number): number;

@@ -69,6 +69,7 @@ export { settingsView } from './setup/settingsView.ts';
 export { inspectSlot } from './observers/inspector/inspectSlot.ts';
 export { dryRunOutcome } from './observers/dryRunOutcome.ts';
 export { lastWrites } from './observers/lastWrites/lastWrites.ts';
+export { redactCommand } from './observers/keys/redactCommand.ts';
 export { firstKeyOf, typedKeys } from './typedKeys.ts';
 export { catchUpView } from './predictions/catchUp/catchUpView.ts';
 export { durabilityView } from './predictions/durability/durabilityView.ts';

@@ -34,7 +34,14 @@ import { readConfig } from './readConfig.ts';
 import { describe } from './describeRun.ts';
 import { openFile, openLink, writeFile, writeLink } from './sharing.ts';
 import { onCapture, onPreview } from './messageHandlers.ts';
-import { onConsoleRead, onDryRun, onLookAhead, onRunFacts, onTryRun } from './previewHandlers.ts';
+import {
+  onConsoleForecast,
+  onConsoleRead,
+  onDryRun,
+  onLookAhead,
+  onRunFacts,
+  onTryRun,
+} from './previewHandlers.ts';
 import { answerDistribution, answerKeys, answerSlotReport } from './browseRequests.ts';
 import { onCompleteLine, onListFiles, onReadFile } from './terminalHandlers.ts';
 import { onLoadPlan, onLoadRemedies } from './loadHandlers.ts';
@@ -155,6 +162,7 @@ export const HANDLERS: { readonly [K in RequestName]: Handler<K> } = {
   'operator.dryRun': withRun(onDryRun),
   'load.plan': withRun(onLoadPlan),
   'load.remedies': onLoadRemedies,
+  'console.forecast': withRun(onConsoleForecast),
   'console.read': withRun(onConsoleRead),
   'console.commands': ({ engine, session }, payload, reply) => {
     reply(ok(listCommands(engine, payload, session?.run.setup.server)));

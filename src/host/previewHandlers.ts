@@ -24,6 +24,7 @@ import type { Run } from './Run.ts';
 import { runInSlices } from './runInSlices.ts';
 import type { Session } from './Session.ts';
 import { groupSimilarEvents } from './trace/groupSimilarEvents.ts';
+import { forecastConsole } from '../analysis/preview/forecastConsole.ts';
 
 export const SLICE_MS = 8;
 /** The console ID reserved for dry runs. The page never uses this console itself. */
@@ -111,6 +112,15 @@ export function onDryRun(
   const isWanted = (): boolean => latestDryRuns.get(context) === sandbox;
   const slicing = { port: context.port, sliceMs: SLICE_MS, isWanted };
   runInSlices(dryRun(sandbox, input.value), slicing, reply);
+}
+
+export function onConsoleForecast(
+  { run }: Session,
+  { engine, port }: HostContext,
+  _payload: unknown,
+  reply: Reply<'console.forecast'>,
+): void {
+  runInSlices(forecastConsole(engine, run.cursor.world), { port, sliceMs: SLICE_MS }, reply);
 }
 
 export function onConsoleRead(

@@ -7,7 +7,7 @@ import type { PublishedRun } from './PublishedRun.ts';
 const WORDS_MAX = 12;
 const WORD_BYTES_MAX = 120;
 
-/** @param isSubscribed whether a lesson needs every command, and the values in the nodes' files */
+/** @param isSubscribed whether a lesson needs the commands in full, and the values in the nodes' files */
 export function readTypedData(
   { observers }: Pick<Engine, 'observers'>,
   { cursor, branch }: PublishedRun,
@@ -24,8 +24,11 @@ export function readTypedData(
       : observers.firstKeyOf(command.argv);
     return { ...command, ...(target && { target }) };
   });
-  const commands = isSubscribed ? all : all.filter(({ target }) => target).map(shortenCommand);
-  if (!isSubscribed && !hasApplication && commands.length === 0) return {};
+  const commands = isSubscribed
+    ? all
+    : all.map((command) => shortenCommand(observers.redactCommand(cursor.world, command)));
+  if (!isSubscribed && !hasApplication && !commands.some(({ target }) => target))
+    return commands.length === 0 ? {} : { typed: { commands, nodes: [] } };
   const lines = all.map(({ argv }) => argv);
   const nodes = branch.trace.isLarge ? [] : observers.typedKeys(cursor.world, lines, isSubscribed);
   return { typed: { commands, nodes } };

@@ -10,3 +10,12 @@ export type ConsoleState =
   | 'listening'
   /** The server has closed the connection, and the console will notice that at its next command. */
   | 'closed';
+
+/** What becomes of the commands of the page's console if the user does nothing. */
+export interface ConsoleForecast {
+  /** The present time of the run. */
+  readonly fromUs: number;
+  /** The time by which every command has its reply, or null if one of them stays blocked. */
+  readonly answeredUs: number | null;
+  readonly state: ConsoleState;
+}

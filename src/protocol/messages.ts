@@ -31,6 +31,7 @@ import type { LoadRemedy, LoadTestPlan } from './LoadRemedy.ts';
 import type { ProgramSignal } from './programWatch.ts';
 import type { InspectRequests } from './Inspection.ts';
 import type { TerminalRequests, TerminalUpdate } from './terminal/TerminalView.ts';
+import type { ConsoleForecast } from './ConsoleState.ts';
 
 export const PROTOCOL_VERSION = 1;
 
@@ -233,6 +234,7 @@ export interface Requests extends InspectRequests, CaptureRequests, TerminalRequ
    * if the command must be given as an input.
    */
   'console.read': [ConsoleCommand, PausedRead | null];
+  'console.forecast': [null, ConsoleForecast];
   /** The commands of a node, or for null of the run's server, for completion in the console. */
   'console.commands': [
     { readonly server: ServerName | null; readonly isSentinel: boolean } | null,

@@ -185,6 +185,7 @@ export const toyEngine: Engine = {
     nodeData: () => [],
     catchUpView: () => ({ sources: [], syncs: [] }),
     durabilityView: () => null,
+    redactCommand: (_world, command) => command,
     firstKeyOf: () => undefined,
     typedKeys: () => [],
     sentinelViews: () => [],

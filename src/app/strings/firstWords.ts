@@ -13,6 +13,7 @@ import { english as headline } from '../../sentences/headline/english.ts';
 import { english as topbar } from '../../views/topbar/english.ts';
 import { english as fault } from '../../i18n/faultWords.ts';
 import { PANELS } from '../panels/panels.ts';
+import { english as you } from '../../views/picture/you/english.ts';
 
 const tabs = Object.fromEntries(PANELS.map(({ name, tab }) => [name, { tab }]));
 
@@ -28,4 +29,5 @@ export const firstWords = {
   stage,
   headline,
   topbar,
+  you,
 };

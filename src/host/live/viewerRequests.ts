@@ -82,6 +82,7 @@ const HANDLERS: { readonly [K in RequestName]?: Handler<K> } = {
   'operator.dryRun': refuse(NO_DRY_RUN),
   'load.plan': refuse(NO_DRY_RUN),
   'load.remedies': refuse(NO_DRY_RUN),
+  'console.forecast': refuse(NO_DRY_RUN),
   'console.read': refuse(NO_DRY_RUN),
   'messages.capture': (viewer, payload, reply) => viewer.capture(payload, reply),
   'messages.preview': refuse(NO_DRY_RUN),

@@ -92,6 +92,11 @@ export const english = {
     'All nodes are selected, so no node would be on the other side of the partition.',
   whyNot_notAllowed: 'This challenge does not allow that action.',
   whyNot_testShown: 'This is the test of your solution. Return to your own run to act.',
+  youTooLong: 'The command was not sent, because it is longer than {{max}} bytes.',
+  youQuotes: 'The command was not sent. Close each quote, and put a space after it.',
+  youNotCommand:
+    'This box sends one Redis command, such as SET name Ada. Open redis-cli for anything else.',
+  youBusy: 'The command was not sent, because redis-cli is still running a job.',
   whyNot_tooEarly: 'You have rewound to before the challenge begins. Play past its start to act.',
   challengeHidesCause: 'This is unavailable during the challenge, because it would show the cause.',
   whyNot_notReplica: 'The node is not a replica. Select one of the replicas.',

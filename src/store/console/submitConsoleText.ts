@@ -28,7 +28,7 @@ export const PASTED_LINES_MAX = 1_000;
 
 const NO_PROMPT = { label: '', address: null, database: null, isInMulti: false } as const;
 /** The lines that redis-cli handles itself, including a count of repetitions. */
-const OWN_WORD = /^(?:clear|help|\?|connect|exit|quit|\d+)$/;
+export const OWN_WORD = /^(?:clear|help|\?|connect|exit|quit|\d+)$/;
 
 export async function submitConsoleText(
   text: string,

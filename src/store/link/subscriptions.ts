@@ -50,7 +50,9 @@ export function mergeSubscriptions(
   const replicasOf = all.findLast((one) => one.replicasOf !== undefined)?.replicasOf;
   const durabilityOf = all.findLast((one) => one.durabilityOf !== undefined)?.durabilityOf;
   const writesOf = all.findLast((one) => one.writesOf !== undefined)?.writesOf;
+  const followedWrite = all.findLast((one) => one.followedWrite !== undefined)?.followedWrite;
   return {
+    ...(followedWrite === undefined ? {} : { followedWrite }),
     ...(replicasOf === undefined ? {} : { replicasOf }),
     ...(durabilityOf === undefined ? {} : { durabilityOf }),
     ...(writesOf === undefined ? {} : { writesOf }),

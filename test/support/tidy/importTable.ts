@@ -246,7 +246,7 @@ const OVERVIEW_PARTS = [
 const VIEW_IMPORTS: Readonly<Record<string, readonly string[]>> = {
   'dialogs/setup': ['dialogs/scenarios'],
   picture: ['picture/build', 'picture/ring', 'picture/large'],
-  'picture/cards': ['picture', 'picture/build', 'picture/ring'],
+  'picture/cards': ['picture', 'picture/you', 'picture/build', 'picture/ring'],
   'picture/large': ['picture', 'picture/ring'],
   'picture/ring': ['picture'],
   'tabs/failureDetection': ['picture/ring'],

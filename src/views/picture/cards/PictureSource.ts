@@ -16,6 +16,7 @@ import { wantedSubject } from '../../../store/subject.ts';
 import { consoleStore, type ConsoleState } from '../../../store/console/consoleLog.ts';
 import { isNarrowNow } from '../../../ui/useMedia.ts';
 import { terminalStore } from '../../../store/terminal/terminals.ts';
+import { youStore } from '../../../store/you/youBox.ts';
 
 export interface Playback {
   readonly isPlaying: boolean;
@@ -79,6 +80,7 @@ export const OPEN_RUN: PictureSource = {
       terminalStore.subscribe(
         (state, before) => state.isAtConsole !== before.isAtConsole && listener(),
       ),
+      youStore.subscribe((state, before) => state.isUsed !== before.isUsed && listener()),
       consoleStore.subscribe((state, before) => hasTyped(state) !== hasTyped(before) && listener()),
     ];
     return () => stops.forEach((stop) => stop());
@@ -86,6 +88,7 @@ export const OPEN_RUN: PictureSource = {
 };
 
 function isConsoleInUse(): boolean {
+  if (youStore.getState().isUsed) return true;
   if (!hasTyped(consoleStore.getState())) return false;
   const { openDocks, sheetTab, workbenchPart } = layoutStore.getState();
   if (workbenchPart !== 'terminal' || !terminalStore.getState().isAtConsole) return false;

@@ -1,0 +1,29 @@
+import type { NodeFacts } from '../../analysis/headline/readFacts.ts';
+import { ProcessState } from '../../protocol/Frame.ts';
+import type { RunSummary } from '../../protocol/Summary.ts';
+import type { NodeIndex } from '../../protocol/WorldInput.ts';
+
+/**
+ * Chooses the node for the next command of the *You* box. Like any client, the box keeps a connection
+ * that works, even to a master that has been replaced. Otherwise it looks for a master.
+ *
+ * @param isSelected whether the user has selected the connected node, which may then be a replica
+ */
+export function chooseNode(
+  { ownership, reachability, slots }: RunSummary,
+  facts: readonly NodeFacts[],
+  connected: NodeIndex,
+  isSelected: boolean,
+): NodeIndex {
+  const answers = (node: NodeIndex): boolean =>
+    facts[node]?.state === ProcessState.up &&
+    !facts[node].isSentinel &&
+    !facts[node].isRemoved &&
+    !reachability.cutFromClients.includes(node);
+  // Every node of a cluster redirects to the right master.
+  if (answers(connected) && (isSelected || slots !== undefined)) return connected;
+  const running = [connected, ...ownership.map(({ named }) => named), ...facts.keys()].filter(
+    answers,
+  );
+  return running.find((node) => facts[node]?.isMaster) ?? running[0] ?? connected;
+}
