@@ -26,6 +26,7 @@ import type {
 import type { ViewSubscription } from '../protocol/ViewSubscription.ts';
 import type { CaptureQuery } from '../protocol/Capture.ts';
 import type { LastWrites } from '../protocol/LastWrites.ts';
+import type { Marks } from '../protocol/Marks.ts';
 import type { TypedNode, TypedCommand } from '../protocol/TypedData.ts';
 import type { DurabilityView } from '../protocol/DurabilityView.ts';
 import type { CatchUpView } from '../protocol/replication/CatchUpView.ts';
@@ -191,6 +192,11 @@ export interface Observers {
   ): Omit<DryRunResult, 'text' | 'lastsUs' | 'isOver'>;
   /** The last writes of the shard that `node` belongs to. */
   lastWrites(world: EngineWorld, node: NodeIndex): LastWrites;
+  marks(
+    world: EngineWorld,
+    past: TracePast,
+    wants: Pick<ViewSubscription, 'writesOf' | 'followedWrite'>,
+  ): Marks;
   /** Describes the data of each node or, in a large run, of the nodes in the shard of `node`. */
   nodeData(world: EngineWorld, node: NodeIndex): readonly NodeData[];
   /** Describes the replicas in the shard of `node`, or in all shards if it is -1. */

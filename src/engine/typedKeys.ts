@@ -12,7 +12,7 @@ import { countIfAny } from './ledger/countWrites.ts';
 import { EntryFlag } from './ledger/WriteLog.ts';
 import type { WriteStatus } from '../protocol/Writes.ts';
 import { everyNode } from './topology/identity.ts';
-import { positionOf } from './observers/lastWrites/shardHistories.ts';
+import { positionOf } from './ledger/positions.ts';
 import { dataShardOf } from './topology/dataShardOf.ts';
 import { Restarts } from './Restarts.ts';
 import { keysOf, readable, valueIn, writtenValue } from './observers/keys/valueText.ts';

@@ -196,6 +196,7 @@ export class Publisher {
     return {
       ...summary,
       lastWrites,
+      marks: observers.marks(world, this.past.read, this.wants),
       nodeData,
       ...(replicasOf !== undefined && {
         catchUp: observers.catchUpView(world, this.past.read, replicasOf),

@@ -43,6 +43,9 @@ export function readWants(check: Checker, payload: unknown): ViewSubscription {
     ...(given['isSlowPage'] !== undefined && {
       isSlowPage: check.flag(given['isSlowPage'], 'isSlowPage'),
     }),
+    ...(given['followedWrite'] !== undefined && {
+      followedWrite: check.whole(given['followedWrite'], 'followedWrite', 0, 2 ** 31 - 1),
+    }),
     ...(given['writesOf'] !== undefined && {
       writesOf: check.whole(given['writesOf'], 'writesOf', 0, NODES_MAX),
     }),

@@ -22,20 +22,23 @@ export interface Pile {
 
 /**
  * The writes that a replica with a process lacks. If its source has exited, they are only those that
- * are still safe, because the others are in a `NodePile`.
+ * are still safe, because the others are in a `NodePile`. Writes that it has rejected come last.
  */
 export interface ReplicaPile extends Pile {
   readonly node: NodeIndex;
   readonly source: NodeIndex;
-  /** How many of the oldest writes have left the source, and would still arrive if it were killed. */
+  /**
+   * How many of the oldest writes have left the source, and arrive without its help. If the source is
+   * killed, they are discarded only if a TCP reset reaches the replica before it has read them.
+   */
   readonly sent: number;
   /** The progress of a running full sync, from 0 to 1, or null. */
   readonly syncShare: number | null;
-  /** The source's output buffer for the replica as a share of the limit that closes it, or 0 without a limit. */
+  /** The source's output buffer for the replica as a share of its lower limit, up to 1. It is 0 without a limit. */
   readonly bufferShare: number;
 }
 
-/** Writes that one node acknowledged. `only` are the safe writes of a master that a rival master lacks. */
+/** Writes that one node acknowledged. `only` are the safe writes of a master that its rival masters lack. */
 export interface NodePile extends Pile {
   readonly node: NodeIndex;
   readonly kind: 'atRisk' | 'lost' | 'only';
@@ -57,6 +60,7 @@ export interface FollowedWrite extends PiledWrite {
 /** What one running node thinks of the peer that matters most: a master before any other node. */
 export interface TimeoutMark {
   readonly node: NodeIndex;
+  /** It is -1 if no node has the address that the node watches. */
   readonly peer: NodeIndex;
   /** `suspected` is PFAIL or SDOWN, and `failed` is FAIL or ODOWN. */
   readonly state: 'overdue' | 'suspected' | 'failed';
@@ -82,12 +86,12 @@ export interface Meter {
   readonly needed: number;
 }
 
-/** The latest question of one instance of the clients to the Sentinels. */
+/** The latest question of one instance of the clients to the Sentinels about one master. */
 export interface Lookup {
   readonly instance: number;
   /** The Sentinel that the clients are asking now, or else the last one that answered. */
   readonly sentinel: NodeIndex;
-  /** The node that its answer named, or -1 before an answer. */
+  /** The node that its answer named, or -1 before an answer and after a failed role check. */
   readonly answer: NodeIndex;
   /** Whether the clients are looking for the master now. */
   readonly isActive: boolean;

@@ -1,6 +1,6 @@
 /** Reads what the card picture would show of a simulated run. */
 import { PreviousOwners } from '../../src/charts/slots/PreviousOwners.ts';
-import { giveInput, lastWrites, nodeData } from '../../src/engine/index.ts';
+import { giveInput, lastWrites, marks, nodeData } from '../../src/engine/index.ts';
 import { translatorFor } from '../../src/i18n/translate.ts';
 import { TraceList } from '../../src/store/trace.ts';
 import type { Card, CardsModel } from '../../src/views/picture/cards/CardsModel.ts';
@@ -19,7 +19,11 @@ export function momentOf(run: ObservedRun, followed = 0): RunAtMoment {
   const [trace, previous] = [new TraceList(), new PreviousOwners()];
   trace.append(sink.events);
   previous.readUntil(sink.events, world.nowUs);
-  const ofPage = { lastWrites: lastWrites(world, followed), nodeData: nodeData(world, followed) };
+  const ofPage = {
+    lastWrites: lastWrites(world, followed),
+    marks: marks(world, sink.events, { writesOf: followed }),
+    nodeData: nodeData(world, followed),
+  };
   return {
     setup: world.shared.setup,
     summary: { ...run.summary, ...ofPage },

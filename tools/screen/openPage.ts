@@ -1,6 +1,6 @@
 /** Puts a paused run into the page's stores, with the messages that the worker would send. */
 import { PreviousOwners } from '../../src/charts/slots/PreviousOwners.ts';
-import { fillFrame, lastWrites, nodeData, summarize } from '../../src/engine/index.ts';
+import { fillFrame, lastWrites, marks, nodeData, summarize } from '../../src/engine/index.ts';
 import { readFrame } from '../../src/protocol/Frame.ts';
 import { applyClientSeconds } from '../../src/store/clientSeconds.ts';
 import { runStore } from '../../src/store/run.ts';
@@ -16,6 +16,7 @@ export function openPage({ world, events, setup, inputs }: RecordedRun, followed
   const summary = {
     ...summarize(world, events),
     lastWrites: lastWrites(world, followed),
+    marks: marks(world, events, { writesOf: followed }),
     nodeData: nodeData(world, followed),
   };
   const branches = [

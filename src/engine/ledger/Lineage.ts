@@ -8,7 +8,7 @@
 import { CHUNK_ENTRIES, EntryFlag, EntryKind, type WriteLog } from './WriteLog.ts';
 
 /** The entries of one history from `first` to `last`, within one chunk of the log. */
-interface Stretch {
+export interface Stretch {
   readonly history: number;
   readonly first: number;
   readonly last: number;
@@ -56,19 +56,29 @@ export class Lineage {
 
   countAcked(): number {
     let count = 0;
-    for (const stretch of this.#stretches(false)) {
-      const { history, first, last } = stretch;
-      if (isWholeChunk(stretch)) count += this.#indexAt(first).acked.get(history) ?? 0;
-      else for (let at = first; at <= last; at++) if (this.#isAcked(at, history)) count++;
-    }
+    for (const stretch of this.stretches(false)) count += this.countAckedIn(stretch);
     return count;
+  }
+
+  countAckedIn(stretch: Stretch): number {
+    const { history, first, last } = stretch;
+    if (isWholeChunk(stretch)) return this.#indexAt(first).acked.get(history) ?? 0;
+    let count = 0;
+    for (let at = first; at <= last; at++) if (this.#isAcked(at, history)) count++;
+    return count;
+  }
+
+  listAckedIn({ history, first, last }: Stretch): readonly number[] {
+    const serials: number[] = [];
+    for (let at = first; at <= last; at++) if (this.#isAcked(at, history)) serials.push(at);
+    return serials;
   }
 
   /** Counts the keys, and the writes to them, that other masters have migrated to this dataset. */
   countReceived(): number {
     const log = this.#log;
     let count = 0;
-    for (const stretch of this.#stretches(false)) {
+    for (const stretch of this.stretches(false)) {
       const { history, first, last } = stretch;
       if (isWholeChunk(stretch)) count += this.#indexAt(first).received.get(history) ?? 0;
       else
@@ -95,7 +105,7 @@ export class Lineage {
 
   #find(count: number, isForward: boolean, needsAck: boolean): readonly number[] {
     const found: number[] = [];
-    for (const stretch of this.#stretches(isForward)) {
+    for (const stretch of this.stretches(isForward)) {
       const { history, first, last } = stretch;
       const acked = isWholeChunk(stretch) ? this.#indexAt(first).acked.get(history) : 1;
       if (acked === undefined || (needsAck && acked === 0)) continue;
@@ -108,7 +118,7 @@ export class Lineage {
     return found;
   }
 
-  *#stretches(isForward: boolean): Generator<Stretch> {
+  *stretches(isForward: boolean): Generator<Stretch> {
     const log = this.#log;
     const ranges: Stretch[] = [];
     for (let last = this.#position; last > this.#after && log.historyOf(last) !== 0;) {

@@ -134,7 +134,7 @@ export function unreadRestores(world: World): ReadonlySet<number> {
 }
 
 /** The commands waiting in a socket's receive buffer. A connection reset discards them. */
-function unreadCommands({ net }: World, socket: number): readonly Command[] {
+export function unreadCommands({ net }: World, socket: number): readonly Command[] {
   if (((net.words[socket * SOCKET_FIELDS + SocketField.bits] as number) & SocketBit.reset) !== 0)
     return [];
   const payloads: (Partial<StreamPayload> | null)[] = [];
@@ -144,7 +144,7 @@ function unreadCommands({ net }: World, socket: number): readonly Command[] {
   return payloads.flatMap((payload) => payload?.commands ?? []);
 }
 
-function lastStamp(commands: readonly Command[] | StreamEntries): number | undefined {
+export function lastStamp(commands: readonly Command[] | StreamEntries): number | undefined {
   for (let at = commands.length - 1; at >= 0; at--) {
     const stamp = commands.at(at)?.stamp;
     if (stamp) return stamp;

@@ -14,8 +14,8 @@ import { everyNode } from '../topology/identity.ts';
 import { dataFilesOf } from './keys/dataFilesOf.ts';
 import { entryText, readable } from './keys/valueText.ts';
 import { countUnsafe } from './lastWrites/lastWrites.ts';
-import { followedShard, hasOwnWrites } from './lastWrites/shardHistories.ts';
-import { dataShardOf } from '../topology/dataShardOf.ts';
+import { hasOwnWrites } from '../ledger/positions.ts';
+import { dataShardOf, followedShard } from '../topology/dataShardOf.ts';
 
 /** @param followed in a large run, a node of the only shard that is described */
 export function nodeData(world: World, followed: number): readonly NodeData[] {

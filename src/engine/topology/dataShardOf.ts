@@ -18,3 +18,8 @@ export function topMasterOf(world: World, start: number): number {
   }
   return start;
 }
+
+/** Like `dataShardOf`, but a Sentinel or an unknown node stands for the first shard. */
+export function followedShard(world: World, node: number): number {
+  return node < world.servers.length ? Math.max(0, dataShardOf(world, node)) : 0;
+}

@@ -37,7 +37,12 @@ test('a what-if run has the outcome it would have if opened, and does not affect
   expect(otherwise.clients.failedWrites).toBeGreaterThan(0);
   const opened = bench.get('run.open', { setup: careful, inputs, atUs: 30 * S });
   // Only the open run has the data for the cards.
-  expect({ ...opened.summary, lastWrites: undefined, nodeData: undefined }).toEqual(otherwise);
+  expect({
+    ...opened.summary,
+    lastWrites: undefined,
+    marks: undefined,
+    nodeData: undefined,
+  }).toEqual(otherwise);
 });
 
 test('an invalid what-if run is rejected with the name of the problem', () => {

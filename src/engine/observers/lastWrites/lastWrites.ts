@@ -19,15 +19,9 @@ import { provenanceOf } from '../../server/propagation/provenance.ts';
 import { EntryFlag, type WriteLog } from '../../ledger/WriteLog.ts';
 import { addSpan, type WriteSpan } from '../../ledger/WriteSpan.ts';
 import { chooseWrites, type Choice, type ChosenWrite } from './chooseWrites.ts';
-import { commandOf } from './commandOf.ts';
-import {
-  discardedHistory,
-  followedShard,
-  forkOf,
-  nodeHistories,
-  type History,
-} from './shardHistories.ts';
-import { dataShardOf } from '../../topology/dataShardOf.ts';
+import { commandOf } from '../marks/commandOf.ts';
+import { discardedHistory, forkOf, nodeHistories, type History } from './shardHistories.ts';
+import { dataShardOf, followedShard } from '../../topology/dataShardOf.ts';
 
 const ROWS_MAX = 6;
 /** A smaller lag comes and goes with every write, and would keep changing the choice of rows. */

@@ -2,7 +2,8 @@
 import { holdsData } from '../../../protocol/deployment.ts';
 import type { WriteRow } from '../../../protocol/LastWrites.ts';
 import type { World } from '../../kernel/World.ts';
-import { commonPosition, Lineage } from '../../ledger/Lineage.ts';
+import { commonPosition } from '../../ledger/Lineage.ts';
+import { hasOwnWrites, positionOf } from '../../ledger/positions.ts';
 import type { WriteLog } from '../../ledger/WriteLog.ts';
 import type { WriteSpan } from '../../ledger/WriteSpan.ts';
 import { dataShardOf, topMasterOf } from '../../topology/dataShardOf.ts';
@@ -13,11 +14,6 @@ export interface History extends Pick<WriteRow, 'node' | 'kind'> {
   readonly position: number;
   /** The position at which the history that the row shows ends. */
   readonly tip: number;
-}
-
-/** Like `dataShardOf`, but a Sentinel or an unknown node stands for the first shard. */
-export function followedShard(world: World, node: number): number {
-  return node < world.servers.length ? Math.max(0, dataShardOf(world, node)) : 0;
 }
 
 export function nodeHistories(world: World, shard: number): readonly History[] {
@@ -69,17 +65,7 @@ export function forkOf(log: WriteLog, { tip }: History, all: readonly History[])
   return Math.max(0, ...forks) || null;
 }
 
-/** Whether the dataset at `position` has an acknowledged write that the one at `other` lacks. */
-export function hasOwnWrites(log: WriteLog, position: number, other: number): boolean {
-  return new Lineage(log, position, commonPosition(log, position, other)).newestAcked(1).length > 0;
-}
-
 function kindOf({ servers }: World, node: number): History['kind'] {
   const server = servers[node];
   return !server ? 'down' : server.isReplica ? 'replica' : 'master';
-}
-
-/** The position of a node's data in the write log, or the position that it had when it exited. */
-export function positionOf({ servers, ledger }: World, node: number): number {
-  return servers[node]?.provenance.position ?? ledger.exitPositions[node] ?? 0;
 }

@@ -16,8 +16,7 @@ import {
   shardOf,
   virtualUs,
 } from '../../topology/identity.ts';
-import { followedShard } from '../../observers/lastWrites/shardHistories.ts';
-import { dataShardOf } from '../../topology/dataShardOf.ts';
+import { dataShardOf, followedShard } from '../../topology/dataShardOf.ts';
 import { readSyncSteps } from '../../observers/streamViews.ts';
 import { recentSyncs } from './recentSyncs.ts';
 import { replicaProgress } from './replicaProgress.ts';

@@ -15,7 +15,7 @@ import { isOfRedis } from '../../persistence/aof/aofText.ts';
 import { configBool, configText } from '../../server/config/config.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { everyNode, isAlive, masterNodeOf, virtualUs } from '../../topology/identity.ts';
-import { positionOf } from '../../observers/lastWrites/shardHistories.ts';
+import { positionOf } from '../../ledger/positions.ts';
 import { countMissing, keptAfterShutdown, keptIn, loadedPosition } from './keptWrites.ts';
 import { restartFiles, restartSettings, type Medium } from './restartFiles.ts';
 

@@ -1,0 +1,74 @@
+/**
+ * Finds the piles that stay with a node. The status of each write comes from the ledger's classifier,
+ * so the piles agree with every count of lost and at-risk writes.
+ */
+import type { NodePile } from '../../../protocol/Marks.ts';
+import type { ShardOwnership } from '../../../protocol/Ownership.ts';
+import type { World } from '../../kernel/World.ts';
+import type { WriteCounts } from '../../ledger/countWrites.ts';
+import { commonPosition, Lineage } from '../../ledger/Lineage.ts';
+import { positionOf } from '../../ledger/positions.ts';
+import { EntryFlag, type WriteLog } from '../../ledger/WriteLog.ts';
+import { safeBatches, toPile, type Batch } from './batches.ts';
+
+export function unsafePiles(
+  { ledger: { log } }: World,
+  counts: WriteCounts,
+  nodes: readonly number[],
+  followed: number,
+): readonly NodePile[] {
+  return (['atRisk', 'lost'] as const).flatMap((kind) => {
+    const byNode = unsafeBatches(log, counts, kind);
+    return nodes.flatMap((node) => {
+      const batches = byNode.get(node);
+      return batches === undefined ? [] : { ...toPile(log, batches, followed), node, kind };
+    });
+  });
+}
+
+function unsafeBatches(
+  log: WriteLog,
+  { chunks, classifier }: WriteCounts,
+  status: 'atRisk' | 'lost',
+): ReadonlyMap<number, readonly Batch[]> {
+  const byNode = new Map<number, Batch[]>();
+  for (const { start, end, spans, open } of chunks) {
+    for (const { history, reason, writes } of spans) {
+      if ((reason !== null) !== (status === 'lost')) continue;
+      const node = log.history(history).process;
+      const isInPile = (serial: number): boolean =>
+        log.has(serial, EntryFlag.acked) &&
+        log.history(log.historyOf(serial)).process === node &&
+        classifier.statusOf(serial) === status;
+      const batches = byNode.get(node) ?? [];
+      const earlier = batches.at(-1)?.first === start ? batches.pop() : undefined;
+      const count = writes + (earlier?.count ?? 0);
+      batches.push({ first: start, last: end - 1, count, list: () => open.filter(isInPile) });
+      byNode.set(node, batches);
+    }
+  }
+  return byNode;
+}
+
+/** For each of a shard's several masters, the safe writes that none of the others has. */
+export function rivalPiles(
+  world: World,
+  counts: WriteCounts,
+  { claimants }: ShardOwnership,
+  followed: number,
+): readonly NodePile[] {
+  const { log } = world.ledger;
+  const masters = claimants
+    .map(({ node }) => node)
+    .filter((node) => world.servers[node]?.isReplica === false);
+  if (masters.length < 2) return [];
+  return masters.flatMap((node) => {
+    const own = positionOf(world, node);
+    const forks = masters
+      .filter((other) => other !== node)
+      .map((other) => commonPosition(log, own, positionOf(world, other)));
+    const lineage = new Lineage(log, own, Math.max(...forks));
+    const pile = toPile(log, safeBatches(lineage, counts), followed);
+    return pile.count === 0 ? [] : { ...pile, node, kind: 'only' as const };
+  });
+}
