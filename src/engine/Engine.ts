@@ -53,6 +53,7 @@ import type {
   SlotReport,
   SlotSubject,
 } from '../protocol/SlotReport.ts';
+import type { SlotRange } from '../protocol/SlotOwnership.ts';
 import type { TerminalCommands } from './kernel/LabState.ts';
 
 /** The fields of the simulation state that code outside the engine may read. */
@@ -175,6 +176,7 @@ export interface Observers {
   listKeys(world: EngineWorld, query: KeyQuery): KeyPage | null;
   reportSlot(world: EngineWorld, subject: SlotSubject): SlotReport;
   slotDistribution(world: EngineWorld, query: DistributionQuery): SlotDistribution;
+  keyColumns(world: EngineWorld, owners: readonly SlotRange[]): readonly number[];
   settingsView(world: EngineWorld): SettingsView;
   /** A setup that starts with the present topology and settings, or null if there is no master. */
   builtSetup(world: EngineWorld): RunSetup | null;

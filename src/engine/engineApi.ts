@@ -59,6 +59,7 @@ import { ENGINE_VERSION } from '../protocol/RunSetup.ts';
 import type { Engine } from './Engine.ts';
 import { listKeys } from './observers/browse/listKeys.ts';
 import { reportSlot } from './observers/browse/reportSlot.ts';
+import { keyColumns } from './observers/browse/keyColumns.ts';
 import { slotDistribution } from './observers/browse/slotDistribution.ts';
 import { listRejectedLogins } from './observers/failover/rejectedLogins.ts';
 import { limitRunningScripts, listRunningScripts } from './scripting/busy.ts';
@@ -92,6 +93,7 @@ export const engineApi: Engine = {
     listKeys,
     reportSlot,
     slotDistribution,
+    keyColumns,
     builtSetup,
     workloadData,
     processSetups,

@@ -201,6 +201,7 @@ export class Publisher {
       ...(replicasOf !== undefined && {
         catchUp: observers.catchUpView(world, this.past.read, replicasOf),
       }),
+      ...(summary.slots && { keyColumns: observers.keyColumns(world, summary.slots.ranges) }),
       ...(durabilityOf !== undefined && {
         durability: observers.durabilityView(world, durabilityOf),
       }),

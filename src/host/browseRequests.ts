@@ -26,6 +26,7 @@ export function answerKeys(
     node: check.whole(given['node'], 'node', 0, observers.nodeCount(world) - 1),
     db: check.whole(given['db'], 'db', 0, Number.MAX_SAFE_INTEGER),
     slot: check.whole(given['slot'], 'slot', -1, LAST_SLOT),
+    lastSlot: check.whole(given['lastSlot'] ?? given['slot'], 'lastSlot', -1, LAST_SLOT),
     pattern: check.bytes(given['pattern'], 'pattern', TEXT_BYTES_MAX),
     after: given['after'] === null ? null : readCursor(check, given['after']),
     count: check.whole(given['count'], 'count', 1, PAGE_KEYS_MAX),

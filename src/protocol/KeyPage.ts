@@ -20,6 +20,8 @@ export interface KeyQuery {
   readonly db: number;
   /** -1 for the keys of all slots. */
   readonly slot: number;
+  /** If set, the query covers the slots from `slot` to this one. */
+  readonly lastSlot?: number;
   /** A pattern as for SCAN MATCH. */
   readonly pattern: string;
   readonly after: KeyCursor | null;

@@ -4,6 +4,7 @@ import type { NodeIndex } from './WorldInput.ts';
 
 /** The number of equal slot ranges for which requests are counted. */
 export const SLOT_BUCKETS = 128;
+export const BUCKET_SLOTS = 128;
 
 /** The parts add up to `used_memory`. */
 export interface MemoryUse {

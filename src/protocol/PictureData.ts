@@ -10,6 +10,8 @@ export interface PictureData {
   readonly lastWrites?: LastWrites;
   readonly marks?: Marks;
   readonly nodeData?: readonly NodeData[];
+  /** In a Cluster, the masters' keys in each range of `BUCKET_SLOTS` slots. */
+  readonly keyColumns?: readonly number[];
   readonly catchUp?: CatchUpView;
   readonly durability?: DurabilityView | null;
   /** Without a subscription, it has only the commands with keys, and no values from files. */

@@ -56,3 +56,23 @@ test('the keyboard and a finger select slots and zoom in', async ({ page, contex
   await page.getByRole('button', { name: t('slots.showAll') }).click();
   await expect(chart).toContainText('10923–16383');
 });
+
+test('the Overview’s slot bar lists its keys, and marks the slot of a typed key', async ({
+  page,
+}) => {
+  const { setup, inputs } = runOf(['3 B> SET a{user:1} 1'], '');
+  await openPage(page, applicationLink(setup, 5, inputs));
+  await expect.poll(() => clockOf(page)).toBe(5);
+  const bar = page.getByRole('button', { name: t('cards.exploreSlots') });
+  const popover = page.getByRole('dialog', { name: t('cards.slots') });
+  const { x = 0, y = 0, width = 0, height = 0 } = (await bar.boundingBox()) ?? {};
+
+  await page.touchscreen.tap(x + (width * 10_816) / 16_384, y + height / 2);
+  await expect(popover).toContainText(/Slots 10752–10879B owns this range.*a\{user:1\}/);
+  await popover.getByRole('textbox').fill('b');
+  await expect(page.getByTestId('slot-pin')).toHaveText('Slot 3300 is marked.');
+  await page.keyboard.press('Escape');
+  await expect(bar).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(popover.getByRole('textbox')).toHaveValue('user:1');
+});

@@ -172,6 +172,7 @@ export const toyEngine: Engine = {
     reportSlot: () => {
       throw new Error('the toy engine has no slots');
     },
+    keyColumns: () => [],
     slotDistribution: (_, { metric, from }) => ({ metric, from, slotsPerColumn: 1, columns: [] }),
     inspectSlot: () => ({ slot: 0, owner: 0, hashedPart: '' }),
     dryRunOutcome: () => ({ transfers: [], keys: 0, bytes: 0, answers: null, slots: [] }),

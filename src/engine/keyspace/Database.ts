@@ -82,6 +82,10 @@ export class Database {
     return this.table.slotKeys;
   }
 
+  get bucketKeys(): Int32Array {
+    return this.table.bucketKeys;
+  }
+
   get isCluster(): boolean {
     return this.table.isCluster;
   }

@@ -7,6 +7,7 @@
  */
 import { ChunkedMap } from '../../base/ChunkedMap.ts';
 import { SLOT_COUNT } from '../../base/slotCount.ts';
+import { BUCKET_SLOTS, SLOT_BUCKETS } from '../../protocol/Load.ts';
 import type { KeyRecord } from './KeyRecord.ts';
 import { SlotIndex } from './SlotIndex.ts';
 import { keyText, NOT_NUMBERED, numberOfKey } from './workloadKeys.ts';
@@ -26,6 +27,8 @@ export class KeyTable {
   private readonly map: ChunkedMap<KeyRecord>;
   /** The number of keys in each slot. Building it on first use saves 65 MB with 1000 nodes. */
   private counts: Int32Array | null = null;
+  /** Built on first use. Unlike `counts`, it includes the pending keys. */
+  private buckets: Int32Array | null = null;
   /** One bit for each key number, set if the key exists. */
   private numbers = NO_NUMBERS;
   /** Whether `counts` and `numbers` must be cloned before a write. */
@@ -65,6 +68,15 @@ export class KeyTable {
       for (const { slot } of records.values()) this.addToSlot(slot, 1);
     }
     return this.counts;
+  }
+
+  /** Number of keys in each range of `BUCKET_SLOTS` slots. Only the first call reads the keys. */
+  get bucketKeys(): Int32Array {
+    if (this.buckets === null) {
+      this.buckets = new Int32Array(SLOT_BUCKETS);
+      for (const { slot } of this.records.values()) this.addToBucket(slot, 1);
+    }
+    return this.buckets;
   }
 
   /** Up to `count` keys of a slot, newest first. */
@@ -116,12 +128,14 @@ export class KeyTable {
       return this.addNumbered(number, record);
     if (number !== NOT_NUMBERED) this.toggle(number);
     this.size++;
+    this.addToBucket(record.slot, 1);
     this.insertPending();
     this.insert(key, record);
   }
 
   addNumbered(number: number, record: KeyRecord): void {
     this.size++;
+    this.addToBucket(record.slot, 1);
     this.toggle(number);
     if (this.cache(number, record)) return void this.pending.push(number);
     this.insertPending();
@@ -138,6 +152,7 @@ export class KeyTable {
     const number = numberOfKey(key);
     this.records.delete(key);
     this.size--;
+    this.addToBucket(slot, -1);
     this.recache(key, number, undefined);
     if (number !== NOT_NUMBERED) this.toggle(number);
     if (!this.isCluster) return;
@@ -171,6 +186,12 @@ export class KeyTable {
     this.counts[slot] = (this.counts[slot] as number) + count;
   }
 
+  private addToBucket(slot: number, count: number): void {
+    if (this.buckets === null) return;
+    const at = Math.floor(slot / BUCKET_SLOTS);
+    this.buckets[at] = (this.buckets[at] as number) + count;
+  }
+
   private toggle(number: number): void {
     const word = number >> 5;
     const before = this.numbers;
@@ -186,6 +207,7 @@ export class KeyTable {
     const twin = new KeyTable(this.isCluster, this.records.copy());
     twin.size = this.size;
     twin.counts = this.counts;
+    twin.buckets = this.buckets?.slice() ?? null;
     twin.numbers = this.numbers;
     this.sharesCounts = this.sharesNumbers = true;
     return twin;

@@ -42,6 +42,7 @@ test('a what-if run has the outcome it would have if opened, and does not affect
     lastWrites: undefined,
     marks: undefined,
     nodeData: undefined,
+    keyColumns: undefined,
   }).toEqual(otherwise);
 });
 

@@ -246,7 +246,8 @@ const OVERVIEW_PARTS = [
 const VIEW_IMPORTS: Readonly<Record<string, readonly string[]>> = {
   'dialogs/setup': ['dialogs/scenarios'],
   picture: ['picture/build', 'picture/ring', 'picture/large'],
-  'picture/cards': ['picture', 'picture/you', 'picture/build', 'picture/ring'],
+  'picture/bar': ['picture/build', 'picture/cards'],
+  'picture/cards': ['picture', 'picture/bar', 'picture/you', 'picture/build', 'picture/ring'],
   'picture/large': ['picture', 'picture/ring'],
   'picture/ring': ['picture'],
   'tabs/failureDetection': ['picture/ring'],

@@ -33,7 +33,7 @@ export function listKeys(world: World, query: KeyQuery): KeyPage | null {
   if (!server || !holdsData(server)) return null;
   const used = server.keyspace.databases.filter(({ size }) => size > 0);
   const db = used.find(({ index }) => index === query.db) ?? used[0];
-  const total = (query.slot < 0 ? db?.size : db?.slotKeys?.[query.slot]) ?? 0;
+  const total = db === undefined ? 0 : countKeys(db, query);
   const found = db === undefined || total === 0 ? [] : findKeys(db, query);
   const last = found.length > query.count ? found[query.count - 1] : undefined;
   const isHidden = hiddenKeyTest(world, server);
@@ -49,14 +49,20 @@ export function listKeys(world: World, query: KeyQuery): KeyPage | null {
   };
 }
 
+function countKeys(db: Database, { slot, lastSlot = slot }: KeyQuery): number {
+  if (slot < 0) return db.size;
+  return db.slotKeys?.subarray(slot, lastSlot + 1).reduce((sum, count) => sum + count, 0) ?? 0;
+}
+
 /** Finds one key more than the page holds, which shows whether another page follows. */
-function findKeys({ keys }: Database, { slot, pattern, after, count }: KeyQuery): readonly Found[] {
+function findKeys({ keys }: Database, query: KeyQuery): readonly Found[] {
+  const { slot, lastSlot = slot, pattern, after, count } = query;
   const groups = keys.chunkCount < GROUPS ? 1 : GROUPS;
   const found: Found[] = [];
   let group = (after?.group ?? 0) % groups;
   const matches = createMatcher(pattern);
   const visit = (key: string, entry: Entry): void => {
-    if ((slot >= 0 && entry.slot !== slot) || !matches(key)) return;
+    if ((slot >= 0 && (entry.slot < slot || entry.slot > lastSlot)) || !matches(key)) return;
     const one = { group, name: key.slice(0, SHOWN_BYTES_MAX), seq: entry.seq, key, entry };
     if (after !== null && !isBefore(after, one)) return;
     const at = found.findLastIndex((other) => isBefore(other, one)) + 1;

@@ -3,6 +3,7 @@ import type { StackedCard, Staging } from '../../../charts/cards/CardsLayout.ts'
 import type { SlotSegment } from '../../../charts/slots/slotSegments.ts';
 import type { WriteCell, WriteRow } from '../../../protocol/LastWrites.ts';
 import type { TypedCommand, TypedKey, TypedNode } from '../../../protocol/TypedData.ts';
+import type { ColumnsModel } from '../bar/readColumns.ts';
 import type { Phrase, Ranked } from './Phrase.ts';
 
 /** The order in which statements get room on a card. */
@@ -107,6 +108,7 @@ export interface Link {
 
 export interface SlotsBar {
   readonly kind: 'slots';
+  readonly columns: ColumnsModel;
   readonly segments: readonly (SlotSegment & { readonly shard: number; readonly says: Phrase })[];
   /** The slots that a migration has yet to move, with the shard of their target. */
   readonly moving: readonly {
@@ -128,10 +130,6 @@ export interface MasterBar {
 /** The parts of the subject "load" that lie outside the cards. */
 export interface LoadModel {
   readonly isScaleModel: boolean;
-  /** The height of the column over each equal range of slots, 0..1. Empty without Cluster. */
-  readonly shares: readonly number[];
-  /** The busiest hot key or hash tag. */
-  readonly hotspot: { readonly name: string; readonly slot: number } | null;
 }
 
 /** One instance of the clients. It has its own card if there are several. */

@@ -1,9 +1,7 @@
-/** Draws the subject "load": the gauges on a card, the requests over the slots, and the legend. */
+/** Draws the subject "load": the gauges on a card, and the legend. */
 import type { Box } from '../../../charts/cards/Box.ts';
-import { DISTRIBUTION_HEIGHT, type CardsLayout } from '../../../charts/cards/CardsLayout.ts';
-import { extentOf } from '../../../charts/slots/slotSegments.ts';
+import type { CardsLayout } from '../../../charts/cards/CardsLayout.ts';
 import type { GaugeLine, LoadModel } from './CardsModel.ts';
-import { shortenToFit } from './fitCard.ts';
 import styles from './Load.module.css';
 import { longestOf, say } from './Phrase.ts';
 import { styleOf } from './styleOf.ts';
@@ -52,41 +50,12 @@ export function AroundCards({
   readonly load: LoadModel;
   readonly layout: CardsLayout;
 }) {
-  return (
-    <>
-      {layout.bar && load.shares.length > 0 && <Distribution load={load} box={layout.bar} />}
-      {layout.legend && <Legend load={load} box={layout.legend} />}
-    </>
-  );
+  return layout.legend && <Legend load={load} box={layout.legend} />;
 }
 
 interface PartProps {
   readonly load: LoadModel;
   readonly box: Box;
-}
-
-/** All columns are one path, so that a new sample changes one attribute. */
-function Distribution({ load: { shares, hotspot }, box }: PartProps) {
-  const { t, measure } = useFit();
-  const path = shares.map((share, at) => `M${at + 0.1} 1v${-share}h0.8V1z`).join('');
-  const { left } = extentOf({ first: hotspot?.slot ?? 0, last: hotspot?.slot ?? 0 });
-  return (
-    <div
-      className={styles.distribution}
-      style={styleOf({ ...box, y: box.y - DISTRIBUTION_HEIGHT - 0.1, height: DISTRIBUTION_HEIGHT })}
-      title={t('cards.distribution')}
-      data-testid="slot-requests"
-    >
-      <svg viewBox={`0 0 ${shares.length} 1`} preserveAspectRatio="none" aria-hidden>
-        <path d={path} />
-      </svg>
-      {hotspot && (
-        <b style={left < 50 ? { left: `${left + 1.2}%` } : { right: `${101.2 - left}%` }}>
-          {shortenToFit(hotspot.name, (text) => measure(text, true) < box.width * 0.45)}
-        </b>
-      )}
-    </div>
-  );
 }
 
 function Legend({ load: { isScaleModel }, box }: PartProps) {

@@ -10,6 +10,7 @@ import {
 import { mostUrgentView } from '../../../charts/ring/sentinelWatch.ts';
 import { isSentinel } from '../../../protocol/deployment.ts';
 import { ProcessState } from '../../../protocol/Frame.ts';
+import { readColumns } from '../bar/readColumns.ts';
 import type { MasterBar, SlotsBar } from './CardsModel.ts';
 import type { Moment } from './Moment.ts';
 import { say, sayCount, type Phrase } from './Phrase.ts';
@@ -40,6 +41,7 @@ function readSlots(moment: Moment): SlotsBar {
   ];
   return {
     kind: 'slots',
+    columns: readColumns(moment),
     segments: segments.map((segment) => ({
       ...segment,
       shard: moment.shardOf(segment.owner),

@@ -12,11 +12,6 @@ import { isShownInEverySubject } from './readMigration.ts';
 
 type Content = Pick<Card, 'badges' | 'lines'>;
 
-/** A column over the slot bar is full only at this multiple of the mean, so even traffic stays low. */
-const PEAK_RATIO_MIN = 5;
-/** With fewer requests than this, chance alone would make some columns high. */
-const PEAK_MIN = 30;
-
 /** Changes the subject of a running server's card. Faults, unsafe writes and lag stay on it. */
 export function withLoad(moment: Moment, node: number, content: Content): Content {
   const own = moment.load?.nodes.find((one) => one.node === node);
@@ -132,17 +127,7 @@ function findingLines(own: NodeLoad): readonly CardLine[] {
 }
 
 export function readLoad({ load }: Moment): LoadModel | null {
-  if (load === undefined) return null;
-  const { slotRequests, nodes, serverSize } = load;
-  const mean = slotRequests.reduce((sum, one) => sum + one, 0) / slotRequests.length;
-  const peak = Math.max(PEAK_MIN, PEAK_RATIO_MIN * mean, ...slotRequests);
-  const hotRequests = (one: NodeLoad): number => requestsOf(one) * (one.hotspot?.share ?? 0);
-  const hotspot = nodes.toSorted((a, b) => hotRequests(b) - hotRequests(a))[0]?.hotspot ?? null;
-  return {
-    isScaleModel: serverSize === 'small',
-    shares: slotRequests.map((count) => (count > 0 ? Math.max(0.06, shareOf(count, peak)) : 0)),
-    hotspot: hotspot && { name: hotspot.name, slot: hotspot.slot },
-  };
+  return load === undefined ? null : { isScaleModel: load.serverSize === 'small' };
 }
 
 /** Returns a node's share of the requests that all servers executed in the last second. */

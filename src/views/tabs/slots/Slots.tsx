@@ -12,7 +12,7 @@ import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { Segmented } from '../../../ui/Segmented.tsx';
 import { SaveChart } from '../../shared/chart/SaveChart.tsx';
 import { useRunQuery } from '../../shared/runData/useRunQuery.ts';
-import { KeyCalculator } from './KeyCalculator.tsx';
+import { EXAMPLE_KEY, KeyCalculator } from '../../shared/keyCalculator/KeyCalculator.tsx';
 import { Migration } from './Migration.tsx';
 import { MovePlan } from './MovePlan.tsx';
 import { Owners } from './Owners.tsx';
@@ -51,7 +51,8 @@ function Sections() {
   const moves = useMoves();
   const chart = useRef<HTMLDivElement>(null);
   const { nameOf } = useOwnerWords();
-  const [key, setKey] = useState('{user:1}:cart');
+  const nodes = useRun(({ summary }) => summary?.nodes);
+  const [key, setKey] = useState(EXAMPLE_KEY);
   const [metric, setMetric] = useState(initialMetric);
   const selected = useSelection((selection) => selection.slot);
   const report = useRunQuery('inspect.slotReport', selected ?? toBytes(key));
@@ -84,12 +85,13 @@ function Sections() {
   );
   return (
     <Board label={t('slots.title')}>
-      <BoardSection title={t('slots.question')} controls={controls} isWide>
+      <BoardSection title={t('keyCalculator.question')} controls={controls} isWide>
         <div ref={chart} className={styles.chart} data-testid="slot-chart">
           <div className={styles.answer}>
             <KeyCalculator
               text={selected === null ? key : null}
-              report={report}
+              slot={report.slot}
+              owner={nodes?.[report.owner] ?? null}
               onChange={changeKey}
             />
             <Route report={report} />

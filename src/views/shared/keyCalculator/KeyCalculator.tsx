@@ -2,34 +2,38 @@ import { ArrowRight } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { keySlot } from '../../../base/keySlot.ts';
 import { useT } from '../../../i18n/useT.ts';
-import type { SlotReport } from '../../../protocol/SlotReport.ts';
-import { hueOfNode } from '../../shared/chart/hueOf.ts';
+import { hueOfShard } from '../chart/hueOf.ts';
 import styles from './KeyCalculator.module.css';
-import { useOwnerWords } from './useOwnerWords.ts';
 
+export const EXAMPLE_KEY = 'user:1';
 const KEY_CHARS_MAX = 4_096;
+
+export interface SlotOwner {
+  readonly name: string;
+  readonly shard: number;
+}
 
 interface KeyCalculatorProps {
   /** Null while a slot is selected instead of a key. */
   readonly text: string | null;
-  readonly report: SlotReport;
+  readonly slot: number;
+  /** Null if the slot is unassigned. */
+  readonly owner: SlotOwner | null;
   readonly onChange: (text: string) => void;
 }
 
 /** Shows the steps from a key to its owner. */
-export function KeyCalculator({ text, report, onChange }: KeyCalculatorProps) {
+export function KeyCalculator({ text, slot, owner, onChange }: KeyCalculatorProps) {
   const t = useT();
-  const { nameOf } = useOwnerWords();
   const { crc, hashed, hasTag } = keySlot(text ?? '');
-  const { slot, owner } = report;
   return (
     <div className={styles.calculator}>
       <input
         className={styles.input}
         value={text ?? ''}
         maxLength={KEY_CHARS_MAX}
-        placeholder={t('slots.keyHint')}
-        aria-label={t('slots.key')}
+        placeholder={t('keyCalculator.keyHint')}
+        aria-label={t('keyCalculator.key')}
         spellCheck={false}
         autoComplete="off"
         autoCapitalize="off"
@@ -38,16 +42,18 @@ export function KeyCalculator({ text, report, onChange }: KeyCalculatorProps) {
       <output className={styles.steps}>
         {text !== null && (
           <>
-            <Step label={t(hasTag ? 'slots.hashedTag' : 'slots.hashedAll')}>{hashed || '""'}</Step>
+            <Step label={t(hasTag ? 'keyCalculator.hashedTag' : 'keyCalculator.hashedAll')}>
+              {hashed || '""'}
+            </Step>
             <Step label="CRC16">{crc}</Step>
           </>
         )}
-        <Step label={t(text === null ? 'slots.selected' : 'slots.modulo')}>
-          {t('slots.openSlot', { slot })}
+        <Step label={t(text === null ? 'keyCalculator.selected' : 'keyCalculator.modulo')}>
+          {t('keyCalculator.slot', { slot })}
         </Step>
-        <Step label={t('slots.owner')}>
-          <span className={styles.owner} style={hueOfNode(owner)}>
-            {nameOf(owner)}
+        <Step label={t('keyCalculator.owner')}>
+          <span className={styles.owner} style={hueOfShard(owner?.shard ?? -1)}>
+            {owner?.name ?? t('keyCalculator.noOwner')}
           </span>
         </Step>
       </output>
