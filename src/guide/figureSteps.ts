@@ -27,6 +27,11 @@ export function firstStepOf(figure: Lesson): number {
   return settingOf(figure) === null ? 0 : 1;
 }
 
+/** Whether the reader can type a key. The field stays for all steps, so that the figure keeps its size. */
+export function takesKey({ steps }: Lesson): boolean {
+  return steps.some(({ shows }) => shows?.includes('keyslot'));
+}
+
 /** Holds once the default clients have had a whole second of replies again. */
 export const CLIENTS_RECOVERED: Claim = {
   all: [

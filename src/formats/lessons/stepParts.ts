@@ -3,6 +3,7 @@ import type { Lesson } from './Lesson.ts';
 
 export const PARTS = [
   'slots',
+  'keyslot',
   'clients',
   'console',
   'keys',
@@ -34,6 +35,7 @@ export function shownAt({ steps }: Lesson, at: number): Shown | null {
 
 /** The parts that appear only if a step names them. */
 const OPTIONAL: readonly Part[] = [
+  'keyslot',
   'console',
   'disk',
   'backlog',

@@ -4,6 +4,37 @@ import { HALF_MIGRATED_SLOT } from '../halfMigratedSlot.ts';
 
 const MASTERS = { replicas: 0, workload: { clients: 0 } } as const;
 
+const KEY_SLOT: Lesson = {
+  name: 'key-slot',
+  title: both('From a key to its master', '从键到它的主节点'),
+  world: MASTERS,
+  script: ['4 B> SET user:1 Ada'],
+  opensAtS: 5,
+  steps: [
+    {
+      shows: ['keys', 'slots', 'keyslot'],
+      text: both(
+        'The dot on the bar marks the key’s slot, and the colour shows the slot’s owner.',
+        '横条上的圆点标出键所在的槽，颜色表示槽的归属。',
+      ),
+      ...button('Move 300 slots to C', '把 300 个槽迁往 C', 'move slots 10623-10922 to C'),
+    },
+    {
+      waits: {
+        all: [
+          { event: 'slot.migrating', facts: { slot: 10_922 } },
+          { metric: 'runningOperatorJobs', atMost: 0 },
+        ],
+      },
+      text: both(
+        'The key user:1 is still in the same slot, and has moved to C with that slot.',
+        '键 user:1 所在的槽没有变，它随这个槽迁到了 C。',
+      ),
+    },
+  ],
+  goal: { event: 'slot.migrating', facts: { slot: 10_778 } },
+};
+
 const MOVED_REDIRECT: Lesson = {
   name: 'moved-redirect',
   title: both('A request to the wrong master', '请求发给了错误的主节点'),
@@ -139,4 +170,10 @@ const LIVE_RESHARDING: Lesson = {
   goal: { all: [{ metric: 'movedRedirects', atLeast: 1 }, { not: { event: 'client.failing' } }] },
 };
 
-export const SLOTS: readonly Lesson[] = [MOVED_REDIRECT, HASH_TAGS, ASK_REDIRECT, LIVE_RESHARDING];
+export const SLOTS: readonly Lesson[] = [
+  KEY_SLOT,
+  MOVED_REDIRECT,
+  HASH_TAGS,
+  ASK_REDIRECT,
+  LIVE_RESHARDING,
+];

@@ -8,13 +8,16 @@ export const SLOTS: Lesson = {
   opensAtS: 5,
   steps: [
     {
-      shows: ['A', 'B', 'C', 'console', 'keys'],
+      shows: ['A', 'B', 'C', 'console', 'keys', 'slots'],
       text: {
-        en: 'Ask A for user:1, a key that B stores.',
-        zh: 'user:1 存放在 B 上。请试着从 A 读取它。',
+        en: 'Slots divide the keys among masters, so the data can outgrow one machine. B has user:1.',
+        zh: '槽把键分给多个主节点，数据量因此不受单机限制。user:1 在 B 上。',
       },
       prediction: {
-        question: { en: 'What does A do?', zh: 'A 会怎么做？' },
+        question: {
+          en: 'What does A do if you ask it for user:1?',
+          zh: '从 A 读取 user:1，A 会怎么做？',
+        },
         options: [
           {
             text: { en: 'fetch it', zh: '代为读取' },
@@ -51,20 +54,21 @@ export const SLOTS: Lesson = {
       },
     },
     {
-      shows: ['A', 'B', 'C', 'console', 'keys', 'slots'],
+      shows: ['A', 'B', 'C', 'keys', 'slots', 'keyslot'],
       text: {
-        en: 'A key’s slot is the CRC16 of its name modulo 16384. Each master has about {slotsPerMaster} slots.',
-        zh: '槽号是键名的 CRC16 模 16384。各主节点约有 {slotsPerMaster} 个槽。',
+        en: 'Type any key: a checksum of its name selects its slot. Each master has about {slotsPerMaster} slots.',
+        zh: '输入任意键：键名的校验和决定它的槽。各主节点约有 {slotsPerMaster} 个槽。',
       },
       actions: [
         {
-          text: { en: 'MSET a 1 b 2', zh: 'MSET a 1 b 2' },
+          text: { en: 'Set two keys with MSET', zh: '用 MSET 写两个键' },
           commands: ['A> MSET a 1 b 2'],
           solves: true,
         },
       ],
     },
     {
+      shows: ['A', 'B', 'C', 'console', 'keys', 'slots'],
       waits: { reply: 'A', like: 'CROSSSLOT' },
       text: {
         en: 'CROSSSLOT: one command cannot span two slots. Find a way to set two keys at once.',

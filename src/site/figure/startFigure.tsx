@@ -4,10 +4,13 @@ import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { trustOwnScripts } from '../../app/startup/trustOwnScripts.ts';
 import { figureNamed } from '../../guide/chapters.ts';
+import { takesKey } from '../../guide/figureSteps.ts';
 import type { WorkerPort } from '../../store/link/WorkerLink.ts';
 import { isMotionReduced } from '../../store/settings.ts';
 import { requestRedraw } from '../../store/link/redraw.ts';
 import { onPaletteChange, refreshPalette } from '../../ui/palette.ts';
+import { KeySlotFrame } from '../../views/picture/bar/KeySlotFrame.tsx';
+import { ownerOfSlot } from '../../views/picture/bar/ownerOfSlot.ts';
 import { CardsSampler } from '../../views/picture/cards/CardsSampler.ts';
 import { useRoom } from '../../views/picture/cards/useRoom.ts';
 import { pageLanguage } from '../words.ts';
@@ -88,11 +91,16 @@ function LiveFigure({ run, rooms, reserve }: LiveFigureProps): ReactNode {
   const widthPx = size === 'wide' ? framePx : Math.min(framePx, NARROW_MAX_PX);
   return (
     <>
-      <div ref={frame} className="frame">
-        {model && framePx > 0 && (
-          <FigurePicture {...{ source, sampler, model, rooms, size, widthPx }} />
-        )}
-      </div>
+      <KeySlotFrame
+        isShown={takesKey(figure)}
+        ownerOf={(slot) => model && ownerOfSlot(model, slot)}
+      >
+        <div ref={frame} className="frame">
+          {model && framePx > 0 && (
+            <FigurePicture {...{ source, sampler, model, rooms, size, widthPx }} />
+          )}
+        </div>
+      </KeySlotFrame>
       <Caption text={state.lesson ? captionOf(state.lesson, language) : ''} reserve={reserve} />
       <FigureControls {...{ figure, state, language, root, run }} />
     </>

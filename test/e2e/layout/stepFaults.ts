@@ -8,6 +8,7 @@ import type { LayoutRules } from './PageViews.ts';
 /** The test ID of each part that has text of its own in every state. */
 const TEST_IDS: Partial<Record<Part, string>> = {
   slots: 'slot-ownership',
+  keyslot: 'key-slot',
   clients: 'clients',
   console: 'console-card',
   timeline: 'failover-timeline',

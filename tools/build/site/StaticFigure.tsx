@@ -1,10 +1,12 @@
 import type { ReactNode } from 'react';
-import { settingOf } from '../../../src/guide/figureSteps.ts';
+import { settingOf, takesKey } from '../../../src/guide/figureSteps.ts';
 import { Caption } from '../../../src/site/figure/Caption.tsx';
 import { FigureControls } from '../../../src/site/figure/FigureControls.tsx';
 import { FigurePicture } from '../../../src/site/figure/FigurePicture.tsx';
 import { captionOf } from '../../../src/site/figure/figureText.ts';
 import { WORDS, type SiteLanguage } from '../../../src/site/words.ts';
+import { KeySlotFrame } from '../../../src/views/picture/bar/KeySlotFrame.tsx';
+import { ownerOfSlot } from '../../../src/views/picture/bar/ownerOfSlot.ts';
 import { CardsSampler } from '../../../src/views/picture/cards/CardsSampler.ts';
 import { chooseRooms } from './chooseRooms.ts';
 import type { PlayedFigure, PlayedStep } from './playFigure.ts';
@@ -27,10 +29,16 @@ export function StaticFigure({ run, steps, language, root }: StaticFigureProps):
   );
   const sampler = new CardsSampler(source);
   const frameOf = ({ model }: PlayedStep): ReactNode => (
-    <div className="frame">
-      <FigurePicture {...{ source, sampler, model, rooms }} size="wide" />
-      <FigurePicture {...{ source, sampler, model, rooms }} size="narrow" />
-    </div>
+    <KeySlotFrame
+      isShown={takesKey(figure)}
+      isDisabled
+      ownerOf={(slot) => ownerOfSlot(model, slot)}
+    >
+      <div className="frame">
+        <FigurePicture {...{ source, sampler, model, rooms }} size="wide" />
+        <FigurePicture {...{ source, sampler, model, rooms }} size="narrow" />
+      </div>
+    </KeySlotFrame>
   );
   const captions = steps.map(({ state }) => captionOf(state.lesson, language));
   const others = figure.steps

@@ -1,7 +1,10 @@
 import { useEffect, type ReactNode } from 'react';
+import { rangeWith } from '../../../charts/slots/slotColumns.ts';
 import { hasPart, type Shown } from '../../../formats/lessons/stepParts.ts';
 import { subscribeToSections } from '../../../store/link/subscriptions.ts';
 import { useOffersAdding } from '../../../store/offersOperations.ts';
+import { useRun } from '../../../store/run.ts';
+import { KeySlotFrame } from '../bar/KeySlotFrame.tsx';
 import { AddButtons } from '../build/lazyAddButtons.ts';
 import { arrangeStaged as arrange } from './arrangeStaged.ts';
 import styles from './Picture.module.css';
@@ -12,9 +15,17 @@ import { ConsoleCard } from './ConsoleCard.tsx';
 export function LessonPicture({ shown }: { readonly shown: Shown | null }): ReactNode {
   useEffect(() => subscribeToSections({ typed: true }), []);
   const canAdd = useOffersAdding();
+  const hasField = hasPart(shown, 'keyslot');
+  const ranges = useRun(({ summary }) => (hasField ? summary?.slots?.ranges : undefined));
+  const nodes = useRun(({ summary }) => (hasField ? summary?.nodes : undefined));
   return (
     <div className={styles.lesson}>
-      <RunPicture staged={{ arrange, Console: ConsoleCard, isRing: hasPart(shown, 'ring') }} />
+      <KeySlotFrame
+        isShown={ranges !== undefined}
+        ownerOf={(slot) => nodes?.[rangeWith(ranges ?? [], slot)?.owner ?? -1] ?? null}
+      >
+        <RunPicture staged={{ arrange, Console: ConsoleCard, isRing: hasPart(shown, 'ring') }} />
+      </KeySlotFrame>
       {canAdd && (
         <div className={styles.addRow}>
           <AddButtons kind="row" />
