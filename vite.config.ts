@@ -7,6 +7,7 @@ import { EARLY_CHUNK, earlyScript } from './tools/vite/earlyScript.mjs';
 import { errorPages } from './tools/vite/errorPages.mjs';
 import { mergeLicenses } from './tools/vite/mergeLicenses.mjs';
 import { foldConstants } from './tools/vite/foldConstants.mjs';
+import { frontPagePreview } from './tools/vite/frontPagePreview.mjs';
 import { lessonPages } from './tools/vite/lessonPages.mjs';
 import { offlineFiles, SERVICE_WORKER } from './tools/vite/offlineFiles.mjs';
 import { openingFile } from './tools/vite/openingFile.mjs';
@@ -48,6 +49,7 @@ export default defineConfig({
     earlyScript(),
     runPictures(thumbnailRuns()),
     course.plugin,
+    frontPagePreview(),
     lessonPages(withOwnCourses(course.courses).exercises),
     sitePages(renderer),
     errorPages(),

@@ -40,6 +40,7 @@ import {
   onDryRun,
   onLookAhead,
   onRunFacts,
+  onRunResult,
   onTryRun,
 } from './previewHandlers.ts';
 import { answerDistribution, answerKeys, answerSlotReport } from './browseRequests.ts';
@@ -61,6 +62,7 @@ export const HANDLERS: { readonly [K in RequestName]: Handler<K> } = {
   }),
   'run.try': onTryRun,
   'run.facts': onRunFacts,
+  'run.result': onRunResult,
   'run.trial': (context, payload, reply) => reply(playTrial(context.engine, payload)),
   'run.measure': (context, payload, reply) => reply(measureRuns(context.engine, payload)),
   'run.diagnose': withDiagnosis('run.diagnose'),

@@ -5,6 +5,7 @@
 import { ClaimSearch } from '../analysis/preview/ClaimSearch.ts';
 import { dryRun } from '../analysis/preview/dryRun.ts';
 import { readInCopy } from '../analysis/preview/readInCopy.ts';
+import { simulateResult } from '../analysis/preview/simulateResult.ts';
 import { Sandbox, type Steps } from '../analysis/Sandbox.ts';
 import { tooLargeToTry } from '../analysis/tooLargeToTry.ts';
 import { fail, ok } from '../base/Result.ts';
@@ -18,6 +19,7 @@ import type { FinalFacts } from '../protocol/claims/RunFacts.ts';
 import { isOperatorLine } from '../protocol/isOperatorLine.ts';
 import { RUN_US_MAX } from '../protocol/limits.ts';
 import type { Lookahead, Answer, RequestError } from '../protocol/messages.ts';
+import type { RunResult } from '../protocol/RunResult.ts';
 import type { RunSummary } from '../protocol/Summary.ts';
 import type { HostContext, Reply } from './HostContext.ts';
 import type { Run } from './Run.ts';
@@ -85,6 +87,22 @@ function* factsOfRun(engine: Engine, history: History, sinceUs: number): Steps<A
   const rejectedInputs = sandbox.refusals().map(({ input }) => input);
   const summary = sandbox.summarize();
   return ok({ setup, summary, sinceUs, events, replies, masters, rejectedInputs });
+}
+
+export function onRunResult(
+  { engine, port }: HostContext,
+  payload: unknown,
+  reply: Reply<'run.result'>,
+): void {
+  const checked = checkHistory(engine, payload, 'atUs');
+  if (!checked.ok) return reply(checked);
+  const refusal = tooLargeToTry(checked.value.setup.processes.length);
+  if (refusal !== null) return reply(fail(refusal));
+  runInSlices(resultOfRun(engine, checked.value), { port, sliceMs: SLICE_MS }, reply);
+}
+
+function* resultOfRun(engine: Engine, history: History): Steps<Answer<RunResult | null>> {
+  return ok(yield* simulateResult(engine, history));
 }
 
 /**

@@ -14,6 +14,7 @@ import type { CommandHelp } from './CommandHelp.ts';
 import type { FinalFacts } from './claims/RunFacts.ts';
 import type { RunMetrics, RunPlan } from './Measuring.ts';
 import type { SharedNote } from './RunOutcome.ts';
+import type { RunResult } from './RunResult.ts';
 import type { RunSetup, WorkloadSetup } from './RunSetup.ts';
 import type { RunSummary } from './Summary.ts';
 import type { AnswerCounts, OpenSlot, SlotTransfer } from './SlotMigration.ts';
@@ -165,6 +166,8 @@ export interface Requests extends InspectRequests, CaptureRequests, TerminalRequ
   ];
   /** Like `run.try`, and also returns the events and console replies since `sinceUs`. */
   'run.facts': [RunPosition & { readonly sinceUs: number }, FinalFacts];
+  /** Simulates a run beyond its last input, whatever its `atUs`. The answer is null if it is too long. */
+  'run.result': [RunPosition, RunResult | null];
   /**
    * Diagnoses a run at a given time, and streams partial results as `diagnosis` events. It takes a
    * second or more, so it should be sent to an otherwise idle worker. For a simulation with real

@@ -226,6 +226,7 @@ export function applyOpenedRun(opened: RunOpened, visitId = newVisitId()): void 
     branches: opened.tree?.branches ?? state.branches,
     sharedNote: opened.shared ?? null,
     sharedTitle: null,
+    sharedAtUs: opened.shared ? opened.nowUs : null,
     // Clear the error of any link that failed to open earlier, because it is no longer relevant.
     linkError: null,
     crash: null,

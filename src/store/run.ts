@@ -45,6 +45,8 @@ export interface RunState {
   readonly sharedNote: SharedNote | null;
   /** The title that the sender gave the shared link. */
   readonly sharedTitle: string | null;
+  /** The time at which a link or a file opened the run, or null if it was started on this page. */
+  readonly sharedAtUs: number | null;
   /** The diagnosis so far, or null if no problem has been detected. */
   readonly diagnosis: Diagnosis | null;
   /**
@@ -86,6 +88,7 @@ export const runStore = createStore<RunState>()(() => ({
   linkError: null,
   sharedNote: null,
   sharedTitle: null,
+  sharedAtUs: null,
   diagnosis: null,
   resilience: null,
   generation: 0,

@@ -373,17 +373,16 @@ export function cursorOf(page: Page): Locator {
  * Opens the share dialog, which pauses the run until it is closed. The link opens at the current
  * time.
  */
-export async function share(page: Page): Promise<{ link: string; hash: string; at: number }> {
+export async function share(page: Page): Promise<{ link: string; at: number }> {
   await page.getByRole('button', { name: 'Share this run' }).click();
   const link = page.locator('#share-link');
   await page.getByRole('radio', { name: 'at this moment' }).check();
   await expect(link).toHaveValue(/#s\d\./);
-  const hash = await page.getByRole('dialog').locator('dd').innerText();
   const address = await link.inputValue();
   const at = await clockOf(page);
   await page.keyboard.press('Escape');
   await expect(page.getByRole('dialog')).toBeHidden();
-  return { link: address.split('#')[1] ?? '', hash, at };
+  return { link: address.split('#')[1]?.split('?')[0] ?? '', at };
 }
 
 /** The number of finished runs in the Many runs view. */

@@ -156,7 +156,7 @@ testViews('the dialogs describe the open run', FAILOVER, [
     dialog(t('topbar.custom')),
     'The other masters, by vote. Writes back in ~3 s (timeout 2 s)',
   ],
-  ['ShareDialog', dialog(t('topbar.share')), /State hash at this moment [\da-f]{16} 2 actions/],
+  ['ShareDialog', dialog(t('topbar.share')), /2 actions, \d+ characters/],
   ['StartSheet', dialog(t('topbar.lessons')), LEARN_START],
   [
     'HelpDialog',

@@ -213,6 +213,13 @@ export const STATEMENTS: Record<
     ],
     ['only its own vote', sentinelsAt(-1, 'votes'), [1]],
   ],
+  'key-slot': [
+    [
+      'has moved to C with that slot',
+      (steps) => (keysAt(-1, 'value')(steps, []) as unknown[]).at(-1),
+      ['Ada'],
+    ],
+  ],
   'moved-redirect': [
     ['in slot 10778, which B owns', replyAt(1), '(error) MOVED 10778 10.0.0.2:7001'],
   ],

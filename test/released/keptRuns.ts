@@ -9,8 +9,6 @@ export interface KeptRun {
   /** For example `49606f0/links/minority`. */
   readonly name: string;
   readonly link: string;
-  /** The state hash computed by the released engine. Different states have different hashes. */
-  readonly hash: string;
   readonly facts: ShownFacts;
   /** The run's `historyOf` and `resultsOf` in the released engine, since 21bfdf26. */
   readonly history?: readonly string[];

@@ -24,14 +24,12 @@ export interface ShownFacts {
 }
 
 /**
- * Reads a paused run's link, its state hash and the values that the page displays in the Clients
+ * Reads a paused run's link and the values that the page displays in the Clients
  * view.
  */
-export async function shownRun(
-  page: Page,
-): Promise<{ link: string; hash: string; facts: ShownFacts }> {
-  const { link, hash } = await share(page);
-  await page.getByTestId('ledger').click();
+export async function shownRun(page: Page): Promise<{ link: string; facts: ShownFacts }> {
+  const { link } = await share(page);
+  await page.getByRole('tab', { name: 'Clients', exact: true }).first().click();
   const heading = page.getByRole('heading', { name: 'Acknowledged writes', exact: true });
   await heading.or(page.getByText(t('clients.empty'))).waitFor();
   let facts = await page.evaluate(readPage);
@@ -41,7 +39,7 @@ export async function shownRun(
     facts = await page.evaluate(readPage);
     expect(facts).toEqual(previous);
   }).toPass({ intervals: [600] });
-  return { link, hash, facts };
+  return { link, facts };
 }
 
 /** Runs in the page. */

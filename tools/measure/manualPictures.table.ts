@@ -148,3 +148,8 @@ export const MANUAL_PICTURES: Readonly<Record<string, ManualPicture>> = {
   challenge: { opens: '#master-stays-down' },
   homework: { opens: { atS: 1 }, act: (page) => command(page, 'assignment') },
 };
+
+/** The front page's link preview, `public/preview.jpg`. */
+export const LINK_PREVIEW: ManualPicture = {
+  opens: { faults: [DELAY, '8 kill A'], atS: 9.6 },
+};

@@ -12,10 +12,12 @@ import { loadQuickJsInNode } from '../../src/quickjs/loadQuickJsInNode.ts';
 import { localRun } from '../build/site/localRun.ts';
 import { waitForClock } from './drivePage.ts';
 import type { Harness } from './Harness.ts';
-import { MANUAL_PICTURES, type PicturedRun } from './manualPictures.table.ts';
+import { LINK_PREVIEW, MANUAL_PICTURES, type PicturedRun } from './manualPictures.table.ts';
 
 /** The site's styles reserve room for this aspect ratio. */
 const VIEWPORT = { width: 1280, height: 800 };
+/** The size that chat apps show without cropping. Not all of them read WebP. */
+const PREVIEW_VIEWPORT = { width: 1200, height: 630 };
 /** Time for the lazily loaded parts to arrive, and for the cards to settle. */
 const SETTLE_MS = 2_500;
 
@@ -25,11 +27,15 @@ export async function takeManualPictures(
   names: string[],
 ): Promise<void> {
   await loadQuickJsInNode();
-  for (const name of names.length > 0 ? names : Object.keys(MANUAL_PICTURES)) {
-    const picture = MANUAL_PICTURES[name];
+  for (const name of names.length > 0 ? names : [...Object.keys(MANUAL_PICTURES), 'preview']) {
+    const isPreview = name === 'preview';
+    const picture = isPreview ? LINK_PREVIEW : MANUAL_PICTURES[name];
     if (picture === undefined) throw new Error(`the manual has no picture "${name}"`);
     const { opens, act, shows } = picture;
-    const page = await harness.newPage({ viewport: VIEWPORT, reducedMotion: 'reduce' });
+    const page = await harness.newPage({
+      viewport: isPreview ? PREVIEW_VIEWPORT : VIEWPORT,
+      reducedMotion: 'reduce',
+    });
     page.setDefaultTimeout(60_000);
     await page.goto(
       (await harness.url()) + (typeof opens === 'string' ? opens : await linkTo(opens)),
@@ -44,9 +50,15 @@ export async function takeManualPictures(
     await page.mouse.move(0, 0);
     await page.waitForTimeout(SETTLE_MS);
     const session = await page.context().newCDPSession(page);
-    const { data } = await session.send('Page.captureScreenshot', { format: 'webp', quality: 50 });
+    const { data } = await session.send('Page.captureScreenshot', {
+      format: isPreview ? 'jpeg' : 'webp',
+      quality: 50,
+    });
     const file = Buffer.from(data, 'base64');
-    writeFileSync(join(ROOT, `docs/pictures/${name}.webp`), file);
+    writeFileSync(
+      join(ROOT, isPreview ? 'public/preview.jpg' : `docs/pictures/${name}.webp`),
+      file,
+    );
     console.log(`${name}: ${file.length} bytes`);
     await page.close();
   }

@@ -72,7 +72,12 @@ export class ConvergenceWatch {
   private stableChecks = 0;
 
   /** @param first the summary of the sandbox as it is now */
-  constructor(sandbox: Sandbox, first: RunSummary, plan: RunPlan, script: readonly TimedInput[]) {
+  constructor(
+    sandbox: Sandbox,
+    first: RunSummary,
+    plan: Pick<RunPlan, 'setup' | 'faultUs' | 'noticeUs'>,
+    script: readonly TimedInput[],
+  ) {
     const { setup, faultUs, noticeUs } = plan;
     this.sandbox = sandbox;
     this.first = first;

@@ -3,10 +3,16 @@ import { translateCode, useT, type T } from '../../i18n/useT.ts';
 import type { SharedNote } from '../../protocol/RunOutcome.ts';
 import { nameAt } from '../../protocol/deployment.ts';
 import { replayDifferenceOf, outcomeChanges } from '../../analysis/headline/outcomeChanges.ts';
+import { isAtSharedOpening } from '../../store/headline/sharedOpening.ts';
 import { runStore, useRun } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
+import { lazyComponent } from '../../ui/lazy.tsx';
 import styles from './LinkNotice.module.css';
 import { HANG_CODES } from '../../protocol/programWatch.ts';
+
+const WatchButton = lazyComponent(() =>
+  import('./WatchButton.tsx').then((part) => part.WatchButton),
+);
 
 /**
  * A notice about the opened link or file, shown once at the top of the page until it is dismissed.
@@ -14,7 +20,8 @@ import { HANG_CODES } from '../../protocol/programWatch.ts';
 export function LinkNotice() {
   const t = useT();
   const error = useRun((run) => run.linkError);
-  const title = useRun((run) => run.sharedTitle);
+  // The headline quotes the title until the run is played.
+  const title = useRun((run) => (isAtSharedOpening(run) ? null : run.sharedTitle));
   const texts = useSharedTexts();
   if (error && !HANG_CODES.has(error.code))
     return (
@@ -34,6 +41,7 @@ export function LinkNotice() {
       <output>
         {title !== null && <b>{bidiIsolate(title)}</b>} {texts.join(' ')}
       </output>
+      {title !== null && <WatchButton />}
       <Button onClick={() => runStore.setState({ sharedNote: null, sharedTitle: null })}>
         {t('app.dismiss')}
       </Button>

@@ -31,9 +31,13 @@ import type { FailoverPhases } from '../../protocol/Summary.ts';
 import { headlineText } from './headlineText.ts';
 import { serverOfRun } from '../../store/chosenServer.ts';
 import { DEFAULT_SERVER, SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
+import { isAtSharedOpening } from '../../store/headline/sharedOpening.ts';
 import { findPractice } from '../../store/findPractice.ts';
 
 const LearnOffer = lazyComponent(() => import('./LearnOffer.tsx').then((part) => part.LearnOffer));
+const SharedOpening = lazyComponent(() =>
+  import('./SharedOpening.tsx').then((part) => part.SharedOpening),
+);
 const Repairs = lazyComponent(() => import('./Repairs.tsx').then((part) => part.Repairs));
 const RemedySearch = lazyComponent(() =>
   import('./RemedySearch.tsx').then((part) => part.RemedySearch),
@@ -74,6 +78,7 @@ export function HeadlineBar() {
   const isTouched = useMedia('(pointer: coarse)');
   const isDrawingPartition = useLayout((layout) => layout.isDrawingPartition);
   const seenBy = useLayout((layout) => layout.seenBy);
+  const isOpening = useRun(isAtSharedOpening);
   return (
     <section
       className={styles.line}
@@ -92,7 +97,8 @@ export function HeadlineBar() {
         </HeadlineRow>
       )}
       {!isDrawingPartition && seenBy !== ACTUAL_STATE && <Eyes node={seenBy} />}
-      {!isDrawingPartition && seenBy === ACTUAL_STATE && (
+      {!isDrawingPartition && seenBy === ACTUAL_STATE && isOpening && <SharedOpening />}
+      {!isDrawingPartition && seenBy === ACTUAL_STATE && !isOpening && (
         <BySize
           few={<HeadlineSentence />}
           cluster={

@@ -2,6 +2,7 @@ import { Check, CircleAlert, CircleDashed, TriangleAlert } from 'lucide-react';
 import { toneOf } from '../../analysis/headline/toneOf.ts';
 import { formatInteger } from '../../charts/formatQuantity.ts';
 import { useT } from '../../i18n/useT.ts';
+import { isAtSharedOpening } from '../../store/headline/sharedOpening.ts';
 import { useRun } from '../../store/run.ts';
 import { showLoss } from '../../store/showLoss.ts';
 import { Tip } from '../../ui/Tip.tsx';
@@ -16,6 +17,8 @@ export function RunStatus() {
   const isAtRisk = useRun((run) => (run.summary?.ledger.atRisk ?? 0) > 0);
   const hasEvicted = useRun((run) => (run.summary?.load.evictedKeys ?? 0) > 0);
   const tone = useRun(({ summary }) => (summary === null ? 'neutral' : toneOf(summary)));
+  // The headline then states the result of the whole run, which the present counts would contradict.
+  if (useRun(isAtSharedOpening)) return null;
   const Icon = ICONS[tone];
   return (
     <div className={styles.status}>

@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
 import { useT } from '../../../i18n/useT.ts';
 import type { RequestError } from '../../../protocol/messages.ts';
+import { titleOfResult } from '../../../sentences/runResult/titleOfResult.ts';
 import { copyText } from '../../../store/clipboard.ts';
 import { openDialog, useLayout } from '../../../store/layout.ts';
 import { inputsOfBranch, useRun } from '../../../store/run.ts';
@@ -8,6 +9,7 @@ import { saveRunFile } from '../../../files/sharedRuns.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Modal } from '../../../ui/Modal.tsx';
 import { Segmented } from '../../../ui/Segmented.tsx';
+import { useRunResult } from '../../shared/runData/useRunResult.ts';
 import { EmbedCode, ViewPicture } from './ForSlides.tsx';
 import styles from './ShareDialog.module.css';
 import {
@@ -26,7 +28,7 @@ type Form = (typeof FORMS)[number];
 
 /**
  * The dialog for sharing the run. The run is paused while the dialog is open, so that the
- * link, the displayed hash and the screen all refer to the same moment.
+ * link and the screen refer to the same moment.
  */
 export function ShareDialog() {
   const t = useT();
@@ -73,7 +75,9 @@ function ShareBody({ form }: { readonly form: Form }) {
   const t = useT();
   const [shared, setShared] = useState<Shared | null>(null);
   const [start, setStart] = useState<Start | null>(null);
-  const [title, setTitle] = useState('');
+  const [typedTitle, setTitle] = useState<string | null>(null);
+  const result = useRunResult();
+  const title = typedTitle ?? (result ? titleOfResult(t, result) : '');
   const [nowUs, setNowUs] = useState(0);
   useEffect(() => {
     void pauseForSharing().then((pausedAtUs) => {
@@ -108,8 +112,8 @@ function ShareBody({ form }: { readonly form: Form }) {
       <input
         id="share-title"
         className={styles.name}
-        maxLength={80}
-        placeholder={t('share.nameHint')}
+        maxLength={200}
+        placeholder={t(result === undefined ? 'runResult.pending' : 'share.nameHint')}
         value={title}
         onChange={(event) => setTitle(event.target.value)}
       />
@@ -117,7 +121,7 @@ function ShareBody({ form }: { readonly form: Form }) {
       {form === 'embed' ? (
         <EmbedCode link={isMade ? link : ''} title={name} />
       ) : (
-        <Link link={isMade ? link : ''} hash={isMade ? shared.hash : ''} />
+        <Link link={isMade ? link : ''} />
       )}
     </>
   );
@@ -151,7 +155,7 @@ function Starts({ start, onChange, nowUs }: StartsProps) {
   );
 }
 
-function Link({ link, hash }: { readonly link: string; readonly hash: string }) {
+function Link({ link }: { readonly link: string }) {
   const t = useT();
   const branch = useRun((run) => run.branches.find((one) => one.id === run.transport.branch));
   return (
@@ -167,12 +171,6 @@ function Link({ link, hash }: { readonly link: string; readonly hash: string }) 
         value={link}
         onFocus={(event) => event.target.select()}
       />
-      <dl className={styles.facts}>
-        <dt>{t('share.hash')}</dt>
-        <dd>
-          <code>{hash}</code>
-        </dd>
-      </dl>
       <div className={styles.foot}>
         <span className={styles.quiet}>
           {t('share.actions', { count: branch?.inputs.length ?? 0, length: link.length })}{' '}

@@ -14,7 +14,6 @@ export const chinese: Translated<typeof english> = {
   start_now: '此刻',
   start_beginning: '最开始',
   link: '链接',
-  hash: '当前时刻的状态哈希',
   actions_other: '{{count}} 个操作，{{length}} 个字符。',
   copy: '复制链接',
   as: '分享方式',

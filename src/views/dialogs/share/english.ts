@@ -14,7 +14,6 @@ export const english = {
   start_now: 'at this moment',
   start_beginning: 'at the beginning',
   link: 'Link',
-  hash: 'State hash at this moment',
   actions_one: '{{count}} action, {{length}} characters.',
   actions_other: '{{count}} actions, {{length}} characters.',
   copy: 'Copy link',

@@ -17,7 +17,6 @@ export type Start = (typeof STARTS)[number];
 export interface Shared {
   readonly start: Start;
   readonly link: string;
-  readonly hash: string;
   readonly error: RequestError | null;
 }
 
@@ -97,10 +96,10 @@ export function shareFrom(
     const run = openRun();
     const atUs = startTimeOf(start, nowUs) ?? nowUs;
     if (atUs !== nowUs) await askHost('transport.seek', { atUs });
-    const [link, hash] = await Promise.all([askHost('run.link', null), askHost('run.hash', null)]);
+    const link = await askHost('run.link', null);
     if (atUs !== nowUs && run === openRun()) await askHost('transport.seek', { atUs: nowUs });
-    if (!link.ok) return { start, link: '', hash: '', error: link.error };
+    if (!link.ok) return { start, link: '', error: link.error };
     const address = `${location.href.split('#')[0] ?? ''}#${link.value}`;
-    return { start, link: address, hash: hash.ok ? hash.value : '', error: null };
+    return { start, link: address, error: null };
   });
 }
