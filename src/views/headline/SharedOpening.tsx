@@ -24,11 +24,11 @@ export function SharedOpening(): ReactNode {
     <HeadlineRow
       lead={result ? t('runResult.sentence', { title }) : ''}
       text={result ? t('runResult.until', { time: formatEnd(result) }) : withoutResult}
-      notes={sent ? <q>{bidiIsolate(sent)}</q> : <UpcomingFault />}
+      notes={sent ? <q>{bidiIsolate(sent)}</q> : result === null && <UpcomingFault />}
     >
       {/* An embedded run has its own button to start it. */}
       {EMBEDDING === null && (
-        <Action rank="main" label={t('runResult.watch')} onSelect={togglePlaying} />
+        <Action rank="main" look="strong" label={t('runResult.watch')} onSelect={togglePlaying} />
       )}
     </HeadlineRow>
   );
