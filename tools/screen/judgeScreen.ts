@@ -21,6 +21,8 @@ import { outside, type Judgement } from './Judgement.ts';
 import { judgeKeyBrowser } from './tabs/judgeKeyBrowser.ts';
 import { judgeSlotsTab } from './tabs/judgeSlotsTab.ts';
 import { judgeSentinels } from './tabs/judgeSentinels.ts';
+import { readMarks } from './marks/judgeMarks.ts';
+import { judgeStoredPiles } from './marks/judgeStoredPiles.ts';
 import { openPage } from './openPage.ts';
 import { PhraseBook } from './PhraseBook.ts';
 import { judgeTimeline } from './timeline/judgeTimeline.ts';
@@ -82,6 +84,7 @@ export function readScreen(run: RecordedRun, { followed, hasRoles, diagnosis }: 
     cards: () => [
       ...judgeLoad(summary.load, run),
       ...judgeCards(cards, run),
+      ...judgeStoredPiles(readMarks(run), run),
       ...judgeReplies(run),
       ...judgeTotals(cards, summary, run),
     ],

@@ -10,6 +10,7 @@ export type CheckerName =
   | 'words'
   | 'headline'
   | 'cards'
+  | 'marks'
   | 'timeline'
   | 'tabs'
   | 'dataTabs'

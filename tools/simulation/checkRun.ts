@@ -8,6 +8,7 @@ import { pageHeadline } from '../screen/headline/presentChecks.ts';
 import { readHeadline } from '../screen/headline/readHeadline.ts';
 import { type Judgement, seconds } from '../screen/Judgement.ts';
 import type { Sentence } from '../screen/judgeScreen.ts';
+import { MARKS_CHECKER } from '../screen/marks/judgeMarks.ts';
 import { startWritesChecker } from '../writes/checkWrites.ts';
 import { APPLICATION_CHECKER } from './checkers/checkApplication.ts';
 import { DURABILITY_CHECKER } from './checkers/checkDurability.ts';
@@ -97,6 +98,7 @@ const STARTS: Readonly<Record<CheckerName, (page: PageReader) => Checker>> = {
   words: () => WORDS_CHECKER,
   headline: (page) => page.checkerOf('headline'),
   cards: (page) => page.checkerOf('cards'),
+  marks: () => MARKS_CHECKER,
   timeline: (page) => page.checkerOf('timeline'),
   tabs: (page) => page.checkerOf('tabs'),
   dataTabs: () => DATA_TABS_CHECKER,

@@ -46,7 +46,7 @@ export function wasPromoted(run: RecordedRun, node: number, sinceUs = 0): boolea
   return promotionsOf(run, node).some(({ atUs }) => atUs >= sinceUs);
 }
 
-function majorityOf(count: number): number {
+export function majorityOf(count: number): number {
   return Math.floor(count / 2) + 1;
 }
 
@@ -87,7 +87,7 @@ export function sentinelElection(run: RecordedRun, node: number, shard = 0): Ele
   return { epoch, have: votes.length + Number(hasOwn), need: votesNeeded(report) };
 }
 
-export function votesNeeded({ master, peers }: SentinelReport): number {
+export function votesNeeded({ master, peers }: Pick<SentinelReport, 'master' | 'peers'>): number {
   return Math.max(majorityOf(peers.length + 1), Number(master.fields['quorum']));
 }
 

@@ -71,7 +71,7 @@ const BUILT_BY_HAND = [
   { feature: 'lab', stream: 'labs' },
 ] as const;
 const BUILT_PERCENT = 5;
-const AIMED_AT = CHECKER_NAMES.filter((name) => name !== 'terminals');
+const AIMED_AT = CHECKER_NAMES.filter((name) => name !== 'terminals' && name !== 'marks');
 
 const ATTEMPTS_MAX = 2_000;
 

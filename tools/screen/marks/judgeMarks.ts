@@ -1,0 +1,44 @@
+/** Compares the engine's piles, rings and meters with the nodes' own state. */
+import { marks } from '../../../src/engine/index.ts';
+import type { Marks } from '../../../src/protocol/Marks.ts';
+import { type Checker, isOrdinaryPause } from '../../simulation/checkers/Checker.ts';
+import type { RecordedRun } from '../evidence/RecordedRun.ts';
+import type { Judgement } from '../Judgement.ts';
+import { judgeMeter } from './judgeMeter.ts';
+import { judgePiles } from './judgePiles.ts';
+import { judgeTimeout } from './judgeTimeout.ts';
+
+/** One of this many latest writes is followed, because they are the most likely to be in a pile. */
+const RECENT_WRITES = 20;
+
+export const MARKS_CHECKER: Checker = {
+  onPause: (run, pause) => (isOrdinaryPause(pause) ? judgeMarks(readMarks(run), run) : []),
+};
+
+export function readMarks({ world, events }: RecordedRun): Marks {
+  const followedWrite = Math.max(0, world.ledger.log.end - 1 - (events.length % RECENT_WRITES));
+  return marks(world, events, { followedWrite });
+}
+
+/** Every node is judged, so that a missing mark fails too. */
+export function judgeMarks(shown: Marks, run: RecordedRun): readonly Judgement[] {
+  return [
+    ...judgePiles(shown, run),
+    ...run.now.all.flatMap((node) => {
+      const timeout = shown.timeouts.find((one) => one.node === node);
+      const meter = shown.meters.find((one) => one.node === node);
+      return [
+        {
+          kind: `marks.ring.${timeout ? `${timeout.setting}.${timeout.state}` : 'none'}`,
+          claim: JSON.stringify(timeout ?? { node }),
+          why: judgeTimeout(timeout, run, node),
+        },
+        {
+          kind: `marks.meter.${meter?.kind ?? 'none'}`,
+          claim: JSON.stringify(meter ?? { node }),
+          why: judgeMeter(meter, timeout, run, node),
+        },
+      ];
+    }),
+  ];
+}
