@@ -1,4 +1,4 @@
-/** Chooses the text inside each bar of the phase row, and the text after the last bar. */
+/** Chooses the text inside the bars of the phase row, above them, and after the last one. */
 import { textEm } from '../textEm.ts';
 
 export interface PhaseBox {
@@ -8,81 +8,145 @@ export interface PhaseBox {
   /** The phase's duration, or an empty string while it is running. */
   readonly length: string;
   readonly explanation: string;
-  /** Whether the phase is running or selected, so that its text has priority after the bars. */
-  readonly isPreferred: boolean;
+  /** Whether the phase is running or blocked, so that its bar ends at the cursor. */
+  readonly isOpen: boolean;
+  readonly isSelected: boolean;
 }
 
 /** Each level of detail includes the ones before it. */
 export const Detail = { none: 0, name: 1, length: 2, explanation: 3 } as const;
 
 export interface PhaseLabel {
+  /** The index of the phase. */
+  readonly at: number;
   /** A value of `Detail`. */
   readonly detail: number;
-  readonly isBeside: boolean;
+}
+
+export interface PhaseLabels {
+  /** The detail inside each bar. */
+  readonly inside: readonly number[];
+  /** The phases that have no other label. If they need more than one line, they have no `leftEm`. */
+  readonly above: readonly (PhaseLabel & { readonly leftEm?: number })[];
+  readonly beside: PhaseLabel | null;
+  /** As many of the phases that are still to come as fit after the bars. */
+  readonly upcoming: string;
 }
 
 /** The padding of a label inside its bar. */
 const PADDING_EM = 0.9;
-/** The gap and the colour swatch that precede a label after the bars. */
+/** The gap and the colour swatch that precede a label outside its bar. */
 const SWATCH_EM = 1.7;
+/** Labels that fill more than this share of their line push each other far from their bars. */
+const CROWDED_SHARE = 0.7;
 const DETAILS = [Detail.explanation, Detail.length, Detail.name] as const;
 
 /**
- * The labels always read in the order of the phases, so a label moves after the bars only together
- * with all later ones.
+ * Every visible phase is named, and no bar changes its width for that.
  *
  * @param widthEm the width of the row, in em of the labels' font
+ * @param later the names of the phases that have not begun
  */
 export function placePhaseLabels(
   boxes: readonly PhaseBox[],
   widthEm: number,
-): readonly PhaseLabel[] {
-  const labels = boxes.map((box): PhaseLabel => ({
-    detail: detailFor(box, box.rightEm - box.leftEm - PADDING_EM, Detail.explanation),
-    isBeside: false,
-  }));
-  let freeEm = widthEm - Math.max(0, ...boxes.map(({ rightEm }) => rightEm));
-  const moveBeside = (at: number, most: number): void => {
-    const box = boxes[at] as PhaseBox;
-    const label = labels[at] as PhaseLabel;
-    const later = labelsInsideAfter(at, boxes, labels);
-    const laterEm = later.reduce((sum, one) => sum + SWATCH_EM + labelEm(one.box, one.detail), 0);
-    const roomEm = freeEm - laterEm + (label.isBeside ? labelEm(box, label.detail) : -SWATCH_EM);
-    const detail = detailFor(box, roomEm, most);
-    if (labelEm(box, detail) <= labelEm(box, label.detail)) return;
-    labels[at] = { detail, isBeside: true };
-    for (const one of later) labels[one.at] = { detail: one.detail, isBeside: true };
-    freeEm = roomEm - labelEm(box, detail);
+  later: readonly string[] = [],
+): PhaseLabels {
+  const fitting = boxes.map((box) => detailFor(box, box.rightEm - box.leftEm - PADDING_EM));
+  const freeEm = widthEm - Math.max(0, ...boxes.map(({ rightEm }) => rightEm));
+  const visible = [...boxes.entries()].filter(([, box]) => box.rightEm > 0 && box.leftEm < widthEm);
+  const [at, box] = visible.find(([, one]) => one.isSelected) ??
+    visible.findLast(([, one]) => one.isOpen) ?? [-1];
+  const detail = box
+    ? detailBeside(box, fitting[at] ?? Detail.none, freeEm - SWATCH_EM, later)
+    : Detail.none;
+  const beside = detail === Detail.none ? null : { at, detail };
+  // A label after the bars adjoins only the last one, so any other bar keeps its own label too.
+  const moved = beside !== null && at === boxes.length - 1 ? at : -1;
+  const unnamed = visible.filter(([one]) => fitting[one] === Detail.none && one !== moved);
+  const besideEm = box && beside ? SWATCH_EM + labelEm(box, detail) : 0;
+  return {
+    inside: fitting.map((own, one) => (one === moved ? Detail.none : own)),
+    above: placeAbove(unnamed, widthEm),
+    beside,
+    upcoming: visible.length === 0 ? '' : listUpcoming(later, freeEm - besideEm),
   };
-  const visible = [...boxes.keys()].filter((at) => isVisible(boxes[at] as PhaseBox, widthEm));
-  const unnamed = visible.filter((at) => labels[at]?.detail === Detail.none);
-  const preferred = visible.filter((at) => boxes[at]?.isPreferred);
-  for (const at of unnamed) if (preferred.includes(at)) moveBeside(at, Detail.length);
-  for (const at of unnamed.toReversed()) moveBeside(at, Detail.name);
-  for (const at of unnamed.toReversed()) moveBeside(at, Detail.length);
-  for (const at of preferred) moveBeside(at, Detail.explanation);
-  return labels;
 }
 
-/** Returns the later labels that are inside their bars, with the detail that each must keep. */
-function labelsInsideAfter(
-  first: number,
-  boxes: readonly PhaseBox[],
-  labels: readonly PhaseLabel[],
-): readonly { at: number; box: PhaseBox; detail: number }[] {
-  return boxes.flatMap((box, at) => {
-    const { detail, isBeside } = labels[at] as PhaseLabel;
-    if (at <= first || isBeside || detail === Detail.none) return [];
-    return { at, box, detail: box.isPreferred ? detail : Math.min(detail, Detail.length) };
-  });
+/** The later phases matter more than the running phase's explanation, but less than its name. */
+function detailBeside(
+  box: PhaseBox,
+  inside: number,
+  roomEm: number,
+  later: readonly string[],
+): number {
+  const laterEm = box.isSelected ? 0 : upcomingEm(listUpcoming(later, Infinity));
+  const least = Math.min(Detail.length, detailFor(box, roomEm));
+  const detail = Math.max(least, detailFor(box, roomEm - laterEm));
+  return labelEm(box, detail) > labelEm(box, inside) ? detail : Detail.none;
 }
 
-function isVisible({ leftEm, rightEm }: PhaseBox, widthEm: number): boolean {
-  return rightEm > 0 && leftEm < widthEm;
+function listUpcoming(names: readonly string[], roomEm: number): string {
+  for (let count = names.length; count > 0; count--) {
+    const shown = count === names.length ? names : [...names.slice(0, count), '…'];
+    const text = shown.map((name) => `→ ${name}`).join(' ');
+    if (upcomingEm(text) <= roomEm) return text;
+  }
+  return '';
 }
 
-function detailFor(box: PhaseBox, roomEm: number, most: number): number {
-  return DETAILS.find((one) => one <= most && labelEm(box, one) <= roomEm) ?? Detail.none;
+function upcomingEm(text: string): number {
+  return text === '' ? 0 : textEm(text) + PADDING_EM;
+}
+
+/** The labels have their durations only if that keeps them near their bars. */
+function placeAbove(
+  phases: readonly (readonly [number, PhaseBox])[],
+  widthEm: number,
+): PhaseLabels['above'] {
+  const widthsWith = (detail: number): readonly number[] =>
+    phases.map(([, box]) => SWATCH_EM + textEm(phaseText(box, detail)[0]));
+  const detail =
+    sum(widthsWith(Detail.length)) <= widthEm * CROWDED_SHARE ? Detail.length : Detail.name;
+  const widths = widthsWith(detail);
+  if (sum(widths) > widthEm) return phases.map(([at]) => ({ at, detail }));
+  const centres = phases.map(([, box]) => (box.leftEm + box.rightEm) / 2);
+  const lefts = spread(centres, widths, widthEm);
+  return phases.map(([at], place) => ({
+    at,
+    detail,
+    leftEm: Math.floor((lefts[place] ?? 0) * 4) / 4,
+  }));
+}
+
+/** Returns the left edges of labels. Those that would overlap form a group around their mean place. */
+function spread(
+  centres: readonly number[],
+  widths: readonly number[],
+  widthEm: number,
+): readonly number[] {
+  const offsets = widths.map((_, at) => sum(widths.slice(0, at)));
+  const mean = (values: readonly number[]): number => sum(values) / values.length;
+  // A label's shift is its distance from the place that it has when all are packed to the left.
+  const groups: number[][] = [];
+  for (const [at, centre] of centres.entries()) {
+    const shifts = [centre - (widths[at] ?? 0) / 2 - (offsets[at] ?? 0)];
+    while (mean(groups.at(-1) ?? [-Infinity]) > mean(shifts)) shifts.push(...(groups.pop() ?? []));
+    groups.push(shifts);
+  }
+  return groups
+    .flatMap((shifts) =>
+      shifts.map(() => Math.max(0, Math.min(widthEm - sum(widths), mean(shifts)))),
+    )
+    .map((shift, at) => shift + (offsets[at] ?? 0));
+}
+
+function sum(values: readonly number[]): number {
+  return values.reduce((all, one) => all + one, 0);
+}
+
+function detailFor(box: PhaseBox, roomEm: number): number {
+  return DETAILS.find((one) => labelEm(box, one) <= roomEm) ?? Detail.none;
 }
 
 function labelEm(box: PhaseBox, detail: number): number {

@@ -41,6 +41,14 @@ export interface PlacedTick extends AxisTick, Motion {
 const PADDING_EM = 0.4;
 /** A tick that moves less than this in `NEXT_MS` needs no animation. */
 const STILL_PX = 1;
+/** Labels keep moving until they are placed again, which may be later than `NEXT_MS`. */
+const MOVING_MS = 2 * NEXT_MS;
+
+interface LabelBox {
+  readonly left: number;
+  readonly right: number;
+  readonly pxPerMs: number;
+}
 
 export function placeTicks(
   { domain, ticks, next }: AxisScale,
@@ -49,19 +57,25 @@ export function placeTicks(
 ): readonly PlacedTick[] {
   const x = scaleLinear(domain, [0, widthPx]);
   const nextX = next && scaleLinear(next.domain, [0, widthPx]);
-  const taken: (readonly [number, number])[] = [];
+  const taken: LabelBox[] = [];
   return ticks.flatMap((tick) => {
     const xPx = x(tick.value);
     if (xPx < 0 || xPx > widthPx + 0.5) return [];
     const labelPx = (textEm(tick.label, tick.look !== undefined) + 2 * PADDING_EM) * fontPx;
     const anchor = xPx < labelPx / 2 ? 'start' : xPx > widthPx - labelPx / 2 ? 'end' : 'middle';
     const left = Math.max(0, Math.min(widthPx - labelPx, xPx - labelPx / 2));
-    const isFree = taken.every(([from, to]) => left >= to || left + labelPx <= from);
-    if (isFree) taken.push([left, left + labelPx]);
     const movedPx = next && nextX ? nextX(tick.look === 'now' ? next.now : tick.value) - xPx : 0;
     const pxPerMs = Math.abs(movedPx) < STILL_PX ? 0 : movedPx / NEXT_MS;
+    // A label at an edge of the axis stays there while its tick moves.
+    const box = { left, right: left + labelPx, pxPerMs: anchor === 'middle' ? pxPerMs : 0 };
+    const isFree = taken.every((other) => staysLeftOf(box, other) || staysLeftOf(other, box));
+    if (isFree) taken.push(box);
     return [{ ...tick, xPx, pxPerMs, anchor: isFree ? anchor : null }];
   });
+}
+
+function staysLeftOf(one: LabelBox, other: LabelBox): boolean {
+  return one.right + Math.max(0, one.pxPerMs - other.pxPerMs) * MOVING_MS <= other.left;
 }
 
 /** Returns a point that moves with the ticks if the axis scrolls, and otherwise its still left edge. */

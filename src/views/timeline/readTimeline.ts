@@ -12,7 +12,6 @@ import type { TimelineModel } from '../../charts/timeline/TimelineModel.ts';
 import type { T } from '../../i18n/useT.ts';
 import { SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
-import { allowedNow } from '../../store/challenge/rules.ts';
 import { knownSeconds } from '../../store/clientSeconds.ts';
 import type { TrackName } from '../../store/layout.ts';
 import { nameOf } from '../../store/nodeNames.ts';
@@ -319,9 +318,7 @@ function framedOf(episode: Episode, view: TimeView): Framed {
 }
 
 function idleNote(facts: LaneFacts, count: number): string {
-  // A challenge has its own task, so the note suggests no fault.
-  const key = count === 0 && allowedNow() !== undefined ? 'failover.noneYet' : 'failover.count';
-  return (count === 0 ? fullSyncNote(facts) : null) ?? facts.t(key, { count });
+  return (count === 0 ? fullSyncNote(facts) : null) ?? facts.t('failover.count', { count });
 }
 
 function noteOf(t: T, { source, master }: Episode, { nodes, shards }: RunSummary): string {

@@ -59,3 +59,16 @@ test('the ticks of a scrolling axis keep their distance from its moving point', 
   expect(offsetAt(63.7)).toBeCloseTo(offsetAt(52));
   expect(placeScroll({ domain: [0, 50], ticks: [] }, 500).pxPerMs).toBe(0);
 });
+
+test('a tick has no label if the moving cursor would reach it before the next update', () => {
+  const domain = [0, 1_000] as const;
+  const ticks = [
+    { value: 440, label: 'now', look: 'now' },
+    { value: 500, label: '+2 s' },
+  ] as const;
+
+  expect(placeTicks({ domain, ticks }, 1_000, 12)[1]?.anchor).toBe('middle');
+  expect(
+    placeTicks({ domain, ticks, next: { domain, now: 470 } }, 1_000, 12)[1]?.anchor,
+  ).toBeNull();
+});

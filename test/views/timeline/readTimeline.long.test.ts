@@ -149,7 +149,7 @@ describe('in a cluster', () => {
     const run = scriptedRun('instances 2', ['3 cut A, client 1 from all, client 2'], 12);
 
     expect(labelsOf(timelineOf(run), 1)).toContainEqual(
-      expect.stringContaining('(master unreachable → CLUSTERDOWN → master unreachable)'),
+      expect.stringContaining('(master unreachable, then CLUSTERDOWN, then master unreachable)'),
     );
   });
 

@@ -171,10 +171,9 @@ const hasPhase =
       'no outage has that reason',
     );
 
-/** A label that is not a translation is a length, an error code, or a list of reasons. */
+/** A label that is not a translation is a length or an error code. */
 function wrongText(claim: TimelineClaim): Verdict {
   const text = String(claim.params['text']);
-  if (text.includes(' → ')) return firstOf(text.split(' → ').map(claim.inner));
   const [, reason, length] = /^(.*?) ?([\d.]+ (?:µs|ms|s))?$/.exec(text) ?? [];
   if (length === undefined) return hasPhase((_, error) => error === text)(claim);
   if (claim.shards.length === 0)
@@ -261,6 +260,7 @@ export const LABEL_CHECKS: Checks<TimelineClaim> = {
   ),
   text: wrongText,
   'failover.because': ({ params, inner }) => inner(params['what']) ?? inner(params['reasons']),
+  'failover.reasonsInTurn': ({ params, inner }) => inner(params['first']) ?? inner(params['next']),
   'failover.partly': ({ params, inner }) => inner(params['slots']) ?? inner(params['what']),
   'failover.slotsOf': ({ now, shards, params }) => {
     const verdicts = shards.map((shard) => wrongExtent(now, shard, params));

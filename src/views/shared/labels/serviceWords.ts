@@ -77,7 +77,10 @@ export function outageLabels(t: T, outages: readonly Outage[], brief: Brief): re
   const main = reasonLabel(t, mainPhase(outage) as OutagePhase);
   const reason =
     all.length === 1 ? main : t(outage.isOver ? 'failover.mainly' : 'failover.atPresent', { main });
-  const reasons = all.length > REASONS_MAX ? reason : all.join(' → ');
+  const reasons =
+    all.length > REASONS_MAX
+      ? reason
+      : all.reduce((first, next) => t('failover.reasonsInTurn', { first, next }));
   // The length is that of the whole outage, so it may follow a reason only if that is the only one.
   const hasOneReason = brief === 'reason' && all.length === 1;
   const labels = [

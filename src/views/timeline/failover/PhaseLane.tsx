@@ -4,7 +4,7 @@ import {
   Detail,
   phaseText,
   placePhaseLabels,
-  type PhaseLabel,
+  type PhaseLabels,
 } from '../../../charts/failover/placePhaseLabels.ts';
 import { formatDuration } from '../../../charts/time/formatTime.ts';
 import { timeToPx, type TimeView } from '../../../charts/time/TimeView.ts';
@@ -26,7 +26,7 @@ interface PhaseLaneProps {
   readonly selected?: string | null;
 }
 
-/** The phases of a failover in one row. A phase that is too short for its name has it after the bars. */
+/** The phases of a failover in one row. A phase that is too short for its name has it above its bar. */
 export function PhaseLane({ title, phases, readRange, selected }: PhaseLaneProps) {
   const t = useT();
   const plot = useRef<HTMLSpanElement>(null);
@@ -41,32 +41,32 @@ export function PhaseLane({ title, phases, readRange, selected }: PhaseLaneProps
       ...words,
       leftEm: emAt(startUs),
       rightEm: emAt(endUs < 0 ? knownUs : endUs),
-      isPreferred: endUs < 0 || name === selected,
+      isOpen: endUs < 0,
+      isSelected: name === selected,
     }));
-    return JSON.stringify(placePhaseLabels(boxes, widthEm));
+    return JSON.stringify(placePhaseLabels(boxes, widthEm, laterNames(phases)));
   });
-  const labels = JSON.parse(placed) as readonly PhaseLabel[];
-  const textOf = (at: number, isBeside: boolean) => {
-    const label = labels[at];
-    const words = drawn[at]?.words;
-    if (!label || !words || label.detail === Detail.none || label.isBeside !== isBeside)
-      return null;
-    const [bold, plain] = phaseText(words, label.detail);
+  const { inside, above, beside, upcoming } = JSON.parse(placed) as PhaseLabels;
+  const textOf = (at: number, detail: number = Detail.none, leftEm = 0) => {
+    const { words, phase } = drawn[at] ?? {};
+    if (words === undefined || detail === Detail.none) return null;
+    const [bold, plain] = phaseText(words, detail);
+    const style = { left: `${leftEm}em` };
     return (
-      <span key={at} className={rows.hue} data-hue={drawn[at]?.phase.name} aria-hidden>
+      <span key={at} className={rows.hue} style={style} data-hue={phase?.name} aria-hidden>
         <b>{bold}</b>
         {plain}
       </span>
     );
   };
-  const lastUs = Math.max(
-    0,
-    ...drawn.map(({ phase }) => (phase.endUs < 0 ? Infinity : phase.endUs)),
-  );
   return (
-    <li className={rows.row} data-testid="phases">
+    <li className={`${rows.row} ${styles.phases}`} data-names data-testid="phases">
       <span className={rows.title}>{title}</span>
-      <span ref={plot} className={`${rows.plot} ${styles.lane}`} style={period(0, lastUs)}>
+      <span
+        ref={plot}
+        className={`${rows.plot} ${styles.lane}`}
+        style={period(0, lastEndUs(phases))}
+      >
         {drawn.map(({ phase: { name, state, startUs, endUs, seq }, words }, at) => (
           <span
             key={`${name}/${startUs}`}
@@ -83,10 +83,19 @@ export function PhaseLane({ title, phases, readRange, selected }: PhaseLaneProps
             <span className="visually-hidden">
               {phaseText(words, Detail.explanation).join('')}{' '}
             </span>
-            {textOf(at, false)}
+            {textOf(at, inside[at])}
           </span>
         ))}
-        <span className={styles.beside}>{drawn.map((_, at) => textOf(at, true))}</span>
+        <span className={styles.beside}>
+          {beside && textOf(beside.at, beside.detail)}
+          {upcoming !== '' && <span aria-hidden>{upcoming}</span>}
+        </span>
+      </span>
+      <span
+        className={styles.above}
+        data-wraps={above.some((one) => !('leftEm' in one)) || undefined}
+      >
+        {above.map(({ at, detail, leftEm }) => textOf(at, detail, leftEm))}
       </span>
     </li>
   );
@@ -96,7 +105,7 @@ export function PhaseLane({ title, phases, readRange, selected }: PhaseLaneProps
  * Returns the phases that have begun, and a blocked phase that would have begun by now. Sentinel
  * reconfigures the other replicas in parallel, so that phase does not fit in one row.
  */
-export function drawnPhases<Phase extends PhaseRow>(phases: readonly Phase[]): readonly Phase[] {
+function drawnPhases<Phase extends PhaseRow>(phases: readonly Phase[]): readonly Phase[] {
   return phases
     .map((phase, at) =>
       phase.state === 'blocked' && phase.startUs < 0
@@ -104,6 +113,19 @@ export function drawnPhases<Phase extends PhaseRow>(phases: readonly Phase[]): r
         : phase,
     )
     .filter(({ name, startUs }) => startUs >= 0 && name !== 'reconfigure');
+}
+
+/** A blocked failover may never reach its later phases, so they are listed only while one is running. */
+function laterNames(phases: readonly PhaseRow[]): readonly string[] {
+  const running = phases.findLastIndex(({ state }) => state === 'running');
+  if (running < 0 || phases.some(({ state }) => state === 'blocked')) return [];
+  return phases
+    .filter(({ name, state }, at) => at > running && state === 'waiting' && name !== 'reconfigure')
+    .map(({ title }) => title);
+}
+
+function lastEndUs(phases: readonly PhaseRow[]): number {
+  return Math.max(0, ...drawnPhases(phases).map(({ endUs }) => (endUs < 0 ? Infinity : endUs)));
 }
 
 function wordsOf(t: T, phase: PhaseRow) {

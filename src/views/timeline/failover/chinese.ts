@@ -3,8 +3,7 @@ import type { english } from './english.ts';
 
 export const chinese: Translated<typeof english> = {
   title: '故障转移时间线',
-  noneYet: '还没有故障转移。',
-  count_zero: '还没有故障转移。终止一个主节点，即可在这里看到各个阶段。',
+  count_zero: '还没有故障转移。故障转移开始后，这里会显示各个阶段。',
   count_other: '本次模拟共有 {{count}} 次故障转移',
   note_shard: '分片 {{letter}}。{{note}}',
   note_timeout: '{{setting}} 为 {{timeout}}（默认 {{defaultTimeout}}）',
@@ -154,7 +153,8 @@ export const chinese: Translated<typeof english> = {
   reason_unknownMaster: '主节点未被监控',
   reason_stuckMigration: '迁移卡住',
   reason_slowReplies: '响应延迟',
-  reason_clientErrors: '客户端等待',
+  reason_clientErrors: '客户端尚未恢复',
+  reasonsInTurn: '{{first}}，随后{{next}}',
   realClients: '真实客户端',
   noWritesFor: '{{length}} 内没有写入得到确认',
   note_default: '{{setting}} 为 {{timeout}}（默认值）',

@@ -1,7 +1,6 @@
 export const english = {
   title: 'Failover timeline',
-  noneYet: 'No failover yet.',
-  count_zero: 'No failover yet. Kill a master to see each phase here.',
+  count_zero: 'No failover yet. If one begins, its phases appear here.',
   count_one: '{{count}} failover in this run',
   count_other: '{{count}} failovers in this run',
   note_shard: 'Shard {{letter}}. {{note}}',
@@ -156,7 +155,8 @@ export const english = {
   reason_unknownMaster: 'master not monitored',
   reason_stuckMigration: 'stuck migration',
   reason_slowReplies: 'delayed replies',
-  reason_clientErrors: 'client-side delay',
+  reason_clientErrors: 'clients not yet recovered',
+  reasonsInTurn: '{{first}}, then {{next}}',
   realClients: 'Real clients',
   noWritesFor: 'no write acknowledged for {{length}}',
   note_default: '{{setting}} is {{timeout}} (the default)',

@@ -125,7 +125,7 @@ function explainHandover(t: T, handover: ManualFailover): string {
   ]);
 }
 
-/** Explains the prerequisites of a failover, and how to trigger one. */
+/** Explains what a failover needs, if the deployment lacks it. */
 function NoFailover() {
   const t = useT();
   const nodes = useNodeFacts();
@@ -133,11 +133,11 @@ function NoFailover() {
   const isWatched = useRun(({ summary }) => summary?.nodes.some(isSentinel));
   // The node list is empty until the first state snapshot arrives.
   const hasReplicas = nodes.length === 0 || nodes.some(({ isMaster }) => !isMaster);
-  const inCluster = hasReplicas ? 'phases.empty' : 'phases.noReplicas';
-  const outside = isWatched ? 'phases.emptyWatched' : 'phases.noCluster';
-  const advice = isCluster ? inCluster : outside;
+  const canFailOver = isCluster ? hasReplicas : isWatched;
+  const advice = isCluster ? 'phases.noReplicas' : 'phases.noCluster';
   const isInChallenge = useAllows() !== undefined;
-  return <p className={styles.part}>{t(isInChallenge ? 'failover.noneYet' : advice)}</p>;
+  const text = canFailOver || isInChallenge ? t('failover.count', { count: 0 }) : t(advice);
+  return <p className={styles.part}>{text}</p>;
 }
 
 /** Lists the problems that block writes now, and those that would block the next failover. */

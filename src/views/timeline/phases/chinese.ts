@@ -2,12 +2,9 @@ import type { Translated } from '../../../i18n/Translated.ts';
 import type { english } from './english.ts';
 
 export const chinese: Translated<typeof english> = {
-  empty: '还没有发生故障转移。终止一个带从节点的主节点，即可在这里看到各个阶段。',
   noReplicas: '还没有发生故障转移。这个集群没有从节点：请新建带从节点的集群。',
   noCluster:
     '此部署没有自动故障转移。向从节点发送 REPLICAOF NO ONE 可以手动提升它。请先停止原主节点，否则它之后接受的写入会丢失。',
-  emptyWatched:
-    '还没有发生故障转移。终止主节点即可在这里看到哨兵故障转移的各个阶段；也可以向任一哨兵发送 SENTINEL FAILOVER 手动切换，但不先暂停写入就会丢失写入。',
   which: '{{master}} → {{winner}}',
   whichRunning: '{{master}} → ?',
   place: '第 {{at}} 次，共 {{of}} 次',

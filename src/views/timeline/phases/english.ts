@@ -1,11 +1,8 @@
 export const english = {
-  empty: 'No failover yet. Kill a master that has a replica to see each phase here.',
   noReplicas:
     'No failover yet. This cluster has no replicas, so start one with replicas to see a failover.',
   noCluster:
     'This deployment has no automatic failover. Send REPLICAOF NO ONE to a replica to promote it manually. Stop the old master first, or its further writes are lost.',
-  emptyWatched:
-    'No failover yet. Kill the master to see each phase of a Sentinel failover here, or send SENTINEL FAILOVER to a Sentinel for a manual failover, which loses writes unless you pause them.',
   which: '{{master}} → {{winner}}',
   whichRunning: '{{master}} → ?',
   place: '{{at}} of {{of}}',

@@ -7,7 +7,7 @@ import { nameAt } from '../../../protocol/deployment.ts';
 import { Chart } from '../../shared/chart/Chart.tsx';
 import { fullSyncRows } from '../../timeline/failover/fullSyncRows.ts';
 import { networkRows, nodeRows } from '../../timeline/failover/laneRows.ts';
-import { drawnPhases, PhaseLane } from '../../timeline/failover/PhaseLane.tsx';
+import { PhaseLane } from '../../timeline/failover/PhaseLane.tsx';
 import { phaseRows, phaseTracks, type PhaseRow } from '../../timeline/failover/phaseRows.ts';
 import rows from '../../timeline/failover/Rows.module.css';
 import { Lane, period } from '../../timeline/failover/Rows.tsx';
@@ -26,9 +26,6 @@ const TICK_EM = 5;
 export function Timelines({ sides, view }: Compared) {
   const t = useT();
   const scale = useCallback((widthEm: number) => scaleOf(view, widthEm), [view]);
-  const legend = new Map(
-    sides.flatMap((side) => drawnPhases(phasesOf(t, side))).map(({ title, name }) => [title, name]),
-  );
   return (
     <Chart testId="compare-timelines" title={t('failover.title')} note={t('compare.oneAxis')}>
       <div className={styles.plot}>
@@ -38,13 +35,6 @@ export function Timelines({ sides, view }: Compared) {
         ))}
         <Playhead view={view} />
       </div>
-      <p className={styles.legend}>
-        {[...legend].map(([title, name]) => (
-          <span key={title}>
-            <i className={`${rows.hue} ${styles.phase}`} data-hue={name} /> {title}
-          </span>
-        ))}
-      </p>
     </Chart>
   );
 }
@@ -61,11 +51,11 @@ function scaleOf(view: TimeView, widthEm: number): AxisScale {
   };
 }
 
-/** Returns the phases of a run's failovers, or of one master's. */
-function phasesOf(t: T, { episodes, summary }: Side, master?: number): readonly PhaseRow[] {
+/** Returns the phases of one master's failovers. */
+function phasesOf(t: T, { episodes, summary }: Side, master: number): readonly PhaseRow[] {
   const nameOf = (node: number): string => nameAt(summary.nodes, node);
   return episodes
-    .filter((one) => master === undefined || one.master === master)
+    .filter((one) => one.master === master)
     .flatMap((one) => phaseTracks(t, one, phaseRows(t, one, summary.nowUs, nameOf), nameOf));
 }
 
