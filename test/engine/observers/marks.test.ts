@@ -24,18 +24,18 @@ function wait(run: ObservedRun, ms: number): ObservedRun {
 
 describe('piles', () => {
   test.each([
-    ['2 delay replication by 500 ms', false],
-    ['2 cut A from A/1', false],
-    ['2 pause A/1', true],
+    ['3 delay replication by 500 ms', false],
+    ['3 cut A from A/1', false],
+    ['3 pause A/1', true],
   ])(
     'after "%s", killing the master loses exactly the writes that were not sent',
     (fault, isSent) => {
-      const run = scriptedRun(PAIR, [fault], 3);
+      const run = scriptedRun(PAIR, [fault], 4.005);
       const { count = 0, sent = 0 } = marksOf(run).replicas[0] ?? {};
 
       expect(count).toBeGreaterThan(10);
       expect(sent).toBe(isSent ? count : 0);
-      expect(run.kill(0).to(3_500).summary.ledger.lost).toBe(count - sent);
+      expect(run.kill(0).to(4_500).summary.ledger.lost).toBe(count - sent);
     },
   );
 
@@ -84,9 +84,9 @@ describe('piles', () => {
   });
 
   test("a square's time is the microsecond in which its client got the reply", () => {
-    const faults = ['1 delay replication by 200 ms'];
-    const { ackedAtUs = 0 } = marksOf(scriptedRun(PAIR, faults, 2)).replicas[0]?.writes[3] ?? {};
-    const { world } = scriptedRun(PAIR, faults, 1);
+    const faults = ['3 delay replication by 200 ms'];
+    const { ackedAtUs = 0 } = marksOf(scriptedRun(PAIR, faults, 4)).replicas[0]?.writes[3] ?? {};
+    const { world } = scriptedRun(PAIR, faults, 3);
     runEvents(world, ackedAtUs - 1, Infinity);
     const { acked } = world.ledger;
     runEvents(world, ackedAtUs, Infinity);
@@ -97,7 +97,7 @@ describe('piles', () => {
 
 describe('the followed write', () => {
   test('is the typed one, which waits in the pile and then reaches the replica', () => {
-    const run = scriptedRun(PAIR, ['1 delay replication by 200 ms', '2 A> SET user:1 Ada'], 2.1);
+    const run = scriptedRun(PAIR, ['3 delay replication by 200 ms', '4 A> SET user:1 Ada'], 4.1);
     const {
       followed,
       replicas: [pile],
@@ -110,7 +110,7 @@ describe('the followed write', () => {
       holders: [0],
     });
     expect(pile?.writes[pile.followedAt]?.serial).toBe(followed?.serial);
-    expect(marksOf(run.to(3_000)).followed?.holders).toEqual([0, 1]);
+    expect(marksOf(run.to(5_000)).followed?.holders).toEqual([0, 1]);
   });
 
   test('has a shortened command, and never shows a password', () => {
@@ -183,6 +183,13 @@ describe('rings and meters', () => {
     expect(marksOf(wait(run, 6_000)).meters).toMatchObject([
       { kind: 'votes', counted: [leader, -1], others: [-1], needed: 2 },
     ]);
+  });
+
+  test('no ring appears for a new master to which a Sentinel has yet to connect', () => {
+    const run = scriptedRun('mode sentinel', ['4 kill A'], 9);
+
+    expect(run.summary.sentinels.some(({ silentSinceUs }) => silentSinceUs > 0)).toBe(true);
+    expect(marksOf(run).timeouts).toEqual([]);
   });
 
   test('a forced failover has no meter', () => {

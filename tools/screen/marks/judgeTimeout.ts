@@ -115,7 +115,9 @@ function sentinelWaits(now: Deployment, node: number): readonly Wait[] {
     );
     const waitedMs = isPinging ? Number(fields['last-ping-sent']) : unlinkedMs;
     const timeoutMs = Number(fields[setting]);
-    return { ...PING, peer, state, setting, timeoutMs, waitedMs, isMaster: true };
+    const isNewAddress = isPinging && fields['last-ping-sent'] === fields['last-ok-ping-reply'];
+    const normalMs = PING.normalMs + (isNewAddress ? 1_000 : 0);
+    return { ...PING, peer, state, setting, timeoutMs, waitedMs, normalMs, isMaster: true };
   });
 }
 

@@ -13,7 +13,7 @@ import { masterNodeOf, replicationChain, virtualUs } from '../../topology/identi
 
 /** A shorter wait is not overdue, because it may just be the round trip of a PING. */
 const WAIT_MIN_US = 200_000;
-/** A master sends its PINGs from a job that runs once a second, and a little late each time. */
+/** A master or a Sentinel may wait this long for its next turn to send a PING. */
 const PING_SLACK_US = SECOND_US;
 /** clusterCron runs no timeout for such a peer. */
 const UNWATCHED = NodeFlag.myself | NodeFlag.noaddr | NodeFlag.handshake;
@@ -84,7 +84,9 @@ function sentinelWait(world: World, server: ServerState, master: Master): Wait |
   // A Sentinel in TILT mode marks no node as down, however long it has waited.
   if (server.sentinel?.isTilt || (actPingMs === 0 && !isDisconnected)) return null;
   const sinceUs = virtualUs(world, server.process, actPingMs || lastAvailMs);
-  return overdue(world.nowUs - sinceUs, timeoutUs);
+  // After a change of address the timeout starts at once, up to a period before the first PING is sent.
+  const normalUs = actPingMs === lastAvailMs ? PING_SLACK_US + WAIT_MIN_US : WAIT_MIN_US;
+  return overdue(world.nowUs - sinceUs, timeoutUs, normalUs);
 }
 
 /** A connected replica should receive at least the PINGs of the master at the top of its chain. */
