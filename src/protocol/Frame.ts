@@ -162,7 +162,9 @@ export const PacketField = {
   hasNews: 7,
   /** The time from sending to arrival. */
   travelUs: 8,
-  size: 9,
+  /** 1 on the connection of a command that was typed in redis-cli. */
+  isTyped: 9,
+  size: 10,
 } as const;
 
 export const PacketKind = {

@@ -83,7 +83,6 @@ export function phrasesOf({ role, badges, lines }: Card): readonly Phrase[] {
     role,
     ...badges,
     ...lines.flatMap((line) => {
-      if (line.kind === 'writes') return [];
       return line.kind === 'lag' && line.detail !== null ? [line.phrase, line.detail] : line.phrase;
     }),
   ];

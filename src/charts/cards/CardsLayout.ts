@@ -5,16 +5,24 @@ export interface StackedCard {
   readonly node: number;
   /** The node's master if it is in the same stack, and otherwise -1. */
   readonly parent: number;
-  readonly depth: number;
-  /** The number of lines below the header that the card can fill. */
-  readonly lines: number;
+  readonly isMaster: boolean;
 }
 
+/** The nodes of one shard within one band. The current master comes first. */
+export type Stack = readonly StackedCard[];
+
 export interface BandShape {
-  /** The band's cards in each column, each master before its replicas. */
-  readonly stacks: readonly (readonly StackedCard[])[];
-  /** The width of the band's heading, or 0 if the picture has no bands. */
-  readonly headingWidth: number;
+  readonly stacks: readonly Stack[];
+  readonly sentinels: readonly number[];
+}
+
+export interface ClientShape {
+  /** `CLIENT_END`, or an end from `clientEnds.ts`. */
+  readonly end: number;
+  /** `you` is the box that sends a command, and `console` lists the commands of a lesson. */
+  readonly kind: 'you' | 'console' | 'clients' | 'application';
+  /** The only side of the partition that the client reaches, or -1. */
+  readonly band: number;
 }
 
 /** How a lesson step arranges the parts that it shows. */
@@ -31,45 +39,39 @@ export interface CardsShape {
   readonly bands: readonly BandShape[];
   /** The width of the label on the line between two bands, or 0 if no partition divides them. */
   readonly dividerWidth: number;
-  /** Whether the last column holds the Sentinels. */
-  readonly hasSentinels: boolean;
-  /** The column that shrinks last. */
-  readonly focus: number;
-  readonly hasBar: boolean;
-  readonly hasClients: boolean;
-  /** Whether the clients' card shows an application, which has more to say. */
-  readonly hasApplication?: boolean;
-  /** If there are several instances of the clients, the band of each, or -1 if it is in none. */
-  readonly instances?: readonly number[];
-  /** Whether the console has a card in addition to the clients'. */
-  readonly hasConsole?: boolean;
-  /** The card that a phone shows in full, with the lines that its content and buttons need. */
-  readonly expanded: Pick<StackedCard, 'node' | 'lines'> | null;
-  /** Set if the cards show the load, which has a legend and may have a chart above the slot bar. */
-  readonly load?: { readonly hasDistribution: boolean };
-  /** The room that stays free for placeholders. */
-  readonly reserved?: { readonly right: number; readonly below: number };
-}
-
-/** The place of the buttons that add nodes: below a shard, beside the cards, or a menu in the bar. */
-export interface Placeholder extends Box {
-  readonly kind: 'replica' | 'side' | 'menu';
-  /** For a replica, the first node of its shard. */
-  readonly master?: number;
+  /** Whether the bands should lie above each other, because the user drew a horizontal line. */
+  readonly prefersRows: boolean;
+  /** The number of lines below the header that a server's card can fill. */
+  readonly lines: number;
+  /** The width of the longest name of a node. */
+  readonly nameWidth: number;
+  readonly bar: keyof typeof BAR_HEIGHTS | null;
+  readonly clients: readonly ClientShape[];
+  readonly hasPiles: boolean;
+  /** Whether the deployment counts reports and votes. */
+  readonly hasMeters: boolean;
+  /** Whether a sentence names the slot of a key. */
+  readonly hasSlotNote: boolean;
+  readonly hasLoadLegend: boolean;
+  readonly canAdd: boolean;
 }
 
 export interface PlacedCard extends Box {
   readonly node: number;
   readonly lines: number;
+  /** The room for the node's piles. A master shares it with the card below it. */
+  readonly pileArea: Box | null;
 }
+
+export interface PlacedClient extends Box, Pick<ClientShape, 'end' | 'kind'> {}
 
 export interface PlacedBand extends Box {
   readonly heading: Box;
 }
 
-/** The line of a network partition, as a box without height or, in a close-up, without width. */
+/** The line of a network partition, as a box without height or without width. */
 export interface Divider extends Box {
-  /** Where height is short, only the first line has a label. */
+  /** Only the first line has a label. */
   readonly label: Box | null;
 }
 
@@ -84,37 +86,42 @@ export interface CardsLayout extends Area {
   readonly cards: readonly PlacedCard[];
   readonly bands: readonly PlacedBand[];
   readonly dividers: readonly Divider[];
-  readonly bar: Box | null;
-  readonly clients: Box | null;
-  readonly instances?: readonly Box[];
-  readonly console?: Box;
-  readonly legend?: Box;
-  readonly placeholders?: readonly Placeholder[];
+  readonly clients: readonly PlacedClient[];
+  readonly bar?: Box;
+  /** The room for the sentence about a key's slot. In a narrow picture, it is the same as `meter`. */
+  readonly slotNote?: Box;
+  /** The room for a meter that does not fit on its node's card. */
+  readonly meter?: Box;
+  readonly loadLegend?: Box;
+  readonly addMenu?: Box;
+  /** Whether the cards are so many that only the most important links are drawn. */
+  readonly isDense: boolean;
   /** How far from the cards a link runs when it goes around them. */
   readonly channel: { readonly x: number; readonly y: number };
 }
 
-/** The height of the chart of requests above the slot bar. */
-export const DISTRIBUTION_HEIGHT = 1.3;
-const HEADER_HEIGHT = 2.1;
+export const BAR_HEIGHTS = { slots: 2.7, master: 2.1 } as const;
+export const HEADER_HEIGHT = 2.1;
 const LINE_HEIGHT = 1.9;
 const BODY_PADDING = 0.5;
-/** A narrower card has no room for a name and a state. */
-export const CARD_WIDTH_MIN = 6.4;
 
 export function cardHeight(lines: number): number {
   return HEADER_HEIGHT + (lines > 0 ? BODY_PADDING + lines * LINE_HEIGHT : 0);
 }
 
-/** Every part that has text, which arrows and their labels must avoid. */
+/** How far from a card's left edge a replication link meets it. */
+export function linkInsetOf({ width }: Pick<Box, 'width'>): number {
+  return width < 13 ? 0.7 : 1.8;
+}
+
+/** Every part that always has text, which arrows and their labels must avoid. */
 export function obstaclesOf(layout: CardsLayout): readonly Box[] {
-  const { cards, bands, dividers, bar, clients, legend = null, placeholders = [] } = layout;
+  const { cards, bands, dividers, clients, bar, loadLegend, addMenu } = layout;
   return [
     ...cards,
-    ...placeholders,
+    ...clients,
     ...bands.map(({ heading }) => heading),
     ...dividers.flatMap(({ label }) => label ?? []),
-    ...(layout.instances ?? []),
-    ...[bar, clients, legend, layout.console ?? null].filter((box) => box !== null),
+    ...[bar, loadLegend, addMenu].filter((box) => box !== undefined),
   ];
 }

@@ -2,34 +2,44 @@
  * Routes the links of one layout so that none crosses text. A link is a direct curve if there is room
  * for one, and otherwise goes around the cards.
  */
-import { CLIENT_END } from '../../protocol/Frame.ts';
-import { bottomOf, centreOf, clamp, rightOf, touches, type Box } from './Box.ts';
+import { bottomOf, touches, type Box } from './Box.ts';
 import { obstaclesOf, type CardsLayout } from './CardsLayout.ts';
 import { ChannelGrid } from './ChannelGrid.ts';
-import { curve, withRoundCorners, type Route } from './route.ts';
-import { CONSOLE_END, instanceAt } from './clientEnds.ts';
+import {
+  clientRoutes,
+  directRoutes,
+  lookupRoutes,
+  monitorRoutes,
+  pastPileRoutes,
+  replicationRoutes,
+} from './preferredRoutes.ts';
+import { withRoundCorners, type Route } from './route.ts';
 
-/** How far from a card's left edge its replication link runs. */
-const TRUNK_X = 3.4;
-const LANE_WIDTH = 0.45;
-/** In a narrower gap, a curve would graze the cards. */
-const CURVE_GAP_MIN = 2.5;
 const CLEARANCE = 0.12;
 /** A link may touch the boxes at its ends, but not enter them. */
 const END_OVERLAP = -0.02;
+
+/** The facts besides the layout on which the routes depend. */
+export interface Wiring {
+  readonly sources: readonly (readonly [replica: number, source: number])[];
+  readonly sentinels: readonly number[];
+  /** The boxes of the piles and notes that are shown now. */
+  readonly occupied: readonly Box[];
+}
 
 export class Router {
   readonly obstacles: readonly Box[];
   readonly #layout: CardsLayout;
   readonly #parents: ReadonlyMap<number, number>;
+  readonly #sentinels: readonly number[];
   readonly #routes = new Map<string, Route | null>();
   #grid: ChannelGrid | null = null;
 
-  /** @param parents the master of each replica */
-  constructor(layout: CardsLayout, parents: ReadonlyMap<number, number>) {
-    this.obstacles = obstaclesOf(layout);
+  constructor(layout: CardsLayout, { sources, sentinels, occupied }: Wiring) {
+    this.obstacles = [...obstaclesOf(layout), ...occupied];
     this.#layout = layout;
-    this.#parents = parents;
+    this.#parents = new Map(sources);
+    this.#sentinels = sentinels;
   }
 
   /**
@@ -41,7 +51,9 @@ export class Router {
     const known = this.#routes.get(key);
     if (known !== undefined) return known;
     const isTree = this.#parents.get(to) === from;
-    const isReversed = !isTree && (this.#parents.get(from) === to || from > to);
+    // Routes are found from a client to a server, and from a server to a Sentinel.
+    const order = Number(this.#sentinels.includes(from)) - Number(this.#sentinels.includes(to));
+    const isReversed = !isTree && (this.#parents.get(from) === to || (order || from - to) > 0);
     const route = isReversed
       ? (this.route(to, from)?.toReversed() ?? null)
       : this.#find(from, to, isTree);
@@ -53,11 +65,15 @@ export class Router {
     const a = this.#boxOf(from);
     const b = this.#boxOf(to);
     if (!a || !b || a === b) return null;
+    const toSentinel = this.#sentinels.includes(to);
+    const masters = [...new Set(this.#parents.values())];
     const candidates = [
-      ...(isTree ? treeRoutes(a, b, this.#siblingsBelow(from, b)) : []),
-      ...(from < 0 ? clientRoutes(a, b) : []),
-      ...(from < 0 && this.#parents.has(to) ? readRoutes(a, b) : []),
+      ...(isTree ? replicationRoutes(a, b, laneOf(from, masters)) : []),
+      ...(toSentinel && from < 0 ? lookupRoutes(a, b) : []),
+      ...(toSentinel && from >= 0 ? monitorRoutes(a, b, laneOf(to, this.#sentinels)) : []),
+      ...(from < 0 ? this.#clientRoutes(from, a, b) : []),
       ...directRoutes(a, b),
+      ...pastPileRoutes(a, b),
     ];
     const direct = candidates.find((route) => this.#isClear(route, a, b));
     if (direct !== undefined) return direct;
@@ -70,17 +86,16 @@ export class Router {
     return corners && withRoundCorners(corners);
   }
 
-  #boxOf(end: number): Box | null | undefined {
-    const { clients, cards, console, instances = [] } = this.#layout;
-    if (end >= 0) return cards.find(({ node }) => node === end);
-    if (end === CLIENT_END) return clients;
-    return end === CONSOLE_END ? console : instances[instanceAt(end)];
+  #boxOf(end: number): Box | undefined {
+    const { clients, cards } = this.#layout;
+    return cards.find(({ node }) => node === end) ?? clients.find((one) => one.end === end);
   }
 
-  #siblingsBelow(parent: number, box: Box): number {
-    return this.#layout.cards.filter(
-      ({ node, x, y }) => this.#parents.get(node) === parent && x === box.x && y > box.y,
-    ).length;
+  #clientRoutes(end: number, client: Box, card: Box): readonly Route[] {
+    const { clients, cards } = this.#layout;
+    const gaps = [...cards, ...clients].map(({ y }) => y - bottomOf(client));
+    const row = clients.flatMap((one) => (one.y === client.y ? one.end : []));
+    return clientRoutes(client, card, laneOf(end, row), Math.min(...gaps.filter((gap) => gap > 0)));
   }
 
   #isClear(route: Route, a: Box, b: Box): boolean {
@@ -98,82 +113,7 @@ export class Router {
   }
 }
 
-/** From a master to a replica below it. A replica that is further down has a lane further left. */
-function treeRoutes(master: Box, replica: Box, siblingsBelow: number): readonly Route[] {
-  const indent = replica.x - master.x;
-  if (replica.y < bottomOf(master) || indent < 0 || indent > master.width / 2) return [];
-  const down = (x: number, y: number): Route => [
-    { x, y: bottomOf(master) },
-    { x, y },
-  ];
-  if (indent === 0) return [down(master.x + Math.min(TRUNK_X, master.width / 2), replica.y)];
-  const x = Math.max(master.x + 0.3, replica.x - 1 - siblingsBelow * LANE_WIDTH);
-  const y = replica.y + 1.05;
-  return [withRoundCorners([...down(x, y), { x: replica.x, y }])];
-}
-
-/** From the side of the clients, who are above, down to the top of a card. */
-function clientRoutes(clients: Box, card: Box): readonly Route[] {
-  if (card.y <= bottomOf(clients)) return [];
-  const { y } = centreOf(clients);
-  return [0.5, 0.8, 0.94].map((share) => {
-    const end = { x: card.x + card.width * share, y: card.y };
-    const x = clamp(end.x, clients.x, rightOf(clients));
-    if (x === end.x) return [{ x, y: bottomOf(clients) }, end];
-    return curve([{ x, y }, { x: end.x, y }, { x: end.x, y }, end]);
-  });
-}
-
-/** From the clients to the lower half of a replica, because its replication link ends at its header. */
-function readRoutes(clients: Box, replica: Box): readonly Route[] {
-  if (replica.y <= bottomOf(clients) || replica.x <= rightOf(clients)) return [];
-  return sideways(clients, { ...replica, y: centreOf(replica).y, height: replica.height / 2 });
-}
-
-function directRoutes(a: Box, b: Box): readonly Route[] {
-  const isOneRow = a.y < bottomOf(b) && b.y < bottomOf(a);
-  const across = sideways(a, b);
-  const upright = sideways(turned(a), turned(b)).map((route) =>
-    route.map(({ x, y }) => ({ x: y, y: x })),
-  );
-  if (isOneRow) return [...across, ...[2.6, 1.4].map((depth) => beneath(a, b, depth))];
-  return [...upright, ...across];
-}
-
-/** An S-shaped curve between the facing sides of two boxes, if there is a gap between them. */
-function sideways(a: Box, b: Box): readonly Route[] {
-  const [fromX, toX] = a.x < b.x ? [rightOf(a), b.x] : [a.x, rightOf(b)];
-  const facing = (box: Box, y: number): number =>
-    clamp(y, box.y + box.height * 0.25, box.y + box.height * 0.75);
-  const fromY = facing(a, centreOf(b).y);
-  const toY = facing(b, fromY);
-  const gap = a.x < b.x ? toX - fromX : fromX - toX;
-  if (gap < 0.4 || (fromY !== toY && gap < CURVE_GAP_MIN)) return [];
-  const x = (fromX + toX) / 2;
-  return [
-    curve([
-      { x: fromX, y: fromY },
-      { x, y: fromY },
-      { x, y: toY },
-      { x: toX, y: toY },
-    ]),
-  ];
-}
-
-/** Swaps the axes of a box. */
-function turned({ x, y, width, height }: Box): Box {
-  return { x: y, y: x, width: height, height: width };
-}
-
-/** An arc below two boxes of one row. */
-function beneath(a: Box, b: Box, depth: number): Route {
-  const from = centreOf(a).x;
-  const to = centreOf(b).x;
-  const y = Math.max(bottomOf(a), bottomOf(b)) + depth;
-  return curve([
-    { x: from, y: bottomOf(a) },
-    { x: from, y },
-    { x: to, y },
-    { x: to, y: bottomOf(b) },
-  ]);
+/** Spreads some ends evenly between 0 and 1. */
+function laneOf(end: number, ends: readonly number[]): number {
+  return (ends.indexOf(end) + 0.5) / ends.length;
 }

@@ -1,59 +1,48 @@
-/** The sizes and places of the clients' cards, which stand above the nodes or to their left. */
+/** Places the clients in rows above the cards. */
 import type { Box } from './Box.ts';
-import type { Area, CardsShape } from './CardsLayout.ts';
+import type { ClientShape, PlacedClient } from './CardsLayout.ts';
 
-export const CLIENTS_ABOVE = { width: 20, height: 1.8, applicationWidth: 44 };
-export const CLIENTS_BESIDE = { width: 10.5, height: 4.6, applicationHeight: 10.4, gap: 3 };
-export const CONSOLE = { width: 16, height: 13, gap: 4, heightAbove: 7.4 };
-/** In a narrower picture, the console stands above the cards. */
-const CONSOLE_BESIDE_WIDTH_MIN = 52;
-const INSTANCE_HEIGHT = 3.6;
-const INSTANCE_GAP = 0.6;
+export const CLIENT_HEIGHT = 2.2;
+const GAP = { x: 0.8, y: 0.8, most: 5 };
+const WIDTHS: Readonly<Record<ClientShape['kind'], { least: number; most: number }>> = {
+  you: { least: 14, most: 23 },
+  console: { least: 14, most: 23 },
+  clients: { least: 7.5, most: 19 },
+  application: { least: 22, most: 44 },
+};
 
-/** The width that the console takes to the left of everything else. */
-export function consoleLane({ hasConsole }: CardsShape, { width }: Area): number {
-  return hasConsole && width >= CONSOLE_BESIDE_WIDTH_MIN ? CONSOLE.width + CONSOLE.gap : 0;
+export type Extent = Pick<Box, 'x' | 'width'>;
+
+/** The width that the clients need in one row, or the width that they can use. */
+export function rowWidthOf(clients: readonly ClientShape[], size: 'least' | 'most'): number {
+  return clients.reduce((sum, { kind }) => sum + WIDTHS[kind][size] + GAP.x, -GAP.x);
 }
 
-export function heightBeside({ hasApplication }: Pick<CardsShape, 'hasApplication'>): number {
-  return hasApplication ? CLIENTS_BESIDE.applicationHeight : CLIENTS_BESIDE.height;
+export function placeClients(
+  clients: readonly ClientShape[],
+  extent: Extent,
+  y: number,
+): readonly PlacedClient[] {
+  const rows: ClientShape[][] = [];
+  for (const client of clients) {
+    const row = rows.at(-1);
+    if (row && rowWidthOf([...row, client], 'least') <= extent.width) row.push(client);
+    else rows.push([client]);
+  }
+  return rows.flatMap((row, at) => placeRow(row, extent, y + at * (CLIENT_HEIGHT + GAP.y)));
 }
 
-export function instancesIn({ instances = [] }: CardsShape, band: number): readonly number[] {
-  return [...instances.keys()].filter((instance) => instances[instance] === band);
-}
-
-export interface PlacedInstance extends Box {
-  readonly instance: number;
-}
-
-/** Centres each instance in an equal part of a row. */
-export function placeInRow(
-  instances: readonly number[],
-  row: Omit<Box, 'height'>,
-): readonly PlacedInstance[] {
-  const part = (row.width + INSTANCE_GAP) / instances.length;
-  const width = Math.min(CLIENTS_ABOVE.width, part - INSTANCE_GAP);
-  const x = row.x + (part - INSTANCE_GAP - width) / 2;
-  return instances.map((instance, at) => ({
-    instance,
-    x: x + at * part,
-    y: row.y,
-    width,
-    height: CLIENTS_ABOVE.height,
-  }));
-}
-
-export function placeInColumn(
-  instances: readonly number[],
-  x: number,
-  top: number,
-): readonly PlacedInstance[] {
-  return instances.map((instance, at) => ({
-    instance,
-    x,
-    y: top + at * (INSTANCE_HEIGHT + INSTANCE_GAP),
-    width: CLIENTS_BESIDE.width,
-    height: INSTANCE_HEIGHT,
-  }));
+function placeRow(row: readonly ClientShape[], extent: Extent, y: number): readonly PlacedClient[] {
+  const least = rowWidthOf(row, 'least');
+  const most = rowWidthOf(row, 'most');
+  const growth = Math.min(1, (extent.width - least) / (most - least));
+  const spare = Math.max(0, extent.width - most);
+  const extraGap = Math.min(GAP.most, spare / (row.length + 1));
+  let x = extent.x + (spare - extraGap * (row.length - 1)) / 2;
+  return row.map(({ end, kind }) => {
+    const width = WIDTHS[kind].least + growth * (WIDTHS[kind].most - WIDTHS[kind].least);
+    const placed = { end, kind, x, y, width, height: CLIENT_HEIGHT };
+    x += width + GAP.x + extraGap;
+    return placed;
+  });
 }

@@ -14,7 +14,7 @@ import { useFit } from '../../views/picture/cards/useFit.ts';
  */
 export type FigureRooms = Readonly<Record<'wide' | 'narrow', Room>>;
 
-interface FigurePictureProps extends Pick<SurfaceProps, 'source' | 'sampler' | 'model'> {
+interface FigurePictureProps extends Pick<SurfaceProps, 'source' | 'model'> {
   readonly rooms: FigureRooms;
   readonly size: keyof FigureRooms;
   /** The width on the screen, which the canvas of the moving messages needs. */
@@ -23,7 +23,7 @@ interface FigurePictureProps extends Pick<SurfaceProps, 'source' | 'sampler' | '
 
 export function FigurePicture({ rooms, size, widthPx, ...surface }: FigurePictureProps): ReactNode {
   const room = rooms[size];
-  const nominal = useArranged(shapesOf(surface.model, useFit(), -1), room, arrangeStaged);
+  const nominal = useArranged(shapesOf(surface.model, useFit()), room, arrangeStaged);
   const arranged = useMemo(() => {
     if (nominal === null || widthPx === undefined) return nominal;
     return { ...nominal, layout: { ...nominal.layout, fontPx: widthPx / nominal.layout.width } };

@@ -96,9 +96,7 @@ function LiveFigure({ run, rooms, reserve }: LiveFigureProps): ReactNode {
         ownerOf={(slot) => model && ownerOfSlot(model, slot)}
       >
         <div ref={frame} className="frame">
-          {model && framePx > 0 && (
-            <FigurePicture {...{ source, sampler, model, rooms, size, widthPx }} />
-          )}
+          {model && framePx > 0 && <FigurePicture {...{ source, model, rooms, size, widthPx }} />}
         </div>
       </KeySlotFrame>
       <Caption text={state.lesson ? captionOf(state.lesson, language) : ''} reserve={reserve} />

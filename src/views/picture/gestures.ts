@@ -11,6 +11,7 @@ import { notify } from '../../store/notices.ts';
 import { selectClickedNode, selectGroup, selectionStore } from '../../store/selection.ts';
 import { instanceEnd } from '../../charts/cards/clientEnds.ts';
 import { cutBetween, nodesAmong } from '../../charts/cards/cutBetween.ts';
+import { rememberLine, type DrawnLine } from './drawnLine.ts';
 
 /** A `wall` partitions the network, and a `lasso` selects nodes. */
 export interface Stroke {
@@ -43,7 +44,21 @@ function createPartition(places: readonly NodePoint[], stroke: readonly Point[])
   const { left, right } = sidesOfStroke(places, stroke);
   if (left.length === 0 || right.length === 0) return notify('partitionIsEmpty');
   setDrawingPartition(false);
+  rememberLine(lineOf(places, stroke));
   // The side with fewer nodes comes first, unless it has none.
   const rank = (side: readonly number[]): number => nodesAmong(side).length || Infinity;
   void giveInput(rank(left) <= rank(right) ? cutBetween(left, right) : cutBetween(right, left));
+}
+
+function lineOf(places: readonly NodePoint[], stroke: readonly Point[]): DrawnLine {
+  const extentOf = (axis: 'x' | 'y'): number => {
+    const values = stroke.map((point) => point[axis]);
+    return Math.max(...values) - Math.min(...values);
+  };
+  const isHorizontal = extentOf('x') > extentOf('y');
+  const across = isHorizontal ? 'y' : 'x';
+  const [first] = places
+    .filter(({ index }) => index >= 0)
+    .toSorted((a, b) => a[across] - b[across]);
+  return { isHorizontal, firstNode: first?.index ?? -1 };
 }

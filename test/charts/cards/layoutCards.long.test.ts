@@ -1,43 +1,60 @@
-/** Lays out random deployments in random rooms, and routes every pair of nodes. */
+/** Lays out random deployments in random rooms, and routes their links. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { bottomOf, overlaps, rightOf, touches } from '../../../src/charts/cards/Box.ts';
+import { bottomOf, overlaps, rightOf, touches, type Box } from '../../../src/charts/cards/Box.ts';
 import {
-  CARD_WIDTH_MIN,
   obstaclesOf,
   type CardsShape,
+  type ClientShape,
   type StackedCard,
 } from '../../../src/charts/cards/CardsLayout.ts';
+import { CONSOLE_END, instanceEnd } from '../../../src/charts/cards/clientEnds.ts';
 import { layoutCards, type Room } from '../../../src/charts/cards/layoutCards.ts';
 import { Router } from '../../../src/charts/cards/Router.ts';
 import { CLIENT_END } from '../../../src/protocol/Frame.ts';
-import { arrangeWithPlaceholders } from '../../../src/views/picture/cards/arrangeCards.ts';
-import { CONSOLE_END, instanceEnd } from '../../../src/charts/cards/clientEnds.ts';
 
 const PRESENTING: Room = { widthPx: 1_280, heightPx: 480, basePx: 18, leastPx: 18 };
-const DESKTOP: Room = { widthPx: 1_440, heightPx: 525, basePx: 14, leastPx: 12 };
+const LAPTOP: Room = { widthPx: 1_366, heightPx: 370, basePx: 14, leastPx: 12 };
+const PHONE: Room = { widthPx: 390, heightPx: 420, basePx: 14, leastPx: 12 };
+const YOU: ClientShape = { end: CONSOLE_END, kind: 'you', band: -1 };
 
-/** @param sides for each shard, the band of its master and of each replica */
-function shapeOf(sides: readonly (readonly number[])[], focus = 0): CardsShape {
+/**
+ * @param sides for each shard, the band of its master and of each replica
+ * @param sentinels the band of each Sentinel
+ */
+function shapeOf(
+  sides: readonly (readonly number[])[],
+  sentinels: readonly number[] = [],
+): CardsShape {
   const size = Math.max(...sides.map(({ length }) => length));
   const stackOf = (members: readonly number[], shard: number, band: number): StackedCard[] =>
     members.flatMap((side, at) => {
-      const isUnder = at > 0 && members[0] === band;
-      const [node, parent] = [shard * size + at, isUnder ? shard * size : -1];
-      return side === band ? { node, parent, depth: Number(isUnder), lines: 3 } : [];
+      const parent = at > 0 && members[0] === band ? shard * size : -1;
+      return side === band ? { node: shard * size + at, parent, isMaster: at === 0 } : [];
     });
   return {
-    bands: [...new Set(sides.flat())].map((band) => ({
-      stacks: sides.map((members, shard) => stackOf(members, shard, band)),
-      headingWidth: 16,
+    bands: [...new Set([...sides.flat(), ...sentinels])].map((band) => ({
+      stacks: sides
+        .map((members, shard) => stackOf(members, shard, band))
+        .filter(({ length }) => length > 0),
+      sentinels: sentinels.flatMap((side, at) => (side === band ? 100 + at : [])),
     })),
-    dividerWidth: 12,
-    hasSentinels: false,
-    focus,
-    hasBar: true,
-    hasClients: true,
-    expanded: null,
+    dividerWidth: 7.4,
+    prefersRows: false,
+    lines: 1,
+    nameWidth: 2.3,
+    bar: sentinels.length > 0 ? null : 'slots',
+    clients: [YOU, { end: CLIENT_END, kind: 'clients', band: -1 }],
+    hasPiles: true,
+    hasMeters: true,
+    hasSlotNote: false,
+    hasLoadLegend: false,
+    canAdd: true,
   };
+}
+
+function evenShape(shards: number, size: number): CardsShape {
+  return shapeOf(Array.from({ length: shards }, () => Array.from({ length: size }, () => 0)));
 }
 
 function sidesOf(shards: number, size: number, bands: number) {
@@ -45,25 +62,38 @@ function sidesOf(shards: number, size: number, bands: number) {
   return fc.array(members, { minLength: shards, maxLength: shards });
 }
 
-const SHAPES = fc
-  .tuple(
-    fc.integer({ min: 1, max: 9 }),
-    fc.integer({ min: 1, max: 6 }),
-    fc.integer({ min: 1, max: 5 }),
+const upTo = (max: number) => fc.integer({ min: 1, max });
+const DEPLOYMENTS = fc
+  .tuple(fc.oneof(upTo(3), upTo(30)), upTo(6), fc.oneof(fc.constant(1), upTo(5)))
+  .filter(([shards, size]) => shards * size <= 60)
+  .chain(([shards, size, bands]) =>
+    fc.tuple(
+      sidesOf(shards, size, bands),
+      fc.array(fc.nat(bands - 1), { maxLength: shards < 3 ? 7 : 0 }),
+    ),
   )
-  .filter(([shards, size]) => shards * size <= 18)
-  .chain((counts) => sidesOf(...counts))
-  .map((sides) => shapeOf(sides));
-const SHAPES_WITH_CLIENTS = fc
-  .tuple(SHAPES, fc.array(fc.nat(5), { maxLength: 3 }), fc.boolean(), fc.boolean())
-  .map(([shape, places, hasApplication, hasConsole]): CardsShape => {
+  .map(([sides, sentinels]) => shapeOf(sides, sentinels));
+const OPTIONS = fc.record({
+  prefersRows: fc.boolean(),
+  lines: fc.nat(2),
+  hasSlotNote: fc.boolean(),
+  hasLoadLegend: fc.boolean(),
+  canAdd: fc.boolean(),
+});
+const SHAPES = fc
+  .tuple(DEPLOYMENTS, OPTIONS, fc.array(fc.nat(5), { minLength: 1, maxLength: 3 }), fc.boolean())
+  .map(([shape, options, places, hasApplication]): CardsShape => {
     const { length } = shape.bands;
-    const instances = places.map((band) => (length > 1 && band < length ? band : -1));
-    const several = instances.length > 1 && { instances, hasClients: hasApplication };
-    return { ...shape, hasApplication, hasConsole, ...several };
+    const bands = places.map((band) => (length > 1 && band < length ? band : -1));
+    const clients: ClientShape[] = [
+      { ...YOU, band: bands[0] ?? -1 },
+      ...(hasApplication ? [{ end: CLIENT_END, kind: 'application', band: -1 } as const] : []),
+      ...bands.map((band, at) => ({ end: instanceEnd(at), kind: 'clients', band }) as const),
+    ];
+    return { ...shape, ...options, clients };
   });
 const ROOMS = fc.oneof(
-  fc.constant(PRESENTING),
+  fc.constantFrom(PRESENTING, LAPTOP, PHONE),
   fc.record({
     widthPx: fc.integer({ min: 320, max: 2_400 }),
     heightPx: fc.integer({ min: 260, max: 900 }),
@@ -72,54 +102,29 @@ const ROOMS = fc.oneof(
   }),
 );
 
-function layoutWithPlaceholders(plain: CardsShape, room: Room) {
-  return arrangeWithPlaceholders({ plain, places: null, staging: null }, room)?.layout ?? null;
+function fits(shape: CardsShape, room: Room): boolean {
+  const { height, fontPx } = layoutCards(shape, room);
+  return height * fontPx <= room.heightPx + 1e-6;
 }
 
-test('the placeholders are always there, and cost no card a line or its font size', () => {
+test('up to 60 nodes, no parts overlap, all are inside, and no route crosses a part or a pile', () => {
   fc.assert(
     fc.property(SHAPES, ROOMS, (shape, room) => {
-      const bare = layoutCards(shape, room);
-      fc.pre(bare !== null);
-      const { cards = [], placeholders = [], fontPx } = layoutWithPlaceholders(shape, room) ?? {};
-
-      expect(placeholders).not.toEqual([]);
-      expect(fontPx).toBe(bare?.fontPx);
-      expect(bare?.cards.filter(({ lines }, at) => lines > (cards[at]?.lines ?? -1))).toEqual([]);
-    }),
-    { numRuns: 50, seed: 81 },
-  );
-});
-
-test('as the room shrinks, the placeholders move to the side, and then into a menu', () => {
-  const shape = shapeOf(Array.from({ length: 3 }, () => [0, 0]));
-  const kindsIn = (widthPx: number, heightPx: number) =>
-    layoutWithPlaceholders(shape, { ...DESKTOP, widthPx, heightPx })?.placeholders?.map(
-      ({ kind }) => kind,
-    );
-
-  expect(kindsIn(1_366, 440)).toEqual(['replica', 'replica', 'replica', 'side']);
-  expect(kindsIn(1_366, 360)).toEqual(['side']);
-  expect(kindsIn(800, 360)).toEqual(['menu']);
-});
-
-test.each([
-  ['one card of clients', SHAPES],
-  ['instances, an application or the console', SHAPES_WITH_CLIENTS],
-])('with %s, no parts overlap, all are inside, and no route crosses one', (_name, shapes) => {
-  fc.assert(
-    fc.property(shapes, ROOMS, fc.boolean(), (shape, room, canAdd) => {
-      const layout = (canAdd ? layoutWithPlaceholders : layoutCards)(shape, room);
-      fc.pre(layout !== null);
-      if (layout === null) return;
+      const layout = layoutCards(shape, room);
+      const { cards, fontPx } = layout;
       const stacked = shape.bands.flatMap(({ stacks }) => stacks.flat());
-      const boxes = obstaclesOf(layout);
-      const router = new Router(layout, new Map(stacked.map(({ node, parent }) => [node, parent])));
-      const clients = shape.instances?.map((_, at) => instanceEnd(at)) ?? [CLIENT_END];
-      const ends = [
-        ...clients,
-        ...(shape.hasConsole ? [CONSOLE_END] : []),
-        ...stacked.map(({ node }) => node),
+      const sentinels = shape.bands.flatMap((band) => band.sentinels);
+      const optional = [...cards.map(({ pileArea }) => pileArea), layout.slotNote, layout.meter];
+      const occupied = [...new Set(optional)].filter((box): box is Box => Boolean(box));
+      const boxes = [...obstaclesOf(layout), ...occupied];
+      const sources = stacked.flatMap(({ node, parent }) =>
+        parent < 0 ? [] : [[node, parent] as const],
+      );
+      const router = new Router(layout, { sources, sentinels, occupied });
+      const starts = [...shape.clients.map(({ end }) => end), 0, cards.at(-1)?.node ?? 0];
+      const pairs = [
+        ...sources,
+        ...starts.flatMap((from) => cards.map(({ node }) => [from, node] as const)),
       ];
       const crosses = (from: number, to: number): boolean =>
         router
@@ -128,85 +133,66 @@ test.each([
             boxes.some((box) => touches(all[at - 1] ?? point, point, box, -0.06)),
           ) ?? true;
 
-      expect(layout.cards).toHaveLength(stacked.length);
-      expect(layout.fontPx).toBeGreaterThanOrEqual(room.leastPx);
-      expect(layout.cards.filter(({ width }) => width < CARD_WIDTH_MIN - 1e-9)).toEqual([]);
+      expect(cards).toHaveLength(stacked.length + sentinels.length);
+      expect(fontPx).toBeGreaterThanOrEqual(room.leastPx);
+      expect(
+        cards.filter(({ width, height }) => width < shape.nameWidth + 3 || height * fontPx < 24),
+      ).toEqual([]);
       expect(
         boxes.filter((box, at) => boxes.slice(at + 1).some((one) => overlaps(box, one))),
       ).toEqual([]);
       expect(
         boxes.filter(
-          (box) => box.x < 0 || rightOf(box) > layout.width || bottomOf(box) > layout.height,
+          (box) =>
+            box.x < 0 || rightOf(box) * fontPx > room.widthPx || bottomOf(box) > layout.height,
         ),
       ).toEqual([]);
-      expect(
-        ends.flatMap((from) => ends.filter((to) => from < to && to >= 0 && crosses(from, to))),
-      ).toEqual([]);
+      expect(pairs.filter(([from, to]) => from !== to && crosses(from, to))).toEqual([]);
     }),
-    { numRuns: 120, seed: 65 },
+    { numRuns: 150, seed: 65, endOnFailure: true },
   );
 });
 
-test('nine nodes on two sides keep their columns on a projector, however they are divided', () => {
+test('nine nodes on up to three sides need no scrolling on a projector or a laptop', () => {
   fc.assert(
-    fc.property(sidesOf(3, 3, 2), (sides) => {
-      const cards = layoutCards(shapeOf(sides), PRESENTING)?.cards ?? [];
-      const columns = cards.map(
-        (card) => Math.floor(card.node / 3) - Math.floor((card.x * 18 * 3) / 1_280 + 0.1),
-      );
-
-      expect(columns).toEqual(Array.from({ length: 9 }, () => 0));
+    fc.property(sidesOf(3, 3, 3), fc.constantFrom(PRESENTING, LAPTOP), (sides, room) => {
+      expect(fits(shapeOf(sides), room)).toBe(true);
     }),
   );
 });
 
-test('six nodes are cards on a projector also on five sides', () => {
-  const sides = [
+test.each([
+  [30, 2, LAPTOP],
+  [20, 3, LAPTOP],
+  [10, 6, LAPTOP],
+  [3, 2, PHONE],
+  [10, 3, PHONE],
+])('%i shards of %i nodes need no scrolling in %o', (shards, size, room) => {
+  expect(fits(evenShape(shards, size), room)).toBe(true);
+});
+
+test('the sides of a partition are side by side, unless the user drew a horizontal line', () => {
+  const shape = shapeOf([
     [0, 1],
-    [2, 3],
-    [4, 4],
-  ];
-
-  expect(layoutCards(shapeOf(sides), PRESENTING)?.bands).toHaveLength(5);
-});
-
-test('the troubled shard is the widest and shrinks last', () => {
-  const sides = Array.from({ length: 6 }, (_, shard) => (shard % 2 === 0 ? [0, 0, 1] : [0, 1, 1]));
-  const cards = layoutCards(shapeOf(sides, 2), DESKTOP)?.cards ?? [];
-  const sum = (shard: number, field: 'lines' | 'width'): number =>
-    cards.reduce((all, card) => all + (Math.floor(card.node / 3) === shard ? card[field] : 0), 0);
-
-  expect(sum(2, 'width')).toBeGreaterThan(1.3 * sum(0, 'width'));
-  expect(sum(2, 'lines')).toBeGreaterThan(sum(1, 'lines'));
-});
-
-test('a phone has a row for each shard, and gives the selected card the whole width', () => {
-  const phone = { widthPx: 390, heightPx: 380, basePx: 14, leastPx: 12 };
-  const shape = shapeOf([
-    [0, 0],
-    [0, 0],
-    [0, 0],
+    [0, 1],
+    [0, 1],
   ]);
-  const { cards = [] } = layoutCards(shape, phone) ?? {};
-  const expanded = layoutCards({ ...shape, expanded: { node: 2, lines: 4 } }, phone)?.cards.find(
-    ({ node }) => node === 2,
-  );
+  const lineOf = (prefersRows: boolean) =>
+    layoutCards({ ...shape, prefersRows }, LAPTOP).dividers[0];
 
-  expect(new Set(cards.map(({ y }) => y)).size).toBe(3);
-  expect(expanded?.width).toBeGreaterThan(2 * (cards[2]?.width ?? 0));
-  expect(expanded?.lines).toBeGreaterThan(cards[2]?.lines ?? 0);
+  expect(lineOf(false)?.width).toBe(0);
+  expect(lineOf(true)?.height).toBe(0);
 });
 
-test('on a phone, selecting a card pushes no other card out of view', () => {
-  const shape = shapeOf([
-    [0, 0],
-    [0, 0],
-    [0, 0],
-  ]);
-  for (let heightPx = 240; heightPx < 420; heightPx += 20) {
-    const room = { widthPx: 390, heightPx, basePx: 14, leastPx: 12 };
-    const layout = layoutCards({ ...shape, expanded: { node: 2, lines: 4 } }, room);
+test('a client that reaches one side stands in its band', () => {
+  const shape = {
+    ...shapeOf([
+      [0, 1],
+      [1, 1],
+    ]),
+    clients: [{ ...YOU, band: 1 }],
+  };
+  const { bands, clients } = layoutCards(shape, LAPTOP);
 
-    expect(layout && layout.height * layout.fontPx).toBeCloseTo(heightPx);
-  }
+  expect(bands.map((band) => overlaps(band, clients[0] as Box))).toEqual([false, true]);
 });

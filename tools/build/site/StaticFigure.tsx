@@ -7,7 +7,6 @@ import { captionOf } from '../../../src/site/figure/figureText.ts';
 import { WORDS, type SiteLanguage } from '../../../src/site/words.ts';
 import { KeySlotFrame } from '../../../src/views/picture/bar/KeySlotFrame.tsx';
 import { ownerOfSlot } from '../../../src/views/picture/bar/ownerOfSlot.ts';
-import { CardsSampler } from '../../../src/views/picture/cards/CardsSampler.ts';
 import { chooseRooms } from './chooseRooms.ts';
 import type { PlayedFigure, PlayedStep } from './playFigure.ts';
 
@@ -27,7 +26,6 @@ export function StaticFigure({ run, steps, language, root }: StaticFigureProps):
     steps.map(({ model }) => model),
     language,
   );
-  const sampler = new CardsSampler(source);
   const frameOf = ({ model }: PlayedStep): ReactNode => (
     <KeySlotFrame
       isShown={takesKey(figure)}
@@ -35,8 +33,8 @@ export function StaticFigure({ run, steps, language, root }: StaticFigureProps):
       ownerOf={(slot) => ownerOfSlot(model, slot)}
     >
       <div className="frame">
-        <FigurePicture {...{ source, sampler, model, rooms }} size="wide" />
-        <FigurePicture {...{ source, sampler, model, rooms }} size="narrow" />
+        <FigurePicture {...{ source, model, rooms }} size="wide" />
+        <FigurePicture {...{ source, model, rooms }} size="narrow" />
       </div>
     </KeySlotFrame>
   );

@@ -1,6 +1,6 @@
 /** Chooses a height at which every step of a figure can be read. */
 import type { Room } from '../../../src/charts/cards/layoutCards.ts';
-import { hasAllLines } from '../../../src/charts/cards/layoutStaged.ts';
+import { isComplete } from '../../../src/charts/cards/layoutStaged.ts';
 import { translatorFor } from '../../../src/i18n/translate.ts';
 import type { FigureRooms } from '../../../src/site/figure/FigurePicture.tsx';
 import { LANGUAGE_TAGS, type SiteLanguage } from '../../../src/site/words.ts';
@@ -34,7 +34,7 @@ export function chooseRooms(models: readonly CardsModel[], language: SiteLanguag
 }
 
 export function fitsIn(room: Room, model: CardsModel, language: SiteLanguage): boolean {
-  const shapes = shapesOf(model, fitWith(translatorFor(LANGUAGE_TAGS[language])), -1);
+  const shapes = shapesOf(model, fitWith(translatorFor(LANGUAGE_TAGS[language])));
   const key = JSON.stringify([shapes, room]);
   const fits = knownFits.get(key) ?? shapesFit(shapes, room);
   knownFits.set(key, fits);
@@ -42,7 +42,6 @@ export function fitsIn(room: Room, model: CardsModel, language: SiteLanguage): b
 }
 
 function shapesFit(shapes: Shapes, room: Room): boolean {
-  const layout = arrangeStaged(shapes, room)?.layout;
-  if (layout === undefined || layout.fontPx < room.leastPx) return false;
-  return layout.height * layout.fontPx <= room.heightPx + 0.5 && hasAllLines(shapes.plain, layout);
+  const { layout } = arrangeStaged(shapes, room);
+  return layout.height * layout.fontPx <= room.heightPx + 0.5 && isComplete(shapes.plain, layout);
 }

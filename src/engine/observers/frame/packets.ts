@@ -114,7 +114,12 @@ function writePacket(
     ? busCarriesNews(world, from, to, isFlagged(payload))
     : sentinelCarriesNews(world, from, payload);
   scratch[at + PacketField.hasNews] = hasNews ? 1 : 0;
+  scratch[at + PacketField.isTyped] = isOfConsole(world, socket) ? 1 : 0;
   return true;
+}
+
+function isOfConsole({ clients: { consoles, conns } }: World, socket: number): boolean {
+  return consoles.some(({ conn }) => conn >= 0 && (conns[conn]?.socket ?? -1) >> 1 === socket >> 1);
 }
 
 /** Like `writePacket`, for a heartbeat on an idle bus link whose sockets are not simulated. */
@@ -148,6 +153,7 @@ function writeHeartbeatPacket(
   scratch[at + PacketField.bytes] = beats.templates[beat]?.bytes ?? 0;
   scratch[at + PacketField.about] = about;
   scratch[at + PacketField.hasNews] = busCarriesNews(world, from, to, about >= 0) ? 1 : 0;
+  scratch[at + PacketField.isTyped] = 0;
   return true;
 }
 

@@ -16,11 +16,8 @@ const LISTED_MAX = 12;
 const PLUS = <Plus size="0.9em" aria-hidden />;
 
 export interface AddButtonsProps {
-  /** `side` and `row` have the shard or the Sentinel, and `replica` has only a replica of `master`. */
-  readonly kind: 'menu' | 'side' | 'row' | 'replica';
-  readonly master?: number | undefined;
-  /** Whether each shard has its own button for a replica elsewhere. */
-  readonly omitsReplica?: boolean;
+  /** A lesson has a row of buttons. */
+  readonly kind: 'menu' | 'row';
 }
 
 interface Addition {
@@ -31,16 +28,22 @@ interface Addition {
   readonly add: () => Promise<boolean>;
 }
 
-export function AddButtons({ kind, master, omitsReplica = false }: AddButtonsProps) {
+export function AddButtons({ kind }: AddButtonsProps) {
   const t = useT();
   const now = useDeployment();
   const masters = now === null ? [] : listMasters(now);
   const main = useMainAddition(masters.length > 0);
-  const hasMain = kind === 'side' || kind === 'row';
   return (
     <div className={styles.buttons} data-add={kind} data-no-picture>
       {kind === 'menu' && (
-        <DropMenu trigger={<MenuTitle text={t('build.add')} />}>
+        <DropMenu
+          trigger={
+            <>
+              {PLUS}
+              {t('build.add')}
+            </>
+          }
+        >
           <DropItem
             whyNot={main.canAdd ? null : t('notices.whyNot_noMaster')}
             onSelect={() => void main.add()}
@@ -50,9 +53,8 @@ export function AddButtons({ kind, master, omitsReplica = false }: AddButtonsPro
           <ReplicaItems masters={masters} />
         </DropMenu>
       )}
-      {kind === 'replica' && <ReplicaButton masters={masters.filter((one) => one === master)} />}
-      {hasMain && <AddButton {...main} />}
-      {hasMain && !omitsReplica && <ReplicaButton masters={masters} />}
+      {kind === 'row' && <AddButton {...main} />}
+      {kind === 'row' && <ReplicaButton masters={masters} />}
     </div>
   );
 }

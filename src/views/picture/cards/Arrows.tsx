@@ -1,15 +1,18 @@
 import type { CardsLayout } from '../../../charts/cards/CardsLayout.ts';
-import { headOf, pathOf, pointAlong, type Route } from '../../../charts/cards/route.ts';
+import { headOf, lengthOf, pathOf, pointAlong, type Route } from '../../../charts/cards/route.ts';
 import type { Router } from '../../../charts/cards/Router.ts';
-import { selectLink, useSelection } from '../../../store/selection.ts';
+import { selectLink } from '../../../store/selection.ts';
 import styles from './Arrows.module.css';
-import type { CardsModel, Link } from './CardsModel.ts';
+import type { Link } from './CardsModel.ts';
 import { placeLabels } from './placeLabels.ts';
 import { styleOf } from './styleOf.ts';
 import { useFit } from './useFit.ts';
+import { joins } from './chooseLinks.ts';
+import { CONSOLE_END } from '../../../charts/cards/clientEnds.ts';
 
 const HEAD_SIZE = 0.55;
 const CROSS_SIZE = 0.35;
+const CROSS_DISTANCE = 1;
 /** An arrow from the clients has the least width, plus its share of the traffic times `SHARE_WIDTH`. */
 const LEAST_WIDTH = 0.06;
 const SHARE_WIDTH = 0.4;
@@ -17,7 +20,9 @@ const SHARE_WIDTH = 0.4;
 interface ArrowsProps {
   readonly layout: CardsLayout;
   readonly router: Router;
-  readonly model: CardsModel;
+  readonly links: readonly Link[];
+  readonly names: readonly string[];
+  readonly chosen: readonly [number, number] | null;
   readonly isInteractive: boolean;
 }
 
@@ -26,15 +31,20 @@ interface Routed extends Link {
 }
 
 /** The connections between the cards. Those between two nodes can be selected, and then cut. */
-export function Arrows({ layout, router, model, isInteractive }: ArrowsProps) {
+export function Arrows({
+  layout,
+  router,
+  links: wanted,
+  names,
+  chosen,
+  isInteractive,
+}: ArrowsProps) {
   const fit = useFit();
-  const node = useSelection(({ group }) => (isInteractive && group.length === 1 ? group[0] : -1));
-  const chosen = useSelection(({ link }) => (isInteractive ? link : null));
-  const links = [...peerLinks(model, node ?? -1, chosen), ...model.links].flatMap((link) => {
+  const links = wanted.flatMap((link) => {
     const route = router.route(link.from, link.to);
     return route === null ? [] : { ...link, route };
   });
-  const nameOf = (end: number): string => model.names[end] ?? '';
+  const nameOf = (end: number): string => names[end] ?? '';
   return (
     <>
       <svg className={styles.arrows} viewBox={`0 0 ${layout.width} ${layout.height}`} aria-hidden>
@@ -73,9 +83,11 @@ interface ArrowProps {
   readonly title: string | null;
 }
 
-function Arrow({ link: { from, to, kind, state, route, share }, isChosen, title }: ArrowProps) {
+function Arrow({ link, isChosen, title }: ArrowProps) {
+  const { from, to, kind, state, route, share, syncShare } = link;
+  const hasHead = kind === 'peer' ? state !== 'up' : kind !== 'monitor' && state !== 'broken';
   const path = pathOf(route);
-  const { x, y } = pointAlong(route, kind === 'peer' ? 0.7 : 0.5);
+  const { x, y } = pointAlong(route, crossPlaceOf(link));
   const cross = `M${x - CROSS_SIZE} ${y - CROSS_SIZE}l${2 * CROSS_SIZE} ${2 * CROSS_SIZE}m0 ${-2 * CROSS_SIZE}l${-2 * CROSS_SIZE} ${2 * CROSS_SIZE}`;
   const extra = state === 'up' ? (share ?? 0) * SHARE_WIDTH : 0;
   return (
@@ -83,6 +95,7 @@ function Arrow({ link: { from, to, kind, state, route, share }, isChosen, title 
       data-kind={kind}
       style={extra > 0 ? { strokeWidth: LEAST_WIDTH + extra } : undefined}
       data-state={state}
+      data-own={from === CONSOLE_END || undefined}
       data-link={title === null ? undefined : `${from} ${to}`}
     >
       {title !== null && (
@@ -95,32 +108,29 @@ function Arrow({ link: { from, to, kind, state, route, share }, isChosen, title 
           <title>{title}</title>
         </path>
       )}
+      {syncShare !== undefined && <SyncBar route={route} share={syncShare} />}
       <path d={path} data-arrow={`${kind} ${from} ${to}`} />
-      {(kind !== 'peer' || state !== 'up') && (
-        <path d={pathOf(headOf(route, HEAD_SIZE + extra / 2))} />
-      )}
+      {hasHead && <path d={pathOf(headOf(route, HEAD_SIZE + extra / 2))} />}
       {state === 'broken' && <path className={styles.cross} d={cross} />}
     </g>
   );
 }
 
-function joins({ from, to }: Link, ends: readonly number[]): boolean {
-  return ends.includes(from) && ends.includes(to);
+/** Links share their first stretch, so a cross stands near the end, where the link is alone. */
+function crossPlaceOf({ kind, route }: Routed): number {
+  if (kind === 'peer') return 0.7;
+  if (kind === 'monitor') return 0.3;
+  const isStraight = route.length === 2;
+  return isStraight ? 0.5 : Math.max(0.5, 1 - CROSS_DISTANCE / lengthOf(route));
 }
 
-/** The other connections of the selected node, within its side of a partition, and the selected link. */
-function peerLinks(
-  { bands, cards, links, bar }: CardsModel,
-  node: number,
-  chosen: readonly [number, number] | null,
-): readonly Link[] {
-  const isSentinel = (one: number): boolean =>
-    cards.some((card) => card.node === one && card.shard < 0);
-  const running = cards.flatMap((card) => (card.look === 'stopped' ? [] : card.node));
-  const band = bands.find(({ nodes }) => nodes.includes(node) && running.includes(node));
-  const side = running.filter((peer) => band?.nodes.includes(peer));
-  const peers = side.filter((peer) => bar.kind === 'slots' || isSentinel(peer) || isSentinel(node));
-  return [...peers.map((peer) => [node, peer] as const), ...(chosen ? [chosen] : [])]
-    .filter((ends) => ends[0] !== ends[1] && !links.some((link) => joins(link, ends)))
-    .map(([from, to]) => ({ from, to, kind: 'peer', state: 'up' }));
+/** A full sync, as a bar that fills along its link. */
+export function SyncBar({ route, share }: { readonly route: Route; readonly share: number }) {
+  const length = lengthOf(route);
+  return (
+    <g className={styles.sync} data-sync>
+      <path d={pathOf(route)} />
+      <path d={pathOf(route)} strokeDasharray={`${share * length} ${length}`} />
+    </g>
+  );
 }

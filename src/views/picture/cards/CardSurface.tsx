@@ -1,6 +1,5 @@
 import { useState, type ComponentType } from 'react';
 import type { CardsLayout } from '../../../charts/cards/CardsLayout.ts';
-import { useT } from '../../../i18n/useT.ts';
 import { offers, useAllows } from '../../../store/challenge/rules.ts';
 import { useLayout } from '../../../store/layout.ts';
 import { lazyComponent } from '../../../ui/lazy.tsx';
@@ -11,7 +10,6 @@ import type { Arranged } from './arrangeCards.ts';
 import { Bands } from './Bands.tsx';
 import { Bar } from './Bar.tsx';
 import type { CardsModel } from './CardsModel.ts';
-import type { CardsSampler } from './CardsSampler.ts';
 import { GestureMarks } from './GestureMarks.tsx';
 import { NodeCard } from './NodeCard.tsx';
 import styles from './Picture.module.css';
@@ -19,25 +17,28 @@ import type { PictureSource } from './PictureSource.ts';
 import { styleOf } from './styleOf.ts';
 import { menuTargetOf, useGestures } from './useGestures.ts';
 import { Clients, type ClientsProps } from './Clients.tsx';
+import { instanceAt } from '../../../charts/cards/clientEnds.ts';
+import { YouBox } from '../you/YouBox.tsx';
+import { placePiles } from './marks/placePiles.ts';
+import { useFit } from './useFit.ts';
 
 const Links = lazyComponent(() => import('./Links.tsx').then((part) => part.Links));
 const AroundCards = lazyComponent(() => import('./Load.tsx').then((part) => part.AroundCards));
 
 export interface SurfaceProps {
   readonly source: PictureSource;
-  readonly sampler: CardsSampler;
   readonly model: CardsModel;
   readonly arranged: Arranged;
   /** Set for the cards beside a drawing, which has the keyboard's list of nodes and the gestures. */
   readonly isAside?: boolean;
-  /** The card of the user's commands. In a lesson step, it takes the place of the clients. */
+  /** The card of a learner's commands, which takes the place of the clients. */
   readonly Console?: ComponentType<ClientsProps> | undefined;
 }
 
 /** The cards at their places, with the bands behind them and the arrows between them. */
 export function CardSurface(props: SurfaceProps) {
-  const { source, sampler, model, arranged, isAside = false, Console } = props;
-  const t = useT();
+  const { source, model, arranged, isAside = false, Console } = props;
+  const fit = useFit();
   const { layout, hasPlaceBands } = arranged;
   const { isInteractive } = source;
   const isMain = isInteractive && !isAside;
@@ -47,6 +48,11 @@ export function CardSurface(props: SurfaceProps) {
   const isDrawing = useLayout((state) => state.isDrawingPartition) && isMain;
   const [target, setTarget] = useState<MenuTarget>({ fault: null, link: null });
   const places = new Map(layout.cards.map((place) => [place.node, place]));
+  const placed = placePiles(model.piles, layout, fit);
+  const captionedOf = (node: number): string =>
+    placed.piles
+      .flatMap(({ pile, caption }) => (pile.node === node && caption ? pile.kind : []))
+      .join();
   const surface = (
     <div
       className={styles.surface}
@@ -62,19 +68,25 @@ export function CardSurface(props: SurfaceProps) {
         names={model.names}
         canHeal={isMain && offers(allows, 'link.heal')}
       />
-      <Links {...{ source, model, layout, isMain }} motionKey={motion.key} />
       {layout.bar && (
         <div className={styles.placed} style={styleOf(layout.bar)}>
-          <Bar bar={model.bar} names={model.names} width={layout.bar.width} canAct={isMain} />
+          <Bar
+            bar={model.bar}
+            names={model.names}
+            width={layout.bar.width}
+            canAct={isMain}
+            pin={model.keySlot?.slot ?? null}
+          />
         </div>
       )}
       <ClientCards {...{ layout, model, Console }} canOpen={isMain} />
       {model.load && <AroundCards load={model.load} layout={layout} />}
-      <ul aria-label={t(isMain ? 'cards.list' : 'cards.listPlain')}>
+      <ul aria-label={fit.t(isMain ? 'cards.list' : 'cards.listPlain')}>
         {model.cards.map((card) => (
           <NodeCard
             key={card.node}
-            {...{ card, sampler, isInteractive, isMain }}
+            {...{ card, isInteractive, isMain }}
+            captioned={captionedOf(card.node)}
             place={places.get(card.node)}
             site={hasPlaceBands ? null : (model.placeNames[card.node] ?? null)}
             offset={
@@ -83,7 +95,12 @@ export function CardSurface(props: SurfaceProps) {
           />
         ))}
       </ul>
-      <Placeholders layout={layout} />
+      <Links {...{ source, model, layout, placed, isMain }} motionKey={motion.key} />
+      {layout.addMenu && (
+        <div className={styles.placed} style={styleOf(layout.addMenu)}>
+          <AddButtons kind="menu" />
+        </div>
+      )}
       {gesture && <GestureMarks gesture={gesture} layout={layout} />}
       {isMain && <NextPacket />}
     </div>
@@ -97,24 +114,21 @@ interface ClientCardsProps extends Pick<SurfaceProps, 'model' | 'Console'> {
 }
 
 function ClientCards({ layout, Console = Clients, ...common }: ClientCardsProps) {
-  const Together = common.model.staging?.hasConsole ? Console : Clients;
-  return (
-    <>
-      {layout.console && <Console box={layout.console} {...common} />}
-      {layout.clients && <Together box={layout.clients} {...common} />}
-      {layout.instances?.map((box, at) => (
-        <Clients key={at} box={box} instance={at} {...common} />
-      ))}
-    </>
-  );
-}
-
-function Placeholders({ layout: { placeholders = [] } }: { readonly layout: CardsLayout }) {
-  return placeholders.map(({ kind, master, ...box }, at) => (
-    <div key={kind === 'replica' ? at : kind} className={styles.placed} style={styleOf(box)}>
-      <AddButtons {...{ kind, master }} omitsReplica={placeholders.length > 1} />
-    </div>
-  ));
+  return layout.clients.map(({ end, kind, ...box }) => {
+    if (kind === 'console') return <Console key={end} box={box} {...common} />;
+    const instance = instanceAt(end);
+    if (kind !== 'you')
+      return <Clients key={end} box={box} {...common} {...(instance >= 0 && { instance })} />;
+    return (
+      <div key={end} className={styles.placed} style={styleOf(box)}>
+        <YouBox
+          last={common.model.you?.command ?? null}
+          width={box.width}
+          canSend={common.canOpen}
+        />
+      </div>
+    );
+  });
 }
 
 /**

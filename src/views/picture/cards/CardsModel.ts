@@ -1,15 +1,15 @@
 /** Everything that the picture says about one moment of a run, as plain data. */
-import type { StackedCard, Staging } from '../../../charts/cards/CardsLayout.ts';
+import type { BandShape, Staging } from '../../../charts/cards/CardsLayout.ts';
 import type { SlotSegment } from '../../../charts/slots/slotSegments.ts';
-import type { WriteCell, WriteRow } from '../../../protocol/LastWrites.ts';
 import type { TypedCommand, TypedKey, TypedNode } from '../../../protocol/TypedData.ts';
 import type { ColumnsModel } from '../bar/readColumns.ts';
 import type { Phrase, Ranked } from './Phrase.ts';
+import type { MeterModel, PileModel, RingModel } from './marks/MarkModels.ts';
 
 /** The order in which statements get room on a card. */
 export const Rank = {
   fact: 0,
-  unsafeWrites: 1,
+  meter: 1,
   loss: 2,
   masterRole: 3,
   trouble: 4,
@@ -42,7 +42,7 @@ export interface GaugeLine {
 export type CardLine =
   | GaugeLine
   | {
-      readonly kind: 'text' | 'opinion';
+      readonly kind: 'text' | 'opinion' | 'lost' | 'atRisk';
       readonly rank: number;
       readonly phrase: Phrase;
       /** The same statement in several lines, for a card that is too narrow for the phrase. */
@@ -55,11 +55,10 @@ export type CardLine =
       readonly detail: Phrase | null;
     }
   | {
-      readonly kind: 'writes';
+      readonly kind: 'meter';
       readonly rank: number;
-      readonly row: WriteRow;
-      /** The same writes as each node of the shard has them. */
-      readonly alike: readonly (readonly WriteCell[])[];
+      readonly phrase: Phrase;
+      readonly meter: MeterModel;
     }
   | {
       readonly kind: 'keys';
@@ -83,11 +82,11 @@ export interface Card {
   readonly badges: readonly Ranked[];
   /** From top to bottom. */
   readonly lines: readonly CardLine[];
+  readonly ring?: RingModel;
 }
 
-export interface Band {
+export interface Band extends BandShape {
   readonly nodes: readonly number[];
-  readonly stacks: readonly (readonly StackedCard[])[];
   /** The band's name, followed by what it has. Empty if the picture has only this band. */
   readonly heading: readonly Phrase[];
   /** The slot owners according to one node on this side of a partition, if they are known. */
@@ -98,12 +97,24 @@ export interface Link {
   /** A node, `CLIENT_END`, or an end from `charts/cards/clientEnds.ts`. */
   readonly from: number;
   readonly to: number;
-  readonly kind: 'client' | 'replication' | 'vote' | 'report' | 'migration' | 'redirect' | 'peer';
+  readonly kind:
+    | 'client'
+    | 'replication'
+    | 'vote'
+    | 'report'
+    | 'migration'
+    | 'redirect'
+    | 'peer'
+    | 'monitor'
+    | 'promotion'
+    | 'lookup';
   /** `connecting` and `broken` carry nothing, and `impaired` has added latency or packet loss. */
   readonly state: 'up' | 'impaired' | 'connecting' | 'broken';
   readonly label?: Phrase;
   /** The link's share of the clients' requests, if the picture shows the load. */
   readonly share?: number;
+  /** The progress of a full sync on a replication link. */
+  readonly syncShare?: number;
 }
 
 export interface SlotsBar {
@@ -149,18 +160,26 @@ export interface CardsModel {
   readonly places: readonly Band[];
   /** Each node's site or machine, for when they have no bands. */
   readonly placeNames: readonly (Phrase | null)[];
-  readonly hasSentinels: boolean;
-  /** The column of the shard whose last writes are shown. */
-  readonly focus: number;
+  /** Whether the user drew the partition as a horizontal line. */
+  readonly prefersRows: boolean;
+  /** The number of lines that a server's card needs for the picture's subject. */
+  readonly lines: number;
+  /** Whether the picture keeps room for piles, even while there are none. */
+  readonly hasPiles: boolean;
+  readonly piles: readonly PileModel[];
+  /** Most urgent first. Each is also a line of its node's card. */
+  readonly meters: readonly MeterModel[];
   readonly links: readonly Link[];
   /** The number of clients and how they fare. Empty if they have no common card. */
   readonly clients: readonly Phrase[];
   readonly instances: readonly InstanceModel[];
   readonly hasApplication: boolean;
-  /** The user's commands, if the picture shows the console. */
+  /** The learner's commands, if a lesson step shows the console. */
   readonly commands: readonly TypedCommand[];
-  /** In a complete picture of a Cluster, the slot of the last command's key. */
-  readonly slotOfCommand: Phrase | null;
+  /** The box that sends a command, with the only side of the partition that it reaches, or -1. */
+  readonly you: { readonly command: TypedCommand | null; readonly band: number } | null;
+  /** The slot of the last command's key, or of the followed write. */
+  readonly keySlot: { readonly slot: number; readonly says: Phrase } | null;
   readonly bar: SlotsBar | MasterBar;
   readonly load: LoadModel | null;
   /** Whether there are too many nodes for cards, so that the model has only those of one shard. */

@@ -3,7 +3,6 @@
  * for long enough to be read, and behind a dialog until it closes. Any other change, such as a new role or badge, is shown at once.
  */
 import { NodeField } from '../../../protocol/Frame.ts';
-import type { LastWrites } from '../../../protocol/LastWrites.ts';
 import { onTick } from '../../../store/link/frameLoop.ts';
 import { shareUnchanged } from '../../../store/shareUnchanged.ts';
 import type { CardsModel } from './CardsModel.ts';
@@ -14,8 +13,8 @@ const HOLD_MS = 900;
 /** The fields of the model that change with almost every write. */
 const FIGURES: ReadonlySet<string> = new Set([
   'params',
-  'row',
-  'alike',
+  'contents',
+  'syncShare',
   'label',
   'detail',
   'moving',
@@ -27,11 +26,9 @@ const FIGURES: ReadonlySet<string> = new Set([
 
 export class CardsSampler {
   readonly #source: PictureSource;
-  #holdsWrites = false;
   #model: CardsModel | null = null;
   #outline = '';
   #takenMs = -Infinity;
-  #writes: LastWrites | undefined;
 
   constructor(source: PictureSource) {
     this.#source = source;
@@ -58,11 +55,6 @@ export class CardsSampler {
     return () => stops.forEach((stop) => stop());
   };
 
-  /** While the user points at the last writes of a playing run, they stand still. */
-  holdWrites(isHeld: boolean): void {
-    this.#holdsWrites = isHeld;
-  }
-
   /** @returns whether the model has changed */
   sample(nowMs: number): boolean {
     const run = this.#source.read();
@@ -70,18 +62,12 @@ export class CardsSampler {
     if (run === null || run.frame.nodes.length !== run.summary.nodes.length * NodeField.size)
       return false;
     const { isPlaying, speed, isCovered } = this.#source.playback();
-    const { lastWrites } = run.summary;
-    const isHeld =
-      isPlaying && this.#holdsWrites && statesOf(lastWrites) === statesOf(this.#writes);
-    if (!isHeld) this.#writes = lastWrites;
-    const summary = { ...run.summary, ...(this.#writes && { lastWrites: this.#writes }) };
-    const next = readCards({ ...run, summary });
+    const { summary } = run;
+    const next = readCards(run);
     // An application changes its keys with almost every request.
     const isFigure = (key: string): boolean =>
       FIGURES.has(key) || (key === 'keys' && summary.application !== undefined);
-    const outline =
-      statesOf(lastWrites) +
-      JSON.stringify(next, (key, value: unknown) => (isFigure(key) ? 0 : value));
+    const outline = JSON.stringify(next, (key, value: unknown) => (isFigure(key) ? 0 : value));
     const isFast = isPlaying && (speed === 0 || speed >= 1);
     const isHolding = (isFast && nowMs - this.#takenMs < HOLD_MS) || (isPlaying && isCovered);
     if (isHolding && outline === this.#outline) return false;
@@ -89,17 +75,4 @@ export class CardsSampler {
     [this.#model, this.#outline, this.#takenMs] = [shareUnchanged(before, next), outline, nowMs];
     return this.#model !== before;
   }
-}
-
-/** Changes with the role or history of a row, with the status of its writes, and with each typed write. */
-function statesOf(writes: LastWrites | undefined): string {
-  const newest = writes?.rows[0]?.cells.at(-1)?.serial;
-  const rows = writes?.rows.map(({ node, kind, cells, atRisk, lost }) => [
-    node,
-    kind,
-    cells.at(-1)?.serial === newest,
-    atRisk > 0,
-    lost > 0,
-  ]);
-  return [writes?.typed?.serial, rows].join();
 }

@@ -81,7 +81,8 @@ function frameOf({ box, model, instance }: ClientsProps) {
     className: styles.clients,
     style: styleOf(box),
     'data-testid': instance === undefined ? 'clients' : 'instance',
-    'data-end': instance === undefined ? undefined : instanceEnd(instance),
+    'data-end':
+      instance === undefined && model.instances.length > 1 ? undefined : instanceEnd(instance ?? 0),
     'data-tall': isTall(box) || undefined,
     'data-list': (isTall(box) && (instance !== undefined || model.hasApplication)) || undefined,
   };
@@ -120,7 +121,7 @@ function FaultButton({ card, instance, fault }: FaultButtonProps) {
       className={styles.pause}
       style={styleOf({
         x: rightOf(card) - BUTTON_SIZE * (fault === 'crash' ? 2 : 1),
-        y: card.y,
+        y: card.y + 0.2,
         width: BUTTON_SIZE,
         height: BUTTON_SIZE,
       })}

@@ -8,26 +8,30 @@ import { useFit } from './useFit.ts';
 /** The padding of a line, in em. */
 const PADDING = 1.8;
 
-/** The user's commands and their replies. The last line has their slot or, in a lesson, the other clients. */
+/** A learner's commands and their replies. The last line describes the other clients. */
 export function ConsoleCard({ box, model }: ClientsProps) {
   const { t, all } = useFit();
-  const { clients, slotOfCommand, staging, commands, names } = model;
-  const phrases = staging ? clients : slotOfCommand ? [slotOfCommand] : [];
+  const { clients: phrases, commands, names } = model;
   const log = useRef<HTMLDivElement>(null);
   const printed = commands.flatMap(({ replies }) => [0, ...replies]).length;
   useLayoutEffect(() => {
     log.current?.scrollTo({ top: log.current.scrollHeight });
   }, [printed, commands, box]);
-  // Outside a lesson, redis-cli itself announces the replies.
-  const region = { role: staging ? 'log' : 'group', 'aria-label': t('cards.typed') };
   const others = all(phrases, box.width - PADDING, 0.6);
   return (
     <div className={styles.card} style={styleOf(box)} data-testid="console-card">
       <p className={styles.header}>
         <b>{t('cards.you')}</b> {t('cards.role_client')}
       </p>
-      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it may scroll */}
-      <div ref={log} className={styles.log} {...region} data-log tabIndex={0}>
+      <div
+        ref={log}
+        className={styles.log}
+        role="log"
+        aria-label={t('cards.typed')}
+        data-log
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it may scroll
+        tabIndex={0}
+      >
         <div>
           {commands.map(({ node, argv, replies }, at) => (
             <Fragment key={at}>
@@ -44,7 +48,7 @@ export function ConsoleCard({ box, model }: ClientsProps) {
         </div>{' '}
       </div>
       {phrases.length > 0 && (
-        <p className={styles.others} data-testid={staging ? 'clients' : undefined}>
+        <p className={styles.others} data-testid="clients">
           {phrases.map(({ tone }, at) => (
             <span key={at} data-tone={tone}>
               {others[at]}{' '}

@@ -1,8 +1,8 @@
 import { useMemo, useRef, type ReactNode } from 'react';
-import { ADD_MENU_WIDTH } from '../../../charts/cards/addPlaceholders.ts';
+import { ADD_MENU_WIDTH } from '../../../charts/cards/placeFrame.ts';
 import { isPhoneRoom, type Room } from '../../../charts/cards/layoutCards.ts';
 import { AddButtons } from '../build/lazyAddButtons.ts';
-import { arrangeShard, oneShardOf, shapesOf } from './arrangeCards.ts';
+import { arrangeAll, shapesOf, withoutClients } from './arrangeCards.ts';
 import { Bar } from './Bar.tsx';
 import { CardSurface, type SurfaceProps } from './CardSurface.tsx';
 import { longestOf } from './Phrase.ts';
@@ -25,7 +25,7 @@ export function LargeDeploymentPicture(props: LargeDeploymentPictureProps) {
   const { room, drawing, canAdd, ...shard } = props;
   const fit = useFit();
   const { bar, names } = shard.model;
-  const width = room.widthPx / room.basePx - 2 - (canAdd ? ADD_MENU_WIDTH : 0);
+  const width = room.widthPx / room.basePx - 2 - (canAdd ? ADD_MENU_WIDTH + 0.5 : 0);
   const findings =
     bar.kind === 'slots' ? findingsOf(fit.t, bar.segments, (at) => names[at] ?? '') : [];
   const [finding] = [...findings.map(({ text }) => text), longestOf(fit.t, bar.verdict)].filter(
@@ -51,8 +51,12 @@ export function LargeDeploymentPicture(props: LargeDeploymentPictureProps) {
 
 function OneShard({ model: whole, ...rest }: ShardProps) {
   const frame = useRef<HTMLDivElement>(null);
-  const model = useMemo(() => oneShardOf(whole), [whole]);
-  const arranged = useArranged(shapesOf(model, useFit(), -1), useRoom(frame), arrangeShard);
+  const model = useMemo(() => withoutClients(whole), [whole]);
+  const arranged = useArranged(
+    shapesOf(model, useFit(), { hasBar: false }),
+    useRoom(frame),
+    arrangeAll,
+  );
   return (
     <div ref={frame} className={styles.shard}>
       {arranged && <CardSurface {...rest} model={model} arranged={arranged} isAside />}

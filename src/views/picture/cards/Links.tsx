@@ -1,39 +1,64 @@
 import { useMemo } from 'react';
 import type { CardsLayout } from '../../../charts/cards/CardsLayout.ts';
-import { Router } from '../../../charts/cards/Router.ts';
+import { Router, type Wiring } from '../../../charts/cards/Router.ts';
+import { useSelection } from '../../../store/selection.ts';
 import { Arrows } from './Arrows.tsx';
 import type { CardsModel } from './CardsModel.ts';
+import { chooseLinks } from './chooseLinks.ts';
 import { Dots } from './Dots.tsx';
+import { Piles } from './marks/Piles.tsx';
+import type { PlacedPiles } from './marks/placePiles.ts';
 import { Messages } from './messages/Messages.tsx';
 import styles from './Picture.module.css';
 import type { PictureSource } from './PictureSource.ts';
+import { Notes } from './Notes.tsx';
+import { placeNotes, type PlacedNotes } from './placeNotes.ts';
 
 interface LinksProps {
   readonly source: PictureSource;
   readonly model: CardsModel;
   readonly layout: CardsLayout;
+  readonly placed: PlacedPiles;
   readonly isMain: boolean;
   /** Changes whenever a card moves. The links then wait until it has arrived. */
   readonly motionKey: string;
 }
 
-/** The arrows between the cards, and the messages that travel along them. */
-export function Links({ source, model, layout, isMain, motionKey }: LinksProps) {
-  const router = useRouter(layout, model);
+/** Everything between the cards: the arrows, the messages that travel along them, and the piles. */
+export function Links({ source, model, layout, placed, isMain, motionKey }: LinksProps) {
+  const { isInteractive } = source;
+  const notes = placeNotes(model, layout);
+  const router = useRouter(layout, model, placed, notes);
+  const node = useSelection(({ group }) => (isInteractive && group.length === 1 ? group[0] : -1));
+  const chosen = useSelection(({ link }) => (isInteractive ? link : null));
+  const links = useMemo(
+    () => chooseLinks(model, layout.isDense, node ?? -1, chosen),
+    [model, layout.isDense, node, chosen],
+  );
   return (
     <div key={motionKey} className={styles.links} data-links>
-      <Arrows {...{ layout, router, model }} isInteractive={source.isInteractive} />
-      <Dots {...{ source, router }} links={model.links} fontPx={layout.fontPx} />
-      <Messages {...{ source, layout, router, isMain }} links={model.links} />
+      <Arrows {...{ layout, router, links, chosen, isInteractive }} names={model.names} />
+      <Piles {...placed} names={model.names} isInteractive={isInteractive} />
+      <Notes {...notes} />
+      {!layout.isDense && <Dots {...{ source, router, links }} fontPx={layout.fontPx} />}
+      <Messages {...{ source, layout, router, links, isMain }} />
     </div>
   );
 }
 
-function useRouter(layout: CardsLayout, { links }: CardsModel): Router {
-  const trees = links.flatMap(({ kind, from, to }) => (kind === 'replication' ? [[to, from]] : []));
-  const text = JSON.stringify(trees);
-  return useMemo(
-    () => new Router(layout, new Map(JSON.parse(text) as [number, number][])),
-    [layout, text],
-  );
+function useRouter(
+  layout: CardsLayout,
+  model: CardsModel,
+  { piles }: PlacedPiles,
+  notes: PlacedNotes,
+): Router {
+  const boxes = [...piles, notes.slot, notes.meter].flatMap((part) => part?.box ?? []);
+  const text = JSON.stringify({
+    sources: model.links.flatMap(({ kind, from, to }) =>
+      kind === 'replication' ? [[to, from]] : [],
+    ),
+    sentinels: model.bands.flatMap(({ sentinels }) => sentinels),
+    occupied: boxes,
+  } satisfies Wiring);
+  return useMemo(() => new Router(layout, JSON.parse(text) as Wiring), [layout, text]);
 }

@@ -50,7 +50,7 @@ export function AroundCards({
   readonly load: LoadModel;
   readonly layout: CardsLayout;
 }) {
-  return layout.legend && <Legend load={load} box={layout.legend} />;
+  return layout.loadLegend && <Legend load={load} box={layout.loadLegend} />;
 }
 
 interface PartProps {

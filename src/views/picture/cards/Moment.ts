@@ -7,6 +7,7 @@ import { hasPart, type Part, type Shown } from '../../../formats/lessons/stepPar
 import type { Withheld } from '../../../lessons/withheld.ts';
 import { nameAt } from '../../../protocol/deployment.ts';
 import {
+  CLIENT_END,
   ENDED,
   FrameHeader,
   NodeField,
@@ -25,6 +26,22 @@ import { showsLoad, type Subject } from '../../../analysis/headline/showsLoad.ts
 import type { LoadSummary } from '../../../protocol/Load.ts';
 import type { TypedCommand } from '../../../protocol/TypedData.ts';
 import { isOverruled } from '../../../analysis/ownership.ts';
+import type { FollowedWrite, Marks, TimeoutMark } from '../../../protocol/Marks.ts';
+import { instanceEnd } from '../../../charts/cards/clientEnds.ts';
+import type { DrawnLine } from '../drawnLine.ts';
+import { isLargeCluster } from '../../../charts/large/isLargeCluster.ts';
+
+/** More nodes than this have small cards, which only have a header. */
+const FULL_CARDS_MAX = 18;
+const NO_MARKS: Marks = {
+  shard: 0,
+  replicas: [],
+  piles: [],
+  followed: null,
+  timeouts: [],
+  meters: [],
+  lookups: [],
+};
 
 export interface RunAtMoment {
   readonly setup: RunSetup;
@@ -42,6 +59,9 @@ export interface RunAtMoment {
   /** The subject of a complete picture, which is automatic by default. */
   readonly subject?: Subject;
   readonly isConsoleOpen?: boolean;
+  /** Whether the user can send commands from the picture. */
+  readonly canSend?: boolean;
+  readonly drawnLine?: DrawnLine | null;
 }
 
 export class Moment {
@@ -65,6 +85,9 @@ export class Moment {
   readonly hasKeysSubject: boolean;
   /** The typed commands that have a key, if a complete picture shows the console as a client. */
   readonly ownCommands: readonly TypedCommand[];
+  readonly marks: Marks;
+  /** The write that the picture points out. */
+  readonly followed: FollowedWrite | null;
   readonly #data: ReadonlyMap<number, NodeData>;
 
   constructor(run: RunAtMoment) {
@@ -89,6 +112,10 @@ export class Moment {
     this.ownCommands = this.hasKeysSubject ? commands : [];
     const hasLoad = run.shown ? this.shows('load') : showsLoad(summary, subject);
     this.load = hasLoad && !this.hasKeysSubject ? summary.load : undefined;
+    this.marks = summary.marks ?? NO_MARKS;
+    const { followed } = this.marks;
+    const isOfInterest = followed?.status !== 'safe' || !followed.isTyped || isConsoleOpen;
+    this.followed = isOfInterest || this.isStaged ? followed : null;
     this.#data = new Map(summary.nodeData?.map((data) => [data.node, data]));
   }
 
@@ -97,9 +124,29 @@ export class Moment {
     return Boolean(this.run.shown);
   }
 
+  get hasSmallCards(): boolean {
+    const { length } = this.present;
+    return !this.isStaged && length > FULL_CARDS_MAX && !isLargeCluster(length);
+  }
+
+  /** Among small cards, only the nodes that decide about a failover show their opinions. */
+  showsOpinionOf(node: number): boolean {
+    const { isMaster, isSentinel } = this.factsOf(node);
+    return isSentinel || (this.shows('opinions') && (isMaster || !this.hasSmallCards));
+  }
+
   /** The instances of the clients, of which there is at least one. */
   get instances(): readonly number[] {
     return this.summary.clients.instances?.map((_, instance) => instance) ?? [0];
+  }
+
+  /** The end of the links of one instance of the clients. */
+  endOfInstance(instance: number): number {
+    return this.instances.length > 1 ? instanceEnd(instance) : CLIENT_END;
+  }
+
+  timeoutOf(node: number): TimeoutMark | undefined {
+    return this.marks.timeouts.find((mark) => mark.node === node);
   }
 
   isInstancePaused(instance: number): boolean {

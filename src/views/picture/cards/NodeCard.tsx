@@ -13,12 +13,13 @@ import { describeNode } from '../describeNode.ts';
 import { selectClicked } from '../gestures.ts';
 import { CardLines } from './CardLines.tsx';
 import type { Card } from './CardsModel.ts';
-import type { CardsSampler } from './CardsSampler.ts';
-import { chooseButtons, fitCard, paddingOf } from './fitCard.ts';
+import { chooseButtons, fitCard, paddingOf, type FittedCard } from './fitCard.ts';
 import styles from './NodeCard.module.css';
-import type { Phrase } from './Phrase.ts';
+import { longestOf, type Phrase } from './Phrase.ts';
 import { styleOf } from './styleOf.ts';
 import { useFit } from './useFit.ts';
+import { Ring } from './marks/Ring.tsx';
+import { SquareIcon } from './marks/Squares.tsx';
 
 const CardActions = lazyComponent(() =>
   import('./CardActions.tsx').then((part) => part.CardActions),
@@ -30,15 +31,17 @@ interface NodeCardProps {
   readonly site: Phrase | null;
   /** How far the user has dragged the card. */
   readonly offset: Point | null;
-  readonly sampler: CardsSampler;
+  /** The kinds of the node's piles that have a caption, which the card need not repeat. */
+  readonly captioned: string;
   readonly isInteractive: boolean;
   /** Whether the card belongs to the keyboard's list of nodes. */
   readonly isMain: boolean;
 }
 
-/** One node: its name, role and badges in the header, its data below, and its opinion last. */
+/** One node: its name, role and badges in the header, and its data or its opinion below. */
 export const NodeCard = memo(function NodeCard(props: NodeCardProps) {
-  const { card, place, site, offset, sampler, isInteractive, isMain } = props;
+  const { place, site, offset, captioned, isInteractive, isMain } = props;
+  const card = withoutCaptioned(props.card, captioned);
   const { node } = card;
   const fit = useFit();
   const isSelected = useSelection(({ group }) => isInteractive && group.includes(node));
@@ -47,7 +50,7 @@ export const NodeCard = memo(function NodeCard(props: NodeCardProps) {
   if (place === undefined) return null;
   const hasButtons = (isOnly || isHovered) && offset === null;
   const buttons = hasButtons ? chooseButtons(card, place) : 'none';
-  const { name, role, badges, lines } = fitCard(card, place, site, fit, buttons);
+  const fitted = fitCard(card, place, site, fit, buttons);
   const padding = paddingOf(place.width);
   const width = place.width - 2 * padding - 0.2;
   const moved = { ...place, x: place.x + (offset?.x ?? 0), y: place.y + (offset?.y ?? 0) };
@@ -75,25 +78,12 @@ export const NodeCard = memo(function NodeCard(props: NodeCardProps) {
     >
       {isInteractive && <SelectButton {...{ node, isSelected, isMain }} />}
       <div className={styles.face}>
-        <p className={styles.header}>
-          <b className={styles.name}>{name}</b> <span className={styles.role}>{role}</span>
-          {badges.map(({ text, tone, isLag }, at) => (
-            <span
-              key={at}
-              className={styles.badge}
-              data-tone={tone}
-              data-testid={isLag ? 'replication-lag' : undefined}
-            >
-              {' '}
-              {text}
-            </span>
-          ))}
-        </p>
+        <Header {...fitted} ring={card.ring} />
         {place.lines > 0 && (
           <CardLines
-            {...{ card, lines, sampler, isInteractive }}
-            isSelected={isOnly}
-            width={width}
+            {...{ card, width }}
+            lines={fitted.lines}
+            plotsLag={isInteractive && captioned.includes('lacking')}
           />
         )}
       </div>
@@ -101,6 +91,43 @@ export const NodeCard = memo(function NodeCard(props: NodeCardProps) {
     </li>
   );
 });
+
+function withoutCaptioned(card: Card, captioned: string): Card {
+  const piles = captioned.split(',');
+  const lines = card.lines.filter(({ kind }) => !piles.includes(kind === 'lag' ? 'lacking' : kind));
+  return { ...card, lines };
+}
+
+function Header({ name, role, badges, icons, ring }: FittedCard & { readonly ring: Card['ring'] }) {
+  const t = useT();
+  const says = ring && longestOf(t, ring.says);
+  return (
+    <p className={styles.header}>
+      <b className={styles.name} data-name>
+        {name}
+      </b>{' '}
+      <span className={styles.role}>{role}</span>
+      {badges.map(({ text, tone, isLag }, at) => (
+        <span
+          key={at}
+          className={styles.badge}
+          data-tone={tone}
+          data-testid={isLag ? 'replication-lag' : undefined}
+        >
+          {' '}
+          {text}
+        </span>
+      ))}
+      {icons.map((icon) => icon !== 'ring' && <SquareIcon key={icon} kind={icon} />)}
+      {ring && icons.includes('ring') && (
+        // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- an img cannot contain a drawing
+        <span role="img" aria-label={says} title={says} data-part>
+          <Ring {...ring} />
+        </span>
+      )}
+    </p>
+  );
+}
 
 interface SelectButtonProps {
   readonly node: number;

@@ -1,14 +1,11 @@
 import { useEffect, useMemo, useRef, useSyncExternalStore, type ReactNode } from 'react';
-import { isPhoneRoom, type Room } from '../../../charts/cards/layoutCards.ts';
 import { isLargeCluster } from '../../../charts/large/isLargeCluster.ts';
 import { useLayout } from '../../../store/layout.ts';
 import { subscribeToSections } from '../../../store/link/subscriptions.ts';
 import { useOffersAdding } from '../../../store/offersOperations.ts';
 import { useRun, isIdleLab } from '../../../store/run.ts';
-import { useSelection } from '../../../store/selection.ts';
 import { lazyComponent } from '../../../ui/lazy.tsx';
-import { arrangeAll, arrangeWithPlaceholders, shapesOf, withoutClients } from './arrangeCards.ts';
-import type { CardsModel } from './CardsModel.ts';
+import { arrangeAll, shapesOf, withoutClients } from './arrangeCards.ts';
 import { CardsSampler } from './CardsSampler.ts';
 import { CardSurface, type SurfaceProps } from './CardSurface.tsx';
 import { followShard } from './followShard.ts';
@@ -20,15 +17,9 @@ import { useRoom } from './useRoom.ts';
 
 const Topology = lazyComponent(() => import('../Topology.tsx').then((part) => part.Topology));
 const EmptyLab = lazyComponent(() => import('./EmptyLab.tsx').then((part) => part.EmptyLab));
-const ConsoleCard = lazyComponent(() =>
-  import('./ConsoleCard.tsx').then((part) => part.ConsoleCard),
-);
 const LargeDeploymentPicture = lazyComponent(() =>
   import('./LargeDeploymentPicture.tsx').then((part) => part.LargeDeploymentPicture),
 );
-
-/** Beside the workbench, this many nodes stay cards even if they have to scroll. */
-const BESIDE_WORKBENCH_NODES_MAX = 9;
 
 /** The parts that only a lesson needs, which the first screen does not load. */
 interface Staged extends Pick<SurfaceProps, 'Console'> {
@@ -67,7 +58,7 @@ export function RunPicture(props: Pick<PictureProps, 'isCompact' | 'staged'>) {
 
 interface PictureProps {
   readonly source: PictureSource;
-  /** Shown in place of the cards if they do not fit. */
+  /** Shown in place of the cards in a large cluster. */
   readonly drawing: ReactNode;
   /** Whether the drawing shows what one node sees. The cards always show the actual state. */
   readonly isNodeView?: boolean;
@@ -80,7 +71,7 @@ interface PictureProps {
   readonly staged?: Staged;
 }
 
-/** Shows the nodes as cards or, if they do not fit, as a drawing beside the cards of one shard. */
+/** Shows the nodes as cards or, in a large cluster, as a drawing beside the cards of one shard. */
 export function Picture(props: PictureProps) {
   const { source, drawing, isNodeView = false, isCompact = false, canAdd = false, staged } = props;
   const frame = useRef<HTMLDivElement>(null);
@@ -91,7 +82,10 @@ export function Picture(props: PictureProps) {
     () => (isCompact && whole ? withoutClients(whole) : whole),
     [isCompact, whole],
   );
-  const arranged = useAllCards(isNodeView ? null : model, room, props);
+  const fit = useFit();
+  const isWhole = model !== null && !model.isOneShard && !isNodeView;
+  const shapes = isWhole ? shapesOf(model, fit, { hasBar: !isCompact, canAdd }) : null;
+  const arranged = useArranged(shapes, room, staged?.arrange ?? arrangeAll);
   const isDrawingOnly = isNodeView || Boolean(model?.staging);
   const isReady = model !== null && room !== null;
   const form = arranged ? 'cards' : isLargeCluster(model?.names.length ?? 0) ? 'large' : 'ring';
@@ -105,36 +99,12 @@ export function Picture(props: PictureProps) {
       aria-busy={!isReady}
     >
       {isReady && arranged && (
-        <CardSurface
-          {...{ source, sampler, model, arranged }}
-          Console={staged?.Console ?? ConsoleCard}
-        />
+        <CardSurface {...{ source, model, arranged }} Console={staged?.Console} />
       )}
       {isReady && !arranged && isDrawingOnly && drawing}
       {isReady && !arranged && !isDrawingOnly && (
-        <LargeDeploymentPicture {...{ source, sampler, model, room, drawing, canAdd }} />
+        <LargeDeploymentPicture {...{ source, model, room, drawing, canAdd }} />
       )}
     </div>
-  );
-}
-
-function useAllCards(
-  model: CardsModel | null,
-  room: Room | null,
-  { source, isCompact = false, canAdd = false, staged }: PictureProps,
-) {
-  const fit = useFit();
-  const canExpand = source.isInteractive && !isCompact && room !== null && isPhoneRoom(room);
-  const expanded = useSelection(({ group }) => (canExpand && group.length === 1 ? group[0] : -1));
-  const isWhole = model !== null && !model.isOneShard;
-  const shapes = isWhole ? shapesOf(model, fit, expanded ?? -1, !isCompact) : null;
-  const isBesideWorkbench =
-    useLayout(({ openDocks }) => openDocks.includes('console')) && source.isInteractive && !staged;
-  const canScroll =
-    isBesideWorkbench && isWhole && model.cards.length <= BESIDE_WORKBENCH_NODES_MAX;
-  return useArranged(
-    shapes,
-    useMemo(() => room && { ...room, canScroll }, [room, canScroll]),
-    staged?.arrange ?? (canAdd ? arrangeWithPlaceholders : arrangeAll),
   );
 }

@@ -17,6 +17,7 @@ import { consoleStore, type ConsoleState } from '../../../store/console/consoleL
 import { isNarrowNow } from '../../../ui/useMedia.ts';
 import { terminalStore } from '../../../store/terminal/terminals.ts';
 import { youStore } from '../../../store/you/youBox.ts';
+import { drawnLine } from '../drawnLine.ts';
 
 export interface Playback {
   readonly isPlaying: boolean;
@@ -62,6 +63,9 @@ export const OPEN_RUN: PictureSource = {
       hidesCause: hidesCause(lesson),
       shown: shownParts(lesson),
       subject: wantedSubject(),
+      // A lab's commands are typed in its terminals.
+      canSend: summary.lab === undefined && !isLessonOpen(lesson),
+      drawnLine: drawnLine(),
       isConsoleOpen: isConsoleInUse() && !isLessonOpen(lesson),
     };
   },

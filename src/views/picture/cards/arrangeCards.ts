@@ -1,22 +1,22 @@
 /** Turns the model into shapes, and chooses the one that fits the room. */
-import { addPlaceholders } from '../../../charts/cards/addPlaceholders.ts';
-import type { CardsLayout, CardsShape, Staging } from '../../../charts/cards/CardsLayout.ts';
-import {
-  isPhoneRoom,
-  layoutCards,
-  layoutInColumns,
-  layoutInRows,
-  layoutOneShard,
-  type Room,
-} from '../../../charts/cards/layoutCards.ts';
+import type {
+  CardsLayout,
+  CardsShape,
+  ClientShape,
+  Staging,
+} from '../../../charts/cards/CardsLayout.ts';
+import { CONSOLE_END, instanceEnd } from '../../../charts/cards/clientEnds.ts';
+import { layoutCards, type Room } from '../../../charts/cards/layoutCards.ts';
+import { CLIENT_END } from '../../../protocol/Frame.ts';
 import type { Band, CardsModel } from './CardsModel.ts';
-import { countLines } from './fitCard.ts';
-import { isBold, longestOf, say } from './Phrase.ts';
-import type { Fit } from './useFit.ts';
+import { NAME_SCALE } from './fitCard.ts';
 import { NO_CLIENTS } from './readClients.ts';
+import type { Fit } from './useFit.ts';
 
 /** The room for the separator between two parts of a heading. */
 export const SEPARATOR_WIDTH = 1.1;
+/** A longer name is shortened on a small card. */
+const NAME_WIDTH_MAX = 9;
 
 export interface Shapes {
   readonly plain: CardsShape;
@@ -30,84 +30,71 @@ export interface Arranged {
   readonly hasPlaceBands: boolean;
 }
 
-/** @param expanded the node whose card a phone shows in full, or -1 */
-export function shapesOf(model: CardsModel, fit: Fit, expanded: number, hasBar = true): Shapes {
-  const widthOf = ({ heading }: Band): number =>
-    heading.reduce(
-      (sum, one) => sum + fit.measure(longestOf(fit.t, one), isBold(one)) + SEPARATOR_WIDTH,
-      0,
-    );
-  const lines = countLines(model.cards.find(({ node }) => node === expanded)?.lines ?? []);
+interface Extras {
+  readonly hasBar?: boolean;
+  readonly canAdd?: boolean;
+}
+
+export function shapesOf(
+  model: CardsModel,
+  fit: Fit,
+  { hasBar = true, canAdd = false }: Extras = {},
+): Shapes {
+  const { bar, staging, cards } = model;
+  const hasSentinels = model.bands.some(({ sentinels }) => sentinels.length > 0);
+  const nameWidth = Math.max(...cards.map(({ name }) => fit.measure(name, true))) * NAME_SCALE;
   const shapeOf = (bands: readonly Band[], dividerWidth: number): CardsShape => ({
-    bands: bands.map((band) => ({ stacks: band.stacks, headingWidth: Math.ceil(widthOf(band)) })),
+    bands: bands.map(({ stacks, sentinels }) => ({ stacks, sentinels })),
     dividerWidth,
-    hasSentinels: model.hasSentinels,
-    focus: model.focus,
-    hasBar: model.staging?.hasBar ?? hasBar,
-    hasClients: model.clients.length > 0,
-    hasApplication: model.hasApplication,
-    hasConsole: model.staging === null && model.commands.length > 0,
-    ...(model.instances.length > 1 && { instances: model.instances.map(({ band }) => band) }),
-    ...(model.load && { load: { hasDistribution: model.bar.kind === 'slots' } }),
-    expanded: lines > 0 ? { node: expanded, lines: lines + 1 } : null,
+    prefersRows: model.prefersRows,
+    lines: model.lines,
+    nameWidth: Math.min(NAME_WIDTH_MAX, nameWidth),
+    // The Sentinels' lines and cards show which master they name.
+    bar: (staging?.hasBar ?? (hasBar && (bar.kind === 'slots' || !hasSentinels))) ? bar.kind : null,
+    clients: listClients(model),
+    hasPiles: model.hasPiles,
+    hasMeters: hasSentinels || bar.kind === 'slots',
+    hasSlotNote: model.keySlot !== null,
+    hasLoadLegend: model.load !== null,
+    canAdd,
   });
-  const label = fit.measure(longestOf(fit.t, say('cards.partition')), true);
   return {
-    plain: shapeOf(model.bands, Math.ceil(label) + 3),
+    plain: shapeOf(model.bands, Math.ceil(fit.measure(fit.t('cards.partition'), true)) + 2.4),
     places: model.places.length > 0 ? shapeOf(model.places, 0) : null,
-    staging: model.staging,
+    staging,
   };
 }
 
-/** Returns null if the cards do not fit. Sites that do not fit as bands become badges. */
-export function arrangeAll({ plain, places }: Shapes, room: Room): Arranged | null {
-  const banded = places && !isPhoneRoom(room) ? layoutInColumns(places, room) : null;
-  // Compact cards of a Sentinel deployment use the width better as two rows than as two columns.
-  const rows =
-    !plain.hasBar && plain.hasSentinels && !isPhoneRoom(room) ? layoutInRows(plain, room) : null;
-  const layout = banded ?? rows ?? layoutCards(plain, room);
-  return layout && { layout, hasPlaceBands: banded !== null };
+function listClients({
+  you,
+  clients,
+  instances,
+  hasApplication,
+  staging,
+}: CardsModel): readonly ClientShape[] {
+  const several = instances.length > 1 ? instances : [];
+  const kind = staging?.hasConsole ? 'console' : hasApplication ? 'application' : 'clients';
+  const band = kind === 'console' || several.length > 0 ? -1 : (instances[0]?.band ?? -1);
+  return [
+    ...(you === null ? [] : [{ end: CONSOLE_END, kind: 'you', band: you.band } as const]),
+    ...(clients.length > 0 || kind === 'console' ? [{ end: CLIENT_END, kind, band } as const] : []),
+    ...several.map(
+      (one, at) => ({ end: instanceEnd(at), kind: 'clients', band: one.band }) as const,
+    ),
+  ];
 }
 
-/** Arranges the cards together with the buttons that add nodes. A phone has only their menu. */
-export function arrangeWithPlaceholders(shapes: Shapes, room: Room): Arranged | null {
-  const bare = arrangeAll(shapes, room);
-  if (bare === null) return null;
-  const banded = bare.hasPlaceBands ? shapes.places : null;
-  const layoutOf = banded === null ? layoutCards : layoutInColumns;
-  const layout = addPlaceholders(banded ?? shapes.plain, bare.layout, (shape) =>
-    isPhoneRoom(room) ? null : layoutOf(shape, { ...room, canScroll: false }),
-  );
-  return { ...bare, layout };
-}
-
-export function arrangeShard({ plain }: Shapes, room: Room): Arranged {
-  return { layout: layoutOneShard({ ...plain, hasBar: false }, room), hasPlaceBands: false };
+/** Sites and machines are bands if they fit side by side at no cost to the cards, and otherwise badges. */
+export function arrangeAll({ plain, places }: Shapes, room: Room): Arranged {
+  const banded = places && layoutCards(places, room);
+  const hasPlaceBands =
+    banded !== null &&
+    banded.cards.every(({ lines }) => lines > 0) &&
+    banded.bands.every(({ y }) => y === banded.bands[0]?.y);
+  return { layout: hasPlaceBands ? banded : layoutCards(plain, room), hasPlaceBands };
 }
 
 export function withoutClients(model: CardsModel): CardsModel {
   const links = model.links.filter(({ from, to }) => from >= 0 && to >= 0);
-  return { ...model, links, ...NO_CLIENTS, commands: [] };
-}
-
-/** Reduces a model to the shard whose last writes it shows. */
-export function oneShardOf(model: CardsModel): CardsModel {
-  const bands = model.bands
-    .map((band) => {
-      const stack = band.stacks[model.focus] ?? [];
-      return { ...band, nodes: stack.map(({ node }) => node), stacks: [stack] };
-    })
-    .filter(({ nodes }) => nodes.length > 0);
-  const nodes = new Set(bands.flatMap((band) => band.nodes));
-  return {
-    ...model,
-    cards: model.cards.filter(({ node }) => nodes.has(node)),
-    bands,
-    places: [],
-    hasSentinels: false,
-    focus: 0,
-    links: model.links.filter(({ from, to }) => nodes.has(from) && nodes.has(to)),
-    ...NO_CLIENTS,
-    commands: [],
-  };
+  return { ...model, links, ...NO_CLIENTS, you: null, keySlot: null };
 }

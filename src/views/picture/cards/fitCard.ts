@@ -12,8 +12,9 @@ import {
 import type { Fit } from './useFit.ts';
 
 /** These lengths are in em, and match NodeCard.module.css. */
-const NAME_SCALE = 1.2;
+export const NAME_SCALE = 1.2;
 const ITEM_GAP = 0.45;
+const ICON_WIDTH = 2;
 const BADGE_PADDING = 1.1;
 /** More badges than this cannot be read at a glance. */
 const BADGES_MAX = 2;
@@ -32,13 +33,13 @@ export type CardButtons = 'row' | 'menu' | 'none';
 
 /** The row of buttons takes a free or a routine line, so that it hides no fault, loss or lag. */
 export function chooseButtons(card: Card, size: CardSize): CardButtons {
-  const kept = card.lines.filter(({ rank }) => rank < Rank.routine);
-  const hasRoom = size.width >= BUTTON_ROW_WIDTH_MIN && size.lines > Math.max(1, countLines(kept));
+  const kept = card.lines.filter(({ rank }) => rank < Rank.example);
+  const hasRoom = size.width >= BUTTON_ROW_WIDTH_MIN && size.lines > countLines(kept);
   return hasRoom ? 'row' : 'menu';
 }
 
 /** Returns the height of a card's content in lines. A list of keys takes several. */
-export function countLines(lines: readonly CardLine[]): number {
+function countLines(lines: readonly CardLine[]): number {
   return lines.reduce(
     (sum, line) =>
       sum + (line.kind === 'keys' ? line.keys.length + Number(line.file !== undefined) : 1),
@@ -63,6 +64,8 @@ export interface FittedCard {
   readonly role: string;
   readonly badges: readonly Badge[];
   readonly lines: readonly CardLine[];
+  /** The marks at the end of the header. A square stands for a pile that is too small for a caption. */
+  readonly icons: readonly ('lost' | 'atRisk' | 'ring')[];
 }
 
 /** @param site the node's site, if no band shows it */
@@ -74,13 +77,17 @@ export function fitCard(
   buttons: CardButtons = 'none',
 ): FittedCard {
   const lineWidth = width - 2 * paddingOf(width) - 0.2;
-  const inner = lineWidth - (buttons === 'menu' ? MENU_BUTTON_WIDTH : 0);
+  const headerWidth = lineWidth - (buttons === 'menu' ? MENU_BUTTON_WIDTH : 0);
+  const icons = chooseIcons(card, headerWidth - measure(card.name, true) * NAME_SCALE, buttons);
+  const inner = headerWidth - icons.length * ICON_WIDTH;
   const available = buttons === 'row' ? count - 1 : count;
   const chosen = chooseLines(card.lines, available);
   const fitsLine = (phrase: Phrase): boolean =>
     measure(longestOf(t, phrase), isBold(phrase)) <= lineWidth;
   const lines = wrapLines(chosen, available, fitsLine);
-  const others = asBadges(card.lines.filter((line) => !chosen.includes(line)));
+  const isDrawn = ({ kind, phrase }: CardLine): boolean =>
+    kind === 'opinion' && phrase.key === card.ring?.says.key;
+  const others = asBadges(card.lines.filter((line) => !chosen.includes(line) && !isDrawn(line)));
   const place = site === null ? [] : [{ ...site, tone: 'plain' as const, rank: Rank.opinion }];
   const wanted = [...card.badges, ...others, ...place].toSorted(byRank).slice(0, BADGES_MAX);
   const items: readonly (Ranked & { readonly isLag?: boolean })[] = [card.role, ...wanted].toSorted(
@@ -100,13 +107,30 @@ export function fitCard(
     const text = item === card.role ? '' : (texts[at] ?? '');
     return text === '' ? [] : { text, tone: item.tone, isLag: item.isLag === true };
   });
-  return { name, role: texts[items.indexOf(card.role)] ?? '', badges: badges.toReversed(), lines };
+  return {
+    name,
+    role: texts[items.indexOf(card.role)] ?? '',
+    badges: badges.toReversed(),
+    lines,
+    icons,
+  };
+}
+
+/** One icon is shown even if the name must be shortened for it, unless the menu button has its place. */
+function chooseIcons(
+  { lines, ring }: Card,
+  room: number,
+  buttons: CardButtons,
+): FittedCard['icons'] {
+  const squares = lines.flatMap(({ kind }) => (kind === 'lost' || kind === 'atRisk' ? kind : []));
+  const count = Math.max(Number(buttons !== 'menu'), Math.floor(room / ICON_WIDTH));
+  return [...squares.slice(0, 1), ...(ring ? (['ring'] as const) : [])].slice(0, count);
 }
 
 /** A line without room becomes a badge if it is important. An opinion does so only on its own. */
 function asBadges(lines: readonly CardLine[]): readonly (Ranked & { readonly isLag: boolean })[] {
   const important = lines.flatMap((line) => {
-    if (line.kind === 'writes' || line.kind === 'keys' || line.kind === 'memory') return [];
+    if (line.kind === 'meter' || line.kind === 'keys' || line.kind === 'memory') return [];
     if (line.kind !== 'cpu') return line.rank > BADGE_RANK_MAX ? [] : line;
     return {
       ...line,
@@ -124,7 +148,7 @@ function byRank(one: { readonly rank: number }, other: { readonly rank: number }
 }
 
 /** Keeps the most important lines in their order. */
-function chooseLines(lines: readonly CardLine[], count: number): readonly CardLine[] {
+export function chooseLines(lines: readonly CardLine[], count: number): readonly CardLine[] {
   const chosen = new Map<CardLine, CardLine>();
   let left = count;
   for (const line of lines.toSorted(byRank)) {

@@ -1,4 +1,4 @@
-/** Decides which shard shows its last writes: the one that last needed attention. */
+/** Decides which shard has cards in a large cluster, and monitoring lines among several masters: the one that last needed attention. */
 import { isRemoved, isSentinel } from '../../../protocol/deployment.ts';
 import type { NodeSummary, RunSummary } from '../../../protocol/Summary.ts';
 import type { NodeIndex } from '../../../protocol/WorldInput.ts';
@@ -8,8 +8,8 @@ import { selectionStore } from '../../../store/selection.ts';
 
 /** The reasons to look at a shard, most urgent first. Each has a stable key and names a node. */
 function reasonsIn(summary: RunSummary | null): ReadonlyMap<string, NodeIndex> {
-  const { unsafeGroups = [], failovers = [], nodeFaults = [], lastWrites } = summary ?? {};
-  const { serial, node: typedOn } = lastWrites?.typed ?? {};
+  const { unsafeGroups = [], failovers = [], nodeFaults = [], marks } = summary ?? {};
+  const { serial, node: typedOn } = marks?.followed ?? {};
   const slowed = nodeFaults.filter(({ type }) => type === 'replica.slow');
   return new Map([
     ...failovers.toReversed().map(({ id, master }) => [`failover ${id}`, master] as const),
@@ -26,7 +26,7 @@ function reasonsIn(summary: RunSummary | null): ReadonlyMap<string, NodeIndex> {
 export function newlyTroubled(before: RunSummary | null, now: RunSummary): NodeIndex | undefined {
   const known = reasonsIn(before);
   const isBusy = before?.failovers.some(
-    ({ shard, outcome }) => shard === before.lastWrites?.shard && outcome === 'running',
+    ({ shard, outcome }) => shard === before.marks?.shard && outcome === 'running',
   );
   return [...reasonsIn(now)].find(
     ([key]) => !known.has(key) && (isBusy !== true || key.startsWith('typed')),

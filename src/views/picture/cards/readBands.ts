@@ -2,20 +2,14 @@
 import type { StackedCard } from '../../../charts/cards/CardsLayout.ts';
 import { formatSlots } from '../../../charts/slots/slotSegments.ts';
 import { nodesBySite } from '../../../formats/setup/sites.ts';
-import { FEW_KEYS_MAX } from '../../../protocol/NodeData.ts';
 import { sidesAmong, isCutFromSide, type Side } from '../../../protocol/network/Reachability.ts';
 import type { Band, CardsModel } from './CardsModel.ts';
 import type { Moment } from './Moment.ts';
 import { say, type Phrase } from './Phrase.ts';
-import { showsKeys } from './readData.ts';
-import { stagedLines } from './readStaging.ts';
-import { TYPED_KEYS_MAX } from '../../../protocol/TypedData.ts';
 import type { LabSummary } from '../../../protocol/LabSummary.ts';
 
-type Bands = Pick<CardsModel, 'bands' | 'places' | 'placeNames' | 'hasSentinels' | 'focus'>;
+type Bands = Pick<CardsModel, 'bands' | 'places' | 'placeNames' | 'prefersRows'>;
 
-const SERVER_LINES = 3;
-const SENTINEL_LINES = 2;
 /** More sites or machines than this are badges on the cards. */
 const PLACES_MAX = 4;
 /** More slot ranges than this are too many for a tooltip. The *Slots* tab shows them. */
@@ -26,18 +20,13 @@ export function readBands(moment: Moment, nodes: Side): Bands {
   const sentinels = nodes.filter((node) => moment.factsOf(node).isSentinel);
   const servers = nodes.filter((node) => !sentinels.includes(node));
   const shards = [...new Set(servers.map((node) => moment.shardOf(node)))].sort((a, b) => a - b);
-  const columns = [
-    ...shards.map((shard) => servers.filter((node) => moment.shardOf(node) === shard)),
-    ...(sentinels.length > 0 ? [sentinels] : []),
-  ];
+  const columns = shards.map((shard) => servers.filter((node) => moment.shardOf(node) === shard));
   const bandOf = (members: Side, heading: readonly Phrase[]): Band => ({
     nodes: members,
-    stacks: columns.map((column) =>
-      stackOf(
-        moment,
-        column.filter((one) => members.includes(one)),
-      ),
-    ),
+    stacks: columns
+      .map((column) => column.filter((node) => members.includes(node)))
+      .flatMap((own) => (own.length > 0 ? [stackOf(moment, own)] : [])),
+    sentinels: sentinels.filter((node) => members.includes(node)),
     heading,
     view: describeView(moment, members),
   });
@@ -58,48 +47,49 @@ export function readBands(moment: Moment, nodes: Side): Bands {
         ? (places.find((one) => one.members.includes(node))?.name ?? null)
         : null,
     ),
-    hasSentinels: sentinels.length > 0,
-    focus: Math.max(0, shards.indexOf(moment.summary.lastWrites?.shard ?? 0)),
+    prefersRows: sides.length > 1 && moment.run.drawnLine?.isHorizontal === true,
   };
 }
 
-/** The current master comes first, and each replica follows its source. */
+/**
+ * The current master comes first, and a replica of a replica follows its source. A promoted replica
+ * and the shard's first node swap places, so that a failover moves no other card.
+ */
 function stackOf(moment: Moment, members: Side): readonly StackedCard[] {
-  const stack: StackedCard[] = [];
-  const add = (node: number, parent: number, depth: number): void => {
-    if (stack.some((card) => card.node === node)) return;
-    stack.push({ node, parent, depth, lines: linesOf(moment, node) });
-    for (const replica of members)
-      if (moment.sourceOf(replica) === node) add(replica, node, depth + 1);
-  };
-  const rank = (node: number): number => {
-    const master = moment.sourceOf(node);
-    if (master >= 0 || !moment.factsOf(node).isMaster) return members.includes(master) ? 4 : 3;
-    return moment.isReplaced(node) ? 2 : moment.hasEnded(node) ? 1 : 0;
-  };
+  const isMaster = (node: number): boolean =>
+    moment.sourceOf(node) < 0 && moment.factsOf(node).isMaster;
+  const rank = (node: number): number =>
+    moment.isReplaced(node) ? 2 : Number(moment.hasEnded(node));
+  const [first = -1] = members;
   // Outside Cluster, if two masters are running, the former replica is listed first.
-  const order = (a: number, b: number): number =>
-    rank(a) - rank(b) || (rank(a) === 0 && !moment.isCluster ? b - a : a - b);
-  for (const node of members.toSorted(order)) add(node, -1, 0);
+  const [head = first] = members
+    .filter(isMaster)
+    .toSorted((a, b) => rank(a) - rank(b) || (rank(a) === 0 && !moment.isCluster ? b - a : a - b));
+  const ordered = members.map((node) => (node === first ? head : node === head ? first : node));
+  const parentOf = (node: number): number =>
+    members.includes(moment.sourceOf(node)) ? moment.sourceOf(node) : -1;
+  const isChained = (node: number): boolean => parentOf(node) >= 0 && !isMaster(parentOf(node));
+  const stack: StackedCard[] = [];
+  const add = (node: number): void => {
+    if (stack.some((card) => card.node === node)) return;
+    stack.push({ node, parent: parentOf(node), isMaster: isMaster(node) });
+    for (const other of ordered) if (parentOf(other) === node && isChained(other)) add(other);
+  };
+  // The second pass adds the replicas that form a cycle.
+  for (const node of [...ordered.filter((one) => !isChained(one)), ...ordered]) add(node);
   return stack;
-}
-
-function linesOf(moment: Moment, node: number): number {
-  if (moment.factsOf(node).isSentinel) return SENTINEL_LINES;
-  if (moment.isStaged) return stagedLines(moment);
-  if (moment.hasKeysSubject) return TYPED_KEYS_MAX + 1;
-  return showsKeys(moment, node) ? FEW_KEYS_MAX + 1 : SERVER_LINES;
 }
 
 function hasNoClients({ network, instances }: Moment, side: Side): boolean {
   return instances.every((one) => isCutFromSide(network, one, side));
 }
 
-/** The sides that the clients reach are next to them, and the smaller one comes first. */
+/** The sides of a drawn line stay where they were. Otherwise, the smaller side comes first. */
 function orderSides(moment: Moment, sides: readonly Side[]): readonly Side[] {
-  const isClosed = (side: Side): number => Number(hasNoClients(moment, side));
+  const { firstNode = -1 } = moment.run.drawnLine ?? {};
+  const isFirst = (side: Side): number => Number(side.includes(firstNode));
   return sides.toSorted(
-    (a, b) => isClosed(a) - isClosed(b) || a.length - b.length || (a[0] ?? 0) - (b[0] ?? 0),
+    (a, b) => isFirst(b) - isFirst(a) || a.length - b.length || (a[0] ?? 0) - (b[0] ?? 0),
   );
 }
 

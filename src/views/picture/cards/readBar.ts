@@ -86,9 +86,7 @@ function describeSlots(moment: Moment, segments: readonly SlotSegment[]): Phrase
 
 function readNamed(moment: Moment): MasterBar {
   const { sentinels, summary } = moment;
-  const followed = sentinels.find(
-    ({ master }) => moment.shardOf(master) === summary.lastWrites?.shard,
-  );
+  const followed = sentinels.find(({ master }) => moment.shardOf(master) === moment.marks.shard);
   const group = (followed ?? mostUrgentView(sentinels, sentinels[0]?.node ?? -1))?.name;
   const named = new Set(sentinels.flatMap(({ name, address }) => (name === group ? address : [])));
   const master = [...named].find((node) => node >= 0);

@@ -1,7 +1,7 @@
 /** Builds the picture's model from one moment of a run. */
-import { CARD_NODES_MAX } from '../../../charts/cards/layoutCards.ts';
-import { faultsBesides } from '../../../protocol/network/Reachability.ts';
-import { Rank, type Card, type CardsModel } from './CardsModel.ts';
+import { isLargeCluster } from '../../../charts/large/isLargeCluster.ts';
+import { faultsBesides, onlySideOf } from '../../../protocol/network/Reachability.ts';
+import { Rank, type Card, type CardLine, type CardsModel } from './CardsModel.ts';
 import { Moment, type RunAtMoment } from './Moment.ts';
 import { say } from './Phrase.ts';
 import { commonBadges, toRankedPhrases } from './readBadges.ts';
@@ -14,20 +14,25 @@ import { readServer } from './readServer.ts';
 import { consoleLink, readStaging, stagedNodes } from './readStaging.ts';
 import { readVotes, type Votes } from './readVotes.ts';
 import { NO_CLIENTS, readClients } from './readClients.ts';
-import { describeSlot, readCommandLinks } from './readCommand.ts';
+import { readCommandLinks, readKeySlot } from './readCommand.ts';
+import type { MeterModel } from './marks/MarkModels.ts';
+import { readMeters } from './marks/readMeters.ts';
+import { readPiles, showsPiles } from './marks/readPiles.ts';
+import { readRing } from './marks/readRing.ts';
+import { countCardLines } from './readData.ts';
+import { FEW_NODES_MAX } from '../../../protocol/Frame.ts';
 
-/** If the run has too many nodes for cards, only the shard whose last writes are reported gets them. */
+/** If the run has too many nodes for cards, only the shard that last needed attention gets them. */
 export function readCards(run: RunAtMoment): CardsModel {
   const moment = new Moment(run);
   const { summary, network } = moment;
   const wanted = stagedNodes(moment);
-  const isOneShard = wanted.length > CARD_NODES_MAX;
+  const isOneShard = isLargeCluster(wanted.length);
   const nodes = isOneShard ? followedNodes(moment) : wanted;
   const bands = readBands(moment, nodes);
-  const faults = faultsBesides(
-    network,
-    bands.bands.map((band) => band.nodes),
-  );
+  const sides = bands.bands.map((band) => band.nodes);
+  const faults = faultsBesides(network, sides);
+  const meters = readMeters(moment, nodes);
   const votes: Votes = moment.shows('opinions') ? readVotes(moment) : new Map();
   const cardOf = (node: number): Card => {
     const own = (moment.factsOf(node).isSentinel ? readSentinel : readServer)(moment, node);
@@ -37,11 +42,18 @@ export function readCards(run: RunAtMoment): CardsModel {
         ? null
         : say('cards.votedFor', 'vote', { name: moment.nameOf(candidate) });
     const badges = [...commonBadges(moment, node, faults), ...toRankedPhrases(Rank.election, vote)];
-    return { ...own, node, name: moment.nameOf(node), badges: [...badges, ...own.badges] };
+    const lines = [...own.lines, ...meters.filter((meter) => meter.node === node).map(meterLine)];
+    const ring = readRing(moment, node);
+    const card = { ...own, node, name: moment.nameOf(node), lines, ...(ring && { ring }) };
+    return { ...card, badges: [...badges, ...own.badges] };
   };
   const clients =
     !isOneShard && moment.shows('clients') ? readClients(moment, bands.bands) : NO_CLIENTS;
   const hasConsole = moment.shows('console');
+  const you = {
+    command: summary.typed?.commands.at(-1) ?? null,
+    band: onlySideOf(network, sides, 0),
+  };
   const isShown = (end: number): boolean =>
     end < 0 ? clients.instances.length > (hasConsole ? 1 : 0) : nodes.includes(end);
   return {
@@ -52,8 +64,13 @@ export function readCards(run: RunAtMoment): CardsModel {
       .filter(({ from, to }) => isShown(from) && isShown(to))
       .concat(hasConsole ? consoleLink(moment, nodes) : readCommandLinks(moment)),
     ...clients,
-    commands: hasConsole ? (summary.typed?.commands ?? []) : moment.ownCommands,
-    slotOfCommand: describeSlot(moment),
+    commands: hasConsole ? (summary.typed?.commands ?? []) : [],
+    you: run.canSend && !moment.isStaged ? you : null,
+    keySlot: readKeySlot(moment),
+    lines: countCardLines(moment, nodes),
+    hasPiles: showsPiles(moment),
+    piles: readPiles(moment, nodes),
+    meters,
     bar: readBar(moment),
     load: readLoad(moment),
     isOneShard,
@@ -61,12 +78,13 @@ export function readCards(run: RunAtMoment): CardsModel {
   };
 }
 
-function followedNodes({
-  summary: { nodeData = [], lastWrites },
-  present,
-}: Moment): readonly number[] {
+function meterLine(meter: MeterModel): CardLine {
+  return { kind: 'meter', rank: Rank.meter, phrase: meter.says, meter };
+}
+
+function followedNodes({ summary: { nodeData = [] }, marks, present }: Moment): readonly number[] {
   const members = nodeData.filter(
-    ({ shard, node }) => shard === lastWrites?.shard && present.includes(node),
+    ({ shard, node }) => shard === marks.shard && present.includes(node),
   );
-  return members.slice(0, CARD_NODES_MAX).map(({ node }) => node);
+  return members.slice(0, FEW_NODES_MAX).map(({ node }) => node);
 }

@@ -30,8 +30,9 @@ export function readClients(moment: Moment, bands: readonly Band[]): ClientsMode
 
 function readInstance(moment: Moment, bands: readonly Band[], instance: number): InstanceModel {
   const isPaused = moment.isInstancePaused(instance);
-  if (moment.instances.length === 1) return { isPaused, band: -1, phrases: [] };
   const sides = bands.map(({ nodes }) => nodes);
+  const band = onlySideOf(moment.network, sides, instance);
+  if (moment.instances.length === 1) return { isPaused, band, phrases: [] };
   const name = say(
     moment.summary.application ? 'cards.applicationInstance' : 'cards.instance',
     'strong',
@@ -39,7 +40,7 @@ function readInstance(moment: Moment, bands: readonly Band[], instance: number):
   );
   return {
     isPaused,
-    band: onlySideOf(moment.network, sides, instance),
+    band,
     phrases: [name, isPaused ? PAUSED : describeInstance(moment, instance)],
   };
 }

@@ -1,25 +1,31 @@
-/** The path of the last typed command that has a key: its slot, its redirection and its node. */
+/** The path of the last typed command, or of the followed write: its slot, its redirection and its node. */
 import { CONSOLE_END } from '../../../charts/cards/clientEnds.ts';
-import type { Link } from './CardsModel.ts';
+import type { CardsModel, Link } from './CardsModel.ts';
 import type { Moment } from './Moment.ts';
-import { say, type Phrase } from './Phrase.ts';
+import { say } from './Phrase.ts';
 
 export function readCommandLinks(moment: Moment): readonly Link[] {
-  const last = moment.ownCommands.at(-1);
-  if (last === undefined) return [];
+  const last = moment.summary.typed?.commands.at(-1);
+  if (last === undefined || !moment.run.isConsoleOpen) return [];
   const { node, redirectedTo: to = node } = last;
   const isBroken = moment.hasEnded(to) || moment.network.cutFromClients.includes(to);
   const link: Link = { from: CONSOLE_END, to, kind: 'client', state: isBroken ? 'broken' : 'up' };
   if (to === node) return [link];
   const label = say('cards.redirectedTo', 'plain', { name: moment.nameOf(to) });
-  return [link, { from: node, to: CONSOLE_END, kind: 'redirect', state: 'up', label }];
+  return [{ from: node, to: CONSOLE_END, kind: 'redirect', state: 'up', label }, link];
 }
 
-export function describeSlot(moment: Moment): Phrase | null {
-  const { key, slot } = moment.ownCommands.at(-1)?.target ?? {};
-  if (slot === undefined || !moment.isCluster) return null;
+export function readKeySlot(moment: Moment): CardsModel['keySlot'] {
+  const { followed, ownCommands, summary } = moment;
+  const commands = moment.shows('console') ? (summary.typed?.commands ?? []) : ownCommands;
+  const typed = followed?.isTyped === false ? undefined : commands.at(-1)?.target;
+  const { key, slot } = typed ?? (moment.isStaged ? null : followed?.target) ?? {};
+  if (slot === undefined || !moment.isCluster || !moment.shows('slots')) return null;
   const { owner = -1 } =
-    moment.summary.slots?.ranges.find(({ first, last }) => first <= slot && slot <= last) ?? {};
+    summary.slots?.ranges.find(({ first, last }) => first <= slot && slot <= last) ?? {};
   const params = { key, slot: String(slot), name: moment.nameOf(owner) };
-  return say(owner < 0 ? 'cards.keySlotUnowned' : 'cards.keySlot', 'strong', params);
+  return {
+    slot,
+    says: say(owner < 0 ? 'cards.keySlotUnowned' : 'cards.keySlot', 'strong', params),
+  };
 }

@@ -16,9 +16,10 @@ import { say, type Phrase } from './Phrase.ts';
 import { requestShareOf } from './readLoad.ts';
 import { flaggedBy } from './readOpinion.ts';
 import { readRedirect } from './readRedirect.ts';
-import { linkOf } from './readReplication.ts';
+import { linkOf, pileOfReplica } from './readReplication.ts';
 import type { Votes } from './readVotes.ts';
-import { instanceEnd } from '../../../charts/cards/clientEnds.ts';
+import { lookupLinks, monitorLinks } from './readSentinelLinks.ts';
+import { joins } from './chooseLinks.ts';
 
 /** More arrows of one kind than this would hide the cards. The badges then tell the same. */
 const REPORTS_MAX = 6;
@@ -33,10 +34,14 @@ export function readLinks(
   faults: readonly LinkFault[],
 ): readonly Link[] {
   const replication = nodes.flatMap((node) => replicationLink(moment, node));
+  const monitors = monitorLinks(moment);
   const isDrawn = ({ from, to }: Link): boolean =>
-    replication.some((link) => link.from === from && link.to === to);
+    replication.some((link) => link.from === from && link.to === to) ||
+    monitors.some((link) => link.state === 'broken' && joins(link, [from, to]));
   const label = votes.size <= LABELLED_VOTES_MAX && { label: say('cards.vote', 'vote') };
   return [
+    ...monitors,
+    ...lookupLinks(moment),
     ...faultLinks(moment, nodes, faults).filter((link) => !isDrawn(link)),
     ...moment.instances.flatMap((instance) => clientLinks(moment, nodes, instance)),
     ...replication,
@@ -53,13 +58,21 @@ function replicationLink(moment: Moment, node: number): readonly Link[] {
   const link = linkOf(moment, node);
   const working = isImpaired ? 'impaired' : 'up';
   const state = link === 'down' ? 'broken' : link === 'connecting' ? link : working;
-  return [{ from: master, to: node, kind: 'replication', state }];
+  const syncShare = link === 'down' ? null : (pileOfReplica(moment, node)?.syncShare ?? null);
+  return [
+    {
+      from: master,
+      to: node,
+      kind: 'replication',
+      state,
+      ...(syncShare !== null && { syncShare }),
+    },
+  ];
 }
 
 function clientLinks(moment: Moment, nodes: readonly number[], instance: number): readonly Link[] {
   const { summary, network, load, instances } = moment;
   const { application, clients } = summary;
-  const isSeveral = instances.length > 1;
   const isIdle = application !== undefined && clients.clients === 0;
   const targets = new Set([
     ...(clients.instances?.[instance]?.nodes ?? (isIdle ? [] : listTargets(moment, nodes))),
@@ -69,7 +82,7 @@ function clientLinks(moment: Moment, nodes: readonly number[], instance: number)
   return nodes
     .filter((node) => targets.has(node))
     .map((to) => ({
-      from: isSeveral ? instanceEnd(instance) : CLIENT_END,
+      from: moment.endOfInstance(instance),
       to,
       kind: 'client',
       state:

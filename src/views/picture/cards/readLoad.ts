@@ -19,9 +19,8 @@ export function withLoad(moment: Moment, node: number, content: Content): Conten
   const { isMaster } = moment.factsOf(node);
   const { isOverloaded, staleReadsPerSecond: stale } = own;
   const rate = sayCount(isMaster ? 'cards.serves' : 'cards.servesReads', 'quiet', requestsOf(own));
-  const kept = moment.isStaged ? content.lines : content.lines.filter(isKept);
+  const kept = moment.isStaged ? content.lines : content.lines.filter(isShownInEverySubject);
   const cpu = cpuLine(own);
-  const hasLag = kept.some(({ kind }) => kind === 'lag');
   return {
     badges: [
       ...content.badges,
@@ -33,25 +32,10 @@ export function withLoad(moment: Moment, node: number, content: Content): Conten
         Rank.opinion,
         stale > 0 ? sayCount('cards.stale', 'warning', stale) : null,
       ),
+      ...toRankedPhrases(Rank.routine, rate),
     ],
-    lines: [
-      cpu,
-      memoryLine(own, moment.load, isMaster),
-      ...findingLines(own),
-      ...(hasLag ? [] : [textLine(Rank.routine, rate)]),
-      ...kept.map((line) =>
-        line.kind === 'lag' ? { ...line, detail: line.detail ?? rate } : line,
-      ),
-    ],
+    lines: [cpu, memoryLine(own, moment.load, isMaster), ...findingLines(own), ...kept],
   };
-}
-
-/** The count of unreplicated writes comes and goes, and would keep replacing the request rate. */
-function isKept(line: CardLine): boolean {
-  return (
-    isShownInEverySubject(line) &&
-    (line.kind !== 'text' || line.phrase.key !== 'cards.unreplicated')
-  );
 }
 
 function requestsOf({ readsPerSecond, writesPerSecond }: NodeLoad): number {

@@ -1,10 +1,11 @@
-/** While slots move, the cards show keys and slots in place of the last writes and opinions. */
+/** While slots move, the cards show keys and slots in place of routine opinions. */
 import { NodeField } from '../../../protocol/Frame.ts';
 import { Rank, type Card, type CardLine } from './CardsModel.ts';
 import type { Moment } from './Moment.ts';
 import { say, sayCount, type Phrase } from './Phrase.ts';
 import { toRankedPhrases } from './readBadges.ts';
 import { textLine } from './readData.ts';
+import { formatInteger } from '../../../charts/formatQuantity.ts';
 
 type Content = Pick<Card, 'badges' | 'lines'>;
 
@@ -12,13 +13,15 @@ type Content = Pick<Card, 'badges' | 'lines'>;
 export function withMigration(moment: Moment, node: number, content: Content): Content {
   if (!isSubject(moment) || !moment.isRunning(node)) return content;
   const { isMaster, slots } = moment.factsOf(node);
-  const keys = sayCount('cards.keys', 'strong', moment.field(node, NodeField.keys));
+  const keys = sayCount('cards.keys', 'quiet', moment.field(node, NodeField.keys));
+  const both = say('cards.slotsAndKeys', 'quiet', { ...keys.params, slots: formatInteger(slots) });
   const hasSlots = isMaster && moment.sourceOf(node) < 0;
   return {
     badges: [...content.badges, ...toRankedPhrases(Rank.data, describeTransfer(moment, node))],
     lines: [
-      ...(moment.load === undefined ? [textLine(Rank.detail, keys)] : []),
-      ...(hasSlots ? [textLine(Rank.detail, sayCount('cards.slotCount', 'quiet', slots))] : []),
+      ...(moment.load === undefined || hasSlots
+        ? [textLine(Rank.detail, hasSlots ? both : keys)]
+        : []),
       ...content.lines.filter(isShownInEverySubject),
     ],
   };
@@ -32,7 +35,6 @@ function isSubject(moment: Moment): boolean {
 }
 
 export function isShownInEverySubject(line: CardLine): boolean {
-  if (line.kind === 'writes') return line.rank === Rank.unsafeWrites;
   return line.kind === 'keys' || (line.rank < Rank.routine && line.phrase.key !== 'cards.keys');
 }
 

@@ -1,15 +1,12 @@
-/** The last line of a card, which is what that node believes about the others. */
+/** The line of a card that says what that node believes about the others. */
 import { beliefAt } from '../../../protocol/Beliefs.ts';
-import {
-  clusterCountdown,
-  sentinelCountdown,
-  type Countdown,
-} from '../../../charts/ring/countdown.ts';
 import { Belief, BELIEF_MASK } from '../../../protocol/Frame.ts';
 import type { SentinelView } from '../../../protocol/sentinel/SentinelView.ts';
 import { Rank, type CardLine } from './CardsModel.ts';
 import type { Moment } from './Moment.ts';
 import { say, sayCount, type Phrase, type Tone } from './Phrase.ts';
+import { describeTimeout } from './marks/readRing.ts';
+import type { TimeoutMark } from '../../../protocol/Marks.ts';
 
 /** More nodes than this are counted instead of named. */
 const NAMES_MAX = 2;
@@ -24,12 +21,17 @@ export function flaggedBy({ run, facts }: Moment, node: number, belief: number):
 }
 
 /** An opinion about a master that owns slots comes before one about any other node. */
-export function clusterOpinion(moment: Moment, node: number): CardLine {
+export function clusterOpinion(moment: Moment, node: number): readonly CardLine[] {
+  const line = findOpinion(moment, node);
+  return line === null ? [] : [line];
+}
+
+function findOpinion(moment: Moment, node: number): CardLine | null {
   const { failSeen, pfailSeen } = moment.factsOf(node);
   const failed = flaggedBy(moment, node, Belief.fail);
   const suspects = flaggedBy(moment, node, Belief.pfail);
   const isOwner = (peer: number): boolean => moment.owners.has(peer);
-  const wait = clusterCountdown(moment.run.frame, node);
+  const wait = waitOf(moment, node);
   const flag = (key: 'seesFail' | 'suspects', tone: Tone, peers: readonly number[]): Phrase => {
     const count = key === 'seesFail' ? failSeen : pfailSeen;
     if (peers.length === 0 || peers.length > NAMES_MAX)
@@ -39,9 +41,9 @@ export function clusterOpinion(moment: Moment, node: number): CardLine {
   if (failed.some(isOwner)) return news(flag('seesFail', 'warning', failed.filter(isOwner)));
   if (suspects.some(isOwner)) return news(flag('suspects', 'warning', suspects.filter(isOwner)));
   if (pfailSeen > 0) return routine(flag('suspects', 'warning', suspects));
-  if (wait !== null) return (isOwner(wait.peer) ? news : routine)(describeWait(moment, wait));
+  if (wait !== null) return (isOwner(wait.peer) ? news : routine)(describeTimeout(moment, wait));
   if (failSeen > 0) return routine(flag('seesFail', 'quiet', failed));
-  return describeKnown(moment, node) ?? routine(say('cards.suspectsNone', 'quiet'));
+  return describeKnown(moment, node);
 }
 
 /** Lists a node's peers while a cluster is being created, and marks a node that has joined none. */
@@ -60,7 +62,7 @@ function describeKnown(moment: Moment, node: number): CardLine | null {
 export function sentinelOpinion(moment: Moment, view: SentinelView): CardLine {
   const name = moment.nameOf(view.master);
   const promoted = { name: moment.nameOf(view.promoted) };
-  const wait = sentinelCountdown(moment.run.frame, view);
+  const wait = waitOf(moment, view.node);
   if (view.tiltUntilUs >= 0) return news(say('cards.tilt', 'warning'));
   if (view.step === 'select_slave') return news(say('cards.selects', 'vote'));
   if (view.step === 'reconf_slaves' || view.step === 'update_config')
@@ -69,16 +71,14 @@ export function sentinelOpinion(moment: Moment, view: SentinelView): CardLine {
   if (view.master < 0)
     return news(say(view.isSdown ? 'cards.unknownDown' : 'cards.monitorsUnknown', 'warning'));
   if (view.isOdown) return news(say('cards.odown', 'warning', { name }));
-  if (view.isSdown)
-    return news(say('cards.sdown', 'warning', { name, have: view.agreed, need: view.quorum }));
-  if (wait !== null) return news(describeWait(moment, wait));
+  if (view.isSdown) return news(say('cards.sdown', 'warning', { name }));
+  if (wait !== null) return news(describeTimeout(moment, wait));
   return routine(say('cards.seesUp', 'quiet', { name }));
 }
 
-function describeWait(moment: Moment, { peer, timeoutUs, leftUs }: Countdown): Phrase {
-  const past = ((timeoutUs - leftUs) / 1_000_000).toFixed(1);
-  const all = timeoutUs / 1_000_000;
-  return say('cards.waits', 'warning', { name: moment.nameOf(peer), past, all });
+function waitOf(moment: Moment, node: number): TimeoutMark | null {
+  const mark = moment.timeoutOf(node);
+  return mark?.state === 'overdue' ? mark : null;
 }
 
 function news(phrase: Phrase): CardLine {

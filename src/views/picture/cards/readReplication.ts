@@ -1,11 +1,11 @@
-/** The state of a replica's link, and what the cards of the replica and its master say about it. */
+/** The state of a replica's link, and its description. */
 import { formatShortTime } from '../../../charts/time/formatTime.ts';
 import { NodeField, ProcessState, ReplLink } from '../../../protocol/Frame.ts';
 import { drops } from '../../../protocol/network/Reachability.ts';
 import { Rank, type CardLine } from './CardsModel.ts';
 import type { Moment } from './Moment.ts';
 import { say, sayCount, type Phrase } from './Phrase.ts';
-import { ownRowOf, textLine } from './readData.ts';
+import type { ReplicaPile } from '../../../protocol/Marks.ts';
 
 export type ReplicaLink = 'connected' | 'connecting' | 'fullSync' | 'masterPaused' | 'down';
 
@@ -32,46 +32,41 @@ function cannotSync(moment: Moment, replica: number): boolean {
   );
 }
 
+export function pileOfReplica({ marks }: Moment, replica: number): ReplicaPile | undefined {
+  return marks.replicas.find(({ node }) => node === replica);
+}
+
+export function isInSync(moment: Moment, node: number): boolean {
+  return (
+    linkOf(moment, node) === 'connected' && moment.field(node, NodeField.lagUs) < NOTICEABLE_US
+  );
+}
+
+/** The card has this line only if the replica's pile has no caption. */
 export function replicaLines(moment: Moment, node: number): readonly CardLine[] {
-  const { run } = moment;
-  const link = linkOf(moment, node);
-  const lagUs = moment.field(node, NodeField.lagUs);
-  if (link === 'connected' && run.withheld === 'charts') return [];
-  // The frame has no lag for a replica whose master is down, but the last writes have.
-  const missing = moment.hasEnded(moment.factsOf(node).master)
-    ? ownRowOf(moment, node)?.missing
-    : moment.field(node, NodeField.lagWrites);
-  const isBehind = link !== 'connected' || lagUs >= NOTICEABLE_US;
-  const showsCount = isBehind && run.withheld === 'nothing';
+  const { withheld } = moment.run;
+  const isConnected = linkOf(moment, node) === 'connected';
+  if (isConnected && withheld === 'charts') return [];
+  const isBehind = !isInSync(moment, node);
+  const missing = isBehind && withheld === 'nothing' ? pileOfReplica(moment, node)?.count : 0;
   return [
     {
       kind: 'lag',
-      rank: link === 'connected' ? Rank.lag : Rank.trouble,
-      phrase: describeLink(moment, node, link),
-      detail: showsCount && missing ? sayCount('cards.behind', 'quiet', missing) : null,
+      rank: !isConnected ? Rank.trouble : isBehind || moment.isStaged ? Rank.lag : Rank.routine,
+      phrase: describeLink(moment, node, false),
+      detail: missing ? sayCount('cards.behind', 'quiet', missing) : null,
     },
   ];
 }
 
-function describeLink(moment: Moment, node: number, link: ReplicaLink): Phrase {
+/** @param lacksWrites whether the text stands beside writes that the replica lacks */
+export function describeLink(moment: Moment, node: number, lacksWrites: boolean): Phrase {
+  if (isInSync(moment, node) && !lacksWrites) return say('cards.inSync', 'quiet');
+  const link = linkOf(moment, node);
   const time = formatShortTime(moment.field(node, NodeField.lagUs));
-  if (link === 'connected') return say('cards.lag', 'strong', { time });
-  const replicas = moment.summary.streams.flatMap((stream) => stream.replicas);
-  const { bytes = 0, receivedBytes = 0 } = replicas.find((one) => one.node === node)?.sync ?? {};
+  if (link === 'connected') return say('cards.lag', 'quiet', { time });
+  const share = pileOfReplica(moment, node)?.syncShare;
   const tone = moment.membershipOf(node) && link !== 'down' ? 'quiet' : 'warning';
-  if (link !== 'fullSync' || bytes <= 0) return say(`cards.link_${link}`, tone);
-  const percent = Math.floor((100 * receivedBytes) / bytes);
-  return say('cards.link_fullSyncAt', tone, { percent });
-}
-
-/** Counts the writes of a running master that none of its replicas has yet. */
-export function masterLines(moment: Moment, node: number): readonly CardLine[] {
-  const replicas = moment.facts.flatMap(({ master }, replica) =>
-    master === node && !moment.hasEnded(replica) ? replica : [],
-  );
-  if (moment.run.withheld !== 'nothing' || replicas.length === 0) return [];
-  const least = (field: number): number =>
-    Math.min(...replicas.map((replica) => moment.field(replica, field)));
-  const count = least(NodeField.lagUs) < NOTICEABLE_US ? 0 : least(NodeField.lagWrites);
-  return count > 0 ? [textLine(Rank.detail, sayCount('cards.unreplicated', 'quiet', count))] : [];
+  if (link !== 'fullSync' || !share) return say(`cards.link_${link}`, tone);
+  return say('cards.link_fullSyncAt', tone, { percent: Math.floor(100 * share) });
 }

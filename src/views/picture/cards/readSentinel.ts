@@ -5,7 +5,6 @@ import { Rank, type Card } from './CardsModel.ts';
 import type { Moment } from './Moment.ts';
 import { say, type Phrase } from './Phrase.ts';
 import { toRankedPhrases } from './readBadges.ts';
-import { textLine } from './readData.ts';
 import { sentinelOpinion } from './readOpinion.ts';
 import { warningLines } from './readWarnings.ts';
 
@@ -21,12 +20,11 @@ export function readSentinel(moment: Moment, node: number): Omit<Card, 'node' | 
   return {
     ...card,
     look: 'sentinel',
-    badges: toRankedPhrases(
-      Rank.election,
-      view === undefined ? null : describeElection(moment, view),
-    ),
+    badges: [
+      ...toRankedPhrases(Rank.election, view === undefined ? null : describeElection(moment, view)),
+      ...toRankedPhrases(Rank.data, describeAddress(moment, view)),
+    ],
     lines: [
-      textLine(Rank.warning, describeAddress(moment, view)),
       ...warningLines(moment, node),
       ...(view === undefined ? [] : [sentinelOpinion(moment, view)]),
     ],
@@ -43,7 +41,7 @@ function describeAddress(moment: Moment, view: SentinelView | undefined): Phrase
   const about = { name: moment.nameOf(view.address), group: view.name };
   return isOutdated
     ? say('cards.namesOutdated', 'warning', about)
-    : say('cards.names', 'strong', about);
+    : say('cards.names', 'quiet', about);
 }
 
 function describeElection(moment: Moment, view: SentinelView): Phrase | null {
@@ -54,5 +52,5 @@ function describeElection(moment: Moment, view: SentinelView): Phrase | null {
       one.by === 'sentinels' && one.isForced && one.leader === view.node && one.waitingFor !== null,
   );
   if (view.step !== 'wait_start' || isForced) return say('cards.leader', 'vote');
-  return say('cards.candidate', 'vote', { count: view.votes, need: view.votesNeeded });
+  return say('cards.candidate', 'vote');
 }

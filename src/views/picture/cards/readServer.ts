@@ -12,7 +12,7 @@ import { dataLines, textLine } from './readData.ts';
 import { withLoad } from './readLoad.ts';
 import { withMigration } from './readMigration.ts';
 import { clusterOpinion } from './readOpinion.ts';
-import { masterLines, replicaLines } from './readReplication.ts';
+import { replicaLines } from './readReplication.ts';
 import { describeSizes } from './readStaging.ts';
 import { warningLines } from './readWarnings.ts';
 import { claimantOf } from '../../../analysis/ownership.ts';
@@ -28,7 +28,7 @@ export function readServer(moment: Moment, node: number): Omit<Card, 'node' | 'n
     shard: moment.shardOf(node),
     look: !isRunning ? 'stopped' : isServing ? 'master' : 'replica',
     role: { ...role, rank: isMaster ? Rank.masterRole : Rank.role },
-    badges: hasOpinions ? electionBadges(moment, node, role) : [],
+    badges: hasOpinions ? electionBadges(moment, node) : [],
     lines: [
       ...dataLines(moment, node),
       ...(hasProcess && !isMaster && moment.shows('lag') ? replicaLines(moment, node) : []),
@@ -36,8 +36,8 @@ export function readServer(moment: Moment, node: number): Omit<Card, 'node' | 'n
       ...(isServing ? serviceLines(moment, node) : []),
       ...warningLines(moment, node),
       ...(hasOpinions ? eligibilityLines(moment, node) : []),
-      ...(hasOpinions && moment.isClusterNode(node) && !isRemoved
-        ? [clusterOpinion(moment, node)]
+      ...(isRunning && moment.showsOpinionOf(node) && moment.isClusterNode(node) && !isRemoved
+        ? clusterOpinion(moment, node)
         : []),
     ],
   };
@@ -64,7 +64,7 @@ function replicaRole(moment: Moment, node: number): Phrase {
 }
 
 function masterRole(moment: Moment, node: number): Phrase {
-  const { isCluster, owners, summary } = moment;
+  const { isCluster, summary } = moment;
   const hasEnded = moment.hasEnded(node);
   if (isCluster && !moment.isClusterNode(node)) return say('cards.role_standalone');
   if (moment.factsOf(node).isRemoved) return say('cards.role_removed');
@@ -81,26 +81,21 @@ function masterRole(moment: Moment, node: number): Phrase {
   const last = summary.failovers.findLast(
     ({ outcome, master, winner }) => outcome === 'won' && (master === node || winner === node),
   );
-  if (hasEnded && owners.size > 1)
-    return say('cards.role_stoppedMaster', 'plain', { all: owners.size });
   return say(last?.winner === node && !hasEnded ? 'cards.role_newMaster' : 'cards.role_master');
 }
 
-function electionBadges(moment: Moment, node: number, role: Phrase): readonly Ranked[] {
-  const { election, votes, votesNeeded, configEpoch } = moment.factsOf(node);
+function electionBadges(moment: Moment, node: number): readonly Ranked[] {
+  const { election } = moment.factsOf(node);
   if (election === ElectionPhase.delay && moment.field(node, NodeField.isBarred) === 0) {
     const leftUs = Math.max(0, moment.field(node, NodeField.electionStartsAtUs) - moment.nowUs);
     const time = leftUs === 0 ? '0 ms' : formatDuration(leftUs);
     return toRankedPhrases(Rank.election, say('cards.electionIn', 'vote', { time }));
   }
-  const tally = { count: votes, need: votesNeeded };
   if (election === ElectionPhase.votes)
-    return toRankedPhrases(Rank.masterRole, say('cards.candidate', 'vote', tally));
+    return toRankedPhrases(Rank.masterRole, say('cards.candidate', 'vote'));
   if (moment.sentinels.some(({ promoted }) => promoted === node) && !moment.factsOf(node).isMaster)
     return toRankedPhrases(Rank.masterRole, say('cards.chosen', 'vote'));
-  const isDisputed = role.key === 'cards.role_newMaster' || role.key === 'cards.role_oldMaster';
-  if (!moment.isCluster || !isDisputed) return [];
-  return toRankedPhrases(Rank.detail, say('cards.epoch', 'plain', { epoch: configEpoch }));
+  return [];
 }
 
 /** The first word of the error with which a running master rejects writes, or an empty string. */
@@ -126,9 +121,6 @@ function serviceLines(moment: Moment, node: number): readonly CardLine[] {
     ...(claimed.length > 0 ? [textLine(Rank.detail, claim)] : []),
     // While redis-cli is moving slots, the arrow between the masters shows the open slot.
     ...(isMoving ? [] : open.slice(0, 1).map((phrase) => textLine(Rank.warning, phrase))),
-    ...(hasKeys && !moment.isReplaced(node) && moment.shows('lag')
-      ? masterLines(moment, node)
-      : []),
   ];
 }
 
@@ -140,6 +132,8 @@ function eligibilityLines({ sentinels, run }: Moment, node: number): readonly Ca
   const isChosen = sentinels.some(({ name, promoted }) => name === view?.name && promoted >= 0);
   if (replica === undefined || isChosen || run.hidesCause || run.withheld !== 'nothing') return [];
   const { ineligible, priority, offset } = replica;
+  // The Sentinel asks for a new INFO before it chooses, so an old one rules out no replica yet.
+  if (ineligible === 'oldInfo' && view?.step !== 'select_slave') return [];
   if (ineligible !== null)
     return [textLine(Rank.opinion, say(`sentinels.ineligible_${ineligible}`, 'warning'))];
   const rating = { priority, offset: formatInteger(offset) };

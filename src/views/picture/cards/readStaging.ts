@@ -34,12 +34,11 @@ export function readStaging(moment: Moment, nodes: readonly number[]): CardsMode
 export function stagedLines(moment: Moment): number {
   const keys = Math.max(0, ...(moment.summary.typed?.nodes ?? []).map((one) => one.keys.length));
   const rows = moment.shows('console') ? Math.max(keys, TYPED_KEYS_MAX - 1) : keys;
-  const notes = (['keys', 'lag', 'backlog', 'memory', 'opinions'] as const).filter((part) =>
+  const notes = (['keys', 'backlog', 'memory', 'opinions'] as const).filter((part) =>
     moment.shows(part),
   );
   return (
     (moment.shows('keys') ? rows + Number(moment.shows('disk')) : 0) +
-    (moment.shows('writes') ? 2 : 0) +
     (moment.shows('load') ? GAUGE_LINES + Number(moment.shows('keys')) : 0) +
     Math.max(1, notes.length)
   );

@@ -1,5 +1,5 @@
 /**
- * The pointer and the keyboard on the card picture. Dragging a card, or Shift with Up or Down, moves
+ * The pointer and the keyboard on the card picture. Dragging a card, or Shift with an arrow key, moves
  * its node or its instance of the clients to another side of a network partition. Dragging elsewhere draws a stroke.
  */
 import { useRef, useState, type DOMAttributes, type KeyboardEvent, type MouseEvent } from 'react';
@@ -23,6 +23,7 @@ import type { MenuTarget } from '../PictureMenu.tsx';
 import type { Band } from './CardsModel.ts';
 import { instanceAt } from '../../../charts/cards/clientEnds.ts';
 import { onlySideOf } from '../../../protocol/network/Reachability.ts';
+import { CLIENT_END } from '../../../protocol/Frame.ts';
 
 /** The target that makes a new side. */
 export const NEW_SIDE = -1;
@@ -77,7 +78,7 @@ export function useGestures(layout: CardsLayout, sides: readonly Band[]): Gestur
       cancel();
       if (isClick) click(event);
       else if (gesture?.kind === 'drag') moveNodes(sides, gesture.nodes, gesture.target);
-      else if (gesture !== null) endStroke(places, gesture, layout.instances?.map(centreOf));
+      else if (gesture !== null) endStroke(places, gesture, placesOfInstances(layout));
     },
     onPointerCancel: cancel,
     onKeyDown: (event) => {
@@ -95,9 +96,16 @@ export function dropZoneOf({ width, cards, bands }: CardsLayout): Box {
   return { x: 0, y: 0, width, height: Math.max(2.8, top - 0.3) };
 }
 
-function sideAt(layout: CardsLayout, { y }: Point): number | null {
+function sideAt(layout: CardsLayout, { x, y }: Point): number | null {
   if (y < bottomOf(dropZoneOf(layout))) return NEW_SIDE;
-  return layout.dividers.length === 0 ? null : layout.dividers.filter((line) => line.y < y).length;
+  const passed = layout.dividers.filter((line) => (line.width === 0 ? line.x < x : line.y < y));
+  return layout.dividers.length === 0 ? null : passed.length;
+}
+
+function placesOfInstances({ clients }: CardsLayout): readonly Point[] {
+  const several = clients.filter(({ end }) => instanceAt(end) >= 0);
+  const cards = several.length > 0 ? several : clients.filter(({ end }) => end === CLIENT_END);
+  return cards.toSorted((a, b) => instanceAt(a.end) - instanceAt(b.end)).map(centreOf);
 }
 
 function moveNodes(sides: readonly Band[], nodes: readonly number[], target: number | null): void {
@@ -119,11 +127,10 @@ function onArrowKey(
   if (direction === undefined || focused === null) return;
   event.preventDefault();
   const node = Number(focused);
-  if (node < 0)
-    return stepInstance(sides, node, direction === 'up' || direction === 'left' ? -1 : 1);
-  if (event.shiftKey && (direction === 'up' || direction === 'down')) {
-    const next =
-      sides.findIndex(({ nodes }) => nodes.includes(node)) + (direction === 'up' ? -1 : 1);
+  const step = direction === 'up' || direction === 'left' ? -1 : 1;
+  if (node < 0) return stepInstance(sides, node, step);
+  if (event.shiftKey) {
+    const next = sides.findIndex(({ nodes }) => nodes.includes(node)) + step;
     return moveNodes(sides, withGroup(node), next in sides ? next : NEW_SIDE);
   }
   const next = neighbour(places, node, direction);
@@ -147,9 +154,9 @@ function endAt({ target }: MouseEvent | KeyboardEvent, sides: readonly Band[]): 
   return card === null || sides.length < 2 ? null : Number(card.dataset['end']);
 }
 
-/** Buttons, arrows and writes handle their own clicks. The background clears the selection. */
+/** Buttons and arrows handle their own clicks. The background clears the selection. */
 function click(event: MouseEvent): void {
-  if ((event.target as Element).closest('button, [data-link], [role="listbox"]')) return;
+  if ((event.target as Element).closest('button, [data-link]')) return;
   const node = nodeAt(event);
   if (node === null) selectNode(null);
   else selectClicked(node, event.shiftKey);

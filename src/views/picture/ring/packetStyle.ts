@@ -47,6 +47,8 @@ export function tracePacket(
     case PacketKind.meet:
     case PacketKind.update:
       return polygon(c, x, y, 4.5, 4, Math.PI / 4);
+    case PacketKind.replication:
+      return polygon(c, x, y, 5, 4, Math.PI / 4);
     case PacketKind.redirect:
       return chevron(c, x, y, angle);
     case PacketKind.error:

@@ -7,13 +7,14 @@ import { hasReplicas } from '../../shared/runData/hasReplicas.ts';
 import { useSummarized } from '../../shared/runData/useSummarized.ts';
 import { Slider } from '../../shared/controls/Slider.tsx';
 import styles from './Sliders.module.css';
-import { CARD_NODES_MAX } from '../../../charts/cards/layoutCards.ts';
+import { isLargeCluster } from '../../../charts/large/isLargeCluster.ts';
 import { SUBJECTS } from '../../../analysis/headline/showsLoad.ts';
 import { useLayout } from '../../../store/layout.ts';
 import { chooseSubject } from '../../../store/subject.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { DropItem, DropMenu } from '../../../ui/DropMenu.tsx';
 import { useTrafficButton } from '../../shared/controls/useTrafficButton.ts';
+import { LegendButton } from '../../picture/legend/LegendButton.tsx';
 
 const TIMEOUTS_MS = [200, 500, 1_000, 2_000, 3_000, 5_000, 10_000, 15_000, 30_000];
 const DELAYS_MS = [0, 10, 50, 100, 200, 500, 1_000, 2_000, 5_000];
@@ -29,7 +30,7 @@ export function Sliders() {
     ({ summary }) =>
       summary !== null &&
       ((summary.clients.clients === 0 && summary.application === undefined) ||
-        summary.nodes.length > CARD_NODES_MAX),
+        isLargeCluster(summary.nodes.length)),
   );
   // An idle lab has the button "Add traffic" instead.
   const isIdleLab = useRun(
@@ -68,6 +69,7 @@ export function Sliders() {
         </Button>
       )}
       <SubjectMenu />
+      <LegendButton />
     </div>
   );
 }

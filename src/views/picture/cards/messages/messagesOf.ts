@@ -13,6 +13,7 @@ import { packetName } from '../../ring/packetWords.ts';
 import type { Scene } from '../../ring/Scene.ts';
 import type { Link } from '../CardsModel.ts';
 import type { Fit } from '../useFit.ts';
+import { CONSOLE_END } from '../../../../charts/cards/clientEnds.ts';
 
 type Played = 'frame' | 'summary' | 'isPlaying' | 'slowSegment' | 'hasSinglePackets' | 'isSlow';
 
@@ -55,7 +56,7 @@ export function messagesOf(traffic: Traffic): readonly Message[] {
     const isNews = says !== null || read(PacketField.hasNews) === 1 || ALWAYS_NEWS.has(kind);
     const isAsked = selected.includes(from) || selected.includes(to);
     if (!isNews && !isAsked && isHeartbeat(traffic, { from, to }, kind)) continue;
-    const route = routeOfPacket(traffic, from, to);
+    const route = routeOfPacket(traffic, from, to, read(PacketField.isTyped) === 1);
     const progress = read(PacketField.progress);
     const isReport = read(PacketField.flagged) === 1;
     const colour = colourOfKind(palette(), kind, isReport);
@@ -77,13 +78,18 @@ export function messagesOf(traffic: Traffic): readonly Message[] {
 }
 
 /** A frame does not name a packet's instance, so the packet is drawn only if one instance uses its node. */
-function routeOfPacket({ router, layout, links }: Traffic, from: number, to: number): Route | null {
-  if (!layout.instances?.length || (from >= 0 && to >= 0)) return router.route(from, to);
+function routeOfPacket(traffic: Traffic, from: number, to: number, isTyped: boolean): Route | null {
+  const { router, links, summary } = traffic;
+  if (from >= 0 && to >= 0) return router.route(from, to);
+  const routeAt = (end: number): Route | null =>
+    from < 0 ? router.route(end, to) : router.route(from, end);
+  if (isTyped && links.some((link) => link.from === CONSOLE_END)) return routeAt(CONSOLE_END);
+  if ((summary.clients.instances?.length ?? 1) === 1) return router.route(from, to);
   const [only, other] = links.filter(
-    (link) => link.kind === 'client' && link.to === Math.max(from, to),
+    (link) => link.kind === 'client' && link.from !== CONSOLE_END && link.to === Math.max(from, to),
   );
   if (only === undefined || other !== undefined) return null;
-  return from < 0 ? router.route(only.from, to) : router.route(from, only.from);
+  return routeAt(only.from);
 }
 
 function nameMessage({ frame, summary: { nodes }, fit: { t } }: Traffic, at: number): string {

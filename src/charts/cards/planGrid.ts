@@ -1,0 +1,125 @@
+/** Divides the picture's width between the bands and their cards, and wraps blocks that do not fit. */
+import { clamp } from './Box.ts';
+import type { CardsShape } from './CardsLayout.ts';
+import { blocksOf, indentsOf, type Block } from './placeBlock.ts';
+import { rowWidthOf } from './placeClients.ts';
+
+export const BAND_PADDING = 0.6;
+export const BAND_GAP = 0.9;
+/** A Cluster's cards fill the width below their slots, up to the first of these widths. */
+const CARD_WIDTH_MAX = { slots: 36, other: 25 };
+/** A band has room for the first word of its heading. */
+const BAND_WIDTH_MIN = 6;
+
+export interface GridChoice {
+  /** Whether the bands lie above each other instead of side by side. */
+  readonly isRows: boolean;
+  readonly across: number;
+  readonly sentinelRows: number;
+  readonly cardWidthMin: number;
+  readonly canWrap: boolean;
+}
+
+export interface Grid {
+  readonly isRows: boolean;
+  /** For each band, its rows of blocks and the width inside its padding. */
+  readonly bands: readonly { readonly rows: readonly Row[]; readonly width: number }[];
+  readonly cardWidth: number;
+  readonly gapX: number;
+  /** The room for the monitoring lines, before the Sentinels. */
+  readonly monitorGap: number;
+}
+
+export type Row = readonly Block[];
+
+/** Returns the grid with the fewest rows whose cards are wide enough, or null. */
+export function planGrid(shape: CardsShape, width: number, choice: GridChoice): Grid | null {
+  const blocks = shape.bands.map((band) => blocksOf(band, choice.across, choice.sentinelRows));
+  const indent = Math.max(0, ...blocks.flat().flatMap(({ columns }) => columns.flatMap(indentsOf)));
+  const rowsMax = choice.canWrap ? Math.max(...blocks.map(({ length }) => length)) : 1;
+  for (let count = 1; count <= rowsMax; count++) {
+    const needed = blocks.map((band) => columnsFor(band, count));
+    const rows = blocks.map((band, at) =>
+      wrap(band, choice.isRows ? Math.max(...needed) : (needed[at] ?? 1)),
+    );
+    const grid = fitWidths(shape, rows, width, choice.isRows, choice.cardWidthMin + indent);
+    if (grid !== null) return grid;
+  }
+  return null;
+}
+
+function countColumns(row: Row): number {
+  return row.reduce((sum, { columns }) => sum + columns.length, 0);
+}
+
+function columnsFor(blocks: Row, rowCount: number): number {
+  let columns = Math.ceil(countColumns(blocks) / rowCount);
+  while (wrap(blocks, columns).length > rowCount) columns++;
+  return columns;
+}
+
+function wrap(blocks: Row, columns: number): readonly Row[] {
+  const rows: Block[][] = [];
+  for (const block of blocks) {
+    const row = rows.at(-1);
+    if (row && countColumns(row) + block.columns.length <= columns) row.push(block);
+    else rows.push([block]);
+  }
+  return rows;
+}
+
+type Spacing = Pick<Grid, 'cardWidth' | 'gapX' | 'monitorGap'>;
+
+export function widthOfRow(row: Row, { cardWidth, gapX, monitorGap }: Spacing): number {
+  const hasMonitors = row.length > 1 && row.at(-1)?.isSentinels === true;
+  return countColumns(row) * (cardWidth + gapX) - gapX + (hasMonitors ? monitorGap : 0);
+}
+
+/** Enough steps to find a card's width to a hundredth of an em. */
+const BISECTIONS = 12;
+
+function fitWidths(
+  shape: CardsShape,
+  bands: readonly (readonly Row[])[],
+  width: number,
+  isRows: boolean,
+  cardWidthMin: number,
+): Grid | null {
+  const { length } = bands;
+  const isShared = !isRows && length > 1;
+  const padding = length > 1 ? 2 * BAND_PADDING : 0;
+  const room = isShared ? width - length * (padding + BAND_GAP) + BAND_GAP : width - padding;
+  const least = bands.map((_, at) => (isShared ? leastWidthOf(shape, at) : 0));
+  const widthsAt = (cardWidth: number): readonly number[] =>
+    bands.map((rows, at) =>
+      Math.max(least[at] ?? 0, ...rows.map((row) => widthOfRow(row, spacingOf(cardWidth, length)))),
+    );
+  const spareAt = (cardWidth: number): number =>
+    room - widthsAt(cardWidth).reduce((all, one) => (isShared ? all + one : Math.max(all, one)), 0);
+  if (spareAt(cardWidthMin) < 0) return null;
+  let low = cardWidthMin;
+  let high = Math.max(low, CARD_WIDTH_MAX[shape.bar === 'slots' ? 'slots' : 'other']);
+  for (let step = 0; step < BISECTIONS; step++)
+    if (spareAt((low + high) / 2) < 0) high = (low + high) / 2;
+    else low = (low + high) / 2;
+  const widths = widthsAt(low).map((own) => (isShared ? own + spareAt(low) / length : room));
+  const sized = bands.map((rows, at) => ({ rows, width: widths[at] ?? room }));
+  return { isRows, bands: sized, ...spacingOf(low, length) };
+}
+
+function spacingOf(cardWidth: number, bandCount: number): Spacing {
+  return {
+    cardWidth,
+    gapX: clamp(cardWidth * 0.07, 0.6, 1.2),
+    monitorGap: clamp(cardWidth * 0.5 - 4, 1.4, bandCount > 1 ? 2.6 : 9),
+  };
+}
+
+/** The partition's label takes room from the headings of the first two bands. */
+function leastWidthOf({ clients, dividerWidth }: CardsShape, band: number): number {
+  const own = clients.filter((client) => client.band === band);
+  return Math.max(
+    BAND_WIDTH_MIN + (band < 2 ? dividerWidth / 2 : 0),
+    ...own.map((client) => rowWidthOf([client], 'least')),
+  );
+}

@@ -1,0 +1,54 @@
+/** Chooses the links that are drawn, which depends on the size of the cards and on the selection. */
+import { CONSOLE_END } from '../../../charts/cards/clientEnds.ts';
+import type { CardsModel, Link } from './CardsModel.ts';
+
+/** Among small cards, more arrows than this to failing nodes would hide the rest. */
+const FAILING_LINKS_MAX = 3;
+
+/** @param node the only selected node, or -1 */
+export function chooseLinks(
+  model: CardsModel,
+  isDense: boolean,
+  node: number,
+  chosen: readonly [number, number] | null,
+): readonly Link[] {
+  const failing = model.links.filter(({ kind, state }) => kind === 'client' && state === 'broken');
+  const isDrawn = (link: Link): boolean => {
+    const { kind, from, to } = link;
+    if ([node, CONSOLE_END].some((end) => end !== -1 && (from === end || to === end))) return true;
+    // The line of the partition stands for the links that it cuts.
+    if (!model.staging?.isCloseUp && isCutByPartition(model, link)) return false;
+    if (!isDense) return true;
+    if (kind === 'client') return failing.length <= FAILING_LINKS_MAX && failing.includes(link);
+    return kind !== 'vote' && kind !== 'report';
+  };
+  const links = model.links.filter(isDrawn);
+  const hasPeers = !isDense || model.bar.kind !== 'slots';
+  return [...peerLinks({ ...model, links }, hasPeers ? node : -1, chosen), ...links];
+}
+
+function isCutByPartition({ bands }: CardsModel, { from, to, state }: Link): boolean {
+  const isOneSide = bands.some(({ nodes }) => nodes.includes(from) && nodes.includes(to));
+  return state === 'broken' && from >= 0 && !isOneSide;
+}
+
+export function joins({ from, to }: Link, ends: readonly number[]): boolean {
+  return ends.includes(from) && ends.includes(to);
+}
+
+/** The other connections of the selected node, within its side of a partition, and the selected link. */
+function peerLinks(
+  { bands, cards, links, bar }: CardsModel,
+  node: number,
+  chosen: readonly [number, number] | null,
+): readonly Link[] {
+  const isSentinel = (one: number): boolean =>
+    cards.some((card) => card.node === one && card.shard < 0);
+  const running = cards.flatMap((card) => (card.look === 'stopped' ? [] : card.node));
+  const band = bands.find(({ nodes }) => nodes.includes(node) && running.includes(node));
+  const side = running.filter((peer) => band?.nodes.includes(peer));
+  const peers = side.filter((peer) => bar.kind === 'slots' || isSentinel(peer) || isSentinel(node));
+  return [...peers.map((peer) => [node, peer] as const), ...(chosen ? [chosen] : [])]
+    .filter((ends) => ends[0] !== ends[1] && !links.some((link) => joins(link, ends)))
+    .map(([from, to]) => ({ from, to, kind: 'peer', state: 'up' }));
+}

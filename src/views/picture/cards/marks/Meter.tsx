@@ -1,0 +1,59 @@
+import { longestOf, say } from '../Phrase.ts';
+import { useFit } from '../useFit.ts';
+import type { MeterModel } from './MarkModels.ts';
+import styles from './Marks.module.css';
+
+/** These lengths are in em, and match Marks.module.css. */
+const GAP = 0.5;
+const BOX = { widthMax: 2.4, padding: 0.55, shareMax: 0.55 };
+
+interface MeterProps {
+  readonly meter: MeterModel;
+  readonly width: number;
+  /** Away from its card, the meter names the node whose count it shows. */
+  readonly isOnCard: boolean;
+}
+
+/** A row of boxes, with a line at the number that is needed. */
+export function Meter({ meter, width, isOnCard }: MeterProps) {
+  const { t, all, measure } = useFit();
+  const { kind, boxes, says } = meter;
+  const tone = kind === 'votes' ? 'vote' : 'plain';
+  const title = say(`cards.${isOnCard ? 'meterTitle' : 'meterOf'}_${kind}`, tone, says.params);
+  const boxesWidth = Math.min(boxes.length * BOX.widthMax, width * BOX.shareMax);
+  const tally = say('cards.meterCount', 'plain', says.params);
+  const [name, count] = all([title, tally], width - boxesWidth - 2 * GAP, GAP);
+  const drawnWidth = name || count ? boxesWidth : Math.min(width, boxes.length * BOX.widthMax);
+  const hasNames = boxes.every(
+    (one) => measure(one, true) + BOX.padding <= drawnWidth / boxes.length,
+  );
+  return (
+    <p className={styles.meter} data-testid="meter" title={longestOf(t, says)} data-part>
+      <span className="visually-hidden">{longestOf(t, says)} </span>
+      {name && (
+        <span data-tone={tone} aria-hidden>
+          {name}{' '}
+        </span>
+      )}
+      <MeterBoxes {...meter} boxes={hasNames ? boxes : boxes.map(() => '')} width={drawnWidth} />
+      {count && <span aria-hidden> {count}</span>}
+    </p>
+  );
+}
+
+interface MeterBoxesProps extends Pick<MeterModel, 'kind' | 'boxes' | 'count' | 'needed'> {
+  readonly width: number;
+}
+
+export function MeterBoxes({ kind, boxes, count, needed, width }: MeterBoxesProps) {
+  return (
+    <span className={styles.boxes} style={{ width: `${width}em` }} data-meter={kind} aria-hidden>
+      {boxes.map((name, at) => (
+        <b key={at} data-counted={at < count || undefined}>
+          {name}
+        </b>
+      ))}
+      <i style={{ left: `${(100 * needed) / boxes.length}%` }} />
+    </span>
+  );
+}
