@@ -4,6 +4,7 @@
  */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
+import { FEW_NODES_MAX } from '../protocol/Frame.ts';
 import type { NodeIndex } from '../protocol/WorldInput.ts';
 import { EMBEDDING } from './embedding.ts';
 import { forgetAll, recall, recallOneOf, recallText, remember } from './remembered.ts';
@@ -137,6 +138,7 @@ export function showCentreTab(centreTab: string): void {
   remember('centreTab', centreTab);
   const showsCharts = layoutStore.getState().showsCharts || centreTab !== 'overview';
   layoutStore.setState({ centreTab, sheetTab: centreTab, showsCharts });
+  if (centreTab === 'overview' && hasCards()) showViewOf(ACTUAL_STATE);
 }
 
 /** Opens the Overview during a challenge. */
@@ -257,6 +259,7 @@ export function showSheetTab(sheetTab: string): void {
   if (sheetTab === 'traffic') return showTraffic();
   if (isTrafficOpen(layoutStore.getState())) setDockOpen('nodes', false);
   layoutStore.setState({ sheetTab });
+  if (sheetTab === 'overview' && hasCards()) showViewOf(ACTUAL_STATE);
 }
 
 /**
@@ -278,6 +281,17 @@ export function showInspectorTab(inspectorTab: InspectorTab): void {
 
 export function showViewOf(seenBy: NodeIndex): void {
   layoutStore.setState({ seenBy });
+}
+
+/** Shows one node's view in a tab that can draw it. The cards show only the actual state. */
+export function openViewOf(seenBy: NodeIndex): void {
+  if (seenBy !== ACTUAL_STATE && hasCards() && layoutStore.getState().centreTab !== 'slots')
+    showCentreTab('beliefs');
+  showViewOf(seenBy);
+}
+
+function hasCards(): boolean {
+  return (runStore.getState().summary?.nodes.length ?? 0) <= FEW_NODES_MAX;
 }
 
 /** A presentation always begins with the timeline as a strip. */

@@ -5,7 +5,7 @@ import { NodeField, readFrame, type FrameView } from '../../src/protocol/Frame.t
 import { field, type Scene } from '../../src/views/picture/ring/Scene.ts';
 import { NodeAnimation } from '../../src/views/picture/ring/NodeAnimation.ts';
 import { ringWords } from '../../src/views/picture/ring/ringWords.ts';
-import { parseShape, shapeOf } from '../../src/views/picture/ring/RingView.tsx';
+import { parseShape, shapeOf } from '../../src/views/picture/ring/deploymentShape.ts';
 import { DrawingLog } from './DrawingLog.ts';
 import type { ObservedRun } from './observedRun.ts';
 

@@ -83,18 +83,18 @@ function box(style, children) {
 function drawCast(cast, paper) {
   const width = cast.reduce((sum, { isMaster }) => sum + GAP + (isMaster ? MASTER : REPLICA), -GAP);
   const scale = Math.min(1, (SIZE.width - 2 * MARGIN) / width);
-  const discs = cast.flatMap((actor) => {
-    const disc = drawActor(actor, scale, paper);
+  const cards = cast.flatMap((actor) => {
+    const card = drawActor(actor, scale, paper);
     // Draw a partition line next to an isolated node.
     const wall = box({ width: 9, height: 200 * scale, background: colourOf('failed') });
-    return actor.fate === 'cut' ? [disc, wall] : [disc];
+    return actor.fate === 'cut' ? [card, wall] : [card];
   });
-  return box({ alignItems: 'center', gap: GAP * scale }, discs);
+  return box({ alignItems: 'center', gap: GAP * scale }, cards);
 }
 
 /**
- * Draws a node as the Overview does: a master is a filled circle, a replica is a ring, and a killed
- * node is crossed out.
+ * Draws a node as a small card: a master is filled, a replica is outlined, and a stopped node is
+ * crossed out.
  *
  * @param {Actor} actor
  * @param {number} scale
@@ -107,7 +107,7 @@ function drawActor({ name, shard, isMaster, fate }, scale, paper) {
   const arm = (/** @type {number} */ turn) =>
     box({
       position: 'absolute',
-      width: size * 0.8,
+      width: size * 0.7,
       height: 8 * scale,
       background: colourOf('failed'),
       transform: `rotate(${turn}deg)`,
@@ -119,11 +119,10 @@ function drawActor({ name, shard, isMaster, fate }, scale, paper) {
   return box(
     {
       width: size,
-      height: size,
+      height: size * 0.75,
       alignItems: 'center',
       justifyContent: 'center',
-      // Draw a Sentinel as a rounded square, and any other node as a circle.
-      borderRadius: shard < 0 ? 12 * scale : size / 2,
+      borderRadius: 18 * scale,
       border: `${7 * scale}px solid ${hue}`,
       background: isFull ? hue : paper,
       color: isFull ? paper : colourOf('ink'),

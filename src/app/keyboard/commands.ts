@@ -17,7 +17,7 @@ import {
 import {
   canOpenStart,
   layoutStore,
-  showViewOf,
+  openViewOf,
   openDialog,
   openSetupAt,
   openStart,
@@ -164,7 +164,7 @@ function nodeCommands(t: T): readonly Command[] {
   const look = (card: NodeSummary): Command => ({
     name: `${t('app.seenBy')} ${card.name}`,
     isOneOfMany,
-    run: () => showViewOf(card.index),
+    run: () => openViewOf(card.index),
   });
   const hasBeliefs = isClusterRun(runStore.getState());
   return cards.flatMap((card) => (hasBeliefs ? [select(card), look(card)] : [select(card)]));

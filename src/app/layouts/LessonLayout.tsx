@@ -19,6 +19,10 @@ import styles from './LessonLayout.module.css';
 import { PanelPane } from '../panels/PanelPane.tsx';
 import { PANELS } from '../panels/panels.ts';
 
+const SuspicionDrawing = lazyComponent(() =>
+  import('../../views/picture/ring/RingDrawing.tsx').then((part) => part.SuspicionDrawing),
+);
+
 const LessonProgram = lazyComponent(() =>
   import('../../views/learn/lesson/LessonProgram.tsx').then((part) => part.LessonProgram),
 );
@@ -53,7 +57,7 @@ export function LessonLayout() {
       <div className={styles.middle}>
         <div className={styles.stage}>
           <Boundary>
-            <LessonPicture shown={shown} />
+            <LessonPicture shown={shown} suspicions={<SuspicionDrawing />} />
           </Boundary>
         </div>
         <Side />

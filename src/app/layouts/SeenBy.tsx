@@ -1,6 +1,6 @@
 import { useT } from '../../i18n/useT.ts';
 import { holdsData } from '../../protocol/deployment.ts';
-import { ACTUAL_STATE, showViewOf, useLayout } from '../../store/layout.ts';
+import { ACTUAL_STATE, openViewOf, useLayout } from '../../store/layout.ts';
 import { isClusterRun, useRun } from '../../store/run.ts';
 import { NodeSelect } from '../../views/shared/controls/NodeSelect.tsx';
 import styles from './SeenBy.module.css';
@@ -21,7 +21,7 @@ export function SeenBy() {
         cards={cards.filter(holdsData)}
         node={seenBy}
         none={t('app.everyone')}
-        onChoose={showViewOf}
+        onChoose={openViewOf}
       />
     </label>
   );

@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react';
 import { byShard } from '../../charts/byShard.ts';
-import type { Link } from '../../charts/ring/pickLink.ts';
 import { useT } from '../../i18n/useT.ts';
 import { isSentinel, nameAt } from '../../protocol/deployment.ts';
 import { offers, useAllows } from '../../store/challenge/rules.ts';
@@ -15,12 +14,14 @@ import {
 } from '../../store/faultActions.ts';
 import { manualFailoverOf } from '../../store/headline/manualFailover.ts';
 import { typeAt } from '../../store/console/submitConsoleLine.ts';
-import { openDialog, showViewOf } from '../../store/layout.ts';
+import { openDialog, openViewOf } from '../../store/layout.ts';
 import { menuFaults } from '../../store/menuFaults.ts';
 import { useNodeFacts } from '../../store/nodeFacts.ts';
 import { openConsole } from '../../store/console/openConsole.ts';
 import { useOffersOperations } from '../../store/offersOperations.ts';
 import { faultContext, planFault, runFault } from '../../store/runFault.ts';
+import { EMBEDDING } from '../../store/embedding.ts';
+import { isLessonOpen, lessonStore } from '../../store/lesson/lesson.ts';
 import { isClusterRun, useRun } from '../../store/run.ts';
 import { useSelection } from '../../store/selection.ts';
 import { PointHead, PointItem, PointMenu, PointRule, PointSub } from '../../ui/PointMenu.tsx';
@@ -30,7 +31,7 @@ import { OperationItems } from './build/OperationItems.tsx';
 export interface MenuTarget {
   /** The ID of a link fault. */
   readonly fault: number | null;
-  readonly link: Link | null;
+  readonly link: readonly [number, number] | null;
 }
 
 /**
@@ -78,7 +79,7 @@ function PartitionItems({ fault }: { readonly fault: number }) {
   );
 }
 
-function Items({ link, endsOf }: Ends & { readonly link: Link | null }) {
+function Items({ link, endsOf }: Ends & { readonly link: readonly [number, number] | null }) {
   const t = useT();
   const group = useSelection((selection) => selection.group);
   const cards = useRun((run) => run.summary?.nodes) ?? [];
@@ -131,8 +132,8 @@ function NodeItems({ group, endsOf }: Ends & { readonly group: readonly number[]
           {t('inspector.console', { name: cards[first]?.name ?? '' })}
         </PointItem>
       )}
-      {group.length === 1 && isCluster && (
-        <PointItem onSelect={() => showViewOf(first)}>{t('inspector.lookThrough')}</PointItem>
+      {group.length === 1 && isCluster && hasTabs() && (
+        <PointItem onSelect={() => openViewOf(first)}>{t('inspector.lookThrough')}</PointItem>
       )}
     </>
   );
@@ -209,4 +210,8 @@ function LinkItems({
       {t(`fault.link_${action}`)}
     </PointItem>
   ));
+}
+
+function hasTabs(): boolean {
+  return EMBEDDING === null && !isLessonOpen(lessonStore.getState());
 }

@@ -91,7 +91,7 @@ function formFaultsIn(
   { form, cards }: MeasuredPage,
   { nodes, shards, removed = [] }: Deployment,
 ): string[] {
-  if (form === 'ring' || form === 'large') {
+  if (form === 'suspicions' || form === 'large') {
     const isSmall = nodes.length <= ALWAYS_CARDS.nodes && shards <= ALWAYS_CARDS.shards;
     return isSmall ? [`${nodes.length} nodes in ${shards} shards have the form “${form}”`] : [];
   }

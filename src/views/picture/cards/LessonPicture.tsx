@@ -11,8 +11,14 @@ import styles from './Picture.module.css';
 import { RunPicture } from './Picture.tsx';
 import { ConsoleCard } from './ConsoleCard.tsx';
 
+interface LessonPictureProps {
+  readonly shown: Shown | null;
+  /** The drawing of the Failure detection tab, for the part `ring`. */
+  readonly suspicions: ReactNode;
+}
+
 /** The picture of a lesson step, with only the nodes and parts that the step names. */
-export function LessonPicture({ shown }: { readonly shown: Shown | null }): ReactNode {
+export function LessonPicture({ shown, suspicions }: LessonPictureProps): ReactNode {
   useEffect(() => subscribeToSections({ typed: true }), []);
   const canAdd = useOffersAdding();
   const hasField = hasPart(shown, 'keyslot');
@@ -24,7 +30,13 @@ export function LessonPicture({ shown }: { readonly shown: Shown | null }): Reac
         isShown={ranges !== undefined}
         ownerOf={(slot) => nodes?.[rangeWith(ranges ?? [], slot)?.owner ?? -1] ?? null}
       >
-        <RunPicture staged={{ arrange, Console: ConsoleCard, isRing: hasPart(shown, 'ring') }} />
+        <RunPicture
+          staged={{
+            arrange,
+            Console: ConsoleCard,
+            suspicions: hasPart(shown, 'ring') && suspicions,
+          }}
+        />
       </KeySlotFrame>
       {canAdd && (
         <div className={styles.addRow}>

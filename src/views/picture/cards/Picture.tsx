@@ -15,7 +15,9 @@ import { useArranged } from './useArranged.ts';
 import { useFit } from './useFit.ts';
 import { useRoom } from './useRoom.ts';
 
-const Topology = lazyComponent(() => import('../Topology.tsx').then((part) => part.Topology));
+const LargePicture = lazyComponent(() =>
+  import('../large/LargePicture.tsx').then((part) => part.LargePicture),
+);
 const EmptyLab = lazyComponent(() => import('./EmptyLab.tsx').then((part) => part.EmptyLab));
 const LargeDeploymentPicture = lazyComponent(() =>
   import('./LargeDeploymentPicture.tsx').then((part) => part.LargeDeploymentPicture),
@@ -24,8 +26,8 @@ const LargeDeploymentPicture = lazyComponent(() =>
 /** The parts that only a lesson needs, which the first screen does not load. */
 interface Staged extends Pick<SurfaceProps, 'Console'> {
   readonly arrange: typeof arrangeAll;
-  /** Whether the ring drawing takes the place of the cards. */
-  readonly isRing: boolean;
+  /** The drawing of who suspects whom, if it takes the place of the cards. */
+  readonly suspicions: ReactNode;
 }
 
 /** The picture of the open run. It fills its parent. */
@@ -47,8 +49,8 @@ export function RunPicture(props: Pick<PictureProps, 'isCompact' | 'staged'>) {
     <Picture
       key={generation}
       source={OPEN_RUN}
-      drawing={<Topology />}
-      isNodeView={isNodeView || props.staged?.isRing === true}
+      drawing={isLarge ? <LargePicture /> : props.staged?.suspicions}
+      hidesCards={(isLarge && isNodeView) || Boolean(props.staged?.suspicions)}
       canAdd={canAdd}
       isHarmless={isHarmless}
       {...props}
@@ -59,9 +61,9 @@ export function RunPicture(props: Pick<PictureProps, 'isCompact' | 'staged'>) {
 interface PictureProps {
   readonly source: PictureSource;
   /** Shown in place of the cards in a large cluster. */
-  readonly drawing: ReactNode;
-  /** Whether the drawing shows what one node sees. The cards always show the actual state. */
-  readonly isNodeView?: boolean;
+  readonly drawing?: ReactNode;
+  /** Whether to show only the drawing, as for one node's view. The cards always show the actual state. */
+  readonly hidesCards?: boolean;
   /** Whether to show only the cards, without the slot bar and the clients. */
   readonly isCompact?: boolean;
   /** Whether the picture has the buttons that add nodes. */
@@ -73,7 +75,7 @@ interface PictureProps {
 
 /** Shows the nodes as cards or, in a large cluster, as a drawing beside the cards of one shard. */
 export function Picture(props: PictureProps) {
-  const { source, drawing, isNodeView = false, isCompact = false, canAdd = false, staged } = props;
+  const { source, drawing, hidesCards = false, isCompact = false, canAdd = false, staged } = props;
   const frame = useRef<HTMLDivElement>(null);
   const room = useRoom(frame);
   const sampler = useMemo(() => new CardsSampler(source), [source]);
@@ -83,12 +85,16 @@ export function Picture(props: PictureProps) {
     [isCompact, whole],
   );
   const fit = useFit();
-  const isWhole = model !== null && !model.isOneShard && !isNodeView;
+  const isWhole = model !== null && !model.isOneShard && !hidesCards;
   const shapes = isWhole ? shapesOf(model, fit, { hasBar: !isCompact, canAdd }) : null;
   const arranged = useArranged(shapes, room, staged?.arrange ?? arrangeAll);
-  const isDrawingOnly = isNodeView || Boolean(model?.staging);
+  const isDrawingOnly = hidesCards || Boolean(model?.staging);
   const isReady = model !== null && room !== null;
-  const form = arranged ? 'cards' : isLargeCluster(model?.names.length ?? 0) ? 'large' : 'ring';
+  const form = arranged
+    ? 'cards'
+    : isLargeCluster(model?.names.length ?? 0)
+      ? 'large'
+      : 'suspicions';
   return (
     <div
       ref={frame}

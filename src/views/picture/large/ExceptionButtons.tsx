@@ -6,7 +6,7 @@ import { DIRECTIONS, neighbour } from '../../../charts/ring/ringHitTest.ts';
 import { useT, type T } from '../../../i18n/useT.ts';
 import { useSelection } from '../../../store/selection.ts';
 import { useClusterStatus } from '../../shared/largeCluster/largeClusterNow.ts';
-import { NodeButton } from '../ring/NodeButtons.tsx';
+import { NodeButton } from '../ring/NodeButton.tsx';
 import styles from '../ring/NodeButtons.module.css';
 import { chooseNode } from './chooseNode.ts';
 import { NodeMark, type ClusterStatus } from '../../../charts/large/ClusterStatus.ts';

@@ -56,8 +56,7 @@ export class LargeGestures {
     showTip(null);
     interaction.draw(null);
     this.#isPanning = false;
-    this.#drag =
-      this.#down.size > 1 ? null : { start, node: null, fault: faultAt(interaction, view, start) };
+    this.#drag = this.#down.size > 1 ? null : { start, fault: faultAt(interaction, view, start) };
   }
 
   onMove(ground: GestureContext, event: Pointer): void {
@@ -89,8 +88,7 @@ export class LargeGestures {
     this.#down.delete(event.pointerId);
     this.#drag = null;
     if (drag === null || this.#isPanning) return;
-    if (interaction.stroke !== null || drag.fault !== null)
-      return endDrag(interaction, view, drag, at, false);
+    if (interaction.stroke !== null || drag.fault !== null) return endDrag(interaction, view, drag);
     const status = clusterStatusNow();
     const isTap = event.pointerType === 'touch' && !view.isNear && status !== null;
     const node = isTap ? tappedNode(view.places, status, at) : nodeAt(view, at);
@@ -156,5 +154,5 @@ function hover({ interaction, view, showTip }: GestureContext, at: Point): void 
   interaction.hover(fault);
   if (node === selectionStore.getState().hoverNode) return;
   hoverNode(node);
-  showTip(node === null ? null : { ...at, node, packet: null, link: null });
+  showTip(node === null ? null : { ...at, node });
 }

@@ -11,8 +11,10 @@ import {
 } from '../../../protocol/Frame.ts';
 import { drawCountdowns } from '../ring/countdowns.ts';
 import { drawElection } from '../ring/drawElection.ts';
-import { drawLabels } from '../ring/drawLabels.ts';
+import { drawVersions } from '../ring/drawVersions.ts';
+import { drawClientsLabel, drawLabels } from '../ring/drawLabels.ts';
 import { drawSentinels } from '../ring/drawSentinels.ts';
+import { rowsWhere } from '../ring/rowsWhere.ts';
 import { field, type Scene } from '../ring/Scene.ts';
 
 /** Minimum arc length in px, so that a single suspected node among a thousand is still visible. */
@@ -38,6 +40,8 @@ export function drawShortLabels(scene: Scene): void {
     clusterDown: words.translate('stage.rejects'),
   };
   drawLabels({ ...scene, words: { ...words, ...short } });
+  drawVersions(scene);
+  drawClientsLabel(scene);
 }
 
 /** Draws the decorations around the nodes: peer states, timeouts, elections and Sentinels. */
@@ -138,17 +142,4 @@ export function frameFor(scene: Scene, layout: RingLayout, traffic: Traffic): Fr
 function withoutMessages({ frame, seenBy }: Scene): FrameView {
   const beliefs = seenBy < 0 ? NO_BELIEFS : frame.beliefs;
   return { ...frame, beliefs, packets: NO_ROWS, flows: NO_ROWS };
-}
-
-function rowsWhere(
-  rows: Float32Array,
-  size: number,
-  isKept: (read: (field: number) => number) => boolean,
-): Float32Array {
-  const kept: number[] = [];
-  let at = 0;
-  const read = (which: number): number => rows[at + which] ?? 0;
-  for (; at + size <= rows.length; at += size)
-    if (isKept(read)) kept.push(...rows.subarray(at, at + size));
-  return Float32Array.from(kept);
 }

@@ -6,6 +6,7 @@ import { selectionStore } from '../../../store/selection.ts';
 import { clusterStatusNow } from '../../shared/largeCluster/largeClusterNow.ts';
 import type { DrawnPartition, Scene } from '../ring/Scene.ts';
 import type { RingPainter } from '../ring/useRingCanvas.ts';
+import { nodesBeyondPartition } from '../ring/drawPartitionPreview.ts';
 import { DotLayer } from './DotLayer.ts';
 import { drawLargeCluster } from './drawLargeCluster.ts';
 
@@ -38,6 +39,7 @@ export function largePainter(cluster: LargeCluster, layout: LargeView): RingPain
           layoutLargePartitionLines(cluster, layout, fault).map((line) => ({ fault, line })),
         ),
       ),
+    fadedNodesOf: (stroke, selected) => nodesBeyondPartition(layout, stroke, selected),
     draw: (scene) => {
       const status = clusterStatusNow();
       if (status?.marks.length !== cluster.cards.length) return;

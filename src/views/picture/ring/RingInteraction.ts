@@ -10,7 +10,6 @@ export class RingInteraction {
   scene: Scene | null = null;
   stroke: Scene['stroke'] = null;
   hoveredFault: number | null = null;
-  hoveredLink: Scene['link'] = null;
   isDirty = true;
 
   invalidate(): void {
@@ -31,10 +30,9 @@ export class RingInteraction {
     this.isDirty = true;
   }
 
-  hover(fault: number | null, link: Scene['link'] = null): void {
-    if (this.hoveredFault === fault && this.hoveredLink?.join() === link?.join()) return;
+  hover(fault: number | null): void {
+    if (this.hoveredFault === fault) return;
     this.hoveredFault = fault;
-    this.hoveredLink = link;
     this.isDirty = true;
   }
 }

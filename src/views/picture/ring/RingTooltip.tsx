@@ -1,4 +1,3 @@
-import { formatBytes } from '../../../charts/formatQuantity.ts';
 import { formatDuration } from '../../../charts/time/formatTime.ts';
 import { useT } from '../../../i18n/useT.ts';
 import { ENDED, NodeField } from '../../../protocol/Frame.ts';
@@ -9,13 +8,12 @@ import { isClusterRun, useRun } from '../../../store/run.ts';
 import { LiveText } from '../../../ui/LiveText.tsx';
 import { describeBytes } from '../../shared/labels/describeBytes.ts';
 import { describeNode } from '../describeNode.ts';
-import { packetName } from './packetWords.ts';
 import { field } from './Scene.ts';
 import styles from './RingTooltip.module.css';
 import type { TooltipTarget } from './useRingPointer.ts';
 
 /**
- * A tooltip for the item under the pointer. The inspector has the same information for users
+ * A tooltip for the node under the pointer. The inspector has the same information for users
  * without a pointer.
  */
 export function RingTooltip({
@@ -34,35 +32,13 @@ export function RingTooltip({
   const side = isRight ? { right: width - tip.x + 14 } : { left: tip.x + 14 };
   return (
     <div className={styles.tip} style={{ top: tip.y + 14, ...side }} aria-hidden>
-      {tip.node !== null && (
-        <>
-          <span>{describeNode(t, tip.node, facts[tip.node] ?? null, cards)}</span>
-          {hasLag(facts, tip.node) && <LagLine node={tip.node} />}
-          <span className={styles.quiet}>
-            {isCluster && t('stage.hover_epoch', { epoch: facts[tip.node]?.configEpoch ?? 0 })}
-            {isCluster && ' · '}
-            {cards[tip.node]?.ip}:{cards[tip.node]?.port}
-          </span>
-        </>
-      )}
-      {tip.link && (
-        <>
-          <span>
-            {t('stage.link', {
-              from: cards[tip.link[0]]?.name ?? '',
-              to: cards[tip.link[1]]?.name ?? '',
-            })}
-          </span>
-          <span className={styles.quiet}>{t('stage.linkHint')}</span>
-        </>
-      )}
-      {tip.packet && (
-        <span>
-          {packetName(t, tip.packet.kind, cards[tip.packet.about]?.name ?? null)}{' '}
-          {cards[tip.packet.from]?.name ?? t('stage.clients')} →{' '}
-          {cards[tip.packet.to]?.name ?? t('stage.clients')}, {formatBytes(tip.packet.bytes)}
-        </span>
-      )}
+      <span>{describeNode(t, tip.node, facts[tip.node] ?? null, cards)}</span>
+      {hasLag(facts, tip.node) && <LagLine node={tip.node} />}
+      <span className={styles.quiet}>
+        {isCluster && t('stage.hover_epoch', { epoch: facts[tip.node]?.configEpoch ?? 0 })}
+        {isCluster && ' · '}
+        {cards[tip.node]?.ip}:{cards[tip.node]?.port}
+      </span>
     </div>
   );
 }

@@ -39,8 +39,6 @@ export interface Scene {
   /** Returns the replication lag to display for a node, in bytes. */
   readonly lagOf: (node: number) => number;
   readonly lagUsOf: (node: number) => number;
-  /** Set if the topology does not respond to the pointer, so that no controls are drawn. */
-  readonly isReadOnly?: boolean;
   readonly palette: Palette;
   readonly words: RingWords;
   readonly motion: NodeAnimation;
@@ -58,7 +56,6 @@ export interface Scene {
   readonly slotsSeen: Float64Array | null;
   readonly partitionLines: readonly DrawnPartition[];
   readonly hoveredFault: number | null;
-  readonly hoveredLink: SelectionState['link'];
   /** The partition line or selection lasso that the user is currently drawing. */
   readonly stroke: Stroke | null;
   /**

@@ -10,7 +10,6 @@ import { layoutRoute, pointOnRoute, type Route } from '../../../charts/ring/ring
 import { CLIENT_END, FlowField, PacketKind } from '../../../protocol/Frame.ts';
 import { carriesFailureReport, isHeartbeat, showsAllHeartbeats } from './heartbeats.ts';
 import { colourOfKind } from './packetStyle.ts';
-import { isHealthyBystander } from './pointOfView.ts';
 import { clientsAlpha, type Scene } from './Scene.ts';
 
 /** With more flows than this, only the lines are drawn, without moving dots. */
@@ -154,8 +153,7 @@ function readFlow(scene: Scene, index: number): Flow | null {
   const perSecond = read(FlowField.perSecond);
   if (!route || perSecond <= 0) return null;
   const isClients = from === CLIENT_END || to === CLIENT_END;
-  const isAside =
-    (isClients && clientsAlpha(scene) < 1) || isHealthyBystander(scene, Math.max(from, to));
+  const isAside = isClients && clientsAlpha(scene) < 1;
   const isGossip = isBeat ? !isReport : isAside;
   const colour = colourOfKind(scene.palette, isBeat ? PacketKind.ping : kind, isReport);
   return { from, to, kind, perSecond, isGossip, colour, route };

@@ -17,22 +17,18 @@ import {
 import { nameAt } from '../../../protocol/deployment.ts';
 import { drawWords } from './drawWords.ts';
 import { beliefOf, dimming, isSeenByOther } from './pointOfView.ts';
-import { laterMarks } from './laterMarks.ts';
 import { clientsAlpha, field, type Label, type Scene } from './Scene.ts';
 import { describeLag } from './describeLag.ts';
 import { describeSlots } from '../../../sentences/headline/slotWords.ts';
 
-export function drawLabels(scene: Scene): void {
+export function drawLabels(scene: Scene, extraLabels?: ReadonlyMap<number, Label>): void {
   const { layout } = scene;
-  const extraLabels = layout.detail === 'full' ? laterMarks.now()?.suspectLabels(scene) : undefined;
   for (const place of layout.places) {
     const isAsked = scene.selected.has(place.index) || scene.hovered === place.index;
     if (layout.detail !== 'marks' || isAsked) drawName(scene, place);
     if (layout.detail === 'full')
       drawFacts(scene, place, extraLabels?.get(place.index) ?? factsOf(scene, place.index));
   }
-  laterMarks.now()?.drawVersions(scene);
-  drawClientsLabel(scene);
   scene.context.globalAlpha = 1;
 }
 
@@ -182,25 +178,24 @@ function labelAsSeen(scene: Scene, index: number): Label {
   }
 }
 
-function drawClientsLabel(scene: Scene): void {
+export function drawClientsLabel(scene: Scene): void {
   const { context: c, palette, layout, words } = scene;
   c.globalAlpha = 1;
   if (clientsAlpha(scene) === 0) return;
   c.font = `${layout.labelPx}px ${palette.sans}`;
   c.fillStyle = palette.colour['ink-2'];
-  const isBelow = layout.arrangement !== 'grid' && layout.clients.y < layout.height - 40;
-  c.textAlign = isBelow ? 'center' : 'left';
+  c.textAlign = 'left';
   c.textBaseline = 'middle';
-  const x = layout.clients.x + (isBelow ? 0 : 26);
-  const y = layout.clients.y + (isBelow ? 30 : 0);
+  const x = layout.clients.x + 26;
+  const y = layout.clients.y;
   const text =
     scene.summary.clients.clients > 0 || scene.summary.application
       ? words.clients
       : words.translate('stage.realClients');
   const width = c.measureText(text).width;
-  scene.written.push({ x: isBelow ? x : x + width / 2, y, halfX: width / 2, halfY: 8 });
+  scene.written.push({ x: x + width / 2, y, halfX: width / 2, halfY: 8 });
   c.fillStyle = palette.colour.backdrop;
-  c.fillRect(isBelow ? x - width / 2 - 2 : x - 2, y - 7, width + 4, 14);
+  c.fillRect(x - 2, y - 7, width + 4, 14);
   c.fillStyle = palette.colour['ink-2'];
   c.fillText(text, x, y);
 }

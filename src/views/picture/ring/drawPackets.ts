@@ -35,28 +35,6 @@ export function drawPackets(scene: Scene): void {
   c.globalAlpha = 1;
 }
 
-/**
- * Returns the offset in `packets` of the packet nearest to a point, or -1 if no packet is nearby.
- */
-export function pickPacket(scene: Scene, x: number, y: number): number {
-  const count = Math.floor(scene.frame.packets.length / PacketField.size);
-  const point = { x: 0, y: 0 };
-  let best = -1;
-  let bestPx = 9;
-  for (let packet = 0; packet < count; packet++) {
-    const at = packet * PacketField.size;
-    const route = isShown(scene, at) ? routeOf(scene, at) : null;
-    if (!route) continue;
-    pointOnRoute(route, scene.frame.packets[at + PacketField.progress] ?? 0, point);
-    const distance = Math.hypot(point.x - x, point.y - y);
-    if (distance < bestPx) {
-      best = at;
-      bestPx = distance;
-    }
-  }
-  return best;
-}
-
 function isShown(scene: Scene, at: number): boolean {
   const read = (field: number) => scene.frame.packets[at + field] ?? 0;
   const ends = { from: read(PacketField.from), to: read(PacketField.to) };

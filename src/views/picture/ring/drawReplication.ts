@@ -4,7 +4,7 @@
  */
 import { positionOf, ringWidth } from '../../../charts/ring/ringLayout.ts';
 import { ENDED, NodeField, ReplLink } from '../../../protocol/Frame.ts';
-import { dimming, isHealthyBystander } from './pointOfView.ts';
+import { dimming } from './pointOfView.ts';
 import { field, type Scene } from './Scene.ts';
 
 /** The lag at which the lag bar is full: one megabyte. The bar uses a log scale. */
@@ -32,7 +32,7 @@ function drawTie(scene: Scene, replica: number, master: number): void {
   const to = length - b.radius - ringWidth(b.radius) - 2;
   if (to <= from) return;
   const link = field(scene, replica, NodeField.replLink);
-  const alpha = Math.min(dimming(scene, replica), isHealthyBystander(scene, replica) ? 0.35 : 1);
+  const alpha = dimming(scene, replica);
   c.globalAlpha = (scene.motion.appear[replica] ?? 1) * alpha;
   c.strokeStyle = palette.colour.repl;
   const stroke = (start: number, end: number, width: number) => {

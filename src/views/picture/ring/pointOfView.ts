@@ -3,9 +3,8 @@
  * nodes are drawn.
  */
 import { beliefAt } from '../../../protocol/Beliefs.ts';
-import { Belief, BELIEF_MASK, FEW_NODES_MAX, NodeField } from '../../../protocol/Frame.ts';
-import { field, shardOf, type Scene } from './Scene.ts';
-import { isOut } from '../../../analysis/headline/headlineNodes.ts';
+import { Belief, BELIEF_MASK } from '../../../protocol/Frame.ts';
+import type { Scene } from './Scene.ts';
 
 /**
  * Returns the state of a node as the chosen observer sees it. It is `fine` when the actual state is
@@ -49,26 +48,3 @@ export function dimming(scene: Scene, subject: number): number {
       return 1;
   }
 }
-
-/** With more nodes than this, a failure is hard to spot, so healthy shards' links are dimmed. */
-const FEW_NODES = 12;
-
-/**
- * Whether to dim a node's links, because its shard is healthy while another shard has a node down
- * or a failover in progress.
- */
-export function isHealthyBystander(scene: Scene, node: number): boolean {
-  const { summary, nodeCount, seenBy, frame } = scene;
-  if (nodeCount <= FEW_NODES || nodeCount > FEW_NODES_MAX || seenBy >= 0) return false;
-  if (troubled.frame !== frame) {
-    const out = summary.nodes.filter(({ index }) => isOut(field(scene, index, NodeField.state)));
-    const failing = summary.failovers.filter(({ waitingFor }) => waitingFor !== null);
-    troubled = { frame, shards: new Set([...out, ...failing].map(({ shard }) => shard)) };
-  }
-  return troubled.shards.size > 0 && !troubled.shards.has(shardOf(scene, node));
-}
-
-let troubled: { readonly frame: unknown; readonly shards: ReadonlySet<number> } = {
-  frame: null,
-  shards: new Set(),
-};

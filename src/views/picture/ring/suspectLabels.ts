@@ -15,7 +15,6 @@ import {
 import { nameAt } from '../../../protocol/deployment.ts';
 import { clusterCountdown } from '../../../charts/ring/countdown.ts';
 import { countdownLabel } from './countdowns.ts';
-import { describeLag } from './describeLag.ts';
 import { field, type Label, type Scene } from './Scene.ts';
 
 type Labels = ReadonlyMap<number, Label>;
@@ -52,9 +51,7 @@ function saysOf(scene: Scene, node: number, missed: readonly number[]): Label | 
     );
   const failed = held(Belief.fail);
   const suspects = held(Belief.pfail);
-  // A lagging replica keeps its lag as its label, because its arc already shows the countdown.
-  const lag = describeLag(words.translate, scene.lagUsOf(node), scene.lagOf(node));
-  const wait = lag === null ? clusterCountdown(scene.frame, node) : null;
+  const wait = clusterCountdown(scene.frame, node);
   if (failed.length + suspects.length === 0 && wait === null) return null;
   if (failed.length > 0)
     return {

@@ -13,10 +13,8 @@ import { slowMotionStore, slowSegmentNow } from '../../../store/time/slowMotion.
 import { fitCanvas } from '../../../ui/fitCanvas.ts';
 import { painters } from '../../../ui/painters.ts';
 import { onPaletteChange, palette } from '../../../ui/palette.ts';
-import { drawRingScene } from './drawRingScene.ts';
 import { packetsOf } from './packetsOf.ts';
 import { countSlots, isSeenByOther } from './pointOfView.ts';
-import { laterMarks } from './laterMarks.ts';
 import { field, type Scene } from './Scene.ts';
 import { NodeAnimation } from './NodeAnimation.ts';
 import { RingInteraction } from './RingInteraction.ts';
@@ -30,17 +28,18 @@ import { shownLag } from '../../shared/runData/lagSamples.ts';
  */
 const motion = new NodeAnimation();
 
-/** A custom painter that replaces the default drawing of a small cluster. */
+/** What one view draws on the canvas. */
 export interface RingPainter {
   readonly draw: (scene: Scene) => void;
   readonly partitionLinesOf: (faults: Scene['summary']['faults']) => Scene['partitionLines'];
+  readonly fadedNodesOf?: (stroke: Scene['stroke'], selected: Scene['selected']) => Scene['lost'];
 }
 
 /** Redraws the topology canvas for each new state snapshot and for each change of UI state. */
 export function useRingCanvas(
   canvas: RefObject<HTMLCanvasElement | null>,
   layout: RingLayout,
-  painter?: RingPainter,
+  painter: RingPainter,
 ): RingInteraction {
   const t = useT();
   const [interaction] = useState(() => new RingInteraction());
@@ -56,7 +55,6 @@ export function useRingCanvas(
       layoutStore.subscribe(invalidate),
       slowMotionStore.subscribe(invalidate),
       onPaletteChange(invalidate),
-      laterMarks.listen(invalidate),
       onFrame((frame, timeMs, serial) => {
         const element = canvas.current;
         const { summary, transport, generation } = runStore.getState();
@@ -74,7 +72,7 @@ export function useRingCanvas(
         const context = fitCanvas(element, layout.width, layout.height);
         if (!context) return;
         const scene: Scene = {
-          ...readState(frame, summary, layout, interaction, painter),
+          ...readState(frame, summary, interaction, painter),
           context,
           layout,
           words,
@@ -87,7 +85,7 @@ export function useRingCanvas(
         };
         requireSmoothMotion();
         const isMoving = ease(scene);
-        drawOn(element, scene, painter?.draw);
+        drawOn(element, scene, painter.draw);
         interaction.drawn(scene, isMoving);
       }),
     ];
@@ -97,14 +95,14 @@ export function useRingCanvas(
 }
 
 /** @returns whether an animation is still running */
-export function ease(scene: Scene): boolean {
+function ease(scene: Scene): boolean {
   return scene.motion.step(scene.timeMs, scene.isMotionReduced, scene.nodeCount, (node) =>
     targetOf(scene, node),
   );
 }
 
 /** Draws the scene, and registers a draw function so that an export can draw it again. */
-function drawOn(canvas: HTMLCanvasElement, scene: Scene, draw = drawRingScene): void {
+function drawOn(canvas: HTMLCanvasElement, scene: Scene, draw: RingPainter['draw']): void {
   draw(scene);
   painters.set(canvas, (context) => draw({ ...scene, context, written: [] }));
 }
@@ -135,15 +133,13 @@ const NO_NODES: ReadonlySet<number> = new Set();
 function readState(
   frame: FrameView,
   summary: Scene['summary'],
-  layout: RingLayout,
-  { stroke, hoveredFault, hoveredLink }: RingInteraction,
-  painter: RingPainter | undefined,
+  { stroke, hoveredFault }: RingInteraction,
+  painter: RingPainter,
 ): Read {
   const { group, link, hoverNode } = selectionStore.getState();
   const { seenBy } = layoutStore.getState();
   const nodeCount = Math.floor(frame.nodes.length / NodeField.size);
   const selected = new Set(group);
-  const later = laterMarks.now();
   const hasView = seenBy >= 0 && frame.header[FrameHeader.slotsSeenBy] === seenBy;
   return {
     frame,
@@ -156,16 +152,12 @@ function readState(
     isCluster: isClusterRun(runStore.getState()),
     selected,
     link,
-    lost: later?.nodesBeyondPartition(layout, stroke, selected) ?? NO_NODES,
+    lost: painter.fadedNodesOf?.(stroke, selected) ?? NO_NODES,
     hovered: hoverNode,
     seenBy,
     slotsSeen: hasView && frame.slots.length > 0 ? countSlots(frame.slots, nodeCount) : null,
-    partitionLines:
-      painter?.partitionLinesOf(summary.reachability.faults) ??
-      later?.partitionLinesOf(layout, summary.reachability.faults) ??
-      [],
+    partitionLines: painter.partitionLinesOf(summary.reachability.faults),
     hoveredFault,
-    hoveredLink,
     stroke,
     isMotionReduced: isMotionReduced(),
   };

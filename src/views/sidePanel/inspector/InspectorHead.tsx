@@ -2,7 +2,7 @@ import { Eye, EyeOff, SquareTerminal } from 'lucide-react';
 import { useT } from '../../../i18n/useT.ts';
 import { isSentinel, holdsData } from '../../../protocol/deployment.ts';
 import { SERVER_LABELS } from '../../../protocol/servers/serverNames.ts';
-import { ACTUAL_STATE, showViewOf, useLayout } from '../../../store/layout.ts';
+import { ACTUAL_STATE, openViewOf, useLayout } from '../../../store/layout.ts';
 import { roleOf, shapeOf, useFactsOf } from '../../../store/nodeFacts.ts';
 import { shownServer } from '../../../store/nodeServers.ts';
 import { openConsole } from '../../../store/console/openConsole.ts';
@@ -59,7 +59,7 @@ export function InspectorHead({
           label={t(isNodeView ? 'inspector.lookNormally' : 'inspector.lookThrough')}
           icon={isNodeView ? <EyeOff size={16} /> : <Eye size={16} />}
           pressed={isNodeView}
-          onClick={() => showViewOf(isNodeView ? ACTUAL_STATE : node)}
+          onClick={() => openViewOf(isNodeView ? ACTUAL_STATE : node)}
         />
       )}
     </header>

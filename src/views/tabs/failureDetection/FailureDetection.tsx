@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
 import { useT } from '../../../i18n/useT.ts';
+import { useLayout } from '../../../store/layout.ts';
 import { onFrame } from '../../../store/link/frameLoop.ts';
 import { useNameOf } from '../../../store/nodeNames.ts';
 import { isClusterRun, useRun } from '../../../store/run.ts';
@@ -8,7 +9,7 @@ import { Button } from '../../../ui/Button.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { SaveChart } from '../../shared/chart/SaveChart.tsx';
 import { useIsLargeCluster } from '../../shared/largeCluster/useIsLargeCluster.ts';
-import { RingDrawing } from '../../picture/ring/RingDrawing.tsx';
+import { SuspicionDrawing } from '../../picture/ring/RingDrawing.tsx';
 import { BeliefLegend } from './BeliefLegend.tsx';
 import { BeliefMatrix } from './BeliefMatrix.tsx';
 import { beliefRows } from './beliefRows.ts';
@@ -61,20 +62,22 @@ function PairByPair() {
   );
 }
 
-/** The ring drawing, which also shows how much of each node timeout has elapsed. */
+/** The drawing of who suspects whom, which also shows how much of each node timeout has elapsed. */
 function Heartbeats() {
   const t = useT();
-  const [isOpen, setOpen] = useState(false);
-  const toggle = (
+  const [isWanted, setOpen] = useState(false);
+  const isNodeView = useLayout(({ seenBy }) => seenBy >= 0);
+  const isOpen = isWanted || isNodeView;
+  const toggle = !isNodeView && (
     <Button aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-      {t(isOpen ? 'beliefs.hideRing' : 'beliefs.showRing')}
+      {t(isOpen ? 'beliefs.hideDrawing' : 'beliefs.showDrawing')}
     </Button>
   );
   return (
     <BoardSection title={t('beliefs.heartbeats')} controls={toggle} isWide>
       {isOpen && (
-        <div ref={scrollIntoView} className={styles.ring}>
-          <RingDrawing />
+        <div ref={scrollIntoView} className={styles.drawing}>
+          <SuspicionDrawing />
         </div>
       )}
     </BoardSection>

@@ -8,8 +8,8 @@ export const chinese: Translated<typeof english> = {
   explanation:
     'PING 超过 cluster-node-timeout 仍无回复时，节点将对方标记为 PFAIL；多数主节点同意后，标记为 FAIL。',
   heartbeats: '心跳与超时',
-  showRing: '显示示意图',
-  hideRing: '隐藏示意图',
+  showDrawing: '显示示意图',
+  hideDrawing: '隐藏示意图',
   waiting: '暂无故障检测数据，请点击“播放”。',
   matrix: '每个节点（行）对其他节点（列）的标记；用方向键逐格移动',
   help: '方向键逐格移动；Enter 打开产生该标记的事件。',

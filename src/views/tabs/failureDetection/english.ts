@@ -5,8 +5,8 @@ export const english = {
   explanation:
     'A node marks another as PFAIL when a ping is unanswered for cluster-node-timeout, and as FAIL when a majority of the masters agree.',
   heartbeats: 'Heartbeats and timeouts',
-  showRing: 'Show drawing',
-  hideRing: 'Hide drawing',
+  showDrawing: 'Show drawing',
+  hideDrawing: 'Hide drawing',
   waiting: 'No failure detection data yet. Press Play.',
   matrix:
     'How each node (row) has flagged every other node (column). Use the arrow keys to move between cells.',

@@ -10,7 +10,6 @@ import type { SideMoment } from '../../../store/compare/SideHost.ts';
 import { Picture } from '../../picture/cards/Picture.tsx';
 import styles from './Compare.module.css';
 import type { Side } from './readSide.ts';
-import { SideRing } from './SideRing.tsx';
 import { sideSource } from './sideSource.ts';
 
 /** Runs with more nodes than these need more height for their cards. */
@@ -32,7 +31,7 @@ export function SideState({ side }: { readonly side: Side }) {
         className={styles.picture}
         data-size={length > MEDIUM_NODES ? 'large' : isMedium ? 'medium' : 'small'}
       >
-        <Picture source={source} drawing={<SideRing side={side} />} />
+        <Picture source={source} />
       </div>
     </>
   );

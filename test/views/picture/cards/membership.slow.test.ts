@@ -14,7 +14,7 @@ import {
 import type { NodeSummary } from '../../../../src/protocol/Summary.ts';
 import type { WorldInput } from '../../../../src/protocol/WorldInput.ts';
 import type { CardsModel } from '../../../../src/views/picture/cards/CardsModel.ts';
-import { parseShape, shapeOf } from '../../../../src/views/picture/ring/RingView.tsx';
+import { parseShape, shapeOf } from '../../../../src/views/picture/ring/deploymentShape.ts';
 import { startWords } from '../../../../tools/screen/startWords.ts';
 import {
   modelOf,
