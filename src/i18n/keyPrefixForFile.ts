@@ -3,13 +3,13 @@
  * ID in embed links and in browser storage, so it stays the same when a folder is renamed.
  */
 const PREFIX_BY_FOLDER: Readonly<Record<string, string>> = {
+  canvas: 'stage',
   failureDetection: 'beliefs',
   largeCluster: 'large',
   manyRuns: 'runs',
   nodes: 'shards',
   persistence: 'disk',
   resilience: 'safety',
-  ring: 'stage',
   scenarios: 'start',
 };
 

@@ -93,7 +93,7 @@ export async function centreOf(page: Page, name: string): Promise<Point> {
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
 }
 
-/** Clicks a card's header, or a node of the ring drawing, whose button passes the click to the canvas. */
+/** Clicks a card's header, or a node of the large view, whose button passes the click to the canvas. */
 export async function clickNode(
   page: Page,
   name: string,

@@ -80,7 +80,7 @@ async function faultsIn(part: Locator, look: keyof typeof TYPE = 'normal'): Prom
     .evaluateAll((all) =>
       all.map((one) => `${getComputedStyle(one).fontWeight} ${getComputedStyle(one).fontSize}`),
     );
-  // The ring drawing has a layout and tests of its own.
+  // The drawing of the nodes has a layout and tests of its own.
   const canvasPx = await part
     .locator('canvas[data-text-px]:not(#stage)')
     .evaluateAll((all) => all.map((one) => Number(one.dataset['textPx'])));

@@ -1,11 +1,14 @@
-import { layoutWithSentinels } from '../../src/charts/ring/sentinelLayout.ts';
+import { layoutWithSentinels } from '../../src/charts/canvas/sentinelLayout.ts';
 import { fillFrame } from '../../src/engine/index.ts';
 import { translatorFor } from '../../src/i18n/translate.ts';
 import { NodeField, readFrame, type FrameView } from '../../src/protocol/Frame.ts';
-import { field, type Scene } from '../../src/views/picture/ring/Scene.ts';
-import { NodeAnimation } from '../../src/views/picture/ring/NodeAnimation.ts';
-import { ringWords } from '../../src/views/picture/ring/ringWords.ts';
-import { parseShape, shapeOf } from '../../src/views/picture/ring/deploymentShape.ts';
+import { field, type Scene } from '../../src/views/picture/canvas/Scene.ts';
+import { NodeAnimation } from '../../src/views/picture/canvas/NodeAnimation.ts';
+import { canvasWords } from '../../src/views/picture/canvas/canvasWords.ts';
+import {
+  parseShape,
+  shapeOf,
+} from '../../src/views/tabs/failureDetection/drawing/deploymentShape.ts';
 import { DrawingLog } from './DrawingLog.ts';
 import type { ObservedRun } from './observedRun.ts';
 
@@ -29,7 +32,7 @@ export function sceneOf(run: ObservedRun, changes: Partial<Scene> = {}): [Scene,
     events: () => run.sink.events,
     lagOf: (node) => field({ frame }, node, NodeField.lagBytes),
     lagUsOf: (node) => field({ frame }, node, NodeField.lagUs),
-    words: ringWords(translatorFor('en')),
+    words: canvasWords(translatorFor('en')),
     motion: new NodeAnimation(),
     selected: new Set(),
     link: null,

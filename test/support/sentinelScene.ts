@@ -1,10 +1,10 @@
 import { english } from '../../src/app/strings/words.ts';
-import { layoutWithSentinels } from '../../src/charts/ring/sentinelLayout.ts';
+import { layoutWithSentinels } from '../../src/charts/canvas/sentinelLayout.ts';
 import { FrameHeader, NodeField, ProcessState, type FrameView } from '../../src/protocol/Frame.ts';
 import type { SentinelView } from '../../src/protocol/sentinel/SentinelView.ts';
 import type { ClientsSummary } from '../../src/protocol/ClientsSummary.ts';
-import type { Scene } from '../../src/views/picture/ring/Scene.ts';
-import { ringWords } from '../../src/views/picture/ring/ringWords.ts';
+import type { Scene } from '../../src/views/picture/canvas/Scene.ts';
+import { canvasWords } from '../../src/views/picture/canvas/canvasWords.ts';
 import { emptySummary } from './emptySummary.ts';
 import { fakeRun } from './traceFixtures.ts';
 import { addStrings, translatorFor } from '../../src/i18n/translate.ts';
@@ -53,7 +53,7 @@ export function sentinelScene({ sentinels, killed = [], clients, nowUs = 0 }: Wa
     lagOf: () => 0,
     lagUsOf: () => 0,
     frame: { nodes: fields, header } as FrameView,
-    words: ringWords(translatorFor('en')),
+    words: canvasWords(translatorFor('en')),
   };
   return scene as Scene;
 }

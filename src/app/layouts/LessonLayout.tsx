@@ -20,7 +20,9 @@ import { PanelPane } from '../panels/PanelPane.tsx';
 import { PANELS } from '../panels/panels.ts';
 
 const SuspicionDrawing = lazyComponent(() =>
-  import('../../views/picture/ring/RingDrawing.tsx').then((part) => part.SuspicionDrawing),
+  import('../../views/tabs/failureDetection/drawing/SuspicionDrawing.tsx').then(
+    (part) => part.SuspicionDrawing,
+  ),
 );
 
 const LessonProgram = lazyComponent(() =>

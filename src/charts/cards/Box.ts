@@ -1,5 +1,5 @@
 /** The geometry of the card picture. All lengths are in em, from the picture's top left corner. */
-import type { Point } from '../ring/ringHitTest.ts';
+import type { Point } from '../hitTest.ts';
 
 export interface Box extends Point {
   readonly width: number;

@@ -2,7 +2,7 @@
  * Finds a route between two boxes through the gaps between all boxes. The route follows a grid whose
  * lines run along the sides of the boxes and through their centres, and it has few bends.
  */
-import type { Point } from '../ring/ringHitTest.ts';
+import type { Point } from '../hitTest.ts';
 import { bottomOf, centreOf, rightOf, touches, type Box } from './Box.ts';
 import type { CardsLayout } from './CardsLayout.ts';
 import type { Route } from './route.ts';

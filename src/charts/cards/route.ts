@@ -1,5 +1,5 @@
 /** A link's course through the picture, as a list of points. */
-import type { Point } from '../ring/ringHitTest.ts';
+import type { Point } from '../hitTest.ts';
 import { boxAround, clamp, overlaps, type Box } from './Box.ts';
 
 export type Route = readonly Point[];

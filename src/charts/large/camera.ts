@@ -2,9 +2,9 @@
  * The zoom camera for a large cluster. As it zooms in, dots become full node symbols, then gain
  * names, then status text.
  */
-import { findPlace } from '../ring/findPlace.ts';
-import { labelPx, type NodePosition, type RingLayout } from '../ring/ringLayout.ts';
-import type { Point } from '../ring/ringHitTest.ts';
+import { findPlace } from '../canvas/findPlace.ts';
+import { labelPx, type NodePosition, type CanvasLayout } from '../canvas/canvasLayout.ts';
+import type { Point } from '../hitTest.ts';
 import type { Column, LargeLayout } from './largeLayout.ts';
 
 export interface Camera {
@@ -21,7 +21,7 @@ export const WHOLE: Camera = { zoom: 1, x: 0, y: 0 };
  * The topology layout after zooming and panning. `places` also includes the positions of nodes that
  * are out of view.
  */
-export interface LargeView extends RingLayout {
+export interface LargeView extends CanvasLayout {
   readonly pitch: number;
   readonly columns: readonly Column[];
   readonly inView: readonly NodePosition[];

@@ -2,9 +2,9 @@
  * The abnormal node states of a large cluster, worst first. Keyboard navigation, touch and screen
  * readers give priority to nodes in these states.
  */
-import { findPlace } from '../ring/findPlace.ts';
-import type { NodePosition } from '../ring/ringLayout.ts';
-import type { Point } from '../ring/ringHitTest.ts';
+import { findPlace } from '../canvas/findPlace.ts';
+import type { NodePosition } from '../canvas/canvasLayout.ts';
+import type { Point } from '../hitTest.ts';
 import { NodeMark, type ClusterStatus } from './ClusterStatus.ts';
 
 const WORST_FIRST = [

@@ -5,9 +5,9 @@
  */
 import { isSentinel } from '../../protocol/deployment.ts';
 import { presentNodes, presentShards } from '../presentNodes.ts';
-import type { NodePosition } from '../ring/ringLayout.ts';
-import type { Point } from '../ring/ringHitTest.ts';
-import { layoutWithSentinels } from '../ring/sentinelLayout.ts';
+import type { NodePosition } from '../canvas/canvasLayout.ts';
+import type { Point } from '../hitTest.ts';
+import { layoutWithSentinels } from '../canvas/sentinelLayout.ts';
 import { hasShardColours, type LargeCluster } from './groupLargeCluster.ts';
 
 export interface Column {

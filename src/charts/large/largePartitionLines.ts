@@ -5,9 +5,9 @@
  */
 import { polygonHull } from 'd3-polygon';
 import type { LinkFault } from '../../protocol/WorldInput.ts';
-import { findPlace } from '../ring/findPlace.ts';
-import type { Point } from '../ring/ringHitTest.ts';
-import { layoutPartitionLine, type PartitionLine } from '../ring/partitionLines.ts';
+import { findPlace } from '../canvas/findPlace.ts';
+import type { Point } from '../hitTest.ts';
+import { layoutPartitionLine, type PartitionLine } from '../canvas/partitionLines.ts';
 import type { LargeView } from './camera.ts';
 import type { LargeCluster } from './groupLargeCluster.ts';
 

@@ -1,10 +1,5 @@
 /** Handles clicks on nodes and drawn strokes, in every form of the picture. */
-import {
-  insideLasso,
-  sidesOfStroke,
-  type NodePoint,
-  type Point,
-} from '../../charts/ring/ringHitTest.ts';
+import { insideLasso, sidesOfStroke, type NodePoint, type Point } from '../../charts/hitTest.ts';
 import { giveInput } from '../../store/actions.ts';
 import { setDrawingPartition } from '../../store/layout.ts';
 import { notify } from '../../store/notices.ts';

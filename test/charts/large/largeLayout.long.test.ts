@@ -9,7 +9,7 @@ import {
 } from '../../../src/charts/large/camera.ts';
 import { layoutLargeCluster } from '../../../src/charts/large/largeLayout.ts';
 import { layoutLargePartitionLines } from '../../../src/charts/large/largePartitionLines.ts';
-import { sidesOfLine } from '../../../src/charts/ring/ringHitTest.ts';
+import { sidesOfLine } from '../../../src/charts/hitTest.ts';
 import { FakeLargeCluster } from '../../support/FakeLargeCluster.ts';
 
 const SENTINELS = { count: 15, quorum: 8, downAfterMs: 2_000 };

@@ -235,23 +235,24 @@ const VIEW_GROUPS: ReadonlySet<string | undefined> = new Set([
 ]);
 /** Folders of src/views that every view may import. They must not import any other view. */
 const SHARED_VIEW_PARTS = /^(shared\/\w+|learn\/(handIn|marks)|whatIf)$/;
-const OVERVIEW_PARTS = [
-  'picture',
-  'picture/cards',
-  'picture/ring',
-  'picture/faults',
-  'timeline/failover',
-];
+const OVERVIEW_PARTS = ['picture', 'picture/cards', 'picture/faults', 'timeline/failover'];
 /** The further folders of src/views that a view may import. */
 const VIEW_IMPORTS: Readonly<Record<string, readonly string[]>> = {
   'dialogs/setup': ['dialogs/scenarios'],
-  picture: ['picture/build', 'picture/ring', 'picture/large'],
+  picture: ['picture/build'],
   'picture/bar': ['picture/build', 'picture/cards'],
-  'picture/cards': ['picture', 'picture/bar', 'picture/you', 'picture/build', 'picture/ring'],
-  'picture/large': ['picture', 'picture/ring'],
+  'picture/cards': [
+    'picture',
+    'picture/bar',
+    'picture/large',
+    'picture/you',
+    'picture/build',
+    'picture/canvas',
+  ],
+  'picture/large': ['picture', 'picture/canvas'],
   'picture/legend': ['picture/cards'],
-  'picture/ring': ['picture'],
-  'tabs/failureDetection': ['picture/ring'],
+  'picture/canvas': ['picture'],
+  'tabs/failureDetection': ['picture/canvas'],
   'tabs/overview': [...OVERVIEW_PARTS, 'picture/legend', 'operations'],
   timeline: ['timeline/failover', 'timeline/phases'],
   'timeline/phases': ['timeline/failover'],

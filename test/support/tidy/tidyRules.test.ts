@@ -18,9 +18,12 @@ describe('the import table', () => {
     ['src/engine/cluster/cron.ts', `declare module '../sentinel/x.ts' { interface World {} }`],
     ['src/host/Host.ts', `import { a } from '../engine/index.ts';`],
     ['src/protocol/Frame.ts', `import type { Micros } from '../base/units.ts';`],
-    ['src/views/picture/ring/RingView.tsx', `import { a } from '../../../charts/slots/layout.ts';`],
     [
-      'src/views/picture/ring/RingView.tsx',
+      'src/views/picture/large/LargePicture.tsx',
+      `import { a } from '../../../charts/slots/layout.ts';`,
+    ],
+    [
+      'src/views/picture/large/LargePicture.tsx',
       `import { NodeField } from '../../../protocol/Frame.ts';`,
     ],
     [
@@ -29,7 +32,10 @@ describe('the import table', () => {
     ],
     ['src/cli/try.ts', `import { a } from '../sentences/runs/describeAnswer.ts';`],
     ['src/cli/try.ts', `import { cpus } from 'node:os';`],
-    ['src/app/main.tsx', `import('../views/picture/ring/RingView.tsx'); import './theme.css';`],
+    [
+      'src/app/main.tsx',
+      `import('../views/picture/large/LargePicture.tsx'); import './theme.css';`,
+    ],
   ])('allows %s: %s', (path, code) => {
     expect(checkImports(path, code).filter(Boolean)).toEqual([]);
   });
@@ -45,11 +51,11 @@ describe('the import table', () => {
     ['src/engine/kernel/Clock.ts', `import { a } from 'd3-array';`],
     ['src/host/Host.ts', `import { a } from '../engine/kernel/World.ts';`],
     ['src/protocol/Frame.ts', `import { micros } from '../base/units.ts';`],
-    ['src/views/picture/ring/RingView.tsx', `import { a } from '../../tabs/slots/Slots.tsx';`],
-    ['src/views/picture/ring/RingView.tsx', `import { a } from '../../../protocol/Frame.ts';`],
+    ['src/views/picture/large/LargePicture.tsx', `import { a } from '../../tabs/slots/Slots.tsx';`],
+    ['src/views/picture/large/LargePicture.tsx', `import { a } from '../../../protocol/Frame.ts';`],
     [
       'src/views/shared/panels/Panel.ts',
-      `import type { A } from '../../picture/ring/RingView.tsx';`,
+      `import type { A } from '../../picture/large/LargePicture.tsx';`,
     ],
     ['src/app/main.tsx', `await import('../engine/index.ts');`],
     ['src/views/tabs/slots/x.ts', `import { a } from '../clients/y.ts';`],

@@ -1,6 +1,6 @@
 /** The three ways to move a node to a site: dragging it, the arrow keys, and selecting it first. */
 import { useRef, useState, type DOMAttributes, type PointerEvent } from 'react';
-import { DRAG_MIN_PX, type Point } from '../../../charts/ring/ringHitTest.ts';
+import { DRAG_MIN_PX, type Point } from '../../../charts/hitTest.ts';
 import type { BoardNode } from './readBoard.ts';
 
 interface Drag {

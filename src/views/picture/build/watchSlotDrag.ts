@@ -1,7 +1,7 @@
 /** Follows a pointer that takes slots from the slot bar and drops them on a master. */
 import { SLOT_COUNT } from '../../../base/slotCount.ts';
 import { touches } from '../../../charts/cards/Box.ts';
-import type { Point } from '../../../charts/ring/ringHitTest.ts';
+import type { Point } from '../../../charts/hitTest.ts';
 import { slotsFrom } from '../../../charts/slots/chooseSlots.ts';
 import type { SlotRange } from '../../../protocol/SlotOwnership.ts';
 import { layoutStore } from '../../../store/layout.ts';
@@ -81,7 +81,7 @@ function mastersNow(): readonly number[] {
   return now === null ? [] : listMasters(now);
 }
 
-/** A target is a master's card, or its node in the ring drawing. */
+/** A target is a master's card, or its node in the large view. */
 function findTargets(bar: HTMLElement, { owner }: SlotRange): SlotDragState['targets'] {
   const masters = mastersNow();
   const picture = bar.closest('[data-form]');

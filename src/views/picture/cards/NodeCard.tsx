@@ -1,6 +1,6 @@
 import { memo, type CSSProperties, type MouseEvent } from 'react';
 import type { PlacedCard } from '../../../charts/cards/CardsLayout.ts';
-import type { Point } from '../../../charts/ring/ringHitTest.ts';
+import type { Point } from '../../../charts/hitTest.ts';
 import { useT } from '../../../i18n/useT.ts';
 import { isRemoved } from '../../../protocol/deployment.ts';
 import { sentinelStateOf } from '../../../store/headline/sentinelState.ts';

@@ -7,7 +7,7 @@ import {
   slotSegments,
   type SlotSegment,
 } from '../../../charts/slots/slotSegments.ts';
-import { mostUrgentView } from '../../../charts/ring/sentinelWatch.ts';
+import { mostUrgentView } from '../../../charts/failureDetection/sentinelWatch.ts';
 import { isSentinel } from '../../../protocol/deployment.ts';
 import { ProcessState } from '../../../protocol/Frame.ts';
 import { readColumns } from '../bar/readColumns.ts';

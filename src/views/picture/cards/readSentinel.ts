@@ -1,5 +1,5 @@
 /** The card of a Sentinel. If it monitors several masters, the card is about the most urgent one. */
-import { mostUrgentView } from '../../../charts/ring/sentinelWatch.ts';
+import { mostUrgentView } from '../../../charts/failureDetection/sentinelWatch.ts';
 import type { SentinelView } from '../../../protocol/sentinel/SentinelView.ts';
 import { Rank, type Card } from './CardsModel.ts';
 import type { Moment } from './Moment.ts';

@@ -12,7 +12,7 @@ import {
   neighbour,
   type NodePoint,
   type Point,
-} from '../../../charts/ring/ringHitTest.ts';
+} from '../../../charts/hitTest.ts';
 import { allowedNow, offers } from '../../../store/challenge/rules.ts';
 import { giveTogether } from '../../../store/actions.ts';
 import { layoutStore } from '../../../store/layout.ts';

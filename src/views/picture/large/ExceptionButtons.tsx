@@ -1,13 +1,13 @@
 import type { KeyboardEvent } from 'react';
 import type { LargeView } from '../../../charts/large/camera.ts';
 import { exceptionsOf, nextException } from '../../../charts/large/exceptions.ts';
-import { findPlace } from '../../../charts/ring/findPlace.ts';
-import { DIRECTIONS, neighbour } from '../../../charts/ring/ringHitTest.ts';
+import { findPlace } from '../../../charts/canvas/findPlace.ts';
+import { DIRECTIONS, neighbour } from '../../../charts/hitTest.ts';
 import { useT, type T } from '../../../i18n/useT.ts';
 import { useSelection } from '../../../store/selection.ts';
 import { useClusterStatus } from '../../shared/largeCluster/largeClusterNow.ts';
-import { NodeButton } from '../ring/NodeButton.tsx';
-import styles from '../ring/NodeButtons.module.css';
+import { NodeButton } from '../canvas/NodeButton.tsx';
+import styles from '../canvas/NodeButtons.module.css';
 import { chooseNode } from './chooseNode.ts';
 import { NodeMark, type ClusterStatus } from '../../../charts/large/ClusterStatus.ts';
 

@@ -2,7 +2,7 @@ import type { MouseEvent, PointerEvent } from 'react';
 import { panBy, zoomAt, type LargeView } from '../../../charts/large/camera.ts';
 import type { LargeLayout } from '../../../charts/large/largeLayout.ts';
 import { nearestNode, tappedNode } from '../../../charts/large/exceptions.ts';
-import { DRAG_MIN_PX, type Point } from '../../../charts/ring/ringHitTest.ts';
+import { DRAG_MIN_PX, type Point } from '../../../charts/hitTest.ts';
 import { layoutStore } from '../../../store/layout.ts';
 import {
   hoverNode,
@@ -12,7 +12,7 @@ import {
 } from '../../../store/selection.ts';
 import { clusterStatusNow } from '../../shared/largeCluster/largeClusterNow.ts';
 import type { MenuTarget } from '../PictureMenu.tsx';
-import type { RingInteraction } from '../ring/RingInteraction.ts';
+import type { CanvasInteraction } from '../canvas/CanvasInteraction.ts';
 import {
   continueDrag,
   endDrag,
@@ -20,7 +20,7 @@ import {
   pointOf,
   type Drag,
   type TooltipTarget,
-} from '../ring/useRingPointer.ts';
+} from './dragGestures.ts';
 import { chooseNode } from './chooseNode.ts';
 import type { MoveCamera } from './useCamera.ts';
 
@@ -31,7 +31,7 @@ import type { MoveCamera } from './useCamera.ts';
 export interface GestureContext {
   readonly layout: LargeLayout;
   readonly view: LargeView;
-  readonly interaction: RingInteraction;
+  readonly interaction: CanvasInteraction;
   readonly move: MoveCamera;
   readonly showTip: (tip: TooltipTarget | null) => void;
 }
@@ -137,7 +137,7 @@ function nodeAt({ inView, pitch }: LargeView, at: Point): number | null {
  * directly on a dot targets the node instead.
  */
 function faultAt(
-  interaction: RingInteraction,
+  interaction: CanvasInteraction,
   { inView, pitch }: LargeView,
   at: Point,
 ): number | null {

@@ -2,7 +2,7 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import { viewOf } from '../../../charts/large/camera.ts';
 import { layoutLargeCluster } from '../../../charts/large/largeLayout.ts';
 import type { LargeCluster } from '../../../charts/large/groupLargeCluster.ts';
-import { PRESENTING_SCALE } from '../../../charts/ring/forPresentation.ts';
+import { PRESENTING_SCALE } from '../../../charts/canvas/forPresentation.ts';
 import { useT, type T } from '../../../i18n/useT.ts';
 import { isRemoved, nameAt } from '../../../protocol/deployment.ts';
 import { useLayout } from '../../../store/layout.ts';
@@ -11,12 +11,12 @@ import { useRun } from '../../../store/run.ts';
 import { useSize } from '../../../ui/useSize.ts';
 import { useLargeCluster } from '../../shared/largeCluster/largeClusterNow.ts';
 import { siteName } from '../../shared/largeCluster/siteName.ts';
-import { NextPacket } from '../ring/NextPacket.tsx';
+import { NextPacket } from '../canvas/NextPacket.tsx';
 import { PictureMenu, type LinkEnd, type MenuTarget } from '../PictureMenu.tsx';
-import { RingTooltip } from '../ring/RingTooltip.tsx';
-import stage from '../ring/RingView.module.css';
-import { useRingCanvas } from '../ring/useRingCanvas.ts';
-import type { TooltipTarget } from '../ring/useRingPointer.ts';
+import { NodeTooltip } from './NodeTooltip.tsx';
+import stage from './Field.module.css';
+import { useNodeCanvas } from '../canvas/useNodeCanvas.ts';
+import type { TooltipTarget } from './dragGestures.ts';
 import { LargeGestures, menuTargetAt } from './LargeGestures.ts';
 import { largePainter } from './largePainter.ts';
 import styles from './LargePicture.module.css';
@@ -55,7 +55,7 @@ function LargeField({ cluster }: { readonly cluster: LargeCluster }) {
     [layout, camera, wordScale],
   );
   const painter = useMemo(() => largePainter(cluster, view), [cluster, view]);
-  const interaction = useRingCanvas(canvas, view, painter);
+  const interaction = useNodeCanvas(canvas, view, painter);
   // When nodes are drawn as dots, only the basic per-node state is needed from the simulation, so
   // request the optional data only when it is drawn.
   const isNodeView = useLayout(({ seenBy }) => seenBy >= 0);
@@ -94,7 +94,7 @@ function LargeField({ cluster }: { readonly cluster: LargeCluster }) {
           />
           <ExceptionButtons view={view} />
           {view.hasClients && <NextPacket />}
-          <RingTooltip tip={tip && { ...tip, y: Math.min(tip.y, height - TIP_PX) }} width={width} />
+          <NodeTooltip tip={tip && { ...tip, y: Math.min(tip.y, height - TIP_PX) }} width={width} />
         </div>
       </PictureMenu>
       <div className={styles.foot}>

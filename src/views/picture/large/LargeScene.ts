@@ -7,7 +7,7 @@ import type { LargeView } from '../../../charts/large/camera.ts';
 import { tintOf, type LargeCluster } from '../../../charts/large/groupLargeCluster.ts';
 import type { ClusterStatus } from '../../../charts/large/ClusterStatus.ts';
 import type { NodeSummary, RunSummary } from '../../../protocol/Summary.ts';
-import type { Scene } from '../ring/Scene.ts';
+import type { Scene } from '../canvas/Scene.ts';
 
 export interface LargeScene extends Scene {
   readonly layout: LargeView;

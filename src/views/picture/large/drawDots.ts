@@ -5,12 +5,12 @@
 import { tintOf } from '../../../charts/large/groupLargeCluster.ts';
 import { NodeMark } from '../../../charts/large/ClusterStatus.ts';
 import { shardMark } from '../../../charts/shardMark.ts';
-import type { NodePosition } from '../../../charts/ring/ringLayout.ts';
+import type { NodePosition } from '../../../charts/canvas/canvasLayout.ts';
 import { Belief, NodeField, ProcessState } from '../../../protocol/Frame.ts';
 import type { ColourName } from '../../../ui/palette.ts';
-import { beliefOf, isSeenByOther } from '../ring/pointOfView.ts';
-import { cross } from '../ring/packetStyle.ts';
-import { field } from '../ring/Scene.ts';
+import { beliefOf, isSeenByOther } from '../canvas/pointOfView.ts';
+import { cross } from '../canvas/packetStyle.ts';
+import { field } from '../canvas/Scene.ts';
 import type { LargeScene } from './LargeScene.ts';
 
 interface DotStyle {

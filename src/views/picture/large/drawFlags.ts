@@ -5,13 +5,13 @@
  */
 import { nodesMarked } from '../../../charts/large/exceptions.ts';
 import { NodeMark } from '../../../charts/large/ClusterStatus.ts';
-import { findPlace } from '../../../charts/ring/findPlace.ts';
-import { touch, type Box } from '../../../charts/ring/freeSpot.ts';
-import { LABEL_PX, type NodePosition } from '../../../charts/ring/ringLayout.ts';
+import { findPlace } from '../../../charts/canvas/findPlace.ts';
+import { touch, type Box } from '../../../charts/canvas/freeSpot.ts';
+import { LABEL_PX, type NodePosition } from '../../../charts/canvas/canvasLayout.ts';
 import { nameAt } from '../../../protocol/deployment.ts';
 import { ElectionPhase, NodeField } from '../../../protocol/Frame.ts';
 import type { ColourName } from '../../../ui/palette.ts';
-import { field } from '../ring/Scene.ts';
+import { field } from '../canvas/Scene.ts';
 import type { LargeScene } from './LargeScene.ts';
 
 /**

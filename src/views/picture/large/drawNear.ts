@@ -1,5 +1,5 @@
 /** Draws nodes of a large cluster with full symbols instead of dots, when zoomed in. */
-import { ringWidth, type RingLayout } from '../../../charts/ring/ringLayout.ts';
+import { ringWidth, type CanvasLayout } from '../../../charts/canvas/canvasLayout.ts';
 import {
   CLIENT_END,
   ENDED,
@@ -9,13 +9,13 @@ import {
   PacketKind,
   type FrameView,
 } from '../../../protocol/Frame.ts';
-import { drawCountdowns } from '../ring/countdowns.ts';
-import { drawElection } from '../ring/drawElection.ts';
-import { drawVersions } from '../ring/drawVersions.ts';
-import { drawClientsLabel, drawLabels } from '../ring/drawLabels.ts';
-import { drawSentinels } from '../ring/drawSentinels.ts';
-import { rowsWhere } from '../ring/rowsWhere.ts';
-import { field, type Scene } from '../ring/Scene.ts';
+import { drawCountdowns } from '../canvas/countdowns.ts';
+import { drawElection } from '../canvas/drawElection.ts';
+import { drawVersions } from './drawVersions.ts';
+import { drawClientsLabel, drawLabels } from '../canvas/drawLabels.ts';
+import { drawSentinels } from '../canvas/drawSentinels.ts';
+import { rowsWhere } from '../canvas/rowsWhere.ts';
+import { field, type Scene } from '../canvas/Scene.ts';
 
 /** Minimum arc length in px, so that a single suspected node among a thousand is still visible. */
 const ARC_MIN_PX = 3;
@@ -104,7 +104,7 @@ export interface Traffic {
  * Returns a copy of the state snapshot that contains only the relevant messages between the
  * displayed nodes.
  */
-export function frameFor(scene: Scene, layout: RingLayout, traffic: Traffic): FrameView {
+export function frameFor(scene: Scene, layout: CanvasLayout, traffic: Traffic): FrameView {
   const { frame } = scene;
   const shown = new Set(layout.places.map(({ index }) => index));
   if (traffic.hasClients) shown.add(CLIENT_END);

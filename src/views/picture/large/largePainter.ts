@@ -4,9 +4,9 @@ import { layoutLargePartitionLines } from '../../../charts/large/largePartitionL
 import type { LargeCluster } from '../../../charts/large/groupLargeCluster.ts';
 import { selectionStore } from '../../../store/selection.ts';
 import { clusterStatusNow } from '../../shared/largeCluster/largeClusterNow.ts';
-import type { DrawnPartition, Scene } from '../ring/Scene.ts';
-import type { RingPainter } from '../ring/useRingCanvas.ts';
-import { nodesBeyondPartition } from '../ring/drawPartitionPreview.ts';
+import type { DrawnPartition, Scene } from '../canvas/Scene.ts';
+import type { CanvasPainter } from '../canvas/useNodeCanvas.ts';
+import { nodesBeyondPartition } from './drawPartitionPreview.ts';
 import { DotLayer } from './DotLayer.ts';
 import { drawLargeCluster } from './drawLargeCluster.ts';
 
@@ -28,7 +28,7 @@ function momentOf(scene: Scene, { isNear, inView, hasClients }: LargeView): unkn
  * Creates the painter that draws a large cluster for one camera position. Node dots are not
  * animated, so they are redrawn only when one of them changes.
  */
-export function largePainter(cluster: LargeCluster, layout: LargeView): RingPainter {
+export function largePainter(cluster: LargeCluster, layout: LargeView): CanvasPainter {
   const memoizePartitionLines = memoizeLast<readonly DrawnPartition[]>();
   const keepPicture = memoizeLast<void>();
   const dots = new DotLayer();

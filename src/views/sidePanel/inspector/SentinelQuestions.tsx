@@ -1,5 +1,9 @@
 import { formatDuration } from '../../../charts/time/formatTime.ts';
-import { majorityGauge, quorumGauge, type IsGone } from '../../../charts/ring/sentinelWatch.ts';
+import {
+  majorityGauge,
+  quorumGauge,
+  type IsGone,
+} from '../../../charts/failureDetection/sentinelWatch.ts';
 import { useT, type T } from '../../../i18n/useT.ts';
 import type { PeerView, SentinelView } from '../../../protocol/sentinel/SentinelView.ts';
 import { useNameOf } from '../../../store/nodeNames.ts';

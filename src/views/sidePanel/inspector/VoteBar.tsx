@@ -1,4 +1,4 @@
-import type { VoteGauge } from '../../../charts/ring/voteGauge.ts';
+import type { VoteGauge } from '../../../charts/failureDetection/voteGauge.ts';
 import styles from './VoteBar.module.css';
 
 interface VoteBarProps {

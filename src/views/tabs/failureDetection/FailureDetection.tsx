@@ -9,7 +9,7 @@ import { Button } from '../../../ui/Button.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { SaveChart } from '../../shared/chart/SaveChart.tsx';
 import { useIsLargeCluster } from '../../shared/largeCluster/useIsLargeCluster.ts';
-import { SuspicionDrawing } from '../../picture/ring/RingDrawing.tsx';
+import { SuspicionDrawing } from './drawing/SuspicionDrawing.tsx';
 import { BeliefLegend } from './BeliefLegend.tsx';
 import { BeliefMatrix } from './BeliefMatrix.tsx';
 import { beliefRows } from './beliefRows.ts';

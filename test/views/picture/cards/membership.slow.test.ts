@@ -3,7 +3,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { clusterStatusOf } from '../../../../src/charts/large/clusterStatusOf.ts';
 import { groupLargeCluster } from '../../../../src/charts/large/groupLargeCluster.ts';
 import { layoutLargeCluster } from '../../../../src/charts/large/largeLayout.ts';
-import { findPlace } from '../../../../src/charts/ring/findPlace.ts';
+import { findPlace } from '../../../../src/charts/canvas/findPlace.ts';
 import { giveInput } from '../../../../src/engine/index.ts';
 import {
   addReplicaInputs,
@@ -14,7 +14,10 @@ import {
 import type { NodeSummary } from '../../../../src/protocol/Summary.ts';
 import type { WorldInput } from '../../../../src/protocol/WorldInput.ts';
 import type { CardsModel } from '../../../../src/views/picture/cards/CardsModel.ts';
-import { parseShape, shapeOf } from '../../../../src/views/picture/ring/deploymentShape.ts';
+import {
+  parseShape,
+  shapeOf,
+} from '../../../../src/views/tabs/failureDetection/drawing/deploymentShape.ts';
 import { startWords } from '../../../../tools/screen/startWords.ts';
 import {
   modelOf,

@@ -1,0 +1,51 @@
+import type { KeyboardEvent } from 'react';
+import { ringWidth, type NodePosition } from '../../../charts/canvas/canvasLayout.ts';
+import { useT } from '../../../i18n/useT.ts';
+import { useFactsOf } from '../../../store/nodeFacts.ts';
+import { useRun } from '../../../store/run.ts';
+import { sentinelStateOf } from '../../../store/headline/sentinelState.ts';
+import { selectNode, useSelection } from '../../../store/selection.ts';
+import { describeNode } from '../describeNode.ts';
+import styles from './NodeButtons.module.css';
+
+interface NodeButtonProps {
+  readonly place: NodePosition;
+  readonly isCurrent: boolean;
+  /** Additional text that screen readers announce after the node's description. */
+  readonly note?: string;
+  readonly onKeyDown: (event: KeyboardEvent) => void;
+}
+
+export function NodeButton({ place, isCurrent, note, onKeyDown }: NodeButtonProps) {
+  const t = useT();
+  const { index, x, y, radius } = place;
+  const cards = useRun((run) => run.summary?.nodes) ?? [];
+  const facts = useFactsOf(index);
+  // Re-render when a Sentinel's view of its master changes, because the node's description includes
+  // that view.
+  useRun((run) => sentinelStateOf(run, index)?.verdict);
+  const isSelected = useSelection((selection) => selection.group.includes(index));
+  const reach = radius + ringWidth(radius) + 3;
+  return (
+    <li>
+      <button
+        type="button"
+        data-node={index}
+        className={styles.node}
+        style={{ left: x - reach, top: y - reach, width: reach * 2, height: reach * 2 }}
+        tabIndex={isCurrent ? 0 : -1}
+        aria-pressed={isSelected}
+        onKeyDown={onKeyDown}
+        onFocus={(event) => {
+          if (event.currentTarget.matches(':focus-visible')) selectNode(index);
+        }}
+        onClick={(event) => event.detail === 0 && selectNode(index)}
+      >
+        <span className="visually-hidden">
+          {describeNode(t, index, facts, cards)}
+          {note && `, ${note}`}
+        </span>
+      </button>
+    </li>
+  );
+}
