@@ -87,15 +87,23 @@ export class ConsoleLog {
    */
   commands(inputs: readonly TimedInput[], count: number): readonly TypedCommand[] {
     return inputs
-      .flatMap(({ input }, at) => (input.type === 'console.command' ? [{ input, at }] : []))
+      .flatMap(({ input, atUs }, at) =>
+        input.type === 'console.command' ? [{ input, atUs, at }] : [],
+      )
       .slice(-COMMANDS_MAX)
-      .map(({ input, at }) => {
+      .map(({ input, atUs, at }) => {
         const { argv } = input;
         const node = this.#findEarlierRedirect(inputs, at, count) ?? input.node;
         const printed = this.#answers.get(at)?.replies.filter(({ seq }) => seq < count) ?? [];
         const replies = printed.map(({ text, isError }) => ({ text, isError }));
         const redirect = printed.findLast(({ redirectedTo }) => redirectedTo >= 0);
-        return { node, argv, replies, ...(redirect && { redirectedTo: redirect.redirectedTo }) };
+        return {
+          node,
+          argv,
+          atUs,
+          replies,
+          ...(redirect && { redirectedTo: redirect.redirectedTo }),
+        };
       });
   }
 

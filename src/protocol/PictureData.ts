@@ -14,6 +14,6 @@ export interface PictureData {
   readonly keyColumns?: readonly number[];
   readonly catchUp?: CatchUpView;
   readonly durability?: DurabilityView | null;
-  /** Without a subscription, it has only the commands with keys, and no values from files. */
+  /** Without a subscription, its commands are shortened and redacted, and it has no values from files. */
   readonly typed?: TypedData;
 }

@@ -7,6 +7,8 @@ export const TYPED_KEYS_MAX = 3;
 export interface TypedCommand {
   readonly node: NodeIndex;
   readonly argv: readonly string[];
+  /** When the command was typed. Absent for a command of a terminal's shell. */
+  readonly atUs?: number;
   /** The command's first key, as `TypedKey.key` writes it. Absent if the command has no key. */
   readonly target?: { readonly key: string; readonly slot: number };
   /** The node to which redis-cli last followed a redirection. */

@@ -79,6 +79,9 @@ export interface UnsafeGroup {
   /** Why the writes were lost, or null if they are only at risk. */
   readonly reason: WriteLossReason | null;
   readonly writes: number;
+  /** The oldest of the writes. */
+  readonly first: { readonly serial: number; readonly ackedAtUs: number };
+  readonly lastSerial: number;
   /** When the first and last writes were executed, in virtual ms. */
   readonly firstMs: number;
   readonly lastMs: number;

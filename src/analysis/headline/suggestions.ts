@@ -148,12 +148,7 @@ function suggestNextFault({
 }: HeadlineFacts): Suggestion | null {
   if (nodes.some(({ state }) => state === ProcessState.starting)) return null;
   if (!wasBroken) {
-    // Skip masters without slots, whose failure has no effect and triggers no failover.
-    const isServingMaster = (one: HeadlineNode | undefined): boolean =>
-      isMasterUp(one) && (!isCluster || (one?.slots ?? 0) > 0);
-    const node = isServingMaster(nodes[selected ?? -1])
-      ? (selected ?? -1)
-      : nodes.findIndex(isServingMaster);
+    const node = chooseMasterToFail({ nodes, selected, isCluster });
     return node < 0 ? null : { action: 'kill', node };
   }
   if (wasCut || !isCluster) return null;
@@ -162,4 +157,18 @@ function suggestNextFault({
   );
   const masters = nodes.filter(isMasterUp).length;
   return followed < 0 || masters < 3 ? null : { action: 'isolate', node: followed };
+}
+
+/** Returns the selected master or else the first running one, or -1. */
+export function chooseMasterToFail({
+  nodes,
+  selected,
+  isCluster,
+}: Pick<HeadlineFacts, 'nodes' | 'selected' | 'isCluster'>): NodeIndex {
+  // Skip masters without slots, whose failure has no effect and triggers no failover.
+  const isServingMaster = (one: HeadlineNode | undefined): boolean =>
+    isMasterUp(one) && (!isCluster || (one?.slots ?? 0) > 0);
+  return isServingMaster(nodes[selected ?? -1])
+    ? (selected ?? -1)
+    : nodes.findIndex(isServingMaster);
 }

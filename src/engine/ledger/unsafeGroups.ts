@@ -43,6 +43,8 @@ function groupOf(world: World, classifier: WriteClassifier, span: WriteSpan): Un
     shard,
     reason,
     writes,
+    first: { serial: first, ackedAtUs: log.ackedAtUs(first) },
+    lastSerial: last,
     firstMs: log.detail(first),
     lastMs: log.detail(last),
     roleEnd: end ? { how: end.how, atMs: end.atMs } : null,

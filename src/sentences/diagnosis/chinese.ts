@@ -169,7 +169,7 @@ export const chinese: Translated<typeof english> = {
   briefUseless: '服务仍不可用',
   briefAtOnce: '服务立即恢复',
   briefRestores: '服务在 {{length}} 后恢复',
-  briefUntested: '可能丢失数据（未验证）',
+  briefUntested: '可能丢失数据',
   briefKeeps: '不会丢失写入',
   briefNoMore: '不会造成额外损失',
   predictedAt: '{{effect}}（验证于\u00a0{{at}}）',

@@ -202,7 +202,7 @@ export const english = {
   briefUseless: 'does not end the outage',
   briefAtOnce: 'restores service immediately',
   briefRestores: 'restores service in {{length}}',
-  briefUntested: 'may lose data (not tested)',
+  briefUntested: 'can lose data',
   briefKeeps: 'loses no writes',
   briefNoMore: 'causes no further loss',
   predictedAt: '{{effect}} (tested\u00a0at\u00a0{{at}})',

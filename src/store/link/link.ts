@@ -108,6 +108,7 @@ const SINK: EventSink = {
     readNodeFacts(frames.latest, frames.serial);
     runStore.setState({ summary: previous ? shareUnchanged(previous, summary) : summary });
     keepSelected(summary.nodes);
+    for (const resolve of summaryWaiters.splice(0)) resolve();
   },
   trace: ({ events, reset, droppedBefore, causes }) =>
     applyTrace(events, reset, droppedBefore, causes),
@@ -124,3 +125,10 @@ const SINK: EventSink = {
   problem: ({ text }) => notify('problem', 'bad', { text }, text),
   crashed: (crash) => runStore.setState({ phase: 'crashed', crash }),
 };
+
+const summaryWaiters: (() => void)[] = [];
+
+/** Resolves when a summary arrives, even one that equals the previous one. */
+export function whenSummaryArrives(): Promise<void> {
+  return new Promise((resolve) => void summaryWaiters.push(resolve));
+}

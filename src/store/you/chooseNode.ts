@@ -2,6 +2,7 @@ import type { NodeFacts } from '../../analysis/headline/readFacts.ts';
 import { ProcessState } from '../../protocol/Frame.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 import type { NodeIndex } from '../../protocol/WorldInput.ts';
+import type { TypedCommand } from '../../protocol/TypedData.ts';
 
 /**
  * Chooses the node for the next command of the *You* box. Like any client, the box keeps a connection
@@ -10,12 +11,14 @@ import type { NodeIndex } from '../../protocol/WorldInput.ts';
  * @param isSelected whether the user has selected the connected node, which may then be a replica
  */
 export function chooseNode(
-  { ownership, reachability, slots }: RunSummary,
+  { ownership, reachability, slots, typed }: RunSummary,
   facts: readonly NodeFacts[],
   connected: NodeIndex,
   isSelected: boolean,
 ): NodeIndex {
+  const left = findLeftNode(typed?.commands ?? []);
   const answers = (node: NodeIndex): boolean =>
+    node !== left &&
     facts[node]?.state === ProcessState.up &&
     !facts[node].isSentinel &&
     !facts[node].isRemoved &&
@@ -26,4 +29,16 @@ export function chooseNode(
     answers,
   );
   return running.find((node) => facts[node]?.isMaster) ?? running[0] ?? connected;
+}
+
+/**
+ * Returns the node that redirected the console, or -1. A command for that node would still go to the
+ * target of the redirection, even if it is down, because the console reconnects only for another node.
+ */
+function findLeftNode(commands: readonly TypedCommand[]): NodeIndex {
+  const asked = commands.at(-1)?.node ?? -1;
+  const moved = commands.findLast(
+    ({ node, redirectedTo }) => node !== asked || redirectedTo !== undefined,
+  );
+  return moved?.node === asked && moved.redirectedTo !== asked ? asked : -1;
 }

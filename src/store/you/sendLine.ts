@@ -7,7 +7,7 @@ import { showConsole } from '../console/openConsole.ts';
 import { isTooLong } from '../console/submitConsoleLine.ts';
 import { OWN_WORD } from '../console/submitConsoleText.ts';
 import { notify } from '../notices.ts';
-import { sendCommands } from './sendCommands.ts';
+import { sendCommand } from './sendCommand.ts';
 import { youStore } from './youBox.ts';
 
 /** Sends a line from the *You* box. A line that cannot be sent stays there, and a notice says why. */
@@ -23,5 +23,5 @@ export async function sendLine(line: string): Promise<void> {
   }
   const { draft } = youStore.getState();
   youStore.setState({ draft: '' });
-  if (!(await sendCommands([argv]))) youStore.setState({ draft });
+  if (!(await sendCommand(argv))) youStore.setState({ draft });
 }

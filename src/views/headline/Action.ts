@@ -21,14 +21,22 @@ export const SetOffered = createContext<Dispatch<SetStateAction<Offered>> | null
 export function Action({ label, rank, look, keys, consequence, onSelect }: HeadlineAction): null {
   const id = useId();
   const setOffered = useContext(SetOffered);
+  const isEnabled = onSelect !== null;
   const handler = useRef(onSelect);
   useLayoutEffect(() => {
     handler.current = onSelect;
   });
   useLayoutEffect(() => {
-    const action = { label, rank, look, keys, consequence, onSelect: () => handler.current?.() };
+    const action = {
+      label,
+      rank,
+      look,
+      keys,
+      consequence,
+      onSelect: isEnabled ? () => handler.current?.() : null,
+    };
     setOffered?.((all) => new Map(all).set(id, action));
-  }, [setOffered, id, label, rank, look, keys, consequence]);
+  }, [setOffered, id, label, rank, look, keys, consequence, isEnabled]);
   useLayoutEffect(
     () => () => setOffered?.((all) => new Map([...all].filter(([key]) => key !== id))),
     [setOffered, id],

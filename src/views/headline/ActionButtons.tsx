@@ -27,7 +27,11 @@ export function ActionButtons({ children }: { readonly children: ReactNode }) {
     <>
       <div ref={group} className={styles.actions} data-testid="headline-actions" data-side={form}>
         {buttons.map((action) => (
-          <ActionButton key={action.label} action={action} isMain={action === main} />
+          <ActionButton
+            key={action.rank === 'step' ? 'step' : action.label}
+            action={action}
+            isMain={action === main}
+          />
         ))}
         {(form === 'menuAfter' || form === 'menuBefore') && (
           <DropMenu
@@ -73,9 +77,16 @@ function ActionButton({ action, isMain }: ActionButtonProps) {
   const { label, rank, look = 'plain', consequence, onSelect } = action;
   const id = useId();
   const keys = action.keys ?? (rank === 'recommended' ? '↵' : undefined);
+  const button = useEnter(rank === 'recommended');
+  useEffect(() => {
+    const { activeElement, body } = document;
+    const isUnfocused =
+      activeElement === body || activeElement === button.current?.closest('section');
+    if (rank === 'step' && isUnfocused) button.current?.focus({ preventScroll: true });
+  });
   return (
     <Button
-      ref={useEnter(rank === 'recommended')}
+      ref={button}
       className={styles.action}
       look={isMain || consequence ? look : 'plain'}
       data-main={isMain || undefined}
@@ -84,7 +95,7 @@ function ActionButton({ action, isMain }: ActionButtonProps) {
       onClick={({ currentTarget }) => {
         // This button may disappear after the click, so move the focus to the enclosing section,
         // where a keyboard user can continue.
-        if (rank !== 'main') currentTarget.closest('section')?.focus();
+        if (rank !== 'main' && rank !== 'step') currentTarget.closest('section')?.focus();
         onSelect?.();
       }}
     >

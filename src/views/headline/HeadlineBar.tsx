@@ -1,4 +1,4 @@
-import { useContext } from 'react';
+import { useContext, type ReactNode } from 'react';
 import { listPendingOperations } from '../../analysis/headline/operationReport.ts';
 import { worstSingleFailure } from '../../analysis/headline/predictions.ts';
 import { translateCode, useT } from '../../i18n/useT.ts';
@@ -15,7 +15,7 @@ import { isLessonOpen, useLesson, isLabOpen } from '../../store/lesson/lesson.ts
 import { isClusterRun, useRun, isLabRun } from '../../store/run.ts';
 import { isRepair } from '../../analysis/headline/repairs.ts';
 import { useSlowMotion } from '../../store/time/slowMotion.ts';
-import { useIsNarrow, useMedia } from '../../ui/useMedia.ts';
+import { useMedia } from '../../ui/useMedia.ts';
 import { lazyComponent } from '../../ui/lazy.tsx';
 import { useLasts } from '../../ui/useLasts.ts';
 import { useIsPresenting } from '../shared/runData/useIsPresenting.ts';
@@ -33,6 +33,10 @@ import { serverOfRun } from '../../store/chosenServer.ts';
 import { DEFAULT_SERVER, SERVER_LABELS } from '../../protocol/servers/serverNames.ts';
 import { isAtSharedOpening } from '../../store/headline/sharedOpening.ts';
 import { findPractice } from '../../store/findPractice.ts';
+import { useStore } from 'zustand';
+import { guidedStore } from '../../store/you/guided.ts';
+import { firstMinute, lossReplay } from './minute/guides.ts';
+import { MinuteOffer } from './minute/MinuteOffer.tsx';
 
 const LearnOffer = lazyComponent(() => import('./LearnOffer.tsx').then((part) => part.LearnOffer));
 const SharedOpening = lazyComponent(() =>
@@ -78,7 +82,7 @@ export function HeadlineBar() {
   const isTouched = useMedia('(pointer: coarse)');
   const isDrawingPartition = useLayout((layout) => layout.isDrawingPartition);
   const seenBy = useLayout((layout) => layout.seenBy);
-  const isOpening = useRun(isAtSharedOpening);
+  const guide = useGuide();
   return (
     <section
       className={styles.line}
@@ -97,20 +101,25 @@ export function HeadlineBar() {
         </HeadlineRow>
       )}
       {!isDrawingPartition && seenBy !== ACTUAL_STATE && <Eyes node={seenBy} />}
-      {!isDrawingPartition && seenBy === ACTUAL_STATE && isOpening && <SharedOpening />}
-      {!isDrawingPartition && seenBy === ACTUAL_STATE && !isOpening && (
-        <BySize
-          few={<HeadlineSentence />}
-          cluster={
-            <LargeHeadline>
-              <HeadlineSentence />
-            </LargeHeadline>
-          }
-        />
-      )}
-      <SlowMotionWatch />
+      {!isDrawingPartition && seenBy === ACTUAL_STATE && (guide ?? <RunHeadline />)}
+      {guide === null && <SlowMotionWatch />}
     </section>
   );
+}
+
+function RunHeadline() {
+  if (useRun(isAtSharedOpening)) return <SharedOpening />;
+  return <BySize few={<HeadlineSentence />} cluster={<LargeHeadline><HeadlineSentence /></LargeHeadline>} />;
+}
+
+/** Returns the headline of the running guide, whose code was loaded before it started, or null. */
+function useGuide(): ReactNode {
+  const story = useStore(guidedStore, ({ replay }) => replay);
+  const isInMinute = useStore(guidedStore, ({ lesson }) => lesson !== null);
+  const replay = lossReplay.now();
+  const minute = firstMinute.now();
+  if (story !== null && replay !== null) return <replay.View story={story} />;
+  return isInMinute && minute !== null ? <minute.View /> : null;
 }
 
 function Eyes({ node }: { readonly node: number }) {
@@ -148,9 +157,7 @@ function HeadlineSentence() {
   const headline = useHeadline();
   const isSlow = useSlowMotion(({ segments }) => segments.length > 0);
   const intro = useIntro(headline);
-  const isFirst = useRun((run) => run.setup?.scenario === 'three') && intro !== null;
   const isLeft = useLeftLesson();
-  const isPresenting = useIsPresenting();
   const isUpcoming = useRun((run) => upcomingFault(run) !== null);
   // The steps that form a cluster are the remedy for its missing slots.
   const isDiagnosed =
@@ -206,7 +213,8 @@ function HeadlineSentence() {
       {rollout && <RolloutButtons rollout={rollout} />}
       {isOperating && !isInLesson && <OperationButtons />}
       {!rollout && !isOperating && failover?.outcome === 'won' && <Replay failover={failover} />}
-      {((isFirst && !isPresenting) || isLeft) && <LearnOffer />}
+      {isLeft && <LearnOffer />}
+      {!isOperating && <MinuteOffer headline={headline} />}
       {versionWarning && !isInLesson && <VersionAdvice warning={versionWarning} />}
       {!versionWarning && hasEarlyWarning(headline) && (
         <Action rank="extra" label={t('headline.advice')} onSelect={showTimelineDetails} />
@@ -223,7 +231,7 @@ function Replay({ failover }: { readonly failover: FailoverPhases }) {
   const t = useT();
   const isLive = useRun((run) => run.isLive);
   const isInLesson = useLesson(isLessonOpen);
-  if (useIsNarrow() || isLive || isInLesson) return null;
+  if (isLive || isInLesson) return null;
   return (
     <Action
       rank="extra"

@@ -3,7 +3,7 @@ import { useLesson } from '../../store/lesson/lesson.ts';
 import { lazyPart } from '../../ui/lazy.tsx';
 import { Action } from './Action.ts';
 
-/** The button is on the first screen, which must not wait for every lesson's text. */
+/** The button must not wait for every lesson's text. */
 const lessons = lazyPart(() => import('../../store/lesson/playLesson.ts'));
 
 async function learn(hasLeft: boolean): Promise<void> {

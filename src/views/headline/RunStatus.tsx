@@ -7,6 +7,7 @@ import { useRun } from '../../store/run.ts';
 import { showLoss } from '../../store/showLoss.ts';
 import { Tip } from '../../ui/Tip.tsx';
 import styles from './RunStatus.module.css';
+import { lossReplay, startGuide } from './minute/guides.ts';
 
 const ICONS = { lost: CircleAlert, risk: TriangleAlert, neutral: CircleDashed, safe: Check };
 
@@ -23,7 +24,12 @@ export function RunStatus() {
   return (
     <div className={styles.status}>
       <Tip text={t('headline.ledger')}>
-        <button type="button" data-testid="ledger" data-tone={tone} onClick={() => showLoss()}>
+        <button
+          type="button"
+          data-testid="ledger"
+          data-tone={tone}
+          onClick={() => (lost > 0 ? startGuide(lossReplay) : showLoss())}
+        >
           <Icon size="1.1em" aria-hidden />
           <span data-testid="lost" aria-live="polite">
             {t('headline.writesLost', { count: lost, many: formatInteger(lost) })}

@@ -5,13 +5,13 @@ import { showCentreTab } from '../../store/layout.ts';
 import { useRun } from '../../store/run.ts';
 import { runFault } from '../../store/runFault.ts';
 import { targetsOf, suggestFaultOn, useSelection } from '../../store/selection.ts';
-import { showLoss } from '../../store/showLoss.ts';
 import { FORM_STEPS, type FormStep } from '../../analysis/headline/formCommands.ts';
 import { formCluster } from '../../store/headline/formCluster.ts';
 import type { Suggestion } from '../../analysis/headline/suggestions.ts';
 import { formatSuggestion } from '../../sentences/headline/headlineWords.ts';
 import { nameOf } from '../../store/nodeNames.ts';
 import { Action } from './Action.ts';
+import { lossReplay, startGuide } from './minute/guides.ts';
 
 /**
  * While no node is selected, makes the keyboard shortcut for a fault (such as K for kill) act on
@@ -58,7 +58,7 @@ export function SuggestionButton({ offer }: { readonly offer: Suggestion }) {
   const keys = useShortcut(offer);
   const label = formatSuggestion(offer, lost, { nameOf }, t);
   const act = (): void => {
-    if (action === 'why') showLoss();
+    if (action === 'why') startGuide(lossReplay);
     else if (action === 'openSlot') showCentreTab('slots');
     else if (isFormStep(action)) void formCluster(action);
     else void runFault(action, node < 0 ? undefined : [node]);

@@ -2,6 +2,7 @@
 
 /** The kinds of action, the most important one first. */
 const RANKS = [
+  'step',
   'main',
   'recommended',
   'suggested',
@@ -16,7 +17,10 @@ const RANKS = [
 export interface HeadlineAction {
   /** The label also identifies the action. */
   readonly label: string;
-  /** A `spare` action also exists elsewhere on the page, and is shown only if a button is free. */
+  /**
+   * The `step` actions of a guide share one button, which keeps the focus. A `spare` action also exists
+   * elsewhere on the page, and is shown only if a button is free.
+   */
   readonly rank: (typeof RANKS)[number];
   readonly look?: 'plain' | 'strong' | 'danger' | undefined;
   readonly keys?: string | undefined;

@@ -8,12 +8,13 @@ import { openDialog, setDrawingPartition, showCentreTab } from '../../../store/l
 import { menuFaults } from '../../../store/menuFaults.ts';
 import { roleOf, useNodeFacts } from '../../../store/nodeFacts.ts';
 import { nameOf } from '../../../store/nodeNames.ts';
-import { useRun } from '../../../store/run.ts';
+import { isClusterRun, useRun } from '../../../store/run.ts';
 import { faultContext, planFault, runFault } from '../../../store/runFault.ts';
 import { selectNode, useSelection } from '../../../store/selection.ts';
 import { DropHead, DropItem, DropRule, DropSub } from '../../../ui/DropMenu.tsx';
 import { lazyComponent } from '../../../ui/lazy.tsx';
 import { FAULT_ICONS } from './faultIcons.tsx';
+import { chooseMasterToFail } from '../../../analysis/headline/suggestions.ts';
 
 const SiteItems = lazyComponent(() => import('./SiteItems.tsx').then((part) => part.SiteItems));
 
@@ -67,7 +68,13 @@ export function KillItems() {
 /** Menu items for the three ways to create a partition. */
 export function PartitionItems() {
   const t = useT();
-  const group = useSelection((selection) => selection.group);
+  const selected = useSelection((selection) => selection.group);
+  const nodes = useNodeFacts();
+  const isCluster = useRun(isClusterRun);
+  const sides = useRun(({ summary }) => summary?.reachability.sides);
+  const master = chooseMasterToFail({ nodes, isCluster, selected: null });
+  const isAlone = sides?.some((side) => side.length === 1 && side[0] === master);
+  const group = selected.length > 0 || master < 0 || isAlone ? selected : [master];
   const draw = (): void => {
     showCentreTab('overview');
     setDrawingPartition(true);
@@ -76,6 +83,7 @@ export function PartitionItems() {
     <>
       <FaultItem
         action="isolate"
+        nodes={group}
         title={t('faults.isolateNamed', { name: describeNodes(t, group) })}
       />
       <DropItem keys="D" leadsTo="main" onSelect={draw}>
@@ -89,7 +97,7 @@ export function PartitionItems() {
 }
 
 /**
- * Items of the More menu: the faults on the selected nodes that have no menu of their own,
+ * Items of the *More faults* menu: the faults on the selected nodes that have no menu of their own,
  * faults on whole sites, rollouts and upgrades.
  */
 export function MoreItems() {
@@ -128,14 +136,22 @@ function describeNodes(t: T, group: readonly number[]): string {
   return group.length === 1 ? nameOf(only) : t('stage.manyNodes', { count: group.length });
 }
 
-function FaultItem({ action, title }: { readonly action: FaultAction; readonly title: string }) {
+interface FaultItemProps {
+  readonly action: FaultAction;
+  readonly title: string;
+  /** The default is the selection, on which the action's shortcut also acts. */
+  readonly nodes?: readonly number[];
+}
+
+function FaultItem({ action, title, nodes }: FaultItemProps) {
   const t = useT();
-  const group = useSelection((selection) => selection.group);
+  const selected = useSelection((selection) => selection.group);
+  const group = nodes ?? selected;
   const plan = planFault(action, group);
   const Icon = FAULT_ICONS[FAULT_ACTION_SPECS[action].icon];
   return (
     <DropItem
-      keys={FAULT_ACTION_SPECS[action].keys}
+      keys={group === selected ? FAULT_ACTION_SPECS[action].keys : undefined}
       leadsTo="main"
       {...(affectsWholeLab(action, faultContext()) && { note: t('faults.allNodes') })}
       whyNot={plan.canAct ? null : t(`notices.whyNot_${plan.whyNot}`)}

@@ -83,7 +83,7 @@ function NodePalette() {
           label={t('faults.more')}
           trigger={
             <>
-              {t('faults.moreShort')}
+              {t('faults.more')}
               <ChevronDown size={14} aria-hidden />
             </>
           }

@@ -30,7 +30,6 @@ export const chinese: Translated<typeof english> = {
   partitionNetwork: '制造网络分区',
   partitionShort: '分区',
   more: '更多故障',
-  moreShort: '更多',
   addTraffic: '添加流量',
   stopTraffic: '停止流量',
   allNodes: '所有节点',

@@ -28,7 +28,6 @@ export const english = {
   partitionNetwork: 'Partition the network',
   partitionShort: 'Partition',
   more: 'More faults',
-  moreShort: 'More',
   addTraffic: 'Add traffic',
   stopTraffic: 'Stop traffic',
   allNodes: 'all nodes',

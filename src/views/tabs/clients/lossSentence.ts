@@ -5,6 +5,7 @@ import type { T } from '../../../i18n/useT.ts';
 import type { TraceEvent } from '../../../protocol/Trace.ts';
 import type { UnsafeGroup } from '../../../protocol/Writes.ts';
 import { joinSentences } from '../../../sentences/joinSentences.ts';
+import { lossConfirmedAtUs } from '../../../analysis/headline/lossConfirmedAtUs.ts';
 
 type NameOf = (node: number) => string;
 
@@ -15,7 +16,7 @@ export function lossSentence(
   nameOf: NameOf,
   t: T,
 ): string {
-  const goneUs = goneAtUs(group, losses);
+  const goneUs = lossConfirmedAtUs(group, losses);
   return joinSentences([
     describeStatus(group, nameOf, t),
     ...describeAccepted(group, goneUs ?? Infinity, nameOf, t),
@@ -30,21 +31,6 @@ function describeStatus({ writes, reason, master }: UnsafeGroup, nameOf: NameOf,
   return master < 0
     ? t('clients.riskNoMaster', about)
     : t('clients.riskMaster', { ...about, master: nameOf(master) });
-}
-
-/**
- * Returns the time by which all writes in the group had been reported as lost. Returns null if that
- * has not happened yet because the shard has no master.
- */
-function goneAtUs(group: UnsafeGroup, losses: readonly TraceEvent[]): number | null {
-  let reported = 0;
-  for (const { atUs, facts } of losses) {
-    const isOfGroup = facts['reason'] === group.reason && facts['shard'] === group.shard;
-    if (!isOfGroup || atUs < group.firstMs * 1_000) continue;
-    reported += Number(facts['writes']);
-    if (reported >= group.writes && atUs >= group.lastMs * 1_000) return atUs;
-  }
-  return null;
 }
 
 /**

@@ -4,9 +4,9 @@ import type { english } from './english.ts';
 export const chinese: Translated<typeof english> = {
   tab: '总览',
   sliders: '调节参数',
-  subject: '卡片',
+  subject: '显示',
   subject_automatic: '自动选择卡片内容',
-  subject_writes: '显示最近写入和节点视图',
+  subject_writes: '显示复制和故障转移',
   subject_keys: '显示键和值',
   subject_load: '显示 CPU 和内存',
   nodeTimeout: '节点超时',

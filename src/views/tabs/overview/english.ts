@@ -1,9 +1,9 @@
 export const english = {
   tab: 'Overview',
   sliders: 'Sliders',
-  subject: 'Cards',
+  subject: 'Show',
   subject_automatic: 'Choose the cards’ subject automatically',
-  subject_writes: 'Show last writes and opinions',
+  subject_writes: 'Show replication and failover',
   subject_keys: 'Show keys and values',
   subject_load: 'Show CPU and memory',
   nodeTimeout: 'Node timeout',

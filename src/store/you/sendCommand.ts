@@ -16,18 +16,13 @@ import { isMotionReduced } from '../settings.ts';
 import { branchKeyOf, slowMotionStore } from '../time/slowMotion.ts';
 import { chooseNode } from './chooseNode.ts';
 import { youStore } from './youBox.ts';
+import { guidedStore } from './guided.ts';
 
 /** The screen time of one message, and the most for all the messages of a command. */
 const MESSAGE_S = 0.5;
 const TRIP_S_MAX = 2.5;
 /** A new connection and a request take three messages. A blocked command is shown for that long. */
 const REQUEST_MESSAGES = 3;
-
-interface Sending {
-  readonly node?: NodeIndex | undefined;
-  /** Whether the run plays on after the reply. By default, it does if it was playing. */
-  readonly playsOn?: boolean;
-}
 
 const inTurn = oneAtATime();
 /** Whether the run is playing only to show the previous command. */
@@ -36,39 +31,39 @@ let isAboutToPause = (): boolean => false;
 /**
  * A paused run advances to the reply, and pauses again.
  *
- * @returns false if the commands were rejected
+ * @returns false if the command was rejected
  */
-export function sendCommands(
-  lines: readonly (readonly string[])[],
-  sending: Sending = {},
-): Promise<boolean> {
+export function sendCommand(argv: readonly string[], wanted?: NodeIndex): Promise<boolean> {
   return inTurn(async () => {
     const { isLive, transport, generation } = runStore.getState();
-    const { node = findNode(), playsOn = transport.playing && !isAboutToPause() } = sending;
-    const commands = lines.map((argv): ConsoleCommand => ({
+    // The first minute pauses at the reply to its write, however slow the page is.
+    const isAwaited = guidedStore.getState().lesson?.step.moves[0]?.kind === 'write';
+    const playsOn = transport.playing && !isAboutToPause() && !isAwaited;
+    const node = findNode(wanted);
+    const command: ConsoleCommand = {
       type: 'console.command',
       console: 0,
       node,
       argv,
       follow: true,
-    }));
-    if (breaksRules(commands)) return false;
-    if (isLive) return give(commands, consoleStore.getState().underWay !== 'nothing');
+    };
+    if (breaksRules([command])) return false;
+    if (isLive) return give(command, consoleStore.getState().underWay !== 'nothing');
     await requestOrNotify('transport.pause', null);
     const wasSteered = watchPlaybackControl();
     const isSameRun = (): boolean => runStore.getState().generation === generation;
     const before = await askHost('console.forecast', null);
     const isGiven =
-      isSameRun() && (await give(commands, before.ok && needsNewConnection(before.value)));
+      isSameRun() && (await give(command, before.ok && needsNewConnection(before.value)));
     const after = await askHost('console.forecast', null);
     if (after.ok && isSameRun() && !wasSteered()) await playTrip(planTrip(after.value), playsOn);
     return isGiven;
   });
 }
 
-function findNode(): NodeIndex {
+function findNode(wanted: NodeIndex | undefined): NodeIndex {
   const { summary } = runStore.getState();
-  const { node } = consoleStore.getState();
+  const node = wanted ?? consoleStore.getState().node;
   const isSelected = selectionStore.getState().node === node;
   return summary === null ? node : chooseNode(summary, factsOfNow(), node, isSelected);
 }
@@ -78,28 +73,26 @@ function needsNewConnection({ answeredUs, state }: ConsoleForecast): boolean {
 }
 
 /** @param reconnects whether Ctrl-C first closes the console's connection */
-async function give(commands: readonly ConsoleCommand[], reconnects: boolean): Promise<boolean> {
-  const [first] = commands;
-  if (first === undefined) return false;
+async function give(command: ConsoleCommand, reconnects: boolean): Promise<boolean> {
   const { underWay } = consoleStore.getState();
-  const lines = commands.map(({ argv }) => commandText(argv));
-  const isListening = LISTENING.includes(first.argv[0]?.toLowerCase() ?? '');
+  const line = commandText(command.argv);
+  const isListening = LISTENING.includes(command.argv[0]?.toLowerCase() ?? '');
   if (!reconnects) echoUnread();
   else if (underWay !== 'nothing') appendEntry('note', '^C');
-  lines.forEach(rememberLine);
+  rememberLine(line);
   consoleStore.setState({
-    node: first.node,
+    node: command.node,
     isFollowing: true,
-    unread: lines,
+    unread: [line],
     underWay: isListening ? 'messages' : 'answer',
   });
-  echoUnread(1);
+  echoUnread();
   const interrupt: readonly WorldInput[] = reconnects
     ? [{ type: 'console.interrupt', console: 0 }]
     : [];
-  const isGiven = await giveTogether([...interrupt, ...commands]);
+  const isGiven = await giveTogether([...interrupt, command]);
   if (isGiven) youStore.setState({ isUsed: true });
-  else consoleStore.setState({ unread: [], underWay });
+  else consoleStore.setState({ underWay });
   return isGiven;
 }
 

@@ -1,0 +1,95 @@
+import { useStore } from 'zustand';
+import { useT } from '../../../i18n/useT.ts';
+import { TOPICS, type Move } from '../../../lessons/firstMinute/Step.ts';
+import { describeConsequence } from '../../../sentences/diagnosis/effectWords.ts';
+import { isInSlowMotion, useRun } from '../../../store/run.ts';
+import { leaveFirstMinute, makeMove, previewPreparation } from '../../../store/you/firstMinute.ts';
+import { guidedStore } from '../../../store/you/guided.ts';
+import { youStore } from '../../../store/you/youBox.ts';
+import { useLasts } from '../../../ui/useLasts.ts';
+import { Action } from '../Action.ts';
+import { HeadlineRow } from '../HeadlineRow.tsx';
+import { useRepairButtons, type RepairsProps } from '../useRepairButtons.ts';
+import styles from './FirstMinute.module.css';
+import { describeMove, describePreparation, describeStep } from './stepWords.ts';
+
+/** The run pauses for less than this while the lesson changes it. */
+const STILL_MS = 400;
+const CONTINUE: Move = { kind: 'continue' };
+const HARMFUL: ReadonlySet<Move['kind']> = new Set(['kill', 'isolate', 'demote']);
+const HEAL: RepairsProps = {
+  headline: { offers: [{ action: 'heal', node: -1 }], hazards: [], versionWarnings: [] },
+};
+
+/** The headline while the first minute runs. */
+export function FirstMinute() {
+  const t = useT();
+  const lesson = useStore(guidedStore, (state) => state.lesson);
+  const text = useRun(({ summary }) =>
+    lesson && summary ? describeStep(lesson.step, summary, t) : '',
+  );
+  const isPaused = useLasts(
+    useRun(({ transport }) => !transport.playing),
+    STILL_MS,
+  );
+  if (lesson === null) return null;
+  const [main = CONTINUE, other] = lesson.step.moves;
+  const notes = (
+    <>
+      <span className={styles.part}>
+        {t('minute.part', { part: TOPICS.indexOf(lesson.round.topic) + 1, parts: TOPICS.length })}
+      </span>{' '}
+      <button
+        type="button"
+        className={styles.leave}
+        onClick={({ currentTarget }) => {
+          currentTarget.closest('section')?.focus();
+          leaveFirstMinute();
+        }}
+      >
+        {t('minute.leave')}
+      </button>
+    </>
+  );
+  return (
+    <HeadlineRow text={text} notes={notes}>
+      <MoveAction move={main} isMain isWaiting={main.kind === 'continue' && !isPaused} />
+      {other && <MoveAction move={other} />}
+    </HeadlineRow>
+  );
+}
+
+interface MoveActionProps {
+  readonly move: Move;
+  readonly isMain?: boolean;
+  readonly isWaiting?: boolean;
+}
+
+function MoveAction({ move, isMain = false, isWaiting = false }: MoveActionProps) {
+  const t = useT();
+  const isBusy = useStore(guidedStore, (state) => state.isBusy);
+  const isSending = useRun(isInSlowMotion);
+  const hasDraft = useStore(youStore, ({ draft }) => move.kind === 'write' && draft.trim() !== '');
+  const label = useRun(({ summary }) => (summary ? describeMove(move, summary, t) : ''));
+  const consequence = useConsequence(move);
+  return (
+    <Action
+      rank={isMain ? 'step' : 'control'}
+      look={isWaiting ? 'plain' : HARMFUL.has(move.kind) ? 'danger' : 'strong'}
+      label={isWaiting ? t('minute.waiting') : hasDraft ? t('minute.move_draft') : label}
+      consequence={isMain ? consequence : undefined}
+      onSelect={isWaiting || isBusy || isSending ? null : () => void makeMove(move)}
+    />
+  );
+}
+
+function useConsequence(move: Move): string | undefined {
+  const t = useT();
+  const [heal] = useRepairButtons(HEAL);
+  return useRun(({ summary, diagnosis }) => {
+    if (move.kind === 'heal')
+      return describeConsequence(heal?.prediction ?? null, diagnosis?.atUs ?? 0, t);
+    if (move.kind === 'demote') return t('minute.does_demote');
+    return summary ? describePreparation(previewPreparation(move), summary, t) : undefined;
+  });
+}

@@ -1,0 +1,75 @@
+/** The page's stores on a real host, for tests of the *You* box and of the guides in the headline. */
+import { withServer } from '../../src/formats/setup/withServer.ts';
+import type { Move, Step } from '../../src/lessons/firstMinute/Step.ts';
+import type { CountedSetup } from '../../src/protocol/CountedSetup.ts';
+import type { ServerName } from '../../src/protocol/servers/serverNames.ts';
+import type { RunSummary } from '../../src/protocol/Summary.ts';
+import { openRun } from '../../src/store/actions.ts';
+import { askHost } from '../../src/store/link/link.ts';
+import { refreshSummary } from '../../src/store/refreshSummary.ts';
+import { runStore } from '../../src/store/run.ts';
+import { makeMove } from '../../src/store/you/firstMinute.ts';
+import { guidedStore } from '../../src/store/you/guided.ts';
+import { sendLine } from '../../src/store/you/sendLine.ts';
+
+/** Opens a paused run with a light workload. */
+export async function openPaused(
+  setup: CountedSetup,
+  server: ServerName = 'redis-7.0',
+): Promise<void> {
+  await openRun(
+    withServer({ ...setup, workload: { ...setup.workload, ratePerSecond: 20 } }, server),
+  );
+  await askHost('transport.pause', null);
+  await refreshSummary();
+}
+
+export function summaryNow(): RunSummary {
+  return runStore.getState().summary as RunSummary;
+}
+
+export async function seekTo(atUs: number): Promise<void> {
+  await askHost('transport.seek', { atUs });
+  await refreshSummary();
+}
+
+export function advance(seconds: number): Promise<void> {
+  return seekTo(summaryNow().nowUs + seconds * 1_000_000);
+}
+
+export async function until(isReached: () => boolean): Promise<void> {
+  do await new Promise(setImmediate);
+  while (!isReached());
+}
+
+/** Waits until the slow motion of a command or of a replay has ended. */
+export async function finishSlowMotion(): Promise<void> {
+  await refreshSummary();
+  await until(() => runStore.getState().transport.legsLeft === 0);
+  await refreshSummary();
+}
+
+export async function typeLine(line: string): Promise<void> {
+  await sendLine(line);
+  await finishSlowMotion();
+}
+
+export function stepNow(): Step {
+  return guidedStore.getState().lesson?.step as Step;
+}
+
+/** Waits for a step that has a button. */
+export async function nextStep(): Promise<Step> {
+  await finishSlowMotion();
+  await until(() => stepNow().moves.length > 0);
+  return stepNow();
+}
+
+/** Presses the main button, or with 1 the other one. */
+export async function press(button = 0): Promise<Step> {
+  const { id, moves } = stepNow();
+  const move = moves[button] as Move;
+  await makeMove(move);
+  if (move.kind === 'continue' || move.kind === 'arrive') await until(() => stepNow().id !== id);
+  return nextStep();
+}
