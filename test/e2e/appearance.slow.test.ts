@@ -16,6 +16,7 @@ import {
   pause,
   runUntil,
   showView,
+  showLossChart,
 } from './controls.ts';
 import { test } from './fixtures.ts';
 import { like, likeChinese, t } from './strings.ts';
@@ -93,9 +94,7 @@ test.describe('on a phone', () => {
 
   test('"why?" brings the answer into sight, with the title of its view', async ({ page }) => {
     await openPaused(page, 'minority', 25);
-    await headlineBarOf(page)
-      .getByRole('button', { name: /lost: why/ })
-      .tap();
+    await showLossChart(page);
 
     await expect(page.getByRole('heading', { name: 'Clients' }).first()).toBeInViewport({
       ratio: 1,

@@ -11,6 +11,8 @@ import {
   rowOf,
   waitForClock,
   type,
+  showLossChart,
+  chooseHeadlineAction,
 } from './controls.ts';
 import { test, WITH_CONSOLE } from './fixtures.ts';
 import { A_REPLACED, like, t } from './strings.ts';
@@ -26,7 +28,8 @@ test('following the suggestions kills a master, restores it and demonstrates los
   await headlineBarOf(page).getByRole('button', { name: 'Kill A' }).click();
   await playFast(page);
   await expect(headline).toContainText(A_REPLACED);
-  await headlineBarOf(page).getByRole('button', { name: 'Restart A' }).click();
+  await expect(headlineBarOf(page)).toContainText(t('headline.loseWrite'));
+  await chooseHeadlineAction(page, 'Restart A');
   await page.mouse.move(0, 0);
   await expect(headline).toContainText(t('headline.rejoined', { name: 'A', master: 'A/1' }));
   await headlineBarOf(page).getByRole('button', { name: 'Isolate B' }).click();
@@ -36,9 +39,7 @@ test('following the suggestions kills a master, restores it and demonstrates los
   await expect(heal).toHaveAccessibleDescription(/loses \d+ writes/);
   await heal.click();
   await page.getByRole('button', { name: t('diagnosis.loseYes') }).click();
-  await headlineBarOf(page)
-    .getByRole('button', { name: /\d+ writes lost: why\?/ })
-    .click();
+  await showLossChart(page);
 
   await expect(page.getByRole('tabpanel').getByText(t('clients.lossMinorityMaster'))).toBeVisible();
 });
@@ -83,16 +84,16 @@ test('by keyboard one suggestion leads to the next', async ({ page }) => {
 
   await headlineBarOf(page).getByRole('button', { name: 'Kill A' }).press('Enter');
   await page.keyboard.press('Space');
-  const restart = headlineBarOf(page).getByRole('button', { name: 'Restart A' });
+  const next = headlineBarOf(page).getByRole('button', { name: t('headline.loseWrite') });
   await expect(headline).toContainText(like('headline.replacedAfter'));
   // Suggestions come and go until the cluster has converged.
   await waitForClock(page, 10);
   await page.keyboard.press('Space');
   await expect(playButton(page)).toBeVisible();
-  await expect(restart).toBeVisible();
+  await expect(next).toBeVisible();
   await expect(headlineBarOf(page)).toBeFocused();
   const buttons = await headlineBarOf(page).getByRole('button').allInnerTexts();
-  const presses = buttons.findIndex((text) => text.startsWith('Restart A')) + 1;
+  const presses = buttons.findIndex((text) => text.startsWith(t('headline.loseWrite'))) + 1;
   for (let count = 0; count < presses; count++) await page.keyboard.press('Tab');
-  await expect(restart).toBeFocused();
+  await expect(next).toBeFocused();
 });

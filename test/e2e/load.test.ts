@@ -42,8 +42,8 @@ test('three actions overload the cluster, and each change is one input and one U
 
   await small.press('Escape');
   await expect(clientsButton(page)).toBeFocused();
-  await page.getByRole('button', { name: 'Cards', exact: true }).click();
-  await page.getByText('Show last writes and opinions').click();
+  await page.getByRole('button', { name: 'Show', exact: true }).click();
+  await page.getByText('Show replication and failover').click();
   await expect(cardOf(page, 'A')).not.toContainText('CPU');
 });
 

@@ -9,6 +9,7 @@ import {
   playFast,
   rowOf,
   runUntil,
+  showLossChart,
 } from './controls.ts';
 import { test } from './fixtures.ts';
 import { joined, like, t } from './strings.ts';
@@ -29,7 +30,7 @@ test('a master partitioned from the other nodes but not from its clients loses a
   await page.keyboard.press('h');
   await playFast(page);
 
-  await whyOf(page).click();
+  await showLossChart(page);
   await expect(page.getByTestId('loss-answer')).toContainText(
     joined(
       /^/,
@@ -40,7 +41,6 @@ test('a master partitioned from the other nodes but not from its clients loses a
   );
   await expect(page.getByText(t('timeline.since', { fault: 'isolate B' }))).toBeVisible();
   await expect(page.getByTestId('lost')).toHaveText(/^[1-9]/);
-  await page.getByTestId('ledger').click();
   await expect(page.getByRole('heading', { name: 'Acknowledged writes' })).toBeVisible();
   await expect(page.getByText(t('clients.lossMinorityMaster')).first()).toBeVisible();
   await expect(rowOf(page, 'B')).toContainText('replica');
@@ -53,7 +53,7 @@ test('other settings are compared with the run as it was, alone and together, an
   await runUntil(page, 'lost write');
   await expect(whyOf(page)).toBeVisible();
   expect(await page.locator('[data-sonner-toast]').count()).toBe(0);
-  await whyOf(page).click();
+  await page.getByRole('tab', { name: 'Clients' }).click();
   await page.getByRole('button', { name: 'Compare individually' }).click();
   const table = page.getByRole('region', { name: t('clients.again') });
   const lostWith = async (name: string): Promise<number> => {

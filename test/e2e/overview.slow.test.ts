@@ -13,6 +13,7 @@ import {
   openPage,
   timelineOf,
   toggleTrack,
+  showLossChart,
 } from './controls.ts';
 import { test } from './fixtures.ts';
 import { linkTo } from './linkTo.ts';
@@ -85,7 +86,7 @@ test('each closed panel opens with one click, and the page remembers it', async 
 
 test('the causes of a loss open on the timeline', async ({ page }) => {
   await openPage(page, linkTo({ scenario: 'minority' }, 25));
-  await page.getByTestId('ledger').click();
+  await showLossChart(page);
   await page.getByRole('button', { name: t('clients.seeOnTimeline') }).click();
   await expect(timelineOf(page)).toContainText(like('timeline.writeLost'));
 });

@@ -49,7 +49,9 @@ test('a 2 ms vote is slowed down, and a presentation remote steps through the fa
   await page.keyboard.press('PageDown');
   await expect(headline).toContainText(A_REPLACED);
   await expect(page.getByTestId('clock')).not.toContainText(t('topbar.lookingBack'));
-  await expect(headlineBarOf(page).getByRole('button', { name: 'Replay failover' })).toBeVisible();
+  await expect(
+    headlineBarOf(page).getByRole('button', { name: t('headline.loseWrite') }),
+  ).toBeVisible();
 });
 
 test('with reduced motion the same failover is shown as still frames', async ({ page }) => {

@@ -34,7 +34,9 @@ async function slideTo(slider: Locator, place: number, text: RegExp) {
   await expect(slider).toHaveAttribute('aria-valuetext', text);
 }
 
-test('the tour builds, loads, breaks, rewinds and shares a cluster', async ({ page }) => {
+test('the tour loses a write, and builds, loads, breaks, rewinds and shares a cluster', async ({
+  page,
+}) => {
   test.slow();
   const unused = new Set(TOUR.match(/\*[^*]+\*/g));
   const named = (name: string) => {
@@ -47,6 +49,15 @@ test('the tour builds, loads, breaks, rewinds and shares a cluster', async ({ pa
   const slider = (name: string) => page.getByRole('slider', { name: named(name) });
 
   await openCluster(page);
+  await button('Follow one write').click();
+  await expect(page.getByTestId('you')).toContainText(named('You'));
+  for (const name of ['Send SET name Ada', 'Kill B now', 'Send GET name'])
+    await button(name).click();
+  await expect(headlineOf(page)).toContainText('(nil)');
+  await expect(button('Does WAIT help?')).toBeVisible();
+  await button('Leave the lesson').click();
+  await command(page, named('Start over'));
+  await expect(headlineOf(page)).toContainText(t('headline.intro'));
   await expect(button('Add a shard')).toContainText(named('+ Shard').slice(2));
   await button('Add a shard').click();
   await expect(playButton(page)).toBeHidden();
@@ -79,6 +90,11 @@ test('the tour builds, loads, breaks, rewinds and shares a cluster', async ({ pa
   await expect(nodeOf(page, 'A/1')).toContainText('master', SLOW);
   await expect(headlineBarOf(page)).toContainText(/\d+ writes? lost/);
   await pause(page);
+
+  await page.getByRole('button', { name: named('why?') }).click();
+  await expect(headlineOf(page)).toContainText('A acknowledged SET');
+  await button('Back to the run').click();
+  await expect.poll(() => clockOf(page)).toBeGreaterThan(killedAtS);
 
   await button('Whole run').click();
   await expect(page.getByTestId('failover-timeline')).toContainText('Move slots');

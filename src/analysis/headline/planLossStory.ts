@@ -20,6 +20,8 @@ export interface LossStory {
   readonly reason: WriteLossReason;
   /** The number of writes that the node lost in the same way, including this one. */
   readonly writes: number;
+  /** Whether a running master serves the write's key. */
+  readonly hasMaster: boolean;
   /** The stops in time order, from `acked` to `lost`. */
   readonly stops: readonly LossStop[];
 }
@@ -61,6 +63,7 @@ export function planLossStory(
     node: group.node,
     reason: group.reason,
     writes: group.writes,
+    hasMaster: group.master >= 0,
     stops,
   };
 }

@@ -1,4 +1,4 @@
-/** Chooses the subject of the cards and the timeline: the last writes and opinions, the load, or keys and values. */
+/** Chooses the subject of the cards and the timeline: replication and failover, the load, or keys and values. */
 import { isAboutLoad } from './isAboutLoad.ts';
 import type { RunSummary } from '../../protocol/Summary.ts';
 

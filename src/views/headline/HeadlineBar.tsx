@@ -109,7 +109,16 @@ export function HeadlineBar() {
 
 function RunHeadline() {
   if (useRun(isAtSharedOpening)) return <SharedOpening />;
-  return <BySize few={<HeadlineSentence />} cluster={<LargeHeadline><HeadlineSentence /></LargeHeadline>} />;
+  return (
+    <BySize
+      few={<HeadlineSentence />}
+      cluster={
+        <LargeHeadline>
+          <HeadlineSentence />
+        </LargeHeadline>
+      }
+    />
+  );
 }
 
 /** Returns the headline of the running guide, whose code was loaded before it started, or null. */

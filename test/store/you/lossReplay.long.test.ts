@@ -1,7 +1,11 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { LossStory } from '../../../src/analysis/headline/planLossStory.ts';
 import { DEFAULT_SETUP } from '../../../src/formats/setup/defaultSetup.ts';
-import { SENTINEL_SETUP, STANDALONE_SETUP } from '../../../src/formats/setup/sentinelSetup.ts';
+import {
+  ONE_SERVER_SETUP,
+  SENTINEL_SETUP,
+  STANDALONE_SETUP,
+} from '../../../src/formats/setup/sentinelSetup.ts';
 import type { WorldInput } from '../../../src/protocol/WorldInput.ts';
 import { giveInput } from '../../../src/store/actions.ts';
 import { askHost } from '../../../src/store/link/link.ts';
@@ -55,7 +59,7 @@ test.each([
   { reason: 'minorityMaster', setup: DEFAULT_SETUP, script: [CUT, 6, HEAL, 4], stops: PARTITION },
   { reason: 'minorityMaster', setup: SENTINEL_SETUP, script: [CUT, 6, HEAL, 20], stops: PARTITION },
   { reason: 'emptyRestart', setup: STANDALONE_SETUP, script: [KILL, 1, RESTART, 4], stops: CRASH },
-  { reason: 'notPersisted', setup: STANDALONE_SETUP, script: [DELAY, 2, KILL, 1], stops: CRASH },
+  { reason: 'notPersisted', setup: ONE_SERVER_SETUP, script: [KILL, 1], stops: CRASH },
 ])('a loss by $reason in $setup.scenario is replayed without changing the run', async (one) => {
   await openPaused(one.setup);
   await play(one.script);

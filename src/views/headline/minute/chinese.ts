@@ -8,11 +8,11 @@ export const chinese: Translated<typeof english> = {
   repliedOk: '已回复 OK',
   replied: '已回复',
   unprepared:
-    '当前部署还不满足这一部分的条件。准备工作会启动已停止的节点、恢复网络，并设置从节点及其复制延迟。',
+    '当前部署还不满足这一部分的条件。准备工作会启动已停止的节点、恢复网络，并设置从节点及其复制链路延迟。',
   syncing: '课程正在准备部署。等所有从节点完成同步、可以被提升后继续。',
   isolate: '没有宕机也会丢失写入吗？把 {{master}} 与其他节点隔离，客户端仍然可以访问它。',
   send_crash:
-    '发送一次写入，看看它去了哪里。也可以在“你”输入框中填写自己的键和值。复制延迟现在是 {{delay}}。',
+    '发送一次写入，看看它去了哪里。也可以在“你”输入框中填写自己的键和值。复制链路延迟现在是 {{delay}}。',
   send_wait:
     'WAIT 会告诉你有几个从节点收到了写入。在这一部分，{{lacking}} 是 {{master}} 最慢的从节点。先发送一次写入。',
   send_partition: '网络分区隔开了 {{master}} 和它的从节点。它还会接受你的写入吗？',
@@ -20,7 +20,7 @@ export const chinese: Translated<typeof english> = {
   rejected: '命令失败了。{{reply}}',
   notWrite: '这条命令没有修改任何数据。请发送一次写入，例如带键和值的 SET。',
   unreplicated:
-    '{{node}} {{replied}}，但你的写入还没有到达从节点。Redis 不等从节点确认就回复。复制延迟是 {{delay}}。',
+    '{{node}} {{replied}}，但你的写入还没有到达从节点。Redis 不等从节点确认就回复。复制链路延迟是 {{delay}}。',
   arrived:
     '你的写入已到达 {{holders}}。现在即使 {{node}} 宕机，只要被提升的从节点有这次写入，它就不会丢失。',
   noReplica: '你的写入所在的分片没有运行中的从节点。故障转移需要一个可以提升的从节点。',
@@ -71,7 +71,7 @@ export const chinese: Translated<typeof english> = {
   move_partition: '试试网络分区',
   move_prepare: '准备部署',
   move_retry: '重试',
-  move_reopen: '在新的运行中开始',
+  move_reopen: '在新的模拟中开始',
   move_heal: '恢复网络',
   move_arrive: '等它到达',
   move_continue: '继续',
@@ -97,6 +97,6 @@ export const chinese: Translated<typeof english> = {
   lackedBy: '它还没有到达 {{lacking}}。',
   partitioned: '网络分区隔开了 {{node}} 和其他节点。',
   next: '下一步',
-  back: '回到运行',
+  back: '回到模拟',
   chart: '查看图表',
 };

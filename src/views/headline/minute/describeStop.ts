@@ -33,12 +33,17 @@ export function describeStop(story: LossStory, summary: RunSummary, t: T): strin
 
 /** Says where the write is now or, at the last stop, why it was lost. */
 export function describeWhereabouts(story: LossStory, summary: RunSummary, t: T): string {
-  const { node, writes, reason, stops } = story;
+  const { node, writes, reason, hasMaster, stops } = story;
   if (findStop(story, summary) === stops.length - 1)
     return t('clients.answerLost', {
       count: writes,
       writes: formatInteger(writes),
-      why: t(`clients.because_${reason}`),
+      // The usual wording names a replica that took over, which may not have happened yet.
+      why: t(
+        reason === 'asyncReplication' && !hasMaster
+          ? 'clients.lossAsyncReplication'
+          : `clients.because_${reason}`,
+      ),
     });
   const { followed, replicas = [] } = summary.marks ?? {};
   if (followed?.serial !== story.write.serial) return '';
