@@ -6,7 +6,6 @@ import {
   consoleLine,
   expectEvent,
   faultsOf,
-  headlineBarOf,
   listEvents,
   openAfterKill,
   openCluster,

@@ -34,6 +34,7 @@ test.each([20, 210, 450])(
     expect(bench.events('summary').at(-1)?.typed?.commands).toEqual(
       words.slice(-20).map((word) => ({
         node: 0,
+        atUs: 1_000_000,
         argv: ['ECHO', word],
         replies: [{ text: `"${word}"`, isError: false }],
       })),

@@ -22,7 +22,7 @@ export const chinese: Translated<typeof english> = {
   unreplicated:
     '{{node}} {{replied}}，但你的写入还没有到达从节点。Redis 不等从节点确认就回复。复制链路延迟是 {{delay}}。',
   arrived:
-    '你的写入已到达 {{holders}}。现在即使 {{node}} 宕机，只要被提升的从节点有这次写入，它就不会丢失。',
+    '你的写入已到达 {{holders}}。现在即使 {{node}} 宕机，只要被提升的从节点有这次写入，它就能保留下来。',
   noReplica: '你的写入所在的分片没有运行中的从节点。故障转移需要一个可以提升的从节点。',
   cutOff:
     '{{node}} {{replied}}，但它连不上自己的从节点。在从节点看来，网络分区和主节点故障没有区别。',

@@ -83,6 +83,8 @@ test.each(['en', 'zh-CN'])(
       node: 0,
       shard: 0,
       writes: 1,
+      first: { serial: 1, ackedAtUs: 0 },
+      lastSerial: 1,
       firstMs: 1_000,
       lastMs: 1_000,
       roleEnd: null,
