@@ -15,10 +15,10 @@ import {
   pause,
   runUntil,
   showView,
-  showLossChart,
 } from './controls.ts';
 import { test } from './fixtures.ts';
 import { like, likeChinese, t } from './strings.ts';
+import { showLossChart } from './showLossChart.ts';
 
 function paperOf(page: Page): Promise<string> {
   return page.evaluate(() => getComputedStyle(document.body).backgroundColor);

@@ -210,25 +210,6 @@ export async function chooseHeadlineAction(page: Page, name: string): Promise<vo
   if (isMenu) await page.getByRole('menuitem', { name }).click();
 }
 
-/** Asks why writes were lost, steps through the replay of one of them, and opens the chart. */
-export async function showLossChart(page: Page): Promise<void> {
-  const actions = page.getByTestId('headline-actions');
-  const chart = actions.getByRole('button', { name: t('minute.chart') });
-  await page
-    .getByRole('button', { name: /writes? lost: why\?/ })
-    .first()
-    .click();
-  const progress = headlineBarOf(page).getByText(like('minute.replay'));
-  await expect(progress).toHaveText(like('minute.replay', { part: 1 }));
-  const parts = Number(/\d+$/.exec(await progress.innerText())?.[0]);
-  for (let part = 2; part <= parts; part++) {
-    await expect(chart).toBeHidden();
-    await actions.getByRole('button', { name: t('minute.next') }).press('Enter');
-    await expect(progress).toHaveText(t('minute.replay', { part, parts }));
-  }
-  await chart.click();
-}
-
 /** Chooses an item of one of the fault menus. */
 export async function chooseFault(
   page: Page,

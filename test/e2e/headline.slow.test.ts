@@ -11,11 +11,11 @@ import {
   rowOf,
   waitForClock,
   type,
-  showLossChart,
   chooseHeadlineAction,
 } from './controls.ts';
 import { test, WITH_CONSOLE } from './fixtures.ts';
 import { A_REPLACED, like, t } from './strings.ts';
+import { showLossChart } from './showLossChart.ts';
 
 test.use(WITH_CONSOLE);
 

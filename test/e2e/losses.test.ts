@@ -9,10 +9,10 @@ import {
   playFast,
   rowOf,
   runUntil,
-  showLossChart,
 } from './controls.ts';
 import { test } from './fixtures.ts';
 import { joined, like, t } from './strings.ts';
+import { showLossChart } from './showLossChart.ts';
 
 function whyOf(page: Page): Locator {
   return headlineBarOf(page).getByRole('button', { name: /writes? lost: why\?/ });

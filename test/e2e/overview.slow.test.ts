@@ -13,13 +13,13 @@ import {
   openPage,
   timelineOf,
   toggleTrack,
-  showLossChart,
 } from './controls.ts';
 import { test } from './fixtures.ts';
 import { linkTo } from './linkTo.ts';
 import { OVERVIEW_RUNS } from './overviewRuns.ts';
 import { textFaultsOf } from './textFaults.ts';
 import { like, t } from './strings.ts';
+import { showLossChart } from './showLossChart.ts';
 
 test.use({ openDocks: [] });
 

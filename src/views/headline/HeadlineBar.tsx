@@ -35,12 +35,17 @@ import { isAtSharedOpening } from '../../store/headline/sharedOpening.ts';
 import { findPractice } from '../../store/findPractice.ts';
 import { useStore } from 'zustand';
 import { guidedStore } from '../../store/you/guided.ts';
-import { firstMinute, lossReplay } from './minute/guides.ts';
 import { MinuteOffer } from './minute/MinuteOffer.tsx';
 
 const LearnOffer = lazyComponent(() => import('./LearnOffer.tsx').then((part) => part.LearnOffer));
 const SharedOpening = lazyComponent(() =>
   import('./SharedOpening.tsx').then((part) => part.SharedOpening),
+);
+const FirstMinute = lazyComponent(() =>
+  import('./minute/FirstMinute.tsx').then((part) => part.FirstMinute),
+);
+const LossReplay = lazyComponent(() =>
+  import('./minute/LossReplay.tsx').then((part) => part.LossReplay),
 );
 const Repairs = lazyComponent(() => import('./Repairs.tsx').then((part) => part.Repairs));
 const RemedySearch = lazyComponent(() =>
@@ -121,14 +126,12 @@ function RunHeadline() {
   );
 }
 
-/** Returns the headline of the running guide, whose code was loaded before it started, or null. */
+/** Returns the headline of the running guide, or null. */
 function useGuide(): ReactNode {
   const story = useStore(guidedStore, ({ replay }) => replay);
   const isInMinute = useStore(guidedStore, ({ lesson }) => lesson !== null);
-  const replay = lossReplay.now();
-  const minute = firstMinute.now();
-  if (story !== null && replay !== null) return <replay.View story={story} />;
-  return isInMinute && minute !== null ? <minute.View /> : null;
+  if (story !== null) return <LossReplay story={story} />;
+  return isInMinute ? <FirstMinute /> : null;
 }
 
 function Eyes({ node }: { readonly node: number }) {

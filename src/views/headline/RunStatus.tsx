@@ -7,7 +7,7 @@ import { useRun } from '../../store/run.ts';
 import { showLoss } from '../../store/showLoss.ts';
 import { Tip } from '../../ui/Tip.tsx';
 import styles from './RunStatus.module.css';
-import { lossReplay, startGuide } from './minute/guides.ts';
+import { startLossReplay } from './minute/startGuides.ts';
 
 const ICONS = { lost: CircleAlert, risk: TriangleAlert, neutral: CircleDashed, safe: Check };
 
@@ -28,7 +28,7 @@ export function RunStatus() {
           type="button"
           data-testid="ledger"
           data-tone={tone}
-          onClick={() => (lost > 0 ? startGuide(lossReplay) : showLoss())}
+          onClick={() => (lost > 0 ? startLossReplay() : showLoss())}
         >
           <Icon size="1.1em" aria-hidden />
           <span data-testid="lost" aria-live="polite">

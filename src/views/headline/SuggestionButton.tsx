@@ -11,7 +11,7 @@ import type { Suggestion } from '../../analysis/headline/suggestions.ts';
 import { formatSuggestion } from '../../sentences/headline/headlineWords.ts';
 import { nameOf } from '../../store/nodeNames.ts';
 import { Action } from './Action.ts';
-import { lossReplay, startGuide } from './minute/guides.ts';
+import { startLossReplay } from './minute/startGuides.ts';
 
 /**
  * While no node is selected, makes the keyboard shortcut for a fault (such as K for kill) act on
@@ -58,7 +58,7 @@ export function SuggestionButton({ offer }: { readonly offer: Suggestion }) {
   const keys = useShortcut(offer);
   const label = formatSuggestion(offer, lost, { nameOf }, t);
   const act = (): void => {
-    if (action === 'why') startGuide(lossReplay);
+    if (action === 'why') startLossReplay();
     else if (action === 'openSlot') showCentreTab('slots');
     else if (isFormStep(action)) void formCluster(action);
     else void runFault(action, node < 0 ? undefined : [node]);

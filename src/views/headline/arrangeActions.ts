@@ -53,7 +53,10 @@ export function holdActions(
 ): ArrangedActions {
   if (shown.main === null) return arrangeActions(offered);
   const main = refreshAction(shown.main, offered);
-  const others = sortActions(offered).filter(({ label }) => label !== main.label);
+  // A guide's next step waits for the main button.
+  const others = sortActions(offered).filter(
+    ({ label, rank }) => label !== main.label && rank !== 'step',
+  );
   if (isOnMain && shown.form !== 'menuAfter') {
     // A pointer that rests on a minor action must not hide the only repair in a menu.
     const isOnlyRepair =

@@ -6,7 +6,7 @@ import { useRun, type RunState } from '../../../store/run.ts';
 import { guidedStore } from '../../../store/you/guided.ts';
 import { Action } from '../Action.ts';
 import { faultsApplied, upcomingFault, type PageHeadline } from '../useHeadline.ts';
-import { firstMinute, startGuide } from './guides.ts';
+import { startLesson } from './startGuides.ts';
 
 /** The runs of the three modes. Another setup may have passwords, a supervisor or a script. */
 const SCENARIOS: ReadonlySet<string | undefined> = new Set(['three', 'watched', 'plain']);
@@ -25,7 +25,7 @@ export function MinuteOffer({ headline }: { readonly headline: PageHeadline }) {
   if (headline.isUntouched)
     return (
       headline.offers[0]?.action === 'kill' && (
-        <Action rank="spare" label={t('headline.followWrite')} onSelect={start} />
+        <Action rank="spare" label={t('headline.followWrite')} onSelect={startLesson} />
       )
     );
   return (
@@ -36,14 +36,10 @@ export function MinuteOffer({ headline }: { readonly headline: PageHeadline }) {
         look="strong"
         label={t('headline.loseWrite')}
         consequence={t('headline.loseWriteDoes', { name: nameOf(dead.node) })}
-        onSelect={start}
+        onSelect={startLesson}
       />
     )
   );
-}
-
-function start(): void {
-  startGuide(firstMinute);
 }
 
 function canLoseWrite(run: RunState): boolean {
