@@ -58,8 +58,8 @@ export const TAKEOVER: Lesson = {
     {
       waits: { event: 'node.pfail' },
       text: {
-        en: 'The cards show which nodes suspect A (PFAIL). A majority of masters must agree.',
-        zh: '卡片显示哪些节点怀疑 A 故障（PFAIL）。确认故障还需多数主节点同意。',
+        en: 'A node with a question mark suspects A (PFAIL). A majority of masters must agree.',
+        zh: '带问号的节点怀疑 A 故障（PFAIL）。确认故障还需多数主节点同意。',
       },
     },
     {

@@ -238,6 +238,7 @@ const SHARED_VIEW_PARTS = /^(shared\/\w+|learn\/(handIn|marks)|whatIf)$/;
 const OVERVIEW_PARTS = ['picture', 'picture/cards', 'picture/faults', 'timeline/failover'];
 /** The further folders of src/views that a view may import. */
 const VIEW_IMPORTS: Readonly<Record<string, readonly string[]>> = {
+  'dialogs/help': ['picture/legend'],
   'dialogs/setup': ['dialogs/scenarios'],
   picture: ['picture/build'],
   'picture/bar': ['picture/build', 'picture/cards'],

@@ -15,12 +15,12 @@ import type { Panel } from '../../shared/panels/Panel.ts';
 import styles from './HelpDialog.module.css';
 import { useDocuments } from '../../shared/labels/useDocuments.ts';
 import { KeyList } from './KeyList.tsx';
-import { CARD_MARKS, CardSample } from './CardSample.tsx';
+import { LegendList } from '../../picture/legend/Legend.tsx';
 import { MarkSample, type MarkName } from './MarkSample.tsx';
 import { serversInUse } from '../../../store/nodeServers.ts';
 import { serverVersion } from '../../../formats/settings/serverFacts.ts';
 
-const RING_MARKS: readonly MarkName[] = [
+const DRAWING_MARKS: readonly MarkName[] = [
   'master',
   'replica',
   'belief',
@@ -57,18 +57,12 @@ export function HelpDialog({ panels }: { readonly panels: readonly Panel[] }) {
       <div className={styles.columns}>
         <section>
           <h3 className={styles.title}>{t('help.marks')}</h3>
+          <LegendList />
+          <p className={styles.quiet}>{t('help.arrows')}</p>
+          <h3 className={styles.title}>{t('help.drawingMarks')}</h3>
+          <p className={styles.quiet}>{t('help.drawingWhere')}</p>
           <ul>
-            {CARD_MARKS.map((mark) => (
-              <li key={mark} className={styles.mark}>
-                <CardSample mark={mark} />
-                {t(`help.card_${mark}`)}
-              </li>
-            ))}
-          </ul>
-          <h3 className={styles.title}>{t('help.ringMarks')}</h3>
-          <p className={styles.quiet}>{t('help.ringWhere')}</p>
-          <ul>
-            {RING_MARKS.map((mark) => (
+            {DRAWING_MARKS.map((mark) => (
               <li key={mark} className={styles.mark}>
                 <MarkSample mark={mark} />
                 {t(`help.mark_${mark}`)}

@@ -2,27 +2,14 @@ export const english = {
   title: 'Help',
   what: 'Slotscope simulates {{server}} replication, Sentinel and Cluster in this browser tab. Each node knows only what it has learned from messages, so the outcome of a fault follows from the protocol.',
   marks: 'Legend',
-  card_master: 'Card with a solid header: a master. Each shard has a colour and a column',
-  card_replica: 'Card with a light header: a replica, with its replication lag',
-  card_stopped: 'Card with a dashed outline: a node that is not running',
-  card_fact:
-    'Black badge (white in the dark theme): a fact that the other nodes cannot see, such as killed or paused',
-  card_opinion:
-    'Last line of a card: this node’s opinion of its peers, such as PFAIL or SDOWN. The opinion can be wrong',
-  card_missing:
-    'Cells: the shard’s last acknowledged writes. An empty, dashed cell is a write that has not reached this node',
-  card_harm: 'Red cells: a hatched write is at risk, and a struck-out write is lost',
-  card_fork: 'Vertical bar: the histories fork here. The writes after it are on one side only',
-  card_arrows:
+  arrows:
     'Arrows: green is replication, grey is client traffic, and violet is a vote. Amber is a failure report, or a link with latency or packet loss. A dotted arrow with a cross carries nothing',
-  card_partition:
-    'Dashed red line: a network partition. Drag a card across the line to move the node, or click the label to heal the partition',
-  ringMarks: 'Ring drawing',
-  ringWhere:
-    'This drawing is in the Failure detection tab. It also shows one node’s view, and deployments that are too large for cards.',
+  drawingMarks: 'Nodes drawn as circles',
+  drawingWhere:
+    'These marks appear in the Failure detection tab, and when you zoom in on a deployment of more than 60 nodes.',
   mark_master: 'Disc: a master. The arc shows its share of the 16\u202f384 slots',
   mark_replica:
-    'Ring: a replica, linked to its master. The thick part of the link shows its replication lag',
+    'Hollow circle: a replica. In a large deployment, the thick part of its link shows its replication lag',
   mark_belief:
     'Ticks around a node: its view of each other node. A short grey tick is a peer that it does not suspect, an amber tick is PFAIL, and a long red tick is FAIL',
   mark_timeout:
@@ -38,7 +25,7 @@ export const english = {
   mark_sentinel: 'Square: a Sentinel. Its ring shows which nodes it has marked as down',
   mark_quorum:
     'Ring around a master: the Sentinels that see it as down, with a notch at the quorum. It is amber during SDOWN and red at ODOWN. Dotted segments are Sentinels that are down; they count toward the total but cannot vote',
-  mark_wall: 'Hatched line: a network partition. Click its cross to heal it',
+  mark_wall: 'Hatched line: a network partition. In a large deployment, click its cross to heal it',
   words: 'Glossary',
   word_slot: 'slot',
   meaning_slot:

@@ -61,15 +61,22 @@ export function Legend({ onClose }: { readonly onClose: () => void }) {
       closeLabel={t('app.close')}
       width={1_040}
     >
-      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it may scroll */}
-      <ul className={styles.legend} data-testid="legend" tabIndex={0}>
-        {(Object.keys(SAMPLES) as (keyof typeof SAMPLES)[]).map((name) => (
-          <li key={name}>
-            <span aria-hidden>{SAMPLES[name]}</span>
-            {t(`legend.${name}`)}
-          </li>
-        ))}
-      </ul>
+      <LegendList />
     </Modal>
+  );
+}
+
+export function LegendList() {
+  const t = useT();
+  return (
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it may scroll
+    <ul className={styles.legend} data-testid="legend" tabIndex={0}>
+      {(Object.keys(SAMPLES) as (keyof typeof SAMPLES)[]).map((name) => (
+        <li key={name}>
+          <span aria-hidden>{SAMPLES[name]}</span>
+          {t(`legend.${name}`)}
+        </li>
+      ))}
+    </ul>
   );
 }

@@ -1,0 +1,19 @@
+import { expect } from '@playwright/test';
+import { command, openAfterKill } from './controls.ts';
+import { test } from './fixtures.ts';
+import { t } from './strings.ts';
+
+test('a node’s view opens in the Failure detection tab, and ends on the Overview', async ({
+  page,
+}) => {
+  await openAfterKill(page, 'A', 8);
+  const seenByB = t('stage.seenBy', { name: 'B' });
+
+  await command(page, `${t('app.seenBy')} B`);
+  await expect(page.getByTestId('suspicions').getByRole('button')).toHaveCount(6);
+  await expect(page.getByTestId('headline')).toHaveText(seenByB);
+
+  await page.getByRole('tab', { name: 'Overview' }).click();
+  await expect(page.getByTestId('picture')).toHaveAttribute('data-form', 'cards');
+  await expect(page.getByTestId('headline')).not.toHaveText(seenByB);
+});
