@@ -17,7 +17,7 @@ const KEY_SLOT: Lesson = {
         'The dot on the bar marks the key’s slot, and the colour shows the slot’s owner.',
         '横条上的圆点标出键所在的槽，颜色表示槽的归属。',
       ),
-      ...button('Move 300 slots to C', '把 300 个槽迁往 C', 'move slots 10623-10922 to C'),
+      ...button('Move 1000 slots to C', '把 1000 个槽迁往 C', 'move slots 9923-10922 to C'),
     },
     {
       waits: {
