@@ -65,8 +65,7 @@ const PHONE = { widthPx: 390, heightPx: 572, basePx: 14, leastPx: 12 };
 
 function layoutOnPhone(model: CardsModel, language: string) {
   const fit = fitIn(language);
-  const layout = arrangeStaged(shapesOf(model, fit, -1), PHONE)?.layout;
-  if (layout === undefined) throw new Error('the cards do not fit');
+  const layout = arrangeStaged(shapesOf(model, fit), PHONE).layout;
   return { fit, layout };
 }
 
@@ -74,7 +73,12 @@ test.each(['en', 'zh-CN'])('on a phone, the MOVED redirect has a label in %s', a
   const { model } = await openStep(MOVING, 'got a MOVED redirect');
   const { fit, layout } = layoutOnPhone(model, language);
 
-  const labels = placeLabels(model.links, layout, new Router(layout, new Map()), fit);
+  const labels = placeLabels(
+    model.links,
+    layout,
+    new Router(layout, { sources: [], sentinels: [], occupied: [] }),
+    fit,
+  );
 
   expect(labels.find(({ link }) => link.kind === 'redirect')?.text).toMatch(/^MOVED\D+\d+$/);
 });

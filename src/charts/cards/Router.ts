@@ -12,6 +12,7 @@ import {
   monitorRoutes,
   pastPileRoutes,
   replicationRoutes,
+  sentinelRoutes,
 } from './preferredRoutes.ts';
 import { withRoundCorners, type Route } from './route.ts';
 
@@ -71,6 +72,7 @@ export class Router {
       ...(isTree ? replicationRoutes(a, b, laneOf(from, masters)) : []),
       ...(toSentinel && from < 0 ? lookupRoutes(a, b) : []),
       ...(toSentinel && from >= 0 ? monitorRoutes(a, b, laneOf(to, this.#sentinels)) : []),
+      ...(this.#sentinels.includes(from) ? sentinelRoutes(a, b) : []),
       ...(from < 0 ? this.#clientRoutes(from, a, b) : []),
       ...directRoutes(a, b),
       ...pastPileRoutes(a, b),

@@ -30,7 +30,7 @@ const SPARSE_NODES_MAX = 9;
 interface Level extends Pick<CardSizes, 'lines' | 'sentinelLines' | 'gapY'> {
   readonly cardWidthMin: number;
   readonly canWrap?: boolean;
-  /** Whether the cards fill rows without regard to their roles. */
+  /** Whether the cards fill rows without regard to their roles, as a partition with many sides needs. */
   readonly isPacked?: boolean;
 }
 
@@ -71,7 +71,7 @@ export function areasOf({ widthPx, heightPx, leastPx }: Room, mostPx: number): r
 }
 
 /** Lists the levels of detail, best first. Lines that the user asked for come before high piles. */
-function levelsOf({ lines: wanted, nameWidth, hasPiles }: CardsShape): readonly Level[] {
+function levelsOf({ lines: wanted, nameWidth, hasPiles, bands }: CardsShape): readonly Level[] {
   const level = (lines: number, width: number, gapY: number, more?: Partial<Level>): Level => ({
     lines,
     sentinelLines: Math.min(1, lines),
@@ -83,7 +83,7 @@ function levelsOf({ lines: wanted, nameWidth, hasPiles }: CardsShape): readonly 
     level(0, 6.5, 2.6),
     level(0, 0, 2, { canWrap: true }),
     level(0, 0, 1.4, { canWrap: true }),
-    level(0, 0, 1.2, { canWrap: true, isPacked: true }),
+    ...(bands.length > 1 ? [level(0, 0, 1.2, { canWrap: true, isPacked: true })] : []),
   ];
   if (wanted === 0) return small;
   const fewer = Array.from({ length: wanted - 1 }, (_, less) => wanted - 1 - less);

@@ -14,7 +14,9 @@ export function layoutStaged(shape: CardsShape, staging: Staging, room: Room): C
       const layout = layoutCloseUp({ ...shape, hasPiles }, staging, area, isPhone);
       if (layout !== null) return layout;
     }
-  return layoutCards(shape, room, mostPx);
+  // Under Sentinel, a narrow card needs two lines for a replica's priority and offset.
+  const isNarrow = isPhone && shape.bands.some(({ sentinels }) => sentinels.length > 0);
+  return layoutCards({ ...shape, lines: Math.max(shape.lines, isNarrow ? 2 : 0) }, room, mostPx);
 }
 
 /** Whether every card has its lines, and every server has room for its piles. */

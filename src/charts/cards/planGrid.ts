@@ -1,7 +1,7 @@
 /** Divides the picture's width between the bands and their cards, and wraps blocks that do not fit. */
 import { clamp } from './Box.ts';
 import type { CardsShape } from './CardsLayout.ts';
-import { blocksOf, indentsOf, type Block } from './placeBlock.ts';
+import { blocksOf, INDENT, indentsOf, type Block } from './placeBlock.ts';
 import { rowWidthOf } from './placeClients.ts';
 
 export const BAND_PADDING = 0.6;
@@ -36,13 +36,15 @@ export type Row = readonly Block[];
 export function planGrid(shape: CardsShape, width: number, choice: GridChoice): Grid | null {
   const blocks = shape.bands.map((band) => blocksOf(band, choice.across, choice.sentinelRows));
   const indent = Math.max(0, ...blocks.flat().flatMap(({ columns }) => columns.flatMap(indentsOf)));
+  // Among many nodes, a replica has no ring, so its indent takes that room.
+  const cardWidthMin = choice.cardWidthMin + Math.max(0, indent - (shape.lines === 0 ? INDENT : 0));
   const rowsMax = choice.canWrap ? Math.max(...blocks.map(({ length }) => length)) : 1;
   for (let count = 1; count <= rowsMax; count++) {
     const needed = blocks.map((band) => columnsFor(band, count));
     const rows = blocks.map((band, at) =>
       wrap(band, choice.isRows ? Math.max(...needed) : (needed[at] ?? 1)),
     );
-    const grid = fitWidths(shape, rows, width, choice.isRows, choice.cardWidthMin + indent);
+    const grid = fitWidths(shape, rows, width, choice.isRows, cardWidthMin);
     if (grid !== null) return grid;
   }
   return null;

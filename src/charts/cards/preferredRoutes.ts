@@ -63,7 +63,8 @@ export function clientRoutes(client: Box, card: Box, lane: number, gap: number):
 
 /** From the right side of the clients to a Sentinel, apart from the links that carry their commands. */
 export function lookupRoutes(client: Box, sentinel: Box): readonly Route[] {
-  const start = { x: rightOf(client), y: centreOf(client).y };
+  const start = { x: rightOf(client), y: Math.min(centreOf(client).y, sentinel.y - 1.1) };
+  if (start.y < client.y + CORNER) return [];
   const via = (x: number, y: number, ...rest: Route): readonly Route[] =>
     x < start.x + 1 ? [] : [withRoundCorners([start, { x, y: start.y }, { x, y }, ...rest])];
   const { y } = centreOf(sentinel);
@@ -91,6 +92,21 @@ export function monitorRoutes(server: Box, sentinel: Box, lane: number): readonl
         ...curve([{ ...start, x: end.x - bend }, { ...start, x }, { ...end, x }, end]),
       ];
     });
+}
+
+/** Between two Sentinels of one column, on the side that has no monitoring lines. */
+export function sentinelRoutes(a: Box, b: Box): readonly Route[] {
+  if (a.x !== b.x) return [];
+  const from = a.y + HEADER_HEIGHT / 3;
+  const to = b.y + HEADER_HEIGHT / 3;
+  return [1.1, 0.6].map((reach) =>
+    withRoundCorners([
+      { x: rightOf(a), y: from },
+      { x: rightOf(a) + reach, y: from },
+      { x: rightOf(a) + reach, y: to },
+      { x: rightOf(b), y: to },
+    ]),
+  );
 }
 
 /** Between two rows of cards, past the piles: below the upper card, and down the lower card's right edge. */

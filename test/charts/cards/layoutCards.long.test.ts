@@ -41,7 +41,7 @@ function shapeOf(
     })),
     dividerWidth: 7.4,
     prefersRows: false,
-    lines: 1,
+    lines: sides.flat().length > 18 ? 0 : 1,
     nameWidth: 2.3,
     bar: sentinels.length > 0 ? null : 'slots',
     clients: [YOU, { end: CLIENT_END, kind: 'clients', band: -1 }],
@@ -136,7 +136,10 @@ test('up to 60 nodes, no parts overlap, all are inside, and no route crosses a p
       expect(cards).toHaveLength(stacked.length + sentinels.length);
       expect(fontPx).toBeGreaterThanOrEqual(room.leastPx);
       expect(
-        cards.filter(({ width, height }) => width < shape.nameWidth + 3 || height * fontPx < 24),
+        cards.filter(
+          ({ width, height }) =>
+            width < shape.nameWidth + (shape.lines > 0 ? 3 : 2) || height * fontPx < 24,
+        ),
       ).toEqual([]);
       expect(
         boxes.filter((box, at) => boxes.slice(at + 1).some((one) => overlaps(box, one))),

@@ -9,6 +9,7 @@ import { styleOf } from './styleOf.ts';
 import { useFit } from './useFit.ts';
 import { joins } from './chooseLinks.ts';
 import { CONSOLE_END } from '../../../charts/cards/clientEnds.ts';
+import { hueOfShard } from '../../shared/chart/hueOf.ts';
 
 const HEAD_SIZE = 0.55;
 const CROSS_SIZE = 0.35;
@@ -47,7 +48,12 @@ export function Arrows({
   const nameOf = (end: number): string => names[end] ?? '';
   return (
     <>
-      <svg className={styles.arrows} viewBox={`0 0 ${layout.width} ${layout.height}`} aria-hidden>
+      <svg
+        data-sites={(layout.bands.length > 0 && layout.dividers.length === 0) || undefined}
+        className={styles.arrows}
+        viewBox={`0 0 ${layout.width} ${layout.height}`}
+        aria-hidden
+      >
         {links.map((link) => (
           <Arrow
             key={`${link.kind} ${link.state} ${link.from} ${link.to}`}
@@ -93,7 +99,7 @@ function Arrow({ link, isChosen, title }: ArrowProps) {
   return (
     <g
       data-kind={kind}
-      style={extra > 0 ? { strokeWidth: LEAST_WIDTH + extra } : undefined}
+      style={extra > 0 ? { strokeWidth: LEAST_WIDTH + extra } : hueOfShard(link.shard ?? -1)}
       data-state={state}
       data-own={from === CONSOLE_END || undefined}
       data-link={title === null ? undefined : `${from} ${to}`}

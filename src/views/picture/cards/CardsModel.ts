@@ -115,6 +115,8 @@ export interface Link {
   readonly share?: number;
   /** The progress of a full sync on a replication link. */
   readonly syncShare?: number;
+  /** The shard of a replication link. */
+  readonly shard?: number;
 }
 
 export interface SlotsBar {

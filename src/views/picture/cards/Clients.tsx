@@ -13,6 +13,7 @@ import { useFit } from './useFit.ts';
 
 /** The width and height of a card's button, in em. */
 const BUTTON_SIZE = 1.8;
+const TWO_PHRASES_WIDTH_MIN = 15;
 
 export interface ClientsProps {
   readonly box: Box;
@@ -91,7 +92,13 @@ function frameOf({ box, model, instance }: ClientsProps) {
 /** @param props.reserved the width that an icon takes from the first line */
 function Lines({ box, model, instance, reserved }: ClientsProps & { readonly reserved: number }) {
   const phrases = model.instances[instance ?? -1]?.phrases ?? model.clients;
-  return (isTall(box) ? phrases.map((one) => [one]) : [byUrgency(phrases)]).map((line, at) => (
+  const failures = phrases.filter(({ tone }) => tone === 'failed');
+  // A narrow card has room for one phrase, and a failure matters more than the number of clients.
+  const isCrowded =
+    instance === undefined && failures.length > 0 && box.width < TWO_PHRASES_WIDTH_MIN;
+  return (
+    isTall(box) ? phrases.map((one) => [one]) : [isCrowded ? failures : byUrgency(phrases)]
+  ).map((line, at) => (
     <span key={at}>
       <Parts phrases={line} width={box.width - 1.2 - (at === 0 ? reserved : 0)} />
     </span>

@@ -87,7 +87,7 @@ export const NodeCard = memo(function NodeCard(props: NodeCardProps) {
           />
         )}
       </div>
-      {hasButtons && <CardActions card={card} form={buttons} width={width} />}
+      {buttons !== 'none' && <CardActions card={card} form={buttons} width={width} />}
     </li>
   );
 });

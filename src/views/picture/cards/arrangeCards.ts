@@ -9,14 +9,12 @@ import { CONSOLE_END, instanceEnd } from '../../../charts/cards/clientEnds.ts';
 import { layoutCards, type Room } from '../../../charts/cards/layoutCards.ts';
 import { CLIENT_END } from '../../../protocol/Frame.ts';
 import type { Band, CardsModel } from './CardsModel.ts';
-import { NAME_SCALE } from './fitCard.ts';
+import { NAME_SCALE, NAME_WIDTH_MAX } from './fitCard.ts';
 import { NO_CLIENTS } from './readClients.ts';
 import type { Fit } from './useFit.ts';
 
 /** The room for the separator between two parts of a heading. */
 export const SEPARATOR_WIDTH = 1.1;
-/** A longer name is shortened on a small card. */
-const NAME_WIDTH_MAX = 9;
 
 export interface Shapes {
   readonly plain: CardsShape;

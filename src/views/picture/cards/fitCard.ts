@@ -13,6 +13,8 @@ import type { Fit } from './useFit.ts';
 
 /** These lengths are in em, and match NodeCard.module.css. */
 export const NAME_SCALE = 1.2;
+/** A longer name is shortened before a mark is left out. */
+export const NAME_WIDTH_MAX = 9;
 const ITEM_GAP = 0.45;
 const ICON_WIDTH = 2;
 const BADGE_PADDING = 1.1;
@@ -22,6 +24,8 @@ const BADGES_MAX = 2;
 export const MENU_BUTTON_WIDTH = 2;
 /** A narrower card has no room for two buttons beside its menu button. */
 const BUTTON_ROW_WIDTH_MIN = 13;
+/** On a narrower card, the button would cover the name. The card still has its context menu. */
+const MENU_BUTTON_CARD_WIDTH_MIN = 5.4;
 
 interface CardSize {
   readonly width: number;
@@ -35,7 +39,7 @@ export type CardButtons = 'row' | 'menu' | 'none';
 export function chooseButtons(card: Card, size: CardSize): CardButtons {
   const kept = card.lines.filter(({ rank }) => rank < Rank.example);
   const hasRoom = size.width >= BUTTON_ROW_WIDTH_MIN && size.lines > countLines(kept);
-  return hasRoom ? 'row' : 'menu';
+  return hasRoom ? 'row' : size.width >= MENU_BUTTON_CARD_WIDTH_MIN ? 'menu' : 'none';
 }
 
 /** Returns the height of a card's content in lines. A list of keys takes several. */
@@ -78,7 +82,10 @@ export function fitCard(
 ): FittedCard {
   const lineWidth = width - 2 * paddingOf(width) - 0.2;
   const headerWidth = lineWidth - (buttons === 'menu' ? MENU_BUTTON_WIDTH : 0);
-  const icons = chooseIcons(card, headerWidth - measure(card.name, true) * NAME_SCALE, buttons);
+  const icons = chooseIcons(
+    card,
+    headerWidth - Math.min(NAME_WIDTH_MAX, measure(card.name, true) * NAME_SCALE),
+  );
   const inner = headerWidth - icons.length * ICON_WIDTH;
   const available = buttons === 'row' ? count - 1 : count;
   const chosen = chooseLines(card.lines, available);
@@ -94,9 +101,12 @@ export function fitCard(
     byRank,
   );
   const name = shortenToFit(card.name, (text) => measure(text, true) * NAME_SCALE <= inner);
+  // A small card needs the room for its lag, and its place and colour show that it is a replica.
+  const isRoleDrawn =
+    count === 0 && width < BUTTON_ROW_WIDTH_MIN && card.role.key === 'cards.role_replicaOf';
   const texts = fitWordings(
     items.map((item) => ({
-      texts: wordingsOf(t, item),
+      texts: isRoleDrawn && item === card.role ? [] : wordingsOf(t, item),
       widthOf: (text) =>
         ITEM_GAP + (item === card.role ? measure(text) : measure(text, true) + BADGE_PADDING),
       isGreedy: item.tone === 'fact' || (item === card.role && card.look === 'master'),
@@ -116,14 +126,9 @@ export function fitCard(
   };
 }
 
-/** One icon is shown even if the name must be shortened for it, unless the menu button has its place. */
-function chooseIcons(
-  { lines, ring }: Card,
-  room: number,
-  buttons: CardButtons,
-): FittedCard['icons'] {
+function chooseIcons({ lines, ring }: Card, room: number): FittedCard['icons'] {
   const squares = lines.flatMap(({ kind }) => (kind === 'lost' || kind === 'atRisk' ? kind : []));
-  const count = Math.max(Number(buttons !== 'menu'), Math.floor(room / ICON_WIDTH));
+  const count = Math.max(0, Math.floor(room / ICON_WIDTH));
   return [...squares.slice(0, 1), ...(ring ? (['ring'] as const) : [])].slice(0, count);
 }
 

@@ -65,6 +65,7 @@ function replicationLink(moment: Moment, node: number): readonly Link[] {
       to: node,
       kind: 'replication',
       state,
+      shard: moment.shardOf(node),
       ...(syncShare !== null && { syncShare }),
     },
   ];

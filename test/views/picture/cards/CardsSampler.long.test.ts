@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { FrameBuffer } from '../../../../src/store/link/FrameBuffer.ts';
 import { CardsSampler } from '../../../../src/views/picture/cards/CardsSampler.ts';
-import { cardNamed, momentOf } from '../../../support/cardsOf.ts';
+import { momentOf } from '../../../support/cardsOf.ts';
 import { ObservedRun } from '../../../support/observedRun.ts';
 
 function samplerOf(run: ObservedRun, speed = 1) {
@@ -20,11 +20,7 @@ function samplerOf(run: ObservedRun, speed = 1) {
       run.to(run.world.nowUs / 1_000 + 100);
       return sampler.sample((nowMs += 101));
     }).filter(Boolean).length;
-  const writes = () => {
-    const model = sampler.model();
-    return model && cardNamed(model, 'A').lines.find((line) => line.kind === 'writes')?.row;
-  };
-  return { sampler, playback, play, writes };
+  return { sampler, play };
 }
 
 test('figures change once a second at real speed, and with every summary in slow motion', () => {
@@ -42,31 +38,14 @@ test('a kill is shown at once', () => {
   expect(sampler.model()?.cards[0]?.look).toBe('stopped');
 });
 
-test('writes stand still under the pointer, but never hide a loss or a pause', () => {
-  const run = new ObservedRun().to(5_000).give({ type: 'replication.delay', delayUs: 500_000 });
-  const { sampler, playback, play, writes } = samplerOf(run);
-  const held = writes();
-  sampler.holdWrites(true);
-  play(15);
-  expect(writes()).toEqual(held);
-  playback.isPlaying = false;
-  play(1);
-  expect(writes()).toEqual(momentOf(run).summary.lastWrites?.rows[0]);
+test('a growing pile is a figure, but a loss and each step of a ring are shown at once', () => {
+  const run = new ObservedRun().to(5_000).give({ type: 'replication.delay', delayUs: 5_000_000 });
+  const { sampler, play } = samplerOf(run.to(5_500));
+  expect(play(20)).toBe(2);
 
-  playback.isPlaying = true;
   run.kill(0);
   play(1);
 
-  expect(writes()?.lost).toBeGreaterThan(0);
-});
-
-test('the pointer does not hold the writes of a replica’s previous shard', () => {
-  const run = new ObservedRun({ config: { 'repl-diskless-sync-delay': '1' } }).to(5_000);
-  run.type(4, `CLUSTER REPLICATE ${run.summary.nodes[0]?.id}`).to(5_010);
-  const { sampler, play, writes } = samplerOf(run);
-  sampler.holdWrites(true);
-  play(30);
-
-  const moved = cardNamed(sampler.model()!, 'B/1').lines.find((line) => line.kind === 'writes');
-  expect(moved?.row.cells.at(-1)?.serial).toBe(writes()?.cells.at(-1)?.serial);
+  expect(sampler.model()?.piles.at(-1)).toMatchObject({ kind: 'lost', node: 0 });
+  expect(play(20)).toBeGreaterThan(8);
 });

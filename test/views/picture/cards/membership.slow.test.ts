@@ -78,7 +78,7 @@ test('a shard sends its slots away without a warning, and disappears from every 
   const { places } = layoutLargeCluster(cluster, 900, 500);
 
   expect(saidBy(models[12] as CardsModel, 'A').join('; ')).toMatch(
-    /^Being removed; sending to [BCD]; \d+ keys; \d+ slots$/,
+    /^Being removed; sending to [BCD]; Slots: \d+ · Keys: \d+$/,
   );
   expect(warningsIn(models)).toEqual([]);
   expect(modelOf(run).bands.map(({ nodes }) => nodes)).toEqual([[1, 2, 3, 5, 6, 7]]);

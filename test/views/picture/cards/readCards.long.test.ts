@@ -6,6 +6,7 @@ import { readCards } from '../../../../src/views/picture/cards/readCards.ts';
 import { findingsOf } from '../../../../src/views/picture/cards/slotFindings.ts';
 import {
   cardNamed,
+  fitIn,
   modelOf,
   momentOf,
   saidBy,
@@ -13,6 +14,7 @@ import {
   textOf,
 } from '../../../support/cardsOf.ts';
 import { startWords } from '../../../../tools/screen/startWords.ts';
+import { arrangeAll, shapesOf } from '../../../../src/views/picture/cards/arrangeCards.ts';
 
 beforeAll(startWords);
 
@@ -23,11 +25,18 @@ const PLAIN = 'mode replication';
 const at = (atS: number, faults: readonly string[], settings = ''): CardsModel =>
   modelOf(scriptedRun(settings, faults, atS));
 
-/** Each band's columns, with a dot for each level of indentation. */
+function depthOf(stack: CardsModel['bands'][0]['stacks'][0], node: number): number {
+  const { parent = -1 } = stack.find((card) => card.node === node) ?? {};
+  return parent < 0 ? 0 : 1 + depthOf(stack, parent);
+}
+
+/** Each band's columns, with a dot for each source above a replica. */
 function stacksOf({ bands, names }: CardsModel): readonly string[] {
   return bands.map(({ stacks }) =>
     stacks
-      .map((stack) => stack.map(({ node, depth }) => '.'.repeat(depth) + names[node]).join(' '))
+      .map((stack) =>
+        stack.map(({ node }) => '.'.repeat(depthOf(stack, node)) + names[node]).join(' '),
+      )
       .join(' | '),
   );
 }
@@ -46,8 +55,10 @@ function ownersOf({ bar }: CardsModel): readonly string[] {
   return bar.kind === 'slots' ? bar.segments.map(({ says }) => textOf(says)) : [];
 }
 
-function rowsOf(model: CardsModel, name: string) {
-  return cardNamed(model, name).lines.flatMap((line) => (line.kind === 'writes' ? line.row : []));
+function pilesOf({ piles, names }: CardsModel, name: string): readonly string[] {
+  return piles.flatMap(({ node, kind, contents }) =>
+    names[node] === name ? `${contents.count} ${kind}` : [],
+  );
 }
 
 describe('a failover in a cluster', () => {
@@ -60,7 +71,8 @@ describe('a failover in a cluster', () => {
     expect(linksOf(model, 'client')).toEqual(['clients>A up', 'clients>B up', 'clients>C up']);
     expect(ownersOf(model)).toEqual(['A', 'B', 'C']);
     expect(textOf(model.bar.verdict)).toBe('All 16\u202f384 slots are served');
-    expect(saidBy(model, 'B/1')).toContain('Suspects no other node');
+    expect(saidBy(model, 'B/1').join()).toMatch(/^Replica of B,\d+ keys,in sync$/);
+    expect([...model.meters, ...model.cards.flatMap(({ ring }) => ring ?? [])]).toEqual([]);
   });
 
   test('during detection, the killed master keeps its place and the others wait for it', () => {
@@ -70,12 +82,13 @@ describe('a failover in a cluster', () => {
 
     expect(stacksOf(model)).toEqual(['A .A/1 | B .B/1 | C .C/1']);
     expect(saidBy(model, 'A')).toEqual([
-      'Master, still counts as 1 of 3',
+      'Master',
       '× killed',
       `${lost} acknowledged writes are lost`,
       'It has no data file, so its data is gone',
     ]);
-    expect(saidBy(model, 'A/1')).toContain(`${lost} writes behind`);
+    expect(pilesOf(model, 'A')).toEqual([`${lost} lost`]);
+    expect(cardNamed(model, 'C').ring).toMatchObject({ state: 'overdue', peer: 0 });
     expect(saidBy(model, 'C').at(-1)).toMatch(/^No reply from A for \d\.\d of 2 s$/);
     expect(linksOf(model, 'replication')[0]).toBe('A>A/1 broken');
     expect(model.clients.map(textOf)).toEqual([
@@ -97,6 +110,8 @@ describe('a failover in a cluster', () => {
     const won = modelOf(run.until(({ failovers }) => failovers[0]?.outcome === 'won', 2_000));
 
     expect(linksOf(won, 'vote').toSorted()).toEqual(['B>A/1 up', 'C>A/1 up']);
+    expect(waiting.meters).toMatchObject([{ kind: 'votes', node: 3, count: 0, needed: 2 }]);
+    expect(won.meters).toMatchObject([{ kind: 'votes', node: 3, count: 2, needed: 2 }]);
     expect(saidBy(won, 'B')).toContain('voted for A/1');
     expect(stacksOf(won)).toEqual(['A/1 A | B .B/1 | C .C/1']);
     expect([saidBy(won, 'A/1')[0], saidBy(won, 'A')[0]]).toEqual(['New master', 'Replaced master']);
@@ -106,14 +121,27 @@ describe('a failover in a cluster', () => {
     expect(cardNamed(later, 'B').lines.at(-1)).toMatchObject({ phrase: { tone: 'quiet' } });
   });
 
-  test('the writes of a killed node end at its last one', () => {
-    const [before] = rowsOf(at(4.5, ['4 kill A']), 'A');
-    const after = at(20, ['4 kill A']);
+  test.each(['', 'replicas 3', SENTINEL, 'masters 10; replicas 2'])(
+    'with “%s”, only the old and the new master move, and they swap places',
+    (settings) => {
+      const room = { widthPx: 1_366, heightPx: 375, basePx: 14, leastPx: 12 };
+      const run = scriptedRun(settings, [DELAY], 11);
+      const places = () =>
+        arrangeAll(shapesOf(modelOf(run), fitIn()), room)
+          .layout.cards.toSorted((a, b) => a.node - b.node)
+          .map(({ x, y, width, height }) => [x, y, width, height].join());
+      const before = places();
+      run.kill(0);
+      const seen = Array.from(
+        { length: 24 },
+        (_, step) => (run.to(11_000 + 250 * step), places().join(' ')),
+      );
+      const winner = run.summary.failovers[0]?.winner ?? -1;
+      const swapped = before.with(0, before[winner]!).with(winner, before[0]!);
 
-    expect(rowsOf(after, 'A')).toEqual([before]);
-    expect(before?.cells.every(({ isHeld }) => isHeld)).toBe(true);
-    expect(rowsOf(after, 'A/1')[0]?.shared).toEqual([]);
-  });
+      expect([...new Set(seen)]).toEqual([before.join(' '), swapped.join(' ')]);
+    },
+  );
 
   test('a replica that changes its master moves to that column, also after its promotion', () => {
     const run = scriptedRun('replicas 2', [], 3);
@@ -123,11 +151,11 @@ describe('a failover in a cluster', () => {
 
     run.type(mover, 'CLUSTER FAILOVER').to(18_000);
 
-    expect(stacksOf(modelOf(run))).toEqual(['A .A/1 | A/2 .B .B/1 .B/2 | C .C/1 .C/2']);
+    expect(stacksOf(modelOf(run))).toEqual(['A .A/1 | A/2 .B/1 .B .B/2 | C .C/1 .C/2']);
   });
 
   test('only the followed shard of a deployment that is too large has cards', () => {
-    const model = modelOf(scriptedRun('masters 10; replicas 2', ['3 kill H'], 3.5), 7);
+    const model = modelOf(scriptedRun('masters 21; replicas 2', ['3 kill H'], 3.5), 7);
     const { bar, names } = model;
     const segments = bar.kind === 'slots' ? bar.segments : [];
 
@@ -187,10 +215,11 @@ describe('network faults', () => {
     ]);
   });
 
-  test('the side that the clients reach comes first', () => {
+  test('the clients stand on the only side that they reach', () => {
     const model = at(5, ['4 cut A from all and clients']);
 
-    expect(headingsOf(model.bands)[1]).toBe('Minority, 1 of 3 masters, no clients');
+    expect(model.instances[0]?.band).toBe(1);
+    expect(headingsOf(model.bands)[0]).toBe('Minority, 1 of 3 masters, no clients');
     expect(linksOf(model, 'client')[0]).toBe('clients>A broken');
   });
 
@@ -228,20 +257,20 @@ describe('Sentinel and plain replication', () => {
   });
 
   test('each Sentinel names its master, and never calls a silent one up', () => {
-    expect(saidBy(at(12, [], SENTINEL), 'S1')).toEqual([
-      'Sentinel',
-      'Master of mymaster: A',
-      'Sees A as up',
-    ]);
+    expect(saidBy(at(12, [], SENTINEL), 'S1')).toEqual(['Sentinel', 'Master: A', 'Sees A as up']);
     expect(saidBy(at(13.5, ['12 kill A'], SENTINEL), 'S1').at(-1)).toMatch(/^No reply from A/);
 
     const alone = at(16, ['12 kill A', '12 kill S2', '12 kill S3'], SENTINEL);
 
-    expect(saidBy(alone, 'S1').at(-1)).toBe('Sees A as down (SDOWN), with 1 agreeing (2 needed)');
+    expect(cardNamed(alone, 'S1').ring?.state).toBe('suspected');
+    expect(saidBy(alone, 'S1').at(-1)).toBe(
+      'Sentinels that S1 knows to see A as down: 1. The quorum is 2.',
+    );
+    expect(linksOf(alone, 'monitor')).toEqual(['S1>A connecting']);
     expect(saidBy(alone, 'S2')).toEqual(['Sentinel', '× killed']);
   });
 
-  test('in a split brain, the old master has writes of its own after the fork', () => {
+  test('in a split brain, the old master has writes at risk, and each side monitors its master', () => {
     const run = scriptedRun(SENTINEL, ['12 cut A, S1 from A/1, A/2, S2, S3'], 20);
     const model = modelOf(run);
 
@@ -252,7 +281,16 @@ describe('Sentinel and plain replication', () => {
     expect(saidBy(model, 'A')[0]).toBe('Old master');
     expect(saidBy(model, 'S1')).toContain('Master: A (outdated)');
     expect(textOf(model.bar.verdict)).toBe('The Sentinels disagree about the master of mymaster');
-    expect(rowsOf(model, 'A')).toMatchObject([{ added: run.summary.ledger.atRisk }]);
+    expect(pilesOf(model, 'A')).toEqual([`${run.summary.ledger.atRisk} atRisk`]);
+    expect(linksOf(model, 'monitor')).toEqual(['S1>A up', 'S2>A/1 up', 'S3>A/1 up']);
+  });
+
+  test('the clients’ lookup names the master that a Sentinel gave them', () => {
+    const labelAt = (atS: number) =>
+      textOf(at(atS, ['12 kill A'], SENTINEL).links.find(({ kind }) => kind === 'lookup')!.label!);
+
+    expect(labelAt(13)).toMatch(/^Who is the master\?/);
+    expect(labelAt(20)).toBe('Asked for the master → A/1');
   });
 
   test('the bar offers to promote a replica of a master that is down, but not during a prediction', () => {
@@ -266,22 +304,19 @@ describe('Sentinel and plain replication', () => {
     });
   });
 
-  test('a master that restarts empty says so, and does not move the fork of the others', () => {
+  test('a master that restarts empty says so, and keeps its pile of lost writes', () => {
     const faults = [DELAY, '8 kill A', '9 A/1> REPLICAOF NO ONE', '9 A/2> REPLICAOF NO ONE'];
-    const [before] = rowsOf(at(12, faults, `${PLAIN}; replicas 2`), 'A/1');
     const run = scriptedRun(
       `${PLAIN}; replicas 2`,
       [...faults, '12 restart A without files'],
       12.5,
     );
-    const [after] = rowsOf(modelOf(run), 'A/1');
 
-    expect(before?.shared).toHaveLength(3);
-    expect(after?.shared).toEqual(before?.shared);
+    expect(pilesOf(modelOf(run), 'A')).toContain(`${run.summary.ledger.lost} lost`);
     expect(saidBy(modelOf(run), 'A')).toContain('Empty: it has no keys');
   });
 
-  test('a replica of a replica is indented under its source', () => {
+  test('a replica of a replica follows its source', () => {
     const run = scriptedRun(PLAIN, [], 8);
     const { ip, port } = run.summary.nodes[1] ?? {};
 
@@ -332,10 +367,11 @@ describe('operations', () => {
     expect(all).toEqual(expect.arrayContaining(['Redis 8.8', 'Redis 7.0', 'next to restart']));
   });
 
-  test('a full sync is on the card of its replica', () => {
+  test('a full sync is on the card and the link of its replica', () => {
     const faults = ['3 A> CONFIG SET rdb-key-save-delay 100000', '3 restart A/1 without files'];
 
     expect(saidBy(at(10, faults, PLAIN), 'A/1').join()).toMatch(/Full sync/);
+    expect(at(10, faults, PLAIN).links.find(({ to }) => to === 1)?.syncShare).toBeLessThan(1);
   });
 });
 

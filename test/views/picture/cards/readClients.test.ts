@@ -40,7 +40,7 @@ test('an instance keeps its side when a node moves, and can be moved itself', ()
 });
 
 test('a typed key shows its slot, its redirection, and its value on the master first', () => {
-  const lines = ['2 delay replication by 500 ms', '3 A> -c SET user:1 x', '3.1 A> AUTH secret'];
+  const lines = ['2 delay replication by 500 ms', '3 A> -c SET user:1 x'];
   const bench = new HostBench(engineApi);
   bench.get('run.open', { ...runOf(lines), atUs: 3_200_000 });
   bench.wait(500);
@@ -48,15 +48,16 @@ test('a typed key shows its slot, its redirection, and its value on the master f
     ...momentOf(scriptedRun('', lines, 3.2)),
     summary: bench.events('summary').at(-1)!,
   };
-  const model = readCards({ ...moment, isConsoleOpen: true });
+  const model = readCards({ ...moment, isConsoleOpen: true, canSend: true });
 
-  expect(model.commands.map(({ argv }) => argv[0])).toEqual(['SET']);
-  expect(textOf(model.slotOfCommand!)).toBe('user:1 is in slot 10778, on B');
+  expect(model.you?.command?.argv[0]).toBe('SET');
+  expect(textOf(model.keySlot!.says)).toBe('“user:1” hashes to slot 10778, which B owns');
+  expect(model.piles.map(({ followed }) => followed)).toEqual([null, 'SET user:1 x', null]);
   expect(arrowsOf(model, CONSOLE_END)).toEqual(['B up']);
   expect(model.links.find(({ kind }) => kind === 'redirect')?.from).toBe(0);
   expect(cardNamed(model, 'B').lines[0]).toMatchObject({ keys: [{ value: 'x' }] });
   expect(cardNamed(model, 'B/1').lines[0]).toMatchObject({ keys: [{ value: null }] });
-  expect(readCards(moment).commands).toEqual([]);
+  expect(readCards(moment).keySlot).toBeNull();
 });
 
 test('an application has its outcomes on its card, and arrows only to the nodes that it uses', () => {

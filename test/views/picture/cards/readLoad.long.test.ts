@@ -75,9 +75,13 @@ test('a replica shows one stale read, and has an arrow from the clients in every
 });
 
 test('twelve equally wide cards fit beside the side panel of a laptop', () => {
-  const shapes = shapesOf(modelOf(simulate('twelveNodes', 4)), fitIn(), -1);
-  const { cards = [] } =
-    arrangeAll(shapes, { widthPx: 990, heightPx: 340, basePx: 14, leastPx: 12 })?.layout ?? {};
+  const shapes = shapesOf(modelOf(simulate('twelveNodes', 4)), fitIn());
+  const { cards } = arrangeAll(shapes, {
+    widthPx: 990,
+    heightPx: 340,
+    basePx: 14,
+    leastPx: 12,
+  }).layout;
 
   expect(cards.filter(({ lines }) => lines >= 2)).toHaveLength(12);
   expect(

@@ -50,7 +50,7 @@ function falseClaims({ world, summary }: ObservedRun, card: Card): readonly stri
       'cards.atRisk': () => unsafe.filter(({ reason }) => reason === null).length === count,
       'cards.seesFail': () => hasFlag('fail', names),
       'cards.suspects': () => hasFlag('fail?', names),
-      'cards.suspectsNone': () => flagged('fail').length + flagged('fail?').length === 0,
+      'cards.inSync': () => info.includes('master_link_status:up'),
       'cards.killed': () => info === '',
       'cards.refuses': () =>
         error !== 'CLUSTERDOWN' || world.servers[card.node]?.cluster?.state !== 'ok',
@@ -85,7 +85,9 @@ test.each(sampleOf(SEEDS, 10))(
       summary.ledger.atRisk,
     ]);
     expect(leaks).toEqual([]);
-    expect(bands.flatMap(({ stacks }) => stacks.flat())).toHaveLength(summary.nodes.length);
+    expect(bands.flatMap(({ stacks, sentinels }) => [...stacks.flat(), ...sentinels])).toHaveLength(
+      summary.nodes.length,
+    );
     expect(
       cards.flatMap(phrasesOf).filter((one) => wordingsOf(fitIn().t, one).length === 0),
     ).toEqual([]);

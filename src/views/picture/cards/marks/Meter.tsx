@@ -5,7 +5,7 @@ import styles from './Marks.module.css';
 
 /** These lengths are in em, and match Marks.module.css. */
 const GAP = 0.5;
-const BOX = { widthMax: 2.4, padding: 0.55, shareMax: 0.55 };
+const BOX = { widthMax: 2.4, padding: 0.55, shareMax: { onCard: 0.55, apart: 0.42 } };
 
 interface MeterProps {
   readonly meter: MeterModel;
@@ -20,9 +20,14 @@ export function Meter({ meter, width, isOnCard }: MeterProps) {
   const { kind, boxes, says } = meter;
   const tone = kind === 'votes' ? 'vote' : 'plain';
   const title = say(`cards.${isOnCard ? 'meterTitle' : 'meterOf'}_${kind}`, tone, says.params);
-  const boxesWidth = Math.min(boxes.length * BOX.widthMax, width * BOX.shareMax);
+  const boxesWidth = Math.min(
+    boxes.length * BOX.widthMax,
+    width * BOX.shareMax[isOnCard ? 'onCard' : 'apart'],
+  );
   const tally = say('cards.meterCount', 'plain', says.params);
-  const [name, count] = all([title, tally], width - boxesWidth - 2 * GAP, GAP);
+  const room = width - boxesWidth - GAP;
+  const [name = ''] = all([title], room);
+  const [count] = all([tally], room - measure(name, true) - GAP);
   const drawnWidth = name || count ? boxesWidth : Math.min(width, boxes.length * BOX.widthMax);
   const hasNames = boxes.every(
     (one) => measure(one, true) + BOX.padding <= drawnWidth / boxes.length,

@@ -77,14 +77,15 @@ export function messagesOf(traffic: Traffic): readonly Message[] {
   return messages;
 }
 
-/** A frame does not name a packet's instance, so the packet is drawn only if one instance uses its node. */
+/** A frame does not name a packet's instance, so the packet is drawn only if one arrow leads to its node. */
 function routeOfPacket(traffic: Traffic, from: number, to: number, isTyped: boolean): Route | null {
   const { router, links, summary } = traffic;
   if (from >= 0 && to >= 0) return router.route(from, to);
   const routeAt = (end: number): Route | null =>
     from < 0 ? router.route(end, to) : router.route(from, end);
   if (isTyped && links.some((link) => link.from === CONSOLE_END)) return routeAt(CONSOLE_END);
-  if ((summary.clients.instances?.length ?? 1) === 1) return router.route(from, to);
+  if ((summary.clients.instances?.length ?? 1) === 1 && !traffic.layout.isDense)
+    return router.route(from, to);
   const [only, other] = links.filter(
     (link) => link.kind === 'client' && link.from !== CONSOLE_END && link.to === Math.max(from, to),
   );

@@ -29,11 +29,10 @@ test('a vote in flight has a label only if its arrow has none', () => {
   const run = scriptedRun('', ['4 kill A'], 5).to(Math.floor(wonUs / 125 - 1) / 8);
   const model = modelOf(run);
   const fit = fitIn();
-  const layout = arrangeAll(shapesOf(model, fit, -1), ROOM)?.layout;
-  if (layout === undefined) throw new Error('the cards do not fit');
+  const layout = arrangeAll(shapesOf(model, fit), ROOM).layout;
   const labelsWith = (links: readonly Link[]): string => {
     const [scene, log] = sceneOf(run, { slowSegment: 'vote' });
-    const router = new Router(layout, new Map());
+    const router = new Router(layout, { sources: [], sentinels: [], occupied: [] });
     const traffic = { ...scene, layout, router, links, fit, selected: [], isMain: true };
     drawMessages(scene.context, traffic, messagesOf(traffic));
     return log.of('fillText').join();
