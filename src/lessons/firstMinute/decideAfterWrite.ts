@@ -134,7 +134,13 @@ function decideLost(state: WriteState): Step {
   const reply = read && readReply(read);
   if (read && (reply?.kind === 'nil' || reply?.kind === 'value'))
     return { ...lost, command: read.argv, reply: reply.short };
-  const isServed = scene.summary.slots === undefined || scene.nodes[master]?.isClusterOk === true;
+  // The read may pass through another node of the cluster, which must know the new master.
+  const isServed =
+    scene.summary.slots === undefined ||
+    scene.nodes.every(
+      ({ isClusterOk }, node) =>
+        isClusterOk || !isRunning(scene, node) || isCutOff(scene, node, [master]),
+    );
   return { id: 'read', moves: isServed ? [{ kind: 'send', argv, node: master }] : [] };
 }
 

@@ -6,21 +6,22 @@ import type { NodeIndex, WorldInput } from '../../protocol/WorldInput.ts';
 import { findMaster, hasAutomaticFailover, isRunning, listOthers } from './shardState.ts';
 import type { Round, Scene } from './Step.ts';
 
-const DELAY_US = 2_000_000;
-/** With a shorter delay, the write may arrive before the run has paused. */
-const DELAY_US_MIN = 500_000;
+/** With these delays, about 35 writes of the default traffic wait, which the picture draws one by one. */
+const CLUSTER_DELAY_US = 700_000;
+const DELAY_US = 250_000;
 /** The slow replica lacks a write for this long after the other one has acknowledged it. */
 const SLOWER_US = 3_000_000;
 
 /** Returns the inputs that are still needed before the round's write. */
 export function planPreparation(scene: Scene, round: Round): readonly WorldInput[] {
-  const { faults, settings } = scene.summary;
+  const { faults, settings, slots } = scene.summary;
   const needsDelay = round.topic !== 'partition';
-  const hasDelay = settings.replicationDelayUs >= DELAY_US_MIN;
+  const hasDelay = settings.replicationDelayUs >= DELAY_US;
+  const delayUs = slots === undefined ? DELAY_US : CLUSTER_DELAY_US;
   const inputs = scene.nodes.flatMap((_, node) => restoreNode(scene, node));
   if (faults.length > 0) inputs.unshift({ type: 'link.heal', fault: 'all' });
   if (needsDelay !== hasDelay)
-    inputs.push({ type: 'replication.delay', delayUs: needsDelay ? DELAY_US : 0 });
+    inputs.push({ type: 'replication.delay', delayUs: needsDelay ? delayUs : 0 });
   return [...inputs, ...prepareReplicas(scene, round)];
 }
 

@@ -31,6 +31,8 @@ import { EXAMPLE_WRITE, youStore } from './youBox.ts';
 
 /** The speed of the waits in which there is little to see. */
 const HURRIED_SPEED = 4;
+/** The screen time in which a waiting write reaches its replica. */
+const ARRIVAL_S = 2;
 const FIRST_ROUND: Round = { topic: 'crash', fromUs: 0, argv: EXAMPLE_WRITE.split(' '), shard: 0 };
 
 /** The rounds so far, oldest first. A rewind returns to an earlier one. */
@@ -71,8 +73,8 @@ export async function makeMove(move: Move): Promise<void> {
   if (move.kind === 'share') return openDialog('share');
   if (move.kind === 'finish') return leaveFirstMinute();
   if (move.kind === 'reopen') return startInNewRun();
-  if (move.kind === 'arrive' || move.kind === 'continue')
-    return void (await requestOrNotify('transport.play', null));
+  if (move.kind === 'arrive') return playDelay();
+  if (move.kind === 'continue') return void (await requestOrNotify('transport.play', null));
   if (move.kind !== 'write' && move.kind !== 'send')
     return whileBusy(() => changeRun(move, lesson.round));
   const draft = move.kind === 'write' ? youStore.getState().draft.trim() : '';
@@ -92,6 +94,14 @@ export function previewPreparation(move: Move): readonly WorldInput[] {
     scene,
     nextRound(scene.summary, round, move.kind === 'next' ? move.topic : round.topic),
   );
+}
+
+async function playDelay(): Promise<void> {
+  const { summary } = runStore.getState();
+  const legs = summary
+    ? [{ untilUs: summary.nowUs + summary.settings.replicationDelayUs, seconds: ARRIVAL_S }]
+    : [];
+  await requestOrNotify('transport.glide', { legs, stops: false });
 }
 
 async function startInNewRun(): Promise<void> {

@@ -89,7 +89,7 @@ export const english = {
   does_demote: 'discards the writes that only it has',
   does_restart: 'restarts {{node}}',
   does_add: 'adds a replica',
-  does_restartAndAdd: 'restarts {{node}} and adds a replica',
+  does_restartAndAdd: 'restarts {{node}}, adds a replica',
   replay: 'Replay of one lost write, step {{part}} of {{parts}}',
   aWrite: 'a write',
   stop_before: 'The write has not been acknowledged yet.',

@@ -1,6 +1,6 @@
 /** The text of the first minute's steps and buttons. */
 import { shorten } from '../../../base/shorten.ts';
-import { formatDuration } from '../../../charts/time/formatTime.ts';
+import { formatShortTime } from '../../../charts/time/formatTime.ts';
 import { commandText } from '../../../formats/lessons/readableText.ts';
 import type { T } from '../../../i18n/translate.ts';
 import type { Move, Step } from '../../../lessons/firstMinute/Step.ts';
@@ -27,7 +27,7 @@ export function describeStep(step: Step, summary: RunSummary, t: T): string {
     master: listNames(names.master, summary, t),
     lacking: listNames(names.lacking, summary, t),
     reply: shorten(reply, ERROR_CHARS_MAX),
-    delay: formatDuration(summary.settings.replicationDelayUs),
+    delay: formatShortTime(summary.settings.replicationDelayUs),
     replied: t(step.isOk ? 'minute.repliedOk' : 'minute.replied'),
     where: holders === '' ? t('minute.onNoReplica') : t('minute.onReplicas', { holders }),
     oldMaster: refusal === null ? t('minute.stillAccepts', { node }) : rejects,

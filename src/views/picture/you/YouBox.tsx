@@ -5,14 +5,14 @@ import { commandText } from '../../../formats/lessons/readableText.ts';
 import { readReply, type ReadReply } from '../../../formats/lessons/readReply.ts';
 import { useT, type T } from '../../../i18n/useT.ts';
 import type { TypedCommand } from '../../../protocol/TypedData.ts';
-import { showConsole } from '../../../store/console/openConsole.ts';
 import { clearYouBox, EXAMPLE_WRITE, youStore } from '../../../store/you/youBox.ts';
 import { lazyPart } from '../../../ui/lazy.tsx';
 import styles from './YouBox.module.css';
 
+const workbench = lazyPart(() => import('../../../store/console/openConsole.ts'));
 const sender = lazyPart(() => import('../../../store/you/sendLine.ts'));
 
-/** A narrower box, in em, leaves out the symbol of Enter and the type of an integer reply. */
+/** A narrower box, in em, uses a proportional font, and leaves out the symbol of Enter and the type of an integer reply. */
 const WIDE_EM = 20;
 
 const OWN_EVENTS = {
@@ -36,7 +36,13 @@ export function YouBox({ last, width, canSend }: YouBoxProps) {
   if (canSend) return <CommandForm last={last} isWide={isWide} />;
   const reply = last && readReply(last);
   return (
-    <div className={styles.box} data-testid="you" data-sent title={describeCommand(t, last)}>
+    <div
+      className={styles.box}
+      data-testid="you"
+      data-wide={isWide || undefined}
+      data-sent
+      title={describeCommand(t, last)}
+    >
       <b>{t('you.name')}</b>
       <span className={styles.command} aria-hidden>
         {last && commandText(last.argv)}
@@ -61,6 +67,7 @@ function CommandForm({ last, isWide }: Pick<YouBoxProps, 'last'> & { readonly is
     <form
       className={styles.box}
       data-testid="you"
+      data-wide={isWide || undefined}
       data-sent={sent !== null || undefined}
       onSubmit={(event) => {
         event.preventDefault();
@@ -96,7 +103,9 @@ function CommandForm({ last, isWide }: Pick<YouBoxProps, 'last'> & { readonly is
           data-kind={reply?.kind}
           title={description}
           aria-label={t('you.open', { reply: short })}
-          onClick={({ detail }) => detail < 2 && showConsole()}
+          onClick={({ detail }) =>
+            detail < 2 && void workbench.fetch().then(() => workbench.now()?.showConsole())
+          }
         >
           {short}
         </button>
