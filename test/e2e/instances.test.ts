@@ -30,7 +30,7 @@ test.describe(() => {
     await expect(page.getByTestId('band')).toHaveCount(2);
 
     await page.getByTestId('instance').first().press('Shift+ArrowDown');
-    await expect(page.getByTestId('band').last()).toContainText('no clients: A');
+    await expect(page.getByTestId('band').first()).toContainText('no clients: A');
   });
 });
 
@@ -44,7 +44,7 @@ test.describe(() => {
     await type(page, 'SET user:1 x');
     await play(page);
 
-    await expect(page.getByTestId('console-card')).toContainText('Redirected to slot [10778]');
+    await expect(page.getByTestId('slot-pin')).toContainText('10778');
     await expect(cardOf(page, 'B/1').getByTestId('stored-key')).toHaveText('user:1 x');
   });
 });

@@ -58,7 +58,7 @@ const BREAKAGES: readonly (readonly [css: string, fault: RegExp])[] = [
 ];
 
 test('the check reports a layout that is broken on purpose', { tag: '@slow' }, async ({ page }) => {
-  const deployment = { nodes: ['A', 'B', 'C', 'A/1', 'B/1', 'C/1'], shards: 3 };
+  const deployment = { nodes: ['A', 'B', 'C', 'A/1', 'B/1', 'C/1'] };
   const faults = async (): Promise<string> =>
     layoutFaultsIn(await measurePage(page), DESKTOP, deployment).join('\n');
   await openPage(page, linkTo({ scenario: 'three' }, 4));

@@ -102,9 +102,8 @@ async function expectLegible(page: Page, moment: string): Promise<void> {
       .toEqual([]);
   }
   await expectChartsInView(page);
-  // A run without replicas has no cells.
-  for (const cells of await page.getByTestId('last-writes').getByRole('listbox').all())
-    await expect(cells).toBeInViewport({ ratio: WHOLE });
+  for (const pile of await page.locator('[data-pile] > svg').all())
+    await expect(pile).toBeInViewport({ ratio: WHOLE });
 }
 
 for (const [place, run] of sampleOf([...OVERVIEW_RUNS.entries()], 1))

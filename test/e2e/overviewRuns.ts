@@ -96,7 +96,7 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
     moments: [
       {
         atS: 13,
-        shows: { 'slot-ownership': /The Sentinels name A as the master of mymaster/ },
+        shows: { picture: /Master: A/ },
       },
       { atS: 16.2, shows: { picture: /ODOWN/ } },
       { atS: 25, shows: { 'failover-timeline': /SDOWN.*ODOWN.*leader.*promotes/s } },

@@ -198,7 +198,7 @@ test('the replica of a plain master that is down can be promoted from the bar', 
 });
 
 test('a small card has one button, which opens its menu', async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 480 });
+  await page.setViewportSize({ width: 1366, height: 440 });
   await openCluster(page);
   await expect(await actionsOf(page, 'C/1')).toHaveCount(0);
   await cardOf(page, 'C/1').getByRole('toolbar').getByRole('button').click();
@@ -212,25 +212,50 @@ test('in a short window the timeline collapses, and still has the phases', async
   await openPage(page, linkTo({ scenario: 'three', inputs: KILL_A }, 10));
   await expect(page.getByTestId('phases')).toBeInViewport();
   expect((await page.getByTestId('picture').boundingBox())?.height).toBeGreaterThan(360);
-  // The killed master's writes are faded.
-  await expect(cardOf(page, 'A').getByRole('option').first()).toHaveCSS('border-style', 'dotted');
 
   await page.locator('[data-bar]').first().click();
   await expect(page.getByRole('heading', { name: 'Failover timeline' })).toBeVisible();
 });
 
-test(
-  'thirty nodes are a ring, beside the cards of the shard in trouble',
-  { tag: '@slow' },
-  async ({ page }) => {
-    const inputs = [{ atUs: 4_000_000, input: { type: 'node.kill', node: 7 } }] as const;
-    await openPage(page, linkTo({ scenario: 'ten', inputs }, 5));
+test('thirty nodes are small cards, with rings and a meter', async ({ page }) => {
+  const inputs = [{ atUs: 4_000_000, input: { type: 'node.kill', node: 7 } }] as const;
+  await openPage(page, linkTo({ scenario: 'ten', inputs }, 6.4));
 
-    await expect(page.getByTestId('picture')).toHaveAttribute('data-form', 'ring');
-    await expect(page.getByTestId('node-card')).toHaveText([/^H, .*killed/, /^H\/1, /, /^H\/2, /]);
-    await expect(page.getByTestId('slot-ownership')).toContainText('Master down: H');
-  },
-);
+  await expect(page.getByTestId('node-card')).toHaveCount(30);
+  await expect(page.getByRole('img', { name: /^(No reply from|Suspects|Sees) H/ })).toHaveCount(9);
+  await expect(page.getByTestId('meter').first()).toContainText(/needs 6/);
+  await expect(page.locator('[data-arrow^="client"]')).toHaveCount(1);
+});
+
+test('a drawn line sets the bands’ orientation and order, and puts the clients on their side', async ({
+  page,
+}) => {
+  await openCluster(page);
+  const [b, c, replica] = [
+    await centreOf(page, 'B'),
+    await centreOf(page, 'C'),
+    await centreOf(page, 'C/1'),
+  ];
+  const draw = async (from: Point, to: Point): Promise<void> => {
+    await page.getByRole('button', { name: /^Partition/ }).click();
+    await page.getByRole('menuitem', { name: /^Draw a partition/ }).click();
+    await expect(page.getByRole('menu')).toHaveCount(0);
+    await page.mouse.move(from.x, from.y);
+    await page.mouse.down();
+    await page.mouse.move(to.x, to.y, { steps: 4 });
+    await page.mouse.up();
+  };
+
+  await draw({ x: c.x - 100, y: c.y }, { x: c.x - 100, y: replica.y });
+  await expect(bandsOf(page)).toHaveText([/: A, B, A\/1, B\/1$/, /no clients: C, C\/1$/]);
+  await expect(page.locator('[data-upright]')).toHaveCount(1);
+  await page.keyboard.press('h');
+  await expect(bandsOf(page)).toHaveCount(0);
+
+  await draw({ x: b.x, y: c.y + 70 }, { x: c.x, y: c.y + 70 });
+  await expect(bandsOf(page)).toHaveText([/: A, B, C$/, /no clients: A\/1, B\/1, C\/1$/]);
+  await expect(page.locator('[data-upright]')).toHaveCount(0);
+});
 
 test('an embedded run has the picture, with or without the panel `overview`', async ({ page }) => {
   for (const query of ['embed', 'embed&panels=overview']) {
@@ -246,18 +271,16 @@ test('an embedded run has the picture, with or without the panel `overview`', as
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('a tap expands a card, whose kill moves no control, and another tap shows the sliders', async ({
+  test('a tap offers a card’s menu, whose kill moves no control, and another tap shows the sliders', async ({
     page,
   }) => {
     await openCluster(page);
     const menu = page.getByRole('button', { name: 'Views' });
-    const [small, place] = [await cardOf(page, 'A').boundingBox(), await menu.boundingBox()];
+    const place = await menu.boundingBox();
 
     await cardOf(page, 'A').tap({ position: { x: 20, y: 12 } });
-    await expect
-      .poll(async () => (await cardOf(page, 'A').boundingBox())?.width)
-      .toBeGreaterThan(2 * (small?.width ?? 0));
-    await cardOf(page, 'A').getByRole('button', { name: 'Kill A' }).tap();
+    await cardOf(page, 'A').getByRole('button', { name: 'Actions on A' }).tap();
+    await page.getByRole('menuitem', { name: /^Kill/ }).tap();
     await runUntil(page, 'promotion');
 
     await expect(cardOf(page, 'A')).toContainText('killed');

@@ -35,7 +35,8 @@ test(
     await chooseInMenu(page, 'A', 'Remove A');
     await expect(cardOf(page, 'A')).toHaveCount(0);
 
-    await page.getByRole('button', { name: 'Add a Sentinel' }).press('Enter');
+    await page.getByRole('button', { name: 'Add', exact: true }).press('Enter');
+    await page.getByRole('menuitem', { name: 'Add a Sentinel' }).press('Enter');
     await expect(cardOf(page, 'S1')).toBeVisible();
   },
 );

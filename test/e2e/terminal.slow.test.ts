@@ -134,5 +134,5 @@ test("an operation's script runs in the terminal, which offers its manual step",
   await page.getByRole('button', { name: 'Configure the clients and continue' }).click();
 
   await expectOutput(terminalOf(page, 2), /The script has finished\.\n$/);
-  await expect(page.getByText('Master of mymaster: A')).toBeVisible();
+  await expect(page.getByText('Master: A')).toBeVisible();
 });

@@ -3,6 +3,7 @@ import { smallTextIn, textFaultsIn } from '../textFaults.ts';
 import { contains, overlap } from './boxes.ts';
 import { buttonFaultsIn } from './buttonFaults.ts';
 import type { MeasuredPage, Part } from './MeasuredPage.ts';
+import { FEW_NODES_MAX } from '../../../src/protocol/Frame.ts';
 
 export interface Screen {
   readonly name: string;
@@ -15,7 +16,6 @@ export interface Deployment {
   readonly nodes: readonly string[];
   /** The indices of the removed nodes, which must have no card. */
   readonly removed?: readonly number[];
-  readonly shards: number;
 }
 
 export const DESKTOP: Screen = {
@@ -53,8 +53,6 @@ const HEADLINE_PX: Readonly<Record<Screen['kind'], number>> = {
   presenting: 27,
   phone: 16,
 };
-/** A deployment of at most this size must be shown as cards on every screen. */
-const ALWAYS_CARDS = { nodes: 9, shards: 3 };
 
 export function layoutFaultsIn(
   page: MeasuredPage,
@@ -89,12 +87,10 @@ export function legibilityFaultsIn(page: MeasuredPage, { kind }: Screen): readon
 
 function formFaultsIn(
   { form, cards }: MeasuredPage,
-  { nodes, shards, removed = [] }: Deployment,
+  { nodes, removed = [] }: Deployment,
 ): string[] {
-  if (form === 'suspicions' || form === 'large') {
-    const isSmall = nodes.length <= ALWAYS_CARDS.nodes && shards <= ALWAYS_CARDS.shards;
-    return isSmall ? [`${nodes.length} nodes in ${shards} shards have the form “${form}”`] : [];
-  }
+  if (form === 'large')
+    return nodes.length > FEW_NODES_MAX ? [] : [`${nodes.length} nodes have no cards`];
   if (form !== 'cards') return ['the page has no picture'];
   return nodes.flatMap((name, index) => {
     const count = cards.filter((card) => card.name === String(index)).length;

@@ -54,6 +54,13 @@ const WRITTEN: Readonly<Record<string, Script>> = {
     faults: ['3 pause A/1', '4 kill A', '10 isolate B', '16 resume A/1'],
     atS: 24.003,
   },
+  fiveReplicas: {
+    settings: 'mode sentinel; replicas 5',
+    faults: ['3 delay replication by 2 s'],
+    atS: 9.004,
+  },
+  sixtyNodes: { settings: 'masters 20; replicas 2', faults: ['3 kill D'], atS: 5.205 },
+  sites: { settings: 'sites 3', faults: ['3 delay replication by 500 ms'], atS: 5.006 },
   pausedMaster: { settings: 'masters 3; replicas 2', faults: ['4 pause C'], atS: 10.001 },
   killedSentinel: { settings: 'mode sentinel', faults: ['4 isolate A', '9 kill S1'], atS: 12.003 },
 };
@@ -93,12 +100,11 @@ export function isSelected({ name }: Pick<State, 'name'>, selection: string): bo
 export function simulate({ setup, inputs, atUs }: State): Deployment & { readonly link: string } {
   const bench = new HostBench(engineApi);
   bench.returnsFrames = false;
-  const { nodes, shards } = bench.get('run.open', { setup, inputs, atUs }).summary;
+  const { nodes } = bench.get('run.open', { setup, inputs, atUs }).summary;
   return {
     link: bench.get('run.link', null),
     nodes: nodes.map(({ name }) => name),
     removed: nodes.filter(isRemoved).map(({ index }) => index),
-    shards: shards.length,
   };
 }
 

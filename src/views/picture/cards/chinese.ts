@@ -129,6 +129,7 @@ export const chinese: Translated<typeof english> = {
   knows_zero: '只知道自己',
   knows_other: '已知 {{names}} | 已知 {{count}} 个其他节点 | 已知 {{count}} 个',
   names: '主节点：{{name}} | → {{name}}',
+  namesOf: '{{group}} 的主节点：{{name}} | {{group}}：{{name}} | → {{name}}',
   namesOutdated: '主节点：{{name}}（已过时） | 主节点：{{name}} | {{name}}',
   namesNone: '不知道任何主节点 | 无主节点',
   monitorsUnknown: '监控的地址不属于任何节点 | 未知地址',

@@ -150,6 +150,7 @@ export const english = {
   knows_one: 'Knows {{names}}',
   knows_other: 'Knows {{names}} | Knows {{count}} other nodes | Knows {{count}}',
   names: 'Master: {{name}} | → {{name}}',
+  namesOf: 'Master of {{group}}: {{name}} | {{group}}: {{name}} | → {{name}}',
   namesOutdated: 'Master: {{name}} (outdated) | Master: {{name}} | {{name}}',
   namesNone: 'Knows no master | No master',
   monitorsUnknown: 'Monitors an address that no node has | Unknown address',

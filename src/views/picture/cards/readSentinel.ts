@@ -38,10 +38,11 @@ function describeAddress(moment: Moment, view: SentinelView | undefined): Phrase
     ({ name, address, configEpoch }) =>
       name === view.name && address !== view.address && configEpoch > view.configEpoch,
   );
+  const isOnlyMaster = moment.sentinels.every(({ name }) => name === view.name);
   const about = { name: moment.nameOf(view.address), group: view.name };
   return isOutdated
     ? say('cards.namesOutdated', 'warning', about)
-    : say('cards.names', 'quiet', about);
+    : say(isOnlyMaster ? 'cards.names' : 'cards.namesOf', 'quiet', about);
 }
 
 function describeElection(moment: Moment, view: SentinelView): Phrase | null {

@@ -47,7 +47,7 @@ test('the first screen shows the load only if the user or a lesson step chooses 
 
 test('a hot key is shown on its master, its arrow and its slots', () => {
   const model = modelOf(simulate('hotKey'));
-  const { shares = [], hotspot } = model.load ?? {};
+  const { shares = [], hotspot } = model.bar.kind === 'slots' ? model.bar.columns : {};
 
   expect(saidBy(model, 'B').join()).toMatch(/overloaded.*key:13 gets \d+ % of its requests/);
   expect(saidBy(model, 'A').join()).not.toMatch(/overloaded|key:13/);

@@ -4,7 +4,6 @@ import { sampleOf } from '../support/sampleOf.ts';
 import { axeOf } from './axeOf.ts';
 import {
   cardOf,
-  clickNode,
   clockOf,
   headlineBarOf,
   openCluster,
@@ -15,7 +14,6 @@ import {
   share,
   type,
   waitForClock,
-  command,
 } from './controls.ts';
 import { test } from './fixtures.ts';
 import { inputsIn, linkTo } from './linkTo.ts';
@@ -26,12 +24,8 @@ function slider(page: Page, name: string): Locator {
   return page.getByRole('slider', { name });
 }
 
-function writesOf(page: Page, name: string): Locator {
-  return cardOf(page, name).getByTestId('last-writes');
-}
-
-function lagOf(page: Page, name: string): Locator {
-  return cardOf(page, name).getByTestId('replication-lag');
+function pileOf(page: Page, name: string, kind = 'lacking'): Locator {
+  return page.locator(`[data-pile="${kind} ${name}"]`);
 }
 
 async function playFor(page: Page, seconds: number): Promise<void> {
@@ -42,28 +36,25 @@ async function playFor(page: Page, seconds: number): Promise<void> {
 }
 
 for (const scenario of sampleOf(['three', 'watched', 'plain'], 1))
-  test(`${scenario}: one slider and one click lose writes, and the card shows which`, async ({
+  test(`${scenario}: one slider and one click lose writes, which were the pile`, async ({
     page,
   }) => {
     await openPaused(page, scenario, 12);
     await slider(page, 'Replication delay').fill('5');
     await playFor(page, 1);
-    const lag = lagOf(page, 'A/1');
-    await expect(lag).toContainText(/Lag [45]\d\d\sms \d+ (writes )?behind/);
-    const [, announced] = /(\d+) (?:writes )?behind/.exec(await lag.innerText()) ?? [];
+    const pile = pileOf(page, 'A/1');
+    await expect(pile.getByRole('img')).toHaveAccessibleName(
+      /^\d+ writes not yet on A\/1 · Lag [45]\d\d\sms/,
+    );
+    const announced = await pile.getAttribute('data-count');
 
     await headlineBarOf(page).getByRole('button', { name: 'Kill A' }).click();
     await playFor(page, 0.5);
 
     // A write whose reply or replication was in flight at the kill changes the count by one.
-    const [, lost] =
-      /(\d+) acknowledged writes are lost/.exec(await cardOf(page, 'A').innerText()) ?? [];
+    const lost = await pileOf(page, 'A', 'lost').getAttribute('data-count');
     expect(Math.abs(Number(lost) - Number(announced))).toBeLessThanOrEqual(1);
     await expect(page.getByTestId('ledger')).toContainText(`${lost} writes lost`);
-    const cell = writesOf(page, 'A')
-      .getByTitle(/lost\)$/)
-      .first();
-    await expect(cell).toHaveCSS('text-decoration-line', 'line-through');
     expect((await axeOf(page).analyze()).violations).toEqual([]);
   });
 
@@ -93,42 +84,26 @@ test(
   },
 );
 
-test('a cell shows its command, and on the selected card it rewinds to its acknowledgement', async ({
-  page,
-}) => {
+test('a square rewinds to its write, with the pointer and with the keyboard', async ({ page }) => {
   const input = { type: 'replication.delay', delayUs: 2_000_000 } as const;
   await openPage(page, linkTo({ scenario: 'three', inputs: [{ atUs: 4_000_000, input }] }, 4.5));
-  await expect(slider(page, 'Replication delay')).toHaveAttribute('aria-valuetext', '2 s');
-  const cells = writesOf(page, 'A').getByRole('option');
-  const title = (await cells.first().getAttribute('title')) ?? '';
-  expect(title).toMatch(/^SET key:\d+ .* \(write \d+\)$/);
-  await cells.first().click();
-  await expect(cardOf(page, 'A')).toHaveAttribute('data-selected');
-  expect(await clockOf(page)).toBe(4.5);
+  const pile = pileOf(page, 'A/1');
+  const { width = 0, height = 0 } = (await pile.getByRole('button').boundingBox()) ?? {};
 
-  await cells.first().click();
+  await pile.getByRole('button').click({ position: { x: width * 0.65, y: height - 3 } });
 
-  await expect(cells.last()).toHaveAttribute('title', title);
-  await expect.poll(() => clockOf(page)).toBeLessThan(4);
-  await expect(slider(page, 'Replication delay')).toHaveAttribute('aria-valuetext', '0 ms');
+  await expect(pile).toHaveAttribute('data-count', '7');
+  await expect(pile).toContainText(/SET key:\d+/);
+  await expect(page.getByTestId('key-slot')).toContainText(/“key:\d+” .*slot \d+/);
+
+  for (const key of ['Home', 'ArrowLeft', 'ArrowRight', 'Enter']) await page.keyboard.press(key);
+
+  await expect(pile).toHaveAttribute('data-count', '2');
+  expect(await clockOf(page)).toBeLessThan(4.2);
+
+  await page.getByRole('button', { name: 'Legend' }).click();
+  await expect(page.getByRole('dialog')).toContainText('Select a square to rewind to its write');
 });
-
-test(
-  'the keyboard chooses a write and goes to its acknowledgement',
-  { tag: '@slow' },
-  async ({ page }) => {
-    await openCluster(page);
-    await clickNode(page, 'A');
-    await page.keyboard.press('Tab');
-    const cells = writesOf(page, 'A').getByRole('option');
-    await expect(cells.last()).toHaveAttribute('aria-selected', 'true');
-    const title = (await cells.nth(1).getAttribute('title')) ?? '';
-
-    for (const key of ['Home', 'ArrowLeft', 'ArrowRight', 'Enter']) await page.keyboard.press(key);
-
-    await expect(cells.last()).toHaveAttribute('title', title);
-  },
-);
 
 test(
   'a typed write is followed to its shard, and reaches a slowed replica late',
@@ -139,15 +114,13 @@ test(
     await page.getByRole('button', { name: 'Slow B/1' }).click();
     await page.getByRole('button', { name: 'redis-cli' }).click();
     await type(page, 'SET user:1 Ada');
-    await command(page, 'Show last writes and opinions');
     await play(page);
 
-    const cell = writesOf(page, 'B/1').locator('[data-typed]');
-    await expect(cell).toHaveAttribute('title', /^SET user:1 Ada .*not on B\/1/);
-    await expect(cell).toHaveAttribute('data-held', 'true');
-    await cardOf(page, 'B/1').hover();
-    await page.getByRole('button', { name: 'Stop slowing B/1' }).click();
-    await expect(lagOf(page, 'B/1')).toContainText(/Lag (0|< 1)\sms/);
+    await expect(pileOf(page, 'B/1')).toContainText('SET user:1 Ada');
+    await expect(cardOf(page, 'B/1').getByTestId('stored-key')).toHaveText('user:1 Ada');
+    await cardOf(page, 'B/1').click({ button: 'right' });
+    await page.getByRole('menuitem', { name: /^Stop slowing/ }).click();
+    await expect(pileOf(page, 'B/1')).toContainText('in sync');
   },
 );
 
@@ -155,8 +128,10 @@ test('a paused replica keeps its growing figure', async ({ page }) => {
   const inputs = [{ atUs: 5_000_000, input: { type: 'node.pause', node: 3 } }] as const;
   await openPage(page, linkTo({ scenario: 'three', inputs }, 10));
 
-  await expect(lagOf(page, 'A/1')).toContainText(/Lag (4\.9\d|5)\ss 2\d\d (writes )?behind/);
-  const plot = lagOf(page, 'A/1').locator('[data-part]');
+  await expect(pileOf(page, 'A/1')).toContainText(
+    /2\d\d writes not yet on A\/1 · Lag (4\.9\d|5)\ss/,
+  );
+  const plot = cardOf(page, 'A/1').locator('[data-part]');
   await plot.hover();
   await expect(plot).toHaveAttribute('title', /scale of 0 to 5\ss/);
 });
