@@ -11,7 +11,7 @@ export const SLOTS: Lesson = {
       shows: ['A', 'B', 'C', 'console', 'keys', 'slots'],
       text: {
         en: 'Slots divide the keys among masters, so the data can outgrow one machine. B has user:1.',
-        zh: '槽把键分给多个主节点，数据量因此不受单机限制。user:1 在 B 上。',
+        zh: '槽把键分给多个主节点，数据量因此可以超过单机容量。user:1 在 B 上。',
       },
       prediction: {
         question: {

@@ -14,7 +14,7 @@ export const chinese: Translated<typeof english> = {
   violation: '应用的检查未通过',
   lost_other: '丢失了 {{many}} 条已确认的写入',
   atRisk_other: '{{many}} 条已确认的写入有丢失风险',
-  down: '到 {{time}} 服务仍未恢复',
+  down: '到 {{time}} 服务中断仍在持续',
   outage: '最长的一次服务中断持续了 {{duration}}',
   noLoss: '没有丢失已确认的写入',
   noWrites: '没有任何写入得到确认',

@@ -7,7 +7,7 @@ import { scriptedRun } from '../../support/cardsOf.ts';
 import type { ObservedRun } from '../../support/observedRun.ts';
 
 function columnsOf({ world, summary }: ObservedRun): readonly number[] {
-  return keyColumns(world, summary.slots.ranges);
+  return keyColumns(world, summary.slots?.ranges ?? []);
 }
 
 test.each([
