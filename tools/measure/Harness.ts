@@ -61,11 +61,12 @@ export class Harness {
   }
 
   /** Builds and serves the page of the commit that the command line names, if it names one. */
-  async serveEarlier(): Promise<{ readonly name: string; readonly url: string } | undefined> {
+  async serveEarlier(): Promise<(Checkout & { readonly url: string }) | undefined> {
     if (this.revision === undefined) return undefined;
-    const { name, folder } = this.checkOut();
+    const checkout = this.checkOut();
+    const { folder } = checkout;
     outputOf(process.execPath, ['scripts/build.mjs'], folder);
-    return { name, url: await this.serve(join(folder, 'dist')) };
+    return { ...checkout, url: await this.serve(join(folder, 'dist')) };
   }
 
   /** The URL of the page that the command line selects. */

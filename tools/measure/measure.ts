@@ -24,12 +24,13 @@ import { measureMemory } from './measureMemory.ts';
 import { measureReactions } from './measureReactions.ts';
 import { measureSaturated } from './measureSaturated.ts';
 import { measureStart } from './measureStart.ts';
+import { measureReading, scoreReading } from './reading/measureReading.ts';
 import { takeManualPictures } from './takeManualPictures.ts';
 import { takeScreenshots } from './takeScreenshots.ts';
 
 type Measurement = (harness: Harness, numbers: number[], parts: string[]) => Promise<void>;
 
-/** Every argument other than REVISION and PART is a positive whole number. */
+/** Every argument other than REVISION, PART and FILE is a positive whole number. */
 const MEASUREMENTS: readonly (readonly [usage: string, subject: string, run: Measurement])[] = [
   ['histories REVISION [SEEDS]', 'the events of random runs', compareHistories],
   ['explanations REVISION [FROM] [SEEDS]', 'causes and remedies found', compareExplanations],
@@ -52,6 +53,8 @@ const MEASUREMENTS: readonly (readonly [usage: string, subject: string, run: Mea
   ['drawing', 'the script time per frame', measureDrawing],
   ['memory [HOURS…]', 'memory use during a simulated day', measureMemory],
   ['large-cluster [MASTERS] [SEEKS]', 'speed and memory with 1000 nodes', measureLargeCluster],
+  ['reading [REVISION] [SEED]', 'pictures without text, for a reader', measureReading],
+  ['reading-score FILE FILE', "the true answers against a reader's", scoreReading],
   ['pictures [PART…]', "regenerates the manual's pictures", takeManualPictures],
   ['screenshots', "regenerates the README's animation", takeScreenshots],
 ];
@@ -79,7 +82,7 @@ async function main([name, ...args]: readonly string[]): Promise<void> {
   for (const [at, text] of line.positionals.entries()) {
     const slot = (slots[at] ?? slots.at(-1) ?? '').replaceAll(/\W/g, '');
     if (slot === 'REVISION') revisions.push(text);
-    else if (slot === 'PART') parts.push(text);
+    else if (slot === 'PART' || slot === 'FILE') parts.push(text);
     else if (/^[1-9]\d*$/.test(text)) numbers.push(Number(text));
     else throw new UsageError(`${slot} must be a positive whole number, not '${text}'`);
   }
