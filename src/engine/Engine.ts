@@ -25,7 +25,6 @@ import type {
 } from '../protocol/messages.ts';
 import type { ViewSubscription } from '../protocol/ViewSubscription.ts';
 import type { CaptureQuery } from '../protocol/Capture.ts';
-import type { LastWrites } from '../protocol/LastWrites.ts';
 import type { Marks } from '../protocol/Marks.ts';
 import type { TypedNode, TypedCommand } from '../protocol/TypedData.ts';
 import type { DurabilityView } from '../protocol/DurabilityView.ts';
@@ -192,8 +191,7 @@ export interface Observers {
     console: number,
     slots: readonly number[],
   ): Omit<DryRunResult, 'text' | 'lastsUs' | 'isOver'>;
-  /** The last writes of the shard that `node` belongs to. */
-  lastWrites(world: EngineWorld, node: NodeIndex): LastWrites;
+  /** The values behind the picture's piles, rings and meters. */
   marks(
     world: EngineWorld,
     past: TracePast,

@@ -68,7 +68,6 @@ export { builtSetup, processSetups } from './observers/builtSetup.ts';
 export { settingsView } from './setup/settingsView.ts';
 export { inspectSlot } from './observers/inspector/inspectSlot.ts';
 export { dryRunOutcome } from './observers/dryRunOutcome.ts';
-export { lastWrites } from './observers/lastWrites/lastWrites.ts';
 export { redactCommand } from './observers/keys/redactCommand.ts';
 export { firstKeyOf, typedKeys } from './typedKeys.ts';
 export { catchUpView } from './predictions/catchUp/catchUpView.ts';

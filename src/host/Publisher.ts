@@ -191,11 +191,9 @@ export class Publisher {
     const { world } = this.run.cursor;
     const { replicasOf, durabilityOf, writesOf = 0 } = this.wants;
     const summary = observers.summarize(world, this.past.read);
-    const lastWrites = observers.lastWrites(world, writesOf);
     const nodeData = observers.nodeData(world, writesOf);
     return {
       ...summary,
-      lastWrites,
       marks: observers.marks(world, this.past.read, this.wants),
       nodeData,
       ...(replicasOf !== undefined && {

@@ -102,14 +102,12 @@ export const NodeField = {
   hasExited: 24,
   /** 1 for a running node that was removed from its cluster. It reports itself as a master. */
   isRemoved: 25,
-  /** The acknowledged writes that a replica's master has and the replica lacks. */
-  lagWrites: 26,
   /** The peer that a Cluster node has pinged and will mark PFAIL next, unless the peer replies. */
-  awaitedPeer: 27,
-  awaitedSinceUs: 28,
+  awaitedPeer: 26,
+  awaitedSinceUs: 27,
   /** The node's cluster-node-timeout, or 0 if it awaits no peer. */
-  awaitedTimeoutUs: 29,
-  size: 30,
+  awaitedTimeoutUs: 28,
+  size: 29,
 } as const;
 
 export const ProcessState = {

@@ -1,5 +1,4 @@
 /** The data that a node holds, as its card shows it. */
-import type { UnsafeCounts } from './LastWrites.ts';
 import type { NodeIndex } from './WorldInput.ts';
 
 /** A node with at most this many keys reports them with their values. */
@@ -11,11 +10,13 @@ export interface StoredKey {
   readonly value: string;
 }
 
-/** The counts are those of the writes that this node acknowledged. */
-export interface NodeData extends UnsafeCounts {
+export interface NodeData {
   readonly node: NodeIndex;
   /** The shard whose data the node holds now, which may differ from the one that it started in. */
   readonly shard: number;
+  /** The numbers of unsafe writes that this node acknowledged. */
+  readonly atRisk: number;
+  readonly lost: number;
   /** The node's keys in order, or null if it has too many or is not running. */
   readonly keys: readonly StoredKey[] | null;
   /**

@@ -1,13 +1,11 @@
 import type { DurabilityView } from './DurabilityView.ts';
 import type { CatchUpView } from './replication/CatchUpView.ts';
-import type { LastWrites } from './LastWrites.ts';
 import type { Marks } from './Marks.ts';
 import type { NodeData } from './NodeData.ts';
 import type { TypedData } from './TypedData.ts';
 
 /** The fields of a summary that only the page gets, for its picture and its tabs. */
 export interface PictureData {
-  readonly lastWrites?: LastWrites;
   readonly marks?: Marks;
   readonly nodeData?: readonly NodeData[];
   /** In a Cluster, the masters' keys in each range of `BUCKET_SLOTS` slots. */

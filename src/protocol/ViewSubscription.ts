@@ -10,7 +10,7 @@ export interface ViewSubscription {
   /** The nodes that `catchUp` (-1 for all shards) and `durability` describe in summaries. */
   readonly replicasOf?: number;
   readonly durabilityOf?: number;
-  /** A node of the shard whose last writes are included in summaries. The default is node 0. */
+  /** A node of the shard that the marks and the nodes' data cover in a large cluster. The default is node 0. */
   readonly writesOf?: NodeIndex;
   /** The serial of the write that the picture follows, in place of the latest typed write. */
   readonly followedWrite?: number;

@@ -1,6 +1,6 @@
 /** Reads what the card picture would show of a simulated run. */
 import { PreviousOwners } from '../../src/charts/slots/PreviousOwners.ts';
-import { giveInput, lastWrites, marks, nodeData } from '../../src/engine/index.ts';
+import { giveInput, marks, nodeData } from '../../src/engine/index.ts';
 import { translatorFor } from '../../src/i18n/translate.ts';
 import { TraceList } from '../../src/store/trace.ts';
 import type { Card, CardsModel } from '../../src/views/picture/cards/CardsModel.ts';
@@ -13,14 +13,13 @@ import { ObservedRun } from './observedRun.ts';
 import { runOf } from './pairs/pairBench.ts';
 import { frameOf } from './runScene.ts';
 
-/** @param followed a node of the shard whose last writes are shown */
+/** @param followed a node of the shard that the page follows */
 export function momentOf(run: ObservedRun, followed = 0): RunAtMoment {
   const { world, sink } = run;
   const [trace, previous] = [new TraceList(), new PreviousOwners()];
   trace.append(sink.events);
   previous.readUntil(sink.events, world.nowUs);
   const ofPage = {
-    lastWrites: lastWrites(world, followed),
     marks: marks(world, sink.events, { writesOf: followed }),
     nodeData: nodeData(world, followed),
   };

@@ -177,12 +177,6 @@ export const toyEngine: Engine = {
     inspectSlot: () => ({ slot: 0, owner: 0, hashedPart: '' }),
     dryRunOutcome: () => ({ transfers: [], keys: 0, bytes: 0, answers: null, slots: [] }),
     availability: () => emptySummary.availability,
-    lastWrites: () => ({
-      shard: 0,
-      rows: [],
-      omitted: { atRisk: 0, lost: 0 },
-      typed: null,
-    }),
     marks: () => ({
       shard: 0,
       replicas: [],

@@ -40,7 +40,7 @@ export interface Screen {
 }
 
 export interface Viewing {
-  /** A node of the shard whose last writes are shown. */
+  /** A node of the shard that the page follows. */
   readonly followed: number;
   /** Whether the visitor has added the timeline's rows of the nodes' roles. */
   readonly hasRoles: boolean;
@@ -119,6 +119,8 @@ function placesOf(keys: readonly string[], wanted: string | undefined): readonly
 function textsOfCards(model: CardsModel, t: T): readonly string[] {
   const phrases = [
     ...model.cards.flatMap(phrasesOfCard),
+    ...model.piles.flatMap(({ caption }) => caption),
+    ...model.meters.map(({ says }) => says),
     ...placedPhrases(model).map(([one]) => one),
   ];
   return phrases.map((phrase) => wordingsOf(t, phrase).join(' | ') || phrase.key);

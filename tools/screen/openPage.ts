@@ -1,6 +1,6 @@
 /** Puts a paused run into the page's stores, with the messages that the worker would send. */
 import { PreviousOwners } from '../../src/charts/slots/PreviousOwners.ts';
-import { fillFrame, lastWrites, marks, nodeData, summarize } from '../../src/engine/index.ts';
+import { fillFrame, marks, nodeData, summarize } from '../../src/engine/index.ts';
 import { readFrame } from '../../src/protocol/Frame.ts';
 import { applyClientSeconds } from '../../src/store/clientSeconds.ts';
 import { runStore } from '../../src/store/run.ts';
@@ -11,11 +11,10 @@ import type { RecordedRun } from './evidence/RecordedRun.ts';
 /** The views cache by this number. It starts far above those that tests use. */
 let generation = 2_000_000;
 
-/** @param followed a node of the shard whose last writes are shown */
+/** @param followed a node of the shard that the page follows */
 export function openPage({ world, events, setup, inputs }: RecordedRun, followed = 0): RunAtMoment {
   const summary = {
     ...summarize(world, events),
-    lastWrites: lastWrites(world, followed),
     marks: marks(world, events, { writesOf: followed }),
     nodeData: nodeData(world, followed),
   };

@@ -32,7 +32,7 @@ export interface Pause {
   readonly stage?: 'operated' | 'repaired' | 'converged';
   /** The cause of load that the inputs of this moment have planted in a healthy deployment. */
   readonly planted?: LoadCause | 'healthy';
-  /** A node of the shard whose last writes the page shows. */
+  /** A node of the shard that the page follows. */
   readonly followed?: number;
   /** Whether the visitor has added the timeline's rows of the nodes' roles. */
   readonly hasRoles?: boolean;

@@ -13,7 +13,7 @@ import { Run } from '../../src/host/Run.ts';
 import type { LedgerSummary } from '../../src/protocol/Writes.ts';
 import type { RecordedRun } from '../screen/evidence/RecordedRun.ts';
 import { type Checker, judgeProblems } from '../simulation/checkers/Checker.ts';
-import { compareCells } from './compareCells.ts';
+import { comparePiles } from './comparePiles.ts';
 import { compareWithData } from './compareWithData.ts';
 import { LibraryRun } from './LibraryRun.ts';
 
@@ -31,7 +31,7 @@ export function startWritesChecker(): Checker {
       hasTried ||= isCompared;
       const depth = stage === 'repaired' ? 'readable' : 'held';
       return [
-        ...judgeProblems('writes.cells', compareCells(live)),
+        ...judgeProblems('writes.piles', comparePiles(live)),
         ...(isCompared ? judgeProblems('writes.page', compareWithPage(run, live)) : []),
         ...(isCompared && depth === 'held' ? judgeProblems('writes.try', compareWithTry(run)) : []),
         ...judgeProblems(`writes.${depth}`, compareWithData(library, depth)),

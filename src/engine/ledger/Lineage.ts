@@ -93,11 +93,6 @@ export class Lineage {
     return this.#find(count, false, true);
   }
 
-  /** Up to `count` of the oldest acknowledged writes, oldest first. */
-  oldestAcked(count: number): readonly number[] {
-    return this.#find(count, true, true);
-  }
-
   /** The oldest write, whether or not it has been acknowledged. */
   oldestWrite(): number | undefined {
     return this.#find(1, true, false)[0];

@@ -203,7 +203,7 @@ export class WriteLog {
   /**
    * Stores the data with which the page shows the write that was just appended.
    *
-   * @param number the write's number within its shard
+   * @param number the write's number within its shard. It is not shown, but is part of the state hash
    * @param content the sequence number of a workload write, or else the command's arguments
    */
   describeLast(number: number, content: number | readonly string[]): void {
@@ -213,10 +213,6 @@ export class WriteLog {
     chunk.numbers[at + Column.number] = number;
     chunk.numbers[at + Column.value] = typeof content === 'number' ? content : -1;
     if (typeof content !== 'number') (chunk.commands ??= [])[at / WIDTH] = content;
-  }
-
-  numberOf(serial: number): number {
-    return this.read(serial, Column.number);
   }
 
   /** The `content` that `describeLast` stored, or null if the arguments are no longer kept. */

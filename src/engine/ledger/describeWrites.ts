@@ -1,4 +1,4 @@
-/** Stores each write's number and command in the write log, for the chart of the last writes. */
+/** Stores each write's number and command in the write log, so that the picture can follow a write. */
 import { currentShardOf } from '../clients/AvailabilityState.ts';
 import type { World } from '../kernel/World.ts';
 import type { Call, CommandSpec } from '../server/dispatch/CommandSpec.ts';

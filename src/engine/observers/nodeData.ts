@@ -5,6 +5,7 @@ import { FEW_KEYS_MAX, type NodeData, type StoredKey } from '../../protocol/Node
 import type { Inode } from '../disk/Disk.ts';
 import type { World } from '../kernel/World.ts';
 import { countIfAny } from '../ledger/countWrites.ts';
+import type { WriteSpan } from '../ledger/WriteSpan.ts';
 import { keyCount } from '../persistence/dataset.ts';
 import { fileProvenance } from '../persistence/fileProvenance.ts';
 import type { RdbContent } from '../persistence/PersistenceState.ts';
@@ -13,7 +14,6 @@ import type { ServerState } from '../server/ServerState.ts';
 import { everyNode } from '../topology/identity.ts';
 import { dataFilesOf } from './keys/dataFilesOf.ts';
 import { entryText, readable } from './keys/valueText.ts';
-import { countUnsafe } from './lastWrites/lastWrites.ts';
 import { hasOwnWrites } from '../ledger/positions.ts';
 import { dataShardOf, followedShard } from '../topology/dataShardOf.ts';
 
@@ -37,6 +37,12 @@ export function nodeData(world: World, followed: number): readonly NodeData[] {
       ...(server && discarded.length > 0 && { discardedConfig: [...discarded] }),
     };
   });
+}
+
+function countUnsafe(spans: readonly WriteSpan[]): Pick<NodeData, 'atRisk' | 'lost'> {
+  const sum = (isLost: boolean): number =>
+    spans.reduce((all, { reason, writes }) => all + ((reason !== null) === isLost ? writes : 0), 0);
+  return { atRisk: sum(false), lost: sum(true) };
 }
 
 function backlogOf(server: ServerState): Pick<NodeData, 'backlog'> {

@@ -1,5 +1,5 @@
 /**
- * A replica's true replication lag, which no single node can observe: the bytes and the writes that
+ * A replica's true replication lag, which no single node can observe: the bytes that
  * it has not applied, and the age of the oldest of them.
  */
 import { SOCKET_TIMES, SOCKET_FIELDS, Time, SocketField } from '../network/Network.ts';
@@ -12,11 +12,9 @@ import { masterNodeOf, virtualUs } from '../topology/identity.ts';
 export interface Lag {
   readonly bytes: number;
   readonly us: number;
-  /** The acknowledged writes that the master has and the replica lacks. */
-  readonly writes: number;
 }
 
-const NO_LAG: Lag = { bytes: 0, us: 0, writes: 0 };
+const NO_LAG: Lag = { bytes: 0, us: 0 };
 /** The write log has times in whole ms, so a shorter lag is read from the network instead. */
 const LOGGED_US_MIN = 2_000;
 
@@ -37,10 +35,9 @@ export function replicationLag(world: World, server: ServerState): Lag {
   const missing = new Lineage(log, ahead, commonPosition(log, ahead, own));
   const oldest = missing.oldestWrite();
   const loggedUs = oldest === undefined ? 0 : world.nowUs - log.detail(oldest) * 1_000;
-  const writes = oldest === undefined ? 0 : missing.countAcked();
-  if (loggedUs >= LOGGED_US_MIN || bytes === 0) return { bytes, us: loggedUs, writes };
+  if (loggedUs >= LOGGED_US_MIN || bytes === 0) return { bytes, us: loggedUs };
   const sinceUs = delayedSinceUs(master, server) ?? oldestUnreadUs(world, server);
-  return { bytes, us: Math.max(0, world.nowUs - sinceUs), writes };
+  return { bytes, us: Math.max(0, world.nowUs - sinceUs) };
 }
 
 /** When the oldest command that a replication delay holds back for this replica was queued. */

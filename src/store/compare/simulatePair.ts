@@ -91,7 +91,7 @@ function openAt(
       const { host, setup, inputs, originUs } = run;
       const atUs = originUs + lengthUs;
       const { summary } = await host.ask('run.open', { setup, inputs, atUs });
-      // The cards show the last writes of the shard that had the worst outcome.
+      // The cards follow the shard that had the worst outcome.
       const writesOf = summary.unsafeGroups[0]?.node ?? summary.failovers[0]?.master ?? 0;
       await host.ask('view.subscribe', { ...SECTIONS, writesOf });
       // The worker sends the trace before the summary of the same time.

@@ -39,7 +39,6 @@ test('a what-if run has the outcome it would have if opened, and does not affect
   // Only the open run has the data for the cards.
   expect({
     ...opened.summary,
-    lastWrites: undefined,
     marks: undefined,
     nodeData: undefined,
     keyColumns: undefined,

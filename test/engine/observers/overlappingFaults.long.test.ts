@@ -131,5 +131,5 @@ test('the lag of commands that the master has not sent yet does not count from t
   ];
   master.replication.masterReplOffset += 14;
 
-  expect(replicationLag(run.world, replica)).toEqual({ bytes: 14, us: 0, writes: 0 });
+  expect(replicationLag(run.world, replica)).toEqual({ bytes: 14, us: 0 });
 });

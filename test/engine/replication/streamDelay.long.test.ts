@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { copyWorld, hashWorld, inspectNode, runEvents } from '../../../src/engine/index.ts';
+import { marks } from '../../../src/engine/observers/marks/marks.ts';
 import { replicationLag } from '../../../src/engine/observers/replicationLag.ts';
 import type { ServerState } from '../../../src/engine/server/ServerState.ts';
 import { SERVER_NAMES } from '../../../src/protocol/servers/serverNames.ts';
@@ -14,7 +15,8 @@ function delayed(delayMs: number, options: ObservedOptions = {}): ObservedRun {
 }
 
 function lagOf({ world }: ObservedRun, node: number) {
-  return replicationLag(world, world.servers[node] as ServerState);
+  const writes = marks(world, []).replicas.find((pile) => pile.node === node)?.count ?? 0;
+  return { ...replicationLag(world, world.servers[node] as ServerState), writes };
 }
 
 test.each(SERVER_NAMES)('[RP73] a replica of %s stays behind by the delay', (server) => {

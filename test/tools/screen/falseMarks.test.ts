@@ -2,6 +2,9 @@
 import { describe, expect, test } from 'vitest';
 import { SECOND_US } from '../../../src/base/timeUnits.ts';
 import type { Marks } from '../../../src/protocol/Marks.ts';
+import { readCards } from '../../../src/views/picture/cards/readCards.ts';
+import { judgeCards } from '../../../tools/screen/cards/judgeCards.ts';
+import { openPage } from '../../../tools/screen/openPage.ts';
 import { RecordedRun } from '../../../tools/screen/evidence/RecordedRun.ts';
 import { judgeMarks, readMarks } from '../../../tools/screen/marks/judgeMarks.ts';
 import { judgeStoredPiles } from '../../../tools/screen/marks/judgeStoredPiles.ts';
@@ -28,6 +31,15 @@ function reasonsAgainst(shown: Marks, run: RecordedRun): string {
   return [...judgeMarks(shown, run), ...judgeStoredPiles(shown, run)]
     .flatMap(({ why }) => why ?? [])
     .join('; ');
+}
+
+/** Draws the picture from the given marks, and lists the kinds of its false claims. */
+function falseClaimsOfPicture(run: RecordedRun, change: (marks: Marks) => Marks): string {
+  const page = openPage(run);
+  const summary = { ...page.summary, marks: change(page.summary.marks as Marks) };
+  return judgeCards(readCards({ ...page, summary }), run)
+    .flatMap(({ kind, why }) => (why === null ? [] : kind))
+    .join();
 }
 
 const MOMENTS: Readonly<Record<string, readonly [RecordedRun, ...Falsehood[]]>> = {
@@ -64,7 +76,7 @@ const MOMENTS: Readonly<Record<string, readonly [RecordedRun, ...Falsehood[]]>> 
     ['timeouts', null, /overdue/],
   ],
   'a suspected master': [
-    runUntil(recorded('', ['3 kill A'], 4), 'node.pfail'),
+    recorded('', ['3 cut A from B'], 8),
     ['meters', { counted: [1, 2], others: [0] }, /its count is/],
     ['meters', { needed: 1 }, /the number needed is 2/],
     ['meters', null, /reports/],
@@ -93,11 +105,16 @@ describe.each(Object.entries(MOMENTS))('with %s', (_, [run, ...falsehoods]) => {
 
   test('the true marks pass', () => {
     expect(reasonsAgainst(shown, run)).toBe('');
+    expect(falseClaimsOfPicture(run, (marks) => marks)).toBe('');
   });
 
   test.each(falsehoods)('%s with %j fail', (list, change, reason) => {
-    const changed = change === null ? [] : shown[list].map((mark) => ({ ...mark, ...change }));
+    const falsify = (marks: Marks): Marks => ({
+      ...marks,
+      [list]: change === null ? [] : marks[list].map((mark) => ({ ...mark, ...change })),
+    });
 
-    expect(reasonsAgainst({ ...shown, [list]: changed }, run)).toMatch(reason);
+    expect(reasonsAgainst(falsify(shown), run)).toMatch(reason);
+    expect(falseClaimsOfPicture(run, falsify)).toMatch(/cards\.(drawn|link)\./);
   });
 });

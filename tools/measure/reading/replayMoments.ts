@@ -3,13 +3,15 @@
  * runs in an earlier checkout, so that both come from the engine of the page that is pictured.
  */
 import { readFileSync } from 'node:fs';
+import { ENGINE_VERSION } from '../../../src/protocol/RunSetup.ts';
 import { localRun } from '../../build/site/localRun.ts';
 import { RecordedRun, SPARSE_CHECKPOINT_US } from '../../screen/evidence/RecordedRun.ts';
 import type { Moment } from './chooseMoments.ts';
 import { readTruth } from './readTruth.ts';
 
 const moments = JSON.parse(readFileSync(process.argv[2] ?? '', 'utf8')) as readonly Moment[];
-for (const { run } of moments) {
+for (const moment of moments) {
+  const run = { ...moment.run, setup: { ...moment.run.setup, engineVersion: ENGINE_VERSION } };
   const recorded = new RecordedRun(run.setup);
   for (const { atUs, input } of run.inputs) recorded.runTo(atUs, SPARSE_CHECKPOINT_US).give(input);
   const truth = readTruth(recorded.runTo(run.atUs, SPARSE_CHECKPOINT_US));

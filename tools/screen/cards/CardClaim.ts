@@ -1,3 +1,4 @@
+import type { Marks } from '../../../src/protocol/Marks.ts';
 import type { Params } from '../../../src/i18n/translate.ts';
 import type { Deployment } from '../evidence/Deployment.ts';
 import type { RecordedRun } from '../evidence/RecordedRun.ts';
@@ -5,6 +6,7 @@ import type { RecordedRun } from '../evidence/RecordedRun.ts';
 /** One phrase of a node's card, with the evidence for it. */
 export interface CardClaim {
   readonly run: RecordedRun;
+  readonly marks: Marks;
   readonly now: Deployment;
   readonly node: number;
   readonly params: Params;

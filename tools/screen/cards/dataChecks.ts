@@ -4,12 +4,7 @@ import { copyWorld, createTraceSink, giveInput } from '../../../src/engine/index
 import type { WriteStatus } from '../../../src/protocol/Writes.ts';
 import { allDataSets } from '../../writes/findWrites.ts';
 import { overlap, parseSlots } from '../evidence/replies.ts';
-import {
-  holds,
-  type Acknowledgement,
-  type Bounds,
-  type StoredWrites,
-} from '../evidence/StoredWrites.ts';
+import { holds, type Acknowledgement, type Bounds } from '../evidence/StoredWrites.ts';
 import {
   differs,
   firstOf,
@@ -26,22 +21,13 @@ import { wrongExposure, wrongLackOfReplica } from '../faultChecks.ts';
 import { HAZARD_CHECKS } from '../headline/activityChecks.ts';
 import type { CardClaim } from './CardClaim.ts';
 
-/** The acknowledged writes that a master has, or had when it exited, and a replica lacks. */
-function missingOn(
-  { run, now, node }: CardClaim,
-  master = now.masterOf(node),
-  then = now,
-): readonly Acknowledgement[] {
-  const source = then === now ? run.lastServer(master) : then.latest(master).world.servers[master];
-  return run.acknowledged.filter((write) => holds(source, write) && !run.writes.isOn(node, write));
-}
+/** A replica with a smaller lag is called in sync. */
+export const IN_SYNC_US = 10_000;
 
-/** Counts some writes. Each write whose key was written twice or has migrated may be missing from the list, or wrongly in it. */
-function about(some: readonly Acknowledgement[], writes: StoredWrites): Bounds {
-  const isUncertain = (write: Acknowledgement): boolean =>
-    writes.isOverwritten(write) || writes.hasMigrated(write);
-  const least = some.filter((write) => !isUncertain(write)).length;
-  return { least, most: least + writes.all.filter(isUncertain).length };
+/** The acknowledged writes that a replica's master has, and that the replica lacks. */
+function missingOn({ run, now, node }: CardClaim): readonly Acknowledgement[] {
+  const source = run.lastServer(now.masterOf(node));
+  return run.acknowledged.filter((write) => holds(source, write) && !run.writes.isOn(node, write));
 }
 
 const countsOwn =
@@ -74,34 +60,10 @@ const hasFiles =
     return unless(isTrue(had, saved), `its files have ${saved} of the ${had} writes that it had`);
   };
 
-/**
- * The card does not say which master a replica is behind. If its link is down, that may also be its
- * master before a restart, or the one that has taken over.
- */
-function isBehind(claim: CardClaim): Verdict {
-  const { run, now, node, params } = claim;
-  const master = now.masterOf(node);
-  const others = (): readonly (readonly Acknowledgement[])[] => [
-    missingOn(claim, master, now.beforeLastExit(master) ?? now),
-    // A promoted replica has the shard's newest data before the Sentinels name it.
-    ...now.dataNodes
-      .filter((one) => now.isCurrentMaster(one) || now.isMaster(one))
-      .map((one) => missingOn(claim, one)),
-  ];
-  const verdicts = [
-    missingOn(claim),
-    ...(now.isLinkUp(node) && !now.isDead(master) ? [] : others()),
-  ].map((missing) =>
-    outside(params['count'], about(missing, run.writes), 'the number of writes that it lacks'),
-  );
-  return verdicts.includes(null) ? null : firstOf(verdicts);
-}
-
-function hasLag(claim: CardClaim): Verdict {
-  const { run, now, node, params } = claim;
+function hasLag(claim: CardClaim, { least, most }: Bounds): Verdict {
+  const { run, now, node } = claim;
   if (!now.isLinkUp(node)) return 'INFO says that its link is down';
   const master = now.masterOf(node);
-  const { least, most } = parseDuration(params['time']);
   const oldest = missingOn(claim).find(
     (write) => !run.writes.isOverwritten(write) && !run.writes.hasMigrated(write),
   );
@@ -140,18 +102,6 @@ export const DATA_CHECKS: Checks<CardClaim> = {
     differs(params['count'], now.keyCount(node), 'its key count'),
   'cards.lost': countsOwn('lost'),
   'cards.atRisk': countsOwn('atRisk'),
-  'cards.unreplicated': ({ run: { writes }, now, node, params }) => {
-    const replicas = now.replicasOf(node);
-    const own = writes.all.filter(
-      (write) => writes.isOn(node, write) && !replicas.some((one) => writes.isOn(one, write)),
-    );
-    return outside(
-      params['count'],
-      about(own, writes),
-      'the number of its writes that no replica has',
-    );
-  },
-  'cards.behind': isBehind,
   'cards.files_complete': hasFiles((had, saved) => saved === had),
   'cards.files_older': hasFiles((had, saved) => saved < had),
   'cards.files_empty': hasFiles((_, saved) => saved === 0),
@@ -173,7 +123,8 @@ export const DATA_CHECKS: Checks<CardClaim> = {
       },
     ]),
   ),
-  'cards.lag': hasLag,
+  'cards.lag': (claim) => hasLag(claim, parseDuration(claim.params['time'])),
+  'cards.inSync': (claim) => hasLag(claim, { least: 0, most: IN_SYNC_US }),
   // A connection that a partition or an exit has broken stays `up` in INFO until a timeout.
   'cards.link_down': ({ now, node }) => {
     const master = now.masterOf(node);

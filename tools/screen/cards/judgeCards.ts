@@ -1,14 +1,14 @@
 /** Lists every claim of the card picture, and compares each with the servers' answers. */
-import { writeOf } from '../../../src/engine/keyspace/workloadValues.ts';
+import { marks as readMarks } from '../../../src/engine/index.ts';
+import type { Marks } from '../../../src/protocol/Marks.ts';
 import { CLIENT_END } from '../../../src/protocol/Frame.ts';
-import type { WriteCell, WriteRow } from '../../../src/protocol/LastWrites.ts';
 import type { Card, CardsModel, Link } from '../../../src/views/picture/cards/CardsModel.ts';
 import type { Phrase } from '../../../src/views/picture/cards/Phrase.ts';
 import type { Deployment } from '../evidence/Deployment.ts';
 import { lastLogged } from '../evidence/elections.ts';
 import { isMoveRequested } from '../evidence/operations.ts';
 import type { RecordedRun } from '../evidence/RecordedRun.ts';
-import { holds } from '../evidence/StoredWrites.ts';
+import { hasFlag } from '../evidence/replies.ts';
 import {
   differs,
   firstOf,
@@ -19,22 +19,33 @@ import {
   type Verdict,
 } from '../Judgement.ts';
 import { DATA_CHECKS } from './dataChecks.ts';
+import { judgeDrawnMarks } from './judgeDrawnMarks.ts';
+import { MARK_TEXT_CHECKS } from './markTextChecks.ts';
 import { OPERATION_CHECKS } from './operationChecks.ts';
 import { OPINION_CHECKS } from './opinionChecks.ts';
 import { PICTURE_CHECKS, type PictureClaim } from './pictureChecks.ts';
 import { ROLE_CHECKS } from './roleChecks.ts';
 
-const CARD_CHECKS = { ...ROLE_CHECKS, ...DATA_CHECKS, ...OPINION_CHECKS, ...OPERATION_CHECKS };
+const CARD_CHECKS = {
+  ...ROLE_CHECKS,
+  ...DATA_CHECKS,
+  ...OPINION_CHECKS,
+  ...OPERATION_CHECKS,
+  ...MARK_TEXT_CHECKS,
+};
 
 export function judgeCards(model: CardsModel, run: RecordedRun): readonly Judgement[] {
   const { now } = run;
+  const marks = readMarks(run.world, run.events);
   return [
-    ...model.cards.flatMap((card) => judgeCard(card, run)),
+    ...judgeDrawnMarks(model, marks, now),
+    ...model.cards.flatMap((card) => judgeCard(card, model, marks, run)),
     ...placedPhrases(model).map(([{ key, params }, place]) => {
       const named = now.nodeNamed(params['name']);
       const claim = {
         run,
         now,
+        marks,
         params,
         named,
         slots: { first: 0, last: 0 },
@@ -55,17 +66,18 @@ export function judgeCards(model: CardsModel, run: RecordedRun): readonly Judgem
     ...model.links.map((link) => ({
       kind: `cards.link.${link.kind}`,
       claim: `${now.nameOf(link.from)} to ${now.nameOf(link.to)} is ${link.state}`,
-      why: verdictOf(LINK_CHECKS, link.kind, { ...link, run, now }),
+      why: verdictOf(LINK_CHECKS, link.kind, { ...link, run, now, marks }),
     })),
   ];
 }
 
-export function phrasesOfCard({ role, badges, lines }: Card): readonly Phrase[] {
+/** A meter's text is left out, because it is judged with its meter. */
+export function phrasesOfCard({ role, badges, lines, ring }: Card): readonly Phrase[] {
   const ofLines = lines.flatMap((line) => {
-    if (line.kind === 'writes') return [];
+    if (line.kind === 'meter') return [];
     return line.kind === 'lag' && line.detail !== null ? [line.phrase, line.detail] : line.phrase;
   });
-  return [role, ...badges, ...ofLines];
+  return [role, ...badges, ...ofLines, ...(ring ? [ring.says] : [])];
 }
 
 type Placed = readonly [Phrase, Partial<Pick<PictureClaim, 'slots' | 'members'>>];
@@ -82,9 +94,15 @@ export function placedPhrases({ bar, bands, places, clients }: CardsModel): read
   ];
 }
 
-function judgeCard(card: Card, run: RecordedRun): readonly Judgement[] {
+function judgeCard(
+  card: Card,
+  { piles }: CardsModel,
+  marks: Marks,
+  run: RecordedRun,
+): readonly Judgement[] {
   const { now } = run;
-  const { node, name, look, lines } = card;
+  const { node, name, look } = card;
+  const captions = piles.flatMap((pile) => (pile.node === node ? pile.caption : []));
   // A node that joins as a replica or has been removed is a master without slots, and is not drawn as one.
   const isOutside = ['cards.role_joiningReplica', 'cards.role_removed'].includes(card.role.key);
   const role = now.sentinels.includes(node)
@@ -98,46 +116,19 @@ function judgeCard(card: Card, run: RecordedRun): readonly Judgement[] {
       claim: `${name} ${look}`,
       why: differs(look, now.isRunning(node) ? role : 'stopped', 'it'),
     },
-    ...phrasesOfCard(card).map(({ key, params }) => ({
+    ...[...phrasesOfCard(card), ...captions].map(({ key, params }) => ({
       kind: key,
       claim: `${name} ${JSON.stringify(params)}`,
       why: verdictOf(CARD_CHECKS, key, {
         run,
         now,
+        marks,
         node,
         params,
         named: now.nodeNamed(params['name']),
       }),
     })),
-    ...lines.flatMap((line) =>
-      line.kind === 'writes'
-        ? {
-            kind: 'cards.lastWrites',
-            claim: `${name} ${line.row.kind}`,
-            why: judgeRow(line.row, run),
-          }
-        : [],
-    ),
   ];
-}
-
-function judgeRow({ node, kind, shared, cells }: WriteRow, run: RecordedRun): Verdict {
-  const server = run.lastServer(node);
-  const judgeCell = ({ command, status, isHeld }: WriteCell): Verdict => {
-    const [, key, value = ''] = /^SET key:(\d+) (\w+)/.exec(command) ?? [];
-    const write = run.acknowledged.find(
-      (one) => one.key === Number(key) && one.write === writeOf(value),
-    );
-    if (write === undefined) return unless(command === '', `no client had a reply to ${command}`);
-    if (run.writes.isOverwritten(write)) return null;
-    const statuses = run.writes.statusesOf(write);
-    if (!statuses.includes(status))
-      return `key:${key} is ${statuses.join(' or ')}, and not ${status}`;
-    return kind === 'discarded' || run.writes.hasMigrated(write)
-      ? null
-      : differs(isHeld, holds(server, write), `"the node has key:${key}"`);
-  };
-  return firstOf([...shared, ...cells].map(judgeCell));
 }
 
 /**
@@ -169,8 +160,22 @@ function judgeSides({ bands, cards }: CardsModel, now: Deployment): Verdict {
   );
 }
 
-const LINK_CHECKS: Checks<Link & { readonly run: RecordedRun; readonly now: Deployment }> = {
-  replication: ({ now, from, to, state }) => {
+/** Asks a Sentinel now, at the start of the clients' last lookup, and before each of its later events. */
+function hasNamed(run: RecordedRun, sentinel: number, master: number): boolean {
+  const beganUs = run.world.clients.searches[0]?.beganUs ?? 0;
+  const later = run.events.filter(({ node, atUs }) => node === sentinel && atUs > beganUs);
+  return [run.nowUs, beganUs, ...later.map(({ atUs }) => atUs - 1)].some(
+    (atUs) => run.at(atUs).sentinel(sentinel)?.named === master,
+  );
+}
+
+const LINK_CHECKS: Checks<
+  Link & { readonly run: RecordedRun; readonly now: Deployment; readonly marks: Marks }
+> = {
+  replication: ({ now, marks, from, to, state, syncShare = null }) => {
+    const pile = marks.replicas.find(({ node }) => node === to);
+    if (state !== 'broken' && syncShare !== pile?.syncShare)
+      return 'the progress of its sync differs';
     if (now.latest(to).masterOf(to) !== from) return 'ROLE names another master';
     const isSyncing = now.info(to)['master_sync_in_progress'] === '1';
     const isUp = (now.isLinkUp(to) || isSyncing) && !now.isDead(from) && !now.drops(from, to);
@@ -184,6 +189,27 @@ const LINK_CHECKS: Checks<Link & { readonly run: RecordedRun; readonly now: Depl
       'the clients’ access differs',
     );
   },
+  monitor: ({ now, from, to, state }) => {
+    const { node, fields } = now.sentinel(from)?.master ?? {};
+    const answering = now.isRunning(to) && !hasFlag(fields, 's_down') ? 'up' : 'connecting';
+    return (
+      differs(to, node, 'its master') ??
+      differs(state, now.areConnected(from, to) ? answering : 'broken', 'the link')
+    );
+  },
+  promotion: ({ now, from, to }) =>
+    differs(
+      to,
+      now.sentinel(from)?.replicas.find(({ fields }) => hasFlag(fields, 'promoted'))?.node,
+      'the replica that it promotes',
+    ),
+  lookup: ({ run, now, to, state, label }) =>
+    unless(now.sentinels.includes(to), 'it is not a Sentinel') ??
+    differs(state === 'up', now.answersClients(to), '"it answers the clients"') ??
+    unless(
+      label?.key === 'cards.lookupOpen' || hasNamed(run, to, now.nodeNamed(label?.params['name'])),
+      'it has not named that master since the lookup began',
+    ),
   peer: ({ now, from, to, state }) =>
     differs(state === 'broken', now.drops(from, to), '"packets are dropped"'),
   migration: ({ run, now, from, to }) =>

@@ -31,12 +31,12 @@ export const OPERATION_CHECKS: Checks<CardClaim> = {
       listUnended(run).some((one) => one.kind === 'remove' && one.nodes.includes(node)),
       'no operation is removing it',
     ),
-  'cards.slotCount': ({ now, node, params }) =>
+  'cards.slotsAndKeys': ({ now, node, params }) =>
     differs(
-      params['count'],
+      String(params['slots']).replaceAll(/\D/g, ''),
       countSlots(now.myself(node)?.slots ?? []),
       'the number in CLUSTER NODES',
-    ),
+    ) ?? differs(params['count'], now.keyCount(node), 'its key count'),
   'cards.sendingTo': ({ run, node, named }) => unless(isMoveRequested(run, node, named), NO_MOVE),
   'cards.receivingFrom': ({ run, node, named }) =>
     unless(isMoveRequested(run, named, node), NO_MOVE),

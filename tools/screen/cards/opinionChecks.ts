@@ -1,7 +1,6 @@
 /** Checks for what a card says about its node's view of the others, and about elections. */
 import { SECOND_US } from '../../../src/base/timeUnits.ts';
 import {
-  agreeing,
   clusterElection,
   INELIGIBLE,
   isForced,
@@ -95,11 +94,9 @@ function waits({ now, node, named, params }: CardClaim): Verdict {
   );
 }
 
-function isCandidate({ run, now, node, params }: CardClaim): Verdict {
+function isCandidate({ run, now, node }: CardClaim): Verdict {
   const election = (now.isCluster ? clusterElection : sentinelElection)(run, node);
-  if (election === null) return 'it is not collecting votes';
-  const { have, need } = election;
-  return differs([params['count'], params['need']], [have, need], 'votes and votes needed');
+  return unless(election !== null, 'it is not collecting votes');
 }
 
 function startsElection({ run, node, params }: CardClaim): Verdict {
@@ -136,7 +133,6 @@ export const OPINION_CHECKS: Checks<CardClaim> = {
   'cards.seesFail': flags('fail'),
   'cards.suspectsMany': flagsMany('fail?'),
   'cards.seesFailMany': flagsMany('fail'),
-  'cards.suspectsNone': (claim) => flagsMany('fail?')(claim) ?? flagsMany('fail')(claim),
   'cards.knows': ({ now, node, params }) => {
     const known = listKnown(now, node).toSorted((a, b) => a - b);
     return differs(
@@ -146,8 +142,6 @@ export const OPINION_CHECKS: Checks<CardClaim> = {
     );
   },
   'cards.waits': waits,
-  'cards.epoch': ({ now, node, params }) =>
-    differs(params['epoch'], now.myself(node)?.epoch, 'its config epoch'),
   'cards.electionIn': startsElection,
   'cards.candidate': isCandidate,
   'cards.votedFor': ({ run, now, node, params }) => {
@@ -164,15 +158,7 @@ export const OPINION_CHECKS: Checks<CardClaim> = {
   'cards.unknownDown': seesMaster('s_down'),
   'cards.seesUp': seesMaster('s_down', false),
   'cards.odown': seesMaster('o_down'),
-  'cards.sdown': (claim) =>
-    seesMaster('s_down')(claim) ??
-    ofSentinel((report, { params }) =>
-      differs(
-        [params['have'], params['need']],
-        [agreeing(report), report.master.fields['quorum']],
-        'agreement and quorum',
-      ),
-    )(claim),
+  'cards.sdown': seesMaster('s_down'),
   'cards.tilt': ({ now, node }) =>
     differs(1, now.info(node, 'sentinel')['sentinel_tilt'], 'sentinel_tilt'),
   'cards.leader': (claim) =>

@@ -111,10 +111,6 @@ export const ROLE_CHECKS: Checks<CardClaim> = {
   'cards.role_unnamed': (claim) => (isAnnounced(claim) ? isNotCurrent(claim) : isMaster(claim)),
   'cards.role_oldMaster': isNotCurrent,
   'cards.role_replacedMaster': isNotCurrent,
-  'cards.role_stoppedMaster': (claim) =>
-    hasState('dead')(claim) ??
-    isCurrent(claim) ??
-    differs(claim.params['all'], claim.now.owners().length, 'the number of masters with slots'),
   'cards.role_noSlots': (claim) =>
     isMaster(claim) ?? unless(!claim.now.owners().includes(claim.node), 'it owns slots'),
   'cards.role_removed': ({ now, node }) =>

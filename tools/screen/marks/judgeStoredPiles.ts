@@ -1,4 +1,5 @@
 /** Compares the piles and the followed write with the keys in the nodes' memory and files. */
+import { marks } from '../../../src/engine/index.ts';
 import { writeOf } from '../../../src/engine/keyspace/workloadValues.ts';
 import type { FollowedWrite, Marks, Pile, PiledWrite } from '../../../src/protocol/Marks.ts';
 import type { WriteStatus } from '../../../src/protocol/Writes.ts';
@@ -10,7 +11,6 @@ import { differs, firstOf, outside, unless, type Judgement, type Verdict } from 
 type Membership = (write: Acknowledgement) => boolean | null;
 
 export function judgeStoredPiles(shown: Marks, run: RecordedRun): readonly Judgement[] {
-  const { followed } = shown;
   const judge = (
     kind: string,
     node: number,
@@ -36,16 +36,25 @@ export function judgeStoredPiles(shown: Marks, run: RecordedRun): readonly Judge
         );
       }),
     ),
-    ...(followed === null
-      ? []
-      : [
-          {
-            kind: 'cards.followed',
-            claim: JSON.stringify(followed),
-            why: judgeFollowed(followed, run),
-          },
-        ]),
+    ...listFollowed(shown, run).map((followed) => ({
+      kind: 'cards.followed',
+      claim: JSON.stringify(followed),
+      why: judgeFollowed(followed, run),
+    })),
   ];
+}
+
+/** The followed write, and the first and the last square of each pile as if the user had selected them. */
+function listFollowed(
+  { followed, piles, replicas }: Marks,
+  { world }: RecordedRun,
+): readonly FollowedWrite[] {
+  const ends = [...piles, ...replicas].flatMap(({ writes }) => [
+    ...writes.slice(0, 1),
+    ...writes.slice(1).slice(-1),
+  ]);
+  const selected = ends.map(({ serial }) => marks(world, [], { followedWrite: serial }).followed);
+  return [followed, ...selected].filter((one) => one !== null);
 }
 
 function compare(pile: Pile | undefined, isMember: Membership, run: RecordedRun): Verdict {
@@ -94,12 +103,18 @@ function onlyOn(run: RecordedRun, node: number): Membership {
     : now.dataNodes;
   const rivals = masters.filter((one) => one !== node && now.isMaster(one));
   if (rivals.length === 0 || !now.isMaster(node)) return () => false;
-  return (write) =>
-    isUntraceable(run, write)
-      ? null
-      : writes.isOn(node, write) &&
-        !rivals.some((one) => writes.isOn(one, write)) &&
-        hasStatus(run, write, 'safe');
+  // Masters that dispute only some of their slots may belong to different shards, and then have no pile.
+  const group = [node, ...rivals];
+  const isPartial =
+    now.isCluster &&
+    now
+      .claims()
+      .some(({ claimants }) => new Set(group.map((one) => claimants.includes(one))).size > 1);
+  return (write) => {
+    if (isUntraceable(run, write)) return null;
+    const isOwn = writes.isOn(node, write) && !rivals.some((one) => writes.isOn(one, write));
+    return isOwn && (isPartial ? null : hasStatus(run, write, 'safe'));
+  };
 }
 
 function judgeFollowed(followed: FollowedWrite, run: RecordedRun): Verdict {

@@ -163,7 +163,6 @@ function fillData(world: World, server: ServerState, fields: Float64Array, at: n
   fields[at + NodeField.replOffset] = replicationOffset(server);
   fields[at + NodeField.lagBytes] = lag.bytes;
   fields[at + NodeField.lagUs] = lag.us;
-  fields[at + NodeField.lagWrites] = lag.writes;
   fields[at + NodeField.replLink] = LINKS[server.replication.link];
   fields[at + NodeField.keys] = keyCount(server);
   fields[at + NodeField.hasCopy] = server.isReplica && wasEverInSync(server) ? 1 : 0;

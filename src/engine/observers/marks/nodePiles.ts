@@ -9,6 +9,7 @@ import type { WriteCounts } from '../../ledger/countWrites.ts';
 import { commonPosition, Lineage } from '../../ledger/Lineage.ts';
 import { positionOf } from '../../ledger/positions.ts';
 import { EntryFlag, type WriteLog } from '../../ledger/WriteLog.ts';
+import { clusterAt } from '../../topology/identity.ts';
 import { safeBatches, toPile, type Batch } from './batches.ts';
 
 export function unsafePiles(
@@ -61,14 +62,24 @@ export function rivalPiles(
   const masters = claimants
     .map(({ node }) => node)
     .filter((node) => world.servers[node]?.isReplica === false);
-  if (masters.length < 2) return [];
   return masters.flatMap((node) => {
     const own = positionOf(world, node);
     const forks = masters
-      .filter((other) => other !== node)
+      .filter((other) => other !== node && claimSameKeys(world, node, other))
       .map((other) => commonPosition(log, own, positionOf(world, other)));
+    if (forks.length === 0) return [];
     const lineage = new Lineage(log, own, Math.max(...forks));
     const pile = toPile(log, safeBatches(lineage, counts), followed);
     return pile.count === 0 ? [] : { ...pile, node, kind: 'only' as const };
   });
+}
+
+/** After a slot migration, two masters of one shard can own different slots. They are not rivals. */
+function claimSameKeys(world: World, node: number, other: number): boolean {
+  const own = clusterAt(world, node);
+  const rival = clusterAt(world, other);
+  if (own === null || rival === null) return true;
+  return own.owner.some(
+    (owner, slot) => owner === own.myself && rival.owner[slot] === rival.myself,
+  );
 }

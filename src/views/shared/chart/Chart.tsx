@@ -2,12 +2,7 @@ import type { ReactNode } from 'react';
 import styles from './Chart.module.css';
 
 interface ChartProps {
-  readonly testId:
-    | 'slot-ownership'
-    | 'replication-lag'
-    | 'last-writes'
-    | 'failover-timeline'
-    | `compare-${string}`;
+  readonly testId: 'slot-ownership' | 'replication-lag' | 'failover-timeline' | `compare-${string}`;
   readonly title: string;
   /** A short note that gives the chart's main finding, or says what the chart measures. */
   readonly note: ReactNode;

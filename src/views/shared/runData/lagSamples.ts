@@ -24,7 +24,6 @@ const longSeries: (RingSeries | undefined)[] = [];
 const shown = {
   bytes: new HeldLag(),
   us: new HeldLag(NodeField.lagUs),
-  writes: new HeldLag(NodeField.lagWrites),
 };
 
 export function startLagSampling(): void {

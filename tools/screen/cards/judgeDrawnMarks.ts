@@ -1,0 +1,139 @@
+/**
+ * Compares the drawn piles, rings and meters with the engine's, which `../marks` compares with the
+ * nodes' state. The picture may leave out a mark only for a reason that is listed here.
+ */
+import { isDeepStrictEqual } from 'node:util';
+import type { Marks, Meter, Pile, ReplicaPile, TimeoutMark } from '../../../src/protocol/Marks.ts';
+import type { CardsModel } from '../../../src/views/picture/cards/CardsModel.ts';
+import type {
+  MeterModel,
+  PileModel,
+  RingModel,
+} from '../../../src/views/picture/cards/marks/MarkModels.ts';
+import { RING_STEPS } from '../../../src/views/picture/cards/marks/readRing.ts';
+import type { Deployment } from '../evidence/Deployment.ts';
+import { differs, unless, type Judgement, type Verdict } from '../Judgement.ts';
+import { IN_SYNC_US } from './dataChecks.ts';
+
+/** The limit of an emptier output buffer is not drawn. */
+const BUFFER_SHARE_MIN = 0.05;
+
+export function judgeDrawnMarks(
+  model: CardsModel,
+  marks: Marks,
+  now: Deployment,
+): readonly Judgement[] {
+  return model.cards.flatMap(({ node, name, ring }) => {
+    const own = <Mark extends { readonly node: number }>(all: readonly Mark[]): readonly Mark[] =>
+      all.filter((one) => one.node === node);
+    const drawn = (kind: PileModel['kind']) =>
+      own(model.piles).find((one) => one.kind === kind)?.contents;
+    const verdicts: readonly (readonly [string, Verdict])[] = [
+      ['lacking', judgeLacking(drawn('lacking'), own(marks.replicas)[0], now)],
+      ...(['atRisk', 'lost', 'only'] as const).map(
+        (kind) =>
+          [
+            kind,
+            comparePile(
+              drawn(kind),
+              own(marks.piles).find((one) => one.kind === kind),
+            ),
+          ] as const,
+      ),
+      ['ring', judgeRing(ring, own(marks.timeouts)[0], now)],
+      [
+        'meter',
+        judgeMeter(own(model.meters)[0], own(marks.meters)[0], now) ??
+          judgeOmission(node, model, marks),
+      ],
+    ];
+    return verdicts.map(([kind, why]) => ({ kind: `cards.drawn.${kind}`, claim: name, why }));
+  });
+}
+
+function comparePile(drawn: Pile | undefined, pile: Pile | undefined): Verdict {
+  const [shown, actual] = [drawn, pile].map((one) => [one?.count, one?.writes, one?.followedAt]);
+  return unless(
+    isDeepStrictEqual(shown, actual),
+    `the engine's pile has ${pile?.count ?? 0} writes`,
+  );
+}
+
+/** The newest writes of a replica that is in sync are not drawn. */
+function judgeLacking(
+  drawn: PileModel['contents'] | undefined,
+  pile: ReplicaPile | undefined,
+  now: Deployment,
+): Verdict {
+  if (drawn === undefined || pile === undefined) return comparePile(drawn, pile);
+  const isRecent = pile.writes.every(({ ackedAtUs }) => now.nowUs - ackedAtUs < IN_SYNC_US);
+  if (drawn.count === 0 && isRecent) return null;
+  const share = pile.bufferShare < BUFFER_SHARE_MIN ? 0 : pile.bufferShare;
+  return (
+    comparePile(drawn, pile) ??
+    differs(drawn.sent, pile.sent, 'the number of sent writes') ??
+    differs(drawn.bufferShare, share, 'the share of the output buffer')
+  );
+}
+
+/** FAIL is not drawn for a stopped node that owns no slots. */
+function judgeRing(
+  ring: RingModel | undefined,
+  mark: TimeoutMark | undefined,
+  now: Deployment,
+): Verdict {
+  if (mark === undefined) return unless(ring === undefined, 'the engine has no ring');
+  const { state, peer, waitedUs, timeoutUs } = mark;
+  if (ring === undefined) {
+    const isSettled =
+      now.isCluster && state === 'failed' && !now.isRunning(peer) && !now.isCurrentMaster(peer);
+    return unless(isSettled, `the engine has a ring for ${now.nameOf(peer)}`);
+  }
+  const share = waitedUs / timeoutUs;
+  return (
+    differs([ring.state, ring.peer], [state, peer], "the engine's ring") ??
+    unless(
+      ring.filled <= share && share - ring.filled <= 1 / RING_STEPS,
+      `${share} of the timeout has passed`,
+    )
+  );
+}
+
+function judgeMeter(
+  drawn: MeterModel | undefined,
+  meter: Meter | undefined,
+  now: Deployment,
+): Verdict {
+  if (drawn === undefined) return null;
+  if (meter === undefined) return 'the engine has no meter';
+  const { node, kind, about, counted, others, needed } = meter;
+  const { key, params } = drawn.says;
+  const names = [...counted, ...others].map((one) => (one < 0 ? '' : now.nameOf(one)));
+  while (names.length < needed) names.push('');
+  return (
+    differs(
+      [drawn.kind, drawn.count, drawn.needed, drawn.boxes],
+      [kind, counted.length, needed, names],
+      "the engine's meter",
+    ) ??
+    differs(
+      [key, params['name'], now.nodeNamed(params['about']), params['have'], params['need']],
+      [`cards.meter_${kind}`, now.nameOf(node), about, counted.length, needed],
+      'the right text',
+    )
+  );
+}
+
+/** A count of suspicions gives way to a candidate's votes, or to a count that is at least as high. */
+function judgeOmission(node: number, model: CardsModel, { meters }: Marks): Verdict {
+  const drawn = meters.filter((one) => model.meters.some((shown) => shown.node === one.node));
+  const meter = meters.find((one) => one.node === node);
+  if (meter === undefined || drawn.includes(meter)) return null;
+  const { kind, about, counted } = meter;
+  const isReplaced = drawn.some(
+    (one) => one.about === about && (one.kind === 'votes' || one.counted.length >= counted.length),
+  );
+  const mayBeOmitted =
+    kind !== 'votes' && (counted.length === 0 || (kind !== 'reach' && isReplaced));
+  return unless(mayBeOmitted, `the engine has a ${kind} meter`);
+}

@@ -1,0 +1,37 @@
+/** Checks that the text of a pile or a ring has the engine's figures. */
+import type { NodePile } from '../../../src/protocol/Marks.ts';
+import { differs, type Checks, type Verdict } from '../Judgement.ts';
+import type { CardClaim } from './CardClaim.ts';
+
+const countsPile =
+  (kind: NodePile['kind'] | 'lacking') =>
+  ({ marks, node, named, params }: CardClaim): Verdict => {
+    const piles =
+      kind === 'lacking' ? marks.replicas : marks.piles.filter((one) => one.kind === kind);
+    const count = piles.find((one) => one.node === node)?.count;
+    return differs([named, params['count']], [node, count], "the engine's node and count");
+  };
+
+export const MARK_TEXT_CHECKS: Checks<CardClaim> = {
+  'cards.behind': (claim) => countsPile('lacking')({ ...claim, named: claim.node }),
+  'cards.pile_lacking': countsPile('lacking'),
+  'cards.pile_atRisk': countsPile('atRisk'),
+  'cards.pile_lost': countsPile('lost'),
+  'cards.pile_only': countsPile('only'),
+  'cards.bufferFill': ({ marks, node, params }) => {
+    const { bufferShare = 0 } = marks.replicas.find((one) => one.node === node) ?? {};
+    return differs(params['percent'], Math.floor(100 * bufferShare), 'the percentage');
+  },
+  'cards.silent': ({ marks, node, named, params }) => {
+    const {
+      peer,
+      waitedUs = 0,
+      timeoutUs = 0,
+    } = marks.timeouts.find((one) => one.node === node) ?? {};
+    return differs(
+      [named, params['past'], params['all']],
+      [peer, (waitedUs / 1e6).toFixed(1), timeoutUs / 1e6],
+      "the engine's ring",
+    );
+  },
+};
