@@ -73,9 +73,11 @@ test('after a typed --cluster create, the headline moves on and each command has
   await type(page, 'yes');
   await expect(replies(page)).toContainText('All 16384 slots covered');
   await expect(headlineBarOf(page).getByRole('button', { name: 'Kill A' })).toBeVisible();
-  for (const line of ['set foo bar', 'ping', 'get foo', 'dbsize']) await type(page, line);
+  for (const line of ['set foo bar', 'ping', 'dbsize', 'get foo']) await type(page, line);
 
-  await expect(page.getByTestId('console-card')).toContainText(/set foo bar.*OK.*get foo"bar"/);
+  await expect(page.getByTestId('you')).toContainText(
+    t('you.replied', { command: 'get foo', reply: '"bar"' }),
+  );
 });
 
 test('by keyboard one suggestion leads to the next', async ({ page }) => {

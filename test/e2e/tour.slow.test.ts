@@ -58,8 +58,8 @@ test('the tour loses a write, and builds, loads, breaks, rewinds and shares a cl
   await button('Leave the lesson').click();
   await command(page, named('Start over'));
   await expect(headlineOf(page)).toContainText(t('headline.intro'));
-  await expect(button('Add a shard')).toContainText(named('+ Shard').slice(2));
-  await button('Add a shard').click();
+  await page.getByRole('button', { name: named('+ Add').slice(2), exact: true }).click();
+  await page.getByRole('menuitem', { name: named('Add a shard') }).click();
   await expect(playButton(page)).toBeHidden();
   await speedUp(page);
   await expect(headlineOf(page)).toContainText(/Adding shard D took/, SLOW);

@@ -14,6 +14,7 @@ import { factsOfNow } from '../nodeFacts.ts';
 import { historyKeyOf, inputsOfBranch, isInSlowMotion, runStore, type RunState } from '../run.ts';
 import { isRemoved } from '../../protocol/deployment.ts';
 import { isAboutLoad } from '../../analysis/headline/isAboutLoad.ts';
+import { guidedStore } from '../you/guided.ts';
 
 /**
  * Time to wait after a user action before diagnosing, so that the action's effect is visible to
@@ -70,9 +71,13 @@ let symptomPeriod: Asked | null = null;
 export function watchSymptoms(): () => void {
   // The page loads this module late, and a paused run sends no further updates.
   consider(runStore.getState());
-  return runStore.subscribe((run, previous) => {
-    if (run.summary !== previous.summary || run.transport !== previous.transport) consider(run);
-  });
+  const stops = [
+    runStore.subscribe((run, previous) => {
+      if (run.summary !== previous.summary || run.transport !== previous.transport) consider(run);
+    }),
+    guidedStore.subscribe(() => consider(runStore.getState())),
+  ];
+  return () => stops.forEach((stop) => stop());
 }
 
 function consider(run: RunState): void {
@@ -90,6 +95,9 @@ function consider(run: RunState): void {
   if (run.isLive && !transport.playing) return;
   // The headline offers no remedy during slow motion, and the animation needs the CPU.
   if (isInSlowMotion(run)) return;
+  // Of the buttons of the headline's guides, only the one that heals a partition has a prediction.
+  const { lesson, replay } = guidedStore.getState();
+  if (replay !== null || (lesson !== null && lesson.step.moves[0]?.kind !== 'heal')) return;
   const signs = symptomsKeyOf(summary);
   if (asked?.signs === signs && hasNoFindings(diagnosis)) return;
   const inputs = inputsOfBranch();

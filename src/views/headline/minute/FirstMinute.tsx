@@ -13,7 +13,7 @@ import { useRepairButtons, type RepairsProps } from '../useRepairButtons.ts';
 import styles from './FirstMinute.module.css';
 import { describeMove, describePreparation, describeStep } from './stepWords.ts';
 
-/** The run pauses for less than this while the lesson changes it. */
+/** After a move, the worker needs a moment to report that the run is playing again. */
 const STILL_MS = 400;
 const CONTINUE: Move = { kind: 'continue' };
 const HARMFUL: ReadonlySet<Move['kind']> = new Set(['kill', 'isolate', 'demote']);
@@ -28,10 +28,9 @@ export function FirstMinute() {
   const text = useRun(({ summary }) =>
     lesson && summary ? describeStep(lesson.step, summary, t) : '',
   );
-  const isPaused = useLasts(
-    useRun(({ transport }) => !transport.playing),
-    STILL_MS,
-  );
+  const isBusy = useStore(guidedStore, (state) => state.isBusy);
+  const isPlaying = useRun(({ transport }) => transport.playing);
+  const isPaused = useLasts(!isPlaying && !isBusy, STILL_MS);
   if (lesson === null) return null;
   const [main = CONTINUE, other] = lesson.step.moves;
   const notes = (
