@@ -29,7 +29,7 @@ test.each(SERVER_NAMES)('[RP73] a replica of %s stays behind by the delay', (ser
   }
 });
 
-test('[RP73] killing the master loses exactly the writes that the lag chart announced', () => {
+test('[RP73] killing the master loses exactly the writes in its replica’s pile', () => {
   const run = delayed(500).to(10_000);
   const { writes } = lagOf(run, A1);
   run.kill(A).to(12_000);

@@ -111,7 +111,7 @@ function candidacies(run: RecordedRun, node: number): readonly boolean[] {
   const last = lastLogged(run, node, 'failover.scheduled', 'failover.started');
   if (run.nowUs - (last?.atUs ?? 0) < CRON_US) return [true];
   return [run, run.later(CRON_US)].map(({ world }) =>
-    /^waiting/.test(world.servers[node]?.cluster?.election.blockedReason ?? ''),
+    (world.servers[node]?.cluster?.election.blockedReason ?? '').startsWith('waiting'),
   );
 }
 
