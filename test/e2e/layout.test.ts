@@ -26,11 +26,11 @@ function drawArrowThrough(selector: string): void {
 
 const BREAKAGES: readonly (readonly [css: string, fault: RegExp])[] = [
   [
-    `${CARD(0)}, ${CARD(1)} { position: fixed; inset: 300px auto auto 300px }`,
+    `${CARD(0)}, ${CARD(1)} { position: fixed; inset: 300px auto auto 300px; translate: none }`,
     /” \(.*\) overlaps “/,
   ],
   [
-    `${CARD(0)}, ${CARD(1)} { position: fixed; inset: 300px auto auto 300px }`,
+    `${CARD(0)}, ${CARD(1)} { position: fixed; inset: 300px auto auto 300px; translate: none }`,
     /card of . overlaps/,
   ],
   [

@@ -98,7 +98,7 @@ test(
     await nodeOf(page, 'A').focus();
 
     await page.keyboard.press('Shift+ArrowUp');
-    await expect(bandsOf(page).first()).toHaveText(/^Minority · 0 of 3 Sentinels: A$/);
+    await expect(bandsOf(page).first()).toHaveText(/^Minority · 0 of 3: A$/);
     await expect(nodeOf(page, 'A')).toBeFocused();
     await nodeOf(page, 'S1').focus();
     await page.keyboard.press('Shift+ArrowUp');
@@ -154,7 +154,7 @@ function findFirstDot(path: SVGPathElement): number | undefined {
     document.querySelectorAll(`[data-dot="${path.dataset['arrow']}"]`),
     (dot) => dot.getBoundingClientRect(),
   );
-  return Array.from({ length: 100 }, (_, percent) => percent).find((percent) => {
+  return Array.from({ length: 400 }, (_, step) => step / 4).find((percent) => {
     const point = path.getPointAtLength((percent / 100) * path.getTotalLength());
     const { x, y } = DOMPoint.fromPoint(point).matrixTransform(path.getScreenCTM() ?? undefined);
     return dots.some(
@@ -173,7 +173,7 @@ test('requests and writes travel along their arrows while the run plays', async 
     const positions = new Set<number>();
     const countPositions = async (): Promise<number> => {
       const percent = await arrow.evaluate(findFirstDot);
-      if (percent !== undefined) positions.add(percent);
+      if (percent !== undefined) positions.add(Math.round(percent));
       return positions.size;
     };
     await expect.poll(countPositions, { message: kind, intervals: [70] }).toBeGreaterThan(3);
@@ -198,7 +198,7 @@ test('the replica of a plain master that is down can be promoted from the bar', 
 });
 
 test('a small card has one button, which opens its menu', async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 440 });
+  await page.setViewportSize({ width: 390, height: 844 });
   await openCluster(page);
   await expect(await actionsOf(page, 'C/1')).toHaveCount(0);
   await cardOf(page, 'C/1').getByRole('toolbar').getByRole('button').click();

@@ -110,8 +110,8 @@ test(
   { tag: '@slow' },
   async ({ page }) => {
     await openCluster(page);
-    await cardOf(page, 'B/1').hover();
-    await page.getByRole('button', { name: 'Slow B/1' }).click();
+    await cardOf(page, 'B/1').click({ button: 'right' });
+    await page.getByRole('menuitem', { name: /^Slow/ }).click();
     await page.getByRole('button', { name: 'redis-cli' }).click();
     await type(page, 'SET user:1 Ada');
     await play(page);

@@ -13,7 +13,6 @@ import { faultContext, runFault } from '../../../store/runFault.ts';
 import { useCanReplace, usePointedButton } from '../../../ui/usePointedButton.ts';
 import { useDeployment } from '../build/useDeployment.ts';
 import type { Card } from './CardsModel.ts';
-import { MENU_BUTTON_WIDTH, type CardButtons } from './fitCard.ts';
 import styles from './NodeCard.module.css';
 import { useFit } from './useFit.ts';
 
@@ -36,13 +35,12 @@ const BUTTON_PADDING = 1.5;
 
 interface CardActionsProps {
   readonly card: Card;
-  readonly form: CardButtons;
-  /** The width of the card's content. */
+  /** The free width beside the menu button. */
   readonly width: number;
 }
 
-/** A card's buttons: the actions that apply to its node and fit in its last line, and its menu. */
-export function CardActions({ card, form, width }: CardActionsProps) {
+/** A card's buttons: the actions that apply to its node and fit in its header, and its menu. */
+export function CardActions({ card, width }: CardActionsProps) {
   const { t, measure } = useFit();
   useAllows();
   const now = useDeployment();
@@ -54,10 +52,9 @@ export function CardActions({ card, form, width }: CardActionsProps) {
   const wordsOf = (action: Action): ActionWords => describeAction(t, action, card, promotion);
   const actions = useHeldActions(offered, usePointedButton(toolbar) !== null);
   const widthOf = (some: readonly Action[]): number =>
-    some.reduce((sum, one) => sum + measure(wordsOf(one).text) + BUTTON_PADDING, MENU_BUTTON_WIDTH);
+    some.reduce((sum, one) => sum + measure(wordsOf(one).text) + BUTTON_PADDING, 0);
   const fitting: Action[] = [];
-  for (const action of actions)
-    if (form === 'row' && widthOf([...fitting, action]) <= width) fitting.push(action);
+  for (const action of actions) if (widthOf([...fitting, action]) <= width) fitting.push(action);
   return (
     <div
       ref={toolbar}

@@ -13,7 +13,7 @@ import { describeNode } from '../describeNode.ts';
 import { selectClicked } from '../gestures.ts';
 import { CardLines } from './CardLines.tsx';
 import type { Card } from './CardsModel.ts';
-import { chooseButtons, fitCard, paddingOf, type FittedCard } from './fitCard.ts';
+import { fitCard, MENU_BUTTON_CARD_WIDTH_MIN, paddingOf, type FittedCard } from './fitCard.ts';
 import styles from './NodeCard.module.css';
 import { longestOf, type Phrase } from './Phrase.ts';
 import { styleOf } from './styleOf.ts';
@@ -48,9 +48,9 @@ export const NodeCard = memo(function NodeCard(props: NodeCardProps) {
   const isOnly = useSelection(({ group }) => isSelected && group.length === 1);
   const isHovered = useSelection((selection) => isInteractive && selection.hoverNode === node);
   if (place === undefined) return null;
-  const hasButtons = (isOnly || isHovered) && offset === null;
-  const buttons = hasButtons ? chooseButtons(card, place) : 'none';
-  const fitted = fitCard(card, place, site, fit, buttons);
+  const hasButtons =
+    (isOnly || isHovered) && offset === null && place.width >= MENU_BUTTON_CARD_WIDTH_MIN;
+  const fitted = fitCard(card, place, site, fit, hasButtons);
   const padding = paddingOf(place.width);
   const width = place.width - 2 * padding - 0.2;
   const moved = { ...place, x: place.x + (offset?.x ?? 0), y: place.y + (offset?.y ?? 0) };
@@ -67,7 +67,7 @@ export const NodeCard = memo(function NodeCard(props: NodeCardProps) {
       data-testid="node-card"
       data-card={node}
       data-look={card.look}
-      data-buttons={buttons}
+      data-buttons={hasButtons || undefined}
       data-selected={isSelected || undefined}
       data-hovered={isHovered || undefined}
       data-dragged={offset !== null || undefined}
@@ -87,7 +87,7 @@ export const NodeCard = memo(function NodeCard(props: NodeCardProps) {
           />
         )}
       </div>
-      {buttons !== 'none' && <CardActions card={card} form={buttons} width={width} />}
+      {hasButtons && <CardActions card={card} width={fitted.spare} />}
     </li>
   );
 });

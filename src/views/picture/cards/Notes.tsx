@@ -4,13 +4,19 @@ import type { PlacedNotes } from './placeNotes.ts';
 import styles from './Picture.module.css';
 import { styleOf } from './styleOf.ts';
 
+/** Two lines hold this many times the text of one, because a word that does not fit leaves a gap. */
+const TWO_LINES = 1.5;
+
 /** The texts beside the clients: the slot of a key, and a meter that has no room on its card. */
 export function Notes({ slot, meter }: PlacedNotes) {
   return (
     <>
       {slot && (
         <p className={styles.note} style={styleOf(slot.box)} data-testid="key-slot">
-          <Parts phrases={[slot.says]} width={slot.box.width} />
+          <Parts
+            phrases={[slot.says]}
+            width={slot.box.width * (slot.box.height > 2 ? TWO_LINES : 1)}
+          />
         </p>
       )}
       {meter && (

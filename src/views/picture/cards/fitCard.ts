@@ -21,25 +21,14 @@ const BADGE_PADDING = 1.1;
 /** More badges than this cannot be read at a glance. */
 const BADGES_MAX = 2;
 
-export const MENU_BUTTON_WIDTH = 2;
-/** A narrower card has no room for two buttons beside its menu button. */
-const BUTTON_ROW_WIDTH_MIN = 13;
+const MENU_BUTTON_WIDTH = 2;
+const ROLE_WIDTH_MIN = 13;
 /** On a narrower card, the button would cover the name. The card still has its context menu. */
-const MENU_BUTTON_CARD_WIDTH_MIN = 5.4;
+export const MENU_BUTTON_CARD_WIDTH_MIN = 5.4;
 
 interface CardSize {
   readonly width: number;
   readonly lines: number;
-}
-
-/** A card has a row of buttons as its last line, or one menu button in its header. */
-export type CardButtons = 'row' | 'menu' | 'none';
-
-/** The row of buttons takes a free or a routine line, so that it hides no fault, loss or lag. */
-export function chooseButtons(card: Card, size: CardSize): CardButtons {
-  const kept = card.lines.filter(({ rank }) => rank < Rank.example);
-  const hasRoom = size.width >= BUTTON_ROW_WIDTH_MIN && size.lines > countLines(kept);
-  return hasRoom ? 'row' : size.width >= MENU_BUTTON_CARD_WIDTH_MIN ? 'menu' : 'none';
 }
 
 /** Returns the height of a card's content in lines. A list of keys takes several. */
@@ -70,6 +59,8 @@ export interface FittedCard {
   readonly lines: readonly CardLine[];
   /** The marks at the end of the header. A square stands for a pile that is too small for a caption. */
   readonly icons: readonly ('lost' | 'atRisk' | 'ring')[];
+  /** The width that the header has left, which buttons may take. */
+  readonly spare: number;
 }
 
 /** @param site the node's site, if no band shows it */
@@ -78,20 +69,19 @@ export function fitCard(
   { width, lines: count }: CardSize,
   site: Phrase | null,
   { t, measure }: Fit,
-  buttons: CardButtons = 'none',
+  hasMenuButton = false,
 ): FittedCard {
   const lineWidth = width - 2 * paddingOf(width) - 0.2;
-  const headerWidth = lineWidth - (buttons === 'menu' ? MENU_BUTTON_WIDTH : 0);
+  const headerWidth = lineWidth - (hasMenuButton ? MENU_BUTTON_WIDTH : 0);
   const icons = chooseIcons(
     card,
     headerWidth - Math.min(NAME_WIDTH_MAX, measure(card.name, true) * NAME_SCALE),
   );
   const inner = headerWidth - icons.length * ICON_WIDTH;
-  const available = buttons === 'row' ? count - 1 : count;
-  const chosen = chooseLines(card.lines, available);
+  const chosen = chooseLines(card.lines, count);
   const fitsLine = (phrase: Phrase): boolean =>
     measure(longestOf(t, phrase), isBold(phrase)) <= lineWidth;
-  const lines = wrapLines(chosen, available, fitsLine);
+  const lines = wrapLines(chosen, count, fitsLine);
   const isDrawn = ({ kind, phrase }: CardLine): boolean =>
     kind === 'opinion' && phrase.key === card.ring?.says.key;
   const others = asBadges(card.lines.filter((line) => !chosen.includes(line) && !isDrawn(line)));
@@ -103,27 +93,28 @@ export function fitCard(
   const name = shortenToFit(card.name, (text) => measure(text, true) * NAME_SCALE <= inner);
   // A small card needs the room for its lag, and its place and colour show that it is a replica.
   const isRoleDrawn =
-    count === 0 && width < BUTTON_ROW_WIDTH_MIN && card.role.key === 'cards.role_replicaOf';
+    count === 0 && width < ROLE_WIDTH_MIN && card.role.key === 'cards.role_replicaOf';
+  const room = inner - measure(name, true) * NAME_SCALE;
+  const widthOf = (item: Ranked, text: string): number =>
+    ITEM_GAP + (item === card.role ? measure(text) : measure(text, true) + BADGE_PADDING);
   const texts = fitWordings(
     items.map((item) => ({
       texts: isRoleDrawn && item === card.role ? [] : wordingsOf(t, item),
-      widthOf: (text) =>
-        ITEM_GAP + (item === card.role ? measure(text) : measure(text, true) + BADGE_PADDING),
+      widthOf: (text) => widthOf(item, text),
       isGreedy: item.tone === 'fact' || (item === card.role && card.look === 'master'),
     })),
-    inner - measure(name, true) * NAME_SCALE,
+    room,
+  );
+  const spare = items.reduce(
+    (left, item, at) => left - (texts[at] ? widthOf(item, texts[at]) : 0),
+    room,
   );
   const badges = items.flatMap((item, at) => {
     const text = item === card.role ? '' : (texts[at] ?? '');
     return text === '' ? [] : { text, tone: item.tone, isLag: item.isLag === true };
   });
-  return {
-    name,
-    role: texts[items.indexOf(card.role)] ?? '',
-    badges: badges.toReversed(),
-    lines,
-    icons,
-  };
+  const role = texts[items.indexOf(card.role)] ?? '';
+  return { name, role, badges: badges.toReversed(), lines, icons, spare };
 }
 
 function chooseIcons({ lines, ring }: Card, room: number): FittedCard['icons'] {

@@ -1,6 +1,6 @@
 import { beforeAll, expect, test } from 'vitest';
 import { translatorFor } from '../../../../src/i18n/translate.ts';
-import { chooseButtons, fitCard } from '../../../../src/views/picture/cards/fitCard.ts';
+import { fitCard } from '../../../../src/views/picture/cards/fitCard.ts';
 import { say, wordingsOf } from '../../../../src/views/picture/cards/Phrase.ts';
 import { cardNamed, fitIn, modelOf, scriptedRun } from '../../../support/cardsOf.ts';
 import { startWords } from '../../../../tools/screen/startWords.ts';
@@ -38,13 +38,17 @@ test('a name that contains the separator of wordings stays whole', () => {
   expect(wordingsOf(translatorFor('en'), phrase)).toEqual(['Replica of a | b', 'Replica']);
 });
 
-test('buttons take a free or a routine line, and never hide a loss', () => {
-  const healthy = cardNamed(modelOf(scriptedRun('', [], 3)), 'A');
-  const killed = cardNamed(modelOf(scriptedRun('', KILL, 5)), 'A');
+test('buttons get only the room that the name, the role and the badges leave', () => {
+  const fitted = (faults: readonly string[]) =>
+    fitCard(
+      cardNamed(modelOf(scriptedRun('', faults, 5)), 'A'),
+      { width: 25, lines: 1 },
+      null,
+      fitIn(),
+      true,
+    );
+  const killed = fitted(KILL);
 
-  expect(chooseButtons(healthy, { width: 25, lines: 4 })).toBe('row');
-  expect(chooseButtons(healthy, { width: 25, lines: 0 })).toBe('menu');
-  expect(chooseButtons(healthy, { width: 25, lines: 1 })).toBe('row');
-  expect(chooseButtons(healthy, { width: 9, lines: 4 })).toBe('menu');
-  expect(chooseButtons(killed, { width: 25, lines: 1 })).toBe('menu');
+  expect(killed).toMatchObject({ badges: [{ text: '× killed' }], lines: [{ kind: 'lost' }] });
+  expect(killed.spare).toBeLessThan(fitted([]).spare - fitIn().measure('× killed'));
 });
