@@ -86,11 +86,12 @@ const buttonOf = (button: HTMLElement): MeasuredButton => {
     x > visible.left && x < visible.right && y > visible.top + 1 && y < visible.bottom - 1;
   const topmost = isInView ? document.elementFromPoint(x, y) : null;
   const card = button.closest('[data-testid="node-card"]');
-  const isOverlay = card !== null && button.parentElement === card;
-  // A click on a card's content selects the card, as its overlay does.
+  const frame = card ?? button.closest('[data-testid="slot-ownership"] > [role="presentation"]');
+  const isOverlay = frame !== null && button.parentElement === frame;
+  // A click on the content of a card or of the slot bar selects it, as its overlay does.
   const isOwn =
     button.contains(topmost) ||
-    (isOverlay && card.contains(topmost) && !topmost?.closest('button'));
+    (isOverlay && frame.contains(topmost) && !topmost?.closest('button'));
   const coveredBy = topmost === null || isOwn ? null : labelOf(topmost);
   return { ...part, name: labelOf(button), coveredBy, isOverlay, card: card && boxOf(card) };
 };

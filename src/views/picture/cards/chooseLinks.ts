@@ -1,5 +1,5 @@
 /** Chooses the links that are drawn, which depends on the size of the cards and on the selection. */
-import { CONSOLE_END } from '../../../charts/cards/clientEnds.ts';
+import { CONSOLE_END, instanceAt } from '../../../charts/cards/clientEnds.ts';
 import type { CardsModel, Link } from './CardsModel.ts';
 
 /** Among small cards, more arrows than this to failing nodes would hide the rest. */
@@ -27,9 +27,12 @@ export function chooseLinks(
   return [...peerLinks({ ...model, links }, hasPeers ? node : -1, chosen), ...links];
 }
 
-function isCutByPartition({ bands }: CardsModel, { from, to, state }: Link): boolean {
-  const isOneSide = bands.some(({ nodes }) => nodes.includes(from) && nodes.includes(to));
-  return state === 'broken' && from >= 0 && !isOneSide;
+function isCutByPartition({ bands, instances }: CardsModel, { from, to, state }: Link): boolean {
+  const sideOf = (end: number): number =>
+    end >= 0
+      ? bands.findIndex(({ nodes }) => nodes.includes(end))
+      : (instances[Math.max(0, instanceAt(end))]?.band ?? -1);
+  return state === 'broken' && sideOf(from) >= 0 && sideOf(from) !== sideOf(to);
 }
 
 export function joins({ from, to }: Link, ends: readonly number[]): boolean {

@@ -17,6 +17,7 @@ import { say, sayCount, type Phrase } from './Phrase.ts';
 import { refusalOf } from './readServer.ts';
 import type { UnavailableShard } from '../../../protocol/Availability.ts';
 import { servesWrites } from '../../../analysis/ownership.ts';
+import { cutFromInstance } from '../../../protocol/network/Reachability.ts';
 
 export const PROMOTE = 'REPLICAOF NO ONE';
 
@@ -66,6 +67,10 @@ function describeOwner(moment: Moment, segment: SlotSegment): Phrase {
   const names = { name: moment.nameOf(owner), other: moment.nameOf(rival < 0 ? previous : rival) };
   const error = state === 'rejected' ? refusalOf(moment, owner) : '';
   if (error !== '') return say('cards.owner_refuses', 'failed', { ...names, error });
+  const isCutOff = (instance: number): boolean =>
+    cutFromInstance(moment.network, instance).includes(owner);
+  if (state === 'rejected' && moment.instances.every(isCutOff))
+    return say('cards.owner_unreachable', 'failed', names);
   const { stuckSlots = [] } = moment.summary.availability;
   const count = stuckSlots.filter((slot) => slot >= first && slot <= last).length;
   if (state === 'served' && count > 0)

@@ -219,6 +219,7 @@ describe('network faults', () => {
     const model = at(5, ['4 cut A from all and clients']);
 
     expect(model.instances[0]?.band).toBe(1);
+    expect(ownersOf(model)[0]).toBe('Clients cannot reach A');
     expect(headingsOf(model.bands)[0]).toBe('Minority, 1 of 3 masters, no clients');
     expect(linksOf(model, 'client')[0]).toBe('clients>A broken');
   });

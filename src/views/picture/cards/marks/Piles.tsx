@@ -19,7 +19,7 @@ import styles from './Marks.module.css';
 import type { PlacedPiles } from './placePiles.ts';
 import { Squares } from './Squares.tsx';
 
-const LABEL = { height: 1.6, padding: 1.3, distance: 1.2, widthMin: 5 };
+const LABEL = { height: 1.6, padding: 0.9, distance: 0.6, widthMin: 5 };
 const STEPS: Readonly<Record<string, number>> = {
   ArrowLeft: -1,
   ArrowRight: 1,
