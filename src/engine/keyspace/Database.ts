@@ -82,7 +82,7 @@ export class Database {
     return this.table.slotKeys;
   }
 
-  get bucketKeys(): Int32Array {
+  get bucketKeys(): Int32Array | null {
     return this.table.bucketKeys;
   }
 

@@ -27,7 +27,7 @@ export class KeyTable {
   private readonly map: ChunkedMap<KeyRecord>;
   /** The number of keys in each slot. Building it on first use saves 65 MB with 1000 nodes. */
   private counts: Int32Array | null = null;
-  /** Built on first use. Unlike `counts`, it includes the pending keys. */
+  /** Unlike `counts`, these are always up to date, so that no summary has to read the keys. */
   private buckets: Int32Array | null = null;
   /** One bit for each key number, set if the key exists. */
   private numbers = NO_NUMBERS;
@@ -70,12 +70,8 @@ export class KeyTable {
     return this.counts;
   }
 
-  /** Number of keys in each range of `BUCKET_SLOTS` slots. Only the first call reads the keys. */
-  get bucketKeys(): Int32Array {
-    if (this.buckets === null) {
-      this.buckets = new Int32Array(SLOT_BUCKETS);
-      for (const { slot } of this.records.values()) this.addToBucket(slot, 1);
-    }
+  /** Number of keys in each range of `BUCKET_SLOTS` slots; null before the first key, and outside cluster mode. */
+  get bucketKeys(): Int32Array | null {
     return this.buckets;
   }
 
@@ -187,7 +183,8 @@ export class KeyTable {
   }
 
   private addToBucket(slot: number, count: number): void {
-    if (this.buckets === null) return;
+    if (!this.isCluster) return;
+    this.buckets ??= new Int32Array(SLOT_BUCKETS);
     const at = Math.floor(slot / BUCKET_SLOTS);
     this.buckets[at] = (this.buckets[at] as number) + count;
   }

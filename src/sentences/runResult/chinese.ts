@@ -16,7 +16,7 @@ export const chinese: Translated<typeof english> = {
   atRisk_other: '{{many}} 条已确认的写入有丢失风险',
   down: '到 {{time}} 服务中断仍在持续',
   outage: '最长的一次服务中断持续了 {{duration}}',
-  noLoss: '没有丢失已确认的写入',
+  noLoss: '期间没有丢失已确认的写入',
   noWrites: '没有任何写入得到确认',
   until: '这是分享的运行在 {{time}} 时的结果。',
   pending: '正在模拟这次运行的结果…',

@@ -22,7 +22,7 @@ export function keyColumns(world: World, owners: readonly SlotRange[]): readonly
     if (nodes.size > 1 && servers.some((server) => hasCopiedSlots(world, server)))
       return countOwnedKeys(world, owners, at);
     return servers.reduce(
-      (sum, { keyspace }) => sum + (keyspace.databases[0]?.bucketKeys[at] ?? 0),
+      (sum, { keyspace }) => sum + (keyspace.databases[0]?.bucketKeys?.[at] ?? 0),
       0,
     );
   });
