@@ -94,7 +94,7 @@ test('a square rewinds to its write, with the pointer and with the keyboard', as
 
   await expect(pile).toHaveAttribute('data-count', '7');
   await expect(pile).toContainText(/SET key:\d+/);
-  await expect(page.getByTestId('key-slot')).toContainText(/“key:\d+” .*slot \d+/);
+  await expect(page.getByTestId('slot-note')).toContainText(/“key:\d+” .*slot \d+/);
 
   for (const key of ['Home', 'ArrowLeft', 'ArrowRight', 'Enter']) await page.keyboard.press(key);
 

@@ -73,7 +73,9 @@ test(
     await expect(terminal.getByRole('log')).toContainText(/SET hello 1\nOK\n.*INCR hello\n.* 2\n/);
 
     await enter(terminal, 'GET a\nGET hello');
-    await expect(page.getByTestId('console-card')).toContainText('C> GET hello');
+    await expect(page.getByTestId('you')).toContainText('Reply to GET hello');
+    // The first line was redirected to C, which therefore redirects the second.
+    await expect(page.locator('[data-arrow^="redirect 2 "]')).toBeAttached();
 
     await enter(terminal, 'pwd');
     await press(page, t('hints.exitAndRun', { text: 'pwd' }));

@@ -155,6 +155,9 @@ export const PICTURE_CHECKS: Checks<PictureClaim> = {
   'cards.owner_paused': ownerIs('paused'),
   'cards.owner_unassigned': owns(false),
   'cards.owner_rejected': owns(false),
+  'cards.owner_unreachable': owns(false, ({ now, named }) =>
+    unless(now.isCutFromClients(named), 'clients reach it'),
+  ),
   'cards.owner_refuses': owns(false, ({ now, named, params }) =>
     differs(params['error'], now.writeOwn(named), 'its reply to a write'),
   ),

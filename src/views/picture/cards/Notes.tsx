@@ -12,7 +12,7 @@ export function Notes({ slot, meter }: PlacedNotes) {
   return (
     <>
       {slot && (
-        <p className={styles.note} style={styleOf(slot.box)} data-testid="key-slot">
+        <p className={styles.note} style={styleOf(slot.box)} data-testid="slot-note">
           <Parts
             phrases={[slot.says]}
             width={slot.box.width * (slot.box.height > 2 ? TWO_LINES : 1)}
