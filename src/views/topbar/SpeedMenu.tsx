@@ -9,6 +9,7 @@ import { useIsNarrow } from '../../ui/useMedia.ts';
 import { SPEEDS, speedText } from './speedScale.ts';
 import { StepItems } from './StepItems.tsx';
 import styles from './TopBar.module.css';
+import { isPast } from '../../store/time/toNow.ts';
 
 /**
  * The menu for the speed and the step unit. Its button shows the requested speed, or the actual
@@ -25,7 +26,8 @@ export function SpeedMenu() {
   const pace = useRun(({ transport: { behind, playing, pace: reached } }) =>
     behind && playing ? Math.max(0.001, Number(reached.toPrecision(2))) : null,
   );
-  const isSlow = useRun(isSlowerThanRealTime);
+  // On a phone, the clock's note about the past needs the same place.
+  const isSlow = useRun((run) => isSlowerThanRealTime(run) && !(isNarrow && isPast(run)));
   const wanted = speed === null ? t('topbar.auto') : describeSpeed(t, speed);
   const behind = pace === null ? undefined : t('topbar.behindWhy', { pace });
   const trigger = (
