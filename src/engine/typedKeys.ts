@@ -52,11 +52,15 @@ export function typedKeys(
   const shards = servers.map((node) => dataShardOf(world, node));
   const afterCrash = new Restarts(world, 'crash');
   const afterPowerCut = new Restarts(world, 'powerCut');
+  // The source of a migrated key redirects to its new shard, so it must not show the key as (nil).
+  const isInCluster = (key: string): boolean =>
+    writes.get(key)?.status === 'safe' &&
+    servers.some((node) => world.servers[node]?.cluster && valueOn(world, node, key) !== null);
   return servers.map((node, at) => {
     const members = servers.filter((_, other) => shards[other] === shards[at]);
     const ofShard = named.filter(
       (key) =>
-        members.includes(writes.get(key)?.writer ?? -1) ||
+        (members.includes(writes.get(key)?.writer ?? -1) && !isInCluster(key)) ||
         members.some((member) => valueOn(world, member, key) !== null),
     );
     const latest = [...new Set(ofShard.toReversed())].slice(0, TYPED_KEYS_MAX);

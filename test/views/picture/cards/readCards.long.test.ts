@@ -15,6 +15,7 @@ import {
 } from '../../../support/cardsOf.ts';
 import { startWords } from '../../../../tools/screen/startWords.ts';
 import { arrangeAll, shapesOf } from '../../../../src/views/picture/cards/arrangeCards.ts';
+import { typedKeys } from '../../../../src/engine/index.ts';
 
 beforeAll(startWords);
 
@@ -388,4 +389,28 @@ test('a lesson step can show the version, the memory, and the backlog of a maste
     expect.arrayContaining(['Redis 7.0', ...sizes.map((one) => expect.stringMatching(one))]),
   );
   expect(saidBy(modelOf(run), 'A').join()).not.toMatch(/Redis|Backlog|Memory/);
+});
+
+test('a lesson step with the part `writes` shows the writes that a replica lacks, and then their loss', () => {
+  const run = scriptedRun('', [DELAY], 4);
+  const shown = (parts: readonly string[]) =>
+    readCards({ ...momentOf(run), shown: ['A', 'A/1', ...parts] });
+
+  expect(pilesOf(shown(['writes']), 'A/1').join()).toMatch(/^[1-9]\d* lacking$/);
+  expect(shown(['keys']).piles).toEqual([]);
+  run.kill(0).to(4_500);
+  expect(pilesOf(shown(['writes']), 'A')).toEqual([`${run.summary.ledger.lost} lost`]);
+});
+
+test('a typed key leaves the cards of its shard when its slot migrates', () => {
+  const { world } = scriptedRun(
+    'no clients',
+    ['3 B> SET user:1 x', '4 move slots 10778-10778 to C'],
+    6,
+  );
+  const listed = typedKeys(world, [['SET', 'user:1', 'x']], false).filter(
+    ({ keys }) => keys.length > 0,
+  );
+
+  expect(listed.map(({ node }) => node)).toEqual([2, 5]);
 });
