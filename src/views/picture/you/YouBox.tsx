@@ -8,8 +8,8 @@ import type { TypedCommand } from '../../../protocol/TypedData.ts';
 import { clearYouBox, EXAMPLE_WRITE, youStore } from '../../../store/you/youBox.ts';
 import { lazyPart } from '../../../ui/lazy.tsx';
 import styles from './YouBox.module.css';
+import { showConsole } from '../../../store/console/openConsole.ts';
 
-const workbench = lazyPart(() => import('../../../store/console/openConsole.ts'));
 const sender = lazyPart(() => import('../../../store/you/sendLine.ts'));
 
 /** A narrower box, in em, uses a proportional font, and leaves out the symbol of Enter and the type of an integer reply. */
@@ -103,9 +103,7 @@ function CommandForm({ last, isWide }: Pick<YouBoxProps, 'last'> & { readonly is
           data-kind={reply?.kind}
           title={description}
           aria-label={t('you.open', { reply: short })}
-          onClick={({ detail }) =>
-            detail < 2 && void workbench.fetch().then(() => workbench.now()?.showConsole())
-          }
+          onClick={({ detail }) => detail < 2 && showConsole()}
         >
           {short}
         </button>
