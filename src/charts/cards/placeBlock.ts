@@ -13,7 +13,7 @@ import {
 export const INDENT = 1.1;
 const SENTINEL_GAP = { least: 0.5, most: 1.2 };
 /** The distance between a pile and a card or a link. */
-const PILE_MARGIN = { x: 0.6, y: 0.15 };
+const PILE_MARGIN = { x: 0.7, y: 0.15 };
 
 export interface Block {
   /** The master above the columns. It is absent if it is on another side of a partition. */

@@ -12,8 +12,6 @@ import { useConfirmation } from '../whatIf/RemedyButton.tsx';
 import { Action } from './Action.ts';
 import { useAim, useShortcut } from './SuggestionButton.tsx';
 import { useRepairButtons, type LabelledButton, type RepairsProps } from './useRepairButtons.ts';
-import { FEW_NODES_MAX } from '../../protocol/Frame.ts';
-import { useIsDiagnosisCurrent } from '../../store/headline/situation.ts';
 
 /** The proposed repairs are offered at once. The diagnosis adds its remedy and its explanation. */
 export function Repairs({
@@ -53,12 +51,6 @@ function RepairAction({ button }: { readonly button: LabelledButton }) {
   const t = useT();
   const { does, label, prediction, isRecommended } = button;
   const testedAtUs = useRun(({ diagnosis }) => diagnosis?.atUs ?? 0);
-  // A button promises nothing while its test is pending. Where no test will come, it warns instead.
-  const isCurrent = useIsDiagnosisCurrent();
-  const staysUntested = useRun(
-    ({ diagnosis, summary }) =>
-      (isCurrent && diagnosis?.isComplete === true) || (summary?.nodes.length ?? 0) > FEW_NODES_MAX,
-  );
   const { request, dialog } = useConfirmation(label, prediction, () => {
     if ('remedy' in does) void applyRemedy(does);
     else void runFault(does.action, does.nodes.length === 0 ? undefined : does.nodes);
@@ -76,7 +68,7 @@ function RepairAction({ button }: { readonly button: LabelledButton }) {
         rank={isRecommended ? 'recommended' : isHelpful ? 'helpful' : 'repair'}
         look={isWarned(button) ? 'danger' : isHelpful && prediction ? 'strong' : 'plain'}
         consequence={
-          button.mayLoseData && staysUntested
+          button.mayLoseData
             ? t('diagnosis.briefUntested')
             : describeConsequence(prediction, testedAtUs, t)
         }

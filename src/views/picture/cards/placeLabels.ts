@@ -27,7 +27,8 @@ export function placeLabels(
       const size = { width: fit.measure(text, true) + LABEL.padding, height: LABEL.height };
       const taken = [...router.obstacles, ...labels.map((label) => label.box)];
       const route = router.route(link.from, link.to);
-      if (route === null) break;
+      // A lookup that leaves the clients downwards shares its line with their commands.
+      if (route === null || (link.kind === 'lookup' && route[0]?.y !== route[1]?.y)) break;
       const box =
         freePlaceOn(route, link.kind === 'vote' ? 0.4 : 0.5, size, taken, layout) ??
         freePlaceAtEdge(route, size, taken, layout);

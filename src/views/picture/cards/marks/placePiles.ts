@@ -1,12 +1,14 @@
 /** Gives each pile its part of the room beside its node, and finds the scale that all piles share. */
 import { bottomOf, type Box } from '../../../../charts/cards/Box.ts';
 import type { CardsLayout } from '../../../../charts/cards/CardsLayout.ts';
-import { pileScaleFor, type PileScale } from '../../../../charts/cards/pileGeometry.ts';
+import { pileExtent, pileScaleFor, type PileScale } from '../../../../charts/cards/pileGeometry.ts';
 import { isBold, longestOf } from '../Phrase.ts';
 import type { Fit } from '../useFit.ts';
 import type { PileModel } from './MarkModels.ts';
 
 const GAP = 0.5;
+/** This height has room for the followed write's label, and for a finger. */
+const RAISED_HEIGHT_MIN = 2;
 const CAPTION_HEIGHT = 1.4;
 /** The least room in which a caption stands below the squares, and beside them. */
 const BELOW = { width: 6.5, height: 3.2 };
@@ -49,7 +51,23 @@ export function placePiles(
   });
   const least = (side: 'width' | 'height'): number =>
     Math.min(layout[side], ...piles.flatMap(({ squares }) => squares?.[side] ?? []));
-  return { piles, scale: pileScaleFor({ width: least('width'), height: least('height') }) };
+  const scale = pileScaleFor({ width: least('width'), height: least('height') });
+  const isBelowCard = ({ pile, box }: PlacedPile): boolean =>
+    layout.cards.some(({ node, y }) => node === pile.node && box !== null && y < box.y);
+  return { piles: piles.map((one) => (isBelowCard(one) ? raise(one, scale) : one)), scale };
+}
+
+/** Moves a master's pile up to its card, so that it does not seem to belong to the replica below. */
+function raise(placed: PlacedPile, scale: PileScale): PlacedPile {
+  const { pile, squares, caption } = placed;
+  if (squares === null) return placed;
+  const needed = Math.max(RAISED_HEIGHT_MIN, pileExtent(pile.contents.count, scale).height);
+  const unused = Math.max(0, squares.height - needed);
+  return {
+    ...placed,
+    squares: { ...squares, height: squares.height - unused },
+    caption: caption && { ...caption, y: caption.y - unused },
+  };
 }
 
 function divide(box: Box): Pick<PlacedPile, 'squares' | 'caption'> {
