@@ -48,7 +48,7 @@ for (const { name, width, height, isPresenting } of sampleOf(SCREENS, 1))
     if (isPresenting) await page.keyboard.press('z');
     await expect(page.locator('[data-room]')).toHaveCount(Number(isPresenting));
     const restart = buttonOf(page, /^Restart A( R)?$/);
-    await expect(restart).toHaveAccessibleDescription('');
+    await expect(restart).toHaveAccessibleDescription('can lose data');
     await page.evaluate(() => document.fonts.ready);
     await restart.hover();
     const before = await restart.boundingBox();

@@ -67,6 +67,7 @@ export const NodeCard = memo(function NodeCard(props: NodeCardProps) {
       data-testid="node-card"
       data-card={node}
       data-look={card.look}
+      data-paused={card.badges.some(({ key }) => key === 'cards.paused') || undefined}
       data-buttons={hasButtons || undefined}
       data-selected={isSelected || undefined}
       data-hovered={isHovered || undefined}

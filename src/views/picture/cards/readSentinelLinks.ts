@@ -13,13 +13,21 @@ export function monitorLinks(moment: Moment): readonly Link[] {
     .filter(({ name }) => name === (followed ?? sentinels[0])?.name)
     .flatMap((view): readonly Link[] => [
       { from: view.node, to: view.master, kind: 'monitor', state: stateOf(moment, view) },
-      { from: view.node, to: view.promoted, kind: 'promotion', state: 'up' },
+      {
+        from: view.node,
+        to: view.promoted,
+        kind: 'promotion',
+        state: stateOf(moment, { node: view.node, master: view.promoted, isSdown: false }),
+      },
     ])
     .filter(({ to }) => to >= 0);
 }
 
 /** A line is crossed out only if the network drops its packets, and dashed if the master does not reply. */
-function stateOf(moment: Moment, { node, master, isSdown }: SentinelView): Link['state'] {
+function stateOf(
+  moment: Moment,
+  { node, master, isSdown }: Pick<SentinelView, 'node' | 'master' | 'isSdown'>,
+): Link['state'] {
   const { network } = moment;
   if (drops(network, node, master, 'data') || drops(network, master, node, 'data')) return 'broken';
   return isSdown || !moment.isRunning(master) ? 'connecting' : 'up';

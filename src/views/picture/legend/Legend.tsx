@@ -31,6 +31,14 @@ const SAMPLES = {
   master: <i className={styles.card} data-look="master" />,
   replica: <i className={styles.card} data-look="replica" />,
   stopped: <i className={styles.card} data-look="stopped" />,
+  paused: <i className={styles.card} data-look="paused" />,
+  broken: drawing(
+    <>
+      <path className={styles.broken} d="M0-1h5" />
+      <path className={styles.cross} d="m2.15-1.35.7.7m0-.7-.7.7" />
+    </>,
+  ),
+  vote: <i className={styles.line} data-look="vote" />,
   partition: <i className={styles.line} data-look="partition" />,
   monitor: <i className={styles.line} />,
   overdue: <Ring state="overdue" filled={0.65} />,

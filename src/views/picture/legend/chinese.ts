@@ -3,9 +3,12 @@ import type { english } from './english.ts';
 
 export const chinese: Translated<typeof english> = {
   title: '图例',
-  master: '主节点的颜色与它的分片和哈希槽相同。',
-  replica: '从节点是浅色的，哨兵是灰色的。',
-  stopped: '虚线卡片表示节点已宕机：进程已结束或已暂停。',
+  master: '主节点的颜色与它的哈希槽相同。浅色的槽无法写入。',
+  replica: '从节点是浅色的，其中的小图是复制延迟。哨兵是灰色的。',
+  stopped: '空白的虚线卡片表示节点已宕机，进程已结束。',
+  paused: '有颜色的虚线卡片表示节点已暂停：数据还在，但不回复。',
+  broken: '虚线链路没有数据传输，带叉的链路已中断。',
+  vote: '紫色箭头是投票，或哨兵提升从节点的命令。',
   partition: '网络分区把两侧的节点隔开。',
   monitor: '细线连接每个哨兵和它监控的主节点。',
   overdue: '此节点正在等待回复。圆环填满时即超时。',

@@ -17,10 +17,10 @@ test('a card keeps the later buttons that fit if Promote does not', () => {
   nodeFactsStore.setState({ facts });
   const card = cardNamed(modelOf(run), 'A/1');
   const buttonsAt = (width: number) => {
-    const html = renderToStaticMarkup(createElement(CardActions, { card, form: 'row', width }));
+    const html = renderToStaticMarkup(createElement(CardActions, { card, width }));
     return [...html.matchAll(/data-action="(\w+)"/g)].map(([, action]) => action);
   };
 
   expect(buttonsAt(100)).toEqual(['kill', 'pause', 'promote', 'isolate', 'slowReplica']);
-  expect(buttonsAt(22)).toEqual(['kill', 'pause', 'isolate', 'slowReplica']);
+  expect(buttonsAt(20)).toEqual(['kill', 'pause', 'isolate', 'slowReplica']);
 });
