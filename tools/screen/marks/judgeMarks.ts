@@ -22,9 +22,12 @@ export function readMarks({ world, events }: RecordedRun): Marks {
 
 /** Every node is judged, so that a missing mark fails too. */
 export function judgeMarks(shown: Marks, run: RecordedRun): readonly Judgement[] {
+  const { now } = run;
+  // During CLIENT PAUSE ALL or a long script a server answers nothing, not even with its node ID.
+  const hasReplies = now.dataNodes.every((node) => now.isDead(node) || 'role' in now.info(node));
   return [
     ...judgePiles(shown, run),
-    ...run.now.all.flatMap((node) => {
+    ...(hasReplies ? now.all : []).flatMap((node) => {
       const timeout = shown.timeouts.find((one) => one.node === node);
       const meter = shown.meters.find((one) => one.node === node);
       return [

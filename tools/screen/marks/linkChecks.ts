@@ -76,6 +76,7 @@ function stopSource(
 }
 
 export function judgeSync({ node, source, syncShare }: ReplicaPile, { now }: RecordedRun): Verdict {
+  if ([node, source].some((one) => !now.isDead(one) && !('role' in now.info(one)))) return null;
   const info = now.info(node);
   if (info['master_sync_in_progress'] !== '1') {
     const isAwaited = Object.values(now.info(source)).some((line) => line?.includes('state=wait'));

@@ -3,9 +3,10 @@ import type { Meter } from '../../../protocol/Marks.ts';
 import { clusterOf } from '../../cluster/ClusterState.ts';
 import { authTimeoutMs } from '../../cluster/failover/election.ts';
 import { electionBlock } from '../../cluster/failover/electionPreconditions.ts';
-import { isReporter, oldestReportMs, quorum } from '../../cluster/failureDetection/failure.ts';
+import { isReporter, quorum, VALIDITY_TIMEOUTS } from '../../cluster/failureDetection/failure.ts';
 import { isMaster, isVoter, masterOf } from '../../cluster/membership/roles.ts';
 import { cellOf, NodeFlag, processOf } from '../../cluster/nodeTable/BusTable.ts';
+import { wallMs } from '../../kernel/Host.ts';
 import type { World } from '../../kernel/World.ts';
 import { serverMs } from '../../server/eventLoop/clock.ts';
 import type { ServerState } from '../../server/ServerState.ts';
@@ -86,8 +87,10 @@ function reportsMeter(
 
 /** The compact log of a large cluster gives only the number of the reporters. */
 function listReporters(world: World, server: ServerState, subject: number): readonly number[] {
-  const { failReports, reportLog } = clusterOf(server);
-  const oldestMs = oldestReportMs(world, server);
+  const { failReports, reportLog, nodeTimeoutMs } = clusterOf(server);
+  // The server's own clock dates from its last event, and a report may have expired since then.
+  const nowMs = wallMs(world, world.processes[server.process]?.host ?? 0, world.nowUs);
+  const oldestMs = nowMs - nodeTimeoutMs * VALIDITY_TIMEOUTS;
   if (reportLog !== null)
     return Array.from({ length: reportLog.countSince(subject, oldestMs) }, () => -1);
   return [...(failReports.get(subject) ?? [])].flatMap(([reporter, atMs]) =>
