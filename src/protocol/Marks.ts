@@ -29,7 +29,7 @@ export interface ReplicaPile extends Pile {
   readonly source: NodeIndex;
   /**
    * How many of the oldest writes have left the source, and arrive without its help. If the source is
-   * killed, they are discarded only if a TCP reset reaches the replica before it has read them.
+   * killed, they are discarded only if the link is reset or times out before the replica has read them.
    */
   readonly sent: number;
   /** The progress of a running full sync, from 0 to 1, or null. */

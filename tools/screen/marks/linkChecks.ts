@@ -68,10 +68,15 @@ function stopSource(
     arrived = waiting.filter((serial) => world.ledger.log.holds(position, serial)).length;
   }
   const own = sink.events.filter((event) => event.node === node);
+  // A replica that was paused for longer than repl-timeout closes its link as soon as it resumes.
+  const hasTimedOut =
+    own.some(({ facts, atUs }) => facts['reason'] === 'timeout' && atUs - run.nowUs < SECOND_US) &&
+    run.now.stateOf(node) === 'paused';
   return {
     arrived,
     isReset: own.some(({ facts }) => Object.values(facts).includes('Connection reset by peer')),
-    isInterrupted: own.some(({ kind }) => /^(role\.|node\.(exited|crashed))/.test(kind)),
+    isInterrupted:
+      hasTimedOut || own.some(({ kind }) => /^(role\.|node\.(exited|crashed))/.test(kind)),
   };
 }
 
