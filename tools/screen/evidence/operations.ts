@@ -59,7 +59,8 @@ const COMMANDS: Readonly<Record<StepKind, RegExp>> = {
   discover: /SENTINEL REPLICAS/,
   quorum: /SENTINEL SET \S+ quorum/,
   pointClients: /Configure the clients/,
-  prefer: /replica-priority 1/,
+  // An only replica needs no priority, so the step may just wait for an earlier failover to end.
+  prefer: /replica-priority 1|^wait_for .* SENTINEL MASTER \S+$/,
   pause: /CLIENT PAUSE/,
   demote: /REPLICAOF[^]*CLIENT UNPAUSE/,
   undo: /CONFIG SET|SENTINEL SET|CONFIG REWRITE/,
