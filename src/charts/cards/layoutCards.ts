@@ -81,6 +81,7 @@ function levelsOf({ lines: wanted, nameWidth, hasPiles, bands }: CardsShape): re
   });
   const small = [
     level(0, 6.5, 2.6),
+    level(0, 0, 2.6),
     level(0, 0, 2, { canWrap: true }),
     level(0, 0, 1.4, { canWrap: true }),
     ...(bands.length > 1 ? [level(0, 0, 1.2, { canWrap: true, isPacked: true })] : []),

@@ -130,7 +130,7 @@ export const chinese: Translated<typeof english> = {
   knows_other: '已知 {{names}} | 已知 {{count}} 个其他节点 | 已知 {{count}} 个',
   names: '主节点：{{name}} | → {{name}}',
   namesOf: '{{group}} 的主节点：{{name}} | {{group}}：{{name}} | → {{name}}',
-  namesOutdated: '主节点：{{name}}（已过时） | 主节点：{{name}} | {{name}}',
+  namesOutdated: '主节点：{{name}}（已过时） | 主节点：{{name}} | → {{name}}',
   namesNone: '不知道任何主节点 | 无主节点',
   monitorsUnknown: '监控的地址不属于任何节点 | 未知地址',
   unknownDown: '已将未知地址标记为下线 | 地址：下线',
@@ -160,6 +160,7 @@ export const chinese: Translated<typeof english> = {
   inSync: '已同步',
   silent: '已 {{past}} s 未收到 {{name}} 的数据（repl-timeout 为 {{all}} s）',
   pile_lacking_other: '{{many}} 次写入尚未到达 {{name}} | 落后 {{many}} 次写入 | 落后 {{many}}',
+  pile_chained_other: '{{name}} 比 {{source}} 落后 {{many}} 次写入 | 比 {{source}} 少 {{many}}',
   pile_lost_other:
     '{{name}} 确认过的 {{many}} 次写入已丢失 | {{name}} 丢失 {{many}} 次写入 | 丢失 {{many}}',
   pile_atRisk_other:

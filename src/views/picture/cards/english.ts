@@ -151,7 +151,7 @@ export const english = {
   knows_other: 'Knows {{names}} | Knows {{count}} other nodes | Knows {{count}}',
   names: 'Master: {{name}} | → {{name}}',
   namesOf: 'Master of {{group}}: {{name}} | {{group}}: {{name}} | → {{name}}',
-  namesOutdated: 'Master: {{name}} (outdated) | Master: {{name}} | {{name}}',
+  namesOutdated: 'Master: {{name}} (outdated) | Master: {{name}} | → {{name}}',
   namesNone: 'Knows no master | No master',
   monitorsUnknown: 'Monitors an address that no node has | Unknown address',
   unknownDown: 'Marked an unknown address as down | Address: down',
@@ -184,6 +184,8 @@ export const english = {
   pile_lacking_one: '1 write not yet on {{name}} | 1 write behind | 1 behind',
   pile_lacking_other:
     '{{many}} writes not yet on {{name}} | {{many}} writes behind | {{many}} behind',
+  pile_chained_one: '{{name}} is 1 write behind {{source}} | 1 behind {{source}}',
+  pile_chained_other: '{{name}} is {{many}} writes behind {{source}} | {{many}} behind {{source}}',
   pile_lost_one: '1 write that {{name}} acknowledged is lost | 1 write lost on {{name}} | 1 lost',
   pile_lost_other:
     '{{many}} writes that {{name}} acknowledged are lost | {{many}} writes lost on {{name}} | {{many}} lost',

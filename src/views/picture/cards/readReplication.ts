@@ -5,7 +5,7 @@ import { drops } from '../../../protocol/network/Reachability.ts';
 import { Rank, type CardLine } from './CardsModel.ts';
 import type { Moment } from './Moment.ts';
 import { say, sayCount, type Phrase } from './Phrase.ts';
-import type { ReplicaPile } from '../../../protocol/Marks.ts';
+import type { PiledWrite, ReplicaPile } from '../../../protocol/Marks.ts';
 
 export type ReplicaLink = 'connected' | 'connecting' | 'fullSync' | 'masterPaused' | 'down';
 
@@ -36,10 +36,23 @@ export function pileOfReplica({ marks }: Moment, replica: number): ReplicaPile |
   return marks.replicas.find(({ node }) => node === replica);
 }
 
-export function isInSync(moment: Moment, node: number): boolean {
+/** Whether a replica lacks only writes that are one network hop away. A write that it rejected is older. */
+export function isCaughtUp(moment: Moment, node: number): boolean {
+  const { nowUs } = moment.summary;
+  const isRecent = ({ ackedAtUs }: PiledWrite): boolean => nowUs - ackedAtUs < NOTICEABLE_US;
   return (
-    linkOf(moment, node) === 'connected' && moment.field(node, NodeField.lagUs) < NOTICEABLE_US
+    linkOf(moment, node) === 'connected' &&
+    moment.field(node, NodeField.lagUs) < NOTICEABLE_US &&
+    pileOfReplica(moment, node)?.writes.every(isRecent) !== false
   );
+}
+
+/** A replica without lag can still have other data, because DEBUG POPULATE is not replicated. */
+function hasMastersKeys(moment: Moment, node: number): boolean {
+  const keysOf = (one: number): number => moment.field(one, NodeField.keys);
+  const difference = Math.abs(keysOf(node) - keysOf(moment.factsOf(node).master));
+  // Each key in flight takes at least a byte of the stream.
+  return difference <= moment.field(node, NodeField.lagBytes);
 }
 
 /** The card has this line only if the replica's pile has no caption. */
@@ -47,7 +60,7 @@ export function replicaLines(moment: Moment, node: number): readonly CardLine[] 
   const { withheld } = moment.run;
   const isConnected = linkOf(moment, node) === 'connected';
   if (isConnected && withheld === 'charts') return [];
-  const isBehind = !isInSync(moment, node);
+  const isBehind = !isCaughtUp(moment, node);
   const missing = isBehind && withheld === 'nothing' ? pileOfReplica(moment, node)?.count : 0;
   return [
     {
@@ -61,7 +74,8 @@ export function replicaLines(moment: Moment, node: number): readonly CardLine[] 
 
 /** @param lacksWrites whether the text stands beside writes that the replica lacks */
 export function describeLink(moment: Moment, node: number, lacksWrites: boolean): Phrase {
-  if (isInSync(moment, node) && !lacksWrites) return say('cards.inSync', 'quiet');
+  if (isCaughtUp(moment, node) && !lacksWrites && hasMastersKeys(moment, node))
+    return say('cards.inSync', 'quiet');
   const link = linkOf(moment, node);
   const time = formatShortTime(moment.field(node, NodeField.lagUs));
   if (link === 'connected') return say('cards.lag', 'quiet', { time });

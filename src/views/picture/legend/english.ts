@@ -19,7 +19,7 @@ export const english = {
     'Each square is an acknowledged write that the replica below the pile lacks. Select a square to rewind to its write.',
   sent: 'The master has sent these writes, but the replica has not applied them.',
   merged:
-    'More than 50 writes merge into an area. All piles share one scale, so the largest belongs to the replica that is furthest behind.',
+    'More than 50 writes merge into an area. All piles share one scale, so the largest belongs to the replica that is furthest behind its source.',
   atRisk: 'Hatched amber writes are at risk, but not lost yet.',
   lost: 'Red writes that are struck out are lost. They stay with the node that acknowledged them.',
   only: 'A shard has two masters, and the other master lacks these writes.',

@@ -414,3 +414,20 @@ test('a typed key leaves the cards of its shard when its slot migrates', () => {
 
   expect(listed.map(({ node }) => node)).toEqual([2, 5]);
 });
+
+test('a replica without lag is not called in sync while it lacks keys', () => {
+  const model = at(9, ['8 A> DEBUG POPULATE 2000'], `${PLAIN}; enable-debug-command yes`);
+
+  expect(saidBy(at(9, [], PLAIN), 'A/1')).toContain('in sync');
+  expect(saidBy(model, 'A/1').at(-1)).toMatch(/^Lag /);
+});
+
+test('the pile of a replica of a replica is counted from that source', () => {
+  const run = scriptedRun(PLAIN, [DELAY], 8);
+  const { ip, port } = run.summary.nodes[1] ?? {};
+  const { piles } = modelOf(run.type(2, `REPLICAOF ${ip} ${port}`).to(11_000));
+
+  expect(piles.map(({ caption }) => textOf(caption[0]!)).join()).toMatch(
+    /^\d+ writes not yet on A\/1,A\/2 is \d+ writes behind A\/1$/,
+  );
+});

@@ -20,7 +20,11 @@ interface SquaresProps {
 export function Squares({ kind, boxes, pitch }: SquaresProps) {
   const tiles = boxes.flatMap((box) => tilesOf(box, pitch));
   const inside =
-    kind === 'lost' ? strikePath(tiles) : kind === 'atRisk' ? hatchPath(boxes, pitch * 0.42) : '';
+    kind === 'lost' || kind === 'followedLost'
+      ? strikePath(tiles)
+      : kind === 'atRisk'
+        ? hatchPath(boxes, pitch * 0.42)
+        : '';
   return (
     <path
       className={styles.squares}

@@ -9,9 +9,13 @@ import type { PileModel } from './MarkModels.ts';
 const GAP = 0.5;
 /** This height has room for the followed write's label, and for a finger. */
 const RAISED_HEIGHT_MIN = 2;
+/** The width that the largest pile leaves for that label. */
+const LABEL_ROOM = 6.5;
 const CAPTION_HEIGHT = 1.4;
 /** The least room in which a caption stands below the squares, and beside them. */
 const BELOW = { width: 6.5, height: 3.2 };
+/** In a lower gap, the caption of an empty pile stays close to its card. */
+const BESIDE_LINK_HEIGHT_MIN = 5.2;
 const BESIDE = { width: 20, height: CAPTION_HEIGHT };
 
 export interface PlacedPile {
@@ -51,7 +55,12 @@ export function placePiles(
   });
   const least = (side: 'width' | 'height'): number =>
     Math.min(layout[side], ...piles.flatMap(({ squares }) => squares?.[side] ?? []));
-  const scale = pileScaleFor({ width: least('width'), height: least('height') });
+  const hasLabel =
+    models.some(({ followed }) => followed !== null) && least('width') >= 2 * LABEL_ROOM;
+  const scale = pileScaleFor({
+    width: least('width') - (hasLabel ? LABEL_ROOM : 0),
+    height: least('height'),
+  });
   const isBelowCard = ({ pile, box }: PlacedPile): boolean =>
     layout.cards.some(({ node, y }) => node === pile.node && box !== null && y < box.y);
   return { piles: piles.map((one) => (isBelowCard(one) ? raise(one, scale) : one)), scale };
@@ -84,7 +93,8 @@ function divide(box: Box): Pick<PlacedPile, 'squares' | 'caption'> {
 function placeLoneCaption({ caption: [first] }: PileModel, area: Box, fit: Fit): Box | null {
   if (first === undefined || divide(area).caption === null) return null;
   const text = fit.measure(longestOf(fit.t, first), isBold(first));
-  const y = area.y + (area.height - CAPTION_HEIGHT) * 0.4;
+  const y =
+    area.y + (area.height - CAPTION_HEIGHT) * (area.height > BESIDE_LINK_HEIGHT_MIN ? 0.4 : 0.8);
   // The width changes in steps, so that a new figure rarely changes the links' routes.
   const width = Math.min(area.width, 4 * Math.ceil(text / 4));
   return { x: area.x, y, width, height: CAPTION_HEIGHT };

@@ -3,7 +3,7 @@ import { formatInteger } from '../../../../charts/formatQuantity.ts';
 import type { NodePile, Pile, ReplicaPile } from '../../../../protocol/Marks.ts';
 import type { Moment } from '../Moment.ts';
 import { say, type Phrase } from '../Phrase.ts';
-import { describeLink, isInSync, linkOf } from '../readReplication.ts';
+import { describeLink, isCaughtUp, linkOf } from '../readReplication.ts';
 import type { PileModel } from './MarkModels.ts';
 
 /** An emptier output buffer is no cause for concern, so its limit is not drawn. */
@@ -29,10 +29,13 @@ export function readPiles(moment: Moment, nodes: readonly number[]): readonly Pi
 function readLacking(moment: Moment, pile: ReplicaPile): PileModel {
   const { node } = pile;
   // The writes of a replica that is in sync are drawn only as messages on its link.
-  const shown = isInSync(moment, node) && followedIn(moment, pile) === null ? NO_WRITES : pile;
+  const shown = isCaughtUp(moment, node) && followedIn(moment, pile) === null ? NO_WRITES : pile;
   const { count, writes, followedAt, sent } = shown;
   const bufferShare = pile.bufferShare < BUFFER_SHARE_MIN ? 0 : pile.bufferShare;
-  const counted = count > 0 ? [say('cards.pile_lacking', 'quiet', paramsOf(moment, pile))] : [];
+  // A replica of a replica also lacks the writes in its source's pile.
+  const key = moment.factsOf(pile.source).isMaster ? 'cards.pile_lacking' : 'cards.pile_chained';
+  const params = { ...paramsOf(moment, pile), source: moment.nameOf(pile.source) };
+  const counted = count > 0 ? [say(key, 'quiet', params)] : [];
   const link = describeLink(moment, node, count > 0);
   const percent = Math.floor(100 * bufferShare);
   const buffer = bufferShare > 0 ? [say('cards.bufferFill', 'warning', { percent })] : [];
