@@ -91,3 +91,9 @@ export function phrasesOf({ role, badges, lines }: Card): readonly Phrase[] {
 export function saidBy(model: CardsModel, name: string): readonly string[] {
   return phrasesOf(cardNamed(model, name)).map(textOf);
 }
+
+export function pilesOf({ piles, names }: CardsModel, name: string): readonly string[] {
+  return piles.flatMap(({ node, kind, contents }) =>
+    names[node] === name ? `${contents.count} ${kind}` : [],
+  );
+}

@@ -15,6 +15,13 @@ const countsPile =
 export const MARK_TEXT_CHECKS: Checks<CardClaim> = {
   'cards.behind': (claim) => countsPile('lacking')({ ...claim, named: claim.node }),
   'cards.pile_lacking': countsPile('lacking'),
+  'cards.pile_chained': (claim) =>
+    countsPile('lacking')(claim) ??
+    differs(
+      claim.now.nodeNamed(claim.params['source']),
+      claim.marks.replicas.find(({ node }) => node === claim.node)?.source,
+      'its source',
+    ),
   'cards.pile_atRisk': countsPile('atRisk'),
   'cards.pile_lost': countsPile('lost'),
   'cards.pile_only': countsPile('only'),

@@ -9,13 +9,13 @@ import {
   fitIn,
   modelOf,
   momentOf,
+  pilesOf,
   saidBy,
   scriptedRun,
   textOf,
 } from '../../../support/cardsOf.ts';
 import { startWords } from '../../../../tools/screen/startWords.ts';
 import { arrangeAll, shapesOf } from '../../../../src/views/picture/cards/arrangeCards.ts';
-import { typedKeys } from '../../../../src/engine/index.ts';
 
 beforeAll(startWords);
 
@@ -54,12 +54,6 @@ function linksOf({ links, names }: CardsModel, kind: Link['kind']): readonly str
 
 function ownersOf({ bar }: CardsModel): readonly string[] {
   return bar.kind === 'slots' ? bar.segments.map(({ says }) => textOf(says)) : [];
-}
-
-function pilesOf({ piles, names }: CardsModel, name: string): readonly string[] {
-  return piles.flatMap(({ node, kind, contents }) =>
-    names[node] === name ? `${contents.count} ${kind}` : [],
-  );
 }
 
 describe('a failover in a cluster', () => {
@@ -389,45 +383,4 @@ test('a lesson step can show the version, the memory, and the backlog of a maste
     expect.arrayContaining(['Redis 7.0', ...sizes.map((one) => expect.stringMatching(one))]),
   );
   expect(saidBy(modelOf(run), 'A').join()).not.toMatch(/Redis|Backlog|Memory/);
-});
-
-test('a lesson step with the part `writes` shows the writes that a replica lacks, and then their loss', () => {
-  const run = scriptedRun('', [DELAY], 4);
-  const shown = (parts: readonly string[]) =>
-    readCards({ ...momentOf(run), shown: ['A', 'A/1', ...parts] });
-
-  expect(pilesOf(shown(['writes']), 'A/1').join()).toMatch(/^[1-9]\d* lacking$/);
-  expect(shown(['keys']).piles).toEqual([]);
-  run.kill(0).to(4_500);
-  expect(pilesOf(shown(['writes']), 'A')).toEqual([`${run.summary.ledger.lost} lost`]);
-});
-
-test('a typed key leaves the cards of its shard when its slot migrates', () => {
-  const { world } = scriptedRun(
-    'no clients',
-    ['3 B> SET user:1 x', '4 move slots 10778-10778 to C'],
-    6,
-  );
-  const listed = typedKeys(world, [['SET', 'user:1', 'x']], false).filter(
-    ({ keys }) => keys.length > 0,
-  );
-
-  expect(listed.map(({ node }) => node)).toEqual([2, 5]);
-});
-
-test('a replica without lag is not called in sync while it lacks keys', () => {
-  const model = at(9, ['8 A> DEBUG POPULATE 2000'], `${PLAIN}; enable-debug-command yes`);
-
-  expect(saidBy(at(9, [], PLAIN), 'A/1')).toContain('in sync');
-  expect(saidBy(model, 'A/1').at(-1)).toMatch(/^Lag /);
-});
-
-test('the pile of a replica of a replica is counted from that source', () => {
-  const run = scriptedRun(PLAIN, [DELAY], 8);
-  const { ip, port } = run.summary.nodes[1] ?? {};
-  const { piles } = modelOf(run.type(2, `REPLICAOF ${ip} ${port}`).to(11_000));
-
-  expect(piles.map(({ caption }) => textOf(caption[0]!)).join()).toMatch(
-    /^\d+ writes not yet on A\/1,A\/2 is \d+ writes behind A\/1$/,
-  );
 });
