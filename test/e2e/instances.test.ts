@@ -30,7 +30,7 @@ test.describe(() => {
     await expect(page.getByTestId('band')).toHaveCount(2);
 
     await page.getByTestId('instance').first().press('Shift+ArrowDown');
-    await expect(page.getByTestId('band').first()).toContainText('no clients: A');
+    await expect(page.getByTestId('band').first()).toContainText(/no clients.*: A$/);
   });
 });
 

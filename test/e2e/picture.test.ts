@@ -247,13 +247,13 @@ test('a drawn line sets the bands’ orientation and order, and puts the clients
   };
 
   await draw({ x: c.x - 100, y: c.y }, { x: c.x - 100, y: replica.y });
-  await expect(bandsOf(page)).toHaveText([/: A, B, A\/1, B\/1$/, /no clients: C, C\/1$/]);
+  await expect(bandsOf(page)).toHaveText([/: A, B, A\/1, B\/1$/, /no clients.*: C, C\/1$/]);
   await expect(page.locator('[data-upright]')).toHaveCount(1);
   await page.keyboard.press('h');
   await expect(bandsOf(page)).toHaveCount(0);
 
   await draw({ x: b.x, y: c.y + 70 }, { x: c.x, y: c.y + 70 });
-  await expect(bandsOf(page)).toHaveText([/: A, B, C$/, /no clients: A\/1, B\/1, C\/1$/]);
+  await expect(bandsOf(page)).toHaveText([/: A, B, C$/, /no clients.*: A\/1, B\/1, C\/1$/]);
   await expect(page.locator('[data-upright]')).toHaveCount(0);
 });
 

@@ -100,9 +100,6 @@ test('a square rewinds to its write, with the pointer and with the keyboard', as
 
   await expect(pile).toHaveAttribute('data-count', '2');
   expect(await clockOf(page)).toBeLessThan(4.2);
-
-  await page.getByRole('button', { name: 'Legend' }).click();
-  await expect(page.getByRole('dialog')).toContainText('Select a square to rewind to its write');
 });
 
 test(
@@ -111,7 +108,7 @@ test(
   async ({ page }) => {
     await openCluster(page);
     await cardOf(page, 'B/1').click({ button: 'right' });
-    await page.getByRole('menuitem', { name: /^Slow/ }).click();
+    await page.getByRole('menuitem', { name: /^Slow this replica/ }).click();
     await page.getByRole('button', { name: 'redis-cli' }).click();
     await type(page, 'SET user:1 Ada');
     await play(page);

@@ -120,7 +120,8 @@ test('a figure works by keyboard, its numbers follow it, and the playground cont
   expect((await axeOf(page).analyze()).violations).toEqual([]);
 
   await figure.getByRole('link', { name: 'Open in the playground' }).press('Enter');
-  await expect(page.getByTestId('node-card').first()).toContainText(/killed.*3.* lost/);
+  await expect(page.getByTestId('node-card').first()).toContainText('killed');
+  await expect(page.locator('[data-pile="lost A"]')).toHaveAttribute('data-count', '3');
 });
 
 test(
@@ -173,9 +174,12 @@ test('without JavaScript and in print, a figure is its last picture with its cap
     await one.goto('./guide/lost-writes.html');
     const figure = one.locator('figure#replication-delay');
     await expect(figure.getByTestId('node-card').filter({ visible: true })).toContainText([
-      '2 acknowledged writes are lost',
+      'killed',
       'A/1',
     ]);
+    await expect(
+      figure.getByRole('img', { name: /^2 writes that A acknowledged are lost/ }),
+    ).toBeVisible();
     await expect(figure.locator('figcaption')).toBeVisible();
     await expect(figure.locator('figcaption')).toContainText(
       /Replication delay: 3 s.*struck out are lost/,

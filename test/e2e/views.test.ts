@@ -156,12 +156,13 @@ testViews('the dialogs describe the open run', FAILOVER, [
     dialog(t('topbar.custom')),
     'The other masters, by vote. Writes back in ~3 s (timeout 2 s)',
   ],
+  ['Legend', openLegend, /Select a square to rewind to its write/],
   ['ShareDialog', dialog(t('topbar.share')), /2 actions, \d+ characters/],
   ['StartSheet', dialog(t('topbar.lessons')), LEARN_START],
   [
     'HelpDialog',
     dialog(t('topbar.help')),
-    /simulates Redis 7\.0\.15.*Card with a solid header: a master/,
+    /simulates Redis 7\.0\.15.*A master has the colour of its slots/,
   ],
   [
     'FidelityDialog',

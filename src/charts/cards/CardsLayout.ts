@@ -20,7 +20,7 @@ export interface ClientShape {
   /** `CLIENT_END`, or an end from `clientEnds.ts`. */
   readonly end: number;
   /** `you` is the box that sends a command, and `console` lists the commands of a lesson. */
-  readonly kind: 'you' | 'console' | 'clients' | 'application';
+  readonly kind: 'you' | 'console' | 'clients' | 'instance' | 'application';
   /** The only side of the partition that the client reaches, or -1. */
   readonly band: number;
 }

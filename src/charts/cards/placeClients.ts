@@ -8,6 +8,7 @@ const WIDTHS: Readonly<Record<ClientShape['kind'], { least: number; most: number
   you: { least: 14, most: 23 },
   console: { least: 14, most: 23 },
   clients: { least: 7.5, most: 19 },
+  instance: { least: 13, most: 22 },
   application: { least: 22, most: 44 },
 };
 

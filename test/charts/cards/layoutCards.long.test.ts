@@ -88,7 +88,7 @@ const SHAPES = fc
     const clients: ClientShape[] = [
       { ...YOU, band: bands[0] ?? -1 },
       ...(hasApplication ? [{ end: CLIENT_END, kind: 'application', band: -1 } as const] : []),
-      ...bands.map((band, at) => ({ end: instanceEnd(at), kind: 'clients', band }) as const),
+      ...bands.map((band, at) => ({ end: instanceEnd(at), kind: 'instance', band }) as const),
     ];
     return { ...shape, ...options, clients };
   });

@@ -77,7 +77,7 @@ function listClients({
     ...(you === null ? [] : [{ end: CONSOLE_END, kind: 'you', band: you.band } as const]),
     ...(clients.length > 0 || kind === 'console' ? [{ end: CLIENT_END, kind, band } as const] : []),
     ...several.map(
-      (one, at) => ({ end: instanceEnd(at), kind: 'clients', band: one.band }) as const,
+      (one, at) => ({ end: instanceEnd(at), kind: 'instance', band: one.band }) as const,
     ),
   ];
 }

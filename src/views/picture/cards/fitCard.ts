@@ -23,6 +23,8 @@ const BADGES_MAX = 2;
 
 const MENU_BUTTON_WIDTH = 2;
 const ROLE_WIDTH_MIN = 13;
+/** On a narrower card, the role is shortened while the buttons are shown. */
+const LONG_ROLE_WIDTH_MIN = 22;
 /** On a narrower card, the button would cover the name. The card still has its context menu. */
 export const MENU_BUTTON_CARD_WIDTH_MIN = 5.4;
 
@@ -94,12 +96,14 @@ export function fitCard(
   // A small card needs the room for its lag, and its place and colour show that it is a replica.
   const isRoleDrawn =
     count === 0 && width < ROLE_WIDTH_MIN && card.role.key === 'cards.role_replicaOf';
+  const isCrowded = hasMenuButton && width < LONG_ROLE_WIDTH_MIN;
+  const roleTexts = isRoleDrawn ? [] : wordingsOf(t, card.role).slice(isCrowded ? -1 : 0);
   const room = inner - measure(name, true) * NAME_SCALE;
   const widthOf = (item: Ranked, text: string): number =>
     ITEM_GAP + (item === card.role ? measure(text) : measure(text, true) + BADGE_PADDING);
   const texts = fitWordings(
     items.map((item) => ({
-      texts: isRoleDrawn && item === card.role ? [] : wordingsOf(t, item),
+      texts: item === card.role ? roleTexts : wordingsOf(t, item),
       widthOf: (text) => widthOf(item, text),
       isGreedy: item.tone === 'fact' || (item === card.role && card.look === 'master'),
     })),

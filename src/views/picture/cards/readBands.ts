@@ -112,8 +112,8 @@ function describeSide(
   const isClosed = hasNoClients(moment, side);
   return [
     say(`cards.side_${voters.length > 0 ? verdict : 'plain'}`, 'strong', { number: at + 1 }),
-    ...(isWhole ? describeVoters(moment, side) : []),
     ...(isClosed ? [say('cards.noClients', 'quiet')] : []),
+    ...(isWhole ? describeVoters(moment, side) : []),
   ];
 }
 

@@ -215,7 +215,7 @@ describe('network faults', () => {
 
     expect(model.instances[0]?.band).toBe(1);
     expect(ownersOf(model)[0]).toBe('Clients cannot reach A');
-    expect(headingsOf(model.bands)[0]).toBe('Minority, 1 of 3 masters, no clients');
+    expect(headingsOf(model.bands)[0]).toBe('Minority, no clients, 1 of 3 masters');
     expect(linksOf(model, 'client')[0]).toBe('clients>A broken');
   });
 
