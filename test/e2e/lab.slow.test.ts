@@ -12,7 +12,7 @@ test('a recipe builds a cluster that fails over, and is not red once it is shut 
   await expect(headline).toContainText('No server is running in this lab yet');
   await page.getByRole('button', { name: 'Create a cluster' }).click();
   await speedUp(page);
-  await expect(picture.getByText(/^Lag/)).toHaveCount(3);
+  await expect(picture.getByText('in sync')).toHaveCount(3);
 
   await enter(terminal, 'sleep 10; redis-cli -p 7002 shutdown');
   await expect(headline).toContainText('replaced 7002 as master');

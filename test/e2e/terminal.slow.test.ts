@@ -125,10 +125,8 @@ test("an operation's script runs in the terminal, which offers its manual step",
   page,
 }) => {
   await page.goto('./#runbook-switch-master');
-  await page
-    .getByRole('main')
-    .getByRole('button', { name: /Sentinel/ })
-    .click();
+  await page.getByRole('button', { name: 'Add', exact: true }).click();
+  await page.getByRole('menuitem', { name: /Sentinel/ }).click();
   await page.getByRole('button', { name: 'All commands' }).click();
   await page.getByRole('button', { name: 'Rewind and run in a terminal' }).click();
   await page.getByRole('button', { name: 'Configure the clients and continue' }).click();

@@ -86,21 +86,15 @@ function reportSlowReplay(): void {
   };
 }
 
-/** Runs in the page. */
-function measureText(element: Element): { left: number; right: number } {
-  const range = document.createRange();
-  range.selectNodeContents(element);
-  const { left, right } = range.getBoundingClientRect();
-  return { left, right };
-}
-
-test('the captions of the clock and the speed are apart on a phone', async ({ page }) => {
-  const measure = (text: string) => page.getByText(text, { exact: true }).evaluate(measureText);
-  await page.setViewportSize(PHONE.size);
+test('a phone has room for the caption of the clock, but not also for that of the speed', async ({
+  page,
+}) => {
+  const caption = (text: string) => page.getByText(text, { exact: true });
   await page.addInitScript(reportSlowReplay);
   await openCluster(page);
+  await expect(caption(t('topbar.slow'))).toBeVisible();
+  await page.setViewportSize(PHONE.size);
 
-  const past = await measure(t('topbar.lookingBack'));
-  const slow = await measure(t('topbar.slow'));
-  expect(slow.left - past.right).toBeGreaterThanOrEqual(6);
+  await expect(caption(t('topbar.slow'))).toBeHidden();
+  await expect(caption(t('topbar.lookingBack'))).toBeVisible();
 });

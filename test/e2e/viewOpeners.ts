@@ -29,6 +29,12 @@ export function dialog(name: string): Opener {
   };
 }
 
+export async function openLegend(page: Page): Promise<Locator> {
+  await page.keyboard.press('Escape');
+  await tab('Overview')(page);
+  return dialogOfButton('Legend')(page);
+}
+
 export function dialogOfButton(name: string | RegExp): Opener {
   return async (page) => {
     await page.getByRole('button', { name }).click();

@@ -28,7 +28,14 @@ import {
 import { test, WITH_CONSOLE } from './fixtures.ts';
 import { like, t } from './strings.ts';
 import { enter, terminalOf } from './terminals.ts';
-import { dialog, dialogOfButton, inspectorLink, tab, type Opener } from './viewOpeners.ts';
+import {
+  dialog,
+  dialogOfButton,
+  inspectorLink,
+  openLegend,
+  tab,
+  type Opener,
+} from './viewOpeners.ts';
 
 test.use({
   ...WITH_CONSOLE,

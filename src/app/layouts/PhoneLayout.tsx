@@ -1,5 +1,6 @@
 import { ChevronDown, ChevronLeft, SlidersHorizontal } from 'lucide-react';
 import { useState } from 'react';
+import { useStore } from 'zustand';
 import { useT } from '../../i18n/useT.ts';
 import { showSheetTab, useLayout } from '../../store/layout.ts';
 import { challengeOf, useLesson, isLabOpen } from '../../store/lesson/lesson.ts';
@@ -21,6 +22,7 @@ import { useIsShown } from '../panels/shownPanels.ts';
 import { StatusBar } from './StatusBar.tsx';
 import { showConsole } from '../../store/console/openConsole.ts';
 import { isLabRun, useRun } from '../../store/run.ts';
+import { guidedStore } from '../../store/you/guided.ts';
 
 /**
  * The phone layout. It is a single column with the headline, then the Overview or
@@ -31,6 +33,8 @@ export function PhoneLayout() {
   const [showsSliders, setShowsSliders] = useState(false);
   const hasSliders = useLesson(challengeOf) === undefined;
   const isInLab = useLesson(isLabOpen);
+  // The first minute needs the timeline's room for the cards' keys.
+  const hasTimeline = useStore(guidedStore, ({ lesson }) => lesson === null);
   const wanted = useLayout((layout) => layout.sheetTab);
   const isThere = useIsShown();
   const [slot, setSlot] = useState<HTMLElement | null>(null);
@@ -48,11 +52,13 @@ export function PhoneLayout() {
           <div className={styles.view} data-view={overview.name}>
             <PanelPane panel={overview} />
           </div>
-          <div className={styles.timeline}>
-            <Boundary>
-              <Timeline />
-            </Boundary>
-          </div>
+          {hasTimeline && (
+            <div className={styles.timeline}>
+              <Boundary>
+                <Timeline />
+              </Boundary>
+            </div>
+          )}
         </div>
       ) : (
         <OtherView panel={shown} />

@@ -36,6 +36,14 @@ export function pileExtent(count: number, { columns, rows, pitch, widthMax }: Pi
   return { x: 0, y: -height, width: squares + growth * (widthMax - squares), height };
 }
 
+/** The column of an output buffer. It stands apart, because a replica can lack far more than its buffer holds. */
+export function bufferBox(count: number, scale: PileScale, roomWidth: number): Box {
+  const { rows, pitch, widthMax } = scale;
+  const right = Math.min(roomWidth, widthMax + 2 * pitch);
+  const width = Math.min(2 * pitch, FILL * (right - pileExtent(count, scale).width));
+  return { x: right - width, y: -rows * pitch, width, height: rows * pitch };
+}
+
 /** The square of one write. In a merged pile, it lies in the top row, with the oldest at the left. */
 export function squareOf(at: number, count: number, scale: PileScale): Box {
   const { columns, pitch } = scale;

@@ -18,7 +18,7 @@ export const chinese: Translated<typeof english> = {
   outage: '最长的一次服务中断持续了 {{duration}}',
   noLoss: '期间没有丢失已确认的写入',
   noWrites: '没有任何写入得到确认',
-  until: '这是分享的运行在 {{time}} 时的结果。',
+  until: '这是分享的运行在 {{time}} 时的结果。图中是故障发生之前的状态。',
   pending: '正在模拟这次运行的结果…',
   watch: '观看运行过程',
 };

@@ -21,7 +21,7 @@ export const english = {
   outage: 'the longest outage lasted {{duration}}',
   noLoss: 'no acknowledged write was lost',
   noWrites: 'no write was acknowledged',
-  until: 'This is the result of the shared run at {{time}}.',
+  until: 'This is the result of the shared run at {{time}}. The picture shows it before the fault.',
   pending: 'Simulating the result of this shared run…',
   watch: 'Watch the run',
 } as const;

@@ -1,7 +1,7 @@
 /** The state of the picture's *You* box. The code that sends its commands is loaded on first use. */
 import { createStore } from 'zustand/vanilla';
 import { onTypedCommand } from '../console/onTypedCommand.ts';
-import { runStore } from '../run.ts';
+import { inputsOfBranch, runStore } from '../run.ts';
 
 /** The command that an empty box sends. */
 export const EXAMPLE_WRITE = 'SET name Ada';
@@ -21,6 +21,12 @@ export const youStore = createStore<YouState>()(() => EMPTY);
 
 export function clearYouBox(): void {
   youStore.setState(EMPTY);
+}
+
+/** Lets the recipient of a shared run see the sender's commands and their replies. */
+export function showRecordedCommands(): void {
+  if (inputsOfBranch().some(({ input }) => 'console' in input))
+    youStore.setState({ isUsed: true, hasCommand: true });
 }
 
 onTypedCommand(() => youStore.setState({ hasCommand: true }));

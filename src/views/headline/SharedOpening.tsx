@@ -5,6 +5,7 @@ import { formatEnd, titleOfResult } from '../../sentences/runResult/titleOfResul
 import { togglePlaying } from '../../store/actions.ts';
 import { EMBEDDING } from '../../store/embedding.ts';
 import { runStore, useRun } from '../../store/run.ts';
+import { showRecordedCommands } from '../../store/you/youBox.ts';
 import { useRunResult } from '../shared/runData/useRunResult.ts';
 import { Action } from './Action.ts';
 import { HeadlineRow } from './HeadlineRow.tsx';
@@ -19,6 +20,7 @@ export function SharedOpening(): ReactNode {
   useEffect(() => {
     if (sent === title) runStore.setState({ sharedTitle: null });
   }, [sent, title]);
+  useEffect(showRecordedCommands, [result]);
   const withoutResult = t(result === null ? 'headline.introRecorded' : 'runResult.pending');
   return (
     <HeadlineRow

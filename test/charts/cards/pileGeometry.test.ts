@@ -1,7 +1,13 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { centreOf, rightOf } from '../../../src/charts/cards/Box.ts';
-import { pileBoxes, pileScaleFor, squareAt } from '../../../src/charts/cards/pileGeometry.ts';
+import {
+  bufferBox,
+  pileBoxes,
+  pileExtent,
+  pileScaleFor,
+  squareAt,
+} from '../../../src/charts/cards/pileGeometry.ts';
 
 const ROOMS = fc.record({
   width: fc.double({ min: 2, max: 40, noNaN: true }),
@@ -20,6 +26,19 @@ test('more writes always cover more, and never leave their room', () => {
       expect(
         boxesOf(count).filter((box) => rightOf(box) > room.width || -box.y > room.height + 1e-9),
       ).toEqual([]);
+    }),
+  );
+});
+
+test('no pile covers its output buffer', () => {
+  fc.assert(
+    fc.property(ROOMS, COUNTS, (room, count) => {
+      const scale = pileScaleFor(room);
+      const buffer = bufferBox(count, scale, room.width);
+
+      expect(buffer.x).toBeGreaterThan(pileExtent(count, scale).width);
+      expect(buffer.width).toBeGreaterThan(0);
+      expect(rightOf(buffer)).toBeLessThan(room.width + 1e-9);
     }),
   );
 });

@@ -1,5 +1,5 @@
 /** Chooses a height at which every step of a figure can be read. */
-import type { Room } from '../../../src/charts/cards/layoutCards.ts';
+import { isPhoneRoom, type Room } from '../../../src/charts/cards/layoutCards.ts';
 import { isComplete } from '../../../src/charts/cards/layoutStaged.ts';
 import { translatorFor } from '../../../src/i18n/translate.ts';
 import type { FigureRooms } from '../../../src/site/figure/FigurePicture.tsx';
@@ -43,5 +43,11 @@ export function fitsIn(room: Room, model: CardsModel, language: SiteLanguage): b
 
 function shapesFit(shapes: Shapes, room: Room): boolean {
   const { layout } = arrangeStaged(shapes, room);
-  return layout.height * layout.fontPx <= room.heightPx + 0.5 && isComplete(shapes.plain, layout);
+  const columnOf = (node: number) => layout.cards.find((card) => card.node === node)?.x;
+  // In a second column, a Sentinel's monitoring line and its votes would share one narrow gap.
+  const isClear =
+    isPhoneRoom(room) ||
+    shapes.plain.bands.every(({ sentinels }) => new Set(sentinels.map(columnOf)).size <= 1);
+  const fits = layout.height * layout.fontPx <= room.heightPx + 0.5;
+  return fits && isClear && isComplete(shapes.plain, layout);
 }

@@ -15,6 +15,7 @@ const countsPile =
 export const MARK_TEXT_CHECKS: Checks<CardClaim> = {
   'cards.behind': (claim) => countsPile('lacking')({ ...claim, named: claim.node }),
   'cards.pile_lacking': countsPile('lacking'),
+  'cards.pile_blocked': countsPile('lacking'),
   'cards.pile_chained': (claim) =>
     countsPile('lacking')(claim) ??
     differs(

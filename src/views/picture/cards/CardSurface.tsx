@@ -51,7 +51,8 @@ export function CardSurface(props: SurfaceProps) {
   const placed = placePiles(model.piles, layout, fit);
   const captionedOf = (node: number): string =>
     placed.piles
-      .flatMap(({ pile, caption }) => (pile.node === node && caption ? pile.kind : []))
+      .filter(({ pile, caption }) => pile.node === node && pile.beside === node && caption)
+      .map(({ pile }) => pile.kind)
       .join();
   const surface = (
     <div

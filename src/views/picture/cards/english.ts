@@ -63,9 +63,9 @@ export const english = {
   stillClaims: 'Still claims slots {{slots}} | Claims old slots',
   noReplica: 'Has no running replica | No replica',
   irreplaceable:
-    'If {{name}} failed now, nothing could replace it | Nothing could replace it | No failover',
+    'If {{name}} failed now, nothing could replace it | No failover if it fails | No failover',
   irreplaceableToo:
-    'If {{name}} also failed, nothing could replace it | Nothing could replace it | No failover',
+    'If {{name}} also failed, nothing could replace it | No failover if it fails | No failover',
   discardedConfig:
     'The restart discarded CONFIG SET {{name}} | Restart reset {{name}} | Restart undid CONFIG SET | Config reset',
   warning_rejectedSentinels: 'Rejects a Sentinel’s password | Wrong password',
@@ -184,11 +184,14 @@ export const english = {
   pile_lacking_one: '1 write not yet on {{name}} | 1 write behind | 1 behind',
   pile_lacking_other:
     '{{many}} writes not yet on {{name}} | {{many}} writes behind | {{many}} behind',
+  pile_blocked_one: '1 write cannot reach {{name}} | 1 not on {{name}}',
+  pile_blocked_other: '{{many}} writes cannot reach {{name}} | {{many}} not on {{name}}',
   pile_chained_one: '{{name}} is 1 write behind {{source}} | 1 behind {{source}}',
   pile_chained_other: '{{name}} is {{many}} writes behind {{source}} | {{many}} behind {{source}}',
-  pile_lost_one: '1 write that {{name}} acknowledged is lost | 1 write lost on {{name}} | 1 lost',
+  pile_lost_one:
+    '1 write that {{name}} acknowledged is lost | 1 write lost on {{name}} | {{name}} lost 1 | 1 lost',
   pile_lost_other:
-    '{{many}} writes that {{name}} acknowledged are lost | {{many}} writes lost on {{name}} | {{many}} lost',
+    '{{many}} writes that {{name}} acknowledged are lost | {{many}} writes lost on {{name}} | {{name}} lost {{many}} | {{many}} lost',
   pile_atRisk_one:
     '1 write that {{name}} acknowledged is at risk | 1 write at risk on {{name}} | 1 at risk',
   pile_atRisk_other:
@@ -259,21 +262,21 @@ export const english = {
   redirectedTo: 'redirect to {{name}} | to {{name}}',
   searching: 'looking up the master | searching',
   stalled:
-    'writes to shard {{name}} fail and hold up other requests | writes to shard {{name}} fail | some writes fail',
+    'writes to shard {{name}} fail and hold up other requests | writes to shard {{name}} fail | some writes fail | some fail',
   fail_writes: 'writes fail',
   fail_reads: 'reads fail',
-  failAll_writes: 'all writes fail',
-  failAll_reads: 'all reads fail',
-  failOne_writes: 'writes to shard {{name}} fail | some writes fail',
-  failOne_reads: 'reads from shard {{name}} fail | some reads fail',
+  failAll_writes: 'all writes fail | all fail',
+  failAll_reads: 'all reads fail | all fail',
+  failOne_writes: 'writes to shard {{name}} fail | some writes fail | some fail',
+  failOne_reads: 'reads from shard {{name}} fail | some reads fail | some fail',
   failSlots_writes:
-    'writes to {{slots}} of {{all}} slots of shard {{name}} fail | {{slots}} of {{all}} slots unwritable | some writes fail',
+    'writes to {{slots}} of {{all}} slots of shard {{name}} fail | {{slots}} of {{all}} slots unwritable | some writes fail | some fail',
   failSlots_reads:
-    'reads from {{slots}} of {{all}} slots of shard {{name}} fail | {{slots}} of {{all}} slots unreadable | some reads fail',
-  failSome_writes: 'some writes fail',
-  failSome_reads: 'some reads fail',
-  failMany_writes: 'writes to {{many}} shards fail | some writes fail',
-  failMany_reads: 'reads from {{many}} shards fail | some reads fail',
+    'reads from {{slots}} of {{all}} slots of shard {{name}} fail | {{slots}} of {{all}} slots unreadable | some reads fail | some fail',
+  failSome_writes: 'some writes fail | some fail',
+  failSome_reads: 'some reads fail | some fail',
+  failMany_writes: 'writes to {{many}} shards fail | some writes fail | some fail',
+  failMany_reads: 'reads from {{many}} shards fail | some reads fail | some fail',
   vote: 'vote',
   redirect: '{{error}}: slot {{slot}} | {{error}} {{slot}} | {{error}}',
   slotsMoved: '{{done}} of {{all}} slots moved | {{done}}/{{all}} slots',

@@ -10,7 +10,7 @@ export function readCommandLinks(moment: Moment): readonly Link[] {
   const { node, redirectedTo: to = node } = last;
   const isBroken = moment.hasEnded(to) || moment.network.cutFromClients.includes(to);
   const link: Link = { from: CONSOLE_END, to, kind: 'client', state: isBroken ? 'broken' : 'up' };
-  if (to === node) return [link];
+  if (to === node || moment.network.cutFromClients.includes(node)) return [link];
   const label = say('cards.redirectedTo', 'plain', { name: moment.nameOf(to) });
   return [{ from: node, to: CONSOLE_END, kind: 'redirect', state: 'up', label }, link];
 }

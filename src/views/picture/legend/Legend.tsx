@@ -55,7 +55,7 @@ const SAMPLES = {
   only: pile('only'),
   followed: pile('followed', 1),
   sync: drawing(<SyncBar route={LINE} share={0.6} />),
-  buffer: drawing(<BufferLimit box={{ x: 0, y: -1.8, width: 4.8, height: 1.7 }} share={0.75} />),
+  buffer: drawing(<BufferLimit box={{ x: 1.7, y: -1.8, width: 1.4, height: 1.7 }} share={0.6} />),
 } as const;
 
 /** Explains each mark of the picture beside a sample of it. */

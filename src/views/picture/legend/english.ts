@@ -16,7 +16,7 @@ export const english = {
   votes: 'Violet boxes count a candidate’s votes. It wins at the line.',
   reach: 'Grey boxes count the masters that an isolated master reaches.',
   lacking:
-    'Each square is an acknowledged write that the replica below the pile lacks. Select a square to rewind to its write.',
+    'Each square is an acknowledged write that the replica below the pile lacks. The pile of an isolated master stays on its side. Select a square to rewind to its write.',
   sent: 'The master has sent these writes, but the replica has not applied them.',
   merged:
     'More than 50 writes merge into an area. All piles share one scale, so the largest belongs to the replica that is furthest behind its source.',

@@ -50,6 +50,15 @@ test('a replica without lag is not called in sync while it lacks keys', () => {
   expect(saidBy(model, 'A/1').at(-1)).toMatch(/^Lag /);
 });
 
+test.each([
+  ['A', ['A', undefined]],
+  ['A/1', ['A/1', 'A/2']],
+])('when %s is isolated, the piles stand beside %j', (isolated, expected) => {
+  const { piles, names } = modelOf(scriptedRun(PLAIN, [`8 cut ${isolated} from all`], 9));
+
+  expect(piles.map(({ beside }) => names[beside])).toEqual(expected);
+});
+
 test('the pile of a replica of a replica is counted from that source', () => {
   const run = scriptedRun(PLAIN, [DELAY], 8);
   const { ip, port } = run.summary.nodes[1] ?? {};

@@ -10,6 +10,8 @@ import type { Phrase } from '../Phrase.ts';
 
 export interface PileModel {
   readonly node: number;
+  /** The node beside whose card the pile stands, or -1 if another pile has all its writes. */
+  readonly beside: number;
   readonly kind: 'lacking' | NodePile['kind'];
   readonly contents: Pile & Pick<ReplicaPile, 'sent' | 'bufferShare'>;
   /** The command of the followed write, if the pile has that write. */

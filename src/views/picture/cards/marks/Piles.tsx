@@ -1,6 +1,7 @@
 import { useState, type KeyboardEvent, type MouseEvent } from 'react';
 import { bottomOf, centreOf, clamp, rightOf, type Box } from '../../../../charts/cards/Box.ts';
 import {
+  bufferBox,
   outlinePath,
   pileBoxes,
   pileExtent,
@@ -72,17 +73,15 @@ interface PileProps {
 function PileDrawing({ pile: { kind, contents, followed }, scale, room, text }: PileProps) {
   const { t, measure } = useFit();
   const { count, sent, followedAt, bufferShare } = contents;
-  const { pitch, rows, widthMax } = scale;
+  const { pitch } = scale;
+  const buffer = bufferShare > 0 ? bufferBox(count, scale, room.width) : null;
   const own = followed === null ? null : squareOf(followedAt, count, scale);
   const left = pileExtent(count, scale).width + LABEL.distance;
-  const hasLabel =
-    own && followed && room.width - left >= LABEL.widthMin && room.height >= LABEL.height;
+  const spare = (buffer?.x ?? room.width) - left;
+  const hasLabel = own && followed && spare >= LABEL.widthMin && room.height >= LABEL.height;
   const widthOf = (one: string): number => measure(one, true) + LABEL.padding;
-  const command = hasLabel
-    ? shortenToFit(followed, (one) => widthOf(one) <= room.width - left)
-    : '';
+  const command = hasLabel ? shortenToFit(followed, (one) => widthOf(one) <= spare) : '';
   const y = clamp(centreOf(own ?? room).y, LABEL.height / 2 - room.height, -LABEL.height / 2);
-  const buffer = { x: 0, y: -rows * pitch, width: widthMax, height: rows * pitch };
   return (
     <>
       <svg
@@ -93,7 +92,7 @@ function PileDrawing({ pile: { kind, contents, followed }, scale, room, text }: 
         role="img"
         aria-label={followed ? t('cards.pileIncludes', { text, command: followed }) : text}
       >
-        {bufferShare > 0 && <BufferLimit box={buffer} share={bufferShare} />}
+        {buffer && <BufferLimit box={buffer} share={bufferShare} />}
         <Squares kind="sent" boxes={pileBoxes(0, sent, count, scale)} pitch={pitch} />
         <Squares kind={kind} boxes={pileBoxes(sent, count, count, scale)} pitch={pitch} />
         {hasLabel && (
@@ -126,13 +125,15 @@ function PileDrawing({ pile: { kind, contents, followed }, scale, room, text }: 
   );
 }
 
-/** The replica's output buffer fills the box, whose right edge is the limit. */
+/** The replica's output buffer fills the box, whose top edge is the limit. */
 export function BufferLimit({ box, share }: { readonly box: Box; readonly share: number }) {
-  const filled = { ...box, width: box.width * Math.min(1, share) };
+  const height = box.height * Math.min(1, share);
+  const filled = { ...box, y: bottomOf(box) - height, height };
   return (
     <>
+      <path className={styles.capacity} d={outlinePath([box])} />
       <path className={styles.buffer} d={outlinePath([filled])} />
-      <path className={styles.limit} d={`M${box.x} ${bottomOf(box)}H${rightOf(box)}V${box.y}`} />
+      <path className={styles.limit} d={`M${box.x} ${box.y}H${rightOf(box)}`} />
     </>
   );
 }

@@ -40,9 +40,9 @@ export function placePiles(
   const areas = new Map(layout.cards.map(({ node, pileArea }) => [node, pileArea]));
   const drawn = models.filter(({ contents }) => contents.count > 0 || contents.bufferShare > 0);
   const piles = models.map((pile): PlacedPile => {
-    const area = areas.get(pile.node);
+    const area = areas.get(pile.beside);
     const sharing = drawn.filter(
-      ({ node }) => areas.get(node)?.x === area?.x && areas.get(node)?.y === area?.y,
+      ({ beside }) => areas.get(beside)?.x === area?.x && areas.get(beside)?.y === area?.y,
     );
     if (!area || !sharing.includes(pile)) {
       const isLone = area && sharing.length === 0 && !layout.isDense;
@@ -62,14 +62,14 @@ export function placePiles(
     height: least('height'),
   });
   const isBelowCard = ({ pile, box }: PlacedPile): boolean =>
-    layout.cards.some(({ node, y }) => node === pile.node && box !== null && y < box.y);
+    layout.cards.some(({ node, y }) => node === pile.beside && box !== null && y < box.y);
   return { piles: piles.map((one) => (isBelowCard(one) ? raise(one, scale) : one)), scale };
 }
 
 /** Moves a master's pile up to its card, so that it does not seem to belong to the replica below. */
 function raise(placed: PlacedPile, scale: PileScale): PlacedPile {
   const { pile, squares, caption } = placed;
-  if (squares === null) return placed;
+  if (squares === null || pile.contents.bufferShare > 0) return placed;
   const needed = Math.max(RAISED_HEIGHT_MIN, pileExtent(pile.contents.count, scale).height);
   const unused = Math.max(0, squares.height - needed);
   return {

@@ -21,12 +21,12 @@ export function readPiles(moment: Moment, nodes: readonly number[]): readonly Pi
   if (!showsPiles(moment) || withheld === 'charts') return [];
   return [
     // The number of writes that a replica lacks would answer an open prediction.
-    ...(withheld === 'nothing' ? replicas : []).map((pile) => readLacking(moment, pile)),
+    ...(withheld === 'nothing' ? replicas : []).map((pile) => readLacking(moment, pile, nodes)),
     ...piles.map((pile) => readOwn(moment, pile)),
   ].filter(({ node }) => nodes.includes(node));
 }
 
-function readLacking(moment: Moment, pile: ReplicaPile): PileModel {
+function readLacking(moment: Moment, pile: ReplicaPile, nodes: readonly number[]): PileModel {
   const { node } = pile;
   // The writes of a replica that is in sync are drawn only as messages on its link.
   const shown = isCaughtUp(moment, node) && followedIn(moment, pile) === null ? NO_WRITES : pile;
@@ -40,19 +40,36 @@ function readLacking(moment: Moment, pile: ReplicaPile): PileModel {
   const percent = Math.floor(100 * bufferShare);
   const buffer = bufferShare > 0 ? [say('cards.bufferFill', 'warning', { percent })] : [];
   const isConnected = linkOf(moment, node) === 'connected';
+  const caption = isConnected ? [...counted, link, ...buffer] : [link, ...buffer, ...counted];
+  const beside = count > 0 && nodes.includes(pile.source) ? choosePlace(moment, pile) : node;
   return {
     node,
+    beside,
     kind: 'lacking',
     contents: { count, writes, followedAt, sent, bufferShare },
     followed: followedIn(moment, pile),
-    caption: isConnected ? [...counted, link, ...buffer] : [link, ...buffer, ...counted],
+    caption: beside === node ? caption : [say('cards.pile_blocked', 'quiet', params), ...buffer],
   };
+}
+
+/**
+ * If a partition separates a master from all its replicas, the largest of their piles stays below the
+ * master, because the writes have not crossed. Above another replica, it would seem to be that one's.
+ */
+function choosePlace(moment: Moment, { node, source }: ReplicaPile): number {
+  const side = moment.network.sides.find((one) => one.includes(source));
+  if (side === undefined || !moment.factsOf(source).isMaster || moment.hasEnded(source))
+    return node;
+  const piles = moment.marks.replicas.filter((one) => one.source === source);
+  if (piles.some((one) => side.includes(one.node))) return node;
+  return piles.toSorted((a, b) => b.count - a.count)[0]?.node === node ? source : -1;
 }
 
 function readOwn(moment: Moment, pile: NodePile): PileModel {
   const { node, kind, ...writes } = pile;
   return {
     node,
+    beside: node,
     kind,
     contents: { ...writes, sent: 0, bufferShare: 0 },
     followed: followedIn(moment, pile),

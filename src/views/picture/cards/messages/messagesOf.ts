@@ -3,7 +3,8 @@ import type { CardsLayout } from '../../../../charts/cards/CardsLayout.ts';
 import type { Route } from '../../../../charts/cards/route.ts';
 import type { Router } from '../../../../charts/cards/Router.ts';
 import { nameAt } from '../../../../protocol/deployment.ts';
-import { PacketField } from '../../../../protocol/Frame.ts';
+import { PacketField, PacketKind } from '../../../../protocol/Frame.ts';
+import { drops } from '../../../../protocol/network/Reachability.ts';
 import { palette } from '../../../../ui/palette.ts';
 import { ALWAYS_NEWS, isHeartbeat } from '../../canvas/heartbeats.ts';
 import { messageWords } from '../../canvas/messageWords.ts';
@@ -52,6 +53,7 @@ export function messagesOf(traffic: Traffic): readonly Message[] {
     const to = read(PacketField.to);
     const kind = read(PacketField.kind);
     if (!hasSinglePackets && !isSlow(from, to)) continue;
+    if (isDropped(traffic, from, to, kind)) continue;
     const says = at === next ? nameMessage(traffic, at) : messageWords(traffic, at, fit.t);
     const isNews = says !== null || read(PacketField.hasNews) === 1 || ALWAYS_NEWS.has(kind);
     const isAsked = selected.includes(from) || selected.includes(to);
@@ -75,6 +77,15 @@ export function messagesOf(traffic: Traffic): readonly Message[] {
       });
   }
   return messages;
+}
+
+/** The engine drops a packet only when it would arrive, but it must not be seen crossing a partition. */
+function isDropped({ summary }: Traffic, from: number, to: number, kind: number): boolean {
+  const { reachability, slots } = summary;
+  const { cutFromClients, cutFromInstances = [cutFromClients] } = reachability;
+  if (from < 0 || to < 0) return cutFromInstances.every((cut) => cut.includes(Math.max(from, to)));
+  const isBus = slots !== undefined && (kind <= PacketKind.update || kind === PacketKind.publish);
+  return drops(reachability, from, to, isBus ? 'bus' : 'data');
 }
 
 /** A frame does not name a packet's instance, so the packet is drawn only if one arrow leads to its node. */

@@ -1,4 +1,4 @@
-import { afterEach, beforeAll, expect, test, vi } from 'vitest';
+import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { Router } from '../../../../../src/charts/cards/Router.ts';
 import { refreshPalette } from '../../../../../src/ui/palette.ts';
 import { arrangeAll, shapesOf } from '../../../../../src/views/picture/cards/arrangeCards.ts';
@@ -10,6 +10,14 @@ import { sceneOf } from '../../../../support/runScene.ts';
 import { startWords } from '../../../../../tools/screen/startWords.ts';
 
 beforeAll(startWords);
+beforeEach(() => {
+  // The palette reads its colours from the page.
+  vi.stubGlobal('document', {
+    createElement: () => ({ style: {}, remove() {} }),
+    body: { append() {} },
+  });
+  vi.stubGlobal('getComputedStyle', () => ({ color: '', getPropertyValue: () => '' }));
+});
 afterEach(() => {
   vi.unstubAllGlobals();
   refreshPalette();
@@ -17,24 +25,36 @@ afterEach(() => {
 
 const ROOM = { widthPx: 1440, heightPx: 540, basePx: 14, leastPx: 12 };
 
+function trafficOf(run: ReturnType<typeof scriptedRun>, links: readonly Link[]) {
+  const fit = fitIn();
+  const { layout } = arrangeAll(shapesOf(modelOf(run), fit), ROOM);
+  const [scene, log] = sceneOf(run, { slowSegment: 'vote' });
+  const router = new Router(layout, { sources: [], sentinels: [], occupied: [] });
+  return { traffic: { ...scene, layout, router, links, fit, selected: [], isMain: true }, log };
+}
+
+test('a write is seen on its way to the replica, unless a partition drops it', () => {
+  const isSeen = (faults: readonly string[]): boolean => {
+    const run = scriptedRun('no clients', [...faults, '4 A> SET b 1'], 4);
+    return Array.from({ length: 40 }, (_, step) =>
+      messagesOf(trafficOf(run.to(4_000 + step / 8), []).traffic),
+    )
+      .flat()
+      .some(({ from, to }) => from === 0 && to === 3);
+  };
+
+  expect([isSeen([]), isSeen(['4 cut A from all'])]).toEqual([true, false]);
+});
+
 test('a vote in flight has a label only if its arrow has none', () => {
-  // The palette reads its colours from the page.
-  vi.stubGlobal('document', {
-    createElement: () => ({ style: {}, remove() {} }),
-    body: { append() {} },
-  });
-  vi.stubGlobal('getComputedStyle', () => ({ color: '', getPropertyValue: () => '' }));
   const { events } = scriptedRun('', ['4 kill A'], 10).sink;
   const wonUs = events.find(({ kind }) => kind === 'failover.won')?.atUs ?? 0;
   const run = scriptedRun('', ['4 kill A'], 5).to(Math.floor(wonUs / 125 - 1) / 8);
   const model = modelOf(run);
   const fit = fitIn();
-  const layout = arrangeAll(shapesOf(model, fit), ROOM).layout;
   const labelsWith = (links: readonly Link[]): string => {
-    const [scene, log] = sceneOf(run, { slowSegment: 'vote' });
-    const router = new Router(layout, { sources: [], sentinels: [], occupied: [] });
-    const traffic = { ...scene, layout, router, links, fit, selected: [], isMain: true };
-    drawMessages(scene.context, traffic, messagesOf(traffic));
+    const { traffic, log } = trafficOf(run, links);
+    drawMessages(traffic.context, traffic, messagesOf(traffic));
     return log.of('fillText').join();
   };
 
