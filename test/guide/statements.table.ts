@@ -152,12 +152,12 @@ export const STATEMENTS: Record<
     [
       'Neither node has both keys',
       (steps) => (keysAt(-1, 'value')(steps, []) as unknown[]).slice(1),
-      [[null, '3'], ['Ada']],
+      [['3'], ['Ada']],
     ],
     [
       'The name has moved, and the cart has not',
       (steps) => (keysAt(0, 'value')(steps, []) as unknown[]).slice(1),
-      [[null, '3'], ['Ada']],
+      [['3'], ['Ada']],
     ],
   ],
   'cluster-election': [
