@@ -4,6 +4,7 @@ import { instanceEnd } from '../../../charts/cards/clientEnds.ts';
 import { giveInput } from '../../../store/actions.ts';
 import { offers, useAllows } from '../../../store/challenge/rules.ts';
 import { useTrafficButton } from '../../shared/controls/useTrafficButton.ts';
+import { SEPARATOR_WIDTH } from './arrangeCards.ts';
 import { Parts } from './Bands.tsx';
 import type { CardsModel } from './CardsModel.ts';
 import type { Phrase } from './Phrase.ts';
@@ -13,7 +14,6 @@ import { useFit } from './useFit.ts';
 
 /** The width and height of a card's button, in em. */
 const BUTTON_SIZE = 1.8;
-const TWO_PHRASES_WIDTH_MIN = 15;
 
 export interface ClientsProps {
   readonly box: Box;
@@ -93,14 +93,15 @@ function frameOf({ box, model, instance }: ClientsProps) {
 function Lines({ box, model, instance, reserved }: ClientsProps & { readonly reserved: number }) {
   const phrases = model.instances[instance ?? -1]?.phrases ?? model.clients;
   const failures = phrases.filter(({ tone }) => tone === 'failed');
+  const width = box.width - 1.2;
+  const fitted = useFit().all(phrases, width - reserved, SEPARATOR_WIDTH);
   // A narrow card has room for one phrase, and a failure matters more than the number of clients.
-  const isCrowded =
-    instance === undefined && failures.length > 0 && box.width < TWO_PHRASES_WIDTH_MIN;
+  const isCrowded = instance === undefined && failures.some((one) => !fitted[phrases.indexOf(one)]);
   return (
     isTall(box) ? phrases.map((one) => [one]) : [isCrowded ? failures : byUrgency(phrases)]
   ).map((line, at) => (
     <span key={at}>
-      <Parts phrases={line} width={box.width - 1.2 - (at === 0 ? reserved : 0)} />
+      <Parts phrases={line} width={width - (at === 0 ? reserved : 0)} />
     </span>
   ));
 }

@@ -21,8 +21,8 @@ const COUNTED: Partial<Record<Link['kind'], number | null>> = {
   report: null,
   migration: null,
 };
-const SPACING_EM_MIN = 2;
-const DOTS_MAX = 5;
+const SPACING_EM_MIN = 4;
+const DOTS_MAX = 4;
 
 export function listDots(
   source: PictureSource,

@@ -1,7 +1,9 @@
+import { Info } from 'lucide-react';
 import { useState } from 'react';
 import { useT } from '../../../i18n/useT.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { lazyComponent } from '../../../ui/lazy.tsx';
+import styles from './LegendButton.module.css';
 
 const Legend = lazyComponent(() => import('./Legend.tsx').then((part) => part.Legend));
 
@@ -12,11 +14,14 @@ export function LegendButton() {
     <>
       <Button
         look="quiet"
+        title={t('legend.title')}
+        aria-label={t('legend.title')}
         aria-haspopup="dialog"
         data-testid="legend-button"
         onClick={() => setOpen(true)}
       >
-        {t('legend.title')}
+        <Info size={14} aria-hidden />
+        <span className={styles.word}>{t('legend.title')}</span>
       </Button>
       {isOpen && <Legend onClose={() => setOpen(false)} />}
     </>
