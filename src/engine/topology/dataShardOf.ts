@@ -9,7 +9,7 @@ export function dataShardOf(world: World, node: number): number {
 }
 
 /** The end of a node's chain of masters, or the node itself if the chain is a cycle. */
-export function topMasterOf(world: World, start: number): number {
+function topMasterOf(world: World, start: number): number {
   let node = start;
   for (let steps = 0; steps < world.servers.length; steps++) {
     const master = lastMasterOf(world, node) ?? masterNodeOf(world, node);
