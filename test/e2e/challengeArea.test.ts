@@ -79,7 +79,7 @@ test('a class stops the cluster with a clicker, and sees the consequence before 
   const ticked = (await changes.jsonValue()).filter(({ marks }) => marks !== 'unchecked');
   expect(ticked).toMatchObject([{ marks: 'met', hasVerdict: false }]);
   expect(await clockOf(page)).toBe(18);
-  await expect(cardOf(page, 'B')).toContainText('Rejects writes');
+  await expect(cardOf(page, 'B')).toContainText('Rejecting');
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await expectReadable(page);
   expect(smallTextIn(await measurePage(page), 18)).toEqual([]);

@@ -76,10 +76,7 @@ export const OUTCOMES: Record<string, readonly (readonly [caption: string, ...Cl
     ['accepts every write', is('unservedRequests', 0), is('evictedKeys', 100, 1_000), lost(0)],
     ['rejects writes with OOM', saw('client.failing'), is('evictedKeys', 0)],
   ],
-  'key-slot': [
-    ['still in the same slot', { event: 'slot.migrating', facts: { slot: 10_778 } }],
-    ['Move 1000 slots to C', { event: 'slot.migrating', times: 1_000 }],
-  ],
+  'key-slot': [['still in the same slot', { event: 'slot.migrating', facts: { slot: 10_778 } }]],
   'moved-redirect': [
     ['returns the value', replied('A', 'MOVED 10778 10.0.0.2:7001'), replied('B', 'Ada')],
   ],

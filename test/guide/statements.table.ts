@@ -214,6 +214,7 @@ export const STATEMENTS: Record<
     ['only its own vote', sentinelsAt(-1, 'votes'), [1]],
   ],
   'key-slot': [
+    ['Move 1000 slots to C', holdsAt(-1, { event: 'slot.migrating', times: 1_000 }), true],
     [
       'has moved to C with that slot',
       (steps) => (keysAt(-1, 'value')(steps, []) as unknown[]).at(-1),

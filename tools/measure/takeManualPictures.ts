@@ -18,6 +18,8 @@ import { LINK_PREVIEW, MANUAL_PICTURES, type PicturedRun } from './manualPicture
 const VIEWPORT = { width: 1280, height: 800 };
 /** The size that chat apps show without cropping. Not all of them read WebP. */
 const PREVIEW_VIEWPORT = { width: 1200, height: 630 };
+/** The package includes the pictures, and its size is limited. Small text is still readable at this quality. */
+const WEBP_QUALITY = 20;
 /** Time for the lazily loaded parts to arrive, and for the cards to settle. */
 const SETTLE_MS = 2_500;
 
@@ -52,7 +54,7 @@ export async function takeManualPictures(
     const session = await page.context().newCDPSession(page);
     const { data } = await session.send('Page.captureScreenshot', {
       format: isPreview ? 'jpeg' : 'webp',
-      quality: 50,
+      quality: isPreview ? 40 : WEBP_QUALITY,
     });
     const file = Buffer.from(data, 'base64');
     writeFileSync(

@@ -3,7 +3,7 @@ import type { english } from './english.ts';
 
 export const chinese: Translated<typeof english> = {
   title: '图例',
-  master: '主节点的颜色与它的哈希槽相同。浅色的槽无法写入。',
+  master: '主节点的颜色与它的哈希槽相同。浅色或带红色斜线的槽无法写入。',
   replica: '从节点是浅色的，其中的小图是复制延迟。哨兵是灰色的。',
   stopped: '空白的虚线卡片表示节点已宕机，进程已结束。',
   paused: '有颜色的虚线卡片表示节点已暂停：数据还在，但不回复。',

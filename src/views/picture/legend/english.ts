@@ -1,6 +1,6 @@
 export const english = {
   title: 'Legend',
-  master: 'A master has the colour of its slots. Pale slots cannot be written.',
+  master: 'A master has the colour of its slots. Pale or red hatched slots cannot be written.',
   replica: 'A replica is pale, and its small chart shows its lag. A Sentinel is grey.',
   stopped: 'An empty, dashed card is down, because its process has ended.',
   paused: 'A coloured, dashed card is paused. It has its data, but does not reply.',
