@@ -117,7 +117,8 @@ test('a presented failover fits beside the workbench', async ({ page }) => {
   await page.keyboard.type('kz/');
   await expect(terminalOf(page)).toBeVisible();
   await expect(headlineOf(page)).toContainText('A/1 replaced A');
-  await expect(cardOf(page, 'C/1')).toBeInViewport({ ratio: 1 });
+  // The browser computes the ratio in single precision, so a whole card can have 0.9999996.
+  await expect(cardOf(page, 'C/1')).toBeInViewport({ ratio: 0.99999 });
   await expect.poll(() => textFaultsOf(page)).toEqual([]);
 });
 
@@ -132,5 +133,5 @@ test("an operation's script runs in the terminal, which offers its manual step",
   await page.getByRole('button', { name: 'Configure the clients and continue' }).click();
 
   await expectOutput(terminalOf(page, 2), /The script has finished\.\n$/);
-  await expect(page.getByText('Master: A')).toBeVisible();
+  await expect(cardOf(page, 'S1')).toContainText('Sees A as up');
 });

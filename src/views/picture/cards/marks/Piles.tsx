@@ -138,8 +138,11 @@ export function BufferLimit({ box, share }: { readonly box: Box; readonly share:
   );
 }
 
+/** The pile can be empty during a rewind, so its button takes the focus back when this write reappears. */
+let chosen: { readonly node: number; readonly serial: number } | null = null;
+
 /** Covers the squares. The pointer or the arrow keys choose one, and a click rewinds to its write. */
-function PileButton({ pile: { contents }, scale, room, text }: PileProps) {
+function PileButton({ pile: { node, contents }, scale, room, text }: PileProps) {
   const { t } = useFit();
   const [wanted, setWanted] = useState(0);
   const { writes, count } = contents;
@@ -161,10 +164,17 @@ function PileButton({ pile: { contents }, scale, room, text }: PileProps) {
     event.preventDefault();
     setWanted(clamp(cursor + step, 0, writes.length - 1));
   };
+  const regainFocus = (button: HTMLElement | null): void => {
+    const isChosen =
+      chosen?.node === node && writes.some(({ serial }) => serial === chosen?.serial);
+    if (isChosen && document.activeElement === document.body)
+      button?.focus({ preventScroll: true });
+  };
   const square = squareOf(cursor, count, scale);
   const label = t('cards.rewindToWrite', { number: cursor + 1, all: count });
   return (
     <button
+      ref={regainFocus}
       type="button"
       className={styles.choose}
       style={styleOf({ ...room, width })}
@@ -172,9 +182,12 @@ function PileButton({ pile: { contents }, scale, room, text }: PileProps) {
       title={`${text}\n${label}`}
       onPointerMove={(event) => setWanted(pointedBy(event))}
       onKeyDown={onKeyDown}
+      onBlur={() => (chosen = null)}
       onClick={(event) => {
         const write = writes[event.detail === 0 ? cursor : pointedBy(event)];
-        if (write !== undefined) followWrite(write);
+        if (write === undefined) return;
+        chosen = { node, serial: write.serial };
+        followWrite(write);
       }}
     >
       <i style={styleOf({ ...square, y: room.height + square.y })} />
