@@ -111,9 +111,9 @@ test(
     await page.getByRole('menuitem', { name: /^Slow this replica/ }).click();
     await page.getByRole('button', { name: 'redis-cli' }).click();
     await type(page, 'SET user:1 Ada');
+    await play(page);
 
     await expect(pileOf(page, 'B/1').getByRole('img')).toHaveAccessibleName(/SET user:1 Ada/);
-    await play(page);
     await expect(cardOf(page, 'B/1').getByTestId('stored-key')).toHaveText('user:1 Ada');
     await cardOf(page, 'B/1').click({ button: 'right' });
     await page.getByRole('menuitem', { name: /^Stop slowing/ }).click();
