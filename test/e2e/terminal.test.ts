@@ -34,6 +34,8 @@ test('an edited file and the output follow Undo, a reload, a rewind and a link',
   await expectOutput(terminal, file);
 
   const { link } = await share(page);
+  // The address follows the run after a short delay.
+  await expect.poll(() => page.url()).toContain(link);
   await page.reload();
   await expectOutput(terminal, file);
   await cursorOf(page).press('Home');
