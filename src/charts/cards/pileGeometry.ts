@@ -70,9 +70,7 @@ export function squareAt(x: number, y: number, count: number, scale: PileScale):
 }
 
 export function outlinePath(boxes: readonly Box[]): string {
-  return shorten(
-    boxes.map(({ x, y, width, height }) => `M${x} ${y}h${width}v${height}H${x}z`).join(''),
-  );
+  return boxes.map(({ x, y, width, height }) => `M${x} ${y}h${width}v${height}H${x}z`).join('');
 }
 
 /** Divides a merged area into tiles without gaps, so that it still looks like many squares. */
@@ -89,10 +87,11 @@ export function tilesOf(box: Box, pitch: number): readonly Box[] {
 
 /** A cross through each box. */
 export function strikePath(boxes: readonly Box[]): string {
-  const crosses = boxes.map(
-    ({ x, y, width, height }) => `M${x} ${y}l${width} ${height}m0 ${-height}l${-width} ${height}`,
-  );
-  return shorten(crosses.join(''));
+  return boxes
+    .map(
+      ({ x, y, width, height }) => `M${x} ${y}l${width} ${height}m0 ${-height}l${-width} ${height}`,
+    )
+    .join('');
 }
 
 /** Parallel diagonal lines in each box. */
@@ -104,10 +103,5 @@ export function hatchPath(boxes: readonly Box[], spacing: number): string {
       const across = Math.min(reach, width);
       path += `M${x + reach - down} ${y + down}L${x + across} ${y + reach - across}`;
     }
-  return shorten(path);
-}
-
-/** The guide's pages contain these paths, and more than three decimals cannot be seen. */
-function shorten(path: string): string {
-  return path.replaceAll(/(\.\d{3})\d+/g, '$1');
+  return path;
 }

@@ -55,8 +55,13 @@ export function renderDocument(
       const name = FIGURE.exec(html)?.[1];
       if (name === undefined) return '';
       const figure = <StaticFigure {...named(simulated.figures, name)} {...{ language, root }} />;
-      return renderToStaticMarkup(figure, { identifierPrefix: name });
+      return shortenPaths(renderToStaticMarkup(figure, { identifierPrefix: name }));
     },
     paragraph: (html) => (isGuide ? html.replaceAll(NUMBER, numberOf) : html),
   });
+}
+
+/** More than three decimals in an SVG path cannot be seen, and only make the page larger. */
+function shortenPaths(html: string): string {
+  return html.replaceAll(/ d="[^"]*"/g, (path) => path.replaceAll(/(\.\d{3})\d+/g, '$1'));
 }
