@@ -11,7 +11,7 @@ export type ConsoleState =
   /** The server has closed the connection, and the console will notice that at its next command. */
   | 'closed';
 
-/** What becomes of the commands of the page's console if the user does nothing. */
+/** The outcome of the console's commands if the user does nothing. */
 export interface ConsoleForecast {
   /** The present time of the run. */
   readonly fromUs: number;

@@ -57,7 +57,7 @@ export interface FollowedWrite extends PiledWrite {
   readonly holders: readonly NodeIndex[];
 }
 
-/** What one running node thinks of the peer that matters most: a master before any other node. */
+/** One running node's failure detection state for one peer. A master is chosen before any other peer. */
 export interface TimeoutMark {
   readonly node: NodeIndex;
   /** It is -1 if no node has the address that the node watches. */

@@ -1,6 +1,6 @@
 import type { WorldInput } from './WorldInput.ts';
 
-/** What happens in a recorded run, once its inputs can have no further effect. */
+/** The result of a recorded run, once its inputs can have no further effect. */
 export interface RunResult {
   /** The time at which the simulation ended. */
   readonly endUs: number;

@@ -23,7 +23,7 @@ export interface Scene {
   readonly changedAtUs: number;
 }
 
-/** What a button of the lesson does. */
+/** The action of a button in the lesson. */
 export type Move =
   /** `write` sends the text of the *You* box instead, if there is any. */
   | { readonly kind: 'write' | 'send'; readonly argv: readonly string[]; readonly node?: NodeIndex }

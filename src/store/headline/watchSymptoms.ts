@@ -95,7 +95,7 @@ function consider(run: RunState): void {
   if (run.isLive && !transport.playing) return;
   // The headline offers no remedy during slow motion, and the animation needs the CPU.
   if (isInSlowMotion(run)) return;
-  // Of the buttons of the headline's guides, only the one that heals a partition has a prediction.
+  // In the first minute and the loss replay, only the Heal button has a prediction.
   const { lesson, replay } = guidedStore.getState();
   if (replay !== null || (lesson !== null && lesson.step.moves[0]?.kind !== 'heal')) return;
   const signs = symptomsKeyOf(summary);

@@ -28,7 +28,7 @@ import { shownLag } from '../../shared/runData/lagSamples.ts';
  */
 const motion = new NodeAnimation();
 
-/** What one view draws on the canvas. */
+/** The contents of one view's canvas. */
 export interface CanvasPainter {
   readonly draw: (scene: Scene) => void;
   readonly partitionLinesOf: (faults: Scene['summary']['faults']) => Scene['partitionLines'];
