@@ -37,9 +37,14 @@ function boxesOf(page: Page): Promise<string[]> {
 }
 
 test('every released page still exists, with the headings and figures of its guide', () => {
-  const addresses = ['9998e34e', 'effdfecd8', '2683ac6fd', '3fe07cd7a', '59d4e79bb'].flatMap(
-    (release) => readKept(`${release}/addresses.txt`).trim().split('\n'),
-  );
+  const addresses = [
+    '9998e34e',
+    'effdfecd8',
+    '2683ac6fd',
+    '3fe07cd7a',
+    '59d4e79bb',
+    'ae07a300e',
+  ].flatMap((release) => readKept(`${release}/addresses.txt`).trim().split('\n'));
   const exists = (address: string): boolean => {
     const [path = '', anchor] = address.split('#');
     if (!existsSync(join(DIST, path))) return false;

@@ -34,7 +34,7 @@ const LESSON_NAMES = ['grow', 'tickets'];
 
 /** The page has no editor, so these files come from the working tree, which must be the release. */
 test('lessonFiles', () => {
-  const manual = readFileSync(join(checkoutOfRelease(), 'docs/lessons.md'), 'utf8');
+  const manual = readFileSync(join(checkoutOfRelease(), 'docs/reference/lesson-files.md'), 'utf8');
   const builtIn = LESSONS.filter(({ name }) => LESSON_NAMES.includes(name));
   const files = [
     /```json\n(.*?)```/s.exec(manual)?.[1] ?? '',

@@ -121,6 +121,22 @@ test('try --json gives the recorded results for traffic', () => {
   expect(now).toMatchObject({ ...released, output: { ...released.output, ...CHANGING } });
 });
 
+test('try --csv gives the recorded values for a question with factors', () => {
+  const file = join(import.meta.dirname, 'ae07a300e/questions/factors.json');
+  const args = [join(programs, 'try.cjs'), file, '--workers', '1', '--csv'];
+  const rowsOf = (csv: string): object[] => {
+    const [names = [], ...rows] = csv
+      .trim()
+      .split('\r\n')
+      .map((line) => line.split(','));
+    return rows.map((cells) => Object.fromEntries(names.map((name, at) => [name, cells[at]])));
+  };
+
+  const { stdout } = spawnSync(process.execPath, args, { encoding: 'utf8' });
+
+  expect(rowsOf(stdout)).toMatchObject(rowsOf(readKept('ae07a300e/try/factors.csv')));
+});
+
 /**
  * Since engine version 8, an application finds its master as the other clients do, so its requests have
  * other times. Since version 9, a command without a key goes to a random master, and `sale-wait` uses a pipeline.

@@ -51,6 +51,7 @@ const RELEASES = [
   { release: 'effdfecd8', engineVersion: 7, format: 2, lessonStatus: 'viewed' },
   { release: '2683ac6fd', engineVersion: 8, format: 2, lessonStatus: 'viewed' },
   { release: '59d4e79bb', engineVersion: 10, format: 2, lessonStatus: 'viewed' },
+  { release: 'ae07a300e', engineVersion: 11, format: 2, lessonStatus: 'viewed' },
 ].map((one) => ({
   ...one,
   assignment: one.engineVersion < 10 ? ASSIGNMENT : REORDERED,

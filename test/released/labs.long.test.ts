@@ -23,6 +23,9 @@ test.each([
   { release: '59d4e79bb', student: 'own', mark: 'solved', steps: [6, 6, 5, 6, 4] },
   { release: '59d4e79bb', student: 'helped', mark: 'solvedWithHints', steps: [6, 6, 5, 6, 4] },
   { release: '59d4e79bb', student: 'mistaken', mark: null, steps: [5, 4, 1, 4, 2] },
+  { release: 'ae07a300e', student: 'own', mark: 'solved', steps: [6, 6, 5, 6, 4] },
+  { release: 'ae07a300e', student: 'helped', mark: 'solvedWithHints', steps: [6, 6, 5, 6, 4] },
+  { release: 'ae07a300e', student: 'mistaken', mark: null, steps: [5, 4, 1, 4, 2] },
 ])('$release: the result $student keeps its marks and its ticked steps', async (kept) => {
   const results = JSON.parse(readKept(`${kept.release}/labResults.json`));
 

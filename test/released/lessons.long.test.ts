@@ -85,6 +85,7 @@ const STAGED_FILES: readonly { readonly contentId: string; readonly file: Lesson
   '3fe07cd7a/lessons',
   '59d4e79bb/lessons',
   '59d4e79bb/meshLessons',
+  'ae07a300e/lessons',
 ].flatMap((name) => JSON.parse(readKept(`${name}.json`)));
 
 /** In a file, a plain string stands for the same text in both languages. */

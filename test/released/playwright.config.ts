@@ -17,6 +17,8 @@
  * `collectContainers`, the tests `lessonFiles` and `addresses`, `recordLabs.ts` and `recordFaults.ts`.
  * For 59d4e79bb, run `collectMesh`, the tests `homework`, `editor`, `storedRuns`, `labProgress`, `shards`,
  * `lessonFiles` and `addresses`, `recordLabs.ts`, `recordReplays.ts` and then `recordHashes.ts`.
+ * For ae07a300e, run `collectOwnLessons`, the tests `homework`, `lessonFiles` and `addresses`, `recordLabs.ts`
+ * and `recordHashes.ts`.
  */
 import { defineConfig } from '@playwright/test';
 import base from '../../playwright.config.ts';

@@ -15,8 +15,10 @@ test.each(KEPT_QUESTIONS)(
     const question = readQuestionFile(file);
     if (!question.ok) throw new Error(question.error.text);
 
-    expect(JSON.parse(writeWithOlderNames(question.value))).toMatchObject({
-      ...JSON.parse(file),
+    const saved = JSON.parse(file);
+    const write = 'must' in saved ? writeWithOlderNames : writeQuestionFile;
+    expect(JSON.parse(write(question.value))).toMatchObject({
+      ...saved,
       question: expect.any(Number),
     });
     expect(readQuestionFile(writeQuestionFile(question.value))).toEqual(question);
@@ -28,11 +30,17 @@ test.each(KEPT_QUESTIONS)('every choice and fault list can be planned: $name', (
   const question = readQuestionFile(file);
   const choices = question.ok ? readChoices(question.value) : question;
   if (!choices.ok) throw new Error(choices.error.text);
-  const saved = JSON.parse(file) as { choices: string[]; cases: unknown[] };
+  const saved = JSON.parse(file) as {
+    choices?: string[];
+    factors: { values: string[] }[];
+    cases: unknown[];
+  };
+  const length =
+    saved.choices?.length ?? saved.factors.reduce((count, one) => count * one.values.length, 1);
 
   const hasInputs = choices.value.map((choice) =>
     planRuns(choice, choice.cases, 1).scripts.map((inputs) => inputs.length > 0),
   );
 
-  expect(hasInputs).toEqual(saved.choices.map(() => saved.cases.map(() => true)));
+  expect(hasInputs).toEqual(Array.from({ length }, () => saved.cases.map(() => true)));
 });

@@ -30,8 +30,11 @@ const STATES: Readonly<Record<number, string>> = {
   [ProcessState.starting]: ', not started',
 };
 
-/** The state at which release 59d4e79bb opens each link. */
-const STATE_HASHES: Record<string, string> = JSON.parse(readKept('59d4e79bb/stateHashes.json'));
+/** The state at which release 59d4e79bb, or the later release that made it, opens each link. */
+const STATE_HASHES: Record<string, string> = {
+  ...JSON.parse(readKept('59d4e79bb/stateHashes.json')),
+  ...JSON.parse(readKept('ae07a300e/stateHashes.json')),
+};
 
 /** The values that the page would display for the opened run. */
 function factsOf(
