@@ -127,7 +127,7 @@ test('try --csv gives the recorded values for a question with factors', () => {
   const rowsOf = (csv: string): object[] => {
     const [names = [], ...rows] = csv
       .trim()
-      .split('\r\n')
+      .split(/\r?\n/)
       .map((line) => line.split(','));
     return rows.map((cells) => Object.fromEntries(names.map((name, at) => [name, cells[at]])));
   };
