@@ -95,6 +95,26 @@ const REPLAYED_SINCE: Readonly<
     Pick<KeptRun, 'history' | 'changedCounts' | 'changedHash'> & Pick<KeptLab, 'changedOutput'>
   >
 > = {
+  // Since engine 12, a power cut discards the packets that the machine had not sent.
+  '49606f0/links/powerCuts': { changedHash: 'a1ef4cbea75bbc33' },
+  'ae07a300e/links/powerCycle': {
+    history: [
+      '8024310 node.pfail 0',
+      '8030802 node.pfail 5',
+      '8073304 node.pfail 4',
+      '8982933 node.pfail 3',
+      '9011367 node.pfail 2',
+      '9012097 node.fail 2',
+      '9012435 node.fail 3',
+      '9012459 node.fail 4',
+      '9012468 node.fail 5',
+      '9012509 node.fail 0',
+      '9986209 failover.started 4',
+      '9987831 failover.won 4',
+      '9987831 role.master 4',
+    ],
+    changedHash: '538ed2aba37bc843',
+  },
   // Engine 11 closes the open slot without `redis-cli --cluster fix`, which takes 7 ms less.
   'effdfecd8/links/stoppedOperation': {
     history: ['5250982 role.replica 7', '12232235 addShard stopped'],
@@ -129,6 +149,7 @@ const REPLAYED_SINCE: Readonly<
   // The shell now does slightly different work for the same lines, which moves the failover by 1 ms.
   '2683ac6fd/labs/sentinelServices': {
     history: ['37250546 role.master 4', '38139501 role.replica 2', '55291495 role.replica 0'],
+    changedHash: 'd2963487dd346b0b',
   },
   // The containers of engine 9 now store the same settings as all others, such as `hasInit`.
   '3fe07cd7a/labs/clusterOfNewImages': { changedHash: '3fb07e37ef7d6780' },

@@ -26,6 +26,7 @@ import {
 } from '../../src/simulator/engine/network/sockets.ts';
 import { canSend, send } from '../../src/simulator/engine/network/transmit.ts';
 import type { NetworkSetup } from '../../src/model/protocol/RunSetup.ts';
+import { loseUnsentPackets } from '../../src/simulator/engine/network/powerCut.ts';
 import { listen } from '../../src/simulator/engine/network/listeners.ts';
 import { addMachine, machineOfHost } from '../../src/simulator/engine/kernel/Machine.ts';
 
@@ -121,6 +122,7 @@ export class Wires {
     process.state = 'dead';
     process.incarnation++;
     closeAllSockets(this.world, process, silent);
+    if (silent) loseUnsentPackets(this.world, process.host);
     if (silent) machineOfHost(this.world, process.host).isUp = false;
   }
 

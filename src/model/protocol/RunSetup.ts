@@ -13,7 +13,7 @@ import type { ServerSize } from './ServerSize.ts';
 import type { LabGoals } from './LabGoals.ts';
 
 /** Incremented whenever the same seed and inputs would produce a different history. */
-export const ENGINE_VERSION = 11;
+export const ENGINE_VERSION = 12;
 
 /** A machine. Its processes share its address, disk and power supply. */
 export interface HostSetup {
@@ -271,6 +271,11 @@ export interface RunSetup {
    * earlier engine version saved have this field, so that they replay unchanged.
    */
   readonly unboundClients?: true;
+  /**
+   * Unsent packets survive a power cut, and a client with `commandTimeout` follows every failover. Only
+   * the runs of stored exercises have this field, so that their marks do not change.
+   */
+  readonly engine11Rules?: true;
   /** How all processes are supervised. If absent, a process that ends stays down. */
   readonly supervision?: SupervisionSetup;
   /** A lab starts without processes. The user starts them in its terminals. */

@@ -95,6 +95,7 @@ type CommonSetup = Pick<
   | 'workload'
   | 'settled'
   | 'unboundClients'
+  | 'engine11Rules'
   | 'sentinelSettings'
   | 'supervision'
 >;
@@ -133,6 +134,8 @@ export function checkCommon(check: Checker, given: Readonly<Record<string, unkno
       check.flag(given['settled'], 'settled') && { settled: true }),
     ...(given['unboundClients'] !== undefined &&
       check.flag(given['unboundClients'], 'unboundClients') && { unboundClients: true }),
+    ...(given['engine11Rules'] !== undefined &&
+      check.flag(given['engine11Rules'], 'engine11Rules') && { engine11Rules: true }),
     ...checkSupervision(check, given['supervision']),
     ...(given['sentinelSettings'] !== undefined && {
       sentinelSettings: checkSentinelSettings(check, given['sentinelSettings']),

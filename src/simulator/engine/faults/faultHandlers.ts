@@ -12,6 +12,7 @@ import { noteNetChange } from '../cluster/socketless/unanswered.ts';
 import { noteConfigBlocks } from '../cluster/savedConfig.ts';
 import { diskOf } from '../disk/Disk.ts';
 import { losePower } from '../disk/durable.ts';
+import { loseUnsentPackets } from '../network/powerCut.ts';
 import { clockErrorUs } from '../kernel/Host.ts';
 import type { Process } from '../kernel/Process.ts';
 import { emit } from '../kernel/trace.ts';
@@ -80,6 +81,7 @@ const NODE_HANDLERS: {
       killServer(world, each, 'powerCut');
       cancelStart(world, each.index);
     }
+    if (!world.shared.setup.engine11Rules) loseUnsentPackets(world, process.host);
     loadedTerminals.runtime?.onPowerCut(world, process.host);
     losePower(world, process.host);
     hardwareOf(world, process.host).isUp = false;

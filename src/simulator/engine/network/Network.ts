@@ -192,6 +192,8 @@ export interface Network {
   /** Creation time of each connection. */
   createdUs: Float64Array;
   stalls: Map<number, StalledDirection>;
+  /** For each socket whose machine has lost its power, when its last packet on the wire arrives. */
+  wireEndsUs?: Map<number, number>;
 
   segNext: Int32Array;
   segBytes: Int32Array;

@@ -99,6 +99,11 @@ const BUS_ROLE = 2;
  */
 export function isReachable(world: World, from: number, to: number, plane: CutPlane): boolean {
   if (isPoweredOff(world, to) || isPoweredOff(world, from)) return false;
+  return isPathOpen(world, from, to, plane);
+}
+
+/** Whether no partition drops the packets from one host to another. */
+export function isPathOpen(world: World, from: number, to: number, plane: CutPlane): boolean {
   const { net } = world;
   if (net.faults.length === 0 || from === to) return true;
   for (const fault of net.faults) {

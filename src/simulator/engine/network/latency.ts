@@ -63,6 +63,17 @@ export function medianDelayUs(net: Network, from: number, to: number): number {
   return net.options.latencyUs + (isUneven(net) ? addedLatencyUs(net, from, to) : 0);
 }
 
+/**
+ * The longest time that a packet spends on the wire. That excludes retransmissions and the waits in the
+ * sender's queue, where a `slow` fault also holds it, as `tc netem` does.
+ */
+export function longestDelayUs(net: Network, from: number, to: number): number {
+  const { clientLatencyUs, latencyUs, jitterUs } = net.options;
+  const baseUs = isClientLink(net, from, to) ? clientLatencyUs : latencyUs;
+  const jitteredUs = Math.max(1, baseUs + ((jitterUs * Math.max(...SPREAD)) >> 8));
+  return jitteredUs + distanceUs(net, from, to);
+}
+
 /** Samples the delay of one segment of `bytes` sent on this socket, like `sampleDelayUs`. */
 export function sampleSocketDelayUs(world: World, socket: number, bytes: number): number {
   const { net } = world;

@@ -5,6 +5,7 @@
  * socket has events, and then reads them with `takeEvents`.
  */
 import { EventKind } from '../kernel/EventKind.ts';
+import { isPoweredOff } from '../kernel/Machine.ts';
 import { notifyProcess, processAt, type Process } from '../kernel/Process.ts';
 import type { World } from '../kernel/World.ts';
 import {
@@ -18,7 +19,7 @@ import {
   SocketField,
 } from './Network.ts';
 import { sampleDelayUs, medianDelayUs } from './latency.ts';
-import { isReachable, planeOf } from './faults.ts';
+import { isPathOpen, isReachable, planeOf } from './faults.ts';
 import { lacksAddress } from './lostAddresses.ts';
 import { freeConnection, freeSegment } from './table.ts';
 
@@ -290,7 +291,13 @@ export function onNetEnd(world: World, socket: number, generation: number, bit: 
     world,
     net.words[socket * SOCKET_FIELDS + SocketField.process] as number,
   ) as Process;
-  const reaches = isReachable(world, from.host, peerHost(world, socket), planeOf(net, socket >> 1));
+  // A machine that is back sends resets for the connections that it has forgotten, but never a FIN.
+  const isFromBefore =
+    hasLostPower(world, socket) && (bit === SocketBit.eof || isPoweredOff(world, from.host));
+  if (isFromBefore && !survivesPowerCut(world, socket)) return;
+  const reaches =
+    isFromBefore ||
+    isReachable(world, from.host, peerHost(world, socket), planeOf(net, socket >> 1));
   // A FIN or RST must wait until the peer is reachable and earlier data has been retransmitted.
   if (!reaches || net.stalls.has(socket) || lacksAddress(net, socket)) {
     const kind = bit === SocketBit.eof ? EventKind.netFin : EventKind.netReset;
@@ -300,6 +307,27 @@ export function onNetEnd(world: World, socket: number, generation: number, bit: 
   }
   if (!isOpen(net, peer)) return freeConnection(net, socket >> 1);
   raise(world, peer, bit);
+}
+
+/** Whether the kernel that knew this end of a connection has lost its power. */
+export function hasLostPower({ net }: World, socket: number): boolean {
+  return net.wireEndsUs?.has(socket) === true;
+}
+
+/**
+ * Decides whether a packet that is due now arrives, although its sender has lost its power. The
+ * packets behind a lost one cannot be delivered either.
+ */
+export function survivesPowerCut(world: World, socket: number): boolean {
+  const { net } = world;
+  const to = peerHost(world, socket);
+  const arrives =
+    world.nowUs <= (net.wireEndsUs?.get(socket) ?? -1) &&
+    !isPoweredOff(world, to) &&
+    isPathOpen(world, peerHost(world, socket ^ 1), to, planeOf(net, socket >> 1)) &&
+    !lacksAddress(net, socket);
+  if (!arrives) net.wireEndsUs?.set(socket, -1);
+  return arrives;
 }
 
 /**

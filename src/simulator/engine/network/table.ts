@@ -32,15 +32,11 @@ export function takeConnection(net: Network, nowUs: number): number {
 export function freeConnection(net: Network, conn: number): void {
   for (let socket = conn * 2; socket <= conn * 2 + 1; socket++) {
     dropSegments(net, net.words[socket * SOCKET_FIELDS + SocketField.recvHead] as number);
-    dropSegments(net, net.words[socket * SOCKET_FIELDS + SocketField.heldHead] as number);
     net.words[socket * SOCKET_FIELDS + SocketField.recvHead] = net.words[
       socket * SOCKET_FIELDS + SocketField.recvTail
     ] = NONE;
-    net.words[socket * SOCKET_FIELDS + SocketField.heldHead] = net.words[
-      socket * SOCKET_FIELDS + SocketField.heldTail
-    ] = NONE;
-    for (const seg of net.stalls.get(socket)?.lost ?? []) freeSegment(net, seg);
-    net.stalls.delete(socket);
+    dropUnsentSegments(net, socket);
+    net.wireEndsUs?.delete(socket);
     net.lostAddresses.delete(socket);
     net.words[socket * SOCKET_FIELDS + SocketField.bits] = 0;
   }
@@ -51,6 +47,15 @@ export function freeConnection(net: Network, conn: number): void {
     (net.words[conn * 2 * SOCKET_FIELDS + SocketField.generation] as number) + 1;
   net.words[conn * 2 * SOCKET_FIELDS + SocketField.ref] = net.freeHead;
   net.freeHead = conn;
+}
+
+/** Frees the segments that a socket is holding back or retransmitting. */
+export function dropUnsentSegments(net: Network, socket: number): void {
+  const row = socket * SOCKET_FIELDS;
+  dropSegments(net, net.words[row + SocketField.heldHead] as number);
+  net.words[row + SocketField.heldHead] = net.words[row + SocketField.heldTail] = NONE;
+  for (const seg of net.stalls.get(socket)?.lost ?? []) freeSegment(net, seg);
+  net.stalls.delete(socket);
 }
 
 function clearSocket(net: Network, socket: number): void {

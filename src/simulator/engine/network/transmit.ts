@@ -28,7 +28,16 @@ import {
 } from './Network.ts';
 import { lacksAddress } from './lostAddresses.ts';
 import { RETRIES_MAX, retryLater } from './retransmission.ts';
-import { SOCKET_BUFFER_BYTES, generationOf, isOpen, peerHost, raise, sendEnd } from './sockets.ts';
+import {
+  SOCKET_BUFFER_BYTES,
+  generationOf,
+  hasLostPower,
+  isOpen,
+  peerHost,
+  raise,
+  sendEnd,
+  survivesPowerCut,
+} from './sockets.ts';
 import { appendSegment, freeSegment, takeSegment } from './table.ts';
 import { countSent } from './segmentCounts.ts';
 import { isUnobstructed } from './unobstructed.ts';
@@ -185,6 +194,11 @@ export function onNetArrive(world: World, socket: number, generation: number, se
 /** Whether a segment on a faulty network is delivered now. If not, it waits for retransmission. */
 function getsThrough(world: World, socket: number, seg: number): boolean {
   const { net } = world;
+  if (hasLostPower(world, socket)) {
+    const arrives = survivesPowerCut(world, socket);
+    if (!arrives) freeSegment(net, seg);
+    return arrives;
+  }
   const from = processAt(
     world,
     net.words[socket * SOCKET_FIELDS + SocketField.process] as number,

@@ -3,14 +3,14 @@ import type { World } from '../kernel/World.ts';
 import { hasFaultBetween } from './faults.ts';
 import { lacksAddress } from './lostAddresses.ts';
 import { NONE, SOCKET_FIELDS, SocketBit, SocketField } from './Network.ts';
-import { EVENTFUL, peerHost } from './sockets.ts';
+import { EVENTFUL, hasLostPower, peerHost } from './sockets.ts';
 import { isPoweredOff } from '../kernel/Machine.ts';
 
 /** Whether this sender has no pending retransmission, and no network fault affects its connection. */
 export function isUnobstructed(world: World, socket: number): boolean {
   const { faults, stalls } = world.net;
   if (stalls.size > 0 && stalls.has(socket)) return false;
-  if (lacksAddress(world.net, socket)) return false;
+  if (lacksAddress(world.net, socket) || hasLostPower(world, socket)) return false;
   if (faults.length === 0) return true;
   const from = peerHost(world, socket ^ 1);
   return (

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { wires } from '../../../support/wires.ts';
+import { wires, type Wires } from '../../../support/wires.ts';
 import { machineOfHost } from '../../../../src/simulator/engine/kernel/Machine.ts';
 
 test('[NT15] a close delivers EOF after all sent data', () => {
@@ -85,6 +85,45 @@ test('[NT17] a power failure sends nothing, and the rebooted machine does not kn
   machineOfHost(w.world, 1).isUp = true;
   w.run(5_000);
   expect(w.received('a')).toEqual(['reset']);
+});
+
+test.each([
+  ['a partition has dropped', (w: Wires) => w.cut(), {}],
+  ['wait for bandwidth', () => undefined, { bandwidthBps: 8_000 }],
+  ['a slow link delays', (w: Wires) => w.fault('slow', 50_000), {}],
+  ['a lossy link has dropped', (w: Wires) => w.fault('lossy', 1_000), {}],
+])('[NT17] a power failure loses the packets that %s', (_, impair, options) => {
+  for (const isKilledFirst of [false, true]) {
+    const w = wires(options);
+    const socket = w.connect();
+    impair(w);
+    w.write(socket, 'one');
+    w.write(socket, 'two');
+    if (isKilledFirst) w.kill(w.a);
+    w.run(1);
+
+    w.kill(w.a, true);
+    w.heal();
+    machineOfHost(w.world, 0).isUp = true;
+    w.run(60_000);
+
+    expect(w.received('b')).toEqual([]);
+    w.write(w.accepted[0] as number, 'hello?');
+    w.run(2_000);
+    expect(w.received('b')).toEqual(['reset']);
+  }
+});
+
+test('[NT17] the packets that were on the wire at a power failure arrive, unlike those held behind them', () => {
+  const w = wires({ latencyUs: 300 });
+  const socket = w.connect(false);
+  w.write(socket, 'sent');
+  w.write(socket, 'held');
+
+  w.kill(w.a, true);
+  w.run(60_000);
+
+  expect(w.received('b')).toEqual(['data sent']);
 });
 
 test("[NT18] a frozen process's kernel buffers incoming data, which the process reads when it resumes", () => {
