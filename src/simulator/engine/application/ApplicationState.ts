@@ -72,6 +72,23 @@ export interface Instance {
   failed: number;
   /** When the instance last sent a command to each node. */
   readonly sentUs: Map<number, number>;
+  keptRoutes?: KeptRoute[];
+}
+
+/** The server that a client with `commandTimeout` uses for as long as a connection stays open. */
+export interface KeptRoute {
+  readonly client: number;
+  readonly target: string;
+  readonly endpoint: number;
+  /** In Cluster, 1 for each slot that the client sends there. */
+  readonly slots: Uint8Array | null;
+  conn: number;
+  /**
+   * Whether the connection carries no commands. A client of the top level outlives the connections of
+   * the requests' sandboxes, so this one stands for its real connection.
+   */
+  readonly isSpare: boolean;
+  isAwaitingReply: boolean;
 }
 
 /** The requests that ended in one interval. */

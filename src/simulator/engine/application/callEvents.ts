@@ -20,7 +20,9 @@ import { replyText } from './report/stepText.ts';
 import type { DownReason } from '../connections/connections.ts';
 import { must } from '../../../model/base/assert.ts';
 import { doubtRoutes } from './routes.ts';
-import { isOpen } from '../network/sockets.ts';
+import { isOpen, peerHost } from '../network/sockets.ts';
+import { isPoweredOff } from '../kernel/Machine.ts';
+import { dropKeptRoutes, keptRouteOf, routeOnConnection } from './keptRoutes.ts';
 import { instanceOfProcess } from '../kernel/Process.ts';
 import { listSubscribers, failSubscriber } from './pubsub/subscribers.ts';
 import { isClusterWorld } from '../kernel/Deployment.ts';
@@ -46,7 +48,8 @@ export function onCallTimer(world: World, id: number): void {
   // ioredis's `commandTimeout` leaves the connection open.
   if ((step.call as RedisCall).options.timeoutMs !== null && conn.isUp)
     return deliver(world, pending, failUnanswered(world, pending, 'timeout'));
-  failConnection(world, link.conn, conn.isUp ? 'timeout' : 'connectTimeout');
+  const isUp = conn.isUp || keptRouteOf(world, pending) !== undefined;
+  failConnection(world, link.conn, isUp ? 'timeout' : 'connectTimeout');
 }
 
 function reportBlockedConnection(
@@ -86,16 +89,27 @@ export function onCallReply(world: World, conn: Connection, id: number, reply: R
 
 export function onLinkDown(
   world: World,
-  { index }: Connection,
+  conn: Connection,
   reason: DownReason,
   ids: readonly number[],
 ): void {
+  const { index, endpoint } = conn;
+  const kept = routeOnConnection(world, conn);
+  if (kept !== undefined) kept.conn = -1;
+  dropKeptRoutes(world, instanceOfProcess(conn.process), (one) => one === kept);
+  if (kept?.isSpare) return doubtRoutes(world, instanceOfProcess(conn.process));
   const { linkOwners, pending } = applicationOf(world);
   const { runner, client } = must(linkOwners.get(index), 'an open connection has an owner');
   const state = linksOf(runner, client);
   linkOwners.delete(index);
   for (const link of state.links) if (link.conn === index) link.conn = -1;
   state.links = state.links.filter((link) => link.conn >= 0);
+  if (reason !== 'timeout')
+    dropKeptRoutes(
+      world,
+      runner.instance,
+      (one) => one.client === client && one.endpoint === endpoint,
+    );
   doubtRoutes(world, runner.instance);
   // Without Cluster, a real client has one connection for its commands, subscriptions and events.
   if (!isClusterWorld(world))
@@ -116,8 +130,12 @@ export function scheduleKeepalive(world: World): void {
 export function onKeepalive(world: World): void {
   if (world.application?.keepaliveUs !== world.nowUs) return;
   scheduleKeepalive(world);
-  for (const { use, isUp, socket, index, process } of world.clients.conns) {
+  for (const conn of world.clients.conns) {
+    const { use, isUp, socket, index, process } = conn;
     if (!isUp || (use !== ConnUse.application && use !== ConnUse.applicationSubscriber)) continue;
+    // The kernel sends no keepalive probe while it is retransmitting a command.
+    const isRetransmitting = routeOnConnection(world, conn)?.isAwaitingReply === true;
+    if (isRetransmitting && isPoweredOff(world, peerHost(world, socket))) continue;
     if (!isOpen(world.net, socket ^ 1) && !isInstancePaused(world, instanceOfProcess(process)))
       failConnection(world, index);
   }

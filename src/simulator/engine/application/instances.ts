@@ -1,6 +1,7 @@
 /** The faults of an application's instances. */
 import type { World } from '../kernel/World.ts';
 import { applicationOf, instanceAt } from './ApplicationState.ts';
+import { dropKeptRoutes } from './keptRoutes.ts';
 import { listRunners, endCaller, scheduleStart } from './lifeCycle.ts';
 import { listSubscribers, failSubscriber } from './pubsub/subscribers.ts';
 
@@ -15,6 +16,7 @@ export function crashInstance(world: World, instance: number): void {
   instanceAt(world, instance).isDown = true;
   for (const runner of listRunners(application))
     if (runner.instance === instance) endCaller(world, runner, 'The instance crashed.');
+  dropKeptRoutes(world, instance, () => true);
   scheduleStart(world, instance, RESTART_US);
 }
 

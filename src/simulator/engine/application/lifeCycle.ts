@@ -7,6 +7,7 @@ import { TimerKind } from '../connections/timers.ts';
 import { type ProgramError, CALLER } from '../../../model/protocol/Application.ts';
 import { cancelStep } from './beginCall.ts';
 import { closeClient, connectionAt } from './links.ts';
+import { dropAllKeptRoutes } from './keptRoutes.ts';
 import { settleRequest, keepRequest, requestAt } from './history.ts';
 import { releaseInterpreter } from './program/interpreters.ts';
 import { listSubscribers, removeSubscriber } from './pubsub/subscribers.ts';
@@ -99,4 +100,5 @@ export function stopApplication(world: World, error: ProgramError | null): void 
   application.arrivalUs = -1;
   for (const runner of listRunners(application))
     closeRunner(world, runner, 'The application has stopped.');
+  dropAllKeptRoutes(world);
 }

@@ -6,6 +6,7 @@ import { ConnUse, type Connection } from '../connections/Connection.ts';
 import { type DownReason, endConnection, releaseConnection } from '../connections/connections.ts';
 import { withInstance } from '../clients/instances.ts';
 import { instanceOfProcess } from '../kernel/Process.ts';
+import { dropKeptRoutes } from './keptRoutes.ts';
 import type { Runner, ClientLinks, ClientLink } from './Runner.ts';
 
 const DEFAULT_TIMEOUT_MS = 1_000;
@@ -49,4 +50,5 @@ export function closeClient(world: World, runner: Runner, client: number): void 
     applicationOf(world).linkOwners.delete(conn);
   }
   runner.clients.delete(client);
+  dropKeptRoutes(world, runner.instance, (one) => one.client === client && !one.isSpare);
 }

@@ -19,6 +19,7 @@ import { observeFailure, observeSuccess, unavailableCode } from './observeCall.t
 import type { RedisCall } from './program/readCall.ts';
 import { resultOf, textOf } from './resultOf.ts';
 import { doubtRoutes, drawSlot, findEndpoint, noteMoved } from './routes.ts';
+import { findKeptRoute, keepRoute, leaveRoute, noteSentOnRoute } from './keptRoutes.ts';
 import { linksOf, linkTo } from './links.ts';
 import { nameOfCall, type ApplicationStep } from './ApplicationStep.ts';
 import { takeStepFault } from './pendingCalls.ts';
@@ -55,9 +56,11 @@ export function sendCall(
   const needed = takeNeededLink(linksOf(runner, call.client), step, isBySlot);
   if (needed !== undefined && needed.conn < 0)
     return { kind: 'connection', text: DOWN_TEXTS.closed };
-  const endpoint = isBySlot
-    ? findEndpoint(world, step.instance, target, batch?.slot ?? chooseSlot(world, call))
-    : (needed?.endpoint ?? findEndpoint(world, step.instance, target, 0));
+  const slot = isBySlot ? (batch?.slot ?? chooseSlot(world, call)) : 0;
+  const endpoint =
+    (isBySlot ? undefined : needed?.endpoint) ??
+    findKeptRoute(world, pending, slot) ??
+    findEndpoint(world, step.instance, target, slot);
   if (typeof endpoint !== 'number') {
     doubtRoutes(world, step.instance);
     return endpoint;
@@ -65,6 +68,7 @@ export function sendCall(
   if (isBySlot && batch?.followsRedirects !== false)
     pending.redirectsLeft = call.options.redirectsMax;
   sendTo(world, pending, endpoint, false);
+  noteSentOnRoute(world, pending, slot);
   return null;
 }
 
@@ -133,8 +137,9 @@ export function takeReply(world: World, pending: PendingCall, reply: Reply): Cal
 }
 
 export function observeReply(world: World, pending: PendingCall, result: CallAnswer): void {
+  const code = 'error' in result ? unavailableCode(pending.errors[0]?.[1] ?? '') : null;
+  (code === null ? keepRoute : leaveRoute)(world, pending);
   if (!('error' in result)) return observeSuccess(world, pending);
-  const code = unavailableCode(pending.errors[0]?.[1] ?? '');
   pending.step.error = code === null ? 'command' : 'unavailable';
   if (code === null) return;
   observeFailure(world, pending, code, false);
@@ -149,6 +154,7 @@ function followRedirect(world: World, pending: PendingCall, error: string): bool
   if (next < 0) return false;
   pending.redirectsLeft--;
   noteRedirect(world, code === 'ASK' ? 'ask' : 'moved', Number(slot), endpoint);
+  if (code === 'MOVED') leaveRoute(world, pending);
   if (code === 'MOVED') noteMoved(world, pending.step.instance, Number(slot), next);
   sendTo(world, pending, next, code === 'ASK');
   return true;

@@ -18,6 +18,7 @@ import {
   stopApplication,
 } from './lifeCycle.ts';
 import { takesJobs, blockingMs } from './commandFacts.ts';
+import { dropAllKeptRoutes } from './keptRoutes.ts';
 import type { Runner } from './Runner.ts';
 import { isClusterWorld } from '../kernel/Deployment.ts';
 
@@ -103,6 +104,7 @@ export function startFinalCheck(world: World): void {
   const application = applicationOf(world);
   for (const runner of listRunners(application))
     closeRunner(world, runner, 'The application has finished.');
+  dropAllKeptRoutes(world);
   if (programOf(world).hasFinalCheck && !application.finish?.unknown)
     startCaller(world, 'finalCheck', CALLER.finalCheck, 0);
   else becomeFinished(world);

@@ -101,7 +101,7 @@ function initClient(
     client,
     isCluster,
     given,
-    commandOptions: commandOptionsOf(isCluster, options),
+    commandOptions: commandOptionsOf(isCluster, options, scriptOwner !== null),
     scriptOwner,
     scripts: scriptOwner === null ? new Map() : scriptsOf(scriptOwner),
     creator: sandbox.caller,

@@ -80,11 +80,13 @@ function readUrl(url: string): object {
 export function commandOptionsOf(
   isCluster: boolean,
   options: IoredisOptions,
+  isTopLevel: boolean,
 ): Record<keyof CommandOptions, unknown> {
   const { commandTimeout, stringNumbers } = isCluster ? (options.redisOptions ?? {}) : options;
   return {
     resender: willResend(isCluster, options) ? (isCluster ? 'Cluster' : 'Redis') : null,
     timeoutMs: commandTimeout,
+    isTopLevel: commandTimeout === undefined ? undefined : isTopLevel,
     redirectsMax: isCluster ? options.maxRedirections : undefined,
     hasStringNumbers: Boolean(stringNumbers),
     hasShardedSubscribers: Boolean(options.shardedSubscribers),

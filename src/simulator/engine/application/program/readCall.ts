@@ -11,6 +11,8 @@ export interface CommandOptions {
   readonly resender: ClientClass | null;
   /** ioredis's `commandTimeout`. */
   readonly timeoutMs: number | null;
+  /** Marks a client with `commandTimeout` that all requests of an instance share. */
+  readonly isTopLevel?: true;
   readonly redirectsMax: number;
   readonly hasStringNumbers: boolean;
   readonly hasShardedSubscribers: boolean;
@@ -145,6 +147,7 @@ function readCommandOptions(options: PreludeMessage): CommandOptions {
       typeof timeoutMs === 'number'
         ? Math.min(Math.max(1, Math.trunc(timeoutMs)), SLEEP_MS_MAX)
         : null,
+    ...(options['isTopLevel'] === true && { isTopLevel: true }),
     redirectsMax: wholeOr(options['redirectsMax'], REDIRECTS_MAX),
     hasStringNumbers: options['hasStringNumbers'] === true,
     hasShardedSubscribers: options['hasShardedSubscribers'] === true,
