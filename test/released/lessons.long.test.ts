@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { LESSONS } from '../../src/content/lessons/courses.ts';
 import { contentIdOf } from '../../src/model/formats/lessons/contentIdOf.ts';
 import type { Lesson } from '../../src/model/formats/lessons/Lesson.ts';
+import { withoutEngine11Rules } from '../../src/model/formats/lessons/engine11Rules.ts';
 import { readLesson } from '../../src/model/formats/lessons/readLesson.ts';
 import { setupsOf } from '../../src/model/formats/lessons/setupOf.ts';
 import { numberOfStep, indexOfStep } from '../../src/content/lessons/stepNumbers.ts';
@@ -22,13 +23,16 @@ const ADDRESSES = JSON.parse(readKept('52e80f5d/lessonAddresses.json')) as reado
   readonly read: LessonAddress;
 }[];
 
+/** Undoes the step to format 4, which renames two metrics and has tests of its own. */
+const asWritten = (text: string): Lesson => withoutEngine11Rules(lessonIn(text));
+
 test.each(FILES)('a lesson file opens completely: $name', (lesson) => {
   const text = JSON.stringify(lesson);
   const renamed = withStandardNames(text);
   const migrated = parseWithStandardMetrics(renamed.replaceAll('"atRisk"', '"unreplicated"'));
 
-  expect(readLesson(text)).toEqual({ script: [], ...migrated });
-  expect(readLesson(JSON.stringify({ ...lesson, version: 2 }))).toEqual({
+  expect(asWritten(text)).toEqual({ script: [], ...migrated });
+  expect(asWritten(JSON.stringify({ ...lesson, version: 2 }))).toEqual({
     script: [],
     version: 2,
     ...parseWithStandardMetrics(renamed),
@@ -39,7 +43,7 @@ test.each(FILES)('a lesson file opens completely: $name', (lesson) => {
 test('`atRisk` keeps its meaning in a file without a version, and has the present one in version 2', () => {
   const stored = FILES.find(({ name }) => name === 'cut-off');
   const predictionOf = (more: object) =>
-    (readLesson(JSON.stringify({ ...stored, ...more })) as Lesson).steps[0]?.prediction;
+    asWritten(JSON.stringify({ ...stored, ...more })).steps[0]?.prediction;
   // The built-in lesson has been reworded since that release, so only its claims are compared.
   const options = LESSONS.find(({ name }) => name === 'cut-off')?.steps[0]?.prediction?.options;
 
@@ -49,8 +53,8 @@ test('`atRisk` keeps its meaning in a file without a version, and has the presen
   expect(predictionOf({ version: 2 })).toEqual(
     parseWithStandardMetrics(withStandardNames(JSON.stringify(stored))).steps[0]?.prediction,
   );
-  expect(readLesson(JSON.stringify({ ...stored, version: 4 }))).toMatch(
-    /^version must be 1, 2 or 3/,
+  expect(readLesson(JSON.stringify({ ...stored, version: 5 }))).toMatch(
+    /^version must be 1, 2, 3 or 4/,
   );
 });
 
@@ -102,7 +106,7 @@ test.each(STAGED_FILES)(
 
     const end = await new LessonBench({ simulatesOnce: true }).solve(lesson);
 
-    expect(withPlainTexts(lesson)).toMatchObject(withPlainTexts(file));
+    expect(withPlainTexts(withoutEngine11Rules(lesson))).toMatchObject(withPlainTexts(file));
     expect(contentIdOf(lesson)).toBe(contentId);
     expect(end.at).toBe(file.steps.length - 1);
   },

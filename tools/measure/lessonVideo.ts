@@ -7,7 +7,7 @@ const MAKING_MS_MAX = 30 * 60_000;
 
 /** A failover that loses writes. Its video is the README's animation. */
 export const FAILOVER_LESSON = {
-  version: 3,
+  version: 4,
   name: 'failover',
   title: 'A failover in Redis Cluster',
   world: {

@@ -1,5 +1,6 @@
 /** Keeps a lesson from a file or a link apart from a built-in exercise that has the same name. */
 import { contentIdOf } from '../../model/formats/lessons/contentIdOf.ts';
+import { withoutEngine11Rules } from '../../model/formats/lessons/engine11Rules.ts';
 import type { Lesson } from '../../model/formats/lessons/Lesson.ts';
 import { readLesson } from '../../model/formats/lessons/readLesson.ts';
 import { writeLesson } from '../../model/formats/lessons/writeLesson.ts';
@@ -19,7 +20,7 @@ export function builtInOf(lesson: Lesson): Lesson | null {
 
 /** Reading a lesson puts its nested fields in one order. */
 function normalText(lesson: Lesson): string {
-  const read = readLesson(writeLesson(lesson, 0));
+  const read = readLesson(writeLesson(withoutEngine11Rules(lesson), 0));
   return typeof read === 'string' ? read : writeLesson(read, 0);
 }
 

@@ -32,6 +32,6 @@ export function hidesRiskAt(state: LessonState): boolean {
   if (withheldAt(state) === 'nothing') return false;
   const { lesson, at } = state;
   const { options = [] } = lesson.steps[predictionBefore(lesson, at)]?.prediction ?? {};
-  // The claim `lostWrite` and the metric `lostWrites` can be nested at any depth of a condition.
-  return options.some(({ isTrue }) => JSON.stringify(isTrue).includes('"lostWrite'));
+  // The claim `lostWrite` and the metrics of lost writes can be nested at any depth of a condition.
+  return options.some(({ isTrue }) => /"lost(?:Write|OrUndelivered)/.test(JSON.stringify(isTrue)));
 }

@@ -10,6 +10,7 @@ import {
   OLDER_METRIC_NAMES,
   type ClaimMetricName,
 } from '../../../src/model/protocol/claims/metricNames.table.ts';
+import { withEngine11Rules } from '../../../src/model/formats/lessons/engine11Rules.ts';
 import { readLesson } from '../../../src/model/formats/lessons/readLesson.ts';
 import { LESSONS } from '../../../src/content/lessons/courses.ts';
 import { withStandardNames } from '../../support/withStandardNames.ts';
@@ -30,7 +31,7 @@ test.each(LESSONS)('$name reads the same with the standard names', (lesson) => {
     .replaceAll('"unjoined":', '"strangers":');
   const standard = withStandardNames(original);
 
-  expect(readLesson(standard)).toEqual({ script: [], ...lesson });
+  expect(readLesson(standard)).toEqual(withEngine11Rules({ script: [], ...lesson }));
   expect(readLesson(standard)).toEqual(readLesson(original));
 });
 

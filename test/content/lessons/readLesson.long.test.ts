@@ -28,7 +28,9 @@ const SMALL = {
 test.each(LESSONS.map((lesson) => [lesson.name, lesson]))(
   '%s round-trips through its file',
   (_, lesson) => {
-    expect(readLesson(JSON.stringify(lesson))).toMatchObject(JSON.parse(JSON.stringify(lesson)));
+    const text = JSON.stringify({ version: 4, ...lesson });
+
+    expect(readLesson(text)).toMatchObject(JSON.parse(text));
   },
 );
 

@@ -42,7 +42,9 @@ test('a world takes every name of a mode, and directives with units and old name
   const world = { kind: 'Standalone', config: { 'Min-Slaves-Max-Lag': '2 s', hz: 20 } };
   const plain = { kind: 'plain', config: { 'min-replicas-max-lag': '2', hz: '20' } };
 
-  expect(setupOf(lessonOf(textOf({ world })))).toEqual(setupOf({ name: 'mine', world: plain }));
+  expect(setupOf(lessonOf(textOf({ version: 4, world })))).toEqual(
+    setupOf({ name: 'mine', world: plain }),
+  );
 });
 
 test.each([

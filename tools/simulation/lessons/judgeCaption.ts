@@ -119,7 +119,7 @@ const RULES: readonly (readonly [kind: string, pattern: RegExp, check: Check])[]
     /^(One|[\d,\s]+) acknowledged writes? (?:is|are) lost(?: for the keys that \S+ served)?\./,
     ({ summary: { ledger } }, count) =>
       unless(
-        numberOf(count) > 0 && numberOf(count) <= ledger.lost + (ledger.undelivered ?? 0),
+        numberOf(count) > 0 && numberOf(count) <= ledger.lost,
         `the ledger has ${ledger.lost} lost writes`,
       ),
   ],

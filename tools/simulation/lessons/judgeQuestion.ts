@@ -65,7 +65,7 @@ const CHECKS: Readonly<Record<OfferedQuestion['kind'], (asked: Asked, answer: st
       );
     },
     clientWrites: ({ facts: { summary } }, answer) => {
-      const lost = summary.ledger.lost + (summary.ledger.undelivered ?? 0);
+      const { lost } = summary.ledger;
       return unless(lost > 0 === answer.startsWith('No'), `the ledger has ${lost} lost writes`);
     },
     staysUp: ({ run, askedUs, facts }, answer) => {

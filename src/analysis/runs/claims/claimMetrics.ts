@@ -156,12 +156,14 @@ export const CLAIM_METRICS = {
    * within one second.
    */
   unreplicatedWrites: { unit: 'count', read: ({ summary }) => summary.unreplicated },
-  writesAtRisk: {
+  writesAtRisk: { unit: 'count', read: ({ summary }) => summary.ledger.atRisk },
+  lostWrites: { unit: 'count', read: ({ summary }) => summary.ledger.lost },
+  /** The next two replace those two in a lesson that was written before format 4. */
+  writesAtRiskExceptUndelivered: {
     unit: 'count',
     read: ({ summary: { ledger } }) => ledger.atRisk - (ledger.undelivered ?? 0),
   },
-  /** Includes the writes that only stalled packets hold, as the trace does. Stored marks depend on that. */
-  lostWrites: {
+  lostOrUndeliveredWrites: {
     unit: 'count',
     read: ({ summary: { ledger } }) => ledger.lost + (ledger.undelivered ?? 0),
   },

@@ -35,7 +35,7 @@ function exceededAtUs(claim: MetricClaim, facts: RunFacts): number | undefined {
   const isPast = (value: number): boolean =>
     atMost === undefined ? value >= atLeast : value > atMost;
   if (!isPast(CLAIM_METRICS[metric].read(facts) ?? -1)) return undefined;
-  if (metric === 'lostWrites') {
+  if (metric === 'lostWrites' || metric === 'lostOrUndeliveredWrites') {
     let lost = 0;
     const losses = facts.events.filter(({ kind }) => kind === 'write.lost');
     return losses.find((one) => isPast((lost += Number(one.facts['writes']))))?.atUs;

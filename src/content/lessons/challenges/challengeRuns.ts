@@ -12,6 +12,7 @@ import {
   type DesignChallenge,
   type DesignGoal,
   type LabChallenge,
+  type Solution,
 } from '../../../model/formats/lessons/Challenge.ts';
 import type { Lesson } from '../../../model/formats/lessons/Lesson.ts';
 import {
@@ -22,6 +23,7 @@ import {
 } from '../../../model/formats/lessons/placement.ts';
 import { setupOf } from '../../../model/formats/lessons/setupOf.ts';
 import type { Question } from '../../../model/formats/questions/Question.ts';
+import { withEngine11Rules } from '../../../model/formats/lessons/engine11Rules.ts';
 import { labVersionOf } from '../../../model/protocol/labVersion.ts';
 import type { RunPosition } from '../../../model/protocol/RunPosition.ts';
 import type { NodeIndex, TimedInput } from '../../../model/protocol/WorldInput.ts';
@@ -38,6 +40,11 @@ export function settlesS(challenge: ActionChallenge): number {
   return challenge.settlesS ?? DEFAULT_SETTLES_S;
 }
 
+/** Returns the lesson with the rules under which an attempt was begun. */
+export function lessonFor(lesson: Lesson, solution: Solution): Lesson {
+  return 'engine11Rules' in solution ? withEngine11Rules(lesson) : lesson;
+}
+
 /**
  * Returns the run on which the learner's actions are judged: the lesson's script and the actions,
  * up to the time at which the goals are evaluated.
@@ -49,7 +56,7 @@ export function checkedRun(
   actions: Actions,
 ): RunPosition {
   const { inputs, checkedAtUs } = actions;
-  const setup = setupOf(lesson, {}, seed);
+  const setup = setupOf(lessonFor(lesson, actions), {}, seed);
   if (challenge.level === 'lab') {
     const text = challenge.prepare?.join('\n');
     const prepared: TimedInput[] = text

@@ -27,6 +27,7 @@ import type { LessonHost } from '../LessonHost.ts';
 import { countActions, isAllowed, allowsOf } from './allowedActions.ts';
 import {
   checkedRun,
+  lessonFor,
   countChanges,
   designQuestion,
   isDesignOf,
@@ -79,12 +80,13 @@ function refuse(code: keyof typeof REFUSALS): Answer<never> {
 
 /** @returns an error if the solution breaks the challenge's rules, or if a worker failed */
 export async function judge(
-  lesson: Lesson,
+  current: Lesson,
   seed: number,
   solution: Solution,
   judges: Judges,
   options: JudgeOptions = {},
 ): Promise<Answer<Verdict>> {
+  const lesson = lessonFor(current, solution);
   const { challenge } = lesson;
   if (challenge?.level === 'design')
     return 'options' in solution

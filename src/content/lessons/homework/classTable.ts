@@ -10,6 +10,10 @@ import type { Damage } from '../../../model/formats/homework/resultText.ts';
 import type { StudentResult, Work } from '../../../model/formats/homework/StudentResult.ts';
 import { contentIdOf } from '../../../model/formats/lessons/contentIdOf.ts';
 import type { Lesson } from '../../../model/formats/lessons/Lesson.ts';
+import {
+  ONE_LOSS_METRIC_SINCE,
+  withEngine11Rules,
+} from '../../../model/formats/lessons/engine11Rules.ts';
 import { ENGINE_VERSION } from '../../../model/protocol/RunSetup.ts';
 import { countActions } from '../challenges/allowedActions.ts';
 import { opensAtUs } from '../challenges/challengeRuns.ts';
@@ -159,7 +163,7 @@ function rowOf(
     }
     remarks.push(...notesOn(one), ...(isChanged ? [remarkOn(one, 'replaced')] : []));
     for (const work of fresh) {
-      const cell = cellFor(work, lessons, replayOf);
+      const cell = cellFor(work, lessons, replayUnder(one.result.engineVersion, replayOf));
       cells.set(work.exercise, cell);
       if (cell.problem !== null)
         remarks.push(remarkOn(one, cell.problem, cell.detail, work.exercise));
@@ -171,6 +175,12 @@ function rowOf(
     }
   }
   return { name: latest.result.name, cells, remarks };
+}
+
+/** The answers in a built-in lesson are judged by the rules of the engine on which the student gave them. */
+function replayUnder(engineVersion: number, replayOf: ReplayOf): ReplayOf {
+  if (engineVersion >= ONE_LOSS_METRIC_SINCE) return replayOf;
+  return (attempt) => replayOf({ ...attempt, lesson: withEngine11Rules(attempt.lesson) });
 }
 
 function isSame(one: Work, other: Work): boolean {

@@ -31,7 +31,7 @@ export interface ReplayedAttempt {
 /** Returns a key that is equal for attempts with the same replay, so that only one is simulated. */
 export function keyOf({ lesson, seed, ...moves }: SubmittedAttempt): string {
   const isDesign = lesson.challenge?.level === 'design';
-  return JSON.stringify([contentIdOf(lesson), isDesign ? null : seed, moves]);
+  return JSON.stringify([contentIdOf(lesson), lesson.engine11Rules, isDesign ? null : seed, moves]);
 }
 
 /** @param ask sends requests to one simulation worker that has no other work */

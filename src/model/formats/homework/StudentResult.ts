@@ -155,5 +155,6 @@ function checkSolution(check: Checker, value: unknown): Solution {
   if (!inputs.ok) check.refuse(inputs.error.code, inputs.error.text);
   const checkedAtUs = check.whole(given['checkedAtUs'], 'checkedAtUs', 0, RUN_US_MAX);
   const rules = checkLabVersion(check, given['labVersion']);
-  return { inputs: inputs.ok ? inputs.value : [], checkedAtUs, ...rules };
+  const older = given['engine11Rules'] === true && ({ engine11Rules: true } as const);
+  return { inputs: inputs.ok ? inputs.value : [], checkedAtUs, ...rules, ...older };
 }

@@ -6,6 +6,7 @@
 import { fnv1a } from '../../base/fnv.ts';
 import { fail, ok } from '../../base/Result.ts';
 import type { Answer } from '../../protocol/messages.ts';
+import { withoutEngine11Rules } from '../lessons/engine11Rules.ts';
 import type { Lesson } from '../lessons/Lesson.ts';
 import { decodeLessonLink, encodeLessonLink } from '../lessons/lessonLink.ts';
 import { readLesson } from '../lessons/readLesson.ts';
@@ -27,7 +28,11 @@ export function carriedCopyOf(lesson: Lesson): Lesson {
   // Reading puts the fields in the order that they will have when the link is opened.
   const read = readLesson(writeLesson({ ...lesson, name: PREFIX }, 0));
   if (typeof read === 'string') throw new Error(read);
-  const letters = Array.from(fnv1a(writeLesson(read, 0)).toString(26), (digit) =>
+  // A migrated lesson keeps the name under which earlier assignments and results list it.
+  const text = read.engine11Rules
+    ? writeLesson(withoutEngine11Rules(read), 0, 3)
+    : writeLesson(read, 0);
+  const letters = Array.from(fnv1a(text).toString(26), (digit) =>
     String.fromCharCode(97 + Number.parseInt(digit, 26)),
   );
   return { ...read, name: PREFIX + letters.join('') };
@@ -70,7 +75,7 @@ export async function readCarryingLink(link: string): Promise<Answer<CarryingAss
 }
 
 function checkSize(lesson: Lesson): Answer<never> | null {
-  const { length } = writeLesson(lesson, 0);
+  const { length } = writeLesson(withoutEngine11Rules(lesson), 0);
   if (length <= TEXT_CHARS_MAX) return null;
   const text = `This lesson is too large for an assignment: it has ${length} characters, but the limit is ${TEXT_CHARS_MAX}.`;
   return fail({ code: 'linkTooLong', text, params: { length, max: TEXT_CHARS_MAX } });

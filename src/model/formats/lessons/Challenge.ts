@@ -107,6 +107,8 @@ export interface Actions {
   readonly checkedAtUs: number;
   /** The `labVersion` of the setup, if an earlier engine began this attempt. */
   readonly labVersion?: number;
+  /** Marks an attempt outside a lab that an engine before version 12 began. See `engine11Rules.ts`. */
+  readonly engine11Rules?: true;
 }
 
 export interface Design {

@@ -228,6 +228,8 @@ export interface Lesson {
   readonly idle?: Claim;
   /** Makes the lesson a challenge. It then has one step, whose text states the task. */
   readonly challenge?: Challenge;
+  /** Marks a lesson that was migrated from a format before 4. See `engine11Rules.ts`. */
+  readonly engine11Rules?: true;
 }
 
 export interface Course {

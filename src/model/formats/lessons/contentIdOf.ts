@@ -2,6 +2,7 @@ import { fnv1a } from '../../base/fnv.ts';
 import { isRecord } from '../../base/isRecord.ts';
 import { OLDER_METRIC_NAMES } from '../../protocol/claims/metricNames.table.ts';
 import { olderMetricName } from '../questions/metrics.ts';
+import { withoutEngine11Rules } from './engine11Rules.ts';
 import type { Lesson, PackedBranch } from './Lesson.ts';
 import { claimMetricNamed, toOlderBounds } from './metricAliases.ts';
 
@@ -28,7 +29,9 @@ const known = new WeakMap<Lesson, string>();
  * the order of fields are left out, so that correcting a sentence keeps earlier work valid.
  */
 export function contentIdOf(lesson: Lesson): string {
-  const id = known.get(lesson) ?? fnv1a(JSON.stringify(lesson, keepRules)).toString(36);
+  const id =
+    known.get(lesson) ??
+    fnv1a(JSON.stringify(withoutEngine11Rules(lesson), keepRules)).toString(36);
   known.set(lesson, id);
   return id;
 }

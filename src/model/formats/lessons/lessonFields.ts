@@ -11,7 +11,8 @@ export type RawObject = Readonly<Record<string, unknown>>;
  * comment.
  */
 const FIELDS = {
-  lesson: 'version name title world branches script opensAtS steps knows goal idle challenge',
+  lesson:
+    'version name title world branches script opensAtS steps knows goal idle challenge engine11Rules',
   world: `kind server serverSize masters replicas emptyNodes unjoined settled sites sentinels config workload network application ${Object.values(SUPERVISION_SETTINGS).join(' ')}`,
   application: 'example source ratePerSecond',
   moment: 'kind subject nth offsetUs',

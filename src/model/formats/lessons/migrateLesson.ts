@@ -1,11 +1,11 @@
 /** Migrates a lesson file from an earlier format version. */
 import { CLAIM_ALIASES } from './lessonAliases.ts';
 
-export const LESSON_VERSION = 3;
+export const LESSON_VERSION = 4;
 
 /**
- * Migrates a lesson to the current format version. In version 1, which has no `version` field, the
- * metric `atRisk` meant what is now called `unreplicated`.
+ * In version 1, which has no `version` field, the metric `atRisk` meant what is now called
+ * `unreplicated`. `engine11Rules.ts` has the step to version 4, which follows the validation.
  */
 export function migrateLesson(text: string, lesson: unknown): unknown {
   const version: unknown = Reflect.get(Object(lesson), 'version') ?? 1;

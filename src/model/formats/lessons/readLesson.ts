@@ -1,6 +1,7 @@
 /** Parses and validates a user-written lesson. Each error names its position in the lesson. */
 import type { WorldInput } from '../../protocol/WorldInput.ts';
 import { parseRelaxedJson } from '../relaxedJson.ts';
+import { withEngine11Rules } from './engine11Rules.ts';
 import type { Lesson } from './Lesson.ts';
 import { LessonError, list, part, record, type RawObject } from './lessonFields.ts';
 import { claim, parsed, readLocalizedText } from './lessonValues.ts';
@@ -41,9 +42,10 @@ function readWhole(given: RawObject): Lesson {
     title: readLocalizedText(given['title'], 'title'),
     ...(knows !== undefined && { knows: readLocalizedText(knows, 'knows') }),
   };
-  return given['branches'] === undefined
-    ? readScripted(common, version)
-    : readRecorded(common, version);
+  if (given['engine11Rules'] !== undefined && given['engine11Rules'] !== true)
+    throw new LessonError('engine11Rules must be true, or be left out');
+  const lesson = (given['branches'] === undefined ? readScripted : readRecorded)(common, version);
+  return version < 4 ? withEngine11Rules(lesson) : lesson;
 }
 
 /** A lesson file whose name and texts are validated. */
@@ -54,7 +56,7 @@ function readVersion({ version = 1 }: RawObject): number {
     throw new LessonError(`version must be a number without quotes, such as ${LESSON_VERSION}`);
   if (!Number.isInteger(version) || version < 1 || version > LESSON_VERSION)
     throw new LessonError(
-      `version must be 1, 2 or ${LESSON_VERSION}; a higher version needs a newer release of Slotscope`,
+      `version must be 1, 2, 3 or ${LESSON_VERSION}; a higher version needs a newer release of Slotscope`,
     );
   return version;
 }
@@ -95,7 +97,7 @@ function readScripted(given: Titled, version: number): Lesson {
     ...known,
     ...added.flatMap((one) => (one.type === 'process.add' ? [one.process.name] : [])),
   ];
-  // The content IDs of formats 1 and 2 include the defaults of absent fields. Format 3 gets no
+  // The content IDs of formats 1 and 2 include the defaults of absent fields. Later formats get no
   // default, so that every lesson keeps its ID when it is written and read again.
   const hasDefaults = version < 3;
   // A step can switch to another deployment, against which later node names are resolved.

@@ -8,6 +8,7 @@ import { ENGINE_VERSION } from '../../protocol/RunSetup.ts';
 import { ok, type Result } from '../../base/Result.ts';
 import { packRun, readPackedRun } from '../runs/packedRun.ts';
 import { withGeneratedLists } from '../runs/packedSetup.ts';
+import { ONE_LOSS_METRIC_SINCE } from './engine11Rules.ts';
 import type { Lesson, PackedBranch } from './Lesson.ts';
 
 /** The worker checks the directives when it opens the run, because only the engine knows them. */
@@ -32,8 +33,9 @@ export function packBranch({ setup, inputs, atUs }: RunPosition): PackedBranch {
 export function readBranch(packed: object): Result<RunPosition, RequestError> {
   const read = readPackedRun({ ...packed, h: '' }, 2, READER);
   if (!read.ok) return read;
-  const { setup, inputs, atUs } = read.value.run;
-  return ok({ setup, inputs, atUs });
+  const { setup, inputs, atUs, engineVersion } = read.value.run;
+  const isOlder = engineVersion < ONE_LOSS_METRIC_SINCE;
+  return ok({ setup: isOlder ? { ...setup, engine11Rules: true } : setup, inputs, atUs });
 }
 
 /** @returns null if the lesson has no such branch, as in a lesson that is written with `world` */

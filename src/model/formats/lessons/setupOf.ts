@@ -88,7 +88,8 @@ export function setupOf(
   });
   const server = nearestServer(all.server ?? '')?.name;
   const supervised = withSupervisionOptions(withServer(setup, server), supervisionIn(all));
-  return overSites(supervised, all.sites ?? 1, SITE_LATENCY_US);
+  const placed = overSites(supervised, all.sites ?? 1, SITE_LATENCY_US);
+  return lesson.engine11Rules ? { ...placed, engine11Rules: true } : placed;
 }
 
 /** @throws InputError */

@@ -7,10 +7,10 @@ import { LESSON_VERSION } from './migrateLesson.ts';
 const TEXTS = new Set(['title', 'text', 'question', 'feedback']);
 
 /** @param indent 0 writes one line, for a link */
-export function writeLesson(lesson: Lesson, indent = 2): string {
+export function writeLesson(lesson: Lesson, indent = 2, version = LESSON_VERSION): string {
   const { branches, ...others } = lesson;
   // The second `version` replaces that of a file in an earlier format, and keeps the first place.
-  const file = Object.assign({ version: 0 }, others, { version: LESSON_VERSION });
+  const file = Object.assign({ version: 0 }, others, { version });
   const short: object = JSON.parse(JSON.stringify(file, shortenText));
   return JSON.stringify({ ...short, branches }, null, indent);
 }

@@ -1,5 +1,6 @@
 import { isRecord } from '../../base/isRecord.ts';
 import type { Solution } from '../lessons/Challenge.ts';
+import { ONE_LOSS_METRIC_SINCE } from '../lessons/engine11Rules.ts';
 import { withLabVersion } from '../../protocol/labVersion.ts';
 import { readRedisPrompt, readShellPrompt } from '../../protocol/terminal/copiedPrompts.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
@@ -50,7 +51,9 @@ export function migrateSolution(solution: Solution, engineVersion: number): Solu
   if (!isWellFormed) return solution;
   const migrated = { ...solution, inputs: migrateInputs(solution.inputs, engineVersion) };
   const usesTerminal = migrated.inputs.some(({ input }) => input.type === 'terminal.type');
-  return usesTerminal ? withLabVersion(migrated, engineVersion) : migrated;
+  if (usesTerminal) return withLabVersion(migrated, engineVersion);
+  const isOlder = engineVersion < ONE_LOSS_METRIC_SINCE && migrated.inputs.length > 0;
+  return isOlder ? { ...migrated, engine11Rules: true } : migrated;
 }
 
 function isBgsaveCancel(argv: unknown): boolean {

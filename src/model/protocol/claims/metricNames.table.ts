@@ -38,6 +38,8 @@ export const OLDER_METRIC_NAMES = {
   unreplicatedWrites: 'unreplicated',
   writesAtRisk: 'atRisk',
   lostWrites: 'lost',
+  lostOrUndeliveredWrites: 'lostOrUndelivered',
+  writesAtRiskExceptUndelivered: 'atRiskExceptUndelivered',
   evictedKeys: 'evicted',
   acknowledgedWrites: 'acked',
   unavailableShards: 'unavailable',

@@ -180,9 +180,11 @@ export function ownInputs(
   return inputs.filter(({ atUs }) => atUs >= opensAtUs(lesson) && atUs <= nowUs);
 }
 
-/** An attempt that an earlier release began keeps the rules of its lab. */
+/** An attempt that an earlier release began keeps the rules of that release. */
 export function actionsInRun(inputs: readonly TimedInput[], checkedAtUs: number): Actions {
-  return { inputs, checkedAtUs, ...labVersionOf(runStore.getState().setup) };
+  const { setup } = runStore.getState();
+  const rules = setup?.engine11Rules && { engine11Rules: setup.engine11Rules };
+  return { inputs, checkedAtUs, ...labVersionOf(setup), ...rules };
 }
 
 /** Counts what the learner has used of the target: changes to the design, or actions up to now. */

@@ -35,9 +35,9 @@ const ANY_OWNER = -2;
 /**
  * The trace is part of a run's history, which must not change. For the trace, a write on a serving node is
  * therefore safe even if that node has left the shard, or if a master that only stopped processes name lacks it.
- * A write that only a stalled connection can still deliver is lost for the trace.
+ * For the trace of engine 11, a write that only a stalled connection can still deliver is lost.
  */
-export type CountPurpose = 'query' | 'trace';
+export type CountPurpose = 'query' | 'trace' | 'engine11Trace';
 
 interface WriteGroup {
   readonly status: WriteStatus;
@@ -76,7 +76,10 @@ export class WriteClassifier {
     this.unread = unreadRestores(world);
     this.log = world.ledger.log;
     this.moves = keyMovesOf(this.log);
-    this.copies = [...dataCopies(world), ...(purpose === 'query' ? stalledCopies(world) : [])];
+    this.copies = [
+      ...dataCopies(world),
+      ...(purpose === 'engine11Trace' ? [] : stalledCopies(world)),
+    ];
     this.incomplete = this.copies.filter(({ skipped }) => skipped !== undefined);
     this.similar =
       this.incomplete.length > 0 || this.log.lastMove < this.log.start

@@ -51,7 +51,10 @@ export function summarizeLedger(world: World, counts = countIfAny(world)): Ledge
   const { atRisk, lost, lostByReason } = counts?.total ?? emptyCounts();
   const summary = { acked, safe: acked - atRisk - lost, atRisk, lost, staleReads, lostByReason };
   if (atRisk === 0 || stalledCopies(world).length === 0) return summary;
-  return { ...summary, undelivered: countWrites(world, undefined, 'trace').total.lost - lost };
+  return {
+    ...summary,
+    undelivered: countWrites(world, undefined, 'engine11Trace').total.lost - lost,
+  };
 }
 
 /**

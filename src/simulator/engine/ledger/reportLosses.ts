@@ -73,7 +73,8 @@ export function onLedgerTick(world: World): boolean {
  * stopped processes know of cannot make a write lost, so it matters only to queries.
  */
 function countForTrace(world: World): WriteCounts {
-  return countWrites(world, new Ownership(world), 'trace');
+  const purpose = world.shared.setup.engine11Rules ? 'engine11Trace' : 'trace';
+  return countWrites(world, new Ownership(world), purpose);
 }
 
 function check(world: World): void {

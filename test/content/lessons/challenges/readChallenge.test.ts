@@ -11,7 +11,7 @@ function changed(text: string, challenge: object, lesson: object = {}): string {
 test.each(CHALLENGES.map((one) => [one.name, one] as const))(
   'the built-in challenge %s is a valid file',
   (_, lesson) => {
-    expect(lessonIn(JSON.stringify({ version: 2, ...lesson }))).toMatchObject(lesson);
+    expect(lessonIn(JSON.stringify({ version: 4, ...lesson }))).toMatchObject(lesson);
   },
 );
 

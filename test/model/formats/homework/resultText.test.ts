@@ -35,6 +35,7 @@ const CONTENT = {
       solution: {
         inputs: [{ atUs: 9000000, input: { type: 'node.kill', node: 0 } }],
         checkedAtUs: 9500000,
+        engine11Rules: true,
       },
       checks: 2,
       hints: 1,

@@ -46,7 +46,7 @@ describe('the link of a lesson', () => {
     const lesson = withStep({ text: text(caption) });
     const read = await decodeLessonLink(`${await linkOf(lesson)}/2?lang=zh).`, streamCodec);
     if (!read.ok) throw new Error(read.error.text);
-    expect(read.value).toEqual({ ...lesson, version: 3 });
+    expect(read.value).toEqual({ ...lesson, version: 4 });
     expect(branchOf(read.value)).toEqual(RUN);
     expect(contentIdOf(read.value)).toBe(contentIdOf(LESSON));
   });

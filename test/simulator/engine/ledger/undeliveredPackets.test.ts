@@ -1,6 +1,7 @@
 /** Tests the status of a write that only the kernel of a stopped master still has. */
 import { expect, test } from 'vitest';
 import type { WorldInput } from '../../../../src/model/protocol/WorldInput.ts';
+import { scriptedRun } from '../../../support/cardsOf.ts';
 import { LiveBench } from '../../../support/liveWorld.ts';
 
 const HEAL: WorldInput = { type: 'link.heal', fault: 'all' };
@@ -67,4 +68,26 @@ test('a write in an undelivered snapshot is at risk', () => {
   bench.give(HEAL);
   bench.run(5_000);
   expect(replica.ask('DBSIZE\r\n')).toBe(':1\r\n');
+});
+
+test('the event log reports the writes only once they are lost', () => {
+  const faults = ['3 cut A from A/1', '3.1 A> SET a 1', '3.2 A> SET b 1', '3.3 kill A'];
+  const settings = 'mode replication; replicas 1; save ""; no clients';
+  const run = scriptedRun(settings, [...faults, '3.4 restart A'], 6);
+  const reported = () => run.sink.events.filter(({ kind }) => kind === 'write.lost');
+
+  expect(run.summary.ledger).toMatchObject({ atRisk: 2, lost: 0 });
+  expect(reported()).toEqual([]);
+
+  run
+    .give({
+      type: 'console.command',
+      console: 1,
+      node: 1,
+      argv: ['REPLICAOF', 'NO', 'ONE'],
+      follow: false,
+    })
+    .to(8_000);
+  expect(run.summary.ledger).toMatchObject({ atRisk: 0, lost: 2 });
+  expect(reported()).toMatchObject([{ facts: { writes: 2 } }]);
 });

@@ -114,6 +114,8 @@ export const chinese: Translated<typeof english> = {
   metric_unreplicatedWrites: '未复制的写入数',
   metric_writesAtRisk: '有丢失风险的写入数',
   metric_lostWrites: '丢失的写入数',
+  metric_lostOrUndeliveredWrites: '丢失或尚未送达的写入数',
+  metric_writesAtRiskExceptUndelivered: '有丢失风险的写入数（不含尚未送达的写入）',
   metric_evictedKeys: '被淘汰的键的数量',
   metric_acknowledgedWrites: '已确认的写入数',
   metric_unavailableShards: '服务中断的分片数',

@@ -113,6 +113,8 @@ export const english = {
   metric_unreplicatedWrites: 'The number of unreplicated writes',
   metric_writesAtRisk: 'The number of writes at risk',
   metric_lostWrites: 'The number of lost writes',
+  metric_lostOrUndeliveredWrites: 'The number of lost or undelivered writes',
+  metric_writesAtRiskExceptUndelivered: 'The number of writes at risk outside undelivered packets',
   metric_evictedKeys: 'The number of evicted keys',
   metric_acknowledgedWrites: 'The number of acknowledged writes',
   metric_unavailableShards: 'The number of shards in an outage',

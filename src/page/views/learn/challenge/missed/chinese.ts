@@ -73,6 +73,11 @@ export const chinese: Translated<typeof english> = {
   unreplicatedWrites_other: '有 {{value}} 次已确认的写入尚未被复制。',
   writesAtRisk_zero: '没有已确认的写入面临丢失风险。',
   writesAtRisk_other: '有 {{value}} 次已确认的写入面临丢失风险，因为提供服务的主节点上没有它们。',
+  writesAtRiskExceptUndelivered_other:
+    '不计尚未送达的数据包，有 {{value}} 次已确认的写入面临丢失风险。',
+  lostOrUndeliveredWrites_zero: '没有丢失已确认的写入。',
+  lostOrUndeliveredWrites_other:
+    '有 {{value}} 次已确认的写入已丢失，或只存在于尚未送达的数据包中。',
   lostWrites_zero: '没有丢失已确认的写入。',
   lostWrites_other: '丢失了 {{value}} 次已确认的写入。',
   evictedKeys_zero: '没有键被淘汰。',

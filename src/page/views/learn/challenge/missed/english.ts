@@ -91,6 +91,15 @@ export const english = {
   writesAtRisk_one: '1 acknowledged write is at risk, because no serving master has it.',
   writesAtRisk_other:
     '{{value}} acknowledged writes are at risk, because no serving master has them.',
+  writesAtRiskExceptUndelivered_one:
+    '1 acknowledged write is at risk, not counting undelivered packets.',
+  writesAtRiskExceptUndelivered_other:
+    '{{value}} acknowledged writes are at risk, not counting undelivered packets.',
+  lostOrUndeliveredWrites_zero: 'No acknowledged write was lost.',
+  lostOrUndeliveredWrites_one:
+    '1 acknowledged write was lost, or exists only in an undelivered packet.',
+  lostOrUndeliveredWrites_other:
+    '{{value}} acknowledged writes were lost, or exist only in undelivered packets.',
   lostWrites_zero: 'No acknowledged write was lost.',
   lostWrites_one: '1 acknowledged write was lost.',
   lostWrites_other: '{{value}} acknowledged writes were lost.',
