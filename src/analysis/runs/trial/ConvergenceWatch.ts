@@ -17,6 +17,7 @@ import { isAnswered, isFullyServed } from '../outcome.ts';
 import type { Computation, Sandbox } from '../Sandbox.ts';
 import { delayedEffectUs } from './delayedEffectUs.ts';
 import type { TrialEnd } from './runTrial.ts';
+import { decisionDelayUs, hasUndecidedWrites } from './undecidedWrites.ts';
 
 /** A run has converged after this many consecutive stable checks. */
 const STABLE_CHECKS = 3;
@@ -60,7 +61,11 @@ export class ConvergenceWatch {
    */
   private readonly spanUs: number;
   private readonly joining: number;
+  /** The time from the first input to the last, or null if the run must end as it did in engine 11. */
+  private readonly faultsUs: number | null;
   private stableChecks = 0;
+  /** When the run last continued only because of its undecided writes. */
+  private undecidedAtUs = -Infinity;
 
   /** @param first the summary of the sandbox as it is now */
   constructor(
@@ -80,6 +85,7 @@ export class ConvergenceWatch {
     const hasCommands = script.some(({ input }) => input.type === 'console.command');
     this.commandEffectUs = hasCommands ? delayedUs : 0;
     this.lastInputUs = script.at(-1)?.atUs ?? faultUs;
+    this.faultsUs = setup.engine11Rules ? null : this.lastInputUs - faultUs;
     const noticedUs = this.lastInputUs - 2 * noticeUs;
     this.spanUs =
       this.lastInputUs - (script.find(({ atUs }) => atUs > noticedUs)?.atUs ?? this.lastInputUs);
@@ -96,7 +102,7 @@ export class ConvergenceWatch {
     const isServed =
       isAnswered(errors, traffic) && isFullyServed(engine.observers.availability(world));
     const overdueUs = sinceUs - 2 * this.noticeUs - this.effectUs;
-    const isLate = overdueUs >= TIMEOUT_MARGIN_US;
+    const isLate = Math.min(overdueUs, world.nowUs - this.undecidedAtUs) >= TIMEOUT_MARGIN_US;
     if (sinceUs <= 0 || (!isServed && !isLate)) {
       this.stableChecks = 0;
       return null;
@@ -114,6 +120,11 @@ export class ConvergenceWatch {
       sinceUs >= waitUs + (this.first.application ? APPLICATION_US : 0);
     const goesOn = isAtWork ? sinceUs < MIGRATION_TIMEOUT_US : isStable || !isLate;
     if (!isAtRest && goesOn && overdueUs < MIGRATION_TIMEOUT_US) return null;
+    if (this.awaitsWrites(service, overdueUs)) {
+      this.stableChecks = 0;
+      this.undecidedAtUs = world.nowUs;
+      return null;
+    }
     return {
       hasSettled: isAtRest,
       isSupervisorAtWork: supervisor.isAtWork || supervisor.actedAtUs > world.nowUs - sinceUs,
@@ -127,6 +138,15 @@ export class ConvergenceWatch {
       const ending = this.check();
       if (ending !== null) return ending;
     }
+  }
+
+  /** Whether writes are at risk that the nodes can still keep or discard without a repair. */
+  private awaitsWrites(service: ServiceStatus, overdueUs: number): boolean {
+    const { engine, world } = this.sandbox;
+    if (this.faultsUs === null || engine.observers.countWrites(world).atRisk === 0) return false;
+    const summary = this.sandbox.summarize();
+    const limitUs = TIMEOUT_MARGIN_US + decisionDelayUs(summary, this.faultsUs);
+    return overdueUs < limitUs && hasUndecidedWrites(summary, service);
   }
 
   /** The time of the last input or action of the supervisor, which is now while it is at work. */
