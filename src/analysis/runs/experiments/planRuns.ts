@@ -52,6 +52,8 @@ const INFO_US = 10 * SECOND_US;
 /** Redis's defaults for cluster-node-timeout and repl-diskless-sync-delay. */
 const NODE_TIMEOUT_MS = 15_000;
 const SYNC_DELAY_S = 5;
+const SYNC_DELAY = 'repl-diskless-sync-delay';
+const WAIT_S_MAX = 86_400;
 /**
  * Average number of random writes per key that are used to populate the key space. With three,
  * about one key in twenty is never written.
@@ -71,6 +73,7 @@ export function readChoices(question: Question): Result<readonly ReadChoice[], R
       const deployment = readExperimentSettings(question.setup, question.settings, choice);
       checkSiteLatency(choice, [question.settings], [deployment.setup]);
       const { setup, faultLengthUs } = deployment;
+      checkWaits(setup);
       const cases = question.cases
         .map(({ faults }) => readFaults(faults, setup))
         .map((lines) => (faultLengthUs ? withFaultLength(lines, faultLengthUs) : lines));
@@ -82,6 +85,20 @@ export function readChoices(question: Question): Result<readonly ReadChoice[], R
     if (!leavesSentinelLoginOpen(question.setup, setups)) return choices;
     return choices.map((choice) => ({ ...choice, setup: withSentinelLogin(choice.setup) }));
   });
+}
+
+/** A run lasts several times as long as these waits. @throws InputError */
+function checkWaits(setup: RunSetup): void {
+  const timeout = hasSlots(setup) ? 'cluster-node-timeout' : 'down-after-milliseconds';
+  const waits = [
+    [timeout, detectionMsOf(setup), WAIT_S_MAX * 1_000],
+    [SYNC_DELAY, numberOf(setup, SYNC_DELAY, SYNC_DELAY_S), WAIT_S_MAX],
+  ] as const;
+  for (const [name, given, max] of waits) {
+    if (given <= max) continue;
+    const text = `In an experiment, ${name} can be at most ${max}, which is one day, but it is ${given}.`;
+    throw new InputError('waitTooLong', text, { name, given: String(given), max: String(max) });
+  }
 }
 
 export function haveTraffic(choices: readonly Pick<DeploymentSettings, 'setup'>[]): boolean {
@@ -174,13 +191,13 @@ export function detectionMsOf(setup: RunSetup): number {
 function numberOf({ config, processes }: RunSetup, name: string, initial: number): number {
   const servers = processes.filter((process) => !isSentinel(process));
   const values = servers.map((one) => Number(one.config?.[name] ?? config[name] ?? initial));
-  return Math.max(0, ...values.filter((value) => Number.isSafeInteger(value)));
+  return Math.max(0, ...values.filter((value) => Number.isInteger(value)));
 }
 
 function settledUs(setup: RunSetup): number {
   const { sentinels } = countSentinels(setup.processes);
   const mustDiscoverReplicas = sentinels !== undefined && sentinels.knowReplicas !== true;
-  const delayUs = numberOf(setup, 'repl-diskless-sync-delay', SYNC_DELAY_S) * SECOND_US;
+  const delayUs = numberOf(setup, SYNC_DELAY, SYNC_DELAY_S) * SECOND_US;
   const { traffic, readFromReplicas } = setup.workload;
   const drainUs = traffic && readFromReplicas ? DRAIN_US : 0;
   return SERVING_US + delayUs + drainUs + (mustDiscoverReplicas ? INFO_US : 0);

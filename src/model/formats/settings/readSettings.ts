@@ -48,6 +48,11 @@ export function readSettings(base: RunSetup, ...texts: readonly string[]): Deplo
   const nodes = withTopology(withServerSetting(base, settings), settings);
   const built = withSentinelSettings(nodes, settings);
   const loaded = settings.filter(isOfLoad).reduce(withLoadSetting, built);
+  const { traffic, clients, ratePerSecond } = loaded.workload;
+  if (traffic && clients > 0 && ratePerSecond === 0) {
+    const text = 'Traffic needs a rate of at least 1, because it does not wait for replies.';
+    throw new InputError('rateOfTraffic', text);
+  }
   const placed = withSites(layers.reduce(withDirectives, loaded), base, settings);
   const setup = withSupervision(placed, settings);
   unwrapOrThrow(checkSetup(setup, () => null));

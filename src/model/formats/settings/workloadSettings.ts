@@ -27,7 +27,7 @@ const RATE: Scale = { units: { ...COUNT_UNITS, '/s': 1, 'k/s': 1e3, 'ops/s': 1, 
 const CLIENT_NUMBERS: Numbers<WorkloadSetup> = {
   clients: ['clients', 1, 1_000],
   instances: ['instances', 1, INSTANCES_MAX],
-  rate: ['ratePerSecond', 1, 10_000_000, RATE],
+  rate: ['ratePerSecond', 0, 10_000_000, RATE],
   reads: ['readPercent', 0, 100, { units: PERCENT_UNITS }],
   keys: ['keySpace', 1, FILLED_KEYS_MAX],
   'value-bytes': ['valueBytes', 1, 1_048_576, { units: BYTE_UNITS }],
