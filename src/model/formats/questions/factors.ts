@@ -32,6 +32,18 @@ function listCombinations(factors: readonly Factor[]): readonly string[] {
   );
 }
 
+/**
+ * Splits a typed list of values. A comma separates two values, unless the digits after it cannot be a
+ * value of their own, as in `10,000`.
+ *
+ * @returns null if a comma could have either meaning, as the last one in `500, 1,500` could
+ */
+export function splitValues(typed: string): readonly string[] | null {
+  const hasOtherSeparator = /[;；，]|,\s/.test(typed);
+  if (hasOtherSeparator && /\d,[1-9]\d\d(?!\d)/.test(typed)) return null;
+  return typed.split(/[;；，]|,(?!0\d\d(?!\d))/).map((value) => value.trim());
+}
+
 /** Returns the value that each factor has in one of the combinations. */
 export function valuesInChoice(factors: readonly Factor[], choice: number): readonly string[] {
   let stride = 1;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { factorsOf } from '../../../../src/model/formats/questions/factors.ts';
+import { splitValues, factorsOf } from '../../../../src/model/formats/questions/factors.ts';
 import {
   readQuestionFile,
   readQuestionLink,
@@ -57,4 +57,15 @@ test.each([
   ['S3 in site', '2', NaN],
 ])('the amount of %s %s is %d', (setting, value, amount) => {
   expect(amountOf(setting, value)).toBe(amount);
+});
+
+test.each([
+  ['50,200', ['50', '200']],
+  ['100,200,1000', ['100', '200', '1000']],
+  ['1 s; 2 s，3 s', ['1 s', '2 s', '3 s']],
+  ['5,000, 10,000', ['5,000', '10,000']],
+  ['0,100', ['0', '100']],
+  ['500, 1,500', null],
+])('the typed values %s are %j', (typed, values) => {
+  expect(splitValues(typed)).toEqual(values);
 });

@@ -102,9 +102,14 @@ export function withFactorAt(question: Question, place: number, factor: Factor |
   return withFactors(question, factors);
 }
 
-/** Replaces the first case. If it has no repair, another factor takes the place of the fault's length. */
+/**
+ * Replaces the first case, but keeps its measure. If the new case has no repair, another factor takes the
+ * place of the fault's length.
+ */
 export function withFirstCase(question: Question, first: Case): Question {
-  const edited = { ...question, cases: question.cases.toSpliced(0, 1, first) };
+  const measured = question.cases[0]?.metrics ?? [];
+  const metrics = measured.length > 0 ? measured : first.metrics;
+  const edited = { ...question, cases: question.cases.toSpliced(0, 1, { ...first, metrics }) };
   const factors = factorsOf(edited);
   const place = factors.findIndex(({ setting }) => setting === FAULT_LENGTH);
   const offered = listOfferedFactors(edited).map(({ setting }) => setting);

@@ -5,7 +5,7 @@ import {
   withValue,
 } from '../../../../analysis/runs/experiments/factors/offeredFactors.ts';
 import { readChoices } from '../../../../analysis/runs/experiments/planRuns.ts';
-import { FACTOR_VALUES_MAX } from '../../../../model/formats/questions/factors.ts';
+import { FACTOR_VALUES_MAX, splitValues } from '../../../../model/formats/questions/factors.ts';
 import { NAME_CHARS_MAX, type Factor } from '../../../../model/formats/questions/Question.ts';
 import { describeLevel } from '../../../../text/sentences/manyRuns/describeFactors.ts';
 import { editQuestion } from '../../../store/manyRuns/manyRuns.ts';
@@ -100,8 +100,6 @@ interface TypedFactorProps extends PlaceProps {
 }
 
 const AS_CODE = { required: true, spellCheck: false, autoCapitalize: 'off', autoComplete: 'off' };
-/** A comma separates two values, unless it groups the digits of a number, as in `10,000`. */
-const SEPARATOR = /[;；，]|,(?!\d{3}(?!\d))/;
 
 /** A form for values that the page does not offer. The question changes only if they are valid. */
 export function TypedFactor({ question, place, factor, onDone }: TypedFactorProps) {
@@ -111,9 +109,8 @@ export function TypedFactor({ question, place, factor, onDone }: TypedFactorProp
     event.preventDefault();
     const fields = new FormData(event.currentTarget);
     const textOf = (name: string): string => (fields.get(name) as string).trim();
-    const typed = textOf('values')
-      .split(SEPARATOR)
-      .map((value) => value.trim());
+    const typed = splitValues(textOf('values'));
+    if (typed === null) return setProblem(t('runs.ambiguousComma'));
     const changed = typed.reduce(withValue, factor ?? { setting: textOf('setting'), values: [] });
     const { length } = changed.values;
     const isTooLong = typed.some((value) => value.length > NAME_CHARS_MAX);

@@ -3,20 +3,24 @@ import { deployedBy } from '../../../../analysis/runs/experiments/builtInQuestio
 import { defaultCases } from '../../../../analysis/runs/experiments/defaultCases.ts';
 import { withFirstCase } from '../../../../analysis/runs/experiments/factors/offeredFactors.ts';
 import { metricsOf } from '../../../../analysis/runs/experiments/planRuns.ts';
+import { formatInteger } from '../../../../model/base/formatQuantity.ts';
 import type { MetricName } from '../../../../model/formats/questions/metrics.ts';
+import { runCount, RUNS_MAX } from '../../../../model/formats/questions/Question.ts';
 import { describeMetric } from '../../../../text/plot/readPlot.ts';
 import { describeCase } from '../../../../text/sentences/manyRuns/describeQuestion.ts';
 import { capitalized } from '../../../../text/sentences/manyRuns/describeSettings.ts';
-import { editQuestion } from '../../../store/manyRuns/manyRuns.ts';
+import { chooseSeeds, editQuestion } from '../../../store/manyRuns/manyRuns.ts';
 import { useT } from '../../shared/language/useT.ts';
 import { FactorFields } from './FactorFields.tsx';
 import { Select, type FieldsProps } from './fields.tsx';
-import styles from './Runs.module.css';
 
-/** The fields of the first view: the faults, the factors and the measure of the first case. */
+/** From 60 seeds on, a finding can state that a factor makes no difference. */
+const SEED_COUNTS = [20, 60, 200, 1_000];
+
+/** The fields of the first view: the faults and the measure of the first case, the factors and the seeds. */
 export function PlotFields({ question }: FieldsProps) {
   const t = useT();
-  const { cases, seeds } = question;
+  const { cases } = question;
   const [first] = cases;
   const metrics = metricsOf([{ setup: deployedBy(question) }]);
   const measure = (metric: MetricName): void =>
@@ -35,8 +39,27 @@ export function PlotFields({ question }: FieldsProps) {
           ))}
         </Select>
       )}
-      <p className={styles.note}>{t('runs.seedsPerPoint', { count: seeds })}</p>
+      <SeedsField question={question} />
     </>
+  );
+}
+
+function SeedsField({ question }: FieldsProps) {
+  const t = useT();
+  const affordable = SEED_COUNTS.filter((seeds) => runCount({ ...question, seeds }) <= RUNS_MAX);
+  const counts = [...new Set([...affordable, question.seeds])].toSorted((a, b) => a - b);
+  return (
+    <Select
+      label={t('runs.seedsPerPoint')}
+      value={String(question.seeds)}
+      onChange={(seeds) => chooseSeeds({ seeds: Number(seeds) })}
+    >
+      {counts.map((seeds) => (
+        <option key={seeds} value={seeds}>
+          {formatInteger(seeds)}
+        </option>
+      ))}
+    </Select>
   );
 }
 

@@ -93,6 +93,13 @@ test('faults without a repair replace the factor fault-length', () => {
   expect(factorsOf(edited).map(({ setting }) => setting)).toEqual([TIMEOUT]);
 });
 
+test('other faults keep the measure', () => {
+  const question = { ...plotOfRun(runOf([])), cases: [caseOf('0 kill A')] };
+  const restart = { ...caseOf('0 restart A'), metrics: ['lostWrites' as const] };
+
+  expect(withFirstCase(question, restart).cases).toEqual([caseOf('0 restart A')]);
+});
+
 test('the workload is light only for outages and failovers, and only if no factor changes it', () => {
   const light = plotOfRun(runOf([]));
   const settingsWith = (change: Partial<Question>): string =>
