@@ -28,6 +28,7 @@ export function scaleColumns(columns: readonly PlotColumn[]): ColumnScale {
 export interface ValueScale {
   /** The axis runs from 0 to this round number, which no finite value exceeds. */
   readonly top: number;
+  /** There are none if no run has recovered. */
   readonly ticks: readonly number[];
   /** Whether a value is infinite, and needs a row above the axis. */
   readonly hasNever: boolean;
@@ -39,10 +40,12 @@ export function scaleValues({ series, yKind }: PlotData, tickCount: number): Val
     .flatMap(({ points }) => points)
     .flatMap(({ runs, recorded }) => runs.map(({ value }) => value).concat(recorded));
   const most = values.reduce((top, value) => (value < Infinity ? Math.max(top, value) : top), 0);
+  const hasNever = values.includes(Infinity);
+  if (hasNever && !values.some(Number.isFinite)) return { top: 1, ticks: [], hasNever };
   const top = most === 0 ? 1 : nice(0, most, tickCount)[1];
   return {
     top,
     ticks: ticks(0, top, tickCount).filter((tick) => yKind !== 'count' || Number.isInteger(tick)),
-    hasNever: values.includes(Infinity),
+    hasNever,
   };
 }

@@ -46,7 +46,9 @@ export function layoutPlot(data: PlotData, width: number, height: number): PlotL
   const drawAxis = (y: number) => drawColumnAxis(data, columns, xs, { x: left, y }, right - left);
   const ceiling = title.height + legend.height + 14;
   const top = ceiling + (values.hasNever ? NEVER_PX : 0);
-  const bottom = height - drawAxis(0).height - 10;
+  // Without a finite value, the row of the unrecovered runs is the whole plot.
+  const hasScale = values.ticks.length > 0;
+  const bottom = hasScale ? height - drawAxis(0).height - 10 : top;
   const yOf = (value: number): number =>
     value === Infinity ? ceiling : bottom - (value / values.top) * (bottom - top);
 
@@ -76,7 +78,7 @@ export function layoutPlot(data: PlotData, width: number, height: number): PlotL
         seed,
       })),
     );
-  return { width, height, shapes, dots };
+  return { width, height: hasScale ? height : bottom + drawAxis(0).height + 10, shapes, dots };
 }
 
 function valueLabelsPx(data: PlotData, { ticks, hasNever }: ValueScale): number {

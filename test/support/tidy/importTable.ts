@@ -41,7 +41,7 @@ const IMPORT_TABLE: Readonly<Record<string, FolderRule>> = {
   'formats/program': { folders: ['base', 'protocol'], packages: ['acorn'] },
   'formats/yaml': { folders: ['base'], packages: ['yaml'] },
   'formats/compose': { folders: ['base', 'protocol', 'formats'], packages: [] },
-  runs: { folders: ['base', 'protocol', 'engine', 'formats'], packages: [] },
+  runs: { folders: ['base', 'protocol', 'engine', 'formats'], packages: ['jstat'] },
   // This folder reads deployments, and judges their simulated twins.
   twin: {
     folders: ['base', 'protocol', 'engine', 'formats', 'runs', 'shell'],

@@ -15,7 +15,7 @@ type Row = readonly (string | number)[];
 
 /**
  * Returns one spreadsheet row per finished run, after a header row. An outage that had not ended is
- * reported with its observed length and with 0 in the `back` column.
+ * Infinity and has no phases, because its observed length only says when the run was stopped.
  *
  * @param only the index of a single fault scenario to export; defaults to all
  */
@@ -35,9 +35,11 @@ export function runRows(many: ManyRuns, only?: number): readonly Row[] {
           seed,
           Number(!metrics.isFailing),
           metrics.lossReason ?? '',
-          ...names.map((metric) => METRICS[metric].of({ ...metrics, isFailing: false })),
+          ...names.map((metric) => metricCell(METRICS[metric].of(metrics))),
           ...OUTAGE_PARTS.map((part) =>
-            metrics.outagePartsUs ? metrics.outagePartsUs[part] / SECOND_US : '',
+            metrics.outagePartsUs && !metrics.isFailing
+              ? metrics.outagePartsUs[part] / SECOND_US
+              : '',
           ),
         ],
       ),
@@ -47,6 +49,11 @@ export function runRows(many: ManyRuns, only?: number): readonly Row[] {
   const phases = OUTAGE_PARTS.map((part) => `${part}S`);
   const header = ['choice', ...settings, 'case', 'seed', 'back', 'loss_reason', ...names];
   return [[...header, ...phases], ...rows];
+}
+
+/** An empty cell would stand for an unknown value. */
+function metricCell(value: number): string | number {
+  return value === Infinity ? 'Infinity' : value;
 }
 
 /** A value such as `2 s` becomes a number in its setting's unit, so that a spreadsheet can plot it. */

@@ -29,6 +29,13 @@ export function isOfApplication(metric: MetricName): boolean {
   return APPLICATION_METRICS.some((name) => name === metric);
 }
 
+/** Whether a metric has no final value in a run whose clients never recover. */
+export function growsUntilRecovery(metric: MetricName): boolean {
+  return ['longestOutageS', 'failedOrBlockedWrites', 'failedCommands', 'failedRequests'].includes(
+    metric,
+  );
+}
+
 /** A rule that was not checked has no value, and so meets no requirement. */
 function violationsOf({ application }: RunMetrics): number {
   return knownViolations(application) ?? NaN;
@@ -98,6 +105,8 @@ export interface Distribution {
   readonly median: number;
   readonly high: number;
   readonly most: number;
+  /** The number of outages that never ended, if there are any. */
+  readonly unrecovered?: number;
 }
 
 /** Summarizes values using nearest-rank percentiles. All fields are 0 for an empty list. */
@@ -111,5 +120,7 @@ export function distributionOf(values: readonly number[]): Distribution {
   const median = at(50);
   const high = at(95);
   const most = at(100);
-  return { runs: values.length, some, least, low, median, high, most };
+  const unrecovered = values.filter((value) => value === Infinity).length;
+  const spread = { runs: values.length, some, least, low, median, high, most };
+  return unrecovered === 0 ? spread : { ...spread, unrecovered };
 }

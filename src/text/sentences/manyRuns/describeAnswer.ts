@@ -18,7 +18,7 @@ import {
 import type { ManyRuns } from '../../../analysis/runs/experiments/ManyRuns.ts';
 import { SEARCH_SEEDS, type WorstSearch } from '../../../analysis/runs/experiments/WorstSearch.ts';
 import { readSweep } from '../../../analysis/runs/experiments/factors/readSweep.ts';
-import { describeFindings } from './describeFindings.ts';
+import { describeEffects } from './describeFindings.ts';
 import { describeProblems } from './describeProblems.ts';
 import {
   describeCase,
@@ -28,6 +28,7 @@ import {
   formatWithUnit,
   quoteChoice,
 } from './describeQuestion.ts';
+import { describeUnrecovered, withUnfinished } from './describeUnfinished.ts';
 
 interface ReportedMetric {
   readonly inCase: number;
@@ -83,13 +84,39 @@ function describeRuns(t: T, many: ManyRuns, runs: number): readonly string[] {
   const isLed =
     requirements.length === 0 || metric === 'migrationTimeS' || metric === 'servedPerSecond';
   const sweep = readSweep(many, 0, metric);
-  const findings = sweep === null ? [] : describeFindings(t, sweep);
-  const hasMedians = isLed && findings.length === 0;
-  return [
-    ...findings,
-    ...(hasMedians ? [describeMedians(t, many, { inCase: 0, metric, runs }, valid)] : []),
-    ...(requirements.length > 0 ? describeRequirements(t, many, verdict, runs) : []),
-  ];
+  const effects = sweep === null ? [] : describeEffects(t, sweep);
+  const played = valid.map((at) => ({ settings: choices[at] ?? '', runs: many.played(at, 0) }));
+  const verdicts = requirements.length > 0 ? describeRequirements(t, many, verdict, runs) : [];
+  const others = describeUnrecoveredCases(t, many, valid, 1);
+  if (effects.length > 0)
+    return [...withUnfinished(t, metric, played, effects), ...verdicts, ...others];
+  // A choice can meet every requirement although some of its runs never recover.
+  if (!isLed) return [...verdicts, ...describeUnrecoveredCases(t, many, verdict.holding, 0)];
+  // A median of outages that never ended would only repeat the headline.
+  const hasNoMedian =
+    metric === 'longestOutageS' &&
+    played.every((one) => one.runs.every(({ metrics }) => metrics.isFailing));
+  const medians = hasNoMedian ? [] : [describeMedians(t, many, { inCase: 0, metric, runs }, valid)];
+  return [...withUnfinished(t, metric, played, medians), ...verdicts, ...others];
+}
+
+/** Reports the runs without recovery, from the case `first` on. */
+function describeUnrecoveredCases(
+  t: T,
+  many: ManyRuns,
+  choices: readonly number[],
+  first: number,
+): readonly string[] {
+  const { question } = many;
+  return question.cases.flatMap((one, inCase) => {
+    const played = choices.map((at) => ({
+      settings: question.choices[at] ?? '',
+      runs: many.played(at, inCase),
+    }));
+    if (inCase < first) return [];
+    const isSubset = choices.length < question.choices.length;
+    return describeUnrecovered(t, played, { faults: describeCase(t, one, question), isSubset });
+  });
 }
 
 function describeRequirements(

@@ -3,9 +3,13 @@ import {
   findEffects,
   type FactorFinding,
 } from '../../../analysis/runs/experiments/factors/findEffects.ts';
-import type { Sweep, SweepPoint } from '../../../analysis/runs/experiments/factors/readSweep.ts';
+import type { Sweep } from '../../../analysis/runs/experiments/factors/readSweep.ts';
 import { formatInteger } from '../../../model/base/formatQuantity.ts';
-import { METRICS, type MetricName } from '../../../model/formats/questions/metrics.ts';
+import {
+  METRICS,
+  type Distribution,
+  type MetricName,
+} from '../../../model/formats/questions/metrics.ts';
 import { isInBytes, unitUsOf } from '../../../model/formats/settings/amountOf.ts';
 import { SECOND_US } from '../../../model/base/timeUnits.ts';
 import type { T } from '../../i18n/translate.ts';
@@ -18,36 +22,43 @@ import {
 } from './describeFactors.ts';
 import { formatWithUnit } from './describeQuestion.ts';
 import { capitalized } from './describeSettings.ts';
+import { withUnfinished } from './describeUnfinished.ts';
 
-/**
- * Returns the headline, and then the further sentences. The list is empty if nothing can be
- * compared, because no factor has two values or a point has no valid run.
- */
+/** Returns the headline, and then the further sentences. */
 export function describeFindings(t: T, sweep: Sweep): readonly string[] {
-  const findings = findEffects(sweep).map((finding) => {
+  const points = sweep.series.flatMap((one) => one.points).filter(({ isValid }) => isValid);
+  return withUnfinished(t, sweep.metric, points, describeEffects(t, sweep));
+}
+
+/** The list is empty if nothing can be compared, as when no factor has two values or a point has no valid run. */
+export function describeEffects(t: T, sweep: Sweep): readonly string[] {
+  return findEffects(sweep).map((finding) => {
     const { where } = finding;
     const text = describeEffect(t, sweep.metric, finding);
     const condition = where && describeLevelAsCondition(t, where.setting, where.level.value);
     return capitalized(condition ? t('runs.findingWhere', { text, condition }) : text);
   });
-  return findings.length === 0 ? [] : [...findings, ...describeWritesAtRisk(t, sweep)];
 }
 
 function describeEffect(t: T, name: MetricName, finding: FactorFinding): string {
-  const { factor, effect, points } = finding;
+  const { factor, effect, distributions } = finding;
   const subject = { factor: nameFactor(t, factor.setting), metric: t(`runs.noun_${name}`) };
   if (effect.kind === 'slope') return describeSlope(t, name, finding, effect.slope);
+  if (effect.kind === 'typical')
+    return t('runs.finding_typical', { ...subject, percent: Math.ceil(100 * effect.unseenShare) });
   if (!('from' in effect)) return t(`runs.finding_${effect.kind}`, subject);
   const [from = '', to = ''] = [effect.from, effect.to].map((at) =>
     describeLevel(t, factor.setting, factor.levels[at]?.value ?? ''),
   );
   const isRising = effect.from < effect.to;
   if (effect.kind === 'threshold') {
-    const { some = 0, runs = 0 } = points[effect.to]?.distribution ?? {};
+    const { some = 0, runs = 0 } = distributions[effect.to] ?? {};
     const params = { ...subject, event: t(`runs.event_${name}`), from, to, some, runs };
     return t(isRising ? 'runs.finding_above' : 'runs.finding_below', params);
   }
-  const [low, high] = [effect.from, effect.to].map((at) => describeTypical(t, name, points[at]));
+  const [low, high] = [effect.from, effect.to].map((at) =>
+    describeTypical(t, name, distributions[at]),
+  );
   // Ranks can differ although the medians do not, for example if few runs are affected.
   const figures = low === high ? 'Plain' : '';
   const kind = effect.kind === 'difference' ? 'differs' : isRising ? 'rises' : 'falls';
@@ -81,16 +92,8 @@ function formatChange(name: MetricName, change: number): string {
 }
 
 /** The median, or the number of affected runs. */
-function describeTypical(t: T, name: MetricName, point: SweepPoint | undefined): string {
-  const { median = 0, some = 0, runs = 0 } = point?.distribution ?? {};
+function describeTypical(t: T, name: MetricName, spread: Distribution | undefined): string {
+  const { median = 0, some = 0, runs = 0 } = spread ?? {};
   if (METRICS[name].unit === 'runs') return t('runs.someOfRuns', { some, runs });
   return formatWithUnit(t, name, median);
-}
-
-/** A run that ends with writes at risk may still lose them, so its count of lost writes is too low. */
-function describeWritesAtRisk(t: T, { metric, series }: Sweep): readonly string[] {
-  const all = series.flatMap(({ points }) => points.flatMap(({ runs }) => runs));
-  const some = all.filter(({ metrics }) => METRICS.writesAtRisk.of(metrics) > 0).length;
-  if (metric !== 'lostWrites' || some === 0) return [];
-  return [t('runs.findingAtRisk', { some, runs: all.length })];
 }

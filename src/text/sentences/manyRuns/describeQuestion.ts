@@ -158,11 +158,13 @@ export function formatDistribution(
   metric: MetricName,
   spread: Distribution,
 ): readonly [string, string] {
-  const { runs, some, low, median, high, most } = spread;
+  const { runs, some, low, median, high, most, unrecovered = 0 } = spread;
   if (runs === 0) return ['', ''];
   if (Number.isNaN(most)) return [t('runs.unknown'), ''];
   if (METRICS[metric].unit === 'runs') return [formatInteger(some), t('runs.ofRuns', { runs })];
   const format = (value: number): string => formatValue(t, metric, value);
+  if (unrecovered > 0 && unrecovered < runs)
+    return [format(median), t('runs.unrecoveredCell', { some: unrecovered, runs })];
   // If the metric is non-zero in too few runs to show in the percentile range, report those runs
   // explicitly. Otherwise the metric would appear to be zero in every run.
   if (high === 0 && most > 0)

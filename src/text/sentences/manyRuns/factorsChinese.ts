@@ -82,10 +82,22 @@ export const factorsChinese: Translated<typeof factorsEnglish> = {
   finding_differs: '{{metric}}取决于{{factor}}：{{from}} 时为 {{low}}，{{to}} 时为 {{high}}。',
   finding_differsPlain: '{{metric}}取决于{{factor}}：{{from}} 时总体上低于 {{to}} 时。',
   finding_none: '{{factor}}对{{metric}}没有明显影响。',
+  finding_typical:
+    '在这些运行中，{{factor}}对{{metric}}影响很小，但种子较少，可能漏掉出现概率不超过 {{percent}} % 的结果。',
+  finding_identical: '{{factor}}没有带来任何变化：每个种子在各个取值下的结果都相同。',
   finding_moreSeeds: '需要更多种子才能判断{{factor}}是否影响{{metric}}。',
   findingWhere: '{{condition}}，{{text}}',
   findingAtRisk:
-    '{{runs}} 次运行中有 {{some}} 次在结束时仍有写入处于风险中，这些写入未计为丢失。在故障之后加上修复步骤，才能看出它们是否丢失。',
+    '{{runs}} 次运行中有 {{some}} 次在结束时仍有写入处于风险中，这些写入未计为丢失。只有修复故障或人工处理之后，才能确定它们是否丢失。',
+  unrecoveredAll_other: '在全部 {{runs}} 次运行中，客户端都没有恢复。',
+  unrecoveredAlone: '{{runs}} 次运行中有 {{some}} 次客户端没有恢复。',
+  unrecoveredSome: '客户端没有恢复的运行：{{choices}}。',
+  unrecoveredChoice_other: '{{condition}}，{{runs}} 次中有 {{some}} 次',
+  unrecoveredUnchanged: '保持原样时',
+  unrecoveredOthers_other: '其他配置下共 {{count}} 次',
+  unrecoveredWhen: '{{case}}时，{{text}}',
+  unrecoveredCount: '在这些运行中，{{metric}}只统计到运行被停止为止。',
+  unrecoveredCell: '{{runs}} 次中有 {{some}} 次未恢复',
 
   variedCase_stall: '机房之间发生网络分区',
   variedCase_freeze: '主节点无响应',
@@ -93,6 +105,8 @@ export const factorsChinese: Translated<typeof factorsEnglish> = {
   variedCase_blackout: '所有机器断电',
   variedCase: '{{faults}}（修复时间由 fault-length 决定）',
 
+  error_waitTooLong: '在实验中，{{name}} 最多为 {{max}}（即一天），但当前为 {{given}}。',
+  error_rateOfTraffic: '流量不等待回复，因此 rate 至少为 1。',
   error_sameFactor: '两个变量都是 {{name}}。请选择两项不同的配置。',
   error_sameValue: '“{{line}}”与该变量的另一个值重复。',
   error_notOneSetting: '“{{line}}”必须是一项配置和一个值。',

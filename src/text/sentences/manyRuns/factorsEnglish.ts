@@ -84,10 +84,26 @@ export const factorsEnglish = {
   finding_differsPlain:
     '{{metric}} depends on the {{factor}}, and tends to be lower with {{from}} than with {{to}}.',
   finding_none: 'the {{factor}} makes no clear difference to {{metric}}.',
+  finding_typical:
+    'the {{factor}} makes little difference to {{metric}} in these runs, but so few seeds can miss an outcome that occurs in up to {{percent}} % of runs.',
+  finding_identical:
+    'the {{factor}} changed nothing: each seed gave the same result at every value.',
   finding_moreSeeds: 'more seeds are needed to tell whether the {{factor}} changes {{metric}}.',
   findingWhere: '{{condition}}, {{text}}',
   findingAtRisk:
-    'Writes were still at risk at the end of {{some}} of {{runs}} runs, and are not counted as lost. End the faults with a repair to see whether they are lost.',
+    'Writes were still at risk at the end of {{some}} of {{runs}} runs, and are not counted as lost. Only a repair or an operator would decide whether they are lost.',
+  unrecoveredAll_one: 'the clients did not recover.',
+  unrecoveredAll_other: 'the clients did not recover in any of the {{runs}} runs.',
+  unrecoveredAlone: 'the clients did not recover in {{some}} of {{runs}} runs.',
+  unrecoveredSome: 'the clients did not recover {{choices}}.',
+  unrecoveredChoice_one: 'in the run {{condition}}',
+  unrecoveredChoice_other: 'in {{some}} of {{runs}} runs {{condition}}',
+  unrecoveredUnchanged: 'with the current settings',
+  unrecoveredOthers_one: 'in 1 run with other settings',
+  unrecoveredOthers_other: 'in {{count}} runs with other settings',
+  unrecoveredWhen: 'when {{case}}, {{text}}',
+  unrecoveredCount: 'In those runs, {{metric}} covers only the time until the run was stopped.',
+  unrecoveredCell: 'no recovery in {{some}} of {{runs}} runs',
 
   variedCase_stall: 'the sites are partitioned',
   variedCase_freeze: 'a master freezes',
@@ -95,6 +111,9 @@ export const factorsEnglish = {
   variedCase_blackout: 'all machines lose power',
   variedCase: '{{faults}}, with the repair moved by fault-length',
 
+  error_waitTooLong:
+    'In an experiment, {{name}} can be at most {{max}}, which is one day, but it is {{given}}.',
+  error_rateOfTraffic: 'Traffic needs a rate of at least 1, because it does not wait for replies.',
   error_sameFactor: 'Both factors are {{name}}. Choose two settings.',
   error_sameValue: '“{{line}}” repeats a value of its factor.',
   error_notOneSetting: '“{{line}}” must be one setting with one value.',

@@ -85,7 +85,10 @@ test('failed writes are compared with expected writes if all choices expect the 
 test('a headline names its metric, unit and choices, even for one run that never recovers', async () => {
   const experiment = await answered({ settings: 'rate 40', choices: ['replicas 0', ''] });
 
-  expect(describeAnswer(words(), experiment)[0]).toMatch(
+  const [headline, medians] = describeAnswer(words(), experiment);
+
+  expect(headline).toBe('The clients did not recover in the run without replicas.');
+  expect(medians).toMatch(
     /^Longest outage when a master is killed \(1 run\): no recovery without replicas; \d\.\d s with the current settings\.$/,
   );
 });

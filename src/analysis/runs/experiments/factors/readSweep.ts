@@ -32,6 +32,8 @@ export interface SweepFactor {
 /** The runs of one combination. Its level is that of the first factor. */
 export interface SweepPoint extends Level {
   readonly choice: number;
+  /** The text of that choice. */
+  readonly settings: string;
   /** False if the runs are invalid, for example because their fault was refused. */
   readonly isValid: boolean;
   readonly runs: readonly PlayedRun[];
@@ -69,7 +71,15 @@ export function readSweep(many: ManyRuns, inCase: number, metric: MetricName): S
     const points = first.levels.map(({ value, amount }): SweepPoint => {
       const choice = row * across.values.length + across.values.indexOf(value);
       const isValid = !invalid.includes(choice);
-      return { value, amount, choice, isValid, ...readRuns(many, choice, inCase, metric) };
+      const settings = many.question.choices[choice] ?? '';
+      return {
+        value,
+        amount,
+        choice,
+        settings,
+        isValid,
+        ...readRuns(many, choice, inCase, metric),
+      };
     });
     return { level, points };
   });
@@ -88,7 +98,7 @@ function readRuns(
   choice: number,
   inCase: number,
   metric: MetricName,
-): Omit<SweepPoint, keyof Level | 'choice' | 'isValid'> {
+): Omit<SweepPoint, keyof Level | 'choice' | 'settings' | 'isValid'> {
   const runs = many.played(choice, inCase);
   const values = runs.map(({ metrics }) => METRICS[metric].of(metrics));
   const read = many.choices[choice];

@@ -1,15 +1,44 @@
 /** The statistics behind an experiment's findings. A sample is the metric of one point's runs. */
+import { beta, mean, normal, studentt, variance } from 'jstat';
+
 export type Sample = readonly number[];
 
+/** The probability that a confidence interval or limit misses the true value. */
+const MISS = 0.05;
+
 export function meanOf(sample: Sample): number {
-  return sample.reduce((sum, value) => sum + value, 0) / sample.length;
+  return mean([...sample]);
 }
 
-/** The variance of a sample's mean. */
-export function meanVarianceOf(sample: Sample): number {
-  const mean = meanOf(sample);
-  const squares = sample.reduce((sum, value) => sum + (value - mean) ** 2, 0);
-  return squares / (sample.length - 1) / sample.length;
+/**
+ * Returns the half-width of the 95 % confidence interval of a weighted sum of the samples' means. Each
+ * sample may have its own variance (Welch and Satterthwaite). It is NaN if a sample has only one value.
+ */
+export function marginOf(samples: readonly Sample[], weights: readonly number[]): number {
+  let total = 0;
+  let squares = 0;
+  for (const [at, sample] of samples.entries()) {
+    if (sample.length < 2) return NaN;
+    const own = ((weights[at] ?? 0) ** 2 * variance([...sample], true)) / sample.length;
+    total += own;
+    squares += own ** 2 / (sample.length - 1);
+  }
+  return total === 0 ? 0 : studentt.inv(1 - MISS / 2, total ** 2 / squares) * Math.sqrt(total);
+}
+
+export interface ShareLimits {
+  readonly share: number;
+  readonly least: number;
+  readonly most: number;
+}
+
+/** The share of affected runs, with a lower and an upper limit of 95 % confidence each (Clopper and Pearson). */
+export function limitShare(affected: number, runs: number): ShareLimits {
+  return {
+    share: affected / runs,
+    least: affected === 0 ? 0 : beta.inv(MISS, affected, runs - affected + 1),
+    most: affected === runs ? 1 : beta.inv(1 - MISS, affected + 1, runs - affected),
+  };
 }
 
 /**
@@ -33,8 +62,8 @@ export function trendScore(samples: readonly Sample[]): number {
     rankSquares += rank ** 2;
     placeSquares += place ** 2;
   }
-  const variance = (rankSquares * placeSquares) / (values.length - 1);
-  return variance > 0 ? product / Math.sqrt(variance) : 0;
+  const spread = (rankSquares * placeSquares) / (values.length - 1);
+  return spread > 0 ? product / Math.sqrt(spread) : 0;
 }
 
 /** Equal values share the mean of their ranks. */
@@ -50,18 +79,15 @@ function midranksOf(values: Sample): ReadonlyMap<number, number> {
   return ranks;
 }
 
-/**
- * Returns the standard score that chance exceeds, in either direction, with probability `risk`.
- * Source: Abramowitz and Stegun, formula 26.2.22, whose error is below 0.003.
- */
+/** Returns the standard score that chance exceeds, in either direction, with probability `risk`. */
 export function scoreLimit(risk: number): number {
-  const t = Math.sqrt(-2 * Math.log(risk / 2));
-  return t - (2.307_53 + 0.270_61 * t) / (1 + 0.992_29 * t + 0.044_81 * t ** 2);
+  return normal.inv(1 - risk / 2, 0, 1);
 }
 
 export interface Line {
   readonly slope: number;
-  readonly slopeError: number;
+  /** The half-width of the slope's 95 % confidence interval. */
+  readonly slopeMargin: number;
   /** The largest distance between a sample's mean and the line. */
   readonly residualMax: number;
 }
@@ -72,14 +98,9 @@ export function fitLine(amounts: readonly number[], samples: readonly Sample[]):
   const offsets = amounts.map((amount) => amount - middle);
   const squares = offsets.reduce((sum, offset) => sum + offset ** 2, 0);
   const means = samples.map(meanOf);
-  let slope = 0;
-  let variance = 0;
-  for (const [at, sample] of samples.entries()) {
-    const weight = (offsets[at] ?? 0) / squares;
-    slope += weight * meanOf(sample);
-    variance += weight ** 2 * meanVarianceOf(sample);
-  }
+  const weights = offsets.map((offset) => offset / squares);
+  const slope = means.reduce((sum, one, at) => sum + one * (weights[at] ?? 0), 0);
   const height = meanOf(means);
-  const residuals = means.map((mean, at) => Math.abs(mean - height - slope * (offsets[at] ?? 0)));
-  return { slope, slopeError: Math.sqrt(variance), residualMax: Math.max(...residuals) };
+  const residuals = means.map((one, at) => Math.abs(one - height - slope * (offsets[at] ?? 0)));
+  return { slope, slopeMargin: marginOf(samples, weights), residualMax: Math.max(...residuals) };
 }

@@ -28,7 +28,7 @@ test('at most ten of 100 experiments claim an effect of a setting that has none'
     kinds.push(...(sweep ? findEffects(sweep) : []).map(({ effect }) => effect.kind));
   }
 
-  const claims = kinds.filter((kind) => kind !== 'none' && kind !== 'moreSeeds');
+  const claims = kinds.filter((kind) => !['none', 'typical', 'moreSeeds'].includes(kind));
   await annotate(`${claims.length} of ${kinds.length} experiments claimed an effect`);
   expect(kinds).toHaveLength(100);
   expect(claims.length).toBeLessThanOrEqual(10);

@@ -43,7 +43,9 @@ describe('experiments with a known answer', () => {
 
     // Detection takes between one and one and a half timeouts.
     expect(first).toMatch(/^Each second of node timeout adds about 1\.[1-5] s to the outage\.$/);
-    expect(second).toBe('The number of masters makes no clear difference to the outage.');
+    expect(second).toBe(
+      'The number of masters makes little difference to the outage in these runs, but so few seeds can miss an outcome that occurs in up to 26 % of runs.',
+    );
     expect(others).toEqual([]);
   });
 
@@ -56,6 +58,18 @@ describe('experiments with a known answer', () => {
       'No run had an unnecessary failover while the fault length was 1.5 s or less. At 6 s, 10 of 10 runs did.',
     ]);
     expect(answerText(experiment)).not.toContain('for 3 s');
+  });
+
+  test('a second factor that changes nothing is no condition of the finding', async () => {
+    const factors = [
+      factor('cluster-node-timeout', 1_000, 3_000),
+      factor('slowlog-max-len', 128, 64),
+    ];
+
+    expect(await headlines(sweep(factors, ['0 kill A'], 'longestOutageS', { seeds: 8 }))).toEqual([
+      expect.stringMatching(/^The outage grows with the node timeout, from/),
+      'The value of slowlog-max-len changed nothing: each seed gave the same result at every value.',
+    ]);
   });
 
   test('a crash loses the writes of one replication delay', async () => {
@@ -111,6 +125,20 @@ describe('the data of an experiment', () => {
     ]);
   });
 
+  test('the rate 0 removes the limit, and is not plotted to scale', async () => {
+    const own = { settings: 'clients 1; mode replication', seeds: 1 };
+    const { many } = await answered(
+      sweep([factor('rate', 0, 30)], ['0 kill A/1'], 'lostWrites', own),
+    );
+
+    const [unlimited = 0, limited = 0] = [0, 1].map(
+      (at) => many.played(at, 0)[0]?.metrics.okBefore,
+    );
+
+    expect(unlimited).toBeGreaterThan(20 * limited);
+    expect(readSweep(many, 0, 'lostWrites')?.factors[0].isNumeric).toBe(false);
+  });
+
   test('no output shows a password that is the value of a factor', async () => {
     const passwords = factor('masterauth', 'first-secret', '123456789');
     const experiment = await answered(
@@ -131,6 +159,9 @@ describe('the data of an experiment', () => {
     [[factor('cluster-node-timeout', 2_000, '2 s')], 'repeats a value'],
     [[factor('hz', '10; masters 5')], 'must be one setting'],
     [[factor('hz', '10 # fast'), factor('masters', 4)], 'must be one setting'],
+    [[factor('cluster-node-timeout', 2_000, 1e15)], 'cluster-node-timeout can be at most 86400000'],
+    [[factor('repl-diskless-sync-delay', 2e9)], 'repl-diskless-sync-delay can be at most 86400'],
+    [[factor('traffic', 'even'), factor('rate', 0)], 'Traffic needs a rate of at least 1'],
     [[factor('fault-length', 1)], 'end with a repair'],
     [[factor('replication-delay', '2 h')], 'must be from 0 to 60000 ms'],
   ])('%j is refused', (factors, cause) => {
