@@ -66,4 +66,9 @@ test('five actions lead from the first screen to a plot with two factors', async
     await field.press('Enter');
     await expect(plot).toHaveAttribute('data-points', '12');
   });
+
+  await test.step('the plot offers more seeds', async () => {
+    await page.getByRole('combobox', { name: t('runs.seedsPerPoint') }).selectOption('60');
+    await expect(verdict).toContainText('720');
+  });
 });
