@@ -15,6 +15,9 @@ import type { LabGoals } from './LabGoals.ts';
 /** Incremented whenever the same seed and inputs would produce a different history. */
 export const ENGINE_VERSION = 12;
 
+/** The exercises and attempts of this engine version and earlier ones are replayed with `engine11Rules`. */
+export const ENGINE_11 = 11;
+
 /** A machine. Its processes share its address, disk and power supply. */
 export interface HostSetup {
   readonly ip: string;

@@ -10,11 +10,8 @@ import type { Damage } from '../../../model/formats/homework/resultText.ts';
 import type { StudentResult, Work } from '../../../model/formats/homework/StudentResult.ts';
 import { contentIdOf } from '../../../model/formats/lessons/contentIdOf.ts';
 import type { Lesson } from '../../../model/formats/lessons/Lesson.ts';
-import {
-  ONE_LOSS_METRIC_SINCE,
-  withEngine11Rules,
-} from '../../../model/formats/lessons/engine11Rules.ts';
-import { ENGINE_VERSION } from '../../../model/protocol/RunSetup.ts';
+import { withEngine11Rules } from '../../../model/formats/lessons/engine11Rules.ts';
+import { ENGINE_11, ENGINE_VERSION } from '../../../model/protocol/RunSetup.ts';
 import { countActions } from '../challenges/allowedActions.ts';
 import { opensAtUs } from '../challenges/challengeRuns.ts';
 import { cellOf, judgeWork, type WorkCell, type ReplayOf, type WorkProblem } from './judgeWork.ts';
@@ -179,7 +176,7 @@ function rowOf(
 
 /** The answers in a built-in lesson are judged by the rules of the engine on which the student gave them. */
 function replayUnder(engineVersion: number, replayOf: ReplayOf): ReplayOf {
-  if (engineVersion >= ONE_LOSS_METRIC_SINCE) return replayOf;
+  if (engineVersion > ENGINE_11) return replayOf;
   return (attempt) => replayOf({ ...attempt, lesson: withEngine11Rules(attempt.lesson) });
 }
 

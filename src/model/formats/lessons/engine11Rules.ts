@@ -6,9 +6,6 @@
 import { isRecord } from '../../base/isRecord.ts';
 import type { Lesson } from './Lesson.ts';
 
-/** The first engine version whose runs and results need none of this. */
-export const ONE_LOSS_METRIC_SINCE = 12;
-
 /** The older names are in placeholders only, because reading a condition gives it the standard name. */
 const RENAMED: ReadonlyMap<string, string> = new Map([
   ['lostWrites', 'lostOrUndeliveredWrites'],

@@ -4,11 +4,10 @@
  */
 import type { RequestError } from '../../protocol/messages.ts';
 import type { RunPosition } from '../../protocol/RunPosition.ts';
-import { ENGINE_VERSION } from '../../protocol/RunSetup.ts';
+import { ENGINE_11, ENGINE_VERSION } from '../../protocol/RunSetup.ts';
 import { ok, type Result } from '../../base/Result.ts';
 import { packRun, readPackedRun } from '../runs/packedRun.ts';
 import { withGeneratedLists } from '../runs/packedSetup.ts';
-import { ONE_LOSS_METRIC_SINCE } from './engine11Rules.ts';
 import type { Lesson, PackedBranch } from './Lesson.ts';
 
 /** The worker checks the directives when it opens the run, because only the engine knows them. */
@@ -34,7 +33,7 @@ export function readBranch(packed: object): Result<RunPosition, RequestError> {
   const read = readPackedRun({ ...packed, h: '' }, 2, READER);
   if (!read.ok) return read;
   const { setup, inputs, atUs, engineVersion } = read.value.run;
-  const isOlder = engineVersion < ONE_LOSS_METRIC_SINCE;
+  const isOlder = engineVersion <= ENGINE_11;
   return ok({ setup: isOlder ? { ...setup, engine11Rules: true } : setup, inputs, atUs });
 }
 

@@ -1,6 +1,6 @@
 import { isRecord } from '../../base/isRecord.ts';
 import type { Solution } from '../lessons/Challenge.ts';
-import { ONE_LOSS_METRIC_SINCE } from '../lessons/engine11Rules.ts';
+import { ENGINE_11 } from '../../protocol/RunSetup.ts';
 import { withLabVersion } from '../../protocol/labVersion.ts';
 import { readRedisPrompt, readShellPrompt } from '../../protocol/terminal/copiedPrompts.ts';
 import type { TimedInput } from '../../protocol/WorldInput.ts';
@@ -52,7 +52,7 @@ export function migrateSolution(solution: Solution, engineVersion: number): Solu
   const migrated = { ...solution, inputs: migrateInputs(solution.inputs, engineVersion) };
   const usesTerminal = migrated.inputs.some(({ input }) => input.type === 'terminal.type');
   if (usesTerminal) return withLabVersion(migrated, engineVersion);
-  const isOlder = engineVersion < ONE_LOSS_METRIC_SINCE && migrated.inputs.length > 0;
+  const isOlder = engineVersion <= ENGINE_11 && migrated.inputs.length > 0;
   return isOlder ? { ...migrated, engine11Rules: true } : migrated;
 }
 
