@@ -22,8 +22,6 @@ export interface PlacedPoint extends PlotPoint {
 
 export interface PlotSpace {
   readonly yOf: (value: number) => number;
-  /** The largest value on the axis. */
-  readonly top: number;
   /** Whether the points are joined, which would be meaningless between categories. */
   readonly isJoined: boolean;
 }
@@ -82,7 +80,7 @@ function listStretches(points: readonly PlacedPoint[], { isJoined }: PlotSpace):
 function drawStretch(
   stretch: readonly Summarized[],
   ink: Ink,
-  { yOf, top }: PlotSpace,
+  { yOf }: PlotSpace,
 ): readonly DrawnShape[] {
   const [first, second] = stretch;
   if (first === undefined) return [];
@@ -94,7 +92,7 @@ function drawStretch(
     return [drawBox(corner, 2 * halfPx, yOf(first.low) - corner.y, tint), drawLine(ends, ink, 2)];
   }
   const edge = (name: 'low' | 'middle' | 'high'): readonly Spot[] =>
-    stretch.map((point) => ({ x: point.columnX, y: yOf(Math.min(top, point[name])) }));
+    stretch.map((point) => ({ x: point.columnX, y: yOf(point[name]) }));
   const d = `${pathThrough([...edge('low'), ...edge('high').toReversed()])}Z`;
   return [
     { tag: 'path', attributes: { d, 'fill-opacity': BAND_OPACITY }, fill: ink },

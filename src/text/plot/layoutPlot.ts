@@ -56,7 +56,7 @@ export function layoutPlot(data: PlotData, width: number, height: number): PlotL
     const last = points.toSorted((a, b) => a.x - b.x).findLast(({ summary }) => summary !== null);
     return { text: data.series[at]?.label ?? '', y: yOf(last?.summary?.middle ?? 0) };
   });
-  const space = { yOf, top: values.top, isJoined };
+  const space = { yOf, isJoined };
   const shapes = [
     ...title.shapes,
     ...legend.shapes,

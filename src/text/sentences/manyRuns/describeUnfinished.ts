@@ -11,9 +11,6 @@ export interface ChoiceRuns {
   readonly runs: readonly PlayedRun[];
 }
 
-/** A sentence names at most this many choices, the worst first. */
-const NAMED_MAX = 3;
-
 /**
  * Adds those facts to the sentences about a metric. No recovery is the worst outage, so it comes first
  * if the metric is the outage or grows with it.
@@ -45,36 +42,33 @@ export function describeUnrecovered(
   choices: readonly ChoiceRuns[],
   { faults, isSubset = false }: Scope = {},
 ): readonly string[] {
-  return wordUnrecovered(t, choices, isSubset).map((text) =>
-    capitalized(faults === undefined ? text : t('runs.unrecoveredWhen', { case: faults, text })),
-  );
+  const inCase = (text: string): string =>
+    capitalized(faults === undefined ? text : t('runs.unrecoveredWhen', { case: faults, text }));
+  const counts = choices
+    .map(({ settings, runs }) => ({
+      condition: describeCondition(t, settings) ?? t('runs.unrecoveredUnchanged'),
+      some: runs.filter(({ metrics }) => metrics.isFailing).length,
+      runs: runs.length,
+      count: runs.length,
+    }))
+    .filter(({ runs }) => runs > 0)
+    .toSorted((a, b) => a.some / a.runs - b.some / b.runs);
+  const affected = counts.filter(({ some }) => some > 0);
+  const [best, worst] = [counts[0], affected.at(-1)];
+  if (best === undefined || worst === undefined) return [];
+  if (isSubset || (affected.length === 1 && counts.length > 1))
+    return affected.toReversed().map((one) => inCase(t('runs.unrecoveredChoice', one)));
+  const some = sum(counts.map((one) => one.some));
+  const runs = sum(counts.map((one) => one.runs));
+  if (some === runs) return [inCase(t('runs.unrecoveredAll', { runs, count: runs }))];
+  const total = inCase(t('runs.unrecoveredSome', { some, runs }));
+  if (best.some * worst.runs === worst.some * best.runs) return [total];
+  const [least, most] = [best, worst].map((one) => t('runs.unrecoveredShare', one));
+  return [total, t('runs.unrecoveredRange', { least, most })];
 }
 
-function wordUnrecovered(
-  t: T,
-  choices: readonly ChoiceRuns[],
-  isSubset: boolean,
-): readonly string[] {
-  const counts = choices.map(({ settings, runs }) => ({
-    condition: describeCondition(t, settings) ?? t('runs.unrecoveredUnchanged'),
-    some: runs.filter(({ metrics }) => metrics.isFailing).length,
-    runs: runs.length,
-  }));
-  const affected = counts
-    .filter(({ some }) => some > 0)
-    .toSorted((a, b) => b.some / b.runs - a.some / a.runs);
-  const [worst] = affected;
-  if (worst === undefined) return [];
-  const runs = counts.reduce((sum, one) => sum + one.runs, 0);
-  if (!isSubset && counts.every((one) => one.some === one.runs))
-    return [t('runs.unrecoveredAll', { runs, count: runs })];
-  if (!isSubset && counts.length === 1) return [t('runs.unrecoveredAlone', worst)];
-  const named = affected
-    .slice(0, NAMED_MAX)
-    .map((one) => t('runs.unrecoveredChoice', { ...one, count: one.runs }));
-  const others = affected.slice(NAMED_MAX).reduce((sum, { some }) => sum + some, 0);
-  const parts = others === 0 ? named : [...named, t('runs.unrecoveredOthers', { count: others })];
-  return [t('runs.unrecoveredSome', { choices: parts.join(t('runs.and')) })];
+function sum(counts: readonly number[]): number {
+  return counts.reduce((total, count) => total + count, 0);
 }
 
 /** A run that ends with writes at risk may still lose them, so its count of lost writes is too low. */

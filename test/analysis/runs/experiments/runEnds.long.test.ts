@@ -87,6 +87,23 @@ describe('runs without recovery', () => {
     }
   });
 
+  test('if only some runs do not recover, the headline and the table count them', async () => {
+    const cases = [caseOf('0 kill A', '2..5 kill B')];
+    const question = withFactors(questionOf({ settings: LIGHT, cases, seeds: 6 }), timeouts);
+
+    const experiment = await answered(question);
+
+    const counts = [0, 1, 2].map(
+      (at) =>
+        experiment.many.values(at, 0, 'longestOutageS').filter((one) => one === Infinity).length,
+    );
+    expect(describeAnswer(englishWords(), experiment).slice(0, 2)).toEqual([
+      `The clients did not recover in ${counts.reduce((a, b) => a + b)} of 18 runs.`,
+      `The runs without recovery range from ${counts[0]} of 6 with cluster-node-timeout 1000 to 6 of 6 with cluster-node-timeout 3000.`,
+    ]);
+    expect(answerText(experiment)).toContain(`(no recovery in ${counts[1]} of 6 runs)`);
+  });
+
   test('a count that grows until the run is stopped gives no trend', async () => {
     expect(describeAnswer(englishWords(), await answered(lostShard('failedCommands')))).toEqual([
       'The clients did not recover in any of the 6 runs.',
