@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readCourse } from '../../tools/vite/readCourse.mjs';
 import { playCourse } from '../../tools/build/playCourse.ts';
+import { withoutEngine11Rules } from '../../src/model/formats/lessons/engine11Rules.ts';
 import { engineApi } from '../../src/simulator/engine/engineApi.ts';
 import { HostBench } from '../support/hostBench.ts';
 import { parseWithStandardMetrics, withStandardNames } from '../support/withStandardNames.ts';
@@ -16,10 +17,9 @@ test('the course builds with all its lessons and its run', async () => {
   const course = await readCourse(join(import.meta.dirname, FOLDER));
   if (typeof course === 'string') throw new Error(course);
 
-  expect(course).toMatchObject({
+  expect({ ...course, lessons: course.lessons.map(withoutEngine11Rules) }).toMatchObject({
     title: { en: 'Databases II', zh: '数据库（二）' },
-    // Lesson files have one migration, which renames `atRisk` to `unreplicated` (see
-    // `migrateLesson.ts`).
+    // The migration from version 1 renames `atRisk` to `unreplicated` (see `migrateLesson.ts`).
     lessons: LESSON_FILES.map((file) =>
       parseWithStandardMetrics(
         withStandardNames(readKept(`${FOLDER}/${file}`)).replaceAll('"atRisk"', '"unreplicated"'),

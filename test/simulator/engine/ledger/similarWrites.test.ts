@@ -46,7 +46,9 @@ test.each([2, 5, 9])(
     c.node('B').kill();
     c.run(100);
     compareWithOwnRoutes(c, seen);
-    expect(seen).toContain('safe');
-    expect(seen).toContain('lost');
+    // The killed master's kernel is retransmitting the writes until its replica closes the link.
+    c.node('B/1').kill();
+    compareWithOwnRoutes(c, seen);
+    expect(seen).toEqual(new Set(['safe', 'atRisk', 'lost']));
   },
 );
