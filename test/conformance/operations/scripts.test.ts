@@ -1,12 +1,13 @@
 /** Copied scripts on real servers that differ from the simulated ones. */
 import { spawn } from 'node:child_process';
+import { delimiter, dirname } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { describe, test, vi, type TestContext } from 'vitest';
 import {
   SENTINEL_SETUP,
   STANDALONE_SETUP,
 } from '../../../src/model/formats/setup/sentinelSetup.ts';
-import { isServerMissing } from '../../../tools/realServers/serverPrograms.ts';
+import { isServerMissing, serverProgram } from '../../../tools/realServers/serverPrograms.ts';
 import type { ObservedOptions } from '../../support/observedRun.ts';
 import { copyScript, startRun } from './compareOperations.ts';
 import { POLL, RealTwin } from './RealTwin.ts';
@@ -64,6 +65,21 @@ describe.skipIf(isServerMissing('redis-7.0'))('a script', { concurrent: true }, 
     expect(stdout).toBe('status 1\n');
     expect(stderr).toContain('Connection refused\n脚本失败');
     expect(await twin.ask(1, 'DBSIZE')).toBe('10');
+  });
+
+  test('promotes no replica that has restarted empty', async ({ expect, onTestFinished }) => {
+    const { run, twin } = await deploy(onTestFinished, PLAIN);
+    run.start('kill A').wait(100);
+    await twin.processes[0]?.kill();
+    await twin.processes[1]?.kill();
+    await twin.processes[1]?.start();
+    await twin.ask(1, `REPLICAOF 127.0.0.1 ${twin.portOf(0)}`);
+
+    const { status, stderr } = await twin.shell(copyScript(run, 'promote A/1 takeover'), SHORT);
+
+    expect(status).toBe(1);
+    expect(stderr).toContain('master_link_down_since_seconds:-1');
+    expect(await twin.ask(1, 'ROLE')).toMatch(/^slave/);
   });
 
   test('moves keys with any bytes, although the servers need a password', async ({
@@ -206,5 +222,31 @@ test.skipIf(isServerMissing('valkey-9.1'))(
 
     expect(result).toMatchObject({ status: 0, stderr: '' });
     expect((await inDatabase(2, 'GET f')).stdout).toBe('x\n');
+  },
+);
+
+test.skipIf(isServerMissing('redis-7.0') || isServerMissing('valkey-9.1'))(
+  'a script moves the slots of several databases only with the redis-cli of Valkey',
+  async ({ expect, onTestFinished }) => {
+    const config = { 'cluster-enabled': 'yes', 'cluster-databases': '2' };
+    const run = startRun('valkey-9.1', { topology: { replicasPerMaster: 0 }, config });
+    const twin = new RealTwin(run, 'valkey-9.1');
+    onTestFinished(() => twin.close());
+    await twin.create(10);
+    const inDatabase1 = (node: number, command: string) =>
+      twin.shell(`redis-cli -p ${twin.portOf(node)} -n 1 ${command}`);
+    await inDatabase1(0, 'SET 06S x');
+    const reshard = copyScript(run, 'give slots 0-1 to C');
+    const rebalance = copyScript(run, 'remove A');
+    const PATH = [dirname(serverProgram('redis-7.0')), process.env['PATH']].join(delimiter);
+
+    for (const script of [reshard, rebalance])
+      expect(await twin.shell(script, { PATH })).toMatchObject({
+        status: 1,
+        stderr: expect.stringContaining('keys outside database 0') as string,
+      });
+
+    expect(await twin.shell(reshard)).toMatchObject({ status: 0 });
+    expect((await inDatabase1(2, 'GET 06S')).stdout).toBe('x\n');
   },
 );

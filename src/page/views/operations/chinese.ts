@@ -38,6 +38,7 @@ export const chinese: Translated<typeof english> = {
   about_onlyReplica: 'only_replica 地址 命令：只输出一个从节点的字段。',
   about_byHand: '请用户完成 Redis 之外的更改。在终端中运行时会等待回车。',
   about_waitUntilStopped: '进程管理器可能重启节点，因此要确认节点持续停止了一段时间。',
+  about_checkDatabases: 'check_databases 命令：如果 redis-cli 会丢失某个数据库的键，就停止脚本。',
   about_migrateKeys: 'migrate_keys 槽 主机 端口 用户 源节点：键名可含任意字节，因此始终保留引号。',
   say_failed: '此命令失败：',
   say_failedOrLate: '此命令失败，或未在 {{seconds}} s 内结束：',
@@ -53,6 +54,8 @@ export const chinese: Translated<typeof english> = {
   say_stopOldMaster: '请停止旧主节点 {{address}} 的服务，并保持停止状态。',
   say_stillRunning:
     '{{address}} 仍在运行。请通过它的进程管理器（如 systemd 或 Kubernetes）停止它。',
+  say_otherDatabases:
+    '该主节点在数据库 0 之外还有键，当前的 redis-cli 会删除这些键。请把 Valkey 9 或更高版本的 redis-cli 放在 PATH 的最前面，再重新运行脚本。',
   say_keysLeft: '槽 {{slot}} 中仍有键。',
   say_repair: `可能仍有槽处于迁移状态，可用 redis-cli --cluster check {{address}} 查看。${definitions.finishMigration}`,
   say_stopped: '脚本失败，其余步骤未执行。',

@@ -40,6 +40,8 @@ export const english = {
   about_onlyReplica: 'only_replica ADDRESS COMMAND: prints the fields of one replica.',
   about_byHand: 'Asks for a change outside Redis. On a terminal, it waits for Enter.',
   about_waitUntilStopped: 'A supervisor may restart a node, so it must stay down for a while.',
+  about_checkDatabases:
+    'check_databases COMMAND: stops the script if redis-cli would lose the keys of a database.',
   about_migrateKeys:
     'migrate_keys SLOT HOST PORT USER SOURCE: names stay quoted, because a key can contain any byte.',
   say_failed: 'This command failed:',
@@ -57,6 +59,8 @@ export const english = {
   say_stopOldMaster: 'Stop the service of the old master {{address}}, and keep it stopped.',
   say_stillRunning:
     '{{address}} is running. Stop it through its supervisor, such as systemd or Kubernetes.',
+  say_otherDatabases:
+    'This master has keys outside database 0, which this redis-cli would delete. Put the redis-cli of Valkey 9 or later first on PATH, and run the script again.',
   say_keysLeft: 'Slot {{slot}} still has keys.',
   say_repair: `A slot may still be migrating, which redis-cli --cluster check {{address}} shows. ${definitions.finishMigration}`,
   say_stopped: 'The script failed, and did not run its remaining steps.',

@@ -146,6 +146,15 @@ migrate_keys() {
   done
 }`,
 
+  check_databases: (t) => `# ${t('operations.about_checkDatabases')}
+check_databases() {
+  local reply
+  reply=$("$@" INFO keyspace) || exit 1
+  grep -q '^db[1-9]' <<<"$reply" || return 0
+  grep -qE '^valkey-cli (9|[1-9][0-9])' <<<"$(redis-cli --version)" ||
+    fail "$reply" "${t('operations.say_otherDatabases')}"
+}`,
+
   advise_repair: (t) =>
     `advise_repair() { echo "${t('operations.say_repair', { address: '$1' })}"; }`,
 };

@@ -26,6 +26,7 @@ import {
   requireClusterMaster,
 } from './clusterNodes.ts';
 import {
+  checkHasSynced,
   check,
   checkRole,
   clusterTool,
@@ -192,6 +193,7 @@ export function planClusterPromotion(
         // A peer may still list a recently demoted node as a master without slots.
         `^${id} .*( ${idOf(world, old)}|master.* - .*connected [0-9])`,
       ),
+      ...(how === undefined ? [] : [checkHasSynced(world, node)]),
       sendTolerating(world, [node], clusterFailover(how), 'to a replica'),
       waitFor(world, [node], INFO_REPLICATION, { pattern: 'role:master' }, MANUAL_FAILOVER_US),
     ),

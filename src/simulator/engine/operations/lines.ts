@@ -4,6 +4,7 @@ import type { StepKind } from '../../../model/protocol/Operation.ts';
 import type { NodeIndex } from '../../../model/protocol/WorldInput.ts';
 import { SAVE_CONFIG } from '../../../model/protocol/runbookCommands.ts';
 import type { World } from '../kernel/World.ts';
+import { nodeStatuses } from '../observers/liveNodes.ts';
 import type {
   Action,
   Expectation,
@@ -104,6 +105,15 @@ export function checkRole(
   role: 'master' | 'slave',
 ): OperationLine {
   return check(world, nodes, INFO_REPLICATION, `role:${role}`);
+}
+
+/** Stops a script before it promotes a real replica that is empty, unlike the simulated one. */
+export function checkHasSynced(world: World, replica: NodeIndex): OperationLine {
+  const link = nodeStatuses(world)[replica]?.copy?.link;
+  // An election may have promoted the replica meanwhile.
+  const pattern = '^(role:master|master_link_status:up|master_link_down_since_seconds:[0-9])';
+  const nodes = link === 'up' || link === 'down' ? [replica] : [];
+  return scriptOnly(check(world, nodes, INFO_REPLICATION, pattern));
 }
 
 /** Runs `redis-cli --cluster`, which first connects to `node`. */

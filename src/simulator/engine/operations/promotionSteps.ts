@@ -20,6 +20,7 @@ import {
 } from '../topology/identity.ts';
 import {
   check,
+  checkHasSynced,
   checkRole,
   INFO_REPLICATION,
   saveConfig,
@@ -150,6 +151,7 @@ function takeoverLines(world: World, node: NodeIndex, old: NodeIndex): readonly 
   return [
     scriptOnly(old === node ? '' : `stop_old_master ${quote(addressOf(world, old))}`),
     scriptOnly(check(world, isLinkDown ? [node] : [], INFO_REPLICATION, 'master_link_status:down')),
+    checkHasSynced(world, node),
     send(world, [node], PROMOTE_REPLICA),
   ];
 }
@@ -199,6 +201,7 @@ function planWithSentinel(
       'promote',
       node,
       ...(paused ? [] : [hasReplica]),
+      ...(paused || isChained ? [] : [checkHasSynced(world, node)]),
       send(world, [sentinel], sentinelFailover(name)),
       waitFor(world, [node], INFO_REPLICATION, IS_MASTER),
     ),

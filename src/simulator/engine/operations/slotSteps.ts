@@ -14,7 +14,7 @@ import { slotOwners } from '../topology/slotOwners.ts';
 import { findEntry, idOf, listSlotOwners, requireClusterMaster } from './clusterNodes.ts';
 import { clusterTool, comment, scriptOnly, send, sleep, step, waitForAgreement } from './lines.ts';
 import { addressOf, listReplicas, OperationRefused, requireRunning } from './nodes.ts';
-import { quote, SYNC_US } from './shellText.ts';
+import { forEachText, quote, SYNC_US } from './shellText.ts';
 import { atomicScript, keyByKeyScript, repairScript } from './slotScripts.ts';
 import { KEEP_CHANGES } from './undo.ts';
 
@@ -108,8 +108,14 @@ export function rebalanceStep(
     'moveSlots',
     subject,
     agreement,
+    checkDatabases(world),
     ...withRepairAdvice(world, entry, [rebalance, agreement]),
   );
+}
+
+/** Redis's redis-cli moves only database 0, and the source then deletes the slot's other keys. */
+function checkDatabases(world: World): OperationLine {
+  return scriptOnly(forEachText(world, listSlotOwners(world), (cli) => `check_databases ${cli}`));
 }
 
 /** A script leaves an open slot to its user, because the repair needs every master to reply. */
@@ -147,7 +153,7 @@ export function planMove(
     const isAtomic = operation.isAtomic === true;
     return [
       ...(isLowest && !isAtomic
-        ? [reshard(world, transfer)]
+        ? [checkDatabases(world), reshard(world, transfer)]
         : scriptedMove(world, transfer, isAtomic)),
       agreement,
     ];
