@@ -2,7 +2,7 @@ const { Cluster } = require('ioredis');
 const { startCluster } = require('slotscope');
 
 test('an order survives resharding and a planned failover', async () => {
-  const world = await startCluster();
+  const world = await startCluster({ fastForward: true }); // no timer of the client matters here
   const redis = new Cluster(world.nodes);
   try {
     await redis.set('order', '1');

@@ -1,9 +1,11 @@
 import { createCluster } from 'redis';
 import { startCluster } from 'slotscope';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 
 test('a partitioned master loses acknowledged writes', async () => {
-  await using world = await startCluster({ nodeTimeoutMs: 15_000 });
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval'] });
+  onTestFinished(() => void vi.useRealTimers());
+  await using world = await startCluster({ nodeTimeoutMs: 15_000, timers: vi });
   const redis = createCluster({ rootNodes: world.nodes }).on('error', () => {});
   await redis.connect();
   onTestFinished(() => redis.destroy());
@@ -14,6 +16,6 @@ test('a partitioned master loses acknowledged writes', async () => {
   await world.heal();
   await world.settled();
 
-  expect(await redis.get('order')).toBeNull();
+  expect(await world.until(redis.get('order'))).toBeNull();
   expect(await world.lost()).toMatchObject([{ key: 'order', reason: 'minorityMaster' }]);
 });

@@ -28,7 +28,7 @@ interface Deployment {
 }
 
 async function library(): Promise<Deployment> {
-  const world = await startCluster({ config: FASTEST });
+  const world = await startCluster({ config: FASTEST, fastForward: true });
   return {
     ports: world.nodes.map(({ port }) => port),
     async failOver() {

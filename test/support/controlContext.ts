@@ -14,6 +14,8 @@ export function contextOf(world: LiveWorld, recorder = new WorkloadRecorder(0)):
     give: (input) => world.give(input),
     recorder: () => recorder,
     fastForward: needsBridge,
+    advance: needsBridge,
+    waitsForClients: needsBridge,
     setSkipping: needsBridge,
     tap: new ClientTap({ toNodes: needsBridge, toClients: needsBridge, reset: needsBridge }),
     add: needsBridge,

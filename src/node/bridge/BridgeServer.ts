@@ -90,7 +90,9 @@ export class BridgeServer {
       const isOfNode = nodes === null || nodes.includes(ends?.node ?? -1);
       return isOfNode && (caller === undefined || caller === ends?.caller);
     };
-    return [...this.connections.values()].filter((one) => isChosen(one) && one.reset()).length;
+    const { length } = [...this.connections.values()].filter((one) => isChosen(one) && one.reset());
+    if (length > 0) this.tap.noteDrop();
+    return length;
   }
 
   close(): void {

@@ -8,6 +8,7 @@ import type { OutsideInput } from '../../model/protocol/WorldInput.ts';
 
 /** The handshakes of client libraries are a few hundred bytes long. */
 const HANDSHAKE_BYTES_MAX = 2_048;
+const QUIT = /(?:^|\n)quit\r\n$/i;
 
 export interface TappedConnection {
   readonly conn: number;
@@ -15,6 +16,7 @@ export interface TappedConnection {
   /** The first bytes that the client sent, in which it may name itself. They can contain a password. */
   handshake: string;
   hasHadReply: boolean;
+  hasSentQuit?: true;
 }
 
 export interface TapListener {
@@ -48,11 +50,23 @@ export class ClientTap {
   /** The open connections, by ID. */
   readonly connections = new Map<number, TappedConnection>();
   private readonly ends: TapEnds;
+  /** Set when a node ends a connection. It lists the nodes that clients have left by themselves since. */
+  private leftSinceDrop: Set<number> | null = null;
   private held: Traffic | null = null;
   private partition: Partition | null = null;
 
   constructor(ends: TapEnds) {
     this.ends = ends;
+  }
+
+  /**
+   * Whether a client is connected or may be trying to reconnect. A client that a node has
+   * disconnected counts until some client closes a connection to a server by itself. A connection to a
+   * Sentinel does not show that, because a client opens and closes one for each attempt.
+   */
+  hasClients(isSentinel: (node: number) => boolean): boolean {
+    if (this.connections.size > 0) return true;
+    return this.leftSinceDrop !== null && [...this.leftSinceDrop].every(isSentinel);
   }
 
   give(input: OutsideInput, node: number): void {
@@ -67,7 +81,7 @@ export class ClientTap {
     if (input.type === 'outside.data') this.noteRequest(input.conn, input.bytes);
     if (this.held === null) this.sendToNodes(input);
     else this.held.inputs.push(input);
-    if (input.type === 'outside.close') this.noteClose(input.conn);
+    if (input.type === 'outside.close') this.noteClose(input.conn, 'client');
   }
 
   deliver(events: readonly OutsideEvent[]): void {
@@ -77,7 +91,7 @@ export class ClientTap {
       for (const event of events) if (this.isCut(event.conn)) partition.events.push(event);
     for (const event of passing) {
       if (event.kind === 'data') this.noteReply(event.conn, event.pieces[0] ?? '');
-      else if (event.kind !== 'full') this.noteClose(event.conn);
+      else if (event.kind !== 'full') this.noteClose(event.conn, 'node');
     }
     if (this.held === null) this.ends.toClients(passing);
     else for (const event of passing) this.held.events.push(event);
@@ -110,6 +124,11 @@ export class ClientTap {
     else this.held = { ...this.held, inputs: [...partition.inputs, ...this.held.inputs] };
   }
 
+  /** Notes that the bridge has reset connections, which their clients will open again. */
+  noteDrop(): void {
+    this.leftSinceDrop = new Set();
+  }
+
   /** Resets a connection, whose held replies then never reach the client. */
   reset(conn: number): void {
     this.ends.reset(conn);
@@ -120,6 +139,7 @@ export class ClientTap {
     this.listener = null;
     this.held = null;
     this.partition = null;
+    this.leftSinceDrop = null;
     this.connections.clear();
   }
 
@@ -141,6 +161,7 @@ export class ClientTap {
     if (connection === undefined) return;
     const room = HANDSHAKE_BYTES_MAX - connection.handshake.length;
     if (room > 0) connection.handshake += ownCopy(bytes, 0, Math.min(room, bytes.length));
+    if (QUIT.test(bytes.slice(-8))) connection.hasSentQuit = true;
     this.listener?.onRequest(connection, bytes);
   }
 
@@ -151,10 +172,12 @@ export class ClientTap {
     this.listener?.onReply(connection, start);
   }
 
-  private noteClose(conn: number): void {
+  private noteClose(conn: number, by: 'client' | 'node'): void {
     const connection = this.connections.get(conn);
     if (connection === undefined) return;
     this.connections.delete(conn);
+    if (by === 'node' && !connection.hasSentQuit) this.leftSinceDrop = new Set();
+    else this.leftSinceDrop?.add(connection.node);
     this.listener?.onClose(connection);
   }
 }

@@ -7,7 +7,6 @@ import { lookup } from 'node:dns/promises';
 import { isIP } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { liveEngineApi } from '../../playback/host/live/liveEngineApi.ts';
-import type { LiveWorld } from '../../playback/host/live/LiveWorld.ts';
 import { mapTexts } from '../../model/formats/secrets/mapTexts.ts';
 import { hasExcessiveGossip } from '../../model/protocol/hasExcessiveGossip.ts';
 import { isLoopback } from './access.ts';
@@ -16,18 +15,16 @@ import { BridgeServer } from './BridgeServer.ts';
 import type { ControlContext } from './control/ControlContext.ts';
 import { ControlServer } from './control/ControlServer.ts';
 import { crashText } from './crashText.ts';
-import { recordingExpiry } from './explain/skippedExpiry.ts';
-import { fastForward, type AdvanceTimers } from './fastForward.ts';
 import type { TwinOptions } from './files/loadTwin.ts';
 import { hiderOf } from './livePasswords.ts';
 import { MemoryWatch } from './MemoryWatch.ts';
 import { nodeCount, type BridgeOptions } from './parseOptions.ts';
 import { inFreeBlock, sparePort, type PortBlock } from './PortBlock.ts';
 import { protectedModeWarning } from './protectedMode.ts';
+import { TimePasser, type Skipping } from './TimePasser.ts';
 import { RealClock } from './RealClock.ts';
 import { monotonicMs, wallMs } from './realTime.ts';
 import type { PageServer } from './ui/PageServer.ts';
-import { waitInRealTime } from './waitInRealTime.ts';
 import { nearestServerNotice } from '../../model/formats/settings/nearestServer.ts';
 import '../../simulator/engine/lua.ts';
 
@@ -51,8 +48,7 @@ export class OpenBridge {
   /** The control port and page URL that were actually opened, or null if not requested. */
   controlPort: number | null = null;
   pageUrl: string | null = null;
-  /** Set if fast-forwarding also advances the fake timers of a test. */
-  advanceTimers: AdvanceTimers | null = null;
+  readonly time: TimePasser;
   private readonly options: BridgeOptions | TwinOptions;
   private readonly ip: string;
   private readonly hosting: BridgeHosting;
@@ -61,7 +57,6 @@ export class OpenBridge {
   /** The reserved ports. The list is empty if the first port was given. */
   private readonly blocks: PortBlock[] = [];
   private session: WorldSession;
-  private maySkip = true;
   private memory: MemoryWatch | null = null;
   private pages: PageServer | null = null;
 
@@ -93,18 +88,18 @@ export class OpenBridge {
     this.server = new BridgeServer(world, clock, options.host, hosting.log, () => this.onTurn());
     this.opened.push(this.server);
     const { loop, starts } = this.server;
+    const { tap } = this.server;
+    this.time = new TimePasser({ loop, tap, session: () => this.session, log: hosting.log });
     loop.keepsProcessAlive = !hosting.isInTestProcess;
     this.context = {
       act: (work) => loop.act(work),
       give: (input) => starts.give(input),
       recorder: () => this.session.recorder,
-      fastForward: async (us, isDone) => {
-        const skippedUs = await this.passTime(us, isDone);
-        await this.server.updatePorts();
-        return skippedUs;
-      },
-      setSkipping: (isAllowed) => this.setSkipping(isAllowed),
-      tap: this.server.tap,
+      fastForward: (us, isDone) => this.withOpenPorts(this.time.wait(us, isDone)),
+      advance: (us) => this.withOpenPorts(this.time.skip(us, () => false)),
+      waitsForClients: () => this.time.waitsForClients,
+      setSkipping: (skipping) => this.setSkipping(skipping),
+      tap,
       add: (inputAt) => starts.add(inputAt, (taken) => this.nextPort(taken)),
       reset: () => starts.inTurn(() => this.reset()),
       disconnect: (nodes, caller) => this.server.disconnect(nodes, caller),
@@ -134,19 +129,17 @@ export class OpenBridge {
     for (const each of [...this.opened.splice(0), ...this.blocks.splice(0)]) each.close();
   }
 
-  private passTime(us: number, isDone: (world: LiveWorld) => boolean): Promise<number | null> {
-    const { loop } = this.server;
-    if (this.advanceTimers !== null) return fastForward(loop, us, isDone, this.advanceTimers);
-    if (!this.maySkip) return waitInRealTime(loop, us, isDone);
-    return recordingExpiry(this.session.world, this.hosting.log, () =>
-      fastForward(loop, us, isDone, null),
-    );
+  private async withOpenPorts(passing: Promise<number | null>): Promise<number | null> {
+    const passedUs = await passing;
+    await this.server.updatePorts();
+    return passedUs;
   }
 
   /** Without fake timers, a manual clock cannot stay with the clients' timers, so it becomes a real one. */
-  private setSkipping(isAllowed: boolean): void {
-    this.maySkip = isAllowed;
-    if (isAllowed || this.advanceTimers !== null || !this.session.clock.isRepeatable) return;
+  private setSkipping(skipping: Skipping): void {
+    this.time.skipping = skipping;
+    if (skipping !== 'off' || this.time.advanceTimers !== null || !this.session.clock.isRepeatable)
+      return;
     const { nowUs } = this.session.world;
     // The nodes' wall clocks keep their offset from real time, because a jump would put Sentinels in TILT.
     const clock = new RealClock(nowUs, wallMs() * 1_000 - nowUs);
@@ -179,7 +172,7 @@ export class OpenBridge {
 
   private reset(): Promise<void> {
     this.session = this.begin();
-    this.maySkip = true;
+    this.time.skipping = 'on';
     this.pages?.detachAll();
     return this.server.replaceWorld(this.session.world, this.session.clock);
   }

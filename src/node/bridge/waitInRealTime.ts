@@ -18,7 +18,7 @@ export async function waitInRealTime(
     // This rejects if the simulation has been closed.
     await loop.fastForward(0);
     const waitedUs = Math.floor((monotonicMs() - startMs) * 1_000);
-    if (loop.act(isDone)) return waitedUs;
+    if (loop.act(isDone)) return polls === 1 ? 0 : waitedUs;
     if (waitedUs >= usMax) return null;
     await sleep(Math.min(polls, POLL_MS_MAX, (usMax - waitedUs) / 1_000));
   }

@@ -4,7 +4,7 @@ import { startSentinel, startServer } from '../../../src/node/bridge/library/ind
 import { kept, plainClient, sentinelClient } from './clients.ts';
 
 test('lag() loses a write with its master, and lost() names every key that a script wrote', async () => {
-  const world = await kept(startSentinel());
+  const world = await kept(startSentinel({ fastForward: true }));
   const redis = sentinelClient(world);
   await world.lag(30_000);
   await redis.eval(
@@ -43,7 +43,7 @@ test('lag() can delay one replica, and refuses a master', async () => {
 });
 
 test('explain() and until() name a client that still waits for a replaced master', async () => {
-  const world = await kept(startSentinel());
+  const world = await kept(startSentinel({ fastForward: true }));
   const redis = sentinelClient(world);
   await redis.ping();
   expect(await world.waiting()).toEqual([]);
@@ -62,7 +62,7 @@ test('explain() and until() name a client that still waits for a replaced master
 });
 
 test('a blocked command is found behind answered ones, and a password is never shown', async () => {
-  const world = await kept(startServer({ clock: 'manual' }));
+  const world = await kept(startServer({ fastForward: true, clock: 'manual' }));
   const [first, second] = [plainClient(world), plainClient(world)];
   await Promise.all([first.ping(), second.ping()]);
   void first.pipeline().set('a', '1').wait(1, 0).exec();

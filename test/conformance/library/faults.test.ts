@@ -7,7 +7,7 @@ import { runProgram } from '../bridge/runProgram.ts';
 import { clusterClient, kept, plainClient } from './clients.ts';
 
 test('a partitioned master loses the writes that it accepted, and lost() lists them', async () => {
-  const world = await kept(startCluster({ nodeTimeoutMs: 60_000 }));
+  const world = await kept(startCluster({ fastForward: true, nodeTimeoutMs: 60_000 }));
   const redis = clusterClient(world);
   await redis.set('订单', 'old');
   await world.settled();
@@ -28,7 +28,7 @@ test('a partitioned master loses the writes that it accepted, and lost() lists t
 });
 
 test('scripts run, and one whose write is lost is named', async () => {
-  const world = await kept(startCluster({ nodeTimeoutMs: 60_000 }));
+  const world = await kept(startCluster({ fastForward: true, nodeTimeoutMs: 60_000 }));
   const script = "return redis.call('incr', KEYS[1])";
   const redis = clusterClient(world);
   const master = await world.ownerOf('count');
@@ -44,7 +44,9 @@ test('scripts run, and one whose write is lost is named', async () => {
 });
 
 test('pause, power and clock', async () => {
-  const world = await kept(startServer({ config: { appendonly: 'yes', appendfsync: 'always' } }));
+  const world = await kept(
+    startServer({ fastForward: true, config: { appendonly: 'yes', appendfsync: 'always' } }),
+  );
   const redis = plainClient(world);
   await redis.set('session', '1', 'EX', 86_400 * 30);
   let answer: string | null = null;
@@ -85,7 +87,7 @@ test('disks, and a restart with directives', async () => {
 });
 
 test('faults between a client and its node: silence, lost replies, latency and resets', async () => {
-  const world = await kept(startServer());
+  const world = await kept(startServer({ fastForward: true }));
   const redis = plainClient(world);
   const answers: number[] = [];
   await redis.ping();

@@ -159,7 +159,7 @@ test('reset() restores the initial world on the same ports, at the current real 
 });
 
 test('Sentinels are not in TILT after a reset, and fail over again', async () => {
-  const world = await kept(startSentinel());
+  const world = await kept(startSentinel({ fastForward: true }));
   const redis = sentinelClient(world);
   for (let round = 0; round < 2; round++) {
     expect(await world.settled({ withinMs: 0 })).toBe(0);

@@ -9,7 +9,7 @@ import {
 import { clusterClient, kept, plainClient, sentinelClient } from './clients.ts';
 
 test('ten failovers of a cluster lose nothing that had settled', async () => {
-  const world = await kept(startCluster());
+  const world = await kept(startCluster({ fastForward: true }));
   const redis = clusterClient(world);
   for (let round = 1; round <= 10; round++) {
     await redis.incr('order');
@@ -27,7 +27,7 @@ test('ten failovers of a cluster lose nothing that had settled', async () => {
 });
 
 test('ten failovers by Sentinels lose nothing that had settled', async () => {
-  const world = await kept(startSentinel());
+  const world = await kept(startSentinel({ fastForward: true }));
   const redis = sentinelClient(world);
   for (let round = 1; round <= 10; round++) {
     await redis.incr('order');
@@ -42,7 +42,10 @@ test('ten failovers by Sentinels lose nothing that had settled', async () => {
 });
 
 test('node-redis finds the new master of a cluster, and that of Sentinels', async () => {
-  const [cluster, watched] = [await kept(startCluster()), await kept(startSentinel())];
+  const [cluster, watched] = [
+    await kept(startCluster({ fastForward: true })),
+    await kept(startSentinel({ fastForward: true })),
+  ];
   const one = createCluster({
     rootNodes: cluster.nodes,
     topologyRefreshOnReconnectionAttemptStrategy: 10,
@@ -97,7 +100,7 @@ test('a client receives events during a fast-forward in order, and can react to 
 });
 
 test('a client that writes continuously does not delay a failover, and every lost write is reported', async () => {
-  const world = await kept(startCluster());
+  const world = await kept(startCluster({ fastForward: true }));
   const redis = clusterClient(world);
   let [acked, isOver] = [await redis.incr('count'), false];
   const writing = (async () => {
@@ -115,7 +118,7 @@ test('a client that writes continuously does not delay a failover, and every los
 });
 
 test('until() fast-forwards for a blocked command and for a condition', async () => {
-  const world = await kept(startServer());
+  const world = await kept(startServer({ fastForward: true }));
   const redis = plainClient(world);
   await redis.set('lock', '1', 'EX', 1_000);
 

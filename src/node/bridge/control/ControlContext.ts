@@ -6,6 +6,7 @@ import type { WorkloadRecorder } from '../../../playback/host/live/WorkloadRecor
 import type { RequestError } from '../../../model/protocol/messages.ts';
 import type { ProcessAddInput, WorldInput } from '../../../model/protocol/WorldInput.ts';
 import type { ClientTap } from '../ClientTap.ts';
+import type { Skipping } from '../TimePasser.ts';
 
 export interface ControlContext {
   /** Advances the simulation to the current time, then runs `work` on it. */
@@ -21,7 +22,7 @@ export interface ControlContext {
   ) => Promise<Result<number, RequestError>>;
   readonly recorder: () => WorkloadRecorder;
   /**
-   * Fast-forwards until `isDone` returns true.
+   * Fast-forwards until `isDone` returns true, or waits in real time if `setSkipping` requires it.
    *
    * @returns the time skipped in µs, or null if `isDone` is still false after `usMax`
    */
@@ -29,11 +30,12 @@ export interface ControlContext {
     usMax: number,
     isDone: (world: LiveWorld) => boolean,
   ) => Promise<number | null>;
-  /**
-   * Chooses whether `fastForward` may skip time that the clients' timers do not skip. Otherwise it
-   * waits in real time, until the next RESET.
-   */
-  readonly setSkipping: (isAllowed: boolean) => void;
+  /** Skips this much time, also while clients are connected, unless skipping is off. */
+  readonly advance: (us: number) => Promise<unknown>;
+  /** Whether `fastForward` takes real time only because the simulation has clients. */
+  readonly waitsForClients: () => boolean;
+  /** Chooses, until the next RESET, when a wait may skip time that the clients' timers do not skip. */
+  readonly setSkipping: (skipping: Skipping) => void;
   /** The traffic of the real clients. */
   readonly tap: ClientTap;
   /** Replaces the simulation with a new one built from the same options. */

@@ -14,7 +14,7 @@ import { OK, type ControlCommand } from './ControlCommand.ts';
 import { ControlRefusal, type ControlContext } from './ControlContext.ts';
 import { parseDurationUs } from './timeCommands.ts';
 
-const BEGIN_SYNTAX = 'name [AT command] [KEY key] [NTH n] [HOLD ms]';
+const BEGIN_SYNTAX = 'name [AT command] [KEY key] [NTH n] [HOLD ms] [REPAIR slow]';
 /** The clients count as idle after this much real time without traffic. */
 const IDLE_MS = 40;
 const IDLE_TRIES = 15;
@@ -52,6 +52,7 @@ function readName(context: ControlContext, text: string): FaultPlan['name'] {
 function readPlan(context: ControlContext, [name = '', ...left]: readonly string[]): FaultPlan {
   const point = { command: 'any-write', key: null as string | null, nth: 1 };
   let holdUs: number | null = null;
+  let isRepairSlow = false;
   while (left.length > 0) {
     const hasValue = left.length > 1;
     const [word = '', value = ''] = left.splice(0, 2);
@@ -60,9 +61,10 @@ function readPlan(context: ControlContext, [name = '', ...left]: readonly string
     else if (option === 'KEY' && hasValue) point.key = textOf(value);
     else if (option === 'NTH' && /^[1-9]\d{0,8}$/.test(value)) point.nth = Number(value);
     else if (option === 'HOLD') holdUs = parseDurationUs(value);
+    else if (option === 'REPAIR' && value.toLowerCase() === 'slow') isRepairSlow = true;
     else throw new ControlRefusal(`usage: FAULT-BEGIN ${BEGIN_SYNTAX}`);
   }
-  return { name: readName(context, name), point, holdUs };
+  return { name: readName(context, name), point, holdUs, isRepairSlow };
 }
 
 /** A client that has just been created is still connecting, and the fault is not meant for that. */
@@ -76,7 +78,7 @@ async function awaitIdleClients({ tap, fastForward }: ControlContext): Promise<v
 
 async function begin(context: ControlContext, words: readonly string[]): Promise<RespReply> {
   const plan = readPlan(context, words);
-  context.setSkipping(false);
+  context.setSkipping('off');
   await awaitIdleClients(context);
   if (findRun(context)?.hasEnded === false)
     throw new ControlRefusal('a fault has already begun; send FAULT-END first');
@@ -117,7 +119,7 @@ export const STANDARD_FAULT_COMMANDS: Readonly<Record<string, ControlCommand>> =
     forms: [
       `FAULT-BEGIN ${BEGIN_SYNTAX} - inject a standard fault at the clients' next write, and then repair it`,
     ],
-    words: [1, 9],
+    words: [1, 11],
     run: begin,
   },
   'FAULT-END': {

@@ -35,7 +35,18 @@ export const TIME_COMMANDS: Readonly<Record<string, ControlCommand>> = {
     syntax: 'ms',
     forms: ['ADVANCE ms - fast-forward simulated time by ms'],
     words: [1, 1],
-    run: (context, [ms]) => context.fastForward(parseDurationUs(ms), () => false).then(() => OK),
+    run: (context, [ms]) => context.advance(parseDurationUs(ms)).then(() => OK),
+  },
+  IDLE: {
+    syntax: 'ms',
+    forms: [
+      'IDLE ms - let ms pass as SETTLED does, and return 1 if the next wait takes real time because of a client',
+    ],
+    words: [1, 1],
+    run: async (context, [ms]) => {
+      await context.fastForward(parseDurationUs(ms), () => false);
+      return Number(context.waitsForClients());
+    },
   },
   SETTLED: {
     syntax: '[ms]',
@@ -47,14 +58,15 @@ export const TIME_COMMANDS: Readonly<Record<string, ControlCommand>> = {
     data: (context, [ms]) => settle(context, ms),
   },
   'FAST-FORWARD': {
-    syntax: 'ON|OFF',
+    syntax: 'ON|OFF|AUTO',
     forms: [
-      "FAST-FORWARD ON|OFF - with OFF, commands wait in real time, so that the clients' timers keep up",
+      "FAST-FORWARD ON|OFF|AUTO - with OFF, commands wait in real time, so that the clients' timers keep up; with AUTO, all but ADVANCE do while a client is connected",
     ],
     words: [1, 1],
     run: (context, [word = '']) => {
-      if (!/^(?:on|off)$/i.test(word)) throw new ControlRefusal('usage: FAST-FORWARD ON|OFF');
-      context.setSkipping(word.toUpperCase() === 'ON');
+      const skipping = (['on', 'off', 'auto'] as const).find((one) => one === word.toLowerCase());
+      if (skipping === undefined) throw new ControlRefusal('usage: FAST-FORWARD ON|OFF|AUTO');
+      context.setSkipping(skipping);
       return OK;
     },
   },

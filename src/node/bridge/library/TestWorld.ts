@@ -35,7 +35,8 @@ export class TestWorld implements Api.World {
   readonly #sentinelNames = new Set<string>();
   readonly #untrack: () => void;
   #all: readonly Api.NodeInfo[] = [];
-  #maySkip = true;
+  /** The argument of the latest FAST-FORWARD, which a reset keeps. */
+  #skipping = 'ON';
   #closed: Promise<() => FinalState> | null = null;
 
   constructor(transport: Transport, { nodes }: Api.Status, clocks: Clocks) {
@@ -70,8 +71,10 @@ export class TestWorld implements Api.World {
     const sent = args.map((arg) => bytesOf(arg instanceof Uint8Array ? arg : String(arg)));
     try {
       const answer = await this.#transport.control(sent);
-      if (/^(?:FAST-FORWARD|FAULT-BEGIN|RESET)$/i.test(sent[0] ?? ''))
-        this.#maySkip = /^(?:RESET|FAST-FORWARD ON)$/i.test(sent.join(' '));
+      const [name, word = ''] = sent.slice(0, 2).map((one) => one.toUpperCase());
+      if (name === 'FAST-FORWARD') this.#skipping = word;
+      if (name === 'FAULT-BEGIN') this.#skipping = 'OFF';
+      if (name === 'RESET') await this.#transport.control(['FAST-FORWARD', this.#skipping]);
       if (CHANGES_ADDRESSES.test(sent[0] ?? '')) await this.status();
       return answer;
     } catch (thrown) {
@@ -92,13 +95,11 @@ export class TestWorld implements Api.World {
   until<T>(condition: () => T, options?: Api.UntilOptions): Promise<Api.Truthy<Awaited<T>>>;
   until<T>(promise: PromiseLike<T>, options?: Api.UntilOptions): Promise<T>;
   until(wanted: Parameters<typeof until>[0], options: Api.UntilOptions = {}): Promise<unknown> {
-    return until(wanted, this, options, { ...this.#clocks, maySkip: this.#maySkip });
+    return until(wanted, this, options, { ...this.#clocks, maySkip: this.#skipping !== 'OFF' });
   }
 
   async reset(): Promise<void> {
-    const maySkip = this.#maySkip;
     await this.control('RESET');
-    if (!maySkip) await this.control('FAST-FORWARD', 'OFF');
   }
 
   async ownerOf(key: string | Uint8Array): Promise<Api.Address> {

@@ -47,19 +47,23 @@ function checkCount(option: string, value: number | undefined): void {
 type Words = readonly (string | number)[];
 
 /** @param usual the outcome of the same work without a fault */
-export function beginWords({ at, holdMs }: FaultOptions, usual: FaultOutcome | undefined): Words {
+export function beginWords(
+  { at, holdMs, thorough }: FaultOptions,
+  usual: FaultOutcome | undefined,
+): Words {
   const command = at?.command ?? chooseKind(at, usual);
   const key = isSet(at?.key) ? ['KEY', at.key] : [];
   const hold = isSet(holdMs) ? ['HOLD', holdMs] : [];
-  return ['AT', command, ...key, 'NTH', at?.nth ?? 1, ...hold];
+  const repair = thorough === true ? ['REPAIR', 'slow'] : [];
+  return ['AT', command, ...key, 'NTH', at?.nth ?? 1, ...hold, ...repair];
 }
 
 /** The arguments of the control command that injects a fault at the first occurrence of this write. */
 export function wordsForFaultAtWrite(
-  { holdMs }: FaultOptions,
+  options: FaultOptions,
   { command, key }: DistinctWrite,
 ): Words {
-  return beginWords({ holdMs, at: { command, key: key ?? undefined } }, undefined);
+  return beginWords({ ...options, at: { command, key: key ?? undefined } }, undefined);
 }
 
 function chooseKind(at: FaultOptions['at'], usual: FaultOutcome | undefined): CommandKind {

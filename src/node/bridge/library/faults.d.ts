@@ -15,7 +15,8 @@ export type FaultName =
 export interface FaultOptions {
   /**
    * Also strikes each distinct write of the work, at most ten, and adds the faults `sentinel-failover`
-   * and `split-clients`. Default: false.
+   * and `split-clients`. It also tests the ten seconds in which an old master that has returned accepts
+   * writes. Default: false.
    */
   readonly thorough?: boolean | undefined;
   /** The faults to run, after the run without a fault. Default: the usual ones that apply to the deployment. */

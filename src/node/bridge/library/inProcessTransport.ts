@@ -38,7 +38,7 @@ export async function inProcessTransport(flags: readonly string[]): Promise<Tran
           : thrown;
       }
     },
-    useTimers: (advance) => void (bridge.advanceTimers = advance),
+    useTimers: (advance) => void (bridge.time.advanceTimers = advance),
     async close() {
       bridge.close();
       rememberPasswords(context.act(passwordsOf));

@@ -2,6 +2,7 @@
  * The entry point of `import { startCluster } from 'slotscope'`. The package ships `slotscope.d.ts`
  * unchanged as its types, for `import` and for `require`.
  */
+import { isSet } from './checkOptions.ts';
 import { childTransport } from './childTransport.ts';
 import { timersOf } from './fakeTimers.ts';
 import { showFileFacts } from './fileFacts.ts';
@@ -69,7 +70,8 @@ async function start<W extends TestWorld>(
     await world.settled({ withinMs: LATE_MS });
     // The test may install its fake timers only after the world has started.
     if (advanceTimers !== null) transport.useTimers?.(advanceTimers);
-    if (given.fastForward === false) await world.control('FAST-FORWARD', 'OFF');
+    const skipping = given.fastForward ? 'ON' : 'OFF';
+    await world.control('FAST-FORWARD', isSet(given.fastForward) ? skipping : 'AUTO');
     currentSeed()?.worlds.push(world);
     return world;
   } catch (thrown) {

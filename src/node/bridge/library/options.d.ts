@@ -68,8 +68,9 @@ export interface WorldOptions {
    */
   readonly timers?: FakeTimers | undefined;
   /**
-   * With `false`, `advance`, `settled`, `until` and the operations wait in real time, so that no key
-   * expires before a client's timer could renew it. It has no effect with `timers`. Default: true.
+   * By default, `settled`, `until` and the operations wait in real time while a client is connected,
+   * so that its timers run, and only `advance` skips time. With `true`, all of them skip. With
+   * `false`, none does. It has no effect with `timers`.
    */
   readonly fastForward?: boolean | undefined;
   /** Opens the control port for other programs. Pass a port number, or `true` for any free port. */
@@ -232,7 +233,7 @@ export interface UpgradeOptions extends RolloutOptions {
 }
 
 export interface UntilOptions {
-  /** Maximum simulated time to fast-forward, in ms. Default: 60000, or 5000 in a world that skips no time. */
+  /** Maximum simulated time to wait, in ms. Default: 60000, or 5000 with `fastForward: false` and in `forEachFault`. */
   readonly withinMs?: number | undefined;
   /** Real time to keep waiting after `withinMs`, so that client timers can fire. Default: 3000, or 0 if they already have. */
   readonly graceMs?: number | undefined;

@@ -97,19 +97,19 @@ export interface World extends AsyncDisposable {
    */
   advance(ms: number): Promise<void>;
   /**
-   * Fast-forwards until all failures have been detected, failovers and slot migrations have finished, all nodes agree
+   * Waits until all failures have been detected, failovers and slot migrations have finished, all nodes agree
    * and all replicas are in sync. After `withinMs` of simulated time (default: 30 minutes), rejects
-   * with the condition that is still unmet.
+   * with the condition that is still unmet. The option `fastForward` says when the wait is skipped.
    *
    * @returns the simulated time that it took, in ms
    */
   settled(options?: { readonly withinMs?: number | undefined }): Promise<number>;
   /**
-   * Fast-forwards until `condition` returns a truthy value, and resolves with that value. If
+   * Waits, as `settled` does, until `condition` returns a truthy value, and resolves with that value. If
    * `condition` throws, it is retried.
    */
   until<T>(condition: () => T, options?: UntilOptions): Promise<Truthy<Awaited<T>>>;
-  /** Fast-forwards until `promise` settles, then resolves or rejects with its result. */
+  /** Waits until `promise` settles, then resolves or rejects with its result. */
   until<T>(promise: PromiseLike<T>, options?: UntilOptions): Promise<T>;
   /**
    * Restores the initial state on the same ports, with no data, no faults and the clocks at real
@@ -209,7 +209,7 @@ export interface World extends AsyncDisposable {
   forceError(command: string, error: string, options?: ErrorOptions): Promise<void>;
 
   /**
-   * Promotes a replica with CLUSTER FAILOVER, SENTINEL FAILOVER or FAILOVER, and fast-forwards until it
+   * Promotes a replica with CLUSTER FAILOVER, SENTINEL FAILOVER or FAILOVER, and waits until it
    * is a master.
    */
   failover(replica: NodeRef, options?: FailoverOptions): Promise<void>;
@@ -231,24 +231,24 @@ export interface World extends AsyncDisposable {
    * slots and replicas are first moved to the other masters.
    */
   removeNode(node: NodeRef): Promise<void>;
-  /** Shuts the nodes down gracefully with SIGTERM, and fast-forwards until they have exited. */
+  /** Shuts the nodes down gracefully with SIGTERM, and waits until they have exited. */
   shutdown(nodes: Nodes): Promise<void>;
   /** Shuts down and restarts every running node in turn: replicas, masters, and then Sentinels. */
   rollingRestart(options?: RollingRestartOptions): Promise<void>;
   /**
-   * Stops the nodes as their supervisor does, with SIGKILL after the grace period, and fast-forwards
+   * Stops the nodes as their supervisor does, with SIGKILL after the grace period, and waits
    * until they have exited. They stay down until `restart()`.
    */
   stop(nodes: Nodes): Promise<void>;
   /**
-   * Deletes the nodes' pods, and fast-forwards until their processes have exited. Each new pod starts
+   * Deletes the nodes' pods, and waits until their processes have exited. Each new pod starts
    * later on the same port. It requires the supervisor `kubernetes` or `docker`.
    */
   deletePod(nodes: Nodes): Promise<void>;
   /** Replaces the pods on the nodes' machines in turn, in the same way as `rollout()`. */
   drain(nodes: Nodes, options?: RolloutOptions): Promise<void>;
   /**
-   * Replaces every pod as a StatefulSet does, from the last node to the first, and fast-forwards until
+   * Replaces every pod as a StatefulSet does, from the last node to the first, and waits until
    * the last pod is ready. If the rollout is stuck, it rejects with the nodes that are not ready,
    * and the rollout keeps waiting for them.
    */
@@ -297,7 +297,7 @@ export interface SentinelWorld extends World {
   readonly name: string;
   /** Returns the current master, as reported by the Sentinels. */
   master(name?: string): Promise<Address>;
-  /** Starts another Sentinel, and fast-forwards until the others know it. */
+  /** Starts another Sentinel, and waits until the others know it. */
   addSentinel(): Promise<Address>;
 }
 

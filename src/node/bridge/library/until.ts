@@ -1,5 +1,5 @@
 /**
- * Fast-forwards until the caller's condition holds.
+ * Lets simulated time pass until the caller's condition holds. The bridge decides whether it is skipped.
  *
  * An async condition may depend on simulated time (a blocked command) or on real time (a client's
  * reconnect timer). Simulated time therefore keeps advancing, slowly, while the condition's promise
@@ -55,15 +55,21 @@ export async function until(
   if (!(withinMs >= 0 && graceMs >= 0))
     throw new TypeError('slotscope: withinMs and graceMs must be non-negative numbers');
   const ask = (): Promise<Answer> => answerOf(isCondition ? wanted : () => wanted);
+  const idle = async (ms: number): Promise<boolean> => (await world.control('IDLE', ms)) === 1;
+  // The question comes first, so that a promise that rejects early has a handler.
+  let question: Promise<Answer> | null = ask();
+  let waitsForClients = await idle(0);
   let skippedMs = 0;
   let endMs = Infinity;
   let last: Answer | null = null;
-  for (let question: Promise<Answer> | null = null; ;) {
+  for (;;) {
+    const startMs = monotonicMs();
+    const followsRealTime = waitsForClients && !isWorldManual;
     question ??= ask();
     // With a manual clock the condition first gets all the round trips that it needs, so that the
     // number of steps does not depend on the speed of the machine.
     if (isWorldManual) await world.advance(0);
-    const isPatient = !(hasFakeTimers || isRealTime) || endMs < Infinity;
+    const isPatient = !(hasFakeTimers || isRealTime || followsRealTime) || endMs < Infinity;
     const answer: Answer | null = await (isPatient
       ? withinRealTime(POLL_TIMEOUT_MS, question)
       : Promise.race([question, Promise.resolve(null)]));
@@ -72,7 +78,8 @@ export async function until(
       if ('thrown' in answer && !isCondition) throw answer.thrown;
       [last, question] = [answer, null];
     }
-    const fullStepMs = isRealTime ? REAL_STEP_MS : Math.max(STEP_MS_MIN, skippedMs / STEP_SHARE);
+    const fullStepMs =
+      isRealTime || waitsForClients ? REAL_STEP_MS : Math.max(STEP_MS_MIN, skippedMs / STEP_SHARE);
     const stepMs = Math.min(fullStepMs, withinMs - skippedMs);
     if (stepMs < 1) {
       if (monotonicMs() >= endMs)
@@ -80,10 +87,11 @@ export async function until(
       endMs = Math.min(endMs, monotonicMs() + graceMs);
       if (answer !== null) await sleep(POLL_TIMEOUT_MS);
     }
-    // Call `advance` even for 0 ms, because it fails if the simulation has been closed.
-    await world.advance(Math.floor(stepMs));
+    // Send the command even for 0 ms, because it fails if the simulation has been closed.
+    waitsForClients = await idle(Math.max(0, Math.floor(stepMs)));
+    const passedMs = followsRealTime ? monotonicMs() - startMs : Math.floor(stepMs);
     // The limit is for the test, so the time for which a standard fault lasts does not count.
-    if (maySkip || (await world.control('FAULT-ACTIVE')) === 0) skippedMs += Math.floor(stepMs);
+    if (maySkip || (await world.control('FAULT-ACTIVE')) === 0) skippedMs += passedMs;
   }
 }
 

@@ -29,6 +29,7 @@ export interface FaultPlan {
   readonly point: StrikePoint;
   /** The longest time for which the fault is held, or null for the default. */
   readonly holdUs: number | null;
+  readonly isRepairSlow: Injection['isRepairSlow'];
 }
 
 interface Struck extends StandardFaultOutcome {
@@ -172,6 +173,7 @@ export class FaultRun {
       victim,
       replicas,
       holdUs: this.plan.holdUs ?? defaultHoldUs(live, replicas.length > 0),
+      isRepairSlow: this.plan.isRepairSlow,
       workReturnedUs: () => this.workReturnedUs,
       commands: this.commands,
     };

@@ -15,6 +15,8 @@ export interface Injection {
   readonly replicas: readonly number[];
   /** How long the fault lasts at most, in µs. */
   readonly holdUs: number;
+  /** Whether an old master that returns stays a master until a Sentinel demotes it, about 10 s later. */
+  readonly isRepairSlow: boolean;
   /** The virtual time at which the work returned, or null while it runs. */
   readonly workReturnedUs: () => number | null;
   readonly commands: CommandTap;

@@ -1,6 +1,7 @@
 /**
  * Ends a standard fault. No time is skipped, so two steps that only wait are shortened: Sentinel
- * takes about 10 s to reconfigure an old master, and a master waits 5 s before a full sync.
+ * takes about 10 s to reconfigure an old master, and a master waits 5 s before a full sync. A
+ * slow repair leaves the first step to Sentinel, so that clients can reach the old master meanwhile.
  */
 import { SECOND_US } from '../../../model/base/timeUnits.ts';
 import {
@@ -35,7 +36,9 @@ export async function repair(
   try {
     await undo();
     await operator.until((live) => live.nodes()[victim]?.isLoading !== true, 'no data was loaded');
-    if (successor !== null && !operator.isCluster) await demote(operator, victim, successor);
+    const waitsForSentinel = injection.isRepairSlow && operator.sentinels.length > 0;
+    if (successor !== null && !operator.isCluster && !waitsForSentinel)
+      await demote(operator, victim, successor);
   } finally {
     tap.release();
   }

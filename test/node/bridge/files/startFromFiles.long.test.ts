@@ -33,7 +33,9 @@ async function settingOf(world: World, name: string): Promise<readonly unknown[]
 }
 
 test('a Compose file gives Sentinels, its master name and its password, and its link replays a failover', async () => {
-  const world = await kept(startFromFiles(pathToFileURL(COMPOSE), { mode: 'sentinel' }));
+  const world = await kept(
+    startFromFiles(pathToFileURL(COMPOSE), { mode: 'sentinel', fastForward: true }),
+  );
   const first = await world.master();
 
   expect([world.name, world.password, world.sentinelPassword]).toEqual([

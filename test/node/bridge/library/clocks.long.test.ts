@@ -53,7 +53,9 @@ test('a message reaches a subscriber on another node without a fast-forward', as
 
 test('one seed gives one history, whatever else a client sends in the background', async () => {
   const historyWith = async (pings: number): Promise<string> => {
-    const world = await kept(startCluster({ clock: 'manual', seed: 7, replicas: 2 }));
+    const world = await kept(
+      startCluster({ fastForward: true, clock: 'manual', seed: 7, replicas: 2 }),
+    );
     const redis = new Cluster(world.nodes, { retryDelayOnFailover: 1 }).on('error', () => {});
     onTestFinished(() => redis.disconnect());
     await redis.set('k', 1);
@@ -132,7 +134,7 @@ test('forEachSeed seeds and closes each world, and explains the first failure', 
 });
 
 test('the link of a manual clock replays the same history, with its operations', async () => {
-  const world = await kept(startCluster({ clock: 'manual' }));
+  const world = await kept(startCluster({ clock: 'manual', fastForward: true }));
   await plainClient(await world.ownerOf('k')).set('k', 1);
   await world.moveSlot('k', await world.addNode());
   await world.failover(world.nodes[3]!);

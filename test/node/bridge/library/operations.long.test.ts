@@ -10,7 +10,7 @@ import type { Address, World } from '../../../../src/node/bridge/library/slotsco
 import { SERVER_NAMES } from '../../../../src/model/protocol/servers/serverNames.ts';
 import { kept } from '../../../conformance/library/clients.ts';
 
-const MANUAL = { clock: 'manual' } as const;
+const MANUAL = { clock: 'manual', fastForward: true } as const;
 const KEYS = Array.from({ length: 10 }, (_, at) => `{k}${at}`);
 
 async function filled(world: World): Promise<Address> {

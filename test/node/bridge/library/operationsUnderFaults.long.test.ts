@@ -9,7 +9,7 @@ import {
 import type { Address } from '../../../../src/node/bridge/library/slotscope.d.ts';
 import { kept } from '../../../conformance/library/clients.ts';
 
-const MANUAL = { clock: 'manual' } as const;
+const MANUAL = { clock: 'manual', fastForward: true } as const;
 
 async function connect({ port }: Address, password = ''): Promise<Redis> {
   const redis = new Redis({ port, host: '127.0.0.1', password, enableReadyCheck: false });

@@ -10,7 +10,7 @@ import {
 import type { Address, World } from '../../../../src/node/bridge/library/slotscope.d.ts';
 import { kept, plainClient } from '../../../conformance/library/clients.ts';
 
-const MANUAL = { clock: 'manual' } as const;
+const MANUAL = { clock: 'manual', fastForward: true } as const;
 const KUBERNETES = { ...MANUAL, supervisor: 'kubernetes' } as const;
 
 async function isListening({ host, port }: Address): Promise<boolean> {
@@ -50,7 +50,9 @@ describe('a crash under a supervisor', () => {
   });
 
   test('ends in real time without a fast-forward, and a client reconnects', async () => {
-    const world = await kept(startServer({ supervisor: 'docker', config: { appendonly: 'yes' } }));
+    const world = await kept(
+      startServer({ fastForward: true, supervisor: 'docker', config: { appendonly: 'yes' } }),
+    );
     const redis = plainClient(world);
     await redis.set('order', '1');
     const closed = new Promise((resolve) => redis.once('close', resolve));
