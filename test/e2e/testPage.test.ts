@@ -37,7 +37,7 @@ test('a dropped file is tested, and keeps its findings while a result is watched
       .first()
       .click();
     await expect(killed.first().getByRole('cell').last()).toContainText(/\d s/);
-    await expect(killed.first()).toContainText(t('helped.helps_loss'));
+    await expect(killed.first()).toContainText(t('helped.helps_neverServed'));
   });
   await test.step('a result opens its run, and Back returns', async () => {
     await killed

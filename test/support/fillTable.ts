@@ -1,3 +1,4 @@
+import { relocateFailure } from '../../src/analysis/runs/experiments/commonFailures.ts';
 import { failureQuestion } from '../../src/analysis/runs/experiments/failureCost.ts';
 import { ManyRuns } from '../../src/analysis/runs/experiments/ManyRuns.ts';
 import type { Test } from '../../src/page/store/test/test.ts';
@@ -7,7 +8,7 @@ import { HERE } from './manyRuns.ts';
 export async function fillTable({ columns, failures }: Test): Promise<void> {
   for (const { run, cells } of columns)
     for (const failure of failures.filter(({ id }) => !cells.has(id))) {
-      const question = { ...failureQuestion(run.setup, [failure]), seeds: 1 };
+      const question = { ...failureQuestion(run.setup, [relocateFailure(run, failure)]), seeds: 1 };
       const cell = ManyRuns.of(question, { inputs: run.inputs, atUs: run.atUs });
       cells.set(failure.id, cell);
       if (cell.ok) await cell.value.play(HERE, () => {});

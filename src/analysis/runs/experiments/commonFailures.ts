@@ -4,6 +4,7 @@ import { nodesBySite } from '../../../model/formats/setup/sites.ts';
 import { hasPods, supervisionOf } from '../../../model/formats/setup/supervisionOf.ts';
 import { hasSlots } from '../../../model/protocol/deployment.ts';
 import type { Restart } from '../../../model/protocol/RestartReport.ts';
+import type { RunSetup } from '../../../model/protocol/RunSetup.ts';
 import type { GuessedPart } from '../../../model/protocol/supervisor/Supervision.ts';
 import type { RunStart } from '../resilience/initialRoles.ts';
 import { guessedIn } from '../resilience/restarts/guessedIn.ts';
@@ -43,6 +44,8 @@ export interface CommonFailure {
   /** The duration in seconds, or the number of the site. */
   readonly amount: number;
   readonly faults: readonly string[];
+  /** For the failure of a machine, a node that stays on that machine whatever a fix moves. */
+  readonly anchor?: string;
   /** Whether the failure is tested without being asked for. */
   readonly isDefault: boolean;
   /** Whether the result depends on a script, a probe or a version that is not simulated exactly. */
@@ -174,11 +177,33 @@ function partitions(cast: FailureCast): readonly CommonFailure[] {
   const { setup, running, beside } = cast;
   if (beside.length === running.length) return [];
   const cutS = Math.max(PARTITION_S, Math.ceil(detectionMsOf(setup) / 1_000) + PARTITION_S / 2);
-  const faults = [
-    `0 cut ${beside.map((node) => nameOf(cast, node)).join()} from all`,
-    `${cutS} heal`,
-  ];
-  return [failure(beside.length > 1 ? 'machinePartition' : 'partition', beside, faults, cutS)];
+  const partition = failure('partition', beside, [], cutS);
+  return [{ ...partition, ...isolationOf(setup, beside, cutS), anchor: anchorOf(cast) }];
+}
+
+function isolationOf(
+  { processes }: RunSetup,
+  nodes: readonly number[],
+  cutS: number,
+): Pick<CommonFailure, 'kind' | 'faults'> {
+  const names = nodes.map((node) => processes[node]?.name).join();
+  const faults = [`0 cut ${names} from all`, `${cutS} heal`];
+  return { kind: nodes.length > 1 ? 'machinePartition' : 'partition', faults };
+}
+
+/** A fix moves replicas, Sentinels and the first masters, so the last master identifies the machine. */
+function anchorOf(cast: FailureCast): string {
+  return nameOf(cast, cast.beside.findLast((one) => cast.masters.includes(one)) ?? cast.node);
+}
+
+/** The same failure in a changed deployment, in which its machine may hold other nodes. */
+export function relocateFailure(run: RunStart, original: CommonFailure): CommonFailure {
+  const { setup } = run;
+  const anchor = setup.processes.findIndex(({ name }) => name === original.anchor);
+  const nodes = anchor < 0 ? undefined : castAround(run, anchor)?.beside;
+  if (nodes === undefined) return original;
+  const isPartition = original.kind === 'partition' || original.kind === 'machinePartition';
+  return { ...original, nodes, ...(isPartition && isolationOf(setup, nodes, original.amount)) };
 }
 
 /** A Sentinel blocks while it resolves a name, and Docker removes the name of a container that has stopped. */
@@ -200,16 +225,15 @@ function sitesOf({ setup }: FailureCast): readonly number[] {
 }
 
 function placeFailures(cast: FailureCast): readonly CommonFailure[] {
-  const { setup, running, masters, node, beside } = cast;
+  const { setup, running, beside } = cast;
   const kind = beside.length === running.length ? 'onlyMachine' : 'machine';
-  // A fix moves replicas, Sentinels and the first masters, so the last master identifies the machine.
-  const staying = beside.findLast((one) => masters.includes(one)) ?? node;
+  const anchor = anchorOf(cast);
   const sites = sitesOf(cast);
   const isSpread = sites.length > 1;
   const inSite = (site: number): readonly number[] =>
     (nodesBySite(setup)[site - 1] ?? []).filter((one) => running.includes(one));
   return [
-    failure(kind, beside, [`0 power off ${nameOf(cast, staying)}`]),
+    { ...failure(kind, beside, [`0 power off ${anchor}`]), anchor },
     // An experiment treats a deployment in one site as one without sites.
     ...sites.map((site) => ({
       ...failure(

@@ -8,7 +8,7 @@ import type { RequestError } from '../../../model/protocol/messages.ts';
 import type { RunPosition } from '../../../model/protocol/RunPosition.ts';
 import type { RunSetup } from '../../../model/protocol/RunSetup.ts';
 import type { WriteLossReason } from '../../../model/protocol/Writes.ts';
-import type { CommonFailure } from './commonFailures.ts';
+import { relocateFailure, type CommonFailure } from './commonFailures.ts';
 import { ManyRuns, type PlayedRun } from './ManyRuns.ts';
 
 /** The number of seeds for each largest number of nodes. The cost of a run grows with the square of that number. */
@@ -64,10 +64,11 @@ export function failureQuestion(setup: RunSetup, failures: readonly CommonFailur
 }
 
 export function planFailure(
-  { setup, inputs, atUs }: RunPosition,
+  run: RunPosition,
   failure: CommonFailure,
 ): Result<ManyRuns, RequestError> {
-  return ManyRuns.of(failureQuestion(setup, [failure]), { inputs, atUs });
+  const { setup, inputs, atUs } = run;
+  return ManyRuns.of(failureQuestion(setup, [relocateFailure(run, failure)]), { inputs, atUs });
 }
 
 /** @returns null until a run has finished */

@@ -5,10 +5,24 @@ import { formatDuration } from '../../../model/base/formatTime.ts';
 import { joinSentences } from '../../../text/sentences/joinSentences.ts';
 import type { T } from '../shared/language/useT.ts';
 
-/** A change that helps is named by the most serious harm that it reduces. */
+function isEndOfOutage({ kind, before }: HarmChange): boolean {
+  return kind === 'outage' && before === Infinity;
+}
+
+/** The most serious harm that fell, after the end of an outage that did not end without the change. */
+export function listMainGains(fell: readonly HarmChange[]): readonly HarmChange[] {
+  return [...new Set([...fell.filter(isEndOfOutage), ...fell.slice(0, 1)])];
+}
+
+/** A change that helps is named by its main gains. */
 export function nameVerdict(t: T, { kind, fell }: HarmVerdict): string {
   if (kind !== 'helps') return t(`helped.verdict_${kind}`);
-  return t(`helped.helps_${fell[0]?.kind ?? 'loss'}`);
+  const nameGain = (change: HarmChange): string => {
+    if (isEndOfOutage(change)) return t('helped.helps_neverServed');
+    const isLossGone = change.kind === 'loss' && change.after === 0;
+    return t(`helped.helps_${isLossGone ? 'noLoss' : change.kind}`);
+  };
+  return joinSentences([...new Set(listMainGains(fell).map(nameGain))]);
 }
 
 /** Says which harms fell and which rose, and by how much. */

@@ -17,6 +17,7 @@ import {
   describeFinding,
   describeObservations,
 } from '../../../text/sentences/check/describeFinding.ts';
+import { withoutWriteCounts } from '../../../text/sentences/resilience/withoutWriteCounts.ts';
 import { SIMULATED_WRITES } from '../../../text/sentences/check/simulatedWrites.ts';
 import { describeFact } from '../../../text/sentences/texts/textWords.ts';
 import type { OpenedDeployment } from '../../../analysis/twin/check/checkDeployment.ts';
@@ -40,7 +41,7 @@ export async function checkFiles(
 ): Promise<Answer<FileCheck>> {
   const diagnosis = { ...strings['diagnosis'], ...(language === 'en' && SIMULATED_WRITES) };
   addStrings(language, { texts, ...strings, diagnosis });
-  const t = translatorFor(language);
+  const t = withoutWriteCounts(translatorFor(language));
   const sources = new Sources();
   const vocabulary = JSON.stringify({ texts, ...strings });
   try {

@@ -158,6 +158,8 @@ export const chinese: Translated<typeof english> = {
   interrupts: '此操作会使服务多中断 {{length}}。',
   keeps: '不会丢失写入。',
   costs_other: '此操作会丢失 {{many}} 次已确认的写入。',
+  losesWrites: '这会丢失已确认的写入。',
+  risksWrites: '这会使写入面临丢失风险。',
   thenAtRisk_other: '此操作会使 {{many}} 次写入面临丢失风险。',
   abandons_other: '此操作会替换一个主节点，而它上面还有 {{many}} 次写入面临丢失风险。',
   saves_other: '此操作可以保住 {{many}} 次写入；如果只是等待，这些写入会丢失。',

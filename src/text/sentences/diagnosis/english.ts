@@ -177,6 +177,8 @@ export const english = {
   keeps: 'No writes are lost.',
   costs_one: 'This loses {{many}} acknowledged write.',
   costs_other: 'This loses {{many}} acknowledged writes.',
+  losesWrites: 'This loses acknowledged writes.',
+  risksWrites: 'This leaves writes at risk.',
   thenAtRisk_one: 'This leaves {{many}} write at risk.',
   thenAtRisk_other: 'This leaves {{many}} writes at risk.',
   abandons_one: 'This replaces a master that holds {{many}} write at risk.',

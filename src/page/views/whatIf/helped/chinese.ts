@@ -42,6 +42,7 @@ export const chinese: Translated<typeof english> = {
     '这一行在 {{at}} 测量，此时原来的运行有 {{writes}} 次写入丢失或有风险（最长中断：{{outage}}）。',
 
   helps_neverServed: '恢复写入。',
+  helps_noLoss: '避免丢失。',
   helps_loss: '减少丢失。',
   helps_outage: '缩短中断。',
   helps_noRecovery: '更常恢复。',

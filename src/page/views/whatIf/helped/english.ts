@@ -44,6 +44,7 @@ export const english = {
     'This row is measured at {{at}}, when the original run has {{writes}} writes lost or at risk (longest outage: {{outage}}).',
 
   helps_neverServed: 'Restores writes.',
+  helps_noLoss: 'Prevents the loss.',
   helps_loss: 'Reduces the loss.',
   helps_outage: 'Shortens the outage.',
   helps_noRecovery: 'Recovers more often.',

@@ -24,6 +24,7 @@ import {
   describeRestartEffect,
   describeRestartVerdict,
 } from '../../../../text/sentences/resilience/restartWords.ts';
+import { withoutWriteCounts } from '../../../../text/sentences/resilience/withoutWriteCounts.ts';
 import { giveTogether } from '../../../store/actions.ts';
 import { behaviourOf, hasSharedMachineOnly } from '../../../store/behaviourOf.ts';
 import { nameOf as nameInOpenRun } from '../../../store/nodeNames.ts';
@@ -173,7 +174,7 @@ function HarmfulRestart({
   const { cause, fix, inputs } = result;
   if (cause === null) return null;
   const tested = `${describeRemedies(fix, t)} ${t('safety.restartFixTested')} ${t('safety.restartsHow')}`;
-  const effect = `${describeRestart(result, nameOf, t)}: ${describeRestartEffect(result, nameOf, t)}`;
+  const effect = `${describeRestart(result, nameOf, t)}: ${describeRestartEffect(result, nameOf, withoutWriteCounts(t))}`;
   return (
     <Finding
       number={number}
@@ -187,7 +188,8 @@ function HarmfulRestart({
 }
 
 function AllFailures({ report, nameOf, hasTable, onRun }: ReportProps) {
-  const t = useT();
+  const counting = useT();
+  const t = hasTable ? withoutWriteCounts(counting) : counting;
   const rows = [
     ...report.risks.map(
       (risk) => [describeRow(risk.place, nameOf, t), describeRisk(risk, t), risk] as const,

@@ -1,8 +1,9 @@
 import { joinSentences } from '../../../../text/sentences/joinSentences.ts';
+import { relocateFailure } from '../../../../analysis/runs/experiments/commonFailures.ts';
 import { chooseVerdict } from '../../../../analysis/runs/trial/compareHarm.ts';
 import type { Test } from '../../../store/test/test.ts';
 import type { T } from '../../shared/language/useT.ts';
-import { describeChanges } from '../describeVerdict.ts';
+import { describeChanges, listMainGains } from '../describeVerdict.ts';
 import { describeCondition, describeHarm } from './describeFailure.ts';
 import { costAt, rankFailures, verdictAt } from './tableRows.ts';
 
@@ -18,7 +19,12 @@ export function describeChangeVerdict(t: T, test: Test): string {
   if (unknown === verdicts.length) return t('test.changeNotTested');
   const [worst] = rankFailures(test, 1);
   const cost = costAt(test, worst, 1);
-  const harm = worst && cost ? describeHarm(t, test, worst, cost) : '';
+  const changed = test.columns[1];
+  // The sentence is about the changed deployment, so it names the nodes that the machine holds there.
+  const harm =
+    worst && cost && changed
+      ? describeHarm(t, { ...test, columns: [changed] }, relocateFailure(changed.run, worst), cost)
+      : '';
   const verdict = chooseVerdict(better > 0, worse > 0);
   return joinSentences([
     verdict === 'noEffect' && test.columns[1]?.isTestedFix
@@ -41,7 +47,7 @@ export function describeChangeAmounts(t: T, test: Test): string {
   const sentences = [...new Set([gain, cost])].map((row) => {
     if (!row?.verdict) return '';
     const { fell, rose } = row.verdict;
-    const changes = describeChanges(t, { fell: fell.slice(0, 1), rose: rose.slice(0, 1) });
+    const changes = describeChanges(t, { fell: listMainGains(fell), rose: rose.slice(0, 1) });
     return t('helped.ifFailure', {
       failure: describeCondition(t, test, row.failure),
       changes: changes.charAt(0).toLowerCase() + changes.slice(1),
