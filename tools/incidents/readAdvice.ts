@@ -107,7 +107,7 @@ const startStopped: Rule = (params, reader) => {
   if (promotion === 'unknownCluster') return run('promote')(params, reader);
   if (promotion === 'alone' || promotion === 'unknownRole' || reader.incident.scene.setup.hasAof)
     return START(params, reader);
-  if (promotion === 'choose') return [];
+  if (promotion === 'choose' || promotion === 'emptyCandidate') return [];
   if (promotion !== 'plain') return all(run('promote'), START)(params, reader);
   const port = Number(String(successor).split(' ')[1]) || reader.witness.port;
   const follow = nodesIn(masters, reader.answer, reader.incident).map((old): OperatorAction => ({

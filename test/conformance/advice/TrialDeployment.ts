@@ -46,7 +46,7 @@ export class TrialDeployment {
   /** The connection to each running node. */
   readonly #clients = new Map<number, Redis>();
   #firstPort = 0;
-  #sentinel = -1;
+  readonly #sentinels = new Set<number>();
 
   constructor(server: ServerName) {
     this.#server = server;
@@ -113,12 +113,13 @@ export class TrialDeployment {
 
   async addSentinel(master: number): Promise<number> {
     const monitor = `sentinel monitor ${MASTER_NAME} ${HOST} ${this.portOf(master)} 1`;
-    this.#sentinel = await this.#add('sentinel', [monitor]);
-    await this.start(this.#sentinel);
+    const sentinel = await this.#add('sentinel', [monitor]);
+    this.#sentinels.add(sentinel);
+    await this.start(sentinel);
     // Shorter periods save most of the time of a trial.
     const periods = 'info-period 1000 publish-period 250 tilt-period 1000';
-    await this.ask(this.#sentinel, `SENTINEL DEBUG ${periods}`);
-    return this.#sentinel;
+    await this.ask(sentinel, `SENTINEL DEBUG ${periods}`);
+    return sentinel;
   }
 
   async #add(kind: 'server' | 'sentinel', lines: readonly string[]): Promise<number> {
@@ -191,7 +192,7 @@ export class TrialDeployment {
   }
 
   #listServers(): readonly number[] {
-    return [...this.#clients.keys()].filter((node) => node !== this.#sentinel);
+    return [...this.#clients.keys()].filter((node) => !this.#sentinels.has(node));
   }
 
   /** Waits until every replica is in sync, and every member of a cluster serves requests. */

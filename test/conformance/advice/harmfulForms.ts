@@ -1,9 +1,18 @@
-/** The obvious forms of three steps, which lose keys or leave two masters. No text may advise them. */
+/** The obvious forms of steps, which lose keys or leave two masters. No text may advise them. */
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 import { STEP_COMMANDS as COMMANDS } from '../../../src/model/protocol/DangerousStep.ts';
-import { ASK_MASTER, failOver, SENTINEL } from './serverTrials.ts';
+import { resetReplicaWithAof } from './memberTrials.ts';
+import {
+  addRivalMaster,
+  ASK_MASTER,
+  failOver,
+  failOverBesideEmptyReplica,
+  monitor,
+  replicaOf,
+  SENTINEL,
+} from './serverTrials.ts';
 import { interruptMigration, MOVED_KEYS, TARGET } from './slotTrials.ts';
 import { keepsKeys, type Trial } from './Trial.ts';
 import { HOST, SLOT, type TrialDeployment } from './TrialDeployment.ts';
@@ -43,6 +52,45 @@ export const HARMFUL_FORMS: Readonly<Record<string, Trial>> = {
       await fixWithDelay(real);
     },
   },
+  'SENTINEL FAILOVER promotes an empty replica with a better priority': {
+    expected: { keys: 0, masters: 1 },
+    async run(real) {
+      await failOverBesideEmptyReplica(real, 10);
+      await real.until(1, 'DBSIZE', /^0$/);
+    },
+  },
+  'SENTINEL REMOVE and MONITOR on one Sentinel at a time erase the chosen master': {
+    expected: { keys: 0, masters: 1 },
+    async run(real) {
+      const { chosen } = await addRivalMaster(real);
+      await real.perform(SENTINEL, COMMANDS.monitorAgain.remove);
+      await monitor(real, SENTINEL, chosen);
+      // A replica of the chosen master lets the Sentinel hear its peer, which restores the old address.
+      await real.ask(0, replicaOf(real, chosen));
+      await real.until(chosen, 'DBSIZE', /^0$/);
+      await real.until(0, 'DBSIZE', /^0$/);
+    },
+  },
+  'REPLICAOF NO ONE without CONFIG REWRITE is undone by a restart': {
+    expected: { keys: 0, masters: 1 },
+    async run(real) {
+      await real.startServers(1);
+      await real.kill(0);
+      await real.perform(1, COMMANDS.promoteReplica.promote);
+      await real.start(0);
+      await real.until(1, 'SAVE', 'OK');
+      await real.kill(1);
+      await real.start(1);
+    },
+  },
+  'a replica that restarts with its old AOF after CLUSTER RESET claims a slot': keepsKeys(
+    2,
+    async (real) => {
+      assert.equal(await resetReplicaWithAof(real, []), '1');
+      await real.ask(1, 'FLUSHALL');
+      await real.ask(1, 'CLUSTER RESET');
+    },
+  ),
   'a restart that turns appendonly on empties the master and its replica': {
     expected: { keys: 0, masters: 1 },
     async run(real) {

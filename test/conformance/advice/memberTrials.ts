@@ -20,6 +20,24 @@ function replacesDeadMaster(command: string): Trial {
   });
 }
 
+/** Resets a replica, sends the commands, and returns the number of slots that it has after a restart. */
+export async function resetReplicaWithAof(
+  real: TrialDeployment,
+  commands: readonly string[],
+): Promise<string | undefined> {
+  const isRewritten = 'aof_rewrite_in_progress:0\r\naof_rewrite_scheduled:0';
+  await real.startCluster(1, 1, undefined, 'appendonly yes');
+  await real.until(1, 'INFO persistence', isRewritten);
+  await real.perform(1, COMMANDS.clusterReset.reset);
+  for (const command of commands) await real.ask(1, command);
+  await real.until(1, 'INFO persistence', isRewritten);
+  await assert.rejects(real.ask(1, 'SHUTDOWN'), /closed/);
+  await real.kill(1);
+  await real.start(1);
+  await real.until(1, 'INFO persistence', 'loading:0\r\nasync');
+  return /slots_assigned:(\d+)/.exec(await real.ask(1, 'CLUSTER INFO'))?.[1];
+}
+
 export const MEMBER_TRIALS = {
   takeover: [replacesDeadMaster(COMMANDS.takeover.takeOver)],
   forcedFailover: [replacesDeadMaster(COMMANDS.forcedFailover.force)],
@@ -65,6 +83,9 @@ export const MEMBER_TRIALS = {
     }),
   ],
   clusterReset: [
+    keepsKeys(2, async (real) => {
+      assert.equal(await resetReplicaWithAof(real, ['SAVE', 'BGREWRITEAOF']), '0');
+    }),
     // The reset replica becomes an empty master outside the cluster.
     keepsKeys(2, async (real) => {
       await real.startCluster(1, 1);

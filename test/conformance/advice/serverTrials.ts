@@ -5,12 +5,12 @@ import { vi } from 'vitest';
 import { STEP_COMMANDS as COMMANDS } from '../../../src/model/protocol/DangerousStep.ts';
 import { english } from '../../../src/text/i18n/dangers/english.ts';
 import { keepsKeys, type Trial } from './Trial.ts';
-import { HOST, MASTER_NAME, POLL, type TrialDeployment } from './TrialDeployment.ts';
+import { HOST, KEYS, MASTER_NAME, POLL, type TrialDeployment } from './TrialDeployment.ts';
 
 export const SENTINEL = 2;
 export const ASK_MASTER = `SENTINEL MASTER ${MASTER_NAME}`;
 
-function replicaOf(real: TrialDeployment, master: number): string {
+export function replicaOf(real: TrialDeployment, master: number): string {
   return `replicaof ${HOST} ${real.portOf(master)}`;
 }
 
@@ -44,8 +44,46 @@ async function bringOldMasterBack(real: TrialDeployment): Promise<void> {
   await real.until(1, 'INFO replication', 'state=online');
 }
 
+/** Fails over a dead master whose node 1 has the keys, and whose node 2 has restarted empty. */
+export async function failOverBesideEmptyReplica(
+  real: TrialDeployment,
+  priority: number,
+): Promise<void> {
+  await real.startServers(2);
+  const sentinel = await real.addSentinel(0);
+  const askReplicas = `SENTINEL REPLICAS ${MASTER_NAME}`;
+  await real.until(sentinel, askReplicas, '(master-link-status\nok[^]*){2}');
+  for (const node of [0, 2]) await real.kill(node);
+  rmSync(real.pathOf(2, 'dump.rdb'), { force: true });
+  await real.start(2, `replica-priority ${priority}`);
+  const isSeen = `flags\nslave\n(?:(?!flags)[^])*slave-priority\n${priority}\n`;
+  await real.until(sentinel, askReplicas, isSeen);
+  await vi.waitFor(() => real.perform(sentinel, COMMANDS.sentinelFailover.failOver), POLL);
+}
+
+/** After a failover to node 1, the keys are only on a further master, which no Sentinel knows. */
+export async function addRivalMaster(real: TrialDeployment) {
+  await failOver(real);
+  await bringOldMasterBack(real);
+  const sentinels = [SENTINEL, await real.addSentinel(1)];
+  for (const node of sentinels) await real.until(node, ASK_MASTER, 'config-epoch\n1');
+  await real.ask(1, 'FLUSHALL');
+  const chosen = await real.addServer();
+  await real.ask(chosen, `MSET ${KEYS.map((key) => `${key} ${key}`).join(' ')}`);
+  return { chosen, sentinels };
+}
+
+export function monitor(real: TrialDeployment, sentinel: number, master: number): Promise<string> {
+  const values = { port: real.portOf(master), quorum: 1 };
+  return real.perform(sentinel, COMMANDS.monitorAgain.monitor, values);
+}
+
 export const SERVER_TRIALS = {
   sentinelFailover: [
+    keepsKeys(1, async (real) => {
+      await failOverBesideEmptyReplica(real, 0);
+      await real.until(2, 'DBSIZE', /^100$/);
+    }),
     keepsKeys(1, async (real) => {
       await failOver(real);
       await bringOldMasterBack(real);
@@ -67,6 +105,14 @@ export const SERVER_TRIALS = {
   ],
   monitorAgain: [
     keepsKeys(1, async (real) => {
+      const { chosen, sentinels } = await addRivalMaster(real);
+      for (const node of sentinels) await real.perform(node, COMMANDS.monitorAgain.remove);
+      for (const node of [0, 1]) await real.ask(node, replicaOf(real, chosen));
+      for (const node of sentinels) await monitor(real, node, chosen);
+      for (const node of sentinels)
+        await real.until(node, ASK_MASTER, `port\n${real.portOf(chosen)}\n[^]*other-sentinels\n1`);
+    }),
+    keepsKeys(1, async (real) => {
       await real.startServers(0);
       await real.addSentinel(await real.addServer());
       await real.perform(SENTINEL, COMMANDS.monitorAgain.remove);
@@ -83,6 +129,11 @@ export const SERVER_TRIALS = {
       await real.startServers(1);
       await real.kill(0);
       await real.perform(1, COMMANDS.promoteReplica.promote);
+      await real.ask(1, 'CONFIG REWRITE');
+      await real.start(0, replicaOf(real, 1));
+      await real.until(1, 'SAVE', 'OK');
+      await real.kill(1);
+      await real.start(1);
     }),
   ],
   enableAof: [

@@ -17,7 +17,7 @@ const DESCRIPTIONS = /^(?:accuracy|dangers)\./;
 const DEFINED_BY_CALLER =
   /\.fixRestart(?:Empty|Repaired)$|^diagnosis\.(?:meet|closeSlots|reattach)$/;
 /** These labels of the simulation's own controls and states have room for only a few words. */
-const LABELS = /^(?:setup\.strangers|failover\.operator_waiting|headline\.offerMeet)$/;
+const LABELS = /^(?:setup\.strangers|headline\.offerMeet)$/;
 
 const ENGLISH: Tables = { ...english, check: checkOnly, forEachFault: REMEDIES };
 const chinese: Tables = await loadChinese();

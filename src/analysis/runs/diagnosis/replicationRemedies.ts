@@ -56,12 +56,25 @@ export function monitorCommands(
 ): readonly WorldInput[] {
   const own = scene.views.find(({ node, name }) => node === sentinel && name === like.name);
   if (own?.address === master) return [];
+  const removal = own === undefined ? [] : [removeCommand(own)];
+  return [...removal, ...addCommands(sentinel, master, like, scene)];
+}
+
+function removeCommand({ node, name }: SentinelView): WorldInput {
+  return consoleCommand(node, `SENTINEL REMOVE ${quoteArgument(name)}`);
+}
+
+function addCommands(
+  sentinel: NodeIndex,
+  master: NodeIndex,
+  like: SentinelView,
+  scene: DiagnosisScene,
+): readonly WorldInput[] {
   const name = quoteArgument(like.name);
   const options = [...sentinelOptions(like, scene)]
     .filter(([option, value]) => option !== 'quorum' && value !== '')
     .map(([option, value]) => `${option} ${quoteArgument(value)}`);
   return [
-    ...(own === undefined ? [] : [`SENTINEL REMOVE ${name}`]),
     `SENTINEL MONITOR ${name} ${addressOf(master, scene)} ${like.quorum}`,
     `SENTINEL SET ${name} ${options.join(' ')}`,
   ].map((line) => consoleCommand(sentinel, line));
@@ -173,13 +186,16 @@ function unions(scene: DiagnosisScene): readonly Proposal[] {
     const others = [...new Set([...shardOf(master, scene), ...rivals])].filter(
       (node) => node !== master && follows[node] !== master,
     );
-    const watching = like
-      ? sentinels.flatMap((one) => monitorCommands(one, master, like, scene))
-      : [];
+    // A Sentinel that keeps its entry can restore it on the others, so all remove theirs first.
+    const entries = views.filter(({ name }) => name === like?.name);
+    const removed = named.some((address) => address !== master) ? entries : [];
+    const watching = sentinels
+      .filter((one) => removed.length > 0 || !entries.some(({ node }) => node === one))
+      .flatMap((one) => (like ? addCommands(one, master, like, scene) : []));
     if (watching.length === 0 && !others.some((node) => masters.includes(node))) return [];
     const following = others.map((node) => consoleCommand(node, replicaOf(master, scene)));
     const remedy = { kind: 'unite', node: master } as const;
-    const inputs = [...following, ...watching];
+    const inputs = [...removed.map(removeCommand), ...following, ...watching];
     if (!isCutOff(master, scene)) return [{ remedy, inputs }];
     const sequence = { kind: 'sequence', first: HEAL.remedy, second: remedy } as const;
     return [{ remedy: sequence, inputs: [...HEAL.inputs, ...inputs] }];

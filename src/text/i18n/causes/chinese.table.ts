@@ -487,8 +487,8 @@ export const CHINESE_CAUSES: Words = {
       loses: `${definitions.promoteReplica}${definitions.replicate}`,
     },
     withSentinels: {
-      do: '在 {{node}} 上执行 REPLICAOF NO ONE，它的数据是环中最完整的。如果哨兵报告的是另一个主节点，等从节点完成同步后再执行 SENTINEL FAILOVER {{name}}。',
-      loses: `${definitions.promoteReplica}${definitions.replicate}${definitions.sentinelFailover}`,
+      do: '在 {{node}} 上执行 REPLICAOF NO ONE，它的数据是环中最完整的。如果有哨兵为 {{name}} 报告了另一个主节点，请先从所有哨兵中移除该记录，提升之后再让它们监控 {{node}}。',
+      loses: `${definitions.promoteReplica}${definitions.monitorAgain}`,
     },
     inCluster: {
       do: '在 {{node}} 上执行 CLUSTER REPLICATE，指定某个主节点的节点 ID。',
@@ -498,8 +498,8 @@ export const CHINESE_CAUSES: Words = {
   differentMasters: {
     why: '它们为 {{name}} 报告了不同的主节点（{{others}}），因此询问不同哨兵的客户端会把写入发往不同的地址',
     advice: {
-      do: '选定要保留数据的主节点，用 REPLICAOF 把其他服务器设为它的从节点。在每个报告其他主节点的哨兵上执行 SENTINEL REMOVE {{name}}，再执行 SENTINEL MONITOR {{name}}，指定所选主节点的地址和 quorum。',
-      loses: `${definitions.replicate}${definitions.monitorAgain}`,
+      do: '选定要保留数据的主节点，并让所有哨兵以 {{name}} 为名监控它。',
+      loses: definitions.monitorAgain,
     },
   },
   repeatedOverflow: {

@@ -500,8 +500,8 @@ export const ENGLISH_CAUSES = {
       loses: `${definitions.promoteReplica} ${definitions.replicate}`,
     },
     withSentinels: {
-      do: 'Run REPLICAOF NO ONE on {{node}}, which has the most complete data in the cycle. If the Sentinels report another master, run SENTINEL FAILOVER {{name}} after the replicas have synced.',
-      loses: `${definitions.promoteReplica} ${definitions.replicate} ${definitions.sentinelFailover}`,
+      do: 'Run REPLICAOF NO ONE on {{node}}, which has the most complete data in the cycle. If a Sentinel reports another master for {{name}}, first remove that entry from all Sentinels, and make them monitor {{node}} afterwards.',
+      loses: `${definitions.promoteReplica} ${definitions.monitorAgain}`,
     },
     inCluster: {
       do: 'Run CLUSTER REPLICATE on {{node}} with the node ID of a master.',
@@ -511,8 +511,8 @@ export const ENGLISH_CAUSES = {
   differentMasters: {
     why: 'they report different masters for {{name}} ({{others}}), so clients that ask different Sentinels send their writes to different addresses',
     advice: {
-      do: 'Choose the master whose data you want to keep, and make the other servers its replicas with REPLICAOF. On each Sentinel that reports another master, run SENTINEL REMOVE {{name}}, and then SENTINEL MONITOR {{name}} with the address of the chosen master and the quorum.',
-      loses: `${definitions.replicate} ${definitions.monitorAgain}`,
+      do: 'Choose the master whose data you want to keep, and make all Sentinels monitor it as {{name}}.',
+      loses: definitions.monitorAgain,
     },
   },
   repeatedOverflow: {

@@ -15,51 +15,64 @@ const {
   dropOldKeys: drop,
   enableAof,
   finishMigration: finish,
+  monitorAgain,
 } = STEP_COMMANDS;
 
 /** This part of a reset's condition also holds when all Sentinels must be reset at once. */
 export const RETURNING_SERVERS =
   'Every server that may return must be a connected replica, or have this master as replicaof in its configuration, because a forgotten old master returns as a second master.';
 
+const FIT_REPLICA =
+  'That replica must have the data and reach every running node, and no other replica may have replaced the master.';
+const SENTINELS_AGREE =
+  'If Sentinels monitor the servers, continue only if every Sentinel names that server as the master.';
+const FOLLOW_MASTER =
+  'Send REPLICAOF with its address and CONFIG REWRITE to each other running server, and keep each stopped server down until its configuration file has that replicaof line.';
+const RETURN_AS_REPLICA =
+  'Start a node beside another master only when all running nodes reach each other, and no replica or Sentinel still names this node as its master. Outside a cluster, first give its configuration file a replicaof line for that master.';
+const HEALTHY_CLUSTER = 'every node is running and none flags another as failing';
+
 export const english = {
   takeoverRisk:
     'A takeover needs no votes, and loses every write that the replica has not received, including those that an unreachable master still accepts.',
-  takeoverCondition:
-    'Take over only if the master is stopped and stays stopped, and only on its most up-to-date replica.',
+  takeoverCondition: `Take over only if the master is stopped and stays stopped, and only on its most up-to-date replica. ${FIT_REPLICA}`,
   takeoverCheck:
     'On the master’s own machine, check that its process or container has ended, and that no supervisor will restart it. PING must be refused at the address and port that CLUSTER NODES shows for it, and INFO replication shows each replica’s offset.',
 
   forcedFailoverRisk:
     'FORCE does not wait for the master, so the writes that the replica has not received are lost.',
-  forcedFailoverCondition:
-    'Force a failover only if the master is down, and only on its most up-to-date replica.',
+  forcedFailoverCondition: `Force a failover only if the master is down, and only on its most up-to-date replica. ${FIT_REPLICA}`,
 
   clusterFailoverRisk:
     'A manual failover pauses the master’s writes until the replica has caught up.',
   clusterFailoverCondition: 'Start it only on a replica that is in sync.',
 
   sentinelFailoverRisk:
-    'SENTINEL FAILOVER needs no vote, and loses the writes that the old master accepts until it is demoted.',
+    'SENTINEL FAILOVER needs no vote, and lets the Sentinel choose the replica, even an empty one. It loses the writes that this replica has not received, and those that the old master accepts until it is demoted.',
   sentinelFailoverCondition:
-    'Run it only if a replica has the data, and the master is down or gets no writes.',
+    'Run it only if the master is down or gets no writes, the Sentinels reach every running server, and every running replica has the data or has replica-priority 0.',
+  sentinelFailoverCheck:
+    'SENTINEL REPLICAS lists the replicas with their priorities, and INFO keyspace on each replica counts its keys.',
 
   promoteReplicaRisk:
     'A promotion by hand loses the writes that the replica has not received, and does not stop the old master.',
-  promoteReplicaCondition:
-    'Promote only the most up-to-date replica, and only while no other master accepts writes to its keys.',
+  promoteReplicaCondition: `Promote only the most up-to-date replica, and only if it has the data, every other server is stopped or reachable, and no other master is running. ${SENTINELS_AGREE}`,
+  promoteReplicaSteps: `Run CONFIG REWRITE after the promotion. ${FOLLOW_MASTER}`,
 
   replicateRisk: 'A server that gets a new master replaces its keys with those of that master.',
-  replicateCondition:
-    'First check that the master has the data, and back up any keys that it lacks.',
+  replicateCondition: `First check that the master has the data, and back up any keys that it lacks. ${SENTINELS_AGREE}`,
+  replicateSteps:
+    'Outside a cluster, run CONFIG REWRITE afterwards, or the server returns to its old role when it restarts.',
 
   monitorAgainRisk:
-    'SENTINEL REMOVE discards the master’s settings, such as auth-pass and the timeouts.',
-  monitorAgainCondition: 'Note them first, and set them again after SENTINEL MONITOR.',
+    'SENTINEL REMOVE discards the master’s settings and its configuration epoch, so a Sentinel that still has the old entry can restore it and erase the chosen master’s keys. The keys that only the other servers have are lost.',
+  monitorAgainCondition:
+    'Begin only if the chosen master has the data, and every Sentinel is running and reaches every running server. Note the settings first, such as auth-pass and the timeouts.',
+  monitorAgainSteps: `Run ${monitorAgain.remove} on every Sentinel before any other step. Continue only if the chosen server is still a master, and run CONFIG REWRITE on it. ${FOLLOW_MASTER} Last, run ${monitorAgain.monitor} on each Sentinel, and restore the settings with SENTINEL SET.`,
 
   finishMigrationRisk:
     'Do not run redis-cli --cluster fix on an open slot, because it can delete the keys that are still on the source.',
-  finishMigrationCondition:
-    'Finish the migration by hand, if both masters reply, no resharding is running, and the target has not loaded the keys from an old data file.',
+  finishMigrationCondition: `Finish the migration by hand, if ${HEALTHY_CLUSTER}, no resharding is running, and the target has not loaded the keys from an old data file.`,
   finishMigrationSteps: `If CLUSTER NODES shows that the target owns the slot, skip to the last step. If the source has failed over, send ${finish.inform} to the target, with the new master’s ID. Send ${finish.importing} to the target, and ${finish.migrating} to the source. For each database in the source’s INFO keyspace, run ${finish.select} there, and on that connection repeat ${finish.listKeys} and ${finish.migrate} (with AUTH or AUTH2 for a password) until no key is left. Last, send ${finish.assign} to the target and then to the source.`,
 
   replaceKeysRisk:
@@ -68,7 +81,7 @@ export const english = {
     'Add it only after a BUSYKEY error, and only if the source has the current value.',
 
   closeSlotRisk: 'STABLE leaves the keys that have already moved where no client finds them.',
-  closeSlotCondition: `Use it only if ${closeSlot.count} returns 0 on the importing node for each database in its INFO keyspace, after ${closeSlot.select} on the same connection.`,
+  closeSlotCondition: `Use it only if ${HEALTHY_CLUSTER}, redis-cli --cluster check shows no node as migrating the slot, and ${closeSlot.count} returns 0 on the importing node for each database in its INFO keyspace, after ${closeSlot.select} on the same connection.`,
 
   dropOldKeysRisk:
     'Do not run redis-cli --cluster fix, which can give the old keys to the clients. If they stay, they reopen the slot at every restart of the node.',
@@ -78,13 +91,13 @@ export const english = {
 
   rebalanceRisk:
     'A rebalance blocks two masters while a large key moves, and leaves a slot open if it is interrupted.',
-  rebalanceCondition: 'Start it only if redis-cli --cluster check reports no problem.',
+  rebalanceCondition: `Start it only if ${HEALTHY_CLUSTER}, and redis-cli --cluster check reports no problem.`,
   rebalanceVariants:
     'If a Valkey cluster uses databases other than 0, use valkey-cli, because Redis’s redis-cli moves only database 0 and loses the other keys.',
 
   clusterMeetRisk:
     'Meeting a node of another cluster merges the two, and a master that loses its slots discards its keys.',
-  clusterMeetCondition: `First check each address with ${clusterMeet.identify}.`,
+  clusterMeetCondition: `Meet a node only if this cluster’s CLUSTER NODES lists its ${clusterMeet.identify}, or if its CLUSTER INFO shows cluster_slots_assigned:0.`,
 
   clusterForgetRisk: 'CLUSTER FORGET leaves the forgotten node’s slots without an owner.',
   clusterForgetCondition:
@@ -98,19 +111,18 @@ export const english = {
 
   repairAofRisk:
     'The command redis-check-aof --fix discards every write after the damage, and a master then overwrites its replicas.',
-  repairAofCondition:
-    'Back up the file first, and repair a master’s file only if no replica can replace that master.',
+  repairAofCondition: `Back up the file first. Repair it only if no other server has the data, or if another node is the master and has the data. ${RETURN_AS_REPLICA}`,
   repairAofSteps:
     'Give the command the manifest, or on Valkey 9.1, where that fails, the last incr.aof file.',
 
   shutdownNoSaveRisk:
     'SHUTDOWN NOSAVE loses every write that no replica has, or without a replica, every write that is not on disk.',
-  shutdownNoSaveCondition: 'Let a replica replace the node before it restarts.',
+  shutdownNoSaveCondition: `Use it only if every running replica is in sync, and let a replica replace the node before it restarts. ${RETURN_AS_REPLICA}`,
 
   clusterFixRisk:
     'The command redis-cli --cluster fix can delete the keys of an open slot, bring back old values and deleted keys, and assign a missing master’s slots without their keys.',
   clusterFixCondition:
-    'Use it only to assign slots that have no owner, and only if no master will return with their keys.',
+    'Use it only to assign slots that have no owner, and only if every node that may return is running and reachable, so that no master returns with their keys.',
   clusterFixCheck:
     'The output of redis-cli --cluster check must show no open slot that has an owner.',
 
@@ -118,6 +130,8 @@ export const english = {
     'CLUSTER RESET makes a node forget its slots and all other nodes, and erases the data of a replica.',
   clusterResetCondition:
     'Reset a node only if no cluster that is in use needs its slots or its data.',
+  clusterResetSteps:
+    'Afterwards, run SAVE on the node, and BGREWRITEAOF if it has an AOF. Otherwise it loads its old keys at the next restart, and claims their slots.',
   clusterResetCheck: 'CLUSTER NODES shows its role and its slots, and DBSIZE counts its keys.',
 
   sentinelResetRisk:
@@ -133,8 +147,7 @@ export const english = {
 
   restartWithoutDataRisk:
     'A master that restarts with old data or none overwrites the data of its replicas.',
-  restartWithoutDataCondition:
-    'Restart a node without a current AOF or snapshot only while another node is the master and has the data.',
+  restartWithoutDataCondition: `Restart a node without a current AOF or snapshot only while another node is the master and has the data. ${RETURN_AS_REPLICA}`,
   restartWithoutDataCheck: 'On that other node, INFO must show role:master and the expected keys.',
 
   safeguardOffRisk:

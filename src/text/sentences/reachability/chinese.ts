@@ -58,7 +58,7 @@ export const chinese: Translated<typeof english> = {
     '使用这项配置的服务器即使在运行，也会像已停止的服务器那样拒绝来自其他机器的连接。',
   nodeLoopbackOnly_fix:
     '请在 {{nodes}} 所在的机器上用 redis-cli 发送 PING。如果它在那里有应答，不要提升从节点：请设置密码，并把这台机器的地址加入 bind。如果没有应答，说明它已停止，请去掉这些配置后重新检查这段文本。',
-  nodeStopped_fix_otherMaster: `{{successor}} 上的服务器也以主节点身份应答。如果那是别的服务器，它可能已经接替了 {{masters}} 并拥有更新的写入，因此不要以主节点身份启动 {{masters}}，也不要再提升从节点。要保留它的数据，请在每个哨兵上用它的地址运行 SENTINEL REMOVE 和 SENTINEL MONITOR，然后用 --replicaof {{successor}} 启动 {{masters}}。${definitions.monitorAgain}${definitions.replicate}`,
+  nodeStopped_fix_otherMaster: `{{successor}} 上的服务器也以主节点身份应答。如果那是别的服务器，它可能已经接替了 {{masters}} 并拥有更新的写入，因此不要以主节点身份启动 {{masters}}，也不要再提升从节点。要保留它的数据，请把它选为哨兵要监控的主节点。${definitions.monitorAgain}`,
   nodeConflict: '有关 {{nodes}} 的信息相互矛盾。',
   nodeConflict_detail:
     '它的主节点把它列为已连接，哨兵也曾通过该地址连通它，但命令没有得到回复。这些输出可能来自不同的时间，也可能是该命令缺少路由。',
@@ -88,7 +88,9 @@ export const chinese: Translated<typeof english> = {
   promotion_takeover:
     '先对保持同步的从节点运行 {{promote}}。等它们成为主节点后，再启动 {{nodes}}。',
   promotion_sentinel: `先在一个哨兵上运行 {{promote}}。等从节点成为主节点后，再启动 {{nodes}}。${definitions.sentinelFailover}`,
-  promotion_plain: `如果没有其他从节点已接替它或拥有更大的 slave_repl_offset，请在这个从节点上运行 {{promote}}；如果有哨兵监控主节点，则改用 SENTINEL FAILOVER。然后用 --replicaof {{successor}} 启动 {{masters}}，并让客户端连接新的主节点。${definitions.promoteReplica}${definitions.sentinelFailover}`,
+  promotion_emptyCandidate:
+    '先不要强制故障转移，因为哨兵可能提升 {{successor}}，而它启动后还没有同步过，可能是空的。请在它上面执行 CONFIG SET replica-priority 0，等它同步后再恢复原值。然后运行 {{promote}}，并检查新的输出。',
+  promotion_plain: `如果没有其他从节点已接替它或拥有更大的 slave_repl_offset，也没有哨兵监控主节点，请在这个从节点上运行 {{promote}}。然后在 {{masters}} 的配置中加入 replicaof {{successor}} 并启动它，再让客户端连接新的主节点。${definitions.promoteReplica}`,
   nodeSilent_other: '{{nodes}} 没有应答：除非机器已宕机或网络已断开，否则它已冻结或正忙。',
   nodeSilent_detail:
     '进程被暂停（SIGSTOP）、容器被暂停、内存交换和耗时很长的命令都会得到这个结果；代理后面的服务器宕机时也是如此。',

@@ -73,7 +73,7 @@ export const english = {
     'A running server with that line refuses connections from other machines, just as a stopped one does.',
   nodeLoopbackOnly_fix:
     'Send PING with redis-cli on the machine of {{nodes}}. If it answers there, promote no replica: require a password, and add the machine’s address to bind. If it does not, it has stopped, so check this text again without those settings.',
-  nodeStopped_fix_otherMaster: `The server at {{successor}} has answered as a master too. If that is another server, it may have replaced {{masters}} and have newer writes, so do not start {{masters}} as a master, and promote no further replica. To keep its data, run SENTINEL REMOVE and SENTINEL MONITOR with its address on each Sentinel, and then start {{masters}} with --replicaof {{successor}}. ${definitions.monitorAgain} ${definitions.replicate}`,
+  nodeStopped_fix_otherMaster: `The server at {{successor}} has answered as a master too. If that is another server, it may have replaced {{masters}} and have newer writes, so do not start {{masters}} as a master, and promote no further replica. To keep its data, choose it as the master that the Sentinels monitor. ${definitions.monitorAgain}`,
   nodeConflict: 'The sources disagree about {{nodes}}.',
   nodeConflict_detail:
     'Its master lists it as connected, and a Sentinel has reached it at that address, but a command got no reply. The outputs may be from different times, or that command may lack a route.',
@@ -104,7 +104,9 @@ export const english = {
   promotion_takeover:
     'First run {{promote}}, for replicas that were in sync. When they have become masters, start {{nodes}}.',
   promotion_sentinel: `First run {{promote}} on a Sentinel. When a replica has become the master, start {{nodes}}. ${definitions.sentinelFailover}`,
-  promotion_plain: `If no other replica has replaced it or has a higher slave_repl_offset, run {{promote}} on this replica, or SENTINEL FAILOVER if Sentinels monitor the master. Then start {{masters}} with --replicaof {{successor}}, and point the clients to the new master. ${definitions.promoteReplica} ${definitions.sentinelFailover}`,
+  promotion_emptyCandidate:
+    'Do not force a failover yet, because a Sentinel may promote {{successor}}, which has not synced since its start and may be empty. Run CONFIG SET replica-priority 0 there, and restore the value when it has synced. Then run {{promote}}, and check the new output.',
+  promotion_plain: `If no other replica has replaced it or has a higher slave_repl_offset, and no Sentinel monitors the master, run {{promote}} on this replica. Then add replicaof {{successor}} to the configuration of {{masters}}, start it, and point the clients to the new master. ${definitions.promoteReplica}`,
   nodeSilent_one:
     '{{nodes}} does not answer, so it is frozen or busy, unless its machine is down or cut off.',
   nodeSilent_other:

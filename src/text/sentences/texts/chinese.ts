@@ -115,7 +115,7 @@ export const chinese: Translated<typeof english> = {
     '请用 CONFIG SET 为所有节点设置相同的 requirepass 和 masterauth，并用 CONFIG REWRITE 保存。如果 requirepass 有变化，客户端和哨兵也需要新密码。',
   replyMastersDiffer: '各哨兵报告的 {{name}} 主节点不一致。',
   replyMastersDiffer_detail: '各哨兵及其报告的主节点：{{list}}。',
-  replyMastersDiffer_fix: `故障转移期间这种情况会持续几秒，请再检查一次。如果仍然存在，请选定要保留数据的主节点，并在报告其他主节点的哨兵上对 {{name}} 执行 SENTINEL REMOVE 和 SENTINEL MONITOR。${definitions.monitorAgain}${definitions.replicate}`,
+  replyMastersDiffer_fix: `故障转移期间这种情况会持续几秒，请再检查一次。如果仍然存在，请选定要保留数据的主节点，并让所有哨兵以 {{name}} 为名监控它。${definitions.monitorAgain}`,
   infoReplicaDown: '从节点 {{address}} 与主节点 {{master}} 的连接已断开 {{seconds}} s。',
   infoReplicaDown_fix:
     '请在从节点的日志中查找原因。常见原因有主节点不可达、masterauth 错误和全量同步失败。',

@@ -130,7 +130,7 @@ export const english = {
     'Give all nodes the same requirepass and masterauth with CONFIG SET, and save them with CONFIG REWRITE. If requirepass changes, the clients and Sentinels need the new password.',
   replyMastersDiffer: 'The Sentinels report different masters for {{name}}.',
   replyMastersDiffer_detail: 'Each Sentinel and the master that it reports: {{list}}.',
-  replyMastersDiffer_fix: `During a failover this lasts a few seconds, so check again. If it persists, choose the master whose data you want to keep, and run SENTINEL REMOVE and SENTINEL MONITOR for {{name}} on the Sentinels that report another. ${definitions.monitorAgain} ${definitions.replicate}`,
+  replyMastersDiffer_fix: `During a failover this lasts a few seconds, so check again. If it persists, choose the master whose data you want to keep, and make all Sentinels monitor it as {{name}}. ${definitions.monitorAgain}`,
   infoReplicaDown:
     'The replica {{address}} has had no link to its master {{master}} for {{seconds}} s.',
   infoReplicaDown_fix:

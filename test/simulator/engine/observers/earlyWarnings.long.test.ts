@@ -186,7 +186,9 @@ describe('Sentinels that report different masters', () => {
         /^Split brain: .* The Sentinels disagree: .* different masters for mymaster \(A, A\/1, A\/2\)/,
       );
       expect(state).toContain('SENTINEL MONITOR was run on S3.');
-      expect(adviceOf(bench)).toMatch(/SENTINEL REMOVE mymaster.* back up any keys/);
+      expect(adviceOf(bench)).toMatch(
+        /monitor it as mymaster.* on every Sentinel before any other step/,
+      );
     },
   );
 
@@ -216,11 +218,13 @@ describe('replicas that replicate from each other', () => {
         'Writes have been unavailable for 60.0 s. Replication forms a cycle: the nodes (A, A/1) replicate from each other, so none of them is a master. 5 acknowledged writes are at risk.',
       );
       expect(adviceOf(bench)).toMatch(
-        /^Run REPLICAOF NO ONE on A\/1,.* SENTINEL FAILOVER mymaster/,
+        /^Run REPLICAOF NO ONE on A\/1,.* first remove that entry from all Sentinels/,
       );
 
+      for (const node of [3, 4, 5]) bench.cli(node, 'SENTINEL REMOVE mymaster');
       bench.cli(1, 'REPLICAOF NO ONE');
-      bench.skip(10_000).cli(3, 'SENTINEL FAILOVER mymaster');
+      for (const node of [0, 2]) bench.cli(node, 'REPLICAOF 127.0.0.1 7001');
+      for (const node of [3, 4, 5]) bench.cli(node, 'SENTINEL MONITOR mymaster 127.0.0.1 7001 2');
       const master = bench.skip(30_000).control('MASTER') as { port: number };
       expect(bench.cli(master.port - 7_000, 'DBSIZE')).toBe(':5\r\n');
       expect(bench.causeIds).toEqual([]);

@@ -26,6 +26,7 @@ import {
 const OPTIONS = ['down-after-milliseconds', 'failover-timeout', 'parallel-syncs'] as const;
 const KEYS = [
   ...'name ip port runid flags quorum num-slaves num-other-sentinels'.split(' '),
+  ...'master-link-down-time slave-repl-offset'.split(' '),
   ...'master-host master-port master-link-status slave-priority replica-priority'.split(' '),
   'role-reported',
   // This key is not used, but follows `runid` or `flags` in some versions.
@@ -86,7 +87,20 @@ function serverOf(instance: ReplyRecord): KnownServer {
 }
 
 function listedServer(instance: ReplyRecord): KnownServer {
-  return { ...serverOf(instance), listedAs: `${instance.get('ip')}:${instance.get('port')}` };
+  const listedAs = `${instance.get('ip')}:${instance.get('port')}`;
+  return {
+    ...serverOf(instance),
+    listedAs,
+    ...(hasNeverSynced(instance) && { hasNeverSynced: true }),
+  };
+}
+
+/** A replica reports -1 seconds until its first sync, and an offset of at most 1 without a data file. */
+function hasNeverSynced(replica: ReplyRecord): boolean {
+  const isEmpty = Number(replica.get('slave-repl-offset')) <= 1;
+  const hasReported = ID.test(replica.get('runid') ?? '') && replica.get('master-host') !== '?';
+  const isNever = Number(replica.get('master-link-down-time')) < 0;
+  return isNever || (hasReported && isEmpty && isLinkDown(replica));
 }
 
 function sentinelOf(instance: ReplyRecord): KnownSentinel {

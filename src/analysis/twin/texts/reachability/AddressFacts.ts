@@ -123,6 +123,7 @@ function factsOf(server: KnownServer): Partial<AddressFacts> {
     // A Sentinel's view of a replica that is down is out of date.
     ...((status?.upstream?.isUp ?? (upstream !== undefined && !isMarked)) && { link: 'up' }),
     ...(linkFault === 'unsynced' && { link: 'down' }),
+    ...(server.hasNeverSynced && { link: 'never' }),
   };
 }
 

@@ -28,7 +28,20 @@ export function isAbortWithoutReplica({ code, params }: Fact): boolean {
   return code === 'abortNoGoodReplica' && !('endLine' in params);
 }
 
-/** Whether nothing in the texts shows that SENTINEL FAILOVER would fail or promote an empty replica. */
+/**
+ * The replicas that a Sentinel may promote although they may be empty. Its choice depends on times
+ * that the texts do not show, so any eligible replica may be chosen.
+ *
+ * Source: redis 7.0.15, sentinel.c, sentinelSelectSlave.
+ */
+export function listEmptyCandidates(
+  master: string,
+  facts: FactsByAddress,
+): readonly AddressFacts[] {
+  return listReplicas(master, facts).filter((one) => findObstacle(one) === 'neverSynced');
+}
+
+/** Whether nothing in the texts shows that no replica with the data can be promoted. */
 export function hasSentinelCandidate(
   master: string,
   { feedback }: Gathered,

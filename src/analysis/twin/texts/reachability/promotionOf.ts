@@ -7,7 +7,12 @@ import type { Gathered } from '../gather.ts';
 import { addressText, isLoopback, leadingAddress } from '../topology/ReportedAddress.ts';
 import { isSameServer } from '../topology/mergeGroups.ts';
 import type { KnownServer } from '../topology/ServerGroup.ts';
-import { findObstacle, hasSentinelCandidate, listReplicas } from './candidates.ts';
+import {
+  findObstacle,
+  hasSentinelCandidate,
+  listEmptyCandidates,
+  listReplicas,
+} from './candidates.ts';
 import { cliCommand } from './cliCommand.ts';
 import type { FactsByAddress } from './AddressFacts.ts';
 import { findQueriedNode } from './queriedNode.ts';
@@ -16,7 +21,8 @@ export interface PromotionAdvice {
   /**
    * `choose` leaves the replica to the operator. `alone` in a cluster and `noCandidate` under Sentinel
    * have none to promote, and `unknownCluster` lacks the node list that would show one. With
-   * `otherMaster`, a server that the Sentinels do not name as the master has answered as one.
+   * `otherMaster`, a server that the Sentinels do not name as the master has answered as one. With
+   * `emptyCandidate`, a Sentinel could choose a replica without the data.
    */
   readonly variant:
     | 'cluster'
@@ -26,10 +32,11 @@ export interface PromotionAdvice {
     | 'choose'
     | 'alone'
     | 'noCandidate'
+    | 'emptyCandidate'
     | 'otherMaster'
     | 'unknownCluster';
   readonly promote: string;
-  /** The arguments of `--replicaof` for the old master. */
+  /** The arguments of `replicaof` for the old master, or with `emptyCandidate`, those replicas. */
   readonly successor: string;
 }
 
@@ -58,9 +65,12 @@ export function promotionOf(
     const { host, port } = findOtherMaster(parts) ?? {};
     if (host && port) return { variant: 'otherMaster', promote: '', successor: `${host} ${port}` };
     const hasCandidate = hasSentinelCandidate(first ?? '', gathered, facts);
-    const command = `SENTINEL ${hasCandidate ? 'FAILOVER' : 'REPLICAS'} ${quoteArgument(name)}`;
+    const empty = listEmptyCandidates(first ?? '', facts).map(({ address }) => address);
+    const isSafe = hasCandidate && empty.length === 0;
+    const command = `SENTINEL ${isSafe ? 'FAILOVER' : 'REPLICAS'} ${quoteArgument(name)}`;
     const promote = cliCommand(findQueriedNode(gathered, 'sentinel'), command);
-    return { variant: hasCandidate ? 'sentinel' : 'noCandidate', promote, successor: '' };
+    const refusal = hasCandidate ? 'emptyCandidate' : 'noCandidate';
+    return { variant: isSafe ? 'sentinel' : refusal, promote, successor: empty.join(', ') };
   }
   return withoutSentinel(first ?? '', observer, gathered, facts);
 }

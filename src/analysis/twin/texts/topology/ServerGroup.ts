@@ -49,6 +49,8 @@ export interface KnownServer extends ReportedAddress, DeployedNode {
   readonly listedAs?: string;
   /** The master that a replica has reported. */
   readonly upstream?: ReportedAddress;
+  /** Whether a replica has reported that it has not synced since its start. */
+  readonly hasNeverSynced?: true;
   /** Whether a monitored master has reported that it is a replica. */
   readonly reportsReplica?: true;
   readonly isFailingOver?: true;

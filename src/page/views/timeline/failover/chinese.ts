@@ -114,7 +114,7 @@ export const chinese: Translated<typeof english> = {
   manual_vote: '{{replica}} 需要获得多数主节点的投票',
   manual_switch: '{{replica}} 接替 {{master}} 成为主节点',
   operator_waiting:
-    '{{master}} 不会自动故障转移。请向某个从节点发送 REPLICAOF NO ONE；如果主节点有 AOF，也可以重启它。',
+    '{{master}} 不会自动故障转移。需要由运维人员提升一个从节点；如果主节点有 AOF，也可以重启它。',
   operator_promoted: '{{replica}} 被手动提升为主节点',
   operator_restarted: '{{replica}} 重启后成为主节点',
   operator_returned: '{{master}} 恢复运行',

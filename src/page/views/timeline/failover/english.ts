@@ -116,7 +116,7 @@ export const english = {
   manual_vote: '{{replica}} needs the votes of a majority of the masters',
   manual_switch: '{{replica}} replaces {{master}} as master',
   operator_waiting:
-    '{{master}} has no automatic failover. Send REPLICAOF NO ONE to a replica, or restart the master if it has an AOF.',
+    '{{master}} has no automatic failover. An operator must promote a replica, or restart the master if it has an AOF.',
   operator_promoted: 'An operator promotes {{replica}}',
   operator_restarted: '{{replica}} restarts as a master',
   operator_returned: '{{master}} comes back',

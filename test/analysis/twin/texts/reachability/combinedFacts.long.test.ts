@@ -100,6 +100,23 @@ describe('a replica that a Sentinel has marked as down', () => {
 
 describe('SENTINEL FAILOVER for a stopped master', () => {
   test.each([
+    ['emptyCandidate', 'slave-priority 100 master-link-down-time -1000 slave-repl-offset 1'],
+    ['emptyCandidate', 'slave-priority 10 master-link-down-time 5000 slave-repl-offset 0'],
+    ['sentinel', 'slave-priority 0 master-link-down-time -1000 slave-repl-offset 1'],
+    ['sentinel', 'slave-priority 10 master-link-down-time 5000 slave-repl-offset 900'],
+  ])('is not advised if it could promote an empty replica: %s (%s)', async (promotion, state) => {
+    const fields = `name 10.0.0.7:6379 ip 10.0.0.7 port 6379 runid ${'b'.repeat(40)} flags slave master-link-status err master-host 10.0.0.8 master-port 6379 ${state}`;
+    const lines = fields
+      .split(' ')
+      .map((word, at) => `${at === 0 ? '2)' : '  '} ${String(at + 1).padStart(2)}) "${word}"`);
+    const replicas = [sentinelReplicas('slave', 100), ...lines].join('\n');
+
+    expect(
+      await paramsOf('logMasterDown', STARTED, MASTER_DOWN, replicas, ping(MASTER, REFUSED)),
+    ).toMatchObject({ promotion });
+  });
+
+  test.each([
     ['sentinel', [STARTED, MASTER_DOWN]],
     ['sentinel', [STARTED, MASTER_DOWN, ABORTED, sentinelReplicas('slave', 100, 'ok')]],
     ['noCandidate', [STARTED, MASTER_DOWN, ABORTED]],
