@@ -22,7 +22,7 @@ function fakeTimers(): void {
 }
 
 test('a manual clock moves only for fast-forwards, writes and commands that wait', async () => {
-  const world = await kept(startServer({ clock: 'manual', replicas: 1 }));
+  const world = await kept(startServer({ clock: 'manual', replicas: 1, fastForward: true }));
   const [master, replica] = world.nodes.map((node) => plainClient(node)) as [Redis, Redis];
   const startMs = await timeOf(world);
 
