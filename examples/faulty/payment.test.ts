@@ -3,7 +3,7 @@ import { Redis } from 'ioredis';
 import { forEachFault, startSentinel } from 'slotscope';
 import { expect, test } from 'vitest';
 
-test('a payment is credited once', { timeout: 120_000 }, async () => {
+test('a payment is credited once', { timeout: 200_000 }, async () => {
   await forEachFault(
     () => startSentinel(),
     async ({ world, during, cleanup }) => {

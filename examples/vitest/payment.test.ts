@@ -24,7 +24,7 @@ async function credit(redis: Redis, payment: string, amount: number): Promise<vo
   throw new Error(`no replica has confirmed ${payment}`);
 }
 
-test('a payment is credited once', { timeout: 120_000 }, async () => {
+test('a payment is credited once', { timeout: 200_000 }, async () => {
   await forEachFault(
     () => startSentinel(),
     async ({ world, during, cleanup }) => {

@@ -3,17 +3,16 @@
  * step's text states, and does everything else in a random order and at a random pace.
  */
 import type { DangerousStep } from '../../src/model/protocol/DangerousStep.ts';
-import type { Mode } from '../../src/model/protocol/deployment.ts';
 import { below, chance, pick, type RandomSource } from '../simulation/RandomSource.ts';
 import { Dataset, SLOT } from './Dataset.ts';
 import { listServers } from './readState.ts';
-import { HOST, MASTER_NAME, type Testbed } from './Testbed.ts';
+import { HOST, MASTER_NAME, type Testbed, type TestbedSetup } from './Testbed.ts';
 
 const PAUSES_MS = [0, 0, 100, 1_000, 5_000, 5_000, 15_000, 35_000];
 
 export interface StepSearch {
   /** The deployments in which the step's commands exist. */
-  readonly modes: readonly Mode[];
+  readonly modes: readonly TestbedSetup['mode'][];
   /** The step whose text every advice of this one includes or presupposes. */
   readonly builtOn?: DangerousStep;
   /** The number of further cluster nodes, which have not joined the cluster. */

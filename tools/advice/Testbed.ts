@@ -1,9 +1,8 @@
 /** A simulated deployment without a workload, and an operator who can reach each of its nodes. */
 import { splitWords } from '../../src/model/base/splitWords.ts';
-import type { Mode } from '../../src/model/protocol/deployment.ts';
 import type { ServerName } from '../../src/model/protocol/servers/serverNames.ts';
 import type { WorldInput } from '../../src/model/protocol/WorldInput.ts';
-import { liveSetup } from '../../src/playback/host/live/liveSetup.ts';
+import { liveSetup, type LiveOptions } from '../../src/playback/host/live/liveSetup.ts';
 import { readReply, type NodeReply } from '../../src/playback/host/live/readReply.ts';
 import {
   createTraceSink,
@@ -29,7 +28,7 @@ const SETTLE_MS = 45_000;
 
 export interface TestbedSetup {
   readonly seed: number;
-  readonly mode: Mode;
+  readonly mode: LiveOptions['mode'];
   readonly server: ServerName;
   readonly replicas: number;
   /** The number of cluster nodes that have not joined the cluster. */

@@ -1,5 +1,4 @@
 /** Draws the deployments and the faults that precede a step. */
-import type { Mode } from '../../src/model/protocol/deployment.ts';
 import { SERVER_NAMES } from '../../src/model/protocol/servers/serverNames.ts';
 import { below, chance, pick, type RandomSource } from '../simulation/RandomSource.ts';
 import type { Attempt } from './Attempt.ts';
@@ -10,7 +9,10 @@ import type { TestbedSetup } from './Testbed.ts';
 const PRIORITIES = [0, 10, 10, 200];
 const PASSWORD = { requirepass: 'secret', masterauth: 'secret' };
 
-export function drawSetup(random: RandomSource, modes: readonly Mode[]): TestbedSetup {
+export function drawSetup(
+  random: RandomSource,
+  modes: readonly TestbedSetup['mode'][],
+): TestbedSetup {
   const mode = pick(random, modes);
   const server = pick(random, SERVER_NAMES);
   const hasDatabases = mode === 'cluster' && server === 'valkey-9.1' && chance(random, 60);

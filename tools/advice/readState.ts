@@ -106,7 +106,7 @@ export function listOwners(bed: Testbed, slot: number): readonly number[] {
 }
 
 /** @param line a line of CLUSTER NODES */
-export function hasSlot(line: string, slot: number): boolean {
+function hasSlot(line: string, slot: number): boolean {
   return line
     .split(' ')
     .slice(8)

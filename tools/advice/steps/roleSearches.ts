@@ -152,7 +152,10 @@ export const ROLE_SEARCHES = {
         const atMaster = data.listHeld(master);
         attempt.allowLoss(data.listHeld(node).filter((key) => !atMaster.includes(key)));
         const { plain, inCluster } = COMMANDS.replicate;
-        if (isCluster) return bed.send(node, attempt.fill(inCluster, { id: idOf(bed, master) }));
+        if (isCluster) {
+          bed.send(node, attempt.fill(inCluster, { id: idOf(bed, master) }));
+          return;
+        }
         const isLastRival = listServers(bed).every(
           (one) => one === master || one === node || (isUp(bed, one) && masterOf(bed, one) >= 0),
         );
