@@ -26,6 +26,7 @@ import { countUnsafe } from '../trial/measureHarm.ts';
 import type { Snapshot } from '../WhatIfRun.ts';
 import { watchFuture, type Present, type Observation } from '../watchFuture.ts';
 import { allInputsOf } from './allInputsOf.ts';
+import { countStrandedWrites } from './countStrandedWrites.ts';
 
 /** The fraction of lost writes that a remedy must recover to count as helping. */
 const RECOVERED_FRACTION_MIN = 0.1;
@@ -182,13 +183,17 @@ function staysRejected(
   return remedy.kind === 'alignPasswords' && at.engine.observers.rejectedLogins(world).length > 0;
 }
 
-function measureFuture({ at, measure }: DiagnosedIncident, watched: Observation): MeasuredEffect {
+function measureFuture(incident: DiagnosedIncident, watched: Observation): MeasuredEffect {
+  const { at, measure } = incident;
   const { future, harm, refusal, world } = watched;
   const before = measure.writes;
   const isServed = future.servedAfterUs >= 0;
   const lostKeys = isServed ? at.engine.observers.countLostKeys(at.world, world) : 0;
+  const stranded = countStrandedWrites(incident, watched);
   return {
     ...future,
+    atRisk: future.atRisk + stranded,
+    newlyAtRisk: future.newlyAtRisk + stranded,
     ...(bringsBackRival(at, watched) && { addsMaster: true }),
     abandonsWrites: replacesUnsafeMaster(watched),
     keysLost: lostKeys > future.newlyLost + future.atRisk ? lostKeys : 0,
