@@ -202,16 +202,31 @@ export class KeyMoves {
    * Whether the dataset in which the log entry `event` was executed contained the write at that
    * time.
    */
-  private isPresentAt(event: number, { since, ends }: Stay): boolean {
+  private isPresentAt(event: number, { since, key, ends }: Stay): boolean {
     const { log } = this;
     const processOf = (serial: number): number => log.history(log.historyOf(serial)).process;
     // When a master deletes the keys of a slot that it lost, the deletion is not replicated, so no
     // later log entry descends from it. It applies only to the process that executed it.
     const isEnded = (end: number): boolean =>
       log.kind(end) === EntryKind.drop
-        ? processOf(end) === processOf(event)
+        ? processOf(end) === processOf(event) && !this.wasReloaded(key, end, event)
         : log.holds(event, end);
     return log.holds(event, since) && !ends.some(isEnded);
+  }
+
+  /**
+   * Whether MIGRATE sends a key that its server had dropped, and that no command has created since. The
+   * drop is not in the append-only file either, so a restart has brought the key back.
+   */
+  private wasReloaded(key: number, drop: number, event: number): boolean {
+    const { log } = this;
+    if (log.kind(event) !== EntryKind.send) return false;
+    for (let serial = Math.max(drop + 1, log.start); serial < event; serial++) {
+      const kind = log.kind(serial);
+      const written = kind === EntryKind.rename ? log.detail(serial) : log.key(serial);
+      if (written === key && kind !== EntryKind.send && log.holds(event, serial)) return false;
+    }
+    return true;
   }
 }
 
