@@ -45,11 +45,15 @@ export function planPreference(
     const keepsHostname = world.servers[sentinel]?.sentinel?.announceHostnames === true;
     return `${keepsHostname ? ip : resolveName(world, ip).ip}:${port}`;
   };
-  const waitUntilSeen = (one: NodeIndex, priority: string): OperationLine =>
+  const waitUntilListed = (one: NodeIndex, pattern: string): OperationLine =>
     waitFor(world, [sentinel], ['SENTINEL', 'REPLICAS', name], {
       replica: known.get(one)?.name ?? futureNameOf(one),
-      pattern: `^slave-priority ${priority}$`,
+      pattern,
     });
+  const waitUntilSeen = (one: NodeIndex, priority: string): OperationLine =>
+    waitUntilListed(one, `^slave-priority ${priority}$`);
+  // A node that has just been demoted has closed its connections, and a Sentinel promotes no disconnected replica.
+  const isDisconnected = known.get(node)?.link.isDisconnected === true;
   const priorities = [
     ...tied.map((one) => setTemporaryConfig(world, one, 'replica-priority', SECOND_BEST)),
     ...chosen.map((one) => setTemporaryConfig(world, one, 'replica-priority', BEST)),
@@ -59,6 +63,7 @@ export function planPreference(
       'prefer',
       node,
       ...(isFailingOver ? [waitForFailoverEnd(world, sentinel, name)] : []),
+      ...(isDisconnected ? [waitUntilListed(node, '^flags slave$')] : []),
       ...priorities.flatMap(({ change }) => change),
       ...chosen.map((one) => waitUntilSeen(one, BEST)),
       ...tied.map((one) => waitUntilSeen(one, SECOND_BEST)),
