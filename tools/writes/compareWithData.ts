@@ -9,13 +9,13 @@ import type { WriteStatus } from '../../src/model/protocol/Writes.ts';
 import {
   allDataSets,
   answeringMasters,
-  dataSetsAfterHeal,
   hasTrace,
   isPresent,
   runningServers,
 } from './findWrites.ts';
 import type { JobCommand } from './jobs.ts';
 import type { LibraryRun } from './LibraryRun.ts';
+import { mayBeRetransmitted } from './mayBeRetransmitted.ts';
 
 const STATUSES: readonly WriteStatus[] = ['safe', 'atRisk', 'lost'];
 
@@ -84,7 +84,6 @@ function statusesByData(library: LibraryRun, depth: 'held' | 'readable'): Allowe
   const masters = answeringMasters(live, clients, depth === 'readable' ? keys : []);
   const world = live.world as World;
   const anywhere = allDataSets(world);
-  const healed = dataSetsAfterHeal(world);
   const running = runningServers(world);
   const workloadKeys = writes.filter(({ argv }) => argv.length === 0).flatMap(keysOf);
   // An evicted key is not a loss, and the stored data does not show why a key is absent.
@@ -97,9 +96,9 @@ function statusesByData(library: LibraryRun, depth: 'held' | 'readable'): Allowe
     const isEverywhere = isPresent(write, (trace) => anywhere.every((one) => hasTrace(one, trace)));
     if (mayEvict && !isEverywhere) return STATUSES;
     if (!isPresent(write, (trace) => anywhere.some((one) => hasTrace(one, trace)))) {
-      const mayArrive =
-        keysOf(write).some((one) => library.isInTransit(one)) ||
-        isPresent(write, (trace) => healed.some((one) => hasTrace(one, trace)));
+      const mayArrive = keysOf(write).some(
+        (one) => library.isInTransit(one) || mayBeRetransmitted(world, one),
+      );
       return mayArrive ? ['atRisk', 'lost'] : ['lost'];
     }
     const unsafe: readonly WriteStatus[] = mayBeStray ? ['atRisk', 'lost'] : ['atRisk'];

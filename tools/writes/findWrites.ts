@@ -21,7 +21,6 @@ import type { ExternalClients } from './ExternalClients.ts';
 import type { Trace, JobCommand } from './jobs.ts';
 
 const LOAD_US = 100_000;
-const RETRANSMISSION_US = 2_000_000;
 
 export function isPresent({ effects }: JobCommand, has: (trace: Trace) => boolean): boolean {
   return effects.every((traces) => traces.some(has));
@@ -87,16 +86,6 @@ export function allDataSets(
     ),
   );
   return [...world.servers, ...resumed, ...loaded];
-}
-
-/** The kernel retransmits what a killed master has sent, so a heal can still deliver it to a replica. */
-export function dataSetsAfterHeal(world: World): readonly (ServerState | null)[] {
-  if (world.net.faults.length === 0) return [];
-  const copy = copyWorld(world, createTraceSink(false));
-  disableSupervisor(copy);
-  giveInput(copy, { type: 'link.heal', fault: 'all' });
-  runEvents(copy, copy.nowUs + RETRANSMISSION_US, Infinity);
-  return copy.servers;
 }
 
 function inIsolation(world: World, act: (copy: World) => void): readonly (ServerState | null)[] {

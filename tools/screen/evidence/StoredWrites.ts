@@ -5,13 +5,13 @@
 import { keySlotOf, type World } from '../../../src/simulator/engine/index.ts';
 import { segmentOf } from '../../../src/simulator/engine/clients/AvailabilityState.ts';
 import { writeOf } from '../../../src/simulator/engine/keyspace/workloadValues.ts';
-import { NONE, SOCKET_FIELDS, SocketField } from '../../../src/simulator/engine/network/Network.ts';
-import type { BulkPayload, StreamPayload } from '../../../src/simulator/engine/replication/wire.ts';
 import type { ServerState } from '../../../src/simulator/engine/server/ServerState.ts';
 import type { WriteStatus } from '../../../src/model/protocol/Writes.ts';
 import { allDataSets, hasTrace } from '../../writes/findWrites.ts';
 import type { Deployment } from './Deployment.ts';
 import { replyUs } from './replyUs.ts';
+import { currentInstance } from '../../../src/simulator/engine/clients/instances.ts';
+import { mayBeRetransmitted } from '../../writes/mayBeRetransmitted.ts';
 
 export interface Acknowledgement {
   readonly atUs: number;
@@ -23,6 +23,8 @@ export interface Acknowledgement {
   readonly shard: number;
   /** The shard of `node`, which differs from the slot's shard after an ASK redirect. */
   readonly acceptedIn: number;
+  /** The instance of the clients that got the reply. */
+  readonly instance: number;
   /** The number of commands that had failed by then. */
   readonly errors: number;
 }
@@ -41,7 +43,9 @@ export function acknowledgement(world: World, write: number, key: number): Ackno
     ? undefined
     : segments.find((one) => one.nodes.includes(node));
   const { errors } = world.clients.metrics;
-  return { atUs: world.nowUs, write, key, node, shard, acceptedIn: target?.shard ?? shard, errors };
+  const acceptedIn = target?.shard ?? shard;
+  const instance = currentInstance(world);
+  return { atUs: world.nowUs, write, key, node, shard, acceptedIn, instance, errors };
 }
 
 /** A later write to the same key counts too, because an overwritten write is not lost. */
@@ -162,7 +166,8 @@ export class StoredWrites {
     const later = { ...write, write: write.write + 1 };
     if (keepers.length > 0)
       return keepers.every((server) => holds(server, later)) ? ['atRisk', 'lost'] : ['atRisk'];
-    if (this.mayBeInFlight(write) || this.mayBeRetransmitted(write)) return ['atRisk', 'lost'];
+    if (this.mayBeInFlight(write) || mayBeRetransmitted(now.world, `key:${write.key}`))
+      return ['atRisk', 'lost'];
     this.lostAtUs.set(write, now.nowUs);
     return ['lost'];
   }
@@ -188,23 +193,6 @@ export class StoredWrites {
         now.nowUs - then.nowUs <= replyUs(now) &&
         holds(then.world.servers[node], write)
       );
-    });
-  }
-
-  /** Whether the write, or a snapshot, waits in the kernel of a sender whose packets are being lost. */
-  private mayBeRetransmitted({ key }: Acknowledgement): boolean {
-    const { net } = this.now.world;
-    const hasWrite = (segment: number): boolean => {
-      const { commands = [], bulk } = (net.segPayload[segment] ?? {}) as Partial<
-        StreamPayload & BulkPayload
-      >;
-      return bulk !== undefined || commands.some(({ argv }) => argv.includes(`key:${key}`));
-    };
-    return [...net.stalls].some(([socket, { lost }]) => {
-      const held = net.words[socket * SOCKET_FIELDS + SocketField.heldHead] ?? NONE;
-      for (let segment = held; segment !== NONE; segment = net.segNext[segment] ?? NONE)
-        if (hasWrite(segment)) return true;
-      return lost.some(hasWrite);
     });
   }
 
