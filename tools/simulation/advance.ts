@@ -1,5 +1,4 @@
-import { runEvents } from '../../src/simulator/engine/kernel/dispatch.ts';
-import type { World } from '../../src/simulator/engine/kernel/World.ts';
+import { runEvents, type World } from '../../src/simulator/engine/index.ts';
 
 /** A run that needs more events than this for one time step is assumed to be stuck in a loop. */
 const EVENTS_MAX = 50_000_000;

@@ -115,9 +115,19 @@ export function votersOf(now: Deployment): readonly number[] {
   return now.isCluster ? now.owners() : now.sentinels;
 }
 
-/** The running voters with which a node can exchange packets. */
+/**
+ * The running voters with which a node can exchange packets. A replaced master still votes for the nodes
+ * that take it for the owner of its slots.
+ */
 export function votersReachedBy(now: Deployment, node: number): readonly number[] {
-  return votersOf(now).filter((one) => now.isRunning(one) && now.areConnected(node, one));
+  const hasSlots = (one: number): boolean =>
+    (now.myself(one)?.slots.length ?? 0) > 0 &&
+    now.clusterNodes(node).some((listed) => listed.node === one && listed.slots.length > 0);
+  const voters = new Set([
+    ...votersOf(now),
+    ...(now.isCluster ? now.dataNodes.filter(hasSlots) : []),
+  ]);
+  return [...voters].filter((one) => now.isRunning(one) && now.areConnected(node, one));
 }
 
 /** Whether a Sentinel's reply about a replica shows the reason for which it is not promoted. */

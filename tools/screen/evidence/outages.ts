@@ -92,8 +92,14 @@ export function wrongReason(run: RecordedRun, { shard, reason, node, atUs }: Rea
       return unless(!then.isMaster(node), 'ROLE says master');
     case 'unknownMaster':
     case 'wrongAddress':
+      // In a Cluster, the reason is that of the newest claimant, although an older one also refuses.
       return unless(
-        ranges.some((range) => then.targets(shard, range).every((one) => one < 0)),
+        ranges.some((range) =>
+          then
+            .targets(shard, range)
+            .slice(0, then.isCluster ? 1 : undefined)
+            .every((one) => one < 0),
+        ),
         'clients get an address',
       );
     case 'clientErrors':

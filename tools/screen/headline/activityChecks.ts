@@ -144,7 +144,9 @@ export const HAZARD_CHECKS: Checks<
 function wrongProgress({ rollout }: StatementOf<'rollout'>, { run, now }: Evidence): Verdict {
   const { startedAtUs, state, done, total } = rollout;
   const since = (kind: string) => run.logged(kind).filter(({ atUs }) => atUs >= startedAtUs);
-  const restarted = new Set(since('fault.restart').map(({ node }) => node));
+  // A node that the rollout has stopped also starts again when its machine boots.
+  const starts = [...since('fault.restart'), ...since('fault.powerOn')];
+  const restarted = new Set(starts.map(({ node }) => node));
   return (
     differs(state === 'done', since('rollout.done').length > 0, '"it has finished"') ??
     unless(

@@ -36,8 +36,14 @@ function wrongOutage(statement: StatementOf<'outage'>, evidence: Evidence): Verd
     (shard) =>
       !named.includes(shard) && !isServed(shard) && summary.availability.startupEndUs[shard] !== -1,
   );
+  // A master that is blocked, as by a slow disk, would accept a write, but does not get to read it.
+  const isBlocked = (shard: number): boolean =>
+    isFailing(shard) && now.currentMasters(shard).every((node) => now.isBusy(node));
+  const unserved = now.shards.flatMap((shard) =>
+    isBlocked(shard) ? now.rangesOf(shard) : now.unwritableRanges(shard),
+  );
   const isDown =
-    now.unwritableSlots() === SLOT_COUNT &&
+    countSlots(unserved) === SLOT_COUNT &&
     now.dataNodes.some((node) => now.writeOwn(node) === 'CLUSTERDOWN');
   const slots = countSlots(now.unwritableRanges(affected.shard));
   return (
