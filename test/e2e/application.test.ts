@@ -137,3 +137,9 @@ test("without 'wasm-unsafe-eval', only applications fail", async ({
   await ui.waitForClock(page, 4);
   complaints.splice(0, Infinity, ...complaints.filter((text) => !text.includes('WebAssembly')));
 });
+
+test('the headline says that a program without a violation has passed', async ({ page }) => {
+  await ui.openPage(page, saleLink(6, []));
+  await expect(ui.headlineOf(page)).toContainText(t('application.unbrokenSoFar'));
+  await expect(ui.headlineBarOf(page)).toContainText(like('application.unbroken_other'));
+});

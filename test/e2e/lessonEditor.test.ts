@@ -1,5 +1,9 @@
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import * as ui from './ui.ts';
+import { linkFault } from '../../src/page/store/faultActions.ts';
+import { isolateWithClient } from '../../src/page/store/isolateWithClient.ts';
+import { runOf } from '../support/pairs/pairBench.ts';
+import { applicationLink } from './applicationLink.ts';
 
 const editorOf = (page: Page): Locator => page.getByRole('region', { name: 'Lesson editor' });
 const captionOf = (page: Page): Locator => page.getByRole('textbox', { name: /^Caption of step/ });
@@ -79,6 +83,29 @@ test('the author asks a question, continues the run and repeats it with a change
   await page.keyboard.press('Control+z');
   await expect(ui.editorStepsOf(page)).toHaveCount(count + 1);
   await expect(editorOf(page)).not.toContainText('Branch 2');
+});
+
+test('a partition with clients on both sides has its caption, and a repeat opens at it', async ({
+  page,
+}) => {
+  const { setup } = runOf([]);
+  const cut = linkFault('isolate', [1], [0, 2, 3, 4, 5]);
+  const inputs = (isolateWithClient([cut], setup.workload) ?? []).map((input, at) => ({
+    atUs: 4_000_000,
+    input,
+    ...(at > 0 && { continuesAction: true as const }),
+  }));
+  await ui.openPage(page, applicationLink(setup, 12, inputs));
+  await ui.command(page, 'Make a lesson');
+  await whenIdle(page);
+  await selectStep(page, 2);
+  await expect(captionOf(page)).toHaveAttribute('placeholder', /separates .?B.? \(with client 1\)/);
+
+  await ui.press(page, 'Again with a change…');
+  await page.getByRole('textbox', { name: 'New value (ms)' }).fill('5000');
+  await ui.press(page, 'Run again');
+  await expect(captionOf(page)).toHaveValue(/cluster-node-timeout 5000/);
+  await expect.poll(() => ui.clockOf(page)).toBe(4);
 });
 
 test('a write that is typed at a step gets its reply, and can become a step', async ({ page }) => {

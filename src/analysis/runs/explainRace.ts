@@ -33,6 +33,7 @@ export function explainRace({
   outcome,
   winner,
   isForced,
+  waitingFor,
 }: ClusterFailover): RaceVerdict | null {
   if (race === undefined || isForced || outcome === 'returned') return null;
   const all = race.candidates.toSorted((a, b) => startUs(a) - startUs(b));
@@ -47,7 +48,11 @@ export function explainRace({
   const rival = others.find(hasAsked) ?? others[0];
   const stage = outcome === 'won' ? 'won' : hasAsked(leader) ? 'asked' : 'waits';
   const reason = rival ? compare(leader, rival) : 'only';
-  return stage === 'waits' && reason === 'tick' ? null : { stage, leader, rival, reason };
+  // The wait that ends first does not lead if another replica reaches its cron tick earlier.
+  const isOvertaken = waitingFor?.kind === 'delay' && waitingFor.candidate !== leader.node;
+  return stage === 'waits' && (reason === 'tick' || isOvertaken)
+    ? null
+    : { stage, leader, rival, reason };
 }
 
 function hasAsked({ askedAtUs }: Candidacy): boolean {

@@ -86,12 +86,18 @@ export function isFullyServed(availability: Availability): boolean {
  * @returns null while the outage or the failover is still going on
  */
 export function outageDuringUs(summary: Facts, failover: FailoverPhases): number | null {
+  const outage = outageDuring(summary, failover);
+  return outage === undefined ? null : lengthUs(outage);
+}
+
+/** The outage that `outageDuringUs` measures. It is null if there was none, and undefined if it is not over. */
+export function outageDuring(summary: Facts, failover: FailoverPhases): Outage | null | undefined {
   const outages = outagesDuring(
     { availability: summary.availability, failovers: failoversOf(summary) },
     failover,
   );
-  if (outages.some(({ isOver }) => !isOver) || failover.outcome === 'running') return null;
-  return lengthUs(longestOutage(outages));
+  if (outages.some(({ isOver }) => !isOver) || failover.outcome === 'running') return undefined;
+  return longestOutage(outages);
 }
 
 /**

@@ -77,7 +77,10 @@ export interface OutagePhase {
   readonly error: string;
 }
 
-/** A period in which a shard was unavailable, or in which the commands of its clients kept failing. */
+/**
+ * A period in which a shard was unavailable to some clients, or in which their commands kept failing.
+ * The outages of different instances of the clients may overlap.
+ */
 export interface Outage {
   readonly shard: number;
   readonly fromUs: number;
@@ -90,6 +93,8 @@ export interface Outage {
   readonly phases: readonly OutagePhase[];
   /** Present if the outage is ongoing, and affects only `slots` of `all` the shard's slots now. */
   readonly extent?: { readonly slots: number; readonly all: number };
+  /** The instances of the clients that had this outage. Absent if all of them did. */
+  readonly instances?: readonly number[];
 }
 
 export interface Availability {

@@ -13,6 +13,8 @@ export interface ReportedLoss {
   readonly atUs: number;
   readonly writes: number;
   readonly reason: WriteLossReason;
+  /** The shard of these writes, or -1 if slots have moved between shards. */
+  readonly shard: number;
   /** The earliest time at which these writes may have been lost. */
   readonly earliestUs: number;
 }

@@ -276,7 +276,8 @@ export interface RunSetup {
   readonly unboundClients?: true;
   /**
    * Unsent packets survive a power cut, a client with `commandTimeout` follows every failover, the trace
-   * reports an undelivered write as lost, and an experiment does not wait for undecided writes. Only
+   * reports an undelivered write as lost, a lesson's claims join the outages of different clients, and an
+   * experiment does not wait for undecided writes. Only
    * the runs of stored exercises have this field, so that their marks do not change.
    */
   readonly engine11Rules?: true;

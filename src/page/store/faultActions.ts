@@ -122,7 +122,9 @@ export function decideFault(action: FaultAction, context: FaultContext): FaultAc
   if (target !== undefined && group.length === 0) return no(target.whyNot);
   const { type, needs = FAULT_ROWS[type].needs } = FAULT_ACTION_SPECS[action];
   if (needs === undefined) {
-    const others = states.map((_, node) => node).filter((node) => !group.includes(node));
+    const others = [...states.keys()].filter(
+      (node) => !group.includes(node) && states[node] !== ProcessState.removed,
+    );
     return others.length > 0 ? yes([linkFault(action, group, others)]) : no('everyone');
   }
   const fit: readonly string[] = NEEDS[needs];

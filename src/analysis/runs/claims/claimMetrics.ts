@@ -16,6 +16,7 @@ import { lengthUs } from '../../../model/protocol/failover/outages.ts';
 import { changedDefault } from '../../../model/formats/settings/serverFacts.ts';
 import { countFailures, hitRatePercent, unservedPercent } from '../requestShares.ts';
 import { listCountedHazards } from './countedHazards.ts';
+import { judgedSummary } from './judgedSummary.ts';
 
 export interface ClaimMetric {
   readonly unit: 's' | 'ms' | 'count' | 'bytes';
@@ -31,7 +32,7 @@ export const CLAIM_METRICS = {
   /** The client outage during the last failover. */
   lastFailoverOutageS: seconds((facts) => {
     const failover = lastFailover(facts);
-    return failover && outageDuringUs(facts.summary, failover);
+    return failover && outageDuringUs(judgedSummary(facts), failover);
   }),
   /** Time from the fault until a node first suspected that the master had failed. */
   detectionTimeS: seconds(silenceUs),
@@ -179,7 +180,9 @@ export const CLAIM_METRICS = {
     },
   },
   /** The longest outage that was in progress when the lesson opened, or that began later. */
-  longestOutageS: seconds(({ summary, sinceUs }) => lengthUs(outcomeOf(summary, sinceUs).outage)),
+  longestOutageS: seconds((facts) =>
+    lengthUs(outcomeOf(judgedSummary(facts), facts.sinceUs).outage),
+  ),
   /** Number of failovers since the lesson opened that replaced a master that was still alive. */
   unnecessaryFailovers: {
     unit: 'count',

@@ -5,6 +5,7 @@ import type { RunFacts } from '../../../model/protocol/claims/RunFacts.ts';
 import { outagesOf } from '../outcome.ts';
 import { CLAIM_METRICS } from './claimMetrics.ts';
 import { countMatches, isTrue, type MetricClaim } from './evaluateClaim.ts';
+import { judgedSummary } from './judgedSummary.ts';
 
 /**
  * Returns the first time after which nothing could have changed the value that the condition has
@@ -41,7 +42,7 @@ function exceededAtUs(claim: MetricClaim, facts: RunFacts): number | undefined {
     return losses.find((one) => isPast((lost += Number(one.facts['writes']))))?.atUs;
   }
   if (metric !== 'longestOutageS') return undefined;
-  const long = outagesOf(facts.summary).find(
+  const long = outagesOf(judgedSummary(facts)).find(
     ({ fromUs, toUs }) => toUs >= facts.sinceUs && isPast((toUs - fromUs) / SECOND_US),
   );
   return long && long.fromUs + Math.round((atMost ?? atLeast) * SECOND_US);

@@ -17,6 +17,7 @@ export interface HeadlineFacts {
     | 'nodeFaults'
     | 'unreplicated'
     | 'ledger'
+    | 'unsafeTimes'
     | 'load'
     | 'causes'
     | 'clients'

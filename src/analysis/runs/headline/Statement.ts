@@ -50,8 +50,8 @@ export interface Affected {
   readonly scope: 'all' | 'shard' | 'group' | 'slots' | 'newConnections';
   readonly shard: number;
   readonly slots: number;
-  /** Set if an instance of the clients is not affected. */
-  readonly isPartial?: true;
+  /** The instances of the clients that have this outage. Absent if all of them do. */
+  readonly instances?: readonly number[];
 }
 
 /** Clients cannot use a shard. */
@@ -169,16 +169,23 @@ export type SplitStatement =
       readonly cut?: LinkFault;
     };
 
-/** The result of the latest incident. `outageUs` is the length of its outage, or null if none is reported. */
+/** The outage of an incident that is over. */
+export interface PastOutage {
+  /** Its length, or null if none is reported. */
+  readonly outageUs: number | null;
+  /** The instances of the clients that had it. Absent if all of them did. */
+  readonly instances?: readonly number[];
+}
+
+/** The result of the latest incident. */
 export type OutcomeStatement =
   /** `winner` took over from `master`, and is a running master now. */
-  | {
+  | (PastOutage & {
       readonly kind: 'replaced';
       readonly master: NodeIndex;
       readonly winner: NodeIndex;
       readonly isManual: boolean;
-      readonly outageUs: number | null;
-    }
+    })
   /** The Sentinels failed over a master that had no fault. */
   | { readonly kind: 'needless'; readonly failover: SentinelFailover }
   /** `node` has been replaced and still reports itself as a master, but it rejects writes. */
@@ -186,17 +193,16 @@ export type OutcomeStatement =
   /** `node` was replaced as master, and is a running replica of `master` now. */
   | { readonly kind: 'rejoined'; readonly node: NodeIndex; readonly master: NodeIndex }
   /** `node` is a running master again, and no replica replaced it. */
-  | {
+  | (PastOutage & {
       readonly kind: 'returned';
       readonly node: NodeIndex;
-      readonly outageUs: number | null;
       /** Present if the master never failed, and a Sentinel aborted a SENTINEL FAILOVER. */
       readonly abort?: FailoverAbort;
-    }
+    })
   /** `node` was replaced, and is a running master without slots now. */
   | { readonly kind: 'emptied'; readonly node: NodeIndex }
   /** Every shard is available again after an outage. */
-  | { readonly kind: 'recovered'; readonly access: Access; readonly outageUs: number }
+  | (PastOutage & { readonly kind: 'recovered'; readonly access: Access })
   /** Every node is running, and there is no fault of the network or of a machine. */
   | { readonly kind: 'allUp' }
   | {
@@ -226,9 +232,11 @@ export type WritesStatement =
       readonly isOnlyReason: boolean;
       /** The run's total of writes at risk. */
       readonly atRisk: number;
+      /** The shards of the lost writes. Absent if the deployment or the lead leaves no doubt. */
+      readonly shards?: readonly number[];
     }
   /** `count` is the run's total. */
-  | { readonly kind: 'atRisk'; readonly count: number }
+  | { readonly kind: 'atRisk'; readonly count: number; readonly shards?: readonly number[] }
   /** No write is at risk, and none was lost since `sinceUs`. `earlier` is the run's total of lost writes. */
   | {
       readonly kind: 'noLoss';

@@ -3,14 +3,14 @@ import { failoversOf, handoversOf } from '../../../model/protocol/failover/episo
 import { UNAVAILABLE_ERRORS } from '../../../model/protocol/Availability.ts';
 import type { FailoverPhases, ManualFailover } from '../../../model/protocol/failover/Failover.ts';
 import type { NodeIndex } from '../../../model/protocol/WorldInput.ts';
-import { outageDuringUs, outagesOf } from '../outcome.ts';
-import { lengthUs } from '../../../model/protocol/failover/outages.ts';
+import { outageDuring, outagesOf } from '../outcome.ts';
+import { pastOutage } from './pastOutage.ts';
 import { hasAutomaticFailover, isClusterOkAt, type HeadlineFacts } from './HeadlineFacts.ts';
 import { isMasterUp, isOut, isUp } from './headlineNodes.ts';
 import { changedAtUs, type Incident } from './Incident.ts';
 import { failedHandover } from './problemStatements.ts';
 import { acceptsWrites, claimantOf } from '../ownership.ts';
-import type { Statement } from './Statement.ts';
+import type { PastOutage, Statement } from './Statement.ts';
 import { noLossStatement } from './writesStatement.ts';
 import { stallBefore } from './loadStatements.ts';
 
@@ -53,12 +53,12 @@ function outcomeOf(facts: HeadlineFacts, failover: FailoverPhases): Outcome | nu
   if (failover.outcome === 'won') return outcomeOfPromotion(facts, failover);
   const { master: node, faultKind, faultAtUs } = failover;
   if (failover.outcome !== 'returned' || !isMasterUp(facts.nodes[node])) return null;
-  const outageUs = outageDuringUs(facts.summary, failover) || null;
+  const outage = pastOutage(outageDuring(facts.summary, failover));
   const { faults, recent } = facts.summary;
   const healedAtUs = faultKind === 'fault.cut' && faults.length === 0 ? recent.repairedAtUs : -1;
   const atUs = Math.max(faultAtUs, changedAtUs(facts, node), healedAtUs);
-  const lead = { kind: 'returned', node, outageUs } as const;
-  const hasFailed = faultKind !== 'sentinel.event' || outageUs !== null;
+  const lead = { kind: 'returned', node, ...outage } as const;
+  const hasFailed = faultKind !== 'sentinel.event' || outage.outageUs !== null;
   if (hasFailed || failover.by !== 'sentinels') return { lead, atUs };
   // The master did not come back, because only a Sentinel's suspicion or a command began this failover.
   const abort = failover.isForced ? failover.lastAbort : null;
@@ -72,8 +72,8 @@ function outcomeOfPromotion(facts: HeadlineFacts, failover: FailoverPhases): Out
   if (old === undefined) return null;
   if (failover.by === 'sentinels' && failover.needlessCause !== null && isUp(old.state))
     return { lead: { kind: 'needless', failover }, atUs: wonAtUs, detail: null };
-  const outageUs = outageDuringUs(facts.summary, failover) || null;
-  const lead: Statement = { kind: 'replaced', master: node, winner, isManual: isForced, outageUs };
+  const outage = pastOutage(outageDuring(facts.summary, failover));
+  const lead: Statement = { kind: 'replaced', master: node, winner, isManual: isForced, ...outage };
   const replaced = isLeading(facts, winner) ? { lead, atUs: wonAtUs } : null;
   if (!isUp(old.state)) return replaced;
   const atUs = Math.max(wonAtUs, changedAtUs(facts, node));
@@ -121,18 +121,18 @@ function handedOver(facts: HeadlineFacts, handover: ManualFailover): readonly In
   if (timedOut !== undefined && failure !== null)
     return [{ lead: failure, atUs: timedOut.atUs, sinceUs, detail: null }];
   if (wonAtUs < 0 || !isLeading(facts, winner)) return [];
-  const outageUs = outageAround(facts, winner, wonAtUs);
-  const lead = { kind: 'replaced', master, winner, isManual: true, outageUs } as const;
+  const outage = outageAround(facts, winner, wonAtUs);
+  const lead = { kind: 'replaced', master, winner, isManual: true, ...outage } as const;
   return [{ lead, atUs: Math.max(wonAtUs, releasedAtUs), sinceUs }];
 }
 
-/** Returns the length of the outage that a node's shard had at the time of its promotion, if any. */
-function outageAround({ summary }: HeadlineFacts, node: NodeIndex, atUs: number): number | null {
+/** Returns the outage that a node's shard had at the time of its promotion, if any. */
+function outageAround({ summary }: HeadlineFacts, node: NodeIndex, atUs: number): PastOutage {
   const outage = outagesOf(summary).findLast(
     ({ shard, fromUs, toUs }) =>
       shard === summary.nodes[node]?.presentShard && fromUs <= atUs && toUs >= atUs,
   );
-  return lengthUs(outage ?? null) || null;
+  return pastOutage(outage);
 }
 
 /** In plain replication, a replica that an operator has promoted replaces a master that is down. */
@@ -144,8 +144,8 @@ function promotionsByHand(facts: HeadlineFacts): readonly Incident[] {
       const master = promotion?.wasMasterOut ? promotion.replaced : -1;
       if (!isOut(nodes[master]?.state ?? -1) || !isLeading(facts, winner)) return [];
       const atUs = changedAtUs(facts, winner);
-      const outageUs = outageAround(facts, winner, atUs);
-      const lead = { kind: 'replaced', master, winner, isManual: false, outageUs } as const;
+      const outage = outageAround(facts, winner, atUs);
+      const lead = { kind: 'replaced', master, winner, isManual: false, ...outage } as const;
       const sinceUs = changedAtUs(facts, master);
       return atUs < sinceUs ? [] : { lead, atUs, sinceUs };
     }),

@@ -5,13 +5,15 @@ import { isOut, isPaused, type HeadlineNode } from './headlineNodes.ts';
 import { changedAtUs, type Incident } from './Incident.ts';
 import { restartNoteOf } from './restartNotes.ts';
 import type { Statement } from './Statement.ts';
+import { isRemoved } from '../../../model/protocol/deployment.ts';
 
 export function faultIncidents(facts: HeadlineFacts): readonly Incident[] {
-  const { reachability, nodeFaults, shards, clients } = facts.summary;
+  const { reachability, nodeFaults, nodes, shards, clients } = facts.summary;
   const detail: Statement = { kind: 'available', shards: shards.length };
   return [
     ...stoppedNode(facts, detail),
     ...reachability.faults
+      .filter(({ from, to }) => ![...from, ...to].some((node) => isRemoved(nodes[node])))
       .toSorted((a, b) => b.id - a.id)
       .map((fault): Incident => ({
         lead: { kind: 'link', fault },

@@ -25,6 +25,7 @@ import { versionWarnings, type VersionWarning } from './versionWarnings.ts';
 import { unsafeWritesStatement } from './writesStatement.ts';
 import { isAboutLoad } from './isAboutLoad.ts';
 import { labHeadline } from '../lab/labHeadline.ts';
+import { withoutRepeatedShard } from './withoutRepeatedShard.ts';
 
 export interface Headline {
   /** The main statement, or null if nothing has happened and nothing is wrong. */
@@ -57,7 +58,7 @@ const OWN_LIMITS: ReadonlySet<OutageReason> = new Set([
 
 export function chooseHeadline(facts: HeadlineFacts): Headline {
   const { summary, nodes } = facts;
-  const statements = withoutRepeatedReason(chooseStatements(facts));
+  const statements = withoutRepeatedShard(facts, withoutRepeatedReason(chooseStatements(facts)));
   const failover = failoverToReport(failoversOf(summary), nodes);
   const ordinary = {
     ...NO_HEADLINE,

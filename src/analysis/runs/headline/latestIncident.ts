@@ -1,7 +1,7 @@
 /** Describes a deployment whose shards are all available, by the outcome of its latest incident. */
 import { SECOND_US } from '../../../model/base/timeUnits.ts';
 import { outagesOf } from '../outcome.ts';
-import { lengthUs, longestOutage } from '../../../model/protocol/failover/outages.ts';
+import { longestOutage } from '../../../model/protocol/failover/outages.ts';
 import { failoverIncidents } from './failoverIncidents.ts';
 import { faultIncidents } from './faultIncidents.ts';
 import { isWhole, type HeadlineFacts } from './HeadlineFacts.ts';
@@ -23,6 +23,7 @@ import { noLossStatement, unsafeWritesStatement } from './writesStatement.ts';
 import { listHotspots, stallDuring } from './loadStatements.ts';
 import type { LoadProblem } from '../../../model/protocol/Load.ts';
 import { listPendingOperations } from './operationReport.ts';
+import { pastOutage } from './pastOutage.ts';
 
 /** A lasting problem has no known start, so it becomes the lead once the latest incident is this old. */
 const RECENT_US = 15 * SECOND_US;
@@ -136,7 +137,7 @@ function laterOutage(facts: HeadlineFacts, afterUs: number): Incident | null {
   const blocked = outage.phases.find(({ reason }) => reason === 'busy')?.node ?? -1;
   const access = summary.availability.judgedBy;
   return {
-    lead: { kind: 'recovered', access, outageUs: lengthUs(outage) },
+    lead: { kind: 'recovered', access, ...pastOutage(outage) },
     atUs: last.toUs,
     sinceUs: outage.fromUs,
     detail:

@@ -1,5 +1,5 @@
 /** States which commands fail now, and for how long they have. */
-import type { OutageReason } from '../../../model/protocol/Availability.ts';
+import type { Availability, Outage, OutageReason } from '../../../model/protocol/Availability.ts';
 import { lengthUs } from '../../../model/protocol/failover/outages.ts';
 import { isClusterDown, type Downtime } from './downtime.ts';
 import type { HeadlineFacts } from './HeadlineFacts.ts';
@@ -27,10 +27,10 @@ export function outageStatement(facts: HeadlineFacts, downtime: Downtime): Outag
   const { availability, clients } = facts.summary;
   const { access, shard, slots, outage, otherShards } = downtime;
   const isBlocked = outage?.phases.every(({ reason }) => DELAYS.has(reason)) === true;
-  const isPartial =
+  const instances =
     outage === null
-      ? availability[access].some((one) => one.shard === shard && one.instances)
-      : availability.failingByInstance?.some((shards) => !shards.includes(shard));
+      ? availability[access].find((one) => one.shard === shard)?.instances
+      : failingInstances(outage, availability);
   return {
     kind: 'outage',
     affected: {
@@ -38,7 +38,7 @@ export function outageStatement(facts: HeadlineFacts, downtime: Downtime): Outag
       shard,
       slots,
       scope: scopeOf(facts, downtime),
-      ...(isPartial && { isPartial }),
+      ...(instances && { instances }),
     },
     effect: isBlocked ? 'blocked' : clients.clients > 0 ? 'failing' : 'unavailable',
     lengthUs: lengthUs(outage) || null,
@@ -46,6 +46,17 @@ export function outageStatement(facts: HeadlineFacts, downtime: Downtime): Outag
     masterless: availability[access].flatMap((one) => (NO_MASTER.has(one.reason) ? one.shard : [])),
     isClusterDown: isClusterDown(availability),
   };
+}
+
+/** Some of the instances that share an outage may have just recovered. Returns undefined for all. */
+function failingInstances(
+  { shard, instances }: Outage,
+  { failingByInstance = [] }: Availability,
+): readonly number[] | undefined {
+  const failing = failingByInstance.flatMap((shards, instance) =>
+    shards.includes(shard) && (instances?.includes(instance) ?? true) ? instance : [],
+  );
+  return failing.length > 0 && failing.length < failingByInstance.length ? failing : instances;
 }
 
 function scopeOf(

@@ -58,11 +58,17 @@ export function waitStatement(
   const stepOf = (one: FailoverPhases): WaitStep => currentStep(one, nodes[one.master]);
   const step = stepOf(failover);
   const isAlike = (one: FailoverPhases): boolean =>
-    stepOf(one) === step && one.waitingFor?.have === failover.waitingFor?.have;
+    stepOf(one) === step &&
+    one.waitingFor?.have === failover.waitingFor?.have &&
+    isMasterBack(one) === isMasterBack(failover);
   const isShared = step === 'noMajority' || step === 'noReplica' || step === 'timeoutDown';
   const alike = isShared ? pendingFailovers(summary).filter(isAlike) : [failover];
   const masters = [...new Set(alike.map(({ master }) => master))].toSorted((a, b) => a - b);
   return { kind: 'wait', step, failover, masters };
+}
+
+function isMasterBack({ by, waitingFor }: FailoverPhases): boolean {
+  return by === 'cluster' && waitingFor?.isMasterUp === true;
 }
 
 function currentStep(failover: FailoverPhases, master: HeadlineNode | undefined): WaitStep {

@@ -11,14 +11,47 @@ export function unsafeWritesStatement(
 ): WritesStatement | null {
   const { ledger, recent } = facts.summary;
   const { atRisk } = ledger;
-  const earlier = lostBefore(facts, sinceUs);
+  const before = lostBefore(facts, sinceUs);
+  if (ledger.lost === before)
+    return atRisk === 0 ? null : { kind: 'atRisk', count: atRisk, ...shardsWith(facts, 'atRisk') };
+  const ofIncident = before > 0 ? shardsOfIncident(facts, sinceUs, ledger.lost - before) : null;
+  // If the shards of the latest losses are not known, the statement is about the whole run.
+  const earlier = ofIncident === null ? 0 : before;
   const count = ledger.lost - earlier;
-  if (count === 0) return atRisk === 0 ? null : { kind: 'atRisk', count: atRisk };
   // Without earlier losses, the count is the run's total, and so is the reason.
   const own = recent.losses.filter(({ atUs }) => earlier === 0 || atUs >= sinceUs);
   const [main, writes = 0] = mainReason(own) ?? [];
   const reason = main !== undefined && main !== 'unexplained' && writes * 2 > count ? main : null;
-  return { kind: 'lost', count, earlier, sinceUs, reason, isOnlyReason: writes >= count, atRisk };
+  const loss = { count, earlier, sinceUs, reason, isOnlyReason: writes >= count, atRisk };
+  return { kind: 'lost', ...loss, ...(ofIncident ?? shardsWith(facts, 'lost')) };
+}
+
+interface Place {
+  readonly shards?: readonly number[];
+}
+
+/** The shards that have writes with this status. The list is empty if they are not known. */
+function shardsWith({ summary }: HeadlineFacts, status: 'lost' | 'atRisk'): Place {
+  const { periods, completeFromUs } = summary.unsafeTimes;
+  if (summary.availability.startupEndUs.length <= 1) return {};
+  return {
+    shards: completeFromUs > 0 ? [] : shardsIn(periods.filter((one) => one.status === status)),
+  };
+}
+
+/** @returns null if the shards of the `count` writes that were lost since `sinceUs` are not known */
+function shardsOfIncident(facts: HeadlineFacts, sinceUs: number, count: number): Place | null {
+  const all = shardsWith(facts, 'lost');
+  if ((all.shards?.length ?? 1) === 1) return all;
+  const own = facts.summary.recent.losses.filter(({ atUs }) => atUs >= sinceUs);
+  const reported = own.reduce((sum, { writes }) => sum + writes, 0);
+  return reported === count && own.every(({ shard }) => shard >= 0)
+    ? { shards: shardsIn(own) }
+    : null;
+}
+
+function shardsIn(items: readonly { readonly shard: number }[]): readonly number[] {
+  return [...new Set(items.map(({ shard }) => shard))].toSorted((a, b) => a - b);
 }
 
 /** Returns null if a write was lost since `sinceUs` or is at risk, or if none has been acknowledged. */

@@ -5,7 +5,7 @@ import type { Lesson, Step, StepMoment } from '../../../model/formats/lessons/Le
 import { SUGGESTED_TEXT } from '../../../model/formats/lessons/placeholders.ts';
 import { branchOf, packBranch } from '../../../model/formats/lessons/recordedBranches.ts';
 import { shownAt } from '../../../model/formats/lessons/stepParts.ts';
-import { isSameMoment, type Moment } from '../../../model/protocol/moments/Moment.ts';
+import { isSameMoment, keyOfMoment, type Moment } from '../../../model/protocol/moments/Moment.ts';
 import type { RunPosition } from '../../../model/protocol/RunPosition.ts';
 import { predictionBefore } from '../predictions.ts';
 import { suggestedView } from '../proposal/suggestedView.ts';
@@ -41,10 +41,9 @@ function rowAt(
 ): Omit<Row, 'shown'> & { moment: Moment } {
   const earlier = moments.findLast((one) => one.atUs <= atUs);
   const moment = must(chosen ?? earlier ?? moments[0], 'a run begins with a moment');
-  const { kind, subject, nth } = moment;
   const distanceUs = atUs - moment.atUs;
   const offsetUs = distanceUs === AFTER_STEP_US ? 0 : distanceUs;
-  const key: StepMoment = { kind, subject, nth, ...(offsetUs !== 0 && { offsetUs }) };
+  const key: StepMoment = { ...keyOfMoment(moment), ...(offsetUs !== 0 && { offsetUs }) };
   return { step: { ...step, moment: key }, moment, atUs: moment.atUs + offsetUs };
 }
 

@@ -15,6 +15,7 @@ import { ENGINE_11, ENGINE_VERSION } from '../../../model/protocol/RunSetup.ts';
 import { countActions } from '../challenges/allowedActions.ts';
 import { opensAtUs } from '../challenges/challengeRuns.ts';
 import { cellOf, judgeWork, type WorkCell, type ReplayOf, type WorkProblem } from './judgeWork.ts';
+import { groupBy } from '../../../model/base/groupBy.ts';
 
 export interface Submission {
   /** The file's name or the paste's number, and the position there. */
@@ -247,13 +248,4 @@ function remarkOn(
   return { reason, student: read.ok ? read.value.name : label, source, exercise, detail };
 }
 
-type NonEmpty<T> = [T, ...T[]];
-
-function groupBy<T>(all: readonly T[], keyFor: (one: T) => string): readonly NonEmpty<T>[] {
-  const groups = new Map<string, NonEmpty<T>>();
-  for (const one of all) {
-    const key = keyFor(one);
-    if (groups.get(key)?.push(one) === undefined) groups.set(key, [one]);
-  }
-  return [...groups.values()];
-}
+type NonEmpty<T> = readonly [T, ...T[]];

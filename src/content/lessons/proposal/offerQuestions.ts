@@ -5,7 +5,7 @@ import type { Lesson, Prediction, StepMoment } from '../../../model/formats/less
 import { findPasswords } from '../../../model/formats/secrets/KnownPasswords.ts';
 import type { RunFacts } from '../../../model/protocol/claims/RunFacts.ts';
 import { RUN_US_MAX } from '../../../model/protocol/limits.ts';
-import type { Moment } from '../../../model/protocol/moments/Moment.ts';
+import { keyOfMoment, type Moment } from '../../../model/protocol/moments/Moment.ts';
 import { momentsUntil, positionOf, SEARCH_US, stopTimeUs } from '../findMoments.ts';
 import type { Ask } from '../LessonHost.ts';
 import { predictionBefore } from '../predictions.ts';
@@ -123,7 +123,7 @@ function place(
     return { kind, prediction, revealedAt: step.moment, reveal: { at: index, isNew: false } };
   const base = moments.findLast(({ atUs }) => atUs <= newUs) as Moment;
   const offsetUs = newUs - base.atUs;
-  const key = { kind: base.kind, subject: base.subject, nth: base.nth };
+  const key = keyOfMoment(base);
   const revealedAt = offsetUs > 0 ? { ...key, offsetUs } : key;
   return { kind, prediction, revealedAt, reveal: { at: index, isNew: true } };
 }

@@ -5,7 +5,7 @@ import { SUGGESTED_TEXT } from '../../../model/formats/lessons/placeholders.ts';
 import { packBranch } from '../../../model/formats/lessons/recordedBranches.ts';
 import { RUN_US_MAX } from '../../../model/protocol/limits.ts';
 import type { BranchSummary } from '../../../model/protocol/messages.ts';
-import type { Moment } from '../../../model/protocol/moments/Moment.ts';
+import { keyOfMoment, type Moment } from '../../../model/protocol/moments/Moment.ts';
 import type { RunSetup } from '../../../model/protocol/RunSetup.ts';
 import { inputsDifferAtUs } from '../compareRuns.ts';
 import { rememberMoments, SEARCH_US } from '../findMoments.ts';
@@ -145,13 +145,10 @@ function stopsAt(chosen: readonly Moment[], all: readonly Moment[], branch: numb
 
 function stepsOf(stops: readonly Stop[]): readonly Step[] {
   const hasCommands = stops.some(({ moment }) => moment.kind === 'command');
-  return stops.map(({ branch, moment, offsetUs }) => {
-    const { kind, subject, nth } = moment;
-    return {
-      text: SUGGESTED_TEXT,
-      moment: { kind, subject, nth, ...(offsetUs > 0 && { offsetUs }) },
-      ...(branch > 0 && { branch }),
-      shows: suggestedView(moment, hasCommands),
-    };
-  });
+  return stops.map(({ branch, moment, offsetUs }) => ({
+    text: SUGGESTED_TEXT,
+    moment: { ...keyOfMoment(moment), ...(offsetUs > 0 && { offsetUs }) },
+    ...(branch > 0 && { branch }),
+    shows: suggestedView(moment, hasCommands),
+  }));
 }

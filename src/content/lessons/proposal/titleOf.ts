@@ -5,7 +5,7 @@ import type { Moment, MomentKind } from '../../../model/protocol/moments/Moment.
 export function titleOf(story: readonly Moment[]): Pick<Lesson, 'name' | 'title'> {
   const find = (kind: MomentKind): Moment | undefined => story.find((one) => one.kind === kind);
   const fault = find('fault');
-  const type = fault?.inputs?.[0]?.type;
+  const type = (fault?.parts?.find(({ kind }) => kind === 'fault') ?? fault)?.inputs?.[0]?.type;
   if (type === 'link.cut' || fault?.detail === 'partition')
     return titled('network-partition', 'A network partition', '一次网络分区');
   if (type === 'rollout.start') return titled('rolling-restart', 'A rolling restart', '滚动重启');

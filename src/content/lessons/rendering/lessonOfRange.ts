@@ -3,7 +3,7 @@ import { must } from '../../../model/base/assert.ts';
 import type { Lesson, Step } from '../../../model/formats/lessons/Lesson.ts';
 import { SUGGESTED_TEXT } from '../../../model/formats/lessons/placeholders.ts';
 import { packBranch } from '../../../model/formats/lessons/recordedBranches.ts';
-import type { Moment } from '../../../model/protocol/moments/Moment.ts';
+import { keyOfMoment, type Moment } from '../../../model/protocol/moments/Moment.ts';
 import type { RunPosition } from '../../../model/protocol/RunPosition.ts';
 import { partsWithView, type StepPicture } from '../editing/editPicture.ts';
 import { chooseMoments } from '../proposal/chooseMoments.ts';
@@ -46,9 +46,8 @@ export function lessonOfRange(
   const parts = stops.flatMap(({ moment }) => suggestedView(moment, hasCommands));
   const shows = partsWithView([...new Set([...parts, 'opinions', 'timeline'])], view);
   const steps = stops.map(({ moment, atUs }): Step => {
-    const { kind, subject, nth } = moment;
     const offsetUs = atUs - moment.atUs;
-    const key = { kind, subject, nth, ...(offsetUs > 0 && { offsetUs }) };
+    const key = { ...keyOfMoment(moment), ...(offsetUs > 0 && { offsetUs }) };
     return { text: SUGGESTED_TEXT, moment: key, shows };
   });
   const branches = [packBranch({ ...run, atUs: toUs })];

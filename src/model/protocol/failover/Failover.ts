@@ -205,6 +205,8 @@ export interface FailoverWait {
   /** Why a master denied the candidate its vote, or null if none did. */
   readonly denial: VoteDenial | null;
   readonly denier: NodeIndex;
+  /** Set with `noReplica` if the master is running, and every running node reaches it. */
+  readonly isMasterUp?: true;
 }
 
 /**

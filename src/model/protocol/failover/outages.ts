@@ -1,5 +1,5 @@
 /** Relates a run's outages to its failovers. The engine's episodes and the outcome of a run both use these. */
-import type { Outage } from '../Availability.ts';
+import { CLIENT_REASONS, type Outage } from '../Availability.ts';
 import type { RunSummary } from '../Summary.ts';
 import type { FailoverPhases } from './Failover.ts';
 
@@ -16,8 +16,44 @@ export function outagesDuring(summary: OutageFacts, failover: FailoverPhases): r
   const outages = summary.availability.outages.filter(
     (one) => one.shard === shard && (one.toUs > faultAtUs || !one.isOver) && one.fromUs <= endUs,
   );
+  if (wonAtUs >= 0) return outages.filter((one) => !outlastsPromotion(one, outages, wonAtUs));
   // If the master came back and no client has written since, later outages have other causes.
   return lastUs < 0 && failover.outcome === 'returned' ? outages.slice(0, 1) : outages;
+}
+
+/**
+ * Whether the shard stayed unavailable to an outage's clients after other clients had recovered from a
+ * promotion, as it does behind a partition. The failover does not end such an outage.
+ */
+function outlastsPromotion(outage: Outage, all: readonly Outage[], wonAtUs: number): boolean {
+  const { instances, phases, toUs } = outage;
+  if (instances === undefined) return false;
+  const last = phases.findLastIndex(({ reason }) => !CLIENT_REASONS.includes(reason));
+  const availableUs = last < 0 ? -1 : (phases[last + 1]?.fromUs ?? toUs);
+  return all.some(
+    (other) =>
+      other.instances?.some((one) => instances.includes(one)) === false &&
+      other.fromUs <= wonAtUs &&
+      other.toUs >= wonAtUs &&
+      other.isOver &&
+      other.toUs < availableUs,
+  );
+}
+
+/** Returns the periods in which any instance of the clients had an outage. They are not outages. */
+export function unionOfClients(outages: readonly Outage[]): readonly Outage[] {
+  if (outages.every(({ instances }) => instances === undefined)) return outages;
+  const union: Outage[] = [];
+  for (const { instances: _instances, ...outage } of outages) {
+    const at = union.findLastIndex(({ shard }) => shard === outage.shard);
+    const last = union[at];
+    if (last === undefined || last.toUs < outage.fromUs) union.push(outage);
+    else {
+      const toUs = Math.max(last.toUs, outage.toUs);
+      union[at] = { ...last, toUs, isOver: last.isOver && outage.isOver };
+    }
+  }
+  return union;
 }
 
 /**
@@ -45,4 +81,9 @@ export function longestOutage(outages: readonly Outage[]): Outage | null {
 
 export function lengthUs(outage: Outage | null): number {
   return outage === null ? 0 : outage.toUs - outage.fromUs;
+}
+
+/** Whether an instance of the clients had this outage. */
+export function isOutageOf(instance: number, { instances }: Outage): boolean {
+  return instances?.includes(instance) ?? true;
 }

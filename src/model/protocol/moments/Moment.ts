@@ -49,6 +49,11 @@ export interface MomentKey {
 }
 
 export interface Moment extends MomentKey {
+  /**
+   * The kind in the moment's key, if it is not `kind`. An action that contains a fault is a fault, but
+   * its key has the kind of its first input, because stored lessons count their moments in that way.
+   */
+  readonly keyKind?: MomentKind;
   /** The earliest time at which the picture shows the moment. */
   readonly atUs: number;
   /**
@@ -59,6 +64,8 @@ export interface Moment extends MomentKey {
   readonly nodes: readonly string[];
   /** The inputs of a command, a fault, a change or a heal. One action of the user is one moment. */
   readonly inputs?: readonly WorldInput[];
+  /** The inputs of each type with their own nodes, if the action has several types. */
+  readonly parts?: readonly MomentPart[];
   /** The last console command of the action, without its passwords. */
   readonly line?: string;
   /** The reply to that command, as redis-cli prints it, without passwords. */
@@ -72,6 +79,8 @@ export interface Moment extends MomentKey {
   readonly count?: number;
   /** The length of the outage that a recovery ends. */
   readonly outageUs?: number;
+  /** The instance of the clients that a recovery is about. Absent if there is only one. */
+  readonly instance?: number;
   /**
    * `sentinel` marks a step of a Sentinel failover, and `full` and `partial` are the kinds of sync.
    * `pause` and `partition` describe a fault or a heal that has no `inputs`.
@@ -79,6 +88,15 @@ export interface Moment extends MomentKey {
   readonly detail?: 'sentinel' | 'full' | 'partial' | 'pause' | 'partition';
 }
 
-export function isSameMoment(one: MomentKey, other: MomentKey): boolean {
-  return one.kind === other.kind && one.subject === other.subject && one.nth === other.nth;
+export type MomentPart = Pick<Moment, 'kind' | 'nodes' | 'inputs'>;
+
+type Keyed = MomentKey & Pick<Moment, 'keyKind'>;
+
+export function keyOfMoment({ kind, keyKind = kind, subject, nth }: Keyed): MomentKey {
+  return { kind: keyKind, subject, nth };
+}
+
+export function isSameMoment(one: Keyed, other: Keyed): boolean {
+  const isSameKind = (one.keyKind ?? one.kind) === (other.keyKind ?? other.kind);
+  return isSameKind && one.subject === other.subject && one.nth === other.nth;
 }

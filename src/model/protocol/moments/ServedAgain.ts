@@ -9,4 +9,6 @@ export interface ServedAgain {
   readonly fromUs: number;
   /** The first success after the series, or -1 if the clients were idle after their last failure. */
   readonly okUs: number;
+  /** The instance of the clients whose series it was. Absent if there is only one. */
+  readonly instance?: number;
 }

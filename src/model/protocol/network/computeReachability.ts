@@ -24,7 +24,7 @@ export function computeReachability(
   const cutFrom = (instance: number): NodeGroup => findCutOff(machineOf, named, instance);
   const namesInstance = named.some((fault) => fault.fromInstances ?? fault.toInstances);
   return {
-    faults,
+    faults: faults.map((fault) => withoutNodes(fault, removed)),
     groupOf,
     dropped,
     sides: findSides(groupOf, dropped, removed),
@@ -33,6 +33,16 @@ export function computeReachability(
       cutFromInstances: Array.from({ length: INSTANCES_MAX }, (_, at) => cutFrom(at)),
     }),
   };
+}
+
+/** An end that has only removed nodes keeps them, because an empty end would stand for the clients. */
+function withoutNodes(fault: LinkFault, removed: NodeGroup): LinkFault {
+  if (removed.length === 0) return fault;
+  const [from = [], to = []] = [fault.from, fault.to].map((nodes) => {
+    const present = nodes.filter((node) => !removed.includes(node));
+    return present.length > 0 ? present : nodes;
+  });
+  return { ...fault, from, to };
 }
 
 function findCutOff(

@@ -106,18 +106,23 @@ export function overlaid(layers: readonly ServiceSpan[]): readonly ServiceSpan[]
   const depths = new Map<ServiceLook, number>();
   const spans: ServiceSpan[] = [];
   let fromUs = 0;
-  let outage: Outage | undefined;
+  const failing = new Set<ServiceSpan>();
   const closeAt = (toUs: number): void => {
     if (toUs <= fromUs) return;
-    const look = SERVICE_LOOKS.findLast((one) => (depths.get(one) ?? 0) > 0) ?? 'served';
+    const looks = SERVICE_LOOKS.filter((one) => (depths.get(one) ?? 0) > 0);
+    const outages = [...failing].map((layer) => layer.outage);
+    // While only some clients fail, the unsafe writes of the others stay visible.
+    const isPartial = outages.every((one) => one?.instances !== undefined);
+    const look = (isPartial ? looks.findLast(isUnsafe) : undefined) ?? looks.at(-1) ?? 'served';
+    const outage = look === 'failing' ? outages.reduce(longer, undefined) : undefined;
     spans.push({ fromUs, toUs, look, ...(outage && { outage }) });
     fromUs = toUs;
-    outage = undefined;
   };
   for (const { atUs, by, layer } of edges) {
     closeAt(atUs);
     depths.set(layer.look, (depths.get(layer.look) ?? 0) + by);
-    if (by > 0) outage = longer(outage, layer.outage);
+    if (by < 0) failing.delete(layer);
+    else if (layer.look === 'failing') failing.add(layer);
   }
   closeAt(Infinity);
   return joined(spans);
@@ -132,9 +137,14 @@ function withoutSliver(
   before: ServiceSpan | undefined,
   nowUs: number,
 ): ServiceSpan {
-  const isShort = span.look === 'served' && Math.min(span.toUs, nowUs) - span.fromUs < STALL_US;
-  const isAfterUnsafe = before?.look === 'atRisk' || before?.look === 'lost';
-  return isShort && isAfterUnsafe ? { ...span, look: before.look } : span;
+  const { look, fromUs, toUs, outage } = span;
+  const hasWrites = look === 'served' || outage?.instances !== undefined;
+  const isShort = hasWrites && Math.min(toUs, nowUs) - fromUs < STALL_US;
+  return isShort && before && isUnsafe(before.look) ? { fromUs, toUs, look: before.look } : span;
+}
+
+function isUnsafe(look: ServiceLook): boolean {
+  return look === 'atRisk' || look === 'lost';
 }
 
 function joined(spans: readonly ServiceSpan[]): readonly ServiceSpan[] {
@@ -142,7 +152,8 @@ function joined(spans: readonly ServiceSpan[]): readonly ServiceSpan[] {
   for (const span of spans) {
     const last = result.at(-1);
     const outage = longer(last?.outage, span.outage);
-    if (last?.look !== span.look) result.push(span);
+    const isOfOthers = last?.outage?.instances?.join() !== span.outage?.instances?.join();
+    if (last?.look !== span.look || isOfOthers) result.push(span);
     else result[result.length - 1] = { ...last, toUs: span.toUs, ...(outage && { outage }) };
   }
   return result;

@@ -37,8 +37,8 @@ export function repeatWith(change: SetupChange): Promise<void> {
     if (!opened.ok) return refuse(opened.error.text);
     applyOpenedRun(opened.value);
     const point = await readPoint();
-    const moment = point?.moments.find(isFault) ?? point?.moments[0];
-    if (point === null || moment === undefined) return;
+    const moment = point && findOpening(point.moments);
+    if (point === null || !moment) return;
     const outcome = await readOutcome(run);
     const isAdded = await tryEdit((outline) => {
       const added = addStep(outline, { ...point, moment, atUs: moment.atUs });
@@ -84,8 +84,10 @@ export function rewindBefore({ atUs, inputs }: Moment): Promise<void> {
   });
 }
 
-function isFault({ kind }: Moment): boolean {
-  return kind === 'fault';
+/** A story without a fault begins with its first action. */
+function findOpening(moments: readonly Moment[]): Moment | undefined {
+  const fault = moments.find(({ kind }) => kind === 'fault');
+  return fault ?? moments.find(({ inputs }) => inputs !== undefined) ?? moments[0];
 }
 
 function refuse(why: string): void {

@@ -22,7 +22,7 @@ import { useRun } from '../../store/run.ts';
 import { useSlowMotion } from '../../store/time/slowMotion.ts';
 import { Action } from './Action.ts';
 import { HeadlineRow, type HeadlineRowProps } from './HeadlineRow.tsx';
-import { useHeadline } from './useHeadline.ts';
+import { upcomingFault, useHeadline } from './useHeadline.ts';
 
 /** A longer message would push the picture off a phone's screen. */
 const MESSAGE_CHARS_MAX = 120;
@@ -35,7 +35,8 @@ export function ApplicationRow({ notes, children, ...usual }: HeadlineRowProps) 
   const t = useT();
   const nameOf = useNameOf();
   const { violation, isReplayed } = useViolation();
-  const kind = useHeadline().lead?.kind;
+  const { lead: statement, support } = useHeadline();
+  const kind = statement?.kind;
   const isUrgent = kind === 'outage' || kind === 'splitBrain';
   const isSlow = useSlowMotion(({ segments }) => segments.length > 0);
   const canEdit = !useLesson(isLessonOpen) && EMBEDDING === null;
@@ -54,7 +55,13 @@ export function ApplicationRow({ notes, children, ...usual }: HeadlineRowProps) 
   const ending = useRun(({ summary }) =>
     summary?.application?.finish ? describeResult(t, summary.application) : undefined,
   );
-  const [lead = ending, ...details] = isCurrent
+  // A passed check says more than an introduction, or than the news that all nodes are up.
+  const hasPassed = useRun(
+    (run) => hasPassedSoFar(run.summary?.application) && !upcomingFault(run),
+  );
+  const isGeneric = kind === undefined || (kind === 'allUp' && support === null);
+  const passed = hasPassed && isGeneric ? t('application.unbrokenSoFar') : undefined;
+  const [lead = ending ?? passed, ...details] = isCurrent
     ? [...found, ...failure]
     : [t(`program.${editorState}`)];
   const withDetails = (text: string): string =>
@@ -76,7 +83,7 @@ export function ApplicationRow({ notes, children, ...usual }: HeadlineRowProps) 
       {...words}
       notes={
         <>
-          {notes} {lead === undefined && <Verdict />}
+          {notes} {(lead === undefined || lead === passed) && <Verdict />}
         </>
       }
     >
@@ -117,6 +124,11 @@ function useFailure(): readonly string[] {
     t('requests.withdrawn'),
     describeWithdrawn(t, { message: shorten(withdrawn.message, MESSAGE_CHARS_MAX) }),
   ];
+}
+
+function hasPassedSoFar(application: ApplicationSummary | undefined): boolean {
+  const { verdict, checked = 0, error, unmatchedFaults = [] } = application ?? {};
+  return verdict === 'unbroken' && checked > 0 && !error && unmatchedFaults.length === 0;
 }
 
 function describeResult(t: T, application: ApplicationSummary): string {

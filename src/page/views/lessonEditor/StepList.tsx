@@ -165,7 +165,7 @@ function MomentItems() {
       )}
       {moments.map((moment) => (
         <DropItem
-          key={`${moment.kind}/${moment.subject}/${moment.nth}`}
+          key={`${moment.keyKind ?? moment.kind}/${moment.subject}/${moment.nth}`}
           note={formatClock(moment.atUs, 100_000)}
           onSelect={() => void moveStepTo(moment)}
         >

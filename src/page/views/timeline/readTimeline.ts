@@ -325,7 +325,9 @@ function framedOf(episode: Episode, view: TimeView): Framed {
 }
 
 function idleNote(facts: LaneFacts): string {
-  const count = facts.summary.episodes.length;
+  const { episodes } = facts.summary;
+  const count = episodes.filter((one) => one.isReplaced && !one.isSuccessorRestarted).length;
+  if (count < episodes.length) return facts.t('failover.countCompleted', { count });
   return (count === 0 ? fullSyncNote(facts) : null) ?? facts.t('failover.count', { count });
 }
 

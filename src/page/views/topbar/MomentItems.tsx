@@ -29,7 +29,7 @@ export function MomentItems() {
   const upcoming = (all === 'loading' ? known : (all ?? known)).filter(({ atUs }) => atUs > nowUs);
   const item = (moment: Moment) => (
     <DropItem
-      key={`${moment.kind} ${moment.subject} ${moment.nth}`}
+      key={`${moment.keyKind ?? moment.kind} ${moment.subject} ${moment.nth}`}
       leadsTo="main"
       note={formatClock(moment.atUs)}
       onSelect={() => void pauseAt(moment.atUs)}

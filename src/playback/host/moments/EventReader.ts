@@ -12,6 +12,7 @@ import { TracedNetwork } from '../../../model/protocol/network/TracedNetwork.ts'
 import type { TraceEvent } from '../../../model/protocol/Trace.ts';
 import type { Note } from './Note.ts';
 import type { NoteIndex } from './NoteIndex.ts';
+import { isOutageOf, unionOfClients } from '../../../model/protocol/failover/outages.ts';
 
 /** A failover or a sync that keeps repeating is listed this many times after each action. */
 const REPEATS_MAX = 5;
@@ -20,7 +21,9 @@ const REPEATS_MAX = 5;
 export const READ_KINDS =
   /^(?:fault\.|node\.(?:p?fail|started|exited|crashed)|sentinel\.event|failover\.(?:scheduled|started)|role\.master|repl\.(?:continue|fullresync)|slots\.owned|client\.failing|write\.lost)/;
 
-type Details = Pick<Moment, 'detail' | 'count' | 'outageUs'> & { readonly master?: number };
+type Details = Pick<Moment, 'detail' | 'count' | 'outageUs' | 'instance'> & {
+  readonly master?: number;
+};
 /** A recovery has no trace event, and its `seq` is -1. */
 type Origin = Pick<TraceEvent, 'seq' | 'atUs'> & Partial<TraceEvent>;
 
@@ -177,26 +180,41 @@ export class EventReader {
     if (blocked.has(served.shard)) this.#note(origin, 'unblocked', served.shard);
     this.#noteServed(origin, served);
     const blockedUs = Math.max(-1, ...blocked.values());
-    for (const [shard, { kind, node: master, other, outage }] of failures) {
+    for (const [shard, { kind, node: master, other, outage, instance }] of failures) {
       if (kind !== 'served' || outage === undefined || blockedUs >= outage[0]) continue;
       const nodes = other === undefined ? [master] : [master, other];
-      const details = { outageUs: outage[1] - outage[0], ...(other !== undefined && { master }) };
+      const details = {
+        outageUs: outage[1] - outage[0],
+        ...(other !== undefined && { master }),
+        ...(instance !== undefined && { instance }),
+      };
       this.#show(origin, 'recovery', nodes, details, { shard });
     }
   }
 
-  #noteServed(origin: Origin, { shard, atUs, fromUs: failingUs, okUs }: ServedAgain): void {
+  #noteServed(origin: Origin, served: ServedAgain): void {
+    const { shard, atUs, fromUs: failingUs, okUs, instance } = served;
     const failure = this.#index.failures.get(shard);
     if (failure === undefined || !isUnresolved(failure)) return;
     const { node, other } = failure;
     // A reply may still arrive from a master that has just stopped.
     if (other === undefined && this.#index.isLatest('stopped', node, 'started')) return;
-    const outage = this.#outages().findLast(
-      ({ shard: own, fromUs, toUs }) => own === shard && fromUs < atUs && toUs >= failingUs,
-    );
-    if (outage === undefined || failure.atUs < outage.fromUs) return;
+    const outages = this.#outages();
+    const isEnded = ({ shard: own, fromUs, toUs }: Outage): boolean =>
+      own === shard && fromUs < atUs && toUs >= failingUs;
+    // The first instance that recovers makes the moment, even if its own outage began later than another's.
+    const ofAny = unionOfClients(outages).findLast(isEnded);
+    if (ofAny === undefined || failure.atUs < ofAny.fromUs) return;
+    const outage = outages.findLast((one) => isEnded(one) && isOutageOf(instance ?? 0, one)) ?? {
+      fromUs: failingUs,
+      toUs: atUs,
+    };
     const endUs = okUs < 0 ? Math.min(outage.toUs, atUs) : okUs;
-    const more = { shard, outage: [outage.fromUs, endUs] as const };
+    const more = {
+      shard,
+      outage: [outage.fromUs, endUs] as const,
+      ...(instance !== undefined && { instance }),
+    };
     this.#note(origin, 'served', node, { ...more, ...(other !== undefined && { other }) });
   }
 

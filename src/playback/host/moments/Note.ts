@@ -35,6 +35,8 @@ export interface Note {
   readonly shard?: number;
   /** The outage that a `served` note ends. */
   readonly outage?: readonly [fromUs: number, toUs: number];
+  /** The instance of the clients whose outage that is. Absent if there is only one. */
+  readonly instance?: number;
   /** The number of inputs before a `prompt` note. */
   readonly inputs?: number;
   /** The cut or the heal of a `network` note. */

@@ -1,10 +1,11 @@
 /** Joins the notes of one action or one loss into a moment, and numbers the moments. */
 import { shorten } from '../../../model/base/shorten.ts';
 import { decodeUtf8Lossily } from '../../../model/base/utf8.ts';
-import type { Moment } from '../../../model/protocol/moments/Moment.ts';
+import type { Moment, MomentPart } from '../../../model/protocol/moments/Moment.ts';
 import type { TypedCommand } from '../../../model/protocol/TypedData.ts';
 import type { ConsoleLog } from '../ConsoleLog.ts';
 import type { Note, Unnumbered } from './Note.ts';
+import { groupBy } from '../../../model/base/groupBy.ts';
 
 const START: Unnumbered = { kind: 'start', subject: '', atUs: 0, nodes: [] };
 const LINE_CHARS_MAX = 200;
@@ -31,7 +32,7 @@ export function listMoments(
   return [START, ...joined]
     .toSorted((a, b) => a.atUs - b.atUs)
     .map((moment) => {
-      const key = `${moment.kind} ${moment.subject}`;
+      const key = `${moment.keyKind ?? moment.kind} ${moment.subject}`;
       const nth = (counts.get(key) ?? 0) + 1;
       counts.set(key, nth);
       return { ...moment, nth };
@@ -53,11 +54,15 @@ function join(
   if (place === undefined) return first;
   const inputs = parts.flatMap((part) => part.inputs ?? []);
   const nodes = [...new Set(parts.flatMap((part) => part.nodes))];
-  const moment = {
+  const byType = joinByType(parts);
+  const isFault = /change|heal/.test(first.kind) && parts.some(({ kind }) => kind === 'fault');
+  const moment: Unnumbered = {
     ...first,
+    ...(isFault && { kind: 'fault', keyKind: first.kind }),
     subject: nodes.length === 1 ? (nodes[0] as string) : '',
     nodes,
     inputs,
+    ...(byType.length > 1 && { parts: byType }),
   };
   const last = inputs.at(-1);
   if (first.kind === 'command' && last?.type === 'terminal.type') {
@@ -73,4 +78,12 @@ function join(
   const line = shorten(decodeUtf8Lossily(argv.join(' '), false), LINE_CHARS_MAX);
   const reply = replies.at(-1)?.text;
   return { ...moment, atUs: answer.atUs, line, ...(reply !== undefined && { reply }) };
+}
+
+function joinByType(parts: readonly Unnumbered[]): readonly MomentPart[] {
+  return groupBy(parts, ({ inputs }) => inputs?.[0]?.type).map((same) => ({
+    kind: same[0].kind,
+    nodes: [...new Set(same.flatMap(({ nodes }) => nodes))],
+    inputs: same.flatMap(({ inputs = [] }) => inputs),
+  }));
 }

@@ -36,9 +36,19 @@ export interface ClaimedSegment {
   readonly nodes: readonly number[];
 }
 
-/** A period with one reason. Periods that overlap or touch form an outage. */
-export interface OutagePeriod extends OutagePhase {
+/** Why one instance of the clients cannot use a shard, or null if it can. */
+export type InstanceView = { readonly reason: UnavailableReason; readonly node: number } | null;
+
+export interface ShardPhase extends OutagePhase {
+  /** The view of each instance of the clients. Absent if they all have the phase's own reason. */
+  readonly views?: readonly InstanceView[];
+}
+
+/** A period with one reason. The periods of one instance that overlap or touch form an outage. */
+export interface OutagePeriod extends ShardPhase {
   readonly shard: number;
+  /** The instance whose commands failed or waited. Absent unless there were several instances. */
+  readonly instance?: number;
   readonly toUs: number;
   /** Whether a simulated command got an error reply, or its client gave up on it. */
   readonly hasFailedCommand?: boolean;
@@ -46,7 +56,7 @@ export interface OutagePeriod extends OutagePhase {
 
 export interface ShardRecord {
   /** The current reason why the shard is unavailable, or null if it is available or starting. */
-  open: OutagePhase | null;
+  open: ShardPhase | null;
   /** The end and the start of the latest period in which the shard was unavailable, or 0. */
   availableSinceUs: number;
   unavailableSinceUs: number;
@@ -55,7 +65,7 @@ export interface ShardRecord {
   /** Until this time, the errors of clients that are still looking for the master extend the startup. */
   graceEndUs: number;
   /** The reasons for which the shard has been starting. They become an outage if it takes too long. */
-  startupPhases: readonly OutagePhase[];
+  startupPhases: readonly ShardPhase[];
 }
 
 export interface AvailabilityState {

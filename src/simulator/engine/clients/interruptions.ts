@@ -8,7 +8,7 @@ import type { World } from '../kernel/World.ts';
 import { keySlotOf } from '../keyspace/workloadKeys.ts';
 import { accessOf, segmentOf, type OutagePeriod, type ShardRecord } from './AvailabilityState.ts';
 import { keepPeriod } from './outages.ts';
-import { currentInstance, isInstancePaused, mapInstances } from './instances.ts';
+import { currentInstance, instanceCount, isInstancePaused, mapInstances } from './instances.ts';
 
 /** The last successful command of each shard. */
 interface LastSuccess {
@@ -91,10 +91,10 @@ export function noteServed(world: World, slot: number, startedUs: number, isWrit
     open.firstOkUs = wasIdle(open, startedUs) ? open.lastFailureUs : nowUs;
   if (open !== undefined && (isWrite || !awaitsWrite(world, open))) {
     interruptions.open.delete(shard);
-    keepPeriod(availability, periodOf(shard, open, open.firstOkUs));
+    keepPeriod(availability, periodOf(world, shard, open, open.firstOkUs));
     const okUs = open.firstOkUs > open.lastFailureUs ? open.firstOkUs : -1;
     if (world.clients.metrics.shardOk[shard] !== 0)
-      world.trace.onServed?.({ shard, atUs: nowUs, fromUs: open.fromUs, okUs });
+      world.trace.onServed?.({ shard, atUs: nowUs, fromUs: open.fromUs, okUs, ...ownerOf(world) });
   }
   if (nowUs - startedUs >= STALL_US) {
     // A series of failures already covers the wait until its first success.
@@ -128,7 +128,7 @@ export function noteFailed(world: World, command: InterruptedCommand, error: str
   const isStale = record.open === null && startedUs >= record.availableSinceUs;
   const open = seriesFor(world, shard, startedUs, isStale);
   if (error !== open.error && open.lastFailureUs - open.fromUs >= PHASE_US_MIN) {
-    keepPeriod(availability, periodOf(shard, open, open.lastFailureUs));
+    keepPeriod(availability, periodOf(world, shard, open, open.lastFailureUs));
     open.fromUs = open.lastFailureUs;
   }
   open.lastFailureUs = nowUs;
@@ -150,7 +150,7 @@ function seriesFor(world: World, shard: number, startedUs: number, isStale: bool
   if (known !== undefined) {
     const isRepeated = isStale && known.firstStaleUs >= 0 && known.generation === generation;
     if (isRepeated || !wasIdle(known, startedUs)) return known;
-    keepPeriod(availability, periodOf(shard, known, known.lastFailureUs));
+    keepPeriod(availability, periodOf(world, shard, known, known.lastFailureUs));
   }
   const record = availability.shards[shard] as ShardRecord;
   const series = {
@@ -198,7 +198,17 @@ function lateDiscovery(world: World): readonly OutagePeriod[] {
     const { startupEndUs } = availability.shards[shard] as ShardRecord;
     const fromUs = Math.max(discoverySinceUs, startupEndUs, resumedUs);
     if (startupEndUs < 0 || nowUs - fromUs < DISCOVERY_US) return [];
-    return [{ shard, fromUs, toUs: Infinity, reason: 'clientErrors', node: -1, error: '' }];
+    return [
+      {
+        shard,
+        fromUs,
+        toUs: Infinity,
+        reason: 'clientErrors',
+        node: -1,
+        error: '',
+        ...ownerOf(world),
+      },
+    ];
   });
 }
 
@@ -216,9 +226,23 @@ function hasSucceeded({ clients }: World, shard: number, isWrite: boolean): bool
   return ((isWrite ? lastWrite : lastOk).atUs[shard] ?? -1) >= 0;
 }
 
-function periodOf(shard: number, failures: Failures, toUs: number): OutagePeriod {
+function periodOf(world: World, shard: number, failures: Failures, toUs: number): OutagePeriod {
   const { fromUs, error, hasFailedCommand } = failures;
-  return { shard, fromUs, toUs, reason: 'clientErrors', node: -1, error, hasFailedCommand };
+  const owner = ownerOf(world);
+  return {
+    shard,
+    fromUs,
+    toUs,
+    reason: 'clientErrors',
+    node: -1,
+    error,
+    hasFailedCommand,
+    ...owner,
+  };
+}
+
+function ownerOf(world: World): Pick<OutagePeriod, 'instance'> {
+  return instanceCount(world) > 1 ? { instance: currentInstance(world) } : {};
 }
 
 /** The ongoing period in which a command has been waiting, or null if it has not waited long. */
@@ -237,7 +261,15 @@ function stallOf(
   if (!hasSucceeded(world, shard, false)) return null;
   if (record.startupEndUs < 0 || fromUs <= record.startupEndUs) return null;
   if (world.nowUs - fromUs < leastUs) return null;
-  return { shard, fromUs, toUs: Infinity, reason: 'slowReplies', node: -1, error: '' };
+  return {
+    shard,
+    fromUs,
+    toUs: Infinity,
+    reason: 'slowReplies',
+    node: -1,
+    error: '',
+    ...ownerOf(world),
+  };
 }
 
 function isPaused(world: World): boolean {
@@ -275,7 +307,7 @@ export function unfinishedInterruptions(world: World): readonly OutagePeriod[] {
   const failures = [...open].map(([shard, series]) => {
     const isOngoing = retrying.has(shard) || keepsFailing(world, shard, series);
     const endUs = Math.max(series.lastFailureUs, series.firstOkUs);
-    return periodOf(shard, series, isOngoing ? Infinity : endUs);
+    return periodOf(world, shard, series, isOngoing ? Infinity : endUs);
   });
   return [...failures, ...stalls.values(), ...lateDiscovery(world)];
 }

@@ -10,6 +10,7 @@ import {
   type OutageReason,
 } from '../../../model/protocol/Availability.ts';
 import type { AvailabilityState, OutagePeriod } from './AvailabilityState.ts';
+import { groupBy } from '../../../model/base/groupBy.ts';
 
 /** The number of finished periods that a run keeps, in addition to `PERIODS_PER_SHARD` for each shard. */
 const PERIODS_MAX = 1_024;
@@ -21,7 +22,7 @@ const DELAYS: ReadonlySet<OutageReason> = new Set(['frozen', 'busy', 'clientsPau
 /** A handover can leave a shard without a master for a round trip, which is less than this. */
 const HANDOVER_US = 1_000;
 
-/** @param periods an ongoing period ends at Infinity */
+/** @param periods those of one instance of the clients. An ongoing period ends at Infinity. */
 export function joinPeriods(periods: readonly OutagePeriod[], nowUs: number): readonly Outage[] {
   return runsOf(periods)
     .filter((run) => !isShortDelay(run))
@@ -66,6 +67,7 @@ function outageOf(run: Run, nowUs: number): Outage {
 /** The clients' failures explain only the time in which the shard was available. */
 function phasesOf({ periods, fromUs, toUs }: Run): readonly OutagePhase[] {
   const ofClients = periods.filter(({ reason }) => CLIENT_REASONS.includes(reason));
+  const isDivided = periods.some(({ views }) => views !== undefined);
   const phases: OutagePhase[] = [];
   let coveredUs = fromUs;
   let next = 0;
@@ -84,7 +86,10 @@ function phasesOf({ periods, fromUs, toUs }: Run): readonly OutagePhase[] {
   for (const period of periods) {
     if (CLIENT_REASONS.includes(period.reason)) continue;
     coverUntil(period.fromUs);
-    phases.push(phaseOf(period, period.fromUs));
+    // A change that concerned only another instance has divided a period.
+    const last = phases.at(-1);
+    const continues = isDivided && last?.reason === period.reason && last.node === period.node;
+    if (!continues) phases.push(phaseOf(period, period.fromUs));
     coveredUs = period.toUs;
   }
   coverUntil(toUs);
@@ -109,18 +114,24 @@ export function keepPeriod(state: AvailabilityState, period: OutagePeriod): void
   if (period.toUs <= period.fromUs) return;
   const limit = PERIODS_MAX + PERIODS_PER_SHARD * state.shards.length;
   if (state.ended.push(period) <= limit) return;
-  const runs = runsOf(state.ended);
   // The latest run of a shard may be the beginning of an ongoing outage.
-  const weighed = runs.map((run, at) => ({
-    run,
-    weight: runs[at + 1]?.shard === run.shard ? run.toUs - run.fromUs : Number.MAX_SAFE_INTEGER,
-  }));
+  const weighed = groupBy(state.ended, ownersOf).flatMap((periods) =>
+    runsOf(periods).map((run, at, runs) => ({
+      run,
+      weight: runs[at + 1]?.shard === run.shard ? run.toUs - run.fromUs : Number.MAX_SAFE_INTEGER,
+    })),
+  );
   state.ended = [];
   for (const { run, weight } of weighed.toSorted((a, b) => b.weight - a.weight)) {
     if (state.ended.length < limit / 2 || weight === Number.MAX_SAFE_INTEGER)
       state.ended.push(...shortened(run));
     else state.completeFromUs = Math.max(state.completeFromUs, run.toUs);
   }
+}
+
+/** Identifies the instances of the clients that had a period. */
+function ownersOf({ views, instance }: OutagePeriod): string {
+  return views?.map((view) => view !== null).join() ?? String(instance);
 }
 
 /** Extends one period of a long run over the later ones, whose reasons are then no longer known. */

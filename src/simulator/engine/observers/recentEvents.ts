@@ -72,7 +72,9 @@ class RecentEventsReader {
   private addLoss(event: TraceEvent): void {
     const reason = event.facts['reason'] as WriteLossReason;
     const earliestUs = this.unsettledSinceUs < 0 ? event.atUs : this.unsettledSinceUs;
-    this.losses.push({ atUs: event.atUs, writes: num(event, 'writes'), reason, earliestUs });
+    const writes = num(event, 'writes');
+    const shard = num(event, 'shard');
+    this.losses.push({ atUs: event.atUs, writes, reason, shard, earliestUs });
     if (this.losses.length > LOSSES_MAX) this.lostEarlier += this.losses.shift()?.writes ?? 0;
   }
 
@@ -114,5 +116,14 @@ class RecentEventsReader {
 export function recentEvents(world: World, past: TracePast): RecentEvents {
   const fromUs = world.deployment.beganUs;
   const begin = (): RecentEventsReader => new RecentEventsReader(fromUs);
-  return readTrace(past, 'recent', world, `${fromUs}`, begin).result();
+  const recent = readTrace(past, 'recent', world, `${fromUs}`, begin).result();
+  if (recent.losses.length === 0 || !haveSlotsMoved(world)) return recent;
+  return { ...recent, losses: recent.losses.map((loss) => ({ ...loss, shard: -1 })) };
+}
+
+/** A `write.lost` event names the shard in which a slot started. */
+function haveSlotsMoved({ availability, clients: { slotShard } }: World): boolean {
+  return availability.segments.some(
+    ({ first, last, shard }) => slotShard[first] !== shard || slotShard[last] !== shard,
+  );
 }

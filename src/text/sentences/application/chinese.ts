@@ -4,6 +4,7 @@ import type { english } from './english.ts';
 export const chinese: Translated<typeof english> = {
   violation: '程序报告：“{{message}}”',
   broken_other: '程序的检查发现了 {{count}} 次违规。',
+  unbrokenSoFar: '到目前为止，程序在本次运行中通过了检查。',
   finalUnbroken: '最终检查在本次运行中未发现违规。',
   unfinished: 'finalCheck 尚未运行，因此结果未知。',
   unmatchedFault: '针对 {{name}} 的故障尚未发生，因为程序还没有执行到该步骤。',

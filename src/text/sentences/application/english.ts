@@ -2,6 +2,7 @@ export const english = {
   violation: 'The program reports: “{{message}}”',
   broken_one: 'The program’s check found {{count}} violation.',
   broken_other: 'The program’s check found {{count}} violations.',
+  unbrokenSoFar: 'The program has passed its check so far in this run.',
   finalUnbroken: 'The final check found no violation in this run.',
   unfinished: 'finalCheck has not run yet, so the result is unknown.',
   unmatchedFault:

@@ -7,10 +7,12 @@ import { formatList, type T } from '../../i18n/translate.ts';
  */
 export function nameSide(nodes: string, instances: readonly number[] | undefined, t: T): string {
   if (instances === undefined || instances.length === 0) return nodes || t('headline.theClients');
-  const numbers = formatList(
-    t,
-    instances.map((instance) => String(instance + 1)),
-  );
-  const clients = t('headline.clientInstances', { count: instances.length, numbers });
+  const clients = nameClients(instances, t);
   return nodes === '' ? clients : t('headline.nodesWithClients', { nodes, clients });
+}
+
+/** Names instances of the clients as their cards do, as in `client 2`. */
+export function nameClients(instances: readonly number[], t: T): string {
+  const numbers = instances.map((instance) => String(instance + 1));
+  return t('headline.clientInstances', { count: numbers.length, numbers: formatList(t, numbers) });
 }

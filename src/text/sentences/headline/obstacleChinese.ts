@@ -5,6 +5,7 @@ export const obstacleChinese: Translated<typeof obstacleEnglish> = {
   obstacle_alone: '没有其他节点在运行，因此无法发现 {{master}} 的故障，也无法接替它。',
   brief_alone: '没有其他节点在运行',
   obstacle_noReplica_other: '主节点 {{names}} 没有运行中的从节点，集群只能等待其重新加入。',
+  obstacle_masterUp_other: '{{names}} 正在运行，集群在等待所有节点确认其状态正常。',
   brief_noReplica: '没有任何从节点在运行',
   obstacle_noMajority: '没有从节点能接替主节点 {{names}}：选举需要 {{votes}}，但{{voters}}。',
   brief_noMajority: '能投票的主节点太少',

@@ -7,6 +7,10 @@ export const obstacleEnglish = {
     'Master {{names}} has no running replica, so the cluster is waiting for {{names}} to rejoin.',
   obstacle_noReplica_other:
     '{{names}} have no running replicas, so the cluster is waiting for these masters to rejoin.',
+  obstacle_masterUp_one:
+    '{{names}} is running, and the cluster is waiting for every node to accept it as healthy.',
+  obstacle_masterUp_other:
+    '{{names}} are running, and the cluster is waiting for every node to accept them as healthy.',
   brief_noReplica: 'no replica is running',
   obstacle_noMajority: '{{names}} cannot fail over: an election needs {{votes}}, and {{voters}}.',
   brief_noMajority: 'too few masters can vote',

@@ -24,7 +24,7 @@ export function describeObstacle(
   const names = formatNames(masters, nameOf, t);
   const cause = findFailoverCause(failover, nameOf);
   const short = t('headline.cannotFailOver', { names, brief: nameObstacle(obstacle, t) });
-  const long = t(`headline.obstacle_${obstacle}`, {
+  const long = t(`headline.obstacle_${'isMasterUp' in wait ? 'masterUp' : obstacle}`, {
     names,
     count: masters.length,
     master: nameOf(failover.master),

@@ -82,7 +82,7 @@ export const operationEnglish = {
   failure_monitored: 'The Sentinels would have reverted this change of {{name}}.',
   failure_rejectsMaster: '{{name}} would reject its master because of bind or protected mode.',
   failure_wouldBeForgotten:
-    'The reset Sentinels would forget {{name}}, which has not rejoined as a replica. Bring it back or remove it first.',
+    'The reset Sentinels would forget {{name}}, which has not rejoined as a replica, so bring it back or remove it first.',
   failure_noSentinel: 'No Sentinel that replies to clients could reach {{name}}.',
   clusterFailure_error: 'The redis-cli command reported an error.',
   clusterFailure_timeout: 'The cluster did not pass redis-cli’s check in time.',

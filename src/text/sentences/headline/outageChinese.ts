@@ -15,7 +15,7 @@ export const outageChinese: Translated<typeof outageEnglish> = {
   outageOfGroups: '{{clause}}，受影响的不止一组。',
   slotsOfShard: '分片 {{shard}} 中 {{what}}',
   newConnections: '新连接上的请求',
-  ofSomeClients: '在部分客户端上，{{what}}',
+  ofSomeClients: '在{{clients}} 上，{{what}}',
   effect_failing: '{{what}}已持续失败 {{length}}',
   effect_blocked: '{{what}}已被阻塞 {{length}}',
   effect_unavailable: '{{what}}已中断 {{length}}',

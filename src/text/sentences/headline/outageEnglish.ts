@@ -15,7 +15,7 @@ export const outageEnglish = {
   reads_slots_other: 'reads from {{count}} slots',
   slotsOfShard: '{{what}} of shard {{shard}}',
   newConnections: 'requests on new connections',
-  ofSomeClients: 'some clients’ {{what}}',
+  ofSomeClients: 'on {{clients}}, {{what}}',
   effect_failing: '{{what}} have been failing for {{length}}',
   effect_blocked: '{{what}} have been blocked for {{length}}',
   effect_unavailable: '{{what}} have been unavailable for {{length}}',

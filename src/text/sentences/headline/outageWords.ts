@@ -17,6 +17,7 @@ import { formatTimeout, findFailoverCause } from './failoverWords.ts';
 import { formatNames, NAMES_MAX } from './formatNames.ts';
 import { describeObstacle, nameObstacle } from './obstacleWords.ts';
 import { withWritesAtRisk } from './withClause.ts';
+import { nameClients } from './nameSide.ts';
 
 export function describeOutage(statement: OutageStatement, cast: Cast, t: T): string {
   if (statement.kind === 'starting') return t(`headline.starting_${statement.access}`);
@@ -29,7 +30,8 @@ export function describeOutage(statement: OutageStatement, cast: Cast, t: T): st
   // If the cluster is down, so are all the slots of the shard.
   const scope = isClusterDown && affected.scope === 'slots' ? 'shard' : affected.scope;
   const commands = describeAffected({ ...affected, scope }, cast, t);
-  const what = affected.isPartial ? t('headline.ofSomeClients', { what: commands }) : commands;
+  const clients = affected.instances && nameClients(affected.instances, t);
+  const what = clients ? t('headline.ofSomeClients', { what: commands, clients }) : commands;
   // "Other shards" must follow the name of a shard.
   const needsShard = scope === 'slots' && otherShards.length > 0;
   const clause = t(`headline.effect_${lengthUs === null ? 'unmeasured' : effect}`, {

@@ -1,6 +1,7 @@
 /** The sentences about the outcome of an incident, and about lost writes. */
 import type {
   OutcomeStatement,
+  PastOutage,
   WritesStatement,
 } from '../../../analysis/runs/headline/Statement.ts';
 import { formatInteger } from '../../../model/base/formatQuantity.ts';
@@ -12,13 +13,12 @@ import { describeFailoverCause } from './failoverWords.ts';
 import { formatNames, NAMES_MAX } from './formatNames.ts';
 import { nodeFaultWords } from './nodeFaultWords.ts';
 import { withReason, withWritesAtRisk } from './withClause.ts';
-import { nameSide } from './nameSide.ts';
+import { nameClients, nameSide } from './nameSide.ts';
 
 export function describeOutcome(statement: OutcomeStatement, { nameOf }: Cast, t: T): string {
   const name = 'node' in statement ? nameOf(statement.node) : '';
-  const outageUs = 'outageUs' in statement ? statement.outageUs : null;
-  const [length, after] =
-    outageUs === null ? ([null, ''] as const) : ([formatDuration(outageUs), 'After'] as const);
+  const length = 'outageUs' in statement ? describeLength(statement, t) : null;
+  const after = length === null ? '' : 'After';
   switch (statement.kind) {
     case 'replaced': {
       const names = { master: nameOf(statement.master), winner: nameOf(statement.winner) };
@@ -68,6 +68,13 @@ export function describeOutcome(statement: OutcomeStatement, { nameOf }: Cast, t
   }
 }
 
+function describeLength({ outageUs, instances }: PastOutage, t: T): string | null {
+  if (outageUs === null) return null;
+  const length = formatDuration(outageUs);
+  if (instances === undefined) return length;
+  return t('headline.lengthForClients', { length, clients: nameClients(instances, t) });
+}
+
 export function describeLink(fault: LinkFault, nameOf: Cast['nameOf'], t: T): string {
   const { kind, ways, plane, amount } = fault;
   // A fault in both directions names its smaller side first.
@@ -93,19 +100,29 @@ export function describeLink(fault: LinkFault, nameOf: Cast['nameOf'], t: T): st
   return t(ways === 'one' ? 'headline.link_oneWay' : 'headline.link_cut', sides);
 }
 
-export function describeWrites(statement: WritesStatement, t: T): string {
+export function describeWrites(statement: WritesStatement, cast: Cast, t: T): string {
   const counted = (count: number) => ({ count, many: formatInteger(count) });
   if (statement.kind === 'noLoss' && statement.evictedKeys !== undefined)
     return t('headline.onlyEvicted', counted(statement.evictedKeys));
   if (statement.kind === 'noLoss')
     return t(statement.earlier === 0 ? 'headline.noLoss' : 'headline.noFurtherLoss');
-  if (statement.kind === 'atRisk') return t('headline.writesAtRisk', counted(statement.count));
-  const { count, earlier, reason, isOnlyReason, atRisk } = statement;
-  const clause = t(earlier === 0 ? 'headline.lost' : 'headline.lostMore', counted(count));
+  const shards = statement.shards && nameShards(statement.shards, cast, t);
+  const about = { ...counted(statement.count), shards };
+  const place = shards === undefined ? '' : 'In';
+  if (statement.kind === 'atRisk') return t(`headline.writesAtRisk${place}`, about);
+  const { earlier, reason, isOnlyReason, atRisk } = statement;
+  const clause = t(`headline.${earlier === 0 ? 'lost' : 'lostMore'}${place}`, about);
   if (atRisk > 0) return t('headline.andMoreAtRisk', { clause, ...counted(atRisk) });
   if (reason === null || reason === 'unexplained') return withReason(clause, null, t);
   const why = t(`headline.loss_${reason}`);
   return isOnlyReason
     ? withReason(clause, why, t)
     : t('headline.mostlyBecause', { clause, reason: why });
+}
+
+/** @param shards is empty if they are not known */
+function nameShards(shards: readonly number[], { letterOf }: Cast, t: T): string {
+  const count = shards.length;
+  if (count > NAMES_MAX) return t('headline.manyShards', { count });
+  return t('headline.namedShards', { count, letters: formatNames(shards, letterOf, t) });
 }

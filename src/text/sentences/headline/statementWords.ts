@@ -46,7 +46,7 @@ export function formatStatement(statement: Statement, cast: Cast, t: T): string 
     case 'lost':
     case 'atRisk':
     case 'noLoss':
-      return describeWrites(statement, t);
+      return describeWrites(statement, cast, t);
     case 'forming':
     case 'strayMeet':
     case 'moving':

@@ -14,15 +14,15 @@ import { redactTerminalInputs } from '../../../model/formats/typedPasswords.ts';
 import type { RunFacts } from '../../../model/protocol/claims/RunFacts.ts';
 import { holdsData, isRemoved, isSentinel } from '../../../model/protocol/deployment.ts';
 import type { Moment } from '../../../model/protocol/moments/Moment.ts';
-import { drops } from '../../../model/protocol/network/Reachability.ts';
 import type { TimedInput, WorldInput } from '../../../model/protocol/WorldInput.ts';
-import { formatList, translateOptional, type T } from '../../i18n/translate.ts';
+import type { T } from '../../i18n/translate.ts';
 import { joinSentences } from '../joinSentences.ts';
-import { momentLabel } from './momentLabel.ts';
+import { nameClients } from '../headline/nameSide.ts';
+import { describeAction, describeOtherParts } from './describeAction.ts';
+import { endsWithCommand } from './momentLabel.ts';
 
 const LINE_CHARS_MAX = 110;
 const REPLY_CHARS_MAX = 70;
-const NAMES_MAX = 6;
 
 /** The run at the step. */
 export interface CaptionedRun extends Pick<RunFacts, 'setup' | 'summary' | 'typedWrites'> {
@@ -44,7 +44,7 @@ export function momentCaption(moment: Moment, run: CaptionedRun, t: T): string {
 }
 
 function sentencesOf(moment: Moment, run: CaptionedRun, t: T): readonly string[] {
-  const { kind, subject: node, nodes, detail, outageUs, count = 0 } = moment;
+  const { kind, subject: node, nodes, detail, count = 0 } = moment;
   const params = { node, other: nodes[1] };
   if (detail === 'sentinel' && (kind === 'suspicion' || kind === 'fail' || kind === 'election'))
     return [t(`momentCaption.${kind}_sentinel`, params)];
@@ -52,11 +52,12 @@ function sentencesOf(moment: Moment, run: CaptionedRun, t: T): readonly string[]
     case 'start':
       return describeDeployment(run, t);
     case 'command':
-      return describeCommand(moment, run, t);
+      if (!endsWithCommand(moment)) return describeAction(moment, run.summary, t);
+      return [...describeOtherParts(moment, run.summary, t), ...describeCommand(moment, run, t)];
     case 'fault':
     case 'change':
     case 'heal':
-      return describeAction(moment, run, t);
+      return describeAction(moment, run.summary, t);
     case 'suspicion':
     case 'migration':
       return [t(`momentCaption.${kind}`, params)];
@@ -67,12 +68,7 @@ function sentencesOf(moment: Moment, run: CaptionedRun, t: T): readonly string[]
     case 'promotion':
       return [t(`momentCaption.promotion${nodes.length < 2 ? '_alone' : ''}`, params)];
     case 'recovery':
-      return [
-        t('momentCaption.recovery', params),
-        outageUs === undefined || run.isWithheld === true
-          ? ''
-          : t('momentCaption.outage', { duration: formatDuration(outageUs) }),
-      ];
+      return describeRecovery(moment, run, t);
     case 'sync':
       return [t(`momentCaption.sync_${detail === 'partial' ? 'partial' : 'full'}`, params)];
     case 'loss':
@@ -150,34 +146,27 @@ function hiderOf(moment: Moment, run: CaptionedRun): (text: string) => string {
   return (text) => hideKnown(redact(hideSpans(text)));
 }
 
-function describeAction(moment: Moment, { summary }: CaptionedRun, t: T): readonly string[] {
-  const [input, ...more] = moment.inputs ?? [];
-  const label = t('momentCaption.sentence', { text: momentLabel(moment, t) });
-  if (input?.type !== 'link.cut') {
-    const isUniform = more.every(({ type }) => type === input?.type);
-    return [label, isUniform ? translateOptional(t, `momentCaption.${input?.type}`) : ''];
-  }
-  if (more.length > 0 || input.from.length === 0 || input.to.length === 0) return [label];
-  const [from, to] = [input.from, input.to].map((side) =>
-    side.length > NAMES_MAX
-      ? t('momentCaption.nodes', { count: side.length })
-      : formatList(
-          t,
-          side.map((node) => summary.nodes[node]?.name ?? ''),
-        ),
-  );
-  const { reachability, nodes } = summary;
-  const pairs = input.from.flatMap((a) => input.to.map((b) => [a, b] as const));
-  if (!pairs.every(([a, b]) => drops(reachability, a, b, input.plane ?? 'data'))) {
-    const sharesMachine = pairs.some(([a, b]) => nodes[a]?.machine === nodes[b]?.machine);
+/** With several instances of the clients, a recovery is that of the first one. */
+function describeRecovery(moment: Moment, run: CaptionedRun, t: T): readonly string[] {
+  const { subject: node, outageUs, instance } = moment;
+  const hasLength = outageUs !== undefined && run.isWithheld !== true;
+  const duration = formatDuration(outageUs ?? 0);
+  if (instance === undefined)
     return [
-      t('momentCaption.requestedCut', { from, to }),
-      sharesMachine ? t('momentCaption.sameMachine') : '',
+      t('momentCaption.recovery', { node }),
+      hasLength ? t('momentCaption.outage', { duration }) : '',
     ];
-  }
+  const { availability, nodes } = run.summary;
+  const shard = nodes.find(({ name }) => name === node)?.presentShard;
+  const unavailable = availability[availability.judgedBy].find((one) => one.shard === shard);
+  // The summary describes the step's time, which may not be the moment's.
+  const failing = run.offsetUs
+    ? []
+    : (unavailable?.instances?.filter((one) => one !== instance) ?? []);
+  const about = { node, clients: nameClients([instance], t), others: nameClients(failing, t) };
   return [
-    t(`momentCaption.${input.ways === 'one' ? 'oneWay' : 'partition'}`, { from, to }),
-    input.plane === undefined ? '' : t(`momentCaption.plane_${input.plane}`),
+    t(`momentCaption.recovery_${failing.length > 0 ? 'partial' : 'client'}`, about),
+    hasLength ? t('momentCaption.outage_client', { ...about, duration }) : '',
   ];
 }
 

@@ -138,19 +138,21 @@ describe('in a cluster', () => {
     expect(printedMs(timeline)).toBe(Math.round(((outage?.toUs ?? 0) - FAULT_US) / 1_000));
   });
 
-  test('the recovery of a partitioned client is not the new master’s first write', () => {
+  test('a failover ends with the new master’s first write, although a partitioned client still fails', () => {
     // A serves both clients at first, so the outage begins later than the failover.
     const faults = ['3 cut A from all', '3 cut client 1 from A/1', '10 heal'];
     const timeline = timelineOf(scriptedRun('instances 2', faults, 12));
 
-    expect(marksOf(timeline)[0]).toBe('Writes to shard A resume');
+    expect(marksOf(timeline)[0]).toMatch(/^First write on A\/1, \+4\.\d+ s$/);
   });
 
-  test('an ongoing outage begins with its first reason, also if that reason has returned', () => {
+  test('the ongoing outage of a partitioned client has only that client’s reasons', () => {
     const run = scriptedRun('instances 2', ['3 cut A, client 1 from all, client 2'], 12);
 
     expect(labelsOf(timelineOf(run), 1)).toContainEqual(
-      expect.stringContaining('(master unreachable, then CLUSTERDOWN, then master unreachable)'),
+      expect.stringMatching(
+        /^client 1: unavailable for .* so far \(.*CLUSTERDOWN, then master unreachable\)$/,
+      ),
     );
   });
 

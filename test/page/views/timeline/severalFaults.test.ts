@@ -98,3 +98,11 @@ test('a message fault is marked where it loses its message, not where it begins 
     lost?.atUs,
   );
 });
+
+test('a failure that ends without a promotion is not counted as a failover', () => {
+  const run = scriptedRun('mode cluster', ['4 kill A', '10 kill A/1', '15 restart A/1'], 21);
+
+  expect(timelineOf(run, { ...AUTOMATIC, mode: 'whole' }).note).toBe(
+    '1 completed failover in this run',
+  );
+});

@@ -63,7 +63,7 @@ describe.each(['traffic off', 'traffic even'])('with %s', (kind) => {
     const run = scriptedRun(`rate 100; instances 2; ${kind}`, ['4 cut A from client 2'], 9);
     expect(run.summary.availability.failingByInstance).toEqual([[], [0]]);
     expect(textOf(run)).toMatch(
-      /^Some clients’ writes to shard A .* separates some clients from A/,
+      /^On client \d, writes to shard A .* separates some clients from A/,
     );
     expect(
       run.sink.events.filter((one) => one.atUs > 4e6 && one.kind === 'client.recovered'),

@@ -5,6 +5,7 @@ import type {
 } from '../../../../src/model/protocol/failover/Failover.ts';
 import { ObservedRun } from '../../../support/observedRun.ts';
 import { GUARDED } from '../../../support/sentinelSetup.ts';
+import { dueUs } from '../../../../src/model/protocol/failover/Race.ts';
 
 test.each([
   ['in a cluster', {}],
@@ -245,11 +246,12 @@ test("a partitioned master's failure starts at the partition, not at the first P
 
 test('a replica whose delay has passed requests no votes until its next cron tick', () => {
   const run = new ObservedRun().to(4_000).kill(0);
-  const isOver = ({ waitingFor, startedAtUs }: ClusterFailover): boolean =>
-    startedAtUs < 0 && waitingFor?.kind === 'delay' && waitingFor.untilUs <= run.world.nowUs;
+  const isOver = ({ race, startedAtUs }: ClusterFailover): boolean =>
+    startedAtUs < 0 && race?.candidates.some((one) => dueUs(one) <= run.world.nowUs) === true;
   run.until(({ failovers }) => failovers.some(isOver), 6_000);
 
   expect(run.failover.waitingFor).toMatchObject({ kind: 'delay', candidate: 3 });
+  expect(run.failover.waitingFor?.untilUs).toBeGreaterThan(run.world.nowUs);
 });
 
 test('a partition counts as the fault only for masters on the smaller side', () => {

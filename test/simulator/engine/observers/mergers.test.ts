@@ -56,7 +56,7 @@ test('the page reports which cluster lost its slots to which, and why the writes
     isClusterOk: true,
   }));
   expect(headlineTextIn({ summary, nodes })).toMatch(
-    /^CLUSTER MEET merged two clusters, .* 3 acknowledged writes were lost, because the other cluster/,
+    /^CLUSTER MEET merged two clusters, .* 3 acknowledged writes to shards? .* were lost/,
   );
 });
 

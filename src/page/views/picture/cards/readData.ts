@@ -41,7 +41,6 @@ export function dataLines(moment: CardsMoment, node: number): readonly CardLine[
   const { keys = null, files = null } = moment.dataOf(node) ?? {};
   const count = sayCount('cards.keys', 'quiet', moment.field(node, NodeField.keys));
   const listsKeys = keys !== null && keys.length > 0 && showsKeys(moment, node);
-  const hasStarted = moment.factsOf(node).state !== ProcessState.starting;
   if (isHidden) return [];
   const isEmpty = count.params['count'] === 0;
   const rank = isEmpty ? Rank.example : Rank.detail;
@@ -49,7 +48,7 @@ export function dataLines(moment: CardsMoment, node: number): readonly CardLine[
     ...(listsKeys ? [{ kind: 'keys', rank: Rank.data, keys, phrase: count } as const] : []),
     ...(files === null && !listsKeys ? [textLine(rank, count)] : []),
     ...unsafeLines(moment, node),
-    ...(files !== null && hasStarted
+    ...(files !== null && hasStarted(moment, node)
       ? [textLine(Rank.detail, say(`cards.files_${files}`, 'quiet'))]
       : []),
   ];
@@ -70,13 +69,18 @@ function stagedDataLines(moment: CardsMoment, node: number): readonly CardLine[]
   );
   const keys = [...(typed === null ? [] : [typed]), ...(isCounted ? [counted] : [])];
   if (moment.run.withheld === 'charts') return keys;
-  const hasFiles = hasKeys && files !== null && !moment.shows('disk');
+  const hasFiles = hasKeys && files !== null && hasStarted(moment, node) && !moment.shows('disk');
   return [
     ...keys,
     // The values on the disk already show what is at risk.
     ...(hasKeys || hasWrites ? unsafeLines(moment, node, !moment.shows('disk')) : []),
     ...(hasFiles ? [textLine(Rank.detail, say(`cards.files_${files}`, 'quiet'))] : []),
   ];
+}
+
+/** A node that has never run has lost no data. */
+function hasStarted(moment: CardsMoment, node: number): boolean {
+  return moment.factsOf(node).state !== ProcessState.starting;
 }
 
 export function textLine(rank: number, phrase: Phrase): CardLine {

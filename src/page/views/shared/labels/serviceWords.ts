@@ -6,6 +6,7 @@ import { textEm } from '../../../../model/base/textEm.ts';
 import { formatDuration } from '../../../../model/base/formatTime.ts';
 import type { T } from '../language/useT.ts';
 import type { Access, Outage, OutagePhase } from '../../../../model/protocol/Availability.ts';
+import { nameClients } from '../../../../text/sentences/headline/nameSide.ts';
 
 export type Brief = 'length' | 'reason';
 
@@ -62,6 +63,15 @@ export function serviceLabels(
  * several shards. If their lengths differ, the labels give the longest.
  */
 export function outageLabels(t: T, outages: readonly Outage[], brief: Brief): readonly string[] {
+  const { instances } = longestOutage(outages) as Outage;
+  const labels = unnamedLabels(t, outages, brief);
+  if (instances === undefined) return labels;
+  const clients = nameClients(instances, t);
+  return [...labels.map((what) => t('failover.ofClients', { clients, what })), clients];
+}
+
+/** Like `outageLabels`, but does not name the clients. */
+export function unnamedLabels(t: T, outages: readonly Outage[], brief: Brief): readonly string[] {
   const outage = longestOutage(outages) as Outage;
   const longest = formatDuration(lengthUs(outage));
   const isEqual = outages.every((one) => formatDuration(lengthUs(one)) === longest);

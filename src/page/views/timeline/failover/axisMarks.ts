@@ -21,6 +21,7 @@ import { grainOf, type LaneFacts } from './laneRows.ts';
 import type { TraceEvent } from '../../../../model/protocol/Trace.ts';
 import { MESSAGE_WAIT_US } from '../../../../model/protocol/faults/messageTypes.ts';
 import { TICK_US } from '../../../../model/protocol/failover/phase.ts';
+import { nameClients } from '../../../../text/sentences/headline/nameSide.ts';
 
 const FAULT_WORDS = {
   'fault.kill': 'killed',
@@ -232,6 +233,10 @@ function endMark({ t, summary, view }: LaneFacts, episode: Episode): AxisMark {
     return { value: endUs, label, shorter, look: 'event' };
   };
   if (word !== 'resumed' && word !== 'readsResumed') return mark(t(`failover.end_${word}`, params));
+  if (outage?.instances !== undefined)
+    return mark(
+      t('failover.end_recoveredFor', { ...params, clients: nameClients(outage.instances, t) }),
+    );
   // An outage that began later than its failover has its own length in its bar.
   if (outage?.fromUs !== originOf(episode)) return mark(t(`failover.end_${word}Later`, params));
   const isPartial =
@@ -257,7 +262,7 @@ function endWord(episode: Episode, access: Access) {
 /** Allows for the write log's rounding to milliseconds, and for the reply's way to the client. */
 const REPLY_US = 10_000;
 
-/** A failover ends when the last client instance recovers. Another instance may have reached the new master long before. */
+/** A failover ends when the last client instance that it serves recovers. Another instance may have reached the new master long before. */
 function hasEarlierWrite({ winnerWriteAtUs = Infinity }: FailoverPhases, endUs: number): boolean {
   return winnerWriteAtUs < endUs - REPLY_US;
 }

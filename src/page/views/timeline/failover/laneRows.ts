@@ -52,7 +52,13 @@ export interface LaneSpan extends LanePeriod {
   /** The name of a shard, which precedes the label if the bar has room for it. */
   readonly subject?: string;
   /** The shards whose ongoing outages the labels describe, and the preferred short label. */
-  readonly ongoing?: { readonly shards: readonly number[]; readonly brief: Brief };
+  readonly ongoing?: {
+    readonly shards: readonly number[];
+    readonly brief: Brief;
+    /** The instance of the clients whose outages they are, and whether the row's title names it. */
+    readonly instance?: number;
+    readonly isNamed?: true;
+  };
   /** Whether the digits of the labels have been replaced. `labelsAt` returns the real ones. */
   readonly isMasked?: true;
   readonly shard?: number;

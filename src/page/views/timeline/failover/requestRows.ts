@@ -27,6 +27,8 @@ import { withStalls } from './dropSpans.ts';
 import { grainOf, joinNames, type LaneFacts, type LaneRow, type LaneSpan } from './laneRows.ts';
 import { usedShards } from '../../../charts/failover/serviceNow.ts';
 import { mayBeOldMaster } from './mayBeOldMaster.ts';
+import { clientRows } from './clientRows.ts';
+import { outageAt } from './outageAt.ts';
 
 /** A title with more shard letters would not fit its column. */
 const LETTERS_MAX = 2;
@@ -46,10 +48,11 @@ interface Lanes {
 export function requestRows(facts: LaneFacts): readonly LaneRow[] {
   const { own, groups } = listLanes(facts);
   if (groups.length + Math.sign(own.length) <= 1)
-    return [allShardsRow(facts), ...externalRows(facts)];
+    return [allShardsRow(facts), ...clientRows(facts, own), ...externalRows(facts)];
   const isOnlyLarge = hasOneLargeGroup(groups);
   return [
     ...ownRows(facts, own),
+    ...clientRows(facts, own),
     ...externalRows(facts),
     ...groups.map((group) => groupRow(facts, group, isOnlyLarge)),
   ];
@@ -266,24 +269,16 @@ function spansOf(
 
 /** Marks the labels of these outages as running, if the longest of them is ongoing. */
 function ongoingOf(outages: readonly Outage[], brief: Brief): Pick<LaneSpan, 'ongoing'> {
-  if (longestOutage(outages)?.isOver !== false) return {};
-  return { ongoing: { shards: outages.map(({ shard }) => shard), brief } };
+  const { isOver = true, instances: [instance] = [] } = longestOutage(outages) ?? {};
+  if (isOver) return {};
+  const shards = outages.map(({ shard }) => shard);
+  return { ongoing: { shards, brief, ...(instance !== undefined && { instance }) } };
 }
 
 /** After a rewind, an ongoing outage has the length that the headline gives at the cursor. */
 function atCursor({ outage, ...span }: ServiceSpan, cursorUs = Infinity): ServiceSpan {
   const shown = outage && outageAt(outage, cursorUs);
   return { ...span, ...(shown && { outage: shown }) };
-}
-
-/** @returns undefined for an ongoing outage that begins after the cursor */
-function outageAt(outage: Outage, cursorUs: number): Outage | undefined {
-  if (outage.isOver || outage.toUs <= cursorUs) return outage;
-  const phases = outage.phases.filter(({ fromUs }) => fromUs <= cursorUs);
-  // The extent is that of the last phase.
-  const { extent: _extent, ...earlier } = outage;
-  const known = phases.length === outage.phases.length ? outage : earlier;
-  return phases.length === 0 ? undefined : { ...known, toUs: cursorUs, phases };
 }
 
 /** Returns the spans of shards that share a row, with outage labels that are true of each shard. */

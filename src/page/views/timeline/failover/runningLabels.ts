@@ -8,8 +8,9 @@ import { useT, type T } from '../../shared/language/useT.ts';
 import type { RunSummary } from '../../../../model/protocol/Summary.ts';
 import { runStore } from '../../../store/run.ts';
 import { setText } from '../../../ui/setText.ts';
-import { outageLabels } from '../../shared/labels/serviceWords.ts';
+import { outageLabels, unnamedLabels } from '../../shared/labels/serviceWords.ts';
 import type { LaneRow, LaneSpan } from './laneRows.ts';
+import { isOutageOf } from '../../../../model/protocol/failover/outages.ts';
 
 /** Replaces the digits of the running labels, so that a row is unchanged while only time passes. */
 export function withStableLabels(row: LaneRow): LaneRow {
@@ -25,10 +26,12 @@ export function withStableLabels(row: LaneRow): LaneRow {
 export function labelsAt(t: T, span: LaneSpan, summary: RunSummary | null): readonly string[] {
   const { ongoing, isMasked, labels } = span;
   if (ongoing === undefined || isMasked !== true || summary === null) return labels;
+  const { shards, brief, instance = 0, isNamed } = ongoing;
   const outages = outagesOf(summary).filter(
-    ({ isOver, shard }) => !isOver && ongoing.shards.includes(shard),
+    (one) => !one.isOver && shards.includes(one.shard) && isOutageOf(instance, one),
   );
-  return outages.length === 0 ? [t('failover.failing')] : outageLabels(t, outages, ongoing.brief);
+  if (outages.length === 0) return [t('failover.failing')];
+  return (isNamed ? unnamedLabels : outageLabels)(t, outages, brief);
 }
 
 /** @param bar the element that has one child for each label */

@@ -12,6 +12,10 @@ import { formatLength } from '../../timeline/failover/phaseRows.ts';
 import { phaseName } from '../../timeline/failover/phaseWords.ts';
 import type { ComparedSide } from './readSide.ts';
 import { hitRatePercent } from '../../../../analysis/runs/requestShares.ts';
+import { outagesOf } from '../../../../analysis/runs/outcome.ts';
+import type { Outage } from '../../../../model/protocol/Availability.ts';
+import { lengthUs } from '../../../../model/protocol/failover/outages.ts';
+import { nameClients } from '../../../../text/sentences/headline/nameSide.ts';
 
 export interface OutcomeRow {
   readonly title: string;
@@ -121,12 +125,21 @@ function hitRateCell({ summary }: ComparedSide): Cell {
 
 function outageCell(t: T, side: ComparedSide): Cell {
   const ms = outageMs(side);
-  return ms === Infinity ? { text: t('compare.ongoing') } : amount(ms, ' ms');
+  const cell = ms === Infinity ? { text: t('compare.ongoing') } : amount(ms, ' ms');
+  const outage = outagesOf(side.summary).find((one) => lengthUs(one) === side.harm.outageUs);
+  return withClients(t, cell, outage);
+}
+
+/** Names the clients that a figure is about, unless it is about all of them. */
+function withClients(t: T, cell: Cell, outage: Outage | undefined): Cell {
+  if (outage?.instances === undefined) return cell;
+  const clients = nameClients(outage.instances, t);
+  return { ...cell, text: t('headline.lengthForClients', { length: cell.text, clients }) };
 }
 
 function failoverCell(t: T, side: ComparedSide): Cell {
   const ms = failoverMs(side);
-  if (ms !== null) return amount(ms, ' ms');
+  if (ms !== null) return withClients(t, amount(ms, ' ms'), side.episode?.outage);
   return { text: t(side.episode?.isReplaced ? 'compare.ongoing' : 'compare.noFailover') };
 }
 

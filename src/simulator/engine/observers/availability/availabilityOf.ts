@@ -7,7 +7,7 @@ import type {
 } from '../../../../model/protocol/Availability.ts';
 import { accessOf, type OutagePeriod } from '../../clients/AvailabilityState.ts';
 import { unfinishedInterruptions } from '../../clients/interruptions.ts';
-import { joinPeriods } from '../../clients/outages.ts';
+import { listOutages } from '../../clients/listOutages.ts';
 import type { World } from '../../kernel/World.ts';
 import { everyNode } from '../../topology/identity.ts';
 import { markShutdown } from '../lab/markShutdown.ts';
@@ -29,7 +29,7 @@ export function availabilityOf(world: World): Availability {
   const judgedBy = accessOf(world.clients.load.setup);
   const unfinished = mapInstances(world, () => unfinishedInterruptions(world));
   const periods = [...ended, ...ongoing, ...unfinished.flat()];
-  const outages = markShutdown(world, joinPeriods(periods, world.nowUs));
+  const outages = markShutdown(world, listOutages(periods, world.nowUs, unfinished.length));
   return {
     ...unavailable,
     ...(stuck.length > 0 && { stuckSlots: stuck }),
@@ -82,7 +82,9 @@ function unavailableNow(
   refusals: Refusals,
 ): readonly UnavailableShard[] {
   const found = unavailableShards(world, access, refusals);
-  return [...found.values()].toSorted((a, b) => a.shard - b.shard);
+  return [...found.values()]
+    .map(({ views: _views, ...shard }) => shard)
+    .toSorted((a, b) => a.shard - b.shard);
 }
 
 /** The number of slots whose outages are attributed to a shard. */

@@ -2,13 +2,12 @@
 import { SECOND_US } from '../../../../model/base/timeUnits.ts';
 import {
   UNAVAILABLE_ERRORS,
-  type OutagePhase,
   type UnavailableReason,
-  type UnavailableShard,
 } from '../../../../model/protocol/Availability.ts';
-import type { ShardRecord } from '../../clients/AvailabilityState.ts';
+import type { ShardPhase, ShardRecord } from '../../clients/AvailabilityState.ts';
 import { keepPeriod } from '../../clients/outages.ts';
 import type { World } from '../../kernel/World.ts';
+import type { FoundShard } from './unavailableShards.ts';
 
 /**
  * The longest startup. It covers the two seconds in which a new cluster master rejects writes, and a
@@ -30,7 +29,7 @@ const NORMAL_AT_STARTUP: ReadonlySet<UnavailableReason> = new Set([
 
 export function recordShards(
   world: World,
-  unavailable: ReadonlyMap<number, UnavailableShard>,
+  unavailable: ReadonlyMap<number, FoundShard>,
   atUs: number,
 ): void {
   const { shards } = world.availability;
@@ -47,12 +46,12 @@ export function recordShards(
   if (!isAnyStarting) world.availability.startupDueUs = Infinity;
 }
 
-function isStarting(world: World, { reason, node }: UnavailableShard, atUs: number): boolean {
+function isStarting(world: World, { reason, node }: FoundShard, atUs: number): boolean {
   const isYetToStart = reason === 'down' && world.processes[node]?.incarnation === 0;
   return atUs < world.availability.startupDueUs && (isYetToStart || NORMAL_AT_STARTUP.has(reason));
 }
 
-function noteStartupPhase(record: ShardRecord, found: UnavailableShard, atUs: number): void {
+function noteStartupPhase(record: ShardRecord, found: FoundShard, atUs: number): void {
   if (!isSamePhase(record.startupPhases.at(-1), found))
     record.startupPhases = [...record.startupPhases, phaseOf(found, atUs)];
 }
@@ -60,7 +59,7 @@ function noteStartupPhase(record: ShardRecord, found: UnavailableShard, atUs: nu
 function endStartup(
   { availability }: World,
   shard: number,
-  found: UnavailableShard | undefined,
+  found: FoundShard | undefined,
   atUs: number,
 ): void {
   const record = availability.shards[shard] as ShardRecord;
@@ -84,7 +83,7 @@ function endStartup(
 function recordShard(
   { availability }: World,
   shard: number,
-  found: UnavailableShard | undefined,
+  found: FoundShard | undefined,
   atUs: number,
 ): void {
   const record = availability.shards[shard] as ShardRecord;
@@ -103,15 +102,18 @@ function recordShard(
   openPeriod(record, found, fromUs);
 }
 
-function isSamePhase(phase: OutagePhase | undefined, found: UnavailableShard | undefined): boolean {
-  return phase?.reason === found?.reason && phase?.node === found?.node;
+function isSamePhase(phase: ShardPhase | undefined, found: FoundShard | undefined): boolean {
+  if (phase?.reason !== found?.reason || phase?.node !== found?.node) return false;
+  return (
+    phase?.views === found?.views || JSON.stringify(phase?.views) === JSON.stringify(found?.views)
+  );
 }
 
-function phaseOf({ reason, node }: UnavailableShard, fromUs: number): OutagePhase {
-  return { fromUs, reason, node, error: UNAVAILABLE_ERRORS[reason] };
+function phaseOf({ reason, node, views }: FoundShard, fromUs: number): ShardPhase {
+  return { fromUs, reason, node, error: UNAVAILABLE_ERRORS[reason], ...(views && { views }) };
 }
 
-function openPeriod(record: ShardRecord, found: UnavailableShard, fromUs: number): void {
+function openPeriod(record: ShardRecord, found: FoundShard, fromUs: number): void {
   record.open = phaseOf(found, fromUs);
   record.graceEndUs = 0;
 }

@@ -7,7 +7,11 @@ import type {
   UnavailableReason,
   UnavailableShard,
 } from '../../../../model/protocol/Availability.ts';
-import { segmentOf, type ClaimedSegment } from '../../clients/AvailabilityState.ts';
+import {
+  segmentOf,
+  type ClaimedSegment,
+  type InstanceView,
+} from '../../clients/AvailabilityState.ts';
 import { NONE, processOf } from '../../cluster/nodeTable/BusTable.ts';
 import { nodeAt } from '../../connections/endpoints.ts';
 import type { World } from '../../kernel/World.ts';
@@ -28,19 +32,24 @@ interface Refusal extends Pick<UnavailableShard, 'reason' | 'node'> {
   readonly replicated?: number;
 }
 
+export interface FoundShard extends UnavailableShard {
+  /** Present if the instances of the clients differ. */
+  readonly views?: readonly InstanceView[];
+}
+
 /** A shard is unavailable if any instance of the clients could not use it. */
 export function unavailableShards(
   world: World,
   access: Access,
   refusals: Refusals,
-): ReadonlyMap<number, UnavailableShard> {
+): ReadonlyMap<number, FoundShard> {
   const count = instanceCount(world);
   if (count === 1 || !world.net.faults.some((fault) => fault.fromInstances ?? fault.toInstances))
     return findUnavailable(world, access, refusals);
   const views = Array.from({ length: count }, (_, instance) =>
     findUnavailable(world, access, refusalsFor(world, instance, refusals)),
   );
-  const found = new Map<number, UnavailableShard>();
+  const found = new Map<number, FoundShard>();
   for (const one of views.flatMap((view) => [...view.values()])) {
     const { shard } = one;
     const known = found.get(shard);
@@ -48,7 +57,17 @@ export function unavailableShards(
     if (known !== undefined && known.reason !== 'unreachable') continue;
     const instances = [...views.keys()].filter((instance) => views[instance]?.has(shard));
     const slots = Math.max(...views.map((view) => view.get(shard)?.slots ?? 0));
-    found.set(shard, { ...one, slots, ...(instances.length < count && { instances }) });
+    const own = views.map((view): InstanceView => {
+      const seen = view.get(shard);
+      return seen === undefined ? null : { reason: seen.reason, node: seen.node };
+    });
+    const differs = own.some((view) => view?.reason !== one.reason || view.node !== one.node);
+    found.set(shard, {
+      ...one,
+      slots,
+      ...(instances.length < count && { instances }),
+      ...(differs && { views: own }),
+    });
   }
   return found;
 }

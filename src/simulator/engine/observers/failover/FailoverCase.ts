@@ -36,6 +36,8 @@ export interface FailoverCase {
   readonly timeoutsMs: Map<number, number>;
   /** The nodes that currently flag the master as PFAIL or FAIL. */
   readonly suspecting: Set<NodeIndex>;
+  /** The suspecting nodes that were restarted or resumed with their flag while the master was running. */
+  readonly outdated: Set<NodeIndex>;
   fail: TraceEvent | null;
   readonly attempts: ElectionAttempt[];
   /** The reason that each replica has given for holding no election. */
@@ -64,6 +66,7 @@ export function newCase(master: NodeIndex, fault: TraceEvent): FailoverCase {
     firstPfail: null,
     timeoutsMs: new Map(),
     suspecting: new Set(),
+    outdated: new Set(),
     fail: null,
     attempts: [],
     blocks: new Map(),

@@ -159,6 +159,7 @@ export class FailoverCases {
 
   private onDown(event: TraceEvent): void {
     this.scene.down.add(event.node);
+    this.open.get(event.node)?.outdated.clear();
     if (this.scene.masters.has(event.node)) this.begin(event.node, event);
     for (const one of this.list) this.noteSpread(one, event);
   }
@@ -166,6 +167,9 @@ export class FailoverCases {
   private onUp(event: TraceEvent): void {
     this.scene.down.delete(event.node);
     this.endUnnoticed(event.node, event);
+    for (const one of this.open.values())
+      if (one.suspecting.has(event.node) && !this.scene.down.has(one.master))
+        one.outdated.add(event.node);
     // A node's PFAIL and FAIL flags are saved in nodes.conf and survive a restart, so clear them
     // only if the node lost its files.
     if (event.facts['files'] === 'lost')

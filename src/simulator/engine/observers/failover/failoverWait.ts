@@ -24,6 +24,7 @@ import { clusterAt, columnAt, isAlive, virtualUs } from '../../topology/identity
 import { NO_OWNER } from '../../topology/SlotMap.ts';
 import type { ClusterSnapshot } from '../ClusterSnapshot.ts';
 import { syncFailureOf } from '../causes/ongoingCauses.ts';
+import { asksAtUs } from './asksAtUs.ts';
 
 const NEVER = -1;
 const NONE = -1;
@@ -38,7 +39,9 @@ export function failoverWait(snapshot: ClusterSnapshot, one: FailoverCase): Fail
   if (snapshot.running.every((node) => node === one.master)) return wait('alone');
   const { obstacle, ...candidacy } = judgeElection(snapshot, one.master);
   const mayEnd = obstacle === 'noReplica' && one.fail === null && awaitsSpare(snapshot, one.master);
-  if (obstacle !== null && !mayEnd) return wait(obstacle, candidacy);
+  const isMasterUp = obstacle === 'noReplica' && isBack(snapshot, one.master);
+  if (obstacle !== null && !mayEnd)
+    return wait(obstacle, { ...candidacy, ...(isMasterUp && { isMasterUp }) });
   if (one.fail === null) return detection(snapshot, one, candidacy.need);
   return election(snapshot, one);
 }
@@ -89,15 +92,27 @@ function nodesFlagging(
   );
 }
 
-/** Whether a master that was marked PFAIL has recovered, and no running node still flags it. */
+/**
+ * Whether a master that was marked PFAIL has recovered, and no running node still flags it. A node that
+ * returns with an outdated flag does not resume the failover, unless it could start an election.
+ */
 export function isCleared(
   snapshot: ClusterSnapshot,
-  { master, firstPfail }: FailoverCase,
+  { master, firstPfail, outdated }: FailoverCase,
 ): boolean {
-  if (firstPfail === null || !isAlive(snapshot.world, master)) return false;
-  const isReachable = snapshot.running.every((node) => snapshot.electorate.canTalk(master, node));
-  if (!isReachable || nodesFlagging(snapshot, master).length > 0) return false;
-  return !hasAbandonedSlots(snapshot, master);
+  if (firstPfail === null || !isBack(snapshot, master)) return false;
+  return nodesFlagging(snapshot, master).every(
+    (node) => outdated.has(node) && !candidatesOf(snapshot, master).includes(node),
+  );
+}
+
+/** Whether a master is running with its slots, and every running node reaches it. */
+function isBack(snapshot: ClusterSnapshot, master: NodeIndex): boolean {
+  return (
+    isAlive(snapshot.world, master) &&
+    snapshot.running.every((node) => snapshot.electorate.canTalk(master, node)) &&
+    !hasAbandonedSlots(snapshot, master)
+  );
 }
 
 /** Whether a master came back without its slots, under a new ID, and they still have no owner. */
@@ -241,7 +256,6 @@ function attemptWait(
   const votes = { candidate, have: authSent ? authCount : 0, need: quorum(size) };
   if (world.nowUs > startsUs + timeoutUs)
     return wait('blocked', { ...votes, block: 'expired', untilUs: startsUs + 2 * timeoutUs });
-  // Even if the election delay is over, the replica requests votes only at its next cron tick.
-  if (!authSent) return wait('delay', { candidate, untilUs: startsUs });
+  if (!authSent) return wait('delay', { candidate, untilUs: asksAtUs(world, server) });
   return wait('votes', { ...votes, untilUs: startsUs + timeoutUs });
 }

@@ -42,6 +42,7 @@ import { lastMasterOf } from '../../replication/lastMaster.ts';
 import { cpuShareOf } from '../../server/statistics/measureLoad.ts';
 import { isOwnExit, type ExitReason } from '../../../../model/protocol/causes/records.ts';
 import { isPoweredOff } from '../../kernel/Machine.ts';
+import { asksAtUs } from '../failover/asksAtUs.ts';
 
 const LINKS: Readonly<Record<LinkState, number>> = {
   none: ReplLink.none,
@@ -230,7 +231,9 @@ function fillElection(
   const { authSent, authCount, scheduledMs } = cluster.election;
   fields[at + NodeField.election] = authSent ? ElectionPhase.votes : ElectionPhase.delay;
   fields[at + NodeField.electionScheduledAtUs] = virtualUs(world, node, scheduledMs);
-  fields[at + NodeField.electionStartsAtUs] = virtualUs(world, node, authTimeMs);
+  fields[at + NodeField.electionStartsAtUs] = authSent
+    ? virtualUs(world, node, authTimeMs)
+    : asksAtUs(world, server);
   fields[at + NodeField.votes] = authSent ? authCount : 0;
 }
 

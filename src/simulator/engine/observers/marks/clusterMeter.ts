@@ -13,6 +13,7 @@ import type { ServerState } from '../../server/ServerState.ts';
 import type { ElectionLog } from './ElectionLog.ts';
 import { splitVoters } from './splitVoters.ts';
 import type { TimeoutWatch } from './timeouts.ts';
+import { asksAtUs } from '../failover/asksAtUs.ts';
 
 /** An election takes about a millisecond, so the winner keeps its meter for this long. */
 const WIN_SHOWN_US = 1_500_000;
@@ -57,9 +58,9 @@ function votesMeter(world: World, server: ServerState, elections: ElectionLog): 
 }
 
 function delayOf(world: World, server: ServerState): NonNullable<Meter['delay']> {
-  const { authTimeMs, scheduledMs } = clusterOf(server).election;
   const nowMs = wallMs(world, world.processes[server.process]?.host ?? 0, world.nowUs);
-  return { leftMs: Math.max(0, authTimeMs - nowMs), wholeMs: authTimeMs - scheduledMs };
+  const leftMs = Math.round((asksAtUs(world, server) - world.nowUs) / 1_000);
+  return { leftMs, wholeMs: nowMs + leftMs - clusterOf(server).election.scheduledMs };
 }
 
 function isCandidate(world: World, server: ServerState): boolean {

@@ -384,7 +384,10 @@ export function onServerTimer(world: World, index: number, incarnation: number):
  * Whether a job with this period is due in this tick, like Redis's `run_with_period(ms)`. It counts
  * cron ticks instead of comparing times (rule TB2 in server/SPEC.md).
  */
-export function isPeriod({ cronLoops, tickMs }: ServerState, periodMs: number): boolean {
+export function isPeriod(
+  { cronLoops, tickMs }: Pick<ServerState, 'cronLoops' | 'tickMs'>,
+  periodMs: number,
+): boolean {
   // Compare the period with the tick length first. Most callers have a period of at most one tick,
   // and skipping the modulo saves most of this function's cost.
   return periodMs <= tickMs || cronLoops % ticksPerPeriod(periodMs, tickMs) === 0;

@@ -40,6 +40,11 @@ export const chinese: Translated<typeof english> = {
   promotion_alone: '{{node}} 成为主节点。',
   recovery: '在 {{node}} 原先负责的键上，客户端的命令重新执行成功。',
   outage: '中断持续了 {{duration}}。',
+  recovery_client: '在 {{node}} 原先负责的键上，{{clients}} 的命令重新执行成功。',
+  recovery_partial:
+    '在 {{node}} 原先负责的键上，{{clients}} 的命令重新执行成功，但{{others}} 的命令仍然失败。',
+  outage_client: '{{clients}} 的中断持续了 {{duration}}。',
+  divided: '流量被分到 {{count}} 个客户端上。',
   sync_full: '{{node}} 开始与 {{other}} 全量同步。全量同步会替换从节点的全部数据。',
   sync_partial: '{{node}} 与 {{other}} 部分重同步，只接收它错过的写入。',
   migration: '{{node}} 开始把哈希槽移交给 {{other}}。',

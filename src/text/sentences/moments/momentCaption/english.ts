@@ -47,6 +47,11 @@ export const english = {
   promotion_alone: '{{node}} becomes a master.',
   recovery: 'The clients’ commands succeed again for the keys that {{node}} served.',
   outage: 'The outage lasted {{duration}}.',
+  recovery_client: 'The commands of {{clients}} succeed again for the keys that {{node}} served.',
+  recovery_partial:
+    'The commands of {{clients}} succeed again for the keys that {{node}} served, but those of {{others}} do not.',
+  outage_client: 'The outage of {{clients}} lasted {{duration}}.',
+  divided: 'The traffic is divided between {{count}} clients.',
   sync_full:
     '{{node}} starts a full sync with {{other}}. A full sync replaces all of a replica’s data.',
   sync_partial:

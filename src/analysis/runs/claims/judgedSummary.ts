@@ -1,0 +1,12 @@
+import type { RunFacts } from '../../../model/protocol/claims/RunFacts.ts';
+import { unionOfClients } from '../../../model/protocol/failover/outages.ts';
+
+/**
+ * Returns the summary whose outages decide a claim. Before engine 12, the outages of different clients
+ * counted as one if they overlapped, and the marks of stored lessons and exercises depend on that.
+ */
+export function judgedSummary({ setup, summary }: RunFacts): RunFacts['summary'] {
+  if (setup.engine11Rules !== true) return summary;
+  const outages = unionOfClients(summary.availability.outages);
+  return { ...summary, availability: { ...summary.availability, outages } };
+}
