@@ -12,6 +12,7 @@ import { type RunResult, checkRun, describeFailure } from './simulation/checkRun
 import { type DrawnRun, drawRun } from './simulation/draw/drawRun.ts';
 import { drawShape } from './simulation/draw/drawShape.ts';
 import { FLAG_FILTERS, readFilters } from './simulation/filters.ts';
+import { replayLesson } from './simulation/lessons/replayLesson.ts';
 import { runLessonLoop } from './simulation/lessons/runLessonLoop.ts';
 import { type Reduced, reduceRun } from './simulation/reduceRun.ts';
 import {
@@ -139,7 +140,7 @@ function saveFailure(seed: number, { plan, failure }: Reduced): string {
   return `${path} repeats it with ${listInputs(plan).length} inputs. After the fix, move it to test/simulation/regressions.`;
 }
 
-function replay(path: string): number {
+async function replay(path: string, asLesson: boolean): Promise<number> {
   let regression: Regression;
   try {
     regression = readRegression(path);
@@ -147,21 +148,27 @@ function replay(path: string): number {
     console.error(`cannot read ${path}: ${(error as Error).message}`);
     return 2;
   }
-  const result = checkRun(regression, console.log);
-  const problems = [
-    ...result.failures.map(describeFailure),
-    ...listUnreached(regression, result).map((name) => `not reached: ${name}`),
-  ];
+  const problems = asLesson ? await replayLesson(regression, console.log) : replayRun(regression);
   console.log(
     [...problems, problems.length === 0 ? '1 passed, 0 failed' : '0 passed, 1 failed'].join('\n'),
   );
   return problems.length === 0 ? 0 : 1;
 }
 
+function replayRun(regression: Regression): readonly string[] {
+  const result = checkRun(regression, console.log);
+  return [
+    ...result.failures.map(describeFailure),
+    ...listUnreached(regression, result).map((name) => `not reached: ${name}`),
+  ];
+}
+
 await Promise.all([startWords(), loadQuickJsInNode()]);
 if (isMainThread) {
   const options = readOptions(process.argv.slice(2), SPECS);
   process.exitCode =
-    'replay' in options ? replay(String(options['replay'])) : await runLoop(options);
+    'replay' in options
+      ? await replay(String(options['replay']), options['lesson'] === true)
+      : await runLoop(options);
 } else
   parentPort?.on('message', (seed: number) => parentPort?.postMessage(runSeed(seed, workerData)));

@@ -7,9 +7,11 @@ import type { RecordedRun } from '../screen/evidence/RecordedRun.ts';
 import { isUnfinished } from '../screen/headline/judgeHeadline.ts';
 import { checkPresent } from '../screen/headline/presentChecks.ts';
 import { readHeadline, type ShownHeadline } from '../screen/headline/readHeadline.ts';
-import { type Judgement, unless } from '../screen/Judgement.ts';
+import { type Judgement, seconds, unless } from '../screen/Judgement.ts';
 import { type Checker, isOrdinaryPause, judgeProblems } from '../simulation/checkers/Checker.ts';
 import { probeShards, type Probe } from './probeShards.ts';
+import { wrongClients } from './wrongClients.ts';
+import { groupBy } from '../../src/model/base/groupBy.ts';
 
 export const AVAILABILITY_CHECKER: Checker = {
   onPause: (run, pause) => (isOrdinaryPause(pause) ? judgeAvailability(run) : []),
@@ -34,6 +36,11 @@ function judgeAvailability(run: RecordedRun): readonly Judgement[] {
         claim: '',
         why: unless(agrees(availability, probe), describeDisagreement(probe)),
       })),
+    ...availability.outages.map((outage) => ({
+      kind: 'availability.clients',
+      claim: `shard ${outage.shard} had an outage from ${seconds(outage.fromUs)} to ${seconds(outage.toUs)}`,
+      why: wrongClients(run, outage),
+    })),
     ...judgeProblems('availability.record', unrecorded(availability)),
     ...judgeProblems('availability.shown', falseHealth(readHeadline(run), failed)),
   ];
@@ -98,6 +105,11 @@ function unrecorded(availability: Availability): readonly string[] {
       ? []
       : [`${shard} ${reason}`];
   });
-  const [now, history] = [computed, recorded].map((list) => list.toSorted().join(', '));
+  // The observer gives one reason for a shard, although its clients may have different ones.
+  const shardOf = (one: string): string => one.split(' ')[0] ?? '';
+  const main = groupBy(recorded, shardOf).map(
+    (reasons) => reasons.find((one) => computed.includes(one)) ?? reasons.join(),
+  );
+  const [now, history] = [computed, main].map((list) => list.toSorted().join(', '));
   return now === history ? [] : [`unavailable shards: [${now}]; ongoing outages: [${history}]`];
 }

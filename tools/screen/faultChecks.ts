@@ -26,6 +26,8 @@ export function wrongLinkFault(now: Deployment, shown: LinkFault): Verdict {
     (one) => one.id === id && one.kind === kind && one.amount === amount,
   );
   if (given === undefined) return 'no such fault is active';
+  const removed = [...from, ...to].find((node) => !now.all.includes(node));
+  if (removed !== undefined) return `${now.nameOf(removed)} has been removed`;
   const isAffected = (a: number, b: number): boolean =>
     kind === 'cut'
       ? now.drops(a, b, plane) && (ways === 'one' || now.drops(b, a, plane))

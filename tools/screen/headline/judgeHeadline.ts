@@ -16,6 +16,7 @@ import { countAssigned, countJoined, listKnown } from './formingChecks.ts';
 import { kindOf, wrongStatement } from './judgeStatement.ts';
 import type { ShownHeadline } from './readHeadline.ts';
 import type { Evidence } from './StatementClaim.ts';
+import { wrongSubject } from './wrongSubject.ts';
 
 const WORDS_MAX = 34;
 const SENTENCES_MAX = 2;
@@ -88,6 +89,7 @@ export function judgeHeadline(
     .flatMap((one) => ('outageUs' in one ? (one.outageUs ?? []) : []));
   const ofText = {
     length: wrongLength(text),
+    subject: wrongSubject(text, evidence),
     saysOutage: unless(failing === undefined || saysOutage, `writes to shard ${failing} fail`),
     saysSplitBrain: unless(
       rival === undefined || /split brain/i.test(text),

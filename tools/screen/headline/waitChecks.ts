@@ -95,6 +95,18 @@ function isOverruled(now: Deployment, master: number): boolean {
   );
 }
 
+/** Whether a master serves its slots, and every running node could hear from it. */
+function hasRejoined(now: Deployment, master: number): boolean {
+  const isHeard = (node: number): boolean =>
+    !now.drops(master, node, 'bus') && !now.drops(node, master, 'bus');
+  return (
+    now.isRunning(master) &&
+    now.writeOwn(master) === 'OK' &&
+    now.faults.every(({ kind }) => kind === 'cut') &&
+    now.dataNodes.every((node) => node === master || isHeard(node))
+  );
+}
+
 /** A wait with a known end does not claim that no failover follows. */
 const isNeverReplaced: Check = ({ run, now, masters, failover }) =>
   firstOf(
@@ -189,6 +201,13 @@ const CHECKS: Readonly<Record<WaitStep, Check>> = {
     isNeverReplaced,
   ),
   noReplica: all(
+    (claim) =>
+      claim.failover.by === 'cluster' && claim.failover.waitingFor?.isMasterUp
+        ? masterIs('running')(claim)
+        : unless(
+            !claim.masters.some((one) => hasRejoined(claim.now, one)),
+            'it is running, and the others reach it',
+          ),
     ({ now, masters }) =>
       unless(!masters.some((one) => hasRunningReplica(now, one)), 'it has a running replica'),
     ({ now, masters }) =>

@@ -51,6 +51,7 @@ export function judgeTimeline(
       why: wrongOutage(run, outage),
     })),
     judgeText(data.note, whole, book),
+    judgeText(shown.wholeNote, whole, book),
     ...data.marks.map(({ value, label }) =>
       judgeText(label, { ...whole, fromUs: value, toUs: value }, book),
     ),

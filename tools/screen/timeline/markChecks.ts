@@ -4,6 +4,7 @@ import {
   firstOf,
   isLabel,
   seconds,
+  outside,
   unless,
   wrongDuration,
   type Checks,
@@ -160,11 +161,8 @@ export const MARK_CHECKS: Checks<TimelineClaim> = {
   'failover.end_promoted': ends(isMasterThen),
   'failover.end_completed': ends(isMasterThen),
   'failover.end_ended': ends(isLabel),
-  // The count includes the failovers that ended without a promotion, which no log lists.
-  'failover.count': ({ run, params }) => {
-    const { length } = run.logged('failover.won', '+promoted-slave');
-    return unless(Number(params['count']) >= length, `the logs have ${length} promotions`);
-  },
+  'failover.count': countsPromotions,
+  'failover.countCompleted': countsPromotions,
   'failover.note_shard': (claim) => claim.inner(claim.params['note']),
   'failover.note_part': (claim) => claim.inner(claim.params['note']),
   'failover.note_timeout': hasTimeout,
@@ -181,3 +179,11 @@ export const MARK_CHECKS: Checks<TimelineClaim> = {
       'no rollout fails over',
     ),
 };
+
+/** A typed command may also promote a replica, with or without replacing a master. */
+function countsPromotions({ run, params }: TimelineClaim): Verdict {
+  const least = run.logged('failover.won', '+promoted-slave').length;
+  const others = run.logged('role.master').filter(({ facts }) => facts['by'] !== 'election');
+  const most = least + others.length;
+  return outside(Number(params['count']), { least, most }, 'the number of logged promotions');
+}

@@ -15,6 +15,8 @@ export interface ShownTimeline {
   readonly data: TimelineData;
   readonly episode: Episode | null;
   readonly details: readonly PhaseRow[];
+  /** The note beside the title once the visitor has chosen the whole run. */
+  readonly wholeNote: string;
   /** The period for which the rows have bars. */
   readonly view: { readonly fromUs: number; readonly toUs: number };
 }
@@ -41,8 +43,11 @@ export function readShownTimeline(
   if (data === null) return null;
   const episode = episodeOf(summary, data.episode);
   const visible = viewOf(data, null, nowUs, nowUs);
+  const choice = { ...AUTOMATIC, mode: 'whole', newestUs: Infinity } as const;
+  const whole = readTimeline(summary, { t, choice, isNarrow: false, cursorUs: nowUs });
   return {
     data,
+    wholeNote: whole?.note ?? data.note,
     episode,
     details: episode ? phaseRows(t, episode, nowUs, nameOf).slice(0, episode.phases.length) : [],
     view: visible === data.framed?.view ? visible : rowsRange(visible),

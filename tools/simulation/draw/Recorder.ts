@@ -59,10 +59,16 @@ export class Recorder {
     this.nowUs += Math.round(us);
   }
 
-  /** Records the inputs that the engine accepts, and any input on which it throws. */
+  /** Records the inputs that the engine accepts, and any input on which it throws, as one action. */
   give(...inputs: readonly WorldInput[]): void {
+    const { length } = this.entries;
     for (const input of inputs) {
-      this.entries.push({ atUs: this.nowUs, input, ...(this.isRepairing && { isRepair: true }) });
+      this.entries.push({
+        atUs: this.nowUs,
+        input,
+        ...(this.entries.length > length && { continuesAction: true }),
+        ...(this.isRepairing && { isRepair: true }),
+      });
       if (!giveInput(this.world, input).ok) this.entries.pop();
     }
   }

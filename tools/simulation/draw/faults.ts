@@ -15,6 +15,7 @@ import { type RandomSource, below, chance, pick } from '../RandomSource.ts';
 import type { Aim, Disturbance, DrawDisturbance } from './Disturbance.ts';
 import { drawWorkload } from './drawWorkload.ts';
 import type { Recorder } from './Recorder.ts';
+import { listPageActions } from './pageActions.ts';
 
 const MESSAGES: readonly NodeMessageType[] = [
   'vote',
@@ -38,6 +39,7 @@ export function listFaults(run: Recorder): readonly DrawDisturbance[] {
   return [
     ...fromTable,
     startRollout,
+    ...listPageActions(run),
     ...(run.setup.network.sites ? [loseSite, loseSite] : []),
     ...(run.has('links') ? [disturbMessage, disturbMessage, slowNetwork] : []),
     ...(run.has('instances') ? [pauseInstance, pauseInstance] : []),

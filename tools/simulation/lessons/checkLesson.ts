@@ -40,7 +40,11 @@ export async function checkLesson(
   seed: number,
   filters: readonly RunFilter[] = [],
 ): Promise<LessonReport> {
-  const story = await drawStory(seed, filters);
+  return checkStory(await drawStory(seed, filters), seed);
+}
+
+/** @param seed chooses the step whose questions are checked */
+export async function checkStory(story: DrawnStory, seed = 0): Promise<LessonReport> {
   const [author, reader] = [startHost(), startHost()];
   await perform(author, story);
   // The host's validation reorders fields, which changes a state's hash.

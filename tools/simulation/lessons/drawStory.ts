@@ -12,11 +12,12 @@ import type { TimedInput, WorldInput } from '../../../src/model/protocol/WorldIn
 import { ENGINE_KNOWLEDGE } from '../../../src/node/cli/check/engineKnowledge.ts';
 import { drawRun } from '../draw/drawRun.ts';
 import { below, chance, pick, randomSourceOf, type RandomSource } from '../RandomSource.ts';
-import { listInputs } from '../RunPlan.ts';
+import { listInputs, type RunPlan } from '../RunPlan.ts';
 import type { RunFilter } from '../RunShape.ts';
+import { isolateWithClient } from '../../../src/page/store/isolateWithClient.ts';
 
 export interface DrawnStory {
-  readonly source: 'drawn' | 'lab' | 'pasted';
+  readonly source: 'drawn' | 'lab' | 'pasted' | 'stored';
   readonly setup: RunSetup;
   /** The inputs of each branch. The author ends on the last one. */
   readonly branches: readonly (readonly TimedInput[])[];
@@ -39,9 +40,11 @@ export async function drawStory(seed: number, filters: readonly RunFilter[]): Pr
   // Only a short story leaves room for the steps of another branch.
   const most = hasBranch ? Math.min(all.length, 2) : all.length;
   const kept = chance(random, 40) ? most : 1 + below(random, most);
-  const inputs = all
-    .slice(0, kept)
-    .map(({ atUs, input }) => ({ atUs, input: asPageGivesIt(input) }));
+  const inputs = all.slice(0, kept).map(({ atUs, input, continuesAction }) => ({
+    atUs,
+    input: asPageGivesIt(input),
+    ...(continuesAction && { continuesAction }),
+  }));
   if (!hasBranch || inputs.length === 0) return { source, setup, branches: [inputs], tailUs };
   const forkUs = pick(random, inputs).atUs;
   const other = [
@@ -56,6 +59,11 @@ export async function drawStory(seed: number, filters: readonly RunFilter[]): Pr
   };
 }
 
+/** The story of a stored run, which has one branch. */
+export function storyOf(plan: RunPlan): DrawnStory {
+  return { source: 'stored', setup: plan.setup, branches: [listInputs(plan)], tailUs: SECOND_US };
+}
+
 /** The loop gives its commands more consoles than the page has, and may put a node on both sides of a fault. */
 function asPageGivesIt(input: WorldInput): WorldInput {
   const isOfMessage = input.type === 'message.lose' || input.type === 'message.delay';
@@ -67,7 +75,8 @@ function asPageGivesIt(input: WorldInput): WorldInput {
 }
 
 /** Draws a fault on one node, a typed write before or during it, and perhaps its end. */
-function drawFault(random: RandomSource, { processes }: RunSetup, fromUs: number): TimedInput[] {
+function drawFault(random: RandomSource, setup: RunSetup, fromUs: number): TimedInput[] {
+  const { processes, workload } = setup;
   const node = below(random, Math.min(3, processes.length));
   const to = [...processes.keys()].filter((one) => one !== node);
   const argv = ['SET', `lesson:${below(random, 9)}`, `value-${fromUs}`];
@@ -90,8 +99,13 @@ function drawFault(random: RandomSource, { processes }: RunSetup, fromUs: number
     ].filter(([one]) => one?.type !== 'link.cut' || to.length > 0) as [WorldInput, WorldInput][],
   );
   const [first, second] = fault.type === 'link.cut' ? [fault, write] : [write, fault];
+  const action = (chance(random, 50) && isolateWithClient([first], workload)) || [first];
   return [
-    { atUs: fromUs, input: first },
+    ...action.map((input, at): TimedInput => ({
+      atUs: fromUs,
+      input,
+      ...(at > 0 && { continuesAction: true }),
+    })),
     { atUs: fromUs + SECOND_US / 10, input: second },
     ...(chance(random, 70)
       ? [{ atUs: fromUs + (1 + below(random, 45)) * SECOND_US, input: heal }]

@@ -1,28 +1,17 @@
 /** Compares each sentence of an English caption with the servers' own answers, logs and inputs. */
 import { commandText } from '../../../src/model/formats/lessons/readableText.ts';
-import { STALL_US } from '../../../src/model/protocol/Availability.ts';
-import type { Moment } from '../../../src/model/protocol/moments/Moment.ts';
-import type { RunSummary } from '../../../src/model/protocol/Summary.ts';
 import type { TraceEvent } from '../../../src/model/protocol/Trace.ts';
 import type { Deployment } from '../../screen/evidence/Deployment.ts';
-import type { RecordedRun } from '../../screen/evidence/RecordedRun.ts';
 import {
   differs,
   firstOf,
   NO_CHECK,
   unless,
-  wrongDuration,
   type Judgement,
   type Verdict,
 } from '../../screen/Judgement.ts';
-
-export interface Evidence {
-  readonly run: RecordedRun;
-  /** The deployment at the step. */
-  readonly now: Deployment;
-  readonly moment: Moment;
-  readonly summary: RunSummary;
-}
+import { hasLasted, hasRecovered, isPartitioned } from './subjectChecks.ts';
+import { nodeNamed, type Evidence } from './Evidence.ts';
 
 type Check = (evidence: Evidence, ...parts: string[]) => Verdict;
 
@@ -59,8 +48,8 @@ const RULES: readonly (readonly [kind: string, pattern: RegExp, check: Check])[]
   ['job', /^“(.*)” has ended\.$/, wasSent],
   [
     'partition',
-    /^A (?:network|one-way) partition (?:separates|drops the traffic from) (.*) (?:from|to) (.*?)\.(?= It |$)/,
-    isPartitioned,
+    /^A (?:network|one-way) partition (?:separates|drops the traffic from) (.*?) (?:from|to) (.*?)\.(?= |$)/,
+    (evidence, from, to) => wasGiven(evidence) ?? isPartitioned(evidence, from, to),
   ],
   [
     'explanation',
@@ -103,10 +92,10 @@ const RULES: readonly (readonly [kind: string, pattern: RegExp, check: Check])[]
   ],
   [
     'recovery',
-    /^The clients’ commands succeed again for the keys that (\S+) served\./,
+    /^(?:The clients’ commands|The commands of (clients? [\d, ]+)) succeed again for the keys that (\S+) served(?:, but those of (clients? [\d, ]+) do not)?\./,
     hasRecovered,
   ],
-  ['outage', /^The outage lasted (.*)\.$/, hasLasted],
+  ['outage', /^The outage (?:of (clients? [\d, ]+) )?lasted (.*)\.$/, hasLasted],
   ['sync', /^(\S+) (?:starts a (full) sync with|gets a partial resync from) (\S+)\./, isSyncing],
   [
     'migration',
@@ -129,7 +118,7 @@ const RULES: readonly (readonly [kind: string, pattern: RegExp, check: Check])[]
     ({ now }, name, key = '', value = '') =>
       unless(name !== 'SET' || !isStored(now, key, value), 'a current master has that value'),
   ],
-  ['stopped', /^(.*) (?:is|are) killed\.|^(.*) loses? power\./, wasStopped],
+  ['stopped', /^((?:(?!\. ).)*) (?:is|are) killed\.|^((?:(?!\. ).)*) loses? power\./, wasStopped],
   [
     'paused',
     /^(\S+) is paused\./,
@@ -145,13 +134,17 @@ export function judgeCaption(caption: string, evidence: Evidence): readonly Judg
     const rest = judgeCaption(caption.slice(claim.length).trim(), evidence);
     return [{ kind: `caption.${kind}`, claim, why: check(evidence, ...parts) }, ...rest];
   }
-  return [{ kind: 'caption.action', claim: caption, why: wasGiven(evidence) }];
+  const [claim = caption] = /^.*?\.(?= |$)/.exec(caption) ?? [];
+  const rest = judgeCaption(caption.slice(claim.length).trim(), evidence);
+  return [{ kind: 'caption.action', claim, why: wasGiven(evidence) ?? isSpecific(claim) }, ...rest];
 }
 
-/** A pasted deployment's nodes are shown with their labels. */
-export function nodeNamed(now: Deployment, name: unknown): number {
-  const labelled = now.setup.processes.findIndex(({ label }) => label === name);
-  return labelled >= 0 ? labelled : now.nodeNamed(name);
+/** A sentence that would fit every action does not say what the author did. */
+function isSpecific(caption: string): Verdict {
+  return unless(
+    !/^(?:The deployment changes|A fault (?:is injected|ends)|\w+\.\w+\.$)/.test(caption),
+    'it does not say what the action was',
+  );
 }
 
 /** Whether a current master returns this value. */
@@ -171,6 +164,7 @@ function logged({ run, moment }: Evidence, ...kinds: string[]): readonly TraceEv
 
 /** The name of any other action needs an input at that time, or a logged consequence of a command. */
 function wasGiven({ run, moment }: Evidence): Verdict {
+  if (moment.kind === 'command' && moment.parts !== undefined) return null;
   if (!['fault', 'change', 'heal'].includes(moment.kind)) return NO_CHECK;
   const records = moment.inputs === undefined ? run.events : run.inputs;
   return unless(
@@ -221,16 +215,6 @@ function wasTyped({ run, moment }: Evidence, line = ''): Verdict {
       atUs <= moment.atUs && input.type === 'terminal.type' && quotes(line, input.text),
   );
   return unless(isIt && line !== '', 'no such line was typed');
-}
-
-function isPartitioned(evidence: Evidence, from = '', to = ''): Verdict {
-  const { now } = evidence;
-  const nodesIn = (names: string): readonly number[] =>
-    names.endsWith(' nodes') ? [] : names.split(', ').map((name) => nodeNamed(now, name));
-  const isCut = (a: number, b: number): boolean =>
-    now.drops(a, b, 'data') || now.drops(a, b, 'bus');
-  const areCut = nodesIn(from).every((a) => nodesIn(to).every((b) => isCut(a, b)));
-  return wasGiven(evidence) ?? unless(areCut, 'packets still pass');
 }
 
 function isMaster({ now }: Evidence, name = ''): Verdict {
@@ -300,20 +284,6 @@ function isPromoted(evidence: Evidence, name?: string, replaced?: string): Verdi
       'they were in different shards',
     ),
   ]);
-}
-
-function hasRecovered({ now, summary }: Evidence, name?: string): Verdict {
-  const shard = summary.nodes[nodeNamed(now, name)]?.presentShard ?? -1;
-  return unless(summary.clients.shardOk[shard] !== 0, 'the last command of that shard failed');
-}
-
-function hasLasted({ now, moment, summary }: Evidence, duration?: string): Verdict {
-  const shard = summary.nodes[nodeNamed(now, moment.subject)]?.presentShard;
-  const outages = summary.availability.outages.filter((one) => one.shard === shard).slice(-2);
-  const verdicts = outages.map(({ fromUs, toUs }) =>
-    wrongDuration(duration, toUs - fromUs, 'the outage', STALL_US),
-  );
-  return verdicts.includes(null) ? null : (verdicts.at(-1) ?? 'there was no outage');
 }
 
 function isSyncing(evidence: Evidence, name?: string, full?: string, master?: string): Verdict {

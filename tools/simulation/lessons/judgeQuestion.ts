@@ -5,7 +5,8 @@ import type { PredictionOption } from '../../../src/model/formats/lessons/Lesson
 import type { RunFacts } from '../../../src/model/protocol/claims/RunFacts.ts';
 import type { RecordedRun } from '../../screen/evidence/RecordedRun.ts';
 import { unless, type Judgement, type Verdict } from '../../screen/Judgement.ts';
-import { isStored, nodeNamed } from './judgeCaption.ts';
+import { nodeNamed } from './Evidence.ts';
+import { isStored } from './judgeCaption.ts';
 
 interface Asked {
   readonly run: RecordedRun;
