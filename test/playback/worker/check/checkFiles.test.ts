@@ -26,9 +26,12 @@ test.each([
   const answer = await checkGiven(filesOf(path));
 
   expect(report.findings.length).toBeGreaterThan(0);
-  expect(answer).toMatchObject({
-    value: { findings: report.findings, isComplete: report.isComplete },
-  });
+  // The page leaves the numbers of lost writes to its table.
+  const findings = report.findings.map((finding) => ({
+    ...finding,
+    detail: finding.detail.replaceAll(/ \([\d,]+ with the assumed workload\)/g, ''),
+  }));
+  expect(answer).toMatchObject({ value: { findings, isComplete: report.isComplete } });
 });
 
 test('a deployment is sent before its findings, and a password reaches neither', async () => {
