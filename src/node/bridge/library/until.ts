@@ -45,15 +45,11 @@ export async function until(
   options: UntilOptions,
   { isWorldManual, hasFakeTimers, maySkip }: Clocks & { readonly maySkip: boolean },
 ): Promise<unknown> {
-  checkOptions(options, ['withinMs', 'graceMs']);
-  const isRealTime = !maySkip && !hasFakeTimers;
-  const { withinMs = isRealTime ? REAL_WITHIN_MS : 60_000 } = options;
-  const { graceMs = hasFakeTimers || isRealTime ? 0 : 3_000 } = options;
+  const limit = readLimit(options, hasFakeTimers, maySkip);
+  const { withinMs, graceMs, isRealTime } = limit;
   const isCondition = typeof wanted === 'function';
   if (!isCondition && typeof wanted?.then !== 'function')
     throw new TypeError('slotscope: until takes a function or a promise');
-  if (!(withinMs >= 0 && graceMs >= 0))
-    throw new TypeError('slotscope: withinMs and graceMs must be non-negative numbers');
   const ask = (): Promise<Answer> => answerOf(isCondition ? wanted : () => wanted);
   const idle = async (ms: number): Promise<boolean> => (await world.control('IDLE', ms)) === 1;
   // The question comes first, so that a promise that rejects early has a handler.
@@ -82,8 +78,7 @@ export async function until(
       isRealTime || waitsForClients ? REAL_STEP_MS : Math.max(STEP_MS_MIN, skippedMs / STEP_SHARE);
     const stepMs = Math.min(fullStepMs, withinMs - skippedMs);
     if (stepMs < 1) {
-      if (monotonicMs() >= endMs)
-        throw hideInThrown(await notMet(world, { withinMs, graceMs, isRealTime }, last));
+      if (monotonicMs() >= endMs) throw hideInThrown(await notMet(world, limit, last));
       endMs = Math.min(endMs, monotonicMs() + graceMs);
       if (answer !== null) await sleep(POLL_TIMEOUT_MS);
     }
@@ -93,6 +88,16 @@ export async function until(
     // The limit is for the test, so the time for which a standard fault lasts does not count.
     if (maySkip || (await world.control('FAULT-ACTIVE')) === 0) skippedMs += passedMs;
   }
+}
+
+function readLimit(options: UntilOptions, hasFakeTimers: boolean, maySkip: boolean): Limit {
+  checkOptions(options, ['withinMs', 'graceMs']);
+  const isRealTime = !maySkip && !hasFakeTimers;
+  const { withinMs = isRealTime ? REAL_WITHIN_MS : 60_000 } = options;
+  const { graceMs = hasFakeTimers || isRealTime ? 0 : 3_000 } = options;
+  if (!(withinMs >= 0 && graceMs >= 0))
+    throw new TypeError('slotscope: withinMs and graceMs must be non-negative numbers');
+  return { withinMs, graceMs, isRealTime };
 }
 
 async function answerOf(condition: () => unknown): Promise<Answer> {
