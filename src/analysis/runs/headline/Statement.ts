@@ -175,6 +175,8 @@ export interface PastOutage {
   readonly outageUs: number | null;
   /** The instances of the clients that had it. Absent if all of them did. */
   readonly instances?: readonly number[];
+  /** Present if the outage of another shard overlapped it, and was clearly longer. */
+  readonly otherShardUs?: number;
 }
 
 /** The result of the latest incident. */

@@ -4,7 +4,7 @@ import { UNAVAILABLE_ERRORS } from '../../../model/protocol/Availability.ts';
 import type { FailoverPhases, ManualFailover } from '../../../model/protocol/failover/Failover.ts';
 import type { NodeIndex } from '../../../model/protocol/WorldInput.ts';
 import { outageDuring, outagesOf } from '../outcome.ts';
-import { pastOutage } from './pastOutage.ts';
+import { pastOutage, withOtherShards } from './pastOutage.ts';
 import { hasAutomaticFailover, isClusterOkAt, type HeadlineFacts } from './HeadlineFacts.ts';
 import { isMasterUp, isOut, isUp } from './headlineNodes.ts';
 import { changedAtUs, type Incident } from './Incident.ts';
@@ -53,7 +53,10 @@ function outcomeOf(facts: HeadlineFacts, failover: FailoverPhases): Outcome | nu
   if (failover.outcome === 'won') return outcomeOfPromotion(facts, failover);
   const { master: node, faultKind, faultAtUs } = failover;
   if (failover.outcome !== 'returned' || !isMasterUp(facts.nodes[node])) return null;
-  const outage = pastOutage(outageDuring(facts.summary, failover));
+  const outage = withOtherShards(
+    outageDuring(facts.summary, failover),
+    facts.summary.availability.outages,
+  );
   const { faults, recent } = facts.summary;
   const healedAtUs = faultKind === 'fault.cut' && faults.length === 0 ? recent.repairedAtUs : -1;
   const atUs = Math.max(faultAtUs, changedAtUs(facts, node), healedAtUs);

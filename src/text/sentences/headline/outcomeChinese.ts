@@ -47,6 +47,7 @@ export const outcomeChinese: Translated<typeof outcomeEnglish> = {
   namedShards_zero: '整个部署',
   namedShards_other: '分片 {{letters}}',
   manyShards: '{{count}} 个分片',
+  lengthAndOtherShard: '{{length}}（另一个分片为 {{other}}）',
   lengthForClients: '{{length}}（{{clients}}）',
   mostlyBecause: '{{clause}}，主要原因是{{reason}}。',
   mostlyBecauseShort: '{{clause}}。',

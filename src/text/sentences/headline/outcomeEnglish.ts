@@ -56,6 +56,7 @@ export const outcomeEnglish = {
   namedShards_one: 'shard {{letters}}',
   namedShards_other: 'shards {{letters}}',
   manyShards: '{{count}} shards',
+  lengthAndOtherShard: '{{length}} ({{other}} in another shard)',
   lengthForClients: '{{length}} for {{clients}}',
   mostlyBecause: '{{clause}}, mostly because {{reason}}.',
   mostlyBecauseShort: '{{clause}}.',

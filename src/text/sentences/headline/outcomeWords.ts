@@ -68,11 +68,14 @@ export function describeOutcome(statement: OutcomeStatement, { nameOf }: Cast, t
   }
 }
 
-function describeLength({ outageUs, instances }: PastOutage, t: T): string | null {
+function describeLength({ outageUs, instances, otherShardUs }: PastOutage, t: T): string | null {
   if (outageUs === null) return null;
-  const length = formatDuration(outageUs);
-  if (instances === undefined) return length;
-  return t('headline.lengthForClients', { length, clients: nameClients(instances, t) });
+  const own = formatDuration(outageUs);
+  const length = instances
+    ? t('headline.lengthForClients', { length: own, clients: nameClients(instances, t) })
+    : own;
+  if (otherShardUs === undefined) return length;
+  return t('headline.lengthAndOtherShard', { length, other: formatDuration(otherShardUs) });
 }
 
 export function describeLink(fault: LinkFault, nameOf: Cast['nameOf'], t: T): string {
