@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { builtInOf, workNameOf } from '../../../../src/content/lessons/builtInOf.ts';
 import { EXERCISES, lessonAfter } from '../../../../src/content/lessons/courses.ts';
 import { contentIdOf } from '../../../../src/model/formats/lessons/contentIdOf.ts';
@@ -11,7 +11,12 @@ import {
   recordHints,
 } from '../../../../src/page/store/challenge/challengeRecords.ts';
 import { bestMark } from '../../../../src/page/store/lesson/lessonsDone.ts';
+import { stubStorage } from '../../../support/homework.ts';
 import { text } from '../../../support/recordedLesson.ts';
+
+// Without a storage, the marks would stay in memory and reach the next test file.
+beforeEach(stubStorage);
+afterEach(() => void vi.unstubAllGlobals());
 
 const BUILT_IN = EXERCISES.find(({ name }) => name === 'stop-the-cluster')!;
 
