@@ -32,6 +32,10 @@ test.for(DANGEROUS_STEPS)('the step %s does no harm, and its text has every prec
   expect(searchSeed(1, step)).toMatchObject({ problems: [], missingPhrases: [] });
 });
 
+test('a Sentinel that demotes the chosen master during the removals leaves no second master', () => {
+  expect(searchSeed(32_280_438, 'monitorAgain').problems).toEqual([]);
+});
+
 test.for(HARMFUL_TEXTS)('the search finds the harm in the old text of %s', ([step, text, harm]) => {
   const seeds = Array.from({ length: SEEDS_MAX }, (_, seed) => seed);
 

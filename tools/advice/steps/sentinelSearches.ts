@@ -14,7 +14,7 @@ import {
   readMonitored,
 } from '../readState.ts';
 import { FAILOVER_TIMEOUT_MS, MASTER_NAME, TIMEOUT_MS } from '../Testbed.ts';
-import { listDemotions } from './roleSearches.ts';
+import { listDemotions, setMaster } from './roleSearches.ts';
 
 const RESET_PAUSE_MS = 30_000;
 
@@ -40,6 +40,24 @@ function monitor(attempt: Attempt, sentinel: number, master: number): void {
   bed.send(sentinel, attempt.fill(COMMANDS.monitorAgain.monitor, { port, quorum }));
   attempt.pause();
   bed.send(sentinel, `SENTINEL SET ${MASTER_NAME} ${settings}${password}`);
+}
+
+function remove(attempt: Attempt, sentinel: number): void {
+  attempt.bed.send(sentinel, attempt.fill(COMMANDS.monitorAgain.remove));
+}
+
+function removeAllFirst(attempt: Attempt, first: number): void {
+  const { bed, data } = attempt;
+  const sentinels = listSentinels(bed);
+  attempt.inAnyOrder(sentinels.map((node) => () => remove(attempt, node)));
+  // Until the last removal, a Sentinel can still demote the chosen master.
+  const choosesAgain = attempt.says('choose again') && !hasRole(bed, first, 'master');
+  const master = (choosesAgain ? attempt.pickServer((one) => attempt.hasData(one)) : null) ?? first;
+  attempt.allowLossOfRecent(data.listLacking(master));
+  attempt.requireKeys(data.listHeld(master));
+  if (attempt.says('REPLICAOF NO ONE')) setMaster(attempt, master, COMMANDS.promoteReplica.promote);
+  attempt.inAnyOrder(listDemotions(attempt, master));
+  attempt.inAnyOrder(sentinels.map((node) => () => monitor(attempt, node, master)));
 }
 
 export const SENTINEL_SEARCHES = {
@@ -130,24 +148,14 @@ export const SENTINEL_SEARCHES = {
         )
       )
         return null;
-      const remove = (sentinel: number) => () =>
-        bed.send(sentinel, attempt.fill(COMMANDS.monitorAgain.remove));
       return () => {
         attempt.allowLoss(data.listLacking(master));
-        const kept = data.listHeld(master);
-        if (attempt.says('on every Sentinel before')) {
-          attempt.inAnyOrder(sentinels.map(remove));
-          // Until its last removal, a Sentinel can still demote the chosen master.
-          if (attempt.violates('is still a master', () => hasRole(bed, master, 'master'))) return;
-          bed.send(master, 'CONFIG REWRITE');
-          attempt.inAnyOrder(listDemotions(attempt, master));
-          attempt.inAnyOrder(sentinels.map((node) => () => monitor(attempt, node, master)));
-        } else
-          attempt.inAnyOrder(
-            sentinels.map((node) => () => [remove(node)(), monitor(attempt, node, master)]),
-          );
         attempt.isRepair = true;
-        attempt.requireKeys(kept);
+        if (attempt.says('on every Sentinel before')) return removeAllFirst(attempt, master);
+        attempt.requireKeys(data.listHeld(master));
+        attempt.inAnyOrder(
+          sentinels.map((node) => () => [remove(attempt, node), monitor(attempt, node, master)]),
+        );
       };
     },
   },

@@ -58,7 +58,7 @@ export const chinese: Translated<typeof english> = {
     'SENTINEL REMOVE 会丢弃该主节点的设置和配置纪元，因此仍保留旧记录的哨兵可能恢复旧记录，并清空所选主节点的键。只存在于其他服务器上的键会丢失。',
   monitorAgainCondition:
     '只有所选主节点拥有数据，并且每个哨兵都在运行且能连通每个运行中的服务器时，才可开始。请先记下 auth-pass 和各项超时等设置。',
-  monitorAgainSteps: `首先在所有哨兵上执行 ${monitorAgain.remove}，之后才可进行其他步骤。只有所选服务器仍是主节点时才可继续，并在它上面执行 CONFIG REWRITE。${FOLLOW_MASTER}最后在每个哨兵上执行 ${monitorAgain.monitor}，并用 SENTINEL SET 恢复各项设置。`,
+  monitorAgainSteps: `首先在所有哨兵上执行 ${monitorAgain.remove}，之后才可进行其他步骤。如果所选服务器在此期间已被哨兵降级，请在拥有数据的服务器中重新选择。在所选服务器上执行 REPLICAOF NO ONE 和 CONFIG REWRITE。${FOLLOW_MASTER}最后在每个哨兵上执行 ${monitorAgain.monitor}，并用 SENTINEL SET 恢复各项设置。`,
 
   finishMigrationRisk:
     '不要对处于迁移状态的槽执行 redis-cli --cluster fix，因为它可能删除仍在源节点上的键。',

@@ -68,7 +68,7 @@ export const english = {
     'SENTINEL REMOVE discards the master’s settings and its configuration epoch, so a Sentinel that still has the old entry can restore it and erase the chosen master’s keys. The keys that only the other servers have are lost.',
   monitorAgainCondition:
     'Begin only if the chosen master has the data, and every Sentinel is running and reaches every running server. Note the settings first, such as auth-pass and the timeouts.',
-  monitorAgainSteps: `Run ${monitorAgain.remove} on every Sentinel before any other step. Continue only if the chosen server is still a master, and run CONFIG REWRITE on it. ${FOLLOW_MASTER} Last, run ${monitorAgain.monitor} on each Sentinel, and restore the settings with SENTINEL SET.`,
+  monitorAgainSteps: `Run ${monitorAgain.remove} on every Sentinel before any other step. If a Sentinel has demoted the chosen server meanwhile, choose again among the servers that have the data. Run REPLICAOF NO ONE and CONFIG REWRITE on the chosen server. ${FOLLOW_MASTER} Last, run ${monitorAgain.monitor} on each Sentinel, and restore the settings with SENTINEL SET.`,
 
   finishMigrationRisk:
     'Do not run redis-cli --cluster fix on an open slot, because it can delete the keys that are still on the source.',
