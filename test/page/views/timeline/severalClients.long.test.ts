@@ -35,13 +35,15 @@ test('the headline names the client that fails, with the length of its own outag
   );
 });
 
-test('each client has its own row, the failover ends with the majority, and the lost writes have a band', () => {
+test('each client has its own outage, the failover ends with the majority, and the lost writes have a band', () => {
   const { requests, marks } = timelineOf(healed());
-  const [shard, first, second] = requests;
+  const [shard, second] = requests;
 
-  expect(requests.map(({ title }) => title)).toEqual(['Writes', 'Client 1', 'Client 2']);
+  expect(requests.map(({ title }) => title)).toEqual(['Writes', 'Client 2']);
   expect(shard?.spans.filter(({ look }) => look === 'lost')).toHaveLength(1);
-  expect(first?.spans[0]?.labels[0]).toMatch(/^unavailable for [78]\.\d+ s \(NOREPLICAS/);
+  expect(shard?.spans.find(({ look }) => look === 'failing')?.labels[0]).toMatch(
+    /^client 1: unavailable for [78]\.\d+ s \(NOREPLICAS/,
+  );
   expect(second?.spans[0]?.labels[0]).toMatch(/^unavailable for [34]\.\d+ s \(master unreachable/);
   expect(marks.map(({ label }) => label)).toContainEqual(
     expect.stringMatching(/^Recovery of client 2, \+[34]\.\d+ s$/),
