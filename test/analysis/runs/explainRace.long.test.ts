@@ -73,7 +73,7 @@ test.each([
   );
 });
 
-test('each waiting candidate has a countdown to the end of its logged delay', () => {
+test('each waiting candidate has a countdown to the cron tick after its logged delay', () => {
   const states = play(
     {},
     ['6 kill A'],
@@ -87,11 +87,12 @@ test('each waiting candidate has a countdown to the end of its logged delay', ()
       const leftMs = marks?.meters.find(({ node }) => node === one.node)?.delay?.leftMs;
       return leftMs === undefined
         ? []
-        : Math.abs(leftMs - Math.max(0, (one.scheduledAtUs - nowUs) / 1_000 + one.delayMs));
+        : leftMs - ((one.scheduledAtUs - nowUs) / 1_000 + one.delayMs);
     }),
   );
   expect(pairs.length).toBeGreaterThan(2);
-  expect(Math.max(...pairs)).toBeLessThanOrEqual(1);
+  expect(Math.min(...pairs)).toBeGreaterThanOrEqual(-1);
+  expect(Math.max(...pairs)).toBeLessThanOrEqual(102);
 });
 
 test.each([
