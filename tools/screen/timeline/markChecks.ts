@@ -182,8 +182,11 @@ export const MARK_CHECKS: Checks<TimelineClaim> = {
 
 /** A typed command may also promote a replica, with or without replacing a master. */
 function countsPromotions({ run, params }: TimelineClaim): Verdict {
-  const least = run.logged('failover.won', '+promoted-slave').length;
+  const promotions = run.logged('failover.won', '+promoted-slave');
+  // Two Sentinels may report the promotion of the same replica.
+  const promoted = promotions.map(({ node, facts }) => facts['subject'] ?? node);
+  const least = new Set(promoted).size;
   const others = run.logged('role.master').filter(({ facts }) => facts['by'] !== 'election');
-  const most = least + others.length;
+  const most = promotions.length + others.length;
   return outside(Number(params['count']), { least, most }, 'the number of logged promotions');
 }

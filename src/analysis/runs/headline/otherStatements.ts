@@ -49,6 +49,16 @@ function withoutStatedRisk(
   writes: WritesStatement | null,
   { lead, support }: Headline,
 ): WritesStatement | null {
+  // The same sentence must also leave out the shard that the lead has named, or it would be printed twice.
+  if (
+    writes?.kind === 'lost' &&
+    support?.kind === 'lost' &&
+    support.earlier === 0 &&
+    !support.shards
+  ) {
+    const { shards: _shards, ...same } = writes;
+    return same;
+  }
   const isStated = [lead, support].some((one) =>
     // The headline's sentence about all lost writes is the same as this one, and is printed once.
     one?.kind === 'lost' ? one.earlier > 0 : one?.kind === 'atRisk' || 'atRisk' in (one ?? {}),
