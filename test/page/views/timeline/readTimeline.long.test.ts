@@ -149,7 +149,7 @@ describe('in a cluster', () => {
   test('the ongoing outage of a partitioned client has only that client’s reasons', () => {
     const run = scriptedRun('instances 2', ['3 cut A, client 1 from all, client 2'], 12);
 
-    expect(labelsOf(timelineOf(run), 1)).toContainEqual(
+    expect(timelineOf(run).requests[0]?.spans.at(-1)?.labels).toContainEqual(
       expect.stringMatching(
         /^client 1: unavailable for .* so far \(.*CLUSTERDOWN, then master unreachable\)$/,
       ),

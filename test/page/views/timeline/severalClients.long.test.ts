@@ -41,7 +41,7 @@ test('each client has its own outage, the failover ends with the majority, and t
 
   expect(requests.map(({ title }) => title)).toEqual(['Writes', 'Client 2']);
   expect(shard?.spans.filter(({ look }) => look === 'lost')).toHaveLength(1);
-  expect(shard?.spans.find(({ look }) => look === 'failing')?.labels[0]).toMatch(
+  expect(shard?.spans.findLast(({ look }) => look === 'failing')?.labels[0]).toMatch(
     /^client 1: unavailable for [78]\.\d+ s \(NOREPLICAS/,
   );
   expect(second?.spans[0]?.labels[0]).toMatch(/^unavailable for [34]\.\d+ s \(master unreachable/);
