@@ -144,6 +144,7 @@ export const ROLE_SEARCHES = {
       if (master === undefined || node === undefined) return null;
       if (
         !attempt.hasData(master) ||
+        attempt.violates('all running nodes reach it', () => isConnected(bed)) ||
         attempt.violates('every Sentinel names', () => isNamedBySentinels(bed, master))
       )
         return null;

@@ -51,7 +51,7 @@ export const chinese: Translated<typeof english> = {
   promoteReplicaSteps: `提升之后请执行 CONFIG REWRITE。${FOLLOW_MASTER}`,
 
   replicateRisk: '服务器换了主节点后，会用该主节点的键替换自己的键。',
-  replicateCondition: `请先确认该主节点拥有数据，并备份它缺少的键。${SENTINELS_AGREE}`,
+  replicateCondition: `请先确认该主节点拥有数据，且所有运行中的节点都能连通它，并备份它缺少的键。${SENTINELS_AGREE}`,
   replicateSteps: '如果不是集群，之后请执行 CONFIG REWRITE，否则服务器重启后会恢复原来的角色。',
 
   monitorAgainRisk:

@@ -60,7 +60,7 @@ export const english = {
   promoteReplicaSteps: `Run CONFIG REWRITE after the promotion. ${FOLLOW_MASTER}`,
 
   replicateRisk: 'A server that gets a new master replaces its keys with those of that master.',
-  replicateCondition: `First check that the master has the data, and back up any keys that it lacks. ${SENTINELS_AGREE}`,
+  replicateCondition: `First check that the master has the data and that all running nodes reach it, and back up any keys that it lacks. ${SENTINELS_AGREE}`,
   replicateSteps:
     'Outside a cluster, run CONFIG REWRITE afterwards, or the server returns to its old role when it restarts.',
 
