@@ -60,7 +60,7 @@ test('twoSitesLesson', async ({ page }) => {
   await keepLesson(page, 'twoSites');
 });
 
-test('ownHomework', async ({ page, browser }) => {
+async function editLesson(page: Page): Promise<void> {
   const faults = ['2 delay replication by 300 ms', '4 A> -c SET user:3 Ada', '4.1 kill A'];
   await openWith(page, 'rate 50', faults, 12);
   await ui.command(page, 'Make a lesson');
@@ -88,7 +88,10 @@ test('ownHomework', async ({ page, browser }) => {
   keep('drafts.json', { address: page.url().split('#')[1], storage: await storageOf(page) });
   await ui.press(page, 'Share…');
   await keepLesson(page, 'edited');
+}
 
+test('ownHomework', async ({ page, browser }) => {
+  await editLesson(page);
   await ui.shareLesson(page, readKept(`${nameOfRelease()}/stalledWrites.lesson.json`));
   await keepLesson(page, 'stalledWrites');
   await ui.press(page, t('share.assign'));

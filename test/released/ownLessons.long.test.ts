@@ -21,7 +21,7 @@ import { playedLesson } from './playedLesson.ts';
 const kept = (name: string) => JSON.parse(readKept(`ae07a300e/${name}.json`));
 const HOMEWORK = kept('ownHomework');
 
-beforeEach(() => void stubStorage());
+beforeEach(stubStorage);
 afterEach(() => void vi.unstubAllGlobals());
 
 function fillStorage(values: Record<string, string>): void {
