@@ -174,7 +174,7 @@ test('a database that failed to open is opened again', async ({ page }) => {
   await expect(await ui.openSavedRuns(page)).toContainText(t('savedRuns.keptHere'));
 });
 
-test('an open list follows a run that another tab names and continues', async ({
+test('an open list shows a run that another tab names, and continuing leaves that run unchanged', async ({
   page,
   context,
 }) => {
@@ -197,5 +197,6 @@ test('an open list follows a run that another tab names and continues', async ({
   await ui.kill(other, 'B');
   await expect.poll(keysOf).not.toEqual(before);
   await ui.press(yours, /^two tabs/);
-  await expect(ui.rowOf(page, 'B')).toContainText('killed');
+  await expect(ui.rowOf(page, 'A')).toContainText('killed');
+  await expect(ui.rowOf(page, 'B')).not.toContainText('killed');
 });

@@ -73,15 +73,39 @@ test('two tabs that diverge keep both runs', async () => {
   expect(told()).toEqual(['ka@2', 'kb@2']);
 });
 
-test('a name follows the open run, and reopening a named run leaves it unchanged', async () => {
+test.each([
+  ['continued', 'kr', ['k@1 Demo', 'kr@2']],
+  ['undone and changed', 'x', ['k@1 Demo', 'x@2']],
+  ['played', 'k', ['k@1 Demo']],
+])('a named run stays as it is when the open run is %s', async (_, actions, expected) => {
   const { tab, told } = browser();
   const { keep } = tab();
-  await keep('1/0', 'k', 1, 'Checkout');
-  await keep('1/0', 'kr');
-  await keep('2/0', 'kr', 50);
-  await keep('2/0', 'krx', 60);
+  await keep('1/0', 'k', 1, 'Demo');
+  await keep('1/0', actions, 2);
 
-  expect(told()).toEqual(['kr@2 Checkout', 'krx@60']);
+  expect(told()).toEqual(expected);
+});
+
+test('a run that another tab has named is not replaced', async () => {
+  const { tab, told, runs } = browser();
+  const { keep } = tab();
+  await keep('1/0', 'k');
+  await tab().keeper.rename(runs()[0]?.key ?? '', 'Demo');
+  await keep('1/0', 'kr');
+  await keep('1/0', 'krx');
+
+  expect(told()).toEqual(['k@1 Demo', 'krx@3']);
+});
+
+test('naming the open run saves over the run of that name, and over no other', async () => {
+  const { tab, told } = browser();
+  const { keep } = tab();
+  await keep('1/0', 'k', 1, 'First');
+  await keep('1/0', 'kr', 2, 'Second');
+  await keep('1/0', 'krx');
+  await keep('1/0', 'krx', 3, 'First');
+
+  expect(told()).toEqual(['kr@2 Second', 'krx@3 First']);
 });
 
 test('the oldest unnamed runs are evicted first', async () => {

@@ -1,9 +1,9 @@
 /**
  * Decides which saved run is replaced when the open run is saved again.
  *
- * A save replaces only the previous save of the same run. Saves of other branches of the run's
- * history, and runs that were named in an earlier browser session, are left unchanged. Runs are
- * keyed by their content, so two tabs never overwrite each other's changes.
+ * An automatic save replaces only the previous unnamed save of the same run. A named run changes
+ * only when the user gives its name to the open run. Runs are keyed by their content, so two tabs
+ * never overwrite each other's changes.
  */
 import { fnv1a } from '../../../model/base/fnv.ts';
 import type { SavedRun, RunStorage } from './SavedRun.ts';
@@ -28,11 +28,6 @@ export class RunSaver {
    * run and a branch of its history).
    */
   private readonly keys = new Map<string, string>();
-  /**
-   * The runs that the user has named since the page was loaded, identified by `RunSnapshot.line`.
-   * Later saves of these runs keep the name.
-   */
-  private readonly named = new Set<string>();
   /** Keys of deleted runs, so that a run is not saved again just because it is still open. */
   private readonly deleted = new Set<string>();
 
@@ -44,24 +39,24 @@ export class RunSaver {
     return this.keys.get(line) ?? null;
   }
 
-  /** @param newName the name that the user is giving the run now, if any */
+  /** @param newName the name that the user is giving the run now. It replaces a run of that name. */
   async keep({ line, text, ...facts }: RunSnapshot, newName?: string): Promise<void> {
     const key = keyOfFile(text);
     const previousKey = this.keys.get(line);
     if (newName === undefined && previousKey === key && this.deleted.has(key)) return;
-    if (newName !== undefined) this.named.add(line);
     if (newName) this.storage.requestPersistence();
     const all = await this.storage.list();
-    const isFree = (run: SavedRun): boolean => run.name === '' || this.named.has(line);
     const same = all.find((run) => run.key === key);
-    const previous = all.find((run) => run.key === previousKey && run !== same && isFree(run));
-    const name = newName ?? (same?.name || (previous?.name ?? ''));
-    // Keep the saved playback position if it is later than the current one, so that rewinding does
-    // not move it backwards.
-    const stays = same !== undefined && (!isFree(same) || same.atUs > facts.atUs);
-    const unnamed = all.filter((run) => run.name === '' && run !== same && run !== previous);
-    const dropped = newestFirst(unnamed).slice(UNNAMED_MAX - (name === '' ? 1 : 0));
-    const remove = [...dropped, ...(previous ? [previous] : [])].map((run) => run.key);
+    const others = newestFirst(all).filter((run) => run !== same);
+    const previous = others.find((run) => run.key === previousKey && run.name === '');
+    const namesake = newName ? others.find((run) => run.name === newName) : undefined;
+    const name = newName ?? same?.name ?? '';
+    // Playback does not move the saved position of a named run, and rewinding moves no position.
+    const isFixed = newName === undefined && name !== '';
+    const stays = same !== undefined && (isFixed || same.atUs > facts.atUs);
+    const unnamed = others.filter((run) => run.name === '' && run !== previous);
+    const dropped = unnamed.slice(UNNAMED_MAX - (name === '' ? 1 : 0));
+    const remove = [...dropped, previous, namesake].flatMap((run) => run?.key ?? []);
     await this.storage.change(
       stays ? { put: { ...same, name }, remove } : { put: { ...facts, key, name }, text, remove },
     );

@@ -108,24 +108,7 @@ export function deleteKept(run: SavedRun): Promise<void> {
 
 /** @returns null, with a notice, when the run no longer exists */
 export async function fileOfSavedRun(run: SavedRun): Promise<string | null> {
-  const text = (await fileAt(run.key)) ?? (await fileOfSuccessor(run));
+  const text = await browserStorage.textOf(run.key).catch(() => null);
   if (text === null) notify('keptGone', 'bad');
   return text;
-}
-
-function fileAt(key: string): Promise<string | null> {
-  return browserStorage.textOf(key).catch(() => null);
-}
-
-/**
- * Finds the newer version of a named run. If the run was continued in another tab, it is stored
- * under a new key with the same name.
- */
-async function fileOfSuccessor({ name }: SavedRun): Promise<string | null> {
-  const listed = new Set(savedRunsStore.getState().runs.map(({ key }) => key));
-  await changeSavedRuns();
-  const successor = savedRunsStore
-    .getState()
-    .runs.find((run) => name !== '' && run.name === name && !listed.has(run.key));
-  return successor === undefined ? null : fileAt(successor.key);
 }

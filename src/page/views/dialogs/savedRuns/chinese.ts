@@ -11,7 +11,8 @@ export const chinese: Translated<typeof english> = {
   promoted: '从节点接替',
   unnoticed: '没有客户端出错',
   yoursWords: '自己的、我的、已保存、保留、模拟',
-  keptHere: '在模拟中执行操作后，该次模拟会自动保存在此浏览器中。',
+  keptHere:
+    '在模拟中执行操作后，该次模拟会自动保存在此浏览器中。已命名的模拟保持不变；给当前模拟起相同的名字，才会覆盖它。',
   storage_full:
     '浏览器存储空间已满，当前模拟没有保存。请删除一条模拟记录，或将当前模拟保存为文件。',
   storage_forbidden: '此浏览器不允许页面保存模拟记录。请把需要的模拟保存为文件。',

@@ -12,7 +12,8 @@ export const english = {
   promoted: 'a replica takes over',
   unnoticed: 'no client errors',
   yoursWords: 'own, mine, saved, kept, run',
-  keptHere: 'A run is saved in this browser automatically once you change something in it.',
+  keptHere:
+    'A run is saved in this browser automatically once you change something in it. A named run changes only if you give its name to the open run, which then replaces it.',
   storage_full:
     'The current run was not saved because the browser’s storage is full. Delete a run, or save this one as a file.',
   storage_forbidden:
