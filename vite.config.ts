@@ -5,7 +5,7 @@ import { contentSecurityPolicy } from './tools/vite/contentSecurityPolicy.mjs';
 import { CONSTANTS, constantFunctions } from './tools/vite/constantFunctions.mjs';
 import { EARLY_CHUNK, earlyScript } from './tools/vite/earlyScript.mjs';
 import { errorPages } from './tools/vite/errorPages.mjs';
-import { mergeLicenses } from './tools/vite/mergeLicenses.mjs';
+import { listLicenses } from './tools/vite/listLicenses.mjs';
 import { foldConstants } from './tools/vite/foldConstants.mjs';
 import { frontPagePreview } from './tools/vite/frontPagePreview.mjs';
 import { guideLinks } from './tools/vite/guideLinks.mjs';
@@ -40,7 +40,7 @@ const renderer = new Renderer();
 export default defineConfig({
   base: './',
   plugins: [
-    mergeLicenses('licenses.md'),
+    listLicenses('licenses.md'),
     react(),
     shortClassNames(),
     composedSources(),
@@ -78,7 +78,6 @@ export default defineConfig({
   build: {
     target: 'es2023',
     reportCompressedSize: false,
-    license: { fileName: 'licenses.md' },
     // Suppresses the size warning for users who only want to start the app.
     // test/e2e/firstLoad.test.ts enforces the sizes.
     chunkSizeWarningLimit: 1_200,

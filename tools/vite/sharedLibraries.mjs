@@ -11,7 +11,7 @@ import { ROOT } from '../../bin/run.mjs';
  *
  * @type {ReadonlyMap<string, string>}
  */
-export const SHARED_LIBRARIES = new Map([
+const SHARED_LIBRARIES = new Map([
   ['acorn', 'parse'],
   ['re2js', 'RE2JS'],
   ['unbash', 'parse'],
@@ -47,6 +47,16 @@ export function sharedLibraries() {
         this.emitFile({ type: 'asset', fileName: `assets/${file}`, source: code });
     },
   };
+}
+
+/**
+ * Returns the modules of the libraries that a build has emitted.
+ *
+ * @param {import('vite').Rolldown.OutputBundle} bundle
+ */
+export async function findLibraryModules(bundle) {
+  const libraries = await Promise.all(bundles.values());
+  return libraries.flatMap(({ file, modules }) => (`assets/${file}` in bundle ? modules : []));
 }
 
 /**
@@ -87,7 +97,7 @@ async function bundleLibrary(name) {
   const [chunk] = /** @type {import('vite').Rolldown.RolldownOutput} */ (result).output;
   const code = `${chunk.code}\nexport const { ${SHARED_LIBRARIES.get(name)} } = library;`;
   const hash = createHash('sha256').update(code).digest('hex').slice(0, 8);
-  return { file: `library-${name}-${hash}.js`, code };
+  return { file: `library-${name}-${hash}.js`, code, modules: chunk.moduleIds };
 }
 
 /**

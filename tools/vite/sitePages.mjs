@@ -7,7 +7,7 @@ import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path';
 import react from '@vitejs/plugin-react';
 import { build } from 'vite';
-import { mergeLicenses } from './mergeLicenses.mjs';
+import { listLicenses } from './listLicenses.mjs';
 import { shortClassNames } from './shortClassNames.mjs';
 import { ROOT } from '../../bin/run.mjs';
 
@@ -63,7 +63,7 @@ async function buildScript(dist) {
     base: './',
     logLevel: 'warn',
     publicDir: false,
-    plugins: [react(), shortClassNames(), mergeLicenses('licenses.md')],
+    plugins: [react(), shortClassNames(), listLicenses('licenses.md')],
     // The style sheet uses the playground's fonts, so that a visitor downloads them once.
     experimental: {
       renderBuiltUrl: (file) => (isFont(file) ? `../../${file}` : { relative: true }),
@@ -75,7 +75,6 @@ async function buildScript(dist) {
       // The still pictures need the styles of the cards before their script has loaded.
       cssCodeSplit: false,
       modulePreload: { polyfill: false },
-      license: { fileName: 'licenses.md' },
       chunkSizeWarningLimit: 1_000,
       rolldownOptions: {
         input: 'src/page/site/main.ts',
