@@ -4,6 +4,9 @@ import { renderSVG } from 'uqr';
 /** The capacity of the largest QR code, with the lowest level of error correction. */
 export const QR_CHARS_MAX = 2_953;
 
+/** The light border that the QR standard requires, in modules. */
+const QUIET_ZONE = 4;
+
 interface QrCodeProps {
   readonly text: string;
   readonly label: string;
@@ -15,7 +18,11 @@ interface QrCodeProps {
  */
 export function QrCode({ text, label }: QrCodeProps) {
   const picture = useMemo(
-    () => renderSVG(text, { border: 2 }).replace('<svg ', '<svg shape-rendering="crispEdges" '),
+    () =>
+      renderSVG(text, { border: QUIET_ZONE }).replace(
+        '<svg ',
+        '<svg shape-rendering="crispEdges" ',
+      ),
     [text],
   );
   return <img alt={label} src={`data:image/svg+xml,${encodeURIComponent(picture)}`} />;
