@@ -13,7 +13,10 @@ import type { Shot } from './renderLesson.ts';
 import { SaveButtons } from './SaveButtons.tsx';
 import { useSlides } from './useSlides.ts';
 
-/** While slides are shown, printing the page prints only them, each on a page of its own size. */
+/**
+ * While slides are shown, printing the page prints only them, each on a page of its own size.
+ * Safari before 18.2 ignores that size, so a slide also fits the width of ordinary paper.
+ */
 const PRINT_RULES = `@page { size: 1280px 720px; margin: 0 }
 @media print {
   html, body { height: auto !important; margin: 0 !important; overflow: visible !important }
