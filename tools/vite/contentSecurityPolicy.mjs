@@ -6,7 +6,7 @@
  * allows the WebSocket connection to a local bridge server. An exported chart embeds its fonts as `data:` URLs. Only the build adds the policy, because
  * the development server needs inline scripts and its own socket.
  */
-const POLICY = [
+export const POLICY = [
   "default-src 'self'",
   "script-src 'self'",
   "style-src 'self' 'unsafe-inline'",
