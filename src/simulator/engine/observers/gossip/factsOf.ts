@@ -3,7 +3,7 @@ import type { NewsKind, NodeFact } from '../../../../model/protocol/Gossip.ts';
 import { clusterOf } from '../../cluster/ClusterState.ts';
 import { cellOf, NONE, NodeFlag, processOf } from '../../cluster/nodeTable/BusTable.ts';
 import type { World } from '../../kernel/World.ts';
-import { nodeAt } from '../../sentinel/addresses.ts';
+import { nodeAt, type InstanceAddress } from '../../sentinel/addresses.ts';
 import { Flag, has, type Master, type SentinelState } from '../../sentinel/SentinelState.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { masterNodeOf } from '../../topology/identity.ts';
@@ -60,11 +60,17 @@ function peerFacts(world: World, server: ServerState, column: number): readonly 
   return facts;
 }
 
+/** A Sentinel still lists a replaced pod by its host name while it has only the pod's former IP. */
+function listedNode(world: World, address: InstanceAddress): number {
+  const node = nodeAt(world, address);
+  return node === NONE ? nodeAt(world, { ...address, ip: '' }) : node;
+}
+
 function watchFacts(world: World, master: Master): readonly NodeFact[] {
-  const monitored = nodeAt(world, master);
+  const monitored = listedNode(world, master);
   const facts = [fact('monitored', monitored)];
   for (const one of [master, ...master.replicas, ...master.sentinels]) {
-    const node = nodeAt(world, one);
+    const node = listedNode(world, one);
     facts.push(fact('known', node));
     if (has(one, Flag.sDown)) facts.push(fact(has(one, Flag.oDown) ? 'failed' : 'suspected', node));
     if (has(one, Flag.masterDown)) facts.push(fact('reported', monitored, node));
@@ -87,7 +93,7 @@ function voteFacts(
     const candidate = nodeWithId(one.leader);
     return one === master
       ? fact('voted', candidate, NONE, one.leaderEpoch)
-      : fact('vote', candidate, nodeAt(world, one), one.leaderEpoch);
+      : fact('vote', candidate, listedNode(world, one), one.leaderEpoch);
   });
 }
 
