@@ -217,7 +217,9 @@ function judgeTotals(
   run: RecordedRun,
 ): readonly Judgement[] {
   const hidden = run.acknowledged.filter(({ node }) => node >= 0 && !run.now.all.includes(node));
-  const folded = readMarks(run).piles.filter(({ recent }) => recent?.count === 0);
+  const folded = readMarks(run).piles.filter(
+    ({ node, recent }) => recent?.count === 0 && run.now.all.includes(node),
+  );
   return (['lost', 'atRisk'] as const).map((status) => {
     const own = cards.flatMap(phrasesOfCard).filter(({ key }) => key === `cards.${status}`);
     const onTimeline = folded.flatMap(({ kind, count }) => (kind === status ? count : []));
