@@ -52,7 +52,7 @@ test('a site’s name opens its menu, and the cards keep their arrangement when 
   expect(Math.hypot(after!.x - before!.x, after!.y - before!.y)).toBeLessThan(before!.height / 2);
   await expect(ui.cardOf(page, 'B')).not.toContainText('Site');
   await ui.play(page);
-  await expect(site).toContainText('rejects writes');
+  await expect(site).toContainText('not writable');
 });
 
 test('the phases have the marks of suspicion, FAIL and the votes', async ({ page }) => {

@@ -21,7 +21,9 @@ export function isSiteRegion({ now, members, params }: RegionClaim): Verdict {
 export function acceptsWrites(claimed: 'all' | 'some' | 'none' | 'no master') {
   return ({ now, members }: RegionClaim): Verdict => {
     const masters = members.filter((node) => isServingMaster(now, node));
-    const { length } = masters.filter((node) => now.writeOwn(node) === 'OK');
+    const { length } = masters.filter(
+      (node) => !now.isStalled(node) && now.writeOwn(node) === 'OK',
+    );
     const share = length === masters.length ? 'all' : length > 0 ? 'some' : 'none';
     return differs(
       claimed,

@@ -131,6 +131,10 @@ export class Servers {
     return this.world.processes[node]?.busyUntilUs === IN_CALL;
   }
 
+  isStalled(node: number): boolean {
+    return this.stalled.includes(node);
+  }
+
   isDead(node: number): boolean {
     return this.stateOf(node) === 'dead';
   }
@@ -153,7 +157,7 @@ export class Servers {
   }
 
   answersClients(node: number): boolean {
-    return this.isRunning(node) && !this.isCutFromClients(node) && !this.stalled.includes(node);
+    return this.isRunning(node) && !this.isCutFromClients(node) && !this.isStalled(node);
   }
 
   /** Returns undefined if the node has no process, or if it blocks the client. */

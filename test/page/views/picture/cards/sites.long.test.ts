@@ -34,7 +34,7 @@ test('each side of a partition names its site, and says whether it has a majorit
   expect(isolated(4.5)[1]).toBe('Site 2, Minority, accepts writes, 2 of 5 masters');
   expect(isolated(12)).toEqual([
     'Site 1, Majority, accepts writes, 5 of 5 masters',
-    'Site 2, Minority, rejects writes, B, D have been replaced',
+    'Site 2, Minority, not writable, B, D have been replaced',
   ]);
 });
 

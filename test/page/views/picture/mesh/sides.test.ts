@@ -47,7 +47,7 @@ test('each side says whether it has a majority, and whether it accepts writes no
   expect(sidesAt(4.1)[1]).toBe('Site 2 · Minority · 2 of 5 masters · accepts writes');
   expect(sidesAt(12)).toEqual([
     expect.stringMatching(/^Site 1 · Majority · .* accepts writes$/),
-    expect.stringMatching(/^Site 2 · Minority · .* rejects writes$/),
+    expect.stringMatching(/^Site 2 · Minority · .* not writable$/),
   ]);
 });
 
