@@ -156,8 +156,7 @@ export function recordDiagnosisSeen(lesson: Lesson): void {
 function update(lesson: Lesson, seed: number, change: Partial<StoredChallenge>): void {
   const stored = storedChallenge(lesson, seed);
   const kept = stored.solvedIn !== null && { effort: effortOfStored(stored) };
-  const version = lesson.challenge?.level === 'lab' && { engineVersion: ENGINE_VERSION };
-  work.write(keyOf(lesson, seed), { ...stored, ...kept, ...change, ...version });
+  work.write(keyOf(lesson, seed), { ...stored, ...kept, ...change, engineVersion: ENGINE_VERSION });
 }
 
 function helpWith(lesson: Lesson) {
