@@ -52,7 +52,7 @@ export const chinese: Translated<typeof english> = {
 
   replicateRisk: '服务器换了主节点后，会用该主节点的键替换自己的键。',
   replicateCondition: `请先确认该主节点拥有数据，且所有运行中的节点都能连通它，并备份它缺少的键。${SENTINELS_AGREE}`,
-  replicateSteps: '如果不是集群，之后请执行 CONFIG REWRITE，否则服务器重启后会恢复原来的角色。',
+  replicateSteps: '在集群模式之外，之后请执行 CONFIG REWRITE，否则服务器重启后会恢复原来的角色。',
 
   monitorAgainRisk:
     'SENTINEL REMOVE 会丢弃该主节点的设置和配置纪元，因此仍保留旧记录的哨兵可能恢复旧记录，并清空所选主节点的键。只存在于其他服务器上的键会丢失。',
