@@ -63,7 +63,7 @@ describe('the sentence of a failover by Sentinels', () => {
     );
 
     expect(sentence).toContain('Restart S2. Alternatively, run SENTINEL FAILOVER mymaster on S1');
-    expect(sentence).toContain('loses the writes that the old master accepts');
+    expect(sentence).toContain('those that the old master accepts until it is demoted');
   });
 
   test.each(['en', 'zh-CN'])('leaves no placeholder unfilled in %s', (language) => {
