@@ -34,8 +34,8 @@ function stepsOf(outages: readonly Outage[]): readonly (readonly number[])[] {
   return outages.map(({ fromUs, toUs }) => [fromUs / STEP_US, toUs / STEP_US]);
 }
 
-test('the outages of each instance are its own series of failures, and their union is that of all', () => {
-  fc.assert(
+test('the outages of each instance are its own series of failures, and their union is that of all', async () => {
+  await fc.assert(
     fc.property(FAILURES, (failures) => {
       const outages = listOutages(periodsOf(failures), STEPS * STEP_US, INSTANCES.length);
 
