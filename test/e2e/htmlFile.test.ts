@@ -57,7 +57,7 @@ test('a lesson plays to its end, keeps its texts, and names what the file lacks'
     t('share.reach_computer', { host: new URL(page.url()).hostname }),
   );
   const file = await ui.saveHtmlFile(page);
-  await expect(ui.dialogOf(page)).toContainText(t('notices.secrets'));
+  await expect(ui.dialogOf(page)).toContainText(t('passwords.replaced'));
 
   await reader.goto(file.href);
   await expect(ui.stepTextOf(reader)).toContainText(MARKUP);

@@ -98,7 +98,7 @@ test('a damaged link names its cause, and a lesson with a password stays out of 
   await expect(ui.stepTextOf(page)).toHaveText('AUTH hunter22');
   await expect(page).toHaveURL(/#saved\./);
   await ui.openLessonShare(page);
-  await expect(ui.dialogOf(page)).toContainText(t('notices.secrets'));
+  await expect(ui.dialogOf(page)).toContainText(t('passwords.replaced'));
 });
 
 test('an embedded lesson starts with a click anywhere, or with a key', async ({ page }) => {

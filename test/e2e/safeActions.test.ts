@@ -45,5 +45,5 @@ test('saving a run with a password gives the warning of the share dialog', async
   await ui.command(page, t('topbar.saveFile'));
   await expect(page.getByText(t('notices.secrets'))).toBeVisible();
   await ui.shareButton(page).click();
-  await expect(ui.dialogOf(page)).toContainText(t('notices.secrets'));
+  await expect(ui.dialogOf(page)).toContainText(t('passwords.replaced'));
 });

@@ -73,7 +73,7 @@ test('a typed password stays out of the history, and only this browser opens the
   await expect(ui.alertOf(tab)).toContainText(t('app.linkSavedElsewhere'));
 });
 
-test('an opened link with a password leaves the address bar, and Share still gives it', async ({
+test('an opened link with a password leaves the address bar, and Share gives it on request', async ({
   page,
 }) => {
   await ui.openPage(page, linkTo({ scenario: 'three', inputs: [SECRET, KILL] }, 5));
@@ -81,7 +81,7 @@ test('an opened link with a password leaves the address bar, and Share still giv
 
   await page.reload();
   await expect(ui.nodeOf(page, 'A')).toContainText('killed');
-  expect(inputsIn((await ui.share(page)).link)).toContainEqual(SECRET);
+  expect(inputsIn((await ui.share(page, { hasPasswords: true })).link)).toContainEqual(SECRET);
 });
 
 const PLAIN = expandSetup(STANDALONE_SETUP);
@@ -93,7 +93,6 @@ const NO_FAILURES = { name: '', label: '', failures: [], broken: [false] };
 for (const [name, link] of [
   ['comparison', PAIR],
   ['question', `${writeQuestionLink(builtInQuestion('replicas', PROTECTED, []))}?draft`],
-  ['test', `test.${Buffer.from(JSON.stringify(NO_FAILURES)).toString('base64url')}.${PAIR}`],
 ] as const)
   test(`a ${name} with a password has a saved address, which a reload opens`, async ({ page }) => {
     await page.goto(`./#${link}`);
@@ -105,6 +104,17 @@ for (const [name, link] of [
     await expect(page.getByText(t('app.linkSavedElsewhere'))).toBeHidden();
     await expectSaved(page);
   });
+
+test("a test's address has placeholders for the passwords of its link", async ({ page }) => {
+  const fields = Buffer.from(JSON.stringify(NO_FAILURES)).toString('base64url');
+  await page.goto(`./#test.${fields}.${PAIR}`);
+  await expect(ui.testPageOf(page)).toBeVisible();
+
+  const shown = (): string =>
+    Buffer.from(page.url().split('.').at(-1) ?? '', 'base64url').toString();
+  await expect.poll(shown).toContain('xxxxxx1');
+  expect(await page.evaluate('JSON.stringify(written)')).not.toContain(PAIR);
+});
 
 test('with blocked storage, a password stays out of the address, and Back works', async ({
   page,

@@ -31,7 +31,7 @@ test('an edited file and the output follow Undo, a reload, a rewind and a link',
   await ui.press(page, 'Undo: Paste into terminal 1');
   await ui.expectOutput(terminal, file);
 
-  const { link } = await ui.share(page);
+  const { link } = await ui.share(page, { hasPasswords: true });
   // The run has a password, so the address names a copy that follows the run after a short delay.
   await expect.poll(() => page.evaluate(() => JSON.stringify(sessionStorage))).toContain(link);
   expect(page.url()).toContain('#saved.');
@@ -43,7 +43,7 @@ test('an edited file and the output follow Undo, a reload, a rewind and a link',
   await page.goto(`./#${link}`);
   await ui.expectOutput(terminal, file);
   await ui.shareButton(page).click();
-  await expect(ui.dialogOf(page)).toContainText(t('notices.secrets'));
+  await expect(ui.dialogOf(page)).toContainText(t('passwords.replaced'));
 });
 
 test('Enter directly after Tab runs the completed line', async ({ page }) => {

@@ -1,9 +1,9 @@
 /**
- * Decides whether a link or a file needs the warning about secrets. It searches every text of the
+ * Decides whether a link or a file has a secret. It searches every text of the
  * shared data, so it also covers kinds of input and fields of a setup that are added later.
  */
 import { quoteArgument } from '../base/splitWords.ts';
-import { REDACTED } from './redact.ts';
+import { PLACEHOLDER, REDACTED } from './redact.ts';
 import { mapProgramCommands } from './secrets/programCommands.ts';
 import { redactTyped, SECRET_KEY } from './typedPasswords.ts';
 
@@ -23,8 +23,9 @@ const OTHER_SECRETS: readonly RegExp[] = [
   /rename-command \S{1,40} ["']?\w/i,
 ];
 
-/** Matches the placeholders that replace passwords in a test's replay and in a link of `check`. */
-const PLACEHOLDER = /(?<![^\s>=])(?:placeholder(?:-\d+)?|x{3,}[\da-w]{1,2})(?!\S)/g;
+const PLACEHOLDERS = new RegExp(String.raw`(?<![\w$])(["']?)${PLACEHOLDER}\1(?!\w)`, 'g');
+/** Matches the user of a login whose password is a placeholder. */
+const USER_OF_AUTH = /(?<=\bauth2? |:\/\/)[^\s:]{1,200}[ :](?=\*{3})/gi;
 
 /** @param data a run, an experiment or any other plain data that is about to be shared */
 export function containsSecret(data: unknown): boolean {
@@ -50,6 +51,6 @@ function linesOf(data: object): readonly string[] {
 }
 
 function isSecretText(given: string): boolean {
-  const text = given.replaceAll(PLACEHOLDER, REDACTED);
+  const text = given.replaceAll(PLACEHOLDERS, REDACTED).replaceAll(USER_OF_AUTH, '');
   return redactTyped(text) !== text || OTHER_SECRETS.some((pattern) => pattern.test(text));
 }

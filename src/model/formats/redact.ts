@@ -6,6 +6,8 @@ import { maskQuoted, normalizeTyped, splitUnquoted } from './typedText.ts';
 import { SECRET_NAME } from './setup/secretDirectives.ts';
 
 export const REDACTED = '***';
+/** Matches what replaces a password in a shared run, and in a link of `check`. */
+export const PLACEHOLDER = String.raw`(?:placeholder(?:-\d+)?|x{3,}[\da-w]{1,2}|xx?\d)`;
 
 const NAMED = String.raw`(?:^|[\s,>])(?:--)?["']?(?:sentinel auth-pass [^\s"']+(?= [^#\s])|rename-command \S+|${SECRET_NAME})["']?(?: ?[=:] ?| )`;
 

@@ -6,7 +6,7 @@ import { isTerminalInput } from '../protocol/terminal/TerminalInput.ts';
 import type { TimedInput } from '../protocol/WorldInput.ts';
 import { REDACTED } from './redact.ts';
 import { mapTexts } from './secrets/mapTexts.ts';
-import { PASSWORD_KEY } from './setup/secretDirectives.ts';
+import { PASSWORD_FIELD, PASSWORD_KEY } from './setup/secretDirectives.ts';
 
 /** Also matches the keys and credentials of other programs, and a suffix as in `PASSWORD_2`. */
 export const SECRET_KEY = String.raw`(?:${PASSWORD_KEY}|\bpw|(?<!old)pwd|secret|credentials?|(?:api|access|private|secret)[_-]?key)(?:_\w{1,40})?`;
@@ -28,28 +28,29 @@ const BEFORE_WORD = [
   String.raw`(?:curl|wget)\b${SAME_COMMAND}\s(?:-u|--user)${GAP}(?=\S{0,200}:)`,
   String.raw`authorization:[ \t]{0,9}(?:basic|bearer|token) `,
   String.raw`(?:\b|set)user\s${SAME_COMMAND}[\s"'\\]>`,
+  String.raw`\b(?:h?m?set(?:nx)?|xadd)\s${SAME_COMMAND}${PASSWORD_FIELD}${GAP}`,
 ].join('|');
 /** A quoted or bare word. A bare one ends before a closing quote, a semicolon or printf's `\n`. */
-const VALUE = String.raw`"[^"\n]{1,999}"|'[^'\n]{1,999}'|(?![|;&<>"'])(?:(?!\\n|["']?;?(?:\s|$))\S)+`;
+export const VALUE = String.raw`"(?:\\.|[^"\\\n]){1,999}"|'[^'\n]{1,999}'|(?![|;&<>"'])(?:(?!\\n|["']?;?(?:\s|$))\S)+`;
 const IN_URI = String.raw`(?<=(?:redis|valkey)s?://(?:[^\s:@]{0,200}:)?|://[^\s:@/]{0,200}:)[^\s:@]\S{0,999}(?=@)`;
 /** These programs take the password directly after `-p`. */
 const ATTACHED = String.raw`(?<=\s-p)(?<=(?:\slogin|sshpass|\bmysql\w{0,5}|\bmariadb)\b${SAME_COMMAND})(?:${VALUE})`;
 /** What `echo` passes to a program that reads a password. */
 const PIPED = String.raw`(?<=\b(?:echo|printf)(?: -n)? )(?:${VALUE})(?= ?\|[^\n|;]{0,200}(?:passw|sudo -S|secret create))`;
-const PASSWORD = new RegExp(
+export const TYPED_PASSWORD = new RegExp(
   String.raw`(?<=[\s=>])(?=\S)(?<=${BEFORE_WORD})(?<!sentinel auth-pass )(?:${VALUE})|${IN_URI}|${ATTACHED}|${PIPED}`,
   'gi',
 );
 
 export function redactTyped(text: string): string {
-  return text.replaceAll(PASSWORD, REDACTED);
+  return text.replaceAll(TYPED_PASSWORD, REDACTED);
 }
 
 /** Masks the passwords in the inputs of the terminals and the editor, and the variables that hold them. */
 export function redactTerminalInputs(inputs: readonly TimedInput[]): readonly TimedInput[] {
   const variables = new Set<string>();
   const masked = mapTerminalTexts(inputs, (text) =>
-    text.replaceAll(PASSWORD, (password) => {
+    text.replaceAll(TYPED_PASSWORD, (password) => {
       for (const [, name = ''] of password.matchAll(/\$\{?(\w+)/g)) variables.add(name);
       return REDACTED;
     }),

@@ -14,6 +14,7 @@ import type { CommandHelp } from './CommandHelp.ts';
 import type { CrashReport } from './CrashReport.ts';
 import type { FinalFacts } from './claims/RunFacts.ts';
 import type { RunMetrics, RunPlan } from './Measuring.ts';
+import type { PairedRun } from './RunPair.ts';
 import type { RunAddress } from './RunAddress.ts';
 import type { SharedNote } from './RunOutcome.ts';
 import type { BuiltDeployment } from './SetupObstacle.ts';
@@ -199,12 +200,17 @@ export interface Requests
   'run.openLink': [{ readonly link: string; readonly listsCommands?: boolean }, RunOpened];
   /** Parses and opens the text of a run file. */
   'run.openFile': [{ readonly text: string }, RunOpened];
-  /** Returns the link (without `#`) that reopens this branch at the current time. */
-  'run.link': [null, string];
+  /**
+   * Returns the link (without `#`) that reopens this branch at the current time. A payload has the
+   * branch's setup and inputs with placeholders for their passwords.
+   */
+  'run.link': [PairedRun | null, string];
   'run.address': [null, RunAddress];
   /** Returns the text of a run file, which can hold runs that are too long for a link. */
-  'run.file': [null, string];
+  'run.file': [PairedRun | null, string];
   'run.hash': [null, string];
+  /** Returns a hash of what has happened so far, which does not depend on the passwords' letters. */
+  'run.behaviour': [null, string];
   'transport.play': [null, null];
   'transport.pause': [null, null];
   'transport.speed': [{ readonly speed: number }, null];

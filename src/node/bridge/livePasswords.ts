@@ -34,6 +34,6 @@ export function writeWorkload(
   recorder: WorkloadRecorder,
 ): ReturnType<WorkloadRecorder['write']> {
   const placeholders = new Placeholders(passwordsOf(live));
-  placeholders.inRun({ setup: live.setup, inputs: live.tape.recorded });
+  placeholders.inData({ setup: live.setup, inputs: live.tape.recorded });
   return recorder.write((argv) => placeholders.inCommand(argv));
 }

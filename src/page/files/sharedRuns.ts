@@ -1,6 +1,7 @@
 /** Exports and imports runs as links, or as files if they are too long for a link. */
 import { RUN_FILE_CHARS_MAX } from '../../model/protocol/limits.ts';
 import type { RequestError } from '../../model/protocol/messages.ts';
+import type { PairedRun } from '../../model/protocol/RunPair.ts';
 import { applyOpenedRun } from '../store/actions.ts';
 import { readJsonFile } from '../../model/formats/jsonFile.ts';
 import { askHost } from '../store/link/link.ts';
@@ -51,13 +52,13 @@ function notifyFileError({ code, params = {}, text }: RequestError): void {
   if (!HANG_CODES.has(code)) notify(code, 'bad', params, text);
 }
 
-/** Downloads the open run as a file. */
-export async function saveRunFile(): Promise<void> {
+/** @param masked the open run with placeholders for its passwords. Without it, the file is a backup. */
+export async function saveRunFile(masked: PairedRun | null = null): Promise<void> {
   const version = historyKeyOf(runStore.getState());
-  const answer = await askHost('run.file', null);
+  const answer = await askHost('run.file', masked);
   const { setup } = runStore.getState();
   if (!answer.ok) return notifyFileError(answer.error);
   const name = `slotscope-${setup?.scenario ?? 'run'}-${setup?.seed ?? 0}.json`;
   downloadJson(answer.value, name);
-  markExported(version);
+  if (masked === null) markExported(version);
 }

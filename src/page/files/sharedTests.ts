@@ -10,6 +10,8 @@ import { runStore } from '../store/run.ts';
 import { tableOf, tryChange } from '../store/test/table.ts';
 import { showTest, testStore, twinOf, type Test } from '../store/test/test.ts';
 import type { PairedRun } from '../../model/protocol/RunPair.ts';
+import { containsSecret } from '../../model/formats/containsSecret.ts';
+import { withPlaceholders } from '../../model/formats/secrets/withPlaceholders.ts';
 import { withoutPasswords } from '../../model/formats/secrets/withoutPasswords.ts';
 
 /** The address of a test that has no link. It tests the open run. */
@@ -39,13 +41,17 @@ export function linkOfTest(test: Test): string | null {
   return link;
 }
 
-/** Returns what a test's link can reveal. The link has placeholders for the passwords in the settings. */
+/** Returns what a test's link can reveal. The link has placeholders for the passwords. */
 export function contentsOfTestLink({ name, columns }: Test): unknown {
   return [name, columns.map(({ label, run }) => [label, sharedPartOf(run)])];
 }
 
 function sharedPartOf({ setup, inputs }: TestedRun): PairedRun {
-  return { setup: withoutPasswords(setup), inputs };
+  const run = { setup, inputs };
+  // The placeholders of a setup alone need not have the lengths of its passwords, and so reveal less.
+  return containsSecret(inputs)
+    ? withPlaceholders(run).data
+    : { setup: withoutPasswords(setup), inputs };
 }
 
 /** @returns false if the link is damaged or from a later version; the error is stored for display */
@@ -57,7 +63,8 @@ export function openTestLink(link: string): boolean {
   if (linkError !== null) return false;
   openDialog('test');
   const shown = testStore.getState().test;
-  if (shown !== null && link.includes('.')) setDialogLink('test', link, contentsOfTestLink(shown));
+  if (shown !== null && link.includes('.'))
+    setDialogLink('test', linkOfTest(shown) ?? TEST_ADDRESS, contentsOfTestLink(shown));
   return true;
 }
 

@@ -1,5 +1,4 @@
 import { notify } from './notices.ts';
-import { warnOfSecrets } from './warnOfSecrets.ts';
 
 /**
  * Copies text to the clipboard and shows a notice of success or failure, because browsers may deny
@@ -18,17 +17,8 @@ export async function copyText(text: string): Promise<boolean> {
   }
 }
 
-/**
- * Copies a link to the clipboard, or shows the message `tooLong` if there is no link.
- *
- * @param contents the data that the link holds
- */
-export async function copyLink(
-  link: string | null,
-  contents: unknown,
-  tooLong: string,
-): Promise<void> {
-  if (link === null) return notify('questionTooLong', 'bad', {}, tooLong);
-  await copyText(link);
-  warnOfSecrets(contents);
+/** Copies a link to the clipboard, or shows the message `tooLong` if there is no link. */
+export async function copyLink(link: string | null, tooLong: string): Promise<void> {
+  if (link === null) notify('questionTooLong', 'bad', {}, tooLong);
+  else await copyText(link);
 }

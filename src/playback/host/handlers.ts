@@ -32,7 +32,14 @@ import { playTrial } from '../../analysis/runs/breaking/playTrial.ts';
 import { measureRuns } from '../../analysis/runs/experiments/measureRuns.ts';
 import { readConfig } from './readConfig.ts';
 import { describe } from './describeRun.ts';
-import { openFile, openLink, writeAddress, writeFile, writeLink } from './sharing.ts';
+import {
+  hashBehaviour,
+  openFile,
+  openLink,
+  writeAddress,
+  writeFile,
+  writeLink,
+} from './sharing.ts';
 import { onCapture, onPreview } from './messageHandlers.ts';
 import {
   onConsoleForecast,
@@ -89,12 +96,19 @@ export const HANDLERS: { readonly [K in RequestName]: Handler<K> } = {
   'run.attach': withRun((session, _context, _payload, reply) => reply(ok(describe(session)))),
   'run.openLink': openLink,
   'run.openFile': openFile,
-  'run.link': withRun((session, context, _payload, reply) => writeLink(session, context, reply)),
+  'run.link': withRun((session, context, payload, reply) =>
+    writeLink(session, context, payload, reply),
+  ),
   'run.address': withRun((session, context, _payload, reply) =>
     writeAddress(session, context, reply),
   ),
-  'run.file': withRun((session, context, _payload, reply) => reply(writeFile(session, context))),
+  'run.file': withRun((session, context, payload, reply) =>
+    reply(writeFile(session, context, payload)),
+  ),
   'run.hash': withRun((session, _context, _payload, reply) => reply(ok(session.run.hash()))),
+  'run.behaviour': withRun((session, context, _payload, reply) =>
+    reply(ok(hashBehaviour(session, context))),
+  ),
   'transport.play': now((session) => session.play()),
   'transport.pause': now((session) => session.pause()),
   'transport.speed': now((session, check, payload) => {

@@ -8,6 +8,8 @@ import { containsSecret } from '../../model/formats/containsSecret.ts';
 import { decodeLink, encodeLink } from '../../model/formats/runs/link.ts';
 import type { OpenedRun, RunReader, SharedRun } from '../../model/formats/runs/packedRun.ts';
 import { readRunFile, writeRunFile } from '../../model/formats/runs/runFile.ts';
+import { toBytes } from '../../model/base/utf8.ts';
+import type { PairedRun } from '../../model/protocol/RunPair.ts';
 import { describe } from './describeRun.ts';
 import type { Session } from './Session.ts';
 import type { Run } from './Run.ts';
@@ -16,9 +18,10 @@ import { hashState } from '../../model/base/stateCopy.ts';
 export function writeLink(
   session: Session,
   context: HostContext,
+  masked: unknown,
   reply: Responder<'run.link'>,
 ): void {
-  encodeLink(shareRun(session, context), context.port.codec, reply);
+  encodeLink(shareRun(session, context, masked), context.port.codec, reply);
 }
 
 export function writeAddress(
@@ -27,24 +30,48 @@ export function writeAddress(
   reply: Responder<'run.address'>,
 ): void {
   const hasSecret = containsSecret([session.run.setup, session.run.branch.inputs]);
-  writeLink(session, context, (link) => reply(ok({ link: link.ok ? link.value : '', hasSecret })));
+  writeLink(session, context, null, (link) =>
+    reply(ok({ link: link.ok ? link.value : '', hasSecret })),
+  );
 }
 
-export function writeFile(session: Session, context: HostContext): Result<string, RequestError> {
-  return writeRunFile(shareRun(session, context));
+export function writeFile(
+  session: Session,
+  context: HostContext,
+  masked: unknown,
+): Result<string, RequestError> {
+  return writeRunFile(shareRun(session, context, masked));
 }
 
-function shareRun({ run }: Session, { engine }: HostContext): SharedRun & { outcome: RunOutcome } {
+/** @param masked the payload of `run.link` or `run.file` */
+function shareRun(
+  { run }: Session,
+  { engine }: HostContext,
+  masked: unknown,
+): SharedRun & { outcome: RunOutcome } {
   run.finishMicrosecond();
   const outcome = engine.observers.outcome(run.cursor.world);
-  return {
-    engineVersion: engine.version,
+  const { setup, inputs } = (masked as PairedRun | null) ?? {
     setup: run.setup,
     inputs: run.branch.inputs,
-    atUs: run.nowUs,
-    hash: fingerprintOf(run, outcome),
-    outcome,
   };
+  // The state's hash would let a reader test guesses of a password. The page still compares the outcome.
+  const hash = masked ? '' : fingerprintOf(run, outcome);
+  return { engineVersion: engine.version, setup, inputs, atUs: run.nowUs, hash, outcome };
+}
+
+/** A placeholder is as long as its password, so a reply or an output that has another length differs. */
+export function hashBehaviour({ run }: Session, { engine }: HostContext): string {
+  const { moment, world } = run.cursor;
+  const replies = run.cursor.typedCommands().flatMap((command) => command.replies);
+  const entries = engine.observers.terminalViews(world).flatMap((view) => view.entries);
+  return hashState([
+    moment.events,
+    world.traceSeq,
+    engine.observers.outcome(world),
+    replies.map(({ isError }) => isError),
+    entries.flatMap((entry) => (entry.kind === 'output' ? toBytes(entry.text).length : [])),
+  ]);
 }
 
 /**

@@ -27,8 +27,12 @@ export const thisMomentOption = byRole('radio', 'at this moment');
  * Opens the share dialog, which pauses the run until it is closed. The link opens at the current
  * time.
  */
-export async function share(page: Page): Promise<{ link: string; at: number }> {
+export async function share(
+  page: Page,
+  { hasPasswords = false } = {},
+): Promise<{ link: string; at: number }> {
   await shareButton(page).click();
+  if (hasPasswords) await page.getByRole('checkbox', { name: t('passwords.include') }).check();
   const link = shareLinkOf(page);
   await thisMomentOption(page).check();
   await expect(link).toHaveValue(/#s\d\./);

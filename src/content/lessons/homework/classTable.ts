@@ -12,6 +12,7 @@ import { contentIdOf } from '../../../model/formats/lessons/contentIdOf.ts';
 import type { Lesson } from '../../../model/formats/lessons/Lesson.ts';
 import { withEngine11Rules } from '../../../model/formats/lessons/engine11Rules.ts';
 import { ENGINE_11, ENGINE_VERSION } from '../../../model/protocol/RunSetup.ts';
+import { maskLesson } from '../../../model/formats/secrets/withPlaceholders.ts';
 import { countActions } from '../challenges/allowedActions.ts';
 import { opensAtUs } from '../challenges/challengeRuns.ts';
 import { cellOf, judgeWork, type WorkCell, type ReplayOf, type WorkProblem } from './judgeWork.ts';
@@ -134,8 +135,16 @@ function hasOwnSeeds(
   });
 }
 
+/** A student may have played the lesson with its passwords, or with placeholders for them. */
 function lessonOf({ exercise, content }: Work, lessons: readonly Lesson[]): Lesson | undefined {
-  return lessons.find((one) => one.name === exercise && contentIdOf(one) === content);
+  const named = lessons.filter(({ name }) => name === exercise);
+  const isPlayed = (lesson: Lesson): boolean => contentIdOf(lesson) === content;
+  return named.find(isPlayed) ?? named.map((one) => maskLesson(one).data).find(isPlayed);
+}
+
+function isCurrent(lesson: Lesson, lessons: readonly Lesson[]): boolean {
+  const current = lessons.find(({ name }) => name === lesson.name) ?? lesson;
+  return lesson === current || lesson === maskLesson(current).data;
 }
 
 /** Takes each exercise from the student's latest result that has it. */
@@ -165,10 +174,7 @@ function rowOf(
       cells.set(work.exercise, cell);
       if (cell.problem !== null)
         remarks.push(remarkOn(one, cell.problem, cell.detail, work.exercise));
-      if (
-        cell.lesson !== null &&
-        cell.lesson !== lessons.find(({ name }) => name === work.exercise)
-      )
+      if (cell.lesson !== null && !isCurrent(cell.lesson, lessons))
         remarks.push(remarkOn(one, 'changedExercise', '', work.exercise));
     }
   }

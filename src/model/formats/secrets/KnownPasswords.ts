@@ -1,13 +1,11 @@
 /** Collects the passwords of a run, and hides them in free text such as a log or an error message. */
 import { decodeUtf8Lossily } from '../../base/utf8.ts';
-import type { RunPosition } from '../../protocol/RunPosition.ts';
 import { REDACTED } from '../redact.ts';
 import { escapedSpellings } from './escapedSpellings.ts';
+import { mapPasswords } from './mapPasswords.ts';
 import { PasswordPositions } from './PasswordPositions.ts';
 import { mapUrlPasswords } from './programPasswords.ts';
 import { isDistinctive, Secrets } from './Secrets.ts';
-
-export type RunInputs = Pick<RunPosition, 'setup' | 'inputs'>;
 
 export interface KnownPasswords {
   /** The passwords that no text contains by chance. They are hidden everywhere. */
@@ -19,19 +17,21 @@ export interface KnownPasswords {
 /** Matches what precedes a password in `AUTH x`, `password=x` or `{ name: 'auth', args: ['x'] }`. */
 const BEFORE_PASSWORD = String.raw`(?:(?<!no)auth|pass(?:word)?)(?:[ =:] ?|\b[^]{0,60}["']>?)`;
 
-/** @param vocabulary the sentences of which the output consists */
-export function findPasswords({ setup, inputs }: RunInputs, vocabulary = ''): KnownPasswords {
+/**
+ * @param data a run, or any other plain data
+ * @param vocabulary the sentences of which the output consists
+ */
+export function findPasswords(data: unknown, vocabulary = ''): KnownPasswords {
   const passwords = new Set<string>();
   const names = new Set([vocabulary]);
   const take = (password: string): string => (passwords.add(password), '');
   const positions = new PasswordPositions((text, role) => {
     if (role === 'name') names.add(mapUrlPasswords(text, take));
     else if (role === 'data') mapUrlPasswords(text, take);
-    else take(text);
+    else if (role !== 'mention' || (/\d/.test(text) && isDistinctive(text))) take(text);
     return text;
   });
-  positions.inSetup(setup);
-  positions.inInputs(inputs);
+  mapPasswords(data, positions);
   passwords.delete('');
   const mask = maskerOf([...passwords].filter(isDistinctive));
   const isWord = (password: string): boolean => /^[a-z-]+$/i.test(password);

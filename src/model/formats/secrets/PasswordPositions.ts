@@ -1,20 +1,17 @@
-/** Knows where the settings, inputs and commands of a run have their passwords. */
+/** Knows where settings, commands and programs have their passwords. */
 import { quoteArgument, splitWords } from '../../base/splitWords.ts';
 import type { Directives } from '../../protocol/Directives.ts';
-import type { RunSetup, WorkloadSetup } from '../../protocol/RunSetup.ts';
-import type { TimedInput, WorldInput } from '../../protocol/WorldInput.ts';
 import { redact } from '../redact.ts';
-import { holdsPassword } from '../setup/secretDirectives.ts';
-import { mapTexts } from './mapTexts.ts';
-import { mapTraffic } from './mapTraffic.ts';
+import { holdsPassword, PASSWORD_FIELD } from '../setup/secretDirectives.ts';
 import { mapProgramCommands } from './programCommands.ts';
 import { mapProgramPasswords } from './programPasswords.ts';
 
 /**
  * A `hash` is the SHA-256 of a password in an ACL rule, and a `command` is the new name of a renamed
- * command, in lower case. A `name` is a setting or a key, and `data` is any other text.
+ * command, in lower case. A `name` is a setting or a key, and `data` is any other text. A `mention`
+ * is a word of a sentence that may be a password, such as the one after "AUTH".
  */
-export type TextRole = 'password' | 'hash' | 'command' | 'name' | 'data';
+export type TextRole = 'password' | 'hash' | 'command' | 'mention' | 'name' | 'data';
 
 type Words = readonly string[];
 
@@ -24,50 +21,38 @@ const PASSWORD_RULES: Readonly<Record<string, string>> = { '#': '>', '!': '<' };
 const SENTINEL_RENAME = 'sentinel rename-command';
 /** A Sentinel may be told to send one of these real commands in place of another. */
 const SENTINEL_COMMAND = /^(?:config|replicaof|slaveof)$/i;
+const STORES_VALUE = /^(?:h?m?set(?:nx)?|xadd)$/;
+const FIELD_NAME = new RegExp(`${PASSWORD_FIELD}$`, 'i');
 
 /** Each method returns a copy in which `change` has replaced every text. */
 export class PasswordPositions {
-  readonly #change: (text: string, role: TextRole) => string;
+  readonly change: (text: string, role: TextRole) => string;
   /** The original names of the renamed commands that have been seen, by their new names. */
   readonly #renamed = new Map<string, string>();
 
   constructor(change: (text: string, role: TextRole) => string) {
-    this.#change = change;
+    this.change = change;
   }
 
-  inSetup(setup: RunSetup): RunSetup {
-    return {
-      ...setup,
-      config: this.#inConfig(setup.config),
-      processes: setup.processes.map((process) => this.#inProcess(process)),
-      workload: this.#inWorkload(setup.workload),
-    };
-  }
-
-  /** Call `inSetup` first, so that renamed commands are recognized. */
-  inInputs(inputs: readonly TimedInput[]): readonly TimedInput[] {
-    const changed = inputs.map((timed) => ({ ...timed, input: this.#inInput(timed.input) }));
-    return mapTraffic(changed, (argv) => this.inCommand(argv));
-  }
-
+  /** Call `inConfig` first, so that renamed commands are recognized. */
   inCommand([given = '', ...args]: Words): Words {
     const original = this.#renamed.get(given.toLowerCase());
     const name = original ?? given.toLowerCase();
-    const first = original ? this.#inNewName(given) : this.#change(given, 'name');
+    const first = original ? this.#inNewName(given) : this.change(given, 'name');
     return [first, ...this.#inArguments(name, args)];
   }
 
   inProgram(source: string): string {
     const code = mapProgramCommands(source, (argv) => this.inCommand(argv));
-    return this.#change(
-      mapProgramPasswords(code, (password) => this.#change(password, 'password')),
+    return this.change(
+      mapProgramPasswords(code, (password) => this.change(password, 'password')),
       'data',
     );
   }
 
   #inArguments(name: string, args: Words): Words {
     const after = (count: number, change: (rest: Words) => Words): Words => [
-      ...args.slice(0, count).map((word) => this.#change(word, 'name')),
+      ...args.slice(0, count).map((word) => this.change(word, 'name')),
       ...(args.length > count ? change(args.slice(count)) : []),
     ];
     if (name === 'auth') return this.#inLogin(args);
@@ -86,14 +71,25 @@ export class PasswordPositions {
       case 'command getkeysandflags':
         return after(1, (argv) => this.inCommand(argv));
       default:
-        return args.map((word, at) => this.#change(word, at === 0 ? 'name' : 'data'));
+        return args.map((word, at) =>
+          at > 0 && STORES_VALUE.test(name)
+            ? this.#inValue(args[at - 1] as string, word)
+            : this.change(word, at === 0 ? 'name' : 'data'),
+        );
     }
+  }
+
+  /** @param field the word before the value. A value may also be JSON that has a password. */
+  #inValue(field: string, value: string): string {
+    if (FIELD_NAME.test(field.slice(-12))) return this.change(value, 'password');
+    const replaced = mapProgramPasswords(value, (password) => this.change(password, 'password'));
+    return this.change(replaced, 'data');
   }
 
   /** @param login a password, or a user and a password */
   #inLogin(login: Words): Words {
     return login.map((word, at) =>
-      this.#change(word, at === 0 && login.length === 2 ? 'data' : 'password'),
+      this.change(word, at === 0 && login.length === 2 ? 'data' : 'password'),
     );
   }
 
@@ -103,7 +99,7 @@ export class PasswordPositions {
       (word, index) => /^(?:auth2?|keys)$/i.test(word) && (name === 'hello' || index > 2),
     );
     const count = name === 'hello' || args[at]?.endsWith('2') ? 2 : 1;
-    const asData = (word: string): string => this.#change(word, 'data');
+    const asData = (word: string): string => this.change(word, 'data');
     if (!/^auth/i.test(args[at] ?? '')) return args.map(asData);
     return [
       ...args.slice(0, at + 1).map(asData),
@@ -123,95 +119,63 @@ export class PasswordPositions {
       // A last word without a partner is the remainder of a value that was not quoted.
       const end = words.length - changed.length === 2 ? words.length : changed.length + 1;
       for (const value of words.slice(changed.length, end))
-        changed.push(this.#inArgument(isRename ? SENTINEL_RENAME : name, value));
+        changed.push(this.inArgument(isRename ? SENTINEL_RENAME : name, value));
     }
     return changed;
   }
 
-  #inInput(input: WorldInput): WorldInput {
-    switch (input.type) {
-      case 'outside.data':
-        return input;
-      case 'console.command':
-        return { ...input, argv: this.inCommand(input.argv) };
-      case 'process.add':
-        return { ...input, process: this.#inProcess(input.process) };
-      case 'workload.set':
-        return { ...input, workload: this.#inWorkload(input.workload) };
-      default:
-        return mapTexts(input, (text, key) =>
-          key === 'directives'
-            ? mapWords(text, (words) => this.#inOptions(words))
-            : this.#change(text, /^(?:text|error|words)$/.test(key) ? 'data' : 'name'),
-        );
-    }
-  }
-
-  #inWorkload(workload: WorkloadSetup): WorkloadSetup {
-    const { application, replay } = workload;
-    return {
-      ...workload,
-      replay: replay && replay.map((one) => ({ ...one, argv: this.inCommand(one.argv) })),
-      ...(application && {
-        application: { ...application, source: this.inProgram(application.source) },
-      }),
-    };
-  }
-
-  #inProcess<Process extends { readonly config?: Directives }>(process: Process): Process {
-    return process.config ? { ...process, config: this.#inConfig(process.config) } : process;
-  }
-
-  #inConfig(config: Directives): Directives {
+  inConfig(config: Directives): Directives {
     return Object.fromEntries(
       Object.entries(config).map(([name, value]) => [
-        this.#change(name, 'name'),
+        this.change(name, 'name'),
         /^(?:user|rename-command) /.test(name)
-          ? mapWords(value, (words) => words.map((word) => this.#inArgument(name, word)))
-          : this.#inArgument(name, value),
+          ? mapWords(value, (words) => words.map((word) => this.inArgument(name, word)))
+          : this.inArgument(name, value),
       ]),
     );
   }
 
-  /** @param words the options of redis-server, such as `--requirepass x` */
+  /** @param line the options of redis-server, such as `--requirepass x` */
+  inOptions(line: string): string {
+    return mapWords(line, (words) => this.#inOptions(words));
+  }
+
   #inOptions(words: Words): Words {
     return words.flatMap((word, at) => {
       if (!word.startsWith('--')) return [];
       const end = words.findIndex((next, index) => index > at && next.startsWith('--'));
       const args = words.slice(at + 1, end < 0 ? words.length : end);
-      const value = this.#inArgument(word.slice(2), args.join(' '));
+      const value = this.inArgument(word.slice(2), args.join(' '));
       return value === args.join(' ') ? [word, ...args] : [word, value];
     });
   }
 
   /** @param name the directive's name, as in a setup */
-  #inArgument(name: string, word: string): string {
+  inArgument(name: string, word: string): string {
     if (word === '' || word === '""') return word;
-    if (!holdsPassword(name)) return this.#change(word, 'name');
+    if (!holdsPassword(name)) return this.change(word, 'name');
     if (name.startsWith('user ')) return this.#inRule(word);
     if (name.startsWith('rename-command '))
       this.#renamed.set(word.toLowerCase(), name.slice(name.indexOf(' ') + 1).toLowerCase());
-    else if (!name.startsWith(SENTINEL_RENAME)) return this.#change(word, 'password');
+    else if (!name.startsWith(SENTINEL_RENAME)) return this.change(word, 'password');
     return this.#inNewName(word);
   }
 
   #inNewName(command: string): string {
-    return SENTINEL_COMMAND.test(command)
-      ? command
-      : this.#change(command.toLowerCase(), 'command');
+    return SENTINEL_COMMAND.test(command) ? command : this.change(command.toLowerCase(), 'command');
   }
 
   #inRule(rule: string): string {
     const sign = rule.charAt(0);
     const secret = rule.slice(1);
     if (Object.hasOwn(PASSWORD_RULES, sign) && HASH.test(secret)) {
-      const changed = this.#change(secret, 'hash');
+      const changed = this.change(secret, 'hash');
       return (HASH.test(changed) ? sign : PASSWORD_RULES[sign]) + changed;
     }
-    if (/^[<>#!]/.test(rule)) return sign + this.#change(secret, 'password');
+    if (/^[<>#!]/.test(rule)) return sign + this.change(secret, 'password');
     const line = `user name ${rule}`;
     const lacksSign = /^[a-z\d]/i.test(rule) && redact(line) !== line;
-    return this.#change(rule, lacksSign ? 'password' : 'name');
+    return this.change(rule, lacksSign ? 'password' : 'name');
   }
 }
 

@@ -4,9 +4,11 @@
  * its password, because the size of a command affects its time and its packets.
  */
 import { sha256 } from '../../base/sha256.ts';
-import { decodeUtf8Lossily } from '../../base/utf8.ts';
+import { decodeUtf8Lossily, toBytes } from '../../base/utf8.ts';
+import { PLACEHOLDER } from '../redact.ts';
 import { escapedSpellings } from './escapedSpellings.ts';
-import { anyOf, type KnownPasswords, type RunInputs } from './KnownPasswords.ts';
+import { anyOf, type KnownPasswords } from './KnownPasswords.ts';
+import { mapPasswords } from './mapPasswords.ts';
 import { PasswordPositions, type TextRole } from './PasswordPositions.ts';
 import { mapUrlPasswords } from './programPasswords.ts';
 
@@ -14,6 +16,7 @@ import { mapUrlPasswords } from './programPasswords.ts';
 const BASE = 33;
 /** The length for a password of which only the hash is known. */
 const USUAL_LENGTH = 12;
+const IS_PLACEHOLDER = new RegExp(`^${PLACEHOLDER}$`);
 
 export class Placeholders {
   /** Whether a password was also part of a key, a value or a script. The run may then differ. */
@@ -24,27 +27,36 @@ export class Placeholders {
   readonly #countByLength = new Map<number, number>();
   readonly #anywhere: RegExp;
 
-  constructor({ distinctive, ordinary }: KnownPasswords) {
-    for (const password of [...distinctive, ...ordinary]) this.#ofPassword(password);
-    this.#anywhere = new RegExp(anyOf(distinctive.flatMap(spellingsOf)), 'g');
+  /** @param kept the passwords that stay as they are, as the placeholders of an earlier export do */
+  constructor({ distinctive, ordinary }: KnownPasswords, kept: readonly string[] = []) {
+    const all = [...distinctive, ...ordinary];
+    for (const password of [...kept, ...all.filter((one) => IS_PLACEHOLDER.test(one))])
+      this.#byHash.set(sha256(password), password);
+    for (const password of all) this.#ofPassword(password);
+    const replaced = distinctive.filter((password) => this.#ofPassword(password) !== password);
+    this.#anywhere = new RegExp(anyOf(replaced.flatMap(spellingsOf)), 'g');
   }
 
-  inRun<Run extends RunInputs>(run: Run): Run {
-    const setup = this.#positions.inSetup(run.setup);
-    return { ...run, setup, inputs: this.#positions.inInputs(run.inputs) };
+  /** @param data a run, or any other plain data */
+  inData<Data>(data: Data): Data {
+    return mapPasswords(data, this.#positions);
   }
 
-  /** Call `inRun` first, so that renamed commands are recognized. */
+  /** Call `inData` first, so that renamed commands are recognized. */
   inCommand(argv: readonly string[]): readonly string[] {
     return this.#positions.inCommand(argv);
   }
 
   #replace(text: string, role: TextRole): string {
     if (role === 'hash') return sha256(this.#ofHash(text, USUAL_LENGTH));
-    if (role === 'password' || role === 'command') return this.#ofPassword(text);
-    // A program is passed here after the passwords in its URLs have already been replaced.
+    if (role === 'mention') return this.#byHash.get(sha256(text)) ?? text;
+    if (role === 'command') return this.#ofPassword(text);
+    // Two rules can find one password, so it may have been replaced already.
     const replace = (password: string): string =>
-      this.#isPlaceholder(password) ? password : this.#ofPassword(password);
+      this.#isPlaceholder(password)
+        ? password
+        : (this.#byHash.get(sha256(toBytes(password))) ?? this.#ofPassword(password));
+    if (role === 'password') return text && replace(text);
     const replaced = mapUrlPasswords(text, replace).replaceAll(this.#anywhere, replace);
     this.hasChangedData ||= replaced !== text;
     return replaced;
@@ -66,6 +78,8 @@ export class Placeholders {
     // Only a search for a very short password uses up the numbers, and its later guesses are wrong.
     const placeholder = digits.length > length ? 'z'.repeat(length) : digits.padStart(length, 'x');
     this.#countByLength.set(length, count);
+    const isKept = this.#byHash.get(sha256(placeholder)) === placeholder;
+    if (isKept && digits.length <= length) return this.#ofHash(hash, length);
     this.#byHash.set(hash, placeholder);
     return placeholder;
   }
@@ -73,6 +87,6 @@ export class Placeholders {
 
 /** A password inside a value may be escaped for a URL, for JSON or for JavaScript. */
 function spellingsOf(password: string): readonly string[] {
-  const inUrl = encodeURIComponent(decodeUtf8Lossily(password, false));
-  return [inUrl, ...escapedSpellings(password)];
+  const text = decodeUtf8Lossily(password, false);
+  return [encodeURIComponent(text), text, ...escapedSpellings(password)];
 }

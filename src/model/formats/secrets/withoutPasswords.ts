@@ -4,15 +4,17 @@
  */
 import { sha256 } from '../../base/sha256.ts';
 import type { RunSetup } from '../../protocol/RunSetup.ts';
+import { mapPasswords } from './mapPasswords.ts';
 import { PasswordPositions } from './PasswordPositions.ts';
 
 export function withoutPasswords(setup: RunSetup): RunSetup {
   /** The key is the SHA-256 hash, which is all that some ACL rules give. */
   const placeholders = new Map<string, string>();
-  return new PasswordPositions((text, role) => {
-    if (role === 'name' || role === 'data') return text;
+  const positions = new PasswordPositions((text, role) => {
+    if (role === 'name' || role === 'data' || role === 'mention') return text;
     const hash = role === 'hash' ? text : sha256(text);
     if (!placeholders.has(hash)) placeholders.set(hash, `placeholder-${placeholders.size + 1}`);
     return placeholders.get(hash) as string;
-  }).inSetup(setup);
+  });
+  return mapPasswords(setup, positions);
 }

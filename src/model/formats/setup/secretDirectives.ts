@@ -5,6 +5,8 @@
 export const SECRET_NAME = String.raw`(?:req[\w-]{0,40}pas\w*|(?:master|primary)[-_]?(?:a\w+|user)|(?:[\w-]+[-_])?pass(?:word|wd)?)`;
 /** Matches the end of the name of a key, a variable or an option that holds a password. */
 export const PASSWORD_KEY = String.raw`(?:pass(?:word|wd|phrase)?|[_.-]pwd?|auth|token|_secret(?:_key)?)`;
+/** Matches the end of the name of a key or a field in which a command stores a password. */
+export const PASSWORD_FIELD = String.raw`(?:pass(?:word|wd|phrase)|pwd|secret|api[_-]?key)`;
 const SECRET_DIRECTIVE = new RegExp(
   `(?:^| )${SECRET_NAME}(?: |$)|^(?:user|rename-command)\\b`,
   'i',

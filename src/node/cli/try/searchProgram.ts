@@ -79,7 +79,7 @@ function hideInTrials<Report>(report: Report, hide: (text: string) => string): R
 
 async function linkToTrial(real: RunSetup, trial: Trial): Promise<string | null> {
   const run = { setup: real, inputs: trial.inputs, atUs: trial.atUs };
-  const { setup, inputs, atUs } = new Placeholders(findPasswords(run)).inRun(run);
+  const { setup, inputs, atUs } = new Placeholders(findPasswords(run)).inData(run);
   await loadQuickJsInNode();
   const sandbox = Sandbox.ofSetup(engineApi, setup);
   sandbox.schedule(inputs);

@@ -73,7 +73,7 @@ function sharedRun(live: LiveWorld, vocabulary: string): Result<LiveRun, Request
     return ok({ ...run, hash: engine.hashWorld(world) });
   const placeholders = new Placeholders(passwords);
   // The state's hash would let a reader test guesses of a password. The page still compares the outcome.
-  const replaced = { ...placeholders.inRun(run), hash: '' };
+  const replaced = { ...placeholders.inData(run), hash: '' };
   const isSame = !placeholders.hasChangedData || reachesOutcome(live, replaced);
   return isSame ? ok(replaced) : fail(NEEDS_PASSWORD);
 }

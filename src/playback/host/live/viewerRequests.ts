@@ -96,6 +96,7 @@ const HANDLERS: { readonly [K in RequestName]?: Handler<K> } = {
   'run.address': refuse(NO_OPEN),
   'run.file': refuse(NO_OPEN),
   'run.hash': refuse(NO_OPEN),
+  'run.behaviour': refuse(NO_OPEN),
   'branch.switch': refuse(NO_OPEN),
   'branch.tree': refuse(NO_OPEN),
   'debug.crash': refuse(NO_OPEN),

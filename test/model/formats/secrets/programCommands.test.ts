@@ -62,7 +62,7 @@ test.each([
   const base = expandSetup({ ...DEFAULT_SETUP, config: { requirepass: 'abc' } });
   const workload = { ...base.workload, application: { source } };
   const run = { setup: { ...base, workload } as RunSetup, inputs: [] };
-  const { setup } = new Placeholders(findPasswords(run)).inRun(run);
+  const { setup } = new Placeholders(findPasswords(run)).inData(run);
   expect(setup.config['requirepass']).toBe('xx1');
   expect(setup.workload.application?.source).toBe(expected);
 });

@@ -6,6 +6,7 @@ import {
 } from '../../../../content/lessons/rendering/lessonOfRange.ts';
 import { SECOND_US } from '../../../../model/base/timeUnits.ts';
 import type { Moment } from '../../../../model/protocol/moments/Moment.ts';
+import type { PairedRun } from '../../../../model/protocol/RunPair.ts';
 import type { RunPosition } from '../../../../model/protocol/RunPosition.ts';
 import { askHost } from '../../../store/link/link.ts';
 import { readOpenRun } from '../../../store/readOpenRun.ts';
@@ -27,16 +28,16 @@ interface Recording {
 }
 
 /** Makes the video of a period of the open run, which must be paused. */
-export function RunVideo(): ReactNode {
+export function RunVideo({ masked }: { readonly masked: PairedRun | null }): ReactNode {
   const t = useT();
   const [recording, setRecording] = useState<Recording | Error>();
-  useEffect(() => void readRecording(t).then(setRecording, setRecording), [t]);
+  useEffect(() => void readRecording(masked, t).then(setRecording, setRecording), [masked, t]);
   if (recording === undefined) return <Preview>{null}</Preview>;
   if (recording instanceof Error) return <Failure why={recording.message} />;
   return <RangeVideo {...recording} />;
 }
 
-async function readRecording(t: T): Promise<Recording> {
+async function readRecording(masked: PairedRun | null, t: T): Promise<Recording> {
   const open = await readOpenRun();
   const { summary, isLive } = runStore.getState();
   if (open === null || summary === null || isLive) throw new Error(t('export.live'));
@@ -45,7 +46,7 @@ async function readRecording(t: T): Promise<Recording> {
   const ranges = listRanges(latestSummary(summary), zoom, t);
   if (ranges.length === 0) throw new Error(t('export.notStarted'));
   const view = document.querySelector('[data-testid="mesh"]')?.clientWidth ? 'mesh' : 'overview';
-  return { run: open.run, moments, ranges, view };
+  return { run: { ...open.run, ...masked }, moments, ranges, view };
 }
 
 const EDGES = ['fromUs', 'toUs'] as const;

@@ -1,7 +1,8 @@
 import { useEffect, useState, type ReactNode } from 'react';
+import type { PairedRun } from '../../../../model/protocol/RunPair.ts';
 import { download } from '../../../files/download.ts';
 import { refreshSummary } from '../../../store/refreshSummary.ts';
-import { runStore } from '../../../store/run.ts';
+import { inputsOfBranch, runStore } from '../../../store/run.ts';
 import { whenShownPartsLoaded } from '../../../ui/lazy.tsx';
 import { embeddedFonts } from '../../../ui/picture/embeddedFonts.ts';
 import { imageFile, type ImageFormat, type Picture } from '../../../ui/picture/Picture.ts';
@@ -11,12 +12,13 @@ import { useT, type T } from '../../shared/language/useT.ts';
 import styles from './Export.module.css';
 import { Failure, PictureImage, Preview } from './Preview.tsx';
 import { SaveButtons } from './SaveButtons.tsx';
+import { withoutShownPasswords } from './withoutShownPasswords.ts';
 
 /** Shows and saves a picture of everything below the top bar. The open run must be paused. */
-export function ScreenPicture(): ReactNode {
+export function ScreenPicture({ masked }: { readonly masked: PairedRun | null }): ReactNode {
   const t = useT();
   const [picture, setPicture] = useState<Picture | Error>();
-  useEffect(() => void takePicture(t).then(setPicture, setPicture), [t]);
+  useEffect(() => void takePicture(masked !== null, t).then(setPicture, setPicture), [masked, t]);
   if (picture instanceof Error) return <Failure why={picture.message} />;
   const save = async (format: ImageFormat): Promise<void> => {
     const name = `slotscope-${runStore.getState().setup?.seed ?? 0}.${format}`;
@@ -33,12 +35,14 @@ export function ScreenPicture(): ReactNode {
   );
 }
 
-async function takePicture(t: T): Promise<Picture> {
+async function takePicture(hidesPasswords: boolean, t: T): Promise<Picture> {
   // The dialog has just moved the run to make its link, and back again.
   const [fonts] = await Promise.all([embeddedFonts(), refreshSummary()]);
   await whenShownPartsLoaded();
   const screen = document.getElementById('main') as HTMLElement;
   const moving = screen.getAnimations({ subtree: true });
   for (const animation of moving) if (animation instanceof CSSTransition) animation.finish();
-  return slideOf(screen, describeSimulation(t), fonts);
+  const draw = (): Picture => slideOf(screen, describeSimulation(t), fonts);
+  if (!hidesPasswords) return draw();
+  return withoutShownPasswords(screen, [runStore.getState().setup, inputsOfBranch()], draw);
 }

@@ -29,7 +29,6 @@ export const chinese: Translated<typeof english> = {
   print: '打印为 PDF',
   action: '下一步操作：{{action}}',
   screen: '图片显示此对话框后面的页面。',
-  secret: '本次运行包含密码或其他机密，它们可能出现在命令或文件中。分享之前请先检查结果。',
   failed: '导出失败。{{why}}',
   missed: '本次运行没有到达课程的第 {{step}} 步。',
   noRenderer: '页面无法在 iframe 中加载自身。请检查网络连接，并确认服务器允许同一站点的 iframe。',

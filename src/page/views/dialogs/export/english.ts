@@ -26,8 +26,6 @@ export const english = {
   print: 'Print as PDF',
   action: 'Next action: {{action}}',
   screen: 'The picture shows the page as it is behind this dialog.',
-  secret:
-    'This run contains a password or another secret, which may be visible in a command or a file. Look at the result before you share it.',
   failed: 'The export failed. {{why}}',
   missed: 'The run does not reach step {{step}} of the lesson.',
   noRenderer:

@@ -1,5 +1,4 @@
 import { useT } from '../../shared/language/useT.ts';
-import { SecretNote } from './SecretNote.tsx';
 import styles from './ShareDialog.module.css';
 import { STARTS, startTimeOf } from './shareFrom.ts';
 import type { RunToShare } from './useSharedRun.ts';
@@ -9,7 +8,6 @@ export function RunOpening({ run }: { readonly run: RunToShare }) {
   const t = useT();
   return (
     <>
-      <SecretNote hasSecret={run.hasSecret} />
       <label className={styles.label} htmlFor="share-title">
         {t('share.name')}
       </label>

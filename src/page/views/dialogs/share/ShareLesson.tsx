@@ -9,7 +9,9 @@ import { LessonSlides, LessonVideo } from '../export/forms.ts';
 import { FormChoice } from './FormChoice.tsx';
 import { EmbedCode } from './ForSlides.tsx';
 import { LinkField } from './LinkField.tsx';
-import { SecretNote } from './SecretNote.tsx';
+import { LESSON_RULE } from '../../../store/maskingRules.ts';
+import { PasswordChoice } from '../../shared/passwords/PasswordChoice.tsx';
+import { usePasswords } from '../../shared/passwords/usePasswords.ts';
 import styles from './ShareDialog.module.css';
 import { useSharedLesson, type SharedLesson } from './useSharedLesson.ts';
 import { HtmlFileForm } from './HtmlFileForm.tsx';
@@ -17,6 +19,8 @@ import { LinkLimits } from './LinkLimits.tsx';
 
 interface FormProps {
   readonly shared: SharedLesson;
+  /** The lesson with its real passwords, for the assignment form, which has its own choice. */
+  readonly original: Lesson;
   /** Switches to the HTML file. */
   readonly onFile: () => void;
 }
@@ -37,22 +41,31 @@ interface ShareLessonProps {
 
 export function ShareLesson({ lesson, isBuiltIn }: ShareLessonProps) {
   const [form, setForm] = useState<keyof typeof FORMS>('link');
-  const shared = useSharedLesson(lesson, isBuiltIn);
+  const passwords = usePasswords(isBuiltIn ? null : lesson, LESSON_RULE);
+  const chosen = isBuiltIn ? lesson : passwords.shared;
+  const shared = useSharedLesson(chosen ?? lesson, isBuiltIn);
   const Form = FORMS[form];
   // A challenge has no steps that play by themselves.
   const { video: _video, slides: _slides, ...unplayed } = FORMS;
   return (
     <>
       <FormChoice forms={lesson.challenge ? unplayed : FORMS} value={form} onChange={setForm} />
-      <SecretNote hasSecret={shared.hasSecret} isPictured={form === 'video' || form === 'slides'} />
-      <Form shared={shared} onFile={() => setForm('file')} />
+      <PasswordChoice passwords={passwords} />
+      {chosen && (
+        <Form
+          key={passwords.state}
+          shared={shared}
+          original={lesson}
+          onFile={() => setForm('file')}
+        />
+      )}
     </>
   );
 }
 
-function LessonLink({ shared, onFile }: FormProps) {
+function LessonLink({ shared, original, onFile }: FormProps) {
   const t = useT();
-  const { lesson, link, title, hasSecret, isBuiltIn } = shared;
+  const { lesson, link, title, isBuiltIn } = shared;
   if (shared.isTooLong) return <NoLink shared={shared} onFile={onFile} />;
   const count = lesson.steps.length;
   return (
@@ -61,12 +74,12 @@ function LessonLink({ shared, onFile }: FormProps) {
         link={link}
         note={t(link ? 'share.steps' : 'share.waiting', { count, length: link.length })}
       >
-        <LargeQrCode address={link} title={title} hasSecret={hasSecret}>
+        <LargeQrCode address={link} title={title}>
           <Button disabled={link === ''}>{t('lesson.qrShow')}</Button>
         </LargeQrCode>
         {!isBuiltIn && (
           <>
-            <Button onClick={() => assignOwnLesson(lesson, title)}>{t('share.assign')}</Button>
+            <Button onClick={() => assignOwnLesson(original, title)}>{t('share.assign')}</Button>
             <Button onClick={() => saveLessonFile(lesson)}>{t('share.save')}</Button>
           </>
         )}
@@ -86,7 +99,7 @@ function LessonEmbed({ shared, onFile }: FormProps) {
   );
 }
 
-function NoLink({ shared, onFile }: FormProps) {
+function NoLink({ shared, onFile }: Omit<FormProps, 'original'>) {
   const t = useT();
   return (
     <div className={styles.foot}>

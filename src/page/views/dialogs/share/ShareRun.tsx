@@ -9,7 +9,7 @@ import { FormChoice } from './FormChoice.tsx';
 import { EmbedCode } from './ForSlides.tsx';
 import { LinkField } from './LinkField.tsx';
 import { RunOpening } from './RunOpening.tsx';
-import { SecretNote } from './SecretNote.tsx';
+import { PasswordChoice } from '../../shared/passwords/PasswordChoice.tsx';
 import styles from './ShareDialog.module.css';
 import { findShownView } from './shownView.ts';
 import { useSharedRun, type RunToShare } from './useSharedRun.ts';
@@ -38,13 +38,14 @@ const FORMS = {
 export function ShareRun() {
   const t = useT();
   const [form, setForm] = useState<keyof typeof FORMS>('link');
-  const run = useSharedRun();
+  const { run, passwords } = useSharedRun();
   const Form = FORMS[form];
   return (
     <>
       <FormChoice forms={FORMS} value={form} onChange={setForm} />
+      <PasswordChoice passwords={passwords} />
       {run === null ? (
-        <p className={styles.quiet}>{t('share.waiting')}</p>
+        passwords.state !== 'asking' && <p className={styles.quiet}>{t('share.waiting')}</p>
       ) : (
         <Form run={run} onFile={() => setForm('file')} />
       )}
@@ -53,14 +54,9 @@ export function ShareRun() {
 }
 
 /** Wraps a form that makes pictures of the run, once the run is back at the time at which it was paused. */
-function pictured(Form: ComponentType): ComponentType<FormProps> {
+function pictured(Form: ComponentType<Pick<RunToShare, 'masked'>>): ComponentType<FormProps> {
   return function Pictured({ run }) {
-    return (
-      <>
-        <SecretNote hasSecret={run.hasSecret} isPictured />
-        {run.isReady && <Form />}
-      </>
-    );
+    return run.isReady && <Form masked={run.masked} />;
   };
 }
 
@@ -79,7 +75,7 @@ function RunLink({ run, onFile }: FormProps) {
     <>
       <RunOpening run={run} />
       <LinkField link={link} note={`${state} ${t('share.paused')}`}>
-        <Button disabled={link === ''} onClick={() => void saveRunFile()}>
+        <Button disabled={link === ''} onClick={() => void saveRunFile(run.masked)}>
           {t('share.save')}
         </Button>
       </LinkField>
@@ -105,7 +101,7 @@ function RunHtmlFile({ run }: FormProps) {
     const { setup } = runStore.getState();
     const inputs = inputsOfBranch();
     const servers = serversInUse(runStore.getState());
-    const file = await runFileFrom(run.start, run.nowUs);
+    const file = await runFileFrom(run.start, run.nowUs, run.masked);
     if (!file.ok) throw new Error(file.error.text);
     assert(setup !== null, 'a run is open');
     return { run: { setup, inputs }, text: file.value, title: run.title.trim(), panel, servers };
@@ -124,15 +120,12 @@ function NoLink({ run, error, onFile }: FormProps & { readonly error: RequestErr
   if (error.code !== 'linkTooLong')
     return <p role="alert">{t('share.failed', { text: error.text })}</p>;
   return (
-    <>
-      <SecretNote hasSecret={run.hasSecret} />
-      <div className={styles.foot}>
-        <span>{t('share.tooLong')}</span>
-        <Button onClick={() => void saveRunFile()}>{t('share.save')}</Button>
-        <Button look="strong" onClick={onFile}>
-          {t('share.toFile')}
-        </Button>
-      </div>
-    </>
+    <div className={styles.foot}>
+      <span>{t('share.tooLong')}</span>
+      <Button onClick={() => void saveRunFile(run.masked)}>{t('share.save')}</Button>
+      <Button look="strong" onClick={onFile}>
+        {t('share.toFile')}
+      </Button>
+    </div>
   );
 }

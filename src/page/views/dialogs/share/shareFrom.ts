@@ -4,6 +4,7 @@
  */
 import { isUserFault } from '../../../../model/protocol/isUserFault.ts';
 import type { Answer, RequestError } from '../../../../model/protocol/messages.ts';
+import type { PairedRun } from '../../../../model/protocol/RunPair.ts';
 import type { TraceEvent } from '../../../../model/protocol/Trace.ts';
 import { requestOrNotify } from '../../../store/actions.ts';
 import { askHost } from '../../../store/link/link.ts';
@@ -16,6 +17,8 @@ export type ShareStart = (typeof STARTS)[number];
 
 export interface Shared {
   readonly start: ShareStart;
+  /** The run with placeholders for its passwords, or null for the run as it is. */
+  readonly masked: PairedRun | null;
   readonly link: string;
   readonly error: RequestError | null;
 }
@@ -89,31 +92,37 @@ export function resumeAfterSharing(): void {
 export function shareFrom(
   start: ShareStart,
   nowUs: number,
+  masked: Shared['masked'],
   isWanted: () => boolean,
 ): Promise<Shared | null> {
   return inTurn(async () => {
     if (!isWanted()) return null;
-    const link = await askAtStart('run.link', start, nowUs);
-    if (!link.ok) return { start, link: '', error: link.error };
+    const link = await askAtStart('run.link', start, nowUs, masked);
+    if (!link.ok) return { start, masked, link: '', error: link.error };
     const address = `${location.href.split('#')[0] ?? ''}#${link.value}`;
-    return { start, link: address, error: null };
+    return { start, masked, link: address, error: null };
   });
 }
 
 /** Returns the JSON file of the run, which opens at the chosen time. */
-export function runFileFrom(start: ShareStart, nowUs: number): Promise<Answer<string>> {
-  return inTurn(() => askAtStart('run.file', start, nowUs));
+export function runFileFrom(
+  start: ShareStart,
+  nowUs: number,
+  masked: Shared['masked'],
+): Promise<Answer<string>> {
+  return inTurn(() => askAtStart('run.file', start, nowUs, masked));
 }
 
 async function askAtStart(
   name: 'run.link' | 'run.file',
   start: ShareStart,
   nowUs: number,
+  masked: Shared['masked'],
 ): Promise<Answer<string>> {
   const run = openRun();
   const atUs = startTimeOf(start, nowUs) ?? nowUs;
   if (atUs !== nowUs) await askHost('transport.seek', { atUs });
-  const answer = await askHost(name, null);
+  const answer = await askHost(name, masked);
   if (atUs !== nowUs && run === openRun()) await askHost('transport.seek', { atUs: nowUs });
   return answer;
 }

@@ -1,8 +1,10 @@
 import { useEffect, useState } from 'react';
-import { containsSecret } from '../../../../model/formats/containsSecret.ts';
 import type { RequestError } from '../../../../model/protocol/messages.ts';
+import type { PairedRun } from '../../../../model/protocol/RunPair.ts';
 import { titleOfResult } from '../../../../text/sentences/runResult/titleOfResult.ts';
-import { inputsOfBranch, useRun } from '../../../store/run.ts';
+import { RUN_RULE } from '../../../store/maskingRules.ts';
+import { readOpenRun } from '../../../store/readOpenRun.ts';
+import { usePasswords, type Passwords } from '../../shared/passwords/usePasswords.ts';
 import { useT } from '../../shared/language/useT.ts';
 import { useRunResult } from '../../shared/runData/useRunResult.ts';
 import {
@@ -29,43 +31,51 @@ export interface RunToShare {
   /** It is empty until the link for `start` has been made, and after an error. */
   readonly link: string;
   readonly error: RequestError | null;
-  readonly hasSecret: boolean;
+  readonly masked: Shared['masked'];
 }
 
-/**
- * Keeps the run paused, so that the link and the screen refer to the same moment.
- *
- * @returns null until the first link has been made
- */
-export function useSharedRun(): RunToShare | null {
+interface RunSharing {
+  /** It is null until the first link with the chosen kind of passwords has been made. */
+  readonly run: RunToShare | null;
+  readonly passwords: Passwords<PairedRun>;
+}
+
+/** Keeps the run paused, so that the link and the screen refer to the same moment. */
+export function useSharedRun(): RunSharing {
   const t = useT();
   const [shared, setShared] = useState<Shared | null>(null);
   const [start, setStart] = useState<ShareStart | null>(null);
   const [typedTitle, setTitle] = useState<string | null>(null);
   const [nowUs, setNowUs] = useState(0);
   const result = useRunResult();
-  const hasSecret = containsSecret([useRun((run) => run.setup), inputsOfBranch()]);
+  const [open, setOpen] = useState<PairedRun | null>(null);
+  const passwords = usePasswords(open, RUN_RULE);
+  const masked = passwords.state === 'placeholders' ? passwords.shared : null;
+  const isDecided = masked !== null || passwords.state === 'none' || passwords.state === 'real';
   useEffect(() => {
-    void pauseForSharing().then((pausedAtUs) => {
+    void pauseForSharing().then(async (pausedAtUs) => {
+      setOpen((await readOpenRun())?.run ?? null);
       setNowUs(pausedAtUs);
       setStart(startTimeOf('fault', pausedAtUs) === null ? 'now' : 'fault');
     });
     return resumeAfterSharing;
   }, []);
   useEffect(() => {
-    if (start === null) return;
+    if (start === null || !isDecided) return;
     let isStale = false;
     const isWanted = (): boolean => !isStale;
-    void shareFrom(start, nowUs, isWanted).then((made) => made && isWanted() && setShared(made));
+    void shareFrom(start, nowUs, masked, isWanted).then(
+      (made) => made && isWanted() && setShared(made),
+    );
     return () => {
       isStale = true;
     };
-  }, [start, nowUs]);
-  if (shared === null || start === null) return null;
+  }, [start, nowUs, masked, isDecided]);
+  if (shared?.masked !== masked || start === null || !isDecided) return { run: null, passwords };
   const title = typedTitle ?? (result ? titleOfResult(t, result) : '');
   const query = title.trim() === '' ? '' : `?title=${encodeURIComponent(title.trim())}`;
   const isReady = shared.start === start;
-  return {
+  const run = {
     title,
     setTitle,
     isTitlePending: result === undefined,
@@ -75,6 +85,7 @@ export function useSharedRun(): RunToShare | null {
     isReady,
     link: isReady && shared.error === null ? shared.link + query : '',
     error: shared.error,
-    hasSecret,
+    masked,
   };
+  return { run, passwords };
 }

@@ -1,5 +1,7 @@
 import { useEffect, useState } from 'react';
-import { containsSecret } from '../../../../model/formats/containsSecret.ts';
+import { resultRule } from '../../../store/maskingRules.ts';
+import { PasswordChoice } from '../../shared/passwords/PasswordChoice.tsx';
+import { usePasswords } from '../../shared/passwords/usePasswords.ts';
 import { download } from '../../../files/download.ts';
 import { writeResult } from '../../../../model/formats/homework/resultText.ts';
 import type { StudentResult } from '../../../../model/formats/homework/StudentResult.ts';
@@ -20,7 +22,10 @@ interface OwnResultProps {
 /** Shows the text of the student's result, with buttons that copy and download it. */
 export function OwnResult({ scope, takesFocus }: OwnResultProps) {
   const t = useT();
-  const { result, text } = useResult(scope);
+  const result = useResult(scope);
+  const [rule] = useState(() => resultRule(scope.exercises.map(({ lesson }) => lesson)));
+  const passwords = usePasswords(result, rule);
+  const text = useResultText(passwords.shared);
   const solved = result.works.flatMap((work) => (work.claimsSolved ? work.exercise : []));
   const hasOpenLesson = scope.exercises.some(
     ({ lesson }) => !lesson.challenge && !solved.includes(lesson.name),
@@ -29,7 +34,7 @@ export function OwnResult({ scope, takesFocus }: OwnResultProps) {
     <div className={styles.stack}>
       <p>{t('handIn.contents', { solved: solved.length, of: scope.exercises.length })}</p>
       {hasOpenLesson && <p className={styles.quiet}>{t('handIn.unfinished')}</p>}
-      {containsSecret(result.works) && <p role="note">{t('notices.secrets')}</p>}
+      <PasswordChoice passwords={passwords} />
       <div className={styles.buttons}>
         <Button
           look={takesFocus ? 'strong' : 'plain'}
@@ -52,19 +57,26 @@ export function OwnResult({ scope, takesFocus }: OwnResultProps) {
   );
 }
 
-/** The text is prepared in advance, because Safari allows copying only during the click. */
-function useResult(scope: ResultScope): { readonly result: StudentResult; readonly text: string } {
+function useResult(scope: ResultScope): StudentResult {
   const revision = useWorkRevision();
-  const collect = () => ({ revision, result: ownResult(scope), text: '' });
+  const collect = () => ({ revision, result: ownResult(scope) });
   const [collected, setCollected] = useState(collect);
   if (collected.revision !== revision) setCollected(collect());
-  const { result } = collected;
+  return collected.result;
+}
+
+/** The text is prepared in advance, because Safari allows copying only during the click. */
+function useResultText(result: StudentResult | null): string {
+  const [made, setMade] = useState<{ readonly result: StudentResult; readonly text: string }>();
   useEffect(() => {
-    void writeResult(result).then((text) =>
-      setCollected((latest) => (latest.result === result ? { ...latest, text } : latest)),
-    );
+    if (result === null) return;
+    let isStale = false;
+    void writeResult(result).then((text) => isStale || setMade({ result, text }));
+    return () => {
+      isStale = true;
+    };
   }, [result]);
-  return collected;
+  return made?.result === result ? made.text : '';
 }
 
 function save(text: string, { name }: StudentResult): void {

@@ -1,7 +1,6 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { NAME_CHARS_MAX } from '../../../../model/formats/homework/Assignment.ts';
-import { containsSecret } from '../../../../model/formats/containsSecret.ts';
 import {
   carriedCopyOf,
   writeCarryingLink,
@@ -9,7 +8,6 @@ import {
 } from '../../../../model/formats/homework/carriedLessons.ts';
 import type { Lesson } from '../../../../model/formats/lessons/Lesson.ts';
 import { readLesson } from '../../../../model/formats/lessons/readLesson.ts';
-import { lessonContents } from '../../../../model/formats/lessons/recordedBranches.ts';
 import type { Answer } from '../../../../model/protocol/messages.ts';
 import { linkOnPage } from '../../../../model/formats/runs/link.ts';
 import { useT } from '../../shared/language/useT.ts';
@@ -20,6 +18,9 @@ import { keepCarried } from '../../../store/homework/carriedLessons.ts';
 import { assignmentFormStore } from '../../../store/homework/openHomework.ts';
 import { layoutStore } from '../../../store/layout.ts';
 import { listDrafts } from '../../../store/lessonEditor/drafts.ts';
+import { LESSONS_RULE } from '../../../store/maskingRules.ts';
+import { PasswordChoice } from '../../shared/passwords/PasswordChoice.tsx';
+import { usePasswords } from '../../shared/passwords/usePasswords.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Modal } from '../../../ui/Modal.tsx';
 import shared from '../handIn/HandIn.module.css';
@@ -38,12 +39,6 @@ export function AssignmentForm() {
     assignmentFormStore.setState({
       chosen: chosen.includes(name) ? chosen.filter((one) => one !== name) : [...chosen, name],
     });
-  const carrying = useMemo(() => {
-    const lessons = own.map(carriedCopyOf);
-    const builtIn = EXERCISES.filter(({ name }) => chosen.includes(name));
-    const exercises = [...new Set([...lessons, ...builtIn].map(({ name }) => name))];
-    return { assignment: { title: title.trim().slice(0, NAME_CHARS_MAX), exercises }, lessons };
-  }, [title, chosen, own]);
   return (
     <Modal
       open={isOpen}
@@ -81,7 +76,7 @@ export function AssignmentForm() {
           </fieldset>
         ))}
       </div>
-      <Link carrying={carrying} />
+      <Link {...{ title, chosen, own }} />
     </Modal>
   );
 }
@@ -137,17 +132,32 @@ function useLink(carrying: CarryingAssignment): Answer<string> | null {
   return made?.of === carrying ? made.link : null;
 }
 
-function Link({ carrying }: { readonly carrying: CarryingAssignment }) {
+interface LinkProps {
+  readonly title: string;
+  readonly chosen: readonly string[];
+  readonly own: readonly Lesson[];
+}
+
+function Link({ title, chosen, own }: LinkProps) {
   const t = useT();
-  const { assignment, lessons } = carrying;
-  const made = useLink(carrying);
+  const passwords = usePasswords(own, LESSONS_RULE);
+  const { shared: carried } = passwords;
+  const carrying = useMemo(() => {
+    const lessons = (carried ?? []).map(carriedCopyOf);
+    const builtIn = EXERCISES.filter(({ name }) => chosen.includes(name));
+    const exercises = [...new Set([...lessons, ...builtIn].map(({ name }) => name))];
+    return { assignment: { title: title.trim().slice(0, NAME_CHARS_MAX), exercises }, lessons };
+  }, [title, chosen, carried]);
+  const { assignment } = carrying;
+  const written = useLink(carrying);
+  const made = carried && written;
   const obstacle =
-    assignment.exercises.length === 0 ? 'chooseOne' : made?.ok === false && 'tooLong';
+    carried && assignment.exercises.length === 0 ? 'chooseOne' : made?.ok === false && 'tooLong';
   const whyNot = obstacle ? t(`homework.${obstacle}`) : made === null ? t('share.waiting') : null;
   const link = made?.ok && !obstacle ? linkOnPage(location.href, made.value) : '';
-  const hasSecret = useMemo(() => containsSecret(lessons.map(lessonContents)), [lessons]);
   return (
     <div className={styles.link}>
+      <PasswordChoice passwords={passwords} />
       <input
         className={shared.text}
         readOnly
@@ -162,11 +172,6 @@ function Link({ carrying }: { readonly carrying: CarryingAssignment }) {
       <Button whyNot={whyNot} onClick={() => void showAssignment(assignment)}>
         {t('homework.preview')}
       </Button>
-      {hasSecret && (
-        <p className={shared.warning} role="note">
-          {t('notices.secrets')}
-        </p>
-      )}
     </div>
   );
 }

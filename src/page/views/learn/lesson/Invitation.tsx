@@ -7,6 +7,10 @@ import { writeLessonAddress, writeLinkAddress } from '../../../store/lesson/less
 import { Button } from '../../../ui/Button.tsx';
 import { IconButton } from '../../../ui/IconButton.tsx';
 import { useLocalized } from '../../shared/labels/useLocalized.ts';
+import { LESSON_RULE } from '../../../store/maskingRules.ts';
+import { PasswordChoice } from '../../shared/passwords/PasswordChoice.tsx';
+import { useEncodedLesson } from '../../shared/qr/useEncodedLesson.ts';
+import { usePasswords } from '../../shared/passwords/usePasswords.ts';
 import { LargeQrCode } from '../../shared/qr/LargeQrCode.tsx';
 import { QrCode } from '../../shared/qr/QrCode.tsx';
 import { reachOf } from '../../shared/qr/reachOf.ts';
@@ -65,16 +69,16 @@ export function OwnInvitation() {
   const t = useT();
   const localize = useLocalized();
   const isPresenting = useLayout((layout) => layout.isPresenting);
-  const state = useLesson((open) => open.state);
-  const supplied = useLesson((open) => open.supplied);
-  if (!isPresenting || state === null || supplied?.lesson !== state.lesson) return null;
-  const { link, hasSecret } = supplied;
-  if (link === null || HTML_FILE !== null) return null;
+  const state = useLesson((open) => (open.isUserSupplied ? open.state : null));
+  const isOffered = isPresenting && state !== null && HTML_FILE === null;
+  const passwords = usePasswords(isOffered ? state.lesson : null, LESSON_RULE);
+  const link = useEncodedLesson(passwords.shared);
+  if (!isOffered) return null;
   return (
     <LargeQrCode
-      address={link && addressOf(writeLinkAddress(link, state))}
+      address={link && (link.ok ? addressOf(writeLinkAddress(link.value, state)) : '')}
       title={localize(state.lesson.title)}
-      hasSecret={hasSecret}
+      choice={<PasswordChoice passwords={passwords} />}
     >
       <Button look="quiet">
         <QrIcon size={16} aria-hidden />

@@ -11,18 +11,19 @@ const NOTES = {
 } as const;
 
 interface LargeQrCodeProps {
-  /** The URL, or an empty string if the lesson is too long for a link. */
-  readonly address: string;
+  /** The URL. It is empty if the lesson is too long for a link, and null until it is known. */
+  readonly address: string | null;
   readonly title: string;
-  readonly hasSecret: boolean;
+  /** The choice of passwords, if no dialog has offered it already. */
+  readonly choice?: ReactNode;
   /** The button that opens the code. */
   readonly children: ReactNode;
 }
 
 /** A link that holds a whole lesson has a dense QR code, which a phone reads only if it fills the screen. */
-export function LargeQrCode({ address, title, hasSecret, children }: LargeQrCodeProps) {
+export function LargeQrCode({ address, title, choice, children }: LargeQrCodeProps) {
   const t = useT();
-  const fits = address !== '' && address.length <= QR_CHARS_MAX;
+  const fits = address !== null && address !== '' && address.length <= QR_CHARS_MAX;
   return (
     <FullScreenDialog
       trigger={children}
@@ -30,9 +31,11 @@ export function LargeQrCode({ address, title, hasSecret, children }: LargeQrCode
       title={title}
       closeLabel={t('app.close')}
     >
-      {!fits && <p role="alert">{t('lesson.qrTooLong', { max: QR_CHARS_MAX })}</p>}
+      {!fits && address !== null && (
+        <p role="alert">{t('lesson.qrTooLong', { max: QR_CHARS_MAX })}</p>
+      )}
       {fits && <p>{t(NOTES[reachOf(location.hostname)])}</p>}
-      {fits && hasSecret && <p role="note">{t('notices.secrets')}</p>}
+      {choice}
     </FullScreenDialog>
   );
 }

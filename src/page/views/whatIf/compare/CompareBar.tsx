@@ -14,6 +14,8 @@ import { Button } from '../../../ui/Button.tsx';
 import { DropItem, DropMenu } from '../../../ui/DropMenu.tsx';
 import { IconButton } from '../../../ui/IconButton.tsx';
 import { LiveText } from '../../../ui/LiveText.tsx';
+import { PAIR_RULE } from '../../../store/maskingRules.ts';
+import { useExport } from '../../shared/passwords/useExport.tsx';
 import { copyLink } from '../../../store/clipboard.ts';
 import styles from './Compare.module.css';
 import { stepByKey } from './compareKeys.ts';
@@ -88,15 +90,25 @@ export function CompareBar({ pair, view }: CompareBarProps) {
             <Presentation size={16} aria-hidden />
             {t('topbar.presentShort')}
           </Button>
-          <Button
-            look="quiet"
-            onClick={() => void copyLink(linkOf(pair), pair, t('compare.linkTooLong'))}
-          >
-            <Share2 size={16} aria-hidden />
-            {t('runs.copyLink')}
-          </Button>
+          <CopyLink pair={pair} />
         </div>
       )}
+    </>
+  );
+}
+
+function CopyLink({ pair }: { readonly pair: RunPair }) {
+  const t = useT();
+  const copying = useExport(PAIR_RULE, t('runs.copyLink'), (shared) =>
+    copyLink(linkOf(shared), t('compare.linkTooLong')),
+  );
+  return (
+    <>
+      <Button look="quiet" onClick={() => copying.start(pair)}>
+        <Share2 size={16} aria-hidden />
+        {t('runs.copyLink')}
+      </Button>
+      {copying.dialog}
     </>
   );
 }

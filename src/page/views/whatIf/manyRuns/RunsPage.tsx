@@ -22,6 +22,8 @@ import {
   captionOf,
   describeDeployment,
 } from '../../../../text/sentences/manyRuns/describeQuestion.ts';
+import { QUESTION_RULE } from '../../../store/maskingRules.ts';
+import { useExport } from '../../shared/passwords/useExport.tsx';
 import { copyLink } from '../../../store/clipboard.ts';
 import { usePausedRun } from '../../shared/runData/usePausedRun.ts';
 
@@ -45,15 +47,17 @@ function OpenPage({ question }: { readonly question: Question }) {
   usePausedRun();
   useAddress(question, experiment?.many.question === question);
   useEffect(() => keepPoolWarm(), []);
+  const copying = useExport(QUESTION_RULE, t('runs.copyLink'), (shared) =>
+    copyLink(linkOfQuestion(shared), t('runs.linkTooLong')),
+  );
+  const saving = useExport(QUESTION_RULE, t('runs.saveFile'), saveQuestionFile);
   const bar = (
     <>
       <span className={styles.deployment}>{describeDeployment(t, question)}</span>
-      <Button
-        onClick={() => void copyLink(linkOfQuestion(question), question, t('runs.linkTooLong'))}
-      >
-        {t('runs.copyLink')}
-      </Button>
-      <ExportMenu question={question} answer={answer} />
+      <Button onClick={() => copying.start(question)}>{t('runs.copyLink')}</Button>
+      <ExportMenu question={question} answer={answer} onSave={saving.start} />
+      {copying.dialog}
+      {saving.dialog}
     </>
   );
   return (
@@ -93,9 +97,10 @@ function Introduction() {
 interface ExportMenuProps {
   readonly question: Question;
   readonly answer: RefObject<HTMLElement | null>;
+  readonly onSave: (question: Question) => void;
 }
 
-function ExportMenu({ question, answer }: ExportMenuProps) {
+function ExportMenu({ question, answer, onSave }: ExportMenuProps) {
   const t = useT();
   const experiment = useManyRuns((state) => state.experiment);
   const isPlaying = useManyRuns((state) => state.isPlaying);
@@ -120,7 +125,7 @@ function ExportMenu({ question, answer }: ExportMenuProps) {
           <DropRule />
         </>
       )}
-      <DropItem onSelect={() => saveQuestionFile(question)}>{t('runs.saveFile')}</DropItem>
+      <DropItem onSelect={() => onSave(question)}>{t('runs.saveFile')}</DropItem>
       <DropItem onSelect={chooseRunFile}>{t('runs.openFile')}</DropItem>
     </DropMenu>
   );

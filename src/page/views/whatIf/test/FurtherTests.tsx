@@ -16,6 +16,8 @@ import { saveQuestionFile } from '../../../files/sharedQuestions.ts';
 import { modeOf } from '../../../../model/formats/settings/withTopology.ts';
 import { useT } from '../../shared/language/useT.ts';
 import type { RunSetup } from '../../../../model/protocol/RunSetup.ts';
+import { QUESTION_RULE } from '../../../store/maskingRules.ts';
+import { useExport } from '../../shared/passwords/useExport.tsx';
 import { copyText } from '../../../store/clipboard.ts';
 import { openPair } from '../../../store/compare/compare.ts';
 import { compareOpenRun } from '../../../store/compare/compareOpenRun.ts';
@@ -134,6 +136,7 @@ function watchSideBySide({ columns }: Test, failure: CommonFailure): void {
 
 function Command({ test, setup }: { readonly test: Test; readonly setup: RunSetup }) {
   const t = useT();
+  const saving = useExport(QUESTION_RULE, t('runs.saveFile'), saveQuestionFile);
   const given = test.source?.files.given;
   const names = test.name
     .split(', ')
@@ -146,10 +149,11 @@ function Command({ test, setup }: { readonly test: Test; readonly setup: RunSetu
       <div className={styles.actions}>
         <Button onClick={() => void copyText(command)}>{t('test.copy')}</Button>
         {!given && (
-          <Button onClick={() => saveQuestionFile(failureQuestion(setup, test.failures))}>
+          <Button onClick={() => saving.start(failureQuestion(setup, test.failures))}>
             {t('runs.saveFile')}
           </Button>
         )}
+        {saving.dialog}
       </div>
     </>
   );

@@ -3,7 +3,7 @@ import { chooseFiles, chooseFolder } from '../../../files/chooseFiles.ts';
 import { dropFiles, dropText } from '../../../files/droppedFile.ts';
 import { sourceOfFiles } from '../../../files/project/ProjectSource.ts';
 import { testProjects } from '../../../files/project/testProjects.ts';
-import { contentsOfTestLink, linkOfTest } from '../../../files/sharedTests.ts';
+import { linkOfTest } from '../../../files/sharedTests.ts';
 import { chooseDeployment, testFiles } from '../../../files/testedFiles.ts';
 import { useT } from '../../shared/language/useT.ts';
 import { copyLink } from '../../../store/clipboard.ts';
@@ -29,11 +29,7 @@ export function TestBar({ test }: { readonly test: Test }) {
   const { given = [], earlier = [] } = test.source?.files ?? {};
   const copy = (): void => {
     const link = linkOfTest(test);
-    void copyLink(
-      link && new URL(`#${link}`, location.href).href,
-      contentsOfTestLink(test),
-      t('test.noLink'),
-    );
+    void copyLink(link && new URL(`#${link}`, location.href).href, t('test.noLink'));
   };
   return (
     <>
