@@ -6,7 +6,7 @@ import * as ui from './ui.ts';
 
 export async function openAssignment(page: Page): Promise<Locator> {
   await page.getByRole('checkbox', { name: SLOTS.title.en }).check();
-  await page.getByRole('button', { name: t('runs.copyLink') }).click();
+  await ui.copyLinkButton(page).click();
   const readLink = (): Promise<string> => page.evaluate(() => navigator.clipboard.readText());
   await expect.poll(readLink).toContain('#hw1.');
   await page.goto(await readLink());

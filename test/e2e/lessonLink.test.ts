@@ -124,7 +124,7 @@ test('an assignment carries a lesson to a student, and the class table judges th
   await expect(ui.stepTextOf(page)).toBeVisible();
   await ui.openLessonShare(page);
   await page.getByRole('button', { name: t('share.assign') }).click();
-  const field = page.getByRole('textbox', { name: t('homework.link') });
+  const field = ui.assignmentLinkField(page);
   await expect(field).toHaveValue(/#hw1\.\w+\.l1\./);
 
   const student = await (await browser.newContext()).newPage();

@@ -97,7 +97,7 @@ test("a lesson's link, files, embed code, slides and assignment", async ({ page 
 
   await pressInDialog(page, t('share.as_link'));
   await pressInDialog(page, t('share.assign'));
-  const field = page.getByRole('textbox', { name: t('homework.link') });
+  const field = ui.assignmentLinkField(page);
   await expect(field).toHaveValue(/#hw1\./);
   expectMasked(await field.inputValue());
 });
@@ -111,7 +111,7 @@ for (const [name, link] of [
 ])
   test(`a ${name}'s link`, async ({ page }) => {
     await page.goto(`./#${link}`);
-    await ui.press(page, t('runs.copyLink'));
+    await ui.copyLinkButton(page).click();
     await expect(page.getByText(t('passwords.replaced'))).toBeVisible();
 
     expectMasked(await copied(page, t('runs.copyLink')));

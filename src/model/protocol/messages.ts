@@ -200,10 +200,7 @@ export interface Requests
   'run.openLink': [{ readonly link: string; readonly listsCommands?: boolean }, RunOpened];
   /** Parses and opens the text of a run file. */
   'run.openFile': [{ readonly text: string }, RunOpened];
-  /**
-   * Returns the link (without `#`) that reopens this branch at the current time. A payload has the
-   * branch's setup and inputs with placeholders for their passwords.
-   */
+  /** Returns the link (without `#`) to this branch and time. A payload is the run with placeholders. */
   'run.link': [PairedRun | null, string];
   'run.address': [null, RunAddress];
   /** Returns the text of a run file, which can hold runs that are too long for a link. */

@@ -20,6 +20,7 @@ import { clockOf, openCluster } from './playback.ts';
 import { moreButton, shareButton } from './topBar.ts';
 
 export const shareLinkOf = bySelector('#share-link');
+export const copyLinkButton = byRole('button', t('runs.copyLink'));
 export const linkLimitsOf = byTestId('link-limits');
 export const thisMomentOption = byRole('radio', 'at this moment');
 

@@ -135,7 +135,7 @@ test.each(Object.entries(LABS))(
       const bench = newBench();
       bench.get('run.open', { ...shared.data, atUs: 5_000_000 });
       bench.wait(1_000);
-      expect(shared, password).toMatchObject({ isSame: true, planted: [] });
+      expect(shared).toMatchObject({ isSame: true, planted: [] });
       expect(JSON.stringify(shared.data.inputs)).not.toMatch(/plum|two|Tail/);
       expect(JSON.stringify(bench.events('terminals'))).toContain('PONG');
     }
@@ -221,13 +221,11 @@ test('a challenge keeps its own passwords, and a placeholder never equals a kept
 });
 
 const resultOf = (work: object) => ({
-  ...{
-    engineVersion: ENGINE_VERSION,
-    name: 'Ada',
-    seedName: 'Ada',
-    copiedAtS: 0,
-    assignment: null,
-  },
+  engineVersion: ENGINE_VERSION,
+  name: 'Ada',
+  seedName: 'Ada',
+  copiedAtS: 0,
+  assignment: null,
   works: [{ seed: 42, claimsSolved: true, ...work } as never],
 });
 
