@@ -37,8 +37,16 @@ test('a link plays its lesson as its author’s text, and a show of hands is dra
 
   await page.keyboard.press('z');
   await page.getByRole('button', { name: t('lesson.handsUp') }).click();
-  await page.getByRole('spinbutton').first().fill('7');
-  await page.getByRole('spinbutton').last().fill('21');
+  const counts = page.getByRole('spinbutton');
+  await expect(counts).toHaveCount(2);
+  await page.keyboard.type('17');
+  await expect(counts.first()).toHaveValue('17');
+  await counts.last().fill('21');
+  await page.keyboard.press('ArrowRight');
+  await expect(counts).toHaveCount(0);
+  await page.keyboard.press('PageUp');
+  await expect(counts.last()).toHaveValue('21');
+  await counts.first().fill('7');
   await page.keyboard.press('PageDown');
   await skipToEnd(page);
   const hands = page.getByRole('list', { name: t('lesson.handsUp') }).getByRole('listitem');

@@ -134,6 +134,13 @@ export class LessonPlayer {
     await this.showStep({ ...previous.state, ...kept }, true);
   }
 
+  /** Withdraws the answer to the current step's question, which is then asked again. */
+  withdrawAnswer(): void {
+    if (this.state === null) return;
+    const { [this.state.at]: _withdrawn, ...predictions } = this.state.predictions;
+    this.set({ ...this.state, predictions });
+  }
+
   /** Repeats the prediction questions that the learner answered incorrectly. */
   async askAgain(): Promise<void> {
     const state = this.state && secondRoundOf(this.state);

@@ -6,8 +6,10 @@ import { useStore } from 'zustand';
 import { createJSONStorage, persist } from 'zustand/middleware';
 import { createStore } from 'zustand/vanilla';
 import type { LessonState } from '../../../content/lessons/LessonState.ts';
+import { isQuestionOpen } from '../../../content/lessons/withheld.ts';
 import { contentIdOf } from '../../../model/formats/lessons/contentIdOf.ts';
 import type { Lesson } from '../../../model/formats/lessons/Lesson.ts';
+import { UNSURE } from '../../../model/formats/lessons/Moves.ts';
 
 export const HANDS_MAX = 9_999;
 
@@ -26,6 +28,23 @@ const handsStore = createStore<Hands>()(
     storage: createJSONStorage(() => sessionStorage),
   }),
 );
+
+/** While presenting, continuing without an answer starts a show of hands. */
+export function isShowOfHands(state: LessonState, isPresenting: boolean): boolean {
+  return isPresenting && isQuestionOpen(state) && state.predictions[state.at] === UNSURE;
+}
+
+/**
+ * Begins the count of the first option that has none, or else that of the first option.
+ *
+ * @returns the index of that option
+ */
+export function beginCount(state: LessonState, digit: number): number {
+  const counts = countsOf(handsStore.getState(), state.lesson)[state.at] ?? NONE;
+  const option = Math.max(0, counts.indexOf(0));
+  countHands(state, option, digit);
+  return option;
+}
 
 export function useHands(lesson: Lesson, asked: number): readonly number[] {
   return useStore(handsStore, (hands) => countsOf(hands, lesson)[asked] ?? NONE);

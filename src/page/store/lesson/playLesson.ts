@@ -21,6 +21,7 @@ import {
 } from '../../../content/lessons/LessonState.ts';
 import { exampleAction } from '../../../content/lessons/moves.ts';
 import { numberOfStep } from '../../../content/lessons/stepNumbers.ts';
+import { isQuestionOpen } from '../../../content/lessons/withheld.ts';
 import '../challenge/watchDiagnosis.ts';
 import { assignmentOf, nextAssigned, showAssignment } from '../homework/assignment.ts';
 import { layoutStore, setPresenting } from '../layout.ts';
@@ -218,13 +219,23 @@ export async function openPrevious({ lesson, seed }: LessonState): Promise<void>
 
 /**
  * Goes to the previous lesson step. If a run with another seed is shown, or the user has entered
- * their own actions, it restores the current step instead.
+ * their own actions, it restores the current step instead. While presenting, it shows an answered
+ * question again.
  */
 export async function goBack(): Promise<void> {
   const { state, own, isComing } = lessonStore.getState();
   if (state === null || isComing) return;
   if (state.first !== null || own !== null) return goToStep(state.at);
-  await (state.at > 0 ? goToStep(state.at - 1) : openPrevious(state));
+  const at = hidesQuestion(state) ? state.at : state.at - 1;
+  if (at < 0) return openPrevious(state);
+  await goToStep(at);
+  const shown = lessonStore.getState().state;
+  if (shown?.at === at && hidesQuestion(shown)) session?.player.withdrawAnswer();
+}
+
+function hidesQuestion(state: LessonState): boolean {
+  const asks = state.lesson.steps[state.at]?.prediction !== undefined;
+  return asks && layoutStore.getState().isPresenting && !isQuestionOpen(state);
 }
 
 /**

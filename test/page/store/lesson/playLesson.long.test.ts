@@ -20,6 +20,7 @@ import { openLessonText } from '../../../../src/page/files/openLessonText.ts';
 import { setPresenting } from '../../../../src/page/store/layout.ts';
 import {
   chooseOption,
+  goBack,
   goOn,
   goToStep,
   leaveLesson,
@@ -212,6 +213,20 @@ test('a show of hands lasts until the action, and can still become an answer', a
   expect(stateOf()).toMatchObject({ at: 0, phase: 'told', predictions: { 0: -1 } });
   await chooseOption(2);
   expect(stateOf()?.predictions).toEqual({ 0: 2 });
+});
+
+test('going back while presenting asks an answered question again', async () => {
+  setPresenting(true);
+  await open('takeover');
+  await chooseOption(2);
+  await goBack();
+  expect([stateOf()?.lesson, stateOf()?.at, stateOf()?.predictions]).toEqual([TAKEOVER, 0, {}]);
+
+  await chooseOption(1);
+  await goOn();
+  expect(stateOf()?.at).toBe(1);
+  await goBack();
+  expect([stateOf()?.at, stateOf()?.predictions]).toEqual([0, {}]);
 });
 
 test('a step with only a question starts a show of hands before anything happens', async () => {

@@ -1,7 +1,6 @@
 import { Fragment } from 'react';
 import { useT } from '../../shared/language/useT.ts';
 import type { LessonAction, Prediction } from '../../../../model/formats/lessons/Lesson.ts';
-import { UNSURE } from '../../../../model/formats/lessons/Moves.ts';
 import {
   exampleOf,
   isAsked,
@@ -12,9 +11,9 @@ import {
 import { predictionBefore } from '../../../../content/lessons/predictions.ts';
 import { isQuestionOpen } from '../../../../content/lessons/withheld.ts';
 import { useLayout } from '../../../store/layout.ts';
+import { isShowOfHands } from '../../../store/lesson/hands.ts';
 import { chooseOption, performLessonAction } from '../../../store/lesson/playLesson.ts';
 import { Button } from '../../../ui/Button.tsx';
-import { Kbd } from '../../../ui/Kbd.tsx';
 import { describeAttempts } from './describeProgress.ts';
 import { Extras } from './Extras.tsx';
 import { HandCount, HandsChart } from './Hands.tsx';
@@ -51,9 +50,7 @@ interface QuestionProps {
 }
 
 function Question({ prediction, state }: QuestionProps) {
-  // While presenting, continuing without an answer starts a show of hands.
-  const isVote =
-    useLayout((layout) => layout.isPresenting) && state.predictions[state.at] === UNSURE;
+  const isVote = useLayout(({ isPresenting }) => isShowOfHands(state, isPresenting));
   const localize = useLocalized();
   return (
     <fieldset className={styles.asked} data-vote={isVote || undefined}>
@@ -62,7 +59,6 @@ function Question({ prediction, state }: QuestionProps) {
         // oxlint-disable-next-line react/no-array-index-key -- two options may have the same text
         <Fragment key={option}>
           <Button className={styles.option} onClick={() => void chooseOption(option)}>
-            {isVote && <Kbd keys={String(option + 1)} />}
             {localize(text)}
           </Button>
           {isVote && <HandCount state={state} option={option} label={localize(text)} />}

@@ -3,7 +3,6 @@ import { Check } from 'lucide-react';
 import { correctOptionOf, type LessonState } from '../../../../content/lessons/LessonState.ts';
 import { predictionBefore } from '../../../../content/lessons/predictions.ts';
 import { countHands, HANDS_MAX, useHands } from '../../../store/lesson/hands.ts';
-import { goOn } from '../../../store/lesson/playLesson.ts';
 import { useLocalized } from '../../shared/labels/useLocalized.ts';
 import { useT } from '../../shared/language/useT.ts';
 import styles from './Hands.module.css';
@@ -27,12 +26,7 @@ export function HandCount({ state, option, label }: HandCountProps) {
       aria-label={t('lesson.handsFor', { option: label })}
       value={count || ''}
       onChange={(event) => countHands(state, option, event.target.valueAsNumber)}
-      onKeyDown={(event) => {
-        // The clicker's keys are otherwise ignored while a field has the focus.
-        if (event.key !== 'PageDown' && event.key !== 'Enter') return;
-        event.preventDefault();
-        void goOn();
-      }}
+      data-hand-count={option}
     />
   );
 }

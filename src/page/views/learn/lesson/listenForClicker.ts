@@ -1,9 +1,11 @@
 /**
  * The keyboard shortcuts in a lesson: the keys that presentation remotes send, and digits for
- * answers.
+ * answers or, during a show of hands, for counts.
  */
 import { canRepeat, failedOverSince } from '../../../../content/lessons/LessonState.ts';
 import { isQuestionOpen } from '../../../../content/lessons/withheld.ts';
+import { layoutStore } from '../../../store/layout.ts';
+import { beginCount, isShowOfHands } from '../../../store/lesson/hands.ts';
 import { lessonStore } from '../../../store/lesson/lesson.ts';
 import {
   chooseOption,
@@ -43,7 +45,8 @@ function offeredBy(key: string): (() => unknown) | undefined {
   return key === 'r' && failedOverSince(state) !== null ? replayFailover : undefined;
 }
 
-const TYPED = 'input, textarea, select, [role="menu"], [role="dialog"], [role="tab"]';
+const COUNT = '[data-hand-count]';
+const TYPED = `input:not(${COUNT}), textarea, select, [role="menu"], [role="dialog"], [role="tab"]`;
 
 /** @returns a function that removes the listener */
 export function listenForClicker(): () => void {
@@ -54,7 +57,16 @@ function findAction({ key, target }: KeyboardEvent): (() => unknown) | undefined
   // While a node in the picture has the focus, the arrow keys move between nodes.
   const isOnNode = target instanceof Element && target.closest('[data-node]') !== null;
   if (isComparing() || (isOnNode && key.startsWith('Arrow'))) return undefined;
+  const isInCount = target instanceof Element && target.matches(COUNT);
+  if (isInCount && key === 'Enter') return goOn;
+  const { state } = lessonStore.getState();
+  if (/^\d$/.test(key) && state && isShowOfHands(state, layoutStore.getState().isPresenting))
+    return isInCount ? undefined : () => focusCount(beginCount(state, Number(key)));
   return KEYS[key] ?? offeredBy(key);
+}
+
+function focusCount(option: number): void {
+  document.querySelector<HTMLElement>(`[data-hand-count="${option}"]`)?.focus();
 }
 
 function darken(): void {
