@@ -7,7 +7,7 @@ test.use({ openDocks: [], reducedMotion: 'reduce' });
 
 test('by keyboard, four presses lose a write and read (nil)', async ({ page }) => {
   await ui.openCluster(page);
-  await page.getByRole('button', { name: t('headline.followWrite') }).press('Enter');
+  await ui.followWriteButton(page).press('Enter');
   for (const name of ['Send SET name Ada', 'Kill B now', 'Send GET name']) {
     await expect(page.getByRole('button', { name, disabled: false })).toBeFocused();
     await page.keyboard.press('Enter');

@@ -97,12 +97,16 @@ test('with full storage, homework is saved as a file that opens again', async ({
   await expect(ui.handInOf(page)).toContainText(SOLVED);
 });
 
-test('a reload keeps the step of Follow one write', async ({ page }) => {
+test('a reload keeps a step of Follow one write that has only just appeared', async ({ page }) => {
+  // A page that is being unloaded may get no time to save, and a slow one has no pause for a timer.
+  await page.addInitScript(`for (const type of ['pagehide', 'visibilitychange'])
+    addEventListener(type, (event) => event.stopImmediatePropagation(), true);`);
   await ui.openCluster(page);
-  for (const name of [t('headline.followWrite'), 'Send SET name Ada']) await ui.press(page, name);
-  await expect(page.getByRole('button', { name: 'Kill B now' })).toBeEnabled();
-
-  await page.reload();
+  await ui.followWriteButton(page).click();
+  await page.evaluate(`new MutationObserver(() => {
+    if (document.body.textContent.includes('Kill B now')) location.reload();
+  }).observe(document.body, { subtree: true, childList: true, attributes: true })`);
+  await Promise.all([page.waitForEvent('load'), ui.press(page, 'Send SET name Ada')]);
   for (const name of ['Kill B now', 'Send GET name']) await ui.press(page, name);
 
   await expect(ui.headlineOf(page)).toContainText('Your write is lost, although B replied OK.');

@@ -15,6 +15,9 @@ export async function restoreVisit(id: string): Promise<boolean> {
   if (visit === null) return false;
   // Close a lesson first, so that its pending requests do not reach the restored run.
   if (isLessonOpen(lessonStore.getState())) (await import('./lesson/playLesson.ts')).closeLesson();
+  // The code is loaded first, because a visit that is saved before the lesson resumes would lack it.
+  const { firstMinute } = visit;
+  const guide = firstMinute && (await import('./you/firstMinute.ts'));
   const answer = await askHost('run.restore', visit.run);
   if (!answer.ok) {
     // The worker reports a crash after its answer, and before it answers the next request.
@@ -28,7 +31,6 @@ export async function restoreVisit(id: string): Promise<boolean> {
     sharedTitle: visit.sharedTitle,
     ...visit.test,
   });
-  const { firstMinute } = visit;
-  if (firstMinute) await (await import('./you/firstMinute.ts')).resumeFirstMinute(firstMinute);
+  if (firstMinute) await guide?.resumeFirstMinute(firstMinute);
   return true;
 }

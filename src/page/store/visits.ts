@@ -53,7 +53,7 @@ export function saveVisit(tree: BranchTree, run = runStore.getState()): void {
   if (phase !== 'running' || setup === null) return;
   const { testFailure, isTestNoteOpen } = run;
   const test = testFailure && { test: { testFailure, isTestNoteOpen } };
-  const firstMinute = guidedStore.getState().lesson;
+  const firstMinute = guidedStore.getState().position;
   const notes = { sharedNote, sharedTitle, ...test, ...(firstMinute && { firstMinute }) };
   putVisit(visitId, { run: { ...tree, setup }, engineVersion, ...notes });
 }

@@ -10,6 +10,7 @@ import { askHost } from '../../store/link/link.ts';
 import { notify } from '../../store/notices.ts';
 import { runStore, type RunState } from '../../store/run.ts';
 import { saveOpenVisit } from '../../store/visits.ts';
+import { guidedStore } from '../../store/you/guided.ts';
 import { reloadIfOutdated, wasReloaded } from '../startup/newerBuild.ts';
 import { BEFORE_LOAD, decideNavigation, type NavigationEvent } from './decideNavigation.ts';
 import { readHistoryEntry, writeHistoryEntry } from './historyEntry.ts';
@@ -56,6 +57,10 @@ async function keepAddressBar(): Promise<void> {
   });
   addEventListener('pagehide', saveRun);
   document.addEventListener('visibilitychange', saveRun);
+  // The address does not hold the step of Follow one write, so each step is saved without delay.
+  guidedStore.subscribe(({ lesson }, previous) => {
+    if (lesson !== null && lesson !== previous.lesson) saveRun();
+  });
   await enter();
   // A cache may have supplied an older page, which rejects a new link or lacks an assigned exercise.
   const mayNeedNewerBuild =

@@ -47,7 +47,6 @@ const HURRIED_SPEED = 4;
 const ARRIVAL_S = 2;
 const FIRST_KEY: OwnKey = { key: 'name', shard: 0 };
 
-let current: FirstMinutePosition | null = null;
 let stops: readonly (() => void)[] = [];
 
 export async function startFirstMinute(): Promise<void> {
@@ -72,7 +71,7 @@ export async function resumeFirstMinute({
 }: FirstMinutePosition): Promise<void> {
   leaveFirstMinute();
   watchRun();
-  current = { round, start, branch };
+  guidedStore.setState({ position: { round, start, branch } });
   if (inputsOfBranch().some(({ atUs, input }) => atUs >= round.fromUs && 'console' in input))
     showRecordedCommands();
   await refreshSummary();
@@ -93,8 +92,7 @@ export function leaveFirstMinute(): void {
   if (stops.length === 0) return;
   for (const stop of stops) stop();
   stops = [];
-  current = null;
-  guidedStore.setState({ lesson: null });
+  guidedStore.setState({ lesson: null, position: null });
   void askHost('transport.hurry', { speed: 1 });
 }
 
@@ -157,6 +155,7 @@ async function beginRound(topic: FirstMinuteTopic): Promise<void> {
   if (before === null || !tree.ok) return;
   const { branches, branch, atUs } = tree.value;
   const inputs = branches[branch]?.inputs ?? [];
+  const current = guidedStore.getState().position;
   const key = current ? findOwnKey(before.summary, current.round) : FIRST_KEY;
   const start = current ? alignFreshStart(current.start, inputs) : findFreshStart(inputs, atUs);
   const needsBranch = start.inputs.length < inputs.length;
@@ -165,7 +164,9 @@ async function beginRound(topic: FirstMinuteTopic): Promise<void> {
   if (scene === null) return;
   if (needsBranch && current === null) notify('freshBranch', 'info');
   const round = newRound(scene.summary, topic, key);
-  current = { round, start, branch: needsBranch ? branches.length : branch };
+  guidedStore.setState({
+    position: { round, start, branch: needsBranch ? branches.length : branch },
+  });
   youStore.setState({ hasCommand: false });
   await give(planPreparation(scene, round));
 }
@@ -202,19 +203,20 @@ async function whileBusy(change: () => Promise<void>): Promise<void> {
 
 function onRunChange(run: RunState, before: RunState): void {
   const { branch } = run.transport;
+  const current = guidedStore.getState().position;
   const isOnEarlierBranch = branch < before.transport.branch && branch < (current?.branch ?? 0);
   if (run.generation !== before.generation || isOnEarlierBranch) return leaveFirstMinute();
   if (run.summary !== before.summary || run.branches !== before.branches) followRun();
 }
 
 function followRun(): void {
-  const { lesson, isBusy, replay } = guidedStore.getState();
+  const { lesson, position: current, isBusy, replay } = guidedStore.getState();
   if (lesson === null || isBusy || replay !== null) return;
   const run = runStore.getState();
   // Undo, or an action after a rewind, can end the history before the round began.
   const headUs = Math.max(run.transport.headUs, run.summary?.nowUs ?? 0);
   if (current !== null && headUs < current.round.fromUs)
-    current = { ...current, round: { ...current.round, fromUs: headUs } };
+    guidedStore.setState({ position: { ...current, round: { ...current.round, fromUs: headUs } } });
   const step = updateStep();
   if (step !== null && step.id !== lesson.step.id && !isPast(run) && !run.transport.seeking)
     setPace(step, false);
@@ -222,6 +224,7 @@ function followRun(): void {
 
 function updateStep(): FirstMinuteStep | null {
   const scene = readScene();
+  const current = guidedStore.getState().position;
   if (!scene || !current) return null;
   const lesson = { ...current, step: decideStep(scene, current.round) };
   if (JSON.stringify(lesson) !== JSON.stringify(guidedStore.getState().lesson))

@@ -18,6 +18,8 @@ export interface FirstMinutePosition {
 interface GuidedState {
   /** The present step of the first minute, or null if that lesson is not running. */
   readonly lesson: (FirstMinutePosition & { readonly step: FirstMinuteStep }) | null;
+  /** It is known before the step is, so a visit that is saved in between keeps the lesson. */
+  readonly position: FirstMinutePosition | null;
   /** Whether a button of the lesson is still taking effect. */
   readonly isBusy: boolean;
   /** The `generation` of the run in which the lesson last started. */
@@ -28,6 +30,7 @@ interface GuidedState {
 
 export const guidedStore = createStore<GuidedState>()(() => ({
   lesson: null,
+  position: null,
   isBusy: false,
   startedIn: -1,
   replay: null,
