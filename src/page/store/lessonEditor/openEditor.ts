@@ -13,11 +13,14 @@ import { notify } from '../notices.ts';
 import { saveDraft, versionsOf, type LessonDraft } from './drafts.ts';
 import { DRAFT_ADDRESS } from './editedLesson.ts';
 import { closeEditor, currentOutline, editorStore, perform } from './editor.ts';
+import { followDraft } from './followDraft.ts';
 import { inAuthorsLanguage } from './inAuthorsLanguage.ts';
 import './awaitReply.ts';
 import './latestSummary.ts';
 import './preview.ts';
 import { EDITOR_HOST, forgetKeptRuns, pauseRun, showStep } from './showStep.ts';
+
+followDraft(editDraft);
 
 /** Opens the editor with a new draft, whose steps are proposed from the open run. */
 export function makeLesson(): Promise<void> {
