@@ -85,6 +85,41 @@ test('the author asks a question, continues the run and repeats it with a change
   await expect(editorOf(page)).not.toContainText('Branch 2');
 });
 
+test('an own question survives Esc and a reload, and needs a marked answer', async ({ page }) => {
+  await makeLesson(page);
+  await selectStep(page, 2);
+  for (const name of ['Ask a question', 'Write your own question']) await ui.press(page, name);
+  const fields = ui.dialogOf(page).getByRole('textbox');
+  await fields.first().pressSequentially('Which node?');
+  await page.keyboard.press('Escape');
+  await page.reload();
+  await whenIdle(page);
+  await ui.press(page, 'Ask a question');
+  await expect(fields.first()).toHaveValue('Which node?');
+
+  for (const at of [1, 2]) await fields.nth(at).fill(`Node ${at}`);
+  await expect(ui.dialogOf(page).getByRole('radio', { checked: true })).toHaveCount(0);
+  await expect(ui.buttonOf(page, 'Save the question')).toBeDisabled();
+  await ui.dialogOf(page).getByRole('radio').last().check();
+  await ui.press(page, 'Save the question');
+  await expect(ui.editorStepsOf(page).nth(1)).toContainText('question, answered in step 3');
+});
+
+test('the editor shows the title and the steps that another tab has changed', async ({ page }) => {
+  await makeLesson(page);
+  const count = await ui.editorStepsOf(page).count();
+  const other = await page.context().newPage();
+  await other.goto(page.url());
+  await whenIdle(other);
+  const title = { name: 'Title of the lesson' };
+  await other.getByRole('textbox', title).fill('Renamed');
+  await expect(page.getByRole('textbox', title)).toHaveValue('Renamed');
+
+  await selectStep(other, 2);
+  await ui.press(other, 'Delete');
+  await expect(ui.editorStepsOf(page)).toHaveCount(count - 1);
+});
+
 test('a partition with clients on both sides has its caption, and a repeat opens at it', async ({
   page,
 }) => {

@@ -8,6 +8,7 @@ import {
 import {
   keepingQuestions,
   removeQuestion,
+  setQuestion,
 } from '../../../content/lessons/editing/editQuestions.ts';
 import { addStep, moveStep, type RunPoint } from '../../../content/lessons/editing/editSteps.ts';
 import {
@@ -18,6 +19,7 @@ import {
 import type { Edited, Outline } from '../../../content/lessons/editing/Outline.ts';
 import { offerQuestions } from '../../../content/lessons/proposal/offerQuestions.ts';
 import { withQuestion } from '../../../content/lessons/proposal/withQuestion.ts';
+import { ok } from '../../../model/base/Result.ts';
 import type { Prediction, PredictionOption } from '../../../model/formats/lessons/Lesson.ts';
 import { readLesson } from '../../../model/formats/lessons/readLesson.ts';
 import { writeLesson } from '../../../model/formats/lessons/writeLesson.ts';
@@ -28,6 +30,7 @@ import { readOpenRun } from '../readOpenRun.ts';
 import { saveDraft } from './drafts.ts';
 import { currentOutline, editorStore, perform } from './editor.ts';
 import { EDITOR_HOST, pauseRun, showStep } from './showStep.ts';
+import { setUnsavedQuestion, type QuestionFields } from './unsavedQuestions.ts';
 
 /** @returns false if the lesson's file would be invalid, in which case nothing changes */
 function store(history: EditHistory): boolean {
@@ -77,6 +80,26 @@ export async function tryEdit(change: (outline: Outline) => Edited): Promise<boo
 export function applyEdit(change: (outline: Outline) => Edited): Promise<void> {
   return perform(async () => {
     if (await tryEdit(change)) editorStore.setState({ dialog: null });
+  });
+}
+
+/**
+ * Saves the question form to the selected step. If the edit is refused, the form keeps its content.
+ *
+ * @param fields null removes the step's question
+ */
+export function saveQuestion(fields: QuestionFields | null): Promise<void> {
+  return perform(async () => {
+    const { draft } = editorStore.getState();
+    const before = currentOutline();
+    const isMade = await tryEdit((outline) =>
+      fields === null
+        ? ok(removeQuestion(outline))
+        : setQuestion(outline, fields.prediction, outline.at + fields.revealsAfter),
+    );
+    if (!isMade) return;
+    editorStore.setState({ dialog: null });
+    if (draft !== null && before !== null) setUnsavedQuestion(draft.id, before, null);
   });
 }
 

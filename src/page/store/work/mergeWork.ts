@@ -13,6 +13,7 @@ type Merge = (older: unknown, newer: unknown) => unknown;
 const KINDS: readonly (readonly [keys: RegExp, merge: Merge])[] = [
   [/^programs$/, (older, newer) => mergeDrafts(readDrafts(newer), readDrafts(older))],
   [/^lessonDraft\.[\w-]+$/, union],
+  [/^lessonQuestions\.[\w-]+$/, union],
   [/^lesson\./, mergeLessonRecords],
   [/^challenge\..*\.help$/, mergeHelp],
   [/^(?:challenge\..*\.lines|lessonsDone|lessonsAttempted)$/, union],

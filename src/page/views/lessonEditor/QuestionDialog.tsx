@@ -3,8 +3,13 @@ import { revealingStepOf } from '../../../content/lessons/editing/editQuestions.
 import type { Outline } from '../../../content/lessons/editing/Outline.ts';
 import { predictionBefore } from '../../../content/lessons/predictions.ts';
 import type { Prediction } from '../../../model/formats/lessons/Lesson.ts';
-import { openEditorDialog } from '../../store/lessonEditor/editor.ts';
+import { openEditorDialog, useEditor } from '../../store/lessonEditor/editor.ts';
 import { applyEdit, listQuestions, type QuestionOffer } from '../../store/lessonEditor/edits.ts';
+import {
+  findUnsavedQuestion,
+  setUnsavedQuestion,
+} from '../../store/lessonEditor/unsavedQuestions.ts';
+import { useWorkRevision } from '../../store/work/workStatus.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Modal } from '../../ui/Modal.tsx';
 import { useLocalized } from '../shared/labels/useLocalized.ts';
@@ -15,16 +20,25 @@ import { EMPTY_TEXT, QuestionForm } from './QuestionForm.tsx';
 
 const OWN_QUESTION: Prediction = {
   question: EMPTY_TEXT,
-  options: [true, false].map((isTrue) => ({ text: EMPTY_TEXT, isTrue })),
+  options: [false, false].map((isTrue) => ({ text: EMPTY_TEXT, isTrue })),
 };
 
 /** Offers the questions for a step that has none, and otherwise edits its question. */
 export function QuestionDialog({ outline }: { readonly outline: Outline }) {
   const t = useT();
   const { lesson, at } = outline;
+  const draftId = useEditor(({ draft }) => draft?.id ?? '');
+  useWorkRevision();
+  const unsaved = findUnsavedQuestion(draftId, outline);
   const [isOwn, setOwn] = useState(false);
   const prediction = lesson.steps[at]?.prediction ?? (isOwn ? OWN_QUESTION : undefined);
   const revealing = lesson.steps[at]?.prediction ? revealingStepOf(lesson.steps, at) : -1;
+  const fields =
+    unsaved ?? (prediction && { prediction, revealsAfter: Math.max(1, revealing - at) });
+  const discard = (): void => {
+    setUnsavedQuestion(draftId, outline, null);
+    openEditorDialog(null);
+  };
   return (
     <Modal
       open
@@ -33,11 +47,12 @@ export function QuestionDialog({ outline }: { readonly outline: Outline }) {
       closeLabel={t('app.close')}
     >
       <div className={styles.form}>
-        {prediction ? (
+        {fields ? (
           <QuestionForm
             outline={outline}
-            initial={prediction}
-            initialRevealing={revealing < 0 ? at + 1 : revealing}
+            fields={fields}
+            onChange={(changed) => setUnsavedQuestion(draftId, outline, changed)}
+            onDiscard={unsaved && discard}
           />
         ) : (
           <Choices outline={outline} onOwn={() => setOwn(true)} />

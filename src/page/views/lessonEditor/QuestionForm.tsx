@@ -1,17 +1,13 @@
 import { X } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import {
-  isDecidedByRun,
-  removeQuestion,
-  setQuestion,
-} from '../../../content/lessons/editing/editQuestions.ts';
+import { isDecidedByRun } from '../../../content/lessons/editing/editQuestions.ts';
 import { editText } from '../../../content/lessons/editing/editText.ts';
 import { findAnswer } from '../../../content/lessons/editing/locateOutline.ts';
 import type { Outline } from '../../../content/lessons/editing/Outline.ts';
-import { ok } from '../../../model/base/Result.ts';
 import type { Prediction, PredictionOption } from '../../../model/formats/lessons/Lesson.ts';
 import type { LocalizedText } from '../../../model/protocol/LocalizedText.ts';
-import { applyEdit } from '../../store/lessonEditor/edits.ts';
+import { saveQuestion } from '../../store/lessonEditor/edits.ts';
+import type { QuestionFields } from '../../store/lessonEditor/unsavedQuestions.ts';
 import { askHost } from '../../store/link/link.ts';
 import { Button } from '../../ui/Button.tsx';
 import { IconButton } from '../../ui/IconButton.tsx';
@@ -25,20 +21,26 @@ const OPTIONS_MAX = 6;
 
 interface QuestionFormProps {
   readonly outline: Outline;
-  readonly initial: Prediction;
-  readonly initialRevealing: number;
+  readonly fields: QuestionFields;
+  readonly onChange: (fields: QuestionFields) => void;
+  /** Null while the form has no unsaved changes. */
+  readonly onDiscard: (() => void) | null;
 }
 
-export function QuestionForm({ outline, initial, initialRevealing }: QuestionFormProps) {
+export function QuestionForm({ outline, fields, onChange, onDiscard }: QuestionFormProps) {
   const t = useT();
   const language = useLanguage();
-  const [question, setText] = useState(initial.question);
-  const [options, setOptions] = useState(initial.options);
-  const [revealing, setRevealing] = useState(initialRevealing);
   const { lesson, at } = outline;
-  const prediction = { ...initial, question, options };
+  const { prediction } = fields;
+  const { question, options } = prediction;
+  // The author may have deleted steps since writing the question.
+  const revealsAfter = Math.min(fields.revealsAfter, lesson.steps.length - 1 - at);
+  const change = (part: Partial<Prediction>): void =>
+    onChange({ ...fields, prediction: { ...prediction, ...part } });
   const texts = [question, ...options.map(({ text }) => text)];
   const isComplete = texts.every((text) => text[language].trim() !== '');
+  const hasAnswer = options.some(({ isTrue }) => isTrue !== false);
+  const whyUnmarked = hasAnswer ? null : t('lessonEditor.markHint');
   return (
     <>
       <label className={styles.field}>
@@ -48,13 +50,20 @@ export function QuestionForm({ outline, initial, initialRevealing }: QuestionFor
           autoFocus
           data-autofocus
           value={question[language]}
-          onChange={({ target }) => setText(editText(question, language, target.value))}
+          onChange={({ target }) =>
+            change({ question: editText(question, language, target.value) })
+          }
         />
       </label>
-      <Options {...{ outline, prediction }} onChange={setOptions} />
+      <Options {...{ outline, prediction }} onChange={(changed) => change({ options: changed })} />
       <label className={styles.field}>
         {t('lessonEditor.revealedIn')}
-        <select value={revealing} onChange={({ target }) => setRevealing(Number(target.value))}>
+        <select
+          value={at + revealsAfter}
+          onChange={({ target }) =>
+            onChange({ prediction, revealsAfter: Number(target.value) - at })
+          }
+        >
           {[...lesson.steps.keys()].slice(at + 1).map((later) => (
             <option key={later} value={later}>
               {later + 1}. {describeStep(outline, later, language, t).heading}
@@ -65,13 +74,14 @@ export function QuestionForm({ outline, initial, initialRevealing }: QuestionFor
       <div className={styles.row}>
         <Button
           look="strong"
-          whyNot={isComplete ? null : t('lessonEditor.incomplete')}
-          onClick={() => void applyEdit((one) => setQuestion(one, prediction, revealing))}
+          whyNot={isComplete ? whyUnmarked : t('lessonEditor.incomplete')}
+          onClick={() => void saveQuestion({ prediction, revealsAfter })}
         >
           {t('lessonEditor.saveQuestion')}
         </Button>
+        {onDiscard && <Button onClick={onDiscard}>{t('lessonEditor.discardQuestion')}</Button>}
         {lesson.steps[at]?.prediction && (
-          <Button onClick={() => void applyEdit((one) => ok(removeQuestion(one)))}>
+          <Button onClick={() => void saveQuestion(null)}>
             {t('lessonEditor.removeQuestion')}
           </Button>
         )}

@@ -95,6 +95,7 @@ export const chinese: Translated<typeof english> = {
   revealedIn: '揭晓答案的步骤',
   incomplete: '请填写问题和所有选项。',
   saveQuestion: '保存问题',
+  discardQuestion: '放弃修改',
   removeQuestion: '移除问题',
   againTitle: '改动后再来一遍',
   againIntro: '课程会在另一个分支上重演这个过程。现有的步骤保持不变。',

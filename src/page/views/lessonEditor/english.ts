@@ -95,6 +95,7 @@ export const english = {
   revealedIn: 'Reveal the answer in',
   incomplete: 'Write the question and every option.',
   saveQuestion: 'Save the question',
+  discardQuestion: 'Discard the changes',
   removeQuestion: 'Remove the question',
   againTitle: 'Again with a change',
   againIntro: 'The lesson repeats the story on another branch. Its present steps stay as they are.',
