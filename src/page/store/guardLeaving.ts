@@ -7,11 +7,12 @@ const reasons = new Set<string>();
  * page never asks, because it would hold up the page around it.
  */
 export function guardLeaving(
-  reason: 'work' | 'files' | 'address' | 'screens',
+  reason: 'work' | 'files' | 'address' | 'screens' | 'classTable' | 'assignmentForm',
   applies: boolean,
 ): void {
   if (applies && EMBEDDING === null) reasons.add(reason);
   else reasons.delete(reason);
+  if (!('addEventListener' in globalThis)) return;
   (reasons.size > 0 ? addEventListener : removeEventListener)('beforeunload', askBeforeLeaving);
 }
 

@@ -15,6 +15,7 @@ import { COURSES, EXERCISES } from '../../../../content/lessons/courses.ts';
 import { copyText } from '../../../store/clipboard.ts';
 import { showAssignment } from '../../../store/homework/assignment.ts';
 import { keepCarried } from '../../../store/homework/carriedLessons.ts';
+import '../../../store/homework/keepAssignmentForm.ts';
 import { assignmentFormStore } from '../../../store/homework/openHomework.ts';
 import { layoutStore } from '../../../store/layout.ts';
 import { listDrafts } from '../../../store/lessonEditor/drafts.ts';

@@ -1,4 +1,4 @@
-import { useState, type ClipboardEvent } from 'react';
+import { useEffect, useState, type ClipboardEvent } from 'react';
 import { csvOf } from '../../../../model/base/csv.ts';
 import { chooseFiles } from '../../../files/chooseFiles.ts';
 import { download } from '../../../files/download.ts';
@@ -13,6 +13,7 @@ import type {
 import {
   chooseAssignment,
   clearClassTable,
+  loadClassTable,
   useClassTable,
 } from '../../../store/homework/classResults.ts';
 import { openDialog, useLayout } from '../../../store/layout.ts';
@@ -39,6 +40,7 @@ function OpenPage() {
   const t = useT();
   const table = useClassTable();
   usePausedRun();
+  useEffect(() => void loadClassTable(), []);
   const { rows, leftOut, columns } = table;
   const remarks = rows.flatMap((row) => row.remarks);
   return (

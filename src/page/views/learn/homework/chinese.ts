@@ -33,7 +33,7 @@ export const chinese: Translated<typeof english> = {
   classTable: '班级表',
   pasteHere: '在此粘贴结果',
   pasteHint:
-    '可以粘贴或拖入结果、整封邮件或表格中的一列。你自己编写的课程文件也请一并添加。任何内容都不会离开此浏览器，刷新页面会清空班级表。',
+    '可以粘贴或拖入结果、整封邮件或表格中的一列。你自己编写的课程文件也请一并添加。任何内容都不会离开此浏览器，班级表会保留到关闭此标签页为止。',
   add: '添加结果',
   chooseFiles: '选择文件',
   exportCsv: '导出 CSV',

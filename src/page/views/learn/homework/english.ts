@@ -32,7 +32,7 @@ export const english = {
   classTable: 'Class table',
   pasteHere: 'Paste results here',
   pasteHint:
-    'Paste or drop results, whole emails or a spreadsheet column. Add your own lesson files too. Nothing leaves this browser, and a reload empties the table.',
+    'Paste or drop results, whole emails or a spreadsheet column. Add your own lesson files too. Nothing leaves this browser, and the table is kept until you close this tab.',
   add: 'Add results',
   chooseFiles: 'Choose files',
   exportCsv: 'Export CSV',
