@@ -115,12 +115,6 @@ test.each(['cluster', 'failedMaster', 'log'])(
 /** The answer is prose, which may be reworded. */
 const CHANGING = { answer: expect.any(Array), engineVersion: expect.any(Number) };
 
-test('try --json gives the recorded results for traffic', () => {
-  const { released, now } = repeat('effdfecd8/try', 'traffic');
-
-  expect(now).toMatchObject({ ...released, output: { ...released.output, ...CHANGING } });
-});
-
 test('try --csv gives the recorded values for a question with factors', () => {
   const file = join(import.meta.dirname, 'ae07a300e/questions/factors.json');
   const args = [join(programs, 'try.cjs'), file, '--workers', '1', '--csv'];
@@ -140,9 +134,11 @@ test('try --csv gives the recorded values for a question with factors', () => {
 /**
  * Since engine version 8, an application finds its master as the other clients do, so its requests have
  * other times. Since version 9, a command without a key goes to a random master, and `sale-wait` uses a pipeline.
+ * Since version 12, the outages of different instances of the clients are not joined.
  * These are the figures that differ for each choice of settings. Each question has one run.
  */
 const MEASURED_SINCE = {
+  'effdfecd8/traffic': [{ longestOutageS: 5.09841 }, { longestOutageS: 5.09822 }],
   'effdfecd8/application': [
     { longestOutageS: 3.045544, p99LatencyBeforeMs: 1.344 },
     {

@@ -116,9 +116,10 @@ const REPLAYED_SINCE: Readonly<
     changedHash: '538ed2aba37bc843',
   },
   // Engine 11 closes the open slot without `redis-cli --cluster fix`, which takes 7 ms less.
+  // Since engine 12, the state also holds the script's check for keys outside database 0.
   'effdfecd8/links/stoppedOperation': {
     history: ['5250982 role.replica 7', '12232235 addShard stopped'],
-    changedHash: 'd9131d2c8de42f0a',
+    changedHash: '94df489ec9e068b1',
   },
   'effdfecd8/links/sentinelPromotion': {
     history: [
@@ -164,7 +165,11 @@ const REPLAYED_SINCE: Readonly<
     history: ['79 succeeded, 0 failed, 0 violations'],
     changedCounts: { acked: 238, lost: 0 },
   },
+  // Since engine 12, the state of these three records which instance of the clients had an outage.
+  '2683ac6fd/links/queueWorkers': { changedHash: 'ca3e3918e78c4e21' },
+  'effdfecd8/links/clientInstances': { changedHash: '38c4dd174aa98ae3' },
   'effdfecd8/links/lockProgram': {
+    changedHash: '7d344e84646ed77b',
     history: [
       '7016159 node.pfail 0',
       '7022572 node.pfail 5',
