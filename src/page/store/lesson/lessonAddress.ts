@@ -26,7 +26,7 @@ export interface LessonAddress {
  * Matches the URL fragment of a lesson. Trailing characters are ignored, such as punctuation from
  * the surrounding sentence or text added by a mail client.
  */
-const FORM = /^([a-z][a-z-]*)(?:\/(\d{1,3})?)?(?:\?(.*)|[^\w/-].*)?$/s;
+const FORM = /^([a-z][a-z-]*)(?:\/(\d+)?)?_*(?:\?(.*)|[^\w/-].*)?$/s;
 const SEED_MAX = 2 ** 32 - 1;
 
 /** @returns null if the fragment does not refer to a lesson, e.g. if it is a link to a run */

@@ -8,6 +8,7 @@ import {
 test.each([
   ['takeover', { name: 'takeover', step: 0, seed: null, language: null }],
   ['takeover/5', { name: 'takeover', step: 4, seed: null, language: null }],
+  ['takeover/2000', { name: 'takeover', step: 1999, seed: null, language: null }],
   ['how-many/2?seed=7&lang=zh', { name: 'how-many', step: 1, seed: 7, language: 'zh-CN' }],
   ['takeover?seed=each&lang=en-GB', { name: 'takeover', step: 0, seed: 'each', language: 'en' }],
   ['takeover?seed=-1', { name: 'takeover', step: 0, seed: null, language: null }],
@@ -15,7 +16,7 @@ test.each([
   expect(readLessonAddress(address)).toEqual(read);
 });
 
-test.each(['.', ')', ',', '%20', '%A3%AC', '%', '。', '&fbclid=x', '."', '…'])(
+test.each(['.', '_', ')', ',', '%20', '%A3%AC', '%', '。', '&fbclid=x', '."', '…'])(
   'trailing punctuation is not part of the address: %s',
   (rest) => {
     const lesson = { name: 'takeover', step: 4, seed: null, language: null };
