@@ -22,8 +22,8 @@ export const nodeCodec: Codec = {
   inflate(packed, bytesMax, done) {
     try {
       done(new Uint8Array(inflateRawSync(packed, { maxOutputLength: bytesMax })));
-    } catch {
-      done(null);
+    } catch (thrown) {
+      done(thrown instanceof RangeError ? 'tooLarge' : 'corrupt');
     }
   },
 };

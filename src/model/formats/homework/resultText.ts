@@ -4,6 +4,7 @@
  */
 import { fail, ok, type Result } from '../../base/Result.ts';
 import { ENGINE_VERSION } from '../../protocol/RunSetup.ts';
+import type { Inflated } from '../runs/Codec.ts';
 import { parseJson } from '../runs/link.ts';
 import { streamCodec } from '../runs/streamCodec.ts';
 import { BEGIN, END, LABEL, MARK, type FoundResult } from './findResults.ts';
@@ -41,10 +42,10 @@ export async function readResult({
   if (data.length > RESULT_CHARS_MAX) return fail('tooLarge');
   const packed = unseal(data);
   if (packed === null) return fail('checksum');
-  const bytes = await new Promise<Uint8Array | null>((done) =>
+  const bytes = await new Promise<Inflated>((done) =>
     streamCodec.inflate(packed, INFLATED_BYTES_MAX, done),
   );
-  if (bytes === null) return fail('malformed');
+  if (typeof bytes === 'string') return fail('malformed');
   const json = parseJson(new TextDecoder().decode(bytes)) as Partial<StudentResult> | null;
   // A newer engine may have kinds of input that this one would report as malformed.
   const version = json?.engineVersion;

@@ -35,6 +35,13 @@ export const LINK_CHARS_MAX = 64_000;
  */
 export const LINK_INFLATED_BYTES_MAX = 16 * 2 ** 20;
 
+const INFLATED_MIB_MAX = LINK_INFLATED_BYTES_MAX / 2 ** 20;
+const EXPANDS_TOO_FAR: RequestError = {
+  code: 'linkTooLarge',
+  text: `The link's data exceeds the limit of ${INFLATED_MIB_MAX} MiB when it is decompressed.`,
+  params: { max: INFLATED_MIB_MAX },
+};
+
 /** The URL at which `npx slotscope` serves the web UI, unless that port is taken. */
 export const OWN_PAGE = 'http://127.0.0.1:4173/';
 
@@ -88,17 +95,28 @@ export function decodeJsonLink(
   done: (read: Result<{ readonly json: string; readonly format: number }, RequestError>) => void,
 ): void {
   if (link.length > LINK_CHARS_MAX) return done(fail(tooLong(form.content, link.length)));
-  const [, prefix, digits, check, data] =
-    /^([a-z]+)(\d{1,9})\.(?:(\w+)\.([\w-]+))?/.exec(link) ?? [];
+  const [, prefix, digits] = /^([a-z]+)(\d{1,9})\./.exec(link) ?? [];
   const format = prefix === form.prefix ? Number(digits) : 0;
   if (format > form.format) return done(fail(laterVersion('format', format)));
-  const bytes = format === 0 || data === undefined ? null : fromBase64Url(data);
+  if (format === 0) return done(fail(damaged('it is not a Slotscope link')));
+  inflateJsonLink(link, codec, (json) => done(json.ok ? ok({ json: json.value, format }) : json));
+}
+
+/** Decompresses a link's JSON and verifies its checksum, whatever the link's prefix is. */
+export function inflateJsonLink(
+  link: string,
+  codec: Pick<Codec, 'inflate'>,
+  done: (json: Result<string, RequestError>) => void,
+): void {
+  const [, check, data] = /^\w+\.(\w+)\.([\w-]+)/.exec(link) ?? [];
+  const bytes = data === undefined ? null : fromBase64Url(data);
   if (bytes === null) return done(fail(damaged('it is not a Slotscope link')));
   codec.inflate(bytes, LINK_INFLATED_BYTES_MAX, (inflated) => {
-    if (inflated === null) return done(fail(damaged('its data cannot be decompressed')));
+    if (inflated === 'tooLarge') return done(fail(EXPANDS_TOO_FAR));
+    if (inflated === 'corrupt') return done(fail(damaged('its data cannot be decompressed')));
     const json = fromAsciiBytes(inflated);
     if (checksum(json) !== check) return done(fail(damaged('its checksum does not match')));
-    done(ok({ json, format }));
+    done(ok(json));
   });
 }
 

@@ -1,5 +1,5 @@
 /** Raw deflate using the browser's compression streams. */
-import type { Codec } from './Codec.ts';
+import type { Codec, Inflated } from './Codec.ts';
 
 /** Bytes in a non-shared buffer, because streams do not accept views on shared buffers. */
 type Bytes = Uint8Array<ArrayBuffer>;
@@ -7,7 +7,7 @@ type Bytes = Uint8Array<ArrayBuffer>;
 export const streamCodec: Codec = {
   deflate(bytes, done) {
     void pump(new CompressionStream('deflate-raw'), bytes, Infinity).then((packed) =>
-      done(packed ?? new Uint8Array()),
+      done(typeof packed === 'string' ? new Uint8Array() : packed),
     );
   },
   inflate(packed, bytesMax, done) {
@@ -15,10 +15,7 @@ export const streamCodec: Codec = {
   },
 };
 
-/**
- * Passes bytes through a compression stream. Returns null if the stream rejects its input or
- * produces more than `bytesMax`.
- */
+/** Passes bytes through a compression stream, until it has produced more than `bytesMax`. */
 async function pump(
   stream: {
     readonly readable: ReadableStream<Bytes>;
@@ -26,7 +23,7 @@ async function pump(
   },
   bytes: Uint8Array,
   bytesMax: number,
-): Promise<Uint8Array | null> {
+): Promise<Inflated> {
   const writer = stream.writable.getWriter();
   // Ignore write errors. Corrupt input also makes the reader fail, and the error is handled there.
   writer.write(Uint8Array.from(bytes)).catch(() => {});
@@ -41,12 +38,12 @@ async function pump(
       length += value.length;
       if (length > bytesMax) {
         void reader.cancel();
-        return null;
+        return 'tooLarge';
       }
       chunks.push(value);
     }
   } catch {
-    return null;
+    return 'corrupt';
   }
   return joined(chunks, length);
 }

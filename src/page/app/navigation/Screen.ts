@@ -6,6 +6,7 @@ import { isLessonLink, readLessonAddress } from '../../store/lesson/lessonAddres
 import { DRAFT_ADDRESS } from '../../store/lessonEditor/editedLesson.ts';
 import { LAB_LINK } from '../../store/openLab.ts';
 import { findPractice } from '../../store/findPractice.ts';
+import { normalizeAddress } from './normalizeAddress.ts';
 
 /** Begins an address that names a screen which only this browser has. An ID follows. */
 export const SAVED_ADDRESS = 'saved.';
@@ -61,7 +62,8 @@ export function readEntry(address: string, state: unknown): Destination {
   return readAddress(address);
 }
 
-export function readAddress(link: string): Destination {
+export function readAddress(address: string): Destination {
+  const link = normalizeAddress(address);
   if (/^vs\d+\./.test(link)) return { content: null, overlay: { kind: 'compare', id: '', link } };
   if (/^test(?:\.|$)/.test(link)) return { content: null, overlay: { kind: 'test', id: '', link } };
   if (link.startsWith('ask.')) return { content: null, overlay: { kind: 'runs', id: '', link } };

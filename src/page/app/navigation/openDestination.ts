@@ -16,6 +16,7 @@ import { oneAtATime } from '../../store/oneAtATime.ts';
 import { hasStopped, runStore } from '../../store/run.ts';
 import { settingsStore } from '../../store/settings.ts';
 import { restoreVisit } from '../../store/restoreVisit.ts';
+import { mayNeedRepair } from './normalizeAddress.ts';
 import { overlayOf, readShown } from './readShown.ts';
 import { isSameView, SAVED_ADDRESS, type Destination, type View } from './Screen.ts';
 import { LAB_LINK, openLabOn } from '../../store/openLab.ts';
@@ -64,7 +65,10 @@ async function open(view: View): Promise<boolean> {
 }
 
 async function openView({ kind, id, link: known }: View): Promise<boolean> {
-  const link = known ?? '';
+  const given = known ?? '';
+  const link = mayNeedRepair(given)
+    ? await (await import('./repairLink.ts')).repairLink(given)
+    : given;
   switch (kind) {
     case 'run':
       return openVisit(id, link);

@@ -1,5 +1,6 @@
 import { bidiIsolate } from '../../../model/base/bidiIsolate.ts';
 import { translateCode, useT, type T } from '../../views/shared/language/useT.ts';
+import type { RequestError } from '../../../model/protocol/messages.ts';
 import type { SharedNote } from '../../../model/protocol/RunOutcome.ts';
 import { nameAt } from '../../../model/protocol/deployment.ts';
 import {
@@ -13,7 +14,11 @@ import { lazyComponent } from '../../ui/lazy.tsx';
 import styles from '../../ui/NoticeBar.module.css';
 import { HANG_CODES } from '../../../model/protocol/programWatch.ts';
 
-const SELF_EXPLANATORY: ReadonlySet<string> = new Set(['noSandbox', 'savedElsewhere']);
+const SELF_EXPLANATORY: ReadonlySet<string> = new Set([
+  'noSandbox',
+  'savedElsewhere',
+  'linkTooLarge',
+]);
 
 const WatchButton = lazyComponent(() =>
   import('./WatchButton.tsx').then((part) => part.WatchButton),
@@ -32,7 +37,7 @@ export function LinkNotice() {
     return (
       <div className={styles.notice} role="alert">
         <span>
-          {describeLinkError(error.code, t)}{' '}
+          {describeLinkError(error, t)}{' '}
           {!SELF_EXPLANATORY.has(error.code) && (
             <span className={styles.detail}>{t('app.linkDetails', { text: error.text })}</span>
           )}
@@ -54,7 +59,8 @@ export function LinkNotice() {
   );
 }
 
-function describeLinkError(code: string, t: T): string {
+function describeLinkError({ code, params }: RequestError, t: T): string {
+  if (code === 'linkTooLarge') return t('app.linkTooLarge', { max: params?.['max'] });
   if (code === 'noSandbox') return t('notices.error.noSandbox');
   if (code === 'savedElsewhere') return t('app.linkSavedElsewhere');
   if (code === 'noLesson') return t('app.linkNoLesson');

@@ -31,6 +31,7 @@ export const chinese: Translated<typeof english> = {
   linkSavedElsewhere:
     '此地址指向一次含有密码或其他机密信息的模拟，只能在保存它的浏览器中打开。此浏览器中没有它，或已将它清除。请让发送者通过“分享”生成链接，或在已保存的模拟中查找。',
   linkNoLesson: '未找到此链接指向的课程。请检查地址；如果这是新发布的课程，请联网后重新加载页面。',
+  linkTooLarge: '此链接的数据解压后超过 {{max}} MiB 的上限，因此无法打开。',
   linkLater: '此链接由较新版本的 Slotscope 生成，当前版本无法打开。链接仍保留在地址栏中。',
   othersGoOn: '其他部分仍在继续模拟。分享本次模拟即可重现该错误。',
   othersGoOnLive: '其他部分仍在继续模拟。再次发送同一条命令即可重现该错误。',

@@ -31,6 +31,8 @@ export const english = {
     'This address names a run with a password or another secret, and works only in the browser that saved the run. This browser does not have it, or no longer has it. Ask the sender for a link from Share, or look in your saved runs.',
   linkNoLesson:
     'This link names a lesson that was not found. Check the address. If the lesson is new, reload the page while you are online.',
+  linkTooLarge:
+    'This link could not be opened because its data exceeds the limit of {{max}} MiB when it is decompressed.',
   linkLater:
     'This link was created by a newer version of Slotscope and cannot be opened here. It is still in the address bar.',
   othersGoOn: 'The rest of the simulation continues. Share this run to reproduce the error.',

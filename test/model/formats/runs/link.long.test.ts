@@ -158,7 +158,10 @@ describe('links', () => {
   test('a decompression bomb and an oversized link are rejected', () => {
     const bomb = linkHolding('s2', 'a'.repeat(LINK_INFLATED_BYTES_MAX));
     expect(bomb.length).toBeLessThan(64_000);
-    expect(read(bomb)).toMatchObject({ code: 'linkDamaged' });
+    expect(read(bomb)).toMatchObject({
+      code: 'linkTooLarge',
+      text: expect.stringContaining('16 MiB'),
+    });
     expect(read('x'.repeat(70_000))).toMatchObject({ code: 'linkTooLong' });
   });
 
