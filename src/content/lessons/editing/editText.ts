@@ -1,5 +1,6 @@
 import { SUGGESTED_TEXT } from '../../../model/formats/lessons/placeholders.ts';
 import type { LocalizedText } from '../../../model/protocol/LocalizedText.ts';
+import { isAgainCaption } from './againCaption.ts';
 import { withStep, type Outline } from './Outline.ts';
 
 type Language = keyof LocalizedText;
@@ -19,6 +20,8 @@ export function editCaption(outline: Outline, language: Language, typed: string)
   return withStep(outline, (step) => {
     const isSuggested = typed.trim() === '' && step.moment !== undefined;
     const caption = isSuggested ? SUGGESTED_TEXT[language] : typed;
+    // The translation of a proposed caption would be outdated once the author rewrites it.
+    if (isAgainCaption(step.text)) return { ...step, text: { en: caption, zh: caption } };
     return { ...step, text: editText(step.text, language, caption) };
   });
 }

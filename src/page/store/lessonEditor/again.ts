@@ -1,4 +1,5 @@
 /** Repeats the story of a lesson with a change, on another branch. */
+import { againCaption } from '../../../content/lessons/editing/againCaption.ts';
 import { addStep, type RunPoint } from '../../../content/lessons/editing/editSteps.ts';
 import { findOutcomeUs } from '../../../content/lessons/proposal/findOutcomeUs.ts';
 import { withStep } from '../../../content/lessons/editing/Outline.ts';
@@ -16,7 +17,6 @@ import { readOpenRun } from '../readOpenRun.ts';
 import { withoutLacking } from '../switchServer.ts';
 import { editorStore, perform } from './editor.ts';
 import { readPoint, tryEdit } from './edits.ts';
-import { inAuthorsLanguage } from './inAuthorsLanguage.ts';
 import { keepOpenRun, pauseRun, showStep } from './showStep.ts';
 
 type SetupChange =
@@ -43,7 +43,7 @@ export function repeatWith(change: SetupChange): Promise<void> {
     const isAdded = await tryEdit((outline) => {
       const added = addStep(outline, { ...point, moment, atUs: moment.atUs });
       if (!added.ok) return added;
-      const text = inAuthorsLanguage(captionOf(change));
+      const text = captionOf(change);
       const first = withStep(added.value, (step) => ({ ...step, text }));
       const both = outcome && addStep(first, outcome);
       return ok(both?.ok ? { ...both.value, at: first.at } : first);
@@ -110,5 +110,5 @@ async function changedRun(run: RunPosition, change: SetupChange): Promise<RunPos
 
 function captionOf(change: SetupChange): LocalizedText {
   const what = 'server' in change ? SERVER_LABELS[change.server] : `${change.name} ${change.value}`;
-  return { en: `The same story again, with ${what}.`, zh: `改用 ${what}，再来一遍。` };
+  return againCaption(what);
 }
