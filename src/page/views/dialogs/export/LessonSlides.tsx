@@ -1,6 +1,7 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
 import { download } from '../../../files/download.ts';
+import { lessonFileName } from '../../../files/lessonFileName.ts';
 import { zipFile } from '../../../files/media/zipFile.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { imageFile, type ImageFormat } from '../../../ui/picture/Picture.ts';
@@ -30,8 +31,9 @@ export function LessonSlides({ lesson, seed }: LessonExportProps): ReactNode {
   const [at, show] = useState(0);
   const labelOf = (index: number): string => t('export.slide', { at: index + 1, of: shots.length });
   const shown = shots[at];
+  const name = lessonFileName(lesson);
   const save = async (format: ImageFormat): Promise<void> =>
-    download(await zipOf(shots, lesson.name, format), `${lesson.name}-${format}.zip`);
+    download(await zipOf(shots, name, format), `${name}-${format}.zip`);
   return (
     <>
       <Preview>{shown && <PictureImage picture={shown.picture} label={labelOf(at)} />}</Preview>

@@ -2,6 +2,7 @@ import { useEffect, useState, type ReactNode } from 'react';
 import { formatBytes } from '../../../../model/base/formatQuantity.ts';
 import type { Lesson } from '../../../../model/formats/lessons/Lesson.ts';
 import { download } from '../../../files/download.ts';
+import { lessonFileName } from '../../../files/lessonFileName.ts';
 import { MOVIE_RULES, type MovieFormat } from '../../../files/media/MovieWriter.ts';
 import { findVideoFormat } from '../../../files/media/videoWriter.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -91,7 +92,10 @@ function Movie({ lesson, seed, slides, format, children }: MovieProps): ReactNod
             <Failure why={error} />
           )}
           {state.phase === 'made' ? (
-            <Button look="strong" onClick={() => download(state.file, `${lesson.name}.${format}`)}>
+            <Button
+              look="strong"
+              onClick={() => download(state.file, `${lessonFileName(lesson)}.${format}`)}
+            >
               {t('export.save', { format: name })}
             </Button>
           ) : (

@@ -1,5 +1,6 @@
 import type { T } from '../../../../../text/i18n/translate.ts';
 import { download } from '../../../../files/download.ts';
+import { lessonFileName } from '../../../../files/lessonFileName.ts';
 import { settingsStore } from '../../../../store/settings.ts';
 import { assembleFile } from './assembleFile.ts';
 import type { FileKit } from './FileKit.ts';
@@ -20,7 +21,7 @@ export async function saveHtmlFile(subject: FileSubject, kitPath: string, t: T):
 }
 
 function nameOf(subject: FileSubject): string {
-  if ('lesson' in subject) return subject.lesson.name;
+  if ('lesson' in subject) return lessonFileName(subject.lesson);
   const { scenario, seed } = subject.run.setup;
   return `slotscope-${scenario}-${seed}`;
 }
