@@ -33,6 +33,7 @@ function damaged(value: unknown): readonly unknown[] {
 
 test('an intact card is read as it is', () => {
   expect(readCard('k', CARD)).toEqual(CARD);
+  expect(readCard('k', { ...CARD, description: '6 nodes' }).description).toBe('6 nodes');
 });
 
 test.each<[keyof SavedRun, unknown]>([

@@ -11,7 +11,7 @@ import { findableLesson, findableRun } from '../../views/learn/topics/findable.t
 import { formatWhen } from '../../views/dialogs/savedRuns/formatWhen.ts';
 import { leaveFor, openSavedRun } from '../../views/dialogs/savedRuns/leaveFor.ts';
 import { openExercise } from '../../views/learn/topics/openExercise.ts';
-import { scenarioTitle } from '../../views/shared/labels/scenarioTitle.ts';
+import { runTitle } from '../../views/dialogs/savedRuns/runTitle.ts';
 import { builtInRuns } from '../scenarios/builtInRuns.ts';
 
 interface LibraryRow extends CommandRow {
@@ -67,7 +67,7 @@ function listKinds(
     describe: () => findableRun(one),
   }));
   const yours = saved.map((one) => {
-    const title = one.name || scenarioTitle(one.scenario);
+    const title = runTitle(one);
     const when = one.keptAtMs > 0 ? ` · ${formatWhen(one.keptAtMs, Date.now(), language)}` : '';
     const text = (one.miniature?.outcome.lost ?? 0) > 0 ? 'lost writes' : '';
     return {

@@ -11,6 +11,8 @@ export interface SavedRun {
    */
   readonly name: string;
   readonly scenario: string;
+  /** What tells the run from others of its scenario, in the language of the page that saved it. */
+  readonly description?: string;
   /** The simulated time at which the run opens. */
   readonly atUs: number;
   /** The time of saving in ms since the Unix epoch, or 0 if unknown. */

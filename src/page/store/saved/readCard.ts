@@ -38,12 +38,13 @@ function isPreview(value: unknown): value is RunPreview {
  * @param key the key under which the metadata is stored, which is also the key of the run's file
  */
 export function readCard(key: string, stored: unknown): SavedRun {
-  const { name, scenario, atUs, keptAtMs, miniature } = fieldsOf(stored);
+  const { name, scenario, description, atUs, keptAtMs, miniature } = fieldsOf(stored);
   const { outcome, ...rest } = fieldsOf(miniature);
   return {
     key,
     name: isText(name) ? name : '',
     scenario: isText(scenario) ? scenario : 'custom',
+    ...(isText(description) && { description }),
     atUs: isNumber(atUs) ? atUs : 0,
     keptAtMs: isNumber(keptAtMs) && keptAtMs > 0 && keptAtMs <= DATE_MS_MAX ? keptAtMs : 0,
     miniature: isPreview(outcome) ? { ...rest, outcome } : null,

@@ -24,11 +24,8 @@ import { fileNameOf, openSavedRun } from './leaveFor.ts';
 import { Outcome } from './Outcome.tsx';
 import { OwnRow } from './OwnRow.tsx';
 import { formatWhen } from './formatWhen.ts';
+import { runTitle } from './runTitle.ts';
 import styles from './SavedRuns.module.css';
-
-function titleOf({ name, scenario }: SavedRun): string {
-  return name || scenarioTitle(scenario);
-}
 
 /** Lists the open run and the runs saved in this browser. */
 export function SavedRunsDialog() {
@@ -64,7 +61,7 @@ export function SavedRunsDialog() {
       {deleted !== null && (
         <div className={styles.buttons}>
           <output className={styles.caption}>
-            {t('savedRuns.deleted', { title: titleOf(deleted.run) })}
+            {t('savedRuns.deleted', { title: runTitle(deleted.run) })}
           </output>
           <Button onClick={() => void deleted.undo()}>{t('savedRuns.undo')}</Button>
         </div>
@@ -79,7 +76,7 @@ function OpenRow({ kept }: { readonly kept: SavedRun | undefined }) {
   const second = useRun((run) => Math.floor(run.transport.nowUs / 1_000_000));
   return (
     <OwnRow
-      title={kept ? titleOf(kept) : scenarioTitle(scenario)}
+      title={kept ? runTitle(kept) : scenarioTitle(scenario)}
       name={kept?.name ?? ''}
       onOpen={() => openDialog(null)}
       onName={(name) => void nameOpenRun(name)}
@@ -101,7 +98,7 @@ function KeptRow({ run }: { readonly run: SavedRun }) {
   };
   return (
     <OwnRow
-      title={titleOf(run)}
+      title={runTitle(run)}
       name={run.name}
       onOpen={() => void openSavedRun(run)}
       onName={(name) => void renameKept(run, name)}

@@ -17,6 +17,8 @@ export const chinese: Translated<typeof english> = {
     '浏览器存储空间已满，当前模拟没有保存。请删除一条模拟记录，或将当前模拟保存为文件。',
   storage_forbidden: '此浏览器不允许页面保存模拟记录。请把需要的模拟保存为文件。',
   noPreview: '无法预览',
+  nodes_other: '{{count}} 个节点',
+  actions: '共 {{total}} 次操作',
   openNow: '当前打开',
   moreOf: '重命名、保存或删除：{{title}}',
   giveName: '重命名…',

@@ -19,6 +19,9 @@ export const english = {
   storage_forbidden:
     'This browser does not allow the page to store runs. Save any that you need as files.',
   noPreview: 'no preview available',
+  nodes_one: '{{count}} node',
+  nodes_other: '{{count}} nodes',
+  actions: '{{total}} actions in total',
   openNow: 'currently open',
   moreOf: 'Rename, save or delete: {{title}}',
   giveName: 'Rename…',

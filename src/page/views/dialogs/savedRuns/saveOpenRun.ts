@@ -11,7 +11,10 @@ import { isViewingRun } from '../../../store/manyRuns/manyRuns.ts';
 import { branchKeyOf } from '../../../store/time/slowMotion.ts';
 import { traceStore } from '../../../store/trace.ts';
 import { reportUnsaved } from '../../../store/work/unsavedScreens.ts';
+import { currentWords } from '../../shared/language/useT.ts';
+import { actionsOfBranch } from '../../shared/undo/undoCommands.ts';
 import { previewOf } from './previewOf.ts';
+import { describeRun } from './runTitle.ts';
 import { lineOf } from '../../../store/undo/undo.ts';
 
 /**
@@ -96,9 +99,10 @@ async function saveState(name?: string): Promise<void> {
   const miniature = { outcome: previewOf(run.summary, traceStore.getState().list.events) };
   const atUs = run.transport.nowUs;
   const facts = { scenario: run.setup?.scenario ?? '', atUs, keptAtMs: Date.now(), miniature };
+  const description = describeRun(actionsOfBranch(), run.summary.nodes, currentWords());
   const [line, version] = [lineOf(), historyKeyOf(asked)];
   try {
-    await saver.keep({ ...facts, line, text: file.value }, name);
+    await saver.keep({ ...facts, description, line, text: file.value }, name);
   } catch (thrown) {
     if (version !== savedActions) reportUnsaved(line, { kind: 'run', version, file: file.value });
     throw thrown;

@@ -31,13 +31,17 @@ function scriptOfRun(): readonly TimedInput[] {
   return CHOICES.find(({ setup }) => setup.scenario === name)?.inputs ?? [];
 }
 
-export function lastAction(): UserAction | undefined {
+export function actionsOfBranch(): readonly UserAction[] {
   // While a run is being opened, its inputs can arrive before the setup that names its script.
   const inputs = inputsOfBranch();
   const actions = actionsByInputs.get(inputs) ?? userActions(inputs, scriptOfRun());
   if (!isReplacingRun()) actionsByInputs.set(inputs, actions);
+  return actions;
+}
+
+export function lastAction(): UserAction | undefined {
   const { nowUs } = runStore.getState().transport;
-  return actions.findLast(({ atUs }) => atUs <= nowUs);
+  return actionsOfBranch().findLast(({ atUs }) => atUs <= nowUs);
 }
 
 export function undoCommands(
