@@ -1,5 +1,5 @@
-import { useMemo } from 'react';
-import { renderSVG } from 'uqr';
+import { useMemo, type CSSProperties } from 'react';
+import { encode, renderSVG } from 'uqr';
 
 /** The capacity of the largest QR code, with the lowest level of error correction. */
 export const QR_CHARS_MAX = 2_953;
@@ -25,5 +25,9 @@ export function QrCode({ text, label }: QrCodeProps) {
       ),
     [text],
   );
-  return <img alt={label} src={`data:image/svg+xml,${encodeURIComponent(picture)}`} />;
+  const modules = useMemo(() => encode(text, { border: QUIET_ZONE }).size, [text]);
+  const style = { '--modules': modules } as CSSProperties;
+  return (
+    <img alt={label} style={style} src={`data:image/svg+xml,${encodeURIComponent(picture)}`} />
+  );
 }
