@@ -112,7 +112,7 @@ test('a broken link is not called a partition just because the master answers', 
     expect.stringMatching(/no link.*replica’s log/),
   ]);
   expect(await said(REPLICA + ping('10.0.0.8:6379', REFUSED))).toEqual([
-    expect.stringContaining('start 10.0.0.8:6379 with --replicaof 10.0.0.9 6379'),
+    expect.stringContaining('add replicaof 10.0.0.9 6379 to the configuration of 10.0.0.8:6379'),
   ]);
 });
 
@@ -176,7 +176,7 @@ test('the loopback address of a prompt is not given to another machine', async (
     REPLICA.replace('10.0.0.9', '127.0.0.1') + ping('10.0.0.8:6379', REFUSED),
   );
 
-  expect(advice).toContain('--replicaof HOST 6379');
+  expect(advice).toContain('add replicaof HOST 6379');
 });
 
 test.each([
