@@ -97,7 +97,7 @@ test('the shards of a lost site share a lane, and their promotions are counted',
   const { context, requests } = timelineOfStory(/20 masters/);
 
   expect(requests.map(({ title }) => title)).toEqual([
-    'Writes to shard O',
+    'Writes to shard AY',
     'Writes, C + 18 more',
     'Writes, A + 39 more',
   ]);

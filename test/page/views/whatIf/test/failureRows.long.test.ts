@@ -69,7 +69,9 @@ test('a machine with the whole last shard leads, and its fix helps', async () =>
   );
   const worst = must(rankFailures(tested)[0], 'the table has a row');
   expect(findingOfRow(tested, worst, 'noRecovery')).toBe(1);
-  expect(await headlineOf(tested, 'one-machine')).toMatch(/^The change helps.* is partitioned/);
+  expect(await headlineOf(tested, 'one-machine')).toMatch(
+    /^The change helps.* if the machine with C fails, writes fail for about/,
+  );
   expect(verdictAt(tested, worst)?.kind).toBe('helps');
 });
 
