@@ -100,18 +100,19 @@ test('without WebCodecs, as on a plain HTTP address, the page offers a GIF', asy
   expect(delay.reduce((sum, ms) => sum + ms, 0) / 1_000).toBeCloseTo(lengthS);
 });
 
-test('a picture has the headline, the timeline and the typed command, and warns of a secret', async ({
+test('a picture has the headline, the timeline and the typed command, without its password', async ({
   page,
 }) => {
   await ui.openAfterKill(page, 'A', 12);
   await ui.consoleButton(page).click();
   await ui.type(page, 'CONFIG SET masterauth hunter2');
   await shareRunAs(page, 'picture');
-  await expect(page.getByRole('note')).toHaveText(t('export.secret'));
+  await expect(page.getByRole('note')).toHaveText(t('passwords.replaced'));
 
   const text = await ui.textOfSvg(page, readFileSync(await ui.saveAs(page, 'SVG')));
   for (const part of ['A/1replacedA', 'Detection', 'CONFIGSETmasterauth', 'simulatedbySlotscope'])
     expect(text).toContain(part);
+  expect(text).not.toContain('hunter2');
   expect(await sharp(await ui.saveAs(page, 'PNG')).metadata()).toMatchObject({
     width: 2560,
     height: 1440,
