@@ -4,6 +4,7 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { groupBy } from '../../src/model/base/groupBy.ts';
 import { findLibraryModules } from './sharedLibraries.mjs';
 
 const PACKAGE_FOLDER = /^[^\0]*\/node_modules\/(?:@[^/]+\/)?[^/]+(?=\/)/;
@@ -60,8 +61,8 @@ function modulesOf(bundle) {
  * @param {readonly string[]} folders
  */
 function formatList(folders) {
-  const sections = [...Map.groupBy(folders.map(readLicense), ({ text }) => text)].map(
-    ([text, packages]) => `${packages.map(({ heading }) => heading).join('\n')}\n\n${text}\n`,
+  const sections = groupBy(folders.map(readLicense), ({ text }) => text).map(
+    (packages) => `${packages.map(({ heading }) => heading).join('\n')}\n\n${packages[0].text}\n`,
   );
   return ['# Licenses\n\nThe page bundles these packages:\n', ...sections].join('\n');
 }

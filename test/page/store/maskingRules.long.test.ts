@@ -64,7 +64,7 @@ function runWith([first = '', wrong = '', user = '', field = '', master = '']: s
   return { ...RUN, inputs, atUs: 5_000_000 };
 }
 
-function repliesOf(run: ReturnType<typeof runWith>) {
+function repliesOf(run: typeof RUN) {
   const bench = newBench();
   bench.get('run.open', run);
   return bench.host.session!.run.cursor.typedCommands().map(({ replies }) => replies.at(-1)?.text);

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import type { SavedRun } from '../../../src/page/store/saved/SavedRun.ts';
 import { readCard } from '../../../src/page/store/saved/readCard.ts';
 
 const CARD = {
@@ -36,7 +35,7 @@ test('an intact card is read as it is', () => {
   expect(readCard('k', { ...CARD, description: '6 nodes' }).description).toBe('6 nodes');
 });
 
-test.each<[keyof SavedRun, unknown]>([
+test.each<[keyof typeof CARD, unknown]>([
   ['key', 'k'],
   ['name', ''],
   ['scenario', 'custom'],

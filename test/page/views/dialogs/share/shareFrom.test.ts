@@ -54,9 +54,9 @@ test('changing the start while a link is being built gives the link for the late
   const nowUs = await pauseForSharing();
   const wanted = () => true;
   const made = await Promise.all([
-    shareFrom('beginning', nowUs, wanted),
-    shareFrom('beginning', nowUs, () => false),
-    shareFrom('now', nowUs, wanted),
+    shareFrom('beginning', nowUs, null, wanted),
+    shareFrom('beginning', nowUs, null, () => false),
+    shareFrom('now', nowUs, null, wanted),
   ]);
 
   expect(made.map((shared) => shared && [shared.start, shared.link])).toEqual([
@@ -84,6 +84,6 @@ test('a run that was playing goes on when the last dialog closes, however quickl
   expect(host.asked).not.toContain('transport.play');
   resumeAfterSharing();
   // A share request that was cancelled waits for its turn in the queue and then does nothing.
-  await shareFrom('now', 0, () => false);
+  await shareFrom('now', 0, null, () => false);
   expect(host.asked.filter((name) => name === 'transport.play')).toHaveLength(1);
 });
