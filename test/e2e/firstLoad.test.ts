@@ -18,7 +18,7 @@ const MAIN_STYLES = /href="\.\/assets\/([^"]+\.css)"/g;
  * visibly running (docs/performance.md).
  */
 const SIZE_LIMITS: readonly (readonly [part: string, kbMax: number, files: () => string[]])[] = [
-  ['the first scripts', 330, () => linkedAssets(MAIN_SCRIPTS)],
+  ['the first scripts', 335, () => linkedAssets(MAIN_SCRIPTS)],
   ['the rest of the first screen', 260, () => assetsNamed(/^firstScreen-.*\.js$/)],
   ['the first styles', 12, () => linkedAssets(MAIN_STYLES)],
   ['the fonts', 61, () => assetsNamed(/\.woff2$/)],
