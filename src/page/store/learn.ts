@@ -4,15 +4,14 @@ import { linkedLanguage } from './linkedLanguage.ts';
 import { recallText, remember } from './remembered.ts';
 import { settingsStore } from './settings.ts';
 
-/** `learn` alone is the first page. No lesson has a page's address, because only a step's number can follow a lesson's name and `/`. */
-const ADDRESS = /^learn(?:(?:\/|%2[fF])([a-z][a-z-]*)|\/?(?![\w/-]))(?:\?(.*))?/;
+/** No lesson has such an address, because only a step's number can follow a lesson's name and `/`. */
+const ADDRESS = /^learn(?:\/|%2[fF])([a-z][a-z-]*)(?:\?(.*))?/;
 /** The address of the beginning of the path, which is a lecturer's course or the first topic. */
-const FIRST_PAGE = 'start';
+export const FIRST_PAGE = 'start';
 
 /** @returns undefined if the URL fragment is not an address of Learn */
 export function readLearnPage(address: string): string | undefined {
-  const match = ADDRESS.exec(address);
-  return match === null ? undefined : (match[1] ?? FIRST_PAGE);
+  return ADDRESS.exec(address)?.[1];
 }
 
 /** Opens a page of Learn. The default is the page that was open last. */
@@ -22,7 +21,7 @@ export function openLearn(page = recallText('learnPage', FIRST_PAGE)): void {
 }
 
 export function openLearnAddress(address: string): void {
-  const [, page = FIRST_PAGE, query] = ADDRESS.exec(address) ?? [];
+  const [, page, query] = ADDRESS.exec(address) ?? [];
   const language = linkedLanguage(new URLSearchParams(query));
   if (language !== null) settingsStore.setState({ language });
   openLearn(page);

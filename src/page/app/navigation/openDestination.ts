@@ -6,7 +6,7 @@ import { openNewRun } from '../../store/chosenServer.ts';
 import { compareStore } from '../../store/compare/compare.ts';
 import { openClassTable } from '../../store/homework/openHomework.ts';
 import { layoutStore, openDialog } from '../../store/layout.ts';
-import { openLearnAddress } from '../../store/learn.ts';
+import { FIRST_PAGE, openLearnAddress } from '../../store/learn.ts';
 import { lessonStore } from '../../store/lesson/lesson.ts';
 import { readLessonAddress, type LessonAddress } from '../../store/lesson/lessonAddress.ts';
 import { editedLessonStore } from '../../store/lessonEditor/editedLesson.ts';
@@ -18,7 +18,7 @@ import { settingsStore } from '../../store/settings.ts';
 import { restoreVisit } from '../../store/restoreVisit.ts';
 import { mayNeedRepair } from './normalizeAddress.ts';
 import { overlayOf, readShown } from './readShown.ts';
-import { isSameView, SAVED_ADDRESS, type Destination, type View } from './Screen.ts';
+import { isSameView, readAddress, SAVED_ADDRESS, type Destination, type View } from './Screen.ts';
 import { LAB_LINK, openLabOn } from '../../store/openLab.ts';
 import { findPractice } from '../../store/findPractice.ts';
 
@@ -32,7 +32,7 @@ export function openDestination(destination: Destination): Promise<boolean> {
   return inTurn(async () => {
     await whenRunIsReplaced();
     if (latest !== destination) return false;
-    const { content, overlay } = destination;
+    const { content, overlay } = await withBareLearn(destination);
     if (content !== null && content.kind !== 'draft') editedLessonStore.setState({ lesson: null });
     const hasContent = content === null || isShown(content) || (await open(content));
     const hasOverlay = overlay !== null && (await open(overlay));
@@ -40,6 +40,15 @@ export function openDestination(destination: Destination): Promise<boolean> {
     if (runStore.getState().phase === 'loading') await openDefaultRun();
     return overlay === null ? hasContent : hasOverlay;
   });
+}
+
+/** `#learn` opens Learn, unless the site's course has a lesson of that name. */
+async function withBareLearn(destination: Destination): Promise<Destination> {
+  const { content } = destination;
+  if (content?.kind !== 'lesson' || content.id !== 'learn') return destination;
+  const lessons = await import('../../store/lesson/openAddress.ts').catch(() => null);
+  if (lessons?.hasLesson(content.id) !== false) return destination;
+  return readAddress(`learn/${FIRST_PAGE}${/\?.*/.exec(content.link ?? '')?.[0] ?? ''}`);
 }
 
 /** Opens the default run. If a link failed to open, its error stays visible. */
