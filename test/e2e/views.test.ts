@@ -366,6 +366,24 @@ testViews('the lesson editor’s dialogs offer a question and a change', FAILOVE
   ],
 ]);
 
+testViews(
+  'an export with a password offers placeholders',
+  async (page) => {
+    const setup = { ...DEFAULT_RUN, config: { ...DEFAULT_RUN.config, masterauth: 'hunter2' } };
+    await page.goto(`./#${writeQuestionLink(builtInQuestion('replicas', setup, []))}?draft`);
+  },
+  [
+    [
+      'useExport',
+      async (page) => {
+        await ui.copyLinkButton(page).click();
+        return page.getByRole('dialog', { name: t('passwords.title') });
+      },
+      t('passwords.replaced'),
+    ],
+  ],
+);
+
 test('this file checks every panel, inspector tab, dialog and full page', () => {
   const files = listFiles(['src/page/app', 'src/page/views']).filter((path) =>
     path.endsWith('.tsx'),

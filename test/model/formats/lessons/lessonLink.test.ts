@@ -65,7 +65,7 @@ describe('the link of a lesson', () => {
       'linkTooLong',
       'laterVersion',
       'linkLessonInvalid',
-      'linkDamaged',
+      'linkTooLarge',
     ]);
   });
 
