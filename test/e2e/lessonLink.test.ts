@@ -170,3 +170,11 @@ test('the query chooses the language, and an early action keeps the question', a
   await page.getByRole('button', { name: 'no commands fail' }).click();
   await expect(ui.lessonBarOf(page)).toHaveAttribute('data-state', 'moving');
 });
+
+test('the bare address of Learn opens its first page', async ({ page }) => {
+  await page.goto('./#learn');
+
+  await expect(page).toHaveURL(/#learn\/[a-z-]+$/);
+  await expect(ui.dialogOf(page)).toBeVisible();
+  await expect(ui.alertOf(page)).toBeHidden();
+});

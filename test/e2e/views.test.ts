@@ -5,6 +5,9 @@
  */
 import { basename } from 'node:path';
 import { expect } from '@playwright/test';
+import { builtInQuestion } from '../../src/analysis/runs/experiments/builtInQuestions.ts';
+import { writeQuestionLink } from '../../src/model/formats/questions/questionFile.ts';
+import { DEFAULT_RUN } from '../support/defaultRun.ts';
 import { SLOTS } from '../../src/content/lessons/cluster/slots.ts';
 import { INSPECTOR_TABS } from '../../src/page/store/layout.ts';
 import { listFiles, readText } from '../support/tidy/SourceFile.ts';
