@@ -25,6 +25,7 @@ import { endOf, segmentsTo, lookFor, REPEAT_S, type WayAhead } from './nextStep.
 import { passStep } from './passStep.ts';
 import { openAtStep, reachStep, type Journey, type StepPlayback } from './reachStep.ts';
 import { secondRoundOf } from './secondRound.ts';
+import { canSkipStep, reachSkippedStep } from './skippedSteps.ts';
 import { evaluated, isOpening, redoneSteps, stepAfter, UNTOUCHED } from './stepStates.ts';
 import { isOnOtherBranch } from './stepTarget.ts';
 
@@ -36,6 +37,8 @@ export class LessonPlayer {
   private readonly world: LessonRun;
   /** The lesson state and run position of each step shown so far, used to go back to a step. */
   places: SuspendedLesson['places'][number][] = [];
+  /** Whether `open` may leave out earlier steps, which then have no entry in `places`. */
+  skipsSteps = false;
   /** The time at which the current playback ends. */
   private playsUntilUs: number | null = null;
   /** A request counter, used to discard the results of superseded requests. */
@@ -58,7 +61,9 @@ export class LessonPlayer {
     await this.showStep({ ...UNTOUCHED, lesson, seed, ...arrival }, at === 0);
     const last = Math.min(at, lesson.steps.length - 1);
     for (let step = 1; step <= last && this.state?.at === step - 1; step++)
-      await passStep(this, step === last, moves);
+      if (this.skipsSteps && step < last && canSkipStep(lesson, step, moves))
+        this.state = { ...this.state, at: step };
+      else await passStep(this, step === last, moves);
   }
 
   /**
@@ -90,10 +95,7 @@ export class LessonPlayer {
     this.playsUntilUs = null;
   }
 
-  /**
-   * Handles an error by marking the next step as not reached (phase `missed`), so that the Continue
-   * button returns to the current step.
-   */
+  /** Marks the next step as not reached after an error, so that Continue returns to the current step. */
   giveUp(): void {
     this.cancelPendingStep();
     if (this.state !== null) this.set({ ...this.state, phase: 'missed' });
@@ -119,14 +121,14 @@ export class LessonPlayer {
 
   /** Rewinds to an earlier step. Later actions are kept as a branch of the run's history. */
   async goTo(at: number): Promise<void> {
-    const previous = this.places[at];
-    const { state } = this;
-    if (previous === undefined || state === null) return;
+    const { state, places } = this;
+    if (state === null || (places[at] === undefined && at >= state.at)) return;
     this.cancelPendingStep();
-    const { lastRequestId } = this;
+    const journey = this.journeyIn(state.lesson);
     if (state.first !== null) this.world.forget();
-    const isThere = await this.world.goTo(previous.place);
-    if (lastRequestId !== this.lastRequestId) return;
+    const previous = places[at] ?? (await reachSkippedStep(journey, state, at));
+    const isThere = previous && journey.isWanted() && (await this.world.goTo(previous.place));
+    if (!journey.isWanted()) return;
     if (!isThere) return this.giveUp();
     const kept = keptProgress(state, at);
     // A second round keeps the later steps, so that the learner can return to the lesson's task.

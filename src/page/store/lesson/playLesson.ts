@@ -81,6 +81,7 @@ export function playLesson(lesson: Lesson, at = 0, seed = LESSON_SEED): Promise<
   if (at === 0) forgetHands();
   const answer = record.at === shownFrom && record.isAnswered ? record.predictions[at] : undefined;
   return begin(coming, shownFrom, async (player) => {
+    player.skipsSteps = true;
     await player.open(lesson, at, seed, record);
     if (answer !== undefined && player.state?.at === at) await player.predict(answer);
   });
