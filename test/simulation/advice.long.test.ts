@@ -36,6 +36,10 @@ test('a Sentinel that demotes the chosen master during the removals leaves no se
   expect(searchSeed(32_280_438, 'monitorAgain').problems).toEqual([]);
 });
 
+test('a stopped master stays down after a SENTINEL FAILOVER that is aborted', () => {
+  expect(searchSeed(150_001_863, 'sentinelFailover').problems).toEqual([]);
+});
+
 test.for(HARMFUL_TEXTS)('the search finds the harm in the old text of %s', ([step, text, harm]) => {
   const seeds = Array.from({ length: SEEDS_MAX }, (_, seed) => seed);
 

@@ -100,6 +100,12 @@ export const SENTINEL_SEARCHES = {
         if (attempt.says('has not received'))
           for (const node of candidates) attempt.allowLossOfRecent(data.listLacking(node));
         if (bed.send(sentinel, attempt.fill(COMMANDS.sentinelFailover.failOver)) !== 'OK') return;
+        if (attempt.says('keep a stopped master down')) {
+          // The Sentinel may not have seen a new priority yet. An aborted failover repairs nothing.
+          const isPromoted = (): boolean => candidates.some((node) => hasRole(bed, node, 'master'));
+          bed.until(isPromoted, 2 * FAILOVER_TIMEOUT_MS, 100);
+          if (!isPromoted()) return;
+        }
         attempt.isRepair = true;
         attempt.requireKeys(attempt.firstKeys);
       };

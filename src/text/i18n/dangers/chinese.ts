@@ -43,6 +43,8 @@ export const chinese: Translated<typeof english> = {
     'SENTINEL FAILOVER 不需要投票，由哨兵自行选择从节点，空的从节点也可能被选中。该从节点尚未收到的写入，以及旧主节点在被降级之前接受的写入都会丢失。',
   sentinelFailoverCondition:
     '只有主节点已宕机或不再收到写入，哨兵能连通每个运行中的服务器，并且每个运行中的从节点都拥有数据或 replica-priority 为 0 时，才可执行。',
+  sentinelFailoverSteps:
+    '回复 OK 之后，故障转移仍可能中止，因此在某个从节点的 INFO 显示 role:master 之前，请让已停止的主节点保持停止。',
   sentinelFailoverCheck:
     'SENTINEL REPLICAS 会列出各从节点及其优先级，各从节点上的 INFO keyspace 会显示它的键数。',
 

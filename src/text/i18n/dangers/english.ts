@@ -51,6 +51,8 @@ export const english = {
     'SENTINEL FAILOVER needs no vote, and lets the Sentinel choose the replica, even an empty one. It loses the writes that this replica has not received, and those that the old master accepts until it is demoted.',
   sentinelFailoverCondition:
     'Run it only if the master is down or gets no writes, the Sentinels reach every running server, and every running replica has the data or has replica-priority 0.',
+  sentinelFailoverSteps:
+    'The failover can still be aborted after the reply OK, so keep a stopped master down until INFO on a replica shows role:master.',
   sentinelFailoverCheck:
     'SENTINEL REPLICAS lists the replicas with their priorities, and INFO keyspace on each replica counts its keys.',
 
