@@ -41,7 +41,7 @@ export interface PersistingProcess {
   readonly addedSyncUs: number;
   /** Whether `no-appendfsync-on-rewrite` applies now. */
   readonly isFsyncSuspended: boolean;
-  /** Null if the run is too large to try a shutdown in a copy. */
+  /** Null if the process is paused, or if the run is too large to try a shutdown in a copy. */
   readonly afterShutdown: KeptWrites | null;
   /** A replica's master, or -1. */
   readonly master: NodeIndex;

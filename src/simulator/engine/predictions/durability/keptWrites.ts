@@ -10,6 +10,7 @@ import { createTraceSink } from '../../kernel/TraceSink.ts';
 import { configBool } from '../../server/config/config.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { configurationRefusal } from '../../setup/foreignConfig.ts';
+import { isAlive } from '../../topology/identity.ts';
 import { restartFiles, restartSettings, type Medium, type StoredFile } from './restartFiles.ts';
 
 /**
@@ -44,8 +45,12 @@ export function keptIn(world: World, node: number, medium: Medium, position: num
 /** The summary is built ten times a second, and a copy of a larger run takes too long for that. */
 const COPIED_NODES_MAX = 100;
 
-/** Shuts the node down in a copy of the run, and reads its files there. Returns null in a large run. */
+/**
+ * Shuts the node down in a copy of the run, and reads its files there. Returns null in a large run,
+ * and for a paused process, which may first execute the commands that wait for it.
+ */
 export function keptAfterShutdown(world: World, server: ServerState): KeptWrites | null {
+  if (!isAlive(world, server.process)) return null;
   if (server.aof?.state === 'waitRewrite') return { kind: 'firstAof' };
   if (world.servers.length > COPIED_NODES_MAX) return null;
   const { process: node, provenance } = server;
