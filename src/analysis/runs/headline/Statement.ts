@@ -154,13 +154,12 @@ export type SplitStatement =
       /** The blocked failover that explains an outage, which the split brain does not. */
       readonly blocked?: WaitStatement & { readonly step: Obstacle };
     }
-  /** The event that will end the split brain. `atRisk` is the run's total. */
-  | {
+  /** The event that will end the split brain. */
+  | (WritesAtRisk & {
       readonly kind: 'splitUntil';
       readonly until: 'heal' | 'sentinel' | 'gossip' | 'operator';
       readonly rivals: readonly NodeIndex[];
-      readonly atRisk: number;
-    }
+    })
   /** A network partition affects a master that has not been replaced, and its shard is available. */
   | {
       readonly kind: 'partitionedMaster';
@@ -191,7 +190,7 @@ export type OutcomeStatement =
   /** The Sentinels failed over a master that had no fault. */
   | { readonly kind: 'needless'; readonly failover: SentinelFailover }
   /** `node` has been replaced and still reports itself as a master, but it rejects writes. */
-  | { readonly kind: 'oldMasterRejects'; readonly node: NodeIndex; readonly atRisk: number }
+  | (WritesAtRisk & { readonly kind: 'oldMasterRejects'; readonly node: NodeIndex })
   /** `node` was replaced as master, and is a running replica of `master` now. */
   | { readonly kind: 'rejoined'; readonly node: NodeIndex; readonly master: NodeIndex }
   /** `node` is a running master again, and no replica replaced it. */
@@ -373,4 +372,11 @@ export type WarningStatement =
 export interface StatementPair {
   readonly lead: Statement;
   readonly support: Statement | null;
+}
+
+/** The run's total of writes at risk, with which a sentence about some nodes ends. */
+export interface WritesAtRisk {
+  readonly atRisk: number;
+  /** Their shards, unless these are only the nodes' own. The list is empty if they are not known. */
+  readonly shards?: readonly number[];
 }

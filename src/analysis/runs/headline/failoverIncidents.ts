@@ -11,7 +11,7 @@ import { changedAtUs, type Incident } from './Incident.ts';
 import { failedHandover } from './problemStatements.ts';
 import { acceptsWrites, claimantOf } from '../ownership.ts';
 import type { PastOutage, Statement } from './Statement.ts';
-import { noLossStatement } from './writesStatement.ts';
+import { noLossStatement, writesAtRiskBeside } from './writesStatement.ts';
 import { stallBefore } from './loadStatements.ts';
 
 type Outcome = Omit<Incident, 'sinceUs'>;
@@ -101,13 +101,15 @@ function isLeading({ nodes, summary }: HeadlineFacts, winner: NodeIndex): boolea
 /** A reason such as a full disk also explains the failover, unlike the cluster's own state. */
 function rejectionOf(facts: HeadlineFacts, node: NodeIndex): Statement | null {
   const { summary } = facts;
-  const { atRisk } = summary.ledger;
+  const risk = writesAtRiskBeside(facts, [node]);
   const cause = summary.causes.find((one) => one.stops === 'write' && one.nodes[0] === node);
-  if (cause !== undefined && isClusterOkAt(facts, node) && atRisk === 0)
+  if (cause !== undefined && isClusterOkAt(facts, node) && risk.atRisk === 0)
     return { kind: 'cause', cause, isOfOldMaster: true };
   // A blocked master rejects nothing, and executes the writes later.
   const refusal = claimantOf(summary, node)?.refusal;
-  return refusal && UNAVAILABLE_ERRORS[refusal] ? { kind: 'oldMasterRejects', node, atRisk } : null;
+  return refusal && UNAVAILABLE_ERRORS[refusal]
+    ? { kind: 'oldMasterRejects', node, ...risk }
+    : null;
 }
 
 /** A manual failover of a running master has no other record. */

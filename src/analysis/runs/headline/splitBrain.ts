@@ -7,7 +7,7 @@ import type { HeadlineFacts } from './HeadlineFacts.ts';
 import { isUp } from './headlineNodes.ts';
 import { isBlocked, pendingFailovers, waitStatement } from './pendingFailover.ts';
 import type { Statement, StatementPair } from './Statement.ts';
-import { unsafeWritesStatement } from './writesStatement.ts';
+import { unsafeWritesStatement, writesAtRiskBeside } from './writesStatement.ts';
 import { acceptsWrites, shardClaimedBy } from '../ownership.ts';
 
 export function splitBrainStatements(facts: HeadlineFacts): StatementPair | null {
@@ -54,7 +54,8 @@ function awaitedEnd(
   rivals: readonly NodeIndex[],
 ): Statement | null {
   const { summary, isCluster } = facts;
-  const about = { kind: 'splitUntil', rivals, atRisk: summary.ledger.atRisk } as const;
+  const risk = writesAtRiskBeside(facts, [master, ...rivals]);
+  const about = { kind: 'splitUntil', rivals, ...risk } as const;
   if (isCluster) return { ...about, until: 'gossip' };
   const sentinels = runningSentinels(facts);
   if (master < 0) {

@@ -1,8 +1,9 @@
 /** States what has happened to acknowledged writes since an incident began. */
 import type { ReportedLoss } from '../../../model/protocol/RecentEvents.ts';
+import type { NodeIndex } from '../../../model/protocol/WorldInput.ts';
 import type { WriteLossReason } from '../../../model/protocol/Writes.ts';
 import type { HeadlineFacts } from './HeadlineFacts.ts';
-import type { WritesStatement } from './Statement.ts';
+import type { WritesAtRisk, WritesStatement } from './Statement.ts';
 
 /** Returns null if no write was lost since `sinceUs`, and none is at risk. */
 export function unsafeWritesStatement(
@@ -24,6 +25,17 @@ export function unsafeWritesStatement(
   const reason = main !== undefined && main !== 'unexplained' && writes * 2 > count ? main : null;
   const loss = { count, earlier, sinceUs, reason, isOnlyReason: writes >= count, atRisk };
   return { kind: 'lost', ...loss, ...(ofIncident ?? shardsWith(facts, 'lost')) };
+}
+
+/** @param nodes the nodes of one shard that the sentence is about */
+export function writesAtRiskBeside(
+  facts: HeadlineFacts,
+  nodes: readonly NodeIndex[],
+): WritesAtRisk {
+  const { ledger, nodes: all } = facts.summary;
+  const { shards } = shardsWith(facts, 'atRisk');
+  const isOwn = shards?.length === 1 && nodes.some((node) => all[node]?.presentShard === shards[0]);
+  return { atRisk: ledger.atRisk, ...(shards && ledger.atRisk > 0 && !isOwn && { shards }) };
 }
 
 interface Place {

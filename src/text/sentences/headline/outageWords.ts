@@ -117,7 +117,8 @@ export function describeExplanation(statement: OutageExplanation, { nameOf }: Ca
   }
 }
 
-export function describeSplit(statement: SplitStatement, { nameOf }: Cast, t: T): string {
+export function describeSplit(statement: SplitStatement, cast: Cast, t: T): string {
+  const { nameOf } = cast;
   if (statement.kind === 'partitionedMaster')
     return statement.cut
       ? describeLink(statement.cut, nameOf, t)
@@ -125,7 +126,7 @@ export function describeSplit(statement: SplitStatement, { nameOf }: Cast, t: T)
   const { rivals } = statement;
   const about = { names: formatNames(rivals, nameOf, t), count: rivals.length };
   if (statement.kind === 'splitUntil')
-    return withWritesAtRisk(t(`headline.until_${statement.until}`, about), statement.atRisk, t);
+    return withWritesAtRisk(t(`headline.until_${statement.until}`, about), statement, cast, t);
   if (statement.blocked !== undefined) {
     const { failover, step } = statement.blocked;
     const masters = [statement.master, ...rivals].filter((node) => node >= 0);

@@ -53,6 +53,8 @@ export const outcomeChinese: Translated<typeof outcomeEnglish> = {
   mostlyBecauseShort: '{{clause}}。',
   andAtRisk_other: '{{clause}}；{{many}} 次已确认的写入有丢失风险。',
   andAtRiskShort: '{{clause}}。',
+  andAtRiskIn_other: '{{clause}}；{{shards}} 上有 {{many}} 次已确认的写入有丢失风险。',
+  andAtRiskInShort: '{{clause}}。',
   andMoreAtRisk_other: '{{clause}}，另有 {{many}} 次有丢失风险。',
   andMoreAtRiskShort: '{{clause}}。',
   writesAtRisk_other: '{{many}} 次已确认的写入有丢失风险。',

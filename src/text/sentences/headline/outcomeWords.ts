@@ -12,10 +12,11 @@ import type { Cast } from './Cast.ts';
 import { describeFailoverCause } from './failoverWords.ts';
 import { formatNames, NAMES_MAX } from './formatNames.ts';
 import { nodeFaultWords } from './nodeFaultWords.ts';
-import { withReason, withWritesAtRisk } from './withClause.ts';
+import { nameShards, withReason, withWritesAtRisk } from './withClause.ts';
 import { nameClients, nameSide } from './nameSide.ts';
 
-export function describeOutcome(statement: OutcomeStatement, { nameOf }: Cast, t: T): string {
+export function describeOutcome(statement: OutcomeStatement, cast: Cast, t: T): string {
+  const { nameOf } = cast;
   const name = 'node' in statement ? nameOf(statement.node) : '';
   const length = 'outageUs' in statement ? describeLength(statement, t) : null;
   const after = length === null ? '' : 'After';
@@ -30,7 +31,7 @@ export function describeOutcome(statement: OutcomeStatement, { nameOf }: Cast, t
       return t('headline.needless', { master: nameOf(statement.failover.master), reason });
     }
     case 'oldMasterRejects':
-      return withWritesAtRisk(t('headline.oldMasterRejects', { name }), statement.atRisk, t);
+      return withWritesAtRisk(t('headline.oldMasterRejects', { name }), statement, cast, t);
     case 'rejoined':
       return t('headline.rejoined', { name, master: nameOf(statement.master) });
     case 'returned':
@@ -121,11 +122,4 @@ export function describeWrites(statement: WritesStatement, cast: Cast, t: T): st
   return isOnlyReason
     ? withReason(clause, why, t)
     : t('headline.mostlyBecause', { clause, reason: why });
-}
-
-/** @param shards is empty if they are not known */
-function nameShards(shards: readonly number[], { letterOf }: Cast, t: T): string {
-  const count = shards.length;
-  if (count > NAMES_MAX) return t('headline.manyShards', { count });
-  return t('headline.namedShards', { count, letters: formatNames(shards, letterOf, t) });
 }
