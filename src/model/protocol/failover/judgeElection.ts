@@ -47,13 +47,15 @@ function bestCandidate(facts: ElectionFacts, master: NodeIndex): Candidacy | nul
   return all.toSorted((a, b) => b.have - b.need - (a.have - a.need))[0] ?? null;
 }
 
-/** Counts the electable replicas of other failed masters, each of which votes once it is elected. */
+/** Counts the electable replicas of other stopped or partitioned masters, each of which votes once it is elected. */
 function countFutureVoters(facts: ElectionFacts, from: NodeIndex, master: NodeIndex): number {
   const { electorate, followers } = facts;
   // Without a network fault, every replica reaches the same voters and is equally short of them.
   if (electorate.network.faults.length === 0) return 0;
   return [...followers].filter(([other, replicas]) => {
-    if (other < 0 || other === master || facts.isRunning(other)) return false;
+    if (other < 0 || other === master) return false;
+    const isCutOff = electorate.isCutOff(other) && !electorate.canTalk(from, other);
+    if (facts.isRunning(other) && !isCutOff) return false;
     if (!replicas.some((replica) => electorate.canTalk(from, replica))) return false;
     const best = bestCandidate(facts, other);
     return best !== null && best.have >= best.need && electorate.canTalk(from, best.candidate);
