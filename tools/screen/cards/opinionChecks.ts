@@ -105,7 +105,9 @@ function startsElection({ run, node, params }: CardClaim): Verdict {
   const { events } = run.later(most + CRON_US);
   const own = events.slice(run.events.length).filter((event) => event.node === node);
   const start = own.find(({ kind }) => kind === 'failover.started');
-  if (start !== undefined && start.atUs - run.nowUs >= least - SECOND_US / 1_000) return null;
+  // Each cron tick on the way fires up to a millisecond late, and the card can only estimate that.
+  const jitterUs = (Math.ceil(least / CRON_US) || 1) * 1_000;
+  if (start !== undefined && start.atUs - run.nowUs >= least - jitterUs) return null;
   // The countdown holds unless the replica learns something new first.
   const isOvertaken = own.some(({ kind }) =>
     /^(failover\.(rankRaised|rescheduled)|role\.|node\.failCleared|fault\.|node\.exited)/.test(

@@ -28,7 +28,8 @@ export function wrongOutage(run: RecordedRun, outage: Outage): Verdict {
     return why && `at ${seconds(atUs)}, the reason is not ${reason}: ${why}`;
   });
   const wasStarting =
-    run.acknowledged.every(({ atUs }) => atUs > fromUs) && !run.at(fromUs - 1).isWritable(shard);
+    run.acknowledged.every((write) => write.shard !== shard || write.atUs > fromUs) &&
+    !run.at(fromUs - 1).isWritable(shard);
   return (
     fails(fromUs + insideUs) ??
     fails(isOver ? toUs - insideUs : toUs) ??

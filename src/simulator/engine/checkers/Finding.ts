@@ -98,6 +98,8 @@ export type ExceptionName =
    * only through a master's INFO.
    */
   | 'unseenReplica'
+  /** A master was made a replica by a command, and all of its replicas have replica-priority 0. */
+  | 'noPromotableReplica'
   /** Writes are rejected because there are too few good replicas (min-replicas-to-write). */
   | 'tooFewReplicas';
 

@@ -38,11 +38,20 @@ function checkMaster(world: World, opinions: readonly SentinelView[]): Finding[]
     );
     return [broken('sentinels', `${name} is at ${views.join(', ')}`)];
   }
+  if (opinions.every(({ master }) => cannotBeReplaced(world, master)))
+    return [excepted('sentinels', 'noPromotableReplica', `${name} is at a replica`)];
   const busy = opinions.filter(({ master }) => master.failoverState !== 'none');
   const findings = busy.map(({ sentinel, master }) =>
     broken('sentinels', `${sentinel} still fails ${name} over: ${master.failoverState}`),
   );
   return [...findings, ...checkRoles(world, nodeAt(world, first.master), opinions)];
+}
+
+/** Whether the monitored node is a replica, and the Sentinel may promote none of the other nodes. */
+function cannotBeReplaced(world: World, master: Master): boolean {
+  const isReplica = (world.servers[nodeAt(world, master)]?.replication.masterHost ?? null) !== null;
+  const { replicas } = master;
+  return isReplica && replicas.length > 0 && replicas.every((one) => one.slavePriority === 0);
 }
 
 function checkRoles(world: World, master: number, opinions: readonly SentinelView[]): Finding[] {
