@@ -47,7 +47,7 @@ const BREAKAGES: readonly (readonly [css: string, fault: RegExp])[] = [
     /runs out of its card|\(node-card\) is cut off/,
   ],
   [`${HEADLINE}, ${HEADLINE} * { font-size: 11.8px }`, /headline has text of 11.8 px/],
-  [`${CARD(0)} { scale: 0.5 }`, /node-card has text of .* below 12 px/],
+  [`${CARD(0)} { scale: 0.5 }`, /node-card has text of .* below 13 px/],
   [`${CARD(0)} { position: fixed; top: 890px }`, /the card of A is out of view/],
   [`${CARD(0)} { display: none }`, /^A has 0 cards/m],
   ['[data-testid="failover-timeline"] { translate: 0 100px }', /the timeline is out of view/],

@@ -12,7 +12,7 @@ test.use({ openDocks: [] });
 
 /** The smallest text size, which is also the size of the body while presenting, and the heading style. */
 const TYPE = {
-  normal: { minPx: 12, heading: '600 16px' },
+  normal: { minPx: 13, heading: '600 16px' },
   presenting: { minPx: 18, heading: '600 20.7px' },
 } as const;
 

@@ -2,6 +2,7 @@ import type { ButtonHTMLAttributes, Ref } from 'react';
 import styles from './Button.module.css';
 
 interface ButtonProps extends ButtonHTMLAttributes<HTMLButtonElement> {
+  /** `strong` is a screen's main button. `danger` is only for an action that loses data or work. */
   readonly look?: 'plain' | 'strong' | 'danger' | 'quiet';
   /**
    * Why the button is disabled. The reason is shown as its title, and the button is greyed out but

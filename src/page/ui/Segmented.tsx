@@ -1,4 +1,3 @@
-import { Button } from './Button.tsx';
 import styles from './Segmented.module.css';
 
 interface SegmentedProps<Value> {
@@ -16,14 +15,15 @@ export function Segmented<Value extends string>(props: SegmentedProps<Value>) {
   return (
     <fieldset className={styles.segmented} aria-label={label}>
       {options.map((option) => (
-        <Button
+        <button
           key={option}
-          look="quiet"
+          type="button"
+          className={styles.segment}
           aria-pressed={option === value}
           onClick={() => option !== value && onChange(option)}
         >
           {nameOf(option)}
-        </Button>
+        </button>
       ))}
     </fieldset>
   );

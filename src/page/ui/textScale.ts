@@ -1,7 +1,7 @@
 import { useLayoutEffect, useState, type RefObject } from 'react';
 
 /** The size of small text outside presentation mode. Canvases and diagrams are drawn for this size. */
-export const SMALL_TEXT_PX = 12;
+export const SMALL_TEXT_PX = 13;
 
 /**
  * Returns the factor by which presentation mode enlarges an element's text. A drawing with labels is

@@ -4,29 +4,29 @@ import type { OutagePart } from '../../model/protocol/Measuring.ts';
 /** The light theme, for the command line. A test compares it with theme.css. */
 export const LIGHT_INKS = {
   paper: '#ffffff',
-  ink: '#1b1d21',
-  'ink-2': '#50545c',
-  line: '#e2dfd6',
-  'line-3': '#8d897e',
-  suspect: '#a65f00',
-  'suspect-mark': '#cf7a00',
-  failed: '#c4231d',
-  paused: '#5a6070',
-  vote: '#6a3fc4',
-  'shard-0': '#0072b2',
-  'shard-1': '#0c4d3a',
-  'shard-2': '#9a4a9c',
-  'shard-3': '#6b3d2a',
-  'shard-4': '#0a3f8f',
-  'shard-5': '#77774a',
-  'shard-6': '#4b3c69',
-  'shard-7': '#005a69',
+  ink: '#151821',
+  'ink-2': '#4b5263',
+  line: '#e3e6ec',
+  'line-3': '#8790a2',
+  suspect: '#a85200',
+  'suspect-mark': '#ce7b00',
+  failed: '#c9261b',
+  paused: '#5f6779',
+  vote: '#59277d',
+  'shard-0': '#2563eb',
+  'shard-1': '#0b7f74',
+  'shard-2': '#7c3aed',
+  'shard-3': '#2f4100',
+  'shard-4': '#1c3a8e',
+  'shard-5': '#ae1aaa',
+  'shard-6': '#14452f',
+  'shard-7': '#32333e',
 } as const;
 
 export type Ink = keyof typeof LIGHT_INKS;
 
 /** Neighbours in this order differ the most. */
-const SERIES_HUES = [0, 2, 1, 5, 3, 4, 6, 7] as const;
+const SERIES_HUES = [0, 1, 5, 3, 2, 4, 6, 7] as const;
 
 /** Returns the colour of a series of a plot, or of a choice. */
 export function inkOfSeries(index: number): Ink {

@@ -31,7 +31,7 @@ export interface TextLook {
 }
 
 /** The page's text sizes, `--text-small` to `--text-title`. */
-export const SMALL: TextLook = { sizePx: 12, ink: 'ink-2' };
+export const SMALL: TextLook = { sizePx: 13, ink: 'ink-2' };
 export const BODY: TextLook = { sizePx: 14, ink: 'ink-2' };
 export const LABEL: TextLook = { sizePx: 14, ink: 'ink', isBold: true };
 export const TITLE: TextLook = { sizePx: 22, ink: 'ink', isBold: true };

@@ -44,9 +44,9 @@ export const SCREENS: readonly Screen[] = [
 ];
 
 export const TYPE_MIN_PX: Readonly<Record<Screen['kind'], number>> = {
-  desktop: 12,
+  desktop: 13,
   presenting: 18,
-  phone: 12,
+  phone: 13,
 };
 const HEADLINE_PX: Readonly<Record<Screen['kind'], number>> = {
   desktop: 22,

@@ -51,7 +51,7 @@ const RADIUS_MAX = 38;
 const RADIUS_HALL = 70;
 const RADIUS_MIN = 3;
 /** The smallest font size in the drawing, and the space in px that a label of that size takes. */
-export const LABEL_PX = 12;
+export const LABEL_PX = 13;
 const LABEL_BOX = { width: 68, height: 22 } as const;
 const MARGIN = 14;
 /** Space above the top row for the close button of a partition outline. */

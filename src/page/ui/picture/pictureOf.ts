@@ -8,7 +8,7 @@ import { paint, scratchContext } from './paint.ts';
 import { framed, painted, type Picture } from './Picture.ts';
 
 const MARGIN_PX = 12;
-const CAPTION_PX = 12;
+const CAPTION_PX = 13;
 const LINE_PX = 16;
 /** A caption wraps at the chart's width, or at this one if the chart is narrower. */
 const CAPTION_WIDTH_PX = 640;

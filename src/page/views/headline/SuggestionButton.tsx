@@ -63,6 +63,5 @@ export function SuggestionButton({ offer }: { readonly offer: Suggestion }) {
     else if (isFormStep(action)) void formCluster(action);
     else void runFault(action, node < 0 ? undefined : [node]);
   };
-  const look = action === 'kill' || action === 'isolate' ? 'danger' : 'strong';
-  return <Action rank="suggested" {...{ label, look, keys }} onSelect={act} />;
+  return <Action rank="suggested" look="strong" {...{ label, keys }} onSelect={act} />;
 }

@@ -18,7 +18,6 @@ import { describeMove, describeStep } from './stepWords.ts';
 /** After a move, the worker needs a moment to report that the run is playing again. */
 const STILL_MS = 400;
 const CONTINUE: FirstMinuteMove = { kind: 'continue' };
-const HARMFUL: ReadonlySet<FirstMinuteMove['kind']> = new Set(['kill', 'isolate', 'demote']);
 const HEAL: RepairsProps = {
   headline: { offers: [{ action: 'heal', node: -1 }], hazards: [], versionWarnings: [] },
 };
@@ -69,7 +68,7 @@ function MoveAction({ move, isMain = false, isWaiting = false }: MoveActionProps
   return (
     <Action
       rank={isMain ? 'step' : 'control'}
-      look={isWaiting ? 'plain' : HARMFUL.has(move.kind) ? 'danger' : 'strong'}
+      look={isWaiting ? 'plain' : 'strong'}
       label={isWaiting ? t('minute.waiting') : hasDraft ? t('minute.move_draft') : label}
       consequence={isMain ? consequence : undefined}
       onSelect={isWaiting || isBusy || isSending ? null : () => void makeMove(move)}

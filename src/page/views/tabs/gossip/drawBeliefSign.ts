@@ -36,7 +36,7 @@ export function drawBeliefSign(
   if (height < TEXT_HEIGHT_PX_MIN) return;
   const ink: ColourName = belief === Belief.fine ? 'ink-3' : 'ink';
   c.fillStyle = colour[belief === Belief.fail ? 'paper' : ink];
-  c.font = `${isFlagged ? 600 : 400} 12px ${palette.sans}`;
+  c.font = `${isFlagged ? 600 : 400} 13px ${palette.sans}`;
   c.textAlign = 'center';
   c.textBaseline = 'middle';
   const fits = word !== undefined && c.measureText(word).width + 4 <= width;

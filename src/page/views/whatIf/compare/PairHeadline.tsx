@@ -54,7 +54,7 @@ function MainButton({ pair }: Pick<HeadlineProps, 'pair'>) {
   if (!hasOutcome(pair))
     return (
       <Button
-        look="danger"
+        look="strong"
         onClick={() => addFaults(pair, defaultCase('kill', pair[0].setup).faults, 0)}
       >
         {t('compare.killMaster')}
