@@ -92,7 +92,7 @@ export interface LayoutState {
   /** Whether the open scenario has the property `showsKeys`. */
   readonly showsScenarioKeys: boolean;
   readonly tracks: readonly TrackName[];
-  /** Whether the timeline keeps its full height outside the Overview and while presenting. */
+  /** Whether the player shows the timeline's header, and the tracks that the user has added. */
   readonly isTimelineExpanded: boolean;
   /** The node whose view the topology and the slot map show, or `ACTUAL_STATE` for the actual state. */
   readonly seenBy: NodeIndex;
@@ -177,17 +177,20 @@ export function tracksOfPanels(panels: readonly string[]): readonly TrackName[] 
 }
 
 function recallTimeline(): Pick<LayoutState, 'tracks' | 'isTimelineExpanded'> {
-  if (EMBEDDING !== null)
-    return { tracks: tracksOfPanels(EMBEDDING.panels), isTimelineExpanded: true };
+  if (EMBEDDING !== null) {
+    const tracks = tracksOfPanels(EMBEDDING.panels);
+    return { tracks, isTimelineExpanded: tracks.length > 0 };
+  }
   if (recall('tracks') === null && recallSome('openDocks', ['lanes']).length > 0) {
     const tracks = tracksOfPanels(['timeline', 'phases']);
     remember('tracks', tracks);
     remember('isTimelineExpanded', true);
     return { tracks, isTimelineExpanded: true };
   }
+  const tracks = recallSome('tracks', TRACKS);
   return {
-    tracks: recallSome('tracks', TRACKS),
-    isTimelineExpanded: recall('isTimelineExpanded') === true,
+    tracks,
+    isTimelineExpanded: (recall('isTimelineExpanded') ?? tracks.length > 0) === true,
   };
 }
 
@@ -209,16 +212,21 @@ export function showTrack(track: TrackName, isShown: boolean): void {
   const tracks = TRACKS.filter((one) => (one === track ? isShown : previous.includes(one)));
   if (EMBEDDING === null) remember('tracks', tracks);
   layoutStore.setState({ tracks });
+  if (isShown) setTimelineExpanded(true);
 }
 
 export function setTimelineExpanded(isTimelineExpanded: boolean): void {
-  remember('isTimelineExpanded', isTimelineExpanded);
+  if (EMBEDDING === null) remember('isTimelineExpanded', isTimelineExpanded);
   layoutStore.setState({ isTimelineExpanded });
 }
 
-/** Brings the timeline's details into view, from any tab and on a phone. */
 export function showTimelineDetails(): void {
   showTrack('details', true);
+  showFullTimeline();
+}
+
+/** Brings the expanded timeline into view, from any tab and on a phone. */
+export function showFullTimeline(): void {
   layoutStore.setState({ isTimelineExpanded: true, sheetTab: 'timeline', showsCharts: true });
 }
 
@@ -324,7 +332,7 @@ function hasCards(): boolean {
   return (runStore.getState().summary?.nodes.length ?? 0) <= FEW_NODES_MAX;
 }
 
-/** A presentation always begins with the timeline as a strip. */
+/** A presentation always begins with the timeline collapsed. */
 export function setPresenting(isPresenting: boolean): void {
   const isTimelineExpanded = !isPresenting && recallTimeline().isTimelineExpanded;
   layoutStore.setState({ isPresenting, isTimelineExpanded });

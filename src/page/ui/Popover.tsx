@@ -6,6 +6,8 @@ interface PopoverProps {
   readonly label: string;
   /** The element below which the popover opens. */
   readonly anchor: ReactNode;
+  /** The side of the anchor on which it opens instead. */
+  readonly side?: 'top' | 'bottom';
   /** Gets the focus back, unless the user has moved it elsewhere. A press inside its parent keeps the popover open. */
   readonly opener: RefObject<HTMLElement | null>;
   readonly className: string | undefined;
@@ -17,6 +19,7 @@ interface PopoverProps {
 export function Popover({
   label,
   anchor,
+  side = 'bottom',
   opener,
   className,
   onClose,
@@ -30,6 +33,7 @@ export function Popover({
         <Radix.Content
           className={`${styles.menu} ${className}`}
           aria-label={label}
+          side={side}
           sideOffset={8}
           collisionPadding={8}
           onContextMenu={(event) => event.stopPropagation()}

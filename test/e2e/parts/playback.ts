@@ -2,18 +2,11 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { TimedInput } from '../../../src/model/protocol/WorldInput.ts';
 import { like, t } from '../strings.ts';
-import {
-  buttonOf,
-  byExactName,
-  byRole,
-  byTestId,
-  chooseItem,
-  menuItemOf,
-  topBarOf,
-} from './controls.ts';
+import { byExactName, byRole, byTestId, chooseItem, menuItemOf } from './controls.ts';
 import { firstNodeOf, meshOf } from './picture.ts';
 
 export const clockLabelOf = byTestId('clock');
+export const playerOf = byTestId('player');
 export const runNameOf = byTestId('run-name');
 export const anyPlayButton = byRole('button', /^Play/);
 export const pauseButton = byExactName('button', 'Pause');
@@ -86,9 +79,9 @@ export function speedUp(page: Page): Promise<void> {
   });
 }
 
-/** The top bar's Play button. The headline of a paused run may offer a second one. */
+/** The player's Play button. An embedded run has a second one until it starts. */
 export function playButton(page: Page): Locator {
-  return buttonOf(topBarOf(page), 'Play');
+  return playerOf(page).getByRole('button', { name: t('topbar.play'), exact: true });
 }
 
 export async function play(page: Page): Promise<void> {

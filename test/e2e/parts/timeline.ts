@@ -16,8 +16,20 @@ export const detailsTrackOf = byExactName('region', t('timeline.track_details'))
 export const eventsOf = byRole('list', 'Events');
 export const eventFilterOf = byRole('searchbox', 'Filter events');
 
+export const expandTimelineButton = byRole('button', t('timeline.expand'));
+export const timeoutButton = byRole('button', like('failover.timeoutShort'));
+
+/** Shows the timeline's header and its added tracks, unless they are shown already. */
+export async function expandTimeline(page: Page): Promise<void> {
+  const tracks = tracksButton(timelineOf(page));
+  await expect(tracks.or(expandTimelineButton(page)).first()).toBeVisible();
+  if (await expandTimelineButton(page).isVisible()) await expandTimelineButton(page).click();
+  await expect(tracks).toBeVisible();
+}
+
 /** Adds a track to the timeline, or removes it. */
 export async function toggleTrack(page: Page, track: TrackName): Promise<void> {
+  await expandTimeline(page);
   await tracksButton(timelineOf(page)).click();
   await page.getByRole('menuitemcheckbox', { name: t(`timeline.track_${track}`) }).click();
   await expect(menuOf(page)).toBeHidden();
@@ -52,10 +64,10 @@ export async function expectFailover(page: Page, master: string): Promise<void> 
   await expect(rowOf(page, winner)).toContainText('master');
 }
 
-/** Shows the whole run in the timeline. Before the first fault, only the Tracks menu offers that. */
+/** Shows the whole run in the timeline. On a phone, only the Tracks menu offers that. */
 export async function showWholeRun(page: Page): Promise<void> {
   const tracks = tracksButton(timelineOf(page));
-  await expect(tracks).toBeVisible();
+  await expandTimeline(page);
   if (await rangeButton(page, 'whole').isVisible()) return rangeButton(page, 'whole').click();
   await tracks.click();
   await page.getByRole('menuitemcheckbox', { name: t('failover.mode_whole') }).click();

@@ -266,6 +266,7 @@ const VIEW_IMPORTS: Readonly<Record<string, readonly string[]>> = {
   'dialogs/export': ['timeline'],
   'learn/topics': ['dialogs/savedRuns'],
   picture: ['picture/build'],
+  player: ['headline', 'timeline'],
   'picture/backlog': ['picture/diagram'],
   'picture/bar': ['picture/build', 'picture/cards'],
   'picture/cards': [

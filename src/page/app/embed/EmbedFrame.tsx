@@ -7,7 +7,8 @@ import { EMBEDDING } from '../../store/embedding.ts';
 import { Button } from '../../ui/Button.tsx';
 import { HeadlineBar } from '../../views/headline/HeadlineBar.tsx';
 import { RunPicture } from '../../views/picture/cards/Picture.tsx';
-import { Timeline } from '../../views/timeline/panel.tsx';
+import { Player } from '../../views/player/Player.tsx';
+import { setTimelineExpanded, useLayout } from '../../store/layout.ts';
 import { Boundary } from '../notices/Boundary.tsx';
 import styles from './EmbedFrame.module.css';
 import { parentOrigin, talkToParent } from './embedMessages.ts';
@@ -75,10 +76,11 @@ function pauseOutOfView(element: HTMLElement): () => void {
 }
 
 /**
- * Renders a run on an embedded page: the status headline, the picture and the panels that the
+ * Renders a run on an embedded page: the status headline, the picture, the player and the panels that the
  * embedding page requested.
  */
 export function EmbeddedRun() {
+  const isExpanded = useLayout((layout) => layout.isTimelineExpanded);
   const wanted = EMBEDDING?.panels ?? [];
   const panels = PANELS.filter(({ name }) => !WITH_TIMELINE.has(name) && wanted.includes(name));
   return (
@@ -92,13 +94,18 @@ export function EmbeddedRun() {
           <RunPicture />
         </Boundary>
       </div>
-      {wanted.some((name) => WITH_TIMELINE.has(name)) && (
-        <div className={styles.timeline}>
-          <Boundary>
-            <Timeline />
-          </Boundary>
-        </div>
-      )}
+      <div className={styles.timeline}>
+        <Boundary>
+          {wanted.some((name) => WITH_TIMELINE.has(name)) ? (
+            <Player
+              look={isExpanded ? 'full' : 'player'}
+              onToggle={() => setTimelineExpanded(!isExpanded)}
+            />
+          ) : (
+            <Player look="bar" />
+          )}
+        </Boundary>
+      </div>
       {panels.map((panel) => (
         <div key={panel.name} className={styles.panel}>
           <PanelPane panel={panel} />

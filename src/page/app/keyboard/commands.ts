@@ -48,7 +48,7 @@ import type { CommandRow as Command } from '../../ui/CommandBox.tsx';
 import { operationCommands } from '../../views/picture/build/nodeOperations.ts';
 import { CENTRE_PANELS, PANELS } from '../panels/panels.ts';
 import { isShown } from '../panels/shownPanels.ts';
-import { SPEEDS } from '../../views/topbar/speedScale.ts';
+import { SPEEDS } from '../../views/player/speedScale.ts';
 import { replayFailover } from '../../store/time/replayFailover.ts';
 import { switchServer } from '../../store/switchServer.ts';
 import { SERVER_LABELS, SERVER_NAMES } from '../../../model/protocol/servers/serverNames.ts';

@@ -23,7 +23,7 @@ import { canCancelSeek, cancelSeek } from '../../store/time/seek.ts';
 import { step, stepBy } from '../../store/time/step.ts';
 import { toNow } from '../../store/time/toNow.ts';
 import { settingsStore } from '../../store/settings.ts';
-import { positionOf, POSITION_MAX, speedAt } from '../../views/topbar/speedScale.ts';
+import { positionOf, POSITION_MAX, speedAt } from '../../views/player/speedScale.ts';
 import { closeNodePanel } from '../panels/NodePanel.tsx';
 import { CENTRE_PANELS } from '../panels/panels.ts';
 import { isShown } from '../panels/shownPanels.ts';

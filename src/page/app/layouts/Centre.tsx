@@ -29,7 +29,7 @@ const PhaseMessages = lazyComponent(() =>
 const TALL_WINDOW_PX = 950;
 
 /** Returns the name of the selected view. One that does not apply to the run gives way to the Overview. */
-export function useCentreTab(): PanelName {
+function useCentreTab(): PanelName {
   const wanted = useLayout((layout) => layout.centreTab);
   const isThere = useIsShown();
   return (

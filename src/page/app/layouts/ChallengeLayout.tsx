@@ -3,13 +3,12 @@ import type { TestedChallenge } from '../../../model/formats/lessons/Challenge.t
 import type { Lesson } from '../../../model/formats/lessons/Lesson.ts';
 import { showCharts, useLayout } from '../../store/layout.ts';
 import { useLesson } from '../../store/lesson/lesson.ts';
-import { inputsOfBranch, useRun } from '../../store/run.ts';
 import { useIsNarrow } from '../../ui/useMedia.ts';
 import { LeaveButton } from '../../views/learn/challenge/LeaveButton.tsx';
 import { listenForClicker } from '../../views/learn/challenge/listenForClicker.ts';
 import { TaskColumn } from '../../views/learn/challenge/TaskColumn.tsx';
 import { useIsPresenting } from '../../views/shared/runData/useIsPresenting.ts';
-import { Timeline } from '../../views/timeline/panel.tsx';
+import { Player } from '../../views/player/Player.tsx';
 import { ChallengeControls, ExerciseBar } from '../../views/topbar/ExerciseBar.tsx';
 import { ActionArea } from './ActionArea.tsx';
 import { Boundary } from '../notices/Boundary.tsx';
@@ -55,12 +54,11 @@ export function ChallengeLayout() {
   );
 }
 
-/** The level's main area, above the strip that shows the writes. */
+/** The level's main area, above the player. */
 function MainArea({ lesson, challenge }: AreaProps) {
   // In Fix it, the terminal needs the room of the failover's phases.
-  const look = useIsPresenting() && challenge.level !== 'fix' ? 'presented' : 'strip';
-  // A design's timeline has nothing to show until its run has a fault.
-  const hasTimeline = useRun(() => challenge.level !== 'design' || inputsOfBranch().length > 0);
+  const hasPhases = useIsPresenting() && challenge.level !== 'fix';
+  const row = useIsNarrow() ? 'bar' : 'strip';
   return (
     <>
       <div className={styles.area}>
@@ -72,13 +70,9 @@ function MainArea({ lesson, challenge }: AreaProps) {
           )}
         </Boundary>
       </div>
-      {hasTimeline && (
-        <div className={styles.timeline} data-look={look}>
-          <Boundary>
-            <Timeline look={look} onExpand={showCharts} />
-          </Boundary>
-        </div>
-      )}
+      <Boundary>
+        <Player look={hasPhases ? 'player' : row} onToggle={showCharts} />
+      </Boundary>
     </>
   );
 }

@@ -1,47 +1,36 @@
-import { useEffect, useRef, useState, type CSSProperties, type ReactNode } from 'react';
+import { useEffect, useRef, type ReactNode } from 'react';
 import { Group, Panel, Separator, useDefaultLayout, usePanelRef } from 'react-resizable-panels';
+import { useStore } from 'zustand';
 import { useT } from '../../views/shared/language/useT.ts';
-import { useLayout } from '../../store/layout.ts';
-import { Timeline } from '../../views/timeline/panel.tsx';
+import { setTimelineExpanded, useLayout } from '../../store/layout.ts';
+import { Player } from '../../views/player/Player.tsx';
 import {
-  COLLAPSING_WINDOW_PX,
   defaultHeightPx,
+  neededRowsStore,
   wantedHeightPx,
 } from '../../views/timeline/timelineHeight.ts';
 import { Boundary } from '../notices/Boundary.tsx';
-import { Centre, useCentreTab } from './Centre.tsx';
+import { Centre } from './Centre.tsx';
 import styles from './DesktopLayout.module.css';
 import { WithSidePanel } from '../panels/Docks.tsx';
 import { panelStorage } from '../panels/panelStorage.ts';
 import { useMedia } from '../../ui/useMedia.ts';
 import { WithWorkbench } from '../panels/WithWorkbench.tsx';
-import { useReplayedPhase } from '../../store/time/replayPhase.ts';
 
 /**
- * The desktop layout, with the selected view above the timeline. Outside the Overview the timeline
- * is a strip, unless the user expands it or a covering panel draws its what-if simulations on it.
- * In a short window it is always collapsed until the user expands it.
+ * The desktop layout, with the selected view above the player. The player has a constant height, unless
+ * the user expands it or a covering panel draws its what-if simulations on it.
  */
 export function DesktopLayout() {
   const isPresenting = useLayout((layout) => layout.isPresenting);
-  const isExpanded = useLayout((layout) => layout.isTimelineExpanded);
-  const hasWhatIfs = useHasWhatIfs();
-  const isOverview = useCentreTab() === 'overview';
-  const lacksRoom = useMedia(`(max-height: ${COLLAPSING_WINDOW_PX}px)`);
-  // A replayed phase opens the mesh, and the other phases must stay in reach.
-  const keepsPhases = useReplayedPhase() !== null || isOverview;
-  const canCollapse = lacksRoom || ((!keepsPhases || isPresenting) && !hasWhatIfs);
-  const isStrip = canCollapse && !isExpanded;
-  const [rolloutRows, setRolloutRows] = useState(0);
-  const [extraRows, setExtraRows] = useState(0);
-  const strip = isPresenting ? 'presented' : keepsPhases ? 'short' : 'strip';
-  const timeline = (
+  const lacksRoom = useMedia('(max-height: 700px)');
+  const isForced = useHasWhatIfs() && !lacksRoom;
+  const isExpanded = useLayout((layout) => layout.isTimelineExpanded) || isForced;
+  const player = (
     <Boundary>
-      <Timeline
-        look={isStrip ? strip : 'full'}
-        canCollapse={canCollapse}
-        onRolloutRows={setRolloutRows}
-        onExtraRows={setExtraRows}
+      <Player
+        look={isExpanded ? 'full' : 'player'}
+        onToggle={isForced ? undefined : () => setTimelineExpanded(!isExpanded)}
       />
     </Boundary>
   );
@@ -49,19 +38,14 @@ export function DesktopLayout() {
     <WithWorkbench>
       <WithSidePanel>
         {isPresenting ? (
-          <div
-            className={styles.room}
-            data-room
-            data-strip={isStrip || undefined}
-            style={{ '--extra-rows': extraRows } as CSSProperties}
-          >
+          <div className={styles.room} data-room data-expanded={isExpanded || undefined}>
             <Centre />
-            {timeline}
+            {player}
           </div>
         ) : (
           <div className={styles.centre}>
-            <Rows {...{ rolloutRows, extraRows }}>{!isStrip && timeline}</Rows>
-            {isStrip && timeline}
+            <Rows>{isExpanded && player}</Rows>
+            {!isExpanded && player}
           </div>
         )}
       </WithSidePanel>
@@ -78,14 +62,9 @@ function useIsShort(): boolean {
   return useMedia('(max-height: 800px)');
 }
 
-interface RowsProps {
-  readonly rolloutRows: number;
-  readonly extraRows: number;
-  readonly children: ReactNode;
-}
-
 /** The selected view above the timeline, if any. Double-clicking the separator resets its position. */
-function Rows({ rolloutRows, extraRows, children }: RowsProps) {
+function Rows({ children }: { readonly children: ReactNode }) {
+  const { rolloutRows, extraRows } = useStore(neededRowsStore);
   const t = useT();
   const rows = useDefaultLayout({
     id: children ? 'rows' : 'rows-alone',

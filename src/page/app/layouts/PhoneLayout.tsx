@@ -1,6 +1,5 @@
 import { ChevronLeft, SlidersHorizontal } from 'lucide-react';
 import { useState } from 'react';
-import { useStore } from 'zustand';
 import { useT } from '../../views/shared/language/useT.ts';
 import { useBehaviour } from '../../store/behaviourOf.ts';
 import { showSheetTab, useLayout } from '../../store/layout.ts';
@@ -13,7 +12,7 @@ import { panel as overview } from '../../views/tabs/overview/panel.tsx';
 import type { Panel } from '../../views/shared/panels/Panel.ts';
 import { RunPicture } from '../../views/picture/cards/Picture.tsx';
 import { ActionsSlot } from '../../views/headline/HeadlineRow.tsx';
-import { Timeline } from '../../views/timeline/panel.tsx';
+import { Player } from '../../views/player/Player.tsx';
 import { Boundary } from '../notices/Boundary.tsx';
 import { PanelPane } from '../panels/PanelPane.tsx';
 import { PANELS } from '../panels/panels.ts';
@@ -21,7 +20,6 @@ import styles from './PhoneLayout.module.css';
 import { useIsShown } from '../panels/shownPanels.ts';
 import { StatusBar } from './StatusBar.tsx';
 import { showConsole } from '../../store/console/openConsole.ts';
-import { guidedStore } from '../../store/you/guided.ts';
 
 /**
  * The phone layout. It is a single column with the headline, then the Overview or
@@ -32,8 +30,6 @@ export function PhoneLayout() {
   const [showsSliders, setShowsSliders] = useState(false);
   const hasSliders = useLesson(challengeOf) === undefined;
   const hasSteps = useLesson(layoutOf) === 'workbench';
-  // The first minute needs the timeline's room for the cards' keys.
-  const hasTimeline = useStore(guidedStore, ({ lesson }) => lesson === null);
   const wanted = useLayout((layout) => layout.sheetTab);
   const isThere = useIsShown();
   const [slot, setSlot] = useState<HTMLElement | null>(null);
@@ -51,13 +47,6 @@ export function PhoneLayout() {
           <div className={styles.view} data-view={overview.name}>
             <PanelPane panel={overview} />
           </div>
-          {hasTimeline && (
-            <div className={styles.timeline}>
-              <Boundary>
-                <Timeline />
-              </Boundary>
-            </div>
-          )}
         </div>
       ) : (
         <OtherView panel={shown} />
@@ -86,6 +75,13 @@ export function PhoneLayout() {
           )}
         </div>
       </div>
+      <Boundary>
+        <Player
+          look="bar"
+          isExpanded={shown.name === 'timeline'}
+          onToggle={() => showSheetTab(shown.name === 'timeline' ? 'overview' : 'timeline')}
+        />
+      </Boundary>
     </div>
   );
 }

@@ -2,13 +2,7 @@ import { Ellipsis } from 'lucide-react';
 import { Popover } from 'radix-ui';
 import { useState, type MouseEvent } from 'react';
 import { useT } from '../../views/shared/language/useT.ts';
-import {
-  canOpenStart,
-  setPresenting,
-  setTimelineExpanded,
-  showCentreTab,
-  useLayout,
-} from '../../store/layout.ts';
+import { canOpenStart, setPresenting, showCentreTab } from '../../store/layout.ts';
 import { challengeOf, useLesson } from '../../store/lesson/lesson.ts';
 import { loadEditor } from '../../store/lessonEditor/loadEditor.ts';
 import { guidedStore } from '../../store/you/guided.ts';
@@ -16,11 +10,7 @@ import { endLossReplay } from '../../store/you/lossReplay.ts';
 import { Button } from '../../ui/Button.tsx';
 import { BackButton } from '../../views/shared/controls/BackButton.tsx';
 import { FaultPalette } from '../../views/picture/faults/FaultPalette.tsx';
-import { RunStatus } from '../../views/headline/RunStatus.tsx';
 import { Sliders } from '../../views/tabs/overview/lazySliders.ts';
-import { Clock } from '../../views/topbar/Clock.tsx';
-import { SpeedMenu } from '../../views/topbar/SpeedMenu.tsx';
-import { Transport } from '../../views/topbar/Transport.tsx';
 import { TestButton } from '../../views/topbar/TestButton.tsx';
 import styles from './PresenterControls.module.css';
 import { ScenarioLine } from '../../views/topbar/ScenarioLine.tsx';
@@ -38,10 +28,10 @@ const FINISHING = ':is(button, [role^="menuitem"]):not([aria-haspopup])';
 /** The panel is not a dialog, because a dialog would turn the page's keys off. */
 const NO_ROLE = { role: undefined };
 
-/** The controls of a presentation: play, step, one button that opens all others, and *Back*. */
+/** The controls of a presentation: one button that opens all that the player lacks, and *Back*. */
 export function PresenterControls(views: ViewsProps) {
   const t = useT();
-  // A challenge keeps its top bar, which has the playback controls and *Back*.
+  // A challenge keeps its top bar, which has *Back*.
   const isInChallenge = useLesson(challengeOf) !== undefined;
   const [isOpen, setOpen] = useState(false);
   const onClick = ({ target }: MouseEvent): void => {
@@ -56,7 +46,6 @@ export function PresenterControls(views: ViewsProps) {
   return (
     <div className={styles.controls}>
       <h1 className="visually-hidden">Slotscope</h1>
-      {!isInChallenge && <Transport steps="forward" />}
       <Popover.Root open={isOpen} onOpenChange={setOpen}>
         <Popover.Trigger asChild aria-haspopup={undefined}>
           <Button look="quiet" aria-label={t('topbar.presenterMenu')}>
@@ -82,7 +71,6 @@ function goBack(): void {
 function Panel({ panes, tab }: ViewsProps) {
   const t = useT();
   const isInChallenge = useLesson(challengeOf) !== undefined;
-  const isExpanded = useLayout((layout) => layout.isTimelineExpanded);
   return (
     <>
       <FaultPalette />
@@ -109,18 +97,6 @@ function Panel({ panes, tab }: ViewsProps) {
         )}
       </fieldset>
       <ScenarioLine />
-      {!isInChallenge && <RunStatus />}
-      <div className={styles.buttons}>
-        <Clock />
-        <SpeedMenu />
-        <Button
-          look="quiet"
-          className={styles.end}
-          onClick={() => setTimelineExpanded(!isExpanded)}
-        >
-          {t(isExpanded ? 'timeline.collapse' : 'timeline.expand')}
-        </Button>
-      </div>
     </>
   );
 }

@@ -11,6 +11,8 @@ const AFTER = 0.26;
  */
 const GROWTH = 1.5;
 const SPAN_MIN_US = 1_000;
+/** What follows a promotion widens the range only up to this factor or this length, so that the phases stay readable. */
+const AFTERMATH_MAX = { factor: 3, us: 12_000_000 };
 
 /** The later events that the timeline must show together with a failover. */
 export interface Aftermath {
@@ -32,8 +34,13 @@ export function frameEpisode(
   let spanUs = isOpen
     ? episode.startUs - originUs + openSpanUs(episode, nowUs)
     : Math.max(SPAN_MIN_US, episode.endUs - originUs);
+  const limitUs =
+    isOpen && !episode.isReplaced
+      ? Infinity
+      : Math.max(spanUs * AFTERMATH_MAX.factor, AFTERMATH_MAX.us);
   if (!isOngoing) spanUs = Math.max(spanUs, lastUs - originUs);
   else while (originUs + spanUs < nowUs) spanUs *= GROWTH;
+  spanUs = Math.min(spanUs, limitUs);
   const after = isOpen || isOngoing ? BEFORE : AFTER;
   return { fromUs: originUs - spanUs * BEFORE, toUs: originUs + spanUs * (1 + after) };
 }

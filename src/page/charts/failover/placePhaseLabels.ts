@@ -57,9 +57,7 @@ export function placePhaseLabels(
   widthEm: number,
   later: readonly string[] = [],
 ): PhaseLabels {
-  const fitting = boxes.map((box) =>
-    detailFor(box, box.rightEm - box.leftEm - PADDING_EM - (box.hasMark ? MARK_EM : 0)),
-  );
+  const fitting = boxes.map((box) => detailFor(box, freeEmIn(box, Detail.none)));
   const freeEm = widthEm - Math.max(0, ...boxes.map(({ rightEm }) => rightEm));
   const visible = [...boxes.entries()].filter(([, box]) => box.rightEm > 0 && box.leftEm < widthEm);
   const [at, box] = visible.find(([, one]) => one.isSelected) ??
@@ -156,6 +154,12 @@ function spread(
 
 function sum(values: readonly number[]): number {
   return values.reduce((all, one) => all + one, 0);
+}
+
+/** Returns the room that is left in a bar after a label of this detail. */
+export function freeEmIn(box: PhaseBox, detail: number): number {
+  const markEm = box.hasMark ? MARK_EM : 0;
+  return box.rightEm - box.leftEm - PADDING_EM - markEm - labelEm(box, detail);
 }
 
 function detailFor(box: PhaseBox, roomEm: number): number {

@@ -8,6 +8,7 @@ import {
   type ReactNode,
 } from 'react';
 import { createPortal } from 'react-dom';
+import { layoutOf, useLesson } from '../../store/lesson/lesson.ts';
 import { runStore } from '../../store/run.ts';
 import { BackButton } from '../shared/controls/BackButton.tsx';
 import { useIsPresenting } from '../shared/runData/useIsPresenting.ts';
@@ -45,12 +46,13 @@ export interface HeadlineRowProps extends HeadlineText {
 
 /**
  * The status headline: the lead sentence in large type, and the supporting sentence below it. Beside
- * it are the run's status and the buttons.
+ * it are the buttons.
  */
 export function HeadlineRow(props: HeadlineRowProps) {
   const { lead = '', text, running, notes, onBack, children } = props;
   const slot = useContext(ActionsSlot);
-  // A presentation has the run's status among its controls.
+  // Every other layout has the run's status in its player.
+  const hasStatus = useLesson(layoutOf) === 'lesson';
   const isPresenting = useIsPresenting();
   const offers = (
     <div className={styles.offers}>
@@ -64,7 +66,7 @@ export function HeadlineRow(props: HeadlineRowProps) {
         <p className={styles.notes}>{notes}</p>
       </div>
       <Announcement text={running ? `${lead} ${text}`.trim() : ''} stage={running?.stage ?? ''} />
-      {!isPresenting && <RunStatus />}
+      {hasStatus && <RunStatus />}
       {slot === null ? offers : createPortal(offers, slot)}
       {onBack && !isPresenting && (
         <div className={styles.back}>

@@ -12,8 +12,8 @@ import { startLossReplay } from './minute/startGuides.ts';
 
 const ICONS = { lost: CircleAlert, risk: TriangleAlert, neutral: CircleDashed, safe: Check };
 
-/** The status line beside the headline, which counts the writes that are lost or at risk, and evicted keys. */
-export function RunStatus() {
+/** The player's status, which counts the writes that are lost or at risk, and evicted keys. */
+export function RunStatus({ hasTotal = false }: { readonly hasTotal?: boolean }) {
   const t = useT();
   const lost = useRun((run) => run.summary?.ledger.lost ?? 0);
   const isAtRisk = useRun((run) => (run.summary?.ledger.atRisk ?? 0) > 0);
@@ -40,7 +40,11 @@ export function RunStatus() {
           })}
         >
           <Icon size="1.1em" aria-hidden />
-          <span data-testid="lost" aria-live="polite">
+          <span
+            data-testid="lost"
+            aria-live="polite"
+            className={lost === 0 && isAtRisk ? 'visually-hidden' : undefined}
+          >
             {t('headline.writesLost', { count: lost, many: formatInteger(lost) })}
           </span>{' '}
           {isAtRisk && (
@@ -49,7 +53,7 @@ export function RunStatus() {
             </b>
           )}
           {hasEvicted && <Evicted />}
-          {lost === 0 && !isAtRisk && !hasEvicted && (
+          {hasTotal && lost === 0 && !isAtRisk && !hasEvicted && (
             <span className={styles.count}>
               <Count field="acked" />
             </span>

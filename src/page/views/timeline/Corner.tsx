@@ -8,9 +8,17 @@ import styles from './Timeline.module.css';
  * The notes above the rows' titles. They count the writes that were lost before the latest fault, whose
  * piles the picture leaves out, and the rows that are scrolled out of view.
  */
-export function Corner({ rowsBelow }: { readonly rowsBelow: number }) {
+export function Corner({
+  rowsBelow,
+  isBrief,
+}: {
+  readonly rowsBelow: number;
+  readonly isBrief: boolean;
+}) {
   const t = useT();
-  const lost = useRun(({ summary }) => (summary?.marks ? countEarlierLosses(summary.marks) : 0));
+  const lost = useRun(({ summary }) =>
+    summary?.marks && !isBrief ? countEarlierLosses(summary.marks) : 0,
+  );
   const many = formatInteger(lost);
   if (lost === 0 && rowsBelow === 0) return null;
   return (
@@ -20,7 +28,7 @@ export function Corner({ rowsBelow }: { readonly rowsBelow: number }) {
       )}
       {rowsBelow > 0 && (
         <span aria-hidden>
-          {lost > 0 ? `↓ ${rowsBelow}` : t('timeline.rowsBelow', { count: rowsBelow })}
+          {lost > 0 || isBrief ? `↓ ${rowsBelow}` : t('timeline.rowsBelow', { count: rowsBelow })}
         </span>
       )}
     </span>

@@ -1,5 +1,4 @@
-/** The moments on the timeline: their dots, and the buttons that step through them. */
-import { SkipBack, SkipForward } from 'lucide-react';
+/** The moments on the timeline: their dots and their names. */
 import { useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
 import type { Moment } from '../../../model/protocol/moments/Moment.ts';
@@ -10,8 +9,6 @@ import { onTick } from '../../store/link/frameLoop.ts';
 import { useRun } from '../../store/run.ts';
 import { momentsStore } from '../../store/time/moments.ts';
 import { offersMoments } from '../../store/time/offersMoments.ts';
-import { stepMomentOrNotify } from '../../store/time/stepMoments.ts';
-import { IconButton } from '../../ui/IconButton.tsx';
 import { useT, type T } from '../shared/language/useT.ts';
 import { currentView } from './camera.ts';
 import { period } from './failover/Rows.tsx';
@@ -68,24 +65,4 @@ function describeGroup(group: readonly Moment[], t: T): string {
   const labels = group.slice(0, LABELS_MAX).map((moment) => momentLabel(moment, t));
   const count = group.length - labels.length;
   return [...labels, ...(count > 0 ? [t('timeline.moreMoments', { count })] : [])].join('\n');
-}
-
-/** The buttons appear once more has happened than commands and changes of settings. */
-export function MomentButtons() {
-  const t = useT();
-  if (useMoments().every(({ kind }) => /start|command|change/.test(kind))) return null;
-  return (
-    <span className={styles.stepper}>
-      <IconButton
-        icon={<SkipBack size={16} />}
-        label={t('topbar.previousMoment')}
-        onClick={() => void stepMomentOrNotify(true)}
-      />
-      <IconButton
-        icon={<SkipForward size={16} />}
-        label={t('topbar.nextMoment')}
-        onClick={() => void stepMomentOrNotify(false)}
-      />
-    </span>
-  );
 }

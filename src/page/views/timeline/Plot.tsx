@@ -43,12 +43,12 @@ export function Plot({ data, look, plot }: PlotProps) {
   const area = useRef<HTMLDivElement>(null);
   const widthEm = useWidthEm(area);
   useMovingView(plot, data);
-  const scale = useCallback((axisEm: number) => scaleOf(t, data, axisEm), [t, data]);
+  const scale = useCallback((axisEm: number) => scaleOf(t, data, axisEm, look), [t, data, look]);
   const drawing = (
     <div ref={plot} className={styles.plot}>
       <div ref={area} className={styles.area}>
         <TimeAxis className={styles.axis} scale={scale} isLive hasGrid />
-        {look !== 'lesson' && <MomentDots widthEm={widthEm} />}
+        {look === 'full' && <MomentDots widthEm={widthEm} />}
       </div>
       <Tracks data={data} look={look} widthEm={widthEm} />
     </div>
@@ -110,7 +110,12 @@ function revealSelectedEvents(): () => void {
  * Times count from the framed failover or rollout, as its marks do. Without one, they count from the
  * selected event's fault, and otherwise from the start.
  */
-function scaleOf(t: T, { framed, marks }: TimelineData, widthEm: number): AxisScale {
+function scaleOf(
+  t: T,
+  { framed, marks }: TimelineData,
+  widthEm: number,
+  look: TimelineLook,
+): AxisScale {
   const view = currentView();
   const { cursorUs, headUs } = runClock();
   const { hoverAtUs } = cursorStore.getState();
@@ -118,16 +123,32 @@ function scaleOf(t: T, { framed, marks }: TimelineData, widthEm: number): AxisSc
   const stepUs = spanUs(view) < 200_000 ? 10 : 1_000;
   const timeOf = (atUs: number): string =>
     originUs === null ? formatClock(atUs, stepUs) : formatDelta(atUs - originUs, stepUs);
-  const options = { originUs: originUs ?? 0, isRelative: originUs !== null, gapPx: TICK_EM };
-  const label = headUs - cursorUs > 1 ? timeOf(cursorUs) : t('failover.now');
+  const options = {
+    originUs: originUs ?? 0,
+    isRelative: originUs !== null,
+    gapPx: look === 'player' ? 1.6 * TICK_EM : TICK_EM,
+  };
+  const domain = [view.fromUs, view.toUs] as const;
+  // The clock beside the player gives the cursor's time.
+  const isPlain = look !== 'full' && look !== 'lesson';
+  const time = headUs - cursorUs > 1 ? timeOf(cursorUs) : t('failover.now');
+  // A cursor that has left a framed failover waits at the edge.
+  const isBeyond = cursorUs > view.toUs && framed !== null && look !== 'lesson';
+  const cursor: AxisTick = isBeyond
+    ? { value: view.toUs, label: look === 'bar' ? '' : t('failover.nowLater'), look: 'now' }
+    : { value: cursorUs, label: isPlain ? '' : time, look: 'now' };
+  const motion = isBeyond ? {} : motionOf(cursorUs);
+  if (look === 'bar') return { domain, ticks: [cursor], ...motion };
+  const regular =
+    isPlain && framed === null && marks.length === 0 ? [] : timeTicks(view, widthEm, options);
   // The axis omits a tick that is out of range.
   const ticks: readonly AxisTick[] = [
     ...(hoverAtUs === null ? [] : [{ value: hoverAtUs, label: timeOf(hoverAtUs) }]),
     ...groupMarks(marks, view, widthEm, (faults, repairs) => countFaults(t, faults, repairs)),
-    { value: cursorUs, label, look: 'now' },
-    ...timeTicks(view, widthEm, options).map((tick) => ({ value: tick.atUs, label: tick.label })),
+    cursor,
+    ...regular.map((tick) => ({ value: tick.atUs, label: tick.label })),
   ];
-  return { domain: [view.fromUs, view.toUs], ticks, ...motionOf(cursorUs) };
+  return { domain, ticks, ...motion };
 }
 
 /** The axis moves by itself between two frames, if the run plays at a known speed. */

@@ -83,7 +83,13 @@ export function drawSamples(
     colour,
     least,
     fill,
-  }: { readonly colour: string; readonly least: number; readonly fill?: string },
+    linePx = 1,
+  }: {
+    readonly colour: string;
+    readonly least: number;
+    readonly fill?: string;
+    readonly linePx?: number;
+  },
 ): number {
   const endUs = Math.min(view.toUs, knownUs());
   const stride = Math.ceil((endUs - view.fromUs) / stepUs / STEPS_MAX);
@@ -102,7 +108,7 @@ export function drawSamples(
   const top = columns.reduce((most, { value }) => (value > most ? value : most), least);
   for (const [index, { x, value }] of columns.entries()) {
     const length = (columns[index + 1]?.x ?? timeToPx(view, endUs, width)) - x;
-    const y = Math.round((height - 1) * (1 - value / top));
+    const y = Math.round((height - linePx) * (1 - value / top));
     c.fillStyle = Number.isNaN(value) ? palette.colour['ink-3'] : colour;
     if (Number.isNaN(value)) {
       for (let dot = Math.ceil(x / 4) * 4; dot < x + length; dot += 4)
@@ -114,7 +120,7 @@ export function drawSamples(
       c.fillRect(x, y, length, height - y);
       c.fillStyle = colour;
     }
-    c.fillRect(x, y, length, 1);
+    c.fillRect(x, y, length, linePx);
     c.fillStyle = withAlpha(colour, 0.18);
     c.fillRect(x, y, length, height - y);
   }

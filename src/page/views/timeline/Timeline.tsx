@@ -1,97 +1,92 @@
-import { ChevronUp, GitBranch } from 'lucide-react';
+import { GitBranch } from 'lucide-react';
 import { useEffect, useRef, type CSSProperties, type KeyboardEvent, type RefObject } from 'react';
 import { useStore } from 'zustand';
+import { textEm } from '../../../model/base/textEm.ts';
 import { formatDuration } from '../../../model/base/formatTime.ts';
 import { useT } from '../shared/language/useT.ts';
-import { setTimelineExpanded, useLayout } from '../../store/layout.ts';
+import { useLayout } from '../../store/layout.ts';
 import { useWithheld } from '../../store/lesson/useWithheld.ts';
 import { useRun } from '../../store/run.ts';
 import { futureStore } from '../../store/time/future.ts';
 import { isPast } from '../../store/time/toNow.ts';
-import { IconButton } from '../../ui/IconButton.tsx';
 import { lazyComponent } from '../../ui/lazy.tsx';
 import { useIsNarrow } from '../../ui/useMedia.ts';
 import { useMomentName } from './MomentMarks.tsx';
 import { Plot } from './Plot.tsx';
-import { isCollapsed, type TimelineData, type TimelineLook } from './readTimeline.ts';
+import type { TimelineData, TimelineLook } from './readTimeline.ts';
 import styles from './Timeline.module.css';
 import { Legend, RolloutLegend, TimelineControls } from './TimelineControls.tsx';
+import { neededRowsStore } from './timelineHeight.ts';
 import { onTimelineKey } from './timelineKeys.ts';
 import { useTimeline } from './useTimeline.ts';
 
 const EventList = lazyComponent(() => import('./EventList.tsx').then((part) => part.EventList));
 const Details = lazyComponent(() => import('./Details.tsx').then((part) => part.Details));
 
-/** A collapsed timeline grows by a row for each affected shard, and then scrolls. */
+/** A strip grows by a row for each affected shard, and then scrolls. */
 const STRIP_LANES_MAX = 4;
 
-interface TimelineProps {
-  readonly look?: TimelineLook;
-  /** Whether the user can collapse the timeline to a strip. */
-  readonly canCollapse?: boolean;
-  /** Replaces what the strip's expand button does. */
-  readonly onExpand?: () => void;
-  /** Receives the number of rows while a rollout is shown, and 0 otherwise. */
-  readonly onRolloutRows?: (count: number) => void;
-  /** Receives the number of rows by which the timeline must grow for several faults. */
-  readonly onExtraRows?: (count: number) => void;
-}
+/** The width of the titles in the player, which grows for a long title. */
+const TITLES_EM = { least: 5.6, most: 13, withValue: 11 };
 
 /**
  * The page's timeline, whose tracks share one axis and one cursor. It scrolls with the current time
  * until a fault occurs, then shows the failover from the fault to the end of its consequences. It
  * frames a rollout as a whole.
  */
-export function Timeline(props: TimelineProps) {
-  const { look = 'full', canCollapse = false, onExpand, onRolloutRows, onExtraRows } = props;
+export function Timeline({ look = 'full' }: { readonly look?: TimelineLook }) {
   const t = useT();
   const data = useTimeline(look);
   const plot = useRef<HTMLDivElement>(null);
   const withheld = useWithheld();
-  const rolloutRows = data?.mode === 'rollout' ? data.nodes.length + data.requests.length : 0;
-  useEffect(() => onRolloutRows?.(rolloutRows), [onRolloutRows, rolloutRows]);
-  const extraRows = data?.extraRows ?? 0;
-  useEffect(() => onExtraRows?.(extraRows), [onExtraRows, extraRows]);
+  useReportedRows(look === 'full' ? data : null);
   if (data === null || (look === 'lesson' && data.framed === null && data.load.length === 0))
     return null;
   // A blocked phase says in advance that the failover will not happen, and what to do about it.
   const isBlocked = data.phaseTracks.some(({ state }) => state === 'blocked');
   if (withheld === 'charts' || (withheld === 'advice' && isBlocked)) return null;
-  if (look === 'full' || look === 'lesson')
-    return <TitledTimeline {...{ data, look, plot, canCollapse }} />;
+  if (look === 'full' || look === 'lesson') return <TitledTimeline {...{ data, look, plot }} />;
   return (
     <section
-      className={isCollapsed(look) ? styles.strip : styles.timeline}
+      className={styles.plain}
       data-look={look}
-      data-testid="failover-timeline"
-      aria-label={t('failover.title')}
-      style={rowCounts(data)}
+      data-testid={look === 'bar' ? 'scrubber' : 'failover-timeline'}
+      aria-label={t(look === 'bar' ? 'timeline.tab' : 'failover.title')}
+      style={sizesOf(data)}
     >
       <Plot data={data} look={look} plot={plot} />
-      {isCollapsed(look) && (
-        <IconButton
-          icon={<ChevronUp size={16} />}
-          label={t('timeline.expand')}
-          onClick={onExpand ?? (() => setTimelineExpanded(true))}
-        />
-      )}
     </section>
   );
 }
 
-function rowCounts({ context, requests, extraRows }: TimelineData): CSSProperties {
-  const lanes = Math.min(STRIP_LANES_MAX, Math.max(1, context.length + requests.length));
-  return { '--lanes': lanes, '--extra-rows': extraRows } as CSSProperties;
+/** Tells the layout how many rows the expanded timeline needs. */
+function useReportedRows(data: TimelineData | null): void {
+  const rolloutRows = data?.mode === 'rollout' ? data.nodes.length + data.requests.length : 0;
+  const extraRows = data?.extraRows;
+  useEffect(() => {
+    if (extraRows !== undefined) neededRowsStore.setState({ rolloutRows, extraRows });
+  }, [rolloutRows, extraRows]);
+}
+
+function sizesOf(data: TimelineData): CSSProperties {
+  const { context, requests, nodes, load, extraRows, phasesTitle } = data;
+  const titles = [...context, ...requests, ...nodes].map(({ title }) => title);
+  const widths = [...titles, phasesTitle].map((title) => textEm(title) + 1);
+  const least = load.length > 0 ? TITLES_EM.withValue : TITLES_EM.least;
+  return {
+    '--lanes': Math.min(STRIP_LANES_MAX, Math.max(1, context.length + requests.length)),
+    '--extra-rows': extraRows,
+    '--title-ems': Math.min(TITLES_EM.most, Math.max(least, ...widths)),
+  } as CSSProperties;
 }
 
 interface TitledTimelineProps {
   readonly data: TimelineData;
   readonly look: 'full' | 'lesson';
   readonly plot: RefObject<HTMLDivElement | null>;
-  readonly canCollapse: boolean;
 }
 
-function TitledTimeline({ data, look, plot, canCollapse }: TitledTimelineProps) {
+function TitledTimeline({ data, look, plot }: TitledTimelineProps) {
   const t = useT();
   const isNarrow = useIsNarrow();
   const isFull = look === 'full';
@@ -108,13 +103,13 @@ function TitledTimeline({ data, look, plot, canCollapse }: TitledTimelineProps) 
       data-tracks={tracks.length > 0 || undefined}
       data-rollout={mode === 'rollout' || undefined}
       aria-label={title}
-      style={rowCounts(data)}
+      style={sizesOf(data)}
     >
       <header className={styles.head}>
         <h2>{title}</h2> <p>{isFull ? <Note text={data.note} /> : data.note}</p>
         {isFull && (
           <TimelineControls
-            {...{ mode, episode, episodes, rollouts, rolloutKind, newestUs, plot, canCollapse }}
+            {...{ mode, episode, episodes, rollouts, rolloutKind, newestUs, plot }}
             hasLegend={data.load.length === 0}
           />
         )}

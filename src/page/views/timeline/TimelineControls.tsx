@@ -1,9 +1,9 @@
-import { ChevronDown, ChevronLeft, ChevronRight } from 'lucide-react';
-import { memo, useState, type RefObject } from 'react';
+import { ChevronLeft, ChevronRight } from 'lucide-react';
+import { memo, type RefObject } from 'react';
 import type { Rows } from '../../../model/base/csv.ts';
 import { useT } from '../shared/language/useT.ts';
-import { setTimelineExpanded, showTrack, TRACKS, useLayout } from '../../store/layout.ts';
-import { hasIncident, isClusterRun, runStore, useRun } from '../../store/run.ts';
+import { showTrack, TRACKS, useLayout } from '../../store/layout.ts';
+import { isClusterRun, runStore, useRun } from '../../store/run.ts';
 import { isPast } from '../../store/time/toNow.ts';
 import { traceStore } from '../../store/trace.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -13,7 +13,6 @@ import { useIsNarrow } from '../../ui/useMedia.ts';
 import { SaveItems } from '../shared/chart/SaveChart.tsx';
 import rows from './failover/Rows.module.css';
 import { chooseRange, panBy, useCamera, zoomAtCursor, type TimelineMode } from './camera.ts';
-import { MomentButtons } from './MomentMarks.tsx';
 import type { TimelineData } from './readTimeline.ts';
 import styles from './Timeline.module.css';
 import { useRunWords, type RunWords } from './useRunWords.ts';
@@ -34,7 +33,6 @@ type Ranges = Pick<
 
 interface ControlsProps extends Ranges {
   readonly plot: RefObject<Element | null>;
-  readonly canCollapse: boolean;
   readonly hasLegend: boolean;
 }
 
@@ -44,14 +42,12 @@ interface ControlsProps extends Ranges {
  */
 export const TimelineControls = memo(Controls);
 
-function Controls({ plot, canCollapse, hasLegend, ...data }: ControlsProps) {
+function Controls({ plot, hasLegend, ...data }: ControlsProps) {
   const t = useT();
   const isNarrow = useIsNarrow();
   const words = useRunWords();
   const isFixed = useCamera(({ zoom }) => zoom?.isFollowing === false);
   const isBack = useRun(isPast);
-  const hasRangeButtons =
-    useHasRangeButtons(isFixed || isBack || data.mode !== 'live') && !isNarrow;
   const isMissing = {
     rollout: data.rollouts.length === 0,
     failover: data.episodes.length === 0,
@@ -66,9 +62,8 @@ function Controls({ plot, canCollapse, hasLegend, ...data }: ControlsProps) {
   return (
     <div className={styles.controls}>
       {!isNarrow && hasLegend && <Legend />}
-      <MomentButtons />
       <Stepper data={data} />
-      {hasRangeButtons && (
+      {!isNarrow && (
         <fieldset className={styles.modes} aria-label={t('failover.range')}>
           {modes.map(({ label, isChosen, select }) => (
             <Button key={label} look="quiet" aria-pressed={isChosen} onClick={select}>
@@ -79,7 +74,7 @@ function Controls({ plot, canCollapse, hasLegend, ...data }: ControlsProps) {
       )}
       <DropMenu look="quiet" trigger={t('timeline.tracks')} hasChevron>
         <TrackItems />
-        {!hasRangeButtons && (
+        {isNarrow && (
           <>
             <DropRule />
             {modes.map(({ label, isChosen, select }) => (
@@ -104,26 +99,8 @@ function Controls({ plot, canCollapse, hasLegend, ...data }: ControlsProps) {
           rows={() => eventRows(words)}
         />
       </DropMenu>
-      {canCollapse && (
-        <IconButton
-          icon={<ChevronDown size={16} />}
-          label={t('timeline.collapse')}
-          onClick={() => setTimelineExpanded(false)}
-        />
-      )}
     </div>
   );
-}
-
-/**
- * The ranges are only in the menu until the first fault, or until the user leaves the live range. Their
- * buttons then stay, so that pressing one does not remove it.
- */
-function useHasRangeButtons(hasLeftLive: boolean): boolean {
-  const isNeeded = useRun(hasIncident) || hasLeftLive;
-  const [wasNeeded, setWasNeeded] = useState(isNeeded);
-  if (isNeeded && !wasNeeded) setWasNeeded(true);
-  return wasNeeded;
 }
 
 function TrackItems() {

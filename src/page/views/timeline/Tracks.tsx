@@ -17,6 +17,10 @@ import type { TimelineData, TimelineLook } from './readTimeline.ts';
 import { RequestsTrack } from './RequestsTrack.tsx';
 import styles from './Timeline.module.css';
 import { useRowsBelow } from './useRowsBelow.ts';
+import { WorstLag } from './WorstLag.tsx';
+import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
+import { hasReplicas } from '../shared/runData/hasReplicas.ts';
+import { useSummarized } from '../shared/runData/useSummarized.ts';
 
 const LagTracks = lazyComponent(() => import('./LagTracks.tsx').then((part) => part.LagTracks));
 const LoadTracks = lazyComponent(() => import('./LoadTracks.tsx').then((part) => part.LoadTracks));
@@ -46,7 +50,7 @@ export function Tracks({ data, look, widthEm }: TracksProps) {
   }, [hasFuture, data.nodes.length]);
   return (
     <>
-      <Corner rowsBelow={below} />
+      {look !== 'bar' && <Corner rowsBelow={below} isBrief={look === 'player'} />}
       <ul
         ref={list}
         className={styles.rows}
@@ -56,11 +60,13 @@ export function Tracks({ data, look, widthEm }: TracksProps) {
       >
         {isFull && tracks.includes('phases')
           ? data.phaseTracks.map((row) => <PhaseTrack key={row.name} row={row} widthEm={widthEm} />)
-          : look !== 'strip' && <Phases data={data} />}
+          : look !== 'strip' &&
+            look !== 'bar' && <Phases data={data} isBrief={look === 'player'} />}
         {data.load.length > 0 && <LoadTracks tracks={data.load} />}
-        {group(data.context)}
+        {look !== 'player' && group(data.context)}
         {group(data.nodes)}
         {group(data.requests)}
+        {look === 'player' && group(data.context)}
         {data.drops !== null && <RequestsTrack drops={data.drops} />}
         {isFull && isLarge && tracks.includes('nodes') && <SiteTracks />}
         {isFull && tracks.includes('lag') && <LagTracks nodes={data.replicas} />}
@@ -70,19 +76,24 @@ export function Tracks({ data, look, widthEm }: TracksProps) {
   );
 }
 
-/** The phases in one row. Before the first failover the row is empty, unless other rows need its place. */
-function Phases({ data }: { readonly data: TimelineData }) {
-  const t = useT();
+/** The phases in one row. Without a failover the row has the lag, unless other rows need its place. */
+function Phases({ data, isBrief }: { readonly data: TimelineData; readonly isBrief: boolean }) {
+  const hasLag = useSummarized(hasReplicas) === true;
+  const isLarge = useIsLargeCluster();
+  const canChange = !useLesson(isLessonOpen);
   const selected = useSelectedBar();
-  const { phaseTracks, episodes, nodes, requests, mode, phasesTitle: title } = data;
+  const { phaseTracks, timeout, nodes, requests, mode, phasesTitle: title } = data;
   if (phaseTracks.length > 0)
     return (
-      <PhaseLane title={title} phases={phaseTracks} readRange={readRange} selected={selected} />
+      <PhaseLane
+        {...{ title, readRange, selected, isBrief }}
+        phases={phaseTracks}
+        timeout={canChange ? timeout : null}
+      />
     );
-  if (data.load.length > 0) return null;
-  if (episodes.length > 0 || mode === 'rollout' || nodes.length + requests.length > 2) return null;
-  const labels = [t('failover.noFailover')];
-  return <Lane row={{ title, spans: [{ fromUs: 0, toUs: Infinity, look: 'note', labels }] }} />;
+  const isFree = data.load.length === 0 && mode !== 'rollout' && nodes.length + requests.length < 3;
+  // The samples of hundreds of replicas would be too costly to compare in every frame.
+  return isFree && hasLag && !isLarge && <WorstLag />;
 }
 
 function readRange(): readonly [TimeView, number] {

@@ -19,7 +19,6 @@ import { seek } from '../../store/time/seek.ts';
 import { selectEvent, selectionStore, selectNode } from '../../store/selection.ts';
 import { traceStore } from '../../store/trace.ts';
 import { holdRange } from './camera.ts';
-import { COLLAPSING_WINDOW_PX } from './timelineHeight.ts';
 
 /** The ID of the selected bar: a phase's name, or a `barId`. */
 const barStore = createStore<string | null>()(() => null);
@@ -33,7 +32,7 @@ export function useSelectedBar(): string | null {
 }
 
 /**
- * Selects a bar and opens its details, for which a presentation's strip has no room.
+ * Selects a bar and opens its details, for which a presentation's player has no room.
  *
  * @param seq the event that began or ended the bar, whose causes the details list
  */
@@ -41,12 +40,9 @@ export function selectBar(id: string | null, seq = -1): void {
   endPhaseReplay();
   barStore.setState(id);
   selectEvent(traceStore.getState().list.bySeq(seq)?.seq ?? null);
-  const { isPresenting, isTimelineExpanded, centreTab } = layoutStore.getState();
+  const { isPresenting, isTimelineExpanded } = layoutStore.getState();
   if (id === null || (isPresenting && !isTimelineExpanded)) return;
   showTrack('details', true);
-  // Outside the Overview, the end of a phase's replay would collapse the timeline and hide the details.
-  if (innerHeight <= COLLAPSING_WINDOW_PX || centreTab !== 'overview')
-    layoutStore.setState({ isTimelineExpanded: true });
 }
 
 /** Selects a phase and replays it. The mesh needs the room, so the details open only when it is selected again. */

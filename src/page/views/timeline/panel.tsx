@@ -1,8 +1,20 @@
-import { lazyComponent } from '../../ui/lazy.tsx';
+import { showFullTimeline } from '../../store/layout.ts';
+import { isLessonOpen, lessonStore } from '../../store/lesson/lesson.ts';
+import { runStore } from '../../store/run.ts';
+import { toggleTimeoutSlider } from '../../store/timeoutSlider.ts';
+import { lazyComponent, lazyPart } from '../../ui/lazy.tsx';
 import type { Panel } from '../shared/panels/Panel.ts';
 
 /** The timeline's code is loaded right after the first paint. */
 export const Timeline = lazyComponent(() => import('./Timeline.tsx').then((part) => part.Timeline));
+
+const camera = lazyPart(() => import('./camera.ts'));
+const RANGES = ['failover', 'whole', 'live'] as const;
+
+function hasTimeout(): boolean {
+  const timeoutMs = runStore.getState().summary?.settings.timeoutMs ?? null;
+  return timeoutMs !== null && !isLessonOpen(lessonStore.getState());
+}
 
 export const panel: Panel = {
   name: 'timeline',
@@ -10,6 +22,22 @@ export const panel: Panel = {
   place: { at: 'bottom' },
   isTall: true,
   render: () => <Timeline />,
+  commands: (t) => [
+    { name: t('timeline.expand'), run: showFullTimeline },
+    ...RANGES.map((mode) => ({
+      name: t('timeline.rangeCommand', { range: t(`failover.mode_${mode}`) }),
+      run: () => void camera.fetch().then(() => camera.now()?.chooseRange(mode)),
+    })),
+    ...(hasTimeout()
+      ? [
+          {
+            name: t('timeline.changeTimeout'),
+            keywords: 'cluster-node-timeout down-after-milliseconds',
+            run: () => toggleTimeoutSlider(null),
+          },
+        ]
+      : []),
+  ],
   keys: (t) => ({
     title: t('help.timelineKeys'),
     rows: [

@@ -33,7 +33,7 @@ import { failedElectionRows, promotionRows } from './failover/electionRows.ts';
 import { migrationRowsAtFault } from './failover/migrationRows.ts';
 import { operationRows } from './failover/operationRows.ts';
 import { timeoutOf } from './failover/phaseWords.ts';
-import { affectedRows, phasesTitle, requestRows } from './failover/requestRows.ts';
+import { affectedRows, allShardsRow, phasesTitle, requestRows } from './failover/requestRows.ts';
 import { rolloutNodeRows, rolloutNote, rolloutWriteRows } from './failover/rolloutRows.ts';
 import { FollowedModel } from '../shared/runData/FollowedModel.ts';
 import {
@@ -55,16 +55,11 @@ import {
 import { applicationRows } from './failover/applicationRows.ts';
 
 /**
- * A `lesson` shows only the failover's phases and their effect on writes, without controls. A `strip`
- * has the writes to the affected shards, and a `short` timeline adds the phases to it. A
- * `presented` timeline has only the default rows.
+ * The `player` has three rows with brief labels, and `full` is its expanded form. A `lesson` shows only
+ * the failover's phases and their effect on writes. A `strip` has the writes to the affected shards, and
+ * a `bar` is one row for all shards, without text.
  */
-export type TimelineLook = 'full' | 'lesson' | 'strip' | 'short' | 'presented';
-
-/** Whether the timeline has only the affected shards, and a button that expands it. */
-export function isCollapsed(look: TimelineLook): boolean {
-  return look === 'strip' || look === 'short';
-}
+export type TimelineLook = 'full' | 'player' | 'lesson' | 'strip' | 'bar';
 
 export interface Framed {
   /** The start of the first phase or of the rollout, from which the axis counts. */
@@ -108,6 +103,8 @@ export interface TimelineData extends Framing, TimelineRows {
   readonly phasesTitle: string;
   /** The reasons for drops in successful requests, or null if that track is not shown. */
   readonly drops: readonly LaneSpan[] | null;
+  /** The timeout that the shown failover waited for, if it is an automatic one. */
+  readonly timeout: ReturnType<typeof timeoutOf> | null;
   /** The tracks of the subject "load", which take the place of default rows. */
   readonly load: readonly LoadTrack[];
 }
@@ -136,7 +133,7 @@ const ROLLOUT_ROWS_MAX = 9;
 const DEFAULT_ROWS = 3;
 /** With more rows than these beyond the default ones, the timeline scrolls. */
 const EXTRA_ROWS_MAX = 2;
-const ROW_COUNTS = { full: DEFAULT_ROWS, presented: DEFAULT_ROWS, lesson: 2, short: 2, strip: 1 };
+const ROW_COUNTS = { full: DEFAULT_ROWS, player: DEFAULT_ROWS, lesson: 2, strip: 1, bar: 1 };
 const followed = new FollowedModel();
 
 export function readTimeline(summary: RunSummary, options: TimelineOptions): TimelineData | null {
@@ -161,14 +158,28 @@ export function readTimeline(summary: RunSummary, options: TimelineOptions): Tim
   const view = visible === framed?.view ? visible : rowsRange(visible);
   const trace = traceStore.getState().list;
   const seconds = knownSeconds();
-  const facts = { t, summary, model, view, episode, isNarrow, cursorUs, seconds, trace };
-  const usual = part ? rolloutRows(facts, part, episodes, look) : defaultRows(facts, look, tracks);
+  const facts = {
+    t,
+    summary,
+    model,
+    view,
+    episode,
+    isNarrow,
+    cursorUs,
+    seconds,
+    trace,
+    isBrief: look === 'player',
+  };
   const load = hasLoad && part === null ? chooseLoadTracks(facts, ROW_COUNTS[look]) : [];
+  const hasContext = load.length === 0 && look !== 'lesson' && look !== 'bar';
+  const context = hasContext ? contextRows(facts, tracks) : [];
+  const usual = part
+    ? rolloutRows(facts, part, episodes, look)
+    : defaultRows(facts, look, tracks, context);
   const rows =
     load.length === 0 || options.add
       ? usual
       : { ...usual, ...rowsBesideLoad(facts, ROW_COUNTS[look]) };
-  const context = load.length > 0 || look === 'lesson' ? [] : contextRows(facts, tracks);
   const hasDrops = tracks.includes('requests') && summary.clients.ok > 0 && part === null;
   return {
     mode,
@@ -181,11 +192,12 @@ export function readTimeline(summary: RunSummary, options: TimelineOptions): Tim
     detailed: chosen === undefined ? null : episodeKey(chosen),
     ...(part ? captionsOfPart(t, part) : captionsOf(facts)),
     ...(load.length > 0 && episode === null && { note: loadNote(facts) }),
-    phaseTracks: episode === null || look === 'strip' ? [] : phaseTracksOf(facts, episode),
+    phaseTracks: episode === null || ROW_COUNTS[look] === 1 ? [] : phaseTracksOf(facts, episode),
     phasesTitle: phasesTitle(facts),
     context,
     extraRows: episode === null || look === 'lesson' ? 0 : countExtraRows(context, rows),
     load,
+    timeout: episode?.source.kind === 'automatic' ? timeoutOf(episode.source.failover) : null,
     drops: hasDrops && load.length === 0 ? dropSpans(facts) : null,
     ...(options.add?.(rows, facts) ?? rows),
   };
@@ -222,8 +234,9 @@ function rolloutRows(
   episodes: readonly Episode[],
   look: TimelineLook,
 ): TimelineRows {
-  const all = isCollapsed(look) ? [] : [...rolloutNodeRows(facts, part), ...networkRows(facts)];
-  const nodes = look === 'presented' ? latestSteps(facts, part) : all;
+  const all =
+    ROW_COUNTS[look] === 1 ? [] : [...rolloutNodeRows(facts, part), ...networkRows(facts)];
+  const nodes = look === 'player' ? latestSteps(facts, part) : all;
   const hasRoom = look === 'full' && nodes.length + facts.summary.shards.length <= ROLLOUT_ROWS_MAX;
   const requests = rolloutWriteRows(facts, episodes, !hasRoom);
   return { nodes, requests, added: [], replicas: [] };
@@ -255,19 +268,23 @@ function defaultRows(
   facts: LaneFacts,
   look: TimelineLook,
   tracks: readonly TrackName[],
+  context: readonly LaneRow[],
 ): TimelineRows {
   const none = { nodes: [], added: [], replicas: [] };
   const [application] = applicationRows(facts);
-  if (isCollapsed(look))
+  if (look === 'bar') return { ...none, requests: [application ?? allShardsRow(facts)] };
+  if (look === 'strip')
     return { ...none, requests: application ? [application] : affectedRows(facts) };
   if (look === 'lesson')
     return { ...none, requests: application ? [application] : requestRows(facts).slice(0, 1) };
-  const requests = application ? [application, ...affectedRows(facts)] : requestRows(facts);
+  const ofShards = look === 'player' && context.length > 0 ? affectedRows : requestRows;
+  const requests = application ? [application, ...affectedRows(facts)] : ofShards(facts);
   const causes = [...networkRows(facts), ...operationRows(facts), ...fullSyncRows(facts)];
   if (tracks.includes('roles') || tracks.includes('nodes'))
     return { ...none, requests, nodes: [...nodeRows(facts), ...causes] };
   // Network faults, operations and full syncs take the rows that the phases and the writes leave free.
-  const free = DEFAULT_ROWS - requests.length - (facts.episode === null ? 0 : 1);
+  const taken = requests.length + (look === 'player' ? context.length : 0);
+  const free = DEFAULT_ROWS - taken - (facts.episode === null ? 0 : 1);
   return { ...none, requests, nodes: causes.slice(0, Math.max(0, free)) };
 }
 

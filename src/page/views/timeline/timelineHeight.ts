@@ -1,4 +1,5 @@
-/** The timeline's height on a desktop. An ordinary single failover does not change it, and so moves nothing. */
+/** The expanded timeline's height on a desktop. An ordinary single failover does not change it, and so moves nothing. */
+import { createStore } from 'zustand/vanilla';
 import type { TrackName } from '../../store/layout.ts';
 
 interface Needs {
@@ -13,8 +14,11 @@ interface Needs {
   readonly hasWhatIfs: boolean;
 }
 
-/** In a window of at most this height, the timeline collapses so that the picture keeps its room. */
-export const COLLAPSING_WINDOW_PX = 700;
+export const neededRowsStore = createStore<Pick<Needs, 'rolloutRows' | 'extraRows'>>()(() => ({
+  rolloutRows: 0,
+  extraRows: 0,
+}));
+
 /** The height of a row once tracks are added. */
 const ROW_PX = 20.5;
 /** The height of a default row in a window that is not short. */
@@ -33,13 +37,13 @@ const TRACK_ROWS: Readonly<Record<TrackName, number>> = {
 };
 const WHAT_IF_ROWS = 5;
 /** The title, the axis and the legend of a rollout. */
-const ROLLOUT_FRAME_PX = 88;
+const ROLLOUT_FRAME_PX = 100;
 /** A rollout begins without the user's choice of tracks, so it leaves most room to the picture. */
 const ROLLOUT_SHARE_MAX = 0.31;
 const WINDOW_SHARE_MAX = 0.45;
 
 export function defaultHeightPx(isShort: boolean): number {
-  return isShort ? 134 : 160;
+  return isShort ? 146 : 172;
 }
 
 export function wantedHeightPx(needs: Needs, windowPx: number): number {

@@ -55,6 +55,7 @@ class Gestures {
   }
 
   onDown(event: PointerEvent): void {
+    if ((event.target as Element).closest('button') !== null) return;
     // The scrollbar is to the right of the time range.
     if (event.button > 1 || this.#pointOf(event.clientX).share > 1) return;
     if (event.isPrimary) this.#pointers.clear();

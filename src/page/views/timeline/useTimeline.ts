@@ -49,7 +49,7 @@ export function useTimeline(look: TimelineLook): TimelineData | null {
           t,
           choice,
           preferred,
-          isNarrow: isNarrow || look === 'presented',
+          isNarrow,
           cursorUs: summary.nowUs,
           look,
           zoom,

@@ -1,7 +1,6 @@
 import { ChartSpline, Presentation } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useT } from '../shared/language/useT.ts';
-import { useShownTest } from '../../store/challenge/shownTest.ts';
 import {
   canOpenStart,
   hideCharts,
@@ -15,13 +14,10 @@ import { Button } from '../../ui/Button.tsx';
 import { useIsNarrow } from '../../ui/useMedia.ts';
 import { useIsPresenting } from '../shared/runData/useIsPresenting.ts';
 import { AuthorsText } from '../shared/labels/AuthorsText.tsx';
-import { Clock } from './Clock.tsx';
 import styles from './ExerciseBar.module.css';
 import { MoreMenu } from './MoreMenu.tsx';
 import { SearchButton } from './SearchButton.tsx';
-import { SpeedMenu } from './SpeedMenu.tsx';
 import topBar from './TopBar.module.css';
-import { Transport } from './Transport.tsx';
 
 interface ExerciseBarProps {
   /** The exercise's heading and its own controls. */
@@ -69,11 +65,10 @@ export function ExerciseBar({ children, back }: ExerciseBarProps) {
   );
 }
 
-/** The part of the top row that labs and challenges add: the level, playback and *Charts*. */
+/** The part of the top row that labs and challenges add: the level and *Charts*. */
 export function ChallengeControls() {
   const t = useT();
   const level = useLesson(challengeOf)?.level;
-  const isTesting = useShownTest(({ phase }) => phase === 'playing');
   const showsCharts = useLayout((layout) => layout.showsCharts);
   const isNarrow = useIsNarrow();
   return (
@@ -82,14 +77,6 @@ export function ChallengeControls() {
         {level && t(`challenge.level_${level}`)}
       </h1>
       <AuthorsText />
-      <div className={`${topBar.playback} ${styles.playback}`}>
-        <Transport steps="none" />
-        <Clock />
-        {/* A test chooses its own speed. */}
-        <span className={topBar.playback} style={isTesting ? { visibility: 'hidden' } : undefined}>
-          <SpeedMenu />
-        </span>
-      </div>
       {level !== 'lab' && (
         <Button
           look="quiet"

@@ -1,14 +1,11 @@
 import type { ReactNode } from 'react';
 import { useT } from '../shared/language/useT.ts';
 import { BranchMenu } from './BranchMenu.tsx';
-import { Clock } from './Clock.tsx';
 import { MoreMenu } from './MoreMenu.tsx';
 import { PageButtons } from './PageButtons.tsx';
 import { SearchButton } from './SearchButton.tsx';
-import { SpeedMenu } from './SpeedMenu.tsx';
 import { ModeButtons } from './Modes.tsx';
 import styles from './TopBar.module.css';
-import { Transport } from './Transport.tsx';
 import { ServerMenu } from './ServerMenu.tsx';
 
 interface TopBarProps {
@@ -30,11 +27,6 @@ export function TopBar({ line, isNarrow }: TopBarProps) {
           <h1 className={styles.brand}>Slotscope</h1>
           {!isNarrow && <ModeButtons />}
           <ServerMenu />
-        </div>
-        <div className={styles.playback}>
-          <Transport steps={isNarrow ? 'none' : 'both'} />
-          <Clock />
-          <SpeedMenu />
         </div>
         <div className={styles.side} data-end>
           {!isNarrow && <BranchMenu />}

@@ -152,6 +152,8 @@ export const chinese: Translated<typeof english> = {
   compareLive: '连接了真实客户端的模拟无法重放，因此不能对比。',
   presentShort: '演示',
   shareShort: '分享',
-  auto: '自动',
+  player: '播放器',
+  slowMotion: '慢放',
+  quickMotion: '快进',
   speedKeys: '速度（用 − 和 + 键微调）',
 };

@@ -154,7 +154,9 @@ export const english = {
   compareLive: 'A run with real clients cannot be compared, because it cannot be replayed.',
   presentShort: 'Present',
   shareShort: 'Share',
-  auto: 'auto',
+  player: 'Player',
+  slowMotion: 'slow',
+  quickMotion: 'fast',
   speedKeys: 'Speed (press − or + for finer steps)',
 } as const;
 

@@ -67,7 +67,7 @@ export const chinese: Translated<typeof english> = {
   writesLost_zero: '没有写入丢失',
   writesLost_other: '丢失 {{many}} 次写入：为什么？',
   acked: '（已确认 {{many}} 次）',
-  atRisk: '· {{many}} 次有风险',
+  atRisk_other: '{{many}} 次写入有风险',
   ledger:
     '已确认的写入如果不存在于任何进程、文件或数据包中，即为丢失；如果只存在于文件或尚未送达的数据包中，或只存在于已宕机、已暂停、已被接替的节点上，即为有风险。',
   otherNodes: '其他 {{count}} 个节点',

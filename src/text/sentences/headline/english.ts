@@ -77,7 +77,8 @@ export const english = {
   writesLost_one: '{{many}} write lost: why?',
   writesLost_other: '{{many}} writes lost: why?',
   acked: '({{many}} acknowledged)',
-  atRisk: '· {{many}} at risk',
+  atRisk_one: '{{many}} write at risk',
+  atRisk_other: '{{many}} writes at risk',
   ledger:
     'An acknowledged write is lost when it no longer exists in any process, file or packet. It is at risk while it exists only in a file, in undelivered packets, or on a node that is down, paused or replaced.',
   otherNodes: '{{count}} other nodes',

@@ -8,7 +8,8 @@ import type { T } from '../language/useT.ts';
 import type { Access, Outage, OutagePhase } from '../../../../model/protocol/Availability.ts';
 import { nameClients } from '../../../../text/sentences/headline/nameSide.ts';
 
-export type Brief = 'length' | 'reason';
+/** What a narrow outage bar gives in preference. With `lengthOnly`, no label gives a reason. */
+export type Brief = 'length' | 'reason' | 'lengthOnly';
 
 const REASONS_MAX = 3;
 
@@ -82,6 +83,7 @@ export function unnamedLabels(t: T, outages: readonly Outage[], brief: Brief): r
   const whole = t(outage.isOver ? ended : ongoing, { length: longest });
   const slots = outages.length === 1 ? describeExtent(t, outage) : null;
   const what = slots === null ? whole : t('failover.partly', { slots, what: whole });
+  if (brief === 'lengthOnly') return [what, slots ?? length];
   const all = reasonsOf(t, outage);
   const mainOf = (one: Outage): string => reasonLabel(t, mainPhase(one) as OutagePhase);
   const main = mainOf(outage);

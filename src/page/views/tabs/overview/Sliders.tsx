@@ -2,7 +2,7 @@ import { formatShortTime } from '../../../../model/base/formatTime.ts';
 import { useT } from '../../shared/language/useT.ts';
 import { giveInput } from '../../../store/actions.ts';
 import { useBehaviour } from '../../../store/behaviourOf.ts';
-import { isClusterRun, useRun } from '../../../store/run.ts';
+import { useRun } from '../../../store/run.ts';
 import { hasReplicas } from '../../shared/runData/hasReplicas.ts';
 import { useSummarized } from '../../shared/runData/useSummarized.ts';
 import { Slider } from '../../shared/controls/Slider.tsx';
@@ -19,17 +19,14 @@ import { useCanPlot } from '../../../store/manyRuns/useCanPlot.ts';
 import { onDemandComponent } from '../../../ui/lazy.tsx';
 
 const PlotButton = onDemandComponent(() =>
-  import('./PlotButton.tsx').then((part) => part.PlotButton),
+  import('../../shared/controls/PlotButton.tsx').then((part) => part.PlotButton),
 );
 
-const TIMEOUTS_MS = [200, 500, 1_000, 2_000, 3_000, 5_000, 10_000, 15_000, 30_000];
 const DELAYS_MS = [0, 10, 50, 100, 200, 500, 1_000, 2_000, 5_000];
 
 /** The sliders that apply to the running simulation, and the choice of the cards' subject. */
 export function Sliders() {
   const t = useT();
-  const isCluster = useRun(isClusterRun);
-  const timeoutMs = useRun(({ summary }) => summary?.settings.timeoutMs ?? null);
   const delayUs = useRun(({ summary }) => summary?.settings.replicationDelayUs ?? 0);
   // A picture without clients needs another button for their panel.
   const lacksClients = useRun(
@@ -44,22 +41,8 @@ export function Sliders() {
   const button = useTrafficButton();
   const canDelay = useSummarized(hasReplicas) === true;
   const canPlot = useCanPlot('past');
-  const timeout = isCluster ? 'cluster-node-timeout' : 'down-after-milliseconds';
   return (
     <div className={styles.sliders}>
-      {timeoutMs !== null && (
-        <Slider
-          className={styles.slider}
-          name={t(isCluster ? 'overview.nodeTimeout' : 'overview.downAfter')}
-          help={t(isCluster ? 'overview.nodeTimeoutHelp' : 'overview.downAfterHelp')}
-          stops={TIMEOUTS_MS}
-          value={timeoutMs}
-          format={formatMs}
-          apply={(ms) => giveInput({ type: 'setting.set', name: timeout, value: String(ms) })}
-        >
-          {canPlot && <PlotButton setting={timeout} />}
-        </Slider>
-      )}
       {canDelay && (
         <Slider
           className={styles.slider}

@@ -2,6 +2,7 @@ import { useRef, useSyncExternalStore } from 'react';
 import { SECOND_US } from '../../../../model/base/timeUnits.ts';
 import {
   Detail,
+  freeEmIn,
   phaseText,
   placePhaseLabels,
   type PhaseLabels,
@@ -15,6 +16,7 @@ import styles from './PhaseLane.module.css';
 import { formatLength, type PhaseRow } from './phaseRows.ts';
 import rows from './Rows.module.css';
 import { period } from './Rows.tsx';
+import { TimeoutButton, type Timeout } from './TimeoutButton.tsx';
 
 /** The marks with which the picture shows the events of these phases. */
 const MARKS: Readonly<Record<string, string>> = {
@@ -36,44 +38,48 @@ interface PhaseLaneProps {
   readonly readRange: () => readonly [view: TimeView, knownUs: number];
   /** The name of the selected phase. */
   readonly selected?: string | null;
+  /** Whether the row has only names and lengths, and no line above the bars. */
+  readonly isBrief?: boolean;
+  /** The timeout that the detection phase names, with a button that opens its slider. */
+  readonly timeout?: Timeout | null;
 }
 
 /** The phases of a failover in one row. A phase that is too short for its name has it above its bar. */
-export function PhaseLane({ title, phases, readRange, selected }: PhaseLaneProps) {
+export function PhaseLane(props: PhaseLaneProps) {
+  const { title, phases, selected, isBrief = false, timeout } = props;
   const t = useT();
   const plot = useRef<HTMLSpanElement>(null);
   const widthEm = useWidthEm(plot);
   const drawn = drawnPhases(phases).map((phase) => ({ phase, words: wordsOf(t, phase) }));
-  // The labels are compared as text, so that the row renders only when one of them changes.
-  const placed = useSyncExternalStore(onTick, () => {
-    const [view, knownUs] = readRange();
-    const emAt = (atUs: number): number =>
-      Math.min(widthEm, Math.max(0, timeToPx(view, Math.min(atUs, knownUs), widthEm)));
-    const boxes = drawn.map(({ phase: { name, startUs, endUs }, words }) => ({
-      ...words,
-      leftEm: emAt(startUs),
-      rightEm: emAt(endUs < 0 ? knownUs : endUs),
-      isOpen: endUs < 0,
-      isSelected: name === selected,
-      hasMark: name in MARKS,
-    }));
-    return JSON.stringify(placePhaseLabels(boxes, widthEm, laterNames(phases)));
-  });
-  const { inside, above, beside, upcoming } = JSON.parse(placed) as PhaseLabels;
+  const { inside, above, beside, upcoming, detectionFreeEm } = usePlacedLabels(
+    props,
+    drawn,
+    widthEm,
+  );
   const textOf = (at: number, detail: number = Detail.none, leftEm = 0) => {
     const { words, phase } = drawn[at] ?? {};
     if (words === undefined || detail === Detail.none) return null;
     const [bold, plain] = phaseText(words, detail);
     const style = { left: `${leftEm}em` };
     return (
-      <span key={at} className={rows.hue} style={style} {...lookOf(phase?.name)} aria-hidden>
+      <span
+        key={at}
+        className={rows.hue}
+        style={style}
+        {...lookOf(phase?.name, isBrief)}
+        aria-hidden
+      >
         <b>{bold}</b>
         {plain}
       </span>
     );
   };
   return (
-    <li className={`${rows.row} ${styles.phases}`} data-names data-testid="phases">
+    <li
+      className={`${rows.row} ${styles.phases}`}
+      data-names={!isBrief || undefined}
+      data-testid="phases"
+    >
       <span className={rows.title}>{title}</span>
       <span
         ref={plot}
@@ -98,6 +104,9 @@ export function PhaseLane({ title, phases, readRange, selected }: PhaseLaneProps
               {phaseText(words, Detail.explanation).join('')}{' '}
             </span>
             {textOf(at, inside[at])}
+            {name === 'detect' && timeout && (
+              <TimeoutButton timeout={timeout} freeEm={detectionFreeEm} />
+            )}
           </span>
         ))}
         <span className={styles.beside}>
@@ -109,10 +118,55 @@ export function PhaseLane({ title, phases, readRange, selected }: PhaseLaneProps
         className={styles.above}
         data-wraps={above.some((one) => !('leftEm' in one)) || undefined}
       >
-        {above.map(({ at, detail, leftEm }) => textOf(at, detail, leftEm))}
+        {(isBrief ? [] : above).map(({ at, detail, leftEm }) => textOf(at, detail, leftEm))}
       </span>
     </li>
   );
+}
+
+interface DrawnPhase {
+  readonly phase: PhaseRow;
+  readonly words: ReturnType<typeof wordsOf>;
+}
+
+interface PlacedLabels extends PhaseLabels {
+  /** The room in the detection's bar after its label. */
+  readonly detectionFreeEm: number;
+}
+
+/** The labels are compared as text, so that the row renders only when one of them changes. */
+function usePlacedLabels(
+  { phases, readRange, selected, isBrief, timeout }: PhaseLaneProps,
+  drawn: readonly DrawnPhase[],
+  widthEm: number,
+): PlacedLabels {
+  const placed = useSyncExternalStore(onTick, () => {
+    const [view, knownUs] = readRange();
+    const emAt = (atUs: number): number =>
+      Math.min(widthEm, Math.max(0, timeToPx(view, Math.min(atUs, knownUs), widthEm)));
+    const boxes = drawn.map(({ phase: { name, startUs, endUs }, words }) => ({
+      ...words,
+      // The timeout's button takes the place of the detection's explanation.
+      ...((isBrief || (timeout && name === 'detect' && name !== selected)) && { explanation: '' }),
+      leftEm: emAt(startUs),
+      rightEm: emAt(endUs < 0 ? knownUs : endUs),
+      isOpen: endUs < 0,
+      isSelected: !isBrief && name === selected,
+      hasMark: !isBrief && name in MARKS,
+    }));
+    const labels = placePhaseLabels(boxes, widthEm, isBrief ? [] : laterNames(phases));
+    const limit = (at: number, detail: number): number =>
+      boxes[at]?.explanation === '' ? Math.min(detail, Detail.length) : detail;
+    const at = drawn.findIndex(({ phase }) => phase.name === 'detect');
+    const { beside, inside } = labels;
+    return JSON.stringify({
+      ...labels,
+      inside: inside.map((detail, one) => limit(one, detail)),
+      beside: beside && { ...beside, detail: limit(beside.at, beside.detail) },
+      detectionFreeEm: boxes[at] ? Math.floor(freeEmIn(boxes[at], inside[at] ?? Detail.none)) : 0,
+    });
+  });
+  return JSON.parse(placed) as PlacedLabels;
 }
 
 /**
@@ -138,8 +192,8 @@ function laterNames(phases: readonly PhaseRow[]): readonly string[] {
     .map(({ title }) => title);
 }
 
-function lookOf(name = '') {
-  return { 'data-hue': name, 'data-mark': MARKS[name] };
+function lookOf(name: string | undefined, isBrief: boolean) {
+  return { 'data-hue': name, 'data-mark': isBrief ? undefined : MARKS[name ?? ''] };
 }
 
 function lastEndUs(phases: readonly PhaseRow[]): number {

@@ -98,6 +98,8 @@ export interface LaneFacts {
   /** The failover that the timeline is showing, or null if there is none. */
   readonly episode: Episode | null;
   readonly isNarrow: boolean;
+  /** Whether the titles are short, and the labels leave the reasons for an outage to the headline. */
+  readonly isBrief?: boolean;
   /** The playback position. After a rewind, it is earlier than the summary's time. */
   readonly cursorUs?: number;
   /** The results of the clients' requests in each second, oldest first. */

@@ -24,14 +24,14 @@ import { outageLabels, serviceLabels, type Brief } from '../../shared/labels/ser
 import { isLossShown } from './isLossShown.ts';
 import { phaseName } from './phaseWords.ts';
 import { withStalls } from './dropSpans.ts';
-import { grainOf, joinNames, type LaneFacts, type LaneRow, type LaneSpan } from './laneRows.ts';
+import { grainOf, type LaneFacts, type LaneRow, type LaneSpan } from './laneRows.ts';
 import { usedShards } from '../../../charts/failover/serviceNow.ts';
 import { mayBeOldMaster } from './mayBeOldMaster.ts';
 import { clientRows } from './clientRows.ts';
+import { listSides } from './listSides.ts';
+import { LETTERS_MAX, shardsTitle } from './shardsTitle.ts';
 import { outageAt } from './outageAt.ts';
 
-/** A title with more shard letters would not fit its column. */
-const LETTERS_MAX = 2;
 /** A lane has the phases of this many of its latest failovers. */
 const EPISODES_MAX = 6;
 /** The other shards recover within this time after a failover that took the cluster down. */
@@ -47,15 +47,25 @@ interface Lanes {
 /** Returns a lane for each story that the shards have in the visible range. */
 export function requestRows(facts: LaneFacts): readonly LaneRow[] {
   const { own, groups } = listLanes(facts);
+  const isOnlyLarge = hasOneLargeGroup(groups);
+  const others = (): readonly LaneRow[] =>
+    groups.map((group) => groupRow(facts, group, isOnlyLarge));
+  const sides = sideRows(facts, own);
+  if (sides.length > 0) return [...sides, ...others()];
   if (groups.length + Math.sign(own.length) <= 1)
     return [allShardsRow(facts), ...clientRows(facts, own), ...externalRows(facts)];
-  const isOnlyLarge = hasOneLargeGroup(groups);
-  return [
-    ...ownRows(facts, own),
-    ...clientRows(facts, own),
-    ...externalRows(facts),
-    ...groups.map((group) => groupRow(facts, group, isOnlyLarge)),
-  ];
+  return [...ownRows(facts, own), ...clientRows(facts, own), ...externalRows(facts), ...others()];
+}
+
+/** In the player, each side of the clients has its own row in place of the shard's. */
+function sideRows(facts: LaneFacts, own: readonly number[]): readonly LaneRow[] {
+  if (facts.isBrief !== true || clientRows(facts, own).length === 0) return [];
+  return listSides(facts).map(({ title, summary, instance }) => ({
+    title,
+    spans: spansOf({ ...facts, summary }, new Set(own), 'length').map((span) =>
+      span.ongoing ? { ...span, ongoing: { ...span.ongoing, instance, isNamed: true } } : span,
+    ),
+  }));
 }
 
 /**
@@ -121,7 +131,7 @@ function listLanes({ summary, view, episode }: LaneFacts): Lanes {
 function ownRows(facts: LaneFacts, own: readonly number[]): readonly LaneRow[] {
   if (own.length === 0) return [];
   const row = {
-    title: titleOf(facts, own),
+    title: shardsTitle(facts, own),
     spans: spansOf(facts, new Set(own), 'length'),
   };
   return [withPhases(facts, row, own)];
@@ -129,7 +139,7 @@ function ownRows(facts: LaneFacts, own: readonly number[]): readonly LaneRow[] {
 
 function groupRow(facts: LaneFacts, group: readonly number[], isRest: boolean): LaneRow {
   const spans = withStalls(facts, groupSpans(facts, group));
-  return withPhases(facts, { title: titleOf(facts, group, isRest), spans }, group);
+  return withPhases(facts, { title: shardsTitle(facts, group, isRest), spans }, group);
 }
 
 /** With several failovers in view, a lane has the phases of its own, or of its first shard's. */
@@ -190,7 +200,7 @@ export function shardRow(
     labels: [facts.t('failover.pausedWrites')],
   }));
   const spans = spansOf(facts, new Set([lane.shard]), brief, usedFromUs);
-  return { title: titleOf(facts, [lane.shard]), spans: [...spans, ...pauses] };
+  return { title: shardsTitle(facts, [lane.shard]), spans: [...spans, ...pauses] };
 }
 
 /** A node that started separately leaves its own shard empty when it becomes a replica. */
@@ -198,33 +208,13 @@ export function listShardLanes({ model, summary }: LaneFacts): readonly ShardLan
   return model.shards.filter(({ shard }) => summary.shards[shard]?.nodes.length !== 0);
 }
 
-/** @param isRest whether no other row has too many shards to name them all */
-function titleOf(
-  { t, summary, isNarrow }: LaneFacts,
-  indices: readonly number[],
-  isRest = false,
-): string {
-  const letters = indices.map((index) => summary.shards[index]?.letter ?? '');
-  const many = isRest
-    ? t('failover.otherShards')
-    : t('failover.shardAndMore', { letter: letters[0], more: letters.length - 1 });
-  // A name as long as a port number leaves no room for a conjunction.
-  const names = letters.some(({ length }) => length >= 4)
-    ? letters.join('/')
-    : joinNames(t, letters);
-  const few = t('failover.shards', { count: letters.length, letters: names });
-  const shards = letters.length > LETTERS_MAX ? many : few;
-  if (isNarrow && isRest && letters.length > LETTERS_MAX) return t('failover.otherShardsAlone');
-  const isShort = isNarrow || (!isRest && letters.length > LETTERS_MAX);
-  return t(`failover.${isShort ? 'toShort' : 'to'}_${summary.availability.judgedBy}`, { shards });
-}
-
 function spansOf(
   facts: LaneFacts,
   shards: ReadonlySet<number>,
-  brief: Brief,
+  preferred: Brief,
   usedFromUs = 0,
 ): readonly LaneSpan[] {
+  const brief = facts.isBrief ? 'lengthOnly' : preferred;
   const { t, summary, view, model } = facts;
   const unused: ServiceSpan = { look: 'unknown', fromUs: 0, toUs: usedFromUs };
   const all = overlaid([unused, ...serviceSpans(summary, shards)]);
@@ -284,6 +274,7 @@ function atCursor({ outage, ...span }: ServiceSpan, cursorUs = Infinity): Servic
 /** Returns the spans of shards that share a row, with outage labels that are true of each shard. */
 function groupSpans(facts: LaneFacts, group: readonly number[]): readonly LaneSpan[] {
   const { t, summary, cursorUs = Infinity } = facts;
+  const brief = facts.isBrief ? 'lengthOnly' : 'reason';
   const shards = new Set(group);
   const outages = outagesOf(summary).filter(({ shard }) => shards.has(shard));
   return spansOf(facts, shards, 'reason').map((whole) => {
@@ -298,7 +289,7 @@ function groupSpans(facts: LaneFacts, group: readonly number[]): readonly LaneSp
     );
     const shown = longest.flatMap((outage) => outageAt(outage, cursorUs) ?? []);
     if (shown.length === 0) return whole;
-    return { ...span, labels: outageLabels(t, shown, 'reason'), ...ongoingOf(shown, 'reason') };
+    return { ...span, labels: outageLabels(t, shown, brief), ...ongoingOf(shown, brief) };
   });
 }
 

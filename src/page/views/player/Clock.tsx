@@ -6,7 +6,7 @@ import { frames } from '../../store/link/link.ts';
 import { useRun } from '../../store/run.ts';
 import { isPast } from '../../store/time/toNow.ts';
 import { LiveText } from '../../ui/LiveText.tsx';
-import styles from './Clock.module.css';
+import styles from './Player.module.css';
 import { useIsStepping } from '../../store/time/step.ts';
 
 /**
@@ -21,14 +21,22 @@ export function Clock() {
   );
   const stepUs = useIsStepping() ? 1 : isFine ? 1_000 : 100_000;
   return (
-    <span className={styles.clock} role="timer" aria-label={t('topbar.clock')} data-testid="clock">
+    <span
+      className={styles.clock}
+      role="timer"
+      aria-label={t('topbar.clock')}
+      data-testid="clock"
+      data-past={isBack || undefined}
+      data-microseconds={stepUs === 1 || undefined}
+      title={isBack ? t('topbar.lookingBack') : undefined}
+    >
       <LiveText
         className={styles.time}
         subscribe={onTick}
         everyMs={50}
         read={() => formatClock(frames.latest?.header[FrameHeader.nowUs] ?? 0, stepUs)}
       />
-      {isBack && <span className={styles.past}>{t('topbar.lookingBack')}</span>}
+      {isBack && <span className="visually-hidden">{t('topbar.lookingBack')}</span>}
     </span>
   );
 }

@@ -1,15 +1,13 @@
 import { ChevronDown } from 'lucide-react';
 import { useT, type T } from '../shared/language/useT.ts';
 import { setSpeed } from '../../store/actions.ts';
-import { useLayout } from '../../store/layout.ts';
+import { useShownTest } from '../../store/challenge/shownTest.ts';
 import { useRun } from '../../store/run.ts';
 import { isSlowerThanRealTime } from '../../store/time/isSlowerThanRealTime.ts';
 import { DropHead, DropItem, DropMenu, DropRule } from '../../ui/DropMenu.tsx';
-import { useIsNarrow } from '../../ui/useMedia.ts';
 import { SPEEDS, speedText } from './speedScale.ts';
 import { StepItems } from './StepItems.tsx';
-import styles from './TopBar.module.css';
-import { isPast } from '../../store/time/toNow.ts';
+import styles from './Player.module.css';
 
 /**
  * The menu for the speed and the step unit. Its button shows the requested speed, or the actual
@@ -17,18 +15,20 @@ import { isPast } from '../../store/time/toNow.ts';
  */
 export function SpeedMenu() {
   const t = useT();
-  const isNarrow = useIsNarrow();
-  const isPresenting = useLayout((layout) => layout.isPresenting);
+  // A challenge's test chooses its own speed.
+  const isTesting = useShownTest(({ phase }) => phase === 'playing');
   const isLive = useRun((run) => run.isLive);
-  // Hide the speed during slow motion, because it changes constantly and the headline already shows
-  // it.
+  // In slow motion the speed changes constantly, so the button has a word in place of the figure.
+  const isQuick = useRun(({ transport }) => transport.speed > 1.05);
+  const isReal = useRun(({ transport }) => Math.abs(transport.speed - 1) <= 0.05);
   const speed = useRun(({ transport }) => (transport.legsLeft > 0 ? null : transport.speed));
   const pace = useRun(({ transport: { behind, playing, pace: reached } }) =>
     behind && playing ? Math.max(0.001, Number(reached.toPrecision(2))) : null,
   );
-  // On a phone, the clock's note about the past needs the same place.
-  const isSlow = useRun((run) => isSlowerThanRealTime(run) && !(isNarrow && isPast(run)));
-  const wanted = speed === null ? t('topbar.auto') : describeSpeed(t, speed);
+  const isSlow = useRun(isSlowerThanRealTime);
+  if (isTesting) return null;
+  const motion = isReal ? speedText(1) : t(isQuick ? 'topbar.quickMotion' : 'topbar.slowMotion');
+  const wanted = speed === null ? motion : describeSpeed(t, speed);
   const behind = pace === null ? undefined : t('topbar.behindWhy', { pace });
   const trigger = (
     <>
@@ -36,12 +36,13 @@ export function SpeedMenu() {
         {pace === null ? wanted : speedText(pace)}
       </span>
       <ChevronDown size={14} aria-hidden />
-      {isSlow && <span className={styles.slow}>{t('topbar.slow')}</span>}
+      {isSlow && <span className="visually-hidden">{t('topbar.slow')}</span>}
     </>
   );
   return (
     <DropMenu
       look="quiet"
+      align="start"
       className={styles.speed}
       label={`${t('topbar.speed')}: ${wanted}`}
       trigger={trigger}
@@ -53,7 +54,7 @@ export function SpeedMenu() {
         </DropItem>
       ))}
       <DropRule />
-      <StepItems hasBack={isNarrow || isPresenting} />
+      <StepItems />
     </DropMenu>
   );
 }

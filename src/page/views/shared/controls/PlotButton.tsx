@@ -5,7 +5,7 @@ import { nameFactor } from '../../../../text/sentences/manyRuns/describeFactors.
 import { plotOpenRun } from '../../../store/manyRuns/manyRuns.ts';
 import { inputsOfBranch, useRun } from '../../../store/run.ts';
 import { IconButton } from '../../../ui/IconButton.tsx';
-import { useT } from '../../shared/language/useT.ts';
+import { useT } from '../language/useT.ts';
 
 /** Plots the run's faults against a slider's setting. */
 export function PlotButton({ setting }: { readonly setting: string }) {

@@ -9,7 +9,7 @@ import {
   useSlowMotion,
 } from '../../store/time/slowMotion.ts';
 import { STEP_KEYS, STEP_UNITS, step, stepBy, useStepUnit } from '../../store/time/step.ts';
-import { resumeFromNow } from '../../store/time/toNow.ts';
+import { isPast, resumeFromNow } from '../../store/time/toNow.ts';
 import { DropHead, DropItem, DropRule, DropSub } from '../../ui/DropMenu.tsx';
 import { lazyComponent } from '../../ui/lazy.tsx';
 
@@ -17,22 +17,29 @@ const MomentItems = lazyComponent(() =>
   import('./MomentItems.tsx').then((part) => part.MomentItems),
 );
 
-/**
- * The speed menu's items for stepping, running until a moment, and slow motion.
- *
- * @param hasBack whether to include a step back item, for phones and presentations, which have no such button
- */
-export function StepItems({ hasBack }: { readonly hasBack: boolean }) {
+/** The speed menu's items for stepping, running until a moment, and slow motion. */
+export function StepItems() {
   const t = useT();
   const isLive = useRun((run) => run.isLive);
+  const isBack = useRun(isPast);
   const hasMoments = useLesson(offersMoments);
   const unit = useStepUnit();
   const isSlowing = useSlowMotion(isArmed);
   const isTooLarge = useRun((run) => (run.setup?.processes.length ?? 0) > SLOWED_NODES_MAX);
   return (
     <>
-      {hasBack && <DropItem onSelect={() => step(true)}>{t('topbar.stepBack')}</DropItem>}
-      {hasBack && <DropItem onSelect={() => void resumeFromNow()}>{t('topbar.toNow')}</DropItem>}
+      <DropItem keys="," leadsTo="main" onSelect={() => step(true)}>
+        {t('topbar.stepBack')}
+      </DropItem>
+      <DropItem
+        keys="."
+        leadsTo="main"
+        whyNot={isLive && !isBack ? t('live.noFuture') : null}
+        onSelect={() => step(false)}
+      >
+        {t('topbar.step')}
+      </DropItem>
+      {isBack && <DropItem onSelect={() => void resumeFromNow()}>{t('topbar.toNow')}</DropItem>}
       <DropHead>{t('topbar.stepBy')}</DropHead>
       {STEP_UNITS.map((name) => (
         <DropItem

@@ -1,0 +1,40 @@
+import { SlidersHorizontal } from 'lucide-react';
+import { textEm } from '../../../../model/base/textEm.ts';
+import { toggleTimeoutSlider } from '../../../store/timeoutSlider.ts';
+import { useT } from '../../shared/language/useT.ts';
+import styles from './PhaseLane.module.css';
+import type { timeoutOf } from './phaseWords.ts';
+
+export type Timeout = ReturnType<typeof timeoutOf>;
+
+const GAPS_EM = 0.8;
+const ICON_EM = 2;
+
+interface TimeoutButtonProps {
+  readonly timeout: Timeout;
+  /** The room in the detection's bar. The button has the longest wording that fits. */
+  readonly freeEm: number;
+}
+
+/** Names the timeout and its default in the detection phase, and opens the timeout's slider. */
+export function TimeoutButton({ timeout, freeEm }: TimeoutButtonProps) {
+  const t = useT();
+  if (freeEm < ICON_EM) return null;
+  const isDefault = timeout.timeout === timeout.defaultTimeout;
+  const whole = t(isDefault ? 'failover.timeoutIsDefault' : 'failover.timeoutOfDefault', timeout);
+  const fitting = [whole, t('failover.timeoutShort', timeout)].find(
+    (text) => textEm(text) + GAPS_EM <= freeEm,
+  );
+  return (
+    <button
+      type="button"
+      className={styles.timeout}
+      aria-label={whole}
+      aria-haspopup="dialog"
+      data-tip={t('timeline.changeTimeout')}
+      onClick={({ currentTarget }) => toggleTimeoutSlider(currentTarget)}
+    >
+      {fitting ?? <SlidersHorizontal size="1.1em" aria-hidden />}
+    </button>
+  );
+}
