@@ -222,3 +222,19 @@ test('a lost vote ends in a cross, and the panel does not deny that it can be lo
   await expect(page.locator('[data-cross="dropped"]')).not.toHaveCount(0);
   await expect(ui.meshPanelOf(page)).not.toContainText(t('messages.noFaults'));
 });
+
+test('a healthy large cluster shows its heartbeats', async ({ page }) => {
+  const setup = expandSetup({ ...DEFAULT_SETUP, masters: 35 });
+  await page.goto(`./#${applicationLink({ ...setup, settled: true }, 1, [])}?tab=gossip`);
+  const traffic = page.getByTestId('bus-traffic');
+
+  await expect(traffic.getByRole('definition')).toHaveText([/^[1-9]/, /KiB$/, /iB$/]);
+  await expect(traffic).toContainText('Gossip about 7 nodes');
+});
+
+test('the reason for a Sentinel’s choice stays while a node is selected', async ({ page }) => {
+  await openMesh(page, linkOf(['8 kill A'], 'mode sentinel', 16), 'sentinels');
+  await ui.command(page, 'Select S1');
+
+  await expect(page.getByTestId('mesh-panel').getByRole('heading')).toContainText([/^Why A/, /S1/]);
+});

@@ -2,6 +2,7 @@
  * The metrics that interactive lessons display or use in their conditions (`Claim`). Each metric is
  * computed from the simulation run.
  */
+import { heartbeatBytesPerNode, heartbeatRate } from '../../../model/protocol/BusTraffic.ts';
 import { failoversOf } from '../../../model/protocol/failover/episodeSources.ts';
 import { SLOT_COUNT } from '../../../model/base/slotCount.ts';
 import { SECOND_US } from '../../../model/base/timeUnits.ts';
@@ -83,13 +84,8 @@ export const CLAIM_METRICS = {
   /** Heartbeat bytes per node per second. */
   heartbeatBytesPerNodePerSecond: {
     unit: 'bytes',
-    read: (facts) => {
-      const { bus, nodes } = facts.summary;
-      const perSecond = heartbeatsPerSecond(facts);
-      return bus && perSecond !== null
-        ? Math.round((perSecond * bus.heartbeatBytes) / nodes.length)
-        : null;
-    },
+    read: ({ summary: { bus, nowUs, nodes } }) =>
+      bus === undefined || nowUs === 0 ? null : heartbeatBytesPerNode(bus, nowUs, nodes.length),
   },
   /** Number of shards whose last client command succeeded. */
   shardsWithLastCommandOk: {
@@ -298,7 +294,7 @@ function clusterFailover(facts: RunFacts): ClusterFailover | null {
 }
 
 function heartbeatsPerSecond({ summary: { bus, nowUs } }: RunFacts): number | null {
-  return bus === undefined || nowUs === 0 ? null : Math.round((bus.heartbeats * 1_000_000) / nowUs);
+  return bus === undefined || nowUs === 0 ? null : heartbeatRate(bus, nowUs);
 }
 
 function silenceUs(facts: RunFacts): number | null {

@@ -11,8 +11,7 @@ export function busTraffic(world: World): BusTraffic {
   for (let node = 0; node < nodes; node++)
     heartbeats +=
       messagesSent(world, node, MessageType.ping) + messagesSent(world, node, MessageType.pong);
-  return {
-    heartbeats,
-    heartbeatBytes: HEADER_BYTES + GOSSIP_ENTRY_BYTES * gossipEntriesWanted(nodes),
-  };
+  const gossipEntries = gossipEntriesWanted(nodes);
+  const gossipBytes = GOSSIP_ENTRY_BYTES * gossipEntries;
+  return { heartbeats, heartbeatBytes: HEADER_BYTES + gossipBytes, gossipEntries, gossipBytes };
 }

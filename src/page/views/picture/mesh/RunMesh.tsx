@@ -38,12 +38,14 @@ const OPEN_MESH: MeshSource = {
 interface RunMeshProps {
   /** The contents of the panel while nothing is selected. Without them, the panel appears only for a selection. */
   readonly children?: ReactNode;
+  /** Contents of the panel that a selected node does not replace. They precede its details. */
+  readonly pinned?: ReactNode;
   /** Buttons beside the legend, which give way to the panel of a message. */
   readonly controls?: ReactNode;
 }
 
 /** The mesh of the open run, beside the panel of the selected message, node or link. It fills its parent. */
-export function RunMesh({ children, controls }: RunMeshProps): ReactNode {
+export function RunMesh({ children, pinned, controls }: RunMeshProps): ReactNode {
   const generation = useRun((run) => run.generation);
   const node = useSelection((selection) => selection.node);
   const link = useSelection((selection) => selection.link);
@@ -85,8 +87,9 @@ export function RunMesh({ children, controls }: RunMeshProps): ReactNode {
             onModel={setShownMesh}
           />
         </WithSuspects>
-        {(details || children) && (
+        {(details || children || pinned) && (
           <div className={styles.panel} data-testid="mesh-panel">
+            {!message && !link && pinned}
             {details || children}
           </div>
         )}

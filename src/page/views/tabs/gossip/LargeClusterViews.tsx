@@ -12,10 +12,11 @@ import {
   expandGroup,
   useExpandedGroup,
 } from '../../shared/largeCluster/failureDetection/expandGroup.ts';
+import { BusSection } from './BusSection.tsx';
 import { Curve, curveRows } from './Curve.tsx';
 import own from './Gossip.module.css';
 import { NodeMessages } from './NodeMessages.tsx';
-import { useSuspicion } from './useSuspicion.ts';
+import { useSuspicion, type Suspicion } from './useSuspicion.ts';
 import { OneNode, SingleRows } from './SingleRows.tsx';
 import { Statements } from '../../shared/largeCluster/failureDetection/Statements.tsx';
 import { isRemoved } from '../../../../model/protocol/deployment.ts';
@@ -23,19 +24,20 @@ import { isRemoved } from '../../../../model/protocol/deployment.ts';
 /** The tab of a cluster that is too large for the mesh. */
 export function LargeClusterViews(): ReactNode {
   const t = useT();
+  const suspicion = useSuspicion();
   return (
     <Board label={t('gossip.tab')}>
-      <CurveSection />
+      {suspicion === null && <BusSection />}
+      <CurveSection suspicion={suspicion} />
       <NodeMessages />
       <Groups />
     </Board>
   );
 }
 
-function CurveSection(): ReactNode {
+function CurveSection({ suspicion }: { readonly suspicion: Suspicion | null }): ReactNode {
   const t = useT();
   const chart = useRef<HTMLDivElement>(null);
-  const suspicion = useSuspicion();
   const name = useNameOf()(suspicion?.node ?? -1);
   const title = suspicion ? t('gossip.whoSuspectsOne', { name }) : t('gossip.whoSuspects');
   const save = (

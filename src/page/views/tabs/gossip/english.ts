@@ -15,6 +15,14 @@ export const english = {
   merged: 'Equal flags within half a second are drawn at the time of the first one.',
   messages: 'Messages of one node',
   messagesOf: 'Messages of {{name}}',
+  bus: 'Traffic on the cluster bus',
+  bus_rate: 'Heartbeats a second',
+  bus_size: 'One heartbeat',
+  bus_perNode: 'Sent by each node a second',
+  busHeader: 'The sender’s slots and epoch: {{bytes}}',
+  busGossip: 'Gossip about {{entries}} nodes: {{bytes}}',
+  busBasis:
+    'The rates are averages since the run began. They count the PINGs and PONGs in CLUSTER INFO, which a restart resets.',
   chooseNode: 'Choose a node',
   noMesh:
     'This cluster has too many nodes to draw their links. Choose a node to list its messages.',

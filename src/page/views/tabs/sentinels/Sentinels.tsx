@@ -65,7 +65,11 @@ export function Sentinels() {
   const ranking = view && <Ranking view={view} />;
   const choice = failover?.choice && <Choice failover={failover} choice={failover.choice} />;
   // The mesh's panel is there before the choice too, so that the nodes keep their places.
-  const mesh = hasMesh && <RunMesh controls={<NextNews />}>{choice || ranking}</RunMesh>;
+  const mesh = hasMesh && (
+    <RunMesh controls={<NextNews />} pinned={choice}>
+      {!choice && ranking}
+    </RunMesh>
+  );
   return (
     <Board label={t('sentinels.tab')} top={mesh}>
       <BoardSection title={t('sentinels.question')} controls={controls} isWide>
