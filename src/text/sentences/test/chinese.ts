@@ -16,6 +16,7 @@ export const chinese: Translated<typeof english> = {
   chooseFiles: '选择文件…',
   chooseFolder: '选择文件夹…',
   paste: '粘贴文本…',
+  reading: '正在读取部署…',
   pasteTitle: '根据文本测试部署',
   pasteIntro:
     '请提供 Compose、Kubernetes 或 Helm 文件，redis.conf、sentinel.conf，INFO 或 CLUSTER NODES 的输出，或者日志。文本不会离开你的浏览器。',

@@ -17,6 +17,7 @@ export const english = {
   chooseFiles: 'Choose files…',
   chooseFolder: 'Choose a folder…',
   paste: 'Paste text…',
+  reading: 'Reading the deployment…',
   pasteTitle: 'Test a deployment from text',
   pasteIntro:
     'Provide a Compose, Kubernetes or Helm file, a redis.conf, a sentinel.conf, the output of INFO or CLUSTER NODES, or a log. The text stays in your browser.',

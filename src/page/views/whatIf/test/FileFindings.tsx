@@ -5,7 +5,7 @@ import type { FileFinding } from '../../../../model/protocol/FileCheck.ts';
 import { copyText } from '../../../store/clipboard.ts';
 import { tryFix } from '../../../store/test/table.ts';
 import { checkOf, findingsOf, twinOf, type Test } from '../../../store/test/test.ts';
-import { Finding, LinkButton } from './Finding.tsx';
+import { Advice, Finding, LinkButton } from './Finding.tsx';
 import { LOOKUP_NOTE } from './findingOfRow.ts';
 import { headingOfFiles } from './findingsHeading.ts';
 import styles from './Test.module.css';
@@ -74,7 +74,8 @@ function FileCard({ test, finding, number }: CardProps) {
       number={number}
       severity={severity}
       title={title}
-      texts={[detail, diff === '' ? fix : '']}
+      texts={[detail]}
+      advice={diff === '' ? fix : ''}
     >
       <small>{[describePlace(t, finding), id].filter(Boolean).join(' · ')}</small>
       {diff !== '' && (
@@ -86,7 +87,7 @@ function FileCard({ test, finding, number }: CardProps) {
               </code>
             ))}
           </pre>
-          <p>{fix}</p>
+          <Advice text={fix} />
         </>
       )}
       {fixed && test.columns.length > 0 && (

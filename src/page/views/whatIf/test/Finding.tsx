@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { splitSentences } from '../../../../text/sentences/joinSentences.ts';
 import { useT } from '../../shared/language/useT.ts';
 import styles from './Test.module.css';
 
@@ -9,26 +10,42 @@ interface FindingProps {
   readonly title: string;
   /** The paragraphs that the user can unfold. Empty ones are left out. */
   readonly texts: readonly string[];
+  /** The advice that follows those paragraphs. */
+  readonly advice?: string;
   readonly children: ReactNode;
 }
 
 /** The card of one finding. */
-export function Finding({ number, severity, title, texts, children }: FindingProps) {
+export function Finding({ number, severity, title, texts, advice = '', children }: FindingProps) {
   const t = useT();
   const shown = texts.filter(Boolean);
   return (
     <li id={`finding-${number}`} tabIndex={-1} className={styles.finding} data-severity={severity}>
       <h4>{title}</h4>
-      {shown.length > 0 && (
+      {(shown.length > 0 || advice !== '') && (
         <details>
           <summary>{t('test.details')}</summary>
           {shown.map((text) => (
             <p key={text}>{text}</p>
           ))}
+          {advice !== '' && <Advice text={advice} />}
         </details>
       )}
       {children}
     </li>
+  );
+}
+
+/** Lists the sentences of an advice, so that each risk, precondition and step has its own line. */
+export function Advice({ text }: { readonly text: string }) {
+  const sentences = splitSentences(text);
+  if (sentences.length < 2) return <p>{text}</p>;
+  return (
+    <ul className={styles.advice}>
+      {sentences.map((sentence, at) => (
+        <li key={`${at} ${sentence}`}>{sentence}</li>
+      ))}
+    </ul>
   );
 }
 

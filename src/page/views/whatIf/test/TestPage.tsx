@@ -54,6 +54,11 @@ function OpenPage() {
       </div>
       <div className={styles.page}>
         {isHidden && <h2 className={styles.headline}>{t('notices.challengeHidesCause')}</h2>}
+        {!isHidden && test === null && (
+          <h2 className={styles.headline} aria-busy>
+            {t('test.reading')}
+          </h2>
+        )}
         {shown && <Results test={shown} />}
       </div>
     </Sheet>
