@@ -116,7 +116,7 @@ test.describe('without Cluster', () => {
     await expect(page.getByText('0 keys').first()).toBeVisible();
     await expect(page.getByText(t('phases.noCluster')).first()).toBeVisible();
     await expect(ui.tabOf(page, 'Slots')).toHaveCount(0);
-    await ui.tabOf(page, 'Replication').first().click();
+    await ui.tabOf(page, 'Lag').first().click();
     await expect(page.getByText(t('replication.allInSync'))).toBeVisible();
     await expect(
       page.getByRole('tabpanel').filter({ hasText: t('replication.allInSync') }),

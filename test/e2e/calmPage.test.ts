@@ -16,7 +16,7 @@ test('tabs that do not apply are hidden, and a stored one gives way to the Overv
   await ui.openTab(page, 'Slots');
 
   await ui.openPaused(page, 'watched', 3);
-  const shared = ['Replication', 'Clients', 'Messages', 'Persistence'];
+  const shared = ['Lag', 'Clients', 'Messages', 'Persistence'];
   await expect(tabs).toHaveText(['Overview', 'Sentinels', ...shared]);
   await expect(tabs.first()).toHaveAttribute('aria-selected', 'true');
   await ui.openPaused(page, 'plain', 2);

@@ -53,8 +53,8 @@ test('panels count by site, name the exceptions and zoom in on one shard', async
   await expect(slots.getByRole('row', { name: /^B / })).toContainText('496-992');
   await expect(failover).toContainText('B → ?');
 
-  await ui.tabOf(page, 'Replication').first().click();
-  const replication = ui.regionOf(page, 'Replication');
+  await ui.tabOf(page, 'Lag').first().click();
+  const replication = ui.regionOf(page, 'Lag');
   await expect(ui.regionOf(page, 'The shard of B')).toContainText('B is down');
   const alone = replication.getByRole('group', { name: t('replication.alone') });
   await expect(ui.buttonOf(alone, 'C')).toBeVisible();

@@ -96,7 +96,7 @@ const CHARTS: readonly Chart[] = [
   },
   {
     title: 'Lag',
-    tab: 'Replication',
+    tab: 'Lag',
     shown: (page) => region(page, /^Lag$/).getByRole('figure'),
     text: '>A/1<',
     rows: /\r\nA\/1,[\d.]+,\d+,\d+\r\n/,

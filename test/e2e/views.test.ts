@@ -62,7 +62,7 @@ testViews('the tabs and side panels show a Cluster failover', FAILOVER, [
   ['slots', ui.tab('Slots'), 'A/1 5461 0-5460'],
   [
     'replication',
-    ui.tab('Replication'),
+    ui.tab('Lag'),
     /A\/1 has no replica.*B Master offset (\d+) Backlog.*B\/1 is here B\/1 Replica of B in sync offset \1/,
   ],
   ['gossip', ui.tab('Gossip'), /What B knows.* A .*FAIL/],

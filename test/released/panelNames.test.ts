@@ -6,7 +6,7 @@ import { readEmbedding } from '../../src/page/store/embedding.ts';
 import { tracksOfPanels } from '../../src/page/store/layout.ts';
 import { KEPT_SETTINGS } from './keptRuns.ts';
 
-/** The name of each panel in release 21bfdf26, with the label of its tab. */
+/** The name of each panel in release 21bfdf26, with the present label of its tab. */
 const RELEASED_PANELS = {
   beliefs: 'Gossip',
   clients: 'Clients',
@@ -16,7 +16,7 @@ const RELEASED_PANELS = {
   messages: 'Messages',
   overview: 'Overview',
   proof: 'Diagnosis',
-  replication: 'Replication',
+  replication: 'Lag',
   safety: 'Resilience check',
   sentinels: 'Sentinels',
   shards: 'Nodes',

@@ -97,7 +97,7 @@ export const MANUAL_PICTURES: Readonly<Record<string, ManualPicture>> = {
   slots: { opens: HOT_KEY, act: showTab('Slots') },
   replication: {
     opens: { settings: 'mode sentinel', faults: ['10 cut A from A/2'], atS: 17 },
-    act: showTab('Replication'),
+    act: showTab('Lag'),
   },
   sentinels: {
     opens: { settings: 'mode sentinel', faults: ['12 kill A'], atS: 15 },

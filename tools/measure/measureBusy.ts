@@ -26,7 +26,7 @@ const MEASURED_MS = 8_000;
 const OPENING_MS = 1_000;
 const POLL_MS = 250;
 const SLOWNESS = 4;
-const TABS = ['Gossip', 'Slots', 'Replication', 'Clients', 'Messages', 'Persistence'];
+const TABS = ['Gossip', 'Slots', 'Lag', 'Clients', 'Messages', 'Persistence'];
 
 type Figures = Readonly<Record<string, number>>;
 type State = readonly [name: string, measure: (page: Page) => Promise<Figures>];

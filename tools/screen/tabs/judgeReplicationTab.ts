@@ -1,4 +1,4 @@
-/** Compares the Replication tab with INFO, and its predictions with a copy in which the replica reconnects. */
+/** Compares the Lag tab with INFO, and its predictions with a copy in which the replica reconnects. */
 import { SECOND_US } from '../../../src/model/base/timeUnits.ts';
 import {
   catchUpView,

@@ -1,4 +1,4 @@
-/** The data of the Replication tab: each replica's position, and how it can reach its master's. */
+/** The data of the Lag tab: each replica's position, and how it can reach its master's. */
 import type { NodeIndex } from '../WorldInput.ts';
 import type { FullReason } from './FullReason.ts';
 import type { FullSyncView, SyncVerdict } from './StreamView.ts';

@@ -3,7 +3,7 @@ import type { SourceStream } from '../../../model/protocol/replication/CatchUpVi
 
 /** The master's card covers the width from here on. To its left is the stream that it no longer has. */
 export const CARD_START = 0.36;
-const WINDOW_START = CARD_START + 0.02;
+const WINDOW_INSET = 0.02;
 /** The place of the newest byte. The arrow of the new writes follows it. */
 export const STREAM_END = 0.94;
 /** Redis trims the backlog in blocks of this size, so it can exceed its limit by as much. */
@@ -35,16 +35,17 @@ export interface BacklogScale {
  * While the backlog fills, the scale changes in steps, so that the window visibly grows. The window
  * takes at most half of the width until the whole backlog fits, so that it does not look full.
  */
-export function scaleBacklog(stream: SourceStream): BacklogScale {
+export function scaleBacklog(stream: SourceStream, start = CARD_START): BacklogScale {
+  const windowStart = start + WINDOW_INSET;
   const { offset, backlogBytes, writes = [] } = stream;
   const heldBytes = stream.heldBytes ?? 0;
   const stepBytes = 2 * 2 ** Math.ceil(Math.log2(Math.max(heldBytes, 256)));
   const roomBytes = Math.max(heldBytes, Math.min(stepBytes, backlogBytes + BLOCK_BYTES));
-  const perByte = (STREAM_END - WINDOW_START) / roomBytes;
+  const perByte = (STREAM_END - windowStart) / roomBytes;
   const placeOf = (at: number): number => Math.max(0, STREAM_END - (offset - at) * perByte);
   const sizes = writes.map(({ bytes }) => bytes).toSorted((a, b) => a - b);
   const typicalBytes = sizes[sizes.length >> 1] ?? Infinity;
-  const freeStart = Math.max(WINDOW_START, placeOf(offset - backlogBytes));
+  const freeStart = Math.max(windowStart, placeOf(offset - backlogBytes));
   const hasRoom = stream.heldBytes !== null && heldBytes < backlogBytes;
   return {
     free: hasRoom ? { start: freeStart, width: placeOf(offset - heldBytes) - freeStart } : null,

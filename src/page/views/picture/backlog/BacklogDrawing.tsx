@@ -1,26 +1,15 @@
-import type { CSSProperties, ReactNode } from 'react';
-import { formatBytes, formatInteger } from '../../../../model/base/formatQuantity.ts';
-import type {
-  ReplicaProgress,
-  ReplicationSource,
-  SourceStream,
-} from '../../../../model/protocol/replication/CatchUpView.ts';
+import type { ReactNode } from 'react';
+import { formatInteger } from '../../../../model/base/formatQuantity.ts';
+import type { ReplicationSource } from '../../../../model/protocol/replication/CatchUpView.ts';
 import type { NodeSummary } from '../../../../model/protocol/Summary.ts';
-import { CARD_START, STREAM_END } from '../../../charts/replication/layoutBacklog.ts';
+import { CARD_START } from '../../../charts/replication/layoutBacklog.ts';
 import { useT } from '../../shared/language/useT.ts';
 import { DiagramCard } from '../diagram/DiagramCard.tsx';
 import styles from './Backlog.module.css';
 import { describeGap, describeStatus, verdictOf } from './describeReplica.ts';
 import { ReplicaLink } from './ReplicaLink.tsx';
-import { percent, Stream } from './Stream.tsx';
-
-const PLACES = {
-  '--card-start': percent(CARD_START),
-  '--stream-end': percent(STREAM_END),
-} as CSSProperties;
-
-/** A backlog of 1 MiB exceeds its size by up to one block, which is too little to need a reason. */
-const NOTICEABLE_EXCESS = 1.02;
+import { placesOf, Stream } from './Stream.tsx';
+import { WindowTitle } from './WindowTitle.tsx';
 
 interface BacklogDrawingProps {
   readonly source: ReplicationSource;
@@ -31,34 +20,23 @@ interface BacklogDrawingProps {
   readonly client?: ReactNode;
   /** Further contents of a node's card. */
   readonly noteOf?: (node: number) => ReactNode;
-  /** A longer explanation, which replaces the one line of a replica's card. */
-  readonly explain?: (replica: ReplicaProgress) => ReactNode;
-  readonly onSelect?: (node: number) => void;
 }
 
 /** A master's backlog as a window over its replication stream, above its replicas and their links. */
 export function BacklogDrawing(props: BacklogDrawingProps): ReactNode {
   const t = useT();
-  const { source, nodes, hidesVerdicts, client, noteOf, explain, onSelect } = props;
+  const { source, nodes, hidesVerdicts, client, noteOf } = props;
   const { node, stream, replicas, isReplica } = source;
   const nameOf = (one: number): string => nodes[one]?.name ?? '?';
-  const titleOf = (one: number): ReactNode =>
-    onSelect && one >= 0 ? (
-      <button type="button" onClick={() => onSelect(one)}>
-        {nameOf(one)}
-      </button>
-    ) : (
-      nameOf(one)
-    );
   const master = nameOf(node);
   const stopped = t(node < 0 ? 'backlog.noServer' : 'backlog.state_down');
   return (
-    <div className={styles.drawing} style={PLACES} data-testid="backlog">
+    <div className={styles.drawing} style={placesOf(CARD_START)} data-testid="backlog">
       <div className={styles.top}>
         {client}
         <DiagramCard
           className={styles.source}
-          name={titleOf(node)}
+          name={nameOf(node)}
           role={t(isReplica ? 'backlog.chained' : 'backlog.master')}
           status={stream ? t('backlog.offset', { offset: formatInteger(stream.offset) }) : stopped}
           look={stream === null ? 'down' : isReplica ? 'replica' : 'master'}
@@ -79,7 +57,7 @@ export function BacklogDrawing(props: BacklogDrawingProps): ReactNode {
         return (
           <div key={replica.node} className={styles.replica}>
             <DiagramCard
-              name={titleOf(replica.node)}
+              name={nameOf(replica.node)}
               role={node < 0 ? t('backlog.replica') : t('backlog.replicaOf', { master })}
               status={describeStatus(replica, t)}
               look={isRunning ? 'replica' : 'down'}
@@ -87,7 +65,7 @@ export function BacklogDrawing(props: BacklogDrawingProps): ReactNode {
               testId="backlog-replica"
             >
               {verdict && <strong data-verdict={verdict}>{t(`backlog.sync_${verdict}`)}</strong>}
-              {explain ? explain(replica) : <p>{describeGap(replica, stream, master, t)}</p>}
+              <p>{describeGap(replica, stream, master, t)}</p>
               {noteOf?.(replica.node)}
             </DiagramCard>
             <ReplicaLink replica={replica} />
@@ -95,25 +73,5 @@ export function BacklogDrawing(props: BacklogDrawingProps): ReactNode {
         );
       })}
     </div>
-  );
-}
-
-function WindowTitle({ stream }: { readonly stream: SourceStream }): ReactNode {
-  const t = useT();
-  const { heldBytes, backlogBytes, bytesPerSecond, writes } = stream;
-  // Two significant digits keep the rate from changing with every summary.
-  const rate = formatBytes(Math.round(Number((bytesPerSecond / 1_024).toPrecision(2)) * 1_024));
-  return (
-    <p className={styles.title}>
-      <b>
-        {heldBytes === null
-          ? t('backlog.none')
-          : t('backlog.held', { bytes: formatBytes(heldBytes) })}
-      </b>
-      <span>repl-backlog-size {formatBytes(backlogBytes)}</span>
-      {(heldBytes ?? 0) > backlogBytes * NOTICEABLE_EXCESS && <span>{t('backlog.excess')}</span>}
-      {writes?.some(({ isTyped }) => isTyped) && <span data-typed>{t('backlog.typedLegend')}</span>}
-      {bytesPerSecond > 0 && <span data-rate>{t('backlog.rate', { rate })}</span>}
-    </p>
   );
 }

@@ -8,6 +8,7 @@ import {
   CARD_START,
   placePins,
   scaleBacklog,
+  STREAM_END,
   type PlacedPin,
   type Span,
 } from '../../../charts/replication/layoutBacklog.ts';
@@ -22,10 +23,17 @@ interface StreamProps {
   readonly stream: SourceStream;
   readonly replicas: readonly ReplicaProgress[];
   readonly nameOf: (node: number) => string;
+  /** The share of the width that is left for the stream before the backlog. */
+  readonly start?: number;
 }
 
 export function percent(share: number): string {
   return `${(share * 100).toFixed(2)}%`;
+}
+
+/** The style of the element around a stream with this `start`. */
+export function placesOf(start: number): CSSProperties {
+  return { '--card-start': percent(start), '--stream-end': percent(STREAM_END) } as CSSProperties;
 }
 
 function styleOf({ start, width }: Span): CSSProperties {
@@ -33,9 +41,9 @@ function styleOf({ start, width }: Span): CSSProperties {
 }
 
 /** The replication stream with the backlog's window, and below it a pin for each replica. */
-export function Stream({ stream, replicas, nameOf }: StreamProps): ReactNode {
+export function Stream({ stream, replicas, nameOf, start = CARD_START }: StreamProps): ReactNode {
   const t = useT();
-  const scale = scaleBacklog(stream);
+  const scale = scaleBacklog(stream, start);
   const { spanOf, windowOffset, hasSquares, free } = scale;
   const pins = replicas.flatMap((replica) => {
     const offset = pinOf(replica);
@@ -48,7 +56,7 @@ export function Stream({ stream, replicas, nameOf }: StreamProps): ReactNode {
   const rows = Math.max(0, ...placed.map(({ row }) => row)) + 1;
   return (
     <div className={styles.stream} style={{ '--rows': rows } as CSSProperties}>
-      {windowOffset > 0 && scale.placeOf(0) < CARD_START && (
+      {windowOffset > 0 && scale.placeOf(0) < start && (
         <span className={styles.caption}>{t('backlog.dropped')}</span>
       )}
       <div className={styles.track}>

@@ -3,7 +3,7 @@ import { shardMark } from '../../../charts/shardMark.ts';
 import styles from './Diagram.module.css';
 
 interface DiagramCardProps {
-  readonly name: ReactNode;
+  readonly name: string;
   readonly role: string;
   /** The text at the end of the header. */
   readonly status?: ReactNode;

@@ -22,7 +22,9 @@ interface LagLinesProps {
   readonly spanUs: number;
   readonly widthPx: number;
   readonly heightPx: number;
-  /** Receives the lag that the full height stands for. */
+  /** The least lag that the full height stands for, with which several plots share one scale. */
+  readonly topMin?: number;
+  /** Receives the top of the scale that these lines need. */
   readonly onScale: (top: number) => void;
 }
 
@@ -33,13 +35,15 @@ const REDRAW_US = 2 * LAG_STEP_US;
 const SCALE_BYTES_MIN = 1_024;
 
 /** The recent lag of some replicas, on one scale. It is redrawn without rendering. */
-export function LagLines({ lines, unit, spanUs, widthPx, heightPx, onScale }: LagLinesProps) {
+export function LagLines(props: LagLinesProps) {
+  const { lines, unit, spanUs, widthPx, heightPx, topMin = 0, onScale } = props;
   const svg = useRef<SVGSVGElement>(null);
-  const shape = `${lines.map(({ node }) => node).join()}/${unit}/${spanUs}/${widthPx}/${heightPx}`;
+  const shape = [lines.map(({ node }) => node), unit, spanUs, widthPx, heightPx, topMin].join('/');
   const draw = useEffectEvent((toUs: number): void => {
     const series = lines.map(({ node }) => readSamples(node, unit, toUs, spanUs));
     const peak = series.flat().reduce((most, { lag }) => (lag > most ? lag : most), 0);
-    const lagMax = unit === 'bytes' ? niceByteTop(peak, SCALE_BYTES_MIN) : lagScaleUs(peak);
+    const top = unit === 'bytes' ? niceByteTop(peak, SCALE_BYTES_MIN) : lagScaleUs(peak);
+    const lagMax = Math.max(top, topMin);
     for (const [line, samples] of series.entries()) {
       const paths = lagPaths(samples, { widthPx, heightPx, fromUs: toUs - spanUs, toUs, lagMax });
       for (const [at, name] of PATHS.entries()) {
@@ -47,7 +51,7 @@ export function LagLines({ lines, unit, spanUs, widthPx, heightPx, onScale }: La
         if (path?.getAttribute('d') !== paths[name]) path?.setAttribute('d', paths[name]);
       }
     }
-    onScale(lagMax);
+    onScale(top);
   });
   useEffect(() => {
     let drawn = '';

@@ -1,4 +1,4 @@
-import { useEffect } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { formatBytes } from '../../../../model/base/formatQuantity.ts';
 import { useT, type T } from '../../shared/language/useT.ts';
 import type { ReplicationSource } from '../../../../model/protocol/replication/CatchUpView.ts';
@@ -6,17 +6,21 @@ import { giveInput } from '../../../store/actions.ts';
 import { offers, useAllows } from '../../../store/challenge/rules.ts';
 import { subscribeToSections } from '../../../store/link/subscriptions.ts';
 import { useNameOf } from '../../../store/nodeNames.ts';
-import { useRun } from '../../../store/run.ts';
-import { Board, BoardSection } from '../../../ui/Board.tsx';
+import { runStore, useRun } from '../../../store/run.ts';
+import { BoardSection } from '../../../ui/Board.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { lazyComponent } from '../../../ui/lazy.tsx';
+import { Segmented } from '../../../ui/Segmented.tsx';
+import type { LagUnit } from '../../shared/chart/LagLines.tsx';
+import { SaveChart } from '../../shared/chart/SaveChart.tsx';
 import { ServerChoice, useShownServer } from '../../shared/controls/ServerChoice.tsx';
 import { Slider } from '../../shared/controls/Slider.tsx';
 import { useIsLargeCluster } from '../../shared/largeCluster/useIsLargeCluster.ts';
 import { needsAttention } from './catchUpWords.ts';
-import { LagSection } from './LagSection.tsx';
+import { lagRows } from './LagChart.tsx';
+import { Lane } from './Lane.tsx';
+import { OriginalBacklog } from './LargerBacklog.tsx';
 import styles from './Replication.module.css';
-import { SourceBacklog } from './SourceBacklog.tsx';
 import { SyncsSection } from './SyncsSection.tsx';
 
 const LargeReplicas = lazyComponent(() =>
@@ -28,48 +32,98 @@ const BACKLOG_BYTES = [16, 64, 256, 1_024, 4_096, 10_240, 65_536, 262_144].map(
   (kib) => kib * 1_024,
 );
 
-/** Shows whether each replica can catch up. A large cluster has counts, and the rows of one shard. */
+const UNITS: readonly LagUnit[] = ['ageUs', 'bytes'];
+/** This many rows are visible together on a laptop. */
+const VISIBLE_ROWS = 3;
+
+/** The tab Lag. A large cluster has counts, and the row of one shard. */
 export function Replication() {
   const t = useT();
-  const nameOf = useNameOf();
   const selected = useShownServer() ?? 0;
   const isLarge = useIsLargeCluster();
   const replicasOf = isLarge ? selected : -1;
   useEffect(() => subscribeToSections({ replicasOf }), [replicasOf]);
   const view = useRun((run) => run.summary?.catchUp);
   if (view === undefined) return <EmptyState>{t('replication.waiting')}</EmptyState>;
-  const sources = view.sources.toSorted((a, b) => rankSource(a) - rankSource(b));
-  const controls = (
-    <>
-      <p className={styles.answer}>{summarizeReplicas(sources, t)}</p>
-      {isLarge && <ServerChoice node={selected} />}
-      <BacklogSlider bytes={sources.find(({ stream }) => stream)?.stream?.backlogBytes} />
-    </>
-  );
-  const title = t(isLarge ? 'replication.shardOf' : 'replication.question', {
-    name: nameOf(selected),
-  });
   return (
-    <Board label={t('replication.title')}>
+    <section className={styles.tab} aria-label={t('replication.tab')}>
       {isLarge && (
-        <BoardSection title={t('replication.question')} isWide>
+        <BoardSection title={t('replication.question')}>
           <LargeReplicas />
         </BoardSection>
       )}
-      <BoardSection title={title} controls={controls} isWide>
-        {sources.map((source) => (
-          <SourceBacklog key={source.node} source={source} />
-        ))}
-      </BoardSection>
-      <LagSection sources={sources} />
-      <SyncsSection view={view} />
-    </Board>
+      <Shards sources={listRows(view.sources)} shardOf={replicasOf} />
+      <OriginalBacklog />
+      {view.syncs.length > 0 && <SyncsSection view={view} />}
+    </section>
   );
 }
 
-/** Replicas with a problem come first, so that they are visible without scrolling. */
-function rankSource({ replicas }: ReplicationSource): number {
-  return replicas.some(needsAttention) ? 0 : 1;
+interface ShardsProps {
+  readonly sources: readonly ReplicationSource[];
+  /** The node whose shard a large cluster shows, or -1. */
+  readonly shardOf: number;
+}
+
+function Shards({ sources, shardOf }: ShardsProps) {
+  const t = useT();
+  const nameOf = useNameOf();
+  const chart = useRef<HTMLElement>(null);
+  const [unit, setUnit] = useState<LagUnit>('ageUs');
+  const [tops, setTops] = useState<Readonly<Record<string, number>>>({});
+  const keyOf = ({ node }: ReplicationSource): string => `${node}/${unit}`;
+  const charted = sources.filter(({ replicas }) => replicas.length > 0);
+  const top = Math.max(0, ...charted.map((source) => tops[keyOf(source)] ?? 0));
+  const setTop = (key: string, value: number): void =>
+    setTops((known) => (known[key] === value ? known : { ...known, [key]: value }));
+  const canSet = offers(useAllows(), 'setting.set');
+  const knownBytes = sources.find(({ stream }) => canSet && stream)?.stream?.backlogBytes;
+  const title =
+    shardOf < 0 ? t('replication.question') : t('replication.shardOf', { name: nameOf(shardOf) });
+  return (
+    <section className={styles.shards} aria-label={title}>
+      <header className={styles.head}>
+        <h2>{title}</h2>
+        <p className={styles.answer}>{summarizeReplicas(sources, t)}</p>
+        {shardOf >= 0 && <ServerChoice node={shardOf} />}
+        {knownBytes !== undefined && <BacklogSlider bytes={knownBytes} />}
+        <Segmented
+          label={t('replication.lagUnit')}
+          options={UNITS}
+          value={unit}
+          nameOf={(option) => t(`replication.unit_${option}`)}
+          onChange={setUnit}
+        />
+        <SaveChart name="replication" title={t('replication.lag')} chart={chart} rows={lagRows} />
+      </header>
+      <figure ref={chart} className={styles.lanes}>
+        {sources.map((source) => (
+          <Lane
+            key={source.node}
+            {...{ source, unit, top, knownBytes }}
+            onScale={(value) => setTop(keyOf(source), value)}
+          />
+        ))}
+      </figure>
+    </section>
+  );
+}
+
+/**
+ * A row keeps the place of its shard, and a stopped master that has been replaced gives it up. If the
+ * rows need scrolling, those with a problem come first.
+ */
+function listRows(sources: readonly ReplicationSource[]): readonly ReplicationSource[] {
+  const nodes = runStore.getState().summary?.nodes ?? [];
+  const shardOf = ({ node }: ReplicationSource): number => nodes[node]?.originalShard ?? -1;
+  const running = new Set(sources.filter(({ stream }) => stream).map(shardOf));
+  const rows = sources.filter(
+    (source) =>
+      source.stream !== null || source.replicas.length > 0 || !running.has(shardOf(source)),
+  );
+  const rankOf = ({ replicas }: ReplicationSource): number =>
+    rows.length > VISIBLE_ROWS && replicas.some(needsAttention) ? 0 : 1;
+  return rows.toSorted((a, b) => rankOf(a) - rankOf(b) || shardOf(a) - shardOf(b));
 }
 
 function summarizeReplicas(sources: readonly ReplicationSource[], t: T): string {
@@ -81,9 +135,8 @@ function summarizeReplicas(sources: readonly ReplicationSource[], t: T): string 
     : t('replication.someInSync', { synced, total: all.length });
 }
 
-function BacklogSlider({ bytes }: { readonly bytes: number | undefined }) {
+function BacklogSlider({ bytes }: { readonly bytes: number }) {
   const t = useT();
-  if (!offers(useAllows(), 'setting.set') || bytes === undefined) return null;
   return (
     <Slider
       className={styles.slider}

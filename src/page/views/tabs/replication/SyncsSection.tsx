@@ -10,7 +10,7 @@ import { useNameOf } from '../../../store/nodeNames.ts';
 import { BoardSection } from '../../../ui/Board.tsx';
 import { Button } from '../../../ui/Button.tsx';
 import { FullSyncBar } from './FullSyncBar.tsx';
-import { LargerBacklog, OriginalBacklog } from './LargerBacklog.tsx';
+import { LargerBacklog } from './LargerBacklog.tsx';
 import styles from './Replication.module.css';
 import { shortId, verdictWords } from './verdictWords.ts';
 
@@ -23,32 +23,27 @@ export function SyncsSection({ view: { syncs, sources } }: { readonly view: Catc
     sources.find(({ node }) => node === master)?.stream?.replId ?? '';
   return (
     <BoardSection title={t('replication.syncs')}>
-      <OriginalBacklog />
-      {syncs.length === 0 ? (
-        <p className={styles.note}>{t('replication.noSyncs')}</p>
-      ) : (
-        <table className={styles.syncs}>
-          <thead>
-            <tr>
-              {COLUMNS.map((column) => (
-                <th key={column} scope="col" colSpan={column === 'Why' ? 2 : 1}>
-                  {t(`replication.column${column}`)}
-                </th>
-              ))}
-            </tr>
-          </thead>
-          <tbody>
-            {syncs.map((record, at) => (
-              <SyncRow
-                key={`${record.node}/${record.atUs}`}
-                record={record}
-                replId={replIdOf(record.master)}
-                isLatest={at === 0}
-              />
+      <table className={styles.syncs}>
+        <thead>
+          <tr>
+            {COLUMNS.map((column) => (
+              <th key={column} scope="col" colSpan={column === 'Why' ? 2 : 1}>
+                {t(`replication.column${column}`)}
+              </th>
             ))}
-          </tbody>
-        </table>
-      )}
+          </tr>
+        </thead>
+        <tbody>
+          {syncs.map((record, at) => (
+            <SyncRow
+              key={`${record.node}/${record.atUs}`}
+              record={record}
+              replId={replIdOf(record.master)}
+              isLatest={at === 0}
+            />
+          ))}
+        </tbody>
+      </table>
     </BoardSection>
   );
 }

@@ -2,8 +2,7 @@ import type { Translated } from '../../../../text/i18n/Translated.ts';
 import type { english } from './english.ts';
 
 export const chinese: Translated<typeof english> = {
-  tab: '复制',
-  title: '复制',
+  tab: '延迟',
   waiting: '暂无复制数据。',
   columnReplica: '从节点',
   hintBytes: '复制延迟：主节点的偏移量减去从节点的偏移量，单位为字节',
@@ -61,6 +60,7 @@ export const chinese: Translated<typeof english> = {
   syncRunning: '{{name}} 正在全量同步，开始于 {{at}}',
   syncFinished: '{{name}} 已于 {{at}} 完成全量同步',
   question: '每个从节点都能追上主节点吗？',
+  canCatchUp: '{{name}} 能追上吗？',
   allInSync: '能。所有从节点都已同步。',
   someInSync: '已同步的从节点：{{synced}} / {{total}}',
   noReplicas: '目前没有从节点。',
@@ -116,7 +116,6 @@ export const chinese: Translated<typeof english> = {
   unit_bytes: '字节',
   ago: '{{time}} 前',
   syncs: '同步记录',
-  noSyncs: '还没有从节点进行过同步。',
   columnTime: '时间',
   columnKind: '类型',
   columnWhy: '原因',

@@ -1,6 +1,5 @@
 export const english = {
-  tab: 'Replication',
-  title: 'Replication',
+  tab: 'Lag',
   waiting: 'No replication data yet.',
   columnReplica: 'Replica',
   hintBytes: 'Replication lag: the master’s offset minus the replica’s offset, in bytes',
@@ -61,6 +60,7 @@ export const english = {
   syncRunning: 'Full sync of {{name}}, running since {{at}}',
   syncFinished: 'Full sync of {{name}}, finished at {{at}}',
   question: 'Can each replica catch up?',
+  canCatchUp: 'Can {{name}} catch up?',
   allInSync: 'Yes. Every replica is in sync.',
   someInSync: 'Replicas in sync: {{synced}} of {{total}}',
   noReplicas: 'There is no replica now.',
@@ -118,7 +118,6 @@ export const english = {
   unit_bytes: 'Bytes',
   ago: '{{time}} ago',
   syncs: 'Syncs',
-  noSyncs: 'No replica has had to sync yet.',
   columnTime: 'Time',
   columnKind: 'Kind',
   columnWhy: 'Reason',

@@ -10,7 +10,7 @@ const Replication = lazyComponent(() =>
 
 export const panel: Panel = {
   name: 'replication',
-  tab: 'Replication',
+  tab: 'Lag',
   place: { at: 'centre', key: '4' },
   isTall: true,
   isFor: ({ summary }) => hasReplicas(summary, factsOfNow()),
