@@ -1,6 +1,7 @@
 import { X } from 'lucide-react';
 import { Dialog } from 'radix-ui';
 import { useRef, type ReactNode } from 'react';
+import { Button } from './Button.tsx';
 import styles from './Modal.module.css';
 
 interface ModalProps {
@@ -46,8 +47,10 @@ export function Modal({
         >
           <header className={styles.head}>
             <Dialog.Title className={styles.title}>{title}</Dialog.Title>
-            <Dialog.Close className={styles.close} aria-label={closeLabel}>
-              <X size={16} aria-hidden />
+            <Dialog.Close asChild>
+              <Button look="quiet" className={styles.close} aria-label={closeLabel}>
+                <X size={16} aria-hidden />
+              </Button>
             </Dialog.Close>
           </header>
           {intro !== undefined && (

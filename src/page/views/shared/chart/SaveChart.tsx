@@ -14,6 +14,7 @@ export function SaveChart({ children, ...saved }: PropsWithChildren<SavedChart>)
   const label = t('picture.save', { title: saved.title });
   return (
     <DropMenu
+      look="quiet"
       className={styles.trigger}
       label={label}
       head={label}

@@ -2,6 +2,7 @@ import { Search } from 'lucide-react';
 import { useRef, useState } from 'react';
 import { useT } from '../language/useT.ts';
 import type { NodeSummary } from '../../../../model/protocol/Summary.ts';
+import { Button } from '../../../ui/Button.tsx';
 import { CommandBox, type CommandRow } from '../../../ui/CommandBox.tsx';
 import styles from './NodeSearch.module.css';
 
@@ -41,9 +42,8 @@ export function NodeSearch(props: NodeSelectProps) {
   };
   return (
     <>
-      <button
+      <Button
         ref={button}
-        type="button"
         className={`${styles.search} ${className}`}
         aria-haspopup="dialog"
         aria-label={`${label}: ${chosen}`}
@@ -51,7 +51,7 @@ export function NodeSearch(props: NodeSelectProps) {
       >
         <span>{chosen}</span>
         <Search size={13} aria-hidden />
-      </button>
+      </Button>
       <CommandBox
         open={rows !== null}
         onClose={close}

@@ -5,7 +5,6 @@ import styles from './Marks.module.css';
 
 /** These lengths are in em, and match Marks.module.css. */
 const GAP = 0.5;
-const TITLE_WIDTH_MIN = 3.4;
 const BOX = { widthMax: 2.4, padding: 0.55, shareMax: { onCard: 0.55, apart: 0.42 } };
 
 interface MeterProps {
@@ -27,14 +26,15 @@ export function Meter({ meter, width, isOnCard }: MeterProps) {
   );
   const needs = boxes.map((one) => measure(one, true) + BOX.padding);
   // One long name, such as that of a promoted replica, gets a wider box instead of hiding all names.
-  const isUneven =
-    Math.max(...needs) > evenWidth / boxes.length && sumOf(needs) <= width - TITLE_WIDTH_MIN;
+  // On a narrow card, the names take the room of the title.
+  const isUneven = Math.max(...needs) > evenWidth / boxes.length && sumOf(needs) <= width;
   const boxesWidth = isUneven ? sumOf(needs) : evenWidth;
   const tally = say('cards.meterCount', 'plain', says.params);
   const room = width - boxesWidth - GAP;
   const [name = ''] = all([title], room);
   const [count] = all(meter.countdown ? [] : [tally], room - measure(name, true) - GAP);
-  const drawnWidth = name || count ? boxesWidth : Math.min(width, boxes.length * BOX.widthMax);
+  const drawnWidth =
+    name || count || isUneven ? boxesWidth : Math.min(width, boxes.length * BOX.widthMax);
   const hasNames = isUneven || Math.max(...needs) <= drawnWidth / boxes.length;
   return (
     <p className={styles.meter} data-testid="meter" title={longestOf(t, says)} data-part>
