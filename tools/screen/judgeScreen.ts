@@ -14,7 +14,7 @@ import {
 } from '../../src/text/sentences/diagnosis/effectWords.ts';
 import { castOf } from '../../src/text/sentences/headline/Cast.ts';
 import {
-  formatHeadline,
+  formatWithPhaseFirst,
   formatSuggestion,
 } from '../../src/text/sentences/headline/headlineWords.ts';
 import type { CardsModel } from '../../src/page/views/picture/cards/CardsModel.ts';
@@ -164,7 +164,7 @@ function textsOfBar({ headline, summary }: ShownHeadline, buttons: readonly Repa
       : formatSuggestion({ action: does.action, node: does.nodes[0] ?? -1 }, 0, cast, t);
   const offers = headline.offers.filter(({ action }) => !isRepair(action));
   return {
-    headline: [formatHeadline(headline, cast, t)],
+    headline: [formatWithPhaseFirst(headline, cast, t)],
     button: [
       ...offers.map((offer) => formatSuggestion(offer, summary.ledger.lost, cast, t)),
       ...buttons.map(labelOf),

@@ -49,7 +49,7 @@ export const TYPE_MIN_PX: Readonly<Record<Screen['kind'], number>> = {
   phone: 13,
 };
 const HEADLINE_PX: Readonly<Record<Screen['kind'], number>> = {
-  desktop: 22,
+  desktop: 24,
   presenting: 27,
   phone: 16,
 };

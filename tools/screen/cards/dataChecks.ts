@@ -105,6 +105,8 @@ export const DATA_CHECKS: Checks<CardClaim> = {
   'cards.files_older': hasFiles((had, saved) => saved < had),
   'cards.files_empty': hasFiles((_, saved) => saved === 0),
   'cards.files_none': hasFiles((_, saved) => saved === 0),
+  'cards.clusterDown': ({ now, node }) =>
+    differs('CLUSTERDOWN', now.writeOwn(node), 'its reply to a write'),
   'cards.refuses': ({ now, node, params }) =>
     differs(params['error'], now.writeOwn(node), 'its reply to a write'),
   'cards.discardedConfig': hasDiscardedConfig,

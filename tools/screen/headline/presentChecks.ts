@@ -6,7 +6,10 @@ import { toneOf } from '../../../src/analysis/runs/headline/toneOf.ts';
 import { formatInteger } from '../../../src/model/base/formatQuantity.ts';
 import { explainWords } from '../../../src/text/sentences/explainWords.ts';
 import { castOf } from '../../../src/text/sentences/headline/Cast.ts';
-import { formatHeadline } from '../../../src/text/sentences/headline/headlineWords.ts';
+import {
+  formatHeadline,
+  formatWithPhaseFirst,
+} from '../../../src/text/sentences/headline/headlineWords.ts';
 import { nodeEnglish } from '../../../src/text/sentences/nodeEnglish.ts';
 import { isUnfinished, wrongLength } from './judgeHeadline.ts';
 import type { ShownHeadline } from './readHeadline.ts';
@@ -16,8 +19,19 @@ const REPEATED_RISK = /(?:is|are) at risk.*(?:is|are) at risk/;
 const UNAVAILABLE =
   /^[^.]*(?:have been (?:failing|blocked|unavailable)|would fail|are starting|have an outage|cluster is down)/;
 
-export function pageHeadline({ headline, summary }: ShownHeadline): string {
-  return formatHeadline(headline, castOf(summary), nodeEnglish());
+/** On the page, the present phase of a failover may precede its outage. */
+function beginsWithOutage(text: string, { headline, summary }: ShownHeadline): boolean {
+  const hasPhaseFirst =
+    text === pageHeadline({ headline, summary }) &&
+    text !== formatHeadline(headline, castOf(summary), nodeEnglish());
+  return UNAVAILABLE.test(hasPhaseFirst ? text.slice(text.indexOf('. ') + 2) : text);
+}
+
+export function pageHeadline({
+  headline,
+  summary,
+}: Pick<ShownHeadline, 'headline' | 'summary'>): string {
+  return formatWithPhaseFirst(headline, castOf(summary), nodeEnglish());
 }
 
 /** Returns what the page or EXPLAIN hides about the present, or null if they hide nothing. */
@@ -37,7 +51,7 @@ export function checkPresent(shown: ShownHeadline): string | null {
     !isUnfinished(shown.headline.lead) && (isOngoing || (isDown && !startupEndUs.includes(-1)));
   for (const [where, text] of Object.entries({ headline: pageHeadline(shown), EXPLAIN: state })) {
     if (/\{\{|undefined|headline\.| –[ :.,]/.test(text)) return `${where} lacks a part: ${text}`;
-    if (mustLead && !UNAVAILABLE.test(text))
+    if (mustLead && !beginsWithOutage(text, shown))
       return `${where} does not begin with the outage: ${text}`;
     if (REPEATED_RISK.test(text)) return `${where} repeats the writes at risk: ${text}`;
     if (isDown && HEALTHY.test(text)) return `${where} reports health: ${text}`;

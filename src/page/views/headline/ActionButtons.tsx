@@ -13,7 +13,6 @@ import { layoutStore } from '../../store/layout.ts';
 import { notify } from '../../store/notices.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DropItem, DropMenu } from '../../ui/DropMenu.tsx';
-import { Kbd } from '../../ui/Kbd.tsx';
 import { isPlainKey } from '../../ui/listenForKeys.ts';
 import { useCanReplace, usePointedButton } from '../../ui/usePointedButton.ts';
 import { useIsPresenting } from '../shared/runData/useIsPresenting.ts';
@@ -86,10 +85,20 @@ interface ActionButtonProps {
   readonly isMain: boolean;
 }
 
+/** The main button is dark, unless its action has chosen a look, as one that can lose data does. */
+function lookOf(
+  { look, consequence }: HeadlineAction,
+  isMain: boolean,
+): NonNullable<HeadlineAction['look']> {
+  if (isMain) return look ?? 'strong';
+  return consequence ? (look ?? 'plain') : 'plain';
+}
+
 function ActionButton({ action, isMain }: ActionButtonProps) {
-  const { label, rank, look = 'plain', consequence, onSelect } = action;
+  const t = useT();
+  const { label, rank, consequence, onSelect } = action;
   const id = useId();
-  const keys = action.keys ?? (rank === 'recommended' ? '↵' : undefined);
+  const keys = action.keys ?? (rank === 'recommended' ? 'Enter' : undefined);
   const button = useEnter(rank === 'recommended');
   useEffect(() => {
     const { activeElement, body } = document;
@@ -101,7 +110,9 @@ function ActionButton({ action, isMain }: ActionButtonProps) {
     <Button
       ref={button}
       className={styles.action}
-      look={isMain || consequence ? look : 'plain'}
+      look={lookOf(action, isMain)}
+      aria-keyshortcuts={keys}
+      title={keys && t('headline.shortcut', { keys })}
       data-main={isMain || undefined}
       aria-disabled={onSelect === null || undefined}
       aria-describedby={consequence ? id : undefined}
@@ -112,10 +123,7 @@ function ActionButton({ action, isMain }: ActionButtonProps) {
         onSelect?.();
       }}
     >
-      <span className={styles.label}>
-        {label}
-        {keys !== undefined && <Kbd keys={keys} />}
-      </span>
+      <span>{label}</span>
       {consequence !== undefined && (
         <span id={id} className={styles.consequence} aria-hidden>
           {consequence}

@@ -18,9 +18,7 @@ import { useSlowMotion } from '../../store/time/slowMotion.ts';
 import { useMedia } from '../../ui/useMedia.ts';
 import { lazyComponent, onDemandComponent } from '../../ui/lazy.tsx';
 import { useLasts } from '../../ui/useLasts.ts';
-import { useIsPresenting } from '../shared/runData/useIsPresenting.ts';
 import { BySize } from '../shared/largeCluster/BySize.tsx';
-import { useIsLargeCluster } from '../shared/largeCluster/useIsLargeCluster.ts';
 import { Action } from './Action.ts';
 import { SuggestionButton, useAim } from './SuggestionButton.tsx';
 import styles from './HeadlineBar.module.css';
@@ -37,6 +35,7 @@ import { useStore } from 'zustand';
 import { guidedStore } from '../../store/you/guided.ts';
 import { useCanPlot } from '../../store/manyRuns/useCanPlot.ts';
 import { HelpedOffer } from './HelpedOffer.tsx';
+import { Invitation } from './Invitation.tsx';
 import { Replays } from './Replays.tsx';
 import { MinuteOffer } from './minute/MinuteOffer.tsx';
 
@@ -214,13 +213,8 @@ function HeadlineSentence() {
   useAim(isWarned || isSlow || isPractice || isQuietReplay ? [] : plainOffers);
   if (isQuietReplay) return <FailedTestHeadline />;
   if (isWarned && !isPractice) return <Warning />;
-  const text = headlineText(t, intro ?? undefined);
-  if (isPractice)
-    return (
-      <Row {...text}>
-        <ContinueButton />
-      </Row>
-    );
+  const text = headlineText(t, intro?.text);
+  if (isPractice) return <Row {...text} />;
   if (isSlow)
     return (
       <Row {...text}>
@@ -230,6 +224,7 @@ function HeadlineSentence() {
     );
   const notes = (
     <>
+      {intro?.invites && <Invitation />}
       {isTestReplay && <FailedTestReminder />}
       {isDiagnosed && <RemedySearch />}
       {isUpcoming && <UpcomingFault />}
@@ -280,20 +275,25 @@ function useLeftLesson(): boolean {
 const STILL_MS = 400;
 
 /**
- * A Continue button, shown while the run is paused, because whatever the headline is describing
- * cannot progress until playback resumes.
+ * A Play button for a lesson, which has no player. It is shown while the run is paused, because
+ * whatever the headline is describing cannot progress until playback resumes.
  */
 function ContinueButton() {
   const t = useT();
   const isStill = useRun(({ isLive, transport }) => !isLive && !transport.playing);
-  // A presentation has its own Play button beside the headline.
-  const isPresenting = useIsPresenting();
-  if (!useLasts(isStill, STILL_MS) || isPresenting) return null;
+  const hasPlayer = useLesson(layoutOf) !== 'lesson';
+  if (!useLasts(isStill, STILL_MS) || hasPlayer) return null;
   return <Action rank="spare" label={t('topbar.play')} keys="Space" onSelect={togglePlaying} />;
 }
 
+interface Intro {
+  readonly text: string;
+  /** Whether the second line invites the user to kill a master or to pick a question. */
+  readonly invites?: boolean;
+}
+
 /** Returns the run's introduction, or null once something has happened. */
-function useIntro({ isUntouched, lead }: PageHeadline): string | null {
+function useIntro({ isUntouched, lead }: PageHeadline): Intro | null {
   const t = useT();
   const isCluster = useRun(isClusterRun);
   const isWatched = useRun(({ summary }) => (summary?.sentinels.length ?? 0) > 0);
@@ -303,21 +303,18 @@ function useIntro({ isUntouched, lead }: PageHeadline): string | null {
   const server = useRun(serverOfRun);
   const isScripted = useRun((run) => upcomingFault(run) !== null);
   const hasMore = useRun((run) => faultsApplied(run).hasMore);
-  const isLarge = useIsLargeCluster();
   const isInService = !useRun(isOutOfService);
   if (!isInService || !isUntouched || (lead !== null && lead.kind !== 'starting')) return null;
-  if (findPractice(scenario)) return t('headline.introPractice');
-  if (isLive) return t('headline.introLive');
+  if (findPractice(scenario)) return { text: t('headline.introPractice') };
+  if (isLive) return { text: t('headline.introLive') };
   const cluster =
     server === DEFAULT_SERVER
       ? t('headline.intro')
       : t('headline.introOn', { server: SERVER_LABELS[server] });
   const plain = isSingle ? 'headline.introSingle' : 'headline.introAlone';
   const alone = isWatched ? 'headline.introWatched' : plain;
-  if (!isScripted && hasMore) return t('headline.introCommands');
-  // The picture of a large cluster has no box for sending a write.
-  if (!isScripted && isLarge) return t('headline.introLarge', { server: SERVER_LABELS[server] });
-  if (!isScripted) return isCluster ? cluster : t(alone);
+  if (!isScripted && hasMore) return { text: t('headline.introCommands') };
+  if (!isScripted) return { text: isCluster ? cluster : t(alone), invites: isCluster || !isSingle };
   // A scenario announces its fault, which a new branch of the run no longer has.
-  return translateCode(`headline.intro_${scenario}`, {}, t('headline.introRecorded'));
+  return { text: translateCode(`headline.intro_${scenario}`, {}, t('headline.introRecorded')) };
 }

@@ -66,7 +66,11 @@ export function HeadlineRow(props: HeadlineRowProps) {
         <p className={styles.notes}>{notes}</p>
       </div>
       <Announcement text={running ? `${lead} ${text}`.trim() : ''} stage={running?.stage ?? ''} />
-      {hasStatus && <RunStatus />}
+      {hasStatus && (
+        <div className={styles.status}>
+          <RunStatus />
+        </div>
+      )}
       {slot === null ? offers : createPortal(offers, slot)}
       {onBack && !isPresenting && (
         <div className={styles.back}>

@@ -1,6 +1,5 @@
 import { useEffect } from 'react';
 import { useT } from '../shared/language/useT.ts';
-import { useRun } from '../../store/run.ts';
 import {
   endSlowMotion,
   isReplaying,
@@ -9,7 +8,7 @@ import {
   watchForFailovers,
 } from '../../store/time/slowMotion.ts';
 import { Action } from './Action.ts';
-import styles from './SlowMotion.module.css';
+import styles from './HeadlineBar.module.css';
 
 /**
  * A component that renders nothing. While mounted, it switches playback to slow motion when a
@@ -21,8 +20,8 @@ export function SlowMotionWatch() {
 }
 
 /**
- * While a failover is being played slower or faster than real time, shows the playback speed and a
- * control for continuing.
+ * While a failover is being played slower or faster than real time, offers to skip ahead or to
+ * return to real speed.
  */
 export function SlowMotion() {
   const t = useT();
@@ -34,7 +33,7 @@ export function SlowMotion() {
         rank="main"
         look="strong"
         label={t('headline.next')}
-        keys="PgDn"
+        keys="PageDown"
         onSelect={() => void skipToNextMoment()}
       />
       {!isReal && (
@@ -44,25 +43,16 @@ export function SlowMotion() {
           onSelect={() => void endSlowMotion()}
         />
       )}
-      <Ruler />
+      <KeyFramesLeft />
     </>
   );
 }
 
-/** Says whether the playback is slower or faster than real time. */
-function Ruler() {
+/** With reduced motion, a failover is a series of key frames, which this counts. */
+function KeyFramesLeft() {
   const t = useT();
-  const speed = useRun(({ transport }) => transport.speed);
-  const isReal = useSlowMotion(isReplaying);
-  const left = useSlowMotion(({ keyFrames }) => keyFrames.length);
-  if (left > 0)
-    return <span className={styles.ruler}>{t('headline.keyFrames', { count: left })}</span>;
-  if (speed === 0 || (!isReal && Math.abs(speed - 1) < 0.05)) return null;
-  return (
-    <span className={styles.ruler}>
-      <b>{t(isReal ? 'headline.realSpeed' : speed < 1 ? 'headline.slow' : 'headline.quick')}</b>
-    </span>
-  );
+  const count = useSlowMotion(({ keyFrames }) => keyFrames.length);
+  return count > 0 && <span className={styles.left}>{t('headline.keyFrames', { count })}</span>;
 }
 
 function listenForNext(): () => void {

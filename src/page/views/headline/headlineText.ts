@@ -1,6 +1,7 @@
 import type { T } from '../shared/language/useT.ts';
 import {
   formatHeadline,
+  formatWithPhaseFirst,
   withoutMeasurements,
 } from '../../../text/sentences/headline/headlineWords.ts';
 import { currentCast } from './cast.ts';
@@ -13,8 +14,12 @@ import { headlineNow } from './useHeadline.ts';
  * @param event see `formatHeadline`
  */
 export function headlineText(t: T, event?: string): HeadlineText {
-  const read = (): string => formatHeadline(headlineNow(), currentCast(), t, event);
-  const stage = formatHeadline(headlineNow(), currentCast(), withoutMeasurements(t), event);
+  const format = (words: T): string =>
+    event === undefined
+      ? formatWithPhaseFirst(headlineNow(), currentCast(), words)
+      : formatHeadline(headlineNow(), currentCast(), words, event);
+  const read = (): string => format(t);
+  const stage = format(withoutMeasurements(t));
   const text = read();
   return { text, ...(text !== stage && { running: { read, stage } }) };
 }

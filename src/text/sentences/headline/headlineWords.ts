@@ -2,6 +2,7 @@
 import type { Headline } from '../../../analysis/runs/headline/headline.ts';
 import type { Statement } from '../../../analysis/runs/headline/Statement.ts';
 import type { Suggestion } from '../../../analysis/runs/headline/suggestions.ts';
+import { isObstacle } from '../../../model/protocol/failover/Obstacle.ts';
 import { translateOptional, type T } from '../../i18n/translate.ts';
 import { joinSentences } from '../joinSentences.ts';
 import { respaced } from '../respaced.ts';
@@ -32,6 +33,22 @@ export function formatHeadline(headline: Sentences, cast: Cast, t: T, event?: st
     if (countWords(text) <= HEADLINE_WORDS_MAX) return respaced(text);
   }
   return joinSentences([say(lead, short)]);
+}
+
+/** The steps of a failover that proceeds by itself. A blocked failover is reported after its outage. */
+function isPhase(statement: Statement | null): boolean {
+  if (statement?.kind !== 'wait') return statement?.kind === 'spreading';
+  const { step } = statement;
+  return !isObstacle(step) && step !== 'wronglyDown' && step !== 'votesRefused';
+}
+
+/** Like `formatHeadline`, but the present phase of a failover comes before its outage, if both fit. */
+export function formatWithPhaseFirst(headline: Sentences, cast: Cast, t: T): string {
+  const { lead, support } = headline;
+  if (lead?.kind !== 'outage' || !isPhase(support)) return formatHeadline(headline, cast, t);
+  const both = formatHeadline({ lead: support, support: lead }, cast, t);
+  const alone = formatHeadline({ lead: support, support: null }, cast, t);
+  return both.length > alone.length ? both : formatHeadline(headline, cast, t);
 }
 
 function withEvent(

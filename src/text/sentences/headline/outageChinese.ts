@@ -53,7 +53,7 @@ export const outageChinese: Translated<typeof outageEnglish> = {
   wait_votesRefused: '{{candidate}} 正在等待投票，但 {{denier}} 拒绝了：{{reason}}。',
   wait_votesRefusedShort: '{{candidate}} 正在等待投票，但 {{denier}} 拒绝了。',
   wait_quorum:
-    '{{sentinel}} 判定 {{master}} 主观下线（SDOWN），{{need}} 个哨兵同意（ODOWN）后才能开始故障转移。',
+    '{{sentinel}} 判定 {{master}} 主观下线（SDOWN），需要 {{need}} 个哨兵同意（ODOWN）。',
   wait_electing: '{{sentinel}} 已对 {{master}} 发起故障转移，正在等待当选为领导者。',
   wait_promoting: '哨兵 {{sentinel}} 正在执行故障转移，让一个从节点接替 {{master}}。',
   wait_wronglyDown: '{{master}} 仍在运行，但哨兵判定它已下线：{{reason}}。',

@@ -54,21 +54,18 @@ export const outageEnglish = {
   sentinelsLate_timeoutPaused:
     '{{master}} is now paused (SIGSTOP), and the Sentinels have not marked it as down yet.',
   sentinelsLate_timeoutSilent: 'The Sentinels have not marked {{master}} as down yet.',
-  wait_agreement:
-    '{{master}} is suspected (PFAIL), but a majority of the masters must confirm the failure before a failover can start.',
+  wait_agreement: '{{master}} is suspected (PFAIL), and a majority of the masters must agree.',
   wait_agreementBusy:
     '{{master}} is suspected (PFAIL) because {{command}} blocked it, but a majority of the masters must confirm the failure.',
-  wait_schedule:
-    '{{master}} is marked as failed (FAIL), and the cluster is waiting for a replica to start an election.',
-  wait_delay:
-    '{{master}} is marked as failed (FAIL), and its replica {{candidate}} has scheduled an election.',
-  wait_votes: 'Replica {{candidate}} is requesting votes from the masters to replace {{master}}.',
+  wait_schedule: '{{master}} is marked as failed (FAIL), and a replica must start an election.',
+  wait_delay: '{{master}} is marked as failed (FAIL), and {{candidate}} has scheduled an election.',
+  wait_votes: '{{candidate}} is asking the masters for their votes to replace {{master}}.',
   wait_votesRefused:
     '{{candidate}} is waiting for votes, but {{denier}} refused because {{reason}}.',
   wait_votesRefusedShort:
     '{{candidate}} is waiting for votes, but {{denier}} refused to vote for it.',
   wait_quorum:
-    '{{sentinel}} has marked {{master}} as down (SDOWN), but {{need}} Sentinels must agree (ODOWN) before a failover can start.',
+    '{{sentinel}} has marked {{master}} as down (SDOWN), and {{need}} Sentinels must agree (ODOWN).',
   wait_electing:
     '{{sentinel}} has started a failover of {{master}}, and is waiting to be elected the leader.',
   wait_promoting:

@@ -61,6 +61,7 @@ export const chinese: Translated<typeof english> = {
   files_older: '磁盘上只有较旧的数据 | 仅有旧数据',
   files_empty: '磁盘上的快照是空的 | 没有数据',
   files_none: '没有数据文件，数据已消失 | 数据已消失',
+  clusterDown: '拒绝写入',
   refuses: '拒绝写入（{{error}}） | 拒绝写入',
   stillClaims: '仍声称拥有槽 {{slots}} | 仍声称拥有旧槽',
   noReplica: '没有运行中的从节点 | 没有从节点',

@@ -68,6 +68,7 @@ export const english = {
   files_older: 'Only older data is on its disk | Older data on disk | Old files',
   files_empty: 'The snapshot on its disk is empty | Empty snapshot | No data',
   files_none: 'It has no data file, so its data is gone | Data is gone | No data',
+  clusterDown: 'Rejects writes | Rejecting',
   refuses: 'Rejects writes ({{error}}) | Rejects writes | Rejecting',
   stillClaims: 'Still claims slots {{slots}} | Claims old slots',
   noReplica: 'Has no running replica | No replica',

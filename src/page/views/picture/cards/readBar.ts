@@ -7,6 +7,7 @@ import {
   type SlotSegment,
 } from '../../../charts/slots/slotSegments.ts';
 import { mostUrgentView } from '../../../charts/failureDetection/sentinelWatch.ts';
+import { UNAVAILABLE_ERRORS } from '../../../../model/protocol/Availability.ts';
 import { isSentinel } from '../../../../model/protocol/deployment.ts';
 import { ProcessState } from '../../../../model/protocol/Frame.ts';
 import { readColumns } from '../bar/readColumns.ts';
@@ -66,6 +67,7 @@ function describeOwner(moment: CardsMoment, segment: SlotSegment): Phrase {
   const { state, owner, rival, previous, first, last } = segment;
   const names = { name: moment.nameOf(owner), other: moment.nameOf(rival < 0 ? previous : rival) };
   const error = state === 'rejected' ? refusalOf(moment, owner) : '';
+  if (error === UNAVAILABLE_ERRORS.clusterDown) return say('cards.owner_rejected', 'failed', names);
   if (error !== '') return say('cards.owner_refuses', 'failed', { ...names, error });
   const isCutOff = (instance: number): boolean =>
     cutFromInstance(moment.network, instance).includes(owner);

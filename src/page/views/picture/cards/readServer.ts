@@ -121,6 +121,13 @@ export function refusalOf(moment: CardsMoment, node: number): string {
   return refusal ? UNAVAILABLE_ERRORS[refusal] : '';
 }
 
+/** The headline names CLUSTERDOWN, which would otherwise be repeated on every master. */
+function describeRefusal(error: string): Phrase {
+  return error === UNAVAILABLE_ERRORS.clusterDown
+    ? say('cards.clusterDown', 'failed')
+    : say('cards.refuses', 'failed', { error });
+}
+
 function serviceLines(moment: CardsMoment, node: number): readonly CardLine[] {
   const { slots, openSlots } = moment.summary;
   const hasKeys = !moment.isClusterNode(node) || moment.factsOf(node).slots > 0;
@@ -134,7 +141,7 @@ function serviceLines(moment: CardsMoment, node: number): readonly CardLine[] {
   const isMoving = moment.summary.operators.some(({ state }) => state === 'running');
   const claim = say('cards.stillClaims', 'warning', { slots: claimed.map(formatSlots).join(', ') });
   return [
-    ...(error === '' ? [] : [textLine(Rank.trouble, say('cards.refuses', 'failed', { error }))]),
+    ...(error === '' ? [] : [textLine(Rank.trouble, describeRefusal(error))]),
     ...(claimed.length > 0 ? [textLine(Rank.detail, claim)] : []),
     // While redis-cli is moving slots, the arrow between the masters shows the open slot.
     ...(isMoving ? [] : open.slice(0, 1).map((phrase) => textLine(Rank.warning, phrase))),

@@ -43,7 +43,8 @@ export function withStalls(facts: LaneFacts, spans: readonly LaneSpan[]): readon
       const isCurrent = during.some(({ shard }) => shard === stall.outage.shard);
       const outage = (isCurrent ? undefined : longestOutage(during)) ?? stall.outage;
       const shard = summary.shards[outage.shard]?.letter;
-      const labels = [t('failover.stalled', { shard }), t('failover.stalledShort', { shard })];
+      const short = t('failover.stalledShort', { shard });
+      const labels = facts.isBrief ? [short] : [t('failover.stalled', { shard }), short];
       return [
         { ...span, toUs: fromUs },
         { ...span, fromUs, toUs, labels: [...labels, ...span.labels] },

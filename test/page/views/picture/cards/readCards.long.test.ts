@@ -103,7 +103,7 @@ describe('a failover in a cluster', () => {
     );
     const waiting = modelOf(run.to(run.world.nowUs / 1_000 + 200));
     expect(saidBy(waiting, 'A/1')[1]).toMatch(/^election due in \d+ ms$/);
-    expect(ownersOf(waiting)).toEqual(['A is down', 'B: CLUSTERDOWN', 'C: CLUSTERDOWN']);
+    expect(ownersOf(waiting)).toEqual(['A is down', 'B accepts no writes', 'C accepts no writes']);
 
     const won = modelOf(run.until(({ failovers }) => failovers[0]?.outcome === 'won', 2_000));
 
@@ -199,9 +199,7 @@ describe('network faults', () => {
       'Slot owners as A sees them: 0–5460 A, 5461–10922 B, 10923–16383 C',
       expect.stringMatching(/sees them: 0–5460 A\/\d, /),
     ]);
-    expect(saidBy(model, 'A')).toEqual(
-      expect.arrayContaining(['Old master', 'Rejects writes (CLUSTERDOWN)']),
-    );
+    expect(saidBy(model, 'A')).toEqual(expect.arrayContaining(['Old master', 'Rejects writes']));
     expect(saidBy(model, 'B/1')).toContain('No link to its master');
     expect(ownersOf(model)[0]).toMatch(/^A\/\d and A both claim them$/);
   });

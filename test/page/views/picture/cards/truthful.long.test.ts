@@ -39,7 +39,7 @@ function falseClaims({ world, summary }: ObservedRun, card: Card): readonly stri
       .every((node) => flagged(flag).some((line) => line.includes(`${node?.ip}:${node?.port}@`)));
   const unsafe = unsafeWrites(world).filter(({ node }) => node === card.node);
   const isRunning = card.look !== 'stopped';
-  return phrasesOf(card).flatMap(({ key, params: { count, name, names, error } }) => {
+  return phrasesOf(card).flatMap(({ key, params: { count, name, names } }) => {
     const master = summary.nodes.find((node) => node.name === name);
     const holds: Record<string, () => boolean> = {
       'cards.role_master': () => !isRunning || info.includes('role:master'),
@@ -55,8 +55,7 @@ function falseClaims({ world, summary }: ObservedRun, card: Card): readonly stri
       'cards.suspects': () => hasFlag('fail?', names),
       'cards.inSync': () => info.includes('master_link_status:up'),
       'cards.killed': () => info === '',
-      'cards.refuses': () =>
-        error !== 'CLUSTERDOWN' || world.servers[card.node]?.cluster?.state !== 'ok',
+      'cards.clusterDown': () => world.servers[card.node]?.cluster?.state !== 'ok',
     };
     return holds[key]?.() === false ? `${card.name}: ${key}` : [];
   });
