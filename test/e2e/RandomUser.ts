@@ -179,12 +179,9 @@ export class RandomUser {
     const { page, place } = this;
     const before = this.seen as SeenRun;
     if (node !== null) await this.select(node);
-    const menu = ui.serverButton(page);
-    await menu.click();
-    await page.getByRole('menuitemcheckbox', { name: server }).click();
-    await expect(ui.menuOf(page)).toBeHidden();
+    await ui.chooseServer(page, server);
     if (node !== null) await page.keyboard.press(before.killed.includes(node) ? 'r' : 'k');
-    await expect(menu).toHaveText(server);
+    await expect(ui.deploymentButton(page)).toContainText(server);
     if (node !== null) await this.expectKilled(node, !before.killed.includes(node));
     await ui.pause(page);
     await this.arrive('run');
@@ -249,7 +246,7 @@ export class RandomUser {
 
   private async openScenario(): Promise<void> {
     await ui.command(this.page, `${t('topbar.scenario')}: ${t('topbar.scenario_three')}`);
-    await expect(ui.serverButton(this.page)).toBeVisible();
+    await expect(ui.deploymentButton(this.page)).toBeVisible();
     await ui.pause(this.page);
     await this.arrive('run');
   }

@@ -8,6 +8,117 @@ test.use({ openDocks: [] });
 
 const PHONE = { width: 390, height: 844 };
 
+const CONTROLS =
+  'button, a[href], input, select, textarea, summary, [role="button"], [role="slider"], [role="separator"][tabindex]';
+
+/** The controls that the design allows around the picture. The picture has one for each node, and a few of its own. */
+const BUDGET = { topBar: 11, headline: 3, row: 10, player: 4 };
+
+/** Returns the names of the controls on the screen, outside the picture. */
+function listControls(page: Page): Promise<readonly string[]> {
+  return page
+    .locator(CONTROLS)
+    .filter({ visible: true })
+    .evaluateAll((all) =>
+      all
+        .filter(
+          (one) => one.closest('[data-view]') === null && one.getBoundingClientRect().bottom > 0,
+        )
+        .map((one) => one.ariaLabel ?? one.textContent),
+    );
+}
+
+/** Returns the left and top edges of the controls in the top bar and in the row of actions, by name. */
+function locateControls(page: Page): Promise<Record<string, string>> {
+  return page
+    .locator('header, [role="toolbar"][aria-label="Faults"], [data-views]')
+    .locator('button, input')
+    .evaluateAll((all) =>
+      Object.fromEntries(
+        all.map((one) => {
+          const { x, y } = one.getBoundingClientRect();
+          return [one.ariaLabel ?? one.textContent, `${x} ${y}`];
+        }),
+      ),
+    );
+}
+
+/** Waits for the parts that load after the first paint. */
+async function openWholePage(page: Page): Promise<void> {
+  await ui.openCluster(page);
+  await expect(ui.buttonOf(page, 'Follow one write')).toBeVisible();
+  await expect(page.getByRole('slider', { name: t('overview.delay') })).toBeVisible();
+  await expect(ui.cursorOf(page)).toBeVisible();
+  await page.evaluate(() => document.fonts.ready);
+}
+
+test('the first screen keeps its budget of controls, and an election adds at most five', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await openWholePage(page);
+  const first = await listControls(page);
+  const budget = Object.values(BUDGET).reduce((sum, count) => sum + count);
+  expect(first.length, first.join(', ')).toBeLessThanOrEqual(budget);
+
+  await ui.killAButton(page).click();
+  // The election begins when A is marked as FAIL.
+  await ui.runUntil(page, 'FAIL');
+  await expect(ui.undoButton(page)).toBeVisible();
+  const later = await listControls(page);
+  expect(later.length, later.join(', ')).toBeLessThanOrEqual(first.length + 5);
+});
+
+for (const width of sampleOf([1366, 1100, 920], 1))
+  test(`a partition moves no control at ${width} px, and Heal stays during the split brain`, async ({
+    page,
+  }) => {
+    const heal = ui.healButton(ui.faultsOf(page));
+    await page.setViewportSize({ width, height: 650 });
+    await openWholePage(page);
+    const before = await locateControls(page);
+    await expect(heal).toBeHidden();
+
+    await ui.chooseFault(page, /^Partition/, /^Isolate A, with clients/);
+    await expect(heal).toBeInViewport({ ratio: 1 });
+    await ui.runUntil(page, 'promotion');
+    expect(await locateControls(page)).toMatchObject(before);
+    await heal.click();
+    await expect(heal).toBeHidden();
+  });
+
+test('a phone shows the modes and Learn, and Heal appears beside Faults', async ({ page }) => {
+  await page.setViewportSize(PHONE);
+  await ui.openCluster(page);
+  for (const name of ['Replication', 'Sentinel', 'Cluster', 'Learn', 'Faults', 'Delay', 'Views'])
+    await expect(ui.buttonOf(page, name)).toBeInViewport({ ratio: 1 });
+  const views = await ui.viewsButton(page).boundingBox();
+
+  await ui.chooseFault(page, 'Faults', /^Isolate A$/);
+
+  await expect(ui.healButton(ui.faultsOf(page))).toBeInViewport({ ratio: 1 });
+  await expect(ui.undoButton(page)).toBeInViewport({ ratio: 1 });
+  expect(await ui.viewsButton(page).boundingBox()).toEqual(views);
+});
+
+test('the search opens what the first screen has only in menus', async ({ page }) => {
+  await ui.openCluster(page);
+  await ui.command(page, t('help.paletteShow', { name: 'Nodes' }));
+  await expect(ui.nodeListOf(page)).toBeVisible();
+  await ui.command(page, 'Legend');
+  await expect(page.getByTestId('legend')).toBeVisible();
+});
+
+test('redis-cli opens on a running node after its own was killed', async ({ page }) => {
+  await ui.openCluster(page);
+  await ui.killAButton(page).click();
+  await ui.runUntil(page, 'promotion');
+
+  await ui.consoleButton(page).click();
+
+  await expect(ui.endpointField(page).locator('option:checked')).toContainText('A/1');
+});
+
 test('tabs that do not apply are hidden, and a stored one gives way to the Overview', async ({
   page,
 }) => {
@@ -16,11 +127,10 @@ test('tabs that do not apply are hidden, and a stored one gives way to the Overv
   await ui.openTab(page, 'Slots');
 
   await ui.openPaused(page, 'watched', 3);
-  const shared = ['Lag', 'Clients', 'Messages', 'Persistence'];
-  await expect(tabs).toHaveText(['Overview', 'Sentinels', ...shared]);
+  await expect(tabs).toHaveText(['Overview', 'Sentinels', 'Lag']);
   await expect(tabs.first()).toHaveAttribute('aria-selected', 'true');
   await ui.openPaused(page, 'plain', 2);
-  await expect(tabs).toHaveText(['Overview', ...shared]);
+  await expect(tabs).toHaveText(['Overview', 'Lag']);
 });
 
 test('rare faults are in a submenu, which works by keyboard and fits on a phone', async ({

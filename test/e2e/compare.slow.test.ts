@@ -139,7 +139,7 @@ test.describe('on a phone, in Chinese and the dark theme', () => {
   test('the runs fit the screen and respond to touch', async ({ page }) => {
     await ui.openPage(page, linkTo({ scenario: 'three', inputs: KILL.inputs }, 6));
     for (const [menu, item] of [
-      ['topbar.more', 'topbar.test'],
+      ['topbar.more', 'topbar.place_test'],
       ['test.sideBySide', 'test.ownFaults'],
     ] as const) {
       await ui.buttonOf(page, likeChinese(menu)).tap();

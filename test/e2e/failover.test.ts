@@ -30,6 +30,6 @@ test('the key that a button shows does what the button says, with or without a s
   await page.keyboard.press('k');
 
   // Escape has also closed the side panel.
-  await ui.nodesButton(page).click();
+  await ui.toggleNodeList(page);
   await expect(ui.rowOf(page, 'A')).toContainText('killed');
 });

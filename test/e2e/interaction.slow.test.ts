@@ -10,7 +10,7 @@ test('Space pauses whatever was clicked last, Enter presses it, and nothing move
   await page.setViewportSize({ width: 1280, height: 720 });
   await ui.openRunning(page);
   await ui.clickNode(page, 'B');
-  const toggle = ui.nodesButton(page);
+  const toggle = ui.consoleButton(page);
   await toggle.click();
   await toggle.click();
   await expect(toggle).toBeFocused();
@@ -37,7 +37,7 @@ test('Space presses a button that was reached by keyboard, until that button is 
   page,
 }) => {
   await ui.openRunning(page);
-  const toggle = ui.nodesButton(page);
+  const toggle = ui.consoleButton(page);
   await toggle.click();
   const state = await toggle.getAttribute('aria-pressed');
   await page.keyboard.press('Shift+Tab');

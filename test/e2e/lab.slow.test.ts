@@ -31,9 +31,9 @@ test('a recipe builds a cluster that fails over, and is not red once it is shut 
 
 test('the side panels of an empty lab open', async ({ page }) => {
   await ui.openLab(page);
-  await ui.settingsButton(page).click();
+  await ui.openSettings(page);
   await expect(page.getByText('A change applies to the existing nodes.')).toBeVisible();
-  await ui.nodesButton(page).click();
+  await ui.toggleNodeList(page);
   await expect(page.getByText('A change applies to the existing nodes.')).toBeHidden();
   await expect(page.getByText('internal error')).toHaveCount(0);
 });

@@ -109,7 +109,7 @@ test('failure detection is shown as groups of nodes, which expand to single rows
   await page.keyboard.press('x');
   // Escape clears the selection, and closes the side panel.
   await page.keyboard.press('Escape');
-  await ui.nodesButton(page).click();
+  await ui.toggleNodeList(page);
   const column = page.getByRole('region', { name: t('gossip.whoWhom') });
   await expect(column).toHaveText(
     /44 nodes report:Site 3 is FAIL22 nodes report:the rest is PFAIL$/,

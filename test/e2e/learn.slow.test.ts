@@ -109,9 +109,9 @@ test.describe('on a phone', () => {
     await expect(ui.moreButton(page)).toBeInViewport({
       ratio: 1,
     });
-    await ui.chooseMore(page, 'Learn');
+    await ui.learnButton(ui.topBarOf(page)).click();
     const sheet = ui.dialogOf(page);
-    expect(await sheet.boundingBox()).toEqual({ x: 0, y: 0, width: 390, height: 844 });
+    expect(await sheet.boundingBox()).toEqual({ x: 0, y: 48, width: 390, height: 796 });
 
     await sheet.getByRole('combobox', { name: 'Topics' }).selectOption('lecturers');
     await expect(sheet.getByRole('button', { name: 'Class table' })).toBeInViewport();

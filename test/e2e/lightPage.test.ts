@@ -97,7 +97,7 @@ test('a steady run causes little work, almost none behind a dialog or in a hidde
   await expect.poll(() => page.evaluate(() => document.getAnimations().length)).toBeGreaterThan(0);
 
   // This panel polls the run.
-  await ui.settingsButton(page).click();
+  await ui.openSettings(page);
   await ui.pause(page);
 
   await expectRest(page, 0);

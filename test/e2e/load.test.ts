@@ -38,8 +38,7 @@ test('three actions overload the cluster, and each change is one input and one U
 
   await small.press('Escape');
   await expect(ui.trafficButton(page)).toBeFocused();
-  await ui.press(page, 'Show');
-  await page.getByText('Show replication and failover').click();
+  await ui.chooseSubject(page, 'Show replication and failover');
   await expect(ui.cardOf(page, 'A')).not.toContainText('CPU');
 });
 

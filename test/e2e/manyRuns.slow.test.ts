@@ -97,7 +97,7 @@ test('a built-in question is run, stopped and resumed', async ({ page }) => {
   expect(await done()).toBeGreaterThanOrEqual(before);
   await expect.poll(done).toBeGreaterThan(before);
   await sheetButton(page, t('app.back')).click();
-  await expect(ui.buttonOf(ui.topBarOf(page), /^Test/)).toContainText('%');
+  await expect(ui.experimentButton(page)).toContainText('%');
   await expect(ui.pauseButton(page).first()).toBeVisible();
 });
 

@@ -10,10 +10,8 @@ test('a run that was playing reopens at the time at which it was left', async ({
   await ui.kill(page, 'A');
   await ui.play(page);
   await ui.waitForClock(page, 5);
-  const menu = ui.serverButton(page);
-  await menu.click();
-  await page.getByRole('menuitemcheckbox', { name: 'Redis 8.8' }).click();
-  await expect(menu).toHaveText('Redis 8.8');
+  await ui.chooseServer(page, 'Redis 8.8');
+  await expect(ui.deploymentButton(page)).toContainText('Redis 8.8');
   // The clock shows the progress of the replay until the new run starts to play.
   await ui.pause(page);
   const leftS = (await ui.clockOf(page)) + 1.5;

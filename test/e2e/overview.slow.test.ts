@@ -63,7 +63,7 @@ test('each closed panel opens with one click, and the page remembers it', async 
   await page.reload();
   for (const part of parts) await expect(part).toBeVisible();
 
-  await ui.nodesButton(page).click();
+  await ui.toggleNodeList(page);
   await ui.toggleTrack(page, 'nodes');
   await page.reload();
   await expect(ui.consoleLine(page)).toBeVisible();

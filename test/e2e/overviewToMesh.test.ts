@@ -78,7 +78,7 @@ test.describe('on a phone', () => {
 test('the legend has samples of the mesh', async ({ page }) => {
   await ui.openPaused(page, 'three', 4);
 
-  await page.getByTestId('legend-button').click();
+  await ui.openLegend(page);
 
   const row = page
     .getByTestId('mesh-legend')

@@ -384,6 +384,6 @@ test("the link of a test's world opens its script and its failover in the page",
 
   await ui.openPage(page, (await script('link.mjs', text)).trim().split('#')[1]);
   await expect(ui.ledgerOf(page)).toHaveText(/No writes lost\s*\(1 acknowledged\)/);
-  await ui.nodesButton(page).click();
+  await ui.toggleNodeList(page);
   await ui.expectFailover(page, 'A');
 });

@@ -247,7 +247,7 @@ test('an embedded run has the picture, with or without the panel `overview`', as
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('a tap offers a card’s menu, whose kill moves no control, and another tap shows the sliders', async ({
+  test('a tap offers a card’s menu, whose kill moves no control, and another tap shows the delay’s slider', async ({
     page,
   }) => {
     await ui.openCluster(page);
@@ -265,7 +265,7 @@ test.describe('on a phone', () => {
 
     const slider = page.getByRole('slider', { name: 'Replication delay' });
     await expect(slider).toBeHidden();
-    await page.getByRole('button', { name: 'Sliders' }).tap();
+    await page.getByRole('button', { name: 'Delay', exact: true }).tap();
     await expect(slider).toBeInViewport({ ratio: 1 });
   });
 });

@@ -129,8 +129,7 @@ test('charts are exported as displayed, together with their data', async ({ page
 
   for (const { title, tab, shown, text, rows } of sampleOf(CHARTS, 2)) {
     await test.step(title, async () => {
-      if (tab !== undefined)
-        await page.getByRole('tab', { name: tab, exact: true }).first().click();
+      if (tab !== undefined) await ui.openTab(page, tab);
       // The killed node is still selected, and its panel replaces the table.
       if (tab === 'Gossip') await ui.closeButton(ui.meshPanelOf(page)).click();
       const svg = (await save(page, title, 'SVG')).toString();

@@ -42,7 +42,7 @@ export function screenOf(page: Page): Promise<Seen> {
     const labels = all('[data-node]').map((node) => node.textContent.split(', '));
     const nodes = labels.map(([name = '']) => name);
     const killed = nodes.filter((_, at) => labels[at]?.includes('killed'));
-    const server = textOf('[aria-label^="Server:"]');
+    const server = textOf('[aria-label^="Deployment:"]').replace(/.*, /, '');
     const isRewound = all('[data-testid="clock"] > *').length > 1;
     const branch = labelOf('header [aria-label^="Branch"]');
     return { view: 'run', server, clock, isRewound, nodes, killed, branch };

@@ -15,7 +15,8 @@ test('the first query loads the index, and Enter opens the best answer', async (
   page.on('request', (request) => requests.push(request.url()));
   await page.setViewportSize({ width: 1366, height: 650 });
   await ui.openCluster(page);
-  await expect(searchButton(page).getByText('K', { exact: true })).toBeVisible();
+  await searchButton(page).hover();
+  await expect(page.getByRole('tooltip')).toContainText(/Search.*K/);
   await searchButton(page).click();
   await expect(ui.searchField(page)).toBeFocused();
   expect(requests.filter((url) => url.includes('/assets/search-'))).toEqual([]);

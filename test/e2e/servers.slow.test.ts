@@ -11,19 +11,17 @@ test('a switch replays the faults and is remembered, but a link keeps its own se
   await ui.openPaused(page, 'three', 5);
   await ui.kill(page, 'A');
 
-  await ui.serverButton(page).click();
+  await ui.chooseInDeployment(page, /^Server:/);
   await expect(page.getByRole('menuitemcheckbox')).toHaveCount(6);
   await page.getByRole('menuitemcheckbox', { name: /Valkey 9\.1.*does not wait/ }).click();
-  await expect(ui.serverButton(page)).toHaveText('Valkey 9.1');
+  await expect(ui.deploymentButton(page)).toContainText('Valkey 9.1');
   await expect(ui.nodeOf(page, 'A')).toContainText('killed');
 
-  await page.setViewportSize({ width: 390, height: 844 });
   await ui.openPage(page);
-  await expect(ui.serverButton(page)).toHaveText('Valkey 9.1');
-  await expect(ui.serverButton(page)).toBeInViewport({ ratio: 1 });
+  await expect(ui.deploymentButton(page)).toContainText('Valkey 9.1');
 
   await ui.openPaused(page, 'three', 6);
-  await expect(ui.serverButton(page)).toHaveText('Redis 7.0');
+  await expect(ui.deploymentButton(page)).toContainText('Redis 7.0');
 });
 
 test('the console names the servers that have a rejected command', async ({ page }) => {

@@ -14,7 +14,9 @@ test('a click on a node opens only its inspector, which Esc or a button closes',
   await ui.clickNode(page, 'B');
   await expect(ui.inspectorOf(page).getByRole('heading', { name: 'B', exact: true })).toBeVisible();
   await expect(ui.nodeListOf(page)).toBeHidden();
-  expect((await page.getByRole('tablist', { name: 'Views' }).boundingBox())?.x).toBeLessThan(24);
+  expect((await page.getByRole('tabpanel', { name: 'Overview' }).boundingBox())?.x).toBeLessThan(
+    24,
+  );
   expect((await axeOf(page).include('#node-panel').analyze()).violations).toEqual([]);
 
   await page.keyboard.press('Escape');
@@ -24,14 +26,14 @@ test('a click on a node opens only its inspector, which Esc or a button closes',
   await ui.clickNode(page, 'C');
   await ui.closePanelButton(page).click();
   await expect(ui.sidePanelOf(page)).toBeHidden();
-  await expect(ui.nodesButton(page)).toBeFocused();
+  await expect(ui.moreViewsButton(page)).toBeFocused();
 });
 
 test('the keyboard moves between the list and the inspector, and View stays available', async ({
   page,
 }) => {
   await ui.openCluster(page);
-  await ui.nodesButton(page).click();
+  await ui.toggleNodeList(page);
   await ui.rowOf(page, 'C/1').press('Enter');
   await expect(ui.inspectorOf(page).getByRole('heading', { name: 'C/1' })).toBeVisible();
   await expect(ui.buttonOf(page, t('app.allNodes'))).toBeFocused();
@@ -48,7 +50,7 @@ test('with redis-cli open, the list, the inspector and the replies all have room
   page,
 }) => {
   await ui.openCluster(page);
-  await ui.nodesButton(page).click();
+  await ui.toggleNodeList(page);
   await ui.consoleButton(page).click();
   await expect(ui.rowOf(page, 'C/1')).toBeInViewport({ ratio: 1 });
 

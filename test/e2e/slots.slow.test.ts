@@ -105,9 +105,8 @@ test('stopping the operation of a move leaves no slot open', async ({ page }) =>
 });
 
 test('a newer server migrates the selected slots atomically', async ({ page }) => {
-  await ui.serverButton(page).click();
-  await page.getByRole('menuitemcheckbox', { name: 'Valkey 9.1' }).click();
-  await expect(ui.serverButton(page)).toHaveText('Valkey 9.1');
+  await ui.chooseServer(page, 'Valkey 9.1');
+  await expect(ui.deploymentButton(page)).toContainText('Valkey 9.1');
   const map = page.getByRole('slider', { name: t('slots.map') });
   await map.press('Home');
   await map.press('Shift+PageDown');

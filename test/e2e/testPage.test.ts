@@ -20,7 +20,7 @@ test('a dropped file is tested, and keeps its findings while a result is watched
     await ui.backButton(sheet).click();
     await expect(ui.cardOf(page, 'cache')).toBeVisible();
     await page
-      .getByRole('region', { name: t('topbar.test') })
+      .getByRole('region', { name: t('topbar.place_test') })
       .getByRole('button')
       .click();
     await expect(finding).toBeVisible();
@@ -46,7 +46,9 @@ test('a dropped file is tested, and keeps its findings while a result is watched
       .click();
     await expect(sheet).toBeHidden();
     await expect(ui.cardOf(page, 'cache')).toBeVisible();
-    await expect(page.getByRole('region', { name: t('topbar.test') })).toContainText('compose.yml');
+    await expect(page.getByRole('region', { name: t('topbar.place_test') })).toContainText(
+      'compose.yml',
+    );
     await page.goBack();
     await expect(finding).toBeVisible();
   });

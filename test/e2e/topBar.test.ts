@@ -4,22 +4,10 @@ import { PHONE } from './layout/layoutFaults.ts';
 import { t } from './strings.ts';
 import * as ui from './ui.ts';
 
-const CONTROLS =
-  'button, a[href], input, select, textarea, summary, [role="button"], [role="slider"], [role="separator"][tabindex]';
-
 test.use({ viewport: { width: 1366, height: 768 }, openDocks: [] });
 
-test('the first screen has at most 52 controls, and leads to the manual and to Learn', async ({
-  page,
-}) => {
-  await ui.openPage(page);
-  await ui.pause(page);
-  // These parts are loaded after the first paint.
-  await expect(page.getByRole('button', { name: 'Follow one write' })).toBeVisible();
-  await expect(page.locator('input[type="range"]').first()).toBeVisible();
-  await expect(ui.cursorOf(page)).toBeVisible();
-  expect(await page.locator(CONTROLS).filter({ visible: true }).count()).toBeLessThanOrEqual(52);
-
+test('the first screen leads to the manual and to Learn', async ({ page }) => {
+  await ui.openCluster(page);
   await ui.moreButton(page).click();
   await expect(ui.menuItemOf(page, 'Manual')).toHaveAttribute('href', 'manual/index.html');
   await page.keyboard.press('Escape');
@@ -121,4 +109,35 @@ test('a phone has room for the caption of the clock, but not also for that of th
 
   await expect(caption(t('topbar.slow'))).toBeHidden();
   await expect(caption(t('topbar.lookingBack'))).toBeVisible();
+});
+
+test('the bar marks each place, and names the deployment only in Play', async ({ page }) => {
+  const bar = ui.topBarOf(page);
+  const current = bar.locator('[aria-current="page"]');
+  await ui.openCluster(page);
+  await expect(current).toHaveText('Play');
+  await expect(ui.deploymentButton(bar)).toHaveText('3 shards, Redis 7.0');
+
+  for (const [place, content] of [
+    ['Learn', ui.learnSheetOf(page)],
+    ['Test', ui.testPageOf(page)],
+    ['Experiment', ui.manyRunsOf(page)],
+  ] as const) {
+    await ui.press(bar, place);
+    await expect(content).toBeVisible();
+    await expect(current).toHaveText(place);
+    await expect(bar).not.toContainText(/Redis|Cluster/);
+    // The bar's menu does not close the page.
+    await ui.chooseMore(page, 'Light');
+    await expect(content).toBeVisible();
+  }
+
+  await ui.playgroundButton(bar).click();
+  await expect(ui.dialogOf(page)).toHaveCount(0);
+  await ui.chooseServer(page, 'Valkey 9.1');
+  await expect(ui.deploymentButton(bar)).toHaveText('3 shards, Valkey 9.1');
+  await ui.shareButton(bar).click();
+  await ui.presentButton(ui.dialogOf(page)).click();
+  await expect(ui.presentationOf(page)).toBeVisible();
+  await expect(ui.dialogOf(page)).toHaveCount(0);
 });

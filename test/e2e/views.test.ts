@@ -102,7 +102,7 @@ testViews('the dialogs describe the open run', FAILOVER, [
   ['SetupDialog', ui.dialog(t('topbar.custom')), /cluster-node-timeout.*seed 42.*6 nodes/],
   ['Legend', ui.openLegend, /Select a square to rewind to its write/],
   ['ShareDialog', ui.dialog(t('topbar.share')), /2 actions, \d+ characters/],
-  ['LearnPage', ui.dialog(t('topbar.lessons')), LEARN_START],
+  ['LearnPage', ui.dialog(t('topbar.place_learn')), LEARN_START],
   ['SavedRunsDialog', ui.dialog(`${t('topbar.savedRuns')}…`), 'currently open'],
   [
     'HelpDialog',

@@ -29,7 +29,9 @@ export interface ShownFacts {
  */
 export async function shownRun(page: Page): Promise<{ link: string; facts: ShownFacts }> {
   const { link } = await ui.share(page);
-  await page.getByRole('tab', { name: 'Clients', exact: true }).first().click();
+  // Released pages have a tab for this view.
+  const tab = page.getByRole('tab', { name: 'Clients', exact: true }).first();
+  await ((await tab.isVisible()) ? tab.click() : ui.openTab(page, 'Clients'));
   const heading = page.getByRole('heading', { name: 'Acknowledged writes', exact: true });
   await heading.or(page.getByText(t('clients.empty'))).waitFor();
   let facts = await page.evaluate(readPage);

@@ -26,7 +26,7 @@ function press(name: string): Act {
 }
 
 function showTab(name: string): Act {
-  return (page) => page.getByRole('tab', { name }).click();
+  return (page) => ui.openTab(page, name);
 }
 
 async function buildClusterInLab(page: Page): Promise<void> {

@@ -39,10 +39,7 @@ const GROUPS: Readonly<Record<string, readonly State[]>> = {
   ],
   failover: [['failover', (page) => costOf(page, () => playFailover(page))]],
   load: [['Load subject', (page) => costAfter(page, startTraffic(page))]],
-  tabs: TABS.map((name) => [
-    `${name} tab`,
-    (page) => costAfter(page, page.getByRole('tab', { name }).click()),
-  ]),
+  tabs: TABS.map((name) => [`${name} tab`, (page) => costAfter(page, ui.openTab(page, name))]),
   mesh: [
     ['Gossip tab, 30 nodes', (page) => costAfter(page, showMeshOf(page, 15))],
     ['Gossip tab, 30 nodes, a master is killed', (page) => costAfter(page, killNode(page, 'A'))],

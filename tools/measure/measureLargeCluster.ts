@@ -132,7 +132,7 @@ export async function measureLargeCluster(harness: Harness, [masters = 500, seek
   const watch = async (what: string, seconds: number): Promise<void> =>
     report({ what, ...(await watchPace(page, seconds)), ...(await memory()) });
   const isEarlier = await page.getByRole('button', { name: 'Lessons and runs' }).isVisible();
-  if (!isEarlier) await ui.nodesButton(page).click();
+  if (!isEarlier) await ui.toggleNodeList(page);
   const list = page.getByRole('navigation', { name: isEarlier ? 'Shards' : 'Nodes' });
   await start(page, list, masters, isEarlier);
   await watch('idle', 10);

@@ -3,12 +3,13 @@ import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { useT } from '../views/shared/language/useT.ts';
 import { EMBEDDING } from '../store/embedding.ts';
-import { layoutOf, challengeOf, hasLessonLayout, useLesson } from '../store/lesson/lesson.ts';
+import { layoutOf, challengeOf, useLesson } from '../store/lesson/lesson.ts';
 import { editedLessonStore } from '../store/lessonEditor/editedLesson.ts';
 import { useLayout } from '../store/layout.ts';
 import { useRun } from '../store/run.ts';
 import { lazyComponent, onDemandComponent } from '../ui/lazy.tsx';
 import { useIsNarrow } from '../ui/useMedia.ts';
+import { useHasTopBar } from '../views/shared/runData/useHasTopBar.ts';
 import { useIsPresenting } from '../views/shared/runData/useIsPresenting.ts';
 import { TopBar } from '../views/topbar/TopBar.tsx';
 import styles from './App.module.css';
@@ -89,11 +90,10 @@ export function App({ onRestart }: { readonly onRestart: () => void }) {
   const t = useT();
   const phase = useRun((run) => run.phase);
   const failure = useRun((run) => (run.isTestNoteOpen ? run.testFailure : null));
-  const isInLesson = useLesson(hasLessonLayout);
   const isInChallenge = useLesson(challengeOf) !== undefined;
   const isNarrow = useIsNarrow();
   const isPresenting = useIsPresenting();
-  const hasTopBar = !isInLesson && !isInChallenge && !isPresenting && !EMBEDDING;
+  const hasTopBar = useHasTopBar();
   useEffect(() => {
     document.documentElement.toggleAttribute('data-presenting', isPresenting);
   }, [isPresenting]);

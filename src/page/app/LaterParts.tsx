@@ -38,6 +38,9 @@ const DIALOGS = [
   lazyDialog('accuracy', () =>
     import('../views/dialogs/accuracy/FidelityDialog.tsx').then((part) => part.FidelityDialog),
   ),
+  lazyDialog('legend', () =>
+    import('../views/picture/legend/Legend.tsx').then((part) => part.Legend),
+  ),
   lazyDialog('palette', () => import('./keyboard/Palette.tsx').then((part) => part.Palette)),
 ];
 const HelpDialog = lazyComponent(

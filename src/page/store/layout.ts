@@ -30,6 +30,7 @@ export const DIALOGS = [
   'setup',
   'share',
   'help',
+  'legend',
   'palette',
   'partition',
   'upgrade',
@@ -43,6 +44,8 @@ export const DIALOGS = [
 ] as const;
 /** The dialogs that fill the window. Each has an address and an entry in the browser's history. */
 export const OVERLAYS = ['learn', 'test', 'runs', 'compare', 'assignment', 'classTable'] as const;
+/** The top bar's places. Each but the playground is one of `OVERLAYS`. */
+export const PLACES = ['play', 'learn', 'runs', 'test'] as const;
 /** The docked panels, which are initially closed. `nodes` shows one of `NODE_PANES`, and `console` is the workbench. */
 const DOCKS = ['nodes', 'console'] as const;
 const NODE_PANES = ['list', 'inspector', 'settings', 'traffic'] as const;
@@ -72,6 +75,7 @@ export type TrackName = (typeof TRACKS)[number];
 export type NodePane = (typeof NODE_PANES)[number];
 export type WorkbenchPart = (typeof WORKBENCH_PARTS)[number];
 export type InspectorTab = (typeof INSPECTOR_TABS)[number];
+export type Place = (typeof PLACES)[number];
 export type DialogName = (typeof DIALOGS)[number];
 
 /** The `seenBy` value that shows the actual state instead of one node's view. */
@@ -246,10 +250,14 @@ export function openNodePanel(nodePane: NodePane): void {
   setDockOpen('nodes', true);
 }
 
-function showPane(pane: NodePane): void {
+function showPane(pane: NodePane, sheetTab: string = pane): void {
   if (layoutStore.getState().isPresenting) setPresenting(false);
-  layoutStore.setState({ cover: null, sheetTab: pane });
+  layoutStore.setState({ cover: null, sheetTab });
   openNodePanel(pane);
+}
+
+export function showNodeList(): void {
+  showPane('list', 'shards');
 }
 
 export function showSettings(): void {
@@ -345,6 +353,17 @@ export function openDialog(dialog: DialogName | null): void {
   if (dialog === previous) return;
   const isFromTest = previous === 'test' && (dialog === 'runs' || dialog === 'compare');
   layoutStore.setState({ dialog, isFromTest, ...NO_LINK, setupSection: null });
+}
+
+export function usePlace(): Place {
+  return useLayout(({ dialog }) => PLACES.find((place) => place === dialog) ?? 'play');
+}
+
+/** Unlike `openDialog`, this does not take the tested deployment along from Test. */
+export function openPlace(place: Exclude<Place, 'learn'>): void {
+  const dialog = place === 'play' ? null : place;
+  if (dialog !== layoutStore.getState().dialog)
+    layoutStore.setState({ dialog, isFromTest: false, ...NO_LINK, setupSection: null });
 }
 
 /** Closes Compare or Many runs, and shows the page that has opened it. */

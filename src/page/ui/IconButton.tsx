@@ -11,13 +11,15 @@ interface IconButtonProps {
   readonly onClick: () => void;
   readonly whyNot?: string | null;
   readonly pressed?: boolean;
+  readonly look?: 'plain' | 'quiet';
 }
 
-export function IconButton({ label, keys, icon, onClick, whyNot, pressed }: IconButtonProps) {
+export function IconButton(props: IconButtonProps) {
+  const { label, keys, icon, onClick, whyNot, pressed, look = 'quiet' } = props;
   return (
     <Tip text={whyNot ? `${label}: ${whyNot}` : label} keys={keys}>
       <Button
-        look="quiet"
+        look={look}
         className={styles.icon}
         aria-label={label}
         aria-pressed={pressed}

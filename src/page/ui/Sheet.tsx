@@ -11,11 +11,7 @@ interface SheetProps {
   readonly children: ReactNode;
 }
 
-/**
- * A page below the top bar. It is a non-modal dialog that closes when the user clicks outside it or
- * presses Escape. It ignores clicks on a button with `data-toggles-sheet`, because that button's
- * own handler closes the dialog.
- */
+/** A page below the top bar. It is a non-modal dialog, which Escape closes. */
 export function Sheet({ label, className, isLarge, onClose, children }: SheetProps) {
   const content = useRef<HTMLDivElement>(null);
   const opener = useRef(document.activeElement);
@@ -37,14 +33,7 @@ export function Sheet({ label, className, isLarge, onClose, children }: SheetPro
             const isLost = document.activeElement === document.body;
             if (isLost && opener.current instanceof HTMLElement) opener.current.focus();
           }}
-          onFocusOutside={(event) => {
-            // Ignore the focus change when the menu that opened the sheet closes and refocuses its
-            // button.
-            if (isWithin(event.target, '[aria-haspopup="menu"]')) event.preventDefault();
-          }}
-          onInteractOutside={(event) => {
-            if (isWithin(event.target, '[data-toggles-sheet]')) event.preventDefault();
-          }}
+          onInteractOutside={ignoreTopBar}
         >
           <Dialog.Title className="visually-hidden">{label}</Dialog.Title>
           {children}
@@ -54,6 +43,8 @@ export function Sheet({ label, className, isLarge, onClose, children }: SheetPro
   );
 }
 
-function isWithin(target: EventTarget | null, selector: string): boolean {
-  return target instanceof Element && target.closest(selector) !== null;
+/** Keeps a page open while the user works with the top bar, a menu or a notice. */
+export function ignoreTopBar(event: Event): void {
+  const kept = '[data-above-sheet], [aria-haspopup="menu"], [role="menu"], [data-sonner-toast]';
+  if (event.target instanceof Element && event.target.closest(kept)) event.preventDefault();
 }

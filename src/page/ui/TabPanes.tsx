@@ -19,10 +19,6 @@ interface TabPanesProps<Name extends string> {
   readonly size?: 'small' | 'normal';
   /** Extra content to show at the end of the tab row. */
   readonly extra?: ReactNode;
-  /** Content above the active pane. */
-  readonly top?: ReactNode;
-  /** Wraps the active pane in other content. */
-  readonly around?: (pane: ReactNode) => ReactNode;
 }
 
 /** How many pixels of the next tab stay visible after scrolling. */
@@ -30,16 +26,7 @@ const NEXT_TAB_PX = 28;
 
 /** A row of tabs and the active pane. Inactive panes are not rendered. */
 export function TabPanes<Name extends string>(props: TabPanesProps<Name>) {
-  const {
-    label,
-    value,
-    onChange,
-    panes,
-    size = 'normal',
-    extra,
-    top,
-    around = (pane) => pane,
-  } = props;
+  const { label, value, onChange, panes, size = 'normal', extra } = props;
   const list = useRef<HTMLDivElement>(null);
   // Another part of the page may have selected a tab that is scrolled out of view.
   useEffect(() => {
@@ -59,26 +46,23 @@ export function TabPanes<Name extends string>(props: TabPanesProps<Name>) {
         <Tabs.List ref={list} className={styles.list} aria-label={label}>
           {panes.map((pane) => (
             <Tabs.Trigger key={pane.name} value={pane.name} className={styles.tab}>
-              <span data-label={pane.label}>{pane.label}</span>
+              <span data-name={pane.label}>{pane.label}</span>
             </Tabs.Trigger>
           ))}
         </Tabs.List>
         {extra}
       </div>
-      {top}
-      {around(
-        panes.map((pane) => (
-          <Tabs.Content
-            key={pane.name}
-            value={pane.name}
-            className={styles.content}
-            data-view={pane.name}
-            {...(pane.hasControls ? { tabIndex: -1 } : {})}
-          >
-            {pane.render()}
-          </Tabs.Content>
-        )),
-      )}
+      {panes.map((pane) => (
+        <Tabs.Content
+          key={pane.name}
+          value={pane.name}
+          className={styles.content}
+          data-view={pane.name}
+          {...(pane.hasControls ? { tabIndex: -1 } : {})}
+        >
+          {pane.render()}
+        </Tabs.Content>
+      ))}
     </Tabs.Root>
   );
 }

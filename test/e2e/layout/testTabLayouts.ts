@@ -28,13 +28,14 @@ export const TAB_STATES: Record<string, readonly [settings: string, ...faults: s
 
 /** The Overview has a layout test of its own, and the Diagnosis appears only after a search. */
 async function listTabs(page: Page) {
-  const all = await page
+  const tabs = await page
     .getByRole('tablist')
     .first()
     .getByRole('tab')
-    .evaluateAll((tabs) =>
-      tabs.map((tab) => [tab.id.replace(/.*-/, ''), tab.textContent] as const),
+    .evaluateAll((found) =>
+      found.map((tab) => [tab.id.replace(/.*-/, ''), tab.textContent] as const),
     );
+  const all = [...tabs, ...Object.entries(ui.MENU_VIEWS)];
   expect(all.length).toBeGreaterThanOrEqual(5);
   return all.filter(([id]) => SELECTED?.includes(id) ?? !/overview|diagnosis|safety/.test(id));
 }
@@ -57,7 +58,7 @@ async function checkTabs(page: Page, views: PageViews, axeScreens: readonly Scre
   const tabs = await listTabs(page);
   for (const [id, name] of tabs) {
     await views.show(LAPTOP);
-    await ui.tabOf(page, name).first().click();
+    await ui.openTab(page, name);
     for (const screen of [LAPTOP, PRESENTING]) await check(id, screen);
   }
   await views.show(PHONE);

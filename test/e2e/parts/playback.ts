@@ -8,7 +8,7 @@ import { firstNodeOf, meshOf } from './picture.ts';
 export const clockLabelOf = byTestId('clock');
 export const playerOf = byTestId('player');
 export const runNameOf = byTestId('run-name');
-export const anyPlayButton = byRole('button', /^Play/);
+export const anyPlayButton = byRole('button', /^Play(?!ground)/);
 export const pauseButton = byExactName('button', 'Pause');
 export const speedButton = byRole('button', /^Speed:/);
 

@@ -1,17 +1,17 @@
 /** The side panel, with the node list, the inspector, the settings and the traffic. */
-import type { Locator, Page } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { t } from '../strings.ts';
-import { buttonOf, byExactName, byRole, bySelector } from './controls.ts';
+import { buttonOf, byExactName, byRole, bySelector, menuOf } from './controls.ts';
+import { chooseInDeployment } from './topBar.ts';
 
 export const sidePanelOf = bySelector('#node-panel');
-export const nodesButton = byExactName('button', 'Nodes');
+export const moreViewsButton = byRole('button', /^(More views|更多视图)/);
 export const closePanelButton = byExactName('button', t('app.closePanel'));
 export const nodeListOf = byRole('navigation', 'Nodes');
 export const nodeSearchOf = byRole('searchbox', 'Find a node');
 export const inspectorOf = byExactName('region', 'Inspector');
 export const keysPanelOf = byRole('tabpanel', 'Keys');
 export const backControlOf = bySelector('[data-back]');
-export const settingsButton = byExactName('button', 'Settings');
 const settingsOf = byRole('region', 'Settings');
 export const trafficButton = byRole('button', 'Change the traffic');
 export const trafficOf = byExactName('region', 'Traffic');
@@ -29,7 +29,20 @@ export async function leaveInspector(page: Page): Promise<void> {
   if (await back.isVisible()) await back.click();
 }
 
+/** Chooses a view or the node list in *More views*. */
+export async function chooseInMoreViews(page: Page, name: string): Promise<void> {
+  await moreViewsButton(page).click();
+  await page.getByRole('menuitemcheckbox').filter({ hasText: name }).click();
+  await expect(menuOf(page)).toHaveCount(0);
+}
+
+/** Opens the node list, or closes it. */
+export function toggleNodeList(page: Page): Promise<void> {
+  return chooseInMoreViews(page, t('shards.tab'));
+}
+
 export async function openSettings(page: Page): Promise<Locator> {
-  await settingsButton(page).click();
+  await chooseInDeployment(page, /^Settings$/);
+  await expect(menuOf(page)).toHaveCount(0);
   return settingsOf(page);
 }

@@ -1,7 +1,16 @@
 /** The tabs and their panels. */
 import type { Locator, Page } from '@playwright/test';
-import { byExactName, byRole, byTestId, closeDialog, dialogOf, type Scope } from './controls.ts';
-import { sidePanelOf } from './sidePanel.ts';
+import { t } from '../strings.ts';
+import {
+  byExactName,
+  byRole,
+  byTestId,
+  chooseItem,
+  closeDialog,
+  dialogOf,
+  type Scope,
+} from './controls.ts';
+import { chooseInMoreViews, moreViewsButton, sidePanelOf } from './sidePanel.ts';
 import { command } from './topBar.ts';
 
 export const viewsButton = byRole('button', /^(Views|视图)$/);
@@ -20,8 +29,23 @@ export function tabOf(scope: Scope, name: string): Locator {
   return scope.getByRole('tab', { name });
 }
 
+/** The views that are in *More views*, and have no tab. */
+export const MENU_VIEWS = {
+  clients: 'Clients',
+  messages: 'Messages',
+  disk: 'Persistence',
+} as const;
+
 export function openTab(scope: Scope, name: string): Promise<void> {
-  return tabOf(scope, name).click();
+  const isInMenu = 'goto' in scope && Object.values<string>(MENU_VIEWS).includes(name);
+  return isInMenu ? chooseInMoreViews(scope, name) : tabOf(scope, name).click();
+}
+
+/** Chooses the cards' subject by the name of its item. */
+export async function chooseSubject(page: Page, name: string): Promise<void> {
+  await moreViewsButton(page).click();
+  await chooseItem(page, t('overview.subject'));
+  await page.getByRole('menuitemcheckbox', { name }).click();
 }
 
 /** Switches views through the menu that replaces the tabs on a phone. */
@@ -35,7 +59,7 @@ export type Opener = (page: Page) => Locator | Promise<Locator>;
 
 export function tab(name: string): Opener {
   return async (page) => {
-    await tabOf(page, name).click();
+    await openTab(page, name);
     return page.getByRole('tabpanel', { name });
   };
 }
@@ -60,7 +84,9 @@ export function dialog(name: string): Opener {
 export async function openLegend(page: Page): Promise<Locator> {
   await page.keyboard.press('Escape');
   await tab('Overview')(page);
-  return dialogOfButton('Legend')(page);
+  await moreViewsButton(page).click();
+  await chooseItem(page, t('legend.title'));
+  return dialogOf(page).last();
 }
 
 export function dialogOfButton(name: string | RegExp): Opener {

@@ -7,9 +7,11 @@ import { runNameOf } from './playback.ts';
 export const learnButton = byExactName('button', 'Learn');
 export const moreButton = byExactName('button', t('topbar.more'));
 export const shareButton = byExactName('button', t('topbar.share'));
-export const testButton = byExactName('button', t('topbar.test'));
+export const testButton = byExactName('button', t('topbar.place_test'));
+export const playgroundButton = byExactName('button', t('topbar.playground'));
+export const experimentButton = byRole('button', /^Experiment/);
 export const presentButton = byExactName('button', t('topbar.presentShort'));
-export const serverButton = byRole('button', /^Server:/);
+export const deploymentButton = byRole('button', /^Deployment:/);
 export const undoButton = byRole('button', /^Undo/);
 export const searchField = byRole('combobox', 'Search');
 export const learnSheetOf = byExactName('dialog', 'Learn');
@@ -57,14 +59,34 @@ export async function openLearn(page: Page): Promise<Locator> {
   return sheet;
 }
 
-/** Chooses an item of the *New* menu. */
+/** Opens the deployment's menu, whose items a phone and an exercise have in *More*. */
+export async function openDeploymentMenu(page: Page): Promise<void> {
+  const bar = topBarOf(page);
+  const hasButton =
+    (page.viewportSize()?.width ?? 0) > 900 && (await playgroundButton(bar).isVisible());
+  await (hasButton ? deploymentButton(bar) : moreButton(bar)).click();
+}
+
+export async function chooseInDeployment(page: Page, name: string | RegExp): Promise<void> {
+  await openDeploymentMenu(page);
+  await chooseItem(page, name);
+}
+
+/** Replays the run on the server with this label, such as `Valkey 9.1`. */
+export async function chooseServer(page: Page, label: string): Promise<void> {
+  await chooseInDeployment(page, /^Server:/);
+  await page.getByRole('menuitemcheckbox', { name: new RegExp(`^\\W*${label}`) }).click();
+  await expect(menuOf(page)).toHaveCount(0);
+}
+
+/** Chooses an item of the *New* submenu. */
 export async function chooseNew(page: Page, name: string): Promise<void> {
-  await press(topBarOf(page), 'New');
+  await chooseInDeployment(page, /^New$/);
   await chooseItem(page, name);
 }
 
 export async function openSavedRuns(page: Page): Promise<Locator> {
-  await chooseNew(page, 'Your runs…');
+  await chooseInDeployment(page, 'Your runs…');
   return page.getByRole('dialog', { name: 'Your runs' });
 }
 

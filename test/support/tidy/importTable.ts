@@ -287,7 +287,7 @@ const VIEW_IMPORTS: Readonly<Record<string, readonly string[]>> = {
   'tabs/replication': ['picture/backlog'],
   'tabs/slots': ['picture/migration'],
   'tabs/sentinels': ['picture/mesh'],
-  'tabs/overview': [...OVERVIEW_PARTS, 'picture/legend', 'operations'],
+  'tabs/overview': [...OVERVIEW_PARTS, 'operations'],
   timeline: ['timeline/failover', 'timeline/phases'],
   'timeline/phases': ['timeline/failover'],
   'whatIf/compare': [...OVERVIEW_PARTS, 'tabs/overview'],

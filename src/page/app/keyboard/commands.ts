@@ -87,7 +87,7 @@ function runCommands(t: T): readonly Command[] {
       run: () => setSpeed(speed),
     })),
     ...(isLive || allowedNow() !== undefined ? [] : SERVER_NAMES).map((server) => ({
-      name: `${t('topbar.server')}: ${SERVER_LABELS[server]}`,
+      name: t('topbar.serverNamed', { name: SERVER_LABELS[server] }),
       run: () => void switchServer(server),
     })),
   ];
@@ -211,7 +211,7 @@ function setupCommands(t: T): readonly Command[] {
 }
 
 function whatIfCommands(t: T): readonly Command[] {
-  const tests = (['topbar.test', 'safety.ask', 'test.import'] as const).map((key) => ({
+  const tests = (['topbar.place_test', 'safety.ask', 'test.import'] as const).map((key) => ({
     name: t(key),
     run: () => openDialog('test'),
   }));
@@ -220,6 +220,7 @@ function whatIfCommands(t: T): readonly Command[] {
     ...tests,
     {
       name: t('runs.title'),
+      keywords: t('topbar.place_runs'),
       whyNot: runStore.getState().isLive ? t('live.noOpen') : null,
       run: () => openDialog('runs'),
     },
@@ -249,7 +250,7 @@ function pageCommands(t: T): readonly Command[] {
     },
     ...(canOpenStart()
       ? [
-          { name: t('topbar.lessons'), keys: 'G', run: () => openLearn() },
+          { name: t('topbar.place_learn'), keys: 'G', run: () => openLearn() },
           { name: `${t('topbar.savedRuns')}…`, run: () => openDialog('savedRuns') },
           ...editorCommands(t),
           ...homeworkCommands(t),
@@ -261,6 +262,7 @@ function pageCommands(t: T): readonly Command[] {
     { name: t('topbar.openFile'), run: chooseRunFile },
     { name: t('topbar.saveFile'), run: () => void saveRunFile() },
     { name: t('app.saveWork'), run: saveWorkFile },
+    { name: t('legend.title'), run: () => openDialog('legend') },
     { name: t('topbar.help'), keys: '?', run: () => openDialog('help') },
     {
       name: t('topbar.language'),

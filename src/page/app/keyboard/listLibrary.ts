@@ -56,7 +56,7 @@ function listKinds(
     course.lessons.map((lesson) => ({
       name: CHALLENGES.includes(lesson)
         ? t('topics.challenge', { title: lesson.title[language] })
-        : `${t('topbar.lessons')}: ${lesson.title[language]}`,
+        : `${t('topbar.place_learn')}: ${lesson.title[language]}`,
       run: () => openExercise(lesson),
       describe: () => findableLesson(lesson, course, runs),
     })),

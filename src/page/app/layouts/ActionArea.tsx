@@ -73,7 +73,7 @@ function Tools({ challenge, hasTerminal }: ToolsProps) {
   const t = useT();
   const isDrawing = useLayout((layout) => layout.isDrawingPartition);
   const isNarrow = useIsNarrow();
-  if (isDrawing && !isNarrow) return <p className={styles.note}>{t('stage.drawHint')}</p>;
+  if (isDrawing && !isNarrow) return <p>{t('stage.drawHint')}</p>;
   return (
     <>
       <FaultPalette />

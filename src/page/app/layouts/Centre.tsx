@@ -1,15 +1,14 @@
-import type { ReactNode } from 'react';
+import { Tabs } from 'radix-ui';
 import { useT } from '../../views/shared/language/useT.ts';
 import { showCentreTab, useLayout } from '../../store/layout.ts';
 import { challengeOf, useLesson } from '../../store/lesson/lesson.ts';
 import { lazyComponent } from '../../ui/lazy.tsx';
-import { TabPanes } from '../../ui/TabPanes.tsx';
-import { FaultPalette } from '../../views/picture/faults/FaultPalette.tsx';
+import { panel as overview } from '../../views/tabs/overview/panel.tsx';
 import type { PanelName } from '../../views/shared/panels/Panel.ts';
 import { Boundary } from '../notices/Boundary.tsx';
 import styles from './DesktopLayout.module.css';
-import { DockButtons } from '../panels/DockButtons.tsx';
-import { asTab } from '../panels/PanelPane.tsx';
+import { ActionRow } from './ActionRow.tsx';
+import { PanelPane } from '../panels/PanelPane.tsx';
 import { CENTRE_PANELS } from '../panels/panels.ts';
 import { useIsShown } from '../panels/shownPanels.ts';
 import { StatusBar } from './StatusBar.tsx';
@@ -38,61 +37,53 @@ function useCentreTab(): PanelName {
   );
 }
 
-/**
- * The centre of the page, beside the side panel: the tabs, the status headline and the selected
- * view.
- */
+/** The centre of the page, beside the side panel: the headline, the selected view and the row of actions. */
 export function Centre() {
   const t = useT();
   const isThere = useIsShown();
-  const panes = CENTRE_PANELS.flatMap(({ panel }) => (isThere(panel) ? [asTab(panel, t)] : []));
+  const views = CENTRE_PANELS.map(({ panel }) => panel).filter(isThere);
   const tab = useCentreTab();
+  const current = views.find(({ name }) => name === tab) ?? overview;
   const isPresenting = useLayout((layout) => layout.isPresenting);
   const isInChallenge = useLesson(challengeOf) !== undefined;
   const phase = useReplayedPhase();
   const isTall = useMedia(`(min-height: ${TALL_WINDOW_PX}px)`);
-  const around = (pane: ReactNode): ReactNode => (
-    <UnderSidePanel>
-      {pane}
-      {phase !== null && isTall && tab !== 'messages' && (
-        <Boundary>
-          <PhaseMessages key={`${phase.name}/${phase.startUs}`} phase={phase} />
-        </Boundary>
-      )}
-      {/* Omit the fault toolbar on the Overview, which has its own toolbar below the picture. */}
-      {tab !== 'overview' && !isPresenting && (
-        <div className={styles.faults}>
+  return (
+    <Tabs.Root className={styles.centre} value={tab} onValueChange={showCentreTab}>
+      <div className={styles.status}>
+        <div>
           <Boundary>
-            <FaultPalette />
+            <StatusBar />
           </Boundary>
         </div>
-      )}
-    </UnderSidePanel>
-  );
-  return (
-    <TabPanes
-      label={t('app.centre')}
-      value={tab}
-      onChange={showCentreTab}
-      panes={panes}
-      extra={<DockButtons />}
-      top={
-        <div className={styles.status}>
-          <div>
+        {isPresenting && (
+          <div className={styles.presenter} data-menu-only={isInChallenge || undefined}>
             <Boundary>
-              <StatusBar />
+              <PresenterControls views={views} tab={tab} />
             </Boundary>
           </div>
-          {isPresenting && (
-            <div className={styles.presenter} data-menu-only={isInChallenge || undefined}>
-              <Boundary>
-                <PresenterControls panes={panes} tab={tab} />
-              </Boundary>
-            </div>
-          )}
-        </div>
-      }
-      around={around}
-    />
+        )}
+      </div>
+      <UnderSidePanel>
+        {/* A presentation has no tabs and some views are in a menu, so the view has its own label. */}
+        <Tabs.Content
+          key={tab}
+          value={tab}
+          className={styles.pane}
+          aria-label={t(`${tab}.tab`)}
+          aria-labelledby={undefined}
+          data-view={tab}
+          tabIndex={current.hasControls ? -1 : 0}
+        >
+          <PanelPane panel={current} />
+        </Tabs.Content>
+        {phase !== null && isTall && tab !== 'messages' && (
+          <Boundary>
+            <PhaseMessages key={`${phase.name}/${phase.startUs}`} phase={phase} />
+          </Boundary>
+        )}
+      </UnderSidePanel>
+      {!isPresenting && <ActionRow views={views} current={current} />}
+    </Tabs.Root>
   );
 }

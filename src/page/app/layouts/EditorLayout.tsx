@@ -16,7 +16,7 @@ import { FaultPalette } from '../../views/picture/faults/FaultPalette.tsx';
 import { useT } from '../../views/shared/language/useT.ts';
 import { panel as workbench } from '../../views/workbench/console/panel.tsx';
 import { Boundary, OverlayBoundary } from '../notices/Boundary.tsx';
-import { DockButtons } from '../panels/DockButtons.tsx';
+import { NodesButton, TerminalButton } from '../panels/DockButtons.tsx';
 import { useCover } from '../panels/Docks.tsx';
 import { NodePanel } from '../panels/NodePanel.tsx';
 import { PanelPane } from '../panels/PanelPane.tsx';
@@ -91,7 +91,8 @@ function Stage({ hasWorkbench }: { readonly hasWorkbench: boolean }) {
       <div className={styles.tools}>
         <Boundary>
           <FaultPalette />
-          {!hasWorkbench && <DockButtons />}
+          {!hasWorkbench && <TerminalButton />}
+          {!hasWorkbench && <NodesButton />}
         </Boundary>
       </div>
     </>

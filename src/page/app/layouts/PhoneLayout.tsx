@@ -1,4 +1,4 @@
-import { ChevronLeft, SlidersHorizontal } from 'lucide-react';
+import { ChevronLeft } from 'lucide-react';
 import { useState } from 'react';
 import { useT } from '../../views/shared/language/useT.ts';
 import { useBehaviour } from '../../store/behaviourOf.ts';
@@ -7,12 +7,15 @@ import { layoutOf, challengeOf, useLesson } from '../../store/lesson/lesson.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DropItem, DropMenu } from '../../ui/DropMenu.tsx';
 import { FaultPalette } from '../../views/picture/faults/FaultPalette.tsx';
-import { Sliders } from '../../views/tabs/overview/lazySliders.ts';
+import { DelaySlider } from '../../views/tabs/overview/lazyDelaySlider.ts';
 import { panel as overview } from '../../views/tabs/overview/panel.tsx';
 import type { Panel } from '../../views/shared/panels/Panel.ts';
 import { RunPicture } from '../../views/picture/cards/Picture.tsx';
 import { ActionsSlot } from '../../views/headline/HeadlineRow.tsx';
 import { Player } from '../../views/player/Player.tsx';
+import { lazyComponent } from '../../ui/lazy.tsx';
+import { hasReplicas } from '../../views/shared/runData/hasReplicas.ts';
+import { useSummarized } from '../../views/shared/runData/useSummarized.ts';
 import { Boundary } from '../notices/Boundary.tsx';
 import { PanelPane } from '../panels/PanelPane.tsx';
 import { PANELS } from '../panels/panels.ts';
@@ -21,14 +24,19 @@ import { useIsShown } from '../panels/shownPanels.ts';
 import { StatusBar } from './StatusBar.tsx';
 import { showConsole } from '../../store/console/openConsole.ts';
 
+const DisplayItems = lazyComponent(() =>
+  import('./ViewItems.tsx').then((part) => part.DisplayItems),
+);
+
 /**
  * The phone layout. It is a single column with the headline, then the Overview or
- * another view. All action buttons are at the bottom, and one of them shows the sliders.
+ * another view. The headline's buttons and the row of Faults, Delay and Views are at the bottom.
  */
 export function PhoneLayout() {
   const t = useT();
-  const [showsSliders, setShowsSliders] = useState(false);
-  const hasSliders = useLesson(challengeOf) === undefined;
+  const [showsDelay, setShowsDelay] = useState(false);
+  const isInChallenge = useLesson(challengeOf) !== undefined;
+  const hasDelay = useSummarized(hasReplicas) === true && !isInChallenge;
   const hasSteps = useLesson(layoutOf) === 'workbench';
   const wanted = useLayout((layout) => layout.sheetTab);
   const isThere = useIsShown();
@@ -51,10 +59,10 @@ export function PhoneLayout() {
       ) : (
         <OtherView panel={shown} />
       )}
-      {hasSliders && showsSliders && (
-        <div className={styles.sliders}>
+      {hasDelay && showsDelay && (
+        <div className={styles.delay}>
           <Boundary>
-            <Sliders />
+            <DelaySlider />
           </Boundary>
         </div>
       )}
@@ -62,17 +70,12 @@ export function PhoneLayout() {
         <div ref={setSlot} className={styles.actions} />
         <div className={styles.menus}>
           <Boundary>{hasSteps ? <StepsSwitch shown={shown} /> : <FaultPalette />}</Boundary>
-          <ViewsMenu panels={panels} shown={shown} />
-          {hasSliders && (
-            <Button
-              className={styles.toggle}
-              aria-label={t('overview.sliders')}
-              aria-pressed={showsSliders}
-              onClick={() => setShowsSliders(!showsSliders)}
-            >
-              <SlidersHorizontal size={16} aria-hidden />
+          {hasDelay && (
+            <Button aria-pressed={showsDelay} onClick={() => setShowsDelay(!showsDelay)}>
+              {t('app.delay')}
             </Button>
           )}
+          <ViewsMenu panels={panels} shown={shown} />
         </div>
       </div>
       <Boundary>
@@ -91,10 +94,7 @@ function StepsSwitch({ shown }: { readonly shown: Panel }) {
   const t = useT();
   const isTyping = shown.name === 'console';
   return (
-    <Button
-      className={styles.views}
-      onClick={() => showSheetTab(isTyping ? 'overview' : 'console')}
-    >
+    <Button onClick={() => showSheetTab(isTyping ? 'overview' : 'console')}>
       {t(isTyping ? 'overview.tab' : 'app.terminal')}
     </Button>
   );
@@ -137,7 +137,7 @@ function ViewsMenu({
   const t = useT();
   const { hasConsole } = useBehaviour();
   return (
-    <DropMenu look="plain" className={styles.views} trigger={t('app.centre')} hasChevron>
+    <DropMenu look="plain" trigger={t('app.centre')}>
       {panels.map((panel) => (
         <DropItem
           key={panel.name}
@@ -147,6 +147,7 @@ function ViewsMenu({
           {t(!hasConsole && panel.name === 'console' ? 'app.terminal' : `${panel.name}.tab`)}
         </DropItem>
       ))}
+      <DisplayItems />
     </DropMenu>
   );
 }

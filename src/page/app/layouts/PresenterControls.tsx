@@ -2,7 +2,7 @@ import { Ellipsis } from 'lucide-react';
 import { Popover } from 'radix-ui';
 import { useState, type MouseEvent } from 'react';
 import { useT } from '../../views/shared/language/useT.ts';
-import { canOpenStart, setPresenting, showCentreTab } from '../../store/layout.ts';
+import { canOpenStart, openDialog, setPresenting, showCentreTab } from '../../store/layout.ts';
 import { challengeOf, useLesson } from '../../store/lesson/lesson.ts';
 import { loadEditor } from '../../store/lessonEditor/loadEditor.ts';
 import { guidedStore } from '../../store/you/guided.ts';
@@ -10,14 +10,14 @@ import { endLossReplay } from '../../store/you/lossReplay.ts';
 import { Button } from '../../ui/Button.tsx';
 import { BackButton } from '../../views/shared/controls/BackButton.tsx';
 import { FaultPalette } from '../../views/picture/faults/FaultPalette.tsx';
-import { Sliders } from '../../views/tabs/overview/lazySliders.ts';
-import { TestButton } from '../../views/topbar/TestButton.tsx';
+import { DelaySlider } from '../../views/tabs/overview/lazyDelaySlider.ts';
+import type { Panel as View } from '../../views/shared/panels/Panel.ts';
 import styles from './PresenterControls.module.css';
 import { ScenarioLine } from '../../views/topbar/ScenarioLine.tsx';
 import { showConsole } from '../../store/console/openConsole.ts';
 
 interface ViewsProps {
-  readonly panes: readonly { readonly name: string; readonly label: string }[];
+  readonly views: readonly View[];
   /** The name of the selected view. */
   readonly tab: string;
 }
@@ -68,25 +68,30 @@ function goBack(): void {
   else void endLossReplay();
 }
 
-function Panel({ panes, tab }: ViewsProps) {
+function Panel({ views, tab }: ViewsProps) {
   const t = useT();
   const isInChallenge = useLesson(challengeOf) !== undefined;
   return (
     <>
       <FaultPalette />
-      {!isInChallenge && <Sliders />}
+      {!isInChallenge && <DelaySlider />}
       <fieldset className={styles.buttons} aria-label={t('app.centre')}>
-        {panes.map(({ name, label }) => (
+        {views.map(({ name }) => (
           <Button
             key={name}
             look="quiet"
             aria-pressed={name === tab}
             onClick={() => showCentreTab(name)}
           >
-            {label}
+            {t(`${name}.tab`)}
           </Button>
         ))}
-        <TestButton />
+        <Button look="quiet" onClick={() => openDialog('test')}>
+          {t('topbar.place_test')}
+        </Button>
+        <Button look="quiet" onClick={() => openDialog('legend')}>
+          {t('legend.title')}
+        </Button>
         <Button look="quiet" onClick={showConsole}>
           {t('app.terminal')}
         </Button>

@@ -15,19 +15,19 @@ import styles from './NodePanel.module.css';
 import { PanelPane } from './PanelPane.tsx';
 import { SeenBy } from '../layouts/SeenBy.tsx';
 import { panel as settings } from '../../views/sidePanel/settings/panel.tsx';
-import { SETTINGS_BUTTON_ID } from '../../views/shared/controls/SettingsButton.tsx';
+import { DEPLOYMENT_BUTTON } from '../../views/topbar/DeploymentMenu.tsx';
 import { TRAFFIC_BUTTON } from '../../views/shared/controls/useTrafficButton.ts';
 import { panel as traffic } from '../../views/sidePanel/traffic/panel.tsx';
 
 const PANEL_ID = 'node-panel';
-/** The ID of the button that opens the panel, which takes the focus when the panel closes. */
-export const NODES_BUTTON_ID = 'nodes-button';
+/** Selects the button whose menu opens the node list. It takes the focus when the panel closes. */
+const MORE_VIEWS_BUTTON = '[data-views] > button';
 
 /** The panes that are not about nodes, with the selector of the button that opens each. */
 const OTHER_PANES = {
   list: null,
   inspector: null,
-  settings: { panel: settings, title: 'settings.tab', opener: `#${SETTINGS_BUTTON_ID}` },
+  settings: { panel: settings, title: 'settings.tab', opener: DEPLOYMENT_BUTTON },
   traffic: { panel: traffic, title: 'clients.tab', opener: TRAFFIC_BUTTON },
 } as const;
 
@@ -35,7 +35,7 @@ const OTHER_PANES = {
 export function closeNodePanel(): boolean {
   const panel = document.getElementById(PANEL_ID);
   if (panel === null) return false;
-  const opener = OTHER_PANES[layoutStore.getState().nodePane]?.opener ?? `#${NODES_BUTTON_ID}`;
+  const opener = OTHER_PANES[layoutStore.getState().nodePane]?.opener ?? MORE_VIEWS_BUTTON;
   if (panel.contains(document.activeElement)) document.querySelector<HTMLElement>(opener)?.focus();
   setDockOpen('nodes', false);
   return true;
@@ -53,7 +53,13 @@ export function NodePanel() {
   const panel = useRef<HTMLDivElement>(null);
   const noteFocus = useFocusAcrossPanes(panel, isInspecting);
   return (
-    <div ref={panel} id={PANEL_ID} className={styles.panel} onClickCapture={noteFocus}>
+    <div
+      ref={panel}
+      id={PANEL_ID}
+      className={styles.panel}
+      tabIndex={-1}
+      onClickCapture={noteFocus}
+    >
       <div className={styles.bar}>
         {isInspecting ? (
           <Button

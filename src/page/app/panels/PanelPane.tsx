@@ -1,5 +1,4 @@
 import { useEffect } from 'react';
-import type { T } from '../../views/shared/language/useT.ts';
 import { subscribeToSections } from '../../store/link/subscriptions.ts';
 import type { Panel } from '../../views/shared/panels/Panel.ts';
 import { Boundary } from '../notices/Boundary.tsx';
@@ -21,14 +20,4 @@ export function PanelPane({ panel }: { readonly panel: Panel }) {
 /** A separate component, so that `render` runs inside the error boundary. */
 function PanelContent({ panel }: { readonly panel: Panel }) {
   return panel.render();
-}
-
-/** Converts a panel's description to a tab for `TabPanes`. */
-export function asTab(panel: Panel, t: T) {
-  return {
-    name: panel.name,
-    label: t(`${panel.name}.tab`),
-    render: () => <PanelPane panel={panel} />,
-    hasControls: panel.hasControls === true,
-  };
 }

@@ -8,7 +8,6 @@ import {
 import { useT } from '../shared/language/useT.ts';
 import { describeConsequence } from '../../../text/sentences/diagnosis/effectWords.ts';
 import { applyRemedy } from '../../store/headline/applyRemedy.ts';
-import { setHealOffered } from '../../store/headline/healOffer.ts';
 import { recoverySearchStore } from '../../store/headline/recoverySearch.ts';
 import { coverSide } from '../../store/layout.ts';
 import { useRun } from '../../store/run.ts';
@@ -41,13 +40,6 @@ export function Repairs({
         : [],
     ),
   );
-  const hasHeal = all.some(({ does }) =>
-    'action' in does ? does.action === 'heal' : does.remedy.kind === 'healLinks',
-  );
-  useEffect(() => {
-    setHealOffered(hasHeal);
-    return () => setHealOffered(false);
-  }, [hasHeal]);
   return (
     <>
       {buttons.map((button) => (

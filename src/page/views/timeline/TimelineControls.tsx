@@ -103,7 +103,7 @@ function Controls({ plot, hasLegend, ...data }: ControlsProps) {
   );
 }
 
-function TrackItems() {
+export function TrackItems() {
   const t = useT();
   const shown = useLayout((layout) => layout.tracks);
   const isCluster = useRun(isClusterRun);

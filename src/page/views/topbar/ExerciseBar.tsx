@@ -17,7 +17,6 @@ import { AuthorsText } from '../shared/labels/AuthorsText.tsx';
 import styles from './ExerciseBar.module.css';
 import { MoreMenu } from './MoreMenu.tsx';
 import { SearchButton } from './SearchButton.tsx';
-import topBar from './TopBar.module.css';
 
 interface ExerciseBarProps {
   /** The exercise's heading and its own controls. */
@@ -40,7 +39,7 @@ export function ExerciseBar({ children, back }: ExerciseBarProps) {
       {hasPageButtons && canOpenStart() && (
         <>
           <Button look="quiet" className={styles.learn} onClick={() => openLearn()}>
-            {t('topbar.lessons')}
+            {t('topbar.place_learn')}
           </Button>
           <span aria-hidden>›</span>
         </>
@@ -48,14 +47,10 @@ export function ExerciseBar({ children, back }: ExerciseBarProps) {
       <div className={styles.own}>{children}</div>
       {hasPageButtons && (
         <>
-          {canOpenStart() && (
-            <div className={styles.search}>
-              <SearchButton />
-            </div>
-          )}
+          {canOpenStart() && <SearchButton />}
           <Button look="quiet" aria-keyshortcuts="Z" onClick={() => setPresenting(true)}>
             <Presentation size={16} aria-hidden />
-            <span className={topBar.word}>{t('topbar.presentShort')}</span>
+            <span className={styles.word}>{t('topbar.presentShort')}</span>
           </Button>
         </>
       )}

@@ -4,7 +4,6 @@ import { MODES } from '../../../model/protocol/deployment.ts';
 import { chooseMode, currentMode } from '../../store/modes.ts';
 import { useRun } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
-import { DropItem, DropRule } from '../../ui/DropMenu.tsx';
 import { scenarioTitle } from '../shared/labels/scenarioTitle.ts';
 
 /** The three modes. A live simulation cannot be replaced, so its name is shown instead. */
@@ -21,40 +20,20 @@ export function ModeButtons() {
   return (
     <fieldset className={styles.modes} aria-label={t('topbar.mode')}>
       {MODES.map((mode) => (
-        <Button
+        <button
           key={mode}
-          look="quiet"
+          type="button"
+          className={styles.mode}
           aria-pressed={mode === current}
           title={mode === current ? name : t('topbar.modeWhy')}
           onClick={() => void chooseMode(mode)}
         >
-          {t(`topbar.mode_${mode}`)}
-        </Button>
+          <span data-name={t(`topbar.mode_${mode}`)}>{t(`topbar.mode_${mode}`)}</span>
+        </button>
       ))}
       <span className="visually-hidden" data-testid="run-name">
         {name}
       </span>
     </fieldset>
-  );
-}
-
-/** The modes as menu items, for a phone. */
-export function ModeItems() {
-  const t = useT();
-  const current = useRun(currentMode);
-  return (
-    <>
-      {MODES.map((mode) => (
-        <DropItem
-          key={mode}
-          isChosen={mode === current}
-          leadsTo="main"
-          onSelect={() => void chooseMode(mode)}
-        >
-          {t(`topbar.mode_${mode}`)}
-        </DropItem>
-      ))}
-      <DropRule />
-    </>
   );
 }

@@ -1,18 +1,23 @@
 import { Ellipsis } from 'lucide-react';
 import { useT } from '../shared/language/useT.ts';
 import { openRun, randomSeed } from '../../store/actions.ts';
-import { canOpenStart, openDialog } from '../../store/layout.ts';
+import {
+  canOpenStart,
+  openDialog,
+  openPlace,
+  setPresenting,
+  usePlace,
+} from '../../store/layout.ts';
 import { editedLessonStore } from '../../store/lessonEditor/editedLesson.ts';
 import { loadEditor } from '../../store/lessonEditor/loadEditor.ts';
 import { openLearn } from '../../store/learn.ts';
 import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
 import { useRun } from '../../store/run.ts';
 import { setLanguage, setTheme, THEMES, useSettings } from '../../store/settings.ts';
-import { DropHead, DropItem, DropMenu, DropRule, DropSub } from '../../ui/DropMenu.tsx';
+import { DropHead, DropItem, DropMenu, DropRule } from '../../ui/DropMenu.tsx';
 import { BranchItems } from './BranchMenu.tsx';
 import { DocumentItems } from './DocumentItems.tsx';
-import { ModeItems } from './Modes.tsx';
-import { NewItems } from './NewItems.tsx';
+import { DeploymentItems } from './DeploymentMenu.tsx';
 import { UndoItems } from '../shared/undo/lazyUndo.ts';
 import { HTML_FILE } from '../../store/htmlFile.ts';
 
@@ -50,30 +55,31 @@ function RunItems({ isNarrow }: { readonly isNarrow: boolean }) {
   const isLive = useRun((run) => run.isLive);
   const hasBranches = useRun((run) => run.branches.length > 1);
   const isInExercise = useLesson(isLessonOpen);
+  const isInPlay = usePlace() === 'play';
   const seed = t('topbar.seed', { seed: setup?.seed });
+  if (!isInPlay) return isNarrow && <PlaceItems />;
   if (isLive)
     return (
       <>
+        {isNarrow && <DeploymentItems />}
         <DropHead>{seed}</DropHead>
         <DropItem onSelect={downloadWorkload}>{t('live.save')}</DropItem>
+        {/* A live run cannot be shared, and Share has the button that presents a run. */}
+        {!isNarrow && (
+          <DropItem keys="Z" leadsTo="main" onSelect={() => setPresenting(true)}>
+            {t('topbar.present')}
+          </DropItem>
+        )}
       </>
     );
   return (
     <>
       {isNarrow && HTML_FILE === null && (
         <>
-          {canOpenStart() && (
-            <>
-              {!isInExercise && <ModeItems />}
-              <DropSub title={t('topbar.new')}>
-                <NewItems />
-              </DropSub>
-              <DropItem onSelect={() => openLearn()}>{t('topbar.lessons')}</DropItem>
-            </>
-          )}
-          <DropItem onSelect={() => openDialog('test')}>{t('topbar.test')}</DropItem>
-          <DropRule />
+          <PlaceItems />
           <DropItem onSelect={() => openDialog('share')}>{t('topbar.share')}</DropItem>
+          <DropRule />
+          {canOpenStart() && <DeploymentItems />}
           {hasBranches && <BranchItems />}
         </>
       )}
@@ -88,6 +94,23 @@ function RunItems({ isNarrow }: { readonly isNarrow: boolean }) {
           <span title={t('topbar.seedWhy')}>{t('topbar.newSeed')}</span>
         </DropItem>
       )}
+    </>
+  );
+}
+
+/** The places for which a phone's bar and an exercise's bar have no room. */
+function PlaceItems() {
+  const t = useT();
+  const isInExercise = useLesson(isLessonOpen);
+  return (
+    <>
+      {canOpenStart() && (
+        <DropItem onSelect={() => openLearn()}>{t('topbar.place_learn')}</DropItem>
+      )}
+      {canOpenStart() && !isInExercise && (
+        <DropItem onSelect={() => openPlace('runs')}>{t('topbar.place_runs')}</DropItem>
+      )}
+      <DropItem onSelect={() => openPlace('test')}>{t('topbar.place_test')}</DropItem>
     </>
   );
 }

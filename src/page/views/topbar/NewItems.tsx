@@ -1,5 +1,3 @@
-import { chooseRunFile } from '../../files/openJson.ts';
-import { saveRunFile } from '../../files/sharedRuns.ts';
 import { DEFAULT_DEPLOYMENTS } from '../../../model/formats/settings/defaultDeployments.ts';
 import { useT } from '../shared/language/useT.ts';
 import type { CountedSetup } from '../../../model/protocol/CountedSetup.ts';
@@ -10,12 +8,12 @@ import { openDialog } from '../../store/layout.ts';
 import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
 import { loadEditor } from '../../store/lessonEditor/loadEditor.ts';
 import { openLab } from '../../store/openLab.ts';
-import { DropItem, DropRule, DropSub } from '../../ui/DropMenu.tsx';
+import { DropItem, DropSub } from '../../ui/DropMenu.tsx';
 import { scenarioTitle } from '../shared/labels/scenarioTitle.ts';
 
 const DEFAULTS = MODES.map((mode) => DEFAULT_DEPLOYMENTS[mode]);
 
-/** The items of the *New* menu: deployments, the empty lab, a lesson and saved runs. */
+/** The items of the *New* menu: deployments, the empty lab and a lesson. */
 export function NewItems() {
   const t = useT();
   const isInExercise = useLesson(isLessonOpen);
@@ -34,10 +32,6 @@ export function NewItems() {
           {t('lessonEditor.make')}
         </DropItem>
       )}
-      <DropRule />
-      <DropItem onSelect={() => openDialog('savedRuns')}>{t('topbar.savedRuns')}…</DropItem>
-      <DropItem onSelect={chooseRunFile}>{t('topbar.openFile')}</DropItem>
-      <DropItem onSelect={() => void saveRunFile()}>{t('topbar.saveFile')}</DropItem>
     </>
   );
 }

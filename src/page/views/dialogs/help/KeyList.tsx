@@ -62,7 +62,7 @@ function pageKeys(t: T, panels: readonly Panel[]): Rows {
     ['Ctrl C', t('help.key_interrupt')],
     ['Mod Z', t('undo.undo')],
     ['Mod Shift Z', t('undo.redo')],
-    ['G', t('topbar.lessons')],
+    ['G', t('topbar.place_learn')],
     ['Z', t('topbar.present')],
     ['Esc', t('help.key_escape')],
     ['Mod K', t('help.key_palette')],

@@ -8,6 +8,7 @@ import { notify } from '../../../store/notices.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { lazyComponent } from '../../../ui/lazy.tsx';
 import { Modal } from '../../../ui/Modal.tsx';
+import { PresentOffer } from './PresentOffer.tsx';
 import styles from './ShareDialog.module.css';
 import { ShareRun } from './ShareRun.tsx';
 
@@ -40,6 +41,7 @@ export function ShareDialog() {
       closeLabel={t('app.close')}
     >
       {lesson ? <ShareLesson lesson={lesson} isBuiltIn={isBuiltIn} /> : <ShareRun />}
+      <PresentOffer />
       {open === null ? (
         <MakeLesson />
       ) : (

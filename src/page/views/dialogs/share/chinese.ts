@@ -25,6 +25,7 @@ export const chinese: Translated<typeof english> = {
   as_picture: '图片',
   copyEmbed: '复制代码',
   embedNote: '把代码粘贴到文章或幻灯片中。读者必须能访问 {{host}}。',
+  presentNote: '用大号文字在投影仪上展示（快捷键 Z）。',
   make: '制作课程',
   makeNote: '课程会逐步展示本次模拟，并带有说明文字和问题。',
   lessonTitle: '分享这节课',

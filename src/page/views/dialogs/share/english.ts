@@ -24,6 +24,7 @@ export const english = {
   as_picture: 'Picture',
   copyEmbed: 'Copy the code',
   embedNote: 'Paste this into an article or a slide. Its readers must be able to open {{host}}.',
+  presentNote: 'Show this on a projector, with large text (key Z).',
   make: 'Make a lesson',
   makeNote: 'A lesson shows this run step by step, with captions and questions.',
   lessonTitle: 'Share this lesson',

@@ -57,8 +57,8 @@ export function LearnPage({ listRuns, children }: LearnPageProps) {
   const { name, title, course, topic } = page;
   return (
     <Sheet
-      label={t('topbar.lessons')}
-      className={`${styles.sheet} ${isInLesson || isNarrow ? styles.whole : ''}`}
+      label={t('topbar.place_learn')}
+      className={`${styles.sheet} ${isInLesson ? styles.whole : ''}`}
       isLarge={isPresenting && !isNarrow}
       onClose={close}
     >

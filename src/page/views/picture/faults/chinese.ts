@@ -26,7 +26,7 @@ export const chinese: Translated<typeof english> = {
   cutOneWay: '{{from}} → ✕ {{to}}',
   none: '当前没有网络故障。',
   kill: '终止节点',
-  killShort: '故障',
+  killShort: '终止',
   partitionNetwork: '制造网络分区',
   partitionShort: '分区',
   more: '更多故障',

@@ -24,7 +24,7 @@ export const english = {
   cutOneWay: '{{from}} → ✕ {{to}}',
   none: 'No network fault is active.',
   kill: 'Kill a node',
-  killShort: 'Faults',
+  killShort: 'Kill',
   partitionNetwork: 'Partition the network',
   partitionShort: 'Partition',
   more: 'More faults',

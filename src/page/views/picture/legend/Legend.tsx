@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { pileBoxes, pileScaleFor } from '../../../charts/cards/pileGeometry.ts';
 import { useT } from '../../shared/language/useT.ts';
+import { openDialog, useLayout } from '../../../store/layout.ts';
 import { Modal } from '../../../ui/Modal.tsx';
 import { SyncBar } from '../cards/Arrows.tsx';
 import { CutCross } from '../cards/CutMarks.tsx';
@@ -67,12 +68,13 @@ const SAMPLES = {
 } as const;
 
 /** Explains each mark of the picture beside a sample of it. */
-export function Legend({ onClose }: { readonly onClose: () => void }) {
+export function Legend() {
   const t = useT();
+  const isOpen = useLayout((layout) => layout.dialog === 'legend');
   return (
     <Modal
-      open
-      onClose={onClose}
+      open={isOpen}
+      onClose={() => openDialog(null)}
       title={t('legend.title')}
       closeLabel={t('app.close')}
       width={1_040}

@@ -57,8 +57,8 @@ export interface Panel {
  * order.
  */
 export type PanelPlacement =
-  /** The panel is one of the main views in the centre. `key` is its keyboard shortcut. */
-  | { readonly at: 'centre'; readonly key: string }
+  /** The panel is one of the main views in the centre. `key` is its keyboard shortcut. `isInMenu` puts it in *More views* instead of a tab. */
+  | { readonly at: 'centre'; readonly key: string; readonly isInMenu?: true }
   /** The panel takes turns in the side panel, as the inspector, the node list and the settings do. */
   | { readonly at: 'inspector' }
   /** The panel is shown over the right-hand panels while it is open. See `coverSide`. */

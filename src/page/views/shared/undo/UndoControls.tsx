@@ -1,10 +1,7 @@
 import { Redo2, Undo2 } from 'lucide-react';
 import styles from './UndoControls.module.css';
 import { useStore } from 'zustand';
-import {
-  ONE_SERVER_SETUP,
-  STANDALONE_SETUP,
-} from '../../../../model/formats/setup/sentinelSetup.ts';
+import { ONE_SERVER_SETUP } from '../../../../model/formats/setup/sentinelSetup.ts';
 import { useT } from '../language/useT.ts';
 import { openNewRun } from '../../../store/chosenServer.ts';
 import { isLessonOpen, useLesson } from '../../../store/lesson/lesson.ts';
@@ -22,21 +19,16 @@ function useUndoCommands(): ReturnType<typeof undoCommands> {
   return undoCommands(useT());
 }
 
-/** The buttons of the bottom bar. They appear once the user has acted. */
+/** Undo and Redo. They appear once the user has acted. */
 export function UndoButtons() {
   const t = useT();
   const commands = useUndoCommands();
-  const canShrink = useRun(({ setup }) => setup?.scenario === STANDALONE_SETUP.scenario);
   if (commands.length === 0) return null;
-  const [undo, redo, startOver] = commands;
-  const isUnused = undo.whyNot !== null && redo.whyNot !== null;
+  const [undo, redo] = commands;
+  if (undo.whyNot !== null && redo.whyNot !== null) return null;
   return (
     <div className={styles.buttons}>
-      <Button
-        {...propsOf(undo)}
-        className={isUnused ? styles.unused : undefined}
-        aria-keyshortcuts="Control+Z Meta+Z"
-      >
+      <Button {...propsOf(undo)} aria-keyshortcuts="Control+Z Meta+Z">
         <Undo2 size={16} aria-hidden />
         <span className={styles.word}>{t('undo.undo')}</span>
       </Button>
@@ -49,21 +41,11 @@ export function UndoButtons() {
           <Redo2 size={16} aria-hidden />
         </Button>
       )}
-      {undo.whyNot === null && (
-        <Button {...propsOf(startOver)} className={styles.wide}>
-          {startOver.name}
-        </Button>
-      )}
-      {undo.whyNot !== null && canShrink && (
-        <Button look="quiet" className={styles.wide} onClick={openOneServer}>
-          {t('undo.oneServer')}
-        </Button>
-      )}
     </div>
   );
 }
 
-/** The same commands in the top bar's menu, because a narrow bottom bar has room only for Undo. */
+/** Redo and the ways to start over, for the top bar's menu. */
 export function UndoItems() {
   const t = useT();
   const [, ...commands] = useUndoCommands();

@@ -1,5 +1,5 @@
 import { Copy } from 'lucide-react';
-import { useEffect, useRef, useState } from 'react';
+import { useState } from 'react';
 import { useT } from '../../shared/language/useT.ts';
 import type { SettingsView } from '../../../../model/protocol/SettingsView.ts';
 import { canRepeat, useBehaviour } from '../../../store/behaviourOf.ts';
@@ -10,7 +10,6 @@ import { inputsOfBranch, useRun } from '../../../store/run.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { IconButton } from '../../../ui/IconButton.tsx';
-import { SETTINGS_BUTTON_ID } from '../../shared/controls/SettingsButton.tsx';
 import { mainSettings } from '../../shared/labels/mainSettings.ts';
 import { SettingRow } from './SettingRow.tsx';
 import styles from './Settings.module.css';
@@ -31,16 +30,12 @@ function SettingList({ view }: { readonly view: SettingsView }) {
   const { settingsNote } = useBehaviour();
   const [search, setSearch] = useState('');
   const [showsAll, setShowsAll] = useState(false);
-  const section = useRef<HTMLElement>(null);
-  useEffect(() => {
-    if (document.activeElement?.id === SETTINGS_BUTTON_ID) section.current?.focus();
-  }, []);
   const words = search.toLowerCase().split(' ').filter(Boolean);
   const main = mainSettings(view.settings);
   const listed = showsAll || words.length > 0 ? [...new Set([...main, ...view.settings])] : main;
   const shown = listed.filter(({ name }) => words.every((word) => name.includes(word)));
   return (
-    <section ref={section} className={styles.settings} aria-label={t('settings.tab')} tabIndex={-1}>
+    <section className={styles.settings} aria-label={t('settings.tab')}>
       <div className={styles.list}>
         <p className={styles.note}>{t(settingsNote)}</p>
         <input

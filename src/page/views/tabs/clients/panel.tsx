@@ -8,7 +8,7 @@ const Clients = lazyComponent(() => import('./Clients.tsx').then((part) => part.
 export const panel: Panel = {
   name: 'clients',
   tab: 'Clients',
-  place: { at: 'centre', key: '5' },
+  place: { at: 'centre', key: '5', isInMenu: true },
   isTall: true,
   // A live run keeps the tab, because it explains why real clients are not charted.
   isFor: (run) => run.isLive || hasClientData(run),

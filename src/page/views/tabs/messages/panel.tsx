@@ -6,7 +6,7 @@ const Messages = lazyComponent(() => import('./Messages.tsx').then((part) => par
 export const panel: Panel = {
   name: 'messages',
   tab: 'Messages',
-  place: { at: 'centre', key: '6' },
+  place: { at: 'centre', key: '6', isInMenu: true },
   render: () => <Messages />,
   isTall: true,
   hasControls: true,

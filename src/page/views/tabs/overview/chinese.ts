@@ -3,8 +3,7 @@ import type { english } from './english.ts';
 
 export const chinese: Translated<typeof english> = {
   tab: '总览',
-  sliders: '调节参数',
-  subject: '显示',
+  subject: '卡片内容',
   subject_automatic: '自动选择卡片内容',
   subject_writes: '显示复制和故障转移',
   subject_keys: '显示键和值',

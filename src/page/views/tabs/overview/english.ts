@@ -1,7 +1,6 @@
 export const english = {
   tab: 'Overview',
-  sliders: 'Sliders',
-  subject: 'Show',
+  subject: 'Show on the cards',
   subject_automatic: 'Choose the cards’ subject automatically',
   subject_writes: 'Show replication and failover',
   subject_keys: 'Show keys and values',

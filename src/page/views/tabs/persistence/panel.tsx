@@ -8,7 +8,7 @@ const Persistence = lazyComponent(() =>
 export const panel: Panel = {
   name: 'disk',
   tab: 'Persistence',
-  place: { at: 'centre', key: '8' },
+  place: { at: 'centre', key: '8', isInMenu: true },
   isTall: true,
   render: () => <Persistence />,
 };

@@ -25,6 +25,7 @@ import {
 import { QUESTION_RULE } from '../../../store/maskingRules.ts';
 import { useExport } from '../../shared/passwords/useExport.tsx';
 import { copyLink } from '../../../store/clipboard.ts';
+import { useHasTopBar } from '../../shared/runData/useHasTopBar.ts';
 import { usePausedRun } from '../../shared/runData/usePausedRun.ts';
 
 /** Browsers limit how often the address can change, so it is not updated while the user types. */
@@ -44,6 +45,7 @@ function OpenPage({ question }: { readonly question: Question }) {
   const t = useT();
   const experiment = useManyRuns((state) => state.experiment);
   const answer = useRef<HTMLDivElement>(null);
+  const hasTopBar = useHasTopBar();
   usePausedRun();
   useAddress(question, experiment?.many.question === question);
   useEffect(() => keepPoolWarm(), []);
@@ -54,14 +56,16 @@ function OpenPage({ question }: { readonly question: Question }) {
   const bar = (
     <>
       <span className={styles.deployment}>{describeDeployment(t, question)}</span>
-      <Button onClick={() => copying.start(question)}>{t('runs.copyLink')}</Button>
+      <Button data-shares-page onClick={() => copying.start(question)}>
+        {t('runs.copyLink')}
+      </Button>
       <ExportMenu question={question} answer={answer} onSave={saving.start} />
       {copying.dialog}
       {saving.dialog}
     </>
   );
   return (
-    <WholePage title={t('runs.title')} onClose={leaveDialog} bar={bar}>
+    <WholePage title={t('runs.title')} onClose={leaveDialog} bar={bar} isBelowTopBar={hasTopBar}>
       <div className={styles.both}>
         <QuestionForm question={question} />
         <section className={styles.right} aria-label={t('runs.answer')}>

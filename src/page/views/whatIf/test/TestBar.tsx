@@ -46,7 +46,11 @@ export function TestBar({ test }: { readonly test: Test }) {
         </span>
       )}
       <span className={styles.hint}>{t('test.hint')}</span>
-      <Button whyNot={linkOfTest(test) === null ? t('test.noLink') : null} onClick={copy}>
+      <Button
+        data-shares-page
+        whyNot={linkOfTest(test) === null ? t('test.noLink') : null}
+        onClick={copy}
+      >
         {t('runs.copyLink')}
       </Button>
       <PasteDialog isOpen={isPasting} onClose={() => setPasting(false)} />

@@ -46,7 +46,7 @@ function OpenPage() {
   const shown = isHidden ? null : test;
   useLayoutEffect(() => void prepareTest(), []);
   return (
-    <Sheet label={t('topbar.test')} className="" isLarge={useIsPresenting()} onClose={close}>
+    <Sheet label={t('topbar.place_test')} className="" isLarge={useIsPresenting()} onClose={close}>
       {!isLive && <PausedRun />}
       <div className={styles.bar}>
         {shown && <TestBar test={shown} />}

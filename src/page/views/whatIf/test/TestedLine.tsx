@@ -15,7 +15,7 @@ export function TestedLine() {
   if (test === undefined) return null;
   const count = findingsOf(test)?.length ?? 0;
   return (
-    <section className={styles.line} aria-label={t('topbar.test')}>
+    <section className={styles.line} aria-label={t('topbar.place_test')}>
       <span className={styles.subject}>{describeSubject(t, test, t('test.testedRun'))}</span>
       {test.columns[0]?.run.isBroken && <span data-bad>{t('test.brokenRun')}</span>}
       <Button onClick={() => openDialog('test')}>{t('test.backToTest', { count })}</Button>

@@ -56,7 +56,7 @@ export function ConsoleView({ extra }: { readonly extra?: ReactNode }) {
   return (
     <Terminal terminal={1} head={head}>
       <Log terminal={1} label={t('console.log')} consolePrompt={promptOf(cards[node])}>
-        <Welcome endpoint={`${cards[0]?.ip}:${cards[0]?.port}`} />
+        <Welcome endpoint={`${cards[node]?.ip}:${cards[node]?.port}`} />
       </Log>
       <ConsoleInput prompt={promptOf(cards[node])} />
     </Terminal>

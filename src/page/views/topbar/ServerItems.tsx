@@ -9,9 +9,8 @@ import { serverOfRun } from '../../store/chosenServer.ts';
 import { commonServer } from '../../store/nodeServers.ts';
 import { notify } from '../../store/notices.ts';
 import { useRun } from '../../store/run.ts';
-import { Button } from '../../ui/Button.tsx';
-import { DropItem, DropMenu } from '../../ui/DropMenu.tsx';
-import styles from './TopBar.module.css';
+import { DropHead, DropItem, DropSub } from '../../ui/DropMenu.tsx';
+import { describeServer } from './DeploymentMenu.tsx';
 
 /** The line that says what each server changes in a failover. */
 const ABOUT: Readonly<Record<ServerName, StringKey>> = {
@@ -23,32 +22,15 @@ const ABOUT: Readonly<Record<ServerName, StringKey>> = {
   'valkey-9.1': 'topbar.aboutValkey91',
 };
 
-/** Shows which server the nodes run now, and replays the run from its start on another one. */
-export function ServerMenu() {
+/** The submenu that names the server that the nodes run now, and replays the run on another one. */
+export function ServerItems() {
   const t = useT();
   const server = useRun(serverOfRun);
-  const isLive = useRun((run) => run.isLive);
   const current = useRun(commonServer);
-  const label = current === null ? t('topbar.serverMixed') : SERVER_LABELS[current];
-  const isOpen = useRun((run) => run.setup !== null);
-  // The server is unknown while a saved run or a link is being opened.
-  if (!isOpen) return null;
-  if (isLive)
-    return (
-      <Button look="quiet" className={styles.server} whyNot={t('topbar.serverOfBridge')}>
-        {label}
-      </Button>
-    );
+  const name = useRun((run) => describeServer(t, run));
   return (
-    <DropMenu
-      look="quiet"
-      align="start"
-      className={styles.server}
-      label={`${t('topbar.server')}: ${label}`}
-      head={t(current === server ? 'topbar.serverWhy' : 'topbar.serverAtStart')}
-      trigger={label}
-      hasChevron
-    >
+    <DropSub title={t('topbar.serverNamed', { name })}>
+      <DropHead>{t(current === server ? 'topbar.serverWhy' : 'topbar.serverAtStart')}</DropHead>
       {SERVER_NAMES.map((one) => (
         <DropItem
           key={one}
@@ -60,7 +42,7 @@ export function ServerMenu() {
           {SERVER_LABELS[one]}
         </DropItem>
       ))}
-    </DropMenu>
+    </DropSub>
   );
 }
 
