@@ -71,7 +71,7 @@ test('the tour loses a write, and builds, loads, breaks, rewinds and shares a cl
   await ui.waitForClock(page, (await ui.clockOf(page)) + 2);
   await ui.pause(page);
   const killedAtS = await ui.clockOf(page);
-  await button('Kill a node').click();
+  await ui.buttonOf(ui.faultsOf(page), new RegExp(`^${named('Kill')}`)).click();
   await ui.chooseItem(page, /^Kill A(?![A-Z/])/);
   await ui.play(page);
   await expect(ui.nodeOf(page, 'A/1')).toContainText('master', SLOW);
@@ -112,6 +112,6 @@ test('the tour loses a write, and builds, loads, breaks, rewinds and shares a cl
   const svg = await ui.downloadedText(page, () =>
     page.getByRole('button', { name: 'Save as SVG' }).click(),
   );
-  expect([svg.includes('>A/1<'), svg.includes('Kill a node')]).toEqual([true, false]);
+  expect([svg.includes('>A/1<'), svg.includes('More faults')]).toEqual([true, false]);
   expect([...unused]).toEqual([]);
 });
