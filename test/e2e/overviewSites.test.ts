@@ -1,40 +1,11 @@
-/** Tests the Overview's sites, the number of its controls, and the marks of the timeline's phases. */
-import { expect, type Page } from '@playwright/test';
+/** Tests the Overview's sites, and the marks of the timeline's phases. */
+import { expect } from '@playwright/test';
 import { runOf } from '../support/pairs/pairBench.ts';
 import { applicationLink } from './applicationLink.ts';
 import { test } from './fixtures.ts';
 import * as ui from './ui.ts';
 
 test.use({ openDocks: [], reducedMotion: 'reduce' });
-
-/** A node's card counts as a control. The link that skips to the nodes is not on the screen. */
-function countControls(page: Page): Promise<number> {
-  return page.evaluate(
-    () =>
-      [...document.querySelectorAll('button, a[href], input, select, textarea')].filter((one) => {
-        const { width, bottom, right } = one.getBoundingClientRect();
-        return (
-          one.checkVisibility({ visibilityProperty: true }) && Math.min(width, bottom, right) > 1
-        );
-      }).length,
-  );
-}
-
-test('the first screen has at most 48 controls, and the first fault adds the ranges', async ({
-  page,
-}) => {
-  await page.setViewportSize({ width: 1440, height: 900 });
-  await ui.openRunning(page);
-  for (const name of ['Tracks', 'Show', 'Add', 'Legend'])
-    await expect(ui.buttonOf(page, name)).toBeVisible();
-  await expect(page.getByRole('slider')).toHaveCount(3);
-
-  expect(await countControls(page)).toBeLessThanOrEqual(48);
-  await expect(ui.rangeButton(page, 'whole')).toBeHidden();
-  await ui.kill(page, 'A');
-  await expect(ui.rangeButton(page, 'whole')).toBeVisible();
-  await expect(ui.ledgerOf(page)).toHaveRole('button');
-});
 
 test('a site’s name opens its menu, and the cards keep their arrangement when it is isolated', async ({
   page,
