@@ -5,7 +5,7 @@ import { useT } from '../views/shared/language/useT.ts';
 import { EMBEDDING } from '../store/embedding.ts';
 import { layoutOf, challengeOf, useLesson } from '../store/lesson/lesson.ts';
 import { editedLessonStore } from '../store/lessonEditor/editedLesson.ts';
-import { useLayout } from '../store/layout.ts';
+import { useLayout, usePlace } from '../store/layout.ts';
 import { useRun } from '../store/run.ts';
 import { lazyComponent, onDemandComponent } from '../ui/lazy.tsx';
 import { useIsNarrow } from '../ui/useMedia.ts';
@@ -94,6 +94,7 @@ export function App({ onRestart }: { readonly onRestart: () => void }) {
   const isNarrow = useIsNarrow();
   const isPresenting = useIsPresenting();
   const hasTopBar = useHasTopBar();
+  const isCovered = usePlace() !== 'play' && hasTopBar;
   useEffect(() => {
     document.documentElement.toggleAttribute('data-presenting', isPresenting);
   }, [isPresenting]);
@@ -138,7 +139,7 @@ export function App({ onRestart }: { readonly onRestart: () => void }) {
           <WorkNotice />
           {isInChallenge && phase === 'running' && <AttemptNotice />}
         </Boundary>
-        <main id="main" className={styles.main} tabIndex={-1}>
+        <main id="main" className={styles.main} tabIndex={-1} inert={isCovered}>
           {phase === 'running' && (
             <Boundary>
               <Running isNarrow={isNarrow} />

@@ -46,7 +46,7 @@ export function TopBar({ line, isNarrow }: TopBarProps) {
           <UndoButtons />
         </div>
       )}
-      {line}
+      <div inert={!isInPlay}>{line}</div>
     </header>
   );
 }
