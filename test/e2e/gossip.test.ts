@@ -224,7 +224,10 @@ test('a lost vote ends in a cross, and the panel does not deny that it can be lo
 });
 
 test('a healthy large cluster shows its heartbeats', async ({ page }) => {
-  const setup = expandSetup({ ...DEFAULT_SETUP, masters: 35 });
+  const setup = expandSetup({
+    ...DEFAULT_SETUP,
+    topology: { ...DEFAULT_SETUP.topology, masters: 35 },
+  });
   await page.goto(`./#${applicationLink({ ...setup, settled: true }, 1, [])}?tab=gossip`);
   const traffic = page.getByTestId('bus-traffic');
 
