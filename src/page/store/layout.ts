@@ -181,10 +181,8 @@ export function tracksOfPanels(panels: readonly string[]): readonly TrackName[] 
 }
 
 function recallTimeline(): Pick<LayoutState, 'tracks' | 'isTimelineExpanded'> {
-  if (EMBEDDING !== null) {
-    const tracks = tracksOfPanels(EMBEDDING.panels);
-    return { tracks, isTimelineExpanded: tracks.length > 0 };
-  }
+  const embedded = EMBEDDING && tracksOfPanels(EMBEDDING.panels);
+  if (embedded) return { tracks: embedded, isTimelineExpanded: embedded.length > 0 };
   if (recall('tracks') === null && recallSome('openDocks', ['lanes']).length > 0) {
     const tracks = tracksOfPanels(['timeline', 'phases']);
     remember('tracks', tracks);
@@ -192,10 +190,8 @@ function recallTimeline(): Pick<LayoutState, 'tracks' | 'isTimelineExpanded'> {
     return { tracks, isTimelineExpanded: true };
   }
   const tracks = recallSome('tracks', TRACKS);
-  return {
-    tracks,
-    isTimelineExpanded: (recall('isTimelineExpanded') ?? tracks.length > 0) === true,
-  };
+  const isExpanded = recall('isTimelineExpanded') ?? tracks.length > 0;
+  return { tracks, isTimelineExpanded: isExpanded === true };
 }
 
 function recallDocks(): Pick<LayoutState, 'openDocks' | 'workbenchPart'> {

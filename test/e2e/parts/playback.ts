@@ -2,10 +2,11 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { TimedInput } from '../../../src/model/protocol/WorldInput.ts';
 import { like, t } from '../strings.ts';
-import { byExactName, byRole, byTestId, chooseItem, menuItemOf } from './controls.ts';
+import { buttonOf, byExactName, byRole, byTestId, chooseItem, menuItemOf } from './controls.ts';
 import { firstNodeOf, meshOf } from './picture.ts';
 
 export const clockLabelOf = byTestId('clock');
+export const presenterMenuButton = byRole('button', t('topbar.presenterMenu'));
 export const playerOf = byTestId('player');
 export const runNameOf = byTestId('run-name');
 export const anyPlayButton = byRole('button', /^Play(?!ground)/);
@@ -81,7 +82,7 @@ export function speedUp(page: Page): Promise<void> {
 
 /** The player's Play button. An embedded run has a second one until it starts. */
 export function playButton(page: Page): Locator {
-  return playerOf(page).getByRole('button', { name: t('topbar.play'), exact: true });
+  return buttonOf(playerOf(page), /^Play$/);
 }
 
 export async function play(page: Page): Promise<void> {

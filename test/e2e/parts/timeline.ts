@@ -4,12 +4,15 @@ import type { TrackName } from '../../../src/page/store/layout.ts';
 import { like, t } from '../strings.ts';
 import { buttonOf, byExactName, byRole, bySelector, byTestId, menuOf } from './controls.ts';
 import { rowOf } from './sidePanel.ts';
+import { command } from './topBar.ts';
 
 export const timelineOf = byTestId('failover-timeline');
 export const cursorOf = byRole('slider', t('failover.cursor'));
 export const tracksButton = byRole('button', t('timeline.tracks'));
 export const phasesOf = byTestId('phases');
 export const detectionOf = bySelector('[data-bar="detect"]');
+/** The name in the detection's bar. The middle of the bar may have the timeout's button. */
+export const detectionNameOf = bySelector('[data-bar="detect"] > [data-hue]');
 export const agreementOf = bySelector('[data-phase="agree"]');
 export const agreementRowOf = byRole('row', /^Agreement/);
 export const detailsTrackOf = byExactName('region', t('timeline.track_details'));
@@ -17,7 +20,14 @@ export const eventsOf = byRole('list', 'Events');
 export const eventFilterOf = byRole('searchbox', 'Filter events');
 
 export const expandTimelineButton = byRole('button', t('timeline.expand'));
+export const delaySliderOf = byRole('slider', t('overview.delay'));
 export const timeoutButton = byRole('button', like('failover.timeoutShort'));
+
+/** Opens the timeout's slider through the search, which offers it before the first fault too. */
+export async function openTimeoutSlider(page: Page): Promise<Locator> {
+  await command(page, t('timeline.changeTimeout'));
+  return page.getByRole('dialog', { name: t('timeline.changeTimeout') }).getByRole('slider');
+}
 
 /** Shows the timeline's header and its added tracks, unless they are shown already. */
 export async function expandTimeline(page: Page): Promise<void> {
@@ -73,3 +83,5 @@ export async function showWholeRun(page: Page): Promise<void> {
   await page.getByRole('menuitemcheckbox', { name: t('failover.mode_whole') }).click();
   await expect(menuOf(page)).toBeHidden();
 }
+
+export const plotButton = byRole('button', /^Plot/);

@@ -43,6 +43,8 @@ export function aftermathOf(
   return {
     lastUs: times.reduce((last, atUs) => (atUs < nextUs ? Math.max(last, atUs) : last), -1),
     isOngoing: nextUs === Infinity && (now === 'failing' || now === 'atRisk'),
+    // An outage that goes on after the heal must stay in view.
+    awaitsHeal: heals.includes(Infinity) || (heals.length > 0 && now !== 'failing'),
   };
 }
 

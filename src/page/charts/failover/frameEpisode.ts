@@ -11,7 +11,7 @@ const AFTER = 0.26;
  */
 const GROWTH = 1.5;
 const SPAN_MIN_US = 1_000;
-/** What follows a promotion widens the range only up to this factor or this length, so that the phases stay readable. */
+/** A late heal widens the range only up to this factor or this length, so that the phases stay readable. */
 const AFTERMATH_MAX = { factor: 3, us: 12_000_000 };
 
 /** The later events that the timeline must show together with a failover. */
@@ -20,6 +20,8 @@ export interface Aftermath {
   readonly lastUs: number;
   /** Whether the problem is still going on, so that the range must include the present. */
   readonly isOngoing: boolean;
+  /** Whether these events depend on the end of a network fault, which may come much later. */
+  readonly awaitsHeal?: boolean;
 }
 
 const NO_AFTERMATH: Aftermath = { lastUs: -1, isOngoing: false };
@@ -27,17 +29,15 @@ const NO_AFTERMATH: Aftermath = { lastUs: -1, isOngoing: false };
 export function frameEpisode(
   episode: Episode,
   nowUs: number,
-  { lastUs, isOngoing }: Aftermath = NO_AFTERMATH,
+  { lastUs, isOngoing, awaitsHeal = false }: Aftermath = NO_AFTERMATH,
 ): TimeView {
   const originUs = originOf(episode);
   const isOpen = episode.endUs < 0;
   let spanUs = isOpen
     ? episode.startUs - originUs + openSpanUs(episode, nowUs)
     : Math.max(SPAN_MIN_US, episode.endUs - originUs);
-  const limitUs =
-    isOpen && !episode.isReplaced
-      ? Infinity
-      : Math.max(spanUs * AFTERMATH_MAX.factor, AFTERMATH_MAX.us);
+  const isLimited = awaitsHeal && (!isOpen || episode.isReplaced);
+  const limitUs = isLimited ? Math.max(spanUs * AFTERMATH_MAX.factor, AFTERMATH_MAX.us) : Infinity;
   if (!isOngoing) spanUs = Math.max(spanUs, lastUs - originUs);
   else while (originUs + spanUs < nowUs) spanUs *= GROWTH;
   spanUs = Math.min(spanUs, limitUs);

@@ -15,7 +15,7 @@ import { layoutOf, isLessonOpen, useLesson } from '../../store/lesson/lesson.ts'
 import { isOutOfService, isClusterRun, useRun } from '../../store/run.ts';
 import { isRepair } from '../../../analysis/runs/headline/repairs.ts';
 import { useSlowMotion } from '../../store/time/slowMotion.ts';
-import { useMedia } from '../../ui/useMedia.ts';
+import { useIsNarrow, useMedia } from '../../ui/useMedia.ts';
 import { lazyComponent, onDemandComponent } from '../../ui/lazy.tsx';
 import { useLasts } from '../../ui/useLasts.ts';
 import { BySize } from '../shared/largeCluster/BySize.tsx';
@@ -37,6 +37,7 @@ import { useCanPlot } from '../../store/manyRuns/useCanPlot.ts';
 import { HelpedOffer } from './HelpedOffer.tsx';
 import { Invitation } from './Invitation.tsx';
 import { Replays } from './Replays.tsx';
+import { startLossReplay } from './minute/startGuides.ts';
 import { MinuteOffer } from './minute/MinuteOffer.tsx';
 
 const LearnOffer = lazyComponent(() => import('./LearnOffer.tsx').then((part) => part.LearnOffer));
@@ -242,6 +243,7 @@ function HeadlineSentence() {
       {isOperating && !isInLesson && <OperationButtons />}
       {!rollout && !isOperating && failover?.outcome === 'won' && <Replays failover={failover} />}
       {!rollout && !isOperating && <HelpedOffer />}
+      <LossOffer />
       <PlotOffer />
       {isTestReplay && <FailedTestActions />}
       {isLeft && <LearnOffer />}
@@ -251,6 +253,16 @@ function HeadlineSentence() {
         <Action rank="extra" label={t('headline.advice')} onSelect={showTimelineDetails} />
       )}
     </Row>
+  );
+}
+
+/** The player of a phone has no room for the status, which replays a lost write. */
+function LossOffer() {
+  const t = useT();
+  const count = useRun((run) => run.summary?.ledger.lost ?? 0);
+  if (!useIsNarrow() || count === 0) return null;
+  return (
+    <Action rank="extra" label={t('headline.offerWhy', { count })} onSelect={startLossReplay} />
   );
 }
 

@@ -4,6 +4,7 @@ import { FrameHeader } from '../../../model/protocol/Frame.ts';
 import { onTick } from '../../store/link/frameLoop.ts';
 import { frames } from '../../store/link/link.ts';
 import { useRun } from '../../store/run.ts';
+import { isSlowerThanRealTime } from '../../store/time/isSlowerThanRealTime.ts';
 import { isPast } from '../../store/time/toNow.ts';
 import { LiveText } from '../../ui/LiveText.tsx';
 import styles from './Player.module.css';
@@ -16,6 +17,7 @@ import { useIsStepping } from '../../store/time/step.ts';
 export function Clock() {
   const t = useT();
   const isBack = useRun(isPast);
+  const isSlow = useRun(isSlowerThanRealTime);
   const isFine = useRun(
     ({ transport }) => !transport.playing || (transport.speed > 0 && transport.speed < 0.1),
   );
@@ -26,9 +28,7 @@ export function Clock() {
       role="timer"
       aria-label={t('topbar.clock')}
       data-testid="clock"
-      data-past={isBack || undefined}
       data-microseconds={stepUs === 1 || undefined}
-      title={isBack ? t('topbar.lookingBack') : undefined}
     >
       <LiveText
         className={styles.time}
@@ -36,7 +36,8 @@ export function Clock() {
         everyMs={50}
         read={() => formatClock(frames.latest?.header[FrameHeader.nowUs] ?? 0, stepUs)}
       />
-      {isBack && <span className="visually-hidden">{t('topbar.lookingBack')}</span>}
+      {isBack && <span className={styles.caption}>{t('topbar.lookingBack')}</span>}
+      {isSlow && !isBack && <span className={styles.caption}>{t('topbar.slow')}</span>}
     </span>
   );
 }

@@ -41,10 +41,10 @@ export function Player({ look, isExpanded = look === 'full', onToggle }: PlayerP
   };
   return (
     <section className={styles.player} aria-label={t('topbar.player')} data-testid="player">
-      <div className={styles.parts} data-player={look}>
+      <div className={styles.parts} data-player={look} data-expanded={isExpanded || undefined}>
         <Playback />
         <div className={styles.timeline}>
-          <Timeline look={look} />
+          {(look === 'full' || !isExpanded) && <Timeline look={look} />}
           {isTimeoutOpen && <TimeoutPopover />}
         </div>
         <div className={styles.status}>{hasStatus && <RunStatus hasTotal={look === 'full'} />}</div>

@@ -3,7 +3,6 @@ import { useT, type T } from '../shared/language/useT.ts';
 import { setSpeed } from '../../store/actions.ts';
 import { useShownTest } from '../../store/challenge/shownTest.ts';
 import { useRun } from '../../store/run.ts';
-import { isSlowerThanRealTime } from '../../store/time/isSlowerThanRealTime.ts';
 import { DropHead, DropItem, DropMenu, DropRule } from '../../ui/DropMenu.tsx';
 import { SPEEDS, speedText } from './speedScale.ts';
 import { StepItems } from './StepItems.tsx';
@@ -25,7 +24,6 @@ export function SpeedMenu() {
   const pace = useRun(({ transport: { behind, playing, pace: reached } }) =>
     behind && playing ? Math.max(0.001, Number(reached.toPrecision(2))) : null,
   );
-  const isSlow = useRun(isSlowerThanRealTime);
   if (isTesting) return null;
   const motion = isReal ? speedText(1) : t(isQuick ? 'topbar.quickMotion' : 'topbar.slowMotion');
   const wanted = speed === null ? motion : describeSpeed(t, speed);
@@ -36,7 +34,6 @@ export function SpeedMenu() {
         {pace === null ? wanted : speedText(pace)}
       </span>
       <ChevronDown size={14} aria-hidden />
-      {isSlow && <span className="visually-hidden">{t('topbar.slow')}</span>}
     </>
   );
   return (

@@ -158,28 +158,13 @@ export function readTimeline(summary: RunSummary, options: TimelineOptions): Tim
   const view = visible === framed?.view ? visible : rowsRange(visible);
   const trace = traceStore.getState().list;
   const seconds = knownSeconds();
-  const facts = {
-    t,
-    summary,
-    model,
-    view,
-    episode,
-    isNarrow,
-    cursorUs,
-    seconds,
-    trace,
-    isBrief: look === 'player',
-  };
+  const isBrief = look === 'player';
+  const facts = { t, summary, model, view, episode, isNarrow, cursorUs, seconds, trace, isBrief };
   const load = hasLoad && part === null ? chooseLoadTracks(facts, ROW_COUNTS[look]) : [];
-  const hasContext = load.length === 0 && look !== 'lesson' && look !== 'bar';
-  const context = hasContext ? contextRows(facts, tracks) : [];
-  const usual = part
-    ? rolloutRows(facts, part, episodes, look)
-    : defaultRows(facts, look, tracks, context);
-  const rows =
-    load.length === 0 || options.add
-      ? usual
-      : { ...usual, ...rowsBesideLoad(facts, ROW_COUNTS[look]) };
+  const context = load.length === 0 ? contextRows(facts, look, tracks) : [];
+  const usual = part ? rolloutRows(facts, part, look) : defaultRows(facts, look, tracks, context);
+  const hasUsual = load.length === 0 || options.add;
+  const rows = hasUsual ? usual : { ...usual, ...rowsBesideLoad(facts, ROW_COUNTS[look]) };
   const hasDrops = tracks.includes('requests') && summary.clients.ok > 0 && part === null;
   return {
     mode,
@@ -228,17 +213,12 @@ function framedPart(part: RolloutPart, { availability, nowUs }: RunSummary): Fra
   return { startUs: part.rollout.startedAtUs, endUs: part.endUs, view };
 }
 
-function rolloutRows(
-  facts: LaneFacts,
-  part: RolloutPart,
-  episodes: readonly Episode[],
-  look: TimelineLook,
-): TimelineRows {
+function rolloutRows(facts: LaneFacts, part: RolloutPart, look: TimelineLook): TimelineRows {
   const all =
     ROW_COUNTS[look] === 1 ? [] : [...rolloutNodeRows(facts, part), ...networkRows(facts)];
   const nodes = look === 'player' ? latestSteps(facts, part) : all;
   const hasRoom = look === 'full' && nodes.length + facts.summary.shards.length <= ROLLOUT_ROWS_MAX;
-  const requests = rolloutWriteRows(facts, episodes, !hasRoom);
+  const requests = rolloutWriteRows(facts, facts.summary.episodes, !hasRoom);
   return { nodes, requests, added: [], replicas: [] };
 }
 
@@ -288,9 +268,13 @@ function defaultRows(
   return { ...none, requests, nodes: causes.slice(0, Math.max(0, free)) };
 }
 
-function contextRows(facts: LaneFacts, tracks: readonly TrackName[]): readonly LaneRow[] {
+function contextRows(
+  facts: LaneFacts,
+  look: TimelineLook,
+  tracks: readonly TrackName[],
+): readonly LaneRow[] {
   const { episode } = facts;
-  if (episode === null) return [];
+  if (episode === null || look === 'lesson' || look === 'bar') return [];
   return [
     ...(tracks.includes('migrations') ? [] : migrationRowsAtFault(facts, episode)),
     ...promotionRows(facts, episode),

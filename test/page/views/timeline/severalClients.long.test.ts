@@ -35,6 +35,25 @@ test('the headline names the client that fails, with the length of its own outag
   );
 });
 
+test('the player has a row for each side, and only the old master’s side has the lost writes', () => {
+  const { requests } = timelineOf(healed(), undefined, { look: 'player' });
+  const lossesOf = ({ spans }: (typeof requests)[number]) =>
+    spans.filter(({ look, fromUs, toUs }) => look === 'lost' && toUs - fromUs > 100_000);
+
+  expect(requests.map(({ title }) => title)).toEqual(['Client 1', 'Client 2']);
+  expect(requests.map((row) => lossesOf(row).length)).toEqual([1, 0]);
+  expect(requests[1]?.spans.at(-1)?.labels).toContain('accepted by A/1');
+});
+
+test('a heal after a minute leaves the timeline on the phases', () => {
+  const run = isolated().to(65_000).give({ type: 'link.heal', fault: 'all' }).to(80_000);
+  const { startUs = 0, endUs = 0, view } = timelineOf(run).framed ?? {};
+
+  expect((endUs - startUs) / ((view?.toUs ?? Infinity) - (view?.fromUs ?? 0))).toBeGreaterThan(
+    0.15,
+  );
+});
+
 test('each client has its own outage, the failover ends with the majority, and the lost writes have a band', () => {
   const { requests, marks } = timelineOf(healed());
   const [shard, second] = requests;

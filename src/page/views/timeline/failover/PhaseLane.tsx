@@ -16,7 +16,7 @@ import styles from './PhaseLane.module.css';
 import { formatLength, type PhaseRow } from './phaseRows.ts';
 import rows from './Rows.module.css';
 import { period } from './Rows.tsx';
-import { TimeoutButton, type Timeout } from './TimeoutButton.tsx';
+import { TimeoutButton, type NamedTimeout } from './TimeoutButton.tsx';
 
 /** The marks with which the picture shows the events of these phases. */
 const MARKS: Readonly<Record<string, string>> = {
@@ -41,7 +41,7 @@ interface PhaseLaneProps {
   /** Whether the row has only names and lengths, and no line above the bars. */
   readonly isBrief?: boolean;
   /** The timeout that the detection phase names, with a button that opens its slider. */
-  readonly timeout?: Timeout | null;
+  readonly timeout?: NamedTimeout | null;
 }
 
 /** The phases of a failover in one row. A phase that is too short for its name has it above its bar. */

@@ -5,13 +5,13 @@ import { useT } from '../../shared/language/useT.ts';
 import styles from './PhaseLane.module.css';
 import type { timeoutOf } from './phaseWords.ts';
 
-export type Timeout = ReturnType<typeof timeoutOf>;
+export type NamedTimeout = ReturnType<typeof timeoutOf>;
 
 const GAPS_EM = 0.8;
 const ICON_EM = 2;
 
 interface TimeoutButtonProps {
-  readonly timeout: Timeout;
+  readonly timeout: NamedTimeout;
   /** The room in the detection's bar. The button has the longest wording that fits. */
   readonly freeEm: number;
 }
@@ -32,6 +32,8 @@ export function TimeoutButton({ timeout, freeEm }: TimeoutButtonProps) {
       aria-label={whole}
       aria-haspopup="dialog"
       data-tip={t('timeline.changeTimeout')}
+      // The timeline would take the focus for its cursor.
+      onPointerDown={(event) => event.stopPropagation()}
       onClick={({ currentTarget }) => toggleTimeoutSlider(currentTarget)}
     >
       {fitting ?? <SlidersHorizontal size="1.1em" aria-hidden />}

@@ -8,9 +8,8 @@ import type { UnsafePeriod } from '../../../../model/protocol/Writes.ts';
 import { nameClients } from '../../../../text/sentences/headline/nameSide.ts';
 import { isIn } from '../../../charts/failover/laneSpans.ts';
 import type { LaneFacts } from './laneRows.ts';
-import { mayBeOldMaster } from './mayBeOldMaster.ts';
 
-export interface Side {
+export interface ClientSide {
   readonly title: string;
   /** One of the side's instances. */
   readonly instance: number;
@@ -19,9 +18,11 @@ export interface Side {
 }
 
 const SIDES_MAX = 3;
+/** The end of an outage and the first write after it are at most this far apart. */
+const FIRST_WRITE_US = 200_000;
 
-/** Returns no sides if all instances fared alike, or if there are too many to draw. */
-export function listSides({ t, summary, view, episode }: LaneFacts): readonly Side[] {
+/** Returns no sides if all instances fared alike, if there are too many to draw, or if it is unknown whose writes are unsafe. */
+export function listSides({ t, summary, view, episode }: LaneFacts): readonly ClientSide[] {
   if (episode === null) return [];
   const { availability, unsafeTimes, shards } = summary;
   const shown = outagesOf(summary).filter((one) => one.shard === episode.shard && isIn(one, view));
@@ -31,12 +32,23 @@ export function listSides({ t, summary, view, episode }: LaneFacts): readonly Si
     sides.set(key, [...(sides.get(key) ?? []), instance]);
   }
   if (sides.size < 2 || sides.size > SIDES_MAX) return [];
+  const isUnknown = (outage: Outage): boolean =>
+    outage.isOver &&
+    !endsOnNewMaster(outage, episode) &&
+    unsafeTimes.periods.some(
+      (period) => outageDuring(period, [outage]) && period.toUs > outage.toUs + FIRST_WRITE_US,
+    );
+  if (shown.some(isUnknown)) return [];
   return [...sides.values()].map((instances) => {
     const [instance = 0] = instances;
     const outages = availability.outages
       .filter((outage) => isOutageOf(instance, outage))
-      .map(({ instances: _, ...outage }) => outage);
-    const periods = unsafeTimes.periods.map((period) => untilSwitch(period, outages, episode));
+      .map(asOutageOfAll);
+    const periods = unsafeTimes.periods.map((period) => {
+      const outage = outageDuring(period, outages);
+      if (outage === undefined || !endsOnNewMaster(outage, episode)) return period;
+      return { ...period, toUs: Math.max(period.fromUs, outage.fromUs) };
+    });
     const clients = nameClients(instances, t);
     const { letter } = shards[episode.shard] ?? {};
     return {
@@ -55,20 +67,22 @@ export function listSides({ t, summary, view, episode }: LaneFacts): readonly Si
   });
 }
 
-/** A side that recovers on the new master has no part in the unsafe writes that the old one goes on accepting. */
-function untilSwitch(
-  period: UnsafePeriod,
-  outages: readonly Outage[],
-  episode: Episode,
-): UnsafePeriod {
-  const left = outages.find(
+/** Within a side, an outage affects all instances. */
+function asOutageOfAll(outage: Outage): Outage {
+  const { instances, ...ofAll } = outage;
+  return instances === undefined ? outage : ofAll;
+}
+
+/** Returns the outage that a side had while the unsafe writes of this period were accepted. */
+function outageDuring(period: UnsafePeriod, outages: readonly Outage[]): Outage | undefined {
+  return outages.find(
     ({ shard, fromUs, toUs }) =>
-      shard === period.shard &&
-      fromUs < period.toUs &&
-      toUs > period.fromUs &&
-      toUs === episode.outage?.toUs &&
-      episode.isReplaced &&
-      !mayBeOldMaster(episode, toUs),
+      shard === period.shard && fromUs < period.toUs && toUs > period.fromUs,
   );
-  return left === undefined ? period : { ...period, toUs: Math.max(period.fromUs, left.fromUs) };
+}
+
+/** Whether an outage ended with the first write on the new master. Its side then has left the old one. */
+function endsOnNewMaster({ toUs }: Outage, { source, isReplaced }: Episode): boolean {
+  if (!isReplaced || source.kind !== 'automatic') return false;
+  return Math.abs((source.failover.winnerWriteAtUs ?? Infinity) - toUs) < FIRST_WRITE_US;
 }
