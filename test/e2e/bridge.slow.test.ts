@@ -30,9 +30,9 @@ const test = base.extend<Attached>({
   ],
 });
 
-/** Checks that a top bar control is unavailable and shows the reason. */
+/** Checks that a control of the top bar or the player is unavailable and shows the reason. */
 async function expectWhyNot(page: Page, name: string | RegExp, reason: string): Promise<void> {
-  const button = ui.topBarOf(page).getByRole('button', { name });
+  const button = ui.topBarOf(page).or(ui.playerOf(page)).getByRole('button', { name });
   await expect(button).toHaveAttribute('aria-disabled', 'true');
   await button.focus();
   const tip = page.getByRole('tooltip').filter({ hasText: reason });

@@ -47,7 +47,7 @@ function locateControls(page: Page): Promise<Record<string, string>> {
 async function openWholePage(page: Page): Promise<void> {
   await ui.openCluster(page);
   await expect(ui.buttonOf(page, 'Follow one write')).toBeVisible();
-  await expect(page.getByRole('slider', { name: t('overview.delay') })).toBeVisible();
+  await expect(ui.delaySliderOf(page)).toBeVisible();
   await expect(ui.cursorOf(page)).toBeVisible();
   await page.evaluate(() => document.fonts.ready);
 }

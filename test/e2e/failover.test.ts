@@ -19,14 +19,14 @@ test('a master that its context menu kills is replaced, and the command palette 
   await expect(ui.nodeOf(page, 'B')).toContainText('replica of B/1, up');
 });
 
-test('the key that a button shows does what the button says, with or without a selection', async ({
+test('the shortcut of a button does what the button says, with or without a selection', async ({
   page,
 }) => {
   await ui.openPage(page);
-  await expect(ui.headlineBarOf(page).getByRole('button', { name: 'Kill A K' })).toBeVisible();
+  await expect(ui.killAButton(ui.headlineBarOf(page))).toHaveAttribute('aria-keyshortcuts', 'K');
   await page.keyboard.press('Escape');
   await expect(ui.nodeOf(page, 'A')).toHaveAttribute('aria-pressed', 'false');
-  await expect(ui.headlineBarOf(page).getByRole('button', { name: 'Kill A K' })).toBeVisible();
+  await expect(ui.killAButton(ui.headlineBarOf(page))).toHaveAttribute('aria-keyshortcuts', 'K');
   await page.keyboard.press('k');
 
   // Escape has also closed the side panel.

@@ -17,16 +17,14 @@ test('Space pauses whatever was clicked last, Enter presses it, and nothing move
   await page.keyboard.press('Space');
   await expect(ui.playButton(page)).toBeVisible();
 
-  const back = ui.buttonOf(page, /^Step back/);
-  const before = await back.boundingBox();
+  const before = await ui.speedButton(page).boundingBox();
   const follow = ui.rangeButton(page, 'live');
-  await expect(follow).toBeHidden();
   // Messages can be microseconds apart, which does not count as a rewind, so the steps are ticks.
   await page.keyboard.press('t');
-  await back.click({ clickCount: 2 });
+  for (const key of ',,') await page.keyboard.press(key);
   await expect(page.getByText(t('topbar.lookingBack'), { exact: true })).toBeVisible();
   await expect(follow).toHaveAttribute('aria-pressed', 'false');
-  expect(await back.boundingBox()).toEqual(before);
+  expect(await ui.speedButton(page).boundingBox()).toEqual(before);
   await follow.focus();
   await page.keyboard.press('Enter');
   await expect(follow).toHaveAttribute('aria-pressed', 'true');

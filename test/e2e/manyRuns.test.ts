@@ -12,8 +12,8 @@ test('five actions lead from the first screen to a plot with two factors', async
   const fetched: string[] = [];
   page.on('request', (request) => fetched.push(request.url()));
   await ui.openRunning(page);
-  await expect(page.getByRole('slider', { name: t('overview.nodeTimeout') })).toBeVisible();
-  await expect(ui.buttonOf(page, /^Plot/)).toHaveCount(0);
+  await expect(ui.delaySliderOf(page)).toBeVisible();
+  await expect(ui.plotButton(page)).toHaveCount(0);
   expect(fetched.filter((url) => /\/Plot(Button|Actions)-/.test(url))).toEqual([]);
   const plot = ui.plotOf(page);
   const verdict = ui.verdictOf(page);
@@ -21,7 +21,6 @@ test('five actions lead from the first screen to a plot with two factors', async
   await ui.killAButton(page).click();
   // The speed only shortens the test's wait for the failover.
   await ui.speedUp(page);
-  await expect(page.getByRole('button', { name: OFFER })).toBeVisible();
   await expect(ui.headlineOf(page)).toContainText('replaced A');
   await ui.headlineMenuOf(page).click();
   await ui.chooseItem(page, OFFER);

@@ -12,7 +12,7 @@ test('the buttons, the dots and a clicker step through the moments of a failover
 }) => {
   await ui.openCluster(page);
   const timeline = ui.timelineOf(page);
-  const previous = timeline.getByRole('button', { name: t('topbar.previousMoment') });
+  const previous = ui.playerOf(page).getByRole('button', { name: t('topbar.previousMoment') });
   await expect(timeline).toBeVisible();
   await expect(previous).toBeHidden();
   await ui.kill(page, 'A');

@@ -30,6 +30,7 @@ test('a failover stays on the timeline, with the outage that the headline report
 }) => {
   await ui.openAfterKill(page, 'A', 64);
 
+  await ui.expandTimeline(page);
   const timeline = ui.timelineOf(page);
   const [, outage = 'none'] =
     /an outage of ([\d.]+\ss)/.exec(await ui.headlineOf(page).innerText()) ?? [];

@@ -4,7 +4,13 @@ import type { TimedInput } from '../../src/model/protocol/WorldInput.ts';
 import type { ScenarioRun } from './linkTo.ts';
 import { joined, like } from './strings.ts';
 
-type ChartId = 'headline' | 'headline-bar' | 'slot-ownership' | 'picture' | 'failover-timeline';
+type ChartId =
+  | 'headline'
+  | 'headline-bar'
+  | 'ledger'
+  | 'slot-ownership'
+  | 'picture'
+  | 'failover-timeline';
 
 interface Moment {
   readonly atS: number;
@@ -61,11 +67,11 @@ export const OVERVIEW_RUNS: readonly OverviewRun[] = [
       {
         atS: 14,
         shows: {
-          'headline-bar': /at risk/,
+          ledger: /at risk/,
           'slot-ownership': like('cards.contested_other', { count: 5461 }),
         },
       },
-      { atS: 25, shows: { 'headline-bar': /\d+ writes lost/ } },
+      { atS: 25, shows: { ledger: /\d+ writes lost/ } },
     ],
   },
   {

@@ -28,6 +28,7 @@ test('a site’s name opens its menu, and the cards keep their arrangement when 
 
 test('the phases have the marks of suspicion, FAIL and the votes', async ({ page }) => {
   await ui.openAfterKill(page, 'A', 12);
+  await ui.expandTimeline(page);
   const marks = ui.phasesOf(page).locator('[data-mark]');
 
   for (const mark of ['suspicion', 'failure', 'vote'])

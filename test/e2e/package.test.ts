@@ -383,6 +383,7 @@ test("the link of a test's world opens its script and its failover in the page",
     await world.close();`;
 
   await ui.openPage(page, (await script('link.mjs', text)).trim().split('#')[1]);
+  await ui.expandTimeline(page);
   await expect(ui.ledgerOf(page)).toHaveText(/No writes lost\s*\(1 acknowledged\)/);
   await ui.toggleNodeList(page);
   await ui.expectFailover(page, 'A');

@@ -186,10 +186,10 @@ test('in a short window the timeline collapses, and still has the phases', async
   await expect(ui.phasesOf(page)).toBeInViewport();
   expect((await ui.pictureOf(page).boundingBox())?.height).toBeGreaterThan(360);
 
-  await ui.detectionOf(page).click();
+  await ui.detectionNameOf(page).click();
   await expect(ui.meshOf(page)).toBeVisible();
   await expect(ui.phasesOf(page)).toBeInViewport();
-  await ui.detectionOf(page).click();
+  await ui.detectionNameOf(page).click();
   await expect(page.getByRole('heading', { name: 'Failover timeline' })).toBeVisible();
 });
 

@@ -54,14 +54,15 @@ test('one drag is one input, and a link restores both sliders', async ({ page })
   await page.mouse.down();
   await page.mouse.move(x + width, y + height / 2, { steps: 12 });
   await page.mouse.up();
-  await slider(page, 'Node timeout').press('ArrowRight');
+  await (await ui.openTimeoutSlider(page)).press('ArrowRight');
+  await page.keyboard.press('Escape');
   const { link } = await ui.share(page);
 
   await page.goto('about:blank');
   await ui.openPage(page, link);
 
   await expect(slider(page, 'Replication delay')).toHaveAttribute('aria-valuetext', '5 s');
-  await expect(slider(page, 'Node timeout')).toHaveAttribute('aria-valuetext', '3 s');
+  await expect(await ui.openTimeoutSlider(page)).toHaveAttribute('aria-valuetext', '3 s');
   expect(inputsIn(link).map(({ input }) => input.type)).toEqual([
     'replication.delay',
     'setting.set',

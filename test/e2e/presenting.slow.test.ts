@@ -37,9 +37,9 @@ test('a presentation leaves 480 px for the picture, before and after a failover'
   await expect(page.getByRole('tablist')).toBeHidden();
   await expectRoom();
 
-  await ui.press(page, t('topbar.presenterMenu'));
-  await expect(panelOf(page).getByRole('slider')).toHaveCount(2);
-  await expect(ui.lostWritesOf(panelOf(page))).toBeVisible();
+  await ui.presenterMenuButton(page).click();
+  await expect(panelOf(page).getByRole('slider')).toHaveCount(1);
+  await expect(ui.lostWritesOf(ui.playerOf(page))).toBeVisible();
   expect((await axeOf(page).analyze()).violations).toEqual([]);
   await ui.killMenuButton(panelOf(page)).click();
   await ui.chooseItem(page, /^Kill A /);
@@ -59,7 +59,7 @@ test('Escape closes the controls and then the presentation, which a button also 
   await ui.openPaused(page, 'minority', 14);
   await present(page);
 
-  await ui.press(page, t('topbar.presenterMenu'));
+  await ui.presenterMenuButton(page).click();
   await expect(panelOf(page)).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(panelOf(page)).toBeHidden();

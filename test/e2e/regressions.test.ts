@@ -99,7 +99,7 @@ test('the presenter’s controls do not move the buttons when their code arrives
 
   release();
 
-  await expect(ui.anyPlayButton(page)).toBeVisible();
+  await expect(ui.presenterMenuButton(page)).toBeVisible();
   expect(await remedy.boundingBox()).toEqual(before);
 });
 

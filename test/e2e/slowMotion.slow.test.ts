@@ -2,7 +2,7 @@
 import { expect } from '@playwright/test';
 import { advanceUntil } from './advanceUntil.ts';
 import { test } from './fixtures.ts';
-import { A_REPLACED, joined, like, t } from './strings.ts';
+import { A_REPLACED, like, t } from './strings.ts';
 import * as ui from './ui.ts';
 
 test.use({ slowMotion: 'first' });
@@ -15,13 +15,11 @@ test('a 2 ms vote is slowed down, and a presentation remote steps through the fa
   await page.waitForFunction(() => performance.getEntriesByName('prefetched').length > 0);
   await page.keyboard.press('k');
   const headline = ui.headlineOf(page);
-  await expect(ui.headlineBarOf(page)).toContainText(t('headline.slow'));
+  await expect(ui.speedButton(page)).toContainText(t('topbar.slowMotion'));
 
   // Press only once. The rest plays automatically, and another press would skip the vote.
   await page.keyboard.press('PageDown');
-  await expect(ui.headlineBarOf(page)).toContainText(
-    joined(like('headline.wait_votes'), /.*/, t('headline.slow')),
-  );
+  await expect(headline).toContainText(like('headline.wait_votes'));
   await advanceUntil(headline, A_REPLACED);
   await expect(ui.headlineBarOf(page).getByRole('button', { name: 'Next' })).toBeHidden();
   await expect(ui.rowOf(page, 'A/1')).toContainText('master');

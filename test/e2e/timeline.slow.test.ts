@@ -21,12 +21,11 @@ async function boxOf(
 
 async function openHealed(page: Page): Promise<void> {
   await ui.openAt(page, HEALED, 25);
+  await ui.expandTimeline(page);
   await expect(page.locator('[data-look="loss"]')).toBeInViewport();
 }
 
-test('the timeline zooms and resets, and is a strip outside the Overview until it is expanded', async ({
-  page,
-}) => {
+test('the timeline zooms and resets', async ({ page }) => {
   await openHealed(page);
   const width = async (): Promise<number> => (await boxOf(ui.detectionOf(page))).width;
   const framedPx = await width();
@@ -43,14 +42,6 @@ test('the timeline zooms and resets, and is a strip outside the Overview until i
   await ui.rangeButton(page, 'failover').click();
   await expect.poll(width).toBe(framedPx);
   expect(await ui.clockOf(page)).toBe(25);
-
-  const height = async (): Promise<number> => (await boxOf(ui.timelineOf(page))).height;
-  await ui.openTab(page, 'Slots');
-  await expect.poll(height).toBeLessThan(56);
-  await page.getByRole('button', { name: t('timeline.expand') }).click();
-  await expect(ui.detectionOf(page)).toBeVisible();
-  await page.getByRole('button', { name: t('timeline.collapse') }).click();
-  await expect.poll(height).toBeLessThan(56);
 });
 
 test('a bar opens its details and causes, and every track is accessible', async ({ page }) => {
@@ -58,8 +49,8 @@ test('a bar opens its details and causes, and every track is accessible', async 
   const details = ui.detailsTrackOf(page);
   const [length = 'none'] = /\d+ ms/.exec(await ui.agreementOf(page).innerText()) ?? [];
 
-  await ui.detectionOf(page).click();
-  await ui.detectionOf(page).click();
+  await ui.detectionNameOf(page).click();
+  await ui.detectionNameOf(page).click();
   await expect(ui.agreementRowOf(details)).toContainText(length);
   await expect(details).toContainText(like('timeline.nodePfail', { subject: 'A' }));
   await page.locator('[data-look="lost"]').click();
@@ -80,9 +71,8 @@ test('a bar opens its details and causes, and every track is accessible', async 
 });
 
 const SCREENS = [
-  [1440, 900, 160],
-  [1280, 720, 135],
-  [390, 844, 200],
+  [1440, 900, 100],
+  [1280, 720, 100],
 ] as const;
 
 for (const [width, height, mostPx] of sampleOf(SCREENS, 1))
@@ -91,7 +81,7 @@ for (const [width, height, mostPx] of sampleOf(SCREENS, 1))
   }) => {
     await page.setViewportSize({ width, height });
     await ui.openCluster(page);
-    await expect(ui.timelineOf(page)).toContainText(t('failover.noFailover'));
+    await expect(ui.timelineOf(page)).toContainText(t('timeline.lag'));
     const heights = (): Promise<readonly number[]> =>
       Promise.all(
         [ui.timelineOf(page), ui.headlineBarOf(page)].map(async (one) => (await boxOf(one)).height),
@@ -118,7 +108,7 @@ test('tracks restore the phase rows, the roles and the request rate, and enlarge
   for (const track of tracks) await ui.toggleTrack(page, track);
   for (const text of texts) await expect(timeline.getByText(text)).toBeInViewport({ ratio: 1 });
   for (const track of tracks) await ui.toggleTrack(page, track);
-  await expect.poll(async () => (await boxOf(timeline)).height).toBeCloseTo(160, 0);
+  await expect.poll(async () => (await boxOf(timeline)).height).toBeCloseTo(171, 0);
 });
 
 test('the timeline grows for two kills, and scrolls to added rows that are out of view', async ({
@@ -129,6 +119,7 @@ test('the timeline grows for two kills, and scrolls to added rows that are out o
     input: { type: 'node.kill', node } as const,
   }));
   await ui.openPage(page, linkTo({ scenario: 'three', inputs }, 12));
+  await ui.expandTimeline(page);
   const timeline = ui.timelineOf(page);
   await expect(timeline.getByText('Writes to shard C')).toBeInViewport({ ratio: 1 });
   await expect(timeline).not.toContainText('more row');

@@ -98,13 +98,11 @@ function reportSlowReplay(): void {
   };
 }
 
-test('a phone has room for the caption of the clock, but not also for that of the speed', async ({
-  page,
-}) => {
+test('the clock has one caption, and the note about the past comes first', async ({ page }) => {
   const caption = (text: string) => page.getByText(text, { exact: true });
   await page.addInitScript(reportSlowReplay);
   await ui.openCluster(page);
-  await expect(caption(t('topbar.slow'))).toBeVisible();
+  await expect(caption(t('topbar.lookingBack'))).toBeVisible();
   await page.setViewportSize(PHONE.size);
 
   await expect(caption(t('topbar.slow'))).toBeHidden();

@@ -64,7 +64,7 @@ export async function killNode(page: Page, name: string): Promise<void> {
  * rewinds by a tenth of the run.
  */
 export async function focusTimeCursor(page: Page): Promise<void> {
-  await ui.rangeButton(page, 'whole').click();
+  await ui.showWholeRun(page);
   await ui.cursorOf(page).focus();
 }
 

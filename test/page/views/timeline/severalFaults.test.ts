@@ -12,7 +12,7 @@ beforeAll(startWords);
 
 const TWO_KILLS = ['4 kill A', '5.5 kill B'];
 
-test.each(['full', 'short', 'strip'] as const)(
+test.each(['full', 'strip'] as const)(
   'two masters that are killed in turn have a marker, a lane and phases each: %s',
   (look) => {
     const run = scriptedRun('masters 5', TWO_KILLS, 14);
@@ -43,7 +43,7 @@ test('a single failover leaves the collapsed timeline with one lane', () => {
   expect(requests.map(({ title, phases }) => [title, phases])).toEqual([
     ['Writes to shard A', undefined],
   ]);
-  expect(phasesTitle).toBe('Phases');
+  expect(phasesTitle).toBe('Failover');
 });
 
 test('a fault that starts no failover has a marker too', () => {

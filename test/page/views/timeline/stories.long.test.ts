@@ -23,7 +23,7 @@ function timelineOfStory(title: RegExp): ShownTimeline {
   expect(story.hasHappened((kind) => run.sink.events.filter((one) => one.kind === kind))).toBe(
     true,
   );
-  return timelineOf(run, AUTOMATIC, { look: 'short' });
+  return timelineOf(run, AUTOMATIC, { look: 'strip' });
 }
 
 function labelsOf(row: LaneRow | undefined): readonly string[] {
@@ -111,7 +111,7 @@ test('a single failover adds no row, and several faults add the height of theirs
 
   expect([context, extraRows]).toEqual([[], 0]);
   expect([0, 2].map((rows) => wantedHeightPx({ ...needs, extraRows: rows }, 650))).toEqual([
-    134, 175,
+    146, 187,
   ]);
 });
 

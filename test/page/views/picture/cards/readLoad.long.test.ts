@@ -91,7 +91,7 @@ test('twelve equally wide cards fit beside the side panel of a laptop', () => {
 
 test('a failover takes over the cards and keeps its phases, and then the load returns', () => {
   const run = simulate('loadAndFaults');
-  const timeline = () => timelineOf(run, AUTOMATIC, { hasLoad: true, look: 'short' });
+  const timeline = () => timelineOf(run, AUTOMATIC, { hasLoad: true, look: 'lesson' });
 
   expect(modelOf(run).load).toBeNull();
   expect(timeline()).toMatchObject({ mode: 'failover', load: ['served'] });
