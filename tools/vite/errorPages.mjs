@@ -44,11 +44,13 @@ function notFoundPage(root) {
     <title>Page not found · Slotscope</title>
     <link rel="icon" href="${root}icon.svg" />
   </head>
-  <body style="max-width: 36em; margin: 15vh auto; padding: 0 1em; font: 18px/1.5 system-ui, sans-serif">
+  <body style="background: Canvas; font: 18px/1.5 system-ui, sans-serif">
+    <main style="max-width: 36em; margin: 15vh auto; padding: 0 1em">
     <h1>Page not found</h1>
     <p>Slotscope has no page at this address. Open <a href="${root}">the playground</a>,
     <a href="${root}guide/">the guide</a> or <a href="${root}manual/">the manual</a>.</p>
     <p lang="zh-CN">此地址没有对应的页面。请打开<a href="${root}">模拟器</a>、<a href="${root}guide/zh/">指南</a>或<a href="${root}manual/">手册</a>。</p>
+    </main>
   </body>
 </html>
 `;

@@ -82,13 +82,13 @@ function Choice(props: Omit<CommandBoxProps, 'open'>) {
         }}
         onPaste={props.onPaste}
       />
-      <Command.List className={styles.list} label={label}>
-        <Command.Empty className={styles.empty}>{emptyText}</Command.Empty>
+      <Command.List className={styles.list} label={label} hidden={listed.length === 0}>
         {listed.map((row) => {
           const id = `${row.name} ${row.text ?? rows.indexOf(row)}`;
           return <Item key={id} row={row} value={id} onClose={onClose} />;
         })}
       </Command.List>
+      {listed.length === 0 && <p className={styles.empty}>{emptyText}</p>}
       {more > 0 && <p className={styles.more}>{moreText(more)}</p>}
       {status !== undefined && <output className={styles.more}>{status}</output>}
     </>

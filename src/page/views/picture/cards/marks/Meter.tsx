@@ -33,8 +33,8 @@ export function Meter({ meter, width, isOnCard }: MeterProps) {
   const room = width - boxesWidth - GAP;
   const [name = ''] = all([title], room);
   const [count] = all(meter.countdown ? [] : [tally], room - measure(name, true) - GAP);
-  const drawnWidth =
-    name || count || isUneven ? boxesWidth : Math.min(width, boxes.length * BOX.widthMax);
+  const wholeWidth = Math.max(boxesWidth, Math.min(width, boxes.length * BOX.widthMax));
+  const drawnWidth = name || count ? boxesWidth : wholeWidth;
   const hasNames = isUneven || Math.max(...needs) <= drawnWidth / boxes.length;
   return (
     <p className={styles.meter} data-testid="meter" title={longestOf(t, says)} data-part>
