@@ -27,7 +27,7 @@ import { previewedRuns } from './src/content/scenarios/previewedRuns.ts';
 const REST_OF_FIRST_SCREEN = new RegExp(
   String.raw`[\\/]src[\\/]page[\\/](app|views)[\\/](.*[\\/])?(${[
     'words ScenarioLine LinkNotice CrashNotice Notices SeekProgress ImpactMonitor UndoControls',
-    'LearnOffer SlowMotion Sliders Timeline Links SlotDrag LagPlot AddButtons',
+    'LearnOffer SlowMotion DelaySlider Timeline Links SlotDrag LagPlot AddButtons',
   ]
     .join(' ')
     .replaceAll(' ', '|')})\.tsx?$`,

@@ -121,7 +121,7 @@ test('the bar marks each place, and names the deployment only in Play', async ({
     ['Test', ui.testPageOf(page)],
     ['Experiment', ui.manyRunsOf(page)],
   ] as const) {
-    await ui.press(bar, place);
+    await ui.press(bar, new RegExp(`^${place}`));
     await expect(content).toBeVisible();
     await expect(current).toHaveText(place);
     await expect(bar).not.toContainText(/Redis|Cluster/);
@@ -129,6 +129,8 @@ test('the bar marks each place, and names the deployment only in Play', async ({
     await ui.chooseMore(page, 'Light');
     await expect(content).toBeVisible();
   }
+  // On a fast machine, the experiment may have ended already.
+  await ui.stopRunsButton(page).evaluateAll((all: HTMLElement[]) => all[0]?.click());
 
   await ui.playgroundButton(bar).click();
   await expect(ui.dialogOf(page)).toHaveCount(0);

@@ -59,16 +59,9 @@ export async function openLearn(page: Page): Promise<Locator> {
   return sheet;
 }
 
-/** Opens the deployment's menu, whose items a phone and an exercise have in *More*. */
-export async function openDeploymentMenu(page: Page): Promise<void> {
-  const bar = topBarOf(page);
-  const hasButton =
-    (page.viewportSize()?.width ?? 0) > 900 && (await playgroundButton(bar).isVisible());
-  await (hasButton ? deploymentButton(bar) : moreButton(bar)).click();
-}
-
+/** Chooses an item of the deployment's menu. */
 export async function chooseInDeployment(page: Page, name: string | RegExp): Promise<void> {
-  await openDeploymentMenu(page);
+  await deploymentButton(topBarOf(page)).click();
   await chooseItem(page, name);
 }
 

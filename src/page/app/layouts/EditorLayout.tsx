@@ -13,6 +13,7 @@ import { StepsTrack } from '../../views/lessonEditor/StepsTrack.tsx';
 import { LessonPicture } from '../../views/picture/cards/LessonPicture.tsx';
 import { RunPicture } from '../../views/picture/cards/Picture.tsx';
 import { FaultPalette } from '../../views/picture/faults/FaultPalette.tsx';
+import { Playback } from '../../views/player/Playback.tsx';
 import { useT } from '../../views/shared/language/useT.ts';
 import { panel as workbench } from '../../views/workbench/console/panel.tsx';
 import { Boundary, OverlayBoundary } from '../notices/Boundary.tsx';
@@ -42,9 +43,12 @@ export function EditorLayout() {
     </div>
   );
   const track = (
-    <Boundary>
-      <StepsTrack outline={outline} />
-    </Boundary>
+    <div className={styles.player}>
+      <Boundary>
+        <Playback />
+        <StepsTrack outline={outline} />
+      </Boundary>
+    </div>
   );
   const other = cover ? <PanelPane panel={cover} /> : hasNodePanel && <NodePanel />;
   return (

@@ -1,3 +1,4 @@
+import { Server } from 'lucide-react';
 import { isRemoved, isSentinel } from '../../../model/protocol/deployment.ts';
 import { SERVER_LABELS } from '../../../model/protocol/servers/serverNames.ts';
 import { commonServer } from '../../store/nodeServers.ts';
@@ -15,7 +16,7 @@ export const DeploymentItems = lazyComponent(() =>
 export const DEPLOYMENT_BUTTON = '[data-deployment] > button';
 
 /** Names the deployment's size and server, and has the items that change or replace it. */
-export function DeploymentMenu() {
+export function DeploymentMenu({ isIcon = false }: { readonly isIcon?: boolean }) {
   const t = useT();
   const name = useRun((run) => describeDeployment(t, run));
   // The deployment is unknown while a saved run or a link is being opened.
@@ -26,8 +27,8 @@ export function DeploymentMenu() {
         look="quiet"
         align="start"
         label={t('topbar.deployment', { name })}
-        trigger={<span>{name}</span>}
-        hasChevron
+        trigger={isIcon ? <Server size={16} aria-hidden /> : <span>{name}</span>}
+        hasChevron={!isIcon}
       >
         <DeploymentItems />
       </DropMenu>

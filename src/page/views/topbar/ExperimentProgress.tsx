@@ -1,4 +1,5 @@
 import { runCount } from '../../../model/formats/questions/Question.ts';
+import { usePlace } from '../../store/layout.ts';
 import { useManyRuns } from '../../store/manyRuns/manyRuns.ts';
 
 /** Shows the progress of an experiment that continues in the background. */
@@ -7,5 +8,6 @@ export function ExperimentProgress() {
     const runs = isPlaying && experiment !== null ? runCount(experiment.many.question) : 0;
     return runs === 0 ? null : Math.floor((100 * (experiment?.many.done ?? 0)) / runs);
   });
-  return percent !== null && <small>{percent} %</small>;
+  const isInBackground = usePlace() !== 'runs';
+  return isInBackground && percent !== null && <small>{percent} %</small>;
 }

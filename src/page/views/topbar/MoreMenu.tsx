@@ -19,6 +19,7 @@ import { BranchItems } from './BranchMenu.tsx';
 import { DocumentItems } from './DocumentItems.tsx';
 import { DeploymentItems } from './DeploymentMenu.tsx';
 import { UndoItems } from '../shared/undo/lazyUndo.ts';
+import { useHasTopBar } from '../shared/runData/useHasTopBar.ts';
 import { HTML_FILE } from '../../store/htmlFile.ts';
 
 interface MoreMenuProps {
@@ -56,12 +57,12 @@ function RunItems({ isNarrow }: { readonly isNarrow: boolean }) {
   const hasBranches = useRun((run) => run.branches.length > 1);
   const isInExercise = useLesson(isLessonOpen);
   const isInPlay = usePlace() === 'play';
+  const hasTopBar = useHasTopBar();
   const seed = t('topbar.seed', { seed: setup?.seed });
   if (!isInPlay) return isNarrow && <PlaceItems />;
   if (isLive)
     return (
       <>
-        {isNarrow && <DeploymentItems />}
         <DropHead>{seed}</DropHead>
         <DropItem onSelect={downloadWorkload}>{t('live.save')}</DropItem>
         {/* A live run cannot be shared, and Share has the button that presents a run. */}
@@ -79,7 +80,7 @@ function RunItems({ isNarrow }: { readonly isNarrow: boolean }) {
           <PlaceItems />
           <DropItem onSelect={() => openDialog('share')}>{t('topbar.share')}</DropItem>
           <DropRule />
-          {canOpenStart() && <DeploymentItems />}
+          {!hasTopBar && canOpenStart() && <DeploymentItems />}
           {hasBranches && <BranchItems />}
         </>
       )}

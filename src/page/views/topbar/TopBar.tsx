@@ -42,6 +42,7 @@ export function TopBar({ line, isNarrow }: TopBarProps) {
       </div>
       {isInPlay && isNarrow && (
         <div className={styles.second}>
+          <DeploymentMenu isIcon />
           <ModeButtons />
           <UndoButtons />
         </div>

@@ -8,7 +8,7 @@ export const chinese: Translated<typeof english> = {
   centre: '视图',
   moreViews: '更多视图',
   moreViewsAt: '更多视图：{{name}}',
-  delay: '延迟',
+  delay: '链路延迟',
   inspector: '节点详情',
   workbench: '工作台',
   terminal: '终端',
