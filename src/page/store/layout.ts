@@ -75,7 +75,7 @@ export type TrackName = (typeof TRACKS)[number];
 export type NodePane = (typeof NODE_PANES)[number];
 export type WorkbenchPart = (typeof WORKBENCH_PARTS)[number];
 export type InspectorTab = (typeof INSPECTOR_TABS)[number];
-export type Place = (typeof PLACES)[number];
+export type PlaceName = (typeof PLACES)[number];
 export type DialogName = (typeof DIALOGS)[number];
 
 /** The `seenBy` value that shows the actual state instead of one node's view. */
@@ -351,12 +351,12 @@ export function openDialog(dialog: DialogName | null): void {
   layoutStore.setState({ dialog, isFromTest, ...NO_LINK, setupSection: null });
 }
 
-export function usePlace(): Place {
+export function usePlace(): PlaceName {
   return useLayout(({ dialog }) => PLACES.find((place) => place === dialog) ?? 'play');
 }
 
 /** Unlike `openDialog`, this does not take the tested deployment along from Test. */
-export function openPlace(place: Exclude<Place, 'learn'>): void {
+export function openPlace(place: Exclude<PlaceName, 'learn'>): void {
   const dialog = place === 'play' ? null : place;
   if (dialog !== layoutStore.getState().dialog)
     layoutStore.setState({ dialog, isFromTest: false, ...NO_LINK, setupSection: null });

@@ -1,11 +1,9 @@
 import { Server } from 'lucide-react';
-import { isRemoved, isSentinel } from '../../../model/protocol/deployment.ts';
-import { SERVER_LABELS } from '../../../model/protocol/servers/serverNames.ts';
-import { commonServer } from '../../store/nodeServers.ts';
-import { isClusterRun, useRun, type RunState } from '../../store/run.ts';
+import { useRun } from '../../store/run.ts';
 import { DropMenu } from '../../ui/DropMenu.tsx';
 import { lazyComponent } from '../../ui/lazy.tsx';
-import { useT, type T } from '../shared/language/useT.ts';
+import { useT } from '../shared/language/useT.ts';
+import { describeDeployment } from './describeDeployment.ts';
 import styles from './TopBar.module.css';
 
 export const DeploymentItems = lazyComponent(() =>
@@ -34,33 +32,4 @@ export function DeploymentMenu({ isIcon = false }: { readonly isIcon?: boolean }
       </DropMenu>
     </div>
   );
-}
-
-function describeDeployment(t: T, run: RunState): string | null {
-  if (run.setup === null) return null;
-  const server = describeServer(t, run);
-  const size = describeSize(t, run);
-  return size === null ? server : t('topbar.sizeAndServer', { size, server });
-}
-
-export function describeServer(t: T, run: RunState): string {
-  const server = commonServer(run);
-  return server === null ? t('topbar.serverMixed') : SERVER_LABELS[server];
-}
-
-/** The size leaves out roles and states, so that a fault does not change it. */
-function describeSize(t: T, run: RunState): string | null {
-  const { summary } = run;
-  const nodes = summary?.nodes.filter((node) => !isRemoved(node)) ?? [];
-  if (summary === null || nodes.length === 0) return null;
-  if (isClusterRun(run) && summary.deployment.stage === 'inService') {
-    const shards = summary.shards.filter((shard) =>
-      shard.nodes.some((node) => !isRemoved(summary.nodes[node])),
-    );
-    return t('topbar.shards', { count: shards.length });
-  }
-  const sentinels = nodes.filter(isSentinel).length;
-  return sentinels > 0
-    ? t('topbar.sentinels', { count: sentinels })
-    : t('topbar.nodes', { count: nodes.length });
 }

@@ -1,4 +1,4 @@
-import { openPlace, PLACES, useLayout, usePlace, type Place } from '../../store/layout.ts';
+import { openPlace, PLACES, useLayout, usePlace, type PlaceName } from '../../store/layout.ts';
 import { openLearn } from '../../store/learn.ts';
 import { useRun } from '../../store/run.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -19,7 +19,7 @@ export function Places({ isNarrow }: { readonly isNarrow: boolean }) {
   const t = useT();
   const current = usePlace();
   const isLive = useRun((run) => run.isLive);
-  const few: readonly Place[] = current === 'play' ? ['learn'] : ['play', current];
+  const few: readonly PlaceName[] = current === 'play' ? ['learn'] : ['play', current];
   return (
     <nav className={styles.places} aria-label={t('topbar.places')}>
       {(isNarrow ? few : PLACES).map((place) => {

@@ -10,7 +10,7 @@ import { commonServer } from '../../store/nodeServers.ts';
 import { notify } from '../../store/notices.ts';
 import { useRun } from '../../store/run.ts';
 import { DropHead, DropItem, DropSub } from '../../ui/DropMenu.tsx';
-import { describeServer } from './DeploymentMenu.tsx';
+import { describeServer } from './describeDeployment.ts';
 
 /** The line that says what each server changes in a failover. */
 const ABOUT: Readonly<Record<ServerName, StringKey>> = {
