@@ -9,7 +9,7 @@ export const clockLabelOf = byTestId('clock');
 export const presenterMenuButton = byRole('button', t('topbar.presenterMenu'));
 export const playerOf = byTestId('player');
 export const runNameOf = byTestId('run-name');
-export const anyPlayButton = byRole('button', /^Play(?!ground)/);
+export const anyPlayButton = byRole('button', /^Play(?! page)/);
 export const pauseButton = byExactName('button', 'Pause');
 export const speedButton = byRole('button', /^Speed:/);
 

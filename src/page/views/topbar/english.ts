@@ -6,7 +6,7 @@ export const english = {
   place_learn: 'Learn',
   place_runs: 'Experiment',
   place_test: 'Test',
-  playground: 'Playground',
+  playground: 'Play page',
   deployment: 'Deployment: {{name}}',
   sizeAndServer: '{{size}}, {{server}}',
   shards_one: '{{count}} shard',
