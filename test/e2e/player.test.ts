@@ -56,7 +56,7 @@ test('an election adds at most five controls and 50 words, says CLUSTERDOWN once
   const first = await page.evaluate(readScreen);
   const places = await placesOf(page);
 
-  await ui.openAfterKill(page, 'A', 7.5);
+  await ui.openAfterKill(page, 'A', 8);
   await expect(ui.headlineOf(page).locator('b')).toHaveText(like('headline.wait_delay'));
   await expect(ui.phasesOf(page)).toContainText('Agreement');
   await expect(ui.timeoutButton(page)).toBeVisible();

@@ -12,7 +12,7 @@ const panelOf = (page: Page): Locator =>
 
 async function present(page: Page): Promise<void> {
   await page.keyboard.press('z');
-  await expect(ui.buttonOf(page, t('topbar.presenterMenu'))).toBeVisible();
+  await expect(ui.presenterMenuButton(page)).toBeVisible();
 }
 
 async function heightOf(part: Locator): Promise<number> {

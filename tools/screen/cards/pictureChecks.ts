@@ -159,6 +159,7 @@ export const PICTURE_CHECKS: Checks<PictureClaim> = {
   'cards.owner_paused': ownerIs('paused'),
   'cards.owner_unassigned': owns(false),
   'cards.owner_rejected': owns(false),
+  'cards.owner_clusterDown': owns(false),
   'cards.owner_unreachable': owns(false, ({ now, named }) =>
     unless(now.isCutFromClients(named), 'clients reach it'),
   ),

@@ -30,6 +30,9 @@ import { useTooltip } from './useTooltip.ts';
 /** The minimum distance between two regular ticks. */
 const TICK_EM = 7;
 
+/** A blank label keeps the ticks' labels away from the cursor's knob. */
+const KNOB = '\u00a0';
+
 interface PlotProps {
   readonly data: TimelineData;
   readonly look: TimelineLook;
@@ -136,7 +139,7 @@ function scaleOf(
   const isBeyond = cursorUs > view.toUs && framed !== null && look !== 'lesson';
   const cursor: AxisTick = isBeyond
     ? { value: view.toUs, label: look === 'bar' ? '' : t('failover.nowLater'), look: 'now' }
-    : { value: cursorUs, label: isPlain ? '' : time, look: 'now' };
+    : { value: cursorUs, label: isPlain ? KNOB : time, look: 'now' };
   const motion = isBeyond ? {} : motionOf(cursorUs);
   if (look === 'bar') return { domain, ticks: [cursor], ...motion };
   const regular =

@@ -314,6 +314,7 @@ export const chinese: Translated<typeof english> = {
   owner_contested: '{{name}} 和 {{other}} 都声称拥有 | {{name}} 和 {{other}} | {{name}}',
   owner_rejected: '{{name}} 不接受写入 | {{name}}',
   owner_unreachable: '客户端连不上 {{name}} | {{name}}',
+  owner_clusterDown: '{{name}}',
   owner_refuses: '{{name}}：{{error}} | {{name}}',
   unwritable_zero: '全部 {{all}} 个槽均可用',
   unwritable_other: '{{count}} 个槽无法写入',

@@ -342,6 +342,7 @@ export const english = {
   owner_contested: '{{name}} and {{other}} both claim them | {{name}} and {{other}} | {{name}}',
   owner_rejected: '{{name}} accepts no writes | {{name}}',
   owner_unreachable: 'Clients cannot reach {{name}} | {{name}}',
+  owner_clusterDown: '{{name}}',
   owner_refuses: '{{name}}: {{error}} | {{name}}',
   unwritable_zero: 'All {{all}} slots are served',
   unwritable_one: '{{count}} slot cannot be written',

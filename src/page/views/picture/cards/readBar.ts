@@ -67,7 +67,9 @@ function describeOwner(moment: CardsMoment, segment: SlotSegment): Phrase {
   const { state, owner, rival, previous, first, last } = segment;
   const names = { name: moment.nameOf(owner), other: moment.nameOf(rival < 0 ? previous : rival) };
   const error = state === 'rejected' ? refusalOf(moment, owner) : '';
-  if (error === UNAVAILABLE_ERRORS.clusterDown) return say('cards.owner_rejected', 'failed', names);
+  // The headline and the master's card already say that the cluster is down.
+  if (error === UNAVAILABLE_ERRORS.clusterDown)
+    return say('cards.owner_clusterDown', 'failed', names);
   if (error !== '') return say('cards.owner_refuses', 'failed', { ...names, error });
   const isCutOff = (instance: number): boolean =>
     cutFromInstance(moment.network, instance).includes(owner);

@@ -216,6 +216,8 @@ function spansOf(
 ): readonly LaneSpan[] {
   const brief = facts.isBrief ? 'lengthOnly' : preferred;
   const { t, summary, view, model } = facts;
+  // The player leaves the time before a failover without a label.
+  const quietUntilUs = facts.isBrief ? (facts.episode?.startUs ?? 0) : 0;
   const unused: ServiceSpan = { look: 'unknown', fromUs: 0, toUs: usedFromUs };
   const all = overlaid([unused, ...serviceSpans(summary, shards)]);
   // A loss event names the slot's initial shard, whose row it must not mark after a migration.
@@ -242,7 +244,7 @@ function spansOf(
         fromUs,
         toUs,
         look,
-        labels: fuller ?? labels,
+        labels: look === 'served' && fromUs < quietUntilUs ? [] : (fuller ?? labels),
         ...ongoingOf(shown.outage ? [shown.outage] : [], brief),
         ...(seq !== undefined && { seq }),
       };

@@ -103,7 +103,7 @@ describe('a failover in a cluster', () => {
     );
     const waiting = modelOf(run.to(run.world.nowUs / 1_000 + 200));
     expect(saidBy(waiting, 'A/1')[1]).toMatch(/^election due in \d+ ms$/);
-    expect(ownersOf(waiting)).toEqual(['A is down', 'B accepts no writes', 'C accepts no writes']);
+    expect(ownersOf(waiting)).toEqual(['A is down', 'B', 'C']);
 
     const won = modelOf(run.until(({ failovers }) => failovers[0]?.outcome === 'won', 2_000));
 
