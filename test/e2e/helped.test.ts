@@ -25,7 +25,7 @@ test('one click leads from a loss in a Sentinel partition to a setting that limi
   page,
 }) => {
   await ui.openPaused(page, 'watched', 30, PARTITION);
-  await expect(ui.headlineBarOf(page)).toContainText(/writes lost/);
+  await expect(ui.ledgerOf(page)).toContainText(/writes lost/);
   await ui.helpedButton(ui.headlineBarOf(page)).click();
 
   const guard = changeOf(page, /^min-replicas-to-write 1\s+min-replicas-max-lag 2$/);

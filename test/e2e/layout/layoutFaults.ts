@@ -51,7 +51,7 @@ export const TYPE_MIN_PX: Readonly<Record<Screen['kind'], number>> = {
 const HEADLINE_PX: Readonly<Record<Screen['kind'], number>> = {
   desktop: 24,
   presenting: 27,
-  phone: 16,
+  phone: 18,
 };
 
 export function layoutFaultsIn(
