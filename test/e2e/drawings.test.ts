@@ -9,7 +9,7 @@ import * as ui from './ui.ts';
 test('a replica whose pin has left the backlog gets a snapshot', async ({ page }) => {
   await page.goto('./#returner/3');
 
-  await expect(page.getByTestId('backlog-pin')).toHaveAttribute('data-in-window', 'false');
+  await expect(ui.backlogPinOf(page)).toHaveAttribute('data-in-window', 'false');
   await expect(ui.syncTransferOf(page)).toContainText(t('backlog.data_full'));
   await expect(page.getByTestId('backlog-replica')).toContainText(t('backlog.sync_full'));
 });

@@ -239,5 +239,5 @@ test('the reason for a Sentinel’s choice stays while a node is selected', asyn
   await openMesh(page, linkOf(['8 kill A'], 'mode sentinel', 16), 'sentinels');
   await ui.command(page, 'Select S1');
 
-  await expect(page.getByTestId('mesh-panel').getByRole('heading')).toContainText([/^Why A/, /S1/]);
+  await expect(ui.meshPanelOf(page).getByRole('heading')).toContainText([/^Why A/, /S1/]);
 });

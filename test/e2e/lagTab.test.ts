@@ -22,7 +22,7 @@ test('a laptop shows the backlog and the lag of three shards without scrolling',
   await expect(rows).toHaveText([/^A Master/, /^B Master/, /^C Master/]);
   for (const row of await rows.all()) {
     await expect(row).toBeInViewport({ ratio: 0.99 });
-    await expect(row.getByTestId('backlog-pin')).toHaveAttribute('data-in-window', 'true');
+    await expect(ui.backlogPinOf(row)).toHaveAttribute('data-in-window', 'true');
     await expect(row.locator('[data-path="line"]')).toHaveAttribute('d', /^M/);
   }
   await ui.press(page, t('replication.unit_bytes'));

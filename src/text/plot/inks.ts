@@ -8,7 +8,6 @@ export const LIGHT_INKS = {
   'ink-2': '#4b5263',
   line: '#e3e6ec',
   'line-3': '#8790a2',
-  suspect: '#a85200',
   'suspect-mark': '#ce7b00',
   failed: '#c9261b',
   paused: '#5f6779',
@@ -36,7 +35,7 @@ export function inkOfSeries(index: number): Ink {
 /** The colours of the timeline's phases. A test compares them with its Rows.module.css. */
 export const PART_TINTS = {
   detection: { ink: 'suspect-mark', opacity: 0.24 },
-  agreement: { ink: 'suspect', opacity: 0.44 },
+  agreement: { ink: 'suspect-mark', opacity: 0.44 },
   election: { ink: 'vote', opacity: 0.44 },
   clientRecovery: { ink: 'paused', opacity: 0.24 },
   other: { ink: 'paused', opacity: 0.6 },

@@ -20,6 +20,7 @@ export const slotChartOf = byTestId('slot-chart');
 export const slotPinOf = byTestId('slot-pin');
 export const migrationOf = byTestId('migration');
 export const migrationTargetOf = byTestId('migration-target');
+export const backlogPinOf = byTestId('backlog-pin');
 export const syncTransferOf = byTestId('sync-transfer');
 export const ledgerOf = byTestId('ledger');
 export const lostWritesOf = byTestId('lost');

@@ -2,7 +2,7 @@
  * The metrics that interactive lessons display or use in their conditions (`Claim`). Each metric is
  * computed from the simulation run.
  */
-import { heartbeatBytesPerNode, heartbeatRate } from '../../../model/protocol/BusTraffic.ts';
+import { heartbeatBytesPerNode, heartbeatRate } from '../heartbeatRates.ts';
 import { failoversOf } from '../../../model/protocol/failover/episodeSources.ts';
 import { SLOT_COUNT } from '../../../model/base/slotCount.ts';
 import { SECOND_US } from '../../../model/base/timeUnits.ts';

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { formatBytes, formatInteger } from '../../../../model/base/formatQuantity.ts';
-import { heartbeatBytesPerNode, heartbeatRate } from '../../../../model/protocol/BusTraffic.ts';
+import { heartbeatBytesPerNode, heartbeatRate } from '../../../../analysis/runs/heartbeatRates.ts';
 import { useRun } from '../../../store/run.ts';
 import { BoardSection } from '../../../ui/Board.tsx';
 import { useT } from '../../shared/language/useT.ts';

@@ -17,7 +17,7 @@ export const chinese: Translated<typeof english> = {
   messages: '单个节点的消息',
   messagesOf: '{{name}} 的消息',
   bus: '集群总线上的流量',
-  bus_rate: '每秒心跳数',
+  bus_rate: '每秒心跳数（平均）',
   bus_size: '一个心跳',
   bus_perNode: '每个节点每秒发送',
   busHeader: '发送方的槽和纪元：{{bytes}}',

@@ -16,7 +16,7 @@ export const english = {
   messages: 'Messages of one node',
   messagesOf: 'Messages of {{name}}',
   bus: 'Traffic on the cluster bus',
-  bus_rate: 'Heartbeats a second',
+  bus_rate: 'Heartbeats a second (average)',
   bus_size: 'One heartbeat',
   bus_perNode: 'Sent by each node a second',
   busHeader: 'The sender’s slots and epoch: {{bytes}}',
