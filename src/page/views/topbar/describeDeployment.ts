@@ -23,10 +23,8 @@ function describeSize(t: T, run: RunState): string | null {
   const nodes = summary?.nodes.filter((node) => !isRemoved(node)) ?? [];
   if (summary === null || nodes.length === 0) return null;
   if (isClusterRun(run) && summary.deployment.stage === 'inService') {
-    const shards = summary.shards.filter((shard) =>
-      shard.nodes.some((node) => !isRemoved(summary.nodes[node])),
-    );
-    return t('topbar.shards', { count: shards.length });
+    const shards = new Set(nodes.map((node) => node.presentShard).filter((shard) => shard >= 0));
+    return t('topbar.shards', { count: shards.size });
   }
   const sentinels = nodes.filter(isSentinel).length;
   return sentinels > 0
