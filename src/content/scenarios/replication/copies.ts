@@ -53,7 +53,7 @@ export const CUT_AND_BACKLOG = scenario(
   'cutAndBacklog',
   {
     en: 'A/1 is partitioned at 8 s and later reconnects. The Lag tab shows the offset it requests and what A’s backlog holds.',
-    zh: 'A/1 在第 8 秒因网络分区被隔离，随后重连。“延迟”页显示它请求的偏移量，以及 A 的复制积压缓冲区里还有什么。',
+    zh: 'A/1 在第 8 秒因网络分区被隔离，随后重连。“复制延迟”页显示它请求的偏移量，以及 A 的复制积压缓冲区里还有什么。',
   },
   { en: 'The partition', zh: '分区期间的写入' },
   [

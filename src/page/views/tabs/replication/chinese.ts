@@ -2,7 +2,7 @@ import type { Translated } from '../../../../text/i18n/Translated.ts';
 import type { english } from './english.ts';
 
 export const chinese: Translated<typeof english> = {
-  tab: '延迟',
+  tab: '复制延迟',
   waiting: '暂无复制数据。',
   columnReplica: '从节点',
   hintBytes: '复制延迟：主节点的偏移量减去从节点的偏移量，单位为字节',
