@@ -190,7 +190,7 @@ export class RandomUser {
     if (node === null) return this.expectPlace();
     // The previous run also has the fault if the key press came before the switch.
     await page.goBack();
-    await expect(menu).toHaveText(before.server);
+    await expect(ui.deploymentButton(page)).toContainText(before.server);
     this.place = place;
     const others = ({ clock, killed = [] }: Partial<SeenRun>) => [
       clock,

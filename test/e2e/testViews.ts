@@ -1,8 +1,11 @@
 /** Declares the tests of `views.test.ts`, and records which views they open. */
+import { basename } from 'node:path';
 import { expect, type Page } from '@playwright/test';
+import { INSPECTOR_TABS } from '../../src/page/store/layout.ts';
 import { engineApi } from '../../src/simulator/engine/engineApi.ts';
 import { HostBench } from '../support/hostBench.ts';
 import { runOf } from '../support/pairs/pairBench.ts';
+import { listFiles, readText } from '../support/tidy/SourceFile.ts';
 import { test } from './fixtures.ts';
 import * as ui from './ui.ts';
 
@@ -35,4 +38,18 @@ export function pausedRun(settings: string, faults: readonly string[], atS: numb
     bench.get('run.open', { ...runOf(faults, settings), atUs: atS * 1_000_000 });
     await ui.openAt(page, bench.get('run.link', null), atS);
   };
+}
+
+/** Returns the names of all views in the page's source. */
+export function listViews(): readonly string[] {
+  const files = listFiles(['src/page/app', 'src/page/views']).filter((path) =>
+    path.endsWith('.tsx'),
+  );
+  const panels = files
+    .filter((path) => basename(path) === 'panel.tsx')
+    .map((path) => /^ {2}name: '(\w+)'/m.exec(readText(path))?.[1] ?? path);
+  const dialogs = files
+    .filter((path) => /<(Modal|Sheet|WholePage|CommandBox)\b/.test(readText(path)))
+    .map((path) => basename(path, '.tsx'));
+  return [...panels, ...dialogs, ...INSPECTOR_TABS.map((name) => `inspector/${name}`)];
 }

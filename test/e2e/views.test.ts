@@ -3,19 +3,16 @@
  * Views share a page load where they can, to keep the gate short. The lessons, the challenges and the
  * site have their own files in the gate.
  */
-import { basename } from 'node:path';
 import { expect } from '@playwright/test';
 import { builtInQuestion } from '../../src/analysis/runs/experiments/builtInQuestions.ts';
 import { writeQuestionLink } from '../../src/model/formats/questions/questionFile.ts';
 import { DEFAULT_RUN } from '../support/defaultRun.ts';
 import { SLOTS } from '../../src/content/lessons/cluster/slots.ts';
-import { INSPECTOR_TABS } from '../../src/page/store/layout.ts';
-import { listFiles, readText } from '../support/tidy/SourceFile.ts';
 import { LEARN_START } from '../published/publishedSite.ts';
 import { test, WITH_CONSOLE } from './fixtures.ts';
 import { handInChallenge, openAssignment, pasteResult } from './homeworkOpeners.ts';
 import { like, t } from './strings.ts';
-import { pausedRun, testedViews, testViews } from './testViews.ts';
+import { listViews, pausedRun, testedViews, testViews } from './testViews.ts';
 import * as ui from './ui.ts';
 
 test.use({
@@ -388,16 +385,5 @@ testViews(
 );
 
 test('this file checks every panel, inspector tab, dialog and full page', () => {
-  const files = listFiles(['src/page/app', 'src/page/views']).filter((path) =>
-    path.endsWith('.tsx'),
-  );
-  const panels = files
-    .filter((path) => basename(path) === 'panel.tsx')
-    .map((path) => /^ {2}name: '(\w+)'/m.exec(readText(path))?.[1] ?? path);
-  const dialogs = files
-    .filter((path) => /<(Modal|Sheet|WholePage|CommandBox)\b/.test(readText(path)))
-    .map((path) => basename(path, '.tsx'));
-  const views = [...panels, ...dialogs, ...INSPECTOR_TABS.map((name) => `inspector/${name}`)];
-
-  expect([...testedViews].toSorted()).toEqual([...views, 'headline button'].toSorted());
+  expect([...testedViews].toSorted()).toEqual([...listViews(), 'headline button'].toSorted());
 });

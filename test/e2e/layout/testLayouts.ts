@@ -71,11 +71,11 @@ class LayoutCheck {
     // The marks of a narrow card's cuts can take the place of its buttons.
     const controls = page.locator('[data-card][data-selected] :is([role=toolbar], [data-cut])');
     await expect(controls.first()).toBeVisible();
-    const sidePanel = page.getByRole('button', { name: /^(Nodes|节点)$/, pressed: true });
+    const sidePanel = ui.sidePanelOf(page);
     await expect(sidePanel).toBeVisible();
     const selected = { ...state, name: `${state.name}-selected` };
     await this.#checkScreen(selected, deployment, LAPTOP);
-    await sidePanel.click();
+    await sidePanel.getByRole('button', { name: /^(Close panel|关闭面板)$/ }).click();
     await page.mouse.move(0, 0);
     for (const screen of [PRESENTING, PHONE]) await this.#checkScreen(selected, deployment, screen);
   }

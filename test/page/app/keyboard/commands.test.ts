@@ -55,18 +55,18 @@ test('a cluster can gain a shard, and any other deployment a Sentinel', () => {
 
 test('views of replicas and clients are offered only if the run has them', () => {
   const views = (): readonly string[] =>
-    names().filter((name) => /^Show (Replication|Clients)$/.test(name));
+    names().filter((name) => /^Show (Lag|Clients)$/.test(name));
   runStore.setState({ summary: { ...emptySummary, ...fakeRun(3, 0) } });
   expect(views()).toEqual([]);
 
   // A master that was made a replica by a command.
   nodeFactsStore.setState({ facts: [{ isMaster: false, isSentinel: false }] as never });
-  expect(views()).toEqual(['Show Replication']);
+  expect(views()).toEqual(['Show Lag']);
   nodeFactsStore.setState({ facts: [] });
 
   const clients = { ...emptySummary.clients, clients: 1 };
   runStore.setState({ summary: { ...emptySummary, ...fakeRun(3, 1), clients } });
-  expect(views()).toEqual(['Show Replication', 'Show Clients']);
+  expect(views()).toEqual(['Show Lag', 'Show Clients']);
 });
 
 test.each(['supervisor', 'kubern'])(

@@ -4,7 +4,7 @@ import {
   positionOf,
   speedAt,
   speedText,
-} from '../../../../src/page/views/topbar/speedScale.ts';
+} from '../../../../src/page/views/player/speedScale.ts';
 
 test('the scale runs from a thousandth to a thousand and then to unlimited', () => {
   expect([speedAt(0), speedAt(9), speedAt(POSITION_MAX - 1), speedAt(POSITION_MAX)]).toEqual([
