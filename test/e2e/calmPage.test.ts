@@ -109,6 +109,13 @@ test('the search opens what the first screen has only in menus', async ({ page }
   await expect(page.getByTestId('legend')).toBeVisible();
 });
 
+test('the top bar’s last menu also opens the settings', async ({ page }) => {
+  await ui.openCluster(page);
+  await page.getByRole('button', { name: t('topbar.more'), exact: true }).click();
+  await page.getByRole('menuitem', { name: t('settings.tab') }).click();
+  await expect(page.getByRole('region', { name: t('settings.tab') })).toBeVisible();
+});
+
 test('redis-cli opens on a running node after its own was killed', async ({ page }) => {
   await ui.openCluster(page);
   await ui.killAButton(page).click();

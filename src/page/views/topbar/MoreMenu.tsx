@@ -6,6 +6,7 @@ import {
   openDialog,
   openPlace,
   setPresenting,
+  showSettings,
   usePlace,
 } from '../../store/layout.ts';
 import { editedLessonStore } from '../../store/lessonEditor/editedLesson.ts';
@@ -15,6 +16,7 @@ import { isLessonOpen, useLesson } from '../../store/lesson/lesson.ts';
 import { useRun } from '../../store/run.ts';
 import { setLanguage, setTheme, THEMES, useSettings } from '../../store/settings.ts';
 import { DropHead, DropItem, DropMenu, DropRule } from '../../ui/DropMenu.tsx';
+import { useIsNarrow } from '../../ui/useMedia.ts';
 import { BranchItems } from './BranchMenu.tsx';
 import { DocumentItems } from './DocumentItems.tsx';
 import { DeploymentItems } from './DeploymentMenu.tsx';
@@ -84,6 +86,7 @@ function RunItems({ isNarrow }: { readonly isNarrow: boolean }) {
           {hasBranches && <BranchItems />}
         </>
       )}
+      {hasTopBar && !isInExercise && <DeploymentSettingsItem />}
       <EditCopyItem />
       <UndoItems />
       {!isInExercise && (
@@ -113,6 +116,16 @@ function PlaceItems() {
       )}
       <DropItem onSelect={() => openPlace('test')}>{t('topbar.place_test')}</DropItem>
     </>
+  );
+}
+
+/** The deployment menu has the same item, but new users look for the settings here first. */
+function DeploymentSettingsItem() {
+  const t = useT();
+  return (
+    <DropItem leadsTo={useIsNarrow() ? 'main' : 'node-panel'} onSelect={showSettings}>
+      {t('settings.tab')}
+    </DropItem>
   );
 }
 
