@@ -126,6 +126,14 @@ export function kindOf(
   return kind === undefined ? null : { kind, seconds, site };
 }
 
+/** Whether a fault list has only a lasting partition with an instance of the clients on each side. */
+export function splitsClients(faults: readonly string[]): boolean {
+  const [cut = '', ...later] = faults.filter(
+    (line) => !/^0 set instances \d+ on the clients$/.test(line),
+  );
+  return later.length === 0 && /^[\d.]+ cut .*\bclient \d+ from .*\bclient \d+$/.test(cut);
+}
+
 /** Returns the names of the first master and its first replica. */
 export function firstShardOf({ processes }: Pick<RunSetup, 'processes'>): {
   master: string;

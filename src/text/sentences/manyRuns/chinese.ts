@@ -148,6 +148,7 @@ export const chinese: Translated<typeof english> = {
   case_blackout: '所有机器断电 {{seconds}} s',
   case_rollout: '所有节点依次重启',
   case_grow: '新增主节点并向它迁移槽',
+  caseSplitClients: '网络分区持续不恢复，且两侧都有客户端',
   caseNoFault: '没有故障',
 
   metric_longestOutageS: '最长中断时间（秒）',

@@ -19,7 +19,7 @@ import { redactCase } from '../../../model/formats/questions/redactQuestion.ts';
 import { redact } from '../../../model/formats/redact.ts';
 import { FAULT_LENGTH } from '../../../model/formats/settings/readExperimentSettings.ts';
 import { findSetting, splitSettings } from '../../../model/formats/settings/Setting.ts';
-import { kindOf } from '../../../analysis/runs/experiments/defaultCases.ts';
+import { kindOf, splitsClients } from '../../../analysis/runs/experiments/defaultCases.ts';
 import { deployedBy } from '../../../analysis/runs/experiments/builtInQuestions.ts';
 import { modeOf } from '../../../model/formats/settings/withTopology.ts';
 import { isServerSetting, serverIn } from '../../../model/formats/settings/serverSetting.ts';
@@ -122,6 +122,7 @@ export function describeCase(
     .filter((line) => /^[^#]/.test(line));
   const typical = kindOf(faults, deployed);
   if (name !== '' || faults.length === 0) return name || t('runs.caseNoFault');
+  if (question.cases.length === 1 && splitsClients(faults)) return t('runs.caseSplitClients');
   const quoted = `“${shorten(faults.join(', '), LABEL_CHARS)}”`;
   if (!setsFaultLength(question)) return typical ? t(`runs.case_${typical.kind}`, typical) : quoted;
   const varied = typical && translateOptional(t, `runs.variedCase_${typical.kind}`);

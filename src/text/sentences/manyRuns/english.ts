@@ -155,6 +155,7 @@ export const english = {
   case_blackout: 'all machines lose power for {{seconds}} s',
   case_rollout: 'every node is restarted in turn',
   case_grow: 'a master is added and slots migrate to it',
+  caseSplitClients: 'the network stays partitioned, with clients on both sides',
   caseNoFault: 'there is no fault',
 
   metric_longestOutageS: 'Longest outage (s)',

@@ -8,6 +8,7 @@ import { addStrings, translatorFor } from '../../../../src/text/i18n/translate.t
 import { NO_WORKLOAD, type RunSetup } from '../../../../src/model/protocol/RunSetup.ts';
 import { DEFAULT_SETUP } from '../../../../src/model/formats/setup/defaultSetup.ts';
 import {
+  describeCase,
   describeChoice,
   describeChoices,
   describeCondition,
@@ -84,4 +85,19 @@ test('every difference other than a directive has words in both languages', () =
     );
   const isDirective = /^(cluster-|sentinel |down-after|failover-timeout|parallel-syncs|per-node)/;
   expect(unworded.map(({ name }) => name).filter((name) => !isDirective.test(name))).toEqual([]);
+});
+
+test('a lasting partition with clients on both sides is described in words', () => {
+  const split = ['0 set instances 2 on the clients', '0 cut A, client 1 from B,C and client 2'];
+  const describe = (faults: string[]) => {
+    const one = { name: '', faults, metrics: [] };
+    const question = {
+      ...builtInQuestion('replicas', expandSetup(DEFAULT_SETUP), []),
+      cases: [one],
+    };
+    return describeCase(translatorFor('en'), one, question);
+  };
+
+  expect(describe(split)).toBe('the network stays partitioned, with clients on both sides');
+  expect(describe([...split, '5 heal'])).toMatch(/^“0 set instances 2/);
 });
