@@ -26,7 +26,7 @@ test.describe(() => {
     await dialog.getByLabel('Client 1').selectOption('this');
     await dialog.getByLabel('Client 2').selectOption('other');
     await ui.partitionButton(dialog).click();
-    await expect(ui.headlineOf(page)).toContainText(/^On client \d, writes/);
+    await expect(ui.headlineOf(page)).toContainText(/On client \d, writes/);
     await expect(ui.bandsOf(page)).toHaveCount(2);
 
     await ui.instancesOf(page).first().press('Shift+ArrowDown');

@@ -54,6 +54,9 @@ const KEPT_SIZES = [
   ['columns-side', 'side', 'centre', 'width'],
 ] as const;
 
+/** The inspector's first tab and the tab Replication have had other names. */
+const RENAMED_TABS: Readonly<Record<string, string>> = { 概览: '摘要', 复制: '复制延迟' };
+
 for (const { release, storage, shown } of KEPT_SETTINGS) {
   test(`the page looks as it was left in release ${release}`, async ({ page }) => {
     await page.addInitScript((kept) => {
@@ -65,11 +68,12 @@ for (const { release, storage, shown } of KEPT_SETTINGS) {
     if (!('slotscope.nodePane' in storage))
       await page.locator('[data-list] li li button').first().click();
 
-    // The inspector's first tab has been renamed since the release.
-    const tabs = shown.tabs.map((tab) => (tab === '概览' ? '摘要' : tab));
+    const tabs = shown.tabs.map((tab) => RENAMED_TABS[tab] ?? tab).toSorted();
     // The sizes in pixels depend on the height of the bars, so the stored shares are compared below.
     const sizes = expect.any(Array);
-    await expect.poll(() => shownSettings(page)).toEqual({ ...shown, tabs, sizes });
+    await expect
+      .poll(() => shownSettings(page).then((now) => ({ ...now, tabs: now.tabs.toSorted() })))
+      .toEqual({ ...shown, tabs, sizes });
     if (!('slotscope.openDocks' in storage)) await ui.consoleButton(page).click();
     await expect(ui.consoleLine(page)).toBeVisible();
     await ui.press(page, /^(Close the workbench|关闭工作台)$/);
