@@ -81,7 +81,8 @@ function describeClients(moment: CardsMoment): readonly Phrase[] {
   if (failure !== null) return [count, failure];
   if (clients.masters.some(({ isSearching }) => isSearching))
     return [count, say('cards.searching', 'warning')];
-  return clients.clients > 0 && traffic === undefined
+  // The rate is that of the last full second, so it is still 0 just after a start or an outage.
+  return clients.okPerSecond > 0 && clients.clients > 0 && traffic === undefined
     ? [count, sayCount('cards.rate', 'quiet', clients.okPerSecond)]
     : [count];
 }

@@ -67,3 +67,12 @@ test('an application has its outcomes on its card, and arrows only to the nodes 
   expect(model.clients.map(textOf).join()).toMatch(/^Application,2 sold,\d+ sold out,\d+ errors?$/);
   expect(arrowsOf(model, CLIENT_END)).toEqual(['B up']);
 });
+
+test('the clients have no rate until a full second has had replies', () => {
+  const moment = momentOf(scriptedRun('', [], 3));
+  const { summary } = moment;
+  const started = { ...summary, clients: { ...summary.clients, okPerSecond: 0 } };
+
+  expect(readCards(moment).clients).toHaveLength(2);
+  expect(readCards({ ...moment, summary: started }).clients).toHaveLength(1);
+});
