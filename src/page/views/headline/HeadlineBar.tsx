@@ -225,7 +225,7 @@ function HeadlineSentence() {
     );
   const notes = (
     <>
-      {intro?.invites && <Invitation />}
+      {intro?.invites && !hasApplication && <Invitation />}
       {isTestReplay && <FailedTestReminder />}
       {isDiagnosed && <RemedySearch />}
       {isUpcoming && <UpcomingFault />}
