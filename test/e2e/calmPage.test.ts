@@ -111,8 +111,7 @@ test('the search opens what the first screen has only in menus', async ({ page }
 
 test('the top bar’s last menu also opens the settings', async ({ page }) => {
   await ui.openCluster(page);
-  await page.getByRole('button', { name: t('topbar.more'), exact: true }).click();
-  await page.getByRole('menuitem', { name: t('settings.tab') }).click();
+  await ui.chooseMore(page, t('settings.tab'));
   await expect(page.getByRole('region', { name: t('settings.tab') })).toBeVisible();
 });
 

@@ -73,7 +73,7 @@ test('the headline reports a withdrawn violation and a background error', async 
     function check(history) { history.expect(history.records('n').length > 30, 'Too few'); }`;
   await ui.openPage(page, applicationLink(applicationSetup(source, 'mode sentinel'), 3));
   await expect(ui.headlineOf(page)).toContainText(like('application.violation'));
-  await expect(page.getByRole('link', { name: t('headline.pickQuestion') })).toHaveCount(0);
+  await expect(ui.questionsLink(page)).toHaveCount(0);
   await ui.play(page);
   await expect(ui.headlineOf(page)).toContainText(
     t('application.withdrawn', { message: 'Too few' }),

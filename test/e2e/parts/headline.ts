@@ -6,6 +6,7 @@ import { buttonOf, byExactName, byRole, byTestId, chooseItem } from './controls.
 export const headlineOf = byTestId('headline');
 export const headlineBarOf = byTestId('headline-bar');
 export const headlineActionsOf = byTestId('headline-actions');
+export const questionsLink = byRole('link', t('headline.pickQuestion'));
 export const followWriteButton = byRole('button', t('headline.followWrite'));
 export const headlineMenuOf = byRole('button', t('diagnosis.otherActions'));
 export const whyButton = byRole('button', 'Why?');

@@ -110,7 +110,7 @@ function judgeStep(state: LessonState, hash: string, run: RecordedRun): readonly
   const world = run.worldAt(atUs);
   // The host also handles the events that an input schedules for its own microsecond.
   advance(world, atUs);
-  const { distinctive } = findPasswords(run);
+  const { distinctive } = findPasswords({ setup: run.setup, inputs: run.inputs });
   const isClean = (text: string): boolean =>
     text !== '' &&
     !/moment(?:Caption|Label)\./.test(text) &&

@@ -44,5 +44,9 @@ async function takePicture(hidesPasswords: boolean, t: T): Promise<Picture> {
   for (const animation of moving) if (animation instanceof CSSTransition) animation.finish();
   const draw = (): Picture => slideOf(screen, describeSimulation(t), fonts);
   if (!hidesPasswords) return draw();
-  return withoutShownPasswords(screen, [runStore.getState().setup, inputsOfBranch()], draw);
+  return withoutShownPasswords(
+    screen,
+    { setup: runStore.getState().setup, inputs: inputsOfBranch() },
+    draw,
+  );
 }
