@@ -6,10 +6,9 @@ import * as ui from './ui.ts';
 test.use({ openDocks: [], viewport: { width: 1800, height: 900 } });
 
 test('containers have cards, stop from them, and follow a rewind and a link', async ({ page }) => {
-  const terminal = await ui.openLab(page);
+  const terminal = await ui.openFastLab(page);
   const [first, second] = [ui.cardOf(page, 'first'), ui.cardOf(page, 'second')];
   const run = 'docker run -d --network shop --restart always';
-  await ui.speedUp(page);
   await ui.enter(
     terminal,
     `docker network create shop; ${run} --name first -p 7000:6379 redis:7; ${run} --name second redis:7 --replicaof first 6379`,

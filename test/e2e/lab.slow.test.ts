@@ -58,9 +58,8 @@ test('Test has no table for an empty lab, and then tests the deployment that was
 });
 
 test('the diagnosis names the typed line that stopped the writes', async ({ page }) => {
-  const terminal = await ui.openLab(page);
+  const terminal = await ui.openFastLab(page);
   const line = 'redis-cli config set min-replicas-to-write 2';
-  await ui.speedUp(page);
   await ui.enter(terminal, `${LAB_RECIPES.replica}\n${line}`);
   await ui.whyButton(page).click();
   await expect(page.getByText(`“${line}” was typed in terminal 1`).first()).toBeVisible();

@@ -69,7 +69,7 @@ test('the detection phase opens the timeout’s slider and its plot', async ({ p
   await ui.openAfterKill(page, 'A', 9);
   await expect(ui.timeoutButton(page)).toHaveText('timeout 2 s (default 15 s)');
   await ui.timeoutButton(page).click();
-  const slider = page.getByRole('slider', { name: t('overview.nodeTimeout') });
+  const slider = page.getByRole('slider', { name: t('overview.nodeTimeout'), exact: true });
   await slider.press('ArrowRight');
   await expect(slider).toHaveAttribute('aria-valuetext', '3 s');
   expect(await ui.clockOf(page)).toBe(9);

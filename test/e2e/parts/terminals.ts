@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { t } from '../strings.ts';
 import { byExactName, byRole, bySelector, byTestId, regionOf } from './controls.ts';
-import { clockOf, speedUp } from './playback.ts';
+import { clockOf, speedButton, speedUp } from './playback.ts';
 import { openTab } from './tabs.ts';
 
 export const consoleButton = byExactName('button', 'redis-cli');
@@ -43,6 +43,16 @@ export async function openLab(page: Page): Promise<Locator> {
   return terminalOf(page);
 }
 
+/** Opens the lab at 10×. A key that is held while the page loads would be typed into a focused terminal. */
+export async function openFastLab(page: Page): Promise<Locator> {
+  const terminal = await openLab(page);
+  await terminal.getByRole('textbox').blur();
+  await speedUp(page);
+  await expect(speedButton(page)).toHaveAccessibleName(/10×/);
+  await terminal.getByRole('textbox').focus();
+  return terminal;
+}
+
 export async function enter(terminal: Locator, text: string): Promise<void> {
   await terminal.getByRole('textbox').fill(text);
   await terminal.getByRole('textbox').press('Enter');
@@ -59,8 +69,7 @@ export function expectOutput(terminal: Locator, text: RegExp): Promise<void> {
 /** Types each step, and matches what its terminal has printed since that terminal's previous step. */
 export async function playTranscript(page: Page, file: string): Promise<void> {
   const steps: readonly Step[] = JSON.parse(readFileSync(new URL(file, TRANSCRIPTS), 'utf8')).steps;
-  await openLab(page);
-  await speedUp(page);
+  await openFastLab(page);
   const seen = [''];
   for (const step of steps) {
     for (; seen.length < step.terminal; seen.push(''))

@@ -1,5 +1,4 @@
 /** Checks for what a card says about its node's view of the others, and about elections. */
-import { SECOND_US } from '../../../src/model/base/timeUnits.ts';
 import {
   clusterElection,
   INELIGIBLE,

@@ -133,8 +133,9 @@ test('nodes of a lost site are unlabelled, but nodes needing manual action (in r
 });
 
 test('a name points at its node, since it lies over the next one', () => {
-  const log = drawn(cluster(), (scene) => ({ ...scene, selected: new Set([99]) }));
-  const { x = 0, y = 0 } = sceneOf(cluster(), log).layout.places[99] ?? {};
+  // This node is far enough from the top edge for a name above it.
+  const log = drawn(cluster(), (scene) => ({ ...scene, selected: new Set([299]) }));
+  const { x = 0, y = 0 } = sceneOf(cluster(), log).layout.places[299] ?? {};
   const [tipX, tipY = 0] = log.of('moveTo').at(-1)?.split(' ').slice(1).map(Number) ?? [];
   const [, top = 0, , height = 0] = log.of('fillRect')[0]?.split(' ').slice(1).map(Number) ?? [];
 
