@@ -28,8 +28,8 @@ export default defineConfig({
   // The additional worker uses the CPU while the others wait for a run to play.
   workers: availableParallelism() + 1,
   // The timeouts are generous because a loaded two-core machine simulates and renders slowly.
-  timeout: 120_000,
-  expect: { timeout: 30_000 },
+  timeout: 180_000,
+  expect: { timeout: 60_000 },
   retries: 0,
   forbidOnly: Boolean(process.env['CI']),
   reporter: 'list',
