@@ -82,7 +82,7 @@ test('a live world can be rewound for viewing, but not paused, slowed or branche
   await expect(ui.menuOf(page)).toContainText(t('live.noPace'));
   await expect(ui.menuOf(page)).not.toContainText('10×');
   await page.keyboard.press('Escape');
-  await expectWhyNot(page, /^Live/, t('live.noOpen'));
+  await expectWhyNot(page, 'Live session', t('live.noOpen'));
   await expectWhyNot(page, /^Share/, t('live.noShare'));
 
   await page.keyboard.press(',');

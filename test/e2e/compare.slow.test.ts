@@ -76,7 +76,7 @@ test('a run without faults gets one, and the pair goes to Many runs and back', a
   await expect(ui.dialogOf(page)).toContainText('200 runs');
   // On a fast machine the experiment may have finished, and then there is no button to press.
   await ui.stopRunsButton(page).evaluateAll((all: HTMLElement[]) => all[0]?.click());
-  await page.getByRole('slider').first().press('ArrowRight');
+  await ui.dialogOf(page).getByRole('slider').first().press('ArrowRight');
   await ui.press(page, t('runs.compareRun'));
   await ui.chooseItem(page, like('compare.withChoice'));
   await expect(ui.compareHeadlineOf(page)).toHaveText(/^With Valkey 9.1/);

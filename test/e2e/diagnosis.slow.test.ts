@@ -78,7 +78,7 @@ test('when the obvious remedy would lose every key, another is offered and the l
   await ui.whyItem(page).click();
   const restart = page.getByRole('listitem').filter({ hasText: 'Restart A' });
   await restart.getByRole('button', { name: t('diagnosis.doIt') }).click();
-  await expect(ui.buttonOf(ui.headlineBarOf(page), /writes lost: why/)).toBeVisible();
+  await expect(ui.buttonOf(ui.playerOf(page), /writes lost: why/)).toBeVisible();
 });
 
 test('a pasted cluster with two masters on one machine is warned of it, and the warning comes true', async ({

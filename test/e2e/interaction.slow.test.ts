@@ -17,14 +17,14 @@ test('Space pauses whatever was clicked last, Enter presses it, and nothing move
   await page.keyboard.press('Space');
   await expect(ui.playButton(page)).toBeVisible();
 
-  const before = await ui.speedButton(page).boundingBox();
   const follow = ui.rangeButton(page, 'live');
   // Messages can be microseconds apart, which does not count as a rewind, so the steps are ticks.
   await page.keyboard.press('t');
+  const before = await ui.playButton(page).boundingBox();
   for (const key of ',,') await page.keyboard.press(key);
   await expect(page.getByText(t('topbar.lookingBack'), { exact: true })).toBeVisible();
   await expect(follow).toHaveAttribute('aria-pressed', 'false');
-  expect(await ui.speedButton(page).boundingBox()).toEqual(before);
+  expect(await ui.playButton(page).boundingBox()).toEqual(before);
   await follow.focus();
   await page.keyboard.press('Enter');
   await expect(follow).toHaveAttribute('aria-pressed', 'true');
@@ -35,19 +35,21 @@ test('Space presses a button that was reached by keyboard, until that button is 
   page,
 }) => {
   await ui.openRunning(page);
-  const toggle = ui.consoleButton(page);
+  const toggle = page.locator('#timeline-toggle');
   await toggle.click();
-  const state = await toggle.getAttribute('aria-pressed');
+  await expect(toggle).toBeFocused();
+  const state = await toggle.getAttribute('aria-label');
   await page.keyboard.press('Shift+Tab');
   await page.keyboard.press('Tab');
   await page.keyboard.press('Space');
-  await expect(toggle).not.toHaveAttribute('aria-pressed', String(state));
+  await expect(toggle).not.toHaveAttribute('aria-label', String(state));
   await expect(ui.playButton(page)).toBeHidden();
 
   await toggle.click();
+  await expect(toggle).toBeFocused();
   await page.keyboard.press('Space');
   await expect(ui.playButton(page)).toBeVisible();
-  await expect(toggle).toHaveAttribute('aria-pressed', String(state));
+  await expect(toggle).toHaveAttribute('aria-label', String(state));
 });
 
 test('clicking a network link offers its actions', async ({ page }) => {

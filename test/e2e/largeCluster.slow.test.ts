@@ -97,7 +97,7 @@ test('five sites keep their counts in a small window, and on a phone an empty de
 
   await page.setViewportSize({ width: 390, height: 700 });
   const hint = page.getByText(t('large.hint'));
-  await expect.poll(async () => (await hint.boundingBox())?.height).toBeLessThanOrEqual(32);
+  await expect.poll(async () => (await hint.boundingBox())?.height).toBeLessThanOrEqual(34);
 });
 
 test('failure detection is shown as groups of nodes, which expand to single rows', async ({

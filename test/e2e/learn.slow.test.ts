@@ -119,7 +119,7 @@ test.describe('on a phone', () => {
     await ui.previousButton(sheet).tap();
     await expect(sheet).toBeHidden();
 
-    await ui.moreButton(page).tap();
+    await ui.deploymentButton(page).tap();
     await ui.menuItemOf(page, /^New/).tap();
     await ui.menuItemOf(page, 'Other deployments').tap();
     await ui.menuItemOf(page, 'Cluster: 3 masters, no replicas').tap();

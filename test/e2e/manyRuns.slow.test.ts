@@ -311,7 +311,7 @@ test.describe('on a phone, in Chinese, in the dark', () => {
 
     await expect(ui.verdictOf(page)).toContainText('WAIT 1 500：满足全部要求');
     await expect(ui.verdictOf(page)).toBeInViewport();
-    await page.getByRole('slider').first().tap();
+    await ui.manyRunsOf(page).getByRole('slider').first().tap();
     await sheetButton(page, '修改问题').tap();
     await expect(ui.manyRunsOf(page).getByRole('textbox', { name: '选项 2' })).toHaveValue(
       'WAIT 1 500',

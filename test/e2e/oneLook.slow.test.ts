@@ -52,8 +52,11 @@ function offsetFromMargin(part: HTMLElement): number {
     if (!element.checkVisibility() || element.matches('.visually-hidden')) return [];
     // Like the Overview's picture, the mesh uses the whole width. Its legend keeps the margin.
     if (element.closest('[data-testid="mesh"] > :first-child')) return [];
-    const { borderLeftWidth, borderLeftColor } = getComputedStyle(element);
-    const hasFrame = borderLeftWidth !== '0px' && borderLeftColor !== 'rgba(0, 0, 0, 0)';
+    const { borderLeftWidth, borderLeftColor, backgroundColor } = getComputedStyle(element);
+    const isDrawn = (colour: string): boolean => colour !== 'rgba(0, 0, 0, 0)';
+    // A filled button has a transparent border.
+    const hasFrame =
+      borderLeftWidth !== '0px' && (isDrawn(borderLeftColor) || isDrawn(backgroundColor));
     if (hasFrame || element.matches('canvas, svg:not(button svg), [data-testid="mesh"] li'))
       return element.getBoundingClientRect().left;
     return [...element.childNodes].flatMap((node) => {

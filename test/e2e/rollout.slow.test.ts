@@ -24,9 +24,6 @@ test('a rollout is paused and resumed, leads to its failovers, and is compared',
   await expect(ui.rangeButton(page, 'failover')).toHaveAttribute('aria-pressed', 'true');
   await expect(timeline).toContainText('Detection');
 
-  await ui
-    .headlineBarOf(page)
-    .getByRole('button', { name: t('headline.compareWithFailover') })
-    .click();
+  await ui.chooseHeadlineAction(page, t('headline.compareWithFailover'));
   await expect(page.getByText(/^rolling restart with failover; pause/)).toBeVisible();
 });

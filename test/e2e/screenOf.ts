@@ -37,7 +37,7 @@ export function screenOf(page: Page): Promise<Seen> {
     if (step !== '')
       return { view: 'lesson', text: `${textOf('[aria-label="Lesson"] h1')} ${step}` };
     const clock = /\d+:\d+\.\d{3}/.exec(textOf('[data-testid="clock"]'))?.[0];
-    const isPaused = all('header [aria-label="Play"]').length > 0;
+    const isPaused = all('[data-testid="player"] [aria-label="Play"]').length > 0;
     if (clock === undefined || !isPaused) return { view: 'busy', text: '' };
     const labels = all('[data-node]').map((node) => node.textContent.split(', '));
     const nodes = labels.map(([name = '']) => name);

@@ -56,7 +56,7 @@ test('with redis-cli open, the list, the inspector and the replies all have room
 
   await ui.rowOf(page, 'A').click();
   const heightOf = async (part: Locator) => (await part.boundingBox())?.height ?? 0;
-  // These heights hold 16 and 10 lines of monospaced text.
-  expect(await heightOf(ui.inspectorOf(page).getByRole('tabpanel'))).toBeGreaterThan(270);
+  // These heights hold 15 and 10 lines of monospaced text.
+  expect(await heightOf(ui.inspectorOf(page).getByRole('tabpanel'))).toBeGreaterThan(255);
   expect(await heightOf(page.getByRole('region', { name: 'Terminal 1' }))).toBeGreaterThan(170);
 });

@@ -75,7 +75,7 @@ test('the tour loses a write, and builds, loads, breaks, rewinds and shares a cl
   await ui.chooseItem(page, /^Kill A(?![A-Z/])/);
   await ui.play(page);
   await expect(ui.nodeOf(page, 'A/1')).toContainText('master', SLOW);
-  await expect(ui.headlineBarOf(page)).toContainText(/\d+ writes? lost/);
+  await expect(ui.playerOf(page)).toContainText(/\d+ writes? lost/);
   await ui.pause(page);
 
   await page.getByRole('button', { name: named('why?') }).click();
@@ -83,6 +83,7 @@ test('the tour loses a write, and builds, loads, breaks, rewinds and shares a cl
   await button('Back').click();
   await expect.poll(() => ui.clockOf(page)).toBeGreaterThan(killedAtS);
 
+  await ui.expandTimeline(page);
   await button('Whole run').click();
   await expect(ui.timelineOf(page)).toContainText('Move slots');
   const chart = (await ui.cursorOf(page).boundingBox())!;

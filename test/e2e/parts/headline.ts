@@ -36,9 +36,10 @@ export async function showLossChart(page: Page): Promise<void> {
 /** Steps through the replay of a lost write, up to its last stop. */
 export async function replayLostWrite(page: Page): Promise<void> {
   const actions = headlineActionsOf(page);
-  await buttonOf(page, /writes? lost: why\?/)
-    .first()
-    .click();
+  const status = buttonOf(page, /writes? lost: why\?/).first();
+  // A phone's player has no status, so the headline offers the replay.
+  const isPhone = (page.viewportSize()?.width ?? Infinity) <= 900;
+  await (isPhone ? chooseHeadlineAction(page, 'lost: why?') : status.click());
   const progress = headlineBarOf(page).getByText(like('minute.replay'));
   await expect(progress).toHaveText(like('minute.replay', { part: 1 }));
   const parts = Number(/\d+$/.exec(await progress.innerText())?.[0]);
