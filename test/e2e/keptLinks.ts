@@ -1,15 +1,7 @@
 import { expect, type Page } from '@playwright/test';
-import { groupBy } from '../../src/model/base/groupBy.ts';
-import { KEPT_RUNS, type KeptRun } from '../released/keptRuns.ts';
+import type { KeptRun } from '../released/keptRuns.ts';
 import { shownRun } from '../released/shown.ts';
-import { sampleOf } from '../support/sampleOf.ts';
 import * as ui from './ui.ts';
-
-/** The gate opens two links of each release in the page. `released.long.test.ts` replays every link. */
-export const SAMPLED_RUNS: readonly KeptRun[] = groupBy(
-  KEPT_RUNS,
-  ({ name }) => name.split('/')[0],
-).flatMap((runs) => sampleOf(runs, 2));
 
 /** Checks that the page shows what the released page showed for this link, and that the run plays on. */
 export async function expectLinkOpens(page: Page, { link, facts }: KeptRun): Promise<void> {

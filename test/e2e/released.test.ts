@@ -3,6 +3,7 @@ import {
   KEPT_BROWSERS,
   KEPT_COMPARE,
   KEPT_FILES,
+  KEPT_RUNS,
   KEPT_SETTINGS,
   readKept,
 } from '../released/keptRuns.ts';
@@ -10,12 +11,12 @@ import { shownLesson, shownSettings } from '../released/shown.ts';
 import { applicationSetup } from '../support/ApplicationRun.ts';
 import { applicationLink } from './applicationLink.ts';
 import { test } from './fixtures.ts';
-import { expectLinkOpens, SAMPLED_RUNS } from './keptLinks.ts';
+import { expectLinkOpens } from './keptLinks.ts';
 import { createDatabase } from './savedRuns.ts';
 import { t } from './strings.ts';
 import * as ui from './ui.ts';
 
-for (const run of SAMPLED_RUNS)
+for (const run of KEPT_RUNS)
   test(`a link of a released page opens completely: ${run.name}`, ({ page }) =>
     expectLinkOpens(page, run));
 
