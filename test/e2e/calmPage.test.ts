@@ -116,9 +116,8 @@ test('the top bar’s last menu also opens the settings', async ({ page }) => {
 });
 
 test('redis-cli opens on a running node after its own was killed', async ({ page }) => {
-  await ui.openCluster(page);
-  await ui.killAButton(page).click();
-  await ui.runUntil(page, 'promotion');
+  await ui.openAfterKill(page, 'A', 12);
+  await expect(ui.headlineOf(page)).toContainText('A/1 replaced A');
 
   await ui.consoleButton(page).click();
 
