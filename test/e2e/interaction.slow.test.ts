@@ -21,10 +21,15 @@ test('Space pauses whatever was clicked last, Enter presses it, and nothing move
   // Messages can be microseconds apart, which does not count as a rewind, so the steps are ticks.
   await page.keyboard.press('t');
   const before = await ui.playButton(page).boundingBox();
-  for (const key of ',,') await page.keyboard.press(key);
+  await page.keyboard.press(',');
+  // The first step adds microseconds to the clock. Further steps must not move the menu that has them.
+  await expect(ui.clockLabelOf(page)).toContainText(/\.\d{6}/);
+  const speedBefore = await ui.speedButton(page).boundingBox();
+  await page.keyboard.press(',');
   await expect(page.getByText(t('topbar.lookingBack'), { exact: true })).toBeVisible();
   await expect(follow).toHaveAttribute('aria-pressed', 'false');
   expect(await ui.playButton(page).boundingBox()).toEqual(before);
+  expect(await ui.speedButton(page).boundingBox()).toEqual(speedBefore);
   await follow.focus();
   await page.keyboard.press('Enter');
   await expect(follow).toHaveAttribute('aria-pressed', 'true');
