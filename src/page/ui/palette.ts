@@ -8,6 +8,7 @@ const TOKENS = [
   'paper-3',
   'backdrop',
   'float',
+  'gap',
   'ink',
   'ink-2',
   'ink-3',
