@@ -110,7 +110,7 @@ export interface Suspicions {
   readonly replicas: readonly NodeIndex[];
 }
 
-/** In a large cluster, the lists cover only `shard`. */
+/** In a large cluster, the lists cover only `shard` and the shards of the subscription's `alsoWritesOf`. */
 export interface Marks {
   /** The shard of the node in the subscription's `writesOf`. */
   readonly shard: number;

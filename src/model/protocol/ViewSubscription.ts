@@ -1,5 +1,8 @@
 import type { NodeIndex } from './WorldInput.ts';
 
+/** The most shards of a large cluster that the page shows in detail. */
+export const FOLLOWED_SHARDS_MAX = 4;
+
 /** The optional data that the page wants in each `Frame`. It never affects the simulation. */
 export interface ViewSubscription {
   readonly beliefs: boolean;
@@ -16,6 +19,8 @@ export interface ViewSubscription {
   readonly migrationOf?: number;
   /** A node of the shard that the marks and the nodes' data cover in a large cluster. The default is node 0. */
   readonly writesOf?: NodeIndex;
+  /** A node of each further shard that they cover. */
+  readonly alsoWritesOf?: readonly NodeIndex[];
   /** The serial of the write that the picture follows, in place of the latest typed write. */
   readonly followedWrite?: number;
   /** Names of nodes. The first one that is suspected replaces the default subject of `Suspicions`. */

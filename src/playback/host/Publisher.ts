@@ -202,7 +202,7 @@ export class Publisher {
     const { world } = this.run.cursor;
     const { replicasOf, durabilityOf, gossipOf, migrationOf, writesOf = 0 } = this.wants;
     const summary = observers.summarize(world, this.past.read);
-    const nodeData = observers.nodeData(world, writesOf);
+    const nodeData = observers.nodeData(world, writesOf, ...(this.wants.alsoWritesOf ?? []));
     return {
       ...summary,
       marks: observers.marks(world, this.past.read, this.wants, summary),

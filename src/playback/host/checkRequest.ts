@@ -3,7 +3,10 @@
  * and view subscription. Other simple requests are validated in `checkLaterRequest.ts`.
  */
 import { SLOT_COUNT } from '../../model/base/slotCount.ts';
-import type { ViewSubscription } from '../../model/protocol/ViewSubscription.ts';
+import {
+  FOLLOWED_SHARDS_MAX,
+  type ViewSubscription,
+} from '../../model/protocol/ViewSubscription.ts';
 import type { Checker } from '../../model/formats/validation/Checker.ts';
 import { NODES_MAX, RUN_US_MAX } from '../../model/protocol/limits.ts';
 
@@ -63,6 +66,11 @@ export function readWants(check: Checker, payload: unknown): ViewSubscription {
       subjects: check
         .list(given['subjects'], 'subjects', 0, NODES_MAX)
         .map((name) => check.text(name, 'subjects', SUBJECT_LENGTH_MAX)),
+    }),
+    ...(given['alsoWritesOf'] !== undefined && {
+      alsoWritesOf: check
+        .list(given['alsoWritesOf'], 'alsoWritesOf', 0, FOLLOWED_SHARDS_MAX - 1)
+        .map((node) => check.whole(node, 'alsoWritesOf', 0, NODES_MAX)),
     }),
     ...(given['writesOf'] !== undefined && {
       writesOf: check.whole(given['writesOf'], 'writesOf', 0, NODES_MAX),

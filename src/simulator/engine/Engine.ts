@@ -215,11 +215,11 @@ export interface Observers {
   marks(
     world: EngineWorld,
     past: TracePast,
-    wants: Pick<ViewSubscription, 'writesOf' | 'followedWrite' | 'subjects'>,
+    wants: Pick<ViewSubscription, 'writesOf' | 'alsoWritesOf' | 'followedWrite' | 'subjects'>,
     summary?: RunSummary,
   ): Marks;
-  /** Describes the data of each node or, in a large run, of the nodes in the shard of `node`. */
-  nodeData(world: EngineWorld, node: NodeIndex): readonly NodeData[];
+  /** Describes the data of each node or, in a large run, of the nodes in the shards of `nodes`. */
+  nodeData(world: EngineWorld, ...nodes: readonly NodeIndex[]): readonly NodeData[];
   /** Describes the replicas in the shard of `node`, or in all shards if it is -1. */
   catchUpView(world: EngineWorld, past: TracePast, node: NodeIndex): CatchUpView;
   /** Reports which nodes know each other and, unless `node` is -1, what that node knows. */

@@ -1,19 +1,17 @@
 import { expect, test } from 'vitest';
-import type { NodePosition } from '../../../src/page/charts/canvas/canvasLayout.ts';
 import {
   insideLasso,
   neighbour,
   sidesOfLine,
   sidesOfStroke,
+  type NodePoint,
 } from '../../../src/page/charts/hitTest.ts';
 
 /** Nodes 0 and 1 above nodes 2 and 3, in a square of 100 px. */
-const SQUARE: readonly NodePosition[] = [0, 1, 2, 3].map((index) => ({
+const SQUARE: readonly NodePoint[] = [0, 1, 2, 3].map((index) => ({
   index,
-  shard: 0,
   x: (index % 2) * 100,
   y: Math.floor(index / 2) * 100,
-  radius: 10,
 }));
 
 test('arrows go to the neighbour in their direction and stop at the rim', () => {

@@ -1,10 +1,6 @@
-/**
- * The zoom camera for a large cluster. As it zooms in, dots become full node symbols, then gain
- * names, then status text.
- */
-import { findPlace } from '../canvas/findPlace.ts';
-import { labelPx, type NodePosition, type CanvasLayout } from '../canvas/canvasLayout.ts';
-import type { Point } from '../hitTest.ts';
+/** The zoom camera for a large cluster. As it zooms in, the dots grow and get their nodes' names. */
+import type { NodePoint, Point } from '../hitTest.ts';
+import { findPlace } from './findPlace.ts';
 import type { ColumnEdges, LargeLayout } from './largeLayout.ts';
 
 export interface Camera {
@@ -17,34 +13,24 @@ export interface Camera {
 
 export const WHOLE: Camera = { zoom: 1, x: 0, y: 0 };
 
-/**
- * The topology layout after zooming and panning. `places` also includes the positions of nodes that
- * are out of view.
- */
-export interface LargeView extends CanvasLayout {
-  readonly pitch: number;
-  readonly columns: readonly ColumnEdges[];
-  readonly inView: readonly NodePosition[];
-  /** Whether nodes are drawn as full symbols rather than dots. */
-  readonly isNear: boolean;
-  readonly hasClients: boolean;
+/** The layout after zooming and panning. `places` also has the nodes that are out of view. */
+export interface LargeView extends LargeLayout {
+  readonly inView: readonly NodePoint[];
+  /** The radius of a dot, in px. */
+  readonly radius: number;
+  /** The font size of names and labels. */
+  readonly fontPx: number;
+  /** Whether the dots are large enough to contain their nodes' names. */
+  readonly hasNames: boolean;
 }
 
-const PITCH_NEAREST = 132;
-/**
- * Minimum node spacing, in px, for drawing a line of text below each node's circle (`PITCH_WORDS`)
- * and for drawing rings around it (`PITCH_RINGS`).
- */
-const PITCH_WORDS = 100;
-const PITCH_RINGS = 18;
-/**
- * Maximum number of nodes that are drawn as full symbols rather than dots. Drawing more would take
- * longer than one animation frame.
- */
-const MARKS_MAX = 330;
-/** Minimum radius, in px, at which a four-letter node name fits inside the node's circle. */
-const RADIUS_NAMES = 14;
-const RADIUS_MAX = 27;
+const PITCH_NEAREST = 84;
+const FONT_PX = 13;
+/** The node spacing, in font sizes, at which a name such as `AB/1` fits into its dot. */
+const PITCH_NAMES = 3;
+/** A dot's radius as a share of the node spacing, without a name and with one. */
+const RADIUS_PLAIN = 0.36;
+const RADIUS_NAMED = 0.44;
 
 export function zoomMax({ pitch }: LargeLayout): number {
   return Math.max(1, PITCH_NEAREST / pitch);
@@ -82,20 +68,18 @@ export function bringIntoView(layout: LargeLayout, camera: Camera, node: number)
   return panBy(layout, camera, layout.width / 2 - x, layout.height / 2 - y);
 }
 
-export function viewOf(layout: LargeLayout, { zoom, x, y }: Camera): LargeView {
+/** @param textScale the magnification of text, which is more than 1 in presentation mode */
+export function viewOf(layout: LargeLayout, { zoom, x, y }: Camera, textScale = 1): LargeView {
   const { width, height } = layout;
   const pitch = layout.pitch * zoom;
   const places = layout.places.map((place) => ({
-    ...place,
+    index: place.index,
     x: place.x * zoom - x,
     y: place.y * zoom - y,
-    radius: Math.min(RADIUS_MAX, place.radius * zoom),
   }));
-  const radius = places[0]?.radius ?? 0;
   const isIn = (at: number, size: number): boolean => at > -pitch / 2 && at < size + pitch / 2;
-  // Use an upper bound on the number of visible nodes instead of the actual count, so that the
-  // symbols do not change while the user pans.
-  const mostInView = Math.min(places.length, (width * height) / pitch ** 2);
+  const fontPx = Math.round(FONT_PX * textScale);
+  const hasNames = pitch >= PITCH_NAMES * fontPx;
   return {
     width,
     height,
@@ -106,12 +90,8 @@ export function viewOf(layout: LargeLayout, { zoom, x, y }: Camera): LargeView {
       left: left * zoom - x,
       right: right * zoom - x,
     })),
-    isNear: pitch >= PITCH_RINGS && mostInView <= MARKS_MAX,
-    hasClients: layout.clients !== null && zoom === 1,
-    clients: layout.clients ?? { x: 0, y: 0 },
-    detail: radius < RADIUS_NAMES ? 'marks' : pitch < PITCH_WORDS ? 'names' : 'full',
-    arrangement: 'grid',
-    labelPx: labelPx(radius),
-    wordScale: 1,
+    radius: Math.max(1, pitch * (hasNames ? RADIUS_NAMED : RADIUS_PLAIN)),
+    fontPx,
+    hasNames,
   };
 }

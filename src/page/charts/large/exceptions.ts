@@ -2,9 +2,8 @@
  * The abnormal node states of a large cluster, worst first. Keyboard navigation, touch and screen
  * readers give priority to nodes in these states.
  */
-import { findPlace } from '../canvas/findPlace.ts';
-import type { NodePosition } from '../canvas/canvasLayout.ts';
-import type { Point } from '../hitTest.ts';
+import { findPlace } from './findPlace.ts';
+import type { NodePoint, Point } from '../hitTest.ts';
 import { NodeMark, type ClusterStatus } from './ClusterStatus.ts';
 
 const WORST_FIRST = [
@@ -47,7 +46,7 @@ export function nextException(
 }
 
 export function nearestNode(
-  places: readonly NodePosition[],
+  places: readonly NodePoint[],
   at: Point,
   withinPx: number,
 ): number | null {
@@ -66,7 +65,7 @@ export function nearestNode(
  * @param places positions, indexed by node
  */
 export function tappedNode(
-  places: readonly NodePosition[],
+  places: readonly NodePoint[],
   status: Pick<ClusterStatus, 'marks'>,
   at: Point,
 ): number | null {

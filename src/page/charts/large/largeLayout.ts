@@ -1,14 +1,11 @@
 /**
  * Lays out the topology of a large cluster. Sites are side by side, each with its initial masters
- * above its replicas. If there are no sites, each shard's nodes stay together. They are drawn as
- * trees, as in a small cluster, if there is enough space, and in rows otherwise.
+ * above its replicas. If there are no sites, each shard's nodes stay together in rows.
  */
 import { isSentinel } from '../../../model/protocol/deployment.ts';
 import { presentNodes, presentShards } from '../presentNodes.ts';
-import type { NodePosition } from '../canvas/canvasLayout.ts';
-import type { Point } from '../hitTest.ts';
-import { layoutWithSentinels } from '../canvas/sentinelLayout.ts';
-import { hasShardColours, type LargeCluster } from './groupLargeCluster.ts';
+import type { NodePoint, Point } from '../hitTest.ts';
+import type { LargeCluster } from './groupLargeCluster.ts';
 
 export interface ColumnEdges {
   readonly left: number;
@@ -20,21 +17,14 @@ export interface LargeLayout {
   readonly height: number;
   /** Distance between adjacent nodes, in px. */
   readonly pitch: number;
-  /** The position of each node, indexed by node. The radius is that of a full node symbol. */
-  readonly places: readonly NodePosition[];
+  /** The position of each node that has not been removed, sorted by node index. */
+  readonly places: readonly NodePoint[];
   /** The horizontal extent of each site. Together, the sites fill the full width. */
   readonly columns: readonly ColumnEdges[];
-  /** The clients' position, or null if there is no space for them. */
-  readonly clients: Point | null;
 }
 
 const PITCH_MAX = 64;
 const PITCH_MIN = 2;
-/**
- * A node's radius as a fraction of the node spacing. A node's circle with its rings is about three
- * radii wide.
- */
-const RADIUS_SHARE = 0.3;
 /**
  * The gap between shards and between groups of nodes in a site, as a fraction of the node spacing.
  */
@@ -42,9 +32,6 @@ const GAP = 0.6;
 const EDGE_PX = 8;
 /** The gap between sites, which leaves space for a partition line. */
 const GUTTER_PX = 28;
-/** Minimum node radius, in px, for the tree layout. Smaller nodes are drawn as dots. */
-const TREE_RADIUS_MIN = 5;
-const HEIGHT_FACTORS = [1.3, 1.15, 1] as const;
 
 type Spots = Map<number, Point>;
 
@@ -53,17 +40,17 @@ export function layoutLargeCluster(
   width: number,
   height: number,
 ): LargeLayout {
-  const whole = { width, height, columns: [{ left: 0, right: width }], clients: null };
-  const trees = hasShardColours(cluster) ? layoutTrees(cluster, width, height) : null;
-  if (trees !== null) return { ...whole, ...trees };
+  const whole = { width, height, columns: [{ left: 0, right: width }] };
   const { spots, ...rest } =
     cluster.by === 'none'
       ? layoutRows(cluster, width, height)
       : layoutSites(cluster, width, height);
-  const radius = rest.pitch * RADIUS_SHARE;
-  const places = presentNodes(cluster.cards).map(({ index, originalShard: shard }) => {
-    return { index, shard, radius, x: 0, y: 0, ...spots.get(index) };
-  });
+  const places = presentNodes(cluster.cards).map(({ index }) => ({
+    index,
+    x: 0,
+    y: 0,
+    ...spots.get(index),
+  }));
   return { ...whole, ...rest, places };
 }
 
@@ -71,37 +58,6 @@ function sentinelsOf({ cards }: LargeCluster): readonly number[] {
   return presentNodes(cards)
     .filter(isSentinel)
     .map(({ index }) => index);
-}
-
-/**
- * Lays out each shard as a tree. Height is limited, because the detail view of the selected shard
- * uses some of it. The trees are therefore laid out for a taller area and then compressed
- * vertically, which allows larger nodes as long as they do not overlap.
- */
-function layoutTrees(cluster: LargeCluster, width: number, height: number) {
-  const shards = presentShards(cluster.shards, cluster.cards).map(({ index, nodes }) => ({
-    shard: index,
-    nodes,
-  }));
-  for (const factor of HEIGHT_FACTORS) {
-    const tall = layoutWithSentinels(shards, sentinelsOf(cluster), width, height * factor);
-    const places = tall.places.map((place) => ({ ...place, y: place.y / factor }));
-    const radius = Math.max(...places.map((place) => place.radius));
-    if (places.length !== presentNodes(cluster.cards).length || radius < TREE_RADIUS_MIN)
-      return null;
-    const pitch = leastDistance(places);
-    const clients = { ...tall.clients, y: Math.min(height - 20, tall.clients.y / factor) };
-    if (factor === 1 || pitch >= radius / RADIUS_SHARE) return { places, clients, pitch };
-  }
-  return null;
-}
-
-function leastDistance(places: readonly Point[]): number {
-  let least = Infinity;
-  for (const [at, a] of places.entries())
-    for (const b of places.slice(at + 1))
-      least = Math.min(least, Math.max(Math.abs(a.x - b.x), Math.abs(a.y - b.y)));
-  return least;
 }
 
 function largestPitch(fits: (pitch: number) => boolean): number {

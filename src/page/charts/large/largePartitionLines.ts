@@ -3,11 +3,9 @@
  * between sites, or wherever a straight line separates the partition's two groups of nodes.
  * Interleaved groups get no line, because an outline would also enclose unrelated nodes.
  */
-import { polygonHull } from 'd3-polygon';
 import type { LinkFault } from '../../../model/protocol/WorldInput.ts';
-import { findPlace } from '../canvas/findPlace.ts';
-import type { Point } from '../hitTest.ts';
-import { layoutPartitionLine, type PartitionLine } from '../canvas/partitionLines.ts';
+import { findPlace } from './findPlace.ts';
+import { fenceAround, gapWidth, lineBetween, type PartitionLine } from './partitionLines.ts';
 import type { LargeView } from './camera.ts';
 import type { LargeCluster } from './groupLargeCluster.ts';
 
@@ -25,16 +23,17 @@ export function layoutLargePartitionLines(
   view: LargeView,
   fault: Ends,
 ): readonly PartitionLine[] {
-  const { from, to } = fault;
+  const placesOf = (group: readonly number[]) =>
+    group.flatMap((node) => findPlace(view.places, node) ?? []);
+  const [from, to] = [placesOf(fault.from), placesOf(fault.to)];
   const [lone] = [from, to].find(({ length }) => length === 1) ?? [];
   if (lone !== undefined) {
-    const hasRoom =
-      view.pitch >= FENCE_PITCH_MIN && view.inView.some(({ index }) => index === lone);
-    const wall = hasRoom ? layoutPartitionLine(view, from, to) : null;
-    return wall === null ? [] : [wall];
+    if (view.pitch < FENCE_PITCH_MIN || !view.inView.includes(lone)) return [];
+    const isPair = from.length === to.length;
+    return [(isPair && lineBetween(view, from, to)) || fenceAround(view, lone, from[0] === lone)];
   }
-  const isOfSites = [from, to].every((group) => isWholeSites(cluster, group));
-  const line = isOfSites ? null : lineBetween(view, fault);
+  const isOfSites = [fault.from, fault.to].every((group) => isWholeSites(cluster, group));
+  const line = isOfSites ? null : lineBetween(view, from, to);
   return line === null ? betweenSites(cluster, view, fault) : [line];
 }
 
@@ -42,36 +41,6 @@ function isWholeSites({ sites, siteOf }: LargeCluster, group: readonly number[])
   const touched = new Set(group.map((node) => siteOf[node]));
   const nodes = sites.flatMap((site) => (touched.has(site.index) ? site.nodes : []));
   return nodes.length === group.length;
-}
-
-function lineBetween(view: LargeView, { from, to }: Ends): PartitionLine | null {
-  // Shrink each node's circle and rings to a point, so that a partition line fits between any two
-  // nodes, however close they are.
-  const places = view.places.map((place) => ({ ...place, radius: -1.8 }));
-  const directions = [from, to].flatMap((group) => acrossEdges(view, group));
-  const wall = layoutPartitionLine({ ...view, places }, from, to, directions);
-  return wall?.shape === 'line' ? wall : null;
-}
-
-/**
- * Returns the directions to try for a straight line that separates two groups of nodes. If any such
- * line exists, then one exists that is parallel to an edge of one group's convex hull. In a dense
- * layout, few other directions work.
- */
-function acrossEdges({ places }: LargeView, group: readonly number[]): readonly Point[] {
-  const points = group
-    .flatMap((node) => findPlace(places, node) ?? [])
-    .map(({ x, y }): [number, number] => [x, y]);
-  const hull = polygonHull(points) ?? points;
-  return hull.flatMap(([x, y], at) => {
-    const [toX, toY] = hull.at(at - 1) ?? [x, y];
-    const length = Math.hypot(toX - x, toY - y);
-    if (length === 0) return [];
-    return [1, -1].map((sign) => ({
-      x: (sign * (toY - y)) / length,
-      y: (sign * (x - toX)) / length,
-    }));
-  });
 }
 
 function betweenSites(
@@ -93,6 +62,8 @@ function betweenSites(
     if (isLeftInner === (sides[at + 1] === inner)) return [];
     const points = [0, view.height].map((y) => ({ x, y }));
     const across = { x: isLeftInner ? -inner : inner, y: 0 };
-    return [{ shape: 'line', points, handle: { x, y: view.height * HANDLE_SHARE }, across }];
+    const nearest = Math.min(...view.places.map((place) => Math.abs(place.x - x)));
+    const handle = { x, y: view.height * HANDLE_SHARE };
+    return [{ shape: 'line', points, width: gapWidth(view, 2 * nearest), handle, across }];
   });
 }

@@ -51,7 +51,7 @@ export function mergeSubscriptions(
   const durabilityOf = all.findLast((one) => one.durabilityOf !== undefined)?.durabilityOf;
   const gossipOf = all.findLast((one) => one.gossipOf !== undefined)?.gossipOf;
   const migrationOf = all.findLast((one) => one.migrationOf !== undefined)?.migrationOf;
-  const writesOf = all.findLast((one) => one.writesOf !== undefined)?.writesOf;
+  const { writesOf, alsoWritesOf = [] } = all.findLast((one) => one.writesOf !== undefined) ?? {};
   const followedWrite = all.findLast((one) => one.followedWrite !== undefined)?.followedWrite;
   const subjects = all.flatMap((one) => one.subjects ?? []);
   return {
@@ -62,6 +62,7 @@ export function mergeSubscriptions(
     ...(gossipOf === undefined ? {} : { gossipOf }),
     ...(migrationOf === undefined ? {} : { migrationOf }),
     ...(writesOf === undefined ? {} : { writesOf }),
+    ...(alsoWritesOf.length > 0 && { alsoWritesOf }),
     ...(all.some((one) => one.typed) && { typed: true }),
     ...(!all.some((one) => one.isSmooth) && { isSteady: true }),
     ...(all.some((one) => one.isSlowPage) && { isSlowPage: true }),

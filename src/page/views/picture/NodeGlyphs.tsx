@@ -3,9 +3,7 @@
  * readers skip them, because a node's label states the same in words.
  */
 import type { ReactNode, SVGProps } from 'react';
-
-/** The crown's outline in a square of 20 units, for drawings that do not use React. */
-export const CROWN_PATH = 'M2 15.5L.5 5.5L6 9.5L10 3L14 9.5L19.5 5.5L18 15.5Z';
+import { CROWN_OUTLINE } from '../../charts/crownOutline.ts';
 
 /** A disc in a square of 20 units, from which a cross is cut out by the even-odd rule. */
 const STOPPED_PATH =
@@ -23,7 +21,7 @@ function Glyph(props: GlyphProps): ReactNode {
 export function Crown(props: GlyphProps): ReactNode {
   return (
     <Glyph data-glyph="crown" {...props}>
-      <path d={CROWN_PATH} fill="currentColor" stroke="currentColor" strokeLinejoin="round" />
+      <path d={CROWN_OUTLINE} fill="currentColor" stroke="currentColor" strokeLinejoin="round" />
     </Glyph>
   );
 }

@@ -3,6 +3,7 @@
  * that does not depend on its slots or its master: a shard can have no master, or two.
  * `observers/shards` keeps this record, and no simulated server reads it.
  */
+import { FEW_NODES_MAX } from '../../../model/protocol/Frame.ts';
 import type { World } from './World.ts';
 
 /** Three facts about a node. Each is -1 for a Sentinel. */
@@ -71,6 +72,16 @@ export function dataShardOf({ shards }: World, node: number): number {
 /** Like `dataShardOf`, but a Sentinel or an unknown node stands for the first shard. */
 export function followedShard(world: World, node: number): number {
   return Math.max(0, dataShardOf(world, node));
+}
+
+/** Returns a test for the nodes that observers describe: all, or in a large run those of a few shards. */
+export function inFollowedShards(
+  world: World,
+  followed: readonly number[],
+): (node: number) => boolean {
+  if (world.servers.length <= FEW_NODES_MAX) return () => true;
+  const shards = new Set(followed.map((node) => followedShard(world, node)));
+  return (node) => shards.has(dataShardOf(world, node));
 }
 
 /**

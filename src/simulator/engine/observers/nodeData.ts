@@ -1,6 +1,5 @@
 /** Describes the data of each node: its few keys, its files and its unsafe writes. */
 import { holdsData } from '../../../model/protocol/deployment.ts';
-import { FEW_NODES_MAX } from '../../../model/protocol/Frame.ts';
 import { FEW_KEYS_MAX, type NodeData, type StoredKey } from '../../../model/protocol/NodeData.ts';
 import type { Inode } from '../disk/Disk.ts';
 import type { World } from '../kernel/World.ts';
@@ -14,16 +13,16 @@ import { everyNode } from '../topology/identity.ts';
 import { dataFilesOf } from './keys/dataFilesOf.ts';
 import { entryText, readable } from './keys/valueText.ts';
 import { hasOwnWrites } from '../ledger/positions.ts';
-import { dataShardOf, followedShard } from '../kernel/Shards.ts';
+import { dataShardOf, inFollowedShards } from '../kernel/Shards.ts';
 
-/** @param followed in a large run, a node of the only shard that is described */
-export function nodeData(world: World, followed: number): readonly NodeData[] {
+/** @param followed in a large run, a node of each shard that is described */
+export function nodeData(world: World, ...followed: readonly number[]): readonly NodeData[] {
   const { log } = world.ledger;
   const spans = countIfAny(world)?.chunks.flatMap((chunk) => chunk.spans) ?? [];
-  const only = world.servers.length > FEW_NODES_MAX ? followedShard(world, followed) : null;
+  const isFollowed = inFollowedShards(world, followed);
   return everyNode(world).flatMap((node) => {
     const shard = dataShardOf(world, node);
-    if (!holdsData(world.processes[node]) || (only !== null && shard !== only)) return [];
+    if (!holdsData(world.processes[node]) || !isFollowed(node)) return [];
     const server = world.servers[node];
     const discarded = world.runtimeValues?.get(node)?.discarded ?? [];
     return {

@@ -45,12 +45,11 @@ describe.each([
   });
 });
 
-test('200 nodes keep the normal marks and their clients, and 1000 are drawn as dots', () => {
-  const { cluster } = new FakeLargeCluster({ masters: 50, replicasPerMaster: 3 });
-  const view = viewOf(layoutLargeCluster(cluster, 886, 382), WHOLE);
-  expect([view.isNear, view.hasClients]).toEqual([true, true]);
-  expect(view.places[0]?.radius).toBeGreaterThanOrEqual(7);
-  expect(viewOf(layout, WHOLE).isNear).toBe(false);
+test('the dots of 66 nodes have names, unless the text is magnified, and those of 1000 do not', () => {
+  const { cluster } = new FakeLargeCluster({ masters: 33, replicasPerMaster: 1 });
+  const few = layoutLargeCluster(cluster, 886, 382);
+  const views = [viewOf(few, WHOLE), viewOf(few, WHOLE, 1.75), viewOf(layout, WHOLE)];
+  expect(views.map(({ hasNames }) => hasNames)).toEqual([true, false, false]);
 });
 
 test('zooming in keeps the point under the pointer fixed, and ends at labelled discs', () => {
@@ -60,8 +59,8 @@ test('zooming in keeps the point under the pointer fixed, and ends at labelled d
   expect(camera.zoom).toBe(zoomMax(layout));
   expect(view.places[250]?.x).toBeCloseTo(at.x);
   expect(view.places[250]?.y).toBeCloseTo(at.y);
-  expect([view.isNear, view.detail]).toEqual([true, 'full']);
-  expect(view.inView.length).toBeLessThan(40);
+  expect([view.hasNames, viewOf(layout, camera, 1.75).hasNames]).toEqual([true, true]);
+  expect(view.inView.length).toBeLessThan(80);
   expect(zoomAt(layout, camera, { x: 5, y: 5 }, 0.001)).toEqual(WHOLE);
 });
 

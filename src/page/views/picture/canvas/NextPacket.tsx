@@ -8,8 +8,12 @@ import { LiveText } from '../../../ui/LiveText.tsx';
 import { nextPacketAt } from './nextPacketAt.ts';
 import { packetName } from './packetWords.ts';
 
-/** Gives screen readers the label that the topology draws on the next message to arrive. */
-export function NextPacket() {
+/** Names the next message to arrive while the run is paused. By default, only for screen readers. */
+export function NextPacket({
+  className = 'visually-hidden',
+}: {
+  readonly className?: string | undefined;
+}) {
   const t = useT();
   const read = (): string => {
     const { summary, transport } = runStore.getState();
@@ -29,7 +33,7 @@ export function NextPacket() {
     });
   };
   return (
-    <output className="visually-hidden">
+    <output className={className}>
       <LiveText subscribe={onTick} read={read} />
     </output>
   );

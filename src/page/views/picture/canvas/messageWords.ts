@@ -2,7 +2,8 @@ import { failoversOf } from '../../../../model/protocol/failover/episodeSources.
 import type { T } from '../../shared/language/useT.ts';
 import { nameAt } from '../../../../model/protocol/deployment.ts';
 import { NodeField, NodeRole, PacketField, PacketKind } from '../../../../model/protocol/Frame.ts';
-import { field, type Scene } from './Scene.ts';
+import { nodeField } from '../../../../model/protocol/nodeField.ts';
+import type { Scene } from './Scene.ts';
 
 type Moving = Pick<Scene, 'frame' | 'summary' | 'slowSegment'>;
 
@@ -44,7 +45,7 @@ export function messageWords(scene: Moving, at: number, translate: T): string | 
 /** Whether a node can vote, which requires it to be a master with slots. */
 function isVoter(scene: Moving, node: number): boolean {
   return (
-    field(scene, node, NodeField.role) === NodeRole.master &&
-    field(scene, node, NodeField.slots) > 0
+    nodeField(scene.frame, node, NodeField.role) === NodeRole.master &&
+    nodeField(scene.frame, node, NodeField.slots) > 0
   );
 }

@@ -20,7 +20,7 @@ interface LargeDeploymentPictureProps extends ShardProps {
   readonly canAdd: boolean;
 }
 
-/** The picture of a deployment that is too large for cards: a drawing, and the cards of one shard. */
+/** The picture of a deployment that is too large to show whole: its dots, and a few shards in detail. */
 export function LargeDeploymentPicture(props: LargeDeploymentPictureProps) {
   const { room, drawing, canAdd, ...shard } = props;
   const fit = useFit();

@@ -1,4 +1,9 @@
-/** Decides which shard has cards in a large cluster, and monitoring lines among several masters: the one that last needed attention. */
+/**
+ * Decides which shards a large cluster shows in detail: the selected ones, or else the one that last
+ * needed attention. Among a few masters, it decides which one has the Sentinels' monitoring lines.
+ */
+import { isLargeCluster } from '../../../charts/large/isLargeCluster.ts';
+import { FOLLOWED_SHARDS_MAX } from '../../../../model/protocol/ViewSubscription.ts';
 import { failoversOf } from '../../../../model/protocol/failover/episodeSources.ts';
 import { isRemoved, isSentinel } from '../../../../model/protocol/deployment.ts';
 import type { NodeSummary, RunSummary } from '../../../../model/protocol/Summary.ts';
@@ -36,30 +41,44 @@ export function newlyTroubled(before: RunSummary | null, now: RunSummary): NodeI
   )?.[1];
 }
 
-/** Keeps the simulation reporting the writes of the right shard. @returns a function that stops */
+/** One node of each of the first few shards in a selection. */
+function selectedShards(nodes: readonly NodeSummary[], group: readonly NodeIndex[]): NodeIndex[] {
+  const byShard = new Map<number, NodeIndex>();
+  for (const index of group) {
+    const node = nodes[index];
+    if (isServer(node) && !byShard.has(node.dataShard)) byShard.set(node.dataShard, index);
+    if (byShard.size === FOLLOWED_SHARDS_MAX) break;
+  }
+  return [...byShard.values()];
+}
+
+/** Keeps the simulation reporting the writes of the right shards. @returns a function that stops */
 export function followShard(): () => void {
   let unsubscribe: (() => void) | undefined;
+  let requested = '';
   let followed = 0;
-  const show = (node: NodeIndex | null | undefined): void => {
-    const card = runStore.getState().summary?.nodes[node ?? -1];
-    if (card === undefined || !isServer(card)) return;
-    followed = card.index;
+  const update = (troubled: NodeIndex | undefined, clicked: NodeIndex | null): void => {
+    const nodes = runStore.getState().summary?.nodes ?? [];
+    const isLarge = isLargeCluster(nodes.length);
+    const candidates = [troubled ?? -1, isLarge ? -1 : (clicked ?? -1), followed];
+    followed = candidates.find((node) => isServer(nodes[node])) ?? nodes.find(isServer)?.index ?? 0;
+    const selected = isLarge ? selectedShards(nodes, selectionStore.getState().group) : [];
+    const [writesOf = followed, ...alsoWritesOf] = selected;
+    const request = [writesOf, ...alsoWritesOf].join();
+    if (request === requested) return;
+    requested = request;
     const previous = unsubscribe;
-    unsubscribe = subscribeToSections({ writesOf: card.index });
+    unsubscribe = subscribeToSections({ writesOf, alsoWritesOf });
     previous?.();
   };
-  const leaveRemoved = ({ nodes }: RunSummary): void => {
-    if (isRemoved(nodes[followed])) show(nodes.find(isServer)?.index);
-  };
   const { summary } = runStore.getState();
-  show((summary && newlyTroubled(null, summary)) ?? selectionStore.getState().node);
-  if (summary !== null) leaveRemoved(summary);
+  update(summary ? newlyTroubled(null, summary) : undefined, selectionStore.getState().node);
   const stops = [
-    selectionStore.subscribe(({ node }, before) => node === before.node || show(node)),
+    selectionStore.subscribe(({ node, group }, before) => {
+      if (group !== before.group) update(undefined, node === before.node ? null : node);
+    }),
     runStore.subscribe(({ summary: now }, { summary: before }) => {
-      if (now === before || now === null) return;
-      show(newlyTroubled(before, now));
-      leaveRemoved(now);
+      if (now !== before && now !== null) update(newlyTroubled(before, now), null);
     }),
   ];
   return () => {
@@ -68,6 +87,6 @@ export function followShard(): () => void {
   };
 }
 
-function isServer(node: NodeSummary): boolean {
-  return !isSentinel(node) && !isRemoved(node);
+function isServer(node: NodeSummary | undefined): node is NodeSummary {
+  return node !== undefined && !isSentinel(node) && !isRemoved(node);
 }

@@ -29,7 +29,7 @@ import { readMeters } from './marks/readMeters.ts';
 import { readPiles, showsPiles } from './marks/readPiles.ts';
 import { readRing } from './marks/readRing.ts';
 import { countCardLines } from './readData.ts';
-import { FEW_NODES_MAX } from '../../../../model/protocol/Frame.ts';
+import { followedNodes } from './followedNodes.ts';
 
 /** If the run has too many nodes for cards, only the shard that last needed attention gets them. */
 export function readCards(run: RunAtMoment): CardsModel {
@@ -116,15 +116,4 @@ function portBadges({ summary }: CardsMoment, node: number): readonly Ranked[] {
 
 function meterLine(meter: MeterModel): CardLine {
   return { kind: 'meter', rank: Rank.meter, phrase: meter.says, meter };
-}
-
-function followedNodes({
-  summary: { nodeData = [] },
-  marks,
-  present,
-}: CardsMoment): readonly number[] {
-  const members = nodeData.filter(
-    ({ shard, node }) => shard === marks.shard && present.includes(node),
-  );
-  return members.slice(0, FEW_NODES_MAX).map(({ node }) => node);
 }

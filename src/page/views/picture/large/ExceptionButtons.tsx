@@ -1,13 +1,13 @@
 import type { KeyboardEvent } from 'react';
 import type { LargeView } from '../../../charts/large/camera.ts';
 import { exceptionsOf, nextException } from '../../../charts/large/exceptions.ts';
-import { findPlace } from '../../../charts/canvas/findPlace.ts';
+import { findPlace } from '../../../charts/large/findPlace.ts';
 import { DIRECTIONS, neighbour } from '../../../charts/hitTest.ts';
 import { useT, type T } from '../../shared/language/useT.ts';
 import { useSelection } from '../../../store/selection.ts';
 import { useClusterStatus } from '../../shared/largeCluster/largeClusterNow.ts';
-import { NodeButton } from '../canvas/NodeButton.tsx';
-import styles from '../canvas/NodeButtons.module.css';
+import { NodeButton } from './NodeButton.tsx';
+import styles from './NodeButtons.module.css';
 import { chooseNode } from './chooseNode.ts';
 import { NodeMark, type ClusterStatus } from '../../../charts/large/ClusterStatus.ts';
 
@@ -49,6 +49,7 @@ export function ExceptionButtons({ view }: { readonly view: LargeView }) {
           <NodeButton
             key={place.index}
             place={place}
+            radius={view.radius}
             isCurrent={place.index === current}
             note={status === null ? '' : describeMark(t, status, place.index)}
             onKeyDown={onKeyDown}

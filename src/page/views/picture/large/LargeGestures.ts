@@ -12,7 +12,7 @@ import {
 } from '../../../store/selection.ts';
 import { clusterStatusNow } from '../../shared/largeCluster/largeClusterNow.ts';
 import type { MenuTarget } from '../PictureMenu.tsx';
-import type { CanvasInteraction } from '../canvas/CanvasInteraction.ts';
+import type { CanvasInteraction } from './CanvasInteraction.ts';
 import {
   continueDrag,
   endDrag,
@@ -90,7 +90,7 @@ export class LargeGestures {
     if (drag === null || this.#isPanning) return;
     if (interaction.stroke !== null || drag.fault !== null) return endDrag(interaction, view, drag);
     const status = clusterStatusNow();
-    const isTap = event.pointerType === 'touch' && !view.isNear && status !== null;
+    const isTap = event.pointerType === 'touch' && !view.hasNames && status !== null;
     const node = isTap ? tappedNode(view.places, status, at) : nodeAt(view, at);
     chooseNode(node, event.shiftKey);
     if (node !== null && !event.shiftKey) selectClickedNode(node);
@@ -141,8 +141,7 @@ function faultAt(
   { inView, pitch }: LargeView,
   at: Point,
 ): number | null {
-  const isOnHandle =
-    interaction.scene?.partitionLines.some(({ line }) => distance(line.handle, at) <= 10) === true;
+  const isOnHandle = interaction.partitionLines.some(({ line }) => distance(line.handle, at) <= 10);
   return isOnHandle || nearestNode(inView, at, pitch * 0.4) === null
     ? pickFault(interaction, at)
     : null;

@@ -14,10 +14,9 @@ import { NextPacket } from '../canvas/NextPacket.tsx';
 import { PictureMenu, type LinkEnd, type MenuTarget } from '../PictureMenu.tsx';
 import { NodeTooltip } from './NodeTooltip.tsx';
 import stage from './Field.module.css';
-import { useNodeCanvas } from '../canvas/useNodeCanvas.ts';
+import { useDotCanvas } from './useDotCanvas.ts';
 import type { TooltipTarget } from './dragGestures.ts';
 import { LargeGestures, menuTargetAt } from './LargeGestures.ts';
-import { largePainter } from './largePainter.ts';
 import styles from './LargePicture.module.css';
 import { ExceptionButtons } from './ExceptionButtons.tsx';
 import { Legend } from './Legend.tsx';
@@ -28,6 +27,9 @@ import { ZoomButtons } from './ZoomButtons.tsx';
 
 /** The scale factor for text in presentation mode. */
 const PRESENTING_SCALE = 1.75;
+
+/** Above this number of nodes, listing every packet in flight would slow each frame. */
+const PACKETS_NODES_MAX = 240;
 
 const MATES_MAX = 12;
 
@@ -51,19 +53,16 @@ function LargeField({ cluster }: { readonly cluster: LargeCluster }) {
     [cluster, width, height],
   );
   const [camera, move] = useCamera(layout, field);
-  const wordScale = useLayout(({ isPresenting }) => (isPresenting ? PRESENTING_SCALE : 1));
-  const view = useMemo(
-    () => ({ ...viewOf(layout, camera), wordScale }),
-    [layout, camera, wordScale],
-  );
-  const painter = useMemo(() => largePainter(cluster, view), [cluster, view]);
-  const interaction = useNodeCanvas(canvas, view, painter);
-  // When nodes are drawn as dots, only the basic per-node state is needed from the simulation, so
-  // request the optional data only when it is drawn.
+  const textScale = useLayout(({ isPresenting }) => (isPresenting ? PRESENTING_SCALE : 1));
+  const view = useMemo(() => viewOf(layout, camera, textScale), [layout, camera, textScale]);
+  const interaction = useDotCanvas(canvas, cluster, view);
+  // The dots need only each node's basic state. The packets are for the shards beside them.
   const isNodeView = useLayout(({ seenBy }) => seenBy >= 0);
+  const hasPackets = cluster.cards.length <= PACKETS_NODES_MAX;
+  const packets = hasPackets || view.hasNames;
   useEffect(
-    () => subscribeToSections({ slots: isNodeView, beliefs: isNodeView, packets: view.isNear }),
-    [isNodeView, view.isNear],
+    () => subscribeToSections({ slots: isNodeView, beliefs: isNodeView, packets }),
+    [isNodeView, packets],
   );
   const isDrawingPartition = useLayout((state) => state.isDrawingPartition);
   const [target, setTarget] = useState<MenuTarget>({ fault: null, link: null });
@@ -95,14 +94,14 @@ function LargeField({ cluster }: { readonly cluster: LargeCluster }) {
             style={{ width, height }}
           />
           <ExceptionButtons view={view} />
-          {view.hasClients && <NextPacket />}
           <NodeTooltip tip={tip && { ...tip, y: Math.min(tip.y, height - TIP_PX) }} width={width} />
         </div>
       </PictureMenu>
       <div className={styles.foot}>
-        <Legend cluster={cluster} isNear={view.isNear} />
+        <Legend cluster={cluster} />
         <ShardDetail cluster={cluster} />
         <ZoomButtons ground={ground} camera={camera} />
+        {hasPackets && <NextPacket className={styles.packet} />}
       </div>
     </div>
   );

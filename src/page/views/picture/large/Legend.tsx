@@ -11,24 +11,15 @@ const BELIEFS = ['owner', 'fine', 'pfail', 'fail'] as const;
  */
 const RARE: readonly string[] = ['out', 'replaced', 'candidate', 'fine'];
 
-interface LegendProps {
-  readonly cluster: LargeCluster;
-  /**
-   * Whether nodes are drawn as full symbols rather than dots. The legend's size must not depend on
-   * this flag, because the flag itself depends on the space that the legend leaves.
-   */
-  readonly isNear: boolean;
-}
-
 /**
  * The legend for the node dots of a large cluster, either for the actual state or from one node's
  * point of view.
  */
-export function Legend({ cluster, isNear }: LegendProps) {
+export function Legend({ cluster }: { readonly cluster: LargeCluster }) {
   const t = useT();
   const isActualState = useLayout(({ seenBy }) => seenBy < 0);
   return (
-    <ul className={styles.legend} aria-label={t('large.legend')} data-near={isNear || undefined}>
+    <ul className={styles.legend} aria-label={t('large.legend')}>
       {(isActualState ? ACTUAL_STATES : BELIEFS).map((look) => (
         <li key={look} data-rare={RARE.includes(look) || undefined}>
           <span className={styles.mark} data-look={look} aria-hidden />

@@ -8,7 +8,7 @@ import { isClusterRun, useRun } from '../../../store/run.ts';
 import { LiveText } from '../../../ui/LiveText.tsx';
 import { describeBytes } from '../../shared/labels/describeBytes.ts';
 import { describeNode } from '../describeNode.ts';
-import { field } from '../canvas/Scene.ts';
+import { nodeField } from '../../../../model/protocol/nodeField.ts';
 import styles from './NodeTooltip.module.css';
 import type { TooltipTarget } from './dragGestures.ts';
 
@@ -55,8 +55,8 @@ function LagLine({ node }: { readonly node: number }) {
   const read = (): string => {
     const frame = frames.latest;
     if (frame === null) return '';
-    const time = formatDuration(field({ frame }, node, NodeField.lagUs));
-    const bytes = describeBytes(t, field({ frame }, node, NodeField.lagBytes));
+    const time = formatDuration(nodeField(frame, node, NodeField.lagUs));
+    const bytes = describeBytes(t, nodeField(frame, node, NodeField.lagBytes));
     return t('stage.hover_lag', { time, bytes });
   };
   return <LiveText subscribe={onTick} read={read} />;

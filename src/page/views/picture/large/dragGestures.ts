@@ -1,13 +1,13 @@
 /** A drag in the large view draws a selection loop or a partition line, or moves such a line. */
 import type { MouseEvent } from 'react';
-import type { CanvasLayout } from '../../../charts/canvas/canvasLayout.ts';
-import { distanceToPartitionLine } from '../../../charts/canvas/partitionLines.ts';
+import type { LargeView } from '../../../charts/large/camera.ts';
+import { distanceToPartitionLine } from '../../../charts/large/partitionLines.ts';
 import { DRAG_MIN_PX, sidesOfLine, type Point } from '../../../charts/hitTest.ts';
 import { giveInput, giveTogether } from '../../../store/actions.ts';
 import { layoutStore } from '../../../store/layout.ts';
 import { endStroke } from '../gestures.ts';
-import { HANDLE_RADIUS } from '../canvas/drawPartitions.ts';
-import type { CanvasInteraction } from '../canvas/CanvasInteraction.ts';
+import { HANDLE_RADIUS } from './drawPartitions.ts';
+import type { CanvasInteraction } from './CanvasInteraction.ts';
 
 export interface TooltipTarget {
   readonly x: number;
@@ -26,11 +26,11 @@ export function pointOf(event: MouseEvent<HTMLElement>): Point {
 }
 
 /** Returns the ID of the fault whose line or handle is under a point. */
-export function pickFault({ scene }: CanvasInteraction, at: Point): number | null {
-  const found = scene?.partitionLines.find(
+export function pickFault({ partitionLines }: CanvasInteraction, at: Point): number | null {
+  const found = partitionLines.find(
     ({ line }) =>
       Math.hypot(line.handle.x - at.x, line.handle.y - at.y) <= HANDLE_RADIUS + 3 ||
-      distanceToPartitionLine(line, at) < 7,
+      distanceToPartitionLine(line, at) < Math.max(7, line.width / 2),
   );
   return found?.fault.id ?? null;
 }
@@ -49,7 +49,7 @@ export function continueDrag(interaction: CanvasInteraction, drag: Drag, at: Poi
  * the pointer.
  */
 function movePartitionLine(interaction: CanvasInteraction, fault: number, at: Point): void {
-  const drawn = interaction.scene?.partitionLines.find((one) => one.fault.id === fault);
+  const drawn = interaction.partitionLines.find((one) => one.fault.id === fault);
   if (!drawn || drawn.line.shape !== 'line') return;
   const run = { x: -drawn.line.across.y * 2_000, y: drawn.line.across.x * 2_000 };
   const points = [
@@ -59,7 +59,7 @@ function movePartitionLine(interaction: CanvasInteraction, fault: number, at: Po
   interaction.draw({ kind: 'wall', points });
 }
 
-export function endDrag(interaction: CanvasInteraction, layout: CanvasLayout, drag: Drag): void {
+export function endDrag(interaction: CanvasInteraction, layout: LargeView, drag: Drag): void {
   const { stroke } = interaction;
   interaction.draw(null);
   if (drag.fault !== null) return endOnPartitionLine(interaction, layout, drag.fault, stroke);
@@ -72,11 +72,11 @@ export function endDrag(interaction: CanvasInteraction, layout: CanvasLayout, dr
  */
 function endOnPartitionLine(
   interaction: CanvasInteraction,
-  layout: CanvasLayout,
+  layout: LargeView,
   fault: number,
   stroke: CanvasInteraction['stroke'],
 ): void {
-  const drawn = interaction.scene?.partitionLines.find((one) => one.fault.id === fault);
+  const drawn = interaction.partitionLines.find((one) => one.fault.id === fault);
   const [a, b] = stroke?.points ?? [];
   if (!stroke || !a || !b || drawn?.fault.kind !== 'cut') {
     void giveInput({ type: 'link.heal', fault });

@@ -5,12 +5,12 @@
 import { tintOf } from '../../../charts/large/groupLargeCluster.ts';
 import { NodeMark } from '../../../charts/large/ClusterStatus.ts';
 import { shardMark } from '../../../charts/shardMark.ts';
-import type { NodePosition } from '../../../charts/canvas/canvasLayout.ts';
-import { Belief, NodeField, ProcessState } from '../../../../model/protocol/Frame.ts';
+import type { NodePoint } from '../../../charts/hitTest.ts';
+import { beliefAt } from '../../../../model/protocol/Beliefs.ts';
+import { Belief, BELIEF_MASK, NodeField, ProcessState } from '../../../../model/protocol/Frame.ts';
 import type { ColourName } from '../../../ui/palette.ts';
-import { beliefOf, isSeenByOther } from '../canvas/pointOfView.ts';
 import { cross } from '../canvas/packetStyle.ts';
-import { field } from '../canvas/Scene.ts';
+import { nodeField } from '../../../../model/protocol/nodeField.ts';
 import type { LargeScene } from './LargeScene.ts';
 
 interface DotStyle {
@@ -65,18 +65,14 @@ const BY_BELIEF: Readonly<Record<number, LookName>> = {
 };
 
 export const PALE = 0.34;
-/** The opacity of nodes that reject commands or are cut off by a partition (`Scene.lost`). */
+/** The opacity of nodes that reject commands or are cut off by a partition (`LargeScene.lost`). */
 const DIMMED = 0.26;
 
 interface Batch {
   readonly look: DotStyle;
   readonly hue: number;
   readonly isFaint: boolean;
-  readonly places: NodePosition[];
-}
-
-export function dotRadius({ layout }: Pick<LargeScene, 'layout'>): number {
-  return Math.max(1, layout.pitch * 0.36);
+  readonly places: NodePoint[];
 }
 
 const NAMES = Object.keys(DOT_STYLES);
@@ -91,6 +87,11 @@ export function styleKey(scene: LargeScene, node: number): number {
 
 export function isEmphasized(scene: LargeScene, node: number): boolean {
   return stylesOf(scene, node).some((name) => (DOT_STYLES[name] as DotStyle).isEmphasized);
+}
+
+/** Returns the style of a dot's top layer. */
+export function topStyleOf(scene: LargeScene, node: number): DotStyle {
+  return DOT_STYLES[stylesOf(scene, node).at(-1) ?? 'copy'];
 }
 
 export function drawDots(scene: LargeScene, places = scene.layout.inView): void {
@@ -109,27 +110,36 @@ export function drawDots(scene: LargeScene, places = scene.layout.inView): void 
 }
 
 function stylesOf(scene: LargeScene, node: number): readonly LookName[] {
-  if (isSeenByOther(scene, node)) {
-    const hasSlots = (scene.slotsSeen?.[node] ?? field(scene, node, NodeField.slots)) > 0;
+  if (scene.seenBy >= 0 && scene.seenBy !== node) {
+    const hasSlots = (scene.slotsSeen?.[node] ?? nodeField(scene.frame, node, NodeField.slots)) > 0;
     return [BY_BELIEF[beliefOf(scene, node)] ?? (hasSlots ? 'serves' : 'copy')];
   }
   const mark = scene.status.marks[node] ?? NodeMark.copy;
   // When the cluster is shown from one node's point of view, replaced masters and partitions get no
   // special style.
-  if (scene.seenBy >= 0) return [field(scene, node, NodeField.slots) > 0 ? 'serves' : 'copy'];
-  const isGone = mark === NodeMark.waits && field(scene, node, NodeField.state) !== ProcessState.up;
+  if (scene.seenBy >= 0)
+    return [nodeField(scene.frame, node, NodeField.slots) > 0 ? 'serves' : 'copy'];
+  const isGone =
+    mark === NodeMark.waits && nodeField(scene.frame, node, NodeField.state) !== ProcessState.up;
   return isGone ? ['pale', 'out'] : [BY_MARK[mark] ?? 'copy'];
+}
+
+function beliefOf({ seenBy, cluster, frame }: LargeScene, subject: number): number {
+  if (frame.beliefs.length === 0) return Belief.fine;
+  return beliefAt(frame.beliefs, cluster.cards.length, seenBy, subject) & BELIEF_MASK;
 }
 
 function drawBatch(scene: LargeScene, { look, hue, isFaint, places }: Batch): void {
   const { context: c, palette } = scene;
-  const { shape, isEmphasized: isLarge = false } = look;
-  const radius = dotRadius(scene);
+  const { isEmphasized: isLarge = false } = look;
+  // A cross would cover the name, so `drawNames` puts it on the edge of a dashed ring.
+  const shape = scene.layout.hasNames && look.shape === 'cross' ? 'dashes' : look.shape;
+  const radius = scene.layout.radius;
   // Only the cross symbols are enlarged for emphasis. Election candidates get a thicker ring
   // instead, because all replicas in a site may start elections at once and larger rings would
   // overlap.
   const isOutsized = isLarge && shape === 'cross';
-  const width = Math.max(isOutsized ? 2 : 1, radius * (isLarge ? 0.45 : 0.22));
+  const width = Math.max(isOutsized ? 2 : 1, Math.min(8, radius) * (isLarge ? 0.45 : 0.22));
   const r = shape === 'disc' ? radius : isOutsized ? Math.max(3, radius) : radius - width / 2;
   c.beginPath();
   for (const { x, y } of places) {
@@ -144,7 +154,9 @@ function drawBatch(scene: LargeScene, { look, hue, isFaint, places }: Batch): vo
   c.fillStyle = c.strokeStyle = colour ?? palette.colour.ink;
   c.globalAlpha = isFaint && !isLarge ? DIMMED : look.isPale ? PALE : 1;
   c.lineWidth = width;
-  c.setLineDash(shape === 'dashes' ? [(Math.PI * r) / 5, (Math.PI * r) / 7.5] : []);
+  c.setLineDash(
+    shape === 'dashes' ? [Math.min(5, (Math.PI * r) / 5), Math.min(4, (Math.PI * r) / 7.5)] : [],
+  );
   if (shape === 'disc') c.fill();
   else c.stroke();
   c.setLineDash([]);

@@ -5,13 +5,12 @@
  */
 import { nodesMarked } from '../../../charts/large/exceptions.ts';
 import { NodeMark } from '../../../charts/large/ClusterStatus.ts';
-import { findPlace } from '../../../charts/canvas/findPlace.ts';
-import { touch, type CentredBox } from '../../../charts/canvas/freeSpot.ts';
-import { LABEL_PX, type NodePosition } from '../../../charts/canvas/canvasLayout.ts';
+import { findPlace } from '../../../charts/large/findPlace.ts';
+import type { Point } from '../../../charts/hitTest.ts';
 import { nameAt } from '../../../../model/protocol/deployment.ts';
 import { ElectionPhase, NodeField } from '../../../../model/protocol/Frame.ts';
 import type { ColourName } from '../../../ui/palette.ts';
-import { field } from '../canvas/Scene.ts';
+import { nodeField } from '../../../../model/protocol/nodeField.ts';
 import type { LargeScene } from './LargeScene.ts';
 
 /**
@@ -21,6 +20,11 @@ import type { LargeScene } from './LargeScene.ts';
 const STUCK_MAX = 12;
 const FEW = 3;
 const TIP_PX = 6;
+
+interface CentredBox extends Point {
+  readonly halfX: number;
+  readonly halfY: number;
+}
 
 interface Flag {
   readonly node: number;
@@ -36,7 +40,7 @@ export function drawFlags(scene: LargeScene): void {
     const place = findPlace(layout.places, node);
     return place === undefined ? [] : [{ ...place, halfX: half, halfY: half }];
   });
-  const size = Math.round(LABEL_PX * layout.wordScale);
+  const size = layout.fontPx;
   c.font = `600 ${size}px ${palette.sans}`;
   c.textAlign = 'center';
   c.textBaseline = 'middle';
@@ -58,7 +62,7 @@ export function drawFlags(scene: LargeScene): void {
  * Draws the tip of a callout (a name label beside a node). The callout covers a neighbouring node,
  * so the tip shows which node it refers to.
  */
-function drawTip(c: CanvasRenderingContext2D, box: CentredBox, { x, y }: NodePosition): void {
+function drawTip(c: CanvasRenderingContext2D, box: CentredBox, { x, y }: Point): void {
   const isBeside = box.y === y;
   const [dx, dy] = isBeside ? [Math.sign(x - box.x), 0] : [0, Math.sign(y - box.y)];
   const [edgeX, edgeY] = isBeside ? [box.x + dx * box.halfX, y] : [x, box.y + dy * box.halfY];
@@ -71,21 +75,20 @@ function drawTip(c: CanvasRenderingContext2D, box: CentredBox, { x, y }: NodePos
 }
 
 function flagsOf(scene: LargeScene): readonly Flag[] {
-  const { status, summary, selected, words, layout, seenBy } = scene;
+  const { status, cluster, selected, t, layout, seenBy } = scene;
   const marked = (mark: number) => (seenBy < 0 ? nodesMarked(status, mark) : []);
   const few = (nodes: readonly number[], most = FEW) => (nodes.length > most ? [] : nodes);
   const named = (nodes: readonly number[], tone: ColourName): Flag[] =>
-    nodes.map((node) => ({ node, tone, text: nameAt(summary.nodes, node) }));
+    nodes.map((node) => ({ node, tone, text: nameAt(cluster.cards, node) }));
   const candidates = marked(NodeMark.candidate);
   const asking = candidates
-    .filter((node) => field(scene, node, NodeField.election) === ElectionPhase.votes)
+    .filter((node) => nodeField(scene.frame, node, NodeField.election) === ElectionPhase.votes)
     .slice(0, 1)
     .map((node): Flag => {
-      const text = words.translate('large.asks', { name: nameAt(summary.nodes, node) });
+      const text = t('large.asks', { name: nameAt(cluster.cards, node) });
       return { node, tone: 'vote', text };
     });
-  // No callouts are needed if the node circles are large enough to contain their names.
-  if (layout.isNear && layout.detail !== 'marks') return [];
+  if (layout.hasNames) return [];
   const flags = [
     ...named(few(marked(NodeMark.stuck), STUCK_MAX), 'failed'),
     ...asking,
@@ -101,7 +104,7 @@ function flagsOf(scene: LargeScene): readonly Flag[] {
  */
 function freeBox(
   { layout }: LargeScene,
-  { x, y }: NodePosition,
+  { x, y }: Point,
   { halfX, halfY }: Pick<CentredBox, 'halfX' | 'halfY'>,
   taken: readonly CentredBox[],
 ): CentredBox | undefined {
@@ -119,4 +122,8 @@ function freeBox(
     .filter((box) => box.x >= halfX && box.x <= layout.width - halfX)
     .filter((box) => box.y >= halfY && box.y <= layout.height - halfY)
     .find((box) => !taken.some((other) => touch(box, other)));
+}
+
+function touch(a: CentredBox, b: CentredBox): boolean {
+  return Math.abs(a.x - b.x) < a.halfX + b.halfX && Math.abs(a.y - b.y) < a.halfY + b.halfY;
 }

@@ -4,9 +4,11 @@
  * needs a majority of the masters.
  */
 import { sidesOfStroke, type Point } from '../../../charts/hitTest.ts';
-import type { CanvasLayout } from '../../../charts/canvas/canvasLayout.ts';
+import type { LargeLayout } from '../../../charts/large/largeLayout.ts';
 import { NodeField } from '../../../../model/protocol/Frame.ts';
-import { field, type Scene } from '../canvas/Scene.ts';
+import { nodeField } from '../../../../model/protocol/nodeField.ts';
+import type { Stroke } from '../gestures.ts';
+import type { LargeScene } from './LargeScene.ts';
 
 const NO_NODES: ReadonlySet<number> = new Set();
 
@@ -15,8 +17,8 @@ const NO_NODES: ReadonlySet<number> = new Set();
  * user is drawing. If nothing is selected, returns the nodes on the smaller side of the line.
  */
 export function nodesBeyondPartition(
-  layout: CanvasLayout,
-  stroke: Scene['stroke'],
+  layout: Pick<LargeLayout, 'places'>,
+  stroke: Stroke | null,
   selected: ReadonlySet<number>,
 ): ReadonlySet<number> {
   const ends = endsOf(stroke);
@@ -28,7 +30,7 @@ export function nodesBeyondPartition(
   return new Set(left.length <= right.length ? left : right);
 }
 
-export function drawPartitionPreview(scene: Scene): void {
+export function drawPartitionPreview(scene: LargeScene): void {
   const ends = endsOf(scene.stroke);
   if (ends === null) return;
   const [a, b] = ends;
@@ -42,12 +44,15 @@ export function drawPartitionPreview(scene: Scene): void {
     [right, -1],
   ] as const) {
     const count = mastersAmong(scene, side);
-    const text = scene.words.side(count, all, count * 2 > all);
+    const text = scene.t(count * 2 > all ? 'stage.sideMajority' : 'stage.side', {
+      masters: count,
+      all,
+    });
     drawTag(scene, b.x + out.x * sign * 22, b.y + out.y * sign * 22, text);
   }
 }
 
-function endsOf(stroke: Scene['stroke']): readonly [Point, Point] | null {
+function endsOf(stroke: Stroke | null): readonly [Point, Point] | null {
   const first = stroke?.points[0];
   const last = stroke?.points.at(-1);
   const isPartitionLine = stroke?.kind === 'wall' && first !== undefined && last !== undefined;
@@ -57,15 +62,17 @@ function endsOf(stroke: Scene['stroke']): readonly [Point, Point] | null {
 }
 
 /** Counts the voting nodes: masters with slots. */
-function mastersAmong(scene: Scene, nodes: readonly number[]): number {
+function mastersAmong(scene: LargeScene, nodes: readonly number[]): number {
   return nodes.filter(
-    (node) => field(scene, node, NodeField.role) === 0 && field(scene, node, NodeField.slots) > 0,
+    (node) =>
+      nodeField(scene.frame, node, NodeField.role) === 0 &&
+      nodeField(scene.frame, node, NodeField.slots) > 0,
   ).length;
 }
 
-function drawTag(scene: Scene, x: number, y: number, text: string): void {
+function drawTag(scene: LargeScene, x: number, y: number, text: string): void {
   const { context: c, palette, layout } = scene;
-  c.font = `${layout.labelPx + 1}px ${palette.sans}`;
+  c.font = `${layout.fontPx + 1}px ${palette.sans}`;
   c.textAlign = 'center';
   c.textBaseline = 'middle';
   const half = c.measureText(text).width / 2 + 6;

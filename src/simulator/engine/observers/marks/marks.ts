@@ -22,7 +22,7 @@ import { replicaPiles } from './replicaPiles.ts';
 import { sentinelMeter } from './sentinelMeter.ts';
 import { readSuspicions, type SuspicionFacts } from './suspicions.ts';
 import { clusterWatch, replicaTimeout, sentinelWatch } from './timeouts.ts';
-import { dataShardOf, followedShard } from '../../kernel/Shards.ts';
+import { followedShard, inFollowedShards } from '../../kernel/Shards.ts';
 
 interface Opinion {
   readonly timeout?: TimeoutMark | undefined;
@@ -33,13 +33,15 @@ interface Opinion {
 export function marks(
   world: World,
   trace: TracePast | readonly TraceEvent[],
-  wants: Pick<ViewSubscription, 'writesOf' | 'followedWrite' | 'subjects'> = {},
+  wants: Pick<ViewSubscription, 'writesOf' | 'alsoWritesOf' | 'followedWrite' | 'subjects'> = {},
   summary?: SuspicionFacts,
 ): Marks {
-  const shard = followedShard(world, wants.writesOf ?? 0);
+  const { writesOf = 0, alsoWritesOf = [] } = wants;
+  const shard = followedShard(world, writesOf);
+  const isFollowed = inFollowedShards(world, [writesOf, ...alsoWritesOf]);
   const isLarge = world.servers.length > FEW_NODES_MAX;
   const nodes = everyNode(world).filter(
-    (node) => !isLarge || isSentinel(world.processes[node]) || dataShardOf(world, node) === shard,
+    (node) => isFollowed(node) || isSentinel(world.processes[node]),
   );
   const past = 'readings' in trace ? trace : pastOf(trace);
   const elections = readTrace(past, 'elections', world, '', () => new ElectionLog());

@@ -2,11 +2,14 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { connectHost, disconnectHost } from '../../../../../src/page/store/link/link.ts';
 import type { WorkerPort } from '../../../../../src/page/store/link/WorkerLink.ts';
 import { runStore } from '../../../../../src/page/store/run.ts';
-import { selectNode } from '../../../../../src/page/store/selection.ts';
+import { selectGroup, selectNode } from '../../../../../src/page/store/selection.ts';
 import {
   followShard,
   newlyTroubled,
 } from '../../../../../src/page/views/picture/cards/followShard.ts';
+import { readCards } from '../../../../../src/page/views/picture/cards/readCards.ts';
+import { marks } from '../../../../../src/simulator/engine/observers/marks/marks.ts';
+import { nodeData } from '../../../../../src/simulator/engine/observers/nodeData.ts';
 import { momentOf } from '../../../../support/cardsOf.ts';
 import { ObservedRun } from '../../../../support/observedRun.ts';
 
@@ -45,4 +48,39 @@ test('the picture stops following a node that is removed', () => {
   runStore.setState({ summary: { ...summary, nodes } });
 
   expect(postMessage.mock.lastCall?.[0]).toMatchObject({ payload: { writesOf: 0 } });
+});
+
+const largeRun = () => new ObservedRun({ topology: { masters: 31 }, workload: { clients: 0 } });
+
+test('a large cluster follows up to four selected shards, and otherwise the one in trouble', () => {
+  const postMessage = vi.fn<WorkerPort['postMessage']>();
+  void connectHost({ postMessage, onmessage: null, onerror: null });
+  onTestFinished(disconnectHost);
+  const request = () => postMessage.mock.lastCall?.[0];
+  const run = largeRun().to(1);
+  runStore.setState({ summary: run.summary });
+  onTestFinished(followShard());
+
+  // Node 32 is the replica of node 1.
+  selectGroup([1, 32, 2, 3, 4, 5]);
+  runStore.setState({ summary: run.kill(9).to(2).summary });
+  expect(request()).toMatchObject({ payload: { writesOf: 1, alsoWritesOf: [2, 3, 4] } });
+
+  selectNode(null);
+  expect(request()).toMatchObject({ payload: { writesOf: 9 } });
+  expect(request()).not.toHaveProperty('payload.alsoWritesOf');
+});
+
+test('a large cluster has cards and marks for every followed shard', () => {
+  const run = largeRun().to(100);
+  const moment = momentOf(run);
+  const summary = {
+    ...moment.summary,
+    marks: marks(run.world, run.sink.events, { writesOf: 1, alsoWritesOf: [35] }),
+    nodeData: nodeData(run.world, 1, 35),
+  };
+  const names = readCards({ ...moment, summary }).cards.map(({ name }) => name);
+
+  expect(names).toEqual(['B', 'E', 'B/1', 'E/1']);
+  expect(summary.marks.replicas.map(({ node }) => node)).toEqual([32, 35]);
 });

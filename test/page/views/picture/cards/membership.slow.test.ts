@@ -3,7 +3,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { clusterStatusOf } from '../../../../../src/page/charts/large/clusterStatusOf.ts';
 import { groupLargeCluster } from '../../../../../src/page/charts/large/groupLargeCluster.ts';
 import { layoutLargeCluster } from '../../../../../src/page/charts/large/largeLayout.ts';
-import { findPlace } from '../../../../../src/page/charts/canvas/findPlace.ts';
+import { findPlace } from '../../../../../src/page/charts/large/findPlace.ts';
 import { giveInput } from '../../../../../src/simulator/engine/index.ts';
 import {
   addReplicaInputs,

@@ -1,43 +1,43 @@
-import { expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
+import { layoutLargePartitionLines } from '../../../../../src/page/charts/large/largePartitionLines.ts';
+import type { LinkFault } from '../../../../../src/model/protocol/WorldInput.ts';
 import { viewOf, WHOLE, zoomAt } from '../../../../../src/page/charts/large/camera.ts';
 import { layoutLargeCluster } from '../../../../../src/page/charts/large/largeLayout.ts';
 import {
   Belief,
   ElectionPhase,
-  PacketField,
-  PacketKind,
   ProcessState,
+  type FrameView,
 } from '../../../../../src/model/protocol/Frame.ts';
 import type { LargeScene } from '../../../../../src/page/views/picture/large/LargeScene.ts';
 import { DotLayer } from '../../../../../src/page/views/picture/large/DotLayer.ts';
 import { drawDots, PALE } from '../../../../../src/page/views/picture/large/drawDots.ts';
 import { drawLargeCluster } from '../../../../../src/page/views/picture/large/drawLargeCluster.ts';
-import { frameFor } from '../../../../../src/page/views/picture/large/drawNear.ts';
-import { NodeAnimation } from '../../../../../src/page/views/picture/canvas/NodeAnimation.ts';
 import { DrawingLog } from '../../../../support/DrawingLog.ts';
 import { FakeLargeCluster } from '../../../../support/FakeLargeCluster.ts';
-import { sentinelScene } from '../../../../support/sentinelScene.ts';
+import { translatorFor } from '../../../../../src/text/i18n/translate.ts';
+import { startWords } from '../../../../../tools/screen/startWords.ts';
+
+beforeAll(startWords);
 
 const NO_NODES = new Set<number>();
 const cluster = (): FakeLargeCluster =>
   new FakeLargeCluster({ masters: 500, replicasPerMaster: 1 }, 3);
 
 function sceneOf(
-  { cluster: largeCluster, status, summary, fields }: FakeLargeCluster,
+  { cluster: largeCluster, status, fields }: FakeLargeCluster,
   log: DrawingLog,
 ): LargeScene {
-  const few = sentinelScene({ sentinels: [] });
-  const none = new Float32Array(0);
   return {
-    ...few,
     ...log.surface,
+    t: translatorFor('en'),
     cluster: largeCluster,
     status,
-    summary,
-    nodeCount: largeCluster.cards.length,
     layout: viewOf(layoutLargeCluster(largeCluster, 886, 350), WHOLE),
-    frame: { ...few.frame, nodes: fields, packets: none, flows: none },
-    motion: new NodeAnimation(),
+    frame: { nodes: fields } as FrameView,
+    hovered: null,
+    hoveredFault: null,
+    slotsSeen: null,
     selected: NO_NODES,
     lost: NO_NODES,
     seenBy: -1,
@@ -144,38 +144,60 @@ test('a name points at its node, since it lies over the next one', () => {
   expect(tipY).toBeLessThan(y);
 });
 
-test.each(['killed', 'powerCut'] as const)(
-  'zoomed in, a master that is %s stays filled until it is replaced, and a replica is never filled',
-  (name) => {
-    const coloursOf = (made: FakeLargeCluster, node: number): readonly string[] => {
-      const layout = layoutLargeCluster(made.cluster, 886, 350);
-      const view = viewOf(layout, zoomAt(layout, WHOLE, { x: 0, y: 0 }, 3));
-      const inView = view.places.slice(node, node + 1);
-      const log = drawn(made, (scene) => ({ ...scene, layout: { ...view, inView, isNear: true } }));
-      return log.of('fill').filter((line) => line.includes('shard-'));
-    };
-    const made = cluster()
-      .set(0, { state: ProcessState[name] })
-      .set(503, { state: ProcessState[name] });
+/** Draws one node at the largest zoom. */
+function drawnNear(made: FakeLargeCluster, node: number): DrawingLog {
+  const layout = layoutLargeCluster(made.cluster, 886, 350);
+  const view = viewOf(layout, zoomAt(layout, WHOLE, { x: 0, y: 0 }, 100));
+  const inView = view.places.slice(node, node + 1);
+  return drawn(made, (scene) => ({ ...scene, layout: { ...view, inView } }));
+}
 
-    expect(coloursOf(made, 0)).toEqual(['fill  in shard-0']);
-    expect(coloursOf(made, 503)).toEqual([]);
-    expect(coloursOf(made.elect(500), 0)).toEqual([]);
+const coloursIn = (log: DrawingLog, call: string) =>
+  log.of(call).map((line) => line.split(' in ')[1]);
+
+test('zoomed in, a master is solid with its name and a crown, and a replica is outlined', () => {
+  const [master, replica] = [drawnNear(cluster(), 0), drawnNear(cluster(), 500)];
+
+  expect([namesIn(master), namesIn(replica)]).toEqual([['A'], ['A/1']]);
+  expect(coloursIn(master, 'fill')).toEqual(['selected-soft', 'shard-0', 'on-shard']);
+  expect(coloursIn(replica, 'fill')).toEqual(['selected-soft']);
+  expect(coloursIn(replica, 'stroke')).toContain('shard-0');
+});
+
+test.each(['killed', 'powerCut'] as const)(
+  'zoomed in, a master that is %s has a round cross, and stays filled until it is replaced',
+  (name) => {
+    const made = cluster().set(0, { state: ProcessState[name] });
+
+    expect(coloursIn(drawnNear(made, 0), 'fill')).toEqual(['selected-soft', 'shard-0', 'ink']);
+    expect(coloursIn(drawnNear(made.elect(500), 0), 'fill')).toEqual(['selected-soft', 'ink']);
   },
 );
 
-test('zoomed in, a master that rejects writes has a dark label on its pale disc', () => {
+test('zoomed in, a master that rejects writes has a dark name on its pale disc', () => {
   const made = cluster().set(3, { clusterOk: 0 });
-  const layout = layoutLargeCluster(made.cluster, 886, 350);
-  const view = viewOf(layout, zoomAt(layout, WHOLE, { x: 0, y: 0 }, 6));
-  const motion = Object.assign(new NodeAnimation(), { fill: new Float32Array(1_000).fill(1) });
-  const names = drawn(made, (scene) => {
-    const colour = { ...scene.palette.colour, ink: 'ink', 'on-shard': 'on-shard' };
-    return { ...scene, layout: view, motion, palette: { ...scene.palette, colour } };
-  }).of('fillText');
 
-  expect(names.find((line) => line.startsWith('fillText A '))).toMatch(/in on-shard$/);
-  expect(names.find((line) => line.startsWith('fillText D '))).toMatch(/in ink$/);
+  expect(coloursIn(drawnNear(made, 0), 'fillText')).toEqual(['on-shard']);
+  expect(coloursIn(drawnNear(made, 3), 'fillText')).toEqual(['ink']);
+});
+
+test('a partition between sites is drawn as a gap', () => {
+  const made = cluster();
+  const to = [...made.site(1), ...made.site(2)];
+  const fault = {
+    id: 1,
+    kind: 'cut',
+    ways: 'both',
+    from: made.site(3),
+    to,
+  } as unknown as LinkFault;
+  const log = drawn(made, (scene) => {
+    const lines = layoutLargePartitionLines(scene.cluster, scene.layout, fault);
+    return { ...scene, partitionLines: lines.map((line) => ({ fault, line })) };
+  });
+
+  expect(coloursIn(log, 'fill')).toContain('gap');
+  expect(log.of('lineTo').length).toBeGreaterThan(20);
 });
 
 test('in one node’s view, failed nodes are up until it marks them FAIL', () => {
@@ -186,24 +208,4 @@ test('in one node’s view, failed nodes are up until it marks them FAIL', () =>
   });
   expect(log.of('arc')).toHaveLength(999);
   expect(namesIn(log)).toEqual(['A']);
-});
-
-test('zoomed in, votes of visible nodes are drawn but single heartbeats are not', () => {
-  const scene = sceneOf(cluster(), new DrawingLog(886, 350));
-  const layout = layoutLargeCluster(scene.cluster, 886, 350);
-  const view = viewOf(layout, zoomAt(layout, WHOLE, { x: 0, y: 0 }, 100));
-  const sent = [
-    [0, 3, PacketKind.ping],
-    [0, 500, PacketKind.replication],
-    [0, 998, PacketKind.vote],
-    [997, 998, PacketKind.vote],
-  ];
-  const packets = new Float32Array(sent.length * PacketField.size);
-  for (const [at, packet] of sent.entries()) packets.set(packet, at * PacketField.size);
-  const frame = frameFor(
-    { ...scene, frame: { ...scene.frame, packets } },
-    { ...view, places: view.inView },
-    { hasClients: false, hasReplicationLinks: false, showsFailureReports: true },
-  );
-  expect([...frame.packets]).toEqual([0, 998, PacketKind.vote, 0, 0, 0, 0, 0, 0]);
 });

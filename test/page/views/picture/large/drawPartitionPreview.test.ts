@@ -1,13 +1,14 @@
 import { expect, test } from 'vitest';
-import { layoutCanvas } from '../../../../../src/page/charts/canvas/canvasLayout.ts';
 import { nodesBeyondPartition } from '../../../../../src/page/views/picture/large/drawPartitionPreview.ts';
 
 /** A is at the top, with B and C below. */
-const layout = layoutCanvas(
-  [0, 1, 2].map((shard) => ({ shard, nodes: [shard] })),
-  900,
-  560,
-);
+const layout = {
+  places: [
+    { index: 0, x: 450, y: 100 },
+    { index: 1, x: 700, y: 400 },
+    { index: 2, x: 200, y: 400 },
+  ],
+};
 const stroke = {
   kind: 'wall',
   points: [

@@ -1,5 +1,5 @@
 import type { KeyboardEvent } from 'react';
-import { ringWidth, type NodePosition } from '../../../charts/canvas/canvasLayout.ts';
+import type { NodePoint } from '../../../charts/hitTest.ts';
 import { useT } from '../../shared/language/useT.ts';
 import { useFactsOf } from '../../../store/nodeFacts.ts';
 import { useRun } from '../../../store/run.ts';
@@ -9,23 +9,24 @@ import { describeNode } from '../describeNode.ts';
 import styles from './NodeButtons.module.css';
 
 interface NodeButtonProps {
-  readonly place: NodePosition;
+  readonly place: NodePoint;
+  readonly radius: number;
   readonly isCurrent: boolean;
   /** Additional text that screen readers announce after the node's description. */
   readonly note?: string;
   readonly onKeyDown: (event: KeyboardEvent) => void;
 }
 
-export function NodeButton({ place, isCurrent, note, onKeyDown }: NodeButtonProps) {
+export function NodeButton({ place, radius, isCurrent, note, onKeyDown }: NodeButtonProps) {
   const t = useT();
-  const { index, x, y, radius } = place;
+  const { index, x, y } = place;
   const cards = useRun((run) => run.summary?.nodes) ?? [];
   const facts = useFactsOf(index);
   // Re-render when a Sentinel's view of its master changes, because the node's description includes
   // that view.
   useRun((run) => sentinelStateOf(run, index)?.verdict);
   const isSelected = useSelection((selection) => selection.group.includes(index));
-  const reach = radius + ringWidth(radius) + 3;
+  const reach = radius + 4;
   return (
     <li>
       <button

@@ -1,15 +1,18 @@
 /**
- * Draws link faults as lines: hatched for a partition, with an arrow if it is one-way, and dashed
- * for other faults.
+ * Draws network faults: a gap for a partition, with an arrow if it is one-way, and a dashed line for
+ * other faults.
  */
-import { patternFill } from '../../../ui/patternFill.ts';
+import { gapOutline } from '../../../charts/gapOutline.ts';
 import type { Point } from '../../../charts/hitTest.ts';
-import type { DrawnPartition, Scene } from './Scene.ts';
+import { cross } from '../canvas/packetStyle.ts';
+import type { DrawnPartition, LargeScene } from './LargeScene.ts';
+import { traceOutline } from './traceOutline.ts';
 
-const THICK = 9;
+/** The width of the gap that the user is drawing, in px. */
+const STROKE_GAP_PX = 8;
 export const HANDLE_RADIUS = 10;
 
-export function drawPartitions(scene: Scene): void {
+export function drawPartitions(scene: LargeScene): void {
   for (const one of scene.partitionLines) drawPartition(scene, one);
 }
 
@@ -17,19 +20,19 @@ export function drawPartitions(scene: Scene): void {
  * Draws the drag handle and close button of each partition line. They are drawn on top of
  * everything else, so that the user can always heal the fault.
  */
-export function drawHandles(scene: Scene): void {
+export function drawHandles(scene: LargeScene): void {
   for (const one of scene.partitionLines) drawHandle(scene, one);
 }
 
-function drawPartition(scene: Scene, { line, fault }: DrawnPartition): void {
+function drawPartition(scene: LargeScene, { line, fault }: DrawnPartition): void {
   const { context: c, palette } = scene;
-  trace(c, line.points, line.shape === 'fence');
   const isHot = scene.hoveredFault === fault.id;
   if (fault.kind === 'cut') {
-    strokeCut(scene, isHot ? THICK + 3 : THICK);
-    if (fault.ways === 'one') drawOneWay(scene, line.handle, line.across);
+    fillGap(c, line.points, line.width, palette.colour[isHot ? 'selected' : 'gap']);
+    if (fault.ways === 'one') drawOneWay(scene, line);
     return;
   }
+  trace(c, line.points, false);
   c.lineWidth = isHot ? 4 : 2;
   c.strokeStyle = palette.colour['ink-2'];
   c.setLineDash(fault.kind === 'slow' ? [10, 6] : [2, 5]);
@@ -37,23 +40,29 @@ function drawPartition(scene: Scene, { line, fault }: DrawnPartition): void {
   c.setLineDash([]);
 }
 
-/** Strokes the current path as a partition line. */
-function strokeCut({ context: c, palette }: Scene, thickPx: number): void {
-  c.lineWidth = thickPx;
-  c.strokeStyle = patternFill(c, 'hatch', palette.colour.paper, palette.colour['ink-2']);
-  c.stroke();
+function fillGap(
+  c: CanvasRenderingContext2D,
+  points: readonly Point[],
+  width: number,
+  fill: string,
+): void {
+  c.beginPath();
+  for (const [at, to] of points.slice(1).entries())
+    traceOutline(c, gapOutline(points[at] ?? to, to, width));
+  c.fillStyle = fill;
+  c.fill();
 }
 
 /**
  * Draws an arrow with a bar to show that traffic from `from` is dropped while the other direction
  * passes.
  */
-function drawOneWay(scene: Scene, handle: Point, across: Point): void {
+function drawOneWay(scene: LargeScene, { handle, across, width }: DrawnPartition['line']): void {
   const { context: c, palette } = scene;
   const run = { x: -across.y, y: across.x };
   const at = (along: number, side: number): Point => ({
-    x: handle.x + run.x * (26 + side) + across.x * along,
-    y: handle.y + run.y * (26 + side) + across.y * along,
+    x: handle.x + run.x * (26 + side) + across.x * (along - width / 2),
+    y: handle.y + run.y * (26 + side) + across.y * (along - width / 2),
   });
   c.strokeStyle = palette.colour.ink;
   c.lineWidth = 2;
@@ -66,7 +75,7 @@ function drawOneWay(scene: Scene, handle: Point, across: Point): void {
   c.stroke();
 }
 
-function drawHandle(scene: Scene, { line, fault }: DrawnPartition): void {
+function drawHandle(scene: LargeScene, { line, fault }: DrawnPartition): void {
   const { context: c, palette } = scene;
   const { x, y } = line.handle;
   c.beginPath();
@@ -76,27 +85,16 @@ function drawHandle(scene: Scene, { line, fault }: DrawnPartition): void {
   c.strokeStyle = scene.hoveredFault === fault.id ? palette.colour.selected : palette.colour.ink;
   c.lineWidth = 1.5;
   c.stroke();
-  trace(
-    c,
-    [
-      { x: x - 3.5, y: y - 3.5 },
-      { x: x + 3.5, y: y + 3.5 },
-    ],
-    false,
-  );
+  c.beginPath();
+  cross(c, x, y);
   c.stroke();
-  trace(
-    c,
-    [
-      { x: x - 3.5, y: y + 3.5 },
-      { x: x + 3.5, y: y - 3.5 },
-    ],
-    false,
-  );
-  c.stroke();
-  const text = scene.words.partition(fault.kind, fault.amount);
-  if (text === '') return;
-  const size = scene.layout.labelPx;
+  // A partition has no label, because the label would hide nodes.
+  if (fault.kind === 'cut') return;
+  const text =
+    fault.kind === 'slow'
+      ? scene.t('stage.wall_slow', { amount: fault.amount / 1_000 })
+      : scene.t('stage.wall_lossy', { amount: fault.amount / 10 });
+  const size = scene.layout.fontPx;
   c.font = `${size}px ${palette.sans}`;
   c.textAlign = 'left';
   c.textBaseline = 'middle';
@@ -107,31 +105,18 @@ function drawHandle(scene: Scene, { line, fault }: DrawnPartition): void {
       : x + HANDLE_RADIUS + 4;
   c.fillStyle = palette.colour.backdrop;
   c.fillRect(left, y - size / 2 - 2, width + 8, size + 4);
-  const from = Math.min(left, x - HANDLE_RADIUS);
-  const to = Math.max(left + width + 8, x + HANDLE_RADIUS);
-  scene.written.push({ x: (from + to) / 2, y, halfX: (to - from) / 2, halfY: HANDLE_RADIUS });
   c.fillStyle = palette.colour.ink;
   c.fillText(text, left + 4, y + 0.5);
 }
 
 /** Draws the partition line or lasso that the user is dragging. */
-export function drawStroke(scene: Scene): void {
+export function drawStroke(scene: LargeScene): void {
   const { context: c, palette, stroke } = scene;
   const first = stroke?.points[0];
   const last = stroke?.points[stroke.points.length - 1];
   if (!stroke || !first || !last) return;
-  if (stroke.kind === 'wall') {
-    trace(c, [first, last], false);
-    c.lineWidth = THICK;
-    c.strokeStyle = patternFill(
-      c,
-      'hatch',
-      palette.colour['selected-soft'],
-      palette.colour.selected,
-    );
-    c.stroke();
-    return;
-  }
+  if (stroke.kind === 'wall')
+    return fillGap(c, [first, last], STROKE_GAP_PX, palette.colour.selected);
   trace(c, stroke.points, true);
   c.fillStyle = palette.colour['selected-soft'];
   c.globalAlpha = 0.4;
