@@ -32,7 +32,7 @@ test('a line separates the sides, with `across` pointing from the first to the s
 });
 
 test('a fault between two nodes has a line that is only as long as a dot needs', () => {
-  const [a, b] = linesOf([0], [3])[0]!.points;
+  const [a, b] = linesOf([33], [36])[0]!.points;
 
   expect(Math.hypot(a!.x - b!.x, a!.y - b!.y)).toBeCloseTo(view.pitch);
 });

@@ -57,13 +57,13 @@ test('a large cluster follows up to four selected shards, and otherwise the one 
   void connectHost({ postMessage, onmessage: null, onerror: null });
   onTestFinished(disconnectHost);
   const request = () => postMessage.mock.lastCall?.[0];
-  const run = largeRun().to(1);
+  const run = largeRun().to(3_000);
   runStore.setState({ summary: run.summary });
   onTestFinished(followShard());
 
   // Node 32 is the replica of node 1.
   selectGroup([1, 32, 2, 3, 4, 5]);
-  runStore.setState({ summary: run.kill(9).to(2).summary });
+  runStore.setState({ summary: run.kill(9).to(3_100).summary });
   expect(request()).toMatchObject({ payload: { writesOf: 1, alsoWritesOf: [2, 3, 4] } });
 
   selectNode(null);
