@@ -1,6 +1,6 @@
 import { fillFrame } from '../../src/simulator/engine/index.ts';
 import { readFrame, type FrameView } from '../../src/model/protocol/Frame.ts';
-import type { Scene } from '../../src/page/views/picture/canvas/Scene.ts';
+import type { Scene } from '../../src/page/views/picture/packets/Scene.ts';
 import { DrawingLog } from './DrawingLog.ts';
 import type { ObservedRun } from './observedRun.ts';
 

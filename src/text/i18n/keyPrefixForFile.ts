@@ -3,11 +3,11 @@
  * ID in embed links and in browser storage, so it stays the same when a folder is renamed.
  */
 const PREFIX_BY_FOLDER: Readonly<Record<string, string>> = {
-  canvas: 'stage',
   largeCluster: 'large',
   manyRuns: 'runs',
   nodes: 'shards',
   persistence: 'disk',
+  picture: 'stage',
   resilience: 'safety',
 };
 

@@ -4,7 +4,7 @@ import { offers, useAllows } from '../../../store/challenge/rules.ts';
 import { useLayout } from '../../../store/layout.ts';
 import { lazyComponent } from '../../../ui/lazy.tsx';
 import { AddButtons } from '../build/lazyAddButtons.ts';
-import { NextPacket } from '../canvas/NextPacket.tsx';
+import { NextPacket } from '../packets/NextPacket.tsx';
 import { PictureMenu, type MenuTarget } from '../PictureMenu.tsx';
 import { hasSites, type Arranged } from './arrangeCards.ts';
 import { Bands } from './Bands.tsx';

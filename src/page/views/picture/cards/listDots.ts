@@ -4,7 +4,7 @@ import type { Router } from '../../../charts/cards/Router.ts';
 import { CONSOLE_END } from '../../../charts/cards/clientEnds.ts';
 import { CLIENT_END, PacketKind } from '../../../../model/protocol/Frame.ts';
 import { isMotionReduced } from '../../../store/settings.ts';
-import { packetsOf } from '../canvas/packetsOf.ts';
+import { packetsOf } from '../packets/packetsOf.ts';
 import type { CardLink } from './CardsModel.ts';
 import type { PictureSource } from './PictureSource.ts';
 import { rateOf } from './readLinks.ts';

@@ -10,7 +10,7 @@ import { useRun } from '../../../store/run.ts';
 import { useSize } from '../../../ui/useSize.ts';
 import { useLargeCluster } from '../../shared/largeCluster/largeClusterNow.ts';
 import { siteName } from '../../shared/largeCluster/siteName.ts';
-import { NextPacket } from '../canvas/NextPacket.tsx';
+import { NextPacket } from '../packets/NextPacket.tsx';
 import { PictureMenu, type LinkEnd, type MenuTarget } from '../PictureMenu.tsx';
 import { NodeTooltip } from './NodeTooltip.tsx';
 import stage from './Field.module.css';

@@ -9,7 +9,7 @@ import type { NodePoint } from '../../../charts/hitTest.ts';
 import { beliefAt } from '../../../../model/protocol/Beliefs.ts';
 import { Belief, BELIEF_MASK, NodeField, ProcessState } from '../../../../model/protocol/Frame.ts';
 import type { ColourName } from '../../../ui/palette.ts';
-import { cross } from '../canvas/packetStyle.ts';
+import { cross } from '../packets/packetStyle.ts';
 import { nodeField } from '../../../../model/protocol/nodeField.ts';
 import type { LargeScene } from './LargeScene.ts';
 

@@ -2,7 +2,7 @@
 import { nameAt } from '../../../../model/protocol/deployment.ts';
 import { CROWN_OUTLINE, CROWN_SIZE } from '../../../charts/crownOutline.ts';
 import type { Point } from '../../../charts/hitTest.ts';
-import { cross } from '../canvas/packetStyle.ts';
+import { cross } from '../packets/packetStyle.ts';
 import { topStyleOf } from './drawDots.ts';
 import type { LargeScene } from './LargeScene.ts';
 import { traceOutline } from './traceOutline.ts';

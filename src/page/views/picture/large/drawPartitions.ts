@@ -4,7 +4,7 @@
  */
 import { gapOutline } from '../../../charts/gapOutline.ts';
 import type { Point } from '../../../charts/hitTest.ts';
-import { cross } from '../canvas/packetStyle.ts';
+import { cross } from '../packets/packetStyle.ts';
 import type { DrawnPartition, LargeScene } from './LargeScene.ts';
 import { traceOutline } from './traceOutline.ts';
 

@@ -9,7 +9,7 @@ import { selectionStore } from '../../../../store/selection.ts';
 import { fitCanvas } from '../../../../ui/fitCanvas.ts';
 import { painters } from '../../../../ui/painters.ts';
 import { palette } from '../../../../ui/palette.ts';
-import { packetsOf } from '../../canvas/packetsOf.ts';
+import { packetsOf } from '../../packets/packetsOf.ts';
 import styles from '../Arrows.module.css';
 import type { CardLink } from '../CardsModel.ts';
 import type { PictureSource } from '../PictureSource.ts';

@@ -2,7 +2,7 @@
 import type { Box } from '../../../../charts/cards/Box.ts';
 import { lengthOf, pointAlong, type Heading } from '../../../../charts/cards/route.ts';
 import { palette } from '../../../../ui/palette.ts';
-import { isHollow, tracePacket } from '../../canvas/packetStyle.ts';
+import { isHollow, tracePacket } from '../../packets/packetStyle.ts';
 import type { DrawnMessage, CardsTraffic } from './messagesOf.ts';
 import { placeMessageLabels } from './placeMessageLabels.ts';
 

@@ -3,7 +3,7 @@ import type { CardsLayout } from '../../../../charts/cards/CardsLayout.ts';
 import type { Router } from '../../../../charts/cards/Router.ts';
 import { nameAt } from '../../../../../model/protocol/deployment.ts';
 import { PacketField, PacketKind } from '../../../../../model/protocol/Frame.ts';
-import type { Scene } from '../../canvas/Scene.ts';
+import type { Scene } from '../../packets/Scene.ts';
 import { say, wordingsOf, type Phrase } from '../Phrase.ts';
 import { labelSizeOf } from '../placeLabels.ts';
 import type { Fit } from '../useFit.ts';

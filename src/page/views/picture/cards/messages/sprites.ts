@@ -4,7 +4,7 @@ import { lengthOf } from '../../../../charts/cards/route.ts';
 import { stretchesOf, waypointsOf } from '../../../../charts/cards/routeMotion.ts';
 import { fitCanvas } from '../../../../ui/fitCanvas.ts';
 import type { Painter } from '../../../../ui/painters.ts';
-import { isDirected } from '../../canvas/packetStyle.ts';
+import { isDirected } from '../../packets/packetStyle.ts';
 import { keyframesOf } from '../keyframesOf.ts';
 import { drawLabel, drawSymbol, drawTrail } from './drawMessages.ts';
 import type { DrawnMessage, CardsTraffic } from './messagesOf.ts';

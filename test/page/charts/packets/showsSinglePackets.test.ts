@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { showsSinglePackets } from '../../../../src/page/charts/canvas/showsSinglePackets.ts';
+import { showsSinglePackets } from '../../../../src/page/charts/packets/showsSinglePackets.ts';
 
 const RUNNING = { isPlaying: true, speed: 1, latencyUs: 250 };
 

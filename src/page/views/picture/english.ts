@@ -71,7 +71,7 @@ export const english = {
   masterPaused: 'master paused',
 } as const;
 
-declare module '../../../../text/i18n/translate.ts' {
+declare module '../../../text/i18n/translate.ts' {
   interface PageWords {
     readonly stage: typeof english;
   }

@@ -1,5 +1,5 @@
-import { SEEN_MS, showsSinglePackets } from '../../../charts/canvas/showsSinglePackets.ts';
-import { slowLinks } from '../../../charts/canvas/slowLinks.ts';
+import { SEEN_MS, showsSinglePackets } from '../../../charts/packets/showsSinglePackets.ts';
+import { slowLinks } from '../../../charts/packets/slowLinks.ts';
 import type { RunState } from '../../../store/run.ts';
 import type { Scene } from './Scene.ts';
 

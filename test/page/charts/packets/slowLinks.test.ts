@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { slowLinks } from '../../../../src/page/charts/canvas/slowLinks.ts';
+import { slowLinks } from '../../../../src/page/charts/packets/slowLinks.ts';
 import type { LinkFault } from '../../../../src/model/protocol/WorldInput.ts';
 
 const SLOW: LinkFault = {

@@ -1,4 +1,4 @@
-import type { IsSlow } from '../../../charts/canvas/slowLinks.ts';
+import type { IsSlow } from '../../../charts/packets/slowLinks.ts';
 import type { SlowSegmentName } from '../../../../content/lessons/slowSegments.ts';
 import type { FrameView } from '../../../../model/protocol/Frame.ts';
 import type { RunSummary } from '../../../../model/protocol/Summary.ts';
