@@ -1,7 +1,7 @@
 /** The zoom camera for a large cluster. As it zooms in, the dots grow and get their nodes' names. */
 import type { NodePoint, Point } from '../hitTest.ts';
 import { findPlace } from './findPlace.ts';
-import type { ColumnEdges, LargeLayout } from './largeLayout.ts';
+import type { LargeLayout } from './largeLayout.ts';
 
 export interface Camera {
   /** The zoom factor. At 1, the whole cluster is visible. */

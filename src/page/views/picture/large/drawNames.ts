@@ -9,22 +9,22 @@ import { traceOutline } from './traceOutline.ts';
 
 export function drawNames(scene: LargeScene): void {
   const { context: c, palette, layout, cluster, lost } = scene;
-  c.font = `600 ${layout.fontPx}px ${palette.sans}`;
+  const fontPx = Math.max(layout.fontPx, Math.round(layout.radius * 0.55));
+  c.font = `600 ${fontPx}px ${palette.sans}`;
   c.textAlign = 'center';
   c.textBaseline = 'middle';
   for (const place of layout.inView) {
     const { shape, isPale, colour = 'ink' } = topStyleOf(scene, place.index);
     const isSolid = shape === 'disc' && !isPale && !lost.has(place.index);
     c.fillStyle = palette.colour[isSolid ? 'on-shard' : 'ink'];
-    const y = place.y + (shape === 'disc' ? layout.fontPx * 0.3 : 0.5);
+    const y = place.y + (shape === 'disc' ? fontPx * 0.3 : 0.5);
     c.fillText(nameAt(cluster.cards, place.index), place.x, y);
-    if (shape === 'disc') drawCrown(scene, place);
+    if (shape === 'disc') drawCrown(c, place, fontPx * 0.85);
     if (shape === 'cross') drawStoppedMark(scene, place, palette.colour[colour]);
   }
 }
 
-function drawCrown({ context: c, layout: { fontPx } }: LargeScene, { x, y }: Point): void {
-  const size = fontPx * 0.85;
+function drawCrown(c: CanvasRenderingContext2D, { x, y }: Point, size: number): void {
   c.beginPath();
   traceOutline(c, CROWN_OUTLINE, { x: x - size / 2, y: y - size * 1.15 }, size / CROWN_SIZE);
   c.fill();

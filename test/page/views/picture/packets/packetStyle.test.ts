@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest';
 import { PacketKind } from '../../../../../src/model/protocol/Frame.ts';
-import { isHollow, tracePacket } from '../../../../../src/page/views/picture/packets/packetStyle.ts';
+import {
+  isHollow,
+  tracePacket,
+} from '../../../../../src/page/views/picture/packets/packetStyle.ts';
 
 /** Returns the corners of the outline of a packet that moves to the right. */
 function cornersOf(kind: number): readonly (readonly [x: number, y: number])[] {
