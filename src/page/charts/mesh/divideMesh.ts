@@ -35,7 +35,7 @@ type Size = Pick<Box, 'width' | 'height'>;
 export const HEAD_LINE = 1.7;
 /** A side's heading needs this width to have the verdict on writes in its first line. */
 const ONE_LINE_WIDTH = 23;
-/** The gap between two sides. The label of a horizontal line fits into it. */
+/** The room between two sides, which the partition's gap fills. Its label fits into it. */
 export const SIDE_GAP = { width: 3, height: 1.9 };
 const SITE_GAP = { width: 1, height: 0.5 };
 const SIDE_MIN = { width: 11, height: 5.4 };

@@ -57,6 +57,7 @@ const MARGIN = 1.1;
 const ASPECT_MAX = 3;
 /** A flat region has few nodes, which need its whole width. */
 const REGION_ASPECT_MAX = 8;
+const SENTINEL_PADDING = 0.7;
 const STEPS = 720;
 /** Shares of the distance between two nodes by which a ring may turn, so that a few nodes fit a narrow region. */
 const TURNS = [0, 0.5, 0.25];
@@ -93,7 +94,7 @@ function levelsFor(count: number, { width, smallEm }: MeshRoom): readonly Level[
     detail: 'header',
     nameEm: 1.15,
     charsMax: NAME_CHARS_MAX,
-    extra: 6.6,
+    extra: 7.1,
     height: 2.6,
     gap: 2.4,
   } as const;
@@ -140,11 +141,18 @@ function place(
     const spaced = options.find((one) => hasRoom && isSpaced(one, level.gap));
     fits &&= spaced !== undefined;
     ring.places.forEach((at, index) => {
-      boxes[at] = (spaced ?? options[0])?.[index] as Box;
+      const box = (spaced ?? options[0])?.[index] as Box;
+      boxes[at] = at < shape.sentinels ? roundBox(box, names[at] ?? '', level) : box;
       rings[at] = ring;
     });
   }
   return { layout: { ...room, ...division, detail, nameEm, names, boxes, rings }, fits };
+}
+
+/** A Sentinel is a circle, which becomes wider only for a long name. */
+function roundBox(box: Box, name: string, { detail, nameEm }: Level): Box {
+  const needed = detail === 'dot' ? 0 : textEm(name, true) * nameEm + SENTINEL_PADDING;
+  return boxAround(centreOf(box), Math.min(box.width, Math.max(box.height, needed)), box.height);
 }
 
 /** Returns the boxes of a ring's nodes for each turn that it may take. */

@@ -8,6 +8,7 @@ import type { MeshModel } from './MeshModel.ts';
 import { MeshSampler } from './MeshSampler.ts';
 import type { MeshSource } from './MeshSource.ts';
 import { countUndrawnCuts } from './arrangeMesh.ts';
+import { TONES } from './describeNews.ts';
 import { ALL_LINKS_MAX } from '../../../charts/mesh/layoutMesh.ts';
 
 interface MeshProps extends Pick<MeshDrawingProps, 'selection' | 'handlers'> {
@@ -33,6 +34,9 @@ export function Mesh({ source, selection, handlers, controls, onModel }: MeshPro
   useEffect(() => sampler.start(), [sampler]);
   useEffect(() => onModel?.(model), [onModel, model]);
   const undrawnCuts = useMemo(() => (model ? countUndrawnCuts(model) : 0), [model]);
+  const isHealthy =
+    !model?.nodes.some(({ fault, ring }) => fault ?? ring) &&
+    !messages.some(({ topic }) => topic !== null && TONES[topic] === 'failure');
   return (
     <section
       className={styles.mesh}
@@ -48,6 +52,7 @@ export function Mesh({ source, selection, handlers, controls, onModel }: MeshPro
       <MeshLegend
         pairs={model?.pairs ?? null}
         undrawnCuts={undrawnCuts}
+        isHealthy={isHealthy}
         isRecording={isLoading && (model?.nodes.length ?? 0) > ALL_LINKS_MAX}
         {...{ hiddenPerSecond, isTooFast, controls }}
       />

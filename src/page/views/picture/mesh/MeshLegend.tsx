@@ -5,10 +5,12 @@ import styles from './Mesh.module.css';
 import type { MeshModel } from './MeshModel.ts';
 import type { MeshTraffic } from './MeshSampler.ts';
 
-const MARKS = ['request', 'reply', 'failure', 'vote', 'change'] as const;
+const MARKS = ['request', 'reply', 'vote', 'change', 'failure'] as const;
 
 interface MeshLegendProps extends Pick<MeshTraffic, 'hiddenPerSecond' | 'isTooFast'> {
   readonly pairs: MeshModel['pairs'];
+  /** A healthy screen has no amber, so the mark of a failure report is then hidden. */
+  readonly isHealthy: boolean;
   readonly undrawnCuts?: number;
   /** Whether the messages of a large mesh are still being recorded. */
   readonly isRecording?: boolean;
@@ -22,7 +24,7 @@ export const MeshLegend = memo(function MeshLegend(props: MeshLegendProps) {
     <div className={styles.legend}>
       <ul aria-label={t('mesh.legend')}>
         {MARKS.map((mark) => (
-          <li key={mark}>
+          <li key={mark} data-unused={(mark === 'failure' && props.isHealthy) || undefined}>
             <i data-tone={mark} />
             {t(`mesh.mark_${mark}`)}
           </li>

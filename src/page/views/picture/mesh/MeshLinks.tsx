@@ -1,5 +1,7 @@
 import { memo, type ReactNode } from 'react';
 import { headOf, pathOf, pointAlong, type Route } from '../../../charts/cards/route.ts';
+import { gapOutline } from '../../../charts/gapOutline.ts';
+import { SIDE_GAP } from '../../../charts/mesh/divideMesh.ts';
 import type { Point } from '../../../charts/hitTest.ts';
 import { gapOf, partOf, shareOf } from '../../../charts/mesh/meshRoutes.ts';
 import type { ArrangedMesh } from './arrangeMesh.ts';
@@ -14,7 +16,7 @@ interface MeshLinksProps {
   readonly onSelect: ((ends: readonly [number, number]) => void) | undefined;
 }
 
-/** The links and the lines of partitions. The keyboard reaches a link through the panel of its node. */
+/** The links and the gaps of partitions. The keyboard reaches a link through the panel of its node. */
 export const MeshLinks = memo(function MeshLinks(props: MeshLinksProps) {
   const { arranged, selected, highlighted = [], onSelect } = props;
   const { layout, links, routes, placeOf } = arranged;
@@ -49,12 +51,17 @@ export const MeshLinks = memo(function MeshLinks(props: MeshLinksProps) {
           </g>
         );
       })}
-      {layout.dividers.map((line, at) => (
-        <path key={at} className={styles.divider} d={pathOf(line)} data-divider />
+      {layout.dividers.map(([from, to], at) => (
+        <path key={at} className={styles.divider} d={dividerOutline(from, to)} data-divider />
       ))}
     </svg>
   );
 });
+
+/** With its teeth, the gap takes nine tenths of the room between two sides. */
+function dividerOutline(from: Point, to: Point): string {
+  return gapOutline(from, to, 0.7 * (from.x === to.x ? SIDE_GAP.width : SIDE_GAP.height));
+}
 
 function stateOf({ ends, isMonitoring, isImpaired }: MeshLink): string {
   if (!ends.some(({ knows }) => knows)) return 'unknown';

@@ -7,6 +7,7 @@ import { Ring } from '../cards/marks/Ring.tsx';
 import { longestOf } from '../cards/Phrase.ts';
 import { styleOf } from '../cards/styleOf.ts';
 import { useFit } from '../cards/useFit.ts';
+import { Crown, StoppedMark } from '../NodeGlyphs.tsx';
 import styles from './Mesh.module.css';
 import type { MeshNode } from './MeshModel.ts';
 
@@ -24,9 +25,9 @@ const STEPS: Readonly<Record<string, number>> = {
   ArrowLeft: -1,
   ArrowUp: -1,
 };
-/** The room that a header needs beside its name and role, and that a badge needs beside its text. */
+/** The room that a header needs beside its name and role, and that a crown or a cross takes. */
 const HEADER_PADDING = 1.9;
-const BADGE_PADDING = 0.9;
+const GLYPH_WIDTH = 1.3;
 
 /** The nodes are one tab stop, and the arrow keys move between them. */
 export const MeshNodes = memo(function MeshNodes({
@@ -69,7 +70,8 @@ interface ItemProps extends FaceProps, Pick<MeshNodesProps, 'onSelect'> {
 /** A ring changes with every summary, and the other nodes are then not rendered again. */
 const Item = memo(function Item(props: ItemProps) {
   const { layout, at, isTabStop, isSelected, isHighlighted, onFocus, onSelect } = props;
-  const { node, name, role, fault, ring, look, shard, isPaused, isSubject } = props.node;
+  const { node, name, role, fault, ring, look, shard, isPaused, isSentinel, isSubject } =
+    props.node;
   const { t } = useFit();
   const phrases = [role, fault, ring?.says].flatMap((phrase) =>
     phrase ? longestOf(t, phrase) : [],
@@ -81,6 +83,7 @@ const Item = memo(function Item(props: ItemProps) {
       style={{ ...styleOf(layout.boxes[at] as Box), ...hueOfShard(shard) }}
       data-mesh-node={name}
       data-look={look}
+      data-round={isSentinel || undefined}
       data-paused={isPaused || undefined}
       data-highlighted={isHighlighted || undefined}
       data-subject={isSubject}
@@ -119,15 +122,17 @@ interface FaceProps {
   readonly at: number;
 }
 
-function Face({ node: { role, fault, ring, look, isPaused }, layout, at }: FaceProps): ReactNode {
+function Face({ node, layout, at }: FaceProps): ReactNode {
+  const { role, fault, ring, isSentinel } = node;
   const { all, measure } = useFit();
   const { detail, nameEm, names, boxes } = layout;
   const name = names[at] ?? '';
+  const glyph = glyphOf(node);
   const room = (boxes[at]?.width ?? 0) - measure(name, true) * nameEm - HEADER_PADDING;
-  const [text] =
-    detail === 'header'
-      ? all([fault ?? role], (room - (fault ? BADGE_PADDING : 0)) / layout.smallEm)
-      : [];
+  const hasText = detail === 'header' && !isSentinel;
+  const [text] = hasText
+    ? all([fault ?? role], (room - (glyph ? GLYPH_WIDTH : 0)) / layout.smallEm)
+    : [];
   return (
     <span className={styles.face} aria-hidden>
       {detail !== 'dot' && (
@@ -136,19 +141,20 @@ function Face({ node: { role, fault, ring, look, isPaused }, layout, at }: FaceP
         </b>
       )}
       {text && <small data-fault={fault ? '' : undefined}>{text}</small>}
-      <span className={styles.corner}>
-        {ring && <Ring {...ring} />}
-        {look === 'stopped' && fault && !text && <StopMark isPaused={isPaused} />}
-      </span>
+      {glyph && <span className={styles.glyph}>{glyph}</span>}
+      <span className={styles.corner}>{ring && <Ring {...ring} />}</span>
     </span>
   );
 }
 
-function StopMark({ isPaused }: { readonly isPaused: boolean }): ReactNode {
+function glyphOf({ look, fault, isPaused }: MeshNode): ReactNode {
+  if (look === 'master') return <Crown />;
+  if (look !== 'stopped' || fault === null) return null;
+  if (!isPaused) return <StoppedMark />;
   return (
-    <svg className={styles.stopMark} viewBox="-11 -11 22 22">
-      <circle r="10" />
-      <path d={isPaused ? 'M-3-4v8M3-4v8' : 'M-4-4 4 4M-4 4 4-4'} />
+    <svg viewBox="0 0 20 20" width="1em" height="1em">
+      <circle cx="10" cy="10" r="10" fill="currentColor" />
+      <path d="M7.5 6v8m5-8v8" stroke="var(--paper)" strokeWidth="2.2" />
     </svg>
   );
 }
