@@ -55,6 +55,13 @@ export function isStopped(fate: Fate | null): boolean {
   return fate === 'killed' || fate === 'poweredOff';
 }
 
+/** The servers of each shard, in the order of the shards. */
+export function lanesOf(cast: readonly Actor[]): readonly (readonly Actor[])[] {
+  const lanes: Actor[][] = [];
+  for (const actor of cast) if (actor.shard >= 0) (lanes[actor.shard] ??= []).push(actor);
+  return lanes.filter(({ length }) => length > 0);
+}
+
 /** A lab is pictured as the deployment that the learner will build. */
 function premiseOfLab({ goals }: LabChallenge): Premise {
   const most = (field: 'shards' | 'replicasPerMaster' | 'sentinels'): number =>

@@ -8,10 +8,11 @@ import {
   Unplug,
   X,
 } from 'lucide-react';
-import type { CSSProperties } from 'react';
+import type { CSSProperties, ReactNode } from 'react';
 import { shardMark } from '../../../charts/shardMark.ts';
 import { isStopped, type Actor } from '../../../../model/formats/lessons/castOf.ts';
 import { useT } from '../../shared/language/useT.ts';
+import { Crown, StoppedMark } from '../../picture/NodeGlyphs.tsx';
 import styles from './SketchThumbnail.module.css';
 import type { Sketch } from './sketchOf.ts';
 
@@ -24,24 +25,23 @@ const ICONS = {
   delayed: Hourglass,
 } as const;
 
-/** Small cards that show the situation about which a lesson asks, but never its outcome. */
+/** Small lanes that show the situation about which a lesson asks, but never its outcome. */
 export function SketchThumbnail({ sketch }: { readonly sketch: Sketch }) {
   const t = useT();
   const { rows, crowd, questions } = sketch;
   return (
     <span className={styles.sketch} aria-hidden>
-      <span className={styles.nodes} data-crowd={crowd !== null || undefined}>
-        {sketch.slotOwners > 0 && (
-          <span className={styles.slots}>
-            {rows[0]?.slice(0, sketch.slotOwners).map((actor, at) => (
-              <i key={at} style={hueOf(actor)} />
-            ))}
-          </span>
-        )}
+      <span className={styles.nodes}>
         {rows.map((row, at) => (
-          <span key={at} className={styles.row} data-site={sketch.hasSites || undefined}>
+          <span
+            key={at}
+            className={styles.row}
+            style={hueOf(row[0] ?? null)}
+            data-row={rowKindOf(sketch, row)}
+          >
+            {crowd === null && at < sketch.slotOwners && <i className={styles.slots} />}
             {row.map((actor, column) => (
-              <SmallCard key={column} actor={actor} hasIcon={crowd === null} />
+              <SmallNode key={column} actor={actor} hasIcon={crowd === null} />
             ))}
           </span>
         ))}
@@ -61,31 +61,44 @@ export function SketchThumbnail({ sketch }: { readonly sketch: Sketch }) {
   );
 }
 
-function SmallCard({
+function rowKindOf({ hasSites, crowd }: Sketch, [first]: Sketch['rows'][number]): string {
+  if (crowd !== null) return 'dots';
+  if (hasSites) return 'site';
+  return (first?.shard ?? -1) < 0 ? 'sentinels' : 'lane';
+}
+
+function SmallNode({
   actor,
   hasIcon,
 }: {
   readonly actor: Actor | null;
   readonly hasIcon: boolean;
 }) {
-  if (actor === null) return <span className={styles.card} data-look="absent" />;
+  if (actor === null) return <span className={styles.node} data-look="absent" />;
   const { shard, isMaster, fate } = actor;
   const role = shard < 0 ? 'sentinel' : isMaster ? 'master' : 'replica';
-  const Icon = fate === null ? null : ICONS[fate];
   return (
     <span
-      className={styles.card}
+      className={styles.node}
       style={hueOf(actor)}
       data-look={isStopped(fate) ? 'stopped' : role}
+      data-round={shard < 0 || undefined}
       data-cut={fate === 'cut' || undefined}
     >
-      {hasIcon && Icon && <Icon size="1em" strokeWidth={3} />}
+      {hasIcon && iconOf(actor)}
     </span>
   );
 }
 
+function iconOf({ fate, isMaster, shard }: Actor): ReactNode {
+  if (isStopped(fate)) return <StoppedMark />;
+  if (fate === null) return isMaster && shard >= 0 && <Crown />;
+  const Icon = ICONS[fate];
+  return <Icon size="1em" strokeWidth={3} />;
+}
+
 function hueOf(actor: Actor | null): CSSProperties {
   const shard = actor?.shard ?? -1;
-  const hue = shard < 0 ? 'var(--ink-2)' : `var(--shard-${shardMark(shard).hue})`;
+  const hue = shard < 0 ? 'var(--ink)' : `var(--shard-${shardMark(shard).hue})`;
   return { '--hue': hue } as CSSProperties;
 }

@@ -1,5 +1,5 @@
 /** Decides what the thumbnail of a lesson or a scenario shows, from its own data. */
-import { castOf, fateOf, premiseOf } from '../../../../model/formats/lessons/castOf.ts';
+import { castOf, fateOf, lanesOf, premiseOf } from '../../../../model/formats/lessons/castOf.ts';
 import type { Actor, Fate, Premise } from '../../../../model/formats/lessons/castOf.ts';
 import type { DesignChallenge } from '../../../../model/formats/lessons/Challenge.ts';
 import type { Lesson } from '../../../../model/formats/lessons/Lesson.ts';
@@ -9,7 +9,7 @@ import { hasSlots } from '../../../../model/protocol/deployment.ts';
 import type { BuiltInRun } from './BuiltInRun.ts';
 
 export interface Sketch {
-  /** The nodes, in rows. A gap in a row is null. */
+  /** The nodes, with a row for each shard or site. In a crowd, a shard is a column, and a gap is null. */
   readonly rows: readonly (readonly (Actor | null)[])[];
   /** Whether each row is a site. */
   readonly hasSites: boolean;
@@ -26,8 +26,8 @@ export interface Sketch {
   readonly showsTerminal: boolean;
 }
 
-/** The cards that fit in a thumbnail with their icons. */
-const COLUMNS_MAX = 4;
+/** The nodes that fit in a thumbnail with their icons. */
+const COLUMNS_MAX = 5;
 const ROWS_MAX = 4;
 /** A larger deployment is drawn as a sample of this many shards. */
 const SAMPLED_SHARDS = 15;
@@ -81,22 +81,17 @@ function fits(rows: Sketch['rows']): boolean {
   return rows.length <= ROWS_MAX && rows.every(({ length }) => length <= COLUMNS_MAX);
 }
 
-/** Each shard is a column. A single shard has its replicas side by side, and Sentinels come last. */
+/** The nodes of each shard, and then the Sentinels. */
 function rowsOf(cast: readonly Actor[]): Sketch['rows'] {
-  const sentinels = cast.filter(({ shard }) => shard < 0);
-  const shards: Actor[][] = [];
-  for (const actor of cast) if (actor.shard >= 0) (shards[actor.shard] ??= []).push(actor);
-  const [first = []] = shards;
-  const depth = Math.max(...shards.flatMap(({ length }) => length));
-  const servers =
-    shards.length === 1
-      ? [first.slice(0, 1), first.slice(1)]
-      : Array.from({ length: depth }, (_, row) => shards.flatMap((shard) => [shard[row] ?? null]));
-  return [...servers, sentinels].filter(({ length }) => length > 0);
+  return [...lanesOf(cast), cast.filter(({ shard }) => shard < 0)].filter(
+    ({ length }) => length > 0,
+  );
 }
 
 function sampleOf(rows: Sketch['rows']): Sketch['rows'] {
-  return rows.slice(0, ROWS_MAX).map((row) => row.slice(0, SAMPLED_SHARDS));
+  const shards = rows.slice(0, SAMPLED_SHARDS);
+  const depth = Math.min(ROWS_MAX, Math.max(...shards.map(({ length }) => length)));
+  return Array.from({ length: depth }, (_, row) => shards.map((shard) => shard[row] ?? null));
 }
 
 /** Returns the starting placement of a challenge in which the learner moves nodes. */
