@@ -87,6 +87,20 @@ test('with a site partitioned and a master killed, the page names the shard that
   await expect(list.getByRole('heading', { name: 'Needs attention', exact: true })).toBeVisible();
 });
 
+test('the shards of the selected nodes are shown beside the dots', async ({ page }) => {
+  await openLargeCluster(page);
+  const shown = page.locator('[data-card]');
+  await expect(shown).toHaveCount(2);
+
+  await page.getByRole('main').getByRole('button', { name: 'Site 3 11 masters' }).click();
+  await expect(shown).toHaveCount(8);
+  for (const name of ['C', 'F', 'I', 'L/1']) await expect(ui.cardOf(page, name)).toBeVisible();
+
+  await page.keyboard.press('Escape');
+  await expect(shown).toHaveCount(2);
+  await expect(ui.cardOf(page, 'A')).toBeVisible();
+});
+
 test('five sites keep their counts in a small window, and on a phone an empty detail view takes little height', async ({
   page,
 }) => {

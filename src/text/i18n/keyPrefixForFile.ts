@@ -7,7 +7,6 @@ const PREFIX_BY_FOLDER: Readonly<Record<string, string>> = {
   manyRuns: 'runs',
   nodes: 'shards',
   persistence: 'disk',
-  picture: 'stage',
   resilience: 'safety',
 };
 

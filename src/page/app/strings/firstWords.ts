@@ -8,7 +8,7 @@ import { english as notices } from '../../../text/i18n/notices/english.ts';
 import { english as cards } from '../../views/picture/cards/english.ts';
 import { english as faults } from '../../views/picture/faults/english.ts';
 import { english as shards } from '../../views/sidePanel/nodes/english.ts';
-import { english as stage } from '../../views/picture/english.ts';
+import { english as stage } from '../../../text/i18n/stage/english.ts';
 import { english as headline } from '../../../text/sentences/headline/english.ts';
 import { english as topbar } from '../../views/topbar/english.ts';
 import { english as fault } from '../../../text/i18n/faultWords.ts';

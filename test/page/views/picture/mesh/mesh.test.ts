@@ -136,3 +136,11 @@ describe.each([
       expect(labelsOf(mesh).join()).toMatch(/FAIL|down|master|vote|report|slots/);
   });
 });
+
+test('a Sentinel is as wide as it is high, so that its links end at its circle', () => {
+  const { model } = meshOf('mode sentinel', [], 1);
+  const { layout } = geometryOf(shapeOf(model), { width: 66, height: 26, smallEm: 0.93 });
+  const round = model.nodes.filter((_, at) => layout.boxes[at]!.width === layout.boxes[at]!.height);
+
+  expect(round.map(({ name }) => name)).toEqual(['S1', 'S2', 'S3']);
+});

@@ -1,4 +1,4 @@
-import type { Translated } from '../../../text/i18n/Translated.ts';
+import type { Translated } from '../Translated.ts';
 import type { english } from './english.ts';
 
 export const chinese: Translated<typeof english> = {

@@ -61,7 +61,7 @@ export const english = {
   waiting: 'waiting',
 } as const;
 
-declare module '../../../text/i18n/translate.ts' {
+declare module '../translate.ts' {
   interface PageWords {
     readonly stage: typeof english;
   }
