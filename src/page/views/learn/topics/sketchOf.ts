@@ -9,7 +9,7 @@ import { hasSlots } from '../../../../model/protocol/deployment.ts';
 import type { BuiltInRun } from './BuiltInRun.ts';
 
 export interface Sketch {
-  /** The nodes, with a row for each shard or site. In a crowd, a shard is a column, and a gap is null. */
+  /** The nodes, with a row for each shard or site. Many shards are columns instead, with null for a gap. */
   readonly rows: readonly (readonly (Actor | null)[])[];
   /** Whether each row is a site. */
   readonly hasSites: boolean;
@@ -30,7 +30,7 @@ export interface Sketch {
 const COLUMNS_MAX = 5;
 const ROWS_MAX = 4;
 /** A larger deployment is drawn as a sample of this many shards. */
-const SAMPLED_SHARDS = 15;
+const SAMPLED_SHARDS = 9;
 const QUIZ_QUESTIONS_MIN = 3;
 
 export function sketchOf(lesson: Lesson): Sketch {
@@ -89,6 +89,7 @@ function rowsOf(cast: readonly Actor[]): Sketch['rows'] {
 }
 
 function sampleOf(rows: Sketch['rows']): Sketch['rows'] {
+  if (rows.length <= ROWS_MAX) return rows.map((row) => row.slice(0, SAMPLED_SHARDS));
   const shards = rows.slice(0, SAMPLED_SHARDS);
   const depth = Math.min(ROWS_MAX, Math.max(...shards.map(({ length }) => length)));
   return Array.from({ length: depth }, (_, row) => shards.map((shard) => shard[row] ?? null));
