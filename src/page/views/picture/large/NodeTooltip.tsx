@@ -8,7 +8,7 @@ import { isClusterRun, useRun } from '../../../store/run.ts';
 import { LiveText } from '../../../ui/LiveText.tsx';
 import { describeBytes } from '../../shared/labels/describeBytes.ts';
 import { describeNode } from '../describeNode.ts';
-import { nodeField } from '../../../../model/protocol/nodeField.ts';
+import { nodeField } from '../../../charts/nodeField.ts';
 import styles from './NodeTooltip.module.css';
 import type { TooltipTarget } from './dragGestures.ts';
 

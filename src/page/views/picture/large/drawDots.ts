@@ -10,7 +10,7 @@ import { beliefAt } from '../../../../model/protocol/Beliefs.ts';
 import { Belief, BELIEF_MASK, NodeField, ProcessState } from '../../../../model/protocol/Frame.ts';
 import type { ColourName } from '../../../ui/palette.ts';
 import { cross } from '../packets/packetStyle.ts';
-import { nodeField } from '../../../../model/protocol/nodeField.ts';
+import { nodeField } from '../../../charts/nodeField.ts';
 import type { LargeScene } from './LargeScene.ts';
 
 interface DotStyle {

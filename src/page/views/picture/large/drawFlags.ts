@@ -10,7 +10,7 @@ import type { Point } from '../../../charts/hitTest.ts';
 import { nameAt } from '../../../../model/protocol/deployment.ts';
 import { ElectionPhase, NodeField } from '../../../../model/protocol/Frame.ts';
 import type { ColourName } from '../../../ui/palette.ts';
-import { nodeField } from '../../../../model/protocol/nodeField.ts';
+import { nodeField } from '../../../charts/nodeField.ts';
 import type { LargeScene } from './LargeScene.ts';
 
 /**

@@ -6,7 +6,7 @@
 import { sidesOfStroke, type Point } from '../../../charts/hitTest.ts';
 import type { LargeLayout } from '../../../charts/large/largeLayout.ts';
 import { NodeField } from '../../../../model/protocol/Frame.ts';
-import { nodeField } from '../../../../model/protocol/nodeField.ts';
+import { nodeField } from '../../../charts/nodeField.ts';
 import type { Stroke } from '../gestures.ts';
 import type { LargeScene } from './LargeScene.ts';
 

@@ -2,7 +2,7 @@ import { failoversOf } from '../../../../model/protocol/failover/episodeSources.
 import type { T } from '../../shared/language/useT.ts';
 import { nameAt } from '../../../../model/protocol/deployment.ts';
 import { NodeField, NodeRole, PacketField, PacketKind } from '../../../../model/protocol/Frame.ts';
-import { nodeField } from '../../../../model/protocol/nodeField.ts';
+import { nodeField } from '../../../charts/nodeField.ts';
 import type { Scene } from './Scene.ts';
 
 type Moving = Pick<Scene, 'frame' | 'summary' | 'slowSegment'>;

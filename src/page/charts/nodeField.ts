@@ -1,4 +1,4 @@
-import { NodeField, type FrameView } from './Frame.ts';
+import { NodeField, type FrameView } from '../../model/protocol/Frame.ts';
 
 /** Reads one of a node's `NodeField` values from a frame. */
 export function nodeField({ nodes }: FrameView, node: number, field: number): number {
