@@ -102,12 +102,7 @@ export const NodeField = {
   end: 24,
   /** 1 for a running node that was removed from its cluster. It reports itself as a master. */
   isRemoved: 25,
-  /** The peer that a Cluster node has pinged and will mark PFAIL next, unless the peer replies. */
-  awaitedPeer: 26,
-  awaitedSinceUs: 27,
-  /** The node's cluster-node-timeout, or 0 if it awaits no peer. */
-  awaitedTimeoutUs: 28,
-  size: 29,
+  size: 26,
 } as const;
 
 export const ProcessState = {

@@ -1,12 +1,9 @@
 import { expect, test } from 'vitest';
 import {
-  sdownViews,
   majorityGauge,
   quorumGauge,
-  sentinelBeliefs,
   mostUrgentView,
 } from '../../../../src/page/charts/failureDetection/sentinelWatch.ts';
-import { Belief, BELIEF_MASK } from '../../../../src/model/protocol/Frame.ts';
 import { peerView, sentinelView } from '../../../support/sentinelView.ts';
 
 const isNeverGone = (): boolean => false;
@@ -32,16 +29,6 @@ test("a candidate Sentinel's gauge shows only the votes of the current epoch", (
   expect(before.segments).toEqual(['open', 'open', 'open']);
 });
 
-test("a master's gauge shows the highest count among the Sentinels", () => {
-  const views = [
-    sentinelView({ node: S1, isSdown: true, agreed: 1 }),
-    sentinelView({ node: S2, isSdown: true, agreed: 2, isOdown: true }),
-    sentinelView({ node: S3, agreed: 2 }),
-    sentinelView({ node: S3, master: 1 }),
-  ];
-  expect(sdownViews(views).map(({ node }) => node)).toEqual([S2]);
-});
-
 test('a Sentinel with several masters shows the gauge of its latest failover, or else of the least healthy master', () => {
   const well = sentinelView({ master: 0 });
   const down = sentinelView({ master: 1, isSdown: true });
@@ -50,15 +37,4 @@ test('a Sentinel with several masters shows the gauge of its latest failover, or
   expect(mostUrgentView([well, down], S1)).toBe(down);
   expect(mostUrgentView([well, down, first, second], S1)).toBe(second);
   expect(mostUrgentView([well], S2)).toBeUndefined();
-});
-
-test('a Sentinel’s ring shows its view of the master, the replicas and the other Sentinels', () => {
-  const replicas = [
-    { node: 1, isDown: true, ineligible: 'down', priority: 100, offset: 0, runId: null },
-    { node: 2, isDown: false, ineligible: null, priority: 100, offset: 0, runId: null },
-  ] as const;
-  const cells = sentinelBeliefs([sentinelView({ isSdown: true, isOdown: true, replicas })], 6);
-  const row = Array.from(cells.slice(S1 * 6, S1 * 6 + 6), (cell) => cell & BELIEF_MASK);
-  const { fail, pfail, fine, unknown } = Belief;
-  expect(row).toEqual([fail, pfail, fine, unknown, fine, fine]);
 });

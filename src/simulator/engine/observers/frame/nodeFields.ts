@@ -35,7 +35,6 @@ import {
   ownCell,
   virtualUs,
 } from '../../topology/identity.ts';
-import { fillPingTimeout } from './pingTimeout.ts';
 import { replicationLag } from '../replicationLag.ts';
 import { globalSlotCounts } from '../../topology/slotOwners.ts';
 import { lastMasterOf } from '../../replication/lastMaster.ts';
@@ -108,7 +107,6 @@ function fillEach(world: World, fields: Float64Array, isInTurn: (node: number) =
     fillIdentity(world, node, fields, at);
     if (server !== null && isRead) fillServer(world, server, fields, at);
     if (server?.cluster) fillCluster(world, server, server.cluster, fields, at);
-    if (server?.cluster && isRead) fillPingTimeout(world, node, server.cluster, fields, at);
     if (isAlive(world, node)) continue;
     fields[at + NodeField.end] = endOf(world.processes[node]?.exitReason ?? null);
     // A dead node is shown with the slots that it last owned, except those that another node has
