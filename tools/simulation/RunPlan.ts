@@ -12,6 +12,7 @@ export type CheckerName =
   | 'cards'
   | 'marks'
   | 'gossip'
+  | 'slotMaps'
   | 'timeline'
   | 'tabs'
   | 'dataTabs'

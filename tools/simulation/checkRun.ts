@@ -9,6 +9,7 @@ import { pageHeadline } from '../screen/headline/presentChecks.ts';
 import { readHeadline } from '../screen/headline/readHeadline.ts';
 import { type Judgement, seconds } from '../screen/Judgement.ts';
 import type { Sentence } from '../screen/judgeScreen.ts';
+import { SLOT_MAPS_CHECKER } from '../screen/judgeSlotMaps.ts';
 import { MARKS_CHECKER } from '../screen/marks/judgeMarks.ts';
 import { startWritesChecker } from '../writes/checkWrites.ts';
 import { APPLICATION_CHECKER } from './checkers/checkApplication.ts';
@@ -101,6 +102,7 @@ const STARTS: Readonly<Record<CheckerName, (page: PageReader) => Checker>> = {
   cards: (page) => page.checkerOf('cards'),
   marks: () => MARKS_CHECKER,
   gossip: () => GOSSIP_CHECKER,
+  slotMaps: () => SLOT_MAPS_CHECKER,
   timeline: (page) => page.checkerOf('timeline'),
   tabs: (page) => page.checkerOf('tabs'),
   dataTabs: () => DATA_TABS_CHECKER,

@@ -58,7 +58,24 @@ export interface InstanceSummary {
   readonly nodes: readonly NodeIndex[];
 }
 
+/** Consecutive slots for which an instance of the clients has cached the same node. */
+export interface CachedRange {
+  readonly first: number;
+  readonly last: number;
+  /** -1 if the instance has no node for these slots, or no node has the cached address. */
+  readonly node: NodeIndex;
+  /** Whether another node owns some of these slots now. */
+  readonly isStale: boolean;
+}
+
 export interface ClientsSummary {
+  /**
+   * In a cluster with simulated clients or an application, the slot map that each instance has cached,
+   * covering all slots in order. It is empty until the instance has fetched one.
+   */
+  readonly maps?: readonly (readonly CachedRange[])[];
+  /** The 1-based site of each instance, if the clients are placed in sites. */
+  readonly sites?: readonly number[];
   /** Absent if there is one instance, and it is not paused. */
   readonly instances?: readonly InstanceSummary[];
   /** The last full second. */

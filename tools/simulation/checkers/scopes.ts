@@ -46,6 +46,7 @@ export const SCOPES: Readonly<Record<CheckerName, RunFilter>> = {
   cards: PAGE,
   marks: { without: ['hundreds'] },
   gossip: { without: ['hundreds'] },
+  slotMaps: { modes: ['cluster'], without: ['hundreds'] },
   timeline: PAGE,
   tabs: PAGE,
   dataTabs: {

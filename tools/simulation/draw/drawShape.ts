@@ -73,7 +73,9 @@ const BUILT_BY_HAND = [
   { feature: 'lab', stream: 'labs' },
 ] as const;
 const BUILT_PERCENT = 5;
-const AIMED_AT = CHECKER_NAMES.filter((name) => !['terminals', 'marks', 'gossip'].includes(name));
+const AIMED_AT = CHECKER_NAMES.filter(
+  (name) => !['terminals', 'marks', 'gossip', 'slotMaps'].includes(name),
+);
 
 const ATTEMPTS_MAX = 2_000;
 

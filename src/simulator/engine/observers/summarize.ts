@@ -22,6 +22,7 @@ import { linkFaults } from '../network/faults.ts';
 import type { World } from '../kernel/World.ts';
 import { atomicMigrations } from './atomicMigrations.ts';
 import { busTraffic } from './busTraffic.ts';
+import { cachedMaps } from './cachedMaps.ts';
 import { listMachines, reachabilityOf, hasUndeliveredCommand } from './reachability.ts';
 import { deploymentSummary, nodeSummaries, shardSummaries } from './summaries.ts';
 import type { BySeq } from './failover/chainOf.ts';
@@ -145,7 +146,7 @@ function summarizeState(
     load,
     ...(application !== undefined && { application }),
     settings: liveSettings(world),
-    clients: summarizeClients(world),
+    clients: { ...summarizeClients(world), ...cachedMaps(world, masters.owners) },
     availability: availabilityOf(world),
     ...(slots !== undefined && { bus: busTraffic(world), slots }),
     ...formationOf(world),

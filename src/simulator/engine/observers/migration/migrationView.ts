@@ -13,7 +13,8 @@ import { clusterAt } from '../../topology/identity.ts';
 import { readable } from '../keys/valueText.ts';
 import { slotSides } from '../openSlots.ts';
 import { chooseMigration, type ChosenMigration } from './chooseMigration.ts';
-import { clientMap, latestRequest } from './clientKnowledge.ts';
+import { clientMap } from '../cachedMaps.ts';
+import { latestRequest } from './latestRequest.ts';
 
 const KEYS_MAX = 5;
 

@@ -1,29 +1,11 @@
-/** The slot map of the workload's clients, and their latest redirected request. Has no side effects. */
-import { SLOT_COUNT } from '../../../../model/base/slotCount.ts';
+/** The latest redirected request of the workload's clients. Has no side effects. */
 import { SECOND_US } from '../../../../model/base/timeUnits.ts';
-import type {
-  MappedSlots,
-  MigrationView,
-  RedirectedRequest,
-} from '../../../../model/protocol/MigrationView.ts';
+import type { MigrationView, RedirectedRequest } from '../../../../model/protocol/MigrationView.ts';
 import { nodeAt } from '../../connections/endpoints.ts';
 import type { World } from '../../kernel/World.ts';
 import { keySlotOf, keyText } from '../../keyspace/workloadKeys.ts';
 
 const RECENT_US = 5 * SECOND_US;
-
-export function clientMap(world: World): readonly MappedSlots[] {
-  const { slots, groups, isLoaded, isStandalone } = world.clients.cache;
-  if (!isLoaded || isStandalone) return [];
-  const nodes = groups.map(({ master }) => nodeAt(world, master));
-  const ranges: MappedSlots[] = [];
-  for (let first = 0, last = 0; last < SLOT_COUNT; last++) {
-    if (last + 1 < SLOT_COUNT && slots[last + 1] === slots[first]) continue;
-    ranges.push({ first, last, node: nodes[slots[first] as number] ?? -1 });
-    first = last + 1;
-  }
-  return ranges;
-}
 
 /** A request that still waits gives way to an answered one with the same redirects. */
 export function latestRequest(
