@@ -7,6 +7,10 @@ import { SECOND_US } from '../../src/model/base/timeUnits.ts';
 import { engineApi } from '../../src/simulator/engine/engineApi.ts';
 import { availabilityOf, type World } from '../../src/simulator/engine/index.ts';
 import { addedLatencyUs, lossPermille } from '../../src/simulator/engine/network/faults.ts';
+import { consoleProcess, instanceCount } from '../../src/simulator/engine/clients/instances.ts';
+import { isPoweredOff } from '../../src/simulator/engine/kernel/Machine.ts';
+import { processAt } from '../../src/simulator/engine/kernel/Process.ts';
+import { hasOwnConsole } from '../../src/simulator/engine/network/Network.ts';
 import { STALL_US, type Access, type Availability } from '../../src/model/protocol/Availability.ts';
 import { Attempt } from './Attempt.ts';
 import { Sessions } from './Sessions.ts';
@@ -38,6 +42,7 @@ const SHARDS_MAX = 12;
 export function probeShards(original: World): readonly Probe[] {
   const sandbox = Sandbox.ofWorld(engineApi, original);
   const world = sandbox.world as World;
+  probeFromInstance(world);
   const before = availabilityOf(world);
   const sessions = new Sessions(sandbox);
   const attempts = sampledGroups(world, before).flatMap((group) =>
@@ -59,6 +64,15 @@ export function probeShards(original: World): readonly Probe[] {
     });
   }
   return [...probes.values()];
+}
+
+/** The probes use redis-cli, which is in no site, so it moves to the first instance that has power. */
+function probeFromInstance(world: World): void {
+  const { net, shells } = world;
+  const host = net.instanceHosts
+    ?.slice(0, instanceCount(world))
+    .find((one) => !isPoweredOff(world, one));
+  if (hasOwnConsole(net) && shells[0] && host !== undefined) shells[0] = { ...shells[0], host };
 }
 
 /** In a large cluster, the check tries a sample of the available and the unavailable shards. */
@@ -133,8 +147,10 @@ function answerOf(availability: Availability, { access, group }: Attempt): strin
   return `${slots} ${phases.length}`;
 }
 
-function networkOf({ net, processes }: World): { roundTripUs: number; isReliable: boolean } {
-  const { clientHost, options } = net;
+function networkOf(world: World): { roundTripUs: number; isReliable: boolean } {
+  const { net, processes } = world;
+  const { options } = net;
+  const clientHost = processAt(world, consoleProcess(world))?.host ?? net.clientHost;
   const added = processes.map(
     ({ host }) => addedLatencyUs(net, clientHost, host) + addedLatencyUs(net, host, clientHost),
   );

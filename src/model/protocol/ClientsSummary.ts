@@ -53,6 +53,8 @@ export interface TrafficSecond {
 /** One of the machines on which the clients and the application run. */
 export interface InstanceSummary {
   readonly pausedSinceUs: number | null;
+  /** Present while the instance is down because its site has no power. It is not paused then. */
+  readonly poweredOffSinceUs?: number;
   readonly okPerSecond: number;
   /** The nodes to which the workload sends its commands, according to this instance's own discovery. */
   readonly nodes: readonly NodeIndex[];
@@ -76,7 +78,9 @@ export interface ClientsSummary {
   readonly maps?: readonly (readonly CachedRange[])[];
   /** The 1-based site of each instance, if the clients are placed in sites. */
   readonly sites?: readonly number[];
-  /** Absent if there is one instance, and it is not paused. */
+  /** With `sites`, the time that the instances have spent without power, added up. */
+  readonly poweredOffUs?: number;
+  /** Absent if there is one instance, and it is running. */
   readonly instances?: readonly InstanceSummary[];
   /** The last full second. */
   readonly traffic?: TrafficSecond;

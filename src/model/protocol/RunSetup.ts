@@ -109,12 +109,17 @@ export interface LiveSetup {
   readonly instantClients?: true;
 }
 
-/** Data centres. Clients have the same latency to all of them. */
+/** Data centres. The console, and clients that are in none of them, have the same latency to all. */
 export interface SitesSetup {
   /** The 0-based site of each host. A host that is not listed is in the first site. */
   readonly ofHost: readonly number[];
   /** One-way latency added between hosts in different sites, in integer µs, 0..10_000_000. */
   readonly latencyUs: number;
+  /**
+   * The 0-based site of each instance of the clients, whose latency and faults it shares. The list
+   * repeats for further instances. If absent, the clients are in no site.
+   */
+  readonly ofInstance?: readonly number[];
 }
 
 export interface NetworkSetup {

@@ -7,6 +7,7 @@ import { expandSetup } from '../../model/formats/setup/expandSetup.ts';
 import type { RunSetup, SitesSetup } from '../../model/protocol/RunSetup.ts';
 import { nodesBySite, spreadOverSites } from '../../model/formats/setup/sites.ts';
 import type { NodeIndex } from '../../model/protocol/WorldInput.ts';
+import { INSTANCES_MAX } from '../../model/protocol/limits.ts';
 import { runStore } from './run.ts';
 import { isRemoved } from '../../model/protocol/deployment.ts';
 
@@ -29,6 +30,22 @@ export function sitesOfRun(): readonly Site[] {
 
 export function siteCount(sites: SitesSetup | null): number {
   return Math.max(0, ...(sites?.ofHost ?? [])) + 1;
+}
+
+/**
+ * Puts one instance of the clients in each site, and divides the clients among the instances. A setup
+ * whose clients are already in sites stays as it is.
+ */
+export function withClientsInSites<Setup extends CountedSetup | RunSetup>(setup: Setup): Setup {
+  const { network, workload } = setup;
+  const ofInstance = [...new Set(network.sites?.ofHost)].toSorted((a, b) => a - b);
+  if (network.sites === undefined || network.sites.ofInstance) return setup;
+  if (ofInstance.length < 2 || ofInstance.length > INSTANCES_MAX) return setup;
+  const placed = { ...setup, network: { ...network, sites: { ...network.sites, ofInstance } } };
+  // Further instances would change what an application tests, and only the first replays commands.
+  if (workload.application !== undefined || workload.replay !== null) return placed;
+  const clients = Math.ceil((workload.clients * (workload.instances ?? 1)) / ofInstance.length);
+  return { ...placed, workload: { ...workload, clients, instances: ofInstance.length } };
 }
 
 /**

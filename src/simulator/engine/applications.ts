@@ -4,6 +4,7 @@ import type { JsInterpreter } from './application/program/JsInterpreter.ts';
 import { shownWrites } from './application/report/shownWrites.ts';
 import { summarizeApplication } from './application/report/summarizeApplication.ts';
 import { setApplication } from './application/setApplication.ts';
+import { crashInstance } from './application/instances.ts';
 import { applicationRuntime } from './clients/applicationRuntime.ts';
 import { applyApplicationInput } from './faults/applyApplicationInput.ts';
 
@@ -24,6 +25,9 @@ export function runApplicationsIn(interpreters: readonly JsInterpreter[]): void 
   applicationRuntime.set = setApplication;
   applicationRuntime.summarize = summarizeApplication;
   applicationRuntime.applyFault = applyApplicationInput;
+  applicationRuntime.crash = (world, instance) => {
+    if (world.application?.instances[instance]?.isDown === false) crashInstance(world, instance);
+  };
   applicationRuntime.coverage = coverageOf;
   applicationRuntime.sharedParts = weighSharedParts;
   applicationRuntime.shownWrites = shownWrites;

@@ -15,7 +15,13 @@ import { createSocketlessLinks } from './cluster/socketless/SocketlessLinks.ts';
 import { createDisks } from './disk/Disk.ts';
 import { emptyScratch } from './kernel/failure.ts';
 import { EventKind } from './kernel/EventKind.ts';
-import { CLIENTS, createProcess, EXTERNAL_CLIENTS, startClientProcess } from './kernel/Process.ts';
+import {
+  CLIENTS,
+  createProcess,
+  EXTERNAL_CLIENTS,
+  FIRST_SHELL,
+  startClientProcess,
+} from './kernel/Process.ts';
 import type { TraceSink } from './kernel/TraceSink.ts';
 import { createKernel, type World } from './kernel/World.ts';
 import { createNetwork } from './network/Network.ts';
@@ -75,7 +81,9 @@ function createState(setup: RunSetup, trace: TraceSink): World {
   world.deployment.isCluster = hasSlots(setup);
   world.shards = { nodes: processes.map(({ shard }) => createMembership(shard)), successions: [] };
   for (const { ip } of setup.hosts) addMachine(world, ip);
-  const clientHost = addMachine(world, '10.255.0.1');
+  const instanceHost = addMachine(world, '10.255.0.1');
+  const isPlaced = setup.network.sites?.ofInstance !== undefined;
+  const clientHost = isPlaced ? addMachine(world, '10.255.0.254') : instanceHost;
   world.processes = processes.map(({ name, kind, host, port }, index) =>
     createProcess(index, name, kind, host, port),
   );
@@ -93,7 +101,8 @@ function createState(setup: RunSetup, trace: TraceSink): World {
   world.nodesConf = processes.map(() => ({ shared: null }));
   writeFirstNodesConf(world, processes);
   scheduleStarts(world, nodes);
-  startClients(world, clientHost);
+  startClients(world, instanceHost);
+  if (isPlaced) separateConsole(world, instanceHost);
   world.outside = null;
   world.terminals = undefined;
   world.serverSize = setup.serverSize === 'small' ? 'small' : undefined;
@@ -122,6 +131,14 @@ function startClients(world: World, host: number): void {
   const clients = createClients(world, CLIENTS, nodes, slotShards(setup), loginsOf(setup));
   configureSearches(clients, setup);
   createLedger(world);
+}
+
+/** Gives redis-cli and the terminals a process outside the sites, so that they survive the loss of any site. */
+function separateConsole({ net, shells }: World, instanceHost: number): void {
+  net.instanceHosts = [instanceHost];
+  const shell = createProcess(FIRST_SHELL, 'clients', 'clients', net.clientHost, 0);
+  shell.state = 'running';
+  shells.push(shell);
 }
 
 /** Adds a host and a process from which external clients connect. */

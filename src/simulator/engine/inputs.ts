@@ -16,6 +16,7 @@ import {
   noteOutsideTaken,
   takeOutsideData,
 } from './clients/externalClients.ts';
+import { reviewSitePower } from './clients/sitePower.ts';
 import { setWorkload } from './clients/Workload.ts';
 import { crashProcess } from './failures.ts';
 import { addLinkFault, applyFault, isFault, noSuchNode } from './faults/faultHandlers.ts';
@@ -106,6 +107,7 @@ function dispatchInput(world: World, input: WorldInput): Outcome {
       return ok(null);
     case 'workload.set':
       setWorkload(world, input.workload);
+      reviewSitePower(world);
       return ok(null);
     case 'files.give': {
       const process = world.processes[input.node];

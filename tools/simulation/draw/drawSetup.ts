@@ -13,7 +13,7 @@ import type { SentinelCounts, TopologySetup } from '../../../src/model/protocol/
 import { holdsData } from '../../../src/model/protocol/deployment.ts';
 import type { RunSetup } from '../../../src/model/protocol/RunSetup.ts';
 import { SERVER_SIZES } from '../../../src/model/protocol/ServerSize.ts';
-import { type RandomSource, below, chance, pick } from '../RandomSource.ts';
+import { type RandomSource, below, chance, pick, randomSourceOf } from '../RandomSource.ts';
 import type { RunShape } from '../RunShape.ts';
 import { drawConfig } from './drawConfig.ts';
 import { drawWorkload } from './drawWorkload.ts';
@@ -66,9 +66,20 @@ export function drawSetup(random: RandomSource, shape: RunShape): RunSetup {
   // Between sites, moving thousands of slots one by one would take many minutes.
   if (workload !== 'load' && !(mode === 'cluster' && features.has('operations')))
     setup = overSites(setup, pick(random, [1, 1, 1, 2, 3]), 5_000);
+  if (features.has('instances')) setup = withClientSites(setup);
   if (features.has('probes')) return supervised(random, setup);
   const supervisor = pick(random, ['kubernetes', 'docker', 'systemd'] as const);
   return features.has('supervised') ? { ...setup, supervision: { supervisor } } : setup;
+}
+
+/** Has its own random stream, so that it changes no other choice of a seed. */
+function withClientSites(setup: RunSetup): RunSetup {
+  const random = randomSourceOf(setup, 'clientSites');
+  const { network, workload } = setup;
+  if (network.sites === undefined || !chance(random, 70)) return setup;
+  const used = [...new Set(network.sites.ofHost)];
+  const ofInstance = Array.from({ length: workload.instances ?? 1 }, () => pick(random, used));
+  return { ...setup, network: { ...network, sites: { ...network.sites, ofInstance } } };
 }
 
 function drawTopology(random: RandomSource, shape: RunShape): Partial<TopologySetup> {

@@ -16,6 +16,7 @@ import type { RunSetup } from '../../../model/protocol/RunSetup.ts';
 import { DEFAULT_SERVER } from '../../../model/protocol/servers/serverNames.ts';
 import { sentinelOptions } from '../headline/sentinelOptions.ts';
 import { areEqual, mapBoth } from './both.ts';
+import { writeClientSites } from '../../../model/formats/settings/withClientSites.ts';
 import { workloadValues } from '../../../model/formats/settings/workloadSettings.ts';
 import { SMALL_MAXMEMORY } from '../../../model/protocol/ServerSize.ts';
 
@@ -81,6 +82,7 @@ function settingsOf(setup: RunSetup): Settings {
     bandwidth: bandwidthBps / 1_000_000,
     sites: sites && new Set(sites.ofHost).size,
     'site-latency': sites && sites.latencyUs / 500,
+    'client-sites': writeClientSites(sites),
     machine: setup.machine,
     seed: setup.seed,
   };

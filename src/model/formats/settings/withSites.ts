@@ -1,6 +1,6 @@
 /**
  * Settings for node placement: `sites 2`, `site-latency 10` (round trip in ms), `S3, C/1 in site
- * 3`.
+ * 3`. It also applies `client-sites`.
  */
 import type { RunSetup, SitesSetup } from '../../protocol/RunSetup.ts';
 import {
@@ -13,6 +13,7 @@ import { NodeDirectory } from '../faults/NodeDirectory.ts';
 import { inLine, InputError } from '../InputError.ts';
 import { parseDurationUs } from '../quantities.ts';
 import { isSecretDirective } from '../setup/secretDirectives.ts';
+import { CLIENT_SITES, withClientSites } from './withClientSites.ts';
 import { MILLISECONDS, findSetting, splitSettings, integerOf, type Setting } from './Setting.ts';
 
 const PLACING = /^(.+) in site ?(\S+)$/i;
@@ -20,7 +21,7 @@ const ROUND_TRIP_MS_MAX = 10_000;
 
 export function isPlacementSetting(setting: Setting): boolean {
   const { name } = setting;
-  return name === 'sites' || name === 'site-latency' || placementIn(setting) !== null;
+  return ['sites', 'site-latency', CLIENT_SITES].includes(name) || placementIn(setting) !== null;
 }
 
 /** Returns the parts of a setting such as `S3 in site 2`, or null for any other setting. */
@@ -53,7 +54,8 @@ export function withSites(setup: RunSetup, base: RunSetup, settings: readonly Se
         integerOf({ name: 'site', value }, 1, SITES_MAX) - 1;
   }
   const sites: SitesSetup = { ofHost, latencyUs };
-  return { ...setup, network: ofHost.some((site) => site > 0) ? { ...network, sites } : network };
+  const placed = ofHost.some((site) => site > 0) ? { ...network, sites } : network;
+  return withClientSites({ ...setup, network: placed }, previous?.ofInstance, settings);
 }
 
 /**

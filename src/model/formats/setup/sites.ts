@@ -49,6 +49,7 @@ export function spreadOverSites(
  */
 export function overSites(setup: RunSetup, count: number, latencyUs: number): RunSetup {
   if (count < 2) return setup;
-  const sites = spreadOverSites(setup, count, latencyUs);
+  const { ofInstance } = setup.network.sites ?? {};
+  const sites = { ...spreadOverSites(setup, count, latencyUs), ...(ofInstance && { ofInstance }) };
   return { ...setup, network: { ...setup.network, sites } };
 }

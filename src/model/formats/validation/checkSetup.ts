@@ -193,11 +193,14 @@ function checkNetwork(check: Checker, network: unknown): NetworkSetup {
 
 function checkSites(check: Checker, sites: unknown): SitesSetup {
   const given = check.record(sites, 'sites');
+  const listOf = (name: string, max: number): readonly number[] =>
+    check
+      .list(given[name], `sites.${name}`, 1, max)
+      .map((site) => check.whole(site, `sites.${name}`, 0, SITES_MAX - 1));
   return {
-    ofHost: check
-      .list(given['ofHost'], 'sites.ofHost', 1, NODES_MAX)
-      .map((site) => check.whole(site, 'sites.ofHost', 0, SITES_MAX - 1)),
+    ofHost: listOf('ofHost', NODES_MAX),
     latencyUs: check.whole(given['latencyUs'], 'sites.latencyUs', 0, SETUP_LATENCY_US_MAX),
+    ...(given['ofInstance'] !== undefined && { ofInstance: listOf('ofInstance', INSTANCES_MAX) }),
   };
 }
 

@@ -30,7 +30,7 @@ export type FaultField =
       readonly drawn: number;
       readonly isOptional?: true;
     }
-  | { readonly is: 'flag'; readonly drawn: number }
+  | { readonly is: 'flag'; readonly drawn: number; readonly isOptional?: true }
   /** Directives as on redis-server's command line: `--appendonly yes`. */
   | { readonly is: 'directives'; readonly isOptional: true }
   /** The name of a step of the application, such as `INCR` or `database.set`. */

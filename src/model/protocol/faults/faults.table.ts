@@ -268,6 +268,8 @@ const FAULTS = {
       /** Single instances of the clients in each group. `clients` does not apply to the first list. */
       fromInstances: { is: 'instances', isOptional: true },
       toInstances: { is: 'instances', isOptional: true },
+      /** An instance in a site is on that site's side, unless the cut has this flag or mentions any client. */
+      sparesClients: { is: 'flag', drawn: 0, isOptional: true },
     },
     undoneBy: 'link.heal',
     trace: 'fault.cut',
@@ -301,6 +303,14 @@ const FAULTS = {
         control: 'CUT-ONE-WAY a b',
         about: 'drop traffic from a to b, but not from b to a',
         with: { ways: 'one', clients: false },
+      },
+      {
+        lesson: 'cut {a} from {b} but not from clients',
+        with: { ways: 'both', clients: false, sparesClients: true },
+      },
+      {
+        lesson: 'cut {a} from {b} one way but not from clients',
+        with: { ways: 'one', clients: false, sparesClients: true },
       },
     ],
   },

@@ -18,9 +18,9 @@ export interface Reachability {
   readonly dropped: readonly (readonly number[])[];
   /** The sets of nodes between which no packet passes. There are none or at least two. */
   readonly sides: readonly NodeGroup[];
-  /** The nodes that are cut off from the first instance of the clients, and so from redis-cli. */
+  /** The nodes that are cut off from redis-cli. It is with the first instance of the clients, unless that is in a site. */
   readonly cutFromClients: NodeGroup;
-  /** The same for each possible instance. Absent if no cut names an instance. */
+  /** The same for each possible instance. Absent if every instance has the same cuts as redis-cli. */
   readonly cutFromInstances?: readonly NodeGroup[];
 }
 

@@ -5,16 +5,18 @@
 import type { LinkFault, NodeIndex } from '../WorldInput.ts';
 import { ALL_REACHABLE, PLANE_BITS, type Reachability, type NodeGroup } from './Reachability.ts';
 import { INSTANCES_MAX } from '../limits.ts';
-import { sideOfInstance } from './sideOfInstance.ts';
+import { NO_INSTANCE, sideOfInstance } from './sideOfInstance.ts';
 
 /**
  * @param machineOf the machine of each node
  * @param removed the nodes that have left the deployment, and so are on no side
+ * @param hasOwnConsole whether redis-cli has a machine of its own, because the clients are in sites
  */
 export function computeReachability(
   machineOf: readonly number[],
   named: readonly LinkFault[],
   removed: NodeGroup = [],
+  hasOwnConsole = false,
 ): Reachability {
   if (named.length === 0) return ALL_REACHABLE;
   const faults = named.flatMap((fault) => applyToMachines(machineOf, fault));
@@ -28,7 +30,7 @@ export function computeReachability(
     groupOf,
     dropped,
     sides: findSides(groupOf, dropped, removed),
-    cutFromClients: cutFrom(0),
+    cutFromClients: cutFrom(hasOwnConsole ? NO_INSTANCE : 0),
     ...(namesInstance && {
       cutFromInstances: Array.from({ length: INSTANCES_MAX }, (_, at) => cutFrom(at)),
     }),

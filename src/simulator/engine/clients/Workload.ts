@@ -134,7 +134,15 @@ export function hasRequests({ clients, application, replay }: WorkloadSetup): bo
   return clients > 0 || application !== undefined || replay !== null;
 }
 
-function setInstanceWorkload(world: World, setup: WorkloadSetup): void {
+/** Discards what the current instance knows, and the requests that it has not finished. */
+export function resetInstanceWorkload(world: World): void {
+  stopClients(world);
+  prepareClients(world.clients.load, world.clients.searches.length);
+  forgetSlots(world);
+}
+
+/** Starts, changes or stops the workload of the current instance. */
+export function setInstanceWorkload(world: World, setup: WorkloadSetup): void {
   const { clients } = world;
   const { load, searches } = clients;
   const isSameReads = setup.readFromReplicas === load.setup.readFromReplicas;

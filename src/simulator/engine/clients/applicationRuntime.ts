@@ -19,6 +19,8 @@ interface ApplicationRuntime {
   set: (world: World, setup: ApplicationSetup | undefined) => void;
   /** Returns null, or why the fault cannot be applied. */
   applyFault: (world: World, input: ApplicationFault) => string | null;
+  /** Ends an instance's process, if the run has an application. It restarts as soon as it can. */
+  crash: (world: World, instance: number) => void;
   coverage: (world: World, fromUs: number) => ProgramCoverage | undefined;
   summarize: (world: World) => ApplicationSummary | undefined;
   /** The application's writes whose keys the cards show, the most relevant last. */
@@ -31,6 +33,7 @@ interface ApplicationRuntime {
 export const applicationRuntime: ApplicationRuntime = {
   set: (_world, setup) => assert(setup === undefined, 'the interpreter for applications is loaded'),
   applyFault: () => 'the interpreter for applications is not loaded',
+  crash: () => undefined,
   coverage: () => undefined,
   summarize: () => undefined,
   shownWrites: () => [],

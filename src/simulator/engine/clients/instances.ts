@@ -5,10 +5,11 @@
  * The clients' code is written for one instance, whose state it finds in `world.clients`.
  * `withInstance` puts another instance's state there for the duration of a call, so a run with one
  * instance does no extra work. Between events, the first instance is the current one. Its process
- * also runs redis-cli and the replayed commands.
+ * also runs the replayed commands and, unless it is in a site, redis-cli.
  */
 import { must } from '../../../model/base/assert.ts';
-import { instanceOfProcess } from '../kernel/Process.ts';
+import { CLIENTS, FIRST_SHELL, instanceOfProcess } from '../kernel/Process.ts';
+import { hasOwnConsole } from '../network/Network.ts';
 import type { World } from '../kernel/World.ts';
 import type { ClientsState } from './ClientsState.ts';
 import { onEveryTick } from '../connections/connections.ts';
@@ -21,6 +22,8 @@ export type InstanceState = Readonly<
 /** A pause of one instance, with the events that wait for its end. */
 export interface InstancePause {
   readonly sinceUs: number;
+  /** Set if the instance is down because its site has no power (`sitePower.ts`). */
+  readonly isPoweredOff?: true;
   readonly sockets: number[];
   readonly timers: { readonly slot: number; readonly stamp: number }[];
 }
@@ -42,8 +45,18 @@ export function currentInstance({ clients }: World): number {
   return instanceOfProcess(clients.process);
 }
 
+/** An instance without power counts as paused, because it does nothing either. */
 export function isInstancePaused({ clients }: World, instance: number): boolean {
   return clients.pauses !== undefined && clients.pauses.has(instance);
+}
+
+export function isInstancePoweredOff({ clients }: World, instance: number): boolean {
+  return clients.pauses?.get(instance)?.isPoweredOff === true;
+}
+
+/** The process from which redis-cli connects, unless it runs in a terminal. */
+export function consoleProcess({ net }: World): number {
+  return hasOwnConsole(net) ? FIRST_SHELL : CLIENTS;
 }
 
 export function hostOfInstance({ net }: World, instance: number): number {

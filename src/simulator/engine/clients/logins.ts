@@ -9,14 +9,14 @@ import type { RunSetup } from '../../../model/protocol/RunSetup.ts';
 import { authArguments, chooseCredentials, type Credentials } from '../acl/Credentials.ts';
 import type { AclUser } from '../acl/AclUser.ts';
 import { userWithDigest } from '../acl/login.ts';
-import type { Connection } from '../connections/Connection.ts';
+import { ConnUse, type Connection } from '../connections/Connection.ts';
 import { openConnection, queueLogin } from '../connections/connections.ts';
 import { nodeAt } from '../connections/endpoints.ts';
 import type { World } from '../kernel/World.ts';
 import { asCommand } from '../server/dispatch/Command.ts';
 import type { ServerState } from '../server/ServerState.ts';
 import { serverType } from '../server/profile.ts';
-import { currentInstance, withInstance } from './instances.ts';
+import { consoleProcess, currentInstance, withInstance } from './instances.ts';
 import { configText } from '../server/config/config.ts';
 import { launchOf } from '../kernel/Launch.ts';
 
@@ -58,8 +58,9 @@ export function connectClient(
   endpoint: number,
   instance = currentInstance(world),
 ): Connection {
+  const caller = use === ConnUse.console ? consoleProcess(world) : undefined;
   const conn = withInstance(world, instance, () =>
-    openConnection(world, world.clients, use, owner, endpoint),
+    openConnection(world, world.clients, use, owner, endpoint, world.nowUs, caller),
   );
   const credentials = credentialsFor(world, nodeAt(world, endpoint));
   if (credentials !== null) queueLogin(conn, asCommand(['AUTH', ...authArguments(credentials)]));

@@ -1,20 +1,37 @@
 import type { ClientsSummary } from '../../../model/protocol/ClientsSummary.ts';
+import { siteOfInstance } from '../../../model/protocol/network/instanceSites.ts';
 import { nodeAt } from '../connections/endpoints.ts';
 import type { World } from '../kernel/World.ts';
+import { hasOwnConsole } from '../network/Network.ts';
+import { poweredOffUs } from './sitePower.ts';
 import { instanceCount, isInstancePaused, mapInstances } from './instances.ts';
 
-/** Describes each instance, unless there is only one and it is running. Has no side effects. */
+/** Describes the instances' sites, and each instance unless it is the only one and runs. Has no side effects. */
 export function summarizeInstances(
   world: World,
   okPerSecond: readonly number[],
-): Pick<ClientsSummary, 'instances'> {
-  if (instanceCount(world) === 1 && !isInstancePaused(world, 0)) return {};
-  const instances = mapInstances(world, (instance) => ({
-    pausedSinceUs: world.clients.pauses?.get(instance)?.sinceUs ?? null,
-    okPerSecond: okPerSecond[instance] ?? 0,
-    nodes: listTargets(world),
-  }));
-  return { instances };
+): Pick<ClientsSummary, 'instances' | 'sites' | 'poweredOffUs'> {
+  const placement = summarizeSites(world);
+  if (instanceCount(world) === 1 && !isInstancePaused(world, 0)) return placement;
+  const instances = mapInstances(world, (instance) => {
+    const pause = world.clients.pauses?.get(instance);
+    return {
+      pausedSinceUs: pause === undefined || pause.isPoweredOff ? null : pause.sinceUs,
+      ...(pause?.isPoweredOff && { poweredOffSinceUs: pause.sinceUs }),
+      okPerSecond: okPerSecond[instance] ?? 0,
+      nodes: listTargets(world),
+    };
+  });
+  return { instances, ...placement };
+}
+
+function summarizeSites(world: World): Pick<ClientsSummary, 'sites' | 'poweredOffUs'> {
+  if (!hasOwnConsole(world.net)) return {};
+  const all = Array.from({ length: instanceCount(world) }, (_, instance) => instance);
+  return {
+    sites: all.map((instance) => siteOfInstance(world.net.options.sites, instance) + 1),
+    poweredOffUs: all.reduce((sum, instance) => sum + poweredOffUs(world, instance), 0),
+  };
 }
 
 /** Under Sentinel, a connection can stay with an earlier master than the one that was found last. */

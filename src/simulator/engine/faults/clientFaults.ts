@@ -3,7 +3,7 @@ import { fail, ok, type Result } from '../../../model/base/Result.ts';
 import type { FaultInput } from '../../../model/protocol/faults/faults.table.ts';
 import type { RequestError } from '../../../model/protocol/messages.ts';
 import { applicationRuntime, type ApplicationFault } from '../clients/applicationRuntime.ts';
-import { instanceCount, isInstancePaused } from '../clients/instances.ts';
+import { instanceCount, isInstancePaused, isInstancePoweredOff } from '../clients/instances.ts';
 import { pauseInstance, resumeInstance } from '../clients/pauses.ts';
 import type { World } from '../kernel/World.ts';
 
@@ -23,6 +23,10 @@ export function applyClientPause(
 ): Result<null, RequestError> {
   const found = checkInstancesExist(world, [instance]);
   if (!found.ok) return found;
+  if (isInstancePoweredOff(world, instance)) {
+    const text = `client ${instance + 1} is down, because its site has no power`;
+    return fail({ code: 'input.impossible', text });
+  }
   const isPause = type === 'client.pause';
   if (isPause === isInstancePaused(world, instance)) {
     const text = `client ${instance + 1} is ${isPause ? 'already' : 'not'} paused`;

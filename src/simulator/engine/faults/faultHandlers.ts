@@ -35,7 +35,10 @@ import {
   whyNotSetPaused,
   whyNotStartRollout,
 } from '../supervisor/supervisorInputs.ts';
-import { addFault, healFault } from '../network/faults.ts';
+import { addFault, healFault, withPresentInstances } from '../network/faults.ts';
+import { hasOwnConsole } from '../network/Network.ts';
+import { instancesBySite } from '../network/siteFaults.ts';
+import { reviewSitePower } from '../clients/sitePower.ts';
 import { nodeState } from '../observers/liveNodes.ts';
 import { killServer, pauseServer, resumeServer } from '../server/lifecycle/process.ts';
 import { applyApplicationFault, applyClientPause, checkInstancesExist } from './clientFaults.ts';
@@ -85,12 +88,14 @@ const NODE_HANDLERS: {
     loadedTerminals.runtime?.onPowerCut(world, process.host);
     losePower(world, process.host);
     hardwareOf(world, process.host).isUp = false;
+    reviewSitePower(world);
   },
   'host.powerOn': (world, process) => {
     hardwareOf(world, process.host).isUp = true;
     for (const each of onMachineOf(world, process))
       if (!each.isRemoved && each.launch === undefined) startByHand(world, each);
     loadedTerminals.runtime?.onPowerOn(world, process.host);
+    reviewSitePower(world);
   },
   // The replication stream reads the active faults directly (`replication/streamDelay.ts`).
   'replica.slow': reviewStreamDelays,
@@ -282,7 +287,10 @@ const AMOUNT_MAX: Readonly<Record<LinkFault['kind'], number>> = {
   lossy: 1000,
 };
 
-export function addLinkFault(world: World, fault: Omit<LinkFault, 'id' | 'sinceUs'>): Outcome {
+export function addLinkFault(
+  world: World,
+  fault: Omit<LinkFault, 'id' | 'sinceUs'> & { readonly sparesClients?: boolean },
+): Outcome {
   const nodes = world.servers.length;
   const { kind, from, to, ways, clients, amount, plane, fromInstances, toInstances } = fault;
   const found = checkInstancesExist(world, [...(fromInstances ?? []), ...(toInstances ?? [])]);
@@ -306,7 +314,8 @@ export function addLinkFault(world: World, fault: Omit<LinkFault, 'id' | 'sinceU
     const text = `amount must be a whole number 0..${AMOUNT_MAX[kind]}`;
     return fail({ code: 'input.badAmount', text, params: { max: AMOUNT_MAX[kind] } });
   }
-  const id = addFault(world, {
+  const placesClients = clients || fault.sparesClients || fromInstances || toInstances;
+  const added = {
     kind,
     from: [...from],
     to: [...to],
@@ -316,8 +325,19 @@ export function addLinkFault(world: World, fault: Omit<LinkFault, 'id' | 'sinceU
     ...(plane === undefined ? {} : { plane }),
     ...(fromInstances && { fromInstances: [...fromInstances] }),
     ...(toInstances && { toInstances: [...toInstances] }),
-  });
-  const facts = {
+    ...(hasOwnConsole(world.net) && !placesClients && instancesBySite(world, fault)),
+  };
+  const facts = factsOfLinkFault(addFault(world, added), withPresentInstances(world, added));
+  noteFault(world, [...from, ...to], emit(world, NO_NODE, `fault.${kind}`, facts));
+  return ok(null);
+}
+
+function factsOfLinkFault(
+  id: number,
+  fault: Omit<LinkFault, 'id' | 'sinceUs'>,
+): TraceEvent['facts'] {
+  const { from, to, ways, amount, plane, fromInstances, toInstances } = fault;
+  return {
     fault: id,
     ways,
     from: from.join(','),
@@ -327,8 +347,6 @@ export function addLinkFault(world: World, fault: Omit<LinkFault, 'id' | 'sinceU
     ...(fromInstances && { fromInstances: fromInstances.join() }),
     ...(toInstances && { toInstances: toInstances.join() }),
   };
-  noteFault(world, [...from, ...to], emit(world, NO_NODE, `fault.${kind}`, facts));
-  return ok(null);
 }
 
 /**

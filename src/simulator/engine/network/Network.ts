@@ -155,9 +155,12 @@ export interface Network {
   ipNumbers: Map<string, number>;
   faults: HostLinkFault[];
   nextFault: number;
-  /** The host of the workload's clients. Inter-node latency does not apply to it. */
+  /**
+   * The host of redis-cli and, unless they are in sites, of the first instance of the clients. Inter-node
+   * latency does not apply to it.
+   */
   clientHost: number;
-  /** The host of each instance of the clients, once there have been several. The first is `clientHost`. */
+  /** The host of each instance of the clients, once there have been several or if they are in sites. */
   instanceHosts?: number[];
   /**
    * The host that represents real clients outside the simulation, or -2 if there is none. It has no
@@ -221,6 +224,11 @@ export const NO_HOST = -2;
 export function instanceOnHost(net: Network, host: number): number {
   if (host === net.clientHost || host === net.loneHost) return 0;
   return net.instanceHosts === undefined ? -1 : net.instanceHosts.indexOf(host);
+}
+
+/** Whether the clients are in sites, so that `clientHost` runs only redis-cli, which is in no site. */
+export function hasOwnConsole({ options }: Network): boolean {
+  return options.sites?.ofInstance !== undefined;
 }
 
 /** Whether either host runs simulated clients. */

@@ -10,14 +10,15 @@ import {
   SOCKET_FIELDS,
   SocketField,
   instanceOnHost,
-  isClientLink,
+  hasOwnConsole,
   addHostLink,
 } from './Network.ts';
 import type { World } from '../kernel/World.ts';
 import type { CutPlane, LinkFault, NodeIndex } from '../../../model/protocol/WorldInput.ts';
 import type { Network, HostLinkFault } from './Network.ts';
 import { withCopyLayout } from '../../../model/base/stateCopy.ts';
-import { sideOfInstance } from '../../../model/protocol/network/sideOfInstance.ts';
+import { siteOfInstance } from '../../../model/protocol/network/instanceSites.ts';
+import { NO_INSTANCE, sideOfInstance } from '../../../model/protocol/network/sideOfInstance.ts';
 import { machineOfHost, isPoweredOff } from '../kernel/Machine.ts';
 import { hostOf } from '../kernel/Host.ts';
 
@@ -69,9 +70,25 @@ export function addFault(world: World, fault: Omit<LinkFault, 'id' | 'sinceUs'>)
  * hosts.
  */
 export function linkFaults(world: World): readonly LinkFault[] {
-  return world.net.faults.map(
-    ({ fromHosts: _from, toHosts: _to, sides: _sides, ...fault }) => fault,
+  return world.net.faults.map(({ fromHosts: _from, toHosts: _to, sides: _sides, ...fault }) =>
+    withPresentInstances(world, fault),
   );
+}
+
+/** A fault of a site also covers the instances that may be added to that site, which no report names. */
+export function withPresentInstances<
+  Fault extends Pick<LinkFault, 'fromInstances' | 'toInstances'>,
+>({ net, clients }: World, fault: Fault): Fault {
+  if (!hasOwnConsole(net)) return fault;
+  const { fromInstances = [], toInstances = [], ...rest } = fault;
+  const [from = [], to = []] = [fromInstances, toInstances].map((instances) =>
+    instances.filter((instance) => instance < (clients.load.setup.instances ?? 1)),
+  );
+  return {
+    ...rest,
+    ...(from.length > 0 && { fromInstances: from }),
+    ...(to.length > 0 && { toInstances: to }),
+  } as Fault;
 }
 
 /** Removes one fault, or all. Returns false if there was none. */
@@ -135,12 +152,21 @@ export function isUneven({ faults, options }: Network): boolean {
   return faults.length > 0 || options.sites !== undefined;
 }
 
-/** One-way latency between the sites of two hosts, in µs. Clients are close to all sites. */
+/** One-way latency between the sites of two hosts, in µs. A host in no site is close to all of them. */
 export function distanceUs(net: Network, from: number, to: number): number {
   const { sites } = net.options;
-  if (sites === undefined || isClientLink(net, from, to)) return 0;
-  if (from === net.outsideHost || to === net.outsideHost) return 0;
-  return (sites.ofHost[from] ?? 0) === (sites.ofHost[to] ?? 0) ? 0 : sites.latencyUs;
+  if (sites === undefined) return 0;
+  const here = siteOfHost(net, from);
+  const there = siteOfHost(net, to);
+  return here === there || here < 0 || there < 0 ? 0 : sites.latencyUs;
+}
+
+/** The 0-based site of a host, or -1 if it is in none. */
+export function siteOfHost(net: Network, host: number): number {
+  const { sites } = net.options;
+  if (host === net.outsideHost || host === net.clientHost) return -1;
+  const instance = instanceOnHost(net, host);
+  return instance < 0 ? (sites?.ofHost[host] ?? 0) : siteOfInstance(sites, instance);
 }
 
 /**
@@ -182,6 +208,9 @@ function sidesOf(net: Network, fault: HostLinkFault, host: number): number {
   const { sides, clients } = fault;
   if (host === net.outsideHost) return clients ? Side.to : 0;
   const instance = instanceOnHost(net, host);
-  if (instance >= 0) return Side[sideOfInstance(fault, instance)];
+  if (instance >= 0) {
+    const isConsole = host === net.clientHost && hasOwnConsole(net);
+    return Side[sideOfInstance(fault, isConsole ? NO_INSTANCE : instance)];
+  }
   return host >= 0 && host < sides.length ? (sides[host] as number) : 0;
 }

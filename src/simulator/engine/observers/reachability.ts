@@ -1,21 +1,28 @@
 /** Reports which nodes can reach each other now. Has no side effects on the simulation. */
 import { computeReachability } from '../../../model/protocol/network/computeReachability.ts';
 import { ALL_REACHABLE, type Reachability } from '../../../model/protocol/network/Reachability.ts';
+import { instanceCount } from '../clients/instances.ts';
+import { hasOwnConsole } from '../network/Network.ts';
 import type { World } from '../kernel/World.ts';
 import { isAlive } from '../topology/identity.ts';
 import { linkFaults, segmentOfHost } from '../network/faults.ts';
 
-/** A heal replaces the list of faults, and a new fault or node or a removal changes `key`. */
+/** A heal replaces the list of faults, and a new fault, node or instance, or a removal, changes `key`. */
 const cache = new WeakMap<object, { readonly key: string; readonly value: Reachability }>();
 
 export function reachabilityOf(world: World): Reachability {
   const { faults } = world.net;
   if (faults.length === 0) return ALL_REACHABLE;
   const removed = world.processes.filter(({ isRemoved }) => isRemoved).map(({ index }) => index);
-  const key = `${faults.length + world.processes.length} ${removed.join()}`;
+  const key = `${faults.length + world.processes.length} ${removed.join()} ${instanceCount(world)}`;
   const known = cache.get(faults);
   if (known?.key === key) return known.value;
-  const value = computeReachability(listMachines(world), linkFaults(world), removed);
+  const value = computeReachability(
+    listMachines(world),
+    linkFaults(world),
+    removed,
+    hasOwnConsole(world.net),
+  );
   cache.set(faults, { key, value });
   return value;
 }
@@ -32,7 +39,7 @@ export function hasUndeliveredCommand(world: World): boolean {
   );
 }
 
-/** Whether a node would reply to the operator, who works on the clients' machine. */
+/** Whether a node would reply to the operator, who works on the machine of redis-cli. */
 export function isResponsive(world: World, node: number): boolean {
   return isAlive(world, node) && !reachabilityOf(world).cutFromClients.includes(node);
 }

@@ -31,6 +31,7 @@ import { serverOf } from '../kernel/Installation.ts';
 import { emitReply } from '../kernel/trace.ts';
 import type { Process } from '../kernel/Process.ts';
 import { addressNamed, resolveName, UNKNOWN_NAME } from '../network/names.ts';
+import { consoleProcess } from '../clients/instances.ts';
 import type { World } from '../kernel/World.ts';
 import { commandBytes } from '../server/dispatch/Command.ts';
 import { runMoveSlots } from './moveChosen.ts';
@@ -291,7 +292,7 @@ function connect(
     operator.console,
     endpoint,
     world.nowUs,
-    shell?.index,
+    shell?.index ?? consoleProcess(world),
   );
   operator.job?.nodes.push(nodeAt(world, endpoint, shell?.host));
   noteRequest(world, operator, operator.lines.length);

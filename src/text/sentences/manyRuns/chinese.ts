@@ -322,6 +322,10 @@ export const chinese: Translated<typeof english> = {
     '“{{line}}”之后的配置项没有值。分号用于分隔配置项；如果密码包含分号，请加上引号。',
   error_latencyWithoutSites:
     '当前部署只有一个机房，“{{line}}”不会生效。请写成“sites 2; {{line}}”。',
+  error_badClientSites:
+    '“{{line}}”必须为每个客户端实例列出一个机房，实例最多 {{max}} 个。请写成“client-sites 1 2”或“client-sites off”。',
+  error_clientsWithoutSite:
+    '“{{line}}”要求部署有多个机房，且机房 {{site}} 中有节点。请写成“sites {{sites}}; {{line}}”。',
   error_noMaster: '哨兵没有监控名为 {{name}} 的主节点；正在监控的是 {{names}}。',
   error_badSentinelLine:
     '“{{line}}”不是有效的 sentinel.conf 配置行，正确示例：“sentinel down-after-milliseconds mymaster 5000”。要设置哨兵数量，请写“sentinels 5”。',

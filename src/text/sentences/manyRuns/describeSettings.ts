@@ -51,6 +51,11 @@ const duration =
   };
 const option: Reader = (value) => [`_${value.toLowerCase()}`, {}];
 const text: Reader = (value) => ['', { value }];
+const clientSites: Reader = (value) => {
+  const sites = value.match(/\d+/g) ?? [];
+  if (sites.length === 0) return option(value);
+  return [sites.length > 1 ? '_several' : '', { value: sites.join(', ') }];
+};
 
 const READERS: Readonly<Record<string, Reader>> = {
   mode: (value) => option(modeNamed(value) ?? value),
@@ -92,6 +97,7 @@ const READERS: Readonly<Record<string, Reader>> = {
   bandwidth: number(BANDWIDTH_UNITS),
   sites: number(),
   'site-latency': duration(1_000),
+  'client-sites': clientSites,
   supervisor: option,
   volume: option,
   readiness: option,

@@ -348,6 +348,10 @@ export const english = {
     'The setting after “{{line}}” has no value. A semicolon ends a setting, so put the password in quotes if it contains one.',
   error_latencyWithoutSites:
     '“{{line}}” has no effect, because this deployment has only one site. Write “sites 2; {{line}}”.',
+  error_badClientSites:
+    '“{{line}}” must list one site for each client instance, and there are at most {{max}} instances. Write “client-sites 1 2”, or “client-sites off”.',
+  error_clientsWithoutSite:
+    '“{{line}}” needs a deployment with several sites, and with a node in site {{site}}. Write “sites {{sites}}; {{line}}”.',
   error_noMaster: 'The Sentinels have no master named {{name}}; they monitor {{names}}.',
   error_badSentinelLine:
     '“{{line}}” is not a valid sentinel.conf line. A valid example is “sentinel down-after-milliseconds mymaster 5000”. For the number of Sentinels, write “sentinels 5”.',

@@ -4,6 +4,7 @@ import { CLIENT_LIBRARIES, type MachineName } from '../../../../model/protocol/R
 import { SERVER_LABELS, SERVER_NAMES } from '../../../../model/protocol/servers/serverNames.ts';
 import { forgetTraffic } from '../../../files/importedTraffic.ts';
 import type { parseReplay } from '../../../../model/formats/replay/parseReplay.ts';
+import { INSTANCES_MAX } from '../../../../model/protocol/limits.ts';
 import { useLayout } from '../../../store/layout.ts';
 import { Fold } from '../../../ui/Fold.tsx';
 import { LIBRARY_NAMES } from '../../shared/labels/libraryNames.ts';
@@ -69,6 +70,13 @@ export function SetupParts(props: SetupPartsProps) {
       />
       <Fold title={t('setup.network')} note={networkNote(form, t)} isWanted={section === 'network'}>
         <NumberRows rows={NETWORK_ROWS} form={form} onChange={onChange} />
+        {canPlaceClients(form) && (
+          <Check
+            label={t('setup.clientSites')}
+            checked={form.hasClientSites}
+            onChange={(hasClientSites) => onChange({ hasClientSites })}
+          />
+        )}
         <Machine form={form} onChange={onChange} />
       </Fold>
       <WorkloadPart form={form} onChange={onChange} />
@@ -127,6 +135,11 @@ function configNote(form: SetupForm, t: T): string {
   );
   if (changed.length === 0) return t('setup.noteDefaults');
   return changed.map(([directive, value]) => `${directive} ${value}`).join(', ');
+}
+
+function canPlaceClients({ numbers, sites }: SetupForm): boolean {
+  const count = Number(numbers.sites);
+  return count > 1 && (count <= INSTANCES_MAX || sites?.ofInstance !== undefined);
 }
 
 function networkNote({ numbers, machine }: SetupForm, t: T): string {

@@ -25,6 +25,7 @@ export const chinese: Translated<typeof english> = {
   config: '更多设置',
   network: '网络与可用区',
   sites: '机房（可用区或数据中心）数',
+  clientSites: '把客户端分到各机房，与所在机房的延迟和故障一致',
   siteLatency: '机房间往返延迟（ms）',
   latency: '节点间单向延迟（ms）',
   jitter: '抖动（ms）',

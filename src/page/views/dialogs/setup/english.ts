@@ -28,6 +28,7 @@ export const english = {
   config: 'More settings',
   network: 'Network and zones',
   sites: 'Sites (zones or data centres)',
+  clientSites: 'Divide the clients among the sites, whose latency and faults they share',
   siteLatency: 'Round-trip time between sites (ms)',
   latency: 'Latency between nodes, one way (ms)',
   jitter: 'Jitter (ms)',

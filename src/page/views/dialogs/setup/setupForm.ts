@@ -17,7 +17,7 @@ import type {
 import type { RunSetup, SitesSetup } from '../../../../model/protocol/RunSetup.ts';
 import { separateTopology } from '../../../../model/formats/setup/separateNodes.ts';
 import { DEFAULT_SITE_LATENCY_US } from '../../../../model/formats/setup/sites.ts';
-import { inSites, siteCount } from '../../../store/sites.ts';
+import { inSites, siteCount, withClientsInSites } from '../../../store/sites.ts';
 import { configInMode } from '../../../../analysis/twin/plan/configInMode.ts';
 import { MONITOR_DEFAULTS } from '../../../../analysis/twin/plan/TwinLayout.ts';
 import type { Mode } from '../../../../model/protocol/deployment.ts';
@@ -36,6 +36,8 @@ export interface SetupForm {
   readonly knowReplicas: boolean;
   /** The assignment of nodes to sites in the run whose settings the form was initialized with. */
   readonly sites: SitesSetup | null;
+  /** Whether the clients are in the sites. It starts as false only for a run whose sites have none. */
+  readonly hasClientSites: boolean;
   readonly numbers: Readonly<Record<NumberName, string>>;
   readonly config: Readonly<Record<string, string>>;
   readonly startsUnjoined: boolean;
@@ -83,6 +85,7 @@ export function formOf(setup: CountedSetup): SetupForm {
     hasShards: mode !== 'cluster' && topology.masters > 1,
     knowReplicas: (topology.sentinels ?? DEFAULT_SENTINELS).knowReplicas === true,
     sites: network.sites ?? null,
+    hasClientSites: network.sites === undefined || network.sites.ofInstance !== undefined,
     numbers: {
       ...numbersOf(topology, mode),
       seed: String(setup.seed),
@@ -246,7 +249,14 @@ export function workloadOf(form: SetupForm): WorkloadSetup {
 /** Returns the run to start, from the form's fields. */
 export function runOf(form: SetupForm): CountedSetup | RunSetup {
   const { sites, siteLatency } = form.numbers;
-  return inSites(setupOf(form), Number(sites), Math.round(Number(siteLatency) * 500), form.sites);
+  const latencyUs = Math.round(Number(siteLatency) * 500);
+  const previous = form.sites && (form.hasClientSites ? form.sites : withoutClients(form.sites));
+  const placed = inSites(setupOf(form), Number(sites), latencyUs, previous);
+  return form.hasClientSites ? withClientsInSites(placed) : placed;
+}
+
+function withoutClients({ ofInstance: _previous, ...sites }: SitesSetup): SitesSetup {
+  return sites;
 }
 
 /**
@@ -274,6 +284,7 @@ export function isOnlyWorkloadChanged(form: SetupForm, setup: CountedSetup): boo
       { ...setupOf({ ...one, isCold: false }), workload: null },
       one.numbers.sites,
       one.numbers.siteLatency,
+      one.hasClientSites,
     ]);
   const isChanged = JSON.stringify(workloadOf(form)) !== JSON.stringify(setup.workload);
   const isSameStart = !form.isCold || setup.settled === undefined;

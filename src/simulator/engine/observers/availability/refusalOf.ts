@@ -24,7 +24,7 @@ import { configBool } from '../../server/config/config.ts';
 import { refusesConnections } from '../../server/clients/refusesConnections.ts';
 import type { ServerState } from '../../server/ServerState.ts';
 import { tablesOf } from '../../server/tables.ts';
-import { hostOfInstance, instanceCount } from '../../clients/instances.ts';
+import { hostOfInstance, instanceCount, isInstancePoweredOff } from '../../clients/instances.ts';
 import { isAlive } from '../../topology/identity.ts';
 import { hostOf } from '../../kernel/Host.ts';
 import { isBoundTo, isTrustedCaller } from '../../network/listeners.ts';
@@ -81,11 +81,15 @@ export function isReachedBy(world: World, instance: number, node: number): boole
   return passesBothWays(world, hostOfInstance(world, instance), host, 'data');
 }
 
-/** Whether any instance of the clients reaches a node. */
+/** Whether any instance of the clients reaches a node. If none has power, redis-cli takes their place. */
 export function isReached(world: World, node: number): boolean {
-  for (let instance = instanceCount(world) - 1; instance >= 0; instance--)
+  let hasPower = false;
+  for (let instance = instanceCount(world) - 1; instance >= 0; instance--) {
     if (isReachedBy(world, instance, node)) return true;
-  return false;
+    hasPower ||= !isInstancePoweredOff(world, instance);
+  }
+  const { host } = world.processes[node] as Process;
+  return !hasPower && passesBothWays(world, world.net.clientHost, host, 'data');
 }
 
 /** Work of unknown length, such as a script, counts once it has lasted for `STALL_US`. */

@@ -20,7 +20,7 @@ import { announceAddress, getCurrentMasterAddress } from '../../sentinel/address
 import { clusterAt, columnAt, ownCell } from '../../topology/identity.ts';
 import { masterLocator, misdirects } from './addresses.ts';
 import { isAnswering, isReached, isReachedBy, refusalOf } from './refusalOf.ts';
-import { instanceCount } from '../../clients/instances.ts';
+import { instanceCount, isInstancePoweredOff } from '../../clients/instances.ts';
 import { listenerAt } from '../../network/nodeAtAddress.ts';
 import { isClusterWorld } from '../../kernel/Deployment.ts';
 
@@ -72,7 +72,9 @@ export function unavailableShards(
   return found;
 }
 
+/** An instance without power has no view of its own, so it adds no outage to those of the others. */
 function refusalsFor(world: World, instance: number, refusals: Refusals): Refusals {
+  if (isInstancePoweredOff(world, instance)) return refusals;
   return (node) => {
     const refusal = refusals(node);
     const isStopped = refusal === 'down' || refusal === 'frozen';
