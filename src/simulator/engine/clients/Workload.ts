@@ -136,9 +136,11 @@ export function hasRequests({ clients, application, replay }: WorkloadSetup): bo
 
 /** Discards what the current instance knows, and the requests that it has not finished. */
 export function resetInstanceWorkload(world: World): void {
+  const { load, searches, cache, asksSentinels } = world.clients;
   stopClients(world);
-  prepareClients(world.clients.load, world.clients.searches.length);
-  forgetSlots(world);
+  prepareClients(load, searches.length);
+  // Without Cluster and Sentinel, the master's address is part of the instance's configuration.
+  if (asksSentinels || !cache.isStandalone) forgetSlots(world);
 }
 
 /** Starts, changes or stops the workload of the current instance. */

@@ -1,6 +1,6 @@
 /**
  * An instance of the clients that is in a site loses its power with the last of that site's machines,
- * and starts again with the first. It forgets its connections, its slot map and its variables. Rule NT27.
+ * and starts again with the first. It forgets its connections, its slot map and its variables. Rule NT28.
  */
 import { siteOfInstance } from '../../../model/protocol/network/instanceSites.ts';
 import { isOfRedisCli } from '../connections/Connection.ts';

@@ -327,16 +327,16 @@ export function addLinkFault(
     ...(toInstances && { toInstances: [...toInstances] }),
     ...(hasOwnConsole(world.net) && !placesClients && instancesBySite(world, fault)),
   };
-  const facts = factsOfLinkFault(addFault(world, added), withPresentInstances(world, added));
+  const id = addFault(world, added);
+  const facts = factsOfLinkFault(
+    withPresentInstances(world, { ...added, id, sinceUs: world.nowUs }),
+  );
   noteFault(world, [...from, ...to], emit(world, NO_NODE, `fault.${kind}`, facts));
   return ok(null);
 }
 
-function factsOfLinkFault(
-  id: number,
-  fault: Omit<LinkFault, 'id' | 'sinceUs'>,
-): TraceEvent['facts'] {
-  const { from, to, ways, amount, plane, fromInstances, toInstances } = fault;
+function factsOfLinkFault(fault: LinkFault): TraceEvent['facts'] {
+  const { id, kind, from, to, ways, amount, plane, fromInstances, toInstances } = fault;
   return {
     fault: id,
     ways,
@@ -344,8 +344,8 @@ function factsOfLinkFault(
     to: to.join(','),
     amount,
     ...(plane && { plane }),
-    ...(fromInstances && { fromInstances: fromInstances.join() }),
-    ...(toInstances && { toInstances: toInstances.join() }),
+    ...(kind === 'cut' && fromInstances && { fromInstances: fromInstances.join() }),
+    ...(kind === 'cut' && toInstances && { toInstances: toInstances.join() }),
   };
 }
 

@@ -76,9 +76,7 @@ export function linkFaults(world: World): readonly LinkFault[] {
 }
 
 /** A fault of a site also covers the instances that may be added to that site, which no report names. */
-export function withPresentInstances<
-  Fault extends Pick<LinkFault, 'fromInstances' | 'toInstances'>,
->({ net, clients }: World, fault: Fault): Fault {
+export function withPresentInstances({ net, clients }: World, fault: LinkFault): LinkFault {
   if (!hasOwnConsole(net)) return fault;
   const { fromInstances = [], toInstances = [], ...rest } = fault;
   const [from = [], to = []] = [fromInstances, toInstances].map((instances) =>
@@ -88,7 +86,7 @@ export function withPresentInstances<
     ...rest,
     ...(from.length > 0 && { fromInstances: from }),
     ...(to.length > 0 && { toInstances: to }),
-  } as Fault;
+  };
 }
 
 /** Removes one fault, or all. Returns false if there was none. */

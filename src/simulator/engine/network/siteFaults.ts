@@ -1,4 +1,4 @@
-/** A link fault that covers every node of a site also covers the client instances there. Rule NT26. */
+/** A link fault that covers every node of a site also covers the client instances there. Rule NT27. */
 import { INSTANCES_MAX } from '../../../model/protocol/limits.ts';
 import { findGroupOfSite, siteOfInstance } from '../../../model/protocol/network/instanceSites.ts';
 import type { LinkFault } from '../../../model/protocol/WorldInput.ts';
