@@ -94,7 +94,7 @@ test('a phone shows the modes and Learn, and Heal appears beside Faults', async 
     await expect(ui.buttonOf(page, name)).toBeInViewport({ ratio: 1 });
   const views = await ui.viewsButton(page).boundingBox();
 
-  await ui.chooseFault(page, 'Faults', /^Isolate A$/);
+  await ui.chooseFault(page, 'Faults', /^Isolate A(?!,)/);
 
   await expect(ui.healButton(ui.faultsOf(page))).toBeInViewport({ ratio: 1 });
   await expect(ui.undoButton(page)).toBeInViewport({ ratio: 1 });

@@ -162,6 +162,7 @@ test('a site’s menu isolates it, and the label of the line heals the partition
   await ui.press(mesh, 'Site 2');
   await expect(ui.menuItemOf(page, /^Power off site 2/)).toBeVisible();
   await ui.isolateSite2Item(page).click();
+  await ui.confirmPartition(page);
   await expect(mesh.locator('[data-side]')).toHaveText([/Majority.*accepts writes/, /Minority/]);
   await expect(mesh.locator('[data-divider]')).toHaveCount(1);
 

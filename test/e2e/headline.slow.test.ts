@@ -19,6 +19,7 @@ test('following the suggestions kills a master, restores it and demonstrates los
   await page.mouse.move(0, 0);
   await expect(headline).toContainText(t('headline.rejoined', { name: 'A', master: 'A/1' }));
   await ui.headlineBarOf(page).getByRole('button', { name: 'Isolate B' }).click();
+  await ui.confirmPartition(page);
   await page.mouse.move(0, 0);
   await expect(headline).toContainText(t('headline.oldMasterRejects', { name: 'B' }));
   const heal = ui.headlineBarOf(page).getByRole('button', { name: 'Heal the network' });

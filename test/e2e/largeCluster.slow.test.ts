@@ -121,6 +121,7 @@ test('failure detection is shown as groups of nodes, which expand to single rows
   const list = ui.nodeListOf(page);
   await list.getByRole('button', { name: 'Site 3 22 nodes' }).click();
   await page.keyboard.press('x');
+  await ui.confirmPartition(page);
   // Escape clears the selection, and closes the side panel.
   await page.keyboard.press('Escape');
   await ui.toggleNodeList(page);

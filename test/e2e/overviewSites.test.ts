@@ -16,6 +16,7 @@ test('a site’s name opens its menu, and the cards keep their arrangement when 
   await site.getByRole('button', { name: 'Site 2' }).click();
   const before = await ui.cardOf(page, 'B').boundingBox();
   await ui.isolateSite2Item(page).click();
+  await ui.confirmPartition(page);
 
   await expect(site).toContainText(/Site 2 · Minority.*accepts writes/);
   // The chips of the suspects and a new row of the timeline take a little of the picture's height.

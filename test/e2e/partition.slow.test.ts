@@ -32,6 +32,7 @@ test('a partition is drawn with the mouse, and healed', async ({ page }) => {
   await ui.chooseFault(page, 'Partition the network', 'Draw a partition');
   await expect(page.getByText(t('stage.drawHint'))).toBeVisible();
   await drawPartitionLine(page, ['A', 'A/1'], ['B', 'B/1', 'C', 'C/1']);
+  await ui.confirmPartition(page);
 
   await ui.listEvents(page);
   await ui.expectEvent(page, 'network is partitioned', like('fault.event_cut', { from: 'A, A/1' }));

@@ -46,6 +46,7 @@ test('a card offers the actions that apply to its node', async ({ page }) => {
   await expect(ui.cardOf(page, 'B')).not.toContainText('killed');
 
   await (await actionsOf(page, 'C')).getByText('Isolate').click();
+  await ui.confirmPartition(page);
   await expect(ui.bandsOf(page).first()).toHaveText(/^Minority · 1 of 3 masters: C$/);
   await page.getByRole('button', { name: 'Network partition: heal it' }).click();
   await expect(ui.bandsOf(page)).toHaveCount(0);
@@ -203,7 +204,7 @@ test('thirty nodes are small cards, with rings and a meter', async ({ page }) =>
   await expect(page.locator('[data-arrow^="client"]')).toHaveCount(1);
 });
 
-test('a drawn line sets the bands’ orientation and order, and puts the clients on their side', async ({
+test('a drawn line sets the bands’ orientation and order, and lets the user place the clients', async ({
   page,
 }) => {
   await ui.openCluster(page);
@@ -220,6 +221,10 @@ test('a drawn line sets the bands’ orientation and order, and puts the clients
     await page.mouse.down();
     await page.mouse.move(to.x, to.y, { steps: 4 });
     await page.mouse.up();
+    const proposal = ui.proposalOf(page);
+    const sideOfA = proposal.locator('dt:has(+ dd:text-matches("^A,"))');
+    await ui.chooseClientSide(proposal, 'Clients', await sideOfA.innerText());
+    await ui.confirmPartition(page);
   };
 
   await draw({ x: c.x - 100, y: c.y }, { x: c.x - 100, y: replica.y });

@@ -142,6 +142,7 @@ export async function measureLargeCluster(harness: Harness, [masters = 500, seek
   await watch('a master killed', 30);
   await list.getByRole('button', { name: /^Site 3 / }).click();
   await page.keyboard.press('x');
+  await page.getByRole('button', { name: 'Partition', exact: true }).last().click();
   await watch('a site cut off', 45);
   await page.keyboard.press('h');
   await watch('healed', 45);

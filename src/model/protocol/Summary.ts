@@ -46,6 +46,8 @@ export interface NodeSummary {
   readonly id: string;
   /** The number of the node's machine. The bridge's machines all have the same IP address. */
   readonly machine: number;
+  /** The 1-based site of the node's machine, if the run has sites. */
+  readonly site?: number;
   readonly ip: string;
   readonly port: number;
   /**

@@ -1,5 +1,6 @@
 import type { ComponentType } from 'react';
 import { useLayout, type DialogName } from '../store/layout.ts';
+import { useProposal } from '../store/partitionProposal.ts';
 import { useRun } from '../store/run.ts';
 import { lazyComponent } from '../ui/lazy.tsx';
 import { OverlayBoundary } from './notices/Boundary.tsx';
@@ -61,6 +62,13 @@ const ImpactMonitor = lazyComponent(() =>
 const SeekProgress = lazyComponent(() =>
   import('./notices/SeekProgress.tsx').then((part) => part.SeekProgress),
 );
+const PartitionProposal = lazyComponent(
+  () =>
+    import('../views/picture/faults/PartitionProposal.tsx').then((part) => part.PartitionProposal),
+  function useIsNeeded() {
+    return useProposal() !== null;
+  },
+);
 const Notices = lazyComponent(() => import('./notices/Notices.tsx').then((part) => part.Notices));
 
 /** Creates a dialog that is fetched when it opens, unless it has been prefetched by then. */
@@ -94,6 +102,9 @@ export function LaterParts() {
       </OverlayBoundary>
       <OverlayBoundary>
         <SeekProgress />
+      </OverlayBoundary>
+      <OverlayBoundary>
+        <PartitionProposal />
       </OverlayBoundary>
       <OverlayBoundary>
         <Notices />

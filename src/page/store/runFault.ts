@@ -14,6 +14,7 @@ import {
 import { frames } from './link/link.ts';
 import { notify } from './notices.ts';
 import { readFacts } from './nodeFacts.ts';
+import { proposePartition } from './partitionProposal.ts';
 import { runStore } from './run.ts';
 import { targetsOf, selectionStore } from './selection.ts';
 import { allowedNow } from './challenge/rules.ts';
@@ -65,12 +66,14 @@ export function planFault(
   return decideFault(action, faultContext(group));
 }
 
-/** Applies the fault to all target nodes at the same simulated time. */
+/** Applies the fault to all target nodes at the same simulated time. An isolation is only proposed. */
 export async function runFault(action: FaultAction, group?: readonly NodeIndex[]): Promise<void> {
   const plan = planFault(action, group);
   if (!plan.canAct) {
     notify(`whyNot_${isTestShown() ? 'testShown' : plan.whyNot}`, 'info');
     return;
   }
+  const [first] = plan.inputs;
+  if (first?.type === 'link.cut') return proposePartition([first.from, first.to]);
   await giveTogether(plan.inputs);
 }

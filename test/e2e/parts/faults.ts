@@ -15,6 +15,22 @@ export const partitionDialogOf = byRole('dialog', 'Partition the network');
 export const healButton = byRole('button', /^Heal/);
 export const partitionButton = byExactName('button', 'Partition');
 
+export const proposalOf = byRole('region', t('faults.proposal'));
+
+/** Confirms the proposed partition, with the clients on the sides that it shows. */
+export async function confirmPartition(page: Page): Promise<void> {
+  await partitionButton(proposalOf(page)).click();
+}
+
+/** Chooses the side of the clients, or of one instance, in the partition dialog or a proposal. */
+export async function chooseClientSide(
+  form: Locator,
+  clients: string,
+  side: string,
+): Promise<void> {
+  await form.getByRole('group', { name: clients }).getByRole('button', { name: side }).click();
+}
+
 /** The fault menus. */
 export function faultsOf(page: Page): Locator {
   return page.getByRole('toolbar', { name: 'Faults' });

@@ -2,7 +2,6 @@
 import { SECOND_US } from '../../../src/model/base/timeUnits.ts';
 import { readFrame } from '../../../src/model/protocol/Frame.ts';
 import { centreOf } from '../../../src/page/charts/cards/Box.ts';
-import { cutBetween } from '../../../src/page/charts/cards/cutBetween.ts';
 import type { Route } from '../../../src/page/charts/cards/route.ts';
 import type { Point } from '../../../src/page/charts/hitTest.ts';
 import { isLargeCluster } from '../../../src/page/charts/large/isLargeCluster.ts';
@@ -60,7 +59,14 @@ export function judgeMeshOf(run: RecordedRun): readonly Judgement[] {
   const read = (): MeshModel | null => readModel(world, [...run.events, ...sink.events]);
   const before = read();
   const half = (rest: number): number[] => all.filter((node) => node % 2 === rest);
-  const isCutNow = before?.sides.length === 1 && giveInput(world, cutBetween(half(0), half(1))).ok;
+  const cut = {
+    type: 'link.cut',
+    from: half(0),
+    to: half(1),
+    ways: 'both',
+    clients: false,
+  } as const;
+  const isCutNow = before?.sides.length === 1 && giveInput(world, cut).ok;
   const model = isCutNow ? read() : before;
   if (model === null || model.sides.length < 2) return [];
   const routine = routineNodes(model, NO_FOCUS);

@@ -38,7 +38,12 @@ const dragToSide: DrawDisturbance = ({ run, random, node }) => {
 };
 
 const isolateBetweenClients: DrawDisturbance = (aim) => ({
-  inputs: isolateWithClient(isolationOf(aim), aim.run.world.clients.load.setup) ?? [],
+  inputs:
+    isolateWithClient(
+      isolationOf(aim),
+      aim.run.world.clients.load.setup,
+      summarize(aim.run.world, []),
+    ) ?? [],
   undo: [HEAL],
 });
 

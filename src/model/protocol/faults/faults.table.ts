@@ -278,12 +278,13 @@ const FAULTS = {
     random: { weight: 7 },
     offers: {
       /**
-       * Clients can still reach the isolated nodes, as when only the network between the nodes
-       * fails.
+       * Clients that are in no site can still reach the isolated nodes, as when only the network
+       * between the nodes fails.
        */
       isolate: {
         name: 'Isolate',
-        signal: 'Partitions the selected nodes from the other nodes; clients can still reach them',
+        signal:
+          'Partitions the selected nodes from the other nodes, with the clients on the sides that you choose',
         link: 'Cut it',
         keys: 'X',
         toolbar: 'word',

@@ -1,11 +1,14 @@
-/** Handles clicks on nodes and drawn strokes, in every form of the picture. */
+/** Handles clicks on nodes, dragged nodes and drawn strokes, in every form of the picture. */
 import { insideLasso, sidesOfStroke, type NodePoint, type Point } from '../../charts/hitTest.ts';
-import { giveInput } from '../../store/actions.ts';
+import { giveTogether } from '../../store/actions.ts';
 import { setDrawingPartition } from '../../store/layout.ts';
 import { notify } from '../../store/notices.ts';
 import { selectClickedNode, selectGroup, selectionStore } from '../../store/selection.ts';
 import { instanceEnd } from '../../charts/cards/clientEnds.ts';
-import { cutBetween, withoutClients } from '../../charts/cards/cutBetween.ts';
+import { moveToSide, partitionAfterMove } from '../../charts/cards/moveToSide.ts';
+import { cutsBetween, type NodeGroup } from '../../../model/protocol/network/Reachability.ts';
+import { proposePartition } from '../../store/partitionProposal.ts';
+import { runStore } from '../../store/run.ts';
 import { rememberLine, type DrawnLine } from './drawnLine.ts';
 
 /** A `wall` partitions the network, and a `lasso` selects nodes. */
@@ -29,20 +32,43 @@ export function endStroke(
   instances: readonly Point[] = [],
 ): void {
   const ends = instances.map((place, instance) => ({ ...place, index: instanceEnd(instance) }));
-  if (kind === 'wall') return createPartition([...places, ...ends], points);
+  if (kind === 'wall') return proposeDrawnPartition([...places, ...ends], points);
   const inside = insideLasso(places, points);
   if (inside.length > 0) selectGroup(inside);
   else notify('lassoEmpty');
 }
 
-function createPartition(places: readonly NodePoint[], stroke: readonly Point[]): void {
+/**
+ * Moves nodes, or the end of an instance of the clients, to a side of the partition. A move that
+ * would add a side is only proposed.
+ *
+ * @param sides the nodes of each side, or all nodes as one side if there is no partition
+ * @param target an index into `sides`, or -1 for a new side
+ */
+export function moveNodes(sides: readonly NodeGroup[], nodes: NodeGroup, target: number): void {
+  const { summary } = runStore.getState();
+  const next = summary && partitionAfterMove(summary, sides, nodes, target);
+  if (summary === null || next === null) return;
+  if (next.sides.length <= sides.length)
+    return void giveTogether(moveToSide(summary, sides, nodes, target));
+  const replaces = cutsBetween(summary.reachability, sides);
+  proposePartition(next.sides, { clients: next.clients, replaces });
+}
+
+/** The place of a client's card decides its side only if the line has no node on that side. */
+function proposeDrawnPartition(places: readonly NodePoint[], stroke: readonly Point[]): void {
   const { left, right } = sidesOfStroke(places, stroke);
   if (left.length === 0 || right.length === 0) return notify('partitionIsEmpty');
   setDrawingPartition(false);
-  rememberLine(lineOf(places, stroke));
-  // The side with fewer nodes comes first, unless it has none.
-  const rank = (side: readonly number[]): number => withoutClients(side).length || Infinity;
-  void giveInput(rank(left) <= rank(right) ? cutBetween(left, right) : cutBetween(right, left));
+  const onConfirm = (): void => rememberLine(lineOf(places, stroke));
+  const sides = [left, right].map((ends) => ends.filter((end) => end >= 0));
+  const empty = sides.findIndex(({ length }) => length === 0);
+  if (empty < 0) return proposePartition(sides, { onConfirm });
+  const cutOff = empty === 0 ? left : right;
+  const clients = (runStore.getState().summary?.clients.instances ?? [0]).map((_, instance) =>
+    cutOff.includes(instanceEnd(instance)) ? empty : 'both',
+  );
+  proposePartition(sides, { clients, onConfirm });
 }
 
 function lineOf(places: readonly NodePoint[], stroke: readonly Point[]): DrawnLine {

@@ -11,7 +11,7 @@ import type {
   ContainerView,
   SupervisorView,
 } from '../../../model/protocol/supervisor/SupervisorView.ts';
-import { segmentOfHost } from '../network/faults.ts';
+import { segmentOfHost, siteOfHost } from '../network/faults.ts';
 import { dataShardOf, originalShardOf, presentShardOf } from '../kernel/Shards.ts';
 
 export function shownName(world: World, node: number): string {
@@ -30,6 +30,7 @@ export function nodeSummaries(world: World): readonly NodeSummary[] {
       ...(label !== undefined && { setupName: process?.name ?? '' }),
       id: nodeId(world, columnAt(world, index)),
       machine: segmentOfHost(world, process?.host ?? -1),
+      ...(world.net.options.sites && { site: siteOfHost(world.net, process?.host ?? -1) + 1 }),
       ip: world.hosts[process?.host ?? -1]?.ip ?? '',
       port: process?.port ?? 0,
       originalShard: originalShardOf(world, index),

@@ -73,7 +73,7 @@ export const CHINESE_FAULTS: FaultWords = {
       isolate: {
         name: '隔离',
         link: '切断',
-        signal: '切断所选节点与其他节点的所有链路；客户端仍可访问',
+        signal: '切断所选节点与其他节点的所有链路，客户端在哪一侧由你选择',
       },
     },
   },

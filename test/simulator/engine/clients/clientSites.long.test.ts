@@ -1,4 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { Sandbox } from '../../../../src/analysis/runs/Sandbox.ts';
+import { engineApi } from '../../../../src/simulator/engine/engineApi.ts';
+import { runLine } from '../../../support/terminal/runLine.ts';
 import { measureHarm } from '../../../../src/analysis/runs/trial/measureHarm.ts';
 import { cutFromInstance } from '../../../../src/model/protocol/network/Reachability.ts';
 import { hostOfInstance } from '../../../../src/simulator/engine/clients/instances.ts';
@@ -118,6 +121,11 @@ test('redis-cli and its cluster commands survive the loss of the first instanceâ
 
   run.type(1, `redis-cli --cluster call ${run.summary.nodes[1]?.ip}:7000 PING`).to(13_000);
   expect(run.sink.replies.map(({ reply }) => reply.text).join()).toMatch(/:7000: PONG/);
+});
+
+test('a terminal survives the loss of the first instanceâ€™s site', () => {
+  const sandbox = Sandbox.ofWorld(engineApi, scriptedRun(PLACED, ['3 lose site 1'], 4).world);
+  expect(runLine(sandbox, 'redis-cli -h 10.0.0.2 -p 7000 PING')).toBe('PONG\n');
 });
 
 test('the loss of a site that has only a replica and clients causes no outage and blocks no write', () => {

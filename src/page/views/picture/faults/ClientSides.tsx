@@ -1,57 +1,43 @@
-import { instanceEnd } from '../../../charts/cards/clientEnds.ts';
-import { useT } from '../../shared/language/useT.ts';
+import type { ClientSide } from '../../../../model/protocol/network/Partition.ts';
 import { useRun } from '../../../store/run.ts';
-import styles from './PartitionDialog.module.css';
-
-const PLACES = ['both', 'this', 'other'] as const;
-
-type Place = (typeof PLACES)[number];
-
-/** The place of each instance or, for all clients together, whether they are on the other side. */
-export type ClientPlaces = readonly Place[] | boolean;
-
-export function endsAt(places: ClientPlaces, wanted: Place): readonly number[] {
-  if (typeof places === 'boolean') return [];
-  return places.flatMap((place, instance) => (place === wanted ? instanceEnd(instance) : []));
-}
+import { Segmented } from '../../../ui/Segmented.tsx';
+import { useT } from '../../shared/language/useT.ts';
+import styles from './PartitionProposal.module.css';
 
 interface ClientSidesProps {
-  readonly places: ClientPlaces;
-  readonly onChange: (places: ClientPlaces) => void;
+  /** The label of each side's button. */
+  readonly sideNames: readonly string[];
+  readonly clients: readonly ClientSide[];
+  readonly onChange: (instance: number, side: ClientSide) => void;
 }
 
-/** Chooses the side of a new partition for the clients, or for each of their instances. */
-export function ClientSides({ places, onChange }: ClientSidesProps) {
+/** Chooses the side of a new partition for each instance of the clients. */
+export function ClientSides({ sideNames, clients, onChange }: ClientSidesProps) {
   const t = useT();
-  const length = useRun(({ summary }) => summary?.clients.instances?.length ?? 1);
-  if (length === 1)
-    return (
-      <label className={styles.option}>
-        <input
-          type="checkbox"
-          checked={places === true}
-          onChange={({ target }) => onChange(target.checked)}
-        />
-        {t('faults.withClients')}
-      </label>
-    );
-  const chosen = typeof places === 'boolean' ? [] : places;
-  const all = Array.from({ length }, (_, instance) => chosen[instance] ?? 'both');
-  return all.map((place, instance) => (
-    <label key={instance} className={styles.instance}>
-      {t('faults.instance', { number: instance + 1 })}
-      <select
-        value={place}
-        onChange={({ target }) =>
-          onChange(all.with(instance, PLACES[target.selectedIndex] ?? 'both'))
-        }
-      >
-        {PLACES.map((one) => (
-          <option key={one} value={one}>
-            {t(`faults.place_${one}`)}
-          </option>
-        ))}
-      </select>
-    </label>
-  ));
+  const sites = useRun(({ summary }) => summary?.clients.sites?.join())?.split(',');
+  const options = [...sideNames.keys()].map(String).toSpliced(1, 0, 'both');
+  const both = t(sideNames.length > 2 ? 'faults.allSides' : 'faults.bothSides');
+  return (
+    <div className={styles.clients}>
+      {clients.map((side, instance) => {
+        const label =
+          clients.length > 1 ? t('faults.instance', { number: instance + 1 }) : t('faults.clients');
+        const site = sites?.[instance];
+        return (
+          <div key={instance} className={styles.client}>
+            <span>
+              {label} {site && <small>{t('cards.site', { number: site })}</small>}
+            </span>
+            <Segmented
+              label={label}
+              options={options}
+              value={String(side)}
+              nameOf={(option) => sideNames[Number(option)] ?? both}
+              onChange={(option) => onChange(instance, option === 'both' ? option : Number(option))}
+            />
+          </div>
+        );
+      })}
+    </div>
+  );
 }

@@ -24,6 +24,7 @@ import { DropHead, DropItem, DropRule, DropSub } from '../../../ui/DropMenu.tsx'
 import { describeEffect } from '../../shared/labels/describeEffect.ts';
 import { FAULT_ICONS } from './faultIcons.tsx';
 import { chooseMasterToFail } from '../../../../analysis/runs/headline/suggestions.ts';
+import { IsolateItem } from './IsolateItem.tsx';
 import { LazySiteItems } from './SiteMenu.tsx';
 
 /**
@@ -33,6 +34,7 @@ import { LazySiteItems } from './SiteMenu.tsx';
 const LISTED_MAX = 9;
 const LISTED_OF_MANY = 4;
 const ICON_STYLE = { verticalAlign: -2, marginRight: 8 };
+const IsolateIcon = FAULT_ICONS[FAULT_ACTION_SPECS.isolate.icon];
 export const OWN_MENUS: ReadonlySet<FaultAction> = new Set(['kill', 'isolate']);
 
 /** Menu items to kill the selected nodes or another running node. */
@@ -91,11 +93,13 @@ export function PartitionItems() {
   return (
     <>
       {hasSites && <LazySiteItems menu="partition" />}
-      <FaultItem
-        action="isolate"
+      <IsolateItem
         nodes={group}
-        title={t('faults.isolateNamed', { name: describeNodes(t, group) })}
-      />
+        keys={group === selected ? FAULT_ACTION_SPECS.isolate.keys : undefined}
+      >
+        <IsolateIcon size={14} aria-hidden style={ICON_STYLE} />
+        {t('faults.isolateNamed', { name: describeNodes(t, group) })}
+      </IsolateItem>
       <BothSidesItem group={group} />
       <DropItem keys="D" leadsTo="main" onSelect={draw}>
         {t('faults.wall')}
@@ -110,15 +114,16 @@ export function PartitionItems() {
 function BothSidesItem({ group }: { readonly group: readonly number[] }) {
   const t = useT();
   const plan = planFault('isolate', group);
-  const inputs = plan.canAct ? isolateWithClient(plan.inputs, presentWorkload()) : null;
-  const Icon = FAULT_ICONS[FAULT_ACTION_SPECS.isolate.icon];
+  const summary = useRun((run) => run.summary);
+  const inputs =
+    plan.canAct && summary ? isolateWithClient(plan.inputs, presentWorkload(), summary) : null;
   // A challenge counts its actions, and the clients of a lab or of the bridge cannot be divided.
   const isOwnRun = useRun(({ isLive }) => !isLive) && faultContext().allows === undefined;
   const { hasTrafficSwitch } = useBehaviour();
   if (inputs === null || !isOwnRun || hasTrafficSwitch) return null;
   return (
     <DropItem leadsTo="main" onSelect={() => void giveTogether(inputs)}>
-      <Icon size={14} aria-hidden style={ICON_STYLE} />
+      <IsolateIcon size={14} aria-hidden style={ICON_STYLE} />
       {t('faults.isolateWithClient', { name: describeNodes(t, group) })}
     </DropItem>
   );
@@ -167,19 +172,16 @@ function describeNodes(t: T, group: readonly number[]): string {
 interface FaultItemProps {
   readonly action: FaultAction;
   readonly title: string;
-  /** The default is the selection, on which the action's shortcut also acts. */
-  readonly nodes?: readonly number[];
 }
 
-function FaultItem({ action, title, nodes }: FaultItemProps) {
+function FaultItem({ action, title }: FaultItemProps) {
   const t = useT();
-  const selected = useSelection((selection) => selection.group);
-  const group = nodes ?? selected;
+  const group = useSelection((selection) => selection.group);
   const plan = planFault(action, group);
   const Icon = FAULT_ICONS[FAULT_ACTION_SPECS[action].icon];
   return (
     <DropItem
-      keys={group === selected ? FAULT_ACTION_SPECS[action].keys : undefined}
+      keys={FAULT_ACTION_SPECS[action].keys}
       leadsTo="main"
       {...(affectsAllNodes(action, faultContext()) && { note: t('faults.allNodes') })}
       whyNot={plan.canAct ? null : t(`notices.whyNot_${plan.whyNot}`)}

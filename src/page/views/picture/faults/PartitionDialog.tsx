@@ -1,10 +1,9 @@
 import { useState } from 'react';
 import { byShard } from '../../../charts/byShard.ts';
-import { presentNodes } from '../../../charts/presentNodes.ts';
 import { formatList } from '../../../../text/i18n/translate.ts';
 import { useT } from '../../shared/language/useT.ts';
 import type { LinkFault } from '../../../../model/protocol/WorldInput.ts';
-import { giveInput } from '../../../store/actions.ts';
+import { giveInput, giveTogether } from '../../../store/actions.ts';
 import { openDialog, useLayout } from '../../../store/layout.ts';
 import { useRun } from '../../../store/run.ts';
 import { selectionStore } from '../../../store/selection.ts';
@@ -14,9 +13,14 @@ import { Modal } from '../../../ui/Modal.tsx';
 import { useIsLargeCluster } from '../../shared/largeCluster/useIsLargeCluster.ts';
 import { PartitionSide, describeSide } from './PartitionSide.tsx';
 import styles from './PartitionDialog.module.css';
-import { cutBetween } from '../../../charts/cards/cutBetween.ts';
+import {
+  defaultClientSides,
+  partitionInputs,
+  sidesAround,
+  type ClientSide,
+} from '../../../../model/protocol/network/Partition.ts';
 import { nameSide } from '../../../../text/sentences/headline/nameSide.ts';
-import { ClientSides, endsAt, type ClientPlaces } from './ClientSides.tsx';
+import { ClientSides } from './ClientSides.tsx';
 
 /**
  * A dialog for creating a network partition without a mouse, by selecting the nodes of one side
@@ -44,9 +48,13 @@ function PartitionForm() {
   const cards = useRun((run) => run.summary?.nodes) ?? [];
   const [side, setSide] = useState(() => new Set(selectionStore.getState().group));
   const [isOneWay, setOneWay] = useState(false);
-  const [places, setPlaces] = useState<ClientPlaces>(false);
-  const canCut =
-    side.size > 0 && (side.size < presentNodes(cards).length || endsAt(places, 'other').length > 0);
+  const [chosen, setChosen] = useState<Readonly<Record<number, ClientSide>>>({});
+  const summary = useRun((run) => run.summary);
+  const sides = summary === null ? [] : sidesAround(summary, [...side]);
+  const defaults = summary === null ? [] : defaultClientSides(summary, sides);
+  const clients = defaults.map((own, instance) => chosen[instance] ?? own);
+  const inputs = summary === null ? [] : partitionInputs(summary, { sides, clients, isOneWay });
+  const canCut = side.size > 0 && inputs.length > 0;
   const isLarge = useIsLargeCluster();
 
   function toggle(nodes: readonly number[]): void {
@@ -55,16 +63,8 @@ function PartitionForm() {
   }
 
   async function onCut(): Promise<void> {
-    const from = [...side].toSorted((a, b) => a - b);
-    const to = presentNodes(cards)
-      .map((card) => card.index)
-      .filter((node) => !side.has(node));
     openDialog(null);
-    const cut = cutBetween(
-      [...from, ...endsAt(places, 'this')],
-      [...to, ...endsAt(places, 'other')],
-    );
-    await giveInput({ ...cut, ways: isOneWay ? 'one' : 'both', clients: places === true });
+    await giveTogether(inputs);
   }
 
   return (
@@ -97,7 +97,11 @@ function PartitionForm() {
         <input type="checkbox" checked={isOneWay} onChange={(e) => setOneWay(e.target.checked)} />
         {t('faults.oneWay')}
       </label>
-      <ClientSides places={places} onChange={setPlaces} />
+      <ClientSides
+        sideNames={[t('faults.sideA'), t('faults.otherSide')]}
+        clients={clients}
+        onChange={(instance, own) => setChosen({ ...chosen, [instance]: own })}
+      />
       <div className={styles.foot}>
         {!canCut && <span className={styles.why}>{t('faults.needBoth')}</span>}
         <Button

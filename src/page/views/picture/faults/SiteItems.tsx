@@ -8,6 +8,7 @@ import { useRun } from '../../../store/run.ts';
 import { planFault, runFault } from '../../../store/runFault.ts';
 import { SITE_ACTIONS, sitesOfRun, type Site } from '../../../store/sites.ts';
 import { DropItem, DropRule } from '../../../ui/DropMenu.tsx';
+import { IsolateItem } from './IsolateItem.tsx';
 
 const NOTE_CHARS = 24;
 
@@ -45,7 +46,7 @@ export function SiteItems({ menu }: SiteItemsProps) {
           {actions
             .filter((action) => planFault(action, site.nodes).canAct)
             .map((action) => (
-              <SiteItem key={action} site={site} action={action} />
+              <SiteItem key={action} site={site} action={action} isAtOnce={menu === 'partition'} />
             ))}
         </Fragment>
       ))}
@@ -54,19 +55,32 @@ export function SiteItems({ menu }: SiteItemsProps) {
   );
 }
 
-function SiteItem({ site, action }: { readonly site: Site; readonly action: SiteAction }) {
+interface SiteItemProps {
+  readonly site: Site;
+  readonly action: SiteAction;
+  /** Whether the item isolates the site without a proposal, in which the clients could be moved. */
+  readonly isAtOnce?: boolean;
+}
+
+function SiteItem({ site, action, isAtOnce = false }: SiteItemProps) {
   const t = useT();
   const cards = useRun((run) => run.summary?.nodes);
   const plan = planFault(action, site.nodes);
   const names = site.nodes.map((node) => nameAt(cards, node));
-  return (
+  const note = shorten(formatList(t, names), NOTE_CHARS);
+  const label = t(`runs.siteAction_${action}`, { site: site.number });
+  return isAtOnce ? (
+    <IsolateItem nodes={site.nodes} note={note}>
+      {label}
+    </IsolateItem>
+  ) : (
     <DropItem
       leadsTo="main"
-      note={shorten(formatList(t, names), NOTE_CHARS)}
+      note={note}
       whyNot={plan.canAct ? null : t(`notices.whyNot_${plan.whyNot}`)}
       onSelect={() => void runFault(action, site.nodes)}
     >
-      {t(`runs.siteAction_${action}`, { site: site.number })}
+      {label}
     </DropItem>
   );
 }

@@ -1,0 +1,69 @@
+import { Fragment, useEffect, useRef } from 'react';
+import {
+  cancelProposal,
+  confirmProposal,
+  proposalInputs,
+  setClientSide,
+  useProposal,
+  type Proposal,
+} from '../../../store/partitionProposal.ts';
+import { Button } from '../../../ui/Button.tsx';
+import { listenForKeys } from '../../../ui/listenForKeys.ts';
+import { useT } from '../../shared/language/useT.ts';
+import { ClientSides } from './ClientSides.tsx';
+import styles from './PartitionProposal.module.css';
+import { describeSide } from './PartitionSide.tsx';
+
+const WITH_OWN_KEYS = 'input, textarea, [contenteditable], [role="menu"], [role="dialog"]';
+
+/** Shows a proposed partition with the side of each client instance, until the user confirms or cancels it. */
+export function PartitionProposal() {
+  const proposal = useProposal();
+  return proposal && <ProposalForm proposal={proposal} />;
+}
+
+function ProposalForm({ proposal }: { readonly proposal: Proposal }) {
+  const t = useT();
+  const confirm = useRef<HTMLButtonElement>(null);
+  const cancel = useRef<HTMLButtonElement>(null);
+  useEffect(() => {
+    const focused = document.activeElement;
+    confirm.current?.focus({ preventScroll: true });
+    const stopListening = listenForKeys(({ key, target }) => {
+      if (key === 'Escape') return cancelProposal;
+      return key === 'Enter' && target !== cancel.current ? confirmProposal : undefined;
+    }, WITH_OWN_KEYS);
+    return () => {
+      stopListening();
+      const hasLostFocus = document.activeElement === document.body;
+      if (hasLostFocus && focused instanceof HTMLElement) focused.focus({ preventScroll: true });
+    };
+  }, []);
+  const sideNames = proposal.sides.map((_, side) => t('faults.side', { number: side + 1 }));
+  return (
+    <section className={styles.proposal} aria-label={t('faults.proposal')}>
+      <dl className={styles.sides}>
+        {proposal.sides.map((nodes, side) => (
+          <Fragment key={side}>
+            <dt>{sideNames[side]}</dt>
+            <dd>{nodes.length > 0 ? describeSide(t, nodes) : t('faults.noNodes')}</dd>
+          </Fragment>
+        ))}
+      </dl>
+      <ClientSides sideNames={sideNames} clients={proposal.clients} onChange={setClientSide} />
+      <div className={styles.buttons}>
+        <Button ref={cancel} onClick={cancelProposal}>
+          {t('faults.cancel')}
+        </Button>
+        <Button
+          ref={confirm}
+          look="strong"
+          whyNot={proposalInputs(proposal).length > 0 ? null : t('faults.needBoth')}
+          onClick={() => void confirmProposal()}
+        >
+          {t('faults.doCut')}
+        </Button>
+      </div>
+    </section>
+  );
+}
