@@ -1,7 +1,8 @@
 /** Compares all the ways in which the page makes a partition, and their inputs with the engine's network. */
 import * as fc from 'fast-check';
 import { afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
-import { readFaults } from '../../../../src/model/formats/faults/readFaults.ts';
+import { NodeDirectory } from '../../../../src/model/formats/faults/NodeDirectory.ts';
+import { readScript } from '../../../../src/model/formats/faults/readFaults.ts';
 import { writeFaults } from '../../../../src/model/formats/faults/writeFaults.ts';
 import { DEFAULT_SETUP } from '../../../../src/model/formats/setup/defaultSetup.ts';
 import {
@@ -128,8 +129,8 @@ test('the same sides give the same inputs in every control, and the engine puts 
   );
 });
 
-test('every partition can be written as a fault line, which gives the same input', () => {
-  fc.assert(
+test('every partition can be written as a fault line, which gives the same input', async () => {
+  await fc.assert(
     fc.property(SETTINGS, GROUP, CHOICES, (settings, group, choices) => {
       const { summary, world } = scriptedRun(settings, [], 0);
       const sides = sidesAround(summary, group);
@@ -140,7 +141,7 @@ test('every partition can be written as a fault line, which gives the same input
       }));
 
       const { setup } = world.shared;
-      expect(readFaults(writeFaults(inputs, setup), setup)).toMatchObject(inputs);
+      expect(readScript(writeFaults(inputs, setup), new NodeDirectory(setup))).toEqual(inputs);
     }),
     { numRuns: 40 },
   );

@@ -119,13 +119,13 @@ test('redis-cli and its cluster commands survive the loss of the first instanceâ
   const run = scriptedRun(PLACED, ['3 lose site 1'], 12);
   expect(pingReplyOf(run, 1)).toBe('PONG');
 
-  run.type(1, `redis-cli --cluster call ${run.summary.nodes[1]?.ip}:7000 PING`).to(13_000);
-  expect(run.sink.replies.map(({ reply }) => reply.text).join()).toMatch(/:7000: PONG/);
+  run.type(1, 'redis-cli --cluster call 10.0.0.2:7001 PING').to(13_000);
+  expect(run.sink.replies.map(({ reply }) => reply.text).join()).toMatch(/:7001: PONG/);
 });
 
 test('a terminal survives the loss of the first instanceâ€™s site', () => {
   const sandbox = Sandbox.ofWorld(engineApi, scriptedRun(PLACED, ['3 lose site 1'], 4).world);
-  expect(runLine(sandbox, 'redis-cli -h 10.0.0.2 -p 7000 PING')).toBe('PONG\n');
+  expect(runLine(sandbox, 'redis-cli -h 10.0.0.2 -p 7001 PING')).toBe('PONG\n');
 });
 
 test('the loss of a site that has only a replica and clients causes no outage and blocks no write', () => {
