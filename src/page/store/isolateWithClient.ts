@@ -1,9 +1,9 @@
 /** Plans a partition with clients on both sides, so that both masters of a split brain get writes. */
-import { partitionInputs, type Placement } from '../../model/protocol/network/Partition.ts';
+import { partitionInputs, type RunPlacement } from '../../model/protocol/network/Partition.ts';
 import type { WorkloadSetup } from '../../model/protocol/RunSetup.ts';
 import type { WorldInput } from '../../model/protocol/WorldInput.ts';
 
-const WITHOUT_SITES: Placement = { nodes: [], clients: {} };
+const WITHOUT_SITES: RunPlacement = { nodes: [], clients: {} };
 
 /**
  * Puts the first instance of the clients on the isolated side, and the other instances on the other
@@ -16,7 +16,7 @@ const WITHOUT_SITES: Placement = { nodes: [], clients: {} };
 export function isolateWithClient(
   isolation: readonly WorldInput[],
   workload: WorkloadSetup | null,
-  placement: Placement = WITHOUT_SITES,
+  placement: RunPlacement = WITHOUT_SITES,
 ): readonly WorldInput[] | null {
   const [cut] = isolation;
   if (cut?.type !== 'link.cut' || workload === null || workload.replay !== null) return null;

@@ -3,7 +3,7 @@ import { createStore, useStore } from 'zustand';
 import {
   defaultClientSides,
   partitionInputs,
-  type ClientSide,
+  type InstanceSide,
   type Partition,
 } from '../../model/protocol/network/Partition.ts';
 import type { NodeGroup } from '../../model/protocol/network/Reachability.ts';
@@ -13,19 +13,19 @@ import { runStore } from './run.ts';
 
 interface ProposalOptions {
   /** The sides of the instances, if they are not to begin with the default ones. */
-  readonly clients?: readonly ClientSide[];
+  readonly clients?: readonly InstanceSide[];
   /** The IDs of the cuts that the partition replaces. */
   readonly replaces?: readonly number[];
   readonly onConfirm?: () => void;
 }
 
-export type Proposal = Partition & Omit<ProposalOptions, 'clients'>;
+export type ProposedPartition = Partition & Omit<ProposalOptions, 'clients'>;
 
-export const proposalStore = createStore<{ readonly proposal: Proposal | null }>(() => ({
+export const proposalStore = createStore<{ readonly proposal: ProposedPartition | null }>(() => ({
   proposal: null,
 }));
 
-export function useProposal(): Proposal | null {
+export function useProposal(): ProposedPartition | null {
   return useStore(proposalStore, ({ proposal }) => proposal);
 }
 
@@ -37,7 +37,7 @@ export function proposePartition(sides: readonly NodeGroup[], options: ProposalO
   proposalStore.setState({ proposal: { ...options, sides, clients } });
 }
 
-export function setClientSide(instance: number, side: ClientSide): void {
+export function setClientSide(instance: number, side: InstanceSide): void {
   proposalStore.setState(({ proposal }) => ({
     proposal: proposal && { ...proposal, clients: proposal.clients.with(instance, side) },
   }));
@@ -48,7 +48,7 @@ export function cancelProposal(): void {
 }
 
 /** There are no inputs if the proposal separates nothing. A cut that has healed since is left out. */
-export function proposalInputs(proposal: Proposal): readonly WorldInput[] {
+export function proposalInputs(proposal: ProposedPartition): readonly WorldInput[] {
   const { summary } = runStore.getState();
   const cuts = summary === null ? [] : partitionInputs(summary, proposal);
   const heals = (summary?.faults ?? []).flatMap(({ id }): readonly WorldInput[] =>

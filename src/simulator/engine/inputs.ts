@@ -16,6 +16,7 @@ import {
   noteOutsideTaken,
   takeOutsideData,
 } from './clients/externalClients.ts';
+import type { WorkloadSetup } from '../../model/protocol/RunSetup.ts';
 import { reviewSitePower } from './clients/sitePower.ts';
 import { setWorkload } from './clients/Workload.ts';
 import { crashProcess } from './failures.ts';
@@ -87,6 +88,13 @@ function ownerOf(input: WorldInput): number {
   return input.type.startsWith('outside.') ? EXTERNAL_CLIENTS : CLIENTS;
 }
 
+/** A new instance of the clients may be in a site that has no power. */
+function changeWorkload(world: World, workload: WorkloadSetup): Outcome {
+  setWorkload(world, workload);
+  reviewSitePower(world);
+  return ok(null);
+}
+
 function dispatchInput(world: World, input: WorldInput): Outcome {
   if (world.shared.setup.lab && !worksInLab(input)) return fail(NOT_IN_LAB);
   if (isFault(input)) return applyFault(world, input);
@@ -106,9 +114,7 @@ function dispatchInput(world: World, input: WorldInput): Outcome {
       onConsoleInterrupt(world, input.console);
       return ok(null);
     case 'workload.set':
-      setWorkload(world, input.workload);
-      reviewSitePower(world);
-      return ok(null);
+      return changeWorkload(world, input.workload);
     case 'files.give': {
       const process = world.processes[input.node];
       if (process === undefined) return noSuchNode(world, input.node);

@@ -10,19 +10,19 @@ import { findGroupOfSite } from './instanceSites.ts';
 import type { NodeGroup } from './Reachability.ts';
 
 /** An index into the sides, or `both` for an instance that reaches every side. */
-export type ClientSide = number | 'both';
+export type InstanceSide = number | 'both';
 
 export interface Partition {
   /** A side without nodes holds only clients, which then reach no node. */
   readonly sides: readonly NodeGroup[];
   /** The side of each instance of the clients. */
-  readonly clients: readonly ClientSide[];
+  readonly clients: readonly InstanceSide[];
   /** Drops only the traffic that leaves the first of two sides. */
   readonly isOneWay?: boolean;
 }
 
 /** The part of a run's summary that says where the nodes and the clients are. */
-export interface Placement {
+export interface RunPlacement {
   readonly nodes: readonly NodeSummary[];
   readonly clients: Pick<ClientsSummary, 'instances' | 'sites'>;
 }
@@ -31,9 +31,9 @@ type Cut = FaultInput<'link.cut'>;
 
 /** An instance is on the side that has its whole site. Any other instance reaches both sides. */
 export function defaultClientSides(
-  { nodes, clients }: Placement,
+  { nodes, clients }: RunPlacement,
   sides: readonly NodeGroup[],
-): readonly ClientSide[] {
+): readonly InstanceSide[] {
   if (clients.sites === undefined) return (clients.instances ?? [0]).map(() => 'both');
   const machines = sides.map((side) => side.map((node) => nodes[node]?.machine ?? -1));
   return clients.sites.map((site) => {
@@ -47,7 +47,7 @@ export function defaultClientSides(
 }
 
 /** The two sides of the partition that separates a group from all other nodes. */
-export function sidesAround({ nodes }: Placement, group: NodeGroup): readonly NodeGroup[] {
+export function sidesAround({ nodes }: RunPlacement, group: NodeGroup): readonly NodeGroup[] {
   const members = new Set(group);
   return [
     group,
@@ -59,7 +59,7 @@ export function sidesAround({ nodes }: Placement, group: NodeGroup): readonly No
  * Returns the cuts that separate the sides. They depend neither on the order of the nodes nor, except
  * for a one-way partition, on that of the sides. There are none if the partition separates nothing.
  */
-export function partitionInputs(placement: Placement, partition: Partition): readonly Cut[] {
+export function partitionInputs(placement: RunPlacement, partition: Partition): readonly Cut[] {
   const { clients, isOneWay = false } = partition;
   const sides = partition.sides.map((nodes, side) => ({
     nodes: ascending(nodes),
@@ -90,7 +90,7 @@ function bySize({ nodes: a }: Side, { nodes: b }: Side): number {
 
 /** Mentions the clients only if the engine would not put them on these sides by itself. */
 function cutBetween(
-  placement: Placement,
+  placement: RunPlacement,
   from: Side,
   to: Side,
   { count, isOneWay }: { readonly count: number; readonly isOneWay: boolean },

@@ -2,7 +2,7 @@
 import {
   defaultClientSides,
   partitionInputs,
-  type ClientSide,
+  type InstanceSide,
   type Partition,
 } from '../../../model/protocol/network/Partition.ts';
 import {
@@ -39,7 +39,7 @@ export function partitionAfterMove(
   ]);
   const next = all.filter(({ length }) => length > 0);
   const before = clientSidesOf(present, sides);
-  const kept = before.map((own, instance): ClientSide => {
+  const kept = before.map((own, instance): InstanceSide => {
     const wanted = target < 0 ? 'both' : target;
     const side = nodes.includes(instanceEnd(instance)) ? wanted : own;
     // An instance follows the last nodes of its side.
@@ -74,7 +74,7 @@ export function moveToSide(
 function clientSidesOf(
   { reachability, clients }: Present,
   sides: readonly NodeGroup[],
-): readonly ClientSide[] {
+): readonly InstanceSide[] {
   return (clients.instances ?? [0]).map((_, instance) => {
     const side = onlySideOf(reachability, sides, instance);
     return side < 0 ? 'both' : side;

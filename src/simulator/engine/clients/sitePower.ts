@@ -11,17 +11,15 @@ import { hasOwnConsole } from '../network/Network.ts';
 import { loseUnsentPackets } from '../network/powerCut.ts';
 import { processesInSite } from '../network/siteFaults.ts';
 import { applicationRuntime } from './applicationRuntime.ts';
-import { forEveryInstance, hostOfInstance, isInstancePoweredOff } from './instances.ts';
+import {
+  forEveryInstance,
+  hostOfInstance,
+  isInstancePoweredOff,
+  poweredOffUs,
+} from './instances.ts';
 import { endInterruptions } from './interruptions.ts';
 import { releaseInstance } from './pauses.ts';
 import { resetInstanceWorkload, setInstanceWorkload } from './Workload.ts';
-
-declare module './ClientsState.ts' {
-  interface ClientsState {
-    /** For each instance, the total length of its power cuts that have ended. */
-    poweredOffUs?: number[];
-  }
-}
 
 /** Switches each instance off or on, after a change to the machines' power or to the number of instances. */
 export function reviewSitePower(world: World): void {
@@ -33,13 +31,6 @@ export function reviewSitePower(world: World): void {
       (isOff ? powerOff : powerOn)(world, instance);
   });
   flushConnections(world);
-}
-
-/** The total time for which an instance has been without power. */
-export function poweredOffUs({ clients, nowUs }: World, instance: number): number {
-  const pause = clients.pauses?.get(instance);
-  const ongoingUs = pause?.isPoweredOff ? nowUs - pause.sinceUs : 0;
-  return (clients.poweredOffUs?.[instance] ?? 0) + ongoingUs;
 }
 
 function powerOff(world: World, instance: number): void {

@@ -3,8 +3,7 @@ import { siteOfInstance } from '../../../model/protocol/network/instanceSites.ts
 import { nodeAt } from '../connections/endpoints.ts';
 import type { World } from '../kernel/World.ts';
 import { hasOwnConsole } from '../network/Network.ts';
-import { poweredOffUs } from './sitePower.ts';
-import { instanceCount, isInstancePaused, mapInstances } from './instances.ts';
+import { instanceCount, isInstancePaused, mapInstances, poweredOffUs } from './instances.ts';
 
 /** Describes the instances' sites, and each instance unless it is the only one and runs. Has no side effects. */
 export function summarizeInstances(

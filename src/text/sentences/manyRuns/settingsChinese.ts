@@ -77,7 +77,7 @@ export const settingsChinese: Translated<typeof settingsEnglish> = {
   setting_siteLatency_none: '没有跨机房链路',
   setting_clientSites: '客户端位于机房 {{value}}',
   setting_clientSites_several: '客户端分布在机房 {{value}}',
-  setting_clientSites_off: '客户端不在任何机房',
+  setting_clientSites_off: '客户端位于机房之外',
   setting_placement: '{{nodes}} 位于 {{site}} 号机房',
   setting_supervisor_none: '不自动重启',
   setting_supervisor_kubernetes: '由 Kubernetes 自动重启',

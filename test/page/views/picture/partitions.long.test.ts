@@ -9,7 +9,7 @@ import {
   defaultClientSides,
   partitionInputs,
   sidesAround,
-  type ClientSide,
+  type InstanceSide,
 } from '../../../../src/model/protocol/network/Partition.ts';
 import type { WorldInput } from '../../../../src/model/protocol/WorldInput.ts';
 import { instanceEnd } from '../../../../src/page/charts/cards/clientEnds.ts';
@@ -51,7 +51,10 @@ const GROUP = fc.oneof(
   fc.shuffledSubarray(NODES, { minLength: 1, maxLength: 5 }),
   fc.constantFrom([5, 0], [1, 3], [0, 2, 4]),
 );
-const CHOICES = fc.array(fc.constantFrom<ClientSide>(0, 1, 'both'), { minLength: 3, maxLength: 3 });
+const CHOICES = fc.array(fc.constantFrom<InstanceSide>(0, 1, 'both'), {
+  minLength: 3,
+  maxLength: 3,
+});
 
 let host: FakeHost;
 
@@ -85,7 +88,7 @@ function drawAround(group: readonly number[], isUpwards: boolean): void {
 }
 
 /** @param choices the side of each instance, where 0 is the group's side */
-function confirmWith(group: readonly number[], choices: readonly ClientSide[]): Promise<void> {
+function confirmWith(group: readonly number[], choices: readonly InstanceSide[]): Promise<void> {
   const isFirst = proposalStore.getState().proposal?.sides[0]?.includes(group[0] ?? -1);
   choices.forEach((side, at) => setClientSide(at, side === 'both' || isFirst ? side : 1 - side));
   return confirmProposal();
@@ -205,7 +208,7 @@ test.each([
   expect(await inputsOf(run, confirmProposal)).toEqual([]);
 });
 
-test.each<[readonly ClientSide[], string]>([
+test.each<[readonly InstanceSide[], string]>([
   [['both', 'both'], 'Clients reach both sides'],
   [[0, 1, 1], 'Isolated side: client 1 · Other side: clients 2, 3'],
   [['both', 1], 'Other side: client 2 · Both sides: client 1'],

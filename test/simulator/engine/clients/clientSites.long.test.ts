@@ -115,11 +115,14 @@ test('an instance keeps running while its site has a machine with power, and for
   expect(run.summary.clients.maps?.map(({ length }) => length)).toEqual([0, 3, 3]);
 });
 
-test('redis-cli and its cluster commands survive the loss of the first instance’s site', () => {
+test('redis-cli survives the loss of the first instance’s site', () => {
   const run = scriptedRun(PLACED, ['3 lose site 1'], 12);
   expect(pingReplyOf(run, 1)).toBe('PONG');
+});
 
-  run.type(1, 'redis-cli --cluster call 10.0.0.2:7001 PING').to(13_000);
+test('redis-cli --cluster reaches the nodes from which the first instance is cut off', () => {
+  const run = scriptedRun(PLACED, ['3 isolate site 1'], 3);
+  run.type(1, 'redis-cli --cluster call 10.0.0.2:7001 PING').to(4_000);
   expect(run.sink.replies.map(({ reply }) => reply.text).join()).toMatch(/:7001: PONG/);
 });
 

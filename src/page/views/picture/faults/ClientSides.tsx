@@ -1,4 +1,4 @@
-import type { ClientSide } from '../../../../model/protocol/network/Partition.ts';
+import type { InstanceSide } from '../../../../model/protocol/network/Partition.ts';
 import { useRun } from '../../../store/run.ts';
 import { Segmented } from '../../../ui/Segmented.tsx';
 import { useT } from '../../shared/language/useT.ts';
@@ -7,8 +7,8 @@ import styles from './PartitionProposal.module.css';
 interface ClientSidesProps {
   /** The label of each side's button. */
   readonly sideNames: readonly string[];
-  readonly clients: readonly ClientSide[];
-  readonly onChange: (instance: number, side: ClientSide) => void;
+  readonly clients: readonly InstanceSide[];
+  readonly onChange: (instance: number, side: InstanceSide) => void;
 }
 
 /** Chooses the side of a new partition for each instance of the clients. */

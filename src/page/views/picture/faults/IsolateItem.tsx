@@ -3,7 +3,7 @@ import {
   defaultClientSides,
   partitionInputs,
   sidesAround,
-  type ClientSide,
+  type InstanceSide,
 } from '../../../../model/protocol/network/Partition.ts';
 import { nameClients } from '../../../../text/sentences/headline/nameSide.ts';
 import { giveTogether } from '../../../store/actions.ts';
@@ -50,7 +50,7 @@ export async function isolate(nodes: readonly number[]): Promise<void> {
 }
 
 /** @param clients the side of each instance, where 0 is the isolated side */
-export function describeClientSides(t: T, clients: readonly ClientSide[]): string {
+export function describeClientSides(t: T, clients: readonly InstanceSide[]): string {
   if (clients.every((side) => side === 'both')) return t('faults.clientsReachBoth');
   return ([0, 1, 'both'] as const)
     .flatMap((side) => {

@@ -17,7 +17,7 @@ import {
   defaultClientSides,
   partitionInputs,
   sidesAround,
-  type ClientSide,
+  type InstanceSide,
 } from '../../../../model/protocol/network/Partition.ts';
 import { nameSide } from '../../../../text/sentences/headline/nameSide.ts';
 import { ClientSides } from './ClientSides.tsx';
@@ -48,7 +48,7 @@ function PartitionForm() {
   const cards = useRun((run) => run.summary?.nodes) ?? [];
   const [side, setSide] = useState(() => new Set(selectionStore.getState().group));
   const [isOneWay, setOneWay] = useState(false);
-  const [chosen, setChosen] = useState<Readonly<Record<number, ClientSide>>>({});
+  const [chosen, setChosen] = useState<Readonly<Record<number, InstanceSide>>>({});
   const summary = useRun((run) => run.summary);
   const sides = summary === null ? [] : sidesAround(summary, [...side]);
   const defaults = summary === null ? [] : defaultClientSides(summary, sides);

@@ -5,7 +5,7 @@ import {
   proposalInputs,
   setClientSide,
   useProposal,
-  type Proposal,
+  type ProposedPartition,
 } from '../../../store/partitionProposal.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { listenForKeys } from '../../../ui/listenForKeys.ts';
@@ -22,7 +22,7 @@ export function PartitionProposal() {
   return proposal && <ProposalForm proposal={proposal} />;
 }
 
-function ProposalForm({ proposal }: { readonly proposal: Proposal }) {
+function ProposalForm({ proposal }: { readonly proposal: ProposedPartition }) {
   const t = useT();
   const confirm = useRef<HTMLButtonElement>(null);
   const cancel = useRef<HTMLButtonElement>(null);
