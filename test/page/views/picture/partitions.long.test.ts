@@ -117,7 +117,9 @@ test('the same sides give the same inputs in every control, and the engine puts 
         expect(await inputsOf(run, propose)).toEqual([]);
         expect(await inputsOf(run, () => confirmWith(group, chosen))).toEqual(ofDialog);
       }
-      if (choices === null) expect(await inputsOf(run, () => isolate(group))).toEqual(ofDialog);
+      expect(await inputsOf(run, () => isolate(group))).toEqual(
+        partitionInputs(summary, { sides, clients: defaults }),
+      );
 
       for (const input of ofDialog) run.give(input);
       expect(
@@ -203,7 +205,7 @@ test.each([
 ])('a proposal that %s gives no input', async (_, end) => {
   const run = scriptedRun('rate 20', [], 0);
   await inputsOf(run, () => runFault('isolate', [0]));
-  await end();
+  await inputsOf(run, end);
 
   expect(await inputsOf(run, confirmProposal)).toEqual([]);
 });
