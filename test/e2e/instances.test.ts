@@ -53,14 +53,11 @@ test.describe(() => {
 
     await page.keyboard.press('x');
     await ui.chooseClientSide(proposal, 'Client 1', 'Side 1');
-    await page.screenshot({ path: '.build/proposal.png' });
     await page.keyboard.press('Enter');
     await expect(proposal).toBeHidden();
     await ui.partitionMenuButton(page).click();
-    await page.screenshot({ path: '.build/menu.png', animations: 'disabled' });
     await ui.chooseSidesItem(page).click();
     await expect(ui.dialogOf(page)).toContainText('A (with client 1) ✕');
-    await page.screenshot({ path: '.build/dialog.png', animations: 'disabled' });
   });
 });
 
