@@ -7,13 +7,17 @@ import {
   useProposal,
   type ProposedPartition,
 } from '../../../store/partitionProposal.ts';
+import { formatList } from '../../../../text/i18n/translate.ts';
+import { nameOf } from '../../../store/nodeNames.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { listenForKeys } from '../../../ui/listenForKeys.ts';
-import { useT } from '../../shared/language/useT.ts';
+import { useT, type T } from '../../shared/language/useT.ts';
 import { ClientSides } from './ClientSides.tsx';
 import styles from './PartitionProposal.module.css';
 import { describeSide } from './PartitionSide.tsx';
 
+/** This many names fit on two lines. */
+const NAMES_MAX = 16;
 const WITH_OWN_KEYS = 'input, textarea, [contenteditable], [role="menu"], [role="dialog"]';
 
 /** Shows a proposed partition with the side of each client instance, until the user confirms or cancels it. */
@@ -46,7 +50,7 @@ function ProposalForm({ proposal }: { readonly proposal: ProposedPartition }) {
         {proposal.sides.map((nodes, side) => (
           <Fragment key={side}>
             <dt>{sideNames[side]}</dt>
-            <dd>{nodes.length > 0 ? describeSide(t, nodes) : t('faults.noNodes')}</dd>
+            <dd>{listNodes(t, nodes)}</dd>
           </Fragment>
         ))}
       </dl>
@@ -66,4 +70,9 @@ function ProposalForm({ proposal }: { readonly proposal: ProposedPartition }) {
       </div>
     </section>
   );
+}
+
+function listNodes(t: T, nodes: readonly number[]): string {
+  if (nodes.length === 0) return t('faults.noNodes');
+  return nodes.length > NAMES_MAX ? describeSide(t, nodes) : formatList(t, nodes.map(nameOf));
 }
