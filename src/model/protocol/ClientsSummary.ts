@@ -78,8 +78,6 @@ export interface ClientsSummary {
   readonly maps?: readonly (readonly CachedRange[])[];
   /** The 1-based site of each instance, if the clients are placed in sites. */
   readonly sites?: readonly number[];
-  /** With `sites`, the time that the instances have spent without power, added up. */
-  readonly poweredOffUs?: number;
   /** Absent if there is one instance, and it is running. */
   readonly instances?: readonly InstanceSummary[];
   /** The last full second. */

@@ -89,9 +89,7 @@ function countFailedOrBlocked({ first, last, workload }: ObservedRun): number {
   const { ratePerSecond, readPercent, pipeline, instances = 1 } = workload;
   const clients = workload.clients * instances;
   const rate = clients === 0 ? 0 : ratePerSecond || first.clients.okPerSecond;
-  // An instance that is down with its site has no writes that could be blocked.
-  const offUs = (last.clients.poweredOffUs ?? 0) - (first.clients.poweredOffUs ?? 0);
-  const due = (rate * (last.nowUs - first.nowUs - offUs / instances)) / SECOND_US;
+  const due = (rate * (last.nowUs - first.nowUs)) / SECOND_US;
   const missing = due - (last.clients.ok - first.clients.ok);
   // Up to `clients * pipeline` commands may be in flight or about to be sent, so they do not count
   // as missing.

@@ -34,8 +34,6 @@ declare module './ClientsState.ts' {
     instances: InstanceState[] | undefined;
     /** The current pauses by instance. */
     pauses: Map<number, InstancePause> | undefined;
-    /** For each instance, the total length of its power cuts that have ended. */
-    poweredOffUs?: number[];
   }
 }
 
@@ -54,13 +52,6 @@ export function isInstancePaused({ clients }: World, instance: number): boolean 
 
 export function isInstancePoweredOff({ clients }: World, instance: number): boolean {
   return clients.pauses?.get(instance)?.isPoweredOff === true;
-}
-
-/** The total time for which an instance has been without power. */
-export function poweredOffUs({ clients, nowUs }: World, instance: number): number {
-  const pause = clients.pauses?.get(instance);
-  const ongoingUs = pause?.isPoweredOff ? nowUs - pause.sinceUs : 0;
-  return (clients.poweredOffUs?.[instance] ?? 0) + ongoingUs;
 }
 
 /** The process from which redis-cli connects, unless it runs in a terminal. */

@@ -11,12 +11,7 @@ import { hasOwnConsole } from '../network/Network.ts';
 import { loseUnsentPackets } from '../network/powerCut.ts';
 import { processesInSite } from '../network/siteFaults.ts';
 import { applicationRuntime } from './applicationRuntime.ts';
-import {
-  forEveryInstance,
-  hostOfInstance,
-  isInstancePoweredOff,
-  poweredOffUs,
-} from './instances.ts';
+import { forEveryInstance, hostOfInstance, isInstancePoweredOff } from './instances.ts';
 import { endInterruptions } from './interruptions.ts';
 import { releaseInstance } from './pauses.ts';
 import { resetInstanceWorkload, setInstanceWorkload } from './Workload.ts';
@@ -48,9 +43,6 @@ function powerOff(world: World, instance: number): void {
 function powerOn(world: World, instance: number): void {
   const { clients } = world;
   hardwareOf(world, hostOfInstance(world, instance)).isUp = true;
-  clients.poweredOffUs = Array.from(world.net.instanceHosts ?? [], (_, at) =>
-    at === instance ? poweredOffUs(world, at) : (clients.poweredOffUs?.[at] ?? 0),
-  );
   // A change of the workload during the power cut may have begun connections that got no reply.
   resetInstance(world);
   releaseInstance(world, instance);

@@ -3,13 +3,13 @@ import { siteOfInstance } from '../../../model/protocol/network/instanceSites.ts
 import { nodeAt } from '../connections/endpoints.ts';
 import type { World } from '../kernel/World.ts';
 import { hasOwnConsole } from '../network/Network.ts';
-import { instanceCount, isInstancePaused, mapInstances, poweredOffUs } from './instances.ts';
+import { instanceCount, isInstancePaused, mapInstances } from './instances.ts';
 
 /** Describes the instances' sites, and each instance unless it is the only one and runs. Has no side effects. */
 export function summarizeInstances(
   world: World,
   okPerSecond: readonly number[],
-): Pick<ClientsSummary, 'instances' | 'sites' | 'poweredOffUs'> {
+): Pick<ClientsSummary, 'instances' | 'sites'> {
   const placement = summarizeSites(world);
   if (instanceCount(world) === 1 && !isInstancePaused(world, 0)) return placement;
   const instances = mapInstances(world, (instance) => {
@@ -24,12 +24,11 @@ export function summarizeInstances(
   return { instances, ...placement };
 }
 
-function summarizeSites(world: World): Pick<ClientsSummary, 'sites' | 'poweredOffUs'> {
+function summarizeSites(world: World): Pick<ClientsSummary, 'sites'> {
   if (!hasOwnConsole(world.net)) return {};
   const all = Array.from({ length: instanceCount(world) }, (_, instance) => instance);
   return {
     sites: all.map((instance) => siteOfInstance(world.net.options.sites, instance) + 1),
-    poweredOffUs: all.reduce((sum, instance) => sum + poweredOffUs(world, instance), 0),
   };
 }
 

@@ -102,7 +102,6 @@ describe.each(['mode cluster', 'mode sentinel', 'mode replication; traffic even'
       const node = run.summary.nodes.findIndex(({ name }) => name === 'A/1');
       run.give({ type: 'host.powerOn', node }).to(20_000);
       expect(ratesOf(run)).toEqual([30, 30, 30]);
-      expect(run.summary.clients.poweredOffUs).toBe(10_000_000);
     });
   },
 );
@@ -131,14 +130,18 @@ test('a terminal survives the loss of the first instance’s site', () => {
   expect(runLine(sandbox, 'redis-cli -h 10.0.0.2 -p 7001 PING')).toBe('PONG\n');
 });
 
-test('the loss of a site that has only a replica and clients causes no outage and blocks no write', () => {
+test('the loss of a site that has only a replica and clients causes no outage, but its clients’ writes are missing', () => {
   const run = scriptedRun(`mode replication; ${PLACED}`, [], 4);
   const first = run.summary;
   run.give({ type: 'host.powerCut', node: 1 }).to(14_000);
   run.give({ type: 'host.powerOn', node: 1 }).to(16_000);
 
   const harm = measureHarm({ first, last: run.summary, workload: run.world.shared.setup.workload });
-  expect(harm).toMatchObject({ outageUs: 0, isFailing: false, failedOrBlocked: 0, lost: 0 });
+  const { ratePerSecond, readPercent } = run.world.shared.setup.workload;
+  const due = (10 * ratePerSecond * (1 - readPercent / 100)) / 3;
+
+  expect(harm).toMatchObject({ outageUs: 0, isFailing: false, lost: 0 });
+  expect(harm.failedOrBlocked / due).toBeCloseTo(1, 0);
 });
 
 test('an application’s instance crashes with its site, and restarts with it', () => {
