@@ -67,7 +67,7 @@ const MOMENTS: Readonly<Record<string, readonly [RecordedRun, ...Falsehood[]]>> 
     ['timeouts', null, /repl-timeout/],
   ],
   'lost writes': [
-    recorded('', ['2 delay replication by 2000 ms', '4 kill A'], 5),
+    recorded('', ['2 delay replication by 2000 ms', '4 kill A'], 5.9),
     ['piles', { kind: 'atRisk' }, /the number of writes is 0.*such stored writes is 0/],
     ['piles', null, /such stored writes/],
     ['timeouts', { waitedUs: 300_000 }, /it has waited/],
@@ -96,7 +96,10 @@ const MOMENTS: Readonly<Record<string, readonly [RecordedRun, ...Falsehood[]]>> 
     runUntil(recorded('mode sentinel', ['3 kill A'], 4), '+elected-leader'),
     ['meters', { counted: [] }, /its count is/],
     ['meters', { kind: 'quorum' }, /votes/],
-    ['timeouts', { state: 'suspected' }, /the peer is failed/],
+  ],
+  'a Sentinel that sees its master as down': [
+    runUntil(recorded('mode sentinel', ['3 kill A'], 4), '+sdown'),
+    ['timeouts', { state: 'failed' }, /the peer is (suspected|overdue)/],
   ],
 };
 

@@ -52,7 +52,7 @@ export function judgeDrawnMarks(
             ),
           ] as const,
       ),
-      ['ring', judgeRing(ring, own(marks.timeouts)[0], now)],
+      ['ring', judgeRing(ring, own(marks.timeouts)[0], marks, now)],
       [
         'meter',
         judgeMeter(own(model.meters)[0], own(marks.meters)[0], now) ??
@@ -101,19 +101,27 @@ function judgeLacking(
   );
 }
 
-/** FAIL is not drawn for a stopped node that owns no slots. */
+/** A voter's timeout is drawn until the failure is agreed, and a replica's if there are no voters. */
+function mustDraw(
+  { node, peer, state, setting }: TimeoutMark,
+  { meters }: Marks,
+  now: Deployment,
+): boolean {
+  if (setting === 'repl-timeout') return !now.isCluster && now.sentinels.length === 0;
+  if (now.isCluster) return now.owners().includes(node) && state !== 'failed';
+  return !meters.some(({ kind, about }) => kind === 'votes' && about === peer);
+}
+
 function judgeRing(
   ring: RingModel | undefined,
   mark: TimeoutMark | undefined,
+  marks: Marks,
   now: Deployment,
 ): Verdict {
   if (mark === undefined) return unless(ring === undefined, 'the engine has no ring');
   const { state, peer, waitedUs, timeoutUs } = mark;
-  if (ring === undefined) {
-    const isSettled =
-      now.isCluster && state === 'failed' && !now.isRunning(peer) && !now.isCurrentMaster(peer);
-    return unless(isSettled, `the engine has a ring for ${now.nameOf(peer)}`);
-  }
+  if (ring === undefined)
+    return unless(!mustDraw(mark, marks, now), `the engine has a ring for ${now.nameOf(peer)}`);
   const share = waitedUs / timeoutUs;
   return (
     differs([ring.state, ring.peer], [state, peer], "the engine's ring") ??
@@ -156,6 +164,8 @@ function judgeOmission(node: number, model: CardsModel, marks: Marks, now: Deplo
   const meter = meters.find((one) => one.node === node);
   if (meter === undefined || drawn.includes(meter)) return null;
   const { kind, about, counted } = meter;
+  // The heading of each side of a partition counts the masters that it reaches.
+  if (kind === 'reach' && model.bands.length > 1) return null;
   // Of the meters about other nodes than the subject, only a running election must be drawn.
   const isOver = kind === 'votes' && now.isCluster && now.isMaster(node);
   if (suspicions && about !== suspicions.subject && (kind === 'reach' || isOver)) return null;
