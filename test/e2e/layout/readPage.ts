@@ -13,6 +13,12 @@ import type { Arrow, Line, MeasuredButton, MeasuredPage, Part } from './Measured
 
 const ARROW_STEP_PX = 2;
 
+/** A node's badges and buttons stand on its edge, in rows of their own. */
+const CARD_PARTS = '[data-tags], [data-card] > [role="toolbar"], [data-testid="node-card"]';
+/** These have a background, so a line passes beneath them. */
+const PILLS =
+  '[data-arrow-label], [data-card] > [role="toolbar"], [data-tags] > :not([data-tone="quiet"]), :not([data-shape]) > [data-tags]';
+
 const testIdsOf = (element: Element | null): string[] => {
   const marked = element?.closest<HTMLElement>('[data-testid]');
   return marked ? [marked.dataset['testid'] ?? '', ...testIdsOf(marked.parentElement)] : [];
@@ -23,7 +29,7 @@ const linesOf = (node: Node, buttons: readonly Element[]): Line[] => {
   const text = whole.trim();
   if (text === '' || !parent || !isShown(parent) || isForReaders(parent)) return [];
   const sizePx = parseFloat(styleOf(parent).fontSize) * scaleOf(parent);
-  const card = parent.closest('[data-testid="node-card"]');
+  const card = parent.closest(CARD_PARTS);
   const part = parent.closest('[data-testid], header, footer, nav, aside, main');
   const common = {
     ...placementIn(parent),
@@ -31,7 +37,7 @@ const linesOf = (node: Node, buttons: readonly Element[]): Line[] => {
     sizePx,
     frame: frameOf(parent),
     card: card && boxOf(card),
-    isArrowLabel: parent.closest('[data-arrow-label]') !== null,
+    isArrowLabel: parent.closest(PILLS) !== null,
     button: buttons.findIndex((button) => button.contains(parent)),
     part: part?.getAttribute('data-testid') ?? part?.localName ?? 'page',
     testIds: testIdsOf(parent),
@@ -85,15 +91,17 @@ const buttonOf = (button: HTMLElement): MeasuredButton => {
   const isInView =
     x > visible.left && x < visible.right && y > visible.top + 1 && y < visible.bottom - 1;
   const topmost = isInView ? document.elementFromPoint(x, y) : null;
-  const card = button.closest('[data-testid="node-card"]');
+  const card = button.closest(CARD_PARTS);
   const frame =
     card ??
-    button.closest('[data-mesh-node], [data-testid="slot-ownership"] > [role="presentation"]');
-  const isOverlay = frame !== null && button.parentElement === frame;
+    button.closest(
+      '[data-mesh-node], [data-testid="slot-map"], [data-testid="slot-ownership"] > [role="presentation"]',
+    );
+  const isOverlay = button.parentElement === frame && !frame?.matches('[role="toolbar"]');
   // A click on the content of a card or of the slot bar selects it, as its overlay does.
   const isOwn =
     button.contains(topmost) ||
-    (isOverlay && frame.contains(topmost) && !topmost?.closest('button'));
+    (isOverlay && frame?.contains(topmost) && !topmost?.closest('button'));
   const coveredBy = topmost === null || isOwn ? null : labelOf(topmost);
   return { ...part, name: labelOf(button), coveredBy, isOverlay, card: card && boxOf(card) };
 };
