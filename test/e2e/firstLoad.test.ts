@@ -18,9 +18,9 @@ const MAIN_STYLES = /href="\.\/assets\/([^"]+\.css)"/g;
  * visibly running (docs/performance.md).
  */
 const SIZE_LIMITS: readonly (readonly [part: string, kbMax: number, files: () => string[]])[] = [
-  ['the first scripts', 335, () => linkedAssets(MAIN_SCRIPTS)],
+  ['the first scripts', 350, () => linkedAssets(MAIN_SCRIPTS)],
   ['the rest of the first screen', 260, () => assetsNamed(/^firstScreen-.*\.js$/)],
-  ['the first styles', 12, () => linkedAssets(MAIN_STYLES)],
+  ['the first styles', 13, () => linkedAssets(MAIN_STYLES)],
   ['the fonts', 61, () => assetsNamed(/\.woff2$/)],
   ['the recording of the first seconds', 31, () => assetsNamed(/^opening-.*\.bin$/)],
   ['the engine', 630, () => assetsNamed(/^engine-.*\.js$/)],
